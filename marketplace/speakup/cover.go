@@ -18,13 +18,19 @@ type CoverSource interface {
 	SetSetting(ctx context.Context, key, value string) error
 }
 
+type computerCounter interface {
+	CountComputers(ctx context.Context) (int, error)
+}
+
 const (
 	coverEvery = 7 * 24 * time.Hour // on average
+	// coverInAll is how many letters a large system writes in that time. Every computer stores them all.
+	coverInAll = 120
 	// settingDrawn is the time of the last draw, whatever its result, so it does not show which letters are empty.
 	settingDrawn = "letters.drawn"
 )
 
-// WriteCover writes an empty letter about once a week, at random, until ctx ends. Without these, a letter from someone
+// WriteCover writes an empty letter up to once a week, at random, until ctx ends. Without these, a letter from someone
 // with no booking or pairing could only be a concern. Only programs that stay open call it. It writes nothing in a
 // practice system, or before a guardian has read concerns in Settle.
 func WriteCover(ctx context.Context, src CoverSource) {
@@ -63,7 +69,15 @@ func drawCover(ctx context.Context, src CoverSource, now time.Time, random *rand
 	if err := src.SetSetting(ctx, settingDrawn, now.UTC().Format(time.RFC3339)); err != nil {
 		return err
 	}
-	if random.Float64() > math.Exp(-float64(now.Sub(last))/float64(coverEvery)) {
+	due := float64(now.Sub(last)) / float64(coverEvery)
+	if system, ok := src.(computerCounter); ok {
+		computers, err := system.CountComputers(ctx)
+		if err != nil {
+			return err
+		}
+		due *= coverInAll / float64(max(computers, coverInAll))
+	}
+	if random.Float64() > math.Exp(-due) {
 		_, err = src.Do(ctx, coverLetter(random, guardians))
 	}
 	return err

@@ -98,7 +98,8 @@ func (in *Inbox) openLetters(ctx context.Context) (map[marketplace.ID][]letter, 
 	in.mu.Lock()
 	defer in.mu.Unlock()
 	byConcern, opened := map[marketplace.ID][]letter{}, map[marketplace.ID]bool{}
-	for q := (letterrows.Query{Secrets: in.secrets(), Failed: in.failed}); len(q.Secrets)+len(q.FileKeys) > 0; {
+	q := letterrows.Query{Secrets: in.secrets(), Failed: in.failed, Remember: !in.IsWriter()}
+	for len(q.Secrets)+len(q.FileKeys) > 0 {
 		rows, err := in.src.OpenLetters(ctx, q)
 		if err != nil {
 			return nil, err

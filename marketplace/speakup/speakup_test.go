@@ -134,7 +134,10 @@ type coverStore struct {
 	guardians []marketplace.Guardian
 	drawn     string
 	letters   int
+	computers int
 }
+
+func (s *coverStore) CountComputers(context.Context) (int, error) { return s.computers, nil }
 
 func (s *coverStore) Me(context.Context) (marketplace.Me, error) { return s.me, nil }
 func (s *coverStore) Guardians(context.Context) ([]marketplace.Guardian, error) {
@@ -160,6 +163,22 @@ func TestCoverIsAboutWeeklyHoweverOftenTheComputerIsOn(t *testing.T) {
 		}
 		expect.AtLeast(t, s.letters, 70)
 		expect.AtMost(t, s.letters, 130)
+	}
+}
+
+func TestALargeSystemWritesNoMoreCoverThanOneOf120Computers(t *testing.T) {
+	const weeks = 4
+	for _, computers := range []int{120, 2000} {
+		letters, random := 0, rand.New(rand.NewPCG(1, 2))
+		for range computers {
+			s := &coverStore{guardians: testGuardians, computers: computers, drawn: "1970-01-01T00:00:00Z"}
+			for day := range 7 * weeks {
+				expect.NoError(t, drawCover(t.Context(), s, time.Unix(0, 0).AddDate(0, 0, day+1), random))
+			}
+			letters += s.letters
+		}
+		expect.AtLeast(t, letters/weeks, 100)
+		expect.AtMost(t, letters/weeks, 135)
 	}
 }
 

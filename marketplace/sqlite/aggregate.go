@@ -299,7 +299,7 @@ func (t *tx) checkAwaited(ctx context.Context) error {
 			return err
 		}
 		for _, id := range ids {
-			if t.dutySources[id] != nil {
+			if t.dutySources[dutyKey{recordTurn, id}] != nil {
 				continue
 			}
 			if err := t.scheduleDuties(ctx, id); err != nil {
@@ -341,9 +341,9 @@ func (t *tx) scheduleDuties(ctx context.Context, id marketplace.ID) error {
 	}
 	switch {
 	case f.room != nil:
-		t.dutySources[id] = f.room
+		t.dutySources[dutyKey{recordTurn, id}] = f.room
 	case f.offer != nil:
-		t.dutySources[id] = f.offer
+		t.dutySources[dutyKey{recordTurn, id}] = f.offer
 	}
 	return nil
 }

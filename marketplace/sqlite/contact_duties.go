@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// contactDuties finds the members for [marketplace.ContactDuties]. A transaction has one, under contactDutiesKey.
+// contactDuties finds the members for [marketplace.ContactDuties].
 type contactDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
@@ -17,13 +17,11 @@ type contactDuties struct {
 	everyone bool
 }
 
-var contactDutiesKey = marketplace.ID{15: 31}
-
 func (t *tx) contactDuties(ctx context.Context) *contactDuties {
-	d, ok := t.dutySources[contactDutiesKey].(*contactDuties)
+	d, ok := t.dutySources[dutyKey{turn: contactTurn}].(*contactDuties)
 	if !ok {
 		d = &contactDuties{ctx: ctx, t: t, people: map[marketplace.ID]bool{}, changed: map[marketplace.ID][]marketplace.ID{}}
-		t.dutySources[contactDutiesKey] = d
+		t.dutySources[dutyKey{turn: contactTurn}] = d
 	}
 	return d
 }

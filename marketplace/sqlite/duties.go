@@ -1,7 +1,6 @@
 package sqlite
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -35,7 +34,7 @@ func (w *logWriter) scheduleOwed(ctx context.Context) error {
 		return err
 	}
 	t.membersChanged = true
-	t.dutySources[marketplace.ID{}] = twinSearch{ctx, t}
+	t.dutySources[dutyKey{turn: twinTurn}] = twinSearch{ctx, t}
 	if err := t.fold(ctx); err != nil {
 		return err
 	}
@@ -134,9 +133,9 @@ func (w *logWriter) duties(ctx context.Context) ([]sealedDraft, error) {
 		}
 	}
 	var due []sealedDraft
-	for _, id := range slices.SortedFunc(maps.Keys(w.t.dutySources), func(a, b marketplace.ID) int { return bytes.Compare(a[:], b[:]) }) {
-		k := w.t.dutySources[id]
-		delete(w.t.dutySources, id)
+	for _, key := range slices.SortedFunc(maps.Keys(w.t.dutySources), dutyKey.compare) {
+		k := w.t.dutySources[key]
+		delete(w.t.dutySources, key)
 		v := &view{ctx: ctx, t: w.t, w: w}
 		drafts, err := k.Duties(v)
 		if isRefusal(err) && !w.acted { // one record must not stop this computer from opening or sharing

@@ -102,11 +102,23 @@ func (t *tx) deleteExpired(ctx context.Context) error {
 		return err
 	}
 	const due = `delete_after < ? AND delete_after IS NOT NULL AND bytes IS NOT NULL`
-	if some, err := one(ctx, t, `SELECT 1 FROM part WHERE `+due+` LIMIT 1`, []any{certain}, nil); err != nil || !some {
+	type emptied struct{ entry, state, deleteAfter int64 }
+	parts, err := collect(ctx, t, `SELECT entry, state, delete_after FROM part WHERE `+due, []any{certain},
+		func(p *emptied) []any { return []any{&p.entry, &p.state, &p.deleteAfter} })
+	if err != nil || len(parts) == 0 {
 		return err
 	}
 	t.truncate = true
-	return t.exec(ctx, `UPDATE part SET bytes = NULL WHERE `+due, certain)
+	// SQLite merges pages when rows are deleted, but not when they shrink.
+	if err := t.exec(ctx, `DELETE FROM part WHERE `+due, certain); err != nil {
+		return err
+	}
+	for _, p := range parts {
+		if err := t.queue(partInsert, p.entry, p.state, p.deleteAfter, nil); err != nil {
+			return err
+		}
+	}
+	return t.flushRows()
 }
 
 // reviveEarlyExpired shows the hidden parts whose date has not come after all, and marks deleted ones as owed.

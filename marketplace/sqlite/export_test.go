@@ -264,7 +264,7 @@ func (s *Store) DoUnguarded(ctx context.Context, c marketplace.Command) error {
 // AsDuty decides a command as if it were a duty that has become due.
 func AsDuty(ctx context.Context, s *Store, c marketplace.Command) error {
 	return s.write(ctx, func(t *tx) error {
-		t.dutySources[marketplace.ID{1}] = commandDuty{c}
+		t.dutySources[dutyKey{turn: recordTurn}] = commandDuty{c}
 		return t.closeWithDuties(ctx)
 	})
 }
@@ -272,3 +272,16 @@ func AsDuty(ctx context.Context, s *Store, c marketplace.Command) error {
 type commandDuty struct{ marketplace.Command }
 
 func (c commandDuty) Duties(v marketplace.View) ([]marketplace.Draft, error) { return c.Decide(v) }
+
+// BytesInUse returns the size of the data file without its free pages.
+func BytesInUse(tb interface{ Fatal(...any) }, s *Store) (n int) {
+	ctx := context.Background()
+	if err := s.readers.look(ctx, func(q querier) error {
+		_, err := one(ctx, q, `SELECT (page_count - freelist_count) * page_size
+			FROM pragma_page_count, pragma_freelist_count, pragma_page_size`, nil, &n)
+		return err
+	}); err != nil {
+		tb.Fatal(err)
+	}
+	return n
+}

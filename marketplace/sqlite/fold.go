@@ -256,7 +256,7 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	a.projectedAs = f.kind
 	t.watchTwins(ctx, &f, isNew)
 	if f.room != nil {
-		t.dutySources[a.subject] = f.room
+		t.dutySources[dutyKey{recordTurn, a.subject}] = f.room
 		t.replanAskers(f.room)
 		if len(f.room.Bookings) > 0 || !isNew {
 			t.watchLinks(ctx, f.room.ID)
@@ -268,10 +268,10 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 		t.safety.Homes = append(t.safety.Homes, f.home.ID)
 	}
 	if f.arrival != nil && (f.arrival.JourneyBegun() || f.arrival.Erased || hasMoved(f.arrival)) {
-		t.dutySources[a.subject] = journeyDuties{ctx, t, f.arrival}
+		t.dutySources[dutyKey{recordTurn, a.subject}] = journeyDuties{ctx, t, f.arrival}
 	}
 	if f.offer != nil {
-		t.dutySources[a.subject] = f.offer
+		t.dutySources[dutyKey{recordTurn, a.subject}] = f.offer
 	}
 	if person := f.member(); !person.IsZero() {
 		t.erasedDuties(ctx).people[person], t.mergedDuties()[person] = true, true
@@ -367,25 +367,27 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 		}
 		return t.erase(ctx, f.erasure, a.entries[0].entry.Clock.Instant().Time())
 	case marketplace.AggregateStatement:
-		if err := projectContact(ctx, t, a, f.statement); err != nil {
-			return err
-		}
-		if err := projectErased(ctx, t, a, f.statement); err != nil {
-			return err
-		}
-		if err := projectVolunteer(ctx, t, a, f.statement); err != nil {
-			return err
-		}
-		if own, err := projectSafety(ctx, t, a, f.statement); own || err != nil {
-			return err
-		}
-		if own, err := projectNotice(ctx, t, a, f.statement); own || err != nil {
-			return err
-		}
-		if own, err := projectLink(ctx, t, a, f.statement); own || err != nil {
-			return err
-		}
-		return projectStatement(ctx, t, a, f.statement)
+		return projectAnyStatement(ctx, t, a, f.statement)
 	}
 	return nil
+}
+
+// projectAnyStatement offers a statement to each feature in turn; nil removes its rows. One that has a table of its own
+// stays out of the general table, which is read without an index.
+func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
+	for _, index := range []func(context.Context, *tx, *aggregate, *marketplace.Entry) error{
+		projectContact, projectErased, projectVolunteer,
+	} {
+		if err := index(ctx, t, a, e); err != nil {
+			return err
+		}
+	}
+	for _, project := range []func(context.Context, *tx, *aggregate, *marketplace.Entry) (own bool, err error){
+		projectSafety, projectMessage, projectSharedContact, projectNotice, projectLink,
+	} {
+		if own, err := project(ctx, t, a, e); own || err != nil {
+			return err
+		}
+	}
+	return projectStatement(ctx, t, a, e)
 }

@@ -47,7 +47,7 @@ func projectVolunteer(ctx context.Context, t *tx, a *aggregate, e *marketplace.E
 	if err != nil {
 		return err
 	}
-	t.dutySources[f.Person] = volunteerDuties{ctx, t, f.Person}
+	t.dutySources[dutyKey{recordTurn, f.Person}] = volunteerDuties{ctx, t, f.Person}
 	return t.exec(ctx, "INSERT OR REPLACE INTO volunteer (statement, person, entry) VALUES (?, ?, ?)", a.id, f.Person, entry)
 }
 

@@ -48,14 +48,11 @@ type keyDuties struct {
 	received bool // this computer has been passed keys
 }
 
-// keyDutiesKey sorts before the id of any room.
-var keyDutiesKey = marketplace.ID{15: 215}
-
 func (t *tx) keyDuties(ctx context.Context) *keyDuties {
-	d, ok := t.dutySources[keyDutiesKey].(*keyDuties)
+	d, ok := t.dutySources[dutyKey{turn: keyTurn}].(*keyDuties)
 	if !ok {
 		d = &keyDuties{ctx: ctx, t: t, people: map[marketplace.ID]bool{}}
-		t.dutySources[keyDutiesKey] = d
+		t.dutySources[dutyKey{turn: keyTurn}] = d
 	}
 	return d
 }
@@ -133,7 +130,7 @@ func (d *keyDuties) Duties(v marketplace.View) (due []marketplace.Draft, err err
 func (d *keyDuties) addressesDue(v marketplace.View, a *asking) (due []marketplace.Draft, _ error) {
 	rooms, err := a.ids(d.ctx, "SELECT id FROM room WHERE host = ? ORDER BY id", v.Actor().Person)
 	for _, id := range rooms {
-		if d.t.dutySources[id] != nil { // its turn is still to come
+		if d.t.dutySources[dutyKey{recordTurn, id}] != nil { // its turn is still to come
 			continue
 		}
 		r, err := v.Room(id)

@@ -43,10 +43,8 @@ func (x helpIndex) KeptOn(devices []marketplace.DeviceID) ([]marketplace.TakeKep
 	return x.a.keptBy(x.ctx, devices)
 }
 
-// leaverDuties hands over the work of people who have left. A transaction has one, under leaverDutiesKey.
+// leaverDuties hands over the work of people who have left.
 type leaverDuties struct{ people []marketplace.ID }
-
-var leaverDutiesKey = marketplace.ID{15: 216}
 
 // Duties implements dutySource.
 func (d *leaverDuties) Duties(v marketplace.View) ([]marketplace.Draft, error) {
@@ -81,10 +79,10 @@ func (t *tx) watchLeaver(person marketplace.ID) {
 	if !t.sys.HasLeft(person, 0) {
 		return
 	}
-	d, ok := t.dutySources[leaverDutiesKey].(*leaverDuties)
+	d, ok := t.dutySources[dutyKey{turn: leaverTurn}].(*leaverDuties)
 	if !ok {
 		d = &leaverDuties{}
-		t.dutySources[leaverDutiesKey] = d
+		t.dutySources[dutyKey{turn: leaverTurn}] = d
 	}
 	if !slices.Contains(d.people, person) {
 		d.people = append(d.people, person)

@@ -40,20 +40,18 @@ func (x helpIndex) Links(kind string, record marketplace.ID) ([]*marketplace.Ent
 	return foldable(entries), err
 }
 
-// linkDuties keeps the listings of one bed in step. A transaction has one, under linkDutiesKey.
+// linkDuties keeps the listings of one bed in step.
 type linkDuties struct {
 	ctx     context.Context // of the transaction
 	t       *tx
 	changed []marketplace.ID
 }
 
-var linkDutiesKey = marketplace.ID{15: 41}
-
 func (t *tx) watchLinks(ctx context.Context, room marketplace.ID) {
-	d, ok := t.dutySources[linkDutiesKey].(*linkDuties)
+	d, ok := t.dutySources[dutyKey{turn: linkTurn}].(*linkDuties)
 	if !ok {
 		d = &linkDuties{ctx: ctx, t: t}
-		t.dutySources[linkDutiesKey] = d
+		t.dutySources[dutyKey{turn: linkTurn}] = d
 	}
 	d.changed = append(d.changed, room)
 }

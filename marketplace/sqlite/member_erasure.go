@@ -51,7 +51,7 @@ func (x helpIndex) HostsIn(home marketplace.ID) ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT DISTINCT coalesce(host, owner, zeroblob(16)) FROM room WHERE home = ? AND state <> {room: retired}", home)
 }
 
-// erasedDuties finishes the erasure of members whose records have changed. A transaction has one, under erasedDutiesKey.
+// erasedDuties finishes the erasure of members whose records have changed.
 type erasedDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
@@ -59,13 +59,11 @@ type erasedDuties struct {
 	everyone bool
 }
 
-var erasedDutiesKey = marketplace.ID{15: 2}
-
 func (t *tx) erasedDuties(ctx context.Context) *erasedDuties {
-	d, ok := t.dutySources[erasedDutiesKey].(*erasedDuties)
+	d, ok := t.dutySources[dutyKey{turn: erasedTurn}].(*erasedDuties)
 	if !ok {
 		d = &erasedDuties{ctx: ctx, t: t, people: map[marketplace.ID]bool{}}
-		t.dutySources[erasedDutiesKey] = d
+		t.dutySources[dutyKey{turn: erasedTurn}] = d
 	}
 	return d
 }

@@ -63,16 +63,14 @@ func (a *asking) duplicatesOf(ctx context.Context, merges marketplace.Merges, ke
 	return all, nil
 }
 
-// mergedDuties holds the members whose records have changed. A transaction has one, under mergedDutiesKey.
+// mergedDuties holds the members whose records have changed.
 type mergedDuties map[marketplace.ID]bool
 
-var mergedDutiesKey = marketplace.ID{15: 9}
-
 func (t *tx) mergedDuties() mergedDuties {
-	d, ok := t.dutySources[mergedDutiesKey].(mergedDuties)
+	d, ok := t.dutySources[dutyKey{turn: mergedTurn}].(mergedDuties)
 	if !ok {
 		d = mergedDuties{}
-		t.dutySources[mergedDutiesKey] = d
+		t.dutySources[dutyKey{turn: mergedTurn}] = d
 	}
 	return d
 }

@@ -13,15 +13,8 @@ const (
 	noticeUndone
 )
 
-// projectNotice writes the rows of the statements that tell people things; nil removes them. It reports whether the statement
-// stays out of the general table, which is read without an index.
+// projectNotice writes the rows of the statements that tell people things; nil removes them.
 func projectNotice(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
-	if own, err := projectMessage(ctx, t, a, e); own || err != nil {
-		return own, err
-	}
-	if own, err := projectSharedContact(ctx, t, a, e); own || err != nil {
-		return own, err
-	}
 	if e == nil {
 		return false, t.exec(ctx, "DELETE FROM notice WHERE statement = ?", a.id)
 	}
@@ -71,14 +64,14 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	if len(orgs) == 0 || self == nil || self.Revoked {
 		return nil
 	}
-	t.dutySources[t.sys.ID] = t.sys
+	t.dutySources[dutyKey{recordTurn, t.sys.ID}] = t.sys
 	a := &asking{querier: t}
 	kept, err := a.ids(ctx, `SELECT id FROM (SELECT id, keeper, host_org AS org FROM room WHERE state <> {room: retired}
 			UNION ALL SELECT id, keeper, org FROM offer WHERE state <> {offer: closed})
 		WHERE keeper = ? AND org IN (SELECT value FROM json_each(?)) OR keeper IN (SELECT unhex(value) FROM json_each(?))`,
 		self.ID, list(elsewhere), list(t.sys.EarlierKeys(self.ID)))
 	for i := 0; i < len(kept) && err == nil; i++ {
-		if t.dutySources[kept[i]] == nil {
+		if t.dutySources[dutyKey{recordTurn, kept[i]}] == nil {
 			err = t.scheduleDuties(ctx, kept[i])
 		}
 	}
@@ -86,7 +79,7 @@ func (t *tx) wakeNodeDuties(ctx context.Context) error {
 	return err
 }
 
-// addressDuties keeps a node's copies of email addresses up to date. A transaction has one, under addressDutiesKey.
+// addressDuties keeps a node's copies of email addresses up to date.
 type addressDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
@@ -94,13 +87,11 @@ type addressDuties struct {
 	everyone bool
 }
 
-var addressDutiesKey = marketplace.ID{15: 1}
-
 func (t *tx) watchAddresses(ctx context.Context, people ...marketplace.ID) *addressDuties {
-	d, ok := t.dutySources[addressDutiesKey].(*addressDuties)
+	d, ok := t.dutySources[dutyKey{turn: addressTurn}].(*addressDuties)
 	if !ok {
 		d = &addressDuties{ctx: ctx, t: t}
-		t.dutySources[addressDutiesKey] = d
+		t.dutySources[dutyKey{turn: addressTurn}] = d
 	}
 	d.people = append(d.people, people...)
 	return d

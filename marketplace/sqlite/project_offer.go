@@ -59,7 +59,7 @@ func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Off
 			stopped = math.MaxInt64
 		}
 		if p.State == marketplace.PairingAccepted || p.State == marketplace.PairingAsked {
-			t.dutySources[o.Facts.Volunteer] = volunteerDuties{ctx, t, o.Facts.Volunteer}
+			t.dutySources[dutyKey{recordTurn, o.Facts.Volunteer}] = volunteerDuties{ctx, t, o.Facts.Volunteer}
 		}
 		t.replan(f.Arrival)
 		t.watchShares(ctx)

@@ -25,7 +25,7 @@ func (s *Store) Bookings(ctx context.Context, f marketplace.BookingFilter) ([]ma
 		if rows, err = a.bookings(ctx, found); err != nil {
 			return err
 		}
-		return a.markMisfitBookings(ctx, rows)
+		return a.markMisfitBookings(ctx, rows, f.Arrival)
 	})
 	return rows, err
 }

@@ -21,8 +21,7 @@ const (
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
 		WHERE b.state IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
-			AND p.left_on IS NULL AND ` + misfitArrival + ` AND (b.room_changed OR ` + wasEdited + `)
-			AND (?1 IS NULL OR b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1)) ORDER BY b.id`
+			AND p.left_on IS NULL AND ` + misfitArrival + ` AND (b.room_changed OR ` + wasEdited + `)`
 
 	misfitPairings = `SELECT p.id, o.volunteer, p.state = {pairing: declined}, o.kind = {help: pickup} AND ` + wasEdited + `,
 			v.last_entry, v.needs
@@ -70,7 +69,11 @@ func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) ([]taskrow
 }
 
 func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all []taskrows.Gap, err error) {
-	found, err := collect(ctx, a, misfitBookings, []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.today},
+	whose := ""
+	if !arrival.IsZero() { // a query of its own, so that SQLite starts from the guest
+		whose = " AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1)"
+	}
+	found, err := collect(ctx, a, misfitBookings+whose+" ORDER BY b.id", []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.today},
 		func(c *misfitCandidate) []any { return []any{&c.id, &c.changed, &c.edited, &c.last, &c.needs} })
 	if err == nil {
 		err = a.openNeeds(ctx, found)
@@ -199,15 +202,16 @@ func (a *asking) markMisfitArrivals(ctx context.Context, rows []marketplace.Arri
 	return err
 }
 
-// markMisfitBookings marks, for the guests' leads, the bookings of a page whose rooms no longer fit.
-func (a *asking) markMisfitBookings(ctx context.Context, rows []marketplace.BookingRow) error {
+// markMisfitBookings marks, for the guests' leads, the bookings of a page whose rooms no longer fit. If the page is
+// one arrival's, nobody else's bookings are checked.
+func (a *asking) markMisfitBookings(ctx context.Context, rows []marketplace.BookingRow, arrival marketplace.ID) error {
 	isAgreed := func(r marketplace.BookingRow) bool {
 		return r.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
 	}
 	if len(a.affairs().Orgs) == 0 || !slices.ContainsFunc(rows, isAgreed) {
 		return nil
 	}
-	misfits, err := a.misfitRooms(ctx, marketplace.ID{})
+	misfits, err := a.misfitRooms(ctx, arrival)
 	for _, g := range misfits {
 		if i := slices.IndexFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == g.About }); i >= 0 {
 			rows[i].Gap = cmp.Or(rows[i].Gap, g.Gap)

@@ -64,36 +64,43 @@ func (s *Store) GuardianSecrets() (secrets [][32]byte) {
 
 // sealedLetter is a row of the table of letters.
 type sealedLetter struct {
-	id     marketplace.ID
-	row    int64
+	*letterrows.Tried
 	box    oplog.SealedBox // empty while its private part is missing
 	opened identity.Letter
 }
 
-// lettersAtOnce bounds the ciphertexts in memory.
-const lettersAtOnce = 256
+const (
+	lettersAtOnce = 256 // bounds the ciphertexts in memory
+	// settingTried is a guardian's encrypted record of letters. It is saved after so many new ones, whoever they are for.
+	settingTried = "letters.tried"
+	savedAfter   = 64
+)
 
-// OpenLetters returns the letters that the query's keys open. It writes nothing and caches nothing.
+// OpenLetters returns the letters that the query's keys open. It writes no entry and stores no text.
 func (s *Store) OpenLetters(ctx context.Context, q letterrows.Query) (found []letterrows.Letter, err error) {
 	keys, err := keysFromSecrets(q.Secrets)
 	if err != nil {
 		return nil, err
 	}
+	var all []letterrows.Tried
+	var saving bool
 	err = s.ask(ctx, func(a *asking) error {
 		if q.Losses != nil {
 			*q.Losses, err = a.letterLosses(ctx, q.Secrets)
 			return err
 		}
+		var unrecorded int
+		if all, unrecorded, err = a.currentLetters(ctx, q); err != nil {
+			return err
+		}
+		if saving = q.Remember && unrecorded >= savedAfter; saving {
+			clear(q.Failed) // the record needs an answer for each entry, not for each id
+		}
 		var wanted []sealedLetter
-		if err := a.each(ctx, "SELECT id, entry FROM letter UNION ALL "+removedLetters, nil, func(scan scanner) error {
-			var l sealedLetter
-			err := scan(&l.id, &l.row)
-			if len(keys) > 0 && !q.Failed[l.id] || q.FileKeys[l.id] != nil {
-				wanted = append(wanted, l)
+		for i, l := range all {
+			if len(keys) > 0 && !l.ForOthers && !q.Failed[l.Letter] || q.FileKeys[l.Letter] != nil {
+				wanted = append(wanted, sealedLetter{Tried: &all[i]})
 			}
-			return err
-		}); err != nil {
-			return err
 		}
 		for batch := range slices.Chunk(wanted, lettersAtOnce) {
 			opened, err := a.openLetters(ctx, slices.Clone(batch), keys, q)
@@ -104,12 +111,38 @@ func (s *Store) OpenLetters(ctx context.Context, q letterrows.Query) (found []le
 		}
 		return nil
 	})
+	if err != nil || !saving {
+		return found, err
+	}
+	record, err := letterrows.SealTried(all, q.Secrets)
+	if err == nil { // it only saves time, so a full disk must not hide a concern
+		_ = s.writeLazy(ctx, func(t *tx) error { return t.set(ctx, settingTried, record) })
+	}
 	return found, err
+}
+
+// currentLetters lists the letters that may not have expired, and counts those that the guardian's record lacks.
+func (a *asking) currentLetters(ctx context.Context, q letterrows.Query) (all []letterrows.Tried, unrecorded int, err error) {
+	var record string
+	if _, err := one(ctx, a, `SELECT value FROM setting WHERE key = ?`, []any{settingTried}, &record); err != nil {
+		return nil, 0, err
+	}
+	forOthers := letterrows.OpenTried(record, q.Secrets)
+	since := a.now - marketplace.Instant(marketplace.LetterKeptUntil(a.today)-a.today+2)*day
+	all, err = collect(ctx, a, "SELECT id, entry FROM letter WHERE at >= ? UNION ALL "+removedLetters, []any{since},
+		func(l *letterrows.Tried) []any { return []any{&l.Letter, &l.Entry} })
+	for i, l := range all {
+		var recorded bool
+		if all[i].ForOthers, recorded = forOthers[l.Place]; !recorded {
+			unrecorded++
+		}
+	}
+	return all, unrecorded, err
 }
 
 func (a *asking) openLetters(ctx context.Context, batch []sealedLetter, keys []identity.Key, q letterrows.Query) ([]letterrows.Letter, error) {
 	for i := range batch {
-		p, _, err := a.s.private(ctx, a.querier, batch[i].row)
+		p, _, err := a.s.private(ctx, a.querier, batch[i].Entry)
 		if err != nil {
 			return nil, err
 		}
@@ -118,17 +151,17 @@ func (a *asking) openLetters(ctx context.Context, batch []sealedLetter, keys []i
 		}
 	}
 	inParallel(len(batch), func(i int) {
-		batch[i].opened, _ = identity.OpenLetter(batch[i].box, q.FileKeys[batch[i].id], keys...) // most are for others
+		batch[i].opened, _ = identity.OpenLetter(batch[i].box, q.FileKeys[batch[i].Letter], keys...) // most are for others
 	})
 	var found []letterrows.Letter
 	for _, l := range batch {
 		if l.opened.FileKey == nil {
-			if q.Failed != nil && l.box.Ciphertext != nil {
-				q.Failed[l.id] = true
+			if l.ForOthers = l.box.Ciphertext != nil; l.ForOthers && q.Failed != nil {
+				q.Failed[l.Letter] = true
 			}
 			continue
 		}
-		e, _, err := entryAt(ctx, a.querier, l.row)
+		e, _, err := entryAt(ctx, a.querier, l.Entry)
 		if err != nil {
 			return nil, err
 		}
@@ -137,7 +170,7 @@ func (a *asking) openLetters(ctx context.Context, batch []sealedLetter, keys []i
 			continue
 		}
 		letter := letterrows.Letter{
-			ID: l.id, Ref: e.entry.Ref, Clock: e.entry.Clock, Author: author, FileKey: l.opened.FileKey, Removed: removed,
+			ID: l.Letter, Ref: e.entry.Ref, Clock: e.entry.Clock, Author: author, FileKey: l.opened.FileKey, Removed: removed,
 			Fields: map[marketplace.Field]string{},
 		}
 		for field, value := range l.opened.Fields {
@@ -149,4 +182,17 @@ func (a *asking) openLetters(ctx context.Context, batch []sealedLetter, keys []i
 		found = append(found, letter)
 	}
 	return found, ctx.Err()
+}
+
+// CountComputers returns how many computers belong to the system.
+func (s *Store) CountComputers(ctx context.Context) (n int, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		for _, d := range a.sys.Devices {
+			if !d.Revoked {
+				n++
+			}
+		}
+		return nil
+	})
+	return n, err
 }

@@ -33,7 +33,7 @@ func projectSharedContact(ctx context.Context, t *tx, a *aggregate, e *marketpla
 	return false, nil
 }
 
-// shareDuties gives hosts and volunteers the numbers that they may need. A transaction has one, under shareDutiesKey.
+// shareDuties gives hosts and volunteers the numbers that they may need.
 type shareDuties struct {
 	ctx      context.Context // of the transaction
 	t        *tx
@@ -44,15 +44,13 @@ type shareDuties struct {
 	computers map[marketplace.ID][]marketplace.DeviceID
 }
 
-var shareDutiesKey = marketplace.ID{15: 21}
-
 // watchShares returns the transaction's duties. Only leads and coordinators have any.
 func (t *tx) watchShares(ctx context.Context) *shareDuties {
-	d, ok := t.dutySources[shareDutiesKey].(*shareDuties)
+	d, ok := t.dutySources[dutyKey{turn: shareTurn}].(*shareDuties)
 	if !ok {
 		d = &shareDuties{ctx: ctx, t: t}
 		if me, _ := t.sys.ActorOf(t.meta.self); me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			t.dutySources[shareDutiesKey] = d
+			t.dutySources[dutyKey{turn: shareTurn}] = d
 		}
 	}
 	return d

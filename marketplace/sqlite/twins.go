@@ -21,7 +21,7 @@ func (t *tx) watchTwins(ctx context.Context, f *folded, isNew bool) {
 	}
 	if f.arrival != nil && foreign(f.arrival.Facts.Import, f.arrival.Last) || f.offer != nil && foreign(f.offer.Facts.Import, f.offer.Text) ||
 		f.room != nil && (foreign(f.room.Facts.Import, f.room.Text) || f.room.Reason == marketplace.ReasonReplaced) {
-		t.dutySources[marketplace.ID{}] = twinSearch{ctx, t}
+		t.dutySources[dutyKey{turn: twinTurn}] = twinSearch{ctx, t}
 	}
 }
 

@@ -37,10 +37,10 @@ type tx struct {
 	metaBefore     meta    // at the start of the transaction
 	pending        pending // aggregates to fold
 	changed        []changedAggregate
-	grown          map[oplog.DeviceID]Held       // logs that grew; nil if not tracked
-	dutySources    map[marketplace.ID]dutySource // folded rooms and offers whose duties are still to be checked
-	awaiting       *bool                         // whether anything waits for a log; nil while unknown
-	awaitedChecked bool                          // see checkAwaited
+	grown          map[oplog.DeviceID]Held // logs that grew; nil if not tracked
+	dutySources    map[dutyKey]dutySource  // folded rooms and offers whose duties are still to be checked
+	awaiting       *bool                   // whether anything waits for a log; nil while unknown
+	awaitedChecked bool                    // see checkAwaited
 	cells          map[marketplace.Cell]*countedCell
 	last           map[string]int64 // see nextRowID
 	logs           map[marketplace.DeviceID]deviceLog
@@ -124,7 +124,7 @@ func (s *Store) attempt(ctx context.Context, f func(*tx) error, as db.Durability
 		s.giveWriter(c)
 		return db.Explain(err)
 	}
-	t := &tx{conn: c, s: s, now: s.now(), pending: newPending(), dutySources: map[marketplace.ID]dutySource{}, cells: map[marketplace.Cell]*countedCell{}, last: map[string]int64{}, logs: map[marketplace.DeviceID]deviceLog{}, received: map[int64]uint64{}, plans: map[marketplace.ID]bool{}}
+	t := &tx{conn: c, s: s, now: s.now(), pending: newPending(), dutySources: map[dutyKey]dutySource{}, cells: map[marketplace.Cell]*countedCell{}, last: map[string]int64{}, logs: map[marketplace.DeviceID]deviceLog{}, received: map[int64]uint64{}, plans: map[marketplace.ID]bool{}}
 	before := s.disk.rows(ctx, t)
 	err = t.run(ctx, f)
 	*wrote = s.disk.rows(ctx, t) > before

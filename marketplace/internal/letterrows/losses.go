@@ -1,13 +1,8 @@
 package letterrows
 
 import (
-	"crypto/aes"
-	"crypto/cipher"
 	"crypto/sha256"
-	"encoding/base64"
-	"encoding/binary"
 	"encoding/json"
-	"slices"
 
 	"settle.example/settle/marketplace"
 )
@@ -50,42 +45,15 @@ func (l *Loss) Identify(header string) {
 	}
 }
 
-func lossCipher(secret [32]byte) (cipher.AEAD, error) {
-	key := sha256.Sum256(slices.Concat([]byte("settle/letter-losses/1"), secret[:]))
-	block, err := aes.NewCipher(key[:])
-	if err != nil {
-		return nil, err
-	}
-	return cipher.NewGCMWithRandomNonce(block)
-}
+const lossPurpose = "settle/letter-losses/1"
 
 // SealLosses encrypts the record with a guardian's key, which no backup holds.
-func SealLosses(all []Loss, secret [32]byte) (string, error) {
-	box, err := lossCipher(secret)
-	if err != nil {
-		return "", err
-	}
-	plain, err := binary.Append(nil, binary.BigEndian, all)
-	return base64.RawStdEncoding.EncodeToString(box.Seal(nil, nil, plain, nil)), err
-}
+func SealLosses(all []Loss, secret [32]byte) (string, error) { return seal(all, lossPurpose, secret) }
 
 // OpenLosses returns nothing if none of the keys opens the record, as after a restore on another computer.
 func OpenLosses(record string, secrets [][32]byte) []Loss {
-	sealed, err := base64.RawStdEncoding.DecodeString(record)
-	if err != nil {
-		return nil
-	}
 	for _, secret := range secrets {
-		box, err := lossCipher(secret)
-		if err != nil {
-			continue
-		}
-		plain, err := box.Open(nil, nil, sealed, nil)
-		if err != nil {
-			continue
-		}
-		all := make([]Loss, len(plain)/binary.Size(Loss{}))
-		if _, err := binary.Decode(plain, binary.BigEndian, all); err == nil {
+		if all, ok := open[Loss](record, lossPurpose, secret); ok {
 			return all
 		}
 	}

@@ -8,6 +8,8 @@ type Query struct {
 	// Secrets are X25519 keys to try on every letter that is not in Failed. The store adds those that they do not open.
 	Secrets [][32]byte
 	Failed  map[marketplace.ID]bool
+	// Remember keeps an encrypted record of the letters tried, for the next process. A writer's code must leave none.
+	Remember bool
 	// FileKeys, if there are no Secrets, open one letter each.
 	FileKeys map[marketplace.ID][]byte
 	// Losses, if not nil, asks instead for the letters that have gone from a guardian's computer. Secrets open their record.

@@ -18,13 +18,27 @@ var linkPattern = regexp.MustCompile(`(?i)\bhttps?://[^\s<>"“”]+|\b[a-z0-9][
 // runs divides a paragraph into plain text and links.
 func runs(s string) (all []run) {
 	done := 0
-	for _, at := range linkPattern.FindAllStringIndex(s, -1) {
+	for _, at := range findLinks(s) {
 		text := trimLink(s[at[0]:at[1]])
 		if link := linkTo(text); link != "" {
 			all, done = append(append(all, phoneRuns(s[done:at[0]])...), run{text, link}), at[0]+len(text)
 		}
 	}
 	return append(all, phoneRuns(s[done:])...)
+}
+
+// findLinks tries the slow pattern only on the words that could hold an address.
+func findLinks(s string) (all [][]int) {
+	start := 0
+	for word := range strings.SplitSeq(s, " ") {
+		if strings.Contains(strings.TrimRight(word, "."), ".") || strings.Contains(word, "://") {
+			for _, at := range linkPattern.FindAllStringIndex(word, -1) {
+				all = append(all, []int{start + at[0], start + at[1]})
+			}
+		}
+		start += len(word) + 1
+	}
+	return all
 }
 
 // trimLink removes the punctuation of the sentence around an address.

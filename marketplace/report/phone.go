@@ -14,6 +14,9 @@ var phonePattern = regexp.MustCompile(`(\+44 ?(?:\(0\) ?)?[1-9](?:[ -]?\d){9}|\(
 
 // phoneRuns divides plain text into text and phone numbers.
 func phoneRuns(s string) (all []run) {
+	if !mayHavePhone(s) {
+		return []run{{Text: s}}
+	}
 	done := 0
 	for _, at := range phonePattern.FindAllStringSubmatchIndex(s, -1) {
 		for at = at[2:]; at[0] < 0; {
@@ -22,6 +25,17 @@ func phoneRuns(s string) (all []run) {
 		all, done = append(all, run{Text: s[done:at[0]]}, run{s[at[0]:at[1]], telLink(s[at[0]:at[1]])}), at[1]
 	}
 	return append(all, run{Text: s[done:]})
+}
+
+// mayHavePhone spares most text the slow pattern. The shortest numbers have 3 digits.
+func mayHavePhone(s string) bool {
+	digits := 0
+	for _, r := range s {
+		if '0' <= r && r <= '9' {
+			digits++
+		}
+	}
+	return digits >= 3
 }
 
 // telLink adds the country code, which a phone from abroad needs. Freephone numbers only work without it.

@@ -9,7 +9,7 @@ help:
 	@printf '%s\n' \
 		'make run        build and open Settle (shows a demo in the terminal if there is no display)' \
 		'make test       run every test once' \
-		'make race       run the long random tests, then the tests with the race detector' \
+		'make race       run the long random tests, then the concurrent code with the race detector' \
 		'make future     run the tests with the clock set 3 years ahead' \
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
@@ -65,28 +65,14 @@ debian:
 	@scripts/deps.sh window package debian screen data
 	scripts/debian.sh
 
-# With -short a test repeats its random trial a tenth as often; none is skipped. `make lint` runs vet.
-# Two packages run for each core, since tests of the disk and the network mostly wait.
-GO_TEST := LANG=en_GB.UTF-8 GOGC=400 go test -p $$((2 * $$(getconf _NPROCESSORS_ONLN))) -vet=off -timeout 20m
-# Packages start in the order given, so the longest go first.
-LONGEST := ./marketplace/sqlite ./app/settlectl ./app/xwidget ./app/simulation ./sync/gossip
-WITH_TRIALS = $(sort $(dir $(shell grep -rl --exclude-dir=.bin --include='*_test.go' expect.Rounds .)))
-
 test quick:
 	@scripts/deps.sh window
-	$(GO_TEST) -short -count=1 $(LONGEST) ./...
+	@scripts/test.sh quick
 
-# The race detector makes a trial about eight times slower, so all trials run without it, and a tenth again with it.
-# It checks the packages that start a goroutine or use a lock. Without no_emoji Fyne copies a font of 4 MB for each test window.
-# Building the demo takes it a minute, so it sees that in two tests and skips these, which go through the demo again.
-DEMO_AGAIN := ^Test(DemoIsALivedInSystem|AFinishedDemo|LeavingTheDemo|EveryFigureOfTheDemo|ThePagesOfTheDemo|ListsGetMost)|^TestRandomInput/(demo-[^h]|empty-[^f])
-STARTS_GOROUTINE := ^\s*go |\.Go\(|AfterFunc\(|NewWork\(|Mutex
-PACKAGES = $(patsubst $(shell go list -m)/%,./%/,$(shell go list ./...))
-CONCURRENT = $(filter $(PACKAGES),$(sort $(dir $(shell grep -rlE --include='*.go' '$(STARTS_GOROUTINE)' ./*/))))
 race:
 	@scripts/deps.sh window
-	$(GO_TEST) $(WITH_TRIALS)
-	GORACE=atexit_sleep_ms=0 $(GO_TEST) -short -race -tags no_emoji -skip '$(DEMO_AGAIN)' $(LONGEST) $(CONCURRENT)
+	@scripts/test.sh trials
+	@scripts/test.sh race
 
 future:
 	@scripts/deps.sh window
@@ -115,8 +101,8 @@ soak:
 fuzz:
 	@scripts/deps.sh window
 	scripts/fuzz.sh
-	$(GO_TEST) ./app -run TestRandomDialogs -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
-	$(GO_TEST) ./app -run TestRandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
+	scripts/test.sh ./app -run TestRandomDialogs -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
+	scripts/test.sh ./app -run TestRandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
 
 bench:
 	@scripts/deps.sh window screen data

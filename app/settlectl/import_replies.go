@@ -185,10 +185,10 @@ func printReplies(p *paper, plan *reply.Plan) {
 	for _, it := range plan.Items {
 		p.f("%s: %s (%s)\n", it.Status(), it.Sender(), it.Source)
 		texts := []string{it.Summary, it.Reason}
-		if words := it.Excerpt(); words != "" {
+		if words := it.Excerpt(); words != "" && words != it.Doubtful() {
 			texts = append(texts, "They wrote: "+words)
 		}
-		if words := it.Doubtful(); words != "" && words != it.Excerpt() {
+		if words := it.Doubtful(); words != "" {
 			texts = append(texts, "Check these words: "+words)
 		}
 		for _, text := range texts {

@@ -4,56 +4,62 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/written"
 )
 
-// block is the lines that are neither an answer nor a courtesy, up to the writer's name or the end of the email.
-type block struct {
-	lines          []typedLine
-	signed, inFull bool // the writer's name is above them
-}
+// The writer's name divides an email. Above it, a line is a message unless it is a courtesy. Below it, a line is part of
+// a signature unless it shows signs of a message, so no job, place or motto has to be known. This only sorts the replies
+// that the lead reads. It never saves one.
 
-// addMessage adds lines that come before the writer signs off.
-func (r *reading) addMessage(b block) {
-	for _, line := range b.lines {
-		if !b.signed || !isSignature(line.text) {
-			r.doubtful, r.message = append(r.doubtful, line.text), true
+// signedAt returns the line where the signature starts, or the number of lines if there is none.
+func signedAt(lines []typedLine, name []string) int {
+	for i, line := range slices.Backward(lines) {
+		if line.nameplate {
+			return i
 		}
 	}
+	for i, line := range lines {
+		first := separator.Split(line.text, 2)[0]
+		department := line.detail && slices.ContainsFunc(lines[i+1:], func(l typedLine) bool { return l.detail })
+		if line.named || department || isCaption(first, 0) && hasAny(first, name) {
+			return i
+		}
+	}
+	return len(lines)
 }
 
-// addSignature adds the last block. A line is a message unless both its form and its place are those of a signature.
-func (r *reading) addSignature(b block) {
-	last, phone := -1, len(b.lines) // the last line that is surely a detail, and the first with a phone number
-	sure := make([]bool, len(b.lines))
-	for i, line := range b.lines {
-		if sure[i] = isSignature(line.text); sure[i] {
+func hasAny(text string, words []string) bool {
+	return slices.ContainsFunc(strings.Fields(written.Fold(text)), func(w string) bool { return slices.Contains(words, w) })
+}
+
+// sortLines adds the lines that were not understood, in the order in which they were written.
+func (r *reading) sortLines(lines []typedLine, name []string) {
+	top, last := signedAt(lines, name), -1
+	for i, line := range lines {
+		if line.detail {
 			last = i
 		}
-		if phoneNumber.MatchString(line.text) {
-			phone = min(phone, i)
-		}
 	}
-	for i, line := range b.lines {
-		town := i > 0 && i < last && site.MatchString(b.lines[i-1].text) && !strings.Contains(line.text, " ") && isLabel(line.text)
-		if b.signed && (sure[i] || town) {
+	named, phoned := false, false
+	for i, line := range lines {
+		named, phoned = named || line.named, phoned || line.detail && phoneNumber.MatchString(line.text)
+		town := i > top && i < last && site.MatchString(lines[i-1].text) && !strings.Contains(line.text, " ") &&
+			isCaption(line.text, 0) && !isClause(line.text) && !weekday.MatchString(line.text) && !hasSymbol(line.text)
+		if line.clear || named && (line.detail || town) {
 			continue
 		}
-		var fits bool
-		switch {
-		case isStandardText(line, b.inFull || last >= 0 && last < i):
-			fits = true
-		case !b.signed && last < 1: // without a name, one line is not a signature
-		case sure[i]:
-			fits = true
-		case !isLabel(line.text):
-		case i < last:
-			next := b.lines[i+1]
-			displacesJob := i == 0 && job.MatchString(next.text) && !workDetail.MatchString(line.text)
-			fits = !displacesJob && (!next.apart || (b.inFull || i > 0) && i <= phone)
-		default:
-			fits = !line.apart && (workDetail.MatchString(line.text) || b.inFull && i < phone)
+		r.doubtful = append(r.doubtful, line.text)
+		switch text := nounInTitle.ReplaceAllString(contact.ReplaceAllString(line.text, ""), "XX"); {
+		case line.courtesy, (i > top || line.legal && top == len(lines) && len(text) > wrapsAt) && isStandardText(line):
+		case isPointed(line.text), hasHedge(ofHabit.ReplaceAllString(text, "")):
+			r.message = true
+		case i < top:
+			closing := i+1 < len(lines) && (i+1 == top || lines[i+1].named) && isClosing(text)
+			r.message = r.message || !closing
+		case hasHedge(text), isRemark(line, i < last, phoned):
+			r.remarks = append(r.remarks, line.text)
 		}
-		r.doubtful, r.message = append(r.doubtful, line.text), r.message || !fits
 	}
 }
 
@@ -65,47 +71,63 @@ var (
 	thisEmail = regexp.MustCompile(`(?i)\bthis (e-?mail|message)|\brecipient|\bprinting\b`)
 	// workPattern is a habit, unlike "I am working on Friday".
 	workPattern = regexp.MustCompile(`(?i)\b(i|not|don.t) work\b|\bworking (day|hour|pattern)`)
-	// ofHabit is the hedges that a working pattern or disclaimer needs, and particular ties a line to this request.
-	ofHabit    = regexp.MustCompile(`(?i)\b(i|my|me|not|don.t|if|before|need)\b`)
-	particular = regexp.MustCompile(`(?i)\b(she|her|he|him|then|so|(that|this|next) \w*day)\b`)
+	// ofHabit is the hedges that standard text needs, and particular ties a line to this request.
+	ofHabit    = regexp.MustCompile(`(?i)\b(i|we|my|me|not|don.t|if|before|need)\b`)
+	particular = regexp.MustCompile(`(?i)\b(she|her|he|him|then|(that|this|next) \w*day)\b`)
 	publicLink = regexp.MustCompile(`(^|\s)[@#]\pL|https?:|www\.`)
-	mottoBreak = regexp.MustCompile(`[|,•·–]| - |\. `)
 )
 
-// isLabel reports whether a line could name a job, department or place that Settle does not know.
-func isLabel(line string) bool {
-	for _, part := range separator.Split(nounInTitle.ReplaceAllString(line, "XX"), -1) {
-		switch {
-		case workDetail.MatchString(part) || contact.MatchString(part):
-			if !isCaption(part, 1) || isClause(part) && lowerWords(part) > 0 && !phoneNumber.MatchString(part) {
-				return false
-			}
-		case !isCaption(part, 0), isClause(part), weekday.MatchString(part), strings.ContainsAny(part, ":!"),
-			strings.HasSuffix(part, "."), strings.Contains(letters(part), "?"):
-			return false
-		}
-	}
-	return true
+// isClosing reports whether the line above a name has the form of "Take care," or of a closing in two languages.
+func isClosing(line string) bool {
+	parts := strings.FieldsFunc(line, func(r rune) bool { return r == '/' || r == '|' })
+	return !hasHedge(line) && (strings.HasSuffix(line, ",") && len(strings.Fields(line)) <= 2 ||
+		len(parts) == 2 && slices.ContainsFunc(parts, func(part string) bool {
+			_, known := phrases[written.Fold(part)]
+			return known
+		}))
 }
 
-// isStandardText reports whether a line is clearly a disclaimer or, below a signature, a working pattern or strapline.
-func isStandardText(line typedLine, below bool) bool {
-	text := contact.ReplaceAllString(line.text, "")
+// isRemark reports whether a line below the name reads like a sentence, or is a word or two added after the signature.
+func isRemark(line typedLine, amongDetails, belowPhone bool) bool {
+	words, lower := len(strings.Fields(line.text)), lowerWords(line.text)
 	switch {
-	case isPointed(line.text):
+	case line.detail, publicLink.MatchString(line.text), strings.ContainsAny(line.text, "|•·"):
 		return false
-	case line.legal && !aboutMe.MatchString(text) && len(text) > 2*wrapsAt && (below || len(aboutEmail.FindAllString(text, 2)) > 1):
-		return true
-	case particular.MatchString(text), hasHedge(ofHabit.ReplaceAllString(text, "")):
-		return false
-	case line.legal && !aboutMe.MatchString(text) && len(strings.Fields(text)) > 5 && (below || len(text) > wrapsAt):
-		return true
-	case workPattern.MatchString(line.text):
-		return below && (!line.apart || !strings.EqualFold(workPattern.FindString(text), "i work") || aboutEmail.MatchString(text))
+	case amongDetails:
+		return lower > 2
 	}
-	values := mottoBreak.Split(strings.TrimSuffix(text, "."), -1)
-	motto := len(values) >= 3 && !slices.ContainsFunc(values, func(value string) bool {
-		return !isCaption(value, len(strings.Fields(value))/2) || isClause(value) || weekday.MatchString(value)
-	})
-	return below && !hasHedge(text) && (motto || publicLink.MatchString(line.text))
+	return 2*lower >= words || words <= 2 && (line.apart || belowPhone) && !strings.ContainsAny(line.text, "0123456789")
+}
+
+// isStandardText reports whether a line is a disclaimer or a working pattern.
+func isStandardText(line typedLine) bool {
+	text := contact.ReplaceAllString(line.text, "")
+	legal := line.legal && !aboutMe.MatchString(text)
+	switch {
+	case isPointed(line.text), particular.MatchString(text):
+		return false
+	case legal && len(text) > 2*wrapsAt:
+		return true
+	}
+	return !hasHedge(ofHabit.ReplaceAllString(text, "")) &&
+		(legal && len(strings.Fields(text)) > 5 || workPattern.MatchString(line.text))
+}
+
+// sharedLines returns the longer lines that different people sent word for word, such as their trust's motto.
+func sharedLines(all []Message) map[string]bool {
+	shared, firstFrom := map[string]bool{}, map[string]string{}
+	for i := range all {
+		from := strings.ToLower(all[i].Address)
+		for line := range strings.Lines(all[i].Body) {
+			if line = strings.TrimSpace(line); from == "" || strings.Count(line, " ") < 3 {
+				continue
+			}
+			if first, seen := firstFrom[line]; !seen {
+				firstFrom[line] = from
+			} else if first != from {
+				shared[line] = true
+			}
+		}
+	}
+	return shared
 }

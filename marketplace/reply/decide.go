@@ -19,7 +19,7 @@ func (m *Message) isFrom(name, address string) bool {
 }
 
 // readAnswer combines the subject of a link with the sender's own words.
-func (it *Item) readAnswer(s subject, q *question) reading {
+func (it *Item) readAnswer(s subject, q *question, shared map[string]bool) reading {
 	w, shownName, link := it.readWriting(q.sent), organisation.ReplaceAllString(it.Name, ""), saysNothing
 	if s.is(replylink.Accept) || q.newTime && s.is(replylink.StillGo) {
 		link = saysYes
@@ -28,17 +28,23 @@ func (it *Item) readAnswer(s subject, q *question) reading {
 	}
 	r, inside := read(w.own, q.lead, q.name, shownName), typed(w.inside)
 	below := read(w.below, "", q.name, shownName, q.lead) // either of them may have a signature there
+	if below.answer != saysNothing {
+		below.doubtful = typed(w.below)
+	}
+	if link != saysNothing && r.answer != saysNothing && r.answer != link {
+		r.doubtful, r.message = typed(w.own), true
+	}
 	r.message = r.message || below.message || below.answer != saysNothing || inside != nil || s.edited || it.partial ||
-		link != saysNothing && r.answer != saysNothing && r.answer != link
-	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(inside, r.doubtful, below.doubtful)
+		slices.ContainsFunc(slices.Concat(r.remarks, below.remarks), func(line string) bool { return !shared[line] })
+	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(r.doubtful, inside, below.doubtful)
 	it.lines, it.doubtful, it.says = w.all(), strings.Join(r.doubtful, "\n"), r.says()
 	return r
 }
 
-// decide judges one email about one question. It does not look at other emails.
-func decide(m Message, s subject, q *question, now marketplace.Instant) Item {
+// decide judges one email about one question. It does not look at other answers.
+func (p *planner) decide(m Message, s subject, q *question) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
-	n, r := q.open, it.readAnswer(s, q)
+	n, r, now := q.open, it.readAnswer(s, q, p.shared), p.now
 	if n == nil {
 		it.Outcome, it.Reason = decideClosed(&it, s, q, r)
 		return it
@@ -60,9 +66,12 @@ func decide(m Message, s subject, q *question, now marketplace.Instant) Item {
 	}
 	plain := it
 	plain.says = r.answer
-	it.signatureOnly = !r.message && doubt(&plain, s, n, now) == ""
+	it.signatureOnly = !r.message && len(it.doubtful) <= maxDoubtful/2 && doubt(&plain, s, n, now) == ""
 	if it.Reason == "" {
 		it.Outcome = Ready
+	} else if it.signatureOnly {
+		it.Reason = "They " + map[bool]string{false: "accept", true: "decline"}[it.declines] +
+			". Check that their other words do not add a condition."
 	}
 	var note string
 	it.command, note = q.answer(!it.declines)
@@ -156,6 +165,8 @@ func noAddress(who string) string {
 	return "No email address is recorded for " + who + ". Check that this email came from them."
 }
 
+const severalEmails = "They have sent more than one email about this request. Read them all before you record an answer."
+
 // reconcile holds back an answer if the same person has also said something else, and counts a repeat only once.
 func reconcile(items []Item) {
 	said := map[*question][]*Item{}
@@ -167,10 +178,12 @@ func reconcile(items []Item) {
 	for _, all := range said {
 		var first *Item
 		for _, it := range all {
-			switch it.signatureOnly = it.signatureOnly && len(all) == 1; {
+			switch {
+			case it.SignatureOnly() && len(all) > 1:
+				it.signatureOnly, it.Reason = false, severalEmails
 			case it.Outcome != Ready:
 			case disagree(all, it.says):
-				it.Outcome, it.Reason = ToDecide, "They have sent more than one email about this request. Read them all before you record an answer."
+				it.Outcome, it.signatureOnly, it.Reason = ToDecide, false, severalEmails
 			case first != nil:
 				it.Outcome, it.Reason = Unchanged, "This repeats another reply."
 			default:

@@ -65,7 +65,8 @@ func (it *Item) Choice() string {
 	return "accept"
 }
 
-// SignatureOnly reports whether the only doubt about an answer is text that seems to belong to a signature.
+// SignatureOnly reports whether the only doubt about an answer is text that seems to be a signature or a courtesy.
+// Whoever ticks it must first be shown [Item.Doubtful].
 func (it *Item) SignatureOnly() bool { return it.signatureOnly && it.Choice() != "" }
 
 // Answer returns "accept" or "decline", or nothing if the email is not a plain answer.
@@ -97,14 +98,17 @@ func (it *Item) Status() string {
 	return "Ignored"
 }
 
-// maxExcerpt limits the text that a preview shows, in characters.
-const maxExcerpt = 600
+// Limits on the text that a preview shows, in characters. A reply whose doubtful lines might be cut is decided separately.
+const (
+	maxExcerpt  = 600
+	maxDoubtful = 4000
+)
 
 // Excerpt returns the start of the words that Settle did not write.
 func (it *Item) Excerpt() string { return excerpt(it.lines, maxExcerpt) }
 
 // Doubtful returns the lines that stop the email from being a plain answer.
-func (it *Item) Doubtful() string { return excerpt(it.doubtful, 4*maxExcerpt) }
+func (it *Item) Doubtful() string { return excerpt(it.doubtful, maxDoubtful) }
 
 // Text returns all the words that Settle did not write.
 func (it *Item) Text() string { return excerpt(it.lines, 4*len(it.Body)) }
@@ -126,6 +130,7 @@ type planner struct {
 	now     marketplace.Instant
 	known   map[string][]*question // by reference
 	senders map[string]sender      // by address and by name; nil until they are needed
+	shared  map[string]bool        // lines that several people sent
 }
 
 // Preview decides each email, and saves nothing.
@@ -142,6 +147,7 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 		return nil, err
 	}
 	mail = mail.withoutRepeats()
+	p.shared = sharedLines(mail.Messages)
 	plan := &Plan{mail: mail}
 	references := make([][]string, len(mail.Messages))
 	for i := range mail.Messages {
@@ -178,7 +184,7 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	}
 	for _, reference := range references {
 		if all := p.known[reference]; len(all) > 0 {
-			items = append(items, decide(m, s, choose(all, s), p.now))
+			items = append(items, p.decide(m, s, choose(all, s)))
 		}
 	}
 	switch {

@@ -130,7 +130,6 @@ const (
 var (
 	phoneNumber = regexp.MustCompile(`\d{3} ?\d{3}`)
 	site        = regexp.MustCompile(`(?i)\b(` + sites + `)\W*$`)
-	job         = regexp.MustCompile(`(?i)\b(` + jobs + `)\s*($|[|,])`)
 	// workDetail matches a phone number, a postcode, or a word that job titles and workplaces have.
 	workDetail = regexp.MustCompile(`(?i)\d{3} ?\d{3}|\b[a-z]{1,2}\d[a-z\d]? \d[a-z]{2}\b|` +
 		`\b(nhs|ward|unit|department|team|services?|ext|extension|bleep|` + sites + `|` + jobs + `)\b`)

@@ -24,11 +24,21 @@ func TestSignatures(t *testing.T) {
 		signature + "\nCaring | Safe | Kind":                          true,
 		"Many thanks\nNorrie\n\nNorrie Field\nMatron, Surgery":        true,
 		"Norrie x": true,
-		"Pharmacy Department\nLevel B, Egerton Road\n01632 960444": true,
-		"Nora Field\nClinical Educator\nTel: 01632 960123":         true,
-		"Nora Field\nNon Smokers\nTel: 01632 960123":               false,
-		"Nora Field\nVegetarian Household\nMatron\n01632 960123":   false,
-		"This email is confidential.\nCan she email first?":        false,
+		"Pharmacy Department\nLevel B, Egerton Road\n01632 960444":                        true,
+		"Nora Field\nClinical Educator\nTel: 01632 960123":                                true,
+		"Cofion cynnes / Kind regards\nNora Field\nEstates & Facilities":                  true,
+		"Nora Field BSc (Hons)\nSpeak Up Champion\n\nCaring together | Learning together": true,
+		signature + "\nI work flexibly and do not expect a reply outside your own hours.": true,
+		"Yes, happy to host.\nNorrie x":                                                   true,
+		"#hellomynameis Nora" + signature:                                                 true,
+		"Nora Field\nPA to Dr Marsh and Dr Iqbal\nDirect line: 01632 960120":              true,
+		"Take care,\nRevd Nora Field\nChaplain\nMon-Fri 08:00-16:00":                      true,
+		"Nora Field\nSecurity Officer\nSmall car, hand luggage":                           false,
+		"Yes, women please\nNora":                                                         false,
+		"Unable to help\nNora":                                                            false,
+		"This email is confidential.\nShe should email first.":                            false,
+		signature + strings.Repeat("Blood Sciences Level B\n", 200):                       false,
+		"This email is confidential.\nCan she email first?":                               false,
 		"Nope":                             false,
 		"Weekdays" + signature:             false,
 		"Nora Field\nWeekdays" + signature: false,
@@ -41,7 +51,7 @@ func TestSignatures(t *testing.T) {
 		"From: 25 March\nDate: only then":                       false,
 	} {
 		plan := o.preview(o.email("Accept TAG", body))
-		starts(t, plan, unclear, body)
+		starts(t, plan, map[bool]string{false: unclear, true: "For you to decide. They accept."}[signatureOnly], body)
 		expect.Equal(t, plan.Items[0].SignatureOnly(), signatureOnly, body)
 	}
 }
@@ -92,4 +102,28 @@ func TestPastedEmailsAreReadSeparately(t *testing.T) {
 	yes := pasted("Nora Field", asked, "Yes") + pasted("Leads", "Can you host a guest? TAG", quoted)
 	expect.Equal(t, o.preview(pasted("Canteen", "Pies", "")+yes).String(), "1 reply ready to save, 1 ignored.")
 	expect.Equal(t, o.preview(yes+pasted("Nora Field", "Decline TAG", "")).String(), "1 reply for you to decide.")
+}
+
+func TestEveryDoubtfulLineIsShownInOrder(t *testing.T) {
+	o := newOffice(t)
+	for body, want := range map[string]string{
+		"Yes, happy to host.\nNorrie x":                          "Yes, happy to host. / Norrie x",
+		"Nora Field\nNon Smokers\nTel: 01632 960123":             "Non Smokers",
+		"Nora Field\nVegetarian Household\nMatron\n01632 960123": "Vegetarian Household",
+		"See below\n> One week\n> Reference: REF\n> No":          "See below / One week / No",
+		"No": "No",
+	} {
+		plan := o.preview(o.email("Accept TAG", body))
+		starts(t, plan, "For you to decide.", body)
+		expect.Equal(t, plan.Items[0].Doubtful(), want)
+	}
+}
+
+func TestALineThatColleaguesShareIsTheirMotto(t *testing.T) {
+	o := newOffice(t)
+	for line, motto := range map[string]bool{"We put our patients first": true, "For the first week only": false} {
+		hers := o.email("Accept TAG", signature+line)
+		expect.Equal(t, o.preview(hers).Items[0].SignatureOnly(), false, line)
+		expect.Equal(t, o.preview(hers, strings.Replace(hers, "Nora@", "other@", 1)).Items[0].SignatureOnly(), motto, line)
+	}
 }

@@ -47,6 +47,12 @@ type typedLine struct {
 	text  string
 	apart bool // it starts a paragraph
 	legal bool // its paragraph is a disclaimer
+
+	clear     bool // every word is understood
+	courtesy  bool // it is nearly a plain answer, a closing or a name
+	named     bool // the writer signs with it
+	nameplate bool // with their full name
+	detail    bool // it is a job, an address or a phone number
 }
 
 // typed returns the lines that a person may have typed, without those that mail systems add.
@@ -76,7 +82,7 @@ func layOut(lines []string) (kept []typedLine) {
 			}
 			line += " " + lines[i+1]
 		}
-		if legal && aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !isPointed(line) {
+		if legal && aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !isPointed(line) && !particular.MatchString(line) {
 			next = typedLine{apart: true, legal: true}
 			continue
 		}
@@ -129,6 +135,7 @@ type reading struct {
 	answer   meaning  // of the lines that are clear
 	doubtful []string // the others
 	message  bool     // some of those do not look like part of a signature
+	remarks  []string // those that could be either a message or a trust's motto
 }
 
 func (r reading) says() meaning {
@@ -139,13 +146,13 @@ func (r reading) says() meaning {
 }
 
 // read classifies lines that were written to a lead. names are those that the writer might sign with.
-func read(lines []string, lead string, names ...string) (r reading) {
+func read(text []string, lead string, names ...string) (r reading) {
 	name := strings.Fields(written.Fold(strings.Join(names, " ")))
 	either := append(slices.DeleteFunc(strings.Fields(written.Fold(lead)), hasDate), name...)
-	var b block
-	closing := false // the line before was a courtesy, such as "Kind regards"
-	for i, whole := range layOut(lines) {
-		line := whole.text
+	lines := layOut(text)
+	closing, inFull := false, false // the line before was like "Kind regards"; the full name has been seen
+	for i := range lines {
+		l, line := &lines[i], lines[i].text
 		if hello := greeting.FindString(line); i == 0 && !hasHedge(hello) {
 			line = line[len(hello):]
 		}
@@ -154,37 +161,60 @@ func read(lines []string, lead string, names ...string) (r reading) {
 		if found == saysMore {
 			found, _ = readLine(line, either)
 		}
-		if found == saysMore && !b.inFull {
-			if short := shortName(line, name, closing || kisses.MatchString(whole.text)); short != "" {
+		l.clear = found != saysMore || isNameplate(line, name)
+		if !l.clear && !inFull {
+			if short := shortName(line, name, closing || kisses.MatchString(l.text)); short != "" {
 				name = append(name, short)
-				if found, named = readLine(line, name); found != saysMore || isNameplate(line, name) {
-					r.doubtful = append(r.doubtful, whole.text)
-				}
+			}
+			if found, named = readLine(line, name); found == saysMore {
+				found = readNearly(line, either)
 			}
 		}
-		switch {
-		case isNameplate(line, name):
-			r.addMessage(b)
-			b = block{signed: true, inFull: true}
-		case found == saysMore:
-			b.lines = append(b.lines, whole)
-		case found != saysNothing && r.answer != saysNothing && found != r.answer:
-			r.doubtful, r.message = append(r.doubtful, whole.text), true
-		default:
-			if r.answer = cmp.Or(r.answer, found); !b.signed {
-				r.addMessage(b)
-				b = block{signed: named}
+		l.nameplate = isNameplate(line, name)
+		l.named, l.courtesy, inFull = named || l.nameplate, found != saysMore, inFull || l.nameplate
+		l.detail = !l.clear && !l.courtesy && !l.named && isSignature(l.text)
+		if found == saysYes || found == saysNo {
+			if r.answer = cmp.Or(r.answer, found); found != r.answer {
+				l.clear, r.message = false, true
 			}
 		}
 		closing = found == saysNothing && !named && line != ""
 	}
-	r.addSignature(b)
+	r.sortLines(lines, name)
 	return r
+}
+
+// readNearly classifies a line that has one word more than a plain one, such as "Yes, happy to host" or "Warmest regards".
+func readNearly(line string, names []string) (answer meaning) {
+	var other []string
+	polite := hasAny(line, names) && lowerWords(line) == 0
+	for words := strings.Fields(written.Fold(line)); len(words) > 0; {
+		length, found := phraseAt(words)
+		switch {
+		case found == saysNo: // as in "No problem"
+			return saysMore
+		case length > 0:
+			answer = cmp.Or(answer, found)
+			polite = polite || length > 1 || found == saysNothing && words[0] != "please"
+		case !slices.Contains(names, words[0]):
+			other = append(other, words[0])
+		}
+		words = words[max(length, 1):]
+	}
+	if !polite || len(other) != 1 || hasHedge(other[0]) || isPointed(line) || hasSymbol(line) ||
+		weekday.MatchString(line) || strings.ContainsAny(line, "0123456789") {
+		return saysMore
+	}
+	return answer
+}
+
+func hasSymbol(line string) bool {
+	return strings.ContainsAny(line, "?…") || strings.ContainsFunc(line, unicode.IsSymbol) || strings.Contains(line, "..")
 }
 
 // readLine classifies one line, and reports whether it has part of the name.
 func readLine(line string, name []string) (answer meaning, named bool) {
-	if strings.ContainsFunc(line, func(r rune) bool { return r == '?' || r == '…' || unicode.IsSymbol(r) }) || strings.Contains(line, "..") {
+	if hasSymbol(line) {
 		return saysMore, false
 	}
 	for words := strings.Fields(written.Fold(line)); len(words) > 0; {
@@ -212,10 +242,7 @@ func phraseAt(words []string) (length int, says meaning) {
 	return 0, saysNothing
 }
 
-func hasHedge(text string) bool {
-	words := strings.Fields(written.Fold(text))
-	return strings.Contains(text, "?") || slices.ContainsFunc(words, func(w string) bool { return slices.Contains(hedges, w) })
-}
+func hasHedge(text string) bool { return strings.Contains(text, "?") || hasAny(text, hedges) }
 
 var organisation = regexp.MustCompile(`\([^()]*\)`)
 

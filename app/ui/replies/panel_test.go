@@ -107,9 +107,16 @@ func TestNoHalfSavedPreviewIsShown(t *testing.T) {
 func TestRepliesWithUnclearSignaturesAreSavedTogether(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nNora Field\nWard 5\nCardiology", s.request.ID.String(), s.request.Check()))
-	uitest.Wants(t, desk.Page(), "Check these words: “Cardiology”", "Nora Field: “Cardiology”")
-	uitest.Press(t, desk, "Tick 1 reply where only the signature is unclear")
+	uitest.Wants(t, desk.Page(), "Check these words: “Cardiology”", "Accepts")
+	uitest.Press(t, desk, "Tick 1 clear answer")
 	uitest.Wants(t, desk.Page(), "1 reply ready to save.")
 	uitest.Press(t, desk, "Save 1 reply")
 	expect.Equal(t, s.saved, []m.Command{s.request.Answer(true)})
+}
+
+func TestADeclineIsMarkedAmongTheClearAnswers(t *testing.T) {
+	desk, s, panel := open(t)
+	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Decline (%.10s) [%s]\n\nRevd Nora Field", s.request.ID.String(), s.request.Check()))
+	uitest.Wants(t, desk.Page(), "Tick 1 clear answer", "Declines", "Check these words: “Revd Nora Field”")
+	uitest.Lacks(t, desk.Page(), "not a plain yes or no")
 }

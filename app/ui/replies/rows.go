@@ -68,31 +68,84 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 	if p.plan.HidesText() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "", reply.HiddenText))
 	}
-	signed := slices.DeleteFunc(slices.Clone(counted.Items), func(it reply.Item) bool { return !it.SignatureOnly() })
-	if len(signed) > 0 {
-		label := "Tick " + plural.Count(len(signed), "reply", "replies") + " where only the signature is unclear"
-		parts = append(parts, xwidget.Row(0, button(xwidget.Secondary, label, func() {
-			for i := range signed {
-				p.ticked[tickOf(&signed[i])] = true
-			}
-			p.limit = max(p.limit, shown.Count(reply.ToDecide)) // nothing is ticked out of sight
-			p.show()
-		})), xwidget.NewText(xwidget.Strong, "Read these lines first. The button treats them as signatures."))
-		for i := range signed {
-			parts = append(parts, xwidget.NewText(xwidget.Body, cmp.Or(signed[i].Name, signed[i].Address)+": “"+signed[i].Doubtful()+"”"))
-		}
-	}
+	together := p.together(shown.Items)
+	shown.Items = slices.DeleteFunc(shown.Items, func(it reply.Item) bool { return it.SignatureOnly() })
 	var rows []fyne.CanvasObject
 	for i := range shown.Items[:min(len(shown.Items), p.limit)] {
 		rows = append(rows, p.rowOf(&shown.Items[i]))
 	}
 	if more := len(shown.Items) - len(rows); more > 0 {
+		for _, it := range shown.Items[len(rows):] { // no words are saved out of sight
+			if it.Outcome == reply.Ready && it.Excerpt() != "" {
+				rows = append(rows, xwidget.NewText(xwidget.Muted, it.Status()+": "+cmp.Or(it.Name, it.Address)+", “"+it.Excerpt()+"”"))
+			}
+		}
 		rows = append(rows, xwidget.Row(0, button(xwidget.Secondary, fmt.Sprintf("Show more replies (%d left)", more), func() {
 			p.limit += pageRows
 			p.show()
 		})))
 	}
-	return append(parts, xwidget.Ruled(rows...))
+	guests := 0
+	for guests < min(len(shown.Items), p.limit) && shown.Items[guests].IsArrival {
+		guests++
+	}
+	return append(parts, xwidget.Ruled(slices.Insert(rows, guests, together...)...))
+}
+
+// together lists the clear answers that have other words, all at once, so that one button can tick them.
+func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
+	var open []rowKey
+	for _, choice := range []string{"decline", "accept"} {
+		for _, it := range items {
+			if !it.SignatureOnly() || it.Choice() != choice {
+				continue
+			}
+			tick := p.tickBox(&it, cmp.Or(it.Name, it.Address))
+			tag := xwidget.NewTag(look.Info, "Accepts")
+			if choice == "decline" {
+				tag = xwidget.NewTag(look.Warning, "Declines")
+			}
+			if d, saved := p.dealt[keyOf(&it)]; saved {
+				tag = xwidget.NewTag(look.Neutral, d.status)
+				tick.Disable()
+			} else {
+				open = append(open, tickOf(&it))
+			}
+			lines := append([]fyne.CanvasObject{xwidget.Row(look.Space8, xwidget.Grow(tick), tag, p.viewButton(&it))}, wordsOf(&it)...)
+			rows = append(rows, xwidget.VBox(2, append(lines, xwidget.NewText(xwidget.Muted, it.Summary+" "+it.Reason))...))
+		}
+	}
+	if len(open) == 0 {
+		return rows
+	}
+	all := button(xwidget.Secondary, "Tick "+plural.Count(len(open), "clear answer", "clear answers"), func() {
+		for _, key := range open {
+			p.ticked[key] = true
+		}
+		p.show()
+	})
+	advice := xwidget.NewText(xwidget.Body, "These replies have a clear answer and other words, such as a signature. "+
+		"Read the words in bold, and untick any reply that adds a condition.")
+	return slices.Insert(rows, 0, fyne.CanvasObject(xwidget.VBox(look.Space8, advice, xwidget.Row(0, all))))
+}
+
+func wordsOf(it *reply.Item) (lines []fyne.CanvasObject) {
+	if words := it.Excerpt(); words != "" && words != it.Doubtful() {
+		lines = append(lines, xwidget.NewText(xwidget.Body, "They wrote: “"+words+"”"))
+	}
+	if words := it.Doubtful(); words != "" {
+		lines = append(lines, xwidget.NewText(xwidget.Strong, "Check these words: “"+words+"”"))
+	}
+	return lines
+}
+
+func (p *Panel) tickBox(it *reply.Item, label string) *xwidget.CheckBox {
+	tick := xwidget.NewCheckBox(label, func(on bool) {
+		p.ticked[tickOf(it)] = on
+		p.countToSave()
+	})
+	tick.SetChecked(p.ticked[tickOf(it)])
+	return tick
 }
 
 // maxProblems limits the banners, since a folder can have the same problem many times.
@@ -113,12 +166,7 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 	if it.Outcome == reply.ToDecide {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, "Subject: "+it.Subject))
 	}
-	if words := it.Excerpt(); words != "" {
-		lines = append(lines, xwidget.NewText(xwidget.Body, "They wrote: “"+words+"”"))
-	}
-	if words := it.Doubtful(); words != "" && words != it.Excerpt() && it.Outcome == reply.ToDecide {
-		lines = append(lines, xwidget.NewText(xwidget.Strong, "Check these words: “"+words+"”"))
-	}
+	lines = append(lines, wordsOf(it)...)
 	if it.Reason != "" {
 		lines = append(lines, xwidget.NewText(xwidget.Muted, it.Reason))
 	}
@@ -141,12 +189,7 @@ func (p *Panel) actions(it *reply.Item, decided bool) (all []fyne.CanvasObject) 
 		}
 	}
 	if choice := it.Choice(); choice != "" {
-		tick := xwidget.NewCheckBox("Tick to "+choice, func(on bool) {
-			p.ticked[tickOf(it)] = on
-			p.countToSave()
-		})
-		tick.SetChecked(p.ticked[tickOf(it)])
-		all = append(all, tick)
+		all = append(all, p.tickBox(it, "Tick to "+choice))
 	}
 	if n := it.Request; n != nil {
 		all = append(all,
@@ -166,13 +209,17 @@ func (p *Panel) actions(it *reply.Item, decided bool) (all []fyne.CanvasObject) 
 			b.Disable()
 		}
 	}
+	return append(all, p.viewButton(it))
+}
+
+func (p *Panel) viewButton(it *reply.Item) fyne.CanvasObject {
 	page := ui.ToID(ui.PageWelcome, it.About)
 	if it.IsBooking {
 		page.Page = ui.PageBooking
 	} else if it.IsArrival {
 		page.Page = ui.PageArrival
 	}
-	return append(all, button(xwidget.Quiet, "View details", func() { p.desk.Go(page) }))
+	return button(xwidget.Quiet, "View details", func() { p.desk.Go(page) })
 }
 
 func button(kind xwidget.ButtonKind, label string, pressed func()) fyne.CanvasObject {

@@ -52,6 +52,9 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 	if err == nil && given.MailDomains != "" {
 		_, err = s.Do(context.WithoutCancel(ctx), marketplace.SetMailDomains{Domains: given.MailDomains})
 	}
+	if err == nil {
+		_, err = s.Do(context.WithoutCancel(ctx), marketplace.ChooseSteps{Short: true})
+	}
 	return errors.Join(err, s.Close())
 }
 

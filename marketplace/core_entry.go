@@ -423,6 +423,7 @@ var kinds = func() map[string]kind {
 	add(of[PartsErased](AggregateErasure, true))
 	add(of[WordsSet](AggregateStatement, true))
 	add(of[JourneySet](AggregateStatement, true))
+	add(of[StepsChosen](AggregateStatement, true))
 	add(of[DirectorySet](AggregateStatement, true))
 	add(of[ListImported](AggregateStatement, true))
 	add(of[StayImported](AggregateStatement, true))

@@ -112,6 +112,20 @@ func (f *JourneySet) valid(written Date) bool {
 	return f.From.Valid() && f.From > written && len(f.Steps) <= maxTemplateSteps
 }
 
+// StepsChosen is a statement that the whole system tracks the short or the full list of built-in steps.
+type StepsChosen struct {
+	Short bool `cbor:"1,keyasint,omitzero"`
+}
+
+// Kind implements [Fact].
+func (StepsChosen) Kind() string { return "journey.chosen" }
+
+// Version implements [Fact].
+func (StepsChosen) Version() uint { return 1 }
+
+func (f *StepsChosen) owner() string   { return "" }
+func (f *StepsChosen) valid(Date) bool { return true }
+
 // NoticeKey identifies one thing that a person is told once. Package notice defines the kinds and causes.
 type NoticeKey struct {
 	Person   ID       `cbor:"1,keyasint,omitzero"` // zero for a host who is not a member

@@ -72,6 +72,8 @@ type JourneyStep struct {
 	Private bool     // its ticks are sealed
 	Helper  string   // the kind of offer that helps with it
 	Why     string
+
+	Optional bool // not on the short list that the system chose: see [ChooseSteps]
 }
 
 // Check reports the first thing that is wrong with the step.
@@ -137,6 +139,8 @@ type PlannedStep struct {
 	Changed string // what is different since it was passed on: "lands on 3 March 2027, not 1 March 2027"
 	Turn    ID     // who is responsible; zero is any lead
 	Chased  Date   // the day from which reminders count; zero where there are none
+
+	Untracked bool // optional and not taken up for this person, so it is not counted and has no reminders
 }
 
 // Answered reports whether the step is done or not needed.
@@ -157,6 +161,8 @@ func (s *PlannedStep) Note(today Date) string {
 	case s.Status == StatusNotNeeded:
 		note = "Not needed"
 	case s.Status == StatusDone:
+	case s.Untracked:
+		return "Optional"
 	case s.Changed != "":
 		return "Send an update: " + s.Changed
 	case s.Due.IsZero():
@@ -278,6 +284,7 @@ type Journey struct {
 	Contact  Contact
 	Tries    Tries            // to phone them
 	Messages []ArrivalMessage // that they sent by email, as far as the reader can open them
+	Short    bool             // see [Template.IsShort]
 	Begun    bool             // somebody has written something of it
 	Stopped  bool             // the arrival is closed, or long ago
 	MayTick  bool             // the reader is a lead of theirs, a coordinator or the pastoral person
@@ -320,7 +327,7 @@ type Progress struct{ All, Done, NotNeeded, Late int }
 func (j *Journey) Progress(phase Phase) (p Progress) {
 	for i := range j.Steps {
 		switch s := &j.Steps[i]; {
-		case s.Phase != phase:
+		case s.Phase != phase || s.Untracked:
 			continue
 		case s.Status == StatusDone:
 			p.Done++
@@ -338,7 +345,7 @@ func (j *Journey) Progress(phase Phase) (p Progress) {
 func (j *Journey) Pressing() Phase {
 	phase, first := Phases[0], MaxDate
 	for i := range j.Steps {
-		if s := &j.Steps[i]; !s.Answered() && (!s.Chased.IsZero() || s.Due >= j.Today) && s.Due < first {
+		if s := &j.Steps[i]; !s.Answered() && !s.Untracked && (!s.Chased.IsZero() || s.Due >= j.Today) && s.Due < first {
 			phase, first = s.Phase, s.Due
 		}
 	}

@@ -21,6 +21,9 @@ func randomJourney(r *rand.Rand, day Date) (in JourneyInput, sets []Statement) {
 		System: &System{}, Reader: Actor{Org: "RXX", Roles: RoleLead}, Now: startOf(day), Arrival: a, Template: BuiltinTemplate(),
 		Open: func(Ref) (map[Field]string, error) { return fields, nil },
 	}
+	if r.IntN(3) == 0 {
+		copy(in.Template, shortSteps())
+	}
 	step := func() *JourneyStep { return &in.Template[r.IntN(len(in.Template))] }
 	for range r.IntN(3) {
 		s := step()

@@ -60,7 +60,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	a, today := in.Arrival, in.Now.Date()
 	p := planner{in: in, log: &a.journey, landing: a.Facts.At.Date(), facts: a.Facts, Journey: Journey{
 		Arrival: a.ID, Org: a.Facts.Org, Lands: a.Facts.At, Today: today, Home: a.journey.home, Days: map[string]Date{}, Begun: a.JourneyBegun(),
-		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, wanted: a.Facts.Wanted(),
+		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, wanted: a.Facts.Wanted(), Short: in.Template.IsShort(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.actsFor(in.Reader, a.Facts.Org, today),
 	}}
 	p.Confidant = p.MayTick && (in.System.IsLeadAt(in.Reader, a.Facts.Org, today) || in.Reader.Person == a.Pastoral())
@@ -328,7 +328,8 @@ func (p *planner) applies(s *JourneyStep) bool {
 
 // answer works out whether a step is answered, by what Settle knows or by a tick.
 func (p *planner) answer(step *JourneyStep) PlannedStep {
-	s, t := PlannedStep{JourneyStep: *step, Status: StatusOpen}, p.tick(step.Key)
+	s, t := PlannedStep{JourneyStep: *step, Status: StatusOpen, Untracked: !p.tracks(step)}, p.tick(step.Key)
+	s.Floor = s.Floor && !s.Untracked
 	ticked := t.fact.State == StepDone || t.fact.State == StepNotNeeded
 	if gap := stepGaps[s.Key]; gap != 0 && !p.in.Arrival.ArrangedFor(gap) {
 		ticked = false // it lapsed with the landing, or was taken back
@@ -377,6 +378,8 @@ func (p *planner) knownDone(s *JourneyStep) bool {
 	switch s.Key {
 	case "questionnaire":
 		return p.Answers.Given
+	case "checkin_1":
+		return p.Short && p.wasReached()
 	case "bed_booked":
 		return len(p.beds) > 0
 	case "bed_confirmed": // which includes sending the address
@@ -438,7 +441,7 @@ func (p *planner) schedule(s *PlannedStep) {
 		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
 	}
 	s.Turn = p.TurnOf(s.Who)
-	if s.Answered() || s.Due.IsZero() || p.Stopped || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
+	if s.Answered() || s.Untracked || s.Due.IsZero() || p.Stopped || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
 		return
 	}
 	switch {
@@ -460,6 +463,10 @@ func (p *planner) lastUseful(s *PlannedStep) Date {
 	switch s.Key {
 	case "pack_sent", "pickup_arranged", "met", "peers", "evisa":
 		return p.landing
+	case "welcome_call":
+		if p.Short { // the first day's call takes its place
+			return p.landing
+		}
 	case "manager_ready":
 		return cmp.Or(p.start(), p.landing+assumedStart)
 	case "bed_booked", "bed_confirmed":

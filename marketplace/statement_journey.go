@@ -18,7 +18,7 @@ func (s JourneyStep) rule() StepRule {
 
 // Equal reports whether two steps agree in all that a trust can edit.
 func (s JourneyStep) Equal(o JourneyStep) bool {
-	return s.Title == o.Title && reflect.DeepEqual(s.rule(), o.rule())
+	return s.Title == o.Title && s.Optional == o.Optional && reflect.DeepEqual(s.rule(), o.rule())
 }
 
 // InTemplate returns "floor", "on" or "off".
@@ -100,7 +100,7 @@ func (t Template) ChangesTo(next Template) (lines []string) {
 	for _, s := range next {
 		switch was := t.Step(s.Key); {
 		case s.Off || s.Equal(was):
-		case was.Key == "" || was.Off:
+		case was.Key == "" || was.Off || was.Optional && !s.Optional:
 			lines = append(lines, "Added: "+s.Title+", due "+next.When(s))
 		case was.From != s.From || was.Days != s.Days:
 			lines = append(lines, "Moved: "+s.Title+", now due "+next.When(s))
@@ -125,9 +125,9 @@ type Steps struct {
 	From     Date     // of those changes; zero without any
 }
 
-// StepsOf works out the steps from the statements of kind journey.set. [MaxDate] gives the newest.
+// StepsOf works out the steps from the statements of kinds journey.set and journey.chosen. [MaxDate] gives the newest.
 func StepsOf(sys *System, all []Statement, org string, lands Date) Steps {
-	s := Steps{Org: org, Base: builtinSteps()}
+	s := Steps{Org: org, Base: chosenSteps(all)}
 	if org != "" {
 		s.Base = StepsOf(sys, all, "", lands).Template
 	}
@@ -168,6 +168,7 @@ func (s Steps) bounded(step JourneyStep) JourneyStep {
 		step.Private = base.Private // the coordinator counts the floor
 		step.Off, step.Groups, step.If, step.Days = false, base.Groups, base.If, min(step.Days, base.Days+FloorSlack)
 	}
+	step.Optional = step.Optional && step.Equal(base) // a trust tracks any step that it has changed
 	return step
 }
 
@@ -176,7 +177,7 @@ func (s Steps) bounded(step JourneyStep) JourneyStep {
 func (s Steps) Revised(edited Template) (Template, error) {
 	next := slices.Clone(s.Base)
 	for i := range next {
-		next[i].Off = !next[i].Floor
+		next[i].Off, next[i].Optional = !next[i].Floor, next[i].Optional && next[i].Floor
 	}
 	for i, step := range edited {
 		step.Title = strings.Join(strings.Fields(step.Title), " ")
@@ -235,6 +236,13 @@ func (c SetJourney) Decide(v View) ([]Draft, error) {
 	}
 	if !fact.valid(today) {
 		return nil, Errorf(Invalid, "You cannot change the steps for people who have already landed. Choose %s or a later date.", (today + 1).Long()).On("date")
+	}
+	if sv, ok := ViewAs[StatementView](v); ok {
+		chosen, err := sv.Statements(StepsChosen{}.Kind())
+		if err != nil {
+			return nil, err
+		}
+		all = slices.Concat(all, chosen)
 	}
 	newest := StepsOf(v.System(), all, c.Org, MaxDate)
 	next, err := newest.Revised(c.Steps)

@@ -160,6 +160,8 @@ type journeyStepOut struct {
 	On      marketplace.Date       `json:"on,omitzero"`
 	By      string                 `json:"by,omitempty"`
 	Changed string                 `json:"changed,omitempty"`
+
+	Optional bool `json:"optional,omitempty"`
 }
 
 // Run shows them.
@@ -172,11 +174,11 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 	out := journeyOut{idText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, triesOf(j.Tries)}
 	var rows [][]string
 	for _, s := range j.Steps {
-		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed}
+		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed, s.Untracked}
 		if s.Due.IsZero() {
 			step.Due = nil
 		}
-		if out.Steps = append(out.Steps, step); key == "" || key == s.Key {
+		if out.Steps = append(out.Steps, step); key == "" && !s.Untracked || key == s.Key {
 			rows = append(rows, []string{s.Phase.Label(), s.Key, yes(s.Floor), s.Who, s.Note(j.Today), s.Title})
 		}
 	}

@@ -197,6 +197,7 @@ func (c *wordsCmd) Run(e *env) error {
 // templateCmd shows, exports or replaces an organisation's steps.
 type templateCmd struct {
 	ownerFlag
+	List   string           `placeholder:"short|full" enum:",short,full" default:"" help:"Track the short or the full list of steps, for everyone at every trust. Only a coordinator can choose this."`
 	Export string           `placeholder:"FILE" type:"path" help:"Save the steps as a CSV file, or as a workbook if the name ends in .xlsx."`
 	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the journey steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
 	From   marketplace.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. The date must be tomorrow or later."`
@@ -214,11 +215,18 @@ type templateStepOut struct {
 	In      string            `json:"in_template"`
 	Floor   bool              `json:"floor"`
 	Private bool              `json:"private"`
+
+	Optional bool `json:"optional,omitempty"`
 }
 
 // Run imports first, and then exports or lists what holds.
 func (c *templateCmd) Run(e *env) error {
 	return c.with(e, func(s *sqlite.Store, org string) error {
+		if c.List != "" {
+			if _, err := e.do(s, marketplace.ChooseSteps{Short: c.List == "short"}); err != nil {
+				return err
+			}
+		}
 		before, err := s.Steps(e.ctx, org)
 		if err == nil && c.Import != "" {
 			err = c.replace(e, s, before)
@@ -257,8 +265,12 @@ func (c *templateCmd) answer(e *env, steps marketplace.Steps, changes []string) 
 	var all []templateStepOut
 	var rows [][]string
 	for _, s := range steps.Template {
-		all = append(all, templateStepOut{s.Key, s.Title, s.Phase, s.Who, list(s.Groups), s.If, s.From, s.Days, s.InTemplate(), s.Floor, s.Private})
-		rows = append(rows, []string{s.Key, s.InTemplate(), steps.Template.When(s), s.Who, s.Title})
+		all = append(all, templateStepOut{s.Key, s.Title, s.Phase, s.Who, list(s.Groups), s.If, s.From, s.Days, s.InTemplate(), s.Floor, s.Private, s.Optional})
+		included := s.InTemplate()
+		if s.Optional {
+			included = "optional"
+		}
+		rows = append(rows, []string{s.Key, included, steps.Template.When(s), s.Who, s.Title})
 	}
 	return e.answer(struct {
 		Org     string            `json:"org"`

@@ -44,11 +44,15 @@ const CoverNote = "Percentages are based on the support recorded in Settle and a
 // Cells without a figure.
 var (
 	notDue     = report.Text("Not due for anyone")
+	notTracked = report.Text("Not tracked")
 	notOffered = report.Text("–")
 )
 
 // Share is how many of the people who were due some support received it.
-type Share struct{ due, received int }
+type Share struct {
+	due, received int
+	optional      bool // for somebody, who is not counted
+}
 
 // Percent returns the share to the nearest 10%. It is not shown if nobody was due, or either count is small.
 //
@@ -69,6 +73,8 @@ func (s Share) Percent() (percent int, orMore, shown bool) {
 func (s Share) Cell() report.Cell {
 	percent, orMore, shown := s.Percent()
 	switch {
+	case s.due == 0 && s.optional:
+		return notTracked
 	case s.due == 0:
 		return notDue
 	case !shown:
@@ -129,6 +135,10 @@ func (c *Cover) countJourney(j *marketplace.Journey) {
 		step := &j.Steps[i]
 		share := c.shares[orgStep{org, step.Key}]
 		switch {
+		case step.Optional && step.Key != "bed_booked": // nobody was asked to record it, but Settle sees bookings
+			share.optional = true
+			c.shares[orgStep{org, step.Key}] = share
+			continue
 		case step.Status == marketplace.StatusDone:
 			share.received++
 		case step.Answered(), step.Due.IsZero(), step.Due >= c.p.Today:

@@ -19,7 +19,7 @@ func TestShareCountsOnlyPeopleWhoWereDue(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, c.Arrivals("A").String(), "20")
 	expect.Equal(t, c.Share("A", "pickup_arranged").Cell().String(), "70%")
-	for share, want := range map[Share]string{{}: "Not due for anyone", {7, 0}: "*", {40, 7}: "*", {40, 0}: "0%", {300, 8}: "Under 5%", {10, 9}: "85% or more"} {
+	for share, want := range map[Share]string{{}: "Not due for anyone", {due: 7, received: 0}: "*", {due: 40, received: 7}: "*", {due: 40, received: 0}: "0%", {due: 300, received: 8}: "Under 5%", {due: 10, received: 9}: "85% or more"} {
 		expect.Equal(t, share.Cell().String(), want, share)
 	}
 }
@@ -29,7 +29,7 @@ func TestNoShareRevealsASmallCount(t *testing.T) {
 	for due := range 203 {
 		for received := range due + 1 {
 			for what, n := range map[string]int{"received": received, "missed": due - received} {
-				printed := fmt.Sprintln(what, Share{due, received}.Cell(), "of", publishCount(due))
+				printed := fmt.Sprintln(what, Share{due: due, received: received}.Cell(), "of", publishCount(due))
 				if possible[printed] == nil {
 					possible[printed] = map[int]bool{}
 				}

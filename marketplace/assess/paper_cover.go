@@ -17,7 +17,7 @@ func (b *paper) supportTopic() topic {
 	}
 	var shown bool
 	if support.why, shown = omissionOf(arrivals...); shown {
-		support.sections, support.notes = withoutRowsOf(notDue, b.cover.supportSections()), []string{CoverNote}
+		support.sections, support.notes = withoutRowsOf(notTracked, withoutRowsOf(notDue, b.cover.supportSections())), []string{CoverNote}
 	}
 	return support
 }

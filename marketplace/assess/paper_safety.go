@@ -103,10 +103,10 @@ func feltSafe(f safety.Figures) report.Cell {
 	case unsafe == 0:
 		return report.Percent(100)
 	case !isSmall(unsafe):
-		if percent, _, _ := (Share{f.Guests, f.FeltSafe}).Percent(); percent == 100 { // which would say that nobody felt unsafe
+		if percent, _, _ := (Share{due: f.Guests, received: f.FeltSafe}).Percent(); percent == 100 { // which would say that nobody felt unsafe
 			return report.Text("95% or more")
 		}
-		return Share{f.Guests, f.FeltSafe}.Cell()
+		return Share{due: f.Guests, received: f.FeltSafe}.Cell()
 	}
 	fewest := spanOf(publishCount(f.Guests)).low
 	safe := fewest - spanOf(marketplace.FigureWithheld).high

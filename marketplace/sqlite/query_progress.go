@@ -75,6 +75,7 @@ func withoutPerson(j *marketplace.Journey) marketplace.Journey {
 	for i := range j.Steps {
 		step := &counted.Steps[i]
 		step.Key, step.Status, step.Due = j.Steps[i].Key, j.Steps[i].Status, j.Steps[i].Due
+		step.Optional = j.Steps[i].Optional
 	}
 	return counted
 }

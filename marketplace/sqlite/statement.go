@@ -78,11 +78,17 @@ func (s *Store) Steps(ctx context.Context, org string) (steps marketplace.Steps,
 	return steps, err
 }
 
-// journeySets reads the statements of kind journey.set once a query.
-func (a *asking) journeySets(ctx context.Context) (_ []marketplace.Statement, err error) {
-	if a.journeys == nil {
-		a.journeys, err = a.s.statements(ctx, a.querier, marketplace.JourneySet{}.Kind())
+// journeySets reads the statements that decide the steps, once a query.
+func (a *asking) journeySets(ctx context.Context) ([]marketplace.Statement, error) {
+	if a.journeys != nil {
+		return a.journeys, nil
 	}
+	sets, err := a.s.statements(ctx, a.querier, marketplace.JourneySet{}.Kind())
+	if err != nil {
+		return nil, err
+	}
+	chosen, err := a.s.statements(ctx, a.querier, marketplace.StepsChosen{}.Kind())
+	a.journeys = append(sets, chosen...)
 	return a.journeys, err
 }
 

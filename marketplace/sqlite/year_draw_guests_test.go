@@ -220,6 +220,7 @@ var helpDraws = []commandDraw{
 		}
 		return c
 	}),
+	draw(func(s *scene) m.ChooseSteps { return m.ChooseSteps{Short: anyOf(s.week, true, true, false)} }),
 	draw(func(s *scene) m.SetMailDomains {
 		return m.SetMailDomains{Domains: anyOf(s.week, "example.org", "example.org nhs.net", "")}
 	}).repeated(3),

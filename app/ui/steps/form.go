@@ -51,12 +51,12 @@ func choice[S ~string](none string, words []S, chosen S, label func(string) stri
 
 // form edits one step.
 type form struct {
-	step                              marketplace.JourneyStep
-	title                             *xwidget.TextField
-	days                              *xwidget.NumberField
-	side, from, who, phase, condition *xwidget.Select
-	groups                            *xwidget.CheckGroup
-	included, private, floor          *xwidget.CheckBox
+	step                               marketplace.JourneyStep
+	title                              *xwidget.TextField
+	days                               *xwidget.NumberField
+	side, from, who, phase, condition  *xwidget.Select
+	groups                             *xwidget.CheckGroup
+	included, optional, private, floor *xwidget.CheckBox
 }
 
 func (s *screen) newForm(step marketplace.JourneyStep) *form {
@@ -80,6 +80,8 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 		condition: choice("Always", marketplace.StepConditions, step.If, label), groups: xwidget.NewCheckGroup(groups, true, nil),
 		included: xwidget.NewCheckBox("Include this step in the journey", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
 	}
+	f.optional = xwidget.NewCheckBox("Optional", nil)
+	f.optional.SetChecked(step.Optional)
 	f.title.MaxLength = marketplace.MaxLine
 	f.title.SetText(step.Title)
 	f.days.SetValue(max(step.Days, -step.Days))
@@ -94,6 +96,7 @@ func (f *form) read() (step marketplace.JourneyStep, err error) {
 	step = f.step
 	step.Title, step.From, step.Who, step.If, step.Groups = f.title.Text(), f.from.Value(), f.who.Value(), f.condition.Value(), f.groups.Values()
 	step.Off, step.Private, step.Floor = !f.included.Checked, f.private.Checked, f.floor.Checked
+	step.Optional = f.optional.Checked
 	if step.Days, err = f.days.Value(); f.side.Value() == "before" {
 		step.Days = -step.Days
 	}
@@ -106,10 +109,11 @@ func (s *screen) edit(step marketplace.JourneyStep) {
 	f, base := s.newForm(step), s.saved.Base.Step(step.Key)
 	title, days := xwidget.NewField("What needs to be done?", step.Why, f.title), xwidget.NewField("Number of days", "", f.days)
 	f.included.Hidden, f.private.Hidden, f.floor.Hidden = base.Floor, base.Floor || base.Private, base.Floor || s.saved.Org != ""
+	f.optional.Hidden = !base.Optional
 	content := xwidget.VBox(look.Space16, title,
 		xwidget.Columns(3, 130, look.Space16, days, xwidget.NewField("Before or after", "", f.side), xwidget.NewField("Counted from", "", f.from)),
 		xwidget.Columns(2, 130, look.Space16, xwidget.NewField("Who is responsible?", "", f.who), xwidget.NewField("Phase", "", f.phase)),
-		xwidget.Flow(look.Space16, f.included, f.private, f.floor))
+		xwidget.Flow(look.Space16, f.included, f.optional, f.private, f.floor))
 	if !base.Floor {
 		content.Objects = append(content.Objects, xwidget.NewField("When does this step apply?", "", f.condition), xwidget.NewField("Which staff groups is it for?", "Leave all the boxes unticked to include all staff.", f.groups))
 	}

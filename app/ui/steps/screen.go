@@ -6,6 +6,7 @@ import (
 	"context"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -40,6 +41,7 @@ type screen struct {
 	fromField      *xwidget.Field
 	grid           *xwidget.Grid
 	owner, pending *fyne.Container
+	length         *xwidget.Select
 	page           fyne.CanvasObject
 }
 
@@ -69,10 +71,19 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(row int) { s.edit(s.rows[row]) }
 	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No steps match your search", "Try different words, or add a step.", nil)
 	s.owner, s.pending = xwidget.Stack(), xwidget.Stack()
+	s.length = xwidget.NewSelect("", []xwidget.Option{{Value: "true", Label: "Short list"}, {Value: "false", Label: "Full list"}}, s.chooseList)
+	fields := []fyne.CanvasObject{s.owner, xwidget.NewField("Find a step", "", s.search)}
+	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		fields = append(fields, xwidget.NewField("Steps that all trusts track", "", s.length))
+	}
 	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.pending,
-		xwidget.Columns(2, 240, look.PageGap, s.owner, xwidget.NewField("Find a step", "", s.search)))
+		xwidget.Columns(len(fields), 200, look.PageGap, fields...))
 	s.load()
 	return s.page
+}
+
+func (s *screen) chooseList(o xwidget.Option) {
+	s.desk.Act(marketplace.ChooseSteps{Short: o.Value == "true"}, "All trusts now use the "+strings.ToLower(o.Label)+".", nil)
 }
 
 func (s *screen) tomorrow() marketplace.Date { return marketplace.DateOf(s.desk.Now()) + 1 }
@@ -89,6 +100,8 @@ func (s *screen) columns() []xwidget.Column[marketplace.JourneyStep] {
 				return xwidget.TagCell(look.Warning, "Not saved")
 			case r.Off:
 				return xwidget.TagCell(look.Neutral, "Not used")
+			case r.Optional:
+				return xwidget.TagCell(look.Neutral, "Optional")
 			case r.Floor:
 				return xwidget.TagCell(look.Info, "Required")
 			case !r.Equal(s.saved.Base.Step(r.Key)):
@@ -159,11 +172,12 @@ func (s *screen) notice(o ...fyne.CanvasObject) {
 }
 
 func (s *screen) show() {
-	subtitle := "These steps cover the time from the job offer to 6 months after arrival. Select a step to change it."
+	subtitle := "Select a step to change it."
 	if !s.saved.From.IsZero() {
-		subtitle = "These steps apply to people who arrive on or after " + s.saved.From.Long() + ". Select a step to change it."
+		subtitle = "These steps apply to people who arrive on or after " + s.saved.From.Long() + "."
 	}
 	s.header.SetTitle(title, subtitle)
+	s.length.SetValue(strconv.FormatBool(s.saved.Base.IsShort()))
 	s.list()
 	changes := s.saved.Template.ChangesTo(s.draft)
 	if changes == nil {
@@ -186,6 +200,9 @@ func (s *screen) list() {
 	})
 	order := func(r marketplace.JourneyStep) int {
 		if r.Off {
+			return len(marketplace.Phases) + 1
+		}
+		if r.Optional {
 			return len(marketplace.Phases)
 		}
 		return slices.Index(marketplace.Phases, r.Phase)
@@ -250,6 +267,9 @@ func (s *screen) read(path string) {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
+		{Heading: "The short and full lists", Body: "The short list has about 12 steps for each person. The other steps are " +
+			"optional, so nobody is reminded about them. A coordinator can change the list for everyone at any time. " +
+			"To track one optional step, select it and untick “Optional”."},
 		{Heading: "When changes apply", Body: "Changes apply to people who arrive on or after the date you select. " +
 			"The earliest date you can select is tomorrow. Anyone who arrives before your chosen date keeps their current " +
 			"steps. If you change when a completed step is due, it stays marked as done."},

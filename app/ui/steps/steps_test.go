@@ -58,3 +58,13 @@ func TestAnImportIsShownBeforeItIsSaved(t *testing.T) {
 	uitest.Press(t, d, "Discard changes")
 	expect.Equal(t, s.(ui.Leaver).Leave(), "")
 }
+
+func TestACoordinatorChangesTheListWithOneChoice(t *testing.T) {
+	d := uitest.New(t)
+	d.Person.Roles = marketplace.RoleCoordinator
+	d.Put(steps.New(d, &fake{marketplace.BuiltinTemplate()}, ui.To(ui.PageSteps)))
+	expect.Len(t, d.Done, 0)
+	list := uitest.Find(d.Page(), func(s *xwidget.Select) bool { return s.Value() == "false" })
+	list.OnChanged(xwidget.Option{Value: "true"})
+	expect.Equal(t, d.Done, []marketplace.Command{marketplace.ChooseSteps{Short: true}})
+}

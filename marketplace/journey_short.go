@@ -1,0 +1,75 @@
+package marketplace
+
+import (
+	"slices"
+	"sync"
+)
+
+// shortList is the built-in steps that the short list tracks. The others stay in each plan as optional steps, so packs
+// keep their advice and no tick is lost when the list changes.
+var shortList = slices.Concat(
+	// Settle sees these for itself.
+	[]string{"named_pastoral", "bed_confirmed", "pickup_arranged", "buddy_named", "right_to_rent", "next_home", "guarantor"},
+	[]string{"welcome_call", StepPack, "checkin_1", "induction", "guardian_met", "checkin_28"},
+	// A visa or a registration depends on these.
+	[]string{"osce_sat", "osce_passed", "msw_plan", "refugee_case"},
+	[]string{"supervisor_named", "supervisor_met", "shadowing", "img_guide"}, inductionParts,
+)
+
+var shortSteps = sync.OnceValue(func() Template {
+	t := BuiltinTemplate()
+	for i := range t {
+		t[i].Optional = !t[i].Off && !slices.Contains(shortList, t[i].Key)
+	}
+	return t
+})
+
+// IsShort reports whether the template is based on the short list.
+func (t Template) IsShort() bool {
+	for i := range t {
+		if t[i].Optional {
+			return true
+		}
+	}
+	return false
+}
+
+// chosenSteps returns the built-in steps as the system last chose them. Without a choice it has the full list.
+func chosenSteps(all []Statement) Template {
+	for _, s := range slices.Backward(all) {
+		if f, ok := s.Fact.(*StepsChosen); ok && f.Short {
+			return shortSteps()
+		} else if ok {
+			break
+		}
+	}
+	return builtinSteps()
+}
+
+// ChooseSteps chooses the short or the full list of steps for the whole system. It applies to every arrival at once.
+type ChooseSteps struct{ Short bool }
+
+// Decide implements [Command].
+func (c ChooseSteps) Decide(v View) ([]Draft, error) {
+	fact := &StepsChosen{Short: c.Short}
+	all, err := statementsFor(v, fact)
+	if err != nil || chosenSteps(all).IsShort() == c.Short {
+		return nil, err
+	}
+	return statementDraft(fact, ""), nil
+}
+
+// tracks reports whether a step counts for this person. An optional one does once somebody records it or asks for its help.
+func (p *planner) tracks(s *JourneyStep) bool {
+	if !s.Optional {
+		return true
+	}
+	return p.tick(s.Key).fact.State != StepOpen || s.Key == "named_lead" && !p.knownDone(s) ||
+		s.Helper != "" && slices.Contains(p.Answers.Help(), s.Helper)
+}
+
+// wasReached reports whether a buddy's contact or a later catch-up shows that somebody has spoken to the newcomer here.
+func (p *planner) wasReached() bool {
+	return max(p.doneOn("checkin_7"), p.doneOn("checkin_28")) >= p.landing ||
+		slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool { return h.Kind == OfferBuddy && h.Heard > p.landing })
+}

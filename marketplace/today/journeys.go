@@ -22,11 +22,16 @@ func (r *reader) findJourneyTasks() {
 			continue
 		}
 		standsIn := r.responsibleFor(j.Org)
-		if steps := j.DueFor(r.me.Person, standsIn); j.Begun && len(steps) > 0 {
-			due = append(due, r.stepsTask(j.Journey, steps))
+		var steps []*marketplace.PlannedStep
+		if j.Begun {
+			steps = j.DueFor(r.me.Person, standsIn)
 		}
-		if turn := j.TurnOf("pastoral"); turn == r.me.Person || turn.IsZero() && standsIn {
-			r.findSilence(j.Journey)
+		turn := j.TurnOf("pastoral")
+		if (turn == r.me.Person || turn.IsZero() && standsIn) && r.findSilence(j.Journey, steps) && j.Short {
+			continue // one call covers both
+		}
+		if len(steps) > 0 {
+			due = append(due, r.stepsTask(j.Journey, steps))
 		}
 	}
 	if more := len(due) - fewJourneys; more > 1 && !r.every {
@@ -40,19 +45,25 @@ func (r *reader) findJourneyTasks() {
 	r.tasks = append(r.tasks, due...)
 }
 
-func (r *reader) findSilence(j *marketplace.Journey) {
-	for _, l := range j.StayLacks() {
-		if l.Want != marketplace.WantContact {
-			continue
-		}
-		r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival}, func() text {
-			return text{
-				title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
-				detail: sentences("Phone them or check with their buddy.", j.Tries.Words(j.Today)),
-				ways:   []marketplace.Way{l.Way, marketplace.SeeJourney(j.Arrival), j.NoAnswerWays()[0]},
-			}
-		})
+// findSilence reports whether nobody has heard from someone. On the short list, its task also counts their steps that are due.
+func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
+	lacks := j.StayLacks()
+	i := slices.IndexFunc(lacks, func(l marketplace.Lack) bool { return l.Want == marketplace.WantContact })
+	if i < 0 {
+		return false
 	}
+	r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival}, func() text {
+		t := text{
+			title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
+			detail: sentences("Phone them or check with their buddy.", j.Tries.Words(j.Today)),
+			ways:   []marketplace.Way{lacks[i].Way, marketplace.SeeJourney(j.Arrival), j.NoAnswerWays()[0]},
+		}
+		if j.Short && len(due) > 0 {
+			t.also = plural.Count(len(due), "journey step is", "journey steps are") + " also due."
+		}
+		return t
+	})
+	return true
 }
 
 // stepsTask names one of the steps that are due: one whose details have changed, else a required one, else the oldest.

@@ -16,6 +16,9 @@ const (
 	danger    urgency = iota + 1 // not in the table: a safety incident that nobody is dealing with
 	emergency                    // always for today
 	tonight                      // not in the table: about someone who lands, or has lost their bed, tonight
+	noBedNow                     // not in the table: someone who landed in the last week has no bed
+	noBedSoon                    // not in the table: someone who lands within a week has no bed
+	noBedLong                    // not in the table: someone landed earlier, and may be housed outside Settle
 	dueToday                     // not in the table: a setback or deadline whose time has come
 	warning                      // about security, lost work or an unread message; always for today
 	setback                      // needs a new plan, however far off

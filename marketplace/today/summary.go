@@ -74,21 +74,31 @@ func (r *reader) rankTasks(tasks []task) {
 			u = danger
 		case t.urgent, timed && landing[t.arrival]:
 			u = tonight
+		case t.bedless && t.due.Date() < r.today-settledDays:
+			u = noBedLong
+		case t.bedless && t.due < r.now:
+			u = noBedNow
+		case t.bedless && t.due.Date() < r.today+escalationDays: // hosts need days to answer
+			u = noBedSoon
 		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
 		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
 			u = dueToday
-		case t.bedless && t.due >= r.now && t.due.Date() < r.today+escalationDays: // hosts need days to answer
-			u = dueToday
-		case t.bedless && t.due < r.now: // they have landed, so this comes before any paperwork
-			u = warning
 		}
 		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]
 	}
 	slices.SortStableFunc(tasks, compareTasks)
 }
 
+// afterBeds sorts a missing bed before other tasks that are as urgent.
+func (t *task) afterBeds() int {
+	if t.bedless {
+		return 0
+	}
+	return 1
+}
+
 func compareTasks(x, y task) int {
-	if c := cmp.Or(x.rank-y.rank, cmp.Compare(x.due, y.due)); c != 0 {
+	if c := cmp.Or(x.rank-y.rank, x.afterBeds()-y.afterBeds(), cmp.Compare(x.due, y.due)); c != 0 {
 		return c
 	}
 	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]))
@@ -114,7 +124,7 @@ func (r *reader) urgentTasks() (all []task) {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()
-		if t.landing || t.rank <= int(tonight) {
+		if t.landing || t.rank <= int(noBedNow) {
 			all = append(all, t)
 		} else {
 			later = append(later, t)
@@ -172,6 +182,11 @@ func (r *reader) summarise() Summary {
 			leading = append(leading, t)
 		}
 		total[t.kind] += max(t.count, 1)
+	}
+	// Only safety and emergencies go above the people who need a bed.
+	if i := slices.IndexFunc(leading, func(t task) bool { return t.bedless }); i > 0 {
+		beds, top := leading[i], slices.IndexFunc(leading, func(t task) bool { return t.bedless || t.rank > int(emergency) })
+		leading = slices.Insert(slices.Delete(leading, i, i+1), top, beds)
 	}
 	for i, t := range leading {
 		n, k := total[t.kind], kinds[t.kind]

@@ -97,7 +97,7 @@ func TestNoBedWithinAWeekIsForToday(t *testing.T) {
 	ada := l.withoutBed("Ada", at(6, 12), marketplace.CauseNone)
 	l.rows.Bookings = []taskrows.Booking{{Arrival: ada.Arrival, HostOrg: "RXX", State: marketplace.StateRequested, Deadline: at(0, 12)}}
 	expect.Equal(t, titles(l.agenda(today.Query{Urgent: true, Limit: 9}).Tasks), []string{
-		"Ada arrives on 21 January 2027 and has no bed", "Ben arrives on 20 January 2027 and has no bed",
+		"Ben arrives on 20 January 2027 and has no bed", "Ada arrives on 21 January 2027 and has no bed",
 	})
 }
 

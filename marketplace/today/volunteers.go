@@ -17,7 +17,14 @@ const (
 	taskConfirmOffer marketplace.TaskKind = "confirm_offer"
 )
 
+// findPairingTasks runs after findBookingTasks.
 func (r *reader) findPairingTasks() {
+	unrecorded := map[marketplace.ID]bool{}
+	for i := range r.tasks {
+		if t := &r.tasks[i]; t.kind == marketplace.TaskMarkArrived {
+			unrecorded[t.arrival] = true
+		}
+	}
 	for _, p := range r.rows.Pairings {
 		// The title is a format: 1 is the volunteer and 2 is what they do.
 		add := func(kind marketplace.TaskKind, due marketplace.Instant, title, detail string) {
@@ -39,6 +46,7 @@ func (r *reader) findPairingTasks() {
 		accepted, own, latest := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person, p.Kind.Latest(p.At)
 		switch {
 		case accepted && !p.At.IsZero() && latest < r.now && r.stillToCome(p.ID):
+		case accepted && !own && p.Kind == marketplace.OfferPickup && unrecorded[p.Arrival]: // "They arrived" records both
 		case accepted && !p.At.IsZero() && latest < r.now:
 			add(marketplace.TaskFinishPairing, latest, "Did %s %s?",
 				sentences("Record what happened, to keep the recruitment lead up to date.", r.whileUnderWay(p.ID)))

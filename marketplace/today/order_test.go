@@ -1,0 +1,60 @@
+package today_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+)
+
+func TestNoBedComesBeforePaperwork(t *testing.T) {
+	for _, days := range []int{-20, -2, 5, 15} {
+		l := newLead()
+		for i := range byte(6) {
+			l.withoutBed("Ada", at(days, 12), m.CauseNone)
+			l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
+				Arrival: m.ID{9, i}, HostOrg: "RXX", State: m.StateConfirmed, NeedsCheck: true, Dates: m.Range{From: friday, To: friday + 28},
+			})
+		}
+		a := today.AgendaOf(landlord{l}, &l.rows, today.Query{Summary: true})
+		expect.Equal(t, []m.TaskKind{a.Lines[0].Kind, a.Lines[1].Kind}, []m.TaskKind{m.TaskPlaceArrival, m.TaskRightToRent})
+		expect.Equal(t, a.First[0].Kind == m.TaskPlaceArrival, days < 7)
+	}
+}
+
+func TestSomeoneWhoHasJustLandedWithoutABedComesBeforeThoseWhoHaveOne(t *testing.T) {
+	l := newLead()
+	ada, ben := l.withoutBed("Ada", at(-1, 12), m.CauseNone), l.withoutBed("Ben", at(0, 22), m.CauseNone)
+	cy := l.lands("Cy", at(0, 14))
+	l.rows.Landings = []taskrows.Landing{cy, ben}
+	first := l.agenda(today.Query{Summary: true}).First
+	expect.Equal(t, []m.ID{first[0].About, first[1].About, first[2].About}, []m.ID{ben.Arrival, ada.Arrival, cy.Arrival})
+}
+
+func TestAnUnrecordedArrivalAndItsPickupAreOneTask(t *testing.T) {
+	for state, pickups := range map[m.BookingState]int{m.StateConfirmed: 0, m.StateArrived: 1} {
+		l, ada := newLead(), m.ID{1}
+		l.rows.Bookings = []taskrows.Booking{{Arrival: ada, GuestOrg: "RXX", State: state, Dates: m.Range{From: friday - 5, To: friday + 9}}}
+		l.rows.Pairings = []taskrows.Pairing{{Arrival: ada, Kind: m.OfferPickup, State: m.PairingAccepted, At: at(-5, 9)}}
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskFinishPairing}).TotalTasks, pickups)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskMarkArrived}).TotalTasks, 1-pickups)
+	}
+}
+
+func TestOnTheShortListOneCallIsOneTask(t *testing.T) {
+	for _, c := range []struct {
+		short         bool
+		heard         m.Date
+		silent, steps int
+	}{{true, friday - 12, 1, 0}, {true, friday, 0, 1}, {false, friday - 12, 1, 1}} {
+		l := newLead()
+		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
+			Org: "RXX", Today: friday, Begun: true, Short: c.short, Contact: m.Contact{Since: c.heard, Until: friday + 60},
+			Steps: []m.PlannedStep{{Status: m.StatusLate, Due: friday - 3, Chased: friday - 3}},
+		}}}
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskNoContact}).TotalTasks, c.silent)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, c.steps)
+	}
+}

@@ -21,19 +21,13 @@ func afterRule(from Date, key string) Date {
 	return from.addMonths(int(rule.Number))
 }
 
-// RuleText returns the sentences of some rules, then their sources, then the [StaleNote].
+// RuleText returns the sentences of some rules, then the [StaleNote]. [RuleSource] gives their sources.
 func RuleText(today Date, keys ...string) string {
-	var sentences, sources []string
+	var sentences []string
 	for _, key := range keys {
-		rule := RuleOn(key, today)
-		sentences = append(sentences, rule.String())
-		for source := range strings.SplitSeq(rule.Source, "; ") {
-			if !slices.Contains(sources, source) {
-				sources = append(sources, source)
-			}
-		}
+		sentences = append(sentences, RuleOn(key, today).String())
 	}
-	text := strings.TrimSuffix(strings.Join(sentences, " "), ".") + " (" + strings.Join(sources, "; ") + ")."
+	text := strings.TrimSuffix(strings.Join(sentences, " "), ".") + "."
 	return strings.TrimSpace(text + " " + StaleNote(today, keys...))
 }
 

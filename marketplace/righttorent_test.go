@@ -83,8 +83,8 @@ func TestOccupier(t *testing.T) {
 		if title != c.title || !strings.Contains(text, c.text) || !strings.Contains(notice, c.notice) {
 			t.Errorf("%v: %q, %q, %q", c.shared, title, text, notice)
 		}
-		if !strings.Contains(text, "gov.uk") || !strings.Contains(notice, "gov.uk") {
-			t.Errorf("%v: a note without its source: %q, %q", c.shared, text, notice)
+		if strings.Contains(text+notice, "gov.uk") {
+			t.Errorf("%v: sources belong in the list of rules: %q, %q", c.shared, text, notice)
 		}
 	}
 }

@@ -179,6 +179,9 @@ func (d *document) people() {
 		if h.Kind == marketplace.OfferBuddy {
 			d.say("Your buddy is a colleague who will keep in touch during your first weeks. Ask them anything about everyday life.")
 		}
+		if h.VolunteerPhone == "" {
+			d.say("To contact them, ask your recruitment lead" + labelled(": ", d.leadContact()) + ".")
+		}
 	}
 	d.topic("people")
 }
@@ -216,8 +219,7 @@ func (d *document) rights() {
 	for _, s := range d.stays {
 		d.sections = append(d.sections, report.Section{Heading: s.RoomTitle + ", " + s.Dates.String(), Minor: true, Picture: s.picture})
 		d.say(labelled("Room features: ", strings.Join(s.room.Facts.Features.Labels(), " · ")), labelled("House rules: ", s.room.Rules))
-		occupier, notice := s.room.Tenure(today)
-		if tenure := "Your housing rights: " + occupier.Title + ". " + occupier.Text + "\n" + notice.Text; tenure != before {
+		if tenure := s.housingRights(today); tenure != before {
 			before = tenure
 			d.say(tenure)
 		} else {
@@ -250,12 +252,20 @@ func (d *document) rights() {
 			"These details are not encrypted, and are on the computers of all staff who use Settle with us.",
 		"Ask your recruitment lead if you want to see, correct or erase your information. "+
 			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",
-		ruleText(today, "data_complaint"))
+		marketplace.RuleText(today, "data_complaint"))
 }
 
-// ruleText returns a rule without its sources, for advice that a reader will not look up.
-func ruleText(today marketplace.Date, key string) string {
-	return join(" ", marketplace.RuleOn(key, today).String(), marketplace.StaleNote(today, key))
+// housingRights gives the one kind of tenure that applies, or says who to ask if the listing does not settle it.
+func (s *stay) housingRights(today marketplace.Date) string {
+	const label = "Your housing rights: "
+	p := s.room.Declared().Premises
+	if s.inHome() && (p == marketplace.PremisesUnknown || p == marketplace.MainHome && s.room.Facts.Shared == marketplace.SharedUnknown) {
+		return label + "these depend on whether this is your host’s main home, and which rooms you share. " +
+			"Ask your recruitment lead to confirm your rights and notice period before you move in.\n" +
+			"If anyone asks you to leave early, speak to your recruitment lead first."
+	}
+	occupier, notice := s.room.Tenure(today)
+	return label + occupier.Title + ". " + occupier.Text + "\n" + notice.Text
 }
 
 func firstName(name, otherwise string) string {

@@ -255,12 +255,12 @@ func (d *document) travel() {
 	d.page(pageTravel)
 	if d.flies() {
 		d.heading = "Check your eVisa before you fly"
-		d.say(ruleText(d.Journey.Today, "evisa"))
+		d.say(marketplace.RuleText(d.Journey.Today, "evisa"))
 	}
 	if d.needsRentCheck() {
 		d.heading = "Get your right to rent share code"
 		d.say("Before you move in, your host must check that each adult has the right to rent a home in England. "+
-			"Give your host your right to rent share code and your date of birth.", ruleText(d.Journey.Today, "right_to_rent_code"))
+			"Give your host your right to rent share code and your date of birth.", marketplace.RuleText(d.Journey.Today, "right_to_rent_code"))
 	}
 	if d.flies() {
 		d.topic("packing")

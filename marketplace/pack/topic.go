@@ -159,7 +159,7 @@ func TopicOf(key string) (Topic, bool) {
 // Default returns what the pack says while nobody has written the paragraph. It may be empty.
 func (t Topic) Default(today marketplace.Date) string {
 	if t.rule != "" {
-		return join(" ", ruleText(today, t.rule), t.text)
+		return join(" ", marketplace.RuleText(today, t.rule), t.text)
 	}
 	return t.text
 }

@@ -38,9 +38,9 @@ func CapWords(policy *marketplace.Cap, area string, in marketplace.Included) str
 	return words + "."
 }
 
-// Earnings estimates what a weekly rent comes to. It rounds down to whole pounds.
+// Earnings estimates what a weekly rent comes to. It rounds down to £10.
 func Earnings(week marketplace.Pence, today marketplace.Date) string {
-	pounds := func(nights int) string { return wholePounds(marketplace.Rent(week, nights)) }
+	pounds := func(nights int) string { return wholePounds(marketplace.Rent(week, nights) / 10_00 * 10_00) }
 	return fmt.Sprintf("At %s you could earn about %s from a %d-week stay, or %s if the room is let all year. "+
 		"This is an estimate, and bookings are not guaranteed. Up to %s a year is usually tax-free if this is your main home.",
 		week.Week(), pounds(7*exampleWeeks), exampleWeeks, pounds(365), wholePounds(marketplace.RentARoomLimit(false, today)))

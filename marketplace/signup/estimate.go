@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
@@ -49,11 +50,11 @@ func EstimateFor(ref *assets.Reference, postcode string, today marketplace.Date)
 // Headline gives the figure.
 func (e Estimate) Headline() string { return "You could earn up to " + e.Week.Week() }
 
-// Meaning gives the figure for a year, and how it is taxed.
+// Meaning gives the figure for a year, rounded down to £10, and how it is taxed.
 func (e Estimate) Meaning() string {
-	return fmt.Sprintf("That is %s if the room is let all year. For a furnished room in your main home, the first %s a year is "+
+	return fmt.Sprintf("That is about £%s if the room is let all year. For a furnished room in your main home, the first %s a year is "+
 		"tax-free. This is halved if someone else also gets rent from your home.",
-		marketplace.Rent(e.Week, 365), marketplace.RentARoomLimit(false, e.on))
+		plural.Number(int(marketplace.Rent(e.Week, 365)/10_00*10)), marketplace.RentARoomLimit(false, e.on))
 }
 
 // Caution says that the figure is an estimate.

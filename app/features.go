@@ -37,6 +37,7 @@ var (
 	_ optional.ClosedNights   = data{}
 	_ optional.FollowUps      = data{}
 	_ optional.Guardians      = data{}
+	_ optional.Journey        = data{}
 	_ optional.Overview       = data{}
 
 	_ callsheet.Data     = data{}

@@ -46,9 +46,9 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 			return task.Kind == marketplace.TaskPlaceArrival && strings.Contains(task.Title, "Rosalie")
 		}), true)
 	})
-	t.Run("Home and Gaps count the same beds and pickups", func(t *testing.T) {
+	t.Run("Home and Gaps count the same beds", func(t *testing.T) {
 		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "3 need a bed · 1 is waiting for a host", "2 need a pickup")
-		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "To arrange: 3 beds, 2 pickups", "Requested: 1 bed, 1 pickup")
+		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "3 need a bed.")
 	})
 }
 

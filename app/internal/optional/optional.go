@@ -21,6 +21,11 @@ type Overview interface {
 	Overview(ctx context.Context, f today.OverviewFilter) ([]today.Person, error)
 }
 
+// Journey gives one arrival's steps.
+type Journey interface {
+	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)
+}
+
 // FollowUps gives the calls and confirmations that wait for a lead.
 type FollowUps interface {
 	CallsToMake(ctx context.Context) (int, error)

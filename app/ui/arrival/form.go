@@ -53,7 +53,7 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 	s.form = f
 	buttons := xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))
 	s.put(xwidget.NewPage(
-		xwidget.NewPageHeader(title, "Names and contact details are encrypted. Your organisation’s leads and the coordinators can see them."),
+		xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details."),
 		xwidget.NewForm(f.save, xwidget.FormColumn(720, xwidget.VBox(look.PageGap, f.summary, cards, buttons)))))
 	s.Shown()
 }

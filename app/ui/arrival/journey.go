@@ -24,6 +24,8 @@ func (s *screen) strip() fyne.CanvasObject {
 			step.Note += fmt.Sprintf(", %d not needed", p.NotNeeded)
 		}
 		switch {
+		case p.All == 0:
+			step.Note = "No steps"
 		case p.Done+p.NotNeeded == p.All:
 			step.State = xwidget.StepDone
 		case p.Late > 0:
@@ -51,33 +53,36 @@ func (s *screen) steps() fyne.CanvasObject {
 	var rows, waived []fyne.CanvasObject
 	for _, step := range s.journey.Steps {
 		switch {
-		case step.Phase != s.phase:
+		case step.Phase != s.phase, step.Untracked && !s.showAll:
 		case !step.Answered() || s.seenOpen[step.Key]:
 			s.seenOpen[step.Key] = true
 			rows = append(rows, s.step(step))
 		case step.Status == marketplace.StatusNotNeeded:
 			waived = append(waived, s.step(step))
-		case s.showDone:
+		case s.showAll:
 			rows = append(rows, s.step(step))
 		}
 	}
 	if len(rows) == 0 {
 		rows = append(rows, xwidget.NewText(xwidget.Muted, "There are no steps left in this phase."))
 	}
-	toggle := xwidget.NewChip(look.Icon{}, "Show completed steps", func(on bool) {
-		s.showDone, s.focus = on, toggleKey
+	toggle := xwidget.NewChip(look.Icon{}, "Show all steps", func(on bool) {
+		s.showAll, s.focus = on, toggleKey
 		s.show()
 	})
-	toggle.On, s.targets[toggleKey] = s.showDone, toggle
-	legend := xwidget.NewText(xwidget.Caption, "* This step is required at every trust.")
-	return xwidget.NewTitledCard(s.phase.Label(), xwidget.Ruled(append(slices.Concat(rows, waived), legend)...), toggle)
+	toggle.On, s.targets[toggleKey] = s.showAll, toggle
+	rows = append(rows, waived...)
+	if !s.journey.Short {
+		rows = append(rows, xwidget.NewText(xwidget.Caption, "* This step is required at every trust."))
+	}
+	return xwidget.NewTitledCard(s.phase.Label(), xwidget.Ruled(rows...), toggle)
 }
 
 var ownerWords = map[string]string{"hr": "HR", "arrival": "the new colleague", "pastoral": "pastoral support"}
 
 func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 	j, title := &s.journey, step.Title
-	if step.Floor {
+	if step.Floor && !j.Short {
 		title += "\u00a0*"
 	}
 	said := step.Note(j.Today)
@@ -101,7 +106,7 @@ func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 	if !j.MayTick || s.detail.Closed || step.Known {
 		return row
 	}
-	if way := j.WayTo(step.Key); way.Do != nil && !step.Answered() {
+	if way := j.WayTo(step.Key); way.Do != nil && !step.Answered() && !s.repeatsMainButton(way) {
 		row.Add(s.act(step, way))
 	}
 	if kind, ok := optionalHelp(step); ok && j.Leads && !step.Answered() {
@@ -120,7 +125,7 @@ func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 // nextCheckIn returns the key of the first check-in that is still to do, once the person may have landed.
 func nextCheckIn(j *marketplace.Journey) string {
 	for _, step := range j.Steps {
-		if step.IsCheckIn() && !step.Answered() && j.Lands.Date() <= j.Today {
+		if step.IsCheckIn() && !step.Answered() && !step.Untracked && j.Lands.Date() <= j.Today {
 			return step.Key
 		}
 	}

@@ -14,10 +14,6 @@ import (
 
 // beds returns the bookings that were ever made for the arrival.
 func (s *screen) beds(d marketplace.ArrivalDetail) fyne.CanvasObject {
-	if len(d.Bookings) == 0 {
-		return xwidget.NewTitledCard("Beds", xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "No room has been requested yet."),
-			xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Find a room near work", s.findRoom))))
-	}
 	rows := []fyne.CanvasObject{}
 	for _, b := range d.Bookings {
 		open := xwidget.NewButton(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })

@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -17,7 +18,7 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 	for _, t := range d.Tasks {
 		missing = append(missing, xwidget.VBox(look.Space8,
 			xwidget.VBox(2, xwidget.NewText(xwidget.Strong, t.Title), xwidget.NewText(xwidget.Muted, t.Detail)),
-			xwidget.Flow(look.Space8, ui.WayButtons(s.desk, t.Ways())...)))
+			xwidget.Flow(look.Space8, ui.WayButtons(s.desk, slices.DeleteFunc(slices.Clone(t.Ways()), s.repeatsMainButton))...)))
 	}
 	for _, l := range s.journey.StayLacks() {
 		if s.journey.MayTick && l.Want == marketplace.WantContact {

@@ -21,6 +21,7 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	} else if !d.Closed {
 		add("Merge with a duplicate record", s.chooseDuplicate)
 		add("Move to another trust", s.chooseTrust)
+		add("Close arrival", s.closeArrival)
 	}
 	if src, ok := s.data.(held.Source); ok {
 		add("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, d.Arrival) })

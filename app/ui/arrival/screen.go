@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -43,7 +44,7 @@ type screen struct {
 	form      *form          // while the arrival is being recorded or changed
 
 	phase    marketplace.Phase // the open one
-	showDone bool
+	showAll  bool
 	seenOpen map[string]bool           // steps, during this visit
 	targets  map[string]fyne.Focusable // by step
 	focus    string                    // the target that gets the keyboard when the page is built again
@@ -147,7 +148,11 @@ func (s *screen) show() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival has been closed. "+
 			"You can reopen it if the person’s plans change."))
 	}
-	main := xwidget.VBox(look.PageGap, append(s.plan(d), s.beds(d), s.volunteers(d))...)
+	cards := s.plan(d)
+	if len(d.Bookings) > 0 {
+		cards = append(cards, s.beds(d))
+	}
+	main := xwidget.VBox(look.PageGap, append(cards, s.volunteers(d))...)
 	s.body.Objects = append(parts, s.summary(d), s.strip(), xwidget.MainAside(480, 340, look.PageGap, main, xwidget.VBox(look.PageGap, append(s.asides(), s.known(d))...)))
 	s.put(s.page)
 	if target := s.targets[s.focus]; target != nil {
@@ -187,12 +192,11 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 		})}
 	}
 	out := []fyne.CanvasObject{
-		xwidget.NewButton(xwidget.Secondary, "Close arrival", s.closeArrival),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit details", func() { s.edit(d) }),
 		xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, d.Arrival)) }),
 	}
 	switch {
-	case d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0), d.BedGap.Cause == marketplace.CauseUnavailable:
+	case s.needsRoom():
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconFind, "Find a room", s.findRoom))
 	case (!d.HasPickup || !d.HasBuddy && s.journey.Answers.Buddy != marketplace.WishNo) && !over(d.BedState):
 		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconWelcome, "Find a volunteer", s.findVolunteer))
@@ -200,18 +204,35 @@ func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
 	return out
 }
 
+// needsRoom reports whether the page's main button is "Find a room".
+func (s *screen) needsRoom() bool {
+	d := &s.detail
+	return d.Mine && !d.Closed &&
+		(d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0) || d.BedGap.Cause == marketplace.CauseUnavailable)
+}
+
+// repeatsMainButton reports whether a way is a plain search for the nights that the main button searches for.
+func (s *screen) repeatsMainButton(w marketplace.Way) bool {
+	c, ok := w.Do.(marketplace.RequestBooking)
+	return ok && s.needsRoom() && c.Room.IsZero() && c.Booking.IsZero() && c.Instead.IsZero() && c.Dates.Overlaps(s.nightsToFind())
+}
+
 // over reports whether the stay has ended.
 func over(bed marketplace.BookingState) bool {
 	return bed.In(marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateNoShow)
 }
 
-func (s *screen) findRoom() {
-	d := s.detail
+func (s *screen) nightsToFind() marketplace.Range {
+	d := &s.detail
 	nights := marketplace.NightsToSearch(d.At, cmp.Or(d.Nights, marketplace.UsualNights))
 	if d.BedGap.Kind == marketplace.GapBed && !d.BedGap.All {
 		nights = d.BedGap.Nights
 	}
-	nights = (&marketplace.Gap{Nights: nights}).Ahead(marketplace.DateOf(s.desk.Now()))
+	return (&marketplace.Gap{Nights: nights}).Ahead(marketplace.DateOf(s.desk.Now()))
+}
+
+func (s *screen) findRoom() {
+	d, nights := &s.detail, s.nightsToFind()
 	s.desk.Go(ui.To(ui.PageFind).Set("arrival", d.Arrival.String()).Set("arrive", nights.From.String()).
 		Set("leave", nights.To.String()).Set("near", d.Site))
 }
@@ -245,7 +266,7 @@ func (s *screen) closeArrival() {
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "The journey", Body: "The journey has 4 phases, from the job offer to 6 months after landing. " +
 			"The phase that needs attention is shown first. Settle automatically marks some steps as done, such as " +
 			"arranging a bed, pickup or buddy. Leads and the person giving pastoral support mark the other steps as done. " +
@@ -256,8 +277,6 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Catching up with a guest", Body: "Once a stay has begun, ask the “3 questions about their stay” at each " +
 			"catch-up, in private. The host never sees the answers. If the guest says that they do not feel safe, Settle opens " +
 			"a safety incident."},
-		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
-			"the manager. If so, that step reopens and shows what has changed."},
 		{Heading: "Private steps", Body: "Steps about exams, registration, health, money, family and wellbeing are " +
 			"private. The person’s worries and other personal answers are also private. " +
 			"Only the trust’s leads and the person giving pastoral support can see them. Coordinators cannot see them."},
@@ -266,12 +285,16 @@ func (s *screen) Help() []ui.HelpSection {
 			"The person giving pastoral support can see everything except the note. " +
 			"Hosts and volunteers only see the name of someone they have a booking or match with. " +
 			"A host who gets a request also sees what the guest needs from the room."},
-		{Heading: "If someone asks about their data", Body: "Select “Save a copy of their data” to create a file of everything " +
-			"Settle holds about the person. Select “Erase personal details” to remove their details from every computer. " +
-			"The person will not be added again if someone imports an old list. " +
-			"Their trust, workplace, landing date and bookings are kept, without their name."},
 		{Heading: "Faith, health and ethnic origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
 			"faith, health or ethnic origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
 			" Do not include nationality, passport or visa details in the note."},
 	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
+			"the manager. If so, that step reopens and shows what has changed."},
+		{Heading: "If someone asks about their data", Body: "Select “Save a copy of their data” to create a file of everything " +
+			"Settle holds about the person. Select “Erase personal details” to remove their details from every computer. " +
+			"The person will not be added again if someone imports an old list. " +
+			"Their trust, workplace, landing date and bookings are kept, without their name."},
+	})
 }

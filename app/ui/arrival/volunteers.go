@@ -41,18 +41,22 @@ func (s *screen) volunteers(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	return xwidget.NewTitledCard("Volunteers", xwidget.Ruled(rows...), actions...)
 }
 
+// rolesInPack names the volunteers whom a guest needs to be able to phone.
+var rolesInPack = map[marketplace.OfferKind]string{marketplace.OfferPickup: "driver", marketplace.OfferBuddy: "buddy"}
+
 func (s *screen) pairingRow(p marketplace.PairingRow) fyne.CanvasObject {
 	who := p.Volunteer
 	if !p.At.IsZero() {
 		who += " · " + p.Kind.When(p.At)
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, p.Kind.Label()), xwidget.NewText(xwidget.Muted, who))
-	verb := "Add the driver’s number"
+	role := rolesInPack[p.Kind]
+	verb := "Add the " + role + "’s number"
 	if p.VolunteerPhone != "" {
-		verb = "Change the driver’s number"
+		verb = "Change the " + role + "’s number"
 		words.Add(xwidget.NewText(xwidget.Body, "Phone: "+p.VolunteerPhone))
 	}
-	if s.detail.Mine && p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted {
+	if s.detail.Mine && role != "" && p.State == marketplace.PairingAccepted {
 		words.Add(xwidget.Row(0, xwidget.NewLink(verb, func() { s.askDriversPhone(p) })))
 	}
 	return xwidget.Row(look.Space16, xwidget.Grow(words), pairingTag(p),
@@ -62,7 +66,7 @@ func (s *screen) pairingRow(p marketplace.PairingRow) fyne.CanvasObject {
 func (s *screen) askDriversPhone(p marketplace.PairingRow) {
 	phone := textOf(p.VolunteerPhone)
 	ui.ActForm{
-		Title: "Driver’s phone number", Body: "Check that the driver is happy for their number to be printed in the arrival pack.",
+		Title: "Volunteer’s phone number", Body: "Check that they are happy for their number to be printed in the arrival pack.",
 		Verb: "Save", Toast: "The number has been saved.", Fields: []*xwidget.Field{xwidget.NewField("Phone", "", phone)},
 		Command: func() marketplace.Command { return marketplace.GivePhone{Pairing: p.Pairing, Phone: phone.Text()} },
 	}.Show(s.desk)

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -234,17 +235,19 @@ func (s *gaps) nobodyDue() fyne.CanvasObject {
 
 // Help says what the page is for.
 func (s *gaps) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
 			"“Plus problems” adds anyone else who needs help now, until their problem is fixed. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
 		readyHelp,
+		{Heading: "Late steps", Body: "A step appears on this page once it is 3 days late. " +
+			"In the week before and the week after someone arrives, late steps appear straight away."},
+	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
 			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
 			"Select a name, or press Enter, to open that person’s page."},
 		{Heading: "Actions for several people", Body: "The number on each button shows how many of the selected people " +
 			"that action applies to. Settle will not contact hosts or volunteers until you have checked its suggestions."},
-		{Heading: "Late steps", Body: "A step appears on this page once it is 3 days late. " +
-			"In the week before and the week after someone arrives, late steps appear straight away."},
-	}
+	})
 }

@@ -59,7 +59,7 @@ func pressIn(o fyne.CanvasObject, text string) {
 func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
 	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("month", "2027-01-01"))
 	expect.Equal(t, d.asked.Landing, m.Range{From: m.NewDate(2027, 1, 1), To: m.NewDate(2027, 2, 1)})
-	uitest.Wants(t, desk.Page(), "3 people listed. To arrange: 2 beds, 3 pickups, 3 packs.", "14 Jan, 06:30 LHR AI 131", "Confirmed")
+	uitest.Wants(t, desk.Page(), "3 people listed. 2 need a bed.", "14 Jan, 06:30 LHR AI 131", "Confirmed")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
 	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{{2}, {3}}))
@@ -126,4 +126,33 @@ func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {
 	uitest.Press(t, desk, "More")
 	pressIn(desk.Sheets[0].Content, "Choose someone")
 	expect.Equal(t, desk.Routes[0].Get("do"), "lead")
+}
+
+// Journey has an induction, a private step and a legal check due for everyone but Kofi.
+func (d *overview) Journey(_ context.Context, id m.ID) (m.Journey, error) {
+	j := m.Journey{Arrival: id, MayTick: true, Today: m.NewDate(2027, 2, 2)}
+	for _, s := range []m.JourneyStep{{Key: "induction"}, {Key: "osce_sat", Private: true}, {Key: "right_to_rent", Who: "host"}} {
+		if id != (m.ID{3}) {
+			j.Steps = append(j.Steps, m.PlannedStep{JourneyStep: s, Chased: j.Today})
+		}
+	}
+	return j, nil
+}
+
+func TestStepsAreMarkedTogetherOnlyForThoseWhoHaveThemDue(t *testing.T) {
+	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
+	selectAll(desk)
+	uitest.Press(t, desk, "More")
+	pressIn(desk.Sheets[0].Content, "Mark steps as done (3)")
+	form := desk.Dialogs[0]
+	form.Verbs[1].Do()
+	expect.Len(t, desk.Done, 0)
+	boxes := uitest.All[*xwidget.CheckBox](form.Content)
+	expect.Len(t, boxes, 1)
+	boxes[0].Tapped(nil)
+	form.Verbs[1].Do()
+	done := func(id m.ID) m.Command {
+		return m.TickStep{Arrival: id, Step: "induction", State: m.StepDone, On: m.DateOf(desk.Time)}
+	}
+	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{done(m.ID{1}), done(m.ID{2})})
 }

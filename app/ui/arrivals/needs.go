@@ -18,14 +18,14 @@ const bedWidth, pickupWidth = 128, 98
 // than cut its statuses.
 var needs = []struct {
 	want             marketplace.Want
-	title, one, many string
+	title, noun      string
 	width, hideBelow float32
 }{
-	{marketplace.WantBed, "Bed", "bed", "beds", bedWidth, 0},
-	{marketplace.WantPickup, "Pickup", "pickup", "pickups", pickupWidth, 0},
-	{marketplace.WantBuddy, "Buddy", "buddy", "buddies", 96, 680},
-	{marketplace.WantPastoral, "Pastoral", "pastoral contact", "pastoral contacts", 96, 800},
-	{marketplace.WantPack, "Pack", "pack", "packs", 102, 570},
+	{marketplace.WantBed, "Bed", "bed", bedWidth, 0},
+	{marketplace.WantPickup, "Pickup", "pickup", pickupWidth, 0},
+	{marketplace.WantBuddy, "Buddy", "buddy", 96, 680},
+	{marketplace.WantPastoral, "Pastoral", "pastoral contact", 96, 800},
+	{marketplace.WantPack, "Pack", "pack", 102, 570},
 }
 
 func (s *gaps) columns() []xwidget.Column[today.Person] {
@@ -96,40 +96,23 @@ func having(people []today.Person, want marketplace.Want, states ...marketplace.
 	})
 }
 
-// headline counts the people, and what is not yet in place for them. "To arrange" has the same numbers as the buttons.
+// headline counts the people, and the first need that is still to arrange, as its button does.
 func headline(people []today.Person, ready int) string {
 	if len(people) == 0 {
 		return ""
-	}
-	var toArrange, requested, toCheck []string
-	for _, n := range needs {
-		left := len(having(people, n.want, marketplace.ProvisionMissing))
-		doubtful := len(having(people, n.want, marketplace.ProvisionToCheck))
-		if n.want == marketplace.WantPack {
-			left, doubtful = left+doubtful, 0
-		}
-		if left > 0 {
-			toArrange = append(toArrange, xwidget.CountOf(left, n.one, n.many))
-		}
-		if asked := len(having(people, n.want, marketplace.ProvisionAsked)); asked > 0 {
-			requested = append(requested, xwidget.CountOf(asked, n.one, n.many))
-		}
-		if doubtful > 0 {
-			toCheck = append(toCheck, xwidget.CountOf(doubtful, n.one, n.many))
-		}
 	}
 	line := countPeople(len(people)) + " listed"
 	if ready > 0 {
 		line += ", " + xwidget.FormatCount(ready) + " ready to travel"
 	}
-	if len(toArrange) > 0 {
-		line += ". To arrange: " + strings.Join(toArrange, ", ")
-	}
-	if len(requested) > 0 {
-		line += ". Requested: " + strings.Join(requested, ", ")
-	}
-	if len(toCheck) > 0 {
-		line += ". To check: " + strings.Join(toCheck, ", ")
+	for _, n := range needs {
+		left := having(people, n.want, marketplace.ProvisionMissing)
+		if n.want == marketplace.WantPack {
+			left = having(people, n.want, marketplace.ProvisionMissing, marketplace.ProvisionToCheck)
+		}
+		if len(left) > 0 {
+			return line + ". " + xwidget.CountOf(len(left), "needs", "need") + " a " + n.noun + "."
+		}
 	}
 	return line + "."
 }

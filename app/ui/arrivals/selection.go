@@ -152,6 +152,7 @@ func (s *gaps) showMore() {
 	for _, a := range []bulkAction{
 		s.recordPlanned(asplanned.Arrival),
 		s.recordPlanned(asplanned.Departure),
+		{markStepsLabel, nil, s.markSteps},
 		{"Set the first working day", nil, s.setFirstDay},
 		{"Mark packs as sent", without(marketplace.WantPack, marketplace.ProvisionToCheck), s.markPacksSent},
 		{"Record pickups arranged outside Settle", without(marketplace.WantPickup), s.arrangePickups},

@@ -1,19 +1,18 @@
 package booking
 
 import (
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace"
 )
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "How booking works", Body: "A lead requests a room, the host accepts and the lead confirms. " +
 			"The room is then booked. The nights are not held until the host accepts. " +
 			"Each step has a deadline, and the request expires if the deadline is missed."},
-		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record the host’s answer. " +
-			"To record several answers, select Requests in the menu."},
-		{Heading: "Why you cannot see the address yet", Body: "A host’s address, phone number and instructions for getting " +
+		{Heading: "Who can see the address", Body: "A host’s address, phone number and instructions for getting " +
 			"in are encrypted. Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
 		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The host and the lead must both agree before " +
 			"the booking changes. You can lower the rent. You can also change to a rent that was previously shown on the " +
@@ -21,15 +20,19 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
 		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
 			"Only the nights between these dates are counted in Settle’s figures. You can correct both dates later."},
-		{Heading: "Asking the guest first", Body: "Before confirming, a lead can select “Save page for guest” and send the " +
-			"page to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
 		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Otherwise, select “Report a " +
 			"problem” at the top of this page. For leads, it is “Record an incident”. Nobody can see a report that is about them."},
 		{Heading: "The 3 questions", Body: "Guests and hosts are asked whether they feel safe, how the stay is going and " +
 			"whether they would do it again. They never see each other’s answers. If someone says that they do not feel safe, " +
 			"Settle opens a safety incident."},
+	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record the host’s answer. " +
+			"To record several answers, select Requests in the menu."},
+		{Heading: "Asking the guest first", Body: "Before confirming, a lead can select “Save page for guest” and send the " +
+			"page to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
 		{Heading: "Double bookings", Body: "A double booking can only happen if 2 computers have not shared changes for a " +
 			"while. Settle tells the host and the lead as soon as it finds a double booking. " +
 			"This page then lists other available rooms, with the nearest first."},
-	}
+	})
 }

@@ -17,7 +17,7 @@ import (
 
 func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "1 double booking · 2 open requests · 1 draft · 2 to be confirmed · 2 current stays",
+	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed",
 		"Requested or draft", "To confirm", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
 	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
 }
@@ -226,7 +226,7 @@ func TestWhoComesTodayPresses(t *testing.T) {
 		"a whole stay past": {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -20, 7, nil)}, "1 arrival overdue", []string{today}},
 		"a great many":      {late(260), "260 arrivals overdue", nil},
 		"one tomorrow":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 1, 7, nil)}, "Nothing is urgent today", []string{today}},
-		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "1 current stay", []string{today}},
+		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "Nothing is urgent today", []string{today}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, _ := open(t, &fake{rows: test.rows}, ui.To(ui.PageBookings))

@@ -1,10 +1,13 @@
 package bookings
 
-import "settle.example/settle/app/ui"
+import (
+	"settle.example/settle/app/internal/rolehelp"
+	"settle.example/settle/app/ui"
+)
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "The board", Body: "Bookings move from left to right through 5 columns, from “Requested” to “Ended”. " +
 			"Bookings that are late or waiting for you are at the top of each column. " +
 			"Use the arrow keys to move between cards, and press Enter to open one."},
@@ -14,8 +17,6 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The timeline", Body: "Each row is a room that has a stay in the 10 weeks shown. " +
 			"The host has marked the shaded nights as unavailable. " +
 			"Select a bar to open the booking, or use the arrow keys and press Enter."},
-		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It compares the number of " +
-			"people who need a bed with the number of rooms available, for the next 6 months."},
 		{Heading: "Deadlines", Body: "A host has up to 72 hours to answer a request. " +
 			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +
 			"Settle is closed. A deadline turns red when there is less than a day left."},
@@ -28,4 +29,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Which bookings you can see", Body: "You can see your own bookings, and the bookings of any organisation " +
 			"you are responsible for. You can only see a guest’s name if you manage their booking. Otherwise you see an alias."},
 	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It compares the number of " +
+			"people who need a bed with the number of rooms available, for the next 6 months."},
+	})
 }

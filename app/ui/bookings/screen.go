@@ -208,10 +208,8 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 		one, many string
 	}{
 		{marketplace.StateConflict, "double booking", "double bookings"},
-		{marketplace.StateRequested, "open request", "open requests"},
-		{marketplace.StateDraft, "draft", "drafts"},
 		{marketplace.StateAccepted, "to be confirmed", "to be confirmed"},
-		{marketplace.StateArrived, "current stay", "current stays"},
+		{marketplace.StateRequested, "open request", "open requests"},
 	} {
 		f := choices{whose: c.whose}.filter(s.desk)
 		f.States = []marketplace.BookingState{m.state}
@@ -227,7 +225,7 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 	if words = append(words, due...); len(words) == 0 {
 		words = []string{"Nothing is urgent today"}
 	}
-	return strings.Join(words, " · "), err
+	return strings.Join(words[:min(len(words), 2)], " · "), err
 }
 
 // dueToday finds who arrives today, and whose arrival is overdue.

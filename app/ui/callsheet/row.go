@@ -171,7 +171,7 @@ func (r *row) summary() string {
 	return r.first().title()
 }
 
-// counts is the line under the page's title. It counts the same items as the button that confirms.
+// counts is the page's summary: the 2 most pressing counts. It counts the same items as the button that confirms.
 func counts(items []*item) string {
 	toPhone, n := map[contactKey]bool{}, map[standing.Request]int{}
 	own, unanswered := 0, 0
@@ -191,13 +191,13 @@ func counts(items []*item) string {
 			parts = append(parts, xwidget.CountOf(count, one, cmp.Or(many, one)))
 		}
 	}
-	add(len(toPhone), "person to phone", "people to phone")
+	add(n[standing.RequestNeedsRoom], "needs a room", "need a room")
 	add(own, "for you to answer", "")
-	add(unanswered, "not answered", "")
+	add(len(toPhone), "person to phone", "people to phone")
 	add(n[standing.RequestReady], "ready to confirm", "")
 	add(n[standing.RequestToCheck], "to check first", "")
 	add(n[standing.RequestToFollowUp], "to follow up", "")
-	add(n[standing.RequestNeedsRoom], "needs a room", "need a room")
 	add(n[standing.RequestNeedsVolunteer], "needs a volunteer", "need a volunteer")
-	return cmp.Or(strings.Join(parts, " · "), "You have no calls to make or bookings to confirm.")
+	add(unanswered, "not answered", "")
+	return cmp.Or(strings.Join(parts[:min(len(parts), 2)], " · "), "You have no calls to make or bookings to confirm.")
 }

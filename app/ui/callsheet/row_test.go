@@ -109,7 +109,7 @@ func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
 	o.request(2, "Ann Lee", 72)
 	o.show(page.Set("status", "waiting"))
 	expect.Equal(t, o.rows(), []string{"Ann Lee: Please phone"})
-	o.wants("1 for you to answer · 1 not answered")
+	o.wants("1 for you to answer · 2 people to phone")
 	o.show(page)
 	o.press("Accept")
 	expect.Contains(t, uitest.Said(o.Page()), "You have accepted.")

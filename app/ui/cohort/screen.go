@@ -228,7 +228,7 @@ func unapproved(p *cohort.Proposal) string {
 
 func (s *screen) showNotes(warnings ...string) {
 	counts, averages, _ := strings.Cut(s.proposal.Summary(), ". ") // one line has no room for both
-	s.header.SetTitle(s.header.Title, cmp.Or(strings.TrimSpace(unapproved(s.proposal)+" "+averages), nothingSent))
+	s.header.SetTitle(s.header.Title, cmp.Or(unapproved(s.proposal), averages, nothingSent))
 	row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, strings.TrimSuffix(counts, ".")+".")))
 	if _, _, without := s.proposal.Counts(); without > 0 {
 		row.Add(button("View suggestions", s.wouldHelp))

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -183,15 +184,17 @@ func (s *screen) list() {
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "Your privacy", Body: "Settle does not record what you search for or who you contact. " +
 			"You can use the Directory offline."},
 		{Heading: "What the Directory includes", Body: "The Directory lists national services, entries shared by all " +
 			"organisations and your own organisation’s entries. These are also printed in arrival packs. " +
 			"Events are hidden once their date has passed."},
 		{Heading: "Correcting an entry", Body: "Your recruitment lead or coordinator can add, edit and remove entries. Tell them if any details are out of date."},
+	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Using a spreadsheet", Body: "Recruitment leads can export their own entries, edit the file and import " +
 			"it again. Leave the ID blank for a new entry. Deleting a row from the file does not remove the entry from the " +
 			"Directory."},
-	}
+	})
 }

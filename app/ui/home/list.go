@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -80,6 +81,10 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	if s.query.Kind == marketplace.TaskMeetArrival && len(d.Tasks) > 0 {
 		all := compactButton(xwidget.Primary, "Find drivers for everyone", func() { s.desk.Go(matchDrivers) })
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, all, s.buttonTo("View requests", ui.VolunteerRequests()))}, rows...)
+	}
+	aboutSteps := s.query.Kind == marketplace.TaskJourneySteps || s.query.Kind == marketplace.TaskNoContact
+	if aboutSteps && d.TotalTasks > 1 && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		rows = slices.Insert(rows, 0, s.linkTo("Update several people in Arrivals", ui.To(ui.PageArrivals).Set("days", standing.InNeed)))
 	}
 	var pages []fyne.CanvasObject
 	if from > 0 {

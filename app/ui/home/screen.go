@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -151,22 +152,24 @@ func firstName(name string) string {
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
 			"Each person is only listed once. You can also see who is arriving today. " +
 			"The number beside Home in the menu only counts these tasks."},
 		{Heading: "Coming up", Body: "Your next guests and pickups are listed here, with anything that has changed since you " +
 			"agreed. They move to Today on the day before."},
-		{Heading: "Incidents", Body: "A safety incident appears in red at the top of each coordinator’s Home page until " +
-			"someone takes it. It returns after 7 days without a note."},
 		{Heading: "Your tasks", Body: "There is one row for each type of task. Select the button on a row to see the full list."},
 		{Heading: "Double bookings", Body: "A room can be booked twice if 2 people book it while their computers are " +
 			"offline. The host and the lead both see the double booking on the Home page. " +
 			"The guest’s lead can then request one of the other rooms that Settle suggests."},
 		{Heading: "Late tasks", Body: "Late tasks have a red icon. A request expires if nobody answers it. " +
 			"If nights are being held for a guest, nobody else can book them until the host releases them."},
-		{Heading: "Figures", Body: "Select a figure to see the details. “Nights this month” only counts nights that guests " +
-			"have already stayed."},
 		{Heading: "Keyboard", Body: "Press Ctrl+K to see a list of everything you can do. Press F1 for help."},
 	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+		{Heading: "Incidents", Body: "A safety incident appears in red at the top of each coordinator’s Home page until " +
+			"someone takes it. It returns after 7 days without a note."},
+		{Heading: "Figures", Body: "Select a figure to see the details. “Nights this month” only counts nights that guests " +
+			"have already stayed."},
+	})
 }

@@ -102,7 +102,7 @@ func (s *person) show(p prospects) {
 	switch {
 	case p.Caution != "" && underWay:
 	case p.Caution != "":
-		cards.Add(xwidget.NewBanner(xwidget.BannerInfo, "", p.Caution+"."))
+		cards.Add(xwidget.NewBanner(xwidget.BannerWarning, "", p.Caution+"."))
 	case len(p.Candidates) == 0:
 		cards.Add(emptyCard("No volunteer is available", p.Why+".", xwidget.Row(look.Space8, s.otherWays(p)...)))
 	default:

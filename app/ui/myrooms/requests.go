@@ -129,7 +129,7 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, tena
 	}
 	return xwidget.VBox(look.Space8, words, xwidget.Flow(look.Space8,
 		button(xwidget.Secondary, "Accept", func() { accept(desk, b) }),
-		button(xwidget.Secondary, "Decline", func() { decline(desk, b) }),
+		button(xwidget.Quiet, "Decline", func() { decline(desk, b) }),
 		button(xwidget.Quiet, "View request", func() { desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
 }
 

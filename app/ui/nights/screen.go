@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -210,7 +211,7 @@ func (s *screen) empty() fyne.CanvasObject {
 
 // Help says what is counted.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
 			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
 			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights."},
@@ -219,8 +220,6 @@ func (s *screen) Help() []ui.HelpSection {
 			"minus the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +
 			"If the rent includes bills or meals, Settle increases the average by the amount that the rent cap allows for " +
 			"them. Averages are estimates. You can see where each one comes from on the Rent cap page."},
-		{Heading: "Viewing the stays that make up a total", Body: "Select a total or a row in the table to see the stays it " +
-			"includes. Then select a stay to open its booking. Only recruitment leads and coordinators can do this."},
 		{Heading: "Exports", Body: "Small numbers are hidden in exports. Figures that cover fewer than 8 people, or only " +
 			"one room or volunteer, are replaced with a star. Some other figures are also hidden, to make them harder to " +
 			"work out. Comparing exports whose dates or groups overlap can still reveal them, so check each export " +
@@ -228,4 +227,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Organisations that have merged or closed", Body: "Select “Combine merged organisations” to count a " +
 			"closed organisation’s nights under the organisation that replaced it. This lets you compare figures over time."},
 	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+		{Heading: "Viewing the stays that make up a total", Body: "Select a total or a row in the table to see the stays it " +
+			"includes. Then select a stay to open its booking. Only recruitment leads and coordinators can do this."},
+	})
 }

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -227,7 +228,7 @@ func (s *screen) closeOffer() {
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "Number of places", Body: "Each offer is for a set number of people or passenger seats. " +
 			"One computer manages the offer, so that 2 leads cannot book the same place. " +
 			"This is usually the computer that was used to create the offer."},
@@ -237,11 +238,14 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Pausing and closing", Body: "Leads cannot send requests while an offer is paused or closed. " +
 			"Any help that has already been agreed will continue."},
 		{Heading: "Confirming an offer", Body: "Confirm your offer every 90 days, so that leads know you are still available."},
+		{Heading: "If something is wrong", Body: "To report a problem with a request, select “View details”."},
+		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
+	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Volunteers who do not use Settle", Body: "A recruitment lead can add an offer on behalf of someone in " +
 			"their organisation. Select “Act on their behalf” to answer the volunteer’s requests or record when they have " +
 			"been in touch with someone. You can also set how many people they can help."},
 		{Heading: "Approval and safety", Body: "Leads see a note if the volunteer has not been approved. A lead who has a " +
-			"safety concern can select “Stop placements”. To report a problem with a request, select “View details”."},
-		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
-	}
+			"safety concern can select “Stop placements”."},
+	})
 }

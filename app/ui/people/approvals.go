@@ -91,7 +91,7 @@ func (t *approvals) statusCell(a safety.Approval) xwidget.Cell {
 	case a.State == safety.Waiting:
 		return xwidget.TagCell(look.Warning, a.State.Label())
 	case t.isExpiring(a):
-		return xwidget.TagCell(look.Info, "Expiring")
+		return xwidget.TagCell(look.Warning, "Expiring")
 	}
 	return xwidget.TagCell(look.Success, a.State.Label())
 }

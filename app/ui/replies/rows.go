@@ -42,7 +42,17 @@ type dealt struct {
 var (
 	order = []reply.Outcome{reply.ToDecide, reply.Ready, reply.Saved, reply.Unchanged, reply.Ignored}
 	tones = map[reply.Outcome]look.Tone{reply.ToDecide: look.Warning, reply.Ready: look.Info}
+
+	answerTones = map[string]look.Tone{"accept": look.Success, "decline": look.Neutral}
 )
+
+// toneOf gives an answer the colour that it has on the Requests page.
+func toneOf(it *reply.Item) look.Tone {
+	if tone, ok := answerTones[it.Answer()]; ok && !it.IsArrival && (it.Outcome == reply.Ready || it.Outcome == reply.Saved) {
+		return tone
+	}
+	return tones[it.Outcome]
+}
 
 func (p *Panel) preview() (parts []fyne.CanvasObject) {
 	shown, counted := reply.Plan{Items: slices.Clone(p.plan.Items)}, reply.Plan{Items: slices.Clone(p.plan.Items)}
@@ -152,7 +162,7 @@ func (p *Panel) tickBox(it *reply.Item, label string) *xwidget.CheckBox {
 const maxProblems = 3
 
 func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
-	tag, status := xwidget.NewTag(tones[it.Outcome], it.Status()), p.dealt[keyOf(it)].status
+	tag, status := xwidget.NewTag(toneOf(it), it.Status()), p.dealt[keyOf(it)].status
 	if status != "" {
 		tag = xwidget.NewTag(look.Neutral, status)
 	}

@@ -1,10 +1,19 @@
 package room
 
-import "settle.example/settle/app/ui"
+import (
+	"settle.example/settle/app/internal/rolehelp"
+	"settle.example/settle/app/ui"
+)
 
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
+		{Heading: "The rent", Body: "The bar shows the rent, the current rent cap and the estimated average rent for the " +
+			"area. If the cap changes, agreed bookings are not affected."},
+		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +
+			"Once the booking is confirmed, coordinators and all leads at the guest’s trust can see these details."},
+	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Selecting nights", Body: "Drag across the nights in the calendar, or select the first night and then " +
 			"the last. If you use a keyboard, move with the arrow keys and hold Shift to select more nights. " +
 			"Press Enter to confirm your selection, or Escape to clear it. " +
@@ -16,13 +25,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "If the host rarely uses Settle", Body: "After you send the request, select “Email the host”. " +
 			"A draft message opens in your email program. It does not include any personal details about your colleague. " +
 			"If the host is at your trust and phones you, you can record their answer for them."},
-		{Heading: "The rent", Body: "The bar shows the rent, the current rent cap and the estimated average rent for the " +
-			"area. If the cap changes, agreed bookings are not affected."},
-		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +
-			"Once the booking is confirmed, coordinators and all leads at the guest’s trust can see these details."},
 		{Heading: "Safety and suspending a room", Body: "Leads see whether the host is approved and what earlier guests said. " +
 			"A lead who has a safety concern can select “Stop placements”. " +
 			"For other problems, a coordinator can suspend a room and must give a reason, which the host can see. " +
 			"Nobody can request a suspended room. If guests are already booked, their leads are asked to find them another bed."},
-	}
+	})
 }

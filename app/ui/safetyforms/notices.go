@@ -48,15 +48,12 @@ func Progress(a safety.Approval) fyne.CanvasObject {
 		"Ask a recruitment lead at your trust if you have not heard from them.")
 }
 
-// Warning shows a clearance that has a warning. A missing approval is calm, because every host starts without one.
+// Warning shows a clearance that has a warning.
 func Warning(c marketplace.Clearance, actions ...fyne.CanvasObject) *xwidget.Banner {
-	switch {
-	case c.Stopped:
+	if c.Stopped {
 		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, "", actions...)
-	case c.Barred():
-		return xwidget.NewBanner(xwidget.BannerWarning, "", c.Warning(), actions...)
 	}
-	return xwidget.NewBanner(xwidget.BannerInfo, "", c.Warning(), actions...)
+	return xwidget.NewBanner(xwidget.BannerWarning, "", c.Warning(), actions...)
 }
 
 // ReasonHint says what giving a safety concern as the reason does. about is the side that the concern is about.

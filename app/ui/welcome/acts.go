@@ -45,7 +45,7 @@ func (s *screen) volunteerButtons(g group) (row buttonRow) {
 		row.add(xwidget.Secondary, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) })
 	case needsAnswer(p):
 		row.add(xwidget.Secondary, "Accept", func() { s.accept(g) })
-		row.add(xwidget.Secondary, "Decline", func() { s.decline(g) })
+		row.add(xwidget.Quiet, "Decline", func() { s.decline(g) })
 	case s.isPast(p):
 		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(g) })
 	default:

@@ -3,12 +3,13 @@ package welcome
 import (
 	"strings"
 
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 )
 
 // Help implements [ui.Helper].
 func (s *screen) Help() []ui.HelpSection {
-	return []ui.HelpSection{
+	everyone := []ui.HelpSection{
 		{Heading: "Offering help", Body: "Choose how you would like to help, and where and when. " +
 			"You can limit how many people you help at a time and add the dates when you are away. " +
 			"Confirm each offer every 90 days to keep it available."},
@@ -27,10 +28,12 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Volunteers can select “Report " +
 			"a problem”, and leads can select “Record an incident”. Nobody can see a report that is about them. " +
 			"For help that has ended, open the offer and select “View details”."},
+	}
+	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "For recruitment leads", Body: "The Requests page lists unanswered and accepted requests. " +
 			"To record anything else for a volunteer who does not use Settle, open their request or " +
 			"offer. Then select “Act on their behalf”."},
-	}
+	})
 }
 
 // lower begins a label in the middle of a sentence: "airport pickup", but "GP registration".

@@ -1,0 +1,106 @@
+package arrivals
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+const markStepsLabel = "Mark steps as done"
+
+// sharedStep is a step with the selected people who still have it to do.
+type sharedStep struct {
+	key, title string
+	people     []today.Person
+	ticks      []marketplace.TickStep
+}
+
+// sharedSteps returns the steps that are due and only need a tick. Private and legal steps are recorded one person at a time.
+func sharedSteps(ctx context.Context, data optional.Journey, people []today.Person) (all []sharedStep, _ error) {
+	for _, p := range people {
+		j, err := data.Journey(ctx, p.Arrival)
+		if err != nil {
+			return nil, err
+		}
+		add := func(title string, way marketplace.Way) {
+			tick, ok := way.Do.(marketplace.TickStep)
+			if !ok || way.Open || !j.MayTick {
+				return
+			}
+			i := slices.IndexFunc(all, func(s sharedStep) bool { return s.key == tick.Step })
+			if i < 0 {
+				i, all = len(all), append(all, sharedStep{key: tick.Step, title: title})
+			}
+			all[i].people, all[i].ticks = append(all[i].people, p), append(all[i].ticks, tick)
+		}
+		for _, step := range j.Late(0) {
+			if !step.Private && step.Who != "host" {
+				add(step.Title, j.WayTo(step.Key))
+			}
+		}
+		for _, l := range j.StayLacks() {
+			if l.Want == marketplace.WantContact {
+				add("Get in touch with them", l.Way)
+			}
+		}
+	}
+	return all, nil
+}
+
+func (s *gaps) markSteps(people []today.Person) {
+	data, ok := s.data.(optional.Journey)
+	if !ok {
+		s.desk.Go(ui.ToID(ui.PageArrival, people[0].Arrival))
+		return
+	}
+	read := func(ctx context.Context) ([]sharedStep, error) { return sharedSteps(ctx, data, people) }
+	ui.Load(s.desk.Work(), new(ui.Latest), read, func(steps []sharedStep, err error) {
+		switch {
+		case err != nil:
+			s.desk.Fail(err)
+		case len(steps) == 0:
+			s.desk.Toast("No steps can be marked as done together. Select a name to see that person’s steps.", nil)
+		default:
+			s.askSteps(steps)
+		}
+	})
+}
+
+// askSteps starts with nothing ticked, because only the lead knows what has happened.
+func (s *gaps) askSteps(steps []sharedStep) {
+	var options []xwidget.Option
+	for _, step := range steps {
+		options = append(options, xwidget.Option{Value: step.key, Label: step.title, Note: namesOf(step.people)})
+	}
+	done, day := xwidget.NewCheckGroup(options, false, nil), xwidget.NewDateField(nil)
+	day.Now = s.desk.Now
+	day.SetValue(ui.DayOf(marketplace.DateOf(s.desk.Now())))
+	which, when := xwidget.NewField("What has been done?", "", done), xwidget.NewField("Date", "A catch-up counts as contact on this date.", day)
+	ui.ActForm{
+		Title: markStepsLabel, Body: "Only tick a step if it has been done for everyone listed under it.",
+		Verb: "Mark as done", Toast: "The steps have been marked as done.", Fields: []*xwidget.Field{which, when},
+		Command: func() marketplace.Command {
+			on, err := day.Value()
+			when.Check(err)
+			var all marketplace.Batch
+			for _, step := range steps {
+				if !slices.Contains(done.Values(), step.key) {
+					continue
+				}
+				for _, tick := range step.ticks {
+					tick.On = ui.DateOf(on)
+					all.Commands = append(all.Commands, tick)
+				}
+			}
+			if len(all.Commands) == 0 {
+				which.SetError("Select at least one step")
+			}
+			return all
+		},
+	}.Show(s.desk)
+}

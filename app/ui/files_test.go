@@ -15,6 +15,14 @@ import (
 	"settle.example/settle/internal/expect"
 )
 
+// wholeTexts returns a dialog's texts before they are wrapped, since a temporary folder's path can have any length.
+func (b *bench) wholeTexts() (all string) {
+	for _, text := range uitest.All[*xwidget.Text](b.top()) {
+		all += text.Content + "\n"
+	}
+	return all
+}
+
 func filesBench(t *testing.T) (*bench, string) {
 	t.Helper()
 	folder := t.TempDir()
@@ -44,7 +52,7 @@ func TestSaveAsksForAName(t *testing.T) {
 			b, folder := filesBench(t)
 			got := ""
 			b.Save("Save the nights", "nights.csv", func(path string) { got = path })
-			expect.Contains(t, b.over(), folder)
+			expect.Contains(t, b.wholeTexts(), folder)
 			if tc.typed != "" {
 				uitest.All[*xwidget.TextField](b.top())[0].SetText(tc.typed)
 			}
@@ -165,7 +173,7 @@ func TestAPathThatIsPastedIsGoneTo(t *testing.T) {
 	enter(`"` + stick + `"`)
 	b.rows("Go up to "+filepath.Base(folder), "settle.bundle")
 	enter(filepath.Join(folder, "gone"))
-	expect.Contains(t, b.over(), "Settle cannot open this folder: "+filepath.Join(folder, "gone"))
+	expect.Contains(t, b.wholeTexts(), "Settle cannot open this folder: "+filepath.Join(folder, "gone"))
 	enter(bundle)
 	if got != bundle || b.top() != nil || b.Setting(ui.SettingFolder) != stick {
 		t.Errorf("chose %q in %q; still open: %v", got, b.Setting(ui.SettingFolder), b.top() != nil)
@@ -270,7 +278,7 @@ func TestSaveGoesToAnotherFolder(t *testing.T) {
 	expect.Contains(t, b.over(), "Choose a folder")
 	b.row(1)
 	b.click("Use this folder")
-	expect.Contains(t, b.over(), inner)
+	expect.Contains(t, b.wholeTexts(), inner)
 	b.click("Save")
 	if got != filepath.Join(inner, "nights.csv") || b.top() != nil {
 		t.Errorf("chose %q; still open: %v", got, b.top() != nil)

@@ -27,18 +27,18 @@ func TestOnlyCoordinatorsAndRegistrarsRead(t *testing.T) {
 func TestEventsAndFilters(t *testing.T) {
 	w := newWorld(t)
 	gia, hana := w.join("Gia Bell", "RTP", m.RoleGuardian), w.join("Hana Holt", "RTP", m.RoleHost)
-	w.do(w.reg, m.WithdrawInvitation{Invitation: w.do(w.reg, m.InvitePerson{Person: gia.Person, Key: [32]byte{7}}).Refs[0]})
-	w.do(gia, guardianDetails(gia, "01632 960140", 1))
+	w.Do(w.reg, m.WithdrawInvitation{Invitation: w.Do(w.reg, m.InvitePerson{Person: gia.Person, Key: [32]byte{7}}).Refs[0]})
+	w.Do(gia, guardianDetails(gia, "01632 960140", 1))
 	off := guardianDetails(gia, "01632 960141", 1)
 	off.Reads = false
-	w.do(gia, off)
-	w.do(w.bob, m.EraseSubject{Subject: w.arrival("Anju")})
+	w.Do(gia, off)
+	w.Do(w.bob, m.EraseSubject{Subject: w.arrival("Anju")})
 	w.wait(2)
-	w.do(w.reg, m.ChangeRoles{Person: w.reg.Person, Org: "RA2", Roles: m.RoleRegistrar | m.RoleLead})
+	w.Do(w.reg, m.ChangeRoles{Person: w.reg.Person, Org: "RA2", Roles: m.RoleRegistrar | m.RoleLead})
 	w.wait(2)
-	w.do(w.bob, accesslog.Export{File: accesslog.Packs, People: 12})
-	w.do(w.reg, m.RevokeDevice{Device: gia.Actor.Device, Reason: m.ReasonLost})
-	w.do(w.ann, m.ErasePerson{Person: hana.Person})
+	w.Do(w.bob, accesslog.Export{File: accesslog.Packs, People: 12})
+	w.Do(w.reg, m.RevokeDevice{Device: gia.Actor.Device, Reason: m.ReasonLost})
+	w.Do(w.ann, m.ErasePerson{Person: hana.Person})
 
 	all := w.log(w.ann, everything)
 	t.Log(all)
@@ -51,7 +51,7 @@ func TestEventsAndFilters(t *testing.T) {
 	expect.Equal(t, w.log(w.ann, accesslog.Filter{Kind: "export"}), "Bob Okafor|12 people|Saved arrival packs\n")
 	expect.Equal(t, w.log(w.ann, accesslog.Filter{Kind: "erasure"}), "Ann Price|Unnamed member "+hana.Person.String()[:6]+
 		"|Erased a member’s personal details\nBob Okafor|An arrival|Erased an arrival’s personal details\n")
-	day := m.DateOf(w.now) - 2
+	day := m.DateOf(w.Now) - 2
 	moved := w.log(w.ann, accesslog.Filter{From: day, To: day})
 	contains(t, moved, "Reg Shaw|Reg Shaw|Changed their own roles from registrar at")
 	expect.Equal(t, strings.Count(moved, "\n"), 1)
@@ -64,10 +64,10 @@ func TestLettersAndIncidentsLeaveNoTrace(t *testing.T) {
 	w := newWorld(t)
 	hana := w.join("Hana Holt", "RTP", m.RoleHost)
 	before := w.log(w.ann, everything)
-	letter := w.do(hana, m.SealLetter{Keys: [][32]byte{{9}}, Fields: map[m.Field]string{m.FieldLetterText: "A worry."}})
-	w.do(hana, erasure(letter.Refs))
-	w.do(w.bob, safety.Report{Person: hana.Person, Kind: safety.KindSafety, Text: "She locked the guest out."})
-	w.do(w.ann, safety.ResumePlacements{Subject: hana.Person, Note: "It was a mistake."})
+	letter := w.Do(hana, m.SealLetter{Keys: [][32]byte{{9}}, Fields: map[m.Field]string{m.FieldLetterText: "A worry."}})
+	w.Do(hana, erasure(letter.Refs))
+	w.Do(w.bob, safety.Report{Person: hana.Person, Kind: safety.KindSafety, Text: "She locked the guest out."})
+	w.Do(w.ann, safety.ResumePlacements{Subject: hana.Person, Note: "It was a mistake."})
 	expect.Equal(t, w.log(w.ann, everything), before)
 	expect.Equal(t, w.log(w.reg, everything), before)
 }
@@ -81,13 +81,13 @@ func (refs erasure) Decide(m.View) ([]m.Draft, error) {
 func TestARegistrarCannotInferAWithdrawal(t *testing.T) {
 	w := newWorld(t)
 	approve := safety.Approve{People: []m.ID{w.join("Val Osei", "RTP", m.RoleVolunteer).Person}, Checks: safety.AllChecks}
-	w.do(w.bob, approve)
+	w.Do(w.bob, approve)
 	before := w.log(w.reg, everything)
 	contains(t, before, "Bob Okafor|Val Osei|Approved as")
 	withdraw := approve
 	withdraw.Withdraw = true
-	w.do(w.bob, withdraw)
-	w.do(w.bob, approve)
+	w.Do(w.bob, withdraw)
+	w.Do(w.bob, approve)
 	expect.Equal(t, w.log(w.reg, everything), before)
 	contains(t, w.log(w.ann, everything), "Bob Okafor|Val Osei|Ended approval as")
 }
@@ -107,10 +107,10 @@ func TestRecording(t *testing.T) {
 
 func TestATypedNameStaysText(t *testing.T) {
 	w := newWorld(t)
-	w.do(w.ann, m.InvitePerson{Name: "=1+1", Org: "RTP", Roles: m.RoleHost})
+	w.Do(w.ann, m.InvitePerson{Name: "=1+1", Org: "RTP", Roles: m.RoleHost})
 	log, err := accesslog.Read(t.Context(), w.ann)
 	expect.NoError(t, err)
 	var file strings.Builder
-	expect.NoError(t, log.Writer("csv", "Trial", w.now)(&file))
+	expect.NoError(t, log.Writer("csv", "Trial", w.Now)(&file))
 	contains(t, file.String(), "Date,Time,Type,Done by", "2027-03-01,", ",'=1+1,")
 }

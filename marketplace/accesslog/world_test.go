@@ -8,123 +8,50 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
-	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/sync/oplog"
 )
 
 // world is a new system: Ann founded it at RA2, Bob is a lead at RTP, and Reg is a registrar at RXX.
 type world struct {
-	t             *testing.T
-	now           time.Time
-	online        []*computer
+	storetest.World
 	ann, bob, reg *computer
 }
 
-type computer struct {
-	*sqlite.Store
-	m.Actor
-}
+type computer = storetest.Computer
 
 func newWorld(t *testing.T) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	w := &world{t: t, now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC)}
+	w := &world{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}}
 	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
-	w.ann = w.add(setup.Found(t.Context(), t.TempDir(), ref, founding, w.options()))
+	w.ann = w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, w.Options()))
 	w.bob, w.reg = w.join("Bob Okafor", "RTP", m.RoleLead), w.join("Reg Shaw", "RXX", m.RoleRegistrar)
 	return w
 }
 
-func (w *world) options() sqlite.Options {
-	return sqlite.Options{Now: func() time.Time { return w.now }}
-}
-
-func (w *world) wait(days int) { w.now = w.now.AddDate(0, 0, days) }
-
-func (w *world) add(s *sqlite.Store, err error) *computer {
-	w.t.Helper()
-	expect.NoError(w.t, err)
-	w.t.Cleanup(func() { expect.NoError(w.t, s.Close()) })
-	c := &computer{Store: s}
-	w.online = append(w.online, c)
-	w.share()
-	me, err := s.Me(w.t.Context())
-	expect.NoError(w.t, err)
-	c.Actor = me.Actor
-	return c
-}
+func (w *world) wait(days int) { w.Now = w.Now.AddDate(0, 0, days) }
 
 func (w *world) join(name, org string, roles m.Roles) *computer {
-	w.t.Helper()
-	return w.invite(w.ann, m.InvitePerson{Name: name, Org: org, Roles: roles})
-}
-
-func (w *world) invite(by *computer, c m.InvitePerson) *computer {
-	w.t.Helper()
-	w.now = w.now.Add(time.Minute)
-	invitation, err := by.Invite(w.t.Context(), c)
-	expect.NoError(w.t, err)
-	w.now = w.now.Add(time.Minute)
-	return w.add(sqlite.Join(w.t.Context(), w.t.TempDir(), invitation, w.options()))
-}
-
-func (w *world) do(on *computer, c m.Command) m.Receipt {
-	w.t.Helper()
-	w.now = w.now.Add(time.Minute)
-	receipt, err := on.Do(w.t.Context(), c)
-	expect.NoError(w.t, err)
-	w.share()
-	return receipt
+	w.T.Helper()
+	return w.Invite(w.ann, m.InvitePerson{Name: name, Org: org, Roles: roles})
 }
 
 func (w *world) arrival(given string) m.ID {
-	w.t.Helper()
-	return w.do(w.bob, m.RecordArrival{
-		Facts:    m.ArrivalFacts{Org: "RTP", Group: "nurse", At: m.InstantOf(w.now.AddDate(0, 2, 0)), Airport: "LHR", Nights: 28},
+	w.T.Helper()
+	return w.Do(w.bob, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RTP", Group: "nurse", At: m.InstantOf(w.Now.AddDate(0, 2, 0)), Airport: "LHR", Nights: 28},
 		Personal: m.Personal{Given: given, Family: "Kurian"},
 	}).Began[0]
 }
 
-// share brings the computers that are online up to date, including with what they write in response.
-func (w *world) share() {
-	for moved := true; moved; {
-		moved = false
-		for _, from := range w.online {
-			for _, to := range w.online {
-				moved = w.send(from, to) || moved
-			}
-		}
-	}
-}
-
-func (w *world) send(from, to *computer) bool {
-	ctx := w.t.Context()
-	has, err := from.Vector(ctx)
-	expect.NoError(w.t, err)
-	knows, err := to.Vector(ctx)
-	expect.NoError(w.t, err)
-	var runs []*oplog.Run
-	for _, missing := range knows.Missing(has) {
-		expect.NoError(w.t, from.Runs(ctx, missing, func(r *oplog.Run) error { runs = append(runs, r); return nil }))
-	}
-	if runs == nil {
-		return false
-	}
-	_, err = to.Append(ctx, runs...)
-	expect.NoError(w.t, err)
-	now, err := to.Vector(ctx)
-	expect.NoError(w.t, err)
-	return len(knows.Missing(now)) > 0
-}
-
 // alerts returns the tasks about access on a computer's Home page.
 func (w *world) alerts(on *computer) (tasks []m.Task) {
-	w.t.Helper()
-	agenda, err := on.Agenda(w.t.Context(), today.Query{Limit: 100})
-	expect.NoError(w.t, err)
+	w.T.Helper()
+	agenda, err := on.Agenda(w.T.Context(), today.Query{Limit: 100})
+	expect.NoError(w.T, err)
 	for _, t := range agenda.Tasks {
 		if topic := today.KindOf(t.Kind).Topic; topic == today.TopicAccess || topic == today.TopicContact {
 			tasks = append(tasks, t)
@@ -135,7 +62,7 @@ func (w *world) alerts(on *computer) (tasks []m.Task) {
 
 // isTold checks that a computer has one task of a kind, and that it contains some words.
 func (w *world) isTold(on *computer, kind m.TaskKind, words ...string) (found m.Task) {
-	w.t.Helper()
+	w.T.Helper()
 	all, n := w.alerts(on), 0
 	for _, t := range all {
 		if t.Kind == kind {
@@ -143,27 +70,27 @@ func (w *world) isTold(on *computer, kind m.TaskKind, words ...string) (found m.
 		}
 	}
 	if n != 1 {
-		w.t.Fatalf("got %d tasks of kind %s among %+v", n, kind, all)
+		w.T.Fatalf("got %d tasks of kind %s among %+v", n, kind, all)
 	}
-	w.t.Log(found.Title, "|", found.Detail)
-	contains(w.t, found.Title+" "+found.Detail, words...)
+	w.T.Log(found.Title, "|", found.Detail)
+	contains(w.T, found.Title+" "+found.Detail, words...)
 	return found
 }
 
 func (w *world) notTold(computers ...*computer) {
-	w.t.Helper()
+	w.T.Helper()
 	for _, c := range computers {
 		if all := w.alerts(c); len(all) > 0 {
-			w.t.Errorf("%s at %s has tasks: %+v", c.Roles, c.Org, all)
+			w.T.Errorf("%s at %s has tasks: %+v", c.Roles, c.Org, all)
 		}
 	}
 }
 
 // log returns a computer's access log, an event a line.
 func (w *world) log(on *computer, f accesslog.Filter) string {
-	w.t.Helper()
-	log, err := accesslog.Read(w.t.Context(), on)
-	expect.NoError(w.t, err)
+	w.T.Helper()
+	log, err := accesslog.Read(w.T.Context(), on)
+	expect.NoError(w.T, err)
 	var lines strings.Builder
 	for _, e := range log.Where(f) {
 		lines.WriteString(e.By + "|" + e.About + "|" + e.What + "\n")

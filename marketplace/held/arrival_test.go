@@ -80,7 +80,7 @@ func TestWhoMayNotHaveACopy(t *testing.T) {
 	host, err := w.host.Me(t.Context())
 	expect.NoError(t, err)
 	for name, s := range map[string]*sqlite.Store{
-		"another trust's lead": w.add(sqlite.Join(t.Context(), t.TempDir(), invitation, options)),
+		"another trust's lead": w.Add(sqlite.Join(t.Context(), t.TempDir(), invitation, options)).Store,
 		"every other role":     w.join("Vic Stone", m.RoleHost|m.RoleVolunteer|m.RoleGuardian|m.RoleRegistrar),
 	} {
 		_, err := held.Read(t.Context(), s, w.ref, w.guest)

@@ -16,15 +16,15 @@ import (
 
 // hostWithHistory gives the host something of every kind, and returns her ID.
 func (w *world) hostWithHistory() m.ID {
-	ctx, today := w.t.Context(), m.DateOf(now)
+	ctx, today := w.T.Context(), m.DateOf(now)
 	me, err := w.host.Me(ctx)
-	expect.NoError(w.t, err)
+	expect.NoError(w.T, err)
 	b, err := w.host.BookingDetail(ctx, w.booking)
-	expect.NoError(w.t, err)
+	expect.NoError(w.T, err)
 	var picture bytes.Buffer
-	expect.NoError(w.t, jpeg.Encode(&picture, image.NewGray(image.Rect(0, 0, 8, 8)), nil))
+	expect.NoError(w.T, jpeg.Encode(&picture, image.NewGray(image.Rect(0, 0, 8, 8)), nil))
 	photo, err := w.host.PutPhoto(ctx, picture.Bytes())
-	expect.NoError(w.t, err)
+	expect.NoError(w.T, err)
 	for _, c := range []m.Command{
 		m.SetContact{Phone: new("07700 900111")},
 		m.SetContact{Phone: new("07700 900222")},
@@ -43,11 +43,11 @@ func (w *world) hostWithHistory() m.ID {
 }
 
 func (w *world) readMember(s *sqlite.Store, person m.ID, name string) (*held.Record, string) {
-	w.t.Helper()
-	record, err := held.ReadMember(w.t.Context(), s, w.ref, person)
-	expect.NoError(w.t, err)
+	w.T.Helper()
+	record, err := held.ReadMember(w.T.Context(), s, w.ref, person)
+	expect.NoError(w.T, err)
 	var file strings.Builder
-	expect.NoError(w.t, record.Writer(name)(&file))
+	expect.NoError(w.T, record.Writer(name)(&file))
 	return record, file.String()
 }
 

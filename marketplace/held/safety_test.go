@@ -81,7 +81,7 @@ func TestErasingAGuestErasesTheAnswersEverywhereAndKeepsTheIncident(t *testing.T
 	expect.NoError(t, err)
 	w.do(w.lead, safety.CloseIncident{Incident: before.Incidents[0].ID, Outcome: "She has moved."})
 	w.do(w.lead, m.EraseSubject{Subject: w.guest})
-	for i, s := range w.all {
+	for i, s := range w.Online {
 		f, err := safety.Read(t.Context(), s, safety.FeedbackOn, w.booking)
 		expect.NoError(t, err)
 		expect.Len(t, f.Given, 0)

@@ -8,10 +8,10 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/sqlite"
-	"settle.example/settle/sync/oplog"
 )
 
 var (
@@ -21,9 +21,8 @@ var (
 
 // world is a guest who has moved in with a host. The host is also a lead at the guest's trust.
 type world struct {
-	t                       *testing.T
+	storetest.World
 	ref                     *assets.Reference
-	all                     []*sqlite.Store
 	coordinator, lead, host *sqlite.Store
 	guest, booking          m.ID
 }
@@ -31,9 +30,9 @@ type world struct {
 func newWorld(t *testing.T) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	w := &world{t: t, ref: ref}
+	w := &world{World: storetest.World{T: t, Now: now}, ref: ref}
 	founding := setup.Founding{System: "Trial", Person: "Cora Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
-	w.coordinator = w.add(setup.Found(t.Context(), t.TempDir(), ref, founding, options))
+	w.coordinator = w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, options)).Store
 	w.lead, w.host = w.join("Lee Okafor", m.RoleLead), w.join("Hana Holt", m.RoleLead|m.RoleHost)
 	today := m.DateOf(now)
 	w.guest = w.do(w.lead, m.RecordArrival{
@@ -56,66 +55,27 @@ func newWorld(t *testing.T) *world {
 	return w
 }
 
-func (w *world) add(s *sqlite.Store, err error) *sqlite.Store {
-	expect.NoError(w.t, err)
-	w.t.Cleanup(func() { expect.NoError(w.t, s.Close()) })
-	w.all = append(w.all, s)
-	w.share()
-	return s
-}
-
 func (w *world) join(name string, roles m.Roles) *sqlite.Store {
-	invitation, err := w.coordinator.Invite(w.t.Context(), m.InvitePerson{Name: name, Org: "RA2", Roles: roles})
-	expect.NoError(w.t, err)
-	return w.add(sqlite.Join(w.t.Context(), w.t.TempDir(), invitation, options))
+	invitation, err := w.coordinator.Invite(w.T.Context(), m.InvitePerson{Name: name, Org: "RA2", Roles: roles})
+	expect.NoError(w.T, err)
+	return w.Add(sqlite.Join(w.T.Context(), w.T.TempDir(), invitation, options)).Store
 }
 
 // do runs a command, shares it, and returns the id that it created.
 func (w *world) do(s *sqlite.Store, c m.Command) m.ID {
-	w.t.Helper()
-	receipt, err := s.Do(w.t.Context(), c)
-	expect.NoError(w.t, err)
-	w.share()
+	w.T.Helper()
+	receipt, err := s.Do(w.T.Context(), c)
+	expect.NoError(w.T, err)
+	w.Share()
 	return receipt.Began[0]
-}
-
-// share brings every computer up to date, including with what they write in response.
-func (w *world) share() {
-	for moved := true; moved; {
-		moved = false
-		for _, from := range w.all {
-			for _, to := range w.all {
-				moved = w.send(from, to) || moved
-			}
-		}
-	}
-}
-
-func (w *world) send(from, to *sqlite.Store) bool {
-	ctx := w.t.Context()
-	has, err := from.Vector(ctx)
-	expect.NoError(w.t, err)
-	knows, err := to.Vector(ctx)
-	expect.NoError(w.t, err)
-	var runs []*oplog.Run
-	for _, missing := range knows.Missing(has) {
-		expect.NoError(w.t, from.Runs(ctx, missing, func(r *oplog.Run) error { runs = append(runs, r); return nil }))
-	}
-	if runs == nil {
-		return false
-	}
-	taken, err := to.Append(ctx, runs...)
-	expect.NoError(w.t, err)
-	expect.Len(w.t, taken.Faults, 0)
-	return true
 }
 
 // read returns the guest's record, and its file in JSON.
 func (w *world) read(s *sqlite.Store) (*held.Record, string) {
-	w.t.Helper()
-	record, err := held.Read(w.t.Context(), s, w.ref, w.guest)
-	expect.NoError(w.t, err)
+	w.T.Helper()
+	record, err := held.Read(w.T.Context(), s, w.ref, w.guest)
+	expect.NoError(w.T, err)
 	var file strings.Builder
-	expect.NoError(w.t, record.Writer("copy.json")(&file))
+	expect.NoError(w.T, record.Writer("copy.json")(&file))
 	return record, file.String()
 }

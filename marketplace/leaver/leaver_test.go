@@ -33,26 +33,26 @@ func newScheme(t *testing.T) *scheme {
 	w := &scheme{world: newWorld(t)}
 	w.sue, w.hana = w.join("Sue Marsh", "RTP", m.RoleLead), w.join("Hana Holt", "RTP", m.RoleHost|m.RoleVolunteer)
 	w.guest, w.trustsRoom = w.arrival("Anju"), w.room(w.bob, true)
-	from := m.DateOf(w.now.AddDate(0, 2, 0))
-	w.booking = w.do(w.bob, m.RequestBooking{Room: w.room(w.hana, false), Arrivals: []m.ID{w.guest}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
-	offer := w.do(w.hana, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1, Airports: []string{"LHR"}}}).Began[0]
-	w.pickup = w.do(w.bob, m.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]
-	w.do(w.hana, m.Batch{Commands: []m.Command{m.AcceptBooking{Booking: w.booking}, m.AcceptPairing{Pairing: w.pickup}}})
-	w.do(w.bob, m.ConfirmBooking{Booking: w.booking})
-	w.do(w.bob, m.NameTeam{Arrival: w.guest, Role: m.TeamPastoral, Person: w.bob.Person})
+	from := m.DateOf(w.Now.AddDate(0, 2, 0))
+	w.booking = w.Do(w.bob, m.RequestBooking{Room: w.room(w.hana, false), Arrivals: []m.ID{w.guest}, Dates: m.Range{From: from, To: from + 28}}).Began[0]
+	offer := w.Do(w.hana, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1, Airports: []string{"LHR"}}}).Began[0]
+	w.pickup = w.Do(w.bob, m.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]
+	w.Do(w.hana, m.Batch{Commands: []m.Command{m.AcceptBooking{Booking: w.booking}, m.AcceptPairing{Pairing: w.pickup}}})
+	w.Do(w.bob, m.ConfirmBooking{Booking: w.booking})
+	w.Do(w.bob, m.NameTeam{Arrival: w.guest, Role: m.TeamPastoral, Person: w.bob.Person})
 	return w
 }
 
 func (w *world) room(on *computer, ofTrust bool) m.ID {
-	today := m.DateOf(w.now)
+	today := m.DateOf(w.Now)
 	facts := m.RoomFacts{
-		Home: w.do(on, m.AddHome{OfOrganisation: ofTrust, LodgerLimit: 2, Address: "1 Mill Lane"}).Began[0], Outcode: "GU2", Area: "Guildford",
+		Home: w.Do(on, m.AddHome{OfOrganisation: ofTrust, LodgerLimit: 2, Address: "1 Mill Lane"}).Began[0], Outcode: "GU2", Area: "Guildford",
 		Cell: m.Cell{Lat: 5124, Lon: -60}, Bed: m.BedDouble, Bathroom: m.BathroomShared, Shared: m.SharedYes, Guests: 1, Guards: m.Furnished,
 	}
 	if ofTrust {
 		facts.Supply = m.SupplyTrust
 	}
-	return w.do(on, m.ListRoom{
+	return w.Do(on, m.ListRoom{
 		Facts: facts, Words: m.RoomWords{Title: "Quiet room"}, Week: 10000, Live: true,
 		Safety: m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
 	}).Began[0]
@@ -60,20 +60,20 @@ func (w *world) room(on *computer, ofTrust bool) m.ID {
 
 // off stops a computer from sharing, and returns the function that starts it again.
 func (w *world) off(c *computer) func() {
-	w.online = slices.DeleteFunc(w.online, func(o *computer) bool { return o == c })
+	w.Online = slices.DeleteFunc(w.Online, func(o *computer) bool { return o == c })
 	return func() {
-		w.online = append(w.online, c)
-		w.share()
+		w.Online = append(w.Online, c)
+		w.Share()
 	}
 }
 
 func (w *world) plan(on *computer, c leaver.Leave) string {
-	p := sure(safety.Read(w.t.Context(), on, leaver.PlanOf, c))
+	p := sure(safety.Read(w.T.Context(), on, leaver.PlanOf, c))
 	return strings.Join(append(p.Steps, p.Warnings...), "\n")
 }
 
 func (w *world) news(on *computer) (said string) {
-	for _, t := range sure(on.Today(w.t.Context())).Tasks {
+	for _, t := range sure(on.Today(w.T.Context())).Tasks {
 		if t.Kind == "colleague_left" {
 			said += t.Title + ". " + t.Detail
 		}
@@ -82,13 +82,13 @@ func (w *world) news(on *computer) (said string) {
 }
 
 func (w *world) refuses(on *computer, c leaver.Leave, words string) {
-	w.t.Helper()
-	_, err := on.Do(w.t.Context(), c)
-	contains(w.t, m.Sentence(err), words)
+	w.T.Helper()
+	_, err := on.Do(w.T.Context(), c)
+	contains(w.T, m.Sentence(err), words)
 }
 
 func (w *scheme) team() string {
-	team := sure(w.ann.Journey(w.t.Context(), w.guest)).Team
+	team := sure(w.ann.Journey(w.T.Context(), w.guest)).Team
 	return fmt.Sprint(team[m.TeamLead].Name, "|", team[m.TeamLead].Contact, "|", team[m.TeamPastoral].Name)
 }
 
@@ -99,16 +99,16 @@ func TestALeadLeaves(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, ctx := newScheme(t), t.Context()
-			w.do(w.bob, new(sure(w.bob.Journey(ctx, w.guest))).Tick(m.StepPack, m.StepDone, 0))
-			w.do(w.bob, assess.MakePledge{Org: "RTP", Text: "We will meet everyone", Due: m.DateOf(w.now) + 30})
+			w.Do(w.bob, new(sure(w.bob.Journey(ctx, w.guest))).Tick(m.StepPack, m.StepDone, 0))
+			w.Do(w.bob, assess.MakePledge{Org: "RTP", Text: "We will meet everyone", Due: m.DateOf(w.Now) + 30})
 			sure(w.ann.Invite(ctx, m.InvitePerson{Person: w.bob.Person}))
-			w.share()
+			w.Share()
 			by, leave := remover(w), leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"}
 			plan := w.plan(by, leave)
 			t.Log(plan)
 			contains(t, plan, "remove 1 computer", "withdraw 1 unused invitation", "Sue Marsh will be responsible", "1 room calendar", "1 open pledge")
 			expect.Equal(t, strings.Contains(plan, "1 arrival"), by == w.ann)
-			w.do(by, leave)
+			w.Do(by, leave)
 
 			expect.Equal(t, w.team(), "Sue Marsh|01632 960001|Sue Marsh")
 			contains(t, new(sure(w.sue.Journey(ctx, w.guest))).Step(m.StepPack).Changed, "the people supporting them have changed")
@@ -121,10 +121,10 @@ func TestALeadLeaves(t *testing.T) {
 			expect.Equal(t, w.news(w.ann)+w.news(w.reg), "")
 			contains(t, fmt.Sprint(sure(accesslog.Read(ctx, w.ann))), "Recorded that they have left, and handed their work to Sue Marsh")
 
-			w.do(w.hana, accesslog.MarkRead{Changes: []m.Ref{sure(safety.ReadAll(ctx, w.hana, leaver.NewsFor))[0].Ref}})
+			w.Do(w.hana, accesslog.MarkRead{Changes: []m.Ref{sure(safety.ReadAll(ctx, w.hana, leaver.NewsFor))[0].Ref}})
 			expect.Equal(t, w.news(w.hana), "")
 			expect.Equal(t, w.plan(by, leave), "")
-			expect.Len(t, w.do(by, leave).Refs, 0)
+			expect.Len(t, w.Do(by, leave).Refs, 0)
 			w.refuses(by, leaver.Leave{Person: w.bob.Person, Successor: w.ann.Person}, "Sue Marsh has already taken over")
 		})
 	}
@@ -132,16 +132,16 @@ func TestALeadLeaves(t *testing.T) {
 
 func TestWorkMovesWhenAComputerThatMayMoveItConnects(t *testing.T) {
 	w := newScheme(t)
-	w.do(w.sue, m.SetContact{Phone: new("01632 960002")})
-	w.do(w.reg, m.RevokeDevice{Device: w.bob.Actor.Device}) // the old way
+	w.Do(w.sue, m.SetContact{Phone: new("01632 960002")})
+	w.Do(w.reg, m.RevokeDevice{Device: w.bob.Actor.Device}) // the old way
 	sueConnects := w.off(w.sue)
-	w.do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person})
+	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person})
 	contains(t, w.team(), "Bob Okafor")
 	sueConnects()
 	expect.Equal(t, w.team(), "Sue Marsh|01632 960002|Sue Marsh")
 
 	tom := w.join("Tom Reid", "RTP", m.RoleLead)
-	w.do(w.reg, leaver.Leave{Person: w.sue.Person, Successor: tom.Person})
+	w.Do(w.reg, leaver.Leave{Person: w.sue.Person, Successor: tom.Person})
 	expect.Equal(t, sure(w.hana.BookingDetail(t.Context(), w.booking)).LeadName, "Tom Reid")
 	expect.Equal(t, w.team(), "Tom Reid||Tom Reid")
 }
@@ -150,11 +150,11 @@ func TestAHostLeavesWithAGuestToCome(t *testing.T) {
 	w := newScheme(t)
 	leave := leaver.Leave{Person: w.hana.Person}
 	contains(t, w.plan(w.ann, leave), "host or volunteer for 2 requests or bookings", "will not cancel")
-	w.do(w.reg, leave)
+	w.Do(w.reg, leave)
 	expect.Equal(t, sure(w.bob.BookingDetail(t.Context(), w.booking)).State, m.StateConfirmed)
 	contains(t, w.news(w.bob), "Hana Holt has left", "2 of your requests and bookings", "Nothing has been cancelled")
 	expect.Equal(t, w.news(w.reg), "")
-	w.do(w.bob, m.CancelBooking{Booking: w.booking})
+	w.Do(w.bob, m.CancelBooking{Booking: w.booking})
 	contains(t, w.news(w.bob), "1 of your requests")
 }
 
@@ -172,19 +172,19 @@ func TestRefusals(t *testing.T) {
 	w.refuses(w.reg, leaver.Leave{Person: w.ann.Person}, "only coordinator")
 	expect.Len(t, sure(safety.Read(t.Context(), w.reg, leaver.ChoicesFor, bob)).Successors, 2) // Sue and Ann
 
-	w.do(w.ann, m.ChangeRoles{Person: w.ann.Person, Org: "RA2", Roles: m.RoleCoordinator})
+	w.Do(w.ann, m.ChangeRoles{Person: w.ann.Person, Org: "RA2", Roles: m.RoleCoordinator})
 	contains(t, sure(safety.Read(t.Context(), w.ann, leaver.ChoicesFor, w.reg.Person)).Obstacle, "only Settle registrar")
-	w.do(w.ann, leaver.Leave{Person: bob, Successor: w.ann.Person}) // a coordinator from another trust; Reg moves the calendar
+	w.Do(w.ann, leaver.Leave{Person: bob, Successor: w.ann.Person}) // a coordinator from another trust; Reg moves the calendar
 	expect.Equal(t, w.team(), "Ann Price||Ann Price")
 	expect.Equal(t, sure(w.ann.RoomDetail(t.Context(), w.trustsRoom)).KeptHere, true)
 }
 
 func TestARegistrarLeavesAfterTheirComputerWasRemoved(t *testing.T) {
 	w := newWorld(t)
-	w.do(w.ann, m.RevokeDevice{Device: w.reg.Actor.Device})
+	w.Do(w.ann, m.RevokeDevice{Device: w.reg.Actor.Device})
 	leave := leaver.Leave{Person: w.reg.Person}
 	contains(t, w.plan(w.ann, leave), "remove all their roles")
-	w.do(w.ann, leave)
+	w.Do(w.ann, leave)
 	expect.Equal(t, w.plan(w.ann, leave), "")
 }
 
@@ -192,21 +192,21 @@ func TestAGuardianLeaves(t *testing.T) {
 	w := newWorld(t)
 	leave := leaver.Leave{Person: w.join("Gia Bell", "RTP", m.RoleGuardian).Person}
 	contains(t, w.plan(w.reg, leave), "cannot pass on any concerns", "will have no guardian")
-	w.do(w.reg, leave)
+	w.Do(w.reg, leave)
 	expect.Equal(t, w.plan(w.reg, leave), "")
 }
 
 func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	w := newScheme(t)
-	vic := m.PersonOf(w.do(w.ann, m.InvitePerson{Name: "Vic Osei", Org: "RTP", Roles: m.RoleVolunteer}).Refs[0])
-	offer := w.do(w.bob, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1, Volunteer: vic}}).Began[0]
-	w.do(w.bob, m.AcceptPairing{Pairing: w.do(w.bob, m.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]})
-	w.now = w.now.AddDate(0, 0, 30) // so that the confirmations are no longer news
-	w.do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
+	vic := m.PersonOf(w.Do(w.ann, m.InvitePerson{Name: "Vic Osei", Org: "RTP", Roles: m.RoleVolunteer}).Refs[0])
+	offer := w.Do(w.bob, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1, Volunteer: vic}}).Began[0]
+	w.Do(w.bob, m.AcceptPairing{Pairing: w.Do(w.bob, m.AskVolunteer{Offer: offer, Arrival: w.guest}).Began[0]})
+	w.Now = w.Now.AddDate(0, 0, 30) // so that the confirmations are no longer news
+	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
 	all := sure(w.sue.Notices(t.Context(), m.ID{}))
 	expect.Len(t, all, 4) // Vic has not been told who the guest is either
 	for _, n := range all {
-		_, email := n.Mailto(m.InstantOf(w.now))
+		_, email := n.Mailto(m.InstantOf(w.Now))
 		if contains(t, email, "Recruitment lead: Sue Marsh"); n.Key.Kind == "lead_changed" {
 			contains(t, email, "please contact Sue Marsh on 01632 960001")
 		}
@@ -214,13 +214,13 @@ func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	sheet := notice.CallSheet(all)
 	expect.Len(t, sheet, 1)
 	contains(t, sheet[0].Who()+" "+sheet[0].Summary(), "Vic Osei", "Their contact is now Sue Marsh on 01632 960001")
-	w.do(w.sue, sheet[0].Told(m.InstantOf(w.now)))
+	w.Do(w.sue, sheet[0].Told(m.InstantOf(w.Now)))
 	expect.Len(t, notice.CallSheet(sure(w.sue.Notices(t.Context(), m.ID{}))), 0)
 }
 
 func TestASuccessorsNumberIsErasedWithThem(t *testing.T) {
 	w := newScheme(t)
-	w.do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
-	w.do(w.ann, m.ErasePerson{Person: w.sue.Person})
+	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
+	w.Do(w.ann, m.ErasePerson{Person: w.sue.Person})
 	expect.Equal(t, strings.Contains(w.news(w.hana), "960001"), false)
 }

@@ -30,10 +30,11 @@ const (
 
 var _ fyne.Theme = (*Theme)(nil)
 
-// Theme is Settle's [fyne.Theme]. It holds nothing but its mode, so one value
+// Theme is Settle's [fyne.Theme]. It never changes, so one value
 // may be shared by every window.
 type Theme struct {
-	mode Mode
+	mode         Mode
+	highContrast bool
 }
 
 // New returns the theme for a mode; an unknown mode follows the system.
@@ -59,9 +60,12 @@ func (t *Theme) IsDark(v fyne.ThemeVariant) bool {
 // Color returns the named colour; names this package does not know are left to
 // Fyne's default theme.
 func (t *Theme) Color(name fyne.ThemeColorName, v fyne.ThemeVariant) color.Color {
-	table, variant := lightColours, theme.VariantLight
+	table, strong, variant := lightColours, strongLight, theme.VariantLight
 	if t.IsDark(v) {
-		table, variant = darkColours, theme.VariantDark
+		table, strong, variant = darkColours, strongDark, theme.VariantDark
+	}
+	if t.highContrast {
+		table = strong()
 	}
 	if c, ok := table[name]; ok {
 		return c

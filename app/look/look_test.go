@@ -26,6 +26,23 @@ func TestEveryTextPairHasTheContrastThatReadersNeed(t *testing.T) {
 	}
 }
 
+func TestHighContrastReachesTheEnhancedLevel(t *testing.T) {
+	for name, mode := range modes {
+		th := look.NewHighContrast(mode)
+		want := func(least float64, text, ground fyne.ThemeColorName) {
+			if c := look.Contrast(th.Color(text, 0), th.Color(ground, 0)); c < least {
+				t.Errorf("%s: %s on %s has contrast %.2f, want at least %v", name, text, ground, c, least)
+			}
+		}
+		for _, p := range look.Pairs() {
+			want(7, p.Text, p.Ground)
+		}
+		for _, line := range []fyne.ThemeColorName{look.ColorBorder, look.Warning.Line(), look.SeriesColor(2)} {
+			want(4.5, line, look.ColorCard)
+		}
+	}
+}
+
 func TestLinesAndMarksStandOutFromTheirGround(t *testing.T) {
 	// WCAG 2.2, 1.4.11: what is needed to make out a control has contrast 3.
 	for name, mode := range modes {
@@ -35,6 +52,8 @@ func TestLinesAndMarksStandOutFromTheirGround(t *testing.T) {
 			{Text: look.ColorInputBorder, Ground: look.ColorCard},
 			{Text: look.ColorInputFocus, Ground: look.ColorInput},
 			{Text: look.ColorSecondaryEdge, Ground: look.ColorCard},
+			{Text: look.SeriesColor(0), Ground: look.ColorCard},
+			{Text: look.SeriesColor(0), Ground: look.ColorGhost},
 			{Text: look.ColorMark, Ground: look.ColorInput},
 			{Text: look.ColorFocusText, Ground: look.ColorFocus},
 		} {

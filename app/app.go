@@ -1,6 +1,7 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"image/color"
@@ -20,7 +21,6 @@ import (
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/internal/handover"
 	"settle.example/settle/app/internal/tray"
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
@@ -76,6 +76,7 @@ type App struct {
 	startPage *firstrun.Start // in the window while the folder has no system, or a damaged one
 	files     []handover.File // opened with Settle, and waiting for a page that can use them
 
+	appearance appearance
 	background background
 	apology    *xwidget.Dialog // the latest
 
@@ -129,6 +130,7 @@ func (a *App) Run() {
 	told, forget := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer forget()
 	defer context.AfterFunc(told, leave)()
+	xwidget.FollowKeyboard(a.window.Canvas())
 	a.setTheme(a.o.Theme)
 	a.window.SetContent(firstrun.Opening())
 	a.fyne.Lifecycle().SetOnStarted(func() {
@@ -255,9 +257,8 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 func (a *App) show(start opened, err error) {
 	switch {
 	case err == nil:
-		if a.o.Theme == "" {
-			a.setTheme(start.settings[ui.SettingTheme])
-		}
+		a.appearance.settings = start.settings
+		a.setTheme(cmp.Or(a.o.Theme, start.settings[ui.SettingTheme]))
 		if start.joining != nil {
 			a.wait(start)
 		} else {
@@ -295,7 +296,7 @@ func (a *App) enter(start opened) {
 	if a.inDemo = start.demo || a.dirAfterDemo != ""; a.inDemo {
 		leaveDemo = a.leaveDemo
 	}
-	a.shellWork = a.work.Child()
+	a.shellWork, a.appearance.settings = a.work.Child(), start.settings
 	a.shell = ui.New(ui.Options{
 		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
 		Dress: a.setTheme, Invitation: func(path string) error { return invitation(path, start.me.System) },
@@ -345,18 +346,6 @@ func (a *App) painted() {
 	})
 	speck.Resize(fyne.NewSize(2, 2))
 	a.window.SetContent(container.NewStack(a.window.Content(), container.NewWithoutLayout(speck)))
-}
-
-// setTheme sets the light or dark theme. Any other value follows the system.
-func (a *App) setTheme(theme string) {
-	mode := look.System
-	switch theme {
-	case "light":
-		mode = look.Light
-	case "dark":
-		mode = look.Dark
-	}
-	a.fyne.Settings().SetTheme(look.New(mode))
 }
 
 func (a *App) now() time.Time {

@@ -58,6 +58,7 @@ func (a *App) startBackground(ctx context.Context) {
 	a.window.SetCloseIntercept(a.closeWindow)
 	a.fyne.Lifecycle().SetOnEnteredForeground(func() {
 		a.background.inFront = true
+		a.followContrast()
 		a.counted(a.background.tasks)
 	})
 	a.fyne.Lifecycle().SetOnExitedForeground(func() { a.background.inFront = false })

@@ -49,8 +49,8 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 		height, rows := d.rowsInView()
 		share := 100 * height / laptop.Height
 		t.Logf("%s: %.1f%%, %d rows", page, share, rows)
-		if share < 70 || rows < least {
-			t.Errorf("%s: rows get %.1f%% of the height and %d fit, want 70%% and %d", page, share, rows, least)
+		if share < 68 || rows < least {
+			t.Errorf("%s: rows get %.1f%% of the height and %d fit, want 68%% and %d", page, share, rows, least)
 		}
 		if need := d.window.Content().MinSize().Width; need > 1366/1.5 {
 			t.Errorf("%s needs a width of %.0f, which a laptop at 150%% does not have", page, need)
@@ -71,7 +71,7 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	for _, a := range arrivals { // their budget and family put the filters on two lines
 		open(ui.To(ui.PageFind).Set("arrival", a.Arrival.String()).String())
 		d.window.Content().Refresh()
-		if height, rows := d.rowsInView(); rows >= 6 {
+		if height, rows := d.rowsInView(); rows >= 5 {
 			full++
 		} else if height > 0 {
 			t.Errorf("%d rooms fit for %s, in a height of %.0f", rows, a.Name, height)

@@ -40,6 +40,9 @@ func (a *App) raise() {
 	if a.background.hidden {
 		a.background.hidden = false
 		a.window.Show()
+		if a.appearance.zoom > 1 { // Fyne does not scale a hidden window
+			a.setTheme(a.appearance.theme)
+		}
 	}
 	keepOnScreen(a.window)
 	a.window.RequestFocus()

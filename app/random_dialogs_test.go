@@ -194,6 +194,9 @@ func (u *randomUser) takeStep(step string, row int) bool {
 		start, shortened := strings.CutSuffix(step, "*")
 		for _, o := range u.controls() {
 			if control, ok := o.(fyne.Tappable); ok && (labelOf(o) == step || shortened && strings.HasPrefix(labelOf(o), start)) {
+				if f, ok := o.(fyne.Focusable); ok {
+					u.canvas.Focus(f)
+				}
 				u.event(func() { control.Tapped(&fyne.PointEvent{}) })
 				return true
 			}

@@ -101,6 +101,8 @@ func (u *randomUser) key(name fyne.KeyName) {
 	u.trail.add("press %s", name)
 	u.event(func() {
 		focused := u.canvas.Focused()
+		u.sendKey(name, device.Keyable.KeyDown, u.canvas.keyDown)
+		defer u.sendKey(name, device.Keyable.KeyUp, u.canvas.keyUp)
 		tabbable, ok := focused.(fyne.Tabbable)
 		switch moves := name == fyne.KeyTab && (!ok || !tabbable.AcceptsTab()); {
 		case moves && u.driver.modifiers != 0:
@@ -113,6 +115,15 @@ func (u *randomUser) key(name fyne.KeyName) {
 			u.canvas.OnTypedKey()(&fyne.KeyEvent{Name: name})
 		}
 	})
+}
+
+func (u *randomUser) sendKey(name fyne.KeyName, toFocused func(device.Keyable, *fyne.KeyEvent), toCanvas func(*fyne.KeyEvent)) {
+	switch focused := u.canvas.Focused().(type) {
+	case device.Keyable:
+		toFocused(focused, &fyne.KeyEvent{Name: name})
+	case nil:
+		toCanvas(&fyne.KeyEvent{Name: name})
+	}
 }
 
 func (u *randomUser) typeText(text string) {
@@ -186,8 +197,6 @@ func (u *randomUser) front() fyne.CanvasObject {
 func (u *randomUser) controls() (all []fyne.CanvasObject) {
 	uitest.Walk(u.front(), func(o fyne.CanvasObject) {
 		switch o := o.(type) {
-		case *xwidget.Scroll:
-			u.scrolls[o] = true
 		case *xwidget.NavItem: // left to the keyboard, or most clicks would leave the page
 		case fyne.Tappable, device.Mouseable:
 			all = append(all, o)

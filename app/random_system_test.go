@@ -51,7 +51,7 @@ type randomUser struct {
 	tried         map[string]bool // see kindOf
 	subject       marketplace.ID  // of the last route
 	opener        string          // the kind of the last control tried on the page itself
-	scrolls       map[*xwidget.Scroll]bool
+	barriers      []string        // to using the keyboard
 	round         int
 	changes       int
 }
@@ -66,7 +66,6 @@ func (u *randomUser) prepare(t *testing.T) {
 		t.Setenv(name, u.home)
 	}
 	t.Setenv("SETTLE_KEYRING", "off")
-	u.scrolls = map[*xwidget.Scroll]bool{}
 	t.Chdir(u.home)
 	startSession = func(context.Context, *sqlite.Store, replication.Options, func(replication.Status)) *replication.Session {
 		return nil
@@ -88,6 +87,7 @@ func (u *randomUser) sitDown(t *testing.T) {
 	u.window, u.background.icon = &randomWindow{Window: window, canvas: u.canvas}, &fakeTray{absent: true}
 	u.driver = &randomDriver{queuedDriver: queuedDriver{f.Driver(), u.queue}, canvas: u.canvas}
 	fyne.SetCurrentApp(randomApp{f, u.driver})
+	t.Cleanup(xwidget.FollowKeyboard(u.canvas))
 	u.setTheme("light")
 	t.Cleanup(func() {
 		u.disconnect()

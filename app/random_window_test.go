@@ -18,7 +18,6 @@ import (
 	"fyne.io/fyne/v2"
 	device "fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/driver/software"
-	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -55,9 +54,15 @@ func (w *randomWindow) Close()                                         {}
 
 type randomCanvas struct {
 	fyne.Canvas
-	shortcuts fyne.ShortcutHandler
-	overlays  *watchedOverlays
+	shortcuts      fyne.ShortcutHandler
+	overlays       *watchedOverlays
+	keyDown, keyUp func(*fyne.KeyEvent)
 }
+
+func (c *randomCanvas) OnKeyDown() func(*fyne.KeyEvent)     { return c.keyDown }
+func (c *randomCanvas) OnKeyUp() func(*fyne.KeyEvent)       { return c.keyUp }
+func (c *randomCanvas) SetOnKeyDown(f func(*fyne.KeyEvent)) { c.keyDown = f }
+func (c *randomCanvas) SetOnKeyUp(f func(*fyne.KeyEvent))   { c.keyUp = f }
 
 func (c *randomCanvas) Overlays() fyne.OverlayStack    { return c.overlays }
 func (c *randomCanvas) TypedShortcut(s fyne.Shortcut)  { c.shortcuts.TypedShortcut(s) }
@@ -173,13 +178,5 @@ func (u *randomUser) settle() {
 
 // expireCaches lets Fyne forget the widgets of earlier pages, as it does when it paints.
 func (u *randomUser) expireCaches() {
-	earlier := u.scrolls
-	u.scrolls = map[*xwidget.Scroll]bool{}
-	u.controls()
-	for scroll := range earlier {
-		if !u.scrolls[scroll] {
-			test.WidgetRenderer(scroll).Destroy() // at once, because each one slows every change of focus
-		}
-	}
 	software.NewTransparentCanvasWithPainter(nil).Capture()
 }

@@ -6,6 +6,8 @@ import (
 	"image"
 
 	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
 )
 
 // Here the window manager keeps a window on the screen and brings it to the front.
@@ -15,3 +17,5 @@ func workArea() (room image.Point, dpi int) { return room, 0 }
 func keepOnScreen(fyne.Window) {}
 
 func yieldForeground() {}
+
+func systemContrast() (high bool, mode look.Mode) { return false, look.System }

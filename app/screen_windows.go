@@ -8,11 +8,16 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver"
 	"golang.org/x/sys/windows"
+
+	"settle.example/settle/app/look"
 )
 
 // Arguments for user32.
 const (
 	spiGetWorkArea   = 0x30
+	spiGetContrast   = 0x42
+	contrastOn       = 1
+	colorWindow      = 5
 	smCaptionHeight  = 4
 	smFrameWidth     = 32
 	smFrameHeight    = 33
@@ -96,3 +101,20 @@ func keepOnScreen(w fyne.Window) {
 
 // yieldForeground lets the open window come to the front. Windows allows that only to the program started last.
 func yieldForeground() { callUser32("AllowSetForegroundWindow", anyProcess) }
+
+// systemContrast reports whether a contrast theme is on, and then whether it is light or dark.
+func systemContrast() (high bool, mode look.Mode) {
+	var contrast struct { // HIGHCONTRASTW
+		Size, Flags uint32
+		Scheme      uintptr
+	}
+	contrast.Size = uint32(unsafe.Sizeof(contrast))
+	callUser32("SystemParametersInfoW", spiGetContrast, uintptr(contrast.Size), uintptr(unsafe.Pointer(&contrast)), 0)
+	if contrast.Flags&contrastOn == 0 {
+		return false, look.System
+	}
+	if green := uint8(callUser32("GetSysColor", colorWindow) >> 8); green < 0x80 {
+		return true, look.Dark
+	}
+	return true, look.Light
+}

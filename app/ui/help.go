@@ -34,6 +34,7 @@ func keyHints() []xwidget.KeyHint {
 		{Keys: chord("Z"), Does: "Undo your last action"},
 		{Keys: backKeys(), Does: "Go back to the previous page"},
 		{Keys: "Tab", Does: "Move to the next button or field (Shift+Tab to go back)"},
+		{Keys: "PgDn", Does: "Scroll down the page (PgUp to scroll up)"},
 		{Keys: "Esc", Does: "Close the open panel or menu"},
 		{Keys: "F1", Does: "Show this help"},
 	}

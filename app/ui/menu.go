@@ -81,7 +81,7 @@ var menu = []menuItem{
 
 	{label: "Speak up", keywords: "guardian concern whistleblowing bullying worried", icon: look.IconMessage, route: To(PageSpeakUp), foot: true},
 	{label: "Settings", icon: look.IconSettings, route: To(PageSettings), foot: true, parts: []menuItem{
-		{label: "This computer", short: "Computer", keywords: "backup theme dark light data verify about", icon: look.IconSettings, route: To(PageSettings)},
+		{label: "This computer", short: "Computer", keywords: "backup theme dark light contrast text size zoom larger accessibility data verify about", icon: look.IconSettings, route: To(PageSettings)},
 		{label: "Sharing", keywords: "share other computers sync network offline bundle stick connect machines", icon: look.IconSynced, route: To(PageSharing)},
 		{label: "Rent cap", keywords: "policy price area average postcode rates", icon: look.IconPound, route: To(PageCap), roles: leads},
 		{label: "Journey steps", short: "Steps", keywords: "template checklist onboarding", icon: look.IconEdit, route: To(PageSteps), roles: leads},

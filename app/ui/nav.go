@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
+	"fyne.io/fyne/v2/layout"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
@@ -50,7 +51,7 @@ func newNav(s *Shell) *nav {
 	search, help := xwidget.NewNavSearch("Search", s.OpenPalette), xwidget.NewNavItem(look.IconHelp, "Help", s.Help)
 	n.others = []*xwidget.NavItem{search, help}
 	n.status = xwidget.NewStatusLine(look.IconCheck, "Saved on this computer.", func() { s.Go(To(PageSharing)) })
-	top, bottom := xwidget.VBox(look.Space8, search, n.list), xwidget.VBox(0, n.foot, help, n.status)
+	top, bottom := xwidget.VBox(look.Space8, search, n.list), xwidget.VBox(0, n.foot, help)
 	if s.o.Me.Rehearsal {
 		n.name = xwidget.Row(look.Space8, title, xwidget.NewTag(look.Warning, "Practice"))
 		n.smallNotice = xwidget.NewNavItem(look.IconInfo, "Practice", s.Help)
@@ -64,7 +65,7 @@ func newNav(s *Shell) *nav {
 		leave.Short = "Leave"
 		n.others, bottom.Objects = append(n.others, leave), slices.Insert(bottom.Objects, 0, fyne.CanvasObject(leave))
 	}
-	body := xwidget.Frame(xwidget.Edges{Bottom: bottom}, xwidget.NewScroll(top))
+	body := xwidget.Frame(xwidget.Edges{Bottom: n.status}, xwidget.NewScroll(xwidget.VBox(0, top, layout.NewSpacer(), bottom)))
 	n.root = xwidget.Stack(xwidget.NewSurface(look.ColorSidebar), xwidget.Inset(look.Space16, look.Space8, look.Space8, look.Space8, body))
 	n.allow(s.o.Me)
 	return n
@@ -149,8 +150,8 @@ const narrowBelow = 960
 
 var _ fyne.Layout = (*frame)(nil)
 
-// MinSize lets a phone-wide window work.
-func (f *frame) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(360, 480) }
+// MinSize lets a phone-wide window work, and a laptop at 200%.
+func (f *frame) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(360, 300) }
 
 // Layout collapses the navigation in a narrow window.
 func (f *frame) Layout(objects []fyne.CanvasObject, size fyne.Size) {

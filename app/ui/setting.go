@@ -3,6 +3,8 @@ package ui
 // The preferences of this machine. They are kept beside the log and never shared.
 const (
 	SettingTheme        = "theme"         // light, dark; empty follows the system
+	SettingContrast     = "contrast"      // high, standard; empty follows the system
+	SettingTextSize     = "text.size"     // in percent; empty is 100
 	SettingBookingsView = "bookings.view" // board or list
 	SettingFindMap      = "find.map"      // on or off; empty goes by the window's width
 	SettingNightsBy     = "nights.by"
@@ -20,5 +22,8 @@ const (
 
 // SettingKeys lists every preference, to be read when the window opens.
 func SettingKeys() []string {
-	return []string{SettingTheme, SettingPhone, SettingCohort, SettingBookingsView, SettingFindMap, SettingNightsBy, SettingFolder, SettingListen, SettingPort, SettingDiscover, SettingApart, SettingConcernMark}
+	return []string{
+		SettingTheme, SettingContrast, SettingTextSize, SettingPhone, SettingCohort, SettingBookingsView, SettingFindMap,
+		SettingNightsBy, SettingFolder, SettingListen, SettingPort, SettingDiscover, SettingApart, SettingConcernMark,
+	}
 }

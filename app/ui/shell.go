@@ -40,7 +40,7 @@ type Options struct {
 	Now       func() time.Time
 	Makers    map[Page]Maker
 	Settings  map[string]string  // preferences as they were when the window opened
-	Dress     func(theme string) // sets the light or dark theme; empty follows the system
+	Dress     func(theme string) // applies a theme, with the contrast and text size in Settings
 	// Invitation runs in the background. It returns advice as an error if a file is an invitation, else nil.
 	Invitation func(path string) error
 	// LeaveDemo replaces the shell with the start page. It is nil except in the demo.
@@ -67,6 +67,8 @@ type Shell struct {
 	unsub      func()
 	sharing    Sharing
 	keys       []fyne.Shortcut // registered with the window
+
+	ownersKeys func(*fyne.KeyEvent) // the window's handler before the shell's
 
 	guardians    []marketplace.Guardian
 	guardianLoad Latest
@@ -214,7 +216,7 @@ func (s *Shell) build(r Route, maker Maker) {
 	s.page.Objects = []fyne.CanvasObject{s.screen.Content()}
 	s.page.Refresh()
 	s.nav.mark(r)
-	s.o.Window.Canvas().Unfocus()
+	xwidget.ResetFocus(s.o.Window.Canvas())
 	if shower, ok := s.screen.(Shower); ok {
 		shower.Shown()
 	}
@@ -372,8 +374,8 @@ func (s *Shell) Setting(key string) string { return s.o.Settings[key] }
 // SetSetting changes a preference in memory at once, and on disk in the background.
 func (s *Shell) SetSetting(key, value string) {
 	s.o.Settings[key] = value
-	if key == SettingTheme {
-		s.o.Dress(value)
+	if key == SettingTheme || key == SettingContrast || key == SettingTextSize {
+		s.o.Dress(s.o.Settings[SettingTheme])
 	}
 	if key == SettingConcernMark {
 		s.markConcerns()

@@ -35,6 +35,7 @@ func (s *Shell) shortcuts() {
 	s.addShortcut(xwidget.SaveKey, func(fyne.Shortcut) { xwidget.Save(c) })
 	s.addShortcut(&fyne.ShortcutUndo{}, func(fyne.Shortcut) { s.onPage(s.undoLast)() })
 	s.addShortcut(&fyne.ShortcutPaste{}, func(fyne.Shortcut) { s.onPage(s.paste)() })
+	s.ownersKeys = c.OnTypedKey()
 	c.SetOnTypedKey(s.typed)
 }
 
@@ -52,7 +53,7 @@ func (s *Shell) releaseInput() {
 	for _, key := range s.keys {
 		c.RemoveShortcut(key)
 	}
-	c.SetOnTypedKey(nil)
+	c.SetOnTypedKey(s.ownersKeys)
 	c.Unfocus()
 	s.o.Window.SetOnDropped(func(fyne.Position, []fyne.URI) {})
 }
@@ -96,5 +97,7 @@ func (s *Shell) typed(ev *fyne.KeyEvent) {
 		s.Help()
 	case fyne.KeyEscape:
 		s.over.toasts.Dismiss()
+	default:
+		xwidget.ScrollByKey(s.page, ev)
 	}
 }

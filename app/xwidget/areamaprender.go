@@ -36,7 +36,7 @@ func (r *areaMapRenderer) Layout(size fyne.Size) {
 	m, view := r.m, r.m.view()
 	r.clear()
 	r.taken = r.taken[:0]
-	if ground := r.rect(0, 0, size.Width, size.Height, m.themeColour(look.ColorInset)); m.focused {
+	if ground := r.rect(0, 0, size.Width, size.Height, m.themeColour(look.ColorInset)); m.marked() {
 		ground.StrokeColor, ground.StrokeWidth = m.themeColour(look.ColorFocus), ringWidth
 		r.rect(0, size.Height-look.ButtonEdge, size.Width, look.ButtonEdge, m.themeColour(look.ColorInputFocus))
 	}
@@ -128,7 +128,7 @@ func (r *areaMapRenderer) label(words string, f font, positions ...fyne.Position
 
 func (r *areaMapRenderer) drawTip(view mapView) {
 	m, pin := r.m, r.m.over
-	if pin < 0 && m.focused {
+	if pin < 0 && m.marked() {
 		pin = m.current
 	}
 	if pin < 0 {

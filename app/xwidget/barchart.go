@@ -26,6 +26,9 @@ func NewBarChart(labels []string, unit string, series ...Series) *BarChart {
 	return c
 }
 
+// ghostOutline gives a pale bar the contrast that its fill lacks.
+const ghostOutline = 2
+
 // SetGhost draws a paler bar behind each category, for its capacity.
 func (c *BarChart) SetGhost(s Series) {
 	c.capacity = s
@@ -68,7 +71,8 @@ func (r *barRenderer) Layout(size fyne.Size) {
 		x := a.x + step*(float32(i)+0.5) - w*float32(bars)/2
 		if i < len(r.capacities) {
 			h := snap(a.h * float32(c.capacity.value(i)/top))
-			setBounds(r.capacities[i], x, base-h, w*float32(bars), h)
+			r.capacities[i].Hidden = h <= 0
+			setStrokedBounds(r.capacities[i], x, base-h, w*float32(bars), h)
 		}
 		for n := range c.Series {
 			h := snap(a.h * float32(c.Series[n].value(i)/top))
@@ -96,7 +100,7 @@ func (r *barRenderer) Refresh() {
 	r.bars = growRects(r.bars, len(c.Labels)*max(1, len(c.Series)), 0)
 	for _, g := range r.capacities {
 		g.TopLeftCornerRadius, g.TopRightCornerRadius = look.ControlRadius, look.ControlRadius
-		paint(g, c.themeColour(look.ColorGhost), nil, 0)
+		paint(g, c.themeColour(look.ColorGhost), c.themeColour(look.SeriesColor(0)), ghostOutline)
 		r.objects = append(r.objects, g)
 	}
 	for i, b := range r.bars {

@@ -111,8 +111,8 @@ func TestPageHeaderMovesItsActionsBelowWhenNarrow(t *testing.T) {
 		t.Error("a narrow header is no higher")
 	}
 	h.SetTitle("Rooms", "")
-	if h.HeightFor(900) != wide {
-		t.Error("the subtitle of a wide header is not beside its title")
+	if h.HeightFor(900) >= wide {
+		t.Error("the subtitle of a wide header is not under its title")
 	}
 	h.SetActions()
 	if h.HeightFor(360) >= 80 {

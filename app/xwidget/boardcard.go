@@ -140,7 +140,7 @@ func (r *boardCardRenderer) Refresh() {
 	c.background.Fill, c.background.Stroke, c.bar.Fill = look.ColorCard, look.ColorBorder, ""
 	title, words, quiet := look.ColorText, look.ColorText, look.ColorSecondary
 	switch {
-	case c.focused:
+	case c.marked():
 		c.background.Fill, c.background.Stroke, c.bar.Fill = look.ColorFocus, look.ColorFocus, look.ColorFocusText
 		title, words, quiet = look.ColorFocusText, look.ColorFocusText, look.ColorFocusText
 	case c.hovered:

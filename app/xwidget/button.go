@@ -73,7 +73,7 @@ func (b *Button) SetText(s string) {
 
 // AccessibilityLabel returns the label, or the hint if there is none.
 func (b *Button) AccessibilityLabel() string {
-	return cmp.Or(b.Text, b.Hint)
+	return b.withQuestion(cmp.Or(b.Text, b.Hint))
 }
 
 // AccessibilityRole says that this is a button.
@@ -181,13 +181,13 @@ func (r *buttonRenderer) Refresh() {
 	r.under.CornerRadius, r.face.CornerRadius, r.inner.CornerRadius = look.ControlRadius, look.ControlRadius, look.ControlRadius-1
 	paint(r.under, edge, nil, 0)
 	paint(r.face, face, nil, 0)
-	r.inner.Hidden = b.Kind != Secondary || b.focused || b.disabled
+	r.inner.Hidden = b.Kind != Secondary || b.marked() || b.disabled
 	if !r.inner.Hidden {
 		paint(r.face, edge, nil, 0)
 		paint(r.inner, face, nil, 0)
 	}
 	paint(r.bar, noColour, nil, 0)
-	if b.Kind == Quiet && b.focused {
+	if b.Kind == Quiet && b.marked() {
 		paint(r.bar, b.themeColour(look.ColorFocusText), nil, 0)
 	}
 	r.Layout(b.Size())
@@ -202,9 +202,9 @@ func (r *buttonRenderer) colours() (face, edge, words color.Color) {
 		return noColour, noColour, b.themeColour(look.ColorDisabledText)
 	case b.disabled:
 		return b.themeColour(look.ColorDisabledFace), b.themeColour(look.ColorDisabledFace), b.themeColour(look.ColorDisabledText)
-	case b.focused && b.Kind == Quiet:
+	case b.marked() && b.Kind == Quiet:
 		return b.themeColour(look.ColorFocus), noColour, b.themeColour(look.ColorFocusText)
-	case b.focused:
+	case b.marked():
 		return b.themeColour(look.ColorFocus), b.themeColour(look.ColorFocusText), b.themeColour(look.ColorFocusText)
 	case b.Kind == Quiet:
 		if b.hovered {

@@ -263,6 +263,9 @@ func (x *axes) refresh(p *plot) []fyne.CanvasObject {
 	}
 	for i, e := range entries {
 		paint(x.keys[i], p.themeColour(e.color), nil, 0)
+		if e.color == look.ColorGhost {
+			paint(x.keys[i], p.themeColour(e.color), p.themeColour(look.SeriesColor(0)), ghostOutline)
+		}
 		write(x.names[i], e.name, p.themeColour(look.ColorSecondary))
 		all = append(all, x.keys[i], x.names[i])
 	}

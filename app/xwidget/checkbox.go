@@ -128,7 +128,7 @@ func (r *checkRenderer) Layout(size fyne.Size) {
 
 func (r *checkRenderer) Refresh() {
 	c := r.c
-	r.marks.paint(c.Theme(), c.Label, c.Hint, choiceState{focused: c.focused, hovered: c.hovered, on: c.Checked, invalid: c.invalid, disabled: c.disabled})
+	r.marks.paint(c.Theme(), c.Label, c.Hint, choiceState{focused: c.marked(), hovered: c.hovered, on: c.Checked, invalid: c.invalid, disabled: c.disabled})
 	r.Layout(c.Size())
 	canvas.Refresh(c)
 }

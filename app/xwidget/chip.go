@@ -143,7 +143,7 @@ func (r *chipRenderer) Refresh() {
 	case c.disabled:
 		face, border, words = c.themeColour(look.ColorDisabledFace), c.themeColour(look.ColorBorder), c.themeColour(look.ColorDisabledText)
 		glyph = words
-	case c.focused:
+	case c.marked():
 		ring, border, width = c.themeColour(look.ColorFocus), c.themeColour(look.ColorInputFocus), look.ButtonEdge
 	case c.hovered:
 		border, width = c.themeColour(look.ColorMark), look.InputBorder

@@ -17,6 +17,8 @@ type control struct {
 	widget.BaseWidget
 	self                                fyne.Widget
 	focused, hovered, pressed, disabled bool
+	// question is what the control asks, for screen readers. It may be nil.
+	question func() string
 }
 
 func (c *control) extend(self fyne.Widget) {
@@ -28,7 +30,7 @@ func (c *control) extend(self fyne.Widget) {
 func (c *control) FocusGained() {
 	c.focused = true
 	c.Refresh()
-	reveal(c.self)
+	focusArrived(c.self)
 }
 
 // FocusLost removes the focus mark.
@@ -118,6 +120,7 @@ func (p *pressable) hasGone() bool {
 
 // MouseDown shows the press.
 func (p *pressable) MouseDown(*desktop.MouseEvent) {
+	useKeyboard(false)
 	p.pressed = true
 	p.Refresh()
 }

@@ -29,6 +29,8 @@ type DateRangeField struct {
 	from, to time.Time
 }
 
+const arrivalDate, leavingDate = "Arrival date", "Leaving date"
+
 // NewDateRangeField returns an empty field for a stay.
 func NewDateRangeField(changed func(from, to time.Time)) *DateRangeField {
 	f := &DateRangeField{OnRange: changed, nights: NewText(Muted, "")}
@@ -42,11 +44,11 @@ func NewDateRangeField(changed func(from, to time.Time)) *DateRangeField {
 	}
 	f.Leave.OnDate = func(time.Time) { f.changed() }
 	part := func(label string, d *DateField) fyne.CanvasObject {
-		return VBox(2, NewText(Caption, label), d)
+		return VBox(2, NewText(Caption, label), Named(label, d))
 	}
 	f.nights.Hidden = true
 	f.compose(f, VBox(look.Space8,
-		FormColumn(456, Columns(2, 200, look.Space16, part("Arrival date", f.Arrive), part("Leaving date", f.Leave))), f.nights))
+		FormColumn(456, Columns(2, 200, look.Space16, part(arrivalDate, f.Arrive), part(leavingDate, f.Leave))), f.nights))
 	return f
 }
 

@@ -242,7 +242,7 @@ func (r *dayPickerRenderer) drawDay(i int) {
 		border, width = p.themeColour(look.ColorInputBorder), 1
 		text.TextStyle.Bold = true
 	}
-	if p.focused && d.Equal(p.cursor) {
+	if p.marked() && d.Equal(p.cursor) {
 		background, words = p.themeColour(look.ColorFocus), p.themeColour(look.ColorFocusText)
 		border, width = words, 2
 	}

@@ -36,6 +36,7 @@ type Dialog struct {
 
 	background *Surface
 	title      *Text
+	heading    *heading
 	cross      *Button
 	scroll     *Scroll
 	buttons    []*Button
@@ -51,6 +52,7 @@ func NewDialog(title string, content fyne.CanvasObject, verbs ...Verb) *Dialog {
 	slices.SortStableFunc(d.Verbs, func(a, b Verb) int { return weight(a.Kind) - weight(b.Kind) })
 	d.background = newPanel(look.CardRadius)
 	d.title = NewText(Heading, title)
+	d.heading = newHeading(d.title)
 	d.cross = NewGlyphButton(look.IconClose, "Close", d.cancel)
 	d.scroll = NewScroll(container.New(&heightWatcher{d: d}, Pad(ringWidth, content)))
 	d.row = container.New(&verbRow{})
@@ -89,6 +91,7 @@ func weight(k ButtonKind) int {
 func (d *Dialog) ShowIn(c fyne.Canvas) {
 	d.put(c)
 	c.FocusNext()
+	d.heading.openAtTop(c, d.scroll)
 	focused, ok := c.Focused().(*Button)
 	if !ok || !slices.Contains(append(d.buttons, d.cross), focused) {
 		return
@@ -129,7 +132,7 @@ func (d *Dialog) handleKey(ev *fyne.KeyEvent) {
 			d.do(d.Verbs[i])
 		}
 	default:
-		scrollByKey(d.scroll, ev)
+		ScrollByKey(d, ev)
 	}
 }
 
@@ -142,7 +145,7 @@ func (d *Dialog) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessibl
 // CreateRenderer is called by Fyne.
 func (d *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	r := &dialogRenderer{d: d, scrim: newScrim()}
-	r.objects = objects{r.scrim, d.background, d.title, d.scroll, d.row, d.cross}
+	r.objects = objects{r.scrim, d.background, d.heading, d.scroll, d.row, d.cross}
 	r.Refresh()
 	return r
 }
@@ -159,29 +162,33 @@ func (r *dialogRenderer) Layout(size fyne.Size) {
 	d := r.d
 	d.inLayout = true
 	defer func() { d.inLayout = false }()
-	const side, gap = look.Space24, look.Space16
+	const side = look.Space24
+	edge, gap, widest := look.Space24, look.Space16, d.MaxWidth
+	if size.Height < lowWindow {
+		edge, gap, widest = look.Space8, 0, max(widest, 720)
+	}
 	r.scrim.Resize(size)
-	w := min(d.MaxWidth, size.Width-2*look.Space16)
+	w := min(widest, size.Width-2*look.Space16)
 	inner := w - 2*side
 	cross := d.cross.MinSize()
 	title := max(cross.Height, HeightFor(d.title, inner-cross.Width-look.Space8))
 	verbs := float32(0)
 	if len(d.buttons) > 0 {
-		verbs = look.Space24 + HeightFor(d.row, inner)
+		verbs = edge + HeightFor(d.row, inner)
 	}
-	fixed := side + title + gap + verbs + side
+	fixed := edge + title + gap + verbs + edge
 	content := HeightFor(d.scroll.content, inner+2*ringWidth)
-	content = max(look.Space24, min(content, size.Height-2*look.Space24-fixed))
+	content = max(look.Space24, min(content, size.Height-2*edge-fixed))
 	h := fixed + content
 
 	x, y := (size.Width-w)/2, max(look.Space8, (size.Height-h)*2/5)
 	setBounds(d.background, x, y, w, h)
-	at := y + side
-	setBounds(d.title, x+side, at, inner-cross.Width-look.Space8, title)
+	at := y + edge
+	setBounds(d.heading, x+side, at, inner-cross.Width-look.Space8, title)
 	setBounds(d.cross, x+w-side-cross.Width+look.Space8, at-2, cross.Width, cross.Height)
 	at += title + gap
 	setBounds(d.scroll, x+side-ringWidth, at, inner+2*ringWidth, content)
-	setBounds(d.row, x+side, at+content+look.Space24, inner, verbs-look.Space24)
+	setBounds(d.row, x+side, at+content+edge, inner, verbs-edge)
 }
 
 func (r *dialogRenderer) Refresh() {

@@ -29,6 +29,7 @@ func Enter(f func()) {
 	fyne.Do(func() {
 		defer fault.Recover()
 		f()
+		keepFocus()
 	})
 }
 

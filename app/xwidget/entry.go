@@ -12,8 +12,10 @@ import (
 type entry struct {
 	widget.Entry
 	// label says what to enter, for screen readers.
-	label   func() string
-	onFocus func(bool)
+	label func() string
+	// question is the label without its hint and error. It may be nil.
+	question func() string
+	onFocus  func(bool)
 	// onCommit is called when Enter or a button commits the text without moving the focus.
 	onCommit func()
 	// onKey reports whether it handled the key.
@@ -54,7 +56,7 @@ func (e *entry) FocusGained() {
 	if e.onFocus != nil {
 		e.onFocus(true)
 	}
-	reveal(e)
+	focusArrived(e)
 }
 
 // FocusLost notifies the owner.
@@ -83,7 +85,8 @@ func (e *entry) TypedKey(ev *fyne.KeyEvent) {
 		e.onCommit()
 	}
 	switch {
-	case ev.Name == fyne.KeyEscape, ev.Name == fyne.KeyF1, submits && e.OnSubmitted == nil:
+	case ev.Name == fyne.KeyEscape, ev.Name == fyne.KeyF1, submits && e.OnSubmitted == nil,
+		!e.MultiLine && (ev.Name == fyne.KeyPageUp || ev.Name == fyne.KeyPageDown):
 		forwardKey(e, ev)
 	default:
 		e.Entry.TypedKey(ev)

@@ -9,12 +9,12 @@ import (
 	"settle.example/settle/internal/expect"
 )
 
-// The page is in no window, so Fyne cannot locate its parts. A real window cannot either, until it has painted them.
+// Fyne cannot locate the parts of a page until it has painted them.
 func TestWhatWasNeverPaintedIsScrolledIntoView(t *testing.T) {
 	summary, field, space := xwidget.NewErrorSummary(), xwidget.NewField("Furnished", "", xwidget.NewCheckBox("Yes", nil)), xwidget.NewSurface("")
 	space.Least = fyne.NewSize(1, 2000)
 	scroll := xwidget.NewScroll(xwidget.NewForm(nil, xwidget.VBox(16, summary, space, xwidget.NewCard(field))))
-	scroll.Resize(fyne.NewSize(600, 400))
+	show(t, scroll, 600, 400)
 	field.Focus()
 	expect.AtLeast(t, scroll.Offset(), 1600)
 	summary.Update("Select the type of help you would like to offer")

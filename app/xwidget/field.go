@@ -38,8 +38,11 @@ func NewField(label, hint string, control Input) *Field {
 	f.bar.Least = fyne.NewSize(look.ButtonEdge, 1)
 	body := Inset(0, 0, 0, 0, VBox(0, f.label, f.hint, f.err, Inset(6, 0, 0, 0, container.New(&fixedWidth{}, control))))
 	f.body = body.Layout.(*inset)
-	if e, ok := control.FocusTarget().(*entry); ok && label != "" {
-		e.label = f.AccessibilityLabel
+	if label != "" {
+		ask(control, func() string { return f.Label })
+		if e, ok := control.FocusTarget().(*entry); ok && e.question != nil {
+			e.label = func() string { return f.withNotes(e.question()) }
+		}
 	}
 	f.sync = f.fill
 	f.compose(f, container.New(&barred{}, f.bar, body))
@@ -71,7 +74,9 @@ func (f *Field) Check(err error) bool {
 // Focus focuses the control and scrolls the whole field into view.
 func (f *Field) Focus() {
 	focusOn(f.Control.FocusTarget())
-	reveal(f)
+	if o, ok := f.Control.FocusTarget().(fyne.CanvasObject); ok {
+		reveal(o) // even if it had the focus
+	}
 }
 
 func (f *Field) fill() {
@@ -85,22 +90,10 @@ func (f *Field) fill() {
 	}
 }
 
-// CreateRenderer is called by Fyne.
-func (f *Field) CreateRenderer() fyne.WidgetRenderer {
-	fields[f] = struct{}{}
-	return &fieldRenderer{f.composite.CreateRenderer(), f}
-}
-
-type fieldRenderer struct {
-	fyne.WidgetRenderer
-	f *Field
-}
-
-func (r *fieldRenderer) Destroy() { delete(fields, r.f) }
-
 // AccessibilityLabel reads out the label, the hint and the error.
-func (f *Field) AccessibilityLabel() string {
-	s := f.Label
+func (f *Field) AccessibilityLabel() string { return f.withNotes(f.Label) }
+
+func (f *Field) withNotes(s string) string {
 	if f.Hint != "" {
 		s += ". " + f.Hint
 	}

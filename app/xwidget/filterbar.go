@@ -62,7 +62,7 @@ func Sized(width float32, filter fyne.CanvasObject) *fyne.Container {
 
 // Prefixed returns a text, date or number field as a filter of a width, with its label inside it.
 func Prefixed(width float32, label string, f *TextField) *fyne.Container {
-	f.Prefix, f.entry.label = label, func() string { return label }
+	Named(label, f).Prefix = label
 	return Sized(width, f.self)
 }
 

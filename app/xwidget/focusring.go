@@ -24,7 +24,7 @@ func (f focusRing) objects() []fyne.CanvasObject { return []fyne.CanvasObject{f.
 
 func (f focusRing) paint(c *control) {
 	frame, bar := noColour, noColour
-	if c.focused {
+	if c.marked() {
 		frame, bar = c.themeColour(look.ColorFocus), c.themeColour(look.ColorInputFocus)
 	}
 	paint(f.frame, noColour, frame, ringWidth)

@@ -26,26 +26,6 @@ func NewForm(save func(), content fyne.CanvasObject) *Form {
 	return f
 }
 
-// CreateRenderer is called by Fyne.
-func (f *Form) CreateRenderer() fyne.WidgetRenderer {
-	forms[f] = struct{}{}
-	return &formRenderer{f.composite.CreateRenderer(), f}
-}
-
-type formRenderer struct {
-	fyne.WidgetRenderer
-	f *Form
-}
-
-func (r *formRenderer) Destroy() { delete(forms, r.f) }
-
-// forms and fields register what is shown, because a Fyne object does not know its parent. Only the UI goroutine uses
-// them.
-var (
-	forms  = map[*Form]struct{}{}
-	fields = map[*Field]struct{}{}
-)
-
 // SaveKey is the key for [Save], with Ctrl.
 var SaveKey = &desktop.CustomShortcut{KeyName: fyne.KeyS, Modifier: fyne.KeyModifierShortcutDefault}
 
@@ -66,8 +46,9 @@ func Save(c fyne.Canvas) {
 
 // saveForm saves the form that contains o, and reports whether there is one.
 func saveForm(o fyne.CanvasObject, ctrl bool) bool {
-	for f := range forms {
-		if !f.Visible() || !within(o, f) {
+	for _, outer := range pathInWindow(o) {
+		f, ok := outer.(*Form)
+		if !ok {
 			continue
 		}
 		if ctrl && f.OnCtrlS != nil {
@@ -92,39 +73,21 @@ func commitFocused(c fyne.Canvas) {
 
 // focusFirstError focuses the first invalid field and scrolls it into view.
 func focusFirstError(c fyne.Canvas) {
+	if c == nil {
+		return
+	}
 	var first *Field
 	var at fyne.Position
-	for f := range fields {
-		if f.Error == "" || !f.Visible() || !onTop(c, f) {
-			continue
+	eachShown(frontOf(c), func(o fyne.CanvasObject) {
+		f, ok := o.(*Field)
+		if !ok || f.Error == "" {
+			return
 		}
 		if p := absolute(f); first == nil || p.Y < at.Y || p.Y == at.Y && p.X < at.X {
 			first, at = f, p
 		}
-	}
+	})
 	if first != nil {
 		first.Focus()
 	}
-}
-
-// onTop reports whether o is in the topmost overlay, or on the page if no overlay is open.
-func onTop(c fyne.Canvas, o fyne.CanvasObject) bool {
-	if c == nil {
-		return false
-	}
-	background := c.Content()
-	if top := c.Overlays().Top(); top != nil {
-		background = top
-	}
-	return background != nil && within(o, background)
-}
-
-// within reports whether o is inside another object, by testing whether it moves with it.
-func within(o, outer fyne.CanvasObject) bool {
-	at := outer.Position()
-	before := absolute(o)
-	outer.Move(at.AddXY(0, 1))
-	after := absolute(o)
-	outer.Move(at)
-	return before != after
 }

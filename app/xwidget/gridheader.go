@@ -161,7 +161,7 @@ func (r *gridHeaderRenderer) Layout(size fyne.Size) {
 		if !s.shown {
 			continue
 		}
-		if h.focused && i == h.cursor {
+		if h.marked() && i == h.cursor {
 			r.mark.Hidden, r.bar.Hidden = false, false
 			setBounds(r.mark, s.x-gridGap/2, 0, s.width+gridGap, size.Height)
 			setBounds(r.bar, s.x-gridGap/2, size.Height-look.ButtonEdge, s.width+gridGap, look.ButtonEdge)
@@ -191,7 +191,7 @@ func (r *gridHeaderRenderer) Refresh() {
 	for i, t := range r.titles {
 		t.Color = h.themeColour(look.ColorSecondary)
 		switch {
-		case h.focused && i == h.cursor:
+		case h.marked() && i == h.cursor:
 			t.Color = h.themeColour(look.ColorFocusText)
 		case i == h.over && g.columns[i].sort != "":
 			t.Color = h.themeColour(look.ColorLink)
@@ -205,7 +205,7 @@ func (r *gridHeaderRenderer) Refresh() {
 		if g.SortDescending {
 			arrow = look.IconChevronDown
 		}
-		if h.focused && g.sortColumn() == h.cursor {
+		if h.marked() && g.sortColumn() == h.cursor {
 			c = h.themeColour(look.ColorFocusText)
 		}
 	}

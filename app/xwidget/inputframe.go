@@ -54,7 +54,10 @@ func (f *inputFrame) paint(th fyne.Theme, s inputState) {
 	case s.disabled:
 		background, border = look.Colour(th, look.ColorDisabledFace), look.Colour(th, look.ColorBorder)
 	case s.focused:
-		ring, border, width = look.Colour(th, look.ColorFocus), look.Colour(th, look.ColorInputFocus), look.ButtonEdge
+		border, width = look.Colour(th, look.ColorInputFocus), look.ButtonEdge
+		if !keyboard.unused {
+			ring = look.Colour(th, look.ColorFocus)
+		}
 	case s.invalid:
 		border = look.Colour(th, look.Danger.Line())
 	case s.hovered:

@@ -309,7 +309,7 @@ func TestTheHeaderTakesItsClicks(t *testing.T) {
 	page := xwidget.NewPage(button, xwidget.NewGrid(roomColumns, &rooms{n: 40}).Whole())
 	w := test.NewWindow(page)
 	defer w.Close()
-	w.Resize(fyne.NewSize(600, 400))
+	w.Resize(fyne.NewSize(600, 500))
 	for _, o := range page.Objects {
 		if s, ok := o.(*xwidget.Scroll); ok {
 			s.ScrollToBottom()

@@ -93,7 +93,7 @@ func (r *linkRenderer) Layout(size fyne.Size) {
 	ink, background := r.colours()
 	thick := float32(1)
 	switch {
-	case r.l.focused:
+	case r.l.marked():
 		thick = look.ButtonEdge
 	case r.l.hovered:
 		thick = 2
@@ -106,7 +106,7 @@ func (r *linkRenderer) Layout(size fyne.Size) {
 		p.text.Text = written.AsDrawn(words)
 		setTextBounds(p.text, 0, y, w, linkHeight-1)
 		x, long := float32(0), w
-		if r.l.focused {
+		if r.l.marked() {
 			x, long = -2, w+4
 		}
 		setBounds(p.line, x, y+linkHeight-max(2, thick), long, thick)
@@ -124,7 +124,7 @@ func (r *linkRenderer) Layout(size fyne.Size) {
 func (r *linkRenderer) colours() (ink, background color.Color) {
 	l := r.l
 	switch {
-	case l.focused:
+	case l.marked():
 		return l.themeColour(look.ColorFocusText), l.themeColour(look.ColorFocus)
 	case l.Color != "":
 		return l.themeColour(l.Color), noColour

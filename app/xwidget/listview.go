@@ -22,7 +22,7 @@ type listRow interface {
 type rowState struct {
 	// current is the row that the keyboard acts on.
 	current bool
-	// focused means that the list has the focus.
+	// focused means that the list has the focus, and the keyboard is in use.
 	focused bool
 	// last is the last row of all.
 	last bool
@@ -111,7 +111,7 @@ func (l *listView) flush() fyne.CanvasObject {
 }
 
 func (l *listView) state(i int) rowState {
-	return rowState{current: i == l.current, focused: l.focused, last: i == l.length()-1}
+	return rowState{current: i == l.current, focused: l.focused && !keyboard.unused, last: i == l.length()-1}
 }
 
 // setCurrent moves the highlight and scrolls to it.
@@ -150,7 +150,7 @@ func (l *listView) Resize(size fyne.Size) {
 
 func (l *listView) tapped(i int) {
 	if c := canvasOf(l); c != nil && c.Focused() != fyne.Focusable(l) {
-		c.Focus(l)
+		focusInPlace(c, l)
 	}
 	l.setCurrent(i)
 	if l.activate != nil {
@@ -173,17 +173,23 @@ func (l *listView) FocusGained() {
 	if l.current < 0 && l.length() > 0 {
 		l.current = 0
 	}
-	l.Refresh()
-	if l.ring != nil {
-		l.ring()
-	}
-	reveal(l)
+	l.refreshFocus()
+	focusArrived(l)
 }
 
 // FocusLost removes the mark.
 func (l *listView) FocusLost() {
 	l.focused = false
 	l.full.hide()
+	l.refreshFocus()
+}
+
+func (l *listView) cursorBand() band {
+	row := l.MinSize().Height
+	return band{max(0, min(l.Size().Height-row, float32(l.current)*row-l.GetScrollOffset())), row}
+}
+
+func (l *listView) refreshFocus() {
 	l.Refresh()
 	if l.ring != nil {
 		l.ring()
@@ -247,6 +253,7 @@ func (l *listView) move(ev *fyne.KeyEvent) bool {
 	default:
 		return false
 	}
+	reveal(l)
 	l.full.show(l.filled[l.current], l.current, wholeRow)
 	return true
 }

@@ -63,8 +63,10 @@ func (l *Lookup) SetInvalid(v bool) {
 	l.Refresh()
 }
 
-// AccessibilityLabel returns what is chosen.
-func (l *Lookup) AccessibilityLabel() string {
+// AccessibilityLabel returns the question and what is chosen.
+func (l *Lookup) AccessibilityLabel() string { return l.withQuestion(l.answer()) }
+
+func (l *Lookup) answer() string {
 	if l.Chosen.Value == "" {
 		return l.Placeholder
 	}
@@ -201,7 +203,7 @@ func (l *Lookup) preferredWidth() float32 { return 280 }
 func (r *lookupRenderer) Layout(size fyne.Size) {
 	r.frame.layout(0, 0, size.Width, size.Height)
 	room := size.Width - 38 - 36
-	r.text.Text = font{look.TextBody, false}.display(r.l.AccessibilityLabel(), room)
+	r.text.Text = font{look.TextBody, false}.display(r.l.answer(), room)
 	setBounds(r.glyph, 11, (size.Height-18)/2, 18, 18)
 	setTextBounds(r.text, 38, 0, room, size.Height)
 	setBounds(r.cross, size.Width-28, (size.Height-16)/2, 16, 16)

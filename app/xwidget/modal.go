@@ -124,28 +124,3 @@ func newPanel(radius float32) *Surface {
 	s.Stroke, s.Radius, s.Raised = look.ColorBorder, radius, true
 	return s
 }
-
-// scrollByKey scrolls content that has nothing focusable, such as a long text.
-func scrollByKey(s *Scroll, ev *fyne.KeyEvent) {
-	const line = 44
-	page := s.Size().Height - line
-	switch ev.Name {
-	case fyne.KeyDown:
-		s.scrollBy(line)
-	case fyne.KeyUp:
-		s.scrollBy(-line)
-	case fyne.KeyPageDown:
-		s.scrollBy(page)
-	case fyne.KeyPageUp:
-		s.scrollBy(-page)
-	case fyne.KeyHome:
-		s.ScrollToTop()
-	case fyne.KeyEnd:
-		s.ScrollToBottom()
-	}
-}
-
-func (s *Scroll) scrollBy(dy float32) {
-	most := max(0, s.content.Size().Height-s.Size().Height)
-	s.scroll.ScrollToOffset(fyne.NewPos(0, max(0, min(most, s.scroll.Offset.Y+dy))))
-}

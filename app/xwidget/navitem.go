@@ -155,7 +155,7 @@ func (r *navRenderer) Refresh() {
 	n := r.n
 	background, bar, words := noColour, noColour, n.themeColour(look.ColorSidebarText)
 	switch {
-	case n.focused:
+	case n.marked():
 		background, words = n.themeColour(look.ColorFocus), n.themeColour(look.ColorFocusText)
 		bar = words
 	case n.Selected:
@@ -174,7 +174,7 @@ func (r *navRenderer) Refresh() {
 	r.icon.Hidden = n.style == navPart && !n.Collapsed
 
 	badge, count := n.themeColour(look.ColorSidebarMark), n.themeColour(look.ColorSidebar)
-	if n.focused {
+	if n.marked() {
 		badge, count = n.themeColour(look.ColorFocusText), n.themeColour(look.ColorFocus)
 	}
 	r.count.Alignment = fyne.TextAlignCenter
@@ -187,7 +187,7 @@ func (r *navRenderer) Refresh() {
 
 func (r *navRenderer) writeLabel(words color.Color) {
 	t := r.label
-	t.TextStyle.Bold, t.Color = r.n.Selected || r.n.focused, words
+	t.TextStyle.Bold, t.Color = r.n.Selected || r.n.marked(), words
 	t.TextSize, t.Alignment = look.TextBody, fyne.TextAlignLeading
 	if r.n.Collapsed {
 		t.TextSize, t.Alignment = navSmall, fyne.TextAlignCenter

@@ -12,6 +12,7 @@ import (
 
 // KeyDown notes that Shift is held.
 func (c *OccupancyCalendar) KeyDown(ev *fyne.KeyEvent) {
+	c.control.KeyDown(ev)
 	if ev.Name == desktop.KeyShiftLeft || ev.Name == desktop.KeyShiftRight {
 		c.shift = true
 	}
@@ -19,6 +20,7 @@ func (c *OccupancyCalendar) KeyDown(ev *fyne.KeyEvent) {
 
 // KeyUp notes that Shift is held no longer.
 func (c *OccupancyCalendar) KeyUp(ev *fyne.KeyEvent) {
+	c.control.KeyUp(ev)
 	if ev.Name == desktop.KeyShiftLeft || ev.Name == desktop.KeyShiftRight {
 		c.shift = false
 	}
@@ -35,6 +37,7 @@ func (c *OccupancyCalendar) TypedKey(ev *fyne.KeyEvent) {
 	defer fault.Recover()
 	if day, ok := dayAfterKey(c.cursor, ev.Name); ok {
 		c.move(day)
+		reveal(c)
 		return
 	}
 	switch ev.Name {
@@ -95,6 +98,7 @@ func (c *OccupancyCalendar) begin(night time.Time) {
 
 // MouseDown begins a drag.
 func (c *OccupancyCalendar) MouseDown(ev *desktop.MouseEvent) {
+	c.control.MouseDown(ev)
 	if night, ok := c.nightAt(ev.Position); ok {
 		c.cursor = night
 	}

@@ -54,6 +54,13 @@ func (c *OccupancyCalendar) monthOrigin(i int) fyne.Position {
 	return fyne.NewPos(float32(i%n)*(7*cell+monthGap), float32(i/n)*(monthHeight+look.Space8))
 }
 
+func (c *OccupancyCalendar) cursorBand() band {
+	month := (c.cursor.Year()-c.Month.Year())*12 + int(c.cursor.Month()-c.Month.Month())
+	week := (weekdayColumn(firstOfMonth(c.cursor)) + c.cursor.Day() - 1) / 7
+	top := c.monthOrigin(max(0, min(c.Months-1, month))).Y + monthHead + weekdayHead
+	return band{top + float32(week)*nightHeight, nightHeight}
+}
+
 // nightAt returns the night under a point of the widget.
 func (c *OccupancyCalendar) nightAt(pos fyne.Position) (time.Time, bool) {
 	cell := c.cellWidth(c.Size().Width)
@@ -264,7 +271,7 @@ func (r *occupancyRenderer) drawNight(n nightCell, night time.Time) {
 	border, width := c.themeColour(look.ColorBorder), float32(1)
 	bold := l.background == look.ColorBooked || l.background == look.ColorChosen
 	switch {
-	case c.focused && night.Equal(c.cursor):
+	case c.marked() && night.Equal(c.cursor):
 		border, width = c.themeColour(look.ColorFocusText), 3
 		background, words, bold = c.themeColour(look.ColorFocus), c.themeColour(look.ColorFocusText), true
 	case night.Equal(c.Today):

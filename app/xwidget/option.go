@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace/written"
 )
 
 // Option is one of several things to choose from.
@@ -29,12 +30,12 @@ func Options(labels ...string) []Option {
 }
 
 // matching returns the indices of the options that contain every word of the
-// query, those that begin with it first.
+// query, those that begin with it first. Case and accents do not count.
 func matching(options []Option, query string) []int {
-	words := strings.Fields(strings.ToLower(query))
+	words := strings.Fields(written.Fold(query))
 	var begins, contains []int
 	for i, o := range options {
-		text := strings.ToLower(o.Label + " " + o.Note)
+		text := written.Fold(o.Label + " " + o.Note)
 		switch {
 		case !containsAll(text, words):
 		case len(words) == 0 || strings.HasPrefix(text, words[0]):

@@ -1,8 +1,6 @@
 package xwidget
 
 import (
-	"cmp"
-
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
@@ -11,8 +9,8 @@ import (
 
 var _ fyne.Widget = (*PageHeader)(nil)
 
-// PageHeader is the top of a page: its title, a few words that say what matters today, and actions at the right. They
-// share one line if there is room. In a narrow window the words, and then the actions, go below.
+// PageHeader is the top of a page: its title, a summary under it, and actions at the right. In a narrow window the
+// actions go below.
 type PageHeader struct {
 	composite
 	Title    string
@@ -29,7 +27,7 @@ func NewPageHeader(title, subtitle string, actions ...fyne.CanvasObject) *PageHe
 		title: NewText(Title, title), subtitle: NewText(Muted, subtitle),
 	}
 	h.actions = container.New(&lines{row{gap: 12}, flow{gap: 12}}, actions...)
-	words := container.New(&titleLayout{vbox{gap: 2}}, h.title, h.subtitle)
+	words := VBox(-look.Space4, newHeading(h.title), h.subtitle) // the title's line has space of its own
 	h.sync = func() {
 		h.title.Content, h.subtitle.Content = h.Title, h.Subtitle
 		h.subtitle.Hidden = h.Subtitle == ""
@@ -82,44 +80,11 @@ func (l *lines) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	l.flow.Layout(objs, size)
 }
 
-// titleLayout puts the subtitle beside the title if it takes no more than two lines there, and otherwise below.
-type titleLayout struct{ vbox }
-
-// titleLine is as high as a button, so that a page does not move when its actions appear.
-const titleLine = look.InputHeight + look.ButtonEdge
-
-// beside returns the subtitle's width beside the title, or 0.
-func (l *titleLayout) beside(objs []fyne.CanvasObject, width float32) float32 {
-	left := width - preferredWidth(objs[0]) - look.Space16
-	if left < 1 || objs[1].Visible() && (left < objs[1].MinSize().Width || HeightFor(objs[1], left) > titleLine) {
-		return 0
-	}
-	return left
-}
-
-func (l *titleLayout) MinSize(objs []fyne.CanvasObject) fyne.Size {
-	return fyne.NewSize(minWidth(objs), l.heightFor(objs, cmp.Or(l.width, look.PageWidest)))
-}
-
-func (l *titleLayout) heightFor(objs []fyne.CanvasObject, width float32) float32 {
-	if l.beside(objs, width) > 0 {
-		return titleLine
-	}
-	return l.vbox.heightFor(objs, width)
-}
-
-func (l *titleLayout) Layout(objs []fyne.CanvasObject, size fyne.Size) {
-	l.width = size.Width
-	left := l.beside(objs, size.Width)
-	if left == 0 {
-		l.vbox.Layout(objs, size)
-		return
-	}
-	const lower = 5 // puts one line of the subtitle on the title's baseline
-	w, h := preferredWidth(objs[0]), HeightFor(objs[1], left)
-	setBounds(objs[0], 0, 2, w, HeightFor(objs[0], w))
-	setBounds(objs[1], size.Width-left, min(titleLine-h, (titleLine-h)/2+lower), left, h)
-}
+const (
+	aboveTitle = 12
+	// titleLine is as high as a button, so that a page does not move when its actions appear.
+	titleLine = look.InputHeight + look.ButtonEdge
+)
 
 // headerLayout puts the title left and the actions right, or below if the title would get too narrow.
 type headerLayout struct {
@@ -148,7 +113,7 @@ func (l *headerLayout) heightFor(objs []fyne.CanvasObject, width float32) float3
 	words, actions := HeightFor(objs[0], l.wordsWidth(objs, width)), preferredWidth(objs[1])
 	switch {
 	case actions == 0:
-		return words
+		return max(words, titleLine)
 	case l.below(objs, width):
 		return words + look.Space16 + HeightFor(objs[1], width)
 	}

@@ -119,7 +119,7 @@ func (r *photoTileRenderer) Refresh() {
 	write(r.more, t.more, t.themeColour(look.ColorPrimaryText))
 	ring, bar, width := noColour, noColour, float32(0)
 	switch {
-	case t.focused:
+	case t.marked():
 		ring, bar, width = t.themeColour(look.ColorFocus), t.themeColour(look.ColorFocusText), 4
 	case t.hovered:
 		ring, width = t.themeColour(look.ColorMark), 3

@@ -80,7 +80,10 @@ type popoverRenderer struct {
 	p *popover
 }
 
-const popoverGap float32 = 4
+const (
+	popoverGap   float32 = 4
+	popoverLeast float32 = 320 // the height of a calendar, which cannot scroll
+)
 
 func (r *popoverRenderer) Layout(size fyne.Size) {
 	p := r.p
@@ -97,10 +100,14 @@ func (r *popoverRenderer) Layout(size fyne.Size) {
 	below := size.Height - at.Y - anchor.Height - popoverGap - look.Space8
 	above := at.Y - popoverGap - look.Space8
 	y := at.Y + anchor.Height + popoverGap
-	if h > below && above > below {
+	switch {
+	case h > max(above, below) && max(above, below) < popoverLeast: // so cover the anchor
+		h = min(h, size.Height)
+		y = max(0, min(y, size.Height-h-look.Space8))
+	case h > below && above > below:
 		h = min(h, above)
 		y = at.Y - popoverGap - h
-	} else {
+	default:
 		h = min(h, max(0, below))
 	}
 	x := max(look.Space8, min(at.X, size.Width-w-look.Space8))

@@ -66,7 +66,9 @@ func (g *RadioGroup) Tapped(ev *fyne.PointEvent) {
 	if g.disabled {
 		return
 	}
-	focusOn(g)
+	if c := canvasOf(g); c != nil {
+		focusInPlace(c, g)
+	}
 	g.choose(g.at(ev.Position.Y))
 }
 
@@ -115,6 +117,7 @@ func (g *RadioGroup) choose(i int) {
 	}
 	g.Selected = i
 	g.Refresh()
+	reveal(g)
 	if g.OnChanged != nil {
 		g.OnChanged(g.Options[i])
 	}
@@ -135,6 +138,11 @@ const choiceGap float32 = 4
 // top returns where an option begins.
 func (g *RadioGroup) top(i int) float32 { return g.topAt(i, g.Size().Width) }
 
+func (g *RadioGroup) cursorBand() band {
+	i := max(0, min(g.Selected, len(g.Options)))
+	return band{g.top(i), max(0, g.top(min(i+1, len(g.Options)))-g.top(i)-choiceGap)}
+}
+
 // HeightFor returns the height of the options at a width.
 func (g *RadioGroup) HeightFor(width float32) float32 {
 	return max(0, g.topAt(len(g.Options), width)-choiceGap)
@@ -148,8 +156,10 @@ func (g *RadioGroup) topAt(i int, width float32) float32 {
 	return y
 }
 
-// AccessibilityLabel returns what is chosen.
-func (g *RadioGroup) AccessibilityLabel() string {
+// AccessibilityLabel returns the question and what is chosen.
+func (g *RadioGroup) AccessibilityLabel() string { return g.withQuestion(g.answer()) }
+
+func (g *RadioGroup) answer() string {
 	if g.Selected < 0 || g.Selected >= len(g.Options) {
 		return "Nothing selected"
 	}
@@ -198,7 +208,7 @@ func (r *radioRenderer) Refresh() {
 	}
 	r.marks = r.marks[:len(g.Options)]
 	for i, o := range g.Options {
-		focused := g.focused && (i == g.Selected || g.Selected < 0 && i == 0)
+		focused := g.marked() && (i == g.Selected || g.Selected < 0 && i == 0)
 		r.marks[i].paint(g.Theme(), o.Label, o.Note, choiceState{
 			focused: focused, hovered: i == g.over, on: i == g.Selected,
 			invalid: g.invalid, disabled: g.disabled, round: true,

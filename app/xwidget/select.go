@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
+	"settle.example/settle/marketplace/written"
 )
 
 var (
@@ -81,8 +82,10 @@ func (s *Select) SetInvalid(v bool) {
 	s.Refresh()
 }
 
-// AccessibilityLabel returns what is chosen.
-func (s *Select) AccessibilityLabel() string {
+// AccessibilityLabel returns the question and what is chosen.
+func (s *Select) AccessibilityLabel() string { return s.withQuestion(s.answer()) }
+
+func (s *Select) answer() string {
 	if s.Selected < 0 || s.Selected >= len(s.Options) {
 		return cmp.Or(s.Placeholder, "Nothing selected")
 	}
@@ -180,13 +183,12 @@ func (s *Select) listWidth() float32 {
 
 // jump selects the next option with a prefix. The current one stays while it matches a growing prefix.
 func jump(o *optionList, word string) bool {
-	if len(o.shown) == 0 {
+	if len(o.shown) == 0 || written.Fold(word) == "" {
 		return false
 	}
 	for step := max(0, 2-len([]rune(word))); step <= len(o.shown); step++ {
 		at := (max(0, o.list.current) + step) % len(o.shown)
-		label := strings.ToLower(o.options[o.shown[at]].Label)
-		if strings.HasPrefix(label, strings.ToLower(word)) {
+		if strings.HasPrefix(written.Fold(o.options[o.shown[at]].Label), written.Fold(word)) {
 			o.list.setCurrent(at)
 			return true
 		}
@@ -238,7 +240,7 @@ func (s *Select) preferredWidth() float32 {
 
 func (r *selectRenderer) Layout(size fyne.Size) {
 	r.frame.layout(0, 0, size.Width, size.Height)
-	r.text.Text = font{look.TextBody, false}.display(r.s.AccessibilityLabel(), size.Width-12-40)
+	r.text.Text = font{look.TextBody, false}.display(r.s.answer(), size.Width-12-40)
 	setTextBounds(r.text, 12, 0, size.Width-52, size.Height)
 	setBounds(r.chevron, size.Width-32, (size.Height-18)/2, 18, 18)
 }

@@ -26,6 +26,7 @@ type Sheet struct {
 
 	background *Surface
 	title      *Text
+	heading    *heading
 	cross      *Button
 	rule       *Surface
 	scroll     *Scroll
@@ -41,6 +42,7 @@ func NewSheet(title string, content fyne.CanvasObject) *Sheet {
 	}
 	s.background = newPanel(0)
 	s.title = NewText(Heading, title)
+	s.heading = newHeading(s.title)
 	s.cross = NewGlyphButton(look.IconClose, "Close", s.cancel)
 	s.rule = NewRule()
 	s.scroll = NewScroll(Inset(look.Space24, look.Space24, look.Space24, look.Space24, content))
@@ -64,6 +66,7 @@ func Wide(content fyne.CanvasObject) fyne.CanvasObject {
 func (s *Sheet) ShowIn(c fyne.Canvas) {
 	s.put(c)
 	c.FocusNext()
+	s.heading.openAtTop(c, s.scroll)
 }
 
 // Tapped closes the sheet when the click was outside it.
@@ -81,7 +84,7 @@ func (s *Sheet) handleKey(ev *fyne.KeyEvent) {
 		s.cancel()
 		return
 	}
-	scrollByKey(s.scroll, ev)
+	ScrollByKey(s, ev)
 }
 
 // AccessibilityLabel returns the title.
@@ -93,7 +96,7 @@ func (s *Sheet) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessible
 // CreateRenderer is called by Fyne.
 func (s *Sheet) CreateRenderer() fyne.WidgetRenderer {
 	r := &sheetRenderer{s: s, scrim: newScrim()}
-	r.objects = objects{r.scrim, s.background, s.title, s.rule, s.scroll, s.cross}
+	r.objects = objects{r.scrim, s.background, s.heading, s.rule, s.scroll, s.cross}
 	r.Refresh()
 	return r
 }
@@ -116,7 +119,7 @@ func (r *sheetRenderer) Layout(size fyne.Size) {
 	cross := s.cross.MinSize()
 	words := w - 2*side - cross.Width - look.Space8
 	head := max(cross.Height, HeightFor(s.title, words))
-	setBounds(s.title, x+side, side, words, head)
+	setBounds(s.heading, x+side, side, words, head)
 	setBounds(s.cross, x+w-side-cross.Width+look.Space8, side-2, cross.Width, cross.Height)
 	y := side + head + look.Space16
 	setBounds(s.rule, x+1, y, w-1, 1)

@@ -108,7 +108,7 @@ func (r *statRenderer) Refresh() {
 	background, border, bar := s.themeColour(look.ColorCard), s.themeColour(look.ColorBorder), noColour
 	quiet, figure := s.themeColour(look.ColorSecondary), s.themeColour(s.Tone.Figure())
 	switch {
-	case s.focused:
+	case s.marked():
 		background, border, bar = s.themeColour(look.ColorFocus), s.themeColour(look.ColorFocus), s.themeColour(look.ColorFocusText)
 		quiet, figure = s.themeColour(look.ColorFocusText), s.themeColour(look.ColorFocusText)
 	case s.hovered && !s.Disabled():

@@ -114,7 +114,7 @@ func (r *statusRenderer) Refresh() {
 		badge, mark, words = s.themeColour(look.ColorSidebarMark), s.themeColour(look.ColorSidebar), look.ColorSidebarText
 	}
 	switch {
-	case s.focused:
+	case s.marked():
 		background, badge, mark, words = s.themeColour(look.ColorFocus), noColour, s.themeColour(look.ColorFocusText), look.ColorFocusText
 	case s.hovered:
 		background = s.themeColour(look.ColorSidebarHover)

@@ -16,8 +16,8 @@ func NewTablePage(header, tabs, body fyne.CanvasObject, above ...fyne.CanvasObje
 	}
 	m := look.PageMargin
 	top := VBox(look.Space8, append([]fyne.CanvasObject{head}, above...)...)
-	return NewListPage(CentreColumn(look.PageWidest, Inset(look.Space8, m, look.Space8, m, top)),
-		CentreColumn(look.PageWidest, Inset(0, m, look.Space8, m, body)))
+	return NewListPage(CentreColumn(look.PageWidest, Inset(aboveTitle, m, look.Space8, m, top)),
+		CentreColumn(look.PageWidest, Inset(0, m, look.Space4, m, body)))
 }
 
 // Bar returns the line of words and compact buttons above a list in its card, with a rule under it.

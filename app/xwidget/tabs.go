@@ -108,7 +108,7 @@ func (t *Tabs) TypedKey(ev *fyne.KeyEvent) {
 
 // refocusTabs keeps the keyboard on the tabs when the chosen view is a new page that has not taken the focus.
 func refocusTabs(c fyne.Canvas) {
-	if c == nil || c.Focused() != nil || c.Overlays().Top() != nil {
+	if c == nil || !FocusIsFree(c) || c.Overlays().Top() != nil {
 		return
 	}
 	eachPart(c.Content(), func(o fyne.CanvasObject) {
@@ -235,7 +235,7 @@ func (r *tabsRenderer) Refresh() {
 	for i, o := range t.Options {
 		background, bar, words := noColour, noColour, t.themeColour(look.ColorLink)
 		switch {
-		case t.focused && i == t.cursor:
+		case t.marked() && i == t.cursor:
 			background, words = t.themeColour(look.ColorFocus), t.themeColour(look.ColorFocusText)
 			bar = words
 		case i == selected:

@@ -113,6 +113,13 @@ func (f *TextField) SetText(s string) {
 // FocusTarget returns the child that takes the focus.
 func (f *TextField) FocusTarget() fyne.Focusable { return f.entry }
 
+func (f *TextField) parts() []fyne.CanvasObject {
+	if f.trailing == nil {
+		return objects{f.bare, f.wheel}
+	}
+	return objects{f.bare, f.wheel, f.trailing}
+}
+
 // SetInvalid gives the field a red border, or removes it.
 func (f *TextField) SetInvalid(v bool) {
 	f.invalid = v

@@ -159,6 +159,13 @@ func (t *Toasts) Unpin(o fyne.CanvasObject) {
 	}
 }
 
+func (t *Toasts) parts() (all []fyne.CanvasObject) {
+	for _, c := range t.cards {
+		all = append(all, c)
+	}
+	return append(all, t.pinned...)
+}
+
 // CreateRenderer is called by Fyne.
 func (t *Toasts) CreateRenderer() fyne.WidgetRenderer {
 	r := &toastsRenderer{t: t}
@@ -189,11 +196,7 @@ func (r *toastsRenderer) Layout(size fyne.Size) {
 }
 
 func (r *toastsRenderer) Refresh() {
-	r.objects = r.objects[:0:0]
-	for _, c := range r.t.cards {
-		r.objects = append(r.objects, c)
-	}
-	r.objects = append(r.objects, r.t.pinned...)
+	r.objects = r.t.parts()
 	for _, o := range r.objects {
 		o.Refresh()
 	}

@@ -10,15 +10,8 @@ import (
 // eachPart calls f for o and for everything inside it, whether shown or not.
 func eachPart(o fyne.CanvasObject, f func(fyne.CanvasObject)) {
 	f(o)
-	switch o := o.(type) {
-	case *fyne.Container:
-		for _, part := range o.Objects {
-			eachPart(part, f)
-		}
-	case *Scroll:
-		eachPart(o.content, f)
-	case interface{ composedOf() fyne.CanvasObject }:
-		eachPart(o.composedOf(), f)
+	for _, part := range partsOf(o) {
+		eachPart(part, f)
 	}
 }
 

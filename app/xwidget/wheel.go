@@ -25,9 +25,9 @@ func newWheel() *wheel {
 // Scrolled is called by Fyne.
 func (w *wheel) Scrolled(ev *fyne.ScrollEvent) {
 	back := w.rows != nil && ev.Scrolled.DY > 0 && w.rows.GetScrollOffset() > 0
-	for s := range scrolls {
-		if back || !s.Visible() || !s.holds(w) {
-			continue
+	for _, s := range scrollsAround(pathInWindow(w)) {
+		if back {
+			break
 		}
 		before := s.Offset()
 		if s.scroll.Scrolled(ev); s.Offset() != before {

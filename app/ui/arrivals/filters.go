@@ -18,6 +18,7 @@ type filter struct {
 	key      string // in the route
 	position int    // in the filter bar
 	label    string // of the chip, or of the select's empty option
+	question string // of the select
 	icon     look.Icon
 	options  func() []xwidget.Option
 	width    float32                      // of the select; 0 fits its options
@@ -87,7 +88,7 @@ func (s *screen) control(f filter) fyne.CanvasObject {
 		return chip
 	}
 	options := append([]xwidget.Option{{Label: f.label}}, f.options()...)
-	choice := xwidget.NewSelect(f.label, options, func(o xwidget.Option) { s.choose(s.route.Set(f.key, o.Value)) })
+	choice := xwidget.Named(f.question, xwidget.NewSelect(f.label, options, func(o xwidget.Option) { s.choose(s.route.Set(f.key, o.Value)) }))
 	choice.SetValue(s.route.Get(f.key))
 	if f.width == 0 {
 		return choice

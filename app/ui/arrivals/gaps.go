@@ -109,14 +109,14 @@ func (s *gaps) filters() fyne.CanvasObject {
 		{Value: "366", Label: "Next 12 months" + andProblems},
 		{Value: standing.InNeed, Label: "Needs something"},
 	}, s.months()...)
-	period := xwidget.NewSelect(usualPeriod, periods, func(o xwidget.Option) {
+	period := xwidget.Named("Landing dates", xwidget.NewSelect(usualPeriod, periods, func(o xwidget.Option) {
 		key := "month"
 		if _, err := strconv.Atoi(o.Value); err == nil || o.Value == standing.InNeed {
 			key = "days"
 		}
 		s.route = s.route.Set("days", "").Set("month", "").Set(key, o.Value)
 		s.chooseOthers()
-	})
+	}))
 	period.SetValue(s.route.Get("days") + s.route.Get("month"))
 	s.search.SetText(s.route.Get("text"))
 	s.search.OnChanged = func(text string) {
@@ -126,10 +126,10 @@ func (s *gaps) filters() fyne.CanvasObject {
 	}
 	row := []fyne.CanvasObject{xwidget.Sized(272, period), xwidget.Sized(220, s.search)}
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
-		trust := xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
+		trust := xwidget.Named("Trust", xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
 			s.route = s.route.Set("org", o.Value)
 			s.chooseOthers()
-		})
+		}))
 		trust.SetValue(org)
 		row = append(row, xwidget.Sized(210, trust))
 	}

@@ -86,7 +86,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Booking", "", xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))
-	s.message = xwidget.NewTextArea(3, marketplace.MaxLetter)
+	s.message = xwidget.Named("Write a message", xwidget.NewTextArea(3, marketplace.MaxLetter))
 	s.message.Placeholder = "Write a message"
 	s.rooms = xwidget.VBox(look.PageGap)
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the booking…")))

@@ -29,24 +29,24 @@ func newFilters(s *screen) *filters {
 		c.text = text
 		s.changed(c)
 	}
-	f.whose = xwidget.NewSelect("", whoseOptions(s.desk.Me()), func(o xwidget.Option) {
+	f.whose = xwidget.Named("Whose bookings", xwidget.NewSelect("", whoseOptions(s.desk.Me()), func(o xwidget.Option) {
 		c := s.c
 		c.whose = o.Value
 		s.changed(c)
-	})
-	f.state = xwidget.NewSelect("", stateOptions(), func(o xwidget.Option) {
+	}))
+	f.state = xwidget.Named("Status", xwidget.NewSelect("", stateOptions(), func(o xwidget.Option) {
 		c := s.c
 		c.state = o.Value
 		if o.Value == stateOpen {
 			c.state = "" // the list's default
 		}
 		s.changed(c)
-	})
-	f.month = xwidget.NewSelect("Any month", months(s.desk.Now()), func(o xwidget.Option) {
+	}))
+	f.month = xwidget.Named("Month", xwidget.NewSelect("Any month", months(s.desk.Now()), func(o xwidget.Option) {
 		c := s.c
 		c.month = o.Value
 		s.changed(c)
-	})
+	}))
 	views := []xwidget.Option{{Value: viewBoard, Label: "Board"}, {Value: viewList, Label: "List"}, {Value: viewTimeline, Label: "Timeline"}}
 	f.tabs = xwidget.NewTabs(views, s.c.view, func(view string) {
 		c := s.c

@@ -110,7 +110,7 @@ func (s *screen) filters() fyne.CanvasObject {
 	s.search.SetText(s.filter.text)
 	s.search.OnChanged = func(text string) { s.setFilter(filter{s.filter.who, s.filter.status, text}) }
 	s.search.OnSubmitted = func(string) { s.focusList() }
-	status := xwidget.NewSelect("Any status", statusOptions, func(o xwidget.Option) { s.setFilter(filter{s.filter.who, o.Value, s.filter.text}) })
+	status := xwidget.Named("Status", xwidget.NewSelect("Any status", statusOptions, func(o xwidget.Option) { s.setFilter(filter{s.filter.who, o.Value, s.filter.text}) }))
 	status.SetValue(s.filter.status)
 	chips := map[string]*xwidget.Chip{}
 	for who, label := range map[string]string{hosts: "Hosts", volunteers: "Volunteers"} {
@@ -211,7 +211,7 @@ func (s *screen) load() {
 			s.put(xwidget.VBox(0, ui.Failure(err, s.load)))
 		default:
 			s.items, s.loaded = items, true
-			if s.show(); isFirst && s.focused() == nil && s.page.Size().Width > 0 {
+			if s.show(); isFirst && xwidget.FocusIsFree(s.desk.Window().Canvas()) && s.page.Size().Width > 0 {
 				s.focusList()
 			}
 			s.checkPacks()

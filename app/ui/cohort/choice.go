@@ -126,9 +126,9 @@ func (s *screen) filters() fyne.CanvasObject {
 		}
 	}
 	slices.SortFunc(trusts, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })
-	who := []fyne.CanvasObject{s.oneOf(164, "All staff groups", &c.Group, groups)}
+	who := []fyne.CanvasObject{s.oneOf(164, "Staff group", "All staff groups", &c.Group, groups)}
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || c.Org != "" {
-		who = append(who, s.oneOf(204, "All trusts", &c.Org, trusts))
+		who = append(who, s.oneOf(204, "Trust", "All trusts", &c.Org, trusts))
 	}
 	s.from, s.to = s.day(c.From), s.day(c.To)
 	when := []fyne.CanvasObject{
@@ -151,11 +151,11 @@ func (s *screen) day(value marketplace.Date) *xwidget.DateField {
 	return f
 }
 
-func (s *screen) oneOf(width float32, all string, part *string, options []xwidget.Option) fyne.CanvasObject {
-	f := xwidget.NewSelect(all, append([]xwidget.Option{{Label: all}}, options...), func(o xwidget.Option) {
+func (s *screen) oneOf(width float32, question, all string, part *string, options []xwidget.Option) fyne.CanvasObject {
+	f := xwidget.Named(question, xwidget.NewSelect(all, append([]xwidget.Option{{Label: all}}, options...), func(o xwidget.Option) {
 		*part = o.Value
 		s.place()
-	})
+	}))
 	f.SetValue(*part)
 	return xwidget.Sized(width, f)
 }

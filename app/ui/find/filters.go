@@ -54,11 +54,11 @@ func newFilters(s *screen) *filters {
 	})
 	f.near.Hint, f.near.None = "Enter a hospital, town, postcode or airport.", "No places found. Try entering the first "+
 		"part of the postcode."
-	f.within = xwidget.NewSelect("Distance", distances, func(o xwidget.Option) {
+	f.within = xwidget.Named("Distance", xwidget.NewSelect("Distance", distances, func(o xwidget.Option) {
 		c := s.c
 		c.within = criteriaOf(s.route.Set("within", o.Value)).within
 		s.changed(c)
-	})
+	}))
 	f.sleeps = newSleepsFilter(s)
 	f.rent = xwidget.NewMoneyField("a week")
 	f.rent.Prefix, f.rent.Placeholder = "Up to £", "any"

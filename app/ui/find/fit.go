@@ -17,10 +17,10 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 	for n := 2; n <= marketplace.MaxFamily; n++ {
 		options = append(options, xwidget.Option{Value: strconv.Itoa(n), Label: "For " + strconv.Itoa(n) + " people"})
 	}
-	return xwidget.NewSelect("Number of people", options, func(o xwidget.Option) {
+	return xwidget.Named("Number of people", xwidget.NewSelect("Number of people", options, func(o xwidget.Option) {
 		n, _ := strconv.Atoi(o.Value) // every option is a number
 		s.changed(s.c.sleeping(n))
-	})
+	}))
 }
 
 // fitTags returns the warnings about a room for the person that the search is for.

@@ -74,7 +74,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 // Content builds the page and begins to load what it shows.
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Find a room", "")
-	s.forWhom = xwidget.NewSelect("Who is it for?", nil, func(o xwidget.Option) { s.chooseWhom(o.Value) })
+	s.forWhom = xwidget.Named("Who is it for?", xwidget.NewSelect("Who is it for?", nil, func(o xwidget.Option) { s.chooseWhom(o.Value) }))
 	s.filters = newFilters(s)
 	s.count, s.hint = xwidget.NewText(xwidget.Strong, ""), xwidget.NewText(xwidget.Caption, "")
 	s.photos = listing.Photos(s.desk.Work(), 80, s.data.Photo)
@@ -114,7 +114,7 @@ func (s *screen) focusResults() {
 		return
 	}
 	s.wantsFocus = false
-	if c := s.desk.Window().Canvas(); len(s.hits) > 0 && c.Focused() == nil {
+	if c := s.desk.Window().Canvas(); len(s.hits) > 0 && xwidget.FocusIsFree(c) {
 		c.Focus(s.list.FocusTarget())
 		s.area.rooms.Select(s.list.Current())
 	}

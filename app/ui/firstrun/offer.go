@@ -100,7 +100,7 @@ func (o *offer) introduce() {
 		title, otherwise = "Offer a room", "They will then make you a host in Settle."
 	}
 	o.put(1040,
-		xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Title, title), xwidget.NewText(xwidget.Muted, line+to+otherwise)),
+		xwidget.VBox(look.Space8, xwidget.NewTitle(title), xwidget.NewText(xwidget.Muted, line+to+otherwise)),
 		xwidget.Columns(2, 380, look.PageGap,
 			xwidget.NewTitledCard("What a room could earn", xwidget.VBox(look.Space16, field, result)),
 			xwidget.NewTitledCard("What hosting involves", o.hosting())),
@@ -136,7 +136,7 @@ func (o *offer) openForm() {
 	if link, err := url.Parse(o.scheme.Form); err != nil || o.outside.OpenLink(link) != nil {
 		o.say(said, xwidget.BannerError, "Settle could not open your web browser. Copy the link instead.")
 	}
-	o.put(look.ReadableWidth, xwidget.NewText(xwidget.Title, "Fill in the sign-up form"),
+	o.put(look.ReadableWidth, xwidget.NewTitle("Fill in the sign-up form"),
 		xwidget.NewText(xwidget.Body, "If the form has not opened, copy this link into your web browser."),
 		xwidget.NewInsetText(o.scheme.Form), said,
 		xwidget.Flow(look.Space16, o.copyButton("Copy link", o.scheme.Form, said, "The link has been copied."),
@@ -165,7 +165,7 @@ func (o *offer) send(given signup.Offer) {
 	}
 	acts.Add(xwidget.NewButton(xwidget.Secondary, "Change your answers", o.ask))
 	o.put(1040,
-		xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Title, "Now send your offer"),
+		xwidget.VBox(look.Space8, xwidget.NewTitle("Now send your offer"),
 			xwidget.NewText(xwidget.Strong, o.scheme.Recipient()),
 			xwidget.NewText(xwidget.Muted, "Settle does not send or save your offer.")),
 		xwidget.VBox(look.Space16, acts, said),

@@ -66,7 +66,7 @@ func NewStart(window fyne.Window, work *ui.Work, reference *assets.Reference, b 
 // Opening is shown while the folder opens.
 func Opening() fyne.CanvasObject {
 	return xwidget.Stack(xwidget.NewSurface(look.ColorPage),
-		xwidget.Middle(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Title, "Settle"), xwidget.NewText(xwidget.Muted, "Opening your data…"))))
+		xwidget.Middle(xwidget.VBox(look.Space8, xwidget.NewTitle("Settle"), xwidget.NewText(xwidget.Muted, "Opening your data…"))))
 }
 
 func (p *page) frame() fyne.CanvasObject {
@@ -76,7 +76,7 @@ func (p *page) frame() fyne.CanvasObject {
 
 // put shows parts under one another in the middle of the window.
 func (p *page) put(width float32, parts ...fyne.CanvasObject) {
-	p.window.Canvas().Unfocus() // the focused widget is about to be removed
+	xwidget.ResetFocus(p.window.Canvas()) // the focused widget is about to be removed
 	p.showsInvitation = false
 	if warning := p.profileWarning(); warning != nil {
 		parts = append([]fyne.CanvasObject{warning}, parts...)
@@ -93,7 +93,7 @@ func (p *page) choose() {
 	p.joinable = true
 	p.put(1040,
 		xwidget.VBox(look.Space8,
-			xwidget.NewText(xwidget.Title, "Welcome to Settle"),
+			xwidget.NewTitle("Welcome to Settle"),
 			xwidget.NewText(xwidget.Muted, "Find affordable rooms and support for colleagues arriving from overseas. "+
 				"Settle saves your work on this computer, so you can use it offline.")),
 		p.offerWay(),
@@ -166,12 +166,12 @@ func (p *page) run(title string, report func(sentence string), do func(context.C
 
 // showNotice shows a notice and its actions before the shell opens.
 func (p *page) showNotice(heading, sentence string, acts ...fyne.CanvasObject) {
-	parts := append([]fyne.CanvasObject{xwidget.NewText(xwidget.Title, heading), xwidget.NewInsetText(sentence)}, acts...)
+	parts := append([]fyne.CanvasObject{xwidget.NewTitle(heading), xwidget.NewInsetText(sentence)}, acts...)
 	p.end("Open Settle", p.backend.Open, parts...)
 }
 
 func (p *page) failed(err error) {
-	p.end("Back to the start", p.again, xwidget.NewText(xwidget.Title, "There is a problem"), xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+	p.end("Back to the start", p.again, xwidget.NewTitle("There is a problem"), xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
 }
 
 // end shows parts above a focused button that continues.

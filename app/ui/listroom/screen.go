@@ -97,7 +97,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.save(false)
 	}
 	s.scroll = xwidget.NewScroll(xwidget.Inset(0, m, m, m, form))
-	s.page = xwidget.Frame(xwidget.Edges{Top: xwidget.Inset(look.Space24, m, look.Space16, m, xwidget.CentreColumn(look.PageWidest, s.header))}, s.scroll)
+	s.page = xwidget.NewPageAround(s.header, s.scroll)
 	s.load()
 	return s.page
 }

@@ -41,11 +41,11 @@ func (s *tax) Content() fyne.CanvasObject {
 	if source, ok := s.data.(report.TaxSource); ok {
 		s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "Save statement", func() { listing.SaveTaxStatement(s.desk, source, marketplace.ID{}) }))
 	}
-	s.year = xwidget.NewSelect("Tax year", nil, func(o xwidget.Option) {
+	s.year = xwidget.Named("Tax year", xwidget.NewSelect("Tax year", nil, func(o xwidget.Option) {
 		s.route = s.route.Set("year", o.Value)
 		s.desk.Replace(s.route)
 		s.show()
-	})
+	}))
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Calculating your income…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.load()

@@ -34,12 +34,12 @@ func newTable(s *screen) *table {
 		}
 		options = append(options, xwidget.Option{Value: w.name, Label: w.label})
 	}
-	choose := xwidget.NewSelect("", options, func(o xwidget.Option) {
+	choose := xwidget.Named("Group by", xwidget.NewSelect("", options, func(o xwidget.Option) {
 		s.by = groupingNamed(o.Value).by
 		s.desk.SetSetting(ui.SettingNightsBy, o.Value)
 		s.saveRoute()
 		s.load()
-	})
+	}))
 	choose.SetValue(groupingOf(s.by).name)
 	t.build()
 	t.root = xwidget.NewPlainCard(xwidget.VBox(0,

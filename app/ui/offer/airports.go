@@ -21,10 +21,10 @@ type airportChoice struct {
 
 func newAirportChoice(ref *assets.Reference, changed func()) *airportChoice {
 	c := &airportChoice{ref: ref, changed: changed, box: xwidget.VBox(look.Space8)}
-	c.other = xwidget.NewSelect("Add another airport", nil, func(o xwidget.Option) {
+	c.other = xwidget.Named("Other airports", xwidget.NewSelect("Add another airport", nil, func(o xwidget.Option) {
 		c.show(append(c.ticks.Values(), o.Value))
 		changed()
-	})
+	}))
 	c.show(nil)
 	return c
 }

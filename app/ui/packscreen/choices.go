@@ -30,7 +30,7 @@ type choices struct {
 
 func newChoices(desk ui.Desk, changed func()) *choices {
 	c := &choices{desk: desk, phone: xwidget.NewTextField(phoneHint)}
-	c.language = xwidget.NewSelect("English", nil, func(xwidget.Option) { changed() })
+	c.language = xwidget.Named("Language", xwidget.NewSelect("English", nil, func(xwidget.Option) { changed() }))
 	c.large = xwidget.NewCheckBox("Large print (18 point)", func(bool) { changed() })
 	c.phone.MaxLength = 40
 	c.phone.SetText(desk.Setting(ui.SettingPhone))

@@ -142,7 +142,7 @@ func (s *wordsScreen) edit(t pack.Topic) {
 		}
 	}
 	if earlier != nil {
-		content.Add(xwidget.NewSelect("Restore an earlier version", earlier, func(o xwidget.Option) { area.SetText(o.Value) }))
+		content.Add(xwidget.Named("Earlier versions", xwidget.NewSelect("Restore an earlier version", earlier, func(o xwidget.Option) { area.SetText(o.Value) })))
 	}
 	var done func()
 	done = s.desk.Dialog(t.Heading, content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},

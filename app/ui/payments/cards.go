@@ -25,24 +25,24 @@ func (s *screen) choices() fyne.CanvasObject {
 			orgs = append(orgs, xwidget.Option{Value: o.Code, Label: o.NameText})
 		}
 	}
-	field := func(width float32, key, value string, options []xwidget.Option) fyne.CanvasObject {
-		choice := xwidget.NewSelect("", options, func(o xwidget.Option) {
+	field := func(width float32, question, key, value string, options []xwidget.Option) fyne.CanvasObject {
+		choice := xwidget.Named(question, xwidget.NewSelect("", options, func(o xwidget.Option) {
 			s.route = s.route.Set(key, o.Value)
 			s.desk.Replace(s.route)
 			s.load()
-		})
+		}))
 		choice.SetValue(value)
 		return xwidget.Sized(width, choice)
 	}
 	trust := fyne.CanvasObject(xwidget.NewText(xwidget.Body, s.got.facts.OrgName))
 	if len(orgs) > 1 {
-		trust = field(400, "org", s.got.facts.Org, orgs)
+		trust = field(400, "Trust", "org", s.got.facts.Org, orgs)
 	}
 	usual := button("Who usually pays", func() { s.desk.Go(s.route.Set("show", "default")) })
 	if len(payment.Defaults(s.got.facts)) == 0 {
 		usual = button("Set who usually pays", func() { standing.EditPaymentDefault(s.desk, s.got.facts) })
 	}
-	bar := xwidget.NewFilterBar(field(190, "month", s.got.month.Days.From.Time().Format(monthLayout), months), trust, usual)
+	bar := xwidget.NewFilterBar(field(190, "Month", "month", s.got.month.Days.From.Time().Format(monthLayout), months), trust, usual)
 	bar.Always = 2
 	return bar
 }

@@ -38,8 +38,9 @@ func newAccessLog(s *screen) *accessLog {
 		kinds = append(kinds, xwidget.Option{Value: string(k), Label: k.Label()})
 	}
 	chose := func(xwidget.Option) { s.chose() }
-	t.kind, t.person, t.org = xwidget.NewSelect("All types", kinds, chose), xwidget.NewSelect("Everyone", nil, chose),
-		xwidget.NewSelect("All organisations", nil, chose)
+	t.kind, t.person, t.org = xwidget.Named("Type", xwidget.NewSelect("All types", kinds, chose)),
+		xwidget.Named("Person", xwidget.NewSelect("Everyone", nil, chose)),
+		xwidget.Named("Organisation", xwidget.NewSelect("All organisations", nil, chose))
 	t.from, t.to = xwidget.NewDateField(func(time.Time) { s.chose() }), xwidget.NewDateField(func(time.Time) { s.chose() })
 	t.from.Now, t.to.Now = s.desk.Now, s.desk.Now
 	t.filters = xwidget.Stack(xwidget.NewFilterBar(xwidget.Sized(150, t.kind), xwidget.Sized(180, t.person), xwidget.Sized(200, t.org),

@@ -113,9 +113,9 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.text.MaxLength = marketplace.MaxName
 	s.text.SetText(s.route.Get("text"))
 	s.text.OnChanged = func(string) { s.chose() }
-	s.role = xwidget.NewSelect("All roles", roleOptions(), func(xwidget.Option) { s.chose() })
+	s.role = xwidget.Named("Role", xwidget.NewSelect("All roles", roleOptions(), func(xwidget.Option) { s.chose() }))
 	s.role.SetValue(s.route.Get("role"))
-	s.standing = xwidget.NewSelect("Everyone", standingOptions(), func(xwidget.Option) { s.chose() })
+	s.standing = xwidget.Named("Approval status", xwidget.NewSelect("Everyone", standingOptions(), func(xwidget.Option) { s.chose() }))
 	s.standing.SetValue(s.route.Get("show"))
 	wide := func(w float32, o fyne.CanvasObject) fyne.CanvasObject {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)

@@ -102,7 +102,7 @@ func (s *screen) load() {
 			first := !s.loaded
 			s.d, s.loaded = d, true
 			s.show()
-			if c := s.desk.Window().Canvas(); first && s.ask.Visible() && c.Focused() == nil {
+			if c := s.desk.Window().Canvas(); first && s.ask.Visible() && xwidget.FocusIsFree(c) {
 				c.Focus(s.ask)
 			}
 			s.openAskedRequest()

@@ -53,7 +53,7 @@ func (s *screen) loadSent(id marketplace.ID) {
 			if s.loaded {
 				s.show()
 			}
-			if first && s.sent != nil && c.Focused() == nil && c.Overlays().Top() == nil {
+			if first && s.sent != nil && xwidget.FocusIsFree(c) && c.Overlays().Top() == nil {
 				c.Focus(s.booking)
 			}
 		})

@@ -80,7 +80,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.warning.Hide()
 	content := xwidget.VBox(look.PageGap, s.warning,
 		xwidget.Columns(2, 420, look.PageGap, s.where(), s.check()),
-		xwidget.Columns(2, 420, look.PageGap, s.key(), xwidget.VBox(look.PageGap, s.appearance(), s.about())))
+		xwidget.Columns(2, 420, look.PageGap, s.key(), s.about()))
 	if d, ok := s.machine.(Desktop); ok {
 		content.Objects = slices.Insert(content.Objects, 2, fyne.CanvasObject(xwidget.Columns(2, 420, look.PageGap, s.logOn(d), s.problems(d))))
 	}
@@ -90,6 +90,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	if card := s.records(); card != nil {
 		content.Objects = slices.Insert(content.Objects, 2, card)
 	}
+	content.Objects = slices.Insert(content.Objects, 1, s.appearance()) // first, for those who cannot read the rest yet
 	s.load()
 	return xwidget.NewPage(header, content)
 }
@@ -178,12 +179,18 @@ func (s *screen) check() fyne.CanvasObject {
 }
 
 func (s *screen) appearance() fyne.CanvasObject {
-	theme := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "", Label: "Use my computer’s setting"}, {Value: "light", Label: "Light"}, {Value: "dark", Label: "Dark"},
-	}, func(o xwidget.Option) { s.desk.SetSetting(ui.SettingTheme, o.Value) })
-	theme.SetValue(s.desk.Setting(ui.SettingTheme))
-	return xwidget.NewTitledCard("Appearance", xwidget.VBox(look.Space16, xwidget.NewField("Light or dark", "", theme),
-		xwidget.NewText(xwidget.Muted, "For larger text, change the display scale in your computer's settings.")))
+	choice := func(question, key string, options ...xwidget.Option) fyne.CanvasObject {
+		group := xwidget.NewRadioGroup(options, func(o xwidget.Option) { s.desk.SetSetting(key, o.Value) })
+		group.SetValue(s.desk.Setting(key))
+		return xwidget.NewField(question, "", group)
+	}
+	option := func(value, label string) xwidget.Option { return xwidget.Option{Value: value, Label: label} }
+	system := option("", "Use my computer’s setting")
+	return xwidget.NewTitledCard("Appearance", xwidget.Columns(3, 260, look.Space16,
+		choice("Light or dark", ui.SettingTheme, system, option("light", "Light"), option("dark", "Dark")),
+		choice("Contrast", ui.SettingContrast, system, option("standard", "Standard"), option("high", "High contrast")),
+		choice("Text size", ui.SettingTextSize, option("", "Standard"), option("120", "120%"), option("150", "150%"),
+			option("200", "200%"))))
 }
 
 func (s *screen) about() fyne.CanvasObject {

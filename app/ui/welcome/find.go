@@ -71,12 +71,12 @@ func (f *finder) build() {
 	for _, k := range marketplace.OfferKinds() {
 		kinds = append(kinds, xwidget.Option{Value: k.String(), Label: k.Label()})
 	}
-	f.kind = xwidget.NewSelect("Any type", kinds, func(xwidget.Option) { f.changed() })
+	f.kind = xwidget.Named("Type of help", xwidget.NewSelect("Any type", kinds, func(xwidget.Option) { f.changed() }))
 	languages := []xwidget.Option{{Value: "", Label: "Any language"}}
 	for _, l := range f.s.desk.Reference().Languages() {
 		languages = append(languages, xwidget.Option{Value: l.Code, Label: l.Name})
 	}
-	f.language = xwidget.NewSelect("Any language", languages, func(xwidget.Option) { f.changed() })
+	f.language = xwidget.Named("Language", xwidget.NewSelect("Any language", languages, func(xwidget.Option) { f.changed() }))
 	f.on = xwidget.NewDateField(func(time.Time) { f.changed() })
 	f.on.Now = f.s.desk.Now
 	f.near = xwidget.NewTextField("Any")

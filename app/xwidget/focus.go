@@ -1,0 +1,138 @@
+package xwidget
+
+import (
+	"maps"
+	"reflect"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/fault"
+)
+
+// A tabStop is a control that Tab reaches.
+type tabStop struct {
+	control fyne.Focusable
+	index   int // in the Tab order
+	purpose purpose
+}
+
+// purpose is the same for a control and for its replacement on a page that is built again.
+type purpose struct {
+	kind  reflect.Type
+	name  string
+	after string // the text before it, which tells one row's button from another's
+}
+
+func tabStops(layer fyne.CanvasObject) (all []tabStop) {
+	text, fresh := "", true
+	eachShown(layer, func(o fyne.CanvasObject) {
+		switch o := o.(type) {
+		case *heading:
+		case *Scroll:
+			fresh = true
+		case *Text:
+			if fresh {
+				text = ""
+			}
+			text, fresh = text+o.Content, false
+		case fyne.Focusable:
+			if link, ok := o.(*Link); ok { // which may be the row's name
+				text += link.Text
+			} else {
+				fresh = true
+			}
+			if !isDisabled(o) {
+				all = append(all, tabStop{o, len(all), purpose{reflect.TypeOf(o), nameOf(o), text}})
+			}
+		}
+	})
+	return all
+}
+
+func isDisabled(o any) bool {
+	d, ok := o.(fyne.Disableable)
+	return ok && d.Disabled()
+}
+
+// nameOf returns a control's label without its state.
+func nameOf(o fyne.Focusable) string {
+	switch o := o.(type) {
+	case *CheckBox:
+		return o.Label
+	case *Chip:
+		return o.Text
+	case *Select, *Lookup, *RadioGroup, *Tabs, *listView, *gridHeader:
+	case fyne.Accessible:
+		return o.AccessibilityLabel()
+	}
+	return ""
+}
+
+// lastStops holds where the focus last was, for the page and each overlay.
+var lastStops = map[fyne.CanvasObject]tabStop{}
+
+// focusArrived is called by every control that gains the focus.
+func focusArrived(o fyne.CanvasObject) {
+	reveal(o)
+	c := keyboard.canvas
+	if c == nil {
+		return
+	}
+	maps.DeleteFunc(lastStops, func(layer fyne.CanvasObject, _ tabStop) bool {
+		return layer != c.Content() && !slices.Contains(c.Overlays().List(), layer)
+	})
+	for _, stop := range tabStops(frontOf(c)) {
+		if any(stop.control) == any(o) {
+			lastStops[frontOf(c)] = stop
+		}
+	}
+}
+
+// keepFocus runs after each key and each result. If the focused control has gone, it focuses its replacement, or else the
+// title. It never picks a neighbour, which a second Enter would press.
+func keepFocus() {
+	c := keyboard.canvas
+	if c == nil {
+		return
+	}
+	defer fault.Recover()
+	layer, focused := frontOf(c), c.Focused()
+	if !FocusIsFree(c) && !isDisabled(focused) && pathTo(focused, layer) != nil {
+		return
+	}
+	if focused == nil && keyboard.unused { // the user has clicked elsewhere
+		if delete(lastStops, layer); layer != c.Content() {
+			return // so that Enter still gives a dialog's usual answer
+		}
+	}
+	if last, ok := lastStops[layer]; ok {
+		same := slices.DeleteFunc(tabStops(layer), func(s tabStop) bool { return s.purpose != last.purpose })
+		if len(same) == 1 {
+			focusInPlace(c, same[0].control)
+			return
+		}
+	}
+	var title *heading
+	eachShown(layer, func(o fyne.CanvasObject) {
+		if h, ok := o.(*heading); ok && title == nil {
+			title = h
+		}
+	})
+	if title != nil {
+		title.takeFocus(c)
+	}
+}
+
+// ResetFocus is for a new page. The focus goes to its title, unless the page puts it somewhere else.
+func ResetFocus(c fyne.Canvas) {
+	c.Unfocus()
+	delete(lastStops, c.Content())
+	keepFocus()
+}
+
+// FocusIsFree reports whether a page that has just loaded may set the focus, because no control has it.
+func FocusIsFree(c fyne.Canvas) bool {
+	_, onTitle := c.Focused().(*heading)
+	return onTitle || c.Focused() == nil
+}

@@ -1,0 +1,98 @@
+package xwidget
+
+import (
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
+
+	"settle.example/settle/app/internal/fault"
+)
+
+// keyboard belongs to the window, of which a process has one. Only the UI goroutine uses it.
+var keyboard struct {
+	canvas fyne.Canvas // nil unless FollowKeyboard is in force
+	unused bool        // since the window opened, or since the last click
+}
+
+// FollowKeyboard makes a window mark the focus only while the keyboard is in use, and restore the focus when it is lost.
+func FollowKeyboard(c fyne.Canvas) (stop func()) {
+	keyboard.canvas, keyboard.unused = c, true
+	if c, ok := c.(desktop.Canvas); ok { // which gets the keys while nothing has the focus
+		c.SetOnKeyDown(keyDown)
+		c.SetOnKeyUp(func(*fyne.KeyEvent) { keepFocus() })
+	}
+	c.SetOnTypedKey(func(ev *fyne.KeyEvent) { // for pages outside the shell
+		defer fault.Recover()
+		if !KeyToOverlay(c, ev) {
+			ScrollByKey(c.Content(), ev)
+		}
+	})
+	return func() {
+		keyboard.canvas, keyboard.unused = nil, false
+		clear(lastStops)
+	}
+}
+
+// keyDown ignores modifiers, which also go with a click or a change of window.
+func keyDown(ev *fyne.KeyEvent) {
+	switch ev.Name {
+	case desktop.KeyShiftLeft, desktop.KeyShiftRight, desktop.KeyControlLeft, desktop.KeyControlRight,
+		desktop.KeyAltLeft, desktop.KeyAltRight, desktop.KeySuperLeft, desktop.KeySuperRight:
+	default:
+		useKeyboard(true)
+	}
+}
+
+func useKeyboard(used bool) {
+	defer fault.Recover()
+	if keyboard.canvas == nil || keyboard.unused != used {
+		return
+	}
+	keyboard.unused = !used
+	switch o := keyboard.canvas.Focused().(type) {
+	case *entry:
+		o.onFocus(true)
+	case *listView:
+		o.refreshFocus()
+	case fyne.CanvasObject:
+		o.Refresh()
+	}
+}
+
+// marked reports whether to draw the yellow focus mark.
+func (c *control) marked() bool { return c.focused && !keyboard.unused }
+
+// KeyDown shows the focus mark.
+func (c *control) KeyDown(ev *fyne.KeyEvent) { keyDown(ev) }
+
+// KeyUp restores the focus, if the key's action removed the widget.
+func (c *control) KeyUp(*fyne.KeyEvent) { keepFocus() }
+
+// MouseDown hides the focus mark.
+func (c *control) MouseDown(*desktop.MouseEvent) { useKeyboard(false) }
+
+// MouseUp does nothing.
+func (c *control) MouseUp(*desktop.MouseEvent) {}
+
+// KeyDown shows the focus mark.
+func (l *listView) KeyDown(ev *fyne.KeyEvent) { keyDown(ev) }
+
+// KeyUp restores the focus, if the key's action removed the list.
+func (l *listView) KeyUp(*fyne.KeyEvent) { keepFocus() }
+
+// KeyDown shows the focus mark.
+func (e *entry) KeyDown(ev *fyne.KeyEvent) {
+	keyDown(ev)
+	e.Entry.KeyDown(ev)
+}
+
+// KeyUp restores the focus, if the key's action removed the field.
+func (e *entry) KeyUp(ev *fyne.KeyEvent) {
+	e.Entry.KeyUp(ev)
+	keepFocus()
+}
+
+// MouseDown hides the focus mark.
+func (e *entry) MouseDown(ev *desktop.MouseEvent) {
+	useKeyboard(false)
+	e.Entry.MouseDown(ev)
+}

@@ -178,7 +178,7 @@ func (w *searchWays) wider(s RoomSearch) {
 		}
 		words := "Search any distance"
 		if km != 0 {
-			words = fmt.Sprintf("Search within %.0f km", km)
+			words = "Search within " + measure.Miles(km)
 		}
 		s.WithinKM = km
 		if w.try(words, s) {

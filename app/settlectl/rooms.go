@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -375,7 +376,7 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 	for _, h := range hits {
 		far := ""
 		if near {
-			far = fmt.Sprintf("%.1f", h.DistanceKM)
+			far = fmt.Sprintf("%.1f", h.DistanceKM/measure.MileKM)
 		}
 		h.Findings &^= fit.Traceable // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
@@ -383,5 +384,5 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,
 		})
 	}
-	table(p, "ROOM|POSTCODE|KM|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)
+	table(p, "ROOM|POSTCODE|MILES|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)
 }

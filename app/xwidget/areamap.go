@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/measure"
 )
 
 // MapPoint is a named position, in kilometres from the centre of an [AreaMap].
@@ -45,10 +46,12 @@ type AreaMap struct {
 	current, over int
 }
 
-// mapRadii are the radii that a map can show, in kilometres, with the distance between rings.
-var mapRadii = []struct{ km, ring float64 }{
-	{2, 1}, {3, 1}, {4, 2}, {6, 2}, {10, 5}, {15, 5}, {20, 5}, {30, 10}, {40, 10}, {60, 20}, {100, 25}, {200, 50}, {600, 200},
+// mapRadii are the radii that a map can show, in miles, with the distance between rings.
+var mapRadii = []struct{ miles, ring float64 }{
+	{1, 1}, {2, 1}, {3, 1}, {4, 2}, {6, 2}, {10, 5}, {15, 5}, {20, 5}, {30, 10}, {40, 10}, {60, 20}, {100, 25}, {200, 50}, {400, 100},
 }
+
+func mapRadiusKM(level int) float64 { return mapRadii[level].miles * measure.MileKM }
 
 const mapMargin, mapPinRadius float32 = 20, 10
 
@@ -71,7 +74,7 @@ func (m *AreaMap) Set(centre string, towns []MapPoint, pins []MapPin) {
 // Select highlights a pin, or none for -1. It zooms out if the pin is out of view.
 func (m *AreaMap) Select(pin int) {
 	m.current = pin
-	for pin >= 0 && m.zoom < 0 && m.pins[pin].KM() > mapRadii[m.level()].km {
+	for pin >= 0 && m.zoom < 0 && m.pins[pin].KM() > mapRadiusKM(m.level()) {
 		m.zoom++
 	}
 	m.Refresh()
@@ -85,7 +88,7 @@ func (m *AreaMap) Zoom(steps int) {
 
 func (m *AreaMap) fittingLevel() (level int) {
 	for _, p := range m.pins {
-		for level < len(mapRadii)-1 && p.KM() > mapRadii[level].km {
+		for level < len(mapRadii)-1 && p.KM() > mapRadiusKM(level) {
 			level++
 		}
 	}
@@ -102,7 +105,7 @@ type mapView struct {
 
 func (m *AreaMap) view() mapView {
 	size := m.Size()
-	return mapView{size, max(1, min(size.Width, size.Height)/2-mapMargin) / float32(mapRadii[m.level()].km)}
+	return mapView{size, max(1, min(size.Width, size.Height)/2-mapMargin) / float32(mapRadiusKM(m.level()))}
 }
 
 // locate returns where a point is drawn, and whether that is in view.
@@ -185,7 +188,7 @@ func (m *AreaMap) TypedRune(r rune) {
 
 // AccessibilityLabel describes the map and its current pin.
 func (m *AreaMap) AccessibilityLabel() string {
-	said := "Map of the area within " + figure(mapRadii[m.level()].km) + " km of " + m.centre + ", " +
+	said := "Map of the area within " + measure.Miles(mapRadiusKM(m.level())) + " of " + m.centre + ", " +
 		CountOf(len(m.pins), "marker", "markers")
 	if m.current >= 0 {
 		said += ". " + m.pins[m.current].Label

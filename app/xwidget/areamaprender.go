@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/measure"
 )
 
 const mapLabelHeight float32 = 16
@@ -54,7 +55,7 @@ func (r *areaMapRenderer) Layout(size fyne.Size) {
 	for _, km := range rings {
 		north, _ := view.locate(MapPoint{North: km})
 		south, _ := view.locate(MapPoint{North: -km})
-		r.label(figure(km)+" km", cellTagFont, north, south)
+		r.label(measure.Miles(km), cellTagFont, north, south)
 	}
 	for _, town := range m.towns {
 		at, _ := view.locate(town)
@@ -66,11 +67,11 @@ func (r *areaMapRenderer) Layout(size fyne.Size) {
 // drawRings returns the distances of the rings.
 func (r *areaMapRenderer) drawRings(view mapView, centre fyne.Position) (distances []float64) {
 	shown := mapRadii[r.m.level()]
-	for i := range int(shown.km / shown.ring) {
+	for i := range int(shown.miles / shown.ring) {
 		if i == len(r.rings) {
 			r.rings = append(r.rings, canvas.NewCircle(noColour))
 		}
-		km := shown.ring * float64(i+1)
+		km := shown.ring * float64(i+1) * measure.MileKM
 		ring, radius := r.rings[i], float32(km)*view.perKM
 		ring.StrokeColor, ring.StrokeWidth = r.m.themeColour(look.ColorPlaceholder), 1
 		setBounds(ring, centre.X-radius, centre.Y-radius, 2*radius, 2*radius)

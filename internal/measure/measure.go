@@ -1,7 +1,9 @@
-// Package measure counts months on the calendar and kilometres on the ground.
+// Package measure counts months on the calendar and distances on the ground. Programs get kilometres, and people read
+// miles.
 package measure
 
 import (
+	"fmt"
 	"math"
 	"time"
 )
@@ -24,3 +26,20 @@ func Kilometres(lat1, lon1, lat2, lon2 float64) float64 {
 	north, east := math.Sin((to-from)/2), math.Sin(radians(lon2-lon1)/2)
 	return 2 * EarthRadiusKM * math.Asin(math.Sqrt(min(1, north*north+math.Cos(from)*math.Cos(to)*(east*east))))
 }
+
+// MileKM is a mile in kilometres.
+const MileKM = 1.609344
+
+// WholeMiles rounds kilometres to miles, but never to 0.
+func WholeMiles(km float64) int { return int(max(1, math.Round(km/MileKM))) }
+
+// Miles writes kilometres as whole miles: "3 miles".
+func Miles(km float64) string {
+	if n := WholeMiles(km); n != 1 {
+		return fmt.Sprintf("%d miles", n)
+	}
+	return "1 mile"
+}
+
+// MilesAndTenths writes kilometres for comparing: "2.4 miles".
+func MilesAndTenths(km float64) string { return fmt.Sprintf("%.1f miles", km/MileKM) }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
@@ -57,7 +58,7 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 	}
 	for _, km := range []float64{5, 10, 20, 50} {
 		c := now
-		if c.WithinKM += km; c.WithinKM == km || try(fmt.Sprintf("Search within %g km", c.WithinKM), leeway{km: km}, &c) {
+		if c.WithinKM += km; c.WithinKM == km || try("Search within "+measure.Miles(c.WithinKM), leeway{km: km}, &c) {
 			break
 		}
 	}
@@ -266,10 +267,10 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 
 func difference(was, is Stay) string {
 	way, rent := "same distance", "same rent"
-	if km := is.DistanceKM - was.DistanceKM; km >= 0.05 {
-		way = fmt.Sprintf("%.1f km further away", km)
-	} else if km <= -0.05 {
-		way = fmt.Sprintf("%.1f km nearer", -km)
+	if km := is.DistanceKM - was.DistanceKM; km >= 0.05*measure.MileKM {
+		way = measure.MilesAndTenths(km) + " further away"
+	} else if km <= -0.05*measure.MileKM {
+		way = measure.MilesAndTenths(-km) + " nearer"
 	}
 	if more := is.Room.Week - was.Room.Week; more > 0 {
 		rent = more.Week() + " more"

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
@@ -22,12 +23,12 @@ func names(people []*Person) string {
 	return strings.Join(all, " and ")
 }
 
-// Distance is "2.4 km"; empty where it is not known.
+// Distance is "2.4 miles"; empty where it is not known.
 func (s Stay) Distance() string {
 	if s.DistanceKM < 0 {
 		return ""
 	}
-	return fmt.Sprintf("%.1f km", s.DistanceKM)
+	return measure.MilesAndTenths(s.DistanceKM)
 }
 
 // String is where, how far and how much.
@@ -83,7 +84,7 @@ func (p *Proposal) Summary() string {
 	}
 	s += fmt.Sprintf(" %s £%.0f a week", cost, rent/stays/100)
 	if known > 0 {
-		s += fmt.Sprintf(" and %s %.1f km from work", are, km/known)
+		s += fmt.Sprintf(" and %s %s from work", are, measure.MilesAndTenths(km/known))
 	}
 	switch {
 	case p.Stopped:
@@ -247,7 +248,7 @@ func (l *layout) whyNone(i int) string {
 		sought = append(sought, fmt.Sprintf("for %d people", p.heads()))
 	}
 	if p.within > 0 {
-		sought = append(sought, fmt.Sprintf("within %g km", p.within))
+		sought = append(sought, "within "+measure.Miles(p.within))
 	}
 	if p.most > 0 && last > tooDear {
 		sought = append(sought, "for up to "+p.most.Week())

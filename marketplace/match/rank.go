@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpfit"
@@ -163,7 +164,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	add(m.sameRole, "Same staff group")
 	add(m.sameSite, "Same workplace")
 	add(m.sameOrg, "Same employer")
-	add(m.km < 10, fmt.Sprintf("About %.0f km from %s", max(m.km, 1), from))
+	add(m.km < 10, "About "+measure.Miles(m.km)+" from "+from)
 	add(pickup && len(o.Facts.Airports) > 0, "Offers pickups from "+r.airportName(s))
 	add(pickup, "Has "+plural.Of(o.Means, "seat"))
 	add(!pickup || m.supporting > 0, fmt.Sprintf("Helping %d now (limit %d)", m.supporting, m.places))

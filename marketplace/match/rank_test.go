@@ -21,7 +21,7 @@ func TestLanguageAndOriginCountOnlyIfWanted(t *testing.T) {
 	asha := w.lead.Arrival(func(c *m.RecordArrival) { c.Facts.Languages, c.Facts.Site = []string{"en", "ml"}, "RA201" })
 
 	all := w.rank(asha, m.OfferBuddy).Candidates
-	expect.Equal(t, all[0].Reasons, []string{"Same staff group", "Same workplace", "About 1 km from the person’s workplace", "Helping 0 now (limit 3)"})
+	expect.Equal(t, all[0].Reasons, []string{"Same staff group", "Same workplace", "About 1 mile from the person’s workplace", "Helping 0 now (limit 3)"})
 	expect.Equal(t, all[1].Reasons, []string{"Helping 0 now (limit 3)"})
 
 	w.lead.Do(m.RecordAnswers{Arrival: asha, Texts: map[m.Field]string{m.FieldMatchBy: "abroad, language"}})

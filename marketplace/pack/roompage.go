@@ -3,12 +3,11 @@ package pack
 import (
 	"cmp"
 	"context"
-	"fmt"
-	"math"
 	"slices"
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -99,7 +98,7 @@ func (s *stay) certainty() string {
 	}
 }
 
-// whereItIs gives whole kilometres, because a listing's position is no more exact than that.
+// whereItIs gives whole miles, because a listing's position is no more exact than that.
 func (d *document) whereItIs(s *stay) {
 	d.heading = "Where it is"
 	if town, ok := d.ref.OutcodeTown(s.Outcode); ok {
@@ -107,12 +106,12 @@ func (d *document) whereItIs(s *stay) {
 	}
 	site := cohort.WorkplaceIn(d.ref, d.Arrival.Site, d.Arrival.Org)
 	if cell := s.room.Facts.Cell; cell != (marketplace.Cell{}) && (site.Lat != 0 || site.Lon != 0) {
-		km := max(1, math.Round(cell.DistanceKM(site.Lat, site.Lon)))
+		distance := measure.Miles(cell.DistanceKM(site.Lat, site.Lon))
 		place := "your workplace, " + site.Name + "."
 		if d.Arrival.Site == "" {
 			place = site.Name + ". Ask your recruitment lead whether you will work there."
 		}
-		d.say(fmt.Sprintf("It is about %.0f km in a straight line from %s", km, place))
+		d.say("It is about " + distance + " in a straight line from " + place)
 	} else {
 		d.say("Ask your recruitment lead how far it is from your workplace.")
 	}

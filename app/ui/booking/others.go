@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace"
 )
 
@@ -104,10 +105,10 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 	case err != nil:
 		parts.Add(paragraph(marketplace.Sentence(err)))
 	case len(hits) == 0 && s.b.NeedsNow.Heads(s.b.People) > 1:
-		parts.Add(paragraph(fmt.Sprintf("No other suitable room for %d people within %d km is available from %s.",
-			s.b.NeedsNow.Heads(s.b.People), otherWithin, withNights(s.remainingStay().Dates))))
+		parts.Add(paragraph(fmt.Sprintf("No other suitable room for %d people within %s is available from %s.",
+			s.b.NeedsNow.Heads(s.b.People), measure.Miles(otherWithin), withNights(s.remainingStay().Dates))))
 	case len(hits) == 0:
-		parts.Add(paragraph(fmt.Sprintf("No other suitable room within %d km is available from %s. Try searching for fewer nights.", otherWithin, withNights(s.remainingStay().Dates))))
+		parts.Add(paragraph(fmt.Sprintf("No other suitable room within %s is available from %s. Try searching for fewer nights.", measure.Miles(otherWithin), withNights(s.remainingStay().Dates))))
 	}
 	guest := s.mayRehouse()
 	for i, h := range hits {

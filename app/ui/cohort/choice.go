@@ -3,6 +3,7 @@ package cohort
 import (
 	"cmp"
 	"fmt"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -13,6 +14,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 )
@@ -99,15 +101,18 @@ func (s *screen) read() {
 		err = marketplace.Errorf(marketplace.Invalid, "Enter a date after %s.", xwidget.FormatDay(from))
 	}
 	check("Landing before", s.to, err)
-	km, err := s.km.Value()
-	check("Within", s.km, err)
+	miles, err := s.miles.Value()
+	check("Within", s.miles, err)
 	pence, err := s.rent.Pence()
 	check("Maximum rent", s.rent, err)
 	if c := &s.choice; s.fault == "" {
 		if c.MaxWeek != marketplace.Pence(pence) {
 			c.ExtraRent = 0
 		}
-		c.From, c.To, c.WithinKM, c.MaxWeek = ui.DateOf(from), ui.DateOf(to), float64(km), marketplace.Pence(pence)
+		if c.WithinKM == 0 || miles != measure.WholeMiles(c.WithinKM) { // rounding must not change an untouched limit
+			c.WithinKM = math.Round(float64(miles) * measure.MileKM)
+		}
+		c.From, c.To, c.MaxWeek = ui.DateOf(from), ui.DateOf(to), marketplace.Pence(pence)
 	}
 	if s.fault != wasFault || routeOf(s.choice) != was {
 		s.place()
@@ -161,16 +166,16 @@ func (s *screen) oneOf(width float32, question, all string, part *string, option
 }
 
 func (s *screen) limits() []fyne.CanvasObject {
-	s.km, s.rent = xwidget.NewNumberField(1, maxKM), xwidget.NewMoneyField("")
-	s.km.Suffix, s.km.Placeholder, s.rent.Placeholder = "km", "Any", "Cap"
+	s.miles, s.rent = xwidget.NewNumberField(1, measure.WholeMiles(maxKM)), xwidget.NewMoneyField("")
+	s.miles.Suffix, s.miles.Placeholder, s.rent.Placeholder = "miles", "Any", "Cap"
 	s.showLimits()
-	s.km.OnBlur, s.rent.OnBlur = s.read, s.read
-	return []fyne.CanvasObject{xwidget.Prefixed(176, "Within", &s.km.TextField), xwidget.Prefixed(220, "Maximum rent £", &s.rent.TextField)}
+	s.miles.OnBlur, s.rent.OnBlur = s.read, s.read
+	return []fyne.CanvasObject{xwidget.Prefixed(192, "Within", &s.miles.TextField), xwidget.Prefixed(220, "Maximum rent £", &s.rent.TextField)}
 }
 
 func (s *screen) showLimits() {
 	if s.choice.WithinKM > 0 {
-		s.km.SetValue(int(s.choice.WithinKM))
+		s.miles.SetValue(measure.WholeMiles(s.choice.WithinKM))
 	}
 	if s.choice.MaxWeek > 0 {
 		s.rent.SetPence(int64(s.choice.MaxWeek))

@@ -46,10 +46,10 @@ func TestWidenChooseComeBackAndAsk(t *testing.T) {
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort).Set("within", "5")))
 	uitest.Wants(t, d.Page(), "1 without a bed", "Someone else needs the only available room")
 	uitest.Press(t, d, "View suggestions")
-	uitest.Wants(t, sheet(d), "Search within 10 km", "1 more person would have a bed")
+	uitest.Wants(t, sheet(d), "Search within 6 miles", "1 more person would have a bed")
 	pressInSheet(d, "Apply change")
 	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(1)
-	uitest.Wants(t, sheet(d), "Anu would move to another room (7.8 km further away, £12.00 a week more)")
+	uitest.Wants(t, sheet(d), "Anu would move to another room (4.8 miles further away, £12.00 a week more)")
 	pressInSheet(d, "Choose room")
 
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))

@@ -47,7 +47,7 @@ type screen struct {
 	aside    ui.Latest
 	from, to *xwidget.DateField
 	fault    string // why the fields above cannot be used
-	km       *xwidget.NumberField
+	miles    *xwidget.NumberField
 	rent     *xwidget.MoneyField
 	onMap    bool
 	mapped   string // the code of the workplace on the map
@@ -307,7 +307,7 @@ func (s *screen) askHosts() {
 func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
-			"as low as it can. When comparing rooms, it treats each kilometre from work as an extra £4 a week in rent. " +
+			"as low as it can. When comparing rooms, it treats each mile from work as an extra £6.44 a week in rent. " +
 			"A stay is only split between rooms if the person would otherwise have no bed. " +
 			"If a type of room is in short supply, Settle saves it for later arrivals who need it."},
 		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms for that person. " +

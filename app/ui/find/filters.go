@@ -32,11 +32,12 @@ type filters struct {
 // commonFeatures come before the others.
 var commonFeatures = []marketplace.Features{marketplace.Desk, marketplace.Lock}
 
+// distances have kilometres as their values, as routes do.
 var distances = []xwidget.Option{
-	{Value: "5", Label: "Within 5 km"},
-	{Value: "10", Label: "Within 10 km"},
-	{Value: "20", Label: "Within 20 km"},
-	{Value: "40", Label: "Within 40 km"},
+	{Value: "5", Label: "Within 3 miles"},
+	{Value: "10", Label: "Within 6 miles"},
+	{Value: "20", Label: "Within 12 miles"},
+	{Value: "40", Label: "Within 25 miles"},
 	{Value: anything, Label: "Any distance"},
 }
 
@@ -120,7 +121,7 @@ func (f *filters) show(c criteria) {
 func (f *filters) inOrder() []fyne.CanvasObject {
 	all := []fyne.CanvasObject{
 		xwidget.Sized(200, xwidget.NewField("Arrival date", "", f.arrive)), xwidget.Sized(210, f.leaveField),
-		xwidget.Sized(310, xwidget.NewField("Near", "", f.near)), xwidget.Sized(146, f.within),
+		xwidget.Sized(290, xwidget.NewField("Near", "", f.near)), xwidget.Sized(166, f.within),
 		xwidget.Sized(206, f.rent), xwidget.Sized(146, f.sleeps), f.bathroom,
 	}
 	for _, feature := range slices.Concat(commonFeatures, marketplace.AllFeatures()) {

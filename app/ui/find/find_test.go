@@ -82,7 +82,7 @@ func open(t *testing.T, m *fake, r ui.Route) (*uitest.Desk, fyne.CanvasObject) {
 
 func TestRoomsThatAreFree(t *testing.T) {
 	_, page := open(t, market(), stay)
-	uitest.Wants(t, page, "5 rooms available for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 km · GU2 · Guildford",
+	uitest.Wants(t, page, "5 rooms available for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 mile · GU2 · Guildford",
 		"£96.00 a week", "£35 below the area average", "University residence", "University of Surrey", "1 request waiting", "Own bathroom",
 		"Leaving date (28 nights)", "7 December 2026", "4 January 2027")
 	uitest.Lacks(t, page, "Room in a family house", "East Surrey") // one is taken from 3 January, the other too far away
@@ -152,7 +152,7 @@ func TestAPlaceIsLookedUp(t *testing.T) {
 	c.Focus(first[*xwidget.Lookup](t, page))
 	typeIn(c, "east surrey h")
 	c.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	uitest.Wants(t, page, "1 room available for 28 nights", "About 2 km · RH1", "The cross marks East Surrey Hospital")
+	uitest.Wants(t, page, "1 room available for 28 nights", "About 1 mile · RH1", "The cross marks East Surrey Hospital")
 	last := m.searches[len(m.searches)-1]
 	expect.Equal(t, last.Near, true)
 	expect.Equal(t, last.WithinKM, 20)
@@ -236,7 +236,7 @@ func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 func TestNoRoomOffersWhatWouldHelp(t *testing.T) {
 	m := market()
 	_, page := open(t, m, stay.Set("within", "20").Set("rent", "12000").Set("with", "halal-kitchen"))
-	uitest.Wants(t, page, "No rooms available for 28 nights", "No rooms match your search", "within 20 km of Royal Surrey County Hospital, available for 28 nights, with “Halal kitchen”, costing up to",
+	uitest.Wants(t, page, "No rooms available for 28 nights", "No rooms match your search", "within 12 miles of Royal Surrey County Hospital, available for 28 nights, with “Halal kitchen”, costing up to",
 		"To find a room, try one of these changes:")
 	tap(t, page, "Leave on 3 January 2027: 1 room")
 	uitest.Wants(t, page, "1 room available for 27 nights", "Room in a family house", "3 January 2027")
@@ -460,10 +460,10 @@ func TestTheFiltersFoldAway(t *testing.T) {
 	d.Window().Resize(fyne.NewSize(420, 800))
 	d.Put(s)
 	page := d.Window().Content()
-	uitest.Lacks(t, page, "Own bathroom, off", "Within 20 km")
+	uitest.Lacks(t, page, "Own bathroom, off", "Within 12 miles")
 	uitest.Wants(t, page, "5 rooms available for 28 nights")
 	s.(interface{ FocusSearch() }).FocusSearch()
-	uitest.Wants(t, page, "Within 20 km")
+	uitest.Wants(t, page, "Within 12 miles")
 	if d.Window().Canvas().Focused() != fyne.Focusable(first[*xwidget.Lookup](t, page)) {
 		t.Error("the keyboard is not on the place")
 	}
@@ -471,9 +471,9 @@ func TestTheFiltersFoldAway(t *testing.T) {
 	narrow := find.New(d, market(), stay)
 	d.Window().SetContent(narrow.Content())
 	uitest.Wants(t, d.Page(), "5 rooms available")
-	uitest.Lacks(t, d.Page(), "Within 20 km")
+	uitest.Lacks(t, d.Page(), "Within 12 miles")
 	tap(t, d.Window().Content(), "Show filters")
-	uitest.Wants(t, d.Page(), "Within 20 km")
+	uitest.Wants(t, d.Page(), "Within 12 miles")
 }
 
 func TestHelpAndNames(t *testing.T) {

@@ -12,7 +12,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"bed. When you select a name, Settle fills in their dates, location, budget and number of people. " +
 			"You can change any of these. The rooms that best match their needs come first."},
 		{Heading: "Distances and the map", Body: "Distances are measured in a straight line, and room locations are " +
-			"accurate to about 1 km. Select a dot on the map to go to that room in the list. " +
+			"accurate to about half a mile. Select a dot on the map to go to that room in the list. " +
 			"If you use a keyboard, move with the arrow keys and press Enter. Press + or - to zoom."},
 		{Heading: "Rents", Body: "Every rent is at or below the cap that your coordinator set for the area. " +
 			"The green text shows how far the rent is below the estimated average for that area."},

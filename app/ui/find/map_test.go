@@ -24,7 +24,7 @@ func TestTheMapFollowsTheResults(t *testing.T) {
 	list, area := uitest.All[*xwidget.RowList](d.Page())[0], uitest.All[*xwidget.AreaMap](d.Page())[0]
 	expect.Equal(t, d.Window().Canvas().Focused() == list.FocusTarget(), true)
 	uitest.Wants(t, d.Page(), "The cross marks Royal Surrey County Hospital")
-	uitest.Wants(t, area, "Guildford", " km")
+	uitest.Wants(t, area, "Guildford", " mile")
 
 	area.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
 	area.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
@@ -35,6 +35,6 @@ func TestTheMapFollowsTheResults(t *testing.T) {
 
 	uitest.Press(t, d, "Hide map")
 	expect.Len(t, uitest.All[*xwidget.AreaMap](d.Page()), 0)
-	uitest.Wants(t, d.Page(), "About 1 km from Royal Surrey County Hospital")
+	uitest.Wants(t, d.Page(), "About 1 mile from Royal Surrey County Hospital")
 	expect.Equal(t, d.Prefs[ui.SettingFindMap], "off")
 }

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -54,7 +55,7 @@ func (s *screen) why() string {
 	}
 	if place, ok := s.place(); ok {
 		if s.c.within > 0 {
-			words += " within " + xwidget.FormatCount(s.c.within) + " km of " + listing.PlaceName(place)
+			words += " within " + measure.Miles(float64(s.c.within)) + " of " + listing.PlaceName(place)
 		}
 	}
 	if s.c.Whole() {

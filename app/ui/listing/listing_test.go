@@ -69,9 +69,9 @@ func TestAway(t *testing.T) {
 		place string
 		want  string
 	}{
-		{0.2, "Epsom Hospital", "About 1 km from Epsom Hospital"},
-		{2.4, "Epsom Hospital", "About 2 km from Epsom Hospital"},
-		{1204, "Epsom Hospital", "About 1,204 km from Epsom Hospital"},
+		{0.2, "Epsom Hospital", "About 1 mile from Epsom Hospital"},
+		{2.4, "Epsom Hospital", "About 1 mile from Epsom Hospital"},
+		{1204, "Epsom Hospital", "About 748 miles from Epsom Hospital"},
 		{-1, "Epsom Hospital", ""},
 		{3, "", ""},
 		{math.NaN(), "Epsom Hospital", ""},

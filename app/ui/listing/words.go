@@ -31,7 +31,7 @@ func PriceNote(week, average marketplace.Pence) (string, look.Tone) {
 }
 
 // Away says how far a room is from a place. A listing's position is kept to a hundredth of a degree, so it is never
-// said more exactly than to a kilometre. Nothing for a negative distance.
+// said more exactly than to a mile. Nothing for a negative distance.
 func Away(km float64, place string) string {
 	if km < 0 || math.IsNaN(km) || place == "" {
 		return ""
@@ -39,9 +39,9 @@ func Away(km float64, place string) string {
 	return About(km) + " from " + place
 }
 
-// About rounds a distance: "About 3 km".
+// About rounds a distance: "About 3 miles".
 func About(km float64) string {
-	return "About " + xwidget.FormatCount(int(max(1, math.Round(km)))) + " km"
+	return "About " + measure.Miles(km)
 }
 
 // Kilometres returns the distance between two positions in degrees, along the ground.

@@ -47,6 +47,10 @@ func TestAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
 	d.wantLabels("the offer")
 	d.enterText("Your full name", "Nora Field")
 	d.enterText("Work email", "nora@example.org")
+	d.enterText("Address", "4 Invented Road")
+	for _, residents := range uitest.All[*xwidget.NumberField](d.window.Content()) {
+		residents.SetValue(1)
+	}
 	trust := uitest.All[*xwidget.Lookup](d.window.Content())[0]
 	trust.SetChosen(trust.Suggest("royal surrey")[0])
 	d.press("Write the email")

@@ -2,11 +2,11 @@ package marketplace
 
 import "cmp"
 
-// ImportRoom creates or updates a room from a row of a list. A new room is live, with its guards pending and without a
+// ImportRoom creates or updates a room from a row of a list. A new room is live, with any missing guards pending and without a
 // host. An update keeps the values that the list does not have. It writes nothing if nothing changes or a host has
 // claimed the room. The cap applies as to any listing.
 type ImportRoom struct {
-	Facts       RoomFacts // Import is zero where the list has no reference; Host, Home, Guards and Pending are not read
+	Facts       RoomFacts // Import is zero where the list has no reference; Host, Home and Pending are not read
 	Known       Features  // the features that the list covers; the others are unchanged
 	Includes    Included  // likewise, of what a rent includes
 	Words       RoomWords // an empty title is generated for a new room and unchanged for an existing one
@@ -25,6 +25,10 @@ type ImportRoom struct {
 	Email, Phone string // for a room whose host is not a member; sealed
 	// New says that the row matches no stored room, even if another room has its import key.
 	New bool
+
+	// A new room also takes these answers, with Shared and the Furnished guard of its Facts.
+	Checks   RoomSafety
+	Declared Declaration
 }
 
 // Title returns the title from the list, or else a generated one.
@@ -57,7 +61,10 @@ func (c ImportRoom) Decide(v View) ([]Draft, error) {
 }
 
 func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
-	c.Facts.Pending, c.Facts.Host, c.Facts.Home, c.Facts.Guards = true, ID{}, ID{}, 0
+	c.Facts.Pending, c.Facts.Host, c.Facts.Home, c.Facts.Guards = true, ID{}, ID{}, c.Facts.Guards&Furnished
+	if c.Declared.Consents && !c.Owner.IsZero() { // without permission to let it, the room stays incomplete
+		c.Checks.VouchedBy = VouchedByTrust
+	}
 	c.Words.Title = c.Title()
 	if p := v.System().Persons[c.Owner]; p != nil {
 		c.Facts.HostOrg = p.Org
@@ -68,7 +75,7 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 		}
 	}
 	drafts, err = ListRoom{
-		Facts: c.Facts, Words: c.Words, Week: c.Week, Live: true, For: c.Owner,
+		Facts: c.Facts, Words: c.Words, Week: c.Week, Live: true, For: c.Owner, Safety: c.Checks, Declared: c.Declared,
 		Contact: RoomContact{Reference: c.Reference, Email: c.Email, Phone: c.Phone},
 	}.Decide(v)
 	if err != nil {

@@ -98,6 +98,10 @@ type RoomSafety struct {
 	Burner, NoBurner bool
 }
 
+// VouchedByTrust is stored in place of a colleague's name where the trust checks who the host is. Every version needs
+// some text there before it publishes a room.
+const VouchedByTrust = "Left to the trust’s checks"
+
 // NeedsCOAlarm reports whether fuel is burnt in a room that people live in.
 func (s RoomSafety) NeedsCOAlarm() bool { return s.Burner || !s.NoGas && !s.NoBurner }
 

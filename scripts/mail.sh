@@ -102,8 +102,8 @@ act office member node "$(on node status | jq -r .device)"
 start_node node "${flags[@]}"
 people=25
 {
-  echo 'Your name,Work email,Mobile,Address,Postcode,Weekly rent,Adults in the home,Children in the home'
-  for i in $(seq 100 299); do echo "Nora Field$((i % 150)),host$i@example.org,07700 900$i,$i Invented Lane,GU$((i % 4 + 1)),$((80 + i % 20)),1,0"; done
+  echo 'Your name,Work email,Mobile,Address,Postcode,Weekly rent,Adults in the home,Children in the home,Shared space,Last smoke alarm test,Last gas check,Last carbon monoxide alarm test'
+  for i in $(seq 100 299); do echo "Nora Field$((i % 150)),host$i@example.org,07700 900$i,$i Invented Lane,GU$((i % 4 + 1)),$((80 + i % 20)),1,0,Yes,$(day 0),No gas,Not needed"; done
 } >form.csv
 {
   echo 'ref,given_name,family_name,arrival_local,nights_wanted,profession,trust_ods,arrival_airport,flight,site,Start date'

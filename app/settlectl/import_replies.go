@@ -111,7 +111,7 @@ func (c *importRepliesCmd) Run(e *env) error {
 		for _, problem := range plan.Problems() {
 			e.say("%s", problem)
 		}
-		if plan.Offers() != "" && me.Roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar) {
+		if plan.Offers() != "" {
 			e.say("To add the offers, run this command again with --offers.")
 		}
 		if plan.HidesText() {

@@ -48,6 +48,12 @@ func (f safetyFlags) over(s marketplace.RoomSafety) marketplace.RoomSafety {
 	return s
 }
 
+// householdFlags go together, or a pack could say that only adults live in a home with children.
+type householdFlags struct {
+	Adults   uint8 `and:"household" placeholder:"N" help:"The number of adults who live in the home. Use this with --children."`
+	Children uint8 `and:"household" placeholder:"N" help:"The number of children who live in the home, or 0."`
+}
+
 // listingDeclareCmd changes what is declared of a room.
 type listingDeclareCmd struct {
 	roomArg
@@ -55,6 +61,7 @@ type listingDeclareCmd struct {
 	Since       marketplace.Date `placeholder:"DATE" help:"The date the type of property changed. Leave this out if it has never changed."`
 	SharedSpace string           `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
 	Furnished   bool             `help:"Confirm that the room is furnished."`
+	householdFlags
 	safetyFlags
 }
 
@@ -68,8 +75,15 @@ func (c *listingDeclareCmd) Run(e *env) error {
 		if c.Furnished {
 			change.Facts.Guards |= marketplace.Furnished
 		}
-		if c.safetyFlags != (safetyFlags{}) {
+		if h := &change.Facts.Household; c.Adults > 0 {
+			h.Adults, h.Children = int(c.Adults), int(c.Children)
+		}
+		if c.safetyFlags != (safetyFlags{}) || declared.Consents && !d.Owner.IsZero() && d.Facts.Guards&marketplace.Vouched == 0 &&
+			!d.SafetyAnswers().SmokeAlarm.IsZero() {
 			safety := c.safetyFlags.over(d.SafetyAnswers())
+			if !d.Owner.IsZero() {
+				safety.VouchedBy = cmp.Or(safety.VouchedBy, marketplace.VouchedByTrust)
+			}
 			change.Safety = &safety
 		}
 		return change

@@ -21,6 +21,7 @@ type listingOfferCmd struct {
 	Home     string            `xor:"where" placeholder:"HOME" help:"The ID of a home that you have already added. Use this instead of --address."`
 	Phone    *string           `help:"Your phone number. Your guest gets it with the address. Default: the one in your contact details."`
 	Email    *string           `help:"Your email address. Default: the one in your contact details."`
+	householdFlags
 }
 
 // Help says who can see a listing.
@@ -38,7 +39,7 @@ func (c *listingOfferCmd) Run(e *env) error {
 	}
 	offer := roomoffer.Offer{
 		Street: c.Address, Postcode: c.Postcode, Area: c.Area, Week: c.Rent, Included: included, From: c.From, Until: c.Until,
-		Phone: c.Phone, Email: c.Email,
+		Phone: c.Phone, Email: c.Email, Adults: int(c.Adults), Children: int(c.Children),
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		if c.Home != "" {
@@ -100,7 +101,7 @@ func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
 	for _, item := range roomoffer.ChecklistOf(&d.Room, d.Reprice, marketplace.DateOf(e.time())) {
 		out := checklistItemOut{Step: item.Step, Title: item.Title, Done: item.Done}
 		if !item.Done && !item.Waiting {
-			out.Command = stepLine(item.Step, short(id))
+			out.Command = stepLine(item.Step, &d.Room)
 		}
 		items = append(items, out)
 	}
@@ -123,14 +124,14 @@ func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
 	})
 }
 
-func stepLine(step roomoffer.Step, room string) string {
+func stepLine(step roomoffer.Step, r *marketplace.Room) string {
+	room := short(r.ID)
 	return map[roomoffer.Step]string{
-		roomoffer.StepClaim:      words("listing claim", room),
 		roomoffer.StepAddress:    words("listing address --room", room, "--address ADDRESS"),
 		roomoffer.StepRent:       words("listing price", room, "--rent AMOUNT"),
-		roomoffer.StepHome:       words("listing declare", room, "--premises TYPE --shared-space shared|not_shared --furnished"),
+		roomoffer.StepHome:       words("listing declare", room, "--premises TYPE --shared-space shared|not_shared --furnished --adults N --children N"),
 		roomoffer.StepSafety:     words("listing declare", room, "--smoke-alarm DATE --gas DATE --co-alarm DATE (or --no-gas)"),
-		roomoffer.StepPermission: words("listing declare", room, "--vouched-by NAME --consents"),
+		roomoffer.StepPermission: words("listing declare", room, known(roomoffer.NeedsColleague(r), "--vouched-by NAME ")+"--consents"),
 		roomoffer.StepPublish:    words("listing live", room),
 	}[step]
 }

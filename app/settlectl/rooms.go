@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/internal/measure"
+	units "settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -376,7 +376,7 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 	for _, h := range hits {
 		far := ""
 		if near {
-			far = fmt.Sprintf("%.1f", h.DistanceKM/measure.MileKM)
+			far = fmt.Sprintf("%.1f", h.DistanceKM/units.MileKM)
 		}
 		h.Findings &^= fit.Traceable // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))

@@ -24,6 +24,8 @@ type signupCmd struct {
 	Address  string                  `help:"The address of the room."`
 	From     marketplace.Date        `placeholder:"DATE" help:"The first night that the room is available."`
 	Until    marketplace.Date        `placeholder:"DATE" help:"The date by which a guest must leave."`
+	Bills    bool                    `help:"Confirm that the rent includes bills."`
+	householdFlags
 }
 
 // Run prints the estimate or the email. It opens no data folder.
@@ -40,6 +42,7 @@ func (c *signupCmd) Run(e *env) error {
 	offer := signup.Offer{
 		Name: c.Name, Email: c.Email, Phone: c.Phone, Trust: ref.OrganisationName(strings.ToUpper(c.Org)), Help: c.Kind, Postcode: c.Postcode,
 		Room: c.Rent > 0 || c.Address != "" || c.From+c.Until != 0, Address: c.Address, Week: c.Rent, From: c.From, Until: c.Until,
+		Bills: c.Bills, Adults: int(c.Adults), Children: int(c.Children),
 	}
 	if _, isCode := ref.Organisation(strings.ToUpper(c.Org)); !isCode {
 		offer.Trust = c.Org
@@ -57,7 +60,7 @@ func (c *signupCmd) Run(e *env) error {
 		}
 		return marketplace.Errorf(marketplace.Invalid, "%s", strings.Join(said, " "))
 	}
-	if warning := estimate.Warning(c.Rent); warning != "" {
+	if warning := estimate.WarningFor(offer); warning != "" {
 		e.say("%s", warning)
 	}
 	e.say("%s Settle does not send or save your offer.\n\n%s\n\n%s\n", line(scheme.Recipient()), signup.NextSteps, signup.Privacy)

@@ -21,7 +21,7 @@ var (
 func foundLater(list string, c Column) bool {
 	same := func(h Column) bool { return h.Field == c.Field }
 	return (list == "rooms" || list == "offers") && slices.ContainsFunc(hostColumns, same) ||
-		list == "rooms" && (slices.ContainsFunc(roomDateColumns, same) || slices.ContainsFunc(householdColumns, same))
+		list == "rooms" && slices.ContainsFunc(slices.Concat(roomDateColumns, householdColumns, roomCheckColumns), same)
 }
 
 // addHostColumns finds who a room or offer belongs to, and a room's address. points has each column's score.
@@ -29,7 +29,7 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 	if list != "rooms" && list != "offers" {
 		return
 	}
-	m.addRoomDates(list, t, points)
+	m.addExactColumns(list, t, points)
 	m.addHousehold(list, t, points)
 	delete(m, "email")
 	delete(m, "phone")
@@ -43,6 +43,7 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 	if list == "offers" {
 		return
 	}
+	m.dropVolunteersLimit(t, samples, points)
 	const byHeading = 0.55 // any long number looks like a phone number
 	take("phone", "phone", byHeading)
 	for key, as := range map[string]string{"name": "host", "given_name": "host:given", "family_name": "host:family"} {

@@ -112,6 +112,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		r.leftOut = erased
 		return false
 	case r.refuseOthersEmail(name, email, l.members, l.expected):
+	case host == nil && l.onePass && !l.members.mayAdd && email != "" && badEmail == nil:
+		c.Email, c.Phone = email, r.phone()
+		r.warn("You can request this room now. Settle links it to %s when a coordinator pastes the same email.", short(name))
 	case host == nil && !expected && (l.onePass || l.signUps && badEmail != nil): // the corrected row would add a second room
 		r.fail("email", "Settle could not add the host, so it cannot add their room. "+
 			"Correct the host’s details, then import the list again.")
@@ -153,7 +156,7 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		formerRefs = append(formerRefs, c.Reference)
 	}
 	r.recognise = func(c marketplace.Command) marketplace.Command {
-		room := l.recognise(c.(marketplace.ImportRoom), name, email, formerRefs, formerTitles)
+		room := l.recognise(c.(marketplace.ImportRoom), row, email, formerRefs, formerTitles)
 		l.warnOfMove(&room, row)
 		l.warnOfBlockedNights(room.Room, offered, row)
 		return room
@@ -259,7 +262,8 @@ func (r *reader) hostName() string {
 }
 
 // recognise finds the host's stored room: by title, then by postcode, then as it was imported before hosts were read.
-func (l *hostList) recognise(c marketplace.ImportRoom, name, email string, formerRefs, formerTitles []string) marketplace.ImportRoom {
+func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email string, formerRefs, formerTitles []string) marketplace.ImportRoom {
+	name := row.name
 	theirs := func(r marketplace.RoomRow) bool {
 		return !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
 	}
@@ -289,6 +293,7 @@ func (l *hostList) recognise(c marketplace.ImportRoom, name, email string, forme
 			if c.Room = l.rooms[i].Room; titled(l.rooms[i], name) {
 				c.Words.Title = c.Title()
 			}
+			l.noteUnusedChecks(&c, l.rooms[i], row)
 			l.rooms = slices.Delete(l.rooms, i, i+1)
 			return c
 		}

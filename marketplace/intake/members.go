@@ -34,7 +34,7 @@ func People(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*P
 	if err != nil {
 		return nil, err
 	}
-	if !members.mayAdd {
+	if !members.mayAdd && !(t.emailed && members.isLead) {
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead who is also a Settle registrar, can import people. Ask one of them.")
 	}
 	p := newPlan(t, read, PeopleColumns)
@@ -133,6 +133,10 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	c.Roles |= before.Roles
 	asListed := c
 	if l.match(r, &c); r.reason != "" {
+		return c
+	}
+	if c.Person.IsZero() && !l.members.mayAdd {
+		r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
 		return c
 	}
 	switch r.same = who; {
@@ -238,6 +242,7 @@ type memberIndex struct {
 	byName  map[string][]*marketplace.KnownMember // by organisation and wordsOf
 	erased  erasedMembers
 	mayAdd  bool
+	isLead  bool
 }
 
 // inspection reads the store through Do, which is all that a Doer has. It writes nothing.
@@ -251,6 +256,7 @@ func indexMembers(ctx context.Context, store Doer) (*memberIndex, error) {
 	var all []marketplace.KnownMember
 	_, err := store.Do(ctx, inspection(func(v marketplace.View) (err error) {
 		roles := v.Actor().Roles
+		x.isLead = roles.Has(marketplace.RoleLead)
 		x.mayAdd = roles.Has(marketplace.RoleCoordinator) || roles.Has(marketplace.RoleRegistrar) && roles.Has(marketplace.RoleLead)
 		if all, err = marketplace.KnownMembers(v); err != nil {
 			return err

@@ -12,10 +12,10 @@ import (
 // roomDateColumns are found only by these exact headings, because a wrong guess would block a room's calendar.
 var roomDateColumns = []Column{{Field: "from", Label: "Room available from"}, {Field: "until", Label: "Room available until"}}
 
-// addRoomDates gives those columns to a list of rooms, and takes them from a list of offers.
-func (m Mapping) addRoomDates(list string, t *Table, points []float64) {
-	for _, c := range roomDateColumns {
-		i := slices.IndexFunc(t.Header, func(heading string) bool { return written.Fold(heading) == written.Fold(c.Label) })
+// addExactColumns gives those columns, and the checks, to a list of rooms, and takes them from a list of offers.
+func (m Mapping) addExactColumns(list string, t *Table, points []float64) {
+	for _, c := range slices.Concat(roomDateColumns, roomCheckColumns) {
+		i := slices.IndexFunc(t.Header, func(heading string) bool { return written.Fold(unbracketed(heading)) == written.Fold(c.Label) })
 		if i < 0 {
 			continue
 		}

@@ -156,6 +156,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	c.Facts.Household = r.residents()
 	c.Facts.Included, c.Includes = r.included()
 	c.Safety, c.Address = r.alarms(), r.address()
+	r.roomChecks(&c)
 	c.Words = marketplace.RoomWords{
 		Title: r.text("title"), HouseRules: r.text("house_rules"),
 		Description: strings.TrimSpace(r.texts("description") + "\n" + strings.Join(r.kept, "\n")),
@@ -344,7 +345,7 @@ var (
 // included returns what the rent includes, and the services for which the row has any value. A yes or no means bills.
 func (r *reader) included() (in, known marketplace.Included) {
 	said := r.text("rent_includes")
-	if yes, ok := written.YesNo(said); ok && said != "" {
+	if yes, ok := written.YesNo(said); ok && said != "" || strings.EqualFold(said, "no bills") {
 		if yes {
 			in = marketplace.IncludesBills
 		}

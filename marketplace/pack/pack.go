@@ -152,7 +152,8 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest 
 	if s.room, err = from.RoomDetail(ctx, b.Room); err != nil {
 		return s, err
 	}
-	if s.State == marketplace.StateDraft { // it will be requested on the listing's present terms
+	s.RoomTitle = marketplace.RoomName(s.room.Title, firstName(s.HostName, "")) // a guest is not given the surname
+	if s.State == marketplace.StateDraft {                                      // it will be requested on the listing's present terms
 		s.Week, s.Fold.Week, s.Fold.Included = s.room.Week, s.room.Week, s.room.Facts.Included
 		s.Total = s.Fold.Total()
 	}

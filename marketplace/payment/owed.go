@@ -74,7 +74,7 @@ type names struct {
 }
 
 func namesOf(b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
-	name := roomName(b.RoomTitle, room.Reference)
+	name := roomName(cmp.Or(room.Title, b.RoomTitle), room.Reference)
 	var sharers []string
 	if people := b.Fold.Facts.People; len(people) > 1 && len(people) == len(b.Names) {
 		for i, id := range people { // rent is also owed for someone who has since left

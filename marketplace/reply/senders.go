@@ -188,7 +188,7 @@ func undelivered(what, who string) string {
 
 // offer is never saved with the replies, because anyone can write one.
 func offer(m Message) Item {
-	it := newItem(m, ToDecide, "This is an offer of a room or help. A coordinator, or a lead who is also a Settle registrar, can add it.")
+	it := newItem(m, ToDecide, "This is an offer of a room or help. Check it before you add it.")
 	_, err := signup.Read(m.Body)
 	if it.isOffer = err == nil; err != nil {
 		it.Reason = marketplace.Sentence(err)

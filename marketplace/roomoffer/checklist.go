@@ -13,7 +13,7 @@ type Step string
 
 // The steps, in their order.
 const (
-	StepClaim      Step = "claim"
+	StepClaim      Step = "claim" // no longer listed: the host's first change or answer claims the room
 	StepAddress    Step = "address"
 	StepRent       Step = "rent"
 	StepHome       Step = "home"
@@ -42,7 +42,7 @@ func Applies(r *marketplace.Room, person marketplace.ID) bool {
 }
 
 // ChecklistOf works out a room's checklist. It decrypts nothing, so it is the same on each of the host's computers.
-// The claim, address and rent are listed only while they are needed.
+// The address and rent are listed only while they are needed.
 func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Checklist {
 	has := func(g marketplace.Guards) bool { return r.Facts.Guards&g == g }
 	declared, unclaimed := r.Declared(), r.Facts.Host.IsZero()
@@ -50,28 +50,28 @@ func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Chec
 	var list Checklist
 	add := func(listed bool, item Item) {
 		if listed {
-			item.Waiting = !item.Done && (item.Waiting || unclaimed && item.Step != StepClaim)
+			item.Waiting = !item.Done && item.Waiting
 			list = append(list, item)
 		}
 	}
-	add(unclaimed, Item{
-		Step: StepClaim, Title: "Confirm that this is your room",
-		Detail: "Your trust listed it from the details that you gave. You will then manage it and answer requests yourself.",
-	})
 	add(r.Facts.Home.IsZero(), Item{Step: StepAddress, Title: "Enter your address", Detail: "Your guest gets it once their booking is confirmed."})
 	add(r.Week <= 0, Item{Step: StepRent, Title: "Set the rent", Detail: "Settle shows the most that you can charge."})
 	add(r.Week > 0 && overCap, Item{Step: StepRent, Title: "Lower the rent", Detail: "The rent is now over the cap for your area."})
 	add(true, Item{
-		Step: StepHome, Title: "Tell us about your home", Done: described,
-		Detail: "The type of property, whether you share any space and whether the room is furnished.",
+		Step: StepHome, Title: "Tell us about your home", Done: described && r.Facts.Household.Adults > 0,
+		Detail: "Who lives there, the type of home, whether you share any space and whether the room is furnished.",
 	})
 	add(true, Item{ // the answers about the home decide whether an electrician's report is needed
 		Step: StepSafety, Title: "Enter your safety check dates", Waiting: !described,
 		Done: has(marketplace.SafetyDated) && !r.ChecksOver(today), Detail: safetyDetail(r, described, today),
 	})
+	permission := "Confirm you can let the room"
+	if NeedsColleague(r) {
+		permission = "Name a colleague and confirm you can let the room"
+	}
 	add(true, Item{
-		Step: StepPermission, Title: "Name a colleague and confirm you can let the room", Done: has(marketplace.Vouched) && declared.Consents,
-		Detail: "Someone at work who can confirm your identity, and any permission from your lender or landlord.",
+		Step: StepPermission, Title: permission, Done: has(marketplace.Vouched) && declared.Consents,
+		Detail: "You may need permission from your lender or landlord.",
 	})
 	if r.State == marketplace.RoomLive && (unclaimed || r.Facts.Pending) { // nothing is left to publish
 		return slices.Insert(list, 0, Item{
@@ -81,6 +81,17 @@ func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Chec
 	}
 	add(true, publishItem(r, len(list.Left()) > 0))
 	return list
+}
+
+// NeedsColleague reports whether the host must still name someone who can confirm their identity. They need not if
+// their trust listed the room, or had to approve them when they offered it.
+func NeedsColleague(r *marketplace.Room) bool {
+	return r.Facts.Guards&marketplace.Vouched == 0 && r.Owner.IsZero()
+}
+
+// ListedFor reports whether leads still manage a room for the actor, who takes it over with their first change or answer.
+func ListedFor(r *marketplace.Room, a marketplace.Actor) bool {
+	return r.Facts.Host.IsZero() && !r.Owner.IsZero() && r.Owner == a.Person && a.Roles.Has(marketplace.RoleHost)
 }
 
 func safetyDetail(r *marketplace.Room, described bool, today marketplace.Date) string {

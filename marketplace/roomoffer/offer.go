@@ -4,6 +4,7 @@
 package roomoffer
 
 import (
+	"cmp"
 	"math"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -28,6 +30,8 @@ type Offer struct {
 
 	Week     marketplace.Pence
 	Included marketplace.Included
+
+	Adults, Children int // who live in the home
 
 	From  marketplace.Date // the first night; zero is today
 	Until marketplace.Date // the day by which guests must leave; zero if there is none
@@ -57,15 +61,20 @@ func (o Offer) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	if policy, err := safety.PolicyOf(v); err != nil {
+		return nil, err
+	} else if policy.Required {
+		listing.Safety.VouchedBy = marketplace.VouchedByTrust
+	}
 	if o.Phone != nil && v.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		listing.Contact.Phone, o.Phone = *o.Phone, nil // a lead's own number goes to more people than a host's
 	}
 	room := marketplace.SubjectOf(v.Next(0))
 	all := []marketplace.Command{listing, Send{Room: room}}
 	if o.Home.IsZero() {
-		all = append(all, marketplace.GiveAddress{Rooms: []marketplace.ID{room}, Address: o.address()})
+		all = append(all, marketplace.GiveAddress{Rooms: []marketplace.ID{room}, Address: o.Address()})
 	}
-	if blocked := o.blocked(today); len(blocked) > 0 {
+	if blocked := o.Blocked(today); len(blocked) > 0 {
 		all = append(all, marketplace.BlockDates{Room: room, Ranges: blocked})
 	}
 	return marketplace.Batch{Commands: append(all, marketplace.SetContact{Phone: o.Phone, Email: o.Email})}.Decide(v)
@@ -82,12 +91,12 @@ func (o Offer) Problems(ref *assets.Reference, saved marketplace.ContactDetails,
 	}
 	outcode, inward, _ := written.Postcode(o.Postcode)
 	_, _, known := ref.OutcodePosition(outcode)
-	add(outcode != "" && !known, "outcode", "No postcode starts with "+outcode+". Check your postcode.")
-	add(outcode == "" || known && inward == "" && o.Home.IsZero(), "outcode", "Enter your full postcode, like GU2 7XX.")
+	add(outcode != "" && !known, "outcode", "No postcode starts with "+outcode+". Check the postcode.")
+	add(outcode == "" || known && inward == "" && o.Home.IsZero(), "outcode", "Enter the full postcode, like GU2 7XX.")
 	add(o.Week <= 0, "rent", "Enter the weekly rent.")
 	add(o.From > today+furthestNights, "from", "The first date must be within the next 3 years.")
 	add(!o.Until.IsZero() && o.Until <= max(o.From, today), "until", "The last date must be in the future, and after the first date.")
-	add(o.Home.IsZero() && strings.TrimSpace(o.Street) == "", "address", "Enter your house number, street and town.")
+	add(o.Home.IsZero() && strings.TrimSpace(o.Street) == "", "address", "Enter the house number, street and town.")
 	add(!given(o.Phone, saved.PhoneIn) && !given(o.Email, saved.EmailIn), "phone",
 		"Enter a phone number or an email address, so that your trust can contact you.")
 	return all
@@ -104,21 +113,25 @@ func (o Offer) listing(ref *assets.Reference) (marketplace.ListRoom, error) {
 	outcode, _, _ := written.Postcode(o.Postcode)
 	area, _, err := region.AreaFor(ref, outcode, o.Area)
 	lat, lon, _ := ref.OutcodePosition(outcode)
-	place := outcode
-	if town, ok := ref.OutcodeTown(outcode); ok && town != "" {
-		place = town
-	}
 	return marketplace.ListRoom{
 		Facts: marketplace.RoomFacts{
 			Supply: marketplace.SupplyHome, Home: o.Home, Outcode: outcode, Area: area, Included: o.Included,
-			Cell: marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
+			Household: marketplace.Household{Adults: o.Adults, Children: o.Children},
+			Cell:      marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))},
 		},
-		Words: marketplace.RoomWords{Title: "Spare room in " + place}, Week: o.Week,
+		Words: marketplace.RoomWords{Title: o.Title(ref)}, Week: o.Week,
 	}, err
 }
 
-// address adds the postcode to the street, unless it was typed there too.
-func (o Offer) address() string {
+// Title names the room after its town.
+func (o Offer) Title(ref *assets.Reference) string {
+	outcode, _, _ := written.Postcode(o.Postcode)
+	town, _ := ref.OutcodeTown(outcode)
+	return "Spare room in " + cmp.Or(town, outcode)
+}
+
+// Address adds the postcode to the street, unless it was typed there too.
+func (o Offer) Address() string {
 	outcode, inward, _ := written.Postcode(o.Postcode)
 	street := strings.Trim(o.Street, " ,")
 	if strings.HasSuffix(strings.ToUpper(strings.ReplaceAll(street, " ", "")), outcode+inward) {
@@ -127,7 +140,8 @@ func (o Offer) address() string {
 	return street + ", " + outcode + " " + inward
 }
 
-func (o Offer) blocked(today marketplace.Date) (all []marketplace.Range) {
+// Blocked returns the nights before and after those that are offered.
+func (o Offer) Blocked(today marketplace.Date) (all []marketplace.Range) {
 	if o.From > today {
 		all = append(all, marketplace.Range{From: today, To: o.From})
 	}

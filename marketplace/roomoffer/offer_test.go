@@ -63,7 +63,7 @@ func TestOnlyItsHostSendsARoomToTheTrust(t *testing.T) {
 func TestTheChecklistAllowsPublishingOnlyWhenTheGuardsDo(t *testing.T) {
 	for guards := range m.AllGuards + 1 {
 		r := &m.Room{
-			Week: 100_00, Facts: m.RoomFacts{Host: m.ID{1}, Home: m.ID{2}, Guards: guards},
+			Week: 100_00, Facts: m.RoomFacts{Host: m.ID{1}, Home: m.ID{2}, Guards: guards, Household: m.Household{Adults: 1}},
 			Declarations: []m.Declaration{{Premises: m.MainHome, Consents: true}},
 		}
 		left := roomoffer.ChecklistOf(r, false, m.NewDate(2026, 11, 24)).Left()

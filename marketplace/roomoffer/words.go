@@ -17,7 +17,7 @@ func Needed() []string {
 		"A carbon monoxide alarm, if you have a boiler, stove or fire",
 		"An electrician’s report, if the guest will have a separate flat or share no space with you",
 		"Any permission you need from your lender or landlord, and to tell your insurer",
-		"The name of a colleague who can confirm your identity",
+		"Your trust’s checks, such as a reference and a home visit",
 		"To check each adult guest’s right to rent before they move in",
 	}
 }

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/rents"
+	"settle.example/settle/marketplace/roomoffer"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -15,9 +16,10 @@ const enterPostcode = "Enter a postcode, like GU2 7XX, or its first part."
 
 // Estimate is the most that a room could earn under the rent cap that a new system starts with.
 type Estimate struct {
-	Area  string
-	Week  marketplace.Pence // without bills or meals
-	Doubt string            // about the area, or empty
+	Area      string
+	Week      marketplace.Pence // without bills or meals
+	WithBills marketplace.Pence
+	Doubt     string // about the area, or empty
 
 	basis string
 	on    marketplace.Date
@@ -44,7 +46,8 @@ func EstimateFor(ref *assets.Reference, postcode string, today marketplace.Date)
 		return Estimate{}, marketplace.Errorf(marketplace.Invalid, "Settle has no rents for %s, so it cannot give you an estimate. "+
 			"Check the postcode. If it is correct, ask your trust whether you can host.", outcode)
 	}
-	return Estimate{Area: area, Week: week, Doubt: doubt, basis: policy.Basis(area, 0), on: today}, nil
+	withBills, _ := policy.LimitWith(area, marketplace.IncludesBills)
+	return Estimate{Area: area, Week: week, WithBills: withBills, Doubt: doubt, basis: policy.Basis(area, 0), on: today}, nil
 }
 
 // Headline gives the figure.
@@ -60,6 +63,7 @@ func (e Estimate) Meaning() string {
 // Caution says that the figure is an estimate.
 func (e Estimate) Caution() string {
 	return "This is an estimate for the " + e.Area + " rental area, without bills or meals. " +
+		"With bills, it is " + e.WithBills.Week() + ". " +
 		"Your trust may have a different rent cap, and cannot promise you a guest."
 }
 
@@ -74,15 +78,17 @@ func (e Estimate) Warning(week marketplace.Pence) string {
 	return "Your rent is above the estimated rent cap of " + e.Week.Week() + ". Your trust may ask you to lower it."
 }
 
+// WarningFor is [Estimate.Warning] for a rent that may include bills.
+func (e Estimate) WarningFor(o Offer) string {
+	if o.Bills {
+		e.Week = e.WithBills
+	}
+	return e.Warning(o.Week)
+}
+
 // Hosting says what hosting involves, and what a host needs before their first guest.
-func Hosting(today marketplace.Date) (involves string, needs []string) {
+func Hosting(marketplace.Date) (involves string, needs []string) {
 	return "You let a furnished room to a new colleague from overseas while they look for a home. " +
 			"You choose the dates, and you can accept or decline each request.",
-		[]string{
-			"Permission from your mortgage lender, freeholder or landlord. You also need to tell your insurer.",
-			"A gas safety check by a Gas Safe engineer in the last " + marketplace.RuleOn("gas_check_every", today).String() + ", if you have gas.",
-			"A working smoke alarm, and a carbon monoxide alarm if you have a fuel-burning boiler, stove or fire.",
-			"Your trust’s checks, such as a reference and a home visit.",
-			"A check of each adult guest’s right to rent, which you make before they move in.",
-		}
+		roomoffer.Needed()
 }

@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"net/url"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 	"unicode"
@@ -27,6 +28,9 @@ const (
 	askAddress   = "Address"
 	askPostcode  = "Postcode"
 	askRent      = "Weekly rent"
+	askIncludes  = "Rent includes"
+	askAdults    = "Adults in the home"
+	askChildren  = "Children in the home"
 	askFrom      = "Room available from"
 	askUntil     = "Room available until"
 	askSubmitted = "Submitted" // so that the latest offer counts, in whatever order they are pasted
@@ -52,6 +56,9 @@ type Offer struct {
 	Address     string // optional
 	Week        marketplace.Pence
 	From, Until marketplace.Date // the first night and the day of leaving; both optional
+
+	Bills            bool // the rent includes them
+	Adults, Children int  // who live in the home; optional
 }
 
 // Problems says what is wrong with the offer, by field: name, email, phone, trust, help, postcode, address, rent and until.
@@ -131,6 +138,10 @@ func (o Offer) EmailTo(s Scheme, now time.Time) Email {
 		answers = append(answers, [][2]string{
 			{askAddress, o.Address}, {askRent, strings.TrimPrefix(o.Week.String(), "£")}, {askFrom, day(o.From)}, {askUntil, day(o.Until)},
 		}...)
+		answers = append(answers, [2]string{askIncludes, map[bool]string{true: "Bills", false: "No bills"}[o.Bills]})
+		if o.Adults > 0 {
+			answers = append(answers, [][2]string{{askAdults, strconv.Itoa(o.Adults)}, {askChildren, strconv.Itoa(o.Children)}}...)
+		}
 	}
 	lines := []string{"Hello,", "", "I would like to offer " + what + " to colleagues from overseas.", "", firstLine}
 	for _, a := range answers {
@@ -140,7 +151,7 @@ func (o Offer) EmailTo(s Scheme, now time.Time) Email {
 	}
 	lines = slices.Concat(lines, []string{
 		askSubmitted + ": " + now.In(marketplace.London).Format("2 January 2006 15:04:05"), lastLine, "",
-		"To add this offer to Settle, a coordinator copies this email, goes to People, then Approvals, and selects Paste an offer.", "",
+		"To add this offer to Settle, a lead copies this email, goes to People, then Approvals, and selects Paste an offer.", "",
 	})
 	return Email{To: s.Email, Subject: "Offer of " + what + " from " + plain(o.Name), Body: strings.Join(lines, "\n")}
 }

@@ -45,7 +45,7 @@ const Privacy = "Anyone who can read the mailbox that you send it to can see you
 	"When you accept an airport pickup, they get your phone number."
 
 // NextSteps says what happens once an offer has been sent.
-const NextSteps = "A coordinator adds your offer to Settle. Your trust then contacts you about any checks, such as a " +
+const NextSteps = "Your trust adds your offer to Settle. It then contacts you about any checks, such as a " +
 	"reference or a home visit. You can accept or decline each request.\n\n" +
 	"You may be sent an invitation to use Settle, but you can also answer by phone. " +
 	"If you do not hear anything, contact the team that you wrote to."

@@ -29,7 +29,8 @@ var (
 )
 
 const zoesRow = "Zoë O’Field|zoe@example.org|07700 900101|Royal Surrey NHS Foundation Trust|A spare room; Airport pickup|GU2 7XX|" +
-	"Flat 2, The Old Invented Bakery, 4 Made-up Road, Stoughton, Guildford, Surrey|95.50|1 February 2027|1 August 2027|4 January 2027 09:05:07"
+	"Flat 2, The Old Invented Bakery, 4 Made-up Road, Stoughton, Guildford, Surrey|95.50|1 February 2027|1 August 2027|No bills|" +
+	"4 January 2027 09:05:07"
 
 func wrapped(text string, width int) string {
 	var out strings.Builder

@@ -224,17 +224,20 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	}
 	if bed != 0 {
 		var outcode string
+		var host marketplace.ID
 		var w where
 		w.and("b.booking = ? AND p.arrival = ?", bed, r.Arrival)
 		a.onlyOwnBeds(&w)
-		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, r.id, t.value, r.outcode
+		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, r.id, t.value, r.outcode, ifnull(b.host, b.owner)
 			FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+bookingJoin+w.String(),
-			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &r.BedRoom, &r.BedTitle, &outcode)
+			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &r.BedRoom, &r.BedTitle, &outcode, &host)
 		if err != nil {
 			return err
 		}
 		if found {
-			r.BedTitle = titleOf(r.BedTitle, outcode)
+			if r.BedTitle, err = a.roomName(ctx, r.BedTitle, outcode, host); err != nil {
+				return err
+			}
 		}
 	}
 	if r.Traceable, err = (safety.Guards{}).Traceable(trialView{ctx, a}, r.Arrival); err != nil {

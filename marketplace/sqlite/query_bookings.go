@@ -219,7 +219,9 @@ func (a *asking) bookingRow(ctx context.Context, scan scanner) (r marketplace.Bo
 		&r.HostOrg, &host, &owner, &r.Deadline, &r.ArrivedOn, &r.LeftOn, &r.Arrival, &r.Photo, &r.RTRSeen, &r.Via, &began, &change); err != nil {
 		return r, 0, err
 	}
-	r.RoomTitle = titleOf(r.RoomTitle, r.Outcode)
+	if r.RoomTitle, err = a.roomName(ctx, r.RoomTitle, r.Outcode, cmp.Or(host, owner)); err != nil {
+		return r, 0, err
+	}
 	if !a.me.Person.IsZero() && cmp.Or(host, owner) == a.me.Person {
 		r.State = r.State.ForHost(r.Dates, r.LeftOn)
 	}

@@ -288,5 +288,8 @@ func (a *asking) ids(ctx context.Context, query string, args ...any) (all []mark
 
 func (a *asking) roomTitle(ctx context.Context, r *marketplace.Room) (string, error) {
 	text, err := a.s.text(ctx, a.querier, r.Text)
-	return titleOf(text[marketplace.FieldTitle], r.Facts.Outcode), err
+	if err != nil {
+		return "", err
+	}
+	return a.roomName(ctx, text[marketplace.FieldTitle], r.Facts.Outcode, r.HostPerson())
 }

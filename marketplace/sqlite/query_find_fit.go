@@ -94,6 +94,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 			continue
 		}
 		h.HostName, err = f.person(ctx, places[i].Host)
+		h.Title = marketplace.RoomName(h.Title, h.HostName)
 		f.hits, f.found = append(f.hits, *h), f.found+1
 	}
 	return err

@@ -221,6 +221,15 @@ func titleOf(title, outcode string) string {
 	return "Room"
 }
 
+// roomName returns what the user calls a room. Hosts need not be told their own name.
+func (a *asking) roomName(ctx context.Context, title, outcode string, host marketplace.ID) (string, error) {
+	if title = titleOf(title, outcode); host == a.me.Person {
+		return title, nil
+	}
+	name, err := a.person(ctx, host)
+	return marketplace.RoomName(title, name), err
+}
+
 // safetyFields are the sealed fields of a listing that say who vouches and when safety items were checked.
 var safetyFields = []marketplace.Field{
 	marketplace.FieldVouchedBy, marketplace.FieldGasSafety, marketplace.FieldSmokeAlarm, marketplace.FieldCOAlarm, marketplace.FieldElectrical,

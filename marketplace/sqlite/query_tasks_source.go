@@ -77,9 +77,13 @@ func (s *taskSource) Market() *cohort.Market {
 
 func (s *taskSource) RoomTitle(id marketplace.ID) string {
 	var title, outcode string
-	s.lookUp(`SELECT t.value, r.outcode FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
-		WHERE r.room = `+numberOf, id, &title, &outcode)
-	return titleOf(title, outcode)
+	var host marketplace.ID
+	s.lookUp(`SELECT t.value, r.outcode, ifnull(r.host, r.owner)
+		FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
+		WHERE r.room = `+numberOf, id, &title, &outcode, &host)
+	name, err := s.a.roomName(s.ctx, title, outcode, host)
+	s.keep(err)
+	return name
 }
 
 // requestEntry selects the entry that asked for a booking or pairing.

@@ -57,7 +57,7 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 		"Enter your phone number, and choose whether to read concerns in Settle.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
 	offer(!leads && has(marketplace.RoleHost) && done.RoomToClaim && len(r.rows.Unfinished) == 0, StepClaim,
-		"Claim your room", "A recruitment lead has already listed your room. Claim it so that you can answer requests yourself.")
+		"Check your room", "Your trust has already listed your room. Check that the details are right.")
 	offer(!leads && has(marketplace.RoleHost) && !done.OwnRooms && !done.RoomToClaim, StepListRoom,
 		"List your room", "Describe the room and set the rent, so that recruitment leads can find it.")
 	offer(!leads && has(marketplace.RoleVolunteer) && !done.OwnOffers, StepOffer,

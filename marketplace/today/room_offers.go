@@ -31,7 +31,7 @@ func (r *reader) findRequestsBeforeClaim() {
 		row := r.BookingRow(id)
 		r.addWorded(task{kind: taskClaimToAnswer, about: id, due: row.Deadline, urgent: true}, text{
 			title: fmt.Sprintf("A request to stay in your room from %s is waiting for you", row.Dates),
-			detail: fmt.Sprintf("First, confirm that %s is your room. Then accept or decline by %s, or the request will expire.",
+			detail: fmt.Sprintf("It is for %s. Accept or decline by %s, or the request will expire.",
 				quoted(row.RoomTitle), row.Deadline),
 		})
 	}
@@ -43,7 +43,7 @@ func (r *reader) askTheHost(row marketplace.BookingRow) string {
 		if room.Owner == r.me.Person {
 			return ""
 		}
-		return r.PersonName(room.Owner) + " has joined Settle, but has not yet confirmed that this is their room. " +
+		return r.PersonName(room.Owner) + " has joined Settle, but you still manage their room. " +
 			"Phone them about this request."
 	}
 	return row.HostName + " does not use Settle. Ask them about this request and record their answer."

@@ -16,8 +16,7 @@ var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
 }
 
 var listingAdvice = map[taskrows.Problem]string{
-	taskrows.Incomplete: "Check that the listing includes the furniture, shared spaces and safety check dates. " +
-		"It also needs the name of someone who can confirm the host’s identity.",
+	taskrows.Incomplete:  "Check that the listing includes the furniture, shared spaces and safety check dates.",
 	taskrows.OverCap:     "Rooms over the cap are hidden from searches until the rent is lowered. Agreed bookings are not affected.",
 	taskrows.Unconfirmed: "Ask the hosts whether their rooms are still available.",
 }

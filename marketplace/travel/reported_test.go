@@ -52,9 +52,9 @@ func TestARefusalByPhoneLastsUntilTheGuestAgrees(t *testing.T) {
 	expect.Equal(t, w.check().IsReady(), true)
 }
 
-func TestMissingSafetyDatesAreOnlyANote(t *testing.T) {
-	expect.Equal(t, newWorld(t).check().Note, "")
-	check := readyWorld(t).check()
-	expect.Equal(t, check.Note, "No safety check dates")
-	expect.Equal(t, check.IsReady(), true)
+func TestARoomWithoutSafetyDatesIsNotGreen(t *testing.T) {
+	w := readyWorld(t)
+	w.do(m.ChangeRoom{Room: w.room, Facts: sure(w.store.RoomDetail(t.Context(), w.room)).Facts, Safety: &m.RoomSafety{}})
+	expect.Equal(t, w.check().Codes(), []string{"safety_dates"})
+	expect.Equal(t, w.isAllGreen(), false)
 }

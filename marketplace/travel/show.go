@@ -25,6 +25,8 @@ func (c Check) Correct(p today.Person) today.Person {
 			need.Note = "No time"
 		case hostNotTold.Code, driverNotTold.Code:
 			need.Note = "Not told"
+		case noSafetyDates.Code:
+			need.Note = "Safety dates"
 		case noBed.Code:
 			need.Note = "Not confirmed"
 		case codeIncomplete:

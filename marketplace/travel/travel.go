@@ -1,6 +1,7 @@
-// Package travel decides whether an arrival is ready to travel. They are when they have a confirmed bed with an address,
-// a way to get there, and a complete pack that was sent after their plans last changed. A lead must also have
-// dealt with any changed flight or refused room that they have reported, and their host and driver must have been told.
+// Package travel decides whether an arrival is ready to travel. They are when they have a confirmed bed with an address
+// and safety check dates, a way to get there, and a complete pack that was sent after their plans last changed. A lead
+// must also have dealt with any changed flight or refused room that they have reported, and
+// their host and driver must have been told.
 package travel
 
 import (
@@ -31,7 +32,7 @@ const (
 type Check struct {
 	Applies bool
 	Missing []Missing // the bed first, then the pickup, then the pack
-	Note    string    // worth knowing, but no reason not to travel
+	Note    string    // advice on what is missing
 }
 
 // Missing is one reason why someone is not ready.
@@ -98,6 +99,8 @@ const (
 var (
 	noBed    = Missing{Want: marketplace.WantBed, Code: "bed", Label: "No confirmed bed"}
 	noPickup = Missing{Want: marketplace.WantPickup, Code: "pickup", Label: "No pickup"}
+
+	noSafetyDates = Missing{Want: marketplace.WantBed, Code: "safety_dates", Label: "No safety check dates"}
 )
 
 // ofPlans has the codes of a pack's gaps that are about the bed or the pickup.
@@ -159,7 +162,8 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 		return Check{}, err
 	}
 	if p.LacksSafetyDates() {
-		c.Note = "No safety check dates"
+		c.add(noSafetyDates)
+		c.Note = "Ask the host for the dates of their gas check and alarm tests"
 	}
 	order := []marketplace.Want{marketplace.WantBed, marketplace.WantPickup, marketplace.WantPack}
 	slices.SortStableFunc(c.Missing, func(x, y Missing) int { return slices.Index(order, x.Want) - slices.Index(order, y.Want) })

@@ -67,7 +67,9 @@ func (w *world) arrival(name string, facts m.ArrivalFacts) m.ID {
 
 // book confirms an imported room, which has no address.
 func (w *world) book(guests ...m.ID) *world {
-	w.room = w.do(m.ListRoom{Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Facts: m.RoomFacts{
+	on := m.DateOf(w.now)
+	checks := m.RoomSafety{NoGas: true, SmokeAlarm: on, Electrical: on}
+	w.room = w.do(m.ListRoom{Safety: checks, Words: m.RoomWords{Title: "Attic"}, Week: 9000, Live: true, Facts: m.RoomFacts{
 		HostOrg: "RA2", Supply: w.supply, Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: len(guests),
 		Pending: true, Import: [16]byte{1}, Household: m.Household{Adults: 1},
 	}}).Began[0]

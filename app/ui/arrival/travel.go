@@ -40,7 +40,7 @@ func (s *screen) withTravel(summary fyne.CanvasObject) fyne.CanvasObject {
 		box.Add(xwidget.NewText(xwidget.Body, "Find another room. If they now agree to this one, record that on the booking."))
 	}
 	if s.travel.Note != "" {
-		box.Add(xwidget.NewText(xwidget.Muted, s.travel.Note+". Ask the host about their gas check and alarms before the guest moves in."))
+		box.Add(xwidget.NewText(xwidget.Muted, s.travel.Note+"."))
 	}
 	return box
 }

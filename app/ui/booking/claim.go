@@ -24,15 +24,22 @@ func (s *screen) mustClaim() bool {
 		s.desk.Me().Roles.Has(marketplace.RoleHost)
 }
 
-// claimCard replaces the card of the booking's state while the user must claim the room.
+// claimCard replaces the card of the booking's state. Answering takes the room over first, because only its host may answer.
 func (s *screen) claimCard() fyne.CanvasObject {
 	now, by := s.desk.Now(), s.b.Fold.Facts.Deadline
-	next := fmt.Sprintf("Your trust listed this room for you. First, confirm that it is your room. Then accept or decline by %s (%s).",
-		standing.By(now, by), standing.Left(now, by))
-	claim := xwidget.NewButton(xwidget.Primary, "Yes, this is my room", func() {
-		s.desk.Act(roomoffer.Claim{Room: s.b.Room}, "You now manage this room. Next, accept or decline the request.", nil)
-	})
+	next := fmt.Sprintf("Accept or decline by %s (%s).", standing.By(now, by), standing.Left(now, by))
+	answer := func(ask func()) func() {
+		return func() {
+			s.desk.Act(roomoffer.Claim{Room: s.b.Room}, "", func(marketplace.Receipt) {
+				s.b.room.Facts.Host = s.desk.Me().Person // the reload may come later
+				ask()
+			})
+		}
+	}
 	return xwidget.NewTitledCard("Waiting for your answer", xwidget.VBox(look.Space16,
 		xwidget.NewJourneyStrip(s.journey()...), xwidget.NewText(xwidget.Strong, next),
-		xwidget.NewText(xwidget.Muted, "Tell a recruitment lead at your trust if this room is not yours."), xwidget.Row(0, claim)))
+		xwidget.NewText(xwidget.Muted, "Your trust listed this room for you. If you select an answer, you will manage the room "+
+			"yourself. Tell a recruitment lead if it is not yours."),
+		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Primary, "Accept", answer(s.accept)),
+			xwidget.NewButton(xwidget.Secondary, "Decline", answer(s.decline)))))
 }

@@ -138,7 +138,7 @@ func (c *comparison) heads(rooms []marketplace.RoomDetail) fyne.CanvasObject {
 		note, tone := listing.PriceNoteIn(c.desk.Reference(), d.Facts.Outcode, d.Facts.Area, d.Week, d.AvgWeek)
 		price := xwidget.NewText(xwidget.Caption, note)
 		price.Color = tone.Figure()
-		title := xwidget.NewText(xwidget.Strong, d.Title)
+		title := xwidget.NewText(xwidget.Strong, marketplace.RoomName(d.Title, d.HostName))
 		title.MaxLines = 3
 		heads = append(heads, xwidget.VBox(look.Space8, picture, xwidget.VBox(0, xwidget.NewText(xwidget.Heading, d.Week.Week()), price), title,
 			xwidget.Flow(look.Space8, c.openButton(d), c.dropButton(d, len(rooms)))))

@@ -148,8 +148,8 @@ func (o *offer) openForm() {
 // send shows the email. Settle cannot tell whether it is sent, and never says so.
 func (o *offer) send(given signup.Offer) {
 	email, said := given.EmailTo(o.scheme, o.outside.Now()), xwidget.VBox(0)
-	if e, err := signup.EstimateFor(o.p.reference, given.Postcode, o.today()); err == nil && e.Warning(given.Week) != "" {
-		o.say(said, xwidget.BannerWarning, e.Warning(given.Week))
+	if e, err := signup.EstimateFor(o.p.reference, given.Postcode, o.today()); err == nil && e.WarningFor(given) != "" {
+		o.say(said, xwidget.BannerWarning, e.WarningFor(given))
 	}
 	open := xwidget.NewIconButton(xwidget.Primary, look.IconMail, "Open in your email program", func() {
 		if o.outside.OpenLink(email.Link()) != nil {

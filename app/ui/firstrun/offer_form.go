@@ -1,12 +1,13 @@
 package firstrun
 
 import (
+	"cmp"
 	"slices"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/roomform"
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/signup"
@@ -19,11 +20,11 @@ var usualHelp = []marketplace.OfferKind{marketplace.OfferPickup, marketplace.Off
 
 // offerForm is the questions that become the email.
 type offerForm struct {
-	name, email, phone, postcode, address *xwidget.TextField
-	trust                                 *xwidget.Lookup
-	help                                  *xwidget.CheckGroup
-	rent                                  *xwidget.MoneyField
-	from, until                           *xwidget.DateField
+	name, email, phone, postcode *xwidget.TextField
+	trust                        *xwidget.Lookup
+	help                         *xwidget.CheckGroup
+	room                         *roomform.Questions
+	roomPart                     *fyne.Container
 
 	fields  map[string]*xwidget.Field // by the names of [signup.Offer.Problems]
 	summary *xwidget.ErrorSummary
@@ -36,11 +37,11 @@ func (o *offer) newForm() *offerForm {
 		return t
 	}
 	f := &offerForm{
-		name: text(), email: text(), phone: text(), postcode: text(), address: text(), rent: xwidget.NewMoneyField("a week"),
-		from: xwidget.NewDateField(nil), until: xwidget.NewDateField(nil), fields: map[string]*xwidget.Field{},
+		name: text(), email: text(), phone: text(), postcode: text(), fields: map[string]*xwidget.Field{},
 		trust: xwidget.NewLookup("Select your trust", o.suggestTrust, func(xwidget.Option) {}),
 	}
-	f.from.Now, f.until.Now = o.outside.Now, o.outside.Now
+	f.room = roomform.New(o.outside.Now, signup.MaxAnswer, func() { o.postcode = f.room.Read().Postcode }, func() {})
+	f.roomPart = f.room.Content()
 	f.postcode.OnChanged = func(typed string) { o.postcode = typed }
 	options := []xwidget.Option{{Value: offersRoom, Label: signup.SpareRoom}}
 	for _, kind := range usualHelp {
@@ -60,12 +61,8 @@ func (o *offer) newForm() *offerForm {
 	add("email", "Work email", "", f.email)
 	add("phone", "Mobile (optional)", "", f.phone)
 	add("help", "How can you help?", "Select all that apply", f.help)
-	add("postcode", "Your home postcode", "Only needed for a room", f.postcode)
-	add("rent", "Weekly rent", "You can change this later", f.rent)
-	add("address", "Address of the room (optional)", "", f.address)
-	add("from", "Room available from (optional)", "", f.from)
-	add("until", "Room available until (optional)", "", f.until)
-	f.summary = xwidget.NewErrorSummary(all...)
+	add("postcode", "Your home postcode (optional)", "", f.postcode)
+	f.summary = xwidget.NewErrorSummary(append(all, f.room.Fields()...)...)
 	return f
 }
 
@@ -81,9 +78,7 @@ func (o *offer) suggestTrust(typed string) []xwidget.Option {
 func (f *offerForm) hasRoom() bool { return slices.Contains(f.help.Values(), offersRoom) }
 
 func (f *offerForm) showRoom() {
-	for _, name := range []string{"address", "rent", "from", "until"} {
-		f.fields[name].Hidden = !f.hasRoom()
-	}
+	f.roomPart.Hidden, f.fields["postcode"].Hidden = !f.hasRoom(), f.hasRoom()
 }
 
 // ask shows the questions.
@@ -92,13 +87,14 @@ func (o *offer) ask() {
 		o.form = o.newForm()
 	}
 	f := o.form
-	if e, err := signup.EstimateFor(o.p.reference, o.postcode, o.today()); err == nil && f.rent.Text() == "" {
+	if e, err := signup.EstimateFor(o.p.reference, o.postcode, o.today()); err == nil && f.room.Read().Week == 0 {
 		if len(f.help.Values()) == 0 {
 			f.help.SetValues(offersRoom)
 		}
-		f.rent.SetPence(int64(e.Week / 100 * 100))
+		f.room.SetRent(e.Week/100*100, 0)
 	}
 	f.postcode.SetText(o.postcode)
+	f.room.SetPlace(f.room.Read().Street, o.postcode)
 	f.showRoom()
 	submit := func() {
 		if given, ok := o.read(); ok {
@@ -113,8 +109,7 @@ func (o *offer) ask() {
 		xwidget.NewText(xwidget.Title, "Your offer"), f.summary,
 		xwidget.Columns(2, 380, look.PageGap,
 			card("About you", at["name"], at["trust"], at["email"], at["phone"]),
-			card("What you can offer", at["help"], xwidget.Columns(2, 200, look.Space16, at["postcode"], at["rent"]), at["address"],
-				xwidget.Columns(2, 200, look.Space16, at["from"], at["until"]))),
+			card("What you can offer", at["help"], at["postcode"], f.roomPart)),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Write the email", submit),
 			xwidget.NewButton(xwidget.Secondary, "Back", o.introduce)))))
 	o.p.window.Canvas().Focus(f.name.FocusTarget())
@@ -128,20 +123,22 @@ func (o *offer) read() (signup.Offer, bool) {
 		Postcode: f.postcode.Text(), Room: f.hasRoom(),
 		Help: slices.DeleteFunc(slices.Clone(usualHelp), func(k marketplace.OfferKind) bool { return !slices.Contains(f.help.Values(), k.String()) }),
 	}
+	for _, field := range f.room.Fields() {
+		field.SetError("")
+	}
 	if given.Room {
-		given.Address, given.Week, given.From, given.Until = f.address.Text(), ui.PenceIn(f.rent), ui.DateIn(f.from), ui.DateIn(f.until)
+		room := f.room.Read()
+		given.Address, given.Postcode, given.Week, given.Bills = room.Street, room.Postcode, room.Week, room.Included != 0
+		given.Adults, given.Children, given.From, given.Until = room.Adults, room.Children, room.From, room.Until
+		f.room.Check(o.p.reference, o.today(), true)
 	}
 	problems := given.Problems(o.p.reference, o.today())
+	if problem := problems["postcode"]; given.Room && problem != "" { // such as a home outside England
+		f.room.Postcode.SetError(cmp.Or(f.room.Postcode.Error, problem))
+		delete(problems, "postcode")
+	}
 	for name, field := range f.fields {
 		field.SetError(problems[name])
-	}
-	for name, day := range map[string]*xwidget.DateField{"from": f.from, "until": f.until} {
-		if _, err := day.Value(); err != nil && given.Room {
-			f.fields[name].Check(err)
-		}
-	}
-	if _, err := f.rent.Pence(); err != nil && given.Room && f.rent.Text() != "" {
-		f.fields["rent"].Check(err)
 	}
 	return given, f.summary.Update()
 }

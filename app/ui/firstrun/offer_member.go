@@ -14,10 +14,10 @@ import (
 
 // memberOffer lets a member who is not a host offer a room. Importing their email gives them the role.
 type memberOffer struct {
-	desk     ui.Desk
-	contacts ui.ContactSource
-	offer    *offer
-	loading  ui.Latest
+	desk                ui.Desk
+	contacts            ui.ContactSource
+	offer               *offer
+	loading, addressing ui.Latest
 }
 
 var _ ui.Reloader = (*memberOffer)(nil)
@@ -51,7 +51,26 @@ func (s *memberOffer) Content() fyne.CanvasObject {
 			form.email.SetText(known.Email)
 			form.phone.SetText(known.Phone)
 		})
+	s.findMailbox()
 	return frame
+}
+
+// wordsSource is what the contacts must also be for the offer to go to the trust's mailbox.
+type wordsSource interface {
+	Words(ctx context.Context, org string) (marketplace.Words, error)
+}
+
+// findMailbox addresses the offer to the team's mailbox, unless the IT team has given an address.
+func (s *memberOffer) findMailbox() {
+	source, ok := s.contacts.(wordsSource)
+	if !ok || s.offer.scheme.Email != "" {
+		return
+	}
+	org := s.desk.Me().Org
+	ui.Load(s.desk.Work(), &s.addressing, func(ctx context.Context) (marketplace.Words, error) { return source.Words(ctx, org) },
+		func(words marketplace.Words, _ error) { // without an address, the page says where to look
+			s.offer.scheme.Email, _ = marketplace.CheckEmail(words.Current(org, "mailbox", marketplace.English).Text)
+		})
 }
 
 // Reload moves on to the host's own form once the user has the role.

@@ -31,7 +31,7 @@ func (*trustScheme) Contact(context.Context, marketplace.ID) (marketplace.Contac
 	return marketplace.ContactDetails{Email: "vera@example.org"}, nil
 }
 
-func TestAVolunteerOffersARoomWithOnlyHerPostcode(t *testing.T) {
+func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Person.Roles = marketplace.RoleVolunteer
 	scheme := &trustScheme{now: desk.Now()}
@@ -39,10 +39,15 @@ func TestAVolunteerOffersARoomWithOnlyHerPostcode(t *testing.T) {
 	postcode := uitest.All[*xwidget.TextField](desk.Window().Content())[0]
 	postcode.SetText("GU2 7XX")
 	postcode.OnChanged("GU2 7XX")
-	for _, button := range []string{"Continue", "Write the email", "Open in your email program"} {
+	press(t, desk.Window(), "Continue")
+	for label, answer := range map[string]string{"Address": "4 Invented Road", "Adults in the home": "2", "Children in the home": "0"} {
+		field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == label })
+		field.Control.(interface{ SetText(string) }).SetText(answer)
+	}
+	for _, button := range []string{"Write the email", "Open in your email program"} {
 		press(t, desk.Window(), button)
 	}
-	for _, answer := range []string{desk.Person.Name, "vera@example.org", "A spare room", "GU2 7XX"} {
+	for _, answer := range []string{desk.Person.Name, "vera@example.org", "A spare room", "GU2 7XX", "Children in the home: 0"} {
 		expect.Contains(t, scheme.opened.Query().Get("body"), answer)
 	}
 }

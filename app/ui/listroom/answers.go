@@ -1,6 +1,7 @@
 package listroom
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/assets"
@@ -12,12 +13,14 @@ type answers struct {
 	Supply marketplace.Supply
 	Org    string // of a room that an organisation offers; "" is the person's own
 
-	Managed bool           // it is in a colleague's home, and leads manage it
-	For     marketplace.ID // that colleague, if they are named
+	Managed  bool           // it is in a colleague's home, and leads manage it
+	For      marketplace.ID // that colleague, if they are named
+	HostName string         // of one who is to be added
+	Checked  bool           // the trust has made its checks of them
 
 	Home      marketplace.ID // zero: a new one, as described below
 	Address   string
-	Lodgers   int // 0: no limit, except in the user's own home
+	Lodgers   int // 0: no limit, or in the user's own home as many as the room sleeps
 	Allowance marketplace.Pence
 	Outcode   string
 	Area      string
@@ -92,9 +95,6 @@ func answersOf(d *marketplace.RoomDetail, homes []marketplace.HomeRow) answers {
 // rooms.
 func (a *answers) takeHome(homes []marketplace.HomeRow) {
 	a.Address, a.Lodgers, a.Allowance = "", 0, marketplace.AllowanceFull
-	if a.inOwnHome() {
-		a.Lodgers = 1
-	}
 	if h, ok := homeIn(homes, a.Home); ok {
 		a.Address, a.Lodgers, a.Allowance = h.Address, h.Facts.LodgerLimit, h.Facts.Allowance
 		if !h.Facts.Limited() {
@@ -120,7 +120,7 @@ func (a *answers) lodgerLimit() int {
 	if a.Lodgers == 0 && !a.inOwnHome() {
 		return marketplace.NoLodgerLimit
 	}
-	return max(1, a.Lodgers)
+	return cmp.Or(a.Lodgers, a.Guests, 1)
 }
 
 func homeIn(homes []marketplace.HomeRow, id marketplace.ID) (marketplace.HomeRow, bool) {
@@ -189,37 +189,6 @@ func (a *answers) lawFacts() *marketplace.RoomFacts {
 
 func (a *answers) needsReport() bool { return a.lawFacts().NeedsElectricalReport(a.Declared.Premises) }
 
-// missing lists what keeps the room from going live, each with its step. claimed is false for an imported room that its
-// host has not claimed.
-func (a *answers) missing(claimed bool) []missingValue {
-	var all []missingValue
-	add := func(bad bool, step int, field, words string) {
-		if bad {
-			all = append(all, missingValue{step, field, words})
-		}
-	}
-	safety := a.safety()
-	home := a.Supply == marketplace.SupplyHome
-	add(a.Managed && claimed && a.For.IsZero(), stepHome, "host", "The host")
-	add(a.Outcode == "", stepHome, "outcode", "The first part of the postcode")
-	add(a.Area == "", stepHome, "area", "The rental area")
-	add(home && claimed && a.Home.IsZero() && a.Address == "", stepHome, "address", "The address")
-	add(claimed && a.Declared.Premises == marketplace.PremisesUnknown, stepHome, "premises", "The type of property")
-	add(a.Title == "", stepRoom, "title", "A title")
-	add(!a.Furnished, stepRoom, "furnished", "Confirmation that the room is furnished")
-	add(a.Shared == marketplace.SharedUnknown, stepRoom, "shared", "Whether any space is shared with the guest")
-	add(a.Week <= 0, stepPrice, "rent", "The rent")
-	add(home && a.VouchedBy == "", stepSafety, "name of who vouches", "The name of someone who can confirm "+a.whose()+" identity")
-	add(!a.NoGas && safety.Gas.IsZero(), stepSafety, "gas check", "The date of the last gas check")
-	add(safety.SmokeAlarm.IsZero(), stepSafety, "smoke alarm test", "The date of the smoke alarm test")
-	add(safety.NeedsCOAlarm() && safety.COAlarm.IsZero(), stepSafety, "carbon monoxide alarm test", "The date of the carbon monoxide alarm test")
-	add(a.needsReport() && safety.Electrical.IsZero(), stepSafety, "electrical check", "The date of the last electrical check")
-	add(home && claimed && !a.Declared.Consents, stepSafety, "consents", "Confirmation of permission to let the room")
-	return all
-}
-
-// missingValue is a required value that is missing.
-type missingValue struct {
-	step         int
-	field, words string
+func (a *answers) lacksDates() bool {
+	return a.Smoke.IsZero() || !a.NoGas && a.Gas.IsZero() || !a.NoBurner && a.CO.IsZero() || a.needsReport() && a.Wiring.IsZero()
 }

@@ -7,9 +7,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listroom"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
 )
 
 type withMembers struct {
@@ -32,15 +34,11 @@ func TestALeadListsARoomForAColleague(t *testing.T) {
 	data := withMembers{market(), []marketplace.MemberRow{{Person: nora, Name: "Nora Field"}}}
 	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom).Set("for", nora.ID.String())))
 
-	fillHome(t, d)
-	fillRoom(t, d)
-	fill(t, d, "Weekly rent", "100")
-	uitest.Press(t, d, "Continue")
+	fillOffer(t, d)
+	unfold(d)
 	byItself(t, d) // a later command, which must name the right room
-	uitest.Press(t, d, "Continue")
 	fillSafety(t, d)
-	uitest.Press(t, d, "Continue")
-	uitest.Press(t, d, "Publish listing")
+	uitest.Press(t, d, "Add room")
 
 	expect.Len(t, d.Routes, 1, uitest.Said(d.Page()))
 	room, err := lead.View().Room(d.Routes[0].ID)
@@ -49,4 +47,54 @@ func TestALeadListsARoomForAColleague(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, []marketplace.ID{room.Owner, home.Owner, room.Facts.Host}, []marketplace.ID{nora.ID, nora.ID, {}})
 	expect.Equal(t, room.Instant.On, true)
+	expect.Equal(t, room.Facts.Guards, marketplace.AllGuards)
+}
+
+func coordinator(t *testing.T) (*uitest.Desk, *live) {
+	d, w := uitest.New(t), markettest.NewWorld(t)
+	w.Founder.Do(requireApproval())
+	d.Time, d.Do, d.Person.Person = w.Now(), w.Founder.Try, w.Founder.Person
+	return d, &live{fake: market(), Device: w.Founder, w: w}
+}
+
+func TestACoordinatorAddsAHostAndRoomInOneForm(t *testing.T) {
+	d, data := coordinator(t)
+	add := func(name, email string) {
+		d.Put(listroom.New(d, data, ui.To(ui.PageListRoom).Set("whose", "new")))
+		fill(t, d, "Host’s full name", name)
+		fill(t, d, "Phone", "07700 900101")
+		fill(t, d, "Email", email)
+		check(t, d, "Approve this host")
+		fillOffer(t, d)
+		uitest.Press(t, d, "Add host and room")
+	}
+	add("Nora Field", "nora@example.org")
+	expect.Len(t, d.Routes, 1, uitest.Said(d.Page()))
+	room := data.w.Room(d.Routes[0].ID)
+	expect.Equal(t, room.State, marketplace.RoomLive)
+	expect.Equal(t, room.Facts.Lacks(), marketplace.RoomLacks{SafetyDates: true})
+	approval, err := safety.ApprovalOf(data.View(), room.Owner)
+	expect.NoError(t, err)
+	expect.Equal(t, approval.State, safety.Approved)
+
+	add("Nora Field", "")
+	uitest.Wants(t, d.Page(), "Nora Field is already in Settle")
+	add("Ben Cole", "nora@example.org")
+	uitest.Wants(t, d.Page(), "belongs to Nora Field")
+	add("nora field", "Nora@example.org")
+	expect.Equal(t, data.w.Room(d.Routes[1].ID).Owner, room.Owner)
+}
+
+func TestAnOrganisationsRoomTakesNoneOfTheUsersOwnDetails(t *testing.T) {
+	d, data := coordinator(t)
+	data.Do(marketplace.SetContact{Phone: new("07700 900555")})
+	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	fillOffer(t, d)
+	fill(t, d, "Whose room", "university")
+	expect.Equal(t, field(t, d, "Phone").Control.(*xwidget.TextField).Text(), "")
+	fill(t, d, "Title", "Larch House, room 12")
+	uitest.Press(t, d, "Add room")
+	facts := data.w.Room(d.Routes[0].ID).Facts
+	expect.Equal(t, facts.Supply, marketplace.SupplyUniversity)
+	expect.Equal(t, facts.Household.Adults, 0)
 }

@@ -1,11 +1,15 @@
 package listroom
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
+	"strings"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/written"
 )
 
 // newRoom creates a room with its home, rules, blocked nights and photos in one atomic command.
@@ -16,6 +20,7 @@ type newRoom struct {
 	blocks []marketplace.Range
 	photos []picture
 
+	send    bool                  // it is the user's own offer to their trust
 	contact []marketplace.Command // saves the host's own contact details
 }
 
@@ -25,6 +30,9 @@ func (a *answers) newListing(ref *assets.Reference, live bool) newRoom {
 	l.room = marketplace.ListRoom{
 		Facts: a.facts(ref, marketplace.RoomFacts{}), Words: a.words(), Contact: a.contact(), Safety: a.safety(), Week: a.Week, Live: live,
 		Declared: a.Declared, For: a.For,
+	}
+	if l.send = a.inOwnHome(); a.Managed { // the host's own details are used, so that a correction reaches every room
+		l.room.Contact.Phone, l.room.Contact.Email = "", ""
 	}
 	return l
 }
@@ -52,7 +60,14 @@ func (l newRoom) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		room.Facts.Home = marketplace.SubjectOf(v.Next(0))
 	}
 	id := marketplace.SubjectOf(v.Next(before))
+	// A room that leads add can be requested before its checks are entered. Every version allows that with an import key.
+	if _, err := l.room.Decide(v); fieldOf(err) == "guards" {
+		room.Facts.Pending, room.Facts.Import = true, marketplace.ImportKey(marketplace.AggregateRoom, "editor", id.String())
+	}
 	all = append(all, room)
+	if l.send {
+		all = append(all, roomoffer.Send{Room: id})
+	}
 	if l.rules.On {
 		all = append(all, marketplace.SetInstantRules{Room: id, RoomRules: l.rules})
 	}
@@ -86,6 +101,35 @@ func (l newRoom) roomOf(r marketplace.Receipt) marketplace.ID {
 		return r.Began[at]
 	}
 	return marketplace.ID{}
+}
+
+// addHost adds a host who has no computer. A member with the same name and email address becomes a host instead.
+type addHost struct {
+	marketplace.ImportPerson
+	added *marketplace.ID // receives who it is
+}
+
+// Decide implements [marketplace.Command].
+func (c addHost) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	members, err := marketplace.KnownMembers(v)
+	if err != nil {
+		return nil, err
+	}
+	for _, m := range members {
+		sameName, sameEmail := written.Fold(m.Name) == written.Fold(c.Name), slices.Contains(m.Emails, strings.ToLower(c.Email))
+		switch {
+		case sameName && sameEmail && m.ID != v.Actor().Person && m.Roles != 0:
+			c.Person = m.ID
+		case sameEmail:
+			return nil, marketplace.Errorf(marketplace.Invalid, "This email address belongs to %s. Enter a different one, "+
+				"or check their roles on the People page.", m.Name).On("email")
+		case sameName && m.Org == c.Org && (c.Email == "" || len(m.Emails) == 0):
+			return nil, marketplace.Errorf(marketplace.Invalid, "%s is already in Settle. Make sure that they are a host, and select "+
+				"them under “Whose room is it?”. If this is someone else, give each of them an email address.", m.Name).On("name")
+		}
+	}
+	*c.added = cmp.Or(c.Person, marketplace.PersonOf(v.Next(0)))
+	return c.ImportPerson.Decide(v)
 }
 
 // changeInHome is a room's change together with a home that it moves to.
@@ -125,7 +169,7 @@ func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was 
 	}
 	all = append(all, a.photoChanges(d.ID, was)...)
 	if live && d.StateNow != marketplace.RoomLive {
-		all = append(all, marketplace.MoveRoom{Room: d.ID, To: marketplace.RoomLive})
+		all = append(all, marketplace.MoveRoom{Room: d.ID, To: marketplace.RoomLive}, roomoffer.Send{Room: d.ID})
 	}
 	return all
 }
@@ -136,7 +180,8 @@ func (a *answers) change(ref *assets.Reference, d *marketplace.RoomDetail, was *
 	words := a.words()
 	c.Words = &words
 	c.Contact = a.contact().Changed(was.contact())
-	if safety := a.safety(); safety != was.safety() || was.needsReport() && !a.needsReport() && !a.Smoke.IsZero() {
+	nowVouched := d.Facts.Guards&marketplace.Vouched == 0 && a.VouchedBy != "" && a.Declared.Consents && !a.Smoke.IsZero()
+	if safety := a.safety(); safety != was.safety() || nowVouched || was.needsReport() && !a.needsReport() && !a.Smoke.IsZero() {
 		c.Safety = &safety
 	}
 	if a.Declared != was.Declared {

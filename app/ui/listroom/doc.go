@@ -1,3 +1,3 @@
-// Package listroom lists or changes a room. A host sends a short offer and then follows a checklist. The full form,
-// in steps, is for leads and for changing a listing. Nothing is stored until the user saves.
+// Package listroom is the one editor for rooms. It offers, adds, finishes and changes them on a single page, whose
+// optional parts are folded away.
 package listroom

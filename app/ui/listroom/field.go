@@ -44,11 +44,3 @@ func writeNumber(n *xwidget.NumberField, v int) {
 	}
 	n.SetValue(v)
 }
-
-// tick sets a group of one box.
-func tick(g *xwidget.CheckGroup, value string, on bool) {
-	g.SetValues()
-	if on {
-		g.SetValues(value)
-	}
-}

@@ -12,14 +12,6 @@ import (
 	"settle.example/settle/marketplace/roomoffer"
 )
 
-// hostPage is what a host sees in place of the full form: the short offer or the checklist.
-type hostPage interface {
-	submit()
-	focus()
-	// unsaved says what leaving would lose, or nothing.
-	unsaved() string
-}
-
 // roomSource is what Data must also be to find a room that was imported for the user.
 type roomSource interface {
 	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
@@ -51,25 +43,9 @@ func (s *screen) roomToShow(ctx context.Context) (marketplace.ID, error) {
 
 const claimableRead = 500
 
-// unfinished reports whether the room is the user's own and has a checklist.
+// unfinished reports whether the room is the user's own and still to be completed.
 func (s *screen) unfinished() bool {
 	return s.room != nil && roomoffer.Applies(&s.room.Room, s.desk.Me().Person)
-}
-
-// showHostPage shows the short offer or the checklist, and reports whether the route asks for either.
-func (s *screen) showHostPage(k pageData) bool {
-	step := s.route.Get("step")
-	switch {
-	case s.room == nil && s.offersOwnRoom():
-		s.host = newShortOffer(s, k.contact)
-	case s.unfinished() && (step == "" || step == stepKeys[stepCheck] || !s.room.Mine):
-		s.open(s.room.ID)
-		s.host = newChecklist(s, k.approval)
-	default:
-		return false
-	}
-	s.host.focus()
-	return true
 }
 
 // open makes the page that of a room, so that Back does not lead to an empty offer.
@@ -80,21 +56,7 @@ func (s *screen) open(room marketplace.ID) {
 	}
 }
 
-// put shows a host's page.
-func (s *screen) put(main, aside fyne.CanvasObject) {
-	s.body.Objects = []fyne.CanvasObject{xwidget.MainAside(440, 300, look.PageGap, main, aside)}
-	s.page.Refresh()
-}
-
-// afterSaving returns where the full form leads: back to the checklist while there is one.
-func (s *screen) afterSaving(live bool) ui.Route {
-	if s.unfinished() && !live {
-		return ui.ToID(ui.PageListRoom, s.room.ID)
-	}
-	return ui.ToID(ui.PageMyRooms, s.room.ID)
-}
-
-// contactChange returns the command that saves the phone number and email address of the full form as the host's own.
+// contactChange returns the command that saves the phone number and email address as the host's own.
 // It is nil if they are unchanged. A lead's number stays in the listing, because their own goes to more people.
 func (a *answers) contactChange(was *answers, me marketplace.Me) []marketplace.Command {
 	var c marketplace.SetContact

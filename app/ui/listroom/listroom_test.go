@@ -102,6 +102,9 @@ func fill(t *testing.T, d *uitest.Desk, label, value string) {
 		c.SetText(value)
 	case *xwidget.Select:
 		c.SetValue(value)
+		if c.OnChanged != nil {
+			c.OnChanged(xwidget.Option{Value: value})
+		}
 	case *xwidget.RadioGroup:
 		c.SetValue(value)
 		if c.OnChanged != nil {
@@ -114,7 +117,6 @@ func fill(t *testing.T, d *uitest.Desk, label, value string) {
 	}
 }
 
-// said is every text that the page shows.
 // write types into a text field.
 func write(t *testing.T, d *uitest.Desk, label, text string) {
 	t.Helper()
@@ -125,197 +127,87 @@ func write(t *testing.T, d *uitest.Desk, label, text string) {
 
 func start(t *testing.T, d *uitest.Desk, f *fake, r ui.Route) ui.Screen {
 	t.Helper()
-	if r.ID.IsZero() && r.Get("step") == "" {
-		r = r.Set("step", "home") // the full form
-	}
 	s := listroom.New(d, f, r)
 	d.Put(s)
 	return s
 }
 
-func fillHome(t *testing.T, d *uitest.Desk) {
+func fillOffer(t *testing.T, d *uitest.Desk) {
 	t.Helper()
-	fill(t, d, "Address", "4 Invented Lane, Guildford")
-	fill(t, d, "First part", "GU2")
-	fill(t, d, "What type of property", field(t, d, "What type of property").Control.(*xwidget.Select).Options[0].Value)
-	uitest.Press(t, d, "Continue")
-}
-
-func fillRoom(t *testing.T, d *uitest.Desk) {
-	t.Helper()
-	fill(t, d, "Title", "Quiet room in Merrow")
-	fill(t, d, "Bed", "double")
-	fill(t, d, "Bathroom", "shared")
-	fill(t, d, "Will the guest share", "shared")
-	fill(t, d, "Is the room furnished", "yes")
-	fill(t, d, "Features", "lock,wifi,desk")
-	uitest.Press(t, d, "Continue")
+	fill(t, d, "Address", "4 Invented Lane")
+	fill(t, d, "Postcode", "gu2 7xx")
+	fill(t, d, "Weekly rent", "110")
+	fill(t, d, "Adults", "2")
+	fill(t, d, "Children", "1")
 }
 
 func fillSafety(t *testing.T, d *uitest.Desk) {
 	t.Helper()
-	fill(t, d, "Who at work", "Ward manager, Onslow ward")
-	fill(t, d, "Permission to let", "yes")
-	for _, label := range []string{"Last gas check", "Last smoke alarm", "Last carbon monoxide", "Last electrical"} {
+	fill(t, d, "Type of home", "main-home")
+	fill(t, d, "Shared space", "shared")
+	for _, label := range []string{"Last gas check", "Last smoke alarm", "Last carbon monoxide"} {
 		fill(t, d, label, "1 November 2026")
 	}
-	uitest.Press(t, d, "Continue")
+	check(t, d, "Room is furnished")
+	check(t, d, "Permission to let")
 }
 
-func TestAHostListsARoomStepByStepAndTheMarketplaceTakesIt(t *testing.T) {
-	d, f := host(t), market()
-	w := markettest.NewWorld(t)
-	h := w.Join("Siân Rees", "RA2", marketplace.RoleHost)
-	d.Time = w.Now()
-	d.Do = h.Try
-	file := filepath.Join(t.TempDir(), "bedroom.png")
+func unfold(d *uitest.Desk) {
+	for _, fold := range uitest.All[*xwidget.Details](d.Page()) {
+		fold.SetOpen(true)
+	}
+}
+
+func TestOptionalDetailsAreSavedWithTheOffer(t *testing.T) {
+	d, data := liveHost(t)
 	var b bytes.Buffer
-	if err := png.Encode(&b, image.NewRGBA(image.Rect(0, 0, 2000, 1000))); err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(file, b.Bytes(), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	d.Pick = file
-	s := start(t, d, f, ui.To(ui.PageListRoom))
-
-	fillHome(t, d)
-	fillRoom(t, d)
-	fill(t, d, "Weekly rent", "120")
-	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "£120.00 a week is over the rent cap for Guildford. The cap is £117.71 a week", "Enter a rent of £117.71 or less.")
-	if s.(ui.Leaver).Leave() == "" {
-		t.Error("what was filled in could be lost without a question")
-	}
-	fill(t, d, "Weekly rent", "119")
-	uitest.Wants(t, d.Page(), "£119.00 a week is over the rent cap for Guildford")
-	fill(t, d, "Weekly rent", "110")
-	if text := uitest.Said(d.Page()); strings.Contains(text, "over the cap for Guildford") || strings.Contains(text, "over the rent cap for Guildford") {
-		t.Errorf("of a price under the cap it says:\n%s", text)
-	}
-	uitest.Press(t, d, "Set rent to £117.71")
-	uitest.Press(t, d, "Continue")
-	fill(t, d, "Minimum nights", "7")
-	fill(t, d, "Maximum nights", "3")
-	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "The maximum number of nights cannot be less than the minimum.")
-	fill(t, d, "Maximum nights", "90")
+	expect.NoError(t, png.Encode(&b, image.NewRGBA(image.Rect(0, 0, 200, 100))))
+	d.Pick = filepath.Join(t.TempDir(), "bedroom.png")
+	expect.NoError(t, os.WriteFile(d.Pick, b.Bytes(), 0o600))
+	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	unfold(d)
+	fill(t, d, "Features", "lock,wifi")
+	fill(t, d, "Room available from", "7 December 2026")
+	uitest.Find(d.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "Rent includes bills" }).Tapped(nil)
 	byItself(t, d)
-	fill(t, d, "Longest stay", "28")
-	uitest.Press(t, d, "Continue")
-	fillSafety(t, d)
 	uitest.Press(t, d, "Add a photo")
-	uitest.Wants(t, d.Page(), "1 photo added (maximum 8)")
-	write(t, d, "Caption for photo 1", "The desk ")
-	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "Automatic acceptance is on. Requests are accepted automatically for guests from the host’s organisation, for stays of up to 28 nights.", "The listing has everything it needs to go live.", "£117.71 a week, or £16.82 a night")
-	uitest.Press(t, d, "Publish listing")
-
-	if len(d.Routes) != 1 || d.Routes[0].Page != ui.PageMyRooms || len(f.stored) != 1 {
-		t.Fatalf("went to %v with %d photos stored; says:\n%s", d.Routes, len(f.stored), uitest.Said(d.Page()))
-	}
-	room, err := h.View().Room(d.Routes[0].ID)
-	if err != nil {
-		t.Fatal(err)
-	}
-	home, err := h.View().Home(room.Facts.Home)
-	expect.NoError(t, err)
-	expect.Equal(t, home.Facts.Allowance, marketplace.AllowanceFull)
-	expect.Equal(t, home.Facts.Host, h.Person)
-	expect.Equal(t, room.State, marketplace.RoomLive)
-	expect.Equal(t, room.Week, 117_71)
-	expect.Equal(t, room.Facts.Area, "Guildford")
-	expect.Equal(t, room.Facts.Cell.Lat, 5124)
-	expect.Equal(t, room.Facts.MaxNights, 90)
-	expect.Equal(t, room.Facts.Features, marketplace.Lock|marketplace.Wifi|marketplace.Desk)
+	room := data.w.Room(sendOffer(t, d))
+	expect.Equal(t, room.Facts.Features, marketplace.Lock|marketplace.Wifi)
+	expect.Equal(t, room.Facts.Included, marketplace.IncludesBills)
+	expect.Equal(t, room.Blocks[0].To, marketplace.NewDate(2026, 12, 7))
+	expect.Equal(t, room.Instant.On, true)
 	expect.Len(t, room.Photos, 1)
-	expect.Equal(t, room.Photos[0].Width, 1600)
-	expect.Equal(t, room.Instant.RoomRules, marketplace.RoomRules{On: true, MaxNights: 28})
-	if text, err := h.View().Text(room.Photos[0].Text); err != nil || text[marketplace.FieldTitle] != "The desk" {
-		t.Errorf("the photo's caption is %v, %v", text, err)
-	}
-	if s.(ui.Leaver).Leave() != "" {
-		t.Error("it asks about work that is saved")
-	}
+	expect.Len(t, data.stored, 1)
 }
 
 func TestWhatIsMissingIsSaidAtItsField(t *testing.T) {
 	d := host(t)
 	start(t, d, market(), ui.To(ui.PageListRoom))
-	fill(t, d, "First part", "ZZ99")
-	uitest.Press(t, d, "Continue")
-	uitest.Wants(t, d.Page(), "There is a problem", "Enter the address so that guests can find the room.", "No postcode starts with ZZ99.", "Select the rental area")
+	fill(t, d, "Postcode", "ZZ99")
+	fill(t, d, "Adults", "2")
+	field(t, d, "Adults").Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
+	uitest.Wants(t, d.Page(), "Enter the house number", "No postcode starts with ZZ99.", "how many children", "Enter a phone number")
 	expect.Len(t, d.Done, 0)
 }
 
-// TestASecondRoomLiesWhereTheFirstDoes fills in what the chosen home says, and empties it for another home.
-func TestASecondRoomLiesWhereTheFirstDoes(t *testing.T) {
-	d, f := host(t), market()
-	f.homes = []marketplace.HomeRow{{
-		Home: marketplace.ID{9}, Facts: marketplace.HomeAdded{Host: d.Person.Person, Org: "RA2", LodgerLimit: 2, Allowance: marketplace.AllowanceFull},
-		Address: "4 Invented Lane", RoomCount: 1, Outcode: "GU2", Area: "Guildford",
-	}}
+func TestASecondRoomNeedsNoAddress(t *testing.T) {
+	d, f := host(t), withRoom()
+	f.homes[0].Outcode, f.homes[0].Area = "GU2", "Guildford"
 	start(t, d, f, ui.To(ui.PageListRoom))
-	home := field(t, d, "Which home?").Control.(*xwidget.Select)
-	for _, c := range []struct{ home, address, outcode, area string }{
-		{marketplace.ID{9}.String(), "4 Invented Lane", "GU2", "Guildford"}, {"new", "", "", ""}, {marketplace.ID{9}.String(), "4 Invented Lane", "GU2", "Guildford"},
-	} {
-		home.SetValue(c.home)
-		home.OnChanged(xwidget.Option{Value: c.home})
-		address, outcode := field(t, d, "Address").Control.(*xwidget.TextField).Text(), field(t, d, "First part").Control.(*xwidget.TextField).Text()
-		if area := field(t, d, "Rental area").Control.(*xwidget.Select).Value(); address != c.address || outcode != c.outcode || area != c.area {
-			t.Errorf("of %s it says %q, %q, %q", c.home, address, outcode, area)
-		}
-	}
+	uitest.Wants(t, d.Page(), "In the Guildford area")
+	uitest.Lacks(t, d.Page(), "House number")
+	fill(t, d, "Where is the room", "new")
+	uitest.Wants(t, d.Page(), "House number")
+	uitest.Lacks(t, d.Page(), "In the Guildford area")
 }
 
-func TestEnterGoesOn(t *testing.T) {
-	d := host(t)
-	start(t, d, market(), ui.To(ui.PageListRoom))
-	fill(t, d, "Address", "4 Invented Lane")
-	fill(t, d, "First part", "GU2")
-	fill(t, d, "What type of property", "main-home")
-	for _, label := range []string{"Maximum number", "Title"} {
-		field(t, d, label).Control.FocusTarget().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	}
-	uitest.Wants(t, d.Page(), "Enter a title for the room.")
-}
-
-func TestAHostIsToldWhoSeesTheListingBeforePublishing(t *testing.T) {
-	d := host(t)
-	start(t, d, market(), ui.To(ui.PageListRoom))
-	uitest.Wants(t, d.Page(), "even as a draft")
-	start(t, d, market(), ui.To(ui.PageListRoom).Set("step", "check"))
-	uitest.Wants(t, d.Page(), marketplace.ListingShown, marketplace.ListingStored)
-}
-
-func TestADraftNeedsLittle(t *testing.T) {
-	d, f := host(t), market()
-	start(t, d, f, ui.To(ui.PageListRoom))
-	uitest.Press(t, d, "Save as a draft")
-	uitest.Wants(t, d.Page(), "Enter the first part of the postcode")
-	fill(t, d, "First part", "GU2 7XX")
-	uitest.Press(t, d, "Save as a draft")
-	uitest.Wants(t, d.Page(), "Enter a title for the room.")
-	fill(t, d, "Title", "Room")
-	uitest.Press(t, d, "Save as a draft")
-	expect.Len(t, d.Done, 1)
-	expect.Len(t, d.Routes, 1)
-}
-
-func TestALiveRoomNeedsEverything(t *testing.T) {
-	d := host(t)
-	start(t, d, market(), ui.To(ui.PageListRoom))
-	fillHome(t, d)
-	fillRoom(t, d)
-	fill(t, d, "Weekly rent", "110")
-	for range 4 {
-		uitest.Press(t, d, "Continue")
-	}
-	uitest.Wants(t, d.Page(), "You need to answer 5 more questions before", "The date of the last gas check")
-	uitest.Press(t, d, "Publish listing")
-	uitest.Wants(t, d.Page(), "Enter the name of someone who can confirm your identity.", "Enter this date before you publish the listing.")
-	expect.Len(t, d.Done, 0)
+func TestACorrectedPostcodeReplacesTheOneInTheAddress(t *testing.T) {
+	d, f := host(t), withRoom()
+	f.homes[0].Address = "4 Invented Lane, GU2 7XX"
+	start(t, d, f, ui.ToID(ui.PageListRoom, f.room.ID))
+	fill(t, d, "Postcode", "GU2 7XY")
+	uitest.Press(t, d, "Save changes")
+	expect.Equal(t, d.Done[0].(marketplace.ChangeHome).Address, "4 Invented Lane, GU2 7XY")
 }
 
 // existing is an invented room of the desk's person.
@@ -414,7 +306,7 @@ func TestAChangeSendsOnlyWhatChanged(t *testing.T) {
 			p, ok := c.(marketplace.ChangeRoom)
 			return ok && p.Contact == nil && p.Safety.SmokeAlarm == marketplace.NewDate(2026, 11, 20) && p.Safety.VouchedBy == "Ward manager"
 		}},
-		{"the lodger limit", "home", "Maximum number", "3", func(c marketplace.Command) bool {
+		{"the lodger limit", "safety", "Maximum number", "3", func(c marketplace.Command) bool {
 			p, ok := c.(marketplace.ChangeHome)
 			return ok && p.LodgerLimit == 3 && p.Allowance == marketplace.AllowanceShared
 		}},
@@ -528,81 +420,9 @@ func (b beside) Content() fyne.CanvasObject {
 }
 
 func TestPictures(t *testing.T) {
-	steps := []string{"new", "price", "check"}
-	if os.Getenv("SETTLE_SHOTS") != "" {
-		steps = []string{"new", "home", "room", "price", "rules", "safety", "photos", "check"}
+	for _, step := range []string{"home", "room"} {
+		d := host(t)
+		r := ui.ToID(ui.PageListRoom, marketplace.ID{7}).Set("step", step)
+		uitest.Shot(t, d, "listroom-"+step, beside{listroom.New(d, withRoom(), r)})
 	}
-	for i, step := range steps {
-		d, f := host(t), withRoom()
-		r := ui.ToID(ui.PageListRoom, marketplace.ID{7})
-		if i == 0 || step == "rules" {
-			r = ui.To(ui.PageListRoom)
-		}
-		uitest.Shot(t, d, "listroom-"+step, beside{listroom.New(d, f, r.Set("step", step))})
-	}
-}
-
-func TestNightsAreKeptFromTheFirst(t *testing.T) {
-	d := host(t)
-	w := markettest.NewWorld(t)
-	h := w.Join("Siân Rees", "RA2", marketplace.RoleHost)
-	d.Time = w.Now()
-	d.Do = h.Try
-	start(t, d, market(), ui.To(ui.PageListRoom))
-	fillHome(t, d)
-	fillRoom(t, d)
-	fill(t, d, "Weekly rent", "110")
-	uitest.Press(t, d, "Continue")
-	c := uitest.Find(d.Window().Content(), func(*xwidget.OccupancyCalendar) bool { return true })
-	from, to := marketplace.NewDate(2026, 12, 23), marketplace.NewDate(2026, 12, 28)
-	c.OnRange(from.Time(), to.Time())
-	uitest.Press(t, d, "Block these nights")
-	c.OnRange((to - 2).Time(), to.Time())
-	uitest.Press(t, d, "Unblock these nights")
-	c.OnRange((to - 2).Time(), (to - 1).Time()) // selected, without pressing the button
-	uitest.Press(t, d, "Save as a draft")
-	if len(d.Routes) != 1 {
-		t.Fatalf("says\n%s", uitest.Said(d.Page()))
-	}
-	room, err := h.View().Room(d.Routes[0].ID)
-	expect.NoError(t, err)
-	expect.Equal(t, room.State, marketplace.RoomDraft)
-	expect.Len(t, room.Blocks, 1)
-	expect.Equal(t, room.Blocks[0].Range, marketplace.Range{From: from, To: to - 1})
-}
-
-func TestALeadListsARoomOfTheOrganisation(t *testing.T) {
-	d := uitest.New(t)
-	d.Person.Roles = marketplace.RoleLead
-	w := markettest.NewWorld(t)
-	lead := w.Join("Tom Hale", "RA2", marketplace.RoleLead)
-	d.Time = w.Now()
-	d.Do = lead.Try
-	start(t, d, market(), ui.To(ui.PageListRoom))
-	fill(t, d, "Whose room", "university")
-	fillHome(t, d)
-	fill(t, d, "Title", "Hall of residence, room 12")
-	fill(t, d, "Bed", "single")
-	fill(t, d, "Bathroom", "private")
-	fill(t, d, "Is any space", "shared")
-	fill(t, d, "Is the room furnished", "yes")
-	uitest.Press(t, d, "Continue")
-	fill(t, d, "Weekly rent", "110")
-	uitest.Press(t, d, "Continue")
-	uitest.Press(t, d, "Continue")
-	for _, label := range []string{"Last gas check", "Last smoke alarm", "Last carbon monoxide", "Last electrical"} {
-		fill(t, d, label, "1 November 2026")
-	}
-	uitest.Press(t, d, "Continue")
-	uitest.Press(t, d, "Continue")
-	uitest.Press(t, d, "Publish listing")
-	if len(d.Routes) != 1 {
-		t.Fatalf("says\n%s", uitest.Said(d.Page()))
-	}
-	room, err := lead.View().Room(d.Routes[0].ID)
-	expect.NoError(t, err)
-	expect.Equal(t, room.State, marketplace.RoomLive)
-	expect.Equal(t, room.Facts.Supply, marketplace.SupplyUniversity)
-	expect.Equal(t, room.Facts.Host.IsZero(), true)
-	expect.Equal(t, room.Facts.Home.IsZero(), false)
 }

@@ -14,7 +14,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/photo"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -45,8 +44,8 @@ func newPhotosStep(s *screen) *photosStep {
 	p.add = xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Add a photo", func() {
 		s.desk.Open("Select a photo of the room", photoExtensions, func(path string) { p.take([]string{path}) })
 	})
-	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Recruitment leads usually look at rooms with photos "+
-		"first. Add photos one at a time, or drag several into this window."),
+	p.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Do not show people, letters or the house number. "+
+		"Add photos one at a time, or drag several into this window."),
 		xwidget.Row(look.Space16, p.add, xwidget.Grow(p.count)), p.list)
 	return p
 }
@@ -62,11 +61,8 @@ func (p *photosStep) get(ctx context.Context, id marketplace.BlobID) ([]byte, er
 	return p.s.data.Photo(ctx, id)
 }
 
-// Reload updates the checklist, or looks for photos that were on another computer only. What is being written stays.
+// Reload looks for photos that were on another computer only. What is being written stays.
 func (s *screen) Reload(marketplace.Change) {
-	if list, ok := s.host.(*checklist); ok {
-		list.reload()
-	}
 	if len(s.steps) > stepPhotos {
 		s.steps[stepPhotos].(*photosStep).shows.Again()
 	}
@@ -85,12 +81,17 @@ func (p *photosStep) unsaved(pictures []picture) [][]byte {
 	return all
 }
 
-func (p *photosStep) content() fyne.CanvasObject          { return p.box }
-func (p *photosStep) fields() []*xwidget.Field            { return nil }
-func (p *photosStep) check(*answers, validation) []string { return nil }
-func (p *photosStep) read(a *answers)                     { a.Photos = slices.Clone(p.pictures) }
-func (p *photosStep) write(a *answers)                    { p.pictures = slices.Clone(a.Photos) }
-func (p *photosStep) shown(*answers)                      { p.show() }
+func (p *photosStep) content() fyne.CanvasObject  { return p.box }
+func (p *photosStep) fields() []*xwidget.Field    { return nil }
+func (p *photosStep) named(string) *xwidget.Field { return nil }
+func (p *photosStep) check(*answers, validation)  {}
+func (p *photosStep) arrange(*answers)            {}
+func (p *photosStep) read(a *answers)             { a.Photos = slices.Clone(p.pictures) }
+
+func (p *photosStep) write(a *answers) {
+	p.pictures = slices.Clone(a.Photos)
+	p.show()
+}
 
 // take prepares chosen files in the background and adds those that are photos.
 func (p *photosStep) take(paths []string) {
@@ -232,17 +233,6 @@ func (s *screen) Dropped(files []fyne.URI) {
 			paths = append(paths, f.Path())
 		}
 	}
-	if s.at != stepPhotos {
-		s.openStep(stepPhotos)
-	}
+	s.openStep(stepPhotos)
 	s.steps[stepPhotos].(*photosStep).take(paths)
-}
-
-func (p *photosStep) about() []ui.HelpSection {
-	return []ui.HelpSection{
-		{Heading: "What to photograph", Body: "Take photos of the bed, desk, window, bathroom and kitchen in daylight. " +
-			"Do not include people, letters or the house number."},
-		{Heading: "How photos are stored", Body: "Settle stores a smaller copy of each photo. " +
-			"It removes the details of where and when the photo was taken."},
-	}
 }

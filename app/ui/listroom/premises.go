@@ -11,24 +11,41 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// premisesPart asks what the room is part of and, where that changes, since when.
+// premisesPart asks what the law depends on: what the room is part of, and who else lives or earns there.
 type premisesPart struct {
-	stored         marketplace.Declaration
-	offered        []marketplace.Premises
-	which          *xwidget.Select
-	since          *xwidget.DateField
-	fWhich, fSince *xwidget.Field
+	s       *screen
+	stored  marketplace.Declaration
+	offered []marketplace.Premises
+
+	which   *xwidget.Select
+	since   *xwidget.DateField
+	shared  *xwidget.RadioGroup
+	lodgers *xwidget.NumberField
+	halved  *xwidget.CheckBox
+	law     *fyne.Container
+
+	fWhich, fSince, fShared, fLodgers, fHalved *xwidget.Field
 }
 
-func newPremisesPart(s *screen, changed func()) *premisesPart {
-	p := &premisesPart{which: xwidget.NewSelect("Select", nil, func(xwidget.Option) { changed() }), since: xwidget.NewDateField(nil)}
+func newPremisesPart(s *screen) *premisesPart {
+	changed := func(xwidget.Option) { s.arrange() }
+	p := &premisesPart{s: s, which: xwidget.NewSelect("Select", nil, changed), since: s.pastDate(), law: xwidget.VBox(look.Space16)}
 	if s.room != nil {
 		p.stored = s.room.Declared()
 	}
-	p.since.Now, p.since.Max = s.desk.Now, s.today().Time()
-	p.fWhich = xwidget.NewField("What type of property is the room in?", "This affects whether the guest is a lodger or a tenant.", p.which)
-	p.fSince = xwidget.NewField("When did the type of property change? (optional)", "Leave this blank if it has not "+
-		"changed. The change will not affect the tax rules for nights before this date.", p.since)
+	p.shared = xwidget.NewRadioGroup([]xwidget.Option{
+		{Value: marketplace.SharedYes.String(), Label: "The guest shares a kitchen, bathroom or living room"},
+		{Value: marketplace.SharedNo.String(), Label: "Nothing is shared"},
+	}, changed)
+	p.lodgers = xwidget.NewNumberField(1, marketplace.NoLodgerLimit-1)
+	p.lodgers.OnChanged = func(string) { s.arrange() }
+	p.halved = xwidget.NewCheckBox("Someone else also gets rent from this home", nil)
+	p.fWhich = xwidget.NewField("Type of home", "This affects whether the guest is a lodger or a tenant.", p.which)
+	p.fSince = xwidget.NewField("When did the type of home change? (optional)",
+		"The change will not affect the tax rules for nights before this date.", p.since)
+	p.fShared = xwidget.NewField("Shared space", "", p.shared)
+	p.fLodgers = xwidget.NewField("Maximum number of lodgers", "How many can stay at this address at the same time.", p.lodgers)
+	p.fHalved = xwidget.NewField("Tax", "This halves the tax-free Rent a Room limit. Earlier tax years do not change.", p.halved)
 	return p
 }
 
@@ -36,8 +53,7 @@ func (p *premisesPart) chosen() marketplace.Premises {
 	return marketplace.ParsePremises(p.which.Value())
 }
 
-// arrange offers the premises of a supply.
-func (p *premisesPart) arrange(supply marketplace.Supply) {
+func (p *premisesPart) offer(supply marketplace.Supply) {
 	if offered := supply.Premises(); !slices.Equal(offered, p.offered) {
 		p.offered = offered
 		options := make([]xwidget.Option, len(offered))
@@ -46,39 +62,62 @@ func (p *premisesPart) arrange(supply marketplace.Supply) {
 		}
 		p.which.SetOptions(options)
 	}
-	p.fSince.Hidden = p.stored.Premises == marketplace.PremisesUnknown || p.chosen() == p.stored.Premises
+}
+
+func (p *premisesPart) hasChanged() bool {
+	return p.stored.Premises != marketplace.PremisesUnknown && p.chosen() != p.stored.Premises
+}
+
+func (p *premisesPart) arrange(a *answers) {
+	p.offer(a.Supply)
+	if p.fShared.Hint = ""; a.Supply == marketplace.SupplyHome {
+		p.fShared.Hint = "Only count space that " + a.whose() + " household also uses."
+	}
+	home, listed := homeIn(p.s.homes, a.Home)
+	p.fSince.Hidden = !p.hasChanged()
+	p.fLodgers.Hidden = p.s.room == nil || !listed || p.s.unfinished() && home.RoomCount < 2 && a.Guests < 2
+	p.fHalved.Hidden = p.fLodgers.Hidden || a.Supply != marketplace.SupplyHome
+	showLaw(p.law, a.lawFacts().Cautions(p.chosen(), a.Lodgers, p.s.today()))
+}
+
+// showLaw shows the legal notes that an answer triggers. Without any, the box takes no space.
+func showLaw(box *fyne.Container, notes []marketplace.LawNote) {
+	box.Objects, box.Hidden = nil, len(notes) == 0
+	for _, n := range notes {
+		box.Add(xwidget.NewInsetText(n.Text))
+	}
 }
 
 func (p *premisesPart) write(a *answers) {
-	p.arrange(a.Supply)
+	p.offer(a.Supply)
 	p.which.SetValue(a.Declared.Premises.String())
+	p.shared.SetValue(a.Shared.String())
+	p.writeHome(a)
+}
+
+func (p *premisesPart) writeHome(a *answers) {
+	writeNumber(p.lodgers, a.Lodgers)
+	p.halved.SetChecked(a.Allowance == marketplace.AllowanceShared)
 }
 
 func (p *premisesPart) read(a *answers) {
-	a.Declared.Premises, a.Declared.Since = p.chosen(), p.stored.Since
-	if !p.fSince.Hidden {
+	if a.Declared.Premises, a.Declared.Since = p.chosen(), p.stored.Since; p.hasChanged() {
 		a.Declared.Since = ui.DateIn(p.since)
+	}
+	for _, v := range []marketplace.Shared{marketplace.SharedYes, marketplace.SharedNo} {
+		if v.String() == p.shared.Value() {
+			a.Shared = v
+		}
+	}
+	if a.Lodgers, a.Allowance = number(p.lodgers), marketplace.AllowanceFull; p.halved.Checked {
+		a.Allowance = marketplace.AllowanceShared
 	}
 }
 
 func (p *premisesPart) check(needed bool) {
-	setError(p.fWhich, needed && p.chosen() == marketplace.PremisesUnknown, "Select the type of property.")
+	setError(p.fWhich, needed && p.chosen() == marketplace.PremisesUnknown, "Select the type of home.")
+	setError(p.fShared, needed && p.shared.Value() == "", "Select whether any space is shared.")
+	checkNumber(p.fLodgers, p.lodgers)
 	_, err := p.since.Value()
 	p.fSince.Check(err)
-}
-
-// cautions shows the legal notes that an answer triggers. Without any it takes no space.
-type cautions struct{ box *fyne.Container }
-
-func newCautions() cautions {
-	c := cautions{xwidget.VBox(look.Space16)}
-	c.show(nil)
-	return c
-}
-
-func (c cautions) show(notes []marketplace.LawNote) {
-	c.box.Objects, c.box.Hidden = nil, len(notes) == 0
-	for _, n := range notes {
-		c.box.Add(xwidget.NewInsetText(n.Text))
-	}
 }

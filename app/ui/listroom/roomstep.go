@@ -7,61 +7,52 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/roomform"
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/roomoffer"
 )
 
-// roomStep asks what the room and the home offer, and who lives there.
+// roomStep describes the room. Only an organisation's room needs any of it: a title.
 type roomStep struct {
 	s         *screen
 	languages []string
 
-	title, description *xwidget.TextField
-	bed, bathroom      *xwidget.Select
-	shared             *xwidget.RadioGroup
-	furnished          *xwidget.CheckGroup
-	features, included *xwidget.CheckGroup
-	guests             *xwidget.NumberField
-	adults, children   *xwidget.NumberField
-	language           *xwidget.Lookup
-	spoken             *fyne.Container
+	title, description, door *xwidget.TextField
+	bed, bathroom            *xwidget.Select
+	features, included       *xwidget.CheckGroup
+	guests                   *xwidget.NumberField
+	language                 *xwidget.Lookup
+	spoken, law, box         *fyne.Container
 
-	fTitle, fDescription, fBed, fBathroom, fShared, fFurnished, fFeatures, fIncluded, fGuests, fAdults, fChildren, fLanguage *xwidget.Field
-	box                                                                                                                      *fyne.Container
+	fTitle, fDescription, fBed, fBathroom, fFeatures, fIncluded, fGuests, fLanguage, fDoor *xwidget.Field
 }
 
 func newRoomStep(s *screen) *roomStep {
 	r := &roomStep{s: s, title: line(marketplace.MaxName), description: xwidget.NewTextArea(4, marketplace.MaxProse)}
 	r.bed = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BedSingle), choice(marketplace.BedDouble), choice(marketplace.BedTwin), choice(marketplace.BedSofa)}, r.sleeps)
 	r.bathroom = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BathroomShared), choice(marketplace.BathroomPrivate)}, nil)
-	r.shared = xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: marketplace.SharedYes.String(), Label: "Yes, a kitchen, bathroom or living room"}, {Value: marketplace.SharedNo.String(), Label: "No, nothing is shared"},
-	}, nil)
-	r.furnished = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Yes, the room is furnished"}}, false, nil)
-	r.features = xwidget.NewCheckGroup(featureOptions(), true, nil)
-	r.included = xwidget.NewCheckGroup(includedOptions(), true, nil)
-	r.guests, r.adults, r.children = xwidget.NewNumberField(1, 20), xwidget.NewNumberField(0, 12), xwidget.NewNumberField(0, 12)
+	changed := func([]string) { s.arrange() }
+	r.features = xwidget.NewCheckGroup(featureOptions(), true, changed)
+	r.included = xwidget.NewCheckGroup(includedOptions(), true, changed)
+	r.guests, r.door = xwidget.NewNumberField(1, 20), xwidget.NewTextArea(2, marketplace.MaxProse)
+	r.guests.OnChanged = func(string) { s.arrange() }
 	r.language = xwidget.NewLookup("Add a language", r.suggest, r.add)
 	r.spoken = xwidget.Flow(look.Space8)
 
 	r.fTitle = xwidget.NewField("Title", "Enter a short name for the room, for example “Quiet double room near the hospital”.", r.title)
-	r.fDescription = xwidget.NewField("Description (optional)", "Describe what makes this a good place for a new "+
+	r.fDescription = xwidget.NewField("Description", "Describe what makes this a good place for a new "+
 		"colleague. Do not include names or the address.", r.description)
 	r.fBed, r.fBathroom = xwidget.NewField("Bed", "", r.bed), xwidget.NewField("Bathroom", "", r.bathroom)
-	r.fGuests = xwidget.NewField("Maximum number of guests", "", r.guests)
-	r.fShared = xwidget.NewField("Is any space shared?", "This affects the guest’s legal rights "+
-		"and how much notice they must be given.", r.shared)
-	r.fFurnished = xwidget.NewField("Is the room furnished?", "A furnished room has, for example, a bed, a lamp and "+
-		"somewhere to keep clothes. The Rent a Room tax scheme only applies to furnished rooms.", r.furnished)
-	r.fFeatures, r.fIncluded = xwidget.NewField("Features", "", r.features), xwidget.NewField("What the rent includes", "The rent cap is "+
-		"higher if the rent includes bills or meals.", r.included)
-	r.fAdults, r.fChildren = xwidget.NewField("Adults in the household", "", r.adults), xwidget.NewField("Children in the household", "", r.children)
-	r.fLanguage = xwidget.NewField("Languages spoken at home (optional)", "", r.language)
-	r.box = xwidget.VBox(look.Space24, r.fTitle, r.fDescription, xwidget.Columns(3, 180, look.Space16, r.fBed, r.fBathroom), r.fGuests, r.fShared, r.fFurnished,
-		r.fFeatures, r.fIncluded, xwidget.NewRule(), xwidget.Columns(2, 200, look.Space16, r.fAdults, r.fChildren), xwidget.VBox(look.Space8, r.fLanguage, r.spoken))
+	r.fGuests, r.fFeatures = xwidget.NewField("Sleeps", "", r.guests), xwidget.NewField("Features", "", r.features)
+	r.fIncluded = xwidget.NewField("What else the rent includes", "The rent cap is higher with meals.", r.included)
+	r.fLanguage = xwidget.NewField("Languages spoken at home", "", r.language)
+	r.fDoor = xwidget.NewField("How to get in", "This is only shared with people who can see the address.", r.door)
+	r.law = xwidget.VBox(look.Space16)
+	r.box = xwidget.VBox(look.Space16, roomform.Pair(r.fBed, r.fBathroom), r.fGuests, r.fFeatures, r.law, r.fIncluded, r.fTitle,
+		r.fDescription, xwidget.VBox(look.Space8, r.fLanguage, r.spoken), r.fDoor)
 	return r
 }
 
@@ -81,11 +72,13 @@ func featureOptions() []xwidget.Option {
 	return all
 }
 
-// includedOptions have the bit as their value.
+// includedOptions have the bit as their value. Bills are asked about beside the rent.
 func includedOptions() []xwidget.Option {
 	var all []xwidget.Option
 	for i, label := range listing.IncludedLabels(^marketplace.Included(0)) {
-		all = append(all, xwidget.Option{Value: strconv.Itoa(i), Label: label})
+		if 1<<i != marketplace.IncludesBills {
+			all = append(all, xwidget.Option{Value: strconv.Itoa(i), Label: label})
+		}
 	}
 	return all
 }
@@ -93,12 +86,11 @@ func includedOptions() []xwidget.Option {
 func (r *roomStep) content() fyne.CanvasObject { return r.box }
 
 func (r *roomStep) fields() []*xwidget.Field {
-	all := []*xwidget.Field{r.fTitle, r.fDescription, r.fBed, r.fBathroom, r.fGuests, r.fShared, r.fFurnished, r.fFeatures, r.fIncluded, r.fAdults, r.fChildren, r.fLanguage}
-	return slices.DeleteFunc(all, func(f *xwidget.Field) bool { return f.Hidden })
+	return []*xwidget.Field{r.fBed, r.fBathroom, r.fGuests, r.fFeatures, r.fIncluded, r.fTitle, r.fDescription, r.fLanguage, r.fDoor}
 }
 
 func (r *roomStep) named(field string) *xwidget.Field {
-	return map[string]*xwidget.Field{"title": r.fTitle, "furnished": r.fFurnished, "shared": r.fShared, "description": r.fDescription, "guests": r.fGuests}[field]
+	return map[string]*xwidget.Field{"title": r.fTitle, "door notes": r.fDoor, "description": r.fDescription, "guests": r.fGuests}[field]
 }
 
 // sleeps proposes how many may share the room by the bed that the host chooses.
@@ -106,6 +98,7 @@ func (r *roomStep) sleeps(o xwidget.Option) {
 	for _, b := range []marketplace.Bed{marketplace.BedSingle, marketplace.BedDouble, marketplace.BedTwin, marketplace.BedSofa} {
 		if b.String() == o.Value {
 			r.guests.SetValue(b.Sleeps())
+			r.s.arrange()
 		}
 	}
 }
@@ -115,11 +108,7 @@ func (r *roomStep) write(a *answers) {
 	r.description.SetText(a.Description)
 	r.bed.SetValue(a.Bed.String())
 	r.bathroom.SetValue(a.Bathroom.String())
-	r.shared.SetValue(a.Shared.String())
-	r.furnished.SetValues()
-	if a.Furnished {
-		r.furnished.SetValues("yes")
-	}
+	r.door.SetText(a.Door)
 	r.features.SetValues(a.Features.Names()...)
 	var in []string
 	for i := range 16 {
@@ -129,15 +118,16 @@ func (r *roomStep) write(a *answers) {
 	}
 	r.included.SetValues(in...)
 	r.guests.SetValue(max(1, a.Guests))
-	writeNumber(r.adults, a.Adults)
-	writeNumber(r.children, a.Children)
 	r.languages = slices.Clone(a.Languages)
 	r.showSpoken()
 }
 
 func (r *roomStep) read(a *answers) {
 	a.Title, a.Description = strings.TrimSpace(r.title.Text()), strings.TrimSpace(r.description.Text())
-	a.Bed, a.Bathroom, a.Shared = marketplace.BedUnknown, marketplace.BathroomUnknown, marketplace.SharedUnknown
+	if a.Title == "" && a.Supply == marketplace.SupplyHome {
+		a.Title = roomoffer.Offer{Postcode: a.Outcode}.Title(r.s.desk.Reference())
+	}
+	a.Bed, a.Bathroom = marketplace.BedUnknown, marketplace.BathroomUnknown
 	for _, b := range []marketplace.Bed{marketplace.BedSingle, marketplace.BedDouble, marketplace.BedTwin, marketplace.BedSofa} {
 		if b.String() == r.bed.Value() {
 			a.Bed = b
@@ -148,45 +138,31 @@ func (r *roomStep) read(a *answers) {
 			a.Bathroom = b
 		}
 	}
-	for _, v := range []marketplace.Shared{marketplace.SharedYes, marketplace.SharedNo} {
-		if v.String() == r.shared.Value() {
-			a.Shared = v
-		}
-	}
-	a.Furnished = len(r.furnished.Values()) > 0
 	known, err := marketplace.ParseFeatures(strings.Join(r.features.Values(), ","))
 	if err == nil {
 		a.Features = known
 	}
-	a.Included &^= 1<<len(includedOptions()) - 1 // keeps bits that only a newer version knows
+	a.Included &^= (2<<len(includedOptions()) - 1) &^ marketplace.IncludesBills // keeps bits that only a newer version knows
 	for _, v := range r.included.Values() {
 		if bit, err := strconv.Atoi(v); err == nil {
 			a.Included |= 1 << bit
 		}
 	}
-	a.Guests, a.Adults, a.Children = max(1, number(r.guests)), number(r.adults), number(r.children)
+	a.Guests, a.Door = max(1, number(r.guests)), strings.TrimSpace(r.door.Text())
 	a.Languages = slices.Clone(r.languages)
 }
 
-func (r *roomStep) check(a *answers, how validation) []string {
-	setError(r.fTitle, a.Title == "", "Enter a title for the room.")
-	setError(r.fBed, how == forNext && a.Bed == marketplace.BedUnknown, "Select the type of bed.")
-	setError(r.fBathroom, how == forNext && a.Bathroom == marketplace.BathroomUnknown, "Select the type of bathroom.")
-	setError(r.fShared, how > forDraft && a.Shared == marketplace.SharedUnknown, "Select whether any space is shared.")
-	setError(r.fFurnished, how == forLive && !a.Furnished, "Confirm that the room is furnished. "+
-		"You can only publish listings for furnished rooms.")
+func (r *roomStep) check(a *answers, _ validation) {
+	setError(r.fTitle, a.Title == "", "Enter a title that tells this room from the others, like “Larch House, room 4”.")
 	checkNumber(r.fGuests, r.guests)
-	checkNumber(r.fAdults, r.adults)
-	checkNumber(r.fChildren, r.children)
-	return nil
 }
 
-func (r *roomStep) shown(a *answers) {
-	home := a.Supply == marketplace.SupplyHome
-	r.fAdults.Hidden, r.fChildren.Hidden, r.fLanguage.Hidden, r.spoken.Hidden = !home, !home, !home, !home
-	r.fShared.Label = "Will the guest share any space with " + a.whose() + " household?"
-	if !home {
-		r.fShared.Label = "Is any space shared with other residents?"
+func (r *roomStep) arrange(a *answers) {
+	showLaw(r.law, a.lawFacts().Cautions(a.Declared.Premises, a.Lodgers, r.s.today()))
+	r.fLanguage.Hidden = a.Supply != marketplace.SupplyHome
+	r.spoken.Hidden = r.fLanguage.Hidden
+	if r.s.room == nil && a.Title == "" {
+		r.s.openStep(stepRoom)
 	}
 }
 
@@ -211,15 +187,4 @@ func (r *roomStep) showSpoken() {
 		r.showSpoken()
 		r.s.page.Refresh()
 	})
-}
-
-func (r *roomStep) about() []ui.HelpSection {
-	return []ui.HelpSection{
-		{Heading: "What guests look for", Body: "Guests look for a lock on the door, a desk, Wi-Fi and a kitchen they can " +
-			"use. Only select features that the room already has."},
-		{Heading: "Sharing space", Body: r.s.rule("occupier_excluded", "occupier_basic", "notice_fixed")},
-		{Heading: "Furniture and television", Body: r.s.rule("furniture", "television")},
-		{Heading: "Household details", Body: "Settle only stores how many people live in the home and which languages they " +
-			"speak. It does not store their names."},
-	}
 }

@@ -1,6 +1,7 @@
 package listroom
 
 import (
+	"cmp"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -11,78 +12,98 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// safetyStep asks who vouches for the host, and when the safety items were last checked.
+// safetyStep asks all that a room needs before its first guest. A sign-up form has the same questions.
 type safetyStep struct {
-	s *screen
+	s        *screen
+	premises *premisesPart
 
 	vouched                              *xwidget.TextField
-	noGas, noBurner, consents            *xwidget.CheckGroup
+	noGas, noBurner, furnished, consents *xwidget.CheckBox
 	gas, smoke, co, wiring               *xwidget.DateField
-	fVouched, fGas, fSmoke, fCO, fWiring *xwidget.Field
-	fNoGas, fNoBurner, fConsents         *xwidget.Field
-	box                                  *fyne.Container
+
+	fVouched, fGas, fSmoke, fCO, fWiring, fFurnished, fConsents *xwidget.Field
+}
+
+func (s *screen) pastDate() *xwidget.DateField {
+	d := xwidget.NewDateField(nil)
+	d.Now, d.Max = s.desk.Now, s.today().Time()
+	return d
 }
 
 func newSafetyStep(s *screen) *safetyStep {
-	f := &safetyStep{s: s, vouched: line(marketplace.MaxName)}
-	f.noGas = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no gas in the home"}}, false, func([]string) { f.arrange() })
-	f.noBurner = xwidget.NewCheckGroup([]xwidget.Option{{Value: "none", Label: "There is no fuel-burning boiler, stove or " +
-		"fire in any living space"}}, false, func([]string) { f.arrange() })
-	f.consents = xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes"}}, false, nil)
-	f.fNoBurner = xwidget.NewField("Boilers, stoves and fires", "If there are none, a carbon monoxide alarm is not needed.", f.noBurner)
-	f.fConsents = xwidget.NewField("Permission to let the room", s.rule("consents"), f.consents)
-	today := marketplace.DateOf(s.desk.Now()).Time()
-	for _, d := range []**xwidget.DateField{&f.gas, &f.smoke, &f.co, &f.wiring} {
-		*d = xwidget.NewDateField(nil)
-		(*d).Now, (*d).Max = s.desk.Now, today
+	changed := func(bool) { s.arrange() }
+	f := &safetyStep{
+		s: s, premises: newPremisesPart(s), vouched: line(marketplace.MaxName),
+		gas: s.pastDate(), smoke: s.pastDate(), co: s.pastDate(), wiring: s.pastDate(),
+		noGas:     xwidget.NewCheckBox("There is no gas in the home", changed),
+		noBurner:  xwidget.NewCheckBox("There is no fuel-burning boiler, stove or fire in any living space", changed),
+		furnished: xwidget.NewCheckBox("It has a bed, a lamp and somewhere to keep clothes", nil),
+		consents:  xwidget.NewCheckBox("Any lender, freeholder or landlord has agreed, and the insurer has been told", nil),
 	}
-	f.fVouched = xwidget.NewField("Who at work can confirm your identity?", "Enter the name of a colleague, such as a line "+
-		"manager. Guests cannot see this name.", f.vouched)
-	f.fNoGas = xwidget.NewField("Gas", "", f.noGas)
-	f.fGas = xwidget.NewField("Last gas check", "This check must have been done by a Gas Safe registered engineer in the "+
-		"last 12 months.", f.gas)
-	f.fSmoke = xwidget.NewField("Last smoke alarm test", "Press the alarm’s test button, then enter today’s date.", f.smoke)
+	f.fSmoke = xwidget.NewField("Last smoke alarm test", "", f.smoke)
+	if f.isUnreadable() {
+		f.fSmoke.Hint = "The dates are saved, but you cannot read them here. Leave them all empty, or enter them all again."
+	}
+	f.fGas = xwidget.NewField("Last gas check", "By a Gas Safe registered engineer, in the last 12 months.", f.gas)
 	f.fCO = xwidget.NewField("Last carbon monoxide alarm test", "Each room with a boiler or fire needs an alarm.", f.co)
 	f.fWiring = xwidget.NewField("Last electrical check", "Enter the date on the electrician’s report.", f.wiring)
-	f.box = xwidget.VBox(look.Space24, f.fVouched, f.fNoGas, xwidget.Columns(2, 220, look.Space24, f.fGas, f.fWiring), xwidget.Columns(2, 220, look.Space24, f.fSmoke, f.fCO),
-		f.fNoBurner, f.fConsents)
+	f.fFurnished, f.fConsents = xwidget.NewField("Room is furnished", "", f.furnished), xwidget.NewField("Permission to let", "", f.consents)
+	f.fVouched = xwidget.NewField("Who at work can confirm the host’s identity?", "For example, a line manager. Guests cannot see this name.", f.vouched)
 	return f
 }
 
-func (f *safetyStep) content() fyne.CanvasObject { return f.box }
+// isUnreadable reports whether the dates were entered by someone else, such as a lead before the host joined.
+func (f *safetyStep) isUnreadable() bool {
+	d := f.s.room
+	return d != nil && !d.Facts.Lacks().SafetyDates && d.SafetyAnswers().SmokeAlarm.IsZero()
+}
+
+func (f *safetyStep) content() fyne.CanvasObject {
+	p := f.premises
+	return xwidget.VBox(look.Space16, p.fWhich, p.fSince, p.fLodgers, p.law, p.fShared, f.fSmoke, f.fGas, f.noGas, f.fCO, f.noBurner, f.fWiring,
+		f.fFurnished, f.fConsents, f.fVouched, p.fHalved)
+}
 
 func (f *safetyStep) fields() []*xwidget.Field {
-	all := []*xwidget.Field{}
-	for _, field := range []*xwidget.Field{f.fVouched, f.fNoGas, f.fGas, f.fWiring, f.fSmoke, f.fCO, f.fNoBurner, f.fConsents} {
-		if !field.Hidden {
-			all = append(all, field)
-		}
-	}
-	return all
+	p := f.premises
+	return []*xwidget.Field{p.fWhich, p.fSince, p.fShared, f.fSmoke, f.fGas, f.fCO, f.fWiring, f.fFurnished, f.fConsents, f.fVouched, p.fLodgers}
 }
 
 func (f *safetyStep) named(field string) *xwidget.Field {
 	return map[string]*xwidget.Field{
-		"name of who vouches": f.fVouched, "gas check": f.fGas, "smoke alarm test": f.fSmoke, "carbon monoxide alarm test": f.fCO, "electrical check": f.fWiring,
-		"consents": f.fConsents,
+		"name of who vouches": f.fVouched, "gas check": f.fGas, "smoke alarm test": f.fSmoke, "electrical check": f.fWiring,
+		"carbon monoxide alarm test": f.fCO, "premises": f.premises.fWhich, "since": f.premises.fSince,
+		"lodger_limit": f.premises.fLodgers,
 	}[field]
 }
 
 func (f *safetyStep) write(a *answers) {
+	f.premises.write(a)
 	f.vouched.SetText(a.VouchedBy)
-	tick(f.noGas, "none", a.NoGas)
-	tick(f.noBurner, "none", a.NoBurner)
-	tick(f.consents, "yes", a.Declared.Consents)
+	f.noGas.SetChecked(a.NoGas)
+	f.noBurner.SetChecked(a.NoBurner)
+	f.furnished.SetChecked(a.Furnished)
+	f.consents.SetChecked(a.Declared.Consents)
 	f.gas.SetValue(ui.DayOf(a.Gas))
 	f.smoke.SetValue(ui.DayOf(a.Smoke))
 	f.co.SetValue(ui.DayOf(a.CO))
 	f.wiring.SetValue(ui.DayOf(a.Wiring))
 }
 
+// asksColleague reports whether nobody at the trust has to check who the host is.
+func (f *safetyStep) asksColleague(a *answers) bool {
+	if a.Supply != marketplace.SupplyHome || f.s.approval.Required {
+		return false
+	}
+	return f.s.room == nil && !a.Managed || f.s.room != nil && f.s.room.Owner.IsZero()
+}
+
 func (f *safetyStep) read(a *answers) {
-	a.VouchedBy = strings.TrimSpace(f.vouched.Text())
-	a.NoGas = len(f.noGas.Values()) > 0
-	a.NoBurner, a.Declared.Consents = len(f.noBurner.Values()) > 0, len(f.consents.Values()) > 0
+	f.premises.read(a)
+	if a.VouchedBy = strings.TrimSpace(f.vouched.Text()); a.Supply == marketplace.SupplyHome && !f.asksColleague(a) {
+		a.VouchedBy = cmp.Or(a.VouchedBy, marketplace.VouchedByTrust)
+	}
+	a.NoGas, a.NoBurner, a.Furnished, a.Declared.Consents = f.noGas.Checked, f.noBurner.Checked, f.furnished.Checked, f.consents.Checked
 	a.Gas, a.Smoke, a.CO, a.Wiring = ui.DateIn(f.gas), ui.DateIn(f.smoke), ui.DateIn(f.co), ui.DateIn(f.wiring)
 	if a.NoGas {
 		a.Gas = 0
@@ -92,74 +113,35 @@ func (f *safetyStep) read(a *answers) {
 	}
 }
 
-func (f *safetyStep) check(a *answers, how validation) []string {
-	setError(f.fVouched, how == forLive && a.Supply == marketplace.SupplyHome && a.VouchedBy == "", "Enter the name of "+
-		"someone who can confirm "+a.whose()+" identity.")
-	today := marketplace.DateOf(f.s.desk.Now())
-	for _, item := range []struct {
-		field  *xwidget.Field
-		date   *xwidget.DateField
-		needed bool
-	}{{f.fGas, f.gas, !a.NoGas}, {f.fWiring, f.wiring, a.needsReport()}, {f.fSmoke, f.smoke, true}, {f.fCO, f.co, !a.NoBurner}} {
-		t, err := item.date.Value()
-		switch {
-		case err != nil:
-			item.field.Check(err)
-		case t.IsZero() && item.needed && how == forLive:
-			item.field.SetError("Enter this date before you publish the listing.")
-		case !t.IsZero() && marketplace.NewDate(t.Date()) > today:
-			item.field.SetError("The date must be today or in the past.")
-		default:
-			item.field.SetError("")
+func (f *safetyStep) arrange(a *answers) {
+	f.premises.arrange(a)
+	inHome := a.Supply == marketplace.SupplyHome
+	f.fVouched.Label = "Who at work can confirm " + a.whose() + " identity?"
+	f.fVouched.Hidden = !f.asksColleague(a)
+	f.fGas.Hidden, f.fCO.Hidden, f.fConsents.Hidden = a.NoGas, a.NoBurner, !inHome
+	f.fWiring.Hidden = a.Wiring.IsZero() && (!a.needsReport() || inHome && a.Shared == marketplace.SharedUnknown)
+}
+
+func (f *safetyStep) check(a *answers, how validation) {
+	edited := a.safety() != f.s.was.safety()
+	// A room that leads list is live already, and would stop being "incomplete" without the answers that the law needs.
+	isListed := f.s.room == nil && !a.inOwnHome() || f.s.room != nil && f.s.room.Facts.Pending
+	dating := isListed && edited && !a.Smoke.IsZero()
+	f.premises.check(how == forLive || dating)
+	setError(f.fFurnished, how == forLive && !a.Furnished, "Confirm that the room is furnished.")
+	setError(f.fConsents, (how == forLive || dating && a.Furnished) && !a.Declared.Consents, "Confirm the permission to let the room.")
+	needed := how == forLive
+	if f.isUnreadable() {
+		needed = edited
+	}
+	setError(f.fVouched, needed && a.VouchedBy == "", "Enter the name of someone who can confirm "+a.whose()+" identity.")
+	for _, field := range []*xwidget.Field{f.fSmoke, f.fGas, f.fCO, f.fWiring} {
+		on, err := field.Control.(*xwidget.DateField).Value()
+		if field.Check(err) && on.IsZero() && needed && (field != f.fWiring || a.needsReport()) {
+			field.SetError("Enter the date of the " + strings.ToLower(field.Label) + ".")
 		}
 	}
-	if err := a.safety().CheckAge(a.needsReport(), today); err != nil {
+	if err := a.safety().CheckAge(a.needsReport(), f.s.today()); err != nil {
 		f.named(fieldOf(err)).SetError(marketplace.Sentence(err))
 	}
-	setError(f.fConsents, how == forLive && a.Supply == marketplace.SupplyHome && f.s.claimed() && !a.Declared.Consents, "Confirm this "+
-		"before you publish the listing.")
-	return nil
 }
-
-func (f *safetyStep) shown(a *answers) {
-	f.fVouched.Hidden = a.Supply != marketplace.SupplyHome
-	f.fVouched.Label = "Who at work can confirm " + a.whose() + " identity?"
-	consent := "The host has any permission they need to let the room, and has told their insurer"
-	if a.inOwnHome() {
-		consent = "I have any permission I need to let the room, and I have told my insurer"
-	}
-	f.consents.SetLabel(0, consent)
-	f.fConsents.Hidden = f.fVouched.Hidden || !f.s.claimed()
-	f.fWiring.Hint = "An electrical check is recommended for this room, but it is not required."
-	if a.needsReport() {
-		f.fWiring.Hint = "Enter the date on the electrician’s report."
-	}
-	f.arrange()
-}
-
-// arrange asks for the gas check where there is gas, and for the alarm where fuel is burnt.
-func (f *safetyStep) arrange() {
-	f.fGas.Hidden = len(f.noGas.Values()) > 0
-	f.fCO.Hidden = len(f.noBurner.Values()) > 0
-	f.box.Refresh()
-	if f.s.ready {
-		f.s.page.Refresh()
-	}
-}
-
-func (f *safetyStep) about() []ui.HelpSection {
-	return []ui.HelpSection{
-		{Heading: "If you do not have the dates", Body: "You can continue and add them later. The listing stays as a draft until you enter " +
-			"the dates."},
-		whoSeesSafety,
-		{Heading: "Giving the guest the gas safety record", Body: f.s.rule("gas_record")},
-		whyColleague,
-	}
-}
-
-var whoSeesSafety = ui.HelpSection{Heading: "Who can see these details?", Body: "You and the coordinators can see them, and so can any leads " +
-	"who manage the room. Other members can tell that the dates have been entered, and when the next check is due. " +
-	"Settle does not store certificates."}
-
-var whyColleague = ui.HelpSection{Heading: "Why does Settle ask for a colleague’s name?", Body: "They can confirm that a host is who they say they " +
-	"are. Enter the name of one person who is known to the host’s employer."}

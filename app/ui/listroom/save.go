@@ -4,23 +4,40 @@ import (
 	"cmp"
 	"context"
 	"errors"
-
-	"fyne.io/fyne/v2"
+	"slices"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/safety"
 )
 
-// finalButtons returns the last step's buttons. The header has another, which saves without going live.
-func (s *screen) finalButtons() []fyne.CanvasObject {
+// nameButtons says what saving will do.
+func (s *screen) nameButtons() {
+	main, other := "Save changes", ""
 	switch {
+	case s.room == nil && s.a.inOwnHome():
+		main = "Send offer to my trust"
+	case s.room == nil && s.addsHost():
+		main = "Add host and room"
 	case s.room == nil:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Publish listing", func() { s.save(true) })}
-	case s.room.StateNow == marketplace.RoomLive, s.room.StateNow == marketplace.RoomSuspended:
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save changes", func() { s.save(false) })}
+		main, other = "Add room", "Save as a draft"
+	case s.publishes():
+		main, other = "Publish listing", "Save for later"
 	}
-	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Save and publish", func() { s.save(true) })}
+	s.main.SetText(main)
+	s.other.SetText(other)
+	s.main.Hidden, s.other.Hidden = false, other == ""
+}
+
+func (s *screen) addsHost() bool { return s.a.Managed && s.a.For.IsZero() }
+
+// publishes reports whether the main button makes the room live. A host's own offer goes to their trust first.
+func (s *screen) publishes() bool {
+	if s.room == nil {
+		return !s.a.inOwnHome()
+	}
+	return s.room.StateNow != marketplace.RoomLive && s.room.StateNow != marketplace.RoomSuspended
 }
 
 // save stores the listing, live or in its current state. New photos are stored first, which is safe because an
@@ -29,18 +46,14 @@ func (s *screen) save(live bool) {
 	if s.saving || !s.ready {
 		return
 	}
-	s.a = s.gather()
+	s.arrange()
 	how := forDraft
-	if live {
+	if s.room == nil && (live || s.a.inOwnHome()) {
+		how = forOffer
+	} else if live {
 		how = forLive
 	}
-	for i := range s.steps {
-		if !s.passes(i, how) {
-			return
-		}
-	}
-	if s.room != nil && !live && s.Leave() == "" {
-		s.desk.Toast("There are no changes to save.", nil)
+	if !s.passes(how) {
 		return
 	}
 	s.saving = true
@@ -58,25 +71,63 @@ func (s *screen) save(live bool) {
 			s.refused(err)
 			return
 		}
-		if s.room == nil {
+		switch {
+		case s.room == nil && s.addsHost():
+			s.addHost(a, live)
+		case s.room == nil:
 			s.list(a, live)
-			return
+		default:
+			all := append(a.contactChange(&s.was, s.desk.Me()), a.changes(s.desk.Reference(), s.room, &s.was, s.homes, live)...)
+			if s.listedForMe() {
+				all = slices.Insert(all, 0, marketplace.Command(roomoffer.Claim{Room: s.room.ID}))
+			}
+			s.change(all, a, live)
 		}
-		s.change(append(a.contactChange(&s.was, s.desk.Me()), a.changes(s.desk.Reference(), s.room, &s.was, s.homes, live)...), a, live)
 	})
 }
 
-// list lists the new room.
+// addHost adds the host and then their room. A command cannot see a member whom its own batch adds.
+func (s *screen) addHost(a answers, live bool) {
+	person := marketplace.ImportPerson{
+		Name: a.HostName, Org: cmp.Or(a.Org, s.desk.Me().Org), Roles: marketplace.RoleHost, Email: a.Email, Phone: a.Phone,
+	}
+	s.desk.Try(addHost{person, &a.For}, "", func(marketplace.Receipt) {
+		s.steps[stepHost].(*hostStep).added(a.For, a.HostName)
+		s.list(a, live)
+	}, s.refused)
+}
+
+// list lists the new room. A host then stays on the page, to finish it.
 func (s *screen) list(a answers, live bool) {
 	c := a.newListing(s.desk.Reference(), live)
-	c.contact = a.contactChange(&s.was, s.desk.Me())
-	toast := "“" + a.Title + "” has been saved as a draft. It does not appear in searches yet."
+	c.contact = a.contactChange(&answers{Phone: s.contact.Phone, Email: s.contact.Email}, s.desk.Me())
+	toast := "The room has been saved as a draft. It does not appear in searches yet."
 	if live {
-		toast = "The listing for “" + a.Title + "” is live. Recruitment leads can now request the room."
+		toast = "The room has been added. Recruitment leads can now request it."
+		if a.lacksDates() {
+			toast = "The room has been added. Enter its safety check dates before a guest travels."
+		}
+	} else if c.send {
+		toast = "Thank you. Your offer has been sent to your trust."
+		if c.room.Contact.Email = ""; !s.leads() {
+			c.room.Contact.Phone = ""
+		}
 	}
 	s.desk.Try(c, toast, func(r marketplace.Receipt) {
-		s.saved = true
-		s.desk.Go(ui.ToID(ui.PageMyRooms, c.roomOf(r)))
+		room := c.roomOf(r)
+		leave := func(marketplace.Receipt) { s.desk.Go(ui.ToID(ui.PageMyRooms, room)) }
+		switch s.saved = true; {
+		case c.send:
+			s.open(room)
+			s.load()
+		case a.Checked:
+			s.desk.Try(safety.Approve{People: []marketplace.ID{a.For}, Checks: s.checks, Room: room}, "", leave, func(err error) {
+				leave(r)
+				s.desk.Fail(err)
+			})
+		default:
+			leave(r)
+		}
 	}, s.refused)
 }
 
@@ -90,6 +141,9 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 	toast := ""
 	if len(all) == 1 {
 		toast = "“" + a.Title + "” has been saved."
+		if s.room.Facts.Lacks().SafetyDates && a.lacksDates() {
+			toast += " It still needs safety check dates."
+		}
 		if live {
 			toast = "The listing for “" + a.Title + "” is live. Recruitment leads can now request the room."
 		}
@@ -100,7 +154,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 			return
 		}
 		s.saved = true
-		s.desk.Go(s.afterSaving(live))
+		s.desk.Go(ui.ToID(ui.PageMyRooms, s.room.ID))
 	}, func(err error) { s.reloadAfterFailure(err) })
 }
 
@@ -109,10 +163,11 @@ func (s *screen) reloadAfterFailure(err error) {
 	ui.Load(s.desk.Work(), &s.read, s.get, func(k pageData, again error) {
 		if again == nil && k.room != nil {
 			s.room, s.homes = k.room, k.homes
-			stored := answersOf(k.room, k.homes)
+			stored := s.storedAnswers()
 			stored.Phone, stored.Email = cmp.Or(stored.Phone, s.was.Phone), s.was.Email
+			stored.VouchedBy = cmp.Or(stored.VouchedBy, s.was.VouchedBy)
 			s.was = stored
-			if s.a.Home.IsZero() {
+			if s.a.Home.IsZero() && stored.Address != "" && stored.Address == s.a.Address {
 				s.a.Home = stored.Home
 				s.steps[stepHome].write(&s.a)
 			}

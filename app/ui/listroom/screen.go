@@ -14,11 +14,8 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/safety"
 )
-
-// newListingIntro is on every step, because a draft can be saved from any of them.
-const newListingIntro = "This takes about 5 minutes. When you save, even as a draft, the listing is copied to every " +
-	"member’s computer. Your address and contact details are encrypted."
 
 // Data is what the page reads, and where photos are kept.
 type Data interface {
@@ -36,32 +33,23 @@ type screen struct {
 	data  Data
 	route ui.Route
 
-	room   *marketplace.RoomDetail // that is changed; nil for a new one
-	homes  []marketplace.HomeRow
-	orgs   []marketplace.OrgRow
-	hosts  []listing.Host         // for whom the user may list a room
-	policy *marketplace.CapPolicy // in force; nil if there is none
-
-	host hostPage // nil in the full form
+	pageData
 
 	a, was answers
 	steps  []step
-	at     int
 	ready  bool
 	saving bool
 	saved  bool
 
 	read, keep ui.Latest
 
-	page    *fyne.Container
-	header  *xwidget.PageHeader
-	body    *fyne.Container
-	stepper *xwidget.Stepper
-	main    *fyne.Container
-	aside   *fyne.Container
-	scroll  *xwidget.Scroll
-	summary *xwidget.ErrorSummary // of the step that is shown
-	store   *xwidget.Button       // stores without going live
+	page        *fyne.Container
+	header      *xwidget.PageHeader
+	body        *fyne.Container
+	folds       []*xwidget.Details // by step; nil for one that is always open
+	scroll      *xwidget.Scroll
+	summary     *xwidget.ErrorSummary
+	main, other *xwidget.Button // the other one saves without publishing
 }
 
 var (
@@ -71,40 +59,36 @@ var (
 	_ ui.Reloader = (*screen)(nil)
 )
 
-// New makes the page for a new room or, with an id, an existing one. The parameter step selects the first step, and
-// for names a colleague whose room it is. A host gets the short offer or the checklist unless one of these, or
-// whose=other, asks for the full form.
+// New makes the page for a new room or, with an id, an existing one. The parameter step opens a part of it, and for
+// names the host. With whose, such as whose=new, the room is not the user's own.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r}
 }
 
 // Content builds the page and begins to load what it shows.
 func (s *screen) Content() fyne.CanvasObject {
-	s.store = xwidget.NewButton(xwidget.Secondary, "Save as a draft", func() { s.save(false) })
-	s.store.Hide()
-	s.header = xwidget.NewPageHeader("List a room", newListingIntro, s.store)
+	s.main = xwidget.NewButton(xwidget.Primary, "", func() { s.save(s.publishes()) })
+	s.other = xwidget.NewButton(xwidget.Secondary, "", func() { s.save(false) })
+	s.main.Hidden, s.other.Hidden = true, true
+	s.header = xwidget.NewPageHeader("List a room", "")
 	if !s.route.ID.IsZero() {
 		s.header.SetTitle("Edit listing", "")
 	}
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…")))
 	m := look.PageMargin
-	form := xwidget.NewForm(s.next, xwidget.CentreColumn(look.PageWidest, s.body))
-	form.OnCtrlS = func() {
-		if s.host != nil {
-			s.host.submit()
-			return
-		}
-		s.save(false)
-	}
-	s.scroll = xwidget.NewScroll(xwidget.Inset(0, m, m, m, form))
-	s.page = xwidget.NewPageAround(s.header, s.scroll)
+	// Enter must not publish a room that was paused.
+	form := xwidget.NewForm(func() { s.save(s.room == nil && s.publishes()) }, xwidget.CentreColumn(look.PageWidest, s.body))
+	s.scroll = xwidget.NewScroll(xwidget.Inset(0, m, look.Space8, m, form))
+	buttons := xwidget.Flow(look.Space16, s.main, s.other)
+	foot := xwidget.Inset(look.Space8, m, look.Space16, m, xwidget.CentreColumn(look.PageWidest, buttons))
+	s.page = xwidget.NewPageAround(s.header, xwidget.Frame(xwidget.Edges{Bottom: foot}, s.scroll))
 	s.load()
 	return s.page
 }
 
 // pageData is all that the page reads before it begins.
 type pageData struct {
-	room   *marketplace.RoomDetail
+	room   *marketplace.RoomDetail // nil for a new one
 	homes  []marketplace.HomeRow
 	orgs   []marketplace.OrgRow
 	hosts  []listing.Host
@@ -112,6 +96,7 @@ type pageData struct {
 
 	contact  marketplace.ContactDetails // the user's own
 	approval roomoffer.Approval         // likewise
+	checks   safety.Checks              // that a host needs
 }
 
 func (s *screen) load() {
@@ -160,19 +145,24 @@ func (s *screen) get(ctx context.Context) (pageData, error) {
 	if k.approval, err = safetyforms.Read(ctx, s.data, roomoffer.OwnApproval); err != nil {
 		return k, err
 	}
+	rules, err := safetyforms.Read(ctx, s.data, safety.PolicyOf)
+	if err != nil {
+		return k, err
+	}
+	k.checks = rules.Host
 	k.orgs, err = s.data.Organisations(ctx)
 	return k, err
 }
 
-// begin shows the first step, or says why the user cannot list a room.
+// begin shows the questions, or says why the user cannot list a room.
 func (s *screen) begin(k pageData) {
-	s.room, s.homes, s.orgs, s.hosts, s.policy = k.room, k.homes, k.orgs, k.hosts, k.policy
+	s.pageData, s.ready, s.saving, s.saved = k, false, false, false
 	switch {
-	case s.room != nil && !s.room.Mine && !s.unfinished():
+	case s.room != nil && !s.room.Mine && !s.listedForMe():
 		s.refuse("You cannot edit this listing", "If something needs changing, contact the host or a recruitment lead at "+
 			"their organisation.")
 		return
-	case s.room == nil && len(s.supplies()) == 0:
+	case s.room == nil && !s.leads() && !s.desk.Me().Roles.Has(marketplace.RoleHost):
 		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to give you this "+
 			"role. You can then list a room in your home.")
 		return
@@ -180,64 +170,44 @@ func (s *screen) begin(k pageData) {
 		s.refuse("The rent cap has not been set yet", "The cap makes sure that every room has a fair rent. "+
 			"Ask your coordinator to set it before you list a room.")
 		return
-	case s.showHostPage(k):
-		return
 	}
-	s.a = answers{Supply: s.supplies()[0], Guests: 1}
-	if s.a.For = s.route.GetID("for"); !s.a.For.IsZero() {
-		s.a.Supply, s.a.Managed = marketplace.SupplyHome, true
+	s.a = answers{Guests: 1}
+	switch {
+	case s.room != nil:
+		s.open(s.room.ID)
+		s.a = s.storedAnswers()
+		s.header.SetTitle(s.title(), s.subtitle())
+	case s.leads():
+		s.header.SetTitle("List a room", "A host does not need a computer. You can add safety checks and other details later.")
+	default:
+		s.header.SetTitle("Offer a room", "You decide which guests to accept. You can add safety checks and other details later.")
 	}
-	s.header.SetTitle("List a room", newListingIntro)
-	if s.room != nil {
-		s.a = answersOf(s.room, s.homes)
-		s.header.SetTitle("Edit “"+s.room.Title+"”", s.subtitle())
-		s.store.SetText("Save changes")
-	} else {
-		if own := s.homesFor(&s.a); len(own) > 0 {
-			s.a.Home = own[0].Home
-		}
-		s.a.takeHome(s.homes)
-	}
-	if s.a.inOwnHome() {
-		s.a.Phone, s.a.Email = cmp.Or(s.a.Phone, k.contact.Phone), cmp.Or(k.contact.Email, s.a.Email)
-	}
-	s.steps = []step{newHomeStep(s), newRoomStep(s), newPriceStep(s), newRulesStep(s), newSafetyStep(s), newPhotosStep(s), newCheckStep(s)}
+	s.steps = []step{newHostStep(s), newHomeStep(s), newSafetyStep(s), newRoomStep(s), newRulesStep(s), newPhotosStep(s)}
 	for _, st := range s.steps {
 		st.write(&s.a)
 	}
-	s.was = s.gather()
-	s.stepper = xwidget.NewStepper(stepNames...)
-	s.main, s.aside = xwidget.VBox(look.PageGap), xwidget.VBox(look.PageGap)
-	s.body.Objects = []fyne.CanvasObject{s.stepper, xwidget.MainAside(440, 280, look.PageGap, s.main, s.aside)}
-	s.stepper.Hidden, s.store.Hidden = s.unfinished(), s.unfinished() // the checklist opens one step at a time
-	s.ready = true
-	lacks := s.a.missing(s.claimed())
-	switch {
-	case s.route.Get("step") != "" || s.room == nil:
-		s.openStep(stepNamed(s.route.Get("step")))
-	case s.room.Reprice:
-		s.openStep(stepPrice)
-	case len(lacks) > 0:
-		s.complete(lacks[0])
-	default:
-		s.openStep(stepHome)
+	s.layOut()
+	for _, i := range s.stepsToOpen() {
+		s.openStep(i)
 	}
+	s.was, s.ready = s.gather(), true
+	s.arrange()
+	s.scroll.ScrollToTop()
+	s.Shown()
 }
 
-// supplies returns the kinds of room that the user may list.
-func (s *screen) supplies() []marketplace.Supply {
-	if s.room != nil {
-		return []marketplace.Supply{s.room.Facts.Supply}
+func (s *screen) storedAnswers() answers {
+	a := answersOf(s.room, s.homes)
+	if s.listedForMe() {
+		a.Managed, a.For = false, marketplace.ID{}
 	}
-	var all []marketplace.Supply
-	roles := s.desk.Me().Roles
-	if roles.Has(marketplace.RoleHost) && s.route.Get("whose") == "" {
-		all = append(all, marketplace.SupplyHome)
-	}
-	if roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		all = append(all, marketplace.SupplyTrust, marketplace.SupplyUniversity)
-	}
-	return all
+	return a
+}
+
+func (s *screen) listedForMe() bool { return roomoffer.ListedFor(&s.room.Room, s.desk.Me().Actor) }
+
+func (s *screen) leads() bool {
+	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
 // homesFor returns the homes that a room can be in: the user's own, the colleague's, or the organisation's buildings.
@@ -258,9 +228,11 @@ func (s *screen) homesFor(a *answers) []marketplace.HomeRow {
 	return all
 }
 
-// claimed is false for a room that an import brought and whose host has yet to claim it.
-func (s *screen) claimed() bool {
-	return s.room == nil || s.room.Facts.Supply != marketplace.SupplyHome || !s.room.Facts.Host.IsZero()
+func (s *screen) title() string {
+	if s.unfinished() {
+		return "Before your first guest"
+	}
+	return "Edit “" + marketplace.RoomName(s.room.Title, s.room.HostName) + "”"
 }
 
 // subtitle describes the state of the room being changed.
@@ -269,9 +241,12 @@ func (s *screen) subtitle() string {
 	switch {
 	case d.Reprice:
 		return "The rent is over the current cap of " + d.CapWeek.Week() + ". Lower the rent so that leads can request the room again."
+	case s.listedForMe():
+		return "Your trust listed “" + d.Title + "” for you. Once you save, you manage it and answer requests yourself."
+	case s.unfinished():
+		return d.Title + ". " + roomoffer.Availability(&d.Room, s.today())
 	case d.Facts.Pending:
-		return "This room was imported from your organisation’s list of rooms. " +
-			"Complete the listing so that guests know what to expect."
+		return "Complete the safety checks and permission before a guest travels."
 	case d.StateNow == marketplace.RoomLive:
 		return "This listing is live, so changes appear as soon as you save them. The rent for agreed bookings does not change."
 	case d.StateNow == marketplace.RoomDraft:
@@ -302,16 +277,10 @@ func (s *screen) gather() answers {
 
 // Leave asks before what was filled in is lost.
 func (s *screen) Leave() string {
-	if s.host != nil {
-		return s.host.unsaved()
-	}
 	if !s.ready || s.saved || reflect.DeepEqual(s.gather(), s.was) {
 		return ""
 	}
-	if s.room != nil {
-		return "You have not saved your changes to this listing. Select “Save changes” to keep them."
-	}
-	return "You have not saved this listing. Select “Save as a draft” to finish it later."
+	return "You have not saved your answers about this room."
 }
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }

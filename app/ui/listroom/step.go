@@ -6,211 +6,161 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
 // The steps in their order.
 const (
-	stepHome = iota
-	stepRoom
-	stepPrice
-	stepRules
+	stepHost = iota
+	stepHome
 	stepSafety
+	stepRoom
+	stepRules
 	stepPhotos
-	stepCheck
 )
 
-var stepNames = []string{"The home", "The room", "Rent", "Rules and dates", "Safety", "Photos", "Check and publish"}
+var stepNames = []string{
+	"Contact details", "Address and rent", "Safety checks and permission", "Bed, features and description",
+	"House rules and length of stay", "Photos",
+}
 
 // stepKeys are the steps' names in a route.
-var stepKeys = []string{"home", "room", "price", "rules", "safety", "photos", "check"}
+var stepKeys = map[string]int{
+	"home": stepHome, "price": stepHome, "safety": stepSafety, "room": stepRoom, "rules": stepRules, "photos": stepPhotos,
+}
 
-func stepNamed(key string) int { return max(0, slices.Index(stepKeys, key)) }
-
-// validation is a step's level of validation.
+// validation is how much must be answered.
 type validation int
 
 const (
-	forDraft validation = iota // only what a draft needs, and nothing that is wrong
-	forNext                    // what the step is about
-	forLive                    // all that a live listing needs
+	forDraft validation = iota // nothing is wrong
+	forOffer                   // enough for a proposal and a pack
+	forLive                    // all that a host needs to publish
 )
 
-// step is one page of the form.
+// step is one part of the page.
 type step interface {
-	// content is the step's card. It is asked for once.
 	content() fyne.CanvasObject
 	// fields are the step's fields in their order.
 	fields() []*xwidget.Field
+	// named returns the field that a refusal is about, or nil.
+	named(field string) *xwidget.Field
 	// write puts answers into the fields, read takes them out.
 	write(*answers)
 	read(*answers)
-	// check sets the fields' errors and returns those that belong to no field.
-	check(*answers, validation) []string
-	// shown is called with all answers when the step opens.
-	shown(*answers)
-	// about says at the side why this is asked.
-	about() []ui.HelpSection
+	// check sets the fields' errors.
+	check(*answers, validation)
+	// arrange shows the questions that apply.
+	arrange(*answers)
 }
 
-// openStep shows a step.
-func (s *screen) openStep(to int) {
-	s.a = s.gather()
-	s.at = to
-	st := s.steps[to]
-	for _, f := range st.fields() {
-		f.SetError("")
-	}
-	st.shown(&s.a)
-	s.show()
-	s.scroll.ScrollToTop()
-	s.focus()
-}
-
-// complete opens the step that lacks a value.
-func (s *screen) complete(l missingValue) {
-	s.openStep(l.step)
-	if st, ok := s.steps[l.step].(interface{ named(string) *xwidget.Field }); ok {
-		if f := st.named(l.field); f != nil {
-			f.Focus()
-		}
-	}
-}
-
-// focus focuses the step's first field.
-func (s *screen) focus() {
-	if fields := s.steps[s.at].fields(); len(fields) > 0 && s.desk.Window().Canvas() != nil {
-		fields[0].Focus()
-	}
-}
-
-// Shown focuses the first field.
-func (s *screen) Shown() {
-	if s.host != nil {
-		s.host.focus()
-	} else if s.ready {
-		s.focus()
-	}
-}
-
-// show lays out the current step, what is asked beside it, and its buttons.
-func (s *screen) show(others ...string) {
-	s.stepper.SetCurrent(s.at)
-	st := s.steps[s.at]
-	s.summary = xwidget.NewErrorSummary(st.fields()...)
-	s.main.Objects = []fyne.CanvasObject{s.summary, xwidget.NewCard(xwidget.VBox(look.Space24, xwidget.NewText(xwidget.Heading, stepNames[s.at]), st.content())), s.buttons()}
-	s.aside.Objects = []fyne.CanvasObject{helpCard(st.about())}
-	if !s.unfinished() {
-		s.aside.Objects = slices.Insert(s.aside.Objects, 0, s.progress())
-	}
-	s.page.Refresh()
-	if len(others) > 0 || slices.ContainsFunc(st.fields(), func(f *xwidget.Field) bool { return f.Error != "" }) {
-		s.summary.Update(others...)
-	}
-}
-
-func helpCard(sections []ui.HelpSection) fyne.CanvasObject {
-	all := xwidget.VBox(look.Space16)
-	for _, h := range sections {
-		all.Add(xwidget.NewDetails(h.Heading, xwidget.NewText(xwidget.Muted, h.Body)))
-	}
-	return xwidget.NewTitledCard("Help with this step", all)
-}
-
-// progress lists the steps at the side: which are filled in, and the way to each.
-func (s *screen) progress() fyne.CanvasObject {
-	lacks := s.a.missing(s.claimed())
-	list := xwidget.VBox(look.Space8)
-	for i, name := range stepNames {
-		icon, color := look.IconCheck, look.Success.Line()
-		if slices.ContainsFunc(lacks, func(l missingValue) bool { return l.step == i }) {
-			icon, color = look.IconMinus, look.ColorSecondary
-		}
-		if i == stepCheck || i == stepPhotos && len(s.a.Photos) == 0 {
-			icon, color = look.IconMinus, look.ColorSecondary
-		}
-		var words fyne.CanvasObject = xwidget.NewLink(name, func() { s.openStep(i) })
-		if i == s.at {
-			icon, color = look.IconArrowRight, look.ColorLink
-			words = xwidget.NewText(xwidget.Strong, name)
-		}
-		list.Add(xwidget.Row(look.Space8, xwidget.NewGlyph(icon, color, 20), xwidget.Grow(words)))
-	}
-	return xwidget.NewTitledCard("Steps", list)
-}
-
-// buttons returns the next and back buttons.
-func (s *screen) buttons() fyne.CanvasObject {
-	if s.unfinished() {
-		return xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Save changes", s.next),
-			xwidget.NewButton(xwidget.Secondary, "Back to checklist", func() { s.desk.Go(s.afterSaving(false)) }))
-	}
-	row := xwidget.Row(look.Space16)
-	if s.at == stepCheck {
-		for _, b := range s.finalButtons() {
-			row.Add(b)
-		}
-	} else {
-		row.Add(xwidget.NewButton(xwidget.Primary, "Continue", s.next))
-	}
-	if s.at > 0 {
-		row.Add(xwidget.NewButton(xwidget.Secondary, "Back", func() { s.openStep(s.at - 1) }))
-	}
-	return row
-}
-
-// next advances if the step is valid.
-func (s *screen) next() {
-	switch {
-	case s.host != nil:
-		s.host.submit()
-		return
-	case s.unfinished():
-		s.save(false)
-		return
-	case !s.ready || s.at == stepCheck:
-		return
-	}
-	s.a = s.gather()
-	if !s.passes(s.at, forNext) {
-		return
-	}
-	s.openStep(s.at + 1)
-}
-
-// passes validates a step, and opens it if it is invalid.
-func (s *screen) passes(i int, how validation) bool {
-	st := s.steps[i]
-	others := st.check(&s.a, how)
-	wrong := len(others) > 0 || slices.ContainsFunc(st.fields(), func(f *xwidget.Field) bool { return f.Error != "" })
-	if wrong {
-		if s.at != i {
-			s.at = i
-			st.shown(&s.a)
-			st.check(&s.a, how)
-		}
-		s.show(others...)
-	}
-	return !wrong
-}
-
-// refused shows a refusal at the field that it is about, or above the step.
-func (s *screen) refused(err error) {
-	s.saving = false
-	sentence := marketplace.Sentence(err)
+// layOut folds every step away, except for the first questions about a new room.
+func (s *screen) layOut() {
+	var fields []*xwidget.Field
+	card := xwidget.VBox(look.Space16)
+	s.folds = make([]*xwidget.Details, len(s.steps))
 	for i, st := range s.steps {
-		named, ok := st.(interface{ named(string) *xwidget.Field })
-		if !ok {
+		fields = append(fields, st.fields()...)
+		if s.room == nil && i <= stepHome {
+			card.Add(st.content())
 			continue
 		}
-		if f := named.named(fieldOf(err)); f != nil {
-			s.openStep(i)
-			f.SetError(sentence)
-			s.show()
+		if i > 0 {
+			card.Add(xwidget.NewRule())
+		}
+		s.folds[i] = xwidget.NewDetails(stepNames[i], st.content())
+		card.Add(s.folds[i])
+	}
+	s.summary = xwidget.NewErrorSummary(fields...)
+	main := xwidget.VBox(look.PageGap, s.summary, xwidget.NewCard(card))
+	s.body.Objects = []fyne.CanvasObject{xwidget.MainAside(440, 280, look.PageGap, main, s.aside())}
+}
+
+// stepsToOpen returns the step of the route, or else those that lack an answer. The first gets the focus.
+func (s *screen) stepsToOpen() []int {
+	if asked, ok := stepKeys[s.route.Get("step")]; ok {
+		return []int{asked}
+	}
+	d := s.room
+	if d == nil {
+		return []int{stepHost}
+	}
+	inHome := d.Facts.Supply == marketplace.SupplyHome
+	switch {
+	case d.Facts.Guards == marketplace.AllGuards && !d.ChecksOver(s.today()) && d.State != marketplace.RoomDraft:
+		return []int{stepHome}
+	case d.Reprice, d.Week == 0, d.Facts.Home.IsZero(), inHome && d.Facts.Household.Adults == 0:
+		return []int{stepHome, stepSafety}
+	}
+	return []int{stepSafety}
+}
+
+func (s *screen) openStep(i int) {
+	if s.folds[i] != nil {
+		s.folds[i].SetOpen(true)
+	}
+}
+
+// Shown focuses the first question to answer.
+func (s *screen) Shown() {
+	if !s.ready || s.desk.Window().Canvas() == nil {
+		return
+	}
+	fields := s.steps[s.stepsToOpen()[0]].fields()
+	if i := slices.IndexFunc(fields, func(f *xwidget.Field) bool { return !f.Hidden }); i >= 0 {
+		fields[i].Focus()
+	}
+}
+
+// arrange follows an answer that other questions depend on.
+func (s *screen) arrange() {
+	if !s.ready {
+		return
+	}
+	s.a = s.gather()
+	for _, st := range s.steps {
+		st.arrange(&s.a)
+	}
+	s.nameButtons()
+	s.page.Refresh()
+}
+
+// passes shows every problem at its field, and reports whether there is none.
+func (s *screen) passes(how validation) bool {
+	for _, st := range s.steps {
+		for _, f := range st.fields() {
+			f.SetError("")
+		}
+		st.check(&s.a, how)
+	}
+	return s.showProblems()
+}
+
+// showProblems opens each step that has an error, and lists the errors at the top.
+func (s *screen) showProblems(others ...string) bool {
+	for i, st := range s.steps {
+		for _, f := range st.fields() {
+			if f.Hidden {
+				f.SetError("")
+			} else if f.Error != "" {
+				s.openStep(i)
+			}
+		}
+	}
+	s.page.Refresh()
+	return s.summary.Update(others...)
+}
+
+// refused shows a refusal at the field that it is about, or else at the top.
+func (s *screen) refused(err error) {
+	s.saving = false
+	for _, st := range s.steps {
+		if f := st.named(fieldOf(err)); f != nil && !f.Hidden {
+			f.SetError(marketplace.Sentence(err))
+			s.showProblems()
 			return
 		}
 	}
-	s.show(sentence)
+	s.showProblems(marketplace.Sentence(err))
 }

@@ -43,7 +43,7 @@ func TestAHostIsNotAskedToListTheirRoomAgain(t *testing.T) {
 	host.Person.Roles, host.Person.Person = marketplace.RoleHost, marketplace.ID{9}
 	listed := marketplace.RoomRow{Room: marketplace.ID{21}, Title: "Loft", Owner: host.Person.Person}
 	host.Put(myrooms.New(host, &fake{unclaimed: []marketplace.RoomRow{listed}}, all))
-	uitest.Wants(t, host.Page(), "A recruitment lead has already listed your room.", "Claim this room")
+	uitest.Wants(t, host.Page(), "A recruitment lead has already listed your room.", "Check listing")
 	uitest.Lacks(t, host.Page(), "You have not listed a room yet")
 }
 

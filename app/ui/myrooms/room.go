@@ -111,7 +111,7 @@ func (s *roomPage) load() {
 // show lays the page out. It reuses the calendar and price cards, so that their input stays.
 func (s *roomPage) show() {
 	change := xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
-	s.header.SetTitle(s.d.Title, s.subtitle())
+	s.header.SetTitle(marketplace.RoomName(s.d.Title, s.d.HostName), s.subtitle())
 	s.header.SetActions(change)
 	s.calendar.show(&s.d)
 	s.price.show(&s.d)

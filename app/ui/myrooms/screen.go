@@ -305,7 +305,7 @@ func (s *list) verb(r marketplace.RoomRow) (string, func()) {
 			s.desk.Act(marketplace.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” will appear in searches for the next 6 months.", nil)
 		}
 	case s.isOwn(r) && (r.State == marketplace.RoomDraft || r.Pending && r.State == marketplace.RoomLive):
-		return "View checklist", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
+		return "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
 	case r.Pending:
 		return "Complete listing", to("safety")
 	case r.State == marketplace.RoomDraft:
@@ -336,7 +336,7 @@ func lacks(r marketplace.RoomRow) string {
 	case r.State == marketplace.RoomDraft:
 		return "This room will not appear in searches until you publish it."
 	case r.Pending:
-		return "This room was imported from a spreadsheet. Recruitment leads can see that its listing is incomplete."
+		return "Recruitment leads can request this room, but its listing is incomplete."
 	}
 	return ""
 }

@@ -79,11 +79,11 @@ func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
 func (s *list) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
 	return xwidget.NewTitledCard(r.Title, xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Your trust listed this room using the details that you gave. "+
-			"Claim it to finish the listing and answer requests yourself."),
-		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Claim this room", func() { s.askClaim(r) }))))
+			"Once you change it or answer a request, you manage it yourself."),
+		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Check listing", func() { s.askClaim(r) }))))
 }
 
-// askClaim makes the person the host of a room, after a question. The checklist asks it for a room in their name.
+// askClaim makes the person the host of a room, after a question. A room in their name needs none.
 func (s *list) askClaim(r marketplace.RoomRow) {
 	if !r.Owner.IsZero() {
 		s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))

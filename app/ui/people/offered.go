@@ -108,8 +108,3 @@ func offeredDates(blocks []marketplace.Block, today marketplace.Date) string {
 func (s *screen) pasteOffer() {
 	s.desk.Go(ui.To(ui.PageImport).Set("what", "people").Set("from", "clipboard"))
 }
-
-// importsPeople reports whether the user may import hosts and volunteers.
-func (s *screen) importsPeople() bool {
-	return s.coordinates() || s.manages() && s.desk.Me().Roles.Has(marketplace.RoleLead)
-}

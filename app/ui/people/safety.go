@@ -115,7 +115,7 @@ func (s *screen) safetyHead() (subtitle string, actions []fyne.CanvasObject) {
 	case s.coordinates():
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconSettings, "Approval rules", s.changePolicy))
 	}
-	if s.importsPeople() {
+	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconPaste, "Paste an offer", s.pasteOffer))
 	}
 	return s.approvals.subtitle(), actions

@@ -190,8 +190,7 @@ func (p *Panel) show() {
 		actions, parts = nil, []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "Saving the replies…")}
 	} else if p.plan != nil {
 		parts = p.preview()
-		roles := p.desk.Me().Roles
-		if offers := p.plan.Offers(); offers != "" && roles.Has(marketplace.RoleCoordinator|marketplace.RoleRegistrar) {
+		if offers := p.plan.Offers(); offers != "" {
 			actions = slices.Insert(actions, 0, fyne.CanvasObject(xwidget.NewButton(xwidget.Secondary, "Check offers", func() {
 				if p.saver.Visible() { // leaving the page would lose them
 					p.desk.Toast("Save the replies first, then select “Check offers”.", nil)

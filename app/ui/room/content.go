@@ -54,7 +54,7 @@ func (s *screen) showHeader() {
 	d := &s.d
 	s.ask.Hidden = !s.mayAsk() || s.closed() != ""
 	s.change.Hidden = !d.Mine
-	s.header.Title, s.header.Subtitle = d.Title, s.subtitle()
+	s.header.Title, s.header.Subtitle = marketplace.RoomName(d.Title, d.HostName), s.subtitle()
 	if s.sent == nil {
 		s.header.SetActions(s.change, s.ask)
 	} else {

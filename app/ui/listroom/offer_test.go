@@ -1,0 +1,142 @@
+package listroom_test
+
+import (
+	"context"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listroom"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+// live reads a member's rooms from a marketplace in memory.
+type live struct {
+	*fake
+	*markettest.Device
+	w      *markettest.World
+	listed []m.RoomRow
+}
+
+func (l *live) Contact(_ context.Context, person m.ID) (m.ContactDetails, error) {
+	return m.ContactOf(l.View(), person)
+}
+
+func (l *live) Rooms(context.Context, m.RoomFilter) ([]m.RoomRow, error) { return l.listed, nil }
+
+func (l *live) RoomDetail(_ context.Context, id m.ID) (m.RoomDetail, error) {
+	r, err := l.View().Room(id)
+	if err != nil {
+		return m.RoomDetail{}, err
+	}
+	d := m.RoomDetail{Room: *r, StateNow: r.State, Mine: r.Facts.Host == l.Person, HostOrgName: "Royal Surrey"}
+	if d.Safety, err = r.Opened(l.View().Opened); err != nil {
+		return d, err
+	}
+	words, err := r.Words(l.View().Text)
+	d.Title = words[m.FieldTitle]
+	return d, err
+}
+
+func liveHost(t *testing.T) (*uitest.Desk, *live) {
+	d, w := host(t), markettest.NewWorld(t)
+	h := w.Join("Siân Rees", "RA2", m.RoleHost)
+	d.Time, d.Do, d.Person.Person = w.Now(), h.Try, h.Person
+	return d, &live{fake: market(), Device: h, w: w}
+}
+
+func check(t *testing.T, d *uitest.Desk, label string) {
+	t.Helper()
+	field(t, d, label).Control.(*xwidget.CheckBox).SetChecked(true)
+}
+
+func sendOffer(t *testing.T, d *uitest.Desk) m.ID {
+	t.Helper()
+	fillOffer(t, d)
+	fill(t, d, "Phone", "07700 900101")
+	uitest.Press(t, d, "Send offer to my trust")
+	expect.Len(t, d.Noted, 1, uitest.Said(d.Page()))
+	return d.Noted[0].ID
+}
+
+func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
+	d, data := liveHost(t)
+	data.Do(m.SetContact{Email: new("sian@example.org")})
+	s := listroom.New(d, data, ui.To(ui.PageListRoom))
+	d.Put(s)
+	fields := 0
+	uitest.Find(d.Page(), func(*xwidget.Field) bool { fields++; return false })
+	expect.Equal(t, fields, 7)
+	expect.Equal(t, field(t, d, "Email").Control.(*xwidget.TextField).Text(), "sian@example.org")
+	expect.Equal(t, s.(ui.Leaver).Leave(), "")
+	fill(t, d, "Postcode", "GU2")
+	uitest.Wants(t, d.Page(), "you can charge up to £117.71 a week", "This is an estimate", m.ListingShown, m.ListingStored)
+	fill(t, d, "Weekly rent", "120")
+	uitest.Press(t, d, "Send offer to my trust")
+	uitest.Wants(t, d.Page(), "Enter the full postcode", "Enter £117.71 or less")
+
+	room := sendOffer(t, d)
+	uitest.Wants(t, d.Page(), "You sent this offer to Royal Surrey", "A recruitment lead will contact you")
+	uitest.Picture(t, d, "listroom-finish")
+	uitest.Press(t, d, "Publish listing")
+	uitest.Wants(t, d.Page(), "Select the type of home.", "Enter the date of the last gas check.", "Confirm the permission")
+	fillSafety(t, d)
+	fill(t, d, "Who at work", "Ruth Vale")
+	uitest.Press(t, d, "Publish listing")
+	expect.Equal(t, data.w.Room(room).State, m.RoomLive)
+	expect.Equal(t, data.w.Room(room).Facts.Household.Children, 1)
+	saved, err := data.Contact(t.Context(), data.Person)
+	expect.NoError(t, err)
+	expect.Equal(t, saved.Phone, "07700 900101")
+}
+
+func TestAMissingGasCheckWaitsWithoutLosingTheOtherAnswers(t *testing.T) {
+	d, data := liveHost(t)
+	data.w.Founder.Do(requireApproval())
+	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	room := sendOffer(t, d)
+	uitest.Lacks(t, d.Page(), "Who at work", "Last electrical")
+	fillSafety(t, d)
+	fill(t, d, "Type of home", "annexe")
+	fill(t, d, "Shared space", "not_shared")
+	fill(t, d, "Last electrical", "1 November 2026")
+	fill(t, d, "Last gas check", "1 November 2024")
+	uitest.Press(t, d, "Save for later")
+	uitest.Wants(t, d.Page(), "was more than a year ago", "may be an assured tenant")
+	fill(t, d, "Last gas check", "")
+	uitest.Press(t, d, "Save for later")
+	expect.Contains(t, d.Toasts[len(d.Toasts)-1], "still needs safety check dates")
+
+	d.Put(listroom.New(d, data, ui.ToID(ui.PageListRoom, room)))
+	fill(t, d, "Last gas check", "2 November 2026")
+	uitest.Press(t, d, "Publish listing")
+	expect.Equal(t, data.w.Room(room).State, m.RoomLive)
+}
+
+func TestAHostFinishesAnImportedRoomWithoutClaimingIt(t *testing.T) {
+	d, data := liveHost(t)
+	made := data.w.Join("Tom Price", "RA2", m.RoleLead).Do(m.ImportRoom{
+		Facts: m.RoomFacts{Supply: m.SupplyHome, Outcode: "GU2", Area: "Guildford", Import: [16]byte{1}},
+		Week:  100_00, Owner: data.Person, Address: "4 Invented Lane",
+	})
+	room := made.Began[2] // after the home and its owner
+	data.listed = []m.RoomRow{{Room: room, Owner: data.Person, State: m.RoomLive}}
+	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	uitest.Lacks(t, d.Page(), "Who at work", "House number")
+	fillSafety(t, d)
+	uitest.Press(t, d, "Save changes")
+	r := data.w.Room(room)
+	expect.Equal(t, r.Facts.Pending, false)
+	expect.Equal(t, r.Facts.Home, made.Began[0])
+	expect.Equal(t, r.Facts.Host, data.Person)
+}
+
+func requireApproval() m.Command {
+	policy := safety.UsualPolicy()
+	policy.Required = true
+	return policy
+}

@@ -1,0 +1,124 @@
+package intake
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/signup"
+	"settle.example/settle/marketplace/written"
+)
+
+// roomCheckColumns are what a room needs before its first guest. They are found only by these exact headings, because a
+// wrong guess would make a room look safe.
+var roomCheckColumns = []Column{
+	{Field: "premises", Label: "Type of home"},
+	{Field: "shared_space", Label: "Shared space"},
+	{Field: "furnished", Label: "Room is furnished"},
+	{Field: "consents", Label: "Permission to let"},
+	{Field: "smoke_tested", Label: "Last smoke alarm test"},
+	{Field: "gas_checked", Label: "Last gas check"},
+	{Field: "co_tested", Label: "Last carbon monoxide alarm test"},
+	{Field: "wiring_checked", Label: "Last electrical check"},
+}
+
+var premisesAnswers = map[string]marketplace.Premises{
+	"main home": marketplace.MainHome, "separate flat": marketplace.ConvertedFlat,
+	"annexe": marketplace.Annexe, "second home": marketplace.SecondHome,
+}
+
+// roomChecks reads those columns. An answer that cannot be used leaves the room incomplete, but does not reject it.
+func (r *reader) roomChecks(c *marketplace.ImportRoom) {
+	if answer := r.text("premises"); answer != "" && c.Facts.Supply == marketplace.SupplyHome {
+		if c.Declared.Premises = premisesAnswers[written.Fold(answer)]; c.Declared.Premises == marketplace.PremisesUnknown {
+			r.warn("Settle has not recorded the type of home (“%s”). Use Main home, Separate flat, Annexe or Second home.",
+				short(answer))
+		}
+	}
+	if yes, said := r.plainAnswer("shared_space"); yes {
+		c.Facts.Shared = marketplace.SharedYes
+	} else if said {
+		c.Facts.Shared = marketplace.SharedNo
+	}
+	if yes, _ := r.plainAnswer("furnished"); yes {
+		c.Facts.Guards |= marketplace.Furnished
+	}
+	var asked bool
+	if c.Declared.Consents, asked = r.plainAnswer("consents"); asked && !c.Declared.Consents {
+		r.warn("This host does not have permission to let the room yet. Ask them before you request it.")
+	}
+	s := &c.Checks
+	s.SmokeAlarm, _ = r.checkDate("smoke_tested", "")
+	s.Gas, s.NoGas = r.checkDate("gas_checked", "no gas")
+	s.COAlarm, s.NoBurner = r.checkDate("co_tested", "not needed")
+	s.Electrical, _ = r.checkDate("wiring_checked", "not needed")
+	s.Burner = !s.NoBurner && *s != (marketplace.RoomSafety{}) // a home without gas may have a stove
+	today := marketplace.DateOf(r.read.today)
+	for _, check := range []struct {
+		date   *marketplace.Date
+		report bool
+	}{{&s.Gas, false}, {&s.Electrical, c.Facts.NeedsElectricalReport(c.Declared.Premises)}} {
+		if err := s.CheckAge(check.report, today); err != nil {
+			r.warn("%s", marketplace.Sentence(err))
+			*check.date = 0
+		}
+	}
+}
+
+// plainAnswer reads a yes or no. Unlike flag, it never copies a host's own words into the public description.
+func (r *reader) plainAnswer(field string) (yes, said bool) {
+	answer := r.text(field)
+	if answer == "" {
+		return false, false
+	}
+	if yes, said = written.YesNo(plainNumber(answer)); !said {
+		r.warn("Settle has not recorded “%s” under “%s”. Enter Yes or No.", short(answer), r.heading(field))
+	}
+	return yes, said
+}
+
+// checkDate reads when a check was made. Only the words in exemption excuse it, because "No" may mean "never checked".
+func (r *reader) checkDate(field, exemption string) (on marketplace.Date, exempt bool) {
+	answer := r.text(field)
+	if answer == "" || exemption != "" && written.Fold(answer) == exemption {
+		return 0, answer != ""
+	}
+	trial := *r // so that a bad date does not reject the row
+	m, ok := trial.moment(field, r.read.today)
+	if !ok || m.yearless || m.date() > marketplace.DateOf(r.read.today) {
+		r.warn("Settle has not recorded “%s” under “%s”. Ask the host for the date of the check, with its year.",
+			short(answer), r.heading(field))
+		return 0, false
+	}
+	return m.date(), false
+}
+
+// noteUnusedChecks points out dates for a listed room that lacks some. A list must not replace what a lead has recorded.
+func (l *hostList) noteUnusedChecks(c *marketplace.ImportRoom, stored marketplace.RoomRow, row listedRoom) {
+	if stored.Lacks.SafetyDates && !c.Checks.SmokeAlarm.IsZero() {
+		l.remarks = append(l.remarks, Remark{row.line, fmt.Sprintf("%s’s room is already listed, and still needs safety check "+
+			"dates. An import does not change them. Enter any new dates in the listing.", cmp.Or(row.name, "This host"))})
+	}
+}
+
+// dropVolunteersLimit leaves "Maximum people" to the volunteers, in a list that also asks about help.
+func (m Mapping) dropVolunteersLimit(t *Table, samples []*sample, points []float64) {
+	i, ok := m["max_guests"]
+	if !ok || isAboutBeds(t.Header[i]) {
+		return
+	}
+	offers, _ := listsOf(OfferColumns)[0].match(t, samples)
+	if help, ok := offers["kind"]; !ok || samples[help].share(isOffer) == 0 && !signup.IsHelpQuestion(t.Header[help]) {
+		return
+	}
+	delete(m, "max_guests")
+	points[i] = 0
+	if j := slices.IndexFunc(t.Header, func(h string) bool { return written.Fold(h) == "sleeps" }); j >= 0 && !m.uses(j) {
+		m["max_guests"], points[j] = j, sure
+	}
+}
+
+var bedWords = wordSet("sleep sleeps guest guests room occupancy occupants accommodates")
+
+func isAboutBeds(heading string) bool { return hasWord(foldedWords(heading), bedWords) }

@@ -1,0 +1,35 @@
+package intake_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+)
+
+func TestAFormCanCompleteARoom(t *testing.T) {
+	const form = "Host,Email,Address,Postcode,Weekly rent,Type of home,Shared space,Room is furnished,Permission to let," +
+		"Last smoke alarm test,Last gas check (or No gas),Last carbon monoxide alarm test\n" +
+		"Nora Field,nora@example.org,4 Invented Road,GU2 7XX,90,Main home,Yes,Yes,Yes,"
+	for dates, complete := range map[string]bool{
+		"2020-01-01,No gas,Not needed":     true,
+		"2020-01-01,No gas,1 May 2020":     true,
+		"2020-01-01,No gas,":               false,
+		"2020-01-01,No,Not needed":         false,
+		"2020-01-01,2020-01-01,Not needed": false,
+		"2099-01-01,No gas,Not needed":     false,
+		"1 May,No gas,Not needed":          false,
+	} {
+		w := newTrust(t)
+		w.bring("form", "a", form+dates)
+		expect.Equal(t, w.rooms()[0].Pending, !complete, dates)
+	}
+}
+
+func TestAVolunteersLimitIsNotHowManyARoomSleeps(t *testing.T) {
+	for heading, want := range map[string]int{"Colour": 0, "Sleeps": 2} {
+		w := newTrust(t)
+		w.bring("form", "a", "Your full name,Work email,How can you help?,Maximum people,Postcode,Weekly rent,"+heading+
+			"\nNora Field,nora@example.org,A spare room;Buddy,3,GU2 7XX,90,2")
+		expect.Equal(t, must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w).Facts.Guests, want)
+	}
+}

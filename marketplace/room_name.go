@@ -1,0 +1,18 @@
+package marketplace
+
+import (
+	"regexp"
+	"strings"
+)
+
+// RoomName tells rooms with a generated title apart by their host: "Nora Field’s room, GU2". It is for showing, never
+// for storing, so that a name can be corrected or erased in one place. A title that someone wrote is unchanged.
+func RoomName(title, host string) string {
+	if host == "" || !generatedTitle.MatchString(title) {
+		return title
+	}
+	return host + "’s " + strings.ToLower(title[:1]) + title[1:]
+}
+
+// generatedTitle matches the titles that imports and offers have stored for rooms in homes.
+var generatedTitle = regexp.MustCompile(`^(Room( \S+)?( with its own bathroom)?, [A-Z]+\d\w?$|Spare room in \p{Lu})`)

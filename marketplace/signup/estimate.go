@@ -37,7 +37,7 @@ func EstimateFor(ref *assets.Reference, postcode string, today marketplace.Date)
 	}
 	area, doubt, err := region.AreaFor(ref, outcode, "")
 	first := rents.FirstCap(ref, today)
-	policy := marketplace.Cap{Percent: first.Percent, From: first.From, Areas: map[string]marketplace.CapArea{}}
+	policy := marketplace.Cap{Percent: first.Percent, From: first.From, Services: first.Services, Areas: map[string]marketplace.CapArea{}}
 	for _, a := range first.Areas {
 		policy.Areas[a.Area] = a
 	}

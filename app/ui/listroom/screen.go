@@ -81,7 +81,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.scroll = xwidget.NewScroll(xwidget.Inset(0, m, look.Space8, m, form))
 	buttons := xwidget.Flow(look.Space16, s.main, s.other)
 	foot := xwidget.Inset(look.Space8, m, look.Space16, m, xwidget.CentreColumn(look.PageWidest, buttons))
-	s.page = xwidget.NewPageAround(s.header, xwidget.Frame(xwidget.Edges{Bottom: foot}, s.scroll))
+	s.page = xwidget.Frame(xwidget.Edges{Bottom: foot}, xwidget.NewPageAround(s.header, s.scroll))
 	s.load()
 	return s.page
 }

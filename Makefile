@@ -18,7 +18,7 @@ help:
 		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md' \
 		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
-		'make shots      save light and dark screenshots of every screen in docs/screens' \
+		'make shots      save light and dark screenshots of every screen in shots (docs/screens if a page shows it)' \
 		'make trial TRIAL=FOLDER   import rooms.csv, rooms_unavailable.csv and arrivals.csv from FOLDER' \
 		'make cohort TRIAL=FOLDER  follow those arrivals through to their first month on 4 computers (one uses the first data format)' \
 		'make match TRIAL=FOLDER   find buddies and drivers for those arrivals on 3 computers that are not connected' \

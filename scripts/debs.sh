@@ -28,7 +28,7 @@ mv "$desktop/share/man/man1/settlectl.1" "$node/share/man/man1"
 cp "$desktop/share/doc/settle/LICENCES.txt" "$node/share/doc/settle-node"
 install -m 644 packaging/debian/settle-node.default "$node/share/settle-node/default"
 install -m 644 docs/*.md "$node/share/doc/settle-node"
-install -D -m 644 -t "$node/share/doc/settle-node/it" docs/it/*.md
+install -D -m 644 -t "$node/share/doc/settle-node/manual" docs/manual/*.md
 
 mkdir "$work/debian" && touch "$work/debian/control" # dpkg-shlibdeps insists on it
 for package in settle settle-node; do

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# Pictures every screen of the real desktop into docs/screens, light and dark.
+# Pictures every screen of the real desktop, light and dark. Pictures that a page
+# shows go to docs/screens, and the rest to shots, which Git ignores.
 #
 #   scripts/shots.sh [NAME…]     all screens of scripts/screens.txt, or these
 #
@@ -16,7 +17,7 @@ export SETTLE_KEYRING=off # a person's own keyring is none of its business
 
 size=${SIZE:-1280x800}
 export FYNE_SCALE=${SCALE:-1}
-out=${OUT:-docs/screens}
+out=${OUT:-shots}
 only=" $* "
 
 found_demo
@@ -28,6 +29,9 @@ start_screen "$(awk -v size="$size" -v scale="$FYNE_SCALE" 'BEGIN { split(size, 
 picture() {
   local theme=$1 name=$2 file=$out/$2-$1.png sum twin
   [[ $only == "  " || $only == *" $name "* ]] || return 0
+  if [ -z "${OUT:-}" ] && grep -rqF --include='*.md' "screens/$name-$theme.png" README.md docs; then
+    file=docs/screens/$name-$theme.png
+  fi
   open_screen "$PWD/bin/settle" "$3" "$4" "$5" --theme "$theme" --size "$size"
   shot "$file"
   close_app

@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-// accident is a kind of mishap in a history, with the work around it and what docs/it/recovery.md says to do.
+// accident is a kind of mishap in a history, with the work around it and what docs/manual/recovery.md says to do.
 type accident struct {
 	name string
 	play func(*story, *computer)

@@ -1,0 +1,88 @@
+package main_test
+
+import (
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+)
+
+var (
+	markdownLink    = regexp.MustCompile(`\]\(([^):\s]+)\)`) // web addresses have a colon
+	markdownHeading = regexp.MustCompile(`(?m)^#+ (.*)`)
+	notInAnchor     = regexp.MustCompile(`[^\w -]`)
+)
+
+// markdownPages returns the text of every page in the repository, by path.
+func markdownPages(t *testing.T) map[string]string {
+	t.Helper()
+	pages, root := map[string]string{}, os.DirFS(".")
+	expect.NoError(t, fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || name == "." {
+			return err
+		}
+		if entry.IsDir() && (name[0] == '.' || name == "bin" || name == "dist") {
+			return fs.SkipDir
+		}
+		if path.Ext(name) != ".md" {
+			return nil
+		}
+		text, err := fs.ReadFile(root, name)
+		pages[name] = string(text)
+		return err
+	}))
+	return pages
+}
+
+func hasAnchor(page, anchor string) bool {
+	return slices.ContainsFunc(markdownHeading.FindAllStringSubmatch(page, -1), func(heading []string) bool {
+		return strings.ReplaceAll(notInAnchor.ReplaceAllString(strings.ToLower(heading[1]), ""), " ", "-") == anchor
+	})
+}
+
+func TestLinksWorkAndPicturesAreShown(t *testing.T) {
+	pages, linked := markdownPages(t), map[string]bool{}
+	for name, text := range pages {
+		for _, link := range markdownLink.FindAllStringSubmatch(text, -1) {
+			file, anchor, _ := strings.Cut(link[1], "#")
+			target := name
+			if file != "" {
+				target = path.Join(path.Dir(name), file)
+			}
+			linked[target] = true
+			if _, err := os.Stat(target); err != nil || anchor != "" && !hasAnchor(pages[target], anchor) {
+				t.Errorf("%s links to %s, which does not exist", name, link[1])
+			}
+		}
+	}
+	pictures, err := os.ReadDir("docs/screens")
+	expect.NoError(t, err)
+	for _, picture := range pictures {
+		if name := "docs/screens/" + picture.Name(); !linked[name] {
+			t.Errorf("no page shows %s, so delete it", name)
+		}
+	}
+}
+
+func TestTheDocsStayShort(t *testing.T) {
+	const mostInPage, mostInAll = 2500, 40000
+	total := 0
+	for name, text := range markdownPages(t) {
+		if !strings.HasPrefix(name, "docs/") {
+			continue
+		}
+		words := len(strings.Fields(text))
+		total += words
+		if words > mostInPage {
+			t.Errorf("%s has %d words, and may have %d", name, words, mostInPage)
+		}
+	}
+	if total > mostInAll {
+		t.Errorf("the docs have %d words, and may have %d", total, mostInAll)
+	}
+}

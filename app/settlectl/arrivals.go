@@ -137,7 +137,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 type arrivalCmd struct {
 	Arrival string  `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	SameAs  string  `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that has no bed arranged."`
-	Wish    *string `placeholder:"TEXT" help:"Record what they would like in a volunteer, such as 'a woman, please'. You then choose their volunteers yourself. To remove the wish, use --wish ''."`
+	Wish    *string `placeholder:"TEXT" help:"Record what they would like in a volunteer, such as 'a woman, please'. You then choose their volunteers yourself. To remove the wish, use --wish \"\"."`
 }
 
 // arrivalDetailOut is an arrival's page.

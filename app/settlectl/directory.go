@@ -15,7 +15,7 @@ import (
 type directoryCmd struct {
 	Search  directorySearchCmd  `cmd:"" default:"withargs" help:"List or search the directory. This is the default."`
 	Add     directoryAddCmd     `cmd:"" help:"Add an entry. All members can see it, and it will appear in arrival packs."`
-	Edit    directoryEditCmd    `cmd:"" help:"Change an entry. To remove a detail, leave its option empty, such as --phone ''."`
+	Edit    directoryEditCmd    `cmd:"" help:"Change an entry. To remove a detail, leave its option empty, such as --phone \"\"."`
 	Remove  directoryRemoveCmd  `cmd:"" help:"Remove an entry."`
 	Restore directoryRestoreCmd `cmd:"" help:"Restore a removed entry."`
 	Export  directoryExportCmd  `cmd:"" help:"Save your organisation's own entries as a spreadsheet that you can edit and import."`

@@ -306,7 +306,7 @@ func (c *nextHomeCmd) Run(e *env) error {
 // teamCmd shows and names who answers for an arrival.
 type teamCmd struct {
 	arrivalArg
-	Lead            *string `placeholder:"PERSON" help:"The name or ID of the recruitment lead. To remove the person in this or any other role, leave the option empty, such as --lead ''."`
+	Lead            *string `placeholder:"PERSON" help:"The name or ID of the recruitment lead. To remove the person in this or any other role, leave the option empty, such as --lead \"\"."`
 	Pastoral        *string `placeholder:"PERSON" help:"The name or ID of the person giving pastoral support."`
 	Manager         *string `placeholder:"TEXT" help:"The manager's name and contact details."`
 	Supervisor      *string `placeholder:"TEXT" help:"The supervisor's name and contact details."`

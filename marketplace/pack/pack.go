@@ -210,7 +210,8 @@ func (p *Pack) pdfDocument() report.Report {
 	return doc
 }
 
-func (p *Pack) greetedAs() string { return cmp.Or(p.Arrival.Given, p.Arrival.Family) }
+// greetedAs returns the whole name. An import may have guessed which part is the given name, and does not record that.
+func (p *Pack) greetedAs() string { return join(" ", p.Arrival.Given, p.Arrival.Family) }
 
 // unprintableName returns the name in the greeting if a PDF cannot show it.
 func (p *Pack) unprintableName() string {

@@ -92,7 +92,7 @@ func PDFWarning(r Report) string {
 	const most = 12
 	switch word, symbols := lacking(r); {
 	case word != "":
-		return fmt.Sprintf("The PDF cannot show “%.24s”. You will see question marks instead. "+
+		return fmt.Sprintf("The PDF cannot show “%.24s”. You will see a line to write on instead. "+
 			"To keep this text, save the document as a web page.", word)
 	case symbols != nil:
 		return "The PDF cannot show " + strings.Join(symbols[:min(len(symbols), most)], " ") + ". You will see empty boxes or " +

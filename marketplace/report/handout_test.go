@@ -78,3 +78,8 @@ func TestAReportKeepsTheAccentsOfAName(t *testing.T) {
 	}
 	expect.Equal(t, pdfOf("Fọláṣadé") == pdfOf("F?lá?adé"), false)
 }
+
+func TestAHandoutLeavesALineForANameThatItCannotShow(t *testing.T) {
+	_, drawn := pages(t, handout("", "Lodger: ലീല"))
+	expect.Contains(t, string(drawn[0]), string(drawnText("______")))
+}

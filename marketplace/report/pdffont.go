@@ -76,22 +76,28 @@ func (f *fonts) has(buf *sfnt.Buffer, c rune) bool {
 	return true
 }
 
-// fit returns the report with each letter that the fonts lack as a question
-// mark, and a note that says so. The report must be ready, so that nothing else of it is changed.
+// fit returns the report with each letter that the fonts lack as a question mark, and a note that says so. A handout
+// gets a line to write on instead. The report must be ready, so that nothing else of it is changed.
 func (f *fonts) fit(r Report) Report {
 	buf, replaced := &sfnt.Buffer{}, false
 	text := func(s string) string {
 		// The sign for the number of pages is not for texts to use.
 		s = strings.ReplaceAll(s, allPages, "(nb)")
-		return strings.Map(func(c rune) rune {
-			if f.has(buf, c) {
-				return c
+		var out strings.Builder
+		for _, c := range s {
+			switch {
+			case f.has(buf, c):
+				out.WriteRune(c)
+			case r.Handout > 0:
+				out.WriteString("__")
+			default:
+				replaced = true
+				out.WriteByte('?')
 			}
-			replaced = true
-			return '?'
-		}, s)
+		}
+		return out.String()
 	}
-	if r = r.withTexts(text); replaced && r.Handout == 0 { // whoever saves a handout is warned instead
+	if r = r.withTexts(text); replaced {
 		r.Notes = append(slices.Clip(r.Notes), "Question marks replace letters that a PDF cannot show. "+
 			"To see them, save this report as a spreadsheet or web page.")
 	}

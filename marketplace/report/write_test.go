@@ -11,6 +11,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -295,4 +296,12 @@ func FuzzWriters(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestATableWithoutACaptionIsNamedByItsHeading(t *testing.T) {
+	r := single("Beds")
+	r.Sections[0].Heading = "Risks"
+	var page strings.Builder
+	expect.NoError(t, report.WriteHTML(&page, r))
+	expect.Contains(t, page.String(), `role="region" aria-label="Risks"`)
 }

@@ -116,14 +116,20 @@ func (u *randomUser) findDialog(path dialogPath) func() bool {
 	if slices.Contains(path.steps, "{row}") {
 		rows = 40
 	}
-	for _, route := range u.everyRoute(path.route) {
+	routes := u.everyRoute(path.route)
+	for _, route := range u.fruitful { // a record that has one dialog often has the next
+		if i := slices.Index(routes, route); i > 0 {
+			routes = slices.Insert(slices.Delete(routes, i, i+1), 0, route)
+		}
+	}
+	for _, route := range routes {
 		for row := range rows {
 			open := func() bool {
-				u.goTo(ui.To(ui.PageCompare)) // a cheap page, so that the next one is built again
 				u.goTo(route)
 				return u.follow(path.steps, row) && u.shows(path.dialog)
 			}
 			if open() {
+				u.fruitful = append(u.fruitful, route)
 				return open
 			}
 		}
@@ -138,7 +144,10 @@ func (u *randomUser) everyRoute(pattern string) (routes []ui.Route) {
 	if name == "" {
 		return []ui.Route{must(ui.ParseRoute(pattern))}
 	}
-	byState := u.records(u.store)[name]
+	if u.known == nil {
+		u.known = u.records(u.store)
+	}
+	byState := u.known[name]
 	for i := range 20 {
 		for _, state := range slices.Sorted(maps.Keys(byState)) {
 			if ids := byState[state]; i < len(ids) {

@@ -120,6 +120,7 @@ var prompts = map[string]func(*randomUser){
 			}
 		}
 	},
+	"hotel":     func(u *randomUser) { u.suggest(m.Arrange{Arrival: u.subject, Gap: m.GapBed, Nights: u.stay()}) },
 	"departure": func(u *randomUser) { u.suggest(m.MarkLeft{Booking: u.subject}) },
 	"new-dates": func(u *randomUser) {
 		u.suggest(m.ProposeChange{Booking: u.subject, Dates: m.Range{From: u.stay().From + 1, To: u.stay().To}})

@@ -54,6 +54,9 @@ type randomUser struct {
 	barriers      []string        // to using the keyboard
 	round         int
 	changes       int
+
+	known    map[string]map[string][]marketplace.ID // the records when a dialog was first sought
+	fruitful []ui.Route                             // those that have led to a dialog
 }
 
 // prepare keeps the window off the network and the password store, and gives it a home folder.

@@ -90,7 +90,7 @@ press ctrl+f
 still
 type_text Number007
 still
-click 400 200
+click 400 216
 still
 press Return # each page opens with the focus on its main action, or its first result
 still
@@ -114,7 +114,7 @@ close_app
 now=2027-02-08T15:00:00Z
 at "$now"
 go_to 'Bookings'
-click 750 235
+click 750 251
 still
 press_green 'say that they arrived'
 press Return
@@ -124,7 +124,7 @@ close_app
 now=2027-03-08T11:00:00Z
 at "$now"
 go_to 'Bookings'
-click 900 235
+click 900 251
 still
 press_green 'say that they left'
 press Return

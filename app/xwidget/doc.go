@@ -11,7 +11,7 @@
 //   - A date is a [time.Time] at midnight UTC. A range of nights is half-open:
 //     it has the night of From and not that of To. Money is integer pence.
 //   - All that can be clicked can be reached with Tab and worked with Space,
-//     Enter, the arrow keys and Escape. Focus is yellow with a dark bar.
+//     Enter, the arrow keys and Escape. Focus is yellow with a dark bar, once a key has been pressed.
 //   - Colours are looked up whenever a widget is refreshed, so that a change
 //     of theme shows at once.
 //

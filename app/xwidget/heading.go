@@ -1,6 +1,8 @@
 package xwidget
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/canvas"
 
@@ -46,7 +48,7 @@ func (h *heading) AcceptsTab() bool {
 	return keyboard.canvas != nil && lastStops[frontOf(keyboard.canvas)].control != nil
 }
 
-// TypedKey ignores Enter, which was meant for the control that has gone.
+// TypedKey ignores an Enter that was meant for a control that has gone.
 func (h *heading) TypedKey(ev *fyne.KeyEvent) {
 	defer fault.Recover()
 	switch {
@@ -59,13 +61,13 @@ func (h *heading) TypedKey(ev *fyne.KeyEvent) {
 		if len(stops) > 0 {
 			keyboard.canvas.Focus(stops[max(0, min(next, len(stops)-1))].control)
 		}
-	case !isEnter(ev):
+	case !isEnter(ev) || !h.AcceptsTab():
 		forwardKey(h, ev)
 	}
 }
 
 // AccessibilityLabel returns the title.
-func (h *heading) AccessibilityLabel() string { return h.text.Content }
+func (h *heading) AccessibilityLabel() string { return cmp.Or(h.text.Content, "Top of the page") }
 
 // AccessibilityRole says that this is text.
 func (h *heading) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleText }

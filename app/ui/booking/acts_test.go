@@ -238,7 +238,7 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 		}
 		labels = append(labels, label)
 	})
-	want := []string{"Confirm booking (green)", "Propose a change", "Cancel booking"}
+	want := []string{"Back", "Confirm booking (green)", "Propose a change", "Cancel booking"}
 	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
 		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}

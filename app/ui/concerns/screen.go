@@ -145,7 +145,7 @@ func (s *screen) load() {
 
 func (s *screen) showView(v *view, header fyne.CanvasObject, parts ...fyne.CanvasObject) {
 	if canvas := s.desk.Window().Canvas(); s.onScreen() {
-		canvas.Unfocus() // a removed field would still take Ctrl+C
+		xwidget.ResetFocus(canvas) // a removed field would still take Ctrl+C
 		if s.view.private {
 			xwidget.CloseOverlays(canvas)
 		}

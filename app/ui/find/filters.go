@@ -63,6 +63,7 @@ func newFilters(s *screen) *filters {
 	f.sleeps = newSleepsFilter(s)
 	f.rent = xwidget.NewMoneyField("a week")
 	f.rent.Prefix, f.rent.Placeholder = "Up to £", "any"
+	xwidget.Named("Highest weekly rent", f.rent)
 	f.rent.OnChanged = f.rentTyped
 	f.bathroom = xwidget.NewChip(look.IconBath, "Own bathroom", func(on bool) {
 		c := s.c

@@ -19,7 +19,7 @@ func TestEveryRowCanBePreviewedAndTheTimeIsNotCalledADate(t *testing.T) {
 	s.(ui.Paster).Pasted(list)
 	for heading, want := range map[string]string{"Day of arrival": "Landing date", "ETA": "Landing time"} {
 		field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == heading })
-		expect.Equal(t, field.Control.(*xwidget.Select).AccessibilityLabel(), want)
+		expect.Equal(t, field.Control.(*xwidget.Select).AccessibilityLabel(), heading+": "+want)
 	}
 	uitest.Lacks(t, desk.Page(), "Ada Numberg")
 	uitest.Press(t, desk, "Preview all 7 people")

@@ -57,7 +57,7 @@ func (s *cohort) filters() fyne.CanvasObject {
 	}
 	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || org != "" {
 		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)
-		row = append(row, xwidget.Sized(280, selectOf(trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
+		row = append(row, xwidget.Sized(280, selectOf("Trust", trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
 			s.choice.Org = o.Value
 			s.propose()
 		})))

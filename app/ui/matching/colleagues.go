@@ -145,7 +145,7 @@ func (s *colleagues) edit(c match.Colleague) {
 func (s *colleagues) jobFields(record *marketplace.RecordColleague) (fields []fyne.CanvasObject) {
 	ref := s.desk.Reference()
 	add := func(label string, options []xwidget.Option, value *string, name string) {
-		fields = append(fields, xwidget.NewField(label, "", selectOf(options, *value, name, func(o xwidget.Option) { *value = o.Value })))
+		fields = append(fields, xwidget.NewField(label, "", selectOf(label, options, *value, name, func(o xwidget.Option) { *value = o.Value })))
 	}
 	groups, sites := []xwidget.Option{{Label: "Not known"}}, []xwidget.Option{{Label: "Not known"}}
 	for _, g := range ref.StaffGroupsByLabel() {

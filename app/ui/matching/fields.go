@@ -101,13 +101,13 @@ func sized(width float32, label string, input xwidget.Input) fyne.CanvasObject {
 }
 
 // selectOf keeps a value that is not among the options, under the label given.
-func selectOf(options []xwidget.Option, value, label string, changed func(xwidget.Option)) *xwidget.Select {
+func selectOf(question string, options []xwidget.Option, value, label string, changed func(xwidget.Option)) *xwidget.Select {
 	if !slices.ContainsFunc(options, func(o xwidget.Option) bool { return o.Value == value }) {
 		options = append(options, xwidget.Option{Value: value, Label: cmp.Or(label, value)})
 	}
 	input := xwidget.NewSelect(options[0].Label, options, changed)
 	input.SetValue(value)
-	return input
+	return xwidget.Named(question, input)
 }
 
 func trustOptions(ref *assets.Reference) (all []xwidget.Option) {

@@ -232,7 +232,10 @@ func (f *request) send() bool {
 		return false
 	}
 	f.sending = true
-	names := f.people[0].AccessibilityLabel()
+	names := "your guest"
+	if first := f.people[0]; first.Value() != "" {
+		names = first.Options[first.Selected].Label
+	}
 	f.s.desk.Try(c, "You have requested “"+f.s.d.Title+"” for "+names+".", func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()

@@ -26,6 +26,9 @@ func (r *reader) findJourneyTasks() {
 		if j.Begun {
 			steps = j.DueFor(r.me.Person, standsIn)
 		}
+		if j.Short && r.findStayEnding(j.Journey, steps) {
+			steps = nil
+		}
 		turn := j.TurnOf("pastoral")
 		if (turn == r.me.Person || turn.IsZero() && standsIn) && r.findSilence(j.Journey, steps) && j.Short {
 			continue // one call covers both
@@ -45,6 +48,30 @@ func (r *reader) findJourneyTasks() {
 	r.tasks = append(r.tasks, due...)
 }
 
+// findStayEnding reports whether a stay ends within a week with no next home. That cannot wait among the other steps.
+func (r *reader) findStayEnding(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
+	home := j.Step("next_home")
+	if j.StayEnds < r.today-settledDays || j.StayEnds >= r.today+escalationDays || !slices.Contains(due, home) {
+		return false
+	}
+	t := task{kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds), leaving: true}
+	r.add(t, func() text {
+		return text{
+			title:  fmt.Sprintf("%s has no home recorded from %s", r.ArrivalName(j.Arrival), j.StayEnds.Long()),
+			detail: "Check that they have somewhere to live, or extend their stay.", also: alsoDue(len(due) - 1),
+			ways: []marketplace.Way{j.WayTo(home.Key), marketplace.SeeJourney(j.Arrival)},
+		}
+	})
+	return true
+}
+
+func alsoDue(steps int) string {
+	if steps == 0 {
+		return ""
+	}
+	return plural.Count(steps, "journey step is", "journey steps are") + " also due."
+}
+
 // findSilence reports whether nobody has heard from someone. On the short list, its task also counts their steps that are due.
 func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
 	lacks := j.StayLacks()
@@ -58,8 +85,8 @@ func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedS
 			detail: sentences("Phone them or check with their buddy.", j.Tries.Words(j.Today)),
 			ways:   []marketplace.Way{lacks[i].Way, marketplace.SeeJourney(j.Arrival), j.NoAnswerWays()[0]},
 		}
-		if j.Short && len(due) > 0 {
-			t.also = plural.Count(len(due), "journey step is", "journey steps are") + " also due."
+		if j.Short {
+			t.also = alsoDue(len(due))
 		}
 		return t
 	})

@@ -58,3 +58,15 @@ func TestOnTheShortListOneCallIsOneTask(t *testing.T) {
 		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, c.steps)
 	}
 }
+
+func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
+	for ends, urgent := range map[m.Date]int{friday - 8: 0, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
+		l := newLead()
+		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
+			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends,
+			Steps: []m.PlannedStep{{JourneyStep: m.JourneyStep{Key: "next_home"}, Due: friday - 20, Chased: friday - 20}},
+		}}}
+		expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, urgent)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, 1)
+	}
+}

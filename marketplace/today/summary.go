@@ -80,6 +80,8 @@ func (r *reader) rankTasks(tasks []task) {
 			u = noBedNow
 		case t.bedless && t.due.Date() < r.today+escalationDays: // hosts need days to answer
 			u = noBedSoon
+		case t.leaving:
+			u = dueToday
 		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
 		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
 			u = dueToday

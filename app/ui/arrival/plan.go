@@ -16,9 +16,13 @@ import (
 func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 	var missing, arranged []fyne.CanvasObject
 	for _, t := range d.Tasks {
+		buttons := ui.WayButtons(s.desk, t.Ways()) // all of them, so that a lesser way is not shown as the best
+		if i := slices.IndexFunc(t.Ways(), s.repeatsMainButton); i >= 0 {
+			buttons = slices.Delete(buttons, i, i+1)
+		}
 		missing = append(missing, xwidget.VBox(look.Space8,
 			xwidget.VBox(2, xwidget.NewText(xwidget.Strong, t.Title), xwidget.NewText(xwidget.Muted, t.Detail)),
-			xwidget.Flow(look.Space8, ui.WayButtons(s.desk, slices.DeleteFunc(slices.Clone(t.Ways()), s.repeatsMainButton))...)))
+			xwidget.Flow(look.Space8, buttons...)))
 	}
 	for _, l := range s.journey.StayLacks() {
 		if s.journey.MayTick && l.Want == marketplace.WantContact {

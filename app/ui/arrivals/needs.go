@@ -96,7 +96,7 @@ func having(people []today.Person, want marketplace.Want, states ...marketplace.
 	})
 }
 
-// headline counts the people, and the first need that is still to arrange, as its button does.
+// headline counts the people, and the first need that is still to arrange or check.
 func headline(people []today.Person, ready int) string {
 	if len(people) == 0 {
 		return ""
@@ -106,12 +106,14 @@ func headline(people []today.Person, ready int) string {
 		line += ", " + xwidget.FormatCount(ready) + " ready to travel"
 	}
 	for _, n := range needs {
-		left := having(people, n.want, marketplace.ProvisionMissing)
-		if n.want == marketplace.WantPack {
-			left = having(people, n.want, marketplace.ProvisionMissing, marketplace.ProvisionToCheck)
-		}
-		if len(left) > 0 {
-			return line + ". " + xwidget.CountOf(len(left), "needs", "need") + " a " + n.noun + "."
+		left := len(having(people, n.want, marketplace.ProvisionMissing))
+		doubtful := len(having(people, n.want, marketplace.ProvisionToCheck))
+		switch {
+		case n.want == marketplace.WantBuddy: // not everyone wants one
+		case left > 0:
+			return line + ". " + xwidget.CountOf(left, "needs", "need") + " a " + n.noun + "."
+		case doubtful > 0:
+			return line + ". " + xwidget.CountOf(doubtful, "has", "have") + " a " + n.noun + " to check."
 		}
 	}
 	return line + "."

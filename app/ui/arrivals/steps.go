@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 )
@@ -16,7 +17,7 @@ const markStepsLabel = "Mark steps as done"
 // sharedStep is a step with the selected people who still have it to do.
 type sharedStep struct {
 	key, title string
-	people     []today.Person
+	names      []string
 	ticks      []marketplace.TickStep
 }
 
@@ -36,7 +37,7 @@ func sharedSteps(ctx context.Context, data optional.Journey, people []today.Pers
 			if i < 0 {
 				i, all = len(all), append(all, sharedStep{key: tick.Step, title: title})
 			}
-			all[i].people, all[i].ticks = append(all[i].people, p), append(all[i].ticks, tick)
+			all[i].names, all[i].ticks = append(all[i].names, p.Name), append(all[i].ticks, tick)
 		}
 		for _, step := range j.Late(0) {
 			if !step.Private && step.Who != "host" {
@@ -75,7 +76,7 @@ func (s *gaps) markSteps(people []today.Person) {
 func (s *gaps) askSteps(steps []sharedStep) {
 	var options []xwidget.Option
 	for _, step := range steps {
-		options = append(options, xwidget.Option{Value: step.key, Label: step.title, Note: namesOf(step.people)})
+		options = append(options, xwidget.Option{Value: step.key, Label: step.title, Note: plural.And(step.names)})
 	}
 	done, day := xwidget.NewCheckGroup(options, false, nil), xwidget.NewDateField(nil)
 	day.Now = s.desk.Now

@@ -199,7 +199,7 @@ type bookAcceptCmd struct {
 
 // Run accepts it.
 func (c *bookAcceptCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command {
+	return c.answerAsHost(e, func(id marketplace.ID) marketplace.Command {
 		via := marketplace.ViaApp
 		if c.ByPhone {
 			via = marketplace.ViaPhone
@@ -221,7 +221,7 @@ type bookDeclineCmd struct {
 
 // Run declines it.
 func (c *bookDeclineCmd) Run(e *env) error {
-	return c.simply(e, func(id marketplace.ID) marketplace.Command {
+	return c.answerAsHost(e, func(id marketplace.ID) marketplace.Command {
 		return marketplace.DeclineBooking{Booking: id, Reason: c.Reason}
 	})
 }

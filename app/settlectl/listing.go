@@ -220,7 +220,7 @@ func (r *roomArg) act(e *env, command func(id marketplace.ID) marketplace.Comman
 
 // change is act for a command that needs the room's current details.
 func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketplace.Command, remarks ...func(*marketplace.RoomDetail)) error {
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.room(s, r.Room)
 		if err != nil {
 			return err
@@ -229,11 +229,8 @@ func (r *roomArg) change(e *env, command func(*marketplace.RoomDetail) marketpla
 		if err != nil {
 			return err
 		}
-		if !d.Mine && roomoffer.ListedFor(&d.Room, me.Actor) {
-			if _, err := e.do(s, roomoffer.Claim{Room: id}); err != nil {
-				return err
-			}
-			e.say("You now manage this room, and answer its requests yourself.")
+		if err := e.takeOver(s, &d); err != nil {
+			return err
 		}
 		if _, err := e.do(s, command(&d)); err != nil {
 			return err

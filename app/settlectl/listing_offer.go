@@ -135,3 +135,25 @@ func stepLine(step roomoffer.Step, r *marketplace.Room) string {
 		roomoffer.StepPublish:    words("listing live", room),
 	}[step]
 }
+
+// takeOver claims a room that leads listed for the user, who is about to change it or answer for it.
+func (e *env) takeOver(s *sqlite.Store, d *marketplace.RoomDetail) error {
+	me, err := s.Me(e.ctx)
+	if err != nil || d.Mine || !roomoffer.ListedFor(&d.Room, me.Actor) {
+		return err
+	}
+	if _, err = e.do(s, roomoffer.Claim{Room: d.ID}); err == nil {
+		e.say("You now manage this room, and answer its requests yourself.")
+	}
+	return err
+}
+
+// answerAsHost is simply for accepting or declining a request.
+func (b *bookingArg) answerAsHost(e *env, command func(marketplace.ID) marketplace.Command) error {
+	return b.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+		if booking, room, err := e.stay(s, id); err == nil && booking.State == marketplace.StateRequested {
+			return command(id), e.takeOver(s, room)
+		}
+		return command(id), nil // it says what is wrong
+	})
+}

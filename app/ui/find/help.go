@@ -18,7 +18,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"The green text shows how far the rent is below the estimated average for that area."},
 		{Heading: "Compare rooms", Body: "Tick 2 or 3 rooms using the mouse or the space bar, then select Compare. " +
 			"Differences are shown first."},
-		{Heading: "Incomplete listings and approval", Body: "A listing imported from a spreadsheet is marked as incomplete if details " +
+		{Heading: "Incomplete listings and approval", Body: "A listing is marked as incomplete if details " +
 			"such as safety checks are not confirmed. You can still request the room. " +
 			"The host will complete the listing when they answer. “Host not approved” means that the host’s checks have " +
 			"not been recorded, or have expired. Your coordinator decides whether you can still book the room."},

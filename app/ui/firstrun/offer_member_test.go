@@ -20,7 +20,7 @@ type trustScheme struct {
 	opened *url.URL
 }
 
-func (*trustScheme) Scheme() signup.Scheme { return signup.NewScheme("", "rooms@example.org", "") }
+func (*trustScheme) Scheme() signup.Scheme { return signup.Scheme{} }
 func (s *trustScheme) Now() time.Time      { return s.now }
 func (s *trustScheme) OpenLink(link *url.URL) error {
 	s.opened = link
@@ -29,6 +29,11 @@ func (s *trustScheme) OpenLink(link *url.URL) error {
 
 func (*trustScheme) Contact(context.Context, marketplace.ID) (marketplace.ContactDetails, error) {
 	return marketplace.ContactDetails{Email: "vera@example.org"}, nil
+}
+
+func (*trustScheme) Words(_ context.Context, org string) (marketplace.Words, error) {
+	mailbox := marketplace.WordsSet{Org: org, Topic: "mailbox", Language: marketplace.English}
+	return marketplace.Words{{WordsSet: mailbox, Text: "rooms@example.org"}}, nil
 }
 
 func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
@@ -44,9 +49,11 @@ func TestAVolunteerOffersARoomWithoutEnteringHerDetailsAgain(t *testing.T) {
 		field := uitest.Find(desk.Page(), func(f *xwidget.Field) bool { return f.Label == label })
 		field.Control.(interface{ SetText(string) }).SetText(answer)
 	}
+	uitest.Picture(t, desk, "offer-questions")
 	for _, button := range []string{"Write the email", "Open in your email program"} {
 		press(t, desk.Window(), button)
 	}
+	expect.Contains(t, scheme.opened.String(), "mailto:rooms@example.org")
 	for _, answer := range []string{desk.Person.Name, "vera@example.org", "A spare room", "GU2 7XX", "Children in the home: 0"} {
 		expect.Contains(t, scheme.opened.Query().Get("body"), answer)
 	}

@@ -204,7 +204,7 @@ func TestASecondRoomNeedsNoAddress(t *testing.T) {
 func TestACorrectedPostcodeReplacesTheOneInTheAddress(t *testing.T) {
 	d, f := host(t), withRoom()
 	f.homes[0].Address = "4 Invented Lane, GU2 7XX"
-	start(t, d, f, ui.ToID(ui.PageListRoom, f.room.ID))
+	start(t, d, f, ui.ToID(ui.PageListRoom, f.room.ID).Set("step", "home"))
 	fill(t, d, "Postcode", "GU2 7XY")
 	uitest.Press(t, d, "Save changes")
 	expect.Equal(t, d.Done[0].(marketplace.ChangeHome).Address, "4 Invented Lane, GU2 7XY")

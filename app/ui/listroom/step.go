@@ -87,8 +87,9 @@ func (s *screen) stepsToOpen() []int {
 		return []int{stepHost}
 	}
 	inHome := d.Facts.Supply == marketplace.SupplyHome
+	checked := d.Facts.Guards == marketplace.AllGuards && !d.ChecksOver(s.today()) && len(d.Undeclared()) == 0
 	switch {
-	case d.Facts.Guards == marketplace.AllGuards && !d.ChecksOver(s.today()) && d.State != marketplace.RoomDraft:
+	case checked && d.State != marketplace.RoomDraft:
 		return []int{stepHome}
 	case d.Reprice, d.Week == 0, d.Facts.Home.IsZero(), inHome && d.Facts.Household.Adults == 0:
 		return []int{stepHome, stepSafety}

@@ -152,18 +152,21 @@ func (s *roomPage) subtitle() string {
 
 // complete opens the listing where something is missing.
 func (s *roomPage) complete() {
-	to := ui.ToID(ui.PageListRoom, s.d.ID)
-	if len(s.d.Facts.Guards.Missing()) > 0 && !roomoffer.Applies(&s.d.Room, s.desk.Me().Person) {
-		to = to.Set("step", "safety")
-	}
-	s.desk.Go(to)
+	s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID))
 }
 
 // state builds the card that shows and changes the listing's state.
 func (s *roomPage) state() fyne.CanvasObject {
 	d := &s.d
 	content := xwidget.VBox(look.Space16, xwidget.Row(0, xwidget.NewTag(standing.Tag(d.StateNow))), xwidget.NewText(xwidget.Body, s.explain()))
-	missing := append(d.Facts.Guards.Missing(), d.Undeclared()...)
+	guards := d.Facts.Guards
+	if !roomoffer.NeedsColleague(&d.Room) {
+		guards |= marketplace.Vouched
+	}
+	missing := append(guards.Missing(), d.Undeclared()...)
+	if d.Facts.Supply == marketplace.SupplyHome && d.Facts.Household.Adults == 0 {
+		missing = append(missing, "How many adults and children live there")
+	}
 	if d.Week <= 0 {
 		missing = append(missing, "The rent")
 	}

@@ -139,9 +139,9 @@ func (s *screen) banners() []fyne.CanvasObject {
 		for i := range missing {
 			missing[i] = listing.Lower(missing[i])
 		}
-		words := "This room was imported from a spreadsheet. The host has not completed the listing yet."
+		words := "The host has not completed the listing yet."
 		if s.d.Facts.Host == s.desk.Me().Person && len(missing) > 0 {
-			words = "This room was imported from a spreadsheet. You still need to add these details: " +
+			words = "You still need to add these details: " +
 				strings.Join(missing, "; ") + "."
 		}
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "Incomplete listing", words))

@@ -18,8 +18,12 @@ type Batch struct {
 // Decide implements [Command].
 func (c Batch) Decide(v View) ([]Draft, error) {
 	b := newBatchView(v)
+	store, refuses := ViewAs[interface{ RefusalOf(View, []Draft) error }](v) // it checks again when it writes
 	for i, command := range c.Commands {
 		drafts, err := command.Decide(b)
+		if err == nil && c.Each != nil && refuses && len(drafts) > 0 {
+			err = store.RefusalOf(b, drafts)
+		}
 		switch {
 		case err != nil && (c.Each == nil || !isRefusal(err)):
 			return nil, err

@@ -57,7 +57,7 @@ func (c *incidentAddCmd) Run(e *env) error {
 			return err
 		}
 		if stops {
-			e.sayStopped(briefing.About)
+			e.sayStopped(s, briefing.About)
 		}
 		id := receipt.Began[0]
 		return e.answer(struct {

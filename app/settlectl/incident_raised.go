@@ -60,7 +60,7 @@ func (e *env) doExplained(s *sqlite.Store, c marketplace.Command) (marketplace.R
 	e.warn(briefing.Warning)
 	for _, stop := range after.stops {
 		if !slices.ContainsFunc(before.stops, func(was safety.Stop) bool { return was.Subject() == stop.Subject() }) {
-			e.sayStopped(stop.Name)
+			e.sayStopped(s, stop.Name)
 		}
 	}
 	return receipt, nil

@@ -75,6 +75,7 @@ func (c *placementsStopCmd) Run(e *env) error {
 			return err
 		}
 		e.say("%s", afterStopping)
+		e.warnOfLeaks(s)
 		return e.answer(struct {
 			stopOut
 			Incident string `json:"incident,omitempty"`
@@ -110,8 +111,21 @@ func (c *placementsStopCmd) stop(e *env, s *sqlite.Store, subject marketplace.ID
 const afterStopping = "Settle will not tell the host or volunteer, and this does not cancel any bookings or matches. " +
 	"To see which of your guests are affected, run settlectl today. Do this before you book another room for them."
 
-func (e *env) sayStopped(name string) {
+func (e *env) sayStopped(s *sqlite.Store, name string) {
 	e.say("Placements with %s have been stopped. %s", line(name), afterStopping)
+	e.warnOfLeaks(s)
+}
+
+// warnOfLeaks repeats what the guests' tasks say about computers that may not apply a stop.
+func (e *env) warnOfLeaks(s *sqlite.Store) {
+	displaced, _ := safety.ReadAll(e.ctx, s, safety.DisplacedGuests) // the stop is saved, and today would report the error
+	var warnings []string
+	for _, x := range displaced {
+		if !slices.Contains(warnings, x.Warning) {
+			warnings = append(warnings, x.Warning)
+		}
+	}
+	e.warn(warnings...)
 }
 
 type placementsResumeCmd struct{ subjectArg }

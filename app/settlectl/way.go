@@ -122,9 +122,9 @@ func commandLine(c marketplace.Command) string {
 		return words("pair take-back", short(c.Pairing), "--reason "+c.Reason.String())
 	case marketplace.Arrange:
 		if c.Gap != marketplace.GapBed {
-			c.Nights = marketplace.Range{}
+			return words("arranged", short(c.Arrival), arrangedWords[c.Gap])
 		}
-		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], flag("from", c.Nights.From), flag("to", c.Nights.To))
+		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], flag("from", c.Nights.From), flag("to", c.Nights.To), "--address ADDRESS")
 	case marketplace.TickStep:
 		if c.Step == "" {
 			return words("journey", short(c.Arrival))

@@ -43,6 +43,7 @@ type Agreement struct {
 	AnswerBy          marketplace.Instant // the end of their turn, if that is before the deadline
 	Deadline          marketplace.Instant
 	Stopped           bool // placements with them are, so no lead should chase them
+	ForCoordinator    bool // it has ended and they are stopped, so the user must leave any call to a coordinator
 
 	Room    marketplace.ID // zero for a pairing
 	OfTrust bool           // the room has no host to tell

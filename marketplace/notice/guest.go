@@ -8,6 +8,7 @@ import "cmp"
 func (n *Notice) GuestWords() string {
 	who := "This is for " + cmp.Or(n.Guest, "a new colleague")
 	switch {
+	case n.Stage == Cancelled || n.Stage == Withdrawn: // the guest's plans no longer concern them
 	case !n.Room.IsZero() && !n.Lands.IsZero() && n.Moved.IsZero():
 		return who + ". The flight lands on " + n.landing() + "."
 	case !n.Arrives.IsZero():

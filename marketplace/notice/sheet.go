@@ -123,6 +123,8 @@ func (n *Notice) Answer(accept bool) marketplace.Command {
 // Status is what a lead reads: "Emailed at 10:02" or "Please phone". It never says that an email was read.
 func (n *Notice) Status(now marketplace.Instant) string {
 	switch {
+	case n.Call != "" && n.ForCoordinator:
+		return "Ask a coordinator"
 	case n.Call != "":
 		return "Please phone"
 	case n.OfTrust:
@@ -135,6 +137,9 @@ func (n *Notice) Status(now marketplace.Instant) string {
 
 // Explanation goes with Status. It may be empty.
 func (n *Notice) Explanation(now marketplace.Instant) string {
+	if n.Call != "" && n.ForCoordinator {
+		return "They need to know that this has ended. Ask a coordinator before you contact them."
+	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
 	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Stage == Asked && n.Tenancy != "" && !n.OfTrust {
 		return strings.TrimSpace(progress + " The guest will probably be a tenant, so ask the host to get advice first.")
@@ -189,7 +194,8 @@ func (n *Notice) Summary() string {
 	what := n.Label() + ": " + n.Help.Label()
 	switch {
 	case !n.Room.IsZero():
-		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+n.RoomTitle) + "”, " + cmp.Or(n.change.Dates, n.Dates).String() + ", " +
+		stay := marketplace.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
+		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+n.RoomTitle) + "”, " + stay.WholeStay().String() + ", " +
 			cmp.Or(n.change.Week, n.Week).Week()
 	case n.Meeting.IsZero():
 		what = n.undatedHelp()

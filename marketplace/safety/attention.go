@@ -3,7 +3,6 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -140,7 +139,7 @@ type Attention struct {
 // OlderComputersWords tells a coordinator what to do about OlderComputers. Settle cannot tell an older version from a
 // new one that has neither been used nor connected since the first stop.
 func (a *Attention) OlderComputersWords() string {
-	return plural.And(a.OlderComputers) + " may have an older version of Settle. Phone them, and ask them to update it and open it."
+	return notHeardFrom(a.OlderComputers)
 }
 
 // IncidentDue is an open incident that needs the actor.

@@ -2,6 +2,7 @@ package safety
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -80,18 +81,31 @@ func (d *desk) keepsAway(device marketplace.DeviceID) bool {
 
 // leakWarning names the leads whose computers may still send a trust's guests' details to some people. It may be empty.
 func (d *desk) leakWarning(org string, people []marketplace.ID) string {
-	var names []string
-	for _, r := range d.readersFor(org, people) {
-		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return id != d.me.Device && !d.keepsAway(id) }) {
-			names = append(names, d.personName(r.Person))
-		}
-	}
-	if len(names) == 0 || !slices.ContainsFunc(people, d.sys.Reachable) {
+	if !slices.ContainsFunc(people, d.sys.Reachable) {
 		return ""
 	}
-	slices.Sort(names)
-	return plural.And(names) + " may have an older version of Settle, which would pass on a new flight or phone number. " +
-		"Ask them to update Settle before you change either."
+	var older, silent, warnings []string
+	for _, r := range d.readersFor(org, people) {
+		unsure := slices.DeleteFunc(slices.Clone(r.devices), func(id marketplace.DeviceID) bool { return id == d.me.Device || d.keepsAway(id) })
+		if slices.ContainsFunc(unsure, d.isUpdated) {
+			older = append(older, d.personName(r.Person))
+		} else if len(unsure) > 0 {
+			silent = append(silent, d.personName(r.Person))
+		}
+	}
+	if slices.Sort(older); older != nil {
+		warnings = append(warnings, plural.And(older)+" last used an older version of Settle, which would pass on a new "+
+			"flight or phone number. Ask them to update Settle before you change either.")
+	}
+	if slices.Sort(silent); silent != nil {
+		warnings = append(warnings, notHeardFrom(silent)+" Do this before you change the guest’s flight or phone number.")
+	}
+	return strings.Join(warnings, " ")
+}
+
+func notHeardFrom(names []string) string {
+	return "Settle cannot confirm that the stop has reached " + plural.And(names) +
+		". Ask them to open Settle and connect. If this message stays, ask them to update Settle."
 }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {

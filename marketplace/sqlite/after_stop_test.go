@@ -220,9 +220,10 @@ func TestALeadIsWarnedOfComputersThatMayPassDetailsOn(t *testing.T) {
 	idle := invite(t, k.coordinator, k.c, t.TempDir(), "Olga Old", "RXX", m.RoleLead)
 	even(t, k.coordinator, idle)
 	k.stop()
-	k.wantAll("the lead's tasks", k.pages(k.lead), "Olga Old may have an older version")
+	k.wantAll("the lead's tasks", k.pages(k.lead), "cannot confirm that the stop has reached Olga Old")
+	k.wantNone("the lead's tasks", k.pages(k.lead), "older version")
 	even(t, k.lead, idle)
-	k.wantNone("the lead's tasks", k.pages(k.lead), "may have an older version")
+	k.wantNone("the lead's tasks", k.pages(k.lead), "Olga Old")
 }
 
 func TestAHostCannotTellThatHerGuestHasArrivedElsewhere(t *testing.T) {
@@ -239,4 +240,83 @@ func TestAHostCannotTellThatHerGuestHasArrivedElsewhere(t *testing.T) {
 		expect.Equal(t, sure(k.lead.BookingDetail(t.Context(), k.own)).Gap.Kind, m.GapCountedTwice)
 		expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Gap, m.Gap{})
 	}
+}
+
+// agreedBefore gives the guest a bed and a driver, then stops her named lead.
+func agreedBefore(t *testing.T) (k *keeping, pickup m.ID) {
+	k = newKeeping(t, m.RoleLead)
+	k.isNamed(m.TeamLead)
+	dan := k.join("Dan Driver", m.RoleVolunteer)
+	pickup = k.do(k.lead, m.AskVolunteer{Offer: k.do(dan, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}}), Arrival: k.guest})
+	k.do(dan, m.AcceptPairing{Pairing: pickup})
+	k.newBooking = k.book(k.newHost, k.newRoom)
+	k.stop()
+	return k, pickup
+}
+
+func (k *keeping) landsAt(airport, flight string) m.Command {
+	return m.ChangeArrival{
+		Arrival: k.guest, Personal: &m.Personal{Given: "Ada", Family: "Guest", Phone: "07700 900201", Flight: flight},
+		Facts: m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: airport, Nights: 28},
+	}
+}
+
+func TestAStoppedLeadSeesEarlierAgreementsAsTheyWere(t *testing.T) {
+	k, pickup := agreedBefore(t)
+	was := sure(k.hana.ArrivalDetail(t.Context(), k.guest))
+	expect.Equal(t, len(was.Bookings)+len(was.Pairings), 2)
+	for _, change := range []m.Command{
+		k.landsAt("LGW", newFlight),
+		m.ProposeChange{Booking: k.newBooking, Dates: m.Range{From: k.dates.From, To: k.dates.To + 7}},
+		m.TakeBackPairing{Pairing: pickup, Reason: m.ReasonPlansChanged},
+		m.CancelBooking{Booking: k.newBooking, Reason: m.ReasonOther},
+	} {
+		k.do(k.lead, change)
+		is := sure(k.hana.ArrivalDetail(t.Context(), k.guest))
+		expect.Equal(t, is.Bookings, was.Bookings)
+		expect.Equal(t, is.Pairings, was.Pairings)
+		expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.newBooking)).Fold.State, m.StateConfirmed)
+		k.wantNone("her pages", k.pages(k.hana), newFlight, "LGW", "cancelled")
+	}
+}
+
+func TestAStoppedLeadsListLosesOnlyTheRowThatChangesTheGuest(t *testing.T) {
+	k := newKeeping(t, m.RoleLead)
+	row := func(ref, airport string) m.Command {
+		return m.ImportArrival{Personal: m.Personal{Given: ref, Family: "Listed"}, Facts: m.ArrivalFacts{
+			Org: "RXX", Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: airport, Nights: 28,
+			Import: m.ImportKey(m.AggregateArrival, "RXX", ref),
+		}}
+	}
+	k.guest = k.do(k.hana, row("Ada", "LHR"))
+	k.isNamed(m.TeamLead)
+	k.stop()
+	k.do(k.lead, row("Ada", "LGW"))
+	var refused []int
+	k.do(k.hana, m.Batch{Commands: []m.Command{row("Ada", "LHR"), row("Ada", "LGW"), row("Bea", "LHR")}, Each: func(i int, _ []m.Draft, err error) {
+		if err != nil {
+			refused = append(refused, i)
+		}
+	}})
+	expect.Equal(t, refused, []int{1})
+	expect.Len(t, sure(k.lead.Arrivals(t.Context(), m.ArrivalFilter{Text: "Listed"})), 2)
+}
+
+func TestAHostDoesNotExpectAStoppedDriver(t *testing.T) {
+	k := newKeeping(t, m.RoleVolunteer)
+	k.helps(m.OfferPickup)
+	booking := k.book(k.newHost, k.newRoom)
+	driver := func() string { return sure(k.newHost.Plan(t.Context(), booking)).Guests[0].Pickup.Driver }
+	k.stop()
+	expect.Equal(t, driver(), "")
+	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "It was a mistake."})
+	expect.Equal(t, driver(), "Hana Host")
+}
+
+func TestALeadLeavesTheCallToAStoppedHostToACoordinator(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	k.do(k.lead, m.CancelBooking{Booking: k.own, Reason: m.ReasonSafety})
+	k.wantAll("the lead's tasks", k.pages(k.lead), "Ask a coordinator to contact Hana Host")
+	k.wantNone("the lead's tasks", k.pages(k.lead), "Please phone Hana")
 }

@@ -20,16 +20,17 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 	ties, err := collect(x.ctx, x.a, `SELECT p.arrival, ifnull(b.host, b.owner), b.id, r.id, r.home,
 			b.state IN ({booking: requested, accepted, confirmed, arrived}), b.accepted_at > 0, b.arrived_on > 0,
 			b.state IN ({booking: ended_early, no_show}) AND b.ends > ?3 OR EXISTS (SELECT 1 FROM change c
-				WHERE c.booking = b.booking AND c.state = {change: open} AND (c.starts < b.starts OR c.ends > b.ends))
+				WHERE c.booking = b.booking AND c.state = {change: open} AND (c.starts < b.starts OR c.ends > b.ends)), 0
 		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room
 		WHERE p.arrival IN `+myPeople+`
-		UNION ALL SELECT p.arrival, o.volunteer, p.id, NULL, NULL, p.state IN ({pairing: asked, accepted}), 0, 0, 0
+		UNION ALL SELECT p.arrival, o.volunteer, p.id, NULL, NULL, p.state IN ({pairing: asked, accepted}), 0, 0, 0,
+			o.kind = {help: pickup}
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival IN `+myPeople+`
-		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
-		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0`+ofGuests+`
+		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
+		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+`
 			AND EXISTS (SELECT 1 FROM entry WHERE aggregate = v.arrival AND instr(body, ?2) AND instr(body, v.lead))
 		ORDER BY 1, 3`, []any{list(guests), []byte(marketplace.TeamNamed{}.Kind()), x.a.today}, func(t *keptaway.Tie) []any {
-		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn, &t.MayGrow}
+		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn, &t.MayGrow, &t.Drives}
 	})
 	for i := 0; i < len(ties) && err == nil; i++ {
 		ties[i].Person, err = x.a.kept(x.ctx, ties[i].Person)
@@ -45,6 +46,9 @@ func (x helpIndex) TiedGuests(f safetyrows.RoomFilter) ([]marketplace.ID, error)
 		UNION SELECT id FROM arrival WHERE pastoral IN `+myPeople+` OR lead IN `+myPeople, filterArgs(&f)...)
 }
 
+// agreementRecord selects the row of a booking's room, or of a pairing's offer.
+const agreementRecord = "SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT offer FROM pairing WHERE id = ?1"
+
 // Changes implements keptaway.Index.
 func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error) {
 	ties, err := x.Ties([]marketplace.ID{guest})
@@ -59,7 +63,7 @@ func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error
 		return err
 	}
 	for _, tie := range slices.DeleteFunc(ties, func(t keptaway.Tie) bool { return t.Agreement.IsZero() }) {
-		if err := add(tie, `aggregate IN (SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT offer FROM pairing WHERE id = ?1)
+		if err := add(tie, `aggregate IN (`+agreementRecord+`)
 			AND (instr(body, ?1) OR id IN (`+requestEntry+`))`, tie.Agreement); err != nil {
 			return nil, err
 		}

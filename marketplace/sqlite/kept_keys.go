@@ -53,6 +53,19 @@ func (w *logWriter) sealCommand(ctx context.Context, drafts []marketplace.Draft)
 	return w.sealer.private(ctx, drafts, limits)
 }
 
+// RefusalOf lets a batch skip a command that sealCommand would refuse, and save the others.
+func (v *view) RefusalOf(batch marketplace.View, drafts []marketplace.Draft) error {
+	rule, err := safety.Guards{}.OrdersReceived(v)
+	if err != nil || !rule.KeepsFromAnyone(v.Actor()) {
+		return err
+	}
+	limits, err := rule.Limits(batch, v.index(), drafts)
+	for i := 0; i < len(drafts) && err == nil; i++ {
+		err = limits[i].Refusal(drafts[i])
+	}
+	return err
+}
+
 // allowedDuties drops the duties that must wait for a stop to end, and returns the limits of the rest.
 func (w *logWriter) allowedDuties(ctx context.Context, drafts []marketplace.Draft) (due []marketplace.Draft, limits []keptaway.Limit, _ error) {
 	all, err := w.limits(ctx, drafts)

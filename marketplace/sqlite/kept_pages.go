@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -16,9 +17,14 @@ import (
 // A mask shows guests to someone who is kept from them as they were at the stop. It puts filtered tables in front of
 // every query, so that no page can forget it. What is stored stays the same on every computer. A nil mask hides nothing.
 type mask struct {
-	guests, agreements []marketplace.ID
-	tables             string // a WITH clause
-	folds              cache[marketplace.ID, keptFold]
+	guests             []marketplace.ID
+	agreements, frozen []marketplace.ID         // that were made since the stop, and that have only changed
+	later              map[marketplace.Ref]bool // the hidden entries
+
+	oldBookings, oldSharers, oldPairings oldValues
+
+	tables string // a WITH clause
+	folds  cache[marketplace.ID, keptFold]
 }
 
 // ownMask is the user's mask at one revision of the store.
@@ -45,7 +51,8 @@ func (a *asking) maskForUser(ctx context.Context) (*mask, error) {
 }
 
 func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketplace.Actor) (*mask, error) {
-	m, hidden, asTheyWere := &mask{}, []marketplace.Ref{}, []*marketplace.Arrival{}
+	m := &mask{later: map[marketplace.Ref]bool{}, oldBookings: oldValues{}, oldSharers: oldValues{}, oldPairings: oldValues{}}
+	hidden, asTheyWere := []marketplace.Ref{}, []*marketplace.Arrival{}
 	for _, guest := range slices.SortedFunc(maps.Keys(rule.Orders), func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) }) {
 		orders := slices.DeleteFunc(slices.Clone(rule.Orders[guest]), func(o keptaway.Order) bool { return !o.Keeps(who) })
 		if len(orders) == 0 {
@@ -55,20 +62,28 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 		if err != nil {
 			return nil, err
 		}
-		before := len(hidden) + len(m.agreements)
+		before := len(hidden)
+		var changed []keptaway.Tie
 		var shown []*marketplace.Entry
 		for _, c := range changes {
 			switch hides := slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.Hides(a.sys, c) }); {
 			case hides && c.Agreement.IsZero():
-				hidden = append(hidden, c.Ref)
+				hidden, m.later[c.Ref] = append(hidden, c.Ref), true
 			case hides:
-				m.agreements = append(m.agreements, c.Agreement)
+				changed, m.later[c.Ref] = append(changed, c.Tie), true
 			case c.Agreement.IsZero():
 				shown = append(shown, c.Entry)
 			}
 		}
-		if len(hidden)+len(m.agreements) == before {
+		if len(hidden)+len(changed) == before {
 			continue
+		}
+		for _, tie := range slices.Compact(changed) {
+			if err := m.freeze(ctx, a, tie, func(request marketplace.Ref) bool {
+				return !slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.HidesAgreement(a.sys, request, tie, changes) })
+			}); err != nil {
+				return nil, err
+			}
 		}
 		m.guests = append(m.guests, guest)
 		if was, _ := marketplace.FoldArrival(a.sys, shown); was != nil {
@@ -78,7 +93,6 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 	if len(m.guests) == 0 {
 		return nil, nil
 	}
-	m.agreements = slices.Compact(m.agreements)
 	return m, m.writeTables(ctx, a.querier, hidden, asTheyWere)
 }
 
@@ -93,48 +107,42 @@ func (m *mask) writeTables(ctx context.Context, q querier, hidden []marketplace.
 	}
 	guests, agreements := blobs(m.guests), blobs(m.agreements)
 	guestRows := "SELECT id FROM aggregate WHERE subject IN (" + guests + ")"
+	changed := blobs(slices.Concat(m.agreements, m.frozen))
+	columns := map[string]string{
+		"booking":        m.oldBookings.selecting(bookingColumnNames...),
+		"booking_person": m.oldSharers.selecting(sharerColumnNames...),
+		"pairing":        "pairing, " + m.oldPairings.selecting(pairingColumnNames...),
+	}
 	m.tables = "WITH arrival AS NOT MATERIALIZED (" + arrival + ")"
 	for _, t := range []struct{ table, column, hidden string }{
 		{"entry", "id", strings.Trim(entries[0].(string), "[]")},
 		{"booking", "id", agreements},
 		{"booking_person", "booking", "SELECT booking FROM main.booking WHERE id IN (" + agreements + ")"},
+		{"change", "booking", "SELECT booking FROM main.booking WHERE id IN (" + changed + ")"},
 		{"message", "booking", agreements},
 		{"pairing", "id", agreements},
-		{"gap", "ifnull(about, '') NOT IN (" + agreements + ") AND arrival", guestRows}, // a sharer's may name her booking
+		{"gap", "ifnull(about, '') NOT IN (" + changed + ") AND arrival", guestRows}, // a sharer's may name her booking
 		{"call", "arrival", guestRows},
 		{"arrival_move", "arrival", guestRows},
 		{"replaced", "record", guestRows},
 		{"help_call", "arrival", guests},
 	} {
-		m.tables += fmt.Sprintf(", %s AS NOT MATERIALIZED (SELECT * FROM main.%[1]s WHERE %s NOT IN (%s))", t.table, t.column, t.hidden)
+		m.tables += fmt.Sprintf(", %s AS NOT MATERIALIZED (SELECT %s FROM main.%s WHERE %s NOT IN (%s))",
+			t.table, cmp.Or(columns[t.table], "*"), t.table, t.column, t.hidden)
 	}
 	return nil
 }
 
-// arrivalTable replaces values instead of rows, so that SQLite can still find an arrival by its key.
 func (m *mask) arrivalTable(ctx context.Context, q querier, asTheyWere []*marketplace.Arrival) (string, error) {
 	const keys = 2
-	cases, unknown := make([]string, len(arrivalColumnNames)), slices.Clone(m.guests)
+	old, unknown := oldValues{}, slices.Clone(m.guests)
 	for _, was := range asTheyWere {
-		values := arrivalValues(0, was)
-		if err := values.resolveRefs(ctx, q); err != nil {
+		if err := old.add(ctx, q, was.ID, arrivalColumnNames, arrivalValues(0, was)[keys:], nil); err != nil {
 			return "", err
-		}
-		if err := values.convert(); err != nil {
-			return "", err
-		}
-		for i := keys; i < len(values); i++ {
-			cases[i] += " WHEN " + literal(was.ID[:]) + " THEN " + literal(values[i])
 		}
 		unknown = slices.DeleteFunc(unknown, func(id marketplace.ID) bool { return id == was.ID })
 	}
-	columns := slices.Clone(arrivalColumnNames)
-	for i, name := range columns {
-		if cases[i] != "" {
-			columns[i] = "CASE id" + cases[i] + " ELSE " + name + " END AS " + name
-		}
-	}
-	return "SELECT " + strings.Join(columns, ", ") + " FROM main.arrival WHERE id NOT IN (" + blobs(unknown) + ")", nil
+	return "SELECT " + old.selecting(arrivalColumnNames...) + " FROM main.arrival WHERE id NOT IN (" + blobs(unknown) + ")", nil
 }
 
 // literal writes a driver's value as SQL. Text goes in hexadecimal, so it stays text.

@@ -10,10 +10,14 @@ import (
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
-var bookings = newProjection("booking", "booking", "booking", "id", "sum", "room", "began_entry", "host", "host_org", "guest_org", "staff_group", "lead", "arrival",
+var bookingColumnNames = []string{
+	"booking", "id", "sum", "room", "began_entry", "host", "host_org", "guest_org", "staff_group", "lead", "arrival",
 	"people", "starts", "ends", "week", "state", "deadline", "held_from", "held_to", "arrived_on", "left_on", "rtr_seen", "rtr_on", "via", "way_in_at",
 	"asked_at", "accepted_at", "confirmed_at", "ended_by", "reason", "ended_at", "news_at", "consent_at", "owner",
-	"guests_at", "room_changed")
+	"guests_at", "room_changed",
+}
+
+var bookings = newProjection("booking", "booking", bookingColumnNames...)
 
 // storedBooking is the row id and hash of a stored booking.
 type storedBooking struct {
@@ -108,9 +112,13 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		changed.At = 0
 	}
 	news, _ := b.News()
+	state := b.State
+	if state == marketplace.StateCompleted && b.AcceptedAt.IsZero() && b.ArrivedOn == b.LeftOn {
+		state = marketplace.StateCancelled // a stay that was only noted can be undone in no other way
+	}
 	rows = bookingRows{id: b.ID, people: b.Facts.People, left: b.GuestsLeft, row: row{
 		b.NamesIn(), orNull(r.Facts.Host), r.Facts.HostOrg, b.Facts.GuestOrg, b.StaffGroup(), b.Facts.Lead, firstOf(guests),
-		max(len(guests), 1), b.Dates.From, b.Dates.To, b.Week, b.State, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,
+		max(len(guests), 1), b.Dates.From, b.Dates.To, b.Week, state, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b),
 	}}
@@ -138,8 +146,9 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 }
 
 var (
-	personInsert = db.NewInsert("booking_person", "booking", "arrival", "place", "left_on", "own_home")
-	changeInsert = db.NewInsert("change", "booking", "id", "side", "starts", "ends", "week", "state", "deadline")
+	sharerColumnNames = []string{"booking", "arrival", "place", "left_on", "own_home"}
+	personInsert      = db.NewInsert("booking_person", sharerColumnNames...)
+	changeInsert      = db.NewInsert("change", "booking", "id", "side", "starts", "ends", "week", "state", "deadline")
 )
 
 // writeParts inserts the booking's child rows.
@@ -148,13 +157,7 @@ func (b *bookingRows) writeParts(t *tx, booking int64) error {
 		if slices.Contains(b.people[:i], id) {
 			continue
 		}
-		var leftOn any
-		ownHome := false
-		for _, left := range b.left {
-			if left.Arrival == id {
-				leftOn, ownHome = int64(left.On), left.OwnHome
-			}
-		}
+		leftOn, ownHome := leavingValues(b.left, id)
 		if err := t.queue(personInsert, booking, id[:], i, leftOn, ownHome); err != nil {
 			return err
 		}
@@ -165,6 +168,15 @@ func (b *bookingRows) writeParts(t *tx, booking int64) error {
 		}
 	}
 	return nil
+}
+
+func leavingValues(all []marketplace.GuestLeft, guest marketplace.ID) (leftOn any, ownHome bool) {
+	for _, left := range all {
+		if left.Arrival == guest {
+			return int64(left.On), left.OwnHome
+		}
+	}
+	return nil, false
 }
 
 var stayInsert = db.NewInsert("stay", "room", "held_from", "held_to", "bookings", "packed")

@@ -11,8 +11,11 @@ import (
 var (
 	offerWrite = upsert("offer", "offer", "offer", "id", "kind", "volunteer", "org", "languages", "outcodes", "airports", "days", "capacity", "starts", "until",
 		"state", "lapses", "taken", "text_entry", "import_key", "keeper", "volunteer_left", "note_entry")
-	pairingWrite = upsert("pairing", "id", "id", "offer", "asked_entry", "arrival", "guest_org", "lead", "at", "deadline", "state", "reason",
-		"finished_on", "asked_at", "answered_at", "ended_by", "called_off", "consent_at", "stopped_at", "noted_at", "details")
+	pairingColumnNames = []string{
+		"id", "offer", "asked_entry", "arrival", "guest_org", "lead", "at", "deadline", "state", "reason",
+		"finished_on", "asked_at", "answered_at", "ended_by", "called_off", "consent_at", "stopped_at", "noted_at", "details",
+	}
+	pairingWrite = upsert("pairing", "id", pairingColumnNames...)
 )
 
 // projectOffer replaces the rows of an offer and its pairings; nil removes them.
@@ -50,21 +53,16 @@ func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Off
 		return err
 	}
 	for _, p := range o.Pairings {
-		entries := row{p.NamesIn(), p.DetailsIn()}
-		if err := entries.resolveRefs(ctx, t); err != nil {
+		values := append(row{p.ID, offer}, pairingValues(t.sys, o, p)...)
+		if err := values.resolveRefs(ctx, t); err != nil {
 			return err
-		}
-		f, stopped := &p.Facts, p.StoppedAt
-		if p.State == marketplace.PairingAccepted && t.sys.HasLeft(o.Facts.Volunteer, 0) {
-			stopped = math.MaxInt64
 		}
 		if p.State == marketplace.PairingAccepted || p.State == marketplace.PairingAsked {
 			t.dutySources[dutyKey{recordTurn, o.Facts.Volunteer}] = volunteerDuties{ctx, t, o.Facts.Volunteer}
 		}
-		t.replan(f.Arrival)
+		t.replan(p.Facts.Arrival)
 		t.watchShares(ctx)
-		pairing, err := t.insert(ctx, pairingWrite, p.ID, offer, entries[0], f.Arrival, f.GuestOrg, f.Lead, f.At, f.Deadline, p.State, p.Reason,
-			p.FinishedOn, p.AskedAt, p.AnsweredAt, p.TakenBackBy, p.CalledOff, p.ConsentAt, stopped, p.NotedAt, entries[1])
+		pairing, err := t.insert(ctx, pairingWrite, values...)
 		if err != nil {
 			return err
 		}
@@ -75,6 +73,18 @@ func projectPairings(ctx context.Context, t *tx, offer int64, o *marketplace.Off
 		}
 	}
 	return nil
+}
+
+// pairingValues returns a pairing's row, from asked_entry on.
+func pairingValues(sys *marketplace.System, o *marketplace.Offer, p *marketplace.Pairing) row {
+	f, stopped := &p.Facts, p.StoppedAt
+	if p.State == marketplace.PairingAccepted && sys.HasLeft(o.Facts.Volunteer, 0) {
+		stopped = math.MaxInt64
+	}
+	return row{
+		p.NamesIn(), f.Arrival, f.GuestOrg, f.Lead, f.At, f.Deadline, p.State, p.Reason,
+		p.FinishedOn, p.AskedAt, p.AnsweredAt, p.TakenBackBy, p.CalledOff, p.ConsentAt, stopped, p.NotedAt, p.DetailsIn(),
+	}
 }
 
 // joinCodes puts each code between commas, so that a list can be searched for one.

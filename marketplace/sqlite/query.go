@@ -301,7 +301,7 @@ func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.A
 	if err != nil {
 		return folded{}, err
 	}
-	f := foldEntries(a.sys, kind, entries)
+	f := a.mask.fold(a.sys, kind, entries)
 	a.hideConcerns(&f)
 	a.mask.hideGuests(&f)
 	return f, nil

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 )
 
 var _ coming.Source = (*Store)(nil)
@@ -123,7 +124,8 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 		state    marketplace.BookingState
 		deadline marketplace.Instant
 	}
-	rows, err := collect(ctx, a, `SELECT b.id, ifnull(b.host, b.owner), b.guest_org, b.accepted_at, r.id, b.starts, b.ends, b.week,
+	rows, err := collect(ctx, a, `SELECT b.id, ifnull(b.host, b.owner), b.guest_org, b.accepted_at, r.id,
+			iif(b.arrived_on > 0, b.arrived_on, b.starts), iif(b.left_on > b.arrived_on, b.left_on, b.ends), b.week,
 			b.arrival, `+namedLead+`, b.lead, b.state, b.deadline
 		FROM booking b CROSS JOIN room r ON r.room = b.room LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
 		WHERE `+condition, args, func(r *row) []any {
@@ -205,6 +207,13 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	if err != nil {
 		return err
 	}
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+	if err != nil {
+		return err
+	}
+	all = slices.DeleteFunc(all, func(d driverRow) bool {
+		return (d.accepted || d.asked) && rule.HidesDriver(g.Arrival, d.person, p.Person, a.me)
+	})
 	g.Pickup.Arranged = arrival.ArrangedFor(marketplace.GapPickup)
 	current := currentDriver(all, g.Pickup.Arranged)
 	for _, d := range all {

@@ -135,6 +135,9 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 			&title, &outcode, &began, &arrival); err != nil {
 			return err
 		}
+		if a.mask.isFrozen(s.Booking) { // the ledger has its real nights
+			title, outcode, began, arrival, s.Persons = "", "", 0, marketplace.ID{}, make([]marketplace.ID, len(s.Persons))
+		}
 		var err error
 		s.Title = titleOf(title, outcode)
 		if s.Guest, err = a.guest(ctx, began, arrival); err != nil {

@@ -52,11 +52,14 @@ func (a *asking) isNamedNode() bool {
 // noticesForUser asks nobody to phone themselves, or to chase someone who is stopped.
 func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
 	for i := range rows {
-		var err error
-		if rows[i].Stopped, err = a.isWithStopped(ctx, &rows[i]); err != nil {
+		g := &rows[i]
+		stopped, err := a.isWithStopped(ctx, g)
+		if err != nil {
 			return nil, err
 		}
-		if g := &rows[i]; g.Stopped { // they are not told of new plans, so no lead should read those out
+		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn // they must hear of that
+		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
+		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
 			g.Lands, g.Moved = 0, 0
 		}
 	}
@@ -70,10 +73,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 }
 
 func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, error) {
-	switch {
-	case g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn: // they must hear of that
-		return false, nil
-	case !g.Room.IsZero():
+	if !g.Room.IsZero() {
 		return a.isStopped(ctx, g.Room)
 	}
 	clearance, err := a.helpClearance(ctx, g.Person, g.Help)

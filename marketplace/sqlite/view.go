@@ -66,7 +66,11 @@ func (v *view) fold(id marketplace.ID, kind marketplace.AggregateKind) (folded, 
 	if err := v.t.load(v.ctx, a); err != nil {
 		return folded{}, err
 	}
-	f := foldEntries(v.t.sys, a.kind, a.entries)
+	entries := a.entries
+	if v.mask.hides(id) { // so that a list which the user has already imported is still unchanged
+		entries = v.mask.earlier(entries)
+	}
+	f := foldEntries(v.t.sys, a.kind, entries)
 	if v.folded == nil {
 		v.folded = map[marketplace.ID]folded{}
 	}
@@ -76,7 +80,7 @@ func (v *view) fold(id marketplace.ID, kind marketplace.AggregateKind) (folded, 
 
 func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) {
 	id, err := roomOfBooking(v.ctx, masked{v.t, v.mask}, booking)
-	if err == nil && id.IsZero() {
+	if err == nil && (id.IsZero() || v.mask.isFrozen(booking)) { // a refusal could give its real state
 		return found[marketplace.Room](nil, nil, "booking")
 	}
 	if err != nil {
@@ -87,7 +91,7 @@ func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) 
 
 func (v *view) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, error) {
 	id, err := offerOfPairing(v.ctx, masked{v.t, v.mask}, pairing)
-	if err == nil && id.IsZero() {
+	if err == nil && (id.IsZero() || v.mask.isFrozen(pairing)) {
 		return found[marketplace.Offer](nil, nil, "match")
 	}
 	if err != nil {
@@ -107,7 +111,11 @@ func (v *view) BookedElsewhere(arrival marketplace.ID, dates marketplace.Range, 
 func (v *view) Imported(key [16]byte) (marketplace.ID, error) { return imported(v.ctx, v.t, key) }
 
 func (v *view) History(subject marketplace.ID) ([]*marketplace.Entry, error) {
-	return v.entries("aggregate = (SELECT id FROM aggregate WHERE subject = ?)", subject)
+	all, err := v.entries("aggregate = (SELECT id FROM aggregate WHERE subject = ?)", subject)
+	if v.mask.hides(subject) {
+		all = slices.DeleteFunc(all, func(e *marketplace.Entry) bool { return v.mask.later[e.Ref] })
+	}
+	return all, err
 }
 
 func (v *view) Written(device marketplace.DeviceID, from, to uint64) ([]*marketplace.Entry, error) {

@@ -47,7 +47,9 @@ func (r *reader) phoneText(n notice.Notice) text {
 		src.Introduce(n.Agreement)
 	}
 	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now), n.ToPassOn())
-	if t.ways[0].Label = n.ContactedLabel(); n.Phone != "" {
+	if t.ways[0].Label = n.ContactedLabel(); n.ForCoordinator {
+		t.title = "Ask a coordinator to contact " + n.Who()
+	} else if n.Phone != "" {
 		t.title += " on " + n.Phone
 	} else {
 		t.detail = sentences(t.detail, n.Number()+".")

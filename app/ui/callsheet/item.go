@@ -141,6 +141,8 @@ func (l *lister) addNotice(n *notice.Notice) {
 	switch {
 	case it.isOwn:
 		it.status, it.lines[1] = standing.RequestToAnswer, "This request is for you. Please answer by "+n.Due.String()+"."
+	case n.Call != "" && n.ForCoordinator:
+		it.status = standing.RequestToFollowUp
 	case n.Call != "":
 		it.status = standing.RequestToPhone
 	case n.OfTrust && n.MayAnswer:

@@ -174,7 +174,11 @@ func (f *request) showCost() {
 		f.total.Content = "The total rent is " + rent.String() + " (" + f.s.d.Week.Week() + "). " + f.total.Content
 	}
 	cautions := placement.Cautions(found)
-	f.caution.Set(xwidget.BannerWarning, "This room may not be suitable", strings.Join(cautions, " "))
+	heading := "This room may not be suitable"
+	if found.Has(fit.Traceable) {
+		heading = "This booking could be traced"
+	}
+	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(cautions, " "))
 	f.caution.Hidden = len(cautions) == 0
 	f.refresh()
 }

@@ -434,3 +434,12 @@ func TestNightsThatTheHostGaveUpAreNotShownAsAvailable(t *testing.T) {
 	uitest.Wants(t, page, "Host may be unavailable")
 	uitest.Lacks(t, page, "Available on these nights")
 }
+
+func TestAWarningAboutTracingDoesNotBlameTheRoom(t *testing.T) {
+	m := quietRoom()
+	m.arrivals[0].Traceable = true
+	d, _, page := open(t, m, route.SetID("arrival", m.arrivals[0].Arrival))
+	shown := form(t, d, page, "Request this room")
+	uitest.Wants(t, shown.Content, "This booking could be traced")
+	uitest.Lacks(t, shown.Content, "may not be suitable")
+}

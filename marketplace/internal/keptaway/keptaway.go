@@ -57,6 +57,7 @@ type Tie struct {
 	Hosted  bool // it is a booking that was accepted
 	MovedIn bool
 	MayGrow bool // the host could add nights, by agreeing to a proposal or undoing a departure
+	Drives  bool // it is a pickup
 }
 
 // Change is an entry about a guest.
@@ -91,6 +92,20 @@ func (o *Order) Hides(sys *marketplace.System, c Change) bool {
 	return true
 }
 
+// HidesAgreement reports whether a whole booking or pairing is hidden, because it was requested after the stop.
+func (o *Order) HidesAgreement(sys *marketplace.System, request marketplace.Ref, t Tie, changes []Change) bool {
+	return o.Hides(sys, Change{&marketplace.Entry{Ref: request}, t}) &&
+		!slices.ContainsFunc(changes, func(c Change) bool { return c.Agreement == t.Agreement && o.Seen.Has(c.Ref) })
+}
+
+// HidesDriver reports whether a guest's driver is left off a host's plan, so that the host passes nothing on to them.
+// The driver's own household still sees them there.
+func (r *Rule) HidesDriver(guest, driver, host marketplace.ID, reader marketplace.Actor) bool {
+	return slices.ContainsFunc(r.Orders[guest], func(o Order) bool {
+		return slices.Contains(o.People, driver) && !slices.Contains(o.People, host) && !o.Keeps(reader)
+	})
+}
+
 // computersOf returns the computers of the members for whom wanted is true.
 func computersOf(sys *marketplace.System, wanted func(marketplace.Actor) bool) (all []marketplace.DeviceID) {
 	for id, d := range sys.Devices {
@@ -117,8 +132,15 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 	holdsLeadsKey := len(computersOf(sys, func(a marketplace.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0
 	getsNews := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && !t.MovedIn })
 	mayGrow := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.MayGrow })
+	drives := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.Drives && t.Open })
+	var expecting []marketplace.ID // the hosts whose plans name that driver
+	for _, t := range ties {
+		if drives && t.Hosted && t.Open && !t.MovedIn {
+			expecting = append(expecting, t.Person)
+		}
+	}
 	var nodes []marketplace.DeviceID
-	for _, id := range o.People {
+	for _, id := range slices.Concat(o.People, expecting) {
 		if p := sys.Persons[id]; p != nil && getsNews {
 			nodes = append(nodes, sys.NodeOf(p.Org, today).Device)
 		}
@@ -128,6 +150,6 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 			return mayGrow || changed && (getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person]))
 		}
 		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person && t.Open })
-		return !isStaff(a) && (slices.Contains(nodes, a.Device) || holdsLeadsKey && writesToLeads)
+		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || holdsLeadsKey && writesToLeads)
 	})
 }

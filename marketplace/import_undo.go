@@ -32,7 +32,7 @@ func (c TakeBack) Decide(v View) ([]Draft, error) {
 	}
 	var subjects []ID
 	seen := map[ID]bool{}
-	for _, e := range written {
+	for _, e := range WithoutAgreedRents(written) {
 		if _, owner := e.Fact.(*RoomOwner); owner && !seen[e.Subject] {
 			if _, err := v.Room(e.Subject); err != nil {
 				continue // a home stays, for any room that has been put into it since
@@ -116,7 +116,7 @@ type undoing struct {
 func (c TakeBack) history(v PastView, id ID) (undoing, error) {
 	u := undoing{id: id}
 	all, err := v.History(id)
-	edits := withoutHandOvers(all)
+	edits := withoutHandOvers(WithoutAgreedRents(all))
 	for _, e := range all {
 		_, duty := e.Fact.(*JourneyCopied)
 		switch {

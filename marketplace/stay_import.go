@@ -174,18 +174,26 @@ func (f *StayImported) agree(v View, r *Room, request []Draft) ([]Draft, error) 
 	if placement.Check(warnings) != 0 {
 		return nil, ErrRefused
 	}
-	id, begun := SubjectOf(b.Next(0)), f.Nights.From < DateOf(v.Now())
-	if note := len(request) - 1; begun && f.Week == r.Week { // the arrival will add the past nights to this booking
+	begun, listed := f.Nights.From < DateOf(v.Now()), f.Week == r.Week
+	if begun && f.Week < r.Week { // a request needs a rent that has been listed, and a later change only applies from today
+		lower, refused := PriceRoom{Room: r.ID, Week: f.Week}.Decide(b)
+		back := Draft{Subject: r.ID, Fact: &RoomPriced{Week: r.Week, Cap: r.Cap}}
+		if outcome, _ := underCap(v.System(), r.Cap, r.Facts.Area, r.Week, DateOf(v.Now())); refused == nil && outcome == Applied {
+			b.take(append(lower, back))
+			request[0].Fact.(*BookingRequested).Facts.Week, listed = f.Week, true
+		}
+	}
+	if note := len(request) - 1; begun && listed { // the arrival will add the past nights to this booking
 		request = request[:note]
-	} else if begun { // a booking's new rent only applies from today
+	} else if begun {
 		request[note].Fact.(*StayNoted).Facts.Week = f.Week
 	}
+	id := SubjectOf(b.Next(0))
 	b.take(request)
 	steps := []Command{AcceptBooking{Booking: id, Via: ViaPhone}, ConfirmBooking{Booking: id}}
-	if f.Week != r.Week {
+	if !listed {
 		steps = append(steps, ProposeChange{Booking: id, Side: SideGuest, Week: f.Week}, AnswerChange{Booking: id, Agree: true})
-	}
-	if begun && f.Week == r.Week {
+	} else if begun {
 		steps = append(steps, MarkArrived{Booking: id, On: f.Nights.From})
 	}
 	for _, step := range steps {
@@ -194,4 +202,21 @@ func (f *StayImported) agree(v View, r *Room, request []Draft) ([]Draft, error) 
 		}
 	}
 	return b.drafts, nil
+}
+
+// WithoutAgreedRents leaves out the pairs of prices that [ImportStay] writes before a request.
+// They leave the listing as it was.
+func WithoutAgreedRents(all []*Entry) (kept []*Entry) {
+	for _, e := range all {
+		if asked, ok := e.Fact.(*BookingRequested); ok && len(kept) >= 2 {
+			pair := kept[len(kept)-2:]
+			lower, priced := pair[0].Fact.(*RoomPriced)
+			_, back := pair[1].Fact.(*RoomPriced)
+			if priced && back && lower.Week == asked.Facts.Week && pair[0].Ref == (Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 2}) {
+				kept = kept[:len(kept)-2]
+			}
+		}
+		kept = append(kept, e)
+	}
+	return kept
 }

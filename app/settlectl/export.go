@@ -2,8 +2,8 @@ package main
 
 import (
 	"slices"
-	"strconv"
 
+	"settle.example/settle/app/internal/cell"
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -47,7 +47,7 @@ func (c *exportCmd) Run(e *env) error {
 			p.f("%s now contains the %s, %s and %s that you have access to.\n", line(c.Folder), plural.Count(out.Rows["rooms"], "room", "rooms"), plural.Count(out.Rows["arrivals"], "arrival", "arrivals"), plural.Count(out.Rows["offers"], "offer", "offers"))
 			order := []string{"rooms rooms.csv --unavailable unavailable.csv", "offers offers.csv", "arrivals arrivals.csv"}
 			if c.All {
-				p.f("It also contains %s.\n", plural.Of(out.Rows["stays"], "stay"))
+				p.f("It also contains %s.\n", saved.History())
 				order = slices.Concat([]string{"people hosts.csv", "people volunteers.csv"}, order, []string{"stays stays.csv"})
 			}
 			p.f("In the other system, run these commands in order. Skip any file that has no rows.\n")
@@ -67,25 +67,5 @@ func (c *exportCmd) Run(e *env) error {
 	})
 }
 
-func pounds(p marketplace.Pence) string { return plural.PlainPounds(int64(p)) }
-
-func orNothing(n int) string {
-	if n == 0 {
-		return ""
-	}
-	return strconv.Itoa(n)
-}
-
-func known(is bool, text string) string {
-	if is {
-		return text
-	}
-	return ""
-}
-
-func yesNo(is bool) string {
-	if is {
-		return "yes"
-	}
-	return "no"
-}
+// Short names, because most commands use them.
+var known, orNothing, pounds, yesNo = cell.If, cell.Number, cell.Pounds, cell.YesNo

@@ -320,6 +320,15 @@ var featureColumns = []struct {
 	{"step_free", marketplace.StepFree},
 }
 
+// FeatureColumns yields the heading of each yes or no column in a list of rooms, with its feature.
+func FeatureColumns(yield func(string, marketplace.Features) bool) {
+	for _, c := range featureColumns {
+		if !yield(c.field, c.feature) {
+			return
+		}
+	}
+}
+
 // features returns the features that the row has, and those for which it has any value.
 func (r *reader) features() (has, known marketplace.Features) {
 	has, known = r.household()

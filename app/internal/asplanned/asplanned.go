@@ -134,6 +134,8 @@ func withPickups(ctx context.Context, src Source, all []Event, only []marketplac
 		noShow := slices.ContainsFunc(a.Bookings, func(b marketplace.BookingRow) bool { return b.State == marketplace.StateNoShow })
 		if err != nil || otherDriver || noShow || a.Closed || a.PickupArranged || p.Clearance.Stopped || !p.Lands.IsZero() {
 			e.Doubt = "The plans may have changed after this pickup was agreed."
+		} else if slices.ContainsFunc(a.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
+			e.Doubt = "Their arrival was recorded without this pickup."
 		}
 		e.Words = p.Guest + " was met by " + cmp.Or(p.Volunteer, "a volunteer") + " on " + e.On.Long()
 		all = append(all, e)

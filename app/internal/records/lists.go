@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/app/internal/cell"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
@@ -46,20 +47,6 @@ func (s *sheet) write(folder string) (err error) {
 	return errors.Join(out.Close(), f.Sync())
 }
 
-var exportedFeatures = []struct {
-	name    string
-	feature marketplace.Features
-}{
-	{"lock", marketplace.Lock},
-	{"wifi", marketplace.Wifi},
-	{"kitchen", marketplace.Kitchen},
-	{"desk", marketplace.Desk},
-	{"washer", marketplace.Washer},
-	{"parking", marketplace.Parking},
-	{"linen", marketplace.Linen},
-	{"step_free", marketplace.StepFree},
-}
-
 func (x *export) readRooms(ctx context.Context) error {
 	rows, err := pages(func(limit, offset int) ([]marketplace.RoomRow, error) {
 		return x.store.Rooms(ctx, marketplace.RoomFilter{Limit: limit, Offset: offset})
@@ -69,8 +56,8 @@ func (x *export) readRooms(ctx context.Context) error {
 	}
 	rooms, taken := &sheet{name: "rooms.csv"}, &sheet{name: "unavailable.csv"}
 	head := []string{"ref", "title", "host_org", "outcode", "lat", "lon", "rental_area", "rent_week", "supply", "beds", "bathroom", "max_guests", "min_nights", "max_nights", "description", "house_rules"}
-	for _, f := range exportedFeatures {
-		head = append(head, f.name)
+	for name := range intake.FeatureColumns {
+		head = append(head, name)
 	}
 	rooms.add(append(head, "pets_in_home", "rent_includes", "address", "email", "phone", "smoking_in_home", "women_only")...)
 	if x.All {
@@ -103,16 +90,16 @@ func (x *export) readRooms(ctx context.Context) error {
 		}
 		ref, f := r.Room.String(), d.Facts
 		row := []string{
-			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, pounds(d.Week), f.Supply.String(), known(f.Bed != marketplace.BedUnknown, f.Bed.String()), known(f.Bathroom != marketplace.BathroomUnknown, f.Bathroom.String()),
-			strconv.Itoa(max(f.Guests, 1)), orNothing(f.MinNights), orNothing(f.MaxNights), d.Description, d.Rules,
+			ref, d.Title, f.HostOrg, f.Outcode, degrees(f.Cell.Lat), degrees(f.Cell.Lon), f.Area, cell.Pounds(d.Week), f.Supply.String(), cell.If(f.Bed != marketplace.BedUnknown, f.Bed.String()), cell.If(f.Bathroom != marketplace.BathroomUnknown, f.Bathroom.String()),
+			strconv.Itoa(max(f.Guests, 1)), cell.Number(f.MinNights), cell.Number(f.MaxNights), d.Description, d.Rules,
 		}
-		for _, feature := range exportedFeatures {
-			row = append(row, yesNo(f.Features.Has(feature.feature)))
+		for _, feature := range intake.FeatureColumns {
+			row = append(row, cell.YesNo(f.Features.Has(feature)))
 		}
-		row = append(row, known(f.Features.Has(marketplace.NoPets), "no")) // a listing cannot tell "yes" from no answer
+		row = append(row, cell.If(f.Features.Has(marketplace.NoPets), "no")) // a listing cannot tell "yes" from no answer
 		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
 			cmp.Or(d.Email, d.OwnerDetails.Email, host.Contact.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
-			known(f.Features.Has(marketplace.NoSmoking), "no"), yesNo(f.Features.Has(marketplace.WomenOnly)))...)
+			cell.If(f.Features.Has(marketplace.NoSmoking), "no"), cell.YesNo(f.Features.Has(marketplace.WomenOnly)))...)
 		if x.All {
 			rooms.extend(host.Name)
 		}
@@ -135,29 +122,6 @@ func (x *export) readRooms(ctx context.Context) error {
 
 func degrees(hundredths int32) string {
 	return strconv.FormatFloat(float64(hundredths)/100, 'f', 2, 64)
-}
-
-func pounds(p marketplace.Pence) string { return plural.PlainPounds(int64(p)) }
-
-func orNothing(n int) string {
-	if n == 0 {
-		return ""
-	}
-	return strconv.Itoa(n)
-}
-
-func known(is bool, text string) string {
-	if is {
-		return text
-	}
-	return ""
-}
-
-func yesNo(is bool) string {
-	if is {
-		return "yes"
-	}
-	return "no"
 }
 
 // readArrivals only includes those who have a bed if their stays are exported too.
@@ -201,7 +165,7 @@ func (x *export) readArrivals(ctx context.Context) error {
 		}
 		budget := ""
 		if d.Budget > 0 {
-			budget = pounds(d.Budget)
+			budget = cell.Pounds(d.Budget)
 		}
 		j, err := x.store.Journey(ctx, r.Arrival)
 		if err != nil {
@@ -213,16 +177,16 @@ func (x *export) readArrivals(ctx context.Context) error {
 		}
 		row := []string{
 			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport, lands,
-			orNothing(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
+			cell.Number(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
 		}
 		for _, m := range j.Team {
-			row = append(row, known(j.Begun && !m.Gone, m.Name), known(!m.Gone, m.Contact))
+			row = append(row, cell.If(j.Begun && !m.Gone, m.Name), cell.If(!m.Gone, m.Contact))
 		}
 		table := table
 		if d.Closed || d.At.Date()+marketplace.Date(d.Nights) < x.Today && !x.booked[r.Arrival] {
 			table = past
 		}
-		table.add(append(row, dateText(j.Days[marketplace.DayStart]), known(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
+		table.add(append(row, dateText(j.Days[marketplace.DayStart]), cell.If(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
 			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish)...)
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {

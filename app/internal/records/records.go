@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/directory"
@@ -35,6 +36,14 @@ type Saved struct {
 	Rows    map[string]int        // by file name, without .csv
 	Notes   []string              // what was left out
 	Closing []marketplace.Command // would stop the exported records being booked here too
+}
+
+// History counts what only an export of all records has.
+func (s Saved) History() string {
+	return plural.And([]string{
+		plural.Of(s.Rows["stays"], "stay"), plural.Of(s.Rows["past-arrivals"], "past arrival"),
+		plural.Of(s.Rows["hosts"], "host"), plural.Of(s.Rows["volunteers"], "volunteer"),
+	})
 }
 
 type export struct {

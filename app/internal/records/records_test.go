@@ -146,6 +146,7 @@ func TestRoomsThatHostsListedAreExportedButNotPaused(t *testing.T) {
 	o := records.Options{All: true, Today: m.DateOf(march), Reference: must(assets.Builtin())}
 	saved := must(records.Save(t.Context(), hostsOwnRooms{withRooms(t, march).Store}, t.TempDir(), o))
 	expect.Equal(t, saved.Rows["rooms"], 3)
+	expect.Equal(t, saved.History(), "0 stays, 0 past arrivals, 3 hosts and 3 volunteers")
 	expect.Len(t, saved.Closing, 0)
 	expect.Contains(t, fmt.Sprint(saved.Notes), "3 rooms that only the host can change")
 }

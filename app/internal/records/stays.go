@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/cell"
 	"settle.example/settle/marketplace"
 )
 
@@ -134,5 +135,5 @@ func (x *export) addStay(table *sheet, s *marketplace.Stay, f marketplace.StayIm
 	host := x.members[s.HostID]
 	table.add(strings.Join(guests, " & "), s.GuestOrg, x.Reference.StaffGroupLabel(s.Group), host.Name, host.Contact.Email, s.HostOrg,
 		s.Title, s.Room.String(), f.Outcode, f.Area, strings.Join(f.Included.Names(), "; "), f.Nights.From.String(), f.Nights.To.String(),
-		orNothing(f.Nights.Nights()), known(f.Total == 0, pounds(f.Week)), known(f.Total > 0, pounds(f.Total)))
+		cell.Number(f.Nights.Nights()), cell.If(f.Total == 0, cell.Pounds(f.Week)), cell.If(f.Total > 0, cell.Pounds(f.Total)))
 }

@@ -221,3 +221,63 @@ func TestACurrentStayThatIsUndoneOrEnds(t *testing.T) {
 	}
 	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "10 March 2037 to 29 March 2037, and they left on 22 March")
 }
+
+func TestACurrentStayAtALowerRentIsOneBooking(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,63")
+	expect.Len(t, s.bookings(), 1)
+	b := must(s.BookingDetail(t.Context(), s.bookings()[0].Booking))
+	expect.Equal(t, fmt.Sprint(b.WholeStay().Nights(), b.Total, must(s.RoomDetail(t.Context(), b.Room)).Week), "12 £108.00 £70.00")
+	expect.Len(t, s.undo("a.csv").Stays, 0)
+	expect.Equal(t, s.bookings()[0].State, m.StateCancelled)
+	expect.Len(t, s.undo("rooms.csv").Stays, 0)
+}
+
+func TestAnAgreedRentCanLaterBeListed(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,63")
+	expect.Equal(t, s.load(imports.Rooms, "rooms.csv", strings.Replace(hosts, ",70,", ",63,", 1)).Updated, 1)
+}
+
+func TestAnUndoCancelsThePastNightsOfARequest(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(imports.Arrivals, "people.csv", "Name,Arrival date,Needs\nAda Osei,2037-03-10,family of 4")
+	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-04-22,70")
+	expect.Len(t, s.undo("a.csv").Stays, 0)
+	expect.Len(t, s.bookings(), 2)
+	for _, b := range s.bookings() {
+		expect.Equal(t, must(s.BookingDetail(t.Context(), b.Booking)).State.In(m.StateCancelled, m.StateWithdrawn), true)
+	}
+	expect.Equal(t, s.total().Nights, 0)
+}
+
+func TestAHostIsToldOfTheWholeStay(t *testing.T) {
+	s := withRooms(t, march)
+	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70")
+	b := s.bookings()[0]
+	expect.Equal(t, must(s.Plan(t.Context(), b.Booking)).Dates.String(), "10 March 2037 to 22 March 2037")
+	s.do(m.ProposeChange{Booking: b.Booking, Side: m.SideGuest, Dates: m.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
+	expect.Contains(t, must(s.Notices(t.Context(), b.Booking))[0].Summary(), "10 March 2037 to 23 March 2037")
+}
+
+// BenchmarkImportStays previews and saves a list. Each host has 10 stays over 3 years, so that some guests keep their names.
+func BenchmarkImportStays(b *testing.B) {
+	name := func(n int) string {
+		return strings.Map(func(digit rune) rune { return digit - '0' + 'a' }, fmt.Sprintf("%05d", n))
+	}
+	for _, stays := range []int{1000, 10000} {
+		var list strings.Builder
+		for i := range stays {
+			from := m.DateOf(march) - m.Date(30+i%10*110)
+			fmt.Fprintf(&list, "A%[1]s G%[1]s,K%[2]s H%[2]s,GU2,%s,%s,70\n", name(i), name(i/10), from, from+14)
+		}
+		b.Run(fmt.Sprint(stays), func(b *testing.B) {
+			for b.Loop() {
+				b.StopTimer()
+				s := found(b, march)
+				b.StartTimer()
+				expect.Equal(b, s.load(imports.Stays, "stays.csv", stayHeadings+list.String()).New, stays)
+			}
+		})
+	}
+}

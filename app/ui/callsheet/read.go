@@ -136,7 +136,7 @@ func (b *bed) readRoom(v marketplace.View, accepted []marketplace.BookingRow) er
 		return nil
 	}
 	booking := room.Bookings[i]
-	b.week, b.Nights = booking.Week, booking.Dates
+	b.week, b.Nights = booking.Week, cmp.Or(marketplace.OwnNights(booking.WholeStay(), b.Arrival, booking.GuestsLeft), booking.Dates)
 	if b.State != marketplace.CallAccepted {
 		return nil
 	}

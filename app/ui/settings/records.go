@@ -35,7 +35,7 @@ func (s *screen) records() fyne.CanvasObject {
 			for _, note := range saved.Notes {
 				notes.Add(xwidget.NewInsetText(note))
 			}
-			message := "The records have been saved in " + folder + "."
+			message := "The records have been saved in " + folder + ". They include " + saved.History() + "."
 			if len(saved.Notes) > 0 {
 				message += " Read the notes on this page before you use them."
 			}

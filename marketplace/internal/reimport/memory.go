@@ -199,5 +199,6 @@ func (r *Row) history(id marketplace.ID) ([]*marketplace.Entry, error) {
 	if !ok {
 		return nil, nil
 	}
-	return past.History(id)
+	all, err := past.History(id)
+	return marketplace.WithoutAgreedRents(all), err
 }

@@ -1,0 +1,86 @@
+package asplanned
+
+import (
+	"context"
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+var landing = m.InstantOf(time.Date(2037, 3, 10, 9, 0, 0, 0, time.UTC))
+
+// guest has a confirmed bed for a week, and a driver.
+type guest struct {
+	arrival m.ArrivalDetail
+	bed     m.BookingDetail
+	pickup  m.PairingRow
+}
+
+func newGuest() *guest {
+	g, id := &guest{}, m.ID{1}
+	g.arrival.At, g.bed.Fold = landing, m.Booking{Facts: m.BookingFacts{People: []m.ID{id}}}
+	g.bed.BookingRow = m.BookingRow{
+		Booking: m.ID{2}, Arrival: id, State: m.StateConfirmed, Side: m.SideGuest, Dates: m.Range{From: landing.Date(), To: landing.Date() + 7},
+	}
+	g.pickup = m.PairingRow{Pairing: m.ID{3}, Arrival: id, Kind: m.OfferPickup, State: m.PairingAccepted, Side: m.SideGuest, At: landing}
+	return g
+}
+
+func (g *guest) arrives() { g.bed.State, g.bed.ArrivedOn = m.StateArrived, landing.Date() }
+
+func (g *guest) Bookings(_ context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+	if !slices.Contains(f.States, g.bed.State) {
+		return nil, nil
+	}
+	return []m.BookingRow{g.bed.BookingRow}, nil
+}
+
+func (g *guest) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) { return g.bed, nil }
+
+func (g *guest) ArrivalDetail(context.Context, m.ID) (m.ArrivalDetail, error) {
+	g.arrival.Bookings = []m.BookingRow{g.bed.BookingRow}
+	return g.arrival, nil
+}
+
+func (g *guest) Pairings(context.Context, m.PairingFilter) ([]m.PairingRow, error) {
+	return []m.PairingRow{g.pickup}, nil
+}
+
+func (g *guest) due(t *testing.T, kind Kind, daysLater m.Instant, only ...m.ID) []Event {
+	all, err := Due(t.Context(), g, kind, only, landing+daysLater*24*3600)
+	expect.NoError(t, err)
+	return all
+}
+
+func TestWhatIsDue(t *testing.T) {
+	g := newGuest()
+	expect.Equal(t, Count(g.due(t, Arrival, -1)), "nothing")
+	expect.Equal(t, Count(g.due(t, Arrival, 1, g.bed.Booking)), "1 arrival and 1 pickup")
+	expect.Equal(t, Count(g.due(t, Arrival, 1, m.ID{9})), "nothing")
+	g.arrives()
+	expect.Equal(t, Count(g.due(t, Departure, 6)), "nothing")
+	record, undo := Commands(g.due(t, Departure, 9))
+	expect.Equal(t, record.Commands, []m.Command{m.MarkLeft{Booking: g.bed.Booking, On: g.bed.Dates.To}})
+	expect.Equal(t, undo.Commands, []m.Command{m.UndoDeparture{Booking: g.bed.Booking}})
+}
+
+func TestWhatIsLeftUnticked(t *testing.T) {
+	for name, c := range map[string]struct {
+		edit func(*guest)
+		want string
+	}{
+		"as planned":         {func(*guest) {}, "nothing"},
+		"unticked last time": {(*guest).arrives, "1 pickup"},
+		"a no-show":          {func(g *guest) { g.bed.State = m.StateNoShow }, "1 pickup"},
+		"a taxi":             {func(g *guest) { g.arrival.PickupArranged = true }, "1 pickup"},
+		"a stopped host":     {func(g *guest) { g.bed.Clearance.Stopped = true }, "1 arrival"},
+		"a proposed change":  {func(g *guest) { g.bed.HasChange = true }, "1 arrival"},
+	} {
+		g := newGuest()
+		c.edit(g)
+		expect.Equal(t, Count(slices.DeleteFunc(g.due(t, Arrival, 1), func(e Event) bool { return e.Doubt == "" })), c.want, name)
+	}
+}

@@ -1,0 +1,30 @@
+package fittags
+
+import (
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/fit"
+)
+
+func TestTheGravestTagComesFirst(t *testing.T) {
+	expect.Equal(t, Of(fit.AskPets|fit.Avoided), []xwidget.ItemTag{
+		{Text: "Ask a coordinator first", Tone: look.Danger}, {Text: "May have pets", Tone: look.Warning},
+	})
+}
+
+func TestEveryWarningHasATag(t *testing.T) {
+	for code := range (fit.Traceable | fit.Mismatch | fit.Questions&^fit.AskKitchen).Each() { // that comes with AskOther
+		expect.Len(t, Of(code), 1, code)
+	}
+}
+
+func TestAStopAddsNoRow(t *testing.T) {
+	var column fyne.Container
+	AddTo(&column, fit.Stopped)
+	expect.Len(t, column.Objects, 0)
+}

@@ -50,6 +50,9 @@ func (p *Panel) Content() fyne.CanvasObject { return p.box }
 
 // Open shows the panel.
 func (p *Panel) Open() {
+	if !p.box.Visible() { // the page would scroll past the panel to keep a focused list in view
+		xwidget.ResetFocus(p.desk.Window().Canvas())
+	}
 	p.box.Show()
 	p.show()
 }

@@ -120,3 +120,13 @@ func TestADeclineIsMarkedAmongTheClearAnswers(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "Tick 1 clear answer", "Declines", "Check these words: “Revd Nora Field”")
 	uitest.Lacks(t, desk.Page(), "not a plain yes or no")
 }
+
+func TestOpeningThePanelTakesTheFocusFromTheListBelow(t *testing.T) {
+	desk, s, panel := open(t)
+	below, canvas := xwidget.NewCheckBox("A request", nil), desk.Window().Canvas()
+	desk.Window().SetContent(xwidget.VBox(0, panel.Content(), below))
+	canvas.Focus(below)
+	expect.Equal(t, xwidget.FocusIsFree(canvas), false)
+	panel.Pasted(s.row("Nora Field"))
+	expect.Equal(t, xwidget.FocusIsFree(canvas), true)
+}

@@ -111,9 +111,9 @@ func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
 				continue
 			}
 			tick := p.tickBox(&it, cmp.Or(it.Name, it.Address))
-			tag := xwidget.NewTag(look.Info, "Accepts")
+			tag := xwidget.NewTag(answerTones[choice], "Accepts")
 			if choice == "decline" {
-				tag = xwidget.NewTag(look.Warning, "Declines")
+				tag = xwidget.NewTag(answerTones[choice], "Declines")
 			}
 			if d, saved := p.dealt[keyOf(&it)]; saved {
 				tag = xwidget.NewTag(look.Neutral, d.status)

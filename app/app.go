@@ -85,7 +85,8 @@ type App struct {
 	shellWork    *ui.Work // the part of work that ends with the shell
 	dirAfterDemo string   // the data folder, while dir is the demo's
 	inDemo       bool
-	newMember    bool // has just joined or set up the system; see askContact
+	newMember    bool // has just joined; see askContact
+	founded      bool // has just set up the system, so its details come next
 }
 
 // New makes the window. Nothing is opened before Run.
@@ -290,6 +291,9 @@ func (a *App) enter(start opened) {
 	route, err := ui.ParseRoute(a.o.Route)
 	if err != nil || a.o.Route == "" {
 		route = ui.To(ui.PageHome)
+	}
+	if a.founded {
+		route, a.founded = ui.To(ui.PageScheme), false
 	}
 	a.connection = connect(a.store, start.me.Org, start.settings, a.share)
 	var leaveDemo func()

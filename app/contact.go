@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// askContact asks someone who has just joined, or set up the system, for their contact details.
+// askContact asks someone who has just joined for their contact details.
 func (a *App) askContact(me marketplace.Me) {
 	if !a.newMember {
 		return

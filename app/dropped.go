@@ -4,20 +4,21 @@ import (
 	"cmp"
 	"os"
 
+	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/sync/identity"
 )
 
-// maxInvitationSize bounds the file of an invitation, in bytes.
-const maxInvitationSize = 16 << 10
-
 // isInvitation reports whether a file holds an invitation, even one that has expired.
 func isInvitation(path string) bool {
-	if about, err := os.Stat(path); err != nil || !about.Mode().IsRegular() || about.Size() > maxInvitationSize {
+	if about, err := os.Stat(path); err != nil || !about.Mode().IsRegular() {
 		return false
 	}
-	_, err := identity.ReadInvitation(path)
+	text, _, err := invitefile.Read(path)
+	if err == nil {
+		_, err = identity.ParseInvitation(text)
+	}
 	return err == nil
 }
 

@@ -72,6 +72,7 @@ var (
 	_ records.Store     = (*sqlite.Store)(nil)
 	_ held.MemberSource = peopleData{}
 	_ importer.Inviter  = peopleData{}
+	_ optional.AlwaysOn = peoplePage{}
 	_ optional.Listener = peopleData{}
 	_ people.SafetyData = peopleData{}
 )

@@ -43,7 +43,7 @@ func (f *firstRun) Found(ctx context.Context, given firstrun.Founding) error {
 	if err != nil {
 		return err
 	}
-	f.a.newMember = true
+	f.a.founded = true
 	if given.RequireApproval {
 		policy := safety.UsualPolicy()
 		policy.Required = true

@@ -57,6 +57,9 @@ func (f *firstRun) Join(ctx context.Context) error {
 		return err
 	}
 	f.kept = s.Kept()
+	if me, err := s.Me(ctx); err == nil && f.invited.HasRecords() && !me.Person.IsZero() { // there is nothing to wait for
+		f.a.welcome(me)
+	}
 	return s.Close()
 }
 
@@ -102,10 +105,15 @@ func (a *App) joined(ctx context.Context) {
 	a.disconnect()
 	start, err := a.begin(ctx)
 	a.work.Deliver(func() {
-		a.waiting, a.newMember = nil, true
-		a.notice = "You have joined " + start.me.System + ". You can also use Settle offline."
+		a.waiting = nil
+		a.welcome(start.me)
 		a.show(start, err)
 	})
+}
+
+// welcome prepares what a new member sees when the shell opens.
+func (a *App) welcome(me marketplace.Me) {
+	a.newMember, a.notice = true, "You have joined "+me.System+" as "+me.Name+". You can also use Settle offline."
 }
 
 func joiningOf(st replication.Status, now ui.Sharing) firstrun.Joining {

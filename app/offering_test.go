@@ -62,10 +62,11 @@ func TestAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
 	expect.NoError(t, err)
 	expect.NoError(t, store.SetSetting(t.Context(), ui.SettingApart, "yes")) // no port is opened here
 	expect.NoError(t, store.Close())
-	d.o.Route = "people?view=approvals"
 	first.Open()
-	d.enterText("Phone (optional)", "07700 900100")
+	d.enterText("Your work phone number", "07700 900100")
 	d.press("Save details")
+	d.untilItSays("Get started")
+	d.shell.Go(ui.To(ui.PagePeople).Set("view", "approvals"))
 	d.press("Paste an offer")
 	d.press("Import all")
 	d.press("View approvals")

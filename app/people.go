@@ -18,6 +18,17 @@ import (
 // peopleData is the backend of the people page. It adds addresses and invitations to the store.
 type peopleData struct{ data }
 
+// peoplePage adds what the steps for an always-on computer need.
+type peoplePage struct {
+	peopleData
+	network network
+}
+
+// AddAddress connects to another computer.
+func (p peoplePage) AddAddress(ctx context.Context, address string) error {
+	return p.network.AddAddress(ctx, address)
+}
+
 // Reachable returns the advertised addresses of nodes, then this computer's if it listens.
 func (p peopleData) Reachable(ctx context.Context) ([]string, error) {
 	all, err := p.reachable(ctx)
@@ -94,7 +105,16 @@ func (p peopleData) Invitation(ctx context.Context, c marketplace.InvitePerson, 
 	if err != nil {
 		return people.Invitation{}, err
 	}
+	nodes, err := replication.Nodes(ctx, p.Store, time.Now())
+	if err != nil {
+		return people.Invitation{}, err
+	}
+	records := len(nodes) == 0 || len(addresses) == 0 // a PC may be switched off, or behind a firewall
 	return people.Invitation{
+		HasRecords: records,
+		Save: func(ctx context.Context, path, note string, progress func(done, total int)) error {
+			return replication.InvitationFile{Note: note, Records: records, Progress: progress}.Save(ctx, p.Store, path, i)
+		},
 		Code: code, Grouped: identity.GroupCode(code), Reaches: len(addresses),
 		Write: func(path string) error { return writeFailure(identity.WriteInvitation(path, i)) },
 		Bundle: func(ctx context.Context, path string, progress func(done, total int)) (string, error) {

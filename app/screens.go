@@ -3,6 +3,7 @@ package app
 import (
 	"time"
 
+	"settle.example/settle/app/internal/scheme"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/arrivals"
@@ -65,7 +66,10 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PageImport:   func(d ui.Desk, r ui.Route) ui.Screen { return importer.New(d, peopleData{seen}, r) },
 		ui.PageNights:   func(d ui.Desk, r ui.Route) ui.Screen { return nights.New(d, seen, r) },
 		ui.PageProgress: func(d ui.Desk, r ui.Route) ui.Screen { return progress.New(d, a.store, r) },
-		ui.PagePeople:   func(d ui.Desk, r ui.Route) ui.Screen { return people.New(d, peopleData{seen}, r) },
+		ui.PagePeople: func(d ui.Desk, r ui.Route) ui.Screen {
+			return people.New(d, peoplePage{peopleData{seen}, network{a}}, r)
+		},
+		ui.PageScheme:   func(d ui.Desk, _ ui.Route) ui.Screen { return scheme.New(d, seen) },
 		ui.PageCap:      func(d ui.Desk, r ui.Route) ui.Screen { return capscreen.New(d, seen, r) },
 		ui.PageSettings: func(d ui.Desk, _ ui.Route) ui.Screen { return settings.New(d, a.store, machine{a}) },
 		ui.PageSpeakUp:  func(d ui.Desk, r ui.Route) ui.Screen { return concerns.New(d, seen, r, xwidget.RealTime) },

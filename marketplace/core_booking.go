@@ -62,6 +62,8 @@ type Step struct {
 	At   Instant
 	By   ID // the person
 	What string
+
+	DecidedBy ID `json:"-"` // whose answer the keeper carried out, if any
 }
 
 // BookingFacts is what a lead asks a host for. Names and a note are sealed to the host and the guest's leads. Bookings
@@ -283,6 +285,7 @@ type BookingChange struct {
 	State ChangeState
 
 	AgreedOn Date // its rent holds from this night on
+	agreedBy ID
 }
 
 // changeOf locates a proposed change by its booking and index.
@@ -357,7 +360,7 @@ func (f *roomFold) answerChange(e *Entry, fact *ChangeAnswered) (Outcome, string
 		return Void, "late"
 	}
 	if c.State = ChangeRefused; fact.Agree {
-		c.State, c.AgreedOn = ChangeAgreed, e.date()
+		c.State, c.AgreedOn, c.agreedBy = ChangeAgreed, e.date(), actor.Person
 		b.step(e, actor.Person, "agreed to the change")
 	} else {
 		b.step(e, actor.Person, "said no to the change")
@@ -419,6 +422,7 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 	}
 	b.Week = c.Facts.Week
 	b.step(e, f.writer(e), "changed the booking to "+b.Dates.String()+" at "+b.Week.Week())
+	b.Trail[len(b.Trail)-1].DecidedBy = c.agreedBy
 	return Applied, ""
 }
 

@@ -1,6 +1,9 @@
 package marketplace
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // NodeOf returns the node that an organisation has named.
 func (s *System) NodeOf(org string, on Date) (node NamedNode) {
@@ -33,6 +36,30 @@ func (s *System) NamedNodes(on Date) (all []NamedNode) {
 // WasNamed reports whether a device is, or ever was, a named node.
 func (s *System) WasNamed(device DeviceID) bool {
 	return slices.ContainsFunc(s.named, func(n NamedNode) bool { return n.Device == device })
+}
+
+// AlwaysOnName is the member's name that is reserved for always-on computers. It is stored, so it must never change.
+const AlwaysOnName = "Always-on computer"
+
+// IsAlwaysOn reports whether a member stands for an always-on computer, and is not a person. It has the least role, and
+// either the reserved name or only named nodes. What a computer says about itself does not count.
+func (s *System) IsAlwaysOn(member ID, name string) bool {
+	if p := s.Persons[member]; p == nil || p.Roles != RoleVolunteer {
+		return false
+	}
+	if strings.EqualFold(name, AlwaysOnName) {
+		return true
+	}
+	owns := func(n NamedNode) bool { return s.Devices[n.Device] != nil && s.Devices[n.Device].Person == member }
+	if !slices.ContainsFunc(s.named, owns) {
+		return false
+	}
+	for id, d := range s.Devices {
+		if d.Person == member && !d.Revoked && !s.WasNamed(id) {
+			return false
+		}
+	}
+	return true
 }
 
 // EarlierKeys returns the keys that a computer had before this one, the latest first.

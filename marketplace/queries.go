@@ -170,6 +170,7 @@ type MemberRow struct {
 	Devices []Device
 	This    bool
 
+	AlwaysOn   bool              // it is not a person: see [System.IsAlwaysOn]
 	Duplicates []DuplicateRecord // merged into this record, and not listed themselves
 }
 

@@ -28,15 +28,14 @@ press Tab
 type_text 'Ada Osei'
 press Tab Return
 type_text 'Royal Surrey'
-press Return Tab Tab Tab Tab Tab Tab Down
-press Tab space # do not require approval: Ada is the only member, and cannot approve herself as a host
+press Return Tab Tab Down Tab Return # a practice system, and the further options
+still
+press Tab Tab space Tab space # also a host and a volunteer
+press Tab Tab space # do not require approval: Ada is the only member, and cannot approve herself as a host
 bottom
 press_green 'send the form'
-press Return # the button that opens Settle has the keyboard
-still
 expect 'founded a system' 1 'length' members
-see 'colleagues contact you'
-press Escape # the offer asks for them instead
+see 'Who guests can call'
 
 # Offer a room: where it is and what it costs.
 go_to 'List a room'

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 
+	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -83,7 +84,7 @@ func withBundle(ctx context.Context, store *sqlite.Store, file string, keys []id
 			"file again.")
 	}
 	defer func() { _ = in.Close() }() // it is only read
-	plain, err := identity.DecryptFile(bufio.NewReaderSize(in, 64<<10), keys...)
+	plain, err := identity.DecryptFile(invitefile.Records(in), keys...)
 	if err != nil {
 		return decryptError(err, false)
 	}

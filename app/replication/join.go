@@ -5,11 +5,10 @@ import (
 	"encoding/hex"
 	"encoding/json"
 	"errors"
-	"io"
-	"os"
 	"regexp"
 	"time"
 
+	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -20,6 +19,8 @@ import (
 type Invitation struct {
 	identity.Invitation
 	Text string // as it was read
+
+	recordsIn string // its file, if that holds records too
 }
 
 // ParseInvitation reads the text of an invitation's file, or a code as somebody types it. It fails with Invalid and one
@@ -38,20 +39,17 @@ func ParseInvitation(text string) (Invitation, error) {
 			marketplace.DateOf(i.Until).Long(), marketplace.DateOf(time.Now()).Long())
 	}
 	i.Person, i.Name = wordsOf(text)
-	return Invitation{i, text}, nil
+	return Invitation{Invitation: i, Text: text}, nil
 }
 
 // ReadInvitation reads an invitation's file; it fails as ParseInvitation does, or where the file cannot be read.
 func ReadInvitation(path string) (Invitation, error) {
-	const most = 16 << 10
-	f, err := os.Open(path)
+	text, hasRecords, err := invitefile.Read(path)
 	if err != nil {
 		return Invitation{}, wrong(err, "The file cannot be read. Choose the file that your Settle registrar (who manages "+
 			"access) gave you.")
 	}
-	defer func() { _ = f.Close() }() // it was only read
-	text, err := io.ReadAll(io.LimitReader(f, most+1))
-	if err != nil || len(text) > most {
+	if len(text) > invitefile.MaxText {
 		return Invitation{}, wrong(err, "This file is not an invitation. Choose the small text file that your Settle "+
 			"registrar (who manages access) gave you.")
 	}
@@ -59,6 +57,9 @@ func ReadInvitation(path string) (Invitation, error) {
 	if errors.Is(err, identity.ErrInvitation) {
 		err = wrong(err, "%s Choose the file that your Settle registrar (who manages access) gave you, or ask them to send "+
 			"it again.", marketplace.Sentence(err))
+	}
+	if err == nil && hasRecords {
+		i.recordsIn = path
 	}
 	return i, err
 }
@@ -121,7 +122,10 @@ func Join(ctx context.Context, dir string, i Invitation, o sqlite.Options) (*sql
 	if err != nil {
 		return nil, err
 	}
-	if err := saveJoining(ctx, store, i); err != nil {
+	if err = saveJoining(ctx, store, i); err == nil {
+		err = i.importRecords(ctx, store)
+	}
+	if err != nil {
 		return nil, errors.Join(err, store.Close())
 	}
 	return store, nil
@@ -169,9 +173,15 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	if err != nil {
 		return err
 	}
+	used, err := store.Used(ctx, i.Invitation)
+	if err != nil {
+		return err
+	}
 	switch out, err := needsInvitation(ctx, store, i); {
 	case err != nil:
 		return err
+	case !out && joining && used && i.HasRecords(): // the first copy may have been damaged
+		return i.importRecords(ctx, store)
 	case !out && joining:
 		return wrong(errMember, "This computer is already joining with an invitation. To use a different one, select "+
 			"“Stop joining” and start again. With settlectl, use a new data folder.")
@@ -182,7 +192,10 @@ func JoinAgain(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	if err := store.JoinAgain(ctx, i.Invitation); err != nil {
 		return err
 	}
-	return saveJoining(ctx, store, i)
+	if err := saveJoining(ctx, store, i); err != nil {
+		return err
+	}
+	return i.importRecords(ctx, store)
 }
 
 // needsInvitation reports whether this computer is no member, by its log or a peer's refusal, and has not used the

@@ -11,21 +11,23 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 // foundCmd founds a system.
 type foundCmd struct {
-	System         string            `required:"" placeholder:"NAME" help:"The name of the system."`
-	Org            string            `required:"" placeholder:"TRUST" help:"The name or ODS code of your trust or integrated care board."`
-	Board          string            `placeholder:"BOARD" help:"The name or ODS code of your integrated care board. Default: the board that covers your trust."`
-	Postcode       string            `help:"Your organisation's postcode. You only need this if your organisation is not listed. You will also need to use --org and --board."`
-	Person         string            `required:"" placeholder:"NAME" help:"The name your colleagues know you by."`
-	Roles          marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
-	Rehearsal      bool              `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
-	Recovery       string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: the data folder."`
-	PassphraseFile string            `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
-	MailDomains    string            `placeholder:"DOMAINS" help:"Email guests’ names and flights to confirmed hosts and volunteers at these work domains, such as nhs.net. Default: emails do not name guests."`
+	System          string            `required:"" placeholder:"NAME" help:"The name of the system."`
+	Org             string            `required:"" placeholder:"TRUST" help:"The name or ODS code of your trust or integrated care board."`
+	Board           string            `placeholder:"BOARD" help:"The name or ODS code of your integrated care board. Default: the board that covers your trust."`
+	Postcode        string            `help:"Your organisation's postcode. You only need this if your organisation is not listed. You will also need to use --org and --board."`
+	Person          string            `required:"" placeholder:"NAME" help:"The name your colleagues know you by."`
+	Roles           marketplace.Roles `default:"coordinator,registrar,lead,host,volunteer" placeholder:"ROLES" help:"Your roles, separated by commas: coordinator, registrar, lead, host, volunteer, guardian."`
+	Rehearsal       bool              `help:"Set up a practice system for training. It is clearly labelled, and you can change its date and time with --now."`
+	Recovery        string            `placeholder:"FILE" type:"path" help:"Where to save the recovery file. Default: the data folder."`
+	PassphraseFile  string            `placeholder:"FILE" type:"path" help:"Protect the recovery file with a passphrase. Enter the name of a file that has the passphrase on its first line."`
+	MailDomains     string            `placeholder:"DOMAINS" help:"Email guests’ names and flights to confirmed hosts and volunteers at these work domains, such as nhs.net. Default: emails do not name guests."`
+	RequireApproval bool              `help:"Only place people with hosts and volunteers whose checks have been recorded. Default: approval is optional, and Settle only warns."`
 	contactFlags
 }
 
@@ -64,6 +66,11 @@ func (c *foundCmd) Run(e *env) error {
 			"To get them back, restore a backup or join that system again, using a different data folder.")
 	}
 	me, err := s.Me(e.ctx)
+	if err == nil && c.RequireApproval {
+		policy := safety.UsualPolicy()
+		policy.Required = true
+		_, err = s.Do(e.ctx, policy)
+	}
 	if err == nil && c.MailDomains != "" {
 		_, err = s.Do(e.ctx, marketplace.SetMailDomains{Domains: c.MailDomains})
 	}
@@ -88,6 +95,10 @@ func (c *foundCmd) Run(e *env) error {
 	}{me.System, me.Person.String(), me.Device.String(), me.Rehearsal, recovery}, func(p *paper) {
 		p.f("%s has been set up. Its first member is %s at %s.\n", line(me.System), line(me.Name), line(me.OrgName))
 		p.f("The system includes the trusts covered by %s.\n", ref.OrganisationName(ref.BoardOf(cmp.Or(founding.Board, me.Org))))
+		if !c.RequireApproval {
+			p.f("Approval of hosts and volunteers is optional, so Settle will only warn about missing checks. " +
+				"To require it, run settlectl approvals --require yes.\n")
+		}
 	})
 }
 

@@ -27,6 +27,7 @@ type inviteCmd struct {
 	Address []string          `placeholder:"HOST:PORT" sep:"none" help:"The network address they will connect to. Use HOST:PORT for this computer, or DEVICE@HOST:PORT for another. Default: the addresses of your always-on computers."`
 	Days    int               `default:"14" help:"The number of days until the invitation expires. Use 0 for no expiry date."`
 	QR      bool              `name:"qr" help:"Also show the invitation as a QR code."`
+	Records bool              `help:"Put the shared records in the file, so that they can join without a connection. Anyone who has the file can read the records that are not encrypted."`
 }
 
 // invitationOut is an invitation.
@@ -85,7 +86,12 @@ func (c *inviteCmd) Run(e *env) error {
 			out.Addresses = append(out.Addresses, a.HostPort)
 		}
 		// The invitation is already in the log, so print its code even if the file fails.
-		unwritten := identity.WriteInvitation(c.Out, i)
+		var unwritten error
+		if c.Records {
+			unwritten = replication.InvitationFile{Records: true}.Save(e.ctx, s, c.Out, i)
+		} else {
+			unwritten = identity.WriteInvitation(c.Out, i)
+		}
 		if unwritten != nil {
 			out.File = ""
 			e.say("The file %s could not be saved because %s. Give the person the invitation code instead.", line(c.Out), writeFailure(unwritten))
@@ -192,7 +198,7 @@ func (c *inviteCmd) show(p *paper, out *invitationOut, until marketplace.Instant
 			"person. %s\n\n", line(out.Name), once)
 	}
 	p.f("%s\n", identity.GroupCode(out.Code))
-	if len(out.Addresses) == 0 {
+	if len(out.Addresses) == 0 && !c.Records {
 		p.f("\nThis invitation does not include a network address. The person can join over the local network or by using a " +
 			"transfer file. To add an address, invite them again with --address.\n")
 	}

@@ -121,7 +121,11 @@ func (e *env) members(s *sqlite.Store, text string) error {
 func showMembers(p *paper, out []memberOut, rows []marketplace.MemberRow, invitations []marketplace.InvitationRow, seen map[marketplace.DeviceID]marketplace.Instant) {
 	var people, devices, invited, tried [][]string
 	for i, m := range out {
-		people = append(people, []string{short(rows[i].Person.ID), m.Name, m.Org, strings.Join(m.Roles, ", "), fmt.Sprint(len(m.Devices)), yes(m.You)})
+		roles := strings.Join(m.Roles, ", ")
+		if rows[i].AlwaysOn { // it stays listed, because commands need its ID
+			roles = "(not a person)"
+		}
+		people = append(people, []string{short(rows[i].Person.ID), m.Name, m.Org, roles, fmt.Sprint(len(m.Devices)), yes(m.You)})
 		for n, d := range rows[i].Devices {
 			state := "active"
 			switch {

@@ -191,6 +191,9 @@ func (c *joinCmd) Run(e *env) error {
 	if s.Kept() != "" {
 		e.say("%s", setup.KeptAside(line(s.Kept())))
 	}
+	if invitation.HasRecords() { // it has joined already, and there may be nobody to reach
+		c.Timeout = min(c.Timeout, 5*time.Second)
+	}
 	return errors.Join(c.finish(e, s), s.Close())
 }
 

@@ -74,6 +74,10 @@ var firstStepLines = map[marketplace.TaskKind]string{
 	today.StepListRoom: words("listing offer --help"),
 	today.StepClaim:    words("listing claim --help"),
 	today.StepOffer:    words("offering --help"),
+	today.StepScheme:   words("words out_of_hours --set TEXT"),
+	today.StepStays:    words("import stays FILE"),
+	today.StepBackup:   words("backup FILE"),
+	today.StepAlwaysOn: words("node --help"),
 	today.StepGuardian: words("guardian --help"),
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 // Backup records a backup in the access log and then makes it, so that the file has everything that this computer has.
@@ -16,5 +17,8 @@ func Backup(ctx context.Context, s *sqlite.Store, file string, progress sqlite.P
 	if _, noFolder := os.Stat(filepath.Dir(file)); noFile != nil && noFolder == nil { // otherwise the backup is refused
 		recorded = accesslog.Export{File: accesslog.Backup}.Record(ctx, s) == nil
 	}
-	return recorded, s.Backup(ctx, file, progress)
+	if err = s.Backup(ctx, file, progress); err == nil && recorded {
+		_ = s.SetSetting(ctx, today.HideSetting(today.StepBackup), "done") // otherwise Home only suggests another backup
+	}
+	return recorded, err
 }

@@ -137,10 +137,10 @@ func (y *year) found(desks, nodes int) {
 	c.open, err = sqlite.Found(y.Context(), c.dir, sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Orgs: f.Orgs, Cap: f.Cap}, c.options())
 	y.ok(err)
 	y.registrar, y.recovery = c, c.dir+"/"+sqlite.RecoveryName
-	y.mustRead(c, marketplace.TaskSecondRegistrar)
 	for range nodes {
 		y.newNode(y.newHost())
 	}
+	y.mustRead(c, marketplace.TaskSecondRegistrar)
 	for range desks {
 		y.newDesk(y.colleague())
 	}

@@ -55,7 +55,7 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 	}
 	n := 0
 	for _, m := range members {
-		if n < maxResults && written.Holds(written.Fold(m.Name), text) {
+		if n < maxResults && !m.AlwaysOn && written.Holds(written.Fold(m.Name), text) {
 			all = append(all, searchResult{m.Name, "Member", "", look.IconPeople, To(PagePeople).Set("text", m.Name)})
 			n++
 		}

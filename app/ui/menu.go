@@ -65,8 +65,15 @@ var menu = []menuItem{
 		also: []Route{To(PageWelcome), To(PageOffer), importOf("offers")}, roles: leads,
 	},
 	{
-		label: "People", keywords: "members organisations employers workplaces hospitals trusts roles users invite", icon: look.IconPeople,
-		route: To(PagePeople), also: []Route{To(PageIncident), importOf("people")}, roles: visibility.Access.Roles(),
+		label: "People", keywords: "members roles users invite approvals access log", icon: look.IconPeople,
+		route: To(PagePeople), also: []Route{importOf("people")}, roles: visibility.Access.Roles(),
+		parts: []menuItem{{
+			label: "Incidents", keywords: "safety safeguarding stopped placements", icon: look.IconWarning,
+			route: peopleView("incidents"), also: []Route{peopleView("stops"), To(PageIncident)}, roles: leads,
+		}, {
+			label: "Organisations", short: "Trusts", keywords: "employers workplaces hospitals trusts", icon: look.IconBuilding,
+			route: peopleView("organisations"), also: []Route{peopleView("workplaces")},
+		}},
 	},
 	{
 		label: "Directory", keywords: "services networks unions landlords events counselling wellbeing worship contacts", icon: look.IconPin,
@@ -82,11 +89,17 @@ var menu = []menuItem{
 	{label: "Speak up", keywords: "guardian concern whistleblowing bullying worried", icon: look.IconMessage, route: To(PageSpeakUp), foot: true},
 	{label: "Settings", icon: look.IconSettings, route: To(PageSettings), foot: true, parts: []menuItem{
 		{label: "This computer", short: "Computer", keywords: "backup theme dark light contrast text size zoom larger accessibility data verify about", icon: look.IconSettings, route: To(PageSettings)},
-		{label: "Sharing", keywords: "share other computers sync network offline bundle stick connect machines", icon: look.IconSynced, route: To(PageSharing)},
+		{
+			label: "Sharing", keywords: "share other computers sync network offline bundle stick connect machines always-on server",
+			icon: look.IconSynced, route: To(PageSharing), also: []Route{AlwaysOnComputer()},
+		},
 		{label: "Rent cap", keywords: "policy price area average postcode rates", icon: look.IconPound, route: To(PageCap), roles: leads},
 		{label: "Journey steps", short: "Steps", keywords: "template checklist onboarding", icon: look.IconEdit, route: To(PageSteps), roles: leads},
 		{label: "Pack text", keywords: "paragraphs words welcome arrival language translate", icon: look.IconEdit, route: To(PageWords), roles: leads},
-		{label: "Who usually pays", short: "Who pays", keywords: "rent default trust", icon: look.IconPound, route: To(PagePayments).Set("show", "default"), roles: leads},
+		{
+			label: "Scheme details", short: "Scheme", keywords: "who usually pays rent default out of hours mailbox email domains", icon: look.IconPound,
+			route: To(PageScheme), also: []Route{To(PagePayments).Set("show", "default")}, roles: leads,
+		},
 	}},
 }
 

@@ -45,6 +45,7 @@ const (
 	PagePayments  Page = "who-pays"   // a trust's default, and what it owes for a month
 	PageDirectory Page = "directory"  // services, groups and events; ID opens one
 	PageIncident  Page = "incident"   // one incident, by ID
+	PageScheme    Page = "scheme"     // what hosts and guests are told about the user's trust
 )
 
 // Route identifies a page, its subject and its parameters. Equal routes show the same thing.
@@ -138,6 +139,11 @@ func PacksFor(arrivals []marketplace.ID) Route {
 	}
 	return To(PagePacks).Set("arrivals", strings.Join(ids, ","))
 }
+
+// AlwaysOnComputer returns the route that sets up and lists always-on computers.
+func AlwaysOnComputer() Route { return peopleView("always-on") }
+
+func peopleView(view string) Route { return To(PagePeople).Set("view", view) }
 
 // HostsAnswers returns the route of the requests to hosts.
 func HostsAnswers() Route { return To(PageCallSheet).Set("who", "hosts") }

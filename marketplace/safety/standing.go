@@ -209,7 +209,8 @@ func (d *desk) approval(p *marketplace.Person, rooms []safetyrows.Room, offers [
 		*as, a.Needed, a.Until = true, a.Needed|checks, min(a.Until, until)
 	}
 	isNew := len(rooms)+len(offers) == 0
-	if isNew && p.Roles.Has(marketplace.RoleVolunteer) {
+	isComputer := isNew && p.Roles == marketplace.RoleVolunteer && d.sys.IsAlwaysOn(p.ID, d.personName(p.ID))
+	if isNew && p.Roles.Has(marketplace.RoleVolunteer) && !isComputer {
 		offers = []safetyrows.Offer{{Volunteer: p.ID}}
 	}
 	if f := d.approved(p.ID); isNew && p.Roles.Has(marketplace.RoleHost) {

@@ -97,6 +97,14 @@ var mailings = map[string]func(*mailing){
 		p.do(p.lead, m.WithdrawBooking{Booking: p.request()})
 		expect.Len(p.t, p.due(), 0)
 	},
+	"the history names who agreed to new dates, not the node": func(p *mailing) {
+		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
+		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+		d := sure(p.lead.BookingDetail(p.t.Context(), p.booking))
+		last := len(d.Steps) - 1
+		p.equal(d.Fold.Trail[last].Ref.Device, p.node.Device())
+		expect.Contains(p.t, d.Steps[last].Who+" "+d.Steps[last].What, "Siân Rees changed the booking")
+	},
 	"changes of plan reach host and driver": func(p *mailing) {
 		p.do(p.founder, m.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
 		for range 2 {

@@ -209,6 +209,12 @@ func (a *asking) partyNames(ctx context.Context, people []marketplace.ID) ([]str
 func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) error {
 	for _, step := range d.Fold.Trail {
 		who, err := a.person(ctx, step.By)
+		switch isComputer := a.sys.IsAlwaysOn(step.By, who); {
+		case !step.DecidedBy.IsZero() && (isComputer || a.sys.WasNamed(step.Ref.Device)):
+			who, err = a.person(ctx, step.DecidedBy)
+		case isComputer:
+			who = "Settle"
+		}
 		if err != nil {
 			return err
 		}

@@ -80,6 +80,7 @@ func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
 			person.Terms = slices.Clone(p.Terms)
 			rows = append(rows, marketplace.MemberRow{
 				Person: person, Name: name, Devices: devices[id], This: id == a.me.Person, Duplicates: duplicates,
+				AlwaysOn: a.sys.IsAlwaysOn(id, name),
 			})
 		}
 		return nil

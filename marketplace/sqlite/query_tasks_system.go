@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/clockjump"
+	"settle.example/settle/marketplace/internal/outofhours"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/sync/oplog"
@@ -208,6 +209,22 @@ func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
 			return err
 		}
 		s.GuardianUnlisted = slices.ContainsFunc(guardians, func(g marketplace.Guardian) bool { return g.Person == a.me.Person && !g.OwnDetails })
+	}
+	if a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		v := trialView{ctx, a}
+		number, err := outofhours.Text(v, a.me.Org)
+		if err != nil {
+			return err
+		}
+		defaults, err := v.Statements(marketplace.PaymentDefaultSet{}.Kind())
+		if err != nil {
+			return err
+		}
+		s.NoOutOfHours = number == ""
+		s.NoPayer = !slices.ContainsFunc(defaults, func(d marketplace.Statement) bool {
+			f, ok := d.Fact.(*marketplace.PaymentDefaultSet)
+			return ok && a.sys.OrgOn(f.Org, a.today) == a.sys.OrgOn(a.me.Org, a.today)
+		})
 	}
 	var hidden string
 	_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room), EXISTS (SELECT 1 FROM booking),

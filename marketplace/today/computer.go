@@ -105,8 +105,12 @@ func (r *reader) findSilentNodes() {
 		if _, member := r.sys.ActorOf(s.Device); !member || renewed || s.Tried < s.Heard+nodeSilence {
 			continue
 		}
+		whose := r.ownerName(s.Device)
+		if owner := r.ownerOf(s.Device); r.sys.IsAlwaysOn(owner, whose) {
+			whose = r.OrgName(r.sys.Persons[owner].Org)
+		}
 		r.addWorded(task{kind: marketplace.TaskNodeSilent, about: r.ownerOf(s.Device)}, text{
-			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", r.ownerName(s.Device)),
+			title: fmt.Sprintf("The always-on computer belonging to %s is not responding", whose),
 			detail: fmt.Sprintf("It last connected on %s. Contact the person who looks after it. "+
 				"If it is no longer used, remove it (computer %s) and invite a new one.", s.Heard, shortID(s.Device)),
 		})

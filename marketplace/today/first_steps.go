@@ -18,12 +18,17 @@ const (
 	StepClaim    marketplace.TaskKind = "claim_room"
 	StepOffer    marketplace.TaskKind = "offer_help"
 	StepGuardian marketplace.TaskKind = "enter_guardian_details"
+	StepScheme   marketplace.TaskKind = "enter_scheme_details"
+	StepStays    marketplace.TaskKind = "import_stays"
+	StepBackup   marketplace.TaskKind = "make_backup"
+	StepAlwaysOn marketplace.TaskKind = "set_up_always_on"
 )
 
 // FirstSteps returns the kinds of the first steps.
 func FirstSteps() []marketplace.TaskKind {
 	return []marketplace.TaskKind{
 		StepRecovery, StepCap, StepInvite, StepRooms, StepArrivals, StepBook, StepListRoom, StepClaim, StepOffer, StepGuardian,
+		StepScheme, StepStays, StepBackup, StepAlwaysOn,
 	}
 }
 
@@ -41,18 +46,26 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 			all = append(all, marketplace.Task{Kind: step, Title: title, Detail: detail})
 		}
 	}
+	coordinates, alone := has(marketplace.RoleCoordinator), len(r.sys.Devices) <= 1
+	offer(done.NoOutOfHours || done.NoPayer && !done.Bookings, StepScheme, "Enter your scheme’s details",
+		"Hosts and guests need to know who pays the rent, and who to call out of hours.")
 	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
 		"Settle suggests a room for each person. You can check the suggestions before any requests are sent to hosts.")
+	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Hosts do not need to use Settle themselves.")
+	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving", "Settle will show who needs a bed.")
+	offer(coordinates && !done.Bookings, StepStays, "Is your scheme already running?",
+		"Import your list of past and current stays, so that calendars and reports include them.")
 	offer(done.RecoveryFile != "" && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
 		"Keep the recovery file somewhere safe", "You will need the file if this computer is lost. "+
 			"Move it somewhere else, such as a USB stick.")
-	offer(has(marketplace.RoleCoordinator) && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
+	offer(coordinates && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
 		"Check the rent cap", "Hosts cannot charge more than the cap. Check that the amount is right for your area.")
-	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && len(r.sys.Invitations) == 0 && len(r.sys.Devices) <= 1, StepInvite,
-		"Invite your colleagues", "Recruitment leads, hosts and volunteers each need an invitation.")
-	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Import your list of rooms from an Excel or CSV file.")
-	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving",
-		"Import your list of recruits to see who needs a bed.")
+	offer(coordinates && alone && (done.Rooms || done.Arrivals), StepBackup, "Make a backup",
+		"Your records are only on this computer. Save a copy somewhere else.")
+	offer(has(marketplace.RoleRegistrar) && (alone || !r.sys.Rehearsal) && len(r.sys.NamedNodes(r.today)) == 0, StepAlwaysOn,
+		"Set up an always-on computer", "It shares changes between colleagues and sends emails. Settle writes a note for your IT team.")
+	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && !r.hasColleagues(), StepInvite,
+		"Invite your colleagues", "Anyone who will use Settle on their own computer needs an invitation.")
 	offer(done.GuardianUnlisted, StepGuardian, "Add your contact details as a guardian",
 		"Enter your phone number, and choose whether to read concerns in Settle.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
@@ -63,4 +76,11 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(!leads && has(marketplace.RoleVolunteer) && !done.OwnOffers, StepOffer,
 		"Offer to help a new colleague", "You could meet someone at the airport or be their buddy.")
 	return all
+}
+
+// hasColleagues reports whether anyone has joined or been invited. An always-on computer is not a colleague.
+func (r *reader) hasColleagues() bool {
+	return len(r.sys.Devices) > 1+len(r.sys.Invitations) || slices.ContainsFunc(r.sys.Invitations, func(i marketplace.Invitation) bool {
+		return !r.sys.IsAlwaysOn(i.Person, r.PersonName(i.Person))
+	})
 }

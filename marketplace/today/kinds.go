@@ -347,5 +347,9 @@ var kinds = map[marketplace.TaskKind]Kind{
 	StepListRoom:              {urgency: unlisted, Topic: TopicListing, Button: "List a room"},
 	StepClaim:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "View room"},
 	StepOffer:                 {urgency: unlisted, Topic: TopicHelp, Button: "Offer help"},
+	StepScheme:                {urgency: unlisted, Topic: TopicCap, Button: "Enter scheme details"},
+	StepStays:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import stays"},
+	StepBackup:                {urgency: unlisted, Topic: TopicComputer, Button: "Go to backups"},
+	StepAlwaysOn:              {urgency: unlisted, Topic: TopicComputer, Button: "View the steps"},
 	StepGuardian:              {urgency: unlisted, Topic: TopicPeople, Button: "Enter details"},
 }

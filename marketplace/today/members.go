@@ -57,7 +57,7 @@ func (r *reader) findRegistrarTasks() {
 		}
 	}
 	shared := !r.sys.Rehearsal || r.rows.Computer.Connected
-	if shared && r.sys.Registrars() == 1 && r.me.Roles.Has(marketplace.RoleRegistrar) {
+	if shared && r.sys.Registrars() == 1 && r.me.Roles.Has(marketplace.RoleRegistrar) && r.hasColleagues() {
 		r.addWorded(task{kind: marketplace.TaskSecondRegistrar}, text{
 			title: "Add a second registrar",
 			detail: "Only you can manage access to Settle. Make a colleague a registrar too, in case you are away or lose " +

@@ -19,6 +19,7 @@ import (
 
 	"github.com/fsnotify/fsnotify"
 
+	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -35,7 +36,7 @@ const (
 	keptFor      = time.Hour
 
 	transferPrefix = "age-encryption.org/"
-	maxOtherSize   = 64 << 10 // more than any invitation
+	maxOtherSize   = 64 << 10 // more than any invitation without records
 )
 
 // File is a file that somebody opened with Settle. The zero value only asks for the window.
@@ -174,7 +175,7 @@ func copyFile(file File, to string) error {
 	}
 	defer func() { _ = in.Close() }() // it was only read
 	var content io.Reader = in
-	if !file.Transfer {
+	if _, hasRecords, _ := invitefile.Read(file.Path); !file.Transfer && !hasRecords {
 		content = io.LimitReader(in, maxOtherSize)
 	}
 	out, err := os.OpenFile(to, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)

@@ -56,3 +56,9 @@ type Guardians interface {
 type Listener interface {
 	Listens() bool
 }
+
+// AlwaysOn is what setting up an always-on computer needs: the team's mailbox, and a way to connect.
+type AlwaysOn interface {
+	Words(ctx context.Context, org string) (marketplace.Words, error)
+	AddAddress(ctx context.Context, address string) error
+}

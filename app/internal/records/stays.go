@@ -33,7 +33,7 @@ func (x *export) readMembers(ctx context.Context) error {
 				continue
 			}
 			for role, table := range map[marketplace.Roles]*sheet{marketplace.RoleHost: hosts, marketplace.RoleVolunteer: volunteers} {
-				if m.Roles.Has(role) {
+				if m.Roles.Has(role) && !v.System().IsAlwaysOn(m.ID, m.Name) {
 					table.add(m.Name, m.Contact.Email, m.Contact.Phone, m.Org, strings.Join((m.Roles&marketplace.ImportedRoles).Names(), "; "))
 					table.people = append(table.people, m.ID.String())
 				}

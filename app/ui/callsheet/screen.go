@@ -37,8 +37,6 @@ type screen struct {
 	packsDue    bool // a guest with a confirmed bed needs to be sent a pack
 	latestPacks ui.Latest
 
-	latestDomains ui.Latest
-
 	header                 *xwidget.PageHeader
 	stopButton, nextButton *xwidget.Button
 	search                 *xwidget.TextField
@@ -125,11 +123,7 @@ func (s *screen) filters() fyne.CanvasObject {
 		})
 		chips[who].On = s.filter.who == who
 	}
-	bar := xwidget.Row(look.Space8, xwidget.Grow(xwidget.Columns(2, 200, look.Space8, s.search, status)), chips[hosts], chips[volunteers])
-	if data, ok := s.data.(Data); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
-		bar.Add(s.button(action{label: "Email settings", kind: xwidget.Quiet, do: func() { s.editDomains(data) }}))
-	}
-	return bar
+	return xwidget.Row(look.Space8, xwidget.Grow(xwidget.Columns(2, 200, look.Space8, s.search, status)), chips[hosts], chips[volunteers])
 }
 
 // setFilter also stores the filter in the route, so that Back returns to it.
@@ -268,7 +262,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"every booking that is ready. If a booking is marked “Check first”, read its warning and tick its box to include it. " +
 			"Then select “Create packs” to see who has not been sent a pack yet."},
 		{Heading: "Giving a guest’s details", Body: "A confirmed host or volunteer who does not use Settle stays here until they know who is coming. " +
-			"Phone them or select “Write email”, then select “Mark as contacted”. To send the details automatically, select “Email settings”."},
+			"Phone them or select “Write email”, then select “Mark as contacted”. To send the details automatically, go to Settings, then Scheme details."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
 			"Those leads also have this person on their Requests page."},

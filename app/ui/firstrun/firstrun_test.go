@@ -136,18 +136,11 @@ func TestAFullFormFounds(t *testing.T) {
 	org.SetChosen(org.Suggest("royal surrey")[0])
 	org.OnChosen(org.Chosen)
 	press(t, w, "Set up the system")
-	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Board: "S9B9J", Roles: marketplace.RoleLead | marketplace.RoleHost | marketplace.RoleVolunteer}
+	want := firstrun.Founding{System: "Surrey", Person: "Siân Rees", Org: "RA2", Board: "S9B9J", Roles: marketplace.RoleLead}
 	want.RequireApproval = true
 	expect.Len(t, b.founded, 1)
 	expect.Equal(t, b.founded[0], want)
-	open, ok := w.Canvas().Focused().(*xwidget.Button)
-	if !ok || open.Text != "Open Settle" {
-		t.Fatalf("the keyboard is at %v", w.Canvas().Focused())
-	}
-	open.TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	if b.opened != 1 || len(b.founded) != 1 {
-		t.Fatalf("Enter opened it %d times and founded %d systems", b.opened, len(b.founded))
-	}
+	expect.Equal(t, b.opened, 1)
 }
 
 func TestAFailureIsASentenceAndLeadsBack(t *testing.T) {

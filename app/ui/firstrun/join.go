@@ -45,7 +45,8 @@ func (p *page) joinWith(typed, problem, inFile string) {
 			field.SetError("Enter the code or select the invitation file")
 			return
 		}
-		p.open(func(ctx context.Context) (Invitation, error) { return p.backend.ParseInvitation(ctx, text) }, func(problem string) { p.joinWith(text, problem, "") })
+		p.open(func(ctx context.Context) (Invitation, error) { return p.backend.ParseInvitation(ctx, text) }, p.typed,
+			func(problem string) { p.joinWith(text, problem, "") })
 	}
 	file := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Drag the invitation file onto this window, or select it."))
 	if inFile != "" {
@@ -66,7 +67,8 @@ func (p *page) joinWith(typed, problem, inFile string) {
 
 // read reads the invitation in a file.
 func (p *page) read(path string) {
-	p.open(func(ctx context.Context) (Invitation, error) { return p.backend.ReadInvitation(ctx, path) }, func(problem string) { p.joinWith("", "", problem) })
+	p.open(func(ctx context.Context) (Invitation, error) { return p.backend.ReadInvitation(ctx, path) }, p.invited,
+		func(problem string) { p.joinWith("", "", problem) })
 }
 
 // dropped reads an invitation that was dropped on the window.
@@ -77,28 +79,45 @@ func (p *page) dropped(_ fyne.Position, files []fyne.URI) {
 	case len(files) == 1 && files[0].Scheme() == "file":
 		p.read(files[0].Path())
 	default:
-		p.joinWith("", "", "You can only add 1 file. Use the invitation file that your registrar gave you.")
+		p.joinWith("", "", "You can only add 1 file. Use the invitation file that you were sent.")
 	}
 }
 
-// open reads an invitation in the background and shows it, or reports the error.
-func (p *page) open(get func(context.Context) (Invitation, error), wrong func(problem string)) {
+// open reads an invitation in the background and passes it on, or reports the error.
+func (p *page) open(get func(context.Context) (Invitation, error), then func(Invitation), wrong func(problem string)) {
 	p.showsInvitation = true
 	ui.Load(p.work, &p.reading, get, func(i Invitation, err error) {
 		if err != nil {
 			wrong(marketplace.Sentence(err))
 			return
 		}
-		p.invited(i)
+		then(i)
 	})
 }
 
-// invited shows the invitation and joins.
+// typed joins at once with a code, which has no names to check.
+func (p *page) typed(i Invitation) {
+	if i.System == "" {
+		p.accept(i)
+		return
+	}
+	p.invited(i)
+}
+
+func (p *page) accept(i Invitation) {
+	kept := func(sentence string) { p.showNotice("Your damaged data file has been kept", sentence) }
+	p.run("Joining "+i.name(), kept, func(ctx context.Context, _ func(int, int)) (string, error) {
+		err := p.backend.Join(ctx)
+		if r, ok := p.backend.(Rejoiner); ok && err == nil {
+			return r.KeptAside(), nil
+		}
+		return "", err
+	})
+}
+
+// invited says what the person is joining, and as whom.
 func (p *page) invited(i Invitation) {
 	var rows []fyne.CanvasObject
-	if i.System != "" {
-		rows = append(rows, fact("System", i.System))
-	}
 	if i.Person != "" {
 		rows = append(rows, fact("Your name", i.Person))
 	}
@@ -107,31 +126,17 @@ func (p *page) invited(i Invitation) {
 		until = "Until " + marketplace.DateOf(i.Until).Long()
 	}
 	rows = append(rows, fact("When you can use this invitation", until))
-	reach := "The invitation does not include a network address. You may need to ask your registrar for a transfer file to " +
-		"finish joining."
-	if len(i.Addresses) > 0 {
-		reach = strings.Join(i.Addresses, ", ")
-	}
-	rows = append(rows, fact("Network address", reach))
 	parts := []fyne.CanvasObject{
-		xwidget.NewText(xwidget.Title, "You have been invited to join"),
-		xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) entered your name and roles. You can ask them to change these later."),
+		xwidget.NewText(xwidget.Title, "You have been invited to join "+i.name()),
+		xwidget.NewText(xwidget.Muted, "Its members arrange rooms and support for colleagues arriving from overseas. "+
+			"Only join if this invitation is for you."),
 		xwidget.NewCard(xwidget.Ruled(rows...)),
 	}
 	if i.Rehearsal {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "This is a practice system", "The information in this "+
 			"system is not real. The system is always labelled “Practice”."))
 	}
-	join := xwidget.NewButton(xwidget.Primary, "Join", func() {
-		kept := func(sentence string) { p.showNotice("Your damaged data file has been kept", sentence) }
-		p.run("Joining "+i.name(), kept, func(ctx context.Context, _ func(int, int)) (string, error) {
-			err := p.backend.Join(ctx)
-			if r, ok := p.backend.(Rejoiner); ok && err == nil {
-				return r.KeptAside(), nil
-			}
-			return "", err
-		})
-	})
+	join := xwidget.NewButton(xwidget.Primary, "Join", func() { p.accept(i) })
 	parts = append(parts, xwidget.Row(look.Space16, join, xwidget.NewButton(xwidget.Secondary, "Back", p.join)))
 	p.put(look.ReadableWidth, parts...)
 	p.showsInvitation = true

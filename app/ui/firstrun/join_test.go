@@ -32,6 +32,9 @@ func (b *backend) ReadInvitation(_ context.Context, path string) (firstrun.Invit
 
 func (b *backend) ParseInvitation(_ context.Context, text string) (firstrun.Invitation, error) {
 	b.typed = append(b.typed, text)
+	if text == bareCode {
+		return firstrun.Invitation{}, b.err
+	}
 	return invitation, b.err
 }
 
@@ -85,7 +88,8 @@ func TestACodeIsTypedShownAndUsed(t *testing.T) {
 	b.err = nil
 	press(t, w, "Continue")
 	uitest.Keep(t, w, "invited")
-	uitest.Wants(t, w.Content(), "Surrey Heartlands", "Tom Price", "Until 7 December 2026", "node.invented.example:7946")
+	uitest.Wants(t, w.Content(), "Surrey Heartlands", "Tom Price", "Until 7 December 2026")
+	uitest.Lacks(t, w.Content(), "node.invented.example", "registrar")
 	press(t, w, "Join")
 	if b.joined != 1 || b.opened != 1 {
 		t.Fatalf("joined %d, opened %d", b.joined, b.opened)
@@ -116,7 +120,7 @@ func TestSeveralFilesOnTheWindowAreTooMany(t *testing.T) {
 	b := &backend{}
 	w := start(t, b)
 	w.drop("/tmp/invitation", "/tmp/photo.jpg")
-	uitest.Wants(t, w.Content(), "You can only add 1 file. Use the invitation file that your registrar gave you.")
+	uitest.Wants(t, w.Content(), "You can only add 1 file. Use the invitation file that you were sent.")
 	if len(b.read) != 0 {
 		t.Errorf("%v was read", b.read)
 	}
@@ -208,4 +212,17 @@ func TestADeletedProfileIsPointedOutBeforeJoining(t *testing.T) {
 	uitest.Wants(t, w.Content(), "Welcome to Settle", warning)
 	start.Open("/invented/invitation.settle")
 	uitest.Wants(t, w.Content(), "You have been invited to join", warning)
+}
+
+const bareCode = "SETTLE1 NAMES NOBODY"
+
+func TestACodeThatNamesNobodyJoinsAtOnce(t *testing.T) {
+	b := &backend{}
+	w := start(t, b)
+	press(t, w, "Join with an invitation")
+	field(w, "Type or paste the code").Control.(*xwidget.TextField).SetText(bareCode)
+	press(t, w, "Continue")
+	if b.joined != 1 || b.opened != 1 {
+		t.Fatalf("joined %d, opened %d", b.joined, b.opened)
+	}
 }

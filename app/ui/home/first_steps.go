@@ -20,7 +20,23 @@ var stepRoutes = map[marketplace.TaskKind]ui.Route{
 	today.StepClaim:    ui.To(ui.PageMyRooms),
 	today.StepOffer:    ui.To(ui.PageOffer),
 	today.StepGuardian: ui.To(ui.PageSpeakUp).Set("show", "details"),
+	today.StepScheme:   ui.To(ui.PageScheme),
+	today.StepStays:    ui.To(ui.PageImport).Set("what", "stays"),
+	today.StepBackup:   ui.To(ui.PageSettings),
+	today.StepAlwaysOn: ui.AlwaysOnComputer(),
 }
+
+// byHand has the form for one record, for the steps that can also import a list.
+var byHand = map[marketplace.TaskKind]struct {
+	label string
+	to    ui.Route
+}{
+	today.StepRooms:    {"Add a host and room", ui.To(ui.PageListRoom).Set("whose", "new")},
+	today.StepArrivals: {"Add an arrival", ui.To(ui.PageArrival)},
+}
+
+// stepsShown is how many first steps are in view. The rest are behind a link.
+const stepsShown = 4
 
 func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 	for _, t := range summary.FirstSteps {
@@ -42,7 +58,17 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 			s.desk.SetSetting(setting, "skipped")
 			s.load()
 		})
-		rows = append(rows, taskRow(t, xwidget.Row(look.Space8, start, skip)))
+		buttons := []fyne.CanvasObject{start, skip}
+		if form, ok := byHand[t.Kind]; ok {
+			buttons = []fyne.CanvasObject{compactButton(xwidget.Secondary, form.label, func() { s.desk.Go(form.to) }), start, skip}
+		}
+		rows = append(rows, taskRow(t, xwidget.Row(look.Space8, buttons...)))
+	}
+	if len(rows) > stepsShown+1 && !s.allSteps {
+		return append(rows[:stepsShown], xwidget.Row(0, xwidget.NewLink("Show later steps, such as working with colleagues", func() {
+			s.allSteps = true
+			s.load()
+		})))
 	}
 	return rows
 }

@@ -33,6 +33,8 @@ type pageData struct {
 }
 
 type screen struct {
+	allSteps bool // the later first steps are shown too
+
 	desk   ui.Desk
 	data   Data
 	route  ui.Route

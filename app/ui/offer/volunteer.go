@@ -80,7 +80,7 @@ func membersToOfferFor(ctx context.Context, source memberSource, except marketpl
 		members = slices.DeleteFunc(members, func(m marketplace.MemberRow) bool {
 			id := m.Person.ID
 			theirs := marketplace.Offer{Facts: marketplace.OfferFacts{Volunteer: id, Org: m.Person.Org}}
-			return sys.Reachable(id) && id != except || sys.HasLeft(id, 0) || !theirs.MayChange(sys, v.Actor(), today)
+			return m.AlwaysOn || sys.Reachable(id) && id != except || sys.HasLeft(id, 0) || !theirs.MayChange(sys, v.Actor(), today)
 		})
 		return nil
 	})

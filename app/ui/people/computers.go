@@ -76,7 +76,9 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		return marketplace.Batch{Commands: all}, true
 	}
 	var closing func()
-	if advice := s.leavingAdvice(r, func() { closing() }); advice != nil {
+	if r.AlwaysOn {
+		f.title = "Remove this always-on computer?"
+	} else if advice := s.leavingAdvice(r, func() { closing() }); advice != nil {
 		f.box = xwidget.VBox(look.Space16, advice)
 	}
 	closing = f.show(s.desk)

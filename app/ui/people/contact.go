@@ -78,6 +78,10 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 // openAsked opens the person whom the route names, once.
 func (s *screen) openAsked() {
 	id := s.route.GetID("person")
+	if s.manages() && slices.ContainsFunc(s.all.alwaysOn, func(r marketplace.MemberRow) bool { return r.Person.ID == id }) {
+		s.route = s.route.Set("person", "")
+		s.show(viewNode)
+	}
 	if i := slices.IndexFunc(s.members.rows, func(r marketplace.MemberRow) bool { return r.Person.ID == id }); i >= 0 {
 		s.route = s.route.Set("person", "")
 		s.desk.Replace(s.route)

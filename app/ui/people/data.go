@@ -26,6 +26,10 @@ type Invitation struct {
 	Code    string // in one piece, for a QR code
 	Grouped string // the same in lines and groups, to read out and to type
 	Reaches int    // how many addresses are in it
+	// Save writes the one file to send, with a note at the top. If it is nil, Write is used.
+	Save func(ctx context.Context, path, note string, progress func(done, total int)) error
+	// HasRecords says that Save includes the shared records.
+	HasRecords bool
 	// Write writes it to a new file.
 	Write func(path string) error
 	// Bundle saves a bundle that lets whoever has the invitation join without a network, and returns a sentence on what

@@ -2,6 +2,7 @@ package people
 
 import (
 	"errors"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -23,6 +24,8 @@ type form struct {
 	intro              string
 	destructive        bool
 	fields             []field
+	more               *xwidget.Details // holds the folded fields, which few people need
+	folded             []field
 	after              []fyne.CanvasObject
 	box                *fyne.Container // what is in the dialog; nil is a new one
 	// command builds the command. It returns false after setting an error on a field.
@@ -45,6 +48,8 @@ func (f form) show(desk ui.Desk) (dismiss func()) {
 	if f.destructive {
 		kind = xwidget.Destructive
 	}
+	shown := len(f.fields)
+	f.fields = slices.Concat(f.fields, f.folded)
 	for _, x := range f.fields {
 		all = append(all, x.Field)
 	}
@@ -53,8 +58,11 @@ func (f form) show(desk ui.Desk) (dismiss func()) {
 	if f.intro != "" {
 		content.Add(xwidget.NewText(xwidget.Body, f.intro))
 	}
-	for _, x := range all {
+	for _, x := range all[:shown] {
 		content.Add(x)
+	}
+	if f.more != nil {
+		content.Add(f.more)
 	}
 	for _, o := range f.after {
 		content.Add(o)
@@ -87,11 +95,18 @@ func (f form) show(desk ui.Desk) (dismiss func()) {
 		})
 		if !ok {
 			busy = false
-			wrong.Update()
+			f.showErrors(wrong)
 		}
 		return false
 	}})
 	return dismiss
+}
+
+func (f form) showErrors(wrong *xwidget.ErrorSummary) {
+	if slices.ContainsFunc(f.folded, func(x field) bool { return x.Error != "" }) {
+		f.more.SetOpen(true)
+	}
+	wrong.Update()
 }
 
 func (f form) refused(err error, wrong *xwidget.ErrorSummary) {
@@ -99,7 +114,7 @@ func (f form) refused(err error, wrong *xwidget.ErrorSummary) {
 		for _, x := range f.fields {
 			if x.name == named.Field {
 				x.SetError(named.Message)
-				wrong.Update()
+				f.showErrors(wrong)
 				return
 			}
 		}

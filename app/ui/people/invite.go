@@ -32,6 +32,7 @@ type invitation struct {
 	addresses    *xwidget.TextField
 	untilF       *xwidget.Field
 	addressF     *xwidget.Field
+	more         *xwidget.Details
 	warning, box *fyne.Container // box is the form's content
 }
 
@@ -41,14 +42,15 @@ func (s *screen) newInvitation() *invitation {
 	v.until.Min = s.today().Time()
 	v.until.SetValue((s.today() + defaultValidDays).Time())
 	v.untilF = xwidget.NewField("Expiry date", "Leave this empty if you do not want the invitation to expire.", v.until)
-	v.addressF = xwidget.NewField("Network addresses to connect to", "Enter one address on each line, such as "+
-		"node.trust.example:7946. Leave this empty if the person will join using a transfer file.", v.addresses)
+	v.addressF = xwidget.NewField("Network addresses to connect to", "Only change these if your IT team asks you to. "+
+		"Enter one address on each line.", v.addresses)
+	v.more = xwidget.NewDetails("More options", xwidget.VBox(look.Space16, v.untilF, v.addressF))
 	v.warning, v.box = xwidget.VBox(0), xwidget.VBox(look.Space16)
 	v.warning.Hide()
 	ui.Load(s.desk.Work(), &s.reachable, s.data.Reachable, func(at []string, err error) {
 		if err == nil && len(at) == 0 && !s.listens() {
 			v.warning.Add(nobodyCanCall())
-			v.hide(v.untilF.Hidden)
+			v.hide(v.more.Hidden)
 			v.box.Refresh()
 		}
 		if err == nil && v.addresses.Text() == "" {
@@ -63,7 +65,7 @@ func (v *invitation) fields() []field {
 }
 
 func (v *invitation) hide(hidden bool) {
-	v.untilF.Hidden, v.addressF.Hidden = hidden, hidden
+	v.more.Hidden = hidden
 	v.warning.Hidden = hidden || len(v.warning.Objects) == 0
 }
 
@@ -75,9 +77,8 @@ func (s *screen) listens() bool {
 
 func nobodyCanCall() fyne.CanvasObject {
 	return xwidget.NewBanner(xwidget.BannerWarning, "Other computers cannot connect to this one yet",
-		"Send a transfer file with the invitation, so that the person can join without a connection. "+
-			"Or, before you invite them, ask your IT team to help you turn on “Allow other computers to connect”. "+
-			"This setting is on the Sharing page.")
+		"This person can join, but you will not see each other’s changes automatically. "+
+			"It is best to set up an always-on computer first. Go to Settings, then Sharing.")
 }
 
 // read returns the expiry and addresses, or false after setting an error on a field.
@@ -123,9 +124,9 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 			"will be accepted when it joins again with this invitation."))
 	}
 	s.ask(form{
-		after: after, box: v.box,
+		after: after, box: v.box, more: v.more, folded: v.fields(),
 		title: title, verb: "Invite", intro: "This creates an invitation for " + nameOf(*r) + " to use on the computer. " +
-			"Their roles will stay the same. The invitation will work even if your computer is switched off.", fields: v.fields(),
+			"Their roles will stay the same. The invitation will work even if your computer is switched off.",
 		do: func(done func(), failed func(error)) bool {
 			until, at, ok := v.read()
 			if ok {
@@ -155,8 +156,8 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	}, nil)
 	how.SetValue(withComputer)
 	f := form{
-		title: "Add a person", verb: "Add person", box: v.box, after: []fyne.CanvasObject{v.warning},
-		fields: append([]field{{"name", named}, {"org", at}, {"roles", as}, {"how", xwidget.NewField("How will they use Settle?", "", how)}}, v.fields()...),
+		title: "Add a person", verb: "Add person", box: v.box, after: []fyne.CanvasObject{v.warning}, more: v.more, folded: v.fields(),
+		fields: []field{{"name", named}, {"org", at}, {"roles", as}, {"how", xwidget.NewField("How will they use Settle?", "", how)}},
 	}
 	how.OnChanged = func(o xwidget.Option) {
 		v.hide(o.Value != withComputer)
@@ -218,7 +219,7 @@ func (m *members) orgs(was string) *xwidget.Select {
 	return org
 }
 
-// showInvitation shows an invitation to hand over: to save as a file, to show, and to read out.
+// showInvitation shows an invitation to hand over as one file.
 func (s *screen) showInvitation(i Invitation, name string, until marketplace.Instant, advice string) {
 	once := "The invitation can only be used once."
 	if !until.IsZero() {
@@ -230,11 +231,8 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	if advice != "" {
 		content.Add(xwidget.NewInsetText(advice))
 	}
-	if i.Reaches == 0 && !s.listens() {
-		content.Add(nobodyCanCall())
-	} else if i.Reaches == 0 {
-		content.Add(xwidget.NewInsetText("This invitation does not include a network address. " +
-			"Send a transfer file with it, unless the person is on the same network as another member."))
+	if i.HasRecords {
+		content.Add(xwidget.NewText(xwidget.Muted, recordsWarning))
 	}
 	said := xwidget.NewText(xwidget.Strong, "")
 	said.Hidden = true
@@ -243,9 +241,11 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 		said.SetContent(words)
 		content.Refresh()
 	}
-	save := xwidget.NewButton(xwidget.Primary, "Save as a file", func() {
+	save := xwidget.NewButton(xwidget.Primary, "Save the invitation", func() {
 		s.desk.Save("Save the invitation", "Invitation for "+fileWords(name)+ui.FileExtension, func(path string) {
-			s.write(i, path, say)
+			s.saveFile("Saving the invitation", say, func(ctx context.Context, progress func(done, total int)) (string, error) {
+				return "Saved to " + path + ". Send this file to " + name + ", who can double-click it to join.", i.save(ctx, path, "", progress)
+			})
 		})
 	})
 	copied := xwidget.NewIconButton(xwidget.Secondary, look.IconCopy, "Copy the code", func() {
@@ -253,52 +253,47 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 		say("The code has been copied. Only send it to the person you are inviting.")
 	})
 	bundle := xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", func() {
-		s.desk.Save("Save the transfer file", "Transfer file for "+fileWords(name)+ui.FileExtension, func(path string) { s.saveBundle(i, path, say) })
+		s.desk.Save("Save the transfer file", "Transfer file for "+fileWords(name)+ui.FileExtension, func(path string) {
+			s.saveFile("Saving the transfer file", say, func(ctx context.Context, progress func(done, total int)) (string, error) {
+				return i.Bundle(ctx, path, progress)
+			})
+		})
 	})
-	content.Add(xwidget.Flow(look.Space8, save, copied, bundle))
-	content.Add(xwidget.NewText(xwidget.Caption, "To join, the person needs to double-click the invitation file. "+
-		"If Settle cannot connect, they should then double-click the transfer file. "+
-		"If they cannot install Settle on Windows, they should ask their IT team."))
+	content.Add(xwidget.Row(0, save))
 	content.Add(said)
 	// A typo in the code is reported by line, so lines must not wrap.
 	code := xwidget.NewText(xwidget.Caption, i.Grouped)
 	code.Color = look.ColorText
-	content.Add(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or send a code"), code,
-		xwidget.NewText(xwidget.Caption, "Send this code if the person’s email system blocks the file. "+
-			"Capital letters, spaces and line breaks do not matter.")))
-	if squares := squaresOf(i.Code); squares != nil {
-		content.Add(xwidget.TopRow(look.Space24, xwidget.NewQRCode(squares, 184, "QR code for "+name+"’s invitation"),
-			xwidget.Grow(xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, "Or use a QR code"),
-				xwidget.NewText(xwidget.Body, "Scan this with a phone to copy or forward the code.")))))
-	}
+	content.Add(xwidget.NewDetails("If they cannot use the file", xwidget.VBox(look.Space8,
+		xwidget.NewText(xwidget.Body, "Send this code instead. If their computer cannot connect, send a transfer file too."),
+		code, xwidget.Flow(look.Space8, copied, bundle))))
 	s.desk.Dialog("Invitation for "+name, content, ui.Verb{Text: "Done", Kind: xwidget.Secondary})
 }
 
-// saveBundle saves what lets somebody join without a network.
-func (s *screen) saveBundle(i Invitation, path string, say func(string)) {
+const recordsWarning = "The file includes members’ names, listings and booking dates, so only send it to a work email " +
+	"address. Withdrawing the invitation does not erase them."
+
+func (i Invitation) save(ctx context.Context, path, note string, progress func(done, total int)) error {
+	if i.Save == nil {
+		return i.Write(path)
+	}
+	return i.Save(ctx, path, note, progress)
+}
+
+// saveFile writes in the background, and says how that ended.
+func (s *screen) saveFile(title string, say func(string), write func(context.Context, func(done, total int)) (string, error)) {
 	said := ""
-	s.desk.Long("Saving the transfer file", func(ctx context.Context, progress func(done, total int)) (err error) {
-		said, err = i.Bundle(ctx, path, progress)
+	s.desk.Long(title, func(ctx context.Context, progress func(done, total int)) (err error) {
+		said, err = write(ctx, progress)
 		return err
 	}, func(err error) {
 		switch {
 		case errors.Is(err, context.Canceled):
-			said = "No transfer file was saved."
+			said = "No file was saved."
 		case err != nil:
 			said = marketplace.Sentence(err)
 		}
 		say(said)
-	})
-}
-
-// write writes the file in the background, because its folder may be on a slow stick.
-func (s *screen) write(i Invitation, path string, say func(string)) {
-	ui.Load(s.desk.Work(), &s.writing, func(context.Context) (struct{}, error) { return struct{}{}, i.Write(path) }, func(_ struct{}, err error) {
-		if err != nil {
-			say(marketplace.Sentence(err))
-			return
-		}
-		say("Saved to " + path)
 	})
 }
 

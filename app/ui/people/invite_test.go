@@ -16,10 +16,12 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
+func TestSomebodyIsInvitedWithOneFile(t *testing.T) {
 	f := market()
 	d, _ := open(t, f, ui.To(ui.PagePeople))
 	uitest.Press(t, d, "Add a person")
+	uitest.Lacks(t, d.Dialogs[0].Content, "Network")
+	find[*xwidget.Details](t, d.Dialogs[0].Content).SetOpen(true)
 	uitest.Wants(t, d.Dialogs[0].Content, "How will they use Settle?", "Expiry date")
 	if got := at[*xwidget.TextField](t, d, "Network addresses to connect to").Text(); got != "node.invented.example:7946\n10.0.0.7:7946" {
 		t.Errorf("the addresses are %q", got)
@@ -41,17 +43,18 @@ func TestSomebodyIsInvitedWithAFileAQRCodeAndACode(t *testing.T) {
 		t.Fatalf("closed %t, %d dialogs", d.Dialogs[0].Closed, len(d.Dialogs))
 	}
 	shown := d.Dialogs[1].Content
+	uitest.Lacks(t, shown, "code", "transfer file")
+	find[*xwidget.Details](t, shown).SetOpen(true)
 	uitest.Wants(t, shown, "The invitation can only be used once, and is valid until 5 December 2026.", "SETT LE1A BCDE")
-	find[*xwidget.QRCode](t, shown)
 	press(t, shown, "Copy the code")
 	if got := fyne.CurrentApp().Clipboard().Content(); !strings.HasPrefix(got, "SETT LE1A") {
 		t.Errorf("copied %q", got)
 	}
 	d.Pick = "/invented/stick/Grace.txt"
-	press(t, shown, "Save as a file")
+	press(t, shown, "Save the invitation")
 	uitest.Wants(t, shown, "Saved to /invented/stick/Grace.txt")
 	f.unwritten = marketplace.Errorf(marketplace.Refused, "You do not have permission to save in that folder. Choose another folder.")
-	press(t, shown, "Save as a file")
+	press(t, shown, "Save the invitation")
 	uitest.Wants(t, shown, "You do not have permission to save in that folder.")
 	press(t, shown, "Save a transfer file")
 	uitest.Wants(t, shown, "You do not have permission to save in that folder.")
@@ -70,13 +73,14 @@ func TestAnotherComputerOfSomebodyIsInvited(t *testing.T) {
 	if d.Dialogs[0].Title != "Add another computer for yourself" {
 		t.Errorf("it asks %q", d.Dialogs[0].Title)
 	}
+	find[*xwidget.Details](t, d.Dialogs[0].Content).SetOpen(true)
 	at[*xwidget.DateField](t, d, "Expiry date").SetText("")
 	at[*xwidget.TextField](t, d, "Network addresses to connect to").SetText("")
 	say(d)
 	expect.Len(t, f.asked, 1)
 	expect.Equal(t, f.asked[0], marketplace.InvitePerson{Person: id(1)})
 	expect.Len(t, f.at, 0)
-	uitest.Wants(t, d.Dialogs[1].Content, "This invitation does not include a network address", "The invitation can only be used once.")
+	uitest.Wants(t, d.Dialogs[1].Content, "The invitation can only be used once.")
 }
 
 func TestInvitationsSayWhatToDo(t *testing.T) {
@@ -198,14 +202,11 @@ func (u uncalled) Reachable(context.Context) ([]string, error) { return u.nodes,
 func (uncalled) Listens() bool                                 { return false }
 
 func TestInvitingSaysWhenNobodyCanCall(t *testing.T) {
-	const warning = "Send a transfer file with the invitation"
+	const warning = "set up an always-on computer first"
 	for _, nodes := range [][]string{nil, {"node.invented.example:7946"}} {
 		d := uitest.New(t)
 		d.Put(people.New(d, uncalled{market(), nodes}, ui.To(ui.PagePeople)))
 		uitest.Press(t, d, "Add a person")
 		expect.Equal(t, strings.Contains(uitest.Said(d.Dialogs[0].Content), warning), nodes == nil)
-		at[*xwidget.TextField](t, d, "Name").SetText("Grace Okoro")
-		say(d)
-		expect.Equal(t, strings.Contains(uitest.Said(d.Dialogs[1].Content), warning), nodes == nil)
 	}
 }

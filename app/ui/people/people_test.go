@@ -348,7 +348,7 @@ func TestARegistrarChangesPeopleButNoOrganisations(t *testing.T) {
 	d.Person.Roles = marketplace.RoleRegistrar
 	d.Put(people.New(d, market(), ui.To(ui.PagePeople)))
 	uitest.Wants(t, d.Page(), "Add a person")
-	uitest.OpenTab(t, d, "Organisations")
+	d.Put(people.New(d, market(), orgs()))
 	uitest.Lacks(t, d.Page(), "Add an employer", "Add a person")
 }
 

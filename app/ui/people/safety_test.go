@@ -117,7 +117,8 @@ func lastDialog(d *uitest.Desk) uitest.Shown { return d.Dialogs[len(d.Dialogs)-1
 
 func TestOnlyLeadsAndCoordinatorsHaveTheSafetyTabs(t *testing.T) {
 	w := newScheme(t)
-	uitest.Wants(t, w.at(t, w.lead, tabNamed("people")).Page(), "Approvals", "Incidents", "Stopped placements")
+	uitest.Wants(t, w.at(t, w.lead, tabNamed("people")).Page(), "Approvals")
+	uitest.Wants(t, w.at(t, w.lead, tabNamed("incidents")).Page(), "Incidents", "Stopped placements")
 	registrar := w.Join("Rex Registrar", "RA2", marketplace.RoleRegistrar)
 	uitest.Lacks(t, w.at(t, registrar, tabNamed("incidents")).Page(), "Approvals", "Incidents", "Stopped placements")
 }

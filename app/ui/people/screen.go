@@ -23,6 +23,7 @@ const (
 	viewOrgs    = "organisations"
 	viewSites   = "workplaces"
 	viewLog     = "log"
+	viewNode    = "always-on"
 
 	viewApprovals = "approvals"
 	viewIncidents = "incidents"
@@ -32,20 +33,27 @@ const (
 // tab is one view with its name.
 type tab struct{ view, label string }
 
-var tabs = []tab{
-	{viewPeople, "People"},
-	{viewApprovals, "Approvals"},
-	{viewIncidents, "Incidents"},
-	{viewStops, "Stopped placements"},
-	{viewInvited, "Invitations"},
-	{viewOrgs, "Organisations"},
-	{viewSites, "Workplaces"},
-	{viewLog, "Access log"},
+// tabGroups has the tabs of each item in the menu.
+var tabGroups = [][]tab{
+	{{viewPeople, "People"}, {viewApprovals, "Approvals"}, {viewInvited, "Invitations"}, {viewLog, "Access log"}},
+	{{viewIncidents, "Incidents"}, {viewStops, "Stopped placements"}},
+	{{viewOrgs, "Organisations"}, {viewSites, "Workplaces"}},
+	{{viewNode, "Always-on computer"}},
+}
+
+func tabsBeside(view string) []tab {
+	for _, group := range tabGroups {
+		if slices.ContainsFunc(group, func(t tab) bool { return t.view == view }) {
+			return group
+		}
+	}
+	return nil
 }
 
 // pageData is all that the page shows.
 type pageData struct {
 	members   []marketplace.MemberRow
+	alwaysOn  []marketplace.MemberRow // not in members
 	orgs      marketplace.OrgNames
 	computers []marketplace.ComputerRow
 	contacts  map[marketplace.ID]marketplace.ContactDetails
@@ -65,7 +73,7 @@ type screen struct {
 	source SafetyData // nil if data is not one
 	safety safetyData
 
-	latest, kept, reachable, inviting, writing, latestSafety, opening ui.Latest
+	latest, kept, reachable, inviting, connecting, latestSafety, opening ui.Latest
 
 	header         *xwidget.PageHeader
 	text           *xwidget.TextField
@@ -81,6 +89,7 @@ type screen struct {
 	approvals      *approvals
 	incidents      *incidents
 	log            *accessLog
+	node           *nodeSteps
 }
 
 var (
@@ -101,7 +110,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 }
 
 func (s *screen) mayView(view string) bool {
-	return view == viewPeople || view == viewOrgs || view == viewSites || view == viewInvited && s.manages() ||
+	return view == viewPeople || view == viewOrgs || view == viewSites || (view == viewInvited || view == viewNode) && s.manages() ||
 		isSafetyView(view) && s.safeguards() || view == viewLog && s.manages() && s.source != nil
 }
 
@@ -134,7 +143,7 @@ func (s *screen) Content() fyne.CanvasObject {
 
 // FocusSearch focuses the search field.
 func (s *screen) FocusSearch() {
-	if s.view != viewLog {
+	if s.line.Visible() {
 		s.desk.Window().Canvas().Focus(s.text.FocusTarget())
 	}
 }
@@ -161,9 +170,10 @@ func (s *screen) load() {
 		if got.members, err = s.data.Members(ctx); err != nil {
 			return got, err
 		}
+		got.alwaysOn = slices.DeleteFunc(slices.Clone(got.members), func(m marketplace.MemberRow) bool { return !m.AlwaysOn })
 		// Someone whose import was undone has no name, role or computer.
 		got.members = slices.DeleteFunc(slices.Clone(got.members), func(m marketplace.MemberRow) bool {
-			return m.Name == "" && m.Person.Roles == 0 && len(m.Devices) == 0
+			return m.AlwaysOn || m.Name == "" && m.Person.Roles == 0 && len(m.Devices) == 0
 		})
 		if got.contacts, err = s.contacts(ctx); err != nil {
 			return got, err
@@ -203,6 +213,9 @@ func (s *screen) fill() {
 		return
 	case viewLog:
 		s.put(s.log.show())
+		return
+	case viewNode:
+		s.put(s.nodeBody())
 		return
 	case viewOrgs:
 		s.put(s.orgs.show(s.all, s.text.Text()))
@@ -250,7 +263,7 @@ func (s *screen) chose() {
 func (s *screen) head() {
 	var title, line string
 	s.tabs.Options, s.tabs.Current = nil, s.view
-	for _, t := range tabs {
+	for _, t := range tabsBeside(s.view) {
 		if s.mayView(t.view) {
 			s.tabs.Options = append(s.tabs.Options, xwidget.Option{Value: t.view, Label: t.label})
 		}
@@ -267,6 +280,8 @@ func (s *screen) head() {
 		line, actions = s.safetyHead()
 	case s.view == viewLog:
 		line, actions = s.log.head()
+	case s.view == viewNode:
+		line = "Shares changes between colleagues and sends emails"
 	case s.view == viewOrgs:
 		line = xwidget.CountOf(len(s.all.orgs.Recorded), "organisation", "organisations") + " in this system"
 		if s.coordinates() {
@@ -285,7 +300,8 @@ func (s *screen) head() {
 			s.desk.Go(ui.To(ui.PageImport).Set("what", "people"))
 		}), xwidget.NewButton(xwidget.Primary, "Add a person", s.members.add))
 	}
-	setVisible(s.line, s.view != viewLog)
+	setVisible(s.tabs, len(s.tabs.Options) > 1)
+	setVisible(s.line, s.view != viewLog && s.view != viewNode)
 	setVisible(s.log.filters, s.view == viewLog)
 	setVisible(s.line.Objects[1], s.view == viewPeople)
 	setVisible(s.line.Objects[2], s.view == viewApprovals)
@@ -354,7 +370,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"their organisation’s listings. A coordinator is responsible for the whole system, and a registrar manages " +
 			"access. A guardian is named in the arrival pack and receives concerns raised on the Speak up page."},
 		{Heading: "Adding a person", Body: "A registrar or coordinator enters the person’s name, organisation and roles. " +
-			"People who have a computer get an invitation, as a file or a code. " +
+			"People who have a computer get an invitation file. " +
 			"If someone does not have a computer, a lead phones them and records their replies."},
 		{Heading: "Hosts and volunteers who do not use Settle", Body: "Select “Import” to add everyone who filled in your " +
 			"sign-up form. Select a person’s name to change their contact details, list their room or add their offer of help."},
@@ -371,7 +387,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Changing roles", Body: "Select a person’s name, then select “Change roles”. " +
 			"This does not affect the work they have already done. There must always be at least one registrar."},
 		{Heading: "Employers and workplaces", Body: "A coordinator can add a GP practice, care home, hospice, university " +
-			"or another trust on the Organisations tab. They can add or edit hospitals and clinics on the Workplaces tab."},
+			"or another trust. Select Organisations in the menu. Hospitals and clinics are on its Workplaces tab."},
 		{Heading: "Organisations that have closed", Body: "Closed organisations stay in the list, along with the " +
 			"organisations that replaced them. Reports can include a closed organisation’s booked nights in the figures " +
 			"for the one that replaced it."},

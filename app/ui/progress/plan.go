@@ -74,7 +74,7 @@ func (s *screen) addPledge(item assess.Item) {
 func (s *screen) editPledge(title string, p marketplace.Pledge) {
 	var owners []assess.Choice
 	for _, m := range s.members {
-		if id := m.Person.ID; id == p.Owner || s.progress.Leads(s.org) && s.progress.System.MayOwnPledge(id, s.org, s.progress.Today) {
+		if id := m.Person.ID; id == p.Owner || !m.AlwaysOn && s.progress.Leads(s.org) && s.progress.System.MayOwnPledge(id, s.org, s.progress.Today) {
 			owners = append(owners, assess.Choice{Key: id.String(), Label: m.Name})
 		}
 	}

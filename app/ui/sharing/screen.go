@@ -59,8 +59,12 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.share, s.digits = xwidget.NewText(xwidget.Body, ""), xwidget.NewText(xwidget.Caption, "")
 	s.setAside, s.conflicts = xwidget.VBox(look.Space8), xwidget.VBox(look.Space8)
 	s.troubles.Hide()
+	var manage []fyne.CanvasObject
+	if s.desk.Me().Roles.Has(marketplace.RoleRegistrar | marketplace.RoleCoordinator) {
+		manage = append(manage, xwidget.NewLink("Always-on computer", func() { s.desk.Go(ui.AlwaysOnComputer()) }))
+	}
 	main := xwidget.VBox(look.PageGap,
-		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space8, s.machines, s.digits)),
+		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space8, s.machines, s.digits), manage...),
 		xwidget.NewTitledCard("Sharing status", xwidget.VBox(look.Space16, s.share, s.conflicts, s.setAside)))
 	aside := xwidget.VBox(look.PageGap, s.stick(), s.connection())
 	s.load()

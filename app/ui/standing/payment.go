@@ -154,6 +154,13 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 	})
 }
 
+// FirstPaymentTerms returns the questions for a trust that has not said who usually pays. terms returns false after marking
+// a field.
+func FirstPaymentTerms() (questions fyne.CanvasObject, terms func() (marketplace.PaymentTerms, bool)) {
+	f := newTermsForm(marketplace.PaymentTerms{When: marketplace.WeeklyInAdvance}, "Not decided yet", false)
+	return f.box, f.terms
+}
+
 // EditPaymentDefault asks who usually pays at a trust.
 func EditPaymentDefault(desk ui.Desk, facts marketplace.PaymentFacts) {
 	const usualNights = 28

@@ -263,6 +263,7 @@ type Setup struct {
 	RecoveryFile                                   string // its path, while it is in the data folder
 	Rooms, Arrivals, Bookings, OwnRooms, OwnOffers bool
 	RoomToClaim                                    bool     // leads manage a room for this person
+	NoOutOfHours, NoPayer                          bool     // at the trust that the user leads
 	GuardianUnlisted                               bool     // a guardian who has not entered their own details
 	Hidden                                         []string // the settings that hide first steps
 }

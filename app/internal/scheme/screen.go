@@ -1,0 +1,129 @@
+// Package scheme is the one page that asks what a trust's hosts and guests need to know. It stores nothing of its own:
+// each answer becomes a payment default, pack text, contact detail or list of email domains.
+package scheme
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// Data is what the page reads.
+type Data interface {
+	PaymentFacts(ctx context.Context, org string) (marketplace.PaymentFacts, error)
+	Words(ctx context.Context, org string) (marketplace.Words, error)
+	Contact(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error)
+	Guardians(ctx context.Context) ([]marketplace.Guardian, error)
+	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	WithView(ctx context.Context, f func(marketplace.View) error) error
+}
+
+// details is what has been recorded so far.
+type details struct {
+	pays      marketplace.PaymentFacts
+	words     marketplace.Words
+	contact   marketplace.ContactDetails
+	domains   marketplace.MailDomains
+	guardians []marketplace.Guardian  // who serve at the trust
+	members   []marketplace.MemberRow // only read if there is no guardian
+}
+
+func read(ctx context.Context, data Data, me marketplace.Me) (d details, _ error) {
+	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return d, marketplace.Errorf(marketplace.NotAllowed, "Only a lead or a coordinator can change the scheme’s details.")
+	}
+	var errs [6]error
+	d.pays, errs[0] = data.PaymentFacts(ctx, me.Org)
+	d.words, errs[1] = data.Words(ctx, me.Org)
+	d.contact, errs[2] = data.Contact(ctx, me.Person)
+	d.guardians, errs[3] = data.Guardians(ctx)
+	d.guardians = slices.DeleteFunc(d.guardians, func(g marketplace.Guardian) bool { return !g.Serving || !g.Local })
+	if len(d.guardians) == 0 {
+		d.members, errs[4] = data.Members(ctx)
+	}
+	errs[5] = data.WithView(ctx, func(v marketplace.View) (err error) {
+		d.domains, err = marketplace.MailDomainsOf(v, me.Org)
+		return err
+	})
+	return d, errors.Join(errs[:]...)
+}
+
+type screen struct {
+	desk       ui.Desk
+	data       Data
+	latest     ui.Latest
+	form       *form // nil until the details have been read
+	header     *xwidget.PageHeader
+	body, page *fyne.Container
+}
+
+// New makes the page for the user's own trust.
+func New(desk ui.Desk, data Data) ui.Screen { return &screen{desk: desk, data: data} }
+
+// Content builds the page and begins to load it.
+func (s *screen) Content() fyne.CanvasObject {
+	s.header = xwidget.NewPageHeader("Scheme details", "For your hosts and guests. You can finish this later.")
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewText(xwidget.Muted, "Loading…"))
+	s.page = xwidget.NewPage(s.header, s.body)
+	s.load()
+	return s.page
+}
+
+// Reload implements [ui.Reloader].
+func (s *screen) Reload(c marketplace.Change) {
+	if c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+		s.load()
+	}
+}
+
+func (s *screen) load() {
+	me := s.desk.Me()
+	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (details, error) { return read(ctx, s.data, me) }, func(d details, err error) {
+		switch {
+		case s.form == nil && err != nil:
+			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
+		case s.form == nil:
+			s.form = newForm(s.desk, d)
+			s.body.Objects = []fyne.CanvasObject{s.form.content}
+			s.header.SetActions(xwidget.NewButton(xwidget.Primary, "Save details", s.form.save))
+			defer s.Shown()
+		case err == nil: // what has been typed stays
+			s.form.stored = d
+			s.form.showWhoPays()
+		}
+		s.page.Refresh()
+	})
+}
+
+// Shown implements [ui.Shower].
+func (s *screen) Shown() {
+	if s.form != nil {
+		s.desk.Window().Canvas().Focus(s.form.questions[0].input.FocusTarget())
+	}
+}
+
+// Leave implements [ui.Leaver].
+func (s *screen) Leave() string {
+	if s.form != nil && s.form.unsaved() {
+		return "Your changes to the scheme’s details have not been saved."
+	}
+	return ""
+}
+
+// Help explains the page.
+func (s *screen) Help() []ui.HelpSection {
+	return []ui.HelpSection{
+		{Heading: "Emailing guests’ details", Body: marketplace.MailDomainsAdvice},
+		{Heading: "Where offers go", Body: "Staff can offer a room or help without joining. The note for your IT team asks " +
+			"them to send these offers to your team’s mailbox. To save the note, go to Sharing and select “Always-on computer”."},
+		{Heading: "Changing details later", Body: "Change your own phone number on the People page, and your guardian’s on the " +
+			"Speak up page. The text about visas is on the Pack text page."},
+	}
+}

@@ -1,0 +1,57 @@
+package replication
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/identity"
+)
+
+// InvitationFile says what goes into a file with an invitation.
+type InvitationFile struct {
+	Note     string // for whoever opens the file, above the invitation
+	Records  bool   // the system's entries, so that joining needs no connection. Photos are left out
+	Progress Progress
+}
+
+// Save writes the file whole or not at all, in place of any other.
+func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path string, i identity.Invitation) error {
+	text, err := identity.FormatInvitation(i)
+	if err != nil {
+		return err
+	}
+	text = append([]byte(f.Note), text...)
+	return wholefile.Write(ctx, path, "The invitation", func(w io.Writer) error {
+		if !f.Records {
+			_, err := w.Write(text)
+			return err
+		}
+		o := Exporting{For: &Invitation{Invitation: i}, NoPhotos: true, Progress: f.Progress}
+		to, err := readersOf(ctx, store, o)
+		if err != nil {
+			return err
+		}
+		return invitefile.Write(w, text, func(w io.Writer) error {
+			_, err := exportTo(ctx, store, w, to, o)
+			return err
+		})
+	})
+}
+
+// HasRecords reports whether the invitation's file holds the system's entries, which [Join] then imports.
+func (i Invitation) HasRecords() bool { return i.recordsIn != "" }
+
+func (i Invitation) importRecords(ctx context.Context, store *sqlite.Store) error {
+	if !i.HasRecords() {
+		return nil
+	}
+	_, err := Import(ctx, store, i.recordsIn, Importing{With: &i})
+	if errors.Is(err, errTorn) || errors.Is(err, errNoBundle) || errors.Is(err, errNotForHere) {
+		return wrong(err, "The invitation file is damaged or incomplete. Ask for it to be sent again, then open the new copy.")
+	}
+	return err
+}

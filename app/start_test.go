@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -46,9 +47,7 @@ func firstStepsOf(t *testing.T, source data) (kinds string) {
 
 func TestOnePageRecordsTheSchemesDetails(t *testing.T) {
 	d, source := alone(t)
-	control := func(label string) xwidget.Input {
-		return uitest.Find(d.Page(), func(f *xwidget.Field) bool { return strings.HasPrefix(f.Label, label) }).Control
-	}
+	control := func(label string) xwidget.Input { return controlOf(d, label) }
 	save := func(answers map[string]string) {
 		for label, text := range answers {
 			control(label).(*xwidget.TextField).SetText(text)
@@ -121,4 +120,33 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	me, err := server.Me(t.Context())
 	expect.NoError(t, err)
 	expect.Equal(t, me.System+", "+me.Name, "Surrey, Always-on computer")
+}
+
+func TestANewArrivalCanHaveATaxiAndAFirstWorkingDay(t *testing.T) {
+	d, source := alone(t)
+	d.Put(arrival.New(d, source, ui.To(ui.PageArrival)))
+	control := func(label string) xwidget.Input { return controlOf(d, label) }
+	lands := marketplace.DateOf(d.Now()) + 20
+	control("Given name").(*xwidget.TextField).SetText("Ada")
+	control("Staff group").(*xwidget.Select).SetValue(d.Reference().StaffGroupsByLabel()[0].Code)
+	control("Workplace").(*xwidget.Select).SetValue("RA201")
+	control("Airport").(*xwidget.Select).SetValue("LHR")
+	control("Landing date").(*xwidget.DateField).SetValue(lands.Time())
+	control("First working day").(*xwidget.DateField).SetValue((lands - 1).Time())
+	control("Airport pickup").(*xwidget.CheckGroup).SetValues("taxi")
+	uitest.Press(t, d, "Add arrival")
+	uitest.Wants(t, d.Page(), "on or after the landing date", "Enter the taxi firm")
+	expect.Len(t, d.Done, 0)
+
+	control("First working day").(*xwidget.DateField).SetValue((lands + 3).Time())
+	control("Taxi firm").(*xwidget.TextField).SetText("Invented Cars")
+	control("Taxi phone").(*xwidget.TextField).SetText("01632 960160")
+	uitest.Press(t, d, "Add arrival")
+	d.Put(arrival.New(d, source, d.Routes[0]))
+	uitest.Wants(t, d.Page(), (lands + 3).Long())
+	uitest.Lacks(t, d.Page(), "No pickup")
+}
+
+func controlOf(d *uitest.Desk, label string) xwidget.Input {
+	return uitest.Find(d.Page(), func(f *xwidget.Field) bool { return strings.HasPrefix(f.Label, label) }).Control
 }

@@ -29,6 +29,8 @@ type form struct {
 	touched  bool
 	reported *marketplace.ArrivalMessage // the email about a changed flight that the user is entering
 
+	plans firstPlans // of a new arrival
+
 	readers []func() // copy the controls' values into facts and personal
 	checks  []func() // set or clear the fields' errors
 	checked []*xwidget.Field
@@ -101,7 +103,8 @@ func (f *form) cards() fyne.CanvasObject {
 			f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
 				"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() })),
 		pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
-			f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)))
+			f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)),
+		f.askFirstPlans())
 	top := xwidget.VBox(look.PageGap, personal, travel)
 	if f.reported != nil {
 		f.first, top = day, xwidget.VBox(look.PageGap, reportedFlight(*f.reported), travel, personal)
@@ -299,11 +302,11 @@ func (f *form) save() {
 	if f.id.IsZero() {
 		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "This person has been added to Arrivals.", func(r marketplace.Receipt) {
 			s.form = nil
-			to := ui.To(ui.PageArrivals)
-			if len(r.Began) > 0 {
-				to = ui.ToID(ui.PageArrival, r.Began[len(r.Began)-1])
+			if len(r.Began) == 0 {
+				s.desk.Go(ui.To(ui.PageArrivals))
+				return
 			}
-			s.desk.Go(to)
+			f.plans.saveAndOpen(s.desk, r.Began[len(r.Began)-1])
 		}, failed)
 		return
 	}

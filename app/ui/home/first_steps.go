@@ -31,7 +31,7 @@ var byHand = map[marketplace.TaskKind]struct {
 	label string
 	to    ui.Route
 }{
-	today.StepRooms:    {"Add a host and room", ui.To(ui.PageListRoom).Set("whose", "new")},
+	today.StepRooms:    {"Add a host and room", ui.To(ui.PageListRoom).Set("whose", "new").Set("then", "home")},
 	today.StepArrivals: {"Add an arrival", ui.To(ui.PageArrival)},
 }
 

@@ -115,7 +115,11 @@ func (s *screen) list(a answers, live bool) {
 	}
 	s.desk.Try(c, toast, func(r marketplace.Receipt) {
 		room := c.roomOf(r)
-		leave := func(marketplace.Receipt) { s.desk.Go(ui.ToID(ui.PageMyRooms, room)) }
+		next := ui.ToID(ui.PageMyRooms, room)
+		if s.route.Get("then") == "home" { // Get started has the next step
+			next = ui.To(ui.PageHome)
+		}
+		leave := func(marketplace.Receipt) { s.desk.Go(next) }
 		switch s.saved = true; {
 		case c.send:
 			s.open(room)

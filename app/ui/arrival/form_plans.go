@@ -1,0 +1,55 @@
+package arrival
+
+import (
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// firstPlans is what a complete pack needs besides a bed. Once an arrival exists, these are changed on their journey.
+type firstPlans struct {
+	start      marketplace.Date
+	taxiBooked bool
+}
+
+func (f *form) askFirstPlans() fyne.CanvasObject {
+	box := xwidget.VBox(look.Space24)
+	if box.Hidden = !f.id.IsZero(); box.Hidden {
+		return box
+	}
+	taxi := xwidget.NewCheckGroup([]xwidget.Option{{Value: "taxi", Label: "This taxi has been booked"}}, false,
+		func([]string) { f.touched = true })
+	start := xwidget.NewDateField(func(time.Time) { f.touched = true })
+	start.Now = f.s.desk.Now
+	f.readers = append(f.readers, func() { f.plans = firstPlans{ui.DateIn(start), len(taxi.Values()) > 0} })
+	box.Add(xwidget.Columns(2, 280, look.Space16,
+		f.require(xwidget.NewField("Airport pickup", "Leave this blank to find a volunteer later", taxi),
+			"Enter the taxi firm and its phone number",
+			func() bool { return !f.plans.taxiBooked || f.personal.Taxi != "" && f.personal.TaxiPhone != "" }),
+		f.require(xwidget.NewField("First working day", "Leave this blank if you do not know it", start),
+			"Enter a first working day on or after the landing date", func() bool {
+				_, err := start.Value()
+				return err == nil && (f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
+			})))
+	return box
+}
+
+// saveAndOpen opens the new arrival even if the plans fail, so that nobody adds the person twice.
+func (p firstPlans) saveAndOpen(desk ui.Desk, id marketplace.ID) {
+	var all []marketplace.Command
+	if !p.start.IsZero() {
+		all = append(all, marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: p.start})
+	}
+	if p.taxiBooked {
+		all = append(all, marketplace.Arrange{Arrival: id, Gap: marketplace.GapPickup})
+	}
+	desk.Go(ui.ToID(ui.PageArrival, id))
+	if len(all) > 0 {
+		desk.Act(marketplace.Batch{Commands: all}, "", nil)
+	}
+}

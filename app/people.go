@@ -113,7 +113,8 @@ func (p peopleData) Invitation(ctx context.Context, c marketplace.InvitePerson, 
 	return people.Invitation{
 		HasRecords: records,
 		Save: func(ctx context.Context, path, note string, progress func(done, total int)) error {
-			return replication.InvitationFile{Note: note, Records: records, Progress: progress}.Save(ctx, p.Store, path, i)
+			file := replication.InvitationFile{Note: note, Records: records || note != "", Progress: progress}
+			return file.Save(ctx, p.Store, path, i)
 		},
 		Code: code, Grouped: identity.GroupCode(code), Reaches: len(addresses),
 		Write: func(path string) error { return writeFailure(identity.WriteInvitation(path, i)) },

@@ -120,6 +120,14 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	me, err := server.Me(t.Context())
 	expect.NoError(t, err)
 	expect.Equal(t, me.System+", "+me.Name, "Surrey, Always-on computer")
+
+	back := filepath.Join(t.TempDir(), "joined.settle")
+	_, err = replication.Export(t.Context(), server, back, replication.Exporting{})
+	expect.NoError(t, err)
+	_, err = replication.Import(t.Context(), source.Store, back, replication.Importing{})
+	expect.NoError(t, err)
+	show(ui.AlwaysOnComputer())
+	uitest.Wants(t, d.Page(), "Use for calendars and emails")
 }
 
 func TestANewArrivalCanHaveATaxiAndAFirstWorkingDay(t *testing.T) {

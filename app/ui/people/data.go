@@ -28,7 +28,8 @@ type Invitation struct {
 	Reaches int    // how many addresses are in it
 	// Save writes the one file to send, with a note at the top. If it is nil, Write is used.
 	Save func(ctx context.Context, path, note string, progress func(done, total int)) error
-	// HasRecords says that Save includes the shared records.
+	// HasRecords says that Save includes the shared records. With a note it always does, because a new always-on
+	// computer may be replacing the only one that could be reached.
 	HasRecords bool
 	// Write writes it to a new file.
 	Write func(path string) error

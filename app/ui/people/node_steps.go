@@ -44,6 +44,7 @@ func (s *screen) nodeBody() fyne.CanvasObject {
 	}
 	for _, c := range s.all.computers {
 		if owner, ok := owners[c.Person]; ok && (owner.AlwaysOn || c.AlwaysOn || c.Named) {
+			c.AlwaysOn = true // its own claim is only saved some time after it first connects
 			list.Add(xwidget.NewText(xwidget.Strong, nameOf(owner)+", "+s.all.orgs.Name(owner.Person.Org)))
 			list.Add(s.members.computer(owner, c, func(act func()) func() { return act }))
 		}
@@ -101,7 +102,8 @@ func mailboxIn(words marketplace.Words, org string) string {
 
 func (s *screen) addressStep(data optional.AlwaysOn) fyne.CanvasObject {
 	address := textField("", marketplace.MaxName)
-	field := xwidget.NewField("Address of the computer", "Copy this from your IT team’s reply.", address)
+	field := xwidget.NewField("Address of the computer", "Copy this from your IT team’s reply. "+
+		"Colleagues who have already joined may need to add it on their Sharing page.", address)
 	connect := func() {
 		typed := strings.TrimSpace(address.Text())
 		if typed == "" {

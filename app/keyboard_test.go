@@ -5,6 +5,7 @@ package app
 import (
 	"fmt"
 	"reflect"
+	"runtime/debug"
 	"slices"
 	"testing"
 	"time"
@@ -26,6 +27,7 @@ var laptopSizes = []fyne.Size{{Width: 1366, Height: 768}, {Width: 683, Height: 3
 func TestEveryPageAndDialogByKeyboard(t *testing.T) {
 	dialogs, users := dialogsInSource(t), 0
 	startCompression(t)
+	defer debug.SetGCPercent(debug.SetGCPercent(300)) // layouts make much garbage
 	as := func(name string, who seat, use func(*randomUser)) {
 		users++
 		t.Run(name, func(t *testing.T) {
@@ -158,6 +160,7 @@ func (u *randomUser) tabRoundAtBothSizes(place string) {
 	if more := uitest.Find(u.front(), func(b *xwidget.Button) bool { return b.Text == "More filters" }); more != nil {
 		u.pressByKey(more)
 	}
+	u.front().Refresh() // a real window lays out again when a part grows
 	u.tabRound(place)
 	u.window.Resize(laptopSizes[1-slices.Index(laptopSizes, u.canvas.Size())])
 	u.tabRound(place)
@@ -166,7 +169,6 @@ func (u *randomUser) tabRoundAtBothSizes(place string) {
 func (u *randomUser) tabRound(page string) {
 	size := u.canvas.Size()
 	place := fmt.Sprintf("%s at %.0f×%.0f", page, size.Width, size.Height)
-	u.front().Refresh() // a real window lays out again when a part grows
 	if least := u.canvas.Content().MinSize(); least.Max(size) != size {
 		u.barrier("%s: the window needs %v", place, least)
 	}

@@ -28,9 +28,10 @@ func strengthen(usual colours, ink, paper color.Color) colours {
 	for _, name := range []fyne.ThemeColorName{ColorPage, ColorCard, ColorPopup, ColorInput, ColorSecondaryFace} {
 		c[name] = paper
 	}
-	for _, name := range []fyne.ThemeColorName{ColorText, ColorSecondary, ColorInputBorder, theme.ColorNameScrollBar} {
+	for _, name := range []fyne.ThemeColorName{ColorText, ColorSecondary, ColorInputBorder} {
 		c[name] = ink
 	}
+	c[theme.ColorNameScrollBar] = hex(nhsGrey2) // shows on the page and on the menu
 	for _, p := range Pairs() {
 		dark, light := p.Text, p.Ground
 		if luminance(c[dark]) > luminance(c[light]) {

@@ -26,6 +26,7 @@ type nav struct {
 	status      *xwidget.StatusLine
 	name        fyne.CanvasObject // the name, and the mark of a rehearsal
 	smallNotice *xwidget.NavItem  // that mark in a narrow window
+	scroll      *xwidget.Scroll
 	root        fyne.CanvasObject
 }
 
@@ -58,14 +59,14 @@ func newNav(s *Shell) *nav {
 		n.smallNotice.Hide()
 		n.others, top.Objects = append(n.others, n.smallNotice), slices.Insert(top.Objects, 0, fyne.CanvasObject(n.smallNotice))
 	}
-	n.name = xwidget.Inset(0, look.Space8, look.Space4, look.Space16, n.name)
-	top.Objects = slices.Insert(top.Objects, 0, n.name)
+	n.name = xwidget.Inset(0, look.Space8, 12, look.Space16, n.name)
 	if s.o.LeaveDemo != nil {
 		leave := xwidget.NewNavItem(look.IconArrowLeft, "Leave the demo", s.LeaveDemo)
 		leave.Short = "Leave"
 		n.others, bottom.Objects = append(n.others, leave), slices.Insert(bottom.Objects, 0, fyne.CanvasObject(leave))
 	}
-	body := xwidget.Frame(xwidget.Edges{Bottom: n.status}, xwidget.NewScroll(xwidget.VBox(0, top, layout.NewSpacer(), bottom)))
+	n.scroll = xwidget.NewScroll(xwidget.VBox(0, top, layout.NewSpacer(), bottom))
+	body := xwidget.Frame(xwidget.Edges{Top: n.name, Bottom: n.status}, n.scroll)
 	n.root = xwidget.Stack(xwidget.NewSurface(look.ColorSidebar), xwidget.Inset(look.Space16, look.Space8, look.Space8, look.Space8, body))
 	n.allow(s.o.Me)
 	return n
@@ -116,6 +117,12 @@ func (n *nav) mark(r Route) {
 	if !slices.Equal(n.list.Objects, shown[n.list]) || !slices.Equal(n.foot.Objects, shown[n.foot]) {
 		n.list.Objects, n.foot.Objects = shown[n.list], shown[n.foot]
 		n.root.Refresh()
+		if open != nil && len(open.parts) > 0 { // they may have opened below the window's edge
+			n.scroll.Reveal(n.widget(&open.parts[len(open.parts)-1], true))
+		}
+	}
+	if selected != nil {
+		n.scroll.Reveal(n.widget(selected, selected != open))
 	}
 }
 

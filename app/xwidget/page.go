@@ -46,11 +46,15 @@ func (l *pageLayout) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 		from, to = to, from
 	}
 	moves := len(to.Objects) == 0 && size.Height > 0
+	focused, seen := l.scroll.focused, l.scroll.showsFocus()
 	if moves {
 		from.Objects, to.Objects, l.scroll.focused = nil, objects{l.header}, nil
 	}
 	if l.underHeader.Layout(objs, size); moves {
 		l.scroll.Refresh()
+		if seen && focused != nil {
+			l.scroll.Reveal(focused)
+		}
 	}
 	objs[2].Resize(l.fixed.Size())
 }

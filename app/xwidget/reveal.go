@@ -24,6 +24,9 @@ func focusInPlace(c fyne.Canvas, f fyne.Focusable) {
 // reveal scrolls o into view, with its question if there is room. Fyne does not scroll to a focused widget.
 func reveal(o fyne.CanvasObject) { revealAlong(pathInWindow(o)) }
 
+// Reveal scrolls a part of the content into view.
+func (s *Scroll) Reveal(o fyne.CanvasObject) { revealAlong(pathTo(o, s)) }
+
 func revealAlong(path []fyne.CanvasObject) {
 	if len(path) == 0 {
 		return

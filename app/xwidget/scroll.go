@@ -81,7 +81,7 @@ func (r *scrollRenderer) Layout(size fyne.Size) {
 	}
 	r.s.scroll.Refresh()
 	if resized && seen && r.s.focused != nil {
-		revealAlong(pathTo(r.s.focused, r.s))
+		r.s.Reveal(r.s.focused)
 	}
 }
 

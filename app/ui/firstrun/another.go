@@ -32,7 +32,7 @@ func (p *page) another() {
 		p.column.Refresh()
 	}
 	p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, "Use Settle on this computer too"),
+		xwidget.NewTitle("Use Settle on this computer too"),
 		xwidget.NewText(xwidget.Muted, "You keep your roles, rooms and bookings. You do not need your other computer to join."),
 		xwidget.NewTitledCard("1. Ask for an invitation", xwidget.NewForm(copyMessage, xwidget.VBox(look.Space16,
 			xwidget.NewText(xwidget.Body, "Ask your Settle registrar (who manages access) or coordinator to add a computer for you. "+

@@ -30,7 +30,7 @@ func (p *page) chooseDemoRole() {
 		}))
 	}
 	p.put(1040,
-		xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Title, "Choose a role in the demo"),
+		xwidget.VBox(look.Space8, xwidget.NewTitle("Choose a role in the demo"),
 			xwidget.NewText(xwidget.Muted, "To try another role, leave the demo and open it again. Any changes that you have "+
 				"made will still be there.")),
 		xwidget.Columns(2, 380, look.PageGap,

@@ -49,7 +49,7 @@ func (p *page) locked(err error, task string, goOn func()) {
 			xwidget.NewButton(xwidget.Secondary, "Cancel", p.start))
 	}
 	p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, cmp.Or(task, "Settle is locked")),
+		xwidget.NewTitle(cmp.Or(task, "Settle is locked")),
 		xwidget.NewText(xwidget.Muted, "Settle is locked with a passphrase on this computer. Enter the passphrase to continue."),
 		xwidget.NewCard(xwidget.VBox(look.Space24, field, acts)),
 		xwidget.NewText(xwidget.Body, "If you have forgotten the passphrase, ask your Settle registrar (who manages access) "+
@@ -86,7 +86,7 @@ func (p *page) newPassphrase(mayCancel bool, goOn func()) {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Cancel", p.start))
 	}
 	p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, "Choose a passphrase"),
+		xwidget.NewTitle("Choose a passphrase"),
 		xwidget.NewText(xwidget.Muted, "Windows does not keep saved passwords on this computer after you log off. "+
 			"Settle will ask for your passphrase each time it starts."),
 		summary,

@@ -28,7 +28,7 @@ func (p *page) restore() {
 		})
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
-		xwidget.NewText(xwidget.Title, "Restore a backup"),
+		xwidget.NewTitle("Restore a backup"),
 		xwidget.NewText(xwidget.Muted, "When you restore a backup, this computer will rejoin your system under your name. "+
 			"Settle will keep a copy of any data that is already in its data folder."),
 		summary,
@@ -70,7 +70,7 @@ func (p *page) trouble(err error) {
 		acts = append(acts, xwidget.NewButton(xwidget.Secondary, newInvitationLabel, p.joinAgain))
 	}
 	parts := []fyne.CanvasObject{
-		xwidget.NewText(xwidget.Title, "Settle cannot open your data"),
+		xwidget.NewTitle("Settle cannot open your data"),
 		xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)),
 		xwidget.NewText(xwidget.Body, "Nothing has been changed. Your data folder is "+p.backend.Folder()+"."),
 		xwidget.Flow(look.Space16, acts...),

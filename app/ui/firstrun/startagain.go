@@ -29,7 +29,7 @@ const newInvitationLabel = "Use a new invitation"
 func (p *page) joinAgain() {
 	next := xwidget.NewButton(xwidget.Primary, "I have my invitation", p.join)
 	p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, "Join again with a new invitation"),
+		xwidget.NewTitle("Join again with a new invitation"),
 		xwidget.NewText(xwidget.Body, "Ask your Settle registrar (who manages access) or coordinator to select your name in People, "+
 			"then “Add a computer”. They must not add you as a new person."),
 		xwidget.NewText(xwidget.Body, "The work that you have shared will come back from other computers. "+
@@ -52,13 +52,13 @@ func (p *page) withStartAgain(lockedOut bool, buttons ...fyne.CanvasObject) []fy
 func (p *page) startAgain(r Restarter) {
 	move := func() {
 		p.run("Moving your locked data", func(folder string) {
-			p.end("Continue", p.backend.Open, xwidget.NewText(xwidget.Title, "You can now use a new invitation"),
+			p.end("Continue", p.backend.Open, xwidget.NewTitle("You can now use a new invitation"),
 				xwidget.NewText(xwidget.Body, "Your locked data is in "+folder+"."))
 		}, func(context.Context, func(int, int)) (string, error) { return r.SetAside() })
 	}
 	back := xwidget.NewButton(xwidget.Secondary, "Back", p.start)
 	p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, "Start again with a new invitation?"),
+		xwidget.NewTitle("Start again with a new invitation?"),
 		xwidget.NewText(xwidget.Body, "First ask your Settle registrar (who manages access) to remove this computer and invite you again. "+
 			"The work that you have shared will come back from other computers. You will need to enter any other work again."),
 		xwidget.NewText(xwidget.Body, "Settle will move your locked data to another folder. Nothing will be deleted."),

@@ -85,6 +85,7 @@ func (x *prices) collect(p *Plan, price []float64) {
 			if gain <= 0 {
 				break
 			}
+			p.steps++
 			x.bids[o.Room] = append(x.bids[o.Room], bid{party: i, gain: gain})
 		}
 	}

@@ -21,7 +21,10 @@ type Option struct {
 
 // Compare orders options, the cheapest first.
 func (o Option) Compare(other Option) int {
-	return cmp.Or(cmp.Compare(o.Cost, other.Cost), o.Room-other.Room)
+	if o.Cost == other.Cost {
+		return o.Room - other.Room
+	}
+	return cmp.Compare(o.Cost, other.Cost)
 }
 
 // Rank says who gives way.
@@ -77,6 +80,7 @@ type Plan struct {
 	guests  [][]int  // by room
 	total   int64    // of has
 	journal []change // since the last commit
+	steps   int      // options looked at so far
 }
 
 type change struct {
@@ -97,7 +101,7 @@ func (p *Plan) Add(party Party) int {
 
 // Clone returns a copy that can be changed by itself.
 func (p *Plan) Clone() *Plan {
-	c := &Plan{rooms: p.rooms, parties: slices.Clone(p.parties), has: slices.Clone(p.has), total: p.total}
+	c := &Plan{rooms: p.rooms, parties: slices.Clone(p.parties), has: slices.Clone(p.has), total: p.total, steps: p.steps}
 	for _, g := range p.guests {
 		c.guests = append(c.guests, slices.Clone(g))
 	}
@@ -232,7 +236,7 @@ func (p *Plan) take(i int, o Option) bool {
 // takeCheapest returns how many cheaper options were not free.
 func (p *Plan) takeCheapest(i int) int {
 	for n, o := range p.parties[i].Options {
-		if p.take(i, o) {
+		if p.steps++; p.take(i, o) {
 			return n
 		}
 	}

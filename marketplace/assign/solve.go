@@ -2,26 +2,35 @@ package assign
 
 import (
 	"context"
-	"math"
 	"math/rand/v2"
 	"slices"
 )
 
 const (
-	rounds      = 8   // of Solve
-	priceSteps  = 150 // a round
-	chainsEach  = 40  // a round and party
-	chainLength = 8
-	warm, hot   = 0.025, 1 // see shake
-	closeEnough = 0.002
-	exactUpTo   = 12 // parties
-	exactSteps  = 500_000
+	rounds       = 8   // of Solve
+	priceSteps   = 150 // a round
+	chainsEach   = 40  // a round and party
+	chainLength  = 8
+	warm, hot    = 0.025, 1 // see shake
+	closeEnough  = 0.002
+	exactUpTo    = 12 // parties
+	exactSteps   = 500_000
+	usualSize    = 300 // parties; see scale
+	largestScale = 10
+	graceSteps   = 5_000_000 // some hundredths of a second
 )
+
+// scale is 1 for a plan of the usual size. A larger plan has more rivals for each room, so each night and each round
+// costs more for each party. It gets so many times fewer of both.
+func (p *Plan) scale() int { return min(1+len(p.parties)/usualSize, largestScale) }
+
+// stopped lets a small plan finish its first answer, however early ctx ends.
+func (p *Plan) stopped(ctx context.Context) bool { return p.steps > graceSteps && ctx.Err() != nil }
 
 // Solve improves the plan until it is close to its bound or the effort is spent. When ctx ends it keeps the best so far,
 // which is at least a first answer. It gives progress, if not nil, the share of the work that is done.
 func (p *Plan) Solve(ctx context.Context, progress func(done float64)) Bound {
-	p.Converge()
+	p.ConvergeContext(ctx)
 	if len(p.parties) <= exactUpTo && p.Exact(exactSteps) {
 		people, cost := p.Score()
 		return Bound{people, cost}
@@ -30,32 +39,41 @@ func (p *Plan) Solve(ctx context.Context, progress func(done float64)) Bound {
 	count, cost := newPrices(p, false), newPrices(p, true)
 	for round := 0; ; round++ {
 		b := boundOf(p, count, cost)
-		short := p.leavesOutLater() // the bound does not know them
-		if gap, ok := b.Gap(p.Score()); round == rounds || ctx.Err() != nil || ok && gap <= closeEnough && round > 0 && !short {
+		gap, proven := b.Gap(p.Score())
+		short := !proven || p.leavesOutLater() // the bound does not know those
+		last := rounds
+		if !short { // effort is only saved on the cost, never on somebody's bed
+			last = max(1, rounds/p.scale())
+		}
+		if round >= last || ctx.Err() != nil || !short && gap <= closeEnough && round > 0 {
 			return b
 		}
-		if progress != nil {
-			progress(float64(round+1) / (rounds + 1))
+		report := func(ofRound float64) {
+			if progress != nil {
+				progress((float64(round+1) + ofRound) / float64(last+1))
+			}
 		}
+		report(0)
 		guides := []*prices{cost}
-		if people, _ := p.Score(); people < b.People {
+		if !proven {
 			guides = append(guides, count)
-			short = true
 		}
 		if short {
-			p.shake(random, hot)
+			p.shake(ctx, random, hot)
 		}
 		for _, guide := range guides {
 			if guide.adjust(ctx, p, priceSteps); ctx.Err() != nil {
 				return b
 			}
 			other := guide.plan(p)
-			if other.Converge(); other.total < p.total {
+			if other.ConvergeContext(ctx); other.total < p.total {
 				p.restore(other.has)
 			}
+			p.steps = other.steps
 		}
-		p.shake(random, warm)
-		p.Converge()
+		report(0.6)
+		p.shake(ctx, random, warm)
+		p.ConvergeContext(ctx)
 	}
 }
 
@@ -69,23 +87,54 @@ func (p *Plan) leavesOutLater() bool {
 }
 
 // Improve is a short Solve without a bound, for a plan that was good before a change.
-func (p *Plan) Improve() {
-	p.Converge()
-	p.shake(rand.New(rand.NewPCG(1, 1)), warm)
+func (p *Plan) Improve() { p.ImproveContext(context.Background()) }
+
+// ImproveContext is like Improve, but keeps the best so far when ctx ends.
+func (p *Plan) ImproveContext(ctx context.Context) {
+	p.ConvergeContext(ctx)
+	p.shake(ctx, rand.New(rand.NewPCG(1, 1)), warm)
 }
 
 // Converge assigns night by night until nothing improves. Nobody moves without a gain.
-func (p *Plan) Converge() {
-	nights, m := p.fullNights(), newMatcher(len(p.rooms)+len(p.parties))
-	for before := int64(math.MaxInt64); p.total < before; {
-		before = p.total
-		for _, parties := range nights {
-			p.try(-1, func() { p.reassign(parties, m) })
+func (p *Plan) Converge() { p.ConvergeContext(context.Background()) }
+
+// ConvergeContext is like Converge. When ctx ends, it only gives each party the cheapest room that is free.
+func (p *Plan) ConvergeContext(ctx context.Context) {
+	nights, m := p.fullNights(), newMatcher(p)
+	for pass := 0; ; pass++ {
+		before := p.total
+		for _, parties := range p.sample(nights, pass) {
+			if !p.stopped(ctx) {
+				p.try(-1, func() { p.reassign(ctx, parties, m) })
+			}
 		}
 		for i := range p.parties { // what the limit of a home spoilt above
 			p.try(-1, func() { p.takeCheapest(i) })
 		}
+		if p.total == before || p.stopped(ctx) {
+			return
+		}
 	}
+}
+
+// sample thins out the nights of a large plan, since neighbours have nearly the same parties. Each pass gets other
+// nights, and every party is in at least one.
+func (p *Plan) sample(nights [][]int, pass int) (some [][]int) {
+	due := make([]int, len(p.parties)) // the party's last night, until it has been in one
+	for n, parties := range nights {
+		for _, i := range parties {
+			due[i] = n
+		}
+	}
+	for n, parties := range nights {
+		if (n+pass)%p.scale() == 0 || slices.ContainsFunc(parties, func(i int) bool { return due[i] == n }) {
+			some = append(some, parties)
+			for _, i := range parties {
+				due[i] = None
+			}
+		}
+	}
+	return some
 }
 
 // fullNights returns the greatest sets of parties that share a night.
@@ -109,12 +158,12 @@ func (p *Plan) fullNights() (all [][]int) {
 
 // reassign gives parties that share a night the best rooms that all others leave. That is an assignment problem, but for
 // the limits of homes.
-func (p *Plan) reassign(parties []int, m *matcher) {
+func (p *Plan) reassign(ctx context.Context, parties []int, m *matcher) {
 	for _, i := range parties {
 		p.evict(i)
 	}
 	var refused []int
-	for row, o := range m.match(p, parties) {
+	for row, o := range m.match(ctx, p, parties) {
 		if o.Room < len(p.rooms) && !p.take(parties[row], o) {
 			refused = append(refused, parties[row])
 		}
@@ -126,12 +175,12 @@ func (p *Plan) reassign(parties []int, m *matcher) {
 
 // shake tries chains in which each party takes the room of the next. At first a chain may raise the cost by about
 // heat times that of one person, at last not at all.
-func (p *Plan) shake(random *rand.Rand, heat float64) {
+func (p *Plan) shake(ctx context.Context, random *rand.Rand, heat float64) {
 	chains := chainsEach * len(p.parties)
 	people, cost := p.Score()
 	heat *= float64(cost) / float64(max(people, 1))
 	best, least := slices.Clone(p.has), p.total
-	for n := range chains {
+	for n := 0; n < chains && !p.stopped(ctx); n++ {
 		slack := heat * random.ExpFloat64() * float64(chains-n) / float64(chains)
 		p.try(int64(slack), func() { p.chain(random, random.IntN(len(p.parties))) })
 		if p.total < least {

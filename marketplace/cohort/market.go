@@ -133,12 +133,21 @@ const checked = (fit.Refuse | fit.NeverSuggest) &^
 
 // obstacle ranks the findings among the lead's own limits, so that the rooms that came closest can be named.
 func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
-	if p.within > 0 && km > p.within+l.km {
+	if p.isTooFar(km, &l) {
 		return tooFar
 	}
-	var placement marketplace.Placement // filled in place, because this is the innermost loop
-	placement.Room, placement.Party, placement.Nights, placement.Now = r.Room, p.guests, p.nights, m.Now
-	placement.Avoided, placement.AwayUntil = r.Avoided, r.AwayUntil
+	return m.obstacleIn(m.placementOf(p), p, r, &l)
+}
+
+func (p *party) isTooFar(km float64, l *leeway) bool { return p.within > 0 && km > p.within+l.km }
+
+func (m *Market) placementOf(p *party) *marketplace.Placement {
+	return &marketplace.Placement{Party: p.guests, Nights: p.nights, Now: m.Now}
+}
+
+// obstacleIn is for a room that is near enough. It reuses the party's placement, because this is the innermost loop.
+func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room, l *leeway) obstacle {
+	placement.Room, placement.Avoided, placement.AwayUntil = r.Room, r.Avoided, r.AwayUntil
 	if len(p.people) > 1 { // every home takes one lodger
 		placement.LodgerLimit = m.Homes[r.Facts.Home].Limit
 	}
@@ -166,13 +175,14 @@ func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
 }
 
 // cost returns what counts against a room. A need of health weighs as much as four others, and more than being unready.
-func (p *party) cost(r *Room, km float64) (cost, unsaid int64) {
-	cost = int64(r.Week) + int64(math.Round(penceAKM*max(km, 0)+penceASecondKM*max(distance(p.near, r), 0)))
+func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
+	cost = int64(r.Week) + int64(math.Round(penceAKM*max(km, 0)+penceASecondKM*max(distance(t.near, r), 0)))
 	needs := 0
-	if p.guests.Needs != 0 {
-		open := p.guests.Needs.Unsaid(&r.Facts)
+	if t.needs != 0 {
+		open := t.needs.Unsaid(&r.Facts)
 		needs = bits.OnesCount16(uint16(open)) + 3*bits.OnesCount16(uint16(open&marketplace.NeedsOfHealth))
-		if placement := (marketplace.Placement{Room: r.Room, Party: p.guests}); placement.Check(fit.AskKitchen) != 0 {
+		placement := marketplace.Placement{Room: r.Room, Party: marketplace.Party{Needs: t.needs}}
+		if placement.Check(fit.AskKitchen) != 0 {
 			needs++
 		}
 	}

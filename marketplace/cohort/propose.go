@@ -6,7 +6,6 @@ import (
 	"math"
 	"slices"
 
-	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -49,11 +48,11 @@ type Stay struct {
 // layout is parties in a plan, under the same numbers.
 type layout struct {
 	*Market
+	*survey
 	leeway  leeway
 	parties []party
 	plan    *assign.Plan
 	split   map[int]bool // parties for which their legs stand
-	km      map[assets.Place][]float64
 }
 
 // Propose places the chosen people. Everybody else who lacks a bed takes part without being placed, so that a room stays
@@ -65,8 +64,10 @@ func (m *Market) Propose(ctx context.Context, c Choice, progress func(done float
 	p := &Proposal{choice: c, layout: l, Unmet: unmet}
 	bound := l.plan.Solve(ctx, progress)
 	p.gap, p.proven = bound.Gap(l.plan.Score())
+	if l.without() > 0 {
+		l.splitRest(ctx)
+	}
 	p.Stopped = ctx.Err() != nil
-	l.splitRest()
 	p.Lines = l.lines()
 	return p
 }
@@ -79,36 +80,6 @@ func (p *Proposal) LineOf(arrival marketplace.ID) *Line {
 		}
 	}
 	return nil
-}
-
-func (m *Market) newLayout(parties []party) *layout {
-	l := &layout{Market: m, km: map[assets.Place][]float64{}}
-	for _, p := range parties {
-		if work := p.people[0].Work; l.km[work] == nil {
-			for r := range m.Rooms {
-				l.km[work] = append(l.km[work], distance(work, &m.Rooms[r]))
-			}
-		}
-	}
-	return l
-}
-
-// contenders drops those who are not chosen and find a room whatever the others get.
-func (l *layout) contenders(all []party) (kept []party) {
-	for i := range all {
-		p, rivals := &all[i], 0
-		for j := range all {
-			if all[j].nights.Overlaps(p.nights) {
-				rivals++
-			}
-		}
-		if p.chosen {
-			kept = append(kept, *p)
-		} else if n := len(l.options(p)); n > 0 && n < rivals {
-			kept = append(kept, *p)
-		}
-	}
-	return kept
 }
 
 // fill makes a plan in which only the pinned have a room, and returns the pins that do not hold.
@@ -130,9 +101,6 @@ func (l *layout) fill(parties []party) (unmet []string) {
 		entry := assign.Party{Stay: p.stay(), Options: l.options(p)}
 		if !p.chosen {
 			entry.Rank = assign.Later
-			for n := range entry.Options {
-				entry.Options[n].Cost = 0 // any room will do
-			}
 		}
 		if left := p.nights.Nights(); !p.beside.IsZero() || !p.chosen && left <= fewNights && left < p.people[0].Stay.Nights() {
 			entry.Rank = assign.Gap
@@ -156,28 +124,6 @@ func (l *layout) pin(i int) bool {
 	return at >= 0 && l.plan.Pin(i, options[at])
 }
 
-// options returns the rooms that would take the party for all its nights, the best first.
-func (l *layout) options(p *party) []assign.Option { return l.passing(p, noObstacle) }
-
-// passing returns the rooms with no obstacle before some kind.
-func (l *layout) passing(p *party, until obstacle) (all []assign.Option) {
-	if p.held != "" {
-		return nil
-	}
-	least := int64(math.MaxInt64)
-	for n, km := range l.km[p.people[0].Work] {
-		if r := &l.Rooms[n]; l.obstacle(p, r, km, l.leeway) >= until {
-			cost, unsaid := p.cost(r, km)
-			all, least = append(all, assign.Option{Room: n, Cost: cost + unsaid}), min(least, unsaid)
-		}
-	}
-	for n := range all {
-		all[n].Cost -= least
-	}
-	slices.SortFunc(all, assign.Option.Compare)
-	return all
-}
-
 func (l *layout) lacks(i int) bool {
 	return l.parties[i].chosen && !l.split[i] && l.plan.Room(i) == assign.None
 }
@@ -186,14 +132,14 @@ func (l *layout) lacks(i int) bool {
 const fewNights = 7
 
 // splitRest gives several rooms in a row to those who have none, or else one room for all but a few nights.
-func (l *layout) splitRest() {
+func (l *layout) splitRest(ctx context.Context) {
 	for i, p := range l.parties {
-		if l.lacks(i) && p.nights.Nights() >= 2*assign.ShortestLeg {
+		if l.lacks(i) && p.nights.Nights() >= 2*assign.ShortestLeg && ctx.Err() == nil {
 			l.addLegs(i, l.plan.Split(i, l.windows(&p)))
 		}
 	}
 	for i, p := range l.parties {
-		if !l.lacks(i) || !p.beside.IsZero() {
+		if !l.lacks(i) || !p.beside.IsZero() || ctx.Err() != nil {
 			continue
 		}
 		legs := l.plan.Cover(i, l.windows(&p), min(fewNights, p.nights.Nights()/4))
@@ -206,7 +152,7 @@ func (l *layout) splitRest() {
 			l.plan.Add(assign.Party{Stay: p.stay(), Rank: assign.Gap, Options: l.options(&p)})
 		}
 	}
-	l.plan.Converge()
+	l.plan.ConvergeContext(ctx)
 }
 
 // addLegs follows the plan in replacing a party by its legs, and returns their nights.
@@ -274,15 +220,20 @@ func (l *layout) lines() (all []Line) {
 // reserves finds each party rooms that nobody was given. Two parties share a reserve only where no other is as ready for a guest.
 func (l *layout) reserves() map[int][]*Room {
 	var order []int
-	free, found, promised := map[int][]assign.Option{}, map[int][]*Room{}, map[int][]marketplace.Range{}
+	free, found, promised := map[int][]assign.Option{}, map[int][]*Room{}, make([][]marketplace.Range, len(l.Rooms))
+	movable := make([]bool, len(l.parties))
 	own := map[*Person][]int{} // a second leg in the same room would get round its longest stay
 	for i, p := range l.parties {
 		own[p.people[0]] = append(own[p.people[0]], l.plan.Room(i))
+		movable[i] = !p.chosen && l.plan.CanMove(i)
 	}
 	for i, p := range l.parties {
 		if p.chosen && l.plan.Room(i) != assign.None {
 			order = append(order, i)
-			free[i] = slices.DeleteFunc(l.options(&p), func(o assign.Option) bool { return slices.Contains(own[p.people[0]], o.Room) || !l.spare(i, o.Room) })
+			theirs := own[p.people[0]]
+			free[i] = slices.DeleteFunc(slices.Clone(l.optionsOf(i)), func(o assign.Option) bool {
+				return slices.Contains(theirs, o.Room) || !l.spare(i, o.Room, movable)
+			})
 		}
 	}
 	slices.SortStableFunc(order, func(a, b int) int { return len(free[a]) - len(free[b]) })
@@ -301,19 +252,16 @@ func (l *layout) reserves() map[int][]*Room {
 }
 
 // leastPromised returns the first option that the fewest others have in reserve, among those as ready as the best.
-func (l *layout) leastPromised(options []assign.Option, promised map[int][]marketplace.Range, nights marketplace.Range) (at int) {
+func (l *layout) leastPromised(options []assign.Option, promised [][]marketplace.Range, nights marketplace.Range) (at int) {
 	fewest, unready := math.MaxInt, l.Rooms[options[0].Room].unready()
 	for i, o := range options {
-		if l.Rooms[o.Room].unready() > unready {
-			continue
-		}
 		others := 0
 		for _, theirs := range promised[o.Room] {
 			if theirs.Overlaps(nights) {
 				others++
 			}
 		}
-		if others < fewest {
+		if others < fewest && l.Rooms[o.Room].unready() <= unready {
 			at, fewest = i, others
 		}
 		if fewest == 0 {
@@ -324,9 +272,12 @@ func (l *layout) leastPromised(options []assign.Option, promised map[int][]marke
 }
 
 // spare reports whether a room is free for the party, or kept only for people who are not chosen and have another.
-func (l *layout) spare(i, room int) bool {
+func (l *layout) spare(i, room int, movable []bool) bool {
+	if l.plan.Free(i, room) {
+		return true
+	}
 	rivals := l.plan.Rivals(i, room)
-	return l.plan.Free(i, room) || len(rivals) > 0 && !slices.ContainsFunc(rivals, func(g int) bool { return l.parties[g].chosen || !l.plan.CanMove(g) })
+	return len(rivals) > 0 && !slices.ContainsFunc(rivals, func(g int) bool { return !movable[g] })
 }
 
 // Calls returns the commands that ask the hosts, one for each stay in the order of the lines.

@@ -41,10 +41,10 @@ func (p *Proposal) WouldHelp(ctx context.Context) (all []Help) {
 		if ctx.Err() != nil {
 			return false
 		}
-		relaxed := p.layout.relaxed(by)
+		relaxed := p.layout.relaxed(ctx, by)
 		h := Help{Change: change, More: without - relaxed.without(), Choice: c}
 		switch {
-		case h.More <= 0:
+		case h.More <= 0 || ctx.Err() != nil:
 			return false
 		case by.late+by.early > 0:
 			h.Choice = p.pinning(relaxed)
@@ -122,7 +122,7 @@ func (l *layout) without() int {
 }
 
 // relaxed goes on from the layout under other rules.
-func (l *layout) relaxed(by leeway) *layout {
+func (l *layout) relaxed(ctx context.Context, by leeway) *layout {
 	var parties []party
 	var rooms []int
 	for i, p := range l.parties {
@@ -133,13 +133,13 @@ func (l *layout) relaxed(by leeway) *layout {
 			parties, rooms = append(parties, p), append(rooms, l.plan.Room(i))
 		}
 	}
-	other := &layout{Market: l.Market, leeway: by, km: l.km}
+	other := &layout{Market: l.Market, leeway: by, survey: l.survey}
 	other.fill(parties)
 	for i, room := range rooms {
 		other.plan.Give(i, room)
 	}
-	other.plan.Improve()
-	other.splitRest()
+	other.plan.ImproveContext(ctx)
+	other.splitRest(ctx)
 	return other
 }
 

@@ -111,8 +111,8 @@ func (p *Proposal) partlyPlaced() (people int) {
 func (l *layout) why(line *Line) string {
 	first := line.People[0]
 	var says []string
-	for i, p := range l.parties {
-		switch {
+	for i := range l.parties {
+		switch p := &l.parties[i]; {
 		case p.people[0] != first:
 		case l.split[i] && len(line.Without) == 0:
 			says = append(says, fmt.Sprintf("No room is available for all %d nights, so the stay is split between rooms", p.nights.Nights()))
@@ -178,7 +178,7 @@ func (l *layout) whyThis(i int) string {
 	if !p.pin.IsZero() {
 		return "Pinned by you"
 	}
-	options, own := l.options(p), l.stay(i, room)
+	options, own := l.optionsOf(i), l.stay(i, room)
 	beaten := func(by func(Stay) bool) bool {
 		return slices.ContainsFunc(options, func(o assign.Option) bool { return by(l.stay(i, o.Room)) })
 	}

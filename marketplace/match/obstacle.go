@@ -15,9 +15,10 @@ import (
 const reachKM = 25
 
 func (s *seeker) helping(o *offer, held []marketplace.Commitment) *marketplace.Helping {
-	return &marketplace.Helping{
-		Offer: o.Offer, State: o.state, Volunteer: o.by.Volunteer, Clearance: o.clearance, Wanted: &s.wanted, Day: s.begins, Held: held,
-	}
+	var h marketplace.Helping // filled in place, because this is the innermost loop
+	h.Offer, h.State, h.Volunteer, h.Clearance = o.Offer, o.state, o.by.Volunteer, o.clearance
+	h.Wanted, h.Day, h.Held = &s.wanted, s.begins, held
+	return &h
 }
 
 // obstacleTo returns the first finding that keeps a volunteer from being suggested.
@@ -51,7 +52,7 @@ func (s *seeker) obstacleInLoad(o *offer) helpfit.Findings {
 	switch {
 	case !s.fitsBeside(o, o.by.Commitments):
 		return helpfit.Busy
-	case !allowsAnother(o.by.asks, s.askOf(o)):
+	case len(o.by.asks) > 0 && !allowsAnother(o.by.asks, s.askOf(o)):
 		return helpfit.AskedEnough
 	}
 	return helpfit.None
@@ -64,7 +65,7 @@ func (s *seeker) fitsBeside(o *offer, held []marketplace.Commitment) bool {
 			return false
 		}
 	}
-	return s.helping(o, held).Check(helpfit.Busy) == 0
+	return len(held) == 0 || s.helping(o, held).Check(helpfit.Busy) == 0
 }
 
 // travelsWith reports whether a commitment is for the same flight, or for the same outing.
@@ -73,7 +74,7 @@ func (s *seeker) travelsWith(c *marketplace.Commitment) bool {
 	case !s.kind.OneOff() || c.Kind != s.kind || c.Span != s.wanted.Span || c.Airport != s.wanted.Airport:
 		return false
 	case c.Flight != "" && s.wanted.Flight != "":
-		return flightCode(c.Flight) == flightCode(s.wanted.Flight)
+		return c.Flight == s.wanted.Flight || flightCode(c.Flight) == flightCode(s.wanted.Flight)
 	}
 	return !s.timeAssumed
 }

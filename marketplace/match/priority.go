@@ -28,7 +28,7 @@ func (p *plan) favourEarliest(movable map[*applicant]bool) {
 	for _, a := range people {
 		a.visited = false
 	}
-	for _, a := range people {
+	for a := range upTo(p.pace, 85, people) {
 		if a.has == nil && p.displace(a, a, movable) {
 			for _, other := range people { // after a failure, those visited are dead ends for later people too
 				other.visited = false
@@ -53,7 +53,7 @@ func (p *plan) takeFromLatest(a, first *applicant, movable map[*applicant]bool) 
 	latest := first.Facts.At
 	for i := range a.options {
 		o := &a.options[i]
-		for _, other := range slices.Clone(p.load[o.by]) {
+		for _, other := range slices.Clone(o.by.load) {
 			if !movable[other] || other.Facts.At <= latest {
 				continue
 			}

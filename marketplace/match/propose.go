@@ -2,6 +2,7 @@ package match
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -90,6 +91,12 @@ func (p *Proposal) DropRefused(refusals map[int]error) {
 
 // Propose shares a cohort among the volunteers.
 func Propose(v marketplace.View, c Choice) (*Proposal, error) {
+	return ProposeContext(context.Background(), v, c, nil)
+}
+
+// ProposeContext is like Propose, but returns ctx's error as soon as that ends. It gives progress, if not nil, the share
+// of the work that is done.
+func ProposeContext(ctx context.Context, v marketplace.View, c Choice, progress func(done float64)) (*Proposal, error) {
 	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can match volunteers.")
 	}
@@ -97,22 +104,22 @@ func Propose(v marketplace.View, c Choice) (*Proposal, error) {
 		return nil, err
 	}
 	return withRoster(v, func(r *roster) (*Proposal, error) {
-		people, err := r.cohortFor(&c)
+		p := newProposer(r, &c, &pace{ctx: ctx, progress: progress})
+		people, err := r.cohortFor(&c, p.pace)
 		if err != nil {
 			return nil, err
 		}
-		p := proposer{roster: r, plan: plan{load: map[*volunteer][]*applicant{}}, order: c.Order, held: map[*applicant]string{}}
 		p.share(people)
-		return p.describe(people), nil
+		return p.describe(people), ctx.Err()
 	})
 }
 
-func (r *roster) cohortFor(c *Choice) (people []*applicant, _ error) {
+func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error) {
 	ids, seen := c.Arrivals, map[marketplace.ID]bool{}
 	if len(ids) == 0 {
 		ids = r.listed(r.index.LandingSince(r.now - marketplace.BuddyDays*day))
 	}
-	for _, id := range ids {
+	for id := range upTo(pace, 35, ids) {
 		a, err := r.Arrival(id)
 		if err != nil {
 			return nil, err
@@ -160,10 +167,17 @@ type proposer struct {
 	held  map[*applicant]string // why they are left out, other than a shortage
 }
 
+func newProposer(r *roster, c *Choice, pace *pace) *proposer {
+	return &proposer{roster: r, plan: plan{pace: pace}, order: c.Order, held: map[*applicant]string{}}
+}
+
 func (p *proposer) share(people []*applicant) {
 	var unreadable []*applicant
-	for _, a := range people {
+	for a := range upTo(p.pace, 65, people) {
 		a.options = p.rankOptions(a.seeker)
+	}
+	if p.stopped() {
+		return
 	}
 	for _, a := range people {
 		switch why := p.whyNotNow(a.seeker); {
@@ -180,7 +194,7 @@ func (p *proposer) share(people []*applicant) {
 		}
 	}
 	p.solve()
-	for _, a := range unreadable { // so that a coordinator still sees where volunteers are short
+	for a := range upTo(p.pace, 92, unreadable) { // so that a coordinator still sees where volunteers are short
 		if p.move(a, p.bestFree(a)); a.has != nil {
 			p.held[a] = p.whyNotNow(a.seeker)
 		}
@@ -218,31 +232,37 @@ func (p *proposer) listFor(a *applicant) []option {
 			leader = other
 		}
 	}
+	const most = marketplace.MaxCallList
+	byWorth := func(x, y option) int { return y.pointsAfter(len(y.by.load)) - x.pointsAfter(len(x.by.load)) }
 	var idle, free, taken []option
 	for _, o := range leader.options {
-		switch found := a.obstacleTo(o.offer); {
-		case found < helpfit.Busy:
-		case found != helpfit.None || o.Means < seats:
-			taken = append(taken, o)
-		case len(p.load[o.by]) > 0:
+		switch {
+		case len(o.by.load) > 0 && len(free) == most && byWorth(o, free[most-1]) >= 0: // would not be listed
+		case len(taken) == most && (o.Means < seats || !a.fits(&o)):
+		case leader != a && a.obstacleTo(o.offer) < helpfit.Busy:
+		case o.Means < seats || !a.fits(&o):
+			taken = onePerVolunteer(append(taken, o), most)
+		case len(o.by.load) > 0:
 			free = append(free, o)
+			slices.SortStableFunc(free, byWorth)
+			free = onePerVolunteer(free, most)
 		default:
 			idle = append(idle, o)
 		}
-		if len(idle) == marketplace.MaxCallList {
+		if len(idle) == most {
 			break
 		}
 	}
 	free = append(idle, free...)
-	slices.SortStableFunc(free, func(x, y option) int { return y.pointsAfter(len(p.load[y.by])) - x.pointsAfter(len(p.load[x.by])) })
-	return onePerVolunteer(slices.Concat([]option{*a.has}, free, taken), marketplace.MaxCallList)
+	slices.SortStableFunc(free, byWorth)
+	return onePerVolunteer(slices.Concat([]option{*a.has}, free, taken), most)
 }
 
 func (p *proposer) describe(people []*applicant) *Proposal {
 	out, short := &Proposal{}, map[string]int{}
 	var matched []*applicant
 	var lists [][]option
-	for _, a := range people {
+	for a := range upTo(p.pace, 100, people) {
 		line := Line{Need: Need{a.ID, a.kind, a.at}, Name: a.name, Lands: a.Facts.At, Airport: a.Facts.Airport, Wish: a.wish, Why: p.held[a]}
 		switch {
 		case line.Why != "":
@@ -279,7 +299,7 @@ func (p *proposer) describe(people []*applicant) *Proposal {
 func (p *proposer) withSharing(a *applicant, reasons []string) []string {
 	var names []string
 	others := 0
-	for _, other := range p.load[a.has.by] {
+	for _, other := range a.has.by.load {
 		switch {
 		case other == a || p.held[other] != "":
 		case a.kind == marketplace.OfferPickup && a.travelsWith(&other.wanted):

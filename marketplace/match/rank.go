@@ -82,7 +82,12 @@ func (r *roster) rankOptions(s *seeker) []option {
 			all = append(all, option{o, s.meritsOf(o).points(), lot})
 		}
 	}
-	slices.SortFunc(all, func(a, b option) int { return cmp.Or(b.points-a.points, cmp.Compare(a.lot, b.lot)) })
+	slices.SortFunc(all, func(a, b option) int {
+		if a.points != b.points {
+			return b.points - a.points
+		}
+		return cmp.Compare(a.lot, b.lot)
+	})
 	return all
 }
 
@@ -90,7 +95,10 @@ func (r *roster) rankOptions(s *seeker) []option {
 func onePerVolunteer(options []option, most int) (kept []option) {
 	seen := map[*volunteer]bool{}
 	for _, o := range options {
-		if len(kept) != most && !seen[o.by] {
+		if len(kept) == most {
+			break
+		}
+		if !seen[o.by] {
 			kept, seen[o.by] = append(kept, o), true
 		}
 	}

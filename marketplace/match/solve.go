@@ -21,25 +21,29 @@ type applicant struct {
 	options []option
 	has     *option
 	visited bool
+	checks  int // of a volunteer's load, which is the costly step
 }
 
 // plan gives volunteers to the most people, then to the earliest, then for the most points. It keeps every limit at all times.
 type plan struct {
+	*pace
 	people []*applicant
-	load   map[*volunteer][]*applicant
 }
 
-func (a *applicant) fits(o *option) bool { return a.obstacleInLoad(o.offer) == helpfit.None }
+func (a *applicant) fits(o *option) bool {
+	a.checks++
+	return a.obstacleInLoad(o.offer) == helpfit.None
+}
 
 // move gives a person an option, or none.
 func (p *plan) move(a *applicant, to *option) {
 	if from := a.has; from != nil {
 		from.release(a.seeker)
-		p.load[from.by] = slices.DeleteFunc(p.load[from.by], func(other *applicant) bool { return other == a })
+		from.by.load = slices.DeleteFunc(from.by.load, func(other *applicant) bool { return other == a })
 	}
 	if a.has = to; to != nil {
 		to.reserve(a.seeker)
-		p.load[to.by] = append(p.load[to.by], a)
+		to.by.load = append(to.by.load, a)
 	}
 }
 
@@ -51,7 +55,7 @@ func (p *plan) solve() {
 	p.joinApprovedTrips()
 	p.fillCars()
 	p.assignRest()
-	for _, a := range p.people {
+	for a := range upTo(p.pace, 75, p.people) {
 		if a.has == nil && p.makeRoom(a, movable) {
 			for _, other := range p.people { // after a failure, those visited are still dead ends
 				other.visited = false
@@ -62,7 +66,7 @@ func (p *plan) solve() {
 		p.searchExactly()
 	}
 	p.favourEarliest(movable)
-	for _, a := range slices.Concat(p.people, p.people) { // twice, since a move can free a place
+	for a := range upTo(p.pace, 90, slices.Concat(p.people, p.people)) { // twice, since a move can free a place
 		if a.has == nil || len(p.companions(a, a.has)) == 0 {
 			p.move(a, nil)
 			p.move(a, p.bestFree(a))
@@ -72,7 +76,7 @@ func (p *plan) solve() {
 
 // companions returns the others who would share a car or an outing with a person.
 func (p *plan) companions(a *applicant, o *option) (all []*applicant) {
-	for _, other := range p.load[o.by] {
+	for _, other := range o.by.load {
 		if other != a && other.has.offer == o.offer && a.travelsWith(&other.wanted) {
 			all = append(all, other)
 		}
@@ -92,8 +96,8 @@ func (p *plan) bestFree(a *applicant) (best *option) {
 		if best != nil && o.points <= most && !a.kind.OneOff() {
 			break
 		}
-		points := o.pointsAfter(len(p.load[o.by]))
-		if len(p.companions(a, o)) > 0 {
+		points := o.pointsAfter(len(o.by.load))
+		if a.kind.OneOff() && len(p.companions(a, o)) > 0 {
 			points = o.points + pointsSameTrip
 		}
 		if (best == nil || points > most) && a.fits(o) {
@@ -105,8 +109,8 @@ func (p *plan) bestFree(a *applicant) (best *option) {
 
 // fillCars puts people who travel together into as few cars as it can.
 func (p *plan) fillCars() {
-	for _, first := range p.people {
-		if first.has != nil {
+	for first := range upTo(p.pace, 70, p.people) {
+		if first.has != nil || !first.kind.OneOff() {
 			continue
 		}
 		group := []*applicant{first}
@@ -126,7 +130,7 @@ func (p *plan) fullestCar(group []*applicant) (best *option) {
 	most, points := 2, 0
 	for i := range group[0].options {
 		car := &group[0].options[i]
-		worth := car.pointsAfter(len(p.load[car.by]))
+		worth := car.pointsAfter(len(car.by.load))
 		beats := func(people int) bool { return people > most || people == most && (best == nil || worth > points) }
 		if !beats(min(car.Means, len(group))) || !group[0].fits(car) {
 			continue
@@ -143,7 +147,7 @@ func (p *plan) fullestCar(group []*applicant) (best *option) {
 
 func (p *plan) board(group []*applicant, car *option) (people int) {
 	for _, a := range group {
-		if a.obstacleTo(car.offer) != helpfit.None {
+		if !a.fits(car) {
 			continue
 		}
 		// It is not their option if the driver can only be asked again about somebody else in the group.
@@ -170,7 +174,7 @@ func (p *plan) assignRest() {
 				owners = append(owners, slices.Repeat([]*volunteer{o.by}, maxAsks)...)
 			}
 			for n := range a.placesAt(o.offer) {
-				cost := ceiling - o.pointsAfter(len(p.load[o.by])+n)
+				cost := ceiling - o.pointsAfter(len(o.by.load)+n)
 				parties[i].Options = append(parties[i].Options, assign.Option{Room: firstRoom[o.by] + n, Cost: int64(cost)})
 			}
 		}
@@ -179,7 +183,7 @@ func (p *plan) assignRest() {
 	for _, party := range parties {
 		rooms.Add(party)
 	}
-	rooms.Converge()
+	rooms.ConvergeContext(p.ctx)
 	for i, a := range rest {
 		if room := rooms.Room(i); room != assign.None {
 			if o := &a.options[slices.IndexFunc(a.options, func(o option) bool { return o.by == owners[room] })]; a.fits(o) {
@@ -209,9 +213,9 @@ func (p *plan) makeRoom(a *applicant, movable map[*applicant]bool) bool {
 
 // moveAside gives a person the place of somebody for whom rehome finds another.
 func (p *plan) moveAside(a *applicant, movable map[*applicant]bool, rehome func(*applicant) bool) bool {
-	for i := range a.options {
+	for i := 0; i < len(a.options) && !p.stopped(); i++ {
 		o := &a.options[i]
-		for _, other := range slices.Clone(p.load[o.by]) {
+		for _, other := range slices.Clone(o.by.load) {
 			had := other.has
 			if other.visited || !movable[other] {
 				continue
@@ -241,7 +245,7 @@ func (p *plan) searchExactly() {
 	}
 	var search func(rest []*applicant, covered int)
 	search = func(rest []*applicant, covered int) {
-		if steps--; steps < 0 || covered+countPlaceable(rest) <= most {
+		if steps--; steps < 0 || p.stopped() || covered+countPlaceable(rest) <= most {
 			return
 		}
 		if len(rest) == 0 {

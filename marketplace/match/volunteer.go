@@ -22,6 +22,7 @@ type volunteer struct {
 	asks         []ask    // within askWindow
 	excess       []marketplace.ID
 	acceptedLast bool
+	load         []*applicant // whom the current proposal gives them
 }
 
 // ask is one request.

@@ -1,0 +1,157 @@
+package cohort
+
+import (
+	"iter"
+	"math"
+	"slices"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assign"
+)
+
+// survey is what many parties have in common about the rooms, worked out once. It does not change afterwards.
+type survey struct {
+	km        map[assets.Place][]float64              // by room
+	freeUntil map[marketplace.Date][]marketplace.Date // by first night and room
+	ranked    map[taste][]rankedRoom                  // the best first
+	unranked  []rankedRoom                            // for those who are not chosen, for whom any room will do
+}
+
+// taste is all that a room's cost to a party depends on.
+type taste struct {
+	work, near assets.Place
+	needs      marketplace.Needs
+}
+
+func (p *party) taste() taste { return taste{p.people[0].Work, p.near, p.guests.Needs} }
+
+type rankedRoom struct {
+	assign.Option
+	unsaid int64 // the part of its cost that only counts if another room does better
+}
+
+func (m *Market) newLayout(parties []party) *layout {
+	s := &survey{
+		km: map[assets.Place][]float64{}, freeUntil: map[marketplace.Date][]marketplace.Date{},
+		ranked: map[taste][]rankedRoom{}, unranked: make([]rankedRoom, len(m.Rooms)),
+	}
+	for n := range s.unranked {
+		s.unranked[n].Room = n
+	}
+	for i := range parties {
+		p := &parties[i]
+		t := p.taste()
+		if s.km[t.work] == nil {
+			for r := range m.Rooms {
+				s.km[t.work] = append(s.km[t.work], distance(t.work, &m.Rooms[r]))
+			}
+		}
+		if s.freeUntil[p.nights.From] == nil {
+			s.freeUntil[p.nights.From] = m.freeFrom(p.nights.From)
+		}
+		if p.chosen && s.ranked[t] == nil {
+			s.ranked[t] = m.rank(t, s.km[t.work])
+		}
+	}
+	return &layout{Market: m, survey: s}
+}
+
+// freeFrom returns, by room, when the last vacancy that has begun by a night ends.
+func (m *Market) freeFrom(night marketplace.Date) []marketplace.Date {
+	until := make([]marketplace.Date, len(m.Rooms))
+	for n := range m.Rooms {
+		for _, free := range m.Rooms[n].Free {
+			if free.From <= night {
+				until[n] = max(until[n], free.To)
+			}
+		}
+	}
+	return until
+}
+
+func (m *Market) rank(t taste, km []float64) []rankedRoom {
+	all := make([]rankedRoom, len(m.Rooms))
+	for n := range all {
+		cost, unsaid := t.cost(&m.Rooms[n], km[n])
+		all[n] = rankedRoom{assign.Option{Room: n, Cost: cost + unsaid}, unsaid}
+	}
+	slices.SortFunc(all, func(a, b rankedRoom) int { return a.Compare(b.Option) })
+	return all
+}
+
+// suitable yields the rooms with no obstacle before some kind. The survey only narrows them down.
+func (l *layout) suitable(p *party, until obstacle) iter.Seq[rankedRoom] {
+	return func(yield func(rankedRoom) bool) {
+		if p.held != "" {
+			return
+		}
+		rooms, km, free := l.unranked, l.km[p.people[0].Work], l.freeUntil[p.nights.From]
+		if p.chosen {
+			rooms = l.ranked[p.taste()]
+		}
+		placement := l.placementOf(p)
+		for _, r := range rooms {
+			if until > notFree && free != nil && free[r.Room] < p.nights.To || p.isTooFar(km[r.Room], &l.leeway) {
+				continue
+			}
+			if l.obstacleIn(placement, p, &l.Rooms[r.Room], &l.leeway) >= until && !yield(r) {
+				return
+			}
+		}
+	}
+}
+
+// passing returns the rooms with no obstacle before some kind, the best first.
+func (l *layout) passing(p *party, until obstacle) []assign.Option {
+	all, least := make([]assign.Option, 0, 2048), int64(math.MaxInt64) // on the stack
+	for r := range l.suitable(p, until) {
+		all, least = append(all, r.Option), min(least, r.unsaid)
+	}
+	options := make([]assign.Option, len(all))
+	for n, o := range all {
+		options[n] = assign.Option{Room: o.Room, Cost: o.Cost - least}
+	}
+	return options
+}
+
+// options returns the rooms that would take the party for all its nights, the best first.
+func (l *layout) options(p *party) []assign.Option { return l.passing(p, noObstacle) }
+
+// optionsOf returns the options of a party that has a room. The caller must not change them.
+func (l *layout) optionsOf(i int) []assign.Option {
+	if known := l.plan.Party(i); known.Rank != assign.Pinned {
+		return known.Options
+	}
+	return l.options(&l.parties[i])
+}
+
+// contenders drops those who are not chosen and find a room whatever the others get.
+func (l *layout) contenders(all []party) (kept []party) {
+	starts, ends := make([]marketplace.Date, len(all)), make([]marketplace.Date, len(all))
+	for i := range all {
+		starts[i], ends[i] = all[i].nights.From, all[i].nights.To
+	}
+	slices.Sort(starts)
+	slices.Sort(ends)
+	for i := range all {
+		p := &all[i]
+		come, _ := slices.BinarySearch(starts, p.nights.To)
+		gone, _ := slices.BinarySearch(ends, p.nights.From+1)
+		if p.chosen || l.hasFewRooms(p, come-gone) {
+			kept = append(kept, *p)
+		}
+	}
+	return kept
+}
+
+// hasFewRooms reports whether some rooms would take the party, but fewer than it has rivals.
+func (l *layout) hasFewRooms(p *party, rivals int) bool {
+	rooms := 0
+	for range l.suitable(p, noObstacle) {
+		if rooms++; rooms >= rivals {
+			return false
+		}
+	}
+	return rooms > 0
+}

@@ -16,7 +16,7 @@ help:
 		'make sim        run 10,000 simulations of the whole system with faults, and 500 recovery histories (SEEDS=N sets how many, SEED=N repeats one)' \
 		'make soak       simulate 1,000 years of use in memory and 50 on real databases, and 200 busy weeks (YEARS=N, STORES=N and HISTORIES=N set how many, YEAR=N repeats one year)' \
 		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
-		'make bench      run the benchmarks and write the medians to docs/bench.md' \
+		'make bench      run the benchmarks and write the medians to docs/bench.md (TRIAL=FOLDER adds rows)' \
 		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
 		'make shots      save light and dark screenshots of every screen in shots (docs/screens if a page shows it)' \
 		'make trial TRIAL=FOLDER   import rooms.csv, rooms_unavailable.csv and arrivals.csv from FOLDER' \

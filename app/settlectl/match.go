@@ -114,7 +114,9 @@ func (c *matchCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		p, err := match.Read(e.ctx, s, match.Propose, choice)
+		progress := e.startMeter("Finding volunteers")
+		p, err := match.Read(e.ctx, s, match.ProposeUntil(e.ctx, progress.show), choice)
+		progress.erase()
 		if err != nil {
 			return err
 		}

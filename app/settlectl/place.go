@@ -115,7 +115,9 @@ func (c *placeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		p := m.Propose(e.ctx, choice, nil)
+		progress := e.startMeter("Finding beds")
+		p := m.Propose(e.ctx, choice, progress.show)
+		progress.erase()
 		if len(p.Unmet) > 0 {
 			return marketplace.Errorf(marketplace.Refused, "%s No requests were sent.", line(strings.Join(p.Unmet, " ")))
 		}

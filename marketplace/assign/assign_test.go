@@ -131,6 +131,25 @@ func TestStoppingKeepsTheBestSoFar(t *testing.T) {
 	}
 }
 
+func TestALargePlanTakesFewStepsAndStopsAtOnce(t *testing.T) {
+	const people = 1200
+	p := county(1, people, 2200, 200, false)
+	stopped := p.Clone()
+	bound := p.Solve(t.Context(), nil)
+	if gap, ok := bound.Gap(p.Score()); !ok || gap > 0.02 || !lawful(p, p.has) || p.steps > 20_000*people {
+		t.Errorf("%d steps each, %.3f over the bound; most placed: %t; lawful: %t", p.steps/people, gap, ok, lawful(p, p.has))
+	}
+
+	ctx, stop := context.WithCancel(t.Context())
+	stop()
+	stopped.steps = graceSteps
+	stopped.Solve(ctx, nil)
+	placed, _ := stopped.Score()
+	if each := (stopped.steps - graceSteps) / people; each > 50 || placed != people || !lawful(stopped, stopped.has) {
+		t.Errorf("after a stop: %d steps each and %d placed; lawful: %t", each, placed, lawful(stopped, stopped.has))
+	}
+}
+
 func TestSplitMovesOthersAndPutsNobodyOut(t *testing.T) {
 	for name, c := range map[string]struct {
 		other []Option

@@ -10,6 +10,7 @@ type pace struct {
 	ctx      context.Context
 	progress func(done float64) // may be nil
 	percent  int
+	checks   int // of volunteers' loads so far
 }
 
 func (p *pace) stopped() bool { return p.ctx.Err() != nil }

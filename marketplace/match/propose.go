@@ -91,12 +91,18 @@ func (p *Proposal) DropRefused(refusals map[int]error) {
 
 // Propose shares a cohort among the volunteers.
 func Propose(v marketplace.View, c Choice) (*Proposal, error) {
-	return ProposeContext(context.Background(), v, c, nil)
+	return propose(v, c, &pace{ctx: context.Background()})
 }
 
-// ProposeContext is like Propose, but returns ctx's error as soon as that ends. It gives progress, if not nil, the share
-// of the work that is done.
-func ProposeContext(ctx context.Context, v marketplace.View, c Choice, progress func(done float64)) (*Proposal, error) {
+// ProposeUntil returns a [Propose] that fails with ctx's error as soon as that ends. It gives progress, if not nil, the
+// share of the work that is done.
+func ProposeUntil(ctx context.Context, progress func(done float64)) func(marketplace.View, Choice) (*Proposal, error) {
+	return func(v marketplace.View, c Choice) (*Proposal, error) {
+		return propose(v, c, &pace{ctx: ctx, progress: progress})
+	}
+}
+
+func propose(v marketplace.View, c Choice, pace *pace) (*Proposal, error) {
 	if !v.Actor().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can match volunteers.")
 	}
@@ -104,13 +110,13 @@ func ProposeContext(ctx context.Context, v marketplace.View, c Choice, progress 
 		return nil, err
 	}
 	return withRoster(v, func(r *roster) (*Proposal, error) {
-		p := newProposer(r, &c, &pace{ctx: ctx, progress: progress})
-		people, err := r.cohortFor(&c, p.pace)
+		people, err := r.cohortFor(&c, pace)
 		if err != nil {
 			return nil, err
 		}
+		p := proposer{roster: r, plan: plan{pace: pace}, order: c.Order, held: map[*applicant]string{}}
 		p.share(people)
-		return p.describe(people), ctx.Err()
+		return p.describe(people), pace.ctx.Err()
 	})
 }
 
@@ -133,7 +139,7 @@ func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error)
 			return nil, err
 		}
 		if seen[id] = true; len(c.Arrivals) > 0 || r.isWaiting(s) {
-			people = append(people, &applicant{seeker: s})
+			people = append(people, &applicant{seeker: s, pace: pace})
 		}
 		if len(people) > maxCohort {
 			return nil, marketplace.Errorf(marketplace.Invalid, "Settle can match up to %s people at a time. "+
@@ -165,10 +171,6 @@ type proposer struct {
 	plan
 	order map[marketplace.ID][]marketplace.ID
 	held  map[*applicant]string // why they are left out, other than a shortage
-}
-
-func newProposer(r *roster, c *Choice, pace *pace) *proposer {
-	return &proposer{roster: r, plan: plan{pace: pace}, order: c.Order, held: map[*applicant]string{}}
 }
 
 func (p *proposer) share(people []*applicant) {
@@ -238,7 +240,7 @@ func (p *proposer) listFor(a *applicant) []option {
 	for _, o := range leader.options {
 		switch {
 		case len(o.by.load) > 0 && len(free) == most && byWorth(o, free[most-1]) >= 0: // would not be listed
-		case len(taken) == most && (o.Means < seats || !a.fits(&o)):
+		case len(taken) == most && (o.Means < seats || !a.fits(&o)): // nor would this
 		case leader != a && a.obstacleTo(o.offer) < helpfit.Busy:
 		case o.Means < seats || !a.fits(&o):
 			taken = onePerVolunteer(append(taken, o), most)

@@ -21,7 +21,7 @@ type applicant struct {
 	options []option
 	has     *option
 	visited bool
-	checks  int // of a volunteer's load, which is the costly step
+	pace    *pace
 }
 
 // plan gives volunteers to the most people, then to the earliest, then for the most points. It keeps every limit at all times.
@@ -31,7 +31,7 @@ type plan struct {
 }
 
 func (a *applicant) fits(o *option) bool {
-	a.checks++
+	a.pace.checks++
 	return a.obstacleInLoad(o.offer) == helpfit.None
 }
 

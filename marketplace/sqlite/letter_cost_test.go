@@ -62,3 +62,12 @@ func TestAnExpiredLetterGivesBackItsSpace(t *testing.T) {
 	expect.AtLeast(t, kept, 2000)
 	expect.AtMost(t, expired, 600)
 }
+
+// BenchmarkLetterSpace extrapolates to 5 years of the most empty letters that a system writes. Each is kept for a year.
+func BenchmarkLetterSpace(b *testing.B) {
+	const aYear = 120 * 365.25 / 7
+	for b.Loop() {
+		kept, expired := bytesOfALetter(b, 2000)
+		b.ReportMetric(aYear*float64(kept+4*expired)/1e6, "MB")
+	}
+}

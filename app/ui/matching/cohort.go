@@ -2,6 +2,7 @@ package matching
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
@@ -107,8 +108,27 @@ func (s *cohort) propose() {
 		return
 	}
 	s.remember(routeOf(s.choice))
-	fill(s.body, noteCard("Finding volunteers…"))
-	read(s.page, match.Propose, s.choice, s.show)
+	choice, work := s.choice, s.desk.Work()
+	search, stop := context.WithCancel(context.Background())
+	panel := xwidget.NewProgressPanel("Finding volunteers", stop)
+	progress := func(done float64) { work.Deliver(func() { panel.SetProgress(int(100*done), 100) }) }
+	fill(s.body, xwidget.VBox(0, panel))
+	ui.Load(work, &s.latest, func(ctx context.Context) (*match.Proposal, error) {
+		defer work.Deliver(panel.Finish)
+		defer context.AfterFunc(ctx, stop)()
+		return match.Read(search, s.data, match.ProposeUntil(search, progress), choice)
+	}, func(p *match.Proposal, err error) {
+		switch {
+		case s.fault != "": // typed in the meantime
+		case search.Err() != nil:
+			fill(s.body, emptyCard("You stopped the search", "No requests were sent.", button("Match again", s.propose)))
+		case err != nil:
+			fill(s.body, xwidget.VBox(0, ui.Failure(err, s.propose)))
+		default:
+			s.show(p)
+		}
+		s.root.Refresh()
+	})
 }
 
 func (s *cohort) show(p *match.Proposal) {

@@ -1,0 +1,33 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"os"
+
+	"golang.org/x/term"
+)
+
+// meter shows the progress of a long search on one line, which it rewrites.
+type meter struct {
+	to    io.Writer
+	doing string
+	width int
+}
+
+// startMeter only writes to a terminal, so scripts and logs get no extra lines.
+func (e *env) startMeter(doing string) *meter {
+	m := &meter{to: io.Discard, doing: doing}
+	if f, ok := e.err.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
+		m.to = f
+	}
+	m.show(0)
+	return m
+}
+
+func (m *meter) show(done float64) {
+	m.width, _ = fmt.Fprintf(m.to, "\r%s: %.0f%%. To stop, press Ctrl+C.", m.doing, 100*done)
+}
+
+// erase uses spaces, because older Windows consoles print escape codes.
+func (m *meter) erase() { _, _ = fmt.Fprintf(m.to, "\r%*s\r", m.width+len("^C"), "") }

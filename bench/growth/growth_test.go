@@ -1,0 +1,98 @@
+// Package growth_test measures how settlectl's processor time grows with the job. TRIAL names the folder of trial
+// lists, and OLD_SETTLECTL a build of version 0.2.0. What needs one of them is left out without it.
+package growth_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func BenchmarkGrowth(b *testing.B) {
+	b.Setenv("SETTLE_KEYRING", "off")
+	program := os.Getenv("SETTLECTL")
+	if program == "" {
+		program = filepath.Join(b.TempDir(), "settlectl.exe")
+		must(exec.Command("go", "build", "-o", program, "../../app/settlectl").Output())
+	}
+	b.Run("letters", func(b *testing.B) { measureLetters(b, program) })
+	if os.Getenv("TRIAL") == "" {
+		return
+	}
+	b.Run("search", func(b *testing.B) { measureSearches(b, program) })
+	if old := os.Getenv("OLD_SETTLECTL"); old != "" {
+		b.Run("booked", func(b *testing.B) { measureBooked(b, program, old) })
+	}
+}
+
+func measureLetters(b *testing.B, program string) {
+	empty := found(b, program, "coordinator,registrar,guardian")
+	empty.run("guardian", "--set", "--phone=01632 960555", "--reads-concerns")
+	full := empty.copyFor(program)
+	full.withStore(func(s *sqlite.Store) {
+		text := map[marketplace.Field]string{marketplace.FieldLetterText: strings.Repeat(" ", 1500)}
+		letters := slices.Repeat([]marketplace.Command{marketplace.SealLetter{Keys: [][32]byte{{9}}, Fields: text}}, 1000)
+		for range 10 {
+			must(s.Do(b.Context(), marketplace.Batch{Commands: letters}))
+		}
+	})
+	full.run("concern", "list")
+	compare(b, "list", empty, full, "concern", "list")
+}
+
+func measureSearches(b *testing.B, program string) {
+	usual, large := found(b, program, leadsEveryone), found(b, program, leadsEveryone)
+	for c, copies := range map[computer]int{usual: 1, large: 10} {
+		c.importLists(copies)
+		c.addVolunteers(100 * copies)
+	}
+	compare(b, "month", usual, large, "place", "--dry-run", "--from=2027-02-01", "--to=2027-03-01")
+	compare(b, "place", usual, large, "place", "--dry-run")
+	compare(b, "match-buddy", usual, large, "match", "--dry-run", "--kind=buddy")
+	compare(b, "match-pickup", usual, large, "match", "--dry-run", "--kind=pickup")
+	b.Run("stop", func(b *testing.B) {
+		var longest time.Duration
+		for after := 500 * time.Millisecond; b.Loop(); after += 400 * time.Millisecond {
+			longest = max(longest, large.interrupt(after, "place", "--dry-run"),
+				large.interrupt(after, "match", "--dry-run", "--kind=buddy"))
+		}
+		b.ReportMetric(longest.Seconds(), "s")
+	})
+}
+
+// measureBooked gives both versions the same entries. The older one cannot open the newer one's folder.
+func measureBooked(b *testing.B, program, oldProgram string) {
+	old := found(b, oldProgram, leadsEveryone)
+	old.importLists(10)
+	current, bundle := old.copyFor(program), filepath.Join(b.TempDir(), "all.settle")
+	current.bookEveryone()
+	current.run("bundle", "export", bundle)
+	old.run("bundle", "import", bundle)
+	compare(b, "owed", old, current, "owed", "--month=2027-02")
+	compare(b, "packs", old, current, "packs", "--from=2027-02-01", "--to=2027-03-01", "--format=html", "--out", b.TempDir())
+}
+
+// compare runs a command on both in turn, so that a busy machine slows them alike, and reports medians.
+func compare(b *testing.B, name string, base, other computer, args ...string) {
+	b.Run(name, func(b *testing.B) {
+		base.b, other.b = b, b
+		figures := map[string][]float64{}
+		for b.Loop() {
+			before, after := base.run(args...).Seconds(), other.run(args...).Seconds()
+			for unit, value := range map[string]float64{"base-s": before, "s": after, "times": after / before} {
+				figures[unit] = append(figures[unit], value)
+			}
+		}
+		for unit, all := range figures {
+			slices.Sort(all)
+			b.ReportMetric(all[len(all)/2], unit)
+		}
+	})
+}

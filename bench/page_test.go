@@ -1,0 +1,51 @@
+//go:build unix
+
+package bench_test
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+)
+
+func TestThePageMarksMissesAndLeavesOutWhatWasNotRun(t *testing.T) {
+	const raw = `BenchmarkAct/book/flush=false-2 9 950 µs/p50
+BenchmarkImportStays/1000-2 1 1000 ns/op
+BenchmarkImportStays/10000-2 1 12001 ns/op
+BenchmarkAssign/exact-2 1 0 %over-optimum
+BenchmarkMatch/buddy-2 1 200000000 ns/op
+BenchmarkMatch/pickup-2 1 300000000 ns/op
+BenchmarkSameLog-2 1 5 ns/op
+BenchmarkDesktop 1 50 plain-fps 46 photos-fps 39.5 loading-fps
+`
+	const want = `Daily work
+
+| Work | Measured | Aim |
+|---|---|---|
+| Save a change, before flushing | 0.95 ms | 2 |
+| Import 10,000 stays, against 1,000 | 12.001 times **missed** | 12 |
+| Their cost above the best possible | 0% | 2 |
+| Match 240 people with 1,000 offers | 0.3 s | 1 |
+
+## The window
+
+| Work | Measured | Aim |
+|---|---|---|
+| Scroll 36,000 rows | 50 frames a second | at least 50 |
+| Scroll photos | 39.5 frames a second **missed** | at least 40 |
+`
+	awk := func(program, input string, more ...string) string {
+		path := filepath.Join(t.TempDir(), "input")
+		expect.NoError(t, os.WriteFile(path, []byte(input), 0o600))
+		out, err := exec.Command("awk", append([]string{"-f", program, path}, more...)...).Output()
+		expect.NoError(t, err)
+		return string(out)
+	}
+	page := awk("../scripts/bench_page.awk", awk("../scripts/medians.awk", raw), "../scripts/bench_page.txt")
+	_, tables, _ := strings.Cut(page, "## ")
+	expect.Equal(t, tables, want)
+}

@@ -1,0 +1,21 @@
+package cohort_test
+
+import (
+	"runtime"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/cohort"
+)
+
+// Memory stands in for time: listing and sorting a person's rooms takes 16 bytes for each, or more.
+func TestRoomsAreListedOnceAndOnlyForThoseWhoCompete(t *testing.T) {
+	const people, rooms = 400, 4000
+	market := county(people, rooms)
+	var before, after runtime.MemStats
+	runtime.ReadMemStats(&before)
+	whole, _, _ := market.Propose(t.Context(), cohort.Choice{To: march + 6, WithinKM: cohort.UsualKM}, nil).Counts()
+	runtime.ReadMemStats(&after)
+	expect.Equal(t, whole, people/10)
+	expect.AtMost(t, int(after.TotalAlloc-before.TotalAlloc)/(people*rooms), 7, "bytes for each person and room")
+}

@@ -42,7 +42,7 @@ func (p *Plan) Solve(ctx context.Context, progress func(done float64)) Bound {
 		gap, proven := b.Gap(p.Score())
 		short := !proven || p.leavesOutLater() // the bound does not know those
 		last := rounds
-		if !short { // effort is only saved on the cost, never on somebody's bed
+		if !short { // rounds are only saved once nobody else could have a bed
 			last = max(1, rounds/p.scale())
 		}
 		if round >= last || ctx.Err() != nil || !short && gap <= closeEnough && round > 0 {

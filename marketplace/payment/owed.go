@@ -97,7 +97,13 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
 	}
 	m := &Month{Org: facts.Org, Trust: facts.OrgName, Days: monthOf(day), names: map[marketplace.ID]names{}}
-	bookings, slept, err := m.readBookings(ctx, from)
+	var books *Books
+	if source, ok := from.(BooksSource); ok {
+		if books, err = source.PaymentBooks(ctx, m.Org); err != nil {
+			return nil, err
+		}
+	}
+	bookings, slept, err := m.readBookings(ctx, from, books)
 	if err != nil {
 		return nil, err
 	}
@@ -117,18 +123,13 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 		m.add(stay, &b, &room, slept[id], today)
 	}
 	slices.SortStableFunc(m.Hosts, func(a, b Host) int { return cmp.Compare(a.Name, b.Name) })
-	return m, m.readList(ctx, from)
+	return m, m.readList(ctx, from, books)
 }
 
 // readList compares the month with what has been exported, if the source knows that.
-func (m *Month) readList(ctx context.Context, from MonthSource) error {
-	source, ok := from.(BooksSource)
-	if !ok {
+func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) error {
+	if books == nil {
 		return nil
-	}
-	books, err := source.PaymentBooks(ctx, m.Org)
-	if err != nil {
-		return err
 	}
 	m.List = books.List(m.Days.From)
 	for _, r := range m.List.Rows {
@@ -152,13 +153,21 @@ func (m *Month) readList(ctx context.Context, from MonthSource) error {
 }
 
 // readBookings returns the organisation's bookings with nights in the month, and the nights slept in each.
-func (m *Month) readBookings(ctx context.Context, from MonthSource) (all []marketplace.ID, slept map[marketplace.ID][]marketplace.Stay, _ error) {
-	stays, err := from.Stays(ctx, marketplace.NightsFilter{WithMonth: m.Days.From})
+func (m *Month) readBookings(
+	ctx context.Context, from MonthSource, books *Books,
+) (all []marketplace.ID, slept map[marketplace.ID][]marketplace.Stay, _ error) {
+	only := "" // a trust with no predecessor need not decrypt the names of other trusts' guests
+	if books != nil && len(books.Orgs) == 1 {
+		only = m.Org
+	}
+	stays, err := from.Stays(ctx, marketplace.NightsFilter{WithMonth: m.Days.From, GuestOrg: only})
 	if err != nil {
 		return nil, nil, err
 	}
 	// The ledger leaves out past nights whose arrival nobody recorded.
-	unchecked, err := from.Bookings(ctx, marketplace.BookingFilter{From: m.Days.From, To: m.Days.To, States: []marketplace.BookingState{marketplace.StateConfirmed}})
+	unchecked, err := from.Bookings(ctx, marketplace.BookingFilter{
+		From: m.Days.From, To: m.Days.To, GuestOrg: only, States: []marketplace.BookingState{marketplace.StateConfirmed},
+	})
 	if err != nil {
 		return nil, nil, err
 	}

@@ -222,6 +222,9 @@ func lines(list []string) []string {
 
 // line makes one safe line of a text; see Report.ready.
 func line(s string) string {
+	if isTidy(s) {
+		return s
+	}
 	s = strings.Map(func(c rune) rune {
 		switch {
 		case unicode.IsSpace(c) || unicode.IsControl(c):
@@ -236,6 +239,18 @@ func line(s string) string {
 		s = string(n[:maxText]) + "…"
 	}
 	return s
+}
+
+// isTidy recognises ordinary English that [line] would not change, which is most of a pack.
+func isTidy(s string) bool {
+	last := ' '
+	for _, c := range s {
+		if c < ' ' || c == ' ' && last == ' ' || c > '~' && !strings.ContainsRune("’“”£", c) {
+			return false
+		}
+		last = c
+	}
+	return last != ' ' && len(s) <= maxText
 }
 
 // byline says whose figures these are and when they were made. A handout's reader does not know the system's name.

@@ -69,6 +69,16 @@ func WriterStatements(s *Store) int {
 	return c.Statements
 }
 
+// MisfitPlan returns the steps by which SQLite finds the bookings of one guest that may no longer fit.
+func MisfitPlan(ctx context.Context, s *Store) (steps []string, err error) {
+	err = s.readers.look(ctx, func(q querier) error {
+		steps, err = collect(ctx, q, "EXPLAIN QUERY PLAN "+misfitBookingsOfOne, []any{nil, "[]", 0, 0},
+			func(step *string) []any { return []any{new(int), new(int), new(int), step} })
+		return err
+	})
+	return steps, err
+}
+
 // Outcomes counts entries by what the folds made of them.
 func Outcomes(s *Store) (map[string]int, error) {
 	counts := map[string]int{}

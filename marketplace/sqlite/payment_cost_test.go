@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 // The rent owed and a month's packs read who pays for each stay in turn. Allocations stand in for time.
@@ -36,4 +37,5 @@ func TestWhoPaysForAStayCostsTheSameAmongManyBookings(t *testing.T) {
 		book(n)
 	}
 	expect.AtMost(t, (cost()-alone)/others, 3)
+	expect.Contains(t, sure(sqlite.MisfitPlan(t.Context(), s))[0], "SEARCH b USING INTEGER PRIMARY KEY")
 }

@@ -17,8 +17,13 @@ const (
 	wasEdited = `EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = v.arrival
 		AND e.clock < (SELECT clock FROM entry WHERE id = v.last_entry))`
 
-	misfitBookings = `SELECT b.id, b.room_changed, 1, v.last_entry, v.needs
-		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+	misfitBookings = misfitColumns + " FROM booking b" + misfitGuests + " ORDER BY b.id"
+	// Without NOT INDEXED, SQLite reads every agreed booking by its state.
+	misfitBookingsOfOne = misfitColumns + " FROM booking b NOT INDEXED" + misfitGuests +
+		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
+
+	misfitColumns = "SELECT b.id, b.room_changed, 1, v.last_entry, v.needs"
+	misfitGuests  = ` CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
 		WHERE b.state IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
 			AND p.left_on IS NULL AND ` + misfitArrival + ` AND (b.room_changed OR ` + wasEdited + `)`
@@ -69,11 +74,11 @@ func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) ([]taskrow
 }
 
 func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all []taskrows.Gap, err error) {
-	whose := ""
-	if !arrival.IsZero() { // a query of its own, so that SQLite starts from the guest
-		whose = " AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1)"
+	query := misfitBookingsOfOne
+	if arrival.IsZero() {
+		query = misfitBookings
 	}
-	found, err := collect(ctx, a, misfitBookings+whose+" ORDER BY b.id", []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.today},
+	found, err := collect(ctx, a, query, []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.today},
 		func(c *misfitCandidate) []any { return []any{&c.id, &c.changed, &c.edited, &c.last, &c.needs} })
 	if err == nil {
 		err = a.openNeeds(ctx, found)

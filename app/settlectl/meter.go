@@ -21,12 +21,14 @@ func (e *env) startMeter(doing string) *meter {
 	if f, ok := e.err.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		m.to = f
 	}
-	m.show(0)
+	m.write(doing)
 	return m
 }
 
-func (m *meter) show(done float64) {
-	m.width, _ = fmt.Fprintf(m.to, "\r%s: %.0f%%. To stop, press Ctrl+C.", m.doing, 100*done)
+func (m *meter) show(done float64) { m.write(fmt.Sprintf("%s: %.0f%%", m.doing, 100*done)) }
+
+func (m *meter) write(text string) {
+	m.width, _ = fmt.Fprintf(m.to, "\r%s. To stop, press Ctrl+C.", text)
 }
 
 // erase uses spaces, because older Windows consoles print escape codes.

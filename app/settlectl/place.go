@@ -277,7 +277,10 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 			}
 		}
 	}
-	for _, h := range p.WouldHelp(e.ctx) {
+	progress := e.startMeter("Looking for ways to place more people")
+	changes := p.WouldHelp(e.ctx)
+	progress.erase()
+	for _, h := range changes {
 		help, how := helpOf(h)
 		out.WouldHelp, helps = append(out.WouldHelp, help), append(helps, []string{h.Change, fmt.Sprint(h.More), how})
 	}

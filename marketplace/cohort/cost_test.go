@@ -1,12 +1,23 @@
 package cohort_test
 
 import (
+	"context"
 	"runtime"
 	"testing"
 
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace/cohort"
 )
+
+func TestStoppingEarlySaysWhoWasNotLookedAt(t *testing.T) {
+	ctx, stop := context.WithCancel(t.Context())
+	stop()
+	p := county(320, 900).Propose(ctx, cohort.Choice{}, nil)
+	whole, _, without := p.Counts()
+	expect.Equal(t, []int{whole, without}, []int{300, 20})
+	expect.Equal(t, p.Stopped, true)
+	expect.Contains(t, p.Lines[319].Why, "You stopped the search")
+}
 
 // Memory stands in for time: listing and sorting a person's rooms takes 16 bytes for each, or more.
 func TestRoomsAreListedOnceAndOnlyForThoseWhoCompete(t *testing.T) {

@@ -60,7 +60,7 @@ type layout struct {
 func (m *Market) Propose(ctx context.Context, c Choice, progress func(done float64)) *Proposal {
 	parties, unmet := m.parties(&c)
 	l := m.newLayout(parties)
-	unmet = append(unmet, l.fill(l.contenders(parties))...)
+	unmet = append(unmet, l.fill(ctx, l.contenders(parties))...)
 	p := &Proposal{choice: c, layout: l, Unmet: unmet}
 	bound := l.plan.Solve(ctx, progress)
 	p.gap, p.proven = bound.Gap(l.plan.Score())
@@ -82,8 +82,11 @@ func (p *Proposal) LineOf(arrival marketplace.ID) *Line {
 	return nil
 }
 
+// listedAnyway is how many parties get their rooms listed even if the search has been stopped. That takes a moment.
+const listedAnyway = 300
+
 // fill makes a plan in which only the pinned have a room, and returns the pins that do not hold.
-func (l *layout) fill(parties []party) (unmet []string) {
+func (l *layout) fill(ctx context.Context, parties []party) (unmet []string) {
 	rooms, homes := make([]assign.Room, len(l.Rooms)), map[marketplace.ID]*assign.Home{}
 	for n, r := range l.Rooms {
 		rooms[n].Gap = r.Facts.GapDays
@@ -98,6 +101,9 @@ func (l *layout) fill(parties []party) (unmet []string) {
 	l.parties, l.plan, l.split = parties, assign.New(rooms), map[int]bool{}
 	for i := range parties {
 		p := &parties[i]
+		if i >= listedAnyway && p.pin.IsZero() && p.held == "" && ctx.Err() != nil {
+			p.held = "You stopped the search before Settle looked for their room"
+		}
 		entry := assign.Party{Stay: p.stay(), Options: l.options(p)}
 		if !p.chosen {
 			entry.Rank = assign.Later

@@ -134,7 +134,7 @@ func (l *layout) relaxed(ctx context.Context, by leeway) *layout {
 		}
 	}
 	other := &layout{Market: l.Market, leeway: by, survey: l.survey}
-	other.fill(parties)
+	other.fill(ctx, parties)
 	for i, room := range rooms {
 		other.plan.Give(i, room)
 	}
@@ -293,7 +293,7 @@ func (m *Market) NextBest(s *marketplace.CallStatus) (best Stay, call marketplac
 		return best, nil, "Another room has already been requested."
 	}
 	l := m.newLayout(parties[i : i+1])
-	l.fill(parties[i : i+1])
+	l.fill(context.Background(), parties[i:i+1])
 	l.plan.Converge()
 	p := Proposal{choice: c, layout: l, Lines: l.lines()}
 	if l.lacks(0) {

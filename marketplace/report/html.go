@@ -1,6 +1,7 @@
 package report
 
 import (
+	"bufio"
 	_ "embed"
 	"html/template"
 	"io"
@@ -25,6 +26,14 @@ var htmlTemplate = template.Must(template.New("report").Funcs(template.FuncMap{
 // for screen readers, charts are tables with a bar in them, and it prints on
 // A4 with the headings of a table repeated on every page.
 func WriteHTML(w io.Writer, r Report) error {
+	buffer := bufio.NewWriter(w) // a template writes each tag separately
+	if err := writeHTML(buffer, r); err != nil {
+		return err
+	}
+	return buffer.Flush()
+}
+
+func writeHTML(w io.Writer, r Report) error {
 	r, err := r.ready()
 	if err != nil {
 		return err

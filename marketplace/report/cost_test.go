@@ -2,6 +2,7 @@ package report
 
 import (
 	"regexp"
+	"slices"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -17,6 +18,20 @@ func TestOrdinaryWordsAreNotSearchedForLinks(t *testing.T) {
 	const text = "Register with a GP in your first 2 weeks. It is free. You can find one at www.nhs.uk."
 	expect.Len(t, findLinks(text), 1)
 	expect.Equal(t, phoneRuns(text), []run{{Text: text}})
+}
+
+type writeCounter int
+
+func (n *writeCounter) Write(p []byte) (int, error) {
+	*n++
+	return len(p), nil
+}
+
+func TestAWebPageIsSavedInFewWrites(t *testing.T) {
+	var writes writeCounter
+	sections := slices.Repeat([]Section{{Minor: true, Paragraphs: []string{"Welcome."}}}, 100)
+	expect.NoError(t, WriteHTML(&writes, Report{Title: "Pack", Handout: 12, Sections: sections}))
+	expect.AtMost(t, int(writes), 3)
 }
 
 func TestTidyTextIsNotCopied(t *testing.T) {

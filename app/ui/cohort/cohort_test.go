@@ -73,3 +73,31 @@ func TestAWrongDateTakesTheProposalAway(t *testing.T) {
 		expect.Equal(t, ask.Disabled(), c[1] != "")
 	}
 }
+
+// slowMarket lets the user act while the market is being read.
+type slowMarket struct {
+	fake
+	meanwhile func()
+}
+
+func (s *slowMarket) Market(ctx context.Context) (*cohort.Market, error) {
+	if act := s.meanwhile; act != nil {
+		s.meanwhile = nil
+		act()
+	}
+	if ctx.Err() != nil {
+		return nil, ctx.Err()
+	}
+	return s.fake.Market(ctx)
+}
+
+func TestStoppingDoesNotWaitForTheMarket(t *testing.T) {
+	d, data := uitest.New(t), &slowMarket{}
+	d.Put(page.New(d, data, ui.To(ui.PageCohort).Set("within", "5")))
+	uitest.Press(t, d, "View suggestions")
+	data.meanwhile = func() { uitest.Press(t, d, "Stop and use results so far") }
+	pressInSheet(d, "Apply change")
+	uitest.Wants(t, d.Page(), "You stopped the search")
+	uitest.Press(t, d, "Search again")
+	uitest.Wants(t, d.Page(), "2 matched to a bed")
+}

@@ -169,7 +169,7 @@ func (s *screen) place() {
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (*cohort.Proposal, error) {
 		defer s.desk.Work().Deliver(panel.Finish)
 		defer context.AfterFunc(ctx, stop)()
-		m, err := s.data.Market(ctx)
+		m, err := s.data.Market(search)
 		if err != nil {
 			return nil, err
 		}
@@ -177,6 +177,9 @@ func (s *screen) place() {
 	}, func(p *cohort.Proposal, err error) {
 		switch {
 		case s.fault != "": // typed during the search
+		case err != nil && search.Err() != nil:
+			fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "You stopped the search",
+				"Settle had not found any rooms yet.", button("Search again", s.place))))
 		case err != nil:
 			s.failed(err, s.place)
 		default:

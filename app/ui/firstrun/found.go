@@ -59,7 +59,7 @@ func (p *page) found() {
 		}
 	}
 	p.put(look.ReadableWidth, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
-		xwidget.NewText(xwidget.Title, "Set up a new system"),
+		xwidget.NewTitle("Set up a new system"),
 		xwidget.NewText(xwidget.Muted, "You will be the coordinator. You can start on your own and invite colleagues later."),
 		xwidget.NewBanner(xwidget.BannerInfo, "Does a nearby trust already use Settle?", "If so, ask them for an invitation. Separate systems cannot share rooms.",
 			xwidget.NewButton(xwidget.Secondary, "Join instead", p.join)),

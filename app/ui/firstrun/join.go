@@ -56,7 +56,7 @@ func (p *page) joinWith(typed, problem, inFile string) {
 		ui.ChooseFile(p.window, p.work, "Select the invitation file", nil, p.read)
 	})))
 	p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, "Join with an invitation"),
+		xwidget.NewTitle("Join with an invitation"),
 		xwidget.NewText(xwidget.Muted, "Use the invitation file or code that you were sent. If you recruit or support colleagues from overseas, "+
 			"ask the team that runs Settle at your trust for one. The invitation is only for you and can only be used once."),
 		xwidget.NewTitledCard("If you have a file", file),
@@ -127,7 +127,7 @@ func (p *page) invited(i Invitation) {
 	}
 	rows = append(rows, fact("When you can use this invitation", until))
 	parts := []fyne.CanvasObject{
-		xwidget.NewText(xwidget.Title, "You have been invited to join "+i.name()),
+		xwidget.NewTitle("You have been invited to join " + i.name()),
 		xwidget.NewText(xwidget.Muted, "Its members arrange rooms and support for colleagues arriving from overseas. "+
 			"Only join if this invitation is for you."),
 		xwidget.NewCard(xwidget.Ruled(rows...)),

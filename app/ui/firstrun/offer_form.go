@@ -106,7 +106,7 @@ func (o *offer) ask() {
 	}
 	at := f.fields
 	o.put(1040, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
-		xwidget.NewText(xwidget.Title, "Your offer"), f.summary,
+		xwidget.NewTitle("Your offer"), f.summary,
 		xwidget.Columns(2, 380, look.PageGap,
 			card("About you", at["name"], at["trust"], at["email"], at["phone"]),
 			card("What you can offer", at["help"], at["postcode"], f.roomPart)),

@@ -70,7 +70,7 @@ func (w *Waiting) build() {
 	add := func() { w.add(address, field) }
 	address.OnSubmitted = func(string) { add() }
 	w.p.put(look.ReadableWidth,
-		xwidget.NewText(xwidget.Title, title),
+		xwidget.NewTitle(title),
 		xwidget.NewText(xwidget.Muted, hello),
 		xwidget.NewCard(xwidget.VBox(look.Space16, w.now, w.panel, w.next, w.problem)),
 		xwidget.NewTitledCard("If Settle cannot connect", xwidget.VBox(look.Space16,

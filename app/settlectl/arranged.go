@@ -53,6 +53,9 @@ func (c *arrangedCmd) Run(e *env) error {
 		if _, err := e.do(s, command); err != nil {
 			return err
 		}
+		if gap == marketplace.GapBed && !c.Undo && c.Address == "" {
+			e.say("To put the address in their pack, run this command again with --address. The address is encrypted.")
+		}
 		return e.showArrival(s, id)
 	})
 }

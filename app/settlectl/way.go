@@ -124,7 +124,7 @@ func commandLine(c marketplace.Command) string {
 		if c.Gap != marketplace.GapBed {
 			return words("arranged", short(c.Arrival), arrangedWords[c.Gap])
 		}
-		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], flag("from", c.Nights.From), flag("to", c.Nights.To), "--address ADDRESS")
+		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], flag("from", c.Nights.From), flag("to", c.Nights.To))
 	case marketplace.TickStep:
 		if c.Step == "" {
 			return words("journey", short(c.Arrival))

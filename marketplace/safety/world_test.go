@@ -48,6 +48,11 @@ func (s *scheme) do(d *markettest.Device, c marketplace.Command) (id marketplace
 	return id
 }
 
+// leadingCoordinator adds a coordinator who can read RA2's records. A world only gives that key to the trust's leads.
+func (s *scheme) leadingCoordinator() *markettest.Device {
+	return s.Join("Cal Coordinator", "RA2", marketplace.RoleCoordinator|marketplace.RoleLead)
+}
+
 func (s *scheme) duties() {
 	for _, d := range s.Devices {
 		d.DoSafetyDuties()

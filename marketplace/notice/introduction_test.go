@@ -1,0 +1,88 @@
+package notice_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// introduced confirms an agreement, and lets the node email who the guest is.
+func introduced(a *notice.Agreement) {
+	a.Stage, a.Introduction = notice.Confirmed, notice.Introduction{
+		Version: "1", Since: asked, Allowed: true, Released: true, Guests: []notice.Guest{{Name: "Ada Obi", Phone: "07700 900123"}},
+	}
+}
+
+// then records what became of the newest notice.
+func then(outcome m.NoticeOutcome) edit {
+	return func(a *notice.Agreement) {
+		a.Given = append(a.Given, notice.Given{Key: newest(*a).Key, Outcome: outcome, At: asked, Address: m.SubjectOf(a.Contact.EmailIn)})
+	}
+}
+
+func TestWhetherAHostKnowsWhoIsComing(t *testing.T) {
+	version := func(v string) edit { return func(a *notice.Agreement) { a.Introduction.Version = v } }
+	emailed, phoned, bounced := then(m.NoticeMailed), then(m.NoticePhoned), then(m.NoticeRefused)
+	otherNews := func(a *notice.Agreement) { a.Given = append(a.Given, notice.Given{Outcome: m.NoticeMailed}) }
+	for name, c := range map[string]struct {
+		edits []edit
+		state notice.State
+		call  string
+	}{
+		"just confirmed":       {nil, notice.Waiting, ""},
+		"unsent for an hour":   {[]edit{func(a *notice.Agreement) { a.Introduction.Since -= hour }}, notice.Waiting, "still not been sent"},
+		"emailed":              {[]edit{emailed, otherNews}, notice.Mailed, ""},
+		"bounced":              {[]edit{emailed, bounced}, notice.Refused, "not delivered"},
+		"phoned, then bounced": {[]edit{phoned, bounced}, notice.Telephoned, ""},
+		"a corrected address":  {[]edit{emailed, func(a *notice.Agreement) { a.Contact.EmailIn.Seq++ }}, notice.Waiting, ""},
+		"changed back":         {[]edit{emailed, version("2"), emailed, version("1")}, notice.Waiting, ""},
+		"changed, no address":  {[]edit{noAddress, phoned, version("2")}, notice.NoAddress, "details have changed"},
+		"changed on the day":   {[]edit{landsIn(5), emailed, version("2"), emailed}, notice.Mailed, "short notice"},
+		"not for that address": {[]edit{func(a *notice.Agreement) { a.Introduction.Released = false }}, notice.Off, "to their address"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			n := newest(edited(edited(request(), introduced), c.edits...))
+			expect.Equal(t, n.State, c.state)
+			expect.Contains(t, n.Call, c.call)
+			expect.Equal(t, n.NeedsCall(), c.call != "")
+			expect.Equal(t, n.ToPassOn() != "", c.call != "")
+			expect.Equal(t, n.IsUntold(asked), c.state != notice.Mailed && c.state != notice.Telephoned)
+		})
+	}
+}
+
+func TestAnIntroductionSaysHowToMeet(t *testing.T) {
+	phrases{
+		"a driver":  {[]edit{pickup, introduced}, "Greet the guest by name"},
+		"no flight": {[]edit{pickup, introduced}, "Flight number: not known yet"},
+		"a buddy":   {[]edit{help(m.OfferBuddy), introduced}, "put you in touch"},
+	}.check(t, emailText)
+	expect.Contains(t, newest(edited(request(), pickup, introduced, noAddress)).ToPassOn(), "07700 900123. Going to: not booked in Settle")
+}
+
+func TestAConfirmationAndAnIntroductionAreOneEmail(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Sam")
+	a = edited(a, introduced)
+	e := n.emails(asked, []notice.Agreement{a})[0]
+	expect.Contains(t, e.Subject, "Your booking is confirmed")
+	expect.Contains(t, e.Body, "Ada Obi")
+	expect.Contains(t, e.Body, "keep your colleague’s details private")
+	expect.Lacks(t, e.Body, "900123")
+	expect.Lacks(t, e.Body, "separately")
+	expect.Len(t, e.Record(m.NoticeMailed), 2)
+	a.Introduction.Guests = nil
+	expect.Len(t, n.emails(asked, []notice.Agreement{a})[0].Record(m.NoticeMailed), 1, "the node cannot read the name yet")
+}
+
+func TestABounceUndoesARecentEmailOfANewFlight(t *testing.T) {
+	a := edited(request(), confirmed, landsIn(240), moved, then(m.NoticeMailed))
+	all := notice.Of([]notice.Agreement{a}, asked)
+	expect.Len(t, notice.Bounced(all, a.Person, asked+hour), 1)
+	expect.Len(t, notice.Bounced(all, a.Person, asked-hour), 0, "before it was sent")
+	expect.Len(t, notice.Bounced(all, a.Person, asked+7*24*hour), 0, "a week later")
+	expect.Len(t, notice.Bounced(all, m.ID{9}, asked), 0, "from someone else")
+	expect.Equal(t, newest(edited(a, then(m.NoticeRefused))).State, notice.Refused)
+}

@@ -1,0 +1,171 @@
+package today_test
+
+import (
+	"testing"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/notice"
+)
+
+// listBooking gives the page a booking of Sam's room for Ada.
+func (h *home) listBooking(state m.BookingState) *taskrows.Booking {
+	h.Bookings = append(h.Bookings, taskrows.Booking{
+		ID: someID, Arrival: h.ada, Host: h.sam.Person, HostOrg: "RA2", GuestOrg: "RXX",
+		State: state, Dates: fortnight, Deadline: at(5, 9),
+	})
+	return &h.Bookings[len(h.Bookings)-1]
+}
+
+func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
+	var b *taskrows.Booking
+	managed := func(h *home) { h.reader, b.Host = h.maya, m.ID{} }
+	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(m.StateRequested) }, homeCases{
+		{"the host", asIs, "stay in your room … The trust pays. … by 20 January … will expire"},
+		{"during their turn", func(h *home) { h.row.TurnEnds = at(1, 9) }, "by 16 January … another host may also be asked"},
+		{"after their turn", func(h *home) { h.row.TurnEnds = morning }, "You can still accept"},
+		{"a host without Settle", managed, "Sam does not use Settle"},
+		{"a host who has joined", func(h *home) {
+			managed(h)
+			h.room = &m.Room{Owner: h.sam.Person}
+		}, "Sam has joined Settle"},
+		{"the lead's own unclaimed room", func(h *home) {
+			managed(h)
+			h.room = &m.Room{Owner: h.maya.Person}
+		}, "would like to stay … never Settle"},
+		{"taken nights, for the host", func(*home) { b.Overtaken = true }, "cannot be accepted … [Decline]"},
+		{"taken nights, for the lead", func(h *home) {
+			h.reader, b.Overtaken = h.ruth, true
+		}, "[Withdraw request] … never [Decline]"},
+		{"a bed listed twice", func(h *home) {
+			h.Twins = []taskrows.Twin{{Booking: b.ID, SameBed: true}}
+		}, "also listed as … never would like to stay"},
+		{"a guest imported twice", func(h *home) { h.Twins = []taskrows.Twin{{SameGuest: true}} }, "Ada has 2 arrival records"},
+	})
+}
+
+func TestAcceptancesToConfirm(t *testing.T) {
+	accepted := func(n int) func(*home) {
+		return func(h *home) {
+			for range n {
+				h.listBooking(m.StateAccepted).InCall = true
+			}
+		}
+	}
+	checkHome(t, asIs, homeCases{
+		{"3 are confirmed one by one", accepted(3), "Sam has accepted … never all at once"},
+		{"4 can be confirmed together", accepted(4), "accepted 4 room requests"},
+		{"an unapproved host", func(h *home) { h.listBooking(m.StateAccepted).ID = h.book() }, "has not been approved"},
+	})
+}
+
+func TestAConsentThatWaitsForAnotherComputer(t *testing.T) {
+	start := func(h *home) {
+		h.reader, h.room = h.sam, &m.Room{}
+		b := h.listBooking(m.StateRequested)
+		b.ConsentAt, b.Deadline = at(0, 8), 0
+	}
+	checkHome(t, start, homeCases{
+		{"under a day", asIs, nothing},
+		{"a removed computer", func(h *home) { h.keeper.Revoked = true }, "has been removed … Your Settle registrar"},
+		{"their own computer, today", func(h *home) {
+			h.keeper.Hosts, h.query.Urgent = true, true
+		}, "Open Settle on your other computer"},
+		{"a room that has gone", func(h *home) { h.keeper.Revoked, h.room = true, nil }, nothing},
+	})
+}
+
+func TestAConfirmedStay(t *testing.T) {
+	var b *taskrows.Booking
+	checkHome(t, func(h *home) { h.reader, b = h.sam, h.listBooking(m.StateConfirmed) }, homeCases{
+		{"all is well", asIs, nothing},
+		{"a new rent", func(*home) { b.Changes = []taskrows.Change{{By: m.SideGuest, Dates: fortnight, Week: 9000}} }, "changed to £90"},
+		{"new dates", func(h *home) {
+			h.Bookings[0].Changes = []taskrows.Change{{By: m.SideGuest, Dates: h.w.Stay(36, 7)}}
+		}, "changed to 20 February"},
+		{"a suspended room", func(h *home) {
+			b.Suspended, h.room = true, &m.Room{}
+		}, "is suspended, but Ada is booked … Reason:"},
+		{"an address that is on its way", func(h *home) {
+			h.reader, h.unread, b.HasHome, b.Dates = h.ruth, unreadable.NotArrived, true, h.w.Stay(2, 7)
+		}, "have not reached this computer"},
+		{"the host accepted it", func(h *home) {
+			h.sam.Do(m.SetContact{LeadsAnswer: m.SwitchOff})
+			b.ID = h.book()
+		}, nothing},
+	})
+}
+
+func TestNewsOfABookingGoesToTheOtherSide(t *testing.T) {
+	var b *taskrows.Booking
+	cancelled := func(h *home) {
+		b = h.listBooking(m.StateCancelled)
+		b.ID, b.NewsAt = h.book(), morning
+		h.ruth.Do(m.CancelBooking{Booking: b.ID, Reason: m.ReasonPlansChanged})
+	}
+	checkHome(t, cancelled, homeCases{
+		{"the lead who cancelled", asIs, nothing},
+		{"the host", asSam, "Ada: Ruth cancelled"},
+		{"after 14 days", func(h *home) { h.reader, b.NewsAt = h.sam, at(-14, 9) }, nothing},
+		{"one guest has left", func(h *home) {
+			b.ID, h.reader = h.share(), h.sam
+			h.ruth.Do(m.RemoveGuest{Booking: b.ID, Arrival: h.ada})
+		}, "is now for Bea … dates and rent have not changed"},
+	})
+}
+
+// share books Ada and Bea into one room.
+func (h *home) share() m.ID {
+	room := h.sam.Room(func(c *m.ListRoom) { c.Facts.Guests = 2 })
+	bea := h.ruth.Arrival(func(c *m.RecordArrival) { c.Personal = m.Personal{Given: "Bea", Family: "Lodger"} })
+	id := h.ruth.Do(m.RequestBooking{Room: room, Arrivals: []m.ID{h.ada, bea}, Dates: fortnight}).Began[0]
+	h.sam.Do(m.AcceptBooking{Booking: id})
+	h.ruth.Do(m.ConfirmBooking{Booking: id})
+	return id
+}
+
+func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
+	var b *taskrows.Booking
+	start := func(h *home) {
+		h.reader, b = h.sam, h.listBooking(m.StateConfirmed)
+		b.ID, b.NeedsCheck = h.book(), true
+		h.w.AdvanceTo(fortnight.From - 5)
+	}
+	checkHome(t, start, homeCases{
+		{"shortly before", asIs, "Check Ada’s right to rent before … You must check"},
+		{"too early to count", func(h *home) { h.w.SetNow(morning.Time()) }, nothing},
+		{"on the day", func(h *home) { h.w.AdvanceTo(fortnight.From) }, "today, before they move in"},
+		{"just checked", func(h *home) { b.OldestCheck = h.w.Today() }, nothing},
+		{"a lead who stands in", func(h *home) { h.reader, b.Host = h.maya, m.ID{} }, "The host must check"},
+	})
+}
+
+func TestAnExpiredRequestCanBeSentAgain(t *testing.T) {
+	expire := func(h *home, id m.ID, help bool) {
+		h.Expired = []taskrows.Expired{{ID: id, Arrival: h.ada, Person: h.sam.Person, IsPairing: help}}
+		h.w.AdvanceTo(friday + 20)
+	}
+	checkHome(t, asIs, homeCases{
+		{"a room", func(h *home) {
+			expire(h, h.ruth.Request(h.sam.Room(), h.ada, fortnight), false)
+		}, "Sam did not answer … [Ask again][Find another room]"},
+		{"a pickup", func(h *home) {
+			expire(h, h.ruth.Ask(h.sam.Offer(), h.ada), true)
+		}, "meet Ada at the airport … [Find another volunteer]"},
+		{"a room that has gone", func(h *home) { expire(h, someID, false) }, "has expired … never ["},
+	})
+}
+
+func TestAPhoneCallSaysWhoToRing(t *testing.T) {
+	var a *notice.Agreement
+	start := func(h *home) {
+		a = &notice.Agreement{Person: h.sam.Person, Org: "RA2", Help: m.OfferBuddy}
+		h.reader, h.CallSheet = h.maya, []notice.Notice{{Agreement: a, Call: "They have not answered yet."}}
+	}
+	checkHome(t, start, homeCases{
+		{"no number", asIs, "Please phone Sam. … No phone number recorded"},
+		{"a stopped volunteer", func(*home) { a.ForCoordinator = true }, "Ask a coordinator to contact Sam"},
+		{"a room that cannot be read", func(*home) { a.Room = someID }, "Please phone the host or volunteer"},
+	})
+}

@@ -1,0 +1,85 @@
+package today_test
+
+import (
+	"testing"
+	"time"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/internal/undone"
+)
+
+func TestProblemsWithThisComputer(t *testing.T) {
+	reissued := func(r taskrows.Reissue) func(*home) {
+		return func(h *home) { h.Computer.Reissue, h.Computer.ReissuedAt = r, morning }
+	}
+	checkHome(t, asIs, homeCases{
+		{"none", asIs, nothing},
+		{"a wrong clock", func(h *home) { h.Computer.Clock.Ahead = time.Hour }, "The clock shows"},
+		{"a jump in the date", func(h *home) { h.Computer.DateJumped = true }, "Check that today is 15 January"},
+		{"stalled work", func(h *home) { h.Computer.Stalled = "The disk is full." }, "The disk is full. … IT team"},
+		{"everything restored", reissued(taskrows.Reissue{Again: 2}), nothing},
+		{"some not restored", reissued(taskrows.Reissue{Left: 2, About: []string{"rooms"}}), "2 changes to rooms could not"},
+		{"redated", reissued(taskrows.Reissue{Again: 1, Redated: true}), "date was wrong … the correct date … 1 change was restored"},
+		{"a backup", reissued(taskrows.Reissue{SetBack: true}), "from a backup or copy … new security key … If nobody has restored"},
+		{"missing work", func(h *home) { h.Computer.Missing.Noticed = morning }, "may be missing"},
+		{"own work set aside", func(h *home) {
+			h.Computer.SetAside = []taskrows.SetAside{{Device: h.ruth.ID, Entries: 2}}
+		}, "2 changes made by Ruth … [Restore changes]"},
+		{"another trust's work", func(h *home) { h.Computer.SetAside = []taskrows.SetAside{{Device: h.sam.ID}} }, nothing},
+		{"rejoined as someone else", func(h *home) {
+			h.Computer.Rejoined = taskrows.Rejoined{At: morning, Stranger: h.sam.ID}
+		}, "used to be set up for Sam"},
+		{"a rejoined node", func(h *home) { h.Computer.Rejoined.WasNode = true }, "cannot send emails yet"},
+		{"waiting for details", func(h *home) { h.Awaited = 2 }, "details of 2 requests"},
+		{"waiting for access", func(h *home) { h.Granters = []string{"Maya"} }, "Ask Maya to open Settle"},
+		{"a coordinator's future date", func(h *home) {
+			h.Computer.Ahead = []m.DeviceID{h.maya.ID}
+		}, "“Maya” have a future date"},
+		{"another trust's host's date", func(h *home) { h.Computer.Ahead = []m.DeviceID{h.sam.ID} }, nothing},
+		{"this clock is the slow one", func(h *home) {
+			h.Computer.Ahead, h.Computer.Clock = []m.DeviceID{h.maya.ID}, m.ClockOff{Sure: true, Ahead: -time.Hour}
+		}, "never “Maya”"},
+	})
+}
+
+func TestABookingThatAComputerProblemUndid(t *testing.T) {
+	var l *undone.Loss
+	start := func(h *home) {
+		b := undone.Booking{ID: someID, Arrival: h.ada, Host: h.sam.Person, GuestOrg: "RXX", Dates: fortnight, State: m.StateConfirmed}
+		h.Computer.Undone = []undone.Loss{{Was: b, Is: b, At: morning}}
+		l = &h.Computer.Undone[0]
+	}
+	went := func(from, to m.BookingState) func(*home) { return func(*home) { l.Was.State, l.Is.State = from, to } }
+	checkHome(t, start, homeCases{
+		{"the confirmation", went(m.StateConfirmed, m.StateAccepted), "no longer confirmed … Confirm the booking again"},
+		{"the acceptance", went(m.StateAccepted, m.StateRequested), "no longer accepted … ask them to accept again"},
+		{"the cancellation", went(m.StateCancelled, m.StateConfirmed), "is open again"},
+		{"the arrival", went(m.StateArrived, m.StateConfirmed), "Record their arrival again"},
+		{"new dates, for the host", func(h *home) {
+			h.reader, l.Is.Dates.To = h.sam, friday+40
+		}, "for Ada has gone back to its earlier dates"},
+		{"all of it", func(*home) { l.Is = undone.Booking{} }, "(booking_missing) The booking for Ada is missing"},
+		{"all of it, for the host", func(h *home) {
+			h.reader, l.Is = h.sam, undone.Booking{}
+		}, "may still be relying … never Ada"},
+		{"someone else's", asMaya, nothing},
+	})
+}
+
+func TestABookingThatAComputerProblemDelays(t *testing.T) {
+	checkHome(t, func(h *home) { h.Computer.HeldUp = []taskrows.HeldUp{{Booking: undone.Booking{GuestOrg: "RXX"}}} }, homeCases{
+		{"a future date", asIs, "future date … check this booking by phone"},
+		{"a restored calendar", func(h *home) { h.Computer.HeldUp[0].Forked = true }, "cannot accept bookings"},
+		{"someone else's", asSam, nothing},
+	})
+}
+
+func TestAnEditThatWasOverwritten(t *testing.T) {
+	checkHome(t, func(h *home) { h.Edits = []taskrows.Edit{{By: h.maya.Person, Title: "Attic"}} }, homeCases{
+		{"an arrival", func(h *home) { h.Edits[0].Arrival = h.ada }, "You and Maya both changed the details for Ada"},
+		{"a room", func(h *home) { h.Edits[0].Room, h.query.Kind = someID, m.TaskSeeRoomReplaced }, "both changed “Attic”"},
+		{"an offer", func(h *home) { h.Edits[0].Offer, h.query.Kind = someID, m.TaskSeeOfferReplaced }, "replaced yours"},
+		{"by oneself", asMaya, "on 2 different computers"},
+	})
+}

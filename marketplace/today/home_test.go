@@ -1,0 +1,161 @@
+package today_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/today"
+)
+
+// home is a Home page on Friday 15 January 2027. Ruth leads Ada, who lands at RXX on 19 February. Sam hosts and
+// volunteers at RA2, where Maya is the coordinator and registrar. Ruth is the reader unless a case says otherwise.
+type home struct {
+	today.Source
+	taskrows.Rows
+	w                       *markettest.World
+	ruth, sam, maya, reader *markettest.Device
+	ada                     m.ID
+	query                   today.Query
+
+	// What lookups return. A booking that the world has is looked up there instead.
+	arrival m.ArrivalRow
+	row     m.BookingRow
+	room    *m.Room
+	whole   *m.Booking
+	keeper  m.KeeperRow
+	calls   map[m.ID][]m.CallStatus
+	journey *m.Journey
+	rent    []payment.Change
+	unread  unreadable.Cause
+}
+
+var (
+	morning         = at(0, 9)
+	someID, otherID = m.ID{1}, m.ID{2}
+	fortnight       = m.Range{From: friday + 35, To: friday + 49}
+)
+
+func newHome(t *testing.T) *home {
+	w := markettest.NewWorldWith(t, markettest.Options{Now: morning.Time()})
+	h := &home{w: w, maya: w.Founder, ruth: w.Join("Ruth", "RXX", m.RoleLead), query: today.Query{Limit: 50}}
+	h.sam, h.reader, h.ada = w.Join("Sam", "RA2", m.RoleHost|m.RoleVolunteer), h.ruth, h.ruth.Arrival()
+	h.arrival = m.ArrivalRow{Arrival: h.ada, Name: "Ada", Org: "RXX", At: at(35, 6), Airport: "LHR"}
+	h.row = m.BookingRow{Arrival: h.ada, Guest: "Ada", RoomTitle: "Attic", HostName: "Sam", Dates: fortnight}
+	return h
+}
+
+func (h *home) View() m.View                                 { return h.reader.View() }
+func (*home) OrgName(code string) string                     { return code }
+func (*home) RoomTitle(m.ID) string                          { return "Attic" }
+func (h *home) GuestName(_, id m.ID) string                  { return h.ArrivalName(id) }
+func (*home) Party(*m.Booking) ([]string, m.Needs)           { return []string{"Ada"}, 0 }
+func (h *home) ArrivalRow(m.ID) m.ArrivalRow                 { return h.arrival }
+func (h *home) Journey(m.ID) *m.Journey                      { return h.journey }
+func (h *home) CheckedBooking(id m.ID) (*m.Room, *m.Booking) { return h.Booking(id) }
+func (*home) AddressKnown(m.ID) bool                         { return false }
+func (h *home) Keeper(*m.Room) m.KeeperRow                   { return h.keeper }
+func (*home) Entered(m.ID) m.Instant                         { return 0 }
+func (h *home) Calls(id m.ID) []m.CallStatus                 { return h.calls[id] }
+func (h *home) OpenCalls() map[m.ID][]m.CallStatus           { return h.calls }
+func (*home) Market() *cohort.Market                         { return nil }
+func (h *home) RentChanges(string) []payment.Change          { return h.rent }
+func (h *home) WhyNoAddress(m.ID) unreadable.Cause           { return h.unread }
+func (h *home) WhyUnreadable(m.Ref) unreadable.Cause         { return h.unread }
+func (*home) DescribePlan(p *coming.Plan)                    { p.LeadName = "Ruth" }
+func (*home) OwnHelp(id m.ID) coming.Plan                    { return coming.Plan{ID: id, LeadName: "Ruth"} }
+func (*home) WhoPays(m.ID) []string                          { return []string{"The trust pays."} }
+
+func (h *home) PersonName(id m.ID) string {
+	return map[m.ID]string{h.ruth.Person: "Ruth", h.sam.Person: "Sam", h.maya.Person: "Maya"}[id]
+}
+
+func (h *home) ArrivalName(id m.ID) string {
+	if id == h.ada {
+		return "Ada"
+	}
+	return "Bea"
+}
+
+func (h *home) BookingRow(id m.ID) m.BookingRow {
+	row := h.row
+	row.Booking = id
+	return row
+}
+
+func (h *home) Booking(id m.ID) (*m.Room, *m.Booking) {
+	if room, err := h.View().RoomOfBooking(id); err == nil {
+		return room, h.w.Booking(id)
+	}
+	return h.room, h.whole
+}
+
+// book books Ada into a new room of Sam's.
+func (h *home) book() m.ID { return h.ruth.Booked(h.sam, h.sam.Room(), h.ada, fortnight) }
+
+func asSam(h *home)  { h.reader = h.sam }
+func asMaya(h *home) { h.reader = h.maya }
+func asIs(*home)     {}
+
+func (h *home) agenda() today.Agenda { return today.AgendaOf(h, &h.Rows, h.query) }
+
+// page writes out tasks, with their kinds in round brackets and their buttons in square ones.
+func page(tasks []m.Task) (text string) {
+	for _, task := range tasks {
+		text += fmt.Sprintf("(%s) %s. %s %s", task.Kind, task.Title, task.Detail, task.Also)
+		for _, way := range task.Ways() {
+			text += "[" + way.Label + "]"
+		}
+		text += "\n"
+	}
+	return text
+}
+
+const nothing = ""
+
+// reads checks that a text has some phrases, separated by " … ". It must lack any that starts with "never ".
+func reads(t *testing.T, text, phrases string) {
+	t.Helper()
+	if phrases == nothing {
+		expect.Equal(t, text, nothing)
+	}
+	for phrase := range strings.SplitSeq(phrases, " … ") {
+		if unwanted, never := strings.CutPrefix(phrase, "never "); never {
+			expect.Lacks(t, text, unwanted)
+		} else {
+			expect.Contains(t, text, phrase)
+		}
+	}
+}
+
+type homeCases []struct {
+	name    string
+	change  func(*home)
+	phrases string // see reads
+}
+
+// checkHome starts each case afresh from the same situation, and checks the reader's tasks.
+func checkHome(t *testing.T, start func(*home), cases homeCases) {
+	t.Helper()
+	checkText(t, func(h *home) string { return page(h.agenda().Tasks) }, start, cases)
+}
+
+func checkText(t *testing.T, text func(*home) string, start func(*home), cases homeCases) {
+	t.Helper()
+	for _, c := range cases {
+		t.Run(c.name, func(t *testing.T) {
+			h := newHome(t)
+			start(h)
+			c.change(h)
+			reads(t, text(h), c.phrases)
+		})
+	}
+}

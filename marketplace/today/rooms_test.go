@@ -1,0 +1,74 @@
+package today_test
+
+import (
+	"testing"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/region"
+	"settle.example/settle/marketplace/rents"
+)
+
+func TestAListingThatNeedsAttention(t *testing.T) {
+	listing := func(problem taskrows.Problem, lapses m.Date) func(*home) {
+		own := []taskrows.Listing{{ID: someID, Area: "Guildford", Week: 30000, Lapses: lapses}}
+		return func(h *home) { h.Listings = []taskrows.Listings{{Problem: problem, Own: own}} }
+	}
+	checkHome(t, asSam, homeCases{
+		{"incomplete", listing(taskrows.Incomplete, 0), "Complete the listing"},
+		{"over the cap", listing(taskrows.OverCap, 0), "over the cap … The cap for Guildford is now"},
+		{"about to lapse", listing(taskrows.Unconfirmed, friday+1), "confirm before 16 January"},
+		{"lapsed", listing(taskrows.Unconfirmed, friday), "This room is hidden"},
+		{"a check's last day", func(h *home) {
+			h.Checks = []taskrows.Check{{Host: h.sam.Person, Until: friday}}
+		}, "expires on 15 January … never Ask the host"},
+		{"another host's old check", func(h *home) {
+			h.Checks = []taskrows.Check{{Host: h.maya.Person, Until: friday - 1}}
+		}, "expired on 14 January … Ask the host"},
+		{"an unfinished offer", func(h *home) { h.Unfinished = []*m.Room{{ID: someID}} }, "Finish your offer"},
+		{"a live room is no longer an offer", func(h *home) { h.Unfinished = []*m.Room{h.w.Room(h.sam.Room())} }, nothing},
+	})
+}
+
+func TestABookedRoomThatLacksDetails(t *testing.T) {
+	var u *taskrows.UnreadyRoom
+	start := func(h *home) {
+		h.Unready = []taskrows.UnreadyRoom{{Host: h.sam.Person, HostOrg: "RA2", From: friday + 1}}
+		u = &h.Unready[0]
+		u.Address = true
+	}
+	checkHome(t, start, homeCases{
+		{"the lead, urgently", func(h *home) { h.query.Urgent = true }, "Ask Sam to enter the address"},
+		{"the host", asSam, "has no address … never Ask"},
+		{"a managed room", func(*home) { u.Host, u.Reference = m.ID{}, "R12" }, "R12 “Attic” … Ask a lead at RA2"},
+		{"safety dates", func(h *home) { h.reader, u.SafetyDates = h.sam, true }, "[Enter dates]"},
+	})
+}
+
+func TestALeadHearsOfAnOfferUntilItsHostIsApproved(t *testing.T) {
+	start := func(h *home) {
+		h.Offered = []m.RoomRow{{Room: h.sam.Room(), HostName: "Sam", Outcode: "GU2", Clearance: m.Clearance{Unapproved: "Not yet."}}}
+	}
+	checkHome(t, start, homeCases{
+		{"waiting", asIs, "Sam has offered a room in GU2"},
+		{"approved", func(h *home) { h.Offered[0].Clearance.Unapproved = "" }, nothing},
+		{"stopped", func(h *home) { h.Offered[0].Clearance.Stopped = true }, nothing},
+	})
+}
+
+func TestWhatACoordinatorHearsAboutRents(t *testing.T) {
+	misplaced := func(rooms int) func(*home) {
+		return func(h *home) { h.AreaMismatches = []region.Mismatch{{Rooms: make([]region.Room, rooms), OverCap: 1}} }
+	}
+	checkHome(t, asMaya, homeCases{
+		{"areas lost from the cap", func(h *home) {
+			h.CapShortfall = rents.Shortfall{From: friday, Lost: true}
+		}, "[Restore the missing areas]"},
+		{"rooms in the wrong area", misplaced(2), "of 2 rooms … 1 rent is over"},
+		{"too many to count", misplaced(taskrows.MismatchesCounted), "rooms or more … never 1 rent"},
+		{"a changed export", func(h *home) {
+			h.rent = []payment.Change{{Title: "January has changed"}}
+		}, "January has changed … This is for RTP … never for RA2"},
+	})
+}

@@ -1,0 +1,83 @@
+package today_test
+
+import (
+	"testing"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
+)
+
+func TestAnIncidentSaysWhyItNeedsTheReader(t *testing.T) {
+	var x *safety.IncidentDue
+	start := func(h *home) {
+		h.Safety.Incidents = []safety.IncidentDue{{Incident: safety.Incident{Owner: h.ruth.Person, Text: "He shouted."}}}
+		x = &h.Safety.Incidents[0]
+	}
+	checkHome(t, start, homeCases{
+		{"passed on", func(*home) { x.Passed = true }, "has been passed to you … never shouted"},
+		{"quiet", func(*home) { x.Quiet = at(-8, 9) }, "no note since 7 January … You own it."},
+		{"with a stop", func(*home) { x.Stopped = someID }, "Placements have been stopped"},
+		{"about to be deleted", func(*home) { x.Deleted, x.KeptUntil = true, friday+5 }, "deleted after 20 January"},
+	})
+}
+
+func TestAGuestWhoseHostIsStopped(t *testing.T) {
+	var x *safety.Displaced
+	plan := func(h *home, p taskrows.Rehousing) {
+		p.Guests = x.Guests
+		h.Rehousing = map[m.ID]taskrows.Rehousing{someID: p}
+	}
+	start := func(h *home) {
+		b := &m.Booking{ID: someID, State: m.StateConfirmed, Facts: m.BookingFacts{GuestOrg: "RXX"}}
+		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []m.ID{h.ada}, Room: &m.Room{}, Booking: b, Nights: fortnight}}
+		x = &h.Safety.Displaced[0]
+		plan(h, taskrows.Rehousing{})
+	}
+	checkHome(t, start, homeCases{
+		{"booked", asIs, "They are booked into … Ask a coordinator before … [Find another room]"},
+		{"staying", func(*home) { x.Booking.ArrivedOn = friday }, "Speak to the guest in private today"},
+		{"her lead cannot see it", func(h *home) { h.reader, x.Unseen = h.maya, true }, "phone the lead"},
+		{"now at another trust", func(*home) { x.Org = "RTP" }, nothing},
+		{"a room is free", func(h *home) {
+			plan(h, taskrows.Rehousing{Rooms: []m.RoomHit{{Room: h.sam.Room(), Title: "Loft"}}})
+		}, "[Request “Loft”]"},
+		{"another was requested", func(h *home) { plan(h, taskrows.Rehousing{Asked: otherID}) }, "has been requested"},
+		{"another has accepted", func(h *home) {
+			plan(h, taskrows.Rehousing{Asked: otherID})
+			h.row.State = m.StateAccepted
+		}, "[Confirm new booking]"},
+		{"ready to move", func(h *home) {
+			plan(h, taskrows.Rehousing{Confirmed: otherID})
+			x.Booking.ArrivedOn = friday
+		}, "Record the move once they have left"},
+		{"housed elsewhere", func(h *home) {
+			h.Unhoused, x.Booking.ArrivedOn = map[m.ID][]m.Range{h.ada: nil}, friday
+		}, "do not need another room … [Record departure]"},
+		{"sharers who could be traced", func(h *home) {
+			x.Guests, h.arrival.Traceable = []m.ID{h.ada, otherID}, true
+			plan(h, taskrows.Rehousing{})
+		}, "Ada and Bea need another … [Record a bed elsewhere for Bea]"},
+		{"a volunteer instead", func(*home) { x.Booking, x.Offer, x.Pairing = nil, &m.Offer{}, &m.Pairing{} }, "Ada needs another volunteer"},
+	})
+}
+
+func TestStopsAndApprovalsToLookAt(t *testing.T) {
+	checkHome(t, func(h *home) {
+		h.Safety.Stops = []safety.StopNews{{Stop: safety.Stop{Name: "Sam"}, Live: []m.ID{someID}}}
+	}, homeCases{
+		{"an old stop", asIs, nothing},
+		{"a new stop", func(h *home) { h.Safety.Stops[0].ToReview = true }, "Placements with Sam are stopped"},
+		{"a namesake", func(h *home) { h.Safety.Stops[0].ToReview, h.Safety.Stops[0].Namesake = true, true }, "the same name"},
+		{"older computers", func(h *home) {
+			h.Safety.Stops[0].StillOffered, h.Safety.OlderComputers = true, []string{"Nia"}
+		}, "reached Nia … [Suspend “Attic”]"},
+		{"stops not received", func(h *home) { h.Safety.Awaited = true }, safety.StopsAwaited},
+		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.maya.Person} }, "Phone Maya"},
+		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.ruth.Person} }, "in your name is yours"},
+		{"an expired approval", func(h *home) {
+			h.Safety.Renewals = []safety.Approval{{State: safety.Expired}}
+		}, "approval expired"},
+		{"people to approve", func(h *home) { h.Safety.Unchecked = 2 }, "2 hosts and volunteers are waiting"},
+	})
+}

@@ -1,0 +1,114 @@
+package today_test
+
+import (
+	"testing"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/match"
+)
+
+func TestWhatAVolunteerIsAsked(t *testing.T) {
+	var p *taskrows.Pairing
+	start := func(h *home) {
+		h.reader, h.Pairings = h.sam, []taskrows.Pairing{{
+			ID: someID, Arrival: h.ada, Volunteer: h.sam.Person, Kind: m.OfferPickup, State: m.PairingAsked,
+			At: at(9, 14), Asked: morning, Deadline: at(5, 9), Noted: true,
+		}}
+		p = &h.Pairings[0]
+	}
+	cancelled := func(h *home, arrival m.ID, when m.Instant) {
+		was := *p
+		was.State, was.CalledOff, was.Arrival, was.At = m.PairingWithdrawn, morning, arrival, when
+		h.Pairings = append(h.Pairings, was)
+	}
+	checkHome(t, start, homeCases{
+		{"a request", asIs, "Can you meet Ada at the airport on 24 January … Answer by 20 January"},
+		{"through a lead", asMaya, "Can Sam meet … on behalf of Sam"},
+		{"after their turn", func(*home) { p.Asked, p.TurnHours = at(-9, 9), 24 }, "Other volunteers may also"},
+		{"at short notice", func(*home) { p.At = at(1, 14) }, "as soon as you can"},
+		{"asked again", func(h *home) { cancelled(h, h.ada, p.At) }, "Can you still meet … Ruth … never cancelled"},
+		{"a new time", func(h *home) {
+			cancelled(h, h.ada, at(8, 14))
+		}, "instead? … the pickup that was agreed for 23 January"},
+		{"one passenger fewer", func(h *home) {
+			p.State = m.PairingAccepted
+			cancelled(h, otherID, p.At)
+		}, "still needed for Ada"},
+		{"one fewer, whose time was not known", func(h *home) {
+			p.State = m.PairingAccepted
+			cancelled(h, otherID, m.LandingOn(friday+9))
+		}, "still needed for Ada"},
+		{"over their limit", func(h *home) {
+			p.Reason = m.ReasonTooBusy
+			cancelled(h, otherID, p.At)
+		}, "over your limit … Thank you"},
+		{"a delayed flight", func(h *home) {
+			p.State, p.At = m.PairingAccepted, at(0, 6)
+			h.plan(m.OfferPickup, 3)
+		}, "never Did you"},
+		{"still at the airport", func(h *home) {
+			p.State, p.At = m.PairingAccepted, at(-1, 14)
+			h.plan(m.OfferPickup, -1)
+		}, "Did you meet Ada … Ruth"},
+	})
+}
+
+func TestABuddyIsAskedToKeepInTouch(t *testing.T) {
+	start := func(h *home) {
+		h.Pairings = []taskrows.Pairing{{Arrival: h.ada, Volunteer: h.sam.Person, Kind: m.OfferBuddy, State: m.PairingAccepted}}
+		h.reader, h.journey = h.sam, &m.Journey{Contact: m.Contact{Buddy: h.sam.Person, Since: friday - 8, Until: friday + 30}}
+	}
+	checkHome(t, start, homeCases{
+		{"after a week", asIs, "in touch with Ada since 7 January … [We met]"},
+		{"just spoken", func(h *home) { h.journey.Contact.Since = friday }, nothing},
+		{"after 12 weeks", func(h *home) { h.journey.Contact.Until = friday - 1 }, "[Mark as finished]"},
+		{"she has left", func(h *home) { h.journey.Stopped = true }, nothing},
+		{"away", func(h *home) { h.Workload.Away = []m.Range{h.w.Stay(0, 1)} }, nothing},
+	})
+}
+
+func TestHelpThatCannotGoAheadAsAgreed(t *testing.T) {
+	busy := match.Workload{VolunteerProfile: m.VolunteerProfile{Limit: 1}, Supporting: 2, Name: "Sam"}
+	full := match.Workload{Name: "Sam", Clashes: []match.Clash{{Why: m.ClashFull}}}
+	checkHome(t, asIs, homeCases{
+		{"over one's limit", func(h *home) { h.Workload = busy }, "your limit is 1"},
+		{"over their limit", func(h *home) { h.BusyVolunteers = []match.Workload{busy} }, "Sam has agreed to support 2 people"},
+		{"a full car", func(h *home) { h.BusyVolunteers = []match.Workload{full} }, "more people than the offer allows"},
+		{"an offer about to lapse", func(h *home) {
+			h.LapsingOffers = []taskrows.LapsingOffer{{Lapses: friday + 1}}
+		}, "before 16 January"},
+		{"a lapsed offer", func(h *home) {
+			h.LapsingOffers = []taskrows.LapsingOffer{{Lapses: friday}}
+		}, "has stopped suggesting you"},
+		{"before she lands", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX"}} }, "does not land until"},
+		{"she is not coming", func(h *home) {
+			h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX", Closed: true}}
+		}, "has been closed"},
+		{"at another trust", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RA2"}} }, nothing},
+	})
+}
+
+func TestWhenASearchForAVolunteerNeedsALead(t *testing.T) {
+	var s *match.Search
+	start := func(h *home) {
+		h.Searches = []match.Search{{Need: match.Need{Arrival: h.ada, Kind: m.OfferTour}, Name: "Ada", Org: "RXX", State: m.CallAsking}}
+		s = &h.Searches[0]
+	}
+	noDriver := func(*home) { s.Kind, s.State, s.Words = m.OfferPickup, m.CallRanOut, "Everyone declined." }
+	checkHome(t, start, homeCases{
+		{"still asking", asIs, nothing},
+		{"3 days before", func(*home) { s.At = at(3, 9) }, "Nobody has agreed to show Ada"},
+		{"3 days before, for a coordinator", func(h *home) { h.reader, s.At = h.maya, at(3, 9) }, nothing},
+		{"ran out, for a coordinator", func(h *home) {
+			h.reader, s.State = h.maya, m.CallRanOut
+		}, "A volunteer is needed … [Stop looking]"},
+		{"a replacement", func(*home) { s.Replacing = true }, "finding a new volunteer"},
+		{"2 accepted", func(*home) { s.State, s.Open = m.CallAccepted, []match.Answer{{Name: "Sam"}, {Name: "Vic"}} }, "[Cancel Vic’s help]"},
+		{"no driver", noDriver, "[Mark as arranged]"},
+		{"one task for a pickup", func(h *home) {
+			noDriver(h)
+			h.listGap(m.GapPickup, m.CauseNone)
+		}, "has no pickup … Everyone declined. … never is needed"},
+	})
+}

@@ -73,3 +73,11 @@ func TestATrustIsPaidOnceForAllItsRooms(t *testing.T) {
 	expect.Equal(t, hosts[0].Rooms(), "Attic")
 	expect.Equal(t, hosts[0].Lines[0].Guest, "Ada and Bea")
 }
+
+func TestAnEarlierStartCanAdjustAMonthByAPenny(t *testing.T) {
+	o := newOffice(t, trustPays(0))
+	o.stay(0, nights(february, 1), 10000)
+	expect.Equal(t, o.export(february).Total(), 1429)
+	o.stay(0, nights(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
+	expect.Equal(t, o.export(march).Total(), -1)
+}

@@ -1,0 +1,73 @@
+package safety_test
+
+import (
+	"errors"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
+)
+
+// locked is a computer that lacks its keys or, with an error, cannot read its disk.
+type locked struct {
+	m.View
+	err error
+}
+
+func (v locked) Unwrap() m.View                           { return v.View }
+func (v locked) Opened(m.Ref) (map[m.Field]string, error) { return nil, v.err }
+
+func TestChecksThatCannotBeReadAreNotCalledMissing(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, checks(safety.CheckIdentity, s.hana))
+	a, err := safety.ApprovalOf(locked{View: s.lea.View()}, s.hana.Person)
+	expect.NoError(t, err)
+	expect.Equal(t, a.Progress(), "Waiting for checks")
+}
+
+func TestAFailureToReadIsNeverAnEmptyList(t *testing.T) {
+	s, broken := newScheme(t), errors.New("the disk has failed")
+	s.report(safety.KindSafety)
+	_, err := safety.Stops(locked{s.otto.View(), broken})
+	expect.Equal(t, errors.Is(err, broken), true)
+	expect.Len(t, all(s, s.otto, safety.Stops), 1, "once the disk works again")
+	_, err = safety.Stops(struct{ m.View }{s.otto.View()})
+	expect.Equal(t, m.CodeOf(err), m.Unavailable)
+}
+
+func TestSomeoneIsWarnedIfNobodyCouldReadTheirReport(t *testing.T) {
+	w := markettest.NewWorld(t)
+	only := w.Founder // the only lead, and the host
+	booking := only.Booked(only, only.Room(), only.Arrival(), w.Stay(1, 7))
+	warning := func() string {
+		b, err := safety.BriefingFor(only.View(), safety.Report{Booking: booking})
+		expect.NoError(t, err)
+		return b.Warning
+	}
+	expect.Contains(t, warning(), "Nobody in Settle could read")
+	_, err := only.Try(safety.Answers{Booking: booking, From: m.SideHost, Safe: m.WishNo})
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+	w.Join("Old Lead", "RA2", m.RoleLead)
+	expect.Contains(t, warning(), "until they update Settle")
+}
+
+func TestALeadIsWarnedOfAComputerThatWouldPassOnNewDetails(t *testing.T) {
+	s := newScheme(t)
+	s.Join("Old Lead", "RA2", m.RoleLead).Write(m.Draft{Fact: &m.DeviceUpdated{}})
+	s.Join("Quiet Lead", "RA2", m.RoleLead)
+	s.report(safety.KindSafety)
+	warning := s.attention(s.lea).Displaced[0].Warning
+	expect.Contains(t, warning, "Old Lead last used an older version")
+	expect.Contains(t, warning, "cannot confirm that the stop has reached Quiet Lead.")
+}
+
+func TestAFormerLeadNoLongerReadsWhatTheyRecorded(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, s.answers(m.SideGuest, m.WishNo))
+	s.do(s.cora, m.ChangeRoles{Person: s.lea.Person, Org: "RA2", Roles: m.RoleHost})
+	expect.Len(t, read(s, s.lea, safety.FeedbackOn, s.booking).Given, 0)
+	expect.Len(t, all(s, s.lea, safety.Incidents), 0)
+	expect.Len(t, all(s, s.lea, safety.Stops), 0)
+}

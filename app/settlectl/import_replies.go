@@ -53,6 +53,7 @@ type replyOut struct {
 	Text          string `json:"text,omitempty"`
 	Doubtful      string `json:"doubtful,omitempty"`
 	SignatureOnly bool   `json:"signature_only,omitempty"`
+	WithNote      bool   `json:"with_note,omitempty"`
 }
 
 func (c *importRepliesCmd) read() (reply.Mail, error) {
@@ -168,7 +169,7 @@ func (c *importRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {
 	for _, it := range plan.Items {
 		a.Replies = append(a.Replies, replyOut{
 			it.Source, it.Sender(), it.Subject, idText(it.About), it.Answer(), it.Outcome, it.Reason, waysOut(waysToDecide(&it)),
-			it.Text(), it.Doubtful(), it.SignatureOnly(),
+			it.Text(), it.Doubtful(), it.SignatureOnly(), it.WithNote(),
 		})
 	}
 	return a
@@ -188,7 +189,9 @@ func printReplies(p *paper, plan *reply.Plan) {
 		if words := it.Excerpt(); words != "" && words != it.Doubtful() {
 			texts = append(texts, "They wrote: "+words)
 		}
-		if words := it.Doubtful(); words != "" {
+		if words := it.Doubtful(); words != "" && it.Outcome == reply.Saved {
+			texts = append(texts, "Saved with these words: "+words)
+		} else if words != "" {
 			texts = append(texts, "Check these words: "+words)
 		}
 		for _, text := range texts {

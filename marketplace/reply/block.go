@@ -41,24 +41,28 @@ func (r *reading) sortLines(lines []typedLine, name []string) {
 			last = i
 		}
 	}
-	named, phoned := false, false
+	named, phoned, atWork := false, false, false
 	for i, line := range lines {
 		named, phoned = named || line.named, phoned || line.detail && phoneNumber.MatchString(line.text)
+		atWork = atWork || i > top && line.detail
 		town := i > top && i < last && site.MatchString(lines[i-1].text) && !strings.Contains(line.text, " ") &&
 			isCaption(line.text, 0) && !isClause(line.text) && !weekday.MatchString(line.text) && !hasSymbol(line.text)
 		if line.clear || named && (line.detail || town) {
 			continue
 		}
 		r.doubtful = append(r.doubtful, line.text)
+		n := note{text: line.text, atWork: atWork}
 		switch text := nounInTitle.ReplaceAllString(contact.ReplaceAllString(line.text, ""), "XX"); {
 		case line.courtesy, (i > top || line.legal && top == len(lines) && len(text) > wrapsAt) && isStandardText(line):
 		case isPointed(line.text), hasHedge(ofHabit.ReplaceAllString(text, "")):
-			r.message = true
+			r.message, r.notes = true, append(r.notes, n)
 		case i < top:
 			closing := i+1 < len(lines) && (i+1 == top || lines[i+1].named) && isClosing(text)
-			r.message = r.message || !closing
+			if !closing {
+				r.message, r.notes = true, append(r.notes, n)
+			}
 		case hasHedge(text), isRemark(line, i < last, phoned):
-			r.remarks = append(r.remarks, line.text)
+			r.remarks, r.notes = append(r.remarks, line.text), append(r.notes, n)
 		}
 	}
 }

@@ -32,11 +32,18 @@ func (it *Item) readAnswer(s subject, q *question, shared map[string]bool) readi
 		below.doubtful = typed(w.below)
 	}
 	if link != saysNothing && r.answer != saysNothing && r.answer != link {
-		r.doubtful, r.message = typed(w.own), true
+		r.doubtful, r.unsure = typed(w.own), true
 	}
-	r.message = r.message || below.message || below.answer != saysNothing || inside != nil || s.edited || it.partial ||
+	if s.edited {
+		r.doubtful = slices.Insert(r.doubtful, 0, "Subject: "+s.text)
+	}
+	r.unsure = r.unsure || below.answer != saysNothing || inside != nil || s.edited || it.partial
+	r.message = r.message || below.message || r.unsure ||
 		slices.ContainsFunc(slices.Concat(r.remarks, below.remarks), func(line string) bool { return !shared[line] })
 	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(r.doubtful, inside, below.doubtful)
+	r.unsure = r.unsure || slices.ContainsFunc(slices.Concat(r.notes, below.notes), func(n note) bool {
+		return !n.atWork && link == saysNothing || n.qualifies(r.answer, q.name) // it may continue a typed answer
+	})
 	it.lines, it.doubtful, it.says = w.all(), strings.Join(r.doubtful, "\n"), r.says()
 	return r
 }
@@ -66,10 +73,11 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 	}
 	plain := it
 	plain.says = r.answer
-	it.signatureOnly = !r.message && len(it.doubtful) <= maxDoubtful/2 && doubt(&plain, s, n, now) == ""
+	certain := len(it.doubtful) <= maxDoubtful/2 && doubt(&plain, s, n, now) == ""
+	it.signatureOnly, it.withNote = certain && !r.message, certain && r.message && !r.unsure
 	if it.Reason == "" {
 		it.Outcome = Ready
-	} else if it.signatureOnly {
+	} else if it.signatureOnly || it.withNote {
 		it.Reason = "They " + map[bool]string{false: "accept", true: "decline"}[it.declines] +
 			". Check that their other words do not add a condition."
 	}
@@ -179,8 +187,8 @@ func reconcile(items []Item) {
 		var first *Item
 		for _, it := range all {
 			switch {
-			case it.SignatureOnly() && len(all) > 1:
-				it.signatureOnly, it.Reason = false, severalEmails
+			case (it.SignatureOnly() || it.WithNote()) && len(all) > 1:
+				it.signatureOnly, it.withNote, it.Reason = false, false, severalEmails
 			case it.Outcome != Ready:
 			case disagree(all, it.says):
 				it.Outcome, it.signatureOnly, it.Reason = ToDecide, false, severalEmails

@@ -45,8 +45,8 @@ type Item struct {
 	says     meaning
 	theirs   bool // it is from the person who was asked
 
-	lines, doubtful                  string // that Settle did not write, and those of them that it cannot classify
-	declines, signatureOnly, isOffer bool
+	lines, doubtful                            string // that Settle did not write, and those of them that it cannot classify
+	declines, signatureOnly, withNote, isOffer bool
 }
 
 // newItem lists an email that is not an answer.
@@ -68,6 +68,10 @@ func (it *Item) Choice() string {
 // SignatureOnly reports whether the only doubt about an answer is text that seems to be a signature or a courtesy.
 // Whoever ticks it must first be shown [Item.Doubtful].
 func (it *Item) SignatureOnly() bool { return it.signatureOnly && it.Choice() != "" }
+
+// WithNote reports whether the answer is certain, and its other words are more than a signature but show no sign of a
+// condition. They may still be one, so whoever ticks it must first be shown [Item.Doubtful].
+func (it *Item) WithNote() bool { return it.withNote && it.Choice() != "" }
 
 // Answer returns "accept" or "decline", or nothing if the email is not a plain answer.
 func (it *Item) Answer() string {
@@ -104,8 +108,8 @@ const (
 	maxDoubtful = 4000
 )
 
-// Excerpt returns the start of the words that Settle did not write.
-func (it *Item) Excerpt() string { return excerpt(it.lines, maxExcerpt) }
+// Excerpt returns the start of the words that Settle did not write, without the NHSmail footer.
+func (it *Item) Excerpt() string { return excerpt(withoutFooter(it.lines), maxExcerpt) }
 
 // Doubtful returns the lines that stop the email from being a plain answer.
 func (it *Item) Doubtful() string { return excerpt(it.doubtful, maxDoubtful) }

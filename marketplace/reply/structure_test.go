@@ -51,7 +51,7 @@ func TestSignatures(t *testing.T) {
 		"From: 25 March\nDate: only then":                       false,
 	} {
 		plan := o.preview(o.email("Accept TAG", body))
-		starts(t, plan, map[bool]string{false: unclear, true: "For you to decide. They accept."}[signatureOnly], body)
+		starts(t, plan, map[bool]string{false: unclear, true: "For you to decide. They accept."}[signatureOnly || plan.Items[0].WithNote()], body)
 		expect.Equal(t, plan.Items[0].SignatureOnly(), signatureOnly, body)
 	}
 }
@@ -64,7 +64,8 @@ func TestWordsBelowASignatureAreAMessage(t *testing.T) {
 	} {
 		for _, gap := range []string{"", "\n"} {
 			plan := o.preview(o.email("Accept TAG", signature+gap+words))
-			starts(t, plan, unclear, words)
+			starts(t, plan, "For you to decide.", words)
+			expect.Contains(t, plan.Items[0].Doubtful(), words)
 			expect.Equal(t, plan.Items[0].SignatureOnly(), false, gap+words)
 		}
 	}
@@ -126,4 +127,51 @@ func TestALineThatColleaguesShareIsTheirMotto(t *testing.T) {
 		expect.Equal(t, o.preview(hers).Items[0].SignatureOnly(), false, line)
 		expect.Equal(t, o.preview(hers, strings.Replace(hers, "Nora@", "other@", 1)).Items[0].SignatureOnly(), motto, line)
 	}
+}
+
+func TestNotesAreGroupedAndConditionsAreNot(t *testing.T) {
+	o := newOffice(t)
+	for body, grouped := range map[string]bool{
+		"Happy to help! Nora":                                          true,
+		"Looking forward to it\nNora":                                  true,
+		signature + "Chat with me on Teams":                            true,
+		signature + "Sent from my iPhone, please excuse typos":         true,
+		signature + "Have you had your flu jab? Book on the intranet.": true,
+		"Sorry!":                                false,
+		"Nope":                                  false,
+		"Unable to help":                        false,
+		"Vegetarian household\nNora":            false,
+		"Nora\n\nMy brother will drive instead": false,
+		signature + "We have a dog":             false,
+		signature + "Who pays?":                 false,
+		signature + "Rent: £120":                false,
+		signature + "Women only":                false,
+		signature + "I work that day":           false,
+		signature + "No":                        false,
+		signature + "👎":                         false,
+	} {
+		it := o.preview(o.email("Accept TAG", body)).Items[0]
+		expect.Equal(t, [2]bool{it.WithNote(), it.SignatureOnly()}, [2]bool{grouped, false}, body)
+	}
+	sorry := o.email("Decline TAG", "Sorry!")
+	expect.Equal(t, o.preview(sorry).Items[0].WithNote(), true)
+	expect.Equal(t, o.preview(sorry, o.email("Accept TAG", "")).Items[0].WithNote(), false)
+	expect.Equal(t, o.preview(strings.Replace(sorry, "Nora@", "other@", 1)).Items[0].WithNote(), false)
+}
+
+func TestAConditionInTheSubjectIsShownWithTheAnswer(t *testing.T) {
+	o := newOffice(t)
+	for _, subject := range []string{"Decline TAG weekdays only", "Decline weekdays only TAG"} {
+		it := o.preview(o.email(subject, "")).Items[0]
+		expect.Equal(t, it.Doubtful(), "Subject: Decline weekdays only")
+		expect.Equal(t, it.Choice(), "decline")
+		expect.Equal(t, it.WithNote() || it.SignatureOnly(), false)
+	}
+}
+
+func TestOnlyTheExactFooterIsHidden(t *testing.T) {
+	o := newOffice(t)
+	const footer = "Nora\n\nThis message may contain confidential\ninformation.\nThank you for your co-operation."
+	expect.Equal(t, o.preview(o.email("Accept TAG", footer)).Items[0].Excerpt(), "Nora")
+	expect.Contains(t, o.preview(o.email("Accept TAG", footer+" No pets")).Items[0].Excerpt(), "No pets")
 }

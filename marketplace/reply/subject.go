@@ -15,10 +15,12 @@ type subject struct {
 	words  string // before the tag, folded
 	action string // the folded words before the tag, unless the email is a reply or was forwarded
 
+	text string // without the tag
+
 	forwarded, automatic, bounced bool
 	replied                       bool // or forwarded
 	receipt                       bool // it only says that an email was delivered or read
-	edited                        bool // there are words after the tag
+	edited                        bool // they have added words
 }
 
 var (
@@ -47,6 +49,12 @@ func readSubject(line string) (s subject) {
 	if s.words = written.Fold(before); !s.replied && !strings.Contains(before, "?") {
 		s.action = s.words
 	}
+	for _, answer := range []string{replylink.Accept, replylink.Decline} {
+		if answer = written.Fold(answer); tag.Check != "" && strings.HasPrefix(s.action, answer+" ") {
+			s.action, s.edited = answer, true
+		}
+	}
+	s.text = before + " " + after
 	return s
 }
 

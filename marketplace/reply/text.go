@@ -82,7 +82,8 @@ func layOut(lines []string) (kept []typedLine) {
 			}
 			line += " " + lines[i+1]
 		}
-		if legal && aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !isPointed(line) && !particular.MatchString(line) {
+		if legal && isFooter(line) ||
+			legal && aboutEmail.MatchString(line) && !aboutMe.MatchString(line) && !isPointed(line) && !particular.MatchString(line) {
 			next = typedLine{apart: true, legal: true}
 			continue
 		}
@@ -136,6 +137,8 @@ type reading struct {
 	doubtful []string // the others
 	message  bool     // some of those do not look like part of a signature
 	remarks  []string // those that could be either a message or a trust's motto
+	notes    []note   // the messages and remarks
+	unsure   bool     // the answer itself is in doubt
 }
 
 func (r reading) says() meaning {
@@ -175,7 +178,7 @@ func read(text []string, lead string, names ...string) (r reading) {
 		l.detail = !l.clear && !l.courtesy && !l.named && isSignature(l.text)
 		if found == saysYes || found == saysNo {
 			if r.answer = cmp.Or(r.answer, found); found != r.answer {
-				l.clear, r.message = false, true
+				l.clear, r.message, r.unsure = false, true, true
 			}
 		}
 		closing = found == saysNothing && !named && line != ""

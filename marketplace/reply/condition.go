@@ -1,0 +1,58 @@
+package reply
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// Nobody can prove that words are harmless. So words that are not a signature count as a note, which the lead reads
+// among the others, unless they show a sign of a condition, a question or a change of mind.
+
+// note is a line that is neither an answer nor plainly part of a signature.
+type note struct {
+	text   string
+	atWork bool // it is below a job title, workplace or phone number, where trusts put their slogans
+}
+
+var (
+	negation = regexp.MustCompile(`(?i)^\W*(no|un)|n['’]t\b`)
+	appName  = regexp.MustCompile(`(?i)^sent from my\b`)
+	pronoun  = regexp.MustCompile(`(?i)\b(i|we|my|me)\b`)
+	apology  = regexp.MustCompile(`(?i)\bsorry\b`)
+)
+
+// topics are the words that start Settle's own names for what a home has and what a guest needs.
+var topics = func() (all []string) {
+	for _, label := range slices.Concat((^marketplace.Features(0)).Labels(), (^marketplace.Needs(0)).Labels()) {
+		if word, _, _ := strings.Cut(written.Fold(label), " "); len(word) > 3 {
+			all = append(all, word)
+		}
+	}
+	return append(all, "car") // what a driver offers
+}()
+
+// qualifies reports whether the note shows a sign of changing the answer.
+func (n note) qualifies(answer meaning, writer string) bool {
+	text := appName.ReplaceAllString(contact.ReplaceAllString(n.text, ""), "")
+	if answer == saysNo {
+		text = apology.ReplaceAllString(text, "")
+	}
+	first, _, _ := strings.Cut(text, " ")
+	switch {
+	case particular.MatchString(text), weekday.MatchString(text), hasAny(text, topics),
+		len(marketplace.Personal{Note: text}.OtherNeeds()) > 0,
+		strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }):
+		return true
+	case n.atWork: // a slogan can say "we", and answers its own question
+		text = strings.ReplaceAll(pronoun.ReplaceAllString(text, ""), "? ", " ")
+	case hasSymbol(text), negation.MatchString(text), strings.ContainsAny(text, "0123456789"),
+		hasAny(first, strings.Fields(written.Fold(writer))) && lowerWords(text) > 0: // "Will try"
+		return true
+	}
+	return isPointed(text) || hasHedge(text)
+}

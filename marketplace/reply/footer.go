@@ -1,0 +1,33 @@
+package reply
+
+import "strings"
+
+// nhsFooter is what NHSmail adds to every email. It is the only text that is hidden from the lead, so it must match exactly.
+var nhsFooter = letters(`This message may contain confidential information. If you are not the intended recipient please:
+	i) inform the sender that you have received the message in error before deleting it; and
+	ii) do not disclose, copy or distribute information in this e-mail or take any action in relation to its content
+	(to do so is strictly prohibited and may be unlawful). Thank you for your co-operation.
+	NHSmail is the secure email, collaboration and directory service available for all NHS staff in England. NHSmail is
+	approved for exchanging patient data and other sensitive information with NHSmail and other accredited email services.
+	For more information and to find out how you can switch visit Joining NHSmail – NHSmail Support`)
+
+// isFooter reports whether a line is in the footer, and is too long for that to be chance.
+func isFooter(line string) bool {
+	key := letters(line)
+	return len(key) > 20 && strings.Contains(nhsFooter, key)
+}
+
+// withoutFooter removes the footer, however it is wrapped.
+func withoutFooter(text string) string {
+	var kept strings.Builder
+	last := ""
+	for line := range strings.Lines(text) {
+		if isFooter(line) || letters(line) != "" && isFooter(last+line) {
+			last = line
+		} else {
+			last = ""
+			kept.WriteString(line)
+		}
+	}
+	return kept.String()
+}

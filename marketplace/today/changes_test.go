@@ -8,6 +8,7 @@ import (
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -49,4 +50,32 @@ func TestAProposalDoesNotHideThatTheDriverHasTheWrongFlight(t *testing.T) {
 	}
 	expect.Contains(t, fmt.Sprint(shown), "The host has been asked")
 	expect.Contains(t, fmt.Sprint(shown), "The driver collecting them has out-of-date arrival details")
+}
+
+func TestOneProblemIsOneTask(t *testing.T) {
+	c, id, guest := newColleagues(t), m.ID{1}, m.ID{2}
+	stop := func(person m.ID) safety.StopNews {
+		return safety.StopNews{Stop: safety.Stop{Person: person, Name: "Pia Stone"}, StillOffered: true}
+	}
+	for name, rows := range map[string]taskrows.Rows{
+		"no safety dates": {
+			Unready:  []taskrows.UnreadyRoom{undated(id)},
+			Listings: []taskrows.Listings{{Problem: taskrows.Incomplete, Own: []taskrows.Listing{{ID: id}}}},
+		},
+		"stopped twice": {Safety: safety.Attention{OlderComputers: []string{"Olga"}, Stops: []safety.StopNews{stop(id), stop(m.ID{3})}}},
+		"stopped driver": {
+			Safety: safety.Attention{Displaced: []safety.Displaced{{Guests: []m.ID{guest}, Offer: &m.Offer{}, Pairing: &m.Pairing{ID: id}}}},
+			Gaps: []taskrows.Gap{{
+				Gap: m.Gap{Kind: m.GapPickup, Cause: m.CauseMoved, About: id}, Org: "RA2",
+				Landing: taskrows.Landing{Arrival: guest, At: m.LandingOn(c.Today() + 8)},
+			}},
+		},
+	} {
+		expect.Len(t, c.tasksOf("host's lead", rows), 1, name)
+	}
+}
+
+func undated(room m.ID) (u taskrows.UnreadyRoom) {
+	u.Room, u.SafetyDates = room, true
+	return u
 }

@@ -31,6 +31,10 @@ func (r *reader) findListingTasks() {
 				text{title: kinds[kind].Headline(l.ManagedCount), detail: listingAdvice[l.Problem]})
 		}
 		for _, room := range slices.Concat(l.Own, l.Managed) {
+			undated := func(u taskrows.UnreadyRoom) bool { return u.Room == room.ID && u.SafetyDates }
+			if l.Problem == taskrows.Incomplete && slices.ContainsFunc(r.rows.Unready, undated) {
+				continue // see findUnreadyRooms
+			}
 			t := task{kind: kind, about: room.ID}
 			if l.Problem == taskrows.Unconfirmed {
 				t.due = startOf(room.Lapses)

@@ -59,11 +59,13 @@ func (r *reader) isDisplaced(booking marketplace.ID) bool {
 	return displaced
 }
 
-// isBeingMoved reports whether a gap is only that someone has a new room or driver as well as a stopped one.
+// isBeingMoved reports whether a gap is only that someone has a new room or driver as well as a stopped one,
+// or that the stopped driver has not been told of a new flight.
 func (r *reader) isBeingMoved(g *taskrows.Gap) bool {
 	return slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
 		twice := x.Booking != nil && g.Kind == marketplace.GapDouble || x.Pairing != nil && g.Kind == marketplace.GapTwoDrivers
-		return twice && slices.Contains(x.Guests, g.Arrival)
+		untold := x.Pairing != nil && g.About == x.Pairing.ID && g.Kind == marketplace.GapPickup && g.Cause == marketplace.CauseMoved
+		return (twice || untold) && slices.Contains(x.Guests, g.Arrival)
 	})
 }
 
@@ -154,7 +156,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	if r.ArrivalRow(plan.Guests[0]).Traceable {
 		t.also = sentences(t.also, marketplace.TraceWarning)
 		for i, id := range plan.Guests {
-			way := marketplace.Way{Label: "Record a bed elsewhere", Do: marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: x.Nights}}
+			way := marketplace.Way{Label: "Mark as arranged", Do: marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: x.Nights}}
 			if len(names) > 1 {
 				way.Label += " for " + names[i]
 			}
@@ -221,7 +223,7 @@ func (r *reader) findStopTasks() {
 	for _, person := range attention.Unconfirmed {
 		r.add(task{kind: taskConfirmComputer, about: person, urgent: true}, func() text { return r.confirmComputerText(person) })
 	}
-	for _, s := range attention.Stops {
+	for i, s := range attention.Stops {
 		if s.ToReview && s.Namesake {
 			r.addWorded(task{kind: taskReviewStop, about: s.Subject(), urgent: true}, text{
 				title: fmt.Sprintf("%s has signed up with the same name as someone who is stopped", s.Name),
@@ -235,7 +237,10 @@ func (r *reader) findStopTasks() {
 					s.ByName, s.Since.Date().Long()),
 			})
 		}
-		if len(attention.OlderComputers) > 0 && s.StillOffered {
+		repeats := func(o safety.StopNews) bool { // someone who signs up again can be under 2 stops
+			return o.StillOffered && o.Name == s.Name && slices.Equal(o.Live, s.Live)
+		}
+		if len(attention.OlderComputers) > 0 && s.StillOffered && !slices.ContainsFunc(attention.Stops[:i], repeats) {
 			r.add(task{kind: taskOlderComputers, about: s.Subject()}, func() text { return r.olderComputersText(&s) })
 		}
 	}

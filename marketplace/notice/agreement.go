@@ -52,6 +52,8 @@ type Agreement struct {
 	People  int
 	Changes []Change
 
+	ImportUndone bool // that is why it was cancelled, which says nothing about the real stay
+
 	LeadChanged marketplace.Instant // when Lead took over from someone who left
 	LeadPhone   string              // that was given then, for every member to read
 

@@ -105,9 +105,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(marketplace.TaskAnswerRequest, 0, request)
 	case a.Stage == Confirmed:
 		news(kindConfirmed, 0, a.Since)
-	case a.Stage == Cancelled:
+	case a.Stage == Cancelled && (!a.ImportUndone || a.wasTold()):
 		news(kindCancelled, 0, a.Since)
-	case a.Stage == Withdrawn && slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != marketplace.NoticeRefused }):
+	case a.Stage == Withdrawn && a.wasTold():
 		news(kindWithdrawn, 0, a.Since)
 	}
 	if a.needsIntroduction(now) {
@@ -131,6 +131,10 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	a.countTries(all)
 	return all
+}
+
+func (a *Agreement) wasTold() bool {
+	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != marketplace.NoticeRefused })
 }
 
 func fingerprint(of ...any) int64 {

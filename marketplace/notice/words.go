@@ -76,6 +76,10 @@ func (n *Notice) wording() wording {
 	if n.addsGuest && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can another guest share the room?", marketplace.JoinWords + " Do you agree?"}
 	}
+	if n.ImportUndone && n.Key.Kind == kindCancelled {
+		w.opening = "We have cancelled this booking because it was recorded by mistake. " +
+			"If you are expecting this guest, or they are staying with you, please contact the recruitment lead."
+	}
 	if w.opening += n.duties(); n.Room.IsZero() && n.Key.Kind == kindMoved {
 		w = n.flightWording()
 	}

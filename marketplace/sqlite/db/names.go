@@ -28,6 +28,7 @@ var sets = map[string]map[string]int{
 	"reason": {
 		"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs),
 		"host_unavailable": int(marketplace.ReasonHostUnavailable), "safety": int(marketplace.ReasonSafety),
+		"added_by_mistake": int(marketplace.ReasonAddedByMistake),
 	},
 	"cause": {"none": int(marketplace.CauseNone), "arranged": int(marketplace.CauseArranged)},
 	"field": {

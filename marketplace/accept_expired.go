@@ -27,7 +27,7 @@ func (c AcceptExpired) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		const warnings = fit.Avoided | fit.HostAway
+		const warnings = fit.Avoided | fit.HostAway | fit.MaybeSameBed
 		placement := Placement{Room: r, Party: party, Nights: old.Dates}
 		opened, err := v.Opened(old.Began)
 		if err := cmp.Or(err, placement.read(v, warnings)); err != nil {

@@ -143,8 +143,9 @@ func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, confirmed := Placement{Room: r, Party: party}, b.State.In(StateConfirmed, StateArrived)
-	asked := fit.FamilyTooLarge | fit.WomenOnly | fit.Questions | (fit.Traceable | fit.Avoided | fit.SharedBathroom).If(!confirmed)
+	p, confirmed := Placement{Room: r, Party: party, Nights: b.Dates}, b.State.In(StateConfirmed, StateArrived)
+	asked := fit.FamilyTooLarge | fit.WomenOnly | fit.Questions | fit.MaybeSameBed |
+		(fit.Traceable | fit.Avoided | fit.SharedBathroom).If(!confirmed)
 	if err := p.read(v, asked); err != nil {
 		return nil, err
 	}

@@ -46,10 +46,11 @@ type Placement struct {
 	System *System // only needed for the findings in fit.Listing
 
 	Clearance   Clearance
-	Avoided     []ID // arrivals who had a safety incident with the host
-	AwayUntil   Date // the latest [Room.HostAwayUntil] of the host's rooms
-	LodgerLimit int  // of the home; zero for none
-	Lodgers     int  // the most that the home already has on one of the nights
+	Avoided     []ID    // arrivals who had a safety incident with the host
+	AwayUntil   Date    // the latest [Room.HostAwayUntil] of the host's rooms
+	MaybeTaken  []Range // see [Room.MayShareBedWith]
+	LodgerLimit int     // of the home; zero for none
+	Lodgers     int     // the most that the home already has on one of the nights
 
 	booking ID   // the party's own, whose nights do not count against it
 	sent    []ID // the requests of the call that is asking
@@ -88,6 +89,7 @@ func (p *Placement) checkHost() fit.Findings {
 		fit.Traceable.If(p.Party.traceable) |
 		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
+		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
 		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.Has(WomenOnly)) |
 		fit.SharedBathroom.If(p.Party.Needs&NeedOwnBathroom != 0 && f.Bathroom == BathroomShared)
 }

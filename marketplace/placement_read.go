@@ -58,6 +58,9 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 	if err == nil && asked.Has(fit.HostAway) {
 		p.AwayUntil, err = p.Room.awayUntil(v)
 	}
+	if err == nil && asked.Has(fit.MaybeSameBed) {
+		p.MaybeTaken, err = p.Room.maybeTaken(v)
+	}
 	if err == nil && asked.Has(fit.SameBed) {
 		err = p.readTwins(v)
 	}
@@ -106,6 +109,15 @@ func (r *Room) awayUntil(v View) (Date, error) {
 	return r.HostAwayUntil(), nil
 }
 
+func (r *Room) maybeTaken(v View) ([]Range, error) {
+	if index, ok := HelpIndexOf(v).(interface {
+		MaybeTaken(room, host ID) ([]Range, error)
+	}); ok {
+		return index.MaybeTaken(r.ID, r.HostPerson())
+	}
+	return nil, nil
+}
+
 func (p *Placement) readLodgers(v View) error {
 	if p.Room.Facts.Home.IsZero() {
 		return nil
@@ -124,7 +136,7 @@ func (p *Placement) readLodgers(v View) error {
 func (d *RoomDetail) Placement(nights Range, now Instant, guests ...*ArrivalRow) *Placement {
 	p := &Placement{
 		Room: &d.Room, Party: PartyOf(guests...), Nights: nights, Now: now, Clearance: d.Clearance, Avoided: d.Avoided,
-		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit,
+		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit, MaybeTaken: d.MaybeTaken,
 	}
 	for _, stay := range d.LodgerStays { // the home is fullest on somebody's first night
 		first, there := max(stay.From, nights.From), 0

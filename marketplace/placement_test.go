@@ -53,6 +53,7 @@ func TestPlacementFindings(t *testing.T) {
 		{"too soon", func(p *Placement) { p.Room.Facts.NoticeDays = 11 }, fit.TooSoon},
 		{"two in a single", func(p *Placement) { p.Party.add(bea, 0) }, fit.TooMany | fit.FamilyTooLarge},
 		{"taken", booked(bea, held), fit.Taken},
+		{"booked in what may be the same bed", func(p *Placement) { p.MaybeTaken = []Range{nights} }, fit.MaybeSameBed},
 		{"taken in its other listing", func(p *Placement) { p.twinNights = []Range{nights} }, fit.SameBed},
 		{"her own nights", booked(ada, held, func(p *Placement) { p.booking = ID{9} }), 0},
 		{"enough days between", booked(bea, held, later, gap(1)), 0},

@@ -139,6 +139,8 @@ var fixedCautions = map[fit.Findings]string{
 	fit.HostAway:       "The host recently said that they are not available.",
 	fit.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
 	fit.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",
+	fit.MaybeSameBed: "This host has another listing that may be the same bed, and it is booked on some of these nights. " +
+		"Ask the host whether they have 2 beds.",
 }
 
 var needCautions = []struct {
@@ -147,7 +149,7 @@ var needCautions = []struct {
 	doubt string
 }{
 	{NeedStepFree, fit.AskSteps, "The guest needs a step-free home, but this home may have steps."},
-	{NeedNoPets, fit.AskPets, "The guest needs a home without pets, but this home may have pets."},
+	{NeedNoPets, fit.AskPets, "The guest needs a home without pets, but this home has pets or the host has not said."},
 	{NeedNoSmoking, fit.AskSmoking, "The guest needs a smoke-free home, but someone in this home may smoke."},
 	{NeedWomenOnly, fit.AskWomenOnly, "The guest asked for a women-only home, but men may live in this home."},
 }

@@ -198,6 +198,7 @@ type RoomDetail struct {
 	Avoided     []ID
 	AwayUntil   Date
 	LodgerStays []Range // of each guest in any room of the home
+	MaybeTaken  []Range // see [Room.MayShareBedWith]
 }
 
 // Cautions returns what the host must know because of what the listing says.

@@ -1,6 +1,9 @@
 package marketplace
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Two listings of one bed keep their own bookings, because a booking cannot change rooms. They act as one calendar: each
 // refuses the other's nights, and the keeper of the listing on offer blocks them, which searches and older versions see.
@@ -50,6 +53,14 @@ func (r *Room) twins(v View) (all []otherListing, _ error) {
 		all = append(all, t)
 	}
 	return all, unlessMissing(err)
+}
+
+// MayShareBedWith reports whether two listings came from different records of one host, and are in the same postcode
+// area. Settle cannot tell whether they are one bed.
+func (r *Room) MayShareBedWith(other *Room) bool {
+	host := r.HostPerson()
+	return host == other.HostPerson() && r.Facts.Outcode == other.Facts.Outcode &&
+		cmp.Or(r.FirstOwner, host) != cmp.Or(other.FirstOwner, host)
 }
 
 // BookedFrom returns the nights that each of the room's bookings holds, from a day on.

@@ -154,10 +154,28 @@ func (f *StayImported) book(b *batchView) ([]Draft, error) {
 	case err == nil:
 		return append(b.drafts, agreed...), nil
 	case f.Week != r.Week:
-		return nil, Errorf(Invalid, "The list gives the rent as %s, but the room is listed at %s. Correct one of them.",
-			f.Week.Week(), r.Week.Week()).On("rent")
+		return nil, f.refuseRequest(b, r, err)
 	}
 	return append(b.drafts, request...), nil
+}
+
+// refuseRequest says why a stay that is not at the listed rent can neither be confirmed nor wait as a request.
+func (f *StayImported) refuseRequest(v View, r *Room, cause error) error {
+	clearance, err := r.Clearance(v)
+	why := Sentence(cause)
+	switch {
+	case err != nil:
+		return err
+	case clearance.Barred():
+		return Errorf(Invalid, "%s Then import this stay again.", clearance.Warning())
+	case CodeOf(cause) == OverCap:
+		return Errorf(Invalid, "%s", why).On("rent")
+	case !r.keptBy(v.Actor().Device):
+		why = "The room’s calendar is managed on another computer."
+	}
+	return Errorf(Invalid, "Settle cannot confirm this stay for you. %s The stay can only become a request, which uses the "+
+		"listed rent (%s). Ask whoever manages the listing to change its rent to %s, then import this stay again.",
+		why, r.Week.Week(), f.Week.Week()).On("rent")
 }
 
 // agree returns the request with the answers of both sides. It fails if someone has to look at the request first.
@@ -166,13 +184,13 @@ func (f *StayImported) agree(v View, r *Room, request []Draft) ([]Draft, error) 
 	if err != nil {
 		return nil, err
 	}
-	const warnings = fit.Avoided | fit.HostAway | fit.FamilyTooLarge | fit.SharedBathroom | fit.Traceable
+	const warnings = fit.Avoided | fit.HostAway | fit.MaybeSameBed | fit.FamilyTooLarge | fit.SharedBathroom | fit.Traceable
 	b, placement := newBatchView(v), Placement{Room: r, Party: party, Nights: f.Nights}
 	if err := cmp.Or(placement.read(v, warnings), b.follow(r.ID)); err != nil {
 		return nil, err
 	}
-	if placement.Check(warnings) != 0 {
-		return nil, ErrRefused
+	if found := placement.Check(warnings); found != 0 {
+		return nil, Errorf(Refused, "%s", placement.Cautions(found)[0])
 	}
 	begun, listed := f.Nights.From < DateOf(v.Now()), f.Week == r.Week
 	if begun && f.Week < r.Week { // a request needs a rent that has been listed, and a later change only applies from today

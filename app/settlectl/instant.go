@@ -57,6 +57,6 @@ func (c *listingInstantCmd) Run(e *env) error {
 		return e.answer(struct {
 			Room    string     `json:"room"`
 			Instant instantOut `json:"instant"`
-		}{id.String(), instantOf(&d.Instant.RoomRules)}, func(p *paper) { p.f("%s: %s.\n", line(d.Title), d.Instant.Label()) })
+		}{id.String(), instantOf(&d.Instant.RoomRules)}, func(p *paper) { p.f("%s: %s.\n", line(marketplace.RoomName(d.Title, d.HostName)), d.Instant.Label()) })
 	})
 }

@@ -205,7 +205,7 @@ func (e *env) printListingState(s *sqlite.Store, id marketplace.ID, remarks ...f
 		State string            `json:"state"`
 		Week  marketplace.Pence `json:"rent_week_pence"`
 	}{id.String(), d.StateNow.String(), d.Week}, func(p *paper) {
-		p.f("%s  %s: %s, %s\n", short(id), d.StateNow.Label(), line(d.Title), d.Week.Week())
+		p.f("%s  %s: %s, %s\n", short(id), d.StateNow.Label(), line(marketplace.RoomName(d.Title, d.HostName)), d.Week.Week())
 	})
 }
 

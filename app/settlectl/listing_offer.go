@@ -113,7 +113,7 @@ func (e *env) printChecklist(s *sqlite.Store, id marketplace.ID) error {
 		Approved bool               `json:"approved"`
 		Items    []checklistItemOut `json:"items"`
 	}{id.String(), d.StateNow.String(), !d.OfferedAt.IsZero() || !d.Owner.IsZero(), trust.Approved, items}, func(p *paper) {
-		p.f("%s  %s: %s, %s\n\n", short(id), d.StateNow.Label(), line(d.Title), d.Week.Week())
+		p.f("%s  %s: %s, %s\n\n", short(id), d.StateNow.Label(), line(marketplace.RoomName(d.Title, d.HostName)), d.Week.Week())
 		for _, item := range items {
 			p.f("%-6s %s\n", map[bool]string{true: "Done", false: "To do"}[item.Done], item.Title)
 			if item.Command != "" {

@@ -49,6 +49,7 @@ type proposedOut struct {
 	Week     marketplace.Pence `json:"rent_week_pence"`
 	Distance *float64          `json:"distance_km"`
 	Costs    string            `json:"costs,omitempty"`
+	Check    string            `json:"check,omitempty"`
 	clearanceOut
 }
 
@@ -312,7 +313,8 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 	for _, a := range p.Alternatives(l, marketplace.MaxAlternatives) {
 		o := proposed(a.Stay)
 		o.Costs = a.Costs
-		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs, o.Unapproved))
+		o.Check = known(a.AskFirst != 0, "Ask the host first about: "+strings.ToLower(strings.Join(a.AskFirst.Labels(), ", "))+".")
+		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs, strings.TrimSpace(o.Check+" "+o.Unapproved)))
 	}
 	if len(out) == 0 {
 		e.say("No other rooms are available for %s.", line(l.Name()))

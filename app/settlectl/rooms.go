@@ -78,7 +78,8 @@ func (c *roomsCmd) Run(e *env) error {
 				if r.CalendarHidden {
 					next = "Not shown"
 				}
-				cells = append(cells, []string{short(r.Room), r.Outcode, r.Week.String(), status, r.HostOrg, r.HostName, next, r.Title})
+				name := marketplace.RoomName(r.Title, r.HostName)
+				cells = append(cells, []string{short(r.Room), r.Outcode, r.Week.String(), status, r.HostOrg, r.HostName, next, name})
 			}
 			table(p, "ROOM|POSTCODE|WEEKLY RENT|STATUS|ORGANISATION|HOST|NEXT STAY|TITLE", cells)
 		})
@@ -195,7 +196,8 @@ func (c *roomCmd) Run(e *env) error {
 func showRoom(p *paper, d *marketplace.RoomDetail) {
 	f := &d.Facts
 	lines(p,
-		"Room", d.ID.String(), "Title", d.Title, "Status", d.StateNow.Label(), "Warning", d.Clearance.Warning(),
+		"Room", d.ID.String(), "Title", marketplace.RoomName(d.Title, d.HostName),
+		"Status", d.StateNow.Label(), "Warning", d.Clearance.Warning(),
 		"Location", f.Outcode+", "+f.Area,
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
 		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of property", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),

@@ -34,6 +34,7 @@ const (
 	Avoided        // a guest had a safety incident with this host
 	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
 	HostAway       // ill, or having repairs
+	MaybeSameBed   // booked in a listing that a merge of its host's records may have duplicated
 	FamilyTooLarge // counting partners and children
 	WomenOnly      // and a guest did not ask for that; nobody's sex is recorded
 	SharedBathroom // and a guest needs their own
@@ -70,7 +71,7 @@ const (
 	// Refuse means that nobody can request the room.
 	Refuse = Past | Stopped | Listing | Terms | Calendar | Lodgers
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
-	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | Mismatch | Requests
+	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | MaybeSameBed | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.
 	Warn = Traceable | Questions | Unapproved
 )

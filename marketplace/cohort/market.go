@@ -41,9 +41,10 @@ type Room struct {
 	Free  []marketplace.Range
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool
-	AwayUntil    marketplace.Date // see [marketplace.Room.HostAwayUntil]
-	Unapproved   string           // see [marketplace.Clearance]
-	Avoided      []marketplace.ID // arrivals who had a safety incident with its host
+	AwayUntil    marketplace.Date    // see [marketplace.Room.HostAwayUntil]
+	Unapproved   string              // see [marketplace.Clearance]
+	Avoided      []marketplace.ID    // arrivals who had a safety incident with its host
+	MaybeTaken   []marketplace.Range // see [marketplace.Room.MayShareBedWith]
 }
 
 // UsualKM is how far from work rooms are sought unless the lead says otherwise.
@@ -147,7 +148,7 @@ func (m *Market) placementOf(p *party) *marketplace.Placement {
 
 // obstacleIn is for a room that is near enough. It reuses the party's placement, because this is the innermost loop.
 func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room, l *leeway) obstacle {
-	placement.Room, placement.Avoided, placement.AwayUntil = r.Room, r.Avoided, r.AwayUntil
+	placement.Room, placement.Avoided, placement.AwayUntil, placement.MaybeTaken = r.Room, r.Avoided, r.AwayUntil, r.MaybeTaken
 	if len(p.people) > 1 { // every home takes one lodger
 		placement.LodgerLimit = m.Homes[r.Facts.Home].Limit
 	}
@@ -163,6 +164,8 @@ func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room,
 		return tooDear
 	case found.Has(fit.HostAway):
 		return hostAway
+	case found == fit.MaybeSameBed:
+		return notFree
 	case found&^length != 0:
 		return refused
 	case found != 0:

@@ -27,8 +27,8 @@ type Pair struct{ Own, Other Listing }
 // maxPairs bounds a list that grows with the square of a host's rooms.
 const maxPairs = 12
 
-// SameBeds pairs the listings that came from different records of a merged member and are in the same postcode area.
-// Settle cannot tell whether they are one bed. Those with the same title come first. It is empty for anyone but the
+// SameBeds pairs the listings of a merged member for which [marketplace.Room.MayShareBedWith] is true.
+// Those with the same title come first. It is empty for anyone but the
 // member's leads and the coordinators.
 func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error) {
 	merges, err := marketplace.MergesOf(v)
@@ -40,6 +40,11 @@ func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error)
 	if err != nil {
 		return nil, err
 	}
+	name, err := v.Text(p.Name)
+	if err != nil {
+		return nil, err
+	}
+	var rooms []*marketplace.Room
 	var listings []Listing
 	for _, r := range records.Rooms {
 		if r.State == marketplace.RoomRetired || r.State == marketplace.RoomPaused {
@@ -49,13 +54,14 @@ func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error)
 		if err != nil {
 			return nil, err
 		}
-		title := cmp.Or(words[marketplace.FieldTitle], "Room in "+r.Facts.Outcode)
+		title := marketplace.RoomName(cmp.Or(words[marketplace.FieldTitle], "Room in "+r.Facts.Outcode), name[marketplace.FieldName])
+		rooms = append(rooms, r)
 		listings = append(listings, Listing{r.ID, title, r.Facts.Outcode, r.Week, len(heldNights(v, r)), cmp.Or(r.FirstOwner, p.ID), r.ListedAt})
 	}
 	for i, a := range listings {
-		for _, b := range listings[:i] {
+		for k, b := range listings[:i] {
 			switch {
-			case a.ListedFor == b.ListedFor || a.Outcode != b.Outcode:
+			case !rooms[i].MayShareBedWith(rooms[k]):
 			case a.ListedFor == p.ID:
 				pairs = append(pairs, Pair{a, b})
 			default:

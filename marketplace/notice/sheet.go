@@ -195,8 +195,8 @@ func (n *Notice) Summary() string {
 	switch {
 	case !n.Room.IsZero():
 		stay := marketplace.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
-		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+n.RoomTitle) + "”, " + stay.WholeStay().String() + ", " +
-			cmp.Or(n.change.Week, n.Week).Week()
+		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+marketplace.RoomName(n.RoomTitle, n.Name)) + "”, " +
+			stay.WholeStay().String() + ", " + cmp.Or(n.change.Week, n.Week).Week()
 	case n.Meeting.IsZero():
 		what = n.undatedHelp()
 	case n.flightChanged():

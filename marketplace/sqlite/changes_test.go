@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/notice"
@@ -60,6 +61,27 @@ func TestLeadsHearOfTwoGuestsInAMergedBed(t *testing.T) {
 	evenAll(t, p.founder, local, p.lead)
 	p.reads(p.lead, "This bed is also listed as")
 	p.refuses(p.lead, m.ConfirmBooking{Booking: second}, "This bed has 2 listings")
+}
+
+func TestListingsThatMayBeOneBedAreNotBothSuggested(t *testing.T) {
+	p := newTwice(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	second := []m.ID{arrival(t, p.lead, p.c, "RXX")}
+	p.merge()
+	isDoubted := func(r cohort.Room) bool { return slices.ContainsFunc(r.MaybeTaken, p.dates.Overlaps) }
+	expect.Equal(t, slices.ContainsFunc(sure(p.lead.Market(t.Context())).Rooms, isDoubted), true)
+	suggested := func() bool {
+		hits := sure(p.lead.FindRooms(t.Context(), m.RoomSearch{For: second, Dates: p.dates, Suggest: true}))
+		return slices.ContainsFunc(hits, func(h m.RoomHit) bool { return h.Room == p.ownRoom })
+	}
+	expect.Equal(t, suggested(), true)
+	p.book(p.founder, p.sameRoom)
+	expect.Equal(t, suggested(), false)
+	expect.Equal(t, p.listing(p.ownRoom).MaybeTaken, []m.Range{p.dates})
+	p.do(p.founder, m.AcceptBooking{Booking: p.do(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: second, Dates: p.dates})})
+	p.reads(p.lead, "may be the same bed")
+	p.undo()
+	expect.Len(t, p.listing(p.ownRoom).MaybeTaken, 0)
 }
 
 func TestAMergeLeavesOneHomeAtAnAddress(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // Merges is how [marketplace.MergesOf] finds the merged members. They are cached with the stops, which depend on them.
@@ -27,6 +28,30 @@ func (x helpIndex) Merges() (marketplace.Merges, error) {
 	merges := marketplace.MergesIn(x.a.sys, statements)
 	cache.Store(safetyrows.Merges, merges)
 	return merges, nil
+}
+
+// MaybeTaken returns the nights that are booked in the listings that may be for a room's bed.
+func (x helpIndex) MaybeTaken(room, host marketplace.ID) (nights []marketplace.Range, _ error) {
+	merges, err := x.Merges()
+	if err != nil || len(merges.Duplicates(host)) == 0 || !x.a.seesAll(visibility.Stays) {
+		return nil, err
+	}
+	v := trialView(x)
+	r, err := v.Room(room)
+	if err != nil {
+		return nil, err
+	}
+	rooms, err := x.RoomsOf(host)
+	for _, id := range rooms {
+		other, err := v.Room(id)
+		if err != nil {
+			return nil, err
+		}
+		if r.MayShareBedWith(other) {
+			nights = append(nights, other.BookedFrom(x.a.now)...)
+		}
+	}
+	return nights, err
 }
 
 // kept returns the record that stands for a member.

@@ -175,6 +175,9 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if room.Title, err = a.roomTitle(ctx, r); err != nil {
 			return err
 		}
+		if room.MaybeTaken, err = a.maybeTakenIn(ctx, m, r); err != nil {
+			return err
+		}
 		m.Rooms = append(m.Rooms, room)
 		if _, known := m.Homes[r.Facts.Home]; !known && !r.Facts.Home.IsZero() {
 			if err := a.fillLodgers(ctx, m, r.Facts.Home); err != nil {
@@ -183,6 +186,21 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		}
 	}
 	return nil
+}
+
+// maybeTakenIn includes the nights that the market already offers in another listing, so that a plan never uses both.
+func (a *asking) maybeTakenIn(ctx context.Context, m *cohort.Market, r *marketplace.Room) ([]marketplace.Range, error) {
+	index := helpIndex{ctx, a}
+	if merges, err := index.Merges(); err != nil || len(merges.Duplicates(r.HostPerson())) == 0 {
+		return nil, err
+	}
+	nights, err := index.MaybeTaken(r.ID, r.HostPerson())
+	for _, other := range m.Rooms {
+		if r.MayShareBedWith(other.Room) {
+			nights = append(nights, other.Free...)
+		}
+	}
+	return nights, err
 }
 
 // hostsAway returns [marketplace.Room.HostAwayUntil] by room. It also covers the other rooms of the same home or private host.

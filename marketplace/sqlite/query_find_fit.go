@@ -15,6 +15,7 @@ import (
 var (
 	_ interface {
 		HostAwayUntil(r *marketplace.Room) (marketplace.Date, error)
+		MaybeTaken(room, host marketplace.ID) ([]marketplace.Range, error)
 	} = helpIndex{}
 	_ interface {
 		Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error)
@@ -110,6 +111,9 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 		Clearance: h.Clearance, AwayUntil: f.away[h.Room], Avoided: slices.Concat(f.avoided[row.Host], f.avoided[h.Room]),
 	}
 	p.Nights.From = max(p.Nights.From, f.today)
+	if p.MaybeTaken, err = (helpIndex{ctx, f.asking}).MaybeTaken(h.Room, row.Host); err != nil {
+		return err
+	}
 	if f.history[h.Room] {
 		if p.Room, err = (trialView{ctx, f.asking}).Room(h.Room); err != nil {
 			return err
@@ -136,6 +140,9 @@ func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) 
 		return err
 	}
 	d.Avoided = slices.Concat(avoided[d.HostPerson()], avoided[d.ID])
+	if d.MaybeTaken, err = (helpIndex{ctx, a}).MaybeTaken(d.ID, d.HostPerson()); err != nil {
+		return err
+	}
 	if d.AwayUntil, err = (helpIndex{ctx, a}).HostAwayUntil(&d.Room); err != nil || d.LodgerLimit == 0 {
 		return err
 	}

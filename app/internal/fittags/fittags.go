@@ -14,6 +14,7 @@ var labels = map[fit.Findings]string{
 	fit.Avoided:        "Ask a coordinator first",
 	fit.TurnedDown:     "Previously declined or ended",
 	fit.HostAway:       "Host may be unavailable",
+	fit.MaybeSameBed:   "May already be booked",
 	fit.FamilyTooLarge: "Too small",
 	fit.WomenOnly:      "Women only",
 	fit.SharedBathroom: "Shared bathroom",

@@ -113,7 +113,7 @@ func TestDoubtsAboutStaysAreShown(t *testing.T) {
 		{stayHeadings + ada + "Ada Osei,Lee Gone,GU2,2030-01-07,2030-01-09,70", "stayed somewhere else", 0},
 		{stayHeadings + "Ada Osei,Kim Gone,GU2,18 July,8 August,70", "does not include a year", 1},
 		{stayHeadings + "Ada Osei,Kim Gone,GU2,2037-04-01,2037-04-09,70", "needs a listed room", 1},
-		{stayHeadings + "Ada Osei,Nora Field,GU2,2037-04-01,2037-04-09,500", "listed at £70.00", 1},
+		{stayHeadings + "Ada Osei,Nora Field,GU2,2037-04-01,2037-04-09,500", "is over the rent cap", 1},
 		{stayHeadings + "Cy Twin,Nora Field,GU2,2037-04-01,2037-04-09,70", "more than one arrival", 1},
 		{"Guest,Room,From,To,Rent\nAda Osei,Loft,2037-04-01,2037-04-09,70", "2 rooms match", 1},
 		{"Guest,Room,From,To,Rent\nAda Osei,A1,2030-04-01,2030-04-09,70\nBea Moyo,A1,2030-04-01,2030-04-09,70", "Another guest has", 1},
@@ -258,6 +258,29 @@ func TestAHostIsToldOfTheWholeStay(t *testing.T) {
 	expect.Equal(t, must(s.Plan(t.Context(), b.Booking)).Dates.String(), "10 March 2037 to 22 March 2037")
 	s.do(m.ProposeChange{Booking: b.Booking, Side: m.SideGuest, Dates: m.Range{From: b.ArrivedOn, To: b.Dates.To + 1}})
 	expect.Contains(t, must(s.Notices(t.Context(), b.Booking))[0].Summary(), "10 March 2037 to 23 March 2037")
+}
+
+func TestCorrectingAnImportDoesNotTellTheHostThatNobodyIsComing(t *testing.T) {
+	s := withRooms(t, march)
+	news := func() (all string) {
+		for _, n := range must(s.Notices(t.Context(), m.ID{})) {
+			_, text := n.Mailto(m.InstantOf(march))
+			all += text
+		}
+		return all
+	}
+	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,70")
+	s.undo("a.csv")
+	expect.Equal(t, news(), "")
+
+	const future = stayHeadings + "Bea Moyo,Nora Field,GU2,2037-04-10,2037-04-22,70"
+	s.load(imports.Stays, "b.csv", future)
+	s.do(must(s.Notices(t.Context(), m.ID{}))[0].Told(m.InstantOf(march)))
+	s.undo("b.csv")
+	expect.Contains(t, news(), "recorded by mistake")
+	s.load(imports.Stays, "c.csv", strings.Replace(future, "04-22", "04-23", 1))
+	expect.Lacks(t, news(), "cancelled")
+	expect.Contains(t, news(), "23 April")
 }
 
 // BenchmarkImportStays previews and saves a list. Each host has 10 stays over 3 years, so that some guests keep their names.

@@ -123,9 +123,7 @@ const (
 	hasOpenChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?3)"
 
 	// Only an import requests and confirms a booking at the same moment.
-	importUndone  = "ifnull(b.reason = {reason: added_by_mistake} AND b.confirmed_at = b.asked_at, 0)"
-	importedAgain = `iif(` + importUndone + `, EXISTS (SELECT 1 FROM booking z INDEXED BY booking_room WHERE z.room = b.room
-		AND z.starts < b.ends AND z.ends > b.starts AND z.arrival = b.arrival AND z.state IN ({booking: confirmed, arrived})), 0)`
+	importUndone = "ifnull(b.reason = {reason: added_by_mistake} AND b.confirmed_at = b.asked_at, 0)"
 
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
@@ -134,7 +132,7 @@ const (
 		iif(EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking WHERE p.arrival = b.arrival
 			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed})), 0, v.at),
 		` + hasOpenChange + `,
-		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `, ` + importedAgain + `,
+		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
 			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR b.guests_at > ?4 OR ` + hasOpenChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
@@ -177,15 +175,14 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
-		var accepted, changing, claimed, again, news bool
+		var accepted, changing, claimed, news bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands, &changing, &g.GuestsAt,
-			&claimed, &g.ImportUndone, &again, &news)
+			&claimed, &g.ImportUndone, &news)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
 			return err
-		case again: // the guest is still coming, and the new booking has any news
 		case state == marketplace.StateRequested && g.Deadline >= a.now:
 			g.Stage, err = notice.Asked, a.fillAnswerBy(ctx, &g)
 		case state == marketplace.StateAccepted && g.Deadline >= a.now:

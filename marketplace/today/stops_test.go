@@ -57,7 +57,7 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 		{"sharers who could be traced", func(h *home) {
 			x.Guests, h.arrival.Traceable = []m.ID{h.ada, otherID}, true
 			plan(h, taskrows.Rehousing{})
-		}, "Ada and Bea need another … [Record a bed elsewhere for Bea]"},
+		}, "Ada and Bea need another … [Mark as arranged for Bea]"},
 		{"a volunteer instead", func(*home) { x.Booking, x.Offer, x.Pairing = nil, &m.Offer{}, &m.Pairing{} }, "Ada needs another volunteer"},
 	})
 }

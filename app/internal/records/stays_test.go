@@ -279,7 +279,7 @@ func TestCorrectingAnImportDoesNotTellTheHostThatNobodyIsComing(t *testing.T) {
 	s.undo("b.csv")
 	expect.Contains(t, news(), "recorded by mistake")
 	s.load(imports.Stays, "c.csv", strings.Replace(future, "04-22", "04-23", 1))
-	expect.Lacks(t, news(), "cancelled")
+	expect.Lacks(t, news(), "will not be staying")
 	expect.Contains(t, news(), "23 April")
 }
 

@@ -111,6 +111,7 @@ var situations = map[string]func(*randomUser) m.ID{
 var prompts = map[string]func(*randomUser){
 	"apology": func(u *randomUser) { u.apologise() },
 	"contact": func(u *randomUser) { ui.AskContact(u.shell) },
+	"reading": func(u *randomUser) { u.shell.ReadPage() },
 	"palette": func(u *randomUser) { u.shell.OpenPalette() },
 	"error":   func(u *randomUser) { u.shell.Fail(m.Errorf(m.Refused, "%s", strings.Repeat("This failed. ", 40))) },
 	"reply": func(u *randomUser) {

@@ -31,6 +31,7 @@ func keyHints() []xwidget.KeyHint {
 	return []xwidget.KeyHint{
 		{Keys: chord("K"), Does: "Search for a page, person or action"},
 		{Keys: chord("F"), Does: "Search on this page"},
+		{Keys: chord("R"), Does: "Read or copy the text on this page"},
 		{Keys: chord("Z"), Does: "Undo your last action"},
 		{Keys: backKeys(), Does: "Go back to the previous page"},
 		{Keys: "Tab", Does: "Move to the next button or field (Shift+Tab to go back)"},

@@ -86,6 +86,7 @@ func (s *Shell) commands() []xwidget.Command {
 	if searcher, ok := s.screen.(Searcher); ok {
 		all = append(all, xwidget.Command{Title: "Search on this page", Hint: "Action", Keys: chord("F"), Icon: look.IconFind, Run: searcher.FocusSearch})
 	}
+	all = append(all, xwidget.Command{Title: "Read this page", Hint: "Action", Keys: chord("R"), Words: "copy text", Icon: look.IconInfo, Run: s.ReadPage})
 	if len(s.history) > 0 {
 		all = append(all, xwidget.Command{Title: "Go back", Hint: "Action", Keys: backKeys(), Icon: look.IconArrowLeft, Run: s.Back})
 	}

@@ -28,10 +28,18 @@ func Enter(f func()) {
 	defer uiGate.within.Done()
 	fyne.Do(func() {
 		defer fault.Recover()
+		if onEnter != nil {
+			onEnter()
+		}
 		f()
 		keepFocus()
 	})
 }
+
+var onEnter func()
+
+// OnEnter has f called before each function that [Enter] runs, which may change the window. Call it on the UI goroutine.
+func OnEnter(f func()) { onEnter = f }
 
 // Shut disables Enter and waits for calls of it to return. Call it before Fyne's loop ends.
 func Shut() {

@@ -1,0 +1,245 @@
+package xwidget
+
+import (
+	"cmp"
+	"image"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/look"
+)
+
+// Describe returns what a canvas shows, for screen readers. The window is named after its page.
+func Describe(c fyne.Canvas) *access.Node {
+	keepFocus() // or it would move just after this description
+	d, whole := newDescriber(c)
+	root := &access.Node{Role: access.Window, Bounds: whole.clip, Children: d.nodes(c.Content(), whole)}
+	root.Name = cmp.Or(d.title, "Settle")
+	top := root
+	for _, overlay := range c.Overlays().List() {
+		for _, n := range top.Children {
+			n.States |= access.Covered
+		}
+		// Each layer lies in the dialog below, or readers would repeat that dialog whenever a list closes.
+		layer := d.nodes(overlay, whole)
+		top.Children = append(top.Children, layer...)
+		if len(layer) == 1 && layer[0].Role == access.Dialog {
+			top = layer[0]
+		}
+	}
+	return root
+}
+
+// describer turns widgets into nodes.
+type describer struct {
+	canvas  fyne.Canvas
+	focused any
+	title   string
+	search  *access.Node      // the focused field, if its arrow keys may work a list
+	skip    fyne.CanvasObject // repeats the row under the pointer
+	allRows bool              // also those that are scrolled away
+}
+
+// surroundings are what a widget inherits from those around it.
+type surroundings struct {
+	at    fyne.Position
+	clip  image.Rectangle
+	field *Field
+}
+
+func newDescriber(c fyne.Canvas) (*describer, surroundings) {
+	d := &describer{canvas: c, focused: c.Focused()}
+	return d, surroundings{clip: d.pixels(fyne.Position{}, c.Size())}
+}
+
+func (d *describer) pixels(at fyne.Position, size fyne.Size) image.Rectangle {
+	return image.Rectangle{
+		Min: image.Pt(d.canvas.PixelCoordinateForPosition(at)),
+		Max: image.Pt(d.canvas.PixelCoordinateForPosition(at.Add(size))),
+	}
+}
+
+// place sets n's bounds, given its offset from the widget.
+func (d *describer) place(n *access.Node, in surroundings, at fyne.Position, size fyne.Size) *access.Node {
+	if n.Bounds = d.pixels(in.at.Add(at), size); n.Bounds.Overlaps(in.clip) {
+		n.Bounds = n.Bounds.Intersect(in.clip)
+	} else {
+		n.States |= access.Offscreen
+	}
+	return n
+}
+
+// node starts the node for a whole widget.
+func (d *describer) node(o fyne.CanvasObject, in surroundings, role access.Role, name string) *access.Node {
+	return d.place(&access.Node{Key: o, Role: role, Name: name}, in, fyne.Position{}, o.Size())
+}
+
+// words describes text. Its content is its key, so that a page that is rebuilt does not repeat its news.
+func (d *describer) words(o fyne.CanvasObject, in surroundings, role access.Role, text string) []*access.Node {
+	if text == "" {
+		return nil
+	}
+	n := d.node(o, in, role, text)
+	n.Key = text
+	return []*access.Node{n}
+}
+
+func (d *describer) parts(in surroundings, parts ...fyne.CanvasObject) (all []*access.Node) {
+	for _, part := range parts {
+		all = append(all, d.nodes(part, in)...)
+	}
+	return all
+}
+
+// nodes describes o and everything in it. Layout leaves no trace.
+func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
+	if o == nil || !o.Visible() || o == d.skip {
+		return nil
+	}
+	in.at = in.at.Add(o.Position())
+	switch v := o.(type) {
+	case *fyne.Container: // its label is "Container"
+		return d.parts(in, v.Objects...)
+	case *Scroll:
+		in.clip = in.clip.Intersect(d.pixels(in.at, v.Size()))
+		return d.nodes(v.content, in)
+	case *Dialog:
+		return d.dialog(v.background, in, v.Title, d.parts(in, partsOf(v)...))
+	case *Sheet:
+		return d.dialog(v.background, in, v.Title, d.parts(in, partsOf(v)...))
+	case *CommandPalette:
+		return d.dialog(v.background, in, "Search Settle", d.parts(in, v.search, v.flush, v.none))
+	case *photoView:
+		return d.dialog(v.background, in, "Photos", withNews(d.parts(in, partsOf(v)...), v.AccessibilityLabel()))
+	case *Toasts:
+		all := d.parts(in, v.pinned...)
+		for _, card := range v.cards {
+			toast := withNews(d.nodes(card, in), card.AccessibilityLabel())
+			toast[0].Key = card // the same message twice is news twice
+			all = append(all, toast...)
+		}
+		return all
+	case *heading:
+		all := d.nodes(v.text, in)
+		for _, n := range all {
+			n.Set(access.Focused, d.focused == any(v))
+		}
+		return all
+	case *Text:
+		return d.text(v, in)
+	case interface{ textField() *TextField }:
+		return append([]*access.Node{d.edit(v.textField(), in)}, d.nodes(v.textField().trailing, in)...)
+	case fyne.Focusable:
+		return d.control(o, in)
+	case interface{ composedOf() fyne.CanvasObject }:
+		return d.composite(o, v.composedOf(), in)
+	case *Picture, *QRCode:
+		return d.words(o, in, access.Image, labelOf(o))
+	}
+	return append(d.words(o, in, access.Text, labelOf(o)), d.parts(in, partsOf(o)...)...)
+}
+
+func labelOf(o fyne.CanvasObject) string {
+	if a, ok := o.(fyne.Accessible); ok {
+		return a.AccessibilityLabel()
+	}
+	return ""
+}
+
+func (d *describer) text(t *Text, in surroundings) []*access.Node {
+	if f := in.field; f != nil && (t == f.label || t == f.hint || t == f.err) { // its control says these
+		return nil
+	}
+	if t.Style == Title {
+		d.title = cmp.Or(d.title, t.Content)
+	}
+	if t.Style == Title || t.Style == Heading {
+		return d.words(t, in, access.Heading, t.Content)
+	}
+	all := d.words(t, in, access.Text, t.Content)
+	if d.search != nil || t.Color == look.ColorError { // why a search shows nothing, or an error outside any field
+		return withNews(all, t.Content)
+	}
+	return all
+}
+
+// composite describes a widget by its parts, and adds what they show only by colour or shape.
+func (d *describer) composite(o, root fyne.CanvasObject, in surroundings) []*access.Node {
+	if f, ok := o.(interface{ asField() *Field }); ok {
+		in.field = f.asField()
+		return d.question(d.nodes(root, in), in)
+	}
+	all := d.nodes(root, in)
+	if len(all) == 0 {
+		return nil
+	}
+	switch v := o.(type) {
+	case *Details:
+		all[0].Role = access.Button
+		all[0].Set(access.Expandable, true)
+		all[0].Set(access.Expanded, v.IsOpen())
+	case *JourneyStrip:
+		return append(d.words(o, in, access.Text, v.AccessibilityLabel()), all...)
+	case *Banner:
+		if v.Kind != BannerInfo && v.Kind != BannerOffline {
+			return withNews(all, v.AccessibilityLabel())
+		}
+	case *ErrorSummary, *EmptyState, *ProgressPanel:
+		return withNews(all, all[0].Name)
+	case *PageHeader:
+		if i := slices.IndexFunc(all, func(n *access.Node) bool { return n.Key == v.Subtitle }); i >= 0 {
+			all[i].News = v.Subtitle
+		}
+	}
+	return all
+}
+
+func (f *Field) asField() *Field { return f }
+
+// question gives a field's label, hint and error to its control, or to a group around several.
+func (d *describer) question(all []*access.Node, in surroundings) []*access.Node {
+	f := in.field
+	var inputs []*access.Node
+	for _, n := range all {
+		if n.Role != access.Text && n.Role != access.Button {
+			inputs = append(inputs, n)
+		}
+	}
+	if len(inputs) == 1 && inputs[0].Role != access.CheckBox {
+		inputs[0].Name = cmp.Or(f.Label, inputs[0].Name)
+	} else {
+		group := d.node(f, in, access.Group, f.Label)
+		group.Children, all = all, []*access.Node{group}
+	}
+	first := append(inputs, all...)[0]
+	if i := slices.IndexFunc(first.Children, func(n *access.Node) bool { return n.Focus != nil }); i >= 0 {
+		first = first.Children[i]
+	}
+	first.Hint = access.Sentences(first.Hint, f.Hint)
+	if f.Error != "" {
+		first.States |= access.Invalid
+		first.Hint, first.News = access.Sentences("Error:", f.Error, first.Hint), access.Sentences(f.Label, "Error:", f.Error)
+	}
+	return all
+}
+
+func withNews(all []*access.Node, news string) []*access.Node {
+	if len(all) > 0 {
+		all[0].News = news
+	}
+	return all
+}
+
+// dialog takes the text of its body as its hint, so that nobody accepts terms that they have not heard.
+func (d *describer) dialog(panel *Surface, in surroundings, title string, parts []*access.Node) []*access.Node {
+	var body []string
+	for _, n := range parts {
+		if (n.Role == access.Text || n.Role == access.Heading) && n.Name != title {
+			body = append(body, n.Name)
+		}
+	}
+	n := &access.Node{Key: panel, Role: access.Dialog, Name: title, Hint: access.Sentences(body...), Children: parts}
+	return []*access.Node{d.place(n, in, panel.Position(), panel.Size())}
+}

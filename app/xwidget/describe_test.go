@@ -1,0 +1,112 @@
+package xwidget_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+)
+
+func readerOf(w fyne.Window) *access.Source {
+	return access.NewSource(func() *access.Node { return xwidget.Describe(w.Canvas()) }, func(f func()) { f() })
+}
+
+func everythingIn(tree *access.Tree) (all string) {
+	for n := range tree.Root.All() {
+		all += access.Sentences(n.Name, n.Value, n.Hint, n.News) + "\n"
+	}
+	return all
+}
+
+func numberGrid(rows int) *xwidget.Grid {
+	numbers := make([]int, rows)
+	for i := range numbers {
+		numbers[i] = i + 1
+	}
+	column := xwidget.Column[int]{Title: "Nights", Text: func(n int) string { return fmt.Sprint(n) }}
+	return xwidget.NewGrid([]xwidget.Column[int]{column}, xwidget.RowsOf(&numbers))
+}
+
+func TestAReaderGetsAFieldsQuestionErrorAndCaret(t *testing.T) {
+	input := xwidget.NewTextArea(3, 12)
+	field := xwidget.NewField("Address", "Include the town", input)
+	reader := readerOf(show(t, xwidget.VBox(0, field), 400, 300))
+	field.SetError("Enter an address.")
+	n := reader.Refresh().Focus
+	expect.Equal(t, []string{n.Name, n.Hint}, []string{"Address", "Error: Enter an address. Include the town"})
+	expect.NoError(t, reader.SetValue(n.ID, "1 Rd\nGuildford"))
+	expect.NoError(t, reader.SetCaret(n.ID, 7))
+	n = reader.Refresh().Focus
+	expect.Equal(t, []any{input.Text(), n.Caret, n.Lines}, []any{"1 Rd\nGuildfo", 7, []int{5}})
+}
+
+func TestAReaderGetsNothingHidden(t *testing.T) {
+	passphrase := xwidget.NewPasswordField()
+	passphrase.SetText("secret words")
+	w := show(t, xwidget.VBox(0, xwidget.NewField("Passphrase", "", passphrase),
+		xwidget.NewDetails("More", xwidget.NewText(xwidget.Body, "secret note"))), 600, 400)
+	xwidget.ReadPage(w.Canvas(), w.Content(), false)
+	all := everythingIn(readerOf(w).Refresh())
+	expect.Contains(t, all, "Passphrase. ••••")
+	expect.Lacks(t, all, "secret")
+}
+
+func TestADialogGivesItsTermsAndCoversThePage(t *testing.T) {
+	w := show(t, xwidget.NewButton(xwidget.Primary, "Delete", func() { t.Error("pressed behind a dialog") }), 600, 400)
+	reader := readerOf(w)
+	behind := reader.Refresh().Root.Child(0).ID
+	xwidget.NewQuestion("Accept?", "The rent is £110.", xwidget.Primary, "Accept", "Not now", nil).ShowIn(w.Canvas())
+	expect.NoError(t, reader.Press(behind), "it is refused when its turn comes")
+	expect.Equal(t, reader.Refresh().Focus.Parent.Hint, "The rent is £110.")
+}
+
+func TestAReaderFollowsTheHighlightInASearchableList(t *testing.T) {
+	towns := xwidget.NewSelect("", xwidget.Options(strings.Fields("A B C D E F G H I J")...), nil)
+	w := show(t, xwidget.VBox(0, xwidget.NewField("Town", "", towns)), 600, 600)
+	reader := readerOf(w)
+	w.Canvas().Focus(towns)
+	press(w, fyne.KeyDown, fyne.KeyDown)
+	n := reader.Refresh().Focus
+	expect.Equal(t, []any{n.Name, n.Position, n.Count}, []any{"B", 2, 10})
+	expect.NoError(t, reader.Press(n.ID))
+	n = reader.Refresh().Focus
+	expect.Equal(t, []string{n.Name, n.Value}, []string{"Town", "B"})
+}
+
+func TestALongListDescribesOnlyTheRowsInView(t *testing.T) {
+	grid := numberGrid(5000)
+	w := show(t, grid, 600, 300)
+	w.Canvas().Focus(grid.FocusTarget())
+	press(w, fyne.KeyEnd)
+	grid.ScrollToTop()
+	n := readerOf(w).Refresh().Focus
+	expect.Equal(t, []any{n.Name, n.Position, n.Is(access.Offscreen)}, []any{"Nights 5000", 5000, true})
+	expect.AtMost(t, len(n.Parent.Children), 10)
+}
+
+func TestReadThisPageCopiesAllButConfidentialText(t *testing.T) {
+	for confidential, want := range map[bool][]string{
+		false: {"Stays", "'=SUM(A1)", "+44 (0)7700 900101", "Nights 30"}, true: {"", "", "", ""},
+	} {
+		w := show(t, xwidget.NewPage(xwidget.NewPageHeader("Stays", "=SUM(A1)"),
+			xwidget.VBox(0, xwidget.NewText(xwidget.Body, "+44 (0)7700 900101"), numberGrid(30).Tall(2, 2))), 800, 500)
+		clipboard := fyne.CurrentApp().Clipboard()
+		clipboard.SetContent("")
+		xwidget.ReadPage(w.Canvas(), w.Content(), confidential)
+		xwidget.ReadPage(w.Canvas(), w.Content(), confidential)
+		expect.Len(t, w.Canvas().Overlays().List(), 1)
+		for i, key := range []fyne.KeyName{fyne.KeyUp, fyne.KeyDown, fyne.KeyDown, fyne.KeyEnd} {
+			press(w, key)
+			w.Canvas().Focused().(fyne.Shortcutable).TypedShortcut(&fyne.ShortcutCopy{})
+			expect.Equal(t, clipboard.Content(), want[i])
+		}
+		tree := readerOf(w).Refresh()
+		expect.Equal(t, tree.Focus.Is(access.Offscreen), false)
+		expect.Equal(t, strings.Contains(everythingIn(tree), "Copy all text"), !confidential)
+	}
+}

@@ -1,0 +1,188 @@
+package xwidget
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/widget"
+
+	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/look"
+)
+
+// ReadPage lists the text of a page in a sheet, or that of the dialog over it. Confidential text cannot be copied.
+func ReadPage(c fyne.Canvas, page fyne.CanvasObject, confidential bool) {
+	if top := c.Overlays().Top(); top != nil {
+		page = top
+	}
+	d, whole := newDescriber(c)
+	d.allRows = true
+	p := &pageText{confidential: confidential, rows: VBox(0), status: NewText(Strong, "")}
+	for n := range (&access.Node{Children: d.nodes(page, whole)}).All() {
+		if _, reading := n.Key.(*pageText); reading {
+			return
+		}
+		if line := lineFor(n); line != "" {
+			p.add(line, n.Role == access.Heading)
+		}
+	}
+	if len(p.lines) == 0 {
+		return
+	}
+	p.extend(p)
+	advice := "Use the up and down arrow keys to read each line. Press H for the next heading. "
+	actions := Row(look.Space16, NewButton(Secondary, "Copy all text", func() { p.copy(p.lines) }), Grow(p.status))
+	if actions.Hidden = confidential; confidential {
+		advice += cannotCopy
+	} else {
+		advice += "Press Ctrl+C to copy a line."
+	}
+	sheet := NewSheet("Read this page", VBox(look.Space16, NewText(Muted, advice), actions, p))
+	sheet.MaxWidth = 720
+	sheet.ShowIn(c)
+	c.Focus(p)
+}
+
+const cannotCopy = "This page is confidential, so you cannot copy its text."
+
+func lineFor(n *access.Node) string {
+	name := n.Name
+	switch n.Role {
+	case access.Dialog: // its title and body follow
+		return ""
+	case access.Password:
+		return name
+	case access.Button:
+		name += " (button)"
+	case access.Link:
+		name += " (link)"
+	case access.CheckBox, access.Radio, access.Tab:
+		if n.Is(access.Checked | access.Selected) {
+			name += " (selected)"
+		} else {
+			name += " (not selected)"
+		}
+	}
+	return access.Sentences(slices.Compact([]string{name, n.Value, n.Hint})...)
+}
+
+// pageText is a list of lines that wrap. The arrow keys move through them.
+type pageText struct {
+	control
+	confidential bool
+	rows         *fyne.Container
+	lines        []pageLine
+	current      int
+	status       *Text
+	news         string
+}
+
+type pageLine struct {
+	text       *Text
+	background *Surface
+}
+
+func (p *pageText) add(text string, heading bool) {
+	line := pageLine{NewText(Body, text), NewSurface("")}
+	if heading {
+		line.text.Style = Strong
+	}
+	p.lines = append(p.lines, line)
+	p.rows.Objects = append(p.rows.Objects, Stack(line.background, Pad(look.Space4, line.text)))
+}
+
+func (p *pageText) moveTo(i int) {
+	p.paint("", "")
+	p.current, p.news = max(0, min(i, len(p.lines)-1)), ""
+	p.paint(look.ColorFocus, look.ColorFocusText)
+	p.status.SetContent("")
+	reveal(p.rows.Objects[p.current])
+}
+
+func (p *pageText) paint(fill, words fyne.ThemeColorName) {
+	line := p.lines[p.current]
+	line.background.Fill, line.text.Color = fill, words
+	p.rows.Objects[p.current].Refresh()
+}
+
+// formula matches typed text that a spreadsheet would run when it is pasted. A phone number is harmless.
+var formula = regexp.MustCompile(`(^|[\t\r\n])([ "]*(?:[=@]|[+-][^\t\r\n]*[A-Za-z][(|]))`)
+
+func (p *pageText) copy(lines []pageLine) {
+	if p.confidential {
+		p.news = cannotCopy
+		return
+	}
+	var all []string
+	for _, line := range lines {
+		all = append(all, formula.ReplaceAllString(line.text.Content, "$1'$2"))
+	}
+	fyne.CurrentApp().Clipboard().SetContent(strings.Join(all, "\n"))
+	p.news = CountOf(len(lines), "line", "lines") + " copied"
+	p.status.SetContent(p.news)
+}
+
+// FocusGained marks the current line.
+func (p *pageText) FocusGained() { p.moveTo(p.current) }
+
+// FocusLost removes the mark.
+func (p *pageText) FocusLost() { p.paint("", "") }
+
+// Tapped goes to the line under the pointer.
+func (p *pageText) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
+	p.moveTo(slices.IndexFunc(p.rows.Objects, func(row fyne.CanvasObject) bool {
+		return ev.Position.Y <= row.Position().Y+row.Size().Height
+	}))
+	focusOn(p)
+}
+
+// TypedKey moves by line or by heading.
+func (p *pageText) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
+	step, ok := map[fyne.KeyName]int{
+		fyne.KeyDown: 1, fyne.KeyUp: -1, fyne.KeyPageDown: 10, fyne.KeyPageUp: -10,
+		fyne.KeyEnd: len(p.lines), fyne.KeyHome: -len(p.lines),
+		fyne.KeyH: 1 + slices.IndexFunc(p.lines[p.current+1:], func(l pageLine) bool { return l.text.Style == Strong }),
+	}[ev.Name]
+	if !ok {
+		forwardKey(p, ev)
+		return
+	}
+	if p.moveTo(p.current + step); step == 0 {
+		p.news = "There are no more headings"
+	}
+}
+
+// TypedShortcut copies the current line.
+func (p *pageText) TypedShortcut(s fyne.Shortcut) {
+	defer fault.Recover()
+	if _, ok := s.(*fyne.ShortcutCopy); ok {
+		p.copy(p.lines[p.current : p.current+1])
+	}
+}
+
+func (p *pageText) describe(d *describer, n *access.Node, in surroundings) {
+	n.Role, n.Name, n.News = access.List, "", p.news
+	for i, row := range p.rows.Objects {
+		item := &access.Node{Key: i, Role: access.Item, Name: p.lines[i].text.Content, Position: i + 1, Count: len(p.lines)}
+		addChild(n, d.place(item, in, row.Position(), row.Size()), i == p.current)
+	}
+}
+
+// AccessibilityLabel returns the current line.
+func (p *pageText) AccessibilityLabel() string { return p.lines[p.current].text.Content }
+
+// AccessibilityRole says that this is text.
+func (p *pageText) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleText }
+
+func (p *pageText) composedOf() fyne.CanvasObject { return p.rows }
+
+// HeightFor returns the height of all lines at a width.
+func (p *pageText) HeightFor(width float32) float32 { return HeightFor(p.rows, width) }
+
+// CreateRenderer is called by Fyne.
+func (p *pageText) CreateRenderer() fyne.WidgetRenderer { return widget.NewSimpleRenderer(p.rows) }

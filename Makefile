@@ -25,6 +25,8 @@ help:
 		'make guide      check the phone guide for arrivals in headless Chromium, with axe-core (needs root)' \
 		'make mail       place a cohort with 200 made-up hosts, sending emails through a real Postfix on loopback (needs root)' \
 		'make keyring    test the key of a data folder with a real password store' \
+		'make reader     do the main tasks by keyboard, and check what the screen reader Orca says' \
+		'make reader-wine  read the Windows window through UI Automation under Wine 10 (needs root)' \
 		'make netns      test sharing across separate networks, with outages, packet loss, crashes and a hostile computer (needs root)' \
 		'make crowd      connect 200 real settlectl processes to one always-on computer (COMPUTERS=N sets how many)' \
 		'make settlectl  build the command-line program, bin/settlectl' \
@@ -135,6 +137,15 @@ guide: settlectl
 mail: settlectl
 	@scripts/deps.sh data mail
 	scripts/mail.sh
+
+.PHONY: reader reader-wine
+reader:
+	@scripts/deps.sh window screen data reader
+	scripts/reader.sh
+
+reader-wine:
+	@scripts/deps.sh windows debian screen
+	scripts/reader_wine.sh
 
 keyring:
 	@scripts/deps.sh cgo keyring

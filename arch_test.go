@@ -40,8 +40,8 @@ const (
 
 var rules = []rule{
 	{
-		from: []string{"~"}, only: []string{"std", "fyne.io/...", "~/app"},
-		why: "main.go only opens the door: what is behind it is wired in app, where tests reach it",
+		from: []string{"~"}, only: []string{"std", "fyne.io/...", "github.com/go-gl/glfw/...", "~/app"},
+		why: "main.go only opens the door: what is behind it is wired in app, where tests reach it; GLFW gives Orca its keys",
 	},
 	{
 		from: []string{"~/..."}, except: []string{"~"}, tests: true,
@@ -96,6 +96,10 @@ var rules = []rule{
 	{
 		from: []string{"~/app/xwidget/..."}, never: []string{"~/marketplace/...", "~/sync/...", "~/app/ui/...", "~/assets/..."}, but: written,
 		why: "a widget shows what it is given: without domain types it can be used and tested anywhere",
+	},
+	{
+		from: []string{"~/app/internal/access/..."}, never: []string{fyne, "~/marketplace/..."}, direct: []string{"log/..."},
+		why: "screen readers get only the description of the window, which has personal details and must not be logged",
 	},
 	{
 		from: []string{"~/app/look/..."}, never: []string{"~/marketplace/...", "~/sync/...", "~/app/ui/...", "~/app/xwidget/..."},

@@ -19,13 +19,16 @@ import (
 //go:embed FyneApp.toml
 var metadata string
 
+// watchInput is nil where screen readers get keys from the operating system.
+var watchInput func(fyne.Window, app.InputWatcher) bool
+
 func main() {
 	started := time.Now()
 	if os.Getenv("GOGC") == "" {
 		// A window stands open all day beside other programs: memory counts for more than collecting twice as often.
 		debug.SetGCPercent(50)
 	}
-	o := app.Options{Size: app.FirstSize(), Ended: func() { os.Exit(0) }}
+	o := app.Options{Size: app.FirstSize(), Ended: func() { os.Exit(0) }, WatchInput: watchInput}
 	paint := flag.Bool("exit-after-paint", false, "for tests: print how many milliseconds the first page takes to open, then exit")
 	answer := flag.Bool("answer", false, "for tests: print each line of standard input once the screen has finished updating")
 	flag.BoolVar(&o.Background, "background", false, "start in the system tray, without showing the window")
@@ -41,6 +44,12 @@ func main() {
 	flag.Func("size", "the window's starting `size` (default: 1280x800, or smaller to fit the screen)", func(s string) error {
 		if _, err := fmt.Sscanf(s, "%fx%f", &o.Size.Width, &o.Size.Height); err != nil || min(o.Size.Width, o.Size.Height) < 320 {
 			return errors.New("enter a width and height, such as 1280x800")
+		}
+		return nil
+	})
+	flag.Func("screen-reader", "turn support for screen readers `on` or off (default: on if one is running)", func(s string) error {
+		if o.ScreenReader = s; s != "on" && s != "off" {
+			return errors.New("enter on or off")
 		}
 		return nil
 	})

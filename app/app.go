@@ -49,6 +49,10 @@ type Options struct {
 	// Asks supplies lines that are echoed on Answers once the window is idle. It may be nil.
 	Asks    io.Reader
 	Answers io.Writer
+	// ScreenReader is on, off, or "" to follow the policy or detect one.
+	ScreenReader string
+	// WatchInput connects a screen reader on Linux, or returns false if the window has not been shown yet. It may be nil.
+	WatchInput func(fyne.Window, InputWatcher) bool
 
 	inbox     *handover.Inbox // set by Launch; nil if another window has it
 	logFolder string          // set by Launch
@@ -79,6 +83,8 @@ type App struct {
 	appearance appearance
 	background background
 	apology    *xwidget.Dialog // the latest
+
+	attachReader func() (done bool) // see tryReader
 
 	passphrase string // of the folder, where it is locked with one
 
@@ -138,6 +144,7 @@ func (a *App) Run() {
 		keepOnScreen(a.window)
 		a.startBackground(running)
 		a.start()
+		a.startReading(running)
 		if a.o.Asks != nil {
 			go a.echoWhenIdle(a.o.Asks, a.o.Answers)
 		}

@@ -59,6 +59,7 @@ func (a *App) startBackground(ctx context.Context) {
 	a.fyne.Lifecycle().SetOnEnteredForeground(func() {
 		a.background.inFront = true
 		a.followContrast()
+		a.tryReader()
 		a.counted(a.background.tasks)
 	})
 	a.fyne.Lifecycle().SetOnExitedForeground(func() { a.background.inFront = false })
@@ -74,7 +75,10 @@ func (a *App) startBackground(ctx context.Context) {
 			case <-ctx.Done():
 				return
 			case now := <-tick.C:
-				a.work.Deliver(func() { a.remind(now) })
+				a.work.Deliver(func() {
+					a.remind(now)
+					a.tryReader()
+				})
 			}
 		}
 	}()

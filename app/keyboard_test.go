@@ -13,6 +13,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"settle.example/settle/app/internal/access"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
@@ -184,6 +185,9 @@ func (u *randomUser) tabRound(page string) {
 		if !u.isNamed(stop) {
 			u.barrier("%s: %s needs a Field or xwidget.Named", page, describeControl(stop))
 		}
+		if !u.focusIsSpoken() {
+			u.barrier("%s: screen readers are silent at %s", page, describeControl(stop))
+		}
 		if !u.inView(stop) {
 			u.barrier("%s: %s is out of view", place, describeControl(stop))
 		}
@@ -199,6 +203,15 @@ func (u *randomUser) wantLastRowInView(place string, list fyne.CanvasObject) {
 	if len(rows) > 0 && !slices.ContainsFunc(rows, func(row fyne.Widget) bool { return u.inView(row) }) {
 		u.barrier("%s: the last row is out of view", place)
 	}
+}
+
+func (u *randomUser) focusIsSpoken() bool {
+	for n := range xwidget.Describe(u.canvas).All() {
+		if n.Is(access.Focused) {
+			return n.Name != ""
+		}
+	}
+	return false
 }
 
 // isNamed accepts a placeholder only as the name of a search.

@@ -25,6 +25,24 @@ func (d *desktop) wantLabels(screen string) {
 			d.t.Errorf("%s: no label or role for %s", screen, control)
 		}
 	}
+	d.wantDescribed(screen)
+}
+
+// wantDescribed checks that screen readers get all the page's text, and a name for each control.
+func (d *desktop) wantDescribed(screen string) {
+	d.t.Helper()
+	var all strings.Builder
+	for n := range d.describe().All() {
+		all.WriteString(n.Name + n.Hint)
+		if n.Name == "" && n.Focus != nil && len(n.Children) == 0 {
+			d.t.Errorf("%s: screen readers get no name for a %T", screen, n.Key)
+		}
+	}
+	for _, text := range uitest.All[*xwidget.Text](d.window.Content()) {
+		if !strings.Contains(all.String(), strings.TrimSpace(text.Content)) {
+			d.t.Errorf("%s: screen readers do not get %q", screen, text.Content)
+		}
+	}
 }
 
 func firstOf[Row any](t *testing.T) func([]Row, error) Row {

@@ -27,13 +27,7 @@ if [ -z "${SETTLE_OWN_NETWORK:-}" ]; then
   # Go's programs are not position-independent.
   check 'lintian finds no errors' lintian --fail-on error --allow-root --suppress-tags hardening-no-pie "${debs[@]}"
   needed=$(for deb in "${debs[@]}"; do dpkg-deb -f "$deb" Depends; done | tr '\n' , | sed 's/ *([^)]*)//g; s/ //g')
-  release=$(sed -n 's/^VERSION_CODENAME=//p' /etc/os-release)
-  apt-get update -qq
-  # shellcheck disable=SC2016 # apt fills it in
-  address=$(apt-get indextargets --format '$(REPO_URI)' "Release: $release" 'Component: main' | awk 'NR == 1')
-  rm -rf "$root"
-  mkdir -p .bin
-  mmdebstrap --quiet --variant=apt --include="${needed}systemd" "$release" "$root" "deb $address $release main"
+  new_debian "$(this_release)" "$root" "${needed}systemd"
   cp "${debs[@]}" "$root/srv"
 fi
 own_network scripts/debian.sh

@@ -13,6 +13,7 @@
 #   debian  the tools that try the .deb files in a fresh Debian
 #   netns   tools for network namespaces and packet capture
 #   keyring a keyring, and a session bus for it
+#   reader  the screen reader Orca, and its buses
 #   mail    Postfix, installed without a configuration and not started
 #   browser Chromium, and Node.js to drive it
 #   data    tools that read settlectl's JSON
@@ -42,13 +43,14 @@ packages() {
     debian) echo mmdebstrap lintian iproute2 ;;
     netns) echo iproute2 nftables procps tcpdump tshark ;;
     keyring) echo dbus-daemon gnome-keyring libsecret-tools ;;
+    reader) echo orca at-spi2-core dbus-daemon procps iproute2 ;;
     mail) echo postfix openssl iproute2 ;;
     browser) # Debian's npm conflicts with other builds of Node.js, which include their own
       if command -v npm >/dev/null; then echo chromium iproute2; else echo chromium nodejs npm iproute2; fi
       ;;
     data) echo jq python3 ;;
     *)
-      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, mail, browser or data."
+      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, reader, mail, browser or data."
       exit 2
       ;;
   esac
@@ -97,6 +99,7 @@ present() {
     debian) command -v mmdebstrap >/dev/null && command -v lintian >/dev/null ;;
     netns) command -v ip >/dev/null && command -v nft >/dev/null && command -v tcpdump >/dev/null && command -v tshark >/dev/null ;;
     keyring) command -v dbus-run-session >/dev/null && command -v gnome-keyring-daemon >/dev/null && command -v secret-tool >/dev/null ;;
+    reader) command -v orca >/dev/null && command -v dbus-daemon >/dev/null && command -v ip >/dev/null ;;
     mail) command -v postfix >/dev/null && command -v openssl >/dev/null && command -v ip >/dev/null ;;
     browser) command -v chromium >/dev/null && command -v npm >/dev/null && command -v ip >/dev/null ;;
     data) command -v jq >/dev/null && command -v python3 >/dev/null ;;
@@ -119,6 +122,7 @@ advice() {
     netns:*) echo "Network namespaces are only available on Linux. Use a Linux computer or container for this target." ;;
     keyring:Linux) echo "Install GNOME Keyring, a D-Bus daemon and secret-tool." ;;
     keyring:*) echo "This target tests the Linux password store. Use a Linux computer or container." ;;
+    reader:*) echo "Install Orca, a D-Bus daemon and iproute2 on Linux." ;;
     mail:*) echo "Install Postfix, OpenSSL and iproute2 on Linux." ;;
     browser:*) echo "Install Chromium, Node.js, npm and iproute2 on Linux." ;;
     data:*) echo "Install jq and Python 3." ;;

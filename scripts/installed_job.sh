@@ -19,6 +19,19 @@ own_network() {
   SETTLE_OWN_NETWORK=1 exec unshare --net "${as_root[@]}" sh -c 'ip link set lo up; exec "$@"' sh "$@"
 }
 
+this_release() { sed -n 's/^VERSION_CODENAME=//p' /etc/os-release; }
+
+# new_debian RELEASE FOLDER PACKAGE,… installs a fresh Debian there, from the mirror that this computer uses.
+new_debian() {
+  local address
+  apt-get update -qq
+  # shellcheck disable=SC2016 # apt fills it in
+  address=$(apt-get indextargets --format '$(REPO_URI)' "Release: $(this_release)" 'Component: main' | awk 'NR == 1')
+  rm -rf "$2"
+  mkdir -p "$(dirname "$2")"
+  mmdebstrap --quiet --variant=apt --include="$3" "$1" "$2" "deb $address $1 main"
+}
+
 # check WHAT COMMAND… says WHAT if COMMAND succeeds, and fails if not.
 check() {
   "${@:2}" || fail "not true: $1 (exit code $?)"

@@ -9,6 +9,7 @@ work=$(mktemp -d "${TMPDIR:-/tmp}/settle-screen.XXXXXX")
 screen_pid=
 app_pid=
 app_window=
+own_bus= # a session bus that the script has started for the desktop
 app_log=$work/app.log
 asked=0 # how often the desktop was asked, by descriptor 9, to say when it has settled
 
@@ -82,7 +83,7 @@ open_app() {
   mkfifo "$work/asks"
   exec 9<>"$work/asks"
   asked=0
-  env -u DBUS_SESSION_BUS_ADDRESS HOME="$work/home" XDG_CONFIG_HOME="$work/home/.config" \
+  env -u DBUS_SESSION_BUS_ADDRESS ${own_bus:+"DBUS_SESSION_BUS_ADDRESS=$own_bus"} HOME="$work/home" XDG_CONFIG_HOME="$work/home/.config" \
     XDG_DATA_HOME="$work/home/.local/share" XDG_CACHE_HOME="$work/home/.cache" XDG_RUNTIME_DIR="$work/run" \
     LANG=en_GB.UTF-8 FYNE_SCALE="${FYNE_SCALE:-1}" "$1" --answer "${@:2}" <"$work/asks" >"$app_log" 2>&1 9<&- &
   app_pid=$!

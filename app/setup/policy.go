@@ -19,6 +19,9 @@ const (
 // ListenPolicy reports whether the IT team has decided if other computers may call this one, and what it decided.
 func ListenPolicy() (listen, decided bool) { return parseSwitch(policy(policyListen)) }
 
+// ScreenReaderPolicy reports whether the IT team has decided if the window describes itself, and what it decided.
+func ScreenReaderPolicy() (on, decided bool) { return parseSwitch(policy("ScreenReader")) }
+
 // parseSwitch takes anything that is not clearly "on" for "off".
 func parseSwitch(value string) (on, decided bool) {
 	switch strings.ToLower(strings.TrimSpace(value)) {

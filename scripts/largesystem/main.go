@@ -1,6 +1,6 @@
 // Largesystem writes the data folders of a system of invented members, for trying Settle at that size.
 //
-//	TMPDIR=/dev/shm go run ./bench/largesystem FOLDER 2000
+//	TMPDIR=/dev/shm go run ./scripts/largesystem FOLDER 2000
 //	bin/settle --data FOLDER/registrar
 package main
 
@@ -13,7 +13,7 @@ import (
 	"strconv"
 	"time"
 
-	"settle.example/settle/bench/internal/largesystem"
+	"settle.example/settle/internal/storetest/largesystem"
 )
 
 func main() {

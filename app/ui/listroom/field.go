@@ -2,12 +2,13 @@ package listroom
 
 import (
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
 )
 
 // line returns a field of one line.
-func line(most int) *xwidget.TextField {
+func line() *xwidget.TextField {
 	f := xwidget.NewTextField("")
-	f.MaxLength = most
+	f.MaxLength = marketplace.MaxName
 	return f
 }
 

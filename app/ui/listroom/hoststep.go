@@ -29,7 +29,7 @@ type hostStep struct {
 }
 
 func newHostStep(s *screen) *hostStep {
-	h := &hostStep{s: s, name: line(marketplace.MaxName), phone: line(marketplace.MaxName), email: line(marketplace.MaxName)}
+	h := &hostStep{s: s, name: line(), phone: line(), email: line()}
 	chosen := func(xwidget.Option) { s.steps[stepHome].(*homeStep).ownerChosen() }
 	h.whose, h.org = xwidget.NewSelect("Select", h.options(), chosen), xwidget.NewSelect("Select", orgOptions(s.orgs), chosen)
 	h.checked = xwidget.NewCheckBox("We have made all these checks", nil)

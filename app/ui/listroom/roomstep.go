@@ -31,7 +31,7 @@ type roomStep struct {
 }
 
 func newRoomStep(s *screen) *roomStep {
-	r := &roomStep{s: s, title: line(marketplace.MaxName), description: xwidget.NewTextArea(4, marketplace.MaxProse)}
+	r := &roomStep{s: s, title: line(), description: xwidget.NewTextArea(4, marketplace.MaxProse)}
 	r.bed = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BedSingle), choice(marketplace.BedDouble), choice(marketplace.BedTwin), choice(marketplace.BedSofa)}, r.sleeps)
 	r.bathroom = xwidget.NewSelect("Select", []xwidget.Option{choice(marketplace.BathroomShared), choice(marketplace.BathroomPrivate)}, nil)
 	changed := func([]string) { s.arrange() }

@@ -33,7 +33,7 @@ func (s *screen) pastDate() *xwidget.DateField {
 func newSafetyStep(s *screen) *safetyStep {
 	changed := func(bool) { s.arrange() }
 	f := &safetyStep{
-		s: s, premises: newPremisesPart(s), vouched: line(marketplace.MaxName),
+		s: s, premises: newPremisesPart(s), vouched: line(),
 		gas: s.pastDate(), smoke: s.pastDate(), co: s.pastDate(), wiring: s.pastDate(),
 		noGas:     xwidget.NewCheckBox("There is no gas in the home", changed),
 		noBurner:  xwidget.NewCheckBox("There is no fuel-burning boiler, stove or fire in any living space", changed),

@@ -5,6 +5,7 @@ import (
 	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -68,6 +69,7 @@ type headerGuard struct {
 
 // Tapped passes the click to the header's control.
 func (g *headerGuard) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
 	for _, stop := range tabStops(g.header) {
 		o := stop.control.(fyne.CanvasObject)
 		at, size := ev.AbsolutePosition.Subtract(absolute(o)), o.Size()

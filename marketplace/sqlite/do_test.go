@@ -90,7 +90,8 @@ func wantSentence(t *testing.T, err error) {
 	if !errors.As(err, &e) {
 		t.Fatalf("%v (%T) is no sentence for a person", err, err)
 	}
-	if !strings.HasSuffix(e.Message, ".") || strings.ContainsAny(e.Message, "{}\n") || len(e.Message) < 20 || len(e.Message) > 300 {
+	length := len(strings.ReplaceAll(e.Message, os.TempDir(), ""))
+	if !strings.HasSuffix(e.Message, ".") || strings.ContainsAny(e.Message, "{}\n") || length < 20 || length > 300 {
 		t.Errorf("not a clear sentence: %q", e.Message)
 	}
 }

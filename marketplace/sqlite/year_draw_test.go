@@ -47,7 +47,8 @@ var notDrawn = map[string]string{
 	"it is part of a command that is drawn": `marketplace.Batch safety.guarded safety.CarryChecks safety.ReturnChecks
 		safety.CarryVisit membermerge.decided`,
 	"it writes what drawn commands write": `demo.changeDays listroom.newRoom listroom.changeInHome intake.noted intake.watched
-		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea`,
+		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea
+		listroom.addHost`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
 		markettest.deciding`,
 	"it only records that something was read": "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",

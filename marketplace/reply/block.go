@@ -44,7 +44,8 @@ func (r *reading) sortLines(lines []typedLine, name []string) {
 	named, phoned, atWork := false, false, false
 	for i, line := range lines {
 		named, phoned = named || line.named, phoned || line.detail && phoneNumber.MatchString(line.text)
-		atWork = atWork || i > top && line.detail
+		// A caption below the full name is a job, whatever it is called.
+		atWork = atWork || i > top && (line.detail || lines[i-1].nameplate && isCaption(line.text, 0))
 		town := i > top && i < last && site.MatchString(lines[i-1].text) && !strings.Contains(line.text, " ") &&
 			isCaption(line.text, 0) && !isClause(line.text) && !weekday.MatchString(line.text) && !hasSymbol(line.text)
 		if line.clear || named && (line.detail || town) {

@@ -23,7 +23,8 @@ var (
 	negation = regexp.MustCompile(`(?i)^\W*(no|un)|n['’]t\b`)
 	appName  = regexp.MustCompile(`(?i)^sent from my\b`)
 	pronoun  = regexp.MustCompile(`(?i)\b(i|we|my|me)\b`)
-	apology  = regexp.MustCompile(`(?i)\bsorry\b`)
+	// reopens is how a refusal turns into an offer.
+	reopens = strings.Fields("yes accept but if unless only can could")
 )
 
 // topics are the words that start Settle's own names for what a home has and what a guest needs.
@@ -39,8 +40,11 @@ var topics = func() (all []string) {
 // qualifies reports whether the note shows a sign of changing the answer.
 func (n note) qualifies(answer meaning, writer string) bool {
 	text := appName.ReplaceAllString(contact.ReplaceAllString(n.text, ""), "")
-	if answer == saysNo {
-		text = apology.ReplaceAllString(text, "")
+	if n.atWork { // a slogan can say "we", and answers its own question
+		text = strings.ReplaceAll(pronoun.ReplaceAllString(text, ""), "? ", " ")
+	}
+	if answer == saysNo { // a refusal has reasons, not conditions
+		return isPointed(text) || hasAny(text, reopens)
 	}
 	first, _, _ := strings.Cut(text, " ")
 	switch {
@@ -48,8 +52,7 @@ func (n note) qualifies(answer meaning, writer string) bool {
 		len(marketplace.Personal{Note: text}.OtherNeeds()) > 0,
 		strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }):
 		return true
-	case n.atWork: // a slogan can say "we", and answers its own question
-		text = strings.ReplaceAll(pronoun.ReplaceAllString(text, ""), "? ", " ")
+	case n.atWork:
 	case hasSymbol(text), negation.MatchString(text), strings.ContainsAny(text, "0123456789"),
 		hasAny(first, strings.Fields(written.Fold(writer))) && lowerWords(text) > 0: // "Will try"
 		return true

@@ -137,6 +137,7 @@ func TestNotesAreGroupedAndConditionsAreNot(t *testing.T) {
 		signature + "Chat with me on Teams":                            true,
 		signature + "Sent from my iPhone, please excuse typos":         true,
 		signature + "Have you had your flu jab? Book on the intranet.": true,
+		"Nora Field\nFinance Business Partner\nChat with me on Teams":  true,
 		"Sorry!":                                false,
 		"Nope":                                  false,
 		"Unable to help":                        false,
@@ -157,6 +158,19 @@ func TestNotesAreGroupedAndConditionsAreNot(t *testing.T) {
 	expect.Equal(t, o.preview(sorry).Items[0].WithNote(), true)
 	expect.Equal(t, o.preview(sorry, o.email("Accept TAG", "")).Items[0].WithNote(), false)
 	expect.Equal(t, o.preview(strings.Replace(sorry, "Nora@", "other@", 1)).Items[0].WithNote(), false)
+}
+
+func TestARefusalMayGiveReasonsButNotMakeAnOffer(t *testing.T) {
+	o := newOffice(t)
+	for body, grouped := range map[string]bool{
+		"Sorry, not this time.\nNora":                     true,
+		"I can't, as we are away and my son has the room": true,
+		"I could do it from 1 April":                      false,
+		"Pressed the wrong one, I can take her":           false,
+		"Is there a later guest?":                         false,
+	} {
+		expect.Equal(t, o.preview(o.email("Decline TAG", body)).Items[0].WithNote(), grouped, body)
+	}
 }
 
 func TestAConditionInTheSubjectIsShownWithTheAnswer(t *testing.T) {

@@ -37,6 +37,9 @@ var topics = func() (all []string) {
 	return append(all, "car") // what a driver offers
 }()
 
+// noticeWords is the length from which an impersonal line in a signature is taken to be a notice for every reader.
+const noticeWords = 8
+
 // qualifies reports whether the note shows a sign of changing the answer.
 func (n note) qualifies(answer meaning, writer string) bool {
 	text := appName.ReplaceAllString(contact.ReplaceAllString(n.text, ""), "")
@@ -52,6 +55,8 @@ func (n note) qualifies(answer meaning, writer string) bool {
 		len(marketplace.Personal{Note: text}.OtherNeeds()) > 0,
 		strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }):
 		return true
+	case n.atWork && len(strings.Fields(text)) >= noticeWords && !aboutMe.MatchString(n.text):
+		return isPointed(text)
 	case n.atWork:
 	case hasSymbol(text), negation.MatchString(text), strings.ContainsAny(text, "0123456789"),
 		hasAny(first, strings.Fields(written.Fold(writer))) && lowerWords(text) > 0: // "Will try"

@@ -132,12 +132,14 @@ func TestALineThatColleaguesShareIsTheirMotto(t *testing.T) {
 func TestNotesAreGroupedAndConditionsAreNot(t *testing.T) {
 	o := newOffice(t)
 	for body, grouped := range map[string]bool{
-		"Happy to help! Nora":                                          true,
-		"Looking forward to it\nNora":                                  true,
-		signature + "Chat with me on Teams":                            true,
-		signature + "Sent from my iPhone, please excuse typos":         true,
-		signature + "Have you had your flu jab? Book on the intranet.": true,
-		"Nora Field\nFinance Business Partner\nChat with me on Teams":  true,
+		"Happy to help! Nora":                                                   true,
+		"Looking forward to it\nNora":                                           true,
+		signature + "Chat with me on Teams":                                     true,
+		signature + "Sent from my iPhone, please excuse typos":                  true,
+		signature + "Have you had your flu jab? Book on the intranet.":          true,
+		"Nora Field\nFinance Business Partner\nChat with me on Teams":           true,
+		signature + "For urgent referrals please call the hub on ext 2210.":     true,
+		signature + "I will need to ask the landlord before anything is agreed": false,
 		"Sorry!":                                false,
 		"Nope":                                  false,
 		"Unable to help":                        false,

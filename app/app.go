@@ -1,7 +1,6 @@
 package app
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"image/color"
@@ -174,8 +173,9 @@ func (a *App) open() {
 			start, err = a.begin(ctx)
 		}
 		ui.LogFailure(a.openStore, err)
+		saved := readAppearance(a.appearancePath())
 		a.work.Deliver(func() {
-			a.opening = false
+			a.opening, a.appearance.saved = false, saved
 			a.show(start, err)
 		})
 	})
@@ -263,10 +263,9 @@ func (a *App) begin(ctx context.Context) (opened, error) {
 
 // show shows the shell, the first-run page if the folder has no system, or an error.
 func (a *App) show(start opened, err error) {
+	a.restoreAppearance(start.settings)
 	switch {
 	case err == nil:
-		a.appearance.settings = start.settings
-		a.setTheme(cmp.Or(a.o.Theme, start.settings[ui.SettingTheme]))
 		if start.joining != nil {
 			a.wait(start)
 		} else {
@@ -310,7 +309,7 @@ func (a *App) enter(start opened) {
 	a.shellWork, a.appearance.settings = a.work.Child(), start.settings
 	a.shell = ui.New(ui.Options{
 		Window: a.window, Store: a.store, Finder: a.store, Work: a.shellWork, Me: start.me, Reference: start.reference, Now: a.now, Makers: a.screens(), Settings: start.settings,
-		Dress: a.setTheme, Invitation: func(path string) error { return invitation(path, start.me.System) },
+		Dress: a.chooseAppearance, Invitation: func(path string) error { return invitation(path, start.me.System) },
 		LeaveDemo: leaveDemo, Counted: a.counted, ConcernsWaiting: concernsWaiting(a.store, a.now),
 	}, route)
 	if start.demo {

@@ -14,7 +14,8 @@ import (
 
 // appearance is what decides the window's colours and text size.
 type appearance struct {
-	settings map[string]string // the shell's; nil until the data is open
+	settings map[string]string // the shell's, once the data is open
+	saved    map[string]string // as in appearanceFile
 	theme    string
 	zoom     float32 // in force; 0 until the text size is first changed
 	unzoomed float32 // the scale that Fyne had before that

@@ -40,3 +40,24 @@ func TestLargerTextDoesNotEnlargeTheWindow(t *testing.T) {
 	a.setTheme("")
 	expect.Equal(t, os.Getenv(scaleVariable), "2.00")
 }
+
+func TestAppearanceAppliesAndCanBeChangedWhileLocked(t *testing.T) {
+	t.Setenv("SETTLE_KEYRING", "off")
+	t.Setenv(scaleVariable, "1")
+	d := newDesktop(t)
+	first := &firstRun{a: d.App}
+	d.restoreAppearance(nil)
+	first.SetSetting(ui.SettingTextSize, "150")
+	expect.NoError(t, d.store.SetPassphrase(t.Context(), "four words that last"))
+	expect.NoError(t, d.outside.Close())
+	expect.NoError(t, first.release())
+	d.appearance = appearance{}
+	t.Setenv(scaleVariable, "1")
+
+	first.Open()
+	d.untilItSays("Text size and contrast")
+	expect.Equal(t, os.Getenv(scaleVariable), "1.50")
+	first.SetSetting(ui.SettingTextSize, "")
+	d.restoreAppearance(map[string]string{ui.SettingTextSize: "150"})
+	expect.Equal(t, os.Getenv(scaleVariable), "1.00", "the later choice wins over the database")
+}

@@ -95,6 +95,7 @@ func TestTheNoteForITIsAllThatTheComputerNeeds(t *testing.T) {
 	uitest.Press(t, d, "Save the note for IT")
 	note, err := os.ReadFile(d.Pick)
 	expect.NoError(t, err)
+	expect.Lacks(t, string(note), "take part")
 	expect.Contains(t, string(note), "SchemeEmail=team@example.org")
 	expect.Equal(t, isInvitation(d.Pick) && !handover.Identify(d.Pick).Transfer, true)
 

@@ -473,6 +473,10 @@ func (p *planner) lastUseful(s *PlannedStep) Date {
 		return p.facts.Wanted().To
 	case "buddy_named":
 		return p.landing + BuddyDays
+	case "next_home":
+		if p.Short && p.Begun { // only an answer shows that they are housed; an import or upgrade revives nothing
+			return MaxDate
+		}
 	}
 	if s.From == fromStayEnd {
 		return max(p.StayEnds, s.Due) + bedBehind

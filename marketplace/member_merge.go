@@ -70,6 +70,9 @@ func (m Merges) Kept(person ID) ID {
 // Duplicates returns the records that were merged into one that stays.
 func (m Merges) Duplicates(kept ID) []ID { return slices.Clip(m.duplicates[kept]) }
 
+// AllKept returns the members who have duplicates, in no order.
+func (m Merges) AllKept() []ID { return slices.Collect(maps.Keys(m.duplicates)) }
+
 // Records returns all the records of a member, starting with the one that stays.
 func (m Merges) Records(person ID) []ID {
 	kept := m.Kept(person)

@@ -1,6 +1,7 @@
 package replication
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -23,6 +24,9 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	text, err := identity.FormatInvitation(i)
 	if err != nil {
 		return err
+	}
+	if f.Note != "" { // other invitations keep the sentence in which earlier versions find the names
+		text = bytes.Replace(text, []byte(" to take part in "), []byte(" to join "), 1)
 	}
 	text = append([]byte(f.Note), text...)
 	return wholefile.Write(ctx, path, "The invitation", func(w io.Writer) error {

@@ -78,7 +78,7 @@ func firstUpper(s string) string {
 }
 
 // words matches the sentence for people in an invitation's file. It is only displayed.
-var words = regexp.MustCompile(`(?m)^This invites (.{1,200}) to take part in the Settle system "(.{1,200})"\.\r?$`)
+var words = regexp.MustCompile(`(?m)^This invites (.{1,200}) to (?:join|take part in) the Settle system "(.{1,200})"\.\r?$`)
 
 func wordsOf(text string) (person, system string) {
 	if m := words.FindStringSubmatch(text); m != nil {

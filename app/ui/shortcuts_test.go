@@ -34,7 +34,7 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 			"Offer help, Offer a room, Search on this page, Read this page, Help with this page"},
 		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Arrivals, Requests, Rooms, " +
 			"Find a room, My rooms, Bookings, Volunteers, People, Incidents, Organisations, Directory, Reports, Nights, Progress, Beds needed, Rent owed, Speak up, " +
-			"Settings, This computer, Sharing, Rent cap, Journey steps, Pack text, Scheme details, Offer help, Offer a room, List a room, Import arrivals, " +
+			"Settings, This computer, Sharing, Rent cap, Journey steps, Pack text, Scheme details, Offer help, Offer a room, List a room, Add an arrival, Import arrivals, " +
 			"Place a cohort, Match a cohort, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import stays, Import offers, " +
 			"Import directory entries, View help given by volunteers, Approvals, Incidents, Stopped placements, Create arrival packs, " +
 			"Action plan, Search on this page, Read this page, Help with this page"},

@@ -57,7 +57,7 @@ func (c *CheckBox) Tapped(*fyne.PointEvent) {
 	if c.disabled {
 		return
 	}
-	focusOn(c)
+	focusClicked(c)
 	c.toggle()
 }
 

@@ -113,7 +113,7 @@ func (p *DayPicker) Tapped(ev *fyne.PointEvent) {
 	if p.disabled {
 		return
 	}
-	focusOn(p)
+	focusClicked(p)
 	switch cell := p.cellAt(ev.Position); {
 	case cell >= 0:
 		p.choose(p.day(cell))

@@ -86,7 +86,7 @@ func (r *gridRow) Tapped(ev *fyne.PointEvent) {
 		return
 	}
 	row := r.index // scrolling to it may reuse this widget for another row
-	focusOn(r.list)
+	focusClicked(r.list)
 	r.list.setCurrent(row)
 	r.g.Tick(row, shiftHeld())
 }

@@ -82,7 +82,7 @@ func (l *Lookup) Tapped(ev *fyne.PointEvent) {
 	if l.disabled {
 		return
 	}
-	focusOn(l)
+	focusClicked(l)
 	if l.Chosen.Value != "" && ev != nil && ev.Position.X > l.Size().Width-look.InputHeight {
 		l.choose(Option{})
 		return

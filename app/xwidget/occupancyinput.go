@@ -147,7 +147,7 @@ func (c *OccupancyCalendar) Tapped(ev *fyne.PointEvent) {
 	if c.disabled {
 		return
 	}
-	focusOn(c)
+	focusClicked(c)
 	if turn := c.arrowAt(ev.Position); turn != 0 {
 		c.ShowMonth(measure.AddMonths(firstOfMonth(c.Month), turn))
 		return

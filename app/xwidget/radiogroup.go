@@ -66,9 +66,7 @@ func (g *RadioGroup) Tapped(ev *fyne.PointEvent) {
 	if g.disabled {
 		return
 	}
-	if c := canvasOf(g); c != nil {
-		focusInPlace(c, g)
-	}
+	focusClicked(g)
 	g.choose(g.at(ev.Position.Y))
 }
 
@@ -101,14 +99,19 @@ func (g *RadioGroup) TypedKey(ev *fyne.KeyEvent) {
 	case g.disabled || len(g.Options) == 0:
 		forwardKey(g, ev)
 	case ev.Name == fyne.KeyDown || ev.Name == fyne.KeyRight:
-		g.choose((g.Selected + 1) % len(g.Options))
+		g.chooseByKey((g.Selected + 1) % len(g.Options))
 	case ev.Name == fyne.KeyUp || ev.Name == fyne.KeyLeft:
-		g.choose((max(0, g.Selected) + len(g.Options) - 1) % len(g.Options))
+		g.chooseByKey((max(0, g.Selected) + len(g.Options) - 1) % len(g.Options))
 	case ev.Name == fyne.KeySpace:
-		g.choose(max(0, g.Selected))
+		g.chooseByKey(max(0, g.Selected))
 	default:
 		forwardKey(g, ev)
 	}
+}
+
+func (g *RadioGroup) chooseByKey(i int) {
+	g.choose(i)
+	reveal(g)
 }
 
 func (g *RadioGroup) choose(i int) {
@@ -117,7 +120,6 @@ func (g *RadioGroup) choose(i int) {
 	}
 	g.Selected = i
 	g.Refresh()
-	reveal(g)
 	if g.OnChanged != nil {
 		g.OnChanged(g.Options[i])
 	}

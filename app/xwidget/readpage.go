@@ -137,7 +137,7 @@ func (p *pageText) Tapped(ev *fyne.PointEvent) {
 	p.moveTo(slices.IndexFunc(p.rows.Objects, func(row fyne.CanvasObject) bool {
 		return ev.Position.Y <= row.Position().Y+row.Size().Height
 	}))
-	focusOn(p)
+	focusClicked(p)
 }
 
 // TypedKey moves by line or by heading.

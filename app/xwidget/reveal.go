@@ -21,6 +21,13 @@ func focusInPlace(c fyne.Canvas, f fyne.Focusable) {
 	c.Focus(f)
 }
 
+// focusClicked does not scroll, or the next click would land on another control.
+func focusClicked(f fyne.Focusable) {
+	holdStill = true
+	defer func() { holdStill = false }()
+	focusOn(f)
+}
+
 // reveal scrolls o into view, with its question if there is room. Fyne does not scroll to a focused widget.
 func reveal(o fyne.CanvasObject) { revealAlong(pathInWindow(o)) }
 

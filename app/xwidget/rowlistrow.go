@@ -150,7 +150,7 @@ func (r *itemRow) drawBox(words color.Color) {
 func (r *itemRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
 	if r.of.OnTick != nil && ev != nil && ev.Position.X < 1.5*gridSide+choiceMark {
-		focusOn(r.list)
+		focusClicked(r.list)
 		r.list.setCurrent(r.index)
 		r.of.OnTick(r.index)
 		return

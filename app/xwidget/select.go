@@ -101,7 +101,7 @@ func (s *Select) Tapped(*fyne.PointEvent) {
 	if s.disabled {
 		return
 	}
-	focusOn(s)
+	focusClicked(s)
 	s.show("")
 }
 

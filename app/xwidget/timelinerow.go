@@ -53,7 +53,7 @@ func (r *timelineRow) barAt(x float32) int {
 func (r *timelineRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
 	row, bar := r.index, r.barAt(ev.Position.X)
-	focusOn(r.list)
+	focusClicked(r.list)
 	r.list.setCurrent(row)
 	if r.of.setBar(bar); bar >= 0 {
 		r.list.activate(row)

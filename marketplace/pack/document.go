@@ -237,7 +237,7 @@ func (d *document) rights() {
 	if d.needsRentCheck() {
 		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))
 	}
-	d.say("If the home has gas, these gas safety rules apply. "+marketplace.RuleText(today, "gas_record"), marketplace.RuleText(today, "television"))
+	d.say(gasRules(d.stays, today), marketplace.RuleText(today, "television"))
 	d.heading = "The information we keep about you"
 	d.say(fmt.Sprintf("%s keeps your name, contact details, flight details, needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
@@ -255,11 +255,23 @@ func (d *document) rights() {
 		marketplace.RuleText(today, "data_complaint"))
 }
 
+// gasRules is empty if every home is known to have no gas.
+func gasRules(stays []stay, today marketplace.Date) string {
+	if len(stays) > 0 && !slices.ContainsFunc(stays, func(s stay) bool { return !s.room.SafetyAnswers().NoGas }) {
+		return ""
+	}
+	return "If the home has gas, these gas safety rules apply. " + marketplace.RuleText(today, "gas_record")
+}
+
+func (s *stay) rightsUnknown() bool {
+	p := s.room.Declared().Premises
+	return s.inHome() && (p == marketplace.PremisesUnknown || p == marketplace.MainHome && s.room.Facts.Shared == marketplace.SharedUnknown)
+}
+
 // housingRights gives the one kind of tenure that applies, or says who to ask if the listing does not settle it.
 func (s *stay) housingRights(today marketplace.Date) string {
 	const label = "Your housing rights: "
-	p := s.room.Declared().Premises
-	if s.inHome() && (p == marketplace.PremisesUnknown || p == marketplace.MainHome && s.room.Facts.Shared == marketplace.SharedUnknown) {
+	if s.rightsUnknown() {
 		return label + "these depend on whether this is your host’s main home, and which rooms you share. " +
 			"Ask your recruitment lead to confirm your rights and notice period before you move in.\n" +
 			"If anyone asks you to leave early, speak to your recruitment lead first."

@@ -13,7 +13,7 @@ type Missing struct {
 	Code  string // for programs; it never changes
 	Label string // a few words for a list
 	Text  string // what is missing and how to add it
-	// Shared is true if it is about the trust's text or the file format, not about this person's plans.
+	// Shared is true if it is about the trust's text, listings or the file format, not about this person's plans.
 	Shared bool
 }
 
@@ -22,7 +22,7 @@ func (p *Pack) Missing() (all []Missing) {
 	if p.Arrival.Closed {
 		return p.gaps()
 	}
-	return slices.Concat(p.gaps(), p.missingText())
+	return slices.Concat(p.gaps(), p.missingRights(), p.missingText())
 }
 
 // gaps lists what makes a pack incomplete: the person's own details, and the out-of-hours number.
@@ -117,6 +117,14 @@ func (p *Pack) missingWork() (all missingList) {
 func (p *Pack) missingOutOfHours() (all missingList) {
 	all.addShared(p.outOfHours().Text == "", topicOutOfHours, "Out-of-hours number", "There is no out-of-hours phone "+
 		"number for "+p.Facts.OrgName+". Guests need one if they do not feel safe. Add the full number to the pack text.")
+	return all
+}
+
+// missingRights is only a warning: the guest can travel with the pack as it is.
+func (p *Pack) missingRights() (all missingList) {
+	all.addShared(slices.ContainsFunc(p.stays, func(s stay) bool { return s.rightsUnknown() }), "housing_rights", "Housing rights",
+		"The pack tells a guest to ask you about their housing rights. "+
+			"To show their rights, add the type of property and which rooms are shared to the listing.")
 	return all
 }
 

@@ -14,8 +14,17 @@ func TestAPackExplainsAtMostOneKindOfTenure(t *testing.T) {
 		s.room.Declarations = []m.Declaration{{Premises: premises}}
 		rights := s.housingRights(m.NewDate(2027, 1, 14))
 		expect.Contains(t, rights, want)
+		expect.Equal(t, len((&Pack{stays: []stay{s}}).missingRights()) > 0, premises == m.PremisesUnknown)
 		for _, other := range []string{"assured tenant", "basic protection", "gov.uk"} {
 			expect.Lacks(t, rights, other)
 		}
 	}
+}
+
+func TestGasRulesAreLeftOutOnlyIfNoHomeHasGas(t *testing.T) {
+	var electric, unknown stay
+	electric.room.Facts.Guards, electric.room.Safety = m.SafetyDated, map[m.Field]string{m.FieldSmokeAlarm: "2027-01-04"}
+	on := m.NewDate(2027, 1, 14)
+	expect.Equal(t, gasRules([]stay{electric}, on), "")
+	expect.Contains(t, gasRules([]stay{electric, unknown}, on), "Gas Safe")
 }

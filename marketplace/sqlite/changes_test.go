@@ -313,3 +313,18 @@ func TestAnAddressThatCrossesWithAMoveIsSentAgain(t *testing.T) {
 	evenAll(t, p.founder, p.host, ned)
 	expect.Equal(t, p.stay(ned).Phone, "07700 900444")
 }
+
+func TestLeadsHearOfGuestsConfirmedBeforeAMergeInWhatMayBeOneBed(t *testing.T) {
+	p := newTwice(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	p.book(p.founder, p.sameRoom)
+	second := p.do(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	p.do(p.founder, m.AcceptBooking{Booking: second})
+	p.do(p.lead, m.ConfirmBooking{Booking: second})
+	p.merge()
+	p.reads(p.lead, "may be booked into the same bed")
+	p.do(p.lead, m.CancelBooking{Booking: second, Reason: m.ReasonOther})
+	for _, task := range sure(p.lead.Today(t.Context())).Tasks {
+		expect.Lacks(t, task.Title, "same bed")
+	}
+}

@@ -65,7 +65,8 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		return rows, nil
 	}
 	readers := []func(context.Context, *taskrows.Rows) error{
-		a.readBookings, a.readTwins, a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
+		a.readBookings, a.readTwins, a.readMaybeTwins,
+		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readCallSheet, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
 		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,

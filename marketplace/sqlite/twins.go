@@ -3,9 +3,11 @@ package sqlite
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // twinSearch is the duty to look for records that this computer and another both imported.
@@ -81,5 +83,38 @@ func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error)
 			CROSS JOIN booking_person p ON p.arrival = y.id CROSS JOIN booking c ON c.booking = p.booking
 			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
 		[]any{a.today, list(a.affairs().Orgs)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
+	return err
+}
+
+// readMaybeTwins reads the overlapping bookings in listings that may be one bed, until both guests have arrived.
+func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error {
+	index := helpIndex{ctx, a}
+	merges, err := index.Merges()
+	if err != nil || len(merges.AllKept()) == 0 || !a.seesAll(visibility.Stays) {
+		return err
+	}
+	pairs, err := collect(ctx, a, `SELECT b.id, c.id FROM room x CROSS JOIN booking b ON b.room = x.room
+			CROSS JOIN room y ON y.host = ifnull(x.host, x.owner) OR y.host IS NULL AND y.owner = ifnull(x.host, x.owner)
+			CROSS JOIN booking c ON c.room = y.room
+		WHERE ifnull(x.host, x.owner) IN (SELECT unhex(value) FROM json_each(?3)) AND y.room <> x.room
+			AND b.state IN ({booking: confirmed, arrived}) AND c.state IN ({booking: confirmed, arrived})
+			AND {booking: confirmed} IN (b.state, c.state) AND b.arrival <> c.arrival
+			AND min(b.ends, c.ends) > max(b.starts, c.starts, ?1) AND b.guest_org IN (SELECT value FROM json_each(?2))
+		ORDER BY c.starts, c.id`,
+		[]any{a.today, list(a.affairs().Orgs), list(merges.AllKept())}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other} })
+	v := trialView(index)
+	for _, pair := range pairs {
+		room, err := v.RoomOfBooking(pair.Booking)
+		if err != nil {
+			return err
+		}
+		other, err := v.RoomOfBooking(pair.Other)
+		if err != nil {
+			return err
+		}
+		if room.MayShareBedWith(other) && (a.mask == nil || !slices.Contains(a.mask.agreements, pair.Booking)) {
+			rows.MaybeTwins = append(rows.MaybeTwins, pair)
+		}
+	}
 	return err
 }

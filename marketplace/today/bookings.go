@@ -256,3 +256,26 @@ func (r *reader) findTwins() {
 		}
 	}
 }
+
+const taskMaybeSameBed marketplace.TaskKind = "maybe_same_bed"
+
+// findDoubtfulBeds finds guests who are booked for the same night in two listings that may be one bed.
+func (r *reader) findDoubtfulBeds() {
+	listed := map[marketplace.ID]bool{}
+	for _, twin := range r.rows.Twins {
+		listed[twin.Booking] = listed[twin.Booking] || twin.SameBed
+	}
+	for _, twin := range r.rows.MaybeTwins {
+		if listed[twin.Booking] {
+			continue
+		}
+		listed[twin.Booking] = true
+		b, other := r.BookingRow(twin.Booking), r.BookingRow(twin.Other)
+		from := max(b.Dates.From, other.Dates.From)
+		r.addWorded(task{kind: taskMaybeSameBed, about: b.Booking, arrival: b.Arrival, due: startOf(from)}, text{
+			title: fmt.Sprintf("%s and another guest may be booked into the same bed from %s", b.Guest, from.Long()),
+			detail: fmt.Sprintf("Ask the host whether %s and %s are separate beds. If they are not, move one guest. "+
+				"If they are, this task will end when both guests have arrived.", quoted(b.RoomTitle), quoted(other.RoomTitle)),
+		})
+	}
+}

@@ -48,13 +48,16 @@ func (r *reader) findJourneyTasks() {
 	r.tasks = append(r.tasks, due...)
 }
 
-// findStayEnding reports whether a stay ends within a week with no next home. That cannot wait among the other steps.
+const taskNoNextHome marketplace.TaskKind = "no_next_home"
+
+// findStayEnding reports whether a stay has ended, or ends within a week, with no next home. That cannot wait among the
+// other steps.
 func (r *reader) findStayEnding(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
 	home := j.Step("next_home")
-	if j.StayEnds < r.today-settledDays || j.StayEnds >= r.today+escalationDays || !slices.Contains(due, home) {
+	if j.StayEnds.IsZero() || j.StayEnds >= r.today+escalationDays || !slices.Contains(due, home) {
 		return false
 	}
-	t := task{kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds), leaving: true}
+	t := task{kind: taskNoNextHome, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds)}
 	r.add(t, func() text {
 		return text{
 			title:  fmt.Sprintf("%s has no home recorded from %s", r.ArrivalName(j.Arrival), j.StayEnds.Long()),

@@ -60,13 +60,29 @@ func TestOnTheShortListOneCallIsOneTask(t *testing.T) {
 }
 
 func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
-	for ends, urgent := range map[m.Date]int{friday - 8: 0, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
+	for ends, urgent := range map[m.Date]int{friday - 60: 1, friday - 8: 1, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
 		l := newLead()
 		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
 			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends,
 			Steps: []m.PlannedStep{{JourneyStep: m.JourneyStep{Key: "next_home"}, Due: friday - 20, Chased: friday - 20}},
 		}}}
 		expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, urgent)
-		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, 1)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, 1-urgent)
 	}
+}
+
+func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
+	l := newLead()
+	for i, days := range []m.Date{-30, -30, -30, -30, -30, 10} {
+		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
+			Arrival: m.ID{9, byte(i)}, HostOrg: "RXX", State: m.StateArrived, NeedsCheck: true, Dates: m.Range{From: friday + days, To: friday + 28},
+		})
+		l.rows.Journeys = append(l.rows.Journeys, taskrows.Journey{InCare: true, Journey: &m.Journey{
+			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: friday + days, Steps: []m.PlannedStep{lateStep("next_home", "")},
+		}})
+	}
+	lines := today.AgendaOf(landlord{l}, &l.rows, today.Query{Summary: true}).Lines
+	expect.Equal(t, lines[0].Title, "5 people have no next home recorded")
+	expect.Equal(t, lines[1].Title, "5 right to rent checks are overdue, and 1 more is due")
+	expect.Equal(t, lines[2].Kind, m.TaskJourneySteps)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -79,6 +80,24 @@ func (r *reader) findRightToRent(b booking) {
 	r.addForBooking(b, marketplace.TaskRightToRent, startOf(due), r.rightToRentText)
 	// Many hosts can only make the check when the guest reaches their door.
 	r.tasks[len(r.tasks)-1].allDay = b.ArrivedOn.IsZero()
+}
+
+// rightToRentHeadline says how many of the checks are past their day.
+func (r *reader) rightToRentHeadline(checks int) string {
+	late, midnight := 0, startOf(r.today)
+	for i := range r.tasks {
+		if t := &r.tasks[i]; t.kind == marketplace.TaskRightToRent && t.due < midnight {
+			late++
+		}
+	}
+	if late == 0 {
+		return kinds[marketplace.TaskRightToRent].Headline(checks)
+	}
+	title := plural.Count(late, "right to rent check is overdue", "right to rent checks are overdue")
+	if late < checks {
+		title += ", and " + plural.Count(checks-late, "more is due", "more are due")
+	}
+	return title
 }
 
 func (r *reader) rightToRentText(row marketplace.BookingRow) text {

@@ -14,6 +14,8 @@ type landlord struct{ *lead }
 
 func (landlord) BookingRow(marketplace.ID) marketplace.BookingRow { return marketplace.BookingRow{} }
 
+func (landlord) ArrivalName(marketplace.ID) string { return "Ada" }
+
 func (landlord) CheckedBooking(marketplace.ID) (*marketplace.Room, *marketplace.Booking) {
 	return nil, nil
 }

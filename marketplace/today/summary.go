@@ -80,7 +80,9 @@ func (r *reader) rankTasks(tasks []task) {
 			u = noBedNow
 		case t.bedless && t.due.Date() < r.today+escalationDays: // hosts need days to answer
 			u = noBedSoon
-		case t.leaving:
+		case t.kind == taskNoNextHome && t.due <= r.now:
+			u = noBedLong
+		case t.kind == taskNoNextHome:
 			u = dueToday
 		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
 		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):
@@ -208,6 +210,9 @@ func (r *reader) summarise() Summary {
 			if shown[t.kind] > 0 {
 				line.Title += " (including " + plural.Number(shown[t.kind]) + " named above)"
 			}
+		}
+		if t.kind == marketplace.TaskRightToRent {
+			line.Title = r.rightToRentHeadline(n)
 		}
 		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()

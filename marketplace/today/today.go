@@ -89,7 +89,7 @@ var finders = []func(*reader){
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges,
-	(*reader).findUndoneBookings, (*reader).findHeldUpBookings,
+	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds,
 }
 
 // AgendaOf works out the tasks of the person whom src views.
@@ -167,7 +167,6 @@ type task struct {
 	urgent  bool                  // must be done today; rankTasks also sets this from the table of kinds
 	first   bool                  // goes before every other task
 	bedless bool                  // its person has no bed for tonight or for their first night
-	leaving bool                  // its person's stay is ending, and they have no next home
 	landing bool                  // its person lands today or tonight
 	anyTime bool                  // it is due at a landing whose time is not known, so it may be needed early that day
 	allDay  bool                  // it can still be done in time on the day that it is due

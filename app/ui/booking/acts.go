@@ -90,9 +90,19 @@ func (s *screen) withLinks(all []fyne.CanvasObject) []fyne.CanvasObject {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
 	}
 	if !own.IsZero() && s.b.State.In(agreed...) && !s.b.Clearance.Stopped {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, own)) }))
+		kind, place := xwidget.Secondary, len(all)
+		if s.packIsNext() {
+			kind, place = xwidget.Primary, 0
+		}
+		pack := xwidget.NewButton(kind, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, own)) })
+		all = slices.Insert(all, place, fyne.CanvasObject(pack))
 	}
 	return all
+}
+
+// packIsNext reports whether a confirmed booking needs nothing else before its guest travels.
+func (s *screen) packIsNext() bool {
+	return s.b.State == marketplace.StateConfirmed && s.b.Gap.Kind == 0 && !s.mustAnswer() && !slices.ContainsFunc(s.inOrder(), s.primary)
 }
 
 // correctionLabel returns the label of an action that corrects an earlier one, or "".

@@ -317,3 +317,8 @@ func TestWhereARequestStandsBetweenTheComputers(t *testing.T) {
 	s.(ui.Sharer).Shared(ui.Sharing{})
 	uitest.Wants(t, d.Page(), "Their computer is connected now.")
 }
+
+func TestThePackIsTheMainButtonBeforeTheStay(t *testing.T) {
+	d, _ := open(t, confirmed(marketplace.SideGuest, december.From))
+	expect.Equal(t, uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary }).Text, "Create pack")
+}

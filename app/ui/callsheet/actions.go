@@ -43,7 +43,7 @@ func (s *screen) typed(key rune) {
 func (s *screen) rowActions(r *row) (all actions) {
 	open, calls := r.those((*item).canAnswer), r.those((*item).needsCall)
 	if len(open) > 1 { // a single request has its buttons under its own title
-		all.add(xwidget.Secondary, "Accept all", 'a', func() { s.accept(open) })
+		all.add(xwidget.Primary, "Accept all", 'a', func() { s.accept(open) })
 		all.add(xwidget.Quiet, "Decline all", 'd', func() { s.decline(open) })
 	}
 	if len(calls) > 0 && calls[0].notice.OthersPhone() { // no key, because a slip would end the other trust's task
@@ -71,7 +71,11 @@ func asksDriver(it *item) bool { return it.canAnswer() && it.notice.AsksDriver()
 
 func (s *screen) itemActions(r *row, it *item) (all actions) {
 	if it.canAnswer() {
-		all.add(xwidget.Secondary, "Accept", 'a', func() { s.accept([]*item{it}) })
+		kind := xwidget.Primary
+		if len(r.those((*item).canAnswer)) > 1 { // "Accept all" is the main button
+			kind = xwidget.Secondary
+		}
+		all.add(kind, "Accept", 'a', func() { s.accept([]*item{it}) })
 		all.add(xwidget.Quiet, "Decline", 'd', func() { s.decline([]*item{it}) })
 	}
 	if asksDriver(it) && len(r.those((*item).canAnswer)) == 1 {

@@ -70,7 +70,12 @@ func Opening() fyne.CanvasObject {
 }
 
 func (p *page) frame() fyne.CanvasObject {
-	p.scroll = xwidget.NewScroll(xwidget.Inset(look.Space48, look.Space24, look.Space48, look.Space24, p.column))
+	content := xwidget.Inset(look.Space48, look.Space24, look.Space48, look.Space24, p.column)
+	if preferences, ok := p.backend.(ui.Preferences); ok { // Settings cannot be reached from here
+		choices := xwidget.NewDetails("Text size and contrast", ui.AppearanceCard(preferences))
+		content = xwidget.Inset(look.Space8, look.Space24, look.Space48, look.Space24, xwidget.VBox(look.Space8, choices, p.column))
+	}
+	p.scroll = xwidget.NewScroll(content)
 	return xwidget.Stack(xwidget.NewSurface(look.ColorPage), p.scroll)
 }
 

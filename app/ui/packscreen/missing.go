@@ -84,7 +84,7 @@ func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
 	switch m.Code {
 	case "landing_time", "pickup", "driver_phone", "bed", "volunteer", "contact", "workplace", "start", "bank_holiday":
 		return "View arrival", ui.ToID(ui.PageArrival, a.Arrival)
-	case "address", "household":
+	case "address", "household", "housing_rights":
 		if !a.Booking.IsZero() {
 			return "View booking", ui.ToID(ui.PageBooking, a.Booking)
 		}

@@ -126,12 +126,12 @@ func (s *screen) addressStep(data optional.AlwaysOn) fyne.CanvasObject {
 
 const noteName = "settle-note-for-it.txt"
 
-// noteForIT takes the sender, the system, the team's mailbox and the expiry date. Keep it in line with docs/it.
+// noteForIT takes the sender, the system, the team's mailbox and the expiry date. Keep it in line with docs/manual/it.md.
 const noteForIT = `NOTE FOR THE IT TEAM, from %[1]s
 
 We use Settle to arrange rooms for staff arriving from overseas. Please set up one
 always-on computer, so that our PCs can share changes. A small Debian or Ubuntu
-virtual machine is enough. For Windows, see Settle's guide for IT (docs/it.md).
+virtual machine is enough. For Windows, see Settle's guide for IT (docs/manual/it.md).
 
 This file is also that computer's invitation. Keep it private and use it by %[4]s.
 

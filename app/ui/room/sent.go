@@ -3,6 +3,7 @@ package room
 import (
 	"context"
 	"net/url"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -25,13 +26,17 @@ type sentRequest struct {
 }
 
 func (s *screen) readSent(ctx context.Context, id marketplace.ID) (b sentRequest, err error) {
-	source, ok := s.data.(payment.Source)
-	if b.BookingDetail, err = s.data.BookingDetail(ctx, id); err != nil || !ok {
+	if b.BookingDetail, err = s.data.BookingDetail(ctx, id); err != nil {
 		return b, err
 	}
-	pay, err := payment.Read(ctx, source, &b.BookingDetail)
-	b.pays = strings.Join(pay.ForReader(true), " ")
-	if source, ok := s.data.(notice.Source); ok && err == nil {
+	if source, ok := s.data.(payment.Source); ok {
+		pay, err := payment.Read(ctx, source, &b.BookingDetail)
+		if err != nil {
+			return b, err
+		}
+		b.pays = strings.Join(pay.ForReader(true), " ")
+	}
+	if source, ok := s.data.(notice.Source); ok {
 		b.notices, err = source.Notices(ctx, id)
 	}
 	return b, err
@@ -68,10 +73,20 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.WholeStay())
 	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Requests page."
 	if b.State != marketplace.StateRequested {
-		next = "Booking status: " + listing.Lower(standing.Word(b.State)) + "."
+		return xwidget.NewBanner(xwidget.BannerSuccess, title, "Booking status: "+listing.Lower(standing.Word(b.State))+".")
 	}
-	if b.State != marketplace.StateRequested {
-		return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
+	call := slices.IndexFunc(b.notices, func(n notice.Notice) bool { return n.Current && n.Call != "" })
+	if call < 0 {
+		next += " If the host rarely uses Settle, send them a message to get a quicker answer."
+	} else {
+		n, phone := &b.notices[call], "Phone the host"
+		if n.OthersPhone() {
+			phone = "A lead at the host’s trust needs to phone them"
+		}
+		next = n.Call + " " + phone + " and record their answer on the Requests page by " + b.Deadline.String() + "."
+		if n.Email == "" && b.HostEmail == "" {
+			return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
+		}
 	}
 	letter := b.MailToHost(s.desk.Me(), s.desk.Reference(), marketplace.InstantOf(s.desk.Now()))
 	letter.Pays = b.pays
@@ -81,7 +96,6 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		s.copy(text, "The message has been copied. Paste it into an email or text message and send it to the host.")
 	})
 	write.Compact, paste.Compact = true, true
-	next += " If the host rarely uses Settle, send them a message to get a quicker answer."
 	return xwidget.VBox(look.Space8, xwidget.NewBanner(xwidget.BannerSuccess, title, next), xwidget.Flow(look.Space8, write, paste))
 }
 

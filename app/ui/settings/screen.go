@@ -90,7 +90,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	if card := s.records(); card != nil {
 		content.Objects = slices.Insert(content.Objects, 2, card)
 	}
-	content.Objects = slices.Insert(content.Objects, 1, s.appearance()) // first, for those who cannot read the rest yet
+	// First, for those who cannot read the rest yet.
+	content.Objects = slices.Insert(content.Objects, 1, ui.AppearanceCard(s.desk))
 	s.load()
 	return xwidget.NewPage(header, content)
 }
@@ -176,21 +177,6 @@ func (s *screen) check() fyne.CanvasObject {
 		xwidget.NewText(xwidget.Body, "Settle adds a digital signature to every change. "+
 			"This check uses the signatures to find any changes that have been damaged or altered."),
 		s.auditText, s.result, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Check now", s.verify))))
-}
-
-func (s *screen) appearance() fyne.CanvasObject {
-	choice := func(question, key string, options ...xwidget.Option) fyne.CanvasObject {
-		group := xwidget.NewRadioGroup(options, func(o xwidget.Option) { s.desk.SetSetting(key, o.Value) })
-		group.SetValue(s.desk.Setting(key))
-		return xwidget.NewField(question, "", group)
-	}
-	option := func(value, label string) xwidget.Option { return xwidget.Option{Value: value, Label: label} }
-	system := option("", "Use my computer’s setting")
-	return xwidget.NewTitledCard("Appearance", xwidget.Columns(3, 260, look.Space16,
-		choice("Light or dark", ui.SettingTheme, system, option("light", "Light"), option("dark", "Dark")),
-		choice("Contrast", ui.SettingContrast, system, option("standard", "Standard"), option("high", "High contrast")),
-		choice("Text size", ui.SettingTextSize, option("", "Standard"), option("120", "120%"), option("150", "150%"),
-			option("200", "200%"))))
 }
 
 func (s *screen) about() fyne.CanvasObject {

@@ -23,6 +23,7 @@ type Rows struct {
 
 	Bookings    []Booking // the latest news first
 	Twins       []Twin
+	MaybeTwins  []Twin // see [marketplace.Room.MayShareBedWith]
 	Pairings    []Pairing
 	Listings    []Listings
 	Checks      []Check

@@ -39,39 +39,41 @@ see 'Who guests can call'
 
 # Offer a room: where it is and what it costs.
 go_to 'List a room'
+press Tab # it is her own
+type_text '07700 900101'
+press Tab Tab
+type_text '12 Example Road, Guildford'
+press Tab
 type_text 'GU2 7XX'
 press Tab
 type_text 130
-press Tab Tab Tab Tab Tab Tab # past the bills, and the dates with their calendars
-type_text '12 Example Road, Guildford'
+press Tab Tab # past the bills
+type_text 1
 press Tab
-type_text '07700 900101'
+type_text 0
 press Return
 still
 # The cap, and the price that would pass.
-see 'over the rent cap' 'Enter £117.71 or less'
+see 'over the rent cap' '£117.71 or less'
 expect 'refused a room over the cap' 0 'length' rooms
 press ctrl+a
 type_text 110
 press Return
 expect 'sent the offer' 1 'length' rooms
 
-# The checklist opens each set of questions in turn.
+# The listing opens at the questions that are left.
 still
-press Return # the next step has the keyboard
+press Return Return # the main home
 still
-press space Tab space Tab space # the main home, shared and furnished
-press ctrl+s
-still
+press Tab space Tab # shared
 type_text '3/11/2026'
-press Tab Tab space Down Tab space Down # no gas, and nothing else that burns fuel
-press ctrl+s
+press Tab Tab Tab Tab space # no gas
 still
+press Tab Tab Tab space # nothing else burns fuel
+still
+press Tab space Tab space Tab # furnished, and those who must agree do
 type_text 'Ruth Vale, ward manager'
-press Tab space # those who must agree do
-press ctrl+s
-still
-press Return # publish
+press_green publish
 expect 'listed a room under the cap' 11000 '.[] | select(.state == "live") | .rent_week_pence' rooms
 
 # The file lies where the file chooser begins; its list is narrowed to it.

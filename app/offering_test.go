@@ -42,6 +42,13 @@ func TestAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
 	d.untilItSays("You could earn up to £")
 	d.wantLabels("the estimate")
 	d.press("Continue")
+	const laptopHeight = 697 // 768, less the task bar and the title bar
+	d.window.Resize(fyne.NewSize(1366, laptopHeight))
+	for _, b := range uitest.All[*xwidget.Button](d.window.Content()) {
+		if bottom := fyne.CurrentApp().Driver().AbsolutePositionForObject(b).Y + b.Size().Height; bottom > laptopHeight {
+			t.Errorf("a button ends at %v, below a laptop's screen", bottom)
+		}
+	}
 	d.press("Write the email")
 	d.untilItSays("Enter your name.")
 	d.wantLabels("the offer")

@@ -33,6 +33,31 @@ func (b *briefing) owedDevice(v View, person ID, namesIn Ref, replacement Device
 	return v.System().anyDeviceOf(person), nil
 }
 
+// AwaitsBriefing reports whether the user took the room over after a booking was requested, and cannot yet read the
+// guest's name, needs or note.
+func (r *Room) AwaitsBriefing(v View, b *Booking) (bool, error) {
+	if r.ClaimedOn.IsZero() || r.Facts.Host != v.Actor().Person || !b.promised() && b.State != StateRequested ||
+		b.Dates.To < DateOf(v.Now()) {
+		return false, nil
+	}
+	if fields, err := v.Opened(b.NamesIn()); err != nil || len(fields) > 0 {
+		return false, err
+	}
+	if index, ok := HelpIndexOf(v).(SealedIndex); ok {
+		return index.LeavesOut(b.NamesIn(), r.Facts.Host) // erased details will never come
+	}
+	return true, nil
+}
+
+// refuseUnread stops a host from accepting a request whose note may set a condition that they have not seen.
+func (r *Room) refuseUnread(v View, b *Booking) error {
+	if waiting, err := r.AwaitsBriefing(v, b); err != nil || !waiting {
+		return err
+	}
+	return Errorf(Refused, "The guest’s name, their needs and any note from their lead have not reached this computer. "+
+		"Read them after the lead’s computer has connected, then accept. If you cannot wait, phone the lead.")
+}
+
 // What a member's later computer says about details that it cannot open yet.
 const (
 	// WaitingName follows the description that stands in for a guest's name.

@@ -171,6 +171,9 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
+	if err := r.refuseUnread(v, b); err != nil {
+		return nil, err
+	}
 	by := actor.Person
 	if !r.Facts.Host.IsZero() && r.Facts.Host != actor.Person {
 		c.Via, by = ViaPhone, r.Facts.Host

@@ -27,10 +27,11 @@ type Room struct {
 	Asks         []Ask // block requests that the keeper has not answered
 	NeedsNewer   bool  // holds entries that this version cannot read: a keeper accepts nothing until it can
 
-	Kept      Epoch    // the current epoch; Epoch is its number
-	ClaimedOn DeviceID // the device on which its host claimed it
-	Owner     ID       // the member for whom leads manage it; see HostPerson
-	HomeSince Instant  // when it was last put into another home; zero if never
+	Kept       Epoch    // the current epoch; Epoch is its number
+	ClaimedOn  DeviceID // the device on which its host claimed it
+	ownerNamed Clock    // when Owner was last set
+	Owner      ID       // the member for whom leads manage it; see HostPerson
+	HomeSince  Instant  // when it was last put into another home; zero if never
 
 	Declarations []Declaration // in the order of their days; see Declared and PremisesOn
 	Merged       *Merged
@@ -326,11 +327,11 @@ func (RoomOwner) Kind() string { return "room.owner" }
 func (RoomOwner) Version() uint { return 1 }
 
 // nameOwner also applies after a claim, so that a claim by somebody else is noticed whichever came first.
-func (r *Room) nameOwner(sys *System, actor Actor, fact *RoomOwner, on Date) (Outcome, string) {
-	if r.Facts.Supply != SupplyHome || !sys.actsFor(actor, r.Facts.HostOrg, on) {
+func (r *Room) nameOwner(sys *System, actor Actor, fact *RoomOwner, e *Entry) (Outcome, string) {
+	if r.Facts.Supply != SupplyHome || !sys.actsFor(actor, r.Facts.HostOrg, e.date()) {
 		return Void, "not_allowed"
 	}
-	if r.Owner = fact.Person; r.FirstOwner.IsZero() {
+	if r.Owner, r.ownerNamed = fact.Person, e.Clock; r.FirstOwner.IsZero() {
 		r.FirstOwner = fact.Person
 	}
 	return Applied, ""

@@ -113,7 +113,7 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 	case *RoomMoved:
 		return f.move(actor, fact, on)
 	case *RoomOwner:
-		return r.nameOwner(f.sys, actor, fact, on)
+		return r.nameOwner(f.sys, actor, fact, e)
 	case *RoomPhotosErased:
 		return r.erasePhotos(f.sys, actor, fact, on)
 	case *RoomClaimed:

@@ -172,7 +172,7 @@ func checkVerdicts(t *testing.T, w *markettest.World) {
 func FuzzJourney(f *testing.F) {
 	kinds := []string{
 		"arrival.team", "arrival.answers", "arrival.ticked", "arrival.home", "arrival.copied", "arrival.retracted", "arrival.step",
-		"arrival.call", "arrival.turn", "words.set", "journey.set", "journey.chosen",
+		"arrival.call", "arrival.turn", "words.set", "journey.set", "journey.chosen", "host.awaited",
 	}
 	for kind := range byte(len(kinds)) {
 		f.Add(slices.Repeat([]byte{kind, 1, 8, 1, 1, 2, 3, 4}, 20), "osce_passed 1 20900")

@@ -31,6 +31,16 @@ var peopleRefusals = refusals{
 		s.do(s.Founder, m.NameOwner{Room: room, Person: s.Founder.Person}).no(jo, m.ClaimRoom{Room: room})
 		s.do(s.Founder, m.NameOwner{Room: room, Person: jo.Person}).again()
 	},
+	"is, or has been, a member": func(s *refusal) {
+		room := s.unclaimed()
+		s.no(s.Founder, m.AddAwaitedHost{Room: room}).may(s.Founder, m.NameOwner{Room: room, Person: s.Founder.Person})
+	},
+	"any note from their lead": func(s *refusal) {
+		listed := m.ImportRoom{Facts: s.listing(func(f *m.RoomFacts) { f.Import = [16]byte{1} }).Facts, Week: 9000}
+		s.room = s.Founder.Do(listed).Began[0]
+		accept, jo := m.AcceptBooking{Booking: s.requested()}, s.Join("Jo Marsh", "RA2", m.RoleHost)
+		s.do(jo, m.ClaimRoom{Room: s.room}).no(jo, accept).by(s.Founder)
+	},
 	"does not have the host role": func(s *refusal) {
 		s.no(s.Founder, m.NameOwner{Room: s.unclaimed(), Person: s.driver.Person})
 		s.do(s.Founder, m.ChangeRoles{Person: s.driver.Person, Org: "RA2", Roles: m.RoleHost}).again()

@@ -28,14 +28,18 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 	if due, err := r.takeOverDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
+	if due, err := r.ownRoomDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
 	if due, err := r.checksDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
-	if due, err := r.homeDue(v); err != nil || len(due) > 0 {
-		return due, err
+	home, err := r.homeDue(v) // it does not fold the room again, so the briefs cannot wait for another round
+	if err != nil {
+		return nil, err
 	}
-	if due, err := r.briefsDue(v); err != nil || len(due) > 0 {
-		return due, err
+	if briefs, err := r.briefsDue(v); err != nil || len(home)+len(briefs) > 0 {
+		return append(home, briefs...), err
 	}
 	if due, err := r.wayInDue(v); err != nil || len(due) > 0 {
 		return due, err

@@ -1,6 +1,9 @@
 package marketplace
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // ImportRoom creates or updates a room from a row of a list. A new room is live, with any missing guards pending and without a
 // host. An update keeps the values that the list does not have. It writes nothing if nothing changes or a host has
@@ -23,6 +26,9 @@ type ImportRoom struct {
 	Owner        ID     // the member whose room it is; zero keeps the current one
 	Address      string // sealed in a home, which rooms at one address share
 	Email, Phone string // for a room whose host is not a member; sealed
+	// HostName, also sealed, asks for that host to be added, and HostVolunteers as a volunteer too. See [AddAwaitedHost].
+	HostName       string
+	HostVolunteers bool
 	// New says that the row matches no stored room, even if another room has its import key.
 	New bool
 
@@ -76,7 +82,7 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 	}
 	drafts, err = ListRoom{
 		Facts: c.Facts, Words: c.Words, Week: c.Week, Live: true, For: c.Owner, Safety: c.Checks, Declared: c.Declared,
-		Contact: RoomContact{Reference: c.Reference, Email: c.Email, Phone: c.Phone},
+		Contact: RoomContact{Reference: c.Reference, Email: c.Email, Phone: c.Phone, HostName: c.HostName},
 	}.Decide(v)
 	if err != nil {
 		return nil, err
@@ -94,7 +100,8 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 		private.Seal[0].Fields[FieldNote] = note
 	}
 	room := &Room{ID: SubjectOf(v.Next(0)), Keeper: v.Actor().Device}
-	return append(drafts, c.blocks(v, room)...), nil
+	awaited, err := c.awaitHost(v, room.ID)
+	return slices.Concat(drafts, c.blocks(v, room), awaited), err
 }
 
 func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
@@ -116,10 +123,14 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !c.Owner.IsZero() && r.Owner.IsZero() {
-		drafts = append(drafts, ownerDrafts(id, c.Owner)...)
-		if h, err := v.Home(change.Facts.Home); err == nil && h.Owner.IsZero() {
-			drafts = append(drafts, ownerDrafts(h.ID, c.Owner)...)
+	if r.Owner.IsZero() {
+		awaited, err := c.awaitHost(v, id)
+		if err != nil {
+			return nil, err
+		}
+		drafts = append(drafts, awaited...)
+		if !c.Owner.IsZero() {
+			drafts = append(drafts, firstOwnerDrafts(v, id, change.Facts.Home, c.Owner)...)
 		}
 	}
 	drafts = append(drafts, c.blocks(v, r)...)
@@ -146,8 +157,8 @@ func (c ImportRoom) addHostDetails(v *batchView, r *Room, change *ChangeRoom) er
 	if err != nil {
 		return err
 	}
-	was := RoomContact{Email: stored[FieldEmail], Phone: stored[FieldPhone]}
-	is := RoomContact{Email: cmp.Or(c.Email, was.Email), Phone: cmp.Or(c.Phone, was.Phone)}
+	was := RoomContact{Email: stored[FieldEmail], Phone: stored[FieldPhone], HostName: stored[FieldName]}
+	is := RoomContact{Email: cmp.Or(c.Email, was.Email), Phone: cmp.Or(c.Phone, was.Phone), HostName: cmp.Or(c.HostName, was.HostName)}
 	if !c.Owner.IsZero() && r.Owner.IsZero() {
 		is = RoomContact{} // the member's own details replace those of an earlier import
 	}

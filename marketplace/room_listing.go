@@ -91,6 +91,13 @@ func (c ClaimRoom) Decide(v View) ([]Draft, error) {
 	}
 	sys, actor, today := v.System(), v.Actor(), DateOf(v.Now())
 	switch {
+	case !r.Owner.IsZero() && r.Owner == actor.Person && r.Facts.Host == r.Owner: // see ownRoomDue
+		if c.Home.IsZero() || c.Home == r.Facts.Home {
+			return nil, nil
+		}
+		moved := r.Facts.clone()
+		moved.Home = c.Home
+		return ChangeRoom{Room: r.ID, Facts: moved}.Decide(v)
 	case !r.Facts.Host.IsZero():
 		return nil, Errorf(Refused, "This room already has a host. If the room is yours, ask your coordinator to suspend "+
 			"this listing. Then list the room yourself.")

@@ -16,3 +16,11 @@ func RoomName(title, host string) string {
 
 // generatedTitle matches the titles that imports and offers have stored for rooms in homes.
 var generatedTitle = regexp.MustCompile(`^(Room( \S+)?( with its own bathroom)?, [A-Z]+\d\w?$|Spare room in \p{Lu})`)
+
+// RoomWithOutcode adds the first part of the postcode to a room's name, unless the name ends with it.
+func RoomWithOutcode(name, outcode string) string {
+	if outcode == "" || strings.HasSuffix(name, " "+outcode) {
+		return name
+	}
+	return name + ", " + outcode
+}

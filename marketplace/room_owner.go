@@ -1,6 +1,9 @@
 package marketplace
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // HostPerson returns whose room it is: its host, or else the owner for whom leads manage it. It may be zero.
 func (r *Room) HostPerson() ID { return cmp.Or(r.Facts.Host, r.Owner) }
@@ -61,6 +64,53 @@ func (c NameOwner) Decide(v View) ([]Draft, error) {
 		drafts = append(drafts, ownerDrafts(h.ID, p.ID)...)
 	}
 	return drafts, nil
+}
+
+// ownRoomDue makes a host who joins the host of a room that was already in their name. A claim cannot be undone, and
+// brings the address and the guests' details. So leads keep the room of a stopped host, and a member confirms a room
+// that is put in their name later, when one wrong choice from a list would reach them at once.
+func (r *Room) ownRoomDue(v View) ([]Draft, error) {
+	me := v.Actor()
+	if !r.Facts.Host.IsZero() || r.Owner.IsZero() || r.Owner != me.Person || me.Roles.Has(leadRoles) ||
+		r.State == RoomRetired || r.State == RoomSuspended || r.NeedsNewer {
+		return nil, nil
+	}
+	if joined, err := joinedAt(v); err != nil || joined < r.ownerNamed {
+		return nil, err
+	}
+	if clearance, err := r.Clearance(v); err != nil || clearance.Stopped {
+		return nil, err
+	}
+	due, err := ClaimRoom{Room: r.ID, Home: r.Facts.Home}.Decide(dryRun{v})
+	if isRefusal(err) { // as when the home is in someone else's name
+		return nil, nil
+	}
+	return due, err
+}
+
+// joinedAt returns when this computer joined, or zero if the view cannot tell.
+func joinedAt(v View) (at Clock, _ error) {
+	past, ok := ViewAs[PastView](v)
+	d := v.System().Devices[v.Actor().Device]
+	if !ok || d == nil {
+		return 0, nil
+	}
+	refs := []Ref{d.Joined}
+	for _, i := range v.System().Invitations {
+		if slices.Contains(i.Uses, d.ID) { // a new computer's clock may be behind its invitation's
+			refs = append(refs, i.Ref)
+		}
+	}
+	for _, ref := range refs {
+		entries, err := past.Written(ref.Device, ref.Seq, ref.Seq)
+		if err != nil {
+			return 0, err
+		}
+		for _, e := range entries {
+			at = max(at, e.Clock)
+		}
+	}
+	return at, nil
 }
 
 // HomesOf returns the homes that a member hosts or that leads manage for them.

@@ -31,18 +31,20 @@ type RoomContact struct {
 	Email     string
 	DoorNotes string
 	Reference string // the room's id in an imported spreadsheet
+	HostName  string // of a host who is waiting to be added as a member
 }
 
 func (c RoomContact) fields() (map[Field]string, error) {
 	return tidyAll(
 		fieldText{"telephone number", c.Phone, MaxName, FieldPhone}, fieldText{"email", c.Email, MaxName, FieldEmail},
 		fieldText{"door notes", c.DoorNotes, MaxProse, FieldDoorNotes}, fieldText{"reference", c.Reference, MaxName, FieldReference},
+		fieldText{"name", c.HostName, MaxName, FieldName},
 	)
 }
 
 // ContactChange updates a RoomContact. A nil field is unchanged, and an empty one is removed.
 type ContactChange struct {
-	Phone, Email, DoorNotes, Reference *string
+	Phone, Email, DoorNotes, Reference, HostName *string
 }
 
 // Changed returns the change that maps was to c, or nil where they are alike.
@@ -56,7 +58,10 @@ func (c RoomContact) Changed(was RoomContact) *ContactChange {
 		}
 		return &now
 	}
-	return &ContactChange{differs(c.Phone, was.Phone), differs(c.Email, was.Email), differs(c.DoorNotes, was.DoorNotes), differs(c.Reference, was.Reference)}
+	return &ContactChange{
+		differs(c.Phone, was.Phone), differs(c.Email, was.Email), differs(c.DoorNotes, was.DoorNotes),
+		differs(c.Reference, was.Reference), differs(c.HostName, was.HostName),
+	}
 }
 
 // fields returns what changes, empty texts included.
@@ -72,6 +77,7 @@ func (c ContactChange) fields() (map[Field]string, error) {
 		{"email", c.Email, MaxName, FieldEmail},
 		{"door notes", c.DoorNotes, MaxProse, FieldDoorNotes},
 		{"reference", c.Reference, MaxName, FieldReference},
+		{"name", c.HostName, MaxName, FieldName},
 	} {
 		if x.given == nil {
 			continue

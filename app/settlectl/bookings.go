@@ -210,7 +210,7 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 	}
 	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Warning", d.Clearance.Warning(),
 		"Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
-		"Room", strings.TrimSuffix(d.RoomTitle, ", "+d.Outcode)+", "+d.Outcode,
+		"Room", marketplace.RoomWithOutcode(d.RoomTitle, d.Outcode),
 		"Guest", strings.Join(d.GuestNames(), ", "), "No longer a guest", strings.Join(d.GuestsLeft(), " "),
 		"Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),
 		"Moved to", strings.Join(moved, ", "),

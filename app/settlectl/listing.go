@@ -26,6 +26,7 @@ type listingCmd struct {
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
 	Reconfirm listingReconfirmCmd `cmd:"" help:"Confirm that a listing is still correct."`
 	Claim     listingClaimCmd     `cmd:"" help:"Become the host of an imported room."`
+	AddHost   listingAddHostCmd   `cmd:"" help:"Add the host of an emailed offer that a lead has saved."`
 	Owner     listingOwnerCmd     `cmd:"" help:"Record the owner of a room that is managed by recruitment leads."`
 	Live      listingLiveCmd      `cmd:"" help:"Publish a listing so that leads can find the room."`
 	Pause     listingPauseCmd     `cmd:"" help:"Pause a listing to hide the room from searches for a while."`

@@ -157,3 +157,23 @@ func (b *bookingArg) answerAsHost(e *env, command func(marketplace.ID) marketpla
 		return command(id), nil // it says what is wrong
 	})
 }
+
+// listingAddHostCmd adds the member that a room is waiting for.
+type listingAddHostCmd struct {
+	Room string `arg:"" help:"The room's ID."`
+}
+
+// Run adds them.
+func (c *listingAddHostCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.room(s, c.Room)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.AddAwaitedHost{Room: id}); err != nil {
+			return err
+		}
+		e.say("The room is linked to its host. A lead can record their checks.")
+		return e.printListingState(s, id, e.caution)
+	})
+}

@@ -168,6 +168,8 @@ func commandLine(c marketplace.Command) string {
 		return words("incident take", short(c.Incident))
 	case marketplace.ChangeRoom:
 		return words("listing declare", short(c.Room), "--gas DATE")
+	case marketplace.AddAwaitedHost:
+		return words("listing add-host", short(c.Room))
 	case marketplace.NameOwner:
 		return words("listing owner", short(c.Room), short(c.Person))
 	case marketplace.GiveAddress:

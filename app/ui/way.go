@@ -177,6 +177,8 @@ const CalendarMovedHere = "This computer now manages the room’s calendar, so y
 // doneToast returns the toast for a completed command.
 func doneToast(c marketplace.Command) string {
 	switch c := c.(type) {
+	case marketplace.AddAwaitedHost:
+		return "The host has been added. A lead can now record their checks."
 	case marketplace.FollowUpMessage:
 		return "You have marked the email as followed up."
 	case marketplace.RecordNoAnswer:

@@ -21,6 +21,7 @@ type hostList struct {
 	onePass  bool                                // the same pass imports the list's people
 	stamped  bool                                // each row is an answer to a form
 	help     int                                 // the column in which a form's answers say all that they offer, or -1
+	offered  func(*Row) marketplace.Roles
 
 	wasListedAs func(room marketplace.ID, outcode, title string) bool
 	hasBlocks   func(room marketplace.ID, nights marketplace.Range) bool
@@ -45,7 +46,7 @@ func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *Ro
 	offers := Understand(t, OfferColumns, Answers{Today: o.Today, Reference: o.Reference})
 	l = &hostList{
 		expected: o.expected, onePass: o.onePass, signUps: listsOffers(offers), stamped: t.stampColumn(false) >= 0, help: -1,
-		listed: map[string]listedRoom{}, noRoom: map[marketplace.ID]Remark{},
+		listed: map[string]listedRoom{}, noRoom: map[marketplace.ID]Remark{}, offered: offeredRoles(t, Answers{Today: o.Today, Reference: o.Reference}),
 	}
 	if l.signUps && asksForAllHelp(t, offers.Mapping["kind"]) {
 		l.help = offers.Mapping["kind"]
@@ -113,8 +114,12 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		return false
 	case r.refuseOthersEmail(name, email, l.members, l.expected):
 	case host == nil && l.onePass && !l.members.mayAdd && email != "" && badEmail == nil:
-		c.Email, c.Phone = email, r.phone()
-		r.warn("You can request this room now. Settle links it to %s when a coordinator pastes the same email.", short(name))
+		c.Email, c.Phone, c.HostName = email, r.phone(), name
+		c.HostVolunteers = l.offered(r.row).Has(marketplace.RoleVolunteer)
+		r.warn("Saving this room gives your coordinator a task to add %s as its host. You do not need to forward the email.", short(name))
+		if c.HostVolunteers {
+			r.warn("After %s has been added, paste the email again to save their other help.", short(name))
+		}
 	case host == nil && !expected && (l.onePass || l.signUps && badEmail != nil): // the corrected row would add a second room
 		r.fail("email", "Settle could not add the host, so it cannot add their room. "+
 			"Correct the host’s details, then import the list again.")
@@ -124,6 +129,8 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		c.Email, c.Phone = email, r.phone()
 		r.warn("The host has not been added to Settle. The room is not linked to them, and Settle cannot email them. " +
 			"First use this list to import hosts and volunteers, then use it again to import rooms.")
+	default:
+		r.gainsHost = true
 	}
 	if c.Reference != "" && !r.read.numbersRows(r.t) || c.Owner.IsZero() && email == "" && !expected {
 		return false

@@ -136,7 +136,11 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 		return c
 	}
 	if c.Person.IsZero() && !l.members.mayAdd {
-		r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
+		if c.Email != "" && l.offered(r.row).Has(marketplace.RoleHost) { // their room keeps their details
+			r.leftOut = "is about a new host. A coordinator adds them after you have saved their room"
+		} else {
+			r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
+		}
 		return c
 	}
 	switch r.same = who; {

@@ -112,6 +112,7 @@ type row struct {
 	record  marketplace.ID // that the row updates
 
 	same      string // see reader
+	gainsHost bool   // see reader
 	recognise func(marketplace.Command) marketplace.Command
 
 	name     string              // of the volunteer
@@ -183,7 +184,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 			p.remark(source, text)
 		}
 		next := row{
-			source: source, command: c, same: r.same, recognise: r.recognise,
+			source: source, command: c, same: r.same, recognise: r.recognise, gainsHost: r.gainsHost,
 			name: r.person, answerer: r.answerer, answered: p.stamps[source.Line], about: r.about,
 		}
 		if key != [16]byte{} {
@@ -307,6 +308,8 @@ func (p *Plan) sort(r *row, result outcome) {
 		p.NoCap = p.NoCap || r.noCap
 		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
 		return
+	case result.drafts == 0 && r.gainsHost:
+		p.Updated++
 	case result.drafts == 0:
 		p.reliesOn(cmp.Or(r.record, r.about))
 		if p.Unchanged++; !r.about.IsZero() && r.answered > p.memory.Answered(r.about) {

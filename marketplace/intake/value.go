@@ -35,6 +35,8 @@ type reader struct {
 	about       marketplace.ID // the member who gave that answer
 
 	formerKeys [][16]byte // under which earlier versions may have imported the row
+
+	gainsHost bool // the same pass adds the room's host first, which a dry run cannot show
 }
 
 func newReader(t *Table, read *Reading, columns []Column, row *Row) reader {

@@ -28,7 +28,7 @@ type Conversation struct {
 func (c Conversation) Advice() string {
 	cannotRead := c.Reader + " does not use Settle and cannot read messages."
 	if c.Unclaimed {
-		cannotRead = c.Reader + " has joined Settle, but cannot read messages until they finish their listing or answer a request."
+		cannotRead = c.Reader + " has joined Settle, but cannot read messages until they take over their room."
 	}
 	switch {
 	case c.WithoutSettle && c.Phone != "":

@@ -311,6 +311,11 @@ func (a *asking) bookingWaiting(ctx context.Context, d *marketplace.BookingDetai
 	if d.AwaitsGuest, err = a.awaits(ctx, d.Fold.NamesIn()); err != nil {
 		return err
 	}
+	if !d.AwaitsGuest {
+		if d.AwaitsGuest, err = r.AwaitsBriefing(trialView{ctx, a}, &d.Fold); err != nil {
+			return err
+		}
+	}
 	if d.AwaitsGuest {
 		for i := range d.Names { // they are descriptions
 			d.Names[i] += marketplace.WaitingName

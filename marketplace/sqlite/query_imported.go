@@ -31,7 +31,7 @@ func (a *asking) describeImported(ctx context.Context, s *marketplace.Stay) (err
 		return nil
 	}
 	if s.Imported.Outcode != "" {
-		s.Title += ", " + s.Imported.Outcode
+		s.Title = marketplace.RoomWithOutcode(s.Title, s.Imported.Outcode)
 	}
 	s.Guest, _, err = a.arrivalNames(ctx, s.Persons[0])
 	return err

@@ -38,3 +38,33 @@ func (a *asking) readWrongClaims(ctx context.Context, rows *taskrows.Rows) (err 
 		a.withAffairs(marketplace.RoomSuspended, marketplace.RoomRetired), func(c *taskrows.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
 	return err
 }
+
+func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) error {
+	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return nil
+	}
+	v, seen := trialView{ctx, a}, map[marketplace.ID]bool{}
+	all, err := v.Statements(marketplace.HostAwaited{}.Kind())
+	for _, s := range all {
+		f, ok := s.Fact.(*marketplace.HostAwaited)
+		if !ok || seen[f.Room] || !a.actsFor(f.Org) {
+			continue
+		}
+		seen[f.Room] = true
+		if waits, err := one(ctx, a, "SELECT 1 FROM room WHERE owner IS NULL AND room = "+numberOf, []any{f.Room}, nil); err != nil {
+			return err
+		} else if !waits {
+			continue
+		}
+		r, err := v.Room(f.Room)
+		if err != nil {
+			return err
+		}
+		if host, err := r.AwaitedHost(v); err != nil {
+			return err
+		} else if host.HostName != "" {
+			rows.AwaitedHosts = append(rows.AwaitedHosts, taskrows.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email})
+		}
+	}
+	return err
+}

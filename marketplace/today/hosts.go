@@ -12,6 +12,7 @@ const (
 	taskEnterAddress marketplace.TaskKind = "enter_address"
 	taskDateSafety   marketplace.TaskKind = "date_safety"
 	taskWrongClaim   marketplace.TaskKind = "wrong_claim"
+	taskAddHost      marketplace.TaskKind = "add_host"
 )
 
 func (r *reader) findUnreadyRooms() {
@@ -64,6 +65,26 @@ func (r *reader) findWrongClaims() {
 				detail: "Check with both people. If the claim is a mistake, ask a coordinator to suspend the room. " +
 					"Then list the room again.",
 				ways: []marketplace.Way{{Label: "Confirm new host", Do: marketplace.NameOwner{Room: c.Room, Person: c.Host}}},
+			}
+		})
+	}
+}
+
+// findAwaitedHosts asks those who can add members to add a host, and tells other leads who they are waiting for.
+func (r *reader) findAwaitedHosts() {
+	for _, h := range r.rows.AwaitedHosts {
+		r.add(task{kind: taskAddHost, about: h.Room}, func() text {
+			if !r.me.Roles.Has(marketplace.RoleCoordinator | marketplace.RoleRegistrar) {
+				return text{
+					title:  h.Name + " is waiting for a coordinator to add them as a host",
+					detail: "Your coordinator has a task to do this. You can then record the host’s checks under Approvals.",
+				}
+			}
+			return text{
+				title: "Add " + h.Name + " as a host",
+				detail: fmt.Sprintf("A lead has saved their offer of %s. Check that %s is a colleague’s email address.",
+					quoted(r.RoomTitle(h.Room)), h.Email),
+				ways: []marketplace.Way{{Label: "Add host", Do: marketplace.AddAwaitedHost{Room: h.Room}}},
 			}
 		})
 	}

@@ -270,6 +270,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booked room has no address", "booked rooms have no address"),
 	taskDateSafety: kind(followUp, TopicRoom, "View room",
 		"booked room has no safety check dates", "booked rooms have no safety check dates"),
+	taskAddHost: kind(followUp, TopicRoom, "View room",
+		"host is waiting to be added", "hosts are waiting to be added"),
 	taskWrongClaim: kind(warning, TopicRoom, "View room",
 		"room may have been claimed by the wrong person", "rooms may have been claimed by the wrong people"),
 	taskOwnAnswer: kind(deadline, TopicBooking, "View booking",

@@ -24,22 +24,14 @@ func (s *screen) mustClaim() bool {
 		s.desk.Me().Roles.Has(marketplace.RoleHost)
 }
 
-// claimCard replaces the card of the booking's state. Answering takes the room over first, because only its host may answer.
+// claimCard replaces the card of the booking's state, for a room that did not become the user's when they joined.
 func (s *screen) claimCard() fyne.CanvasObject {
 	now, by := s.desk.Now(), s.b.Fold.Facts.Deadline
 	next := fmt.Sprintf("Accept or decline by %s (%s).", standing.By(now, by), standing.Left(now, by))
-	answer := func(ask func()) func() {
-		return func() {
-			s.desk.Act(roomoffer.Claim{Room: s.b.Room}, "", func(marketplace.Receipt) {
-				s.b.room.Facts.Host = s.desk.Me().Person // the reload may come later
-				ask()
-			})
-		}
-	}
+	claim := func() { s.desk.Act(roomoffer.Claim{Room: s.b.Room}, "You now manage this room.", nil) }
 	return xwidget.NewTitledCard("Waiting for your answer", xwidget.VBox(look.Space16,
 		xwidget.NewJourneyStrip(s.journey()...), xwidget.NewText(xwidget.Strong, next),
-		xwidget.NewText(xwidget.Muted, "Your trust listed this room for you. If you select an answer, you will manage the room "+
-			"yourself. Tell a recruitment lead if it is not yours."),
-		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Primary, "Accept", answer(s.accept)),
-			xwidget.NewButton(xwidget.Secondary, "Decline", answer(s.decline)))))
+		xwidget.NewText(xwidget.Body, "Your trust has put this room in your name. Confirm that it is yours to get the guest’s "+
+			"name, their needs and any note. Tell a recruitment lead if it is not yours."),
+		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Primary, "This is my room", claim))))
 }

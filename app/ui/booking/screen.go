@@ -4,7 +4,6 @@ import (
 	"context"
 	"reflect"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -188,13 +187,17 @@ func (s *screen) put(cards ...fyne.CanvasObject) {
 
 // show rebuilds the cards. It reuses the message box, so typed text stays.
 func (s *screen) show() {
-	s.header.Title, s.header.Subtitle = s.guest(), strings.TrimSuffix(s.b.RoomTitle, ", "+s.b.Outcode)+", "+s.b.Outcode+" · "+listing.Dates(s.b.WholeStay())
+	s.header.Title, s.header.Subtitle = s.guest(), marketplace.RoomWithOutcode(s.b.RoomTitle, s.b.Outcode)+" · "+listing.Dates(s.b.WholeStay())
 	s.header.SetActions(append(s.safetyAction(), xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))...)
 	main := xwidget.VBox(look.PageGap)
 	if warning, ok := s.clearanceBanner(); ok {
 		main.Add(warning)
 	}
 	main.Objects = append(main.Objects, s.movedBanners()...)
+	if s.b.AwaitsGuest && s.b.State == marketplace.StateRequested {
+		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "Wait for the guest’s details before you accept",
+			"Their name, their needs and any note will appear after their lead’s computer has connected."))
+	}
 	if s.mustClaim() {
 		main.Add(s.claimCard())
 	} else {

@@ -108,8 +108,8 @@ func (o *offer) ask() {
 	o.put(1040, xwidget.NewForm(submit, xwidget.VBox(look.Space24,
 		xwidget.NewTitle("Your offer"), f.summary,
 		xwidget.Columns(2, 380, look.PageGap,
-			card("About you", at["name"], at["trust"], at["email"], at["phone"]),
-			card("What you can offer", at["help"], at["postcode"], f.roomPart)),
+			card("About you", at["name"], at["trust"], xwidget.Columns(2, 200, look.Space16, at["email"], at["phone"]), at["help"]),
+			card("Your home", at["postcode"], f.roomPart)),
 		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, "Write the email", submit),
 			xwidget.NewButton(xwidget.Secondary, "Back", o.introduce)))))
 	o.p.window.Canvas().Focus(f.name.FocusTarget())

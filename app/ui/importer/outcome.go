@@ -111,6 +111,10 @@ func (s *screen) notes() fyne.CanvasObject {
 func (s *screen) ending() fyne.CanvasObject {
 	back := xwidget.NewButton(xwidget.Secondary, "Undo import", func() { s.undo(*s.last) })
 	back.Hidden = s.last == nil
+	if names := s.awaitedHosts(); s.ended == nil && names != "" {
+		return xwidget.NewBanner(xwidget.BannerInfo, "Saved, and waiting for a coordinator", strings.TrimSpace(s.partsOutcome())+
+			" Your coordinator has a task to add "+names+". You can then record their checks under Approvals.", back)
+	}
 	if s.ended == nil {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), back)
 	}
@@ -164,6 +168,8 @@ func (s *screen) next() []fyne.CanvasObject {
 // nextStep has no label if viewing the records is all that is left.
 func (s *screen) nextStep() (label string, to ui.Route) {
 	switch {
+	case s.awaitedHosts() != "":
+		return "View rooms", ui.To(ui.PageMyRooms)
 	case s.kind.Name == imports.People.Name:
 		return "View approvals", ui.To(ui.PagePeople).Set("view", "approvals")
 	case s.kind.Name != imports.Arrivals.Name || len(s.changed) == 0:

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -127,10 +128,24 @@ func (s *screen) partsOutcome() (text string) {
 	return text
 }
 
+// awaitedHosts names the people whose rooms the import saves, but whom the user cannot add.
+func (p planned) awaitedHosts() string {
+	if p.signUps == nil || p.signUps.Rooms == nil {
+		return ""
+	}
+	var names []string
+	for _, c := range p.signUps.Rooms.Commands {
+		if room, ok := c.(marketplace.ImportRoom); ok && room.HostName != "" {
+			names = append(names, room.HostName)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
 // inviteCard appears once the people are members.
 func (s *screen) inviteCard() fyne.CanvasObject {
 	inviter, ok := s.store.(Inviter)
-	if !ok || s.signUps == nil || s.result == nil && s.plan.Accepted() > 0 {
+	if !ok || s.signUps == nil || s.awaitedHosts() != "" || s.result == nil && s.plan.Accepted() > 0 {
 		return nil
 	}
 	text := "These people do not have to use Settle. Leads can email or phone them and record their answers. " +

@@ -113,6 +113,8 @@ func (s *screen) invite(r *marketplace.MemberRow) {
 	title := "Add a computer for " + nameOf(*r)
 	if r.This {
 		title = "Add another computer for yourself"
+	} else if len(r.Devices) == 0 {
+		title = "Invite " + nameOf(*r) + " to Settle"
 	}
 	if !r.This {
 		v.box.Add(s.whoGetsAccess(*r))

@@ -43,6 +43,8 @@ func (m *members) sheet(r marketplace.MemberRow, p standing) {
 		invite := "Add a computer"
 		if r.This {
 			invite = "Add another computer"
+		} else if len(r.Devices) == 0 {
+			invite = "Invite to Settle"
 		}
 		acts.Add(xwidget.NewButton(xwidget.Secondary, invite, then(func() { m.s.invite(&r) })))
 	}

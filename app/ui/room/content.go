@@ -144,7 +144,7 @@ func (s *screen) banners() []fyne.CanvasObject {
 			words = "You still need to add these details: " +
 				strings.Join(missing, "; ") + "."
 		}
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "Incomplete listing", words))
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "Incomplete listing", words))
 	}
 	return all
 }

@@ -21,17 +21,18 @@ type Rows struct {
 	AreaMismatches []region.Mismatch // for a coordinator
 	OwnMismatches  []region.Mismatch // of the rooms that the person hosts
 
-	Bookings    []Booking // the latest news first
-	Twins       []Twin
-	MaybeTwins  []Twin // see [marketplace.Room.MayShareBedWith]
-	Pairings    []Pairing
-	Listings    []Listings
-	Checks      []Check
-	Homes       []Home // the person's own, where this computer cannot read the address
-	Edits       []Edit
-	Unready     []UnreadyRoom
-	WrongClaims []WrongClaim
-	Pledges     []marketplace.Pledge
+	Bookings     []Booking // the latest news first
+	Twins        []Twin
+	MaybeTwins   []Twin // see [marketplace.Room.MayShareBedWith]
+	Pairings     []Pairing
+	Listings     []Listings
+	Checks       []Check
+	Homes        []Home // the person's own, where this computer cannot read the address
+	Edits        []Edit
+	Unready      []UnreadyRoom
+	WrongClaims  []WrongClaim
+	AwaitedHosts []AwaitedHost
+	Pledges      []marketplace.Pledge
 
 	Unfinished []*marketplace.Room   // the person's drafts, and their imported rooms that are incomplete
 	Unclaimed  []marketplace.ID      // unanswered requests for rooms that were listed for the person, who has not claimed them
@@ -212,6 +213,12 @@ type UnreadyRoom struct {
 	Reference                    string // from its import, if the user can read it
 	From                         marketplace.Date
 	marketplace.RoomLacks
+}
+
+// AwaitedHost is someone whose room a lead has listed, and who is not yet a member.
+type AwaitedHost struct {
+	Room        marketplace.ID
+	Name, Email string
 }
 
 // WrongClaim is a room that someone other than its owner has claimed, which version 0.1.0 allows.

@@ -1,0 +1,123 @@
+package marketplace
+
+import (
+	"slices"
+	"strings"
+)
+
+// A lead cannot add members. So the room of an emailed offer keeps its host's details, sealed with its own, and a
+// [HostAwaited] asks someone who can.
+
+// awaitHost drafts that request for an imported room, unless it has been made.
+func (c ImportRoom) awaitHost(v View, room ID) ([]Draft, error) {
+	if c.HostName == "" {
+		return nil, nil
+	}
+	fact := &HostAwaited{Room: room, Org: c.Facts.HostOrg, Volunteers: c.HostVolunteers}
+	last, err := lastHostAwaited(v, fact)
+	if err != nil || last == *fact {
+		return nil, err
+	}
+	return []Draft{{Fact: fact}}, nil
+}
+
+func lastHostAwaited(v View, like *HostAwaited) (last HostAwaited, _ error) {
+	all, err := statementsFor(v, like)
+	for _, s := range all {
+		if f, ok := s.Fact.(*HostAwaited); ok && f.Room == like.Room {
+			last = *f
+		}
+	}
+	return last, err
+}
+
+// AwaitedHost returns the details of a host who is waiting to be added. They are empty if there is none, or if this
+// computer cannot read them.
+func (r *Room) AwaitedHost(v View) (RoomContact, error) {
+	if !r.HostPerson().IsZero() || r.State == RoomRetired {
+		return RoomContact{}, nil
+	}
+	fields, err := r.Opened(v.Opened)
+	if fields[FieldName] == "" {
+		return RoomContact{}, err
+	}
+	return RoomContact{HostName: fields[FieldName], Email: fields[FieldEmail], Phone: fields[FieldPhone]}, nil
+}
+
+// AddAwaitedHost adds the person whose emailed offer a lead saved, and makes the room theirs. It writes nothing if the
+// room has a host already.
+type AddAwaitedHost struct {
+	Room ID
+}
+
+// Decide implements [Command].
+func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
+	r, err := v.Room(c.Room)
+	if err != nil || !r.HostPerson().IsZero() {
+		return nil, err
+	}
+	asked, err := lastHostAwaited(v, &HostAwaited{Room: r.ID, Org: r.Facts.HostOrg})
+	if err != nil {
+		return nil, err
+	}
+	host, err := r.AwaitedHost(v)
+	if err != nil {
+		return nil, err
+	}
+	person, doubt, err := memberLike(v, host, r.Facts.HostOrg)
+	if err != nil {
+		return nil, err
+	}
+	if doubt || host.HostName == "" {
+		return nil, Errorf(Refused, "Settle cannot tell whether this room’s host is, or has been, a member. "+
+			"Find or add them on the People page. Then open the room in My rooms and select “Add host”.")
+	}
+	b := newBatchView(v)
+	if person.IsZero() {
+		add := ImportPerson{Name: host.HostName, Org: r.Facts.HostOrg, Roles: RoleHost, Email: host.Email, Phone: host.Phone}
+		if asked.Volunteers {
+			add.Roles |= RoleVolunteer
+		}
+		added, err := add.Decide(v)
+		if err != nil {
+			return nil, err
+		}
+		person = PersonOf(v.Next(0))
+		b.take(added)
+	}
+	// The member's own details replace those that the room kept.
+	cleared, err := ChangeRoom{Room: r.ID, Facts: r.Facts.clone(), Contact: RoomContact{}.Changed(host)}.Decide(b)
+	if err != nil {
+		return nil, err
+	}
+	return slices.Concat(b.drafts, cleared, firstOwnerDrafts(v, r.ID, r.Facts.Home, person)), nil
+}
+
+// firstOwnerDrafts names the owner of a room that had none, and of its home if that has none either.
+func firstOwnerDrafts(v View, room, home, person ID) []Draft {
+	drafts := ownerDrafts(room, person)
+	if h, err := v.Home(home); err == nil && h.Owner.IsZero() {
+		drafts = append(drafts, ownerDrafts(h.ID, person)...)
+	}
+	return drafts
+}
+
+// memberLike finds the host who has this name and email address. A partial match, or one with an erased member, is a
+// doubt, because a second record would escape a stop on the first.
+func memberLike(v View, host RoomContact, org string) (person ID, doubt bool, _ error) {
+	members, err := KnownMembers(v)
+	if err != nil {
+		return ID{}, false, err
+	}
+	for _, m := range members {
+		name, email := m.Org == org && strings.EqualFold(m.Name, host.HostName), slices.Contains(m.Emails, strings.ToLower(host.Email))
+		if name && email && !v.System().HasLeft(m.ID, RoleHost) {
+			return m.ID, false, nil
+		}
+		doubt = doubt || name || email
+	}
+	erased, err := ErasedMembers(v)
+	return ID{}, doubt || slices.ContainsFunc(erased, func(m ErasedMember) bool {
+		return m.HadEmail(host.Email) || m.Org == org && m.HadName(host.HostName)
+	}), err
+}

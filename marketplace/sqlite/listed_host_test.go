@@ -1,0 +1,50 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (p *plan) ownerJoins(owner m.ID) *sqlite.Store {
+	hers := (&stores{p.t, sqlite.Options{Now: p.c.Now}}).Join(p.founder, m.InvitePerson{Person: owner}).(*sqlite.Store)
+	even(p.t, p.founder, hers)
+	even(p.t, p.lead, hers)
+	return hers
+}
+
+func TestAListedHostGetsHerConfirmedGuestByJoining(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	p.signUp(signUpForm)
+	room := p.roomAt("4 Invented")
+	p.moveTo(room.ID)
+	hers := p.ownerJoins(room.Owner)
+	b := p.stay(hers)
+	p.equal(b.Guest+"|"+b.Address, "Adaeze Nwosu|"+room.Address)
+	p.equal(b.AwaitsGuest, false)
+	do(t, hers, m.ClaimRoom{Room: room.ID})
+}
+
+func TestAnAwaitedHostWhoWasAddedMeanwhileIsNotAddedAgain(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	p.signUp(signUpForm)
+	first := p.roomAt("4 Invented")
+	offer := func(name, email string) m.AddAwaitedHost {
+		return m.AddAwaitedHost{Room: p.do(p.founder, m.ImportRoom{Facts: first.Facts, Week: 9000, New: true, HostName: name, Email: email})}
+	}
+	refused := func(c m.AddAwaitedHost) {
+		_, err := p.founder.Do(t.Context(), c)
+		expect.Equal(t, m.CodeOf(err), m.Refused)
+	}
+	second, third := offer("Nora Field", "nora@example.org"), offer("Nora Field", "nora@example.org")
+	do(t, p.founder, second)
+	p.equal(sure(p.founder.RoomDetail(t.Context(), second.Room)).Owner, first.Owner)
+	refused(offer("Nora Field", "other@example.org"))
+	refused(offer("Una Other", "nora@example.org"))
+	p.do(p.founder, m.ErasePerson{Person: first.Owner})
+	refused(third)
+}

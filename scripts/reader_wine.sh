@@ -62,7 +62,9 @@ prints() { until_true 120 printed "$1"; } # Wine takes seconds to list a page
 ask() {
   : >"$work/client.log"
   echo "$1" >&8
-  prints '^done' || fail "the client did not finish \"$1\": $(tail -n 3 "$work/client.log")"
+  if prints '^done'; then return; fi
+  heard # fails first if the window has stopped too
+  fail "the window still works, but the client did not finish \"$1\": $(tail -n 3 "$work/client.log")"
 }
 described() { ask list && printed '^element Button: Set up a new system'; }
 tab_to() {

@@ -140,6 +140,8 @@ func (c DeclineBooking) Decide(v View) ([]Draft, error) {
 type AcceptBooking struct {
 	Booking ID
 	Via     Via // ViaPhone where the host told the person who records it
+	// OnlyIfRead refuses while the host cannot read the guest's details. See [Room.AwaitsBriefing].
+	OnlyIfRead bool
 }
 
 // Decide implements [Command].
@@ -171,7 +173,7 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Refused, "This room’s details were changed using a newer version of Settle. "+
 			"Install the latest version, then accept the request.")
 	}
-	if err := r.refuseUnread(v, b); err != nil {
+	if err := r.refuseUnread(v, b); c.OnlyIfRead && err != nil {
 		return nil, err
 	}
 	by := actor.Person

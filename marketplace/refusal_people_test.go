@@ -38,7 +38,7 @@ var peopleRefusals = refusals{
 	"any note from their lead": func(s *refusal) {
 		listed := m.ImportRoom{Facts: s.listing(func(f *m.RoomFacts) { f.Import = [16]byte{1} }).Facts, Week: 9000}
 		s.room = s.Founder.Do(listed).Began[0]
-		accept, jo := m.AcceptBooking{Booking: s.requested()}, s.Join("Jo Marsh", "RA2", m.RoleHost)
+		accept, jo := m.AcceptBooking{Booking: s.requested(), OnlyIfRead: true}, s.Join("Jo Marsh", "RA2", m.RoleHost)
 		s.do(jo, m.ClaimRoom{Room: s.room}).no(jo, accept).by(s.Founder)
 	},
 	"does not have the host role": func(s *refusal) {

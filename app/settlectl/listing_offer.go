@@ -152,7 +152,13 @@ func (e *env) takeOver(s *sqlite.Store, d *marketplace.RoomDetail) error {
 func (b *bookingArg) answerAsHost(e *env, command func(marketplace.ID) marketplace.Command) error {
 	return b.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
 		if booking, room, err := e.stay(s, id); err == nil && booking.State == marketplace.StateRequested {
-			return command(id), e.takeOver(s, room)
+			if err := e.takeOver(s, room); err != nil {
+				return nil, err
+			}
+			if booking, _, err = e.stay(s, id); err == nil && booking.AwaitsGuest {
+				e.say("The guest’s needs and any note from their lead have not reached this computer. " +
+					"Read the booking after the lead’s computer has connected, or phone the lead.")
+			}
 		}
 		return command(id), nil // it says what is wrong
 	})

@@ -38,7 +38,7 @@ func TestAnswersComeOutAsCommands(t *testing.T) {
 	}{
 		{"send a draft", "Send request", "", draft(), marketplace.RequestBooking{Booking: id(9)}},
 		{"withdraw", "Withdraw", "", requested(guest), marketplace.WithdrawBooking{Booking: id(9)}},
-		{"accept", "Accept", "Accept", requested(host), marketplace.AcceptBooking{Booking: id(9)}},
+		{"accept", "Accept", "Accept", requested(host), marketplace.AcceptBooking{Booking: id(9), OnlyIfRead: true}},
 		{"accepted by phone", "Record acceptance", "Record acceptance", mine, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
 		{"accepted by phone, of a list", "Record acceptance", "Record acceptance", listed, marketplace.AcceptBooking{Booking: id(9), Via: marketplace.ViaPhone}},
 		{"confirm", "Confirm booking", "Confirm", accepted(guest), marketplace.ConfirmBooking{Booking: id(9)}},

@@ -60,7 +60,7 @@ func (s *screen) accept() {
 				"instructions for getting in will be shared with the guest’s recruitment leads and the coordinators. " +
 				"The booking will show these details once " + s.lead() + " confirms it. " + standing.PhoneAlreadyShown),
 		},
-		command: always(marketplace.AcceptBooking{Booking: s.b.Booking}),
+		command: always(marketplace.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
 	}
 	if s.awaitsOwnAnswer() {
 		q.toast = "You have accepted the booking."

@@ -55,7 +55,7 @@ func TestARequestIsAccepted(t *testing.T) {
 			uitest.Press(t, d, "Accept")
 			expect.Len(t, d.Asked, 1)
 			expect.Len(t, d.Done, 1)
-			expect.Equal[any](t, d.Done[0], marketplace.AcceptBooking{Booking: marketplace.ID{50}})
+			expect.Equal[any](t, d.Done[0], marketplace.AcceptBooking{Booking: marketplace.ID{50}, OnlyIfRead: true})
 		})
 	}
 }

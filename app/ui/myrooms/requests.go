@@ -143,7 +143,7 @@ func accept(desk ui.Desk, b marketplace.BookingRow) {
 			"leads and the coordinators. The booking will show these details once it is confirmed. " + standing.PhoneAlreadyShown,
 		Verb: "Accept", Keep: "Not yet",
 	}, func() {
-		desk.Act(marketplace.AcceptBooking{Booking: b.Booking}, "You have accepted the request. "+
+		desk.Act(marketplace.AcceptBooking{Booking: b.Booking, OnlyIfRead: true}, "You have accepted the request. "+
 			"The nights are held for the guest, and the recruitment lead can now confirm the booking.", nil)
 	})
 }

@@ -107,11 +107,13 @@ func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, e
 // find searches in the background and adds the results to the palette.
 func (s *Shell) find(text string) {
 	if s.o.Finder == nil || s.o.Me.Removed {
+		s.over.palette.SetFound(nil)
 		return
 	}
 	palette, roles := s.over.palette, s.o.Me.Roles
 	Load(s.o.Work, &s.searchLoad, func(ctx context.Context) ([]searchResult, error) { return findAll(ctx, s.o.Finder, text, roles) }, func(all []searchResult, err error) {
 		if err != nil || palette != s.over.palette {
+			palette.SetFound(nil)
 			return // pages and actions are still offered
 		}
 		commands := make([]xwidget.Command, len(all))

@@ -33,10 +33,11 @@ var (
 type CommandPalette struct {
 	modal
 	Commands []Command
-	// OnSearch receives the query. The owner may add results with [CommandPalette.SetFound].
+	// OnSearch receives the query. The owner must answer with [CommandPalette.SetFound].
 	OnSearch func(query string)
 
-	fixed      int // how many commands do not come from SetFound
+	fixed      int  // how many commands do not come from SetFound
+	waiting    bool // for SetFound
 	shown      []int
 	background *Surface
 	search     *TextField
@@ -81,6 +82,7 @@ func (p *CommandPalette) Search(query string) {
 }
 
 func (p *CommandPalette) searched(query string) {
+	p.waiting = p.OnSearch != nil
 	p.filter(query)
 	if p.OnSearch != nil {
 		p.OnSearch(query)
@@ -89,7 +91,8 @@ func (p *CommandPalette) searched(query string) {
 
 // SetFound replaces the owner's search results and keeps the selection.
 func (p *CommandPalette) SetFound(found []Command) {
-	if len(found) == 0 && len(p.Commands) == p.fixed {
+	p.waiting = false
+	if len(found) == 0 && len(p.Commands) == p.fixed && len(p.shown) > 0 {
 		return
 	}
 	at := p.list.current
@@ -197,7 +200,7 @@ func (r *paletteRenderer) Layout(size fyne.Size) {
 func (r *paletteRenderer) Refresh() {
 	p := r.p
 	paint(r.scrim, look.Colour(p.Theme(), look.ColorScrim), nil, 0)
-	p.none.Hidden = len(p.shown) > 0
+	p.none.Hidden = len(p.shown) > 0 || p.waiting
 	p.flush.Refresh()
 	r.Layout(p.Size())
 	p.background.Refresh()

@@ -101,12 +101,22 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 	in.at = in.at.Add(o.Position())
 	switch v := o.(type) {
 	case *fyne.Container: // its label is "Container"
-		return d.parts(in, v.Objects...)
+		all := d.parts(in, v.Objects...)
+		if _, isRow := v.Layout.(*row); isRow && in.field == nil && !d.allRows {
+			explainButtons(all)
+		}
+		return all
 	case *Scroll:
 		in.clip = in.clip.Intersect(d.pixels(in.at, v.Size()))
 		return d.nodes(v.content, in)
 	case *Dialog:
-		return d.dialog(v.background, in, v.Title, d.parts(in, partsOf(v)...))
+		all := d.parts(in, partsOf(v)...)
+		for _, n := range all { // typing may have interrupted the news of a total
+			if i := v.defaultVerb(); i >= 0 && n.Key == v.buttons[i] && !d.allRows {
+				n.Hint = v.echo.Content
+			}
+		}
+		return d.dialog(v.background, in, v.Title, all)
 	case *Sheet:
 		return d.dialog(v.background, in, v.Title, d.parts(in, partsOf(v)...))
 	case *CommandPalette:
@@ -141,6 +151,22 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 	return append(d.words(o, in, access.Text, labelOf(o)), d.parts(in, partsOf(o)...)...)
 }
 
+// explainButtons gives the buttons of a row its first words, which say who or what they are for.
+func explainButtons(row []*access.Node) {
+	const mostTexts = 2
+	var subject []string
+	for _, n := range row {
+		switch {
+		case n.Role == access.Heading: // which is spoken anyway
+			return
+		case (n.Role == access.Text || n.Role == access.Link) && len(subject) < mostTexts:
+			subject = append(subject, n.Name)
+		case n.Role == access.Button && n.Hint == "":
+			n.Hint = access.Sentences(subject...)
+		}
+	}
+}
+
 func labelOf(o fyne.CanvasObject) string {
 	if a, ok := o.(fyne.Accessible); ok {
 		return a.AccessibilityLabel()
@@ -159,7 +185,7 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 		return d.words(t, in, access.Heading, t.Content)
 	}
 	all := d.words(t, in, access.Text, t.Content)
-	if d.search != nil || t.Color == look.ColorError { // why a search shows nothing, or an error outside any field
+	if t.live || d.search != nil || t.Color == look.ColorError { // also why a search shows nothing, or an error outside any field
 		return withNews(all, t.Content)
 	}
 	return all
@@ -183,10 +209,20 @@ func (d *describer) composite(o, root fyne.CanvasObject, in surroundings) []*acc
 	case *JourneyStrip:
 		return append(d.words(o, in, access.Text, v.AccessibilityLabel()), all...)
 	case *Banner:
+		if v.Kind == BannerError && v.Title != "" { // it may be a state, where "Error" would suggest that saving failed
+			return withNews(all, access.Sentences("Important:", v.Title, v.Message))
+		}
 		if v.Kind != BannerInfo && v.Kind != BannerOffline {
 			return withNews(all, v.AccessibilityLabel())
 		}
-	case *ErrorSummary, *EmptyState, *ProgressPanel:
+	case *ErrorSummary:
+		var problems []string
+		for _, n := range all {
+			problems, n.News = append(problems, n.Name), ""
+		}
+		all[0].Key = [2]any{v, v.updates} // a second refusal is news too
+		return withNews(all, access.Sentences(problems...))
+	case *EmptyState, *ProgressPanel:
 		return withNews(all, all[0].Name)
 	case *PageHeader:
 		if i := slices.IndexFunc(all, func(n *access.Node) bool { return n.Key == v.Subtitle }); i >= 0 {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/internal/access"
 	"settle.example/settle/app/xwidget"
@@ -109,4 +110,73 @@ func TestReadThisPageCopiesAllButConfidentialText(t *testing.T) {
 		expect.Equal(t, tree.Focus.Is(access.Offscreen), false)
 		expect.Equal(t, strings.Contains(everythingIn(tree), "Copy all text"), !confidential)
 	}
+}
+
+func newsIn(w fyne.Window) (all string) {
+	for n := range xwidget.Describe(w.Canvas()).All() {
+		all = access.Sentences(all, n.News)
+	}
+	return all
+}
+
+func TestTheSpaceThatOpensADialogIsNotTyped(t *testing.T) {
+	input, open := xwidget.NewTextField("Name"), xwidget.NewButton(xwidget.Primary, "Open", nil)
+	w := show(t, open, 600, 400)
+	open.OnTapped = func() { xwidget.NewDialog("Name", input).ShowIn(w.Canvas()) }
+	open.KeyDown(key(fyne.KeySpace))
+	open.TypedKey(key(fyne.KeySpace))
+	typed(w, "  ") // a held key repeats
+	open.KeyUp(key(fyne.KeySpace))
+	typed(w, "a b")
+	expect.Equal(t, input.Text(), "a b")
+}
+
+func TestARowsButtonSaysWhoItIsFor(t *testing.T) {
+	w := show(t, xwidget.Row(0, xwidget.NewText(xwidget.Body, "Ben has no bed"), xwidget.NewButton(xwidget.Quiet, "Find", nil)), 600, 400)
+	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "Find. Ben has no bed")
+}
+
+func TestAChangedTotalIsSpokenAndStaysInView(t *testing.T) {
+	w, total := show(t, xwidget.VBox(0), 683, 320), xwidget.NewLiveText(xwidget.Muted, "£400")
+	d := xwidget.NewDialog("Change", xwidget.VBox(0, xwidget.NewTextArea(20, 99), total), xwidget.Verb{Text: "Send", Kind: xwidget.Primary})
+	d.ShowIn(w.Canvas())
+	total.SetContent("£440")
+	expect.Equal(t, newsIn(w), "£440")
+	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "Send. £440")
+	var pinned string
+	for _, o := range test.WidgetRenderer(d).Objects() {
+		if text, ok := o.(*xwidget.Text); ok && text.Visible() {
+			pinned += text.Content
+		}
+	}
+	expect.Equal(t, pinned, "£440")
+}
+
+func TestProblemsAreSpokenInFull(t *testing.T) {
+	summary := xwidget.NewErrorSummary()
+	w := show(t, xwidget.VBox(0, summary, xwidget.NewBanner(xwidget.BannerError, "Not available.", "Move the guest.")), 600, 400)
+	summary.Update("Enter a date.")
+	expect.Equal(t, newsIn(w), "There is a problem. Enter a date. Important: Not available. Move the guest.")
+}
+
+func TestNoResultsWaitsForTheSearch(t *testing.T) {
+	w, p := show(t, xwidget.VBox(0), 600, 400), xwidget.NewCommandPalette("Search", nil)
+	p.OnSearch = func(string) {}
+	p.ShowIn(w.Canvas())
+	p.Search("Ben")
+	expect.Equal(t, newsIn(w), "")
+	p.SetFound(nil)
+	expect.Equal(t, newsIn(w), "No results for “Ben”.")
+}
+
+func TestANarrowTableOffersItsDroppedColumns(t *testing.T) {
+	cell := func(s string) xwidget.Cell { return xwidget.Cell{Text: s, Secondary: "b"} }
+	grid := xwidget.NewTwoLineGrid([]xwidget.Column[string]{{Title: "Month", Cell: cell}, {Title: "Rent", Cell: cell, HideBelow: 700}},
+		xwidget.RowsOf(&[]string{"a"}))
+	w := show(t, grid, 600, 300)
+	w.Canvas().Focus(grid.FocusTarget())
+	press(w, fyne.KeyDown)
+	expect.Contains(t, textOf(grid), "To see 1 more column")
+	expect.Contains(t, textOf(grid), "Rent: a, b")
+	expect.Equal(t, readerOf(w).Refresh().Focus.Name, "Month a, b, Rent a, b")
 }

@@ -157,7 +157,7 @@ func (d *describer) list(n *access.Node, l *listView, in surroundings) {
 		}
 		item := &access.Node{Role: access.Item, Position: i + 1, Count: count, Press: func() { l.tapped(i) }}
 		item.Name, item.Hint = rowWords(row)
-		item.Key = [2]any{i, item.Name} // an action must not reach another row that has taken its place
+		item.Key = [2]any{i, item.Name}        // an action must not reach another row that has taken its place
 		if d.search != nil && i == l.current { // each letter interrupts speech, so the option must be spoken again
 			item.Key = [2]any{item.Key, d.search.Value}
 		}

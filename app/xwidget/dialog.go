@@ -36,6 +36,7 @@ type Dialog struct {
 
 	background *Surface
 	title      *Text
+	echo       *Text // live text, which may be scrolled away
 	heading    *heading
 	cross      *Button
 	scroll     *Scroll
@@ -61,6 +62,9 @@ func NewDialog(title string, content fyne.CanvasObject, verbs ...Verb) *Dialog {
 		d.buttons = append(d.buttons, b)
 		d.row.Add(b)
 	}
+	d.echo = NewText(Strong, "")
+	d.echo.MaxLines = 2
+	d.echoLiveText(content)
 	d.extend(d)
 	return d
 }
@@ -145,7 +149,7 @@ func (d *Dialog) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessibl
 // CreateRenderer is called by Fyne.
 func (d *Dialog) CreateRenderer() fyne.WidgetRenderer {
 	r := &dialogRenderer{d: d, scrim: newScrim()}
-	r.objects = objects{r.scrim, d.background, d.heading, d.scroll, d.row, d.cross}
+	r.objects = objects{r.scrim, d.background, d.heading, d.scroll, d.echo, d.row, d.cross}
 	r.Refresh()
 	return r
 }
@@ -178,6 +182,9 @@ func (r *dialogRenderer) Layout(size fyne.Size) {
 	}
 	fixed := edge + title + gap + verbs + edge
 	content := HeightFor(d.scroll.content, inner+2*ringWidth)
+	d.echo.Hidden = d.echo.Content == "" || size.Height >= lowWindow || content <= size.Height-2*edge-fixed
+	echo := heightOf(d.echo, inner)
+	fixed += echo
 	content = max(look.Space24, min(content, size.Height-2*edge-fixed))
 	h := fixed + content
 
@@ -188,7 +195,8 @@ func (r *dialogRenderer) Layout(size fyne.Size) {
 	setBounds(d.cross, x+w-side-cross.Width+look.Space8, at-2, cross.Width, cross.Height)
 	at += title + gap
 	setBounds(d.scroll, x+side-ringWidth, at, inner+2*ringWidth, content)
-	setBounds(d.row, x+side, at+content+edge, inner, verbs-edge)
+	setBounds(d.echo, x+side, at+content+edge/2, inner, echo)
+	setBounds(d.row, x+side, at+content+echo+edge, inner, verbs-edge)
 }
 
 func (r *dialogRenderer) Refresh() {

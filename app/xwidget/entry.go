@@ -71,7 +71,9 @@ func (e *entry) FocusLost() {
 // TypedRune edits the text, which notifies the owner.
 func (e *entry) TypedRune(r rune) {
 	defer fault.Recover()
-	e.Entry.TypedRune(r)
+	if r != ' ' || !keyboard.pressing {
+		e.Entry.TypedRune(r)
+	}
 }
 
 // TypedKey offers the key to the owner, then edits, then forwards it if unhandled.

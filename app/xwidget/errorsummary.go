@@ -18,6 +18,7 @@ type ErrorSummary struct {
 	all  []*Field
 	// problems are sentences that belong to no field.
 	problems []string
+	updates  int
 }
 
 // NewErrorSummary watches the fields of a form, in their order.
@@ -34,6 +35,7 @@ func NewErrorSummary(fields ...*Field) *ErrorSummary {
 // invalid field, or else scrolls to the summary.
 func (s *ErrorSummary) Update(others ...string) bool {
 	s.problems = others
+	s.updates++
 	s.list.Objects = nil
 	var first *Field
 	for _, f := range s.all {

@@ -148,6 +148,11 @@ func (r *gridRow) cutShort(x float32) (texts []string, left float32) {
 		texts = appendCut(texts, c.tagText(), c.tag)
 		texts = appendCut(texts, c.shows.Secondary, c.second)
 	}
+	for _, i := range r.g.dropped(r.Size().Width) {
+		if words := r.cells[i].shows.words(); words != "" {
+			texts = append(texts, r.g.columns[i].title+": "+words)
+		}
+	}
 	return texts, left
 }
 

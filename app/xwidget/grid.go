@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/look"
 )
@@ -93,7 +94,9 @@ func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 	}
 	g.body = Stack(g.list.flush())
 	g.sync = func() { showRowsOr(g.body, g.Len() > 0, g.Empty) }
-	g.compose(g, Frame(Edges{Top: g.header}, g.body))
+	note := NewText(Caption, "")
+	note.MaxLines, note.Hidden = 1, true
+	g.compose(g, Frame(Edges{Top: g.header, Bottom: container.New(droppedNote{g}, note)}, g.body))
 	return g
 }
 
@@ -101,7 +104,7 @@ func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 func (g *Grid) Whole() fyne.CanvasObject {
 	room := NewSurface("")
 	room.Least = fyne.NewSize(1, gridHead+float32(g.Len())*rowPlain)
-	return Stack(room, g)
+	return Stack(VBox(0, room, container.New(droppedNote{g})), g)
 }
 
 // Tall returns the grid with room for its rows, but for no fewer than least and no more than most.

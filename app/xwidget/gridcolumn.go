@@ -1,6 +1,9 @@
 package xwidget
 
 import (
+	"slices"
+	"strings"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -43,6 +46,11 @@ type Cell struct {
 	Tone look.Tone
 	// Warning is an amber tag before Secondary, in a left-aligned cell without a Tag.
 	Warning string
+}
+
+func (c Cell) words() string {
+	all := []string{c.Text, c.Tag, c.Warning, c.Secondary}
+	return strings.Join(slices.DeleteFunc(all, func(s string) bool { return s == "" }), ", ")
 }
 
 // TagCell returns a cell that shows a tag.

@@ -225,10 +225,8 @@ func (r *gridRow) AccessibilityLabel() string {
 		said = append(said, "Selected")
 	}
 	for i, c := range r.cells {
-		for _, s := range []string{c.shows.Text, c.shows.Tag, c.shows.Warning, c.shows.Secondary} {
-			if s != "" {
-				said = append(said, r.g.columns[i].title+" "+s)
-			}
+		if s := c.shows.words(); s != "" {
+			said = append(said, r.g.columns[i].title+" "+s)
 		}
 	}
 	return strings.Join(said, ", ")

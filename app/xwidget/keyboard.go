@@ -11,6 +11,8 @@ import (
 var keyboard struct {
 	canvas fyne.Canvas // nil unless FollowKeyboard is in force
 	unused bool        // since the window opened, or since the last click
+	// pressing is set while Space is held on a control. Its character follows, and must not reach a field that it opened.
+	pressing bool
 }
 
 // FollowKeyboard makes a window mark the focus only while the keyboard is in use, and restore the focus when it is lost.
@@ -18,7 +20,7 @@ func FollowKeyboard(c fyne.Canvas) (stop func()) {
 	keyboard.canvas, keyboard.unused = c, true
 	if c, ok := c.(desktop.Canvas); ok { // which gets the keys while nothing has the focus
 		c.SetOnKeyDown(keyDown)
-		c.SetOnKeyUp(func(*fyne.KeyEvent) { keepFocus() })
+		c.SetOnKeyUp(func(*fyne.KeyEvent) { keyUp() })
 	}
 	c.SetOnTypedKey(func(ev *fyne.KeyEvent) { // for pages outside the shell
 		defer fault.Recover()
@@ -27,19 +29,25 @@ func FollowKeyboard(c fyne.Canvas) (stop func()) {
 		}
 	})
 	return func() {
-		keyboard.canvas, keyboard.unused = nil, false
+		keyboard.canvas, keyboard.unused, keyboard.pressing = nil, false, false
 		clear(lastStops)
 	}
 }
 
 // keyDown ignores modifiers, which also go with a click or a change of window.
 func keyDown(ev *fyne.KeyEvent) {
+	keyboard.pressing = ev.Name == fyne.KeySpace
 	switch ev.Name {
 	case desktop.KeyShiftLeft, desktop.KeyShiftRight, desktop.KeyControlLeft, desktop.KeyControlRight,
 		desktop.KeyAltLeft, desktop.KeyAltRight, desktop.KeySuperLeft, desktop.KeySuperRight:
 	default:
 		useKeyboard(true)
 	}
+}
+
+func keyUp() {
+	keyboard.pressing = false
+	keepFocus()
 }
 
 func useKeyboard(used bool) {
@@ -65,7 +73,7 @@ func (c *control) marked() bool { return c.focused && !keyboard.unused }
 func (c *control) KeyDown(ev *fyne.KeyEvent) { keyDown(ev) }
 
 // KeyUp restores the focus, if the key's action removed the widget.
-func (c *control) KeyUp(*fyne.KeyEvent) { keepFocus() }
+func (c *control) KeyUp(*fyne.KeyEvent) { keyUp() }
 
 // MouseDown hides the focus mark.
 func (c *control) MouseDown(*desktop.MouseEvent) { useKeyboard(false) }
@@ -77,18 +85,19 @@ func (c *control) MouseUp(*desktop.MouseEvent) {}
 func (l *listView) KeyDown(ev *fyne.KeyEvent) { keyDown(ev) }
 
 // KeyUp restores the focus, if the key's action removed the list.
-func (l *listView) KeyUp(*fyne.KeyEvent) { keepFocus() }
+func (l *listView) KeyUp(*fyne.KeyEvent) { keyUp() }
 
 // KeyDown shows the focus mark.
 func (e *entry) KeyDown(ev *fyne.KeyEvent) {
 	keyDown(ev)
+	keyboard.pressing = false
 	e.Entry.KeyDown(ev)
 }
 
 // KeyUp restores the focus, if the key's action removed the field.
 func (e *entry) KeyUp(ev *fyne.KeyEvent) {
 	e.Entry.KeyUp(ev)
-	keepFocus()
+	keyUp()
 }
 
 // MouseDown hides the focus mark.

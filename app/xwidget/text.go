@@ -66,6 +66,8 @@ type Text struct {
 	// MaxLines, when above 0, truncates the text with an ellipsis.
 	MaxLines int
 
+	live    bool
+	echo    *Dialog // repeats live text above its buttons
 	wrapped wrapping
 }
 

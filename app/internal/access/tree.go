@@ -99,7 +99,7 @@ func changes(old, now *Tree) []Event {
 	}
 	for n := range now.Root.All() {
 		was := old.Node(n.ID)
-		if n.hasNews(was) {
+		if n.hasNews(was) && !n.spokenByDialog(old) {
 			news = append(news, Event{Announced, n, was})
 		}
 		switch {
@@ -128,6 +128,12 @@ func (n *Node) hasNews(was *Node) bool {
 		return n.Role != List // its length only matters when it changes
 	}
 	return n.News != was.News
+}
+
+// spokenByDialog reports whether a dialog that has just opened already reads out n's news.
+func (n *Node) spokenByDialog(old *Tree) bool {
+	p := n.Parent
+	return p != nil && p.Role == Dialog && old.Node(p.ID) == nil && strings.Contains(p.Hint, n.News)
 }
 
 func (n *Node) changesSince(was *Node) (events []Event) {

@@ -169,7 +169,7 @@ func (s *screen) write() {
 		return
 	}
 	s.sending = true
-	s.desk.Try(marketplace.WriteLetter{About: s.b.Booking, Text: text}, "", func(marketplace.Receipt) {
+	s.desk.Try(marketplace.WriteLetter{About: s.b.Booking, Text: text}, "Your message has been added to the booking.", func(marketplace.Receipt) {
 		s.sending = false
 		if s.message.Text() == text {
 			s.message.SetText("")

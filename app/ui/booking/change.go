@@ -101,7 +101,7 @@ func (s *screen) propose() {
 	rent.SetPence(int64(s.b.Week))
 	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "You can enter a lower rent, or a "+
 		"rent that was previously shown on this room’s listing.", rent)
-	sum := xwidget.NewText(xwidget.Muted, "")
+	sum := xwidget.NewLiveText(xwidget.Muted, "")
 	tell := func() {
 		r, week, ok := s.proposed(dates, rent)
 		sum.Hidden = !ok

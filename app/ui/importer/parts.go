@@ -133,9 +133,9 @@ func (s *screen) summary() fyne.CanvasObject {
 		if n := len(s.plan.LeftOut); n > 0 {
 			counts += ". " + xwidget.CountOf(n, "other line", "other lines") + " left out."
 		}
-		lines := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, counts))
+		lines := xwidget.VBox(look.Space4, xwidget.NewLiveText(xwidget.Strong, counts))
 		for _, part := range s.parts() {
-			lines.Add(xwidget.NewText(xwidget.Strong, part.counts()))
+			lines.Add(xwidget.NewLiveText(xwidget.Strong, part.counts()))
 		}
 		card.Add(lines)
 	}

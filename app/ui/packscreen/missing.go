@@ -69,7 +69,7 @@ func (s *cohortScreen) leadPhoneFixes() (lines []fyne.CanvasObject) {
 }
 
 func warningLine(text string) *fyne.Container {
-	return xwidget.Row(look.Space16, xwidget.NewGlyph(look.IconWarning, look.Warning.Line(), 16), xwidget.Grow(xwidget.NewText(xwidget.Body, text)))
+	return xwidget.Row(look.Space16, xwidget.NewGlyph(look.IconWarning, look.Warning.Line(), 16), xwidget.Grow(xwidget.NewLiveText(xwidget.Body, text)))
 }
 
 // notice is a line about many packs. Banners would leave too little room for the list.

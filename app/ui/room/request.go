@@ -68,7 +68,7 @@ func (s *screen) choices() []marketplace.ArrivalRow {
 }
 
 func newRequest(s *screen) *request {
-	f := &request{s: s, problem: xwidget.NewBanner(xwidget.BannerError, "", ""), total: xwidget.NewText(xwidget.Muted, "")}
+	f := &request{s: s, problem: xwidget.NewBanner(xwidget.BannerError, "", ""), total: xwidget.NewLiveText(xwidget.Muted, "")}
 	f.problem.Hide()
 	f.caution = xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	f.content = xwidget.VBox(look.Space16, f.problem, f.caution)

@@ -64,3 +64,13 @@ func TestUnknownObjectsAreDefunct(t *testing.T) {
 		expect.NotEqual(t, roles[role].number, 0, role)
 	}
 }
+
+func TestALateReaderStillGetsNewsAndAButtonsName(t *testing.T) {
+	a := focusedOn(new(access.Button))
+	a.news.keep(&access.Node{ID: 8, News: "Saving"})
+	a.visited.add(&access.Node{ID: 9, Role: access.Button, Name: "Accept", Parent: a.source.Tree().Root})
+	for name, want := range map[dbus.ObjectPath]string{"8_1": "Saving", "8": "", "9": "Accept"} {
+		headers := map[dbus.HeaderField]dbus.Variant{dbus.FieldPath: dbus.MakeVariant(objectsPath + "/" + name)}
+		expect.Equal(t, a.node(dbus.Message{Headers: headers}).Name, want, name)
+	}
+}

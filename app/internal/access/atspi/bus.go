@@ -34,6 +34,7 @@ type Adapter struct {
 	keys     *keyQueue
 	notices  int // how many have been announced
 	visited  visited
+	news     recentNews
 	inDialog bool // the focus, as readers last heard
 
 	spacePressed atomic.Bool // as the latest key

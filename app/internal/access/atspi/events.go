@@ -2,7 +2,9 @@ package atspi
 
 import (
 	"strconv"
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/godbus/dbus/v5"
 
@@ -37,7 +39,7 @@ func (a *Adapter) forget(n *access.Node) {
 	}
 }
 
-// visited holds the latest nodes to have had the focus, without their text. If the one that Orca is on dies, Orca stops
+// visited holds the latest nodes to have had the focus, without their content. If the one that Orca is on dies, Orca stops
 // echoing keys and then repeats the whole dialog.
 type visited struct {
 	nodes [64]atomic.Pointer[access.Node]
@@ -46,8 +48,12 @@ type visited struct {
 
 func (v *visited) add(n *access.Node) (dropped *access.Node) {
 	v.next = (v.next + 1) % len(v.nodes)
+	var name string
+	if n.Role == access.Button { // one that goes just after it regains the focus is still spoken
+		name = n.Name
+	}
 	return v.nodes[v.next].Swap(&access.Node{
-		ID: n.ID, Role: n.Role, Index: n.Index, States: access.Offscreen, Parent: &access.Node{ID: n.Parent.ID},
+		ID: n.ID, Role: n.Role, Name: name, Index: n.Index, States: access.Offscreen, Parent: &access.Node{ID: n.Parent.ID},
 	})
 }
 
@@ -104,6 +110,7 @@ func (a *Adapter) tell(e access.Event) {
 		}
 		a.emit(from, "Object.StateChanged", "focused", 1, 0, "")
 	case access.Announced:
+		a.news.keep(n)
 		a.announce(from)
 	}
 }
@@ -134,4 +141,16 @@ func (a *Adapter) tellStates(n, old *access.Node) {
 	case old.Is(access.Active) && !n.Is(access.Active):
 		a.emit(a.refer(n), "Window.Deactivate", "", 0, 0, n.Name)
 	}
+}
+
+// newsKept is how long a busy reader has to ask for news that has already left the window.
+const newsKept = 5 * time.Second
+
+// recentNews holds the text of announcements by their node's ID.
+type recentNews struct{ texts sync.Map }
+
+func (r *recentNews) keep(n *access.Node) {
+	id, text := n.ID, n.News
+	r.texts.Store(id, text)
+	time.AfterFunc(newsKept, func() { r.texts.CompareAndDelete(id, text) })
 }

@@ -120,7 +120,10 @@ func (a *Adapter) node(m dbus.Message) *access.Node {
 	number, part, _ := strings.Cut(path.Base(string(asked)), "_")
 	id, err := strconv.ParseInt(number, 10, 32)
 	n := cmp.Or(tree.Node(access.ID(id)), a.visited.find(access.ID(id)))
+	news, recent := a.news.texts.Load(access.ID(id))
 	switch {
+	case recent && part != "" && tree.Node(access.ID(id)) == nil:
+		return &access.Node{Role: notice, Name: news.(string), Parent: tree.Root}
 	case err != nil || n == nil:
 		return &access.Node{Role: defunct, Index: -1, States: access.Disabled | access.Offscreen}
 	case part == "body":

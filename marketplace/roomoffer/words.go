@@ -48,14 +48,17 @@ func Earnings(week marketplace.Pence, today marketplace.Date) string {
 
 func wholePounds(p marketplace.Pence) string { return "£" + plural.Number(int(p/100)) }
 
-// Availability says in a sentence when an offered room is free.
+// Availability says in a sentence when a room is free.
 func Availability(r *marketplace.Room, today marketplace.Date) string {
 	end := today + furthestNights
 	free := r.FreeRanges(marketplace.Range{From: today, To: end})
 	if len(free) == 0 {
 		return "The room has no available nights."
 	}
-	words := "The room will be available once it is published"
+	words := "The room is available now"
+	if r.State == marketplace.RoomDraft {
+		words = "The room will be available once it is published"
+	}
 	if free[0].From > today {
 		words = "The room is available from " + free[0].From.Long()
 	}

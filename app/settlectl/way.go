@@ -189,6 +189,9 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.AcceptPairing:
 		return words("pair accept", short(c.Pairing))
 	case marketplace.RecordNotices:
+		if len(c) == 0 {
+			return ""
+		}
 		return words("told", short(c[0].Key.About))
 	case marketplace.RecordUnanswered:
 		return words("told", short(c.Key.About), "--no-answer")

@@ -21,6 +21,8 @@ type Introduction struct {
 	// The store adds these for a lead who has to pass them on, and for a node that may email them to this person.
 	Guests []Guest
 	Lead   string // their name and phone number
+
+	Unreadable bool // this computer cannot read who is coming, so Guests is empty
 }
 
 // Guest is one person in an introduction.
@@ -143,6 +145,10 @@ const whereTheAddressIs = "The guest will show you the full address, which is in
 
 // ToPassOn tells a lead what to say to someone who cannot find their guest's details in Settle. It may be empty.
 func (n *Notice) ToPassOn() string {
+	if n.Call != "" && n.Introduction.Unreadable {
+		return "This computer cannot read the guest’s details yet. Ask another lead or a coordinator to pass them on. " +
+			"The call stays on the list until the details have been given."
+	}
 	if n.Call == "" || len(n.Introduction.Guests) == 0 {
 		return ""
 	}

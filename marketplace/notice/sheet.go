@@ -94,8 +94,12 @@ func (t Tally) String() string {
 }
 
 // Told returns the command that records a call about an agreement. It is empty if there is nothing to tell.
+// Someone who cannot read the guests' details has not given them, so that call stays open.
 func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) {
 	for _, n := range a.currentNotices(now) {
+		if a.Introduction.Unreadable && (n.Key.Kind == kindIntroduction || n.Call == "") {
+			continue
+		}
 		if !n.Key.Reminder && !a.OfTrust && (n.State != Telephoned || n.Call != "") {
 			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
 		}

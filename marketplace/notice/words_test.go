@@ -123,7 +123,7 @@ func TestAReminderSaysThatItIsOne(t *testing.T) {
 
 func TestAWriterIsToldWhoCannotReadTheirMessage(t *testing.T) {
 	for want, c := range map[string]notice.Conversation{
-		"until they finish their listing": {Reader: "Sam", WithoutSettle: true, Unclaimed: true},
+		"until they take over their room": {Reader: "Sam", WithoutSettle: true, Unclaimed: true},
 		"cannot read their phone number":  {Reader: "Sam", WithoutSettle: true, PhoneUnreadable: true},
 		"The leads who manage":            {},
 	} {

@@ -165,7 +165,7 @@ func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (ma
 
 // introduceByLead adds the details that a lead has to pass on. Another trust's leads have those in the request.
 func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error {
-	if g.Introduction.Version == "" || g.Introduction.Guests != nil {
+	if g.Introduction.Version == "" || g.Introduction.Guests != nil || g.Introduction.Unreadable {
 		return nil
 	}
 	guests, err := a.expectedGuests(ctx, g.ID)
@@ -178,10 +178,17 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 		if guest.last != 0 {
 			fields, err = a.personal(ctx, guest.last)
 		}
-		if err == nil && len(fields) == 0 && g.Room.IsZero() {
+		if err == nil && len(fields) == 0 {
 			var asked int64
 			src.lookUp(requestEntry, g.ID, &asked)
 			fields, err = a.opened(ctx, asked)
+			if err == nil && len(fields) == 0 {
+				g.Introduction.Guests, g.Introduction.Unreadable = nil, true
+				return src.err
+			}
+			if !g.Room.IsZero() { // a booking's request lists the whole party, so GuestName picks from it
+				fields = nil
+			}
 		}
 		src.keep(err)
 		told := guestIn(fields)

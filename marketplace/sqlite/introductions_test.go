@@ -98,6 +98,21 @@ var introductions = map[string]func(*introducing){
 		p.wants("[pickup]", 1)
 		expect.Lacks(p.t, p.readable(p.node), "Zuri")
 	},
+	"a lead who cannot read the details yet cannot end the calls": func(p *introducing) {
+		invitation := sure(p.founder.Invite(p.t.Context(), newLeadAt("RA2", "Lee")))
+		carry(p.t, p.founder, p.host)
+		lee := joinWith(p.t, p.c, invitation)
+		even(p.t, p.host, lee)
+		calls := notice.CallSheet(sure(lee.Notices(p.t.Context(), m.ID{})))
+		expect.Len(p.t, calls, 2)
+		for _, call := range calls {
+			expect.Contains(p.t, call.ToPassOn(), "cannot read the guest’s details yet")
+			sure(lee.Do(p.t.Context(), call.Told(m.InstantOf(p.c.now))))
+		}
+		even(p.t, p.founder, lee)
+		p.wants("[bed pickup]", 2)
+		p.reads(lee, "Guest’s name: Zuri Quill")
+	},
 	"details go once, only over TLS, and again the day before": func(p *introducing) {
 		p.allow("@Example.org, nhs.net")
 		p.wants("[bed pickup]", 0)

@@ -39,7 +39,7 @@ func (r *reader) countContacts(kind marketplace.TaskKind) int {
 }
 
 func (r *reader) phoneText(n notice.Notice) text {
-	t := text{title: "Please phone the host or volunteer", detail: n.Call, ways: []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(r.now)}}}
+	t := text{title: "Please phone the host or volunteer", detail: n.Call}
 	if n.Describe(r.View()) != nil { // the call sheet reports the error
 		return t
 	}
@@ -47,7 +47,10 @@ func (r *reader) phoneText(n notice.Notice) text {
 		src.Introduce(n.Agreement)
 	}
 	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now), n.ToPassOn())
-	if t.ways[0].Label = n.ContactedLabel(); n.ForCoordinator {
+	if told := n.Told(r.now); len(told) > 0 {
+		t.ways = []marketplace.Way{{Label: n.ContactedLabel(), Do: told}}
+	}
+	if n.ForCoordinator {
 		t.title = "Ask a coordinator to contact " + n.Who()
 	} else if n.Phone != "" {
 		t.title += " on " + n.Phone

@@ -42,6 +42,9 @@ func (s *screen) typed(key rune) {
 // rowActions apply to all of a person's requests.
 func (s *screen) rowActions(r *row) (all actions) {
 	open, calls := r.those((*item).canAnswer), r.those((*item).needsCall)
+	calls = slices.DeleteFunc(calls, func(it *item) bool {
+		return it.notice.Introduction.Unreadable && len(it.notice.Told(marketplace.InstantOf(s.desk.Now()))) == 0
+	})
 	if len(open) > 1 { // a single request has its buttons under its own title
 		all.add(xwidget.Primary, "Accept all", 'a', func() { s.accept(open) })
 		all.add(xwidget.Quiet, "Decline all", 'd', func() { s.decline(open) })

@@ -40,10 +40,13 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 	})
 	mark.Compact, write.Compact, missed.Compact, undo.Compact = true, true, true, true
 	all := []fyne.CanvasObject{mark, missed}
+	if len(n.Told(now)) == 0 {
+		all = all[1:]
+	}
 	if n.Tries.Count > 0 {
 		all = append(all, undo)
 	}
-	if !n.Contact.MailOff {
+	if !n.Contact.MailOff && len(n.Told(now)) > 0 {
 		all = append(all, write)
 	}
 	return all

@@ -39,7 +39,10 @@ var (
 	errTorn = marketplace.Errorf(marketplace.Damaged, "This transfer file is damaged or incomplete, so Settle could only "+
 		"import the first part. Copy the file again, then import the new copy.")
 	errNotForHere = marketplace.Errorf(marketplace.NotAllowed, "This transfer file cannot be opened on this computer. "+
-		"If you have already joined, ask the sender for a new file. If you are still joining, you need the transfer file "+
+		"If you have already joined, your invitation may have been withdrawn or this computer removed. "+
+		"Before you do any more work, check with your Settle registrar (who manages access). "+
+		"If you still have access, give the sender a transfer file from this computer, then ask for a new file. "+
+		"If you are still joining, you need the transfer file "+
 		"that was made for your invitation. If there is none, ask for a new invitation with its own transfer file.")
 	errForeign = marketplace.Errorf(marketplace.Refused, "This transfer file belongs to a different Settle system. "+
 		"Nothing has been imported.")

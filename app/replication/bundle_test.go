@@ -174,7 +174,7 @@ func TestABundleIsRefusedWithASentence(t *testing.T) {
 		"cut short":        {second, whole[:len(whole)-100], "This transfer file is damaged or incomplete,"},
 		"cut at the start": {second, whole[:100], "This is not a Settle transfer file."},
 		"changed":          {second, changed, "This transfer file is damaged or incomplete,"},
-		"not for here":     {stranger, whole, "This transfer file cannot be opened on this computer."},
+		"not for here":     {stranger, whole, "This transfer file cannot be opened on this computer. If you have already joined, your invitation may"},
 		"of others":        {first, alien, "This transfer file cannot be opened on this computer."},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -26,8 +26,9 @@ func (r *reader) findHandoverTasks() {
 	if granters := r.rows.Granters; len(granters) > 0 {
 		r.addWorded(task{kind: taskAwaitAccess}, text{
 			title: granters.Ask() + ", so that you can read earlier records",
-			detail: "You can start work now. Some names, addresses, phone numbers and messages will be hidden until that " +
-				"computer connects. It only needs to connect once.",
+			detail: "Some names, addresses, phone numbers and messages will be hidden until that " +
+				"computer connects. It only needs to connect once. If they stay hidden, ask whether your invitation " +
+				"has been withdrawn. If it has, any work that you do here will not count.",
 		})
 	}
 	for _, n := range r.rows.Leavers {

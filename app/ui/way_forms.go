@@ -155,7 +155,7 @@ func AddressForm(c marketplace.GiveAddress) ActForm {
 	needed := xwidget.NewField("Address", "Include the postcode", address)
 	return ActForm{
 		Title: "Enter the address", Verb: "Save address", Toast: "The address has been saved.",
-		Body: "These details are encrypted. The guest’s recruitment leads can see them once a booking is confirmed.",
+		Body: "These details are encrypted. Accepting a request shares them with the guest’s leads and the coordinators.",
 		Fields: []*xwidget.Field{
 			needed, xwidget.NewField("Phone (optional)", "", phone), xwidget.NewField("How to get into the property (optional)", "", door),
 		},

@@ -54,7 +54,7 @@ func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Chec
 			list = append(list, item)
 		}
 	}
-	add(r.Facts.Home.IsZero(), Item{Step: StepAddress, Title: "Enter your address", Detail: "Your guest gets it once their booking is confirmed."})
+	add(r.Facts.Home.IsZero(), Item{Step: StepAddress, Title: "Enter your address", Detail: "When you accept a guest, it is shared with their leads and the coordinators."})
 	add(r.Week <= 0, Item{Step: StepRent, Title: "Set the rent", Detail: "Settle shows the most that you can charge."})
 	add(r.Week > 0 && overCap, Item{Step: StepRent, Title: "Lower the rent", Detail: "The rent is now over the cap for your area."})
 	add(true, Item{

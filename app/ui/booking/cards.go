@@ -61,7 +61,8 @@ func (s *screen) addressCard() fyne.CanvasObject {
 	case s.b.AwaitsAddress:
 		parts.Add(xwidget.NewInsetText(marketplace.WaitingForHome))
 	case s.b.Side == marketplace.SideHost && told && !confirmed:
-		when := "This booking will show these details to " + s.lead() + " once it is confirmed."
+		when := "Accepting shares these details with the guest’s leads and the coordinators. " +
+			"This booking will show these details to " + s.lead() + " once it is confirmed."
 		if s.isHost() {
 			when += " " + standing.PhoneAlreadyShown
 		}

@@ -13,7 +13,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"The room is then booked. The nights are not held until the host accepts. " +
 			"Each step has a deadline, and the request expires if the deadline is missed."},
 		{Heading: "Who can see the address", Body: "A host’s address, phone number and instructions for getting " +
-			"in are encrypted. Once the booking is confirmed, all leads at the guest’s trust and the coordinators can see them."},
+			"in are encrypted. Accepting a request shares them with all leads at the guest’s trust and the coordinators. " +
+			"They appear on the booking once it is confirmed."},
 		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The host and the lead must both agree before " +
 			"the booking changes. You can lower the rent. You can also change to a rent that was previously shown on the " +
 			"listing, if it was within the rent cap."},

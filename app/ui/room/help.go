@@ -11,7 +11,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The rent", Body: "The bar shows the rent, the current rent cap and the estimated average rent for the " +
 			"area. If the cap changes, agreed bookings are not affected."},
 		{Heading: "The address", Body: "The address, phone number and instructions for getting in are encrypted. " +
-			"Once the booking is confirmed, coordinators and all leads at the guest’s trust can see these details."},
+			"Accepting a request shares them with all leads at the guest’s trust and the coordinators. " +
+			"They appear on the booking once it is confirmed."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "Selecting nights", Body: "Drag across the nights in the calendar, or select the first night and then " +

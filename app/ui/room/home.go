@@ -92,7 +92,7 @@ func (s *screen) host() fyne.CanvasObject {
 		content.Add(xwidget.NewInsetText(d.Waiting))
 	}
 	if d.Mine && d.Address != "" {
-		content.Add(fact("Address (only shown to a guest’s leads once the booking is confirmed)", d.Address))
+		content.Add(fact("Address (shared with a guest’s leads and the coordinators when a request is accepted)", d.Address))
 	} else if d.Waiting == "" {
 		content.Add(xwidget.Row(10, xwidget.NewGlyph(look.IconLock, look.ColorSecondary, 20),
 			xwidget.Grow(xwidget.NewText(xwidget.Caption, "You can see the address and phone number once a booking is confirmed."))))

@@ -373,7 +373,7 @@ func TestTheHostChangesTheListing(t *testing.T) {
 	m := quietRoom()
 	m.room.Mine, m.room.Address, m.room.Facts.Pending, m.room.Facts.Guards, m.room.Facts.Host = true, "1 Mill Lane, Guildford", true, marketplace.Furnished, id(1)
 	d, _, page := open(t, m, route)
-	uitest.Wants(t, page, "Address (only shown to a guest’s leads once the booking is", "1 Mill Lane, Guildford", "Incomplete listing", "the dates of the safety checks")
+	uitest.Wants(t, page, "Address (shared with a guest’s leads", "1 Mill Lane, Guildford", "Incomplete listing", "the dates of the safety checks")
 	tap(t, page, "Edit listing")
 	if r := d.Routes[0]; r != ui.ToID(ui.PageListRoom, id(1)) {
 		t.Errorf("went to %v", r)

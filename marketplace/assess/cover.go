@@ -95,6 +95,7 @@ type Cover struct {
 
 	p        *Progress
 	arrivals map[string]int
+	unhoused int // people whose stay has ended with no next home recorded
 	shares   map[orgStep]Share
 	places   map[orgKind]int
 }
@@ -131,6 +132,9 @@ func (p *Progress) coverOf(ctx context.Context, landed marketplace.Range) (*Cove
 func (c *Cover) countJourney(j *marketplace.Journey) {
 	org := c.p.System.OrgOn(j.Org, c.p.Today)
 	c.arrivals[org]++
+	if home := j.Step("next_home"); home != nil && !home.Answered() && !j.StayEnds.IsZero() && j.StayEnds <= c.p.Today {
+		c.unhoused++
+	}
 	for i := range j.Steps {
 		step := &j.Steps[i]
 		share := c.shares[orgStep{org, step.Key}]

@@ -76,9 +76,14 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	r.Sections = b.frontPage(topics)
 	r.Front = len(r.Sections)
 	for _, t := range topics {
-		r.Sections, r.Notes = append(r.Sections, t.sections...), append(r.Notes, t.notes...)
+		r.Sections = append(r.Sections, t.sections...)
+		for _, note := range t.notes {
+			if !slices.Contains(r.Notes, note) {
+				r.Notes = append(r.Notes, note)
+			}
+		}
 	}
-	r.Notes = append(slices.Compact(r.Notes), report.CompareNote,
+	r.Notes = append(r.Notes, report.CompareNote,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+p.Today.Long()+".")
 	return r, nil
 }

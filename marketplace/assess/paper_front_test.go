@@ -201,3 +201,18 @@ func TestAPaperCoversOnlyMonthsThatHaveEnded(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, r.Subtitle, "1 December 2026 to 31 December 2026")
 }
+
+func TestMissingChecksAndHomesAreRisksUnlessFewPeopleArrived(t *testing.T) {
+	for people, want := range map[int]string{
+		7: "",
+		9: "Beds: At least one person ended a stay with no next home recorded. About 10 people had no right to rent check recorded.",
+	} {
+		b := paper{cover: &Cover{p: (&source{}).read(t), Orgs: []string{"A"}, arrivals: map[string]int{}, shares: map[orgStep]Share{}}}
+		check, home := missed, missed
+		check.Key, home.Key = "right_to_rent", "next_home"
+		for days := range marketplace.Date(people) {
+			b.cover.countJourney(&marketplace.Journey{Org: "A", StayEnds: today + days, Steps: []marketplace.PlannedStep{check, home}})
+		}
+		expect.Equal(t, b.bedRisk().text, want)
+	}
+}

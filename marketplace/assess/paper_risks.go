@@ -30,19 +30,28 @@ func (b *paper) risks() []risk {
 
 // bedRisk names no organisation, and says nothing among so few arrivals that it would point to one of them.
 func (b *paper) bedRisk() risk {
-	arrivals, without := 0, 0
+	arrivals, without, unchecked := 0, 0, 0
 	for _, org := range b.cover.Orgs {
 		beds := cmp.Or(b.cover.Share(org, "bed_booked"), b.cover.Share(org, "bed_confirmed")) // a trust can switch off the first
 		arrivals, without = arrivals+b.cover.arrivals[org], without+beds.due-beds.received
+		checks := b.cover.Share(org, "right_to_rent")
+		unchecked += checks.due - checks.received
 	}
 	var facts, assured []string
-	if without > 0 && !isSmall(arrivals) {
-		who := "About " + report.PublishPeople(without).String() + " people"
-		if isSmall(without) {
+	add := func(people int, fact, assurance string) {
+		if people == 0 || isSmall(arrivals) {
+			return
+		}
+		who := "About " + report.PublishPeople(people).String() + " people"
+		if isSmall(people) {
 			who = "At least one person"
 		}
-		facts, assured = []string{who + " arrived with no bed recorded."}, []string{"everyone has somewhere to stay"}
+		facts, assured = append(facts, who+" "+fact), slices.Compact(append(assured, assurance))
 	}
+	const housed = "everyone has somewhere to stay"
+	add(without, "arrived with no bed recorded.", housed)
+	add(b.cover.unhoused, "ended a stay with no next home recorded.", housed)
+	add(unchecked, "had no right to rent check recorded.", "right to rent is checked")
 	if b.caveats.UncheckedRooms {
 		facts, assured = append(facts, "At least one booked room has no safety check dates."), append(assured, "every room is checked")
 	}

@@ -71,7 +71,7 @@ func (s *Store) EachJourney(ctx context.Context, landed marketplace.Range, visit
 
 // withoutPerson keeps a journey's organisation and how far each step has got.
 func withoutPerson(j *marketplace.Journey) marketplace.Journey {
-	counted := marketplace.Journey{Org: j.Org, Today: j.Today, Steps: make([]marketplace.PlannedStep, len(j.Steps))}
+	counted := marketplace.Journey{Org: j.Org, Today: j.Today, StayEnds: j.StayEnds, Steps: make([]marketplace.PlannedStep, len(j.Steps))}
 	for i := range j.Steps {
 		step := &counted.Steps[i]
 		step.Key, step.Status, step.Due = j.Steps[i].Key, j.Steps[i].Status, j.Steps[i].Due

@@ -114,7 +114,7 @@ func (c *todayCmd) Run(e *env) error {
 				showSummary(p, &a)
 				return
 			}
-			p.f("%s.\n", cmp.Or(a.Placing.Title, today.KindOf(c.Kind).Headline(a.TotalTasks)))
+			p.f("%s.\n", cmp.Or(a.Title, today.KindOf(c.Kind).Headline(a.TotalTasks)))
 			showAgendaTasks(p, a.Sites, a.Tasks)
 			if rest := comingBeyond(&a, a.Tasks); c.All && len(rest) > 0 {
 				p.f("\nComing up:\n")

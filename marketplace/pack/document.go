@@ -212,6 +212,11 @@ func (d *document) around() {
 	d.say(labelled("Colleagues have offered to help with: ", strings.Join(offers, "; ")))
 }
 
+func mayPayRent(s stay) bool {
+	_, guest := s.pay.Parts()
+	return guest.Rent > 0 || !s.pay.Recorded() && s.Week > 0
+}
+
 func (d *document) rights() {
 	d.page(pageRoom)
 	today := d.Journey.Today
@@ -232,7 +237,11 @@ func (d *document) rights() {
 	d.heading = "Renting in England"
 	d.say("If anyone asks you for money that is not listed in this pack, speak to your recruitment lead before you pay.")
 	if !slices.ContainsFunc(d.stays, func(s stay) bool { return s.pay.Deposit > 0 }) {
-		d.say(marketplace.RuleText(today, "no_extra_fees", "rent_book"))
+		rules := []string{"no_extra_fees"}
+		if len(d.stays) == 0 || slices.ContainsFunc(d.stays, mayPayRent) {
+			rules = append(rules, "rent_book")
+		}
+		d.say(marketplace.RuleText(today, rules...))
 	}
 	if d.needsRentCheck() {
 		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))

@@ -117,3 +117,11 @@ func TestAChangeToWhoPaysOutdatesAPackThatWasSent(t *testing.T) {
 	w.do(w.pack().MarkSent())
 	expect.Equal(t, outdated(), false)
 }
+
+func TestAGuestWhoPaysNothingIsNotToldOfARentBook(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 9))
+	_, booking := w.confirmedBed(landing(1, 14, 9).Date())
+	expect.Contains(t, text(w.pack()), "rent book")
+	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	expect.Lacks(t, text(w.pack()), "rent book")
+}

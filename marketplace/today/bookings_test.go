@@ -134,6 +134,7 @@ func TestWhenAHostIsAskedToCheckTheRightToRent(t *testing.T) {
 	}
 	checkHome(t, start, homeCases{
 		{"shortly before", asIs, "Check Ada’s right to rent before … You must check"},
+		{"before the name can be read", func(h *home) { h.nameless = true }, "Check your guest’s right to rent"},
 		{"too early to count", func(h *home) { h.w.SetNow(morning.Time()) }, nothing},
 		{"on the day", func(h *home) { h.w.AdvanceTo(fortnight.From) }, "today, before they move in"},
 		{"just checked", func(h *home) { b.OldestCheck = h.w.Today() }, nothing},

@@ -21,6 +21,7 @@ import (
 type home struct {
 	today.Source
 	taskrows.Rows
+	nameless                bool
 	w                       *markettest.World
 	ruth, sam, maya, reader *markettest.Device
 	ada                     m.ID
@@ -57,7 +58,6 @@ func (h *home) View() m.View                                 { return h.reader.V
 func (*home) OrgName(code string) string                     { return code }
 func (*home) RoomTitle(m.ID) string                          { return "Attic" }
 func (h *home) GuestName(_, id m.ID) string                  { return h.ArrivalName(id) }
-func (*home) Party(*m.Booking) ([]string, m.Needs)           { return []string{"Ada"}, 0 }
 func (h *home) ArrivalRow(m.ID) m.ArrivalRow                 { return h.arrival }
 func (h *home) Journey(m.ID) *m.Journey                      { return h.journey }
 func (h *home) CheckedBooking(id m.ID) (*m.Room, *m.Booking) { return h.Booking(id) }
@@ -73,6 +73,13 @@ func (h *home) WhyUnreadable(m.Ref) unreadable.Cause         { return h.unread }
 func (*home) DescribePlan(p *coming.Plan)                    { p.LeadName = "Ruth" }
 func (*home) OwnHelp(id m.ID) coming.Plan                    { return coming.Plan{ID: id, LeadName: "Ruth"} }
 func (*home) WhoPays(m.ID) []string                          { return []string{"The trust pays."} }
+
+func (h *home) Party(*m.Booking) ([]string, m.Needs) {
+	if h.nameless {
+		return nil, 0
+	}
+	return []string{"Ada"}, 0
+}
 
 func (h *home) PersonName(id m.ID) string {
 	return map[m.ID]string{h.ruth.Person: "Ruth", h.sam.Person: "Sam", h.maya.Person: "Maya"}[id]

@@ -84,5 +84,6 @@ func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
 	lines := today.AgendaOf(landlord{l}, &l.rows, today.Query{Summary: true}).Lines
 	expect.Equal(t, lines[0].Title, "5 people have no next home recorded")
 	expect.Equal(t, lines[1].Title, "5 right to rent checks are overdue, and 1 more is due")
+	expect.Equal(t, today.AgendaOf(landlord{l}, &l.rows, today.Query{Kind: m.TaskRightToRent}).Title, lines[1].Title)
 	expect.Equal(t, lines[2].Kind, m.TaskJourneySteps)
 }

@@ -83,10 +83,10 @@ func (r *reader) findRightToRent(b booking) {
 }
 
 // rightToRentHeadline says how many of the checks are past their day.
-func (r *reader) rightToRentHeadline(checks int) string {
+func (r *reader) rightToRentHeadline(tasks []task, checks int) string {
 	late, midnight := 0, startOf(r.today)
-	for i := range r.tasks {
-		if t := &r.tasks[i]; t.kind == marketplace.TaskRightToRent && t.due < midnight {
+	for i := range tasks {
+		if t := &tasks[i]; t.kind == marketplace.TaskRightToRent && t.due < midnight {
 			late++
 		}
 	}
@@ -105,6 +105,10 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	if room == nil {
 		return text{title: fmt.Sprintf("Check %s’s right to rent", row.Guest)}
 	}
+	names, _ := r.Party(b)
+	if len(names) == 0 && room.HostPerson() == r.me.Person { // the name has not reached this computer
+		row.Guest = "your guest"
+	}
 	again := ""
 	if !b.OldestCheck().IsZero() {
 		again = " again"
@@ -122,7 +126,6 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 		return text{title: title, detail: "The host must check each adult’s right to rent. " +
 			"They must keep a dated copy of the evidence until " + kept + " after the stay ends."}
 	}
-	names, _ := r.Party(b)
 	return text{title: title, detail: sentences(b.AdultNotes(names, r.today)...)}
 }
 

@@ -212,7 +212,7 @@ func (r *reader) summarise() Summary {
 			}
 		}
 		if t.kind == marketplace.TaskRightToRent {
-			line.Title = r.rightToRentHeadline(n)
+			line.Title = r.rightToRentHeadline(r.tasks, n)
 		}
 		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()

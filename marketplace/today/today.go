@@ -72,6 +72,7 @@ type Agenda struct {
 	GapTally string             // the first count's detail, as scripts read it
 
 	Separate int                       // the number of tasks, counting each room or journey of a shared task
+	Title    string                    // for a list of one kind, if it says more than [Kind.Headline]
 	Placing  Placing                   // for a list of the people who need a bed
 	Sites    map[marketplace.ID]string // the workplace of each arrival whose gap was worded
 }
@@ -107,6 +108,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	}
 	if q.Kind == marketplace.TaskPlaceArrival {
 		a.Placing = r.placing()
+		a.Title = a.Placing.Title
 	}
 	if q.Summary {
 		a.Summary = r.summarise()
@@ -120,7 +122,9 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		listed = r.urgentTasks()
 	}
 	listed = slices.DeleteFunc(listed, func(t task) bool { return q.Kind != "" && t.kind != q.Kind || q.Arriving && !t.landing })
-	a.TotalTasks = len(listed)
+	if a.TotalTasks = len(listed); q.Kind == marketplace.TaskRightToRent {
+		a.Title = r.rightToRentHeadline(listed, len(listed))
+	}
 	listed = listed[min(max(q.Offset, 0), len(listed)):]
 	a.Tasks = r.wordTasks(listed[:min(max(q.Limit, 0), len(listed))])
 	return a

@@ -62,7 +62,7 @@ func (s *screen) placingButtons(p today.Placing) (all []fyne.CanvasObject) {
 // list shows one page of tasks.
 func (s *screen) list(d pageData) fyne.CanvasObject {
 	from, to := s.query.Offset, s.query.Offset+len(d.Tasks)
-	title, subtitle := cmp.Or(d.Placing.Title, today.KindOf(s.query.Kind).Headline(d.TotalTasks)), s.date()
+	title, subtitle := cmp.Or(d.Title, today.KindOf(s.query.Kind).Headline(d.TotalTasks)), s.date()
 	if s.query.Urgent {
 		title += " for today"
 	} else if s.query.Arriving {

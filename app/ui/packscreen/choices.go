@@ -125,7 +125,11 @@ func sentences(missing []pack.Missing) string {
 }
 
 func compact(label string, pressed func()) fyne.CanvasObject {
-	b := xwidget.NewButton(xwidget.Secondary, label, pressed)
+	return compactAs(xwidget.Secondary, label, pressed)
+}
+
+func compactAs(kind xwidget.ButtonKind, label string, pressed func()) fyne.CanvasObject {
+	b := xwidget.NewButton(kind, label, pressed)
 	b.Compact = true
 	return b
 }

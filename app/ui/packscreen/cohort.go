@@ -154,7 +154,8 @@ func (s *cohortScreen) show() {
 		counts += fmt.Sprintf(" · %d with no email address", n)
 	}
 	s.header.SetTitle("Arrival packs", counts)
-	save := xwidget.NewButton(xwidget.Primary, "Save "+plural.Of(len(s.toSave()), "pack"), func() { s.save(false) })
+	kind := saveKind(s.saved != nil && s.changedSinceSaved() == nil)
+	save := xwidget.NewButton(kind, "Save "+plural.Of(len(s.toSave()), "pack"), func() { s.save(false) })
 	drafts := xwidget.NewButton(xwidget.Secondary, "Save as draft emails", func() { s.save(true) })
 	if len(s.toSave()) == 0 {
 		save.Disable()
@@ -205,7 +206,22 @@ func (s *cohortScreen) banners() (all []fyne.CanvasObject) {
 	return all
 }
 
+// changedSinceSaved returns the first saved pack that is out of date, if any.
+func (s *cohortScreen) changedSinceSaved() *pack.Pack {
+	for _, saved := range s.saved {
+		i := slices.IndexFunc(s.cohort.Members, func(m pack.Member) bool { return m.Arrival.Arrival == saved.Arrival.Arrival })
+		if i >= 0 && !s.cohort.Members[i].SamePlans(saved.Pack) {
+			return saved.Pack
+		}
+	}
+	return nil
+}
+
 func (s *cohortScreen) savedBanner() fyne.CanvasObject {
+	if changed := s.changedSinceSaved(); changed != nil {
+		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved the packs",
+			"The plans for "+changed.Arrival.Name+" have changed. Save the packs again.")
+	}
 	var sent marketplace.Batch
 	index := "For each person’s email address, open " + pack.IndexName + " in that folder."
 	if warning := s.cohort.EmailWarning(); warning != "" {
@@ -217,10 +233,6 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 		message += "\n" + pack.DraftAdvice
 	}
 	for _, saved := range s.saved {
-		i := slices.IndexFunc(s.cohort.Members, func(m pack.Member) bool { return m.Arrival.Arrival == saved.Arrival.Arrival })
-		if i >= 0 && !s.cohort.Members[i].SamePlans(saved.Pack) {
-			return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved the packs", "The plans for "+saved.Arrival.Name+" have changed. Save the packs again.")
-		}
 		if !saved.Arrival.Closed {
 			sent.Commands = append(sent.Commands, saved.MarkSent())
 		}
@@ -230,7 +242,7 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, plural.Of(len(s.saved), "pack")+" saved", message,
 		compact("Open folder", func() { open(s.desk, s.folder) }),
-		compact("Mark as sent", func() {
+		compactAs(xwidget.Primary, "Mark as sent", func() {
 			s.desk.Act(sent, plural.Of(len(sent.Commands), "pack")+" marked as sent.", func(marketplace.Receipt) {
 				s.saved = nil
 				s.show()

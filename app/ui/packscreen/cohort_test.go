@@ -50,6 +50,8 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	expect.Contains(t, string(index), "arrival-pack-2026-12-20-kofi-ansah-020000.ics,Kofi Ansah")
 
 	expect.Len(t, d.Done, 0, "saving ticks nothing")
+	main := uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary })
+	expect.Equal(t, main.Text, "Mark as sent")
 	uitest.Press(t, d, "Mark as sent")
 	expect.Len(t, d.Done[0].(m.Batch).Commands, 2)
 }

@@ -117,11 +117,12 @@ func (s *screen) show() {
 	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", who is arriving on "+p.Arrival.At.Date().Long())
 	web := func() { s.save(".html") }
 	back := xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)
+	kind := saveKind(s.saved != nil && s.saved.SamePlans(p) && !p.Arrival.Closed)
 	if what := p.NoPDF(); what != "" {
-		s.header.SetActions(back, xwidget.NewButton(xwidget.Primary, "Save as a web page (a PDF cannot show "+what+")", web))
+		s.header.SetActions(back, xwidget.NewButton(kind, "Save as a web page (a PDF cannot show "+what+")", web))
 	} else {
 		s.header.SetActions(back, xwidget.NewButton(xwidget.Secondary, "Save as a web page", web),
-			xwidget.NewButton(xwidget.Primary, "Save as a PDF", func() { s.save(".pdf") }))
+			xwidget.NewButton(kind, "Save as a PDF", func() { s.save(".pdf") }))
 	}
 	s.notices.Objects = nil
 	if s.saved != nil {
@@ -139,8 +140,16 @@ func (s *screen) show() {
 	s.page.Refresh()
 }
 
-func (s *screen) markSent() fyne.CanvasObject {
-	return compact("Mark as sent", func() {
+// saveKind leaves "Mark as sent" as the main button while there is a saved pack to send.
+func saveKind(toSend bool) xwidget.ButtonKind {
+	if toSend {
+		return xwidget.Secondary
+	}
+	return xwidget.Primary
+}
+
+func (s *screen) markSent(kind xwidget.ButtonKind) fyne.CanvasObject {
+	return compactAs(kind, "Mark as sent", func() {
 		s.desk.Act(s.pack.MarkSent(), "The pack has been marked as sent.", func(marketplace.Receipt) {
 			s.saved = nil
 			s.show()
@@ -154,7 +163,7 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 	}
 	actions := []fyne.CanvasObject{compact("Open pack", func() { open(s.desk, s.path) })}
 	if !s.pack.Arrival.Closed {
-		actions = append(actions, s.markSent())
+		actions = append(actions, s.markSent(xwidget.Primary))
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, "Saved", "The pack and its calendar file are in "+filepath.Dir(s.path)+
 		". They are not encrypted, so only send them to the person they are for.", actions...)
@@ -165,9 +174,9 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	switch on, changed := s.pack.Sent(); {
 	case changed != "":
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you sent this pack", "You sent this pack on "+on.Long()+
-			". Send a new one, because "+changed+".", s.markSent())
+			". Send a new one, because "+changed+".", s.markSent(xwidget.Secondary))
 	case on.IsZero():
-		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its calendar file.", s.markSent())
+		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its calendar file.", s.markSent(xwidget.Secondary))
 	default:
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "Their flight, room, pickup, support "+
 			"contacts and payment arrangements have not changed since then.")

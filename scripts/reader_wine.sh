@@ -12,11 +12,22 @@ cd "$(dirname "$0")/.."
 root=$PWD/.bin/wine10
 uia=./app/internal/access/uia
 
+# Wine 10.0's RpcServerUnregisterIf sees that a call is running, then makes an event and waits for the call to set it.
+# If the call ends in between, it waits for ever, and so does the client. UI Automation passes through there whenever
+# it releases a provider. COM has finished with the call by then, so our copy skips the wait: the "test" (85) of
+# WaitForCallsToComplete becomes an "xor" (31).
+patch_wine() {
+  perl -0777 -pi -e '$found = s/\xc7\x43\x58\x01\0\0\0\K[\x85\x31](?=\xed\x0f\x85)/\x31/g; $found == 1 or die' \
+    "$root/usr/lib/x86_64-linux-gnu/wine/x86_64-windows/rpcrt4.dll" ||
+    fail "Wine's rpcrt4.dll has changed. Update or remove patch_wine in scripts/reader_wine.sh."
+}
+
 if [ -z "${SETTLE_OWN_NETWORK:-}" ]; then
   if [ ! -d "$root" ]; then
     new_debian trixie "$root.new" wine,wine64,mingw-w64-common
     mv "$root.new" "$root"
   fi
+  patch_wine
   [ -n "${BUILT:-}" ] || scripts/windows.sh
   # Older versions of MinGW lack most of these headers.
   cp "${BUILT:-bin/windows}/settle.exe" "$root"/usr/share/mingw-w64/include/uiautomation*.h "$root/srv"

@@ -47,6 +47,13 @@ func lines(p *cohort.Proposal) (all []string) {
 	return append(all, p.Unmet...)
 }
 
+func TestNoPartOfAStayIsInABedThatMayBeTaken(t *testing.T) {
+	twin := room("Twin", 1, m.RoomFacts{})
+	twin.MaybeTaken = []m.Range{{From: march, To: march + 20}}
+	market := cohort.Market{People: []cohort.Person{person("Anu", 0, 28, 0)}, Rooms: []cohort.Room{twin}}
+	expect.Len(t, market.Propose(t.Context(), cohort.Choice{}, nil).Lines[0].Stays, 0)
+}
+
 func TestPropose(t *testing.T) {
 	type people = []cohort.Person
 	type rooms = []cohort.Room

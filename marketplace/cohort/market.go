@@ -47,6 +47,14 @@ type Room struct {
 	MaybeTaken   []marketplace.Range // see [marketplace.Room.MayShareBedWith]
 }
 
+// certainlyFree leaves out the nights that another listing of the same bed may have.
+func (r *Room) certainlyFree() (nights []marketplace.Range) {
+	for _, free := range r.Free {
+		nights = append(nights, free.Without(r.MaybeTaken...)...)
+	}
+	return nights
+}
+
 // UsualKM is how far from work rooms are sought unless the lead says otherwise.
 const UsualKM = 25
 

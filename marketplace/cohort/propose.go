@@ -175,7 +175,7 @@ func (l *layout) addLegs(i int, legs []int) (nights []marketplace.Range) {
 func (l *layout) windows(p *party) (all []assign.Window) {
 	for _, o := range l.passing(p, wrongLength) {
 		r := &l.Rooms[o.Room]
-		for _, free := range r.Free {
+		for _, free := range r.certainlyFree() {
 			w := assign.Window{Option: o, From: int(free.From), To: int(free.To)}
 			if !l.leeway.anyLength {
 				w.Shortest, w.Longest = r.Facts.MinNights, r.Facts.MaxNights

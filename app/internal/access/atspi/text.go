@@ -26,11 +26,11 @@ func (a *Adapter) text() methods {
 		}
 	}
 	// Text has no attributes, but Orca ignores the caret unless it can ask for them.
-	plain := func(m dbus.Message, _ int32) (attributes, int32, int32, failure) {
+	plain := func(m dbus.Message, _ int32) (attributes, int32, int32, failure) { //nolint:unparam // AT-SPI fixes the signature
 		return nil, 0, int32(a.node(m).Length()), nil
 	}
 	// The description does not locate single letters.
-	bounds := func(m dbus.Message, _ int32, coordinates uint32) (x, y, width, height int32, _ failure) {
+	bounds := func(m dbus.Message, _ int32, coordinates uint32) (x, y, width, height int32, _ failure) { //nolint:unparam // likewise
 		e := a.extents(m, coordinates)
 		return e.X, e.Y, e.Width, e.Height, nil
 	}

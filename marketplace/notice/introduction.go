@@ -141,7 +141,12 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 	return all
 }
 
-const whereTheAddressIs = "The guest will show you the full address, which is in their arrival pack."
+func (a *Agreement) whereTheAddressIs() string {
+	if a.Going == "" { // their pack may have a room that has been cancelled
+		return "Check the address with the recruitment lead before you set off."
+	}
+	return "The guest will show you the full address, which is in their arrival pack."
+}
 
 // ToPassOn tells a lead what to say to someone who cannot find their guest's details in Settle. It may be empty.
 func (n *Notice) ToPassOn() string {
@@ -154,7 +159,7 @@ func (n *Notice) ToPassOn() string {
 	}
 	lines, end := n.guestLines(true), "."
 	if n.isOpenPickup() {
-		lines, end = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle")), ". "+whereTheAddressIs
+		lines, end = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle")), ". "+n.whereTheAddressIs()
 	}
 	return "Tell them: “" + strings.Join(lines, ". ") + end + "”"
 }

@@ -59,7 +59,8 @@ func TestAnIntroductionSaysHowToMeet(t *testing.T) {
 		"no flight": {[]edit{pickup, introduced}, "Flight number: not known yet"},
 		"a buddy":   {[]edit{help(m.OfferBuddy), introduced}, "put you in touch"},
 	}.check(t, emailText)
-	expect.Contains(t, newest(edited(request(), pickup, introduced, noAddress)).ToPassOn(), "07700 900123. Going to: not booked in Settle")
+	expect.Contains(t, newest(edited(request(), pickup, introduced, noAddress)).ToPassOn(),
+		"07700 900123. Going to: not booked in Settle. Check the address with the recruitment lead")
 }
 
 func TestAConfirmationAndAnIntroductionAreOneEmail(t *testing.T) {

@@ -78,7 +78,7 @@ const withoutDetails = "\n\nThis email does not include the guest’s name, flig
 func (p Prompt) Introducing(a *Agreement) Prompt {
 	if lines := a.guestLines(false); lines != nil {
 		if a.Going != "" {
-			lines = append(lines, "Going to: "+typed(a.Going)+". "+whereTheAddressIs)
+			lines = append(lines, "Going to: "+typed(a.Going)+". "+a.whereTheAddressIs())
 		}
 		p.namesGuest, p.paragraph = true, strings.TrimSuffix(p.paragraph, withoutDetails)+"\n\n"+strings.Join(lines, "\n")
 	}

@@ -172,7 +172,7 @@ func (n *Notice) addTimes(add func(label, value string), now marketplace.Instant
 		add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
 	}
 	if n.isOpenPickup() && n.Stage == Confirmed {
-		add("Address", whereTheAddressIs)
+		add("Address", n.whereTheAddressIs())
 	}
 }
 

@@ -70,7 +70,10 @@ func TestAnEmailSaysWhatHasChanged(t *testing.T) {
 		"where to drive":      {[]edit{pickup}, "Going to: Ask the recruitment lead"},
 		"the driver's number": {[]edit{pickup}, "the phone number that we have for you"},
 		"the host's address":  {nil, "only give the guest your address once"},
-		"the guest's address": {[]edit{pickup, confirmed}, "Address: The guest will show you"},
+		"no bed yet":          {[]edit{pickup, confirmed}, "Address: Check the address with the recruitment lead"},
+		"the guest's address": {
+			[]edit{pickup, confirmed, func(a *notice.Agreement) { a.Going = "GU2" }}, "Address: The guest will show you",
+		},
 	}.check(t, emailText)
 }
 

@@ -34,12 +34,15 @@ func ParseInvitation(text string) (Invitation, error) {
 	case err != nil:
 		return Invitation{}, wrong(err, "%s.", firstUpper(err.Error()))
 	case !i.Until.IsZero() && time.Now().After(i.Until) && !i.Rehearsal:
-		return Invitation{}, wrong(nil, "This invitation expired on %s. The date on this computer is %s. "+
-			"If that date is correct, ask for a new invitation.",
-			marketplace.DateOf(i.Until).Long(), marketplace.DateOf(time.Now()).Long())
+		return Invitation{}, expired(i.Until, time.Now())
 	}
 	i.Person, i.Name = wordsOf(text)
 	return Invitation{Invitation: i, Text: text}, nil
+}
+
+func expired(until, now time.Time) error {
+	return wrong(nil, "This invitation expired on %s. The date on this computer is %s. "+
+		"If that date is correct, ask for a new invitation.", marketplace.DateOf(until).Long(), marketplace.DateOf(now).Long())
 }
 
 // ReadInvitation reads an invitation's file; it fails as ParseInvitation does, or where the file cannot be read.
@@ -115,6 +118,14 @@ type storedJoining struct {
 // Join makes a store for the system that the invitation is for, and notes where it can be reached. Start, or Session,
 // then connects it; until the system's entries are here no command is allowed. It fails as sqlite.Join does.
 func Join(ctx context.Context, dir string, i Invitation, o sqlite.Options) (*sqlite.Store, error) {
+	now := time.Now()
+	if o.Now != nil {
+		now = o.Now()
+	}
+	// A practice system's time is only known here, and with records no other computer is asked.
+	if i.HasRecords() && !i.Until.IsZero() && now.After(i.Until) {
+		return nil, expired(i.Until, now)
+	}
 	store, err := sqlite.Join(ctx, dir, i.Invitation, o)
 	if errors.Is(err, marketplace.ErrRefused) {
 		return joinAgain(ctx, dir, i, o, err)

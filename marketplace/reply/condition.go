@@ -51,6 +51,8 @@ func (n note) qualifies(answer meaning, writer string) bool {
 	}
 	first, _, _ := strings.Cut(text, " ")
 	switch {
+	case n.atWork && workPattern.MatchString(text) && !particular.MatchString(text):
+		return isPointed(text)
 	case particular.MatchString(text), weekday.MatchString(text), hasAny(text, topics),
 		len(marketplace.Personal{Note: text}.OtherNeeds()) > 0,
 		strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }):

@@ -140,6 +140,7 @@ func TestNotesAreGroupedAndConditionsAreNot(t *testing.T) {
 		"Nora Field\nFinance Business Partner\nChat with me on Teams":           true,
 		signature + "For urgent referrals please call the hub on ext 2210.":     true,
 		signature + "I will need to ask the landlord before anything is agreed": false,
+		signature + "My working days are Mon, Tue, Thu (am only)":               true,
 		"Sorry!":                                false,
 		"Nope":                                  false,
 		"Unable to help":                        false,

@@ -131,12 +131,12 @@ func TestOpeningThePanelTakesTheFocusFromTheListBelow(t *testing.T) {
 	expect.Equal(t, xwidget.FocusIsFree(canvas), true)
 }
 
-func TestAnswersWithNotesHaveTheirOwnTick(t *testing.T) {
+func TestAnswersWithNotesAreShownBeforeTheyAreTicked(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nHappy to help!", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Check these words: “Happy to help!”", "Accepts")
-	uitest.Lacks(t, desk.Page(), "Tick 1 clear answer")
-	uitest.Press(t, desk, "Tick 1 answer with a note")
+	uitest.Lacks(t, desk.Page(), "Save 1 reply")
+	uitest.Press(t, desk, "Tick 1 clear answer")
 	uitest.Press(t, desk, "Save 1 reply")
 	expect.Equal(t, s.saved, []m.Command{s.request.Answer(true)})
 }

@@ -78,8 +78,8 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 	if p.plan.HidesText() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "", reply.HiddenText))
 	}
-	together := slices.Concat(p.together(shown.Items, signatures), p.together(shown.Items, notes))
-	shown.Items = slices.DeleteFunc(shown.Items, func(it reply.Item) bool { return it.SignatureOnly() || it.WithNote() })
+	together := p.together(shown.Items)
+	shown.Items = slices.DeleteFunc(shown.Items, isClear)
 	var rows []fyne.CanvasObject
 	for i := range shown.Items[:min(len(shown.Items), p.limit)] {
 		rows = append(rows, p.rowOf(&shown.Items[i]))
@@ -102,29 +102,15 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 	return append(parts, xwidget.Ruled(slices.Insert(rows, guests, together...)...))
 }
 
-// group is a kind of clear answer that has other words.
-type group struct {
-	has               func(*reply.Item) bool
-	one, many, advice string
-}
+func isClear(it reply.Item) bool { return it.SignatureOnly() || it.WithNote() }
 
-var (
-	signatures = group{
-		(*reply.Item).SignatureOnly, "clear answer", "clear answers",
-		"These replies have a clear answer and other words, such as a signature.",
-	}
-	notes = group{
-		(*reply.Item).WithNote, "answer with a note", "answers with notes",
-		"These replies have a clear answer and a note that Settle does not understand.",
-	}
-)
-
-// together lists the replies of a group, all at once, so that one button can tick them.
-func (p *Panel) together(items []reply.Item, g group) (rows []fyne.CanvasObject) {
+// together lists the clear answers that have other words, so that one button can tick them. Notes come before signatures.
+func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
 	var open []rowKey
-	for _, choice := range []string{"decline", "accept"} {
+	for _, withNote := range []bool{true, false} {
 		for _, it := range items {
-			if !g.has(&it) || it.Choice() != choice {
+			choice := it.Choice()
+			if !isClear(it) || it.WithNote() != withNote {
 				continue
 			}
 			tick := p.tickBox(&it, cmp.Or(it.Name, it.Address))
@@ -145,13 +131,14 @@ func (p *Panel) together(items []reply.Item, g group) (rows []fyne.CanvasObject)
 	if len(open) == 0 {
 		return rows
 	}
-	all := button(xwidget.Secondary, "Tick "+plural.Count(len(open), g.one, g.many), func() {
+	all := button(xwidget.Secondary, "Tick "+plural.Count(len(open), "clear answer", "clear answers"), func() {
 		for _, key := range open {
 			p.ticked[key] = true
 		}
 		p.show()
 	})
-	advice := xwidget.NewText(xwidget.Body, g.advice+" Read the words in bold, and untick any reply that adds a condition.")
+	advice := xwidget.NewText(xwidget.Body, "These replies have a clear answer and a note or signature. "+
+		"Read the words in bold, and untick any reply that adds a condition.")
 	return slices.Insert(rows, 0, fyne.CanvasObject(xwidget.VBox(look.Space8, advice, xwidget.Row(0, all))))
 }
 

@@ -25,7 +25,10 @@ race() { go_test -short -race -tags no_emoji "$@"; }
 
 # files_with PATTERN GLOB and packages_with PATTERN GLOB list where the pattern is found.
 files_with() { grep -rlE --include="$2" "$1" app internal marketplace sync; }
-packages_with() { files_with "$@" | sed 's|/[^/]*$||; s|^|./|' | sort -u; }
+packages_with() {
+  # Some folders have no package for this operating system.
+  files_with "$@" | sed 's|/[^/]*$||; s|^|./|' | sort -u | grep -xF "$(go list ./... | sed "s|^$(go list -m)|.|")"
+}
 
 failed=0
 case $1 in

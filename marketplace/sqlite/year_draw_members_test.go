@@ -129,11 +129,7 @@ var memberDraws = []commandDraw{
 		if s.chance(50) {
 			a, b = b, a
 		}
-		for _, x := range a.Bookings { // only a lead can settle a clash that is already there
-			for _, y := range b.Bookings {
-				s.impossible = s.impossible || x.Held.Overlaps(y.Held)
-			}
-		}
+		s.impossible = s.impossible || clashAlready(a, b)
 		return membermerge.KeepListing{Keep: a.ID, Other: b.ID}
 	}).repeated(2),
 }
@@ -177,4 +173,17 @@ var safetyDraws = []commandDraw{
 	draw(func(s *scene) safety.ShareIncident {
 		return safety.ShareIncident{Incident: s.anIncident(), With: s.twoRoles().id}
 	}),
+}
+
+// clashAlready reports whether two listings were booked for one night before anyone knew that they are one bed. Only a
+// lead can settle that.
+func clashAlready(a, b *m.Room) bool {
+	for _, x := range a.Bookings {
+		for _, y := range b.Bookings {
+			if x.Held.Overlaps(y.Held) {
+				return true
+			}
+		}
+	}
+	return false
 }

@@ -77,6 +77,9 @@ func (w *week) mergeBeds() {
 	first, _ := w.newGuest()
 	w.book(first, other)
 	w.attempt(w.coordinator, membermerge.Merge{Keep: w.hostOf(keep).id, Duplicate: duplicate.id})
+	if clashAlready(w.rooms[keep.ID], w.rooms[other.ID]) {
+		return
+	}
 	w.attempt(w.coordinator, membermerge.KeepListing{Keep: keep.ID, Other: other.ID})
 	w.shareAll()
 	w.attempt(w.coordinator, m.OpenDates{Room: keep.ID, Ranges: []m.Range{w.nightsOf(first)}})

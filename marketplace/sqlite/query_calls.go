@@ -3,6 +3,7 @@ package sqlite
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -61,13 +62,26 @@ func (a *asking) openCalls(ctx context.Context) (map[marketplace.ID][]marketplac
 		}
 		for _, s := range calls {
 			for _, person := range s.People() {
-				if s.State == marketplace.CallAsking || s.State == marketplace.CallRanOut {
+				if s.State == marketplace.CallAsking && !isTakenOff(&s, person) || s.State == marketplace.CallRanOut {
 					a.bedCalls[person] = append(a.bedCalls[person], s)
 				}
 			}
 		}
 	}
 	return a.bedCalls, err
+}
+
+// isTakenOff reports whether a sharer has been removed from every request that a call is waiting for.
+func isTakenOff(s *marketplace.CallStatus, person marketplace.ID) (off bool) {
+	for _, r := range s.Requests {
+		if r.Booking == nil || r.Booking.State != marketplace.StateRequested {
+			continue
+		}
+		if off = !slices.Contains(r.Booking.Guests(), person); !off {
+			break
+		}
+	}
+	return off
 }
 
 func (a *asking) fillTurn(ctx context.Context, b *marketplace.BookingRow) error {

@@ -148,14 +148,24 @@ func (Guards) KeptAwayDuties(
 	})
 }
 
-// followJoins protects the record that a guest's record has been merged into.
+// followJoins protects all the records of a guest whose records have been merged, since each keeps its own bookings.
 func (d *desk) followJoins(s *stop, wanted func(guest marketplace.ID) bool) {
 	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
 		if !wanted(guest) {
 			continue
 		}
-		if a, err := d.Arrival(guest); d.found(err) && !a.JoinedTo.IsZero() && s.guests[a.JoinedTo] == nil {
-			d.addToStop(s, fields{fieldGuests: idLines(a.JoinedTo), fieldSeen: s.guests[guest].String()})
+		records, err := marketplace.RecordsOf(d, guest)
+		if !d.found(err) {
+			continue
+		}
+		joined := ids(records[0].JoinedTo) // if only half of a merge has taken effect
+		for _, a := range records {
+			joined = append(joined, a.ID)
+		}
+		for _, id := range joined {
+			if !id.IsZero() && s.guests[id] == nil {
+				d.addToStop(s, fields{fieldGuests: idLines(id), fieldSeen: s.guests[guest].String()})
+			}
 		}
 	}
 }

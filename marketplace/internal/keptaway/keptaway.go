@@ -149,7 +149,8 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 		if o.Keeps(a) {
 			return mayGrow || changed && (getsNews || isStaff(a) || wasStaff(sys.Persons[a.Person]))
 		}
-		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person && t.Open })
+		// They can still write about an agreement that has ended.
+		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person })
 		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || holdsLeadsKey && writesToLeads)
 	})
 }

@@ -224,7 +224,7 @@ func (c *crowd) write(d *markettest.Device) {
 }
 
 // revoke revokes a device from some entry after the room's birth. That must free no night, unless it removes a keeper
-// that the device named and that is revoked too.
+// that the device named and that is revoked too, or had not begun.
 func (c *crowd) revoke(t *rapid.T) {
 	window := marketplace.Range{From: marketplace.NewDate(2026, time.January, 1), To: marketplace.NewDate(2028, time.January, 1)}
 	c.Founder.Online()
@@ -243,7 +243,7 @@ func (c *crowd) revoke(t *rapid.T) {
 }
 
 // unseats reports whether the epoch, or one before it, was opened by an entry after its writer's last good one, for a
-// device that is revoked too.
+// device that is revoked too or never began it, and so has promised nothing that counts.
 func (c *crowd) unseats(opened marketplace.Ref) bool {
 	for _, w := range c.Written() {
 		if w.Entry.Ref != opened {
@@ -260,7 +260,11 @@ func (c *crowd) unseats(opened marketplace.Ref) bool {
 		}
 		standing, _ := c.System().StandingOf(opened)
 		_, takesPart := c.System().ActorOf(handed.To)
-		return standing == marketplace.StandingRevoked && !takesPart || c.unseats(handed.Ends)
+		began := slices.ContainsFunc(c.Written(), func(w markettest.Written) bool {
+			fact, ok := w.Entry.Fact.(*marketplace.KeeperBegan)
+			return ok && fact.Opened == opened && w.Entry.Ref.Device == handed.To
+		})
+		return standing == marketplace.StandingRevoked && (!takesPart || !began) || c.unseats(handed.Ends)
 	}
 	return false
 }

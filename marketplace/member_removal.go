@@ -33,7 +33,13 @@ func (s *System) Answers(next Ref, m Memory) []Draft {
 		}
 		slices.SortFunc(of, compareDevices)
 		for _, id := range of {
-			if seq := s.vouchedSeq(r, id, next, m); seq > max(r.LastGood, r.until[id], r.held[id]) {
+			counts := max(r.LastGood, r.until[id], r.held[id])
+			if id == next.Device {
+				// It always says when it heard. Otherwise a witness with a slow clock would stretch the old
+				// organisation over work done for the new one, and so make that work void.
+				counts = 0
+			}
+			if seq := s.vouchedSeq(r, id, next, m); seq > counts {
 				drafts = append(drafts, Draft{Fact: &LogHeld{Answers: r.Dated, Device: id, Seq: seq}})
 			}
 		}

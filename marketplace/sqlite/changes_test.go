@@ -328,3 +328,18 @@ func TestLeadsHearOfGuestsConfirmedBeforeAMergeInWhatMayBeOneBed(t *testing.T) {
 		expect.Lacks(t, task.Title, "same bed")
 	}
 }
+
+func TestALeadsFirstWorkAtANewTrustStays(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	do(t, p.founder, m.ChangeRoles{Person: sure(p.lead.Me(t.Context())).Person, Org: "RTP", Roles: m.RoleLead})
+	even(t, p.founder, p.lead)
+	guest := arrival(t, p.lead, p.c, "RTP")
+	p.meet() // by the others' clocks, no time has passed since the change
+	// They look again at what they held whenever anyone's roles change.
+	p.do(p.founder, m.ChangeRoles{Person: sure(p.host.Me(t.Context())).Person, Org: "RA2", Roles: m.RoleHost})
+	for _, s := range []*sqlite.Store{p.lead, p.founder} {
+		_, err := s.ArrivalDetail(t.Context(), guest)
+		expect.NoError(t, err)
+	}
+}

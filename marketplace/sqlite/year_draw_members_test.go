@@ -63,6 +63,13 @@ var roomDraws = []commandDraw{
 	draw(func(s *scene) m.NameOwner {
 		return m.NameOwner{Room: s.roomThat(func(r *m.Room) bool { return s.hostOf(r).id.IsZero() }).ID, Person: s.aMember().id}
 	}),
+	draw(func(s *scene) m.AddAwaitedHost {
+		org := anyOf(s.week, weekTrusts...)
+		offer := s.importedRoom(org, m.ID{})
+		offer.HostName, offer.Email = anyOf(s.week, s.unique("Member%d"), s.aMember().name), s.unique("member%d@example.org")
+		s.by(s.coordinator)
+		return m.AddAwaitedHost{Room: s.attempt(s.leads[org], offer)}
+	}),
 	draw(func(s *scene) m.ClaimRoom {
 		r, host := s.roomToClaim()
 		own := s.roomThat(func(r *m.Room) bool { return r.Facts.Host == host.id })

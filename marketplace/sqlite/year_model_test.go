@@ -204,6 +204,8 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		add(c.Name, c.Org, c.Roles)
 	case m.InvitePerson:
 		add(c.Name, c.Org, c.Roles)
+	case m.AddAwaitedHost:
+		add(w.unique("Awaited%d"), w.rooms[c.Room].Facts.HostOrg, m.RoleHost)
 	case m.SetContact:
 		w.record(c.Person).phone = *c.Phone
 	case m.ChangeRoles:

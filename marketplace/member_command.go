@@ -64,6 +64,9 @@ func (c InvitePerson) again(v View, name string) ([]Draft, error) {
 	if p == nil || err != nil {
 		return nil, err
 	}
+	if err := mayInvite(v, p); err != nil {
+		return nil, err
+	}
 	drafts := []Draft{{Subject: sys.ID, Fact: &MemberInvited{Person: p.ID, Org: c.Org, Roles: c.Roles, Key: c.Key, Until: c.Until}}}
 	if p.Roles != c.Roles {
 		drafts = append(drafts, Draft{Subject: sys.ID, Fact: &MemberRoles{Person: p.ID, Org: c.Org, Roles: c.Roles}})
@@ -84,17 +87,30 @@ func (s *System) expected(v View, name, org string) (found *Person, err error) {
 	if err != nil {
 		return nil, err
 	}
+	namesakes, hasHome := 0, false
 	for id, p := range s.Persons {
-		if had[id] || merges.Kept(id) != id || p.Org != org || found != nil && slices.Compare(found.ID[:], id[:]) < 0 {
+		if had[id] || merges.Kept(id) != id || p.Org != org {
 			continue
 		}
 		text, err := v.Text(p.Name)
 		if err != nil {
 			return nil, err
 		}
-		if text[FieldName] == name {
+		if text[FieldName] != name {
+			continue
+		}
+		homes, err := HomesOf(v, id)
+		if err != nil {
+			return nil, err
+		}
+		namesakes, hasHome = namesakes+1, hasHome || len(homes) > 0
+		if found == nil || slices.Compare(id[:], found.ID[:]) < 0 {
 			found = p
 		}
+	}
+	if namesakes > 1 && hasHome { // the wrong one would get the other's address and guests
+		return nil, Errorf(Invalid, "More than one member is called %s. Find the right one in the list of members, and "+
+			"invite them from there.", name).On("name")
 	}
 	return found, nil
 }
@@ -108,8 +124,18 @@ func (c InvitePerson) anotherDevice(v View) ([]Draft, error) {
 	case c.Key == [32]byte{}:
 		return nil, Errorf(Invalid, "This person is already a member. To add another computer for them, create a new invitation.")
 	}
+	if err := mayInvite(v, p); err != nil {
+		return nil, err
+	}
 	drafts := []Draft{{Subject: v.System().ID, Fact: &MemberInvited{Person: p.ID, Org: p.Org, Roles: p.Roles, Key: c.Key, Until: c.Until}}}
 	return append(drafts, v.System().trustAgain(p.ID, c.Found)...), nil
+}
+
+func mayInvite(v View, p *Person) error {
+	if history, ok := historyOf(v); ok {
+		return history.MayInvite(v, p)
+	}
+	return nil
 }
 
 // trustAgain marks the removals of a person's devices as trusted, so that their unshared work counts once they rejoin.

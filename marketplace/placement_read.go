@@ -85,6 +85,7 @@ func (p *Placement) readTwins(v View) error {
 type safetyHistory interface {
 	Avoided(v View) (map[ID][]ID, error)
 	Traceable(v View, guest ID) (bool, error)
+	MayInvite(v View, p *Person) error
 }
 
 func historyOf(v View) (safetyHistory, bool) {

@@ -67,8 +67,8 @@ func (c NameOwner) Decide(v View) ([]Draft, error) {
 }
 
 // ownRoomDue makes a host who joins the host of a room that was already in their name. A claim cannot be undone, and
-// brings the address and the guests' details. So leads keep the room of a stopped host, and a member confirms a room
-// that is put in their name later, when one wrong choice from a list would reach them at once.
+// brings the address and the guests' details. So a member confirms a room that is put in their name later,
+// when one wrong choice from a list would reach them at once.
 func (r *Room) ownRoomDue(v View) ([]Draft, error) {
 	me := v.Actor()
 	if !r.Facts.Host.IsZero() || r.Owner.IsZero() || r.Owner != me.Person || me.Roles.Has(leadRoles) ||
@@ -76,9 +76,6 @@ func (r *Room) ownRoomDue(v View) ([]Draft, error) {
 		return nil, nil
 	}
 	if joined, err := joinedAt(v); err != nil || joined < r.ownerNamed {
-		return nil, err
-	}
-	if clearance, err := r.Clearance(v); err != nil || clearance.Stopped {
 		return nil, err
 	}
 	due, err := ClaimRoom{Room: r.ID, Home: r.Facts.Home}.Decide(dryRun{v})

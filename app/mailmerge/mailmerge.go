@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
 	"settle.example/settle/sync/identity"
@@ -55,6 +56,9 @@ type Job struct {
 // invitations that were made. It leaves no file if there are none, because that would stop the next attempt.
 func (j Job) Run(ctx context.Context, store Store) (n int, err error) {
 	people, err := uninvited(ctx, store, j.People)
+	if err == nil {
+		people, err = withoutStopped(ctx, store, people)
+	}
 	if err != nil || len(people) == 0 {
 		return 0, err
 	}
@@ -135,7 +139,7 @@ func (j Job) writeCodes(file *os.File, people []marketplace.KnownMember, invitat
 // Summary says what Run did, and how to treat the file.
 func (j Job) Summary(n int) string {
 	if n == 0 {
-		return "Nobody needs an invitation. Everyone with an email address has already joined or been invited."
+		return "Nobody needs an invitation. Everyone who has an email address and can be invited has already joined or been invited."
 	}
 	return "Saved " + plural.Count(n, "invitation", "invitations") + " in " + j.Path + ". Keep this file private and delete it after " +
 		"your mail merge. Until " + j.Until.Date().Long() + ", anyone who has a person’s code can join as that person."
@@ -158,6 +162,23 @@ func uninvited(ctx context.Context, store Store, people []marketplace.KnownMembe
 	return slices.DeleteFunc(slices.Clone(people), func(p marketplace.KnownMember) bool {
 		return hasAccess[p.ID] || p.Contact.Email == "" || p.Roles == 0 || p.Roles&^marketplace.ImportedRoles != 0
 	}), err
+}
+
+// withoutStopped leaves out anyone whose invitation would be refused, so that the others still get theirs.
+func withoutStopped(ctx context.Context, store Store, people []marketplace.KnownMember) ([]marketplace.KnownMember, error) {
+	viewer, ok := store.(interface {
+		WithView(ctx context.Context, read func(marketplace.View) error) error
+	})
+	if !ok {
+		return people, nil
+	}
+	err := viewer.WithView(ctx, func(v marketplace.View) error {
+		people = slices.DeleteFunc(people, func(p marketplace.KnownMember) bool {
+			return marketplace.CodeOf(safety.Guards{}.MayInvite(v, p.Person)) == marketplace.Refused
+		})
+		return nil
+	})
+	return people, err
 }
 
 func writeRow(file io.Writer, first bool, cells ...string) error {

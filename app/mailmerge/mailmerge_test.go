@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -105,4 +106,19 @@ func TestAStoreThatInvitesOneAtATime(t *testing.T) {
 	s, job := listed(t, 3)
 	expect.Equal(t, must(job.Run(t.Context(), struct{ mailmerge.Store }{s})), 3)
 	expectCodes(t, s, job, 3)
+}
+
+func TestSomeoneWhoIsKeptFromAGuestIsLeftOut(t *testing.T) {
+	s, job := listed(t, 3)
+	ctx, stopped := t.Context(), job.People[1].ID
+	guest := must(s.Do(ctx, marketplace.RecordArrival{
+		Facts: marketplace.ArrivalFacts{
+			Org: must(s.Me(ctx)).Org, Group: "nurse", At: marketplace.InstantOf(markettest.Start.AddDate(0, 0, 9)), Airport: "LHR", Nights: 7,
+		},
+		Personal: marketplace.Personal{Given: "Adaeze", Family: "Nwosu"},
+	})).Began[0]
+	must(s.Do(ctx, marketplace.NameTeam{Arrival: guest, Role: marketplace.TeamPastoral, Person: stopped}))
+	must(s.Do(ctx, safety.StopPlacements{Subject: stopped}))
+	expect.Equal(t, must(job.Run(ctx, s)), 2)
+	expect.Lacks(t, string(must(os.ReadFile(job.Path))), "Host 1")
 }

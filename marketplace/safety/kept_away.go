@@ -82,6 +82,22 @@ func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) 
 	})
 }
 
+// MayInvite refuses to make a guest traceable, by giving a computer to someone who is kept from her. Leads and
+// coordinators need one for their job.
+func (Guards) MayInvite(v marketplace.View, p *marketplace.Person) error {
+	exposes, err := withDesk(v, func(d *desk) (bool, error) {
+		return !isStaff(marketplace.Actor{Roles: p.Roles}) && slices.ContainsFunc(d.stops().all, func(s *stop) bool {
+			o := keptaway.Order{People: s.hidden}
+			return len(s.guests) > 0 && slices.Contains(s.hidden, p.ID) && !o.HasComputer(d.sys)
+		}), nil
+	})
+	if exposes {
+		return marketplace.Errorf(marketplace.Refused, "Placements with this person have been stopped, and Settle on their "+
+			"computer could reveal where a guest lives now. You can invite them once placements are resumed.")
+	}
+	return err
+}
+
 // vacancies returns the guests of some trusts whose lead or pastoral contact is kept from them. A coordinator gets all.
 func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
 	for _, s := range d.stops().all {

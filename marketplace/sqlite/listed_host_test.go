@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -28,6 +29,26 @@ func TestAListedHostGetsHerConfirmedGuestByJoining(t *testing.T) {
 	do(t, hers, m.ClaimRoom{Room: room.ID})
 }
 
+func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	p.signUp(signUpForm)
+	room := p.roomAt("4 Invented")
+	p.moveTo(room.ID)
+	registrar := invite(t, p.founder, p.c, t.TempDir(), "Reg Ward", "RA2", m.RoleRegistrar)
+	p.do(p.lead, safety.StopPlacements{Subject: room.Owner})
+	_, err := p.founder.Invite(t.Context(), m.InvitePerson{Person: room.Owner})
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+
+	even(t, p.founder, registrar) // who cannot read stops
+	hers := (&stores{t, sqlite.Options{Now: p.c.Now}}).Join(registrar, m.InvitePerson{Person: room.Owner}).(*sqlite.Store)
+	for _, other := range []*sqlite.Store{registrar, p.founder, p.lead} {
+		even(t, other, hers)
+	}
+	expect.Lacks(t, textIn(sure(hers.Bookings(t.Context(), m.BookingFilter{}))), "Adaeze")
+	p.equal(p.page(p.lead).Traceable, true)
+}
+
 func TestAnAwaitedHostWhoWasAddedMeanwhileIsNotAddedAgain(t *testing.T) {
 	t.Parallel()
 	p := newPlan(t)
@@ -47,4 +68,12 @@ func TestAnAwaitedHostWhoWasAddedMeanwhileIsNotAddedAgain(t *testing.T) {
 	refused(offer("Una Other", "nora@example.org"))
 	p.do(p.founder, m.ErasePerson{Person: first.Owner})
 	refused(third)
+}
+
+func TestAnInvitationDoesNotGuessBetweenHostsWithOneName(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	p.signUp(signUpForm)
+	_, err := p.founder.Invite(t.Context(), m.InvitePerson{Name: "Nora Field", Org: "RA2", Roles: m.RoleHost})
+	expect.Equal(t, m.CodeOf(err), m.Invalid)
 }

@@ -41,7 +41,7 @@ async function findProblems(width) {
   const problems = violations.map((v) => `${v.id}: ${v.help} (${v.nodes[0].html})`);
   if (document.documentElement.scrollWidth > width) problems.push('the page scrolls sideways');
   if (document.scripts.length > 0) problems.push('the page has a script');
-  if (all('a[href^="mailto:"][href*="subject="]').length === 0) problems.push('the page has no buttons');
+  if (!/report-\w+\.html$/.test(location.pathname) && all('a[href^="mailto:"][href*="subject="]').length === 0) problems.push('the page has no buttons');
   for (const a of all('a[href^="#"]')) if (!document.getElementById(a.hash.slice(1))) problems.push(`${a.hash} leads nowhere`);
   for (const a of all('nav a, .buttons a')) if (a.getBoundingClientRect().height < 44) problems.push(`“${a.textContent}” is too small to tap`);
   return { problems, summary: `${passes.length} axe rules passed, ${all('a[href^="tel:"]').length} phone links` };

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks an arrival's phone guide and room page at phone widths, in headless Chromium with axe-core, and saves their
+# Checks an arrival's phone guide, room page and the reports at phone widths, in Chromium with axe-core, and saves their
 # pictures in OUT. Default: dist/guide. After axe-core is downloaded, everything runs in a new network namespace that has
 # only loopback. It needs root. SETTLECTL names the program. Default: bin/settlectl.
 set -euo pipefail
@@ -44,4 +44,9 @@ act book confirm "$booking"
 arrival=$(on booking "$booking" | jq -r .arrival)
 act pack "$arrival" --out "$out/guide.html"
 act pack "$arrival" --out "$out/large.html" --large
-timeout 300 node "$root/scripts/guide.mjs" "$axe" "$out"/{guide,large,room}.html
+act book agreement "$booking" --out "$out/report-agreement.html"
+act held "$arrival" --out "$out/report-held.html"
+rm -r data
+act demo
+for report in board nights help; do act report "$report" --format html --out "$out/report-$report.html"; done
+timeout 300 node "$root/scripts/guide.mjs" "$axe" "$out"/{guide,large,room,report-*}.html

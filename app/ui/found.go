@@ -2,6 +2,7 @@ package ui
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"settle.example/settle/app/look"
@@ -120,6 +121,17 @@ func (s *Shell) find(text string) {
 		for i, f := range all {
 			commands[i] = xwidget.Command{Title: f.title, Hint: f.hint, Words: f.words, Icon: f.icon, Run: s.goes(f.route)}
 		}
-		palette.SetFound(commands)
+		palette.SetFound(append(commands, s.buttons(text)...))
+	})
+}
+
+// buttons returns the page's buttons once something is typed, apart from those that the palette has anyway.
+func (s *Shell) buttons(typed string) []xwidget.Command {
+	if len(typed) < minQueryLength {
+		return nil
+	}
+	fixed := s.commands()
+	return slices.DeleteFunc(xwidget.ButtonCommands(s.page), func(b xwidget.Command) bool {
+		return slices.ContainsFunc(fixed, func(c xwidget.Command) bool { return c.Title == b.Title })
 	})
 }

@@ -34,7 +34,7 @@ var menu = []menuItem{
 		label: "My rooms", keywords: "host home calendar list tax requests rent price earnings dates address photos", icon: look.IconRooms, route: To(PageMyRooms),
 		also: []Route{To(PageListRoom), To(PageRoom)}, roles: marketplace.RoleHost, except: leads,
 		parts: []menuItem{
-			{label: "Bookings", keywords: "guests requests stays who pays rent payments messages", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
+			{label: "Bookings", keywords: "guests requests stays who pays rent payments messages cancel agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
 		},
 	},
 	{
@@ -58,17 +58,17 @@ var menu = []menuItem{
 			label: "My rooms", keywords: "listings host home calendar list tax rent price", icon: look.IconRooms,
 			route: To(PageMyRooms), also: []Route{To(PageListRoom), importOf("rooms")},
 		},
-		{label: "Bookings", keywords: "requests stays confirm", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
+		{label: "Bookings", keywords: "requests stays confirm cancel extend change dates messages agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
 	}},
 	{
 		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet", icon: look.IconWelcome, route: To(PageMatch),
 		also: []Route{To(PageWelcome), To(PageOffer), importOf("offers")}, roles: leads,
 	},
 	{
-		label: "People", keywords: "members roles users invite approvals access log", icon: look.IconPeople,
+		label: "People", keywords: "members roles users invite invitation remove lost computer erase approvals access log", icon: look.IconPeople,
 		route: To(PagePeople), also: []Route{importOf("people")}, roles: visibility.Access.Roles(),
 		parts: []menuItem{{
-			label: "Incidents", keywords: "safety safeguarding stopped placements", icon: look.IconWarning,
+			label: "Incidents", keywords: "safety safeguarding unsafe stopped placements record report an incident problem", icon: look.IconWarning,
 			route: peopleView("incidents"), also: []Route{peopleView("stops"), To(PageIncident)}, roles: leads,
 		}, {
 			label: "Organisations", short: "Trusts", keywords: "employers workplaces hospitals trusts", icon: look.IconBuilding,
@@ -86,11 +86,16 @@ var menu = []menuItem{
 		{label: "Rent owed", short: "Owed", keywords: "who pays hosts finance payments export", icon: look.IconPound, route: To(PagePayments)},
 	}},
 
-	{label: "Speak up", keywords: "guardian concern whistleblowing bullying worried", icon: look.IconMessage, route: To(PageSpeakUp), foot: true},
+	{label: "Speak up", keywords: "guardian raise a concern complaint whistleblowing bullying worried", icon: look.IconMessage, route: To(PageSpeakUp), foot: true},
 	{label: "Settings", icon: look.IconSettings, route: To(PageSettings), foot: true, parts: []menuItem{
-		{label: "This computer", short: "Computer", keywords: "backup theme dark light contrast text size zoom larger accessibility data verify about", icon: look.IconSettings, route: To(PageSettings)},
 		{
-			label: "Sharing", keywords: "share other computers sync network offline bundle stick connect machines always-on server",
+			label: "This computer", short: "Computer", keywords: "backup theme dark light contrast text size zoom larger accessibility data verify about " +
+				"high bigger font back up restore set change passphrase password lock log version notifications",
+			icon: look.IconSettings, route: To(PageSettings),
+		},
+		{
+			label: "Sharing", keywords: "share other computers sync network offline bundle connect machines always-on server " +
+				"save import a transfer file usb memory stick",
 			icon: look.IconSynced, route: To(PageSharing), also: []Route{AlwaysOnComputer()},
 		},
 		{label: "Rent cap", keywords: "policy price area average postcode rates", icon: look.IconPound, route: To(PageCap), roles: leads},

@@ -86,11 +86,11 @@ func (s *Shell) commands() []xwidget.Command {
 	if searcher, ok := s.screen.(Searcher); ok {
 		all = append(all, xwidget.Command{Title: "Search on this page", Hint: "Action", Keys: chord("F"), Icon: look.IconFind, Run: searcher.FocusSearch})
 	}
-	all = append(all, xwidget.Command{Title: "Read this page", Hint: "Action", Keys: chord("R"), Words: "copy text", Icon: look.IconInfo, Run: s.ReadPage})
+	all = append(all, xwidget.Command{Title: "Read this page", Hint: "Action", Keys: chord("R"), Words: "copy text spell screen reader", Icon: look.IconInfo, Run: s.ReadPage})
 	if len(s.history) > 0 {
 		all = append(all, xwidget.Command{Title: "Go back", Hint: "Action", Keys: backKeys(), Icon: look.IconArrowLeft, Run: s.Back})
 	}
-	return append(all, xwidget.Command{Title: "Help with this page", Hint: "Action", Keys: "F1", Words: "what how explain", Icon: look.IconHelp, Run: s.Help})
+	return append(all, xwidget.Command{Title: "Help with this page", Hint: "Action", Keys: "F1", Words: "what how explain keyboard shortcuts keys", Icon: look.IconHelp, Run: s.Help})
 }
 
 func (s *Shell) goes(r Route) func() { return func() { s.Go(r) } }
@@ -102,6 +102,8 @@ type act struct {
 	route        Route
 	roles        marketplace.Roles
 }
+
+const problemWords = "record an incident safety safeguarding unsafe emergency"
 
 var acts = []act{
 	{"Offer help", "volunteer buddy pickup driver mentor", look.IconWelcome, To(PageOffer), 0},
@@ -119,7 +121,8 @@ var acts = []act{
 	{"Import directory entries", "spreadsheet csv excel upload services events", look.IconUpload, To(PageImport).Set("what", "directory"), leads},
 	{"View help given by volunteers", "report figures pickups buddies mentoring", look.IconReports, To(PageNights).Set("show", "help"), leads},
 	{"Approvals", "checks hosts volunteers dbs approve safeguarding", look.IconCheck, To(PagePeople).Set("view", "approvals"), leads},
-	{"Incidents", "safety safeguarding problem unsafe", look.IconWarning, To(PagePeople).Set("view", "incidents"), leads},
+	{"Choose a booking to report a problem", problemWords, look.IconWarning, To(PageBookings), marketplace.RoleHost},
+	{"Choose a match to report a problem", problemWords, look.IconWarning, To(PageWelcome), marketplace.RoleVolunteer},
 	{"Stopped placements", "stop resume safety safeguarding", look.IconLock, To(PagePeople).Set("view", "stops"), leads},
 	{"Create arrival packs", "make cohort pdf folder missing", look.IconDownload, To(PagePacks), leads},
 	{"Action plan", "pledge progress", look.IconReports, To(PageProgress).Set("view", "plan"), leads},

@@ -31,12 +31,12 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 		want  string
 	}{
 		{"a host", marketplace.RoleHost, "Wave a flag, Home, My rooms, Bookings, Directory, Speak up, Settings, This computer, Sharing, " +
-			"Offer help, Offer a room, Search on this page, Read this page, Help with this page"},
+			"Offer help, Offer a room, Choose a booking to report a problem, Search on this page, Read this page, Help with this page"},
 		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Arrivals, Requests, Rooms, " +
 			"Find a room, My rooms, Bookings, Volunteers, People, Incidents, Organisations, Directory, Reports, Nights, Progress, Beds needed, Rent owed, Speak up, " +
 			"Settings, This computer, Sharing, Rent cap, Journey steps, Pack text, Scheme details, Offer help, Offer a room, List a room, Add an arrival, Import arrivals, " +
 			"Place a cohort, Match a cohort, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import stays, Import offers, " +
-			"Import directory entries, View help given by volunteers, Approvals, Incidents, Stopped placements, Create arrival packs, " +
+			"Import directory entries, View help given by volunteers, Approvals, Stopped placements, Create arrival packs, " +
 			"Action plan, Search on this page, Read this page, Help with this page"},
 	}
 	for _, tc := range tests {
@@ -174,6 +174,17 @@ func TestPaletteFindsPeople(t *testing.T) {
 		p.Search("settings")
 		if got := p.Titles(); slices.Contains(got, want) {
 			t.Errorf("%q is still there for another text: %q", want, got)
+		}
+	}
+}
+
+func TestPaletteKnowsEverydayWords(t *testing.T) {
+	for _, role := range []marketplace.Roles{marketplace.RoleHost, marketplace.RoleVolunteer, marketplace.RoleLead} {
+		b := newBench(t, role, ui.InlineWork())
+		b.ctrl(fyne.KeyK)
+		for _, typed := range []string{"USB", "transfer file", "record an incident", "report a problem", "password", "high contrast"} {
+			b.top().(*xwidget.CommandPalette).Search(typed)
+			expect.NotEqual(t, b.titles(), "", typed)
 		}
 	}
 }

@@ -73,7 +73,7 @@ func (d *describer) place(n *access.Node, in surroundings, at fyne.Position, siz
 
 // node starts the node for a whole widget.
 func (d *describer) node(o fyne.CanvasObject, in surroundings, role access.Role, name string) *access.Node {
-	return d.place(&access.Node{Key: o, Role: role, Name: name}, in, fyne.Position{}, o.Size())
+	return d.place(&access.Node{Key: keyOf(o), Role: role, Name: name}, in, fyne.Position{}, o.Size())
 }
 
 // words describes text. Its content is its key, so that a page that is rebuilt does not repeat its news.
@@ -105,6 +105,9 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 		if _, isRow := v.Layout.(*row); isRow && in.field == nil && !d.allRows {
 			explainButtons(all)
 		}
+		if a, ok := v.Layout.(*announced); ok && a.news != "" {
+			withNews(all, a.news)
+		}
 		return all
 	case *Scroll:
 		in.clip = in.clip.Intersect(d.pixels(in.at, v.Size()))
@@ -126,7 +129,7 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 	case *Toasts:
 		all := d.parts(in, v.pinned...)
 		for _, card := range v.cards {
-			toast := withNews(d.nodes(card, in), card.AccessibilityLabel())
+			toast := withNews(d.nodes(card, in), card.news())
 			toast[0].Key = card // the same message twice is news twice
 			all = append(all, toast...)
 		}
@@ -135,6 +138,9 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 		all := d.nodes(v.text, in)
 		for _, n := range all {
 			n.Set(access.Focused, d.focused == any(v))
+			if v.gone != "" && !d.allRows {
+				n.Hint = "The page has changed while you were on “" + v.gone + "”."
+			}
 		}
 		return all
 	case *Text:
@@ -145,6 +151,8 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 		return d.control(o, in)
 	case interface{ composedOf() fyne.CanvasObject }:
 		return d.composite(o, v.composedOf(), in)
+	case *Stepper:
+		return withNews(d.words(o, in, access.Text, labelOf(o)), labelOf(o))
 	case *Picture, *QRCode:
 		return d.words(o, in, access.Image, labelOf(o))
 	}
@@ -167,6 +175,39 @@ func explainButtons(row []*access.Node) {
 	}
 }
 
+// explainCard gives a card's buttons the text that Tab passes on the way to them. A long text keeps its start and end.
+func explainCard(card []*access.Node) {
+	const mostTexts = 16
+	var passed []*access.Node
+	var subject string
+	for _, n := range card {
+		if isText(n) {
+			if passed = append(passed, n); len(passed) > mostTexts {
+				passed = slices.Delete(passed, mostTexts/2, mostTexts/2+1)
+			}
+			subject = passed[0].Name
+			continue
+		}
+		if (n.Role == access.Button || n.Role == access.Link) && n.Hint == "" {
+			n.Hint = cmp.Or(textIn(passed), subject)
+		} else {
+			subject = ""
+		}
+		passed = nil
+	}
+}
+
+func isText(n *access.Node) bool { return n.Role == access.Text || n.Role == access.Heading }
+
+func textIn(all []*access.Node) (text string) {
+	for _, n := range all {
+		if isText(n) {
+			text = access.Sentences(text, n.Name)
+		}
+	}
+	return text
+}
+
 func labelOf(o fyne.CanvasObject) string {
 	if a, ok := o.(fyne.Accessible); ok {
 		return a.AccessibilityLabel()
@@ -181,11 +222,19 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 	if t.Style == Title {
 		d.title = cmp.Or(d.title, t.Content)
 	}
+	if t.code && !d.allRows {
+		code := "The code is " + spelled(t.Content)
+		return withNews(d.words(t, in, access.Text, code), code)
+	}
 	if t.Style == Title || t.Style == Heading {
-		return d.words(t, in, access.Heading, t.Content)
+		all := d.words(t, in, access.Heading, t.Content)
+		if t.isNews() {
+			withNews(all, t.Content)
+		}
+		return all
 	}
 	all := d.words(t, in, access.Text, t.Content)
-	if t.live || d.search != nil || t.Color == look.ColorError { // also why a search shows nothing, or an error outside any field
+	if t.isNews() || d.search != nil || t.Color == look.ColorError { // also why a search shows nothing, or an error outside any field
 		return withNews(all, t.Content)
 	}
 	return all
@@ -206,23 +255,30 @@ func (d *describer) composite(o, root fyne.CanvasObject, in surroundings) []*acc
 		all[0].Role = access.Button
 		all[0].Set(access.Expandable, true)
 		all[0].Set(access.Expanded, v.IsOpen())
+		if keyboard.onPage {
+			withNews(all[1:], textIn(all[1:]))
+		}
+	case *Card:
+		if !d.allRows {
+			explainCard(all)
+		}
 	case *JourneyStrip:
-		return append(d.words(o, in, access.Text, v.AccessibilityLabel()), all...)
+		return v.describe(d, in)
 	case *Banner:
 		if v.Kind == BannerError && v.Title != "" { // it may be a state, where "Error" would suggest that saving failed
 			return withNews(all, access.Sentences("Important:", v.Title, v.Message))
 		}
-		if v.Kind != BannerInfo && v.Kind != BannerOffline {
-			return withNews(all, v.AccessibilityLabel())
-		}
+		return withNews(all, v.AccessibilityLabel())
 	case *ErrorSummary:
 		var problems []string
 		for _, n := range all {
-			problems, n.News = append(problems, n.Name), ""
+			problems = append(problems, n.Name)
 		}
 		all[0].Key = [2]any{v, v.updates} // a second refusal is news too
 		return withNews(all, access.Sentences(problems...))
-	case *EmptyState, *ProgressPanel:
+	case *EmptyState:
+		return withNews(all, textIn(all))
+	case *ProgressPanel:
 		return withNews(all, all[0].Name)
 	case *PageHeader:
 		if i := slices.IndexFunc(all, func(n *access.Node) bool { return n.Key == v.Subtitle }); i >= 0 {
@@ -261,7 +317,13 @@ func (d *describer) question(all []*access.Node, in surroundings) []*access.Node
 	return all
 }
 
+// withNews gives some nodes one announcement, in place of those of their texts.
 func withNews(all []*access.Node, news string) []*access.Node {
+	for _, n := range all {
+		if isText(n) {
+			n.News = ""
+		}
+	}
 	if len(all) > 0 {
 		all[0].News = news
 	}
@@ -272,7 +334,7 @@ func withNews(all []*access.Node, news string) []*access.Node {
 func (d *describer) dialog(panel *Surface, in surroundings, title string, parts []*access.Node) []*access.Node {
 	var body []string
 	for _, n := range parts {
-		if (n.Role == access.Text || n.Role == access.Heading) && n.Name != title {
+		if isText(n) && n.Name != title {
 			body = append(body, n.Name)
 		}
 	}

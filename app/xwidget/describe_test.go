@@ -169,11 +169,11 @@ func TestNoResultsWaitsForTheSearch(t *testing.T) {
 	expect.Equal(t, newsIn(w), "No results for “Ben”.")
 }
 
-func TestANarrowTableOffersItsDroppedColumns(t *testing.T) {
+func TestATableOffersItsDroppedColumns(t *testing.T) {
 	cell := func(s string) xwidget.Cell { return xwidget.Cell{Text: s, Secondary: "b"} }
-	grid := xwidget.NewTwoLineGrid([]xwidget.Column[string]{{Title: "Month", Cell: cell}, {Title: "Rent", Cell: cell, HideBelow: 700}},
+	grid := xwidget.NewTwoLineGrid([]xwidget.Column[string]{{Title: "Month", Cell: cell}, {Title: "Rent", Cell: cell, HideBelow: 1200}},
 		xwidget.RowsOf(&[]string{"a"}))
-	w := show(t, grid, 600, 300)
+	w := show(t, grid, 1100, 300)
 	w.Canvas().Focus(grid.FocusTarget())
 	press(w, fyne.KeyDown)
 	expect.Contains(t, textOf(grid), "To see 1 more column")

@@ -73,7 +73,11 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 	case *pageText:
 		v.describe(d, n, in)
 	default: // a chart, calendar or map, whose label follows the arrow keys
-		n.Role, n.Key, n.Press = access.Item, [2]any{o, n.Name}, nil
+		n.Role, n.Key, n.Press = access.Item, [2]any{n.Key, n.Name}, nil
+		if !d.allRows {
+			group := d.node(o, in, access.Group, "Use the arrow keys")
+			group.Children, n = []*access.Node{n}, group
+		}
 	}
 	return []*access.Node{n}
 }

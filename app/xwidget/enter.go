@@ -32,6 +32,7 @@ func Enter(f func()) {
 			onEnter()
 		}
 		f()
+		followPage()
 		keepFocus()
 	})
 }

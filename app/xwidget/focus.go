@@ -97,6 +97,9 @@ func keepFocus() {
 		return
 	}
 	defer fault.Recover()
+	if keyboard.toasts != nil {
+		defer keyboard.toasts.avoidFocus()
+	}
 	layer, focused := frontOf(c), c.Focused()
 	if !FocusIsFree(c) && !isDisabled(focused) && pathTo(focused, layer) != nil {
 		return
@@ -109,6 +112,7 @@ func keepFocus() {
 	if last, ok := lastStops[layer]; ok {
 		same := slices.DeleteFunc(tabStops(layer), func(s tabStop) bool { return s.purpose != last.purpose })
 		if len(same) == 1 {
+			keyboard.heir, keyboard.ancestor = same[0].control, keyOf(last.control)
 			focusInPlace(c, same[0].control)
 			return
 		}
@@ -119,14 +123,26 @@ func keepFocus() {
 			title = h
 		}
 	})
-	if title != nil {
+	if title != nil && focused != fyne.Focusable(title) {
+		if title.gone = ""; keyboard.tabbed {
+			title.gone = lastStops[layer].purpose.name
+		}
 		title.takeFocus(c)
 	}
+}
+
+// keyOf returns what readers know a widget as.
+func keyOf(o any) any {
+	if o == keyboard.heir {
+		return keyboard.ancestor
+	}
+	return o
 }
 
 // ResetFocus is for a new page. The focus goes to its title, unless the page puts it somewhere else.
 func ResetFocus(c fyne.Canvas) {
 	c.Unfocus()
+	keyboard.onPage, keyboard.heir, keyboard.ancestor = false, nil, nil
 	delete(lastStops, c.Content())
 	keepFocus()
 }

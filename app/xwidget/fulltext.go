@@ -148,9 +148,9 @@ func (r *gridRow) cutShort(x float32) (texts []string, left float32) {
 		texts = appendCut(texts, c.tagText(), c.tag)
 		texts = appendCut(texts, c.shows.Secondary, c.second)
 	}
-	for _, i := range r.g.dropped(r.Size().Width) {
-		if words := r.cells[i].shows.words(); words != "" {
-			texts = append(texts, r.g.columns[i].title+": "+words)
+	if width := r.Size().Width; x == wholeRow || x >= r.g.spans(width)[r.g.lastInView(width)].x {
+		if words := r.droppedWords(); words != "" {
+			texts = append(texts, words)
 		}
 	}
 	return texts, left

@@ -1,25 +1,57 @@
 package xwidget
 
-import "fyne.io/fyne/v2"
+import (
+	"slices"
+	"strings"
 
-// narrowGrid is the width below which a grid offers the columns that it drops. Wider grids only drop extras.
-const narrowGrid float32 = 760
+	"fyne.io/fyne/v2"
+)
 
-// dropped returns the columns that a narrow grid has no room for.
+// dropped returns the columns that are hidden at a width, or that run over the edge.
 func (g *Grid) dropped(width float32) (columns []int) {
-	if width <= 0 || width >= narrowGrid || g.Len() == 0 {
+	if width <= 0 || g.Len() == 0 {
 		return nil
 	}
-	room := width
-	if g.ticks != nil {
-		room -= tickWidth
-	}
-	for i, c := range g.columns {
-		if c.hideBelow > max(0, room) && c.title != "" {
+	for i, s := range g.spans(width) {
+		if !s.fits(width) && g.columns[i].title != "" {
 			columns = append(columns, i)
 		}
 	}
 	return columns
+}
+
+func (s columnSpan) fits(width float32) bool { return s.shown && s.x+s.width <= width }
+
+// lastInView returns the last column that fits a width.
+func (g *Grid) lastInView(width float32) (last int) {
+	for i, s := range g.spans(width) {
+		if s.fits(width) {
+			last = i
+		}
+	}
+	return last
+}
+
+// droppedWords returns the row's dropped cells as one paragraph, which a low window has room for.
+func (r *gridRow) droppedWords() string {
+	var all []string
+	for _, i := range r.g.dropped(r.Size().Width) {
+		if words := r.cells[i].shows.words(); words != "" {
+			all = append(all, r.g.columns[i].title+": "+words)
+		}
+	}
+	return strings.Join(all, " · ")
+}
+
+// titleSpans lends the last title's place to a dropped column while the keyboard is on it.
+func (h *gridHeader) titleSpans(width float32) []columnSpan {
+	all := h.g.spans(width)
+	if h.marked() && h.cursor >= 0 && !all[h.cursor].fits(width) {
+		last := h.g.lastInView(width)
+		all = slices.Clone(all)
+		all[last], all[h.cursor] = columnSpan{}, all[last]
+	}
+	return all
 }
 
 // droppedNote lays out the line that says how to see dropped columns. Without a text, it only keeps room for the line.
@@ -38,7 +70,8 @@ func (n droppedNote) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	for _, o := range objs {
 		note, count := o.(*Text), len(n.g.dropped(size.Width))
 		if note.Hidden = count == 0; count > 0 {
-			note.SetContent("To see " + CountOf(count, "more column", "more columns") + ", point at a row or press the down arrow key.")
+			note.SetContent("To see " + CountOf(count, "more column", "more columns") + ", point at the end of a row or press the down arrow key.")
+			note.described = note.Content // it is not news, as readers get every column
 			setBounds(note, gridSide, 0, size.Width-2*gridSide, cellLine)
 		}
 	}

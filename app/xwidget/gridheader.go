@@ -155,9 +155,12 @@ func (r *gridHeaderRenderer) Layout(size fyne.Size) {
 	h, g := r.h, r.h.g
 	setBounds(r.line, 0, size.Height-1, size.Width, 1)
 	r.mark.Hidden, r.bar.Hidden = true, true
-	for i, s := range g.spans(size.Width) {
+	for i, s := range h.titleSpans(size.Width) {
 		t, c := r.titles[i], g.columns[i]
 		t.Hidden = !s.shown
+		if i == g.sortColumn() && !s.shown {
+			r.arrow.Resize(fyne.Size{})
+		}
 		if !s.shown {
 			continue
 		}

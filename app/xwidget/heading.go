@@ -15,6 +15,7 @@ type heading struct {
 	control
 	text    *Text
 	invited bool
+	gone    string // the control that had the focus, if it went without being used
 }
 
 // NewTitle returns the title for a page that has no [PageHeader].

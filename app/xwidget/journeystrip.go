@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/access"
 	"settle.example/settle/app/look"
 )
 
@@ -81,6 +82,19 @@ func (j *JourneyStrip) AccessibilityLabel() string {
 
 // AccessibilityRole says that this is text.
 func (j *JourneyStrip) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleText }
+
+// describe gives each step as one line. A title or number alone would sound like the status.
+func (j *JourneyStrip) describe(d *describer, in surroundings) (all []*access.Node) {
+	for i, s := range j.Steps {
+		for _, n := range d.nodes(j.body.Objects[3*i+2], in) {
+			if n.Name == s.Title {
+				n.Name = access.Sentences("Step "+strconv.Itoa(i+1)+", "+s.State.description()+": "+s.Title, s.Note)
+				all = append(all, n)
+			}
+		}
+	}
+	return all
+}
 
 // fill makes three parts for each step: its line to the next, its mark, its text.
 func (j *JourneyStrip) fill() {

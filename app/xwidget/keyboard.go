@@ -13,6 +13,11 @@ var keyboard struct {
 	unused bool        // since the window opened, or since the last click
 	// pressing is set while Space is held on a control. Its character follows, and must not reach a field that it opened.
 	pressing bool
+	onPage   bool    // a key has been pressed since the page opened
+	tabbed   bool    // the last key only moved the focus
+	toasts   *Toasts // the layer that last showed one
+	// heir took the focus when its page was built again. Readers know it as ancestor, and so do not repeat it.
+	heir, ancestor any
 }
 
 // FollowKeyboard makes a window mark the focus only while the keyboard is in use, and restore the focus when it is lost.
@@ -30,6 +35,8 @@ func FollowKeyboard(c fyne.Canvas) (stop func()) {
 	})
 	return func() {
 		keyboard.canvas, keyboard.unused, keyboard.pressing = nil, false, false
+		keyboard.onPage, keyboard.heir, keyboard.ancestor = false, nil, nil
+		reading, keyboard.toasts = nil, nil
 		clear(lastStops)
 	}
 }
@@ -41,6 +48,8 @@ func keyDown(ev *fyne.KeyEvent) {
 	case desktop.KeyShiftLeft, desktop.KeyShiftRight, desktop.KeyControlLeft, desktop.KeyControlRight,
 		desktop.KeyAltLeft, desktop.KeyAltRight, desktop.KeySuperLeft, desktop.KeySuperRight:
 	default:
+		keyboard.onPage = keyboard.canvas != nil
+		keyboard.tabbed = ev.Name == fyne.KeyTab
 		useKeyboard(true)
 	}
 }

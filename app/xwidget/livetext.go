@@ -1,9 +1,12 @@
 package xwidget
 
 import (
+	"cmp"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 )
 
 // NewLiveText returns a paragraph that nobody should miss, such as a total. Screen readers speak it when it appears or
@@ -12,6 +15,42 @@ func NewLiveText(style TextStyle, content string) *Text {
 	t := NewText(style, content)
 	t.live = true
 	return t
+}
+
+// announced is the layout of [Announced].
+type announced struct {
+	vbox
+	news string
+}
+
+// Announced has screen readers speak news when content appears, and again whenever a page is built with other news.
+func Announced(news string, content fyne.CanvasObject) fyne.CanvasObject {
+	return container.New(&announced{news: news}, content)
+}
+
+// NewCode returns live text that somebody has to write down. Screen readers spell it out.
+func NewCode(style TextStyle, code string) *Text {
+	t := NewLiveText(style, code)
+	t.code = true
+	return t
+}
+
+// isNews reports whether to speak the text. Besides live text, that is any which changes once the page is in use.
+func (t *Text) isNews() bool {
+	if t.described != t.Content {
+		t.described, t.answers = t.Content, keyboard.onPage
+	}
+	return t.live || t.answers
+}
+
+// spelled names each character, with pauses between them.
+func spelled(text string) string {
+	names := map[string]string{" ": "space", "-": "dash", ".": "dot", ",": "comma", "@": "at", "_": "underscore", ":": "colon"}
+	all := strings.Split(text, "")
+	for i, c := range all {
+		all[i] = cmp.Or(names[c], c)
+	}
+	return strings.Join(all, ", ")
 }
 
 // Refresh redraws the text.

@@ -18,22 +18,14 @@ func ReadPage(c fyne.Canvas, page fyne.CanvasObject, confidential bool) {
 	if top := c.Overlays().Top(); top != nil {
 		page = top
 	}
-	d, whole := newDescriber(c)
-	d.allRows = true
-	p := &pageText{confidential: confidential, rows: VBox(0), status: NewText(Strong, "")}
-	for n := range (&access.Node{Children: d.nodes(page, whole)}).All() {
-		if _, reading := n.Key.(*pageText); reading {
-			return
-		}
-		if line := lineFor(n); line != "" {
-			p.add(line, n.Role == access.Heading)
-		}
-	}
-	if len(p.lines) == 0 {
+	if reading != nil && pathTo(reading, page) != nil {
 		return
 	}
+	p := &pageText{canvas: c, page: page, confidential: confidential, rows: VBox(0), status: NewLiveText(Strong, "")}
+	p.setLines(p.read())
 	p.extend(p)
-	advice := "Use the up and down arrow keys to read each line. Press H for the next heading. "
+	advice := "Use the up and down arrow keys to read each line, and left and right to spell it. " +
+		"Press H for the next heading. "
 	actions := Row(look.Space16, NewButton(Secondary, "Copy all text", func() { p.copy(p.lines) }), Grow(p.status))
 	if actions.Hidden = confidential; confidential {
 		advice += cannotCopy
@@ -42,8 +34,59 @@ func ReadPage(c fyne.Canvas, page fyne.CanvasObject, confidential bool) {
 	}
 	sheet := NewSheet("Read this page", VBox(look.Space16, NewText(Muted, advice), actions, p))
 	sheet.MaxWidth = 720
+	before := reading
+	reading, sheet.OnClosed = p, func() { reading = before }
 	sheet.ShowIn(c)
 	c.Focus(p)
+}
+
+// reading is the open "Read this page", if any. Only the UI goroutine uses it.
+var reading *pageText
+
+// followPage keeps "Read this page" up to date, so that it does not show what has been erased or cleared.
+func followPage() {
+	p := reading
+	if p == nil {
+		return
+	}
+	now := p.read()
+	if slices.EqualFunc(now, p.lines, func(a passage, b pageLine) bool { return a == b.passage }) {
+		return
+	}
+	if was := p.lines[p.current].passage; p.current >= len(now) || now[p.current] != was {
+		if p.current, p.letter = min(p.current, len(now)-1), 0; slices.Contains(now, was) {
+			p.current = slices.Index(now, was)
+		}
+	}
+	p.setLines(now)
+	p.Refresh()
+	relayoutAround(p)
+	if p.canvas.Focused() == fyne.Focusable(p) {
+		p.moveTo(p.current)
+	}
+}
+
+// A passage is a line of "Read this page".
+type passage struct {
+	words   string
+	heading bool
+}
+
+// shortEnough matches as much of a line as a low window can show, ending at a sentence or else a word if it can.
+var shortEnough = regexp.MustCompile(`(?m)\S(?:.{0,400}$|.{0,400}[.?!] |.{0,400} |.{400})`)
+
+func (p *pageText) read() (all []passage) {
+	d, whole := newDescriber(p.canvas)
+	d.allRows = true
+	for n := range (&access.Node{Children: d.nodes(p.page, whole)}).All() {
+		for _, words := range shortEnough.FindAllString(lineFor(n), -1) {
+			all = append(all, passage{strings.TrimSpace(words), n.Role == access.Heading})
+		}
+	}
+	if len(all) == 0 {
+		return []passage{{words: "This page has no text."}}
+	}
+	return all
 }
 
 const cannotCopy = "This page is confidential, so you cannot copy its text."
@@ -72,31 +115,38 @@ func lineFor(n *access.Node) string {
 // pageText is a list of lines that wrap. The arrow keys move through them.
 type pageText struct {
 	control
+	canvas       fyne.Canvas
+	page         fyne.CanvasObject
 	confidential bool
 	rows         *fyne.Container
 	lines        []pageLine
 	current      int
+	letter       int // the last one spelled in the current line, from 1
 	status       *Text
 	news         string
 }
 
 type pageLine struct {
+	passage
 	text       *Text
 	background *Surface
 }
 
-func (p *pageText) add(text string, heading bool) {
-	line := pageLine{NewText(Body, text), NewSurface("")}
-	if heading {
-		line.text.Style = Strong
+func (p *pageText) setLines(all []passage) {
+	p.lines, p.rows.Objects = nil, nil
+	for _, one := range all {
+		line := pageLine{one, NewText(Body, one.words), NewSurface("")}
+		if one.heading {
+			line.text.Style = Strong
+		}
+		p.lines = append(p.lines, line)
+		p.rows.Objects = append(p.rows.Objects, Stack(line.background, Pad(look.Space4, line.text)))
 	}
-	p.lines = append(p.lines, line)
-	p.rows.Objects = append(p.rows.Objects, Stack(line.background, Pad(look.Space4, line.text)))
 }
 
 func (p *pageText) moveTo(i int) {
 	p.paint("", "")
-	p.current, p.news = max(0, min(i, len(p.lines)-1)), ""
+	p.current, p.letter, p.news = max(0, min(i, len(p.lines)-1)), 0, ""
 	p.paint(look.ColorFocus, look.ColorFocusText)
 	p.status.SetContent("")
 	reveal(p.rows.Objects[p.current])
@@ -121,8 +171,7 @@ func (p *pageText) copy(lines []pageLine) {
 		all = append(all, formula.ReplaceAllString(line.text.Content, "$1'$2"))
 	}
 	fyne.CurrentApp().Clipboard().SetContent(strings.Join(all, "\n"))
-	p.news = CountOf(len(lines), "line", "lines") + " copied"
-	p.status.SetContent(p.news)
+	p.status.SetContent(CountOf(len(lines), "line", "lines") + " copied")
 }
 
 // FocusGained marks the current line.
@@ -140,13 +189,17 @@ func (p *pageText) Tapped(ev *fyne.PointEvent) {
 	focusClicked(p)
 }
 
-// TypedKey moves by line or by heading.
+// TypedKey moves by letter, line or heading.
 func (p *pageText) TypedKey(ev *fyne.KeyEvent) {
 	defer fault.Recover()
+	if by, ok := map[fyne.KeyName]int{fyne.KeyLeft: -1, fyne.KeyRight: 1}[ev.Name]; ok {
+		p.letter = max(1, min(p.letter+by, len([]rune(p.lines[p.current].words))))
+		return
+	}
 	step, ok := map[fyne.KeyName]int{
 		fyne.KeyDown: 1, fyne.KeyUp: -1, fyne.KeyPageDown: 10, fyne.KeyPageUp: -10,
 		fyne.KeyEnd: len(p.lines), fyne.KeyHome: -len(p.lines),
-		fyne.KeyH: 1 + slices.IndexFunc(p.lines[p.current+1:], func(l pageLine) bool { return l.text.Style == Strong }),
+		fyne.KeyH: 1 + slices.IndexFunc(p.lines[p.current+1:], func(l pageLine) bool { return l.heading }),
 	}[ev.Name]
 	if !ok {
 		forwardKey(p, ev)
@@ -169,6 +222,9 @@ func (p *pageText) describe(d *describer, n *access.Node, in surroundings) {
 	n.Role, n.Name, n.News = access.List, "", p.news
 	for i, row := range p.rows.Objects {
 		item := &access.Node{Key: i, Role: access.Item, Name: p.lines[i].text.Content, Position: i + 1, Count: len(p.lines)}
+		if i == p.current && p.letter > 0 { // a new node, so that a repeated letter is spoken again
+			item = &access.Node{Key: [2]int{i, p.letter}, Role: access.Text, Name: spelled(string([]rune(item.Name)[p.letter-1]))}
+		}
 		addChild(n, d.place(item, in, row.Position(), row.Size()), i == p.current)
 	}
 }

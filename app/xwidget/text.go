@@ -69,6 +69,10 @@ type Text struct {
 	live    bool
 	echo    *Dialog // repeats live text above its buttons
 	wrapped wrapping
+
+	code      bool   // readers spell it out
+	described string // the content that readers last got
+	answers   bool   // it changed while the user was working on the page
 }
 
 // wrapping is the last result of breaking a text into lines.
@@ -82,7 +86,7 @@ type wrapping struct {
 
 // NewText returns a paragraph in a style.
 func NewText(style TextStyle, content string) *Text {
-	t := &Text{Content: content, Style: style}
+	t := &Text{Content: content, Style: style, described: content}
 	t.ExtendBaseWidget(t)
 	return t
 }

@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 
+	"settle.example/settle/app/internal/access"
 	"settle.example/settle/app/look"
 )
 
@@ -83,6 +84,14 @@ func (c *toastCard) Tapped(*fyne.PointEvent) {}
 func (c *toastCard) AccessibilityLabel() string {
 	_, _, said := bannerLook(c.toast.Kind)
 	return said + ": " + c.toast.Message
+}
+
+// news adds the shortcut, because Tab would not reach the button in time.
+func (c *toastCard) news() string {
+	if c.toast.Action == "" || c.toast.NoShortcut {
+		return c.AccessibilityLabel()
+	}
+	return access.Sentences(c.AccessibilityLabel(), c.toast.Action+": press Ctrl+Z")
 }
 
 // AccessibilityRole says that this is text.

@@ -43,6 +43,7 @@ type Toasts struct {
 	after  After
 	cards  []*toastCard
 	pinned []fyne.CanvasObject
+	raised bool // to the top, away from the focus
 }
 
 // NewToasts returns an empty layer. RealTime is the usual clock.
@@ -65,7 +66,36 @@ func (t *Toasts) Add(toast Toast) (dismiss func()) {
 	t.cards = append(t.cards, c)
 	t.arm(c)
 	t.Refresh()
+	if keyboard.canvas != nil {
+		keyboard.toasts = t
+	}
 	return c.close
+}
+
+// avoidFocus moves the toasts to the top while they would cover the control that the keyboard is on.
+func (t *Toasts) avoidFocus() {
+	if len(t.cards) == 0 || slices.ContainsFunc(t.cards, (*toastCard).held) {
+		return
+	}
+	path, covered := pathTo(keyboard.canvas.Focused(), keyboard.canvas.Content()), false
+	if path != nil && !keyboard.unused {
+		var at fyne.Position
+		for _, o := range path {
+			at = at.Add(o.Position())
+		}
+		part, top := band{0, path[0].Size().Height}, t.Size().Height-look.Space24+toastGap
+		if list, ok := path[0].(tall); ok {
+			part = list.cursorBand()
+		}
+		for _, o := range t.parts() {
+			top -= o.Size().Height + toastGap
+		}
+		covered = at.X+path[0].Size().Width > t.cards[0].Position().X && at.Y+part.top+part.height > max(top, t.Size().Height/2)
+	}
+	if t.raised != covered {
+		t.raised = covered
+		t.Refresh()
+	}
 }
 
 // oldest returns the first toast that can expire, or else the first.
@@ -192,6 +222,11 @@ func (r *toastsRenderer) Layout(size fyne.Size) {
 		y -= h
 		setBounds(o, size.Width-edge-w, y, w, h)
 		y -= toastGap
+	}
+	if r.t.raised {
+		for _, o := range r.objects {
+			o.Move(o.Position().SubtractXY(0, y+toastGap-edge))
+		}
 	}
 }
 

@@ -117,7 +117,17 @@ func changes(old, now *Tree) []Event {
 	if n := now.Focus; n != nil && (old.Focus == nil || old.Focus.ID != n.ID || !old.Root.Is(Active)) {
 		events = append(events, Event{FocusMoved, n, old.Node(n.ID)})
 	}
-	return slices.Concat(events, left, news)
+	return slices.Concat(events, left, withoutRepeats(news))
+}
+
+// withoutRepeats drops news that later news includes, such as a result that is also in a toast.
+func withoutRepeats(news []Event) (once []Event) {
+	for i, e := range news {
+		if !slices.ContainsFunc(news[i+1:], func(later Event) bool { return strings.Contains(" "+later.Node.News, " "+e.Node.News) }) {
+			once = append(once, e)
+		}
+	}
+	return once
 }
 
 func (n *Node) hasNews(was *Node) bool {

@@ -322,3 +322,18 @@ func TestThePackIsTheMainButtonBeforeTheStay(t *testing.T) {
 	d, _ := open(t, confirmed(marketplace.SideGuest, december.From))
 	expect.Equal(t, uitest.Find(d.Page(), func(b *xwidget.Button) bool { return b.Kind == xwidget.Primary }).Text, "Create pack")
 }
+
+func TestTheStatusAndNewMessagesAreSpoken(t *testing.T) {
+	f, d := confirmed(marketplace.SideGuest, december.From), uitest.New(t)
+	s := booking.New(d, f, ui.ToID(ui.PageBooking, id(9)))
+	d.Put(s)
+	f.letters = append(f.letters, marketplace.Letter{From: host, Text: "There are 3 steps."})
+	s.(ui.Reloader).Reload(marketplace.Change{})
+	var news string
+	for n := range xwidget.Describe(d.Window().Canvas()).All() {
+		news += n.News
+	}
+	expect.Contains(t, news, "Confirmed")
+	expect.Contains(t, news, "New message from Amara Obi: There are 3 steps.")
+	expect.Lacks(t, news, "parking")
+}

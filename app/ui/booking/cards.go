@@ -114,7 +114,7 @@ func (s *screen) history() fyne.CanvasObject {
 func (s *screen) thread() fyne.CanvasObject {
 	parts := xwidget.VBox(12)
 	for _, l := range s.b.letters {
-		parts.Add(letter(l))
+		parts.Add(letter(l, !l.Mine && !slices.Contains(s.known, l)))
 	}
 	host, guest := s.sides()
 	if !host && !guest && s.isListedForMe() {
@@ -144,7 +144,7 @@ func (s *screen) thread() fyne.CanvasObject {
 }
 
 // letter is one message: the user's own at the right and tinted, the others' at the left.
-func letter(l marketplace.Letter) fyne.CanvasObject {
+func letter(l marketplace.Letter, isNew bool) fyne.CanvasObject {
 	from := l.From
 	if l.Mine {
 		from = "You"
@@ -159,7 +159,11 @@ func letter(l marketplace.Letter) fyne.CanvasObject {
 		left, right = right, left
 	}
 	ground.Radius = look.CardRadius
-	words := xwidget.VBox(2, xwidget.NewText(xwidget.Caption, from+", "+l.At.String()), paragraph(l.Text))
+	var text fyne.CanvasObject = paragraph(l.Text)
+	if isNew {
+		text = xwidget.Announced("New message from "+from+": "+l.Text, text)
+	}
+	words := xwidget.VBox(2, xwidget.NewText(xwidget.Caption, from+", "+l.At.String()), text)
 	return xwidget.Inset(0, right, 0, left, xwidget.Stack(ground, xwidget.Inset(10, 14, 12, 14, words)))
 }
 

@@ -60,7 +60,8 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() { s.refuse(c.ID, mine) }))
 	}
 	parts.Add(buttons)
-	return xwidget.NewTitledCard("Proposed change", parts, xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline))), true
+	news := who + ": " + listing.Dates(s.stayIf(c.Facts.Dates)) + ", " + c.Facts.Week.Week()
+	return xwidget.NewTitledCard("Proposed change", xwidget.Announced(news, parts), xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline))), true
 }
 
 // rentFrom says when another rent begins, once nights of the stay are over.

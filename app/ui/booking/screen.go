@@ -64,7 +64,8 @@ type screen struct {
 	rooms   *fyne.Container // other rooms, where the booking is in conflict
 	message *xwidget.TextField
 	sending bool
-	news    bool // the page was opened with unread messages, so they are at the top
+	known   []marketplace.Letter // others' messages that had been read before the page opened
+	news    bool                 // the page was opened with unread messages, so they are at the top
 
 	first      string // what the route asks to open once the booking has loaded: confirm, rehouse or arrived
 	closeRooms func() // closes the sheet of other rooms
@@ -134,6 +135,10 @@ func (s *screen) load() {
 			s.put(ui.Failure(err, s.load))
 		case s.loaded && reflect.DeepEqual(b, s.b):
 		default:
+			if !s.loaded {
+				s.known = slices.DeleteFunc(slices.Clone(b.letters), func(l marketplace.Letter) bool { return l.Mine })
+				s.known = s.known[:max(0, len(s.known)-b.conversation.Unread)]
+			}
 			if !s.loaded && b.conversation.Unread > 0 {
 				s.news = true
 				s.markRead()

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/access"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -28,7 +29,7 @@ func (s *screen) state() fyne.CanvasObject {
 	if buttons := append(s.manageHere(), s.buttons()...); len(buttons) > 0 {
 		parts.Add(xwidget.Flow(look.Space8, buttons...))
 	}
-	return xwidget.NewCard(parts)
+	return xwidget.Announced(access.Sentences(s.heading(), did), xwidget.NewCard(parts))
 }
 
 // note is a line with an icon.

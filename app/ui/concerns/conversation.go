@@ -105,7 +105,8 @@ func (c *conversation) draw(concern speakup.Concern, err error) {
 		}
 		rows = append(rows, xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, cmp.Or(m.Guardian, writer)+", "+m.At.String()), text))
 	}
-	c.messages.Objects, c.banners.Objects = []fyne.CanvasObject{xwidget.Ruled(rows...)}, c.statusBanners(concern)
+	news := xwidget.CountOf(len(rows), "message", "messages") + ". Press Ctrl+R to read this page." // others may be listening
+	c.messages.Objects, c.banners.Objects = []fyne.CanvasObject{xwidget.Announced(news, xwidget.Ruled(rows...))}, c.statusBanners(concern)
 	if c.in.IsWriter() && len(concern.Proposed) > 0 {
 		to := concern.Proposed[0]
 		c.banners.Add(xwidget.NewBanner(xwidget.BannerInfo, "",

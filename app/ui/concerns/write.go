@@ -100,7 +100,7 @@ func (s *screen) showCode(raised speakup.Raised, to []marketplace.Guardian) {
 		update:  func() { delivery.Objects = []fyne.CanvasObject{s.deliveryBanner(raised.Entry)} },
 		unsaved: func() string { return "Write your code down first. It cannot be shown again." },
 	}, xwidget.NewPageHeader("Thank you for speaking up", "This page will be cleared after 10 minutes"), delivery,
-		xwidget.NewTitledCard("Your code", column(xwidget.NewText(xwidget.Figure, raised.Code), paragraph(speakup.KeepCode))),
+		xwidget.NewTitledCard("Your code", column(xwidget.NewCode(xwidget.Figure, raised.Code), xwidget.NewLiveText(xwidget.Body, speakup.KeepCode))),
 		xwidget.NewTitledCard("What happens next", column(
 			paragraph("Only "+speakup.Names(to)+" can read your concern. You will not get a notification. "+
 				"To check for a reply, open Speak up and enter your code."),

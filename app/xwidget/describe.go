@@ -47,6 +47,7 @@ type surroundings struct {
 	at    fyne.Position
 	clip  image.Rectangle
 	field *Field
+	card  bool
 }
 
 func newDescriber(c fyne.Canvas) (*describer, surroundings) {
@@ -104,6 +105,9 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 		all := d.parts(in, v.Objects...)
 		if _, isRow := v.Layout.(*row); isRow && in.field == nil && !d.allRows {
 			explainButtons(all)
+		}
+		if in.card && in.field == nil && !d.allRows { // from the inside out, so that no row gets its neighbour's text
+			explainCard(all)
 		}
 		if a, ok := v.Layout.(*announced); ok && a.news != "" {
 			withNews(all, a.news)
@@ -222,10 +226,6 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 	if t.Style == Title {
 		d.title = cmp.Or(d.title, t.Content)
 	}
-	if t.code && !d.allRows {
-		code := "The code is " + spelled(t.Content)
-		return withNews(d.words(t, in, access.Text, code), code)
-	}
 	if t.Style == Title || t.Style == Heading {
 		all := d.words(t, in, access.Heading, t.Content)
 		if t.isNews() {
@@ -246,6 +246,9 @@ func (d *describer) composite(o, root fyne.CanvasObject, in surroundings) []*acc
 		in.field = f.asField()
 		return d.question(d.nodes(root, in), in)
 	}
+	if _, ok := o.(*Card); ok {
+		in.card = true
+	}
 	all := d.nodes(root, in)
 	if len(all) == 0 {
 		return nil
@@ -258,10 +261,8 @@ func (d *describer) composite(o, root fyne.CanvasObject, in surroundings) []*acc
 		if keyboard.onPage {
 			withNews(all[1:], textIn(all[1:]))
 		}
-	case *Card:
-		if !d.allRows {
-			explainCard(all)
-		}
+	case *InsetText:
+		return withNews(all, textIn(all))
 	case *JourneyStrip:
 		return v.describe(d, in)
 	case *Banner:

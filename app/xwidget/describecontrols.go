@@ -70,16 +70,35 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 		n.Hint, n.Press = "Use the left and right arrow keys to choose a column", func() { v.g.sortBy(v.cursor) }
 	case *listView:
 		d.list(n, v, in)
+	case *code:
+		if n.Role = access.Item; !d.allRows {
+			n.Name, n.Hint = "The code is "+spelled(n.Name), "To hear one letter at a time, press Ctrl+R."
+		}
 	case *pageText:
 		v.describe(d, n, in)
 	default: // a chart, calendar or map, whose label follows the arrow keys
 		n.Role, n.Key, n.Press = access.Item, [2]any{n.Key, n.Name}, nil
 		if !d.allRows {
 			group := d.node(o, in, access.Group, "Use the arrow keys")
+			if c, ok := o.(*OccupancyCalendar); ok {
+				c.explain(group)
+			}
 			group.Children, n = []*access.Node{n}, group
 		}
 	}
 	return []*access.Node{n}
+}
+
+// explain names the calendar and its keys, and announces the selection.
+func (c *OccupancyCalendar) explain(group *access.Node) {
+	if group.Name = "Calendar. " + group.Name; !c.ReadOnly {
+		group.Name += ", and press Enter on the first and last nights"
+	}
+	if c.focused && !c.From.IsZero() {
+		if group.News = c.Summary(); !c.anchor.IsZero() {
+			group.News += ". Press Enter on the last night."
+		}
+	}
 }
 
 func asked(question func() string, otherwise string) string {

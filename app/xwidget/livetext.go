@@ -7,6 +7,8 @@ import (
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
+
+	"settle.example/settle/app/internal/fault"
 )
 
 // NewLiveText returns a paragraph that nobody should miss, such as a total. Screen readers speak it when it appears or
@@ -28,11 +30,26 @@ func Announced(news string, content fyne.CanvasObject) fyne.CanvasObject {
 	return container.New(&announced{news: news}, content)
 }
 
-// NewCode returns live text that somebody has to write down. Screen readers spell it out.
-func NewCode(style TextStyle, code string) *Text {
-	t := NewLiveText(style, code)
-	t.code = true
-	return t
+// code is text that Tab stops at.
+type code struct{ heading }
+
+// NewCode returns text that somebody has to write down. Tab stops at it, and screen readers spell it out.
+func NewCode(style TextStyle, text string) fyne.CanvasObject {
+	c := &code{heading{text: NewText(style, text), invited: true}}
+	c.extend(c)
+	return c
+}
+
+// AcceptsTab lets Tab move on as usual.
+func (*code) AcceptsTab() bool { return false }
+
+// FocusGained scrolls to the code.
+func (c *code) FocusGained() { c.control.FocusGained() }
+
+// TypedKey leaves keys to the page.
+func (c *code) TypedKey(ev *fyne.KeyEvent) {
+	defer fault.Recover()
+	forwardKey(c, ev)
 }
 
 // isNews reports whether to speak the text. Besides live text, that is any which changes once the page is in use.

@@ -23,12 +23,12 @@ func tabOnto(w fyne.Window, control desktop.Keyable) {
 func TestWhatTabCannotReachIsSpoken(t *testing.T) {
 	w := show(t, xwidget.VBox(0), 600, 400)
 	for want, content := range map[string]fyne.CanvasObject{
-		"Information: Closed":       xwidget.NewBanner(xwidget.BannerInfo, "", "Closed"),
-		"Offline: Not sent":         xwidget.NewBanner(xwidget.BannerOffline, "", "Not sent"),
-		"Removed. Ask again.":       xwidget.NewEmptyState(look.IconLock, "Removed", "Ask again.", nil),
-		"Step 1 of 2: Home":         xwidget.NewStepper("Home", "Rent"),
-		"The code is A, B, dash, C": xwidget.NewCode(xwidget.Figure, "AB-C"),
-		"New message":               xwidget.Announced("New message", body("Hello")),
+		"Information: Closed": xwidget.NewBanner(xwidget.BannerInfo, "", "Closed"),
+		"Offline: Not sent":   xwidget.NewBanner(xwidget.BannerOffline, "", "Not sent"),
+		"Removed. Ask again.": xwidget.NewEmptyState(look.IconLock, "Removed", "Ask again.", nil),
+		"Step 1 of 2: Home":   xwidget.NewStepper("Home", "Rent"),
+		"Not anonymous":       xwidget.NewInsetText("Not anonymous"),
+		"New message":         xwidget.Announced("New message", body("Hello")),
 	} {
 		w.SetContent(content)
 		expect.Equal(t, newsIn(w), want)
@@ -48,7 +48,7 @@ func TestTextThatChangesIsSpokenOnceThePageIsInUse(t *testing.T) {
 }
 
 func TestACardsButtonsSayWhatTabHasPassed(t *testing.T) {
-	w := show(t, xwidget.NewTitledCard("Pickup", xwidget.VBox(0, xwidget.NewJourneyStrip(xwidget.JourneyStep{Title: "Met", Note: "06:05"}),
+	w := show(t, xwidget.NewCard(xwidget.VBox(0, body("Pickup"), xwidget.NewJourneyStrip(xwidget.JourneyStep{Title: "Met", Note: "06:05"}),
 		xwidget.NewButton(xwidget.Primary, "Accept", nil), xwidget.NewButton(xwidget.Quiet, "Decline", nil))), 600, 400)
 	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "Accept. Pickup. Step 1, to do: Met. 06:05\nDecline. Pickup\n")
 }
@@ -106,4 +106,10 @@ func TestThePaletteGoesToAButtonWithoutPressingIt(t *testing.T) {
 	typed(w, "incident")
 	press(w, fyne.KeyReturn)
 	expect.Equal(t, w.Canvas().Focused() == button, true)
+}
+
+func TestTabStopsAtACodeAndSpellsIt(t *testing.T) {
+	w := show(t, xwidget.VBox(0, xwidget.NewCode(xwidget.Figure, "AB-C")), 600, 400)
+	w.Canvas().FocusNext()
+	expect.Contains(t, readerOf(w).Refresh().Focus.Name, "A, B, dash, C")
 }

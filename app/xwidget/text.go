@@ -70,7 +70,6 @@ type Text struct {
 	echo    *Dialog // repeats live text above its buttons
 	wrapped wrapping
 
-	code      bool   // readers spell it out
 	described string // the content that readers last got
 	answers   bool   // it changed while the user was working on the page
 }

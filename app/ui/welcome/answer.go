@@ -17,7 +17,8 @@ func (s *screen) accept(g group) {
 	}
 	phone, field := s.phoneField(g)
 	problem, busy := xwidget.NewErrorSummary(), false
-	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+" on "+g[0].Kind.When(g[0].At)+"."), field)
+	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+" on "+g[0].Kind.When(g[0].At)+"."),
+		xwidget.NewText(xwidget.Body, s.flight(g)), field)
 	var dismiss func()
 	dismiss = s.desk.Dialog("Accept this pickup?", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Accept pickup", Kind: xwidget.Primary, Do: func() bool {

@@ -257,3 +257,19 @@ func TestTheRestOfAMistypedWordChoosesNothingElse(t *testing.T) {
 		t.Errorf("chose %q, want Nurse", s.Value())
 	}
 }
+
+func TestAShortListFindsFamilyNamesAndWholeNames(t *testing.T) {
+	for text, want := range map[string]string{"Nguyen": "Phượng Nguyễn", "Ben Obi": "Ben Obi"} {
+		s := xwidget.NewSelect("", xwidget.Options("Nia Obi", "Ben Adams", "Ben Obi", "Phượng Nguyễn"), nil)
+		w := show(t, xwidget.VBox(0, s), 400, 600)
+		w.Canvas().FocusNext()
+		for _, letter := range text {
+			if letter == ' ' {
+				press(w, fyne.KeySpace)
+			}
+			typed(w, string(letter))
+		}
+		press(w, fyne.KeyReturn)
+		expect.Equal(t, s.Value(), want)
+	}
+}

@@ -228,12 +228,12 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 	}
 	if t.Style == Title || t.Style == Heading {
 		all := d.words(t, in, access.Heading, t.Content)
-		if t.isNews() {
+		if t.isNews() || t.Style == Title { // a page may move the focus before its title is spoken
 			withNews(all, t.Content)
 		}
 		return all
 	}
-	all := d.words(t, in, access.Text, t.Content)
+	all := d.words(t, in, access.Text, t.column+t.Content)
 	if t.isNews() || d.search != nil || t.Color == look.ColorError { // also why a search shows nothing, or an error outside any field
 		return withNews(all, t.Content)
 	}

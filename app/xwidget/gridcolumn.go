@@ -121,6 +121,9 @@ func spans(columns []gridColumn, width float32, into []columnSpan) []columnSpan 
 		if w <= 0 {
 			w = max(flexMinWidth, left*c.flex/flex)
 		}
+		if room := width - x; i > 0 && width > 0 && w > room { // it would run over the edge
+			w, into[i].shown = max(0, room), room >= flexMinWidth
+		}
 		into[i].x, into[i].width = x, w
 		x += w + gridGap
 	}

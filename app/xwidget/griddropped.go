@@ -7,25 +7,23 @@ import (
 	"fyne.io/fyne/v2"
 )
 
-// dropped returns the columns that are hidden at a width, or that run over the edge.
+// dropped returns the columns that are hidden at a width.
 func (g *Grid) dropped(width float32) (columns []int) {
 	if width <= 0 || g.Len() == 0 {
 		return nil
 	}
 	for i, s := range g.spans(width) {
-		if !s.fits(width) && g.columns[i].title != "" {
+		if !s.shown && g.columns[i].title != "" {
 			columns = append(columns, i)
 		}
 	}
 	return columns
 }
 
-func (s columnSpan) fits(width float32) bool { return s.shown && s.x+s.width <= width }
-
 // lastInView returns the last column that fits a width.
 func (g *Grid) lastInView(width float32) (last int) {
 	for i, s := range g.spans(width) {
-		if s.fits(width) {
+		if s.shown {
 			last = i
 		}
 	}
@@ -46,7 +44,7 @@ func (r *gridRow) droppedWords() string {
 // titleSpans lends the last title's place to a dropped column while the keyboard is on it.
 func (h *gridHeader) titleSpans(width float32) []columnSpan {
 	all := h.g.spans(width)
-	if h.marked() && h.cursor >= 0 && !all[h.cursor].fits(width) {
+	if h.marked() && h.cursor >= 0 && !all[h.cursor].shown {
 		last := h.g.lastInView(width)
 		all = slices.Clone(all)
 		all[last], all[h.cursor] = columnSpan{}, all[last]

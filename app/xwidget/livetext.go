@@ -30,6 +30,12 @@ func Announced(news string, content fyne.CanvasObject) fyne.CanvasObject {
 	return container.New(&announced{news: news}, content)
 }
 
+// InColumn gives screen readers the title of the column that a text is in, for a table that is not a [Grid].
+func InColumn(title string, t *Text) *Text {
+	t.column = title + ": "
+	return t
+}
+
 // code is text that Tab stops at.
 type code struct{ heading }
 

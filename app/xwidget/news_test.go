@@ -1,6 +1,7 @@
 package xwidget_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -28,6 +29,7 @@ func TestWhatTabCannotReachIsSpoken(t *testing.T) {
 		"Removed. Ask again.": xwidget.NewEmptyState(look.IconLock, "Removed", "Ask again.", nil),
 		"Step 1 of 2: Home":   xwidget.NewStepper("Home", "Rent"),
 		"Not anonymous":       xwidget.NewInsetText("Not anonymous"),
+		"Ben Obi. Nurse":      xwidget.NewPageHeader("Ben Obi", "Nurse"),
 		"New message":         xwidget.Announced("New message", body("Hello")),
 	} {
 		w.SetContent(content)
@@ -112,4 +114,11 @@ func TestTabStopsAtACodeAndSpellsIt(t *testing.T) {
 	w := show(t, xwidget.VBox(0, xwidget.NewCode(xwidget.Figure, "AB-C")), 600, 400)
 	w.Canvas().FocusNext()
 	expect.Contains(t, readerOf(w).Refresh().Focus.Name, "A, B, dash, C")
+}
+
+func TestColumnsThatWouldRunOverTheEdgeAreOffered(t *testing.T) {
+	columns := slices.Repeat([]xwidget.Column[string]{{Title: "Phone", Text: strings.ToUpper}}, 8)
+	grid := xwidget.NewGrid(columns, xwidget.RowsOf(&[]string{"a"}))
+	show(t, grid, 620, 300)
+	expect.Contains(t, textOf(grid), "To see 2 more columns")
 }

@@ -142,6 +142,14 @@ func (s *Select) show(query string) {
 			jump(list, word)
 		}
 	}
+	list.list.space = func(at int) bool { // between the words of a name, Space does not choose
+		within := word != "" && !strings.HasSuffix(word, " ") &&
+			beginsWord(written.Fold(options[list.shown[at]].Label), written.Fold(word)+" ")
+		if within {
+			word += " "
+		}
+		return within
+	}
 	panel := Pad(look.Space4, list.root)
 	var search *TextField
 	if s.searches() {
@@ -189,6 +197,12 @@ func jump(o *optionList, word string) bool {
 	for step := max(0, 2-len([]rune(word))); step <= len(o.shown); step++ {
 		at := (max(0, o.list.current) + step) % len(o.shown)
 		if strings.HasPrefix(written.Fold(o.options[o.shown[at]].Label), written.Fold(word)) {
+			o.list.setCurrent(at)
+			return true
+		}
+	}
+	for at, i := range o.shown { // or else a later word, such as a family name
+		if beginsWord(written.Fold(o.options[i].Label), written.Fold(word)) {
 			o.list.setCurrent(at)
 			return true
 		}

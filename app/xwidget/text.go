@@ -70,6 +70,7 @@ type Text struct {
 	echo    *Dialog // repeats live text above its buttons
 	wrapped wrapping
 
+	column    string // what readers get before the content
 	described string // the content that readers last got
 	answers   bool   // it changed while the user was working on the page
 }

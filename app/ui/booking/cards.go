@@ -159,7 +159,7 @@ func letter(l marketplace.Letter, isNew bool) fyne.CanvasObject {
 		left, right = right, left
 	}
 	ground.Radius = look.CardRadius
-	var text fyne.CanvasObject = paragraph(l.Text)
+	text := paragraph(l.Text)
 	if isNew {
 		text = xwidget.Announced("New message from "+from+": "+l.Text, text)
 	}

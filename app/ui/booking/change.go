@@ -32,7 +32,8 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 		if is == would {
 			t = xwidget.NewText(xwidget.Muted, "No change")
 		}
-		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label), paragraph(is), t)
+		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label),
+			xwidget.InColumn("Current", xwidget.NewText(xwidget.Body, is)), xwidget.InColumn("Proposed", t))
 	}
 	rent := s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
 	who := "Guest’s proposed change"

@@ -43,12 +43,15 @@ func (s *screen) refused() fyne.CanvasObject {
 }
 
 func refusalRow(style xwidget.TextStyle, count, line string, reason fyne.CanvasObject) fyne.CanvasObject {
-	figure := func(width float32, text string) fyne.CanvasObject {
+	figure := func(width float32, title, text string) fyne.CanvasObject {
 		t := xwidget.NewLine(style, text)
-		t.Align = fyne.TextAlignTrailing
+		if t.Align = fyne.TextAlignTrailing; style != xwidget.Caption {
+			xwidget.InColumn(title, t)
+		}
 		return container.NewGridWrap(fyne.NewSize(width, t.MinSize().Height), t)
 	}
-	return xwidget.VBox(look.Space8, xwidget.NewRule(), xwidget.TopRow(look.Space16, figure(52, count), figure(64, line), xwidget.Grow(reason)))
+	return xwidget.VBox(look.Space8, xwidget.NewRule(),
+		xwidget.TopRow(look.Space16, figure(52, "Rows", count), figure(64, "First row", line), xwidget.Grow(reason)))
 }
 
 func (s *screen) reason(c intake.Cause) fyne.CanvasObject {

@@ -228,7 +228,7 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 	}
 	if t.Style == Title || t.Style == Heading {
 		all := d.words(t, in, access.Heading, t.Content)
-		if t.isNews() || t.Style == Title { // a page may move the focus before its title is spoken
+		if t.isNews() || t.Style == Title && t.Content == d.title { // a page may move the focus before its title is spoken
 			withNews(all, t.Content)
 		}
 		return all

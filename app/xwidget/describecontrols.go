@@ -78,27 +78,28 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 		v.describe(d, n, in)
 	default: // a chart, calendar or map, whose label follows the arrow keys
 		n.Role, n.Key, n.Press = access.Item, [2]any{n.Key, n.Name}, nil
-		if !d.allRows {
-			group := d.node(o, in, access.Group, "Use the arrow keys")
-			if c, ok := o.(*OccupancyCalendar); ok {
-				c.explain(group)
-			}
-			group.Children, n = []*access.Node{n}, group
+		if n.Is(access.Focused) && !d.allRows {
+			return append([]*access.Node{n}, d.keyAdvice(o, in)...)
 		}
 	}
 	return []*access.Node{n}
 }
 
-// explain names the calendar and its keys, and announces the selection.
-func (c *OccupancyCalendar) explain(group *access.Node) {
-	if group.Name = "Calendar. " + group.Name; !c.ReadOnly {
-		group.Name += ", and press Enter on the first and last nights"
+// keyAdvice is spoken once as the focus arrives, where a hint would follow every key. A calendar adds its selection.
+func (d *describer) keyAdvice(o fyne.CanvasObject, in surroundings) []*access.Node {
+	say := func(text string) []*access.Node { return withNews(d.words(o, in, access.Text, text), text) }
+	c, ok := o.(*OccupancyCalendar)
+	if !ok || c.ReadOnly {
+		return say("Use the arrow keys.")
 	}
-	if c.focused && !c.From.IsZero() {
-		if group.News = c.Summary(); !c.anchor.IsZero() {
-			group.News += ". Press Enter on the last night."
-		}
+	all := say("Calendar. Use the arrow keys, and press Enter on the first and last nights.")
+	switch {
+	case c.From.IsZero():
+		return all
+	case c.anchor.IsZero():
+		return append(all, say(c.Summary())...)
 	}
+	return append(all, say(c.Summary()+". Press Enter on the last night.")...)
 }
 
 func asked(question func() string, otherwise string) string {

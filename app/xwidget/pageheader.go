@@ -38,8 +38,11 @@ func NewPageHeader(title, subtitle string, actions ...fyne.CanvasObject) *PageHe
 
 // SetTitle replaces the title and the line under it.
 func (h *PageHeader) SetTitle(title, subtitle string) {
+	grows := h.Subtitle == "" && subtitle != ""
 	h.Title, h.Subtitle = title, subtitle
-	h.Refresh()
+	if h.Refresh(); grows {
+		relayoutAround(h)
+	}
 }
 
 // SetActions replaces the actions.

@@ -223,7 +223,7 @@ func (p *pageText) describe(d *describer, n *access.Node, in surroundings) {
 	for i, row := range p.rows.Objects {
 		item := &access.Node{Key: i, Role: access.Item, Name: p.lines[i].text.Content, Position: i + 1, Count: len(p.lines)}
 		if i == p.current && p.letter > 0 { // a new node, so that a repeated letter is spoken again
-			item = &access.Node{Key: [2]int{i, p.letter}, Role: access.Text, Name: spelled(string([]rune(item.Name)[p.letter-1]))}
+			item = &access.Node{Key: [2]int{i, p.letter}, Role: access.Item, Name: spelled(string([]rune(item.Name)[p.letter-1]))}
 		}
 		addChild(n, d.place(item, in, row.Position(), row.Size()), i == p.current)
 	}

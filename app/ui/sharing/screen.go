@@ -14,6 +14,7 @@ import (
 )
 
 type screen struct {
+	page    *fyne.Container
 	desk    ui.Desk
 	data    Data
 	network Network
@@ -69,7 +70,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	aside := xwidget.VBox(look.PageGap, s.stick(), s.connection())
 	s.load()
 	s.loadWaiting()
-	return xwidget.NewPage(s.header, xwidget.VBox(look.PageGap, s.troubles, xwidget.MainAside(440, 400, look.PageGap, main, aside)))
+	s.page = xwidget.NewPage(s.header, xwidget.VBox(look.PageGap, s.troubles, xwidget.MainAside(440, 400, look.PageGap, main, aside)))
+	return s.page
 }
 
 // Reload reloads, because members or void entries may have changed.

@@ -27,7 +27,7 @@ func (s *screen) stick() fyne.CanvasObject {
 func (s *screen) showResult(sentence string) {
 	s.result.SetContent(sentence)
 	s.result.Hidden = sentence == ""
-	s.result.Refresh()
+	s.page.Refresh() // which keeps the focused button in view
 	s.desk.Toast(sentence, nil)
 }
 

@@ -35,6 +35,7 @@ type Grid struct {
 	count       func() int
 	fill        func(row int, cells []Cell) (loaded bool)
 	twoLines    bool
+	noteTaken   bool
 	header      *gridHeader
 	list        *listView
 	cachedSpans []columnSpan

@@ -78,9 +78,10 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.find = xwidget.NewIconButton(xwidget.Secondary, look.IconFind, "Find a room", s.findRoom)
 	s.find.Compact = true
 	s.find.Disable()
-	keys := xwidget.NewText(xwidget.Caption, "Press Enter to open an arrival. Press Ctrl and V to paste rows from a spreadsheet.")
+	keys := xwidget.NewText(xwidget.Caption, "Press Enter to open an arrival. Press Ctrl and V to paste rows from a spreadsheet.\n"+
+		s.grid.TakeNote())
 	s.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: xwidget.VBox(0, xwidget.NewRule(),
-		xwidget.Inset(look.Space4, look.Space8, look.Space4, look.Space16, xwidget.Row(look.Space16, xwidget.Grow(keys), s.find)))}, s.grid))
+		xwidget.Inset(1, look.Space8, 1, look.Space16, xwidget.Row(look.Space16, xwidget.Grow(keys), s.find)))}, s.grid))
 	s.body = container.NewStack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.rows.Reset()
 	return xwidget.NewTablePage(s.header, standing.ArrivalChoices(s.desk, "all"), s.body, s.filterBar())

@@ -62,8 +62,8 @@ func (r *reading) sortLines(lines []typedLine, name []string) {
 			if !closing {
 				r.message, r.notes = true, append(r.notes, n)
 			}
-		case hasHedge(text), isRemark(line, i < last, phoned):
-			r.remarks, r.notes = append(r.remarks, line.text), append(r.notes, n)
+		case hasHedge(text), isLabelled(line.text), isRemark(line, i < last, phoned):
+			r.message, r.notes = true, append(r.notes, n)
 		}
 	}
 }
@@ -116,23 +116,4 @@ func isStandardText(line typedLine) bool {
 	}
 	return !hasHedge(ofHabit.ReplaceAllString(text, "")) &&
 		(legal && len(strings.Fields(text)) > 5 || workPattern.MatchString(line.text))
-}
-
-// sharedLines returns the longer lines that different people sent word for word, such as their trust's motto.
-func sharedLines(all []Message) map[string]bool {
-	shared, firstFrom := map[string]bool{}, map[string]string{}
-	for i := range all {
-		from := strings.ToLower(all[i].Address)
-		for line := range strings.Lines(all[i].Body) {
-			if line = strings.TrimSpace(line); from == "" || strings.Count(line, " ") < 3 {
-				continue
-			}
-			if first, seen := firstFrom[line]; !seen {
-				firstFrom[line] = from
-			} else if first != from {
-				shared[line] = true
-			}
-		}
-	}
-	return shared
 }

@@ -51,7 +51,7 @@ func (n note) qualifies(answer meaning, writer string) bool {
 	}
 	first, _, _ := strings.Cut(text, " ")
 	switch {
-	case n.atWork && workPattern.MatchString(text) && !particular.MatchString(text):
+	case n.atWork && workPattern.MatchString(n.text) && !particular.MatchString(text):
 		return isPointed(text)
 	case particular.MatchString(text), weekday.MatchString(text), hasAny(text, topics),
 		len(marketplace.Personal{Note: text}.OtherNeeds()) > 0,

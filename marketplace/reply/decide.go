@@ -19,7 +19,7 @@ func (m *Message) isFrom(name, address string) bool {
 }
 
 // readAnswer combines the subject of a link with the sender's own words.
-func (it *Item) readAnswer(s subject, q *question, shared map[string]bool) reading {
+func (it *Item) readAnswer(s subject, q *question) reading {
 	w, shownName, link := it.readWriting(q.sent), organisation.ReplaceAllString(it.Name, ""), saysNothing
 	if s.is(replylink.Accept) || q.newTime && s.is(replylink.StillGo) {
 		link = saysYes
@@ -38,12 +38,15 @@ func (it *Item) readAnswer(s subject, q *question, shared map[string]bool) readi
 		r.doubtful = slices.Insert(r.doubtful, 0, "Subject: "+s.text)
 	}
 	r.unsure = r.unsure || below.answer != saysNothing || inside != nil || s.edited || it.partial
-	r.message = r.message || below.message || r.unsure ||
-		slices.ContainsFunc(slices.Concat(r.remarks, below.remarks), func(line string) bool { return !shared[line] })
+	r.message = r.message || below.message || r.unsure
 	r.answer, r.doubtful = cmp.Or(link, r.answer), slices.Concat(r.doubtful, inside, below.doubtful)
-	r.unsure = r.unsure || slices.ContainsFunc(slices.Concat(r.notes, below.notes), func(n note) bool {
-		return !n.atWork && link == saysNothing || n.qualifies(r.answer, q.name) // it may continue a typed answer
-	})
+	r.proposed, r.rank = cmp.Or(r.answer, guess(r.notes)), signed
+	if r.unsure || r.proposed == saysNo && r.answer != saysNo && !isRefusal(r.notes) {
+		r.rank = withCondition
+	}
+	for _, n := range slices.Concat(r.notes, below.notes) {
+		r.rank = max(r.rank, n.rank(r.proposed, link != saysNothing, q.name))
+	}
 	it.lines, it.doubtful, it.says = w.all(), strings.Join(r.doubtful, "\n"), r.says()
 	return r
 }
@@ -51,7 +54,7 @@ func (it *Item) readAnswer(s subject, q *question, shared map[string]bool) readi
 // decide judges one email about one question. It does not look at other answers.
 func (p *planner) decide(m Message, s subject, q *question) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
-	n, r, now := q.open, it.readAnswer(s, q, p.shared), p.now
+	n, r, now := q.open, it.readAnswer(s, q), p.now
 	if n == nil {
 		it.Outcome, it.Reason = decideClosed(&it, s, q, r)
 		return it
@@ -60,7 +63,7 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 	if it.theirs = m.isFrom(n.Name, n.Email); mayRecord && standard {
 		it.Request = n
 	}
-	it.Reason, it.declines = doubt(&it, s, n, now), r.answer == saysNo
+	it.Reason, it.declines = doubt(&it, s, n, now), r.proposed == saysNo
 	switch {
 	case !mayRecord || m.bounced || s.tag.Check != n.Check():
 		return it
@@ -72,12 +75,13 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 		return it
 	}
 	plain := it
-	plain.says = r.answer
-	certain := len(it.doubtful) <= maxDoubtful/2 && doubt(&plain, s, n, now) == ""
-	it.signatureOnly, it.withNote = certain && !r.message, certain && r.message && !r.unsure
+	plain.says = r.proposed
+	if len(it.doubtful) <= maxDoubtful/2 && doubt(&plain, s, n, now) == "" {
+		it.rank = r.rank
+	}
 	if it.Reason == "" {
 		it.Outcome = Ready
-	} else if it.signatureOnly || it.withNote {
+	} else if it.rank == signed || it.rank == noted {
 		it.Reason = "They " + map[bool]string{false: "accept", true: "decline"}[it.declines] +
 			". Check that their other words do not add a condition."
 	}
@@ -187,11 +191,11 @@ func reconcile(items []Item) {
 		var first *Item
 		for _, it := range all {
 			switch {
-			case (it.SignatureOnly() || it.WithNote()) && len(all) > 1:
-				it.signatureOnly, it.withNote, it.Reason = false, false, severalEmails
+			case it.Rank() > 0 && len(all) > 1:
+				it.rank, it.Reason = unranked, severalEmails
 			case it.Outcome != Ready:
 			case disagree(all, it.says):
-				it.Outcome, it.signatureOnly, it.Reason = ToDecide, false, severalEmails
+				it.Outcome, it.rank, it.Reason = ToDecide, unranked, severalEmails
 			case first != nil:
 				it.Outcome, it.Reason = Unchanged, "This repeats another reply."
 			default:

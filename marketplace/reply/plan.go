@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -45,8 +46,9 @@ type Item struct {
 	says     meaning
 	theirs   bool // it is from the person who was asked
 
-	lines, doubtful                            string // that Settle did not write, and those of them that it cannot classify
-	declines, signatureOnly, withNote, isOffer bool
+	lines, doubtful   string // that Settle did not write, and those of them that it cannot classify
+	declines, isOffer bool
+	rank              rank
 }
 
 // newItem lists an email that is not an answer.
@@ -67,11 +69,19 @@ func (it *Item) Choice() string {
 
 // SignatureOnly reports whether the only doubt about an answer is text that seems to be a signature or a courtesy.
 // Whoever ticks it must first be shown [Item.Doubtful].
-func (it *Item) SignatureOnly() bool { return it.signatureOnly && it.Choice() != "" }
+func (it *Item) SignatureOnly() bool { return it.rank == signed && it.Choice() != "" }
 
 // WithNote reports whether the answer is certain, and its other words are more than a signature but show no sign of a
 // condition. They may still be one, so whoever ticks it must first be shown [Item.Doubtful].
-func (it *Item) WithNote() bool { return it.withNote && it.Choice() != "" }
+func (it *Item) WithNote() bool { return it.rank == noted && it.Choice() != "" }
+
+// Rank orders the replies that can be read as a list and saved together, from 1 for the plainest. It is 0 for any other.
+func (it *Item) Rank() int {
+	if it.rank == withCondition || it.Choice() == "" {
+		return 0
+	}
+	return int(it.rank)
+}
 
 // Answer returns "accept" or "decline", or nothing if the email is not a plain answer.
 func (it *Item) Answer() string {
@@ -117,7 +127,11 @@ func (it *Item) Doubtful() string { return excerpt(it.doubtful, maxDoubtful) }
 // Text returns all the words that Settle did not write.
 func (it *Item) Text() string { return excerpt(it.lines, 4*len(it.Body)) }
 
+// picture is what Outlook writes in place of a logo.
+var picture = regexp.MustCompile(`\[cid:[^\]\s]*\]`)
+
 func excerpt(text string, most int) string {
+	text = picture.ReplaceAllString(text, "(picture)")
 	lines := slices.DeleteFunc(strings.Split(text, "\n"), func(line string) bool { return strings.Trim(line, "_-*= ") == "" })
 	return oneLine(strings.Join(lines, " / "), most)
 }
@@ -134,7 +148,6 @@ type planner struct {
 	now     marketplace.Instant
 	known   map[string][]*question // by reference
 	senders map[string]sender      // by address and by name; nil until they are needed
-	shared  map[string]bool        // lines that several people sent
 }
 
 // Preview decides each email, and saves nothing.
@@ -151,7 +164,6 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 		return nil, err
 	}
 	mail = mail.withoutRepeats()
-	p.shared = sharedLines(mail.Messages)
 	plan := &Plan{mail: mail}
 	references := make([][]string, len(mail.Messages))
 	for i := range mail.Messages {

@@ -124,10 +124,16 @@ var phrases = func() map[string]meaning {
 const longestPhrase = 4 // words
 
 // hedges are words that a greeting or signature does not contain, but a condition or a change of mind does.
-var hedges = strings.Fields(`yes no not but if unless only until till except however although though provided providing
-	sorry unfortunately actually maybe perhaps possibly probably cannot cant wont dont ps nb i im ive ill we my me need needs
-	must after before away leave unavailable full room rent gbp guest guests dates date week weeks night nights accept decline
-	cancel subject depends pending tbc call prefer preferred`)
+var hedges = slices.Concat(ofWriter, ofRequest, strings.Fields(`yes no not but if unless only until till except however
+	although though provided providing sorry unfortunately actually maybe perhaps possibly probably cannot cant wont dont ps nb
+	need needs must after before away leave unavailable full rent gbp week weeks night nights accept decline
+	cancel subject depends pending tbc call prefer preferred`))
+
+// A plain answer has these hedges too, if it is a sentence.
+var (
+	ofWriter  = strings.Fields("i im ive ill we my me")
+	ofRequest = strings.Fields("room guest guests dates date")
+)
 
 var greeting = regexp.MustCompile(`^(?i:hi|hello|dear|good (morning|afternoon|evening))( (\p{Lu}[\p{L}'’-]*|all|team|there)){1,2}([,.!]|$)`)
 
@@ -136,9 +142,10 @@ type reading struct {
 	answer   meaning  // of the lines that are clear
 	doubtful []string // the others
 	message  bool     // some of those do not look like part of a signature
-	remarks  []string // those that could be either a message or a trust's motto
-	notes    []note   // the messages and remarks
+	notes    []note   // those lines
 	unsure   bool     // the answer itself is in doubt
+	proposed meaning  // the answer, or a guess at it
+	rank     rank
 }
 
 func (r reading) says() meaning {

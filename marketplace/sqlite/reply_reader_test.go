@@ -42,7 +42,7 @@ func TestOnlySettlesWordsAreDroppedFromAQuotation(t *testing.T) {
 		for _, added := range []string{"not the first week", "?", "❌", "Decline"} {
 			edited := header + strings.Replace(shape, "nights)", "nights) "+added, 1)
 			it := sure(reply.Preview(t.Context(), p.founder, mailOf(edited))).Items[0]
-			expect.Equal(t, it.Outcome == reply.ToDecide && !it.SignatureOnly() && !it.WithNote(), true, added)
+			expect.Equal(t, it.Outcome == reply.ToDecide && it.Rank() == 0, true, added)
 			expect.Contains(t, it.Doubtful(), added)
 		}
 	}

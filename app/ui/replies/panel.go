@@ -24,23 +24,24 @@ type Panel struct {
 	box     *fyne.Container
 	latest  ui.Latest
 
-	mail   reply.Mail // everything given since the panel opened, so that contradictions between files are found
-	plan   *reply.Plan
-	busy   bool
-	saving bool // a preview read now would mix saved and unsaved replies
-	queued []func(*reply.Mail)
-	closes int // so that reading which ends later does not open the panel again
-	limit  int
-	dealt  map[rowKey]dealt
-	ticked map[rowKey]bool
-	saver  *xwidget.Button
-	totals *xwidget.Text
+	mail    reply.Mail // everything given since the panel opened, so that contradictions between files are found
+	plan    *reply.Plan
+	busy    bool
+	saving  bool // a preview read now would mix saved and unsaved replies
+	queued  []func(*reply.Mail)
+	closes  int // so that reading which ends later does not open the panel again
+	limit   int
+	dealt   map[rowKey]dealt
+	ticked  map[rowKey]bool
+	leftOut map[rowKey]bool
+	saver   *xwidget.Button
+	totals  *xwidget.Text
 }
 
 // New makes a panel. resized is called whenever its size may have changed.
 func New(desk ui.Desk, store reply.Store, resized func()) *Panel {
 	p := &Panel{desk: desk, store: store, resized: resized, box: xwidget.VBox(0), limit: pageRows, dealt: map[rowKey]dealt{}}
-	p.ticked = map[rowKey]bool{}
+	p.ticked, p.leftOut = map[rowKey]bool{}, map[rowKey]bool{}
 	p.box.Hide()
 	return p
 }
@@ -61,6 +62,7 @@ func (p *Panel) close() {
 	p.mail, p.plan, p.limit, p.dealt = reply.Mail{}, nil, pageRows, map[rowKey]dealt{}
 	p.busy, p.queued, p.closes = false, nil, p.closes+1
 	clear(p.ticked)
+	clear(p.leftOut)
 	p.box.Objects = nil
 	p.box.Hide()
 	p.resized()
@@ -134,6 +136,7 @@ func (p *Panel) save() {
 		return err
 	}, func(err error) {
 		p.saving = false
+		clear(p.ticked) // whatever was not saved has to be chosen again
 		for i := range result.Items {
 			if it := &result.Items[i]; it.Outcome == reply.Saved {
 				status := it.Status()

@@ -81,6 +81,7 @@ func TestTheLeadDecidesADoubtfulReply(t *testing.T) {
 	uitest.Press(t, desk, "Record as accepted")
 	expect.Equal(t, desk.Done[0], s.request.Answer(true))
 	uitest.Wants(t, desk.Page(), "1 reply saved.")
+	uitest.Lacks(t, desk.Page(), "Check that the answer")
 }
 
 func TestThePanelClosesWhenNothingIsLeftToRead(t *testing.T) {
@@ -108,16 +109,14 @@ func TestRepliesWithUnclearSignaturesAreSavedTogether(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nNora Field\nWard 5\nCardiology", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Check these words: “Cardiology”", "Accepts")
-	uitest.Press(t, desk, "Tick 1 clear answer")
-	uitest.Wants(t, desk.Page(), "1 reply ready to save.")
-	uitest.Press(t, desk, "Save 1 reply")
+	uitest.Press(t, desk, "Save down to here")
 	expect.Equal(t, s.saved, []m.Command{s.request.Answer(true)})
 }
 
 func TestADeclineIsMarkedAmongTheClearAnswers(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Decline (%.10s) [%s]\n\nRevd Nora Field", s.request.ID.String(), s.request.Check()))
-	uitest.Wants(t, desk.Page(), "Tick 1 clear answer", "Declines", "Check these words: “Revd Nora Field”")
+	uitest.Wants(t, desk.Page(), "Declines", "Check these words: “Revd Nora Field”")
 	uitest.Lacks(t, desk.Page(), "not a plain yes or no")
 }
 
@@ -131,12 +130,12 @@ func TestOpeningThePanelTakesTheFocusFromTheListBelow(t *testing.T) {
 	expect.Equal(t, xwidget.FocusIsFree(canvas), true)
 }
 
-func TestAnswersWithNotesAreShownBeforeTheyAreTicked(t *testing.T) {
+func TestAnAnswerThatIsLeftOutIsNotSaved(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nHappy to help!", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Check these words: “Happy to help!”", "Accepts")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
-	uitest.Press(t, desk, "Tick 1 clear answer")
-	uitest.Press(t, desk, "Save 1 reply")
-	expect.Equal(t, s.saved, []m.Command{s.request.Answer(true)})
+	uitest.Find(desk.Page(), func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
+	uitest.Press(t, desk, "Save down to here")
+	expect.Len(t, s.saved, 0)
 }

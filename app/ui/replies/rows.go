@@ -11,7 +11,6 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/reply"
 )
@@ -79,7 +78,7 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "", reply.HiddenText))
 	}
 	together := p.together(shown.Items)
-	shown.Items = slices.DeleteFunc(shown.Items, isClear)
+	shown.Items = slices.DeleteFunc(shown.Items, func(it reply.Item) bool { return it.Rank() > 0 })
 	var rows []fyne.CanvasObject
 	for i := range shown.Items[:min(len(shown.Items), p.limit)] {
 		rows = append(rows, p.rowOf(&shown.Items[i]))
@@ -102,51 +101,64 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 	return append(parts, xwidget.Ruled(slices.Insert(rows, guests, together...)...))
 }
 
-func isClear(it reply.Item) bool { return it.SignatureOnly() || it.WithNote() }
-
-// together lists the clear answers that have other words, so that one button can tick them. Notes come before signatures.
+// together lists the answers that have other words, plainest first, so that one click saves as many as the lead has read.
 func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
-	var open []rowKey
-	for _, withNote := range []bool{true, false} {
-		for _, it := range items {
-			choice := it.Choice()
-			if !isClear(it) || it.WithNote() != withNote {
-				continue
-			}
-			tick := p.tickBox(&it, cmp.Or(it.Name, it.Address))
-			tag := xwidget.NewTag(answerTones[choice], "Accepts")
-			if choice == "decline" {
-				tag = xwidget.NewTag(answerTones[choice], "Declines")
-			}
-			if d, saved := p.dealt[keyOf(&it)]; saved {
-				tag = xwidget.NewTag(look.Neutral, d.status)
-				tick.Disable()
-			} else {
-				open = append(open, tickOf(&it))
-			}
-			lines := append([]fyne.CanvasObject{xwidget.Row(look.Space8, xwidget.Grow(tick), tag, p.viewButton(&it))}, wordsOf(&it)...)
-			rows = append(rows, xwidget.VBox(2, append(lines, xwidget.NewText(xwidget.Muted, it.Summary+" "+it.Reason))...))
-		}
+	items = slices.DeleteFunc(slices.Clone(items), func(it reply.Item) bool { return it.Rank() == 0 })
+	if len(items) == 0 {
+		return nil
 	}
-	if len(open) == 0 {
-		return rows
+	slices.SortStableFunc(items, func(a, b reply.Item) int { return a.Rank() - b.Rank() })
+	rows = append(rows, xwidget.NewText(xwidget.Body, "The clearest answers are first. Read the words in bold, and leave out "+
+		"any reply that adds a condition. Select “"+saveDown+"” on the last answer that you agree with. "+
+		"This also saves the replies that are ready, and any that you tick further down."))
+	for i := range items {
+		rows = append(rows, p.rankedRow(&items[i], func() {
+			for _, it := range items[:i+1] {
+				_, decided := p.dealt[keyOf(&it)]
+				p.ticked[tickOf(&it)] = !decided && !p.leftOut[keyOf(&it)]
+			}
+			p.countToSave()
+			p.save()
+		}))
 	}
-	all := button(xwidget.Secondary, "Tick "+plural.Count(len(open), "clear answer", "clear answers"), func() {
-		for _, key := range open {
-			p.ticked[key] = true
-		}
-		p.show()
-	})
-	advice := xwidget.NewText(xwidget.Body, "These replies have a clear answer and a note or signature. "+
-		"Read the words in bold, and untick any reply that adds a condition.")
-	return slices.Insert(rows, 0, fyne.CanvasObject(xwidget.VBox(look.Space8, advice, xwidget.Row(0, all))))
+	return rows
+}
+
+const saveDown = "Save down to here"
+
+func (p *Panel) rankedRow(it *reply.Item, save func()) fyne.CanvasObject {
+	tag := xwidget.NewTag(look.Warning, "Seems to "+it.Choice())
+	if it.SignatureOnly() || it.WithNote() {
+		tag = xwidget.NewTag(answerTones[it.Choice()], map[string]string{"accept": "Accepts", "decline": "Declines"}[it.Choice()])
+	}
+	d, decided := p.dealt[keyOf(it)]
+	if decided {
+		tag = xwidget.NewTag(look.Neutral, d.status)
+	}
+	leave := xwidget.NewCheckBox("Leave out", func(on bool) { p.leftOut[keyOf(it)] = on })
+	leave.SetChecked(p.leftOut[keyOf(it)])
+	name := xwidget.NewText(xwidget.Strong, cmp.Or(it.Name, it.Address))
+	text := xwidget.VBox(2, xwidget.Row(look.Space8, xwidget.Grow(name), tag), xwidget.VBox(2, wordsOf(it)...),
+		xwidget.NewText(xwidget.Muted, it.Summary+" "+p.reasonOf(it)))
+	return xwidget.VBox(look.Space8, text,
+		xwidget.Flow(look.Space8, p.actions(it, decided, button(xwidget.Secondary, saveDown, save), leave)...))
+}
+
+// reasonOf replaces advice that has been followed with a line of text, so that the rows below do not move.
+func (p *Panel) reasonOf(it *reply.Item) string {
+	if _, decided := p.dealt[keyOf(it)]; decided && it.Outcome == reply.ToDecide {
+		return "Your decision about this reply has been recorded."
+	}
+	return it.Reason
 }
 
 func wordsOf(it *reply.Item) (lines []fyne.CanvasObject) {
 	if words := it.Excerpt(); words != "" && words != it.Doubtful() {
 		lines = append(lines, xwidget.NewText(xwidget.Body, "They wrote: “"+words+"”"))
 	}
-	if words := it.Doubtful(); words != "" {
+	if words := it.Doubtful(); words != "" && it.Outcome == reply.Saved {
+		lines = append(lines, xwidget.NewText(xwidget.Body, "Saved with these words: “"+words+"”"))
+	} else if words != "" {
 		lines = append(lines, xwidget.NewText(xwidget.Strong, "Check these words: “"+words+"”"))
 	}
 	return lines
@@ -181,7 +193,7 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 	}
 	lines = append(lines, wordsOf(it)...)
 	if it.Reason != "" {
-		lines = append(lines, xwidget.NewText(xwidget.Muted, it.Reason))
+		lines = append(lines, xwidget.NewText(xwidget.Muted, p.reasonOf(it)))
 	}
 	if it.Outcome != reply.ToDecide || it.About.IsZero() {
 		return xwidget.VBox(2, lines...)
@@ -189,7 +201,7 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 	return xwidget.VBox(look.Space8, xwidget.VBox(2, lines...), xwidget.Flow(look.Space8, p.actions(it, status != "")...))
 }
 
-func (p *Panel) actions(it *reply.Item, decided bool) (all []fyne.CanvasObject) {
+func (p *Panel) actions(it *reply.Item, decided bool, all ...fyne.CanvasObject) []fyne.CanvasObject {
 	done := func(status string) func(marketplace.Receipt) {
 		return func(marketplace.Receipt) {
 			for i := range p.plan.Items { // the answer settles their other emails about this request too
@@ -201,13 +213,16 @@ func (p *Panel) actions(it *reply.Item, decided bool) (all []fyne.CanvasObject) 
 			p.show()
 		}
 	}
-	if choice := it.Choice(); choice != "" {
+	kind := xwidget.Secondary
+	if it.Rank() > 0 {
+		kind = xwidget.Quiet
+	} else if choice := it.Choice(); choice != "" {
 		all = append(all, p.tickBox(it, "Tick to "+choice))
 	}
 	if n := it.Request; n != nil {
 		all = append(all,
-			button(xwidget.Secondary, "Record as accepted", func() { standing.RecordAccepted(p.desk, n, done("Accepted by email")) }),
-			button(xwidget.Secondary, "Record as declined", func() { standing.RecordDeclined(p.desk, n, done("Declined by email")) }))
+			button(kind, "Record as accepted", func() { standing.RecordAccepted(p.desk, n, done("Accepted by email")) }),
+			button(kind, "Record as declined", func() { standing.RecordDeclined(p.desk, n, done("Declined by email")) }))
 	}
 	if command := it.SaveAnyway(); command != nil {
 		all = append(all, button(xwidget.Secondary, "Save as a task", func() {

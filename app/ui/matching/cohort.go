@@ -3,6 +3,7 @@ package matching
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 
@@ -23,13 +24,14 @@ type cohort struct {
 	fault    string          // why the fields cannot be used
 	proposal *match.Proposal // nil while one is being worked out or sent
 	lines    []match.Line    // in the grid
-	aside    ui.Latest
+	aside    ui.Latest       // for a dialog or a sheet, so that only one opens
 
 	help     *helpFields
 	from, to *xwidget.DateField
 	ask      *xwidget.Button
 	leftOver *xwidget.Chip
 	notes    *fyne.Container
+	counting *fyne.Container // the progress of showRecruits
 	grid     *xwidget.Grid
 	card     fyne.CanvasObject
 }
@@ -50,7 +52,9 @@ func (s *cohort) Content() fyne.CanvasObject {
 		s.grid.ScrollToTop()
 	})
 	s.card = xwidget.NewPlainCard(s.grid)
-	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "cohort"), s.body, s.filters(), s.notes)
+	s.counting = xwidget.VBox(0)
+	s.counting.Hide()
+	s.root = xwidget.NewTablePage(s.header, standing.WelcomeTabs(s.desk, "cohort"), s.body, s.counting, s.filters(), s.notes)
 	if s.readFields(); s.route.Get("show") == "recruit" {
 		s.showRecruits()
 	}
@@ -108,19 +112,10 @@ func (s *cohort) propose() {
 		return
 	}
 	s.remember(routeOf(s.choice))
-	choice, work := s.choice, s.desk.Work()
-	search, stop := context.WithCancel(context.Background())
-	panel := xwidget.NewProgressPanel("Finding volunteers", stop)
-	progress := func(done float64) { work.Deliver(func() { panel.SetProgress(int(100*done), 100) }) }
-	fill(s.body, xwidget.VBox(0, panel))
-	ui.Load(work, &s.latest, func(ctx context.Context) (*match.Proposal, error) {
-		defer work.Deliver(panel.Finish)
-		defer context.AfterFunc(ctx, stop)()
-		return match.Read(search, s.data, match.ProposeUntil(search, progress), choice)
-	}, func(p *match.Proposal, err error) {
+	search(s, "Finding volunteers", s.body, &s.latest, match.ProposeUntil, func(p *match.Proposal, err error) {
 		switch {
 		case s.fault != "": // typed in the meantime
-		case search.Err() != nil:
+		case errors.Is(err, context.Canceled):
 			fill(s.body, emptyCard("You stopped the search", "No requests were sent.", button("Match again", s.propose)))
 		case err != nil:
 			fill(s.body, xwidget.VBox(0, ui.Failure(err, s.propose)))
@@ -129,6 +124,23 @@ func (s *cohort) propose() {
 		}
 		s.root.Refresh()
 	})
+}
+
+// search runs a long query for the current choice, with its progress in box. After Cancel, show gets context.Canceled.
+func search[A any](s *cohort, title string, box *fyne.Container, latest *ui.Latest,
+	until func(context.Context, func(done float64)) func(marketplace.View, match.Choice) (A, error), show func(A, error),
+) {
+	choice, work := s.choice, s.desk.Work()
+	running, stop := context.WithCancel(context.Background())
+	panel := xwidget.NewProgressPanel(title, stop)
+	progress := func(done float64) { work.Deliver(func() { panel.SetProgress(int(100*done), 100) }) }
+	fill(box, xwidget.VBox(0, panel))
+	s.root.Refresh()
+	ui.Load(work, latest, func(ctx context.Context) (A, error) {
+		defer work.Deliver(panel.Finish)
+		defer context.AfterFunc(ctx, stop)()
+		return match.Read(running, s.data, until(running, progress), choice)
+	}, func(answer A, err error) { show(answer, cmp.Or(running.Err(), err)) })
 }
 
 func (s *cohort) show(p *match.Proposal) {

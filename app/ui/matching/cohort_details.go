@@ -14,21 +14,17 @@ import (
 	"settle.example/settle/marketplace/match"
 )
 
-// readAside runs a query for a dialog or a sheet, and leaves the page as it is.
-func readAside[Q, A any](s *cohort, query func(marketplace.View, Q) (A, error), q Q, show func(A)) {
-	get := func(ctx context.Context) (A, error) { return match.Read(ctx, s.data, query, q) }
-	ui.Load(s.desk.Work(), &s.aside, get, func(answer A, err error) {
+// open lets the lead change who is asked for one person.
+func (s *cohort) open(line match.Line) {
+	s.hideCounting()
+	rank := func(ctx context.Context) (match.Ranking, error) {
+		return match.Read(ctx, s.data, match.Rank, line.Need)
+	}
+	ui.Load(s.desk.Work(), &s.aside, rank, func(ranking match.Ranking, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return
 		}
-		show(answer)
-	})
-}
-
-// open lets the lead change who is asked for one person.
-func (s *cohort) open(line match.Line) {
-	readAside(s, match.Rank, line.Need, func(ranking match.Ranking) {
 		if s.proposal == nil || line.Kind != s.choice.Kind {
 			return
 		}
@@ -81,20 +77,28 @@ func (s *cohort) open(line match.Line) {
 
 const recruitTitle = "Volunteers to recruit"
 
-// readShortages covers every kind of help that can be matched without a time, and the chosen kind if it has one.
-func readShortages(v marketplace.View, chosen match.Choice) (all []match.Shortage, _ error) {
-	for _, kind := range match.Kinds() {
-		if needsTime(kind) && (kind != chosen.Kind || chosen.At.IsZero()) {
-			continue
+// shortagesUntil covers every kind of help that can be matched without a time, and the chosen kind if it has one.
+func shortagesUntil(ctx context.Context, progress func(done float64)) func(marketplace.View, match.Choice) ([]match.Shortage, error) {
+	return func(v marketplace.View, chosen match.Choice) (all []match.Shortage, _ error) {
+		kinds := slices.DeleteFunc(match.Kinds(), func(kind marketplace.OfferKind) bool {
+			return needsTime(kind) && (kind != chosen.Kind || chosen.At.IsZero())
+		})
+		for i, kind := range kinds {
+			propose := match.ProposeUntil(ctx, func(done float64) { progress((float64(i) + done) / float64(len(kinds))) })
+			p, err := propose(v, match.Choice{Kind: kind, At: chosen.At, From: chosen.From, To: chosen.To, Org: chosen.Org})
+			if err != nil {
+				return nil, err
+			}
+			all = append(all, p.Recruit...)
 		}
-		p, err := match.Propose(v, match.Choice{Kind: kind, At: chosen.At, From: chosen.From, To: chosen.To, Org: chosen.Org})
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, p.Recruit...)
+		slices.SortStableFunc(all, func(a, b match.Shortage) int { return b.People - a.People })
+		return all, nil
 	}
-	slices.SortStableFunc(all, func(a, b match.Shortage) int { return b.People - a.People })
-	return all, nil
+}
+
+func (s *cohort) hideCounting() {
+	fill(s.counting)
+	s.root.Refresh()
 }
 
 func (s *cohort) showRecruits() {
@@ -105,7 +109,11 @@ func (s *cohort) showRecruits() {
 	if !c.From.IsZero() || !c.To.IsZero() {
 		scope += " for the landing dates you entered"
 	}
-	readAside(s, readShortages, c, func(all []match.Shortage) {
+	search(s, "Checking which volunteers you need", s.counting, &s.aside, shortagesUntil, func(all []match.Shortage, err error) {
+		if s.hideCounting(); err != nil {
+			s.desk.Fail(err) // shows nothing after Cancel
+			return
+		}
 		rows := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "This list shows the drivers, buddies and other regular "+
 			"volunteers you need to recruit at "+scope+".")}
 		for _, shortage := range all {

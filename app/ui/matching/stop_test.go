@@ -6,6 +6,9 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/matching"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -38,4 +41,30 @@ func TestMatchingCanBeStoppedAndStartedAgain(t *testing.T) {
 	o.wants("You stopped the search")
 	o.press("Match again")
 	o.wants("Request help for 1 person")
+}
+
+func TestVolunteersToRecruitShowsProgressAndCanBeStopped(t *testing.T) {
+	o := newOffice(t)
+	o.offer("RA2", pickup, 1, "Al")
+	o.arrival("Anu", "LHR")
+	source := &slowSource{Source: o.lead}
+	o.Put(matching.New(o.Desk, source, ui.Route{}.Set("kind", "pickup")))
+
+	var panel *xwidget.ProgressPanel
+	watch := func() { panel = last(uitest.All[*xwidget.ProgressPanel](o.Page())) }
+	source.meanwhile = func() {
+		watch()
+		o.press("Cancel")
+	}
+	o.press("Volunteers to recruit")
+	expect.Equal(t, panel.Done, 0)
+	expect.Len(t, o.Sheets, 0)
+	uitest.Lacks(t, o.Page(), "Cancel")
+	o.wants("Request help for 1 person")
+
+	source.meanwhile = watch
+	o.press("Volunteers to recruit")
+	expect.AtLeast(t, panel.Done, 50)
+	uitest.Lacks(t, o.Page(), "Cancel")
+	uitest.Wants(t, last(o.Sheets).Content, "Buddies near Royal Surrey")
 }

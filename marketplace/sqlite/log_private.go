@@ -77,12 +77,39 @@ func eachPart(ctx context.Context, q querier, from, to int64, f func(row int64, 
 	})
 }
 
-// partAt returns an entry's private part and its state.
-func partAt(ctx context.Context, q querier, row int64) (part []byte, state oplog.PrivateState, err error) {
-	err = eachPart(ctx, q, row, row, func(_ int64, s oplog.PrivateState, p []byte) error {
-		part, state = p, s
+// packedPart is where a private part is in a pack. Its size is 0 if no pack has it.
+type packedPart struct{ pack, offset, size int64 }
+
+func findPacked(ctx context.Context, q querier, row int64) (p packedPart, intact bool, err error) {
+	var sizes []byte
+	var length, total int64
+	if _, err := one(ctx, q, `SELECT entry, sizes, length(bytes)`+packsOver, []any{row, row}, &p.pack, &sizes, &length); err != nil {
+		return p, false, err
+	}
+	err = eachSize(p.pack, sizes, func(at int64, size int) error {
+		if at == row {
+			p.offset, p.size = total, int64(size)
+		}
+		total += int64(size)
 		return nil
 	})
+	return p, total == length, err
+}
+
+// partAt returns an entry's private part and its state. It does not copy the rest of a pack, because a catch-up reads
+// a part for every booking.
+func partAt(ctx context.Context, q querier, row int64) (part []byte, state oplog.PrivateState, err error) {
+	p, intact, err := findPacked(ctx, q, row)
+	switch {
+	case err != nil:
+	case !intact:
+		err = db.ErrDamaged
+	case p.size == 0:
+		_, err = one(ctx, q, `SELECT state, bytes FROM part WHERE entry = ?`, []any{row}, &state, &part)
+	default:
+		state = oplog.Present
+		_, err = one(ctx, q, `SELECT substr(bytes, ?, ?) FROM pack WHERE entry = ?`, []any{p.offset + 1, p.size, p.pack}, &part)
+	}
 	return part, state, err
 }
 
@@ -91,17 +118,10 @@ func partState(ctx context.Context, q querier, row int64) (state oplog.PrivateSt
 	if found, err := one(ctx, q, `SELECT state FROM part WHERE entry = ?`, []any{row}, &state); found || err != nil {
 		return state, err
 	}
-	var first int64
-	var sizes []byte
-	if _, err := one(ctx, q, `SELECT entry, sizes`+packsOver, []any{row, row}, &first, &sizes); err != nil {
-		return oplog.NoPrivate, err
+	p, _, err := findPacked(ctx, q, row)
+	if p.size > 0 {
+		state = oplog.Present
 	}
-	err = eachSize(first, sizes, func(at int64, size int) error {
-		if at == row && size > 0 {
-			state = oplog.Present
-		}
-		return nil
-	})
 	return state, err
 }
 

@@ -18,7 +18,9 @@ BenchmarkImportStays/1000-2 1 1000 ns/op
 BenchmarkImportStays/10000-2 1 12001 ns/op
 BenchmarkAssign/exact-2 1 0 %over-optimum
 BenchmarkMatch/buddy-2 1 200000000 ns/op
-BenchmarkMatch/pickup-2 1 300000000 ns/op
+BenchmarkMatch/pickup-2 2026/11/02 10:00:00 INFO a line of the log
+       1 300000000 ns/op
+BenchmarkImport-2 --- FAIL: ns/op
 BenchmarkSameLog-2 1 5 ns/op
 BenchmarkDesktop 1 50 plain-fps 46 photos-fps 39.5 loading-fps
 `

@@ -8,6 +8,9 @@
 #
 #   DATA=FOLDER NOW=TIME scripts/bench.sh    measures the desktop on a rehearsal
 #   system of your own instead
+#
+# The output so far is in bin/bench.txt. After a failure the other benchmarks still run,
+# and the incomplete page is left in bin/bench.md.
 set -euo pipefail
 [ -z "${TRIAL:-}" ] || TRIAL=$(cd "$TRIAL" && pwd)
 cd "$(dirname "$0")/.."
@@ -18,13 +21,28 @@ runs=${RUNS:-3}
 out=${OUT:-docs/bench.md}
 first_release=18bda42
 release_0_2=da9b853
-raw=$work/bench.txt
+raw=bin/bench.txt
+failed=0
 load=$(cut -d ' ' -f 1 /proc/loadavg)
+
+# write_page runs however the script ends.
+write_page() {
+  local machine
+  machine="$(awk -F ': ' '/^cpu: /{ sub(/ +$/, "", $2); print $2; exit }' "$raw"), $(nproc) cores, $(go env GOOS), $(go env GOVERSION)"
+  machine+=", on $(date -u +'%-d %B %Y') (load average $load to $(cut -d ' ' -f 1 /proc/loadavg))"
+  awk -f scripts/medians.awk "$raw" >bin/bench.tsv
+  awk -v machine="$machine" -f scripts/bench_page.awk bin/bench.tsv scripts/bench_page.txt >bin/bench.md
+}
+mkdir -p bin
+: >"$raw"
+trap 'clean_up; write_page; say "Not complete. The figures so far are in bin/bench.md and $raw."' EXIT
 
 # record COMMAND… runs benchmarks and keeps their output, which is shown only if they fail.
 record() {
-  "$@" >"$work/last.txt" 2>&1 || fail "$* failed: $(tail -n 20 "$work/last.txt")"
-  grep -q '^Benchmark' "$work/last.txt" || fail "$* ran no benchmark"
+  if ! "$@" >"$work/last.txt" 2>&1 || ! grep -q '^Benchmark' "$work/last.txt"; then
+    say "FAILED: $*: $(tail -n 20 "$work/last.txt")"
+    failed=1
+  fi
   sed "s/^Benchmark/&${label:-}/" "$work/last.txt" >>"$raw"
 }
 
@@ -84,8 +102,9 @@ SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchU
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
   compare_catch_up
 fi
-(measure bench/peers NATS) || say "Continuing without NATS."
-(measure bench/peers Rqlite -count 1) || say "Continuing without rqlite."
+# The page is complete without these two, so their subshells discard a failure.
+(measure bench/peers NATS)
+(measure bench/peers Rqlite -count 1)
 
 say "$SECONDS s: the desktop"
 go build -tags migrated_fynedo -o bin/settle .
@@ -112,10 +131,13 @@ first_paint() {
 # median prints the median of the numbers in a file.
 median() { sort -n "$1" | awk '{ v[NR] = $1 } END { printf "%.4g\n", (v[int((NR + 1) / 2)] + v[int((NR + 2) / 2)]) / 2 }'; }
 
+# figure METRIC VALUE keeps a figure of the desktop.
+figure() { printf 'BenchmarkDesktop 1 %s %s\n' "$2" "$1" >>"$raw"; }
+
 # The first start reads from a cold disk and is left out.
 for ((i = 0; i <= runs; i++)); do first_paint >>"$work/paints"; done
 sed -i 1d "$work/paints"
-paint=$(median "$work/paints")
+figure paint-ms "$(median "$work/paints")"
 
 memory() { awk '/^VmRSS/ { printf "%.0f", $2 / 1024 }' "/proc/$app_pid/status"; }
 
@@ -131,32 +153,31 @@ frames() {
 }
 
 open_app "$PWD/bin/settle" --data "$data" --now "$now"
-home=$(memory)
+figure home-MiB "$(memory)"
 close_app
 
 open_app "$PWD/bin/settle" --data "$data" --now "$now" --route 'bookings?view=list&state=any'
 move 800 600
 for ((i = 0; i < runs; i++)); do frames "$work/plain"; done
+figure plain-fps "$(median "$work/plain")"
 turn=5
 close_app
 
 open_app "$PWD/bin/settle" --data "$data" --now "$now" --route find
-fresh=$(memory)
+figure find-MiB "$(memory)"
 move 800 600
 frames "$work/loading"
+figure loading-fps "$(median "$work/loading")"
 frames "$work/photos" && : >"$work/photos" # back up: what is loaded now is measured
 for ((i = 0; i < runs; i++)); do frames "$work/photos"; done
+figure photos-fps "$(median "$work/photos")"
 turn=5
 for ((i = 0; i < 6; i++)); do xdotool click --repeat 300 --delay 15 5; done
-scrolled=$(memory)
+figure scrolled-MiB "$(memory)"
 close_app
 
-printf 'BenchmarkDesktop 1 %s paint-ms %s home-MiB %s find-MiB %s scrolled-MiB %s plain-fps %s photos-fps %s loading-fps\n' \
-  "$paint" "$home" "$fresh" "$scrolled" "$(median "$work/plain")" "$(median "$work/photos")" "$(median "$work/loading")" >>"$raw"
-
-machine="$(awk -F ': ' '/^cpu: /{ sub(/ +$/, "", $2); print $2; exit }' "$raw"), $(nproc) cores, $(go env GOOS), $(go env GOVERSION)"
-machine+=", on $(date -u +'%-d %B %Y') (load average $load to $(cut -d ' ' -f 1 /proc/loadavg))"
-awk -f scripts/medians.awk "$raw" >bin/bench.tsv
-awk -v machine="$machine" -f scripts/bench_page.awk bin/bench.tsv scripts/bench_page.txt >"$work/bench.md"
-cp "$work/bench.md" "$out"
+[ "$failed" = 0 ] || exit 1
+trap clean_up EXIT
+write_page
+cp bin/bench.md "$out"
 say "Written to $out in $SECONDS s. Every figure is in bin/bench.tsv."

@@ -41,7 +41,7 @@ split($0, cell, / +; */) < 4 { sub(/MACHINE/, machine); print; next }
 	aim = cell[4]
 	least = sub(/^>/, "", aim)
 	got = measured(cell[2], cell[3], least)
-	if (got == "") next
+	if (got == "") { print "Not measured: " cell[1] | "cat >&2"; next }
 	missed = aim != "" && (least ? got < aim + 0 : got > aim + 0)
 	shown = sprintf(got < 100 ? "%.3g" : "%.0f", got)
 	if (missed && shown + 0 == aim + 0) shown = got # rounding would hide the miss

@@ -6,11 +6,16 @@
 
 /^pkg: / { pkg = $2 }
 
-/^Benchmark/ && NF >= 4 {
+/^Benchmark/ {
 	name = $1
 	sub(/-[0-9]+$/, "", name)
 	sub(/^Benchmark/, "", name)
-	for (i = 3; i < NF; i += 2) {
+	sub(/^[^ \t]+/, "")
+}
+
+# If a benchmark logs something, its figures come on a later line than its name.
+/^[ \t]*[0-9]+[ \t]+-?[0-9][0-9.e+]* / {
+	for (i = 2; i < NF; i += 2) {
 		key = pkg "\t" name "\t" $(i + 1)
 		if (!(key in count)) order[++keys] = key
 		value[key, ++count[key]] = $i

@@ -172,12 +172,15 @@ func TestSplitMovesOthersAndPutsNobodyOut(t *testing.T) {
 }
 
 func BenchmarkAssign(b *testing.B) {
-	for _, c := range []struct{ rooms, days int }{{800, 200}, {800, 60}, {200, 200}, {80, 200}} {
-		b.Run(fmt.Sprintf("240_people_%d_rooms_%d_days", c.rooms, c.days), func(b *testing.B) {
+	for _, c := range []struct{ people, rooms, days int }{
+		{240, 800, 200}, {240, 800, 60}, {240, 200, 200}, {240, 80, 200},
+		{400, 4380, 30}, // about a month of ten times the trial lists
+	} {
+		b.Run(fmt.Sprintf("%d_people_%d_rooms_%d_days", c.people, c.rooms, c.days), func(b *testing.B) {
 			var worst float64
 			var short int
 			for seed := uint64(0); b.Loop(); seed++ {
-				p := county(seed, 240, c.rooms, c.days, false)
+				p := county(seed, c.people, c.rooms, c.days, false)
 				bound := p.Solve(b.Context(), nil)
 				people, cost := p.Score()
 				gap, _ := bound.Gap(people, cost)

@@ -3,13 +3,13 @@ package intake
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

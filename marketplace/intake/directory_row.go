@@ -3,10 +3,10 @@ package intake
 import (
 	"cmp"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/written"

@@ -3,10 +3,10 @@ package reply
 import (
 	"cmp"
 	"context"
-	"regexp"
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"

@@ -1,11 +1,11 @@
 package report
 
 import (
-	"regexp"
 	"slices"
 	"testing"
 
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/lazy/regexp"
 )
 
 // The slow patterns are replaced by one that matches anything, so each match is a text that they would have searched.

@@ -15,7 +15,7 @@ help:
 		'make fmt        format the code' \
 		'make sim        run 10,000 simulations of the whole system with faults, and 500 recovery histories (SEEDS=N sets how many, SEED=N repeats one)' \
 		'make soak       simulate 1,000 years of use in memory and 50 on real databases, and 200 busy weeks (YEARS=N, STORES=N and HISTORIES=N set how many, YEAR=N repeats one year)' \
-		'make fuzz       run every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
+		'make fuzz       run the property tests with new seeds and every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md (TRIAL=FOLDER adds rows)' \
 		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
 		'make shots      save light and dark screenshots of every screen in shots (docs/screens if a page shows it)' \
@@ -102,6 +102,7 @@ soak:
 
 fuzz:
 	@scripts/deps.sh window
+	scripts/test.sh fresh
 	scripts/fuzz.sh
 	scripts/test.sh ./app -run TestRandomDialogs -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
 	scripts/test.sh ./app -run TestRandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)

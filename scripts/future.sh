@@ -21,7 +21,7 @@ fi
 printf '{"Replace": {"%s": "%s"}}\n' "$original" "$work/time.go" >"$work/overlay.json"
 
 status=0
-LANG=en_GB.UTF-8 go test -overlay "$work/overlay.json" -short -vet=off -timeout 60m "$@" || status=1
+LANG=en_GB.UTF-8 RAPID_SEED=1 go test -overlay "$work/overlay.json" -short -vet=off -timeout 60m "$@" || status=1
 check=${RELEASED_CHECK:-../shared/released/check}
 if [ -x "$check" ]; then
   go build -overlay "$work/overlay.json" -o "$work/settlectl" ./app/settlectl

@@ -4,10 +4,12 @@
 #   scripts/test.sh quick    every test, with a tenth of each random trial
 #   scripts/test.sh trials   the random trials in full
 #   scripts/test.sh race     the concurrent code, with the race detector
+#   scripts/test.sh fresh    the property tests, with new seeds
 #   scripts/test.sh ARG…     go test ARG…, with the same settings
 set -euo pipefail
 cd "$(dirname "$0")/.."
 export LANG=en_GB.UTF-8 GOGC=400 GORACE=atexit_sleep_ms=0
+export RAPID_SEED=${RAPID_SEED:-1} # so that no result depends on luck
 
 # The stores flush at every command, which costs nothing in memory. Tests also run programs from their folders.
 if [ -z "${TMPDIR:-}" ] && findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null |
@@ -30,6 +32,22 @@ packages_with() {
   files_with "$@" | sed 's|/[^/]*$||; s|^|./|' | sort -u | grep -xF "$(go list ./... | sed "s|^$(go list -m)|.|")"
 }
 
+# tests_with PATTERN [FLAG…] runs the tests of the files where the pattern is found.
+tests_with() {
+  local names
+  names=$(files_with "$1" '*_test.go' | xargs sed -nE 's/^func (Test[A-Za-z0-9_]+).*/\1/p' | paste -sd '|')
+  # shellcheck disable=SC2046 # one word for each package
+  go_test -run "^($names)$" "${@:2}" $(packages_with "$1" '*_test.go')
+}
+
+# In a new clone, about half the time goes on compiling. So unless there is an ordinary build to reuse, leave out
+# debugging information, the inlining of Settle's own code and SQLite's slowest optimisations.
+# shellcheck disable=SC2089,SC2090 # go reads the quotes
+if [ "$(go list -f '{{.Stale}}' github.com/mattn/go-sqlite3)" = true ]; then
+  GOFLAGS="$(go env GOFLAGS) -tags=no_emoji -gcflags=all=-dwarf=false '-gcflags=$(go list -m)/...=-dwarf=false -l'"
+  export GOFLAGS CGO_CFLAGS=-O1
+fi
+
 failed=0
 case $1 in
   quick)
@@ -39,13 +57,8 @@ case $1 in
     go_test -short -count=1 $(go list ./sync/... ./marketplace/sqlite ./app/settlectl ./... | grep -vxF "$(go list -m)") || failed=1
     go_test -short -count=1 ./*_test.go
     ;;
-  trials)
-    # Each package runs only the files that do more without -short.
-    longer='expect\.Rounds|testing\.Short'
-    names=$(files_with "$longer" '*_test.go' | xargs sed -nE 's/^func (Test[A-Za-z0-9_]+).*/\1/p' | paste -sd '|')
-    # shellcheck disable=SC2046 # one word for each package
-    go_test -run "^($names)$" $(packages_with "$longer" '*_test.go')
-    ;;
+  trials) tests_with 'expect\.Rounds|testing\.Short' ;; # the files that do more without -short
+  fresh) RAPID_SEED=0 tests_with 'rapid\.' -count="${REPEATS:-10}" -timeout 0 ;;
   race)
     # These five mostly test rules on one goroutine, so they run only their tests of concurrency.
     # The tests of screens use ui.InlineWork, which starts none.

@@ -34,7 +34,9 @@ func (f *firstRun) keep(i replication.Invitation, err error) (firstrun.Invitatio
 		return firstrun.Invitation{}, err
 	}
 	f.invited = &i
-	said := firstrun.Invitation{System: i.Name, Person: i.Person, Until: i.Until, Rehearsal: i.Rehearsal}
+	said := firstrun.Invitation{
+		System: i.Name, Person: i.Person, Org: i.Org, Roles: i.Roles, Sender: i.Sender, Until: i.Until, Rehearsal: i.Rehearsal,
+	}
 	for _, a := range i.Addresses {
 		said.Addresses = append(said.Addresses, a.HostPort)
 	}

@@ -70,7 +70,9 @@ func TestOpenedFilesLetAColleagueJoinInEitherOrder(t *testing.T) {
 		} else {
 			d.receive(invitation)
 			first.Open()
-			d.untilItSays("You have been invited to join")
+			for _, words := range []string{"You have been invited to join", "Your organisation", "Royal Surrey", "Your role", "Invited by"} {
+				d.untilItSays(words)
+			}
 			d.receive(transfer)
 		}
 		d.untilItSays("Tom Price")

@@ -37,6 +37,7 @@ func ParseInvitation(text string) (Invitation, error) {
 		return Invitation{}, expired(i.Until, time.Now())
 	}
 	i.Person, i.Name = wordsOf(text)
+	i.Org, i.Roles, i.Sender = labelled(text, "Organisation"), labelled(text, "Role"), labelled(text, "Invited by")
 	return Invitation{Invitation: i, Text: text}, nil
 }
 
@@ -88,6 +89,14 @@ func wordsOf(text string) (person, system string) {
 		return m[1], m[2]
 	}
 	return "", ""
+}
+
+// labelled returns the rest of a short line that starts with a label. It is only displayed.
+func labelled(text, label string) string {
+	if m := regexp.MustCompile(`(?m)^` + label + `: (\PC{1,200})\r?$`).FindStringSubmatch(text); m != nil {
+		return m[1]
+	}
+	return ""
 }
 
 // Joining is what this machine knows of a system until it is admitted.

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"strings"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -52,7 +53,7 @@ func (s *Store) InviteMany(ctx context.Context, people []marketplace.InvitePerso
 			return errNotInvited
 		}
 		for n := range all {
-			if err := t.describeInvitation(ctx, &all[n], r.Refs[firstDraft[n]], people[n].Person); err != nil {
+			if err := t.describeInvitation(ctx, &all[n], r.Refs[firstDraft[n]], people[n]); err != nil {
 				return err
 			}
 		}
@@ -67,21 +68,27 @@ func (s *Store) InviteMany(ctx context.Context, people []marketplace.InvitePerso
 var errNotInvited = errors.New("nobody was invited")
 
 // describeInvitation adds what the joining device needs to know about the system and the entry at ref.
-func (t *tx) describeInvitation(ctx context.Context, i *identity.Invitation, ref marketplace.Ref, person marketplace.ID) error {
+func (t *tx) describeInvitation(ctx context.Context, i *identity.Invitation, ref marketplace.Ref, c marketplace.InvitePerson) (err error) {
+	read := func(in marketplace.Ref, field marketplace.Field) string {
+		text, failed := t.s.text(ctx, t, in)
+		err = cmp.Or(err, failed)
+		return text[field]
+	}
 	i.Inviter, i.Seq = oplog.DeviceID(ref.Device), ref.Seq
 	i.System, i.Subject, i.Rehearsal = t.meta.system, oplog.ID(t.sys.ID), t.sys.Rehearsal
 	if d := t.sys.Devices[ref.Device]; d != nil {
 		i.Recipient = d.Recipient
-	}
-	if p := t.sys.Persons[person]; p != nil && i.Person == "" {
-		text, err := t.s.text(ctx, t, p.Name)
-		if err != nil {
-			return err
+		if sender := t.sys.Persons[d.Person]; sender != nil {
+			i.Sender = read(sender.Name, marketplace.FieldName)
 		}
-		i.Person = text[marketplace.FieldName]
 	}
-	text, err := t.s.text(ctx, t, t.sys.Founded)
-	i.Name = text[marketplace.FieldTitle]
+	if p := t.sys.Persons[c.Person]; p != nil {
+		i.Person, c.Org, c.Roles = cmp.Or(i.Person, read(p.Name, marketplace.FieldName)), p.Org, p.Roles
+	}
+	if org := t.sys.Orgs[c.Org]; org != nil {
+		i.Org = cmp.Or(read(org.Name, marketplace.FieldName), marketplace.OrgLabel(c.Org))
+	}
+	i.Name, i.Roles = read(t.sys.Founded, marketplace.FieldTitle), strings.Join(c.Roles.Names(), ", ")
 	return err
 }
 

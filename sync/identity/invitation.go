@@ -17,6 +17,8 @@ import (
 type Invitation struct {
 	Name   string // the system's, for people; it is not read back
 	Person string // whom it is for, for people; it is not read back
+	// Org, Roles and Sender are also only for people, and may be empty.
+	Org, Roles, Sender string
 
 	System    oplog.Hash     // hash of the founding entry
 	Subject   oplog.ID       // of the system's entries

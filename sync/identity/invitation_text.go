@@ -48,6 +48,11 @@ func FormatInvitation(i Invitation) ([]byte, error) {
 	if i.Rehearsal {
 		rest += "This is a practice system. Nothing in it is real.\n"
 	}
+	for _, fact := range [][2]string{{"Organisation", i.Org}, {"Role", i.Roles}, {"Invited by", i.Sender}} {
+		if fact[1] != "" {
+			rest += fact[0] + ": " + oneLine(fact[1]) + "\n"
+		}
+	}
 	var out bytes.Buffer
 	fmt.Fprintf(&out, invitationPreface, oneLine(i.Person), oneLine(i.Name), rest)
 	fmt.Fprintf(&out, "%s\n%s\n%s\n", invitationBegin, inGroups(rows(i)), invitationEnd)

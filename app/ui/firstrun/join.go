@@ -22,6 +22,8 @@ type Invitation struct {
 	Rehearsal      bool
 	Addresses      []string // where the system can be reached
 	NoDiscovery    bool     // this computer does not look on the local network
+
+	Org, Roles, Sender string // empty if the invitation does not say
 }
 
 // name returns what to call the system.
@@ -118,8 +120,10 @@ func (p *page) accept(i Invitation) {
 // invited says what the person is joining, and as whom.
 func (p *page) invited(i Invitation) {
 	var rows []fyne.CanvasObject
-	if i.Person != "" {
-		rows = append(rows, fact("Your name", i.Person))
+	for _, f := range [][2]string{{"Your name", i.Person}, {"Your organisation", i.Org}, {"Your role", i.Roles}, {"Invited by", i.Sender}} {
+		if f[1] != "" {
+			rows = append(rows, fact(f[0], f[1]))
+		}
 	}
 	until := "At any time"
 	if !i.Until.IsZero() {
@@ -130,7 +134,7 @@ func (p *page) invited(i Invitation) {
 		xwidget.NewTitle("You have been invited to join " + i.name()),
 		xwidget.NewText(xwidget.Muted, "Its members arrange rooms and support for colleagues arriving from overseas. "+
 			"Only join if this invitation is for you."),
-		xwidget.NewCard(xwidget.Ruled(rows...)),
+		xwidget.NewCard(xwidget.Columns(2, 240, look.Space16, rows...)),
 	}
 	if i.Rehearsal {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "This is a practice system", "The information in this "+

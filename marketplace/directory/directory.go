@@ -89,11 +89,25 @@ func idFor(owner, key string) marketplace.ID {
 	return marketplace.ImportKey(marketplace.AggregateStatement, owner, key)
 }
 
+// professions gives the staff groups that a national item is for, if it is not for everyone.
+var professions = map[marketplace.ID][]string{
+	idFor("national", "bma"):  {"doctor", "msw"},
+	idFor("national", "rcn"):  {"nurse", "midwife", "associate", "support"},
+	idFor("national", "bina"): {"nurse", "midwife", "associate", "support"},
+}
+
+// serves is true for every item if the staff group does not name a profession.
+func serves(item marketplace.ID, group string) bool {
+	only := professions[item]
+	return only == nil || group == "" || group == "other" || group == "refugee" || slices.Contains(only, group)
+}
+
 // Filter restricts a search. The zero value finds everything that has not been removed.
 type Filter struct {
 	Words    string
 	Category Category
 	From     marketplace.Date // leaves out earlier events
+	Group    string           // a staff group; leaves out the national bodies of other professions
 	All      bool             // includes earlier events and removed items
 }
 
@@ -103,7 +117,7 @@ func (d *Directory) Find(f Filter) (found []Item) {
 	named, _ := ParseCategory(f.Words)
 	for i, it := range d.items {
 		if (f.All || !it.Removed && !it.Past(f.From)) && (f.Category == "" || f.Category == it.Category) &&
-			(written.Holds(d.searchable[i], f.Words) || named == Wellbeing && it.Category == Wellbeing) {
+			serves(it.ID, f.Group) && (written.Holds(d.searchable[i], f.Words) || named == Wellbeing && it.Category == Wellbeing) {
 			found = append(found, it)
 		}
 	}

@@ -1,6 +1,7 @@
 package directory_test
 
 import (
+	"slices"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -112,4 +113,15 @@ func FuzzSavedTextIsReadBackInItsOwnField(f *testing.F) {
 		}
 		expect.Equal(t, s.of("").Own(), []directory.Item{save.Item})
 	})
+}
+
+func TestAProfessionalBodyIsOnlyForItsProfession(t *testing.T) {
+	d := (&shelf{World: markettest.NewWorld(t)}).of("RA2")
+	for group, want := range map[string][]string{
+		"doctor": {"BMA", "UNISON"}, "nurse": {"RCN", "BINA", "UNISON"}, "ahp": {"UNISON"}, "other": {"BMA", "RCN", "BINA", "UNISON"},
+	} {
+		expect.Equal(t, slices.DeleteFunc([]string{"BMA", "RCN", "BINA", "UNISON"}, func(name string) bool {
+			return len(d.Find(directory.Filter{Words: name, Group: group})) == 0
+		}), want, group)
+	}
 }

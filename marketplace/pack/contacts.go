@@ -12,7 +12,7 @@ import (
 
 const pageContacts = "Useful contacts and events"
 
-// readContacts takes the whole directory, so that a pack reveals nothing about its reader's faith or health.
+// readContacts chooses only by profession, so that a pack reveals nothing about its reader's faith or health.
 func (p *Pack) readContacts(ctx context.Context, from Source) error {
 	source, ok := from.(directory.Source)
 	if !ok {
@@ -20,7 +20,7 @@ func (p *Pack) readContacts(ctx context.Context, from Source) error {
 	}
 	d, err := source.Directory(ctx, p.Arrival.Org)
 	if err == nil {
-		p.contacts = d.Find(directory.Filter{From: max(p.Journey.Today, p.Arrival.At.Date())})
+		p.contacts = d.Find(directory.Filter{From: max(p.Journey.Today, p.Arrival.At.Date()), Group: p.Arrival.Group})
 		p.directory = d
 	}
 	return err

@@ -13,3 +13,10 @@ func TestADraftIsNotCalledAvailableNow(t *testing.T) {
 	room.State = marketplace.RoomDraft
 	expect.Equal(t, roomoffer.Availability(&room, 20000), "The room will be available once it is published.")
 }
+
+func TestAnIncompleteListingNamesOnlyWhatIsMissing(t *testing.T) {
+	room := marketplace.Room{Owner: marketplace.ID{1}, Facts: marketplace.RoomFacts{Guards: marketplace.AllGuards}}
+	expect.Equal(t, roomoffer.Missing(&room), "")
+	room.Facts.Guards &^= marketplace.Vouched
+	expect.Equal(t, roomoffer.Missing(&room), "These details are missing: permission to let.")
+}

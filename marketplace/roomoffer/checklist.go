@@ -130,3 +130,15 @@ func (c Checklist) Reminder() string {
 	}
 	return next + " You have " + plural.Count(len(left), "step", "steps") + " left."
 }
+
+// Missing says what keeps a listing incomplete. It is empty if nothing does.
+func Missing(r *marketplace.Room) string {
+	parts := r.Facts.Guards.Missing()
+	if r.Facts.Guards&marketplace.Vouched == 0 && !NeedsColleague(r) { // the trust vouches once it has this answer
+		parts = append((r.Facts.Guards | marketplace.Vouched).Missing(), "Permission to let")
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return "These details are missing: " + strings.ToLower(strings.Join(parts, "; ")) + "."
+}

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/roomoffer"
 )
 
 var listingKinds = map[taskrows.Problem]marketplace.TaskKind{
@@ -48,7 +49,7 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 	name := quoted(r.RoomTitle(room.ID))
 	switch problem {
 	case taskrows.Incomplete:
-		return text{title: "Complete the listing for " + name, detail: cmp.Or(r.nextStepFor(room.ID), listingAdvice[problem])}
+		return text{title: "Complete the listing for " + name, detail: cmp.Or(r.nextStepFor(room.ID), r.missingFrom(room.ID), listingAdvice[problem])}
 	case taskrows.OverCap:
 		t := text{title: fmt.Sprintf("The rent for %s (%s) is over the cap", name, room.Week.Week()), detail: listingAdvice[problem]}
 		if policy, ok := r.sys.CapOn(r.today); ok {
@@ -64,6 +65,14 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 			"Confirm it is available or pause the listing."
 	}
 	return text{title: fmt.Sprintf("Is %s still available?", name), detail: detail}
+}
+
+func (r *reader) missingFrom(id marketplace.ID) string {
+	room, err := r.View().Room(id)
+	if err != nil { // the Source keeps the error
+		return ""
+	}
+	return roomoffer.Missing(room)
 }
 
 func (r *reader) findExpiringChecks() {

@@ -140,7 +140,10 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 		terms = append(terms, strings.TrimPrefix(s.Distance()+", "+s.Room.Week.String(), ", "))
 	}
 	if first := l.Stays[0]; len(l.Stays) == 1 {
-		return xwidget.Cell{Text: first.Room.Title, Warning: warning, Secondary: rooms[0] + ", " + terms[0] + " a week"}
+		if marketplace.RoomWithOutcode(first.Room.Title, rooms[0]) != first.Room.Title {
+			terms[0] = rooms[0] + ", " + terms[0]
+		}
+		return xwidget.Cell{Text: first.Room.Title, Warning: warning, Secondary: terms[0] + " a week"}
 	}
 	last := l.Stays[len(l.Stays)-1].Nights.From.Time().Format("2 Jan")
 	return xwidget.Cell{Text: strings.Join(rooms, ", then ") + " on " + last, Warning: warning, Secondary: strings.Join(terms, " · ")}

@@ -88,6 +88,15 @@ func TestRoomsThatAreFree(t *testing.T) {
 	uitest.Lacks(t, page, "Room in a family house", "East Surrey") // one is taken from 3 January, the other too far away
 }
 
+func TestARowDoesNotRepeatItsTitle(t *testing.T) {
+	m := market()
+	m.rooms = m.rooms[:1]
+	m.rooms[0].Title = "Siân Rees’s room, GU2"
+	_, page := open(t, m, stay)
+	uitest.Wants(t, page, "Siân Rees’s room, GU2", "About 1 mile · Guildford")
+	uitest.Lacks(t, page, "· Siân Rees")
+}
+
 func TestBeforeAnyDates(t *testing.T) {
 	d, page := open(t, market(), ui.To(ui.PageFind))
 	uitest.Wants(t, page, "7 rooms listed, cheapest first", "Incomplete", "1 colleague arriving in the next 21 days does not have a bed yet.")

@@ -182,6 +182,9 @@ func (s *screen) where(h *marketplace.RoomHit) string {
 	if away != "" && s.area.panel.Visible() { // the map names the place, and leaves less room
 		away = listing.About(h.DistanceKM)
 	}
+	if marketplace.RoomWithOutcode(h.Title, h.Outcode) == h.Title {
+		return joined(away, town)
+	}
 	return joined(away, h.Outcode, town)
 }
 
@@ -193,6 +196,8 @@ func (s *screen) what(h *marketplace.RoomHit) string {
 	}
 	if whose == "" {
 		whose = s.orgs.Lookup(h.HostOrg)
+	} else if strings.HasPrefix(h.Title, whose) {
+		whose = ""
 	}
 	if h.Supply != marketplace.SupplyHome {
 		whose = strings.TrimSuffix(h.Supply.Label()+", "+whose, ", ")

@@ -1,8 +1,6 @@
 package room
 
 import (
-	"strings"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -10,6 +8,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/roomoffer"
 )
 
 // show fills the page. It reuses the gallery, calendar and header buttons, so that focus and scroll position stay.
@@ -54,7 +53,7 @@ func (s *screen) showHeader() {
 	d := &s.d
 	s.ask.Hidden = !s.mayAsk() || s.closed() != ""
 	s.change.Hidden = !d.Mine
-	s.header.Title, s.header.Subtitle = marketplace.RoomName(d.Title, d.HostName), s.subtitle()
+	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {
 		s.header.SetActions(s.change, s.ask)
 	} else {
@@ -135,16 +134,7 @@ func (s *screen) banners() []fyne.CanvasObject {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, s.d.StateNow.Label(), why))
 	}
 	if s.d.Facts.Pending {
-		missing := s.d.Facts.Guards.Missing()
-		for i := range missing {
-			missing[i] = listing.Lower(missing[i])
-		}
-		words := "The host has not completed the listing yet."
-		if s.d.Facts.Host == s.desk.Me().Person && len(missing) > 0 {
-			words = "You still need to add these details: " +
-				strings.Join(missing, "; ") + "."
-		}
-		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "Incomplete listing", words))
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "Incomplete listing", roomoffer.Missing(&s.d.Room)))
 	}
 	return all
 }
@@ -185,3 +175,5 @@ func iconLine(icon look.Icon, words string) fyne.CanvasObject {
 func fact(label, words string) fyne.CanvasObject {
 	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, words))
 }
+
+func (s *screen) name() string { return marketplace.RoomName(s.d.Title, s.d.HostName) }

@@ -48,7 +48,7 @@ func (s *screen) openRequest() {
 	}
 	f := newRequest(s)
 	s.asking = f
-	f.close = s.desk.Dialog("Request “"+s.d.Title+"”", f.content,
+	f.close = s.desk.Dialog("Request “"+s.name()+"”", f.content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Send request", Kind: xwidget.Primary, Do: f.send})
 }
@@ -240,7 +240,7 @@ func (f *request) send() bool {
 	if first := f.people[0]; first.Value() != "" {
 		names = first.Options[first.Selected].Label
 	}
-	f.s.desk.Try(c, "You have requested “"+f.s.d.Title+"” for "+names+".", func(r marketplace.Receipt) {
+	f.s.desk.Try(c, "You have requested “"+f.s.name()+"” for "+names+".", func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()
 		f.s.stay.Dates = c.Dates

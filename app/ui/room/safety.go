@@ -57,7 +57,7 @@ func (s *screen) safetyCard() fyne.CanvasObject {
 		card.Add(xwidget.NewText(xwidget.Muted, "There is no feedback from earlier guests for you to read."))
 	}
 	if !s.d.Clearance.Stopped {
-		name := "“" + s.d.Title + "”"
+		name := "“" + s.name() + "”"
 		if !s.d.HostPerson().IsZero() {
 			name = cmp.Or(s.d.HostName, "this host")
 		}

@@ -49,7 +49,7 @@ func (s *screen) openSuspend() {
 	content := xwidget.VBox(look.Space16, xwidget.NewInsetText("If you have a safety concern, cancel and select "+
 		"“Stop placements” instead. The host can see if their room is suspended, but is not told if placements are stopped."), field)
 	var shut func()
-	shut = s.desk.Dialog("Suspend “"+s.d.Title+"”?", content,
+	shut = s.desk.Dialog("Suspend “"+s.name()+"”?", content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Suspend room", Kind: xwidget.Destructive, Do: func() bool {
 			why, err := marketplace.ParseReason(reason.Value())

@@ -169,6 +169,11 @@ func TestGapsAreNamedOnceInsteadOfFillingTables(t *testing.T) {
 
 func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
 	var s source
+	for _, key := range []string{"bed_booked", "next_home", "right_to_rent"} {
+		step := missed
+		step.Key = key
+		s.add(1, "A", 1, 10, step)
+	}
 	for _, org := range []string{"A", "B", "C", "D", "E", "F", "G"} {
 		s.add(10, org, 1, 10, met)
 		s.add(10, org, 1, 10, missed)
@@ -182,6 +187,7 @@ func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
 	expect.Len(t, rowsOf(r, "Next steps"), maxSteps)
 	expect.Contains(t, rowsOf(r, "Next steps")[maxSteps-1], "Not agreed (7 organisations)")
 	expect.Contains(t, sectionOf(r, "Next steps").Paragraphs[0], "has 4 more open pledges.")
+	expect.Contains(t, fmt.Sprint(sectionOf(r, "Main risks")), "no bed recorded. At least one person ended a stay with no next home recorded. At")
 	r.Sections, r.Notes = r.Sections[:r.Front], nil
 	var pdf bytes.Buffer
 	expect.NoError(t, report.WritePDF(&pdf, r))

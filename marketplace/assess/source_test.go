@@ -1,6 +1,7 @@
 package assess
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"testing"
@@ -34,7 +35,7 @@ type source struct {
 var met = marketplace.PlannedStep{Status: marketplace.StatusDone}
 
 func (s *source) add(people int, org string, monthsAgo, nights int, pickup marketplace.PlannedStep) {
-	pickup.Key = "pickup_arranged"
+	pickup.Key = cmp.Or(pickup.Key, "pickup_arranged")
 	s.guests = append(s.guests, slices.Repeat([]guest{{org, monthsBefore(today, monthsAgo).From, nights, pickup}}, people)...)
 }
 
@@ -99,7 +100,7 @@ func (s *source) landed(from, to marketplace.Date) []guest {
 
 func (s *source) EachJourney(_ context.Context, r marketplace.Range, visit func(*marketplace.Journey)) error {
 	for _, g := range s.landed(r.From, r.To) {
-		visit(&marketplace.Journey{Org: g.org, Steps: []marketplace.PlannedStep{g.pickup}})
+		visit(&marketplace.Journey{Org: g.org, StayEnds: g.lands, Steps: []marketplace.PlannedStep{g.pickup}})
 	}
 	return nil
 }

@@ -105,6 +105,14 @@ func NightOf(at Instant) Date {
 	return at.Date()
 }
 
+// DayAtDoor returns the date on which a guest reaches their room. After midnight, that is the day after their first night.
+func DayAtDoor(firstNight Date, lands Instant) Date {
+	if NightOf(lands) == firstNight {
+		return lands.Date()
+	}
+	return firstNight
+}
+
 // BookingFilter restricts a list of bookings.
 type BookingFilter struct {
 	States   []BookingState

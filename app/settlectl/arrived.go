@@ -35,6 +35,7 @@ type plannedOut struct {
 	On       string         `json:"on"`
 	Words    string         `json:"words"`
 	Doubt    string         `json:"doubt,omitempty"`
+	Note     string         `json:"note,omitempty"`
 	Recorded bool           `json:"recorded"`
 }
 
@@ -62,7 +63,7 @@ func (c *plannedFlags) run(e *env, kind asplanned.Kind, command string) error {
 		out := []plannedOut{}
 		for _, x := range due {
 			wanted := (slices.Contains(only, x.ID) || x.Doubt == "" && (c.All || len(only) > 0)) && !x.Involves(except)
-			if out = append(out, plannedOut{x.ID.String(), x.Kind, x.On.String(), x.Words, x.Doubt, wanted}); wanted {
+			if out = append(out, plannedOut{x.ID.String(), x.Kind, x.On.String(), x.Words, x.Doubt, x.Note, wanted}); wanted {
 				chosen = append(chosen, x)
 			}
 		}
@@ -82,7 +83,7 @@ func printPlanned(p *paper, all []plannedOut, count, command string) {
 		if x.Recorded {
 			state, x.Doubt, recorded = "Recorded", "", append(recorded, id)
 		}
-		p.f("%s  %s: %s\n", id, state, line(strings.TrimSpace(x.Words+". "+x.Doubt)))
+		p.f("%s  %s: %s\n", id, state, line(strings.TrimSpace(x.Words+". "+strings.TrimSpace(x.Doubt+" "+x.Note))))
 	}
 	switch {
 	case len(all) == 0:

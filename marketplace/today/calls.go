@@ -25,8 +25,10 @@ func (r *reader) findCallTasks() {
 		if i < 0 || slices.ContainsFunc(r.tasks, func(t task) bool { return t.about == id && t.kind == marketplace.TaskPlaceArrival }) {
 			continue
 		}
-		if s, org := open[i], r.ArrivalRow(id).Org; r.responsibleFor(org) || s.State == marketplace.CallRanOut && r.mayActFor(org) {
-			r.add(task{kind: marketplace.TaskSeeCall, about: id, arrival: id, due: startOf(s.Nights.From)}, func() text {
+		if s, a := open[i], r.ArrivalRow(id); r.responsibleFor(a.Org) || s.State == marketplace.CallRanOut && r.mayActFor(a.Org) {
+			t := task{kind: marketplace.TaskSeeCall, about: id, arrival: id, due: startOf(s.Nights.From)}
+			t.bedless = s.Nights.From <= max(r.today, a.At.Date())
+			r.add(t, func() text {
 				return r.gapText(id, []marketplace.Gap{{Kind: marketplace.GapBed, Nights: s.Nights}})
 			})
 		}

@@ -48,7 +48,7 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	}
 	coordinates, alone := has(marketplace.RoleCoordinator), len(r.sys.Devices) <= 1
 	offer(done.NoOutOfHours || done.NoPayer && !done.Bookings, StepScheme, "Enter your scheme’s details",
-		"Hosts and guests need to know who pays the rent, and who to call out of hours.")
+		missingDetails(done.NoPayer, done.NoOutOfHours))
 	offer(leads && done.Rooms && done.Arrivals && !done.Bookings, StepBook, "Book the first beds",
 		"Settle suggests a room for each person. You can check the suggestions before any requests are sent to hosts.")
 	offer(leads && !done.Rooms, StepRooms, "Add your rooms", "Hosts do not need to use Settle themselves.")
@@ -76,6 +76,16 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(!leads && has(marketplace.RoleVolunteer) && !done.OwnOffers, StepOffer,
 		"Offer to help a new colleague", "You could meet someone at the airport or be their buddy.")
 	return all
+}
+
+func missingDetails(payer, outOfHours bool) string {
+	switch {
+	case !outOfHours:
+		return "You have not entered who pays the rent. Hosts need to know this before they accept."
+	case !payer:
+		return "You have not entered an out-of-hours number. Guests need one if they do not feel safe."
+	}
+	return "You have not entered who pays the rent, or an out-of-hours number for guests."
 }
 
 // hasColleagues reports whether anyone has joined or been invited. An always-on computer is not a colleague.

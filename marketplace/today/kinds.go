@@ -13,15 +13,18 @@ import (
 type urgency uint8
 
 const (
-	danger    urgency = iota + 1 // not in the table: a safety incident that nobody is dealing with
-	emergency                    // always for today
-	tonight                      // not in the table: about someone who lands, or has lost their bed, tonight
-	noBedNow                     // not in the table: someone who landed in the last week has no bed
-	noBedSoon                    // not in the table: someone who lands within a week has no bed
-	noBedLong                    // not in the table: someone landed earlier, and may be housed outside Settle
-	dueToday                     // not in the table: a setback or deadline whose time has come
-	warning                      // about security, lost work or an unread message; always for today
-	setback                      // needs a new plan, however far off
+	danger       urgency = iota + 1 // not in the table: a safety incident that nobody is dealing with
+	emergency                       // always for today
+	atRisk                          // not in the table: an urgent task that may be about someone's safety
+	noBedTonight                    // not in the table: someone who lands tonight has no bed, or has lost tonight's bed
+	noBedNow                        // not in the table: someone who landed in the last week has no bed
+	noBedSoon                       // not in the table: someone who lands within a week has no bed
+	noBedLong                       // not in the table: someone landed earlier, and may be housed outside Settle
+	tonight                         // not in the table: anything else about someone who lands tonight, or that its finder calls urgent
+	noHome                          // not in the table: a stay has ended with no next home
+	dueToday                        // not in the table: a setback or deadline whose time has come
+	warning                         // about security, lost work or an unread message; always for today
+	setback                         // needs a new plan, however far off
 	deadline
 	followUp
 	routine

@@ -87,3 +87,18 @@ func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
 	expect.Equal(t, today.AgendaOf(landlord{l}, &l.rows, today.Query{Kind: m.TaskRightToRent}).Title, lines[1].Title)
 	expect.Equal(t, lines[2].Kind, m.TaskJourneySteps)
 }
+
+func TestALaterMissingBedComesBeforeTodaysLandingWithoutHidingIt(t *testing.T) {
+	for days, named := range map[int]int{-20: 3, 5: 3, 15: 0} {
+		l := newLead()
+		for range 6 {
+			l.withoutBed("Ada", at(days, 12), m.CauseNone)
+		}
+		l.rows.Landings = []taskrows.Landing{l.lands("Cy", at(0, 14))}
+		a := l.agenda(today.Query{Summary: true})
+		expect.Len(t, a.First, named+1)
+		expect.Equal(t, today.IsLanding(a.First[named].Kind), true)
+		expect.Equal(t, a.BelowBeds, 1)
+		expect.Equal(t, a.Lines[0].NoBed, true)
+	}
+}

@@ -14,8 +14,12 @@ func (r *reader) findStayTasks(b booking) {
 	confirmed, from := b.State == marketplace.StateConfirmed, b.Dates.From
 	if confirmed && from < r.today && !r.stillToCome(b.ID) {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
+			on := from
+			if b.forGuest {
+				on = marketplace.DayAtDoor(from, r.ArrivalRow(b.Arrival).At)
+			}
 			return text{
-				title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), from.Long()),
+				title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), on.Long()),
 				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
 			}
 		})
@@ -56,7 +60,11 @@ func (r *reader) isBookedAhead(b booking) bool {
 // findRightToRent finds a check that the host must make now. If every adult has one, the row only shows whether a
 // check may be too early or too old, and the sealed details decide.
 func (r *reader) findRightToRent(b booking) {
-	if !b.forHost || !b.NeedsCheck || !r.isBookedAhead(b) {
+	if !b.forHost || !b.NeedsCheck || !b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
+		return
+	}
+	// Until a departure is recorded, the guest may still live there. A booking that continues the stay has its own task.
+	if b.Dates.To <= r.today && r.staysOn(b) {
 		return
 	}
 	window, due := marketplace.RightToRentWindow(r.today), cmp.Or(b.ArrivedOn, b.Dates.From)
@@ -113,9 +121,13 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 	if !b.OldestCheck().IsZero() {
 		again = " again"
 	}
-	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, room.RightToRent(b, r.now).DueBy.Long())
+	check := room.RightToRent(b, r.now)
+	title := fmt.Sprintf("Check %s’s right to rent%s before %s", row.Guest, again, check.DueBy.Long())
 	if b.ArrivedOn.IsZero() && b.Dates.From == r.today {
 		title = fmt.Sprintf("Check %s’s right to rent%s today, before they move in", row.Guest, again)
+	}
+	if check.Due && check.DueBy < r.today {
+		title = fmt.Sprintf("Check %s’s right to rent%s now (it was due before %s)", row.Guest, again, check.DueBy.Long())
 	}
 	if len(b.Checks) == 0 && b.Adults() == 1 {
 		kept := marketplace.RuleOn("right_to_rent_keep_record", r.today).String()

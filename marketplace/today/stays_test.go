@@ -31,3 +31,14 @@ func TestARightToRentCheckIsNotLateUntilTheGuestHasMovedIn(t *testing.T) {
 		expect.Equal(t, a.Tasks[0].Overdue, late)
 	}
 }
+
+func TestARightToRentCheckOutlastsThePlannedStay(t *testing.T) {
+	for state, want := range map[marketplace.BookingState]int{
+		marketplace.StateConfirmed: 1, marketplace.StateArrived: 1, marketplace.StateNoShow: 0, marketplace.StateCompleted: 0,
+	} {
+		rows := taskrows.Rows{Bookings: []taskrows.Booking{{
+			HostOrg: "RXX", State: state, NeedsCheck: true, Dates: marketplace.Range{From: friday - 60, To: friday - 30},
+		}}}
+		expect.Equal(t, today.AgendaOf(landlord{newLead()}, &rows, today.Query{Kind: marketplace.TaskRightToRent}).TotalTasks, want)
+	}
+}

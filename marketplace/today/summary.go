@@ -17,6 +17,7 @@ type Summary struct {
 	Lines  []Line             // one for each kind that has tasks outside First, and for each request to a lead in person
 
 	Arriving, ArrivingShown int  // the people who land today or tonight, and how many of them are in First
+	BelowBeds               int  // how many tasks at the end of First go below the lines of people who have no bed
 	OlderNews               bool // some bookings are only searched for news when every task is listed
 
 	// ArrivingSoon counts the people who land within 7 days: at every trust for a coordinator, whose tasks can be about
@@ -38,6 +39,7 @@ type Line struct {
 	Button string            // opens the list
 	Only   *marketplace.Task // the task itself, if there is only one and it is about someone new or their driver
 	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
+	NoBed  bool              // it counts someone who has no bed
 }
 
 // MostRoomsCounted limits [Summary.RoomsToBook].
@@ -54,6 +56,9 @@ func IsLanding(kind marketplace.TaskKind) bool { return kind == taskLanding }
 
 // firstShown is how many of today's tasks fit on a small screen.
 const firstShown = 4
+
+// safetyKinds go above a missing bed when they are urgent. An arrival's own words may say that they are not safe.
+var safetyKinds = []marketplace.TaskKind{taskIncident, taskReviewStop, taskWantsToMove, taskArrivalAsks}
 
 // rankTasks marks the tasks for today and puts them first.
 func (r *reader) rankTasks(tasks []task) {
@@ -72,16 +77,20 @@ func (r *reader) rankTasks(tasks []task) {
 		switch timed := u == deadline || u == setback; {
 		case t.first:
 			u = danger
-		case t.urgent, timed && landing[t.arrival]:
-			u = tonight
+		case t.urgent && slices.Contains(safetyKinds, t.kind):
+			u = atRisk
+		case t.bedless && (t.urgent || landing[t.arrival]):
+			u = noBedTonight
 		case t.bedless && t.due.Date() < r.today-settledDays:
 			u = noBedLong
 		case t.bedless && t.due < r.now:
 			u = noBedNow
 		case t.bedless && t.due.Date() < r.today+escalationDays: // hosts need days to answer
 			u = noBedSoon
+		case t.urgent, timed && landing[t.arrival]:
+			u = tonight
 		case t.kind == taskNoNextHome && t.due <= r.now:
-			u = noBedLong
+			u = noHome
 		case t.kind == taskNoNextHome:
 			u = dueToday
 		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
@@ -108,27 +117,17 @@ func compareTasks(x, y task) int {
 	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]))
 }
 
-// urgentTasks returns the tasks for today with each person once. Only tonight's problems come before the people who
-// land today.
+// urgentTasks returns the tasks for today with each person once. Only safety, beds and tonight's problems come before
+// the people who land today.
 func (r *reader) urgentTasks() (all []task) {
 	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
-	bedless := map[marketplace.ID]*task{}
-	for i := range r.tasks {
-		if t := &r.tasks[i]; t.urgent && t.bedless && bedless[t.arrival] == nil {
-			bedless[t.arrival] = t
-		}
-	}
 	var ready, later []task
 	for _, t := range r.tasks {
-		// A task that was due sooner, such as finding a buddy, gives its place to a missing bed.
-		if bed := bedless[t.arrival]; bed != nil && t.urgent && t.rank > int(emergency) && t.kind != taskWantsToMove {
-			t = *bed
-		}
 		if !t.urgent || listed[t.arrival] {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()
-		if t.landing || t.rank <= int(noBedNow) {
+		if t.landing || t.rank <= int(tonight) {
 			all = append(all, t)
 		} else {
 			later = append(later, t)
@@ -155,9 +154,34 @@ func ArrivingHeadline(n int) string {
 	return plural.Count(n, "person is arriving", "people are arriving") + " today or tonight"
 }
 
+// firstOf chooses the tasks to name. Missing beds that can wait until tomorrow leave up to half of the places for
+// tonight's tasks, because a line counts the rest.
+func firstOf(urgent []task) (first []task) {
+	kept := 0
+	for i := range urgent {
+		if t := &urgent[i]; t.followsBeds() && (t.landing || t.rank == int(tonight)) {
+			kept = min(kept+1, firstShown/2)
+		}
+	}
+	for _, t := range urgent {
+		if len(first) == firstShown {
+			break
+		}
+		if !t.bedless || t.rank <= int(noBedNow) || len(first) < firstShown-kept {
+			first = append(first, t)
+		}
+	}
+	return first
+}
+
+// followsBeds reports whether a task goes below the people who need a bed. Only safety and emergencies go above them.
+func (t *task) followsBeds() bool {
+	return !t.bedless && (t.kind == taskLanding || t.rank > int(atRisk))
+}
+
 func (r *reader) summarise() Summary {
 	urgent := r.urgentTasks()
-	first := urgent[:min(len(urgent), firstShown)]
+	first := firstOf(urgent)
 	s := Summary{
 		First: r.wordTasks(first), Urgent: len(urgent), FirstSteps: r.firstSteps(), RecoveryFile: r.rows.Setup.RecoveryFile,
 		Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
@@ -169,6 +193,9 @@ func (r *reader) summarise() Summary {
 		if t.landing {
 			s.ArrivingShown++
 		}
+		if t.followsBeds() {
+			s.BelowBeds++
+		}
 		named[t.arrival] = !t.arrival.IsZero()
 	}
 	// A lead's other requests are counted as "3 hosts have not answered yet", which would hide their own.
@@ -177,6 +204,7 @@ func (r *reader) summarise() Summary {
 		return leads && t.own && !slices.ContainsFunc(first, func(f task) bool { return f.own && f.about == t.about })
 	}
 	var leading []task // the first of each kind
+	bedless := map[marketplace.TaskKind]bool{}
 	for _, t := range r.tasks {
 		if needsOwnLine(t) {
 			leading = append(leading, t)
@@ -185,13 +213,17 @@ func (r *reader) summarise() Summary {
 		if total[t.kind] == 0 {
 			leading = append(leading, t)
 		}
-		total[t.kind] += max(t.count, 1)
+		if total[t.kind] += max(t.count, 1); t.bedless {
+			bedless[t.kind] = true
+		}
 	}
-	// Only safety and emergencies go above the people who need a bed.
-	if i := slices.IndexFunc(leading, func(t task) bool { return t.bedless }); i > 0 {
-		beds, top := leading[i], slices.IndexFunc(leading, func(t task) bool { return t.bedless || t.rank > int(emergency) })
-		leading = slices.Insert(slices.Delete(leading, i, i+1), top, beds)
+	place := func(t task) int {
+		if t.followsBeds() && !bedless[t.kind] {
+			return 1
+		}
+		return 0
 	}
+	slices.SortStableFunc(leading, func(x, y task) int { return place(x) - place(y) })
 	for i, t := range leading {
 		n, k := total[t.kind], kinds[t.kind]
 		if needsOwnLine(t) {
@@ -202,7 +234,7 @@ func (r *reader) summarise() Summary {
 			continue
 		}
 		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
-		if t.kind == marketplace.TaskPlaceArrival {
+		if line.NoBed = bedless[t.kind]; t.kind == marketplace.TaskPlaceArrival {
 			placing := r.placing()
 			if line.Title = placing.Title; placing.Before.IsZero() {
 				line.Button = "View list"

@@ -117,11 +117,11 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 	expect.Equal(t, titles(a.First), []string{
 		"Lin needs another bed from 15 January 2027 to 14 February 2027",
 		"Ada arrives today at 20:00 and has no bed",
-		"Ravi arrives tonight at 01:00",
 		"Mo arrives on 18 January 2027 and has no bed",
+		"Ravi arrives tonight at 01:00",
 	})
 	expect.Equal(t, a.Lines, []today.Line{
-		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Button: "Find beds"},
+		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Button: "Find beds", NoBed: true},
 		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
 	expect.Equal(t, l.lookups, 4) // only what is shown is worded
@@ -186,7 +186,7 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 	}
 }
 
-func TestArrivalsStayAheadOfOtherDeadlines(t *testing.T) {
+func TestArrivalsComeStraightAfterMissingBeds(t *testing.T) {
 	l := newLead()
 	l.withoutBed("Mo", at(3, 6), marketplace.CauseNone)
 	for i, name := range []string{"Ada", "Ben", "Cy", "Di", "Eve"} {
@@ -194,8 +194,8 @@ func TestArrivalsStayAheadOfOtherDeadlines(t *testing.T) {
 	}
 	l.rows.Gaps = append(l.rows.Gaps, taskrows.Gap{Gap: marketplace.Gap{Kind: marketplace.GapPickup}, Landing: l.rows.Landings[4]})
 	a := l.agenda(today.Query{Summary: true, Arriving: true})
-	expect.Equal(t, titles(a.First)[:2], []string{"Eve arrives today at 16:00", "Ada arrives today"})
-	expect.Equal(t, []int{a.Arriving, a.ArrivingShown, a.TotalTasks}, []int{5, 4, 5})
+	expect.Equal(t, titles(a.First)[1:3], []string{"Eve arrives today at 16:00", "Ada arrives today"})
+	expect.Equal(t, []int{a.Arriving, a.ArrivingShown, a.TotalTasks}, []int{5, 3, 5})
 	expect.Equal(t, l.agenda(today.Query{Kind: marketplace.TaskPlaceArrival}).Placing.Before, friday+4)
 }
 
@@ -246,4 +246,13 @@ func TestAskingHostsKeepsTheLandingInSight(t *testing.T) {
 	expect.Equal(t, a.Tasks[0].Title, "Ada arrives today at 20:00 and still needs a bed")
 	expect.Equal(t, strings.Split(a.Tasks[0].Detail, ". ")[0], "3 hosts have not answered yet (“Loft”, “Loft”, “Loft”)")
 	expect.Equal(t, a.Placing, today.Placing{Asked: true, Title: "1 person is waiting for a host"})
+}
+
+func TestGetStartedNamesOnlyWhatIsMissing(t *testing.T) {
+	for _, c := range [][2]bool{{true, true}, {true, false}, {false, true}} {
+		l := newLead()
+		l.rows.Setup.NoPayer, l.rows.Setup.NoOutOfHours = c[0], c[1]
+		said := l.agenda(today.Query{Summary: true}).FirstSteps[0].Detail
+		expect.Equal(t, [2]bool{strings.Contains(said, "who pays"), strings.Contains(said, "out-of-hours")}, c)
+	}
 }

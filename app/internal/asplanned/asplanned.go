@@ -1,4 +1,4 @@
-// Package asplanned finds the arrivals, pickups and departures that were due, so that they can be recorded together.
+// Package asplanned finds the arrivals, pickups, checks and departures that were due, to record them together.
 package asplanned
 
 import (
@@ -26,6 +26,7 @@ const (
 	Arrival   Kind = "arrival"
 	Pickup    Kind = "pickup"
 	Departure Kind = "departure"
+	Check     Kind = "check" // of the right to rent, by the host on the day that the guest moved in
 )
 
 // Event is something that was planned and has not been recorded.
@@ -36,6 +37,7 @@ type Event struct {
 	On     marketplace.Date
 	Words  string
 	Doubt  string // why it may not have happened; such an event is only recorded if somebody chooses it
+	Note   string // what to know before recording it
 }
 
 // Involves reports whether any of the IDs is the event's, or one of its people's.
@@ -43,7 +45,7 @@ func (e Event) Involves(ids []marketplace.ID) bool {
 	return slices.ContainsFunc(ids, func(id marketplace.ID) bool { return id == e.ID || slices.Contains(e.People, id) })
 }
 
-// Due returns the departures, or the arrivals and pickups, that the user can record. only limits them to some people or
+// Due returns the departures, the checks, or the arrivals and pickups, that the user can record. only limits them to some people or
 // bookings, unless it is empty.
 func Due(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now marketplace.Instant) ([]Event, error) {
 	all, err := stays(ctx, src, kind, only, now)
@@ -55,9 +57,9 @@ func Due(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now 
 }
 
 func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now marketplace.Instant) (all []Event, _ error) {
-	state, verb := marketplace.StateConfirmed, " arrived at “"
-	if kind == Departure {
-		state, verb = marketplace.StateArrived, " left “"
+	state := marketplace.StateArrived
+	if kind == Arrival {
+		state = marketplace.StateConfirmed
 	}
 	rows, err := src.Bookings(ctx, marketplace.BookingFilter{States: []marketplace.BookingState{state}, To: now.Date() + 1})
 	for _, row := range rows {
@@ -75,40 +77,77 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 		if e.People = b.Fold.Guests(); len(only) > 0 && !e.Involves(only) || kind == Departure && b.StaysOn {
 			continue
 		}
-		e.Words = cmp.Or(plural.And(b.GuestNames()), b.Guest) + verb + b.RoomTitle + "” on " + e.On.Long()
-		if e.Doubt, err = doubtAbout(ctx, src, &b, now); err != nil {
-			return nil, err
+		if kind == Check && !needsOneCheck(&b) {
+			continue
 		}
+		var a marketplace.ArrivalDetail
+		if kind != Departure {
+			if a, err = arrivalIfSeen(ctx, src, b.Arrival); err != nil {
+				return nil, err
+			}
+		}
+		e.describe(&b, &a, now)
 		all = append(all, e)
 	}
 	return all, err
 }
 
-func doubtAbout(ctx context.Context, src Source, b *marketplace.BookingDetail, now marketplace.Instant) (string, error) {
+// needsOneCheck leaves several adults and repeated checks to the booking's own page.
+func needsOneCheck(b *marketplace.BookingDetail) bool {
+	return b.RTRNeeded && b.Fold.Adults() == 1 && len(b.Fold.Checks) == 0 && slices.Contains(b.Actions, marketplace.ActRTR)
+}
+
+// arrivalIfSeen returns an empty record if the user cannot see the arrival.
+func arrivalIfSeen(ctx context.Context, src Source, id marketplace.ID) (marketplace.ArrivalDetail, error) {
+	a, err := src.ArrivalDetail(ctx, id)
+	if code := marketplace.CodeOf(err); code == marketplace.NotFound || code == marketplace.NotAllowed {
+		return marketplace.ArrivalDetail{}, nil
+	}
+	return a, err
+}
+
+func (e *Event) describe(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now marketplace.Instant) {
+	guests := cmp.Or(plural.And(b.GuestNames()), b.Guest)
+	if e.Kind == Check {
+		e.On = min(marketplace.DayAtDoor(b.ArrivedOn, a.At), now.Date())
+		e.Words = guests + " was checked by " + cmp.Or(b.HostName, "the host") + " on " + e.On.Long()
+		return
+	}
+	if e.Doubt = doubtAbout(b, a, now); e.Kind == Departure {
+		e.Words = guests + " left “" + b.RoomTitle + "” on " + e.On.Long()
+		if b.RTRNeeded && b.Fold.OldestCheck().IsZero() {
+			e.Note = "A right to rent check is missing. You cannot add one after you record the departure."
+		}
+		return
+	}
+	day := marketplace.DayAtDoor(e.On, a.At)
+	if e.Words = guests + " arrived at “" + b.RoomTitle + "” on " + day.Long(); day != e.On {
+		e.Note = "Their landing is after midnight, so their first night is " + e.On.Long() + "."
+	}
+}
+
+func doubtAbout(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now marketplace.Instant) string {
 	switch {
 	case b.Clearance.Stopped || b.Gap.Kind != 0:
-		return cmp.Or(b.Gap.Words(), "There is a problem with this booking") + ".", nil
+		return cmp.Or(b.Gap.Words(), "There is a problem with this booking") + "."
 	case b.HasChange:
-		return "A change to this booking is waiting for an answer.", nil
+		return "A change to this booking is waiting for an answer."
 	case b.Side != marketplace.SideGuest:
-		return "Check this with the host or the guest’s lead.", nil
+		return "Check this with the host or the guest’s lead."
 	case b.State == marketplace.StateArrived:
-		return "", nil
-	}
-	a, err := src.ArrivalDetail(ctx, b.Arrival)
-	switch code := marketplace.CodeOf(err); {
-	case code == marketplace.NotFound || code == marketplace.NotAllowed:
-		return "Settle cannot check when they landed.", nil
+		return ""
+	case a.At.IsZero():
+		return "Settle cannot check when they landed."
 	case marketplace.LandsFrom(a.At) > now:
-		return "They are not due to have landed yet.", err
+		return "They are not due to have landed yet."
 	case a.At.Date() > b.Dates.From+1: // a room is often booked from the night before
-		return "They were not due to land until " + a.At.Date().Long() + ".", err
+		return "They were not due to land until " + a.At.Date().Long() + "."
 	case slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
 		return x.Gap == marketplace.GapBed && x.Days.From <= b.Dates.From && b.Dates.From < x.Days.To
 	}):
-		return "A bed was also arranged outside Settle.", err
+		return "A bed was also arranged outside Settle."
 	}
-	return "", err
+	return ""
 }
 
 func withPickups(ctx context.Context, src Source, all []Event, only []marketplace.ID, now marketplace.Instant) ([]Event, error) {
@@ -124,15 +163,15 @@ func withPickups(ctx context.Context, src Source, all []Event, only []marketplac
 			p.At.IsZero() || marketplace.LandsFrom(p.At) > now || len(only) > 0 && !e.Involves(only) {
 			continue
 		}
-		a, err := src.ArrivalDetail(ctx, p.Arrival)
-		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
+		a, err := arrivalIfSeen(ctx, src, p.Arrival)
+		if err != nil {
 			return nil, err
 		}
 		otherDriver := slices.ContainsFunc(a.Pairings, func(o marketplace.PairingRow) bool {
 			return o.Kind == p.Kind && o.Pairing != p.Pairing && (o.State == p.State || o.State == marketplace.PairingDone)
 		})
 		noShow := slices.ContainsFunc(a.Bookings, func(b marketplace.BookingRow) bool { return b.State == marketplace.StateNoShow })
-		if err != nil || otherDriver || noShow || a.Closed || a.PickupArranged || p.Clearance.Stopped || !p.Lands.IsZero() {
+		if a.At.IsZero() || otherDriver || noShow || a.Closed || a.PickupArranged || p.Clearance.Stopped || !p.Lands.IsZero() {
 			e.Doubt = "The plans may have changed after this pickup was agreed."
 		} else if slices.ContainsFunc(a.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
 			e.Doubt = "Their arrival was recorded without this pickup."
@@ -154,6 +193,8 @@ func Commands(events []Event) (record, undo marketplace.Batch) {
 			add(marketplace.MarkArrived{Booking: e.ID, On: e.On}, marketplace.UndoArrival{Booking: e.ID})
 		case Departure:
 			add(marketplace.MarkLeft{Booking: e.ID, On: e.On}, marketplace.UndoDeparture{Booking: e.ID})
+		case Check: // it cannot be undone
+			record.Commands = append(record.Commands, marketplace.RecordRightToRent{Booking: e.ID, On: e.On, ByHost: true})
 		case Pickup:
 			add(marketplace.FinishPairing{Pairing: e.ID, To: marketplace.PairingDone, On: e.On}, marketplace.ReopenPairing{Pairing: e.ID})
 		}
@@ -168,7 +209,7 @@ func Count(events []Event) string {
 		counts[e.Kind]++
 	}
 	var parts []string
-	for _, kind := range []Kind{Arrival, Pickup, Departure} {
+	for _, kind := range []Kind{Arrival, Pickup, Departure, Check} {
 		if counts[kind] > 0 {
 			parts = append(parts, plural.Of(counts[kind], string(kind)))
 		}

@@ -84,3 +84,27 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 		expect.Equal(t, Count(slices.DeleteFunc(g.due(t, Arrival, 1), func(e Event) bool { return e.Doubt == "" })), c.want, name)
 	}
 }
+
+func TestALandingAfterMidnightHasOneDate(t *testing.T) {
+	g := newGuest()
+	g.arrival.At = landing + 15*3600 + 45*60
+	g.pickup.At = g.arrival.At
+	due := g.due(t, Arrival, 2)
+	expect.Equal(t, []string{due[0].Words, due[1].Words}, []string{" arrived at “” on 11 March 2037", " was met by a volunteer on 11 March 2037"})
+	expect.Equal(t, due[0].On, landing.Date())
+}
+
+func TestAMissingCheckIsOfferedAndNamedAtTheDeparture(t *testing.T) {
+	g := newGuest()
+	g.bed.RTRNeeded, g.bed.Actions = true, []m.BookingAction{m.ActRTR}
+	expect.Len(t, g.due(t, Check, 9), 0)
+	g.arrives()
+	record, _ := Commands(g.due(t, Check, 9))
+	expect.Equal(t, record.Commands, []m.Command{m.RecordRightToRent{Booking: g.bed.Booking, On: landing.Date(), ByHost: true}})
+	expect.Equal(t, g.due(t, Departure, 9)[0].Note != "", true)
+	g.bed.Fold.AdultsSaid = 2
+	expect.Len(t, g.due(t, Check, 9), 0)
+	g.bed.Fold.AdultsSaid, g.bed.Fold.Checks = 0, []m.RentCheck{{Adult: 1, On: landing.Date()}}
+	expect.Len(t, g.due(t, Check, 9), 0)
+	expect.Equal(t, g.due(t, Departure, 9)[0].Note, "")
+}

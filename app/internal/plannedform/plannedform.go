@@ -3,6 +3,7 @@ package plannedform
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -17,6 +18,9 @@ import (
 func Label(kind asplanned.Kind) string {
 	if kind == asplanned.Departure {
 		return "They left"
+	}
+	if kind == asplanned.Check {
+		return "Record hosts’ checks"
 	}
 	return "They arrived"
 }
@@ -34,6 +38,8 @@ func Open(desk ui.Desk, data any, kind asplanned.Kind, only ...marketplace.ID) {
 		switch {
 		case err != nil:
 			desk.Fail(err)
+		case len(events) == 0 && kind == asplanned.Check:
+			desk.Toast("This list is for single guests whose arrival is recorded. View each booking to record other checks.", nil)
 		case len(events) == 0:
 			desk.Toast(asplanned.NothingDue, nil)
 		default:
@@ -53,13 +59,17 @@ type form struct {
 
 func (f *form) show(title string) {
 	f.wrong = xwidget.NewErrorSummary()
-	content := xwidget.VBox(look.Space8, f.wrong, xwidget.NewText(xwidget.Body,
-		"Untick anything that did not happen as planned. To record a different date or a no-show, view the booking."))
+	verb, advice := "Record as planned", "Untick anything that did not happen as planned. To record a different date or a no-show, view the booking."
+	if f.events[0].Kind == asplanned.Check {
+		verb, advice = "Record checks", "Only tick a right to rent check if the host has confirmed it and has kept a dated copy. "+
+			"You cannot undo this. For a different date, an agent or more adults, view the booking."
+	}
+	content := xwidget.VBox(look.Space8, f.wrong, xwidget.NewText(xwidget.Body, advice))
 	for _, e := range f.events {
 		content.Objects = append(content.Objects, f.row(e))
 	}
 	f.dismiss = f.desk.Dialog(title, xwidget.Inset(0, look.Space16, 0, 0, content), ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Record as planned", Kind: xwidget.Primary, Do: f.save})
+		ui.Verb{Text: verb, Kind: xwidget.Primary, Do: f.save})
 }
 
 func (f *form) row(e asplanned.Event) fyne.CanvasObject {
@@ -70,10 +80,11 @@ func (f *form) row(e asplanned.Event) fyne.CanvasObject {
 			}
 		}
 	})
-	box.Checked, f.boxes = e.Doubt == "", append(f.boxes, box)
+	endsLegalTask := e.Kind == asplanned.Check || e.Kind == asplanned.Departure && e.Note != ""
+	box.Checked, f.boxes = e.Doubt == "" && !endsLegalTask, append(f.boxes, box)
 	words := xwidget.VBox(0, box)
-	if e.Doubt != "" {
-		words.Add(xwidget.Inset(0, 0, 0, look.Space40, xwidget.NewText(xwidget.Muted, e.Doubt)))
+	if note := strings.TrimSpace(e.Doubt + " " + e.Note); note != "" {
+		words.Add(xwidget.Inset(0, 0, 0, look.Space40, xwidget.NewText(xwidget.Muted, note)))
 	}
 	if e.Kind == asplanned.Pickup {
 		return words
@@ -98,7 +109,11 @@ func (f *form) save() (closes bool) {
 		record, undo := asplanned.Commands(chosen)
 		f.desk.Try(record, "", func(marketplace.Receipt) {
 			f.dismiss()
-			f.desk.Toast("You have recorded "+asplanned.Count(chosen)+".", func() { f.desk.Act(undo, "The change has been undone.", nil) })
+			var revert func()
+			if len(undo.Commands) > 0 {
+				revert = func() { f.desk.Act(undo, "The change has been undone.", nil) }
+			}
+			f.desk.Toast("You have recorded "+asplanned.Count(chosen)+".", revert)
 		}, func(err error) {
 			f.busy = false
 			f.wrong.Update(marketplace.Sentence(err))

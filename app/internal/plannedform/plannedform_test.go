@@ -31,3 +31,15 @@ func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
 	})
 	expect.Equal(t, desk.Done[1].(m.Batch).Commands, []m.Command{m.UndoArrival{Booking: m.ID{1}}, m.ReopenPairing{Pairing: m.ID{2}}})
 }
+
+func TestWhatEndsALegalTaskIsNeverTickedInAdvance(t *testing.T) {
+	test.NewTempApp(t)
+	desk := uitest.New(t)
+	f := &form{desk: desk, events: []asplanned.Event{
+		{Kind: asplanned.Check, ID: m.ID{1}}, {Kind: asplanned.Check, ID: m.ID{2}}, {Kind: asplanned.Departure, Note: "No check"},
+	}}
+	f.show(Label(asplanned.Check))
+	test.Tap(f.boxes[1])
+	f.save()
+	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{m.RecordRightToRent{Booking: m.ID{2}, ByHost: true}})
+}

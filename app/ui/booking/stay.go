@@ -27,7 +27,7 @@ func (s *screen) stay() fyne.CanvasObject {
 		return figure(past, actual.Short(), actual.Time().Format("Monday"))
 	}
 	figures := xwidget.Columns(4, 130, look.Space16,
-		day("Arrives", "Arrived", d.From, s.b.ArrivedOn),
+		day("Arrives", "First night", d.From, s.b.ArrivedOn),
 		day("Leaves", "Left", d.To, s.b.LeftOn),
 		figure("Rent", s.b.Week.String(), "a week"),
 		figure("Total booked", s.b.Total.String(), "for "+xwidget.CountOf(d.Nights(), "night", "nights")))

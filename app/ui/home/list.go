@@ -8,6 +8,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -82,8 +84,13 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		all := compactButton(xwidget.Primary, "Find drivers for everyone", func() { s.desk.Go(matchDrivers) })
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, all, s.buttonTo("View requests", ui.VolunteerRequests()))}, rows...)
 	}
+	several := d.TotalTasks > 1 && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	if several && s.query.Kind == marketplace.TaskRightToRent {
+		all := compactButton(xwidget.Primary, plannedform.Label(asplanned.Check), func() { plannedform.Open(s.desk, s.data, asplanned.Check) })
+		rows = append([]fyne.CanvasObject{xwidget.Row(0, all)}, rows...)
+	}
 	aboutSteps := s.query.Kind == marketplace.TaskJourneySteps || s.query.Kind == marketplace.TaskNoContact
-	if aboutSteps && d.TotalTasks > 1 && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+	if aboutSteps && several {
 		rows = slices.Insert(rows, 0, s.linkTo("Update several people in Arrivals", ui.To(ui.PageArrivals).Set("days", standing.InNeed)))
 	}
 	var pages []fyne.CanvasObject

@@ -42,6 +42,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		add("Coming up", s.comingRows(d))
 	}
 	starting := !d.inUse() || slices.ContainsFunc(d.FirstSteps, func(t marketplace.Task) bool { return t.Kind == today.StepBook })
+	starting = starting && !slices.ContainsFunc(d.Lines, func(l today.Line) bool { return l.NoBed })
 	if starting {
 		add("Get started", steps)
 	}
@@ -68,10 +69,23 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingSoon+d.FreeTonight+d.NightsMonth > 0 }
 
 func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
-	rows := s.taskRows(d, slices.DeleteFunc(slices.Clone(d.First), isIncident))
-	// The line goes on top, because a double booking can fill the screen.
+	tasks := func(all []marketplace.Task) []fyne.CanvasObject {
+		return s.taskRows(d, slices.DeleteFunc(slices.Clone(all), isIncident))
+	}
+	above := len(d.First) - d.BelowBeds
+	rows := tasks(d.First[:above])
+	for _, l := range d.Lines {
+		if isRaised(d.Summary, l) {
+			rows = append(rows, s.lineRow(l))
+		}
+	}
+	landings := len(rows)
+	if len(d.conflicts) > 0 { // a double booking can fill the screen
+		landings = 0
+	}
+	rows = append(rows, tasks(d.First[above:])...)
 	if d.Arriving > d.ArrivingShown || d.Arriving > 0 && len(d.conflicts) > 0 {
-		rows = slices.Insert(rows, 0, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
+		rows = slices.Insert(rows, landings, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
 	}
 	if d.Urgent > len(d.First) {
 		rows = append(rows, s.linkTo("View all "+plural.Number(d.Urgent)+" tasks for today", listRoute(listToday)))
@@ -81,19 +95,28 @@ func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 
 func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
 	for _, l := range summary.Lines {
-		if l.Only != nil {
-			rows = append(rows, s.task(*l.Only))
-		} else if record := s.recordButton(l.Kind); record != nil {
-			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record))
-		} else {
-			title, to := s.listOf(l)
-			rows = append(rows, taskRow(marketplace.Task{Kind: l.Kind, Title: title}, s.buttonTo(l.Button, to)))
+		if !isRaised(summary, l) {
+			rows = append(rows, s.lineRow(l))
 		}
 	}
 	if len(summary.Lines) > 1 || summary.OlderNews {
 		rows = append(rows, s.linkTo("View all tasks", listRoute(listAll)))
 	}
 	return rows
+}
+
+// isRaised reports whether a line goes under Today, where lesser tasks would otherwise come before a missing bed.
+func isRaised(summary today.Summary, l today.Line) bool { return l.NoBed && summary.BelowBeds > 0 }
+
+func (s *screen) lineRow(l today.Line) fyne.CanvasObject {
+	if l.Only != nil {
+		return s.task(*l.Only)
+	}
+	if record := s.recordButton(l.Kind); record != nil {
+		return taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record)
+	}
+	title, to := s.listOf(l)
+	return taskRow(marketplace.Task{Kind: l.Kind, Title: title}, s.buttonTo(l.Button, to))
 }
 
 // listOf returns a line's title and the page that lists what it counts. The Requests page has a row for each person.

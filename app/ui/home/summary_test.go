@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
@@ -140,4 +142,19 @@ func TestSafetyTasksOpenTheirTabs(t *testing.T) {
 		uitest.Press(t, desk, today.KindOf(kind).Button)
 		expect.Equal(t, desk.Routes[0].String(), want)
 	}
+}
+
+func TestTheLineOfMissingBedsGoesBetweenSafetyAndOtherTasks(t *testing.T) {
+	desk, want := uitest.New(t), []string{"Move Ada", "2 people need a bed", "Cy arrives today"}
+	desk.Put(home.New(desk, &agenda{summary: today.Summary{
+		First: []marketplace.Task{{Kind: "move_guest", Title: want[0]}, {Kind: "arrives_today", Title: want[2]}}, BelowBeds: 1,
+		Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Title: want[1], Button: "Find beds", NoBed: true}},
+	}}, ui.To(ui.PageHome)))
+	var got []string
+	uitest.Walk(desk.Page(), func(o fyne.CanvasObject) {
+		if text, ok := o.(*xwidget.Text); ok && slices.Contains(want, text.Content) {
+			got = append(got, text.Content)
+		}
+	})
+	expect.Equal(t, got, want)
 }

@@ -126,11 +126,13 @@ func (StepsChosen) Version() uint { return 1 }
 func (f *StepsChosen) owner() string   { return "" }
 func (f *StepsChosen) valid(Date) bool { return true }
 
-// HostAwaited is a statement that a lead has listed a room for someone who is waiting to be added as a member.
+// HostAwaited is a statement that a lead has saved a room or offer for someone who is waiting to be added as a member.
 type HostAwaited struct {
 	Room       ID     `cbor:"1,keyasint"`
 	Org        string `cbor:"2,keyasint"`
 	Volunteers bool   `cbor:"3,keyasint,omitzero"` // they also offered other help
+
+	Offer OfferFacts `cbor:"4,keyasint,omitzero"` // instead of a room; the person's details and its text are sealed
 }
 
 // Kind implements [Fact].
@@ -139,8 +141,10 @@ func (HostAwaited) Kind() string { return "host.awaited" }
 // Version implements [Fact].
 func (HostAwaited) Version() uint { return 1 }
 
-func (f *HostAwaited) owner() string   { return f.Org }
-func (f *HostAwaited) valid(Date) bool { return f.Org != "" && !f.Room.IsZero() }
+func (f *HostAwaited) owner() string { return f.Org }
+func (f *HostAwaited) valid(Date) bool {
+	return f.Org != "" && f.Room.IsZero() == (f.Offer.Org == f.Org)
+}
 
 // NoticeKey identifies one thing that a person is told once. Package notice defines the kinds and causes.
 type NoticeKey struct {

@@ -51,7 +51,10 @@ func (c TakeBack) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	var names []Ref
+	names, err := c.awaitedOffers(v, written)
+	if err != nil {
+		return nil, err
+	}
 	drafts = append(drafts, ended...)
 	for _, id := range slices.DeleteFunc(subjects, c.skips) {
 		undo, err := c.history(past, id)

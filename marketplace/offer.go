@@ -301,6 +301,9 @@ type ImportOffer struct {
 
 	Reopen bool // if it is closed
 	Close  bool // the volunteer no longer offers it; nothing else changes, and its pairings continue
+
+	// Awaited, if it has an email address, is a volunteer whom a coordinator must add first. See [AddAwaitedVolunteer].
+	Awaited ImportPerson
 }
 
 // Decide implements [Command].
@@ -311,7 +314,11 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 	}
 	if id.IsZero() {
 		c.Facts.Capacity = cmp.Or(c.Facts.Capacity, 1)
-		return MakeOffer{Facts: c.Facts, Title: c.Title, Note: c.Note}.Decide(v)
+		offer := MakeOffer{Facts: c.Facts, Title: c.Title, Note: c.Note}
+		if c.Awaited.Email != "" {
+			return offer.await(v, c.Awaited)
+		}
+		return offer.Decide(v)
 	}
 	o, err := v.Offer(id)
 	if err != nil {

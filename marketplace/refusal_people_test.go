@@ -35,6 +35,12 @@ var peopleRefusals = refusals{
 		room := s.unclaimed()
 		s.no(s.Founder, m.AddAwaitedHost{Room: room}).may(s.Founder, m.NameOwner{Room: room, Person: s.Founder.Person})
 	},
+	"may already have a record": func(s *refusal) {
+		jo := m.ImportPerson{Name: "Jo Marsh", Email: "jo@example.org"}
+		s.do(s.Founder, m.ImportOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Org: "RA2"}, Awaited: jo})
+		s.Join(jo.Name, "RA2", m.RoleVolunteer)
+		s.no(s.Founder, m.AddAwaitedVolunteer{Email: jo.Email}).may(s.Founder, m.AddAwaitedVolunteer{Email: jo.Email, Discard: true})
+	},
 	"any note from their lead": func(s *refusal) {
 		listed := m.ImportRoom{Facts: s.listing(func(f *m.RoomFacts) { f.Import = [16]byte{1} }).Facts, Week: 9000}
 		s.room = s.Founder.Do(listed).Began[0]

@@ -15,7 +15,7 @@ func (c ImportRoom) awaitHost(v View, room ID) ([]Draft, error) {
 	}
 	fact := &HostAwaited{Room: room, Org: c.Facts.HostOrg, Volunteers: c.HostVolunteers}
 	last, err := lastHostAwaited(v, fact)
-	if err != nil || last == *fact {
+	if err != nil || last.Org == fact.Org && last.Volunteers == fact.Volunteers {
 		return nil, err
 	}
 	return []Draft{{Fact: fact}}, nil

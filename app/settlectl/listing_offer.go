@@ -183,3 +183,23 @@ func (c *listingAddHostCmd) Run(e *env) error {
 		return e.printListingState(s, id, e.caution)
 	})
 }
+
+// memberAddVolunteerCmd adds the member that some offers are waiting for.
+type memberAddVolunteerCmd struct {
+	Email   string `arg:"" help:"The volunteer's email address."`
+	Discard bool   `help:"Erase their offers instead."`
+}
+
+// Run adds them.
+func (c *memberAddVolunteerCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		if _, err := e.do(s, marketplace.AddAwaitedVolunteer(*c)); err != nil {
+			return err
+		}
+		said := "The volunteer has been added with their offers. A lead can record their checks."
+		if c.Discard {
+			said = "The offer has been discarded."
+		}
+		return e.answer(map[string]bool{"added": !c.Discard}, func(p *paper) { p.f("%s\n", said) })
+	})
+}

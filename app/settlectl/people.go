@@ -22,6 +22,8 @@ type memberCmd struct {
 	Node       memberNodeCmd       `cmd:"" help:"Choose the always-on computer that manages a trust’s room calendars and sends its emails."`
 	TakeOver   memberTakeOverCmd   `cmd:"" help:"Transfer all the room calendars and offers of help that a lost computer managed to this computer."`
 	WriteAgain memberWriteAgainCmd `cmd:"" help:"Restore changes that were lost because 2 computers were using the same key. Use this command if “settlectl today” tells you to."`
+
+	AddVolunteer memberAddVolunteerCmd `cmd:"" help:"Add a volunteer whose emailed offer a lead has saved."`
 }
 
 // memberAddCmd adds a person.

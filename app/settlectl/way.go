@@ -168,6 +168,11 @@ func commandLine(c marketplace.Command) string {
 		return words("incident take", short(c.Incident))
 	case marketplace.ChangeRoom:
 		return words("listing declare", short(c.Room), "--gas DATE")
+	case marketplace.AddAwaitedVolunteer: // an address from an email must not be pasted into a shell
+		if c.Discard {
+			return words("member add-volunteer EMAIL --discard")
+		}
+		return words("member add-volunteer EMAIL")
 	case marketplace.AddAwaitedHost:
 		return words("listing add-host", short(c.Room))
 	case marketplace.NameOwner:

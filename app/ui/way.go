@@ -138,6 +138,9 @@ func question(w marketplace.Way) (Question, bool) {
 		return q, !c.Instead.IsZero()
 	case safety.ConfirmComputers:
 		q.Body = "The computer will be able to read incidents, stops and guests’ details. You cannot undo this."
+	case marketplace.AddAwaitedVolunteer:
+		q.Body = "Settle will erase the offer. It will not tell the person who sent it."
+		return q, c.Discard
 	case match.StopSearch:
 		q.Body = "Unanswered requests will be withdrawn and nobody else will be asked."
 	case marketplace.TakeOffer:
@@ -177,6 +180,11 @@ const CalendarMovedHere = "This computer now manages the room’s calendar, so y
 // doneToast returns the toast for a completed command.
 func doneToast(c marketplace.Command) string {
 	switch c := c.(type) {
+	case marketplace.AddAwaitedVolunteer:
+		if c.Discard {
+			return "The offer has been discarded."
+		}
+		return "The volunteer has been added with their offers. A lead can now record their checks."
 	case marketplace.AddAwaitedHost:
 		return "The host has been added. A lead can now record their checks."
 	case marketplace.FollowUpMessage:

@@ -39,7 +39,7 @@ func People(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*P
 	}
 	p := newPlan(t, read, PeopleColumns)
 	list := peopleList{members: members, trust: namesIn(read.reference).trust, org: a.Org, earlier: map[string]marketplace.ImportPerson{}}
-	list.offered = offeredRoles(t, a)
+	list.offered, list.awaited = offeredRoles(t, a), map[string]marketplace.ImportPerson{}
 	list.findNamesakes(t, read)
 	err = p.gather(ctx, store, "person", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, PeopleColumns, source)
@@ -48,7 +48,7 @@ func People(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*P
 	if err != nil {
 		return nil, err
 	}
-	p.people = list.earlier
+	p.people, p.awaited = list.earlier, list.awaited
 	return p, nil
 }
 
@@ -74,6 +74,7 @@ type peopleList struct {
 	trust   func(string) (string, bool)
 	org     string
 	earlier map[string]marketplace.ImportPerson // by identity
+	awaited map[string]marketplace.ImportPerson // see Plan.awaited
 	emails  map[string][]string                 // the list's addresses for each name
 	lines   map[string]int                      // of each identity's last row
 	others  namesakes
@@ -136,9 +137,12 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 		return c
 	}
 	if c.Person.IsZero() && !l.members.mayAdd {
-		if c.Email != "" && l.offered(r.row).Has(marketplace.RoleHost) { // their room keeps their details
+		switch offered := l.offered(r.row); {
+		case c.Email != "" && offered.Has(marketplace.RoleHost): // their room keeps their details
 			r.leftOut = "is about a new host. A coordinator adds them after you have saved their room"
-		} else {
+		case c.Email != "" && offered.Has(marketplace.RoleVolunteer):
+			r.leftOut, l.awaited[who] = "is about a new volunteer. A coordinator adds them after you have saved their offers", c
+		default:
 			r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
 		}
 		return c

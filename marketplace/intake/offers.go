@@ -32,6 +32,7 @@ type OfferOptions struct {
 	// These are set for the export of a sign-up form.
 	fromForm bool
 	expected map[string]marketplace.ImportPerson
+	awaited  map[string]marketplace.ImportPerson
 	primary  map[int]marketplace.OfferKind
 	allHelp  bool // each row has all the help that its volunteer offers
 }
@@ -127,7 +128,11 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
 	}
-	return marketplace.ImportOffer{Facts: f, Title: title, Note: note}
+	awaited, waits := r.o.awaited[r.who(volunteer, org)]
+	if waits {
+		r.warn("Saving this offer gives your coordinator a task to add %s. You do not need to forward the email.", short(awaited.Name))
+	}
+	return marketplace.ImportOffer{Facts: f, Title: title, Note: note, Awaited: awaited}
 }
 
 // kindWords maps keywords to kinds of offer, in addition to the kinds' names and labels.

@@ -109,7 +109,8 @@ func (r *offerReader) byEmail(name, org string) (id marketplace.ID, theirOrg str
 	if m := r.o.members.withName(name, org, email); m != nil {
 		return m.ID, m.Org, true
 	}
-	if _, expected := r.o.expected[identity(name, org, email)]; expected {
+	_, awaited := r.o.awaited[identity(name, org, email)]
+	if _, expected := r.o.expected[identity(name, org, email)]; expected || awaited {
 		return id, org, true
 	}
 	if email != "" {

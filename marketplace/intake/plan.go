@@ -43,6 +43,7 @@ type Plan struct {
 	applied Result   // their result
 
 	people     map[string]marketplace.ImportPerson // of a list of people, by identity
+	awaited    map[string]marketplace.ImportPerson // its volunteers whom a coordinator must add
 	partOf     string                              // what the whole import is of, if this plan is one part
 	rowsBefore int                                 // that its earlier parts stored
 

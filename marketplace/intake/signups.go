@@ -86,6 +86,7 @@ func (s *SignUps) planRooms(ctx context.Context, store Doer, expected map[string
 func (s *SignUps) planOffers(ctx context.Context, store Doer, expected map[string]marketplace.ImportPerson) (*Plan, error) {
 	o := OffersBy(s.answers.Reference, nil)
 	o.Answers, o.expected, o.fromForm = s.answersFor("trust_ods", "volunteer"), expected, true
+	o.awaited = s.People.awaited
 	return Offers(ctx, store, s.table, o)
 }
 

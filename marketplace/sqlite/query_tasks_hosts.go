@@ -47,7 +47,7 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) erro
 	all, err := v.Statements(marketplace.HostAwaited{}.Kind())
 	for _, s := range all {
 		f, ok := s.Fact.(*marketplace.HostAwaited)
-		if !ok || seen[f.Room] || !a.actsFor(f.Org) {
+		if !ok || f.Room.IsZero() || seen[f.Room] || !a.actsFor(f.Org) {
 			continue
 		}
 		seen[f.Room] = true
@@ -65,6 +65,9 @@ func (a *asking) readAwaitedHosts(ctx context.Context, rows *taskrows.Rows) erro
 		} else if host.HostName != "" {
 			rows.AwaitedHosts = append(rows.AwaitedHosts, taskrows.AwaitedHost{Room: r.ID, Name: host.HostName, Email: host.Email})
 		}
+	}
+	if len(all) > 0 && err == nil {
+		rows.AwaitedHelp, err = marketplace.AwaitedVolunteers(v)
 	}
 	return err
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
@@ -13,6 +14,7 @@ const (
 	taskDateSafety   marketplace.TaskKind = "date_safety"
 	taskWrongClaim   marketplace.TaskKind = "wrong_claim"
 	taskAddHost      marketplace.TaskKind = "add_host"
+	taskAddVolunteer marketplace.TaskKind = "add_volunteer"
 )
 
 func (r *reader) findUnreadyRooms() {
@@ -87,5 +89,27 @@ func (r *reader) findAwaitedHosts() {
 				ways: []marketplace.Way{{Label: "Add host", Do: marketplace.AddAwaitedHost{Room: h.Room}}},
 			}
 		})
+	}
+}
+
+// findAwaitedVolunteers asks coordinators, because only they can also erase the details that a lead saved.
+func (r *reader) findAwaitedVolunteers() {
+	for _, w := range r.rows.AwaitedHelp {
+		var help []string
+		for _, o := range w.Offers {
+			help = append(help, quoted(o.Facts.Kind.Label()))
+		}
+		t := text{
+			title:  w.Name + " is waiting for a coordinator to add them as a volunteer",
+			detail: fmt.Sprintf("They have offered %s. Settle keeps the offer until %s.", plural.And(help), w.Until.Long()),
+		}
+		if r.me.Roles.Has(marketplace.RoleCoordinator) {
+			t.title, t.also = "Add "+w.Name+" as a volunteer", "Check that "+w.Email+" is a colleague’s email address."
+			t.ways = []marketplace.Way{
+				{Label: "Add volunteer", Do: marketplace.AddAwaitedVolunteer{Email: w.Email}},
+				{Label: "Discard offer", Do: marketplace.AddAwaitedVolunteer{Email: w.Email, Discard: true}},
+			}
+		}
+		r.addWorded(task{kind: taskAddVolunteer}, t)
 	}
 }

@@ -273,6 +273,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booked room has no address", "booked rooms have no address"),
 	taskDateSafety: kind(followUp, TopicRoom, "View room",
 		"booked room has no safety check dates", "booked rooms have no safety check dates"),
+	taskAddVolunteer: kind(followUp, TopicPeople, "View people",
+		"volunteer is waiting to be added", "volunteers are waiting to be added"),
 	taskAddHost: kind(followUp, TopicRoom, "View room",
 		"host is waiting to be added", "hosts are waiting to be added"),
 	taskWrongClaim: kind(warning, TopicRoom, "View room",

@@ -86,7 +86,7 @@ var finders = []func(*reader){
 	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks,
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes,
 	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms,
-	(*reader).findAwaitedHosts,
+	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers,
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,

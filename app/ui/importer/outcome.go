@@ -111,7 +111,7 @@ func (s *screen) notes() fyne.CanvasObject {
 func (s *screen) ending() fyne.CanvasObject {
 	back := xwidget.NewButton(xwidget.Secondary, "Undo import", func() { s.undo(*s.last) })
 	back.Hidden = s.last == nil
-	if names := s.awaitedHosts(); s.ended == nil && names != "" {
+	if names := s.awaitedPeople(); s.ended == nil && names != "" {
 		return xwidget.NewBanner(xwidget.BannerInfo, "Saved, and waiting for a coordinator", strings.TrimSpace(s.partsOutcome())+
 			" Your coordinator has a task to add "+names+". You can then record their checks under Approvals.", back)
 	}
@@ -168,7 +168,9 @@ func (s *screen) next() []fyne.CanvasObject {
 // nextStep has no label if viewing the records is all that is left.
 func (s *screen) nextStep() (label string, to ui.Route) {
 	switch {
-	case s.awaitedHosts() != "":
+	case s.awaitedPeople() != "" && (s.signUps.Rooms == nil || s.signUps.Rooms.Accepted() == 0):
+		return "", to
+	case s.awaitedPeople() != "":
 		return "View rooms", ui.To(ui.PageMyRooms)
 	case s.kind.Name == imports.People.Name:
 		return "View approvals", ui.To(ui.PagePeople).Set("view", "approvals")

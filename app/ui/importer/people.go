@@ -2,6 +2,7 @@ package importer
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -128,24 +129,32 @@ func (s *screen) partsOutcome() (text string) {
 	return text
 }
 
-// awaitedHosts names the people whose rooms the import saves, but whom the user cannot add.
-func (p planned) awaitedHosts() string {
-	if p.signUps == nil || p.signUps.Rooms == nil {
+// awaitedPeople names the people whose rooms or offers the import saves, but whom the user cannot add.
+func (p planned) awaitedPeople() string {
+	if p.signUps == nil {
 		return ""
 	}
-	var names []string
-	for _, c := range p.signUps.Rooms.Commands {
-		if room, ok := c.(marketplace.ImportRoom); ok && room.HostName != "" {
-			names = append(names, room.HostName)
+	var commands []marketplace.Command
+	for _, part := range []*intake.Plan{p.signUps.Rooms, p.signUps.Offers} {
+		if part != nil {
+			commands = append(commands, part.Commands...)
 		}
 	}
-	return strings.Join(names, ", ")
+	var names []string
+	for _, c := range commands {
+		if room, ok := c.(marketplace.ImportRoom); ok && room.HostName != "" {
+			names = append(names, room.HostName)
+		} else if offer, ok := c.(marketplace.ImportOffer); ok && offer.Awaited.Name != "" {
+			names = append(names, offer.Awaited.Name)
+		}
+	}
+	return strings.Join(slices.Compact(names), ", ")
 }
 
 // inviteCard appears once the people are members.
 func (s *screen) inviteCard() fyne.CanvasObject {
 	inviter, ok := s.store.(Inviter)
-	if !ok || s.signUps == nil || s.awaitedHosts() != "" || s.result == nil && s.plan.Accepted() > 0 {
+	if !ok || s.signUps == nil || s.awaitedPeople() != "" || s.result == nil && s.plan.Accepted() > 0 {
 		return nil
 	}
 	text := "These people do not have to use Settle. Leads can email or phone them and record their answers. " +

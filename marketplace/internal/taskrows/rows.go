@@ -32,6 +32,7 @@ type Rows struct {
 	Unready      []UnreadyRoom
 	WrongClaims  []WrongClaim
 	AwaitedHosts []AwaitedHost
+	AwaitedHelp  []marketplace.AwaitedVolunteer
 	Pledges      []marketplace.Pledge
 
 	Unfinished []*marketplace.Room   // the person's drafts, and their imported rooms that are incomplete

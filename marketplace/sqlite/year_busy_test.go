@@ -238,14 +238,16 @@ func (w *week) passDay() {
 // try draws people and records for a command until it is saved.
 func (w *week) try(d commandDraw) bool {
 	for range 6 {
-		s, serial := w.newScene(), w.serial
+		s, serial, saved := w.newScene(), w.serial, len(w.diary)
 		command := d.make(s)
 		if by := s.actor(); !s.impossible {
 			if r, _ := w.do(by, command); len(r.Refs) > 0 {
 				return true
 			}
 		}
-		w.serial = serial
+		if len(w.diary) == saved { // a draw may save what its command needs
+			w.serial = serial
+		}
 	}
 	return false
 }

@@ -91,7 +91,7 @@ func TestTheSameStepsAreLateEverywhere(t *testing.T) {
 
 func TestANextHomeIsChasedUntilAnsweredOnceAJourneyHasBegun(t *testing.T) {
 	var p planner
-	p.StayEnds = NewDate(2027, time.March, 1)
+	p.Short, p.StayEnds = true, NewDate(2027, time.March, 1)
 	for begun, want := range map[bool]Date{true: MaxDate, false: p.StayEnds + bedBehind} {
 		p.Begun = begun
 		if got := p.lastUseful(&PlannedStep{JourneyStep: JourneyStep{Key: "next_home", From: fromStayEnd}}); got != want {

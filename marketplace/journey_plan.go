@@ -474,7 +474,7 @@ func (p *planner) lastUseful(s *PlannedStep) Date {
 	case "buddy_named":
 		return p.landing + BuddyDays
 	case "next_home":
-		if p.Begun { // only an answer shows that they are housed; an import revives nothing
+		if p.Short && p.Begun { // only an answer shows that they are housed; an import or upgrade revives nothing
 			return MaxDate
 		}
 	}

@@ -154,10 +154,6 @@ func (s *stage) earlierSupport(t demoTrust) marketplace.Command {
 					all.Commands = append(all.Commands, j.Tick(step.Key, marketplace.StepDone, min(step.Due, j.Today)))
 				}
 			}
-			if !j.Stopped && !j.StayEnds.IsZero() {
-				home := marketplace.NextHome{State: marketplace.HomeFound, From: min(j.StayEnds, j.Today), Guarantor: marketplace.GuarantorNotNeeded}
-				all.Commands = append(all.Commands, marketplace.PlanNextHome{Arrival: j.Arrival, Home: home})
-			}
 		}
 	}
 	return all

@@ -67,8 +67,9 @@ var roomDraws = []commandDraw{
 		org := anyOf(s.week, weekTrusts...)
 		offer := s.importedRoom(org, m.ID{})
 		offer.HostName, offer.Email = anyOf(s.week, s.unique("Member%d"), s.aMember().name), s.unique("member%d@example.org")
-		s.by(s.coordinator)
-		return m.AddAwaitedHost{Room: s.attempt(s.leads[org], offer)}
+		s.must(s.leads[org], offer)
+		defer s.by(s.coordinator)
+		return m.AddAwaitedHost{Room: s.roomThat(func(r *m.Room) bool { return r.Facts.Import == offer.Facts.Import }).ID}
 	}),
 	draw(func(s *scene) m.ClaimRoom {
 		r, host := s.roomToClaim()
@@ -93,6 +94,12 @@ var memberDraws = []commandDraw{
 	}),
 	draw(func(s *scene) m.ImportPerson {
 		return m.ImportPerson{Name: s.unique("Member%d"), Org: "RXX", Roles: m.RoleHost | m.RoleVolunteer}
+	}),
+	draw(func(s *scene) m.AddAwaitedVolunteer {
+		who := m.ImportPerson{Name: anyOf(s.week, s.unique("Member%d"), s.aMember().name), Email: s.unique("member%d@example.org")}
+		s.must(s.leads["RXX"], m.ImportOffer{Facts: s.offerOf(&colleague{org: "RXX"}), Awaited: who})
+		s.by(s.coordinator)
+		return m.AddAwaitedVolunteer{Email: who.Email, Discard: s.chance(20)}
 	}),
 	draw(func(s *scene) m.SetContact {
 		return m.SetContact{Person: s.aMember().id, Phone: new(s.phone()), LeadsAnswer: anyOf(s.week, m.SwitchKept, m.SwitchOn)}

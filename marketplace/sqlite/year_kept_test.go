@@ -30,7 +30,8 @@ var (
 		booking.right_to_rent_checked stay.imported`)
 	// These are checked by their values alone.
 	sealedOtherwise = strings.Fields(`leads.noted letter.written keys.passed ring.made ring.granted home.added home.changed
-		room.listed room.changed room.rules member.contact member.checked volunteer.about node.address member.erased arrival.erased`)
+		room.listed room.changed room.rules member.contact member.checked volunteer.about node.address member.erased arrival.erased
+		host.awaited`)
 )
 
 // keptFromAny returns who must not hear of something that has these IDs in it. They do hear of their own agreements.

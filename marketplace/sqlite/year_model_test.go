@@ -206,6 +206,10 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		add(c.Name, c.Org, c.Roles)
 	case m.AddAwaitedHost:
 		add(w.unique("Awaited%d"), w.rooms[c.Room].Facts.HostOrg, m.RoleHost)
+	case m.AddAwaitedVolunteer:
+		if !c.Discard {
+			add(w.unique("Awaited%d"), "RXX", m.RoleVolunteer)
+		}
 	case m.SetContact:
 		w.record(c.Person).phone = *c.Phone
 	case m.ChangeRoles:

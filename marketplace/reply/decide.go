@@ -74,6 +74,7 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 		it.Reason = cmp.Or(it.Reason, "The plans have changed. Phone them, and find someone else if they cannot help.")
 		return it
 	}
+	it.contradicts = r.answer == saysYes && isRefusal(r.notes)
 	plain := it
 	plain.says = r.proposed
 	if len(it.doubtful) <= maxDoubtful/2 && doubt(&plain, s, n, now) == "" {

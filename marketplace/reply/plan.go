@@ -4,10 +4,10 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
@@ -48,6 +48,8 @@ type Item struct {
 
 	lines, doubtful   string // that Settle did not write, and those of them that it cannot classify
 	declines, isOffer bool
+	contradicts       bool // they selected Accept, but their words refuse
+	away              bool // it is an automatic reply from someone who owes an answer
 	rank              rank
 }
 
@@ -59,7 +61,7 @@ func newItem(m Message, outcome Outcome, reason string) Item {
 // Choice returns "accept" or "decline" if the lead can tick a doubtful reply to save it as that answer.
 func (it *Item) Choice() string {
 	switch {
-	case it.Outcome != ToDecide || it.question == nil || it.command == nil:
+	case it.Outcome != ToDecide || it.question == nil || it.command == nil || it.contradicts:
 		return ""
 	case it.declines:
 		return "decline"
@@ -182,6 +184,7 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 		plan.Items = append(plan.Items, items...)
 	}
 	reconcile(plan.Items)
+	ignoreAnsweredAbsences(plan.Items)
 	reconcileMessages(plan.Items)
 	return plan, store.WithView(ctx, plan.tryCommands)
 }

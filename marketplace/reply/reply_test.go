@@ -58,7 +58,7 @@ func TestOnlyAPlainAnswerCounts(t *testing.T) {
 func TestSubjectsSendersAndFormats(t *testing.T) {
 	o := newOffice(t)
 	const rows, export = "From\tSubject\tReceived\tSize\tCategories\t\r\n", `"Subject","Body","From: (Name)","From: (Address)","From: (Type)"` + "\r\n"
-	const automatic, decide = "Ignored. This is an automatic", "For you to decide. "
+	const automatic, decide = "For you to decide. This is an automatic", "For you to decide. "
 	mixed := func(parts string) string {
 		return o.email("Accept TAG", parts, "Content-Type: multipart/alternative; boundary=b")
 	}

@@ -142,17 +142,43 @@ func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
 	return items, err
 }
 
-// automatic ignores an automatic email, unless a guest is relying on its sender.
+const isAutomatic = "This is an automatic email, such as an out-of-office reply."
+
+// automatic ignores an automatic email, unless a guest is relying on its sender or waiting for their answer.
 func (p *planner) automatic(m Message, s subject) (Item, error) {
-	it, err := newItem(m, Ignored, "This is an automatic email, such as an out-of-office reply."), p.readSenders()
-	if who, _ := p.senderOf(&m); !s.receipt && it.nameAgreements(who) {
+	it, err := newItem(m, Ignored, isAutomatic), p.readSenders()
+	who, _ := p.senderOf(&m)
+	asked := slices.IndexFunc(who.notices, func(n notice.Notice) bool { return n.Current && n.NeedsAnswer() })
+	switch {
+	case s.receipt:
+	case it.nameAgreements(who):
 		it.Outcome, it.automatic = ToDecide, true
 		it.Reason = "This is an automatic reply, so " + who.name + " may not have read your email. Phone them to check that they can still help."
 		if n := who.notices[0]; m.isFrom(n.Name, n.Email) {
 			p.untell(&it, who)
 		}
+	case asked >= 0:
+		n := &who.notices[asked]
+		it.away = true
+		it.Outcome, it.About, it.IsBooking, it.Summary = ToDecide, n.ID, !n.Room.IsZero(), n.Summary()
+		it.Reason = "This is an automatic reply, so " + who.name + " may not answer in time. Phone them, or ask someone else."
 	}
 	return it, err
+}
+
+// ignoreAnsweredAbsences spares the lead a call to someone who is away, but has answered all the same.
+func ignoreAnsweredAbsences(items []Item) {
+	answered := map[marketplace.ID]bool{}
+	for i := range items {
+		if items[i].theirs {
+			answered[items[i].About] = true
+		}
+	}
+	for i := range items {
+		if it := &items[i]; it.away && answered[it.About] {
+			it.Outcome, it.Reason = Ignored, isAutomatic
+		}
+	}
 }
 
 // nameAgreements adds the sender's confirmed bookings and pairings, and reports whether there are any.

@@ -217,3 +217,15 @@ func TestOnlyTheExactFooterIsHidden(t *testing.T) {
 	expect.Equal(t, o.preview(o.email("Accept TAG", footer)).Items[0].Excerpt(), "Nora")
 	expect.Contains(t, o.preview(o.email("Accept TAG", footer+" No pets")).Items[0].Excerpt(), "No pets")
 }
+
+func TestARefusalSentWithAcceptCannotBeTicked(t *testing.T) {
+	o := newOffice(t)
+	expect.Equal(t, o.preview(o.email("Accept TAG", "Pressed the wrong one, I meant decline")).Items[0].Choice(), "")
+}
+
+func TestAnOutOfOfficeReplyIsIgnoredOnceTheyAnswer(t *testing.T) {
+	o := newOffice(t)
+	plan := o.preview(o.email("Automatic reply: Can you host?", "On leave"), o.email("Accept TAG", ""))
+	starts(t, plan, "Ignored")
+	expect.Contains(t, statuses(plan), "Accepts")
+}

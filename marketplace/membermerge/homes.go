@@ -63,7 +63,7 @@ func homesBack(past marketplace.PastView, rooms []marketplace.ID, merged marketp
 		for _, e := range history {
 			switch f := e.Fact.(type) {
 			case *marketplace.RoomListed:
-				is = f.Facts.Home
+				was, is = f.Facts.Home, f.Facts.Home
 			case *marketplace.RoomChanged:
 				is = f.Facts.Home
 			}

@@ -49,7 +49,13 @@ func (c Undo) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	}
 	checks := safety.ReturnChecks{From: c.Duplicate, To: kept.Person.ID, Merged: since, Rooms: returned}
-	homes, err := homesBack(past, returned, since)
+	moved := slices.Clone(returned)
+	for _, r := range kept.Rooms { // if the duplicate's listing was the one kept, their own went into its home
+		if slices.Contains(returned, r.Facts.Home) && !slices.Contains(moved, r.ID) {
+			moved = append(moved, r.ID)
+		}
+	}
+	homes, err := homesBack(past, moved, since)
 	if err != nil {
 		return nil, err
 	}

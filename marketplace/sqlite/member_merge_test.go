@@ -230,3 +230,21 @@ func TestMergingTwoRecordsOfAHost(t *testing.T) {
 		})
 	}
 }
+
+func TestUndoingAMergeGivesBothRoomsTheirOwnAddress(t *testing.T) {
+	t.Parallel()
+	for _, keepsOwn := range []bool{true, false} {
+		p := newTwice(t)
+		listing := membermerge.KeepListing{Keep: p.sameRoom, Other: p.ownRoom}
+		if keepsOwn {
+			listing.Keep, listing.Other = listing.Other, listing.Keep
+		}
+		p.moveTo(listing.Other)
+		address := p.stay(p.lead).Address
+		p.do(p.founder, membermerge.Merge{Keep: p.nora, Duplicate: p.again})
+		p.do(p.founder, listing)
+		expect.NotEqual(t, p.stay(p.lead).Address, address)
+		p.do(p.founder, membermerge.Undo{Duplicate: p.again})
+		p.equal(p.stay(p.lead).Address, address)
+	}
+}

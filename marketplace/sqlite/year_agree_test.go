@@ -133,7 +133,10 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 	text := textIn(p.Document())
 	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && b.Dates.To > w.today() }) {
 		address := sure(desk.lead.store.BookingDetail(w.t.Context(), b.ID)).Address
-		if address == "" && mayLackAddress(b.room) {
+		sameHouse := !w.isUsable(b) && slices.ContainsFunc(w.staysOf(g), func(other weekStay) bool {
+			return isFirm(other) && w.isUsable(other) && other.room.Facts.Home == b.room.Facts.Home
+		})
+		if sameHouse || address == "" && mayLackAddress(b.room) {
 			continue
 		}
 		if shown := address != "" && strings.Contains(text, address); shown != w.isUsable(b) {

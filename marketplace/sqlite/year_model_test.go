@@ -214,8 +214,10 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		w.record(c.Person).phone = *c.Phone
 	case m.ChangeRoles:
 		w.record(c.Person).org, w.record(c.Person).roles = c.Org, c.Roles
-	case leaver.Leave:
-		w.record(c.Person).left = true
+	case leaver.Leave: // with all their records, even if those are separated again
+		for _, record := range where(w.people, func(r *colleague) bool { return w.person(r.id) == w.person(c.Person) }) {
+			record.left = true
+		}
 	case m.ErasePerson:
 		w.record(c.Person).left = true
 	case m.RevokeDevice:

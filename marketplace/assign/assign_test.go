@@ -173,7 +173,10 @@ func TestSplitMovesOthersAndPutsNobodyOut(t *testing.T) {
 
 func BenchmarkAssign(b *testing.B) {
 	for _, c := range []struct{ people, rooms, days int }{
-		{240, 800, 200}, {240, 800, 60}, {240, 200, 200}, {240, 80, 200},
+		{240, 800, 200},
+		{240, 800, 60},
+		{240, 200, 200},
+		{240, 80, 200},
 		{400, 4380, 30}, // about a month of ten times the trial lists
 	} {
 		b.Run(fmt.Sprintf("%d_people_%d_rooms_%d_days", c.people, c.rooms, c.days), func(b *testing.B) {

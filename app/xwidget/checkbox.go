@@ -63,6 +63,7 @@ func (c *CheckBox) Tapped(*fyne.PointEvent) {
 
 func (c *CheckBox) toggle() {
 	c.Checked = !c.Checked
+	clearError(c)
 	c.Refresh()
 	if c.OnChanged != nil {
 		c.OnChanged(c.Checked)
@@ -153,6 +154,7 @@ func NewCheckGroup(options []Option, across bool, changed func([]string)) *Check
 	}
 	for _, o := range options {
 		c := NewCheckBox(o.Label, func(bool) {
+			clearError(g)
 			if g.OnChanged != nil {
 				g.OnChanged(g.Values())
 			}

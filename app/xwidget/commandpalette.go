@@ -201,6 +201,7 @@ func (r *paletteRenderer) Refresh() {
 	p := r.p
 	paint(r.scrim, look.Colour(p.Theme(), look.ColorScrim), nil, 0)
 	p.none.Hidden = len(p.shown) > 0 || p.waiting
+	p.flush.(*fyne.Container).Hidden = len(p.shown) == 0 // or Tab would stop on nothing
 	p.flush.Refresh()
 	r.Layout(p.Size())
 	p.background.Refresh()

@@ -1,6 +1,7 @@
 package xwidget
 
 import (
+	"cmp"
 	"errors"
 	"time"
 
@@ -27,6 +28,7 @@ type DateRangeField struct {
 
 	nights   *Text
 	from, to time.Time
+	wrong    *DateField // the date that the error is about, if it is not the first
 }
 
 const arrivalDate, leavingDate = "Arrival date", "Leaving date"
@@ -84,12 +86,17 @@ func (f *DateRangeField) SetValue(from, to time.Time) {
 // SetNow gives both fields a clock.
 func (f *DateRangeField) SetNow(now func() time.Time) { f.Arrive.Now, f.Leave.Now = now, now }
 
-// FocusTarget returns the day of arriving.
-func (f *DateRangeField) FocusTarget() fyne.Focusable { return f.Arrive.FocusTarget() }
+// FocusTarget returns the date to correct, or else the day of arriving.
+func (f *DateRangeField) FocusTarget() fyne.Focusable { return cmp.Or(f.wrong, f.Arrive).FocusTarget() }
 
-// SetInvalid gives both fields a red border, or removes it.
+// SetInvalid gives both fields a red border, or only the leaving date if that is wrong, or removes it.
 func (f *DateRangeField) SetInvalid(v bool) {
-	f.Arrive.SetInvalid(v)
+	f.wrong = nil
+	from, fromErr := f.Arrive.Value()
+	if _, _, err := f.Value(); v && err != nil && fromErr == nil && !from.IsZero() {
+		f.wrong = f.Leave
+	}
+	f.Arrive.SetInvalid(v && f.wrong == nil)
 	f.Leave.SetInvalid(v)
 }
 

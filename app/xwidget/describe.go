@@ -312,6 +312,10 @@ func (d *describer) question(all []*access.Node, in surroundings) []*access.Node
 	}
 	first.Hint = access.Sentences(first.Hint, f.Hint)
 	if f.Error != "" {
+		target := keyOf(f.Control.FocusTarget())
+		if i := slices.IndexFunc(inputs, func(n *access.Node) bool { return n.Key == target }); i > 0 {
+			first = inputs[i]
+		}
 		first.States |= access.Invalid
 		first.Hint, first.News = access.Sentences("Error:", f.Error, first.Hint), access.Sentences(f.Label, "Error:", f.Error)
 	}

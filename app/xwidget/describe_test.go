@@ -180,3 +180,45 @@ func TestATableOffersItsDroppedColumns(t *testing.T) {
 	expect.Contains(t, textOf(grid), "Rent: a, b")
 	expect.Equal(t, readerOf(w).Refresh().Focus.Name, "Month a, b, Rent a, b")
 }
+
+func TestAnErrorGoesToTheDateThatIsWrong(t *testing.T) {
+	dates := xwidget.NewDateRangeField(nil)
+	field := xwidget.NewField("Stay", "", dates)
+	reader := readerOf(show(t, xwidget.VBox(0, field), 600, 400))
+	for _, c := range [][3]string{
+		{"5/12/2026", "1/12/2026", "Leaving"}, {"x", "x", "Arrival"}, {"5/12/2026", "x", "Leaving"}, {"", "1/12/2026", "Arrival"},
+	} {
+		dates.Arrive.SetText(c[0])
+		dates.Leave.SetText(c[1])
+		_, _, err := dates.Value()
+		field.Check(err)
+		n := reader.Refresh().Focus
+		expect.Contains(t, n.Name, c[2])
+		expect.Contains(t, n.Hint, "Error:")
+	}
+}
+
+func TestChoosingClearsTheError(t *testing.T) {
+	options := []xwidget.Option{{Value: "a", Label: "Away"}}
+	for _, choice := range []xwidget.Input{
+		xwidget.NewRadioGroup(options, nil), xwidget.NewSelect("", options, nil),
+		xwidget.NewCheckBox("Away", nil), xwidget.NewCheckGroup(options, false, nil),
+	} {
+		field := xwidget.NewField("Reason", "", choice)
+		c := show(t, xwidget.VBox(0, field), 600, 400).Canvas()
+		field.SetError("Select a reason.")
+		for _, key := range []fyne.KeyName{fyne.KeySpace, fyne.KeyDown, fyne.KeyReturn} {
+			c.Focused().TypedKey(&fyne.KeyEvent{Name: key})
+		}
+		expect.Equal(t, field.Error, "")
+	}
+}
+
+func TestTabStaysInASearchWithNoResults(t *testing.T) {
+	w := show(t, xwidget.VBox(0), 600, 400)
+	p := xwidget.NewCommandPalette("Search", []xwidget.Command{{Title: "Home"}})
+	p.ShowIn(w.Canvas())
+	p.Search("zzz")
+	w.Canvas().FocusNext()
+	expect.Equal(t, readerOf(w).Refresh().Focus.Value, "zzz")
+}

@@ -51,13 +51,23 @@ func NewField(label, hint string, control Input) *Field {
 
 // SetError shows a validation error; "" clears it. The form's first invalid field is focused and scrolled into view.
 func (f *Field) SetError(sentence string) {
-	if f.Error != sentence {
+	if f.Error != "" || sentence != "" { // the same words may now be about another part
 		f.Error = sentence
 		f.Control.SetInvalid(sentence != "")
 		f.Refresh()
 	}
 	if sentence != "" {
 		focusFirstError(canvasOf(f))
+	}
+}
+
+// clearError removes the error of a choice that has been changed, or the new answer would seem to be refused.
+func clearError(choice Input) {
+	for _, outer := range pathInWindow(choice) {
+		if f, ok := outer.(interface{ asField() *Field }); ok && f.asField().Control == choice && f.asField().Error != "" {
+			f.asField().SetError("")
+			relayoutAround(outer)
+		}
 	}
 }
 

@@ -122,3 +122,14 @@ func TestColumnsThatWouldRunOverTheEdgeAreOffered(t *testing.T) {
 	show(t, grid, 620, 300)
 	expect.Contains(t, textOf(grid), "To see 2 more columns")
 }
+
+func TestALineThatChangesIsSpokenWhole(t *testing.T) {
+	name := body("Ben Obi")
+	w := show(t, xwidget.VBox(0, name), 683, 320)
+	defer xwidget.FollowKeyboard(w.Canvas())()
+	xwidget.ReadPage(w.Canvas(), w.Content(), true)
+	reader := readerOf(w)
+	before := reader.Refresh().Focus.ID
+	xwidget.Enter(func() { name.SetContent("Erased") })
+	expect.Equal(t, reader.Refresh().Focus.ID == before, false)
+}

@@ -119,6 +119,7 @@ func (g *RadioGroup) choose(i int) {
 		return
 	}
 	g.Selected = i
+	clearError(g)
 	g.Refresh()
 	if g.OnChanged != nil {
 		g.OnChanged(g.Options[i])

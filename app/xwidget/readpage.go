@@ -221,7 +221,8 @@ func (p *pageText) TypedShortcut(s fyne.Shortcut) {
 func (p *pageText) describe(d *describer, n *access.Node, in surroundings) {
 	n.Role, n.Name, n.News = access.List, "", p.news
 	for i, row := range p.rows.Objects {
-		item := &access.Node{Key: i, Role: access.Item, Name: p.lines[i].text.Content, Position: i + 1, Count: len(p.lines)}
+		words := p.lines[i].words // in the key, so that a line that changes is spoken whole
+		item := &access.Node{Key: [2]any{i, words}, Role: access.Item, Name: words, Position: i + 1, Count: len(p.lines)}
 		if i == p.current && p.letter > 0 { // a new node, so that a repeated letter is spoken again
 			item = &access.Node{Key: [2]int{i, p.letter}, Role: access.Item, Name: spelled(string([]rune(item.Name)[p.letter-1]))}
 		}

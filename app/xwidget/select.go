@@ -218,6 +218,7 @@ func (s *Select) choose(i int) {
 		return
 	}
 	s.Selected = i
+	clearError(s)
 	s.Refresh()
 	if s.OnChanged != nil {
 		s.OnChanged(s.Options[i])

@@ -32,6 +32,7 @@ type Pairing struct {
 	answersSeen  int
 	brief        briefing
 	keeperSaidNo bool
+	reopened     bool
 }
 
 // PairingAskedFor asks the volunteer for an arrival. Names and flight are sealed to the volunteer and the guest's
@@ -213,7 +214,7 @@ func (f *offerFold) finish(e *Entry, actor Actor, fact *PairingFinished) (Outcom
 	}
 	freed := f.free(e, p)
 	switch {
-	case p.State == PairingAccepted:
+	case p.State == PairingAccepted && (!freed || !p.repeatsUndone(fact.To)):
 		p.State, p.FinishedOn = fact.To, fact.On
 		if f.offer.Facts.Kind == OfferBuddy && f.offer.Facts.Volunteer == actor.Person {
 			p.StoppedAt = e.Clock.Instant()
@@ -224,6 +225,10 @@ func (f *offerFold) finish(e *Entry, actor Actor, fact *PairingFinished) (Outcom
 	}
 	return Void, "not_accepted"
 }
+
+// repeatsUndone reports whether an ending is one that was undone. A keeper that has not seen the undo, or cannot read
+// it, repeats that ending to free the slot. So the entry that frees the slot does not end the pairing again.
+func (p *Pairing) repeatsUndone(to PairingState) bool { return p.reopened && to == PairingDone }
 
 // free frees the pairing's slot if the keeper wrote e.
 func (f *offerFold) free(e *Entry, p *Pairing) bool {
@@ -347,7 +352,7 @@ func (f *offerFold) reopen(e *Entry, actor Actor, fact *PairingReopened) (Outcom
 	case p.State != PairingDone:
 		return Void, "same"
 	}
-	p.State, p.FinishedOn = PairingAccepted, 0
+	p.State, p.FinishedOn, p.reopened = PairingAccepted, 0, true
 	return Applied, ""
 }
 

@@ -61,6 +61,31 @@ func TestPickup(t *testing.T) {
 	s.CheckRefold(1, 5)
 }
 
+func TestFreeingASlotKeepsAPickupUndone(t *testing.T) {
+	for _, keeperMissesUndo := range []bool{true, false} {
+		s := newWelcome(t)
+		p := s.lead.Ask(s.offer, s.arrival)
+		s.volunteer.Do(marketplace.AnswerPairing{Pairing: p, Accept: true})
+		done := marketplace.FinishPairing{Pairing: p, To: marketplace.PairingDone}
+		s.lead.Do(done)
+		next := s.lead.Ask(s.offer, s.lead.Arrival())
+		s.volunteer.Offline()
+		s.lead.Do(marketplace.ReopenPairing{Pairing: p})
+		s.Later()
+		if keeperMissesUndo {
+			s.volunteer.Do(marketplace.AnswerPairing{Pairing: next, Accept: true})
+		}
+		s.volunteer.Online()
+		expect.Equal(t, s.Pairing(p).Held, !keeperMissesUndo)
+		expect.Equal(t, s.Pairing(p).State, marketplace.PairingAccepted)
+
+		s.volunteer.Do(done)
+		expect.Equal(t, s.Pairing(p).State, marketplace.PairingDone)
+		expect.Equal(t, s.Pairing(p).Held, false)
+		s.CheckRefold(1, 5)
+	}
+}
+
 func TestDeadlineOfAQuestion(t *testing.T) {
 	s := newWelcome(t)
 	s.AdvanceTo(s.Arrival(s.arrival).Facts.At.Date() - 1)

@@ -309,7 +309,11 @@ func (c FinishPairing) Decide(v View) ([]Draft, error) {
 	case !c.On.Valid() || c.On > today:
 		return nil, Errorf(Invalid, "Enter the date the match ended. It must be today or in the past.").On("on")
 	}
-	return []Draft{{Subject: o.ID, Fact: &PairingFinished{Pairing: p.ID, To: c.To, On: c.On}}}, nil
+	finished := Draft{Subject: o.ID, Fact: &PairingFinished{Pairing: p.ID, To: c.To, On: c.On}}
+	if p.Held && p.repeatsUndone(c.To) && o.Keeper == v.Actor().Device {
+		return []Draft{finished, finished}, nil // the first only frees the slot
+	}
+	return []Draft{finished}, nil
 }
 
 // ReopenPairing undoes recording one-off help as done. It does nothing to any other match.

@@ -33,12 +33,14 @@ type weekModel struct {
 	written   map[string]bool
 	incidents []m.ID
 	landings  int
+
+	mayLackNumber map[m.ID]bool // whoever accepted the match may not read the driver's number, so the lead is asked for it
 }
 
 func newWeekModel() weekModel {
 	return weekModel{
 		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
-		joined: map[m.ID]m.ID{},
+		joined: map[m.ID]m.ID{}, mayLackNumber: map[m.ID]bool{},
 		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, told: map[m.ID]relied{}, written: map[string]bool{},
 	}
 }
@@ -186,6 +188,8 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 	case payment.Set:
 		w.payers[c.Booking] = c.Terms.Payer
 	case m.AcceptPairing:
+		offer := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == c.Pairing }).offer.Facts
+		w.mayLackNumber[c.Pairing] = by.stopped || w.person(offer.Volunteer).org != offer.Org
 		w.numbers[c.Pairing] = c.Phone
 	case m.GivePhone:
 		w.numbers[c.Pairing] = c.Phone

@@ -137,11 +137,9 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 		})
 		meetsHer := pickup.Facts.Arrival == g.ID && pickup.Facts.At == g.Facts.At && p.Arrival.PickupGap.Kind == 0
 		if given, agreed := w.numbers[pickup.ID]; agreed && meetsHer && !others {
-			// A driver's former trust cannot read their new number, so its lead is asked for one.
-			driver := w.person(pickup.offer.Facts.Volunteer)
 			asked := slices.ContainsFunc(p.Missing(), func(x packs.Missing) bool { return x.Code == "driver_phone" })
-			if given != "" || driver.org == pickup.offer.Facts.Org || !asked {
-				number(pickup.ID, cmp.Or(given, driver.phone))
+			if given != "" || !w.mayLackNumber[pickup.ID] || !asked {
+				number(pickup.ID, cmp.Or(given, w.person(pickup.offer.Facts.Volunteer).phone))
 			}
 		}
 	}

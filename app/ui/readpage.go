@@ -3,7 +3,10 @@ package ui
 import "settle.example/settle/app/xwidget"
 
 // ReadPage lists the page's text, without the menu.
-func (s *Shell) ReadPage() { xwidget.ReadPage(s.over.canvas(), s.page, s.current.confidential()) }
+func (s *Shell) ReadPage() {
+	screen, varies := s.screen.(interface{ Confidential() bool })
+	xwidget.ReadPage(s.over.canvas(), s.page, s.current.confidential() || varies && screen.Confidential())
+}
 
 // confidential reports whether a page can show a concern, a safeguarding record or a guest's private steps and needs.
 func (r Route) confidential() bool {

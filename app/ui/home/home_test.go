@@ -141,3 +141,11 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 		t.Errorf("where it cannot be read it says %v", said)
 	}
 }
+
+func TestHomeIsConfidentialWhileItShowsAnIncident(t *testing.T) {
+	for kind, want := range map[marketplace.TaskKind]bool{"see_incident": true, marketplace.TaskAnswerRequest: false} {
+		s := home.New(uitest.New(t), &data{today: marketplace.Today{Tasks: []marketplace.Task{{Kind: kind}}}}, ui.To(ui.PageHome))
+		s.Content()
+		expect.Equal(t, s.(interface{ Confidential() bool }).Confidential(), want, kind)
+	}
+}

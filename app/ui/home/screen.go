@@ -34,6 +34,7 @@ type pageData struct {
 
 type screen struct {
 	allSteps bool // the later first steps are shown too
+	incident bool // one is among the tasks
 
 	desk   ui.Desk
 	data   Data
@@ -71,10 +72,16 @@ func (s *screen) Content() fyne.CanvasObject {
 // Reload reloads the tasks.
 func (s *screen) Reload(marketplace.Change) { s.load() }
 
+// Confidential keeps the page off the clipboard while it says who an incident is about.
+func (s *screen) Confidential() bool { return s.incident }
+
 func (s *screen) load() {
 	now := s.desk.Now()
 	read := func(ctx context.Context) (pageData, error) { return s.read(ctx, now) }
 	ui.Load(s.desk.Work(), &s.latest, read, func(d pageData, err error) {
+		s.incident = slices.ContainsFunc(slices.Concat(d.First, d.Tasks), func(t marketplace.Task) bool {
+			return today.KindOf(t.Kind).Topic == today.TopicIncident
+		})
 		switch {
 		case err != nil:
 			s.body.Objects[0] = ui.Failure(err, s.load)

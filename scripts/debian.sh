@@ -3,6 +3,7 @@
 # invitation, books a bed, upgrades and purges. systemd checks the unit but does not run: the script starts its command.
 #
 #   BUILT=FOLDER scripts/debian.sh    tries the packages in that folder instead of building them
+#   EARLIER=FOLDER                    upgrades from the last release's packages and data. Default: from this version
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=scripts/installed_job.sh
@@ -29,6 +30,7 @@ if [ -z "${SETTLE_OWN_NETWORK:-}" ]; then
   needed=$(for deb in "${debs[@]}"; do dpkg-deb -f "$deb" Depends; done | tr '\n' , | sed 's/ *([^)]*)//g; s/ //g')
   new_debian "$(this_release)" "$root" "${needed}systemd"
   cp "${debs[@]}" "$root/srv"
+  install -D -t "$root/srv/earlier" "${EARLIER:-$root/srv}"/settle{,-node}_*.deb
 fi
 own_network scripts/debian.sh
 
@@ -36,7 +38,8 @@ node_pid=
 trap 'end_process "$node_pid"; clean_up; rm -rf "$root"' EXIT
 files=$root/srv/office
 office() { in_debian runuser -u settle -- env -C /srv/office /usr/bin/settlectl --data /var/lib/settle "$@"; }
-install_both() { in_debian sh -c 'dpkg -i /srv/*.deb' >"$work/dpkg.log" 2>&1; }
+install_from() { in_debian sh -c "dpkg -i $1/*.deb" >"$work/dpkg.log" 2>&1; }
+install_both() { install_from /srv; }
 dpkg_said() { grep -qF "$1" "$work/dpkg.log"; }
 
 say 'Installing'
@@ -52,7 +55,10 @@ in_debian systemctl --quiet enable settle-node
 
 say 'The main job'
 in_debian install -d -o settle /srv/office
+check 'the earlier packages install' install_from /srv/earlier
 set_up_office "$files"
+check 'these packages upgrade them' install_both
+invite_lead
 sed -i 's/^SETTLE_NODE_OPTIONS=.*/SETTLE_NODE_OPTIONS="--listen 127.0.0.1:7946 --no-discover"/' "$root/etc/default/settle-node"
 start=$(sed -n 's/^ExecStart=//p' "$root/usr/lib/systemd/system/settle-node.service")
 "$work/in_debian" setpriv --reuid settle --regid settle --clear-groups sh -c ". /etc/default/settle-node; exec $start" >"$work/node.log" 2>&1 &

@@ -40,16 +40,20 @@ check() {
 
 not() { ! "$@"; }
 
-# set_up_office FOLDER sets up a system with one room and one arrival, and writes FOLDER/invitation.settle.
+# set_up_office FOLDER sets up a system with one room and one arrival.
 set_up_office() {
   printf '%s\n' ref,host_org,outcode,rental_area,rent_week_gbp,title 'R1,RA2,GU2,Guildford,95,Quiet double near the hospital' >"$1/rooms.csv"
   printf '%s\n' ref,given_name,family_name,profession,trust_ods,work_site_postcode,arrival_airport,arrival_local,nights_wanted \
     "A1,Anjali,Menon,Registered nurse,RA2,GU2 7XX,LHR,$(date -d '+40 days' +%F)T06:05,28" >"$1/arrivals.csv"
   {
     office found --system Trial --org RA2 --person 'Ada Price' --rehearsal &&
-      office import rooms rooms.csv && office import arrivals arrivals.csv &&
-      office invite --org RA2 --person 'Lena Okafor' --roles lead --address 127.0.0.1:7946 --out invitation.settle
+      office import rooms rooms.csv && office import arrivals arrivals.csv
   } >"$work/office.log" 2>&1 || fail "the system could not be set up: $(tail -n 3 "$work/office.log")"
+  say "  version $(office --version | sed -n '1s/\r*$//p') set up the system"
+}
+
+invite_lead() {
+  office invite --org RA2 --person 'Lena Okafor' --roles lead --address 127.0.0.1:7946 --out invitation.settle >>"$work/office.log" 2>&1
 }
 
 booking_is() { [ "$(office --json bookings | jq -r '.[0].state')" = "$1" ]; }

@@ -4,6 +4,7 @@
 # and uses it on a computer that deletes profiles at log-off.
 #
 #   BUILT=FOLDER scripts/wine.sh    tries the installers in that folder instead of building them
+#   EARLIER=FOLDER                  upgrades from the last release's installers and data. Default: from this version
 set -euo pipefail
 cd "$(dirname "$0")/.."
 # shellcheck source=scripts/installed_job.sh
@@ -18,6 +19,7 @@ if [ -z "${BUILT:-}" ]; then
   scripts/installers.sh bin/windows
 fi
 BUILT=$(realpath "${BUILT:-bin/windows}")
+[ -z "${EARLIER:-}" ] || EARLIER=$(realpath "$EARLIER")
 export BUILT LANG=C.UTF-8
 own_network scripts/wine.sh
 
@@ -33,8 +35,8 @@ files=$drive/office
 office() { (cd "$files" && wine settlectl.exe --data data "$@"); }
 registry_has() { wine reg query "$1" /s 2>/dev/null | grep -F "$2" >/dev/null; }
 in_start_menu() { [ -n "$(find "$drive" -path '*/Start Menu/Programs/Settle.lnk')" ]; }
-is_old() { tail -c 3 "$1" | grep -qa old; }
-is_new() { [ -s "$1" ] && ! is_old "$1"; }
+is_new() { [ -s "$1" ] && ! tail -c 3 "$1" | grep -qa old && grep -q "^$version" <(wine "$1" --version); }
+is_old() { [ -s "$1" ] && ! is_new "$1"; }
 has_booking() { [ "$(wine "$1" --json bookings | jq -r '.[0].state')" = confirmed ]; }
 double_click() { wine start "$1" >>"$work/start.log" 2>&1; }
 msi() { wine msiexec "$1" "$(winepath -w "$2")" /qn || [ $? = $((3010 % 256)) ]; } # 3010: finished at the next restart
@@ -72,14 +74,17 @@ close_window() {
 ticks() { sed 's/.*) //' "$1/stat" | awk '{ print $12 + $13 }'; }
 
 say 'SettleSetup.exe'
-wine "$BUILT/SettleSetup.exe" /S
-check 'Settle is in the Start menu' in_start_menu
-for program in settle settlectl; do
-  check "$program.exe is version $version" grep -q "^$version" <(wine "$own/$program.exe" --version)
-done
+wine "${EARLIER:-$BUILT}/SettleSetup.exe" /S
 mkdir "$files"
 cp "$own/settlectl.exe" "$files"
 set_up_office "$files"
+wine "$BUILT/SettleSetup.exe" /S
+check 'Settle is in the Start menu' in_start_menu
+for program in settle settlectl; do
+  check "$program.exe is version $version" is_new "$own/$program.exe"
+done
+cp "$own/settlectl.exe" "$files"
+invite_lead
 office node --listen 127.0.0.1:7946 --no-discover >"$work/node.log" 2>&1 &
 printf old >>"$own/settle.exe" # so that the upgrade can be seen
 open_window "$own/settle.exe"
@@ -128,12 +133,14 @@ check 'and the file type' not registry_has 'HKCU\Software\Classes' Settle.File
 check 'and keeps the data' has_booking "$files/settlectl.exe"
 
 say 'Settle.msi'
-mkdir "$work/old"
-cp bin/windows/settle.ico "$work/old"
-msiextract -C "$work/new" "$BUILT/Settle.msi" >/dev/null
-find "$work/new" -name '*.exe' -exec cp {} "$work/old" \;
-# Windows Installer compares the versions inside the programs, so these copies are relabelled 0.1.9.
-python3 - "$work"/old/*.exe <<'END'
+earlier_msi=${EARLIER:-$work/old}/Settle.msi
+if [ -z "${EARLIER:-}" ]; then
+  mkdir "$work/old"
+  cp bin/windows/settle.ico "$work/old"
+  msiextract -C "$work/new" "$BUILT/Settle.msi" >/dev/null
+  find "$work/new" -name '*.exe' -exec cp {} "$work/old" \;
+  # Windows Installer compares the versions inside the programs, so these copies are relabelled 0.1.9.
+  python3 - "$work"/old/*.exe <<'END'
 import pathlib, struct, sys
 for path in map(pathlib.Path, sys.argv[1:]):
     program = bytearray(path.read_bytes())
@@ -141,8 +148,10 @@ for path in map(pathlib.Path, sys.argv[1:]):
     struct.pack_into("<HHHH", program, version_info + 8, 1, 0, 0, 9)
     path.write_bytes(program + b"old")
 END
-FROM=$work/old VERSION=0.1.9 SIGN_CERT='' scripts/installers.sh "$work/old" msi
-check 'an earlier version installs' msi /i "$work/old/Settle.msi"
+  FROM=$work/old VERSION=0.1.9 SIGN_CERT='' scripts/installers.sh "$work/old" msi
+fi
+earlier_version=$(msiinfo export "$earlier_msi" Property | tr -d '\r' | awk '$1 == "ProductVersion" { print $2 }')
+check "version $earlier_version installs" msi /i "$earlier_msi"
 check 'into Program Files' is_old "$machine/settle.exe"
 check 'this version upgrades it' msi /i "$BUILT/Settle.msi"
 for program in settle settlectl; do
@@ -150,10 +159,10 @@ for program in settle settlectl; do
 done
 apps='HKLM\Software\Microsoft\Windows\CurrentVersion\Uninstall'
 environment='HKLM\System\CurrentControlSet\Control\Session Manager\Environment'
-check 'only this version is listed' not registry_has "$apps" 0.1.9
+check 'only this version is listed' not registry_has "$apps" "$earlier_version"
 check 'Settle is in the Start menu' in_start_menu
 check 'settlectl is on the PATH' registry_has "$environment" 'Program Files\Settle'
-check 'the earlier version is refused now' not msi /i "$work/old/Settle.msi"
+check 'the earlier version is refused now' not msi /i "$earlier_msi"
 wine "$BUILT/SettleSetup.exe" /S
 check 'the setup installs nothing beside it' test ! -e "$own/settle.exe"
 double_click 'C:\office\invitation.settle'

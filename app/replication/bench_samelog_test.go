@@ -10,6 +10,8 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/replication"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -24,13 +26,21 @@ func BenchmarkSameLog(b *testing.B) {
 	}
 	log := cmp.Or(os.Getenv("SETTLE_BENCH_LOG"), filepath.Join(b.TempDir(), "log"))
 	if _, err := os.Stat(log); err != nil {
-		check(market(b, foundIn(b, log), 20_000).Close())
+		// A lead sends the log, because the host's computer adds an entry for each room when it is upgraded.
+		owner, colleague := found(b), lead
+		colleague.Roles |= marketplace.RoleRegistrar
+		kept, err := replication.Join(b.Context(), log, invited(b, owner, colleague), options)
+		check(err)
+		hand(b, kept, owner)
+		hand(b, market(b, owner, 20_000), kept)
+		check(kept.Close())
 	}
 	dir := b.TempDir()
 	check(os.CopyFS(dir, os.DirFS(log))) // opening migrates the folder
 	from, err := sqlite.Open(b.Context(), dir, options)
 	check(err)
 	b.Cleanup(closing(b, from))
+	entries := held(b, from)
 	sender := start(b, from)
 	defer stop(b, sender)
 	processorTime := func() time.Duration {
@@ -52,4 +62,5 @@ func BenchmarkSameLog(b *testing.B) {
 		b.StartTimer()
 	}
 	b.ReportMetric(used.Seconds()/float64(b.N), "cpu-s")
+	b.ReportMetric(float64(entries), "entries")
 }

@@ -166,11 +166,15 @@ func TestTheWorkOfRepliesGrowsWithTheirNumber(t *testing.T) {
 	expect.AtLeast(t, 12, many/few)
 }
 
+// One import of 60 is too short to time, so 5 run on each side of the import of 600.
 func BenchmarkReplies(b *testing.B) {
+	seconds := map[int]float64{}
 	for b.Loop() {
-		_, few := importCohort(b, 60)
-		_, many := importCohort(b, 600)
-		b.ReportMetric(many, "s-600")
-		b.ReportMetric(many/few, "times")
+		for _, n := range []int{60, 60, 60, 60, 60, 600, 60, 60, 60, 60, 60} {
+			_, took := importCohort(b, n)
+			seconds[n] += took
+		}
 	}
+	b.ReportMetric(seconds[600]/float64(b.N), "s-600")
+	b.ReportMetric(seconds[600]/(seconds[60]/10), "times")
 }

@@ -104,7 +104,7 @@ func Fold(sys *marketplace.System, kind marketplace.AggregateKind, bodies [][]by
 		}
 	}
 	sortEntries(all)
-	foldEntries(sys, kind, all)
+	foldToStore(sys, kind, all)
 	marketplace.FoldSystem(foldable(all), nil)
 }
 

@@ -20,8 +20,8 @@ type folded struct {
 	erasure   *marketplace.Erasure
 	statement *marketplace.Entry
 	outcomes  []verdict // one for each entry
-	state     []byte    // see stateHash
-	rows      *roomRows // a room's projection rows; see buildRows
+	state     []byte    // see foldToStore
+	rows      *roomRows // a room's projection rows; see foldToStore
 }
 
 type verdict struct {
@@ -54,7 +54,16 @@ func foldEntries(sys *marketplace.System, kind marketplace.AggregateKind, all []
 		}
 	}
 	fillOutcomes(all, verdicts, f.outcomes)
+	return f
+}
+
+// foldToStore adds what only the writer needs. It uses no connection, so it can run in parallel with the writer.
+func foldToStore(sys *marketplace.System, kind marketplace.AggregateKind, all []storedEntry) folded {
+	f := foldEntries(sys, kind, all)
 	f.state = stateHash(kind, f.value(), all, f.outcomes)
+	if f.room != nil {
+		f.rows = rowsOf(sys, f.room)
+	}
 	return f
 }
 
@@ -216,8 +225,7 @@ func (b *foldBatch) fold(sys *marketplace.System) {
 	fold := func() {
 		for i, a := range b.aggregates {
 			sortEntries(a.entries)
-			b.results[i] = foldEntries(sys, a.kind, a.entries)
-			b.results[i].buildRows(sys)
+			b.results[i] = foldToStore(sys, a.kind, a.entries)
 		}
 	}
 	if len(b.aggregates) < minParallel {
@@ -333,13 +341,6 @@ func (t *tx) putOutcomes(ctx context.Context, entries []storedEntry, outcomes []
 		}
 	}
 	return nil
-}
-
-// buildRows builds a room's projection rows. It needs no connection, so it can run in parallel with the writer.
-func (f *folded) buildRows(sys *marketplace.System) {
-	if f.room != nil {
-		f.rows = rowsOf(sys, f.room)
-	}
 }
 
 // project updates an aggregate's projection from its fold. isNew means that it has no projection yet.

@@ -238,8 +238,7 @@ func refold(sys *marketplace.System, keys map[int64]marketplace.DeviceID, batch 
 		}
 		if r.err == nil {
 			r.classify(all)
-			r.folded = foldEntries(sys, r.kind, r.entries)
-			r.folded.buildRows(sys)
+			r.folded = foldToStore(sys, r.kind, r.entries)
 		}
 	}
 	return out

@@ -207,6 +207,9 @@ func (r *Room) briefsDue(v View) (due []Draft, err error) {
 		return nil, nil
 	}
 	replacement := v.System().Replacement(r.Facts.Host)
+	if replacement.IsZero() && r.listedByHost(v.System()) { // so every request was sealed for the host
+		return nil, nil
+	}
 	for _, b := range r.Bookings {
 		if !b.promised() && b.State != StateRequested || b.Dates.To < DateOf(v.Now()) || !leads(v, b.Facts.GuestOrg) {
 			continue
@@ -234,6 +237,15 @@ func (r *Room) briefsDue(v View) (due []Draft, err error) {
 		}
 	}
 	return due, nil
+}
+
+// listedByHost reports whether the room began on its host's computer, as their own.
+func (r *Room) listedByHost(sys *System) bool {
+	if len(r.Sealed) == 0 || !r.ClaimedOn.IsZero() {
+		return false
+	}
+	lister := sys.Devices[r.Sealed[0].Device]
+	return lister != nil && lister.Person == r.Facts.Host
 }
 
 // briefsDue drafts the guests' details for a volunteer, after they changed or for a device that lacks them.

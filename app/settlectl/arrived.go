@@ -62,7 +62,7 @@ func (c *plannedFlags) run(e *env, kind asplanned.Kind, command string) error {
 		var chosen []asplanned.Event
 		out := []plannedOut{}
 		for _, x := range due {
-			wanted := (slices.Contains(only, x.ID) || x.Doubt == "" && (c.All || len(only) > 0)) && !x.Involves(except)
+			wanted := (slices.Contains(only, x.ID) || x.Presumed() && (c.All || len(only) > 0)) && !x.Involves(except)
 			if out = append(out, plannedOut{x.ID.String(), x.Kind, x.On.String(), x.Words, x.Doubt, x.Note, wanted}); wanted {
 				chosen = append(chosen, x)
 			}
@@ -81,7 +81,7 @@ func printPlanned(p *paper, all []plannedOut, count, command string) {
 	for _, x := range all {
 		id, state := x.ID[:shortDigits], "Not recorded"
 		if x.Recorded {
-			state, x.Doubt, recorded = "Recorded", "", append(recorded, id)
+			state, recorded = "Recorded", append(recorded, id)
 		}
 		p.f("%s  %s: %s\n", id, state, line(strings.TrimSpace(x.Words+". "+strings.TrimSpace(x.Doubt+" "+x.Note))))
 	}
@@ -91,6 +91,9 @@ func printPlanned(p *paper, all []plannedOut, count, command string) {
 	case len(recorded) == 0:
 		p.f("To record these, run %s with their IDs, or with --all for those that are not in doubt.\n", words(command))
 	default:
+		if len(recorded) < len(all) {
+			p.f("To record any of the others, run %s with the ID shown.\n", words(command))
+		}
 		p.f("You have recorded %s. To undo this, run:\n%s\n", count, words(command, "--undo", strings.Join(recorded, " ")))
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -36,9 +37,12 @@ type Event struct {
 	People []marketplace.ID
 	On     marketplace.Date
 	Words  string
-	Doubt  string // why it may not have happened; such an event is only recorded if somebody chooses it
+	Doubt  string // why it may not have happened, or should not be recorded yet
 	Note   string // what to know before recording it
 }
+
+// Presumed reports whether the event is recorded with the rest. Any other has to be chosen separately.
+func (e Event) Presumed() bool { return e.Doubt == "" && e.Kind != Check }
 
 // Involves reports whether any of the IDs is the event's, or one of its people's.
 func (e Event) Involves(ids []marketplace.ID) bool {
@@ -116,7 +120,7 @@ func (e *Event) describe(b *marketplace.BookingDetail, a *marketplace.ArrivalDet
 	if e.Doubt = doubtAbout(b, a, now); e.Kind == Departure {
 		e.Words = guests + " left “" + b.RoomTitle + "” on " + e.On.Long()
 		if b.RTRNeeded && b.Fold.OldestCheck().IsZero() {
-			e.Note = "A right to rent check is missing. You cannot add one after you record the departure."
+			e.Doubt = strings.TrimSpace(e.Doubt + " A right to rent check is missing. You cannot add one after you record the departure.")
 		}
 		return
 	}

@@ -81,7 +81,7 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 	} {
 		g := newGuest()
 		c.edit(g)
-		expect.Equal(t, Count(slices.DeleteFunc(g.due(t, Arrival, 1), func(e Event) bool { return e.Doubt == "" })), c.want, name)
+		expect.Equal(t, Count(slices.DeleteFunc(g.due(t, Arrival, 1), Event.Presumed)), c.want, name)
 	}
 }
 
@@ -101,10 +101,10 @@ func TestAMissingCheckIsOfferedAndNamedAtTheDeparture(t *testing.T) {
 	g.arrives()
 	record, _ := Commands(g.due(t, Check, 9))
 	expect.Equal(t, record.Commands, []m.Command{m.RecordRightToRent{Booking: g.bed.Booking, On: landing.Date(), ByHost: true}})
-	expect.Equal(t, g.due(t, Departure, 9)[0].Note != "", true)
+	expect.Equal(t, g.due(t, Departure, 9)[0].Presumed(), false)
 	g.bed.Fold.AdultsSaid = 2
 	expect.Len(t, g.due(t, Check, 9), 0)
 	g.bed.Fold.AdultsSaid, g.bed.Fold.Checks = 0, []m.RentCheck{{Adult: 1, On: landing.Date()}}
 	expect.Len(t, g.due(t, Check, 9), 0)
-	expect.Equal(t, g.due(t, Departure, 9)[0].Note, "")
+	expect.Equal(t, g.due(t, Departure, 9)[0].Presumed(), true)
 }

@@ -76,12 +76,11 @@ func (f *form) row(e asplanned.Event) fyne.CanvasObject {
 	box := xwidget.NewCheckBox(e.Words, func(ticked bool) {
 		for i, other := range f.events { // somebody who did not come was probably not met
 			if e.Kind == asplanned.Arrival && other.Kind == asplanned.Pickup && other.Involves(e.People) {
-				f.boxes[i].SetChecked(ticked && other.Doubt == "")
+				f.boxes[i].SetChecked(ticked && other.Presumed())
 			}
 		}
 	})
-	endsLegalTask := e.Kind == asplanned.Check || e.Kind == asplanned.Departure && e.Note != ""
-	box.Checked, f.boxes = e.Doubt == "" && !endsLegalTask, append(f.boxes, box)
+	box.Checked, f.boxes = e.Presumed(), append(f.boxes, box)
 	words := xwidget.VBox(0, box)
 	if note := strings.TrimSpace(e.Doubt + " " + e.Note); note != "" {
 		words.Add(xwidget.Inset(0, 0, 0, look.Space40, xwidget.NewText(xwidget.Muted, note)))

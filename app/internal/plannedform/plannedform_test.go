@@ -36,7 +36,7 @@ func TestWhatEndsALegalTaskIsNeverTickedInAdvance(t *testing.T) {
 	test.NewTempApp(t)
 	desk := uitest.New(t)
 	f := &form{desk: desk, events: []asplanned.Event{
-		{Kind: asplanned.Check, ID: m.ID{1}}, {Kind: asplanned.Check, ID: m.ID{2}}, {Kind: asplanned.Departure, Note: "No check"},
+		{Kind: asplanned.Check, ID: m.ID{1}}, {Kind: asplanned.Check, ID: m.ID{2}}, {Kind: asplanned.Departure, Doubt: "No check"},
 	}}
 	f.show(Label(asplanned.Check))
 	test.Tap(f.boxes[1])

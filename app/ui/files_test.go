@@ -276,9 +276,17 @@ func TestSaveGoesToAnotherFolder(t *testing.T) {
 	b.Save("Save the nights", "nights.csv", func(path string) { got = path })
 	b.click("Choose another folder")
 	expect.Contains(t, b.over(), "Choose a folder")
+	spoken := func() (all string) {
+		for n := range xwidget.Describe(b.w.Canvas()).All() {
+			all += n.Name + ": " + n.Hint + "\n"
+		}
+		return all
+	}
+	b.w.Canvas().Focus(uitest.All[*xwidget.Grid](b.top())[0].FocusTarget())
 	b.row(1)
+	expect.Contains(t, spoken(), "List with 1 row")
 	b.click("Use this folder")
-	expect.Contains(t, b.wholeTexts(), inner)
+	expect.Contains(t, spoken(), "Choose another folder: Folder. "+inner)
 	b.click("Save")
 	if got != filepath.Join(inner, "nights.csv") || b.top() != nil {
 		t.Errorf("chose %q; still open: %v", got, b.top() != nil)

@@ -40,6 +40,8 @@ type describer struct {
 	search  *access.Node      // the focused field, if its arrow keys may work a list
 	skip    fyne.CanvasObject // repeats the row under the pointer
 	allRows bool              // also those that are scrolled away
+
+	captions map[*access.Node]bool
 }
 
 // surroundings are what a widget inherits from those around it.
@@ -51,7 +53,7 @@ type surroundings struct {
 }
 
 func newDescriber(c fyne.Canvas) (*describer, surroundings) {
-	d := &describer{canvas: c, focused: c.Focused()}
+	d := &describer{canvas: c, focused: c.Focused(), captions: map[*access.Node]bool{}}
 	return d, surroundings{clip: d.pixels(fyne.Position{}, c.Size())}
 }
 
@@ -107,7 +109,7 @@ func (d *describer) nodes(o fyne.CanvasObject, in surroundings) []*access.Node {
 			explainButtons(all)
 		}
 		if in.card && in.field == nil && !d.allRows { // from the inside out, so that no row gets its neighbour's text
-			explainCard(all)
+			d.explainCard(all)
 		}
 		if a, ok := v.Layout.(*announced); ok && a.news != "" {
 			withNews(all, a.news)
@@ -180,7 +182,7 @@ func explainButtons(row []*access.Node) {
 }
 
 // explainCard gives a card's buttons the text that Tab passes on the way to them. A long text keeps its start and end.
-func explainCard(card []*access.Node) {
+func (d *describer) explainCard(card []*access.Node) {
 	const mostTexts = 16
 	var passed []*access.Node
 	var subject string
@@ -189,7 +191,11 @@ func explainCard(card []*access.Node) {
 			if passed = append(passed, n); len(passed) > mostTexts {
 				passed = slices.Delete(passed, mostTexts/2, mostTexts/2+1)
 			}
-			subject = passed[0].Name
+			if len(passed) == 1 {
+				subject = n.Name
+			} else if d.captions[n] && d.captions[passed[0]] { // a list of facts is not about its first label
+				subject = ""
+			}
 			continue
 		}
 		if (n.Role == access.Button || n.Role == access.Link) && n.Hint == "" {
@@ -234,6 +240,9 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 		return all
 	}
 	all := d.words(t, in, access.Text, t.column+t.Content)
+	if t.Style == Caption && len(all) > 0 {
+		d.captions[all[0]] = true
+	}
 	if t.isNews() || d.search != nil || t.Color == look.ColorError { // also why a search shows nothing, or an error outside any field
 		return withNews(all, t.Content)
 	}

@@ -203,6 +203,7 @@ func TestChoosingClearsTheError(t *testing.T) {
 	for _, choice := range []xwidget.Input{
 		xwidget.NewRadioGroup(options, nil), xwidget.NewSelect("", options, nil),
 		xwidget.NewCheckBox("Away", nil), xwidget.NewCheckGroup(options, false, nil),
+		xwidget.NewLookup("", func(string) []xwidget.Option { return options }, nil),
 	} {
 		field := xwidget.NewField("Reason", "", choice)
 		c := show(t, xwidget.VBox(0, field), 600, 400).Canvas()
@@ -221,4 +222,12 @@ func TestTabStaysInASearchWithNoResults(t *testing.T) {
 	p.Search("zzz")
 	w.Canvas().FocusNext()
 	expect.Equal(t, readerOf(w).Refresh().Focus.Value, "zzz")
+}
+
+func TestLinksBelowFactsDoNotRepeatTheFirstLabel(t *testing.T) {
+	card := xwidget.NewTitledCard("Details", xwidget.VBox(0,
+		xwidget.NewText(xwidget.Caption, "Type"), xwidget.NewText(xwidget.Body, "Safety"),
+		xwidget.NewText(xwidget.Caption, "Owner"), xwidget.NewText(xwidget.Body, "Lea"),
+		xwidget.NewLink("View booking", nil), xwidget.NewLink("View room", nil)))
+	expect.Contains(t, everythingIn(readerOf(show(t, card, 600, 400)).Refresh()), "View booking. Type. Safety. Owner. Lea\nView room\n")
 }

@@ -192,6 +192,9 @@ func (d *describer) list(n *access.Node, l *listView, in surroundings) {
 		}
 		d.place(item, in, fyne.NewPos(0, float32(i)*height-l.GetScrollOffset()), fyne.NewSize(l.Size().Width, height))
 	}
+	if n.Name == "" && n.Is(access.Focused) && !d.allRows { // its rows were replaced, so none has the focus
+		n.Name, n.Hint = "List with "+CountOf(count, "row", "rows"), "Use the up and down arrow keys"
+	}
 	if d.allRows && len(n.Children) < count {
 		n.Name = fmt.Sprintf("%d of this list’s %d rows follow. Close this panel to read the others.", len(n.Children), count)
 	}

@@ -174,6 +174,7 @@ func (l *Lookup) choose(o Option) {
 		return
 	}
 	l.Chosen = o
+	clearError(l)
 	l.Refresh()
 	if l.OnChosen != nil {
 		l.OnChosen(o)

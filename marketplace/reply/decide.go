@@ -82,9 +82,10 @@ func (p *planner) decide(m Message, s subject, q *question) Item {
 	}
 	if it.Reason == "" {
 		it.Outcome = Ready
-	} else if it.rank == signed || it.rank == noted {
-		it.Reason = "They " + map[bool]string{false: "accept", true: "decline"}[it.declines] +
-			". Check that their other words do not add a condition."
+	} else if verb := map[bool]string{false: "accept", true: "decline"}[it.declines]; it.rank == signed || it.rank == noted {
+		it.Reason = "They " + verb + ". Check that their other words do not add a condition."
+	} else if it.rank == inOwnWords {
+		it.Reason = "They seem to " + verb + ". Check that their words do not add a condition."
 	}
 	var note string
 	it.command, note = q.answer(!it.declines)
@@ -161,7 +162,7 @@ func doubt(it *Item, s subject, n *notice.Notice, now marketplace.Instant) strin
 	case it.partial:
 		return "Settle could not read all of this email. Open it in your mailbox."
 	case it.says == saysMore:
-		return "This is not a plain yes or no. Read the email before you record an answer."
+		return "Settle is not sure of their answer. Read the email before you record an answer."
 	case it.says == saysNothing && it.unseen:
 		return "The row does not include the text of the email. Open the email in your mailbox."
 	case it.says == saysNothing:

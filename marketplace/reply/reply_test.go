@@ -14,7 +14,7 @@ import (
 const (
 	asked   = "RE: Can you host a guest? TAG"
 	accepts = "Accepts."
-	unclear = "For you to decide. This is not a plain yes or no."
+	unclear = "For you to decide. Settle is not sure of their answer."
 	quoted  = "Reply with “yes” or “no”, and a recruitment lead will record your answer.\nReference: REF"
 )
 
@@ -39,6 +39,9 @@ func TestOnlyAPlainAnswerCounts(t *testing.T) {
 				"This message may contain confidential information. If you are not the intended recipient please inform the sender.",
 		},
 		"Declines.": {"no", "No, sorry.", "No thank you\nNora"},
+
+		"For you to decide. They seem to accept.":  {"Yes, that is fine with me."},
+		"For you to decide. They seem to decline.": {"Sorry, I am unable to help."},
 		unclear: {
 			"Yes, but not until the 10th", "Yes\n\nBut only for a week", "Yes?", "yes...", "Yes 👎", "No problem", "Yes and no", "Yes\nNo",
 			"Not sure", "Yes\nThanks\nNora\nPS only until March", "Yes\nNora\nThe boiler is broken", "Yes\nNora\nNo", "Yes\nNora\nFrom March",

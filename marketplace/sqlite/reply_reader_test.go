@@ -114,7 +114,7 @@ func TestADriversEmails(t *testing.T) {
 	p = newIntroducing(t)
 	old, latest := delay(), delay()
 	expect.Contains(t, p.imports(old), "The details have changed")
-	expect.Contains(t, p.imports(latest+"if I get the car"), "not a plain yes")
+	expect.Contains(t, p.imports(latest+"if I get the car"), "not sure of their answer")
 	expect.Contains(t, p.imports(latest), "Accepted.")
 	expect.Contains(t, p.imports(latest), "Already recorded.")
 	expect.Contains(t, p.imports(old), "For you to decide.")

@@ -35,6 +35,7 @@ type Panel struct {
 	ticked  map[rowKey]bool
 	leftOut map[rowKey]bool
 	saver   *xwidget.Button
+	ranked  []rankedSaver
 	totals  *xwidget.Text
 }
 
@@ -163,7 +164,7 @@ func (p *Panel) save() {
 	})
 }
 
-// countToSave passes the ticks to the plan, and updates the totals and the Save button.
+// countToSave passes the ticks to the plan, and updates the totals and the Save buttons.
 func (p *Panel) countToSave() {
 	counted := reply.Plan{Items: slices.Clone(p.plan.Items)}
 	for i := range p.plan.Items {
@@ -178,6 +179,12 @@ func (p *Panel) countToSave() {
 	p.totals.SetContent(counted.String())
 	p.saver.SetText("Save " + plural.Count(n, "reply", "replies"))
 	p.saver.Hidden = n == 0
+	for _, row := range p.ranked {
+		if p.isIncluded(row.key) {
+			n++
+		}
+		row.button.Text = saveDown + " (" + plural.Count(n, "reply", "replies") + ")"
+	}
 	p.box.Refresh()
 }
 

@@ -109,7 +109,7 @@ func TestRepliesWithUnclearSignaturesAreSavedTogether(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Accept (%.10s) [%s]\n\nNora Field\nWard 5\nCardiology", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Check these words: “Cardiology”", "Accepts")
-	uitest.Press(t, desk, "Save down to here")
+	uitest.Press(t, desk, "Save down to here (1 reply)")
 	expect.Equal(t, s.saved, []m.Command{s.request.Answer(true)})
 }
 
@@ -117,7 +117,7 @@ func TestADeclineIsMarkedAmongTheClearAnswers(t *testing.T) {
 	desk, s, panel := open(t)
 	panel.Pasted(fmt.Sprintf("From: Nora Field\nSubject: Decline (%.10s) [%s]\n\nRevd Nora Field", s.request.ID.String(), s.request.Check()))
 	uitest.Wants(t, desk.Page(), "Declines", "Check these words: “Revd Nora Field”")
-	uitest.Lacks(t, desk.Page(), "not a plain yes or no")
+	uitest.Lacks(t, desk.Page(), "not sure of their answer")
 }
 
 func TestOpeningThePanelTakesTheFocusFromTheListBelow(t *testing.T) {
@@ -136,6 +136,6 @@ func TestAnAnswerThatIsLeftOutIsNotSaved(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "Check these words: “Happy to help!”", "Accepts")
 	uitest.Lacks(t, desk.Page(), "Save 1 reply")
 	uitest.Find(desk.Page(), func(*xwidget.CheckBox) bool { return true }).Tapped(nil)
-	uitest.Press(t, desk, "Save down to here")
+	uitest.Press(t, desk, "Save down to here (0 replies)")
 	expect.Len(t, s.saved, 0)
 }

@@ -103,6 +103,7 @@ func (p *Panel) preview() (parts []fyne.CanvasObject) {
 
 // together lists the answers that have other words, plainest first, so that one click saves as many as the lead has read.
 func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
+	p.ranked = nil
 	items = slices.DeleteFunc(slices.Clone(items), func(it reply.Item) bool { return it.Rank() == 0 })
 	if len(items) == 0 {
 		return nil
@@ -114,8 +115,7 @@ func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
 	for i := range items {
 		rows = append(rows, p.rankedRow(&items[i], func() {
 			for _, it := range items[:i+1] {
-				_, decided := p.dealt[keyOf(&it)]
-				p.ticked[tickOf(&it)] = !decided && !p.leftOut[keyOf(&it)]
+				p.ticked[tickOf(&it)] = p.isIncluded(keyOf(&it))
 			}
 			p.countToSave()
 			p.save()
@@ -126,6 +126,17 @@ func (p *Panel) together(items []reply.Item) (rows []fyne.CanvasObject) {
 
 const saveDown = "Save down to here"
 
+// rankedSaver is the button that saves a reply and those above it.
+type rankedSaver struct {
+	key    rowKey
+	button *xwidget.Button
+}
+
+func (p *Panel) isIncluded(key rowKey) bool {
+	_, decided := p.dealt[key]
+	return !decided && !p.leftOut[key]
+}
+
 func (p *Panel) rankedRow(it *reply.Item, save func()) fyne.CanvasObject {
 	tag := xwidget.NewTag(look.Warning, "Seems to "+it.Choice())
 	if it.SignatureOnly() || it.WithNote() {
@@ -135,13 +146,17 @@ func (p *Panel) rankedRow(it *reply.Item, save func()) fyne.CanvasObject {
 	if decided {
 		tag = xwidget.NewTag(look.Neutral, d.status)
 	}
-	leave := xwidget.NewCheckBox("Leave out", func(on bool) { p.leftOut[keyOf(it)] = on })
+	leave := xwidget.NewCheckBox("Leave out", func(on bool) {
+		p.leftOut[keyOf(it)] = on
+		p.countToSave()
+	})
 	leave.SetChecked(p.leftOut[keyOf(it)])
 	name := xwidget.NewText(xwidget.Strong, cmp.Or(it.Name, it.Address))
 	text := xwidget.VBox(2, xwidget.Row(look.Space8, xwidget.Grow(name), tag), xwidget.VBox(2, wordsOf(it)...),
 		xwidget.NewText(xwidget.Muted, it.Summary+" "+p.reasonOf(it)))
-	return xwidget.VBox(look.Space8, text,
-		xwidget.Flow(look.Space8, p.actions(it, decided, button(xwidget.Secondary, saveDown, save), leave)...))
+	saver := button(xwidget.Secondary, saveDown, save)
+	p.ranked = append(p.ranked, rankedSaver{keyOf(it), saver})
+	return xwidget.VBox(look.Space8, text, xwidget.Flow(look.Space8, p.actions(it, decided, saver, leave)...))
 }
 
 // reasonOf replaces advice that has been followed with a line of text, so that the rows below do not move.
@@ -250,7 +265,7 @@ func (p *Panel) viewButton(it *reply.Item) fyne.CanvasObject {
 	return button(xwidget.Quiet, "View details", func() { p.desk.Go(page) })
 }
 
-func button(kind xwidget.ButtonKind, label string, pressed func()) fyne.CanvasObject {
+func button(kind xwidget.ButtonKind, label string, pressed func()) *xwidget.Button {
 	b := xwidget.NewButton(kind, label, pressed)
 	b.Compact = true
 	return b

@@ -134,8 +134,10 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		return Provided{ProvisionDone, DidTheyArrive, ""}
 	case j.awaitsAddress() != nil:
 		return Provided{ProvisionToCheck, "Check", "No address"}
-	case len(j.beds) > 0:
+	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateConfirmed }):
 		return Provided{ProvisionDone, "Confirmed", j.StayEnds.Time().Format("Until 2 Jan")}
+	case len(j.beds) > 0 && (j.told.OwnBed == 0 || j.StayEnds <= j.Today): // every stay has ended
+		return Provided{ProvisionDone, j.beds[len(j.beds)-1].State.Label(), ""}
 	case j.told.OwnBed > 0:
 		return providedElsewhere
 	}

@@ -42,6 +42,15 @@ func TestTheOverviewFollowsThePlan(t *testing.T) {
 	shows("To confirm", "Check", "No buddy", "Named", "Resend")
 }
 
+func TestTheOverviewShowsThatAStayHasEnded(t *testing.T) {
+	p := newPlan(t)
+	p.c.set(p.dates.To)
+	do(t, p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	do(t, p.lead, m.MarkLeft{Booking: p.booking})
+	all := sure(p.lead.Overview(t.Context(), today.OverviewFilter{Landing: p.dates}))
+	expect.Equal(t, all[0].Ready[m.WantBed].Label, "Completed")
+}
+
 func TestTheForecastCountsBookedNeededAndFree(t *testing.T) {
 	p := newPlan(t)
 	live(t, p.host, p.c, 1)

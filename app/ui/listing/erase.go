@@ -25,7 +25,7 @@ func Erasures(desk ui.Desk, d *marketplace.RoomDetail, done func()) fyne.CanvasO
 
 func eraseRoom(d *marketplace.RoomDetail) ui.Erasing {
 	e := ui.Erasing{
-		Title: "Erase the details of “" + d.Title + "”?", Verb: "Erase details",
+		Title: "Erase the details of “" + marketplace.RoomName(d.Title, d.HostName) + "”?", Verb: "Erase details",
 		Goes: []string{
 			"the room’s title, description, house rules and photo captions", "the host’s phone number, email address and " +
 				"instructions for getting in, and who vouched for them",

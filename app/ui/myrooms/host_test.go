@@ -65,3 +65,13 @@ func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
 		ui.ToID(ui.PageBooking, coming.Booking), ui.To(ui.PageBookings).Set("view", "list").Set("state", "any"), all.Set("view", "tax"),
 	})
 }
+
+func TestALeadIsToldWhoseRoomTheyHaveChanged(t *testing.T) {
+	for _, button := range []string{"Pause listing", "Stop offering room"} {
+		f := busy()
+		f.detail.StateNow, f.detail.Title, f.detail.HostName = marketplace.RoomLive, "Room, GU2", "Nora Field"
+		d := start(t, f, single)
+		uitest.Press(t, d, button)
+		expect.Contains(t, d.Toasts[0], "“Nora Field’s room, GU2”")
+	}
+}

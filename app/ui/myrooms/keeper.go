@@ -31,7 +31,7 @@ func (s *roomPage) keeper() fyne.CanvasObject {
 	case k.Revoked && me.Roles.Has(marketplace.RoleRegistrar):
 		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle. " +
 			"Requests cannot be accepted until another computer takes over."))
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() { s.desk.Ask(standing.TakeOver(s.d.Title), s.takeOver) }))
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() { s.desk.Ask(standing.TakeOver(s.name()), s.takeOver) }))
 	case k.Revoked:
 		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle, so " +
 			"requests cannot be accepted. Ask your Settle registrar (who manages access) to transfer the calendar to " +

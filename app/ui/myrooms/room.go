@@ -111,7 +111,7 @@ func (s *roomPage) load() {
 // show lays the page out. It reuses the calendar and price cards, so that their input stays.
 func (s *roomPage) show() {
 	change := xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, s.d.ID)) })
-	s.header.SetTitle(marketplace.RoomName(s.d.Title, s.d.HostName), s.subtitle())
+	s.header.SetTitle(s.name(), s.subtitle())
 	s.header.SetActions(change)
 	s.calendar.show(&s.d)
 	s.price.show(&s.d)
@@ -218,10 +218,12 @@ func (s *roomPage) explain() string {
 	return "This room is no longer offered."
 }
 
+func (s *roomPage) name() string { return marketplace.RoomName(s.d.Title, s.d.HostName) }
+
 // moves returns the buttons for what can be done with the listing now.
 func (s *roomPage) moves() []fyne.CanvasObject {
 	d := &s.d
-	title := "“" + d.Title + "”"
+	title := "“" + s.name() + "”"
 	move := func(to marketplace.RoomState, toast string) func() {
 		return func() { s.desk.Act(marketplace.MoveRoom{Room: d.ID, To: to}, toast, nil) }
 	}
@@ -255,11 +257,11 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 
 func (s *roomPage) retire() {
 	s.desk.Ask(ui.Question{
-		Title: "Stop offering this room?", Body: "The room will no longer appear in searches. " +
+		Title: "Stop offering “" + s.name() + "”?", Body: "The room will no longer appear in searches. " +
 			"Settle will keep its history and income records, and you can offer it again later.",
 		Verb: "Stop offering room", Keep: "Keep offering it", Destructive: true,
 	}, func() {
-		s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomRetired}, "“"+s.d.Title+"” is no longer offered.", nil)
+		s.desk.Act(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomRetired}, "“"+s.name()+"” is no longer offered.", nil)
 	})
 }
 

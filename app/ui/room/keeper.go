@@ -23,7 +23,7 @@ func (s *screen) keeper() fyne.CanvasObject {
 	}
 	if registrar && !d.KeptBy.Here {
 		content.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() {
-			s.desk.Ask(standing.TakeOver(d.Title), func() {
+			s.desk.Ask(standing.TakeOver(s.name()), func() {
 				s.desk.Act(marketplace.TakeKeeper{Room: d.ID}, "This computer now manages the calendar.", nil)
 			})
 		})))

@@ -127,7 +127,7 @@ func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) 
 }
 
 // TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.
-const TraceWarning = "Someone who must be kept away has Settle on their computer. A new booking will be hidden from that " +
+const TraceWarning = "Someone who must be kept away has Settle or an invitation to join. A new booking will be hidden from that " +
 	"person, but they could still trace the room. To keep the address private, arrange a bed by phone and record it as " +
 	"arranged elsewhere."
 

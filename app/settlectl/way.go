@@ -214,6 +214,8 @@ func commandLine(c marketplace.Command) string {
 		return words("member write-again", c.Device.String()[:shortDigits])
 	case marketplace.ChangeRoles:
 		return words("member roles", short(c.Person), "--org", c.Org, "--roles", orText(c.Roles.String(), `""`))
+	case marketplace.WithdrawInvitation:
+		return words("member withdraw", short(marketplace.SubjectOf(c.Invitation)))
 	case marketplace.RevokeDevice:
 		return words("revoke", c.Device.String()[:shortDigits], "--reason", c.Reason.String(), "--since", orText(instant(c.Since), "WHEN"))
 	case marketplace.InvitePerson:

@@ -136,6 +136,9 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body, q.Destructive = "The host will be asked to continue this booking with your trust, at the same rent. Once they agree, "+
 			"your trust will manage the remaining nights and its rules on who pays will apply.", false
 		return q, !c.Instead.IsZero()
+	case marketplace.WithdrawInvitation:
+		q.Body = "Nobody will be able to join with this invitation. Any bookings in its file can still be read. " +
+			"This task will end for leads too, so agree who will speak to the guests first."
 	case safety.ConfirmComputers:
 		q.Body = "The computer will be able to read incidents, stops and guests’ details. You cannot undo this."
 	case marketplace.AddAwaitedVolunteer:
@@ -196,6 +199,8 @@ func doneToast(c marketplace.Command) string {
 		return "You have recorded that nobody answered."
 	case safety.ConfirmComputers:
 		return "The computer has been confirmed."
+	case marketplace.WithdrawInvitation:
+		return "The invitation has been withdrawn."
 	case accesslog.MarkRead:
 		return "The task has been marked as read."
 	case marketplace.WithdrawBooking:

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/accessrows"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
 )
@@ -115,6 +116,15 @@ func (x helpIndex) EndedForSafety() (all []marketplace.ID, _ error) {
 			if b.Reason == marketplace.ReasonSafety {
 				all = append(all, b.ID)
 			}
+		}
+	}
+	return all, nil
+}
+
+func (x helpIndex) Membership() (all []accessrows.Row, _ error) {
+	for _, e := range x.r.system {
+		if accessrows.IsMembership(e) {
+			all = append(all, accessrows.Row{Entry: e})
 		}
 	}
 	return all, nil

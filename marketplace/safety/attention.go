@@ -131,6 +131,7 @@ type Attention struct {
 
 	Vacancies   []marketplace.NameTeam // the roles for guests that stopped people still hold
 	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
+	Invited     []Invited
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
@@ -182,7 +183,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			a.OlderComputers = d.leadsWithOlderComputers()
 			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
 		}
-		a.Vacancies = d.vacancies(orgs)
+		a.Vacancies, a.Invited = d.vacancies(orgs), d.invited(orgs)
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
 		return a, nil
 	})

@@ -69,7 +69,8 @@ func (d *desk) ordersReceived() *keptaway.Rule {
 	return rule
 }
 
-// Traceable reports whether someone who is kept from a guest has a computer, and so a copy of every booking's plain facts.
+// Traceable reports whether someone who is kept from a guest has a computer, and so a copy of every booking's plain facts,
+// or an invitation to get one.
 func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) {
 	return withDesk(v, func(d *desk) (bool, error) {
 		return slices.ContainsFunc(d.stops().all, func(s *stop) bool {
@@ -77,7 +78,7 @@ func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) 
 				return false
 			}
 			o := d.orderOf(s, guest)
-			return o.HasComputer(d.sys)
+			return o.HasComputer(d.sys) || len(d.unusedInvitations(s.hidden)) > 0
 		}), nil
 	})
 }
@@ -98,18 +99,25 @@ func (Guards) MayInvite(v marketplace.View, p *marketplace.Person) error {
 	return err
 }
 
-// vacancies returns the guests of some trusts whose lead or pastoral contact is kept from them. A coordinator gets all.
+// currentGuests returns a stop's guests at some trusts whose journeys have not ended. A coordinator gets all.
+func (d *desk) currentGuests(s *stop, orgs []string) (all []*marketplace.Arrival) {
+	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
+		a, err := d.Arrival(guest)
+		if d.found(err) && !a.Closed && d.today <= a.Facts.At.Date()+marketplace.JourneyLasts &&
+			(d.isCoordinator() || slices.Contains(orgs, a.Facts.Org)) {
+			all = append(all, a)
+		}
+	}
+	return all
+}
+
+// vacancies returns the guests whose lead or pastoral contact is kept from them.
 func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
 	for _, s := range d.stops().all {
-		for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
-			a, err := d.Arrival(guest)
-			if !d.found(err) || a.Closed || d.today > a.Facts.At.Date()+marketplace.JourneyLasts ||
-				!d.isCoordinator() && !slices.Contains(orgs, a.Facts.Org) {
-				continue
-			}
+		for _, a := range d.currentGuests(s, orgs) {
 			for role, holder := range [...]marketplace.ID{marketplace.TeamLead: a.Lead(), marketplace.TeamPastoral: a.Pastoral()} {
 				if slices.Contains(s.hidden, holder) {
-					all = with(all, marketplace.NameTeam{Arrival: guest, Role: marketplace.TeamRole(role)})
+					all = with(all, marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamRole(role)})
 				}
 			}
 		}

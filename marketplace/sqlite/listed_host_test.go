@@ -7,6 +7,7 @@ import (
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 func (p *plan) ownerJoins(owner m.ID) *sqlite.Store {
@@ -40,6 +41,7 @@ func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
 	_, err := p.founder.Invite(t.Context(), m.InvitePerson{Person: room.Owner})
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 
+	p.c.set(m.DateOf(p.c.Now()) + 1)
 	even(t, p.founder, registrar) // who cannot read stops
 	hers := (&stores{t, sqlite.Options{Now: p.c.Now}}).Join(registrar, m.InvitePerson{Person: room.Owner}).(*sqlite.Store)
 	for _, other := range []*sqlite.Store{registrar, p.founder, p.lead} {
@@ -47,6 +49,34 @@ func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
 	}
 	expect.Lacks(t, textIn(sure(hers.Bookings(t.Context(), m.BookingFilter{}))), "Adaeze")
 	p.equal(p.page(p.lead).Traceable, true)
+	for _, told := range []*sqlite.Store{p.founder, p.lead} {
+		expect.Len(t, p.invitedTasks(told), 1)
+		expect.Contains(t, p.invitedTasks(told)[0].Title, "Nora Field has joined")
+	}
+	expect.Len(t, append(p.invitedTasks(registrar), p.invitedTasks(hers)...), 0)
+	p.do(p.founder, m.RevokeDevice{Device: sure(hers.Me(t.Context())).Device})
+	expect.Len(t, p.invitedTasks(p.lead), 0)
+}
+
+func (p *plan) invitedTasks(s *sqlite.Store) []m.Task {
+	return sure(s.Agenda(p.t.Context(), today.Query{Kind: "stopped_invited", Limit: 10})).Tasks
+}
+
+func TestAnInvitationFromBeforeAStopIsReportedUntilItIsWithdrawn(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	p.signUp(signUpForm)
+	room := p.roomAt("4 Invented")
+	p.moveTo(room.ID)
+	sure(p.founder.Invite(t.Context(), m.InvitePerson{Person: room.Owner}))
+	p.do(p.lead, safety.StopPlacements{Subject: room.Owner})
+	p.equal(p.page(p.lead).Traceable, true)
+	expect.Contains(t, p.invitedTasks(p.lead)[0].Detail, "Adaeze Nwosu")
+	expect.Len(t, p.invitedTasks(p.lead)[0].Ways(), 0)
+	p.do(p.founder, p.invitedTasks(p.founder)[0].Ways()[0].Do)
+	p.equal(p.page(p.lead).Traceable, false)
+	p.do(p.lead, safety.StopPlacements{Subject: p.room}) // whose host already had a computer
+	expect.Len(t, p.invitedTasks(p.founder), 0)
 }
 
 func TestAnAwaitedHostWhoWasAddedMeanwhileIsNotAddedAgain(t *testing.T) {

@@ -114,6 +114,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
 	taskConfirmComputer: kind(warning, TopicAccess, "View access log",
 		"new computer needs to be confirmed", "new computers need to be confirmed"),
+	taskStoppedInvited: kind(emergency, TopicPeople, "View people",
+		"person could find out where a guest lives", "people could find out where a guest lives"),
 	taskAwaitStops: kind(warning, TopicSharing, "Go to Sharing",
 		"computer is waiting for information", "computers are waiting for information"),
 	taskAwaitAccess: kind(warning, TopicSharing, "Go to Sharing",

@@ -19,6 +19,7 @@ const (
 	taskAwaitStops       marketplace.TaskKind = "await_stops"
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReplaceContact   marketplace.TaskKind = "replace_contact"
+	taskStoppedInvited   marketplace.TaskKind = "stopped_invited"
 	taskReviewStop       marketplace.TaskKind = "review_stop"
 	taskRenewApproval    marketplace.TaskKind = "renew_approval"
 	taskApprove          marketplace.TaskKind = "approve"
@@ -223,6 +224,9 @@ func (r *reader) findStopTasks() {
 	for _, person := range attention.Unconfirmed {
 		r.add(task{kind: taskConfirmComputer, about: person, urgent: true}, func() text { return r.confirmComputerText(person) })
 	}
+	for _, x := range attention.Invited {
+		r.add(task{kind: taskStoppedInvited, about: x.Person}, func() text { return r.invitedText(&x) })
+	}
 	for i, s := range attention.Stops {
 		if s.ToReview && s.Namesake {
 			r.addWorded(task{kind: taskReviewStop, about: s.Subject(), urgent: true}, text{
@@ -244,6 +248,30 @@ func (r *reader) findStopTasks() {
 			r.add(task{kind: taskOlderComputers, about: s.Subject()}, func() text { return r.olderComputersText(&s) })
 		}
 	}
+}
+
+func (r *reader) invitedText(x *safety.Invited) text {
+	var guests []string
+	for _, id := range x.Guests {
+		guests = append(guests, r.ArrivalName(id))
+	}
+	has, holder, fix := "has an invitation to Settle", "The invitation", "withdraw the invitation"
+	if x.Joined {
+		has, holder, fix = "has joined Settle", "Their computer", "remove the computer"
+	}
+	t := text{
+		title: cmp.Or(r.PersonName(x.Person), "Someone") + " " + has + " and could find out where a guest lives",
+		detail: fmt.Sprintf("Placements with them are stopped. %s may already contain the bookings for %s. "+
+			"Speak in private today to any guest who has a new room.", holder, plural.And(guests)),
+		also: "A coordinator can " + fix + " to keep later bookings private. The person may notice, so check that guests are " +
+			"safe first. Do not tell your Settle registrar why.",
+	}
+	for _, ref := range x.Unused {
+		if withdraw := (marketplace.WithdrawInvitation{Invitation: ref}); r.wouldAccept(withdraw) {
+			t.ways = append(t.ways, marketplace.Way{Label: "Withdraw invitation", Do: withdraw})
+		}
+	}
+	return t
 }
 
 func (r *reader) confirmComputerText(person marketplace.ID) text {

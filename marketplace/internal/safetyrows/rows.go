@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/accessrows"
 )
 
 // Index finds the records that package safety needs. A [marketplace.HelpIndex] may implement it.
@@ -20,6 +21,8 @@ type Index interface {
 	Offers(volunteers []marketplace.ID) ([]Offer, error)
 	// EndedForSafety returns the bookings whose plain reason is a safety concern.
 	EndedForSafety() ([]marketplace.ID, error)
+	// Membership is as in [accessrows.Index].
+	Membership() ([]accessrows.Row, error)
 	// Cache keeps values until the members, the reader or a list other than Answers changes.
 	Cache() (*sync.Map, error)
 }

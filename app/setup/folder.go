@@ -45,8 +45,9 @@ func folder(system string, env func(string) string) (string, error) {
 		"computer. Use --data to choose a folder.")
 }
 
-// KeptAside says what to do with a data file that was replaced.
+// KeptAside says where a replaced data file is, and when the store deletes it.
 func KeptAside(path string) string {
 	return "The previous data has been kept as " + path + ". " +
-		"Delete it when you have checked your work, because erasing personal details does not affect that file."
+		"It may be the only copy of work that was never shared, so check your work now. " +
+		"Settle will delete that file after 30 days, or sooner if anyone’s details are erased."
 }

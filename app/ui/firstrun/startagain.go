@@ -33,7 +33,8 @@ func (p *page) joinAgain() {
 		xwidget.NewText(xwidget.Body, "Ask your Settle registrar (who manages access) or coordinator to select your name in People, "+
 			"then “Add a computer”. They must not add you as a new person."),
 		xwidget.NewText(xwidget.Body, "The work that you have shared will come back from other computers. "+
-			"You will need to enter any other work again. Nothing will be deleted."),
+			"You will need to enter any other work again. "+
+			"Settle keeps a damaged data file for 30 days, or until anyone’s details are erased."),
 		xwidget.NewText(xwidget.Muted, "If nobody else can invite you, ask your IT team to run settlectl recover on a colleague’s "+
 			"computer. They will need the recovery file."),
 		xwidget.Row(look.Space16, next, xwidget.NewButton(xwidget.Secondary, "Back", p.start)))
@@ -53,7 +54,8 @@ func (p *page) startAgain(r Restarter) {
 	move := func() {
 		p.run("Moving your locked data", func(folder string) {
 			p.end("Continue", p.backend.Open, xwidget.NewTitle("You can now use a new invitation"),
-				xwidget.NewText(xwidget.Body, "Your locked data is in "+folder+"."))
+				xwidget.NewText(xwidget.Body, "Your locked data is in "+folder+". Erasing personal details does not affect "+
+					"that folder, so delete it when you no longer need it."))
 		}, func(context.Context, func(int, int)) (string, error) { return r.SetAside() })
 	}
 	back := xwidget.NewButton(xwidget.Secondary, "Back", p.start)

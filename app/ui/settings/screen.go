@@ -252,7 +252,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"You can also set a passphrase to enter when Settle starts. " +
 			"This protects the key from other people who use the same account."},
 		{Heading: "Checking your data", Body: "The check shows whether your data file has been damaged, or changed outside " +
-			"Settle. If it has been damaged, restore your latest backup. Settle will keep a copy of the damaged file."},
+			"Settle. If it has been damaged, restore your latest backup. " +
+			"Settle keeps the damaged file for 30 days, or until anyone’s details are erased."},
 		{Heading: "Changes not applied", Body: "Some changes cannot be applied until an earlier change arrives from " +
 			"another computer. Others are rejected because the person who made them did not have permission. " +
 			"Settle never deletes these changes."},

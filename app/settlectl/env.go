@@ -27,6 +27,8 @@ type env struct {
 	model    *kong.Application
 	store    *sqlite.Store // while it is open
 	openErr  error
+
+	meter *meter // the latest one, which a message replaces
 }
 
 // Exit codes of settlectl.
@@ -83,6 +85,7 @@ func (e *env) fail(err error) int {
 
 // say prints a message to standard error.
 func (e *env) say(format string, args ...any) {
+	e.meter.erase()
 	_, _ = fmt.Fprintf(e.err, format+"\n", args...) // there is nowhere to report this error
 }
 

@@ -109,7 +109,7 @@ func (c *matchCmd) Run(e *env) error {
 	if !c.To.IsZero() && c.To <= c.From {
 		return usageError{errors.New("--to must be after --from")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return unsentIfStopped(e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		choice, err := c.choice(e, s)
 		if err != nil {
 			return err
@@ -125,7 +125,15 @@ func (c *matchCmd) Run(e *env) error {
 			return e.showMatches(p)
 		}
 		refusals := map[int]error{}
-		if _, err := e.do(s, p.Ask(refusals)); err != nil {
+		ask, progress := p.Ask(refusals), e.startMeter("Checking requests")
+		note := ask.Each
+		ask.Each = func(i int, id marketplace.ID, err error) {
+			note(i, id, err)
+			progress.checked(i+1, len(ask.Requests))
+		}
+		_, err = e.do(s, ask)
+		progress.erase()
+		if err != nil {
 			return err
 		}
 		p.DropRefused(refusals)
@@ -135,7 +143,7 @@ func (c *matchCmd) Run(e *env) error {
 			return err
 		}
 		return errPartial
-	})
+	}))
 }
 
 func (c *matchCmd) choice(e *env, s *sqlite.Store) (choice match.Choice, err error) {

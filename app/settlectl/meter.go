@@ -1,14 +1,19 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
 
 	"golang.org/x/term"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
 )
 
-// meter shows the progress of a long search on one line, which it rewrites.
+// meter shows the progress of a long job on one line, which it rewrites.
 type meter struct {
 	to    io.Writer
 	doing string
@@ -21,15 +26,39 @@ func (e *env) startMeter(doing string) *meter {
 	if f, ok := e.err.(*os.File); ok && term.IsTerminal(int(f.Fd())) {
 		m.to = f
 	}
+	e.meter = m
 	m.write(doing)
 	return m
 }
 
 func (m *meter) show(done float64) { m.write(fmt.Sprintf("%s: %.0f%%", m.doing, 100*done)) }
 
+// checked follows requests, which are checked one by one and then saved together.
+func (m *meter) checked(done, all int) {
+	if done < all {
+		m.show(float64(done) / float64(all))
+		return
+	}
+	m.erase()
+	m.write("Sending " + plural.Of(all, "request"))
+}
+
 func (m *meter) write(text string) {
 	m.width, _ = fmt.Fprintf(m.to, "\r%s. To stop, press Ctrl+C.", text)
 }
 
 // erase uses spaces, because older Windows consoles print escape codes.
-func (m *meter) erase() { _, _ = fmt.Fprintf(m.to, "\r%*s\r", m.width+len("^C"), "") }
+func (m *meter) erase() {
+	if m != nil && m.width > 0 {
+		_, _ = fmt.Fprintf(m.to, "\r%*s\r", m.width+len("^C"), "")
+		m.width = 0
+	}
+}
+
+// unsentIfStopped explains an interrupt, for a command that saves all its requests in one transaction.
+func unsentIfStopped(err error) error {
+	if errors.Is(err, context.Canceled) {
+		return marketplace.Errorf(marketplace.Unavailable, "The command was stopped. No requests were sent.")
+	}
+	return err
+}

@@ -14,7 +14,7 @@ type pairingsCmd struct {
 	Mine    bool   `help:"Only show matches where you are the volunteer or the lead."`
 	Open    bool   `help:"Only show matches that are active or are waiting for a reply."`
 	Arrival string `placeholder:"ARRIVAL" help:"Only show matches for this arrival."`
-	Limit   int    `default:"100" help:"The maximum number of rows to show, up to 1,000."`
+	Limit   int    `default:"100" help:"The maximum number of rows to show. Use 0 for all. Default: 100."`
 }
 
 // pairingOut is a pairing in a list.
@@ -73,7 +73,10 @@ func showPairings(p *paper, rows []marketplace.PairingRow) {
 // Run lists them.
 func (c *pairingsCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		f := marketplace.PairingFilter{Mine: c.Mine, Open: c.Open, Limit: c.Limit}
+		f := marketplace.PairingFilter{Mine: c.Mine, Open: c.Open}
+		if c.Limit > 0 {
+			f.Limit = c.Limit + 1 // to find out whether there are more
+		}
 		if c.Arrival != "" {
 			var err error
 			if f.Arrival, err = e.arrivalOrColleague(s, c.Arrival); err != nil {
@@ -83,6 +86,10 @@ func (c *pairingsCmd) Run(e *env) error {
 		rows, err := s.Pairings(e.ctx, f)
 		if err != nil {
 			return err
+		}
+		if c.Limit > 0 && len(rows) > c.Limit {
+			rows = rows[:c.Limit]
+			defer e.say("There are more matches than the %d shown. To see them all, add --limit 0.", c.Limit)
 		}
 		out := make([]pairingOut, len(rows))
 		for i := range rows {

@@ -103,7 +103,7 @@ func (c *placeCmd) Run(e *env) error {
 	if !(c.Within >= 0 && c.Within <= 20000) || !c.To.IsZero() && c.To <= c.From {
 		return usageError{errors.New("--within must be from 0 to 20,000 kilometres, and --to must be after --from")}
 	}
-	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+	return unsentIfStopped(e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a recruitment lead or a coordinator can find beds for "+
 				"arrivals. Ask one of them to do this for you.")
@@ -135,20 +135,28 @@ func (c *placeCmd) Run(e *env) error {
 			return e.askHosts(s, p)
 		}
 		return e.showProposal(p)
-	})
+	}))
 }
 
 // askHosts sends a proposal's requests. As in the window, one that is refused does not stop the others.
 func (e *env) askHosts(s *sqlite.Store, p *cohort.Proposal) error {
 	var tally cohort.Tally
-	if _, err := e.do(s, tally.Batch(p.Calls())); err != nil {
+	batch, progress := tally.Batch(p.Calls()), e.startMeter("Checking requests")
+	count := batch.Each
+	batch.Each = func(i int, drafts []marketplace.Draft, err error) {
+		count(i, drafts, err)
+		progress.checked(i+1, len(batch.Commands))
+	}
+	_, err := e.do(s, batch)
+	progress.erase()
+	if err != nil {
 		return err
 	}
 	if tally.Done == 0 && len(tally.Refused) > 0 {
 		return tally.Refused[0]
 	}
 	tally.DropRefused(p)
-	e.say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), line(tally.Words("host", "asked")))
+	e.say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), line(tally.Words("request", "made")))
 	e.sayWhoToPhone(s, marketplace.TaskAnswerRequest)
 	if err := e.showProposal(p); err != nil || len(tally.Refused) == 0 {
 		return err
@@ -278,9 +286,12 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 			}
 		}
 	}
-	progress := e.startMeter("Looking for ways to place more people")
-	changes := p.WouldHelp(e.ctx)
-	progress.erase()
+	var changes []cohort.Help
+	if len(unplaced) > 0 && e.ctx.Err() == nil {
+		progress := e.startMeter("Looking for ways to place more people")
+		changes = p.WouldHelp(e.ctx)
+		progress.erase()
+	}
 	for _, h := range changes {
 		help, how := helpOf(h)
 		out.WouldHelp, helps = append(out.WouldHelp, help), append(helps, []string{h.Change, fmt.Sprint(h.More), how})

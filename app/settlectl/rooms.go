@@ -266,6 +266,9 @@ type hitOut struct {
 	clearanceOut
 }
 
+// The store's limits on the results of a search.
+const usualHits, mostHits = 50, 500
+
 // Run finds them.
 func (c *searchRoomsCmd) Run(e *env) error {
 	search := marketplace.RoomSearch{
@@ -303,6 +306,10 @@ func (c *searchRoomsCmd) Run(e *env) error {
 		hits, err := s.FindRooms(e.ctx, search)
 		if err != nil {
 			return err
+		}
+		if len(hits) > 0 && len(hits) >= min(cmp.Or(c.Limit, usualHits), mostHits) {
+			defer e.say("There may be more rooms than the %d shown. Narrow your search, or use --limit to show up to %d.",
+				len(hits), mostHits)
 		}
 		hidden := !visibility.Stays.OpenTo(me.Roles)
 		if hidden && len(hits) > 0 {

@@ -121,6 +121,9 @@ func (w *logWriter) append(ctx context.Context, e sealedDraft) (oplog.Link, erro
 	if w.t.Durability == db.Lazy {
 		return oplog.Link{}, errNeedsDurable
 	}
+	if err := ctx.Err(); err != nil {
+		return oplog.Link{}, err
+	}
 	fact := e.draft.Fact
 	facts, err := oplog.Marshal(fact)
 	if err != nil {

@@ -56,8 +56,12 @@ func (s *sealer) private(ctx context.Context, drafts []marketplace.Draft, limits
 		}
 	}
 	bytes, errs := make([][]byte, len(drafts)), make([]error, len(drafts))
-	inParallel(len(drafts), func(i int) { bytes[i], errs[i] = plans[i].seal(s.self) })
-	return bytes, errors.Join(errs...)
+	inParallel(len(drafts), func(i int) {
+		if ctx.Err() == nil {
+			bytes[i], errs[i] = plans[i].seal(s.self)
+		}
+	})
+	return bytes, errors.Join(append(errs, ctx.Err())...)
 }
 
 // sealPlan is a draft with the readers of each of its seals.

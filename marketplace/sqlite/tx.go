@@ -125,9 +125,9 @@ func (s *Store) attempt(ctx context.Context, f func(*tx) error, as db.Durability
 		return db.Explain(err)
 	}
 	t := &tx{conn: c, s: s, now: s.now(), pending: newPending(), dutySources: map[dutyKey]dutySource{}, cells: map[marketplace.Cell]*countedCell{}, last: map[string]int64{}, logs: map[marketplace.DeviceID]deviceLog{}, received: map[int64]uint64{}, plans: map[marketplace.ID]bool{}}
-	before := s.disk.rows(ctx, t)
+	before := s.disk.rows(context.WithoutCancel(ctx), t)
 	err = t.run(ctx, f)
-	*wrote = s.disk.rows(ctx, t) > before
+	*wrote = s.disk.rows(context.WithoutCancel(ctx), t) > before
 	s.giveWriter(c)
 	if err != nil {
 		return db.Explain(err)
@@ -145,7 +145,7 @@ func (t *tx) run(ctx context.Context, f func(*tx) error) error {
 		err = ctx.Err()
 	}
 	if err == nil {
-		err = t.commit(ctx)
+		err = t.commit(context.WithoutCancel(ctx))
 	}
 	if err != nil {
 		t.numbers = newDeviceNumbers()
@@ -268,8 +268,11 @@ func (t *tx) insert(_ context.Context, query string, args ...any) (int64, error)
 	return t.Insert(query, args)
 }
 
-// each implements querier.
-func (t *tx) each(_ context.Context, query string, args []any, f func(scan scanner) error) error {
+// each implements querier. Every stage of a long write reads, so this is where a cancelled one stops.
+func (t *tx) each(ctx context.Context, query string, args []any, f func(scan scanner) error) error {
+	if err := ctx.Err(); err != nil {
+		return err
+	}
 	return t.Each(query, args, f)
 }
 

@@ -1,0 +1,66 @@
+package main
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync/atomic"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+)
+
+// interrupt is a context that is cancelled once it has been checked a number of times.
+type interrupt struct {
+	context.Context
+
+	left atomic.Int64
+}
+
+func (c *interrupt) Err() error {
+	if c.left.Add(-1) < 0 {
+		return context.Canceled
+	}
+	return nil
+}
+
+func TestAStoppedCommandSendsEveryRequestOrSaysItSentNone(t *testing.T) {
+	dir := t.TempDir()
+	call := func(ctx context.Context, command string, more ...string) (code int, printed string) {
+		var out bytes.Buffer
+		args := append([]string{"--data", filepath.Join(dir, "data"), "--now=2027-01-04T09:00:00Z"}, strings.Fields(command)...)
+		code = (&env{ctx: ctx, out: &out, err: &out}).call(append(args, more...))
+		return code, out.String()
+	}
+	do := func(command string, more ...string) string {
+		code, printed := call(t.Context(), command, more...)
+		expect.Equal(t, code, exitDone, printed)
+		return printed
+	}
+	do("found --system Trial --org RA2 --person Ada --rehearsal")
+	do("member add --org RA2 --name Joan --roles volunteer")
+	for kind, rows := range map[string]string{
+		"rooms":    "ref,outcode,rent\nR1,GU2,90\nR2,GU2,95",
+		"arrivals": "Name,Arrival,Nights,Profession\nAsha Guest,2027-02-01,28,Nurse\nBen Guest,2027-02-03,28,Nurse",
+		"offers":   "kind,volunteer,capacity\nBuddy,Joan,2",
+	} {
+		file := filepath.Join(dir, kind+".csv")
+		expect.NoError(t, os.WriteFile(file, []byte(rows), 0o600))
+		do("import", kind, file)
+	}
+	for command, list := range map[string]string{"place": "bookings", "match --kind buddy": "pairings"} {
+		printed := ""
+		for checks := int64(0); !strings.Contains(do(list), " Guest"); checks += 1 + checks/4 {
+			if checks > 0 && !strings.Contains(printed, "No requests were sent.") || checks > 1e6 {
+				t.Fatalf("%s sent nothing within %d checks, and printed: %s", command, checks, printed)
+			}
+			ctx := &interrupt{Context: t.Context()}
+			ctx.left.Store(checks)
+			_, printed = call(ctx, command)
+		}
+		expect.Lacks(t, printed, "No requests were sent.")
+		expect.Equal(t, strings.Count(do(list), " Guest"), 2)
+	}
+}

@@ -379,3 +379,15 @@ func TestADirectoryEntryThatWasRenamedOrRemovedDoesNotComeBack(t *testing.T) {
 	expect.Len(t, own, 1)
 	expect.Equal(t, own[0].Name, "Tanyard Homes")
 }
+
+func TestSeatsAreForPickupsAndMaximumPeopleForOtherHelp(t *testing.T) {
+	for headings, cells := range map[string]string{
+		"Seats,Maximum people": "4,2", "Maximum people,Seats": "2,4", "Passenger seats,How many people?": "4,2",
+	} {
+		w := newTrust(t)
+		w.bring("form", "a", "Your full name,Work email,How can you help?,Airports,"+headings+
+			"\nNora Field,nora@example.org,Airport pickup;Buddy,Heathrow,"+cells)
+		expect.Equal(t, w.offer("Nora Field", m.OfferPickup).Facts.Capacity, 4, headings)
+		expect.Equal(t, w.offer("Nora Field", m.OfferBuddy).Facts.Capacity, 2, headings)
+	}
+}

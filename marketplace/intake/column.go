@@ -195,6 +195,9 @@ func (m Mapping) has(field string) bool {
 
 // labelOf returns what messages call a field.
 func labelOf(columns []Column, field string) string {
+	if field == seatsKey {
+		return "Seats"
+	}
 	return Column{Label: storedLabel(columns, field)}.Name()
 }
 

@@ -50,6 +50,7 @@ func (v *vocabulary) match(t *Table, samples []*sample) (Mapping, []float64) {
 	}
 	m.addAlternatives(t, all, taken, points)
 	v.addFurther(m, all, taken, points)
+	m.addSeats(t, all, taken, points)
 	for i, heading := range t.Header { // "Hospital" or "Workplace" is the employer only if no other column is
 		const site = "work_site_postcode"
 		if folded := written.Fold(heading); !taken[i] && v.has(site) && !m.has(site) && (folded == "hospital" || folded == "facility" || folded == "workplace") {

@@ -111,7 +111,7 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	}
 	kind := r.kind()
 	f := marketplace.OfferFacts{
-		Kind: kind, Org: theirOrg, Volunteer: volunteer, Days: r.days(), Capacity: r.whole("capacity", 1, 100),
+		Kind: kind, Org: theirOrg, Volunteer: volunteer, Days: r.days(), Capacity: r.capacity(kind),
 		Languages: r.languages(), Outcodes: r.outcodes(), Airports: r.airports(),
 		Import: r.referenceKey(marketplace.AggregateOffer, r.o.Source, org, r.text("ref")),
 	}

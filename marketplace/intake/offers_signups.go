@@ -73,7 +73,7 @@ func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 	}
 	if f.Kind != marketplace.OfferPickup {
 		f.Airports = nil
-		if strings.Contains(written.Fold(r.heading("capacity")), "seat") {
+		if isAboutSeats(r.heading("capacity")) {
 			f.Capacity = 0
 		}
 	}
@@ -86,6 +86,40 @@ func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 			return importKey(marketplace.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+f.Kind.String())
 		})
 	}
+}
+
+// seatsKey is a driver's seats, in a list that has another column for the limit on other help.
+const seatsKey = "capacity:seats"
+
+func isAboutSeats(heading string) bool { return strings.Contains(written.Fold(heading), "seat") }
+
+// addSeats uses both "Seats" and "Maximum people", which otherwise compete for one field.
+func (m Mapping) addSeats(t *Table, all []match, taken map[int]bool, points []float64) {
+	first, ok := m["capacity"]
+	if !ok {
+		return
+	}
+	for _, c := range all {
+		heading := written.Fold(t.Header[c.column])
+		named := strings.HasPrefix(heading, "max") && strings.Contains(heading, "people")
+		vague := c.points < enough || c.loose && !named || heading == "number"
+		if c.key != "capacity" || taken[c.column] || vague || isAboutSeats(heading) == isAboutSeats(t.Header[first]) {
+			continue
+		}
+		taken[c.column], points[c.column], m[seatsKey] = true, c.points, c.column
+		if !isAboutSeats(heading) {
+			m["capacity"], m[seatsKey] = c.column, first
+		}
+		return
+	}
+}
+
+func (r *offerReader) capacity(kind marketplace.OfferKind) int {
+	key := "capacity"
+	if kind == marketplace.OfferPickup && r.m.has(seatsKey) && r.read.all[key] == "" {
+		key = seatsKey
+	}
+	return r.whole(key, 1, 100)
 }
 
 // primaryKinds returns, by line, the kind of offer that a row's reference belongs to.

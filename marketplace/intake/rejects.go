@@ -77,7 +77,7 @@ func (p *Plan) written(r Reject) []string {
 			switch cell := p.table.Rows[at].markup.Of(i); {
 			case kindOfKey[key] == isMoney:
 				cells[i] = cell.AsAmount(cells[i])
-			case kindOfKey[key] == isNights, key == "max_guests", key == "capacity":
+			case kindOfKey[key] == isNights, key == "max_guests", fieldOf(key) == "capacity":
 				cells[i] = cell.AsCount(cells[i])
 			}
 		}

@@ -9,7 +9,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/optional"
-	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -161,24 +160,34 @@ func firstName(name string) string {
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
-	everyone := []ui.HelpSection{
+	const leads = marketplace.RoleLead | marketplace.RoleCoordinator
+	sections := []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
-			"Each person is only listed once. You can also see who is arriving today. " +
-			"The number beside Home in the menu only counts these tasks."},
-		{Heading: "Coming up", Body: "Your next guests and pickups are listed here, with anything that has changed since you " +
-			"agreed. They move to Today on the day before."},
-		{Heading: "Your tasks", Body: "There is one row for each type of task. Select the button on a row to see the full list."},
-		{Heading: "Double bookings", Body: "A room can be booked twice if 2 people book it while their computers are " +
-			"offline. The host and the lead both see the double booking on the Home page. " +
-			"The guest’s lead can then request one of the other rooms that Settle suggests."},
-		{Heading: "Late tasks", Body: "Late tasks have a red icon. A request expires if nobody answers it. " +
-			"If nights are being held for a guest, nobody else can book them until the host releases them."},
-		{Heading: "Keyboard", Body: "Press Ctrl+K to see a list of everything you can do. Press F1 for help."},
+			"Each person is only listed once. The number beside Home in the menu only counts these tasks."},
+		{Heading: "Your tasks", Body: "There is one row for each type of task. Select the button on a row to see the full list. " +
+			"Late tasks have a red icon."},
 	}
-	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
-		{Heading: "Incidents", Body: "A safety incident appears in red at the top of each coordinator’s Home page until " +
-			"someone takes it. It returns after 7 days without a note."},
-		{Heading: "Figures", Body: "Select a figure to see the details. “Nights this month” only counts nights that guests " +
-			"have already stayed."},
+	add := func(roles marketplace.Roles, heading, body string) {
+		if s.desk.Me().Roles.Has(roles) {
+			sections = append(sections, ui.HelpSection{Heading: heading, Body: body})
+		}
+	}
+	add(marketplace.RoleGuardian, "Concerns", concernsAreElsewhere)
+	add(leads|marketplace.RoleHost|marketplace.RoleVolunteer, "Coming up", "Your next guests and pickups are listed here, "+
+		"with anything that has changed since you agreed. They move to Today on the day before.")
+	add(leads|marketplace.RoleHost, "Double bookings", "A room can be booked twice if 2 people book it while their computers are "+
+		"offline. The host and the lead both see the double booking on the Home page. "+
+		"The guest’s lead can then request one of the other rooms that Settle suggests.")
+	add(leads|marketplace.RoleHost, "Late answers", "A request expires if nobody answers it. "+
+		"If nights are being held for a guest, nobody else can book them until the host releases them.")
+	add(leads, "Incidents", "A safety incident appears in red at the top of each coordinator’s Home page until "+
+		"someone takes it. It returns after 7 days without a note.")
+	add(leads, "Figures", "Select a figure to see the details. “Nights this month” only counts nights that guests "+
+		"have already stayed.")
+	return append(sections, ui.HelpSection{
+		Heading: "Keyboard", Body: "Press Ctrl+K to see a list of everything you can do. Press F1 for help.",
 	})
 }
+
+const concernsAreElsewhere = "Concerns that colleagues raise never appear on the Home page. " +
+	"Check the Speak up page every working day."

@@ -176,8 +176,7 @@ func (s *screen) noTasks() fyne.CanvasObject {
 		sentence, label, to = "Requests for your help will appear here.", "View offers", ui.PageWelcome
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) { // or "no tasks" would read as "no concerns"
-		sentence, label, to = "Concerns that colleagues raise never appear on the Home page. "+
-			"Check the Speak up page every working day.", "Open Speak up", ui.PageSpeakUp
+		sentence, label, to = concernsAreElsewhere, "Open Speak up", ui.PageSpeakUp
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
 }

@@ -158,3 +158,19 @@ func TestTheLineOfMissingBedsGoesBetweenSafetyAndOtherTasks(t *testing.T) {
 	})
 	expect.Equal(t, got, want)
 }
+
+func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
+	for roles, want := range map[marketplace.Roles][]string{
+		marketplace.RoleGuardian:  {"Today", "Your tasks", "Concerns", "Keyboard"},
+		marketplace.RoleVolunteer: {"Today", "Your tasks", "Coming up", "Keyboard"},
+		marketplace.RoleHost:      {"Today", "Your tasks", "Coming up", "Double bookings", "Late answers", "Keyboard"},
+	} {
+		desk := uitest.New(t)
+		desk.Person.Roles = roles
+		var headings []string
+		for _, section := range home.New(desk, &agenda{}, ui.To(ui.PageHome)).(ui.Helper).Help() {
+			headings = append(headings, section.Heading)
+		}
+		expect.Equal(t, headings, want)
+	}
+}

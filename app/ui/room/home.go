@@ -24,7 +24,7 @@ func (s *screen) home() fyne.CanvasObject {
 	} else {
 		facts = append(facts, fact("Type of room", f.Supply.Label()))
 	}
-	facts = append(facts, fact("Type of property", s.d.Declared().Premises.Label()), fact("The rent includes", notSaid(included(f.Included))),
+	facts = append(facts, fact("Type of home", s.d.Declared().Premises.Label()), fact("The rent includes", notSaid(included(f.Included))),
 		fact("Booking terms", strings.Join(listing.Terms(*f), ". ")+"."))
 	if s.d.Instant.On {
 		facts = append(facts, fact("Automatic acceptance", s.d.Instant.Label()+"."))

@@ -59,6 +59,14 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 	return look.IconSynced, "Saved and shared with " + xwidget.CountOf(s.With, "computer", "computers") + " " + Ago(now, s.At) + ".", false
 }
 
+// WithDelay completes a message about a change that somebody else needs to get.
+func (s Sharing) WithDelay(saved string) string {
+	if s.Alone || s.Linked > 0 {
+		return saved
+	}
+	return saved + " You are offline, so others will get this when this computer next connects."
+}
+
 // Ago formats a past time: "just now", "2 minutes ago", "on 7 December 2026".
 func Ago(now, at time.Time) string {
 	switch ago := now.Sub(at); {

@@ -96,7 +96,7 @@ func ProgressOf(d *marketplace.RoomDetail, own Approval) Progress {
 	p := Progress{Approved: own.State == safety.Approved, Next: "Your trust has approved you as a host."}
 	switch {
 	case !d.OfferedAt.IsZero():
-		p.Sent = "You sent this offer to " + cmp.Or(d.HostOrgName, "your trust") + " on " + d.OfferedAt.Date().Long() + "."
+		p.Sent = "You offered this room to " + cmp.Or(d.HostOrgName, "your trust") + " on " + d.OfferedAt.Date().Long() + "."
 	case !d.Owner.IsZero():
 		p.Sent = "Your trust has your offer."
 	case d.State == marketplace.RoomDraft:

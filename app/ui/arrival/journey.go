@@ -193,7 +193,8 @@ func (s *screen) team() fyne.CanvasObject {
 				Title: "Has this person agreed to share their information with their new trust?", Body: "The leads at their new trust will be " +
 					"able to see this person’s questionnaire answers and private steps.", Verb: "Share information", Keep: "Not now",
 			}, func() {
-				s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival}, "The information has been shared with their new trust.", nil)
+				s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival},
+					s.desk.Sharing().WithDelay("You have given their new trust access to the information."), nil)
 			})
 		}))
 	}
@@ -212,7 +213,7 @@ func (s *screen) askToShare(m marketplace.TeamMember) {
 		Body: "They will be able to see this person’s worries and private steps. You cannot undo this.",
 	}, func() {
 		s.desk.Act(marketplace.ShareConfidences{Arrival: s.journey.Arrival, With: m.Person},
-			"The private answers and steps have been shared with "+m.Name+".", nil)
+			s.desk.Sharing().WithDelay("You have given "+m.Name+" access to the private answers and steps."), nil)
 	})
 }
 

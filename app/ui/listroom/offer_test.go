@@ -80,7 +80,9 @@ func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Enter the full postcode", "Enter £117.71 or less")
 
 	room := sendOffer(t, d)
-	uitest.Wants(t, d.Page(), "You sent this offer to Royal Surrey", "A recruitment lead will contact you")
+	expect.Contains(t, d.Toasts[0], "saved for your trust. You are offline")
+	expect.Equal(t, ui.Sharing{Linked: 1}.WithDelay("Saved."), "Saved.")
+	uitest.Wants(t, d.Page(), "You offered this room to Royal Surrey", "A recruitment lead will contact you")
 	uitest.Picture(t, d, "listroom-finish")
 	uitest.Press(t, d, "Publish listing")
 	uitest.Wants(t, d.Page(), "Select the type of home.", "Enter the date of the last gas check.", "Confirm the permission")

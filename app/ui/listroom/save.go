@@ -103,12 +103,12 @@ func (s *screen) list(a answers, live bool) {
 	c.contact = a.contactChange(&answers{Phone: s.contact.Phone, Email: s.contact.Email}, s.desk.Me())
 	toast := "The room has been saved as a draft. It does not appear in searches yet."
 	if live {
-		toast = "The room has been added. Recruitment leads can now request it."
+		toast = s.desk.Sharing().WithDelay("The room has been added. Recruitment leads can now request it.")
 		if a.lacksDates() {
 			toast = "The room has been added. Enter its safety check dates before a guest travels."
 		}
 	} else if c.send {
-		toast = "Thank you. Your offer has been sent to your trust."
+		toast = s.desk.Sharing().WithDelay("Thank you. Your offer has been saved for your trust.")
 		if c.room.Contact.Email = ""; !s.leads() {
 			c.room.Contact.Phone = ""
 		}
@@ -149,7 +149,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 			toast += " It still needs safety check dates."
 		}
 		if live {
-			toast = "The listing for “" + a.Title + "” is live. Recruitment leads can now request the room."
+			toast = s.desk.Sharing().WithDelay("The listing for “" + a.Title + "” is live. Recruitment leads can now request the room.")
 		}
 	}
 	s.desk.Try(all[0], toast, func(marketplace.Receipt) {

@@ -225,7 +225,7 @@ func (s *roomPage) moves() []fyne.CanvasObject {
 	d := &s.d
 	title := "“" + s.name() + "”"
 	move := func(to marketplace.RoomState, toast string) func() {
-		return func() { s.desk.Act(marketplace.MoveRoom{Room: d.ID, To: to}, toast, nil) }
+		return func() { s.desk.Act(marketplace.MoveRoom{Room: d.ID, To: to}, s.desk.Sharing().WithDelay(toast), nil) }
 	}
 	reconfirm := xwidget.NewButton(xwidget.Secondary, "Confirm it is available", func() {
 		s.desk.Act(marketplace.ReconfirmRoom{Room: d.ID}, title+" will appear in searches for the next 6 months.", nil)

@@ -44,7 +44,8 @@ func (p *incidentPage) share(with safety.Reader) {
 		Title: "Share this incident with " + with.Name + "?", Verb: "Share incident", Keep: "Not now",
 		Body: "They will be able to read the report and all its notes. You cannot undo this.",
 	}, func() {
-		p.desk.Act(safety.ShareIncident{Incident: p.id, With: with.Person}, "The incident has been shared with "+with.Name+".", nil)
+		p.desk.Act(safety.ShareIncident{Incident: p.id, With: with.Person},
+			p.desk.Sharing().WithDelay("You have given "+with.Name+" access to the incident."), nil)
 	})
 }
 

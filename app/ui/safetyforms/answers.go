@@ -73,7 +73,7 @@ func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefing
 	next := "Ask the host what they need now. Then phone a coordinator, because their computer may be offline."
 	switch {
 	case b.own():
-		title, happened = "Your answer has been reported", "The coordinators and your guest’s recruitment leads will see "+
+		title, happened = "Your answer has been saved", "The coordinators and your guest’s recruitment leads will see "+
 			"that you do not feel safe. Your guest has not been told, and the booking has not been cancelled."
 		next = "Phone a recruitment lead now, because they may not open Settle today. " +
 			"You can add details with “Report a problem”."
@@ -83,6 +83,7 @@ func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefing
 		next = "Ask the guest whether they need somewhere else to sleep tonight, and find them another room. " +
 			"Phone a coordinator before anyone speaks to the host."
 	}
+	happened = desk.Sharing().WithDelay(happened)
 	content := xwidget.VBox(look.Space16, paragraph(happened), xwidget.NewText(xwidget.Strong, next), xwidget.NewInsetText(briefing.Emergency))
 	if briefing.Warning != "" {
 		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", briefing.Warning))

@@ -106,6 +106,9 @@ func (m Mapping) addSeats(t *Table, all []match, taken map[int]bool, points []fl
 		if c.key != "capacity" || taken[c.column] || vague || isAboutSeats(heading) == isAboutSeats(t.Header[first]) {
 			continue
 		}
+		if named {
+			c.points = sure
+		}
 		taken[c.column], points[c.column], m[seatsKey] = true, c.points, c.column
 		if !isAboutSeats(heading) {
 			m["capacity"], m[seatsKey] = c.column, first

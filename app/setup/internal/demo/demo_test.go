@@ -15,6 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"settle.example/settle/app/setup"
+	"settle.example/settle/app/setup/internal/demo"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
@@ -104,11 +105,13 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 			t.Errorf("the data changed, %v", err)
 		}
 	})
-	t.Run("the same day brings the same demo", func(t *testing.T) {
+	t.Run("the same day brings the same demo, even if a temporary file cannot be deleted", func(t *testing.T) {
+		demo.FailToTidy(t)
 		again := t.TempDir()
 		if err := build(t, again, demoNow.Add(3*time.Hour)); err != nil {
 			t.Fatal(err)
 		}
+		expect.Equal(t, sqlite.Exists(again), true)
 		if diff := cmp.Diff(story(t, s), story(t, open(t, again, demoNow))); diff != "" {
 			t.Error(diff)
 		}

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Fails if a program written against the last release would no longer compile.
-# The tool and the release's exported names are built once, into .bin.
+# The tool is built once, into .bin. Listing the release's names compiles all of it, so clones share that list.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -13,10 +13,10 @@ if ! git cat-file -e "$release^{commit}" 2>/dev/null; then
 fi
 module=$(go list -m)
 tool=$PWD/.bin/apidiff-$version
-released=$tool-$release.api
+released=${XDG_CACHE_HOME:-$HOME/.cache}/settle-build/apidiff-$version-$release.api
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir -p .bin
+mkdir -p .bin "$(dirname "$released")"
 
 if [ ! -x "$tool" ]; then
   GOBIN=$work go install "golang.org/x/exp/cmd/apidiff@$version"

@@ -23,7 +23,8 @@ fi
 go_test() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -vet=off -timeout 30m "$@"; }
 
 # Without no_emoji, Fyne copies a font of 4 MB for each test window, which the race detector makes very slow.
-race() { go_test -short -race -tags no_emoji "$@"; }
+# Nothing else reuses this build, so Settle's own code needs no debugging information.
+race() { go_test -short -race -tags no_emoji -gcflags="$(go list -m)/...=-dwarf=false" "$@"; }
 
 # files_with PATTERN GLOB and packages_with PATTERN GLOB list where the pattern is found.
 files_with() { grep -rlE --include="$2" "$1" app internal marketplace sync; }
@@ -41,10 +42,14 @@ tests_with() {
 }
 
 # In a new clone, about half the time goes on compiling. So unless there is an ordinary build to reuse, leave out
-# debugging information, the inlining of Settle's own code and SQLite's slowest optimisations.
+# debugging information, SQLite's slowest optimisations, and inlining where tests spend little time.
 # shellcheck disable=SC2089,SC2090 # go reads the quotes
 if [ "$(go list -f '{{.Stale}}' github.com/mattn/go-sqlite3)" = true ]; then
-  GOFLAGS="$(go env GOFLAGS) -tags=no_emoji -gcflags=all=-dwarf=false '-gcflags=$(go list -m)/...=-dwarf=false -l'"
+  GOFLAGS="$(go env GOFLAGS) -tags=no_emoji -gcflags=all=-dwarf=false"
+  for tree in "$(go list -m)" fyne.io codeberg.org google.golang.org net/http crypto/{tls,x509} encoding/gob \
+    github.com/{xuri,prometheus,hashicorp,miekg,alecthomas,emersion,wneessen,godbus,yuin,rogpeppe}; do
+    GOFLAGS+=" '-gcflags=$tree/...=-dwarf=false -l'"
+  done
   export GOFLAGS CGO_CFLAGS=-O1
 fi
 

@@ -52,11 +52,16 @@ func ReadsSince(g marketplace.Guardian) string {
 	}
 }
 
+// whoToCall gives every number, because the first guardian may have handed the concern over.
 func whoToCall(guardians []marketplace.Guardian) string {
+	var calls []string
 	for _, g := range guardians {
 		if g.Phone != "" {
-			return "phone " + g.Name + " on " + g.Phone
+			calls = append(calls, g.Name+" on "+g.Phone)
 		}
+	}
+	if len(calls) > 0 {
+		return "phone " + strings.Join(calls, " or ")
 	}
 	return "ask your switchboard for the Freedom to Speak Up guardian"
 }

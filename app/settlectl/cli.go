@@ -134,7 +134,7 @@ type cli struct {
 		Import bundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`
 	} `cmd:"" group:"connect" help:"Use a USB stick to share data without a network."`
 
-	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data show the same code."`
+	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data and version show the same code."`
 	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`
 	Backup     backupCmd     `cmd:"" group:"keep" help:"Back up all data to one file. You do not need to close Settle first."`
 	Status     statusCmd     `cmd:"" group:"keep" help:"Show a summary of this computer's data, including any changes waiting to be shared."`

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/sqlite"
@@ -137,7 +138,8 @@ func (c *matchCmd) Run(e *env) error {
 			return err
 		}
 		p.DropRefused(refusals)
-		e.say("%s To see the volunteers’ replies, run settlectl searches.", p.Summary())
+		e.say("%s %s made. To see the volunteers’ replies, run settlectl searches.",
+			p.Summary(), plural.Of(len(ask.Requests)-len(refusals), "request"))
 		e.sayWhoToPhone(s, marketplace.TaskAnswerPairing)
 		if err := e.showMatches(p); err != nil || len(refusals) == 0 {
 			return err

@@ -170,6 +170,7 @@ func (c *toldCmd) Run(e *env) error {
 
 // sayWhoToPhone follows a round of requests, which are saved whether or not this succeeds.
 func (e *env) sayWhoToPhone(s *sqlite.Store, kind marketplace.TaskKind) {
+	defer e.startMeter("Checking who needs a phone call").erase()
 	all, err := s.Notices(e.ctx, marketplace.ID{})
 	if tally := notice.TallyOf(all, kind); err == nil && tally.ToPhone > 0 {
 		e.say("%s To see who to phone, run settlectl notices --phone.", tally)

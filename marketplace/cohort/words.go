@@ -57,7 +57,7 @@ func (p *Proposal) Counts() (whole, split, without int) {
 // Summary says how many are placed, and how well.
 func (p *Proposal) Summary() string {
 	whole, split, without := p.Counts()
-	s := fmt.Sprintf("%d matched to a bed", whole+split)
+	s := plural.Number(whole+split) + " matched to a bed"
 	if split > 0 {
 		s += fmt.Sprintf(" (including %d who would change rooms during their stay)", split)
 	}
@@ -65,8 +65,7 @@ func (p *Proposal) Summary() string {
 	if some > 0 {
 		s += fmt.Sprintf(", %d with a bed for only part of their stay", some)
 	}
-	s += fmt.Sprintf(", %d without a bed", without-some)
-	s += "."
+	s += ", " + plural.Number(without-some) + " without a bed."
 	var stays, known, km, rent float64
 	for _, l := range p.Lines {
 		for _, x := range l.Stays {

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/today"
@@ -121,7 +122,7 @@ func (s *gaps) showBar() {
 	if b.root == nil {
 		return
 	}
-	b.all.Label, b.all.Checked = fmt.Sprintf("%d selected", len(selected)), len(selected) > 0 && len(selected) == len(s.shown)
+	b.all.Label, b.all.Checked = plural.Number(len(selected))+" selected", len(selected) > 0 && len(selected) == len(s.shown)
 	if b.more.Enable(); len(selected) == 0 {
 		b.all.Label = "Select all"
 		b.more.Disable()

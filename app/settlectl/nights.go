@@ -18,10 +18,12 @@ func (c *nightsCmd) Run(e *env) error {
 		if l.Rows, err = s.Nights(e.ctx, f); err != nil {
 			return err
 		}
-		f.By = 0
-		whole, err := s.Nights(e.ctx, f)
-		if err != nil {
-			return err
+		whole := l.Rows
+		if f.By != 0 {
+			f.By = 0
+			if whole, err = s.Nights(e.ctx, f); err != nil {
+				return err
+			}
 		}
 		if len(whole) > 0 {
 			l.Whole = whole[0]

@@ -33,7 +33,7 @@ func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (c repo
 		if rows := marketplace.GroupNights(stays, f, a.sys); len(rows) > 0 {
 			c.Unrecorded = rows[0]
 		}
-		_, err = one(ctx, a, `SELECT EXISTS (SELECT 1 FROM booking b CROSS JOIN room r ON r.room = b.room
+		_, err = one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room r CROSS JOIN booking b ON b.room = r.room
 			WHERE NOT r.safety_dated AND b.confirmed_at > 0 AND b.held_to > ? AND b.held_from < ?)`,
 			[]any{f.From, cmp.Or(f.To, marketplace.MaxDate)}, &c.UncheckedRooms)
 		return err

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -174,11 +175,24 @@ func normalAddress(address, outcode string) string {
 	if len(words) == 0 {
 		return ""
 	}
-	return outcode + " " + strings.Join(words, " ")
+	return outcode + " " + spacedLetter.ReplaceAllString(strings.Join(words, " "), "$1$2")
 }
 
-// sameAddress allows one of two normalised addresses to add the town after a number and a street.
+var spacedLetter = regexp.MustCompile(`(\d) ([a-z] )`) // as in "12 A High Street"
+
+// sameAddress allows one of two normalised addresses to add a house's name, and one to add the town.
 func sameAddress(a, b string) bool {
+	return sameButForTown(a, b) || addsHouseName(a, b) || addsHouseName(b, a)
+}
+
+func addsHouseName(named, plain string) bool {
+	outcode, named, _ := strings.Cut(named, " ")
+	number := strings.IndexFunc(named, unicode.IsDigit)
+	return number > 0 && sameButForTown(outcode+" "+named[number:], plain)
+}
+
+// sameButForTown needs a number and a street before the town.
+func sameButForTown(a, b string) bool {
 	if len(a) > len(b) {
 		a, b = b, a
 	}

@@ -95,7 +95,7 @@ func (c CarryChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 func (d *desk) homesAt(home place, of, other marketplace.ID) (same []place) {
 	for _, seen := range d.roomsOf(of) {
 		for _, r := range d.roomsOf(other) {
-			if placeOf(seen) == home && sameAddress(d.addressOf(seen), d.addressOf(r)) {
+			if placeOf(seen) == home && sameButForTown(d.addressOf(seen), d.addressOf(r)) {
 				same = with(same, placeOf(r))
 			}
 		}

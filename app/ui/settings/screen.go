@@ -169,7 +169,7 @@ func (s *screen) where() fyne.CanvasObject {
 		xwidget.NewText(xwidget.Body, "Settle stores all its data in "+s.machine.Folder()+"."), s.sizeText,
 		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except this computer’s keys. "+
 			"Save a backup each week to a USB stick or a drive that your trust backs up. "+
-			"To restore a backup, start Settle with an empty data folder and select “Restore a backup”.")))
+			"If your data is lost or damaged, keep this folder, start Settle and select “Restore a backup”.")))
 }
 
 func (s *screen) check() fyne.CanvasObject {

@@ -52,6 +52,8 @@ func (b *Booking) refuse(v View, r *Room) *Error {
 	switch state := b.StateAt(now); {
 	case state == StateDraft:
 		return e.Instead(v, Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
+	case state == StateRequested && !b.Consent.IsZero():
+		return e.Instead(v, Way{Say: "The host has agreed. Wait for the computer that manages the room’s calendar to connect.", Open: true})
 	case state == StateRequested:
 		return e.Instead(v, Way{Say: "The host needs to answer first.", Open: true})
 	case state.Open() || state == StateCompleted || state == StateMoved && guest || ahead.Nights() <= 0:

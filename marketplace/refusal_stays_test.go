@@ -212,6 +212,13 @@ var bookingRefusals = refusals{
 		b := s.requested()
 		s.no(s.lead, m.ConfirmBooking{Booking: b}).do(s.host, m.AcceptBooking{Booking: b}).again()
 	},
+	"The host has agreed. Wait for the computer": func(s *refusal) {
+		laptop, b := s.host.Second(), s.requested()
+		s.host.Offline()
+		s.do(laptop, m.AcceptBooking{Booking: b}).no(s.lead, m.ConfirmBooking{Booking: b})
+		s.host.Online()
+		s.again()
+	},
 	"“Cancelled”. Request the room again": func(s *refusal) {
 		s.do(s.lead, m.CancelBooking{Booking: s.booking}).no(s.lead, m.ConfirmBooking{Booking: s.booking}).way()
 	},

@@ -17,6 +17,7 @@ import (
 type meter struct {
 	to    io.Writer
 	doing string
+	shown string
 	width int
 }
 
@@ -44,7 +45,10 @@ func (m *meter) checked(done, all int) {
 }
 
 func (m *meter) write(text string) {
-	m.width, _ = fmt.Fprintf(m.to, "\r%s. To stop, press Ctrl+C.", text)
+	if text != m.shown {
+		m.shown = text
+		m.width, _ = fmt.Fprintf(m.to, "\r%s. To stop, press Ctrl+C.", text)
+	}
 }
 
 // erase uses spaces, because older Windows consoles print escape codes.

@@ -49,7 +49,7 @@ func (a bulkAction) showOn(b *xwidget.Button, selected []today.Person) {
 		b.Disable()
 		return
 	}
-	b.Text = fmt.Sprintf("%s (%d)", a.label, len(people))
+	b.Text = fmt.Sprintf("%s (%s)", a.label, plural.Number(len(people)))
 	b.Enable()
 }
 

@@ -13,3 +13,8 @@ func For(desk ui.Desk, everyone, leads []ui.HelpSection) []ui.HelpSection {
 	}
 	return everyone
 }
+
+// DoubleBookings is help for hosts and leads, on Home and in Bookings.
+const DoubleBookings = "A double booking is rare. It can happen if a confirmation arrives after the nights were released, " +
+	"or if the computer that managed the room’s calendar was lost or restored. The host and the lead both see a warning. " +
+	"The lead can then request one of the other rooms that Settle suggests."

@@ -20,9 +20,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Deadlines", Body: "A host has up to 72 hours to answer a request. " +
 			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +
 			"Settle is closed. A deadline turns red when there is less than a day left."},
-		{Heading: "Double bookings", Body: "A room can occasionally be booked twice if 2 computers have not shared changes " +
-			"for a while. The host and the lead both see a “Double booking” warning at the top of this page. " +
-			"The lead also sees the most suitable alternative room."},
+		{Heading: "Double bookings", Body: rolehelp.DoubleBookings},
 		{Heading: "Waiting for another computer", Body: "To prevent double bookings, each room’s calendar is managed by " +
 			"one computer. A booking may need to wait until that computer connects, and will then update automatically. " +
 			"The booking shows whose computer it is and when it last connected."},

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -175,11 +176,9 @@ func (s *screen) Help() []ui.HelpSection {
 	add(marketplace.RoleGuardian, "Concerns", concernsAreElsewhere)
 	add(leads|marketplace.RoleHost|marketplace.RoleVolunteer, "Coming up", "Your next guests and pickups are listed here, "+
 		"with anything that has changed since you agreed. They move to Today on the day before.")
-	add(leads|marketplace.RoleHost, "Double bookings", "A room can be booked twice if 2 people book it while their computers are "+
-		"offline. The host and the lead both see the double booking on the Home page. "+
-		"The guest’s lead can then request one of the other rooms that Settle suggests.")
+	add(leads|marketplace.RoleHost, "Double bookings", rolehelp.DoubleBookings)
 	add(leads|marketplace.RoleHost, "Late answers", "A request expires if nobody answers it. "+
-		"If nights are being held for a guest, nobody else can book them until the host releases them.")
+		"Once the host accepts, the lead has up to 3 working days to confirm. After that, the nights can go to someone else.")
 	add(leads, "Incidents", "A safety incident appears in red at the top of each coordinator’s Home page until "+
 		"someone takes it. It returns after 7 days without a note.")
 	add(leads, "Figures", "Select a figure to see the details. “Nights this month” only counts nights that guests "+

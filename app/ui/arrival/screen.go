@@ -281,9 +281,10 @@ func (s *screen) Help() []ui.HelpSection {
 			"private. The person’s worries and other personal answers are also private. " +
 			"Only the trust’s leads and the person giving pastoral support can see them. Coordinators cannot see them."},
 		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, " +
-			"recruitment routes and refugee status are encrypted. The organisation’s leads can see them. " +
-			"The person giving pastoral support can see everything except the note. " +
-			"Hosts and volunteers only see the name of someone they have a booking or match with. " +
+			"recruitment routes and refugee status are encrypted. The organisation’s leads and the coordinators can see them. " +
+			"The person giving pastoral support can see all of these except the note. " +
+			"Hosts and volunteers see the name when they are asked. Volunteers also see the flight, and get " +
+			"contact details once they accept. A confirmed host sees the flight and phone number. " +
 			"A host who gets a request also sees what the guest needs from the room."},
 		{Heading: "Faith, health and ethnic origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
 			"faith, health or ethnic origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
@@ -292,8 +293,9 @@ func (s *screen) Help() []ui.HelpSection {
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
 			"the manager. If so, that step reopens and shows what has changed."},
-		{Heading: "If someone asks about their data", Body: "Select “Save a copy of their data” to create a file of everything " +
-			"Settle holds about the person. Select “Erase personal details” to remove their details from every computer. " +
+		{Heading: "If someone asks about their data", Body: "Select “Save a copy of their data” to create a file of the details " +
+			"Settle holds about the person. It leaves out incidents, concerns and other people’s details. " +
+			"Select “Erase personal details” to remove their details from every computer. " +
 			"The person will not be added again if someone imports an old list. " +
 			"Their trust, workplace, landing date and bookings are kept, without their name."},
 	})

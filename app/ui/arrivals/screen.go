@@ -198,6 +198,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Finding a room for someone", Body: "Select a row, then select “Find a room”. " +
 			"The search opens with the person’s dates and workplace filled in. To open their record instead, press Enter."},
 		{Heading: "Names", Body: "Names, contact details and flight details are encrypted. " +
-			"The organisation’s leads can see them. Everyone else sees an alias (a label shown instead of the name)."},
+			"The organisation’s leads, the coordinators and the person giving pastoral support can see them. " +
+			"Hosts and volunteers who are asked see the name, and so may their leads. " +
+			"Everyone else sees an alias (a label shown instead of the name)."},
 	}
 }

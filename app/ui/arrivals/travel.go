@@ -70,7 +70,8 @@ func (c *checker) readQueue() {
 }
 
 var readyHelp = ui.HelpSection{Heading: travel.Ready, Body: "Someone is ready to travel when they have a confirmed bed with an " +
-	"address, and a pickup if they need one. Their pack must also be complete, sent and up to date. " +
+	"address and safety check dates, and a pickup if they need one. " +
+	"Their pack must also be complete, sent and up to date. " +
 	"Their host and driver must have been told who is coming. The Requests page lists anyone you need to tell. " +
 	"If they report a changed flight or ask for another room, you must follow that up first. " +
 	"Open the person’s page to see everything that is missing."}

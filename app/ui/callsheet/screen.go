@@ -264,7 +264,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Giving a guest’s details", Body: "A confirmed host or volunteer who does not use Settle stays here until they know who is coming. " +
 			"Phone them or select “Write email”, then select “Mark as contacted”. To send the details automatically, go to Settings, then Scheme details."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
-		{Heading: "People at another trust", Body: "Only the leads at a person’s own trust can see their phone number. " +
+		{Heading: "People at another trust", Body: "Only the coordinators and the leads at a person’s own trust can see " +
+			"their phone number. " +
 			"Those leads also have this person on their Requests page."},
 	}, replies.Help()...)
 }

@@ -387,12 +387,13 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Changing roles", Body: "Select a person’s name, then select “Change roles”. " +
 			"This does not affect the work they have already done. There must always be at least one registrar."},
 		{Heading: "Employers and workplaces", Body: "A coordinator can add a GP practice, care home, hospice, university " +
-			"or another trust. Select Organisations in the menu. Hospitals and clinics are on its Workplaces tab."},
+			"or another trust. Go to People, then Organisations. Hospitals and clinics are on its Workplaces tab."},
 		{Heading: "Organisations that have closed", Body: "Closed organisations stay in the list, along with the " +
 			"organisations that replaced them. Reports can include a closed organisation’s booked nights in the figures " +
 			"for the one that replaced it."},
 		{Heading: "Erasing personal details", Body: "You can erase your own details, and a coordinator can erase anyone’s. " +
-			"Names, addresses and notes are removed from every computer. " +
+			"Names, addresses and notes are removed from every computer when it next connects. " +
+			"Incidents and stopped placements keep the person’s name. " +
 			"Dates, rents and nights booked are kept without the person’s name."},
 		{Heading: "Names", Body: "Everyone in the system can see members’ names. The names of arrivals are encrypted."},
 	}

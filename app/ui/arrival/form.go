@@ -248,7 +248,8 @@ func (f *form) needs() *xwidget.Field {
 	})
 	return xwidget.NewField("What do they need from a room?", "These needs can reveal someone’s faith or health, so only "+
 		"tick them with the person’s clear consent. The needs are encrypted. "+
-		"Your trust’s leads can see them, and so can the host of each room you request. "+
+		"Your trust’s leads, the coordinators and the person giving pastoral support can see them. "+
+		"So can the host of each room you request, or the leads who manage it. "+
 		"If you change the needs after sending a request, the host will not be told. "+
 		"You will need to message the host from the booking.", input)
 }

@@ -59,7 +59,7 @@ keys Return
 hear 'There is a problem' 'invalid entry.*Error: Enter \w+ house number'
 write '12 Example Road, Guildford'
 keys Return
-hear 'Your offer has been sent'
+hear 'Your offer has been saved'
 choose 'Type of home combo box'
 seek 'main home' Down
 keys Return

@@ -248,7 +248,8 @@ func (y *year) hoursOff(c *computer) {
 	y.share(c)
 	c.skew = time.Duration(2+y.rand.IntN(19)) * time.Hour * time.Duration(1-2*y.rand.IntN(2))
 	y.record(c)
-	if status := y.share(c); status.Clock != (marketplace.ClockOff{Ahead: c.skew, Sure: true}) {
+	// A sync can finish with one node while it is still calling another's old address.
+	if status := y.share(c); status.Clock != (marketplace.ClockOff{Ahead: c.skew, Sure: status.Linked() > 1}) {
 		y.Errorf("%s is %v off and is told %+v", c.name, c.skew, status.Clock)
 	}
 	y.mustRead(c, marketplace.TaskClock)

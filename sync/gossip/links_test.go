@@ -246,6 +246,21 @@ func TestOwnAddress(t *testing.T) {
 	}
 }
 
+// A second call could be refused as a duplicate of the first, so one has to be enough.
+func TestAReplacementAtTheSameAddressTakesOneCall(t *testing.T) {
+	bubble(t, func(t *testing.T) {
+		net, all := memnet.New(), newMembers(upTo(3)...)
+		replacement, c := start(t, configOf(net, 0, all)), configOf(net, 1, all)
+		c.Listen, c.Peers = "", []gossip.Address{{Address: addressOf(0), Device: deviceOf(2)}}
+		caller := start(t, c)
+		eventually(t, time.Minute, "a link", func() bool { return linksOf(t, caller) == 1 })
+		if dials := caller.Metrics().Dials; dials != 1 {
+			t.Errorf("it called %d times", dials)
+		}
+		stopAll(t, []*gossip.Node{replacement, caller})
+	})
+}
+
 // fixed is a network that listens on a listener there is already.
 type fixed struct{ listener net.Listener }
 

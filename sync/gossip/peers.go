@@ -224,15 +224,6 @@ func (p *peers) missed(address string, now time.Time) {
 	}
 }
 
-// moved notes that another device answers at the address than the one known.
-func (p *peers) moved(address string) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if at := p.endpoints[address]; at != nil {
-		at.device, p.dirty = oplog.DeviceID{}, true
-	}
-}
-
 // linkEnded schedules the next dial. A link that lasted resets the backoff; one that broke at once counts as a failure.
 func (p *peers) linkEnded(address string, ok bool, now time.Time) {
 	p.mu.Lock()

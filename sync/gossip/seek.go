@@ -63,20 +63,16 @@ func (n *Node) seek() {
 	}
 }
 
-// dial opens a link.
+// dial opens a link with whichever device has the address now. Hanging up on an unexpected one to dial again would not do:
+// it can refuse the second connection as a duplicate of the first.
 func (n *Node) dial(address string, want oplog.DeviceID) {
-	conn, err := n.dialler.dial(n.ctx, address, protocolLog, want)
-	if errors.Is(err, errOtherDevice) { // dial again to learn which device it is
-		n.peers.moved(address)
-		want = oplog.DeviceID{}
-		conn, err = n.dialler.dial(n.ctx, address, protocolLog, want)
-	}
+	conn, err := n.dialler.dial(n.ctx, address, protocolLog, oplog.DeviceID{})
 	if err != nil {
 		n.peers.missed(address, time.Now())
 		return
 	}
 	wanted := n.peers.reached(address, conn.device, n.config.Degree, time.Now())
-	if want.IsZero() { // the device is known now, so the pool can be joined
+	if conn.device != want { // the device is known now, so the pool can be joined
 		select {
 		case n.seekNow <- struct{}{}:
 		default:

@@ -185,7 +185,7 @@ func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 	}
 	// Whether one family fits is the driver's decision, so only ask again if it has grown since they decided.
 	sent, err := v.Opened(p.Asked)
-	if agreed, _ := strconv.Atoi(sent[fieldParty]); err != nil || len(sent) == 0 || needs.Heads(1) <= agreed {
+	if agreed, _ := strconv.Atoi(sent[fieldParty]); err != nil || len(sent) == 0 || needs.Heads(1) <= max(agreed, 1) {
 		return Gap{}, err
 	}
 	return misfit(CauseTooSmall, p.ID, Range{}, until), nil

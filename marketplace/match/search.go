@@ -190,6 +190,10 @@ type vacancy struct {
 
 func (r *roster) vacanciesOf(a *marketplace.Arrival) (all []vacancy) {
 	for _, p := range r.pairingsOf(a.ID) {
+		if r.wasDroppedUnawares(a, p) {
+			stopped := *p.Pairing
+			stopped.StoppedAt, p.Pairing = p.CalledOff, &stopped
+		}
 		kind := p.offer.Facts.Kind
 		gone := p.State == marketplace.PairingAccepted && r.System().HasLeft(p.offer.Facts.Volunteer, 0)
 		handled := slices.ContainsFunc(a.HelpCalls, func(c marketplace.Call) bool {
@@ -206,6 +210,24 @@ func (r *roster) vacanciesOf(a *marketplace.Arrival) (all []vacancy) {
 		}
 	}
 	return all
+}
+
+// wasDroppedUnawares reports whether a search has lost every volunteer who said yes, including this one, to computers that
+// withdrew requests before they heard the answers. Another computer may have ended the search because of that yes.
+func (r *roster) wasDroppedUnawares(a *marketplace.Arrival, p pairing) bool {
+	call := lastCall(a, p.offer.Facts.Kind)
+	if p.CalledOff.IsZero() || call == nil {
+		return false
+	}
+	s := r.searchOf(a, call)
+	calledOff := slices.DeleteFunc(s.requests, func(x request) bool { return x.CalledOff.IsZero() })
+	i := slices.IndexFunc(calledOff, func(x request) bool { return x.ID == p.ID })
+	byHand := slices.ContainsFunc(calledOff, func(x request) bool { return x.event == marketplace.TurnAsked })
+	if i < 0 || byHand || s.state != marketplace.CallStopped {
+		return false
+	}
+	// A single spare volunteer means that a lead stopped the search. Two were each withdrawn in favour of the other.
+	return calledOff[i].event == marketplace.TurnTaken || calledOff[i].event == marketplace.TurnSpare && len(calledOff) > 1
 }
 
 // hasFollowedUp reports whether an ended call dealt with a volunteer's stop. A later entry alone does not show that: it

@@ -135,6 +135,65 @@ func TestStopping(t *testing.T) {
 	})
 }
 
+func TestAYesThatWasWithdrawnUnawaresIsReplaced(t *testing.T) {
+	play(t, map[string]func(*world){
+		"the volunteer seemed unavailable": func(w *world) {
+			offer, asha := w.offers(m.OfferBuddy, 1, "Ann")[0], w.lead.Arrival()
+			ann, other := w.helpers["Ann"], w.Join("Mair Jones", "RA2", m.RoleLead)
+			w.lead.Do(inTurn(asha, m.OfferBuddy, offer))
+			ann.Do(m.MoveOffer{Offer: offer, To: m.OfferPaused})
+			w.lead.Offline()
+			ann.Do(m.MoveOffer{Offer: offer, To: m.OfferOpen})
+			ann.Do(m.AcceptPairing{Pairing: w.latest("Ann", asha)})
+			w.wait(24, other)
+			w.wait(1, w.lead)
+			w.offers(m.OfferBuddy, 1, "Bea")
+			w.lead.Online()
+			w.wait(1, w.lead)
+			w.expectPairings(asha, "Ann withdrawn, Bea asked")
+		},
+		"each of two seemed spare": func(w *world) {
+			bea := w.Join("Bea", "RA2", m.RoleLead|m.RoleVolunteer)
+			w.helpers["Bea"] = bea
+			asha := w.asking(m.OfferBuddy, "Ann", "Bea")
+			w.wait(49, w.lead)
+			bea.Offline()
+			bea.Do(m.AcceptPairing{Pairing: w.latest("Bea", asha)})
+			w.answers("Ann", asha, true)
+			w.wait(24, bea)
+			w.offers(m.OfferBuddy, 1, "Cy")
+			bea.Online()
+			w.wait(1, w.lead)
+			w.expectPairings(asha, "Ann withdrawn, Bea withdrawn, Cy asked")
+		},
+		"not if the lead stopped the search": func(w *world) {
+			asha := w.asking(m.OfferBuddy, "Ann", "Bea")
+			w.lead.Offline()
+			w.answers("Ann", asha, true)
+			w.lead.Do(match.StopSearch{Arrival: asha, Kind: m.OfferBuddy})
+			w.wait(1, w.lead)
+			w.lead.Online()
+			w.wait(1, w.lead)
+			w.expectPairings(asha, "Ann withdrawn")
+		},
+	})
+}
+
+func TestOnlyTheFamilyThatGrewOutgrowsASharedCar(t *testing.T) {
+	play(t, map[string]func(*world){"a partner comes too": func(w *world) {
+		car, asha, kofi := w.offers(m.OfferPickup, 2, "Ann")[0], w.lead.Arrival(), w.lead.Arrival()
+		for _, arrival := range []m.ID{asha, kofi} {
+			w.does("Ann", m.AcceptPairing{Pairing: w.lead.Ask(car, arrival), Phone: "07700 900123"})
+		}
+		facts := w.Arrival(asha).Facts
+		facts.Needs = m.NeedCouple
+		w.lead.Do(m.ChangeArrival{Arrival: asha, Facts: facts, Personal: &m.Personal{Given: "Asha"}})
+		for arrival, want := range map[m.ID]m.GapCause{asha: m.CauseTooSmall, kofi: m.CauseNone} {
+			expect.Equal(w.t, read(w, w.Offer(car).MisfitOf, w.Pairing(w.latest("Ann", arrival))).Cause, want)
+		}
+	}})
+}
+
 func TestNobodyIsWornOut(t *testing.T) {
 	play(t, map[string]func(*world){
 		"computers that were cut off withdraw the requests after the third": func(w *world) {

@@ -164,7 +164,7 @@ func (v view) inAudience(to marketplace.Audience) bool {
 	case marketplace.RingPerson:
 		return to.Person == a.Person
 	case marketplace.RingLeads:
-		return to.Org == a.Org && a.Roles.Has(marketplace.RoleLead)
+		return to.Org == a.Org && a.Roles.Has(marketplace.RoleLead) || v.d.world.keysGranted && a.Speaks(to.Org)
 	case marketplace.RingCoordinator:
 		return a.Roles.Has(marketplace.RoleCoordinator)
 	case marketplace.RingGuardian:

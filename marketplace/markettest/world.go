@@ -45,6 +45,8 @@ type World struct {
 	byID    map[marketplace.DeviceID]*Device
 	invited int
 
+	keysGranted bool // coordinators can read for every trust, as they can once its leads' key has reached their store
+
 	cluster Cluster // nil in memory
 	node    *Device
 }

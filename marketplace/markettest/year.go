@@ -21,6 +21,8 @@ type YearOptions struct {
 	Days int
 	// On plays it on real stores, and a failure's story is then not minimised. Nil plays it in memory.
 	On Cluster
+	// WholeStory reports a failure at once. Minimising its story plays the year hundreds of times.
+	WholeStory bool
 	// Matching adds cohorts, journeys and volunteers of several kinds, and has hosts and volunteers asked in turn.
 	Matching bool
 	// Safety adds approvals, incidents, answers and stops, and implies Matching. Even seeds require approval.
@@ -56,7 +58,7 @@ func Year(o YearOptions) error {
 	if broken == nil {
 		return nil
 	}
-	if o.On != nil {
+	if o.On != nil || o.WholeStory {
 		return broken
 	}
 	// Events that make no difference are left out of the story, first many at a time, then one by one.
@@ -160,7 +162,7 @@ func play(o YearOptions) (broken *brokenPromise) {
 	} else {
 		y.World = NewWorldWith(halting{}, Options{Now: start})
 	}
-	y.sharing, y.corrections = o.Sharing, o.Corrections
+	y.sharing, y.corrections, y.keysGranted = o.Sharing, o.Corrections, true
 	y.begin()
 	y.safety = o.Safety
 	y.safetyRecord = safetyRecord{hidden: map[marketplace.ID]*colleague{}, holdings: map[marketplace.DeviceID][]holding{}, seen: o.Seen}

@@ -61,6 +61,9 @@ func (y *year) write(n note) bool {
 	if y.try(c, cmd) {
 		return true
 	}
+	if y.awaitsEarlierGuest(n) {
+		return false
+	}
 	if n.left { // an arrival marked on another device may have become void
 		y.try(c, marketplace.MarkArrived{Booking: n.booking, On: n.came})
 	}
@@ -68,6 +71,15 @@ func (y *year) write(n note) bool {
 		y.breaks("noted", "%s cannot write down that %s %s on %s: %s", c.name, n.who.name, map[bool]string{false: "came", true: "left"}[n.left], n.day.Long(), marketplace.Sentence(err))
 	}
 	return true
+}
+
+// awaitsEarlierGuest reports whether the departure of the room's previous guest has yet to be recorded. Settle asks for
+// that first.
+func (y *year) awaitsEarlierGuest(n note) bool {
+	room := cmp.Or(n.room, y.shared.bookings[n.booking])
+	return !n.left && slices.ContainsFunc(y.noted, func(other note) bool {
+		return other.left && other.booking != n.booking && other.day <= n.day && y.shared.bookings[other.booking] == room
+	})
 }
 
 // checkPlans checks that each gap is shown to somebody who is present and may close it.

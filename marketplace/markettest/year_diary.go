@@ -96,8 +96,11 @@ func (y *year) bedOf(n *newcomer, day marketplace.Date) (*marketplace.Booking, m
 	}
 	for _, id := range ids {
 		b := y.shared.stays[n.id][id]
-		if b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived {
+		if b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived || b.Left(n.id) != nil {
 			continue
+		}
+		if slices.ContainsFunc(y.noted, func(x note) bool { return x.left && x.booking == id }) {
+			continue // a guest who comes back needs a new booking
 		}
 		dates := b.Dates
 		if n.habit == dayEarly {

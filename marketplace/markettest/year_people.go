@@ -171,6 +171,9 @@ func (y *year) closeGap(c *colleague, arrival marketplace.ID, g marketplace.Gap)
 			return
 		}
 	}
+	if g.Kind == marketplace.GapDouble && y.isMovingAway(c, y.newcomerOf(arrival)) {
+		return // Home offers to record the move instead
+	}
 	var ways []marketplace.Way
 	c.d.look(func(v marketplace.View) { ways = g.Ways(v, arrival) })
 	random := y.random(c.n, y.newcomerOf(arrival).n)

@@ -246,6 +246,14 @@ func (y *year) moveGuest(c *colleague, x safety.Displaced, r *rand.Rand) {
 	y.count("moves")
 }
 
+// isMovingAway reports whether a guest has left for their safety, and a colleague's computer still has them staying.
+func (y *year) isMovingAway(c *colleague, n *newcomer) bool {
+	return slices.ContainsFunc(n.fled, func(id marketplace.ID) bool {
+		b := c.d.replica().stays[n.id][id]
+		return b != nil && b.State == marketplace.StateArrived
+	})
+}
+
 // bookByPhone books the first of some rooms whose host can answer straight away.
 func (y *year) bookByPhone(c *colleague, n *newcomer, nights marketplace.Range, rooms []marketplace.ID) bool {
 	for _, room := range rooms {

@@ -305,8 +305,12 @@ func (y *year) registrarLost(c *computer) {
 	y.share(y.registrar)
 	was := y.me(y.registrar)
 	y.destroy(y.registrar)
-	y.share(c)
-	y.destroy(c) // it is no ordinary desktop any more
+	for _, desk := range slices.Clone(y.desks) { // the new registrar's computers are no ordinary desktops any more
+		if y.me(desk).Person == y.me(c).Person {
+			y.share(desk)
+			y.destroy(desk)
+		}
+	}
 	y.ok(y.store(c).Recover(y.Context(), y.recovery, ""))
 	y.registrar = c
 	y.mustRead(c, marketplace.TaskRecovered)

@@ -250,7 +250,7 @@ func (y *year) moveGuest(c *colleague, x safety.Displaced, r *rand.Rand) {
 func (y *year) isMovingAway(c *colleague, n *newcomer) bool {
 	return slices.ContainsFunc(n.fled, func(id marketplace.ID) bool {
 		b := c.d.replica().stays[n.id][id]
-		return b != nil && b.State == marketplace.StateArrived
+		return b != nil && (b.State == marketplace.StateArrived || n.booking == id || y.unwritten(n))
 	})
 }
 

@@ -27,7 +27,9 @@ type paper struct {
 	periods periods
 	cover   *Cover
 	caveats report.Caveats
-	safety  *guestSafety // nil if the source has no safety records
+
+	uncheckedRooms bool
+	safety         *guestSafety // nil if the source has no safety records
 }
 
 // topic is one part of a paper. Without sections it is left out, and only named on the front page.
@@ -62,6 +64,11 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	days := marketplace.NightsFilter{From: b.periods.now.From, To: b.periods.now.To}
 	if b.caveats, err = report.ReadCaveats(ctx, p.src, days); err != nil {
 		return r, err
+	}
+	if src, ok := p.src.(report.CaveatSource); ok {
+		if b.uncheckedRooms, err = src.BookedUnchecked(ctx, b.periods.now.Range); err != nil {
+			return r, err
+		}
 	}
 	if b.safety, err = p.readSafety(ctx, b.periods); err != nil {
 		return r, err

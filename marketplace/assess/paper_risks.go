@@ -52,7 +52,7 @@ func (b *paper) bedRisk() risk {
 	add(without, "arrived with no bed recorded.", housed)
 	add(b.cover.unhoused, "ended a stay with no next home recorded.", housed)
 	add(unchecked, "had no right to rent check recorded.", "right to rent is checked")
-	if b.caveats.UncheckedRooms {
+	if b.uncheckedRooms {
 		facts, assured = append(facts, "At least one booked room has no safety check dates."), append(assured, "every room is checked")
 	}
 	if len(facts) == 0 {

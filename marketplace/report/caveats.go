@@ -9,13 +9,15 @@ import (
 
 // Caveats is what the nights of a period do not show.
 type Caveats struct {
-	Unrecorded     marketplace.NightsRow // past nights of confirmed bookings whose arrival nobody has recorded
-	UncheckedRooms bool                  // a room that was booked in the period, at any trust, has no safety check dates
+	Unrecorded marketplace.NightsRow // past nights of confirmed bookings whose arrival nobody has recorded
 }
 
 // CaveatSource is a source of nights that knows their caveats. The store is one.
 type CaveatSource interface {
 	Caveats(ctx context.Context, f marketplace.NightsFilter) (Caveats, error)
+	// BookedUnchecked reports whether a room that was booked for any of the nights, at any trust, has no safety check dates.
+	// It reads every room.
+	BookedUnchecked(ctx context.Context, nights marketplace.Range) (bool, error)
 }
 
 // ReadCaveats returns none unless the source is a [CaveatSource].

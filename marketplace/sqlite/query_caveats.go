@@ -1,7 +1,6 @@
 package sqlite
 
 import (
-	"cmp"
 	"context"
 
 	"settle.example/settle/marketplace"
@@ -33,10 +32,18 @@ func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (c repo
 		if rows := marketplace.GroupNights(stays, f, a.sys); len(rows) > 0 {
 			c.Unrecorded = rows[0]
 		}
-		_, err = one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room r CROSS JOIN booking b ON b.room = r.room
-			WHERE NOT r.safety_dated AND b.confirmed_at > 0 AND b.held_to > ? AND b.held_from < ?)`,
-			[]any{f.From, cmp.Or(f.To, marketplace.MaxDate)}, &c.UncheckedRooms)
-		return err
+		return nil
 	})
 	return c, err
+}
+
+// BookedUnchecked implements [report.CaveatSource].
+func (s *Store) BookedUnchecked(ctx context.Context, nights marketplace.Range) (found bool, _ error) {
+	err := s.ask(ctx, func(a *asking) error {
+		_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room r CROSS JOIN booking b ON b.room = r.room
+			WHERE NOT r.safety_dated AND b.confirmed_at > 0 AND b.held_to > ? AND b.held_from < ?)`,
+			[]any{nights.From, nights.To}, &found)
+		return err
+	})
+	return found, err
 }

@@ -265,7 +265,7 @@ func (d Declaration) check(s Supply, today Date) error {
 			d.Premises, strings.Join(codes, ", ")).On("premises")
 	case !d.Since.IsZero() && (!d.Since.Valid() || d.Since > today):
 		return Errorf(Invalid, "The date of the change must be today or in the past. "+
-			"Leave it empty if the type of property has never changed.").On("since")
+			"Leave it empty if the type of home has never changed.").On("since")
 	}
 	return nil
 }

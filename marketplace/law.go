@@ -225,7 +225,7 @@ func (c DeclareRoom) Decide(v View) ([]Draft, error) {
 func (r *Room) Undeclared() []string {
 	var missing []string
 	if r.Declared().Premises == PremisesUnknown {
-		missing = append(missing, "The type of property")
+		missing = append(missing, "The type of home")
 	}
 	if r.Facts.Supply == SupplyHome && !r.Declared().Consents {
 		missing = append(missing, "Confirmation that any lender, freeholder or landlord has given permission, and that the "+

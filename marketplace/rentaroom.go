@@ -63,7 +63,7 @@ func (y *HostYear) Notes(today Date) []string {
 			y.OtherEarned, count(y.OtherNights, "night"), y.OtherExpected))
 	}
 	if y.Unsaid {
-		notes = append(notes, "One of your listings does not give the type of property. "+
+		notes = append(notes, "One of your listings does not give the type of home. "+
 			"Settle assumes that the room is in your main home. If this is wrong, edit the listing.")
 	}
 	return notes

@@ -20,7 +20,7 @@ type listingCmd struct {
 	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, or on behalf of a host who does not use Settle."`
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
-	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of property a room is in, permission to rent it out and the dates of safety checks."`
+	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home a room is in, permission to rent it out and the dates of safety checks."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`

@@ -9,7 +9,7 @@ import (
 
 // declareFlags are what a host declares of a room.
 type declareFlags struct {
-	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"The type of property: main-home, converted-flat, annexe or second-home. For a room that an organisation provides, use student-hall, licence or tenancy."`
+	Premises string `enum:"unknown,main-home,converted-flat,annexe,second-home,student-hall,licence,tenancy" default:"unknown" help:"The type of home: main-home, converted-flat, annexe or second-home. For a room that an organisation provides, use student-hall, licence or tenancy."`
 	Consents *bool  `negatable:"" help:"Confirm that your mortgage lender, freeholder or landlord has given you permission to rent out the room. This also confirms that you have told your insurer."`
 }
 
@@ -58,7 +58,7 @@ type householdFlags struct {
 type listingDeclareCmd struct {
 	roomArg
 	declareFlags
-	Since       marketplace.Date `placeholder:"DATE" help:"The date the type of property changed. Leave this out if it has never changed."`
+	Since       marketplace.Date `placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
 	SharedSpace string           `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
 	Furnished   bool             `help:"Confirm that the room is furnished."`
 	householdFlags
@@ -98,7 +98,7 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 	}
 	var flags []string
 	if d.Declared().Premises == marketplace.PremisesUnknown {
-		e.say("Record what type of property the room is in. If it is not the host’s main home, the guest may be a tenant.")
+		e.say("Record what type of home the room is in. If it is not the host’s main home, the guest may be a tenant.")
 		flags = append(flags, "--premises "+d.Facts.Supply.Premises()[0].String())
 	}
 	if d.Facts.Supply == marketplace.SupplyHome && !d.Declared().Consents {

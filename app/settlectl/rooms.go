@@ -200,7 +200,7 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 		"Status", d.StateNow.Label(), "Warning", d.Clearance.Warning(),
 		"Location", f.Outcode+", "+f.Area,
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
-		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of property", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
+		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of home", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "), "Missing details", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
 		"Over the cap", yes(d.Reprice), "Requests", d.Instant.Label(), "House rules", d.Rules, "Waiting", d.Waiting, "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Description", d.Description,
 	)

@@ -124,7 +124,7 @@ func (p *Pack) missingOutOfHours() (all missingList) {
 func (p *Pack) missingRights() (all missingList) {
 	all.addShared(slices.ContainsFunc(p.stays, func(s stay) bool { return s.rightsUnknown() }), "housing_rights", "Housing rights",
 		"The pack tells a guest to ask you about their housing rights. "+
-			"To show their rights, add the type of property and which rooms are shared to the listing.")
+			"To show their rights, add the type of home and which rooms are shared to the listing.")
 	return all
 }
 

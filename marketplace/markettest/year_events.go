@@ -186,7 +186,13 @@ func (c *colleague) knows(n *newcomer) bool {
 	return !n.id.IsZero() && c.d.replica().arrivals[n.id] != nil
 }
 
+// isHere reports whether a newcomer has already come, so that their travel plans can no longer change.
+func (y *year) isHere(n *newcomer) bool { return !y.slept[night{y.Today() - 1, n.n}].IsZero() }
+
 func (y *year) moveFlight(n *newcomer, by time.Duration) {
+	if y.isHere(n) {
+		return
+	}
 	n.lands += marketplace.Instant(by / time.Second)
 	if lead := y.leadOf(n.org); lead.knows(n) {
 		f := lead.d.replica().arrivals[n.id].Facts
@@ -196,6 +202,9 @@ func (y *year) moveFlight(n *newcomer, by time.Duration) {
 }
 
 func (y *year) stayAway(n *newcomer) {
+	if y.isHere(n) {
+		return
+	}
 	n.comes = false
 	if lead := y.leadOf(n.org); lead.knows(n) {
 		y.try(lead, marketplace.CloseArrival{Arrival: n.id, Reason: marketplace.ReasonArrivalCancelled})

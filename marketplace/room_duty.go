@@ -18,7 +18,7 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 		}
 	}
 	if due := r.KeeperDuties(device, InstantOf(v.Now())); len(due) > 0 {
-		return due, nil
+		return r.sparingTwins(v, due)
 	}
 	if device == r.Keeper {
 		if due, err := r.instantDue(v); err != nil || len(due) > 0 {

@@ -73,6 +73,42 @@ func (r *Room) BookedFrom(now Instant) (nights []Range) {
 	return nights
 }
 
+// sparingTwins turns the keeper's yes into a no if the bed's other listing has taken the nights. The computer that agreed
+// to them may have been offline, or too old to know of the other listing.
+func (r *Room) sparingTwins(v View, due []Draft) ([]Draft, error) {
+	var wanted Range
+	switch f := due[0].Fact.(type) {
+	case *KeeperAccepted:
+		wanted = f.Dates
+	case *KeeperAdopted:
+		wanted = f.Dates
+	case *KeeperChanged:
+		wanted = f.Dates
+	default:
+		return due, nil
+	}
+	twins, err := r.twins(v)
+	var clashes []Range
+	for _, t := range twins {
+		for _, nights := range t.booked {
+			clashes = append(clashes, nights.Clip(Range{max(wanted.From, DateOf(v.Now())), wanted.To}))
+		}
+	}
+	if err != nil || len(clashes) == 0 {
+		return due, err
+	}
+	clashes = subtractRanges(joinRanges(clashes), r.taken())
+	bed := *r
+	for _, nights := range clashes {
+		bed.Blocks = append(slices.Clip(bed.Blocks), Block{nights})
+	}
+	due = bed.KeeperDuties(r.Keeper, InstantOf(v.Now()))
+	if _, change := due[0].Fact.(*KeeperChanged); change { // the fold fails a change only on this room's own calendar
+		due = slices.Concat(r.calendarDrafts(v, clashes, false), due, r.calendarDrafts(v, clashes, true))
+	}
+	return due, nil
+}
+
 // SameBedDuties is the keeper's duty to make the room's blocked nights follow the bookings of its other listings.
 func (r *Room) SameBedDuties(v View) ([]Draft, error) {
 	if !r.keptBy(v.Actor().Device) || r.NeedsNewer || len(r.KeeperDuties(r.Keeper, InstantOf(v.Now()))) > 0 {

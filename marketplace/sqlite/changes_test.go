@@ -50,16 +50,35 @@ func TestTwoListingsOfOneBedShareACalendar(t *testing.T) {
 	expect.Len(t, p.listing(p.ownRoom).Blocks, 0)
 }
 
-func TestLeadsHearOfTwoGuestsInAMergedBed(t *testing.T) {
-	p, booking := oneBed(t)
-	local, extra := p.localLead(), m.Range{From: p.dates.To, To: p.dates.To + 14}
+// promiseBedTwice has a lead who is offline agree to a longer stay, while the other listing accepts a second guest.
+func (p *twice) promiseBedTwice(booking m.ID, local *sqlite.Store) (second m.ID) {
+	t, extra := p.t, m.Range{From: p.dates.To, To: p.dates.To + 14}
 	p.do(p.lead, m.ProposeChange{Booking: booking, Dates: m.Range{From: p.dates.From, To: extra.To}})
 	even(t, p.founder, local)
-	do(t, local, m.AnswerChange{Booking: booking, Agree: true}) // while offline
-	second := p.do(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: extra})
+	do(t, local, m.AnswerChange{Booking: booking, Agree: true})
+	second = p.do(p.lead, m.RequestBooking{Room: p.ownRoom, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: extra})
 	p.do(p.founder, m.AcceptBooking{Booking: second})
 	evenAll(t, p.founder, local, p.lead)
-	p.reads(p.lead, "This bed is also listed as")
+	return second
+}
+
+func TestTheKeeperRefusesNightsThatTheOtherListingHasTaken(t *testing.T) {
+	p, booking := oneBed(t)
+	second := p.promiseBedTwice(booking, p.localLead())
+	first := sure(p.lead.BookingDetail(t.Context(), booking))
+	expect.Equal(t, first.Dates, p.dates)
+	expect.Equal(t, first.Fold.Changes[0].State, m.ChangeNotFree)
+	expect.Len(t, p.listing(p.sameRoom).Blocks, 0)
+	p.do(p.lead, m.ConfirmBooking{Booking: second})
+}
+
+func TestLeadsHearOfTwoGuestsInAMergedBed(t *testing.T) {
+	p, booking := oneBed(t)
+	local := p.localLead()
+	even(t, p.founder, local)
+	p.do(p.founder, m.HandKeeper{Room: p.sameRoom, To: sure(local.Me(t.Context())).Device})
+	second := p.promiseBedTwice(booking, local)
+	p.reads(p.lead, "This bed is listed twice")
 	p.refuses(p.lead, m.ConfirmBooking{Booking: second}, "This bed has 2 listings")
 }
 
@@ -278,7 +297,7 @@ func TestListingsThatAlreadyClashAreStillOneBed(t *testing.T) {
 	p.do(p.founder, m.AcceptBooking{Booking: second})
 	p.merge()
 	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
-	p.reads(p.lead, "This bed is also listed as")
+	p.reads(p.lead, "This bed is listed twice")
 	p.refuses(p.lead, m.ConfirmBooking{Booking: second}, "This bed has 2 listings")
 	p.do(p.lead, m.WithdrawBooking{Booking: second})
 	expect.Equal(t, p.listing(p.ownRoom).Blocks, []m.Block{{Range: p.dates}})

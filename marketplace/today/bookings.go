@@ -240,7 +240,11 @@ func (r *reader) findTwins() {
 				"Agree with the other lead which guest will move.",
 		}
 		if twin.SameBed {
-			same, t.detail = true, "This bed is also listed as "+quoted(other.RoomTitle)+". Agree with the other lead which guest will move."
+			listed := "also listed as " + quoted(other.RoomTitle)
+			if same {
+				listed = "listed twice"
+			}
+			same, t.detail = true, "This bed is "+listed+". Agree with the other lead which guest will move."
 		}
 		if twin.SameGuest {
 			same, t = b.Guest == other.Guest, text{

@@ -40,7 +40,7 @@ func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
 		}, "[Withdraw request] … never [Decline]"},
 		{"a bed listed twice", func(h *home) {
 			h.Twins = []taskrows.Twin{{Booking: b.ID, SameBed: true}}
-		}, "also listed as … never would like to stay"},
+		}, "is listed twice … never would like to stay"},
 		{"a guest imported twice", func(h *home) { h.Twins = []taskrows.Twin{{SameGuest: true}} }, "Ada has 2 arrival records"},
 	})
 }

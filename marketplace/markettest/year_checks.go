@@ -86,7 +86,10 @@ func (y *year) awaitsEarlierGuest(n note) bool {
 func (y *year) checkPlans() {
 	sys, now := y.System(), y.Instant()
 	for _, id := range y.ArrivalIDs() {
-		a := y.Arrival(id)
+		a := y.shared.arrivals[id]
+		if a == nil { // its lead had lost their role without knowing, which only stores report
+			continue
+		}
 		for _, g := range y.Gaps(id) {
 			if !g.Shows.Has(now) || !g.Holds.Has(now) || g.Nights.Nights() > 0 && g.Nights.To <= y.Today() {
 				continue

@@ -141,12 +141,12 @@ func (y *year) tasksOf(c *colleague) []marketplace.Task {
 
 // checkNeed checks that a volunteer has accepted, that one was asked lately, or that a lead has been told.
 func (y *year) checkNeed(n need) {
-	a, now := y.Arrival(n.who), y.Instant()
 	all := y.helpWhere(func(h help) bool { return h.need() == n })
 	if !slices.ContainsFunc(all, func(h help) bool { return h.ID == y.needs[n] }) { // the lead had lost their role without knowing
 		delete(y.needs, n)
 		return
 	}
+	a, now := y.Arrival(n.who), y.Instant()
 	last := slices.MaxFunc(all, func(x, y help) int { return cmp.Compare(x.AskedAt, y.AskedAt) })
 	moved := slices.ContainsFunc(all, func(h help) bool { return h.ID == y.needs[n] && a.Outdates(h.Pairing) })
 	switch {

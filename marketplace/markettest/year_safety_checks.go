@@ -86,6 +86,9 @@ func (y *year) checkDisplaced(c *colleague, affairs marketplace.Affairs, stopped
 	for _, n := range y.newcomers {
 		for _, id := range sorted(r.stays[n.id]) {
 			b, host := r.stays[n.id][id], y.hosts[r.bookings[id]]
+			if b.Left(n.id) != nil {
+				continue
+			}
 			if !b.StateAt(y.Instant()).In(marketplace.StateConfirmed, marketplace.StateArrived) || b.Dates.To <= y.Today() ||
 				!slices.Contains(stopped, host) || !slices.Contains(affairs.Orgs, r.arrivals[n.id].Facts.Org) || y.isKeptFrom(c, n.id) {
 				continue

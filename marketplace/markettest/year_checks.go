@@ -87,7 +87,7 @@ func (y *year) checkPlans() {
 	sys, now := y.System(), y.Instant()
 	for _, id := range y.ArrivalIDs() {
 		a := y.shared.arrivals[id]
-		if a == nil { // its lead had lost their role without knowing, which only stores report
+		if a == nil { // its lead had changed trust while offline: only stores write the LogHeld that keeps such work
 			continue
 		}
 		for _, g := range y.Gaps(id) {

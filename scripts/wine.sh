@@ -52,6 +52,7 @@ start_settle() {
   mkfifo "$work/asks"
   exec 9<>"$work/asks"
   asked=0
+  : >"$app_log" # or heard could find the last run's answer
   wine "$1" --answer --theme light --size 1280x800 "${@:2}" <"$work/asks" >"$app_log" 2>&1 9<&- &
   app_pid=$!
 }

@@ -118,7 +118,10 @@ func (y *year) shownTo(c *colleague, actor marketplace.Actor, a *marketplace.Arr
 	if c.d.store == nil || c.d.alone != nil {
 		return true
 	}
-	return slices.ContainsFunc(y.tasksOf(c), func(t marketplace.Task) bool { return t.About == a.ID || !g.About.IsZero() && t.About == g.About })
+	return slices.ContainsFunc(y.tasksOf(c), func(t marketplace.Task) bool {
+		moving := g.Kind == marketplace.GapDouble && t.Kind == "move_guest" && y.shared.stays[a.ID][t.About] != nil
+		return moving || t.About == a.ID || !g.About.IsZero() && t.About == g.About
+	})
 }
 
 // checkPickup checks that a gap exists for a newcomer who lands within two weeks without a pickup.

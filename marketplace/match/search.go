@@ -220,14 +220,18 @@ func (r *roster) wasDroppedUnawares(a *marketplace.Arrival, p pairing) bool {
 		return false
 	}
 	s := r.searchOf(a, call)
+	askedTwice := slices.ContainsFunc(s.requests, func(x request) bool {
+		return x.ID != p.ID && x.offer.Facts.Volunteer == p.offer.Facts.Volunteer && x.Facts.At == p.Facts.At
+	})
 	calledOff := slices.DeleteFunc(s.requests, func(x request) bool { return x.CalledOff.IsZero() })
 	i := slices.IndexFunc(calledOff, func(x request) bool { return x.ID == p.ID })
 	byHand := slices.ContainsFunc(calledOff, func(x request) bool { return x.event == marketplace.TurnAsked })
 	if i < 0 || byHand || s.state != marketplace.CallStopped {
 		return false
 	}
-	// A single spare volunteer means that a lead stopped the search. Two were each withdrawn in favour of the other.
-	return calledOff[i].event == marketplace.TurnTaken || calledOff[i].event == marketplace.TurnSpare && len(calledOff) > 1
+	// A request that was spare without any rival means that a lead stopped the search.
+	why, hadRival := calledOff[i].event, askedTwice || len(calledOff) > 1
+	return why == marketplace.TurnTaken || why == marketplace.TurnSpare && hadRival
 }
 
 // hasFollowedUp reports whether an ended call dealt with a volunteer's stop. A later entry alone does not show that: it

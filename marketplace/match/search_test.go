@@ -166,6 +166,24 @@ func TestAYesThatWasWithdrawnUnawaresIsReplaced(t *testing.T) {
 			w.wait(1, w.lead)
 			w.expectPairings(asha, "Ann withdrawn, Bea withdrawn, Cy asked")
 		},
+		"the request seemed to be a duplicate": func(w *world) {
+			offer, asha := w.offers(m.OfferBuddy, 2, "Ann")[0], w.lead.Arrival()
+			other := w.Join("Mair Jones", "RA2", m.RoleLead)
+			other.Offline()
+			for _, lead := range []*markettest.Device{w.lead, other} {
+				w.Later()
+				lead.Do(inTurn(asha, m.OfferBuddy, offer))
+			}
+			other.Online()
+			w.lead.Offline()
+			w.helpers["Ann"].Do(m.AcceptPairing{Pairing: w.latest("Ann", asha)})
+			w.wait(24, other)
+			w.wait(1, w.lead)
+			w.offers(m.OfferBuddy, 1, "Bea")
+			w.lead.Online()
+			w.wait(24, w.lead)
+			w.expectPairings(asha, "Ann withdrawn, Ann withdrawn, Bea asked")
+		},
 		"not if the lead stopped the search": func(w *world) {
 			asha := w.asking(m.OfferBuddy, "Ann", "Bea")
 			w.lead.Offline()

@@ -222,7 +222,7 @@ func (c StopSearch) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		after := *s.Arrival // an open call hides a vacancy
 		after.HelpCalls = slices.Clone(after.HelpCalls)
 		if call := lastCall(&after, c.Kind); call != nil && !call.Ended {
-			call.Ended = true
+			call.Ended, call.At = true, r.now
 			w.noteTurn(call, marketplace.TurnEnded, marketplace.ID{})
 		}
 		for _, gone := range r.vacanciesOf(&after) {

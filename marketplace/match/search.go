@@ -220,18 +220,34 @@ func (r *roster) wasDroppedUnawares(a *marketplace.Arrival, p pairing) bool {
 		return false
 	}
 	s := r.searchOf(a, call)
+	if s.state != marketplace.CallStopped {
+		return false
+	}
 	askedTwice := slices.ContainsFunc(s.requests, func(x request) bool {
 		return x.ID != p.ID && x.offer.Facts.Volunteer == p.offer.Facts.Volunteer && x.Facts.At == p.Facts.At
 	})
-	calledOff := slices.DeleteFunc(s.requests, func(x request) bool { return x.CalledOff.IsZero() })
+	calledOff := slices.DeleteFunc(slices.Clone(s.requests), func(x request) bool { return x.CalledOff.IsZero() })
 	i := slices.IndexFunc(calledOff, func(x request) bool { return x.ID == p.ID })
 	byHand := slices.ContainsFunc(calledOff, func(x request) bool { return x.event == marketplace.TurnAsked })
-	if i < 0 || byHand || s.state != marketplace.CallStopped {
+	if byHand {
 		return false
+	}
+	if i < 0 {
+		return s.mayHaveEndedFor(p)
 	}
 	// A request that was spare without any rival means that a lead stopped the search.
 	why, hadRival := calledOff[i].event, askedTwice || len(calledOff) > 1
 	return why == marketplace.TurnTaken || why == marketplace.TurnSpare && hadRival
+}
+
+// mayHaveEndedFor reports whether a yes to a request outside the search seemed to stand while the search was open. It is
+// false if a lead withdrew that request after it was accepted.
+func (s *search) mayHaveEndedFor(p pairing) bool {
+	bySettle := slices.ContainsFunc(s.HelpCalls, func(c marketplace.Call) bool {
+		return slices.ContainsFunc(c.Asks, func(x marketplace.CallAsk) bool { return x.Request == p.ID && x.Event != marketplace.TurnAsked })
+	})
+	overlapped := cmp.Or(p.AnsweredAt, p.CalledOff) <= s.call.At && p.CalledOff >= s.call.Began
+	return p.TakenBackBy == marketplace.SideGuest && (bySettle || p.AnsweredAt.IsZero()) && overlapped && !s.wasWithdrawnByHand()
 }
 
 // hasFollowedUp reports whether an ended call dealt with a volunteer's stop. A later entry alone does not show that: it

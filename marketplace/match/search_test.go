@@ -197,6 +197,56 @@ func TestAYesThatWasWithdrawnUnawaresIsReplaced(t *testing.T) {
 	})
 }
 
+func TestAYesToAWithdrawnRequestDoesNotEndTheNextSearch(t *testing.T) {
+	// The lead withdraws Ann's request while offline, and Mair starts asking Bea.
+	begin := func(w *world) (asha m.ID, mair *markettest.Device, yes func()) {
+		asha, mair = w.asking(m.OfferBuddy, "Ann"), w.Join("Mair Jones", "RA2", m.RoleLead)
+		bea, request := w.offers(m.OfferBuddy, 1, "Bea")[0], w.latest("Ann", asha)
+		w.lead.Do(match.StopSearch{Arrival: asha, Kind: m.OfferBuddy})
+		w.lead.Offline()
+		w.wait(1, w.lead)
+		w.Later()
+		mair.Do(inTurn(asha, m.OfferBuddy, bea))
+		return asha, mair, func() {
+			w.Later()
+			w.helpers["Ann"].Do(m.AcceptPairing{Pairing: request})
+		}
+	}
+	searching := func(w *world, asha m.ID, mair *markettest.Device) bool {
+		w.offers(m.OfferBuddy, 1, "Cy")
+		w.lead.Online()
+		w.wait(24, w.lead)
+		w.wait(1, mair)
+		calls := w.Arrival(asha).HelpCalls
+		return !calls[len(calls)-1].Ended
+	}
+	play(t, map[string]func(*world){
+		"the search ended because of it": func(w *world) {
+			asha, mair, yes := begin(w)
+			yes()
+			w.wait(1, mair)
+			expect.Equal(w.t, searching(w, asha, mair), true)
+		},
+		"a lead had stopped the search before it": func(w *world) {
+			asha, mair, yes := begin(w)
+			mair.Do(match.StopSearch{Arrival: asha, Kind: m.OfferBuddy})
+			w.helpers["Ann"].Offline()
+			w.wait(1, mair)
+			yes()
+			w.helpers["Ann"].Online()
+			expect.Equal(w.t, searching(w, asha, mair), false)
+		},
+		"a lead stops the search after it": func(w *world) {
+			asha, mair, yes := begin(w)
+			yes()
+			w.lead.Online()
+			w.Later()
+			mair.Do(match.StopSearch{Arrival: asha, Kind: m.OfferBuddy})
+			expect.Equal(w.t, searching(w, asha, mair), false)
+		},
+	})
+}
+
 func TestOnlyTheFamilyThatGrewOutgrowsASharedCar(t *testing.T) {
 	play(t, map[string]func(*world){"a partner comes too": func(w *world) {
 		car, asha, kofi := w.offers(m.OfferPickup, 2, "Ann")[0], w.lead.Arrival(), w.lead.Arrival()

@@ -72,6 +72,23 @@ func TestTheKeeperRefusesNightsThatTheOtherListingHasTaken(t *testing.T) {
 	p.do(p.lead, m.ConfirmBooking{Booking: second})
 }
 
+func TestTheKeeperRefusesAGuestWhoWasAcceptedOfflineInTheOtherListing(t *testing.T) {
+	p := newTwice(t)
+	local := p.localLead()
+	ask := func(room m.ID) m.ID {
+		return p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	}
+	first, second := ask(p.ownRoom), ask(p.sameRoom)
+	even(t, p.founder, local)
+	do(t, local, m.AcceptBooking{Booking: second})
+	p.merge()
+	p.do(p.founder, membermerge.KeepListing{Keep: p.ownRoom, Other: p.sameRoom})
+	p.do(p.founder, m.AcceptBooking{Booking: first})
+	evenAll(t, p.founder, local, p.lead)
+	expect.Equal(t, sure(p.lead.BookingDetail(t.Context(), second)).State, m.StateDeclined)
+	p.do(p.lead, m.ConfirmBooking{Booking: first})
+}
+
 func TestLeadsHearOfTwoGuestsInAMergedBed(t *testing.T) {
 	p, booking := oneBed(t)
 	local := p.localLead()

@@ -41,6 +41,9 @@ func TestARequestSaysWhoMustAnswerAndByWhen(t *testing.T) {
 		{"a bed listed twice", func(h *home) {
 			h.Twins = []taskrows.Twin{{Booking: b.ID, SameBed: true}}
 		}, "is listed twice … never would like to stay"},
+		{"a bed with 2 titles", func(h *home) {
+			h.Twins, h.titles = []taskrows.Twin{{Booking: b.ID, Other: otherID, SameBed: true}}, map[m.ID]string{otherID: "Loft"}
+		}, "is also listed as “Loft”"},
 		{"a guest imported twice", func(h *home) { h.Twins = []taskrows.Twin{{SameGuest: true}} }, "Ada has 2 arrival records"},
 	})
 }

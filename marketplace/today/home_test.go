@@ -30,6 +30,7 @@ type home struct {
 	// What lookups return. A booking that the world has is looked up there instead.
 	arrival m.ArrivalRow
 	row     m.BookingRow
+	titles  map[m.ID]string // by booking, where they differ from row
 	room    *m.Room
 	whole   *m.Booking
 	keeper  m.KeeperRow
@@ -95,6 +96,9 @@ func (h *home) ArrivalName(id m.ID) string {
 func (h *home) BookingRow(id m.ID) m.BookingRow {
 	row := h.row
 	row.Booking = id
+	if title, ok := h.titles[id]; ok {
+		row.RoomTitle = title
+	}
 	return row
 }
 

@@ -270,3 +270,38 @@ func TestAColumnChosenForAnEarlierFileChangesNothing(t *testing.T) {
 	field.Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "arrival_local"})
 	expect.Equal(t, uitest.Said(desk.Page()), before)
 }
+
+// queued is a desk whose background work reaches the page when the test says so.
+type queued struct {
+	*uitest.Desk
+	work *ui.Work
+}
+
+func (q queued) Work() *ui.Work { return q.work }
+
+func TestANewListReplacesOneThatIsStillBeingChecked(t *testing.T) {
+	const steps = 3 // reading, recalling and planning
+	for done := range steps {
+		for lateBy := range steps + 1 {
+			answers := make(chan func(), 2*steps)
+			desk, w := queued{uitest.New(t), ui.NewWork(t.Context(), func(f func()) { answers <- f })}, markettest.NewWorld(t)
+			t.Cleanup(desk.work.Close)
+			deliver := func(n int) {
+				for range n {
+					(<-answers)()
+				}
+			}
+			desk.Time = w.Now()
+			s := importer.New(desk, doer{w.Founder, map[string]string{}}, ui.To(ui.PageImport).Set("what", "arrivals").Set("text", cohort))
+			desk.Put(s)
+			deliver(done)
+			late := <-answers
+			s.(ui.Paster).Pasted("Name,Lands on\nMaria Cruz,8 February 2027 06:30\n")
+			deliver(lateBy)
+			late()
+			expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "2 people"), false, done, lateBy)
+			deliver(steps - lateBy)
+			uitest.Wants(t, desk.Page(), "Maria Cruz")
+		}
+	}
+}

@@ -71,12 +71,15 @@ func (s *screen) changes() fyne.CanvasObject {
 
 // duplicates lists new people who may be duplicates.
 func (s *screen) duplicates() fyne.CanvasObject {
-	return messageCard("Possible duplicates", s.plan.Alike, func(a intake.Alike) fyne.CanvasObject {
+	plan := s.plan
+	return messageCard("Possible duplicates", plan.Alike, func(a intake.Alike) fyne.CanvasObject {
 		if s.result != nil && !a.Arrival.IsZero() {
 			return with(a.String(), "Merge records", func() {
 				s.desk.Act(marketplace.SamePerson{Arrival: a.Arrival, Other: a.Known.Arrival}, "The records for "+a.Name+" have been merged.", func(marketplace.Receipt) {
-					s.plan.Alike = slices.DeleteFunc(s.plan.Alike, func(b intake.Alike) bool { return b.Arrival == a.Arrival })
-					s.show(nil)
+					plan.Alike = slices.DeleteFunc(plan.Alike, func(b intake.Alike) bool { return b.Arrival == a.Arrival })
+					if s.plan == plan {
+						s.show(nil)
+					}
 				})
 			})
 		}

@@ -51,7 +51,8 @@ type screen struct {
 	isPart  bool           // it describes the rooms or offers of a list of people
 	invited string         // what became of the invitations
 
-	reading, planning, dates, latest ui.Latest
+	reading       ui.Latest // and planning, so that a new file cancels every step for the last one
+	dates, latest ui.Latest
 
 	root   *fyne.Container
 	scroll *xwidget.Scroll
@@ -129,21 +130,22 @@ func (s *screen) read(sheet string, open func(sheet string) (*intake.Table, erro
 		s.desk.Toast("An import is in progress. Wait for it to finish before you choose another file.", nil)
 		return
 	}
+	s.b.table, s.planned, s.result = nil, planned{}, nil
 	s.wait("Reading the file…")
 	ui.Load(s.desk.Work(), &s.reading, func(context.Context) (*intake.Table, error) { return open(sheet) }, func(t *intake.Table, err error) {
 		if err != nil {
 			s.trouble(err)
 			return
 		}
-		s.open, s.b.table, s.unsure = open, t, map[int]bool{}
+		s.open, s.unsure = open, map[int]bool{}
 		s.typedName, s.typedAddress = "", "" // this may be another building
-		s.recall()
+		s.recall(t)
 	})
 }
 
 // recall applies the mapping of the last list with the same layout, if any.
-func (s *screen) recall() {
-	t, a := s.b.table, s.defaultAnswers()
+func (s *screen) recall(t *intake.Table) {
+	a := s.defaultAnswers()
 	type read struct {
 		*intake.Reading
 		with intake.Answers
@@ -153,6 +155,7 @@ func (s *screen) recall() {
 		r.Reading, r.with, r.ok, err = intake.Remembered(ctx, s.store, s.kind.Name, t, a)
 		return r, err
 	}, func(r read, err error) {
+		s.b.table = t
 		if s.recalled = err == nil && r.ok; !s.recalled {
 			s.b.answers = a
 			s.detectColumns()
@@ -182,7 +185,7 @@ func (s *screen) detectColumns() {
 	s.makePlan()
 }
 
-// makePlan plans the import, and calls then if it is set.
+// makePlan plans the import.
 func (s *screen) makePlan() {
 	at := s.scroll.Offset() // where the choice was made
 	s.planned, s.result, s.ended, s.invited, s.changed = planned{}, nil, nil, "", nil
@@ -191,7 +194,7 @@ func (s *screen) makePlan() {
 		s.b.answers.All["address"] = s.typedAddress
 	}
 	b := s.b
-	ui.Load(s.desk.Work(), &s.planning, func(ctx context.Context) (planned, error) { return s.planFor(ctx, b) }, func(p planned, err error) {
+	ui.Load(s.desk.Work(), &s.reading, func(ctx context.Context) (planned, error) { return s.planFor(ctx, b) }, func(p planned, err error) {
 		if s.planned = p; p.plan != nil {
 			s.b.read = p.plan.Reading
 		} else {

@@ -185,7 +185,7 @@ func TestAnAddressCanBeAddedWhileJoining(t *testing.T) {
 
 func TestJoiningIsStoppedOnlyWhenOneSaysSo(t *testing.T) {
 	b := &backend{}
-	w, _ := waiting(t, b)
+	w, page := waiting(t, b)
 	press(t, w, "Stop joining")
 	if b.stopped != 0 {
 		t.Fatal("it did not wait for an answer")
@@ -195,6 +195,8 @@ func TestJoiningIsStoppedOnlyWhenOneSaysSo(t *testing.T) {
 	if b.stopped != 1 || b.opened != 1 {
 		t.Errorf("stopped %d, opened %d", b.stopped, b.opened)
 	}
+	page.Open("records.settle") // dropped before the start page is back
+	expect.Len(t, b.read, 0)
 }
 
 // temporary is a folder in a profile that is deleted at log-off.

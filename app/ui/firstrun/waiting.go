@@ -32,6 +32,8 @@ type Waiting struct {
 	result  *fyne.Container // the last bundle's result
 	shown   string
 	adding  ui.Latest
+
+	stopping bool // so the records are being deleted, or have been
 }
 
 // NewWaiting puts the page into the window.
@@ -57,7 +59,7 @@ func (w *Waiting) build() {
 	w.panel.Hide()
 	w.problem.Hide()
 	w.result.Hide()
-	w.shown = ""
+	w.shown, w.stopping = "", false
 	title := "Joining " + w.about.name()
 	hello := "Settle is connecting to your colleagues’ computers to download the shared records. " +
 		"If you close Settle, the download will continue the next time you open it."
@@ -148,6 +150,9 @@ func (w *Waiting) save() {
 
 // long runs a long job and shows its result on this page.
 func (w *Waiting) long(title string, do func(context.Context, func(int, int)) (string, error)) {
+	if w.stopping {
+		return
+	}
 	var panel *xwidget.ProgressPanel
 	w.p.work.Start(func(ctx context.Context) {
 		ctx, cancel := context.WithCancel(ctx)
@@ -163,6 +168,9 @@ func (w *Waiting) long(title string, do func(context.Context, func(int, int)) (s
 		cancelled := ctx.Err() != nil
 		w.p.work.Deliver(func() {
 			panel.Finish()
+			if w.stopping {
+				return
+			}
 			w.build()
 			switch {
 			case err == nil:
@@ -200,6 +208,7 @@ func (w *Waiting) stop() {
 	xwidget.NewQuestion("Stop joining?", "Settle will delete the records it has downloaded to this computer. "+
 		"You may need a new invitation to join later.",
 		xwidget.Destructive, "Stop joining", "Continue joining", func() {
+			w.stopping = true
 			w.p.run("Deleting the records", nil, func(ctx context.Context, _ func(int, int)) (string, error) { return "", w.p.backend.StopJoining(ctx) })
 		}).ShowIn(w.p.window.Canvas())
 }

@@ -439,20 +439,23 @@ type LateNights struct {
 // dateNights updates b.Late: it adds the past nights that e added to the stay and drops those that e removed.
 func (f *roomFold) dateNights(e *Entry, b *Booking) {
 	stay := b.stay(f.notes[b.ID])
-	if stay == b.known {
-		return
+	if stay != b.known {
+		b.Late, b.known = lateAfterChange(b.Late, b.known, stay, e.date()), stay
 	}
-	kept := b.Late[:0]
-	for _, l := range b.Late {
+}
+
+// lateAfterChange updates late in place, for a stay whose nights change today.
+func lateAfterChange(late []LateNights, was, stay Range, today Date) []LateNights {
+	kept := late[:0]
+	for _, l := range late {
 		if l.Range = l.Clip(stay); l.Nights() > 0 {
 			kept = append(kept, l)
 		}
 	}
-	today := e.date()
-	for _, added := range subtractRanges([]Range{some(Range{stay.From, min(stay.To, today)})}, []Range{b.known}) {
+	for _, added := range subtractRanges([]Range{some(Range{stay.From, min(stay.To, today)})}, []Range{was}) {
 		kept = append(kept, LateNights{added, today})
 	}
-	b.Late, b.known = kept, stay
+	return kept
 }
 
 // some returns the range, or the zero range where it holds no night.

@@ -32,6 +32,24 @@ func stayStatements(v View) ([]Statement, error) {
 	return nil, nil
 }
 
+// CountedStays is [ImportedStays] as reports count them. Each night keeps the date of the import that added it.
+func CountedStays(sys *System, all []Statement) (stays []Stay) {
+	known, late := map[importedStayID]Range{}, map[importedStayID][]LateNights{}
+	for _, s := range all {
+		if f, ok := s.Fact.(*StayImported); ok {
+			id := importedStayID{f.Org, f.Stay}
+			late[id], known[id] = lateAfterChange(late[id], known[id], f.Nights, s.date()), f.Nights
+		}
+	}
+	for _, s := range ImportedStays(all) {
+		f := s.Fact.(*StayImported)
+		stay := f.Counted(sys, s.date())
+		stay.Late = late[importedStayID{f.Org, f.Stay}]
+		stays = append(stays, stay)
+	}
+	return stays
+}
+
 // Counted returns the stay as reports count it. It has an average only if a rent cap applied on its first night.
 func (f *StayImported) Counted(sys *System, recorded Date) Stay {
 	s := Stay{

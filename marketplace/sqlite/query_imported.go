@@ -8,7 +8,7 @@ import (
 )
 
 // importedStays returns the finished stays from lists. It may leave out those that ended before a date.
-func (a *asking) importedStays(ctx context.Context, since marketplace.Date) (stays []marketplace.Stay, _ error) {
+func (a *asking) importedStays(ctx context.Context, since marketplace.Date) ([]marketplace.Stay, error) {
 	// A stay is imported after it has ended, so older entries need not be read.
 	earliest := int64(startOf(max(since, marketplace.MinDate))) * 1000 << 16
 	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND +clock >= ?",
@@ -17,10 +17,7 @@ func (a *asking) importedStays(ctx context.Context, since marketplace.Date) (sta
 	for i := range entries {
 		all[i].Entry = entries[i].entry
 	}
-	for _, s := range marketplace.ImportedStays(all) {
-		stays = append(stays, s.Fact.(*marketplace.StayImported).Counted(a.sys, s.Clock.Instant().Date()))
-	}
-	return stays, err
+	return marketplace.CountedStays(a.sys, all), err
 }
 
 // describeImported is describe for a stay whose guest and room may have no record.

@@ -19,7 +19,7 @@ const stayHeadings = "Guest,Host,Postcode,Moved in,Moved out,Weekly rent\n"
 func TestOldStaysCountWithoutNamesOrSavings(t *testing.T) {
 	s, list := found(t, march), string(must(os.ReadFile("../../../docs/examples/stays.csv")))
 	s.load(imports.Stays, "pilot.csv", list)
-	want := m.NightsRow{Nights: 112, NoAverage: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
+	want := m.NightsRow{Nights: 112, NoAverage: 112, NotedLater: 112, People: 5, Rooms: 3, Stays: 5, Rent: 129950, Average: 129950}
 	expect.Equal(t, s.total(), want)
 	expect.Len(t, must(s.KnownArrivals(t.Context())), 0)
 	expect.Len(t, s.rooms(), 0)

@@ -25,6 +25,10 @@ type Books struct {
 	Exports  []*marketplace.Entry // its statements of kind payment.exported, oldest first
 	Bookings []Booking
 	Stays    []marketplace.Stay // whole, as the ledger has them
+
+	// Hidden holds the bookings that the reader may not see as they are now, with the first night slept, if there is one.
+	// They are left out of Stays, and are never adjusted.
+	Hidden map[marketplace.ID]marketplace.Date
 }
 
 // Booking is a booking's row, of which only the IDs, GuestOrg, State and dates are needed.
@@ -32,6 +36,14 @@ type Booking struct {
 	marketplace.BookingRow
 	Everyone []marketplace.ID // whom it was requested for
 	Left     []marketplace.GuestLeft
+}
+
+// hides reports whether a booking is in Hidden. The books may be nil.
+func (b *Books) hides(booking marketplace.ID) (hidden bool) {
+	if b != nil {
+		_, hidden = b.Hidden[booking]
+	}
+	return hidden
 }
 
 // exported is a whole list.
@@ -110,7 +122,8 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 	}
 	owed := b.owed(func(m trustMonth) bool { return m.month == exporting || !through[m].IsZero() })
 	for a := range told {
-		if _, ok := owed[a]; !ok && orgOf[a.booking] != "" { // a booking that has not arrived here cannot be compared
+		known := orgOf[a.booking] != "" && !b.hides(a.booking) // it may not have arrived here yet
+		if _, ok := owed[a]; !ok && known {
 			owed[a] = nil
 		}
 	}

@@ -24,6 +24,9 @@ func (m *Month) Unchecked() (all []Line) {
 
 // Warnings says why the total may be too low.
 func (m *Month) Warnings() (all []string) {
+	if m.List.incomplete {
+		all = append(all, incompleteList)
+	}
 	if n := len(m.Unrecorded); n > 0 {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not included because nobody has recorded who pays the rent.")
 	}

@@ -17,6 +17,8 @@ type List struct {
 
 	record marketplace.RentExported // zero if saving the list changes nothing
 	known  int                      // how many statements it was worked out from
+
+	incomplete bool // it may lack the rows of a hidden booking
 }
 
 // List returns the list for the month of a day. It adjusts that month and earlier ones. A future month's is empty.
@@ -37,6 +39,13 @@ func (b *Books) List(day marketplace.Date) List {
 			l.Rows, l.Before = append(l.Rows, old.Rows...), old.on
 		}
 	}
+	for _, first := range b.Hidden {
+		l.incomplete = l.incomplete || !first.IsZero() && first < month.To
+	}
+	l.Rows = slices.DeleteFunc(l.Rows, func(r marketplace.RentRow) bool {
+		l.incomplete = l.incomplete || b.hides(r.Booking)
+		return b.hides(r.Booking)
+	})
 	for _, r := range b.unexported(lists, month.From) {
 		if r.From < month.To {
 			r.Adjusts, r.Exported = r.Adjusts || r.From < month.From, b.Today
@@ -49,11 +58,18 @@ func (b *Books) List(day marketplace.Date) List {
 	return l
 }
 
+// incompleteList gives no reason, because its reader must not be told that they are stopped.
+const incompleteList = "This list may not include every stay, so you cannot export it at the moment. " +
+	"Ask another lead or a coordinator to export it."
+
 // Total returns what the list asks finance to pay, adjustments included.
 func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
 
 // Decide implements [marketplace.Command]. If it fails, the file must not be kept.
 func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+	if l.incomplete {
+		return nil, marketplace.Errorf(marketplace.Changed, "%s", incompleteList)
+	}
 	if l.record.Org == "" {
 		return nil, nil
 	}

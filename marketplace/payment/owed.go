@@ -164,6 +164,7 @@ func (m *Month) readBookings(
 	if err != nil {
 		return nil, nil, err
 	}
+	stays = slices.DeleteFunc(stays, func(s marketplace.Stay) bool { return books.hides(s.Booking) })
 	// The ledger leaves out past nights whose arrival nobody recorded.
 	unchecked, err := from.Bookings(ctx, marketplace.BookingFilter{
 		From: m.Days.From, To: m.Days.To, GuestOrg: only, States: []marketplace.BookingState{marketplace.StateConfirmed},

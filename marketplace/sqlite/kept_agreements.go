@@ -100,6 +100,11 @@ func (m *mask) isFrozen(agreement marketplace.ID) bool {
 	return m != nil && slices.Contains(m.frozen, agreement)
 }
 
+// alters reports whether an agreement is hidden or frozen. The ledger still has its real nights.
+func (m *mask) alters(agreement marketplace.ID) bool {
+	return m.isFrozen(agreement) || m != nil && slices.Contains(m.agreements, agreement)
+}
+
 // earlier returns the entries that the mask does not hide.
 func (m *mask) earlier(all []storedEntry) []storedEntry {
 	if m == nil {

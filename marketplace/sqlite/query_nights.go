@@ -135,7 +135,7 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 			&title, &outcode, &began, &arrival); err != nil {
 			return err
 		}
-		if a.mask.isFrozen(s.Booking) { // the ledger has its real nights
+		if a.mask.alters(s.Booking) {
 			title, outcode, began, arrival, s.Persons = "", "", 0, marketplace.ID{}, make([]marketplace.ID, len(s.Persons))
 		}
 		var err error

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -110,7 +111,18 @@ func (a *asking) books(ctx context.Context, exports marketplace.PaymentFacts) (b
 	if b.Bookings, err = a.paidBookings(ctx, ofTrust, list(b.Orgs)); err != nil {
 		return nil, err
 	}
-	b.Stays, err = a.ledger(ctx, " WHERE y.room IN (SELECT b.room FROM booking b"+ofTrust+")", list(b.Orgs))
+	// The mask is passed over here, so that nobody exports a list without knowing that it is short.
+	b.Hidden = map[marketplace.ID]marketplace.Date{}
+	err = a.eachStay(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", []any{list(b.Orgs)}, func(s *marketplace.Stay) {
+		switch {
+		case !a.mask.alters(s.Booking):
+			b.Stays = append(b.Stays, *s)
+		case s.Slept.Nights() > 0 && slices.Contains(b.Orgs, s.GuestOrg):
+			b.Hidden[s.Booking] = s.Slept.From
+		default:
+			b.Hidden[s.Booking] = 0
+		}
+	})
 	return b, err
 }
 

@@ -36,7 +36,11 @@ func (y *year) write(n note) bool {
 	if n.room.IsZero() {
 		org = y.Booking(n.booking).Facts.GuestOrg
 	}
-	if _, ok := y.System().ActorOf(host.d.ID); ok && y.here(host) && host.offlineUntil <= y.Today() && chance(y.random(host.n, 7), 50) {
+	_, able := y.System().ActorOf(host.d.ID)
+	if !n.room.IsZero() && y.isKeptFrom(host, n.who.id) { // she can only write about a booking that she already has
+		able = false
+	}
+	if able && y.here(host) && host.offlineUntil <= y.Today() && chance(y.random(host.n, 7), 50) {
 		c = host
 	} else if lead := y.leadOf(org); lead.offlineUntil <= y.Today() && lead.knows(n.who) {
 		c = lead
@@ -109,10 +113,11 @@ func (y *year) checkPlans() {
 }
 
 // shownTo reports whether a gap is among a colleague's tasks. It asks an online store. Otherwise it checks whether they
-// are responsible for the newcomer's trust.
+// are responsible for the newcomer's trust, or may have to stand in for its lead.
 func (y *year) shownTo(c *colleague, actor marketplace.Actor, a *marketplace.Arrival, g marketplace.Gap) bool {
 	orgs := y.System().StandsFor(actor, y.Today()).Orgs
-	if !slices.Contains(orgs, a.Facts.Org) && !slices.Contains(orgs, y.newcomerOf(a.ID).firstOrg) {
+	covers := actor.Roles.Has(marketplace.RoleCoordinator) && y.hasStoppedLead(a.Facts.Org)
+	if !covers && !slices.Contains(orgs, a.Facts.Org) && !slices.Contains(orgs, y.newcomerOf(a.ID).firstOrg) {
 		return false
 	}
 	if c.d.store == nil || c.d.alone != nil {

@@ -113,7 +113,7 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 	}
 	y.converge()
 	books, online := y.booksOf(c, org), c.d.alone == nil
-	if month := y.misstated(org, day, false); online && !month.IsZero() &&
+	if month := y.misstated(org, day, false); online && !month.IsZero() && len(books.Hidden) == 0 &&
 		!slices.ContainsFunc(books.Changes(), func(c payment.Change) bool { return c.Month == month }) {
 		y.breaks("money", "%s’s month from %s has changed since it was exported, and nobody is told", org, month.Long())
 	}

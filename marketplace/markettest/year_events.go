@@ -157,11 +157,11 @@ func (y *year) someone(r *rand.Rand, role marketplace.Roles) *colleague {
 	return oneOf(r, all)
 }
 
-// leadOf returns a present colleague who is responsible for a trust.
+// leadOf returns a present colleague who is responsible for a trust, and can see all its guests.
 func (y *year) leadOf(org string) *colleague {
 	for _, c := range y.staff {
 		a, ok := c.d.replica().sys.ActorOf(c.d.ID)
-		if ok && y.here(c) && slices.Contains(c.d.replica().sys.StandsFor(a, y.Today()).Orgs, org) {
+		if ok && y.here(c) && !y.isStopped(c) && slices.Contains(c.d.replica().sys.StandsFor(a, y.Today()).Orgs, org) {
 			return c
 		}
 	}
@@ -266,8 +266,15 @@ func (y *year) revoke(c *colleague, why marketplace.Reason) {
 
 // newLaptop invites somebody again. Their calendars have to follow without anybody's help.
 func (y *year) newLaptop(c *colleague) {
-	y.narrate("%s has a new laptop", c.name)
 	y.staff[0].d.Online()
+	var refusal error
+	y.staff[0].d.look(func(v marketplace.View) {
+		_, refusal = marketplace.InvitePerson{Person: c.d.Person, Key: madeUpKey(-c.n, true)}.Decide(v)
+	})
+	if refusal != nil && y.isStopped(c) { // they wait until placements are resumed
+		return
+	}
+	y.narrate("%s has a new laptop", c.name)
 	y.Later()
 	c.d, c.revoked = y.admit(marketplace.InvitePerson{Person: c.d.Person}), false
 	for _, id := range append(sorted(y.hosts), sorted(y.offers)...) {

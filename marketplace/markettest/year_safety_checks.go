@@ -71,13 +71,22 @@ func (y *year) checkStopsKnown() {
 
 // isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host or volunteer.
 func (y *year) isKeptFrom(c *colleague, guest marketplace.ID) bool {
-	for _, s := range y.stops {
-		if s.about == c && c.d.store != nil && !y.heldAny(y.nextOf(c), s.resumed...) {
-			return slices.ContainsFunc(sorted(y.shared.stays[guest]), func(id marketplace.ID) bool { return y.hostOf(id) == c }) ||
-				len(y.helpWhere(func(h help) bool { return h.by == c && h.Facts.Arrival == guest })) > 0
-		}
-	}
-	return false
+	return y.isStopped(c) &&
+		(slices.ContainsFunc(sorted(y.shared.stays[guest]), func(id marketplace.ID) bool { return y.hostOf(id) == c }) ||
+			len(y.helpWhere(func(h help) bool { return h.by == c && h.Facts.Arrival == guest })) > 0)
+}
+
+// isStopped reports whether a colleague's store may be keeping them from some guests.
+func (y *year) isStopped(c *colleague) bool {
+	return c.d.store != nil &&
+		slices.ContainsFunc(y.stops, func(s *stop) bool { return s.about == c && !y.heldAny(y.nextOf(c), s.resumed...) })
+}
+
+func (y *year) hasStoppedLead(org string) bool {
+	return slices.ContainsFunc(y.staff, func(c *colleague) bool {
+		actor, _ := y.System().ActorOf(c.d.ID)
+		return y.System().IsLeadAt(actor, org, y.Today()) && y.isStopped(c)
+	})
 }
 
 // checkDisplaced checks that a lead is shown each of their guests who has a bed with someone who is stopped.

@@ -4,6 +4,7 @@ import (
 	"flag"
 	"fmt"
 	"testing"
+	"testing/cryptotest"
 	"time"
 
 	"settle.example/settle/internal/expect"
@@ -47,12 +48,36 @@ func (s *stores) Join(inviter markettest.Computer, who marketplace.InvitePerson)
 
 func (s *stores) Exchange(a, b markettest.Computer) { even(s.t, a.(*sqlite.Store), b.(*sqlite.Store)) }
 
+// seededStores gives each computer the same keys in every run. People's choices depend on IDs, which come from those keys.
+type seededStores struct {
+	stores
+	seed uint64
+}
+
+func (s *seededStores) reseed() {
+	s.seed += 1 << 32
+	cryptotest.SetGlobalRandom(s.t, s.seed)
+}
+
+func (s *seededStores) Found(now func() time.Time) markettest.Computer {
+	s.reseed()
+	return s.stores.Found(now)
+}
+
+func (s *seededStores) Join(inviter markettest.Computer, who marketplace.InvitePerson) markettest.Computer {
+	s.reseed()
+	return s.stores.Join(inviter, who)
+}
+
 // TestYearsOnStores plays years with real keys and the real list of today.
 func TestYearsOnStores(t *testing.T) {
 	for seed := *yearSeed; seed < *yearSeed+*years; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			seen := map[string]int{}
-			o := markettest.YearOptions{Seed: seed, Days: *yearDays, Safety: true, Sharing: true, Corrections: true, Seen: func(what string) { seen[what]++ }, On: &stores{t: t}}
+			o := markettest.YearOptions{
+				Seed: seed, Days: *yearDays, Safety: true, Sharing: true, Corrections: true,
+				Seen: func(what string) { seen[what]++ }, On: &seededStores{stores{t: t}, seed},
+			}
 			if err := markettest.Year(o); err != nil {
 				t.Fatal(err)
 			}

@@ -109,7 +109,7 @@ func (c AdvanceCalls) Decide(v View) (drafts []Draft, err error) {
 			*c.Again = min(cmp.Or(*c.Again, at), at)
 		}
 	}
-	speaks, leads := sys.actsFor(me, a.Facts.Org, now.Date()), slices.Contains(sys.StandsFor(me, now.Date()).Orgs, a.Facts.Org)
+	speaks, leads := sys.actsFor(me, a.Facts.Org, now.Date()), slices.Contains(AffairsOf(v).Orgs, a.Facts.Org)
 	for _, s := range all {
 		if !s.Ended {
 			again(s.TurnEnds)

@@ -197,8 +197,7 @@ func inherits(v View, keeper DeviceID) bool {
 
 // leads reports whether the actor is responsible for an organisation's newcomers.
 func leads(v View, org string) bool {
-	today := DateOf(v.Now())
-	return v.System().actsFor(v.Actor(), org, today) && slices.Contains(v.System().StandsFor(v.Actor(), today).Orgs, org)
+	return v.System().actsFor(v.Actor(), org, DateOf(v.Now())) && slices.Contains(AffairsOf(v).Orgs, org)
 }
 
 // briefsDue drafts the guests' details for a host whose devices lack them.

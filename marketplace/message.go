@@ -50,7 +50,7 @@ func (c ReadMessages) Decide(v View) (drafts []Draft, _ error) {
 		return nil, err
 	}
 	me := v.Actor()
-	orgs := v.System().StandsFor(me, DateOf(v.Now())).Orgs
+	orgs := AffairsOf(v).Orgs
 	for _, m := range unread {
 		if !m.IsFor(me.Person, orgs) {
 			continue

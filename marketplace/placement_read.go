@@ -86,6 +86,7 @@ type safetyHistory interface {
 	Avoided(v View) (map[ID][]ID, error)
 	Traceable(v View, guest ID) (bool, error)
 	MayInvite(v View, p *Person) error
+	KeptFromGuests(v View) []ID
 }
 
 func historyOf(v View) (safetyHistory, bool) {

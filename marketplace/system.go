@@ -21,6 +21,43 @@ type Affairs struct {
 	Orgs   []string // whose newcomers, and whose rooms without a host
 	// Unled lists the organisations without a lead, for which the person must name one.
 	Unled []string
+	// Covered lists those of Orgs whose leads are all kept from a guest. Only [AffairsOf] sets it.
+	Covered []string
+}
+
+// AffairsOf is [System.StandsFor] for a view's user today. A coordinator also covers each trust whose leads are all kept
+// from a guest by a stop, because that guest's tasks and details would otherwise be passed to nobody.
+func AffairsOf(v View) Affairs {
+	sys, today := v.System(), DateOf(v.Now())
+	all := sys.StandsFor(v.Actor(), today)
+	if !v.Actor().Roles.Has(RoleCoordinator) {
+		return all
+	}
+	history, ok := historyOf(v)
+	if !ok {
+		return all
+	}
+	if kept := history.KeptFromGuests(v); len(kept) > 0 {
+		led, _ := sys.ledOrgs(today, kept)
+		all.Covered = slices.DeleteFunc(sys.codes(), func(code string) bool {
+			return led[sys.OrgOn(code, today)] || slices.Contains(all.Orgs, code)
+		})
+		all.Orgs = append(all.Orgs, all.Covered...)
+	}
+	return all
+}
+
+// ledOrgs returns the current codes of the organisations that have an active lead or coordinator, other than some people.
+// It also reports whether there is such a coordinator.
+func (s *System) ledOrgs(on Date, except []ID) (led map[string]bool, coordinated bool) {
+	led = map[string]bool{}
+	for id, p := range s.Persons {
+		if p.present && p.Roles.Has(RoleLead|RoleCoordinator) && !slices.Contains(except, id) {
+			led[s.OrgOn(p.Org, on)] = true
+			coordinated = coordinated || p.Roles.Has(RoleCoordinator)
+		}
+	}
+	return led, coordinated
 }
 
 // StandsFor returns whom the actor is responsible for on a date. Leads act for people of their organisation who have no
@@ -31,17 +68,7 @@ func (s *System) StandsFor(a Actor, on Date) Affairs {
 		return Affairs{}
 	}
 	all := Affairs{People: []ID{a.Person}}
-	led := map[string]bool{} // current codes of the organisations that have an active lead or coordinator
-	coordinated := false
-	for _, p := range s.Persons {
-		if !p.present {
-			continue
-		}
-		if p.Roles.Has(RoleLead | RoleCoordinator) {
-			led[s.OrgOn(p.Org, on)] = true
-		}
-		coordinated = coordinated || p.Roles.Has(RoleCoordinator)
-	}
+	led, coordinated := s.ledOrgs(on, nil)
 	mine := s.OrgOn(a.Org, on)
 	answers := a.Roles.Has(RoleLead | RoleCoordinator)
 	steps := a.Roles.Has(RoleCoordinator) || !coordinated && a.Roles.Has(RoleRegistrar)

@@ -89,7 +89,7 @@ func (e *env) exportFile(x accesslog.Export, path string, write func(io.Writer) 
 func (e *env) markRead(s *sqlite.Store, typed string) error {
 	var reads []accesslog.MarkRead
 	err := s.WithView(e.ctx, func(v marketplace.View) error {
-		alerts, err := accesslog.Alerts(v, v.System().StandsFor(v.Actor(), marketplace.DateOf(v.Now())).Orgs)
+		alerts, err := accesslog.Alerts(v, marketplace.AffairsOf(v).Orgs)
 		for _, a := range alerts {
 			reads = append(reads, a.Read)
 		}

@@ -57,7 +57,7 @@ func NewsFor(v marketplace.View) (all []News, _ error) {
 	}
 	d := r.d
 	read, mine := d.read(), keep[[]leaverrows.Agreement](d)(d.index.AgreementsOf(d.me.Person))
-	orgs := d.sys.StandsFor(d.me, d.today).Orgs
+	orgs := marketplace.AffairsOf(v).Orgs
 	for i, x := range r.all {
 		replaced := slices.ContainsFunc(r.all[i+1:], func(later departure) bool { return later.Person == x.Person })
 		if read[x.Ref] || replaced {

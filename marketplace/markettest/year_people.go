@@ -105,6 +105,9 @@ func (y *year) work() {
 		}
 		y.Later()
 		affairs := c.d.replica().sys.StandsFor(actor, y.Today())
+		if actor.Roles.Has(marketplace.RoleCoordinator) && c.d.store != nil {
+			c.d.look(func(v marketplace.View) { affairs = marketplace.AffairsOf(v) })
+		}
 		y.lead(c, affairs)
 		y.host(c, affairs)
 		y.drive(c, affairs)

@@ -65,7 +65,7 @@ func withRoster[T any](v marketplace.View, f func(*roster) (T, error)) (none T, 
 	if r.ref, r.err = r.index.Reference(); r.err != nil {
 		return none, r.err
 	}
-	r.leads = v.System().StandsFor(v.Actor(), r.today).Orgs
+	r.leads = marketplace.AffairsOf(v).Orgs
 	answer, err := f(r)
 	if err = cmp.Or(r.err, err); err != nil {
 		return none, err

@@ -83,6 +83,20 @@ func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) 
 	})
 }
 
+// KeptFromGuests returns the people whom a stop keeps from any guest. It is empty if the stops cannot be read, which
+// [AttentionOf] reports.
+func (Guards) KeptFromGuests(v marketplace.View) []marketplace.ID {
+	people, _ := withDesk(v, func(d *desk) (all []marketplace.ID, _ error) {
+		for _, s := range d.stops().all {
+			if len(s.guests) > 0 {
+				all = append(all, s.hidden...)
+			}
+		}
+		return all, nil
+	})
+	return people
+}
+
 // MayInvite refuses to make a guest traceable, by giving a computer to someone who is kept from her. Leads and
 // coordinators need one for their job.
 func (Guards) MayInvite(v marketplace.View, p *marketplace.Person) error {

@@ -53,12 +53,12 @@ func (x helpIndex) LandingElsewhere(at []marketplace.Instant) (all []moverows.La
 
 // readMoves reads the arrivals who are waiting to move, and those who have moved to the user's trusts and have no lead.
 func (a *asking) readMoves(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if len(a.affairs().Orgs) == 0 {
+	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	rows.Moved, err = a.ids(ctx, `SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival
 		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN `+myTrusts+` AND max(m.at, a.at) > ?3)
-		ORDER BY a.at, a.id`, a.withAffairs(a.now-taskrows.NewsDays*day)...)
+		ORDER BY a.at, a.id`, a.withAffairs(ctx, a.now-taskrows.NewsDays*day)...)
 	if err != nil || !a.me.Roles.Has(marketplace.RoleCoordinator) {
 		return err
 	}

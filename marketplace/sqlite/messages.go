@@ -48,7 +48,7 @@ func (x helpIndex) UnreadMessages(booking marketplace.ID) ([]marketplace.UnreadM
 
 func (a *asking) readMessages(ctx context.Context, rows *taskrows.Rows) (err error) {
 	rows.Messages, err = a.unreadMessages(ctx, "?1 IN (b.host, b.lead, v.lead) OR b.guest_org IN "+myTrusts+" OR b.host_org IN "+myTrusts,
-		a.me.Person, list(a.affairs().Orgs))
+		a.me.Person, list(a.affairs(ctx).Orgs))
 	return err
 }
 

@@ -158,9 +158,9 @@ func (a *asking) myOrgs() []string {
 }
 
 // affairs returns the people and organisations that the user acts for today.
-func (a *asking) affairs() *marketplace.Affairs {
+func (a *asking) affairs(ctx context.Context) *marketplace.Affairs {
 	if a.cachedAffairs == nil {
-		all := a.sys.StandsFor(a.me, a.today)
+		all := marketplace.AffairsOf(trialView{ctx, a})
 		a.cachedAffairs = &all
 	}
 	return a.cachedAffairs

@@ -155,6 +155,6 @@ func (x helpIndex) Upgraded() (clock marketplace.Clock, err error) {
 }
 
 func (a *asking) readAccess(ctx context.Context, rows *taskrows.Rows) (err error) {
-	rows.Access, err = accesslog.Alerts(trialView{ctx, a}, a.affairs().Orgs)
+	rows.Access, err = accesslog.Alerts(trialView{ctx, a}, a.affairs(ctx).Orgs)
 	return err
 }

@@ -158,14 +158,14 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 
 // readGaps reads the gaps that show now, and the airports that have a driver.
 func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if len(a.affairs().Orgs) == 0 {
+	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	rows.Gaps, err = collect(ctx, a, "SELECT "+gapColumns+`, a.id, a.at, a.org, a.airport, iif(g.about IS NULL, '',
 			coalesce((SELECT guest_org FROM booking WHERE id = g.about), (SELECT guest_org FROM pairing WHERE id = g.about)))
 		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival WHERE g.shown > ?1 AND g.shows <= ?1
 		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
-		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs().Orgs)},
+		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs)},
 		func(g *taskrows.Gap) []any {
 			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.Airport, &g.AgreedBy)
 		})

@@ -52,7 +52,7 @@ func (a *asking) readBusyVolunteers(ctx context.Context, rows *taskrows.Rows) er
 
 // readOutdatedHelp finds help that was accepted for someone who will not be here. For a pickup, that is a gap.
 func (a *asking) readOutdatedHelp(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if len(a.affairs().Orgs) == 0 {
+	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	rows.OutdatedHelp, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org, o.kind, p.at, n.at, n.closed

@@ -73,7 +73,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
-	args := a.withAffairs(scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps,
+	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps,
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown)
 	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
 			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)

@@ -55,7 +55,7 @@ type misfitCandidate struct {
 
 // misfits returns the gaps that no projection can hold, for one arrival or, if that is zero, all in the user's care.
 func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) ([]taskrows.Gap, error) {
-	if len(a.affairs().Orgs) == 0 {
+	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil, nil
 	}
 	rooms, err := a.misfitRooms(ctx, arrival)
@@ -78,7 +78,7 @@ func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all [
 	if arrival.IsZero() {
 		query = misfitBookings
 	}
-	found, err := collect(ctx, a, query, []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.today},
+	found, err := collect(ctx, a, query, []any{orNull(arrival), list(a.affairs(ctx).Orgs), a.now, a.today},
 		func(c *misfitCandidate) []any { return []any{&c.id, &c.changed, &c.edited, &c.last, &c.needs} })
 	if err == nil {
 		err = a.openNeeds(ctx, found)
@@ -114,7 +114,7 @@ func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all [
 }
 
 func (a *asking) misfitHelp(ctx context.Context, arrival marketplace.ID) (all []taskrows.Gap, err error) {
-	args := []any{orNull(arrival), list(a.affairs().Orgs), a.now, a.now - taskrows.NewsDays*day, marketplace.LandingOn(a.today)}
+	args := []any{orNull(arrival), list(a.affairs(ctx).Orgs), a.now, a.now - taskrows.NewsDays*day, marketplace.LandingOn(a.today)}
 	found, err := collect(ctx, a, misfitPairings, args,
 		func(c *misfitCandidate) []any {
 			return []any{&c.id, &c.volunteer, &c.changed, &c.edited, &c.last, &c.needs}
@@ -213,7 +213,7 @@ func (a *asking) markMisfitBookings(ctx context.Context, rows []marketplace.Book
 	isAgreed := func(r marketplace.BookingRow) bool {
 		return r.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
 	}
-	if len(a.affairs().Orgs) == 0 || !slices.ContainsFunc(rows, isAgreed) {
+	if len(a.affairs(ctx).Orgs) == 0 || !slices.ContainsFunc(rows, isAgreed) {
 		return nil
 	}
 	misfits, err := a.misfitRooms(ctx, arrival)

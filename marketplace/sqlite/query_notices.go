@@ -17,7 +17,7 @@ var _ notice.Source = (*Store)(nil)
 // Notices implements [notice.Source]. Only the person, the leads of either side and the node see them.
 func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice.Notice, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		orgs := a.affairs().Orgs
+		orgs := a.affairs(ctx).Orgs
 		if a.isNamedNode() {
 			orgs = slices.Concat(orgs, a.orgCodes(a.me.Org))
 		}

@@ -192,14 +192,14 @@ func (s *Store) Pairings(ctx context.Context, f marketplace.PairingFilter) ([]ma
 	return rows, err
 }
 
-func (a *asking) wherePairings(f marketplace.PairingFilter) where {
+func (a *asking) wherePairings(ctx context.Context, f marketplace.PairingFilter) where {
 	var w where
 	a.onlyOwnMatches(&w)
 	if f.Mine {
 		var all []where
 		if !a.me.Person.IsZero() {
 			var mine where
-			mine.and("(o.volunteer IN (SELECT unhex(value) FROM json_each(?)) OR p.lead = ?)", list(a.affairs().People), a.me.Person)
+			mine.and("(o.volunteer IN (SELECT unhex(value) FROM json_each(?)) OR p.lead = ?)", list(a.affairs(ctx).People), a.me.Person)
 			all = append(all, mine)
 		}
 		if orgs := a.myOrgs(); len(orgs) > 0 {
@@ -231,7 +231,7 @@ func (a *asking) wherePairings(f marketplace.PairingFilter) where {
 }
 
 func (a *asking) pairings(ctx context.Context, f marketplace.PairingFilter) ([]marketplace.PairingRow, error) {
-	w := a.wherePairings(f)
+	w := a.wherePairings(ctx, f)
 	limit, _ := page(f.Limit, 0)
 	type hidden struct {
 		pairing, asked int64

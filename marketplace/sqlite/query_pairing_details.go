@@ -159,7 +159,7 @@ func (a *asking) destinationOutcode(ctx context.Context, arrival marketplace.ID,
 
 // readSearches describes only the searches that may need a lead. Most are simply waiting for a volunteer's turn to end.
 func (a *asking) readSearches(ctx context.Context, rows *taskrows.Rows) error {
-	if len(a.affairs().Orgs) == 0 {
+	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	const ofCall = "FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = c.arrival AND o.kind = c.kind AND p.state = "

@@ -327,7 +327,7 @@ func namesIn(fields map[marketplace.Field]string) []string {
 // arrivalsNamed returns the arrivals in the user's care whose name, reference or sealed staff group matches a
 // search. They are decrypted and compared in memory.
 func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.ID, error) {
-	orgs := a.affairs().Orgs
+	orgs := a.affairs(ctx).Orgs
 	if len(orgs) == 0 {
 		return nil, nil
 	}

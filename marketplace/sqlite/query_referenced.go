@@ -32,7 +32,7 @@ func (s *Store) Referenced(ctx context.Context, reference string) (all []marketp
 func (s *Store) Requests(ctx context.Context, ids []marketplace.ID) (map[marketplace.ID][]notice.Notice, error) {
 	all := map[marketplace.ID][]notice.Notice{}
 	return all, s.askAbout(ctx, visibility.Stays, func(a *asking) error {
-		src, orgs := a.taskSource(ctx), a.affairs().Orgs
+		src, orgs := a.taskSource(ctx), a.affairs(ctx).Orgs
 		for _, id := range ids {
 			rows, err := a.agreements(ctx, orgs, id)
 			if src.keep(err); err != nil || len(rows) != 1 {

@@ -69,7 +69,7 @@ func (a *asking) whereRooms(ctx context.Context, f marketplace.RoomFilter) (wher
 			mine = append(mine, host)
 		}
 		if orgs := a.myOrgs(); len(orgs) > 0 {
-			orgs = append(orgs, a.affairs().Orgs...) // as on Home, a coordinator covers trusts that have no lead
+			orgs = append(orgs, a.affairs(ctx).Orgs...) // as on Home, a coordinator covers trusts that have no lead
 			var org where
 			org.and("r.host IS NULL AND r.host_org IN (SELECT value FROM json_each(?))", list(orgs))
 			mine = append(mine, org)

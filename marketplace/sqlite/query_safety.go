@@ -202,7 +202,7 @@ func (a *asking) displacedNights(ctx context.Context, displaced []safety.Displac
 }
 
 func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if rows.Safety, err = safety.AttentionOf(trialView{ctx, a}, a.affairs().Orgs); err != nil {
+	if rows.Safety, err = safety.AttentionOf(trialView{ctx, a}, a.affairs(ctx).Orgs); err != nil {
 		return err
 	}
 	rows.Unhoused, err = a.displacedNights(ctx, rows.Safety.Displaced)

@@ -18,7 +18,7 @@ func (a *asking) readUnreadyRooms(ctx context.Context, rows *taskrows.Rows) erro
 		FROM booking b INDEXED BY booking_state CROSS JOIN room r ON r.room = b.room
 		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND (r.home IS NULL OR r.safety_dated = 0)
 		AND (b.guest_org IN `+myTrusts+` OR r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`)
-		GROUP BY r.room`, a.withAffairs(a.today), func(r *sealedRoom) []any {
+		GROUP BY r.room`, a.withAffairs(ctx, a.today), func(r *sealedRoom) []any {
 		return []any{&r.Room, &r.Host, &r.HostOrg, &r.Address, &r.SafetyDates, &r.From, &r.Booking, &r.Arrival, &r.sealed}
 	})
 	for _, r := range rooms {
@@ -35,7 +35,7 @@ func (a *asking) readUnreadyRooms(ctx context.Context, rows *taskrows.Rows) erro
 func (a *asking) readWrongClaims(ctx context.Context, rows *taskrows.Rows) (err error) {
 	rows.WrongClaims, err = collect(ctx, a, `SELECT id, host, owner FROM room INDEXED BY room_owner
 		WHERE owner IS NOT NULL AND host <> owner AND state NOT IN (?3, ?4) AND host_org IN `+myTrusts,
-		a.withAffairs(marketplace.RoomSuspended, marketplace.RoomRetired), func(c *taskrows.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
+		a.withAffairs(ctx, marketplace.RoomSuspended, marketplace.RoomRetired), func(c *taskrows.WrongClaim) []any { return []any{&c.Room, &c.Host, &c.Owner} })
 	return err
 }
 

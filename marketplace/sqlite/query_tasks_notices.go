@@ -9,10 +9,10 @@ import (
 )
 
 func (a *asking) readCallSheet(ctx context.Context, rows *taskrows.Rows) error {
-	if len(a.affairs().Orgs) == 0 {
+	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
-	all, err := a.agreements(ctx, a.affairs().Orgs, marketplace.ID{})
+	all, err := a.agreements(ctx, a.affairs(ctx).Orgs, marketplace.ID{})
 	if err != nil {
 		return err
 	}
@@ -40,7 +40,7 @@ func (a *asking) readExpired(ctx context.Context, rows *taskrows.Rows) (err erro
 			AND (o.kind <> ?5 OR v.arranged = '' OR EXISTS (`+gapOpen+` AND x.kind = {gap: pickup}))
 			AND NOT EXISTS (SELECT 1 FROM pairing n CROSS JOIN offer f ON f.offer = n.offer WHERE n.arrival = p.arrival
 				AND f.kind = o.kind AND ((n.asked_at, n.id) > (p.asked_at, p.id) OR n.state = {pairing: accepted}))`,
-		[]any{a.now, list(a.affairs().Orgs), a.today, a.now - taskrows.NewsDays*day, marketplace.OfferPickup, marketplace.LandingOn(a.today)},
+		[]any{a.now, list(a.affairs(ctx).Orgs), a.today, a.now - taskrows.NewsDays*day, marketplace.OfferPickup, marketplace.LandingOn(a.today)},
 		func(e *taskrows.Expired) []any { return []any{&e.ID, &e.Arrival, &e.Person, &e.Deadline, &e.IsPairing} })
 	return err
 }

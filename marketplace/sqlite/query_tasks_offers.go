@@ -37,7 +37,7 @@ func (a *asking) readUnfinishedRooms(ctx context.Context, rows *taskrows.Rows) e
 }
 
 func (a *asking) readOfferedRooms(ctx context.Context, rows *taskrows.Rows) (err error) {
-	orgs := a.affairs().Orgs
+	orgs := a.affairs(ctx).Orgs
 	if len(orgs) == 0 {
 		return nil
 	}

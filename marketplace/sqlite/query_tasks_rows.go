@@ -13,8 +13,8 @@ const (
 	myTrusts = "(SELECT value FROM json_each(?2))"
 )
 
-func (a *asking) withAffairs(more ...any) []any {
-	return append([]any{list(a.affairs().People), list(a.affairs().Orgs)}, more...)
+func (a *asking) withAffairs(ctx context.Context, more ...any) []any {
+	return append([]any{list(a.affairs(ctx).People), list(a.affairs(ctx).Orgs)}, more...)
 }
 
 // overtaken is true if booking b is a request for nights that are confirmed for someone else. It stays open, in case they
@@ -41,7 +41,7 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 				AND (x.state = {room: suspended} OR y.state = {booking: confirmed}))
 		AND (b.guest_org IN `+myTrusts+` OR b.host IN `+myPeople+` OR b.host IS NULL AND b.host_org IN `+myTrusts+`
 			OR b.state = {booking: requested} AND b.consent_at > 0) ORDER BY b.news_at DESC`,
-		a.withAffairs(a.now, soon, a.now-taskrows.NewsDays*day, a.me.Person), func(b *taskrows.Booking) []any {
+		a.withAffairs(ctx, a.now, soon, a.now-taskrows.NewsDays*day, a.me.Person), func(b *taskrows.Booking) []any {
 			return []any{
 				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
 				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.ConsentAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
@@ -73,7 +73,7 @@ func (a *asking) readPairings(ctx context.Context, rows *taskrows.Rows) (err err
 			p.asked_at, p.reason, p.consent_at > 0, p.noted_at > 0, `+turnHours+`
 		FROM offer o JOIN pairing p ON p.offer = o.offer
 		WHERE o.volunteer IN `+myPeople+` AND (p.state = {pairing: accepted} OR max(p.deadline, p.at, p.called_off) > ?3)`,
-		a.withAffairs(a.now-taskrows.NewsDays*day), func(p *taskrows.Pairing) []any {
+		a.withAffairs(ctx, a.now-taskrows.NewsDays*day), func(p *taskrows.Pairing) []any {
 			return []any{
 				&p.ID, &p.Arrival, &p.Volunteer, &p.Kind, &p.State, &p.At, &p.Deadline, &p.CalledOff, &p.VolunteerLeft, &p.AcceptedAgain,
 				&p.Asked, &p.Reason, &p.Consented, &p.Noted, &p.TurnHours,
@@ -113,9 +113,9 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + taskrows.ReconfirmDays,
 		},
 	} {
-		l, args, from := taskrows.Listings{Problem: q.problem}, a.withAffairs(a.me.Person, q.arg), q.managedFrom+managed+q.condition
+		l, args, from := taskrows.Listings{Problem: q.problem}, a.withAffairs(ctx, a.me.Person, q.arg), q.managedFrom+managed+q.condition
 		l.Own, err = collect(ctx, a, columns+q.ownFrom+own+q.condition, args, fields)
-		if err == nil && len(a.affairs().Orgs) > 0 {
+		if err == nil && len(a.affairs(ctx).Orgs) > 0 {
 			l.Managed, err = collect(ctx, a, columns+from+" LIMIT ?5", append(args, limit), fields)
 		}
 		if l.ManagedCount = len(l.Managed); err == nil && l.ManagedCount == limit {
@@ -137,7 +137,7 @@ func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error
 		WHERE r.checked_until > 0 AND r.checked_until <= ?3 + ?4 AND r.host_left = 0 AND (r.state = {room: live} OR EXISTS (`+booked+`))
 		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
 			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
-		a.withAffairs(a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any { return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until} })
+		a.withAffairs(ctx, a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any { return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until} })
 	return err
 }
 
@@ -180,13 +180,13 @@ func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error)
 func (a *asking) readLandings(ctx context.Context, rows *taskrows.Rows) (err error) {
 	rows.Landings, err = collect(ctx, a, `SELECT id, at FROM arrival WHERE at >= ?3 AND at < ?4 AND closed = 0
 		AND (org IN `+myTrusts+` OR pastoral = ?5) ORDER BY at, id`,
-		a.withAffairs(startOf(a.today), startOf(a.today+1)+day/4, a.me.Person),
+		a.withAffairs(ctx, startOf(a.today), startOf(a.today+1)+day/4, a.me.Person),
 		func(l *taskrows.Landing) []any { return []any{&l.Arrival, &l.At} })
 	return err
 }
 
 func (a *asking) readUnled(ctx context.Context, rows *taskrows.Rows) (err error) {
-	if unled := a.affairs().Unled; len(unled) > 0 {
+	if unled := a.affairs(ctx).Unled; len(unled) > 0 {
 		rows.Unled, err = collect(ctx, a, `SELECT org, count(*), min(at) FROM arrival
 			WHERE closed = 0 AND at >= ? AND (at > ? OR at = ?) AND org IN (SELECT value FROM json_each(?)) GROUP BY org`,
 			[]any{startOf(a.today), a.now, marketplace.LandingOn(a.today), list(unled)}, func(u *taskrows.Unled) []any { return []any{&u.Org, &u.Arrivals, &u.First} })

@@ -233,7 +233,7 @@ func (a *asking) readSetup(ctx context.Context, rows *taskrows.Rows) error {
 		EXISTS (SELECT 1 FROM room WHERE host IS NULL AND owner = ?3 AND state <> {room: retired}),
 		EXISTS (SELECT 1 FROM offer WHERE volunteer = ?3),
 		(SELECT group_concat(key, ' ') FROM setting WHERE ?4 AND instr(key, ?5) = 1 AND value <> '')`,
-		[]any{a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs().Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
+		[]any{a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs), a.me.Person, a.me.Device == a.self, today.HideSetting("")},
 		&s.Rooms, &s.Bookings, &s.Arrivals, &s.OwnRooms, &s.RoomToClaim, &s.OwnOffers, &hidden)
 	s.Hidden = strings.Fields(hidden)
 	return err

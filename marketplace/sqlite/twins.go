@@ -82,7 +82,7 @@ func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error)
 			CROSS JOIN arrival x ON x.arrival = g.id CROSS JOIN arrival y INDEXED BY arrival_import ON y.import_key = x.import_key
 			CROSS JOIN booking_person p ON p.arrival = y.id CROSS JOIN booking c ON c.booking = p.booking
 			WHERE y.id < x.id AND c.booking <> b.booking`+overlap,
-		[]any{a.today, list(a.affairs().Orgs)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
+		[]any{a.today, list(a.affairs(ctx).Orgs)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other, &t.SameGuest, &t.SameBed} })
 	return err
 }
 
@@ -101,7 +101,7 @@ func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error 
 			AND {booking: confirmed} IN (b.state, c.state) AND b.arrival <> c.arrival
 			AND min(b.ends, c.ends) > max(b.starts, c.starts, ?1) AND b.guest_org IN (SELECT value FROM json_each(?2))
 		ORDER BY c.starts, c.id`,
-		[]any{a.today, list(a.affairs().Orgs), list(merges.AllKept())}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other} })
+		[]any{a.today, list(a.affairs(ctx).Orgs), list(merges.AllKept())}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other} })
 	v := trialView(index)
 	for _, pair := range pairs {
 		room, err := v.RoomOfBooking(pair.Booking)

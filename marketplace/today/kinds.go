@@ -110,6 +110,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"person needs another volunteer", "people need another volunteer"),
 	taskReplaceContact: kind(emergency, TopicArrival, "View arrival",
 		"person needs another contact", "people need another contact"),
+	taskCoverTrust: kind(warning, TopicPeople, "View people",
+		"trust needs another recruitment lead", "trusts need another recruitment lead"),
 	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
 	taskConfirmComputer: kind(warning, TopicAccess, "View access log",

@@ -19,6 +19,7 @@ const (
 	taskAwaitStops       marketplace.TaskKind = "await_stops"
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReplaceContact   marketplace.TaskKind = "replace_contact"
+	taskCoverTrust       marketplace.TaskKind = "cover_trust"
 	taskStoppedInvited   marketplace.TaskKind = "stopped_invited"
 	taskReviewStop       marketplace.TaskKind = "review_stop"
 	taskRenewApproval    marketplace.TaskKind = "renew_approval"
@@ -219,6 +220,17 @@ func (r *reader) findStopTasks() {
 			detail: "Their contact is no longer available, and will not see changes to their plans. " +
 				"Settle has not told the contact this.",
 			ways: []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
+		})
+	}
+	for _, org := range r.affairs.Covered {
+		if r.sys.OrgOn(org, r.today) != org { // its successor has the task
+			continue
+		}
+		r.addWorded(task{kind: taskCoverTrust}, text{
+			title: r.OrgName(org) + " needs another recruitment lead",
+			detail: "It has no lead who can see all its guests, because of a stop. " +
+				"Until it has one, you also get its tasks. Settle has not told the person who is stopped.",
+			ways: []marketplace.Way{{Label: "Invite a lead", Do: marketplace.InvitePerson{Org: org, Roles: marketplace.RoleLead}, Open: true}},
 		})
 	}
 	for _, person := range attention.Unconfirmed {

@@ -150,7 +150,7 @@ func newReader(src Source, rows *taskrows.Rows) *reader {
 	v := src.View()
 	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}
 	r.today, r.sites = r.now.Date(), map[marketplace.ID]string{}
-	r.affairs = r.sys.StandsFor(r.me, r.today)
+	r.affairs = marketplace.AffairsOf(v)
 	return r
 }
 

@@ -1,0 +1,89 @@
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+func (k *keeping) hasTask(s *sqlite.Store, kind m.TaskKind) bool {
+	return sure(s.Agenda(k.t.Context(), today.Query{Kind: kind, Limit: 10})).TotalTasks > 0
+}
+
+func TestACoordinatorCoversATrustWhoseOnlyLeadIsStopped(t *testing.T) {
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.hosts()
+	driver := k.join("Dai Driver", m.RoleVolunteer)
+	offer := k.do(driver, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}})
+	k.stop()
+	k.changeEverything()
+	const cover = "cover_trust"
+	expect.Equal(t, k.hasTask(k.coordinator, m.TaskMeetArrival), false, "the trust has another lead")
+	expect.Equal(t, k.hasTask(k.coordinator, cover), false)
+
+	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.lead), Org: "RTP", Roles: m.RoleLead})
+	expect.Equal(t, k.hasTask(k.coordinator, m.TaskMeetArrival), true, "nobody is meeting her")
+	expect.Equal(t, k.hasTask(k.coordinator, cover), true)
+	for _, s := range []*sqlite.Store{k.hana, k.lead} {
+		expect.Equal(t, k.hasTask(s, m.TaskMeetArrival), false)
+		expect.Equal(t, k.hasTask(s, cover), false)
+	}
+
+	k.do(driver, m.AcceptPairing{Pairing: k.do(k.coordinator, m.AskVolunteer{Offer: offer, Arrival: k.guest})})
+	const laterPhone = "07700 900555"
+	k.do(k.coordinator, m.ChangeArrival{
+		Arrival:  k.guest,
+		Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)) + 7200, Airport: "LGW", Nights: 28},
+		Personal: &m.Personal{Given: "Ada", Family: "Guest", Phone: laterPhone, Flight: newFlight},
+	})
+	k.wantAll("her host's keys", k.keys(k.newHost), laterPhone)
+	k.wantAll("her driver's keys", k.keys(driver), laterPhone)
+	k.wantNone("the stopped lead's keys", k.keys(k.hana), laterPhone)
+
+	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "It was a mistake."})
+	expect.Equal(t, k.hasTask(k.coordinator, cover), false)
+}
+
+func TestAStoppedLeadCannotExportAShortListOfRent(t *testing.T) {
+	for name, stop := range map[string]func(*keeping){
+		"a booking that she cannot see": func(k *keeping) { k.hosts(); k.stop(); k.changeEverything() },
+		"one that she sees as it was":   func(k *keeping) { k.helps(m.OfferBuddy); k.newBooking = k.book(k.newHost, k.newRoom); k.stop() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKeeping(t, m.RoleHost|m.RoleLead|m.RoleVolunteer)
+			k.do(k.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 10, ViaTrust: true}})
+			month := func(s *sqlite.Store) *payment.Month {
+				return sure(payment.ReadMonth(t.Context(), s, "RXX", k.dates.From, m.DateOf(k.c.now)))
+			}
+			stop(k)
+			expect.Len(t, month(k.hana).Warnings(), 0, "the guest may still be in her house")
+
+			k.c.runOn(t, 4, k.everyone...)
+			k.do(k.lead, m.MarkArrived{Booking: k.newBooking, On: k.dates.From})
+			for _, when := range []string{"before another lead's export", "after it"} {
+				hers := month(k.hana)
+				expect.Equal(t, hers.Owed+hers.List.Total(), 0, when)
+				expect.Equal(t, slices.ContainsFunc(hers.Warnings(), func(s string) bool { return strings.Contains(s, "every stay") }), true, when)
+				_, err := k.hana.Do(t.Context(), hers.List)
+				expect.Equal(t, m.CodeOf(err), m.Changed, when)
+				expect.Len(t, sure(k.hana.PaymentBooks(t.Context(), "RXX")).Changes(), 0, when)
+
+				whole := month(k.lead).List
+				expect.Equal(t, whole.Total(), 4714, "3 nights at £110 a week")
+				sure(k.lead.Do(t.Context(), whole))
+				k.share()
+			}
+
+			k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "It was a mistake."})
+			expect.Equal(t, month(k.hana).List.Total(), 4714)
+			sure(k.hana.Do(t.Context(), month(k.hana).List))
+		})
+	}
+}

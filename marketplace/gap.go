@@ -55,6 +55,7 @@ type Gap struct {
 	All    bool  // no night at all has a bed
 	Holds  Span  // when the gap exists, given the deadlines
 	Shows  Span  // when it needs attention
+	Moving bool  // the 2 rooms are a [Gap.PlannedMove]; only queries set it
 }
 
 // PlannedBed holds the fields of a booking that gaps depend on.
@@ -573,6 +574,8 @@ func (g Gap) names() (label, words string) {
 		return g.misfitLabel(), ""
 	case g.Kind == GapClosed:
 		return "Still expected", "Needs cancelling"
+	case g.Kind == GapDouble && g.Moving:
+		return "Two rooms", "Move planned"
 	case g.Kind == GapDouble:
 		return "Two rooms", "2 rooms booked"
 	case g.Kind == GapCountedTwice:

@@ -196,6 +196,14 @@ func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
 	p.do(p.lead, m.ConfirmBooking{Booking: next})
 	shorter := m.ProposeChange{Booking: p.booking, Side: m.SideGuest, Dates: m.Range{From: p.dates.From, To: rest.From}}
 	p.equal(p.reads(p.lead, "is moving from")[0].Do, shorter)
+	var marks []string
+	for _, b := range sure(p.lead.Bookings(t.Context(), m.BookingFilter{})) {
+		marks = append(marks, b.Gap.Words()+b.Gap.Label())
+	}
+	expect.Equal(t, strings.Join(marks, ""), "Move planned"+"Two rooms", "scripts read the label")
+	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).BedGap.Words(), "Move planned")
+	lacks := sure(p.lead.Gaps(t.Context(), m.GapFilter{})).Rows[0].Lacks
+	expect.Equal(t, slices.ContainsFunc(lacks, func(l m.Lack) bool { return l.Label == "move planned" }), true, lacks)
 	p.day(9)
 	p.equal(p.reads(p.lead, "is moving from")[0].Do, m.MoveBooking{Booking: p.booking, To: next})
 }

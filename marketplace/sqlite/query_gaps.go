@@ -79,7 +79,14 @@ func (a *asking) fillBookingGap(ctx context.Context, r *marketplace.BookingRow) 
 	if moving && r.Gap.Kind == marketplace.GapDouble || r.Side != marketplace.SideGuest {
 		r.Gap = marketplace.Gap{}
 	}
+	a.markMove(ctx, &r.Gap, guest)
 	return err
+}
+
+// markMove lets a list tell a planned move from 2 bookings of which one should be cancelled.
+func (a *asking) markMove(ctx context.Context, g *marketplace.Gap, guest marketplace.ID) {
+	from, _ := g.PlannedMove(trialView{ctx, a}, guest)
+	g.Moving = from != nil
 }
 
 // maxBroken limits the broken plans listed in a receipt.

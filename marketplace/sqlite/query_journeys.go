@@ -48,13 +48,19 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	var i int
 	var g marketplace.Gap
 	into := append(gapFields(&g), &i)
-	return all, a.each(ctx, "SELECT "+gapColumns+", j.key FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value WHERE g.shown > ? ORDER BY g.place",
+	err = a.each(ctx, "SELECT "+gapColumns+", j.key FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value WHERE g.shown > ? ORDER BY g.place",
 		[]any{list(rows), a.now}, func(scan scanner) error {
 			g = marketplace.Gap{}
 			err := scan(into...)
 			all[i].Gaps = append(all[i].Gaps, g)
 			return err
 		})
+	for _, j := range all {
+		for n := range j.Gaps {
+			a.markMove(ctx, &j.Gaps[n], j.Arrival)
+		}
+	}
+	return all, err
 }
 
 // travellers leaves out people who land too far ahead or landed too long ago to need anything, unless their journey is

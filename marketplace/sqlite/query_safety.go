@@ -137,6 +137,9 @@ func (a *asking) gapsToShow(ctx context.Context, row int64, arrival marketplace.
 	if moving || !a.seesAll(visibility.Stays) {
 		gaps = slices.DeleteFunc(gaps, isDouble)
 	}
+	for i := range gaps {
+		a.markMove(ctx, &gaps[i], arrival)
+	}
 	return gaps, err
 }
 

@@ -85,6 +85,9 @@ func dateTone(days marketplace.Date) look.Tone {
 
 // Mark returns a booking's tag: its state, or why the guest cannot count on it.
 func Mark(b marketplace.BookingRow) (look.Tone, string) {
+	if b.Gap.Moving {
+		return look.Warning, b.Gap.Words()
+	}
 	if b.Gap.Kind != 0 {
 		return look.Danger, b.Gap.Words()
 	}

@@ -13,7 +13,8 @@ trap 'rm -rf "$logs"' EXIT
 # one PACKAGE TARGET runs it, and prints the number of runs and the result.
 one() {
   local log=$logs/$2.${1//\//_}
-  if go test -run '^$' -fuzz "^$2\$" -fuzztime "$time" -parallel 1 "$1" >"$log" 2>&1; then
+  # By default, shrinking each interesting input may take a minute of the target's time.
+  if go test -run '^$' -fuzz "^$2\$" -fuzztime "$time" -fuzzminimizetime 20x -parallel 1 "$1" >"$log" 2>&1; then
     printf 'ok    %s %s: %s\n' "$1" "$2" "$(grep -Eo 'execs: [0-9]+' "$log" | tail -n 1)"
   else
     printf 'FAILS %s %s\n' "$1" "$2"

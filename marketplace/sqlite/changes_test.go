@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/notice"
+	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -202,6 +203,8 @@ func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
 	}
 	expect.Equal(t, strings.Join(marks, ""), "Move planned"+"Two rooms", "scripts read the label")
 	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).BedGap.Words(), "Move planned")
+	missing := sure(arrivalpack.Read(t.Context(), p.lead, p.guest, p.c.now)).Missing()
+	expect.Equal(t, slices.ContainsFunc(missing, func(x arrivalpack.Missing) bool { return x.Label == "Move planned" }), true, missing)
 	lacks := sure(p.lead.Gaps(t.Context(), m.GapFilter{})).Rows[0].Lacks
 	expect.Equal(t, slices.ContainsFunc(lacks, func(l m.Lack) bool { return l.Label == "move planned" }), true, lacks)
 	p.day(9)

@@ -75,6 +75,9 @@ func (c *owedCmd) Run(e *env) error {
 
 // exportOwed keeps the file only if both the access log and the list were recorded.
 func exportOwed(e *env, s *sqlite.Store, m *payment.Month, path string, write func(io.Writer) error) error {
+	if err := m.List.Refusal(); err != nil {
+		return err
+	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
 	return e.writeFile(path, func(w io.Writer) error {
 		if err := logged(w); err != nil {
@@ -105,7 +108,7 @@ func printAdjustments(p *paper, m *payment.Month) {
 	for _, a := range m.Adjustments() {
 		rows = append(rows, []string{a.Month.Time().Format("January 2006"), a.Host, a.Guest, a.Calculation, a.Owed.String()})
 	}
-	if rows != nil {
+	if rows != nil && m.List.Refusal() == nil {
 		p.f("\n")
 		table(p, "ADJUSTMENT FOR|HOST|GUEST|CALCULATION|AMOUNT", rows)
 		p.f("With adjustments, the exported list comes to %s.\n", m.List.Total())
@@ -133,9 +136,10 @@ func printOwed(e *env, m *payment.Month) error {
 
 		Adjustments []adjustmentOut   `json:"adjustments"`
 		ListTotal   marketplace.Pence `json:"list_total_pence"`
+		Incomplete  bool              `json:"may_be_incomplete,omitempty"`
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
-		adjustmentsOf(m), m.List.Total(),
+		adjustmentsOf(m), m.List.Total(), m.List.Refusal() != nil,
 	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)

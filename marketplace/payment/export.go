@@ -61,6 +61,9 @@ func (m *Month) Adjustments() (all []Adjustment) {
 
 // ListNotes says how the month's list relates to other lists, so that nothing is paid twice.
 func (m *Month) ListNotes() (all []string) {
+	if m.List.incomplete { // its amounts must not be paid
+		return nil
+	}
 	switch l := m.List; {
 	case l.Before.IsZero():
 	case l.New == 0:

@@ -62,16 +62,21 @@ func (b *Books) List(day marketplace.Date) List {
 const incompleteList = "This list may not include every stay, so you cannot export it at the moment. " +
 	"Ask another lead or a coordinator to export it."
 
+// Refusal returns an error if the list may be short, and so must not be exported.
+func (l List) Refusal() error {
+	if !l.incomplete {
+		return nil
+	}
+	return marketplace.Errorf(marketplace.Changed, "%s", incompleteList)
+}
+
 // Total returns what the list asks finance to pay, adjustments included.
 func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
 
 // Decide implements [marketplace.Command]. If it fails, the file must not be kept.
 func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
-	if l.incomplete {
-		return nil, marketplace.Errorf(marketplace.Changed, "%s", incompleteList)
-	}
-	if l.record.Org == "" {
-		return nil, nil
+	if err := l.Refusal(); err != nil || l.record.Org == "" {
+		return nil, err
 	}
 	facts, err := factsToChange(v, l.record.Org, l.record.Kind())
 	if err != nil {

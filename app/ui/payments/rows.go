@@ -89,7 +89,7 @@ func notices(m *payment.Month) []fyne.CanvasObject {
 	if m.Warnings() != nil {
 		kind = xwidget.BannerWarning
 	}
-	if m.Adjustments() != nil {
+	if m.Adjustments() != nil && m.List.Refusal() == nil {
 		all = append(all, "With adjustments, the exported list comes to "+m.List.Total().String()+".")
 	}
 	if len(all) == 0 {

@@ -123,6 +123,10 @@ func (s *screen) load() {
 }
 
 func (s *screen) export() {
+	if err := s.got.month.List.Refusal(); err != nil {
+		s.desk.Fail(err)
+		return
+	}
 	const byStay = "csv-stay"
 	format := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: "xlsx", Label: "Excel workbook", Note: "Lists each host and each stay"},

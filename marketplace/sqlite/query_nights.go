@@ -135,7 +135,7 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 			&title, &outcode, &began, &arrival); err != nil {
 			return err
 		}
-		if a.mask.alters(s.Booking) {
+		if a.mask.isFrozen(s.Booking) { // the ledger has its real nights
 			title, outcode, began, arrival, s.Persons = "", "", 0, marketplace.ID{}, make([]marketplace.ID, len(s.Persons))
 		}
 		var err error
@@ -173,6 +173,18 @@ func (a *asking) ledger(ctx context.Context, condition string, args ...any) ([]m
 // eachStay is like ledger, but calls take with one reused Stay. marketplace.EachStay decides which nights are slept and
 // which are planned.
 func (a *asking) eachStay(ctx context.Context, condition string, args []any, take func(*marketplace.Stay)) error {
+	if a.mask == nil {
+		return a.eachRealStay(ctx, condition, args, take)
+	}
+	return a.eachRealStay(ctx, condition, args, func(s *marketplace.Stay) {
+		if !slices.Contains(a.mask.agreements, s.Booking) { // its dates and rent would identify the room
+			take(s)
+		}
+	})
+}
+
+// eachRealStay includes the stays that the user's mask hides.
+func (a *asking) eachRealStay(ctx context.Context, condition string, args []any, take func(*marketplace.Stay)) error {
 	policies := make(map[int64]marketplace.Ref, len(a.sys.Caps))
 	for i := range a.sys.Caps {
 		entry, err := entryRow(ctx, a.querier, a.sys.Caps[i].Ref)

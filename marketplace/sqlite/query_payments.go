@@ -113,7 +113,7 @@ func (a *asking) books(ctx context.Context, exports marketplace.PaymentFacts) (b
 	}
 	// The mask is passed over here, so that nobody exports a list without knowing that it is short.
 	b.Hidden = map[marketplace.ID]marketplace.Date{}
-	err = a.eachStay(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", []any{list(b.Orgs)}, func(s *marketplace.Stay) {
+	err = a.eachRealStay(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", []any{list(b.Orgs)}, func(s *marketplace.Stay) {
 		switch {
 		case !a.mask.alters(s.Booking):
 			b.Stays = append(b.Stays, *s)

@@ -48,6 +48,7 @@ type JourneyInput struct {
 	Arrival  *Arrival
 	Beds     []JourneyBed
 	Pairings []JourneyPairing
+	KeptAway []ID                                // people who no longer see this journey, so that no step waits for them
 	Open     func(Ref) (map[Field]string, error) // nil opens nothing
 	// Brief works out only what tasks, gaps and counts need today. It leaves out other steps and the team's sealed
 	// details, so it often has nothing to decrypt.
@@ -151,7 +152,7 @@ func (p *planner) unseal() (err error) {
 	lead.Person, lead.Named = a.Lead(), !a.Lead().IsZero()
 	lead.Gone = lead.Named && !sys.canLead(lead.Person, p.Org, p.Today)
 	for role, m := range p.Team {
-		if !m.Gone && sys.Reachable(m.Person) {
+		if !m.Gone && sys.Reachable(m.Person) && !slices.Contains(p.in.KeptAway, m.Person) {
 			p.reachable[role] = m.Person
 		}
 	}

@@ -22,6 +22,8 @@ type Displaced struct {
 
 	// Unseen is set if it was requested on an older computer, or if no lead of the guest can see the stop.
 	Unseen bool
+	// StoppedLead names someone whom the stop covers, if they made the request or are a lead at the guest's trust.
+	StoppedLead string
 	// Warning names the leads whose computers may still pass the guest's new details to the person who is stopped.
 	Warning string
 }
@@ -116,6 +118,11 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 	_, asker := d.sys.StandingOf(request)
 	x.Unseen = !d.isUpdated(request.Device) || slices.Contains(s.hidden, asker.Person) ||
 		!slices.ContainsFunc(d.ableReaders(x.Org, s.hidden), isTheirLead)
+	for _, r := range d.leadsAndCoordinators() {
+		if slices.Contains(s.hidden, r.Person) && (isTheirLead(r) || r.Person == asker.Person) {
+			x.StoppedLead = d.personName(r.Person)
+		}
+	}
 	x.Warning = d.leakWarning(x.Org, s.hidden)
 	return x
 }

@@ -55,6 +55,9 @@ func (Guards) ConfirmCautions(v marketplace.View, r *marketplace.Room, b *market
 		if b.ConfirmedAt.IsZero() && (d.stops().awaited || d.stopsMayBeAhead()) {
 			all = append(all, StopsAwaited)
 		}
+		if warning := d.knownRoomWarning(r, b); warning != "" && b.ConfirmedAt.IsZero() {
+			all = append(all, warning)
+		}
 		if d.feedback(r, b).Choice == marketplace.WishNo {
 			all = append(all, "The guest has seen this room and would like another one.")
 		}

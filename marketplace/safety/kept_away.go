@@ -83,6 +83,29 @@ func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) 
 	})
 }
 
+// KnownRoomWarning is empty unless a booking was requested by someone who is kept from its guest.
+func KnownRoomWarning(v marketplace.View, booking marketplace.ID) (string, error) {
+	return withDesk(v, func(d *desk) (string, error) {
+		r, err := d.RoomOfBooking(booking)
+		if !d.found(err) {
+			return "", nil
+		}
+		b, _ := r.BookingByID(booking)
+		return d.knownRoomWarning(r, b), nil
+	})
+}
+
+func (d *desk) knownRoomWarning(r *marketplace.Room, b *marketplace.Booking) string {
+	for _, s := range d.stops().all {
+		protects := slices.ContainsFunc(b.Guests(), func(guest marketplace.ID) bool { return s.guests[guest] != nil })
+		if protects && slices.Contains(s.hidden, b.Facts.Lead) && !slices.Contains(s.hidden, r.HostPerson()) {
+			return d.personName(b.Facts.Lead) + " must be kept away from this guest, but requested the room and so knows about it. " +
+				"If the guest must not be traced, choose another room."
+		}
+	}
+	return ""
+}
+
 // KeptFromGuests returns the people whom a stop keeps from any guest. It is empty if the stops cannot be read, which
 // [AttentionOf] reports.
 func (Guards) KeptFromGuests(v marketplace.View) []marketplace.ID {

@@ -71,6 +71,7 @@ func TestAStoppedLeadCannotExportAShortListOfRent(t *testing.T) {
 				hers := month(k.hana)
 				expect.Equal(t, hers.Owed+hers.List.Total(), 0, when)
 				expect.Equal(t, slices.ContainsFunc(hers.Warnings(), func(s string) bool { return strings.Contains(s, "every stay") }), true, when)
+				expect.Len(t, hers.ListNotes(), 0, "no advice on what to pay")
 				_, err := k.hana.Do(t.Context(), hers.List)
 				expect.Equal(t, m.CodeOf(err), m.Changed, when)
 				expect.Len(t, sure(k.hana.PaymentBooks(t.Context(), "RXX")).Changes(), 0, when)
@@ -85,5 +86,80 @@ func TestAStoppedLeadCannotExportAShortListOfRent(t *testing.T) {
 			expect.Equal(t, month(k.hana).List.Total(), 4714)
 			sure(k.hana.Do(t.Context(), month(k.hana).List))
 		})
+	}
+}
+
+// newLedByHana has Hana as the guest's named lead and her host.
+func newLedByHana(t *testing.T) *keeping {
+	t.Helper()
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.do(k.hana, m.SetContact{Phone: new("07700 900555")})
+	k.isNamed(m.TeamLead)
+	k.hosts()
+	return k
+}
+
+func TestNobodyIsToldToContactAStoppedLead(t *testing.T) {
+	k := newLedByHana(t)
+	node, driver := k.join("Always-on computer", m.RoleVolunteer), k.join("Dai Driver", m.RoleVolunteer)
+	k.do(k.coordinator, m.NameNode{Device: node.Device()})
+	k.do(driver, m.SetContact{Email: new("dai@example.org")})
+	k.do(k.newHost, m.SetContact{Email: new("nora@example.org")})
+	offer := k.do(driver, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}})
+	pickup := k.do(k.hana, m.AskVolunteer{Offer: offer, Arrival: k.guest})
+	k.do(driver, m.AcceptPairing{Pairing: pickup})
+	emails := func() (text string) {
+		for _, e := range sure(node.DueEmails(t.Context(), 0)) {
+			text += e.To + e.Body
+		}
+		return text
+	}
+	expect.Equal(t, sure(driver.Plan(t.Context(), pickup)).LeadName, "Hana Host")
+	k.wantAll("emails before the stop", emails(), "Hana")
+
+	k.stop()
+	k.changeEverything()
+	expect.Equal(t, sure(driver.Plan(t.Context(), pickup)).LeadName, "", "she asked him, and nobody has replaced her")
+	expect.Equal(t, sure(k.newHost.Plan(t.Context(), k.newBooking)).LeadName, "Lea Lead", "who asked")
+	k.wantNone("the new host's keys", k.keys(k.newHost), "900555")
+	k.wantAll("emails", emails(), "dai@", "nora@")
+	k.wantNone("emails", emails(), "Hana")
+
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamLead, Person: k.person(k.lead)})
+	expect.Equal(t, sure(driver.Plan(t.Context(), pickup)).LeadName, "Lea Lead")
+}
+
+func TestNoStepWaitsForAStoppedLead(t *testing.T) {
+	k := newLedByHana(t)
+	k.do(k.hana, new(sure(k.hana.Journey(t.Context(), k.guest))).Tick(m.StepPack, m.StepDone, 0))
+	expect.Equal(t, k.hasTask(k.lead, m.TaskJourneySteps), false, "they are Hana's")
+	k.stop()
+	k.changeEverything()
+	k.wantAll("another lead's tasks", k.pages(k.lead), "Ada Guest: Send the arrival pack")
+}
+
+func TestLeadsAreWarnedOfARoomThatAStoppedLeadChose(t *testing.T) {
+	k := newLedByHana(t)
+	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.lead), Org: "RTP", Roles: m.RoleLead})
+	do(t, k.coordinator, safety.StopPlacements{Subject: k.person(k.hana)}) // it has not reached her yet
+	next := k.do(k.hana, m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{k.guest}, Dates: k.dates, Instead: k.own})
+	k.do(k.newHost, m.AcceptBooking{Booking: next})
+
+	const warning = "Hana Host must be kept away from this guest, but requested the room"
+	task := sure(k.coordinator.Agenda(t.Context(), today.Query{Kind: "move_guest", Limit: 1})).Tasks[0]
+	k.wantAll("the task", task.Detail+task.Also, warning, "Do not discuss the guest’s plans with Hana Host")
+	k.wantNone("the task", task.Detail, "phone the lead")
+	k.wantAll("the booking", strings.Join(sure(k.coordinator.BookingDetail(t.Context(), next)).Cautions, " "), warning)
+}
+
+func TestAStoppedLeadsReportsLeaveOutTheNextRoom(t *testing.T) {
+	k := newLedByHana(t)
+	k.stop()
+	k.changeEverything()
+	k.c.runOn(t, 4, k.everyone...)
+	k.do(k.lead, m.MarkArrived{Booking: k.newBooking, On: k.dates.From})
+	for s, rows := range map[*sqlite.Store]int{k.hana: 0, k.lead: 1} {
+		expect.Len(t, sure(s.Stays(t.Context(), m.NightsFilter{})), rows)
+		expect.Len(t, sure(s.Nights(t.Context(), m.NightsFilter{By: m.ByArea})), rows)
 	}
 }

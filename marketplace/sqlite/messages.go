@@ -87,7 +87,7 @@ func (a *asking) unreadMessages(ctx context.Context, condition string, args ...a
 			continue
 		}
 		r.Author = device.Person
-		lead, err := a.leadOf(ctx, r.Arrival, r.named, r.asked, 0)
+		lead, err := a.leadOf(ctx, r.Host, r.Arrival, r.named, r.asked, 0)
 		if err != nil {
 			return nil, err
 		}

@@ -25,8 +25,15 @@ type planLead struct {
 }
 
 // leadOf prefers a lead who was named for the guest, then the one who asked, then whoever entered the arrival. named is
-// from the arrival's row, which does not say whether they were named or only entered it.
-func (a *asking) leadOf(ctx context.Context, arrival, named, asked marketplace.ID, agreed marketplace.Instant) (lead planLead, err error) {
+// from the arrival's row, which does not say whether they were named or only entered it. It passes over anyone who is
+// no longer a lead, or whom the helper must not contact about the guest.
+func (a *asking) leadOf(
+	ctx context.Context, helper, arrival, named, asked marketplace.ID, agreed marketplace.Instant,
+) (lead planLead, _ error) {
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+	if err != nil {
+		return lead, err
+	}
 	var entries []storedEntry
 	if !named.IsZero() {
 		entries, err = entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied} AND instr(body, ?)",
@@ -44,7 +51,9 @@ func (a *asking) leadOf(ctx context.Context, arrival, named, asked marketplace.I
 			}
 		}
 	}
-	if i := slices.IndexFunc(order, func(id marketplace.ID) bool { return !id.IsZero() && !a.sys.HasLeft(id, 0) }); i >= 0 {
+	if i := slices.IndexFunc(order, func(id marketplace.ID) bool {
+		return !id.IsZero() && !a.sys.HasLeft(id, marketplace.RoleLead|marketplace.RoleCoordinator) && !rule.HidesContact(arrival, id, helper, a.me)
+	}); i >= 0 {
 		lead.person = order[i]
 	}
 	if lead.person != named {
@@ -212,7 +221,7 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 		return err
 	}
 	all = slices.DeleteFunc(all, func(d driverRow) bool {
-		return (d.accepted || d.asked) && rule.HidesDriver(g.Arrival, d.person, p.Person, a.me)
+		return (d.accepted || d.asked) && rule.HidesContact(g.Arrival, d.person, p.Person, a.me)
 	})
 	g.Pickup.Arranged = arrival.ArrangedFor(marketplace.GapPickup)
 	current := currentDriver(all, g.Pickup.Arranged)
@@ -267,7 +276,7 @@ func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (
 }
 
 func (a *asking) fillPlanLead(ctx context.Context, r *planRow) error {
-	lead, err := a.leadOf(ctx, r.arrival, r.named, r.asked, r.Agreed)
+	lead, err := a.leadOf(ctx, r.Person, r.arrival, r.named, r.asked, r.Agreed)
 	if r.Lead, r.LeadChanged = lead.person, lead.changed; err == nil {
 		r.LeadPhoneIn, err = lead.phoneIn(trialView{ctx, a})
 	}

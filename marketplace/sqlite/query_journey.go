@@ -54,6 +54,9 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if in.Pairings, err = a.journeyPairings(ctx, id); err != nil {
 		return j, err
 	}
+	if in.KeptAway, err = a.keptFrom(ctx, id); err != nil {
+		return j, err
+	}
 	if j, err = marketplace.JourneyOf(in); err == nil && unseal {
 		j.NotShared, err = in.Arrival.NotSharedWith(trialView{ctx, a})
 	}

@@ -125,6 +125,9 @@ func (a *asking) foldedJourney(ctx context.Context, p traveller, brief bool) (j 
 	if err == nil && p.paired {
 		in.Pairings, err = a.journeyPairings(ctx, p.id)
 	}
+	if err == nil && p.inCare {
+		in.KeptAway, err = a.keptFrom(ctx, p.id)
+	}
 	if err != nil {
 		return j, err
 	}

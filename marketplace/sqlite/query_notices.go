@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
 )
 
 var _ notice.Source = (*Store)(nil)
@@ -93,7 +94,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
-	if err := a.fillNewLeads(ctx, all); err != nil {
+	if err := cmp.Or(a.fillNewLeads(ctx, all), a.replaceStoppedLeads(ctx, all)); err != nil {
 		return nil, err
 	}
 	reaches := map[marketplace.ID]notice.Reach{{}: {}}
@@ -115,6 +116,24 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 		all[i].Given, all[i].Unanswered = given[all[i].ID], tries[all[i].ID]
 	}
 	return all, err
+}
+
+// replaceStoppedLeads names the guest's own lead, or nobody, instead of a lead who is kept from her.
+func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement) error {
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+	for i := 0; i < len(all) && err == nil; i++ {
+		g := &all[i]
+		if !rule.HidesContact(g.Arrival, g.Lead, g.Person, a.me) {
+			continue
+		}
+		var named marketplace.ID
+		var lead planLead
+		if _, err = one(ctx, a, "SELECT lead FROM arrival WHERE arrival = "+numberOf, []any{g.Arrival}, &named); err == nil {
+			lead, err = a.leadOf(ctx, g.Person, g.Arrival, named, g.Lead, 0)
+		}
+		g.Lead, g.LeadPhone, g.LeadChanged = lead.person, "", 0
+	}
+	return err
 }
 
 // The queries of agreements share their arguments: the user, organisations, now, the oldest news, today, one id, and

@@ -61,6 +61,23 @@ func (a *asking) isStopped(ctx context.Context, room marketplace.ID) (bool, erro
 	return a.anyStopped(ctx, "SELECT "+numberOf, room)
 }
 
+// keptFrom returns the people who are kept from a guest. Only other leads and coordinators are told.
+func (a *asking) keptFrom(ctx context.Context, guest marketplace.ID) (people []marketplace.ID, _ error) {
+	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return nil, nil
+	}
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range rule.Orders[guest] {
+		if !o.Keeps(a.me) {
+			people = append(people, o.People...)
+		}
+	}
+	return people, nil
+}
+
 // hideConcerns hides the reasons that the owner of this computer, or whoever a query is for, may not know.
 func (a *asking) hideConcerns(f *folded) {
 	owner, _ := a.sys.ActorOf(a.self)
@@ -258,5 +275,7 @@ func (a *asking) rehousing(
 		r.Rooms = x.Room.RankAlternatives(x.Booking, hits)
 		return r, err
 	}
-	return r, nil
+	warning, err := safety.KnownRoomWarning(trialView{ctx, a}, least.Booking)
+	r.Warning = warning
+	return r, err
 }

@@ -140,7 +140,7 @@ func (d *shareDuties) touchedArrivals(a *asking) ([]marketplace.ID, error) {
 }
 
 func (d *shareDuties) leadsNumber(a *asking, v marketplace.View, s sharing) ([]marketplace.Draft, error) {
-	lead, err := a.leadOf(d.ctx, s.arrival, s.named, s.asked, 0)
+	lead, err := a.leadOf(d.ctx, s.reader, s.arrival, s.named, s.asked, 0)
 	if err != nil || lead.person == s.reader {
 		return nil, err
 	}

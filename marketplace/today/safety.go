@@ -110,7 +110,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	if len(names) > 1 {
 		needs, is, speakTo = "need", "are", "each guest"
 	}
-	t := text{title: fmt.Sprintf("%s %s another room from %s", guest, needs, x.Nights.From.Long())}
+	t := text{title: fmt.Sprintf("%s %s another room from %s", guest, needs, x.Nights.From.Long()), also: plan.Warning}
 	end := marketplace.Way{Label: "Cancel booking", Do: marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}}
 	switch {
 	case !b.ArrivedOn.IsZero():
@@ -141,11 +141,11 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		}
 		return r.endingText(t, b, end)
 	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
-		t.also = fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle))
+		t.also = sentences(fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle)), t.also)
 		t.ways = []marketplace.Way{{Label: "Confirm new booking", Do: marketplace.ConfirmBooking{Booking: other.Booking}}}
 		return t
 	case !plan.Asked.IsZero():
-		t.also = fmt.Sprintf("%s has been requested. Phone its host if they have not answered.", quoted(other.RoomTitle))
+		t.also = sentences(fmt.Sprintf("%s has been requested. Phone its host if they have not answered.", quoted(other.RoomTitle)), t.also)
 	}
 	find := marketplace.RequestBooking{Arrivals: plan.Guests, Dates: x.Nights}
 	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
@@ -188,6 +188,8 @@ func (r *reader) notToldWords(who string, x *safety.Displaced) string {
 	switch {
 	case !r.me.Roles.Has(marketplace.RoleCoordinator):
 		return notTold + ". Ask a coordinator before you contact the " + who + "."
+	case x.StoppedLead != "":
+		return notTold + ". Do not discuss the guest’s plans with " + x.StoppedLead + ", who is a lead but is covered by the stop."
 	case x.Unseen:
 		return notTold + ". The guest’s lead may not be able to see this in Settle, so phone the lead."
 	}
@@ -229,7 +231,7 @@ func (r *reader) findStopTasks() {
 		r.addWorded(task{kind: taskCoverTrust}, text{
 			title: r.OrgName(org) + " needs another recruitment lead",
 			detail: "It has no lead who can see all its guests, because of a stop. " +
-				"Until it has one, you also get its tasks. Settle has not told the person who is stopped.",
+				"Until it has one, you also get its tasks and may need to export its rent owed. Settle has not told the person who is stopped.",
 			ways: []marketplace.Way{{Label: "Invite a lead", Do: marketplace.InvitePerson{Org: org, Roles: marketplace.RoleLead}, Open: true}},
 		})
 	}

@@ -98,11 +98,11 @@ func (o *Order) HidesAgreement(sys *marketplace.System, request marketplace.Ref,
 		!slices.ContainsFunc(changes, func(c Change) bool { return c.Agreement == t.Agreement && o.Seen.Has(c.Ref) })
 }
 
-// HidesDriver reports whether a guest's driver is left off a host's plan, so that the host passes nothing on to them.
-// The driver's own household still sees them there.
-func (r *Rule) HidesDriver(guest, driver, host marketplace.ID, reader marketplace.Actor) bool {
+// HidesContact reports whether a guest's driver or lead is left off the plan of a host or volunteer, so that the helper
+// passes nothing on to them. The contact's own household still sees them there.
+func (r *Rule) HidesContact(guest, contact, helper marketplace.ID, reader marketplace.Actor) bool {
 	return slices.ContainsFunc(r.Orders[guest], func(o Order) bool {
-		return slices.Contains(o.People, driver) && !slices.Contains(o.People, host) && !o.Keeps(reader)
+		return slices.Contains(o.People, contact) && !slices.Contains(o.People, helper) && !o.Keeps(reader)
 	})
 }
 
@@ -129,19 +129,23 @@ func wasStaff(p *marketplace.Person) bool {
 // NeededBy returns the computers that cannot read the stop but must apply the order. Each one is another place where the
 // stop could be found, so the people's own computers are left out until there is something to hide or refuse there.
 func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties []Tie, changed bool) []marketplace.DeviceID {
-	holdsLeadsKey := len(computersOf(sys, func(a marketplace.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0
+	// A lead has the leads' key, and may be the contact whom the guest's helpers are given.
+	coversLead := len(computersOf(sys, func(a marketplace.Actor) bool { return o.Keeps(a) && isStaff(a) })) > 0 ||
+		slices.ContainsFunc(o.People, func(id marketplace.ID) bool {
+			return !sys.HasLeft(id, marketplace.RoleLead|marketplace.RoleCoordinator) && sys.Persons[id] != nil
+		})
 	getsNews := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && !t.MovedIn })
 	mayGrow := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.MayGrow })
 	drives := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.Drives && t.Open })
-	var expecting []marketplace.ID // the hosts whose plans name that driver
+	var expecting []marketplace.ID // the helpers whose plans name that driver or lead
 	for _, t := range ties {
-		if drives && t.Hosted && t.Open && !t.MovedIn {
+		if t.Open && (drives && t.Hosted && !t.MovedIn || coversLead && !t.Agreement.IsZero() && !o.Owns(t)) {
 			expecting = append(expecting, t.Person)
 		}
 	}
 	var nodes []marketplace.DeviceID
 	for _, id := range slices.Concat(o.People, expecting) {
-		if p := sys.Persons[id]; p != nil && getsNews {
+		if p := sys.Persons[id]; p != nil && (getsNews || slices.Contains(expecting, id)) {
 			nodes = append(nodes, sys.NodeOf(p.Org, today).Device)
 		}
 	}
@@ -151,6 +155,6 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 		}
 		// They can still write about an agreement that has ended.
 		writesToLeads := slices.ContainsFunc(ties, func(t Tie) bool { return t.Person == a.Person })
-		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || holdsLeadsKey && writesToLeads)
+		return !isStaff(a) && (slices.Contains(nodes, a.Device) || slices.Contains(expecting, a.Person) || coversLead && writesToLeads)
 	})
 }

@@ -99,6 +99,7 @@ type Booking struct {
 
 // Rehousing is how far the guests of a stopped room are from having another.
 type Rehousing struct {
+	Warning          string                // if the person who is stopped knows the other room
 	Guests           []marketplace.ID      // those of the booking whom this is for
 	Confirmed, Asked marketplace.ID        // another booking that covers the first night that they need
 	Rooms            []marketplace.RoomHit // otherwise; the best first

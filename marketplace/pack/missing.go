@@ -99,10 +99,11 @@ func (p *Pack) plansInDoubt() (all missingList) {
 		all.add(g.Kind == marketplace.GapMisfit || g.Cause == marketplace.CauseArranged, "plans", g.Words(),
 			"Their plans need checking ("+strings.ToLower(g.Words())+"). Deal with the task on their page before you send the pack.")
 	}
-	g := p.Arrival.BedGap
-	all.add(g.Kind == marketplace.GapDouble && g.Cause == marketplace.CauseNone, "plans", g.Words(),
-		"The pack shows 2 rooms, and the rent for both, from "+g.Nights.String()+". End or shorten one of the bookings, "+
-			"or explain this when you send the pack.")
+	for i := 1; i < len(p.stays); i++ {
+		both := p.stays[i-1].Dates.Clip(p.stays[i].Dates)
+		all.add(both.Nights() > 0, "plans", "2 rooms booked", "The pack shows 2 rooms, and the rent for both, from "+
+			both.String()+". End or shorten one of the bookings before you send the pack.")
+	}
 	return all
 }
 

@@ -131,7 +131,7 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		if !p.Journey.CountsOn(b.Booking) || b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived {
 			continue
 		}
-		s, err := readStay(ctx, from, b, arrival)
+		s, err := readStay(ctx, from, b, arrival, p.movesOn(b))
 		if err != nil {
 			return nil, err
 		}
@@ -145,7 +145,20 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 	return p, cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
 }
 
-func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest marketplace.ID) (s stay, err error) {
+// movesOn returns the day of a confirmed move that replaces the rest of a booking, or zero.
+func (p *Pack) movesOn(b marketplace.BookingRow) marketplace.Date {
+	g := p.Arrival.BedGap
+	confirmed := slices.ContainsFunc(p.Arrival.Bookings, func(next marketplace.BookingRow) bool {
+		return next.State == marketplace.StateConfirmed && next.Dates.From == g.Nights.From
+	})
+	if !g.Moving || !confirmed || b.Dates.From >= g.Nights.From || b.Dates.To != g.Nights.To {
+		return 0
+	}
+	return g.Nights.From
+}
+
+// readStay ends the stay on the day of a move, if there is one, because no rent is owed after that.
+func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest marketplace.ID, move marketplace.Date) (s stay, err error) {
 	if s.BookingDetail, err = from.BookingDetail(ctx, b.Booking); err != nil {
 		return s, err
 	}
@@ -157,11 +170,15 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest 
 		s.Week, s.Fold.Week, s.Fold.Included = s.room.Week, s.room.Week, s.room.Facts.Included
 		s.Total = s.Fold.Total()
 	}
+	if s.booked = s.Dates; !move.IsZero() {
+		s.Dates.To, s.Fold.Dates.To = move, move
+		s.Total = s.Fold.Total()
+	}
 	if source, ok := from.(payment.Source); ok {
 		s.pay, err = payment.Read(ctx, source, &s.BookingDetail)
 		s.pay = s.pay.For(guest)
 	}
-	s.booked, s.Dates = s.Dates, s.WholeStay()
+	s.Dates = s.WholeStay()
 	return s, err
 }
 

@@ -76,7 +76,7 @@ func readForRoomPage(ctx context.Context, from RoomPageSource, booking, guest ma
 	case b.Clearance.Stopped:
 		return nil, marketplace.Errorf(marketplace.Refused, "%s", marketplace.NotAvailable)
 	}
-	s, err := readStay(ctx, from, b.BookingRow, guest)
+	s, err := readStay(ctx, from, b.BookingRow, guest, 0)
 	if err != nil {
 		return nil, err
 	}

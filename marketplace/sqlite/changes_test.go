@@ -203,12 +203,39 @@ func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
 	}
 	expect.Equal(t, strings.Join(marks, ""), "Move planned"+"Two rooms", "scripts read the label")
 	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).BedGap.Words(), "Move planned")
-	missing := sure(arrivalpack.Read(t.Context(), p.lead, p.guest, p.c.now)).Missing()
-	expect.Equal(t, slices.ContainsFunc(missing, func(x arrivalpack.Missing) bool { return x.Label == "Move planned" }), true, missing)
+	page, twice := p.pack()
+	expect.Contains(t, page, "Where you will stay from "+shorter.Dates.String())
+	expect.Equal(t, twice, false)
 	lacks := sure(p.lead.Gaps(t.Context(), m.GapFilter{})).Rows[0].Lacks
 	expect.Equal(t, slices.ContainsFunc(lacks, func(l m.Lack) bool { return l.Label == "move planned" }), true, lacks)
 	p.day(9)
 	p.equal(p.reads(p.lead, "is moving from")[0].Do, m.MoveBooking{Booking: p.booking, To: next})
+}
+
+// pack returns the guest's pack, and whether the lead is warned that it shows 2 rooms at once.
+func (p *plan) pack() (page string, twice bool) {
+	made := sure(arrivalpack.Read(p.t.Context(), p.lead, p.guest, p.c.now))
+	var text strings.Builder
+	expect.NoError(p.t, made.WriteHTML(&text))
+	return text.String(), slices.ContainsFunc(made.Missing(), func(x arrivalpack.Missing) bool { return x.Label == "2 rooms booked" })
+}
+
+func TestAGuestWhoHasMovedIsListedInTheirNewRoom(t *testing.T) {
+	p := newPlan(t)
+	p.day(5)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	room, rest := live(t, p.founder, p.c, 1), m.Range{From: p.dates.To - 1, To: p.dates.To + 7}
+	p.meet()
+	next := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: rest.To}})
+	p.do(p.founder, m.AcceptBooking{Booking: next})
+	p.do(p.lead, m.ConfirmBooking{Booking: next})
+	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).Booking, p.booking)
+
+	p.day(p.dates.Nights())
+	p.do(p.founder, m.MarkArrived{Booking: next, On: rest.From})
+	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).Booking, next, "the first host has not recorded her departure")
+	_, twice := p.pack()
+	expect.Equal(t, twice, true, "she came a night early")
 }
 
 func TestANewNumberReachesAnotherTrustsLead(t *testing.T) {

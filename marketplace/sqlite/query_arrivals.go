@@ -168,9 +168,10 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 }
 
 // arrivalRows reads one row for each number in its first argument, in that order; the other arguments are the time.
+// Someone who has moved into 2 rooms is in the later one, although their departure has not been recorded.
 const arrivalRows = `SELECT a.id, a.org, a.site, a.staff_group, a.route, a.at, a.airport, a.nights, a.needs, a.budget, a.closed, a.last_entry, t.value,
 	(SELECT b.booking FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = a.id AND ` + bedRank + ` > 0 ORDER BY ` + bedRank + ` DESC, b.starts, b.id LIMIT 1)
+		WHERE p.arrival = a.id AND ` + bedRank + ` > 0 ORDER BY ` + bedRank + ` DESC, iif(b.state = {booking: arrived}, -b.starts, b.starts), b.id LIMIT 1)
 	FROM json_each(?) j CROSS JOIN arrival a ON a.arrival = j.value LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} ORDER BY j.key`
 
 func (a *asking) arrivals(ctx context.Context, found []int64) ([]marketplace.ArrivalRow, error) {
@@ -225,14 +226,18 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	if bed != 0 {
 		var outcode string
 		var host marketplace.ID
+		var ends, left marketplace.Date
 		var w where
 		w.and("b.booking = ? AND p.arrival = ?", bed, r.Arrival)
 		a.onlyOwnBeds(&w)
-		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, r.id, t.value, r.outcode, ifnull(b.host, b.owner)
+		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, b.ends, b.left_on, r.id, t.value, r.outcode, ifnull(b.host, b.owner)
 			FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+bookingJoin+w.String(),
-			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &r.BedRoom, &r.BedTitle, &outcode, &host)
+			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &ends, &left, &r.BedRoom, &r.BedTitle, &outcode, &host)
 		if err != nil {
 			return err
+		}
+		if host == a.me.Person { // a host can also be a lead
+			r.BedState = r.BedState.ForHost(marketplace.Range{From: r.BedFrom, To: ends}, left)
 		}
 		if found {
 			if r.BedTitle, err = a.roomName(ctx, r.BedTitle, outcode, host); err != nil {

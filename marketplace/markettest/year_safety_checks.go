@@ -69,11 +69,20 @@ func (y *year) checkStopsKnown() {
 	}
 }
 
-// isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host or volunteer.
+// isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host or volunteer, or as
+// that of someone who shares her room.
 func (y *year) isKeptFrom(c *colleague, guest marketplace.ID) bool {
-	return y.isStopped(c) &&
-		(slices.ContainsFunc(sorted(y.shared.stays[guest]), func(id marketplace.ID) bool { return y.hostOf(id) == c }) ||
-			len(y.helpWhere(func(h help) bool { return h.by == c && h.Facts.Arrival == guest })) > 0)
+	if !y.isStopped(c) {
+		return false
+	}
+	party := []marketplace.ID{guest}
+	for _, b := range y.shared.stays[guest] {
+		party = append(party, b.Facts.People...)
+	}
+	return slices.ContainsFunc(party, func(person marketplace.ID) bool {
+		return slices.ContainsFunc(sorted(y.shared.stays[person]), func(id marketplace.ID) bool { return y.hostOf(id) == c }) ||
+			len(y.helpWhere(func(h help) bool { return h.by == c && h.Facts.Arrival == person })) > 0
+	})
 }
 
 // isStopped reports whether a colleague's store may be keeping them from some guests.

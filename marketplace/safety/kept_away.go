@@ -237,6 +237,9 @@ func (d *desk) listGuests(index keptaway.Index, s *stop, ties []keptaway.Tie) {
 		if t.Room.Host = t.Person; s.covers(t.Room) && s.guests[t.Guest] == nil {
 			guests = with(guests, t.Guest)
 		}
+		if s.guests[t.Guest] != nil && t.Open && !t.Room.ID.IsZero() {
+			guests = with(guests, d.unlistedSharers(s, t.Agreement)...)
+		}
 	}
 	for some := range slices.Chunk(guests, guestsInANote) {
 		seen := keptaway.Seen{}
@@ -249,6 +252,17 @@ func (d *desk) listGuests(index keptaway.Index, s *stop, ties []keptaway.Tie) {
 		}
 		d.addToStop(s, fields{fieldGuests: idLines(some...), fieldSeen: seen.String()})
 	}
+}
+
+// unlistedSharers returns who shares a protected guest's booking. Their plans would show where she is, and hiding only
+// the booking would make them seem to have no bed.
+func (d *desk) unlistedSharers(s *stop, booking marketplace.ID) []marketplace.ID {
+	r, err := d.RoomOfBooking(booking)
+	if !d.found(err) {
+		return nil
+	}
+	b, _ := r.BookingByID(booking)
+	return slices.DeleteFunc(slices.Clone(b.Guests()), func(id marketplace.ID) bool { return id.IsZero() || s.guests[id] != nil })
 }
 
 // addToStop repeats the cover, so that the previous version passes the event on to new leads too.

@@ -33,7 +33,7 @@ func ChoicesFor(v marketplace.View, person marketplace.ID) (Choices, error) {
 		return c, nil
 	}
 	for id := range d.sys.Persons {
-		if id != person && d.canTakeOver(w, id) {
+		if id != person && d.canTakeOver(w, id) && marketplace.RefuseStopped(v, id, "successor") == nil {
 			c.Successors = append(c.Successors, id)
 		}
 	}

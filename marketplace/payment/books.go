@@ -46,6 +46,16 @@ func (b *Books) hides(booking marketplace.ID) (hidden bool) {
 	return hidden
 }
 
+// hidesNightsBefore reports whether a hidden booking has a night slept before a day.
+func (b *Books) hidesNightsBefore(day marketplace.Date) bool {
+	for _, first := range b.Hidden {
+		if !first.IsZero() && first < day {
+			return true
+		}
+	}
+	return false
+}
+
 // exported is a whole list.
 type exported struct {
 	marketplace.RentExported

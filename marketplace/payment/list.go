@@ -39,9 +39,7 @@ func (b *Books) List(day marketplace.Date) List {
 			l.Rows, l.Before = append(l.Rows, old.Rows...), old.on
 		}
 	}
-	for _, first := range b.Hidden {
-		l.incomplete = l.incomplete || !first.IsZero() && first < month.To
-	}
+	l.incomplete = b.hidesNightsBefore(month.To)
 	l.Rows = slices.DeleteFunc(l.Rows, func(r marketplace.RentRow) bool {
 		l.incomplete = l.incomplete || b.hides(r.Booking)
 		return b.hides(r.Booking)
@@ -102,8 +100,11 @@ type Change struct {
 }
 
 // Changes returns the exported months that have changed since, or that 2 computers exported differently. Nights that
-// were still to come at an export are no change.
+// were still to come at an export are no change. A reader with hidden nights gets none, because the totals would reveal them.
 func (b *Books) Changes() (all []Change) {
+	if b.hidesNightsBefore(marketplace.MaxDate) {
+		return nil
+	}
 	lists := b.unreplaced()
 	for _, lost := range lists {
 		i := slices.IndexFunc(lists, func(l *exported) bool { return l.counts && l.Month == lost.Month && l.Org == lost.Org })

@@ -100,6 +100,15 @@ func (m *mask) isFrozen(agreement marketplace.ID) bool {
 	return m != nil && slices.Contains(m.frozen, agreement)
 }
 
+// refuseFrozen keeps a frozen agreement from commands, whose own refusals could give its real state. To them it is
+// missing, but the user can still see it in lists.
+func (m *mask) refuseFrozen(agreement marketplace.ID) error {
+	if !m.isFrozen(agreement) {
+		return nil
+	}
+	return marketplace.Errorf(marketplace.NotFound, "%s", keptaway.NotNow)
+}
+
 // alters reports whether an agreement is hidden or frozen. The ledger still has its real nights.
 func (m *mask) alters(agreement marketplace.ID) bool {
 	return m.isFrozen(agreement) || m != nil && slices.Contains(m.agreements, agreement)

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -162,4 +163,68 @@ func TestAStoppedLeadsReportsLeaveOutTheNextRoom(t *testing.T) {
 		expect.Len(t, sure(s.Stays(t.Context(), m.NightsFilter{})), rows)
 		expect.Len(t, sure(s.Nights(t.Context(), m.NightsFilter{By: m.ByArea})), rows)
 	}
+}
+
+func TestAStoppedLeadIsKeptFromWhoeverSharesTheNextRoom(t *testing.T) {
+	k := newLedByHana(t)
+	double := sure(k.newHost.RoomDetail(t.Context(), k.newRoom)).Facts
+	double.Guests = 2
+	k.do(k.newHost, m.ChangeRoom{Room: k.newRoom, Facts: double})
+	sharer := k.do(k.lead, m.RecordArrival{
+		Facts: m.ArrivalFacts{Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)), Nights: 28}, Personal: m.Personal{Given: "Bea"},
+	})
+	k.stop()
+	k.do(k.lead, m.CancelBooking{Booking: k.own, Side: m.SideGuest, Reason: m.ReasonOther})
+	both := k.do(k.lead, m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{sharer, k.guest}, Dates: k.dates})
+	k.do(k.newHost, m.AcceptBooking{Booking: both})
+	k.do(k.lead, m.ConfirmBooking{Booking: both})
+
+	for _, row := range sure(k.hana.Gaps(t.Context(), m.GapFilter{})).Rows {
+		expect.Equal(t, row.Arrival == sharer, false, "she would seem to have no bed")
+	}
+	other := live(t, k.coordinator, k.c, 2)
+	k.share()
+	_, err := k.hana.Do(t.Context(), m.RequestBooking{Room: other, Arrivals: []m.ID{sharer}, Dates: k.dates})
+	expect.Contains(t, m.Sentence(err), "ask another lead") // so she cannot be booked twice
+}
+
+func TestAStoppedLeadIsNotPromptedToAskAboutTheGuest(t *testing.T) {
+	k := newKeeping(t, m.RoleLead)
+	k.isNamed(m.TeamLead)
+	booking := k.book(k.newHost, k.newRoom)
+	k.stop()
+	k.do(k.newHost, m.WriteLetter{About: booking, Text: newMessage})
+	expect.Equal(t, k.hasTask(k.lead, "read_message"), true)
+	expect.Equal(t, k.hasTask(k.hana, "read_message"), false)
+	expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), booking)).UnreadableMessages, "")
+
+	var choices leaver.Choices
+	expect.NoError(t, k.coordinator.WithView(t.Context(), func(v m.View) (err error) {
+		choices, err = leaver.ChoicesFor(v, k.person(k.lead))
+		return err
+	}))
+	expect.Equal(t, choices.Successors, []m.ID{k.person(k.coordinator)})
+}
+
+func TestAStoppedLeadSeesAMoveFromHerHouseAsADeparture(t *testing.T) {
+	k := newLedByHana(t)
+	k.c.runOn(t, 3, k.everyone...)
+	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+	k.do(k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}})
+	sure(k.lead.Do(t.Context(), sure(k.lead.PaymentBooks(t.Context(), "RXX")).List(k.dates.From)))
+	k.stop()
+	k.dates.From = m.DateOf(k.c.now)
+	next := k.book(k.newHost, k.newRoom)
+	k.do(k.lead, m.MoveBooking{Booking: k.own, To: next})
+	k.do(k.lead, m.MarkArrived{Booking: next})
+	expect.Equal(t, sure(k.hana.ArrivalDetail(t.Context(), k.guest)).BedState, m.StateEndedEarly)
+
+	k.c.runOn(t, 2, k.everyone...)
+	for _, s := range []*sqlite.Store{k.lead, k.coordinator} { // neither has the other's list
+		sure(s.Do(t.Context(), sure(s.PaymentBooks(t.Context(), "RXX")).List(k.dates.From)))
+		k.c.runOn(t, 1, k.everyone...)
+	}
+	k.share()
+	expect.Equal(t, k.hasTask(k.lead, "exported_rent_changed"), true)
+	expect.Equal(t, k.hasTask(k.hana, "exported_rent_changed"), false, "its totals would reveal the new rent")
 }

@@ -86,6 +86,11 @@ func (a *asking) unreadMessages(ctx context.Context, condition string, args ...a
 		if state != oplog.Present && state != oplog.Owed || device == nil || !a.mayHaveActedFor(r.Letter.Device, r.Host) {
 			continue
 		}
+		if withheld, err := a.isWithheld(ctx, r.Letter, r.letter); err != nil {
+			return nil, err
+		} else if withheld {
+			continue
+		}
 		r.Author = device.Person
 		lead, err := a.leadOf(ctx, r.Host, r.Arrival, r.named, r.asked, 0)
 		if err != nil {
@@ -97,6 +102,17 @@ func (a *asking) unreadMessages(ctx context.Context, condition string, args ...a
 		all = append(all, r.UnreadMessage)
 	}
 	return all, nil
+}
+
+// isWithheld reports whether a stop has narrowed a letter's readers, and this computer is not among them. Its user must
+// not be told to ask the sender about it.
+func (a *asking) isWithheld(ctx context.Context, letter marketplace.Ref, row int64) (bool, error) {
+	p, _, err := a.s.private(ctx, a.querier, row)
+	if err != nil || !isLabelled(p) {
+		return false, err
+	}
+	fields, err := a.s.opened(ctx, a.querier, letter)
+	return len(fields) == 0, err
 }
 
 // isLead reports whether a person can read what is sealed to leads.

@@ -152,7 +152,11 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.
 		if err != nil {
 			return nil, err
 		}
-		if a.mayHaveActedFor(ref.Device, host) {
+		withheld, err := a.isWithheld(ctx, ref, row)
+		if err != nil {
+			return nil, err
+		}
+		if !withheld && a.mayHaveActedFor(ref.Device, host) {
 			count[why]++
 		}
 	}

@@ -80,22 +80,16 @@ func (v *view) fold(id marketplace.ID, kind marketplace.AggregateKind) (folded, 
 
 func (v *view) RoomOfBooking(booking marketplace.ID) (*marketplace.Room, error) {
 	id, err := roomOfBooking(v.ctx, masked{v.t, v.mask}, booking)
-	if err == nil && (id.IsZero() || v.mask.isFrozen(booking)) { // a refusal could give its real state
-		return found[marketplace.Room](nil, nil, "booking")
-	}
-	if err != nil {
-		return nil, err
+	if err = cmp.Or(err, v.mask.refuseFrozen(booking)); err != nil || id.IsZero() {
+		return found[marketplace.Room](nil, err, "booking")
 	}
 	return v.Room(id)
 }
 
 func (v *view) OfferOfPairing(pairing marketplace.ID) (*marketplace.Offer, error) {
 	id, err := offerOfPairing(v.ctx, masked{v.t, v.mask}, pairing)
-	if err == nil && (id.IsZero() || v.mask.isFrozen(pairing)) {
-		return found[marketplace.Offer](nil, nil, "match")
-	}
-	if err != nil {
-		return nil, err
+	if err = cmp.Or(err, v.mask.refuseFrozen(pairing)); err != nil || id.IsZero() {
+		return found[marketplace.Offer](nil, err, "match")
 	}
 	return v.Offer(id)
 }

@@ -184,16 +184,17 @@ func (r *reader) wouldAccept(c marketplace.Command) bool {
 }
 
 func (r *reader) notToldWords(who string, x *safety.Displaced) string {
-	notTold := "The " + who + " has not been told"
+	words := "The " + who + " has not been told."
 	switch {
 	case !r.me.Roles.Has(marketplace.RoleCoordinator):
-		return notTold + ". Ask a coordinator before you contact the " + who + "."
-	case x.StoppedLead != "":
-		return notTold + ". Do not discuss the guest’s plans with " + x.StoppedLead + ", who is a lead but is covered by the stop."
-	case x.Unseen:
-		return notTold + ". The guest’s lead may not be able to see this in Settle, so phone the lead."
+		words += " Ask a coordinator before you contact the " + who + "."
+	case x.Unseen && x.StoppedLead == "":
+		words += " The guest’s lead may not be able to see this in Settle, so phone the lead."
 	}
-	return notTold + "."
+	if x.StoppedLead != "" {
+		words += " Do not discuss the guest’s plans with " + x.StoppedLead + ", who is a lead but is covered by the stop."
+	}
+	return words
 }
 
 func (r *reader) replaceVolunteerText(x *safety.Displaced) text {

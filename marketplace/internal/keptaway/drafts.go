@@ -137,8 +137,10 @@ func (l *Limit) Refusal(d marketplace.Draft) error {
 		}
 	}
 	if l.ByThem {
-		return marketplace.Errorf(marketplace.Changed, "You cannot do this at the moment. Nothing was changed. "+
-			"If it cannot wait, ask another lead or a coordinator to do it.")
+		return marketplace.Errorf(marketplace.Changed, "%s", NotNow)
 	}
 	return nil
 }
+
+// NotNow refuses someone who is kept from a guest, without saying why.
+const NotNow = "You cannot do this at the moment. Nothing was changed. If it cannot wait, ask another lead or a coordinator to do it."

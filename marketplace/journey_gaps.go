@@ -239,7 +239,8 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		if !open {
 			l.Label, l.Gap, l.requested = l.Label+", waiting for host", nil, true
 		}
-		if l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying {
+		repeats := l.Want == WantTidying && slices.ContainsFunc(row.Lacks, func(other Lack) bool { return other.Label == l.Label })
+		if !repeats && (l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying) {
 			row.Lacks = append(row.Lacks, l)
 		}
 	}

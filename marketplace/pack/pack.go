@@ -131,6 +131,9 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		if !p.Journey.CountsOn(b.Booking) || b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived {
 			continue
 		}
+		if b.ArrivedOn.IsZero() && b.Dates.To <= marketplace.NightOf(p.Arrival.At) { // the flight has moved past it
+			continue
+		}
 		s, err := readStay(ctx, from, b, arrival, p.movesOn(b))
 		if err != nil {
 			return nil, err

@@ -224,15 +224,11 @@ func TestAGuestWhoHasMovedIsListedInTheirNewRoom(t *testing.T) {
 	p := newPlan(t)
 	p.day(5)
 	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
-	room, rest := live(t, p.founder, p.c, 1), m.Range{From: p.dates.To - 1, To: p.dates.To + 7}
-	p.meet()
-	next := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: rest.To}})
-	p.do(p.founder, m.AcceptBooking{Booking: next})
-	p.do(p.lead, m.ConfirmBooking{Booking: next})
+	next := p.bookNextRoom()
 	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).Booking, p.booking)
 
 	p.day(p.dates.Nights())
-	p.do(p.founder, m.MarkArrived{Booking: next, On: rest.From})
+	p.do(p.founder, m.MarkArrived{Booking: next, On: p.dates.To - 1})
 	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).Booking, next, "the first host has not recorded her departure")
 	_, twice := p.pack()
 	expect.Equal(t, twice, true, "she came a night early")
@@ -416,4 +412,38 @@ func TestALeadsFirstWorkAtANewTrustStays(t *testing.T) {
 		_, err := s.ArrivalDetail(t.Context(), guest)
 		expect.NoError(t, err)
 	}
+}
+
+// bookNextRoom confirms a week with the founder, from the day that the first booking ends.
+func (p *plan) bookNextRoom() m.ID {
+	room := live(p.t, p.founder, p.c, 1)
+	p.meet()
+	next := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.To, To: p.dates.To + 7}})
+	p.do(p.founder, m.AcceptBooking{Booking: next})
+	p.do(p.lead, m.ConfirmBooking{Booking: next})
+	return next
+}
+
+func TestAMoveOnTheLastDayIsNoNewsToTheHost(t *testing.T) {
+	p := newPlan(t)
+	next := p.bookNextRoom()
+	p.day(p.dates.Nights())
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.do(p.lead, m.MoveBooking{Booking: p.booking, To: next})
+	for _, task := range sure(p.host.Today(t.Context())).Tasks {
+		expect.Equal(t, task.Kind == m.TaskSeeBooking, false, task.Title, task.Detail)
+	}
+}
+
+func TestAFlightMovesPastTheFirstBooking(t *testing.T) {
+	p := newPlan(t)
+	next := p.bookNextRoom()
+	lands := func() m.Instant { return sure(p.founder.Plan(t.Context(), next)).Guests[0].Lands }
+	expect.Equal(t, lands(), 0, "she comes from the first room")
+
+	later := m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(p.dates.To.Time().Add(10 * time.Hour)), Airport: "LHR", Nights: 7}
+	p.do(p.lead, m.ChangeArrival{Arrival: p.guest, Facts: later})
+	expect.Equal(t, lands(), later.At)
+	page, _ := p.pack()
+	expect.Equal(t, strings.Contains(page, p.dates.String()), false, "the first stay")
 }

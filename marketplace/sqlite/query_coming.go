@@ -155,11 +155,15 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 	return all, err
 }
 
+// notMissed is false if booking e will have ended when arrival v lands. The night ends at 03:00 UTC all year here.
+const notMissed = "(e.arrived_on > 0 OR v.at < e.ends * 86400 + 3 * 3600)"
+
 func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error) {
 	// A landing does not affect a host if the guest stays somewhere else first.
 	p.Guests, err = collect(ctx, a, `SELECT p.arrival, ifnull(v.closed, 0) <> 0, v.airport, max(v.lands_since, v.airport_since),
 			iif(EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking WHERE x.arrival = p.arrival
-				AND e.starts < b.starts AND e.ends <= b.starts AND e.state IN ({booking: confirmed, arrived, completed})), 0, v.at)
+				AND e.starts < b.starts AND e.ends <= b.starts AND e.state IN ({booking: confirmed, arrived, completed})
+				AND `+notMissed+`), 0, v.at)
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 		WHERE b.id = ? AND p.left_on IS NULL ORDER BY p.place`, []any{p.ID},

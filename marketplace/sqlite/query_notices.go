@@ -149,7 +149,7 @@ const (
 		b.deadline, b.accepted_at > 0, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		iif(EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking WHERE p.arrival = b.arrival
-			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed})), 0, v.at),
+			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed}) AND ` + notMissed + `), 0, v.at),
 		` + hasOpenChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4

@@ -170,7 +170,7 @@ func (r *reader) findBookingNews(b booking) {
 	}
 	step, noted := whole.News()
 	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
-	if step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
+	if step == (marketplace.Step{}) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
 		return
 	}
 	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {

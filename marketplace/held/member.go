@@ -203,6 +203,9 @@ func (g *memberGatherer) readOffers() error {
 			return err
 		}
 		for _, p := range o.Pairings {
+			if p.Facts.Arrival.IsZero() { // the user is kept from its guest
+				continue
+			}
 			pairs := []string{
 				"Requested", p.AskedAt.String(), "Requested by", g.nameOf(p.Facts.Lead), "Status", p.StateAt(g.now).Label(),
 				"Ended", day(p.FinishedOn),

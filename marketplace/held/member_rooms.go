@@ -132,6 +132,9 @@ func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
 	if b.RequestedAt.IsZero() && b.AcceptedAt.IsZero() { // a lead's draft, which was never sent
 		return nil
 	}
+	if b.Facts.People[0].IsZero() { // the user is kept from its guest
+		return nil
+	}
 	pairs := []string{
 		"Nights", b.WholeStay().String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
 		"Status", b.StateAt(g.now).ForHost(b.Dates, b.LeftOn).Label(),

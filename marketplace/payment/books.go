@@ -38,11 +38,8 @@ type Booking struct {
 	Left     []marketplace.GuestLeft
 }
 
-// hides reports whether a booking is in Hidden. The books may be nil.
-func (b *Books) hides(booking marketplace.ID) (hidden bool) {
-	if b != nil {
-		_, hidden = b.Hidden[booking]
-	}
+func (b *Books) hides(booking marketplace.ID) bool {
+	_, hidden := b.Hidden[booking]
 	return hidden
 }
 

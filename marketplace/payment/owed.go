@@ -164,7 +164,6 @@ func (m *Month) readBookings(
 	if err != nil {
 		return nil, nil, err
 	}
-	stays = slices.DeleteFunc(stays, func(s marketplace.Stay) bool { return books.hides(s.Booking) })
 	// The ledger leaves out past nights whose arrival nobody recorded.
 	unchecked, err := from.Bookings(ctx, marketplace.BookingFilter{
 		From: m.Days.From, To: m.Days.To, GuestOrg: only, States: []marketplace.BookingState{marketplace.StateConfirmed},
@@ -173,7 +172,9 @@ func (m *Month) readBookings(
 		return nil, nil, err
 	}
 	for _, b := range unchecked {
-		stays = append(stays, marketplace.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg})
+		if books == nil || books.Hidden[b.Booking].IsZero() { // otherwise its arrival has been recorded since
+			stays = append(stays, marketplace.Stay{Booking: b.Booking, GuestOrg: b.GuestOrg})
+		}
 	}
 	slept, successors := map[marketplace.ID][]marketplace.Stay{}, map[string]string{}
 	for _, s := range stays {

@@ -313,7 +313,7 @@ func (d *desk) sendOrder(index keptaway.Index, s *stop, guest marketplace.ID) (r
 	}
 	changes, err := index.Changes(guest)
 	d.found(err)
-	changed := slices.ContainsFunc(changes, func(c keptaway.Change) bool { return o.Hides(d.sys, c) })
+	changed := slices.ContainsFunc(changes, o.IsNew) // even a change of theirs, so that they can make no more
 	for devices := range slices.Chunk(lacking(changed), keysInASeal) {
 		seal := marketplace.Seal{Class: marketplace.ClassC, Fields: content}
 		entry := "@" + marketplace.SubjectOf(d.Next(len(d.drafts))).String()

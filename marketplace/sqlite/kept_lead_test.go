@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -72,6 +73,7 @@ func TestAStoppedLeadCannotExportAShortListOfRent(t *testing.T) {
 				hers := month(k.hana)
 				expect.Equal(t, hers.Owed+hers.List.Total(), 0, when)
 				expect.Equal(t, slices.ContainsFunc(hers.Warnings(), func(s string) bool { return strings.Contains(s, "every stay") }), true, when)
+				expect.Len(t, hers.Unchecked(), 0, when)
 				expect.Len(t, hers.ListNotes(), 0, "no advice on what to pay")
 				_, err := k.hana.Do(t.Context(), hers.List)
 				expect.Equal(t, m.CodeOf(err), m.Changed, when)
@@ -227,4 +229,47 @@ func TestAStoppedLeadSeesAMoveFromHerHouseAsADeparture(t *testing.T) {
 	k.share()
 	expect.Equal(t, k.hasTask(k.lead, "exported_rent_changed"), true)
 	expect.Equal(t, k.hasTask(k.hana, "exported_rent_changed"), false, "its totals would reveal the new rent")
+}
+
+func TestAStoppedLeadCannotUndoHerReplacement(t *testing.T) {
+	k := newLedByHana(t)
+	k.stop()
+	k.do(k.coordinator, m.NameTeam{Arrival: k.guest, Role: m.TeamLead, Person: k.person(k.coordinator)})
+	k.wantAll("another lead's pages", k.pages(k.lead), "named themselves")
+	k.wantNone("her pages", k.pages(k.hana), "named themselves")
+	_, err := k.hana.Do(t.Context(), m.NameTeam{Arrival: k.guest, Role: m.TeamLead, Person: k.person(k.hana)})
+	expect.Equal(t, m.CodeOf(err), m.Changed)
+}
+
+func TestAStoppedLeadsFirstArrangementIsHerLast(t *testing.T) {
+	k := newLedByHana(t)
+	offer := k.do(k.join("Dai Driver", m.RoleVolunteer), m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}})
+	k.stop()
+	k.do(k.hana, m.AskVolunteer{Offer: offer, Arrival: k.guest})
+	_, err := k.hana.Do(t.Context(), m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{k.guest}, Dates: k.dates, Instead: k.own})
+	expect.Equal(t, m.CodeOf(err), m.Changed)
+}
+
+func TestAStoppedLeadHasNoTasksOrNightsForABookingThatHasChanged(t *testing.T) {
+	k := newKeeping(t, m.RoleLead)
+	k.isNamed(m.TeamLead)
+	booking := k.book(k.newHost, k.newRoom)
+	k.stop()
+	k.c.runOn(t, 4, k.everyone...)
+	expect.Equal(t, k.hasTask(k.hana, m.TaskMarkArrived), true)
+	k.do(k.newHost, m.MarkArrived{Booking: booking, On: k.dates.From})
+	expect.Equal(t, k.hasTask(k.hana, m.TaskMarkArrived), false)
+	expect.Len(t, sure(k.hana.Stays(t.Context(), m.NightsFilter{})), 0)
+}
+
+func TestACopyOfAHostsDataDoesNotShowAStoppedLeadTheNextRoom(t *testing.T) {
+	k := newLedByHana(t)
+	k.stop()
+	sections := func(s *sqlite.Store) int {
+		return len(sure(held.ReadMember(t.Context(), s, sure(s.Reference(t.Context())), k.person(k.newHost))).Sections)
+	}
+	before := sections(k.hana)
+	k.changeEverything()
+	expect.Equal(t, sections(k.hana), before)
+	expect.AtLeast(t, sections(k.lead), before+1)
 }

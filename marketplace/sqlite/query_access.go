@@ -8,7 +8,9 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/internal/accessrows"
+	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -98,7 +100,16 @@ func (x helpIndex) Stated(kind string, about marketplace.ID) ([]accessrows.Row, 
 }
 
 // AboutArrivals implements accessrows.Index.
-func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, err error) {
+func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, _ error) {
+	rule, err := safety.Guards{}.OrdersReceived(trialView{x.ctx, x.a})
+	if err != nil {
+		return nil, err
+	}
+	// Someone who is kept from a guest is not asked to question their own replacement.
+	shown := func(e *marketplace.Entry) bool {
+		named, ok := e.Fact.(*marketplace.TeamNamed)
+		return !ok || !slices.ContainsFunc(rule.Orders[named.Arrival], func(o keptaway.Order) bool { return o.Keeps(x.a.me) })
+	}
 	if orgs == nil {
 		orgs, err = collect(x.ctx, x.a, "SELECT DISTINCT org FROM arrival_access", nil, func(org *string) []any { return []any{org} })
 	}
@@ -107,7 +118,7 @@ func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, err error
 		if err != nil {
 			return nil, err
 		}
-		for _, row := range accessRows(entries, func(*marketplace.Entry) bool { return true }) {
+		for _, row := range accessRows(entries, shown) {
 			row.Org = org
 			all = append(all, row)
 		}

@@ -135,9 +135,6 @@ func (a *asking) describe(ctx context.Context, stays []marketplace.Stay) error {
 			&title, &outcode, &began, &arrival); err != nil {
 			return err
 		}
-		if a.mask.isFrozen(s.Booking) { // the ledger has its real nights
-			title, outcode, began, arrival, s.Persons = "", "", 0, marketplace.ID{}, make([]marketplace.ID, len(s.Persons))
-		}
 		var err error
 		s.Title = titleOf(title, outcode)
 		if s.Guest, err = a.guest(ctx, began, arrival); err != nil {
@@ -177,7 +174,7 @@ func (a *asking) eachStay(ctx context.Context, condition string, args []any, tak
 		return a.eachRealStay(ctx, condition, args, take)
 	}
 	return a.eachRealStay(ctx, condition, args, func(s *marketplace.Stay) {
-		if !slices.Contains(a.mask.agreements, s.Booking) { // its dates and rent would identify the room
+		if !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
 			take(s)
 		}
 	})

@@ -222,6 +222,9 @@ func (a *asking) displacedNights(ctx context.Context, displaced []safety.Displac
 }
 
 func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if a.mask != nil {
+		rows.Frozen = a.mask.frozen
+	}
 	if rows.Safety, err = safety.AttentionOf(trialView{ctx, a}, a.affairs(ctx).Orgs); err != nil {
 		return err
 	}

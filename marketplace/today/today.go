@@ -101,6 +101,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	for _, find := range finders {
 		find(r)
 	}
+	r.tasks = slices.DeleteFunc(r.tasks, func(t task) bool { return slices.Contains(rows.Frozen, t.about) })
 	r.rankTasks(r.tasks)
 	a := Agenda{Sites: r.sites}
 	for _, t := range r.tasks {

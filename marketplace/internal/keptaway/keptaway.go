@@ -78,9 +78,12 @@ type Index interface {
 	Encode(marketplace.Fact) ([]byte, error)
 }
 
+// IsNew reports whether a change was made since the stop, and is not about the own agreement of those who are kept away.
+func (o *Order) IsNew(c Change) bool { return !o.Seen.Has(c.Ref) && !o.Owns(c.Tie) }
+
 // Hides reports whether a change is kept off the pages and emails of the people who are kept away.
 func (o *Order) Hides(sys *marketplace.System, c Change) bool {
-	if _, author := sys.StandingOf(c.Ref); o.Seen.Has(c.Ref) || o.Owns(c.Tie) || o.Keeps(author) {
+	if _, author := sys.StandingOf(c.Ref); !o.IsNew(c) || o.Keeps(author) {
 		return false
 	}
 	switch f := c.Fact.(type) { // they must hear that their part has ended

@@ -17,6 +17,8 @@ import (
 
 // Rows is everything that may give one person a task. The store leaves out finished and distant records.
 type Rows struct {
+	Frozen []marketplace.ID // agreements that the person sees as they were at a stop, and cannot act on
+
 	CapShortfall   rents.Shortfall
 	AreaMismatches []region.Mismatch // for a coordinator
 	OwnMismatches  []region.Mismatch // of the rooms that the person hosts

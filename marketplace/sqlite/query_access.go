@@ -101,7 +101,7 @@ func (x helpIndex) Stated(kind string, about marketplace.ID) ([]accessrows.Row, 
 
 // AboutArrivals implements accessrows.Index.
 func (x helpIndex) AboutArrivals(orgs []string) (all []accessrows.Row, _ error) {
-	rule, err := safety.Guards{}.OrdersReceived(trialView{x.ctx, x.a})
+	rule, err := safety.Guards{}.OrdersReceived(trialView(x))
 	if err != nil {
 		return nil, err
 	}

@@ -54,7 +54,9 @@ func carry(t testing.TB, from, to *sqlite.Store) sqlite.Appended {
 func even(t testing.TB, a, b *sqlite.Store) {
 	t.Helper()
 	for range 8 {
-		if carry(t, a, b).Entries+carry(t, b, a).Entries == 0 {
+		carried := carry(t, a, b).Entries + carry(t, b, a).Entries
+		// A store does the duties that time has made due even when it receives nothing.
+		if carried == 0 && !lacksEntries(t, a, b) && !lacksEntries(t, b, a) {
 			if digest(t, a) != digest(t, b) {
 				t.Fatal("with the same entries the digests differ")
 			}
@@ -62,6 +64,10 @@ func even(t testing.TB, a, b *sqlite.Store) {
 		}
 	}
 	t.Fatal("they never come to an end")
+}
+
+func lacksEntries(t testing.TB, s, other *sqlite.Store) bool {
+	return len(sure(s.Vector(t.Context())).Missing(sure(other.Vector(t.Context())))) > 0
 }
 
 // invite lets somebody into the system of s, on a device whose data is in dir.

@@ -112,7 +112,8 @@ func (c AddAwaitedVolunteer) Decide(v View) ([]Draft, error) {
 		return nil, err
 	} else if doubt || !member.IsZero() {
 		return nil, Errorf(Refused, "This volunteer may already have a record. "+
-			"Find or add them on the People page. Then discard this offer, and ask the lead to paste the email again.")
+			"Find or add them on the People page, then discard this offer. "+
+			"Ask the lead to paste the email again, unless the same offer is already listed.")
 	}
 	drafts, err := ImportPerson{Name: w.Name, Org: w.org, Roles: RoleVolunteer, Email: w.Email, Phone: w.phone}.Decide(v)
 	if err != nil {

@@ -270,7 +270,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskSeeReplacement: kind(news, TopicSearches, "View requests",
 		"volunteer is being replaced", "volunteers are being replaced"),
 	marketplace.TaskTwoBeds: kind(deadline, TopicBed, "View arrival",
-		"person has 2 rooms booked", "people have 2 rooms booked"),
+		"person is moving or has 2 rooms booked", "people are moving or have 2 rooms booked"),
 	marketplace.TaskTypeAddress: kind(deadline, TopicMyRooms, "View my rooms",
 		"home address needs to be entered again", "home addresses need to be entered again"),
 	taskEnterAddress: kind(deadline, TopicRoom, "View room",

@@ -127,9 +127,9 @@ func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) 
 }
 
 // TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.
-const TraceWarning = "Someone who must be kept away has Settle or an invitation to join. A new booking will be hidden from that " +
-	"person, but they could still trace the room. To keep the address private, arrange a bed by phone and record it as " +
-	"arranged elsewhere."
+const TraceWarning = "Someone who must be kept away has Settle or an invitation to join. If you book in Settle, " +
+	"they could trace the room. To keep the address private, arrange a bed by phone and " +
+	"record it as arranged elsewhere."
 
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.
 var fixedCautions = map[fit.Findings]string{

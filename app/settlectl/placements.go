@@ -116,15 +116,9 @@ func (e *env) sayStopped(s *sqlite.Store, name string) {
 	e.warnOfLeaks(s)
 }
 
-// warnOfLeaks repeats what the guests' tasks say about computers that may not apply a stop.
+// warnOfLeaks says whose computers may not apply a stop.
 func (e *env) warnOfLeaks(s *sqlite.Store) {
-	displaced, _ := safety.ReadAll(e.ctx, s, safety.DisplacedGuests) // the stop is saved, and today would report the error
-	var warnings []string
-	for _, x := range displaced {
-		if !slices.Contains(warnings, x.Warning) {
-			warnings = append(warnings, x.Warning)
-		}
-	}
+	warnings, _ := safety.ReadAll(e.ctx, s, safety.LeakWarnings) // the stop is saved, and today would report the error
 	e.warn(warnings...)
 }
 

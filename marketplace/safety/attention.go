@@ -136,8 +136,8 @@ type Attention struct {
 
 	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
 
-	Vacancies   []marketplace.NameTeam // the roles for guests that stopped people still hold
-	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
+	Vacancies   []Vacancy
+	Unconfirmed []marketplace.ID // see [ConfirmComputers]
 	Invited     []Invited
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently

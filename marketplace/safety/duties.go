@@ -2,9 +2,7 @@ package safety
 
 import (
 	"slices"
-	"strings"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -77,35 +75,6 @@ func (d *desk) keepsAway(device marketplace.DeviceID) bool {
 		successor := d.sys.Devices[device]
 		return successor != nil && !successor.Of.IsZero() && d.keepsAway(successor.Of)
 	})
-}
-
-// leakWarning names the leads whose computers may still send a trust's guests' details to some people. It may be empty.
-func (d *desk) leakWarning(org string, people []marketplace.ID) string {
-	if !slices.ContainsFunc(people, d.sys.Reachable) {
-		return ""
-	}
-	var older, silent, warnings []string
-	for _, r := range d.readersFor(org, people) {
-		unsure := slices.DeleteFunc(slices.Clone(r.devices), func(id marketplace.DeviceID) bool { return id == d.me.Device || d.keepsAway(id) })
-		if slices.ContainsFunc(unsure, d.isUpdated) {
-			older = append(older, d.personName(r.Person))
-		} else if len(unsure) > 0 {
-			silent = append(silent, d.personName(r.Person))
-		}
-	}
-	if slices.Sort(older); older != nil {
-		warnings = append(warnings, plural.And(older)+" last used an older version of Settle, which would pass on a new "+
-			"flight or phone number. Ask them to update Settle before you change either.")
-	}
-	if slices.Sort(silent); silent != nil {
-		warnings = append(warnings, notHeardFrom(silent)+" Do this before you change the guest’s flight or phone number.")
-	}
-	return strings.Join(warnings, " ")
-}
-
-func notHeardFrom(names []string) string {
-	return "Settle cannot confirm that the stop has reached " + plural.And(names) +
-		". Ask them to open Settle and connect. If this message stays, ask them to update Settle."
 }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {

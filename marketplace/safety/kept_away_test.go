@@ -51,12 +51,13 @@ func (v keyHolder) Opened(ref m.Ref) (map[m.Field]string, error) {
 }
 
 // keepAway does a computer's duties towards Ada, who is Hana's guest, until none are left.
-func (s *scheme) keepAway(d *markettest.Device) {
+func (s *scheme) keepAway(d *markettest.Device, others ...keptaway.Tie) {
 	s.t.Helper()
 	for id, device := range s.System().Devices {
 		copy(device.Recipient[:], id[:])
 	}
 	index := ties{all: []keptaway.Tie{{Guest: s.ada, Person: s.hana.Person, Open: true, Hosted: true, MayGrow: true}}}
+	index.all = append(index.all, others...)
 	for range 5 {
 		drafts, err := safety.Guards{}.KeptAwayDuties(d.View(), index, &safetyrows.Changes{Members: true}, nil)
 		expect.NoError(s.t, err)
@@ -117,7 +118,7 @@ func TestAStoppedPastoralContactMustBeReplaced(t *testing.T) {
 	s.do(s.lea, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.hana.Person})
 	s.report(safety.KindSafety)
 	s.keepAway(s.lea)
-	expect.Equal(t, s.attention(s.lea).Vacancies, []m.NameTeam{{Arrival: s.ada, Role: m.TeamPastoral}})
+	expect.Equal(t, s.attention(s.lea).Vacancies, []safety.Vacancy{{NameTeam: m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral}}})
 	expect.Len(t, s.attention(s.otto).Vacancies, 0)
 }
 

@@ -131,7 +131,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		if !b.ArrivedOn.IsZero() {
 			t.detail = "Record the move once they have left. The host will only see that the stay has ended."
 		}
-		return r.endingText(t, b, end)
+		return r.endingText(t, x, end)
 	case r.hasAnotherBed(x):
 		t.title = fmt.Sprintf("%s %s still booked into %s, which is no longer available", guest, is, room)
 		t.detail = "They do not need another room from Settle. End this booking once they are safe. " +
@@ -139,7 +139,7 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		if !b.ArrivedOn.IsZero() {
 			end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
 		}
-		return r.endingText(t, b, end)
+		return r.endingText(t, x, end)
 	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
 		t.also = sentences(fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle)), t.also)
 		t.ways = []marketplace.Way{{Label: "Confirm new booking", Do: marketplace.ConfirmBooking{Booking: other.Booking}}}
@@ -169,12 +169,13 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 }
 
 // endingText offers the way to end a booking only to someone who may.
-func (r *reader) endingText(t text, b *marketplace.Booking, end marketplace.Way) text {
-	if r.mayActFor(b.Facts.GuestOrg) {
+func (r *reader) endingText(t text, x *safety.Displaced, end marketplace.Way) text {
+	if r.mayActFor(x.Booking.Facts.GuestOrg) {
 		t.ways = []marketplace.Way{end}
 	} else {
-		t.detail = r.askToEnd(b) + " They have this task too."
+		t.detail = r.askToEnd(x.Booking) + " They have this task too."
 	}
+	t.detail = sentences(t.detail, x.Warning)
 	return t
 }
 
@@ -220,9 +221,9 @@ func (r *reader) findStopTasks() {
 	for _, vacancy := range attention.Vacancies {
 		r.addWorded(task{kind: taskReplaceContact, about: vacancy.Arrival}, text{
 			title: fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
-			detail: "Their contact is no longer available, and will not see changes to their plans. " +
-				"Settle has not told the contact this.",
-			ways: []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
+			detail: sentences("Their contact is no longer available. Settle has not told the contact this.",
+				cmp.Or(vacancy.Warning, "The contact will not see changes to their plans.")),
+			ways: []marketplace.Way{{Label: "Choose someone", Do: vacancy.NameTeam, Open: true}},
 		})
 	}
 	for _, org := range r.affairs.Covered {

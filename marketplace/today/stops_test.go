@@ -51,6 +51,10 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 			plan(h, taskrows.Rehousing{Confirmed: otherID})
 			x.Booking.ArrivedOn = friday
 		}, "Record the move once they have left"},
+		{"an older computer could show the new room", func(h *home) {
+			plan(h, taskrows.Rehousing{Confirmed: otherID})
+			x.Warning = "Sam may have an older version."
+		}, "is moving … Sam may have an older version."},
 		{"housed elsewhere", func(h *home) {
 			h.Unhoused, x.Booking.ArrivedOn = map[m.ID][]m.Range{h.ada: nil}, friday
 		}, "do not need another room … [Record departure]"},
@@ -72,6 +76,12 @@ func TestStopsAndApprovalsToLookAt(t *testing.T) {
 		{"older computers", func(h *home) {
 			h.Safety.Stops[0].StillOffered, h.Safety.OlderComputers = true, []string{"Nia"}
 		}, "reached Nia … [Suspend “Attic”]"},
+		{"a stopped contact", func(h *home) {
+			h.Safety.Vacancies = []safety.Vacancy{{NameTeam: m.NameTeam{Arrival: h.ada}}}
+		}, "will not see changes"},
+		{"a stopped contact who may see changes", func(h *home) {
+			h.Safety.Vacancies = []safety.Vacancy{{NameTeam: m.NameTeam{Arrival: h.ada}, Warning: "Sam may have an older version."}}
+		}, "Sam may have an older version. … never will not see changes"},
 		{"stops not received", func(h *home) { h.Safety.Awaited = true }, safety.StopsAwaited},
 		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.maya.Person} }, "Phone Maya"},
 		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.ruth.Person} }, "in your name is yours"},

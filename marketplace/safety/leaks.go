@@ -1,0 +1,71 @@
+package safety
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// LeakWarnings says whose computers may not keep the stopped people from their guests.
+func LeakWarnings(v marketplace.View) ([]string, error) {
+	return withDesk(v, func(d *desk) (all []string, _ error) {
+		for _, x := range d.displaced() {
+			all = with(all, x.Warning)
+		}
+		orgs := marketplace.AffairsOf(v).Orgs
+		for _, s := range d.stops().all {
+			for _, a := range d.currentGuests(s, orgs) {
+				all = with(all, d.leakWarning(a.Facts.Org, s.hidden))
+			}
+		}
+		return slices.DeleteFunc(all, func(warning string) bool { return warning == "" }), nil
+	})
+}
+
+// leakWarning names the leads whose computers may still send or show a trust's guests' details to some people.
+// It may be empty.
+func (d *desk) leakWarning(org string, people []marketplace.ID) string {
+	if !slices.ContainsFunc(people, d.sys.Reachable) {
+		return ""
+	}
+	var older, silent, warnings []string
+	if names := d.leadsWhoMayStillSee(people); names != nil {
+		warnings = append(warnings, plural.And(names)+" may have an older version of Settle. It would show them the guest’s "+
+			"new plans, and may show the address of any room you book. Ask IT to update their computer, but do not say why.")
+	}
+	for _, r := range d.readersFor(org, people) {
+		unsure := slices.DeleteFunc(slices.Clone(r.devices), func(id marketplace.DeviceID) bool { return id == d.me.Device || d.keepsAway(id) })
+		if slices.ContainsFunc(unsure, d.isUpdated) {
+			older = append(older, d.personName(r.Person))
+		} else if len(unsure) > 0 {
+			silent = append(silent, d.personName(r.Person))
+		}
+	}
+	if slices.Sort(older); older != nil {
+		warnings = append(warnings, plural.And(older)+" last used an older version of Settle, which would pass on a new "+
+			"flight or phone number. Ask them to update Settle before you change either.")
+	}
+	if slices.Sort(silent); silent != nil {
+		warnings = append(warnings, notHeardFrom(silent)+" Do this before you change the guest’s flight or phone number.")
+	}
+	return strings.Join(warnings, " ")
+}
+
+func notHeardFrom(names []string) string {
+	return "Settle cannot confirm that the stop has reached " + plural.And(names) +
+		". Ask them to open Settle and connect. If this message stays, ask them to update Settle."
+}
+
+// leadsWhoMayStillSee names those of some stopped people who are leads, and whose own computer may hide nothing.
+func (d *desk) leadsWhoMayStillSee(people []marketplace.ID) (names []string) {
+	mayBeOlder := func(id marketplace.DeviceID) bool { return !d.keepsAway(id) }
+	for _, r := range d.leadsAndCoordinators() {
+		if slices.Contains(people, r.Person) && slices.ContainsFunc(r.devices, mayBeOlder) {
+			names = append(names, d.personName(r.Person))
+		}
+	}
+	slices.Sort(names)
+	return names
+}

@@ -136,9 +136,10 @@ type Attention struct {
 
 	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
 
-	Vacancies   []Vacancy
-	Unconfirmed []marketplace.ID // see [ConfirmComputers]
+	Vacancies   []marketplace.NameTeam // roles for guests that a stopped person still holds
+	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
 	Invited     []Invited
+	Leaks       []Leak
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
@@ -190,7 +191,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			a.OlderComputers = d.leadsWithOlderComputers()
 			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
 		}
-		a.Vacancies, a.Invited = d.vacancies(orgs), d.invited(orgs)
+		a.Vacancies, a.Invited, a.Leaks = d.vacancies(orgs), d.invited(orgs), d.leaks(orgs)
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
 		return a, nil
 	})

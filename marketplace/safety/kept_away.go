@@ -148,20 +148,13 @@ func (d *desk) currentGuests(s *stop, orgs []string) (all []*marketplace.Arrival
 	return all
 }
 
-// Vacancy is a role for a guest that a stopped person still holds.
-type Vacancy struct {
-	marketplace.NameTeam
-	Warning string // as in [Displaced]
-}
-
 // vacancies returns the guests whose lead or pastoral contact is kept from them.
-func (d *desk) vacancies(orgs []string) (all []Vacancy) {
+func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
 	for _, s := range d.stops().all {
 		for _, a := range d.currentGuests(s, orgs) {
 			for role, holder := range [...]marketplace.ID{marketplace.TeamLead: a.Lead(), marketplace.TeamPastoral: a.Pastoral()} {
-				post := marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamRole(role)}
-				if slices.Contains(s.hidden, holder) && !slices.ContainsFunc(all, func(x Vacancy) bool { return x.NameTeam == post }) {
-					all = append(all, Vacancy{post, d.leakWarning(a.Facts.Org, s.hidden)})
+				if slices.Contains(s.hidden, holder) {
+					all = with(all, marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamRole(role)})
 				}
 			}
 		}

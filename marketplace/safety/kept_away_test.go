@@ -118,7 +118,7 @@ func TestAStoppedPastoralContactMustBeReplaced(t *testing.T) {
 	s.do(s.lea, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.hana.Person})
 	s.report(safety.KindSafety)
 	s.keepAway(s.lea)
-	expect.Equal(t, s.attention(s.lea).Vacancies, []safety.Vacancy{{NameTeam: m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral}}})
+	expect.Equal(t, s.attention(s.lea).Vacancies, []m.NameTeam{{Arrival: s.ada, Role: m.TeamPastoral}})
 	expect.Len(t, s.attention(s.otto).Vacancies, 0)
 }
 

@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -14,14 +15,36 @@ func LeakWarnings(v marketplace.View) ([]string, error) {
 		for _, x := range d.displaced() {
 			all = with(all, x.Warning)
 		}
-		orgs := marketplace.AffairsOf(v).Orgs
-		for _, s := range d.stops().all {
-			for _, a := range d.currentGuests(s, orgs) {
-				all = with(all, d.leakWarning(a.Facts.Org, s.hidden))
-			}
+		for _, leak := range d.leaks(marketplace.AffairsOf(v).Orgs) {
+			all = with(all, leak.Warning)
 		}
 		return slices.DeleteFunc(all, func(warning string) bool { return warning == "" }), nil
 	})
+}
+
+// Leak is a way in which some guests' new plans could still reach someone who is stopped.
+type Leak struct {
+	Guests  []marketplace.ID
+	Warning string // as in [Displaced]
+}
+
+// leaks returns one Leak for each different warning about the guests at some trusts.
+func (d *desk) leaks(orgs []string) (all []Leak) {
+	for _, s := range d.stops().all {
+		guests := map[string][]marketplace.ID{}
+		for _, a := range d.currentGuests(s, orgs) {
+			guests[a.Facts.Org] = append(guests[a.Facts.Org], a.ID)
+		}
+		for _, org := range slices.Sorted(maps.Keys(guests)) {
+			warning := d.leakWarning(org, s.hidden)
+			if i := slices.IndexFunc(all, func(leak Leak) bool { return leak.Warning == warning }); i >= 0 {
+				all[i].Guests = with(all[i].Guests, guests[org]...)
+			} else if warning != "" {
+				all = append(all, Leak{guests[org], warning})
+			}
+		}
+	}
+	return all
 }
 
 // leakWarning names the leads whose computers may still send or show a trust's guests' details to some people.

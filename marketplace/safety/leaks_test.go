@@ -18,8 +18,12 @@ func TestStoppingAGuestsLeadWarnsOfOlderComputersUntilTheyAreUpdated(t *testing.
 	s.lea.Do(m.NameTeam{Arrival: s.ada, Role: m.TeamLead, Person: stopped.Person})
 	s.cora.Do(safety.StopPlacements{Subject: stopped.Person})
 	s.keepAway(s.lea, keptaway.Tie{Guest: s.ada, Person: stopped.Person, Open: true})
+	s.lea.Do(m.NameTeam{Arrival: s.ada, Role: m.TeamLead, Person: s.lea.Person})
+	expect.Equal(t, s.attention(s.lea).Leaks[0].Guests, []m.ID{s.ada})
+	expect.Len(t, s.attention(s.otto).Leaks, 0) // a lead at another trust
+	expect.Len(t, s.attention(stopped).Leaks, 0)
 	warning := func() string {
-		inTask := s.attention(s.lea).Vacancies[0].Warning
+		inTask := s.attention(s.lea).Leaks[0].Warning
 		expect.Equal(t, strings.Join(all(s, s.cora, safety.LeakWarnings), " "), inTask)
 		return inTask
 	}
@@ -29,7 +33,8 @@ func TestStoppingAGuestsLeadWarnsOfOlderComputersUntilTheyAreUpdated(t *testing.
 	stopped.DoSafetyDuties()
 	expect.Equal(t, strings.Contains(warning(), "Sid"), false)
 	other.DoSafetyDuties()
-	expect.Equal(t, warning(), "")
+	expect.Len(t, s.attention(s.lea).Leaks, 0)
+	expect.Len(t, all(s, s.cora, safety.LeakWarnings), 0)
 }
 
 func TestAStoppedHostsOlderComputerMattersIfSheIsALead(t *testing.T) {

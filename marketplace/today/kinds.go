@@ -114,6 +114,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"trust needs another recruitment lead", "trusts need another recruitment lead"),
 	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
+	taskPlansNotPrivate: kind(warning, TopicStops, "View stopped placements",
+		"warning is about a guest’s privacy", "warnings are about guests’ privacy"),
 	taskConfirmComputer: kind(warning, TopicAccess, "View access log",
 		"new computer needs to be confirmed", "new computers need to be confirmed"),
 	taskStoppedInvited: kind(emergency, TopicPeople, "View people",

@@ -16,6 +16,7 @@ const (
 	taskMoveGuest        marketplace.TaskKind = "move_guest"
 	taskReplaceVolunteer marketplace.TaskKind = "replace_volunteer"
 	taskOlderComputers   marketplace.TaskKind = "older_computers"
+	taskPlansNotPrivate  marketplace.TaskKind = "plans_not_private"
 	taskAwaitStops       marketplace.TaskKind = "await_stops"
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReplaceContact   marketplace.TaskKind = "replace_contact"
@@ -219,13 +220,17 @@ func (r *reader) findStopTasks() {
 		})
 	}
 	for _, vacancy := range attention.Vacancies {
+		detail := "Their contact is no longer available. Settle has not told the contact this."
+		if !slices.ContainsFunc(attention.Leaks, func(leak safety.Leak) bool { return slices.Contains(leak.Guests, vacancy.Arrival) }) {
+			detail += " The contact will not see changes to their plans."
+		}
 		r.addWorded(task{kind: taskReplaceContact, about: vacancy.Arrival}, text{
-			title: fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
-			detail: sentences("Their contact is no longer available. Settle has not told the contact this.",
-				cmp.Or(vacancy.Warning, "The contact will not see changes to their plans.")),
-			ways: []marketplace.Way{{Label: "Choose someone", Do: vacancy.NameTeam, Open: true}},
+			title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
+			detail: detail,
+			ways:   []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
 		})
 	}
+	r.findLeaks()
 	for _, org := range r.affairs.Covered {
 		if r.sys.OrgOn(org, r.today) != org { // its successor has the task
 			continue
@@ -266,11 +271,36 @@ func (r *reader) findStopTasks() {
 	}
 }
 
-func (r *reader) invitedText(x *safety.Invited) text {
-	var guests []string
-	for _, id := range x.Guests {
-		guests = append(guests, r.ArrivalName(id))
+// findLeaks leaves out a guest while the task to find her another room or volunteer gives the same warning.
+func (r *reader) findLeaks() {
+	for _, leak := range r.rows.Safety.Leaks {
+		guests := slices.DeleteFunc(slices.Clone(leak.Guests), func(guest marketplace.ID) bool {
+			return slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
+				return x.Warning == leak.Warning && slices.Contains(x.Guests, guest)
+			})
+		})
+		if len(guests) == 0 {
+			continue
+		}
+		r.add(task{kind: taskPlansNotPrivate, about: guests[0]}, func() text {
+			return text{
+				title:  "Someone who is stopped may still see a guest’s new plans",
+				detail: leak.Warning,
+				also:   "This affects " + r.listArrivals(guests) + ".",
+			}
+		})
 	}
+}
+
+func (r *reader) listArrivals(arrivals []marketplace.ID) string {
+	var names []string
+	for _, id := range arrivals {
+		names = append(names, r.ArrivalName(id))
+	}
+	return plural.And(names)
+}
+
+func (r *reader) invitedText(x *safety.Invited) text {
 	has, holder, fix := "has an invitation to Settle", "The invitation", "withdraw the invitation"
 	if x.Joined {
 		has, holder, fix = "has joined Settle", "Their computer", "remove the computer"
@@ -278,7 +308,7 @@ func (r *reader) invitedText(x *safety.Invited) text {
 	t := text{
 		title: cmp.Or(r.PersonName(x.Person), "Someone") + " " + has + " and could find out where a guest lives",
 		detail: fmt.Sprintf("Placements with them are stopped. %s may already contain the bookings for %s. "+
-			"Speak in private today to any guest who has a new room.", holder, plural.And(guests)),
+			"Speak in private today to any guest who has a new room.", holder, r.listArrivals(x.Guests)),
 		also: "A coordinator can " + fix + " to keep later bookings private. The person may notice, so check that guests are " +
 			"safe first. Do not tell your Settle registrar why.",
 	}

@@ -54,7 +54,8 @@ func TestAGuestWhoseHostIsStopped(t *testing.T) {
 		{"an older computer could show the new room", func(h *home) {
 			plan(h, taskrows.Rehousing{Confirmed: otherID})
 			x.Warning = "Sam may have an older version."
-		}, "is moving … Sam may have an older version."},
+			h.Safety.Leaks = []safety.Leak{{Guests: x.Guests, Warning: x.Warning}}
+		}, "is moving … Sam may have an older version. … never may still see"},
 		{"housed elsewhere", func(h *home) {
 			h.Unhoused, x.Booking.ArrivedOn = map[m.ID][]m.Range{h.ada: nil}, friday
 		}, "do not need another room … [Record departure]"},
@@ -77,11 +78,15 @@ func TestStopsAndApprovalsToLookAt(t *testing.T) {
 			h.Safety.Stops[0].StillOffered, h.Safety.OlderComputers = true, []string{"Nia"}
 		}, "reached Nia … [Suspend “Attic”]"},
 		{"a stopped contact", func(h *home) {
-			h.Safety.Vacancies = []safety.Vacancy{{NameTeam: m.NameTeam{Arrival: h.ada}}}
+			h.Safety.Vacancies = []m.NameTeam{{Arrival: h.ada}}
 		}, "will not see changes"},
 		{"a stopped contact who may see changes", func(h *home) {
-			h.Safety.Vacancies = []safety.Vacancy{{NameTeam: m.NameTeam{Arrival: h.ada}, Warning: "Sam may have an older version."}}
+			h.Safety.Vacancies = []m.NameTeam{{Arrival: h.ada}}
+			h.Safety.Leaks = []safety.Leak{{Guests: []m.ID{h.ada}, Warning: "Sam may have an older version."}}
 		}, "Sam may have an older version. … never will not see changes"},
+		{"an older computer, after the guest has moved", func(h *home) {
+			h.Safety.Leaks = []safety.Leak{{Guests: []m.ID{h.ada, otherID}, Warning: "Sam may have an older version."}}
+		}, "may still see … Sam may have an older version. … This affects Ada and Bea."},
 		{"stops not received", func(h *home) { h.Safety.Awaited = true }, safety.StopsAwaited},
 		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.maya.Person} }, "Phone Maya"},
 		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.ruth.Person} }, "in your name is yours"},

@@ -82,12 +82,7 @@ func (r *roster) rankOptions(s *seeker) []option {
 			all = append(all, option{o, s.meritsOf(o).points(), lot})
 		}
 	}
-	slices.SortFunc(all, func(a, b option) int {
-		if a.points != b.points {
-			return b.points - a.points
-		}
-		return cmp.Compare(a.lot, b.lot)
-	})
+	r.sorter.sort(all)
 	return all
 }
 

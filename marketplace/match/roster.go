@@ -48,6 +48,7 @@ type roster struct {
 	volunteers map[marketplace.ID]*volunteer
 	byKind     map[marketplace.OfferKind][]*offer
 	ref        *assets.Reference
+	sorter     sorter
 }
 
 // Unwrap is for [marketplace.ViewAs].

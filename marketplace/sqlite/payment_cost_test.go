@@ -39,3 +39,29 @@ func TestWhoPaysForAStayCostsTheSameAmongManyBookings(t *testing.T) {
 	expect.AtMost(t, (cost()-alone)/others, 3)
 	expect.Contains(t, sure(sqlite.MisfitPlan(t.Context(), s))[0], "SEARCH b USING INTEGER PRIMARY KEY")
 }
+
+// The date stays the same throughout, because a new day is always compared afresh.
+func TestHomeKeepsUpWithExportedRentDuringADay(t *testing.T) {
+	k := newLedByHana(t)
+	k.c.runOn(t, 3, k.everyone...)
+	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+	k.do(k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}})
+	k.c.runOn(t, 3, k.everyone...)
+	export := func() { sure(k.lead.Do(t.Context(), sure(k.lead.PaymentBooks(t.Context(), "RXX")).List(k.dates.From))) }
+	warned := func() bool { return k.hasTask(k.lead, "exported_rent_changed") }
+	addArrival := func() {
+		facts := m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 30)), Nights: 28}
+		k.do(k.lead, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze"}})
+	}
+	export()
+	expect.Equal(t, warned(), false)
+
+	k.do(k.lead, m.MarkLeft{Booking: k.own, On: k.dates.From + 1})
+	addArrival()
+	expect.Equal(t, warned(), true, "an unrelated change must not hide the departure")
+	addArrival()
+	expect.Equal(t, warned(), true)
+
+	export()
+	expect.Equal(t, warned(), false)
+}

@@ -62,26 +62,32 @@ type rentChangesKey struct {
 
 // keptRentChanges saves Home from comparing years of lists after a change that cannot affect rent.
 type keptRentChanges struct {
-	revision int64
+	revision int64 // of the last snapshot in which they were right
 	changes  []payment.Change
 }
 
 // RentChanges implements [today.BooksSource].
 func (s *taskSource) RentChanges(org string) []payment.Change {
 	a, key := s.a, rentChangesKey{s.a.me, org, s.a.today}
-	var revision int64
-	_, err := one(s.ctx, a, `SELECT revision FROM aggregate INDEXED BY aggregate_revision
-		WHERE kind IN (?, ?, ?) ORDER BY revision DESC LIMIT 1`,
-		[]any{marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement}, &revision)
-	kept, ok := a.s.rentChanges.get(key)
-	if err == nil && (!ok || kept.revision != revision) {
-		kept.revision = revision
-		if kept.changes, err = a.compareRentExports(s.ctx, org); err == nil {
-			a.s.rentChanges.put(key, kept)
-		}
+	kept, _ := a.s.rentChanges.get(key)
+	stale, err := a.rentMayDifferFrom(s.ctx, kept.revision)
+	if err == nil && stale {
+		kept.changes, err = a.compareRentExports(s.ctx, org)
+	}
+	if err == nil {
+		a.s.rentChanges.put(key, keptRentChanges{a.revision, kept.changes})
 	}
 	s.keep(err)
 	return kept.changes
+}
+
+// rentMayDifferFrom looks only at the records changed since a revision. Zero stands for an unknown revision.
+func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, error) {
+	if revision == 0 || revision > a.revision {
+		return true, nil
+	}
+	return one(ctx, a, "SELECT 1 FROM aggregate INDEXED BY aggregate_revision WHERE revision > ? AND kind IN (?, ?, ?) LIMIT 1",
+		[]any{revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement}, new(int))
 }
 
 func (a *asking) compareRentExports(ctx context.Context, org string) ([]payment.Change, error) {

@@ -40,6 +40,23 @@ BenchmarkDesktop 1 50 plain-fps 46 photos-fps 39.5 loading-fps
 | Scroll 36,000 rows | 50 frames a second | at least 50 |
 | Scroll photos | 39.5 frames a second **missed** | at least 40 |
 `
+	expect.Equal(t, tablesFor(t, raw), want)
+}
+
+// The machine slows down between the two halves of the second pair.
+func TestCatchUpsAreComparedInPairs(t *testing.T) {
+	const raw = `BenchmarkFirstSameLog-2 2 100 ns/op
+BenchmarkSameLog-2 2 120 ns/op
+BenchmarkFirstSameLog-2 2 100 ns/op
+BenchmarkSameLog-2 2 240 ns/op
+BenchmarkFirstSameLog-2 2 200 ns/op
+BenchmarkSameLog-2 2 240 ns/op
+`
+	expect.Contains(t, tablesFor(t, raw), "| 1.2 times **missed** | 1.1 |")
+}
+
+func tablesFor(t *testing.T, raw string) string {
+	t.Helper()
 	awk := func(program, input string, more ...string) string {
 		path := filepath.Join(t.TempDir(), "input")
 		expect.NoError(t, os.WriteFile(path, []byte(input), 0o600))
@@ -49,5 +66,5 @@ BenchmarkDesktop 1 50 plain-fps 46 photos-fps 39.5 loading-fps
 	}
 	page := awk("../scripts/bench_page.awk", awk("../scripts/medians.awk", raw), "../scripts/bench_page.txt")
 	_, tables, _ := strings.Cut(page, "## ")
-	expect.Equal(t, tables, want)
+	return tables
 }

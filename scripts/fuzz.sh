@@ -10,11 +10,17 @@ time=${TIME:-10m} jobs=${JOBS:-$(nproc)} pattern=${1:-.}
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 
+# time_was_up LOG: Go sometimes reports the end of -fuzztime as a failure, with only this message and no input.
+time_was_up() {
+  [ "$(sed -n '/^--- FAIL/,/^FAIL/p' "$1" | sed '1d;$d')" = '    context deadline exceeded' ]
+}
+
 # one PACKAGE TARGET runs it, and prints the number of runs and the result.
 one() {
   local log=$logs/$2.${1//\//_}
   # By default, shrinking each interesting input may take a minute of the target's time.
-  if go test -run '^$' -fuzz "^$2\$" -fuzztime "$time" -fuzzminimizetime 20x -parallel 1 "$1" >"$log" 2>&1; then
+  if go test -run '^$' -fuzz "^$2\$" -fuzztime "$time" -fuzzminimizetime 20x -parallel 1 "$1" >"$log" 2>&1 ||
+    time_was_up "$log"; then
     printf 'ok    %s %s: %s\n' "$1" "$2" "$(grep -Eo 'execs: [0-9]+' "$log" | tail -n 1)"
   else
     printf 'FAILS %s %s\n' "$1" "$2"
@@ -22,7 +28,7 @@ one() {
     return 1
   fi
 }
-export -f one
+export -f one time_was_up
 export logs time
 
 # shellcheck disable=SC2016 # the inner bash expands them

@@ -9,6 +9,7 @@ import (
 	"os"
 
 	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -169,7 +170,7 @@ func (i *importer) run() error {
 			if _, err := i.r.ReadByte(); !errors.Is(err, io.EOF) {
 				return errTorn
 			}
-			if err := recordHolder(i.ctx, i.store, &i.done.Contents); err != nil {
+			if err := recordHolder(i.ctx, i.store, &i.done.Contents, delivery.Hand); err != nil {
 				return err
 			}
 			if err := i.noteCaughtUp(); err != nil {

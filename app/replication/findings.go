@@ -19,6 +19,7 @@ type findings struct {
 	silent   []oplog.DeviceID
 	silentAt time.Time
 	callers  map[oplog.DeviceID]time.Time
+	receipts receipts
 
 	polled, shown time.Time // monotonic and wall time of the last poll
 }

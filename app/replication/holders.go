@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"slices"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -71,8 +72,14 @@ func bundleHolders(ctx context.Context, store *sqlite.Store, self oplog.DeviceID
 	return b.Holders, nil
 }
 
-// recordHolder records a bundle's head of the local log as a confirmation, if the hash matches.
-func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents) error {
+// recordHolder records a bundle's heads as a receipt, and that of the local log as a confirmation, if the hashes match.
+func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, route delivery.Route) error {
+	if len(c.Held) == 0 {
+		return nil
+	}
+	if err := store.NoteReceipts(ctx, route, c.Made, map[oplog.DeviceID][]oplog.Held{c.From: c.Held}); err != nil {
+		return err
+	}
 	self := oplog.DeviceID(store.Device())
 	at, shown := slices.BinarySearchFunc(c.Held, self, func(h oplog.Held, id oplog.DeviceID) int { return h.Device.Compare(id) })
 	if !shown || c.From == self {

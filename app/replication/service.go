@@ -210,6 +210,7 @@ func (s *Service) Close(ctx context.Context) error {
 	s.end()
 	s.running.Wait()
 	s.poll(ctx) // save the last confirmations
+	s.flushReceipts(ctx)
 	err := s.node.Close(ctx)
 	s.leave()
 	s.release()

@@ -280,6 +280,7 @@ func (s *Service) poll(ctx context.Context) {
 	if visited := len(s.visitors) > 0 && now.Shared > s.status.Shared; (now.InStep > 0 || visited) && now.Waits() == 0 {
 		now.SharedAt, now.SharedBy = now.At, max(now.InStep, 1)
 	}
+	confirmed = append(confirmed, s.visitors...)
 	s.visitors = nil
 	said := s.status
 	quiet := said.At.Add(statusAgain).After(now.At) && said.same(now)
@@ -288,6 +289,9 @@ func (s *Service) poll(ctx context.Context) {
 	}
 	s.status = now
 	s.mu.Unlock()
+	if s.found.receipts.add(confirmed, time.Now().Round(0)) { // by the wall clock, which also runs while a laptop sleeps
+		s.saveReceipts(ctx)
+	}
 	if !quiet {
 		save(s.store.Dir(), now)
 	}

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/internal/keptaway"
@@ -56,6 +57,8 @@ type asking struct {
 	orgs          map[string]string
 	local         *assets.Reference
 	cachedAffairs *marketplace.Affairs
+
+	cachedDelivery *delivery.Standing
 
 	journeys  []marketplace.Statement // see journeySets
 	templates map[templateKey]marketplace.Template

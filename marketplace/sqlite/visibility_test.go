@@ -40,13 +40,13 @@ var shownTo = map[string][]privateThing{
 var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Blob Close Cuts Device Digest Dir Do Flush Fork ForkProof
 	FormerKeys FreeSpace GiveWay GuardianSecrets HashAt Heads HeldBlobs Identity Invite InviteMany JoinAgain KeepTry Length Lock Misplaced
 	MissingBlobs MovedSince NoteCall NoteClock NoteHolders NoteNodeHolders PhotosNotAt Kept CaughtUp NeedsInvitation
-	NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
+	NoteReceipts NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
 	Decrypted DoUnguarded Dump Project`)
 
 // aboutTheComputer are the queries that a removed computer still answers.
-var aboutTheComputer = strings.Fields("Audit ClockOff Computers Me Members Nodes Organisations Reference")
+var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery Me Members Nodes Organisations Reference")
 
 // queries returns the arguments of each query that takes any, aimed at the scheme's private things.
 func (w *scheme) queries(t *testing.T) map[string][][]any {

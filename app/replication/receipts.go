@@ -1,0 +1,68 @@
+package replication
+
+import (
+	"context"
+	"maps"
+	"time"
+
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/sync/oplog"
+)
+
+const (
+	receiptsEvery   = 3 * time.Second       // between saves, at least
+	receiptsPerPeer = 30 * time.Millisecond // and longer with each link: a minute for 2,000
+	receiptAgain    = 5 * time.Minute       // an unchanged receipt is saved again, to show that there is news
+)
+
+// receipts batches the confirmations on links. Service.polling guards it.
+type receipts struct {
+	saved, waiting map[oplog.DeviceID]uint64
+	savedAt, since time.Time
+}
+
+// add notes confirmations, and reports whether it is time to save them.
+func (r *receipts) add(confirmed []Holder, now time.Time) bool {
+	if r.waiting == nil {
+		r.waiting = map[oplog.DeviceID]uint64{}
+	}
+	if now.Sub(r.since).Abs() >= receiptAgain {
+		r.saved, r.since = map[oplog.DeviceID]uint64{}, now
+	}
+	for _, h := range confirmed {
+		if h.Seq > r.saved[h.Device] {
+			r.waiting[h.Device] = max(r.waiting[h.Device], h.Seq)
+		}
+	}
+	return len(r.waiting) > 0 && now.Sub(r.savedAt).Abs() >= receiptsEvery+time.Duration(len(confirmed))*receiptsPerPeer
+}
+
+// saveReceipts gives the waiting confirmations to the store. After a failure they continue to wait.
+func (s *Service) saveReceipts(ctx context.Context) {
+	r, self := &s.found.receipts, oplog.DeviceID(s.self)
+	if len(r.waiting) == 0 || s.store.Device() != s.self {
+		return
+	}
+	r.savedAt = time.Now()
+	held, heads := map[oplog.DeviceID][]oplog.Held{}, map[uint64][]oplog.Held{}
+	for peer, seq := range r.waiting {
+		if heads[seq] == nil {
+			hash, err := s.store.HashAt(ctx, oplog.Place{Device: self, Seq: seq})
+			if err != nil {
+				return
+			}
+			heads[seq] = []oplog.Held{{Device: self, Seq: seq, Hash: hash}}
+		}
+		held[peer] = heads[seq]
+	}
+	if s.store.NoteReceipts(ctx, delivery.Network, s.now(), held) == nil {
+		maps.Copy(r.saved, r.waiting)
+		clear(r.waiting)
+	}
+}
+
+func (s *Service) flushReceipts(ctx context.Context) {
+	s.polling.Lock()
+	defer s.polling.Unlock()
+	s.saveReceipts(ctx)
+}

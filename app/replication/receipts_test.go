@@ -1,0 +1,57 @@
+package replication_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
+)
+
+func deliveryOf(t *testing.T, s *sqlite.Store) delivery.Standing {
+	t.Helper()
+	standing, err := s.Delivery(t.Context())
+	expect.NoError(t, err)
+	return standing
+}
+
+func TestFilesAreReceipts(t *testing.T) {
+	first := found(t)
+	second := join(t, invited(t, first, lead))
+	carry(t, second, first, second)
+	old := must(bundle(t, second, replication.Exporting{}))
+	room(t, first)
+	carry(t, second, first, second)
+	hasAll := func() bool { return deliveryOf(t, first).Others[0].HasAll }
+	expect.Equal(t, hasAll(), false)
+
+	carry(t, second, first)
+	take(t, first, old)
+	do(t, first, marketplace.SealLetter{Keys: [][32]byte{{9}}, Fields: map[marketplace.Field]string{marketplace.FieldLetterText: " "}})
+	expect.Equal(t, hasAll(), true) // neither the old file nor the letter counts
+	expect.Equal(t, deliveryOf(t, first).Route, delivery.Hand)
+	expect.Equal(t, deliveryOf(t, first).News, marketplace.InstantOf(now()))
+
+	otherHistory := map[oplog.DeviceID][]oplog.Held{
+		oplog.DeviceID(second.Device()): {{Device: oplog.DeviceID(first.Device()), Seq: deliveryOf(t, first).Latest}},
+	}
+	expect.NoError(t, first.NoteReceipts(t.Context(), delivery.Hand, time.Now().Add(time.Hour), otherHistory))
+	expect.Equal(t, deliveryOf(t, first).Shared, 0)
+}
+
+func TestLinksAreReceipts(t *testing.T) {
+	first := found(t)
+	service := start(t, first)
+	defer stop(t, service)
+	address := at(first, service)
+	second := join(t, invited(t, first, lead, address))
+	once(t, second, address)
+	got := deliveryOf(t, second)
+	expect.Equal(t, got.Route, delivery.Network)
+	expect.Equal(t, got.Others[0].HasAll, true)
+	expect.Equal(t, got.Relayed, got.Latest)
+}

@@ -1,0 +1,94 @@
+package delivery
+
+import (
+	"time"
+
+	"settle.example/settle/marketplace"
+)
+
+const (
+	minute = 60 // in the seconds of an Instant
+	hour   = 60 * minute
+	day    = 24 * hour
+)
+
+// Computer is another member's current computer, or another of the user's.
+type Computer struct {
+	Device   marketplace.DeviceID
+	Person   marketplace.ID
+	AlwaysOn bool
+	Route    Route               // empty if it has never shared directly with this one
+	Heard    marketplace.Instant // zero if never, or if the user may not know
+	Linked   marketplace.Instant // the same, over the network
+	Holds    uint64              // how much of this computer's log it is known to hold
+	HasAll   bool                // that covers [Standing.Latest]
+}
+
+// Standing is how this computer shares, and how far its changes have got.
+type Standing struct {
+	Route     Route               // empty until it has shared, and in the demo
+	Networked bool                // it uses the network, perhaps as well as a folder
+	Since     marketplace.Instant // its first receipt; earlier versions kept none
+	News      marketplace.Instant // when a current computer was last heard, by any route
+	Latest    uint64              // its last entry, leaving out letters, which may be concerns
+	Shared    uint64              // its last entry that any other computer holds
+	Relayed   uint64              // and that one on the network holds
+	Others    []Computer
+
+	Folder, FolderProblem, FolderAsked string // the settings
+}
+
+// networkLasts is how long files can be the only news before a computer no longer counts as using the network.
+const networkLasts = 7 * day
+
+// Summarise works out the rest from Others, Latest, Since and the settings.
+func (s *Standing) Summarise() {
+	var linked marketplace.Instant
+	var byFile, node bool
+	for i := range s.Others {
+		c := &s.Others[i]
+		c.HasAll = c.Holds >= s.Latest
+		s.News, s.Shared, linked = max(s.News, c.Heard), max(s.Shared, c.Holds), max(linked, c.Linked)
+		if !c.Linked.IsZero() {
+			s.Relayed = max(s.Relayed, c.Holds)
+		}
+		byFile = byFile || c.Route == Hand || c.Route == Folder
+		node = node || c.AlwaysOn
+	}
+	aboutToConnect := node && !byFile && !s.Since.IsZero()
+	s.Networked = aboutToConnect || !linked.IsZero() && linked >= s.News-networkLasts
+	switch {
+	case s.Folder != "":
+		s.Route = Folder
+	case s.Networked:
+		s.Route = Network
+	case !s.News.IsZero():
+		s.Route = Hand
+	}
+}
+
+// IsStale reports whether a working day has passed without news from any other computer.
+func (s Standing) IsStale(now marketplace.Instant) bool {
+	return len(s.Others) > 0 && !s.Since.IsZero() && now >= workingDayAfter(s.lastNews())
+}
+
+// lastNews falls back on the first receipt if every computer that was heard has been removed.
+func (s Standing) lastNews() marketplace.Instant {
+	if s.News.IsZero() {
+		return s.Since
+	}
+	return s.News
+}
+
+// workingDayAfter returns the same time on the next working day. From a day off, it is the end of that working day.
+func workingDayAfter(at marketplace.Instant) marketplace.Instant {
+	next := at + day
+	for !next.Date().IsWorkingDay() {
+		next += day
+	}
+	if at.Date().IsWorkingDay() {
+		return next
+	}
+	y, m, d := next.Date().Time().Date()
+	return marketplace.InstantOf(time.Date(y, m, d, 17, 0, 0, 0, marketplace.London))
+}

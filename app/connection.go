@@ -9,6 +9,7 @@ import (
 	"sync"
 	"time"
 
+	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
@@ -56,6 +57,7 @@ func connect(store *sqlite.Store, org string, settings map[string]string, heard 
 	ctx, end := context.WithCancel(context.Background())
 	c.end = end
 	c.begin()
+	c.ended.Go(func() { autobackup.Run(ctx, store, time.Now, slog.Default()) })
 	c.ended.Go(func() { c.run(ctx) })
 	c.ended.Go(func() { speakup.WriteCover(ctx, store) })
 	return c

@@ -7,10 +7,13 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"time"
 
+	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/logfile"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/settings"
+	"settle.example/settle/internal/backupplan"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -21,6 +24,7 @@ type machine struct{ a *App }
 var (
 	_ settings.Machine = machine{}
 	_ settings.Desktop = machine{}
+	_ settings.Backups = machine{}
 )
 
 // WriteLog writes the log, which the demo shares with the data folder.
@@ -86,6 +90,19 @@ func (m machine) Backup(ctx context.Context, file string, progress func(done, to
 	_, err := setup.Backup(ctx, m.a.store, file, progress)
 	return err
 }
+
+// BackupPlan returns the state of automatic backups.
+func (m machine) BackupPlan(ctx context.Context) (backupplan.Plan, error) {
+	return autobackup.Plan(ctx, m.a.store)
+}
+
+// UseBackupFolder turns automatic backups on.
+func (m machine) UseBackupFolder(ctx context.Context, folder string) error {
+	return autobackup.Use(ctx, m.a.store, folder, time.Now())
+}
+
+// StopBackups turns automatic backups off.
+func (m machine) StopBackups(ctx context.Context) error { return autobackup.Stop(ctx, m.a.store) }
 
 // Check verifies the log.
 func (m machine) Check(ctx context.Context, progress func(done, total int)) (int, []string, error) {

@@ -136,7 +136,7 @@ type cli struct {
 
 	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data and version show the same code."`
 	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`
-	Backup     backupCmd     `cmd:"" group:"keep" help:"Back up all data to one file. You do not need to close Settle first."`
+	Backup     backupCmd     `cmd:"" group:"keep" help:"Back up all data to one file, or choose a folder for automatic backups. You do not need to close Settle first."`
 	Status     statusCmd     `cmd:"" group:"keep" help:"Show a summary of this computer's data, including any changes waiting to be shared."`
 	Passphrase passphraseCmd `cmd:"" group:"keep" help:"Protect this computer's security key with a passphrase, or remove the passphrase."`
 	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new security key. You may need one if its clock was set to a future date by mistake."`

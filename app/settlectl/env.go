@@ -118,6 +118,9 @@ func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
 		e.mark(me)
 		err = f(e.store, me)
 	}
+	if err == nil && e.store != nil {
+		e.backUpIfDue()
+	}
 	return errors.Join(err, e.closeStore())
 }
 

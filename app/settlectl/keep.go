@@ -1,12 +1,14 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
 	"time"
 
+	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
@@ -101,12 +103,23 @@ func (c *verifyCmd) Run(e *env) error {
 
 // backupCmd copies all data into one file.
 type backupCmd struct {
-	File string `arg:"" type:"path" help:"The backup file to create. It must not already exist."`
+	File   string `arg:"" optional:"" type:"path" help:"The backup file to create. It must not already exist."`
+	Folder string `xor:"automatic" placeholder:"FOLDER" help:"Back up to this folder now, and then automatically each day that your records change."`
+	Stop   bool   `xor:"automatic" help:"Stop making automatic backups."`
 }
 
 // Run copies it.
 func (c *backupCmd) Run(e *env) error {
+	if automatic := c.Folder != "" || c.Stop; automatic == (c.File != "") {
+		return usageError{errors.New("enter either a file for the backup, --folder FOLDER or --stop")}
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		switch {
+		case c.Stop:
+			return e.stopBackups(s)
+		case c.Folder != "":
+			return e.useBackupFolder(s, c.Folder)
+		}
 		recorded, err := setup.Backup(e.ctx, s, c.File, nil)
 		if err != nil {
 			return err
@@ -167,6 +180,10 @@ func (c *statusCmd) Run(e *env) error {
 		if !shared.SharedAt.IsZero() {
 			sharedAt = instant(marketplace.InstantOf(shared.SharedAt))
 		}
+		backups, err := autobackup.Plan(e.ctx, s)
+		if err != nil {
+			return err
+		}
 		_, lost := os.Stat(filepath.Join(s.Dir(), sqlite.RecoveryName))
 		out := struct {
 			System     string   `json:"system"`
@@ -198,11 +215,14 @@ func (c *statusCmd) Run(e *env) error {
 			Clock      int64    `json:"clock_ahead_seconds,omitempty"`
 
 			Mail mail.Status `json:"mail,omitzero"`
+
+			Backups backupsOut `json:"automatic_backups,omitzero"`
 		}{
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
 			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
 			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
+			backupsOf(backups),
 		}
 		return e.answer(out, func(p *paper) {
 			lines(p, "System", out.System, "You", fmt.Sprintf("%s, %s (%s)", me.Name, me.OrgName, strings.Join(out.Roles, ", ")), "Data folder", out.Folder,
@@ -220,6 +240,7 @@ func (c *statusCmd) Run(e *env) error {
 					p.f("Computer %s %s. See settlectl peers.\n", peer.Device.String()[:shortDigits], takesNothing(idle))
 				}
 			}
+			showBackups(p, backups)
 			if out.Recovery {
 				p.f("The recovery file is still in the data folder. Move it somewhere safe, away from this computer.\n")
 			}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/prometheus/client_golang/prometheus/promhttp"
 
+	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
@@ -69,6 +70,7 @@ func (c *nodeCmd) Run(e *env) error {
 		ctx, stopBackground := context.WithCancel(e.ctx)
 		defer stopBackground()
 		background.Go(func() { speakup.WriteCover(ctx, s) })
+		background.Go(func() { autobackup.Run(ctx, s, e.time, n.log) })
 		if relay != nil {
 			if n.mail.Send = relay.Send; !relay.Plain {
 				n.mail.Store = overTLS{s}

@@ -27,6 +27,8 @@ const (
 	RoomPage       File = 11
 	accessLog      File = 12
 	AllRecords     File = 13 // also stays, hosts and volunteers
+
+	AutomaticBackups File = 14 // recorded once, when their folder is chosen
 )
 
 var fileWords = map[File]string{
@@ -35,6 +37,7 @@ var fileWords = map[File]string{
 	Invitations: "invitations for a mail merge", Backup: "a backup of all data", agreement: "a lodger agreement",
 	Income: "a host’s income statement", RejectedRows: "the rejected rows of an import", RoomPage: "a page that shows a guest a room",
 	accessLog: "the access log", AllRecords: "all records for another system, including stays, hosts and volunteers",
+	AutomaticBackups: "a backup of all data, and turned on automatic backups",
 }
 
 // Export is the command that records saving personal details to a file. The zero Export records nothing.

@@ -57,6 +57,7 @@ type screen struct {
 	state, audit, locking        ui.Latest
 	sizeText, auditText, keyText *xwidget.Text
 	warning, keyActs, result     *fyne.Container
+	backups                      *backupCard // nil if they are not offered
 }
 
 var (
@@ -90,6 +91,10 @@ func (s *screen) Content() fyne.CanvasObject {
 	if card := s.records(); card != nil {
 		content.Objects = slices.Insert(content.Objects, 2, card)
 	}
+	if b, ok := s.machine.(Backups); ok && !s.desk.Me().Removed {
+		s.backups = &backupCard{desk: s.desk, machine: b}
+		content.Objects = slices.Insert(content.Objects, 1, s.backups.content())
+	}
 	// First, for those who cannot read the rest yet.
 	content.Objects = slices.Insert(content.Objects, 1, ui.AppearanceCard(s.desk))
 	s.load()
@@ -100,6 +105,9 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) Reload(marketplace.Change) { s.load() }
 
 func (s *screen) load() {
+	if s.backups != nil {
+		s.backups.load()
+	}
 	ui.Load(s.desk.Work(), &s.state, func(context.Context) (State, error) { return s.machine.State() }, func(now State, err error) {
 		if err != nil {
 			s.sizeText.SetContent("Settle cannot check the size of your data at the moment.")
@@ -168,7 +176,6 @@ func (s *screen) where() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Your data", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Settle stores all its data in "+s.machine.Folder()+"."), s.sizeText,
 		xwidget.NewText(xwidget.Muted, "A backup is one file that contains everything except this computer’s keys. "+
-			"Save a backup each week to a USB stick or a drive that your trust backs up. "+
 			"If your data is lost or damaged, keep this folder, start Settle and select “Restore a backup”.")))
 }
 

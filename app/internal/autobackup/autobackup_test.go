@@ -1,0 +1,157 @@
+package autobackup
+
+import (
+	"context"
+	"errors"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+const day = 24 * time.Hour
+
+type laptop struct {
+	*storetest.World
+	*storetest.Computer
+	drive string
+}
+
+func newLaptop(t *testing.T) *laptop {
+	w := &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}
+	f := markettest.Founding(m.DateOf(w.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	return &laptop{w, w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options())), t.TempDir()}
+}
+
+func (l *laptop) use() { expect.NoError(l.T, Use(l.T.Context(), l.Store, l.drive, l.Now)) }
+
+func (l *laptop) work() {
+	_, err := l.Store.Invite(l.T.Context(), m.InvitePerson{Name: "Host " + l.Now.Format("Jan 2 15"), Org: l.Org, Roles: m.RoleHost})
+	expect.NoError(l.T, err)
+}
+
+func (l *laptop) after(d time.Duration) (problem string) {
+	l.Now = l.Now.Add(d)
+	return MakeIfDue(l.T.Context(), l.Store, l.Now)
+}
+
+func (l *laptop) files() []string {
+	files, err := filepath.Glob(filepath.Join(l.drive, subfolder, "*"))
+	expect.NoError(l.T, err)
+	return files
+}
+
+func (l *laptop) plan() backupplan.Plan {
+	p, err := Plan(l.T.Context(), l.Store)
+	expect.NoError(l.T, err)
+	return p
+}
+
+func TestWhenBackupsAreMade(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	idle := func() {}
+	for _, step := range []struct {
+		name   string
+		before func()
+		wait   time.Duration
+		files  int
+	}{
+		{"only the access log changed", func() { l.World.Do(l.Computer, accesslog.Export{File: accesslog.Backup}) }, day, 1},
+		{"work", l.work, time.Hour, 2},
+		{"more on the same day", l.work, time.Hour, 2},
+		{"the next day", idle, day, 3},
+		{"an idle week", idle, 7 * day, 4},
+		{"a year fast", idle, 365 * day, 5},
+		{"corrected", idle, -365 * day, 6},
+		{"it can still save", l.work, day, 7},
+	} {
+		step.before()
+		expect.Equal(t, l.after(step.wait), "", step.name)
+		expect.Len(t, l.files(), step.files, step.name)
+	}
+	before := l.files()
+	expect.NoError(t, Stop(t.Context(), l.Store))
+	l.after(7 * day)
+	expect.Equal(t, l.files(), before)
+}
+
+func TestOnlyItsOwnOldBackupsAreDeleted(t *testing.T) {
+	l, other := newLaptop(t), newLaptop(t)
+	other.drive = l.drive
+	other.use()
+	l.use()
+	expect.NoError(t, l.Renew(t.Context()))
+	l.after(7 * day)
+	interrupted := l.plan().Files[1]
+	expect.NoError(t, os.Rename(interrupted, interrupted+partial))
+	for range backupplan.Keep {
+		expect.Equal(t, l.after(7*day), "")
+	}
+	expect.Len(t, l.plan().Files, backupplan.Keep)
+	expect.Equal(t, l.files(), append(other.plan().Files, l.plan().Files...))
+}
+
+func TestAMissingFolderIsReportedAndNotRecreated(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	away := filepath.Join(t.TempDir(), "away")
+	expect.NoError(t, os.Rename(l.plan().Folder, away))
+	expect.Contains(t, l.after(7*day), "is missing")
+	expect.Contains(t, l.plan().Problem, "is missing")
+	expect.NoError(t, os.Rename(away, l.plan().Folder))
+	l.after(time.Hour)
+	expect.Equal(t, l.plan().Problem, "")
+	expect.Len(t, l.plan().Files, 2)
+}
+
+func TestARefusedFolderLeavesTheChoiceAlone(t *testing.T) {
+	l, shared := newLaptop(t), t.TempDir()
+	l.use()
+	expect.NoError(t, l.SetSetting(t.Context(), delivery.SettingFolder, shared))
+	for folder, want := range map[string]string{
+		l.Dir(): "data folder", filepath.Join(l.Dir(), "keys"): "data folder", shared: "shared folder",
+		filepath.Join(l.drive, "typo"): "is missing", l.files()[0]: "cannot save a backup",
+	} {
+		expect.Contains(t, m.Sentence(Use(t.Context(), l.Store, folder, l.Now)), want)
+		expect.Equal(t, l.plan().Folder, filepath.Join(l.drive, subfolder))
+	}
+	expect.Equal(t, backupplan.Read(l.Dir(), [32]byte{1}).Folder, "", "another system in the same data folder")
+}
+
+func TestAFailedCopyLeavesNothing(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	before := l.files()
+	for cause, want := range map[error]string{syscall.ENOSPC: "full", syscall.EROFS: "read-only", fs.ErrPermission: "permission"} {
+		err := copyFile(before[0], before[0]+"2", func() error { return cause })
+		expect.Contains(t, m.Sentence(explain("E:", err)), want)
+		expect.Equal(t, l.files(), before)
+	}
+}
+
+func TestAHangingFolderIsAbandoned(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		hang := func(func() error) error {
+			<-t.Context().Done()
+			return nil
+		}
+		expect.Contains(t, m.Sentence(watch(t.Context(), "H:", hang)), "not responding")
+		closing, cancel := context.WithCancel(t.Context())
+		cancel()
+		expect.Equal(t, errors.Is(watch(closing, "H:", hang), context.Canceled), true)
+	})
+}

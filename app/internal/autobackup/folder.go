@@ -1,0 +1,158 @@
+package autobackup
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/rename"
+	"settle.example/settle/marketplace"
+)
+
+const (
+	patience = 30 * time.Second // without any progress
+	partial  = ".part"
+)
+
+// watch runs work on a folder, and abandons it if it stalls or ctx ends, because a call to a lost network drive cannot be
+// interrupted. Long work calls alive after each step, and stops if that fails.
+func watch(ctx context.Context, folder string, work func(alive func() error) error) error {
+	ctx, abandon := context.WithCancel(ctx)
+	defer abandon()
+	stalled := time.NewTimer(patience)
+	done := make(chan error, 1)
+	go func() {
+		done <- work(func() error {
+			stalled.Reset(patience)
+			return ctx.Err()
+		})
+	}()
+	select {
+	case err := <-done:
+		return cmp.Or(ctx.Err(), explain(folder, err))
+	case <-stalled.C:
+		return explain(folder, os.ErrDeadlineExceeded)
+	case <-ctx.Done():
+		return ctx.Err()
+	}
+}
+
+func explain(folder string, err error) error {
+	if _, worded := errors.AsType[*marketplace.Error](err); worded || err == nil {
+		return err
+	}
+	advice := "Check that it is a folder, and that its drive is not full or read-only."
+	switch {
+	case errors.Is(err, fs.ErrNotExist):
+		advice = "The folder is missing. Connect its drive, or choose a folder again."
+	case errors.Is(err, fs.ErrPermission):
+		advice = "You do not have permission to save files there. Choose another folder."
+	case errors.Is(err, os.ErrDeadlineExceeded):
+		advice = "The folder is not responding. Check your connection, or choose another folder."
+	}
+	e := marketplace.Errorf(marketplace.Unavailable, "Settle cannot save a backup in %s. %s", folder, advice)
+	e.Err = err
+	return e
+}
+
+// prepare creates the subfolder, unless it is no place for backups.
+func prepare(folder, data, shared string) error {
+	within := func(outer string) bool { return Within(folder, outer) || Within(filepath.Dir(folder), outer) }
+	switch {
+	case within(data):
+		return marketplace.Errorf(marketplace.Refused, "Backups in Settle’s data folder would be lost with your data. "+
+			"Choose a folder on a network drive or USB stick.")
+	case within(shared):
+		return marketplace.Errorf(marketplace.Refused, "You cannot keep backups in your scheme’s shared folder, "+
+			"because parts of a backup are not encrypted. Choose a folder that only you can open.")
+	}
+	if err := os.Mkdir(folder, 0o700); !errors.Is(err, fs.ErrExist) {
+		return err
+	}
+	return nil
+}
+
+// Within reports whether an existing absolute path is the folder outer or is inside it, under any name. It reads the disk.
+func Within(path, outer string) bool {
+	wanted, err := os.Stat(outer)
+	if err != nil {
+		return false
+	}
+	if resolved, err := filepath.EvalSymlinks(path); err == nil {
+		path = resolved
+	}
+	for last := ""; path != last; last, path = path, filepath.Dir(path) {
+		if info, err := os.Stat(path); err == nil && os.SameFile(info, wanted) {
+			return true
+		}
+	}
+	return false
+}
+
+// copyFile gives the copy its name only once all of it is on the disk.
+func copyFile(from, to string, alive func() error) error {
+	out, err := os.OpenFile(to+partial, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
+	if err != nil {
+		return err
+	}
+	if err := cmp.Or(fill(out, from, alive), out.Close()); err != nil {
+		_ = os.Remove(out.Name()) // tidy tries again
+		return err
+	}
+	return rename.Retry(out.Name(), to)
+}
+
+func fill(out *os.File, from string, alive func() error) (err error) {
+	in, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, in.Close()) }()
+	for {
+		n, err := io.Copy(out, io.LimitReader(in, 2<<20))
+		if err = cmp.Or(err, out.Sync(), alive()); err != nil || n == 0 {
+			return err
+		}
+	}
+}
+
+// tidy deletes this computer's unfinished files in a folder, and all but its newest complete ones.
+func tidy(ctx context.Context, p *backupplan.Plan, folder string, keep int) error {
+	files := slices.Clone(p.Files) // abandoned work must not touch the plan
+	var undeleted error
+	err := watch(ctx, folder, func(alive func() error) error {
+		if _, err := os.Stat(folder); err != nil {
+			return err
+		}
+		for i, file := range slices.Backward(files) {
+			if filepath.Dir(file) != folder || alive() != nil {
+				continue
+			}
+			_ = os.Remove(file + partial) // there is rarely one
+			_, err := os.Lstat(file)
+			gone := errors.Is(err, fs.ErrNotExist)
+			if err == nil && keep > 0 {
+				keep--
+			} else if err == nil {
+				err = os.Remove(file)
+				gone, undeleted = err == nil, cmp.Or(undeleted, err)
+			}
+			if gone {
+				files = slices.Delete(files, i, i+1)
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	p.Files = files
+	return undeleted
+}

@@ -36,6 +36,11 @@ type Standing struct {
 	Others    []Computer
 
 	Folder, FolderProblem, FolderAsked string // the settings
+
+	Now marketplace.Instant // by the store's clock
+
+	linked  marketplace.Instant
+	hasNode bool
 }
 
 // networkLasts is how long files can be the only news before a computer no longer counts as using the network.
@@ -43,20 +48,19 @@ const networkLasts = 7 * day
 
 // Summarise works out the rest from Others, Latest, Since and the settings.
 func (s *Standing) Summarise() {
-	var linked marketplace.Instant
-	var byFile, node bool
+	byFile := false
 	for i := range s.Others {
 		c := &s.Others[i]
 		c.HasAll = c.Holds >= s.Latest
-		s.News, s.Shared, linked = max(s.News, c.Heard), max(s.Shared, c.Holds), max(linked, c.Linked)
+		s.News, s.Shared, s.linked = max(s.News, c.Heard), max(s.Shared, c.Holds), max(s.linked, c.Linked)
 		if !c.Linked.IsZero() {
 			s.Relayed = max(s.Relayed, c.Holds)
 		}
 		byFile = byFile || c.Route == Hand || c.Route == Folder
-		node = node || c.AlwaysOn
+		s.hasNode = s.hasNode || c.AlwaysOn
 	}
-	aboutToConnect := node && !byFile && !s.Since.IsZero()
-	s.Networked = aboutToConnect || !linked.IsZero() && linked >= s.News-networkLasts
+	aboutToConnect := s.hasNode && !byFile && !s.Since.IsZero()
+	s.Networked = aboutToConnect || !s.linked.IsZero() && s.linked >= s.News-networkLasts
 	switch {
 	case s.Folder != "":
 		s.Route = Folder

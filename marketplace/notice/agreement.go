@@ -8,6 +8,7 @@ import (
 	"cmp"
 	"context"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/unreadable"
 )
@@ -76,6 +77,10 @@ type Agreement struct {
 
 	WasLanding marketplace.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
 	WasAirport string
+
+	AskedAt marketplace.Instant
+	// Delivery is how far the change at each of these times has got. It is nil if they cannot read about it in Settle.
+	Delivery map[marketplace.Instant]delivery.Progress
 
 	Reach
 	BeforeNode bool // it reached its stage before the trust named a node

@@ -95,8 +95,8 @@ func isNeededToTravel(k marketplace.NoticeKey) bool {
 
 // IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
 func (a *Agreement) IsUntold(now marketplace.Instant) bool {
-	return a.needsIntroduction(now) && slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {
-		return isNeededToTravel(n.Key) && !n.isTold()
+	return slices.ContainsFunc(a.currentNotices(now), func(n Notice) bool {
+		return a.needsIntroduction(now) && isNeededToTravel(n.Key) && !n.isTold() || n.holdsUpTravel(now)
 	})
 }
 

@@ -6,6 +6,7 @@ import (
 	"hash/fnv"
 	"slices"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
 
@@ -90,7 +91,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		all = append(append(all, n), n.reminder(now)...)
 	}
 	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
-		lasts := kind == kindMoved && a.needsIntroduction(now) // they have no other way to find out
+		lasts := kind == kindMoved && a.needsIntroduction(now) || a.Delivery[at].IsAwaited() // they have no other way to find out
 		if !a.OfTrust && (lasts || at > now-NewsDays*day) && !a.isPast(now) {
 			add(kind, cause, Notice{arose: at, Due: a.starts()})
 		}
@@ -107,7 +108,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		news(kindConfirmed, 0, a.Since)
 	case a.Stage == Cancelled && (!a.ImportUndone || a.wasTold()):
 		news(kindCancelled, 0, a.Since)
-	case a.Stage == Withdrawn && a.wasTold():
+	case a.Stage == Withdrawn && (a.wasTold() || a.Delivery[a.AskedAt] == delivery.Held && a.Delivery[a.Since].IsAwaited()):
 		news(kindWithdrawn, 0, a.Since)
 	}
 	if a.needsIntroduction(now) {
@@ -250,6 +251,10 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return ""
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
+	case n.isOverdue(now):
+		return n.reasonNotReceived()
+	case n.delivery() == delivery.Held || n.delivery() == delivery.InFolder:
+		return ""
 	case !n.NeedsAnswer() && !upsets && (n.UsesSettle || n.ByThem && n.Key.Kind != kindLead || n.Person.IsZero() && len(n.Given) == 0):
 		return ""
 	case n.State == Waiting && now >= n.arose+patience:

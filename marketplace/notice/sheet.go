@@ -158,6 +158,9 @@ func (n *Notice) progress(now marketplace.Instant) string {
 	if n.OfTrust {
 		return "This room is managed by the trust, so there is no host to contact."
 	}
+	if n.delivery().IsMissing(n.arose, n.Due, now) {
+		return cmp.Or(n.Call, notReceived)
+	}
 	return cmp.Or(n.Call, n.obstacle())
 }
 

@@ -143,6 +143,8 @@ type Attention struct {
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
+
+	OwnStops []safetyrows.OwnStop
 }
 
 // OlderComputersWords tells a coordinator what to do about OlderComputers. Settle cannot tell an older version from a
@@ -193,6 +195,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 		}
 		a.Vacancies, a.Invited, a.Leaks = d.vacancies(orgs), d.invited(orgs), d.leaks(orgs)
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
+		a.OwnStops = d.ownStops()
 		return a, nil
 	})
 }
@@ -251,6 +254,19 @@ func (d *desk) stopNews(olderComputers bool) (all []StopNews) {
 			news.Stop = d.describeStop(s)
 			all = append(all, news)
 		}
+	}
+	return all
+}
+
+// ownStops returns the user's stops of the last week. A computer that is silent for longer warns its own user.
+func (d *desk) ownStops() (all []safetyrows.OwnStop) {
+	for _, s := range d.stops().all {
+		if s.by != d.me.Person || s.since.Date() < d.today-7 {
+			continue
+		}
+		own := safetyrows.OwnStop{Subject: s.subject(), Name: d.describeStop(s).Name, Since: s.since, HiddenFrom: s.hidden}
+		own.Entries = []marketplace.Ref{s.read[0].entries[0].Ref}
+		all = append(all, own)
 	}
 	return all
 }

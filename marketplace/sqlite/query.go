@@ -59,6 +59,7 @@ type asking struct {
 	cachedAffairs *marketplace.Affairs
 
 	cachedDelivery *delivery.Standing
+	cachedTracker  *tracker
 
 	journeys  []marketplace.Statement // see journeySets
 	templates map[templateKey]marketplace.Template

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -57,6 +58,9 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		stopped, err := a.isWithStopped(ctx, g)
 		if err != nil {
 			return nil, err
+		}
+		if stopped { // their computer may not show what it holds
+			g.Delivery = nil
 		}
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
@@ -110,6 +114,9 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 		if err := cmp.Or(a.orderEvents(ctx, g), a.fillIntroduction(ctx, g)); err != nil {
 			return nil, err
 		}
+		if _, err := a.fillDelivery(ctx, g); err != nil {
+			return nil, err
+		}
 	}
 	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
@@ -146,7 +153,7 @@ const (
 
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
-		b.deadline, b.accepted_at > 0, b.ended_by = {side: host},
+		b.deadline, b.asked_at, b.accepted_at > 0, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		iif(EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking WHERE p.arrival = b.arrival
 			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed}) AND ` + notMissed + `), 0, v.at),
@@ -196,8 +203,8 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 		var state marketplace.BookingState
 		var accepted, changing, claimed, news bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
-			&g.Week, &g.People, &state, &g.Deadline, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands, &changing, &g.GuestsAt,
-			&claimed, &g.ImportUndone, &news)
+			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
+			&changing, &g.GuestsAt, &claimed, &g.ImportUndone, &news)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
@@ -214,6 +221,12 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 			g.Stage = notice.Withdrawn
 		}
 		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
+		if seesGuests {
+			g.Delivery = map[marketplace.Instant]delivery.Progress{}
+		}
+		if !news && err == nil { // it stays news until it has reached them
+			news, err = a.fillDelivery(ctx, &g)
+		}
 		if g.Stage == notice.Confirmed && !g.OfTrust && !seesGuests {
 			g.Introduction.Version = "stay"
 		} else if !news {
@@ -260,16 +273,15 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var g notice.Agreement
 		var state marketplace.PairingState
 		var consented, calledOff, byLead bool
-		var asked marketplace.Instant
 		var hours int
 		var briefed marketplace.Clock
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
-			&consented, &calledOff, &byLead, &g.Since, &asked, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed)
+			&consented, &calledOff, &byLead, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed)
 		if err == nil {
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}
 		if g.AnswerBy = g.Deadline; hours > 0 {
-			g.AnswerBy = min(g.Deadline, match.TurnEnd(asked, hours, g.Help.Latest(g.Meeting)))
+			g.AnswerBy = min(g.Deadline, match.TurnEnd(g.AskedAt, hours, g.Help.Latest(g.Meeting)))
 		}
 		if !g.Help.OneOff() && !g.Lands.IsZero() {
 			g.Arrives = g.Lands.Date()
@@ -290,7 +302,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 			g.Stage, g.Since = notice.Withdrawn, last.Instant()
 		}
 		switch {
-		case g.Stage != notice.Confirmed || a.sys.Reachable(g.Person):
+		case a.sys.Reachable(g.Person):
+			g.Delivery = map[marketplace.Instant]delivery.Progress{}
+		case g.Stage != notice.Confirmed:
 		case g.Help == marketplace.OfferPickup: // a driver is briefed again for a new name, flight or number
 			g.Introduction = notice.Introduction{Version: strconv.FormatUint(uint64(briefed), 10), Since: briefed.Instant()}
 		default:
@@ -301,7 +315,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 			err = a.fillSameTrip(ctx, &g)
 		}
 		unseen := !g.Moved.IsZero() && g.Meeting != g.Lands // the lead may have asked before hearing of the change
-		if err == nil && !g.Lands.IsZero() && (g.Moved >= asked || unseen) {
+		if err == nil && !g.Lands.IsZero() && (g.Moved >= g.AskedAt || unseen) {
 			err = a.fillFlightAsked(ctx, &g)
 		}
 		all = append(all, g)

@@ -157,7 +157,7 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 	if s.Others, err = a.otherComputers(ctx, log); err != nil {
 		return s, err
 	}
-	s.Since = first.at()
+	s.Since, s.Now = first.at(), a.now
 	s.Summarise()
 	a.cachedDelivery = &s
 	return s, nil

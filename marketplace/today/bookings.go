@@ -211,15 +211,17 @@ func (r *reader) findWaitingConsent(b booking) {
 		due = min(due, startOf(r.today+1)-1)
 	}
 	r.addForBooking(b, marketplace.TaskAwaitKeeper, due, func(row marketplace.BookingRow) text {
+		owner := cmp.Or(keeper.Person, "its owner")
 		t := text{
 			title:  fmt.Sprintf("The booking for %s cannot go ahead until the computer that manages %s connects", row.Guest, row.RoomTitle),
-			detail: fmt.Sprintf("Ask %s to open Settle on that computer.", cmp.Or(keeper.Person, "its owner")),
+			detail: r.advice("Ask "+owner+" to open Settle on that computer.", "Send "+owner+" a transfer file, and import one back."),
 			ways:   room.KeeperWays(r.View()),
 		}
 		if keeper.Revoked {
 			t.detail = "That computer has been removed."
 		} else if keeper.Hosts && b.Host == r.me.Person {
-			t.detail = "Open Settle on your other computer, or manage the room’s calendar on this one."
+			t.detail = r.advice("Open Settle on", "Swap transfer files with") +
+				" your other computer, or manage the room’s calendar on this one."
 		}
 		if len(t.ways) == 0 {
 			t.detail += " Your Settle registrar (who manages access) can also see this task. " +

@@ -19,15 +19,17 @@ func (r *reader) findHandoverTasks() {
 	if n := r.rows.Awaited; n > 0 {
 		r.addWorded(task{kind: taskAwaitDetails}, text{
 			title: "This computer is waiting for the details of " + plural.Count(n, "request or booking", "requests and bookings"),
-			detail: "Names and earlier messages are encrypted. They will appear after a recruitment lead’s computer, " +
-				"or your other computer, has connected.",
+			detail: "Names and earlier messages are encrypted. They will appear after " +
+				r.advice("a recruitment lead’s computer, or your other computer, has connected.",
+					"you send a transfer file to a recruitment lead, or your other computer, and import one back."),
 		})
 	}
 	if granters := r.rows.Granters; len(granters) > 0 {
 		r.addWorded(task{kind: taskAwaitAccess}, text{
-			title: granters.Ask() + ", so that you can read earlier records",
-			detail: "Some names, addresses, phone numbers and messages will be hidden until that " +
-				"computer connects. It only needs to connect once. If they stay hidden, ask whether your invitation " +
+			title: r.advice(granters.Ask(), granters.Swap()) + ", so that you can read earlier records",
+			detail: "Some names, addresses, phone numbers and messages will be hidden until " +
+				r.advice("that computer connects. It only needs to connect once.", "they import your file and you import one back.") +
+				" If they stay hidden, ask whether your invitation " +
 				"has been withdrawn. If it has, any work that you do here will not count.",
 		})
 	}

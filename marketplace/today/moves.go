@@ -68,7 +68,8 @@ func (r *reader) moveWaitingText(a *marketplace.Arrival) text {
 	case r.responsibleFor(a.MovingTo):
 		t.detail = finishes + "You will then see their name and details. Do not add them again."
 	default:
-		t.detail = finishes + "Until then, you are responsible for them. If it is urgent, ask a coordinator to open Settle."
+		t.detail = finishes + "Until then, you are responsible for them. If it is urgent, " +
+			r.advice("ask a coordinator to open Settle.", "swap transfer files with a coordinator.")
 		t.ways = []marketplace.Way{{Label: "Cancel the move", Do: marketplace.MoveArrival{Arrival: a.ID, Org: a.Facts.Org}}}
 	}
 	return t

@@ -215,8 +215,9 @@ func (r *reader) findStopTasks() {
 	attention := &r.rows.Safety
 	if attention.Awaited {
 		r.addWorded(task{kind: taskAwaitStops}, text{
-			title:  "This computer is waiting for information from another lead’s computer",
-			detail: safety.StopsAwaited + " Settle will get the list when another lead or a coordinator next connects.",
+			title: "This computer is waiting for information from another lead’s computer",
+			detail: safety.StopsAwaited + " Settle will get the list when " +
+				r.advice("another lead or a coordinator next connects.", "you swap transfer files with another lead or a coordinator."),
 		})
 	}
 	for _, vacancy := range attention.Vacancies {

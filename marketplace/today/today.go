@@ -84,7 +84,7 @@ var finders = []func(*reader){
 	(*reader).findGapTasks, (*reader).findCallTasks, (*reader).findUnledOrgs, (*reader).findJourneyTasks,
 	(*reader).findMoveTasks, (*reader).findArrivalEmails, (*reader).findComing, (*reader).findMessages,
 	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks,
-	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes,
+	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes, (*reader).findSharingTasks,
 	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms,
 	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers,
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,

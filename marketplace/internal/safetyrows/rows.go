@@ -114,3 +114,12 @@ func (c *Changes) NoteRoom(r *marketplace.Room) {
 		c.PlainConcern = c.PlainConcern || b.Reason == marketplace.ReasonSafety
 	}
 }
+
+// OwnStop is a stop that the user made recently.
+type OwnStop struct {
+	Subject    marketplace.ID
+	Name       string
+	Since      marketplace.Instant
+	Entries    []marketplace.Ref
+	HiddenFrom []marketplace.ID
+}

@@ -3,6 +3,7 @@
 package taskrows
 
 import (
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/coming"
@@ -79,6 +80,9 @@ type Rows struct {
 	Computer Computer
 	Members  Members
 	Setup    Setup
+
+	Delivery     delivery.Standing
+	UnheardStops []UnheardStop
 }
 
 // Booking is a booking that is open, about to start or recently changed.
@@ -301,4 +305,11 @@ const MismatchesCounted = 500
 type Unreadable interface {
 	WhyNoAddress(booking marketplace.ID) unreadable.Cause
 	WhyUnreadable(entry marketplace.Ref) unreadable.Cause
+}
+
+// UnheardStop is a stop that the user made, with the leads who are not known to have received it.
+type UnheardStop struct {
+	Subject marketplace.ID
+	Name    string
+	Leads   []marketplace.ID
 }

@@ -38,13 +38,22 @@ func (g Granters) Ask() string {
 	return "Ask " + strings.Join(g[:min(len(g), 3)], " or ") + " to open Settle"
 }
 
+// Swap is Ask for a computer that shares by hand.
+func (g Granters) Swap() string {
+	if slices.Contains(g, OwnComputer) {
+		return "Swap transfer files with your other computer"
+	}
+	return "Swap transfer files with " + strings.Join(g[:min(len(g), 3)], " or ")
+}
+
 // remedy says what to do. otherwise is the advice for when waiting will not help.
 func (g Granters) remedy(why Cause, otherwise string) string {
 	switch {
 	case why == NotArrived:
 		return "Keep Settle open and connected. If it is urgent, " + otherwise + "."
 	case len(g) > 0:
-		return g.Ask() + ", so that this computer gets access. If it is urgent, " + otherwise + "."
+		return g.Ask() + ", so that this computer gets access. If you use transfer files, swap files instead. " +
+			"If it is urgent, " + otherwise + "."
 	}
 	return "If this continues, " + otherwise + "."
 }

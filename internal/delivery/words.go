@@ -1,0 +1,104 @@
+package delivery
+
+import (
+	"fmt"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Label says how another computer shares with this one.
+func (r Route) Label() string {
+	return map[Route]string{Network: "network", Folder: "shared folder", Hand: "transfer files"}[r]
+}
+
+// UsesFiles reports whether changes travel without a connection.
+func (r Route) UsesFiles() bool { return r == Folder || r == Hand }
+
+// When completes "Others will get this".
+func (r Route) When() string {
+	switch r {
+	case Folder:
+		return "through the shared folder when they next have Settle open"
+	case Hand:
+		return "when they import a transfer file from you"
+	default:
+		return "when this computer next connects"
+	}
+}
+
+// CatchUp says how to get colleagues' changes.
+func (r Route) CatchUp() string {
+	switch r {
+	case Folder:
+		return "Check that the shared folder is syncing, and ask a colleague to open Settle."
+	case Hand:
+		return "Ask a colleague for a new transfer file, and import it."
+	default:
+		return "Check your network connection, or ask a colleague to open Settle."
+	}
+}
+
+// UnsentConcern tells the writer when a concern will leave. It is empty for the network.
+func (r Route) UnsentConcern() string {
+	const saved = "Your message has been saved, but it may not have been sent yet. "
+	return map[Route]string{
+		Folder: saved + "So that it does not stand out, it goes to the shared folder with the next routine file. " +
+			"That is within an hour, or when you close Settle.",
+		Hand: saved + "It will go with the next transfer file that you send. If it is urgent, phone the guardian.",
+	}[r]
+}
+
+// What to say after a working day without news.
+const (
+	NoNews           = "This computer has not heard from any other for over a working day"
+	StopMayBeMissing = "A colleague may have stopped placements with a host since then."
+)
+
+// Warning is for someone about to confirm a booking. It is empty unless the news is stale.
+func (s Standing) Warning() string {
+	if !s.IsStale(s.Now) {
+		return ""
+	}
+	return NoNews + ". " + StopMayBeMissing + " " + s.Route.CatchUp() + " If you cannot wait, check with a colleague by phone."
+}
+
+// NeedsWarning reports whether a command confirms a booking.
+func NeedsWarning(c marketplace.Command) bool {
+	if batch, ok := c.(marketplace.Batch); ok {
+		return slices.ContainsFunc(batch.Commands, NeedsWarning)
+	}
+	_, confirms := c.(marketplace.ConfirmBooking)
+	return confirms
+}
+
+// Reached is the status of a computer that shares by folder or by hand. It is empty for any other, or if it is alone.
+func (s Standing) Reached() string {
+	var reached, all int
+	var heard marketplace.Instant
+	for _, c := range s.Others {
+		if s.Networked && c.Route == "" { // its receipts go to an always-on computer
+			continue
+		}
+		if c.HasAll {
+			reached++
+		}
+		all, heard = all+1, max(heard, c.Heard)
+	}
+	if all == 0 || !s.Route.UsesFiles() {
+		return ""
+	}
+	said := fmt.Sprintf("Your changes have reached %d of %s.", reached, plural.Of(all, "computer"))
+	if heard.IsZero() {
+		return said
+	}
+	layout := "at 15:04."
+	if heard.Date() != s.Now.Date() {
+		layout = "on 2 January."
+	}
+	return said + " Last heard from a colleague " + heard.Time().In(marketplace.London).Format(layout)
+}
+
+// UntilFileReturns explains why saving a transfer file does not lower the count of unshared changes.
+const UntilFileReturns = "Your changes only count as shared once the other person sends a transfer file back and you import it."

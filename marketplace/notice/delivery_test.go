@@ -1,0 +1,47 @@
+package notice_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+func TestHavingAComputerIsNotBeingTold(t *testing.T) {
+	landsSoon := func(a *notice.Agreement) { a.Lands = asked + 30*hour }
+	cancelled := func(a *notice.Agreement) { a.Stage = notice.Cancelled }
+	withdrawn := func(a *notice.Agreement) {
+		a.Stage, a.AskedAt, a.Delivery[asked-hour] = notice.Withdrawn, asked-hour, delivery.Held
+	}
+	for name, c := range map[string]struct {
+		progress     delivery.Progress
+		edit         func(*notice.Agreement)
+		hours        m.Instant
+		call, untold bool
+	}{
+		"connected":                {delivery.Assumed, nil, 100, false, false},
+		"by hand":                  {delivery.NeedsFile, nil, 0, true, true},
+		"by hand, weeks later":     {delivery.NeedsFile, nil, 500, true, true},
+		"emailed":                  {delivery.NeedsFile, given(m.NoticeMailed, 0), 5, false, false},
+		"phoned":                   {delivery.NeedsFile, given(m.NoticePhoned, 0), 5, false, false},
+		"in the folder":            {delivery.InFolder, nil, 23, false, true},
+		"in the folder for a day":  {delivery.InFolder, nil, 24, true, true},
+		"in the folder, and close": {delivery.InFolder, landsSoon, 1, true, true},
+		"about to be sent":         {delivery.Offline, nil, 0, false, false},
+		"a cancellation, held":     {delivery.Held, cancelled, 0, false, false},
+		"a withdrawal, by hand":    {delivery.NeedsFile, withdrawn, 0, true, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a, now := request(), asked+c.hours*hour
+			a.Stage, a.UsesSettle, a.Node.Active = notice.Confirmed, true, false
+			a.Delivery = map[m.Instant]delivery.Progress{asked: c.progress}
+			if c.edit != nil {
+				c.edit(&a)
+			}
+			expect.Equal(t, len(notice.CallSheet(notice.Of([]notice.Agreement{a}, now))) > 0, c.call)
+			expect.Equal(t, a.IsUntold(now), c.untold)
+		})
+	}
+}

@@ -1,0 +1,94 @@
+package today
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+const (
+	taskNoNews        marketplace.TaskKind = "no_news"
+	taskSendFile      marketplace.TaskKind = "send_transfer_file"
+	taskFolderProblem marketplace.TaskKind = "folder_problem"
+	taskChooseFolder  marketplace.TaskKind = "choose_folder"
+
+	// TaskPassOnStop names the leads who may not have received a stop that the user made.
+	TaskPassOnStop marketplace.TaskKind = "pass_on_stop"
+)
+
+func (r *reader) findSharingTasks() {
+	s := &r.rows.Delivery
+	switch {
+	case s.FolderProblem != "":
+		r.addWorded(task{kind: taskFolderProblem}, text{title: "Check the shared folder", detail: s.FolderProblem})
+	case s.FolderAsked != "" && s.Folder == "":
+		r.addWorded(task{kind: taskChooseFolder}, text{
+			title: "Choose the shared folder",
+			detail: "Your colleagues share their changes through a folder called " + quoted(s.FolderAsked) + ". " +
+				"Make sure that it syncs to this computer, then choose it on the Sharing page.",
+		})
+	case s.Route == delivery.Hand:
+		r.findWhoNeedsFile()
+	}
+	if s.IsStale(r.now) {
+		risk := "You may be missing new requests or changes of plan."
+		if r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+			risk = delivery.StopMayBeMissing
+		}
+		r.addWorded(task{kind: taskNoNews}, text{title: delivery.NoNews, detail: sentences(risk, s.Route.CatchUp())})
+	}
+	for _, stop := range r.rows.UnheardStops {
+		r.addWorded(task{kind: TaskPassOnStop, about: stop.Subject, urgent: true}, text{
+			title: "Tell other leads that placements with " + stop.Name + " are stopped",
+			detail: "Phone " + r.listPeople(stop.Leads) + ". They may not have received the stop, so could still place someone. " +
+				"They will get it " + s.Route.When() + ".",
+		})
+	}
+}
+
+// findWhoNeedsFile leaves out computers that have never sent a file here, because someone else passes changes to them.
+func (r *reader) findWhoNeedsFile() {
+	var people []marketplace.ID
+	for _, c := range r.rows.Delivery.Others {
+		if !c.HasAll && !c.Heard.IsZero() && !slices.Contains(people, c.Person) {
+			people = append(people, c.Person)
+		}
+	}
+	if len(people) == 0 {
+		return
+	}
+	r.add(task{kind: taskSendFile}, func() text {
+		return text{
+			title: "Send a transfer file to " + r.listPeople(people),
+			detail: "They may not have your latest changes. Send the file by email, on Teams or on a USB stick. " +
+				"This task stays until you import a file back from them. A shared folder would do all this for you.",
+		}
+	})
+}
+
+func (r *reader) listPeople(people []marketplace.ID) string {
+	const most = 8
+	var names []string
+	for _, id := range people {
+		if id == r.me.Person {
+			names = append(names, "your other computer")
+		} else {
+			names = append(names, r.nameOf(id))
+		}
+	}
+	slices.Sort(names)
+	if len(names) > most {
+		names = append(names[:most], plural.Of(len(names)-most, "other"))
+	}
+	return plural.And(names)
+}
+
+// advice chooses the words that fit how this computer shares. Opening Settle achieves nothing if that is by hand.
+func (r *reader) advice(automatic, byHand string) string {
+	if r.rows.Delivery.Route == delivery.Hand {
+		return byHand
+	}
+	return automatic
+}

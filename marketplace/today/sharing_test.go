@@ -1,0 +1,24 @@
+package today_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/today"
+)
+
+func TestTheSharedFolderHasTasks(t *testing.T) {
+	for want, standing := range map[string]delivery.Standing{
+		"choose_folder":  {FolderAsked: "Team"},
+		"folder_problem": {Folder: "Team", FolderProblem: "The folder is full."},
+		"":               {Folder: "Team", FolderAsked: "Team"},
+	} {
+		l, got := newLead(), ""
+		l.rows.Delivery = standing
+		for _, task := range today.AgendaOf(l, &l.rows, today.Query{Limit: 10}).Tasks {
+			got += string(task.Kind)
+		}
+		expect.Equal(t, got, want)
+	}
+}

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/sharing"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"
@@ -148,6 +149,7 @@ func (c *connection) run(ctx context.Context) {
 // publish publishes the status if its text or the connected peers changed, or if the sharing page is open.
 func (c *connection) publish(status replication.Status, now ui.Sharing) {
 	_, line, _ := now.Line(time.Now())
+	line += now.Stale + string(now.Route) // the window's advice depends on these too
 	var linked []oplog.DeviceID
 	for _, p := range status.Peers {
 		if p.Linked {
@@ -189,6 +191,15 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	c.mu.Unlock()
 	now := ui.Sharing{Alone: apart || others == 0, Linked: st.Linked(), Waits: whole(st.Changes()), Photos: st.Photos, Clock: st.Clock, With: st.SharedBy, At: st.SharedAt}
 	now.ForNode = st.PhotosForNode
+	standing, err := c.store.Delivery(ctx)
+	if err != nil {
+		return now, err
+	}
+	if standing.Route == delivery.Hand && now.Linked > 0 { // the link's first receipt is not saved yet
+		standing.Route = delivery.Network
+	}
+	now.Route, now.FolderProblem = standing.Route, standing.FolderProblem
+	now.Reached, now.Stale = standing.Reached(), standing.Warning()
 	for _, p := range st.Peers {
 		if p.Linked {
 			now.Coming = max(now.Coming, whole(p.Lacks))

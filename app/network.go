@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/sharing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -37,7 +38,8 @@ func (n network) State(ctx context.Context) (sharing.State, error) {
 		return s, err
 	}
 	if s.Apart {
-		return s, nil
+		s.Machines, err = n.machines(ctx, status)
+		return s, err
 	}
 	if s.Troubles, err = c.troubles(ctx, status); err != nil {
 		return s, err
@@ -85,10 +87,23 @@ func (n network) machines(ctx context.Context, status replication.Status) ([]sha
 			owners[d.ID] = owner{m.Name, names.Lookup(m.Person.Org), m.This, d.Revoked}
 		}
 	}
+	standing, err := n.a.store.Delivery(ctx)
+	if err != nil {
+		return nil, err
+	}
 	var all []sharing.Machine
-	self := n.a.store.Device()
+	listed := map[marketplace.DeviceID]bool{n.a.store.Device(): true}
+	for _, c := range status.ByFile(standing) {
+		o := owners[c.Device]
+		m := sharing.Machine{Person: o.person, Org: o.org, Mine: o.mine, AlwaysOn: c.AlwaysOn}
+		m.ByFile, m.Route, m.HasAll = true, c.Route, c.HasAll
+		if !c.Heard.IsZero() {
+			m.Seen = c.Heard.Time()
+		}
+		all, listed[c.Device] = append(all, m), true
+	}
 	for _, p := range status.Peers {
-		if marketplace.DeviceID(p.Device) == self {
+		if listed[marketplace.DeviceID(p.Device)] {
 			continue
 		}
 		o, known := owners[marketplace.DeviceID(p.Device)]
@@ -185,7 +200,7 @@ func (n network) Export(ctx context.Context, file string, what sharing.Bundle, p
 		o.Since = &theirs
 	}
 	c, err := replication.Export(ctx, n.a.store, file, o)
-	return exportSummary(c, file), err
+	return exportSummary(c, file) + " " + delivery.UntilFileReturns, err
 }
 
 // exportSummary summarises an exported bundle.

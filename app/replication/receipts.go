@@ -3,6 +3,7 @@ package replication
 import (
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"settle.example/settle/internal/delivery"
@@ -65,4 +66,12 @@ func (s *Service) flushReceipts(ctx context.Context) {
 	s.polling.Lock()
 	defer s.polling.Unlock()
 	s.saveReceipts(ctx)
+}
+
+// ByFile returns the computers to list by their receipts, because changes reach them through a folder or by hand.
+func (s Status) ByFile(standing delivery.Standing) []delivery.Computer {
+	return slices.DeleteFunc(slices.Clone(standing.Others), func(c delivery.Computer) bool {
+		byFile := c.Route.UsesFiles() || standing.Route.UsesFiles() && !standing.Networked
+		return !byFile || slices.ContainsFunc(s.Peers, func(p Peer) bool { return p.Linked && p.Device == oplog.DeviceID(c.Device) })
+	})
 }

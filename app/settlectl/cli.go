@@ -132,7 +132,7 @@ type cli struct {
 	Bundle struct {
 		Export bundleExportCmd `cmd:"" help:"Save a transfer file with all the data, or only the changes another computer is missing."`
 		Import bundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`
-	} `cmd:"" group:"connect" help:"Use a USB stick to share data without a network."`
+	} `cmd:"" group:"connect" help:"Share data in transfer files, by email, Teams or USB stick."`
 
 	Digest     digestCmd     `cmd:"" group:"keep" help:"Print a code (hash) for comparing data. Computers with the same data and version show the same code."`
 	Verify     verifyCmd     `cmd:"" group:"keep" help:"Check the database, change history, signatures and records for damage."`

@@ -52,7 +52,7 @@ func (c *concernWriteCmd) Run(e *env) error {
 			return err
 		}
 		due := marketplace.GuardianReplyDue(marketplace.DateOf(e.time()))
-		left, delivery := speakup.Delivery(raised.Entry, replication.LastShared(e.ctx, s))
+		left, delivery := e.concernDelivery(s, raised.Entry)
 		return e.answer(struct {
 			Code    string           `json:"code"`
 			Readers []guardianOut    `json:"readers"`
@@ -168,7 +168,7 @@ func (e *env) printConcern(s *sqlite.Store, c speakup.Concern, forWriter bool) e
 		Text     string              `json:"text"`
 		Event    bool                `json:"event,omitzero"`
 	}
-	left, delivery := speakup.Delivery(c.LastFromWriter(), replication.LastShared(e.ctx, s))
+	left, delivery := e.concernDelivery(s, c.LastFromWriter())
 	out := struct {
 		concernOut
 		Computer string        `json:"computer_of"`
@@ -281,4 +281,12 @@ func (c *concernHandOverCmd) Run(e *env) error {
 		}
 		return in.HandOver(e.ctx, id, to)
 	})
+}
+
+func (e *env) concernDelivery(s *sqlite.Store, letter marketplace.Ref) (left bool, sentence string) {
+	left, sentence = speakup.Delivery(letter, replication.LastShared(e.ctx, s))
+	if standing, err := s.Delivery(e.ctx); err == nil && !left {
+		sentence = cmp.Or(standing.Route.UnsentConcern(), sentence)
+	}
+	return left, sentence
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -172,6 +173,10 @@ func (c *statusCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		standing, err := s.Delivery(e.ctx)
+		if err != nil {
+			return err
+		}
 		emails := mail.ReadStatus(e.ctx, s)
 		if !shared.Connected {
 			emails = emails.Stopped()
@@ -216,12 +221,17 @@ func (c *statusCmd) Run(e *env) error {
 
 			Mail mail.Status `json:"mail,omitzero"`
 
+			Route         delivery.Route `json:"shares_by,omitempty"`
+			NoNews        bool           `json:"no_news,omitempty"`
+			FolderProblem string         `json:"folder_problem,omitempty"`
+
 			Backups backupsOut `json:"automatic_backups,omitzero"`
 		}{
 			me.System, me.Rehearsal, me.Person.String(), me.Name, me.Org, list(me.Roles.Names()), me.Device.String(), s.Dir(), size, len(vector),
 			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
 			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
+			standing.Route, standing.IsStale(standing.Now), standing.FolderProblem,
 			backupsOf(backups),
 		}
 		return e.answer(out, func(p *paper) {
@@ -230,7 +240,8 @@ func (c *statusCmd) Run(e *env) error {
 				"Size", fmt.Sprintf("%.1f MiB", float64(size)/(1<<20)), "Known computers", fmt.Sprint(out.Devices), "Changes", fmt.Sprint(out.Entries),
 				"Changes waiting for earlier changes", fmt.Sprint(out.Waiting), "Changes that need a Settle update", fmt.Sprint(out.Unreadable), "Changes not applied", fmt.Sprint(out.NoEffect),
 				"Connected", yes(out.Connected), "Other computers", fmt.Sprintf("%d connected, %d up to date", out.Linked, out.InStep), "Waiting to be shared", fmt.Sprint(out.Waits))
-			for _, sentence := range []string{sharedWords(shared), shared.Clock.Sentence(), shared.Clock.Consequence(), trouble(shared), emails.Sentence()} {
+			said := deliveryWords(shared, standing)
+			for _, sentence := range append(said, shared.Clock.Sentence(), shared.Clock.Consequence(), trouble(shared), emails.Sentence()) {
 				if sentence != "" {
 					p.f("%s\n", sentence)
 				}
@@ -246,6 +257,21 @@ func (c *statusCmd) Run(e *env) error {
 			}
 		})
 	})
+}
+
+// deliveryWords says how far this computer's changes have got. Some sentences may be empty.
+func deliveryWords(s replication.Status, standing delivery.Standing) (said []string) {
+	if standing.Route != delivery.Folder || s.Waits() > 0 {
+		said = append(said, sharedWords(s))
+	}
+	said = append(said, standing.Reached(), line(standing.FolderProblem))
+	if standing.Route == delivery.Hand && s.Waits() > 0 {
+		said = append(said, delivery.UntilFileReturns)
+	}
+	if standing.IsStale(standing.Now) {
+		said = append(said, delivery.NoNews+". "+standing.Route.CatchUp())
+	}
+	return said
 }
 
 // sharedWords describes the changes that no peer holds yet.

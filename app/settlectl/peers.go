@@ -1,10 +1,13 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -24,6 +27,9 @@ type peerOut struct {
 	InStep   bool   `json:"in_step"`
 	Lacks    uint64 `json:"lacks"`
 	Owes     uint64 `json:"owes"`
+
+	Route  delivery.Route `json:"shares_by,omitempty"`
+	HasAll *bool          `json:"has_your_changes,omitempty"` // only for a folder or transfer files
 }
 
 // takesNothing is the hint for a connected peer that accepts no entries.
@@ -55,7 +61,15 @@ func (c *peersCmd) Run(e *env) error {
 		status := replication.Read(s.Dir())
 		out := []peerOut{}
 		rows := [][]string{}
+		standing, err := s.Delivery(e.ctx)
+		if err != nil {
+			return err
+		}
+		byFile := status.ByFile(standing)
 		for _, p := range status.Peers {
+			if slices.ContainsFunc(byFile, func(c delivery.Computer) bool { return c.Device == marketplace.DeviceID(p.Device) }) {
+				continue
+			}
 			m := whose[marketplace.DeviceID(p.Device)]
 			o := peerOut{
 				Device: p.Device.String(), Name: m.Name, Org: m.Person.Org, Address: p.Address, AlwaysOn: p.AlwaysOn,
@@ -80,12 +94,32 @@ func (c *peersCmd) Run(e *env) error {
 			out = append(out, o)
 			rows = append(rows, []string{o.Device[:shortDigits], o.Name, o.Org, o.Address, yes(o.AlwaysOn), state, seen})
 		}
+		for _, c := range byFile {
+			o, row := filePeer(c, whose[c.Device])
+			out, rows = append(out, o), append(rows, row)
+		}
 		return e.answer(out, func(p *paper) {
-			if !status.Connected {
+			if standing.FolderProblem != "" {
+				p.f("%s\n", line(standing.FolderProblem))
+			}
+			if reached := standing.Reached(); reached != "" {
+				p.f("%s\n", reached)
+			} else if !status.Connected {
 				p.f("This computer is not connected, so this list may be out of date. " +
 					"To connect, open Settle or run settlectl node.\n")
 			}
 			table(p, "COMPUTER|OWNER|ORGANISATION|ADDRESS|ALWAYS ON|STATUS|LAST SEEN", rows)
 		})
 	})
+}
+
+// filePeer describes a computer that shares through a folder or by hand.
+func filePeer(c delivery.Computer, owner marketplace.MemberRow) (peerOut, []string) {
+	o := peerOut{
+		Device: c.Device.String(), Name: owner.Name, Org: owner.Person.Org, AlwaysOn: c.AlwaysOn,
+		Seen: instant(c.Heard), Route: c.Route, HasAll: &c.HasAll,
+	}
+	state := cmp.Or(known(c.HasAll, "has your changes"), "may not have your changes")
+	seen := known(!c.Heard.IsZero(), c.Heard.String())
+	return o, []string{o.Device[:shortDigits], o.Name, o.Org, c.Route.Label(), yes(o.AlwaysOn), state, seen}
 }

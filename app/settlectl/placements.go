@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 // placementsCmd groups the commands for stops.
@@ -120,6 +121,10 @@ func (e *env) sayStopped(s *sqlite.Store, name string) {
 func (e *env) warnOfLeaks(s *sqlite.Store) {
 	warnings, _ := safety.ReadAll(e.ctx, s, safety.LeakWarnings) // the stop is saved, and today would report the error
 	e.warn(warnings...)
+	agenda, _ := s.Agenda(e.ctx, today.Query{Kind: today.TaskPassOnStop, Limit: 10})
+	for _, task := range agenda.Tasks {
+		e.warn(task.Title + ". " + task.Detail)
+	}
 }
 
 type placementsResumeCmd struct{ subjectArg }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -20,6 +21,10 @@ type wayOut struct {
 
 // do runs a command and reports the plans that it broke.
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
+	if delivery.NeedsWarning(c) {
+		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the command
+		e.warn(standing.Warning())
+	}
 	r, err := e.doExplained(s, c)
 	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
 		e.say("%s %s", off.Sentence(), off.Consequence())

@@ -3,8 +3,10 @@ package ui
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
 
@@ -16,11 +18,19 @@ func (s *Shell) Act(c marketplace.Command, toast string, done func(marketplace.R
 // Try runs a command in the background and passes any error to failed. The toast offers Undo if the command has an
 // inverse. Undo runs a new command; saving is never delayed.
 func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
-	if s.sharing.Clock.Endangers(c) {
-		s.confirmClockSkew(func() { s.try(c, toast, done, failed) }, failed)
-		return
+	run, stale := func() { s.try(c, toast, done, failed) }, ""
+	if delivery.NeedsWarning(c) {
+		stale = s.sharing.Stale
 	}
-	s.try(c, toast, done, failed)
+	switch clock := s.sharing.Clock; {
+	case clock.Endangers(c):
+		risk := strings.TrimSpace(clock.Sentence() + " " + clock.Consequence() + "\n\n" + stale)
+		s.confirmRisk("Continue without checking the clock?", risk, "Check this computer’s date and time, then try again.", run, failed)
+	case stale != "":
+		s.confirmRisk("Confirm without your colleagues’ latest changes?", stale, s.sharing.Route.CatchUp(), run, failed)
+	default:
+		run()
+	}
 }
 
 func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
 
@@ -23,6 +24,11 @@ type Sharing struct {
 	With    int  // computers that were up to date at the last full sync
 	At      time.Time
 	Clock   marketplace.ClockOff
+
+	Route         delivery.Route
+	Reached       string // the status, if this computer shares by folder or by hand
+	FolderProblem string
+	Stale         string // the warning before confirming a booking, after a working day without news
 }
 
 // Line returns the status text, its icon, and whether it is urgent. The icon's shape carries the meaning without
@@ -35,7 +41,13 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconWarning, "Saved on this computer, but not shared. Find out why.", true
 	case s.Clock.Ahead != 0:
 		return look.IconWarning, s.Clock.Sentence(), true
-	case s.Alone:
+	case s.FolderProblem != "":
+		return look.IconWarning, "Your work is saved, but the shared folder needs attention. Find out why.", true
+	case s.Reached != "" && s.Stale != "":
+		return look.IconWarning, s.Reached, false
+	case s.Reached != "":
+		return look.IconRefresh, s.Reached, false
+	case s.Alone || s.Route == delivery.Folder && s.Linked == 0:
 		return look.IconCheck, "Saved on this computer.", false
 	case s.Busy:
 		return look.IconRefresh, "Your work is saved. The other computer is busy, so Settle is waiting to share.", false
@@ -61,7 +73,12 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 
 // WithDelay completes a message about a change that somebody else needs to get.
 func (s Sharing) WithDelay(saved string) string {
-	if s.Alone || s.Linked > 0 {
+	switch {
+	case s.FolderProblem != "" && s.Linked == 0:
+		return saved + " Others may not get this until the shared folder is working again."
+	case s.Reached != "" && s.Linked == 0:
+		return saved + " Others will get this " + s.Route.When() + "."
+	case s.Alone || s.Linked > 0:
 		return saved
 	}
 	return saved + " You are offline, so others will get this when this computer next connects."
@@ -97,18 +114,17 @@ func (s *Shell) Share(state Sharing, now time.Time) {
 	}
 }
 
-// confirmClockSkew asks for confirmation of a command that a wrong clock endangers.
-func (s *Shell) confirmClockSkew(yes func(), no func(error)) {
+// confirmRisk asks before a command that may be unwise. If the user declines, no gets the remedy.
+func (s *Shell) confirmRisk(title, risk, remedy string, yes func(), no func(error)) {
 	agreed := false
-	q := xwidget.NewQuestion("Continue without checking the clock?", s.sharing.Clock.Sentence()+" "+s.sharing.Clock.Consequence(),
+	q := xwidget.NewQuestion(title, risk,
 		xwidget.Primary, "Continue anyway", "Not now", func() {
 			agreed = true
 			yes()
 		})
 	q.OnClosed = func() {
 		if !agreed {
-			no(marketplace.Errorf(marketplace.Unavailable, "Nothing has been changed. Check this computer’s date and time, "+
-				"then try again."))
+			no(marketplace.Errorf(marketplace.Unavailable, "Nothing has been changed. %s", remedy))
 		}
 	}
 	q.ShowIn(s.over.canvas())

@@ -78,3 +78,17 @@ func TestAnActWithADeadlineAsksFirstWhereTheClockIsFarOff(t *testing.T) {
 		}
 	}
 }
+
+func TestConfirmingAsksFirstWithoutRecentNews(t *testing.T) {
+	b := newBench(t, everything, ui.InlineWork())
+	b.Share(ui.Sharing{Stale: "There is no news."}, time.Now())
+	done := false
+	b.Act(marketplace.Batch{Commands: []marketplace.Command{marketplace.ConfirmBooking{}}}, "", func(marketplace.Receipt) { done = true })
+	if done {
+		t.Fatal("it does not ask")
+	}
+	b.click("Continue anyway")
+	if !done {
+		t.Error("it refuses")
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/replies"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/reply"
@@ -46,6 +47,8 @@ type screen struct {
 	list, body, offline    *fyne.Container
 	page                   fyne.CanvasObject
 	replies                *replies.Panel // nil if the source cannot import them
+
+	offlineRoute delivery.Route // that the offline banner describes
 }
 
 var (
@@ -157,9 +160,17 @@ func (s *screen) Closed() {
 // Shared implements [ui.Sharer].
 func (s *screen) Shared(now ui.Sharing) {
 	isOffline := !now.Alone && now.Linked == 0 && now.Waits > 0
-	if isOffline && len(s.offline.Objects) == 0 {
-		s.offline.Add(xwidget.NewBanner(xwidget.BannerWarning, "", "You are offline. Hosts and volunteers will get your new requests "+
-			"and confirmations when this computer next connects.",
+	if now.Route == delivery.Folder { // waiting for a receipt is normal, and the status line reports a problem
+		isOffline = false
+	}
+	if isOffline && (len(s.offline.Objects) == 0 || s.offlineRoute != now.Route) {
+		said := "Hosts and volunteers who use Settle will get your new requests and confirmations " + now.Route.When() + ". " +
+			"You may need to phone or email the others."
+		if now.Route != delivery.Hand {
+			said = "You are offline. " + said
+		}
+		s.offline.Objects, s.offlineRoute = nil, now.Route
+		s.offline.Add(xwidget.NewBanner(xwidget.BannerWarning, "", said,
 			s.button(action{label: "Open Sharing", kind: xwidget.Secondary, do: s.goes(ui.To(ui.PageSharing))})))
 	}
 	if s.offline.Hidden == isOffline {

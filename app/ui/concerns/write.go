@@ -1,6 +1,7 @@
 package concerns
 
 import (
+	"cmp"
 	"context"
 	"reflect"
 	"slices"
@@ -88,7 +89,7 @@ func (s *screen) showForm() {
 func (s *screen) deliveryBanner(entry marketplace.Ref) fyne.CanvasObject {
 	left, sentence := speakup.Delivery(entry, s.shared)
 	if !left {
-		return xwidget.NewBanner(xwidget.BannerOffline, "", sentence)
+		return xwidget.NewBanner(xwidget.BannerOffline, "", cmp.Or(s.desk.Sharing().Route.UnsentConcern(), sentence))
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, "", sentence)
 }

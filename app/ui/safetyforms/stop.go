@@ -27,6 +27,9 @@ func Stop(desk ui.Desk, subject marketplace.ID, name string, done func()) {
 			}
 		},
 	}
+	if sharing := desk.Sharing(); sharing.Reached != "" || sharing.Route != "" && sharing.Linked == 0 {
+		f.toast += " Go to Home to see which leads to phone, as they may not have received this."
+	}
 	f.body = []fyne.CanvasObject{
 		paragraph("No lead at any trust will be able to place anyone with them. For a host or volunteer, this covers " +
 			"all their rooms and offers. Only a coordinator can resume placements."),

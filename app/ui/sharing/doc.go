@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
 
@@ -72,6 +73,10 @@ type Machine struct {
 	Seen         time.Time
 	SeenHidden   bool // the user may not know when it was last seen
 	TakesNothing bool // connected for a while, but accepts no entries
+
+	ByFile bool           // changes reach it through a folder or by hand
+	Route  delivery.Route // by which it was last heard, if ever
+	HasAll bool           // of the user's changes
 }
 
 // Trouble is what keeps this computer from sharing.

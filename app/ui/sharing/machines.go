@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 )
 
 // maxMachines is how many computers are shown on the page; those that are connected or were seen last come first.
@@ -63,8 +64,7 @@ func (s *screen) list(all []Machine) fyne.CanvasObject {
 		return xwidget.VBox(look.Space8,
 			xwidget.NewText(xwidget.Strong, "No other computers have connected yet"),
 			xwidget.NewText(xwidget.Muted, "Your Settle registrar (who manages access) invites people from the People "+
-				"page. Only computers that connect over a network appear here. "+
-				"You can also add another computer’s address, or use a transfer file on a USB stick."))
+				"page. You can also add another computer’s address, use a shared folder or send a transfer file."))
 	}
 	rows := make([]fyne.CanvasObject, 0, len(all))
 	for _, m := range all[:min(len(all), maxMachines)] {
@@ -80,7 +80,7 @@ func (s *screen) row(m Machine) fyne.CanvasObject {
 	state, note, tone := m.words(s.now())
 	icon, color := look.IconOffline, look.ColorSecondary
 	switch {
-	case m.Linked && m.InStep:
+	case m.Linked && m.InStep, m.HasAll:
 		icon, color = look.IconSynced, look.ColorLink
 	case m.Linked:
 		icon, color = look.IconRefresh, look.ColorLink
@@ -115,6 +115,9 @@ func (m Machine) about() string {
 	if m.AlwaysOn {
 		said = append(said, "always-on computer")
 	}
+	if m.ByFile {
+		said = append(said, cmp.Or(m.Route.Label(), "no reply yet"))
+	}
 	if m.Address != "" {
 		said = append(said, m.Address)
 	}
@@ -126,9 +129,18 @@ func (m Machine) about() string {
 
 // words is its state, a note on that, and the tone of the tag.
 func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
+	if !m.Seen.IsZero() {
+		note = "last heard " + ui.Ago(now, m.Seen)
+	}
 	switch {
 	case m.Removed:
 		return "Removed", "no longer a member", look.Danger
+	case m.ByFile && m.HasAll:
+		return "Has your changes", note, look.Success
+	case m.ByFile && m.Route == delivery.Hand:
+		return "May need a file", note, look.Warning
+	case m.ByFile:
+		return "Not confirmed yet", note, look.Neutral
 	case m.Linked && m.TakesNothing:
 		return "Not accepting changes", "its disk may be full", look.Warning
 	case m.Linked && m.Lacks > 0:

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
 
@@ -109,6 +110,11 @@ func (s *screen) load() {
 // waits describes pending changes in both directions.
 func (s State) waits() string {
 	switch {
+	case s.Reached != "" && s.Route == delivery.Hand:
+		return "Your work is saved on this computer. " + delivery.UntilFileReturns
+	case s.Reached != "":
+		return "Your work is saved on this computer. Colleagues get your changes " + s.Route.When() + ". " +
+			"Their computers can take 15 minutes to confirm this."
 	case s.Apart:
 		return "Everything is saved on this computer. Settle is not connecting to other computers."
 	case s.Alone && s.Waits >= 0 && len(s.Machines) == 0:

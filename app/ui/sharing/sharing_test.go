@@ -275,7 +275,7 @@ func TestBundlesGoAndCome(t *testing.T) {
 	uitest.Press(t, desk, "Save a transfer file")
 	dialog := desk.Dialogs[0]
 	dialog.Verbs[1].Do()
-	if len(n.exported) != 1 || n.exported[0] != (sharing.Bundle{Photos: true}) || desk.Offered[0] != "settle-2026-11-21.settle" {
+	if len(n.exported) != 1 || n.exported[0] != (sharing.Bundle{Photos: true}) || desk.Offered[0] != "settle-siân-rees-2026-11-21-090000.settle" {
 		t.Errorf("saved %+v as %q", n.exported, desk.Offered)
 	}
 	uitest.Wants(t, desk.Page(), "Saved 18,353 changes.")

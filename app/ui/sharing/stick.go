@@ -2,7 +2,11 @@ package sharing
 
 import (
 	"context"
+	"fmt"
 	"path/filepath"
+	"strings"
+	"time"
+	"unicode"
 
 	"fyne.io/fyne/v2"
 
@@ -17,8 +21,8 @@ func (s *screen) stick() fyne.CanvasObject {
 	s.result = xwidget.NewText(xwidget.Strong, "")
 	s.result.Hide()
 	return xwidget.NewTitledCard("Share without a network", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Save a transfer file on a USB stick and import it on the other computer. "+
-			"Then save a transfer file on that computer and import it here. Only members’ computers can open these files."),
+		xwidget.NewText(xwidget.Body, "Save a transfer file and send it by email, on Teams or on a USB stick. "+
+			"Ask the other person to import it and send one back. Only members’ computers can open these files."),
 		s.result,
 		xwidget.Flow(look.Space16, xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save a transfer file", s.export),
 			xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a transfer file", s.choose))))
@@ -69,9 +73,15 @@ func (s *screen) export() {
 				chosen.Show()
 				return false
 			}
-			s.desk.Save("Save the transfer file", "settle-"+marketplace.DateOf(s.now()).String()+ui.FileExtension, func(path string) { s.exportTo(path, b) })
+			s.desk.Save("Save the transfer file", fileName(s.desk.Me().Name, s.now()), func(path string) { s.exportTo(path, b) })
 			return true
 		}})
+}
+
+// fileName says who saved a transfer file and when, so that files in one inbox can be told apart.
+func fileName(sender string, at time.Time) string {
+	words := strings.FieldsFunc(strings.ToLower("settle "+sender), func(r rune) bool { return !unicode.IsLetter(r) })
+	return fmt.Sprintf("%.40s-%s%s", strings.Join(words, "-"), at.In(marketplace.London).Format("2006-01-02-150405"), ui.FileExtension)
 }
 
 // extensions are those of transfer files. Version 0.1.0 saved them as .bundle.

@@ -115,6 +115,7 @@ type exporter struct {
 	o        Exporting
 	contents Contents
 	ranges   []oplog.Range
+	removals []oplog.Range // written before the ranges, which they may overlap
 	photos   []marketplace.BlobID
 	done     int
 }
@@ -129,8 +130,8 @@ func exportTo(ctx context.Context, store *sqlite.Store, out io.Writer, to []iden
 		return Contents{}, err
 	}
 	e.w = bufio.NewWriterSize(encrypted, 64<<10)
-	_, err = e.w.Write(e.contents.bytes())
-	for _, step := range []func() error{e.forks, e.entries, e.blobs, func() error { return e.w.WriteByte(itemEnd) }, e.w.Flush, encrypted.Close} {
+	end := func() error { return e.w.WriteByte(itemEnd) }
+	for _, step := range []func() error{e.body, end, e.w.Flush, encrypted.Close, func() error { return e.checkReaders(to) }} {
 		if err == nil {
 			err = step()
 		}
@@ -139,6 +140,50 @@ func exportTo(ctx context.Context, store *sqlite.Store, out io.Writer, to []iden
 		}
 	}
 	return e.contents, err
+}
+
+// body writes everything but the end item.
+func (e *exporter) body() error {
+	if _, err := e.w.Write(e.contents.bytes()); err != nil {
+		return err
+	}
+	if len(e.contents.Held) > 0 {
+		if err := e.forks(); err != nil {
+			return err
+		}
+	}
+	sent := map[oplog.DeviceID]uint64{}
+	for _, ranges := range [][]oplog.Range{e.removals, e.ranges} {
+		if err := e.entries(ranges, sent); err != nil {
+			return err
+		}
+	}
+	return e.blobs()
+}
+
+// checkReaders fails if a reader was removed during the export, since the file may have entries from after that.
+func (e *exporter) checkReaders(to []identity.Recipient) error {
+	now, err := readersOf(e.ctx, e.store, e.o)
+	if err == nil && slices.ContainsFunc(to, func(r identity.Recipient) bool { return !slices.Contains(now, r) }) {
+		return marketplace.Errorf(marketplace.Changed, "A computer was removed while Settle was saving the file. Save it again.")
+	}
+	return err
+}
+
+// planRemovals includes recent removals, even if the intended reader has them. Any member can import the file, and would
+// otherwise pass its bookings on to the removed computer. They go first, in case the file is cut short.
+func (e *exporter) planRemovals(theirs map[oplog.DeviceID]uint64) error {
+	marks, err := e.store.Landmarks(e.ctx)
+	if err != nil || !marks.RecentRemoval {
+		return err
+	}
+	for _, h := range e.contents.Held {
+		if last := min(marks.Removals[marketplace.DeviceID(h.Device)], h.Seq); last > 0 {
+			e.removals = append(e.removals, oplog.Range{Device: h.Device, From: 1, To: last})
+			e.contents.Entries += min(last, theirs[h.Device])
+		}
+	}
+	return nil
 }
 
 // plan fixes the bundle's contents at the current heads. Later entries are left out.
@@ -174,6 +219,15 @@ func (e *exporter) plan() error {
 			e.contents.Entries += h.Seq - from + 1
 		}
 	}
+	if len(e.ranges) > 0 {
+		if err := e.planRemovals(theirs); err != nil {
+			return err
+		}
+	}
+	return e.planPhotos(seen)
+}
+
+func (e *exporter) planPhotos(seen []uint64) error {
 	var after marketplace.BlobID
 	for len(e.contents.Shown) < maxShown {
 		ids, err := e.store.HeldBlobs(e.ctx, after, 1000)
@@ -216,12 +270,15 @@ func (e *exporter) forks() error {
 	return nil
 }
 
-// entries writes the runs in clock order, so that dependencies come first.
-func (e *exporter) entries() error {
+// entries writes the runs in clock order, so that dependencies come first. last is how far each log has been written.
+func (e *exporter) entries(ranges []oplog.Range, last map[oplog.DeviceID]uint64) error {
 	const most = 1 << 20
-	ranges := e.ranges
-	for len(ranges) > 0 {
-		if err := e.ctx.Err(); err != nil {
+	for {
+		ranges = slices.DeleteFunc(slices.Clone(ranges), func(r oplog.Range) bool { return last[r.Device] >= r.To })
+		for i := range ranges {
+			ranges[i].From = max(ranges[i].From, last[ranges[i].Device]+1)
+		}
+		if err := e.ctx.Err(); err != nil || len(ranges) == 0 {
 			return err
 		}
 		runs, err := e.store.ReadRuns(e.ctx, ranges, most)
@@ -234,17 +291,11 @@ func (e *exporter) entries() error {
 		if err := e.runs(runs, true); err != nil {
 			return err
 		}
-		last := map[oplog.DeviceID]uint64{}
 		for _, r := range runs {
 			last[r.Device] = r.Last()
 			e.step(len(r.Records))
 		}
-		ranges = slices.DeleteFunc(slices.Clone(ranges), func(r oplog.Range) bool { return last[r.Device] >= r.To })
-		for i := range ranges {
-			ranges[i].From = max(ranges[i].From, last[ranges[i].Device]+1)
-		}
 	}
-	return nil
 }
 
 func (e *exporter) runs(runs []*oplog.Run, item bool) error {
@@ -289,6 +340,7 @@ func (e *exporter) blobs() error {
 func (e *exporter) step(n int) {
 	e.done += n
 	if e.o.Progress != nil {
-		e.o.Progress(e.done, int(e.contents.Entries)+e.contents.Photos)
+		total := int(e.contents.Entries) + e.contents.Photos
+		e.o.Progress(min(e.done, total), total)
 	}
 }

@@ -69,6 +69,24 @@ func room(t testing.TB, s *sqlite.Store) marketplace.BlobID {
 	return id
 }
 
+func TestAFileOfChangesCarriesARecentRemoval(t *testing.T) {
+	cora := found(t)
+	lea, hana := join(t, invited(t, cora, lead)), join(t, invited(t, cora, host))
+	colleague := join(t, invited(t, cora, marketplace.InvitePerson{Name: "Max Lead", Org: "RA2", Roles: marketplace.RoleLead}))
+	for _, s := range []*sqlite.Store{lea, hana, colleague} {
+		carry(t, s, cora, s, cora)
+	}
+	carry(t, cora, colleague)
+	do(t, cora, marketplace.RevokeDevice{Device: hana.Device()})
+	carry(t, cora, lea)
+	hers, err := replication.Inspect(t.Context(), lea, must(bundle(t, cora, replication.Exporting{})), nil)
+	expect.NoError(t, err)
+	do(t, lea, anArrival())
+	take(t, colleague, must(bundle(t, lea, replication.Exporting{Since: &hers})))
+	_, err = replication.Import(t.Context(), hana, must(bundle(t, colleague, replication.Exporting{})), replication.Importing{})
+	expect.Equal(t, marketplace.CodeOf(err), marketplace.NotAllowed)
+}
+
 func TestABundleBringsASystemToAJoinerWithoutANetwork(t *testing.T) {
 	first := found(t)
 	photo := room(t, first)

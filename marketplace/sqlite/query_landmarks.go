@@ -1,0 +1,121 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/marketplace"
+)
+
+// recentRemoval is how long another computer may be assumed not to have heard of a removal.
+const recentRemoval = 60 * day
+
+// Landmarks returns what Settle needs to plan a transfer file.
+func (s *Store) Landmarks(ctx context.Context) (marks delivery.Landmarks, err error) {
+	err = s.askEvenIfRemoved(ctx, func(a *asking) (err error) {
+		if marks.News, err = a.lastNews(ctx); err != nil {
+			return err
+		}
+		var last marketplace.Clock
+		const query = "SELECT (SELECT count(*) FROM erased), (SELECT clock FROM device WHERE key = ?)"
+		if _, err = one(ctx, a, query, []any{a.self}, &marks.Erased, &last); err != nil {
+			return err
+		}
+		if !a.sys.Rehearsal {
+			marks.LastSaved = last.Instant()
+		}
+		return a.markRemovals(ctx, &marks)
+	})
+	return marks, err
+}
+
+// lastNews skips the letters at the end of each log, except for messages written here. Only a letter's readers can tell
+// a message from a concern.
+func (a *asking) lastNews(ctx context.Context) (map[marketplace.DeviceID]uint64, error) {
+	news, err := a.placesOf(ctx, `SELECT d.key, ifnull((SELECT e.id FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
+		WHERE e.id BETWEEN d.id << 40 AND (d.id << 40 | d.seq) AND g.kind <> {aggregate: letter} ORDER BY e.id DESC LIMIT 1), 0)
+		FROM device d`)
+	if err != nil {
+		return nil, err
+	}
+	letters, err := collect(ctx, a, `SELECT e.id FROM device d CROSS JOIN entry e
+		WHERE d.key = ? AND e.id > (d.id << 40 | ?) AND e.id <= (d.id << 40 | d.seq) ORDER BY e.id DESC LIMIT 16`,
+		[]any{a.self, news[a.self]}, func(row *int64) []any { return []any{row} })
+	for _, row := range letters {
+		fields, err := a.opened(ctx, row)
+		if err != nil {
+			return nil, err
+		}
+		if fields[marketplace.FieldLetterKind] == marketplace.LetterMessage {
+			news[a.self] = seqOfRow(row)
+			break
+		}
+	}
+	return news, err
+}
+
+// markRemovals includes every earlier entry about membership, because a removal has no effect on a computer that does
+// not know its author's role.
+func (a *asking) markRemovals(ctx context.Context, marks *delivery.Landmarks) error {
+	marks.Managers = managersOf(a.sys)
+	marks.RemovedAt = map[marketplace.DeviceID]marketplace.Instant{}
+	var last marketplace.Instant
+	for _, r := range a.sys.Removals() {
+		if r.Device.IsZero() {
+			continue
+		}
+		last = max(last, r.At)
+		marks.RemovedAt[r.Device] = r.At
+		marks.RemovedItself = marks.RemovedItself || r.Device == a.self && r.Ref.Device == a.self
+	}
+	withdrawals, err := systemFacts(ctx, a.querier, &marketplace.MemberUninvited{})
+	for _, e := range withdrawals {
+		last = max(last, e.entry.Clock.Instant())
+		marks.Managers[e.entry.Ref.Device] = true
+	}
+	if err != nil || last.IsZero() {
+		return err
+	}
+	marks.RecentRemoval = last > a.now-recentRemoval
+	marks.Removals, err = a.placesOf(ctx, `SELECT d.key, max(e.id) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
+		WHERE e.aggregate IN (SELECT id FROM aggregate WHERE kind = {aggregate: system}) AND (e.clock >> 16) / 1000 <= ?
+		GROUP BY d.id`, last)
+	for id := range marks.Removals {
+		if !marks.Managers[id] {
+			delete(marks.Removals, id)
+		}
+	}
+	return err
+}
+
+// managersOf returns the computers that have invited, removed or changed the roles of anyone, with their earlier keys.
+func managersOf(sys *marketplace.System) map[marketplace.DeviceID]bool {
+	all := map[marketplace.DeviceID]bool{}
+	add := func(id marketplace.DeviceID) {
+		for !id.IsZero() && !all[id] {
+			all[id] = true
+			if d := sys.Devices[id]; d != nil {
+				id = d.Of
+			}
+		}
+	}
+	for _, i := range sys.Invitations {
+		add(i.Ref.Device)
+	}
+	for _, r := range sys.Removals() {
+		add(r.Ref.Device)
+	}
+	return all
+}
+
+// placesOf runs a query that selects a device's key and one of its entries.
+func (a *asking) placesOf(ctx context.Context, query string, args ...any) (map[marketplace.DeviceID]uint64, error) {
+	all := map[marketplace.DeviceID]uint64{}
+	return all, a.each(ctx, query, args, func(scan scanner) error {
+		var id marketplace.DeviceID
+		var row int64
+		err := scan(&id, &row)
+		all[id] = seqOfRow(row)
+		return err
+	})
+}

@@ -55,7 +55,8 @@ func (s *Store) do(ctx context.Context, c marketplace.Command, last func(*tx, ma
 				return err
 			}
 		}
-		w.acted = true
+		_, secret := c.(marketplace.SealLetter)
+		w.acted = !secret // any duty that follows would be shared at once, and show when the letter was written
 		if err := w.close(ctx); err != nil {
 			return err
 		}

@@ -41,27 +41,34 @@ type Imported struct {
 // stays. It fails with a sentence for a person if the file is no bundle, is truncated, belongs to another system or is
 // not for this device.
 func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) (Imported, error) {
-	var done Imported
 	keys, err := keysOf(ctx, store, o.With)
 	if err != nil {
-		return done, err
+		return Imported{}, err
 	}
-	if info, err := os.Stat(file); err == nil && info.Mode().IsRegular() { // it can be read twice
-		if err := withBundle(ctx, store, file, keys, func(r *bufio.Reader, c Contents) (err error) {
-			done.GaveWay, err = giveWay(ctx, store, r, c)
+	if err := SharedFolder(store, nil).CheckCarried(ctx, file); err != nil {
+		return Imported{}, err
+	}
+	open := func(use func(*bufio.Reader, Contents) error) error { return withBundle(ctx, store, file, keys, use) }
+	info, err := os.Stat(file)
+	i := importer{ctx: ctx, store: store, o: o}
+	err = i.take(open, err == nil && info.Mode().IsRegular())
+	return i.done, err
+}
+
+// take imports the bundle that open reads. The local log can only give way to one that can be read twice.
+func (i *importer) take(open func(use func(*bufio.Reader, Contents) error) error, twice bool) error {
+	if twice {
+		if err := open(func(r *bufio.Reader, c Contents) (err error) {
+			i.done.GaveWay, err = giveWay(i.ctx, i.store, r, c)
 			return err
 		}); err != nil {
-			return done, err
+			return err
 		}
 	}
-	err = withBundle(ctx, store, file, keys, func(r *bufio.Reader, c Contents) error {
-		i := importer{ctx: ctx, store: store, r: r, o: o, done: done}
-		i.done.Contents = c
-		err := i.run()
-		done = i.done
-		return err
+	return open(func(r *bufio.Reader, c Contents) error {
+		i.r, i.done.Contents = r, c
+		return i.run()
 	})
-	return done, err
 }
 
 // Inspect reads a bundle's header and stores nothing. It fails as Import does, but does not check the rest of the file.
@@ -134,6 +141,9 @@ type importer struct {
 	o     Importing
 	done  Imported
 
+	inFolder bool                      // so the header is only believed once its writer is known to be a member
+	only     func(oplog.DeviceID) bool // the logs to take; nil takes all
+
 	held   map[oplog.DeviceID]oplog.Held
 	cuts   map[oplog.DeviceID]uint64
 	owed   map[oplog.Place]bool // private parts that are lacking here
@@ -169,6 +179,9 @@ func (i *importer) run() error {
 		case itemEnd:
 			if _, err := i.r.ReadByte(); !errors.Is(err, io.EOF) {
 				return errTorn
+			}
+			if i.inFolder {
+				return i.store.Flush(i.ctx)
 			}
 			if err := recordHolder(i.ctx, i.store, &i.done.Contents, delivery.Hand); err != nil {
 				return err
@@ -247,6 +260,9 @@ func (i *importer) entries() error {
 	}
 	for _, run := range runs {
 		i.step(len(run.Records))
+		if i.skips(run) {
+			continue
+		}
 		if err := i.parts(run); err != nil {
 			return err
 		}
@@ -264,6 +280,8 @@ func (i *importer) entries() error {
 	}
 	return i.flush()
 }
+
+func (i *importer) skips(run *oplog.Run) bool { return i.only != nil && !i.only(run.Device) }
 
 // known reports whether a run adds no entries. If it holds another history, the fork proof is stored.
 func (i *importer) known(run *oplog.Run) (bool, error) {
@@ -355,6 +373,9 @@ func (i *importer) fork() error {
 			return errTorn
 		}
 		pair[n] = runs[0]
+	}
+	if i.skips(pair[0]) {
+		return nil
 	}
 	found, err := i.storeFork(pair[0], pair[1])
 	if !found {

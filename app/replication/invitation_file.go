@@ -2,12 +2,18 @@ package replication
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"io"
+	"path/filepath"
+	"strings"
+	"unicode"
 
 	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
@@ -24,6 +30,17 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	text, err := identity.FormatInvitation(i)
 	if err != nil {
 		return err
+	}
+	shared := SharedFolder(store, nil)
+	if err := shared.RefuseInvitation(ctx, path); err != nil {
+		return err
+	}
+	at, err := shared.Path(ctx)
+	if err != nil {
+		return err
+	}
+	if at != "" && f.Note == "" { // an always-on computer is reached over the network
+		text = bytes.Replace(text, []byte("\n\n* "), []byte("\n\n"+folderLabel+": "+folderName(at)+"\n\n* "), 1)
 	}
 	if f.Note != "" { // other invitations keep the sentence in which earlier versions find the names
 		text = bytes.Replace(text, []byte(" to take part in "), []byte(" to join "), 1)
@@ -44,6 +61,25 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 			return err
 		})
 	})
+}
+
+// folderLabel starts the line of an invitation that names the shared folder. Earlier versions ignore it.
+const folderLabel = "Shared folder"
+
+// folderName leaves out the rest of the path, which differs on each computer.
+func folderName(path string) string {
+	name := strings.Trim(filepath.Base(path), `/\`)
+	words := strings.FieldsFunc(cmp.Or(name, path), func(r rune) bool { return !unicode.IsPrint(r) })
+	return fmt.Sprintf("%.200s", strings.Join(words, " "))
+}
+
+// askForFolder notes that the person who sent an invitation uses a shared folder.
+func (i Invitation) askForFolder(ctx context.Context, store *sqlite.Store) error {
+	name := labelled(i.Text, folderLabel)
+	if chosen, err := SharedFolder(store, nil).Path(ctx); err != nil || chosen != "" || name == "" {
+		return err
+	}
+	return store.SetSetting(ctx, delivery.SettingFolderAsked, name)
 }
 
 // HasRecords reports whether the invitation's file holds the system's entries, which [Join] then imports.

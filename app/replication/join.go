@@ -278,6 +278,9 @@ func saveJoining(ctx context.Context, store *sqlite.Store, i Invitation) error {
 	if err := store.SaveAddresses(ctx, append(known, addresses...)); err != nil {
 		return err
 	}
+	if err := i.askForFolder(ctx, store); err != nil {
+		return err
+	}
 	text, err := json.Marshal(k)
 	if err != nil {
 		return err

@@ -15,7 +15,7 @@ const pollEvery = 100 * time.Millisecond
 // timeout. If another process holds the connection, Once gives it o.Peers and waits on its status.
 func Once(ctx context.Context, store *sqlite.Store, o Options, timeout time.Duration) (status Status, done bool, err error) {
 	for {
-		service, err := Start(ctx, store, o)
+		service, err := startNetwork(ctx, store, o)
 		if errors.Is(err, ErrElsewhere) {
 			if err := leaveAddresses(ctx, store, o.Peers); err != nil {
 				return status, false, err

@@ -53,6 +53,8 @@ type Service struct {
 	end       context.CancelFunc
 	running   sync.WaitGroup
 
+	leaveFolder context.CancelFunc // nil if it only uses the network
+
 	mu        sync.Mutex
 	members   bool // the members may have changed since the last refresh
 	entries   uint64
@@ -85,6 +87,16 @@ type Service struct {
 
 // Start connects the store to the others. It fails with ErrElsewhere where another process does so already.
 func Start(ctx context.Context, store *sqlite.Store, o Options) (*Service, error) {
+	s, err := startNetwork(ctx, store, o)
+	if err == nil {
+		visiting, end := context.WithCancel(context.WithoutCancel(ctx))
+		s.leaveFolder = end
+		s.running.Go(func() { s.visitFolder(visiting) })
+	}
+	return s, err
+}
+
+func startNetwork(ctx context.Context, store *sqlite.Store, o Options) (*Service, error) {
 	release, free, err := store.Lock("replication")
 	if err != nil {
 		return nil, err
@@ -208,6 +220,9 @@ func (s *Service) Metrics() gossip.Metrics { return s.node.Metrics() }
 func (s *Service) Close(ctx context.Context) error {
 	s.cancel()
 	s.end()
+	if s.leaveFolder != nil {
+		s.leaveFolder()
+	}
 	s.running.Wait()
 	s.poll(ctx) // save the last confirmations
 	s.flushReceipts(ctx)

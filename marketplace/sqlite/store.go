@@ -12,6 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"
@@ -156,6 +157,9 @@ func (s *Store) SetSetting(ctx context.Context, key, value string) error {
 	})
 	if err != nil {
 		return err
+	}
+	if strings.HasPrefix(key, delivery.SettingFolder) { // Home has tasks about these
+		s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
 	}
 	return s.Flush(ctx) // waits for the disk without blocking other writers
 }

@@ -1,0 +1,124 @@
+package folder
+
+import (
+	"context"
+	"errors"
+	"path/filepath"
+
+	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/marketplace"
+)
+
+// Use starts sharing through a folder, with a first pass. Nothing changes unless Settle can write there. Unless sure is
+// set, it fails with [delivery.ErrUnfamiliarFolder] if the folder looks like the wrong one.
+func (f *Folder) Use(ctx context.Context, path string, sure bool) (Report, error) {
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return Report{}, err
+	}
+	listed, err := f.list(ctx, path)
+	if err != nil {
+		return Report{}, err
+	}
+	if err := f.checkApart(ctx, path); err != nil {
+		return Report{}, err
+	}
+	if !sure {
+		if err := f.checkFamiliar(ctx, path, listed); err != nil {
+			return Report{}, err
+		}
+	}
+	release, err := f.lock(ctx)
+	if err != nil {
+		return Report{}, err
+	}
+	defer release()
+	report, err := f.visit(ctx, path, true)
+	if err != nil {
+		return Report{}, err
+	}
+	return report, f.choose(ctx, path, report.Problem)
+}
+
+// Stop ends sharing through the folder. This computer's last file stays, since colleagues may not have read it.
+func (f *Folder) Stop(ctx context.Context) error {
+	release, err := f.lock(ctx)
+	if err != nil {
+		return err
+	}
+	defer release()
+	return f.choose(ctx, "", "")
+}
+
+func (f *Folder) choose(ctx context.Context, path, problem string) error {
+	return errors.Join(f.set(ctx, delivery.SettingFolder, path), f.set(ctx, delivery.SettingFolderProblem, problem),
+		f.set(ctx, delivery.SettingFolderAsked, ""))
+}
+
+// checkApart keeps this computer's keys and unencrypted records out of the folder.
+func (f *Folder) checkApart(ctx context.Context, path string) error {
+	if f.contains(ctx, path, f.store.Dir()) || f.contains(ctx, f.store.Dir(), path) {
+		return marketplace.Errorf(marketplace.Refused, "The shared folder must be separate from Settle’s data folder (%s), "+
+			"which holds this computer’s security key. Choose another folder.", f.store.Dir())
+	}
+	backups, err := autobackup.Plan(ctx, f.store)
+	if err == nil && f.contains(ctx, path, backups.Folder) {
+		return marketplace.Errorf(marketplace.Refused, "This folder holds your backups, and parts of a backup are not "+
+			"encrypted. Choose another folder to share.")
+	}
+	return err
+}
+
+func (f *Folder) checkFamiliar(ctx context.Context, path string, listed map[string]stamp) error {
+	system, _, err := f.store.Identity(ctx)
+	if err != nil {
+		return err
+	}
+	for name := range listed {
+		if belongsTo(system, name) {
+			return nil
+		}
+	}
+	asked, err := f.store.Setting(ctx, delivery.SettingFolderAsked)
+	if err != nil {
+		return err
+	}
+	was, err := f.Path(ctx)
+	var advice string
+	switch {
+	case err != nil:
+		return err
+	case asked != "":
+		advice = "Your invitation says to use the folder called “" + asked + "”. " +
+			"If you have only just added that folder to this computer, wait for it to sync."
+	case was != "" && was != path:
+		advice = "If you move to a new folder, your colleagues must all choose it too."
+	case len(listed) > 0:
+		advice = "Its other Settle files may be invitations, or belong to another scheme. Check which folder to use."
+	default:
+		return nil
+	}
+	refusal := marketplace.Errorf(marketplace.Refused, "“%s” has none of your scheme’s shared files. %s", filepath.Base(path), advice)
+	refusal.Err = delivery.ErrUnfamiliarFolder
+	return refusal
+}
+
+// RefuseInvitation fails if an invitation would be saved in the shared folder.
+func (f *Folder) RefuseInvitation(ctx context.Context, file string) error {
+	path, err := f.Path(ctx)
+	if err != nil || path == "" || !f.contains(ctx, path, filepath.Dir(file)) {
+		return err
+	}
+	return marketplace.Errorf(marketplace.Refused, "Do not save an invitation in the shared folder, because anyone who "+
+		"can open the folder could use it. Save it somewhere else and send it privately.")
+}
+
+// contains reports whether inner is outer or is inside it, by any name. A folder that cannot be reached contains nothing.
+func (f *Folder) contains(ctx context.Context, outer, inner string) bool {
+	found, _ := within(ctx, &f.watchdog, outer, 0, func() (bool, error) {
+		path, err := filepath.Abs(inner)
+		return inner != "" && autobackup.Within(path, outer), err
+	})
+	return found
+}

@@ -1,0 +1,105 @@
+package folder
+
+import (
+	"io/fs"
+	"path/filepath"
+)
+
+// Copy is one computer's copy of a synced folder, in memory.
+type Copy struct {
+	Files  map[string]File
+	Opened int
+	// Before may hang or fail in place of "list", "read", "create" or "remove".
+	Before func(operation, name string) error
+	// Changed hears of each new file, and of each deletion with no content.
+	Changed func(name string, content []byte)
+
+	clock int64
+}
+
+// File is a file in a Copy.
+type File struct {
+	Content  []byte
+	Size     int64
+	Modified int64
+}
+
+// Put adds a file as the sync program would, or deletes it if there is no content.
+func (c *Copy) Put(name string, content []byte) {
+	c.clock++
+	c.Files[name] = File{content, int64(len(content)), c.clock}
+	if content == nil {
+		delete(c.Files, name)
+	}
+}
+
+func (c *Copy) before(operation, path string) error {
+	if c.Before == nil {
+		return nil
+	}
+	return c.Before(operation, filepath.Base(path))
+}
+
+func (c *Copy) list(dir string) (map[string]stamp, error) {
+	if err := c.before("list", dir); err != nil {
+		return nil, err
+	}
+	all := map[string]stamp{}
+	for name, f := range c.Files {
+		all[name] = stamp{f.Size, f.Modified}
+	}
+	return all, nil
+}
+
+func (c *Copy) read(path string) ([]byte, error) {
+	if err := c.before("read", path); err != nil {
+		return nil, err
+	}
+	c.Opened++
+	f, there := c.Files[filepath.Base(path)]
+	if !there {
+		return nil, fs.ErrNotExist
+	}
+	return f.Content, nil
+}
+
+func (c *Copy) create(path string, content []byte) (stamp, error) {
+	if err := c.before("create", path); err != nil {
+		return stamp{}, err
+	}
+	c.Put(filepath.Base(path), content)
+	c.Changed(filepath.Base(path), content)
+	return stamp{int64(len(content)), c.clock}, nil
+}
+
+func (c *Copy) remove(path string) error {
+	if err := c.before("remove", path); err != nil {
+		return err
+	}
+	c.Put(filepath.Base(path), nil)
+	c.Changed(filepath.Base(path), nil)
+	return nil
+}
+
+// On makes the folder use a copy in memory.
+func (f *Folder) On(c *Copy) *Folder {
+	f.disk = c
+	return f
+}
+
+// Describe returns the header and purpose of a decrypted file.
+func (f *Folder) Describe(plain []byte) (Header, string, error) {
+	h, err := f.transfer.ReadHeader(plain)
+	if err != nil {
+		return h, "", err
+	}
+	l, err := verify(plain, h.From)
+	return h, string(l.Purpose), err
+}
+
+var (
+	NewName = newName
+	Encrypt = encrypt
+)
+
+const MaxFile = maxFile

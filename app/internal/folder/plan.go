@@ -1,0 +1,125 @@
+package folder
+
+import (
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/sync/oplog"
+)
+
+const (
+	routineEvery = time.Hour
+	// lateAfter is how long a file may take to reach a running computer before others send the same entries.
+	lateAfter = time.Hour
+	// maxUnasked bounds the entries that are written before any reader has said what it lacks.
+	maxUnasked = 10_000
+)
+
+// reader is a computer's current file, compared with what is here.
+type reader struct {
+	*file
+	differs map[oplog.DeviceID]bool // logs of which it holds another history
+	wants   []oplog.Place           // private parts that it lacks and that are here
+}
+
+// disowns reports whether the file shows that this computer's log once had other entries.
+func (r reader) disowns(s *standing) bool {
+	return r.differs[s.From] || r.Header.head(s.From).Seq > s.head(s.From).Seq
+}
+
+// plan is what this computer's file should hold.
+type plan struct {
+	ranges []oplog.Range
+	urgent []oplog.Range // the parts that cannot wait for a routine file
+	needs  []oplog.Place
+	// withheld leaves out this computer's own entries and head. After a rollback, publishing them would fork its log.
+	// Without the head, readers send the log back.
+	withheld bool
+}
+
+func planFor(s *standing, readers []reader) plan {
+	p := plan{withheld: slices.ContainsFunc(readers, func(r reader) bool { return r.disowns(s) })}
+	for _, log := range s.Held {
+		first := log.Seq + 1
+		switch {
+		case p.withheld && log.Device == s.From:
+		case len(readers) == 0 && s.offersUnasked(log.Device):
+			first = 1
+		default:
+			for _, r := range readers {
+				first = min(first, firstToSend(s, log.Device, r, readers))
+			}
+		}
+		if first <= log.Seq {
+			p.ranges = append(p.ranges, oplog.Range{Device: log.Device, From: first, To: log.Seq})
+		}
+		if news := s.news(log.Device); first <= news {
+			p.urgent = append(p.urgent, oplog.Range{Device: log.Device, From: first, To: news})
+		}
+		if assumed := min(s.removal(log.Device), first-1); assumed > 0 {
+			p.needs = append(p.needs, oplog.Place{Device: log.Device, Seq: assumed})
+		}
+	}
+	return p
+}
+
+// offersUnasked chooses what to write for nobody in particular. The managers' logs let any member check a newcomer's
+// invitation while its sender is away.
+func (s *standing) offersUnasked(log oplog.DeviceID) bool {
+	wanted := log == s.From || s.marks.Managers[marketplace.DeviceID(log)]
+	return wanted && s.head(log).Seq <= maxUnasked && (len(s.members) > 1 || s.joining())
+}
+
+// firstToSend returns the first entry of a log that this computer should send to r. It is past the end if there is none.
+func firstToSend(s *standing, log oplog.DeviceID, r reader, all []reader) uint64 {
+	if r.differs[log] {
+		return 1 // so that it finds where the histories part
+	}
+	lacks := oplog.Range{Device: log, From: r.Header.head(log).Seq + 1, To: s.news(log)}
+	lacks.To = max(lacks.To, lacks.From)
+	first := lacks.From
+	mustSend := log == s.From || lacks.From <= s.removal(log)
+	if !mustSend && slices.ContainsFunc(all, func(other reader) bool { return other.supplies(r, lacks) }) {
+		first = oplog.MaxSeq
+	}
+	for _, part := range r.wants {
+		if part.Device == log {
+			first = min(first, part.Seq)
+		}
+	}
+	return first
+}
+
+// supplies reports whether another reader can be expected to get some entries from this file.
+func (r reader) supplies(to reader, lacks oplog.Range) bool {
+	knowsReader := r.Header.head(to.Header.From).Seq > 0
+	missed := to.Seen.Sub(r.Seen) > lateAfter
+	return r.file != to.file && knowsReader && !missed && len(r.differs) == 0 && r.Label.carries(lacks) &&
+		holdsAll(&to.Header, r.Label.Needs)
+}
+
+func holdsAll(h *Header, places []oplog.Place) bool {
+	return !slices.ContainsFunc(places, func(at oplog.Place) bool { return h.head(at.Device).Seq < at.Seq })
+}
+
+// outdates reports whether this computer's current file must be replaced now.
+func (p plan) outdates(s *standing, own reader) bool {
+	overstates := len(own.differs) > 0 ||
+		slices.ContainsFunc(own.Header.Held, func(h oplog.Held) bool { return h.Seq > s.head(h.Device).Seq })
+	return overstates || own.Label.Epoch != s.epoch || p.withheld != (own.Header.head(s.From).Seq == 0) ||
+		slices.ContainsFunc(p.urgent, func(r oplog.Range) bool { return !own.Label.carries(r) })
+}
+
+// owesReceipt reports whether anything has arrived since this computer's current file. Receipts are not entries, so they
+// cause no receipts.
+func owesReceipt(s *standing, own *file) bool {
+	return !slices.Equal(own.Header.Shown, s.Shown) || slices.ContainsFunc(s.Held, func(h oplog.Held) bool {
+		return h.Device != s.From && own.Header.head(h.Device).Seq < s.news(h.Device)
+	})
+}
+
+// receiptDelay lets one receipt cover more changes where more computers write them.
+func receiptDelay(readers int) time.Duration {
+	return min(time.Duration(max(readers-2, 0))*time.Minute, 15*time.Minute-Every)
+}

@@ -1,0 +1,269 @@
+package folder
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"io/fs"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+	"settle.example/settle/sync/replica"
+)
+
+const (
+	// maxRounds bounds how often one pass goes back to files that waited for others.
+	maxRounds = 8
+	// maxWaiting is how long a pass may spend on files that hang, before it gets on with writing.
+	maxWaiting = 3 * patience
+)
+
+func (f *Folder) list(ctx context.Context, dir string) (map[string]stamp, error) {
+	listed, err := within(ctx, &f.watchdog, dir, 0, func() (map[string]stamp, error) { return f.disk.list(dir) })
+	return listed, cannotList(dir, err)
+}
+
+// read takes in every file that is new, or that has something which could not be used before.
+func (p *pass) read() error {
+	listed, err := p.list(p.ctx, p.Dir)
+	if err != nil {
+		return err
+	}
+	if err := p.refresh(); err != nil {
+		return err
+	}
+	p.follow(listed, p.here.System, p.at)
+	files, heard := p.newestFirst(), map[*file]bool{}
+	for range maxRounds {
+		before := p.here.progress
+		if files, err = p.readEach(files, heard); err != nil {
+			return err
+		}
+		if p.here.progress == before {
+			break
+		}
+	}
+	for _, f := range p.readerFiles() {
+		if heard[f] {
+			if err := p.transfer.Receipt(p.ctx, f.Header); err != nil {
+				return err
+			}
+		}
+	}
+	_, corrected := p.here.wasFast(p.readerFiles(), p.at)
+	err = p.store.Repair(p.ctx, corrected)
+	if err == nil && len(heard) > 0 && p.isCaughtUp() {
+		err = p.store.CaughtUp(p.ctx) // a computer that joined again takes back its calendars
+	}
+	return errors.Join(err, p.refresh())
+}
+
+// isCaughtUp reports whether this computer holds all that some reader did.
+func (p *pass) isCaughtUp() bool {
+	return p.unread == 0 && slices.ContainsFunc(p.readerFiles(), func(f *file) bool {
+		return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool { return h.Seq > p.here.head(h.Device).Seq })
+	})
+}
+
+// readEach adds the files that it opens to heard, and returns those that can be tried again in this pass.
+func (p *pass) readEach(files []*file, heard map[*file]bool) (readable []*file, _ error) {
+	var waited time.Duration
+	for _, f := range files {
+		if f.Stamp.Size > maxFile {
+			f.Verdict = oversized
+		}
+		if f.Verdict != unopened && !p.worthRetrying(f) {
+			readable = append(readable, f)
+			continue
+		}
+		path, began := filepath.Join(p.Dir, f.Name), time.Now()
+		content, err := within(p.ctx, &p.watchdog, path, f.Stamp.Size, func() ([]byte, error) { return p.disk.read(path) })
+		switch {
+		case p.ctx.Err() != nil:
+			return nil, p.ctx.Err()
+		case errors.Is(err, fs.ErrNotExist):
+			delete(p.Files, f.Name)
+		case err != nil:
+			p.unread++
+			waited += time.Since(began)
+		default:
+			if err := p.take(f, content); err != nil {
+				f.Verdict = unopened
+				return nil, err
+			}
+			heard[f] = true
+			readable = append(readable, f)
+		}
+		if waited >= maxWaiting {
+			break
+		}
+	}
+	return readable, nil
+}
+
+func (p *pass) worthRetrying(f *file) bool {
+	if f.Verdict != signed || f.TriedAt == p.here.progress || p.here.isRemoved(f.Header.From) {
+		return false
+	}
+	return !f.Imported || p.lacksPhotosOf(f) || slices.ContainsFunc(f.Label.Carries, func(r oplog.Range) bool {
+		next := p.here.head(r.Device).Seq + 1
+		return r.From <= next && next <= r.To
+	})
+}
+
+func (p *pass) lacksPhotosOf(f *file) bool {
+	return slices.ContainsFunc(f.Label.Photos, func(id uint64) bool { return !p.here.shows(id) })
+}
+
+// take acts on one file. It only fails if the store does.
+func (p *pass) take(f *file, content []byte) error {
+	keys, err := p.transfer.Keys(p.ctx)
+	if err != nil {
+		return err
+	}
+	var plain []byte
+	if plain, f.Verdict = p.open(f, content, keys); f.Verdict != signed {
+		return nil
+	}
+	if f.Header.From == p.here.From {
+		f.Mine = true
+		p.Serial = max(p.Serial, f.Label.Serial)
+	}
+	err = p.believe(f, plain)
+	if errors.Is(err, ErrDamaged) {
+		f.Verdict, err = damaged, nil
+	}
+	err = errors.Join(err, p.refresh())
+	f.TriedAt, f.Label.Proof = p.here.progress, nil
+	return err
+}
+
+// open decrypts a file and checks its signature. Nothing in it is used unless all of it has arrived.
+func (p *pass) open(f *file, content []byte, keys []identity.Key) (plain []byte, _ verdict) {
+	decrypted, err := identity.DecryptFile(bytes.NewReader(content), keys...)
+	if err == nil {
+		plain, err = io.ReadAll(decrypted)
+	}
+	var h Header
+	if err == nil {
+		h, err = p.transfer.ReadHeader(plain)
+	}
+	if err == nil {
+		f.Label, err = verify(plain, h.From)
+	}
+	switch {
+	case errors.Is(err, ErrNewer):
+		return nil, tooNew
+	case errors.Is(err, identity.ErrNotForYou), errors.Is(err, errUnsigned), err == nil && h.System != p.here.System:
+		return nil, notForUs
+	case err != nil:
+		return nil, damaged
+	}
+	f.Header = h
+	return plain, signed
+}
+
+// believe uses a signed file as far as a connection would trust its writer.
+func (p *pass) believe(f *file, plain []byte) error {
+	writer := f.Header.From
+	if p.here.isRemoved(writer) {
+		p.noteCall(f)
+		return nil
+	}
+	if !p.here.isMember(writer) && !p.here.joining() {
+		if err := p.admit(f, plain); err != nil || !p.here.isMember(writer) {
+			return err
+		}
+	}
+	if err := p.noteRemoval(f); err != nil {
+		return err
+	}
+	if !p.mayImport(f) {
+		return nil
+	}
+	f.Imported = true
+	if f.Label.Purpose != forChanges && f.Label.Purpose != forPhotos {
+		return nil
+	}
+	return p.transfer.Import(p.ctx, plain, nil)
+}
+
+// mayImport holds a file back until this computer would know of the same removals as its writer. Otherwise it could pass
+// a booking on to a computer that has been removed.
+func (p *pass) mayImport(f *file) bool {
+	return !p.here.locked && holdsAll(&p.here.Header, f.Label.Needs)
+}
+
+// admit checks an unknown writer's proof of membership. Its invitation may be in the same file, so members' entries are
+// taken first. They have their own signatures.
+func (p *pass) admit(f *file, plain []byte) error {
+	for i := 0; i < maxRounds && p.mayImport(f); i++ {
+		before := p.here.progress
+		if err := errors.Join(p.transfer.Import(p.ctx, plain, p.here.isMember), p.refresh()); err != nil {
+			return err
+		}
+		if p.here.progress == before {
+			break
+		}
+	}
+	var proof []*oplog.Run
+	for _, frame := range f.Label.Proof {
+		runs, err := replica.UnpackRuns(frame)
+		if err != nil || len(proof)+len(runs) > replica.MaxProof {
+			return ErrDamaged
+		}
+		proof = append(proof, runs...)
+	}
+	_, _, err := p.store.Admit(p.ctx, proof)
+	again, used := errors.AsType[*sqlite.UsedAgain](err)
+	f.Used = used
+	if used {
+		return p.store.KeepTry(p.ctx, again, "the shared folder")
+	}
+	return errors.Join(err, p.refresh())
+}
+
+// noteRemoval locks this computer when a member says that it has been removed. Only a later file from the same member
+// unlocks it, so putting back an old one does nothing.
+func (p *pass) noteRemoval(f *file) error {
+	writer := f.Header.From
+	refusal, refused := p.Refusals[writer]
+	removed := f.Label.Purpose == forRemoved && f.Label.For == p.here.From
+	if last := p.current()[slot{writer: writer, purpose: forChanges}]; last != nil && last.Label.Serial > f.Label.Serial {
+		return nil
+	}
+	switch {
+	case removed:
+		p.Refusals[writer] = max(refusal, f.Label.Serial)
+	case refused && f.Label.Purpose == forChanges && f.Label.Serial > refusal:
+		delete(p.Refusals, writer)
+	default:
+		return nil
+	}
+	return errors.Join(p.store.NoteRemoved(p.ctx, writer, removed), p.refresh())
+}
+
+// noteCall tells the registrars that a removed computer is still being used.
+func (p *pass) noteCall(f *file) {
+	id := marketplace.DeviceID(f.Header.From)
+	if !f.Mine && f.Header.Made.Sub(p.here.marks.RemovedAt[id].Time()) > lateAfter {
+		_ = p.store.NoteCall(p.ctx, id) // a computer that may not write can still share
+	}
+}
+
+// readerFiles returns the current file of each other member's computer.
+func (p *pass) readerFiles() (all []*file) {
+	for at, f := range p.current() {
+		if at.purpose == forChanges && !f.Mine && p.here.isMember(at.writer) {
+			all = append(all, f)
+		}
+	}
+	slices.SortFunc(all, func(a, b *file) int { return a.Header.From.Compare(b.Header.From) })
+	return all
+}

@@ -1,0 +1,89 @@
+package folder_test
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
+)
+
+var everyNthDay = flag.Int("every", 30, "replay one in so many days of the demo's year")
+
+// change is one entry of the demo.
+type change struct {
+	at           time.Time
+	author, size int
+}
+
+func demoChanges(b *testing.B) (all []change) {
+	dir := b.TempDir()
+	expect.NoError(b, setup.Demo(b.Context(), dir, must(assets.Builtin()), markettest.Start, nil))
+	demo := must(sqlite.Open(b.Context(), dir, sqlite.Options{Now: func() time.Time { return markettest.Start }}))
+	defer func() { expect.NoError(b, demo.Close()) }()
+	for author, log := range must(demo.Heads(b.Context())) {
+		expect.NoError(b, demo.Runs(b.Context(), oplog.Range{Device: log.Device, From: 1, To: log.Seq}, func(run *oplog.Run) error {
+			for _, r := range run.Records {
+				entry := must(oplog.DecodeBody(oplog.Position{Seq: 1}, r.Body))
+				all = append(all, change{entry.Clock.Time(), author, len(r.Body) + len(r.Private)})
+			}
+			return nil
+		}))
+	}
+	slices.SortFunc(all, func(x, y change) int { return cmp.Or(x.at.Compare(y.at), x.author-y.author) })
+	return all
+}
+
+// BenchmarkTraffic has 17 computers save as much as the demo's did, at the same times of day. They are open from 9 to 5,
+// and take turns at 2 weeks' leave. Passes are 5 minutes apart.
+func BenchmarkTraffic(b *testing.B) {
+	const computers, step, guestSize = 17, 5 * time.Minute, 700
+	changes := demoChanges(b)
+	w, sue := newWorld(b)
+	for n := 1; n < computers; n++ {
+		sue.admit(fmt.Sprint("Lead ", n), marketplace.RoleLead).use()
+	}
+	w.rest(w.all...)
+	w.writes = nil
+	days := 0
+	for back := 364; back > 0; back -= *everyNthDay {
+		opens, away := markettest.Start.AddDate(0, 0, -back), days/10%computers
+		present := slices.Delete(slices.Clone(w.all), away, away+1)
+		due := slices.DeleteFunc(slices.Clone(changes), func(c change) bool { return marketplace.DateOf(c.at) != marketplace.DateOf(opens) })
+		for at := time.Duration(0); at <= 8*time.Hour; at += step {
+			closing, bytes := at == 8*time.Hour, make([]int, len(present))
+			for ; len(due) > 0 && (closing || due[0].at.Before(opens.Add(at))); due = due[1:] {
+				bytes[due[0].author%len(present)] += due[0].size
+			}
+			for i, c := range present {
+				for n := 0; n < bytes[i]; n += guestSize {
+					c.addGuest()
+				}
+				c.download()
+				if closing {
+					must(c.shared.Flush(b.Context()))
+				} else {
+					c.pass()
+				}
+			}
+			w.wait(step)
+		}
+		w.wait(16 * time.Hour)
+		days++
+	}
+	written := 0
+	for _, file := range w.writes {
+		written += file.size
+	}
+	b.ReportMetric(float64(len(w.writes))/float64(days), "files/day")
+	b.ReportMetric(float64(written)/1e6/float64(days), "MB/day")
+}

@@ -1,0 +1,222 @@
+package folder
+
+import (
+	"bytes"
+	"errors"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+	"settle.example/settle/sync/replica"
+)
+
+// errOvertaken means that the members changed while a file was being made.
+var errOvertaken = errors.New("the members have changed")
+
+// write saves the files that are due, and returns which of this computer's are still needed. That is nil after a failure.
+func (p *pass) write(flush bool) (map[slot]bool, error) {
+	if p.here.locked {
+		return map[slot]bool{}, nil
+	}
+	needed := map[slot]bool{p.own(forChanges): true}
+	err := p.writeChanges(flush)
+	if err == nil {
+		err = p.writeNotices(needed)
+	}
+	if err == nil {
+		needed[p.own(forPhotos)], err = p.writePhotos()
+	}
+	switch {
+	case errors.Is(err, errOvertaken):
+		return p.write(flush)
+	case err != nil:
+		return nil, err
+	}
+	return needed, nil
+}
+
+func (p *pass) own(kind purpose) slot { return slot{writer: p.here.From, purpose: kind} }
+
+// compare looks up what the plan needs to know about a file.
+func (p *pass) compare(f *file) (reader, error) {
+	r := reader{file: f, differs: map[oplog.DeviceID]bool{}}
+	for _, theirs := range f.Header.Held {
+		if theirs == p.here.head(theirs.Device) {
+			continue
+		}
+		ours, err := p.store.HashAt(p.ctx, oplog.Place{Device: theirs.Device, Seq: theirs.Seq})
+		if err != nil {
+			return r, err
+		}
+		if !ours.IsZero() && ours != theirs.Hash {
+			r.differs[theirs.Device] = true
+		}
+	}
+	for _, at := range f.Label.Wants {
+		if _, here, err := p.store.Part(p.ctx, at); err != nil {
+			return r, err
+		} else if here {
+			r.wants = append(r.wants, at)
+		}
+	}
+	return r, nil
+}
+
+func (p *pass) writeChanges(flush bool) error {
+	var readers []reader
+	for _, f := range p.readerFiles() {
+		r, err := p.compare(f)
+		if err != nil {
+			return err
+		}
+		readers = append(readers, r)
+	}
+	next := planFor(&p.here, readers)
+	p.withheld = next.withheld
+	if due, err := p.isDue(next, len(readers)); err != nil || !due && !flush {
+		return err
+	}
+	h := p.here.Header
+	if next.withheld {
+		h.Held = slices.DeleteFunc(slices.Clone(h.Held), func(log oplog.Held) bool { return log.Device == h.From })
+	}
+	wants, err := p.store.Owed(p.ctx, maxWants)
+	if err != nil {
+		return err
+	}
+	err = p.publish(h, label{Purpose: forChanges, Carries: next.ranges, Needs: next.needs, Wants: wants}, nil)
+	if err == nil {
+		p.NewsAt = time.Time{}
+	}
+	return err
+}
+
+func (p *pass) isDue(next plan, readers int) (bool, error) {
+	last := p.current()[p.own(forChanges)]
+	if last == nil || p.Unwritten || elapsed(last.Seen, p.at, routineEvery) {
+		return true, nil
+	}
+	if p.NewsAt.IsZero() && owesReceipt(&p.here, last) {
+		p.NewsAt = p.at
+	}
+	if !p.NewsAt.IsZero() && elapsed(p.NewsAt, p.at, receiptDelay(readers)) {
+		return true, nil
+	}
+	own, err := p.compare(last)
+	return next.outdates(&p.here, own), err
+}
+
+// writeNotices answers each computer that a connection would refuse. A notice has no heads or entries.
+func (p *pass) writeNotices(needed map[slot]bool) error {
+	current := p.current()
+	for at, f := range current {
+		notice := slot{writer: p.here.From, reader: at.writer}
+		switch {
+		case at.purpose != forChanges || f.Mine:
+			continue
+		case p.here.isRemoved(at.writer):
+			notice.purpose = forRemoved
+		case f.Used && !p.here.isMember(at.writer):
+			notice.purpose = forUsed
+		default:
+			continue
+		}
+		to := []identity.Recipient{identity.Recipient(f.Label.ReplyTo), p.here.key.Recipient()}
+		needed[notice] = true
+		if current[notice] != nil {
+			continue
+		}
+		if _, unusable := encrypt(nil, to); unusable != nil {
+			continue
+		}
+		h := Header{System: p.here.System, From: p.here.From}
+		if err := p.publish(h, label{Purpose: notice.purpose, For: notice.reader}, nil, to...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// publish puts a new file in the folder. Without recipients, it is for every member.
+func (p *pass) publish(h Header, l label, photos []marketplace.BlobID, to ...identity.Recipient) (err error) {
+	h.Made = p.at.UTC().Truncate(time.Second)
+	p.Serial++
+	l.Serial, l.ReplyTo = p.Serial, oplog.Hash(p.here.key.Recipient())
+	epoch := p.here.epoch
+	if to == nil {
+		l.Epoch = epoch
+		if to, err = p.transfer.Recipients(p.ctx); err != nil {
+			return err
+		}
+	}
+	plain, err := p.pack(h, l, photos)
+	if err != nil {
+		return err
+	}
+	// The store may have given entries that were saved after the plan, and perhaps after a removal.
+	if err := p.refresh(); err != nil {
+		return err
+	}
+	if p.here.epoch != epoch || p.here.From != h.From {
+		return errOvertaken
+	}
+	content, err := encrypt(plain, to)
+	if err != nil {
+		return err
+	}
+	f := &file{Name: newName(h.System), Seen: p.at, Verdict: signed, Header: h, Label: l, Mine: true, Imported: true}
+	path := filepath.Join(p.Dir, f.Name)
+	f.Stamp, err = within(p.ctx, &p.watchdog, "write "+p.Dir, int64(len(content)), func() (stamp, error) {
+		return p.disk.create(path, content)
+	})
+	if l.Purpose == forChanges {
+		p.Unwritten = err != nil
+	}
+	if err != nil {
+		f.Verdict = unopened // part of it may be there, and is ours to delete
+	}
+	p.Files[f.Name] = f
+	return cannotWrite(p.Dir, err)
+}
+
+func (p *pass) pack(h Header, l label, photos []marketplace.BlobID) ([]byte, error) {
+	proof, err := p.store.Proof(p.ctx, replica.MaxProof)
+	if err != nil {
+		return nil, err
+	}
+	if l.For.IsZero() {
+		if l.Proof, err = replica.PackRuns(proof); err != nil {
+			return nil, err
+		}
+	}
+	var body bounded
+	if err := p.transfer.Write(p.ctx, &body, h, l.Carries, photos); err != nil {
+		return nil, err
+	}
+	return sign(body, l, p.here.key)
+}
+
+// bounded collects a file's body, leaving room for its label and encryption.
+type bounded []byte
+
+func (b *bounded) Write(more []byte) (int, error) {
+	if len(*b)+len(more) > maxFile-2*maxLabel {
+		return 0, errTooMuch
+	}
+	*b = append(*b, more...)
+	return len(more), nil
+}
+
+func encrypt(plain []byte, to []identity.Recipient) ([]byte, error) {
+	var content bytes.Buffer
+	w, err := identity.EncryptFile(&content, to)
+	if err != nil {
+		return nil, err
+	}
+	_, err = w.Write(plain)
+	err = errors.Join(err, w.Close())
+	return content.Bytes(), err
+}

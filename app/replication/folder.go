@@ -1,0 +1,106 @@
+package replication
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"time"
+
+	"settle.example/settle/app/internal/folder"
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/identity"
+	"settle.example/settle/sync/oplog"
+)
+
+// SharedFolder returns the store's shared folder. A [Service] makes its passes, but [Once] only uses the network.
+// clock is as in [Options].
+func SharedFolder(store *sqlite.Store, clock func() time.Time) *folder.Folder {
+	if clock == nil {
+		clock = time.Now
+	}
+	return folder.New(store, transfer{store}, clock)
+}
+
+// lastPassWithin is how long closing waits for the shared folder.
+const lastPassWithin = 3 * time.Second
+
+// visitFolder makes passes until ctx ends, and then one more.
+func (s *Service) visitFolder(ctx context.Context) {
+	shared := SharedFolder(s.store, s.now)
+	failed := false
+	for visit := shared.Flush; ctx.Err() == nil; visit = shared.Pass {
+		report, err := visit(ctx)
+		s.caughtUp.CompareAndSwap(false, report.CaughtUp)
+		if (report.Failed || err != nil) && !failed && ctx.Err() == nil {
+			s.log.Warn("the shared folder is not working", slog.Any("err", err))
+		}
+		failed = report.Failed || err != nil
+		select {
+		case <-ctx.Done():
+		case <-time.After(folder.Every):
+		}
+	}
+	last, cancel := context.WithTimeout(context.WithoutCancel(ctx), lastPassWithin)
+	defer cancel()
+	_, _ = shared.Flush(last) // what is not written now goes when Settle next opens
+}
+
+// transfer implements folder.Transfer with bundles.
+type transfer struct{ store *sqlite.Store }
+
+func (t transfer) Keys(ctx context.Context) ([]identity.Key, error) { return keysOf(ctx, t.store, nil) }
+
+func (t transfer) Recipients(ctx context.Context) ([]identity.Recipient, error) {
+	return readersOf(ctx, t.store, Exporting{})
+}
+
+func (t transfer) Header(ctx context.Context) (folder.Header, error) {
+	system, _, unknown := t.store.Identity(ctx)
+	heads, err := t.store.Heads(ctx)
+	e := exporter{ctx: ctx, store: t.store, o: Exporting{NoPhotos: true}, contents: Contents{System: system, Held: heads}}
+	err = errors.Join(unknown, err, e.planPhotos(nil))
+	return folder.Header(e.contents), err
+}
+
+func (t transfer) Write(ctx context.Context, w io.Writer, h folder.Header, entries []oplog.Range, photos []marketplace.BlobID) error {
+	e := exporter{ctx: ctx, store: t.store, w: bufio.NewWriter(w), contents: Contents(h), ranges: entries, photos: photos}
+	e.contents.Entries, e.contents.Photos = 0, len(photos)
+	for _, r := range entries {
+		e.contents.Entries += r.To - r.From + 1
+	}
+	return errors.Join(e.body(), e.w.Flush())
+}
+
+func (transfer) ReadHeader(file []byte) (folder.Header, error) {
+	c, err := readContents(bufio.NewReader(bytes.NewReader(file)))
+	if errors.Is(err, errNewer) {
+		err = folder.ErrNewer
+	}
+	return folder.Header(c), err
+}
+
+func (t transfer) Import(ctx context.Context, file []byte, from func(oplog.DeviceID) bool) error {
+	open := func(use func(*bufio.Reader, Contents) error) error {
+		r := bufio.NewReader(bytes.NewReader(file))
+		c, err := readContents(r)
+		if err != nil {
+			return err
+		}
+		return use(r, c)
+	}
+	i := importer{ctx: ctx, store: t.store, only: from, inFolder: true}
+	err := i.take(open, true)
+	if errors.Is(err, errTorn) {
+		return folder.ErrDamaged
+	}
+	return err
+}
+
+func (t transfer) Receipt(ctx context.Context, h folder.Header) error {
+	return recordHolder(ctx, t.store, (*Contents)(&h), delivery.Folder)
+}

@@ -1,0 +1,34 @@
+package replication_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func TestAServiceBridgesTheNetworkAndTheFolder(t *testing.T) {
+	bridge, path := found(t), t.TempDir()
+	byFolder := join(t, invited(t, bridge, lead)) // even without the records
+	for _, s := range []*sqlite.Store{bridge, byFolder, bridge, byFolder} {
+		_, err := replication.SharedFolder(s, nil).Use(t.Context(), path, false)
+		expect.NoError(t, err)
+	}
+	pass := func() {
+		_, err := replication.SharedFolder(byFolder, nil).Pass(t.Context())
+		expect.NoError(t, err)
+	}
+	do(t, byFolder, anArrival())
+	pass()
+
+	service := start(t, bridge)
+	equal(t, bridge, byFolder) // it reads on opening
+	byNetwork := join(t, invited(t, bridge, host, at(bridge, service)))
+	once(t, byNetwork)
+	room(t, byNetwork)
+	once(t, byNetwork)
+	stop(t, service) // and writes on closing
+	pass()
+	equal(t, byFolder, byNetwork)
+}

@@ -220,9 +220,11 @@ func (c *chooser) activate(row int) {
 	c.finish(c.at, e.path)
 }
 
-// use chooses the folder that is shown.
+// use chooses the folder whose path has been typed, or else the one that is shown.
 func (c *chooser) use() bool {
-	if !c.failed {
+	if path := c.path(); path != "" {
+		c.finish(path, path)
+	} else if !c.failed {
 		c.finish(c.at, c.at)
 	}
 	return false

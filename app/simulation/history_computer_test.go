@@ -49,6 +49,11 @@ func (h *story) admit(registrar, c *computer, who marketplace.InvitePerson) {
 	made := must(h.store(registrar).Invite(h.Context(), who))(h)
 	i := replication.Invitation{Invitation: made}
 	h.note("%s joins", c.name)
+	if h.drive != nil {
+		file := filepath.Join(h.TempDir(), "invitation.settle")
+		h.ok(replication.InvitationFile{Records: true}.Save(h.Context(), h.store(registrar), file, made))
+		i = must(replication.ReadInvitation(file))(h)
+	}
 	h.join(c, i)
 	if c != h.node {
 		h.connect(registrar, c)
@@ -100,6 +105,9 @@ func (h *story) wait(d time.Duration) {
 
 // call does what settlectl sync --once does. If Settle says that everything is shared, the model believes it.
 func (h *story) call(c, peer *computer) bool {
+	if h.drive != nil && peer == h.node {
+		return h.shareByFolder(c)
+	}
 	o := h.network(c)
 	if peer != h.node || len(must(h.store(c).Addresses(h.Context()))(h)) == 0 { // Settle must remember the node
 		o.Peers = []gossip.Address{at(peer)}

@@ -183,11 +183,14 @@ func (h *story) fork(*computer) {
 	h.requestRoom(away, g, r, oneOf(h, []int{12, 30}))
 	h.accept(away, g)
 	h.call(away, keeper)
-	h.confirm(away, g)
+	confirmed := []*guest{first}
+	if h.confirm(away, g) || h.drive == nil { // a keeper can learn from the folder in time to decline
+		confirmed = append(confirmed, g)
+	}
 	h.call(away, keeper)
 	h.wait(time.Minute)
 	h.followAdvice()
-	h.checkLeadsKnow(first, g)
+	h.checkLeadsKnow(confirmed...)
 	h.wait(day + time.Hour) // some advice waits in case the other copy still exists
 }
 

@@ -19,6 +19,7 @@ import (
 var (
 	historyCount = flag.Uint64("histories", 0, "how many recovery histories to play")
 	firstHistory = flag.Uint64("history", 0, "the seed of the first; without -histories, of the only one")
+	alwaysFolder = flag.Bool("folder", false, "share through a folder in every history, not one in four")
 	onlyMishaps  = flag.String("mishaps", "", "the kinds of mishap in a history, separated by commas; without it, all")
 )
 
@@ -32,7 +33,8 @@ type story struct {
 	*year
 	node, coordinator *computer
 	leads, hosts      []*computer
-	named             bool // the node manages the calendars
+	named             bool   // the node manages the calendars
+	drive             *drive // nil if the desktops call the node
 
 	facts  []*fact
 	rooms  []*room
@@ -58,7 +60,7 @@ func TestRecoveryHistories(t *testing.T) {
 	for n := range count {
 		seed := max(*firstHistory, 1) + n
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			defer t.Logf("To repeat: go test ./app/simulation -run Recovery -history %d -mishaps=%s", seed, *onlyMishaps)
+			defer t.Logf("To repeat: go test ./app/simulation -run Recovery -history %d -mishaps=%s -folder=%t", seed, *onlyMishaps, *alwaysFolder)
 			cryptotest.SetGlobalRandom(t, seed)
 			synctest.Test(t, func(t *testing.T) { playHistory(t, seed, deal(kinds, seed)) })
 		})
@@ -105,6 +107,11 @@ func playHistory(t *testing.T, seed uint64, hand []accident) {
 	}()
 	pass(time.Until(markettest.Start))
 	h.setUp()
+	if *alwaysFolder || seed%4 == 2 {
+		h.drive = &drive{path: t.TempDir(), late: map[string][]byte{}}
+		h.visit(h.node)
+		h.connect(h.desks...)
+	}
 	for _, host := range h.hosts {
 		h.listRoom(host)
 		h.connect(host)

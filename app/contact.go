@@ -26,5 +26,6 @@ func (a *App) askContact(me marketplace.Me) {
 		if ask && err == nil {
 			ui.AskContact(shell)
 		}
+		askFolder(shell, data{Store: store}) // on top, so it is answered first
 	})
 }

@@ -109,7 +109,11 @@ func (p peopleData) Invitation(ctx context.Context, c marketplace.InvitePerson, 
 	if err != nil {
 		return people.Invitation{}, err
 	}
-	records := len(nodes) == 0 || len(addresses) == 0 // a PC may be switched off, or behind a firewall
+	shared, err := p.SharedFolder(ctx)
+	if err != nil {
+		return people.Invitation{}, err
+	}
+	records := len(nodes) == 0 || len(addresses) == 0 || shared.Path != "" // a PC may be switched off, or behind a firewall
 	return people.Invitation{
 		HasRecords: records,
 		Save: func(ctx context.Context, path, note string, progress func(done, total int)) error {

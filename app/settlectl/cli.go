@@ -129,6 +129,11 @@ type cli struct {
 
 	Export exportCmd `cmd:"" group:"connect" help:"Save rooms, arrivals, offers and, with --all, stays and people as files that another Settle system can import."`
 
+	Folder struct {
+		Use  folderUseCmd  `cmd:"" help:"Start sharing changes through a folder. Each colleague must choose the same one."`
+		Stop folderStopCmd `cmd:"" help:"Stop using the shared folder on this computer."`
+	} `cmd:"" group:"connect" help:"Share changes through a folder that Teams, OneDrive, Syncthing or a network drive gives to everyone."`
+
 	Bundle struct {
 		Export bundleExportCmd `cmd:"" help:"Save a transfer file with all the data, or only the changes another computer is missing."`
 		Import bundleImportCmd `cmd:"" help:"Import new changes from a transfer file."`

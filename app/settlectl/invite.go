@@ -51,7 +51,10 @@ func (c *inviteCmd) Run(e *env) error {
 		if c.Days > 0 {
 			command.Until = marketplace.InstantOf(e.time().AddDate(0, 0, c.Days))
 		}
-		var err error
+		err := c.allowForFolder(e, s)
+		if err != nil {
+			return err
+		}
 		if c.For != "" {
 			if command.Person, err = e.person(s, c.For); err != nil {
 				return err
@@ -101,6 +104,21 @@ func (c *inviteCmd) Run(e *env) error {
 		}
 		return errPartial
 	})
+}
+
+// allowForFolder includes the records if the person will share through a folder, since they then have nobody to call.
+func (c *inviteCmd) allowForFolder(e *env, s *sqlite.Store) error {
+	shared := replication.SharedFolder(s, nil)
+	if path, err := shared.Path(e.ctx); err != nil || path == "" {
+		return err
+	}
+	if err := shared.RefuseInvitation(e.ctx, c.Out); err != nil || len(c.Address) > 0 {
+		return err
+	}
+	c.Records = true
+	e.say("Give this person permission to edit the shared folder. The invitation file includes members’ names, listings " +
+		"and booking dates, so only send it to a work email address.")
+	return nil
 }
 
 // warnStillLost warns that a new invitation does not restore trust in a lost computer.
@@ -192,7 +210,7 @@ func (c *inviteCmd) show(p *paper, out *invitationOut, until marketplace.Instant
 	if out.File != "" {
 		p.f("The invitation for %s has been saved as %s. Do not give it to anyone else, because anyone who has it can join "+
 			"as this person. %s\n", line(out.Name), line(out.File), once)
-		p.f("They can enter this code instead of using the file:\n\n")
+		p.f("If their computer can connect to another, they can enter this code instead of using the file:\n\n")
 	} else {
 		p.f("%s can enter this code to join. Do not give it to anyone else, because anyone who has it can join as this "+
 			"person. %s\n\n", line(out.Name), once)

@@ -47,6 +47,7 @@ func (c *memberLeftCmd) Run(e *env) error {
 			if _, err := s.Do(e.ctx, leave); err != nil {
 				return err
 			}
+			e.remindOfFolder(s)
 		}
 		out := leftOut{leave.Person.String(), plan.Name, idText(leave.Successor), list(plan.Steps), list(plan.Warnings), c.DryRun}
 		return e.answer(out, out.show)

@@ -257,6 +257,7 @@ func (c *revokeCmd) Run(e *env) error {
 		if _, err := e.do(s, revoke); err != nil {
 			return err
 		}
+		e.remindOfFolder(s)
 		rows, err := s.Members(e.ctx)
 		if err != nil {
 			return err

@@ -46,6 +46,11 @@ func (c *syncCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if path, err := replication.SharedFolder(s, nil).Path(e.ctx); err != nil {
+			return err
+		} else if path != "" {
+			return e.catchUpWithFolder(s, o, c.Timeout)
+		}
 		return e.catchUp(s, o, c.Timeout)
 	})
 }
@@ -247,6 +252,9 @@ func (c *joinCmd) finish(e *env, s *sqlite.Store) error {
 	}
 	me, err := s.Me(e.ctx)
 	if err != nil {
+		return err
+	}
+	if err := e.askForFolder(s); err != nil {
 		return err
 	}
 	if !waits {

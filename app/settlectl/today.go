@@ -77,6 +77,7 @@ var firstStepLines = map[marketplace.TaskKind]string{
 	today.StepScheme:   words("words out_of_hours --set TEXT"),
 	today.StepStays:    words("import stays FILE"),
 	today.StepBackup:   words("backup FILE"),
+	today.StepFolder:   words("folder use PATH"),
 	today.StepAlwaysOn: words("node --help"),
 	today.StepGuardian: words("guardian --help"),
 }

@@ -22,13 +22,14 @@ const (
 	StepStays    marketplace.TaskKind = "import_stays"
 	StepBackup   marketplace.TaskKind = "make_backup"
 	StepAlwaysOn marketplace.TaskKind = "set_up_always_on"
+	StepFolder   marketplace.TaskKind = "use_shared_folder"
 )
 
 // FirstSteps returns the kinds of the first steps.
 func FirstSteps() []marketplace.TaskKind {
 	return []marketplace.TaskKind{
 		StepRecovery, StepCap, StepInvite, StepRooms, StepArrivals, StepBook, StepListRoom, StepClaim, StepOffer, StepGuardian,
-		StepScheme, StepStays, StepBackup, StepAlwaysOn,
+		StepScheme, StepStays, StepBackup, StepAlwaysOn, StepFolder,
 	}
 }
 
@@ -62,7 +63,11 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 		"Check the rent cap", "Hosts cannot charge more than the cap. Check that the amount is right for your area.")
 	offer(coordinates && alone && (done.Rooms || done.Arrivals), StepBackup, "Make a backup",
 		"Your records are only on this computer. Save a copy somewhere else.")
-	offer(has(marketplace.RoleRegistrar) && (alone || !r.sys.Rehearsal) && len(r.sys.NamedNodes(r.today)) == 0, StepAlwaysOn,
+	usesFolder := r.rows.Delivery.Folder != ""
+	unconnected := has(marketplace.RoleRegistrar) && (alone || !r.sys.Rehearsal) && len(r.sys.NamedNodes(r.today)) == 0
+	offer(unconnected && !usesFolder && !r.rows.Delivery.Networked, StepFolder, "Share changes with your colleagues",
+		"Choose a folder that you can all open, such as one in Teams. You do not need help from IT.")
+	offer(unconnected && !usesFolder, StepAlwaysOn,
 		"Set up an always-on computer", "It shares changes between colleagues and sends emails. Settle writes a note for your IT team.")
 	offer(has(marketplace.RoleRegistrar|marketplace.RoleCoordinator) && !r.hasColleagues(), StepInvite,
 		"Invite your colleagues", "Anyone who will use Settle on their own computer needs an invitation.")

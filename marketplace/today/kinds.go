@@ -377,6 +377,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	StepScheme:                {urgency: unlisted, Topic: TopicCap, Button: "Enter scheme details"},
 	StepStays:                 {urgency: unlisted, Topic: TopicMyRooms, Button: "Import stays"},
 	StepBackup:                {urgency: unlisted, Topic: TopicComputer, Button: "Go to backups"},
+	StepFolder:                {urgency: unlisted, Topic: TopicComputer, Button: "Use a shared folder"},
 	StepAlwaysOn:              {urgency: unlisted, Topic: TopicComputer, Button: "View the steps"},
 	StepGuardian:              {urgency: unlisted, Topic: TopicPeople, Button: "Enter details"},
 }

@@ -3,6 +3,7 @@ package home
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -23,6 +24,7 @@ var stepRoutes = map[marketplace.TaskKind]ui.Route{
 	today.StepScheme:   ui.To(ui.PageScheme),
 	today.StepStays:    ui.To(ui.PageImport).Set("what", "stays"),
 	today.StepBackup:   ui.To(ui.PageSettings),
+	today.StepFolder:   ui.To(ui.PageSharing),
 	today.StepAlwaysOn: ui.AlwaysOnComputer(),
 }
 
@@ -49,6 +51,11 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 			case today.StepRecovery:
 				s.showRecoveryFile(t.Title, summary.RecoveryFile)
 				return
+			case today.StepFolder:
+				if source, ok := s.data.(folderform.Source); ok {
+					folderform.Open(s.desk, source, s.load)
+					return
+				}
 			case today.StepCap: // looking is enough
 				s.desk.SetSetting(setting, "seen")
 			}

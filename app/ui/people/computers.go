@@ -45,7 +45,7 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	f := form{
 		title: "Remove " + nameOf(r) + "’s computer?", verb: "Remove computer", destructive: true,
 		toast:  "The computer has been removed. Other computers will block it as soon as they receive this change.",
-		intro:  means,
+		intro:  s.withFolderAccess(means),
 		fields: []field{{"why", xwidget.NewField("Why are you removing this computer?", "", why)}, {"last_good", day}},
 		after:  []fyne.CanvasObject{calendars},
 	}

@@ -48,7 +48,7 @@ func (s *screen) newInvitation() *invitation {
 	v.warning, v.box = xwidget.VBox(0), xwidget.VBox(look.Space16)
 	v.warning.Hide()
 	ui.Load(s.desk.Work(), &s.reachable, s.data.Reachable, func(at []string, err error) {
-		if err == nil && len(at) == 0 && !s.listens() {
+		if err == nil && len(at) == 0 && !s.listens() && !s.usesFolder() {
 			v.warning.Add(nobodyCanCall())
 			v.hide(v.more.Hidden)
 			v.box.Refresh()
@@ -78,7 +78,7 @@ func (s *screen) listens() bool {
 func nobodyCanCall() fyne.CanvasObject {
 	return xwidget.NewBanner(xwidget.BannerWarning, "Other computers cannot connect to this one yet",
 		"This person can join, but you will not see each other’s changes automatically. "+
-			"It is best to set up an always-on computer first. Go to Settings, then Sharing.")
+			"You can choose a shared folder at the next step, or ask your IT team for an always-on computer.")
 }
 
 // read returns the expiry and addresses, or false after setting an error on a field.
@@ -235,6 +235,7 @@ func (s *screen) showInvitation(i Invitation, name string, until marketplace.Ins
 	}
 	if i.HasRecords {
 		content.Add(xwidget.NewText(xwidget.Muted, recordsWarning))
+		s.adviseOnFolder(content, name)
 	}
 	said := xwidget.NewText(xwidget.Strong, "")
 	said.Hidden = true

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/safety"
@@ -92,6 +93,9 @@ func (s *screen) confirmLeaving(c leaver.Leave, p leaver.Plan) {
 		s.desk.Dialog(p.Name+" has already left", xwidget.NewText(xwidget.Body, "They have no roles, computers or invitations. "+
 			"If they come back, change their roles and add a computer for them."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 		return
+	}
+	if s.usesFolder() {
+		p.Warnings = append(p.Warnings, delivery.RemoveFolderAccess)
 	}
 	s.ask(form{
 		title: "Record that " + p.Name + " has left?", verb: "Remove their access", destructive: true,

@@ -22,6 +22,7 @@ type screen struct {
 	now     func() time.Time // the wall clock: a rehearsal's time says nothing of the network
 
 	state, waiting, adding ui.Latest
+	folder                 folderCard
 
 	header                       *xwidget.PageHeader
 	troubles, machines, setAside *fyne.Container
@@ -68,7 +69,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	main := xwidget.VBox(look.PageGap,
 		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space8, s.machines, s.digits), manage...),
 		xwidget.NewTitledCard("Sharing status", xwidget.VBox(look.Space16, s.share, s.conflicts, s.setAside)))
-	aside := xwidget.VBox(look.PageGap, s.stick(), s.connection())
+	aside := xwidget.VBox(look.PageGap, s.folder.content(s), s.stick(), s.connection())
 	s.load()
 	s.loadWaiting()
 	s.page = xwidget.NewPage(s.header, xwidget.VBox(look.PageGap, s.troubles, xwidget.MainAside(440, 400, look.PageGap, main, aside)))
@@ -85,6 +86,7 @@ func (s *screen) Reload(marketplace.Change) {
 func (s *screen) Shared(ui.Sharing) { s.load() }
 
 func (s *screen) load() {
+	s.folder.load()
 	ui.Load(s.desk.Work(), &s.state, s.network.State, func(now State, err error) {
 		if err != nil {
 			s.header.SetTitle("Sharing", "Settle cannot check sharing at the moment.")

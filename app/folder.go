@@ -1,0 +1,53 @@
+package app
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"settle.example/settle/app/internal/folderform"
+	"settle.example/settle/app/replication"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/marketplace"
+)
+
+var _ folderform.Source = data{}
+
+// SharedFolder implements folderform.Source.
+func (d data) SharedFolder(ctx context.Context) (_ folderform.State, failed error) {
+	read := func(key string) string {
+		value, err := d.Setting(ctx, key)
+		failed = errors.Join(failed, err)
+		return value
+	}
+	now := folderform.State{
+		Path: read(delivery.SettingFolder), Asked: read(delivery.SettingFolderAsked), Problem: read(delivery.SettingFolderProblem),
+	}
+	return now, failed
+}
+
+// UseFolder implements folderform.Source.
+func (d data) UseFolder(ctx context.Context, path string, sure bool) (string, error) {
+	if apart, err := d.Setting(ctx, ui.SettingApart); err != nil {
+		return "", err
+	} else if apart != "" {
+		return "", marketplace.Errorf(marketplace.Refused, "Sharing is turned off for this system. Turn it on from the Sharing page first.")
+	}
+	report, err := replication.SharedFolder(d.Store, nil).Use(ctx, path, sure)
+	return cmp.Or(report.Problem, report.Company()), err
+}
+
+// StopFolder implements folderform.Source.
+func (d data) StopFolder(ctx context.Context) error {
+	return replication.SharedFolder(d.Store, nil).Stop(ctx)
+}
+
+// askFolder asks someone who has just joined for the folder that their invitation names.
+func askFolder(desk ui.Desk, source folderform.Source) {
+	ui.Load(desk.Work(), new(ui.Latest), source.SharedFolder, func(now folderform.State, err error) {
+		if err == nil && now.Asked != "" {
+			folderform.Open(desk, source, func() {})
+		}
+	})
+}

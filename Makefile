@@ -3,7 +3,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: future race soak wine wine-tests keyring mail guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test lint fmt sim bench shots smoke trial cohort match clean
+.PHONY: future race soak wine wine-tests keyring mail folder guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test lint fmt sim bench shots smoke trial cohort match clean
 
 help:
 	@printf '%s\n' \
@@ -24,6 +24,7 @@ help:
 		'make match TRIAL=FOLDER   find buddies and drivers for those arrivals on 3 computers that are not connected' \
 		'make guide      check the phone guide for arrivals in headless Chromium, with axe-core (needs root)' \
 		'make mail       place a cohort with 200 made-up hosts, sending emails through a real Postfix on loopback (needs root)' \
+		'make folder     book a room between 3 computers that only share a folder, through Syncthing on loopback (needs root)' \
 		'make keyring    test the key of a data folder with a real password store' \
 		'make reader     do the main tasks by keyboard, and check what the screen reader Orca says' \
 		'make reader-wine  read the Windows window through UI Automation under Wine 10 (needs root)' \
@@ -138,6 +139,10 @@ guide: settlectl
 mail: settlectl
 	@scripts/deps.sh data mail
 	scripts/mail.sh
+
+folder: settlectl
+	@scripts/deps.sh data folder
+	scripts/folder.sh
 
 .PHONY: reader reader-wine
 reader:

@@ -15,6 +15,7 @@
 #   keyring a keyring, and a session bus for it
 #   reader  the screen reader Orca, and its buses
 #   mail    Postfix, installed without a configuration and not started
+#   folder  Syncthing, which is not started
 #   browser Chromium, and Node.js to drive it
 #   data    tools that read settlectl's JSON
 #
@@ -45,12 +46,13 @@ packages() {
     keyring) echo dbus-daemon gnome-keyring libsecret-tools ;;
     reader) echo orca at-spi2-core dbus-daemon procps iproute2 ;;
     mail) echo postfix openssl iproute2 ;;
+    folder) echo syncthing iproute2 ;;
     browser) # Debian's npm conflicts with other builds of Node.js, which include their own
       if command -v npm >/dev/null; then echo chromium iproute2; else echo chromium nodejs npm iproute2; fi
       ;;
     data) echo jq python3 ;;
     *)
-      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, reader, mail, browser or data."
+      say "There is no group called \"$1\". Use cgo, window, screen, shell, windows, package, wine, debian, netns, keyring, reader, mail, folder, browser or data."
       exit 2
       ;;
   esac
@@ -101,6 +103,7 @@ present() {
     keyring) command -v dbus-run-session >/dev/null && command -v gnome-keyring-daemon >/dev/null && command -v secret-tool >/dev/null ;;
     reader) command -v orca >/dev/null && command -v dbus-daemon >/dev/null && command -v ip >/dev/null ;;
     mail) command -v postfix >/dev/null && command -v openssl >/dev/null && command -v ip >/dev/null ;;
+    folder) command -v syncthing >/dev/null && command -v ip >/dev/null ;;
     browser) command -v chromium >/dev/null && command -v npm >/dev/null && command -v ip >/dev/null ;;
     data) command -v jq >/dev/null && command -v python3 >/dev/null ;;
   esac
@@ -124,6 +127,7 @@ advice() {
     keyring:*) echo "This target tests the Linux password store. Use a Linux computer or container." ;;
     reader:*) echo "Install Orca, a D-Bus daemon and iproute2 on Linux." ;;
     mail:*) echo "Install Postfix, OpenSSL and iproute2 on Linux." ;;
+    folder:*) echo "Install Syncthing and iproute2 on Linux." ;;
     browser:*) echo "Install Chromium, Node.js, npm and iproute2 on Linux." ;;
     data:*) echo "Install jq and Python 3." ;;
   esac

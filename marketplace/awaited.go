@@ -83,8 +83,7 @@ func (c ChangeRoles) AccessAdvice(by Roles, was Person) string {
 // AccessAdvice tells someone who invites a person with these roles who must open Settle afterwards. It is empty if
 // nobody must.
 func AccessAdvice(inviter, invited Roles) string {
-	const why = " If you use transfer files, swap files instead." +
-		" Until then, they can start work but cannot read earlier names, addresses or messages."
+	const why = " Until then, they can start work but cannot read earlier names, addresses or messages."
 	switch {
 	case !invited.Has(RoleLead | RoleCoordinator):
 		return ""

@@ -249,6 +249,8 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 			p.f("    View approvals: %s\n", words("approvals"))
 		} else if today.KindOf(x.Kind).Topic == today.TopicContact {
 			p.f("    View your details: %s\n", words("member contact"))
+		} else if x.Kind == "back_up_work" {
+			p.f("    Choose a backup folder: %s\n", words("backup --folder FOLDER"))
 		}
 	}
 }

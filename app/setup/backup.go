@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -17,8 +19,19 @@ func Backup(ctx context.Context, s *sqlite.Store, file string, progress sqlite.P
 	if _, noFolder := os.Stat(filepath.Dir(file)); noFile != nil && noFolder == nil { // otherwise the backup is refused
 		recorded = accesslog.Export{File: accesslog.Backup}.Record(ctx, s) == nil
 	}
-	if err = s.Backup(ctx, file, progress); err == nil && recorded {
-		_ = s.SetSetting(ctx, today.HideSetting(today.StepBackup), "done") // otherwise Home only suggests another backup
+	last := marketplace.Ref{Device: s.Device()}
+	if last.Seq, err = s.Length(ctx); err != nil {
+		return recorded, err
 	}
-	return recorded, err
+	if err = s.Backup(ctx, file, progress); err != nil {
+		return recorded, err
+	}
+	// If either of these fails, Home only suggests another backup.
+	if recorded {
+		_ = s.SetSetting(ctx, today.HideSetting(today.StepBackup), "done")
+	}
+	if !autobackup.Within(file, s.Dir()) {
+		_ = s.NoteBackup(ctx, last)
+	}
+	return recorded, nil
 }

@@ -1,4 +1,4 @@
-// Package backupplan keeps this computer's choice of automatic backups, and says when the next one is due.
+// Package backupplan keeps this computer's choice of automatic backups, and says when a backup is due.
 //
 // The plan is a file in the data folder, not a setting, so no backup contains it. It survives a new key or a restore in
 // the same folder. A new computer starts without one, and never writes to or deletes from the old computer's folder.

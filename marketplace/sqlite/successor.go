@@ -42,6 +42,9 @@ func takeIdentity(ctx context.Context, path, dir string, r Restoring) (why strin
 			return "", badBackup(err)
 		}
 	}
+	if err := s.noteRestored(ctx, m.self); err != nil {
+		return "", err
+	}
 	if sys, err = s.keepRejoined(ctx, sys, m.self, r.Options); err != nil {
 		return "", err
 	}

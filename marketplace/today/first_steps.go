@@ -61,7 +61,7 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 			"Move it somewhere else, such as a USB stick.")
 	offer(coordinates && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
 		"Check the rent cap", "Hosts cannot charge more than the cap. Check that the amount is right for your area.")
-	offer(coordinates && alone && (done.Rooms || done.Arrivals), StepBackup, "Make a backup",
+	offer(coordinates && alone && (done.Rooms || done.Arrivals) && !r.needsBackup(), StepBackup, "Make a backup",
 		"Your records are only on this computer. Save a copy somewhere else.")
 	usesFolder := r.rows.Delivery.Folder != ""
 	unconnected := has(marketplace.RoleRegistrar) && (alone || !r.sys.Rehearsal) && len(r.sys.NamedNodes(r.today)) == 0

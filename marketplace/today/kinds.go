@@ -186,6 +186,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is delayed by a computer problem", "bookings are delayed by a computer problem"),
 	taskChangesAhead: kind(warning, TopicPeople, "View people",
 		"computer has changes with a future date", "computers have changes with a future date"),
+	taskBackUp: kind(followUp, TopicComputer, "Go to backups",
+		"computer has work that is not backed up", "computers have work that is not backed up"),
 	taskStalled: kind(warning, TopicComputer, "View this computer",
 		"computer could not finish its automatic work", "computers could not finish their automatic work"),
 	marketplace.TaskClock: kind(warning, TopicSharing, "Go to Sharing",

@@ -90,7 +90,7 @@ var finders = []func(*reader){
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
-	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges,
+	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findUncopiedWork,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds,
 }
 

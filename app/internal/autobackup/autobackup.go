@@ -154,6 +154,10 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 	if err != nil {
 		return err
 	}
+	last := marketplace.Ref{Device: s.Device()}
+	if last.Seq, err = s.Length(ctx); err != nil {
+		return err
+	}
 	snapshot := filepath.Join(s.Dir(), snapshotName)
 	if err := s.Backup(ctx, snapshot, nil); err != nil {
 		return err
@@ -172,5 +176,6 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 		p.Problem = "Settle made a backup, but could not delete its older ones. " +
 			"Check that you are allowed to delete files in " + folder + "."
 	}
-	return nil
+	// The plan is saved first, because the note reloads the page that shows it.
+	return cmp.Or(save(ctx, s, p), s.NoteBackup(ctx, last))
 }

@@ -83,6 +83,7 @@ type Rows struct {
 
 	Delivery     delivery.Standing
 	UnheardStops []UnheardStop
+	Uncopied     Uncopied
 }
 
 // Booking is a booking that is open, about to start or recently changed.

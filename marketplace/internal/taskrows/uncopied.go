@@ -1,0 +1,11 @@
+package taskrows
+
+import "settle.example/settle/marketplace"
+
+// Uncopied is this computer's work that is not known to be on another computer or in a backup.
+type Uncopied struct {
+	Since     marketplace.Instant // when the oldest was saved; zero if there is none
+	Connected marketplace.Instant // the last connection, if that was under a version that kept no receipts
+	Alone     bool                // there is no other computer
+	Problem   string              // with automatic backups
+}

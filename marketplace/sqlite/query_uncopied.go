@@ -1,0 +1,104 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+
+	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// settingBackedUp is the last of this computer's entries that a backup holds. That covers its earlier keys too.
+const settingBackedUp = "backup.holds"
+
+// backedUp is a Ref that can be read back from JSON.
+type backedUp struct {
+	Device [32]byte
+	Seq    uint64
+}
+
+// NoteBackup records that a backup outside the data folder holds this computer's work, up to an entry.
+func (s *Store) NoteBackup(ctx context.Context, last marketplace.Ref) error {
+	return s.publishNote(ctx, settingBackedUp, backedUp{last.Device, last.Seq})
+}
+
+// noteRestored is for the backup s, whose own note is about the backup before it.
+func (s *Store) noteRestored(ctx context.Context, self marketplace.DeviceID) error {
+	seq, err := s.Length(ctx)
+	if err != nil {
+		return err
+	}
+	return s.NoteBackup(ctx, marketplace.Ref{Device: self, Seq: seq})
+}
+
+// readUncopied finds the oldest work that is neither on another computer nor in a backup.
+func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
+	standing, err := a.delivery(ctx)
+	if err != nil || standing.Latest <= standing.Shared { // both are zero in the demo
+		return err
+	}
+	u := &rows.Uncopied
+	if u.Since, err = a.oldestUncopied(ctx, standing.Shared); err != nil || u.Since.IsZero() {
+		return err
+	}
+	if standing.Since.IsZero() {
+		compared, err := readNote[marketplace.ClockOff](ctx, a, settingClock)
+		if err != nil {
+			return err
+		}
+		u.Connected = compared.at()
+	}
+	m, err := readMeta(ctx, a)
+	u.Alone, u.Problem = len(standing.Others) == 0, backupplan.Read(a.s.dir, m.system).Problem
+	return err
+}
+
+// oldestUncopied goes back through this computer's keys, as far as the latest that has a copy.
+func (a *asking) oldestUncopied(ctx context.Context, shared uint64) (oldest marketplace.Instant, err error) {
+	backup, err := readNote[backedUp](ctx, a, settingBackedUp)
+	if err != nil {
+		return 0, err
+	}
+	d := a.sys.Devices[a.self]
+	for copied, steps := shared, 0; d != nil && steps < len(a.sys.Devices); d, steps = a.sys.Devices[d.Of], steps+1 {
+		log, err := deviceNumber(ctx, a, d.ID)
+		if err != nil {
+			return 0, err
+		}
+		if d.ID != a.self {
+			if copied, err = a.heldElsewhere(ctx, log); err != nil {
+				return 0, err
+			}
+		}
+		if d.ID == backup.What.Device {
+			copied = max(copied, backup.What.Seq)
+		}
+		first, err := a.firstWorkAfter(ctx, log, copied)
+		if oldest = cmp.Or(first, oldest); err != nil || copied > 0 {
+			return oldest, err
+		}
+	}
+	return oldest, nil
+}
+
+func (a *asking) heldElsewhere(ctx context.Context, log int64) (seq uint64, err error) {
+	others, err := a.otherComputers(ctx, log)
+	for _, c := range others {
+		seq = max(seq, c.Holds)
+	}
+	return seq, err
+}
+
+func (a *asking) firstWorkAfter(ctx context.Context, log int64, seq uint64) (at marketplace.Instant, err error) {
+	err = a.each(ctx, `SELECT id, hash, body, outcome, why FROM entry WHERE id > ? AND id <= ? ORDER BY id`,
+		[]any{rowID(log, seq), rowID(log, maxSeq)}, func(scan scanner) error {
+			e, err := scanEntry(ctx, a.querier, scan)
+			if err != nil || needsNoReissue(e.entry.Fact) || !backupplan.IsWork(e.entry.Fact) {
+				return err
+			}
+			at = e.entry.Clock.Instant()
+			return errStop
+		})
+	return at, err
+}

@@ -44,11 +44,10 @@ func (c *backupCard) content() fyne.CanvasObject {
 		c.change("Stopping backups", "Automatic backups are off. Your existing backups have been kept.", c.machine.StopBackups)
 	})
 	c.problem.Hidden, c.retry.Hidden, c.stop.Hidden = true, true, true
-	c.body = xwidget.VBox(look.Space16, c.problem, c.status,
+	c.body = xwidget.VBox(look.Space16, c.problem, c.status, xwidget.Flow(look.Space16, c.retry, choose, c.stop),
 		xwidget.NewText(xwidget.Muted, "Use a folder away from this computer, such as your own network drive or OneDrive. "+
 			"Parts of a backup are not encrypted, so do not share the folder. To restore a backup on a new computer, "+
-			"you will also need your scheme’s recovery file. Keep that file somewhere else."),
-		xwidget.Flow(look.Space16, c.retry, choose, c.stop))
+			"you will also need your scheme’s recovery file. Keep that file somewhere else."))
 	return xwidget.NewTitledCard("Automatic backups", c.body)
 }
 

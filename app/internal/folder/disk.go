@@ -10,6 +10,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"settle.example/settle/marketplace/sqlite"
 )
 
 // Limits of the folder.
@@ -56,7 +58,8 @@ func (realDisk) list(dir string) (map[string]stamp, error) {
 	all := map[string]stamp{}
 	for _, e := range entries {
 		// Windows calls OneDrive's placeholders irregular.
-		if e.Type()&^fs.ModeIrregular != 0 || !strings.EqualFold(filepath.Ext(e.Name()), extension) {
+		wanted := strings.EqualFold(filepath.Ext(e.Name()), extension) || e.Name() == sqlite.RecoveryName
+		if e.Type()&^fs.ModeIrregular != 0 || !wanted {
 			continue
 		}
 		if info, err := e.Info(); err == nil { // otherwise it has just been deleted

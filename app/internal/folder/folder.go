@@ -103,8 +103,9 @@ type pass struct {
 	at   time.Time
 	here standing
 
-	unread   int // files that could not be read this time
-	withheld bool
+	unread       int  // files that could not be read this time
+	recoveryFile bool // is in the folder
+	withheld     bool
 }
 
 // visit makes a pass, and returns the error that cut it short as well as reporting it.

@@ -55,7 +55,8 @@ func FuzzMemory(f *testing.F) {
 }
 
 func TestPast50ComputersNeedAnAlwaysOnOne(t *testing.T) {
-	p := pass{memory: &memory{}}
-	expect.Equal(t, p.warning(slices.Repeat([]*file{{}}, 49)), "")
-	expect.Contains(t, p.warning(slices.Repeat([]*file{{}}, 50)), "always-on computer")
+	now := time.Date(2027, 1, 4, 9, 0, 0, 0, time.UTC)
+	p, reader := pass{memory: &memory{}, at: now}, []*file{{Header: Header{Made: now}}}
+	expect.Equal(t, p.warning(slices.Repeat(reader, 49)), "")
+	expect.Contains(t, p.warning(slices.Repeat(reader, 50)), "always-on computer")
 }

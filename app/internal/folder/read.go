@@ -38,6 +38,7 @@ func (p *pass) read() error {
 	if err := p.refresh(); err != nil {
 		return err
 	}
+	_, p.recoveryFile = listed[sqlite.RecoveryName]
 	p.follow(listed, p.here.System, p.at)
 	files, heard := p.newestFirst(), map[*file]bool{}
 	for range maxRounds {

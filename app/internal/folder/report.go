@@ -117,6 +117,9 @@ func (p *pass) invitationWasUsed() bool {
 // warning says what needs attention although sharing continues.
 func (p *pass) warning(readers []*file) string {
 	switch fast, _ := p.here.wasFast(readers, p.at); {
+	case p.recoveryFile && p.here.marks.Managers[marketplace.DeviceID(p.here.From)]: // nobody else is pointed to it
+		return "The recovery file is in the shared folder, where any member could use it to read everything. " +
+			"Move it somewhere private now, and empty the folder’s recycle bin."
 	case fast:
 		return "Your last change has a later date than a colleague’s computer shows. Check which date is right. " +
 			"Until then your changes may not count, so phone about anything urgent."

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )
 
@@ -125,6 +126,13 @@ func TestAFileFromTheFutureWarnsUntilItIsReplaced(t *testing.T) {
 	expect.Contains(t, sue.sync().Problem, "clock")
 	tom.sync()
 	expect.Equal(t, sue.sync().Problem, "")
+}
+
+func TestOnlyTheRegistrarIsWarnedOfTheRecoveryFile(t *testing.T) {
+	w, sue, _, hana := newScheme(t)
+	w.cloud[sqlite.RecoveryName] = []byte("secret")
+	expect.Contains(t, sue.sync().Problem, "recovery file")
+	expect.Equal(t, hana.sync().Problem, "")
 }
 
 func TestChoosingAFolderOnDisk(t *testing.T) {

@@ -88,7 +88,7 @@ func AccessAdvice(inviter, invited Roles) string {
 	case !invited.Has(RoleLead | RoleCoordinator):
 		return ""
 	case inviter.Has(RoleCoordinator):
-		return "After this person has joined, open Settle on this computer and let it connect." + why
+		return "After this person has joined, open Settle on this computer and let it share changes." + why
 	}
-	return "Once this person is using Settle in this role, ask a coordinator to open Settle and let it connect." + why
+	return "Once this person is using Settle in this role, ask a coordinator to open Settle and let it share changes." + why
 }

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 func TestAServiceBridgesTheNetworkAndTheFolder(t *testing.T) {
@@ -31,4 +32,18 @@ func TestAServiceBridgesTheNetworkAndTheFolder(t *testing.T) {
 	stop(t, service) // and writes on closing
 	pass()
 	equal(t, byFolder, byNetwork)
+}
+
+func TestSharingByHandIsRecognisedAfterAnUpgrade(t *testing.T) {
+	sue := found(t)
+	tom := join(t, invited(t, sue, lead))
+	carry(t, tom, sue, tom, sue)
+	for _, key := range []string{"sharing.since", "receipt." + tom.Device().String()} { // 0.4.0 kept neither
+		expect.NoError(t, sue.SetSetting(t.Context(), key, ""))
+	}
+	do(t, sue, anArrival())
+	stop(t, start(t, sue))
+	agenda, err := sue.Agenda(t.Context(), today.Query{Kind: "send_transfer_file", Limit: 1})
+	expect.NoError(t, err)
+	expect.Len(t, agenda.Tasks, 1)
 }

@@ -75,3 +75,25 @@ func (s Status) ByFile(standing delivery.Standing) []delivery.Computer {
 		return !byFile || slices.ContainsFunc(s.Peers, func(p Peer) bool { return p.Linked && p.Device == oplog.DeviceID(c.Device) })
 	})
 }
+
+// adoptReceipts takes over what an earlier version knew from transfer files, so that a scheme that shares by hand is
+// warned from its first day after upgrading. Their dates were not kept.
+func (s *Service) adoptReceipts(ctx context.Context) error {
+	self := oplog.DeviceID(s.self)
+	holders, err := bundleHolders(ctx, s.store, self)
+	if err != nil || len(holders) == 0 || !s.status.SharedAt.IsZero() { // it has shared over the network
+		return err
+	}
+	if standing, err := s.store.Delivery(ctx); err != nil || !standing.Since.IsZero() {
+		return err
+	}
+	held := map[oplog.DeviceID][]oplog.Held{}
+	for _, h := range holders {
+		hash, err := s.store.HashAt(ctx, oplog.Place{Device: self, Seq: h.Seq})
+		if err != nil {
+			return err
+		}
+		held[h.Device] = []oplog.Held{{Device: self, Seq: h.Seq, Hash: hash}}
+	}
+	return s.store.NoteReceipts(ctx, delivery.Hand, time.Unix(0, 0), held)
+}

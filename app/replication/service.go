@@ -172,6 +172,9 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	if s.status, err = Now(ctx, s.store); err != nil {
 		return err
 	}
+	if err := s.adoptReceipts(ctx); err != nil {
+		s.log.Error("could not read earlier receipts", slog.Any("err", err))
+	}
 	due, err := s.store.RenewalDue(ctx)
 	if err != nil {
 		return err

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"time"
 
@@ -131,6 +132,10 @@ func (e *env) printPass(s *sqlite.Store, report folder.Report, out syncOut, befo
 	if err != nil {
 		return err
 	}
+	standing, err := s.Delivery(e.ctx)
+	if err != nil {
+		return err
+	}
 	out.Entries, out.Waits, out.Photos = after.Entries(), status.Waits(), status.Photos
 	out.New = out.Entries - min(before, out.Entries)
 	if err := e.answer(struct {
@@ -142,10 +147,13 @@ func (e *env) printPass(s *sqlite.Store, report folder.Report, out syncOut, befo
 			p.f("It is up to date with %s over the network.\n", plural.Of(out.Peers, "other computer"))
 		}
 		if !report.Failed {
-			p.f("Your changes are in the shared folder. %s\n", report.Company())
+			p.f("Settle has saved a file in the shared folder. %s\n", cmp.Or(standing.Reached(), report.Company()))
 		}
 	}); err != nil {
 		return err
+	}
+	if standing.IsStale(standing.Now) && !report.Failed {
+		e.say("%s. %s", standing.NoNews(), standing.Route.CatchUp())
 	}
 	return e.sayProblems(report)
 }

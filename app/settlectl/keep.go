@@ -269,7 +269,7 @@ func deliveryWords(s replication.Status, standing delivery.Standing) (said []str
 		said = append(said, delivery.UntilFileReturns)
 	}
 	if standing.IsStale(standing.Now) {
-		said = append(said, delivery.NoNews+". "+standing.Route.CatchUp())
+		said = append(said, standing.NoNews()+". "+standing.Route.CatchUp())
 	}
 	return said
 }

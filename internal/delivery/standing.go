@@ -1,6 +1,7 @@
 package delivery
 
 import (
+	"slices"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -20,6 +21,7 @@ type Computer struct {
 	Route    Route               // empty if it has never shared directly with this one
 	Heard    marketplace.Instant // zero if never, or if the user may not know
 	Linked   marketplace.Instant // the same, over the network
+	Saved    marketplace.Instant // its newest entry here; only known if it has a Route
 	Holds    uint64              // how much of this computer's log it is known to hold
 	HasAll   bool                // that covers [Standing.Latest]
 }
@@ -59,6 +61,11 @@ func (s *Standing) Summarise() {
 		byFile = byFile || c.Route == Hand || c.Route == Folder
 		s.hasNode = s.hasNode || c.AlwaysOn
 	}
+	for i, c := range s.Others {
+		if s.hasNode && c.Route.UsesFiles() && min(c.Saved, s.linked) > c.Heard+networkLasts {
+			s.Others[i].Route = "" // its changes now come through an always-on computer, so no more files will
+		}
+	}
 	aboutToConnect := s.hasNode && !byFile && !s.Since.IsZero()
 	s.Networked = aboutToConnect || !s.linked.IsZero() && s.linked >= s.News-networkLasts
 	switch {
@@ -66,9 +73,16 @@ func (s *Standing) Summarise() {
 		s.Route = Folder
 	case s.Networked:
 		s.Route = Network
-	case !s.News.IsZero():
+	case s.FolderAsked != "":
+		s.Route = Folder
+	case byFile || !s.News.IsZero():
 		s.Route = Hand
 	}
+}
+
+// HasUnconfirmed reports whether a change made here may not have reached someone. It is false once the network has it.
+func (s Standing) HasUnconfirmed() bool {
+	return s.Latest > s.Relayed || slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Route != "" && !c.HasAll })
 }
 
 // IsStale reports whether a working day has passed without news from any other computer.

@@ -50,18 +50,24 @@ func (r Route) UnsentConcern() string {
 	}[r]
 }
 
-// What to say after a working day without news.
-const (
-	NoNews           = "This computer has not heard from any other for over a working day"
-	StopMayBeMissing = "A colleague may have stopped placements with a host since then."
-)
+// StopMayBeMissing follows [Standing.NoNews] for someone who places guests.
+const StopMayBeMissing = "A colleague may have stopped placements with a host since then."
+
+// NoNews is what to say after a working day without news.
+func (s Standing) NoNews() string {
+	const silence = "This computer has not heard from any other computer "
+	if s.News.IsZero() {
+		return silence + "for over a working day"
+	}
+	return silence + "since " + s.News.Date().Long()
+}
 
 // Warning is for someone about to confirm a booking. It is empty unless the news is stale.
 func (s Standing) Warning() string {
 	if !s.IsStale(s.Now) {
 		return ""
 	}
-	return NoNews + ". " + StopMayBeMissing + " " + s.Route.CatchUp() + " If you cannot wait, check with a colleague by phone."
+	return s.NoNews() + ". " + StopMayBeMissing + " " + s.Route.CatchUp() + " If you cannot wait, check with a colleague by phone."
 }
 
 // NeedsWarning reports whether a command confirms a booking.

@@ -16,6 +16,9 @@ func (n *Notice) delivery() delivery.Progress {
 	return n.Delivery[n.arose]
 }
 
+// isReceived reports whether it has reached their computer, and in no other way.
+func (n *Notice) isReceived() bool { return !n.isTold() && n.Delivery[n.arose] == delivery.Held }
+
 // isOverdue reports whether neither their computer nor an email can be relied on any longer.
 func (n *Notice) isOverdue(now marketplace.Instant) bool {
 	emailComing := n.State == Waiting && now < n.arose+patience

@@ -135,6 +135,8 @@ func (n *Notice) Status(now marketplace.Instant) string {
 		return "A lead needs to answer"
 	case n.State == Waiting:
 		return "Email waiting to be sent"
+	case n.isReceived():
+		return "Received in Settle"
 	}
 	return cmp.Or(n.whenTold(now), "Not emailed")
 }
@@ -157,6 +159,9 @@ func (n *Notice) progress(now marketplace.Instant) string {
 	}
 	if n.OfTrust {
 		return "This room is managed by the trust, so there is no host to contact."
+	}
+	if n.isReceived() {
+		return strings.TrimSpace("Their computer has this, but Settle cannot tell whether they have read it. " + n.Call)
 	}
 	if n.delivery().IsMissing(n.arose, n.Due, now) {
 		return cmp.Or(n.Call, notReceived)

@@ -117,7 +117,7 @@ func (s *Store) Delivery(ctx context.Context) (standing delivery.Standing, err e
 		standing, err = a.delivery(ctx)
 		for i := range standing.Others {
 			if c := &standing.Others[i]; a.hidesLastSeen(c.Person, c.AlwaysOn) {
-				c.Heard, c.Linked = 0, 0
+				c.Heard, c.Linked, c.Saved = 0, 0, 0
 			}
 		}
 		return err
@@ -168,11 +168,12 @@ func (a *asking) otherComputers(ctx context.Context, log int64) ([]delivery.Comp
 	heard := map[marketplace.DeviceID]delivery.Computer{}
 	err := a.each(ctx, `SELECT unhex(substr(key, length(?1) + 1)), value ->> '$.What.Route',
 			min(value ->> '$.What.Heard', ?4), min(value ->> '$.What.Linked', ?4),
-			(SELECT e.id - ?2 FROM entry e WHERE e.id = ?2 + (value ->> (?3 || '.Seq')) AND `+markHash+` = value ->> (?3 || '.Hash'))
+			(SELECT e.id - ?2 FROM entry e WHERE e.id = ?2 + (value ->> (?3 || '.Seq')) AND `+markHash+` = value ->> (?3 || '.Hash')),
+			(SELECT (d.clock >> 16) / 1000 FROM device d WHERE d.key = unhex(substr(setting.key, length(?1) + 1)))
 		FROM setting WHERE key BETWEEN ?1 AND ?1 || 'g' AND json_valid(value)`,
 		[]any{settingReceipt, rowID(log, 0), fmt.Sprintf(`$.What.Logs."%d"`, log), a.now}, func(scan scanner) error {
 			var c delivery.Computer
-			err := scan(&c.Device, &c.Route, &c.Heard, &c.Linked, &c.Holds)
+			err := scan(&c.Device, &c.Route, &c.Heard, &c.Linked, &c.Holds, &c.Saved)
 			heard[c.Device] = c
 			return err
 		})

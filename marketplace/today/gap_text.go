@@ -222,8 +222,21 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 	overtaken := r.rows != nil && slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
 	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() && !overtaken {
 		next = fmt.Sprintf("The host of %s has not answered yet.", quoted(a.BedTitle))
+		if room, b := r.Booking(a.Booking); room != nil && !b.Consent.IsZero() {
+			next = fmt.Sprintf("The host of %s has agreed, but the nights are not held yet. %s", quoted(a.BedTitle), r.reachKeeper(room))
+		}
 	}
 	return title, sentences(detail, next)
+}
+
+// reachKeeper says how to get a host's answer to the computer that manages the room's calendar.
+func (r *reader) reachKeeper(room *marketplace.Room) string {
+	keeper := r.Keeper(room)
+	if keeper.Revoked {
+		return "Ask your Settle registrar (who manages access) to take over the room’s calendar."
+	}
+	owner := cmp.Or(keeper.Person, "whoever manages its calendar")
+	return r.advice("Ask "+owner+" to open Settle.", "Send "+owner+" a transfer file, and import one back.")
 }
 
 func (r *reader) isReopening(row *marketplace.BookingRow) bool {

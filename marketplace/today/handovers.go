@@ -28,7 +28,7 @@ func (r *reader) findHandoverTasks() {
 		r.addWorded(task{kind: taskAwaitAccess}, text{
 			title: r.advice(granters.Ask(), granters.Swap()) + ", so that you can read earlier records",
 			detail: "Some names, addresses, phone numbers and messages will be hidden until " +
-				r.advice("that computer connects. It only needs to connect once.", "they import your file and you import one back.") +
+				r.advice("that computer has shared its changes with this one.", "they import your file and you import one back.") +
 				" If they stay hidden, ask whether your invitation " +
 				"has been withdrawn. If it has, any work that you do here will not count.",
 		})

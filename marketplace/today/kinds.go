@@ -122,6 +122,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"person could find out where a guest lives", "people could find out where a guest lives"),
 	TaskPassOnStop: kind(warning, TopicSharing, "Go to Sharing",
 		"stop may not have reached every lead", "stops may not have reached every lead"),
+	TaskPassOnCancellation: kind(warning, TopicSharing, "Go to Sharing",
+		"cancellation may not have reached the lead", "cancellations may not have reached the lead"),
 	taskNoNews: kind(warning, TopicSharing, "Go to Sharing",
 		"computer may be out of date", "computers may be out of date"),
 	taskFolderProblem: kind(warning, TopicSharing, "Go to Sharing",

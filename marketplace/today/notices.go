@@ -19,7 +19,9 @@ const (
 func (r *reader) findPhoneCalls() {
 	for _, n := range r.rows.CallSheet {
 		if n.Call != "" {
-			r.add(task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due}, func() text { return r.phoneText(n) })
+			call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due}
+			call.apart = n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
+			r.add(call, func() text { return r.phoneText(n) })
 		}
 	}
 }

@@ -16,6 +16,8 @@ const (
 
 	// TaskPassOnStop names the leads who may not have received a stop that the user made.
 	TaskPassOnStop marketplace.TaskKind = "pass_on_stop"
+	// TaskPassOnCancellation says that a guest's lead may not have received a cancellation that the user made.
+	TaskPassOnCancellation marketplace.TaskKind = "pass_on_cancellation"
 )
 
 func (r *reader) findSharingTasks() {
@@ -37,8 +39,9 @@ func (r *reader) findSharingTasks() {
 		if r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 			risk = delivery.StopMayBeMissing
 		}
-		r.addWorded(task{kind: taskNoNews}, text{title: delivery.NoNews, detail: sentences(risk, s.Route.CatchUp())})
+		r.addWorded(task{kind: taskNoNews}, text{title: s.NoNews(), detail: sentences(risk, s.Route.CatchUp())})
 	}
+	r.findUnheardCancellations()
 	for _, stop := range r.rows.UnheardStops {
 		r.addWorded(task{kind: TaskPassOnStop, about: stop.Subject, urgent: true}, text{
 			title: "Tell other leads that placements with " + stop.Name + " are stopped",
@@ -48,11 +51,32 @@ func (r *reader) findSharingTasks() {
 	}
 }
 
+func (r *reader) findUnheardCancellations() {
+	for _, c := range r.rows.Cancellations {
+		what, due := "the stay from "+c.Dates.String(), startOf(c.Dates.From)
+		if c.Room.IsZero() {
+			what, due = "the help on "+c.Meeting.Date().Long(), c.Meeting
+		}
+		if !c.Progress.IsMissing(c.At, due, r.now) {
+			continue
+		}
+		phone := "phone them"
+		if c.LeadPhone.Text != "" {
+			phone += " on " + c.LeadPhone.Text
+		}
+		r.addWorded(task{kind: TaskPassOnCancellation, about: c.ID, due: due}, text{
+			title: "Tell " + r.nameOf(c.Lead) + " that " + what + " is cancelled",
+			detail: "Their computer has not confirmed that it has received this, so the guest may still be relying on it. " +
+				"If you have not told them yourself, " + phone + ".",
+		})
+	}
+}
+
 // findWhoNeedsFile leaves out computers that have never sent a file here, because someone else passes changes to them.
 func (r *reader) findWhoNeedsFile() {
 	var people []marketplace.ID
 	for _, c := range r.rows.Delivery.Others {
-		if !c.HasAll && !c.Heard.IsZero() && !slices.Contains(people, c.Person) {
+		if !c.HasAll && (c.Route != "" || !c.Heard.IsZero()) && !slices.Contains(people, c.Person) {
 			people = append(people, c.Person)
 		}
 	}

@@ -123,7 +123,7 @@ func (r *reader) urgentTasks() (all []task) {
 	listed, hasGap := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
 	var ready, later []task
 	for _, t := range r.tasks {
-		if !t.urgent || listed[t.arrival] {
+		if !t.urgent || listed[t.arrival] && !t.apart {
 			continue
 		}
 		listed[t.arrival] = !t.arrival.IsZero()

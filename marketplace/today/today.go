@@ -176,6 +176,7 @@ type task struct {
 	landing bool                  // its person lands today or tonight
 	anyTime bool                  // it is due at a landing whose time is not known, so it may be needed early that day
 	allDay  bool                  // it can still be done in time on the day that it is due
+	apart   bool                  // today's list shows it even if its person has another task there
 	own     bool                  // a request for the reader's own room or help
 	bed     marketplace.Provision // for TaskPlaceArrival: as in the grid's Bed column
 	rank    int

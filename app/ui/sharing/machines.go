@@ -140,7 +140,7 @@ func (m Machine) words(now time.Time) (state, note string, tone look.Tone) {
 	case m.ByFile && m.Route == delivery.Hand:
 		return "May need a file", note, look.Warning
 	case m.ByFile:
-		return "Not confirmed yet", note, look.Neutral
+		return "May not have your changes", note, look.Neutral
 	case m.Linked && m.TakesNothing:
 		return "Not accepting changes", "its disk may be full", look.Warning
 	case m.Linked && m.Lacks > 0:

@@ -114,6 +114,8 @@ func (s State) waits() string {
 	switch {
 	case s.Reached != "" && s.Route == delivery.Hand:
 		return "Your work is saved on this computer. " + delivery.UntilFileReturns
+	case s.Reached != "" && s.Stale != "":
+		return "Your work is saved on this computer, but nothing has come from colleagues for over a working day. " + s.Route.CatchUp()
 	case s.Reached != "":
 		return "Your work is saved on this computer. Colleagues get your changes " + s.Route.When() + ". " +
 			"Their computers can take 15 minutes to confirm this."

@@ -20,7 +20,7 @@ import (
 func (s *screen) stick() fyne.CanvasObject {
 	s.result = xwidget.NewText(xwidget.Strong, "")
 	s.result.Hide()
-	return xwidget.NewTitledCard("Share without a network", xwidget.VBox(look.Space16,
+	return xwidget.NewTitledCard("Share by transfer file", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Save a transfer file and send it by email, on Teams or on a USB stick. "+
 			"Ask the other person to import it and send one back. Only members’ computers can open these files."),
 		s.result,

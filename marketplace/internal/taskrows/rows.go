@@ -81,9 +81,10 @@ type Rows struct {
 	Members  Members
 	Setup    Setup
 
-	Delivery     delivery.Standing
-	UnheardStops []UnheardStop
-	Uncopied     Uncopied
+	Delivery      delivery.Standing
+	UnheardStops  []UnheardStop
+	Cancellations []Cancellation
+	Uncopied      Uncopied
 }
 
 // Booking is a booking that is open, about to start or recently changed.
@@ -313,4 +314,11 @@ type UnheardStop struct {
 	Subject marketplace.ID
 	Name    string
 	Leads   []marketplace.ID
+}
+
+// Cancellation is a bed or help that was called off on this computer, and how far that has got towards the guest's lead.
+type Cancellation struct {
+	coming.Plan
+	At       marketplace.Instant
+	Progress delivery.Progress
 }

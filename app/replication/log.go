@@ -13,7 +13,10 @@ import (
 // log adapts the store to replica.Log.
 type log struct{ store *sqlite.Store }
 
-var _ replica.Log = log{}
+var (
+	_ replica.Log     = log{}
+	_ replica.Remover = log{}
+)
 
 // LogOf adapts the store to replica.Log, for other drivers of an engine.
 func LogOf(store *sqlite.Store) replica.Log { return log{store} }
@@ -31,6 +34,12 @@ func (l log) Cuts(ctx context.Context) ([]oplog.Cut, error) {
 // Read implements replica.Log.
 func (l log) Read(ctx context.Context, ranges []oplog.Range, maxBytes int) ([]*oplog.Run, error) {
 	return l.store.ReadRuns(ctx, ranges, maxBytes)
+}
+
+// Removals implements replica.Remover.
+func (l log) Removals(ctx context.Context) (r replica.Removals, err error) {
+	r.Places, r.Devices, err = l.store.RecentRemovals(ctx)
+	return r, err
 }
 
 // Store implements replica.Log.

@@ -2,9 +2,11 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/sync/oplog"
 )
 
 // recentRemoval is how long another computer may be assumed not to have heard of a removal.
@@ -27,6 +29,48 @@ func (s *Store) Landmarks(ctx context.Context) (marks delivery.Landmarks, err er
 		return a.markRemovals(ctx, &marks)
 	})
 	return marks, err
+}
+
+// knownRemovals caches RecentRemovals, which is asked whenever entries are sent.
+type knownRemovals struct {
+	members int64
+	on      marketplace.Date
+	places  []Place
+	devices map[oplog.DeviceID]bool
+}
+
+// RecentRemovals returns [delivery.Landmarks.Removals] and the removed computers, unless all the removals are old.
+// The caller must not change either.
+func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map[oplog.DeviceID]bool, _ error) {
+	known := s.removals.Load()
+	err := s.readers.look(ctx, func(q querier) error {
+		now := marketplace.InstantOf(s.now())
+		m, err := readMeta(ctx, q)
+		if err != nil || known != nil && known.members == m.members && known.on == now.Date() {
+			return err
+		}
+		a := asking{querier: q, now: now}
+		if a.sys, err = s.systemAt(ctx, q); err != nil {
+			return err
+		}
+		var marks delivery.Landmarks
+		known = &knownRemovals{members: m.members, on: now.Date(), devices: map[oplog.DeviceID]bool{}}
+		if err := a.markRemovals(ctx, &marks); err != nil || !marks.RecentRemoval {
+			return err
+		}
+		for id, seq := range marks.Removals {
+			known.places = append(known.places, Place{Device: oplog.DeviceID(id), Seq: seq})
+		}
+		for id := range marks.RemovedAt {
+			known.devices[oplog.DeviceID(id)] = admissionOf(a.sys, id) == AdmissionRevoked
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, nil, err
+	}
+	s.removals.Store(known)
+	return known.places, known.devices, nil
 }
 
 // lastNews skips the letters at the end of each log, except for messages written here. Only a letter's readers can tell
@@ -68,7 +112,7 @@ func (a *asking) markRemovals(ctx context.Context, marks *delivery.Landmarks) er
 		marks.RemovedAt[r.Device] = r.At
 		marks.RemovedItself = marks.RemovedItself || r.Device == a.self && r.Ref.Device == a.self
 	}
-	withdrawals, err := systemFacts(ctx, a.querier, &marketplace.MemberUninvited{})
+	withdrawals, err := a.withdrawals(ctx)
 	for _, e := range withdrawals {
 		last = max(last, e.entry.Clock.Instant())
 		marks.Managers[e.entry.Ref.Device] = true
@@ -86,6 +130,13 @@ func (a *asking) markRemovals(ctx context.Context, marks *delivery.Landmarks) er
 		}
 	}
 	return err
+}
+
+func (a *asking) withdrawals(ctx context.Context) ([]storedEntry, error) {
+	if !slices.ContainsFunc(a.sys.Invitations, func(i marketplace.Invitation) bool { return i.Withdrawn }) {
+		return nil, nil
+	}
+	return systemFacts(ctx, a.querier, &marketplace.MemberUninvited{})
 }
 
 // managersOf returns the computers that have invited, removed or changed the roles of anyone, with their earlier keys.

@@ -41,7 +41,7 @@ var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Blob C
 	FormerKeys FreeSpace GiveWay GuardianSecrets HashAt Heads HeldBlobs Identity Invite InviteMany JoinAgain KeepTry Landmarks Length Lock Misplaced
 	MissingBlobs MovedSince NoteCall NoteClock NoteHolders NoteNodeHolders PhotosNotAt Kept CaughtUp NeedsInvitation
 	NoteReceipts NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
-	PutPhoto ReadRuns Rebuild Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
+	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
 	Decrypted DoUnguarded Dump Project NoteBackup`)
 

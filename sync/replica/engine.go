@@ -34,16 +34,17 @@ type Engine struct {
 	granted   int       // unused windows of all links
 	diskAfter time.Time // after a failed Store nothing is asked for until then
 
-	reading int                    // links that wait for a read
-	reads   map[string]*sharedRead // outstanding reads that other links may join, by their ranges
-	pushDue bool                   // some link may be waiting for a push
-	pushing bool
-	forks   int // outstanding Fork tasks
-	hints   map[oplog.DeviceID]*hint
-	hintDue time.Time // when to look at the hints next; zero for never
-	cached  cachedBlob
-	parts   partFetcher
-	blobs   blobFetcher
+	reading  int                    // links that wait for a read
+	reads    map[string]*sharedRead // outstanding reads that other links may join, by their ranges
+	pushDue  bool                   // some link may be waiting for a push
+	removals Removals               // as of the last read
+	pushing  bool
+	forks    int // outstanding Fork tasks
+	hints    map[oplog.DeviceID]*hint
+	hintDue  time.Time // when to look at the hints next; zero for never
+	cached   cachedBlob
+	parts    partFetcher
+	blobs    blobFetcher
 
 	yielding *yielding // nil unless the local log is giving way
 	unshared []Photo

@@ -65,6 +65,8 @@ type ReadDone struct {
 	ID   TaskID
 	Runs []*oplog.Run
 	Err  error
+
+	removals Removals
 }
 
 // StoreDone answers [Store].

@@ -56,6 +56,10 @@ func (e *Engine) read(l *link) {
 	}
 	s.reading = true
 	e.reading++
+	if e.mustWait(l) {
+		e.serveRemovals(l, e.unheard(l))
+		return
+	}
 	ranges, key := s.ranges, e.shareKey(s.ranges)
 	if shared := e.reads[key]; shared != nil {
 		shared.links = append(shared.links, l)
@@ -71,7 +75,17 @@ func (e *Engine) read(l *link) {
 	}
 	e.readRuns(slices.Clone(ranges), size, func(done ReadDone) {
 		delete(e.reads, key)
-		if open := slices.DeleteFunc(shared.links, func(l *link) bool { return l.closed }); len(open) > 0 {
+		var open []*link
+		for _, l := range shared.links {
+			switch {
+			case l.closed:
+			case e.mustWait(l): // this read has shown a removal
+				e.serveRemovals(l, e.unheard(l))
+			default:
+				open = append(open, l)
+			}
+		}
+		if len(open) > 0 {
 			e.served(open, ranges, done)
 		}
 	})
@@ -92,6 +106,9 @@ func (e *Engine) readRuns(ranges []oplog.Range, maxBytes int, then func(ReadDone
 	task(e, func(id TaskID) Task { return Read{ID: id, Ranges: ranges, MaxBytes: maxBytes} }, func(done ReadDone) {
 		for _, run := range done.Runs {
 			e.grow(Held{Device: run.Device, Seq: run.Last(), Hash: run.Hash}, 0)
+		}
+		if done.Err == nil {
+			e.removals = done.removals
 		}
 		then(done)
 	})
@@ -212,7 +229,7 @@ func (e *Engine) pushTo(l *link, p packed, from, to uint64) {
 	l.outbox.push = false
 	e.mark(l)
 	m, behind := l.view.differ[e.c.Self]
-	if !behind || e.withholds(l) || p.frame == nil || m.seq != from || !l.view.whole || len(l.pushes) >= maxPushes {
+	if !behind || e.withholds(l) || e.mustWait(l) || p.frame == nil || m.seq != from || !l.view.whole || len(l.pushes) >= maxPushes {
 		return
 	}
 	l.pushes = append(l.pushes, p.frame)

@@ -82,7 +82,13 @@ type StoreBlob struct {
 // Do implements Task.
 func (t Read) Do(ctx context.Context, log Log) Event {
 	runs, err := log.Read(ctx, t.Ranges, t.MaxBytes)
-	return ReadDone{ID: t.ID, Runs: runs, Err: err}
+	done := ReadDone{ID: t.ID, Runs: runs, Err: err}
+	if remover, ok := log.(Remover); ok && err == nil {
+		if done.removals, err = remover.Removals(ctx); err != nil {
+			return ReadDone{ID: t.ID, Err: err}
+		}
+	}
+	return done
 }
 
 // Do implements Task.

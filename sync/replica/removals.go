@@ -1,0 +1,64 @@
+package replica
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/sync/oplog"
+)
+
+// Remover is a [Log] whose entries can remove devices. No other entry is sent to a peer before those, since the peer
+// could pass it on to a removed device.
+type Remover interface {
+	// Removals is called after each Read, and must be at least as new as what that returned.
+	Removals(ctx context.Context) (Removals, error)
+}
+
+// Removals is what a [Remover] knows of removed devices.
+type Removals struct {
+	Places  []Place // how far a peer must hold each log to know the same
+	Devices map[oplog.DeviceID]bool
+}
+
+// unheard returns the removals that the peer is not known to have, or to have been sent.
+func (e *Engine) unheard(l *link) (all []Place) {
+	for _, at := range e.removals.Places {
+		// Sharing would stop for good if it waited for a log that the peer will not ask for.
+		if at.Device == l.peer || l.suspects[at.Device] || at.Device == e.c.Self && l.sentProof {
+			continue
+		}
+		theirs := e.logs.held[at.Device].Seq
+		if m, known := l.view.differ[at.Device]; known {
+			theirs = m.seq
+		}
+		if i := slices.IndexFunc(l.serving.ranges, func(r oplog.Range) bool { return r.Device == at.Device }); i >= 0 {
+			theirs = l.serving.ranges[i].From - 1
+		}
+		if theirs < at.Seq {
+			all = append(all, at)
+		}
+	}
+	return all
+}
+
+// mustWait reports whether the peer may not have entries that have just been read. A removed peer's link is about to close.
+func (e *Engine) mustWait(l *link) bool { return e.removals.Devices[l.peer] || len(e.unheard(l)) > 0 }
+
+// serveRemovals sends the part of a want that leads up to some removals. If there is none, the answer ends early, and
+// the peer asks again after the next comparison of digests.
+func (e *Engine) serveRemovals(l *link, unheard []Place) {
+	var first []oplog.Range
+	for _, r := range l.serving.ranges {
+		if i := slices.IndexFunc(unheard, func(at Place) bool { return at.Device == r.Device }); i >= 0 {
+			first = append(first, oplog.Range{Device: r.Device, From: r.From, To: min(r.To, unheard[i].Seq)})
+		}
+	}
+	e.readRuns(first, packPlain, func(done ReadDone) {
+		if e.removals.Devices[l.peer] {
+			done.Runs = nil
+		}
+		if !l.closed {
+			e.served([]*link{l}, l.serving.ranges, done)
+		}
+	})
+}

@@ -218,7 +218,8 @@ type ArrivalDetail struct {
 	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
 	MovedAway bool   // from the user's organisation
 
-	Addresses map[Ref]string // of the beds in Arranged, where they were entered and can be read
+	Addresses  map[Ref]string // of the beds in Arranged, where they were entered and can be read
+	BedsToBook []Range        // those that a stop delayed, which can now be booked without notice
 }
 
 // KnownArrival holds the readable values by which an import recognises an existing arrival.

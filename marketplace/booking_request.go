@@ -258,7 +258,11 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	for _, b := range p.lapsed(r, now) {
 		placement.booking = b.ID
 	}
-	asked := fit.Refuse &^ (fit.TooSoon | fit.TooShort | fit.NoGap).If(p.arranged)
+	late, err := booksLate(v, c.Arrivals, c.Dates)
+	if err != nil {
+		return err
+	}
+	asked := fit.Refuse &^ fit.Waivable.If(p.arranged || late)
 	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil { // the host has already agreed to the terms
 		placement.booking, asked = old.ID, fit.Stopped|fit.Barred|fit.HostLeft
 	}

@@ -87,12 +87,20 @@ type safetyHistory interface {
 	Traceable(v View, guest ID) (bool, error)
 	MayInvite(v View, p *Person) error
 	KeptFromGuests(v View) []ID
+	BooksLate(v View, guests []ID, nights Range) (bool, error)
 }
 
 func historyOf(v View) (safetyHistory, bool) {
 	guards, _ := safeguardsOf(v)
 	history, ok := guards.(safetyHistory)
 	return history, ok
+}
+
+func booksLate(v View, guests []ID, nights Range) (bool, error) {
+	if history, ok := historyOf(v); ok {
+		return history.BooksLate(v, guests, nights)
+	}
+	return false, nil
 }
 
 func (r *Room) avoidedBy(v View) ([]ID, error) {

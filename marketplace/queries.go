@@ -104,6 +104,7 @@ type Task struct {
 	Title   string  // a sentence: "Amara asks for your room from 7 December to 4 January"
 	Detail  string
 	Also    string // what else is missing, in a sentence
+	Why     string // the explanation, for a reader who asks for it
 	Overdue bool
 	ways    *[]Way // a pointer, so that tasks can be compared
 }

@@ -81,6 +81,11 @@ var roomRefusals = refusals{
 	"Only the host can change this room": func(s *refusal) {
 		s.no(s.lead, m.ReconfirmRoom{Room: s.room}).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)
 	},
+	"can list the room again for them": func(s *refusal) {
+		s.do(s.Founder, m.RevokeDevice{Device: s.host.ID})
+		s.no(s.lead, m.ReconfirmRoom{Room: s.room})
+		s.may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended})
+	},
 	"make the room available again": func(s *refusal) {
 		s.AdvanceTo(s.Today() + 320)
 		s.no(s.host, m.ReconfirmRoom{Room: s.room}).do(s.host, s.newChecks()).may(s.lead, s.request(5, 7))

@@ -354,6 +354,10 @@ func roomToChange(v View, id ID) (*Room, error) {
 			return nil, Errorf(NotAllowed, "The host has not claimed this room yet, so only a lead at %s or a coordinator "+
 				"can change it.", OrgLabel(r.Facts.HostOrg))
 		}
+		if sys := v.System(); !sys.Reachable(r.Facts.Host) && !sys.HasLeft(r.Facts.Host, RoleHost) {
+			return nil, Errorf(NotAllowed, "Only its host can change this listing, and they no longer have Settle on a computer. "+
+				"A lead can list the room again for them. Ask a coordinator to suspend this listing once its stays have ended.")
+		}
 		return nil, Errorf(NotAllowed, "Only the host can change this room. If you cannot reach them, ask a coordinator to "+
 			"suspend the listing.")
 	}

@@ -58,6 +58,7 @@ const (
 	Clearance = Stopped | Barred | Unapproved
 	Listing   = NotLive | HostLeft | OverCap
 	Terms     = TooMany | TooShort | TooLong | TooSoon
+	Waivable  = TooShort | TooSoon | NoGap // for a stay that the host has agreed to already
 	Calendar  = Taken | SameBed | NoGap | Reopening
 	Lodgers   = HomeTooSmall | HomeFull
 	Requests  = AskedAlready | AskedByOthers

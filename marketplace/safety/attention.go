@@ -140,6 +140,7 @@ type Attention struct {
 	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
 	Invited     []Invited
 	Leaks       []Leak
+	Privacy     safetyrows.Privacy
 
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
@@ -185,7 +186,9 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			return a, nil
 		}
 		a.Incidents, a.Awaited, a.Unconfirmed = d.incidentsDue(orgs), d.stops().awaited, d.unconfirmedOwners()
-		a.Displaced = slices.DeleteFunc(d.displaced(), func(x Displaced) bool {
+		displaced := d.displaced()
+		a.Invited = d.invited(orgs, displaced)
+		a.Displaced = slices.DeleteFunc(displaced, func(x Displaced) bool {
 			booked := x.Booking != nil && slices.Contains(orgs, x.Booking.Facts.GuestOrg) // only they can end it
 			return !booked && !slices.Contains(orgs, x.Org) && !(x.Unseen && d.isCoordinator())
 		})
@@ -193,7 +196,10 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			a.OlderComputers = d.leadsWithOlderComputers()
 			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
 		}
-		a.Vacancies, a.Invited, a.Leaks = d.vacancies(orgs), d.invited(orgs), d.leaks(orgs)
+		a.Vacancies, a.Leaks = d.vacancies(orgs), d.leaks(orgs)
+		a.Privacy = d.privacy(func(guest *marketplace.Arrival) bool {
+			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
+		})
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
 		a.OwnStops = d.ownStops()
 		return a, nil

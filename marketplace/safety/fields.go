@@ -35,6 +35,8 @@ const (
 	fieldParty    marketplace.Field = 157 // the host or volunteer of the booking or pairing
 	fieldReporter marketplace.Field = 158 // if that is not the author
 
+	fieldHeard marketplace.Field = 159 // the removals and withdrawals that the writer's computer holds
+
 	fieldFrom  marketplace.Field = 160
 	fieldSafe  marketplace.Field = 161
 	fieldGoing marketplace.Field = 162

@@ -69,20 +69,6 @@ func (d *desk) ordersReceived() *keptaway.Rule {
 	return rule
 }
 
-// Traceable reports whether someone who is kept from a guest has a computer, and so a copy of every booking's plain facts,
-// or an invitation to get one.
-func (Guards) Traceable(v marketplace.View, guest marketplace.ID) (bool, error) {
-	return withDesk(v, func(d *desk) (bool, error) {
-		return slices.ContainsFunc(d.stops().all, func(s *stop) bool {
-			if s.guests[guest] == nil {
-				return false
-			}
-			o := d.orderOf(s, guest)
-			return o.HasComputer(d.sys) || len(d.unusedInvitations(s.hidden)) > 0
-		}), nil
-	})
-}
-
 // KnownRoomWarning is empty unless a booking was requested by someone who is kept from its guest.
 func KnownRoomWarning(v marketplace.View, booking marketplace.ID) (string, error) {
 	return withDesk(v, func(d *desk) (string, error) {
@@ -118,22 +104,6 @@ func (Guards) KeptFromGuests(v marketplace.View) []marketplace.ID {
 		return all, nil
 	})
 	return people
-}
-
-// MayInvite refuses to make a guest traceable, by giving a computer to someone who is kept from her. Leads and
-// coordinators need one for their job.
-func (Guards) MayInvite(v marketplace.View, p *marketplace.Person) error {
-	exposes, err := withDesk(v, func(d *desk) (bool, error) {
-		return !isStaff(marketplace.Actor{Roles: p.Roles}) && slices.ContainsFunc(d.stops().all, func(s *stop) bool {
-			o := keptaway.Order{People: s.hidden}
-			return len(s.guests) > 0 && slices.Contains(s.hidden, p.ID) && !o.HasComputer(d.sys)
-		}), nil
-	})
-	if exposes {
-		return marketplace.Errorf(marketplace.Refused, "Placements with this person have been stopped, and Settle on their "+
-			"computer could reveal where a guest lives now. You can invite them once placements are resumed.")
-	}
-	return err
 }
 
 // currentGuests returns a stop's guests at some trusts whose journeys have not ended. A coordinator gets all.
@@ -204,6 +174,7 @@ func (Guards) KeptAwayDuties(
 			d.followJoins(s, wanted)
 			d.listGuests(index, s, ties)
 			d.sendOrders(index, s, wanted)
+			d.noteEndings(s)
 		}
 		return err
 	})

@@ -227,8 +227,7 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 			return marketplace.Errorf(marketplace.NotAllowed, "You cannot resume placements with yourself. "+
 				"Only another coordinator can do this.")
 		case len(stops) == 0:
-			return marketplace.Errorf(marketplace.Refused, "Placements with this person or room have not been stopped. "+
-				"Check the list of stopped placements.")
+			return notStopped()
 		}
 		note, err := checkText("note on why placements can resume", c.Note)
 		if err != nil {
@@ -243,6 +242,11 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 		}
 		return nil
 	})
+}
+
+func notStopped() error {
+	return marketplace.Errorf(marketplace.Refused, "Placements with this person or room have not been stopped. "+
+		"Check the list of stopped placements.")
 }
 
 // Resumption is a coordinator's decision to end a stop.

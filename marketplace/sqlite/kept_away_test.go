@@ -118,7 +118,7 @@ func (k *keeping) pages(s *sqlite.Store) string {
 	}
 	ctx := k.t.Context()
 	for _, task := range sure(s.Agenda(ctx, today.Query{Every: true, Limit: 100, Summary: true, Journeys: true})).Tasks {
-		fmt.Fprintln(&text, task.Title, task.Detail, task.Also)
+		fmt.Fprintln(&text, task.Title, task.Detail, task.Also, task.Why)
 	}
 	show(s.Arrivals(ctx, m.ArrivalFilter{Text: "Ada"}))
 	show(s.ArrivalDetail(ctx, k.guest))

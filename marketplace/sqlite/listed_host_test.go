@@ -49,13 +49,11 @@ func TestAStoppedHostIsNotGivenAComputerOrHerGuest(t *testing.T) {
 	}
 	expect.Lacks(t, textIn(sure(hers.Bookings(t.Context(), m.BookingFilter{}))), "Adaeze")
 	p.equal(p.page(p.lead).Traceable, true)
-	for _, told := range []*sqlite.Store{p.founder, p.lead} {
-		expect.Len(t, p.invitedTasks(told), 1)
-		expect.Contains(t, p.invitedTasks(told)[0].Title, "Nora Field has joined")
-	}
+	expect.Len(t, p.invitedTasks(p.founder), 1)
+	expect.Contains(t, p.invitedTasks(p.founder)[0].Title, "Nora Field can still receive")
 	expect.Len(t, append(p.invitedTasks(registrar), p.invitedTasks(hers)...), 0)
 	p.do(p.founder, m.RevokeDevice{Device: sure(hers.Me(t.Context())).Device})
-	expect.Len(t, p.invitedTasks(p.lead), 0)
+	expect.Len(t, p.invitedTasks(p.founder), 0)
 }
 
 func (p *plan) invitedTasks(s *sqlite.Store) []m.Task {
@@ -71,12 +69,12 @@ func TestAnInvitationFromBeforeAStopIsReportedUntilItIsWithdrawn(t *testing.T) {
 	sure(p.founder.Invite(t.Context(), m.InvitePerson{Person: room.Owner}))
 	p.do(p.lead, safety.StopPlacements{Subject: room.Owner})
 	p.equal(p.page(p.lead).Traceable, true)
-	expect.Contains(t, p.invitedTasks(p.lead)[0].Detail, "Adaeze Nwosu")
-	expect.Len(t, p.invitedTasks(p.lead)[0].Ways(), 0)
+	expect.Contains(t, p.invitedTasks(p.founder)[0].Why, "Adaeze Nwosu")
+	expect.Len(t, p.invitedTasks(p.lead), 0)
 	p.do(p.founder, p.invitedTasks(p.founder)[0].Ways()[0].Do)
 	p.equal(p.page(p.lead).Traceable, false)
 	p.do(p.lead, safety.StopPlacements{Subject: p.room}) // whose host already had a computer
-	expect.Len(t, p.invitedTasks(p.founder), 0)
+	expect.Len(t, p.invitedTasks(p.founder), 1)
 }
 
 func TestAnAwaitedHostWhoWasAddedMeanwhileIsNotAddedAgain(t *testing.T) {

@@ -32,8 +32,8 @@ func (x helpIndex) Merges() (marketplace.Merges, error) {
 
 // MaybeTaken returns the nights that are booked in the listings that may be for a room's bed.
 func (x helpIndex) MaybeTaken(room, host marketplace.ID) (nights []marketplace.Range, _ error) {
-	merges, err := x.Merges()
-	if err != nil || len(merges.Duplicates(host)) == 0 || !x.a.seesAll(visibility.Stays) {
+	doubtful, err := x.mayBeListedTwice(host)
+	if err != nil || !doubtful || !x.a.seesAll(visibility.Stays) {
 		return nil, err
 	}
 	v := trialView(x)
@@ -47,7 +47,7 @@ func (x helpIndex) MaybeTaken(room, host marketplace.ID) (nights []marketplace.R
 		if err != nil {
 			return nil, err
 		}
-		if r.MayShareBedWith(other) {
+		if x.a.mayShareBed(r, other) {
 			nights = append(nights, other.BookedFrom(x.a.now)...)
 		}
 	}

@@ -57,6 +57,7 @@ type asking struct {
 	orgs          map[string]string
 	local         *assets.Reference
 	cachedAffairs *marketplace.Affairs
+	cachedFormer  map[marketplace.ID]bool // see formerUsers
 
 	cachedDelivery *delivery.Standing
 	cachedTracker  *tracker

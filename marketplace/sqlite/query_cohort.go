@@ -191,12 +191,12 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 // maybeTakenIn includes the nights that the market already offers in another listing, so that a plan never uses both.
 func (a *asking) maybeTakenIn(ctx context.Context, m *cohort.Market, r *marketplace.Room) ([]marketplace.Range, error) {
 	index := helpIndex{ctx, a}
-	if merges, err := index.Merges(); err != nil || len(merges.Duplicates(r.HostPerson())) == 0 {
+	if doubtful, err := index.mayBeListedTwice(r.HostPerson()); err != nil || !doubtful {
 		return nil, err
 	}
 	nights, err := index.MaybeTaken(r.ID, r.HostPerson())
 	for _, other := range m.Rooms {
-		if r.MayShareBedWith(other.Room) {
+		if a.mayShareBed(r, other.Room) {
 			nights = append(nights, other.Free...)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -115,7 +116,11 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 	}
 	f.limit = min(f.limit, maxFindLimit)
 	atMostMin, atLeastMax, notice := dates.Nights(), dates.Nights(), int(dates.From-a.today)
-	if dates == (marketplace.Range{}) {
+	late, err := safety.Guards{}.BooksLate(trialView{ctx, a}, search.For, dates)
+	if err != nil {
+		return nil, err
+	}
+	if dates == (marketplace.Range{}) || late && !search.Suggest {
 		atMostMin, notice = math.MaxInt32, math.MaxInt32
 	}
 	supply := 0

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -128,8 +129,10 @@ func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *marketplace
 		}
 	}
 	src := a.taskSource(ctx)
-	d.Tasks = today.ArrivalTasks(src, d.Arrival, gaps)
-	return cmp.Or(err, src.err)
+	privacy, unread := safety.Guards{}.Privacy(trialView{ctx, a}, d.Arrival)
+	d.BedsToBook = privacy.Unbooked()
+	d.Tasks = today.GuestTasks(src, d.Arrival, gaps, privacy)
+	return cmp.Or(err, unread, src.err)
 }
 
 // fillShortfall marks, for the guests' side, an agreed booking whose room no longer fits them.

@@ -92,6 +92,9 @@ func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err erro
 		}
 		m.Stored[r.Device] = seq
 	}
+	if m.Erased, err = a.erasedMembers(ctx); err != nil {
+		return err
+	}
 	if m.Void, err = a.voidEntries(ctx); err != nil {
 		return err
 	}
@@ -108,6 +111,19 @@ func (a *asking) readMembers(ctx context.Context, rows *taskrows.Rows) (err erro
 		m.Kept, err = a.keptBy(ctx, gone)
 	}
 	return err
+}
+
+// erasedMembers returns when each was erased.
+func (a *asking) erasedMembers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
+	all := map[marketplace.ID]marketplace.Instant{}
+	const query = "SELECT m.person, min(e.clock) FROM member_erased m CROSS JOIN entry e ON e.id = m.entry GROUP BY m.person"
+	return all, a.each(ctx, query, nil, func(scan scanner) error {
+		var person marketplace.ID
+		var at marketplace.Clock
+		err := scan(&person, &at)
+		all[person] = at.Instant()
+		return err
+	})
 }
 
 // voidEntries returns a lost device's recent entries about membership that witnesses held but its remover did not.

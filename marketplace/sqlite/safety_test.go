@@ -87,7 +87,7 @@ func (h *placement) incidents(s *sqlite.Store) []safety.Incident {
 func (h *placement) pages(s *sqlite.Store) string {
 	var text strings.Builder
 	for _, task := range h.tasks(s) {
-		fmt.Fprintln(&text, task.Kind, task.Title, task.Detail, task.Also)
+		fmt.Fprintln(&text, task.Kind, task.Title, task.Detail, task.Also, task.Why)
 	}
 	b := must[marketplace.BookingDetail](h.t)(s.BookingDetail(h.t.Context(), h.booking))
 	r := must[marketplace.RoomDetail](h.t)(s.RoomDetail(h.t.Context(), h.room))
@@ -115,11 +115,12 @@ func TestAGuestWhoFeelsUnsafeIsProtectedOnEveryComputer(t *testing.T) {
 	expect.Equal(t, h.tasks(h.coordinator)[0].Title, "Safety incident about Hana Host needs an owner")
 	move := h.tasks(h.lead)[0]
 	expect.Equal(t, move.Title, "Ada Guest needs to move to another room")
-	expect.Equal(t, move.Ways()[1].Do.(marketplace.RequestBooking).Room, otherRoom)
+	expect.Equal(t, move.Ways()[0].Label, "Mark as arranged")
 
 	market := must[*cohort.Market](t)(h.lead.Market(t.Context()))
 	expect.Len(t, market.People, 1, "she is proposed another room")
 	expect.Len(t, market.Rooms, 1)
+	expect.Equal(t, market.Rooms[0].ID, otherRoom)
 
 	do(t, h.lead, marketplace.MarkLeft{Booking: h.booking, Reason: marketplace.ReasonSafety})
 	h.share()

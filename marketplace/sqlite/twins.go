@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -90,7 +91,8 @@ func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error)
 func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error {
 	index := helpIndex{ctx, a}
 	merges, err := index.Merges()
-	if err != nil || len(merges.AllKept()) == 0 || !a.seesAll(visibility.Stays) {
+	hosts := slices.AppendSeq(slices.Clone(merges.AllKept()), maps.Keys(a.formerUsers()))
+	if err != nil || len(hosts) == 0 || !a.seesAll(visibility.Stays) {
 		return err
 	}
 	pairs, err := collect(ctx, a, `SELECT b.id, c.id FROM room x CROSS JOIN booking b ON b.room = x.room
@@ -101,7 +103,7 @@ func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error 
 			AND {booking: confirmed} IN (b.state, c.state) AND b.arrival <> c.arrival
 			AND min(b.ends, c.ends) > max(b.starts, c.starts, ?1) AND b.guest_org IN (SELECT value FROM json_each(?2))
 		ORDER BY c.starts, c.id`,
-		[]any{a.today, list(a.affairs(ctx).Orgs), list(merges.AllKept())}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other} })
+		[]any{a.today, list(a.affairs(ctx).Orgs), list(hosts)}, func(t *taskrows.Twin) []any { return []any{&t.Booking, &t.Other} })
 	v := trialView(index)
 	for _, pair := range pairs {
 		room, err := v.RoomOfBooking(pair.Booking)
@@ -112,9 +114,34 @@ func (a *asking) readMaybeTwins(ctx context.Context, rows *taskrows.Rows) error 
 		if err != nil {
 			return err
 		}
-		if room.MayShareBedWith(other) && (a.mask == nil || !slices.Contains(a.mask.agreements, pair.Booking)) {
+		if a.mayShareBed(room, other) && (a.mask == nil || !slices.Contains(a.mask.agreements, pair.Booking)) {
 			rows.MaybeTwins = append(rows.MaybeTwins, pair)
 		}
 	}
 	return err
+}
+
+// formerUsers returns the hosts who carry on without the computer that they had. A lead has to list their rooms again.
+func (a *asking) formerUsers() map[marketplace.ID]bool {
+	if a.cachedFormer == nil {
+		a.cachedFormer = map[marketplace.ID]bool{}
+		for _, r := range a.sys.Removals() {
+			if d := a.sys.Devices[r.Device]; d != nil && !a.sys.Reachable(d.Person) && !a.sys.HasLeft(d.Person, marketplace.RoleHost) {
+				a.cachedFormer[d.Person] = true
+			}
+		}
+	}
+	return a.cachedFormer
+}
+
+func (x helpIndex) mayBeListedTwice(host marketplace.ID) (bool, error) {
+	merges, err := x.Merges()
+	return len(merges.Duplicates(host)) > 0 || x.a.formerUsers()[host], err
+}
+
+// mayShareBed reports whether two listings may be one bed, after a merge or because a lead has listed it again.
+func (a *asking) mayShareBed(r, other *marketplace.Room) bool {
+	sameHome := r.HostPerson() == other.HostPerson() && r.Facts.Outcode == other.Facts.Outcode
+	oneClaimed := r.Facts.Host.IsZero() != other.Facts.Host.IsZero()
+	return r.MayShareBedWith(other) || sameHome && oneClaimed && a.formerUsers()[r.HostPerson()]
 }

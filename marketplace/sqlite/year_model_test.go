@@ -47,6 +47,8 @@ func newWeekModel() weekModel {
 
 // colleague is one record of a member.
 type colleague struct {
+	removed bool // their computer was, but they are still a member
+
 	id               m.ID
 	name, org, phone string
 	roles            m.Roles
@@ -136,7 +138,7 @@ func (w *weekModel) person(id m.ID) *colleague {
 func (w *weekModel) hostOf(r *m.Room) *colleague { return w.person(cmp.Or(r.Facts.Host, r.Owner)) }
 
 func (w *weekModel) computers() []*colleague {
-	return where(w.people, func(c *colleague) bool { return c.store != nil && !c.left })
+	return where(w.people, hasComputer)
 }
 
 func (w *weekModel) authorOf(e *m.Entry) *colleague {
@@ -226,6 +228,12 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		w.record(c.Person).left = true
 	case m.RevokeDevice:
 		w.authorOf(&m.Entry{Ref: m.Ref{Device: c.Device}}).left = true
+	case safety.RemoveComputers:
+		for _, row := range sure(w.coordinator.store.Computers(w.t.Context())) { // a stop can cover a household
+			if owner := w.authorOf(&m.Entry{Ref: m.Ref{Device: row.Device}}); row.Revoked {
+				owner.removed = true
+			}
+		}
 	case membermerge.Merge:
 		keep, other := w.record(c.Keep), w.record(c.Duplicate)
 		for _, p := range where(w.matches(), func(p weekMatch) bool { return p.offer.Facts.Volunteer == other.id }) {

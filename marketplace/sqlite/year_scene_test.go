@@ -16,7 +16,7 @@ type scene struct {
 func (w *week) newScene() *scene { return &scene{week: w} }
 
 func (s *scene) actor() *colleague {
-	present := where(s.actors, func(c *colleague) bool { return c != nil && c.store != nil && !c.left })
+	present := where(s.actors, func(c *colleague) bool { return c != nil && hasComputer(c) })
 	if len(present) == 0 {
 		return s.coordinator
 	}
@@ -68,7 +68,7 @@ func (s *scene) memberWho(suits func(*colleague) bool) *colleague {
 }
 
 func isCurrent(c *colleague) bool   { return !c.left && c.mergedInto == nil }
-func hasComputer(c *colleague) bool { return !c.left && c.store != nil }
+func hasComputer(c *colleague) bool { return !c.left && !c.removed && c.store != nil }
 
 func (s *scene) aMember() *colleague { return s.memberWho(isCurrent) }
 

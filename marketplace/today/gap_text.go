@@ -64,7 +64,11 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	r.describeShared(&t, &a, g, &b)
 	r.sites[arrival] = a.Site
 	if a.Traceable && g.Kind == marketplace.GapBed {
-		t.detail = sentences(t.detail, marketplace.TraceWarning)
+		t.why = whyByPhone
+		if len(t.ways) > 0 && asksForRoom(t.ways[0]) {
+			t.detail = arrangeByPhone
+		}
+		t.ways = slices.DeleteFunc(t.ways, asksForRoom)
 	}
 	if from, to := g.PlannedMove(r.View(), arrival); to != nil {
 		t.title, t.detail = r.describeMove(&a, from, to)

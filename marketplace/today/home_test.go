@@ -121,7 +121,7 @@ func (h *home) agenda() today.Agenda { return today.AgendaOf(h, &h.Rows, h.query
 // page writes out tasks, with their kinds in round brackets and their buttons in square ones.
 func page(tasks []m.Task) (text string) {
 	for _, task := range tasks {
-		text += fmt.Sprintf("(%s) %s. %s %s", task.Kind, task.Title, task.Detail, task.Also)
+		text += fmt.Sprintf("(%s) %s. %s %s%s", task.Kind, task.Title, task.Detail, task.Also, task.Why)
 		for _, way := range task.Ways() {
 			text += "[" + way.Label + "]"
 		}

@@ -25,6 +25,7 @@ func (r *reader) findMemberTasks() {
 	r.findRemovedCallers()
 	r.findRemovedKeepers()
 	r.findSilentNodes()
+	r.findNeedlessCopies()
 }
 
 func (r *reader) findReusedInvitations() {
@@ -169,7 +170,7 @@ func (r *reader) findRemovedCallers() {
 		r.addWorded(task{kind: marketplace.TaskStillCalls, about: r.ownerOf(gone.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s is still trying to connect", r.ownerName(gone.Device)),
 			detail: fmt.Sprintf("It tried to connect to %s’s computer on %s, but did not receive any data. "+
-				"If it was removed by mistake, invite its owner again to restore their changes. "+
+				"If you think that it was removed by mistake, ask whoever removed it. "+
 				"If it was stolen, tell your IT department.",
 				r.ownerName(call.Ref.Device), call.Clock.Instant()),
 		})
@@ -190,8 +191,8 @@ func (r *reader) findRemovedKeepers() {
 		}
 		r.addWorded(task{kind: marketplace.TaskKeeperGone, about: r.ownerOf(k.Device)}, text{
 			title: fmt.Sprintf("A removed computer belonging to %s still manages %s", r.ownerName(k.Device), strings.Join(what, " and ")),
-			detail: "New requests cannot be accepted until you select “Take over” or invite the computer’s owner again. " +
-				"Anything already agreed is not affected.",
+			detail: "New requests cannot be accepted until you select “Take over”. " +
+				"Anything already agreed is not affected. If its owner wants to use Settle again, ask whoever removed it.",
 			ways: []marketplace.Way{{Label: "Take over", Do: k}},
 		})
 	}

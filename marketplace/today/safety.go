@@ -21,7 +21,6 @@ const (
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReplaceContact   marketplace.TaskKind = "replace_contact"
 	taskCoverTrust       marketplace.TaskKind = "cover_trust"
-	taskStoppedInvited   marketplace.TaskKind = "stopped_invited"
 	taskReviewStop       marketplace.TaskKind = "review_stop"
 	taskRenewApproval    marketplace.TaskKind = "renew_approval"
 	taskApprove          marketplace.TaskKind = "approve"
@@ -65,7 +64,7 @@ func (r *reader) isDisplaced(booking marketplace.ID) bool {
 // isBeingMoved reports whether a gap is only that someone has a new room or driver as well as a stopped one,
 // or that the stopped driver has not been told of a new flight.
 func (r *reader) isBeingMoved(g *taskrows.Gap) bool {
-	return slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
+	return isSameBed(r.rows.Safety.Privacy, g.Gap) || slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
 		twice := x.Booking != nil && g.Kind == marketplace.GapDouble || x.Pairing != nil && g.Kind == marketplace.GapTwoDrivers
 		untold := x.Pairing != nil && g.About == x.Pairing.ID && g.Kind == marketplace.GapPickup && g.Cause == marketplace.CauseMoved
 		return (twice || untold) && slices.Contains(x.Guests, g.Arrival)
@@ -116,7 +115,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	switch {
 	case !b.ArrivedOn.IsZero():
 		t.title = guest + " " + needs + " to move to another room"
-		t.detail = fmt.Sprintf("They are staying in %s, which is no longer available. Speak to %s in private today.", room, speakTo)
+		t.detail = fmt.Sprintf("Speak to %s in private today.", speakTo)
+		t.why = fmt.Sprintf("They are staying in %s, which is no longer available.", room)
 		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
 	case b.State == marketplace.StateConfirmed:
 		t.detail = fmt.Sprintf("They are booked into %s, which is no longer available.", room)
@@ -124,7 +124,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.detail = fmt.Sprintf("%s was requested for them, but it is no longer available.", room)
 		end = marketplace.Way{Label: "Withdraw request", Do: marketplace.WithdrawBooking{Booking: b.ID}}
 	}
-	t.detail = sentences(t.detail, r.notToldWords("host", x), x.Warning)
+	t.why = sentences(t.why, r.notToldWords("host"))
+	t.also = sentences(r.leadWarning(x), x.Warning, t.also) // these are rare, and must not be missed
 	switch other := r.BookingRow(cmp.Or(plan.Confirmed, plan.Asked)); {
 	case !plan.Confirmed.IsZero():
 		t.title = fmt.Sprintf("%s %s moving from %s to %s", guest, is, room, quoted(other.RoomTitle))
@@ -135,8 +136,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		return r.endingText(t, x, end)
 	case r.hasAnotherBed(x):
 		t.title = fmt.Sprintf("%s %s still booked into %s, which is no longer available", guest, is, room)
-		t.detail = "They do not need another room from Settle. End this booking once they are safe. " +
-			"The host will see that it has ended, but not why."
+		t.detail = "They do not need another room from Settle. End this booking once they are safe."
+		t.why = sentences(t.why, "The host will see that the booking has ended, but not why.")
 		if !b.ArrivedOn.IsZero() {
 			end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
 		}
@@ -149,21 +150,23 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.also = sentences(fmt.Sprintf("%s has been requested. Phone its host if they have not answered.", quoted(other.RoomTitle)), t.also)
 	}
 	find := marketplace.RequestBooking{Arrivals: plan.Guests, Dates: x.Nights}
-	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
-	for _, hit := range plan.Rooms {
-		request := find
-		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.wouldAccept(request) {
-			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
-		}
-	}
 	if r.ArrivalRow(plan.Guests[0]).Traceable {
-		t.also = sentences(t.also, marketplace.TraceWarning)
+		t.also, t.why = sentences(arrangeByPhone, t.also), sentences(t.why, whyByPhone)
 		for i, id := range plan.Guests {
 			way := marketplace.Way{Label: "Mark as arranged", Do: marketplace.Arrange{Arrival: id, Gap: marketplace.GapBed, Nights: x.Nights}}
 			if len(names) > 1 {
 				way.Label += " for " + names[i]
 			}
 			t.ways = append(t.ways, way)
+		}
+		t.ways = append(t.ways, marketplace.Way{Label: "Find a host to phone", Do: find, Open: true})
+		return t
+	}
+	t.ways = []marketplace.Way{{Label: "Find another room", Do: find, Open: true}}
+	for _, hit := range plan.Rooms {
+		request := find
+		if request.Room = hit.Room; len(t.ways) <= roomsOffered && r.wouldAccept(request) {
+			t.ways = append(t.ways, marketplace.Way{Label: "Request " + quoted(hit.Title), Do: request, Open: true})
 		}
 	}
 	return t
@@ -176,7 +179,6 @@ func (r *reader) endingText(t text, x *safety.Displaced, end marketplace.Way) te
 	} else {
 		t.detail = r.askToEnd(x.Booking) + " They have this task too."
 	}
-	t.detail = sentences(t.detail, x.Warning)
 	return t
 }
 
@@ -185,25 +187,30 @@ func (r *reader) wouldAccept(c marketplace.Command) bool {
 	return err == nil
 }
 
-func (r *reader) notToldWords(who string, x *safety.Displaced) string {
+func (r *reader) notToldWords(who string) string {
 	words := "The " + who + " has not been told."
-	switch {
-	case !r.me.Roles.Has(marketplace.RoleCoordinator):
+	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
 		words += " Ask a coordinator before you contact the " + who + "."
-	case x.Unseen && x.StoppedLead == "":
-		words += " The guest’s lead may not be able to see this in Settle, so phone the lead."
-	}
-	if x.StoppedLead != "" {
-		words += " Do not discuss the guest’s plans with " + x.StoppedLead + ", who is a lead but is covered by the stop."
 	}
 	return words
+}
+
+func (r *reader) leadWarning(x *safety.Displaced) string {
+	switch {
+	case x.StoppedLead != "":
+		return "Do not discuss the guest’s plans with " + x.StoppedLead + ", who is a lead but is covered by the stop."
+	case x.Unseen && r.me.Roles.Has(marketplace.RoleCoordinator):
+		return "The guest’s lead may not be able to see this in Settle, so phone the lead."
+	}
+	return ""
 }
 
 func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 	p, kind := x.Pairing, x.Offer.Facts.Kind
 	return text{
-		title:  fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
-		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer", x), x.Warning),
+		title: fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
+		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer"),
+			r.leadWarning(x), x.Warning),
 		ways: []marketplace.Way{
 			{Label: "Withdraw request", Do: marketplace.TakeBackPairing{Pairing: p.ID, Reason: marketplace.ReasonPlansChanged}},
 			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},
@@ -245,9 +252,6 @@ func (r *reader) findStopTasks() {
 	}
 	for _, person := range attention.Unconfirmed {
 		r.add(task{kind: taskConfirmComputer, about: person, urgent: true}, func() text { return r.confirmComputerText(person) })
-	}
-	for _, x := range attention.Invited {
-		r.add(task{kind: taskStoppedInvited, about: x.Person}, func() text { return r.invitedText(&x) })
 	}
 	for i, s := range attention.Stops {
 		if s.ToReview && s.Namesake {
@@ -299,26 +303,6 @@ func (r *reader) listArrivals(arrivals []marketplace.ID) string {
 		names = append(names, r.ArrivalName(id))
 	}
 	return plural.And(names)
-}
-
-func (r *reader) invitedText(x *safety.Invited) text {
-	has, holder, fix := "has an invitation to Settle", "The invitation", "withdraw the invitation"
-	if x.Joined {
-		has, holder, fix = "has joined Settle", "Their computer", "remove the computer"
-	}
-	t := text{
-		title: cmp.Or(r.PersonName(x.Person), "Someone") + " " + has + " and could find out where a guest lives",
-		detail: fmt.Sprintf("Placements with them are stopped. %s may already contain the bookings for %s. "+
-			"Speak in private today to any guest who has a new room.", holder, r.listArrivals(x.Guests)),
-		also: "A coordinator can " + fix + " to keep later bookings private. The person may notice, so check that guests are " +
-			"safe first. Do not tell your Settle registrar why.",
-	}
-	for _, ref := range x.Unused {
-		if withdraw := (marketplace.WithdrawInvitation{Invitation: ref}); r.wouldAccept(withdraw) {
-			t.ways = append(t.ways, marketplace.Way{Label: "Withdraw invitation", Do: withdraw})
-		}
-	}
-	return t
 }
 
 func (r *reader) confirmComputerText(person marketplace.ID) text {

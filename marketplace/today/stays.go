@@ -12,7 +12,7 @@ import (
 func (r *reader) findStayTasks(b booking) {
 	r.findOwnAnswer(b)
 	confirmed, from := b.State == marketplace.StateConfirmed, b.Dates.From
-	if confirmed && from < r.today && !r.stillToCome(b.ID) {
+	if confirmed && from < r.today && !r.stillToCome(b.ID) && !isBookedLate(r.rows.Safety.Privacy, b.ID) {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
 			on := from
 			if b.forGuest {

@@ -90,9 +90,6 @@ func TestStopsAndApprovalsToLookAt(t *testing.T) {
 		{"stops not received", func(h *home) { h.Safety.Awaited = true }, safety.StopsAwaited},
 		{"a colleague's new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.maya.Person} }, "Phone Maya"},
 		{"one's own new computer", func(h *home) { h.Safety.Unconfirmed = []m.ID{h.ruth.Person} }, "in your name is yours"},
-		{"a stopped host has joined", func(h *home) {
-			h.Safety.Invited = []safety.Invited{{Person: h.sam.Person, Guests: []m.ID{h.ada}, Joined: true}}
-		}, "has joined Settle … bookings for Ada … remove the computer"},
 		{"an expired approval", func(h *home) {
 			h.Safety.Renewals = []safety.Approval{{State: safety.Expired}}
 		}, "approval expired"},

@@ -91,7 +91,7 @@ var finders = []func(*reader){
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findUncopiedWork,
-	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds,
+	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
 }
 
 // AgendaOf works out the tasks of the person whom src views.
@@ -186,6 +186,7 @@ type task struct {
 // text is what a task says and offers.
 type text struct {
 	title, detail, also string
+	why                 string // see [marketplace.Task.Why]
 	ways                []marketplace.Way
 	saysWhen            bool // the title says when the person arrives
 }
@@ -209,6 +210,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
+			Why: w.why,
 		}
 		all[i].MendedBy(w.ways)
 	}

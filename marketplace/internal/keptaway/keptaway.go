@@ -31,8 +31,10 @@ func (o *Order) Keeps(who marketplace.Actor) bool {
 	return slices.Contains(o.People, who.Person) || slices.Contains(o.Computers, who.Device)
 }
 
-// HasComputer reports whether any of the people still receives the system's records.
-func (o *Order) HasComputer(sys *marketplace.System) bool { return len(computersOf(sys, o.Keeps)) > 0 }
+// ActiveComputers returns those on which the people still receive the system's records.
+func (o *Order) ActiveComputers(sys *marketplace.System) []marketplace.DeviceID {
+	return computersOf(sys, o.Keeps)
+}
 
 // KeepsFromAnyone reports whether any order applies to someone.
 func (r *Rule) KeepsFromAnyone(who marketplace.Actor) bool {

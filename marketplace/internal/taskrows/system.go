@@ -70,6 +70,7 @@ type Members struct {
 	Outsiders []Outsider
 	Callers   map[marketplace.DeviceID]*marketplace.Entry // reports of removed computers that tried to connect
 	Kept      []marketplace.TakeKept
+	Erased    map[marketplace.ID]marketplace.Instant
 }
 
 // VoidEntry is an entry about membership that has no effect because its computer was removed.

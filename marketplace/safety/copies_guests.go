@@ -1,0 +1,178 @@
+package safety
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// exposedDays is how long an exposed room is a task on Home. After that, it is only on the guest's page.
+const exposedDays = 7
+
+// Privacy returns what the copies of stopped people mean for one guest, if the actor acts for her.
+func (Guards) Privacy(v marketplace.View, guest marketplace.ID) (safetyrows.Privacy, error) {
+	return withDesk(v, func(d *desk) (p safetyrows.Privacy, _ error) {
+		if !slices.ContainsFunc(d.stops().all, func(s *stop) bool { return s.guests[guest] != nil }) {
+			return p, nil
+		}
+		return d.privacy(func(a *marketplace.Arrival) bool {
+			return cmp.Or(a.JoinedTo, a.ID) == guest && d.actsFor(d.me, a.Facts.Org)
+		}), nil
+	})
+}
+
+// BooksLate reports whether some nights are those of a bed that could not be booked in time because of a stop. Its host
+// has agreed already, so their notice period and shortest stay do not apply.
+func (g Guards) BooksLate(v marketplace.View, guests []marketplace.ID, nights marketplace.Range) (bool, error) {
+	for _, guest := range guests {
+		p, err := g.Privacy(v, guest)
+		if err != nil || slices.ContainsFunc(p.Unbooked(), nights.Overlaps) {
+			return err == nil, err
+		}
+	}
+	return false, nil
+}
+
+// stay is an open booking with its room.
+type stay struct {
+	*marketplace.Booking
+	room safetyrows.Room
+}
+
+func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Privacy) {
+	stops := map[marketplace.ID][]*stop{}
+	for _, s := range d.stops().all {
+		if c := d.copiesOf(s); c.stillReceive() || len(c.ended) > 0 {
+			for guest := range s.guests {
+				stops[guest] = append(stops[guest], s)
+			}
+		}
+	}
+	guests := slices.SortedFunc(maps.Keys(stops), compareIDs)
+	stays := d.openStays(guests)
+	for _, guest := range guests {
+		x := d.exposure(stops[guest], stays[guest])
+		since, safeAt := d.unsafeToBook(guest, stops[guest])
+		if len(x.People) == 0 && safeAt.IsZero() {
+			continue
+		}
+		a, err := d.Arrival(guest)
+		if !d.found(err) || !wanted(a) {
+			continue
+		}
+		if len(x.People) > 0 {
+			x.Guest = cmp.Or(a.JoinedTo, guest)
+			p.Exposed = append(p.Exposed, x)
+		}
+		if !safeAt.IsZero() && !a.Closed {
+			p.Beds = append(p.Beds, d.bedsToBook(a, stays[guest], since, safeAt)...)
+		}
+	}
+	return p
+}
+
+// openStays returns some guests' open bookings, by guest.
+func (d *desk) openStays(guests []marketplace.ID) map[marketplace.ID][]stay {
+	all := map[marketplace.ID][]stay{}
+	for _, t := range d.ties(guests) {
+		if !t.Open || t.Room.ID.IsZero() {
+			continue
+		}
+		r, b, err := d.booking(t.Agreement)
+		if !d.found(err) {
+			continue
+		}
+		if _, open := d.stillNeeds(b); open && slices.Contains(b.Guests(), t.Guest) {
+			all[t.Guest] = append(all[t.Guest], stay{b, safetyrows.RoomOf(r)})
+		}
+	}
+	return all
+}
+
+func (d *desk) ties(guests []marketplace.ID) []keptaway.Tie {
+	index, ok := d.index.(keptaway.Index)
+	if !ok {
+		return nil
+	}
+	ties, err := index.Ties(guests)
+	d.found(err)
+	return ties
+}
+
+func (d *desk) exposure(stops []*stop, stays []stay) (x safetyrows.Exposed) {
+	for _, s := range stops {
+		c := d.copiesOf(s)
+		for _, b := range stays {
+			holders := c.holders(d.sys, b.Booking)
+			if s.covers(b.room) || len(holders) == 0 {
+				continue
+			}
+			for _, person := range holders {
+				x.People = with(x.People, d.nameIn(s, person))
+			}
+			x.Urgent = x.Urgent || d.now < max(s.since, b.RequestedAt, c.invitedAt)+exposedDays*day
+		}
+	}
+	return x
+}
+
+// nameIn names someone whom a stop covers, even if they have been erased.
+func (d *desk) nameIn(s *stop, person marketplace.ID) string {
+	switch {
+	case person == s.person:
+		return d.keptName(person, s.name)
+	case !slices.Contains(s.hidden, person):
+		return "Whoever has " + d.personName(person) + "’s new computer"
+	}
+	return d.personName(person)
+}
+
+// unsafeToBook returns when a guest's leads were advised not to book. until is zero unless that ended recently.
+func (d *desk) unsafeToBook(guest marketplace.ID, stops []*stop) (since, until marketplace.Instant) {
+	since = stops[0].since
+	for _, s := range stops {
+		since, until = min(since, s.since), max(until, d.copiesOf(s).endedAt())
+	}
+	if until < since || d.now > until+spreadDays*day || d.traceable(guest) {
+		return 0, 0
+	}
+	return since, until
+}
+
+// bedsToBook returns the beds that were only marked as arranged because of a stop, until their nights are recorded.
+func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt marketplace.Instant) (all []safetyrows.LateBed) {
+	for _, x := range a.Arranged {
+		if x.Gap != marketplace.GapBed || x.Days.To <= since.Date() {
+			continue
+		}
+		bed := safetyrows.LateBed{Guest: a.ID, Org: a.Facts.Org, Arrangement: x}
+		for _, b := range stays {
+			further := bed.Booking == nil || b.State > bed.Booking.State
+			if further && b.Dates.Overlaps(x.Days) && !d.stops().covers(b.room) {
+				bed.Booking = b.Booking
+			}
+		}
+		unbooked := bed.Booking == nil && d.now < safeAt+newsDays*day
+		bookedLate := bed.Booking != nil && bed.Booking.RequestedAt >= safeAt
+		if (unbooked || bookedLate) && !d.isRecorded(a.ID, x.Days.From) {
+			all = append(all, bed)
+		}
+	}
+	return all
+}
+
+// isRecorded reports whether a guest's night counts towards a stay in a room that is not stopped.
+func (d *desk) isRecorded(guest marketplace.ID, night marketplace.Date) bool {
+	return slices.ContainsFunc(d.ties(ids(guest)), func(t keptaway.Tie) bool {
+		if !t.MovedIn {
+			return false
+		}
+		r, b, err := d.booking(t.Agreement)
+		return d.found(err) && !d.stops().covers(safetyrows.RoomOf(r)) &&
+			b.ArrivedOn <= night && night < cmp.Or(b.LeftOn, b.Dates.To)
+	})
+}

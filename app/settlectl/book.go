@@ -158,11 +158,16 @@ func (e *env) confirmTraceable(s *sqlite.Store, guests []marketplace.ID) error {
 		return nil
 	}
 	e.say("%s\nDo you still want to request this room? Type yes or no.", marketplace.TraceWarning)
-	var answer string
-	if _, err := fmt.Scanln(&answer); err != nil || !strings.EqualFold(answer, "yes") {
+	if !typesYes() {
 		return marketplace.Errorf(marketplace.Refused, "The room has not been requested.")
 	}
 	return nil
+}
+
+func typesYes() bool {
+	var answer string
+	_, err := fmt.Scanln(&answer)
+	return err == nil && strings.EqualFold(answer, "yes")
 }
 
 // mailto returns a ready message that asks the host to answer a request.

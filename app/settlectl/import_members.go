@@ -4,11 +4,13 @@ import (
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -38,7 +40,14 @@ func (c *importPeopleCmd) invite(e *env, s *sqlite.Store, p *intake.Plan, a *imp
 	if job.Addresses, err = replication.Nodes(e.ctx, s, e.time()); err != nil {
 		return err
 	}
+	notice, err := safety.Read(e.ctx, s, copies.ForList, job.People)
+	if err != nil {
+		return err
+	}
 	n, err := job.Run(e.ctx, s)
+	if n > 0 {
+		e.say("%s", line(notice.String()))
+	}
 	if err != nil {
 		e.say("The people have been imported, but not all of them have been invited. Run this command again to invite the rest.")
 	}

@@ -9,8 +9,10 @@ import (
 
 	qrcode "github.com/skip2/go-qrcode"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -83,6 +85,13 @@ func (c *inviteCmd) Run(e *env) error {
 		}
 		if err := e.warnOfAccess(s, me, command, person); err != nil {
 			return err
+		}
+		notice, err := safety.Read(e.ctx, s, copies.ForMember, person)
+		if err != nil {
+			return err
+		}
+		if notice.Question != "" {
+			e.say("%s", line(notice.String()))
 		}
 		out := invitationOut{marketplace.SubjectOf(ref).String(), person.String(), i.Person, c.Out, code, instant(command.Until), []string{}}
 		for _, a := range i.Addresses {

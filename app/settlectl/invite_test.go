@@ -99,8 +99,8 @@ func TestACodeFitsAQRCodeOfModerateDensity(t *testing.T) {
 	}
 }
 
-// copies FROM TO copies a data folder, as a copied disk does.
-func copies(ts *testscript.TestScript, neg bool, args []string) {
+// copyFolder is "copies FROM TO". It copies a data folder, as a copied disk does.
+func copyFolder(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) != 2 {
 		ts.Fatalf("usage: copies FROM TO")
 	}

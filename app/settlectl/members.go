@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -12,7 +13,8 @@ import (
 
 // membersCmd lists the members.
 type membersCmd struct {
-	Text string `placeholder:"WORDS" help:"Only show people whose name, organisation or roles contain these words."`
+	Text   string `placeholder:"WORDS" help:"Only show people whose name, organisation or roles contain these words."`
+	Copies bool   `help:"Only show people who hold a copy of the records: on an active or removed computer, or in an invitation."`
 }
 
 // memberOut is a member or an invited person.
@@ -57,11 +59,13 @@ type triedOut struct {
 // Run lists them.
 func (c *membersCmd) Run(e *env) error {
 	collectLessOften()
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return e.members(s, c.Text) })
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return c.print(e, s) })
 }
 
-// members prints the members that match a text, or all.
-func (e *env) members(s *sqlite.Store, text string) error {
+// members prints all the members.
+func (e *env) members(s *sqlite.Store) error { return new(membersCmd).print(e, s) }
+
+func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	rows, err := s.Members(e.ctx)
 	if err != nil {
 		return err
@@ -77,11 +81,15 @@ func (e *env) members(s *sqlite.Store, text string) error {
 				said = append(said, o.NameText)
 			}
 		}
-		return !written.Holds(written.Fold(strings.Join(said, " ")), text)
+		return !written.Holds(written.Fold(strings.Join(said, " ")), c.Text)
 	})
 	invitations, err := s.Invitations(e.ctx)
 	if err != nil {
 		return err
+	}
+	held := copies.Holders(rows, invitations)
+	if c.Copies {
+		rows = slices.DeleteFunc(rows, func(r marketplace.MemberRow) bool { return held[r.Person.ID] == copies.Held{} })
 	}
 	computers, err := s.Computers(e.ctx)
 	if err != nil {
@@ -114,7 +122,19 @@ func (e *env) members(s *sqlite.Store, text string) error {
 		}
 		out = append(out, m)
 	}
+	if c.Copies {
+		return e.answer(out, func(p *paper) { showCopies(p, rows, held) })
+	}
 	return e.answer(out, func(p *paper) { showMembers(p, out, rows, invitations, seen) })
+}
+
+func showCopies(p *paper, members []marketplace.MemberRow, held map[marketplace.ID]copies.Held) {
+	var rows [][]string
+	for _, m := range members {
+		h := held[m.Person.ID]
+		rows = append(rows, []string{short(m.Person.ID), m.Name, m.Person.Org, h.Computers(), fmt.Sprint(h.Invitations)})
+	}
+	table(p, "PERSON|NAME|ORGANISATION|COMPUTERS|UNUSED INVITATIONS", rows)
 }
 
 // showMembers lists people, their computers, unused and twice-used invitations, and attempts to reuse one.
@@ -195,7 +215,7 @@ func (c *memberChooseCmd) Run(e *env) error {
 		if _, err := e.do(s, marketplace.ChooseInvitee{Device: id}); err != nil {
 			return err
 		}
-		return e.members(s, "")
+		return e.members(s)
 	})
 }
 
@@ -214,7 +234,7 @@ func (c *memberWithdrawCmd) Run(e *env) error {
 		if _, err := e.do(s, marketplace.WithdrawInvitation{Invitation: ref}); err != nil {
 			return err
 		}
-		return e.members(s, "")
+		return e.members(s)
 	})
 }
 

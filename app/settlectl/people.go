@@ -80,7 +80,7 @@ func (c *memberRolesCmd) Run(e *env) error {
 			return err
 		}
 		e.warn(change.AccessAdvice(me.Roles, was))
-		return e.members(s, "")
+		return e.members(s)
 	})
 }
 

@@ -16,6 +16,7 @@ type placementsCmd struct {
 	Stopped placementsStoppedCmd `cmd:"" help:"List the people and rooms whose placements are stopped."`
 	Resumed placementsResumedCmd `cmd:"" help:"List the stops that have ended, with their notes. Only coordinators can see these."`
 
+	RemoveComputers placementsRemoveCmd  `cmd:"" help:"Remove the computers and invitations of everyone a stop covers, so that they get no more bookings. They will notice. Only coordinators can do this."`
 	ConfirmComputer placementsConfirmCmd `cmd:"" help:"Confirm that a lead really has the computer that a stopped or reported person added for them."`
 }
 
@@ -242,4 +243,68 @@ func (c *placementsConfirmCmd) Run(e *env) error {
 			p.f("The computer has been confirmed. It will get the records when it next connects.\n")
 		})
 	})
+}
+
+type placementsRemoveCmd struct {
+	subjectArg
+	DryRun bool `help:"Show what will happen without saving anything."`
+}
+
+// Run removes their computers. It asks first at a terminal, and a script only gets the warning.
+func (c *placementsRemoveCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := c.subject(e, s)
+		if err != nil {
+			return err
+		}
+		stop, err := safety.Read(e.ctx, s, stopOn, id)
+		if err != nil {
+			return err
+		}
+		remove := safety.RemoveComputers{Subject: stop.Subject()}
+		warning, err := safety.Read(e.ctx, s, removalWarning, remove)
+		if err != nil {
+			return err
+		}
+		e.say("%s", line(warning))
+		result := "Nothing has been removed. To continue, leave out --dry-run."
+		if !c.DryRun {
+			if err := c.remove(e, s, remove); err != nil {
+				return err
+			}
+			result = "Their access has been removed. Other computers will block them as soon as they receive this change."
+		}
+		return e.answer(struct {
+			stopOut
+			Removed bool `json:"removed"`
+		}{stopRow(stop), !c.DryRun}, func(p *paper) { p.f("%s\n", result) })
+	})
+}
+
+func (*placementsRemoveCmd) remove(e *env, s *sqlite.Store, c safety.RemoveComputers) error {
+	if atTerminal() {
+		e.say("Do you want to continue? Type yes or no.")
+		if !typesYes() {
+			return marketplace.Errorf(marketplace.Refused, "Nothing has been removed.")
+		}
+	}
+	if _, err := e.do(s, c); err != nil {
+		return err
+	}
+	e.remindOfFolder(s)
+	return nil
+}
+
+// removalWarning returns what to read before a removal, or its refusal.
+func removalWarning(v marketplace.View, c safety.RemoveComputers) (string, error) {
+	if _, err := c.Decide(v); err != nil {
+		return "", err
+	}
+	attention, err := safety.AttentionOf(v, nil)
+	for _, x := range attention.Invited {
+		if x.Remove.Do == c {
+			return x.Remove.Say, err
+		}
+	}
+	return "", err
 }

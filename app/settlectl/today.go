@@ -34,6 +34,7 @@ type taskOut struct {
 	Detail  string   `json:"detail,omitempty"`
 	Also    string   `json:"also,omitempty"` // what else is missing
 	Ways    []wayOut `json:"ways,omitempty"` // the commands that resolve it
+	Why     string   `json:"why,omitempty"`
 }
 
 // kindOut is a line of the summary.
@@ -252,13 +253,18 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 		} else if x.Kind == "back_up_work" {
 			p.f("    Choose a backup folder: %s\n", words("backup --folder FOLDER"))
 		}
+		if x.Why != "" {
+			p.f("    Why: %s\n", line(x.Why))
+		}
 	}
 }
 
 func tasksOut(tasks []marketplace.Task) []taskOut {
 	out := []taskOut{}
 	for _, x := range tasks {
-		out = append(out, taskOut{string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(x.Ways())})
+		out = append(out, taskOut{
+			string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(x.Ways()), x.Why,
+		})
 	}
 	return out
 }

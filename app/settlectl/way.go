@@ -2,6 +2,7 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"settle.example/settle/internal/delivery"
@@ -169,6 +170,16 @@ func commandLine(c marketplace.Command) string {
 		}
 	case safety.ConfirmComputers:
 		return words("placements confirm-computer", short(c.Person))
+	case safety.RemoveComputers:
+		return words("placements remove-computers", short(c.Subject))
+	case marketplace.Batch:
+		var lines []string
+		for _, each := range c.Commands {
+			lines = append(lines, commandLine(each))
+		}
+		if !slices.Contains(lines, "") {
+			return strings.Join(lines, " && ")
+		}
 	case safety.TakeIncident:
 		return words("incident take", short(c.Incident))
 	case marketplace.ChangeRoom:
@@ -222,6 +233,9 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.WithdrawInvitation:
 		return words("member withdraw", short(marketplace.SubjectOf(c.Invitation)))
 	case marketplace.RevokeDevice:
+		if c == (marketplace.RevokeDevice{Device: c.Device}) {
+			return words("revoke", c.Device.String()[:shortDigits])
+		}
 		return words("revoke", c.Device.String()[:shortDigits], "--reason", c.Reason.String(), "--since", orText(instant(c.Since), "WHEN"))
 	case marketplace.InvitePerson:
 		if !c.Person.IsZero() {
@@ -236,7 +250,7 @@ func requestLine(c marketplace.RequestBooking) string {
 	if !c.Booking.IsZero() {
 		return words("book send", short(c.Booking))
 	}
-	if c.Room.IsZero() && c.Instead.IsZero() {
+	if c.Room.IsZero() && c.Instead.IsZero() && c.Note == "" { // with a note, the lead already knows the host
 		return words("search rooms", flag("arrive", c.Dates.From), flag("leave", c.Dates.To))
 	}
 	who := make([]string, 0, len(c.Arrivals))

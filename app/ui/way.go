@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -22,6 +23,14 @@ func WayButtons(desk Desk, ways []marketplace.Way) (all []fyne.CanvasObject) {
 		all, kind = append(all, b), xwidget.Quiet
 	}
 	return all
+}
+
+// TaskWhy returns a task's explanation behind a link. It is hidden if there is none.
+func TaskWhy(t marketplace.Task) fyne.CanvasObject {
+	if t.Why == "" {
+		return &fyne.Container{Hidden: true}
+	}
+	return xwidget.NewDetails("Why this matters", xwidget.NewText(xwidget.Muted, t.Why))
 }
 
 func follow(desk Desk, w marketplace.Way) {
@@ -55,10 +64,21 @@ func follow(desk Desk, w marketplace.Way) {
 	}
 	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
+		if removesComputer(w.Do) && desk.Sharing().Route == delivery.Folder {
+			q.Body += " " + delivery.RemoveFolderAccess
+		}
 		desk.Ask(q, act)
 		return
 	}
 	act()
+}
+
+func removesComputer(c marketplace.Command) bool {
+	switch c.(type) {
+	case safety.RemoveComputers, marketplace.RevokeDevice:
+		return true
+	}
+	return false
 }
 
 // completionRoute returns the page on which the user completes a command.
@@ -137,8 +157,9 @@ func question(w marketplace.Way) (Question, bool) {
 			"your trust will manage the remaining nights and its rules on who pays will apply.", false
 		return q, !c.Instead.IsZero()
 	case marketplace.WithdrawInvitation:
-		q.Body = "Nobody will be able to join with this invitation. Any bookings in its file can still be read. " +
-			"This task will end for leads too, so agree who will speak to the guests first."
+		q.Body = "Nobody will be able to join with this invitation. Any bookings in its file can still be read."
+	case safety.RemoveComputers:
+		q.Body = w.Say
 	case safety.ConfirmComputers:
 		q.Body = "The computer will be able to read incidents, stops and guests’ details. You cannot undo this."
 	case marketplace.AddAwaitedVolunteer:
@@ -157,6 +178,9 @@ func question(w marketplace.Way) (Question, bool) {
 	case marketplace.RevokeDevice:
 		q.Body = "The computer will no longer be able to connect. Settle will keep any work that the computer shared before " +
 			"it was first removed."
+		if c.Since.IsZero() {
+			q.Body = "The computer will no longer receive changes, but keeps what it has. Any work that it has not shared will not count."
+		}
 	default:
 		return q, false
 	}
@@ -201,6 +225,8 @@ func doneToast(c marketplace.Command) string {
 		return "The computer has been confirmed."
 	case marketplace.WithdrawInvitation:
 		return "The invitation has been withdrawn."
+	case safety.RemoveComputers:
+		return "Their access has been removed. Other computers will block them as soon as they receive this change."
 	case accesslog.MarkRead:
 		return "The task has been marked as read."
 	case marketplace.WithdrawBooking:

@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -70,4 +71,21 @@ func TestWaysThatTheHostWillNoticeAskFirst(t *testing.T) {
 	}
 	paused := pressWay(t, marketplace.Way{Label: "Pause listing", Do: marketplace.MoveRoom{To: marketplace.RoomPaused}})
 	expect.Len(t, paused.Done, 1)
+}
+
+func TestRemovingComputersWarnsFirstAndMentionsASharedFolder(t *testing.T) {
+	d := uitest.New(t)
+	d.Status.Route = delivery.Folder
+	way := marketplace.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
+	ui.WayButtons(d, []marketplace.Way{way})[0].(*xwidget.Button).Tapped(nil)
+	expect.Equal(t, d.Asked[0].Body, way.Say+" "+delivery.RemoveFolderAccess)
+}
+
+func TestAnExplanationIsAClickAway(t *testing.T) {
+	uitest.New(t)
+	expect.Equal(t, ui.TaskWhy(marketplace.Task{}).Visible(), false)
+	why := ui.TaskWhy(marketplace.Task{Why: "It could be traced."})
+	uitest.Lacks(t, why, "traced")
+	why.(*xwidget.Details).SetOpen(true)
+	uitest.Wants(t, why, "traced")
 }

@@ -46,9 +46,19 @@ type Dialog struct {
 	sent       []string // what had been typed when a verb last ran
 }
 
+// WideBox is a [VBox] for the content of a dialog that needs room for 2 columns.
+func WideBox(gap float32) *fyne.Container { return container.New(&wideBox{vbox{gap: gap}}) }
+
+type wideBox struct{ vbox }
+
 // NewDialog returns a hidden dialog. It sorts the verbs so that the most important is rightmost.
 func NewDialog(title string, content fyne.CanvasObject, verbs ...Verb) *Dialog {
 	d := &Dialog{Title: title, Content: content, MaxWidth: 560}
+	if box, ok := content.(*fyne.Container); ok {
+		if _, wide := box.Layout.(*wideBox); wide {
+			d.MaxWidth = 1040
+		}
+	}
 	d.Verbs = slices.Clone(verbs)
 	slices.SortStableFunc(d.Verbs, func(a, b Verb) int { return weight(a.Kind) - weight(b.Kind) })
 	d.background = newPanel(look.CardRadius)

@@ -21,7 +21,7 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 			buttons = slices.Delete(buttons, i, i+1)
 		}
 		missing = append(missing, xwidget.VBox(look.Space8,
-			xwidget.VBox(2, xwidget.NewText(xwidget.Strong, t.Title), xwidget.NewText(xwidget.Muted, t.Detail)),
+			xwidget.VBox(2, xwidget.NewText(xwidget.Strong, t.Title), xwidget.NewText(xwidget.Muted, t.Detail), ui.TaskWhy(t)),
 			xwidget.Flow(look.Space8, buttons...)))
 	}
 	for _, l := range s.journey.StayLacks() {

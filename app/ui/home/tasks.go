@@ -133,6 +133,7 @@ func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject
 	if t.Detail+t.Also != "" {
 		words = append(words, xwidget.NewText(xwidget.Muted, strings.TrimSpace(t.Detail+" "+t.Also)))
 	}
+	words = append(words, ui.TaskWhy(t))
 	color := look.ColorLink
 	if t.Overdue || t.Kind == marketplace.TaskConflict || isIncident(t) {
 		color = look.ColorError

@@ -7,12 +7,14 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Inviter is a Store that can invite many people.
@@ -163,16 +165,31 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Invitations", s.invited)
 	}
 	return xwidget.NewTitledCard("Invitations (optional)", xwidget.NewText(xwidget.Body, text),
-		xwidget.NewButton(xwidget.Secondary, "Save invitations", func() {
-			s.desk.Ask(ui.Question{
-				Title: "Invite everyone in this list?", Verb: "Choose where to save", Keep: "Cancel",
-				Body: "Settle will save a file with an invitation code for each person. " +
-					"Keep the file private, because anyone with a code can use it to join as that person. " +
-					"People who already use Settle or have a valid invitation are not included.",
-			}, func() {
-				s.desk.Save("Save the invitations", "invitations.csv", func(path string) { s.invite(inviter, path) })
-			})
-		}))
+		xwidget.NewButton(xwidget.Secondary, "Save invitations", func() { s.askToInvite(inviter) }))
+}
+
+func (s *screen) askToInvite(inviter Inviter) {
+	plan := s.plan
+	ui.Load(s.desk.Work(), new(ui.Latest), func(ctx context.Context) (copies.Notice, error) {
+		people, err := plan.Members(ctx, s.store)
+		if source, ok := s.store.(safety.Source); ok && err == nil {
+			return safety.Read(ctx, source, copies.ForList, people)
+		}
+		return copies.ForEveryone(), err
+	}, func(n copies.Notice, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		s.desk.Ask(ui.Question{
+			Title: n.Question, Verb: "Choose where to save", Keep: "Cancel",
+			Body: n.Text + "\n\nSettle will save a file with an invitation code for each person. " +
+				"Keep the file private, because anyone with a code can use it to join as that person. " +
+				"People who already use Settle or have a valid invitation are not included.",
+		}, func() {
+			s.desk.Save("Save the invitations", "invitations.csv", func(path string) { s.invite(inviter, path) })
+		})
+	})
 }
 
 func (s *screen) invite(inviter Inviter, path string) {

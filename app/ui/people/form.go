@@ -24,7 +24,9 @@ type form struct {
 	intro              string
 	destructive        bool
 	fields             []field
-	more               *xwidget.Details // holds the folded fields, which few people need
+	onLeft             int               // if set, how many fields go in a column to the left of everything else
+	notice             fyne.CanvasObject // follows the fields
+	more               *xwidget.Details  // holds the folded fields, which few people need
 	folded             []field
 	after              []fyne.CanvasObject
 	box                *fyne.Container // what is in the dialog; nil is a new one
@@ -58,15 +60,7 @@ func (f form) show(desk ui.Desk) (dismiss func()) {
 	if f.intro != "" {
 		content.Add(xwidget.NewText(xwidget.Body, f.intro))
 	}
-	for _, x := range all[:shown] {
-		content.Add(x)
-	}
-	if f.more != nil {
-		content.Add(f.more)
-	}
-	for _, o := range f.after {
-		content.Add(o)
-	}
+	f.layOut(content, all[:shown])
 	if f.do == nil {
 		f.do = func(done func(), failed func(error)) bool {
 			c, ok := f.command()
@@ -100,6 +94,29 @@ func (f form) show(desk ui.Desk) (dismiss func()) {
 		return false
 	}})
 	return dismiss
+}
+
+func (f form) layOut(box *fyne.Container, fields []*xwidget.Field) {
+	if f.onLeft > 0 {
+		left, right := xwidget.VBox(look.Space8), xwidget.VBox(look.Space16)
+		for _, x := range fields[:f.onLeft] {
+			left.Add(x)
+		}
+		box.Add(xwidget.Columns(2, 400, look.Space24, left, right))
+		box = right
+	}
+	for _, x := range fields[f.onLeft:] {
+		box.Add(x)
+	}
+	if f.notice != nil {
+		box.Add(f.notice)
+	}
+	if f.more != nil {
+		box.Add(f.more)
+	}
+	for _, o := range f.after {
+		box.Add(o)
+	}
 }
 
 func (f form) showErrors(wrong *xwidget.ErrorSummary) {

@@ -10,11 +10,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 // defaultValidDays is how long an invitation can be used, unless somebody chooses otherwise.
@@ -109,12 +111,30 @@ func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace
 
 // invite invites another computer of a member.
 func (s *screen) invite(r *marketplace.MemberRow) {
+	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (copies.Notice, error) {
+		if s.source == nil {
+			return copies.For(r.Name, r.Person.Roles), nil
+		}
+		return safety.Read(ctx, s.source, copies.ForMember, r.Person.ID)
+	}, func(n copies.Notice, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		s.askToInvite(r, n)
+	})
+}
+
+func (s *screen) askToInvite(r *marketplace.MemberRow, n copies.Notice) {
 	v := s.newInvitation()
 	title := "Add a computer for " + nameOf(*r)
 	if r.This {
 		title = "Add another computer for yourself"
 	} else if len(r.Devices) == 0 {
 		title = "Invite " + nameOf(*r) + " to Settle"
+	}
+	if n.Question != "" {
+		v.box.Add(xwidget.NewBanner(xwidget.BannerInfo, n.Question, n.Text))
 	}
 	if !r.This {
 		v.box.Add(s.whoGetsAccess(*r))
@@ -145,25 +165,19 @@ func (m *members) add() { m.addAs(marketplace.InvitePerson{Roles: marketplace.Ro
 
 // addAs is add with what is known of them filled in.
 func (m *members) addAs(known marketplace.InvitePerson) {
-	name := xwidget.NewTextField("")
+	name := xwidget.NewTextField("The name that colleagues know them by")
 	name.MaxLength = marketplace.MaxName
 	org, held := m.orgs(""), newRoleGroup(known.Roles)
 	name.SetText(known.Name)
 	org.SetValue(cmp.Or(known.Org, m.s.desk.Me().Org))
 	v := m.s.newInvitation()
-	named, at, as := xwidget.NewField("Name", "Use the name that colleagues know them by.", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
-	how := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: withComputer, Label: "On their own computer", Note: "you will get an invitation to give them"},
-		{Value: withoutOne, Label: "Without a computer", Note: "a recruitment lead will phone them and record their replies"},
-	}, nil)
-	how.SetValue(withComputer)
+	named, at, as := xwidget.NewField("Name", "", name), xwidget.NewField("Organisation", "", org), xwidget.NewField("Roles", "", held)
+	v.box = xwidget.WideBox(look.Space16)
+	how, notice := v.askHow(name, held)
+	way := xwidget.NewField("How will they take part?", "", how)
 	f := form{
 		title: "Add a person", verb: "Add person", box: v.box, after: []fyne.CanvasObject{v.warning}, more: v.more, folded: v.fields(),
-		fields: []field{{"name", named}, {"org", at}, {"roles", as}, {"how", xwidget.NewField("How will they use Settle?", "", how)}},
-	}
-	how.OnChanged = func(o xwidget.Option) {
-		v.hide(o.Value != withComputer)
-		v.box.Refresh()
+		fields: []field{{"name", named}, {"org", at}, {"roles", as}, {"how", way}}, onLeft: 3, notice: notice,
 	}
 	var closing func()
 	warned, namesakes := "", xwidget.VBox(look.Space16)
@@ -185,6 +199,7 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 		require(named, strings.TrimSpace(name.Text()) == "", "Enter their name.")
 		require(at, org.Value() == "", "Select the organisation they work for.")
 		require(as, rolesIn(held) == 0, "Select at least one role.")
+		require(way, how.Value() == "" && copies.IsChoice(rolesIn(held)), "Select how they will take part.")
 		c := marketplace.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
 		if how.Value() == withoutOne {
 			if fine {
@@ -200,6 +215,34 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 		return fine
 	}
 	closing = f.show(m.s.desk)
+}
+
+// askHow returns the choice of a computer, with what it gives. Only a role that needs one has it preselected.
+func (v *invitation) askHow(name *xwidget.TextField, roles *xwidget.CheckGroup) (*xwidget.RadioGroup, fyne.CanvasObject) {
+	how := xwidget.NewRadioGroup([]xwidget.Option{
+		{Value: withComputer, Label: "In Settle, on their own computer", Note: "you will get an invitation to give them"},
+		{Value: withoutOne, Label: "By email or phone", Note: "a lead records their replies, and they get no copy of the records"},
+	}, nil)
+	notice, chosen := xwidget.NewBanner(xwidget.BannerInfo, "", ""), ""
+	update := func() {
+		how.SetValue(chosen)
+		if chosen == "" && !copies.IsChoice(rolesIn(roles)) {
+			how.SetValue(withComputer)
+		}
+		n := copies.ForNew(name.Text(), rolesIn(roles))
+		notice.Set(xwidget.BannerInfo, n.Question, n.Text)
+		notice.Hidden = n.Question == "" || chosen == withoutOne
+		v.hide(chosen == withoutOne)
+		v.box.Refresh()
+	}
+	how.OnChanged = func(o xwidget.Option) {
+		chosen = o.Value
+		update()
+	}
+	name.OnChanged = func(string) { update() }
+	roles.OnChanged = func([]string) { update() }
+	update()
+	return how, notice
 }
 
 // addAsked opens the form for the person whom the route names, once.

@@ -22,7 +22,7 @@ func TestSomebodyIsInvitedWithOneFile(t *testing.T) {
 	uitest.Press(t, d, "Add a person")
 	uitest.Lacks(t, d.Dialogs[0].Content, "Network")
 	find[*xwidget.Details](t, d.Dialogs[0].Content).SetOpen(true)
-	uitest.Wants(t, d.Dialogs[0].Content, "How will they use Settle?", "Expiry date")
+	uitest.Wants(t, d.Dialogs[0].Content, "How will they take part?", "Expiry date")
 	if got := at[*xwidget.TextField](t, d, "Network addresses to connect to").Text(); got != "node.invented.example:7946\n10.0.0.7:7946" {
 		t.Errorf("the addresses are %q", got)
 	}
@@ -209,4 +209,39 @@ func TestInvitingSaysWhenNobodyCanCall(t *testing.T) {
 		uitest.Press(t, d, "Add a person")
 		expect.Equal(t, strings.Contains(uitest.Said(d.Dialogs[0].Content), warning), nodes == nil)
 	}
+}
+
+func TestAHostOnlyGetsACopyByChoice(t *testing.T) {
+	for way, invitations := range map[string]int{"computer": 1, "none": 0} {
+		f := market()
+		d, _ := open(t, f, ui.To(ui.PagePeople))
+		uitest.Press(t, d, "Add a person")
+		how := at[*xwidget.RadioGroup](t, d, "How will they take part?")
+		roles := at[*xwidget.CheckGroup](t, d, "Roles")
+		at[*xwidget.TextField](t, d, "Name").SetText("Hana Host")
+		for _, c := range []struct{ role, preselected string }{{"lead", "computer"}, {"host", ""}} {
+			roles.SetValues(c.role)
+			roles.OnChanged(nil)
+			expect.Equal(t, how.Value(), c.preselected)
+		}
+		say(d)
+		uitest.Wants(t, d.Dialogs[0].Content, "Select how they will take part.", "Give Hana Host a copy of the records?",
+			"You cannot take a copy back.")
+		expect.Equal(t, len(f.asked)+len(d.Done), 0)
+		how.OnChanged(xwidget.Option{Value: way})
+		say(d)
+		expect.Len(t, f.asked, invitations)
+		expect.Len(t, d.Done, 1-invitations)
+	}
+}
+
+func TestPeopleListsWhoHoldsACopy(t *testing.T) {
+	f, route := market(), ui.To(ui.PagePeople).Set("role", "copy")
+	d, _ := open(t, f, route)
+	uitest.Lacks(t, d.Page(), "Farah Khan")
+	f.invited = []marketplace.InvitationRow{
+		{Invitation: marketplace.Invitation{Person: f.members[1].Person.ID}, State: marketplace.InvitationWithdrawn},
+	}
+	d, _ = open(t, f, route)
+	uitest.Wants(t, d.Page(), "Farah Khan", "1 unused invitation")
 }

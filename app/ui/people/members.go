@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -31,7 +32,7 @@ func newMembers(s *screen) *members {
 		}},
 		{Title: "Contact", Flex: 2, HideBelow: 820, Cell: m.contactCell},
 		{Title: "Roles", Flex: 2, HideBelow: 520, Text: rolesOrLeft},
-		{Title: "Computers", Width: 190, HideBelow: 640, Text: m.computersText},
+		{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell},
 	}, xwidget.RowsOf(&m.rows))
 	m.grid.OnActivated = m.open
 	m.card = xwidget.NewPlainCard(m.grid)
@@ -46,7 +47,13 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 	}
 	held, _ := marketplace.ParseRoles(role)
 	m.rows = nil
-	for _, r := range all.members {
+	listed := all.members
+	if role == holdsCopy {
+		listed = slices.DeleteFunc(slices.Concat(all.members, all.alwaysOn), func(r marketplace.MemberRow) bool {
+			return all.copies[r.Person.ID] == copies.Held{}
+		})
+	}
+	for _, r := range listed {
 		if matches(text, r.Name, m.s.all.orgs.Name(r.Person.Org), all.contacts[r.Person.ID].Email) && (held == 0 || r.Person.Roles.Has(held)) {
 			m.rows = append(m.rows, r)
 		}
@@ -63,6 +70,18 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 }
 
 func nameOf(r marketplace.MemberRow) string { return cmp.Or(r.Name, "Someone") }
+
+func (m *members) computersCell(r marketplace.MemberRow) xwidget.Cell {
+	if m.s.role.Value() != holdsCopy {
+		return xwidget.Cell{Text: m.computersText(r)}
+	}
+	held := m.s.all.copies[r.Person.ID]
+	cell := xwidget.Cell{Text: held.Computers()}
+	if held.Invitations > 0 {
+		cell.Secondary = xwidget.CountOf(held.Invitations, "unused invitation", "unused invitations")
+	}
+	return cell
+}
 
 // computersText counts a person's active computers. Only users who may invite see invitations.
 func (m *members) computersText(r marketplace.MemberRow) string {

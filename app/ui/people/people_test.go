@@ -279,7 +279,7 @@ func TestPeopleAreFoundByNameOrganisationAndRole(t *testing.T) {
 func TestAPersonWithoutAComputerIsAdded(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PagePeople))
 	uitest.Press(t, d, "Add a person")
-	how := at[*xwidget.RadioGroup](t, d, "How will they use Settle?")
+	how := at[*xwidget.RadioGroup](t, d, "How will they take part?")
 	how.SetValue("none")
 	how.OnChanged(xwidget.Option{Value: "none"})
 	uitest.Lacks(t, d.Dialogs[0].Content, "Expiry date")

@@ -40,13 +40,16 @@ func rolesText(held marketplace.Roles) string {
 	return strings.Join(words, ", ")
 }
 
+// holdsCopy is chosen instead of a role, to list everyone who has a copy of the records.
+const holdsCopy = "copy"
+
 // roleOptions returns the roles to look for.
 func roleOptions() []xwidget.Option {
 	options := []xwidget.Option{{Value: "", Label: "All roles"}}
 	for _, r := range roles {
 		options = append(options, xwidget.Option{Value: r.role.String(), Label: r.label})
 	}
-	return options
+	return append(options, xwidget.Option{Value: holdsCopy, Label: "Holds a copy"})
 }
 
 // newRoleGroup is boxes for all roles, those ticked that are held.

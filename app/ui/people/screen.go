@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -58,6 +59,7 @@ type pageData struct {
 	computers []marketplace.ComputerRow
 	contacts  map[marketplace.ID]marketplace.ContactDetails
 	invited   []marketplace.InvitationRow // those that need attention
+	copies    map[marketplace.ID]copies.Held
 }
 
 type screen struct {
@@ -181,10 +183,17 @@ func (s *screen) load() {
 		if got.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
 			return got, err
 		}
-		if got.computers, err = s.data.Computers(ctx); err != nil || !s.manages() {
+		if got.computers, err = s.data.Computers(ctx); err != nil {
 			return got, err
 		}
-		all, err := s.data.Invitations(ctx)
+		var all []marketplace.InvitationRow
+		if s.manages() || s.safeguards() {
+			all, err = s.data.Invitations(ctx)
+		}
+		got.copies = copies.Holders(slices.Concat(got.members, got.alwaysOn), all)
+		if !s.manages() {
+			return got, err
+		}
 		got.invited = slices.DeleteFunc(slices.Clone(all), func(i marketplace.InvitationRow) bool { return !needsAttention(i) })
 		return got, err
 	}, func(got pageData, err error) {
@@ -380,6 +389,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Computers", Body: "Select a person’s name to see their computers and when each one last connected. " +
 			"Remove any computer that is lost or no longer used. Work already done on it will be kept, and guests will " +
 			"keep their bookings."},
+		{Heading: "Who holds a copy", Body: "Every computer that joins holds every booking, without guests’ names or addresses. " +
+			"To list them, select “Holds a copy” instead of “All roles”. A removed computer keeps what it had, and an " +
+			"invitation file can include the records."},
 		{Heading: "A second computer", Body: "Select the person’s name, then select “Add a computer”. Do not add them as a new " +
 			"person. Check that it was really them who asked."},
 		{Heading: "When someone leaves", Body: "Select their name, then select “This person has left”. Settle removes their " +

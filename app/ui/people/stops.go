@@ -83,17 +83,22 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 	if !stop.MayResume {
 		return words
 	}
-	var suspend []marketplace.Way
+	var ways []marketplace.Way
+	for _, x := range s.safety.attention.Invited {
+		if x.Remove.Do == (safety.RemoveComputers{Subject: subject}) {
+			ways = append(ways, x.Remove)
+		}
+	}
 	for _, news := range s.safety.attention.Stops {
 		for _, room := range news.Live {
 			if news.Subject() == subject {
 				c := marketplace.MoveRoom{Room: room, To: marketplace.RoomSuspended, Reason: marketplace.ReasonOther}
-				suspend = append(suspend, marketplace.Way{Label: "Suspend “" + s.safety.roomTitles[room] + "”", Do: c})
+				ways = append(ways, marketplace.Way{Label: "Suspend “" + s.safety.roomTitles[room] + "”", Do: c})
 			}
 		}
 	}
-	if len(suspend) > 0 {
-		words.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, ui.WayButtons(s.desk, suspend)...)))
+	if len(ways) > 0 {
+		words.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, ui.WayButtons(s.desk, ways)...)))
 	}
 	acts := xwidget.VBox(2, compactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, subject, stop.Name) }))
 	if i := slices.IndexFunc(s.safety.incidents, func(x safety.Incident) bool { return x.Stopped == subject }); i >= 0 {

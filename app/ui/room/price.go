@@ -2,6 +2,7 @@ package room
 
 import (
 	"fyne.io/fyne/v2"
+	"slices"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
@@ -12,7 +13,8 @@ import (
 
 // price is the card of the rent by week, by night and for the stay, compared with the area average and the cap.
 type price struct {
-	card *xwidget.Card
+	card   *xwidget.Card
+	agreed []marketplace.Range // see [marketplace.ArrivalDetail.BedsToBook]
 
 	week, night, dates, total *xwidget.Text
 	free                      *xwidget.Tag
@@ -64,6 +66,7 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant) {
 	placement := d.Placement(dates, now)
 	found, trouble := placement.Check(fit.Refuse&^fit.Listing|fit.HostAway), ""
+	found &^= fit.Waivable.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
 	if found.Has(fit.Refuse) {
 		trouble = marketplace.Sentence(placement.Refusal(found))
 	}

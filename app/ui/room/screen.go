@@ -138,7 +138,10 @@ func (s *screen) loadWhom() {
 	},
 		func(a marketplace.ArrivalDetail, err error) {
 			if err == nil {
-				s.arrival = &a.ArrivalRow
+				s.arrival, s.price.agreed = &a.ArrivalRow, a.BedsToBook
+				if s.loaded {
+					s.showPrice()
+				}
 				s.showHeader()
 				s.openAskedRequest()
 			}

@@ -1,0 +1,186 @@
+// Package copies says what an invitation gives a host or volunteer, and who holds a copy of the records already.
+package copies
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// IsChoice reports whether someone with these roles could take part without a copy.
+func IsChoice(roles marketplace.Roles) bool {
+	return roles&^(marketplace.RoleHost|marketplace.RoleVolunteer) == 0
+}
+
+// Notice is what someone must read before they give a copy. It is zero if there is no choice to make.
+type Notice struct{ Question, Text string }
+
+func (n Notice) String() string { return strings.TrimSpace(n.Question + " " + n.Text) }
+
+const (
+	holds = " will hold every booking, without guests’ names or addresses. " +
+		"Someone who examines it could work out who a guest is staying with. You cannot take a copy back."
+	notApproved = " They are not approved at the moment."
+)
+
+// For returns the part of the notice that needs no records.
+func For(name string, roles marketplace.Roles) Notice {
+	if !IsChoice(roles) || strings.EqualFold(name, marketplace.AlwaysOnName) {
+		return Notice{}
+	}
+	own := "offers of help"
+	if roles.Has(marketplace.RoleHost) {
+		own = "room"
+	}
+	return Notice{
+		Question: "Give " + cmp.Or(strings.TrimSpace(name), "this person") + " a copy of the records?",
+		Text:     "They can then manage their own " + own + " in Settle. Their computer" + holds,
+	}
+}
+
+// ForNew is for someone who is not a member yet, and so has had no checks.
+func ForNew(name string, roles marketplace.Roles) Notice {
+	n := For(name, roles)
+	if n != (Notice{}) {
+		n.Text += notApproved
+	}
+	return n
+}
+
+// ForMember adds what the user may know of a member's approval, and any removal. A removal is mentioned whatever their
+// roles, because a host who is stopped can also be a lead.
+func ForMember(v marketplace.View, person marketplace.ID) (Notice, error) {
+	p := v.System().Persons[person]
+	name, err := nameOf(v, person)
+	if err != nil || p == nil || person == v.Actor().Person || v.System().IsAlwaysOn(person, name) {
+		return Notice{}, err
+	}
+	n := For(name, p.Roles)
+	approval, err := safety.ApprovalOf(v, person)
+	if err != nil {
+		return n, err
+	}
+	if IsChoice(p.Roles) && !approval.Person.IsZero() && approval.State != safety.Approved {
+		n.Text += notApproved
+	}
+	removed, err := removals(v, []marketplace.ID{person})
+	if removed != "" {
+		n.Question = cmp.Or(n.Question, "Give "+name+" a copy of the records again?")
+		n.Text = strings.TrimSpace(n.Text + removed)
+	}
+	return n, err
+}
+
+// ForEveryone is the part of the notice for a list that needs no records.
+func ForEveryone() Notice {
+	return Notice{
+		Question: "Give everyone in this list a copy of the records?",
+		Text:     "They can then manage their own rooms and offers of help in Settle. Each person’s computer" + holds,
+	}
+}
+
+// ForList is ForMember for the people in a list who have no computer.
+func ForList(v marketplace.View, list []marketplace.KnownMember) (Notice, error) {
+	var people []marketplace.ID
+	for _, p := range list {
+		if IsChoice(p.Roles) && !v.System().Reachable(p.ID) {
+			people = append(people, p.ID)
+		}
+	}
+	n := ForEveryone()
+	waiting, err := safety.Approvals(v)
+	if err != nil {
+		return n, err
+	}
+	waiting = slices.DeleteFunc(waiting, func(a safety.Approval) bool {
+		return a.State == safety.Approved || !slices.Contains(people, a.Person)
+	})
+	if len(waiting) > 0 {
+		n.Text += " " + plural.Count(len(waiting), "of them is", "of them are") + " not approved at the moment."
+	}
+	removed, err := removals(v, people)
+	n.Text += removed
+	return n, err
+}
+
+// removals says who last removed a computer of each person. It leaves out any that they removed themselves.
+func removals(v marketplace.View, people []marketplace.ID) (words string, _ error) {
+	sys, said := v.System(), map[marketplace.ID]bool{}
+	for _, r := range slices.Backward(sys.Removals()) {
+		d := sys.Devices[r.Device]
+		_, by := sys.StandingOf(r.Ref)
+		if d == nil || by.Person == d.Person || said[d.Person] || !slices.Contains(people, d.Person) {
+			continue
+		}
+		said[d.Person] = true
+		owner, err := nameOf(v, d.Person)
+		if err != nil {
+			return "", err
+		}
+		remover, advice := "You", ""
+		if by.Person != v.Actor().Person {
+			if remover, err = nameOf(v, by.Person); err != nil {
+				return "", err
+			}
+			advice = " Check with " + remover + " before you send the invitation."
+		}
+		words += fmt.Sprintf(" %s removed %s’s computer on %s.%s", remover, owner, r.At.Date().Long(), advice)
+	}
+	return words, nil
+}
+
+func nameOf(v marketplace.View, person marketplace.ID) (string, error) {
+	p := v.System().Persons[person]
+	if p == nil {
+		return "Someone", nil
+	}
+	text, err := v.Text(p.Name)
+	return cmp.Or(text[marketplace.FieldName], "Someone"), err
+}
+
+// Held counts one person's copies. An invitation counts even once it has ended, because its file can include the records.
+type Held struct{ Active, Removed, Invitations int }
+
+// Holders returns everyone who holds a copy, or may do.
+func Holders(members []marketplace.MemberRow, invitations []marketplace.InvitationRow) map[marketplace.ID]Held {
+	all := map[marketplace.ID]Held{}
+	unused := map[marketplace.ID]int{}
+	for _, i := range invitations {
+		if i.State != marketplace.InvitationUsed {
+			unused[i.Person]++
+		}
+	}
+	for _, m := range members {
+		h := Held{Invitations: unused[m.Person.ID]}
+		for _, d := range m.Devices {
+			switch {
+			case slices.ContainsFunc(m.Devices, func(next marketplace.Device) bool { return next.Of == d.ID }): // an earlier key
+			case d.Revoked:
+				h.Removed++
+			default:
+				h.Active++
+			}
+		}
+		if h != (Held{}) {
+			all[m.Person.ID] = h
+		}
+	}
+	return all
+}
+
+// Computers returns, for example, "1 active, 2 removed".
+func (h Held) Computers() string {
+	var parts []string
+	if h.Active > 0 {
+		parts = append(parts, fmt.Sprint(h.Active, " active"))
+	}
+	if h.Removed > 0 {
+		parts = append(parts, fmt.Sprint(h.Removed, " removed"))
+	}
+	return cmp.Or(strings.Join(parts, ", "), "None")
+}

@@ -17,12 +17,37 @@ type arrangedCmd struct {
 	Taxi      *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
 	TaxiPhone *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
 	Undo      bool             `help:"Remove the record of this arrangement, including any taxi details."`
+	Only      string           `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
 }
 
 var arrangedWords = map[marketplace.GapKind]string{marketplace.GapBed: "bed", marketplace.GapPickup: "pickup", marketplace.GapAstray: "dates"}
 
+// chosen returns the arrangement that --only names, or zero for all.
+func (c *arrangedCmd) chosen(e *env, s *sqlite.Store, arrival marketplace.ID) (said marketplace.Ref, err error) {
+	if c.Only == "" {
+		return said, nil
+	}
+	err = s.WithView(e.ctx, func(v marketplace.View) error {
+		a, err := v.Arrival(arrival)
+		if err != nil {
+			return err
+		}
+		for _, x := range a.Arranged {
+			if short(marketplace.SubjectOf(x.Said)) == c.Only {
+				said = x.Said
+				return nil
+			}
+		}
+		return marketplace.Errorf(marketplace.NotFound, "This person has no arrangement with that ID. Check their tasks again.")
+	})
+	return said, err
+}
+
 // Run records it and shows the arrival.
 func (c *arrangedCmd) Run(e *env) error {
+	if c.Only != "" && !c.Undo {
+		return usageError{errors.New("--only needs --undo")}
+	}
 	var gap marketplace.GapKind
 	for kind, word := range arrangedWords {
 		if word == c.What {
@@ -43,7 +68,11 @@ func (c *arrangedCmd) Run(e *env) error {
 		}
 		var command marketplace.Command = marketplace.Arrange{Arrival: id, Gap: gap, Nights: marketplace.Range{From: c.From, To: c.To}, Address: c.Address}
 		if c.Undo {
-			command = marketplace.Unarrange{Arrival: id, Gap: gap}
+			said, err := c.chosen(e, s, id)
+			if err != nil {
+				return err
+			}
+			command = marketplace.Unarrange{Arrival: id, Gap: gap, Said: said}
 		}
 		if taxi {
 			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.EditPersonal{Arrival: id, Edit: c.setTaxi}}}

@@ -101,6 +101,9 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.StopHelping:
 		return words("pair stop", short(c.Pairing))
 	case marketplace.Unarrange:
+		if !c.Said.IsZero() {
+			return words("arranged", short(c.Arrival), arrangedWords[c.Gap], "--undo --only", short(marketplace.SubjectOf(c.Said)))
+		}
 		return words("arranged", short(c.Arrival), arrangedWords[c.Gap], "--undo")
 	case marketplace.MoveBooking:
 		return words("book move", short(c.Booking), "--to", orWord(c.To, "BOOKING"), flag("on", c.On))

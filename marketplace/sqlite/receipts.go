@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -148,9 +149,11 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 	if err != nil {
 		return s, err
 	}
+	// A stop makes a computer announce its version. Counting that as a change would show the stop to a stopped person.
 	_, err = one(ctx, a, `SELECT e.id - ?1 FROM entry e CROSS JOIN aggregate g ON g.id = e.aggregate
-		WHERE e.id BETWEEN ?1 AND ?2 AND g.kind <> ?3 ORDER BY e.id DESC LIMIT 1`,
-		[]any{rowID(log, 0), rowID(log, maxSeq), marketplace.AggregateLetter}, &s.Latest)
+		WHERE e.id BETWEEN ?1 AND ?2 AND g.kind <> ?3
+			AND NOT EXISTS (SELECT 1 FROM safety s WHERE s.statement = g.id AND s.list = ?4) ORDER BY e.id DESC LIMIT 1`,
+		[]any{rowID(log, 0), rowID(log, maxSeq), marketplace.AggregateLetter, int(safetyrows.Updates)}, &s.Latest)
 	if err != nil {
 		return s, err
 	}

@@ -147,9 +147,6 @@ func (h *history) report() {
 
 func (h *history) pages(c *computer) (all []string) {
 	for _, t := range h.tasks(c, "") {
-		if t.Kind == "send_transfer_file" { // any lead's computer announces its version when the first stop reaches it
-			continue
-		}
 		all = append(all, fmt.Sprint(t.Kind, t.Title, t.Detail, t.Also, t.Why, len(t.Ways())))
 	}
 	for _, b := range must(c.Bookings(h.T.Context(), m.BookingFilter{})) {

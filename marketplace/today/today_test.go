@@ -166,7 +166,7 @@ func TestFirstStepsFollowRolesAndProgress(t *testing.T) {
 			"[enter_scheme_details import_rooms import_arrivals import_stays store_recovery_file view_rent_cap invite_colleagues]",
 		},
 		"working alone":  {marketplace.RoleCoordinator, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[make_backup invite_colleagues]"},
-		"registrar":      {marketplace.RoleRegistrar, taskrows.Setup{}, "[set_up_always_on invite_colleagues]"},
+		"registrar":      {marketplace.RoleRegistrar, taskrows.Setup{}, "[use_shared_folder set_up_always_on invite_colleagues]"},
 		"lists imported": {marketplace.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true}, "[book_first_beds]"},
 		"system in use":  {marketplace.RoleLead, taskrows.Setup{Rooms: true, Arrivals: true, Bookings: true}, "[]"},
 		"lead":           {marketplace.RoleLead, taskrows.Setup{Rooms: true}, "[import_arrivals]"},

@@ -202,7 +202,7 @@ func (u uncalled) Reachable(context.Context) ([]string, error) { return u.nodes,
 func (uncalled) Listens() bool                                 { return false }
 
 func TestInvitingSaysWhenNobodyCanCall(t *testing.T) {
-	const warning = "set up an always-on computer first"
+	const warning = "choose a shared folder at the next step"
 	for _, nodes := range [][]string{nil, {"node.invented.example:7946"}} {
 		d := uitest.New(t)
 		d.Put(people.New(d, uncalled{market(), nodes}, ui.To(ui.PagePeople)))

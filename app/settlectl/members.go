@@ -297,7 +297,7 @@ func (c *revokeCmd) Run(e *env) error {
 			}
 		}
 		return e.answer(out, func(p *paper) {
-			p.f("Computer %s has been removed. ", id.String()[:shortDigits])
+			p.f("Computer %s has been removed. It keeps the records that it already has. ", id.String()[:shortDigits])
 			switch {
 			case c.Since != "":
 				p.f("Settle will keep the changes that the computer had shared by %s. All its other changes will be ignored.\n", revoke.Since)

@@ -141,6 +141,11 @@ func (c *placementsResumeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		warning, err := safety.Read(e.ctx, s, safety.ResumeWarning, stop.Subject())
+		if err != nil {
+			return err
+		}
+		e.warn(warning)
 		_, err = e.doTyped(s, "note on why placements can resume", func(note string) marketplace.Command {
 			return safety.ResumePlacements{Subject: id, Note: note}
 		})

@@ -118,7 +118,8 @@ func (c *eraseCmd) Run(e *env) error {
 		return e.answer(out, func(p *paper) {
 			if out.Waiting == 0 {
 				p.f("This person’s details have been erased from this computer. " +
-					"They will be erased from each of the other computers when it next connects.\n")
+					"They will be erased from each of the other computers when this change reaches it. " +
+					"Removed computers and earlier backups keep what they have.\n")
 			} else {
 				p.f("Everything you entered about this person has been erased. Your colleagues entered %s. "+
 					"Settle will erase that information when those colleagues or a coordinator next connect.\n",

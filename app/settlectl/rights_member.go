@@ -111,7 +111,8 @@ func (e *env) eraseMember(s *sqlite.Store, id marketplace.ID) error {
 
 func (out *erasedMemberOut) show(p *paper, computers int) {
 	p.f("This person’s details have been erased from this computer. " +
-		"They will be erased from each of the other computers when it next connects.\n")
+		"They will be erased from each of the other computers when this change reaches it. " +
+		"Removed computers and earlier backups keep what they have.\n")
 	if out.Waiting > 0 {
 		p.f("Settle still has %s that colleagues entered or that another host needs. "+
 			"Anything that colleagues entered will be erased when they or a coordinator next connect.\n", plural.Of(out.Waiting, "item"))

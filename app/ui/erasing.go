@@ -32,7 +32,7 @@ func (e Erasing) Ask(desk Desk, done func()) {
 	content := xwidget.VBox(look.Space16, wrong,
 		xwidget.NewText(xwidget.Body, "You cannot undo this or get the details back from another computer. "+
 			"The details will still be in any backups and files that have already been saved."),
-		lines("These details will be erased from each computer when it next connects", e.Goes), lines("These details will be kept", e.Stays))
+		lines("These details will be erased from each computer, unless it has been removed", e.Goes), lines("These details will be kept", e.Stays))
 	if e.Note != "" {
 		content.Add(xwidget.NewText(xwidget.Muted, e.Note))
 	}

@@ -84,8 +84,8 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	where := xwidget.NewField("Address and phone number (optional)", "Hosts and volunteers cannot read this. It goes in the arrival pack.", address)
 	return ActForm{
 		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field, where},
-		Body: "Use this form if the person is staying somewhere else, such as in a hotel or with family. " +
-			"Settle will not count these nights or remind you about them. " +
+		Body: "Use this form for a hotel, a stay with family or a room that must be kept private. " +
+			"Settle will not count these nights unless you book them later. " +
 			"You will still be reminded about any other nights without a bed.",
 		Command: func() marketplace.Command {
 			var ok bool

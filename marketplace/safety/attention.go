@@ -26,6 +26,8 @@ type Displaced struct {
 	StoppedLead string
 	// Warning names the leads whose computers may still pass the guest's new details to the person who is stopped.
 	Warning string
+
+	since marketplace.Instant // of the stop
 }
 
 // DisplacedGuests returns the placements that the stops affect, for all trusts.
@@ -42,7 +44,10 @@ func (d *desk) displaced() (all []Displaced) {
 	filter.Booked = true
 	for _, row := range d.rooms(filter) {
 		s := stops[slices.IndexFunc(stops, func(s *stop) bool { return s.covers(row) })]
-		all = append(all, d.displacedFrom(s, row.ID)...)
+		for _, x := range d.displacedFrom(s, row.ID) {
+			x.since = s.since
+			all = append(all, x)
+		}
 	}
 	for _, person := range filter.Hosts {
 		if s := d.stops().about(person)[0]; s.person == person { // not again for a merged record

@@ -37,10 +37,11 @@ func (g Guards) BooksLate(v marketplace.View, guests []marketplace.ID, nights ma
 	return false, nil
 }
 
-// stay is an open booking with its room.
+// stay is a booking with its room.
 type stay struct {
 	*marketplace.Booking
 	room safetyrows.Room
+	open bool
 }
 
 func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Privacy) {
@@ -53,17 +54,15 @@ func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Pri
 		}
 	}
 	guests := slices.SortedFunc(maps.Keys(stops), compareIDs)
-	stays := d.openStays(guests)
+	stays := d.staysOf(guests)
 	for _, guest := range guests {
 		x := d.exposure(stops[guest], stays[guest])
 		since, safeAt := d.unsafeToBook(guest, stops[guest])
-		if len(x.People) == 0 && safeAt.IsZero() {
-			continue
-		}
 		a, err := d.Arrival(guest)
 		if !d.found(err) || !wanted(a) {
 			continue
 		}
+		p.Doubts = append(p.Doubts, d.doubts(a, stops[guest], stays[guest])...)
 		if len(x.People) > 0 {
 			x.Guest = cmp.Or(a.JoinedTo, guest)
 			p.Exposed = append(p.Exposed, x)
@@ -75,20 +74,20 @@ func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Pri
 	return p
 }
 
-// openStays returns some guests' open bookings, by guest.
-func (d *desk) openStays(guests []marketplace.ID) map[marketplace.ID][]stay {
+// staysOf returns some guests' bookings, by guest.
+func (d *desk) staysOf(guests []marketplace.ID) map[marketplace.ID][]stay {
 	all := map[marketplace.ID][]stay{}
 	for _, t := range d.ties(guests) {
-		if !t.Open || t.Room.ID.IsZero() {
+		if t.Room.ID.IsZero() {
 			continue
 		}
 		r, b, err := d.booking(t.Agreement)
 		if !d.found(err) {
 			continue
 		}
-		if _, open := d.stillNeeds(b); open && slices.Contains(b.Guests(), t.Guest) {
-			all[t.Guest] = append(all[t.Guest], stay{b, safetyrows.RoomOf(r)})
-		}
+		_, open := d.stillNeeds(b)
+		open = open && t.Open && slices.Contains(b.Guests(), t.Guest)
+		all[t.Guest] = append(all[t.Guest], stay{b, safetyrows.RoomOf(r), open})
 	}
 	return all
 }
@@ -107,8 +106,13 @@ func (d *desk) exposure(stops []*stop, stays []stay) (x safetyrows.Exposed) {
 	for _, s := range stops {
 		c := d.copiesOf(s)
 		for _, b := range stays {
-			holders := c.holders(d.sys, b.Booking)
-			if s.covers(b.room) || len(holders) == 0 {
+			var holders []marketplace.ID
+			for _, other := range stays { // even a withdrawn request points to its home
+				if other.room.ID == b.room.ID || other.room.Home == b.room.Home && !b.room.Home.IsZero() {
+					holders = with(holders, c.holders(d.sys, other.Booking)...)
+				}
+			}
+			if !b.open || s.covers(b.room) || len(holders) == 0 {
 				continue
 			}
 			for _, person := range holders {
@@ -143,22 +147,25 @@ func (d *desk) unsafeToBook(guest marketplace.ID, stops []*stop) (since, until m
 	return since, until
 }
 
-// bedsToBook returns the beds that were only marked as arranged because of a stop, until their nights are recorded.
+// bedsToBook returns the beds that were only marked as arranged because of a stop, until a booking has replaced them.
 func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt marketplace.Instant) (all []safetyrows.LateBed) {
 	for _, x := range a.Arranged {
-		if x.Gap != marketplace.GapBed || x.Days.To <= since.Date() {
+		if x.Gap != marketplace.GapBed || x.Days.To <= since.Date() || d.isReplaced(x, stays) {
 			continue
 		}
 		bed := safetyrows.LateBed{Guest: a.ID, Org: a.Facts.Org, Arrangement: x}
 		for _, b := range stays {
-			further := bed.Booking == nil || b.State > bed.Booking.State
-			if further && b.Dates.Overlaps(x.Days) && !d.stops().covers(b.room) {
+			switch {
+			case !b.Dates.Overlaps(x.Days) || d.stops().covers(b.room):
+			case b.open && (bed.Booking == nil || b.State > bed.Booking.State):
 				bed.Booking = b.Booking
+			case b.RequestedAt >= safeAt && b.State.In(marketplace.StateDeclined, marketplace.StateCancelled):
+				bed.Refused = true
 			}
 		}
-		unbooked := bed.Booking == nil && d.now < safeAt+newsDays*day
+		unbooked := bed.Booking == nil && (d.now < safeAt+newsDays*day || bed.Refused && x.Days.To > d.today)
 		bookedLate := bed.Booking != nil && bed.Booking.RequestedAt >= safeAt
-		if (unbooked || bookedLate) && !d.isRecorded(a.ID, x.Days.From) {
+		if bookedLate || unbooked && !d.isRecorded(stays, x.Days.From) {
 			all = append(all, bed)
 		}
 	}
@@ -166,13 +173,8 @@ func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt ma
 }
 
 // isRecorded reports whether a guest's night counts towards a stay in a room that is not stopped.
-func (d *desk) isRecorded(guest marketplace.ID, night marketplace.Date) bool {
-	return slices.ContainsFunc(d.ties(ids(guest)), func(t keptaway.Tie) bool {
-		if !t.MovedIn {
-			return false
-		}
-		r, b, err := d.booking(t.Agreement)
-		return d.found(err) && !d.stops().covers(safetyrows.RoomOf(r)) &&
-			b.ArrivedOn <= night && night < cmp.Or(b.LeftOn, b.Dates.To)
+func (d *desk) isRecorded(stays []stay, night marketplace.Date) bool {
+	return slices.ContainsFunc(stays, func(b stay) bool {
+		return !d.stops().covers(b.room) && !b.ArrivedOn.IsZero() && b.ArrivedOn <= night && night < cmp.Or(b.LeftOn, b.Dates.To)
 	})
 }

@@ -78,7 +78,7 @@ func (d *desk) leakWarning(org string, people []marketplace.ID) string {
 
 func notHeardFrom(names []string) string {
 	return "Settle cannot confirm that the stop has reached " + plural.And(names) +
-		". Ask them to open Settle and connect. If this message stays, ask them to update Settle."
+		". Ask them to open Settle and share changes. If this message stays, ask them to update Settle."
 }
 
 // leadsWhoMayStillSee names those of some stopped people who are leads, and whose own computer may hide nothing.

@@ -204,12 +204,7 @@ func (a *asking) displacedNights(ctx context.Context, displaced []safety.Displac
 			if err != nil {
 				return nil, err
 			}
-			var covered []marketplace.Range
-			for _, outside := range arrival.Arranged {
-				if outside.Gap == marketplace.GapBed {
-					covered = append(covered, outside.Days)
-				}
-			}
+			covered := x.OtherBeds(arrival)
 			for _, b := range beds {
 				if b.State != marketplace.StateRequested {
 					covered = append(covered, b.Dates)

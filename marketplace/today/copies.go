@@ -16,6 +16,7 @@ const (
 	taskRoomExposed    marketplace.TaskKind = "room_exposed"
 	taskStoppedInvited marketplace.TaskKind = "stopped_invited"
 	taskBookArranged   marketplace.TaskKind = "book_arranged_bed"
+	taskCheckMove      marketplace.TaskKind = "check_moved_guest"
 	taskNeedlessCopy   marketplace.TaskKind = "remove_computer"
 )
 
@@ -35,6 +36,35 @@ func (r *reader) findCopyTasks() {
 	for _, bed := range privacy.Beds {
 		if r.responsibleFor(bed.Org) {
 			r.addLateBed(bed)
+		}
+	}
+	for _, x := range privacy.Doubts {
+		if r.responsibleFor(x.Org) {
+			r.add(task{kind: taskCheckMove, about: x.Guest}, func() text { return r.doubtText(x) })
+		}
+	}
+}
+
+func (r *reader) doubtText(x safetyrows.Doubt) text {
+	guest := r.ArrivalName(x.Guest)
+	unarrange := marketplace.Unarrange{Arrival: x.Guest, Gap: marketplace.GapBed, Said: x.Bed.Said}
+	switch x.Kind {
+	case safetyrows.LaterDeparture:
+		return text{
+			title:  fmt.Sprintf("A stopped host has recorded that %s left on %s", guest, x.Booking.LeftOn.Long()),
+			detail: "Correct the date if it is wrong, or the host will be owed rent until then.",
+			ways:   []marketplace.Way{{Label: "Record departure", Do: marketplace.MarkLeft{Booking: x.Booking.ID}, Open: true}},
+		}
+	case safetyrows.OldBed:
+		return text{
+			title:  fmt.Sprintf("%s’s arranged bed from %s is out of date", guest, x.Bed.Days.From.Long()),
+			detail: "Remove it, so that Settle can tell when they have no bed.",
+			ways:   []marketplace.Way{{Label: "Remove arrangement", Do: unarrange}},
+		}
+	default:
+		return text{
+			title:  fmt.Sprintf("Check that %s’s arranged bed is not with %s", guest, x.Name),
+			detail: "Placements with them have been stopped too. Settle does not know whose bed you arranged.",
 		}
 	}
 }
@@ -70,7 +100,8 @@ func (r *reader) removeComputersText(x *safety.Invited) text {
 		title:  plural.And(x.Names) + " can still receive every new booking",
 		detail: "Withdraw their invitation to keep later bookings private.",
 		why: fmt.Sprintf("Placements with them are stopped, but their copy of the records would include any room that you book "+
-			"for %s. Settle never ends this automatically, because they would notice. Do not tell your Settle registrar why.",
+			"for %s. A host who takes them in is not paid until the room is booked. "+
+			"Settle never ends this automatically, because they would notice. Do not tell your Settle registrar why.",
 			r.listArrivals(x.Guests)),
 		ways: []marketplace.Way{x.Remove},
 	}
@@ -83,7 +114,8 @@ func (r *reader) removeComputersText(x *safety.Invited) text {
 // arrangeByPhone is the next step for a guest whose booking could be traced.
 const arrangeByPhone = "Arrange a bed by phone, without requesting or blocking the room in Settle."
 
-const whyByPhone = marketplace.TraceWarning + " You can book the bed once a coordinator has removed that person’s computers."
+const whyByPhone = marketplace.TraceWarning + " You can book the bed once a coordinator has removed that person’s computers. " +
+	"Ask the new host not to tell anyone where the guest is."
 
 // asksForRoom reports whether a way would put a new room on record.
 func asksForRoom(w marketplace.Way) bool {
@@ -104,7 +136,7 @@ func isBookedLate(privacy safetyrows.Privacy, booking marketplace.ID) bool {
 }
 
 func (r *reader) addLateBed(bed safetyrows.LateBed) {
-	t := task{kind: taskBookArranged, about: bed.Guest}
+	t := task{kind: taskBookArranged, about: bed.Guest, urgent: bed.Refused && bed.Booking == nil}
 	switch {
 	case bed.Booking == nil:
 		r.add(t, func() text { return r.bookBedText(bed) })
@@ -128,6 +160,13 @@ func (r *reader) bookBedText(bed safetyrows.LateBed) text {
 	}
 	request := marketplace.RequestBooking{Arrivals: []marketplace.ID{bed.Guest}, Dates: rest, Note: "As agreed by phone."}
 	t.ways = []marketplace.Way{{Label: "Book this bed", Do: request, Open: true}}
+	if bed.Refused {
+		t.title = "Does " + r.ArrivalName(bed.Guest) + " still have a bed?"
+		t.detail = "It is marked as arranged, but the booking was declined or cancelled. Phone the guest today."
+		t.why = "If they have slept in a host’s room, select “Record a past stay” in Bookings, so that the host is paid."
+		unarrange := marketplace.Unarrange{Arrival: bed.Guest, Gap: marketplace.GapBed, Said: bed.Said}
+		t.ways = []marketplace.Way{{Label: "Find a room", Do: request, Open: true}, {Label: "They have no bed", Do: unarrange}}
+	}
 	return t
 }
 
@@ -136,7 +175,7 @@ func (r *reader) firstNightText(bed safetyrows.LateBed) text {
 	b, first := bed.Booking, bed.Days.From
 	guest, room := r.ArrivalName(bed.Guest), quoted(r.BookingRow(b.ID).RoomTitle)
 	unarrange := marketplace.Unarrange{Arrival: bed.Guest, Gap: marketplace.GapBed, Said: bed.Said}
-	if first >= min(b.Dates.From, r.today) {
+	if first >= min(b.Dates.From, r.today) || !b.ArrivedOn.IsZero() && b.ArrivedOn <= first {
 		return text{
 			title:  fmt.Sprintf("%s is now booked into %s", guest, room),
 			detail: "Keep the booking in place of the bed that was marked as arranged.",

@@ -134,6 +134,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"transfer file needs to be sent", "transfer files need to be sent"),
 	taskRoomExposed: kind(emergency, TopicArrival, "View arrival",
 		"guest’s room could be traced", "guests’ rooms could be traced"),
+	taskCheckMove: kind(warning, TopicArrival, "View arrival",
+		"move needs checking", "moves need checking"),
 	taskBookArranged: kind(setback, TopicBed, "View arrival",
 		"arranged bed can now be booked", "arranged beds can now be booked"),
 	taskNeedlessCopy: kind(followUp, TopicPeople, "View people",

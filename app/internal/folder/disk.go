@@ -110,16 +110,16 @@ func within[T any](ctx context.Context, w *watchdog, key string, size int64, ope
 	if _, stuck := w.stuck.Load(key); stuck {
 		return none, errHanging
 	}
-	done := make(chan error, 1)
+	var err error
+	done := make(chan struct{})
 	go func() {
-		var err error
+		defer close(done)
 		result, err = operation()
-		done <- err
 	}()
 	limit := time.NewTimer(patience + time.Duration(size/slowestRate)*time.Second)
 	defer limit.Stop()
 	select {
-	case err := <-done:
+	case <-done:
 		return result, err
 	case <-ctx.Done():
 		return none, ctx.Err()

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace"
 )
@@ -140,13 +141,15 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 		words.Add(xwidget.NewText(xwidget.Muted, h.Clearance.Warning()))
 	}
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
-	if guest {
+	if guest && !isTraceable(h) { // the room's own page explains the risk before it sends a request
 		b := xwidget.NewButton(xwidget.Secondary, "Request room", func() { s.askFor(h) })
 		b.Compact = true
 		parts = append(parts, b)
 	}
 	return xwidget.Row(look.Space16, parts...)
 }
+
+func isTraceable(h marketplace.RoomHit) bool { return h.Findings.Has(fit.Traceable) }
 
 // askFor requests a replacement room. It can be undone.
 func (s *screen) askFor(h marketplace.RoomHit) {
@@ -208,9 +211,12 @@ func (s *screen) offerRooms() {
 		return
 	}
 	s.seek(func(hits []marketplace.RoomHit, err error) {
+		advice := "Request one of the rooms below. " + s.afterRequest() + " The current booking will continue until then."
+		if slices.ContainsFunc(hits, isTraceable) {
+			advice = marketplace.TraceWarning
+		}
 		s.closeRooms = s.desk.Sheet("Move to another room", xwidget.NewScroll(xwidget.VBox(look.Space16,
-			paragraph("Request one of the rooms below. "+s.afterRequest()+
-				" The current booking will continue until then."), s.alternatives(hits, err))))
+			paragraph(advice), s.alternatives(hits, err))))
 	})
 }
 

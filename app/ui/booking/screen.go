@@ -44,6 +44,7 @@ type pageData struct {
 	feedback    safety.Feedback
 	incidents   []safety.Incident
 	stopped     map[marketplace.ID]bool // bookings in stopped rooms
+	nextStep    *marketplace.Task       // from Home, if the way out of a stopped room is not to request another
 	counterpart marketplace.BookingRow  // the booking that the guest is moving to from a stopped room, or from
 }
 

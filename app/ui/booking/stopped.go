@@ -3,13 +3,16 @@ package booking
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 // readRehousing finds the other half of a move out of a stopped room.
@@ -32,7 +35,27 @@ func (s *screen) readRehousing(ctx context.Context, b *pageData) (err error) {
 	if !b.counterpart.Booking.IsZero() && b.Gap.Kind == marketplace.GapDouble { // a move needs 2 rooms for a while
 		b.Gap = marketplace.Gap{}
 	}
+	if err == nil && b.Clearance.Stopped && b.counterpart.Booking.IsZero() {
+		b.nextStep, err = s.readNextStep(ctx)
+	}
 	return err
+}
+
+// readNextStep returns Home's task about this booking if the next bed must be arranged by phone, or has been.
+func (s *screen) readNextStep(ctx context.Context) (*marketplace.Task, error) {
+	source, ok := s.data.(optional.Agenda)
+	if !ok {
+		return nil, nil
+	}
+	agenda, err := source.Agenda(ctx, today.Query{Kind: "move_guest", Limit: 100})
+	for _, t := range agenda.Tasks {
+		if ways := t.Ways(); t.About == s.id && len(ways) > 0 {
+			if _, requests := ways[0].Do.(marketplace.RequestBooking); !requests {
+				return &t, err
+			}
+		}
+	}
+	return nil, err
 }
 
 // clearanceBanner warns of a stop or a missing approval, and leads from each step of a move to the next.
@@ -55,6 +78,10 @@ var agreed = []marketplace.BookingState{marketplace.StateConfirmed, marketplace.
 func (s *screen) stoppedBanner() fyne.CanvasObject {
 	if !s.b.feedback.ForGuest && s.b.Side != marketplace.SideGuest {
 		return safetyforms.Warning(s.b.Clearance)
+	}
+	if t := s.b.nextStep; t != nil {
+		return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also),
+			xwidget.VBox(2, ui.WayButtons(s.desk, t.Ways())...))
 	}
 	other := s.b.counterpart
 	words, verb, do := "The guest needs another room.", "Find another room", s.offerRooms

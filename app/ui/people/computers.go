@@ -39,7 +39,7 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 		day.Hidden = o.Value != "lost"
 		fields.Refresh()
 	}
-	means := "The computer will no longer be able to connect or receive changes. " +
+	means := "The computer will no longer be able to connect or receive changes. It keeps the records that it already has. " +
 		"Bookings that have already been accepted will not be affected. The work that " + nameOf(r) + " has done on the " +
 		"computer will be kept."
 	f := form{

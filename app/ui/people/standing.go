@@ -85,7 +85,7 @@ func (s *screen) standingParts(person marketplace.ID, name string, p standing, t
 	case p.stop == nil:
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Stop placements", then(func() { safetyforms.Stop(s.desk, person, name, nil) })))
 	case p.stop.MayResume:
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Resume placements", then(func() { askResume(s.desk, person, name) })))
+		acts.Add(xwidget.NewButton(xwidget.Secondary, "Resume placements", then(func() { askResume(s.desk, s.source, person, name) })))
 	}
 	return append(parts, xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Caption, "If there is a problem"), acts))
 }

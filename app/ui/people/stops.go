@@ -1,6 +1,7 @@
 package people
 
 import (
+	"context"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -100,7 +101,7 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 	if len(ways) > 0 {
 		words.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, ui.WayButtons(s.desk, ways)...)))
 	}
-	acts := xwidget.VBox(2, compactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, subject, stop.Name) }))
+	acts := xwidget.VBox(2, compactButton(xwidget.Secondary, "Resume placements", func() { askResume(s.desk, s.source, subject, stop.Name) }))
 	if i := slices.IndexFunc(s.safety.incidents, func(x safety.Incident) bool { return x.Stopped == subject }); i >= 0 {
 		to := ui.ToID(ui.PageIncident, s.safety.incidents[i].ID)
 		acts.Add(compactButton(xwidget.Quiet, "View incident", func() { s.desk.Go(to) }))
@@ -109,12 +110,24 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 }
 
 // askResume asks a coordinator why placements can resume.
-func askResume(desk ui.Desk, subject marketplace.ID, name string) {
+func askResume(desk ui.Desk, source safety.Source, subject marketplace.ID, name string) {
+	ui.Load(desk.Work(), new(ui.Latest), func(ctx context.Context) (string, error) {
+		return safety.Read(ctx, source, safety.ResumeWarning, subject)
+	}, func(warning string, err error) {
+		if err != nil {
+			desk.Fail(err)
+			return
+		}
+		resumeForm(desk, subject, name, warning)
+	})
+}
+
+func resumeForm(desk ui.Desk, subject marketplace.ID, name, warning string) {
 	note := proseField(3)
 	form{
 		title: "Resume placements with " + name + "?", verb: "Resume placements", toast: "Placements with " + name + " have resumed.",
 		intro: "Leads at every trust will be able to place people with them again. " +
-			"This does not close any incident, or lift a room’s suspension.",
+			"This does not close any incident, or lift a room’s suspension. " + warning,
 		fields: []field{{"text", xwidget.NewField("Why can placements resume?", "Only coordinators can read this note.", note)}},
 		command: func() (marketplace.Command, bool) {
 			return safety.ResumePlacements{Subject: subject, Note: note.Text()}, true

@@ -1,8 +1,9 @@
 package room
 
 import (
-	"fyne.io/fyne/v2"
 	"slices"
+
+	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -132,7 +133,7 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+marketplace.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
 	fittags.AddTo(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}
-	if c.Guest(desk.Me()) {
+	if c.Guest(desk.Me()) && !h.Findings.Has(fit.Traceable) { // the room's own page explains that risk first
 		ask := xwidget.NewButton(xwidget.Secondary, "Request room", func() { c.Ask(desk, h) })
 		ask.Compact = true
 		parts = append(parts, ask)

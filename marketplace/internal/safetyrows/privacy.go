@@ -6,6 +6,7 @@ import "settle.example/settle/marketplace"
 type Privacy struct {
 	Exposed []Exposed
 	Beds    []LateBed
+	Doubts  []Doubt
 }
 
 // Unbooked returns the nights of the beds that have no booking yet.
@@ -31,4 +32,25 @@ type LateBed struct {
 	Guest   marketplace.ID
 	Org     string
 	Booking *marketplace.Booking // for those nights, once there is one
+	Refused bool                 // a host has declined or cancelled those nights
 }
+
+// Doubt is something about a protected guest's nights that only her lead can check.
+type Doubt struct {
+	Kind    DoubtKind
+	Guest   marketplace.ID
+	Org     string
+	Booking *marketplace.Booking
+	Bed     marketplace.Arrangement
+	Name    string
+}
+
+// DoubtKind says which fields of a Doubt apply.
+type DoubtKind uint8
+
+// The kinds.
+const (
+	LaterDeparture DoubtKind = iota // the stopped host has lengthened Booking
+	OldBed                          // Bed became a booking whose host is now stopped too
+	AnotherStop                     // Name has been stopped since, and Bed may be theirs
+)

@@ -1,0 +1,99 @@
+package safety
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// doubtDays allows for a stopped person's changes arriving late.
+const doubtDays = 30
+
+// OtherBeds returns the nights of a guest's arranged beds, without any that she left for the stopped room or that is that room.
+func (x *Displaced) OtherBeds(guest *marketplace.Arrival) (nights []marketplace.Range) {
+	for _, bed := range guest.Arranged {
+		if bed.Gap == marketplace.GapBed && !replaces(x.Booking, bed, x.since) {
+			nights = append(nights, bed.Days)
+		}
+	}
+	return nights
+}
+
+// replaces reports whether a guest moved into a room, since stopped, during the nights of an arrangement.
+func replaces(b *marketplace.Booking, bed marketplace.Arrangement, stopped marketplace.Instant) bool {
+	return bed.Days.From <= b.ArrivedOn && b.ArrivedOn < bed.Days.To && bed.Days.From < stopped.Date() && b.LeftOn != b.ArrivedOn
+}
+
+func (d *desk) isReplaced(bed marketplace.Arrangement, stays []stay) bool {
+	return slices.ContainsFunc(d.stops().all, func(s *stop) bool {
+		return slices.ContainsFunc(stays, func(b stay) bool { return s.covers(b.room) && replaces(b.Booking, bed, s.since) })
+	})
+}
+
+// doubts finds what a lead must check because Settle does not know whose an arranged bed is, or because a stopped host can
+// still record dates.
+func (d *desk) doubts(a *marketplace.Arrival, stops []*stop, stays []stay) (all []safetyrows.Doubt) {
+	add := func(x safetyrows.Doubt) {
+		x.Guest, x.Org = a.ID, a.Facts.Org
+		all = append(all, x)
+	}
+	for _, s := range stops {
+		for _, b := range stays {
+			if s.covers(b.room) && d.lengthenedByHost(s, b.Booking) {
+				add(safetyrows.Doubt{Kind: safetyrows.LaterDeparture, Booking: b.Booking})
+			}
+		}
+	}
+	for _, bed := range a.Arranged {
+		if bed.Gap != marketplace.GapBed || bed.Days.To <= d.today || a.Closed {
+			continue
+		}
+		if d.isReplaced(bed, stays) {
+			add(safetyrows.Doubt{Kind: safetyrows.OldBed, Bed: bed})
+			continue
+		}
+		for _, later := range d.stops().all {
+			if later.guests[a.ID] == nil && later.since > stops[0].since && d.now < later.since+exposedDays*day {
+				add(safetyrows.Doubt{Kind: safetyrows.AnotherStop, Bed: bed, Name: d.keptName(later.person, later.name)})
+			}
+		}
+	}
+	return all
+}
+
+// lengthenedByHost reports whether a stopped host had the last word on a stay, and ends it after a lead last dealt with it.
+func (d *desk) lengthenedByHost(s *stop, b *marketplace.Booking) bool {
+	byHost := false
+	for _, step := range slices.Backward(b.Trail) {
+		if !slices.Contains(s.hidden, step.By) {
+			return byHost && step.At >= s.since && b.LeftOn > step.At.Date()
+		}
+		byHost = byHost || d.now < step.At+doubtDays*day
+	}
+	return false
+}
+
+// ResumeWarning says what guests lose when placements with a person or room resume. It may be empty.
+func ResumeWarning(v marketplace.View, subject marketplace.ID) (string, error) {
+	return withDesk(v, func(d *desk) (string, error) {
+		var guests []marketplace.ID
+		unbooked := ""
+		for _, s := range d.stops().about(subject) {
+			for _, a := range d.currentGuests(s, nil) {
+				guests = with(guests, a.ID)
+				if slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
+					return x.Gap == marketplace.GapBed && x.Days.To > s.since.Date()
+				}) {
+					unbooked = " A bed is still only marked as arranged. If it is a room in Settle, its host is not paid until it is booked."
+				}
+			}
+		}
+		if len(guests) == 0 {
+			return "", nil
+		}
+		return "Resuming ends the protection of " + plural.Of(len(guests), "guest") + ". Settle will no longer warn anyone that " +
+			"this person’s computer could show where they live, so speak to their leads." + unbooked, nil
+	})
+}

@@ -21,6 +21,20 @@ func TestMishaps(t *testing.T) {
 			both := match.Choice{Kind: m.OfferPickup, Arrivals: []m.ID{asha, w.landing(24, "LHR", 0)}}
 			expect.Equal(w.t, loads(read(w, match.Propose, both)), []int{1, 1})
 		},
+		"a driver is kept when a colleague changes the flight before hearing that the search has ended": func(w *world) {
+			asha := w.asking(m.OfferPickup, "Ann")
+			w.helpers["Ann"].Do(m.AcceptPairing{Pairing: w.latest("Ann", asha)})
+			w.Founder.Offline()
+			w.wait(1, w.lead)
+			w.wait(1, w.lead)
+			first := w.lead
+			w.lead = w.Founder
+			w.moveFlight(asha)
+			w.Founder.Do(match.Advance{{Arrival: asha, Acted: true}})
+			w.Founder.Online()
+			w.wait(1, first)
+			w.expectPairings(asha, "Ann asked, Ann withdrawn")
+		},
 		"the search moves on when the offer turns out to be a thief's": func(w *world) {
 			asha, joined := w.asking(m.OfferBuddy, "Ann", "Bea"), uint64(1)
 			w.Founder.Do(m.RevokeDevice{Device: w.helpers["Ann"].ID, Reason: m.ReasonLost, LastGood: &joined})

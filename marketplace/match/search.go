@@ -122,7 +122,7 @@ func (r *roster) whyDrop(s *search, i int) marketplace.TurnEvent {
 	switch {
 	case x.StateAt(r.now) != marketplace.PairingAsked || !x.Claim.IsZero():
 		return 0
-	case s.over:
+	case s.over && !s.asksAgainAfterEnd(x):
 		return marketplace.TurnSpare
 	case s.isOutdated(x.pairing), s.needsNewTime(), s.kind != marketplace.OfferPickup && x.Facts.At != s.at:
 		return marketplace.TurnMoved
@@ -138,6 +138,16 @@ func (r *roster) whyDrop(s *search, i int) marketplace.TurnEvent {
 		return marketplace.TurnTaken
 	}
 	return 0
+}
+
+// asksAgainAfterEnd reports whether a request for a new flight came from a computer that had not heard that the search
+// had ended with a yes. It replaced that yes, so is not spare.
+func (s *search) asksAgainAfterEnd(x request) bool {
+	replaced := func(y request) bool {
+		return !y.AnsweredAt.IsZero() && y.CalledOff == x.AskedAt && s.isOutdated(y.pairing)
+	}
+	return s.state == marketplace.CallStopped && s.call.At <= x.AskedAt && s.whyNotNeeded() == "" &&
+		slices.ContainsFunc(s.requests, replaced)
 }
 
 func (s *search) turnEndOf(x request) marketplace.Instant {

@@ -92,6 +92,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
 		lasts := kind == kindMoved && a.needsIntroduction(now) || a.Delivery[at].IsAwaited() // they have no other way to find out
+		lasts = lasts || kind == kindCancelled && a.stillExpects()
 		if !a.OfTrust && (lasts || at > now-NewsDays*day) && !a.isPast(now) {
 			add(kind, cause, Notice{arose: at, Due: a.starts()})
 		}
@@ -132,6 +133,12 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	a.countTries(all)
 	return all
+}
+
+// stillExpects reports whether someone without Settle was told of a plan, but not that it was cancelled.
+func (a *Agreement) stillExpects() bool {
+	knows := func(g Given) bool { return g.Key.Kind == kindCancelled && g.Outcome != marketplace.NoticeRefused }
+	return !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && a.wasTold() && !slices.ContainsFunc(a.Given, knows)
 }
 
 func (a *Agreement) wasTold() bool {

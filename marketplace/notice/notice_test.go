@@ -46,6 +46,10 @@ func TestWhatTheLeadReads(t *testing.T) {
 		"a trust's own room":        {func(a *notice.Agreement) { a.OfTrust = true }, 20, "A lead needs to answer"},
 		"confirmed before the node": {func(a *notice.Agreement) { a.Stage, a.BeforeNode, a.UsesSettle = notice.Confirmed, true, true }, 0, "Not emailed"},
 		"cancelled, and now past":   {func(a *notice.Agreement) { a.Stage, a.Dates.From = notice.Cancelled, asked.Date() }, 24, ""},
+		"cancelled, and still untold after 20 days": {func(a *notice.Agreement) {
+			given(m.NoticePhoned, 0)(a)
+			a.Stage = notice.Cancelled
+		}, 20 * 24, "Phoned on 7 June at 10:02, Please phone"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			a, now := request(), asked+c.hours*hour

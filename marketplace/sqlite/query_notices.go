@@ -168,7 +168,7 @@ const (
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: requested, accepted})
 			AND (deadline >= ?3 OR deadline = 0)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved})
-			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4)
+			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND starts >= ?5)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND guests_at > ?4
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)

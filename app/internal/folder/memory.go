@@ -41,6 +41,7 @@ type file struct {
 
 	Mine     bool       `json:",omitzero"` // it has the key that this computer had when it appeared
 	Imported bool       `json:",omitzero"`
+	Noted    bool       `json:",omitzero"` // as a receipt
 	Used     bool       `json:",omitzero"` // its writer's invitation had been used already
 	TriedAt  oplog.Hash `json:",omitzero"` // see standing.progress
 	Replaced time.Time  `json:",omitzero"` // since when this computer's file has not been needed

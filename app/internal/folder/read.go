@@ -40,40 +40,54 @@ func (p *pass) read() error {
 	}
 	_, p.recoveryFile = listed[sqlite.RecoveryName]
 	p.follow(listed, p.here.System, p.at)
-	files, heard := p.newestFirst(), map[*file]bool{}
+	files := p.newestFirst()
 	for range maxRounds {
 		before := p.here.progress
-		if files, err = p.readEach(files, heard); err != nil {
+		if files, err = p.readEach(files); err != nil {
 			return err
 		}
 		if p.here.progress == before {
 			break
 		}
 	}
-	for _, f := range p.readerFiles() {
-		if heard[f] {
-			if err := p.transfer.Receipt(p.ctx, f.Header); err != nil {
-				return err
-			}
-		}
+	heard, err := p.noteReceipts()
+	if err != nil {
+		return err
 	}
 	_, corrected := p.here.wasFast(p.readerFiles(), p.at)
 	err = p.store.Repair(p.ctx, corrected)
-	if err == nil && len(heard) > 0 && p.isCaughtUp() {
+	if err == nil && heard && p.isCaughtUp() {
 		err = p.store.CaughtUp(p.ctx) // a computer that joined again takes back its calendars
 	}
 	return errors.Join(err, p.refresh())
 }
 
-// isCaughtUp reports whether this computer holds all that some reader did.
-func (p *pass) isCaughtUp() bool {
-	return p.unread == 0 && slices.ContainsFunc(p.readerFiles(), func(f *file) bool {
-		return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool { return h.Seq > p.here.head(h.Device).Seq })
-	})
+// noteReceipts waits until this computer holds all that a header does. Until then it must not seem to have the news, since
+// what is missing may be a safety stop.
+func (p *pass) noteReceipts() (heard bool, _ error) {
+	for _, f := range p.readerFiles() {
+		if f.Noted || !p.holdsAllOf(f) {
+			continue
+		}
+		if err := p.transfer.Receipt(p.ctx, f.Header); err != nil {
+			return heard, err
+		}
+		f.Noted, heard = true, true
+	}
+	return heard, nil
 }
 
-// readEach adds the files that it opens to heard, and returns those that can be tried again in this pass.
-func (p *pass) readEach(files []*file, heard map[*file]bool) (readable []*file, _ error) {
+func (p *pass) holdsAllOf(f *file) bool {
+	return !slices.ContainsFunc(f.Header.Held, func(h oplog.Held) bool { return h.Seq > p.here.head(h.Device).Seq })
+}
+
+// isCaughtUp reports whether this computer holds all that some reader did.
+func (p *pass) isCaughtUp() bool {
+	return p.unread == 0 && slices.ContainsFunc(p.readerFiles(), p.holdsAllOf)
+}
+
+// readEach returns the files that can be tried again in this pass.
+func (p *pass) readEach(files []*file) (readable []*file, _ error) {
 	var waited time.Duration
 	for _, f := range files {
 		if f.Stamp.Size > maxFile {
@@ -98,7 +112,6 @@ func (p *pass) readEach(files []*file, heard map[*file]bool) (readable []*file, 
 				f.Verdict = unopened
 				return nil, err
 			}
-			heard[f] = true
 			readable = append(readable, f)
 		}
 		if waited >= maxWaiting {

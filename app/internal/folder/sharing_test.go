@@ -98,7 +98,11 @@ func TestReturningAfter40Days(t *testing.T) {
 	w.wait(40 * day)
 	w.rest(sue, tom)
 	expect.Len(t, w.names(), 2, "the absent computer's files go")
+	isStale := func() bool { return must(hana.Delivery(t.Context())).Warning() != "" }
+	hana.sync()
+	expect.Equal(t, isStale(), true, "the files are new, but do not have what she lacks")
 	w.converge(hana, sue) // and Tom is now away
+	expect.Equal(t, isStale(), false)
 	expect.Equal(t, hana.vector()[tom.id()], tom.vector()[tom.id()])
 }
 

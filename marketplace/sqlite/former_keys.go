@@ -144,7 +144,7 @@ func (a *asking) rejoined(ctx context.Context) (r taskrows.Rejoined, _ error) {
 func (s *Store) NeedsInvitation(ctx context.Context) (needs bool, err error) {
 	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
 		r, err := a.rejoined(ctx)
-		needs = !r.Stranger.IsZero()
+		needs = !r.Stranger.IsZero() || s.device() == nil // a backup that was restored without its key
 		return err
 	})
 	return needs, err

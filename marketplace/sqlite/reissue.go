@@ -62,7 +62,7 @@ func (s *Store) Reissue(ctx context.Context) (Reissued, error) {
 
 // renew creates a key and switches to it.
 func (s *Store) renew(ctx context.Context, p *proof) (Reissued, error) {
-	if s.device() == nil {
+	if s.device() == nil && p.invitation == nil {
 		return Reissued{}, errReadOnlyCopy
 	}
 	release, err := lockFolder(s.dir)

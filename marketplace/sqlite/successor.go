@@ -132,7 +132,8 @@ func (s *Store) findProof(sys *marketplace.System, m meta, r Restoring) (*proof,
 	}
 	if r.Recovery == "" {
 		return nil, "The backup has been restored as read-only. To make changes, ask your Settle registrar (who manages " +
-			"access) to invite you, or restore again with the recovery file (settlectl restore --recovery).", nil
+			"access) to invite you, then open the invitation on this computer. " +
+			"Or restore again with the recovery file (settlectl restore --recovery).", nil
 	}
 	rec, err := identity.ReadRecovery(r.Recovery, r.Passphrase)
 	if err != nil {

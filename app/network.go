@@ -241,6 +241,9 @@ func importSummary(done replication.Imported) string {
 	if done.Gaps > 0 {
 		said = "Some earlier changes are missing. Ask the sender for a new transfer file that includes everything."
 	}
+	if done.Removed {
+		said += " " + delivery.FromRemoved
+	}
 	if done.Faults > 0 {
 		said += " Some changes were not imported because they are not valid."
 	}

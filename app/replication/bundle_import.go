@@ -35,6 +35,7 @@ type Imported struct {
 	Gaps      int // runs whose preceding entries are missing
 
 	GaveWay bool // it brought another history of this device's log: see sqlite.Store.GiveWay
+	Removed bool // it brought new entries, but the computer that made it has been removed
 }
 
 // Import stores a bundle's new contents, with the same checks as for the network. What was stored before a failure
@@ -51,7 +52,11 @@ func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) 
 	open := func(use func(*bufio.Reader, Contents) error) error { return withBundle(ctx, store, file, keys, use) }
 	info, err := os.Stat(file)
 	i := importer{ctx: ctx, store: store, o: o}
-	err = i.take(open, err == nil && info.Mode().IsRegular())
+	if err = i.take(open, err == nil && info.Mode().IsRegular()); err != nil {
+		return i.done, err
+	}
+	maker, err := store.Admission(ctx, i.done.From)
+	i.done.Removed = i.done.New > 0 && maker == sqlite.AdmissionRevoked
 	return i.done, err
 }
 

@@ -2,6 +2,7 @@ package main
 
 import (
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -100,6 +101,9 @@ func (c *bundleImportCmd) Run(e *env) error {
 			if err := e.printYield(s); err != nil {
 				return err
 			}
+		}
+		if done.Removed {
+			e.say("%s", delivery.FromRemoved)
 		}
 		if out.Copied > 0 {
 			e.say("The transfer file shows that the data folder on %s has been copied. "+

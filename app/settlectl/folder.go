@@ -68,7 +68,7 @@ func (c *folderStopCmd) Run(e *env) error {
 
 func (e *env) sayProblems(r folder.Report) error {
 	if r.Skipped > 0 {
-		e.say("%s incomplete, damaged or too large. Settle will get those changes from a later file.",
+		e.say("%s incomplete, damaged or too large. Nothing is lost, because computers send any missing changes again.",
 			plural.Count(r.Skipped, "file in the shared folder is", "files in the shared folder are"))
 	}
 	if r.Problem != "" {

@@ -43,6 +43,9 @@ func (c *memberLeftCmd) Run(e *env) error {
 			e.suggestSuccessors(s, leave.Person)
 			return err
 		}
+		if standing, err := s.Delivery(e.ctx); err == nil && len(plan.Steps) > 0 {
+			e.warn(standing.Route.BeforeLeaving())
+		}
 		if !c.DryRun {
 			if _, err := s.Do(e.ctx, leave); err != nil {
 				return err

@@ -108,3 +108,16 @@ func (s Standing) Reached() string {
 
 // UntilFileReturns explains why saving a transfer file does not lower the count of unshared changes.
 const UntilFileReturns = "Your changes only count as shared once the other person sends a transfer file back and you import it."
+
+// BeforeLeaving is for someone about to record that a colleague has left. It is empty for the network.
+func (r Route) BeforeLeaving() string {
+	const lost = "Work that has not reached another computer will not count, so "
+	return map[Route]string{
+		Folder: lost + "ask them to open Settle one last time before you do this.",
+		Hand:   lost + "import a last transfer file from them before you do this.",
+	}[r]
+}
+
+// FromRemoved follows the import of new changes from a computer that has been removed.
+const FromRemoved = "This file is from a computer that has been removed. Work that it had not shared before then does not " +
+	"count, so enter anything that is missing again."

@@ -94,6 +94,9 @@ func (s *screen) confirmLeaving(c leaver.Leave, p leaver.Plan) {
 			"If they come back, change their roles and add a computer for them."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 		return
 	}
+	if advice := s.desk.Sharing().Route.BeforeLeaving(); advice != "" {
+		p.Warnings = append(p.Warnings, advice)
+	}
 	if s.usesFolder() {
 		p.Warnings = append(p.Warnings, delivery.RemoveFolderAccess)
 	}

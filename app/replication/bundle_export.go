@@ -35,7 +35,7 @@ type Exporting struct {
 // Export writes a bundle and syncs it to disk. A cancelled export leaves no file. It fails with Refused if the file
 // exists and Replace is false, and with Unavailable if the write fails.
 func Export(ctx context.Context, store *sqlite.Store, file string, o Exporting) (Contents, error) {
-	to, err := readersOf(ctx, store, o)
+	to, err := audienceOf(ctx, store, o)
 	if err != nil {
 		return Contents{}, err
 	}
@@ -73,6 +73,19 @@ func ignoreMissing(err error) error {
 		return nil
 	}
 	return err
+}
+
+// audience is a bundle's recipients, with the members just before they were chosen.
+type audience struct {
+	members map[oplog.DeviceID]sqlite.Admission
+	keys    []identity.Recipient
+}
+
+func audienceOf(ctx context.Context, store *sqlite.Store, o Exporting) (to audience, err error) {
+	if to.members, err = store.Standings(ctx); err == nil {
+		to.keys, err = readersOf(ctx, store, o)
+	}
+	return to, err
 }
 
 // readersOf returns a bundle's recipients: all known members or, while this device is joining, its inviter.
@@ -120,12 +133,12 @@ type exporter struct {
 	done     int
 }
 
-func exportTo(ctx context.Context, store *sqlite.Store, out io.Writer, to []identity.Recipient, o Exporting) (Contents, error) {
+func exportTo(ctx context.Context, store *sqlite.Store, out io.Writer, to audience, o Exporting) (Contents, error) {
 	e := &exporter{ctx: ctx, store: store, o: o}
 	if err := e.plan(); err != nil {
 		return Contents{}, err
 	}
-	encrypted, err := identity.EncryptFile(out, to)
+	encrypted, err := identity.EncryptFile(out, to.keys)
 	if err != nil {
 		return Contents{}, err
 	}
@@ -162,10 +175,12 @@ func (e *exporter) body() error {
 }
 
 // checkReaders fails if a reader was removed during the export, since the file may have entries from after that.
-func (e *exporter) checkReaders(to []identity.Recipient) error {
-	now, err := readersOf(e.ctx, e.store, e.o)
-	if err == nil && slices.ContainsFunc(to, func(r identity.Recipient) bool { return !slices.Contains(now, r) }) {
-		return marketplace.Errorf(marketplace.Changed, "A computer was removed while Settle was saving the file. Save it again.")
+func (e *exporter) checkReaders(to audience) error {
+	now, err := e.store.Standings(e.ctx)
+	for id, is := range now {
+		if is == sqlite.AdmissionRevoked && to.members[id] != is {
+			return marketplace.Errorf(marketplace.Changed, "A computer was removed while Settle was saving the file. Save it again.")
+		}
 	}
 	return err
 }
@@ -173,17 +188,12 @@ func (e *exporter) checkReaders(to []identity.Recipient) error {
 // planRemovals includes recent removals, even if the intended reader has them. Any member can import the file, and would
 // otherwise pass its bookings on to the removed computer. They go first, in case the file is cut short.
 func (e *exporter) planRemovals(theirs map[oplog.DeviceID]uint64) error {
-	marks, err := e.store.Landmarks(e.ctx)
-	if err != nil || !marks.RecentRemoval {
-		return err
+	places, _, err := e.store.RecentRemovals(e.ctx)
+	for _, at := range places {
+		e.removals = append(e.removals, oplog.Range{Device: at.Device, From: 1, To: at.Seq})
+		e.contents.Entries += min(at.Seq, theirs[at.Device])
 	}
-	for _, h := range e.contents.Held {
-		if last := min(marks.Removals[marketplace.DeviceID(h.Device)], h.Seq); last > 0 {
-			e.removals = append(e.removals, oplog.Range{Device: h.Device, From: 1, To: last})
-			e.contents.Entries += min(last, theirs[h.Device])
-		}
-	}
-	return nil
+	return err
 }
 
 // plan fixes the bundle's contents at the current heads. Later entries are left out.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"sync"
 	"testing"
 
 	"settle.example/settle/app/replication"
@@ -67,6 +68,15 @@ func room(t testing.TB, s *sqlite.Store) marketplace.BlobID {
 	}
 	do(t, s, marketplace.AddPhoto{Room: r, Photo: id, Width: 800, Height: 600, Size: len(jpeg)})
 	return id
+}
+
+func TestARemovalDuringAnExportSpoilsTheFile(t *testing.T) {
+	cora := found(t)
+	hana := join(t, invited(t, cora, host))
+	carry(t, hana, cora)
+	remove := sync.OnceFunc(func() { do(t, cora, marketplace.RevokeDevice{Device: hana.Device()}) })
+	_, err := replication.Export(t.Context(), cora, filepath.Join(t.TempDir(), "file"), replication.Exporting{Progress: func(int, int) { remove() }})
+	expect.Equal(t, marketplace.CodeOf(err), marketplace.Changed)
 }
 
 func TestAFileOfChangesCarriesARecentRemoval(t *testing.T) {

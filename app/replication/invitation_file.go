@@ -52,7 +52,7 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 			return err
 		}
 		o := Exporting{For: &Invitation{Invitation: i}, NoPhotos: true, Progress: f.Progress}
-		to, err := readersOf(ctx, store, o)
+		to, err := audienceOf(ctx, store, o)
 		if err != nil {
 			return err
 		}

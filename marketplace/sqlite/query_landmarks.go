@@ -73,6 +73,17 @@ func (s *Store) RecentRemovals(ctx context.Context) (places []Place, removed map
 	return known.places, known.devices, nil
 }
 
+// BeforeLetters returns the last entry of a log, up to a place, that is not a letter.
+func (s *Store) BeforeLetters(ctx context.Context, at Place) (seq uint64, err error) {
+	err = s.readers.look(ctx, func(q querier) error {
+		_, err := one(ctx, q, `SELECT e.id - (d.id << 40) FROM device d CROSS JOIN entry e CROSS JOIN aggregate g ON g.id = e.aggregate
+			WHERE d.key = ? AND e.id BETWEEN d.id << 40 AND (d.id << 40 | ?) AND g.kind <> {aggregate: letter}
+			ORDER BY e.id DESC LIMIT 1`, []any{at.Device, at.Seq}, &seq)
+		return err
+	})
+	return seq, err
+}
+
 // lastNews skips the letters at the end of each log, except for messages written here. Only a letter's readers can tell
 // a message from a concern.
 func (a *asking) lastNews(ctx context.Context) (map[marketplace.DeviceID]uint64, error) {

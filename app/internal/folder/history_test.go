@@ -30,7 +30,8 @@ func TestInvariants(t *testing.T) {
 	}
 	for seed := *firstHistory; seed < *firstHistory+count; seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			plain, concerned := play(t, seed, false), play(t, seed, true)
+			plain := play(t, seed, func(*computer) bool { return false })
+			concerned := play(t, seed, func(c *computer) bool { return plain.removed == nil || c.name != plain.removed.name })
 			expect.Equal(t, concerned.writeTimes(), plain.writeTimes(), "write times with and without concerns")
 			concerned.recover()
 		})
@@ -40,7 +41,7 @@ func TestInvariants(t *testing.T) {
 type history struct {
 	*world
 	rand     *rand.Rand
-	concerns bool
+	concerns func(*computer) bool // who raises them
 
 	guests  []marketplace.Receipt
 	removed *computer
@@ -53,7 +54,7 @@ type history struct {
 // othersFiles are in the folder too, and must stay.
 var othersFiles = []string{"Rota.xlsx", "Invitation for Tom.settle", "0123456789abcdef.settle"}
 
-func play(t *testing.T, seed uint64, concerns bool) *history {
+func play(t *testing.T, seed uint64, concerns func(*computer) bool) *history {
 	cryptotest.SetGlobalRandom(t, seed)
 	w, sue := newWorld(t)
 	h := &history{
@@ -106,7 +107,7 @@ func (h *history) work(c *computer) {
 			h.secret = append(h.secret, guest.Refs[0])
 		}
 	case n < 20:
-		if h.concerns {
+		if h.concerns(c) {
 			c.raiseConcern()
 		}
 	case n < 23 && len(h.guests) > 0:

@@ -79,6 +79,13 @@ func (p *pass) writeChanges(flush bool) error {
 	if due, err := p.isDue(next, len(readers)); err != nil || !due && !flush {
 		return err
 	}
+	for i, r := range next.ranges { // a computer that lacked only a letter would otherwise need a file of its own
+		before, err := p.store.BeforeLetters(p.ctx, oplog.Place{Device: r.Device, Seq: r.From - 1})
+		if err != nil {
+			return err
+		}
+		next.ranges[i].From = before + 1
+	}
 	h := p.here.Header
 	if next.withheld {
 		h.Held = slices.DeleteFunc(slices.Clone(h.Held), func(log oplog.Held) bool { return log.Device == h.From })

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -57,6 +58,11 @@ func (c *owedCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		unbooked, err := safety.ReadAll(e.ctx, s, safety.UnbookedWarning(m.Org, m.Days))
+		if err != nil {
+			return err
+		}
+		e.warn(unbooked)
 		if c.Out != "" {
 			write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
 			if write == nil {

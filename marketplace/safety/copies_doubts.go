@@ -50,7 +50,7 @@ func (d *desk) doubts(a *marketplace.Arrival, stops []*stop, stays []stay) (all 
 		if bed.Gap != marketplace.GapBed || bed.Days.To <= d.today || a.Closed {
 			continue
 		}
-		if d.isReplaced(bed, stays) {
+		if d.isReplaced(bed, stays) || untilNextBed(a, bed, stays) != bed.Days && d.isRecorded(stays, bed.Days.From) {
 			add(safetyrows.Doubt{Kind: safetyrows.OldBed, Bed: bed})
 			continue
 		}
@@ -73,6 +73,33 @@ func (d *desk) lengthenedByHost(s *stop, b *marketplace.Booking) bool {
 		byHost = byHost || d.now < step.At+doubtDays*day
 	}
 	return false
+}
+
+// UnbookedWarning returns a query that says that a trust's rent for some nights leaves out beds that a stop kept from being
+// booked. Its answer may be empty, and must stay out of files for finance.
+func UnbookedWarning(org string, nights marketplace.Range) func(marketplace.View) (string, error) {
+	return func(v marketplace.View) (string, error) { return unbookedWarning(v, org, nights) }
+}
+
+func unbookedWarning(v marketplace.View, org string, nights marketplace.Range) (string, error) {
+	return withDesk(v, func(d *desk) (string, error) {
+		var beds []marketplace.Ref
+		for _, s := range d.stops().all {
+			for _, a := range d.currentGuests(s, []string{org}) {
+				for _, x := range a.Arranged {
+					due := x.Gap == marketplace.GapBed && x.Days.To > s.since.Date() && x.Days.Overlaps(nights)
+					if due && a.Facts.Org == org && !d.isRecorded(d.staysOf(ids(a.ID))[a.ID], x.Days.From) {
+						beds = with(beds, x.Said)
+					}
+				}
+			}
+		}
+		if len(beds) == 0 {
+			return "", nil
+		}
+		return plural.Count(len(beds), "bed is", "beds are") + " only marked as arranged after a move for safety, so not included. " +
+			"A host’s rent is added once their room is booked.", nil
+	})
 }
 
 // ResumeWarning says what guests lose when placements with a person or room resume. It may be empty.

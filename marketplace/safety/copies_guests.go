@@ -53,15 +53,18 @@ func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Pri
 			}
 		}
 	}
-	guests := slices.SortedFunc(maps.Keys(stops), compareIDs)
+	arrivals := map[marketplace.ID]*marketplace.Arrival{}
+	for guest := range stops {
+		if a, err := d.Arrival(guest); d.found(err) && wanted(a) {
+			arrivals[guest] = a
+		}
+	}
+	guests := slices.SortedFunc(maps.Keys(arrivals), compareIDs)
 	stays := d.staysOf(guests)
 	for _, guest := range guests {
 		x := d.exposure(stops[guest], stays[guest])
 		since, safeAt := d.unsafeToBook(guest, stops[guest])
-		a, err := d.Arrival(guest)
-		if !d.found(err) || !wanted(a) {
-			continue
-		}
+		a := arrivals[guest]
 		p.Doubts = append(p.Doubts, d.doubts(a, stops[guest], stays[guest])...)
 		if len(x.People) > 0 {
 			x.Guest = cmp.Or(a.JoinedTo, guest)
@@ -76,13 +79,21 @@ func (d *desk) privacy(wanted func(*marketplace.Arrival) bool) (p safetyrows.Pri
 
 // staysOf returns some guests' bookings, by guest.
 func (d *desk) staysOf(guests []marketplace.ID) map[marketplace.ID][]stay {
-	all := map[marketplace.ID][]stay{}
+	all, rooms := map[marketplace.ID][]stay{}, map[marketplace.ID]*marketplace.Room{}
 	for _, t := range d.ties(guests) {
 		if t.Room.ID.IsZero() {
 			continue
 		}
-		r, b, err := d.booking(t.Agreement)
-		if !d.found(err) {
+		r := rooms[t.Room.ID]
+		if r == nil { // most are in the stopped host's room
+			var err error
+			if r, err = d.Room(t.Room.ID); !d.found(err) {
+				continue
+			}
+			rooms[t.Room.ID] = r
+		}
+		b, found := r.BookingByID(t.Agreement)
+		if !found {
 			continue
 		}
 		_, open := d.stillNeeds(b)
@@ -153,7 +164,8 @@ func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt ma
 		if x.Gap != marketplace.GapBed || x.Days.To <= since.Date() || d.isReplaced(x, stays) {
 			continue
 		}
-		bed := safetyrows.LateBed{Guest: a.ID, Org: a.Facts.Org, Arrangement: x}
+		x.Days = untilNextBed(a, x, stays)
+		bed := safetyrows.LateBed{Guest: a.ID, Org: a.Facts.Org, Arrangement: x, Recorded: d.isRecorded(stays, x.Days.From)}
 		for _, b := range stays {
 			switch {
 			case !b.Dates.Overlaps(x.Days) || d.stops().covers(b.room):
@@ -165,11 +177,27 @@ func (d *desk) bedsToBook(a *marketplace.Arrival, stays []stay, since, safeAt ma
 		}
 		unbooked := bed.Booking == nil && (d.now < safeAt+newsDays*day || bed.Refused && x.Days.To > d.today)
 		bookedLate := bed.Booking != nil && bed.Booking.RequestedAt >= safeAt
-		if bookedLate || unbooked && !d.isRecorded(stays, x.Days.From) {
+		if bookedLate || unbooked && !bed.Recorded {
 			all = append(all, bed)
 		}
 	}
 	return all
+}
+
+// untilNextBed ends an arranged bed when the guest moves to another for the rest of its nights.
+func untilNextBed(a *marketplace.Arrival, bed marketplace.Arrangement, stays []stay) marketplace.Range {
+	nights := bed.Days
+	for _, next := range a.Arranged {
+		if next.Gap == marketplace.GapBed && next.Days.From > bed.Days.From && next.Days.To >= bed.Days.To {
+			nights.To = min(nights.To, next.Days.From)
+		}
+	}
+	for _, b := range stays { // that bed may have become a late booking, with its real first night
+		if b.ArrivedOn > bed.Days.From && b.ArrivedOn < b.Dates.From {
+			nights.To = min(nights.To, b.ArrivedOn)
+		}
+	}
+	return nights
 }
 
 // isRecorded reports whether a guest's night counts towards a stay in a room that is not stopped.

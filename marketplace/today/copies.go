@@ -82,6 +82,10 @@ func GuestTasks(src Source, arrival marketplace.ID, gaps []marketplace.Gap, priv
 	return append(r.wordTasks(r.tasks), ArrivalTasks(src, arrival, gaps)...)
 }
 
+func (r *reader) isExposed(guest marketplace.ID) bool {
+	return slices.ContainsFunc(r.rows.Safety.Privacy.Exposed, func(x safetyrows.Exposed) bool { return x.Guest == guest })
+}
+
 func (r *reader) addExposed(x safetyrows.Exposed) {
 	r.add(task{kind: taskRoomExposed, about: x.Guest}, func() text {
 		guest := r.ArrivalName(x.Guest)
@@ -90,7 +94,7 @@ func (r *reader) addExposed(x safetyrows.Exposed) {
 			detail: fmt.Sprintf("Speak to %s in private today.", guest),
 			why: "Their computer or invitation file may already hold the booking. Settle does not show it to them, but someone " +
 				"who examines the file could work out who the host is. Removing their computer does not take the booking back. " +
-				"Ask the guest whether they feel safe there, or want to move.",
+				"Ask the guest whether they feel safe there, or want to move. If they need somewhere private, choose a different host.",
 		}
 	})
 }
@@ -175,7 +179,7 @@ func (r *reader) firstNightText(bed safetyrows.LateBed) text {
 	b, first := bed.Booking, bed.Days.From
 	guest, room := r.ArrivalName(bed.Guest), quoted(r.BookingRow(b.ID).RoomTitle)
 	unarrange := marketplace.Unarrange{Arrival: bed.Guest, Gap: marketplace.GapBed, Said: bed.Said}
-	if first >= min(b.Dates.From, r.today) || !b.ArrivedOn.IsZero() && b.ArrivedOn <= first {
+	if first >= min(b.Dates.From, r.today) || bed.Recorded {
 		return text{
 			title:  fmt.Sprintf("%s is now booked into %s", guest, room),
 			detail: "Keep the booking in place of the bed that was marked as arranged.",

@@ -142,6 +142,9 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 			end = marketplace.Way{Label: "Record departure", Do: marketplace.MarkLeft{Booking: b.ID}, Open: true}
 		}
 		return r.endingText(t, x, end)
+	case !plan.Asked.IsZero() && r.isExposed(plan.Guests[0]):
+		t.also = sentences(fmt.Sprintf("The request for %s could be traced, so choose a different host if they must not be found.",
+			quoted(other.RoomTitle)), t.also)
 	case other.State == marketplace.StateAccepted && !plan.Asked.IsZero():
 		t.also = sentences(fmt.Sprintf("The host of %s has accepted.", quoted(other.RoomTitle)), t.also)
 		t.ways = []marketplace.Way{{Label: "Confirm new booking", Do: marketplace.ConfirmBooking{Booking: other.Booking}}}

@@ -73,3 +73,26 @@ func TestResumingSaysWhatTheGuestLoses(t *testing.T) {
 	expect.Contains(t, warning, "protection of 1 guest")
 	expect.Contains(t, warning, "not paid until it is booked")
 }
+
+func TestAfterTwoMovesEachHostGetsTheirOwnNights(t *testing.T) {
+	w := withHana(t, m.RoleHost)
+	first, omars := w.today(), w.listFor(w.add("Omar", m.RoleHost), "8 Sample Street")
+	w.arrangeByPhone(3)
+	second := w.today()
+	w.Do(w.lea, m.Arrange{Arrival: w.ada, Gap: m.GapBed, Nights: w.rest()})
+	w.wait(2)
+	unbooked := func() string {
+		return must(safety.ReadAll(t.Context(), w.lea, safety.UnbookedWarning("RA2", w.nights)))
+	}
+	expect.Contains(t, unbooked(), "2 beds")
+	booking := w.book(w.lea, omars, w.ada, w.rest())
+	atNoras := m.Range{From: first, To: second}
+	expect.Contains(t, w.tasks(w.lea, toBook)[0].Detail, atNoras.String())
+	w.Do(w.lea, w.tasks(w.lea, toBook)[1].Ways()[0].Do)
+	expect.Equal(t, must(w.lea.BookingDetail(t.Context(), booking)).ArrivedOn, second)
+	expect.Contains(t, w.task(w.lea, toBook).Detail, atNoras.String())
+	w.Do(w.lea, m.NoteStay{Room: w.noras, Arrivals: []m.ID{w.ada}, Nights: atNoras})
+	w.Do(w.lea, w.task(w.lea, toCheck).Ways()[0].Do)
+	expect.Len(t, w.onHerPage(w.lea), 0)
+	expect.Equal(t, unbooked(), "")
+}

@@ -212,6 +212,9 @@ func (s *screen) offerRooms() {
 	}
 	s.seek(func(hits []marketplace.RoomHit, err error) {
 		advice := "Request one of the rooms below. " + s.afterRequest() + " The current booking will continue until then."
+		if !s.b.Clearance.Stopped {
+			advice += " If the guest is moving for their safety, record an incident first. Otherwise this host could trace the new room."
+		}
 		if slices.ContainsFunc(hits, isTraceable) {
 			advice = marketplace.TraceWarning
 		}

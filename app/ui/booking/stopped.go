@@ -91,7 +91,7 @@ func (s *screen) stoppedBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerError, marketplace.NotAvailable, words+" Ask a lead at their trust to find one.")
 	case other.Booking.IsZero():
 	case other.State == marketplace.StateRequested:
-		words, verb, do = "“"+other.RoomTitle+"” has been requested instead. Its host has not answered yet.", "View new booking", view
+		words, verb, do = "“"+other.RoomTitle+"” has been requested instead, but there is no answer yet.", "View new booking", view
 	case other.State == marketplace.StateAccepted:
 		words, verb, do = "The host of “"+other.RoomTitle+"” has accepted. Confirm that booking next.", "View new booking", view
 	case s.b.State.In(agreed...) && (len(s.b.MovedGuests) == 0 || s.can(marketplace.ActMove)):

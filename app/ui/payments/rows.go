@@ -84,9 +84,12 @@ func totals(m *payment.Month) string {
 }
 
 // notices returns one banner with all that the reader must know before paying, or none.
-func notices(m *payment.Month) []fyne.CanvasObject {
+func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 	kind, all := xwidget.BannerInfo, slices.Concat(m.Warnings(), m.ListNotes())
-	if m.Warnings() != nil {
+	if unbooked != "" {
+		all = append(all, unbooked)
+	}
+	if m.Warnings() != nil || unbooked != "" {
 		kind = xwidget.BannerWarning
 	}
 	if m.Adjustments() != nil && m.List.Refusal() == nil {

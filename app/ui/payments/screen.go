@@ -12,10 +12,12 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the page reads.
@@ -31,9 +33,10 @@ type Recorder interface {
 }
 
 type pageData struct {
-	facts marketplace.PaymentFacts
-	month *payment.Month
-	orgs  []marketplace.OrgRow
+	unbooked string // a warning
+	facts    marketplace.PaymentFacts
+	month    *payment.Month
+	orgs     []marketplace.OrgRow
 }
 
 type screen struct {
@@ -98,7 +101,10 @@ func (s *screen) load() {
 		if d.facts, err = s.data.PaymentFacts(ctx, org); err != nil {
 			return d, err
 		}
-		d.month, err = payment.ReadMonth(ctx, s.data, org, day, today)
+		if d.month, err = payment.ReadMonth(ctx, s.data, org, day, today); err != nil {
+			return d, err
+		}
+		d.unbooked, err = safetyforms.Read(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))
 		return d, err
 	}, func(d pageData, err error) {
 		defer s.page.Refresh()
@@ -117,7 +123,7 @@ func (s *screen) load() {
 		}
 		s.header.SetTitle("Rent owed", totals(d.month))
 		s.header.SetActions(append(actions, xwidget.NewButton(xwidget.Primary, "Export "+d.month.Name(), s.export))...)
-		s.rows, s.above.Objects, s.body.Objects = rowsOf(d.month), append([]fyne.CanvasObject{s.choices()}, notices(d.month)...), []fyne.CanvasObject{s.card}
+		s.rows, s.above.Objects, s.body.Objects = rowsOf(d.month), append([]fyne.CanvasObject{s.choices()}, notices(d.month, d.unbooked)...), []fyne.CanvasObject{s.card}
 		s.grid.Reload()
 	})
 }

@@ -123,7 +123,7 @@ func (s *screen) leavingAdvice(r marketplace.MemberRow, closing func()) fyne.Can
 		return nil
 	}
 	return xwidget.VBox(look.Space8, xwidget.NewInsetText("This is "+nameOf(r)+"’s only computer. Removing it does not hand over "+
-		"their work or tell anyone. If they have left, select “"+leftLabel+"” instead."),
+		"their work or tell their colleagues. If they have left, select “"+leftLabel+"” instead."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, leftLabel, func() {
 			closing()
 			s.left(r)

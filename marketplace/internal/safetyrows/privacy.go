@@ -29,10 +29,11 @@ type Exposed struct {
 // LateBed is a bed that was arranged outside Settle to keep it private, and can now be booked.
 type LateBed struct {
 	marketplace.Arrangement
-	Guest   marketplace.ID
-	Org     string
-	Booking *marketplace.Booking // for those nights, once there is one
-	Refused bool                 // a host has declined or cancelled those nights
+	Guest    marketplace.ID
+	Org      string
+	Booking  *marketplace.Booking // for those nights, once there is one
+	Recorded bool                 // its first night counts towards a stay already
+	Refused  bool                 // a host has declined or cancelled those nights
 }
 
 // Doubt is something about a protected guest's nights that only her lead can check.
@@ -51,6 +52,6 @@ type DoubtKind uint8
 // The kinds.
 const (
 	LaterDeparture DoubtKind = iota // the stopped host has lengthened Booking
-	OldBed                          // Bed became a booking whose host is now stopped too
+	OldBed                          // she has left Bed, or it became a booking whose host is now stopped too
 	AnotherStop                     // Name has been stopped since, and Bed may be theirs
 )

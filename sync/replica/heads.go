@@ -261,6 +261,7 @@ func (e *Engine) onHeads(l *link, b []byte) Reason {
 	if list && h.flags&firstFlag != 0 {
 		v.listing, v.whole, v.partial = true, false, false
 		v.upTo = oplog.DeviceID{}
+		v.hidden = l.hello.digest == Digest{} && len(h.records) == 0
 		e.resetView(l)
 		if h.flags&answerFlag != 0 && !l.outbox.listing && e.now.Sub(l.outbox.begun) >= e.c.Limits.Quiet {
 			e.list(l, 0)

@@ -62,6 +62,7 @@ type view struct {
 	upTo      oplog.DeviceID              // last device of the incoming list so far
 	listing   bool                        // a list is incoming
 	partial   bool                        // some logs were left out: there were too many new ones
+	hidden    bool                        // the peer has this device on probation, so its empty list says nothing
 	cuts      map[oplog.DeviceID]uint64   // forks that the peer knows
 	gotCuts   bool                        // cuts have come and the list after them has not
 	notified  bool                        // PeerInStep was emitted

@@ -28,13 +28,13 @@ func (e *Engine) unheard(l *link) (all []Place) {
 			continue
 		}
 		theirs := e.logs.held[at.Device].Seq
-		if m, known := l.view.differ[at.Device]; known {
+		if m, known := l.view.differ[at.Device]; known && !l.view.hidden {
 			theirs = m.seq
 		}
 		if i := slices.IndexFunc(l.serving.ranges, func(r oplog.Range) bool { return r.Device == at.Device }); i >= 0 {
 			theirs = l.serving.ranges[i].From - 1
 		}
-		if theirs < at.Seq {
+		if theirs < e.logs.limit(at.Device, at.Seq) {
 			all = append(all, at)
 		}
 	}

@@ -60,6 +60,32 @@ func TestAYearOfSharing(t *testing.T) {
 	}
 }
 
+// A computer that has not heard of a removal is sent little else, which must not stop it from repairing itself.
+func TestEachMishapSoonAfterARemoval(t *testing.T) {
+	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	startCodec(t)
+	tried := mishaps
+	if testing.Short() { // the two in which a computer asks for only some logs
+		tried = []mishap{{name: "a disk is copied", play: (*year).copied}, {name: "a node is replaced", play: (*year).nodeReplaced}}
+	}
+	for _, m := range tried {
+		t.Run(m.name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				y := newYear(t, 1)
+				defer y.end()
+				pass(time.Until(markettest.Start))
+				y.found(2, 2)
+				lost := y.anyDesk()
+				unaware := y.desks[slices.IndexFunc(y.desks, func(c *computer) bool { return c != lost && c != y.registrar })]
+				y.lost(lost)
+				y.later(48 * time.Hour)
+				m.play(y, unaware)
+				y.check()
+			})
+		})
+	}
+}
+
 // startCodec compresses something outside any bubble. The codec makes its channels at its first use, and those that are made
 // in one bubble serve nowhere else.
 func startCodec(t *testing.T) {
@@ -77,15 +103,21 @@ func startCodec(t *testing.T) {
 	}
 }
 
+func newYear(t *testing.T, seed uint64) *year {
+	return &year{T: t, rand: rand.New(rand.NewPCG(seed, 0)), net: memnet.New(), arrivals: map[marketplace.Instant]int{}}
+}
+
+func (y *year) end() {
+	y.switchOff()
+	pass(time.Minute) // memberlist ends its last probes
+	if y.Failed() {
+		y.Log("\n" + strings.Join(y.diary, "\n"))
+	}
+}
+
 func playYear(t *testing.T, seed uint64, whole bool) {
-	y := &year{T: t, rand: rand.New(rand.NewPCG(seed, 0)), net: memnet.New(), arrivals: map[marketplace.Instant]int{}}
-	defer func() {
-		y.switchOff()
-		pass(time.Minute) // memberlist ends its last probes
-		if t.Failed() {
-			t.Log("\n" + strings.Join(y.diary, "\n"))
-		}
-	}()
+	y := newYear(t, seed)
+	defer y.end()
 	var days []mishap
 	desks, homes, nodes := 2, 0, 2
 	if days = slices.Clone(mishaps); whole {

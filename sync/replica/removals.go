@@ -44,21 +44,36 @@ func (e *Engine) unheard(l *link) (all []Place) {
 // mustWait reports whether the peer may not have entries that have just been read. A removed peer's link is about to close.
 func (e *Engine) mustWait(l *link) bool { return e.removals.Devices[l.peer] || len(e.unheard(l)) > 0 }
 
-// serveRemovals sends the part of a want that leads up to some removals. If there is none, the answer ends early, and
-// the peer asks again after the next comparison of digests.
+// removalPause is how long an answer waits for the peer to get a removal over another link.
+const removalPause = 2 * ackDelay
+
+// serveRemovals sends the part of a want that leads up to some removals. If there is none, the answer pauses once and
+// then ends early, because the peer cannot ask for the removals while a want is outstanding.
 func (e *Engine) serveRemovals(l *link, unheard []Place) {
+	s := &l.serving
 	var first []oplog.Range
-	for _, r := range l.serving.ranges {
-		if i := slices.IndexFunc(unheard, func(at Place) bool { return at.Device == r.Device }); i >= 0 {
+	for _, r := range s.ranges {
+		if r.Device == l.peer { // a restored or copied computer asks for nothing else until it has its own log back
+			first = append(first, r)
+		} else if i := slices.IndexFunc(unheard, func(at Place) bool { return at.Device == r.Device }); i >= 0 {
 			first = append(first, oplog.Range{Device: r.Device, From: r.From, To: min(r.To, unheard[i].Seq)})
 		}
 	}
 	e.readRuns(first, packPlain, func(done ReadDone) {
-		if e.removals.Devices[l.peer] {
+		switch {
+		case l.closed:
+			return
+		case e.removals.Devices[l.peer]:
 			done.Runs = nil
+		case done.Err != nil || len(done.Runs) > 0:
+		case s.retry.IsZero():
+			s.retry = e.now.Add(removalPause)
+			e.stopReading(l)
+			e.mark(l)
+			return
+		default:
+			s.heldBack = s.ranges
 		}
-		if !l.closed {
-			e.served([]*link{l}, l.serving.ranges, done)
-		}
+		e.served([]*link{l}, s.ranges, done)
 	})
 }

@@ -36,20 +36,26 @@ type remover struct{ *simnet.Computer }
 
 func (c remover) Log() replica.Log { return removing{c.Disk} }
 
+// afterARemoval returns four unconnected computers. The lead has heard of the removal and made a booking.
+func afterARemoval(t *testing.T, seed uint64) (*simnet.World, map[string]*simnet.Node, map[string]*simnet.Computer) {
+	w, nodes, computers := slow(seed), map[string]*simnet.Node{}, map[string]*simnet.Computer{}
+	for _, name := range []string{"coordinator", "lead", "colleague", "host"} {
+		c := simnet.NewComputer(name, replicatest.New(nil))
+		if name == "coordinator" || name == "lead" {
+			write(t, c.Disk, "coordinator", 200, 200, 200)
+		}
+		if name == "lead" {
+			write(t, c.Disk, "lead", 1)
+		}
+		nodes[name], computers[name] = w.Add(name, replicatest.IDOf(c.Key), remover{c}), c
+	}
+	return w, nodes, computers
+}
+
 // The host's link to a colleague never closes here, as if that colleague were slow to act on the removal.
 func TestNoEntryOvertakesARemoval(t *testing.T) {
 	for seed := range expect.Rounds[uint64](100) {
-		w, nodes, computers := slow(seed), map[string]*simnet.Node{}, map[string]*simnet.Computer{}
-		for _, name := range []string{"coordinator", "lead", "colleague", "host"} {
-			c := simnet.NewComputer(name, replicatest.New(nil))
-			if name == "coordinator" || name == "lead" {
-				write(t, c.Disk, "coordinator", 200, 200, 200)
-			}
-			if name == "lead" {
-				write(t, c.Disk, "lead", 1)
-			}
-			nodes[name], computers[name] = w.Add(name, replicatest.IDOf(c.Key), remover{c}), c
-		}
+		w, nodes, computers := afterARemoval(t, seed)
 		w.Dial(nodes["host"], nodes["colleague"])
 		w.DialLimited(nodes["coordinator"], nodes["colleague"], w.Rand().IntN(20_000))
 		w.DialLimited(nodes["lead"], nodes["colleague"], w.Rand().IntN(100_000))
@@ -58,5 +64,17 @@ func TestNoEntryOvertakesARemoval(t *testing.T) {
 		overtook := w.Until(2*time.Minute, func() bool { return colleague.holds(booking) && !colleague.holds(removal) || host.holds(booking) })
 		expect.Equal(t, overtook, false, "seed", seed)
 		expect.Equal(t, colleague.holds(booking), true, "seed", seed)
+	}
+}
+
+// The colleague asks the coordinator for the removal and the lead for the booking, at about the same time.
+func TestEntriesThatWaitedFollowTheRemovalPromptly(t *testing.T) {
+	for seed := range expect.Rounds[uint64](100) {
+		w, nodes, computers := afterARemoval(t, seed)
+		w.Dial(nodes["coordinator"], nodes["colleague"])
+		w.After(time.Duration(w.Rand().IntN(100))*time.Millisecond, func() { w.Dial(nodes["lead"], nodes["colleague"]) })
+		colleague := removing{computers["colleague"].Disk}
+		expect.Equal(t, w.Until(time.Minute, func() bool { return colleague.holds(removal) }), true, "seed", seed)
+		expect.Equal(t, w.Until(2*time.Second, func() bool { return colleague.holds(booking) }), true, "seed", seed)
 	}
 }

@@ -15,6 +15,8 @@ type serving struct {
 	reading bool
 	ready   []packed // read and not sent
 	retry   time.Time
+
+	heldBack []oplog.Range // left out until the peer has heard of a removal
 }
 
 func (e *Engine) onWant(l *link, b []byte) Reason {
@@ -170,6 +172,9 @@ func (e *Engine) nextRuns(l *link) []byte {
 	s.ready = s.ready[1:]
 	s.window -= p.cost
 	if p.end {
+		for _, r := range s.heldBack { // or the peer would conclude that it is up to date
+			l.outbox.updates[r.Device] = true
+		}
 		*s = serving{}
 	}
 	e.sent(l, p)

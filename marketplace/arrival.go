@@ -197,6 +197,7 @@ type ArrivalRow struct {
 	BedArranged, PickupArranged bool // outside Settle, for some of the nights or for the landing
 
 	Traceable bool // see [TraceWarning]
+	Reported  bool // the reader can see an open safety incident about this guest
 }
 
 // ArrivalDetail is an arrival's page.

@@ -116,7 +116,7 @@ func (p Personal) OtherNeeds() (all []string) {
 // Cautions returns what a lead must check before these people are booked into a room, in sentences.
 func Cautions(f *RoomFacts, guests ...*ArrivalRow) []string {
 	p := Placement{Room: &Room{Facts: *f}, Party: PartyOf(guests...)}
-	return p.Cautions(p.Check(fit.Traceable | fit.Mismatch | fit.Questions))
+	return p.Cautions(p.Check(fit.Traceable | fit.Reported | fit.Mismatch | fit.Questions))
 }
 
 // Question returns what to ask a host before confirming: the needs that the listing does not mention, apart from those in
@@ -145,7 +145,7 @@ func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 	}
 	p, confirmed := Placement{Room: r, Party: party, Nights: b.Dates}, b.State.In(StateConfirmed, StateArrived)
 	asked := fit.FamilyTooLarge | fit.WomenOnly | fit.Questions | fit.MaybeSameBed |
-		(fit.Traceable | fit.Avoided | fit.SharedBathroom).If(!confirmed)
+		(fit.Traceable | fit.Reported | fit.Avoided | fit.SharedBathroom).If(!confirmed)
 	if err := p.read(v, asked); err != nil {
 		return nil, err
 	}

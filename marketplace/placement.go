@@ -14,6 +14,7 @@ type Party struct {
 
 	mayHaveMen bool // someone did not ask for a women-only home
 	traceable  bool
+	reported   bool
 	otherNeeds []string
 }
 
@@ -22,6 +23,7 @@ func PartyOf(guests ...*ArrivalRow) (p Party) {
 	for _, g := range guests {
 		p.add(g.Arrival, g.Needs)
 		p.traceable = p.traceable || g.Traceable
+		p.reported = p.reported || g.Reported
 		p.otherNeeds = append(p.otherNeeds, g.Personal.OtherNeeds()...)
 	}
 	return p
@@ -87,6 +89,7 @@ func (p *Placement) checkHost() fit.Findings {
 		fit.Barred.If(unapproved && p.Clearance.Required) |
 		fit.Unapproved.If(unapproved) |
 		fit.Traceable.If(p.Party.traceable) |
+		fit.Reported.If(p.Party.reported) |
 		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
 		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |

@@ -27,6 +27,9 @@ func ReadParty(v View, arrivals []ID) (Party, error) {
 			if guests[i].Traceable, err = history.Traceable(v, id); err != nil {
 				return Party{}, err
 			}
+			if guests[i].Reported, err = history.Reported(v, id); err != nil {
+				return Party{}, err
+			}
 		}
 	}
 	return PartyOf(guests...), nil
@@ -49,6 +52,9 @@ func (p *Placement) refuse(v View, asked fit.Findings) error {
 // read adds what the asked findings depend on, apart from the room, party and nights.
 func (p *Placement) read(v View, asked fit.Findings) (err error) {
 	p.Now, p.System = InstantOf(v.Now()), v.System()
+	if p.Room.HostPerson() == v.Actor().Person { // the next host is never told, and can be a lead
+		p.Party.reported = false
+	}
 	if asked.Has(fit.Clearance) {
 		p.Clearance, err = p.Room.Clearance(v)
 	}
@@ -85,6 +91,7 @@ func (p *Placement) readTwins(v View) error {
 type safetyHistory interface {
 	Avoided(v View) (map[ID][]ID, error)
 	Traceable(v View, guest ID) (bool, error)
+	Reported(v View, guest ID) (bool, error)
 	MayInvite(v View, p *Person) error
 	KeptFromGuests(v View) []ID
 	BooksLate(v View, guests []ID, nights Range) (bool, error)

@@ -64,6 +64,7 @@ func TestPlacementFindings(t *testing.T) {
 		{"a full home", func(p *Placement) { p.LodgerLimit, p.Lodgers = 2, 2 }, fit.HomeFull},
 		{"a small home", func(p *Placement) { p.LodgerLimit, p.Room.Facts.Guests, p.Party.People = 1, 2, 2 }, fit.HomeTooSmall},
 		{"traceable", func(p *Placement) { p.Party = PartyOf(&ArrivalRow{Traceable: true}) }, fit.Traceable},
+		{"reported", func(p *Placement) { p.Party = PartyOf(&ArrivalRow{Reported: true}) }, fit.Reported},
 		{"her incident", func(p *Placement) { p.Avoided = []ID{ada} }, fit.Avoided},
 		{"another guest's incident", func(p *Placement) { p.Avoided = []ID{bea} }, 0},
 		{"declined", booked(ada, Booking{State: StateDeclined}), fit.TurnedDown},

@@ -134,6 +134,7 @@ const TraceWarning = "Someone who must be kept away has Settle or an invitation 
 // fixedCautions give no reasons, because other people can see a screen over a shoulder.
 var fixedCautions = map[fit.Findings]string{
 	fit.Traceable:      TraceWarning,
+	fit.Reported:       "Speak to a coordinator about placing this guest. You can still book a room. Do not mention this to the host.",
 	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",
 	fit.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
 	fit.HostAway:       "The host recently said that they are not available.",

@@ -378,8 +378,9 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 		}
 		return
 	}
-	if hits[0].Findings.Has(fit.Traceable) {
-		p.f("%s\n\n", marketplace.TraceWarning)
+	const inAnyRoom = fit.Traceable | fit.Reported
+	for _, caution := range new(marketplace.Placement).Cautions(hits[0].Findings & inAnyRoom) {
+		p.f("%s\n\n", caution)
 	}
 	var cells [][]string
 	for _, h := range hits {
@@ -387,7 +388,7 @@ func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay
 		if near {
 			far = fmt.Sprintf("%.1f", h.DistanceKM/units.MileKM)
 		}
-		h.Findings &^= fit.Traceable // said once, above
+		h.Findings &^= inAnyRoom // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
 		cells = append(cells, []string{
 			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,

@@ -30,6 +30,7 @@ const (
 	HomeFull                          // with the guests of its other rooms
 
 	Traceable // someone who is kept from a guest could find any booking of hers on their own computer
+	Reported  // a safety incident about a guest is open; only a warning, because the report may be a reprisal
 
 	Avoided        // a guest had a safety incident with this host
 	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
@@ -74,7 +75,7 @@ const (
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
 	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | MaybeSameBed | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.
-	Warn = Traceable | Questions | Unapproved
+	Warn = Traceable | Reported | Questions | Unapproved
 )
 
 // Has reports whether any of the codes was found.

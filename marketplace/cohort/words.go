@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
@@ -124,8 +125,8 @@ func (l *layout) why(line *Line) string {
 		}
 	}
 	usual := len(says) == 0
-	if len(line.Stays) > 0 && slices.ContainsFunc(line.People, isTraceable) {
-		says = slices.Insert(says, 0, strings.TrimSuffix(marketplace.TraceWarning, "."))
+	if len(line.Stays) > 0 {
+		says = append(l.parties[line.parties[0]].cautions(), says...)
 	}
 	var ask marketplace.Needs
 	for _, s := range line.Stays {
@@ -159,6 +160,15 @@ func (l *layout) why(line *Line) string {
 		says = append(says, "You cannot see their needs on this computer")
 	}
 	return strings.Join(says, ". ") + "."
+}
+
+// cautions returns the warnings that apply to the guests in any room.
+func (p *party) cautions() (says []string) {
+	anywhere := marketplace.Placement{Room: &marketplace.Room{}, Party: p.guests}
+	for _, caution := range anywhere.Cautions(anywhere.Check(fit.Traceable | fit.Reported)) {
+		says = append(says, strings.TrimSuffix(caution, "."))
+	}
+	return says
 }
 
 func (l *Line) isOverBudget() bool {

@@ -41,6 +41,18 @@ func (x *incident) rulesOutPlace() bool {
 	return x.kind == KindSafety && !x.reporterOnly && !x.place().IsZero()
 }
 
+// Reported reports whether the actor can read an open safety incident about a guest.
+func (Guards) Reported(v marketplace.View, guest marketplace.ID) (bool, error) {
+	return withDesk(v, func(d *desk) (bool, error) {
+		return slices.ContainsFunc(d.incidents(), func(x *incident) bool { return x.warnsOf(guest) }), nil
+	})
+}
+
+func (x *incident) warnsOf(guest marketplace.ID) bool {
+	open := x.kind == KindSafety && !x.ended && !x.reporterOnly
+	return open && x.about == marketplace.SideGuest && slices.Contains(x.guests, guest)
+}
+
 // warnNewTrusts is a coordinator's duty, because only they can write for another trust.
 func (d *desk) warnNewTrusts(wanted func(guest marketplace.ID) bool) {
 	if !d.isCoordinator() {

@@ -248,6 +248,9 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	if r.Traceable, err = (safety.Guards{}).Traceable(trialView{ctx, a}, r.Arrival); err != nil {
 		return err
 	}
+	if r.Reported, err = (safety.Guards{}).Reported(trialView{ctx, a}, r.Arrival); err != nil {
+		return err
+	}
 	if err := a.fillArrivalGaps(ctx, r); err != nil {
 		return err
 	}

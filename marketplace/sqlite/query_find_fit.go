@@ -20,6 +20,7 @@ var (
 	_ interface {
 		Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error)
 		Traceable(v marketplace.View, guest marketplace.ID) (bool, error)
+		Reported(v marketplace.View, guest marketplace.ID) (bool, error)
 		MayInvite(v marketplace.View, p *marketplace.Person) error
 		KeptFromGuests(v marketplace.View) []marketplace.ID
 		BooksLate(v marketplace.View, guests []marketplace.ID, nights marketplace.Range) (bool, error)

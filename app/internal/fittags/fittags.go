@@ -11,6 +11,7 @@ import (
 
 var labels = map[fit.Findings]string{
 	fit.Traceable:      "Booking could be traced",
+	fit.Reported:       "Speak to a coordinator",
 	fit.Avoided:        "Ask a coordinator first",
 	fit.TurnedDown:     "Previously declined or ended",
 	fit.HostAway:       "Host may be unavailable",

@@ -18,7 +18,7 @@ func TestTheGravestTagComesFirst(t *testing.T) {
 }
 
 func TestEveryWarningHasATag(t *testing.T) {
-	for code := range (fit.Traceable | fit.Mismatch | fit.Questions&^fit.AskKitchen).Each() { // that comes with AskOther
+	for code := range (fit.Traceable | fit.Reported | fit.Mismatch | fit.Questions&^fit.AskKitchen).Each() { // that comes with AskOther
 		expect.Len(t, Of(code), 1, code)
 	}
 }

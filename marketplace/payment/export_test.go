@@ -81,3 +81,48 @@ func TestAnEarlierStartCanAdjustAMonthByAPenny(t *testing.T) {
 	o.stay(0, nights(february-1, 2), 10000) // 2 nights cost £28.57, of which January's is £14.29
 	expect.Equal(t, o.export(march).Total(), -1)
 }
+
+// parting is a hall from which Ada leaves early.
+type parting struct {
+	hall
+	on m.Date
+}
+
+func (p parting) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetail, error) {
+	b, err := p.hall.BookingDetail(ctx, id)
+	b.Fold.GuestsLeft = []m.GuestLeft{{Arrival: id, On: p.on}}
+	return b, err
+}
+
+func TestFinanceGetsEachSharersPart(t *testing.T) {
+	for name, c := range map[string]struct {
+		leaves       m.Date
+		guests, want string
+	}{
+		"both stay":           {march, "Ada and Bea", "100.00 | Ada £50.00; Bea £50.00"},
+		"one leaves":          {february + 4, "Ada and Bea", "100.00 | Ada £20.00; Bea £80.00"},
+		"one left last month": {february - 2, "Bea", "100.00 | Bea £100.00"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := &ledger{terms: m.PaymentTerms{Payer: m.PayerGuest, ViaTrust: true}}
+			l.book(m.StateCompleted, nights(february-7, 17))
+			month := readMonth(t, parting{hall{l}, c.leaves}, february)
+			got := exportedCells(t, month, true, "Guest", "To collect from guests", "Each sharer’s part")
+			expect.Equal(t, got, []string{c.guests + " | " + c.want})
+			expect.Equal(t, month.Hosts[0].Lines[0].Guest, c.guests)
+		})
+	}
+}
+
+func TestARowThatIsOutOfDateIsNotDividedByGuesswork(t *testing.T) {
+	l := &ledger{terms: trustPays(0)}
+	l.book(m.StateCompleted, nights(february, 7))
+	month := readMonth(t, hall{l}, february)
+	month.List.Rows = []m.RentRow{
+		{Booking: m.ID{1}, From: february, Nights: 7, Week: 8000, Owed: 8000},
+		{Booking: m.ID{1}, From: february, Nights: -7, Week: 8000, Owed: -8000, Adjusts: true},
+		{Booking: m.ID{1}, From: february, Nights: 7, Week: 7000, Owed: 7001, Adjusts: true},
+	}
+	const unknown = "Changed after an export. Ask the recruitment lead."
+	expect.Equal(t, exportedCells(t, month, true, "Each sharer’s part"), []string{unknown, unknown, "Ada £35.01; Bea £35.00"})
+}

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -71,19 +70,13 @@ type Month struct {
 type names struct {
 	host        Host // without amounts or lines
 	guest, room string
+	sharers     sharers
 }
 
-func namesOf(b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
+func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
 	name := roomName(cmp.Or(room.Title, b.RoomTitle), room.Reference)
-	var sharers []string
-	if people := b.Fold.Facts.People; len(people) > 1 && len(people) == len(b.Names) {
-		for i, id := range people { // rent is also owed for someone who has since left
-			if marketplace.OwnNights(nightsOf(&b.BookingRow), id, b.Fold.GuestsLeft).Nights() > 0 {
-				sharers = append(sharers, b.Names[i])
-			}
-		}
-	}
-	return names{hostOf(room, name), cmp.Or(plural.And(sharers), b.Guest), name}
+	all := sharersOf(stay, b)
+	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all}
 }
 
 // ReadMonth works out what an organisation owes for the month of a day. Only its leads and coordinators may ask.
@@ -147,7 +140,11 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 		if err != nil {
 			return err
 		}
-		m.names[r.Booking] = namesOf(&b, &room)
+		stay, err := readWith(ctx, from, books.Facts, &b)
+		if err != nil {
+			return err
+		}
+		m.names[r.Booking] = namesOf(stay, &b, &room)
 	}
 	return nil
 }
@@ -200,9 +197,9 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 	if b.State == marketplace.StateAccepted {
 		return // not booked until it is confirmed
 	}
-	who := namesOf(b, room)
+	who := namesOf(stay, b, room)
 	m.names[b.Booking] = who
-	line := Line{Booking: b.Booking, Guest: who.guest, Room: who.room, Week: b.Week}
+	line := Line{Booking: b.Booking, Guest: cmp.Or(who.sharers.during(m.Days), who.guest), Room: who.room, Week: b.Week}
 	if !stay.Recorded() {
 		m.Unrecorded = append(m.Unrecorded, line)
 		return

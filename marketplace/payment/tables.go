@@ -13,6 +13,14 @@ type tableRow struct {
 	marketplace.RentRow
 	names
 	booked bool
+	parts  string // of each sharer
+}
+
+func (m *Month) tableRow(r marketplace.RentRow, booked bool) tableRow {
+	who := m.names[r.Booking]
+	guests, parts := who.sharers.divide(r)
+	who.guest = cmp.Or(guests, who.guest)
+	return tableRow{r, who, booked, parts}
 }
 
 func (r tableRow) amounts() Amounts {
@@ -35,10 +43,10 @@ func (r tableRow) label() string {
 // tableRows returns the rows by host, with each host's adjustments last.
 func (m *Month) tableRows() (rows []tableRow) {
 	for _, r := range m.List.Rows {
-		rows = append(rows, tableRow{r, m.names[r.Booking], false})
+		rows = append(rows, m.tableRow(r, false))
 	}
 	for _, r := range m.booked {
-		rows = append(rows, tableRow{r, m.names[r.Booking], true})
+		rows = append(rows, m.tableRow(r, true))
 	}
 	adjusted := func(r tableRow) marketplace.Date {
 		if r.Adjusts {
@@ -83,6 +91,8 @@ func (m *Month) hostTable() *report.Table {
 func (m *Month) stayTable() *report.Table {
 	t := m.newTable([]string{"Host", "Room", "Guest", "Booking", "First night", "Last night", "Weekly rent"},
 		report.Column{Title: "Booked nights", Align: report.AlignRight}, report.Column{Title: "Rounding", Align: report.AlignRight, Unit: "£"})
+	t.Columns = append(t.Columns, report.Column{Title: "Each sharer’s part"})
+	t.Total = append(t.Total, report.Cell{})
 	for _, r := range m.tableRows() {
 		var first, last marketplace.Date
 		booked := 0
@@ -94,18 +104,23 @@ func (m *Month) stayTable() *report.Table {
 		cells := r.amounts().cells(report.Text(r.host.Name), report.Text(r.room), report.Text(r.guest), report.Text(r.Booking.String()[:10]),
 			dateCell(first), dateCell(last), report.Pence(int64(r.Week)))
 		t.Rows = append(t.Rows, append(cells,
-			report.Int(int64(booked)), report.Pence(int64(r.Owed-multiplied(r.RentRow))), report.Text(r.label()), dateCell(r.Exported)))
+			report.Int(int64(booked)), report.Pence(int64(r.Owed-multiplied(r.RentRow))),
+			report.Text(r.label()), dateCell(r.Exported), report.Text(r.parts)))
 	}
 	return t
 }
 
-// fitToPage makes the table of stays narrow enough to print. The table of hosts still has its last column.
+// fitToPage makes the table of stays narrow enough to print. The table of hosts still has the date of export.
 func fitToPage(t *report.Table) {
 	t.Shares = []float64{55, 52, 55, 47, 50, 50, 47, 41, 60, 56, 56, 47, 56, 63}
 	n := len(t.Shares)
 	t.Columns, t.Total = t.Columns[:n], t.Total[:n]
-	for i := range t.Rows {
-		t.Rows[i] = t.Rows[i][:n]
+	const guest = 2
+	for i, row := range t.Rows {
+		if parts := row[len(row)-1].String(); parts != "" {
+			row[guest] = report.Text(row[guest].String() + " (" + parts + ")")
+		}
+		t.Rows[i] = row[:n]
 	}
 }
 

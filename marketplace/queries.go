@@ -243,6 +243,8 @@ type PaymentFacts struct {
 	OrgName   string
 	MayChange bool     // the reader is one of its leads, or a coordinator
 	Entries   []*Entry // oldest first
+
+	ImportedNights map[ID][]Range // of each guest's finished stays from lists; must not be changed
 }
 
 // PaymentFactsOf picks out an organisation's statements, and those of its predecessors. It leaves OrgName empty.

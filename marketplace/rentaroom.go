@@ -62,6 +62,10 @@ func (y *HostYear) Notes(today Date) []string {
 			"of your main home.",
 			y.OtherEarned, count(y.OtherNights, "night"), y.OtherExpected))
 	}
+	if slices.ContainsFunc(y.PerBooking, func(b HostIncome) bool { return b.Booking.IsZero() }) {
+		notes = append(notes, "Imported stays come from your trust’s own list, so check their rent against your records. "+
+			"Settle assumes that they were in your main home, unless the listing says otherwise.")
+	}
 	if y.Unsaid {
 		notes = append(notes, "One of your listings does not give the type of home. "+
 			"Settle assumes that the room is in your main home. If this is wrong, edit the listing.")
@@ -82,7 +86,7 @@ func TaxNotes(today Date) []string {
 
 // HostIncome is one booking's part of a year.
 type HostIncome struct {
-	Booking ID
+	Booking ID // zero for an imported stay
 	Title   string
 	Nights  int
 	Amount  Pence
@@ -184,8 +188,9 @@ func (l *Lettings) year(year Range, main, other []Stay) HostYear {
 	let := map[ID]bool{}
 	for i := range main {
 		if s := &main[i]; h.add(s, false) {
-			let[s.Home] = true
-			h.Unsaid = h.Unsaid || l.room(s.Room).Declared().Premises == PremisesUnknown
+			room := l.room(s.Room)
+			let[cmp.Or(s.Home, room.Facts.Home)] = true
+			h.Unsaid = h.Unsaid || s.Imported == nil && room.Declared().Premises == PremisesUnknown
 		}
 	}
 	for i := range other {
@@ -238,7 +243,8 @@ func (y *HostYear) add(s *Stay, other bool) bool {
 		y.Earned, y.Expected, y.Nights = y.Earned+earned, y.Expected+amount, y.Nights+slept.Nights()
 	}
 	y.NotedLater += s.notedLater(slept, year.To)
-	if n := len(y.PerBooking); n == 0 || y.PerBooking[n-1].Booking != s.Booking || y.PerBooking[n-1].Other != other {
+	n := len(y.PerBooking)
+	if n == 0 || s.Imported != nil || y.PerBooking[n-1].Booking != s.Booking || y.PerBooking[n-1].Other != other {
 		y.PerBooking = append(y.PerBooking, HostIncome{Booking: s.Booking, Title: s.Title, Other: other})
 	}
 	row := &y.PerBooking[len(y.PerBooking)-1]

@@ -23,7 +23,7 @@ type sharer struct {
 var allNights = marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}
 
 // seat adds the booking's guests. bookingsOf returns at least the bookings that a person is on.
-func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
+func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking, imported map[marketplace.ID][]marketplace.Range) {
 	for _, id := range b.people() {
 		g := sharer{id: id, leaves: marketplace.OwnNights(allNights, id, b.Left).To, firstEver: s.nights.From}
 		for _, other := range bookingsOf(id) {
@@ -33,6 +33,14 @@ func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
 			before := marketplace.OwnNights(nightsOf(&other.BookingRow), id, other.Left)
 			if before.To = min(before.To, s.nights.From); goesAhead(other.State) && before.Nights() > 0 {
 				g.firstEver, g.nightsBefore = min(g.firstEver, before.From), g.nightsBefore+before.Nights()
+			}
+		}
+		for _, before := range imported[id] {
+			before.To = min(before.To, s.nights.From)
+			g.nightsBefore += max(0, before.Nights())
+			// A list can go back to before the trust's first default, which must not leave the guest without a payer.
+			if defaultOn(s.entries, before.From).Terms.Payer != marketplace.PayerUnset {
+				g.firstEver = min(g.firstEver, before.From)
 			}
 		}
 		if g.leaves > s.nights.From {

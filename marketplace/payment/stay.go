@@ -94,7 +94,7 @@ func newStay(facts marketplace.PaymentFacts, b *Booking, bookingsOf func(marketp
 		Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange,
 		entries: facts.Entries, nights: nightsOf(&b.BookingRow),
 	}
-	s.seat(b, bookingsOf)
+	s.seat(b, bookingsOf, facts.ImportedNights)
 	s.resolve()
 	return s
 }

@@ -98,3 +98,22 @@ func TestSharersPartsAddUpToThePenny(t *testing.T) {
 		expect.Equal(r, stay.For(m.ID{11}).Terms.Nights, max(0, 28-int(used)), "only the nights that she had count")
 	})
 }
+
+func TestImportedNightsUseUpPaidNights(t *testing.T) {
+	for name, c := range map[string]struct {
+		imported m.Range
+		want     m.PaymentTerms
+	}{
+		"some":                     {nights(first-10, 10), trustPays(18)},
+		"all":                      {nights(first-30, 30), m.PaymentTerms{Payer: m.PayerGuest}},
+		"before the first default": {nights(first-90, 7), trustPays(21)},
+		"after this stay":          {nights(first+40, 7), trustPays(28)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28)}
+			facts := statements(t, &m.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)})
+			facts.ImportedNights = map[m.ID][]m.Range{b.Arrival: {c.imported}, {77}: {nights(first-5, 5)}}
+			expect.Equal(t, payment.Of(facts, b, nil).Terms, c.want)
+		})
+	}
+}

@@ -185,6 +185,8 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 	d.Fold.Facts.People, d.Fold.GuestsLeft = rows[own].Everyone, rows[own].Left
 	facts := marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), d.GuestOrg, a.today)
 	facts.OrgName = src.OrgName(facts.Org)
+	facts.ImportedNights, err = a.importedNights(ctx, facts)
+	src.keep(err)
 	if len(entries) > 0 {
 		if _, b := src.Booking(booking); b != nil {
 			d.Fold = *b

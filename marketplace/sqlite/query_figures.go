@@ -78,12 +78,7 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 func (a *asking) nightsThisMonth(ctx context.Context) (int, error) {
 	y, m, _ := a.today.Time().Date()
 	month := marketplace.Range{From: marketplace.NewDate(y, m, 1), To: marketplace.NewDate(y, m+1, 1)}
-	stays, err := a.ledger(ctx, " WHERE y.held_to > ? AND y.held_from <= ?", month.From, a.today)
-	if err != nil {
-		return 0, err
-	}
-	imported, err := a.importedStays(ctx, month.From)
-	stays = append(stays, imported...)
+	stays, err := a.ledger(ctx, stayScope{since: month.From, held: true})
 	nights := 0
 	for i := range stays {
 		nights += max(0, stays[i].Slept.Clip(month).Nights())

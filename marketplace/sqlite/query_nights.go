@@ -19,11 +19,7 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 			return visibility.Areas.Refusal()
 		}
 		report := marketplace.NewNightsReport(f, a.sys)
-		imported, err := a.importedStays(ctx, f.From)
-		for i := range imported {
-			report.Add(&imported[i])
-		}
-		err = cmp.Or(err, a.eachStay(ctx, "", nil, report.Add))
+		err := a.eachStay(ctx, stayScope{since: f.From}, report.Add)
 		rows = pageOf(report.Rows(), f.Limit, f.Offset)
 		return err
 	})
@@ -35,16 +31,11 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 func (s *Store) Stays(ctx context.Context, f marketplace.NightsFilter) ([]marketplace.Stay, error) {
 	var stays []marketplace.Stay
 	err := s.ask(ctx, func(a *asking) error {
-		condition, args := "", []any{}
+		scope := stayScope{since: f.From}
 		if !a.seesAll(visibility.Stays) {
-			condition, args = staysHostedBy, append(args, a.me.Person)
+			scope.host = &a.me.Person
 		}
-		all, err := a.ledger(ctx, condition, args...)
-		if err == nil && condition == "" {
-			var imported []marketplace.Stay
-			imported, err = a.importedStays(ctx, f.From)
-			all = append(all, imported...)
-		}
+		all, err := a.ledger(ctx, scope)
 		if err != nil {
 			return err
 		}
@@ -69,7 +60,7 @@ func (s *Store) HostYears(ctx context.Context, person marketplace.ID) ([]marketp
 			return marketplace.Errorf(marketplace.NotAllowed, "Only the host can see their income. "+
 				"If they do not use Settle, a lead at their trust can print it for them.")
 		}
-		stays, err := a.ledger(ctx, staysHostedBy, person)
+		stays, err := a.ledger(ctx, stayScope{host: &person})
 		if err != nil {
 			return err
 		}
@@ -160,18 +151,38 @@ func pageOf[T any](all []T, limit, offset int) []T {
 	return all
 }
 
-// ledger returns the stays, as of today, in the matching rows y of the table stay. Titles and guests are empty.
-func (a *asking) ledger(ctx context.Context, condition string, args ...any) ([]marketplace.Stay, error) {
+// stayScope narrows the ledger.
+type stayScope struct {
+	host  *marketplace.ID  // only this person's
+	since marketplace.Date // stays that ended earlier may be left out
+	held  bool             // so may rooms with no nights held between then and today
+}
+
+// ledger returns the stays as of today, both booked and imported. Titles and guests are empty.
+func (a *asking) ledger(ctx context.Context, scope stayScope) ([]marketplace.Stay, error) {
 	var stays []marketplace.Stay
-	err := a.eachStay(ctx, condition, args, func(s *marketplace.Stay) { stays = append(stays, *s) })
+	err := a.eachStay(ctx, scope, func(s *marketplace.Stay) { stays = append(stays, *s) })
 	return stays, err
 }
 
 // eachStay is like ledger, but calls take with one reused Stay. marketplace.EachStay decides which nights are slept and
 // which are planned.
-func (a *asking) eachStay(ctx context.Context, condition string, args []any, take func(*marketplace.Stay)) error {
-	if a.mask == nil {
-		return a.eachRealStay(ctx, condition, args, take)
+func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marketplace.Stay)) error {
+	imported, err := a.importedStays(ctx, scope.since)
+	if err != nil {
+		return err
+	}
+	condition, args := "", []any{}
+	if scope.host != nil {
+		condition, args = staysHostedBy, []any{*scope.host}
+		if imported, err = a.onlyHostedBy(ctx, *scope.host, imported); err != nil {
+			return err
+		}
+	} else if scope.held {
+		condition, args = " WHERE y.held_to > ? AND y.held_from <= ?", []any{scope.since, a.today}
+	}
+	for i := range imported {
+		take(&imported[i])
 	}
 	return a.eachRealStay(ctx, condition, args, func(s *marketplace.Stay) {
 		if !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
@@ -180,7 +191,7 @@ func (a *asking) eachStay(ctx context.Context, condition string, args []any, tak
 	})
 }
 
-// eachRealStay includes the stays that the user's mask hides.
+// eachRealStay reads the booked stays in the matching rows y, including those that the user's mask hides.
 func (a *asking) eachRealStay(ctx context.Context, condition string, args []any, take func(*marketplace.Stay)) error {
 	policies := make(map[int64]marketplace.Ref, len(a.sys.Caps))
 	for i := range a.sys.Caps {

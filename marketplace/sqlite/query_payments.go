@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/visibility"
 )
 
 var (
@@ -32,6 +33,11 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 	f = marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today)
 	if f.Entries, err = a.onlyOwnPayments(ctx, f.Entries); err != nil {
 		return f, err
+	}
+	if a.seesAll(visibility.Stays) { // a host asks WhoPays
+		if f.ImportedNights, err = a.importedNights(ctx, f); err != nil {
+			return f, err
+		}
 	}
 	f.OrgName, err = a.org(ctx, f.Org)
 	return f, err

@@ -77,6 +77,7 @@ type Store struct {
 	births      cache[birthKey, bool] // results of bornPast
 	keptFolds   cache[marketplace.ID, keptFold]
 	rentChanges cache[rentChangesKey, keptRentChanges]
+	guestNights cache[string, keptNights] // by organisation
 	removals    atomic.Pointer[knownRemovals]
 	safety      atomic.Pointer[safetyCache]
 	mask        atomic.Pointer[ownMask]

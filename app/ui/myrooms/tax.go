@@ -184,7 +184,11 @@ func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 		{Title: "Earned", Width: 140, Right: true, Text: func(r marketplace.HostIncome) string { return r.Earned.String() }},
 		{Title: "Expected", Width: 140, Right: true, Text: func(r marketplace.HostIncome) string { return r.Amount.String() }},
 	}, xwidget.RowsOf(&y.PerBooking))
-	grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageBooking, y.PerBooking[i].Booking)) }
+	grid.OnActivated = func(i int) {
+		if id := y.PerBooking[i].Booking; !id.IsZero() {
+			s.desk.Go(ui.ToID(ui.PageBooking, id))
+		}
+	}
 	return xwidget.NewPlainCard(xwidget.VBox(0, xwidget.Inset(look.Space16, look.Space16, look.Space8, look.Space16, xwidget.NewText(xwidget.Heading, "Income by booking")),
 		grid.Tall(2, 12)))
 }

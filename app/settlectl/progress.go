@@ -112,6 +112,8 @@ type boardCmd struct {
 	Year   financialYear    `xor:"months,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year, up to the end of last month."`
 	Months int              `xor:"months" help:"The number of months to cover. Default: the shortest period (3, 6, 12 or 24 months) with enough data to show figures."`
 	To     marketplace.Date `xor:"to" placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
+
+	SinceStart bool `xor:"months" help:"Cover every complete month since the first stay."`
 	documentFlags
 }
 
@@ -133,7 +135,7 @@ type boardSectionOut struct {
 // Run writes the board paper.
 func (c *boardCmd) Run(e *env) error {
 	return e.withProgress("", func(_ *sqlite.Store, p *assess.Progress, _ string) error {
-		r, err := p.BoardPaper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From})
+		r, err := p.BoardPaper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart})
 		if err != nil {
 			return err
 		}

@@ -19,6 +19,8 @@ type PaperPeriod struct {
 
 	// Year is a day in an NHS financial year. If set, the paper covers the months of that year that have ended.
 	Year marketplace.Date
+
+	SinceStart bool // from the month of the first night, instead of Months
 }
 
 // paper is what a board paper is made from.

@@ -13,7 +13,7 @@ const monthsInQuarter = 3
 func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, error) {
 	all := []period{c.previous, c.now}
 	for c.months == monthsInQuarter && len(all) < 4 {
-		earlier, err := p.readPeriod(ctx, monthsBefore(all[0].From, monthsInQuarter))
+		earlier, err := p.readPeriod(ctx, monthsBefore(all[0].From, monthsInQuarter), false)
 		if err != nil {
 			return nil, err
 		}
@@ -42,7 +42,7 @@ func (p *Progress) quartersOf(ctx context.Context, whole period, months int) (qu
 		return []period{whole}, nil
 	}
 	for end := whole.To; end > whole.From; end = quarters[0].From {
-		quarter, err := p.readPeriod(ctx, monthsBefore(end, monthsInQuarter))
+		quarter, err := p.readPeriod(ctx, monthsBefore(end, monthsInQuarter), false)
 		if _, shown := quarter.total.Nights.Number(); err != nil || !shown {
 			return []period{whole}, err
 		}

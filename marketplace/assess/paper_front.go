@@ -69,7 +69,7 @@ func (b *paper) keyFigures() []report.Section {
 	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
 	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
 		row("Nights that guests stayed", now.total.Nights, previous.total.Nights)
-		row("Estimated savings for guests", now.total.Saving, previous.total.Saving)
+		row("Estimated savings on rent", now.total.Saving, previous.total.Saving)
 	}
 	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
 		row("Guests who felt safe"+b.safetyScope(), feltSafe(s.now), feltSafe(s.previous))

@@ -44,7 +44,7 @@ func TestANewSystemsPaperIsOnlyAFrontPage(t *testing.T) {
 
 func TestHiddenFiguresAreNotCalledUnrecorded(t *testing.T) {
 	var s source
-	s.add(3, "A", 1, 10, met)
+	s.add(2, "A", 1, 10, met)
 	r := s.paper(t, 3)
 	expect.Equal(t, r.Front, len(r.Sections))
 	expect.Contains(t, sectionOf(r, "Not in this paper").Paragraphs[0], "Too few people to show: nights, help given by volunteers, support arranged.")
@@ -67,7 +67,7 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 	s.pledge("B", "", "We will write a guide.", today).State = marketplace.PledgeDone
 	r := s.paper(t, 3)
 	expect.Equal(t, rowsOf(r, "Key figures"), []string{
-		"[Nights that guests stayed 400 0]", "[Estimated savings for guests £2,000 £0]", "[Airport pickups (to the nearest 5) 30 0]",
+		"[Nights that guests stayed 400 0]", "[Estimated savings on rent £2,000 £0]", "[Airport pickups (to the nearest 5) 30 0]",
 	})
 	expect.Equal(t, sectionOf(r, "Main risks").Paragraphs, []string{
 		"Support: “Airport pickup” was recorded for 50% of people who arrived at B. " +
@@ -221,4 +221,22 @@ func TestMissingChecksAndHomesAreRisksUnlessFewPeopleArrived(t *testing.T) {
 		}
 		expect.Equal(t, b.bedRisk().text, want)
 	}
+}
+
+func TestASmallSchemesBoardGetsOnlyTheTotalOfNights(t *testing.T) {
+	var s source
+	s.add(3, "A", 1, 10, met)
+	s.add(3, "B", 5, 7, met)
+	for _, months := range []int{0, 6, 12} {
+		r := s.paper(t, months)
+		expect.Contains(t, r.Sections[0].Paragraphs[0], "guests stayed for 51 nights.")
+		nights := sectionOf(r, "Nights and savings")
+		expect.Len(t, nights.Table.Rows, 0)
+		expect.Equal(t, fmt.Sprint(nights.Table.Total), "[Total 51 0 51 * £0 *]")
+		expect.Lacks(t, fmt.Sprint(nights.Chart.Bars), " 21}", "the first quarter")
+	}
+	expect.Contains(t, s.paper(t, 3).Sections[0].Paragraphs[0], "is not shown")
+
+	s.add(10, "A", 14, 10, met)
+	expect.Contains(t, rowsOf(s.paper(t, 12), "Nights and savings")[0], "[A * 100 *", "a hidden figure is not zero")
 }

@@ -31,8 +31,7 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 	if !wanted.Year.IsZero() {
 		year := wanted.Year.FinancialYear()
 		wanted.Before = min(year.To, p.Today)
-		from, to := year.From.Time(), wanted.Before.Time()
-		if wanted.Months = 12*(to.Year()-from.Year()) + int(to.Month()-from.Month()); wanted.Months < 1 {
+		if wanted.Months = monthsBetween(year.From, wanted.Before); wanted.Months < 1 {
 			return best, invalid("year", "No month of that financial year has ended yet. Choose an earlier year.")
 		}
 	}
@@ -48,12 +47,19 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 	if end > p.Today {
 		return best, invalid("to", "A board paper can only cover months that have ended. Choose an earlier date.")
 	}
+	age, err := p.monthsSinceStart(ctx, end)
+	if err != nil {
+		return best, err
+	}
+	if wanted.SinceStart {
+		lengths = []int{age}
+	}
 	for _, months := range lengths {
 		next := periods{months: months}
-		if next.now, err = p.readPeriod(ctx, monthsBefore(end, months)); err != nil {
+		if next.now, err = p.readPeriod(ctx, monthsBefore(end, months), months >= age); err != nil {
 			return best, err
 		}
-		if next.previous, err = p.readPeriod(ctx, monthsBefore(next.now.From, months)); err != nil {
+		if next.previous, err = p.readPeriod(ctx, monthsBefore(next.now.From, months), false); err != nil {
 			return best, err
 		}
 		shown, stars := next.now.countCells()
@@ -71,9 +77,27 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 	return best, nil
 }
 
-func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range) (out period, err error) {
+func monthsBetween(first, last marketplace.Date) int {
+	from, to := first.Time(), last.Time()
+	return 12*(to.Year()-from.Year()) + int(to.Month()-from.Month())
+}
+
+// monthsSinceStart returns how many months before end it takes to cover every night, and at least 1.
+func (p *Progress) monthsSinceStart(ctx context.Context, end marketplace.Date) (int, error) {
+	rows, err := p.src.Nights(ctx, marketplace.NightsFilter{To: end, By: marketplace.ByMonth})
+	months := 1
+	for _, row := range rows {
+		months = max(months, monthsBetween(row.Month, end))
+	}
+	return months, err
+}
+
+func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, sinceStart bool) (out period, err error) {
 	filter := marketplace.NightsFilter{From: days.From, To: days.To, Follow: true}
-	var ledger report.Ledger
+	ledger := report.Ledger{By: marketplace.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time()}
+	if sinceStart {
+		ledger.From = 0
+	}
 	whole, err := p.src.Nights(ctx, filter)
 	if err != nil {
 		return out, err
@@ -105,8 +129,25 @@ func roundSaving(p report.Published) report.Published {
 	return p
 }
 
+// isTotalAlone reports whether there were too few guests to show anything but their nights.
+func (p period) isTotalAlone() bool {
+	nights, _ := p.total.Nights.Number()
+	return nights > 0 && len(p.byOrg) == 0
+}
+
+// of returns the figures of an organisation's guests.
+func (p period) of(org string) report.Published {
+	if p.isTotalAlone() {
+		return report.Published{Nights: report.Suppressed(), Saving: report.Suppressed()}
+	}
+	return cmp.Or(p.byOrg[org], roundSaving(report.Exact(report.Count{})))
+}
+
 func (p period) countCells() (shown, stars int) {
 	cells := append(p.help[:], p.total.Nights)
+	if p.isTotalAlone() {
+		stars++
+	}
 	for _, row := range p.byOrg {
 		cells = append(cells, row.Nights)
 	}
@@ -139,11 +180,12 @@ func nightsSentence(total report.Published) string {
 	switch {
 	case !shown:
 		return "The number of nights in this period is not shown, because there were too few guests or rooms. " +
-			"A coordinator can export an internal report of nights, which has every figure."
+			"A paper that covers all dates since the start shows the total for 3 or more guests."
 	case nights == 0:
 		return "No nights were recorded in this period."
 	case saving > 0:
-		return fmt.Sprintf("In this period, guests stayed for %s nights and saved an estimated %s.", total.Nights, total.Saving)
+		return fmt.Sprintf("In this period, guests stayed for %s nights. The rent was an estimated %s below the local average.",
+			total.Nights, total.Saving)
 	}
 	return fmt.Sprintf("In this period, guests stayed for %s nights.", total.Nights)
 }
@@ -153,6 +195,7 @@ const nightsNote = "“Nights” means the number of nights that guests stayed. 
 
 const starNote = "In the figures for nights, savings and help from volunteers, a star (*) replaces a figure that covers " +
 	"fewer than 8 people, or only one room or volunteer. " +
+	"The total of nights since the start, or for 12 months or more, only needs 3 guests. " +
 	"Some other figures are also hidden, to make it harder to work out the small numbers."
 
 // omissionOf says whether some cells show a figure above zero and, if not, why.
@@ -181,10 +224,10 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 	t := tableOf(report.AlignRight, "Guest’s organisation", "Nights", "Nights in previous period", "Change in nights",
 		"Savings", "Savings in previous period", "Change in savings")
 	t.Shares = []float64{6, 2, 2.4, 2.2, 3, 3, 3}
-	orgs, none := maps.Clone(c.previous.byOrg), roundSaving(report.Exact(report.Count{}))
+	orgs := maps.Clone(c.previous.byOrg)
 	maps.Copy(orgs, c.now.byOrg)
 	for _, org := range orgsByName(b.Progress, orgs) {
-		t.Rows = append(t.Rows, row(b.Name(org), cmp.Or(c.now.byOrg[org], none), cmp.Or(c.previous.byOrg[org], none)))
+		t.Rows = append(t.Rows, row(b.Name(org), c.now.of(org), c.previous.of(org)))
 	}
 	t.Total = row("Total", c.now.total, c.previous.total)
 	nights.sections = []report.Section{{Heading: "Nights and savings", Table: t, Chart: chart}}

@@ -119,6 +119,10 @@ func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []m
 		if f.By == 0 {
 			g.org = ""
 		}
+		if f.By == marketplace.ByMonth {
+			rows = append(rows, marketplace.NightsRow{Month: g.lands, Nights: g.nights})
+			continue
+		}
 		i := slices.IndexFunc(rows, func(r marketplace.NightsRow) bool { return r.GuestOrg == g.org })
 		if i < 0 {
 			i, rows = len(rows), append(rows, marketplace.NightsRow{GuestOrg: g.org})

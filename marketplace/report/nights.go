@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -47,11 +48,28 @@ func (l Ledger) Published() (rows []NightsRow, total Published, suppressed int) 
 		}
 		published, total, suppressed = Publish(counts, traceable(l.Whole))
 	}
+	if total.Nights == Suppressed() && l.showsTotalAlone() {
+		total.Nights = Int(int64(l.Whole.Nights))
+		if l.By != 0 { // even a row of stars would say whose nights these are, or when
+			return nil, total, len(l.Rows)
+		}
+		return []NightsRow{{l.Whole, total}}, total, suppressed
+	}
 	rows = make([]NightsRow, len(l.Rows))
 	for i, r := range l.Rows {
 		rows[i] = NightsRow{r, published[i]}
 	}
 	return rows, total, suppressed
+}
+
+// showsTotalAlone reports whether the total of nights is wide enough to publish, although little else is. It must
+// cover the whole scheme, since the start or for 12 months that have all begun.
+func (l Ledger) showsTotalAlone() bool {
+	const fewestGuests = 3
+	year, month, _ := l.Made.In(marketplace.London).Date()
+	end := min(cmp.Or(l.To, marketplace.MaxDate), marketplace.NewDate(year, month+1, 1))
+	long := l.From.IsZero() || marketplace.DateOf(l.From.Time().AddDate(1, 0, 0)) <= end
+	return long && l.HostOrg == "" && l.GuestOrg == "" && l.Whole.People >= fewestGuests
 }
 
 // countOf converts a row to a Count. Successive guests of one room count as different people.
@@ -74,7 +92,9 @@ func traceable(r marketplace.NightsRow) Count {
 
 // AllWithheld is what to say of a ledger that is Withheld.
 const AllWithheld = "All the figures for this period are hidden because each one covers fewer than 8 people or only one " +
-	"room. Choose a longer period or fewer groups."
+	"room. Choose a longer period or fewer groups. " + totalNote
+
+const totalNote = "With 3 or more guests, the whole scheme’s total of nights is shown for all dates, or for 12 months or more."
 
 // Withheld reports whether nothing but stars is left of the nights when the
 // report leaves the machine.
@@ -160,7 +180,7 @@ func Nights(l Ledger) Report {
 		}
 	}
 	if !l.Internal { // people are rounded also where nothing is withheld
-		r.Notes = append(r.Notes, SuppressionNote, CompareNote)
+		r.Notes = append(r.Notes, SuppressionNote, totalNote, CompareNote)
 	}
 	if l.By == marketplace.ByMonth {
 		chart := &Chart{Title: "Nights slept by month", Unit: "nights"}

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -112,5 +113,42 @@ func TestAFileIsCalledAfterItsPeriod(t *testing.T) {
 		if got := l.FileName(); got != want {
 			t.Errorf("it is called %s, not %s", got, want)
 		}
+	}
+}
+
+func TestASmallSchemeCanShareItsTotalOfNights(t *testing.T) {
+	yearAgo := marketplace.NewDate(2025, time.November, 1)
+	for name, c := range map[string]struct {
+		change func(*report.Ledger)
+		want   string
+	}{
+		"since the start":      {func(*report.Ledger) {}, "112"},
+		"not grouped":          {func(l *report.Ledger) { l.By = 0 }, "112"},
+		"12 months":            {func(l *report.Ledger) { l.From, l.To = yearAgo, yearAgo+365 }, "112"},
+		"a day less":           {func(l *report.Ledger) { l.From, l.To = yearAgo, yearAgo+364 }, "*"},
+		"months still to come": {func(l *report.Ledger) { l.From, l.To = yearAgo+300, yearAgo+900 }, "*"},
+		"2 guests":             {func(l *report.Ledger) { l.Whole.People = 2 }, "*"},
+		"one trust's hosts":    {func(l *report.Ledger) { l.HostOrg = "RA2" }, "*"},
+		"one trust's guests":   {func(l *report.Ledger) { l.GuestOrg = "RA2" }, "*"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := ledger(false)
+			l.From, l.To = 0, 0
+			l.Whole = marketplace.NightsRow{Nights: 112, People: 3, Rooms: 2, Rent: 176000, Saving: 900}
+			c.change(&l)
+			l.Rows = []marketplace.NightsRow{l.Whole}
+			rows, total, _ := l.Published()
+			expect.Equal(t, total.Nights.String(), c.want)
+			expect.Equal(t, total.People.String()+total.Rent.String()+total.Saving.String(), "***")
+			expect.Equal(t, l.Withheld(), c.want == "*")
+			if l.By != 0 && !l.Withheld() {
+				expect.Len(t, rows, 0)
+			}
+			var file strings.Builder
+			expect.NoError(t, report.WriteCSV(&file, report.Nights(l), report.CSV{}))
+			expect.Contains(t, file.String(), c.want)
+			expect.NoError(t, report.WritePDF(&file, report.Nights(l)))
+			expect.NoError(t, report.WriteXLSX(&file, report.Nights(l)))
+		})
 	}
 }

@@ -71,11 +71,13 @@ func (s *screen) export() {
 
 // stars counts the rows that a shared report would suppress.
 func (s *screen) stars() string {
-	_, _, n := s.ledger(false).Published()
+	shown, total, n := s.ledger(false).Published()
 	rows := len(s.got.rows)
 	if s.showsHelp() {
 		_, _, n = s.helpReport(false).Published()
 		rows = len(s.help.Rows)
+	} else if len(shown) < rows {
+		return "There are too few guests or rooms for a breakdown, so the report only gives the total of " + total.Nights.String() + " nights."
 	}
 	if n == 0 {
 		return ""

@@ -40,7 +40,7 @@ func reportGrid(t *report.Table) *xwidget.Grid {
 	}
 	columns[0].Flex, columns[0].Bold = 2, true
 	rows := slices.Clone(t.Rows)
-	if len(rows) > 0 && len(t.Total) > 0 {
+	if len(t.Total) > 0 {
 		rows = append(rows, t.Total)
 	}
 	return xwidget.NewGrid(columns, xwidget.RowsOf(&rows))

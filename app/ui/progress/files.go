@@ -33,7 +33,9 @@ func (s *screen) askForPaper() {
 	thisYear := marketplace.DateOf(s.desk.Now()).FinancialYear().From
 	years := map[string]marketplace.Date{"this": thisYear, "last": thisYear - 1}
 	period := selectOf("Let Settle choose", slices.Concat(monthChoices, []assess.Choice{
-		{Key: "this", Label: "This financial year so far"}, {Key: "last", Label: "Last financial year"},
+		{Key: "this", Label: "This financial year so far"},
+		{Key: "last", Label: "Last financial year"},
+		{Key: "start", Label: "Since the start"},
 	}), "")
 	content := xwidget.VBox(look.Space16,
 		muted("The board paper covers every organisation in your system. "+
@@ -44,7 +46,7 @@ func (s *screen) askForPaper() {
 			"of last month.", period))
 	s.desk.Dialog("Create board paper", content, cancel, ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 		months, _ := strconv.Atoi(period.Value()) // zero lets the paper choose
-		s.savePaper(format.Value(), assess.PaperPeriod{Months: months, Year: years[period.Value()]})
+		s.savePaper(format.Value(), assess.PaperPeriod{Months: months, Year: years[period.Value()], SinceStart: period.Value() == "start"})
 		return true
 	}})
 }

@@ -94,7 +94,7 @@ func Holds(folded, search string) bool {
 		return strings.TrimSpace(search) == ""
 	}
 	for word := range strings.FieldsSeq(words) {
-		if strings.Contains(folded, word) {
+		if strings.Contains(folded, word) || hasInitials(folded, word) {
 			continue
 		}
 		// One word may be written as two: Abdulrahman, Abdul Rahman.
@@ -106,4 +106,10 @@ func Holds(folded, search string) bool {
 		}
 	}
 	return true
+}
+
+// hasInitials reports whether a folded text has the letters of a short word as initials: "kp" in "k p anju".
+func hasInitials(folded, word string) bool {
+	const most = 4
+	return len(word) <= most && strings.Contains(" "+folded+" ", " "+strings.Join(strings.Split(word, ""), " ")+" ")
 }

@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"reflect"
 	"slices"
 )
@@ -102,7 +103,7 @@ func copiesOfName(v View, arrival ID) (refs []Ref, _ error) {
 func importKind(f Fact) bool {
 	switch f.(type) {
 	case *ArrivalRecorded, *ArrivalChanged, *ArrivalReopened, *RoomListed, *RoomChanged, *RoomPriced, *KeeperBlocked, *RoomBlockAsked, *OfferMade, *OfferChanged,
-		*OfferMadeV2, *OfferMoved, *RoomOwner, *TeamNamed, *AnswersGiven, *StepTicked:
+		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *TeamNamed, *AnswersGiven, *StepTicked:
 		return true
 	}
 	return false
@@ -243,15 +244,27 @@ func (u *undoing) room(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	change := ChangeRoom{Room: u.id, Facts: was.Facts, Declared: new(was.Declared()), Words: &RoomWords{
+		Title: text[FieldTitle], Description: text[FieldDescription], HouseRules: text[FieldHouseRules],
+	}}
+	if was.Facts.Pending && !is.Facts.Pending {
+		return nil, Errorf(Changed, "The import completed this room’s listing. Edit the listing to correct any wrong answers.")
+	}
+	before, errBefore := was.safetyAnswers(v)
+	after, errAfter := is.safetyAnswers(v)
+	if err := cmp.Or(errBefore, errAfter); err != nil {
+		return nil, err
+	}
+	if before != after {
+		change.Safety = &before
+	}
 	var drafts []Draft
 	for _, c := range []struct {
 		needed  bool
 		command Command
 	}{
 		{was.Week != is.Week, PriceRoom{Room: u.id, Week: was.Week}},
-		{!reflect.DeepEqual(was.Facts, is.Facts) || was.Text != is.Text, ChangeRoom{Room: u.id, Facts: was.Facts, Words: &RoomWords{
-			Title: text[FieldTitle], Description: text[FieldDescription], HouseRules: text[FieldHouseRules],
-		}}},
+		{!reflect.DeepEqual(was.Facts, is.Facts) || was.Text != is.Text || was.Declared() != is.Declared(), change},
 	} {
 		if !c.needed {
 			continue

@@ -214,16 +214,18 @@ func (d *RoomDetail) LawNotes(today Date) []LawNote {
 
 // SafetyAnswers returns the current answers. "No gas" and "no burner" are not stored; it infers them from a guard that
 // is met without those dates.
-func (d *RoomDetail) SafetyAnswers() RoomSafety {
-	date := func(f Field) Date {
-		on, _ := ParseDate(d.Safety[f]) // zero where there is none
+func (d *RoomDetail) SafetyAnswers() RoomSafety { return d.Facts.safetyIn(d.Safety) }
+
+func (f *RoomFacts) safetyIn(fields map[Field]string) RoomSafety {
+	date := func(name Field) Date {
+		on, _ := ParseDate(fields[name]) // zero where there is none
 		return on
 	}
 	s := RoomSafety{
-		VouchedBy: d.Safety[FieldVouchedBy], Gas: date(FieldGasSafety), SmokeAlarm: date(FieldSmokeAlarm), COAlarm: date(FieldCOAlarm),
+		VouchedBy: fields[FieldVouchedBy], Gas: date(FieldGasSafety), SmokeAlarm: date(FieldSmokeAlarm), COAlarm: date(FieldCOAlarm),
 		Electrical: date(FieldElectrical),
 	}
-	met := d.Facts.Guards&SafetyDated != 0 && !s.SmokeAlarm.IsZero()
+	met := f.Guards&SafetyDated != 0 && !s.SmokeAlarm.IsZero()
 	s.NoGas, s.NoBurner = met && s.Gas.IsZero(), met && s.COAlarm.IsZero()
 	return s
 }

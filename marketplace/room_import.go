@@ -32,7 +32,7 @@ type ImportRoom struct {
 	// New says that the row matches no stored room, even if another room has its import key.
 	New bool
 
-	// A new room also takes these answers, with Shared and the Furnished guard of its Facts.
+	// These answers, with Shared and the Furnished guard of Facts, never replace those that a room already has.
 	Checks   RoomSafety
 	Declared Declaration
 }
@@ -116,7 +116,7 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 	if c.Words.Title != "" {
 		change.Words = &c.Words
 	}
-	if err := c.addHostDetails(v, r, &change); err != nil {
+	if err := cmp.Or(c.addHostDetails(v, r, &change), c.fillAnswers(v, r, &change)); err != nil {
 		return nil, err
 	}
 	drafts, err := change.Decide(v)
@@ -138,6 +138,41 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 		drafts = append(drafts, Draft{Subject: id, Fact: &RoomMoved{To: RoomLive}})
 	}
 	return drafts, nil
+}
+
+// fillAnswers adds the list's answers to the questions that the room has left empty.
+func (c ImportRoom) fillAnswers(v View, r *Room, change *ChangeRoom) error {
+	change.Facts.Shared = cmp.Or(r.Facts.Shared, c.Facts.Shared)
+	change.Facts.Guards |= c.Facts.Guards & Furnished
+	declared := r.Declared()
+	declared.Premises = cmp.Or(declared.Premises, c.Declared.Premises)
+	declared.Consents = declared.Consents || c.Declared.Consents && r.Facts.Pending
+	change.Declared = &declared
+	if !r.Facts.Pending || c.Checks == (RoomSafety{}) && !c.Declared.Consents {
+		return nil
+	}
+	was, err := r.safetyAnswers(v)
+	is, row := was, c.Checks
+	is.Gas, is.Electrical = cmp.Or(was.Gas, row.Gas), cmp.Or(was.Electrical, row.Electrical)
+	is.SmokeAlarm, is.COAlarm = cmp.Or(was.SmokeAlarm, row.SmokeAlarm), cmp.Or(was.COAlarm, row.COAlarm)
+	if c.Declared.Consents && !cmp.Or(c.Owner, r.Owner).IsZero() {
+		is.VouchedBy = cmp.Or(was.VouchedBy, VouchedByTrust)
+	}
+	filled := is != was
+	is.NoGas = is.Gas.IsZero() && (was.NoGas || row.NoGas)
+	is.NoBurner = was.NoBurner || row.NoBurner
+	is.Burner = !is.NoBurner
+	met := is.guards(change.Facts.NeedsElectricalReport(declared.Premises))
+	loses := r.Facts.Guards&^met&SafetyDated != 0 // this computer cannot read the dates
+	if !loses && (filled || met&^r.Facts.Guards != 0) {
+		change.Safety = &is
+	}
+	return err
+}
+
+func (r *Room) safetyAnswers(v View) (RoomSafety, error) {
+	opened, err := r.Opened(v.Opened)
+	return r.Facts.safetyIn(opened), err
 }
 
 // addHostDetails adds the list's address and contact details to the change of a room.

@@ -63,7 +63,11 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 		personal.Terminal = c.Personal.Terminal // the recorded one was at the old airport
 	}
 	change := ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}
-	again := a.reopenedByImport(facts.At)
+	former, err := a.closedByImport(v)
+	if err != nil {
+		return nil, err
+	}
+	again := former || a.reopenedByImport(facts.At)
 	if again || facts.At != a.Facts.At || facts.Airport != a.Facts.Airport || PlainGroup(facts.Group) != PlainGroup(a.Facts.Group) {
 		change.Alias = c.Alias
 	}

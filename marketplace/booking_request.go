@@ -58,9 +58,9 @@ type RequestBooking struct {
 }
 
 // Decide implements [Command].
-func (c RequestBooking) Decide(v View) ([]Draft, error) { return c.decide(v, false) }
+func (c RequestBooking) Decide(v View) ([]Draft, error) { return c.decide(v, 0) }
 
-func (c RequestBooking) decide(v View, arranged bool) ([]Draft, error) {
+func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 	r, err := c.fill(v)
 	if err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func (c RequestBooking) decide(v View, arranged bool) ([]Draft, error) {
 	}
 	var drafts []Draft
 	if ahead.Nights() > 0 { // the request goes first, because callers use the first id
-		c.Dates, p.arranged = ahead, arranged || over.Nights() > 0
+		c.Dates, p.waived = ahead, waived|fit.Waivable.If(over.Nights() > 0)
 		if err := p.checkRequest(v, r, c); err != nil {
 			return nil, err
 		}
@@ -152,7 +152,7 @@ type party struct {
 	facts BookingFacts
 	names []string
 
-	arranged bool // outside Settle, so the host needs no notice, and the nights that are left may be few
+	waived fit.Findings // because the stay was arranged outside Settle
 }
 
 // newParty loads the arrivals of a request. They must be distinct, open, and of one organisation that the actor acts for.
@@ -262,7 +262,7 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	if err != nil {
 		return err
 	}
-	asked := fit.Refuse &^ fit.Waivable.If(p.arranged || late)
+	asked := fit.Refuse &^ (p.waived | fit.Waivable.If(late))
 	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil { // the host has already agreed to the terms
 		placement.booking, asked = old.ID, fit.Stopped|fit.Barred|fit.HostLeft
 	}

@@ -21,6 +21,27 @@ func (f *MovePlanned) valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && !f.Instead.IsZero()
 }
 
+// StayAgreed says that a request is an imported stay, to which both sides have agreed. The computer that imported it
+// confirms it once the keeper holds the nights.
+type StayAgreed struct {
+	Org     string `cbor:"1,keyasint"`
+	Booking ID     `cbor:"2,keyasint"`
+	Room    ID     `cbor:"3,keyasint"`
+	From    Date   `cbor:"4,keyasint"` // the first night, which is before the booking's if the stay has begun
+}
+
+// Kind implements [Fact].
+func (StayAgreed) Kind() string { return "stay.agreed" }
+
+// Version implements [Fact].
+func (StayAgreed) Version() uint { return 1 }
+
+func (f *StayAgreed) owner() string { return f.Org }
+
+func (f *StayAgreed) valid(Date) bool {
+	return f.Org != "" && !f.Booking.IsZero() && !f.Room.IsZero() && f.From.Valid()
+}
+
 // maxRanges bounds the ranges of one entry, which holds at most 64 KiB.
 const maxRanges = 2000
 

@@ -152,28 +152,37 @@ func restoreStay(v View, e *Entry, versions []*Entry) ([]Draft, error) {
 // endBooking ends an imported booking, unless someone has acted on it since.
 func (c TakeBack) endBooking(v View, id ID) ([]Draft, error) {
 	r, b, err := bookingOf(v, id)
-	later := func(s Step) bool { // the keeper applies an imported rent just after the import's own entries
-		return !c.wrote(s.Ref) && (len(b.Changes) == 0 || s.Ref.Device != c.Device || s.At != b.RequestedAt)
+	later := func(s Step) bool { // the keeper's answer, the confirmation and an imported rent follow automatically
+		own := s.Ref.Device == c.Device
+		confirms := c.wrote(b.Consent) && (s.Ref == b.Accepted || own && s.At == b.ConfirmedAt)
+		prices := own && len(b.Changes) > 0 && s.At == b.RequestedAt
+		return !c.wrote(s.Ref) && !confirms && !prices
 	}
 	switch {
 	case err != nil || b.nightsInUse(InstantOf(v.Now())).Nights() <= 0:
 		return nil, err
 	case slices.ContainsFunc(b.Trail, later):
 		return nil, errTouched
+	}
+	return b.takeBack(v, r.ID, ReasonAddedByMistake)
+}
+
+// takeBack ends a booking so that none of its nights count.
+func (b *Booking) takeBack(v View, room ID, why Reason) ([]Draft, error) {
+	cancel := CancelBooking{Booking: b.ID, Side: SideGuest, Reason: why}
+	switch {
 	case b.State == StateArrived:
 		batch := newBatchView(v)
-		err := cmp.Or(batch.follow(r.ID), batch.decide(UndoArrival{Booking: id}),
-			batch.decide(CancelBooking{Booking: id, Side: SideGuest, Reason: ReasonAddedByMistake}))
-		if err != nil {
+		if err := cmp.Or(batch.follow(room), batch.decide(UndoArrival{Booking: b.ID}), batch.decide(cancel)); err != nil {
 			return nil, err
 		}
 		return batch.drafts, nil
 	case !b.ArrivedOn.IsZero():
-		return MarkLeft{Booking: id, On: b.ArrivedOn, Reason: ReasonAddedByMistake}.Decide(v)
+		return MarkLeft{Booking: b.ID, On: b.ArrivedOn, Reason: why}.Decide(v)
 	case b.State == StateConfirmed:
-		return CancelBooking{Booking: id, Side: SideGuest, Reason: ReasonAddedByMistake}.Decide(v)
+		return cancel.Decide(v)
 	}
-	return WithdrawBooking{Booking: id}.Decide(v)
+	return WithdrawBooking{Booking: b.ID}.Decide(v)
 }
 
 // ofAgreement reports whether an entry is about a request for a record, and so does not change the record itself.

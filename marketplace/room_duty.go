@@ -18,6 +18,9 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 		}
 	}
 	if due := r.KeeperDuties(device, InstantOf(v.Now())); len(due) > 0 {
+		if err := r.holdAgreed(v, due); err != nil {
+			return nil, err
+		}
 		return r.sparingTwins(v, due)
 	}
 	if device == r.Keeper {
@@ -26,6 +29,9 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 		}
 	}
 	if due, err := r.takeOverDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
+	if due, err := r.agreedDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
 	if due, err := r.ownRoomDue(v); err != nil || len(due) > 0 {

@@ -4,32 +4,42 @@ import (
 	"cmp"
 	"slices"
 	"time"
-
-	"settle.example/settle/internal/fit"
 )
 
 // ImportStay records a row of a list of stays. A finished stay becomes a [StayImported]. Any other becomes a booking of
-// Stay.Room, which is accepted and confirmed as far as the user could do that by hand. It writes nothing if the guests
-// already have a booking for the nights.
+// Stay.Room, which is confirmed if it has begun, or if the user could do that by hand. It writes nothing if the guests
+// already have a booking for the nights. Zero nights remove the stay, or cancel the Booking.
 type ImportStay struct {
 	Stay   StayImported // People is filled from Guests if it is empty
 	Guests []StayGuest
 	Traces string // see [StayImported]
 	Place  string // the host or room as the list has it, for a preview; it is not stored
+
+	Unconfirmed bool // the list does not say that the host has agreed, so a future stay is only requested
+	Booking     ID   // from an earlier import, which the row corrects
 }
 
 // StayGuest is a guest of an [ImportStay]. A name is only ever stored in an arrival's record, where it can be erased.
 type StayGuest struct {
-	Arrival       ID // zero if Settle does not know them
-	Key           ID // the import key of a new record, or their ID in reports if they get none
-	Given, Family string
-	Nights        Range // for a new record
+	Arrival          ID // zero if Settle does not know them
+	Key              ID // the import key of a new record, or their ID in reports if they get none
+	Given, Family    string
+	Nights           Range  // for a new record
+	Email, Reference string // likewise
 }
 
 // Decide implements [Command].
 func (c ImportStay) Decide(v View) ([]Draft, error) {
 	f, sys, today := c.Stay, v.System(), DateOf(v.Now())
-	if err := cmp.Or(sys.mayState(v.Actor(), f.Org, today), sys.knownOrg(f.HostOrg), checkDates(f.Nights)); err != nil {
+	switch err := sys.mayState(v.Actor(), f.Org, today); {
+	case err != nil:
+		return nil, err
+	case !c.Booking.IsZero():
+		return c.correct(v)
+	case f.Nights == Range{} && !f.Stay.IsZero():
+		return []Draft{{Fact: &StayImported{Org: f.Org, Stay: f.Stay}}}, nil
+	}
+	if err := cmp.Or(sys.knownOrg(f.HostOrg), checkDates(f.Nights)); err != nil {
 		return nil, err
 	}
 	if booked, err := c.alreadyBooked(v); booked || err != nil {
@@ -44,7 +54,7 @@ func (c ImportStay) Decide(v View) ([]Draft, error) {
 		f.People = append(slices.Clip(f.People), id)
 	}
 	if f.Nights.To > today {
-		return f.book(b)
+		return f.book(b, !c.Unconfirmed)
 	}
 	r, err := v.Room(f.Room)
 	if err == nil {
@@ -67,8 +77,10 @@ func (f *StayImported) draft(traces string) Draft {
 
 // record returns the guest's ID. The record of a former guest is closed, so that it has no journey and no tasks.
 func (g StayGuest) record(b *batchView, stay *StayImported) (ID, error) {
-	if id, err := importedAs(b, g.Arrival, g.Key); err != nil || !id.IsZero() {
+	if id, err := importedAs(b, g.Arrival, g.Key); err != nil {
 		return id, err
+	} else if !id.IsZero() {
+		return id, stay.reopen(b, id)
 	}
 	const noon = 12 * time.Hour // a landing without a time
 	facts := ArrivalFacts{Org: stay.Org, Group: stay.Group, At: londonTime(g.Nights.From, noon), Nights: g.Nights.Nights(), Import: g.Key}
@@ -77,11 +89,42 @@ func (g StayGuest) record(b *batchView, stay *StayImported) (ID, error) {
 	if finished && (g.Given+g.Family == "" || facts.keptUntil(b.System()) < today) {
 		return g.Key, nil
 	}
-	err := b.decide(RecordArrival{Facts: facts, Personal: Personal{Given: g.Given, Family: g.Family}})
+	personal := Personal{Given: g.Given, Family: g.Family, Email: g.Email, Reference: g.Reference}
+	err := b.decide(RecordArrival{Facts: facts, Personal: personal})
 	if err == nil && finished {
 		err = b.decide(CloseArrival{Arrival: id})
 	}
 	return id, err
+}
+
+// reopen opens the record of a former guest who has a new booking.
+func (f *StayImported) reopen(b *batchView, guest ID) error {
+	if f.Nights.To <= DateOf(b.Now()) {
+		return nil
+	}
+	a, err := b.Arrival(guest)
+	if err != nil {
+		return err
+	}
+	if closed, err := a.closedByImport(b); !closed {
+		return err
+	}
+	return cmp.Or(b.follow(guest), b.decide(ReopenArrival{Arrival: guest}))
+}
+
+// closedByImport reports whether a list of stays created the record closed, and nobody has closed it since.
+func (a *Arrival) closedByImport(v View) (bool, error) {
+	past, ok := ViewAs[PastView](v)
+	if !ok || !a.Closed || a.Erased || a.Reason != ReasonOther || a.Facts.Import == [16]byte{} {
+		return false, nil
+	}
+	history, err := past.History(a.ID)
+	for _, e := range slices.Backward(history) {
+		if _, closed := e.Fact.(*ArrivalClosed); closed {
+			return a.ID == SubjectOf(Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 1}), nil
+		}
+	}
+	return false, err
 }
 
 // alreadyBooked reports whether the guests' bookings cover the stay. A list never overrules a booking.
@@ -96,6 +139,13 @@ func (c ImportStay) alreadyBooked(v View) (bool, error) {
 		}
 		for _, b := range bookings {
 			nights := b.nightsInUse(InstantOf(v.Now()))
+			agreed, err := b.agreement(v)
+			if err != nil {
+				return false, err
+			}
+			if agreed != nil && nights.Nights() > 0 { // its past nights are recorded when it is confirmed
+				nights.From = agreed.From
+			}
 			if left := b.Left(g.Arrival); left != nil {
 				nights.To = min(nights.To, left.On)
 			}
@@ -127,114 +177,4 @@ func (b *Booking) nightsInUse(now Instant) Range {
 		return b.Dates
 	}
 	return b.stay(nil)
-}
-
-// book drafts the booking of a current or future stay.
-func (f *StayImported) book(b *batchView) ([]Draft, error) {
-	r, err := b.Room(f.Room)
-	if err != nil {
-		return nil, err
-	}
-	if nights := Pence(f.Nights.Nights()); f.Total == Rent(r.Week, int(nights)) {
-		f.Week = r.Week
-	} else if f.Total > 0 {
-		f.Week = (f.Total*7 + nights/2) / nights
-	}
-	if f.Week <= 0 {
-		return nil, Errorf(Invalid, "This stay has not finished, so it needs a rent. Enter the weekly rent.").On("rent")
-	}
-	request, err := RequestBooking{Room: r.ID, Arrivals: f.People, Dates: f.Nights}.decide(b, true)
-	if err != nil {
-		return nil, err
-	}
-	agreed, err := f.agree(b, r, request)
-	switch {
-	case err != nil && !isRefusal(err):
-		return nil, err
-	case err == nil:
-		return append(b.drafts, agreed...), nil
-	case f.Week != r.Week:
-		return nil, f.refuseRequest(b, r, err)
-	}
-	return append(b.drafts, request...), nil
-}
-
-// refuseRequest says why a stay that is not at the listed rent can neither be confirmed nor wait as a request.
-func (f *StayImported) refuseRequest(v View, r *Room, cause error) error {
-	clearance, err := r.Clearance(v)
-	why := Sentence(cause)
-	switch {
-	case err != nil:
-		return err
-	case clearance.Barred():
-		return Errorf(Invalid, "%s Then import this stay again.", clearance.Warning())
-	case CodeOf(cause) == OverCap:
-		return Errorf(Invalid, "%s", why).On("rent")
-	case !r.keptBy(v.Actor().Device):
-		why = "The room’s calendar is managed on another computer."
-	}
-	return Errorf(Invalid, "Settle cannot confirm this stay for you. %s The stay can only become a request, which uses the "+
-		"listed rent (%s). Ask whoever manages the listing to change its rent to %s, then import this stay again.",
-		why, r.Week.Week(), f.Week.Week()).On("rent")
-}
-
-// agree returns the request with the answers of both sides. It fails if someone has to look at the request first.
-func (f *StayImported) agree(v View, r *Room, request []Draft) ([]Draft, error) {
-	party, err := ReadParty(v, f.People)
-	if err != nil {
-		return nil, err
-	}
-	const warnings = fit.Avoided | fit.HostAway | fit.MaybeSameBed | fit.FamilyTooLarge | fit.SharedBathroom | fit.Traceable
-	b, placement := newBatchView(v), Placement{Room: r, Party: party, Nights: f.Nights}
-	if err := cmp.Or(placement.read(v, warnings), b.follow(r.ID)); err != nil {
-		return nil, err
-	}
-	if found := placement.Check(warnings); found != 0 {
-		return nil, Errorf(Refused, "%s", placement.Cautions(found)[0])
-	}
-	begun, listed := f.Nights.From < DateOf(v.Now()), f.Week == r.Week
-	if begun && f.Week < r.Week { // a request needs a rent that has been listed, and a later change only applies from today
-		lower, refused := PriceRoom{Room: r.ID, Week: f.Week}.Decide(b)
-		back := Draft{Subject: r.ID, Fact: &RoomPriced{Week: r.Week, Cap: r.Cap}}
-		if outcome, _ := underCap(v.System(), r.Cap, r.Facts.Area, r.Week, DateOf(v.Now())); refused == nil && outcome == Applied {
-			b.take(append(lower, back))
-			request[0].Fact.(*BookingRequested).Facts.Week, listed = f.Week, true
-		}
-	}
-	if note := len(request) - 1; begun && listed { // the arrival will add the past nights to this booking
-		request = request[:note]
-	} else if begun {
-		request[note].Fact.(*StayNoted).Facts.Week = f.Week
-	}
-	id := SubjectOf(b.Next(0))
-	b.take(request)
-	steps := []Command{AcceptBooking{Booking: id, Via: ViaPhone}, ConfirmBooking{Booking: id}}
-	if !listed {
-		steps = append(steps, ProposeChange{Booking: id, Side: SideGuest, Week: f.Week}, AnswerChange{Booking: id, Agree: true})
-	} else if begun {
-		steps = append(steps, MarkArrived{Booking: id, On: f.Nights.From})
-	}
-	for _, step := range steps {
-		if err := b.decide(step); err != nil {
-			return nil, err
-		}
-	}
-	return b.drafts, nil
-}
-
-// WithoutAgreedRents leaves out the pairs of prices that [ImportStay] writes before a request.
-// They leave the listing as it was.
-func WithoutAgreedRents(all []*Entry) (kept []*Entry) {
-	for _, e := range all {
-		if asked, ok := e.Fact.(*BookingRequested); ok && len(kept) >= 2 {
-			pair := kept[len(kept)-2:]
-			lower, priced := pair[0].Fact.(*RoomPriced)
-			_, back := pair[1].Fact.(*RoomPriced)
-			if priced && back && lower.Week == asked.Facts.Week && pair[0].Ref == (Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - 2}) {
-				kept = kept[:len(kept)-2]
-			}
-		}
-		kept = append(kept, e)
-	}
-	return kept
 }

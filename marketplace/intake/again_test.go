@@ -24,6 +24,7 @@ type trust struct {
 	ref         *assets.Reference
 	now         time.Time
 	here, other *sqlite.Store
+	all         map[string]string // the answers for all rows
 }
 
 func newTrust(t *testing.T) *trust {
@@ -79,8 +80,9 @@ func (w *trust) do(c m.Command) m.Receipt {
 }
 
 func (w *trust) plan(what, file, text string) ([]*intake.Plan, func() error, error) {
-	ctx, a := w.t.Context(), intake.Answers{Org: "RA2", Today: w.now, Reference: w.ref}
-	table := must(intake.Read(file, []byte(text+"\n"), ""))(w)
+	ctx, a := w.t.Context(), intake.Answers{Org: "RA2", Today: w.now, Reference: w.ref, All: w.all}
+	columns := map[string][]intake.Column{"stays": intake.StayColumns}[what]
+	table := must(intake.ReadList(file, []byte(text+"\n"), "", columns))(w)
 	var p *intake.Plan
 	var err error
 	switch what {
@@ -91,6 +93,8 @@ func (w *trust) plan(what, file, text string) ([]*intake.Plan, func() error, err
 		o := intake.RoomsBy(w.ref)
 		o.Answers = a
 		p, err = intake.Rooms(ctx, w.here, table, o)
+	case "stays":
+		p, err = intake.PlanStays(ctx, w.here, table, nil, a, "")
 	case "arrivals":
 		o := intake.ArrivalsBy(w.ref)
 		o.Answers = a

@@ -31,8 +31,10 @@ type watched struct {
 // Decide implements marketplace.Command.
 func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	drafts, err := w.Command.Decide(v)
-	if _, stay := w.Command.(marketplace.ImportStay); stay { // its change is already known
-		w.row.remark = bookingRemark(drafts)
+	if c, stay := w.Command.(marketplace.ImportStay); stay { // its change is already known
+		if err == nil {
+			w.row.remark, err = bookingRemark(v, c, drafts)
+		}
 		return drafts, err
 	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err != nil {

@@ -3,6 +3,7 @@ package intake
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -201,18 +202,34 @@ func (r *stayRow) parseRent() {
 }
 
 // bookingRemark says what the drafts of a current or future stay do. It is empty for any other drafts.
-func bookingRemark(drafts []marketplace.Draft) (text string) {
+func bookingRemark(v marketplace.View, c marketplace.ImportStay, drafts []marketplace.Draft) (text string, _ error) {
+	const confirmed = "This stay has not finished, so it becomes a confirmed booking%s. The usual emails, tasks and rent owed apply."
 	for _, d := range drafts {
 		switch d.Fact.(type) {
 		case *marketplace.BookingRequested:
 			text = "This stay has not finished, and Settle cannot confirm it for you. It becomes a request for the room. " +
 				"Check and confirm it on the Bookings page."
 		case *marketplace.BookingConfirmed:
-			return "This stay has not finished, so it becomes a confirmed booking. Only import it if the host has agreed. " +
-				"The usual emails, tasks and rent owed apply."
+			text = fmt.Sprintf(confirmed, "")
+		case *marketplace.StayAgreed:
+			text = fmt.Sprintf(confirmed, " when the computer that manages its calendar has answered")
 		}
 	}
-	return text
+	if text == "" {
+		return "", nil
+	}
+	room, err := v.Room(c.Stay.Room)
+	if err != nil {
+		return "", err
+	}
+	clearance, err := room.Clearance(v)
+	switch {
+	case clearance.Stopped, room.State == marketplace.RoomSuspended:
+		text = "This guest is living in a room that is no longer available, and needs to move. Check Home after the import."
+	case clearance.Barred():
+		text += " " + clearance.Unapproved
+	}
+	return text, err
 }
 
 // nextBatch returns how many commands can share a transaction. A booking must see earlier ones for the same home or guest.

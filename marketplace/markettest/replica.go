@@ -177,6 +177,8 @@ func (r *replica) fold(id marketplace.ID) {
 		case *marketplace.MovePlanned:
 			listUnder(r.described, f.Booking, id)
 			listUnder(r.described, f.Instead, id)
+		case *marketplace.StayAgreed:
+			listUnder(r.described, f.Booking, id)
 		case *marketplace.BedShared:
 			listUnder(r.described, f.Kept, id)
 			listUnder(r.described, f.Other, id)

@@ -20,6 +20,8 @@ func projectLink(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry)
 	switch f := e.Fact.(type) {
 	case *marketplace.MovePlanned:
 		one, other = f.Booking, f.Instead
+	case *marketplace.StayAgreed:
+		one, other = f.Booking, f.Room
 	case *marketplace.BedShared:
 		one, other = f.Kept, f.Other
 	default:

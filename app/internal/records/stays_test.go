@@ -89,15 +89,13 @@ func TestAListDoesNotBringBackACancelledBooking(t *testing.T) {
 	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "already has a booking")
 }
 
-func TestAStayWithAWarningWaitsForTheLead(t *testing.T) {
+func TestAWarningOnlyHoldsBackAFutureStay(t *testing.T) {
 	s := withRooms(t, march)
 	s.load(imports.Arrivals, "people.csv", "Name,Arrival date,Needs\nAda Osei,2037-03-10,family of 4")
-	p := s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-04-22,70")
-	expect.Contains(t, fmt.Sprint(p.Notes()), "becomes a request")
-	s.do(m.AcceptBooking{Booking: s.bookings()[0].Booking})
-	s.do(m.ConfirmBooking{Booking: s.bookings()[0].Booking})
-	s.now = march.AddDate(0, 0, 7)
-	expect.Equal(t, s.total().Nights, 17)
+	const list = "Guest,Host,From,To,Weekly rent,Status\nAda Osei,Nora Field,%s,2037-04-22,70,Confirmed"
+	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", fmt.Sprintf(list, "2037-04-01")).Notes()), "becomes a request")
+	s.load(imports.Stays, "a.csv", fmt.Sprintf(list, "2037-03-10"))
+	expect.Equal(t, s.bookings()[0].State, m.StateArrived)
 }
 
 func TestDoubtsAboutStaysAreShown(t *testing.T) {
@@ -237,18 +235,6 @@ func TestAnAgreedRentCanLaterBeListed(t *testing.T) {
 	s := withRooms(t, march)
 	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-03-22,63")
 	expect.Equal(t, s.load(imports.Rooms, "rooms.csv", strings.Replace(hosts, ",70,", ",63,", 1)).Updated, 1)
-}
-
-func TestAnUndoCancelsThePastNightsOfARequest(t *testing.T) {
-	s := withRooms(t, march)
-	s.load(imports.Arrivals, "people.csv", "Name,Arrival date,Needs\nAda Osei,2037-03-10,family of 4")
-	s.load(imports.Stays, "a.csv", stayHeadings+"Ada Osei,Nora Field,GU2,2037-03-10,2037-04-22,70")
-	expect.Len(t, s.undo("a.csv").Stays, 0)
-	expect.Len(t, s.bookings(), 2)
-	for _, b := range s.bookings() {
-		expect.Equal(t, must(s.BookingDetail(t.Context(), b.Booking)).State.In(m.StateCancelled, m.StateWithdrawn), true)
-	}
-	expect.Equal(t, s.total().Nights, 0)
 }
 
 func TestAHostIsToldOfTheWholeStay(t *testing.T) {

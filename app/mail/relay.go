@@ -52,6 +52,17 @@ func (r *Relay) Check() error {
 	return nil
 }
 
+// Warning says why emails that the relay accepts may still be lost, or is empty. It is no reason to refuse the
+// settings, because a local relay may log in for Settle.
+func (r *Relay) Warning() string {
+	from, err := netmail.ParseAddress(r.From)
+	if err != nil || r.User != "" || !strings.HasSuffix(strings.ToLower(from.Address), "@nhs.net") {
+		return ""
+	}
+	return "NHSmail may delete emails from an nhs.net address that are sent without its login. Settle would still show " +
+		"“Emailed”. Use an nhs.uk sender, or ask your mail team whether the relay logs in for you."
+}
+
 func (r *Relay) hostAndPort() (string, int) {
 	host, digits, _ := net.SplitHostPort(r.Address) // both are empty after an error
 	port, err := strconv.ParseUint(digits, 10, 16)

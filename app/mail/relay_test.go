@@ -149,3 +149,14 @@ func TestTheConnectionIsVerified(t *testing.T) {
 		})
 	}
 }
+
+func TestAnNHSmailSenderNeedsALogin(t *testing.T) {
+	for relay, warned := range map[Relay]bool{
+		{From: "invented@nhs.net"}:                   true,
+		{From: "Team <Invented@NHS.net>"}:            true,
+		{From: "invented@nhs.net", User: "invented"}: false,
+		{From: "nhs.net@example.org"}:                false,
+	} {
+		expect.Equal(t, relay.Warning() != "", warned, relay.From)
+	}
+}

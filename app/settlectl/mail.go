@@ -127,6 +127,7 @@ func (c *mailTestCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
+	e.warn(relay.Warning())
 	relay.HandshakeWait = testHandshakeWait
 	test := notice.Email{To: to, Subject: "Test email from Settle", Body: "This is a test email. Reply to it to check that " +
 		"your recruitment leads receive replies.\n"}

@@ -72,7 +72,9 @@ func (c *nodeCmd) Run(e *env) error {
 		background.Go(func() { speakup.WriteCover(ctx, s) })
 		background.Go(func() { autobackup.Run(ctx, s, e.time, n.log) })
 		if relay != nil {
-			if n.mail.Send = relay.Send; !relay.Plain {
+			e.warn(relay.Warning())
+			n.mail.Send = relay.Send
+			if !relay.Plain {
 				n.mail.Store = overTLS{s}
 			}
 		}

@@ -15,7 +15,7 @@ import (
 
 // DraftAdvice says how to send the draft emails in a folder.
 const DraftAdvice = "Open each .eml file, check it and send it. Classic Outlook for Windows should open it as a draft. " +
-	"In Thunderbird, select Edit As New Message. In Apple Mail, select Send Again. " +
+	"If it does not open as a draft, as in new Outlook or Outlook on the web, attach the files to a new email. " +
 	"If you use NHSmail, add [secure] to the subject to encrypt the email."
 
 // attachment is a file in a draft.

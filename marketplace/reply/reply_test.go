@@ -81,7 +81,7 @@ func TestSubjectsSendersAndFormats(t *testing.T) {
 		"out of office":           {o.email(asked, "Yes", "Auto-Submitted: auto-replied"), automatic},
 		"out of office by name":   {o.email("Automatic reply: Accept TAG", "Yes"), automatic},
 		"not automatic":           {o.email(asked, "Yes", "X-Auto-Response-Suppress: All", "Auto-Submitted: no"), accepts},
-		"a bounce":                {o.email("Undeliverable: Can you host a guest? TAG", ""), decide + "The request could not be delivered"},
+		"a bounce":                {o.email("Undeliverable: Can you host a guest? TAG", ""), decide + "The request has not been delivered"},
 		"her name, not her address": {
 			strings.Replace(o.email("Accept TAG", ""), "Nora@", "other@", 1), decide + "This email is not from the address",
 		},

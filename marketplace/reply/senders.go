@@ -137,7 +137,7 @@ func (p *planner) bounces(m Message, items []Item) ([]Item, error) {
 		}
 	}
 	if items == nil { // a copied row does not name the address
-		items = []Item{newItem(m, ToDecide, "An email could not be delivered. Open this report to check who it was for.")}
+		items = []Item{newItem(m, ToDecide, "An email has not been delivered. Open this report to check who it was for.")}
 	}
 	return items, err
 }
@@ -209,7 +209,7 @@ func (p *planner) untell(it *Item, who sender) bool {
 }
 
 func undelivered(what, who string) string {
-	return what + " could not be delivered to " + who + ". Phone them, and check their email address."
+	return what + " has not been delivered to " + who + ". Phone them, and check their email address."
 }
 
 // offer is never saved with the replies, because anyone can write one.

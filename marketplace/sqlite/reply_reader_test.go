@@ -108,7 +108,7 @@ func TestADriversEmails(t *testing.T) {
 	p.allow("example.org")
 	p.send()
 	p.wants("[]", 0)
-	expect.Contains(t, p.imports("From: post@example.org\nX-Failed-Recipients: "+address+"\n\n"), "could not be delivered")
+	expect.Contains(t, p.imports("From: post@example.org\nX-Failed-Recipients: "+address+"\n\n"), "has not been delivered")
 	p.wants("[bed pickup]", 2)
 
 	p = newIntroducing(t)

@@ -145,8 +145,13 @@ This file is also that computer's invitation. Keep it private and use it by %[4]
      rm ` + noteName + ` /run/node.inv
      systemctl enable --now settle-node
 
-3. To send emails, add your relay and sender to SETTLE_NODE_OPTIONS in
-   /etc/default/settle-node. Then restart the service.
+3. To send emails, test your relay and check that the email arrives. NHSmail deletes
+   email from an nhs.net sender that has not logged in. relay.nhs.uk:25 needs the NHS
+   network, reverse DNS and an nhs.uk sender.
+
+     settlectl mail test --to YOU --smtp RELAY:25 --mail-from SENDER
+
+   Then add these to SETTLE_NODE_OPTIONS in /etc/default/settle-node, and restart the service.
 
      --smtp RELAY:25 --mail-from SENDER --mail-reply-to %[3]s
 

@@ -166,7 +166,8 @@ const (
 )
 
 // NoticeGiven is a statement that somebody was told. An email counts only if its author was a named node. Readers check
-// that, because naming a node folds no statement again.
+// that, because naming a node folds no statement again. A lead's own email is a call with an Address, so that earlier
+// versions count it too.
 type NoticeGiven struct {
 	Key     NoticeKey     `cbor:"1,keyasint"`
 	Outcome NoticeOutcome `cbor:"2,keyasint"`

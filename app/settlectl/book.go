@@ -184,7 +184,10 @@ func (e *env) mailto(s *sqlite.Store, me marketplace.Me, booking marketplace.ID)
 	pay, err := s.WhoPays(e.ctx, d.Booking)
 	letter.Pays = strings.Join(pay.ForReader(true), " ")
 	notices, noticesErr := s.Notices(e.ctx, booking)
-	link, _ := notice.MailToHost(notices, letter, marketplace.InstantOf(e.time()))
+	link, text := notice.MailToHost(notices, letter, marketplace.InstantOf(e.time()))
+	if notice.NeedsPasting(link) {
+		e.say("The email to the host is too long for a link, so paste this text into it:\n\n%s\n", text)
+	}
 	return link, cmp.Or(err, noticesErr)
 }
 

@@ -2,16 +2,23 @@ package main
 
 import (
 	"errors"
+	"path/filepath"
 	"strings"
 
+	"settle.example/settle/app/internal/drafts"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
 )
 
 type noticesCmd struct {
 	About string `arg:"" optional:"" name:"booking-or-pairing" help:"The ID of a booking or match. You can enter just the first 6 characters. Default: all open or recently updated bookings and matches."`
-	Phone bool   `help:"Only list the people you need to phone."`
+	Phone bool   `xor:"drafts" help:"Only list the people you need to phone."`
+
+	Drafts string `xor:"drafts" type:"path" placeholder:"FOLDER" help:"Save all waiting emails in a new folder, to send from your own mailbox."`
+	Sent   string `xor:"drafts" type:"path" placeholder:"FOLDER" help:"Record that you have sent the emails in this folder. First delete any that you did not send."`
 }
 
 type noticeOut struct {
@@ -22,7 +29,7 @@ type noticeOut struct {
 	State    notice.State         `json:"state"`
 	At       string               `json:"at"`
 	Check    string               `json:"check,omitempty"` // of a question's terms
-	Tell     string               `json:"tell,omitempty"`  // what to say about the guest
+	Tell     string               `json:"tell,omitempty"`  // what to say on the phone
 	triesOut
 }
 
@@ -49,11 +56,49 @@ func (c *noticesCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if c.Drafts+c.Sent != "" {
+			return c.runDrafts(e, s, notice.Drafts(all, marketplace.InstantOf(e.time())))
+		}
 		if c.Phone {
 			all = notice.CallSheet(all)
 			all = all[:notice.CountCalls(all)]
 		}
 		return e.showNotices(all)
+	})
+}
+
+type draftOut struct {
+	To   string `json:"to"`
+	File string `json:"file"`
+}
+
+// runDrafts saves the waiting emails, or marks those in a folder as sent.
+func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err error) {
+	done := "saved"
+	if c.Sent != "" {
+		all, done = drafts.In(c.Sent, all), "marked as sent"
+		if len(all) == 0 {
+			return marketplace.Errorf(marketplace.NotFound, "None of the waiting emails is in %s. Check the folder. "+
+				"If the plans have changed, save the emails again.", c.Sent)
+		}
+		_, err = e.do(s, drafts.Sent(all))
+	} else if len(all) > 0 {
+		if err = accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err == nil {
+			err = drafts.Save(e.ctx, c.Drafts, all)
+		}
+	}
+	if err != nil {
+		return err
+	}
+	out := make([]draftOut, len(all))
+	for i, d := range all {
+		out[i] = draftOut{d.To, filepath.Join(c.Drafts+c.Sent, drafts.FileName(d))}
+	}
+	return e.answer(out, func(p *paper) {
+		p.f("%s %s. To see who is still waiting, run settlectl notices --phone.\n", plural.Of(len(all), "email"), done)
+		if c.Drafts != "" && len(all) > 0 {
+			p.f("%s\nBefore you delete them, run %s.\n", drafts.Advice, words("notices --sent", c.Drafts))
+		}
 	})
 }
 
@@ -111,8 +156,11 @@ func (e *env) showNotices(all []notice.Notice) error {
 			}
 			showWays(p, []marketplace.Way{{Label: "Mark as contacted", Do: n.Told(now)}, {Label: "No answer", Do: n.NoAnswer()}})
 			if all[0].ID == all[len(all)-1].ID && n.Email != "" && !n.Contact.MailOff { // too long for a list
-				link, _ := n.Mailto(now)
+				link, text := n.Mailto(now)
 				p.f("    Send an email: %s\n", link)
+				if notice.NeedsPasting(link) {
+					p.f("    The text is too long for the link, so paste it into the email:\n\n%s\n\n", text)
+				}
 			}
 		}
 	})
@@ -173,6 +221,7 @@ func (e *env) sayWhoToPhone(s *sqlite.Store, kind marketplace.TaskKind) {
 	defer e.startMeter("Checking who needs a phone call").erase()
 	all, err := s.Notices(e.ctx, marketplace.ID{})
 	if tally := notice.TallyOf(all, kind); err == nil && tally.ToPhone > 0 {
-		e.say("%s To see who to phone, run settlectl notices --phone.", tally)
+		e.say("%s To see who to phone, run settlectl notices --phone. "+
+			"To email them yourself, run settlectl notices --drafts FOLDER.", tally)
 	}
 }

@@ -66,5 +66,5 @@ func showHeld(desk Desk, record *held.Record, path string) {
 		title = "Your copy has been saved"
 	}
 	dismiss = desk.Dialog(title, content, Verb{Text: "Close", Kind: xwidget.Secondary},
-		Verb{Text: "Open", Kind: xwidget.Primary, Do: func() bool { openSaved(desk, path); return true }})
+		Verb{Text: "Open", Kind: xwidget.Primary, Do: func() bool { OpenSaved(desk, path); return true }})
 }

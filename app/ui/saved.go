@@ -12,10 +12,11 @@ func Saved(desk Desk, message, path string) {
 		desk.Toast(message, nil)
 		return
 	}
-	shell.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerSuccess, Message: message, Action: "Open", NoShortcut: true, OnAction: func() { openSaved(desk, path) }})
+	shell.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerSuccess, Message: message, Action: "Open", NoShortcut: true, OnAction: func() { OpenSaved(desk, path) }})
 }
 
-func openSaved(desk Desk, path string) {
+// OpenSaved opens a file or folder in its usual program.
+func OpenSaved(desk Desk, path string) {
 	if openFile(path) != nil {
 		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open the "+
 			"file. You can find it at %s.", path))

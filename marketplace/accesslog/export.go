@@ -29,6 +29,7 @@ const (
 	AllRecords     File = 13 // also stays, hosts and volunteers
 
 	AutomaticBackups File = 14 // recorded once, when their folder is chosen
+	DraftEmails      File = 15
 )
 
 var fileWords = map[File]string{
@@ -37,7 +38,7 @@ var fileWords = map[File]string{
 	Invitations: "invitations for a mail merge", Backup: "a backup of all data", agreement: "a lodger agreement",
 	Income: "a host’s income statement", RejectedRows: "the rejected rows of an import", RoomPage: "a page that shows a guest a room",
 	accessLog: "the access log", AllRecords: "all records for another system, including stays, hosts and volunteers",
-	AutomaticBackups: "a backup of all data, and turned on automatic backups",
+	AutomaticBackups: "a backup of all data, and turned on automatic backups", DraftEmails: "draft emails to hosts and volunteers",
 }
 
 // Export is the command that records saving personal details to a file. The zero Export records nothing.

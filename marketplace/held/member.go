@@ -269,7 +269,11 @@ func (g *memberGatherer) readNotices(v marketplace.View) error {
 	var pairs []string
 	for _, e := range all {
 		if f, ok := e.Fact.(*marketplace.NoticeGiven); ok {
-			pairs = append(pairs, how[f.Outcome]+", "+e.Clock.Instant().String(), cmp.Or(noticeTopics[f.Key.Kind], "About hosting or volunteering"))
+			outcome := f.Outcome
+			if outcome == marketplace.NoticePhoned && !f.Address.IsZero() { // a lead's own email
+				outcome = marketplace.NoticeMailed
+			}
+			pairs = append(pairs, how[outcome]+", "+e.Clock.Instant().String(), cmp.Or(noticeTopics[f.Key.Kind], "About hosting or volunteering"))
 		}
 		if f, ok := e.Fact.(*marketplace.NoticeUnanswered); ok {
 			what := "Phone call with no answer, "

@@ -112,6 +112,7 @@ type Given struct {
 	Outcome marketplace.NoticeOutcome
 	At      marketplace.Instant
 	Address marketplace.ID // of the entry that held the email address
+	ByLead  bool           // it was emailed from a lead's own mailbox
 }
 
 // Details are the texts of an agreement. They take time to read, so [Agreement.Describe] adds them when needed.
@@ -124,6 +125,12 @@ type Details struct {
 	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
+	Note                           string // from the lead to the host; the store adds it, but never for the node's emails
+
+	roomDetailsIn    marketplace.Ref  // stands for Email, if only the room has one
+	howToReach       string           // the lead, once it is confirmed
+	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
+	lacksSafetyDates bool
 
 	arrived   marketplace.Date
 	continues bool // see [marketplace.Room.Continues]
@@ -150,6 +157,11 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if a.InPerson, err = marketplace.AnswersInPerson(v, a.Person); err != nil {
 		return err
 	}
+	if a.Stage == Confirmed && a.GuestOrg != "" {
+		if a.howToReach, err = (leadAt{a.Lead, a.GuestOrg}).howToReach(v, a.LeadPhone); err != nil {
+			return err
+		}
+	}
 	contact, err := marketplace.ContactOf(v, a.Person)
 	if err == nil && a.MayAnswer && contact.Phone == "" {
 		a.PhoneUnreadable, err = unreadable.Any(v, contact.PhoneIn)
@@ -164,6 +176,13 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
 		a.arrived = b.ArrivedOn
+		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
+			a.checkFrom = check.From
+		}
+	}
+	a.lacksSafetyDates = room.Facts.Lacks().SafetyDates
+	if len(room.Sealed) > 0 {
+		a.roomDetailsIn = room.Sealed[0]
 	}
 	a.addsGuest = room.AddsGuest(a.ID)
 	words, err := room.Words(v.Text)

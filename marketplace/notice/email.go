@@ -56,6 +56,8 @@ type Recipient struct {
 const closing = "This email is from Settle, which NHS recruitment leads use to arrange rooms and help for colleagues from overseas.\n" +
 	"If you need to tell us anything, reply to this email. You can also ask us to stop sending these emails.\n"
 
+const keepPrivate = "Please keep your colleague’s details private, and delete this email when you no longer need it."
+
 // digestHour is when the day's digests start.
 const digestHour = 8
 
@@ -133,7 +135,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		e.keys = append(e.keys, key)
 	}
 	if e.NamesGuest {
-		paragraphs = append(paragraphs, "Please keep your colleague’s details private, and delete this email when you no longer need it.")
+		paragraphs = append(paragraphs, keepPrivate)
 	}
 	e.Subject, e.Body = practice(v.System().Rehearsal, e.Subject, strings.Join(append(paragraphs, closing), "\n\n"))
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(repeats, e.keys, e.address)))

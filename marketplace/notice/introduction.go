@@ -47,7 +47,10 @@ func (n *Notice) applyIntroductions() {
 			n.State, n.At = untold, n.arose
 		case g.Outcome == marketplace.NoticePhoned:
 			n.State, n.At = Telephoned, g.At
-		case n.State == Telephoned || g.Address != marketplace.SubjectOf(n.Contact.EmailIn):
+		case n.State == Telephoned:
+		case g.ByLead && n.Contact.EmailIn.IsZero(): // the address is their room's
+			n.State, n.At = Mailed, g.At
+		case g.Address != marketplace.SubjectOf(n.Contact.EmailIn):
 		case g.Outcome == marketplace.NoticeMailed:
 			n.State, n.At = Mailed, g.At
 		default:
@@ -148,18 +151,40 @@ func (a *Agreement) whereTheAddressIs() string {
 	return "The guest will show you the full address, which is in their arrival pack."
 }
 
-// ToPassOn tells a lead what to say to someone who cannot find their guest's details in Settle. It may be empty.
+// ToPassOn tells a lead what to say on the phone, after the [Notice.Summary]. It may be empty.
 func (n *Notice) ToPassOn() string {
 	if n.Call != "" && n.Introduction.Unreadable {
 		return "This computer cannot read the guest’s details yet. Ask another lead or a coordinator to pass them on. " +
 			"The call stays on the list until the details have been given."
 	}
-	if n.Call == "" || len(n.Introduction.Guests) == 0 {
+	if n.Call == "" {
 		return ""
 	}
-	lines, end := n.guestLines(true), "."
-	if n.isOpenPickup() {
-		lines, end = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle")), ". "+n.whereTheAddressIs()
+	var lines []string
+	if len(n.Introduction.Guests) > 0 {
+		lines = n.guestLines(true)
+		if n.isOpenPickup() {
+			lines = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle"), n.whereTheAddressIs())
+		}
 	}
-	return "Tell them: “" + strings.Join(lines, ". ") + end + "”"
+	if !n.Room.IsZero() && (n.Stage == Asked || n.Stage == Confirmed) && !n.Lands.IsZero() && n.Moved.IsZero() {
+		lines = append(lines, "Flight lands: "+n.landing())
+	}
+	if n.Pays != "" && n.change == (Change{}) {
+		lines = append(lines, "Who pays: "+n.Pays)
+	}
+	if lines = append(lines, n.advice()...); len(lines) == 0 {
+		return ""
+	}
+	for i := range lines {
+		lines[i] = sentence(lines[i])
+	}
+	return "Tell them: “" + strings.Join(lines, " ") + "”"
+}
+
+func sentence(text string) string {
+	if strings.TrimRight(text, ".?!") == text {
+		return text + "."
+	}
+	return text
 }

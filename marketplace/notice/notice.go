@@ -56,6 +56,7 @@ type Notice struct {
 	Tries   marketplace.Tries
 
 	lastTry Try
+	byLead  bool // see [Given]
 	arose   marketplace.Instant
 	change  Change
 }
@@ -223,7 +224,7 @@ func (n *Notice) applyGiven() {
 		case g.Outcome == marketplace.NoticePhoned:
 			n.State, n.At = Telephoned, g.At
 		case g.Outcome == marketplace.NoticeMailed && n.State != Telephoned:
-			n.State, n.At = Mailed, g.At
+			n.State, n.At, n.byLead = Mailed, g.At, n.byLead || g.ByLead
 		case g.IsBounce() && n.State == Mailed:
 			n.State, n.At = Refused, g.At
 		}
@@ -233,7 +234,7 @@ func (n *Notice) applyGiven() {
 // reminder is due halfway to the deadline, unless the first email itself went after that.
 func (n Notice) reminder(now marketplace.Instant) []Notice {
 	halfway := n.arose + (n.Due-n.arose)/2
-	if !n.NeedsAnswer() || n.State != Mailed || n.At >= halfway || now < halfway || now > n.Due {
+	if !n.NeedsAnswer() || n.State != Mailed || n.byLead && n.state() != Waiting || n.At >= halfway || now < halfway || now > n.Due {
 		return nil
 	}
 	n.Key.Reminder, n.State, n.At, n.Call = true, n.state(), halfway, ""
@@ -256,6 +257,8 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned:
 		return ""
+	case n.missesNote():
+		return "Automatic emails do not include the note to the host, because it is encrypted."
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
 	case n.isOverdue(now):

@@ -8,7 +8,6 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpwords"
-	"settle.example/settle/marketplace/internal/mailto"
 )
 
 // CallSheet returns one notice for each agreement that needs a call or an answer: calls first, starting with
@@ -247,20 +246,4 @@ func (n *Notice) undatedHelp() string {
 		return "They are no longer expected to " + task
 	}
 	return "They have agreed to " + task
-}
-
-// maxLink is the longest link that Outlook opens.
-const maxLink = 2000
-
-// Mailto returns a link that opens the notice in the lead's own email program, and the same text for copying.
-func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
-	to, _ := marketplace.CheckEmail(n.Email) // empty if it is not one address
-	subject, text := practice(n.practice, n.subject(), greeting(n.Name)+"\n\n"+n.paragraph(now))
-	body := ""
-	for line := range strings.Lines(mailto.Plain(text) + "\n") {
-		if longer := mailto.Link(to, mailto.Plain(subject), body+line); len(longer) < maxLink {
-			link, body = longer, body+line
-		}
-	}
-	return link, text
 }

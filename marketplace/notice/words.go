@@ -12,7 +12,7 @@ import (
 )
 
 // An email is not sealed, so this file uses only what every member's computer can read, and an
-// [Introduction]. Subjects have no typed text.
+// [Introduction]. A lead's own email also has their note. Subjects have no typed text.
 
 var webLink = regexp.MustCompile(`(?i)\S*(://|\bwww\.)\S*`)
 
@@ -106,9 +106,6 @@ func (n *Notice) paragraph(now marketplace.Instant) string {
 // paragraphWith gives one way to answer, if the notice is a question.
 func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
 	text := n.wording().opening + "\n\n" + n.terms(now)
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Tenancy != "" {
-		text += "\n\n" + n.Tenancy
-	}
 	if n.NeedsAnswer() {
 		text += "\n\n" + n.howToAnswer(how, now)
 	}
@@ -146,7 +143,7 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	}
 	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
 	add("Reference", reference(n.ID))
-	return strings.Join(lines, "\n")
+	return strings.Join(append([]string{strings.Join(lines, "\n")}, n.advice()...), "\n\n")
 }
 
 // addTimes never gives a time that a flight change has replaced without saying so.

@@ -66,6 +66,8 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
 			g.Lands, g.Moved = 0, 0
+		} else if err := a.fillNote(ctx, g); err != nil {
+			return nil, err
 		}
 	}
 	all := notice.Of(rows, a.now)
@@ -75,6 +77,20 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		}
 	}
 	return all, nil
+}
+
+// fillNote adds the lead's note to a request. One that has expired needs it too, because a reply may quote it.
+func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
+	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over {
+		return nil
+	}
+	var asked int64
+	if _, err := one(ctx, a, requestEntry, []any{g.ID}, &asked); err != nil {
+		return err
+	}
+	fields, err := a.opened(ctx, asked)
+	g.Note = fields[marketplace.FieldNote]
+	return err
 }
 
 func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, error) {
@@ -398,6 +414,9 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
 		case g.Outcome == noticeUndone:
 			tries[id] = slices.DeleteFunc(tries[id], func(t notice.Try) bool { return t.ID == call })
+		case g.Outcome == marketplace.NoticePhoned && g.Address != marketplace.SubjectOf(marketplace.Ref{}):
+			g.Outcome, g.ByLead = marketplace.NoticeMailed, true
+			all[id] = append(all[id], g)
 		case g.Outcome == marketplace.NoticePhoned:
 			all[id], tries[id] = append(all[id], g), nil
 		case a.sys.WasNamed(author) || g.IsBounce():

@@ -94,10 +94,7 @@ func (s *screen) itemActions(r *row, it *item) (all actions) {
 		s.addSearchActions(&all, it.search)
 	}
 	if it.needsCall() && !it.notice.Contact.MailOff {
-		all.add(xwidget.Quiet, "Write email", 'w', func() {
-			link, text := it.notice.Mailto(marketplace.InstantOf(s.desk.Now()))
-			standing.WriteEmail(s.desk, "Email "+it.notice.Who(), link, text)
-		})
+		all.add(xwidget.Quiet, "Write email", 'w', func() { standing.EmailNotice(s.desk, it.notice, nil) })
 	}
 	if !it.id.IsZero() {
 		all.add(xwidget.Quiet, "View details", 'v', s.goes(it.page()))

@@ -191,6 +191,7 @@ func counts(items []*item) string {
 			parts = append(parts, xwidget.CountOf(count, one, cmp.Or(many, one)))
 		}
 	}
+	add(n[standing.RequestUnsaved], "answer being saved", "answers being saved")
 	add(n[standing.RequestNeedsRoom], "needs a room", "need a room")
 	add(own, "for you to answer", "")
 	add(len(toPhone), "person to phone", "people to phone")

@@ -40,6 +40,7 @@ type screen struct {
 
 	header                 *xwidget.PageHeader
 	stopButton, nextButton *xwidget.Button
+	emailsButton           *xwidget.Button
 	search                 *xwidget.TextField
 	grid                   *xwidget.Grid
 	pane                   pane
@@ -85,7 +86,8 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.focusList()
 		s.takeNextStep()
 	})
-	s.stopButton.Hidden, s.nextButton.Hidden = true, true
+	s.emailsButton = xwidget.NewButton(xwidget.Secondary, "Save emails", s.saveEmails)
+	s.stopButton.Hidden, s.emailsButton.Hidden, s.nextButton.Hidden = true, true, true
 	s.offline = xwidget.VBox(0)
 	actions, parts := []fyne.CanvasObject{xwidget.NewGlyphButton(look.IconArrowLeft, "Back", s.desk.Back), s.stopButton}, []fyne.CanvasObject{s.offline}
 	if store, ok := s.data.(reply.Store); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
@@ -93,7 +95,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		parts = append(parts, s.replies.Content())
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Import replies", s.replies.Open))
 	}
-	s.header = xwidget.NewPageHeader(title, "", append(actions, s.nextButton)...)
+	s.header = xwidget.NewPageHeader(title, "", append(actions, s.emailsButton, s.nextButton)...)
 	s.grid = xwidget.NewGrid(columns(), xwidget.RowsOf(&s.rows))
 	s.grid.OnMoved, s.grid.OnTyped = func(int) { s.showPane() }, s.typed
 	s.buildPane()
@@ -235,6 +237,7 @@ func (s *screen) show() {
 	items := s.shownItems()
 	s.rows = arrange(s.rows[:min(s.grid.Current()+1, len(s.rows))], rowsOf(items, s.filter))
 	s.showNextStep(items)
+	s.showEmails()
 	s.stopButton.Hidden = len(stopsOf(s.found())) == 0
 	s.header.Subtitle = counts(items)
 	if s.grid.Reload(); s.grid.Current() < 0 {
@@ -273,8 +276,10 @@ func (s *screen) Help() []ui.HelpSection {
 			"every booking that is ready. If a booking is marked “Check first”, read its warning and tick its box to include it. " +
 			"Then select “Create packs” to see who has not been sent a pack yet."},
 		{Heading: "Giving a guest’s details", Body: "A confirmed host or volunteer who does not use Settle stays here until they know who is coming. " +
-			"Phone them or select “Write email”, then select “Mark as contacted”. To send the details automatically, go to Settings, then Scheme details."},
-		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email. Settle cannot tell whether it has been read."},
+			"Phone them and select “Mark as contacted”, or save the emails and send them yourself. " +
+			"To send the details automatically, go to Settings, then Scheme details."},
+		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email, or a lead has marked it as sent. " +
+			"Settle cannot tell whether it has been read."},
 		{Heading: "People at another trust", Body: "Only the coordinators and the leads at a person’s own trust can see " +
 			"their phone number. " +
 			"Those leads also have this person on their Requests page."},

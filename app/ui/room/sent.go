@@ -108,6 +108,8 @@ func (s *screen) write(link, text string) {
 	if err != nil {
 		s.copy(text, "Settle could not open your email program, so it has copied the message instead. "+
 			"Paste it into an email or text message and send it to the host.")
+	} else if notice.NeedsPasting(link) {
+		s.copy(text, "The text is too long for a link, so it has been copied. Paste it into the email.")
 	}
 }
 

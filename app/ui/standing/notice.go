@@ -30,10 +30,7 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 	}
 	now := marketplace.InstantOf(desk.Now())
 	mark := xwidget.NewButton(xwidget.Quiet, "Mark as contacted", func() { desk.Act(n.Told(now), "You have recorded that you contacted "+n.Who()+".", told) })
-	write := xwidget.NewButton(xwidget.Quiet, "Write email", func() {
-		link, text := n.Mailto(now)
-		WriteEmail(desk, "Email "+n.Who(), link, text)
-	})
+	write := xwidget.NewButton(xwidget.Quiet, "Write email", func() { EmailNotice(desk, n, told) })
 	missed := xwidget.NewButton(xwidget.Quiet, "No answer", func() { desk.Act(n.NoAnswer(), "You have recorded that nobody answered.", nil) })
 	undo := xwidget.NewButton(xwidget.Quiet, "Undo no answer", func() {
 		desk.Act(n.UndoNoAnswer(), "The unanswered call has been removed.", nil)
@@ -52,22 +49,48 @@ func CallButtons(desk ui.Desk, n *notice.Notice, told func(marketplace.Receipt))
 	return all
 }
 
-// WriteEmail shows a prepared message, to copy or to open in the user's own email program.
-func WriteEmail(desk ui.Desk, title, link, text string) {
-	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read this email, so do not add the guest’s name "+
-		"or details.")
-	desk.Dialog(title, xwidget.VBox(look.Space16, caution, xwidget.NewInsetText(text)),
-		ui.Verb{Text: "Copy text", Kind: xwidget.Secondary, Do: func() bool {
-			fyne.CurrentApp().Clipboard().SetContent(text)
-			desk.Toast("The text has been copied.", nil)
-			return true
-		}},
-		ui.Verb{Text: "Open in your email program", Kind: xwidget.Primary, Do: func() bool {
-			to, err := url.Parse(link)
-			if err != nil || fyne.CurrentApp().OpenURL(to) != nil {
-				desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the text instead."))
-				return false
-			}
+// EmailNotice shows a notice as an email, and stays open so that the user can mark it as sent.
+func EmailNotice(desk ui.Desk, n *notice.Notice, sent func(marketplace.Receipt)) {
+	now := marketplace.InstantOf(desk.Now())
+	d := n.Draft(now)
+	link, _ := n.Mailto(now)
+	send := xwidget.Flow(look.Space8,
+		xwidget.NewButton(xwidget.Secondary, "Open in your email program", func() { openEmail(desk, link, d.Body) }),
+		xwidget.NewButton(xwidget.Quiet, "Copy subject", func() { copyText(desk, d.Subject, "The subject has been copied.") }),
+		xwidget.NewButton(xwidget.Quiet, "Copy text", func() { copyText(desk, d.Body, "The text has been copied.") }))
+	desk.Dialog("Email "+d.Who, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, d.Caution()), send, xwidget.NewInsetText(d.Body)),
+		ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Mark as sent", Kind: xwidget.Primary, Do: func() bool {
+			desk.Act(d.Sent, "You have recorded that you emailed "+d.Who+".", sent)
 			return true
 		}})
+}
+
+// WriteEmail shows a prepared message, to copy or to open in the user's own email program.
+func WriteEmail(desk ui.Desk, title, link, text string) {
+	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read this email. "+
+		"If it has details about the guest and you use NHSmail, add [secure] to the subject.")
+	desk.Dialog(title, xwidget.VBox(look.Space16, caution, xwidget.NewInsetText(text)),
+		ui.Verb{Text: "Copy text", Kind: xwidget.Secondary, Do: func() bool {
+			copyText(desk, text, "The text has been copied.")
+			return true
+		}},
+		ui.Verb{Text: "Open in your email program", Kind: xwidget.Primary, Do: func() bool { return openEmail(desk, link, text) }})
+}
+
+func copyText(desk ui.Desk, text, toast string) {
+	fyne.CurrentApp().Clipboard().SetContent(text)
+	desk.Toast(toast, nil)
+}
+
+func openEmail(desk ui.Desk, link, text string) (opened bool) {
+	to, err := url.Parse(link)
+	if err != nil || fyne.CurrentApp().OpenURL(to) != nil {
+		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the text instead."))
+		return false
+	}
+	if notice.NeedsPasting(link) {
+		copyText(desk, text, "The text is too long for a link, so it has been copied. Paste it into the email.")
+	}
+	return true
 }

@@ -1,0 +1,42 @@
+package notice
+
+import (
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+const askForSafetyDates = "Before the guest moves in, please give us the dates of your gas safety check and alarm tests."
+
+// advice is what a host has to hear beside the terms, in the same words by phone and by email.
+func (n *Notice) advice() (all []string) {
+	asks := n.Key.Kind == marketplace.TaskAnswerRequest
+	expects := n.Stage == Confirmed && !n.NeedsAnswer()
+	if note := n.note(); note != "" {
+		all = append(all, "Note from the recruitment lead: "+note)
+	}
+	if asks && n.Tenancy != "" {
+		all = append(all, n.Tenancy)
+	}
+	if expects && !n.checkFrom.IsZero() {
+		all = append(all, "By law, you must check every adult’s right to rent before they move in. Do this on or after "+
+			n.checkFrom.Long()+", and keep a dated copy. The recruitment lead can help. Do not email any documents.")
+	}
+	if (asks || expects) && n.lacksSafetyDates {
+		all = append(all, askForSafetyDates)
+	}
+	return all
+}
+
+// note returns what the lead typed with a request. The opening already has the words that Settle adds.
+func (n *Notice) note() string {
+	if n.Key.Kind != marketplace.TaskAnswerRequest {
+		return ""
+	}
+	return typed(strings.TrimPrefix(strings.TrimPrefix(n.Note, marketplace.JoinWords), marketplace.TakeOverWords))
+}
+
+// missesNote reports whether the node's email is all that the host will get. The note is sealed, so that email lacks it.
+func (n *Notice) missesNote() bool {
+	return !n.UsesSettle && (n.State == Waiting || n.State == Mailed && !n.byLead) && n.note() != ""
+}

@@ -1,0 +1,90 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailto"
+)
+
+// Draft is an email for a lead to send from their own mailbox.
+type Draft struct {
+	Who, To, Subject, Body string
+	Private                bool                      // it names a guest, or has the lead's note
+	Sent                   marketplace.RecordNotices // records that it has been sent
+}
+
+// Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
+func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
+	for _, n := range CallSheet(all) {
+		reachable := !n.Contact.MailOff && !n.Reach.Refused && !n.ForCoordinator && !n.Introduction.Unreadable
+		if n.Call == "" || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail) {
+			continue
+		}
+		if d := n.Draft(now); d.To != "" {
+			drafts = append(drafts, d)
+		}
+	}
+	return drafts
+}
+
+func (n Notice) awaitsEmail() bool {
+	return n.Call != "" && n.State != Refused && (!n.isTold() || n.missesNote())
+}
+
+// Draft words the notice, after any other news of its agreement that the person has not had.
+func (n *Notice) Draft(now marketplace.Instant) Draft {
+	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != "", Sent: n.Told(now)}
+	d.To, _ = marketplace.CheckEmail(n.Email) // empty if it is not one address
+	for i := range d.Sent {
+		d.Sent[i].Address = cmp.Or(n.Contact.EmailIn, n.roomDetailsIn)
+	}
+	paragraphs := []string{greeting(n.Name)}
+	for _, other := range n.currentNotices(now) {
+		covered := other.Key == n.Key || other.Key.Kind == kindIntroduction || other.Key.Reminder
+		if !covered && !other.isTold() {
+			paragraphs = other.addTo(paragraphs, now)
+		}
+	}
+	paragraphs = n.addTo(paragraphs, now)
+	if n.howToReach != "" {
+		paragraphs = append(paragraphs, n.howToReach)
+	}
+	if len(n.Introduction.Guests) > 0 {
+		paragraphs = append(paragraphs, keepPrivate)
+	}
+	d.Subject, d.Body = practice(n.practice, n.subject(), strings.Join(paragraphs, "\n\n"))
+	return d
+}
+
+// Caution says what to know before sending the draft.
+func (d Draft) Caution() string {
+	if d.Private {
+		return "This email includes details about the guest. If you use NHSmail, add [secure] to the subject to encrypt it."
+	}
+	return "This email does not name the guest. Other people may be able to read it, so do not add the guest’s name or details."
+}
+
+// maxLink is the longest link that Outlook opens.
+const maxLink = 2000
+
+const pasteHere = "[This message is too long for a link. Paste the text from Settle here.]"
+
+// Mailto returns a link that opens the draft in the lead's own email program, and the same text for copying. If the
+// text does not fit, the link has none of it, and asks for it to be pasted.
+func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
+	d := n.Draft(now)
+	link = mailto.Link(d.To, mailto.Plain(d.Subject), mailto.Plain(d.Body)+"\n")
+	if len(link) >= maxLink {
+		link = mailto.Link(d.To, mailto.Plain(d.Subject), pasteHere)
+	}
+	return link, d.Body
+}
+
+// NeedsPasting reports whether a link from [Notice.Mailto] is without its text.
+func NeedsPasting(link string) bool {
+	_, body, _ := strings.Cut(mailto.Link("", "", pasteHere), "&")
+	return strings.HasSuffix(link, body)
+}

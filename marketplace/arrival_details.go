@@ -32,9 +32,9 @@ func (c EditPersonal) Decide(v View) ([]Draft, error) {
 	return ChangeArrival{Arrival: a.ID, Facts: a.Facts.Unsealed(opened), Personal: &next}.Decide(v)
 }
 
-// RemoveTaxi returns the command that removes the firm and number of an arrival's taxi.
+// RemoveTaxi returns the command that removes the details of an arrival's taxi.
 func RemoveTaxi(arrival ID) Command {
-	return EditPersonal{arrival, func(p *Personal) { p.Taxi, p.TaxiPhone = "", "" }}
+	return EditPersonal{arrival, func(p *Personal) { p.Taxi, p.TaxiPhone, p.TaxiFare = "", "", "" }}
 }
 
 // TaxiWords returns the taxi's firm and number, as far as they are known.

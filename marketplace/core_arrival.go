@@ -94,7 +94,10 @@ type Personal struct {
 
 	Taxi, TaxiPhone string // the firm that takes them from the airport
 	Wish            string // about a volunteer; see [Personal.VolunteerWish]
+	TaxiFare        string // who pays, in words for the pack
 }
+
+const fieldTaxiFare Field = 194
 
 // personalField ties one text of [Personal] to the sealed field that stores it.
 type personalField struct {
@@ -119,6 +122,7 @@ func (p *Personal) texts() []personalField {
 		{fieldTaxi, "taxi firm", MaxName, true, &p.Taxi},
 		{fieldTaxiPhone, "taxi phone number", MaxName, true, &p.TaxiPhone},
 		{fieldVolunteerWish, "wish about a volunteer", MaxProse, true, &p.Wish},
+		{fieldTaxiFare, "taxi fare", MaxName, true, &p.TaxiFare},
 	}
 }
 

@@ -213,7 +213,7 @@ func (p *packEdits) note(at Clock, edit *RecordEdited, newWorkplace bool) {
 	if edit == nil {
 		return
 	}
-	if slices.Contains(edit.Fields, fieldTaxi) || slices.Contains(edit.Fields, fieldTaxiPhone) {
+	if slices.ContainsFunc(edit.Fields, func(f Field) bool { return f == fieldTaxi || f == fieldTaxiPhone || f == fieldTaxiFare }) {
 		p.taxi = at
 	}
 	if slices.Contains(edit.Fields, FieldFlight) || slices.Contains(edit.Fields, FieldTerminal) {

@@ -16,6 +16,7 @@ type arrangedCmd struct {
 	Address   string           `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
 	Taxi      *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
 	TaxiPhone *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
+	TaxiFare  *string          `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
 	Undo      bool             `help:"Remove the record of this arrangement, including any taxi details."`
 	Only      string           `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
 }
@@ -54,9 +55,9 @@ func (c *arrangedCmd) Run(e *env) error {
 			gap = kind
 		}
 	}
-	taxi := c.Taxi != nil || c.TaxiPhone != nil
+	taxi := c.Taxi != nil || c.TaxiPhone != nil || c.TaxiFare != nil
 	if taxi && (gap != marketplace.GapPickup || c.Undo) {
-		return usageError{errors.New("use --taxi and --taxi-phone only when you record a pickup")}
+		return usageError{errors.New("use --taxi, --taxi-phone and --taxi-fare only when you record a pickup")}
 	}
 	if c.Address != "" && (gap != marketplace.GapBed || c.Undo) {
 		return usageError{errors.New("use --address only when you record a bed")}
@@ -95,5 +96,8 @@ func (c *arrangedCmd) setTaxi(p *marketplace.Personal) {
 	}
 	if c.TaxiPhone != nil {
 		p.TaxiPhone = *c.TaxiPhone
+	}
+	if c.TaxiFare != nil {
+		p.TaxiFare = *c.TaxiFare
 	}
 }

@@ -156,6 +156,7 @@ type arrivalDetailOut struct {
 	Arranged  []string     `json:"arranged,omitempty"` // outside Settle
 	Taxi      string       `json:"taxi,omitempty"`
 	TaxiPhone string       `json:"taxi_phone,omitempty"`
+	TaxiFare  string       `json:"taxi_fare,omitempty"`
 	Wish      string       `json:"volunteer_wish,omitempty"`
 	ToTravel  []string     `json:"needed_to_travel,omitempty"`
 }
@@ -194,7 +195,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
-		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, Wish: d.Personal.VolunteerWish(),
+		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, TaxiFare: d.Personal.TaxiFare, Wish: d.Personal.VolunteerWish(),
 	}
 	check, err := travel.Read(e.ctx, s, id, e.time())
 	if err != nil {

@@ -53,8 +53,12 @@ func (d *document) whoMeetsYou() {
 		}
 	case a.PickupArranged && a.Personal.TaxiWords() != "":
 		d.stress("A taxi has been arranged for you. " + d.taxi())
+		if a.Personal.TaxiFare == "" {
+			d.say("Before you fly, ask your recruitment lead who pays for the taxi.")
+		}
 	case a.PickupArranged:
 		d.stress("To travel from the airport, follow the plan you agreed with your recruitment lead.")
+		d.say(d.taxi())
 	default:
 		d.stress("We have not yet arranged for anyone to meet you.")
 		d.say("Before you fly, ask your recruitment lead how to get to your room.")
@@ -69,7 +73,8 @@ func (d *document) whoMeetsYou() {
 }
 
 func (p *Pack) taxi() string {
-	return join(" · ", labelled("Taxi firm: ", p.Arrival.Personal.Taxi), labelled("Taxi phone: ", p.Arrival.Personal.TaxiPhone))
+	taxi := &p.Arrival.Personal
+	return join(" · ", labelled("Taxi firm: ", taxi.Taxi), labelled("Taxi phone: ", taxi.TaxiPhone), labelled("Who pays: ", taxi.TaxiFare))
 }
 
 // unconfirmedTaxi gives a taxi that is on the record, but is not marked as arranged for this landing.

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/taxiform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -59,16 +60,10 @@ func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
 }
 
 func (s *screen) askTaxi(d marketplace.ArrivalDetail) {
-	firm, phone := xwidget.NewTextField(""), xwidget.NewTextField("")
-	firm.SetText(d.Personal.Taxi)
-	phone.SetText(d.Personal.TaxiPhone)
+	fields, answers := taxiform.Fields(d.Personal)
 	ui.ActForm{
 		Title: "Taxi for " + name(d), Body: "These details are encrypted, and are shown in their arrival pack.",
 		Verb: "Save", Toast: "The taxi details have been saved.",
-		Fields: []*xwidget.Field{xwidget.NewField("Taxi firm", "", firm), xwidget.NewField("Taxi phone", "", phone)},
-		Command: func() marketplace.Command {
-			taxi, number := firm.Text(), phone.Text()
-			return marketplace.EditPersonal{Arrival: d.Arrival, Edit: func(p *marketplace.Personal) { p.Taxi, p.TaxiPhone = taxi, number }}
-		},
+		Fields: fields, Command: func() marketplace.Command { return taxiform.Set(d.Arrival, answers()) },
 	}.Show(s.desk)
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/app/internal/taxiform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -49,15 +50,23 @@ func (s *gaps) markPacksSent(people []today.Person) {
 }
 
 func (s *gaps) arrangePickups(people []today.Person) {
-	s.desk.Ask(ui.Question{
-		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged", Keep: "Go back",
-		Body: "You have selected " + namesOf(people) + ". Only continue if you have arranged their transport outside Settle, " +
-			"such as a taxi or coach. Settle will stop reminding you to find a driver.",
-	}, func() {
-		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command {
-			return marketplace.Arrange{Arrival: p.Arrival, Gap: marketplace.GapPickup}
-		}), "A pickup has been recorded for "+countPeople(len(people))+".", nil)
-	})
+	fields, answers := taxiform.Fields(marketplace.Personal{})
+	ui.ActForm{
+		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged",
+		Body: "You have selected " + namesOf(people) + ". Settle will stop reminding you to find a driver. " +
+			"If you enter a taxi, it replaces any other in their arrival packs.",
+		Toast: "A pickup has been recorded for " + countPeople(len(people)) + ".", Fields: fields,
+		Command: func() marketplace.Command {
+			var all marketplace.Batch
+			for _, p := range people {
+				all.Commands = append(all.Commands, marketplace.Arrange{Arrival: p.Arrival, Gap: marketplace.GapPickup})
+				if taxi := answers(); taxi != (marketplace.Personal{}) {
+					all.Commands = append(all.Commands, taxiform.Set(p.Arrival, taxi))
+				}
+			}
+			return all
+		},
+	}.Show(s.desk)
 }
 
 func (s *gaps) setFirstDay(people []today.Person) {

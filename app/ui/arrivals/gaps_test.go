@@ -2,6 +2,7 @@ package arrivals_test
 
 import (
 	"context"
+	"strings"
 	"testing"
 	"time"
 
@@ -75,11 +76,27 @@ func TestNobodyOutOfSightIsSelected(t *testing.T) {
 	search.SetText("ai131")
 	search.OnChanged("ai131")
 	uitest.Press(t, desk, "More")
-	desk.SayYes = true
 	pressIn(desk.Sheets[0].Content, "Record pickups arranged outside Settle (2)")
+	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
 		m.Arrange{Arrival: m.ID{1}, Gap: m.GapPickup}, m.Arrange{Arrival: m.ID{2}, Gap: m.GapPickup},
 	})
+}
+
+func TestATaxiIsEnteredOnceForEveryone(t *testing.T) {
+	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
+	selectAll(desk)
+	uitest.Press(t, desk, "More")
+	uitest.Find(desk.Sheets[0].Content, func(b *xwidget.Button) bool { return strings.HasPrefix(b.Text, "Record pickups") }).OnTapped()
+	for i, text := range []string{"Wey Cars", "01632 960160", "The trust"} {
+		uitest.All[*xwidget.TextField](desk.Dialogs[0].Content)[i].SetText(text)
+	}
+	desk.Dialogs[0].Verbs[1].Do()
+	for _, i := range []int{1, 3} {
+		p := m.Personal{Given: "Ada"}
+		desk.Done[0].(m.Batch).Commands[i].(m.EditPersonal).Edit(&p)
+		expect.Equal(t, p, m.Personal{Given: "Ada", Taxi: "Wey Cars", TaxiPhone: "01632 960160", TaxiFare: "The trust"})
+	}
 }
 
 func TestSomeoneOutsideSettleCanSupportSeveralPeople(t *testing.T) {

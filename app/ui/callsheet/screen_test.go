@@ -378,3 +378,20 @@ func TestALeadHasTheWordsForADriverAndRecordsThatTheyCanStillGo(t *testing.T) {
 	o.press("Driver can still go")
 	expect.Equal(t, o.Done, []m.Command{m.StillGo{Pairing: a.ID, Lands: a.Lands}})
 }
+
+func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
+	o := newOffice(t)
+	for i, name := range []string{"Ann", "Bea", "Cy"} {
+		o.request(byte(i), name, 30).Email = name + "@example.org"
+	}
+	o.request(4, "Di", 30)
+	o.Pick = t.TempDir()
+	o.show(page)
+	o.keys("a")
+	o.wants("1 answer being saved")
+	o.press("Save 2 emails")
+	expect.Len(t, o.Done, 0)
+	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].Checked = false
+	o.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, o.Done, []m.Command{o.open[2].Told(o.now)})
+}

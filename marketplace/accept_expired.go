@@ -27,12 +27,11 @@ func (c AcceptExpired) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		const warnings = fit.Avoided | fit.HostAway | fit.MaybeSameBed
 		placement := Placement{Room: r, Party: party, Nights: old.Dates}
 		opened, err := v.Opened(old.Began)
-		if err := cmp.Or(err, placement.read(v, warnings)); err != nil {
+		if err := cmp.Or(err, placement.read(v, fit.Renewing)); err != nil {
 			return nil, err
-		} else if placement.Check(warnings) != 0 {
+		} else if placement.Check(fit.Renewing) != 0 {
 			return nil, changed
 		}
 		ask = RequestBooking{Room: r.ID, Arrivals: old.Guests(), Dates: old.Dates, Note: opened[FieldNote]}

@@ -23,6 +23,12 @@ func (a *Arrival) ArrangedFor(kind GapKind) bool {
 	return slices.ContainsFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == kind && x.Days.Overlaps(days) })
 }
 
+// outdatesTaxi reports whether the landing has changed since transport was last arranged outside Settle.
+func (a *Arrival) outdatesTaxi() bool {
+	hasTaxi := slices.ContainsFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == GapPickup })
+	return hasTaxi && (!a.ArrangedFor(GapPickup) || a.taxiSince < max(a.LandsSince, a.AirportSince))
+}
+
 func (a *Arrival) daysOf(kind GapKind) Range {
 	if kind == GapBed {
 		return a.Facts.Wanted()
@@ -57,7 +63,8 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 	}
 	fields, err := tidyAll(fieldText{"address", c.Address, MaxProse, FieldAddress})
 	same := slices.IndexFunc(a.Arranged, func(x Arrangement) bool { return x.Gap == c.Gap && x.Days == days })
-	if err != nil || same >= 0 && len(fields) == 0 {
+	again := c.Gap == GapPickup && a.outdatesTaxi()
+	if err != nil || same >= 0 && len(fields) == 0 && !again {
 		return nil, err
 	}
 	drafts, err := a.sealAnew(v, &ArrivalStep{Arrival: a.ID, Step: step, State: StepNotNeeded, Days: days}, fields)

@@ -83,9 +83,10 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	return r.checkNewDates(v, b, c.Dates)
 }
 
-// checkNewDates lets a stay in a stopped room be shortened, but not extended.
+// checkNewDates lets a stay with a stopped or unapproved host be shortened, but not extended.
 func (r *Room) checkNewDates(v View, b *Booking, dates Range) error {
-	return r.placing(b, dates).refuse(v, fit.Calendar|fit.Lodgers|fit.Stopped.If(len(dates.Without(b.Dates)) > 0))
+	asked := fit.Shortening | fit.Extending.If(len(dates.Without(b.Dates)) > 0)
+	return r.placing(b, dates).refuse(v, asked&^fit.Barred.If(b.State == StateAccepted)) // confirming checks that
 }
 
 // AnswerChange agrees to or refuses a proposed change. The proposing side can withdraw it by refusing. The keeper then
@@ -294,4 +295,12 @@ func (r *Room) AlsoNoted(b *Booking) (*Booking, Date) {
 		}
 	}
 	return nil, 0
+}
+
+// AgreedDatesSince reports whether someone has themselves agreed to the present dates, as proposed at or after a time.
+func (b *Booking) AgreedDatesSince(person ID, since Instant) bool {
+	return slices.ContainsFunc(b.Changes, func(c BookingChange) bool {
+		isProposal := func(s Step) bool { return SubjectOf(s.Ref) == c.ID && s.At >= since }
+		return c.agreedBy == person && c.Facts.Dates == b.Dates && slices.ContainsFunc(b.Trail, isProposal)
+	})
 }

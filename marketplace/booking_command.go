@@ -191,7 +191,7 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := r.placing(b, b.Facts.Dates).refuse(v, fit.Reopening|fit.Lodgers|fit.SameBed); err != nil {
+	if err := r.placing(b, b.Facts.Dates).refuse(v, fit.Accepting); err != nil {
 		return nil, err
 	}
 	private, err := r.wayIn(v, b.Facts.GuestOrg)
@@ -265,7 +265,7 @@ func (r *Room) checkSendGuests(v View, b *Booking) error {
 		return Errorf(Refused, "This room is not available because it has been suspended or its host has left.").
 			Instead(v, findRoom("Find another room", b.Guests(), b.Dates))
 	}
-	return r.placing(b, b.Dates).refuse(v, fit.Stopped|(fit.Barred|fit.Reopening|fit.SameBed).If(b.State == StateAccepted))
+	return r.placing(b, b.Dates).refuse(v, fit.MovingIn|fit.Confirming.If(b.State == StateAccepted))
 }
 
 // ReleaseBooking lets the host free the nights of an acceptance that was not confirmed in time. If a timely

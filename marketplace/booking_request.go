@@ -264,10 +264,10 @@ func (p *party) checkRequest(v View, r *Room, c RequestBooking) error {
 	}
 	asked := fit.Refuse &^ (p.waived | fit.Waivable.If(late))
 	if old := p.takesOver(r, c, DateOf(v.Now())); old != nil { // the host has already agreed to the terms
-		placement.booking, asked = old.ID, fit.Stopped|fit.Barred|fit.HostLeft
+		placement.booking, asked = old.ID, fit.TakingOver
 	}
 	if old := p.joins(r, c); old != nil {
-		placement.booking, asked = old.ID, joinFindings
+		placement.booking, asked = old.ID, fit.Joining
 	}
 	if err := placement.refuse(v, asked); err != nil {
 		if refusal, ok := errors.AsType[*Error](err); ok && refusal.Code == NotFree {
@@ -329,7 +329,7 @@ func bedElsewhere(v View, person ID, dates Range, except ID) (bed *Booking, void
 		if err != nil {
 			return nil, nil, err
 		}
-		if c, err := r.Clearance(v); err != nil || !c.Stopped && r.BedOf(v.System(), b).Out == CauseNone {
+		if usable, err := r.isUsable(v, b); err != nil || usable {
 			return b, void, err
 		}
 		void = append(void, b)

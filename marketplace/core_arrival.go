@@ -36,6 +36,8 @@ type Arrival struct {
 	MovingTo     string      // see [ArrivalMoveAsked]
 	movingToSite string
 	sealedApart  bool // the last change was a move, and left fields in entries that were sealed before it
+
+	taxiSince Instant // when transport was last arranged outside Settle
 }
 
 // ArrivalFacts describes a colleague who comes from overseas. Names, contacts and flight number are sealed to the
@@ -374,6 +376,9 @@ func (a *Arrival) takeStep(e *Entry, fact *ArrivalStep) (Outcome, string) {
 			return Void, "invalid"
 		}
 		a.Arranged = newest(append(a.Arranged, Arrangement{kind, fact.Days, e.Ref}), maxArrangements)
+		if kind == GapPickup {
+			a.taxiSince = e.Clock.Instant()
+		}
 	}
 	return Applied, ""
 }

@@ -425,6 +425,7 @@ var kinds = func() map[string]kind {
 	add(of[WordsSet](AggregateStatement, true))
 	add(of[JourneySet](AggregateStatement, true))
 	add(of[StepsChosen](AggregateStatement, true))
+	add(of[ObjectionsAccepted](AggregateStatement, true))
 	add(of[HostAwaited](AggregateStatement, true))
 	add(of[DirectorySet](AggregateStatement, true))
 	add(of[ListImported](AggregateStatement, true))

@@ -34,6 +34,9 @@ const (
 	CauseNeeds                       // the listing does not meet a need
 	CauseAway                        // the volunteer is away that day
 	CauseUnavailable                 // the room can no longer be used, for a reason that is not given
+	CauseUnapproved                  // the host or volunteer lacks an approval that is required
+	CauseChanged                     // there is some other [Objection]
+	CauseRedirected                  // the driver has not been told that the guest is going somewhere else
 )
 
 // Span is the half-open time interval [From, Until).
@@ -261,8 +264,17 @@ func (p *plan) bedGaps(s Span) []Gap {
 		if b.awaited(s) && !slices.ContainsFunc(all, func(g Gap) bool { return g.About == b.Booking }) && (p.early(&b) || p.stranded(&b, held)) {
 			all = append(all, Gap{Kind: GapAstray, Cause: CauseMoved, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(b.Dates.To)}})
 		}
+		if p.followsSharers(&b) {
+			shows := Span{math.MinInt64, startOf(p.wanted.From + bedBehind)}
+			all = append(all, Gap{Kind: GapAstray, Cause: CauseMoved, About: b.Booking, Nights: b.Dates, Shows: shows})
+		}
 	}
 	return all
+}
+
+// followsSharers reports whether a shared stay has begun without this guest, who lands later.
+func (p *plan) followsSharers(b *PlannedBed) bool {
+	return b.Shared && b.State == StateArrived && b.ArrivedOn < NightOf(p.arrival.Facts.At) && p.early(b)
 }
 
 // awaited reports whether a host waits for the guest to come.
@@ -475,6 +487,11 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 	if from, to := g.PlannedMove(v, a.ID); to != nil {
 		return from.waysToMove(to, DateOf(v.Now()))
 	}
+	if g.Cause == CauseArranged {
+		if ways := g.startLater(v, a); ways != nil {
+			return ways
+		}
+	}
 	if ways := g.sharedWays(v, a); ways != nil {
 		return ways
 	}
@@ -499,6 +516,9 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		return append(append(g.proposal(v, a), giveBack(ReasonPlansChanged)...), arranged)
 	case GapPickup:
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}
+		if g.Cause == CauseMoved && g.About.IsZero() { // a taxi
+			return []Way{arranged, {Label: "Remove arrangement", Do: Unarrange{Arrival: a.ID, Gap: GapPickup}}}
+		}
 		if g.Cause == CauseMoved {
 			ways = slices.Insert(ways, 0, Way{Label: "Ask the driver again", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}})
 			ways = append(ways, Way{Label: "Driver can still go", Do: StillGo{Pairing: g.About, Lands: a.Facts.At, Airport: a.Facts.Airport}})

@@ -29,15 +29,39 @@ func (p *plan) declined(missing Range) (about ID) {
 	return about
 }
 
-// replacedBeds returns a gap for each booking whose nights have all been arranged outside Settle.
+// replacedBeds returns a gap for each booking whose first nights, or all of them, have been arranged outside Settle.
 func (p *plan) replacedBeds(s Span) (all []Gap) {
 	for _, b := range p.beds {
-		if b.awaited(s) && slices.ContainsFunc(p.arrival.Arranged, func(x Arrangement) bool { return x.replaces(b.Dates) }) {
-			shows := Span{math.MinInt64, startOf(b.Dates.To)}
-			all = append(all, Gap{Kind: GapDouble, Cause: CauseArranged, About: b.Booking, Nights: b.Dates, Shows: shows})
+		nights := Range{b.Dates.From, b.Dates.From}
+		for _, x := range p.arrival.Arranged {
+			if x.replaces(Range{b.Dates.From, b.Dates.From + 1}) {
+				nights.To = max(nights.To, min(x.Days.To, b.Dates.To))
+			}
+		}
+		if b.awaited(s) && (nights == b.Dates || nights.Nights() > 0 && !p.arrival.ArrangedFor(GapAstray)) {
+			shows := Span{math.MinInt64, startOf(nights.To)}
+			all = append(all, Gap{Kind: GapDouble, Cause: CauseArranged, About: b.Booking, Nights: nights, Shows: shows})
 		}
 	}
 	return all
+}
+
+// startLater returns the ways for a guest who has another bed for only the first nights of a booking, or else nil.
+func (g *Gap) startLater(v View, a *Arrival) (ways []Way) {
+	_, b, err := bookingOf(v, g.About)
+	if err != nil || g.Nights == b.Dates {
+		return nil
+	}
+	if !b.isSharedBy(a.ID) {
+		later := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{g.Nights.To, b.Dates.To}}
+		ways = []Way{{Label: "Propose new dates", Do: later, Replaces: b.Dates}}
+	}
+	ways = append(ways, Way{Label: "Keep these dates", Do: Arrange{Arrival: a.ID, Gap: GapAstray}})
+	for _, w := range g.keepBooking(a) {
+		w.Label = "Remove the other bed"
+		ways = append(ways, w)
+	}
+	return ways
 }
 
 func (a Arrangement) replaces(nights Range) bool {
@@ -85,7 +109,7 @@ func (r *Room) ShortfallOf(v View, b *Booking) (s Shortfall, err error) {
 	if err != nil || len(sent) == 0 {
 		return s, err
 	}
-	then := &RoomFacts{Guests: b.fit.guests, Features: b.fit.features, Bathroom: b.fit.bathroom}
+	then := b.listingThen()
 	known, guests := NeedsOf(sent), b.Guests()
 	var all Needs
 	for _, id := range guests {
@@ -102,6 +126,27 @@ func (r *Room) ShortfallOf(v View, b *Booking) (s Shortfall, err error) {
 	s.Arrival, s.People, s.Sleeps = cmp.Or(s.Arrival, guests[0]), all.Heads(len(guests)), r.Facts.capacity()
 	s.TooSmall = s.People-s.Sleeps > max(0, known.Heads(len(guests))-then.capacity())
 	return s, nil
+}
+
+func (b *Booking) listingThen() *RoomFacts {
+	return &RoomFacts{Guests: b.fit.guests, Features: b.fit.features, Bathroom: b.fit.bathroom}
+}
+
+// MisfitOf returns one gap for all that has come to count against a booking, and the guests who have it, if any.
+func (r *Room) MisfitOf(v View, b *Booking) (Gap, []ID, error) {
+	objections, err := r.Objections(v, b)
+	if len(objections) > 0 {
+		return misfit(objections[0].Cause, b.ID, b.Dates, startOf(b.Dates.To)), b.Guests(), err
+	}
+	if err != nil || b.State == StateRequested { // confirming warns of needs
+		return Gap{}, nil, err
+	}
+	short, err := r.ShortfallOf(v, b)
+	if err != nil || short.Gap(b).Kind == 0 {
+		return Gap{}, nil, err
+	}
+	guests, err := short.Affected(v, b)
+	return short.Gap(b), guests, err
 }
 
 // Affected returns the guests whose bed is in doubt. That is all of them if the room is too small.
@@ -158,23 +203,22 @@ func misfit(cause GapCause, about ID, nights Range, until Instant) Gap {
 // ChangedSince reports whether the room's size or features have changed since a lead chose it for a booking.
 func (r *Room) ChangedSince(b *Booking) bool { return b.fit != r.Facts.fit() }
 
-// MisfitOf returns the gap of help that was declined, falls on a day away, or is now for more people than the car takes.
+// MisfitOf returns the gap of help that was declined, has an [Objection], or is now for more people than the car takes.
 // Its Kind is zero if there is none. The caller must leave out a declined request that another has replaced.
 func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 	until := cmp.Or(o.Facts.Kind.Latest(p.Facts.At), endOfTime)
 	if p.State == PairingDeclined {
 		return misfit(CauseDeclined, p.ID, Range{}, until), nil
 	}
-	if p.State != PairingAccepted || !o.Facts.Kind.OneOff() {
+	if p.State != PairingAccepted && p.State != PairingAsked {
 		return Gap{}, nil
 	}
-	if w, err := profileOf(v, o.Facts.Volunteer); err != nil {
+	objections, err := o.Objections(v, p)
+	if len(objections) > 0 {
+		return misfit(objections[0].Cause, p.ID, Range{}, until), err
+	}
+	if err != nil || o.Facts.Kind != OfferPickup || p.State != PairingAccepted || v.System().HasLeft(o.Facts.Volunteer, 0) {
 		return Gap{}, err
-	} else if w.AwayOn(p.Facts.At.Date()) {
-		return misfit(CauseAway, p.ID, Range{}, until), nil
-	}
-	if o.Facts.Kind != OfferPickup {
-		return Gap{}, nil
 	}
 	needs, err := needsNow(v, p.Facts.Arrival)
 	if err != nil {
@@ -210,7 +254,15 @@ func (o *Offer) otherPassengers(v View, p *Pairing) (n int, _ error) {
 func (g *Gap) misfitWays(v View, a *Arrival) []Way {
 	if _, b, err := bookingOf(v, g.About); err == nil {
 		another := RequestBooking{Arrivals: b.Guests(), Dates: g.Ahead(DateOf(v.Now())), Instead: b.ID}
-		return []Way{{Label: "Find another room", Do: another, Open: true}, {Label: "Keep this room", Do: KeepRoom{Booking: b.ID}}}
+		ways := []Way{{Label: "Find another room", Do: another, Open: true}, {Label: "Keep this room", Do: KeepRoom{Booking: b.ID}}}
+		switch {
+		case b.State == StateRequested:
+			return []Way{{Label: "Withdraw request", Do: WithdrawBooking{Booking: b.ID}}}
+		case g.Cause.rulesOut() && b.ArrivedOn.IsZero():
+			cancel := CancelBooking{Booking: b.ID, Side: SideGuest, Reason: ReasonPlansChanged}
+			return []Way{findRoom("Find another room", b.Guests(), another.Dates), ways[1], {Label: "Cancel booking", Do: cancel}}
+		}
+		return ways
 	}
 	o, _, err := pairingOf(v, g.About)
 	if err != nil {
@@ -218,15 +270,18 @@ func (g *Gap) misfitWays(v View, a *Arrival) []Way {
 	}
 	another := Way{Label: "Find another volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: o.Facts.Kind}, Open: true}
 	cancel := Way{Label: "Cancel this help", Do: TakeBackPairing{Pairing: g.About, Reason: ReasonPlansChanged}}
+	keep := Way{Label: "Keep this volunteer", Do: KeepVolunteer{Pairing: g.About}}
 	switch {
+	case g.Cause == CauseRedirected:
+		return []Way{{Label: "Mark as told", Do: KeepVolunteer{Pairing: g.About, Told: true}}}
 	case g.Cause == CauseDeclined:
 		return []Way{another}
 	case g.Cause == CauseTooSmall:
 		return []Way{{Label: "Ask the driver again", Do: AskVolunteer{Arrival: a.ID, Instead: g.About}}, cancel}
-	case v.System().actsFor(v.Actor(), o.Facts.Org, DateOf(v.Now())):
-		return []Way{{Label: "Ask someone else", Do: StopHelping{Pairing: g.About}}}
+	case g.Cause == CauseAway && v.System().actsFor(v.Actor(), o.Facts.Org, DateOf(v.Now())):
+		return []Way{{Label: "Ask someone else", Do: StopHelping{Pairing: g.About}}, keep}
 	}
-	return []Way{cancel}
+	return []Way{cancel, another, keep}
 }
 
 func (g Gap) misfitLabel() string {
@@ -237,27 +292,55 @@ func (g Gap) misfitLabel() string {
 		return "Volunteer declined"
 	case CauseNeeds:
 		return "Room may not suit"
+	case CauseGone:
+		return "Volunteer has left"
+	case CauseRedirected:
+		return "Driver has old address"
+	case CauseUnapproved:
+		return g.ofRoomOrHelp("Host not approved", "Volunteer not approved")
+	case CauseChanged:
+		return g.ofRoomOrHelp("Room needs checking", "Help needs checking")
 	}
-	if g.OfPickup() {
-		return "Car may be too small"
-	}
-	return "Room too small"
+	return g.ofRoomOrHelp("Room too small", "Car may be too small")
 }
 
-// KeepRoom records that a room still suits its guests after their needs or its listing changed. The host then sees their
-// needs as they are now.
+func (g Gap) ofRoomOrHelp(room, help string) string {
+	if g.OfPickup() {
+		return help
+	}
+	return room
+}
+
+// KeepRoom records that a booking can go ahead despite an [Objection] or a [Shortfall]. After a shortfall, the host sees
+// the guests' needs as they are now.
 type KeepRoom struct{ Booking ID }
 
 // Decide implements [Command].
 func (c KeepRoom) Decide(v View) ([]Draft, error) {
-	r, b, err := onSide(v, c.Booking, SideGuest)
+	r, b, err := bookingOf(v, c.Booking)
 	if err != nil {
 		return nil, err
 	}
 	if !b.StateAt(InstantOf(v.Now())).In(sharedStates...) {
 		return nil, b.refuse(v, r)
 	}
+	objections, err := r.Objections(v, b)
+	if err != nil {
+		return nil, err
+	}
+	accepted, err := acceptance(v, b.ID, r.HostPerson(), trustsOf(v, b.Facts.GuestOrg, b.Guests()), objections)
+	if err != nil {
+		return nil, err
+	}
+	briefing, err := r.briefOnNeeds(v, b)
+	return append(accepted, briefing...), err
+}
+
+func (r *Room) briefOnNeeds(v View, b *Booking) ([]Draft, error) {
 	if short, err := r.ShortfallOf(v, b); err != nil || short.Gap(b).Kind == 0 {
+		return nil, err
+	}
+	if _, _, err := onSide(v, b.ID, SideGuest); err != nil {
 		return nil, err
 	}
 	sent, err := v.Opened(b.NamesIn())

@@ -295,6 +295,10 @@ type Journey struct {
 	// NotShared is who appointed themselves and cannot read earlier confidences: see [ShareConfidences].
 	NotShared []TeamMember
 
+	// MustMoveOn means that their stay is about to end, or has ended, with no next home recorded.
+	MustMoveOn bool
+
+	plan       GuestPlan
 	packEdited bool // see [planner.editsSince]
 	told       Told
 	wanted     Range
@@ -313,6 +317,9 @@ func (j *Journey) Step(key string) *PlannedStep {
 	}
 	return nil
 }
+
+// Plan returns the guest's beds and help.
+func (j *Journey) Plan() *GuestPlan { return &j.plan }
 
 // CountsOn reports whether a booking or pairing is part of the plan and still holds.
 func (j *Journey) CountsOn(id ID) bool {

@@ -251,7 +251,7 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		row.Lacks = append(row.Lacks, Lack{Want: WantTidying, Label: "room has no address", Way: AddressWay(b.Room), By: max(landing, j.Today)})
 	}
 	slices.SortStableFunc(row.Lacks, func(x, y Lack) int { return slices.Index(wantOrder, x.Want) - slices.Index(wantOrder, y.Want) })
-	if j.Stopped {
+	if j.Stopped && !j.MustMoveOn {
 		return row
 	}
 	if near {
@@ -321,18 +321,18 @@ func (j *Journey) peopleLacks(now Instant) (all []Lack) {
 
 // StayLacks returns what somebody lacks who has landed: a next home, and contact.
 func (j *Journey) StayLacks() (all []Lack) {
-	due := func(key string) bool { return j.chases(key) && j.Step(key).Due <= j.Today }
+	due := j.MustMoveOn || j.chases("next_home") && j.Step("next_home").Due <= j.Today
 	home := Lack{Want: WantNextHome, Way: j.WayTo("next_home"), By: max(j.StayEnds, j.Today)}
 	switch ends := "after " + j.StayEnds.Time().Format("2 January"); {
-	case due("next_home") && j.Home.State == HomeFound:
+	case due && j.Home.State == HomeFound:
 		between := Range{max(j.StayEnds, j.Today), j.Home.From}
 		home.Label = "no bed for " + count(between.Nights(), "night") + " before moving to their next home"
 		if j.Leads {
 			home.Way = findRoom("Find a room", []ID{j.Arrival}, between)
 		}
-	case due("next_home") && j.Home.State == HomeLooking:
+	case due && j.Home.State == HomeLooking:
 		home.Label = "still looking for a home " + ends
-	case due("next_home"):
+	case due:
 		home.Label = "no home arranged " + ends
 	case j.chases("guarantor") && j.Home.Guarantor == GuarantorRefused:
 		home.Label = "guarantor refused"

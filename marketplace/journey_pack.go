@@ -37,3 +37,43 @@ func (p *planner) editsSince(tick *StepTicked) string {
 
 // IsDetails reports whether the note changes the pairing's sealed details. For a pickup, they are the driver's number.
 func (f *PairingNoted) IsDetails() bool { return f.Event == noteDetails }
+
+// by returns the part that a step passes on.
+func (t Told) by(step string) Told {
+	switch step {
+	case "pack_sent":
+		return t
+	case "manager_ready":
+		return Told{Lands: startOf(t.Lands.Date()), Start: t.Start, Manager: t.Manager}
+	case "peers":
+		return Told{Lands: startOf(t.Lands.Date())}
+	}
+	return Told{}
+}
+
+// changes says what is different now. A manager knew their own name and the start before these were written down.
+func (t Told) changes(step string, now Told) string {
+	if t == now || t.Lands.IsZero() {
+		return ""
+	}
+	var all []string
+	add := func(changed bool, what string) {
+		if changed {
+			all = append(all, what)
+		}
+	}
+	was, is := t.Lands.Date(), now.Lands.Date()
+	add(was != is, "the flight now lands on "+is.Long()+", not "+was.Long())
+	add(was == is && t.Lands != now.Lands, "the flight now lands at a different time")
+	add(t.Airport != now.Airport, "the airport has changed")
+	add(!t.Start.IsZero() && !now.Start.IsZero() && t.Start != now.Start, "they now start work on "+now.Start.Long()+", not "+t.Start.Long())
+	add(step == "pack_sent" && t.Start.IsZero() && !now.Start.IsZero(), "they now start work on "+now.Start.Long())
+	add(t.Bed.IsZero() && !now.Bed.IsZero(), "the bed is now confirmed")
+	add(!t.Bed.IsZero() && (t.Bed != now.Bed || t.Nights != now.Nights || t.LastBed != now.LastBed || t.InAll != now.InAll), "the bed has changed")
+	add(t.Bed == now.Bed && t.WayIn < now.WayIn, "there is a new address, phone number or note from the host")
+	add(t.OwnBed != now.OwnBed, "the nights arranged outside Settle have changed")
+	add(t.Pickup != now.Pickup || t.OwnWay != now.OwnWay, "the pickup has changed")
+	add(t.Buddy != now.Buddy || t.Lead != now.Lead || t.Pastoral != now.Pastoral || !t.Manager.IsZero() && t.Manager != now.Manager,
+		"the people supporting them have changed")
+	return strings.Join(all, "; ")
+}

@@ -22,7 +22,10 @@ type JourneyBed struct {
 	NoAddress   bool
 	WayInAt     Instant // see [Booking]
 
-	Stopped bool // so a pack leaves it out
+	Stopped   bool // so the guest must not be sent there
+	StoppedOn Date // if they are staying there
+	Accepted  Instant
+	Outcode   string
 }
 
 // JourneyPairing is a pairing of any kind as a journey reads it.
@@ -53,6 +56,9 @@ type JourneyInput struct {
 	// Brief works out only what tasks, gaps and counts need today. It leaves out other steps and the team's sealed
 	// details, so it often has nothing to decrypt.
 	Brief bool
+
+	Imported []Range // finished stays from lists
+	Misfits  []Gap   // see [Room.MisfitOf] and [Offer.MisfitOf]
 }
 
 // JourneyOf works out one person's plan. No plan is stored, so due days follow the flight. Private steps are left out for a
@@ -78,6 +84,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 		}
 	}
 	p.Tries = p.log.tries(p.ticks)
+	p.plan = PlanOf(in)
 	p.readDays()
 	p.readBeds()
 	p.readPairings()
@@ -93,6 +100,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 			p.Steps = append(p.Steps, p.answer(s))
 		}
 	}
+	p.MustMoveOn = p.mustMoveOn()
 	for i := range p.Steps {
 		p.schedule(&p.Steps[i])
 	}
@@ -182,13 +190,11 @@ func (p *planner) readDays() {
 	p.told.Start = p.Days[DayStart]
 }
 
-// readBeds keeps the beds that hold, in the order of their nights.
 func (p *planner) readBeds() {
-	p.beds = slices.DeleteFunc(slices.Clone(p.in.Beds), func(b JourneyBed) bool { return !b.holds(Span{From: p.in.Now}) })
-	slices.SortStableFunc(p.beds, func(x, y JourneyBed) int { return cmp.Compare(x.Dates.From, y.Dates.From) })
+	p.beds = p.plan.heldBeds()
 	for _, b := range p.beds {
 		p.StayEnds = max(p.StayEnds, b.nights().To)
-		if b.State == StateAccepted || b.Stopped {
+		if b.State == StateAccepted || b.Stopped && b.ArrivedOn.IsZero() {
 			continue
 		}
 		p.told.LastBed, p.told.InAll = b.Booking, p.told.InAll+b.Dates.Nights()
@@ -197,8 +203,8 @@ func (p *planner) readBeds() {
 			p.told.Bed, p.told.Nights = b.Booking, b.Dates
 		}
 	}
-	for _, b := range p.in.Beds {
-		if b.State == StateRequested && p.in.Now <= cmp.Or(b.Deadline, endOfTime) {
+	for _, b := range p.plan.OpenBeds() {
+		if b.State == StateRequested {
 			p.asked = joinRanges(append(p.asked, b.Dates))
 		}
 	}
@@ -210,15 +216,9 @@ func (p *planner) readBeds() {
 	}
 }
 
-// readPairings keeps the pairings that hold, were done or wait for an answer.
 func (p *planner) readPairings() {
-	landing := plan{arrival: p.in.Arrival}
-	for _, h := range p.in.Pairings {
-		over := h.State == PairingDone || h.State == PairingEnded
-		if !over && (!h.expects(Span{From: p.in.Now}) || h.Kind == OfferPickup && landing.elsewhere(&h.PlannedPickup)) {
-			continue
-		}
-		p.pairings = append(p.pairings, h)
+	p.pairings = p.plan.help()
+	for _, h := range p.pairings {
 		if h.Kind == OfferPickup && h.State != PairingAsked && !h.Stopped {
 			p.told.Pickup = h.Pairing
 		}
@@ -238,7 +238,7 @@ func (p *planner) readPairings() {
 // paired finds a pairing of a kind in one of some states; nil where there is none.
 func (j *Journey) paired(kind string, states ...PairingState) *JourneyPairing {
 	for i := range j.pairings {
-		if h := &j.pairings[i]; h.Kind.String() == kind && slices.Contains(states, h.State) {
+		if h := &j.pairings[i]; h.Kind.String() == kind && slices.Contains(states, h.State) && !(h.Stopped && h.State == PairingAsked) {
 			return h
 		}
 	}
@@ -382,9 +382,9 @@ func (p *planner) knownDone(s *JourneyStep) bool {
 	case "checkin_1":
 		return p.Short && p.wasReached()
 	case "bed_booked":
-		return len(p.beds) > 0
+		return len(p.beds)+len(p.in.Imported) > 0
 	case "bed_confirmed": // which includes sending the address
-		return !p.told.Bed.IsZero() && p.awaitsAddress() == nil
+		return !p.told.Bed.IsZero() && p.awaitsAddress() == nil || len(p.in.Imported) > 0
 	case "pickup_arranged":
 		return !p.told.Pickup.IsZero()
 	case "buddy_named":
@@ -396,7 +396,7 @@ func (p *planner) knownDone(s *JourneyStep) bool {
 	case "right_to_rent":
 		return p.anyBed(func(b JourneyBed) bool { return b.RightToRent })
 	case "keys", "room_ready":
-		return p.anyBed(func(b JourneyBed) bool { return !b.ArrivedOn.IsZero() })
+		return p.anyBed(func(b JourneyBed) bool { return !b.ArrivedOn.IsZero() }) || len(p.in.Imported) > 0
 	case "osce_sat":
 		return !p.doneOn("osce_passed").IsZero()
 	case "img_guide":
@@ -417,6 +417,25 @@ func (p *planner) hasNextHome() bool {
 	last := len(p.beds) - 1
 	return last > 0 && p.beds[last].Dates.From > p.Today && p.beds[last].Dates.To > p.facts.Wanted().To ||
 		slices.ContainsFunc(p.in.Beds, func(b JourneyBed) bool { return b.Reason == ReasonFoundOwnHome })
+}
+
+// MoveOnAhead is how many days before the end of a stay a missing next home has a task of its own.
+const MoveOnAhead = 14
+
+// mustMoveOn does not depend on which steps the trust uses, or on anyone having started them.
+func (p *planner) mustMoveOn() bool {
+	ticked := p.tick("next_home").fact.State == StepDone || p.tick("next_home").fact.State == StepNotNeeded
+	unhoused := p.Home.State == HomeLooking || p.Home.State == HomeFound
+	switch {
+	case p.StayEnds.IsZero(), p.StayEnds > p.Today+MoveOnAhead, p.Today < p.landing, p.in.Arrival.Closed:
+		return false
+	case p.hasNextHome(), p.knownNotNeeded("next_home"), ticked && !unhoused:
+		return false
+	case p.wanted.To > max(p.StayEnds, p.Today): // those nights are a gap
+		return false
+	}
+	// An import or an upgrade must not revive old stays.
+	return unhoused || p.Short && p.Begun || p.StayEnds > max(p.Today-lookBack, p.log.recorded)
 }
 
 func (p *planner) knownNotNeeded(key string) bool {
@@ -526,44 +545,4 @@ func (p *planner) due(s *PlannedStep, depth int) (due Date, about bool) {
 		return 0, false
 	}
 	return from + Date(s.Days), about
-}
-
-// by returns the part that a step passes on.
-func (t Told) by(step string) Told {
-	switch step {
-	case "pack_sent":
-		return t
-	case "manager_ready":
-		return Told{Lands: startOf(t.Lands.Date()), Start: t.Start, Manager: t.Manager}
-	case "peers":
-		return Told{Lands: startOf(t.Lands.Date())}
-	}
-	return Told{}
-}
-
-// changes says what is different now. A manager knew their own name and the start before these were written down.
-func (t Told) changes(step string, now Told) string {
-	if t == now || t.Lands.IsZero() {
-		return ""
-	}
-	var all []string
-	add := func(changed bool, what string) {
-		if changed {
-			all = append(all, what)
-		}
-	}
-	was, is := t.Lands.Date(), now.Lands.Date()
-	add(was != is, "the flight now lands on "+is.Long()+", not "+was.Long())
-	add(was == is && t.Lands != now.Lands, "the flight now lands at a different time")
-	add(t.Airport != now.Airport, "the airport has changed")
-	add(!t.Start.IsZero() && !now.Start.IsZero() && t.Start != now.Start, "they now start work on "+now.Start.Long()+", not "+t.Start.Long())
-	add(step == "pack_sent" && t.Start.IsZero() && !now.Start.IsZero(), "they now start work on "+now.Start.Long())
-	add(t.Bed.IsZero() && !now.Bed.IsZero(), "the bed is now confirmed")
-	add(!t.Bed.IsZero() && (t.Bed != now.Bed || t.Nights != now.Nights || t.LastBed != now.LastBed || t.InAll != now.InAll), "the bed has changed")
-	add(t.Bed == now.Bed && t.WayIn < now.WayIn, "there is a new address, phone number or note from the host")
-	add(t.OwnBed != now.OwnBed, "the nights arranged outside Settle have changed")
-	add(t.Pickup != now.Pickup || t.OwnWay != now.OwnWay, "the pickup has changed")
-	add(t.Buddy != now.Buddy || t.Lead != now.Lead || t.Pastoral != now.Pastoral || !t.Manager.IsZero() && t.Manager != now.Manager,
-		"the people supporting them have changed")
-	return strings.Join(all, "; ")
 }

@@ -36,7 +36,7 @@ func (j *Journey) Readiness(gaps []Gap, now Instant) Readiness {
 	for _, g := range gaps {
 		switch {
 		case !g.Holds.Has(now) || now >= g.Shows.Until:
-		case g.Kind == GapMisfit && g.OfPickup() && !j.hasPickup(g.About): // other help, or a driver who declined
+		case g.Kind == GapMisfit && g.OfPickup() && !j.plan.IsPickup(g.About): // other help, or a driver who declined
 		case g.OfPickup():
 			pickup = append(pickup, g)
 		default:
@@ -47,12 +47,6 @@ func (j *Journey) Readiness(gaps []Gap, now Instant) Readiness {
 		WantBed: j.bedProvided(bed), WantPickup: j.pickupProvided(pickup, now), WantBuddy: j.buddyProvided(),
 		WantPastoral: j.pastoralProvided(), WantPack: j.packProvided(now),
 	}, now)
-}
-
-func (j *Journey) hasPickup(pairing ID) bool {
-	return slices.ContainsFunc(j.pairings, func(h JourneyPairing) bool {
-		return h.Pairing == pairing && h.Kind == OfferPickup && h.State == PairingAccepted
-	})
 }
 
 var (
@@ -138,7 +132,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		return Provided{ProvisionDone, "Confirmed", j.StayEnds.Time().Format("Until 2 Jan")}
 	case len(j.beds) > 0 && (j.told.OwnBed == 0 || j.StayEnds <= j.Today): // every stay has ended
 		return Provided{ProvisionDone, j.beds[len(j.beds)-1].State.Label(), ""}
-	case j.told.OwnBed > 0:
+	case j.told.OwnBed > 0, len(j.plan.imported) > 0:
 		return providedElsewhere
 	}
 	return providedNotNeeded
@@ -169,6 +163,12 @@ func (g Gap) note() string {
 		return "Extra driver"
 	case g.Cause == CauseAway:
 		return "Driver away"
+	case g.Cause == CauseUnapproved:
+		return "Not approved"
+	case g.Cause == CauseChanged:
+		return "Has changed"
+	case g.Cause == CauseRedirected:
+		return "Old address"
 	case g.Cause == CauseNeeds:
 		return "May not suit"
 	case g.Cause == CauseTooSmall && g.OfPickup():

@@ -144,8 +144,7 @@ func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
 		return nil, err
 	}
 	p, confirmed := Placement{Room: r, Party: party, Nights: b.Dates}, b.State.In(StateConfirmed, StateArrived)
-	asked := fit.FamilyTooLarge | fit.WomenOnly | fit.Questions | fit.MaybeSameBed |
-		(fit.Traceable | fit.Reported | fit.Avoided | fit.SharedBathroom).If(!confirmed)
+	asked := fit.Cautioning &^ (fit.Traceable | fit.WarnedOfAtConfirming | fit.SharedBathroom).If(confirmed)
 	if err := p.read(v, asked); err != nil {
 		return nil, err
 	}

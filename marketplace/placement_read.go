@@ -92,6 +92,7 @@ type safetyHistory interface {
 	Avoided(v View) (map[ID][]ID, error)
 	Traceable(v View, guest ID) (bool, error)
 	Reported(v View, guest ID) (bool, error)
+	LastIncidents(v View) (map[ID]Instant, error)
 	MayInvite(v View, p *Person) error
 	KeptFromGuests(v View) []ID
 	BooksLate(v View, guests []ID, nights Range) (bool, error)

@@ -13,6 +13,9 @@ func (p *Placement) Refusal(found fit.Findings) error {
 	switch code := found.First(); {
 	case code == 0:
 		return nil
+	case code == fit.Barred && p.isConfirmed():
+		return Errorf(Refused, "%s You cannot add nights or guests until a lead at their trust records the checks. "+
+			"To do this, go to Approvals on the People page.", p.Clearance.Unapproved)
 	case code.Has(fit.Stopped | fit.Barred):
 		return p.Clearance.refusal()
 	case code.Has(fit.Listing):
@@ -33,6 +36,11 @@ func (p *Placement) Refusal(found fit.Findings) error {
 		return Errorf(Changed, "This room has already been requested. Choose another room.")
 	}
 	return Errorf(Changed, "This room may no longer be suitable. Search again, or choose another room.")
+}
+
+func (p *Placement) isConfirmed() bool {
+	b, ok := p.Room.BookingByID(p.booking)
+	return ok && !b.ConfirmedAt.IsZero()
 }
 
 func (p *Placement) refuseListing(code fit.Findings) error {

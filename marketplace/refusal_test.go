@@ -99,6 +99,7 @@ func TestNoRefusalLeadsNowhere(t *testing.T) {
 	maps.Copy(cases, ownAnswerRefusals)
 	maps.Copy(cases, sharedRefusals)
 	maps.Copy(cases, undoRefusals)
+	maps.Copy(cases, recheckRefusals)
 	for _, part := range []refusals{arrivalRefusals, requestRefusals, bookingRefusals, roomRefusals, welcomeRefusals, volunteerRefusals, systemRefusals} {
 		maps.Copy(cases, part)
 	}

@@ -11,6 +11,10 @@ type Clearance struct {
 	Unapproved string // a sentence, if the host or volunteer is not approved
 	Required   bool   // nobody may be placed without approval
 	MayRequest bool   // a room that is not approved can still be requested, but its booking cannot be confirmed
+
+	// ApprovedUntil is when the last approval of someone who is Unapproved ended, or will end for another home. It is
+	// zero if they never had one.
+	ApprovedUntil Instant
 }
 
 // NotAvailable is all that a lead is told about a stop.

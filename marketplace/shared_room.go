@@ -91,7 +91,7 @@ func (c RestoreGuest) Decide(v View) ([]Draft, error) {
 		}
 		placement := r.placing(b, ahead)
 		placement.Party.People++
-		if err := cmp.Or(err, placement.refuse(v, fit.Stopped|fit.Lodgers)); err != nil {
+		if err := cmp.Or(err, placement.refuse(v, fit.Rejoining)); err != nil {
 			return nil, err
 		}
 	}

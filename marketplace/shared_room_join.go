@@ -3,8 +3,6 @@ package marketplace
 import (
 	"cmp"
 	"slices"
-
-	"settle.example/settle/internal/fit"
 )
 
 // A calendar gives each night to one booking. So a free bed is filled by requesting the rest of the stay for everyone,
@@ -46,9 +44,6 @@ func (c AddGuest) Decide(v View) ([]Draft, error) {
 
 // Undo implements [Undoable].
 func (AddGuest) Undo(r Receipt) (Command, bool) { return WithdrawBooking{Booking: r.Began[0]}, true }
-
-// joinFindings leaves out the calendar and the length of the stay, because the host has already agreed to these nights.
-const joinFindings = fit.Stopped | fit.Barred | fit.Listing | fit.TooMany | fit.TooSoon | fit.FamilyTooLarge | fit.Lodgers
 
 // JoinWords explains such a request to its host.
 const JoinWords = "We would like another guest to share the room that is already booked. If you accept, this booking " +

@@ -86,7 +86,7 @@ func (r *Room) checkGuestsReturn(v View, b *Booking, nights Range) error {
 	if ahead.Nights() <= 0 {
 		return nil
 	}
-	return r.placing(b, ahead).refuse(v, fit.Stopped|fit.Lodgers|fit.SameBed)
+	return r.placing(b, ahead).refuse(v, fit.Resuming)
 }
 
 // UndoArrival makes a booking confirmed again, after an arrival was recorded by mistake. Its nights stay held.

@@ -104,7 +104,7 @@ func (c *bookKeepCmd) Run(e *env) error {
 		}
 		// Keeping is not a step in the booking's history, and the cautions are about confirming.
 		d.Steps, d.Cautions = nil, nil
-		e.warn("You have kept this room. The host can see the guest’s needs.")
+		e.warn("You have kept this room.")
 		return e.printBooking(&d, "")
 	})
 }

@@ -105,6 +105,7 @@ type pairCmd struct {
 	Accept      pairAcceptCmd      `cmd:"" help:"Accept a request."`
 	Decline     pairDeclineCmd     `cmd:"" help:"Decline a request."`
 	StillGo     pairStillGoCmd     `cmd:"" help:"Confirm that the driver can still go after a flight has changed."`
+	Keep        pairKeepCmd        `cmd:"" help:"Keep a volunteer after you have checked a change to their offer or approval."`
 	Stop        pairStopCmd        `cmd:"" help:"Stop helping someone. You do not need to give a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
 	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help, such as an airport pickup, took place."`
@@ -277,6 +278,19 @@ func (c *pairContactCmd) Run(e *env) error {
 	how := enumByName(c.How, marketplace.ContactMissed)
 	return c.act(e, func(id marketplace.ID) marketplace.Command {
 		return marketplace.LogContact{Pairing: id, On: c.On, How: how}
+	})
+}
+
+// pairKeepCmd accepts help that has been put in doubt.
+type pairKeepCmd struct {
+	pairingArg
+	Told bool `help:"Only record that you have told the driver that the guest’s address is changing."`
+}
+
+// Run records it.
+func (c *pairKeepCmd) Run(e *env) error {
+	return c.act(e, func(id marketplace.ID) marketplace.Command {
+		return marketplace.KeepVolunteer{Pairing: id, Told: c.Told}
 	})
 }
 

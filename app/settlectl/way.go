@@ -98,6 +98,11 @@ func commandLine(c marketplace.Command) string {
 		return words("move", short(c.Arrival), "--org", c.Org)
 	case marketplace.KeepRoom:
 		return words("book keep", short(c.Booking))
+	case marketplace.KeepVolunteer:
+		if c.Told {
+			return words("pair keep", short(c.Pairing), "--told")
+		}
+		return words("pair keep", short(c.Pairing))
 	case marketplace.StopHelping:
 		return words("pair stop", short(c.Pairing))
 	case marketplace.Unarrange:

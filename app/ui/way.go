@@ -124,6 +124,9 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 	return Route{}, false
 }
 
+// KeepRoomAdvice is what a lead reads before keeping a room.
+const KeepRoomAdvice = "Check that the room is still safe and suitable. If it does not meet a need, the host will see the guest’s current needs."
+
 // question returns the confirmation for a command that affects others.
 func question(w marketplace.Way) (Question, bool) {
 	q := Question{Title: w.Label + "?", Verb: w.Label, Keep: "Go back", Destructive: true}
@@ -135,7 +138,10 @@ func question(w marketplace.Way) (Question, bool) {
 	case marketplace.RemoveGuest:
 		q.Body = "The booking will continue for the other guests, and the host will be told."
 	case marketplace.KeepRoom:
-		q.Body, q.Destructive = "Check with the host first. They will see the guest’s current needs.", false
+		q.Body, q.Destructive = KeepRoomAdvice, false
+	case marketplace.KeepVolunteer:
+		q.Body, q.Destructive = "Check that it is safe for this help to go ahead. Settle will not ask you about this change again.", false
+		return q, !c.Told
 	case marketplace.FollowUpMessage:
 		q.Title, q.Destructive = "Is their flight up to date in Settle?", false
 		q.Body = "Marking this email as followed up does not change their flight. If you have not entered the new details, " +
@@ -238,7 +244,12 @@ func doneToast(c marketplace.Command) string {
 	case marketplace.HandKeeper:
 		return CalendarMovedHere
 	case marketplace.KeepRoom:
-		return "You have kept this room. The host can see the guest’s needs."
+		return "You have kept this room."
+	case marketplace.KeepVolunteer:
+		if c.Told {
+			return "You have recorded that the driver was told."
+		}
+		return "You have kept this volunteer."
 	case marketplace.RemoveGuest:
 		return "The guest has been removed. The booking continues for the others."
 	case marketplace.CallHosts, marketplace.AddGuest:

@@ -176,12 +176,18 @@ func (s *seeker) isOutdated(p pairing) bool {
 	return s.kind == marketplace.OfferPickup && s.Outdates(p.Pairing)
 }
 
-// inState returns the seeker's pairings in a state, leaving out earlier flights and volunteers who have left.
+// inState returns the seeker's pairings in a state, leaving out earlier flights and volunteers who cannot be counted on.
 func (r *roster) inState(s *seeker, state marketplace.PairingState) []pairing {
 	return slices.DeleteFunc(slices.Clone(s.pairings), func(p pairing) bool {
 		missed := state == marketplace.PairingAccepted && !p.Facts.At.IsZero() && s.kind.Latest(p.Facts.At) < r.now && s.latest() > r.now
-		return p.StateAt(r.now) != state || missed || s.isOutdated(p) || r.System().HasLeft(p.offer.Facts.Volunteer, 0)
+		return p.StateAt(r.now) != state || missed || s.isOutdated(p) || r.System().HasLeft(p.offer.Facts.Volunteer, 0) ||
+			!r.canCountOn(p)
 	})
+}
+
+func (r *roster) canCountOn(p pairing) bool {
+	can, err := p.offer.CanBeCountedOn(r, p.Pairing)
+	return !r.succeeded(err) || can
 }
 
 // point is a position in degrees. Zero is unknown.

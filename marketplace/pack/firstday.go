@@ -106,6 +106,11 @@ func (d *document) whereYouStay() {
 	var beds []bed
 	for _, s := range d.stays {
 		address := cmp.Or(join(", ", strings.Split(d.address(&s), "\n")...), "Ask your recruitment lead for the address before you travel.")
+		for _, a := range d.elsewhere() {
+			if a.Days.From <= s.Dates.From && s.Dates.From < a.Days.To { // she goes there first
+				s.Dates.From = a.Days.To
+			}
+		}
 		beds = append(beds, bed{s.Dates, false, address, join("\n",
 			s.RoomTitle, s.sharing(), join(" · ", s.host(), labelled("Phone: ", s.Phone)), d.household(&s), labelled("When you get there: ", s.DoorNotes))})
 	}

@@ -70,6 +70,10 @@ type stay struct {
 	picture *report.Picture
 }
 
+func (s *stay) provides(run marketplace.Run) bool {
+	return run.Bed != nil && run.Bed.Booking == s.Booking
+}
+
 const maxWorship = 20
 
 // Read gathers a pack for one of the arrival's leads or a coordinator.
@@ -131,18 +135,16 @@ func readPlans(ctx context.Context, from Source, arrival marketplace.ID, now tim
 		if !p.Journey.CountsOn(b.Booking) || b.State != marketplace.StateConfirmed && b.State != marketplace.StateArrived {
 			continue
 		}
-		if b.ArrivedOn.IsZero() && b.Dates.To <= marketplace.NightOf(p.Arrival.At) { // the flight has moved past it
-			continue
-		}
 		s, err := readStay(ctx, from, b, arrival, p.movesOn(b))
 		if err != nil {
 			return nil, err
 		}
-		if s.Clearance.Stopped {
+		switch plan := p.Journey.Plan(); {
+		case !slices.ContainsFunc(plan.OpenBeds(), func(x marketplace.JourneyBed) bool { return x.Booking == b.Booking }):
 			p.stoppedStays = append(p.stoppedStays, s)
-			continue
+		case slices.ContainsFunc(plan.Runs(), s.provides):
+			p.stays = append(p.stays, s)
 		}
-		p.stays = append(p.stays, s)
 	}
 	slices.SortFunc(p.stays, func(a, b stay) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
 	return p, cmp.Or(p.readStopped(ctx, from), p.readLeadPhone(ctx, from))
@@ -275,7 +277,9 @@ func (p *Pack) firstWorkingDay() marketplace.Date {
 
 // helpers returns the volunteers whom the pack names.
 func (p *Pack) helpers() []marketplace.PairingRow {
-	return slices.DeleteFunc(p.agreedHelpers(), func(h marketplace.PairingRow) bool { return p.isStopped(h) || p.isAway(h) })
+	return slices.DeleteFunc(p.agreedHelpers(), func(h marketplace.PairingRow) bool {
+		return p.isStopped(h) || !p.Journey.Plan().Helps(h.Pairing)
+	})
 }
 
 // isAway reports whether a driver has said that they are away on the day of the pickup.
@@ -301,23 +305,17 @@ func (p *Pack) acceptedPickup() *marketplace.PairingRow {
 	return nil
 }
 
-// bedless returns the wanted nights to come that have neither a confirmed bed nor another arrangement.
+// bedless returns the nights to come that have neither a confirmed bed nor another arrangement.
 func (p *Pack) bedless() (all []marketplace.Range) {
-	wanted := (&marketplace.ArrivalFacts{At: p.Arrival.At, Nights: p.Arrival.Nights}).Wanted()
-	var beds []marketplace.Range
-	for _, a := range p.elsewhere() {
-		beds = append(beds, a.Days)
-	}
-	for _, s := range p.stays {
-		beds = append(beds, s.Dates)
-	}
-	for day := max(wanted.From, p.Journey.Today); day < wanted.To; day++ {
-		switch night := (marketplace.Range{From: day, To: day + 1}); {
-		case slices.ContainsFunc(beds, night.Overlaps):
-		case len(all) > 0 && all[len(all)-1].To == day:
-			all[len(all)-1].To++
+	for _, run := range p.Journey.Plan().Runs() {
+		nights := marketplace.Range{From: max(run.Nights.From, p.Journey.Today), To: run.Nights.To}
+		unconfirmed := run.Bed != nil && run.Bed.State == marketplace.StateAccepted
+		switch last := len(all) - 1; {
+		case nights.Nights() <= 0, run.HasBed() && !unconfirmed:
+		case last >= 0 && all[last].To == nights.From:
+			all[last].To = nights.To
 		default:
-			all = append(all, night)
+			all = append(all, nights)
 		}
 	}
 	return all
@@ -325,9 +323,9 @@ func (p *Pack) bedless() (all []marketplace.Range) {
 
 // elsewhere returns the beds that are arranged outside Settle.
 func (p *Pack) elsewhere() (all []marketplace.Arrangement) {
-	for _, a := range p.Arrival.Arranged {
-		if a.Gap == marketplace.GapBed && a.Days.To > marketplace.NightOf(p.Arrival.At) {
-			all = append(all, a)
+	for _, run := range p.Journey.Plan().Runs() {
+		if run.Outside != nil && run.Nights.To > marketplace.NightOf(p.Arrival.At) {
+			all = append(all, marketplace.Arrangement{Gap: marketplace.GapBed, Days: run.Nights, Said: run.Outside.Said})
 		}
 	}
 	return all

@@ -38,6 +38,9 @@ const notAvailable = " is not available, and has been left out of the pack. Ask 
 // whyNoBed tells the lead why some nights have no bed.
 func (p *Pack) whyNoBed(nights marketplace.Range) string {
 	for _, s := range p.stoppedStays {
+		if s.Dates.Overlaps(nights) && p.Journey.Plan().IsRuledOut(s.Booking) {
+			return "The pack has no address for " + nights.String() + ", because the host of “" + s.RoomTitle + "” is not approved."
+		}
 		if s.Dates.Overlaps(nights) {
 			return "The pack has no address for " + nights.String() + ". “" + s.RoomTitle + "”" + notAvailable
 		}

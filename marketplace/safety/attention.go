@@ -26,8 +26,6 @@ type Displaced struct {
 	StoppedLead string
 	// Warning names the leads whose computers may still pass the guest's new details to the person who is stopped.
 	Warning string
-
-	since marketplace.Instant // of the stop
 }
 
 // DisplacedGuests returns the placements that the stops affect, for all trusts.
@@ -44,10 +42,7 @@ func (d *desk) displaced() (all []Displaced) {
 	filter.Booked = true
 	for _, row := range d.rooms(filter) {
 		s := stops[slices.IndexFunc(stops, func(s *stop) bool { return s.covers(row) })]
-		for _, x := range d.displacedFrom(s, row.ID) {
-			x.since = s.since
-			all = append(all, x)
-		}
+		all = append(all, d.displacedFrom(s, row.ID)...)
 	}
 	for _, person := range filter.Hosts {
 		if s := d.stops().about(person)[0]; s.person == person { // not again for a merged record

@@ -1,6 +1,8 @@
 package safety
 
 import (
+	"slices"
+
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -23,6 +25,9 @@ func (Guards) RowClearance(v marketplace.View, r safetyrows.Room) (marketplace.C
 		}
 		c := marketplace.Clearance{Stopped: d.stops().covers(r), Unapproved: d.hostWarning(r), Required: d.policy().Required}
 		c.MayRequest = c.Barred() && !c.Stopped
+		if c.Unapproved != "" {
+			c.ApprovedUntil = d.approvalEnds(r.Host).host
+		}
 		return c, nil
 	})
 }
@@ -38,9 +43,15 @@ func (Guards) HelpClearance(v marketplace.View, o safetyrows.Offer) (marketplace
 		if !isStaff(d.me) {
 			return marketplace.Clearance{}, nil
 		}
-		return marketplace.Clearance{
-			Stopped: d.stops().people[o.Volunteer], Unapproved: d.volunteerWarning(o), Required: d.policy().Required,
-		}, nil
+		c := marketplace.Clearance{Stopped: d.stops().people[o.Volunteer], Unapproved: d.volunteerWarning(o), Required: d.policy().Required}
+		switch person := d.merges().Kept(o.Volunteer); {
+		case c.Unapproved == "":
+		case o.Kind == marketplace.OfferPickup:
+			c.ApprovedUntil = d.approvalEnds(person).driver
+		default:
+			c.ApprovedUntil = d.approvalEnds(person).volunteer
+		}
+		return c, nil
 	})
 }
 
@@ -85,5 +96,61 @@ func (Guards) StoppedRooms(v marketplace.View) (*safetyrows.RoomFilter, error) {
 			return &stops.filter, nil
 		}
 		return nil, nil
+	})
+}
+
+// approvalEnds is when someone's last approval in each role ends or ended.
+type approvalEnds struct{ host, volunteer, driver marketplace.Instant }
+
+// approvalEnds includes the approvals of someone's earlier trusts.
+func (d *desk) approvalEnds(person marketplace.ID) approvalEnds {
+	type key struct{ person marketplace.ID }
+	if person.IsZero() {
+		return approvalEnds{}
+	}
+	return cached(d, key{person}, func() (ends approvalEnds) {
+		for _, e := range d.listed(safetyrows.Approvals, person) {
+			next := func(was marketplace.Instant, until marketplace.Date) marketplace.Instant {
+				if until.IsZero() { // withdrawn, unless it had ended already
+					return min(was, e.Clock.Instant())
+				}
+				return max(marketplace.InstantOf((until + 1).Time()), min(was, e.Clock.Instant()))
+			}
+			f := e.Fact.(*marketplace.MemberChecked)
+			asHost := f.AnyHome
+			for _, h := range f.Homes {
+				asHost = max(asHost, h.Until)
+			}
+			ends = approvalEnds{next(ends.host, asHost), next(ends.volunteer, f.Volunteer), next(ends.driver, f.Driver)}
+		}
+		return ends
+	})
+}
+
+// LastIncidents returns, by guest, when the latest safety incident that involves them was reported.
+func (Guards) LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.Instant, error) {
+	return withDesk(v, func(d *desk) (map[marketplace.ID]marketplace.Instant, error) {
+		last := map[marketplace.ID]marketplace.Instant{}
+		for _, x := range d.incidents() {
+			for _, guest := range x.guests {
+				if x.kind == KindSafety && !x.reporterOnly {
+					last[guest] = max(last[guest], x.opened())
+				}
+			}
+		}
+		return last, nil
+	})
+}
+
+// StoppedOn returns the day on which a room was stopped, or zero.
+func (Guards) StoppedOn(v marketplace.View, room marketplace.ID) (marketplace.Date, error) {
+	return withDesk(v, func(d *desk) (marketplace.Date, error) {
+		rows := d.rooms(safetyrows.RoomFilter{IDs: ids(room)})
+		for _, s := range d.stops().all {
+			if slices.ContainsFunc(rows, s.covers) {
+				return s.since.Date(), nil
+			}
+		}
+		return 0, nil
 	})
 }

@@ -11,19 +11,9 @@ import (
 // doubtDays allows for a stopped person's changes arriving late.
 const doubtDays = 30
 
-// OtherBeds returns the nights of a guest's arranged beds, without any that she left for the stopped room or that is that room.
-func (x *Displaced) OtherBeds(guest *marketplace.Arrival) (nights []marketplace.Range) {
-	for _, bed := range guest.Arranged {
-		if bed.Gap == marketplace.GapBed && !replaces(x.Booking, bed, x.since) {
-			nights = append(nights, bed.Days)
-		}
-	}
-	return nights
-}
-
 // replaces reports whether a guest moved into a room, since stopped, during the nights of an arrangement.
 func replaces(b *marketplace.Booking, bed marketplace.Arrangement, stopped marketplace.Instant) bool {
-	return bed.Days.From <= b.ArrivedOn && b.ArrivedOn < bed.Days.To && bed.Days.From < stopped.Date() && b.LeftOn != b.ArrivedOn
+	return bed.LeftFor(b.ArrivedOn, stopped.Date()) && b.LeftOn != b.ArrivedOn
 }
 
 func (d *desk) isReplaced(bed marketplace.Arrangement, stays []stay) bool {

@@ -146,9 +146,12 @@ func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) erro
 		in.Since, in.Allowed, in.Released = max(in.Since, at), in.Allowed && !r.id.IsZero(), in.Released && !at.IsZero()
 	}
 	if g.Help == marketplace.OfferPickup && !g.Lands.IsZero() {
-		outcode, since, err := a.destinationOutcode(ctx, g.Arrival, marketplace.NightOf(g.Lands))
-		in.Version, in.Since = in.Version+" "+outcode, max(in.Since, since)
-		return err
+		plan, err := a.publicPlan(ctx, g.Arrival) // so that the node and the leads agree on the version
+		if err != nil {
+			return err
+		}
+		bed := cmp.Or(plan.Destination(g.Lands).Bed, &marketplace.JourneyBed{})
+		in.Version, in.Since = in.Version+" "+bed.Outcode, max(in.Since, bed.Accepted)
 	}
 	return nil
 }

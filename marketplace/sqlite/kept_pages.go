@@ -215,6 +215,7 @@ func (a *asking) behind(m *mask) *asking {
 	masked := *a
 	masked.querier, masked.mask = r, m
 	masked.bedCalls, masked.free, masked.folded = nil, nil, nil
+	masked.plans = planCache{}
 	return &masked
 }
 

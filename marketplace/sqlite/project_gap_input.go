@@ -101,12 +101,6 @@ const (
 	plannedBedJoins = `CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room`
 )
 
-func plannedBeds(ctx context.Context, q querier, arrival marketplace.ID) (all []marketplace.PlannedBed, err error) {
-	err = eachPlannedBed(ctx, q, `SELECT 0, `+plannedBedColumns+` FROM booking_person p `+plannedBedJoins+`
-		WHERE p.arrival = ? ORDER BY b.id`, []any{arrival}, func(_ int, b marketplace.PlannedBed) { all = append(all, b) })
-	return all, err
-}
-
 // eachPlannedBed runs a query for an index followed by plannedBedColumns, and any more columns.
 func eachPlannedBed(ctx context.Context, q querier, query string, args []any, f func(int, marketplace.PlannedBed), more ...any) error {
 	var row struct {

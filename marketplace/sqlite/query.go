@@ -68,6 +68,7 @@ type asking struct {
 	free      *cohort.Market
 	folded    map[marketplace.ID]*marketplace.Arrival // see foldArrivals
 	reasonsIn map[marketplace.ID]*marketplace.Offer   // see offerForReasons
+	plans     planCache
 	safety    *safetyCache
 	mask      *mask
 

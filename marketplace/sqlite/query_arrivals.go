@@ -20,19 +20,15 @@ func (s *Store) Arrivals(ctx context.Context, f marketplace.ArrivalFilter) ([]ma
 		}
 		limit, offset := page(f.Limit, f.Offset)
 		if f.Sort == "name" {
-			if rows, err = a.arrivalsByName(ctx, w, f.Desc, limit, offset); err != nil {
-				return err
-			}
-			return a.markMisfitArrivals(ctx, rows)
+			rows, err = a.arrivalsByName(ctx, w, f.Desc, limit, offset)
+			return err
 		}
 		found, err := a.arrivalPage(ctx, w, arrivalOrder(f), a.orderArgs(f), limit, offset)
 		if err != nil {
 			return err
 		}
-		if rows, err = a.arrivals(ctx, found); err != nil {
-			return err
-		}
-		return a.markMisfitArrivals(ctx, rows)
+		rows, err = a.arrivals(ctx, found)
+		return err
 	})
 	return rows, err
 }
@@ -226,15 +222,20 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	if bed != 0 {
 		var outcode string
 		var host marketplace.ID
+		var shared bool
 		var ends, left marketplace.Date
 		var w where
 		w.and("b.booking = ? AND p.arrival = ?", bed, r.Arrival)
 		a.onlyOwnBeds(&w)
-		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, b.ends, b.left_on, r.id, t.value, r.outcode, ifnull(b.host, b.owner)
+		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, b.ends, b.left_on, r.id, t.value, r.outcode, ifnull(b.host, b.owner),
+				b.people > 1
 			FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking`+bookingJoin+w.String(),
-			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &ends, &left, &r.BedRoom, &r.BedTitle, &outcode, &host)
+			append([]any{a.now}, w.args...), &r.Booking, &r.BedState, &r.BedFrom, &ends, &left, &r.BedRoom, &r.BedTitle, &outcode, &host, &shared)
 		if err != nil {
 			return err
+		}
+		if r.BedState == marketplace.StateArrived && shared && marketplace.LandsFrom(r.At) > a.now { // only the others have come
+			r.BedState = marketplace.StateConfirmed
 		}
 		if host == a.me.Person { // a host can also be a lead
 			r.BedState = r.BedState.ForHost(marketplace.Range{From: r.BedFrom, To: ends}, left)

@@ -60,7 +60,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 				return err
 			}
 		}
-		if err := a.fillShortfall(ctx, &d, r); err != nil {
+		if err := a.fillMisfit(ctx, &d.BookingRow); err != nil {
 			return err
 		}
 		if err := a.guardBooking(ctx, &d, r); err != nil {

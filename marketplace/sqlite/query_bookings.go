@@ -25,7 +25,10 @@ func (s *Store) Bookings(ctx context.Context, f marketplace.BookingFilter) ([]ma
 		if rows, err = a.bookings(ctx, found); err != nil {
 			return err
 		}
-		return a.markMisfitBookings(ctx, rows, f.Arrival)
+		for i := 0; i < len(rows) && err == nil; i++ {
+			err = a.fillMisfit(ctx, &rows[i])
+		}
+		return err
 	})
 	return rows, err
 }

@@ -3,7 +3,6 @@ package sqlite
 import (
 	"cmp"
 	"context"
-	"maps"
 	"math"
 	"slices"
 
@@ -32,13 +31,13 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	}
 	m := &cohort.Market{Now: a.now, Homes: map[marketplace.ID]assign.Home{}}
 	var w where
-	_, displaced, err := a.displacedGuests(ctx)
+	plans, err := a.recheckAll(ctx)
 	if err != nil {
 		return nil, err
 	}
 	w.and(`a.closed = 0 AND a.arrival IN (SELECT arrival FROM gap WHERE kind = ? AND ends > ?
-		UNION ALL SELECT g.id FROM json_each(?) j CROSS JOIN aggregate g ON g.subject = unhex(j.value))`,
-		int(marketplace.GapBed), a.today-marketplace.UsualNights, list(slices.Collect(maps.Keys(displaced))))
+		UNION ALL SELECT value FROM json_each(?))`,
+		int(marketplace.GapBed), a.today-marketplace.UsualNights, planRows(plans, nil))
 	found, err := a.arrivalPage(ctx, w, "a.at, a.id", nil, -1, 0)
 	if err != nil {
 		return nil, err
@@ -53,7 +52,7 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	}
 	for i, row := range rows {
 		p := cohort.Person{ArrivalRow: row, Mine: a.actsFor(row.Org)}
-		if err := a.fillMissing(ctx, &p, found[i], displaced[row.Arrival], requested[row.Arrival]); err != nil {
+		if err := a.fillMissing(ctx, &p, found[i], requested[row.Arrival]); err != nil {
 			return nil, err
 		}
 		if len(p.Missing) > 0 {
@@ -64,8 +63,8 @@ func (a *asking) market(ctx context.Context) (*cohort.Market, error) {
 	return m, a.fillVacancies(ctx, m)
 }
 
-// fillMissing finds the nights of the person's bed gaps, and those in a stopped room, for which no host is being asked.
-func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, displaced, asked []marketplace.Range) error {
+// fillMissing finds the nights of the person's bed gaps for which no host is being asked.
+func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, asked []marketplace.Range) error {
 	v := trialView{ctx, a}
 	arrival, err := v.Arrival(p.Arrival)
 	if err != nil {
@@ -81,7 +80,7 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, d
 		return err
 	}
 	p.Work = cohort.WorkplaceIn(ref, p.Site, p.Org)
-	gaps, err := gapsOf(ctx, a, row)
+	gaps, err := a.knownGaps(ctx, row, p.Arrival)
 	for _, g := range gaps {
 		if g.Kind != marketplace.GapBed || !g.Holds.Has(a.now) || g.Cause == marketplace.CauseNotCome || g.Cause == marketplace.CauseStaying {
 			continue
@@ -90,13 +89,10 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, d
 			g.Nights.To = max(g.Nights.To, p.Stay.To)
 		}
 		g.Nights.From = max(g.Nights.From, a.today)
-		p.Missing = append(p.Missing, g.Nights.Without(asked...)...)
+		p.Missing = append(p.Missing, g.Nights.Without(slices.Concat(asked, p.Missing)...)...)
 		p.Moved = p.Moved || g.Cause == marketplace.CauseMoved && !arrival.LandsSince.IsZero()
 	}
-	for _, nights := range displaced {
-		p.Missing = append(p.Missing, nights.Without(slices.Concat(asked, p.Missing)...)...)
-		slices.SortFunc(p.Missing, func(x, y marketplace.Range) int { return cmp.Compare(x.From, y.From) })
-	}
+	slices.SortFunc(p.Missing, func(x, y marketplace.Range) int { return cmp.Compare(x.From, y.From) })
 	return err
 }
 
@@ -122,6 +118,7 @@ func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]mark
 		}
 	}
 	err = a.each(ctx, `SELECT p.arrival, b.id, b.room, b.starts, b.ends FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			CROSS JOIN room r ON r.room = b.room AND r.state NOT IN ({room: suspended, retired}) AND NOT r.host_left
 		WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?) AND p.left_on IS NULL`,
 		[]any{a.now}, func(scan scanner) error {
 			var arrival, booking marketplace.ID

@@ -155,21 +155,31 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 	return all, err
 }
 
-// notMissed is false if booking e will have ended when arrival v lands. The night ends at 03:00 UTC all year here.
-const notMissed = "(e.arrived_on > 0 OR v.at < e.ends * 86400 + 3 * 3600)"
+// landingFor returns zero instead of a landing that does not affect a host, because the guest stays somewhere else first.
+func (a *asking) landingFor(ctx context.Context, guest marketplace.ID, lands marketplace.Instant, firstNight marketplace.Date) (
+	marketplace.Instant, error,
+) {
+	if lands.IsZero() || marketplace.NightOf(lands) == firstNight {
+		return lands, nil
+	}
+	plan, err := a.publicPlan(ctx, guest)
+	if err != nil || plan.SleepsElsewhereFirst(firstNight) {
+		return 0, err
+	}
+	return lands, nil
+}
 
 func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error) {
-	// A landing does not affect a host if the guest stays somewhere else first.
-	p.Guests, err = collect(ctx, a, `SELECT p.arrival, ifnull(v.closed, 0) <> 0, v.airport, max(v.lands_since, v.airport_since),
-			iif(EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking WHERE x.arrival = p.arrival
-				AND e.starts < b.starts AND e.ends <= b.starts AND e.state IN ({booking: confirmed, arrived, completed})
-				AND `+notMissed+`), 0, v.at)
+	p.Guests, err = collect(ctx, a, `SELECT p.arrival, ifnull(v.closed, 0) <> 0, v.airport, max(v.lands_since, v.airport_since), v.at
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 		WHERE b.id = ? AND p.left_on IS NULL ORDER BY p.place`, []any{p.ID},
 		func(g *coming.Guest) []any { return []any{&g.Arrival, &g.Closed, &g.Airport, &g.Moved, &g.Lands} })
 	for i := 0; i < len(p.Guests) && err == nil; i++ {
 		g := &p.Guests[i]
+		if g.Lands, err = a.landingFor(ctx, g.Arrival, g.Lands, p.Dates.From); err != nil {
+			return err
+		}
 		order := notice.Agreement{ID: p.ID, Arrival: g.Arrival, Since: p.Agreed, Moved: g.Moved}
 		if g.Moved = 0; !p.Agreed.IsZero() && !g.Lands.IsZero() {
 			err = a.orderEvents(ctx, &order)

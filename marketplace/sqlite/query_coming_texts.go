@@ -152,7 +152,7 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan) error {
 	src.keep(err)
 	g.Name, g.Terminal = src.GuestName(p.ID, g.Arrival), row.Terminal
 	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: len(shared) == 0}, coming.Detail{Text: row.Phone, Waiting: len(shared) == 0}
-	p.Going, err = a.destination(ctx, g.Arrival, marketplace.NightOf(p.Time()))
+	p.Going, err = a.destination(ctx, g.Arrival, p.Time())
 	return cmp.Or(src.err, err)
 }
 

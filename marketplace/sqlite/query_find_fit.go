@@ -21,6 +21,7 @@ var (
 		Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error)
 		Traceable(v marketplace.View, guest marketplace.ID) (bool, error)
 		Reported(v marketplace.View, guest marketplace.ID) (bool, error)
+		LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.Instant, error)
 		MayInvite(v marketplace.View, p *marketplace.Person) error
 		KeptFromGuests(v marketplace.View) []marketplace.ID
 		BooksLate(v marketplace.View, guests []marketplace.ID, nights marketplace.Range) (bool, error)

@@ -27,32 +27,60 @@ func (s *Store) BedForecast(ctx context.Context) (beds forecast.Beds, err error)
 		if _, err := one(ctx, a, "SELECT count(*) FROM spot s WHERE "+offered, args, &beds.Rooms); err != nil {
 			return err
 		}
-		run := func(r *forecast.Run) []any { return []any{&r.Nights.From, &r.Nights.To, &r.Count} }
 		if beds.Taken, err = collect(ctx, a, `SELECT x.starts, x.ends, count(*) FROM spot s CROSS JOIN busy x ON x.room = s.room
-			WHERE x.ends > ?1 AND `+offered+" GROUP BY 1, 2", args, run); err != nil {
+			WHERE x.ends > ?1 AND `+offered+" GROUP BY 1, 2", args, runFields); err != nil {
 			return err
 		}
-		if beds.Booked, err = collect(ctx, a, `SELECT b.starts, b.ends, sum(b.people) FROM booking b
-			WHERE `+bookingStateAt+` IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?
-			AND b.room NOT IN (SELECT value FROM json_each(?)) GROUP BY 1, 2`,
-			[]any{a.now, a.today, stoppedRows}, run); err != nil {
-			return err
-		}
-		// As in a cohort, somebody with no number of nights needs the usual stay.
-		beds.Needed, err = collect(ctx, a, `SELECT g.starts, iif(g.every AND a.nights = 0, g.starts + ?2, g.ends), count(*)
-			FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
-			WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND a.closed = 0 GROUP BY 1, 2`,
-			[]any{a.now, marketplace.UsualNights}, run)
-		if err != nil {
-			return err
-		}
-		_, unhoused, err := a.displacedGuests(ctx)
-		for _, nights := range slices.Concat(slices.Collect(maps.Values(unhoused))...) {
-			beds.Needed = append(beds.Needed, forecast.Run{Nights: nights, Count: 1})
-		}
-		return err
+		return a.forecastGuests(ctx, &beds)
 	})
 	return beds, err
+}
+
+func runFields(r *forecast.Run) []any { return []any{&r.Nights.From, &r.Nights.To, &r.Count} }
+
+// forecastGuests counts the nights of guests' plans that are booked, and those that still need a bed.
+func (a *asking) forecastGuests(ctx context.Context, beds *forecast.Beds) error {
+	plans, err := a.recheckAll(ctx)
+	if err != nil {
+		return err
+	}
+	guests, err := a.ids(ctx, `SELECT DISTINCT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE b.state IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?`, a.today)
+	if err != nil {
+		return err
+	}
+	booked, err := a.journeyBeds(ctx, guests...)
+	if err != nil {
+		return err
+	}
+	for _, guest := range guests {
+		plan := marketplace.PlanOf(marketplace.JourneyInput{Now: a.now, Beds: booked[guest]})
+		if p := a.plans.rechecked[guest]; p != nil {
+			plan = p.GuestPlan
+		}
+		for _, b := range plan.OpenBeds() {
+			if b.State != marketplace.StateRequested && b.Dates.To > a.today {
+				beds.Booked = append(beds.Booked, forecast.Run{Nights: b.Dates, Count: 1})
+			}
+		}
+	}
+	// As in a cohort, somebody with no number of nights needs the usual stay.
+	beds.Needed, err = collect(ctx, a, `SELECT g.starts, iif(g.every AND a.nights = 0, g.starts + ?2, g.ends), count(*)
+		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
+		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND a.closed = 0
+			AND a.arrival NOT IN (SELECT value FROM json_each(?3)) GROUP BY 1, 2`,
+		[]any{a.now, marketplace.UsualNights, planRows(plans, nil)}, runFields)
+	for _, p := range plans {
+		for _, run := range p.Runs() {
+			if run.Nights == p.arrival.Facts.Wanted() {
+				run.Nights = p.arrival.Facts.Stay()
+			}
+			if !run.HasBed() && !p.arrival.Closed {
+				beds.Needed = append(beds.Needed, forecast.Run{Nights: run.Nights, Count: 1})
+			}
+		}
+	}
+	return err
 }
 
 // ClosedNights returns the nights in a period that the hosts of some rooms have marked as unavailable.

@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // lacksBed selects arrivals with no bed at all, or with missing nights that need attention by now. Its argument is the
@@ -17,28 +17,30 @@ import (
 const lacksBed = `EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.kind = {gap: bed} AND g.holds <= ? AND g.held > ?
 	AND (g.every = 1 OR g.shows <= ? AND g.shown > ?))`
 
-// withoutBed is lacksBed, with the guests whom markUnhoused marks.
+// withoutBed is lacksBed for the plans as the user knows them.
 func (a *asking) withoutBed(ctx context.Context, w *where) error {
-	_, displaced, err := a.displacedGuests(ctx)
-	unhoused := []int64{}
-	for id, nights := range displaced {
-		arrival, row, err := plannedArrival(ctx, a, id)
-		if err != nil {
-			return err
-		}
-		if len(nights) > 0 && a.actsFor(arrival.Facts.Org) {
-			unhoused = append(unhoused, row)
-		}
-	}
-	w.and("("+lacksBed+" OR a.arrival IN (SELECT value FROM json_each(?)))", a.now, a.now, a.now, a.now, list(unhoused))
+	plans, err := a.recheckAll(ctx)
+	bedless := planRows(plans, func(p *recheckedPlan) bool {
+		return slices.ContainsFunc(a.gapsForLeads(p.arrival.Facts.Org, p.gaps), func(g marketplace.Gap) bool {
+			return g.Kind == marketplace.GapBed && g.Holds.Has(a.now) && (g.All || g.Shows.Has(a.now))
+		})
+	})
+	w.and("iif(a.arrival IN (SELECT value FROM json_each(?)), a.arrival IN (SELECT value FROM json_each(?)), "+lacksBed+")",
+		planRows(plans, nil), bedless, a.now, a.now, a.now, a.now)
 	return err
 }
 
-// shownGaps returns the gaps of an arrival that show now, the worst first.
-func (a *asking) shownGaps(ctx context.Context, row int64) ([]marketplace.Gap, error) {
-	all, err := gapsOf(ctx, a, row)
+// shownGaps returns the gaps of an arrival that show now, the worst first. Only leads may know of a second room.
+func (a *asking) shownGaps(ctx context.Context, row int64, r *marketplace.ArrivalRow) ([]marketplace.Gap, error) {
+	all, err := a.knownGaps(ctx, row, r.Arrival)
+	all = slices.DeleteFunc(a.gapsForLeads(r.Org, all), func(g marketplace.Gap) bool {
+		return !g.Shows.Has(a.now) || g.Kind == marketplace.GapDouble && !a.seesAll(visibility.Stays)
+	})
 	slices.SortStableFunc(all, func(x, y marketplace.Gap) int { return int(x.Kind) - int(y.Kind) })
-	return slices.DeleteFunc(all, func(g marketplace.Gap) bool { return !g.Shows.Has(a.now) }), err
+	for i := range all {
+		a.markMove(ctx, &all[i], r.Arrival)
+	}
+	return all, err
 }
 
 // fillArrivalGaps adds the arrival's gaps to its row.
@@ -48,18 +50,17 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow)
 		return err
 	}
 	r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
-	gaps, err := a.gapsToShow(ctx, row, r.Arrival)
-	for _, g := range slices.Backward(gaps) {
-		if g.OfPickup() {
+	gaps, err := a.shownGaps(ctx, row, r)
+	for _, g := range gaps {
+		switch {
+		case !g.OfPickup():
+			r.BedGap = cmp.Or(r.BedGap, g)
+		case g.Kind == marketplace.GapMisfit && !a.plans.rechecked[r.Arrival].IsPickup(g.About):
+		case r.PickupGap.Kind == 0, r.PickupGap.Cause == marketplace.CauseUnavailable: // a misfit says why
 			r.PickupGap = g
-		} else {
-			r.BedGap = g
 		}
 	}
-	if err != nil || !a.actsFor(r.Org) {
-		return err
-	}
-	return a.markUnhoused(ctx, r)
+	return err
 }
 
 // fillBookingGap adds to an agreed booking the gap that affects it, if any.
@@ -76,8 +77,8 @@ func (a *asking) fillBookingGap(ctx context.Context, r *marketplace.BookingRow) 
 		return err
 	}
 	// A host must not learn that a guest who is still in the house has another room.
-	moving, err := a.isBeingMoved(ctx, guest)
-	if moving && r.Gap.Kind == marketplace.GapDouble || r.Side != marketplace.SideGuest {
+	plan, err := a.recheck(ctx, guest)
+	if plan != nil && plan.IsBeingMoved() && r.Gap.Kind == marketplace.GapDouble || r.Side != marketplace.SideGuest {
 		r.Gap = marketplace.Gap{}
 	}
 	a.markMove(ctx, &r.Gap, guest)
@@ -110,24 +111,9 @@ func (s *Store) describeBroken(ctx context.Context, broken []brokenPlan) (all []
 	return all
 }
 
-// fillArrivalTasks adds one task for each gap of an arrival that shows now, and marks a bed or pickup that no longer fits.
+// fillArrivalTasks adds one task for each gap of an arrival that shows now.
 func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *marketplace.ArrivalDetail) error {
-	gaps, err := a.gapsToShow(ctx, row, d.Arrival)
-	if err != nil {
-		return err
-	}
-	misfits, err := a.misfits(ctx, d.Arrival)
-	for _, g := range misfits {
-		gaps = append(gaps, g.Gap)
-		ofDriver := slices.ContainsFunc(d.Pairings, func(p marketplace.PairingRow) bool {
-			return p.Pairing == g.About && p.Kind == marketplace.OfferPickup && p.State == marketplace.PairingAccepted
-		})
-		if ofDriver {
-			d.PickupGap = cmp.Or(d.PickupGap, g.Gap)
-		} else if !g.OfPickup() {
-			d.BedGap = cmp.Or(d.BedGap, g.Gap)
-		}
-	}
+	gaps, err := a.shownGaps(ctx, row, &d.ArrivalRow)
 	src := a.taskSource(ctx)
 	privacy, unread := safety.Guards{}.Privacy(trialView{ctx, a}, d.Arrival)
 	d.BedsToBook = privacy.Unbooked()
@@ -135,14 +121,20 @@ func (a *asking) fillArrivalTasks(ctx context.Context, row int64, d *marketplace
 	return cmp.Or(err, unread, src.err)
 }
 
-// fillShortfall marks, for the guests' side, an agreed booking whose room no longer fits them.
-func (a *asking) fillShortfall(ctx context.Context, d *marketplace.BookingDetail, r *marketplace.Room) error {
-	agreed := d.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
-	if !agreed || d.Gap.Kind != 0 || d.Dates.To <= a.today || !a.actsFor(d.GuestOrg) {
+// fillMisfit marks, for the guests' side, an agreed booking that the rule for rooms now objects to.
+func (a *asking) fillMisfit(ctx context.Context, r *marketplace.BookingRow) error {
+	agreed := r.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
+	if !agreed || r.Gap.Kind != 0 || r.Dates.To <= a.today || len(a.myOrgs()) == 0 {
 		return nil
 	}
-	short, err := r.ShortfallOf(trialView{ctx, a}, &d.Fold)
-	d.Gap = short.Gap(&d.Fold)
+	guests, err := a.ids(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id = ?", r.Booking)
+	for i := 0; i < len(guests) && err == nil; i++ {
+		var misfits []marketplace.Gap
+		misfits, err = a.misfitsOf(ctx, guests[i])
+		if n := slices.IndexFunc(misfits, func(g marketplace.Gap) bool { return g.About == r.Booking }); n >= 0 {
+			r.Gap = misfits[n]
+		}
+	}
 	return err
 }
 
@@ -151,9 +143,6 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 	err = s.ask(ctx, func(a *asking) error {
 		var rows taskrows.Rows
 		if err := a.readGaps(ctx, &rows); err != nil {
-			return err
-		}
-		if rows.Safety.Displaced, rows.Unhoused, err = a.displacedGuests(ctx); err != nil {
 			return err
 		}
 		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f, withGaps: true}); err != nil {
@@ -166,33 +155,40 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 	return all, err
 }
 
-// readGaps reads the gaps that show now, and the airports that have a driver.
+// readGaps reads the gaps that show now, and the nights for which hosts are being asked.
 func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) (err error) {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
-	rows.Gaps, err = collect(ctx, a, "SELECT "+gapColumns+`, a.id, a.at, a.org, a.airport, iif(g.about IS NULL, '',
+	rows.Gaps, err = collect(ctx, a, "SELECT "+gapColumns+`, a.id, a.at, a.org, iif(g.about IS NULL, '',
 			coalesce((SELECT guest_org FROM booking WHERE id = g.about), (SELECT guest_org FROM pairing WHERE id = g.about)))
 		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival WHERE g.shown > ?1 AND g.shows <= ?1
 		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
 		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs)},
 		func(g *taskrows.Gap) []any {
-			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.Airport, &g.AgreedBy)
+			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.AgreedBy)
 		})
-	if err == nil {
-		err = a.addMisfits(ctx, rows)
-	}
-	if err == nil {
-		rows.Requested, err = a.requestedNights(ctx)
-	}
 	if err != nil {
 		return err
 	}
-	return a.each(ctx, "SELECT DISTINCT o.airports FROM offer o WHERE o.kind = ? AND "+offerStateAt+" = {offer: open}",
-		[]any{marketplace.OfferPickup, a.today, a.today, a.today}, func(scan scanner) error {
-			var codes string
-			err := scan(&codes)
-			rows.Airports = append(rows.Airports, strings.Split(strings.Trim(codes, ","), ",")...)
-			return err
-		})
+	plans, err := a.recheckAll(ctx)
+	if err != nil {
+		return err
+	}
+	agreedBy := map[marketplace.ID]string{}
+	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(g taskrows.Gap) bool {
+		agreedBy[g.About] = g.AgreedBy
+		return a.plans.rechecked[g.Arrival] != nil
+	})
+	for _, p := range plans {
+		f := &p.arrival.Facts
+		for _, g := range a.gapsForLeads(f.Org, p.gaps) {
+			if g.Shows.Has(a.now) {
+				landing := taskrows.Landing{Arrival: p.arrival.ID, At: f.At}
+				rows.Gaps = append(rows.Gaps, taskrows.Gap{Gap: g, Landing: landing, Org: f.Org, AgreedBy: agreedBy[g.About]})
+			}
+		}
+	}
+	rows.Requested, err = a.requestedNights(ctx)
+	return err
 }

@@ -36,22 +36,17 @@ type templateKey struct {
 }
 
 func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j marketplace.Journey, err error) {
-	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now}
+	in, err := a.planInput(ctx, id)
+	if err != nil {
+		return j, err
+	}
 	if unseal {
 		in.Open = a.open(ctx)
-	}
-	if in.Arrival, err = (trialView{ctx, a}).Arrival(id); err != nil {
-		return j, err
 	}
 	if in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date()); err != nil {
 		return j, err
 	}
-	beds, err := a.journeyBeds(ctx, id)
-	if err != nil {
-		return j, err
-	}
-	in.Beds = beds[id]
-	if in.Pairings, err = a.journeyPairings(ctx, id); err != nil {
+	if in.Misfits, err = a.misfitsOf(ctx, id); err != nil {
 		return j, err
 	}
 	if in.KeptAway, err = a.keptFrom(ctx, id); err != nil {
@@ -86,30 +81,48 @@ func (a *asking) journeyBeds(ctx context.Context, arrivals ...marketplace.ID) (m
 	}
 	var bed marketplace.JourneyBed
 	var room int64
-	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room
+	err = eachPlannedBed(ctx, a, `SELECT j.key, `+plannedBedColumns+`, r.supply = ?2, b.rtr_on > 0, b.way_in_at, r.home IS NULL, r.room,
+			b.accepted_at, r.outcode
 		FROM json_each(?1) j CROSS JOIN booking_person p ON p.arrival = unhex(j.value) `+plannedBedJoins+` ORDER BY b.id`,
 		[]any{list(arrivals), marketplace.SupplyHome}, func(i int, planned marketplace.PlannedBed) {
-			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.State == marketplace.StateConfirmed
+			bed.PlannedBed, bed.Stopped = planned, stopped[room] && planned.LeftOn.IsZero()
 			all[arrivals[i]] = append(all[arrivals[i]], bed)
-		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room)
+		}, &bed.InHome, &bed.RightToRent, &bed.WayInAt, &bed.NoAddress, &room, &bed.Accepted, &bed.Outcode)
+	for _, beds := range all {
+		for i := 0; i < len(beds) && err == nil; i++ {
+			if b := &beds[i]; b.Stopped && !b.ArrivedOn.IsZero() {
+				b.StoppedOn, err = safety.Guards{}.StoppedOn(trialView{ctx, a}, b.Room)
+			}
+		}
+	}
 	return all, err
 }
 
-func (a *asking) journeyPairings(ctx context.Context, id marketplace.ID) (all []marketplace.JourneyPairing, err error) {
+// journeyPairings returns the pairings of each arrival, ordered by id.
+func (a *asking) journeyPairings(ctx context.Context, arrivals ...marketplace.ID) (map[marketplace.ID][]marketplace.JourneyPairing, error) {
 	const contacts = "FROM contact c WHERE c.pairing = p.pairing"
 	const heard = "(SELECT ifnull(max(happened), 0) " + contacts + " AND how <> ?2)"
-	err = a.each(ctx, `SELECT p.id, p.state, p.deadline, p.at, p.asked_at, p.answered_at, p.noted_at, o.volunteer_left, o.volunteer, o.kind, `+heard+`,
+	type row struct {
+		marketplace.JourneyPairing
+		guest int
+	}
+	rows, err := collect(ctx, a, `SELECT j.key, p.id, p.state, p.deadline, p.at, p.asked_at, p.answered_at, p.noted_at, p.ended_by,
+			o.volunteer_left, o.volunteer, o.kind, `+heard+`,
 			(SELECT count(DISTINCT happened) `+contacts+` AND happened > `+heard+`), (SELECT ifnull(max(happened), 0) `+contacts+`)
-		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival = ?1 ORDER BY p.id`, []any{id, marketplace.ContactMissed}, func(scan scanner) error {
-		var p marketplace.JourneyPairing
-		err := scan(&p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged)
-		all = append(all, p)
-		return err
-	})
-	for i := 0; i < len(all) && err == nil; i++ {
-		if p := &all[i]; p.State == marketplace.PairingAccepted {
+		FROM json_each(?1) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer ORDER BY p.id`,
+		[]any{list(arrivals), marketplace.ContactMissed}, func(p *row) []any {
+			return []any{
+				&p.guest, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.By,
+				&p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged,
+			}
+		})
+	all := map[marketplace.ID][]marketplace.JourneyPairing{}
+	for i := 0; i < len(rows) && err == nil; i++ {
+		p := &rows[i]
+		if p.State == marketplace.PairingAccepted || p.State == marketplace.PairingAsked {
 			p.Stopped, err = safety.Guards{}.IsStopped(trialView{ctx, a}, p.Volunteer)
 		}
+		all[arrivals[p.guest]] = append(all[arrivals[p.guest]], p.JourneyPairing)
 	}
 	return all, err
 }

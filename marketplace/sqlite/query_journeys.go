@@ -20,6 +20,7 @@ type traveller struct {
 	row                    int64
 	inCare, booked, paired bool
 	beds                   []marketplace.JourneyBed
+	pairings               []marketplace.JourneyPairing
 }
 
 // journeysUnderWay works out a brief journey for everyone who may need something, by landing.
@@ -55,7 +56,11 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 			all[i].Gaps = append(all[i].Gaps, g)
 			return err
 		})
-	for _, j := range all {
+	for i := range all {
+		j := &all[i]
+		if p := a.plans.rechecked[j.Arrival]; p != nil {
+			j.Gaps = a.gapsForLeads(j.Org, p.gaps)
+		}
 		for n := range j.Gaps {
 			a.markMove(ctx, &j.Gaps[n], j.Arrival)
 		}
@@ -79,19 +84,24 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
+	// A stay may be ending, or have ended lately.
+	const moving = `(a.at < ?8 + 86400 AND a.at >= ?5 AND a.arranged <> '' AND a.at / 86400 + a.nights < ?13 + 2
+		OR a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
+			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
 	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps,
-		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown)
+		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead)
 	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
 			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
 		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
-		WHERE a.closed = 0 AND a.at >= ?5 AND (?6 OR `+inCare+`) AND (a.begun OR a.at < ?8 AND `+hasBuddy+` OR ?7 AND CASE
+		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasBuddy+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
 				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
 			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)
 				OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
 				OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 					WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= ?11)
-			ELSE 1 END)
+			ELSE 1 END) OR `+moving+`)
 		ORDER BY a.at, a.id`, args,
 		func(t *traveller) []any {
 			return []any{&t.row, &t.id, &t.revision, &t.state, &t.inCare, &t.booked, &t.paired}
@@ -100,30 +110,41 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 
 // prepareJourneys reads what foldedJourney needs for many people at once.
 func (a *asking) prepareJourneys(ctx context.Context, people []traveller) error {
-	var booked []marketplace.ID
+	var booked, paired []marketplace.ID
 	for _, p := range people {
 		if p.booked {
 			booked = append(booked, p.id)
 		}
+		if p.paired {
+			paired = append(paired, p.id)
+		}
+	}
+	pairings, err := a.journeyPairings(ctx, paired...)
+	if err != nil {
+		return err
 	}
 	beds, err := a.journeyBeds(ctx, booked...)
 	if err != nil {
 		return err
 	}
 	for i := range people {
-		people[i].beds = beds[people[i].id]
+		people[i].beds, people[i].pairings = beds[people[i].id], pairings[people[i].id]
 	}
 	return a.foldArrivals(ctx, people)
 }
 
 func (a *asking) foldedJourney(ctx context.Context, p traveller, brief bool) (j marketplace.Journey, err error) {
-	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id], Beds: p.beds, Brief: brief}
+	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id], Brief: brief}
+	in.Beds, in.Pairings = p.beds, p.pairings
 	if p.inCare {
 		in.Open = a.open(ctx)
 	}
 	in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date())
-	if err == nil && p.paired {
-		in.Pairings, err = a.journeyPairings(ctx, p.id)
+	if err == nil {
+		in.Misfits, err = a.misfitsOf(ctx, p.id)
+	}
+	if err == nil {
+		in.Imported, err = a.finishedStays(ctx, p.id, in.Arrival.Facts.At)
 	}
 	if err == nil && p.inCare {
 		in.KeptAway, err = a.keptFrom(ctx, p.id)

@@ -1,18 +1,21 @@
 package sqlite
 
 import (
-	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpfit"
+	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 )
 
-// The queries of misfits share their arguments: one arrival or NULL, the user's organisations, now and the oldest news.
-// They only choose what is worth checking, because checking means decrypting.
+// The queries of misfits share their arguments: one arrival or NULL, the user's organisations or NULL for all, now and the
+// oldest news. They only choose what is worth checking, because checking means folding and decrypting.
 const (
-	misfitArrival = "v.closed = 0 AND v.org IN " + myTrusts
+	misfitArrival = "v.closed = 0 AND (?2 IS NULL OR v.org IN " + myTrusts + ")"
 	// No comparison with the time of the request, because an earlier edit can get here later.
 	wasEdited = `EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = v.arrival
 		AND e.clock < (SELECT clock FROM entry WHERE id = v.last_entry))`
@@ -22,17 +25,22 @@ const (
 	misfitBookingsOfOne = misfitColumns + " FROM booking b NOT INDEXED" + misfitGuests +
 		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
 
-	misfitColumns = "SELECT b.id, b.room_changed, 1, v.last_entry, v.needs"
-	misfitGuests  = ` CROSS JOIN booking_person p ON p.booking = b.booking
-			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE b.state IN ({booking: accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
-			AND p.left_on IS NULL AND ` + misfitArrival + ` AND (b.room_changed OR ` + wasEdited + `)`
+	misfitColumns = `SELECT b.id, v.id, b.room_changed OR r.state = {room: retired} OR ifnull((
+			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
+				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)
+			FROM home h WHERE h.home = (SELECT id FROM aggregate WHERE subject = r.home)), 0),
+		` + wasEdited + `, v.last_entry, v.needs, r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.features`
+	misfitGuests = ` CROSS JOIN booking_person p ON p.booking = b.booking
+			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN room r ON r.room = b.room
+		WHERE b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
+			AND p.left_on IS NULL AND NOT r.host_left AND r.state <> {room: suspended} AND ` + misfitArrival
 
-	misfitPairings = `SELECT p.id, o.volunteer, p.state = {pairing: declined}, o.kind = {help: pickup} AND ` + wasEdited + `,
-			v.last_entry, v.needs
+	misfitPairings = `SELECT p.id, v.id, p.state = {pairing: declined}, o.kind = {help: pickup} AND ` + wasEdited + `,
+			v.last_entry, v.needs, o.volunteer, o.kind, o.state, o.volunteer_left, o.airports, o.days, o.starts, o.until,
+			iif(o.kind = {help: pickup}, v.airport, ''), iif(p.at > 0, p.at, max(v.at, p.asked_at))
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE p.guest_org IN ` + myTrusts + ` AND (p.state = {pairing: accepted} AND (p.at > ?3 OR p.at = ?5) AND NOT o.volunteer_left
+		WHERE ((p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3) AND (p.at > ?3 OR p.at IN (0, ?5))
 			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > ?3 OR p.at = ?5, p.answered_at > ?4)
 				AND NOT EXISTS (SELECT 1 FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND (c.open OR c.at >= p.asked_at))
 				AND (o.kind <> {help: pickup} OR EXISTS (SELECT 1 FROM gap x WHERE x.arrival = v.arrival AND x.kind = {gap: pickup}
@@ -41,113 +49,144 @@ const (
 					AND f.kind = o.kind AND n.id <> p.id AND (n.state IN ({pairing: accepted, done})
 						OR n.state = {pairing: asked} AND n.deadline >= p.answered_at
 						OR n.state = {pairing: declined} AND (n.answered_at, n.id) > (p.answered_at, p.id))))
-			AND ` + misfitArrival + ` AND (?1 IS NULL OR v.id = ?1) ORDER BY p.id`
+			AND ` + misfitArrival
 )
 
-// misfitCandidate is a booking or pairing that may no longer fit its guest.
+// misfitCandidate is a booking or pairing that may no longer fit one of its guests.
 type misfitCandidate struct {
-	id, volunteer marketplace.ID
-	changed       bool // the room has, or the request was declined
-	edited        bool // the guest's record has been
-	last          int64
-	needs         marketplace.Needs
+	id, guest marketplace.ID
+	changed   bool // the room or home has, or the request was declined
+	edited    bool // the guest's record has been
+	last      int64
+	needs     marketplace.Needs
+
+	room     safetyrows.Room
+	features marketplace.Features
+
+	offer             marketplace.OfferFacts
+	state             marketplace.OfferState
+	left              bool
+	airports, airport string
+	begins            marketplace.Instant
 }
 
-// misfits returns the gaps that no projection can hold, for one arrival or, if that is zero, all in the user's care.
-func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) ([]taskrows.Gap, error) {
-	if len(a.affairs(ctx).Orgs) == 0 {
-		return nil, nil
+type gapsByGuest = map[marketplace.ID][]marketplace.Gap
+
+// misfits asks the rules for rooms and help again, for one arrival or, if that is zero, all whom the user acts for.
+func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) (gapsByGuest, error) {
+	args := []any{orNull(arrival), list(a.myOrgs()), a.now}
+	if a.me.Roles.Has(marketplace.RoleCoordinator) {
+		args[1] = nil
 	}
-	rooms, err := a.misfitRooms(ctx, arrival)
-	if err != nil {
+	bookings, pairings := misfitBookings, misfitPairings+" AND ?1 IS NULL"
+	if !arrival.IsZero() {
+		bookings, pairings = misfitBookingsOfOne, misfitPairings+" AND p.arrival = ?1"
+	}
+	all := gapsByGuest{}
+	if err := a.misfitRooms(ctx, bookings, append(args, a.today), all); err != nil {
 		return nil, err
 	}
-	help, err := a.misfitHelp(ctx, arrival)
-	all := slices.DeleteFunc(slices.Concat(rooms, help), func(g taskrows.Gap) bool {
-		return g.Kind == 0 || !arrival.IsZero() && g.Arrival != arrival
+	args = append(args, a.now-taskrows.NewsDays*day, marketplace.LandingOn(a.today))
+	return all, a.misfitHelp(ctx, pairings+" ORDER BY +p.id", args, all)
+}
+
+// mayHaveLostApproval is false for someone who never had one, if none is required.
+func mayHaveLostApproval(c marketplace.Clearance) bool {
+	return c.Barred() || !c.ApprovedUntil.IsZero()
+}
+
+func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all gapsByGuest) error {
+	found, err := a.misfitCandidates(ctx, query, args, func(c *misfitCandidate) []any {
+		return []any{&c.room.ID, &c.room.Home, &c.room.Host, &c.room.Outcode, &c.room.Supply, &c.features}
 	})
-	for i := 0; i < len(all) && err == nil; i++ {
-		g := &all[i]
-		_, err = one(ctx, a, "SELECT at, org, airport FROM arrival WHERE arrival = "+numberOf, []any{g.Arrival}, &g.At, &g.Org, &g.Airport)
+	if err != nil || len(found) == 0 {
+		return err
 	}
-	return all, err
-}
-
-func (a *asking) misfitRooms(ctx context.Context, arrival marketplace.ID) (all []taskrows.Gap, err error) {
-	query := misfitBookingsOfOne
-	if arrival.IsZero() {
-		query = misfitBookings
-	}
-	found, err := collect(ctx, a, query, []any{orNull(arrival), list(a.affairs(ctx).Orgs), a.now, a.today},
-		func(c *misfitCandidate) []any { return []any{&c.id, &c.changed, &c.edited, &c.last, &c.needs} })
-	if err == nil {
-		err = a.openNeeds(ctx, found)
-	}
+	away, err := a.hostsAway(ctx, nil)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	found = slices.DeleteFunc(found, func(c misfitCandidate) bool { return !c.changed && c.needs == 0 })
-	for _, c := range slices.CompactFunc(found, func(x, y misfitCandidate) bool { return x.id == y.id }) {
-		r, b, err := a.keptBooking(ctx, c.id)
+	incidents, err := safety.Guards{}.LastIncidents(trialView{ctx, a})
+	if err != nil {
+		return err
+	}
+	var checked marketplace.ID
+	for _, c := range found {
+		clearance, err := a.roomClearance(ctx, c.room)
 		if err != nil {
-			return nil, err
+			return err
 		}
-		if b == nil {
+		guestChanged := c.edited && (c.needs != 0 || c.features.Has(marketplace.WomenOnly)) || !incidents[c.guest].IsZero()
+		hostChanged := c.changed || away[c.room.ID] > a.today || mayHaveLostApproval(clearance)
+		if c.id == checked || !guestChanged && !hostChanged {
 			continue
 		}
-		short, err := r.ShortfallOf(trialView{ctx, a}, b)
-		if err != nil {
-			return nil, err
-		}
-		if short.Gap(b).Kind == 0 {
-			continue
-		}
-		guests, err := short.Affected(trialView{ctx, a}, b)
-		if err != nil {
-			return nil, err
-		}
-		for _, guest := range guests {
-			all = append(all, taskrows.Gap{Gap: short.Gap(b), Landing: taskrows.Landing{Arrival: guest}})
+		checked = c.id
+		if err := a.addRoomMisfit(ctx, c.id, all); err != nil {
+			return err
 		}
 	}
-	return all, nil
+	return nil
 }
 
-func (a *asking) misfitHelp(ctx context.Context, arrival marketplace.ID) (all []taskrows.Gap, err error) {
-	args := []any{orNull(arrival), list(a.affairs(ctx).Orgs), a.now, a.now - taskrows.NewsDays*day, marketplace.LandingOn(a.today)}
-	found, err := collect(ctx, a, misfitPairings, args,
-		func(c *misfitCandidate) []any {
-			return []any{&c.id, &c.volunteer, &c.changed, &c.edited, &c.last, &c.needs}
-		})
-	if err == nil {
-		err = a.openNeeds(ctx, found)
+func (a *asking) addRoomMisfit(ctx context.Context, booking marketplace.ID, all gapsByGuest) error {
+	r, b, err := a.keptBooking(ctx, booking)
+	if b == nil {
+		return err
 	}
+	g, guests, err := r.MisfitOf(trialView{ctx, a}, b)
+	for _, guest := range guests {
+		all[guest] = append(all[guest], g)
+	}
+	return err
+}
+
+func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all gapsByGuest) error {
+	found, err := a.misfitCandidates(ctx, query, args, func(c *misfitCandidate) []any {
+		f := &c.offer
+		return []any{&f.Volunteer, &f.Kind, &c.state, &c.left, &c.airports, &f.Days, &f.From, &f.Until, &c.airport, &c.begins}
+	})
 	if err != nil {
-		return nil, err
+		return err
 	}
 	view, everAway := trialView{ctx, a}, map[marketplace.ID]bool{}
 	for _, c := range found {
-		if _, known := everAway[c.volunteer]; !known {
-			if everAway[c.volunteer], err = a.hasDaysAway(ctx, c.volunteer); err != nil {
-				return nil, err
+		who := c.offer.Volunteer
+		if _, known := everAway[who]; !known && c.begins.Date() >= a.today {
+			if everAway[who], err = a.hasDaysAway(ctx, who); err != nil {
+				return err
 			}
 		}
-		if !c.changed && !everAway[c.volunteer] && c.needs.Heads(1) == 1 {
+		clearance, err := a.helpClearance(ctx, who, c.offer.Kind)
+		if err != nil {
+			return err
+		}
+		if !c.changed && !everAway[who] && c.needs.Heads(1) == 1 && !mayHaveLostApproval(clearance) && c.isStillOffered() {
 			continue
 		}
 		o, err := view.OfferOfPairing(c.id)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if p, ok := o.PairingByID(c.id); ok {
-			g, err := o.MisfitOf(view, p)
-			if err != nil {
-				return nil, err
+			if g, err := o.MisfitOf(view, p); err != nil {
+				return err
+			} else if g.Kind != 0 {
+				all[c.guest] = append(all[c.guest], g)
 			}
-			all = append(all, taskrows.Gap{Gap: g, Landing: taskrows.Landing{Arrival: p.Facts.Arrival}})
 		}
 	}
-	return all, nil
+	return nil
+}
+
+// isStillOffered asks the rule for help about the offer's row.
+func (c *misfitCandidate) isStillOffered() bool {
+	c.offer.Airports = strings.FieldsFunc(c.airports, func(r rune) bool { return r == ',' })
+	h := marketplace.Helping{
+		Offer: &marketplace.Offer{Facts: c.offer}, State: c.state, Volunteer: &marketplace.Volunteer{}, HasLeft: c.left,
+		Wanted: &marketplace.Commitment{Kind: c.offer.Kind, Airport: c.airport}, Day: c.begins.Date(),
+	}
+	return h.Check(helpfit.Rechecking) == 0
 }
 
 // hasDaysAway reports whether any version of a volunteer's profile has days away that are still to come.
@@ -159,8 +198,11 @@ func (a *asking) hasDaysAway(ctx context.Context, person marketplace.ID) (bool, 
 	}), err
 }
 
-// openNeeds adds the encrypted needs of the guests whose records have been edited.
-func (a *asking) openNeeds(ctx context.Context, found []misfitCandidate) error {
+// misfitCandidates runs one of the queries, and adds the encrypted needs of the guests whose records have been edited.
+func (a *asking) misfitCandidates(ctx context.Context, query string, args []any, more func(*misfitCandidate) []any) ([]misfitCandidate, error) {
+	found, err := collect(ctx, a, query, args, func(c *misfitCandidate) []any {
+		return append([]any{&c.id, &c.guest, &c.changed, &c.edited, &c.last, &c.needs}, more(c)...)
+	})
 	var lasts []int64
 	var edited []*misfitCandidate
 	for i := range found {
@@ -168,72 +210,15 @@ func (a *asking) openNeeds(ctx context.Context, found []misfitCandidate) error {
 			lasts, edited = append(lasts, c.last), append(edited, c)
 		}
 	}
-	if len(edited) == 0 {
-		return nil
+	if err != nil || len(edited) == 0 {
+		return found, err
 	}
 	opened, err := a.personalAll(ctx, lasts)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	for i, c := range edited {
 		c.needs |= marketplace.NeedsOf(opened[i])
 	}
-	return nil
-}
-
-// markMisfitArrivals gives a page of arrivals the gaps that their own pages show for a room or car that no longer fits.
-func (a *asking) markMisfitArrivals(ctx context.Context, rows []marketplace.ArrivalRow) error {
-	if !slices.ContainsFunc(rows, func(r marketplace.ArrivalRow) bool { return r.HasPickup || !r.Booking.IsZero() }) {
-		return nil
-	}
-	misfits, err := a.misfits(ctx, marketplace.ID{})
-	for _, g := range misfits {
-		i := slices.IndexFunc(rows, func(r marketplace.ArrivalRow) bool { return r.Arrival == g.Arrival })
-		switch {
-		case i < 0:
-		case !g.OfPickup():
-			rows[i].BedGap = cmp.Or(rows[i].BedGap, g.Gap)
-		default:
-			ofDriver, err := one(ctx, a, `SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-				WHERE p.id = ? AND p.state = {pairing: accepted} AND o.kind = {help: pickup}`, []any{g.About}, nil)
-			if err != nil {
-				return err
-			}
-			if ofDriver {
-				rows[i].PickupGap = cmp.Or(rows[i].PickupGap, g.Gap)
-			}
-		}
-	}
-	return err
-}
-
-// markMisfitBookings marks, for the guests' leads, the bookings of a page whose rooms no longer fit. If the page is
-// one arrival's, nobody else's bookings are checked.
-func (a *asking) markMisfitBookings(ctx context.Context, rows []marketplace.BookingRow, arrival marketplace.ID) error {
-	isAgreed := func(r marketplace.BookingRow) bool {
-		return r.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
-	}
-	if len(a.affairs(ctx).Orgs) == 0 || !slices.ContainsFunc(rows, isAgreed) {
-		return nil
-	}
-	misfits, err := a.misfitRooms(ctx, arrival)
-	for _, g := range misfits {
-		if i := slices.IndexFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == g.About }); i >= 0 {
-			rows[i].Gap = cmp.Or(rows[i].Gap, g.Gap)
-		}
-	}
-	return err
-}
-
-// addMisfits keeps each arrival's gaps together.
-func (a *asking) addMisfits(ctx context.Context, rows *taskrows.Rows) error {
-	misfits, err := a.misfits(ctx, marketplace.ID{})
-	for _, g := range slices.Backward(misfits) { // so that a room comes before a car
-		at := slices.IndexFunc(rows.Gaps, func(other taskrows.Gap) bool { return other.Arrival == g.Arrival })
-		if at < 0 {
-			at = len(rows.Gaps)
-		}
-		rows.Gaps = slices.Insert(rows.Gaps, at, g)
-	}
-	return err
+	return found, nil
 }

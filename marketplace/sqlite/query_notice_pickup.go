@@ -49,6 +49,6 @@ func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err e
 	if g.Help != marketplace.OfferPickup || g.Lands.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed {
 		return a.fillWhoPays(ctx, g)
 	}
-	g.Going, err = a.destination(ctx, g.Arrival, marketplace.NightOf(g.Lands))
+	g.Going, err = a.destination(ctx, g.Arrival, g.Lands)
 	return err
 }

@@ -53,6 +53,7 @@ func (a *asking) isNamedNode() bool {
 
 // noticesForUser asks nobody to phone themselves, or to chase someone who is stopped.
 func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
+	onHold := map[marketplace.ID]bool{} // until the lead has decided whether they go ahead
 	for i := range rows {
 		g := &rows[i]
 		stopped, err := a.isWithStopped(ctx, g)
@@ -69,10 +70,17 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
 		}
+		if g.Stage == notice.Confirmed {
+			plan, err := a.recheck(ctx, g.Arrival)
+			if err != nil {
+				return nil, err
+			}
+			onHold[g.ID] = plan != nil && plan.IsRuledOut(g.ID)
+		}
 	}
 	all := notice.Of(rows, a.now)
 	for i := range all {
-		if all[i].Stopped || all[i].Person == a.me.Person {
+		if all[i].Stopped || onHold[all[i].ID] || all[i].Person == a.me.Person {
 			all[i].Call = ""
 		}
 	}
@@ -171,9 +179,7 @@ const (
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
 		b.deadline, b.asked_at, b.accepted_at > 0, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
-		iif(EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking e ON e.booking = p.booking WHERE p.arrival = b.arrival
-			AND e.ends <= b.starts AND e.state IN ({booking: accepted, confirmed, arrived, completed}) AND ` + notMissed + `), 0, v.at),
-		` + hasOpenChange + `,
+		v.at, r.state = {room: suspended}, ` + hasOpenChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
 			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR b.guests_at > ?4 OR ` + hasOpenChange + `
@@ -217,10 +223,10 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
-		var accepted, changing, claimed, news bool
+		var accepted, changing, claimed, news, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
-			&changing, &g.GuestsAt, &claimed, &g.ImportUndone, &news)
+			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &news)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
@@ -243,13 +249,19 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 		if !news && err == nil { // it stays news until it has reached them
 			news, err = a.fillDelivery(ctx, &g)
 		}
-		if g.Stage == notice.Confirmed && !g.OfTrust && !seesGuests {
+		if g.Stage == notice.Confirmed && !g.OfTrust && !seesGuests && !suspended {
 			g.Introduction.Version = "stay"
 		} else if !news {
 			return err
 		}
 		if changing && state.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
 			err = a.fillChanges(ctx, &g)
+		}
+		if err == nil {
+			g.Lands, err = a.landingFor(ctx, g.Arrival, g.Lands, g.Dates.From)
+		}
+		if err == nil && seesGuests && !g.Moved.IsZero() {
+			err = a.dropKnownLanding(ctx, &g)
 		}
 		if err == nil && g.People > 1 && !g.Lands.IsZero() && (g.Stage == notice.Accepted || g.Stage == notice.Confirmed) {
 			err = a.fillLatestLanding(ctx, &g)
@@ -258,6 +270,15 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 		return err
 	})
 	return all, err
+}
+
+// dropKnownLanding needs nobody to tell a host of a new flight once they have agreed new dates for it in Settle.
+func (a *asking) dropKnownLanding(ctx context.Context, g *notice.Agreement) error {
+	_, b, err := a.keptBooking(ctx, g.ID)
+	if b != nil && b.AgreedDatesSince(g.Person, g.Moved) && b.Dates.From == marketplace.NightOf(g.Lands) {
+		g.Moved = 0
+	}
+	return err
 }
 
 func (a *asking) fillAnswerBy(ctx context.Context, g *notice.Agreement) error {

@@ -19,9 +19,7 @@ func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []tod
 		if err := a.readGaps(ctx, &rows); err != nil {
 			return err
 		}
-		if rows.Safety.Displaced, rows.Unhoused, err = a.displacedGuests(ctx); err != nil {
-			return err
-		}
+		rows.Safety.Displaced = a.plans.displaced
 		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f.GapFilter, withGaps: true}); err != nil {
 			return err
 		}

@@ -50,7 +50,7 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 	case !r.Kind.OneOff():
 		r.Begins = max(lands, cmp.Or(answered, a.now)).Date()
 	case r.Side != marketplace.SideNone:
-		r.Destination, err = a.destination(ctx, r.Arrival, marketplace.NightOf(r.At))
+		r.Destination, err = a.destination(ctx, r.Arrival, r.At)
 	}
 	return err
 }
@@ -124,37 +124,25 @@ func (a *asking) pairingDetails(ctx context.Context, pairing, arrival marketplac
 }
 
 // destination names the town of a guest's room. Its address stays with the host, the guest and their leads.
-func (a *asking) destination(ctx context.Context, arrival marketplace.ID, night marketplace.Date) (string, error) {
-	outcode, _, err := a.destinationOutcode(ctx, arrival, night)
+func (a *asking) destination(ctx context.Context, arrival marketplace.ID, at marketplace.Instant) (string, error) {
+	plan, err := a.plan(ctx, arrival)
 	if err != nil {
 		return "", err
 	}
-	if outcode == "" {
-		guest, _, err := plannedArrival(ctx, a, arrival)
-		if err == nil && guest.ArrangedFor(marketplace.GapBed) {
-			return "somewhere their lead has arranged (ask the lead where)", nil
-		}
-		return "", err
+	run := plan.Destination(at)
+	if run.Outside != nil {
+		return "somewhere their lead has arranged (ask the lead where)", nil
 	}
+	if run.Bed == nil {
+		return "", nil
+	}
+	outcode := run.Bed.Outcode
 	ref, err := a.localReference(ctx)
 	if err != nil {
 		return "", err
 	}
 	town, _ := ref.OutcodeTown(outcode)
 	return strings.TrimSpace(town + " " + outcode), nil
-}
-
-// destinationOutcode also returns when the room was accepted. It prefers the room for that very night.
-func (a *asking) destinationOutcode(ctx context.Context, arrival marketplace.ID, night marketplace.Date) (
-	outcode string, since marketplace.Instant, err error,
-) {
-	_, err = one(ctx, a, `SELECT r.outcode, b.accepted_at FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-			CROSS JOIN room r ON r.room = b.room
-		WHERE p.arrival = ? AND p.left_on IS NULL AND b.starts < ? AND b.ends > ? AND `+bookingStateAt+` IN ({booking: accepted, confirmed, arrived})
-			AND NOT EXISTS (SELECT 1 FROM aggregate g CROSS JOIN gap x ON x.arrival = g.id
-				WHERE g.subject = p.arrival AND x.about = b.id AND x.cause = {cause: arranged})
-		ORDER BY b.starts, b.id LIMIT 1`, []any{arrival, night + 2, night, a.now}, &outcode, &since)
-	return outcode, since, err
 }
 
 // readSearches describes only the searches that may need a lead. Most are simply waiting for a volunteer's turn to end.

@@ -8,7 +8,6 @@ import (
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
-	"settle.example/settle/marketplace/visibility"
 )
 
 func (a *asking) roomClearance(ctx context.Context, r safetyrows.Room) (marketplace.Clearance, error) {
@@ -120,102 +119,6 @@ func (a *asking) guardPairing(ctx context.Context, r *marketplace.PairingRow, vo
 	return err
 }
 
-// otherBeds returns an arrival's requests and bookings that are still going ahead, in rooms that are not stopped.
-func (a *asking) otherBeds(ctx context.Context, arrival marketplace.ID) (others []marketplace.PlannedBed, _ error) {
-	beds, err := plannedBeds(ctx, a, arrival)
-	for _, b := range beds {
-		lapsed := !b.Deadline.IsZero() && b.Deadline < a.now
-		if b.State == marketplace.StateDraft || b.State > marketplace.StateArrived || lapsed || b.Out != marketplace.CauseNone {
-			continue
-		}
-		if stopped, err := a.isStopped(ctx, b.Room); err != nil {
-			return nil, err
-		} else if !stopped {
-			others = append(others, b)
-		}
-	}
-	return others, err
-}
-
-// isBeingMoved reports whether an arrival has a bed in a stopped room, and so may need 2 rooms for a while.
-func (a *asking) isBeingMoved(ctx context.Context, arrival marketplace.ID) (bool, error) {
-	return a.anyStopped(ctx, `SELECT b.room FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = ? AND p.left_on IS NULL AND b.state IN ({booking: accepted, confirmed, arrived})`, arrival)
-}
-
-// gapsToShow is shownGaps without a second room that is part of a move, or that only leads may know of.
-func (a *asking) gapsToShow(ctx context.Context, row int64, arrival marketplace.ID) ([]marketplace.Gap, error) {
-	isDouble := func(g marketplace.Gap) bool { return g.Kind == marketplace.GapDouble }
-	gaps, err := a.shownGaps(ctx, row)
-	if err != nil || !slices.ContainsFunc(gaps, isDouble) {
-		return gaps, err
-	}
-	moving, err := a.isBeingMoved(ctx, arrival)
-	if moving || !a.seesAll(visibility.Stays) {
-		gaps = slices.DeleteFunc(gaps, isDouble)
-	}
-	for i := range gaps {
-		a.markMove(ctx, &gaps[i], arrival)
-	}
-	return gaps, err
-}
-
-// markUnhoused gives an arrival whose only bed is in a stopped room the same gap as Gaps shows.
-func (a *asking) markUnhoused(ctx context.Context, r *marketplace.ArrivalRow) error {
-	if r.Booking.IsZero() {
-		return nil
-	}
-	if moving, err := a.isBeingMoved(ctx, r.Arrival); !moving {
-		return err
-	}
-	_, nights, err := a.displacedGuests(ctx)
-	if gaps := taskrows.UnhousedGaps(nights[r.Arrival], a.now); len(gaps) > 0 {
-		r.BedGap = gaps[0]
-	}
-	return err
-}
-
-// displacedGuests returns the placements that stops affect, and their displacedNights.
-func (a *asking) displacedGuests(ctx context.Context) ([]safety.Displaced, map[marketplace.ID][]marketplace.Range, error) {
-	displaced, err := safety.DisplacedGuests(trialView{ctx, a})
-	if err != nil {
-		return nil, nil, err
-	}
-	nights, err := a.displacedNights(ctx, displaced)
-	return displaced, nights, err
-}
-
-// displacedNights returns, by arrival, the nights for which they only have a bed in a stopped room.
-func (a *asking) displacedNights(ctx context.Context, displaced []safety.Displaced) (map[marketplace.ID][]marketplace.Range, error) {
-	nights := map[marketplace.ID][]marketplace.Range{}
-	for _, x := range displaced {
-		if x.Booking == nil || x.Booking.State == marketplace.StateRequested { // a request leaves the gap open
-			continue
-		}
-		for _, guest := range x.Guests {
-			arrival, err := trialView{ctx, a}.Arrival(guest)
-			if marketplace.CodeOf(err) == marketplace.NotFound || err == nil && arrival.Closed {
-				continue
-			}
-			if err != nil {
-				return nil, err
-			}
-			beds, err := a.otherBeds(ctx, guest)
-			if err != nil {
-				return nil, err
-			}
-			covered := x.OtherBeds(arrival)
-			for _, b := range beds {
-				if b.State != marketplace.StateRequested {
-					covered = append(covered, b.Dates)
-				}
-			}
-			nights[guest] = append(nights[guest], x.Nights.Without(covered...)...)
-		}
-	}
-	return nights, nil
-}
-
 func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error) {
 	if a.mask != nil {
 		rows.Frozen = a.mask.frozen
@@ -223,11 +126,40 @@ func (a *asking) readSafety(ctx context.Context, rows *taskrows.Rows) (err error
 	if rows.Safety, err = safety.AttentionOf(trialView{ctx, a}, a.affairs(ctx).Orgs); err != nil {
 		return err
 	}
-	rows.Unhoused, err = a.displacedNights(ctx, rows.Safety.Displaced)
+	err = a.readDisplaced(ctx, rows)
 	rows.Rehousing = map[marketplace.ID]taskrows.Rehousing{}
 	for _, x := range rows.Safety.Displaced {
 		if x.Booking != nil && err == nil {
 			rows.Rehousing[x.Booking.ID], err = a.rehousing(ctx, &x, rows.Unhoused)
+		}
+	}
+	return err
+}
+
+// readDisplaced reads the agreements that stops affect, and the nights that they leave without a bed.
+func (a *asking) readDisplaced(ctx context.Context, rows *taskrows.Rows) error {
+	plans, err := a.recheckAll(ctx)
+	rows.Unhoused = map[marketplace.ID][]marketplace.Range{}
+	for _, p := range plans {
+		if !p.IsBeingMoved() || p.arrival.Closed {
+			continue
+		}
+		var nights []marketplace.Range
+		for _, run := range p.Runs() {
+			if run.Why == marketplace.CauseUnavailable {
+				nights = append(nights, run.Nights)
+			}
+		}
+		rows.Unhoused[p.arrival.ID] = nights
+	}
+	for _, x := range a.plans.displaced {
+		if x.Booking != nil {
+			rows.Stopped = append(rows.Stopped, x.Booking.ID)
+			continue
+		}
+		rows.Stopped = append(rows.Stopped, x.Pairing.ID)
+		if p := a.plans.rechecked[x.Guests[0]]; p != nil && p.HasHelp(x.Offer.Facts.Kind) {
+			rows.Replaced = append(rows.Replaced, x.Pairing.ID)
 		}
 	}
 	return err
@@ -244,14 +176,14 @@ func (a *asking) rehousing(
 		guests = x.Guests
 	}
 	for i, guest := range guests {
-		beds, err := a.otherBeds(ctx, guest)
+		plan, err := a.plan(ctx, guest)
 		if err != nil {
 			return r, err
 		}
 		var best marketplace.PlannedBed
-		for _, b := range beds {
-			if b.Dates.Overlaps(x.Nights) && b.State >= best.State {
-				best = b
+		for _, b := range plan.OpenBeds() {
+			if b.Booking != x.Booking.ID && b.Dates.Overlaps(x.Nights) && b.State >= best.State {
+				best = b.PlannedBed
 			}
 		}
 		if i == 0 || best.State < least.State {

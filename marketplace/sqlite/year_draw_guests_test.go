@@ -161,6 +161,7 @@ var stayDraws = []commandDraw{
 		b := s.stayIn(m.StateConfirmed, m.StateArrived)
 		return m.AddGuest{Booking: b.ID, Arrival: s.guestWho(func(g *weekGuest) bool { return g.Facts.Org == b.Facts.GuestOrg }).ID}
 	}),
+	draw(func(s *scene) m.KeepVolunteer { return m.KeepVolunteer{Pairing: s.aMatch(), Told: s.chance(30)} }),
 	draw(func(s *scene) m.KeepRoom { return m.KeepRoom{Booking: s.aStay().ID} }),
 	draw(func(s *scene) m.WriteLetter {
 		return m.WriteLetter{About: anyOf(s.week, s.aMatch, func() m.ID { return s.aStay().ID })(), Text: s.words()}

@@ -72,7 +72,7 @@ func (r *reader) findNextAnswer(b booking) {
 	case slices.ContainsFunc(r.rows.Twins, func(t taskrows.Twin) bool { return t.SameBed && t.Booking == b.ID }): // see findTwins
 	case b.Overtaken && inTime:
 		r.addOvertaken(b)
-	case b.State == marketplace.StateRequested && inTime && b.forHost:
+	case b.State == marketplace.StateRequested && inTime && b.forHost && !slices.Contains(r.rows.Stopped, b.ID):
 		r.addForBooking(b, marketplace.TaskAnswerRequest, b.Deadline, func(row marketplace.BookingRow) text {
 			return r.requestText(b, row)
 		})

@@ -66,7 +66,7 @@ func TestOneProblemIsOneTask(t *testing.T) {
 		"stopped driver": {
 			Safety: safety.Attention{Displaced: []safety.Displaced{{Guests: []m.ID{guest}, Offer: &m.Offer{}, Pairing: &m.Pairing{ID: id}}}},
 			Gaps: []taskrows.Gap{{
-				Gap: m.Gap{Kind: m.GapPickup, Cause: m.CauseMoved, About: id}, Org: "RA2",
+				Gap: m.Gap{Kind: m.GapPickup, Cause: m.CauseUnavailable}, Org: "RA2",
 				Landing: taskrows.Landing{Arrival: guest, At: m.LandingOn(c.Today() + 8)},
 			}},
 		},

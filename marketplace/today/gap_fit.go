@@ -23,10 +23,26 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 		return "Check the help arranged for " + a.Name, ""
 	}
 	volunteer, help := cmp.Or(r.PersonName(offer.Facts.Volunteer), "A volunteer"), helpPhrase(offer.Facts.Kind, a.Name)
-	if p, ok := offer.PairingByID(g.About); ok && !p.Facts.At.IsZero() {
-		help += " on " + p.Facts.At.Date().Long()
+	var objections []marketplace.Objection
+	if p, ok := offer.PairingByID(g.About); ok {
+		objections, _ = offer.Objections(r.View(), p) // they have just been read, and the title is true without them
+		if !p.Facts.At.IsZero() {
+			help += " on " + p.Facts.At.Date().Long()
+		}
 	}
 	switch g.Cause {
+	case marketplace.CauseRedirected:
+		return fmt.Sprintf("Tell %s that the address for %s is changing", volunteer, a.Name),
+			"The driver may still have the area of a room that is not available. " +
+				"Ask them to check the address with you before they set off. Do not give a reason."
+	case marketplace.CauseGone:
+		return fmt.Sprintf("%s can no longer %s", volunteer, help), sentences(wordsOf(objections), "Cancel this help, and find another volunteer.")
+	case marketplace.CauseUnapproved:
+		return fmt.Sprintf("%s is not approved to %s", volunteer, help), sentences(wordsOf(objections),
+			"The pack leaves them out until their checks are recorded, or you keep this volunteer. Nothing has been cancelled.")
+	case marketplace.CauseChanged:
+		return fmt.Sprintf("Check that %s can still %s", volunteer, help),
+			sentences(wordsOf(objections), "Find another volunteer, or check and keep this one.")
 	case marketplace.CauseAway:
 		return fmt.Sprintf("%s is due to %s, but will be away", volunteer, help),
 			"Check with them. If they cannot go, find another volunteer."
@@ -39,6 +55,13 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 			a.Needs.Heads(1), volunteer)
 }
 
+func wordsOf(objections []marketplace.Objection) (words string) {
+	for _, o := range objections {
+		words = sentences(words, o.Words)
+	}
+	return words
+}
+
 func (r *reader) describeShortfall(a *marketplace.ArrivalRow, g marketplace.Gap) (title, detail string) {
 	title, detail = "The room booked for "+a.Name+" may no longer suit them",
 		"Find another room, or check with the host and keep this one."
@@ -46,6 +69,20 @@ func (r *reader) describeShortfall(a *marketplace.ArrivalRow, g marketplace.Gap)
 	if room == nil {
 		return title, detail
 	}
+	objections, _ := room.Objections(r.View(), b)
+	switch {
+	case b.State == marketplace.StateRequested:
+		return "The room requested for " + a.Name + " is no longer listed", "Withdraw the request, and find another room."
+	case g.Cause == marketplace.CauseUnapproved && b.ArrivedOn.IsZero():
+		title = "The host for " + a.Name + " is not approved"
+		detail = "The pack leaves out the room until the checks are recorded, or you keep this room. Nothing has been cancelled."
+	case g.Cause == marketplace.CauseUnapproved:
+		title = a.Name + " is staying with a host who is not approved"
+		detail = "Ask a coordinator whether the stay can continue. Then keep this room, or find another."
+	case g.Cause == marketplace.CauseChanged:
+		title, detail = "Check the room booked for "+a.Name, "If the stay can go ahead, keep this room. Otherwise, find another."
+	}
+	detail = sentences(wordsOf(objections), detail)
 	short, _ := room.ShortfallOf(r.View(), b) // it has just been read, and the title is true without it
 	short.Needs &= a.Needs                    // anyone who shares the room has their own task
 	if short.TooSmall {
@@ -90,6 +127,9 @@ func (r *reader) describeShared(t *text, a *marketplace.ArrivalRow, g marketplac
 		t.detail = "Remove the duplicate from the booking, then check that the main record has a bed."
 	case g.Kind == marketplace.GapDouble:
 		t.detail = fmt.Sprintf("If they are not staying in %s, remove them from that booking.", b.RoomTitle)
+	case g.Kind == marketplace.GapAstray && !b.ArrivedOn.IsZero():
+		t.detail = "The stay began without them, but their nights and rent count from its first night. " +
+			"To correct this, remove them from the booking, then add them again from the day they land."
 	case g.Kind == marketplace.GapAstray:
 		t.detail = fmt.Sprintf("Keep the dates if they will move into %s later. Otherwise, remove them from the booking.", b.RoomTitle)
 	}
@@ -108,17 +148,6 @@ func (r *reader) leftOn(b *marketplace.BookingRow, arrival marketplace.ID) marke
 func (r *reader) isLeftToCall(g *taskrows.Gap) bool {
 	return g.Kind == marketplace.GapBed && g.Cause == marketplace.CauseDeclined && g.Nights.From > r.today+marketplace.BedAhead &&
 		len(r.OpenCalls()[g.Arrival]) > 0
-}
-
-// misfitsByArrival returns the gaps that journeys do not come with.
-func (r *reader) misfitsByArrival() map[marketplace.ID][]marketplace.Gap {
-	all := map[marketplace.ID][]marketplace.Gap{}
-	for i := range r.rows.Gaps {
-		if g := &r.rows.Gaps[i]; g.Kind == marketplace.GapMisfit {
-			all[g.Arrival] = append(all[g.Arrival], g.Gap)
-		}
-	}
-	return all
 }
 
 // stillGoing tells a volunteer whose help for one person was cancelled that the same trip still takes place.

@@ -36,14 +36,6 @@ func (r *reader) listGaps(f marketplace.GapFilter) (all marketplace.GapList) {
 	return all
 }
 
-// unhoused returns the gaps that a stopped room leaves, if the reader is one of the guest's leads.
-func (r *reader) unhoused(j *marketplace.Journey) []marketplace.Gap {
-	if !j.Leads {
-		return nil
-	}
-	return taskrows.UnhousedGaps(r.rows.Unhoused[j.Arrival], r.now)
-}
-
 func (r *reader) withRequests(j *marketplace.Journey) *marketplace.Journey {
 	if r.rows.Requested == nil {
 		return j
@@ -54,12 +46,11 @@ func (r *reader) withRequests(j *marketplace.Journey) *marketplace.Journey {
 // eachInCare calls list for every journey in the reader's care, and for everyone else who has a gap on Home.
 func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Journey, []marketplace.Gap)) {
 	listed := make(map[marketplace.ID]bool, len(r.rows.Journeys))
-	misfits := r.misfitsByArrival()
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
-			list(r.withRequests(j.Journey), slices.DeleteFunc(slices.Concat(r.unhoused(j.Journey), j.Gaps, misfits[j.Arrival]), func(g marketplace.Gap) bool {
-				return r.isBeingMoved(&taskrows.Gap{Gap: g, Landing: taskrows.Landing{Arrival: j.Arrival}})
+			list(r.withRequests(j.Journey), slices.DeleteFunc(slices.Clone(j.Gaps), func(g marketplace.Gap) bool {
+				return isSameBed(r.rows.Safety.Privacy, g)
 			}))
 		}
 	}
@@ -69,8 +60,8 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 		}
 		if j := r.Journey(p.Arrival); j != nil && (f.Org == "" || j.Org == f.Org) {
 			gapsOnly := *r.withRequests(j)
-			gapsOnly.Stopped = true // other people are responsible for the steps
-			list(&gapsOnly, append(r.unhoused(j), p.gaps...))
+			gapsOnly.Stopped, gapsOnly.MustMoveOn = true, false // other people are responsible for the steps
+			list(&gapsOnly, p.gaps)
 		}
 	}
 }

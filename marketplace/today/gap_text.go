@@ -32,6 +32,10 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 			t.title = fmt.Sprintf("%s has a bed outside Settle, but %s is still booked for them", a.Name, b.RoomTitle)
 			t.detail = "Cancel the booking if they no longer need the room."
 		}
+		if g.Cause == marketplace.CauseArranged && g.Nights.To < b.Dates.To {
+			t.detail = fmt.Sprintf("The host expects them on %s, but they have the other bed until %s. Tell the host when they will come.",
+				b.Dates.From.Long(), g.Nights.To.Long())
+		}
 	case marketplace.GapTwoDrivers:
 		t.title = fmt.Sprintf("A second driver is expecting %s at the airport", a.Name)
 		t.detail = "Another driver is already meeting them. Tell the second driver that the pickup is no longer needed."
@@ -110,6 +114,8 @@ func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Ga
 	case g.Kind != marketplace.GapPickup:
 	case g.Cause == marketplace.CauseNone:
 		t.also = sentences(t.also, noPickup)
+	case g.Cause == marketplace.CauseMoved && g.About.IsZero():
+		t.detail = sentences(t.detail, phoneTheTaxi(a))
 	case g.Cause == marketplace.CauseMoved:
 		t.detail += " The driver collecting them has out-of-date arrival details."
 	default:
@@ -259,6 +265,9 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 	lands := fmt.Sprintf("They land at %s on %s. ", airportName(a.Airport), a.At.Date().Long()+atTime(a.At))
 	switch g.Cause {
 	case marketplace.CauseMoved:
+		if g.About.IsZero() {
+			return "The pickup for " + a.Name + " was arranged for a different flight", lands + phoneTheTaxi(a)
+		}
 		title = fmt.Sprintf("The driver collecting %s has out-of-date arrival details", a.Name)
 		if firstWayIs[marketplace.AskVolunteer](t.ways) {
 			return title, lands + "Check that the driver can still come, or ask another volunteer."
@@ -266,9 +275,17 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 	case marketplace.CauseGone, marketplace.CauseCancelled:
 		title = fmt.Sprintf("The driver for %s can no longer come", a.Name)
 	default:
-		return r.sayWhen(t, a) + " and has no pickup", lands + "Ask a volunteer to meet them."
+		return r.sayWhen(t, a) + " and has no pickup", lands + "Ask a volunteer to meet them, or arrange a taxi."
 	}
 	return title, lands + "Ask another volunteer."
+}
+
+func phoneTheTaxi(a *marketplace.ArrivalRow) string {
+	firm := cmp.Or(a.Personal.Taxi, "the taxi firm, or whoever is collecting them,")
+	if a.Personal.TaxiPhone != "" {
+		firm += " on " + a.Personal.TaxiPhone
+	}
+	return "Phone " + firm + " with the new flight. Then mark the pickup as arranged."
 }
 
 // landingText describes someone who lands today and has no urgent task.
@@ -276,6 +293,8 @@ func (r *reader) landingText(arrival marketplace.ID) text {
 	a := r.ArrivalRow(arrival)
 	t := text{title: r.whoArrivesWhen(&a), saysWhen: true}
 	switch {
+	case a.BedGap.Cause == marketplace.CauseUnavailable:
+		t.detail = "Their room is not available."
 	case a.BedState.In(marketplace.StateConfirmed, marketplace.StateArrived):
 		t.detail = fmt.Sprintf("They are booked into %s.", quoted(a.BedTitle))
 	case a.BedState == marketplace.StateAccepted:

@@ -60,16 +60,14 @@ func isMissing(kind marketplace.GapKind) bool {
 }
 
 func (r *reader) concernsReader(g *taskrows.Gap) bool {
-	broken, served := g.Cause != marketplace.CauseNone, r.rows.Airports
+	broken := g.Cause != marketplace.CauseNone
 	switch {
 	case g.Cause == marketplace.CauseConflict: // the booking has its own task
 		return false
 	case r.isLeftToCall(g):
 		return false
-	case r.isBeingMoved(g): // the way out would be to cancel either one
+	case isSameBed(r.rows.Safety.Privacy, g.Gap):
 		return false
-	case g.Kind == marketplace.GapPickup && !broken && !slices.Contains(served, "") && !slices.Contains(served, g.Airport):
-		return false // there is no one to ask
 	case r.responsibleFor(g.Org), !isMissing(g.Kind) && r.responsibleFor(g.AgreedBy):
 		return true
 	}
@@ -78,9 +76,18 @@ func (r *reader) concernsReader(g *taskrows.Gap) bool {
 		(g.Kind == marketplace.GapBed && g.Nights.From < soon || broken && marketplace.LandedBy(g.At) > r.now && g.At < startOf(soon))
 }
 
+// withTasks leaves out a bed or pickup that is lost to a stop or an objection, because that has the task.
+func withTasks(gaps []marketplace.Gap) []marketplace.Gap {
+	return slices.DeleteFunc(slices.Clone(gaps), func(g marketplace.Gap) bool { return g.Cause == marketplace.CauseUnavailable })
+}
+
 // findGapTasks gives each arrival one task, about their worst gap.
 func (r *reader) findGapTasks() {
 	for _, p := range r.plansWithGaps() {
+		p.gaps = withTasks(p.gaps)
+		if len(p.gaps) == 0 {
+			continue
+		}
 		g := p.gaps[0]
 		t := task{kind: gapKinds[g.Kind], about: p.Arrival, arrival: p.Arrival, due: marketplace.LandedBy(p.At), anyTime: marketplace.MayLackTime(p.At)}
 		if g.Kind == marketplace.GapBed && !g.All {
@@ -101,6 +108,7 @@ func (r *reader) findGapTasks() {
 // ArrivalTasks returns a task for each gap, for the arrival's own page.
 func ArrivalTasks(src Source, arrival marketplace.ID, gaps []marketplace.Gap) []marketplace.Task {
 	r := newReader(src, nil)
+	gaps = withTasks(gaps)
 	for i, g := range gaps {
 		r.addWorded(task{kind: gapKinds[g.Kind], about: arrival}, r.gapText(arrival, gaps[i:i+1]))
 	}

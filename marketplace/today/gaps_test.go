@@ -13,7 +13,6 @@ func (h *home) listGap(kind m.GapKind, cause m.GapCause) *taskrows.Gap {
 	span := m.Span{From: morning, Until: at(60, 9)}
 	g := m.Gap{Kind: kind, Cause: cause, About: someID, Nights: fortnight, Holds: span, Shows: span}
 	h.Gaps = append(h.Gaps, taskrows.Gap{Gap: g, Org: "RXX", Landing: taskrows.Landing{Arrival: h.ada, At: h.arrival.At}})
-	h.Airports = []string{""}
 	return &h.Gaps[len(h.Gaps)-1]
 }
 

@@ -26,11 +26,14 @@ func (r *reader) findJourneyTasks() {
 		if j.Begun {
 			steps = j.DueFor(r.me.Person, standsIn)
 		}
-		if j.Short && r.findStayEnding(j.Journey, steps) {
-			steps = nil
+		isTurnOf := func(owner string) bool {
+			turn := j.TurnOf(owner)
+			return turn == r.me.Person || turn.IsZero() && standsIn
 		}
-		turn := j.TurnOf("pastoral")
-		if (turn == r.me.Person || turn.IsZero() && standsIn) && r.findSilence(j.Journey, steps) && j.Short {
+		if j.MustMoveOn && (isTurnOf("lead") || isTurnOf("pastoral")) {
+			steps = r.addStayEnding(j.Journey, steps)
+		}
+		if isTurnOf("pastoral") && r.findSilence(j.Journey, steps) && j.Short {
 			continue // one call covers both
 		}
 		if len(steps) > 0 {
@@ -50,22 +53,22 @@ func (r *reader) findJourneyTasks() {
 
 const taskNoNextHome marketplace.TaskKind = "no_next_home"
 
-// findStayEnding reports whether a stay has ended, or ends within a week, with no next home. That cannot wait among the
-// other steps.
-func (r *reader) findStayEnding(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
-	home := j.Step("next_home")
-	if j.StayEnds.IsZero() || j.StayEnds >= r.today+escalationDays || !slices.Contains(due, home) {
-		return false
+// addStayEnding gives a stay that ends with no next home its own task. It returns the steps that still need one. On the
+// short list, one call covers them all.
+func (r *reader) addStayEnding(j *marketplace.Journey, due []*marketplace.PlannedStep) []*marketplace.PlannedStep {
+	due = slices.DeleteFunc(due, func(s *marketplace.PlannedStep) bool { return s.Key == "next_home" })
+	also := ""
+	if j.Short {
+		also, due = alsoDue(len(due)), nil
 	}
-	t := task{kind: taskNoNextHome, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds)}
-	r.add(t, func() text {
+	r.add(task{kind: taskNoNextHome, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds)}, func() text {
 		return text{
 			title:  fmt.Sprintf("%s has no home recorded from %s", r.ArrivalName(j.Arrival), j.StayEnds.Long()),
-			detail: "Check that they have somewhere to live, or extend their stay.", also: alsoDue(len(due) - 1),
-			ways: []marketplace.Way{j.WayTo(home.Key), marketplace.SeeJourney(j.Arrival)},
+			detail: "Check that they have somewhere to live, or extend their stay.", also: also,
+			ways: []marketplace.Way{j.WayTo("next_home"), marketplace.SeeJourney(j.Arrival)},
 		}
 	})
-	return true
+	return due
 }
 
 func alsoDue(steps int) string {

@@ -116,11 +116,10 @@ func TestWhoIsInTheOverview(t *testing.T) {
 		{"hosts are being asked", func(h *home) { h.askHosts() }, "Ada[View journey]"},
 		{"no hosts are left", func(h *home) { h.askHosts().State = m.CallRanOut }, "Ada[Find a room]"},
 		{"a stopped room comes first", func(h *home) {
-			h.Journeys[0].Lands, h.Unhoused = at(-20, 9), map[m.ID][]m.Range{h.ada: {h.w.Stay(0, 5)}}
+			lost := h.listGap(m.GapBed, m.CauseUnavailable)
+			lost.Nights = h.w.Stay(0, 5)
+			h.Journeys[0].Lands, h.Journeys[0].Gaps = at(-20, 9), []m.Gap{lost.Gap}
 		}, "Ada[Find a room]Bea"},
-		{"only leads learn of a stop", func(h *home) {
-			h.Journeys[0].Leads, h.Unhoused = false, map[m.ID][]m.Range{h.ada: {fortnight}}
-		}, "Ada[View journey]"},
 		{"nowhere to live next", func(h *home) {
 			h.Journeys[0].Lands, h.Journeys[0].Steps = at(-20, 9), []m.PlannedStep{lateStep("next_home", "")}
 		}, "Ada[Plan next home]Bea"},

@@ -74,17 +74,19 @@ var helpWants = map[marketplace.OfferKind]marketplace.Want{
 	marketplace.OfferPickup: marketplace.WantPickup, marketplace.OfferBuddy: marketplace.WantBuddy,
 }
 
-// markDisplaced corrects a bed, pickup or buddy that is with someone who is stopped. It gives no reason.
+// markDisplaced marks a need while an agreement with someone who is stopped has yet to be ended. It gives no reason.
 func (r *reader) markDisplaced(j *marketplace.Journey, ready marketplace.Readiness) (marked bool) {
 	for _, x := range r.rows.Safety.Displaced {
 		want := marketplace.WantBed
 		if x.Booking == nil {
 			want = helpWants[x.Offer.Facts.Kind]
 		}
-		if want == marketplace.WantBed && len(r.unhoused(j)) > 0 { // its gap already says so
-			marked = true
-		} else if j.Leads && slices.Contains(x.Guests, j.Arrival) && ready[want].State != marketplace.ProvisionMissing {
-			ready[want], marked = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "Not available"}, true
+		if !j.Leads || !slices.Contains(x.Guests, j.Arrival) {
+			continue
+		}
+		marked = true
+		if ready[want].State >= marketplace.ProvisionDone { // otherwise its gap says more
+			ready[want] = marketplace.Provided{State: marketplace.ProvisionToCheck, Label: "Check", Note: "Not available"}
 		}
 	}
 	return marked

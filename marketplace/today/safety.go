@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -59,16 +58,6 @@ func (r *reader) findIncidentTasks() {
 func (r *reader) isDisplaced(booking marketplace.ID) bool {
 	_, displaced := r.rows.Rehousing[booking]
 	return displaced
-}
-
-// isBeingMoved reports whether a gap is only that someone has a new room or driver as well as a stopped one,
-// or that the stopped driver has not been told of a new flight.
-func (r *reader) isBeingMoved(g *taskrows.Gap) bool {
-	return isSameBed(r.rows.Safety.Privacy, g.Gap) || slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool {
-		twice := x.Booking != nil && g.Kind == marketplace.GapDouble || x.Pairing != nil && g.Kind == marketplace.GapTwoDrivers
-		untold := x.Pairing != nil && g.About == x.Pairing.ID && g.Kind == marketplace.GapPickup && g.Cause == marketplace.CauseMoved
-		return (twice || untold) && slices.Contains(x.Guests, g.Arrival)
-	})
 }
 
 func (r *reader) findDisplacedGuests() {
@@ -210,7 +199,7 @@ func (r *reader) leadWarning(x *safety.Displaced) string {
 
 func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 	p, kind := x.Pairing, x.Offer.Facts.Kind
-	return text{
+	t := text{
 		title: fmt.Sprintf("%s needs another volunteer (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label()),
 		detail: sentences(cmp.Or(r.PersonName(x.Subject), "Their volunteer")+" is no longer available.", r.notToldWords("volunteer"),
 			r.leadWarning(x), x.Warning),
@@ -219,6 +208,11 @@ func (r *reader) replaceVolunteerText(x *safety.Displaced) text {
 			{Label: "Find another volunteer", Do: marketplace.AskVolunteer{Arrival: x.Guests[0], Wanted: kind}, Open: true},
 		},
 	}
+	if slices.Contains(r.rows.Replaced, p.ID) {
+		t.title = fmt.Sprintf("%s has other help now, so withdraw the earlier request (%s)", r.GuestName(p.ID, x.Guests[0]), kind.Label())
+		t.ways = t.ways[:1]
+	}
+	return t
 }
 
 func (r *reader) findStopTasks() {

@@ -57,7 +57,7 @@ func (r *reader) findPairingTasks() {
 		case accepted && own && p.Kind == marketplace.OfferPickup && !p.Noted && p.At < r.now+marketplace.BedAhead*day:
 			add(taskGivePhone, 0, "Add your phone number before you %[2]s", "Your number will appear in their arrival pack, so that "+
 				"they can find you at the airport.")
-		case p.State == marketplace.PairingAsked && p.Deadline >= r.now:
+		case p.State == marketplace.PairingAsked && p.Deadline >= r.now && !slices.Contains(r.rows.Stopped, p.ID):
 			due, title, detail := r.question(p)
 			add(marketplace.TaskAnswerPairing, due, title, detail)
 		case r.isCancellationNews(p):

@@ -92,8 +92,8 @@ func (s *screen) removeGuest() {
 func (s *screen) keepRoom() {
 	s.ask(question{
 		title: "Keep this room?", verb: "Keep this room", kind: xwidget.Primary, keep: "Go back",
-		toast:   "You have kept this room. The host can see the guest’s needs.",
-		body:    []fyne.CanvasObject{paragraph("Check with the host first. They will see the guest’s current needs.")},
+		toast:   "You have kept this room.",
+		body:    []fyne.CanvasObject{paragraph(ui.KeepRoomAdvice)},
 		command: func() (marketplace.Command, bool) { return marketplace.KeepRoom{Booking: s.b.Booking}, true },
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -92,13 +93,19 @@ func (s *screen) subtitle() string {
 		return describe(s.desk, *a)
 	}
 	soon := marketplace.DateOf(s.desk.Now()) + soonDays
-	n := 0
+	n, asked := 0, 0
 	for _, a := range s.waiting {
-		if a.At.Date() < soon {
+		switch state := standing.BedOf(&a, s.desk.Now()).State; { // as in Arrivals
+		case a.At.Date() > soon:
+		case state == marketplace.ProvisionMissing:
 			n++
+		default:
+			asked++
 		}
 	}
 	switch {
+	case n == 0 && asked > 0:
+		return "Everyone arriving in the next 21 days has a booking or a request. Some are not confirmed yet."
 	case n == 1:
 		return "1 colleague arriving in the next 21 days does not have a bed yet."
 	case n > 1:

@@ -34,6 +34,11 @@ const (
 	Terms = Left | NotOffered | WrongAirport | WrongDay | OutsideDates | TooFewSeats | Unconfirmed | Away
 	// Refuse means that nobody can ask the volunteer. With any other code, Settle does not suggest them but a lead can ask.
 	Refuse = Clearance | Terms&^TooFewSeats | Busy
+	// OfTheDay depend on when and where the help begins.
+	OfTheDay = WrongAirport | WrongDay | OutsideDates | Away
+	// Rechecking is asked of all open help, so a new code applies by default. A stop, a clash and a larger family have
+	// their own tasks, and someone who is helping need not confirm their offer.
+	Rechecking = (None - 1) &^ (Stopped | Busy | TooFewSeats | Unconfirmed)
 )
 
 // If returns the codes if the condition is true, and otherwise none.

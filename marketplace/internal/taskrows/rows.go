@@ -45,7 +45,6 @@ type Rows struct {
 	Gaps     []Gap     // that need attention now, grouped by arrival
 	Landings []Landing // today and tonight
 	Unled    []Unled
-	Airports []string  // that volunteers drive from; "" is every airport
 	Journeys []Journey // by landing
 
 	Moved         []marketplace.ID    // arrivals who have just changed trust, or are waiting to
@@ -66,6 +65,8 @@ type Rows struct {
 	OutdatedHelp   []OutdatedHelp
 
 	Safety    safety.Attention
+	Stopped   []marketplace.ID                       // the open bookings and pairings, of any trust, with someone who is stopped
+	Replaced  []marketplace.ID                       // those of the pairings whose guest has other help
 	Rehousing map[marketplace.ID]Rehousing           // by displaced booking
 	Unhoused  map[marketplace.ID][]marketplace.Range // by arrival: nights with a bed only in a stopped room
 	Requested map[marketplace.ID][]marketplace.Range // by arrival: nights that hosts are being asked for; nil if not a lead
@@ -111,17 +112,6 @@ type Rehousing struct {
 	Guests           []marketplace.ID      // those of the booking whom this is for
 	Confirmed, Asked marketplace.ID        // another booking that covers the first night that they need
 	Rooms            []marketplace.RoomHit // otherwise; the best first
-}
-
-// UnhousedGaps returns a gap for each run of nights with a bed only in a stopped room. It gives no reason.
-func UnhousedGaps(nights []marketplace.Range, now marketplace.Instant) (gaps []marketplace.Gap) {
-	span := marketplace.Span{From: now, Until: now + 1} // they are worked out for each query
-	for _, run := range nights {
-		gaps = append(gaps, marketplace.Gap{
-			Kind: marketplace.GapBed, Cause: marketplace.CauseUnavailable, Nights: run, Holds: span, Shows: span,
-		})
-	}
-	return gaps
 }
 
 // Change is a proposal of other dates or another rent.
@@ -258,8 +248,8 @@ type Landing struct {
 type Gap struct {
 	marketplace.Gap
 	Landing
-	Org, Airport string
-	AgreedBy     string // the organisation that made the booking or pairing in About
+	Org      string
+	AgreedBy string // the organisation that made the booking or pairing in About
 }
 
 // Unled is an organisation that expects arrivals and has no lead.

@@ -1,0 +1,279 @@
+package marketplace
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace/internal/helpfit"
+)
+
+// Objection is something that would now count against an agreed booking or pairing, and that its lead has not accepted.
+type Objection struct {
+	Cause GapCause
+	Words string // may be empty
+
+	key   string  // stored when the lead accepts it; it changes if there is something new to accept
+	arose Instant // if the key cannot say, because every computer can read it
+}
+
+// unnamedKey is the key of any finding that has no other.
+const unnamedKey = "other"
+
+// Objections asks [Placement.Check] about a booking again. A stopped room has none, because its guests must move anyway.
+func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
+	party, err := ReadParty(v, b.Guests())
+	if err != nil {
+		return nil, err
+	}
+	nights := Range{max(b.Dates.From, DateOf(v.Now())), b.Dates.To}
+	p := Placement{Room: r, Party: party, Nights: nights, booking: b.ID}
+	if err := p.read(v, fit.Rechecking); err != nil || p.Clearance.Stopped {
+		return nil, err
+	}
+	incident, err := lastIncident(v, b.Guests())
+	if err != nil {
+		return nil, err
+	}
+	seen, err := p.seenBefore(v, b, incident)
+	if err != nil {
+		return nil, err
+	}
+	for code := range p.Check(r.toRecheck(b) &^ seen).Each() {
+		all = append(all, p.objection(code, incident))
+	}
+	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), slices.Compact(all))
+}
+
+func (r *Room) toRecheck(b *Booking) fit.Findings {
+	asked := fit.Rechecking &^ fit.NotLive.If(r.State != RoomRetired) // any other state only stops new requests
+	switch b.State {
+	case StateRequested:
+		return asked & fit.NotLive
+	case StateAccepted:
+		return asked &^ fit.WarnedOfAtConfirming
+	case StateArrived:
+		return asked &^ fit.AboutMovingIn
+	}
+	return asked
+}
+
+// seenBefore returns the findings that already applied when the lead chose or confirmed the room.
+func (p *Placement) seenBefore(v View, b *Booking, incident Instant) (fit.Findings, error) {
+	sent, err := v.Opened(b.NamesIn())
+	then := Placement{Room: &Room{Facts: *b.listingThen()}, Party: p.Party}
+	if p.Party.People == 1 && NeedsOf(sent)&NeedWomenOnly != 0 {
+		then.Party.mayHaveMen = false
+	}
+	return then.Check(fit.WomenOnly) | fit.WomenOnly.If(len(sent) == 0) |
+		fit.Unapproved.If(p.Clearance.ApprovedUntil < b.ConfirmedAt) |
+		(fit.Avoided | fit.Reported).If(incident < b.ConfirmedAt), err
+}
+
+func lastIncident(v View, guests []ID) (last Instant, _ error) {
+	history, ok := historyOf(v)
+	if !ok {
+		return 0, nil
+	}
+	times, err := history.LastIncidents(v)
+	for _, guest := range guests {
+		last = max(last, times[guest])
+	}
+	return last, err
+}
+
+func (p *Placement) objection(code fit.Findings, incident Instant) Objection {
+	o := Objection{Cause: CauseChanged, Words: cmp.Or(p.cautions(code, true)...), key: unnamedKey}
+	switch {
+	case code.Has(fit.Clearance):
+		o = p.Clearance.objection()
+		o.key += " " + p.Room.Facts.Outcode + " " + p.Room.Facts.Home.String()
+	case code.Has(fit.Lodgers):
+		o.Words = "The home now takes no more than " + count(p.LodgerLimit, "lodger") + " at a time, and more are booked."
+		o.key = fmt.Sprint("lodgers ", p.LodgerLimit)
+	case code == fit.NotLive:
+		o.Words, o.key = "The room is no longer listed.", "retired"
+	case code == fit.HostAway:
+		o.key = "away " + p.AwayUntil.String()
+	case code == fit.WomenOnly:
+		o.key = "women_only"
+	default:
+		o.arose = incident
+	}
+	return o
+}
+
+func (c Clearance) objection() Objection {
+	o := Objection{Cause: CauseChanged, Words: c.Unapproved, key: fmt.Sprint("approval ", int64(c.ApprovedUntil), c.Required)}
+	if c.Required {
+		o.Cause = CauseUnapproved
+	}
+	return o
+}
+
+// Objections asks [Helping.Check] about a pairing again. A stopped volunteer has none, because they must be replaced anyway.
+func (o *Offer) Objections(v View, p *Pairing) (all []Objection, _ error) {
+	a, err := v.Arrival(p.Facts.Arrival)
+	if err != nil {
+		return nil, unlessMissing(err)
+	}
+	h, err := AskVolunteer{At: p.Facts.At, Instead: p.ID}.helping(v, o, a)
+	if err != nil || h.Clearance.Stopped {
+		return nil, err
+	}
+	if c := h.Clearance; c.Unapproved != "" && c.ApprovedUntil >= p.AskedAt {
+		all = append(all, c.objection())
+	}
+	for found := h.Check(o.toRecheck(p, a, DateOf(v.Now()))); found != 0; found &^= found.First() {
+		all = append(all, h.objection(found.First()))
+	}
+	return unaccepted(v, p.ID, p.Facts.GuestOrg, []ID{a.ID}, slices.Compact(all))
+}
+
+func (o *Offer) toRecheck(p *Pairing, a *Arrival, today Date) helpfit.Findings {
+	pickup := o.Facts.Kind == OfferPickup
+	asked := helpfit.Rechecking &^ helpfit.Left.If(pickup) // a driver leaves a gap
+	asked &^= helpfit.NotOffered.If(o.State != OfferClosed)
+	switch {
+	case p.State == PairingAsked, pickup && a.Outdates(p): // the volunteer has yet to answer about the day
+		return asked &^ helpfit.OfTheDay
+	case !o.Facts.Kind.OneOff() && max(a.Facts.At, p.AskedAt).Date() < today: // it has begun
+		return asked &^ helpfit.OfTheDay
+	case p.Retimed != nil: // they agreed to this flight, whatever their offer says
+		return asked &^ (helpfit.OfTheDay &^ helpfit.Away)
+	}
+	return asked
+}
+
+func (h *Helping) objection(code helpfit.Findings) Objection {
+	day := h.Day.String()
+	switch code {
+	case helpfit.Barred:
+		return h.Clearance.objection()
+	case helpfit.Away:
+		o := Objection{Cause: CauseChanged, Words: "They will be away on " + h.Day.Long() + ".", key: "away " + day}
+		if h.Offer.Facts.Kind.OneOff() {
+			o.Cause = CauseAway
+		}
+		return o
+	case helpfit.Left:
+		return Objection{Cause: CauseGone, Words: "They are no longer a member.", key: "left"}
+	case helpfit.NotOffered:
+		return Objection{Cause: CauseChanged, Words: "Their offer of help has been closed.", key: "closed"}
+	case helpfit.WrongAirport:
+		return Objection{Cause: CauseChanged, Words: "They no longer offer pickups from this airport.", key: "airport " + day}
+	case helpfit.WrongDay, helpfit.OutsideDates:
+		return Objection{Cause: CauseChanged, Words: "Their offer no longer covers " + h.Day.Long() + ".", key: "day " + day}
+	}
+	return Objection{Cause: CauseChanged, key: unnamedKey}
+}
+
+// unaccepted leaves out what a lead has accepted, at the trust that made the agreement or at a guest's present one. The
+// gravest objection comes first.
+func unaccepted(v View, agreement ID, agreedBy string, guests []ID, all []Objection) ([]Objection, error) {
+	store, ok := ViewAs[StatementView](v)
+	if !ok || len(all) == 0 {
+		return all, nil
+	}
+	statements, err := store.Statements(ObjectionsAccepted{}.Kind())
+	for _, s := range statements {
+		f, ok := s.Fact.(*ObjectionsAccepted)
+		if ok && f.About == agreement && slices.Contains(trustsOf(v, agreedBy, guests), f.Org) {
+			all = slices.DeleteFunc(all, func(o Objection) bool { return slices.Contains(f.Keys, o.key) && o.arose <= s.Clock.Instant() })
+		}
+	}
+	if i := slices.IndexFunc(all, func(o Objection) bool { return o.Cause.rulesOut() }); i > 0 {
+		all[0], all[i] = all[i], all[0]
+	}
+	return all, err
+}
+
+func trustsOf(v View, agreedBy string, guests []ID) []string {
+	all := []string{agreedBy}
+	for _, id := range guests {
+		if a, err := v.Arrival(id); err == nil {
+			all = append(all, a.Facts.Org)
+		}
+	}
+	return all
+}
+
+// acceptance drafts a lead's decision to go ahead. giver is the host or volunteer, who may also be a lead.
+func acceptance(v View, agreement, giver ID, trusts []string, objections []Objection) ([]Draft, error) {
+	i := slices.IndexFunc(trusts, func(org string) bool { return v.System().actsFor(v.Actor(), org, DateOf(v.Now())) })
+	if i < 0 {
+		return nil, v.System().mayState(v.Actor(), trusts[0], DateOf(v.Now()))
+	}
+	if len(objections) == 0 {
+		return nil, nil
+	}
+	fact := &ObjectionsAccepted{Org: trusts[i], About: agreement}
+	for _, o := range objections {
+		if o.Cause == CauseUnapproved && giver == v.Actor().Person {
+			return nil, Errorf(NotAllowed, "You cannot decide this, because it is about your own approval. Ask another lead or a coordinator.")
+		}
+		fact.Keys = append(fact.Keys, o.key)
+	}
+	return []Draft{{Fact: fact}}, nil
+}
+
+// isUsable reports whether a guest can count on an agreed booking. It is the plan's answer, for a command.
+func (r *Room) isUsable(v View, b *Booking) (bool, error) {
+	c, err := r.Clearance(v)
+	if err != nil || c.Stopped || r.BedOf(v.System(), b).Out != CauseNone {
+		return false, err
+	}
+	if !c.Barred() || !b.ArrivedOn.IsZero() {
+		return true, nil
+	}
+	all, err := r.Objections(v, b)
+	return len(all) == 0 || !all[0].Cause.rulesOut(), err
+}
+
+// CanBeCountedOn is false for a pairing whose volunteer is stopped, lacks a required approval or will be away.
+func (o *Offer) CanBeCountedOn(v View, p *Pairing) (bool, error) {
+	if c, err := o.Clearance(v); err != nil || c.Stopped {
+		return false, err
+	}
+	all, err := o.Objections(v, p)
+	return len(all) == 0 || !all[0].Cause.rulesOut(), err
+}
+
+// KeepVolunteer records that a lead has checked some help after a change, and that it can go ahead.
+type KeepVolunteer struct {
+	Pairing ID
+	Told    bool // records only that the driver has been told that the guest's address has changed
+}
+
+// Decide implements [Command].
+func (c KeepVolunteer) Decide(v View) ([]Draft, error) {
+	o, p, err := pairingOf(v, c.Pairing)
+	if err != nil {
+		return nil, err
+	}
+	if state := p.StateAt(InstantOf(v.Now())); state != PairingAsked && state != PairingAccepted {
+		return nil, Errorf(Refused, "This help has already ended, so there is nothing to keep.")
+	}
+	all, err := o.Objections(v, p)
+	if c.Told {
+		all = []Objection{{key: unnamedKey}} // the key must not point to a stop
+	}
+	if err != nil {
+		return nil, err
+	}
+	if slices.ContainsFunc(all, func(x Objection) bool { return x.Cause == CauseGone }) {
+		return nil, Errorf(Refused, "This volunteer no longer uses Settle. Ask someone else.")
+	}
+	return acceptance(v, p.ID, o.Facts.Volunteer, trustsOf(v, p.Facts.GuestOrg, []ID{p.Facts.Arrival}), all)
+}
+
+// wasRedirected reports whether a lead has told a driver of a change of address since a room was accepted.
+func wasRedirected(v View, pairing ID, since Instant) (bool, error) {
+	_, p, err := pairingOf(v, pairing)
+	if err != nil {
+		return false, err
+	}
+	untold, err := unaccepted(v, p.ID, p.Facts.GuestOrg, []ID{p.Facts.Arrival}, []Objection{{key: unnamedKey, arose: since}})
+	return len(untold) == 0, err
+}

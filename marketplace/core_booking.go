@@ -53,7 +53,8 @@ type Booking struct {
 	GuestsChanged Step        // the last change to that
 	fit           roomFit     // the listing when a lead last chose it
 
-	undo stayUndo
+	undo    stayUndo
+	reports stayReports
 }
 
 // Step is one step of a booking's history: who did what, when.

@@ -84,6 +84,7 @@ func (f *roomFold) act(e *Entry, booking ID, side Side, do func(*Booking, Actor)
 	if side == SideHost && !host || side == SideGuest && !guest || !host && !guest || side > SideGuest {
 		return Void, "not_allowed"
 	}
+	f.keepReport(e, b, actor.Person)
 	if why := do(b, actor); why != "" {
 		return Void, why
 	}

@@ -114,8 +114,7 @@ func (f *roomFold) note(e *Entry, b *Booking, a Actor, fact *StayNoted) string {
 // orNote turns a void arrival or departure into a note if a concurrent entry ended or moved the booking. The guest was
 // there anyway.
 func (f *roomFold) orNote(e *Entry, b *Booking, a Actor, why string, fact *StayNoted) string {
-	// A note from the same command directly precedes this entry. It has the real day, so the history shows only the note.
-	if n := f.notes[b.ID]; n != nil && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant() {
+	if f.repeatsNote(e, b) { // the note has the real day, so the history shows only the note
 		if why == "" {
 			b.Trail = b.Trail[:len(b.Trail)-1]
 		}
@@ -127,6 +126,12 @@ func (f *roomFold) orNote(e *Entry, b *Booking, a Actor, why string, fact *StayN
 		return ""
 	}
 	return why
+}
+
+// repeatsNote reports whether a note from the same command directly precedes an entry.
+func (f *roomFold) repeatsNote(e *Entry, b *Booking) bool {
+	n := f.notes[b.ID]
+	return n != nil && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant()
 }
 
 func (f *roomFold) recordNote(e *Entry, b *Booking, fact *StayNoted) {

@@ -24,6 +24,8 @@ func (b *Booking) overstays(now Instant) bool {
 type MarkArrived struct {
 	Booking ID
 	On      Date // the first night; zero means the current night, or the first booked one if the booking is past
+
+	AsPlanned bool // the date is assumed, so it must not replace what someone else has recorded
 }
 
 // Decide implements [Command].
@@ -40,12 +42,17 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		}
 	}
 	_, guest := r.Sides(v.System(), b, v.Actor(), today)
+	overrules := !c.AsPlanned && b.dueToCome(c.On) && b.reports.came.needsOverruling(v, c.On, b.ArrivedOn)
 	switch state := b.StateAt(now); {
+	case c.AsPlanned && c.On == b.ArrivedOn:
+		return nil, nil
+	case c.AsPlanned && (state != StateConfirmed || c.On != b.Dates.From):
+		return nil, errNotAsPlanned()
 	case state == StateDraft, c.On >= today && !b.promised() && m.came.IsZero():
 		return nil, b.refuse(v, r) // a guest for tonight needs held nights
 	case state == StateAccepted && guest:
 		return nil, Errorf(Refused, "The booking has not been confirmed yet.").Instead(v, Way{Label: "Confirm booking", Say: "Confirm the booking first.", Do: ConfirmBooking{Booking: b.ID}})
-	case c.On == b.ArrivedOn && m.came == c.On:
+	case c.On == b.ArrivedOn && m.came == c.On && !overrules:
 		return nil, nil // already recorded
 	}
 	if err := checkOver(c.On, today, "arrival"); err != nil {
@@ -56,7 +63,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	var drafts []Draft
-	if !plain || b.Noted != nil || b.undo.noted {
+	if !plain || b.Noted != nil || b.undo.noted || overrules {
 		note := &StayNoted{Room: r.ID, Booking: b.ID, Came: c.On}
 		if !b.LeftOn.IsZero() && b.LeftOn < c.On {
 			return nil, Errorf(Invalid, "The guest left on %s, so they cannot have arrived on %s. Correct the leaving date first.", b.LeftOn.Long(), c.On.Long()).On("on")
@@ -99,6 +106,7 @@ type MarkLeft struct {
 	// Reason is for an early departure. In a correction, ReasonOther keeps the earlier reason, unless DropReason is set.
 	Reason     Reason
 	DropReason bool
+	AsPlanned  bool // as in [MarkArrived]
 }
 
 // Decide implements [Command].
@@ -117,6 +125,10 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 	}
 	c.On = cmp.Or(c.On, max(min(today, b.Dates.To), b.ArrivedOn))
 	switch {
+	case c.AsPlanned && c.On == b.LeftOn:
+		return nil, nil
+	case c.AsPlanned && (!b.LeftOn.IsZero() || c.On != b.Dates.To):
+		return nil, errNotAsPlanned()
 	case b.ArrivedOn.IsZero() && (b.State == StateConfirmed || b.State != StateDraft && b.Dates.From <= today):
 		return nil, Errorf(Refused, "The guest’s arrival has not been recorded.").Instead(v,
 			Way{Label: "Record arrival", Say: "Record their arrival first.", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}},
@@ -140,7 +152,9 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 	// The same date is written again for another reason, or to withdraw an undoing. A private reason cannot be compared.
 	again := !b.undo.ask.IsZero() || c.DropReason ||
 		explains && (c.Reason.Plain() != b.Reason || c.Reason != c.Reason.Plain() && c.Reason != ReasonSafety)
-	if (!plain || b.Noted != nil || b.undo.noted) && (c.On != b.LeftOn || again) {
+	if !c.AsPlanned && b.dueToLeave(c.On) && b.reports.left.needsOverruling(v, c.On, b.LeftOn) {
+		drafts = append(drafts, Draft{Fact: &StayNoted{Room: r.ID, Booking: b.ID, Came: b.ArrivedOn, Left: c.On}})
+	} else if (!plain || b.Noted != nil || b.undo.noted) && (c.On != b.LeftOn || again) {
 		drafts = append(drafts, Draft{Fact: &StayNoted{Room: r.ID, Booking: b.ID, Left: c.On}})
 	}
 	return append(drafts, b.markDeparture(r.ID, c, last, today, again)...), nil

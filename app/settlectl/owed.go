@@ -35,6 +35,7 @@ type owedStayOut struct {
 	Guest   string `json:"guest"`
 	Room    string `json:"room_title"`
 	amountsOut
+	Disputed bool `json:"records_disagree,omitempty"`
 }
 
 type owedHostOut struct {
@@ -103,7 +104,7 @@ type adjustmentOut struct {
 
 func adjustmentsOf(m *payment.Month) (all []adjustmentOut) {
 	for _, a := range m.Adjustments() {
-		stay := owedStayOut{a.Booking.String(), a.Guest, a.Room, amountsOut(a.Amounts)}
+		stay := owedStayOut{a.Booking.String(), a.Guest, a.Room, amountsOut(a.Amounts), false}
 		all = append(all, adjustmentOut{a.Month.Time().Format("2006-01"), a.Host, stay, a.Calculation})
 	}
 	return list(all)
@@ -161,7 +162,7 @@ func printOwed(e *env, m *payment.Month) error {
 
 func owedStays(lines []payment.Line) (all []owedStayOut) {
 	for _, l := range lines {
-		all = append(all, owedStayOut{l.Booking.String(), l.Guest, l.Room, amountsOut(l.Amounts)})
+		all = append(all, owedStayOut{l.Booking.String(), l.Guest, l.Room, amountsOut(l.Amounts), l.Disputed})
 	}
 	return list(all)
 }

@@ -61,6 +61,7 @@ const UsualKM = 25
 // Choice is whom to place, and how. Zero fields do not restrict.
 type Choice struct {
 	Arrivals   []marketplace.ID
+	Counted    bool             // a task counted the Arrivals, so the lead has not chosen each one
 	From, To   marketplace.Date // of the landing, To exclusive
 	Org, Group string
 	WithinKM   float64
@@ -279,9 +280,9 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 	}
 	p.guests = marketplace.PartyOf(rows...)
 	switch {
-	case slices.ContainsFunc(people, isTraceable) && len(c.Arrivals) != len(people): // a request cannot be taken off a disk
+	case slices.ContainsFunc(people, isTraceable) && (c.Counted || len(c.Arrivals) != len(people)): // a request cannot be taken off a disk
 		p.held = "A booking could be traced by someone who must be kept away from them. See their task on the Home page"
-	case first.Moved && len(c.Arrivals) == 0:
+	case first.Moved && (c.Counted || len(c.Arrivals) == 0):
 		p.held = "They already have a booking for different dates. Ask that host to change the dates first"
 	case first.Work.Code == "" && c.WithinKM > 0:
 		p.held = "Their workplace is not recorded. Add it, or remove the distance limit"

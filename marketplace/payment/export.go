@@ -22,7 +22,7 @@ func (m *Month) Unchecked() (all []Line) {
 	return all
 }
 
-// Warnings says why the total may be too low.
+// Warnings says why the total may be wrong.
 func (m *Month) Warnings() (all []string) {
 	if m.List.incomplete {
 		all = append(all, incompleteList)
@@ -33,6 +33,12 @@ func (m *Month) Warnings() (all []string) {
 	if n := len(m.Unchecked()); n > 0 {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
 			"guest arrived.")
+	}
+	for _, h := range m.Hosts {
+		if slices.ContainsFunc(h.Lines, func(l Line) bool { return l.Disputed }) {
+			all = append(all, "The records of a stay with "+h.Name+" disagree. Before you pay, the guest’s lead needs to "+
+				"check the dates on their Home page.")
+		}
 	}
 	return all
 }

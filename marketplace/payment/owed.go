@@ -36,6 +36,7 @@ type Line struct {
 	Week             marketplace.Pence
 	First, Last      marketplace.Date // of the nights in Owed
 	ArrivalUnchecked bool             // the guest was due, and nobody has recorded that they came
+	Disputed         bool             // see [marketplace.Booking.Dispute]
 }
 
 // Host is the person or organisation that is paid, with their stays.
@@ -223,6 +224,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 			m.booked = append(m.booked, r)
 		}
 	}
+	line.Disputed = b.Fold.Dispute() != nil
 	if line.Amounts != (Amounts{}) {
 		m.addLine(who.host, line)
 	}

@@ -192,6 +192,7 @@ CREATE TABLE booking (
     people      INTEGER NOT NULL, -- who are still on it
     guests_at   INTEGER NOT NULL, -- when someone other than the host last changed who is; else 0
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
+    disputed    INTEGER NOT NULL, -- see Booking.Dispute
     starts      INTEGER NOT NULL,
     ends        INTEGER NOT NULL,
     week        INTEGER NOT NULL,
@@ -220,6 +221,7 @@ CREATE INDEX booking_list ON booking (starts);
 CREATE INDEX booking_state ON booking (state, starts);
 CREATE INDEX booking_host_away ON booking (ends) WHERE reason IN ({reason: host_unwell, home_repairs, host_unavailable});
 CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety}; -- only older versions write it
+CREATE INDEX booking_disputed ON booking (arrived_on) WHERE disputed;
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 
 -- The arrivals of a booking's party.

@@ -27,6 +27,9 @@ func (r *reader) findBookingTasks() {
 		if !b.forHost && !b.forGuest {
 			continue
 		}
+		if b.Disputed && b.forGuest {
+			r.addDispute(b)
+		}
 		r.findNextAnswer(b)
 		r.findChanges(b)
 		r.findStayTasks(b)

@@ -53,6 +53,21 @@ func (r *reader) findStayTasks(b booking) {
 	}
 }
 
+const taskDisputed marketplace.TaskKind = "stay_records_differ"
+
+func (r *reader) addDispute(b booking) {
+	r.addForBooking(b, taskDisputed, 0, func(row marketplace.BookingRow) text {
+		t := text{title: fmt.Sprintf("Check when %s stayed at %s", row.AllGuests(), row.RoomTitle)}
+		if _, whole := r.Booking(b.ID); whole != nil && whole.Dispute() != nil {
+			d := whole.Dispute()
+			t.detail = d.Words(r.nameOf(d.By)) + " Find out what happened, then record it."
+			t.ways = d.Ways
+		}
+		return t
+	})
+	r.tasks[len(r.tasks)-1].urgent = b.LeftOn.IsZero() // the guest may have no bed tonight
+}
+
 func (r *reader) isBookedAhead(b booking) bool {
 	return b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > r.today
 }
@@ -144,7 +159,7 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 // findBookingNews finds a booking that the other side ended or recorded nights for. A lead sees a host's cancellation
 // as a gap instead.
 func (r *reader) findBookingNews(b booking) {
-	if !r.isNews(b.NewsAt) {
+	if !r.isNews(b.NewsAt) || b.Disputed && b.forGuest {
 		return
 	}
 	room, whole := r.Booking(b.ID)

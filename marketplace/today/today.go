@@ -75,6 +75,9 @@ type Agenda struct {
 	Title    string                    // for a list of one kind, if it says more than [Kind.Headline]
 	Placing  Placing                   // for a list of the people who need a bed
 	Sites    map[marketplace.ID]string // the workplace of each arrival whose gap was worded
+
+	Counted map[marketplace.TaskKind][]marketplace.ID // what all the tasks are about, so that a bulk action covers no more
+	Orgs    []string                                  // the trusts whose guests the person is responsible for
 }
 
 // finders is every source of tasks.
@@ -103,8 +106,9 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	}
 	r.tasks = slices.DeleteFunc(r.tasks, func(t task) bool { return slices.Contains(rows.Frozen, t.about) })
 	r.rankTasks(r.tasks)
-	a := Agenda{Sites: r.sites}
+	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs}
 	for _, t := range r.tasks {
+		a.Counted[t.kind] = append(a.Counted[t.kind], t.about)
 		a.Separate += max(t.count, 1)
 	}
 	if q.Kind == marketplace.TaskPlaceArrival {

@@ -9,10 +9,12 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 // Source is what the package reads. The store is one.
 type Source interface {
+	Agenda(context.Context, today.Query) (today.Agenda, error)
 	Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error)
 	ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error)
@@ -39,6 +41,8 @@ type Event struct {
 	Words  string
 	Doubt  string // why it may not have happened, or should not be recorded yet
 	Note   string // what to know before recording it
+
+	org string // the guest's
 }
 
 // Presumed reports whether the event is recorded with the rest. Any other has to be chosen separately.
@@ -56,8 +60,40 @@ func Due(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now 
 	if err == nil && kind == Arrival {
 		all, err = withPickups(ctx, src, all, only, now)
 	}
+	if err == nil && len(only) == 0 {
+		err = doubtOtherTrusts(ctx, src, all)
+	}
 	slices.SortStableFunc(all, func(a, b Event) int { return cmp.Compare(a.Words, b.Words) })
 	return all, err
+}
+
+// Uncounted is [Due] for the arrivals whose past nights are missing from a report.
+func Uncounted(ctx context.Context, src Source, f marketplace.NightsFilter, now marketplace.Instant) ([]Event, error) {
+	rows, err := src.Bookings(ctx, marketplace.BookingFilter{
+		States: []marketplace.BookingState{marketplace.StateConfirmed}, GuestOrg: f.GuestOrg, HostOrg: f.HostOrg,
+		From: f.From, To: min(cmp.Or(f.To, now.Date()), now.Date()),
+	})
+	if len(rows) == 0 {
+		return nil, err
+	}
+	var only []marketplace.ID
+	for _, row := range rows {
+		only = append(only, row.Booking)
+	}
+	return Due(ctx, src, Arrival, only, now)
+}
+
+// doubtOtherTrusts marks the events that a coordinator is allowed to record, but has not been asked about.
+func doubtOtherTrusts(ctx context.Context, src Source, all []Event) error {
+	mine, err := src.Agenda(ctx, today.Query{})
+	asked := slices.Concat(mine.Counted[marketplace.TaskMarkArrived], mine.Counted[marketplace.TaskMarkLeft],
+		mine.Counted[marketplace.TaskFinishPairing])
+	for i, e := range all {
+		if e.Presumed() && !slices.Contains(mine.Orgs, e.org) && !e.Involves(asked) {
+			all[i].Doubt = "Another trust is responsible for this guest. Check with their lead."
+		}
+	}
+	return err
 }
 
 func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, now marketplace.Instant) (all []Event, _ error) {
@@ -67,7 +103,7 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 	}
 	rows, err := src.Bookings(ctx, marketplace.BookingFilter{States: []marketplace.BookingState{state}, To: now.Date() + 1})
 	for _, row := range rows {
-		e := Event{Kind: kind, ID: row.Booking, On: row.Dates.From}
+		e := Event{Kind: kind, ID: row.Booking, On: row.Dates.From, org: row.GuestOrg}
 		if kind == Departure {
 			e.On = row.Dates.To
 		}
@@ -180,6 +216,7 @@ func withPickups(ctx context.Context, src Source, all []Event, only []marketplac
 		} else if slices.ContainsFunc(a.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
 			e.Doubt = "Their arrival was recorded without this pickup."
 		}
+		e.org = a.Org
 		e.Words = p.Guest + " was met by " + cmp.Or(p.Volunteer, "a volunteer") + " on " + e.On.Long()
 		all = append(all, e)
 	}
@@ -194,9 +231,9 @@ func Commands(events []Event) (record, undo marketplace.Batch) {
 	for _, e := range events {
 		switch e.Kind {
 		case Arrival:
-			add(marketplace.MarkArrived{Booking: e.ID, On: e.On}, marketplace.UndoArrival{Booking: e.ID})
+			add(marketplace.MarkArrived{Booking: e.ID, On: e.On, AsPlanned: true}, marketplace.UndoArrival{Booking: e.ID})
 		case Departure:
-			add(marketplace.MarkLeft{Booking: e.ID, On: e.On}, marketplace.UndoDeparture{Booking: e.ID})
+			add(marketplace.MarkLeft{Booking: e.ID, On: e.On, AsPlanned: true}, marketplace.UndoDeparture{Booking: e.ID})
 		case Check: // it cannot be undone
 			record.Commands = append(record.Commands, marketplace.RecordRightToRent{Booking: e.ID, On: e.On, ByHost: true})
 		case Pickup:

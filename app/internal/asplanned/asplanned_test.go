@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 var landing = m.InstantOf(time.Date(2037, 3, 10, 9, 0, 0, 0, time.UTC))
@@ -17,6 +18,7 @@ type guest struct {
 	arrival m.ArrivalDetail
 	bed     m.BookingDetail
 	pickup  m.PairingRow
+	asked   []m.ID
 }
 
 func newGuest() *guest {
@@ -49,6 +51,10 @@ func (g *guest) Pairings(context.Context, m.PairingFilter) ([]m.PairingRow, erro
 	return []m.PairingRow{g.pickup}, nil
 }
 
+func (g *guest) Agenda(context.Context, today.Query) (today.Agenda, error) {
+	return today.Agenda{Orgs: []string{""}, Counted: map[m.TaskKind][]m.ID{m.TaskMarkArrived: g.asked}}, nil
+}
+
 func (g *guest) due(t *testing.T, kind Kind, daysLater m.Instant, only ...m.ID) []Event {
 	all, err := Due(t.Context(), g, kind, only, landing+daysLater*24*3600)
 	expect.NoError(t, err)
@@ -63,7 +69,7 @@ func TestWhatIsDue(t *testing.T) {
 	g.arrives()
 	expect.Equal(t, Count(g.due(t, Departure, 6)), "nothing")
 	record, undo := Commands(g.due(t, Departure, 9))
-	expect.Equal(t, record.Commands, []m.Command{m.MarkLeft{Booking: g.bed.Booking, On: g.bed.Dates.To}})
+	expect.Equal(t, record.Commands, []m.Command{m.MarkLeft{Booking: g.bed.Booking, On: g.bed.Dates.To, AsPlanned: true}})
 	expect.Equal(t, undo.Commands, []m.Command{m.UndoDeparture{Booking: g.bed.Booking}})
 }
 
@@ -75,6 +81,8 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 		"as planned":         {func(*guest) {}, "nothing"},
 		"unticked last time": {(*guest).arrives, "1 pickup"},
 		"a no-show":          {func(g *guest) { g.bed.State = m.StateNoShow }, "1 pickup"},
+		"another trust's":    {func(g *guest) { g.bed.GuestOrg, g.arrival.Org = "RTK", "RTK" }, "1 arrival and 1 pickup"},
+		"asked for her host": {func(g *guest) { g.bed.GuestOrg, g.asked = "RTK", []m.ID{g.bed.Booking} }, "nothing"},
 		"a taxi":             {func(g *guest) { g.arrival.PickupArranged = true }, "1 pickup"},
 		"a stopped host":     {func(g *guest) { g.bed.Clearance.Stopped = true }, "1 arrival"},
 		"a proposed change":  {func(g *guest) { g.bed.HasChange = true }, "1 arrival"},

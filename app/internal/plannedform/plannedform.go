@@ -27,13 +27,27 @@ func Label(kind asplanned.Kind) string {
 
 // Open asks which of the events that are due happened. data is a page's data, and only is as in [asplanned.Due].
 func Open(desk ui.Desk, data any, kind asplanned.Kind, only ...marketplace.ID) {
+	now := marketplace.InstantOf(desk.Now())
+	open(desk, data, kind, func(ctx context.Context, src asplanned.Source) ([]asplanned.Event, error) {
+		return asplanned.Due(ctx, src, kind, only, now)
+	})
+}
+
+// OpenUncounted asks about the arrivals that a report is missing.
+func OpenUncounted(desk ui.Desk, data any, f marketplace.NightsFilter) {
+	now := marketplace.InstantOf(desk.Now())
+	open(desk, data, asplanned.Arrival, func(ctx context.Context, src asplanned.Source) ([]asplanned.Event, error) {
+		return asplanned.Uncounted(ctx, src, f, now)
+	})
+}
+
+func open(desk ui.Desk, data any, kind asplanned.Kind, due func(context.Context, asplanned.Source) ([]asplanned.Event, error)) {
 	src, ok := data.(asplanned.Source)
 	if !ok {
 		desk.Go(ui.To(ui.PageBookings))
 		return
 	}
-	now := marketplace.InstantOf(desk.Now())
-	read := func(ctx context.Context) ([]asplanned.Event, error) { return asplanned.Due(ctx, src, kind, only, now) }
+	read := func(ctx context.Context) ([]asplanned.Event, error) { return due(ctx, src) }
 	ui.Load(desk.Work(), new(ui.Latest), read, func(events []asplanned.Event, err error) {
 		switch {
 		case err != nil:

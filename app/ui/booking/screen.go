@@ -212,6 +212,10 @@ func (s *screen) show() {
 	if s.news {
 		main.Add(s.thread())
 	}
+	if d := s.b.Fold.Dispute(); d != nil && s.b.Side == marketplace.SideGuest {
+		ways := xwidget.VBox(2, ui.WayButtons(s.desk, d.Ways)...)
+		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "The records of this stay disagree", d.Words("Someone"), ways))
+	}
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
 		main.Add(s.cautions())
 	}

@@ -26,7 +26,7 @@ func choiceOf(r ui.Route) cohort.Choice {
 	date := func(s string) marketplace.Date { d, _ := marketplace.ParseDate(s); return d }
 	id := func(s string) marketplace.ID { id, _ := marketplace.ParseID(s); return id }
 	c := cohort.Choice{From: date(r.Get("from")), To: date(r.Get("to")), Org: r.Get("org"), Group: r.Get("group"), WithinKM: cohort.UsualKM}
-	c.Arrivals = r.People()
+	c.Arrivals, c.Counted = r.People(), r.Get("counted") != ""
 	if km, err := strconv.ParseUint(r.Get("within"), 10, 16); err == nil {
 		c.WithinKM = float64(min(km, maxKM))
 	}
@@ -61,7 +61,11 @@ func routeOf(c cohort.Choice) ui.Route {
 	if c.ExtraRent > 0 {
 		extra = fmt.Sprint(int64(c.ExtraRent))
 	}
-	return ui.To(ui.PageCohort).Set("from", c.From.String()).Set("to", c.To.String()).Set("org", c.Org).Set("group", c.Group).
+	page := ui.To(ui.PageCohort)
+	if c.Counted {
+		page = page.Set("counted", "yes")
+	}
+	return page.Set("from", c.From.String()).Set("to", c.To.String()).Set("org", c.Org).Set("group", c.Group).
 		Set("within", fmt.Sprint(c.WithinKM)).Set("rent", fmt.Sprint(int64(c.MaxWeek))).Set("extra", extra).
 		Set("pins", strings.Join(pins, " ")).Set("together", strings.Join(together, " "))
 }

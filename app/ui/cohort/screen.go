@@ -64,7 +64,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	if r = r.Set("show", ""); r.WithPeople(nil).With == "" {
 		r.With = desk.Setting(ui.SettingCohort)
 		if len(selected) > 0 { // earlier filters must not leave any of them out
-			r = r.Set("from", "").Set("to", "").Set("org", "").Set("group", "").WithPeople(selected)
+			r = r.Set("from", "").Set("to", "").Set("org", "").Set("group", "").Set("counted", "").WithPeople(selected)
 		}
 	}
 	return &screen{page: page{desk: desk, data: data}, choice: choiceOf(r), onMap: onMap}

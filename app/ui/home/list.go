@@ -50,9 +50,9 @@ func queryOf(r ui.Route) today.Query {
 }
 
 // placingButtons act on everyone in the list of people who need a bed.
-func (s *screen) placingButtons(p today.Placing) (all []fyne.CanvasObject) {
+func (s *screen) placingButtons(p today.Placing, counted []marketplace.ID) (all []fyne.CanvasObject) {
 	if !p.Before.IsZero() {
-		to := ui.To(ui.PageCohort).Set("to", p.Before.String())
+		to := ui.To(ui.PageCohort).Set("to", p.Before.String()).Set("counted", "yes").WithPeople(counted)
 		all = append(all, compactButton(xwidget.Primary, "Place a cohort", func() { s.desk.Go(to) }))
 	}
 	if p.Asked {
@@ -77,16 +77,18 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		subtitle = fmt.Sprintf("Showing %s to %s", plural.Number(from+1), plural.Number(to))
 	}
 	s.header.SetTitle(title, subtitle)
-	if buttons := s.placingButtons(d.Placing); len(buttons) > 0 {
+	counted := d.Counted[s.query.Kind]
+	if buttons := s.placingButtons(d.Placing, counted); len(buttons) > 0 {
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, buttons...)}, rows...)
 	}
 	if s.query.Kind == marketplace.TaskMeetArrival && len(d.Tasks) > 0 {
-		all := compactButton(xwidget.Primary, "Find drivers for everyone", func() { s.desk.Go(matchDrivers) })
+		all := compactButton(xwidget.Primary, "Find drivers for everyone", func() { s.desk.Go(matchDrivers.WithPeople(counted)) })
 		rows = append([]fyne.CanvasObject{xwidget.Row(look.Space8, all, s.buttonTo("View requests", ui.VolunteerRequests()))}, rows...)
 	}
 	several := d.TotalTasks > 1 && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
 	if several && s.query.Kind == marketplace.TaskRightToRent {
-		all := compactButton(xwidget.Primary, plannedform.Label(asplanned.Check), func() { plannedform.Open(s.desk, s.data, asplanned.Check) })
+		open := func() { plannedform.Open(s.desk, s.data, asplanned.Check, counted...) }
+		all := compactButton(xwidget.Primary, plannedform.Label(asplanned.Check), open)
 		rows = append([]fyne.CanvasObject{xwidget.Row(0, all)}, rows...)
 	}
 	aboutSteps := s.query.Kind == marketplace.TaskJourneySteps || s.query.Kind == marketplace.TaskNoContact

@@ -46,7 +46,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if starting {
 		add("Get started", steps)
 	}
-	add("Your tasks", s.kindRows(d.Summary))
+	add("Your tasks", s.kindRows(d))
 	if !comingFirst {
 		add("Coming up", s.comingRows(d))
 	}
@@ -76,7 +76,7 @@ func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 	rows := tasks(d.First[:above])
 	for _, l := range d.Lines {
 		if isRaised(d.Summary, l) {
-			rows = append(rows, s.lineRow(l))
+			rows = append(rows, s.lineRow(d, l))
 		}
 	}
 	landings := len(rows)
@@ -93,13 +93,13 @@ func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 	return rows
 }
 
-func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
-	for _, l := range summary.Lines {
-		if !isRaised(summary, l) {
-			rows = append(rows, s.lineRow(l))
+func (s *screen) kindRows(d pageData) (rows []fyne.CanvasObject) {
+	for _, l := range d.Lines {
+		if !isRaised(d.Summary, l) {
+			rows = append(rows, s.lineRow(d, l))
 		}
 	}
-	if len(summary.Lines) > 1 || summary.OlderNews {
+	if len(d.Lines) > 1 || d.OlderNews {
 		rows = append(rows, s.linkTo("View all tasks", listRoute(listAll)))
 	}
 	return rows
@@ -108,11 +108,11 @@ func (s *screen) kindRows(summary today.Summary) (rows []fyne.CanvasObject) {
 // isRaised reports whether a line goes under Today, where lesser tasks would otherwise come before a missing bed.
 func isRaised(summary today.Summary, l today.Line) bool { return l.NoBed && summary.BelowBeds > 0 }
 
-func (s *screen) lineRow(l today.Line) fyne.CanvasObject {
+func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 	if l.Only != nil {
 		return s.task(*l.Only)
 	}
-	if record := s.recordButton(l.Kind); record != nil {
+	if record := s.recordButton(l.Kind, d.Counted[l.Kind]...); record != nil {
 		return taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record)
 	}
 	title, to := s.listOf(l)

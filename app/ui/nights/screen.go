@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
@@ -173,7 +172,7 @@ func (s *screen) put(o fyne.CanvasObject) {
 	if words := s.got.caveats.Uncounted(s.exact()); words != "" && !s.showsHelp() {
 		var actions []fyne.CanvasObject
 		if s.exact() {
-			record := func() { plannedform.Open(s.desk, s.data, asplanned.Arrival) }
+			record := func() { plannedform.OpenUncounted(s.desk, s.data, s.f) }
 			actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", record))
 		}
 		o = xwidget.VBox(look.PageGap, xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...), o)

@@ -62,6 +62,8 @@ func rowsOf(m *payment.Month) (rows []row) {
 func describe(l payment.Line) xwidget.Cell {
 	stayed, ahead := fmt.Sprintf("%s for %s", l.Owed, plural.Of(l.Nights, "night")), l.Booked.String()+" for future nights"
 	switch {
+	case l.Disputed:
+		return xwidget.Cell{Text: stayed, Warning: "Records of this stay disagree"}
 	case l.ArrivalUnchecked:
 		return xwidget.Cell{Text: l.Booked.String() + " not owed yet", Warning: "Guest’s arrival not recorded"}
 	case l.Nights == 0:

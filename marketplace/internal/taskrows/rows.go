@@ -99,6 +99,7 @@ type Booking struct {
 	ConsentAt, NewsAt   marketplace.Instant
 	Held, InCall        bool
 	Overtaken           bool // it asks for nights that are confirmed for someone else
+	Disputed            bool // see [marketplace.Booking.Dispute]
 	Suspended, HostLeft bool
 	HasHome             bool             // which has the address
 	NeedsCheck          bool             // of the right to rent

@@ -86,6 +86,8 @@ func commandLine(c marketplace.Command) string {
 		return words("book arrived", short(c.Booking), flag("on", c.On))
 	case marketplace.MarkLeft:
 		return words("book left", short(c.Booking), flag("on", c.On))
+	case marketplace.SamePerson:
+		return words("arrival", short(c.Arrival), "--same-as", short(c.Other))
 	case marketplace.AddGuest:
 		return words("book add", short(c.Booking), "--arrival", short(c.Arrival), flag("from", c.From))
 	case marketplace.RemoveGuest:

@@ -147,6 +147,8 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "Marking this email as followed up does not change their flight. If you have not entered the new details, " +
 			"go back and do that first. Otherwise their driver and host will expect them at the old time."
 		return q, c.Topic() == marketplace.MessageFlight && !c.Reopen
+	case marketplace.SamePerson:
+		q.Body = "Settle will keep one record, with the details from both. You cannot undo this."
 	case marketplace.StopHelping:
 		q.Body = "This volunteer will no longer help this person. Settle will look for another volunteer."
 	case marketplace.WithdrawBooking:

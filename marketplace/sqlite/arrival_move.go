@@ -59,16 +59,17 @@ func (a *asking) readMoves(ctx context.Context, rows *taskrows.Rows) (err error)
 	rows.Moved, err = a.ids(ctx, `SELECT a.id FROM arrival_move m CROSS JOIN arrival a ON a.arrival = m.arrival
 		WHERE NOT a.closed AND (m.asked_for <> '' OR a.lead IS NULL AND a.org IN `+myTrusts+` AND max(m.at, a.at) > ?3)
 		ORDER BY a.at, a.id`, a.withAffairs(ctx, a.now-taskrows.NewsDays*day)...)
-	if err != nil || !a.me.Roles.Has(marketplace.RoleCoordinator) {
+	if err != nil {
 		return err
 	}
 	return a.readExpectedTwice(ctx, rows)
 }
 
-// namesCompared bounds the names that Home decrypts to find someone whom two trusts expect. The next to land come first.
+// namesCompared bounds the names that Home decrypts to find someone who is expected twice. The next to land come first.
 const namesCompared = 120
 
-// readExpectedTwice finds people with one name and landing time at two trusts. Only a coordinator can read both names.
+// readExpectedTwice finds people with one name and landing time, at two trusts or from two computers. A single
+// computer notices this as it adds them. Only a coordinator can read the names at two trusts.
 func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) error {
 	type candidate struct {
 		id   marketplace.ID
@@ -76,9 +77,14 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 		at   marketplace.Instant
 		last int64
 	}
-	all, err := collect(ctx, a, `SELECT id, org, at, last_entry FROM arrival WHERE NOT closed AND at IN
-		(SELECT at FROM arrival WHERE at > ? AND NOT closed GROUP BY at HAVING min(org) <> max(org) ORDER BY at LIMIT ?2)
-		ORDER BY at, id LIMIT ?2`, []any{a.now, namesCompared}, func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
+	all, err := collect(ctx, a, `WITH due AS NOT MATERIALIZED (
+			SELECT id, org, at, last_entry, (SELECT min(e.id) >> 40 FROM entry e WHERE e.aggregate = arrival) AS one,
+				(SELECT max(e.id) >> 40 FROM entry e WHERE e.aggregate = arrival) AS other
+			FROM arrival WHERE at > ?3 AND NOT closed AND (?5 OR org IN `+myTrusts+`))
+		SELECT id, org, at, last_entry FROM due WHERE at IN (SELECT at FROM due GROUP BY at
+			HAVING count(*) > 1 AND (min(org) <> max(org) OR min(one) <> max(other)) ORDER BY at LIMIT ?4)
+		ORDER BY at, id LIMIT ?4`, a.withAffairs(ctx, a.now, namesCompared, a.me.Roles.Has(marketplace.RoleCoordinator)),
+		func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
 	if err != nil || len(all) == 0 {
 		return err
 	}
@@ -92,11 +98,22 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 	}
 	for i, c := range all {
 		names[i] = written.Fold(nameIn(opened[i]))
-		if k := slices.Index(names, names[i]); names[i] != "" && all[k].at == c.at && all[k].org != c.org {
-			rows.ExpectedTwice = append(rows.ExpectedTwice, [2]marketplace.ID{all[k].id, c.id})
+		for k, other := range all[:i] {
+			if names[i] == "" || names[i] != names[k] || other.at != c.at {
+				continue
+			}
+			if other.org != c.org || slices.Contains(a.affairs(ctx).Orgs, c.org) && !referencesDiffer(opened[i], opened[k]) {
+				rows.ExpectedTwice = append(rows.ExpectedTwice, [2]marketplace.ID{other.id, c.id})
+				break
+			}
 		}
 	}
 	return nil
+}
+
+func referencesDiffer(one, other map[marketplace.Field]string) bool {
+	a, b := one[marketplace.FieldReference], other[marketplace.FieldReference]
+	return a != "" && b != "" && a != b
 }
 
 // fillMovedGuests adds the guests who have changed organisation since the booking was made.

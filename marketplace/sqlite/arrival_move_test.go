@@ -148,6 +148,22 @@ var moves = map[string]func(*move){
 		p.rejects(p.imports(p.founder, "T7", "RTP", "15:00"), "Bisi Elsewhere may already be in Settle")
 		p.expects("RXX")
 	},
+	"two people add her to one trust while apart": func(p *move) {
+		add := func(by *sqlite.Store, name, ref string) m.ID {
+			return do(p.t, by, m.RecordArrival{
+				Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.LandingOn(p.dates.From), Nights: 28},
+				Personal: m.Personal{Given: name, Family: "Twice", Reference: ref},
+			}).Began[0]
+		}
+		same := m.SamePerson{Arrival: add(p.lead, "Bisi", ""), Other: add(p.founder, "Bisi", "")}
+		add(p.lead, "Mary", "N1")
+		add(p.founder, "Mary", "N2")
+		p.everyone()
+		p.equal(p.tasksOf(p.lead, "expected_at_two_trusts"), 1)
+		p.equal(p.tasksOf(p.next, "expected_at_two_trusts"), 0)
+		p.do(p.lead, same)
+		p.equal(p.tasksOf(p.lead, "expected_at_two_trusts"), 0)
+	},
 	"each lead imports their own list": func(p *move) {
 		p.imports(p.lead, "N42", "RXX", "10:00")
 		expect.Contains(p.t, fmt.Sprint(p.imports(p.next, "T7", "RTP", "10:00").Remarks), "Bisi Elsewhere lands at the same time")

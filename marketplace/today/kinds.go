@@ -162,7 +162,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"person is waiting for approval", "people are waiting for approval").listedBy("View approvals"),
 
 	taskExpectedTwice: kind(setback, TopicArrival, "View arrival",
-		"person may be expected at 2 trusts", "people may be expected at 2 trusts"),
+		"person may have 2 records", "people may have 2 records"),
 	taskMovedIn: kind(setback, TopicArrival, "View arrival",
 		"person has moved to your trust", "people have moved to your trust"),
 	taskMoveWaiting: kind(followUp, TopicArrival, "View arrival",

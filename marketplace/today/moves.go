@@ -25,6 +25,17 @@ func (r *reader) findMoveTasks() {
 	for _, pair := range r.rows.ExpectedTwice {
 		r.add(task{kind: taskExpectedTwice, about: pair[1], arrival: pair[1]}, func() text {
 			one, other := r.ArrivalRow(pair[0]), r.ArrivalRow(pair[1])
+			if one.Org == other.Org {
+				return text{
+					title: one.Name + " may have been added twice",
+					detail: "The 2 records have the same name and landing time. If this is one person, merge them before " +
+						"you find a bed. Otherwise, give each record its own reference.",
+					ways: []marketplace.Way{
+						{Label: "Merge records", Do: marketplace.SamePerson{Arrival: pair[0], Other: pair[1]}},
+						marketplace.SeeJourney(pair[1]),
+					},
+				}
+			}
 			return text{
 				title: fmt.Sprintf("%s may be expected at both %s and %s", one.Name, r.OrgName(one.Org), r.OrgName(other.Org)),
 				detail: "The 2 records have the same name and landing time. Check with both trusts. " +

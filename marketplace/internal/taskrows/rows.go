@@ -48,7 +48,7 @@ type Rows struct {
 	Journeys []Journey // by landing
 
 	Moved         []marketplace.ID    // arrivals who have just changed trust, or are waiting to
-	ExpectedTwice [][2]marketplace.ID // for a coordinator: arrivals at two trusts who may be one person
+	ExpectedTwice [][2]marketplace.ID // arrivals who may be one person
 
 	Searches      []match.Search // for volunteers, where a lead may be needed
 	WishesToMove  []WishToMove

@@ -328,6 +328,7 @@ var kinds = func() map[string]kind {
 	add(of[OfferLimited](AggregateOffer, false))
 	add(of[HomeAdded](AggregateHome, true))
 	add(of[HomeChanged](AggregateHome, false))
+	add(of[HomeMoved](AggregateHome, false))
 	add(of[HomeShared](AggregateHome, false))
 	add(of[RoomListed](AggregateRoom, true))
 	add(of[RoomChanged](AggregateRoom, false))

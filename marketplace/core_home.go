@@ -16,6 +16,8 @@ type Home struct {
 	Owner  ID // the member for whom leads manage it
 
 	Letting *SharedLetting // nil while nobody else has had income from it
+
+	House ID // of the latest [HomeMoved]; zero if there is none
 }
 
 // Limits for a home's fields.
@@ -40,6 +42,8 @@ func FoldHome(sys *System, entries []*Entry) (*Home, []Verdict) {
 			return h.nameOwner(sys, actor, fact, e.date())
 		case *HomeShared:
 			return shareHome(sys, h, e, actor, fact)
+		case *HomeMoved:
+			return moveHome(sys, h, e, actor)
 		case *RecordEdited:
 			if h == nil {
 				return Waiting, "birth"
@@ -87,6 +91,29 @@ func changeHome(sys *System, h *Home, e *Entry, actor Actor, fact *HomeChanged, 
 	if h.Last, h.Merged = m.result(); h.Last == e.Ref {
 		h.Said = e.Clock.Instant()
 	}
+	return Applied, ""
+}
+
+// HomeMoved says that a home's address is now that of another house, so earlier visits do not count. Leads may not be
+// able to read either address. It is attached to its home.
+type HomeMoved struct {
+	Home ID `cbor:"1,keyasint"`
+}
+
+// Record implements [Attached].
+func (f *HomeMoved) Record() ID { return f.Home }
+
+func (HomeMoved) Kind() string  { return "home.moved" }
+func (HomeMoved) Version() uint { return 1 }
+
+func moveHome(sys *System, h *Home, e *Entry, actor Actor) (Outcome, string) {
+	switch {
+	case h == nil:
+		return Waiting, "birth"
+	case !h.Facts.mayBeWrittenBy(sys, actor, e.date()):
+		return Void, "not_allowed"
+	}
+	h.House = SubjectOf(e.Ref)
 	return Applied, ""
 }
 

@@ -103,7 +103,14 @@ func (c ChangeHome) decide(v View, toLeads Switch) ([]Draft, error) {
 				"Enter the address again to save your change.").On("address")
 		}
 	}
-	return h.changeTo(v, next, address, toLeads)
+	drafts, err := h.changeTo(v, next, address, toLeads)
+	if err != nil {
+		return nil, err
+	}
+	b := newBatchView(v)
+	b.take(drafts)
+	err = b.followAddress(h, address)
+	return b.drafts, err
 }
 
 // changeTo drafts a change of the home. toLeads is as for sealed.

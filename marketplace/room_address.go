@@ -30,10 +30,13 @@ func (c GiveAddress) Decide(v View) ([]Draft, error) {
 		}
 	}
 	for _, id := range c.Rooms {
-		change := ChangeRoom{Room: id, Contact: contact, Was: &RoomDetail{}}
 		r, err := roomToChange(b, id)
-		if err == nil && c.Home.IsZero() {
-			change.Facts.Home, err = b.homeFor(&r.Facts, r.Owner, c.Address)
+		if err != nil {
+			return nil, err
+		}
+		change := ChangeRoom{Room: id, Contact: contact, Facts: r.Facts.at(c.Address)}
+		if c.Home.IsZero() {
+			change.Facts, err = b.readdress(r, c.Address)
 		}
 		if err == nil {
 			err = b.decide(change)

@@ -100,6 +100,10 @@ func (x helpIndex) Contacts(person marketplace.ID) ([]*marketplace.Entry, error)
 	return x.statementsAbout(person, marketplace.MemberContact{}.Kind())
 }
 
+func (x helpIndex) RoomsOf(person marketplace.ID) ([]marketplace.ID, error) {
+	return idsWhere(x.r.rooms, func(r *marketplace.Room) bool { return r.HostPerson() == person }), nil
+}
+
 func (x helpIndex) HomesOf(person marketplace.ID) ([]marketplace.ID, error) {
 	return idsWhere(x.r.homes, func(h *marketplace.Home) bool { return cmp.Or(h.Facts.Host, h.Owner) == person }), nil
 }

@@ -99,6 +99,13 @@ func (x helpIndex) Rooms(f safetyrows.RoomFilter) (all []safetyrows.Room, _ erro
 	return all, nil
 }
 
+func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, _ error) {
+	if h := x.r.homes[home]; h != nil {
+		house = h.House
+	}
+	return house, nil
+}
+
 func (x helpIndex) Offers(volunteers []marketplace.ID) (all []safetyrows.Offer, _ error) {
 	for _, person := range volunteers {
 		for _, id := range x.r.offersBy[person] {

@@ -29,6 +29,13 @@ type place struct {
 
 func placeOf(r safetyrows.Room) place { return place{cmp.Or(r.Home, r.ID), r.Outcode} }
 
+// houseOf is placeOf, unless the room's host has moved house. Earlier versions only know placeOf.
+func (d *desk) houseOf(r safetyrows.Room) place {
+	house, err := d.index.House(r.Home)
+	d.found(err)
+	return place{cmp.Or(house, r.Home, r.ID), r.Outcode}
+}
+
 // madeCheck is the latest word on one check.
 type madeCheck struct {
 	check Checks
@@ -281,7 +288,7 @@ func (c Approve) homes(d *desk, person marketplace.ID, list checkList) (places [
 		}
 	}
 	for _, r := range rooms {
-		places = with(places, placeOf(r))
+		places = with(places, placeOf(r), d.houseOf(r))
 	}
 	for _, made := range list { // an earlier visit may be recorded under another name for the same home
 		same := c.Room.IsZero() || d.isAt(rooms[0], made.place)
@@ -304,6 +311,9 @@ func privateRooms(rooms []safetyrows.Room) []safetyrows.Room {
 
 // isAt reports whether a room is in a place that was visited. A home whose postcode has changed is a new one.
 func (d *desk) isAt(r safetyrows.Room, visited place) bool {
+	if house := d.houseOf(r); house != placeOf(r) {
+		return visited == house
+	}
 	if visited.id.IsZero() {
 		rooms := d.roomsOf(r.Host)
 		first := slices.IndexFunc(rooms, func(x safetyrows.Room) bool { return x.Supply == marketplace.SupplyHome })

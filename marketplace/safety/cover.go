@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/house"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
@@ -154,23 +155,12 @@ func (d *desk) addressSentFor(room marketplace.ID) string {
 	return ""
 }
 
-var streetWords = map[string]string{
-	"rd": "road", "st": "street", "ln": "lane", "ave": "avenue", "av": "avenue", "cl": "close", "dr": "drive",
-	"cres": "crescent", "gdns": "gardens", "ct": "court", "pl": "place", "sq": "square",
-}
-
 // normalAddress returns the outcode and the words of an address, without case, punctuation or abbreviations.
 func normalAddress(address, outcode string) string {
-	address = strings.NewReplacer("'", "", "’", "").Replace(strings.ToLower(address))
-	words := strings.FieldsFunc(address, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
+	words := house.Words(address)
 	outcode = strings.ToLower(outcode)
 	if i := slices.IndexFunc(words, func(w string) bool { return outcode != "" && strings.HasPrefix(w, outcode) }); i >= 0 {
 		words = words[:i] // the postcode
-	}
-	for i, word := range words {
-		if whole, ok := streetWords[word]; ok {
-			words[i] = whole
-		}
 	}
 	if len(words) == 0 {
 		return ""

@@ -95,8 +95,8 @@ func (c CarryChecks) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 func (d *desk) homesAt(home place, of, other marketplace.ID) (same []place) {
 	for _, seen := range d.roomsOf(of) {
 		for _, r := range d.roomsOf(other) {
-			if placeOf(seen) == home && sameButForTown(d.addressOf(seen), d.addressOf(r)) {
-				same = with(same, placeOf(r))
+			if d.houseOf(seen) == home && sameButForTown(d.addressOf(seen), d.addressOf(r)) {
+				same = with(same, d.houseOf(r))
 			}
 		}
 	}
@@ -117,7 +117,7 @@ func (c CarryVisit) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		before := list.String()
 		for _, made := range slices.Clone(list) {
 			if made.check == CheckHome && !made.on.IsZero() && d.isAt(from[0], made.place) {
-				list = list.carried(CheckHome, placeOf(to[0]), made.on)
+				list = list.carried(CheckHome, d.houseOf(to[0]), made.on)
 			}
 		}
 		if complete && list.String() != before {

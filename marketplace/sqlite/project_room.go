@@ -163,7 +163,7 @@ func projectPhotos(ctx context.Context, t *tx, room int64, exists bool, r *marke
 	return nil
 }
 
-var homes = newProjection("home", "home", "home", "id", "host", "org", "lodger_limit", "allowance", "last_entry", "owner")
+var homes = newProjection("home", "home", "home", "id", "host", "org", "lodger_limit", "allowance", "last_entry", "owner", "house")
 
 // projectHome replaces the row of a home; nil removes it.
 func projectHome(ctx context.Context, t *tx, a *aggregate, h *marketplace.Home, isNew bool) error {
@@ -175,7 +175,10 @@ func projectHome(ctx context.Context, t *tx, a *aggregate, h *marketplace.Home, 
 			return err
 		}
 	}
-	return homes.write(ctx, t, isNew, row{a.id, a.subject, orNull(h.Facts.Host), h.Facts.Org, h.Facts.LodgerLimit, h.Facts.Allowance, h.Last, orNull(h.Owner)})
+	return homes.write(ctx, t, isNew, row{
+		a.id, a.subject, orNull(h.Facts.Host), h.Facts.Org, h.Facts.LodgerLimit, h.Facts.Allowance, h.Last,
+		orNull(h.Owner), orNull(h.House),
+	})
 }
 
 var busyInsert = db.NewInsert("busy", "room", "starts", "ends")

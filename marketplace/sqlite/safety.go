@@ -145,6 +145,12 @@ func (x helpIndex) Rooms(f safetyrows.RoomFilter) ([]safetyrows.Room, error) {
 		})
 }
 
+// House implements safetyrows.Index.
+func (x helpIndex) House(home marketplace.ID) (house marketplace.ID, err error) {
+	_, err = one(x.ctx, x.a, "SELECT house FROM home WHERE id = ? AND house IS NOT NULL", []any{home}, &house)
+	return house, err
+}
+
 // Offers implements safetyrows.Index.
 func (x helpIndex) Offers(volunteers []marketplace.ID) ([]safetyrows.Offer, error) {
 	return collect(x.ctx, x.a, "SELECT volunteer, kind FROM offer WHERE volunteer IN "+myPeople+" AND state <> {offer: closed}",

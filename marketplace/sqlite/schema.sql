@@ -47,11 +47,13 @@ CREATE TABLE home (
     host         BLOB,             -- NULL when an organisation offers it
     owner        BLOB,             -- the member for whom leads manage it
     org          TEXT    NOT NULL,
+    house        BLOB,             -- NULL unless its host has moved house
     lodger_limit INTEGER NOT NULL,
     allowance    INTEGER NOT NULL, -- pence a tax year
     last_entry   INTEGER NOT NULL  -- its private part holds the address
 ) STRICT;
 CREATE INDEX home_owner ON home (owner) WHERE owner IS NOT NULL;
+CREATE INDEX home_moved ON home (id, house) WHERE house IS NOT NULL;
 CREATE INDEX home_host ON home (host) WHERE host IS NOT NULL;
 
 -- Rooms, with what lists need.

@@ -17,6 +17,8 @@ type Index interface {
 	Statements(kind string) ([]marketplace.Statement, error)
 	// Rooms returns rooms, each host's in the order in which they were listed.
 	Rooms(RoomFilter) ([]Room, error)
+	// House returns [marketplace.Home.House].
+	House(home marketplace.ID) (marketplace.ID, error)
 	// Offers returns some people's offers that are not closed.
 	Offers(volunteers []marketplace.ID) ([]Offer, error)
 	// EndedForSafety returns the bookings whose plain reason is a safety concern.

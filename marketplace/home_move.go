@@ -1,0 +1,71 @@
+package marketplace
+
+import (
+	"cmp"
+	"math"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/marketplace/internal/house"
+)
+
+// followAddress drafts what a host's new address means: another house needs its own visit, and its rooms are in its town.
+func (b *batchView) followAddress(h *Home, address string) error {
+	host := cmp.Or(h.Facts.Host, h.Owner)
+	opened, err := b.Opened(h.Last)
+	if err != nil || host.IsZero() {
+		return err
+	}
+	was := opened[FieldAddress]
+	if !house.Same(was, address) {
+		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
+	}
+	index, ok := HelpIndexOf(b).(interface{ RoomsOf(person ID) ([]ID, error) })
+	if !ok || house.Outcode(was) == house.Outcode(address) {
+		return nil
+	}
+	rooms, err := index.RoomsOf(host)
+	for _, id := range rooms {
+		r, err := b.Room(id)
+		if err == nil && r.Facts.Home == h.ID && r.State != RoomRetired {
+			err = b.decide(ChangeRoom{Room: id, Facts: r.Facts.at(address)})
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// at returns the facts with an address's outcode. The rental area stays, and coordinators are told if it no longer fits.
+func (f *RoomFacts) at(address string) RoomFacts {
+	next, outcode := f.clone(), house.Outcode(address)
+	ref, err := assets.Builtin()
+	if err != nil || outcode == f.Outcode {
+		return next
+	}
+	if lat, lon, known := ref.OutcodePosition(outcode); known {
+		next.Outcode, next.Cell = outcode, Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
+	}
+	return next
+}
+
+// readdress returns a room's facts at an address. A corrected address keeps a host's home, and with it their approval.
+func (b *batchView) readdress(r *Room, address string) (facts RoomFacts, _ error) {
+	was, err := r.address(b)
+	if err != nil {
+		return facts, err
+	}
+	facts = r.Facts.clone()
+	if !facts.Home.IsZero() {
+		facts = facts.at(address)
+	}
+	if was != "" && !r.HostPerson().IsZero() && house.Same(was, address) {
+		return facts, b.decide(ChangeHome{Home: facts.Home, Address: address, Was: &HomeRow{}})
+	}
+	added := SubjectOf(b.Next(0))
+	facts.Home, err = b.homeFor(&r.Facts, r.Owner, address)
+	if was != "" && facts.Home == added { // a visit may have been recorded before the room had any home
+		b.take([]Draft{{Fact: &HomeMoved{Home: added}}})
+	}
+	return facts, err
+}

@@ -1,0 +1,60 @@
+package safety_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+func TestAnotherHouseNeedsItsOwnVisit(t *testing.T) {
+	ways := map[string]func(r *m.Room, address string) m.Command{
+		"the home": func(r *m.Room, address string) m.Command {
+			return m.ChangeHome{Home: r.Facts.Home, LodgerLimit: 2, Address: address}
+		},
+		"with a number": func(r *m.Room, address string) m.Command {
+			return m.GiveAddress{Home: r.Facts.Home, Rooms: []m.ID{r.ID}, Address: address, Phone: "01632 960123"}
+		},
+		"the room": func(r *m.Room, address string) m.Command {
+			return m.GiveAddress{Rooms: []m.ID{r.ID}, Address: address}
+		},
+	}
+	for _, c := range []struct {
+		address, outcode string
+		approved         bool
+	}{
+		{"14 Mill Lane, Guildford GU2 7XX", "GU2", true},
+		{"9 Oak Road, Guildford GU2 4AB", "GU2", false},
+		{"77 New Street, Farnham GU9 7XX", "GU9", false},
+	} {
+		for name, change := range ways {
+			for _, beforeListing := range []bool{false, true} {
+				t.Run(fmt.Sprint(c.address, name, beforeListing), func(t *testing.T) {
+					s := newScheme(t)
+					nora := s.Join("Nora Next", "RA2", m.RoleHost)
+					approve := safety.Approve{People: []m.ID{nora.Person}, Checks: safety.AllChecks}
+					if beforeListing {
+						s.do(s.lea, approve)
+					}
+					home := s.do(nora, m.AddHome{LodgerLimit: 2, Address: "14 Mil Lane"})
+					room := nora.Room(func(c *m.ListRoom) { c.Facts.Home = home })
+					if !beforeListing {
+						s.do(s.lea, approve)
+					}
+					approved := func() bool { return s.clearance(s.otto, room).Unapproved == "" }
+
+					s.do(nora, change(s.Room(room), c.address))
+					expect.Equal(t, approved(), c.approved)
+					expect.Equal(t, s.Room(room).Facts.Outcode, c.outcode)
+
+					s.do(s.lea, approve)
+					expect.Equal(t, approved(), true)
+					s.do(nora, change(s.Room(room), "5 Third Avenue"))
+					expect.Equal(t, approved(), false)
+				})
+			}
+		}
+	}
+}

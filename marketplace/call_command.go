@@ -28,6 +28,7 @@ type CallHosts struct {
 	Stay     Range // of the first arrival, as the lead saw it; zero for whatever it is
 	WithinKM int
 	MaxWeek  Pence
+	AllWomen bool // the lead chose the first room, knowing that it is for women only
 }
 
 // Decide implements [Command].
@@ -59,7 +60,8 @@ func (c CallHosts) Decide(v View) ([]Draft, error) {
 	var first error
 	for i, room := range c.Rooms {
 		// The lead may have pinned the first room, knowing that its host is back.
-		drafts, err := s.ask(v, room, unsuggested&^fit.HostAway.If(i == 0), []Draft{{Fact: &call.Facts}})
+		known := fit.HostAway | fit.WomenOnly.If(c.AllWomen)
+		drafts, err := s.ask(v, room, unsuggested&^known.If(i == 0), []Draft{{Fact: &call.Facts}})
 		if !isRefusal(err) {
 			return drafts, err
 		}

@@ -74,7 +74,7 @@ func (p *Placement) Check(asked fit.Findings) fit.Findings {
 		found |= fit.Taken.If(!p.Room.freeBut(p.Nights, p.booking)) | fit.NoGap.If(p.tooClose() != nil) |
 			fit.Reopening.If(p.reopening() != Range{}) | fit.SameBed.If(overlapsAny(p.twinNights, p.Nights))
 	}
-	if asked.Has(fit.TurnedDown | fit.Requests) {
+	if asked.Has(fit.TurnedDown | fit.Declined | fit.Requests) {
 		found |= p.checkHistory(asked)
 	}
 	if asked.Has(fit.Questions) {
@@ -143,6 +143,7 @@ func (p *Placement) checkHistory(asked fit.Findings) (found fit.Findings) {
 	for _, b := range p.Room.Bookings {
 		theirs := p.Party.includesAny(b.Facts.People)
 		found |= fit.TurnedDown.If(theirs && b.rulesOut(p.Nights))
+		found |= fit.Declined.If(b.State == StateDeclined && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights))
 		switch {
 		case b.State != StateRequested, !p.Room.withGap(b.Dates).Overlaps(p.Nights), slices.Contains(p.sent, b.ID):
 		case theirs:

@@ -49,6 +49,7 @@ const (
 	AskKitchen // a guest has a diet, and the listing does not even mention a kitchen
 	AskOther
 	Noted      // a guest's note has a need that Settle does not understand
+	Declined   // the host refused another guest some of these nights, and has not been asked about this one
 	Unapproved // whether or not approval is required
 
 	All Findings = 1<<iota - 1
@@ -75,7 +76,7 @@ const (
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
 	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | MaybeSameBed | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.
-	Warn = Traceable | Reported | Questions | Unapproved
+	Warn = Traceable | Reported | Questions | Declined | Unapproved
 )
 
 // Has reports whether any of the codes was found.

@@ -89,7 +89,7 @@ func TestPropose(t *testing.T) {
 			people{anu},
 			rooms{room("W", 1, m.RoomFacts{Features: m.WomenOnly})},
 			cohort.Choice{},
-			[]string{"Anu: No room has the type of bathroom or household they need."},
+			[]string{"Anu: No room has the type of bathroom or household they need. For a woman, you can also choose from 1 women-only room."},
 		},
 		"a kitchen is preferred, but no answer is not a no": {
 			people{person("Eve", 0, 28, m.NeedHalalKitchen)},
@@ -285,4 +285,26 @@ func TestAProposalMentionsRoomsThatAwaitApproval(t *testing.T) {
 		Unapproved: []cohort.Room{room("Attic", 1, m.RoomFacts{}), room("Brief", 1, m.RoomFacts{MaxNights: 7})},
 	}
 	expect.Contains(t, lines(market.Propose(t.Context(), cohort.Choice{}, nil))[0], "would add 1 suitable room")
+}
+
+func TestOnlyALeadChoosesARoomForWomen(t *testing.T) {
+	anu, women := person("Anu", 0, 28, 0), m.RoomFacts{Features: m.WomenOnly}
+	far, away, avoided := room("Far", 8, m.RoomFacts{}), room("Away", 1, women), room("Avoided", 1, women)
+	far.Bookings = []*m.Booking{{State: m.StateDeclined, Dates: anu.Stay}}
+	away.AwayUntil, avoided.Avoided = march+9, []m.ID{anu.Arrival}
+	market := cohort.Market{People: []cohort.Person{anu}, Rooms: []cohort.Room{far, away, avoided, room("A", 1, women), room("B", 2, women)}}
+	p := market.Propose(t.Context(), cohort.Choice{}, nil)
+	expect.Equal(t, lines(p), []string{"Anu in Far: The host declined another request for some of these nights. " +
+		"The only suitable room available. For a woman, you can also choose from 2 women-only rooms."})
+	expect.Equal(t, p.Calls()[0].(m.CallHosts).AllWomen, false)
+
+	others := p.Alternatives(&p.Lines[0], 3)
+	expect.Len(t, others, 2)
+	const check = "This home is for women only. Check that everyone in the booking is a woman."
+	expect.Equal(t, others[0].Check, check)
+	chosen := p.With(others[0])
+	for _, p := range []*cohort.Proposal{chosen, market.Propose(t.Context(), cohort.Choice{Pins: chosen.Pins()}, nil)} {
+		expect.Equal(t, lines(p), []string{"Anu in A/Far: " + check + " Pinned by you."})
+		expect.Equal(t, p.Calls()[0].(m.CallHosts).AllWomen, true)
+	}
 }

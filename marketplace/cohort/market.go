@@ -162,7 +162,7 @@ func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room,
 		placement.LodgerLimit = m.Homes[r.Facts.Home].Limit
 	}
 	const size, length = fit.TooMany | fit.FamilyTooLarge, fit.TooShort | fit.TooLong
-	excused := fit.HostAway.If(p.pin == r.ID) | length.If(l.anyLength) |
+	excused := (fit.HostAway | fit.WomenOnly).If(p.pin == r.ID) | length.If(l.anyLength) |
 		size.If(l.heads > 0 && p.heads() <= max(r.Facts.Guests, 1)+l.heads)
 	switch found := placement.Check(checked &^ excused); {
 	case found.Has(size | fit.HomeTooSmall):

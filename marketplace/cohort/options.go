@@ -4,8 +4,10 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -117,6 +119,34 @@ func (l *layout) passing(p *party, until obstacle) []assign.Option {
 
 // options returns the rooms that would take the party for all its nights, the best first.
 func (l *layout) options(p *party) []assign.Option { return l.passing(p, noObstacle) }
+
+// forWomen returns the rooms that would take the party if they are all women, the best first. Nobody's sex is
+// recorded, so only the lead can choose one.
+func (l *layout) forWomen(p party) (all []assign.Option) {
+	if p.held != "" {
+		return nil
+	}
+	for _, o := range l.ranked[p.taste()] {
+		r := &l.Rooms[o.Room]
+		if r.Facts.Features.Has(marketplace.WomenOnly) && p.check(r, fit.WomenOnly|fit.HostAway) == fit.WomenOnly {
+			p.pin = r.ID
+			if l.obstacle(&p, r, l.km[p.people[0].Work][o.Room], leeway{}) == noObstacle {
+				all = append(all, o.Option)
+			}
+		}
+	}
+	return all
+}
+
+func (p *party) check(r *Room, asked fit.Findings) fit.Findings {
+	placement := marketplace.Placement{Room: r.Room, Party: p.guests, Nights: p.nights, AwayUntil: r.AwayUntil}
+	return placement.Check(asked)
+}
+
+// cautionIn says what a lead must know before choosing a room. It may be empty.
+func (p *party) cautionIn(r *Room) string {
+	return strings.Join(new(marketplace.Placement).Cautions(p.check(r, fit.WomenOnly|fit.Declined)), " ")
+}
 
 // optionsOf returns the options of a party that has a room. The caller must not change them.
 func (l *layout) optionsOf(i int) []assign.Option {

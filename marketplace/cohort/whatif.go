@@ -172,24 +172,27 @@ func (l *layout) familyRooms() Help {
 type Alternative struct {
 	Stay
 	Costs string // what it means for the others
+	Check string // what to know before choosing it; may be empty
 
 	plan *assign.Plan
 	who  int
 }
 
 // Alternatives returns the next best rooms for each run of nights of a line, at most so many each. One that moves nobody
-// is among them, if there is one.
+// is among them, if there is one. As many rooms for women only follow.
 func (p *Proposal) Alternatives(line *Line, most int) (all []Alternative) {
 	l := p.layout
 	for _, i := range line.parties {
-		options := slices.DeleteFunc(l.options(&l.parties[i]), func(o assign.Option) bool {
+		party := &l.parties[i]
+		taken := func(o assign.Option) bool {
 			return slices.ContainsFunc(line.Stays, func(s Stay) bool { return s.Room == &l.Rooms[o.Room] }) ||
 				slices.ContainsFunc(l.plan.Rivals(i, o.Room), func(g int) bool { return l.plan.Party(g).Rank == assign.Pinned })
-		})
+		}
+		options, forWomen := slices.DeleteFunc(l.options(party), taken), slices.DeleteFunc(l.forWomen(*party), taken)
 		if free := slices.IndexFunc(options, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }); free >= most {
 			options[most-1] = options[free]
 		}
-		for _, o := range options[:min(most, len(options))] {
+		for _, o := range slices.Concat(options[:min(most, len(options))], forWomen[:min(most, len(forWomen))]) {
 			plan := l.plan.Clone()
 			if !plan.Pin(i, o) {
 				continue
@@ -200,7 +203,7 @@ func (p *Proposal) Alternatives(line *Line, most int) (all []Alternative) {
 					break
 				}
 			}
-			all = append(all, Alternative{l.stay(i, o.Room), l.costs(i, plan), plan, i})
+			all = append(all, Alternative{l.stay(i, o.Room), l.costs(i, plan), party.cautionIn(&l.Rooms[o.Room]), plan, i})
 		}
 	}
 	return all

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
@@ -128,6 +128,14 @@ func (l *layout) why(line *Line) string {
 	if len(line.Stays) > 0 {
 		says = append(l.parties[line.parties[0]].cautions(), says...)
 	}
+	for _, i := range line.parties {
+		if l.lacks(i) {
+			continue
+		}
+		if caution := l.parties[i].cautionIn(&l.Rooms[l.plan.Room(i)]); caution != "" {
+			says = append(says, strings.TrimSuffix(caution, "."))
+		}
+	}
 	var ask marketplace.Needs
 	for _, s := range line.Stays {
 		ask |= s.AskFirst
@@ -197,7 +205,7 @@ func (l *layout) whyThis(i int) string {
 	at := slices.IndexFunc(options, func(o assign.Option) bool { return o.Room == room })
 	switch {
 	case len(options) == 1:
-		return "The only suitable room available"
+		return "The only suitable room available" + l.ifWomen(i)
 	case nearest && cheapest:
 		return "Nearest and cheapest" + of
 	case options[at].Cost > options[0].Cost:
@@ -251,7 +259,7 @@ func (l *layout) whyNone(i int) string {
 		wrongLength: "No host accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is available for their dates",
 		noObstacle:  neededByOthers(rooms[last], "available room"),
-	}[last] + l.awaitingApproval(p)
+	}[last] + l.awaitingApproval(p) + l.ifWomen(i)
 	var sought []string
 	if p.heads() > 1 {
 		sought = append(sought, fmt.Sprintf("for %d people", p.heads()))
@@ -266,6 +274,15 @@ func (l *layout) whyNone(i int) string {
 		return why
 	}
 	return why + ". Settle looked for a room " + strings.Join(sought, " ")
+}
+
+// ifWomen returns a sentence to append, if the lead could choose a room for women only.
+func (l *layout) ifWomen(i int) string {
+	rooms := slices.DeleteFunc(l.forWomen(l.parties[i]), func(o assign.Option) bool { return !l.plan.Free(i, o.Room) })
+	if len(rooms) == 0 {
+		return ""
+	}
+	return ". For a woman, you can also choose from " + plural.Of(len(rooms), "women-only room")
 }
 
 // awaitingApproval returns a sentence to append, if some rooms would do once their hosts are approved.

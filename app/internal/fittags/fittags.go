@@ -24,6 +24,7 @@ var labels = map[fit.Findings]string{
 	fit.AskSmoking:     "Ask about smoking",
 	fit.AskWomenOnly:   "May not be women only",
 	fit.AskOther:       "Ask the host first",
+	fit.Declined:       "Declined these nights",
 	fit.Noted:          "Check other needs",
 	fit.Unapproved:     "Host not approved",
 }

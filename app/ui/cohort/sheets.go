@@ -62,7 +62,7 @@ func (s *screen) open(l *cohort.Line) {
 		}
 		var rows []fyne.CanvasObject
 		for _, a := range all {
-			note := a.Costs
+			note := strings.TrimSpace(a.Check + " " + a.Costs)
 			if a.AskFirst != 0 {
 				note += " Ask the host first about: " + strings.ToLower(strings.Join(a.AskFirst.Labels(), ", ")) + "."
 			}

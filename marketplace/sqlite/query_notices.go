@@ -92,11 +92,23 @@ func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
 	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over {
 		return nil
 	}
-	var asked int64
-	if _, err := one(ctx, a, requestEntry, []any{g.ID}, &asked); err != nil {
+	_, b, err := a.keptBooking(ctx, g.ID)
+	if b == nil {
 		return err
 	}
-	fields, err := a.opened(ctx, asked)
+	v := trialView{ctx, a}
+	guest, err := v.Arrival(b.Facts.People[0])
+	if marketplace.CodeOf(err) == marketplace.NotFound {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	for _, call := range guest.Calls {
+		if slices.ContainsFunc(call.Asks, func(ask marketplace.CallAsk) bool { return ask.Request == g.ID }) {
+			return nil // Settle wrote this note, and it may list the guest's needs
+		}
+	}
+	fields, err := v.Opened(b.NamesIn())
 	g.Note = fields[marketplace.FieldNote]
 	return err
 }

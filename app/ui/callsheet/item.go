@@ -136,7 +136,7 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 
 func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
-	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now), n.ToPassOn()}
+	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
 	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
 	case it.isOwn:

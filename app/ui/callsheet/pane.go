@@ -146,7 +146,11 @@ func (s *screen) itemView(r *row, it *item) fyne.CanvasObject {
 	for _, warning := range it.warnings {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
-	return xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, parts...), s.buttons(s.itemActions(r, it)))
+	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, parts...), s.buttons(s.itemActions(r, it)))
+	if it.needsCall() && it.notice.ToPassOn() != "" { // last, because it could push the buttons out of sight
+		view.Add(xwidget.NewText(xwidget.Body, it.notice.ToPassOn()))
+	}
+	return view
 }
 
 // listAndPane puts the pane at the right of the list, or below it in a narrow window.

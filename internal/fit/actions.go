@@ -32,7 +32,7 @@ const (
 	// Rechecking is asked of every open booking.
 	Rechecking = All &^ (agreedTerms&^NotLive | ofChoosing | withOwnTask | ofNeeds)
 	// ofChoosing only matter while a room is being chosen.
-	ofChoosing = TurnedDown | Requests
+	ofChoosing = TurnedDown | Declined | Requests
 	// withOwnTask cannot be accepted, so each has a task that lasts until it is put right.
 	withOwnTask = Stopped | HostLeft | Calendar | MaybeSameBed | Traceable
 	// ofNeeds are compared need by need, because one code can cover several.

@@ -29,7 +29,7 @@ const (
 	Arrival   Kind = "arrival"
 	Pickup    Kind = "pickup"
 	Departure Kind = "departure"
-	Check     Kind = "check" // of the right to rent, by the host on the day that the guest moved in
+	Check     Kind = "check" // of the right to rent, by the host on the day that the guest moved in, or today if that is sooner
 )
 
 // Event is something that was planned and has not been recorded.
@@ -101,13 +101,18 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 	if kind == Arrival {
 		state = marketplace.StateConfirmed
 	}
-	rows, err := src.Bookings(ctx, marketplace.BookingFilter{States: []marketplace.BookingState{state}, To: now.Date() + 1})
+	due := marketplace.BookingFilter{States: []marketplace.BookingState{state}, To: now.Date() + 1}
+	if kind == Check { // it should be done before the guest moves in
+		due.States = append(due.States, marketplace.StateConfirmed)
+		due.To += marketplace.RightToRentWindow(now.Date())
+	}
+	rows, err := src.Bookings(ctx, due)
 	for _, row := range rows {
 		e := Event{Kind: kind, ID: row.Booking, On: row.Dates.From, org: row.GuestOrg}
 		if kind == Departure {
 			e.On = row.Dates.To
 		}
-		if row.Side == marketplace.SideNone || e.On > now.Date() {
+		if row.Side == marketplace.SideNone || e.On >= due.To {
 			continue
 		}
 		b, err := src.BookingDetail(ctx, row.Booking)
@@ -149,7 +154,7 @@ func arrivalIfSeen(ctx context.Context, src Source, id marketplace.ID) (marketpl
 func (e *Event) describe(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now marketplace.Instant) {
 	guests := cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	if e.Kind == Check {
-		e.On = min(marketplace.DayAtDoor(b.ArrivedOn, a.At), now.Date())
+		e.On = min(marketplace.DayAtDoor(cmp.Or(b.ArrivedOn, b.Dates.From), a.At), now.Date())
 		e.Words = guests + " was checked by " + cmp.Or(b.HostName, "the host") + " on " + e.On.Long()
 		return
 	}

@@ -105,7 +105,8 @@ func TestALandingAfterMidnightHasOneDate(t *testing.T) {
 func TestAMissingCheckIsOfferedAndNamedAtTheDeparture(t *testing.T) {
 	g := newGuest()
 	g.bed.RTRNeeded, g.bed.Actions = true, []m.BookingAction{m.ActRTR}
-	expect.Len(t, g.due(t, Check, 9), 0)
+	expect.Len(t, g.due(t, Check, -29), 0, "too early to count")
+	expect.Equal(t, g.due(t, Check, -28)[0].On, landing.Date()-28)
 	g.arrives()
 	record, _ := Commands(g.due(t, Check, 9))
 	expect.Equal(t, record.Commands, []m.Command{m.RecordRightToRent{Booking: g.bed.Booking, On: landing.Date(), ByHost: true}})

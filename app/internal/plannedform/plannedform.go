@@ -53,7 +53,7 @@ func open(desk ui.Desk, data any, kind asplanned.Kind, due func(context.Context,
 		case err != nil:
 			desk.Fail(err)
 		case len(events) == 0 && kind == asplanned.Check:
-			desk.Toast("This list is for single guests whose arrival is recorded. View each booking to record other checks.", nil)
+			desk.Toast("This list is for single guests whose first check is due. View each booking to record other checks.", nil)
 		case len(events) == 0:
 			desk.Toast(asplanned.NothingDue, nil)
 		default:

@@ -13,6 +13,8 @@ var (
 	// earlierEmail starts a quotation that has no marks and runs to the end, as in Outlook.
 	earlierEmail = spaced(`\A(-+\s*(original|forwarded) message\s*-+$|\*?from:\*?\s*[^\d\s].*\n\s*(.*\n\s*)?\*?(sent|date):)`)
 	headerField  = regexp.MustCompile(`(?i)^\*?(from|sent|date|to|cc|reply-to|importance|subject):\*?(.*)`)
+	// onlyInHeaders tells a quotation from a journey, which can also have From, To and Date.
+	onlyInHeaders = regexp.MustCompile(`(?im)\A-|@|^\*?(sent|subject):`)
 	// attribution introduces a quotation in Gmail and Apple Mail. Gmail may wrap it.
 	attribution = regexp.MustCompile(`(?im)\Aon (\w+,? )?(\w+ )?\d(.*\d:\d\d.*\n[^:\n]*|.*)\bwrote:$`)
 	quoteMarks  = regexp.MustCompile(`^[>\s]*`)
@@ -50,7 +52,7 @@ func (m *Message) readWriting(sent string) (w writing) {
 				i, introduced = i+strings.Count(found, "\n"), true
 				continue
 			}
-			starts, field := earlierEmail.MatchString(ahead), headerField.FindStringSubmatch(line)
+			starts, field := earlierEmail.MatchString(ahead) && onlyInHeaders.MatchString(ahead), headerField.FindStringSubmatch(line)
 			toEnd, introduced = toEnd || (starts || introduced) && !marked[i], false
 			if inHeader = starts || inHeader && field != nil; inHeader {
 				if field == nil || !strings.EqualFold(field[1], "subject") {

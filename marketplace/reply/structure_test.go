@@ -48,6 +48,7 @@ func TestSignatures(t *testing.T) {
 		signature + "No":                                        false,
 		"This email is confidential.\nThe boiler is broken":     false,
 		"On 5 March I am away\nOn 4 Jan 2027, Settle wrote:\n>": false,
+		"From: Manila\nTo: Gatwick\nDate: only 24 March":        false,
 		"From: 25 March\nDate: only then":                       false,
 	} {
 		plan := o.preview(o.email("Accept TAG", body))

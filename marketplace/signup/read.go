@@ -67,7 +67,8 @@ var mimeHeader = regexp.MustCompile(`(?i)^([\w.-]+:.*\n([ \t].*\n)*)*(mime-versi
 // messageText returns the text of a saved email. Any other text is returned as it is.
 func messageText(text string) string {
 	if mimeHeader.MatchString(text[:min(len(text), mailfile.MaxText)]) {
-		if body, err := mailfile.Text([]byte(text)); err == nil {
+		// A boundary is only found if every line ends in the same way.
+		if body, err := mailfile.Text([]byte(strings.ReplaceAll(text, "\r\n", "\n"))); err == nil {
 			return body
 		}
 	}

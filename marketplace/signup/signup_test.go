@@ -79,6 +79,8 @@ func delivered() map[string]string {
 		"bold":   strings.NewReplacer("Your full name:", "*Your full name:*", "Mobile:", "*Mobile*:").Replace(body),
 		"saved":  mime + "Content-Transfer-Encoding: quoted-printable\r\n\r\n" + printable(body),
 		"cp1252": mime + "Content-Type: text/plain; charset=Windows-1252\r\n\r\n" + strings.NewReplacer("ë", "\xeb", "’", "\x92").Replace(body),
+		"mixed line ends": mime + "Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
+			base64.StdEncoding.EncodeToString([]byte(body)) + "\r\n--b\r\nContent-Type: image/jpeg\r\n\r\nAAAA\n--b--\r\n",
 		"saved with parts": mime + "Content-Type: multipart/alternative; boundary=b\r\n\r\n--b\r\nContent-Transfer-Encoding: base64\r\n\r\n" +
 			base64.StdEncoding.EncodeToString([]byte(body)) + "\r\n--b\r\nContent-Type: text/html\r\n\r\n<p>Start of offer for Settle</p>\r\n--b--",
 	}

@@ -184,3 +184,37 @@ func TestALandingOnlyAffectsTheFirstHost(t *testing.T) {
 	in.Arrival.Facts.At += 4 * 86400 // she misses the hotel
 	expect.Equal(t, p.SleepsElsewhereFirst(planDay+3), false)
 }
+
+func TestAGuestWhoIsBeingMovedIsNotAskedToGiveUpEitherRoom(t *testing.T) {
+	for _, stopped := range []bool{false, true} {
+		in := planOn(4)
+		in.Beds = []JourneyBed{planBed('A', StateArrived, 0, 10), planBed('B', StateConfirmed, 4, 10)}
+		in.Beds[0].Stopped = stopped
+		p := PlanOf(in)
+		expect.Equal(t, slices.ContainsFunc(p.Gaps(), func(g Gap) bool { return g.Kind == GapDouble }), !stopped)
+	}
+}
+
+func TestAStayThatEndsNeedsANextHomeWhateverTheSteps(t *testing.T) {
+	for name, c := range map[string]struct {
+		day  Date
+		home NextHome
+		want bool
+	}{
+		"too early to chase":   {day: 25},
+		"2 weeks to go":        {day: 26, want: true},
+		"19 days after":        {day: 59, want: true},
+		"long ago":             {day: 100},
+		"still looking":        {100, NextHome{State: HomeLooking}, true},
+		"a home in time":       {38, NextHome{State: HomeFound, From: planDay + 40}, false},
+		"a home too late":      {38, NextHome{State: HomeFound, From: planDay + 45}, true},
+		"needs no help at all": {38, NextHome{State: HomeNotNeeded}, false},
+	} {
+		in := planOn(c.day)
+		in.System, in.Beds, in.Arrival.journey.home = &System{}, []JourneyBed{planBed('A', StateArrived, 0, 40)}, c.home
+		j, err := JourneyOf(in)
+		expect.NoError(t, err)
+		expect.Equal(t, j.MustMoveOn, c.want, name)
+		expect.Equal(t, len(j.StayLacks()) > 0, c.want, name)
+	}
+}

@@ -34,7 +34,9 @@ func TestJourneyStepsThatAreDue(t *testing.T) {
 		{"not started", func(*home) { j.Begun = false }, nothing},
 		{"many people", func(h *home) { h.Journeys = slices.Repeat(h.Journeys, 5) }, "2 more people have"},
 		{"silence", func(*home) { j.Short, j.Contact = true, m.Contact{Since: friday - 12, Until: friday + 9} }, "2 journey steps are also due"},
-		{"only a home", func(*home) { j.Short, j.StayEnds, j.Steps = true, friday+2, j.Steps[1:] }, "from 17 January … never also due"},
+		{"only a home", func(*home) {
+			j.Short, j.MustMoveOn, j.StayEnds, j.Steps = true, true, friday+2, j.Steps[1:]
+		}, "from 17 January … never also due"},
 	})
 	counts := func(h *home) string { return page(today.AgendaOf(h, &h.Rows, today.Query{Journeys: true}).Journeys) }
 	checkText(t, counts, start, homeCases{

@@ -63,11 +63,11 @@ func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
 	for ends, urgent := range map[m.Date]int{friday - 60: 1, friday - 8: 1, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
 		l := newLead()
 		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
-			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends,
+			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends, MustMoveOn: true,
 			Steps: []m.PlannedStep{{JourneyStep: m.JourneyStep{Key: "next_home"}, Due: friday - 20, Chased: friday - 20}},
 		}}}
 		expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, urgent)
-		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, 1-urgent)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, 0)
 	}
 }
 
@@ -78,7 +78,8 @@ func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
 			Arrival: m.ID{9, byte(i)}, HostOrg: "RXX", State: m.StateArrived, NeedsCheck: true, Dates: m.Range{From: friday + days, To: friday + 28},
 		})
 		l.rows.Journeys = append(l.rows.Journeys, taskrows.Journey{InCare: true, Journey: &m.Journey{
-			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: friday + days, Steps: []m.PlannedStep{lateStep("next_home", "")},
+			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: friday + days, MustMoveOn: days < 0,
+			Steps: []m.PlannedStep{lateStep("next_home", "")},
 		}})
 	}
 	lines := today.AgendaOf(landlord{l}, &l.rows, today.Query{Summary: true}).Lines

@@ -27,17 +27,6 @@ func TestASafetyIncidentComesBeforeTonightsArrivals(t *testing.T) {
 	expect.Equal(t, first[0].Detail, "Cora owns it. Add a note or close it.")
 }
 
-func TestAGuestWhoIsBeingMovedIsNotAskedToGiveUpEitherRoom(t *testing.T) {
-	l := newLead()
-	ada := l.lands("Ada", at(-5, 12))
-	l.rows.Gaps = []taskrows.Gap{{Gap: marketplace.Gap{Kind: marketplace.GapDouble}, Landing: ada, Org: "RXX"}}
-	twoBeds := today.Query{Kind: marketplace.TaskTwoBeds}
-	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 1)
-	l.rows.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []marketplace.ID{ada.Arrival}, Booking: &marketplace.Booking{}}}
-	expect.Equal(t, l.agenda(twoBeds).TotalTasks, 0)
-	expect.Equal(t, l.agenda(today.Query{Urgent: true}).TotalTasks, 1)
-}
-
 func (*lead) GuestName(_, _ marketplace.ID) string { return "Ada" }
 
 func (*lead) RoomTitle(marketplace.ID) string { return "Attic" }

@@ -91,7 +91,7 @@ func (r *reader) rankTasks(tasks []task) {
 			u = tonight
 		case t.kind == taskNoNextHome && t.due <= r.now:
 			u = noHome
-		case t.kind == taskNoNextHome:
+		case t.kind == taskNoNextHome && t.due.Date() < r.today+escalationDays:
 			u = dueToday
 		case t.asksForAnswer() && awaited[t.about]: // one line counts these, and opens the Requests page
 		case timed && (soon.Has(t.due) || t.anyTime && soon.Has(startOf(t.due.Date()))):

@@ -209,7 +209,8 @@ func (x *export) readOffers(ctx context.Context) error {
 		return err
 	}
 	table := &sheet{name: "offers.csv"}
-	table.add("ref", "volunteer", "trust_ods", "kind", "days", "from", "until", "capacity", "languages", "title", "note")
+	table.add("ref", "volunteer", "trust_ods", "kind", "days", "from", "until", "capacity", "languages", "title", "note",
+		"airports", "outcodes")
 	for _, r := range rows {
 		if r.State == marketplace.OfferClosed {
 			continue
@@ -221,7 +222,8 @@ func (x *export) readOffers(ctx context.Context) error {
 			}
 		}
 		table.add(r.Offer.String(), r.Volunteer, r.Facts.Org, r.Facts.Kind.String(), strings.Join(days, ", "), dateText(r.Facts.From), dateText(r.Facts.Until),
-			strconv.Itoa(r.Facts.Capacity), strings.Join(r.Facts.Languages, ", "), r.Title, r.Note)
+			strconv.Itoa(r.Facts.Capacity), strings.Join(r.Facts.Languages, ", "), r.Title, r.Note,
+			strings.Join(r.Facts.Airports, ", "), strings.Join(r.Facts.Outcodes, ", "))
 		table.people = append(table.people, cmp.Or(r.Facts.Volunteer, r.Offer).String())
 		if r.Mine && r.State == marketplace.OfferOpen {
 			x.Closing = append(x.Closing, marketplace.MoveOffer{Offer: r.Offer, To: marketplace.OfferPaused})

@@ -89,7 +89,8 @@ func printPlanned(p *paper, all []plannedOut, count, command string) {
 	case len(all) == 0:
 		p.f("%s\n", asplanned.NothingDue)
 	case len(recorded) == 0:
-		p.f("To record these, run %s with their IDs, or with --all for those that are not in doubt.\n", words(command))
+		p.f("To record these, run %s with the ID at the start of each line. "+
+			"Or use --all for those that are not in doubt.\n", words(command))
 	default:
 		if len(recorded) < len(all) {
 			p.f("To record any of the others, run %s with the ID shown.\n", words(command))

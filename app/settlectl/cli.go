@@ -28,7 +28,7 @@ type cli struct {
 	Restore restoreCmd `cmd:"" group:"begin" help:"Restore your data from a backup. Settle will then list this computer as a new computer with the same owner."`
 
 	Import struct {
-		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms, and the dates they are unavailable, from CSV or XLSX."`
+		Rooms    importRoomsCmd    `cmd:"" help:"Import rooms, their hosts and their unavailable dates from CSV or XLSX."`
 		Arrivals importArrivalsCmd `cmd:"" help:"Import arrivals from CSV or XLSX."`
 		Offers   importOffersCmd   `cmd:"" help:"Import volunteers' offers of help from CSV or XLSX."`
 

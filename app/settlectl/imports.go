@@ -120,6 +120,9 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 				answer.Table.print(out)
 			}
 			out.f("%s\n", result)
+			if answer.HostsAdded > 0 {
+				out.f("New hosts: %d.\n", answer.HostsAdded)
+			}
 			if n := len(p.LeftOut); n > 0 {
 				out.f("Rows left out: %d.\n", n)
 			}
@@ -157,8 +160,11 @@ const maxPrinted = 10
 
 // printProblems prints rejection reasons and remarks, each once for all its rows.
 func (c *importFlags) printProblems(e *env, p *intake.Plan) {
+	for _, text := range p.Cautions {
+		e.say("%s", line(text))
+	}
 	e.printChanges(p)
-	refusals, notes := p.Refusals(), p.Notes()
+	refusals, notes := p.Refusals(), p.Notes()[len(p.Cautions):]
 	for _, r := range refusals[:min(len(refusals), maxPrinted)] {
 		e.say("%s", line(r.String()))
 	}
@@ -181,7 +187,18 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 		e.say("Some rows are crossed out, hidden or have a status such as Withdrawn. " +
 			"To include them all, add --all marked=import. To leave them all out, add --all marked=skip.")
 	}
-	if p.Reading.RentPeriodMissing() {
+	for _, field := range p.Asks {
+		if c.All[field] == "" {
+			e.say("%s", howToAnswer[field])
+		}
+	}
+	if p.Reading.RentPeriodMissing() && len(p.Asks) == 0 && c.All[intake.AskRentPeriod] == "" {
 		e.say("If the rents are monthly, add --all rent_per=month.")
 	}
+}
+
+var howToAnswer = map[string]string{
+	intake.AskAgreed:     "If the hosts have agreed to all these stays, add --all agreed=yes.",
+	intake.AskReplace:    "To replace or cancel the earlier stays, add --all replace=yes. To keep them, add --all replace=no.",
+	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 }

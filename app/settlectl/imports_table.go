@@ -13,15 +13,16 @@ import (
 
 // importAnswer is an import's result.
 type importAnswer struct {
-	Accepted  int              `json:"accepted"`
-	Rejected  int              `json:"rejected"`
-	Unchanged int              `json:"unchanged"`
-	DryRun    bool             `json:"dry_run,omitempty"`
-	Table     *understoodTable `json:"table,omitempty"`
-	LeftOut   []leftOutLine    `json:"left_out,omitempty"`
-	Notes     []importNote     `json:"notes,omitempty"`
-	Invited   *int             `json:"invited,omitempty"`
-	Error     string           `json:"error,omitempty"` // why the whole list was refused
+	Accepted   int              `json:"accepted"`
+	Rejected   int              `json:"rejected"`
+	Unchanged  int              `json:"unchanged"`
+	DryRun     bool             `json:"dry_run,omitempty"`
+	Table      *understoodTable `json:"table,omitempty"`
+	LeftOut    []leftOutLine    `json:"left_out,omitempty"`
+	Notes      []importNote     `json:"notes,omitempty"`
+	HostsAdded int              `json:"hosts_added,omitempty"`
+	Invited    *int             `json:"invited,omitempty"`
+	Error      string           `json:"error,omitempty"` // why the whole list was refused
 }
 
 type leftOutLine struct {
@@ -38,6 +39,9 @@ type importNote struct {
 func (c *importFlags) answerFor(t *intake.Table, p *intake.Plan, r intake.Result) importAnswer {
 	a := importAnswer{Accepted: r.Accepted, Rejected: r.Rejected, Unchanged: r.Unchanged, DryRun: c.DryRun, Table: understood(t, p.Reading)}
 	a.Table.answerIDs = p.AnswerIDs
+	if p.Hosts != nil {
+		a.HostsAdded = p.Hosts.New
+	}
 	for _, l := range p.LeftOut {
 		a.LeftOut = append(a.LeftOut, leftOutLine(l))
 	}
@@ -50,14 +54,19 @@ func (c *importFlags) answerFor(t *intake.Table, p *intake.Plan, r intake.Result
 // explainRefusal prints the columns of a list that cannot be imported, and adds the flags that supply a missing one.
 func (c *importFlags) explainRefusal(e *env, t *intake.Table, columns []intake.Column, a intake.Answers, cause error) error {
 	read, message := intake.Understand(t, columns, a), line(marketplace.Sentence(cause))
-	for _, column := range read.Mapping.Missing(columns) {
-		if c.All[column.Field] == "" {
-			message += fmt.Sprintf(" To choose the column, add --column %s=HEADING. "+
-				"Or use the same value for every row, such as --all %[1]s=\"%s\".", column.Field, column.Example())
-		}
+	missing := slices.DeleteFunc(read.Mapping.Missing(columns), func(m intake.Column) bool { return c.All[m.Field] != "" })
+	if refused, ok := errors.AsType[*marketplace.Error](cause); ok && refused.Field == "name" && len(missing) == 0 {
+		missing = []intake.Column{{Field: "name"}}
 	}
-	if refused, ok := errors.AsType[*marketplace.Error](cause); ok && refused.Field == "name" {
-		message += " To choose the column, add --column name=HEADING."
+	hasTotal := slices.ContainsFunc(columns, func(m intake.Column) bool { return m.Field == "rent_total" })
+	for _, column := range missing {
+		message += fmt.Sprintf(" To choose the column, add --column %s=HEADING.", column.Field)
+		if column.Field == "rent_week" && hasTotal {
+			message += " If it has the rent for the whole stay, use --column rent_total=HEADING instead."
+		}
+		if example := column.Example(); example != "" {
+			message += fmt.Sprintf(" Or use the same value for every row, such as --all %s=%q.", column.Field, example)
+		}
 	}
 	answer := importAnswer{DryRun: c.DryRun, Table: understood(t, read), Error: message}
 	err := e.answer(answer, func(out *paper) {
@@ -125,7 +134,7 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 			return err
 		}
 	}
-	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod)
+	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskAgreed, intake.AskReplace)
 	for field := range c.All {
 		if !slices.Contains(fields, field) {
 			return noField(field, fields)

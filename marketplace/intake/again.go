@@ -149,6 +149,7 @@ func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error
 		stored, err = past.Room(id, &c, p.Reading.all["max_nights"]+p.mapping.cell(r.source, "max_nights") != "")
 		r.command, name = c, stored.Title
 		p.buildings.compare(r, stored)
+		p.cautionPublished(r.source, stored.Title, c.Words.Description)
 	case marketplace.ImportOffer:
 		var closed bool
 		closed, err = past.Offer(id, &c)

@@ -93,6 +93,10 @@ func (w *trust) plan(what, file, text string) ([]*intake.Plan, func() error, err
 		o := intake.RoomsBy(w.ref)
 		o.Answers = a
 		p, err = intake.Rooms(ctx, w.here, table, o)
+	case "hosts":
+		o := intake.RoomsBy(w.ref)
+		o.Answers = a
+		p, err = intake.RoomsAndHosts(ctx, w.here, table, o)
 	case "stays":
 		p, err = intake.PlanStays(ctx, w.here, table, nil, a, "")
 	case "arrivals":

@@ -25,8 +25,7 @@ var (
 func (t *Table) stampColumn(ofArrivals bool) int {
 	for i, heading := range t.Header {
 		said := written.Fold(unbracketed(heading))
-		own := strings.TrimPrefix(said, written.Fold(t.upper[i])+" ") // without the heading of its group
-		if slices.Contains(stampHeadings, own) || !ofArrivals && slices.Contains(otherStampHeadings, said) {
+		if slices.Contains(stampHeadings, t.ungrouped(i)) || !ofArrivals && slices.Contains(otherStampHeadings, said) {
 			return i
 		}
 	}

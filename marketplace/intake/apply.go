@@ -26,6 +26,9 @@ func (p *Plan) Result() Result {
 // continues from there; [LastImport] allows an undo. A row that is refused because of a change since planning is added
 // to p.Rejected.
 func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all int)) (Result, error) {
+	if err := p.addHosts(ctx, store); err != nil {
+		return p.result(), err
+	}
 	all := len(p.Commands)
 	for p.done < all {
 		if err := ctx.Err(); err != nil {

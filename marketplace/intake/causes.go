@@ -28,9 +28,12 @@ func (p *Plan) Refusals() []Cause {
 	return all.sorted()
 }
 
-// Notes returns the remarks, each once for all its rows, those about the file as a whole first.
+// Notes returns the cautions and remarks, each once for all its rows, those about the file as a whole first.
 func (p *Plan) Notes() []Cause {
 	var all causes
+	for _, text := range p.Cautions {
+		all.add(0, "", "", text)
+	}
 	for _, r := range p.Remarks {
 		all.add(r.Line, "", "", r.Text)
 	}

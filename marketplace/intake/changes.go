@@ -35,6 +35,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		if err == nil {
 			w.row.remark, err = bookingRemark(v, c, drafts)
 		}
+		if err == nil && len(drafts) == 0 && c.Stay.Stay.IsZero() && w.row.about.IsZero() {
+			w.row.remark = "This guest is already booked with another room or leaving date. Check which is right on the Bookings page."
+		}
 		return drafts, err
 	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err != nil {
@@ -45,6 +48,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				w.row.advice = " If the rent includes bills, add a column called “Rent includes” to your list and enter “bills”."
 			}
 		}
+	}
+	if _, room := w.Command.(marketplace.ImportRoom); room && err == nil {
+		w.row.lacks = packLacks(v, w.row.record, drafts)
 	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err
@@ -135,6 +141,8 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		}
 		c.text("postcode", r.Facts.Outcode, fact.Facts.Outcode)
 		c.text("rental area", r.Facts.Area, fact.Facts.Area)
+	case *marketplace.RoomDeclared:
+		c.add("The type of home or permission to let is now recorded.")
 	case *marketplace.RoomOwner:
 		if r, err := v.Room(fact.Of); err == nil { // or else it is about the room's home
 			c.add("The room is now linked to a host.")

@@ -21,7 +21,7 @@ type Column struct {
 var plainerLabels = map[string]string{
 	"Rent a week": "Weekly rent", "Budget a week": "Weekly budget", "Kind of supply": "Type of room", "Kind of offer": "Type of help",
 	"Postcode of the place of work": "Workplace postcode", "Nights wanted": "Nights needed", "Who comes along": "Who is coming with them",
-	"People at one time": "Maximum people",
+	"People at one time": "Maximum people", "Women only": "Only women live there",
 }
 
 // Name returns what the window calls the column.

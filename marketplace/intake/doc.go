@@ -50,7 +50,7 @@
 // A score alone never supplies a name, date, amount or organisation: evidence.go says what else the heading needs. A
 // field may have several columns, such as a revised and an original date, and each row takes the first that it fills in
 // (alternatives.go). Units, time zones and the order of dates are resolved for each cell (units.go, format.go).
-// testdata/rules has an example of each rule.
+// Public text and claims about a home need a plain heading (plain.go). testdata/rules has an example of each rule.
 //
 // # Numbers in workbooks
 //

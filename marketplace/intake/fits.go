@@ -60,6 +60,7 @@ var kindOfKey = map[string]kind{
 	"lock": isFlag, "wifi": isFlag, "kitchen": isFlag, "desk": isFlag, "washer": isFlag, "parking": isFlag, "linen": isFlag,
 	"step_free": isFlag, "pets_in_home": isFlag, "smoke_alarm": isFlag, "co_alarm": isFlag,
 	"from": isMoment, "to": isMoment, "to:last": isMoment, "to:nights": isNights, "until": isMoment, "days": isDays, "kind": isOffer,
+	"smoke_tested": isMoment, "gas_checked": isMoment, "co_tested": isMoment, "wiring_checked": isMoment,
 	"rent_total": isMoney, "date": isMoment, "first_day": isMoment, "beds": isBed, "bathroom": isBathroom, "supply": isHome,
 }
 

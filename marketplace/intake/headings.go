@@ -201,6 +201,10 @@ func (v *vocabulary) meanings(heading string) map[string]meaning {
 	if v.list == "stays" && found["rent_total"].whole { // "Rent (total)"
 		return found
 	}
+	if words := strings.Fields(whole); v.list == "stays" && slices.Contains(words, "total") && hasWord(words, rentWords) &&
+		periodIn(heading) == (period{}) && v.understands("rent_week", heading) {
+		return map[string]meaning{"rent_total": {sure: 0.95, whole: true}}
+	}
 	bare, _ := cutZone(written.Fold(unbracketed(heading)))
 	bare = copyNumber.ReplaceAllString(asOnDocument.ReplaceAllString(bare, ""), "$1")
 	v.exact(found, bare, 1)

@@ -156,6 +156,13 @@ func (r *reader) address() string {
 
 var startsWithNumber = regexp.MustCompile(`(?i)^(flat )?\d`)
 
+// isStreetAddress tells "4 Invented Road" from "2 bed flat".
+func isStreetAddress(title string) bool {
+	number, rest, _ := strings.Cut(title, " ")
+	return startsWithNumber.MatchString(number) && strings.Contains(rest, " ") &&
+		!namesARoom.MatchString(postcodeWithin.ReplaceAllString(rest, ""))
+}
+
 func firstPart(postcode string) string {
 	outcode, _ := outcodeIn(postcode)
 	return outcode

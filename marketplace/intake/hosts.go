@@ -91,7 +91,7 @@ func listsOffers(offers *Reading) bool {
 // link adds the host to a row's room. It reports whether the room is known by its host, rather than by a reference.
 func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, offered marketplace.Range) (byHost bool) {
 	name, email := r.hostName(), r.memberEmail()
-	host, who := l.hostOf(name, c.Facts.HostOrg, email)
+	host, who := l.hostOf(name, c.Facts.HostOrg, email, r.text("phone"))
 	if r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {
 		r.leftOut = "does not describe a room"
 		l.noteNoRoom(r, host, who, name)
@@ -100,6 +100,10 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	if strings.Contains(name, " ") && (strings.Contains(written.Fold(c.Words.Title), written.Fold(name)) || wordsOf(c.Words.Title) == wordsOf(name)) {
 		r.warn("The room’s title contains the host’s name, which everyone in your system would see. " +
 			"Settle has used a general title instead.")
+		c.Words.Title = ""
+	}
+	if c.Facts.Supply == marketplace.SupplyHome && isStreetAddress(c.Words.Title) {
+		r.warn("The room’s title looks like an address, which everyone would see. Settle has used a general title instead.")
 		c.Words.Title = ""
 	}
 	_, expected := l.expected[identity(name, c.Facts.HostOrg, email)]
@@ -127,8 +131,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
 	case !expected:
 		c.Email, c.Phone = email, r.phone()
+		r.newHost = l.members.mayAdd && name != "" && c.Email+c.Phone != ""
 		r.warn("The host has not been added to Settle. The room is not linked to them, and Settle cannot email them. " +
-			"First use this list to import hosts and volunteers, then use it again to import rooms.")
+			"To add them, a coordinator imports this list with their name and contact details.")
 	default:
 		r.gainsHost = true
 	}
@@ -172,11 +177,11 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 }
 
 // hostOf returns the member with a row's details, if there is one, and what tells the row's host from the list's others.
-func (l *hostList) hostOf(name, org, email string) (host *marketplace.KnownMember, who string) {
+func (l *hostList) hostOf(name, org, email, phone string) (host *marketplace.KnownMember, who string) {
 	if host = l.members.withEmail(email); host == nil {
 		host = l.members.withName(name, org, email)
 	}
-	if host == nil {
+	if host == nil || onlyNamesake(host, email, phone) {
 		return nil, identity(name, org, email)
 	}
 	return host, host.ID.String()
@@ -300,7 +305,6 @@ func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email str
 			if c.Room = l.rooms[i].Room; titled(l.rooms[i], name) {
 				c.Words.Title = c.Title()
 			}
-			l.noteUnusedChecks(&c, l.rooms[i], row)
 			l.rooms = slices.Delete(l.rooms, i, i+1)
 			return c
 		}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strconv"
+	"strings"
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
@@ -12,14 +13,14 @@ import (
 
 // These match folded text.
 var (
-	freeOf      = regexp.MustCompile(`^(no|non) |^nonsmok| free\b`) // "No pets", "Non-smoking", "Smoke free"
-	forWomen    = regexp.MustCompile(`^(f|females?|wom[ae]n|ladies)( only| preferred)?$`)
-	forAnyone   = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
-	onlyWomen   = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
-	notOnlyThem = regexp.MustCompile(`\b(not|no longer)( a| for)? (females?|women|ladies)`)
+	freeOf     = regexp.MustCompile(`^(no|non) |^nonsmok| free\b`) // "No pets", "Non-smoking", "Smoke free"
+	forWomen   = regexp.MustCompile(`^(f|females?|wom[ae]n|ladies)( only)?$`)
+	forAnyone  = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
+	onlyWomen  = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
+	saysFreeOf = regexp.MustCompile(`^(non? ?(pets|animals|smok\w+)|(pet|smoke) free)( home| household)?$`)
 )
 
-// household reads whether a home has pets or smokers, and whether it takes women only.
+// household reads whether a home has pets or smokers, and whether only women live there.
 func (r *reader) household() (has, known marketplace.Features) {
 	for _, c := range []struct {
 		feature marketplace.Features
@@ -40,14 +41,18 @@ func (r *reader) household() (has, known marketplace.Features) {
 	return has, known
 }
 
-// isFreeOf reads a column whose heading may ask either way: "Pets" or "Pet free".
+// isFreeOf reads a column whose heading may ask either way: "Pets" or "Pet free". Only a plain answer makes a home free
+// of them, so "Cat" and "No, only outside" do not.
 func (r *reader) isFreeOf(field string) (free, said bool) {
-	if need, understood := readNeed(r.text(field), new(family)); need&(marketplace.NeedNoPets|marketplace.NeedNoSmoking) != 0 && understood {
-		return true, true
+	answer, heading := r.text(field), written.Fold(r.heading(field))
+	yes, plain := written.YesNo(plainNumber(answer))
+	switch {
+	case strings.Trim(answer, "-–— ") == "", !plain && isPlaceholder(answer), strings.HasPrefix(written.Fold(answer), "not "): // "Not provided"
+		return false, false
+	case !plain:
+		return saysFreeOf.MatchString(written.Fold(answer)), true
 	}
-	yes, said := r.flag(field)
-	heading := written.Fold(r.heading(field))
-	return said && yes == (freeOf.MatchString(heading) && !countHeading.MatchString(heading)), said
+	return yes == (freeOf.MatchString(heading) && !countHeading.MatchString(heading)), true
 }
 
 // countHeading finds "No. of pets".
@@ -59,12 +64,12 @@ func (r *reader) isWomenOnly() (yes, said bool) {
 		return true, true
 	case forAnyone.MatchString(cell):
 		return false, true
-	case cell != "":
-		return r.flag("women_only")
 	}
-	words := written.Fold(r.text("title") + " " + r.texts("description") + " " + r.text("house_rules"))
-	yes = onlyWomen.MatchString(words) && !notOnlyThem.MatchString(words)
-	return yes, yes
+	return r.flag("women_only")
+}
+
+func mentionsOnlyWomen(cell string) bool {
+	return strings.Contains(strings.ToLower(cell), "only") && onlyWomen.MatchString(written.Fold(cell))
 }
 
 // householdColumns say who lives in a home, which an arrival pack needs.
@@ -76,8 +81,8 @@ var residentsHeading = regexp.MustCompile(`^(?:how many |number of |no of )?(adu
 
 // addHousehold gives those columns to a list of rooms, and takes them from a list of offers.
 func (m Mapping) addHousehold(list string, t *Table, points []float64) {
-	for i, heading := range t.Header {
-		found := residentsHeading.FindStringSubmatch(written.Fold(unbracketed(heading)))
+	for i := range t.Header {
+		found := residentsHeading.FindStringSubmatch(t.ungrouped(i))
 		if found == nil || m.has(found[1]) {
 			continue
 		}

@@ -242,18 +242,18 @@ func TestRoomRows(t *testing.T) {
 	}
 }
 
-// TestWhatIsNotNeededRefusesNobody keeps what people write beside a yes or a no.
+// TestWhatIsNotNeededRefusesNobody does not publish what people write instead of a yes or a no.
 func TestWhatIsNotNeededRefusesNobody(t *testing.T) {
 	w := markettest.NewWorld(t)
 	p := planRooms(t, store{w.Founder}, "ref,host_org,outcode,lat,lon,rental_area,rent_week,parking\nQ1,RA2,GU2,51,-1,Guildford,100,street\n", intake.RoomOptions{})
 	expect.Len(t, p.Rejected, 0)
 	expect.Equal(t, slices.ContainsFunc(p.Remarks, func(r intake.Remark) bool {
-		return r.Text == `Settle does not recognise "street" in the “Parking” column and has added it to the notes.`
+		return r.Text == `Settle does not recognise "street" in the “Parking” column and has left it out.`
 	}), true)
 	apply(t, store{w.Founder}, p)
 	id := w.RoomIDs()[0]
 	text, err := w.Founder.View().Text(w.Room(id).Text)
-	if err != nil || !strings.Contains(text[marketplace.FieldDescription], "Parking: street") || w.Room(id).Facts.Features.Has(marketplace.Parking) {
+	if err != nil || text[marketplace.FieldDescription] != "" || w.Room(id).Facts.Features.Has(marketplace.Parking) {
 		t.Errorf("the room says %v (%v)", text, err)
 	}
 }

@@ -130,7 +130,10 @@ func (v *vocabulary) candidates(t *Table, column int, s *sample) []match {
 			continue
 		}
 		said = max(said, m.sure)
-		if m.count && s.counts() {
+		if !v.isPlain(t, column, key) && !m.whole {
+			continue
+		}
+		if m.count && s.counts() || !v.isPlain(t, column, key) {
 			key = notRead
 		}
 		c := match{key: key, column: column, points: v.points(key, m, s), partial: !m.whole, loose: !m.whole && !v.understands(key, heading)}
@@ -161,6 +164,8 @@ func (v *vocabulary) context(t *Table, column int, key string) (points float64) 
 		if hasWord(foldedWords(heading), namesLanding) {
 			points -= 0.04
 		}
+	case v.list == "stays" && key == "name" && written.Fold(heading) == "name": // it may be the host's or the room's
+		points -= 0.07
 	case secondary && kindOfKey[key] == isPerson:
 		points -= 0.07
 	case secondary && critical[kindOfKey[key]]:

@@ -177,6 +177,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 			"Share changes with a recruitment lead’s computer, then try again.", short(c.Name))
 	case c.Email == "" && len(sameName) > 1:
 		r.fail("email", "There are %d members called %s. Add an email address to show which person you mean.", len(sameName), short(c.Name))
+	case len(sameName) == 1 && onlyNamesake(sameName[0], c.Email, c.Phone):
 	case len(l.emails[wordsOf(c.Name)]) <= 1:
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
 			r.warn("Someone called %s is already in Settle, without an email address. "+
@@ -194,6 +195,12 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	} else if c.Email == "" && c.Phone == "" {
 		r.warn("This person has no email address or phone number, so leads cannot contact them.")
 	}
+}
+
+// onlyNamesake reports whether a row would give a member an email address although their phone numbers differ.
+func onlyNamesake(m *marketplace.KnownMember, email, phone string) bool {
+	theirs, ours := lastDigits(m.Contact.Phone), lastDigits(phone)
+	return email != "" && len(m.Emails) == 0 && theirs != "" && ours != "" && theirs != ours
 }
 
 const othersEmail = "This email address belongs to %s. Enter a different email address for %s."

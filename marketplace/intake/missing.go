@@ -17,7 +17,7 @@ var required = map[string]struct{ what, heading, example string }{
 	"title":         {"the name of the service, group or event", "Name", "Welcome tea"},
 	"ref":           {"the room’s reference", "Reference", ""},
 	"from":          {"the first night", "From", ""},
-	"to":            {"the day the room is available again", "To", ""},
+	"to":            {"the leaving date", "To", ""},
 }
 
 // Example returns a value that could be given for all rows of a required field, or "" if each row needs its own.
@@ -47,7 +47,12 @@ func (m Mapping) check(t *Table, columns []Column, all map[string]string) error 
 		}
 	}
 	for _, c := range m.Missing(columns) {
-		if all[c.Field] == "" {
+		switch {
+		case all[c.Field] != "":
+		case c.Field == "rent_week" && listsOf(columns)[0].has("rent_total"):
+			return invalidError("Settle cannot find a column for the rent in %s. Select the right column, or change its heading "+
+				"to “Weekly rent” or “Total rent”. The file has these columns: %s.", t.Name, found(t.Header)).On(c.Field)
+		default:
 			return missingColumn(t, c.Field)
 		}
 	}
@@ -110,12 +115,13 @@ func (r *Reading) hasNames() bool {
 func checkAnswers(all map[string]string) error {
 	for question, allowed := range map[string][]string{
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
+		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"},
 	} {
 		if said := all[question]; said != "" && !slices.Contains(allowed, said) {
 			return invalid("You cannot use “%s” for the “%s” setting. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))
 		}
 	}
-	if said := all[AskRentPeriod]; periodNamed(said).unclear {
+	if said := all[AskRentPeriod]; said != oneStay && periodNamed(said).unclear {
 		return invalid("You cannot use “%s” for the “%s” setting. Use night, week, fortnight, month or year.", short(said), AskRentPeriod)
 	}
 	return nil

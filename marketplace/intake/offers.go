@@ -119,7 +119,7 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	if r.o.fromForm {
 		r.signUp(&f)
 	}
-	note := strings.TrimSpace(r.texts("note") + "\n" + strings.Join(r.kept, "\n"))
+	note := strings.TrimSpace(r.texts("note"))
 	title := r.text("title")
 	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind + " " + title) {
 		r.warn("This help is confidential, so Settle will not suggest it for anyone. " +

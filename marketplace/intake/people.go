@@ -159,6 +159,8 @@ type arrivalIndex struct {
 	former map[string][]int // the names of records that were joined, or that others were joined to
 	keptAs map[int]int      // for a record that was joined, the one that stays
 	erased []int
+
+	fromStays func(arrival marketplace.ID) bool // see onlyFromStays
 }
 
 // joined reports whether an older version merged a record into another, without saying which.
@@ -241,7 +243,7 @@ func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
 // never takes the arrival of a later row.
 var rules = []func(d *arrivalIndex, p *person) (int, bool){
 	(*arrivalIndex).byReference, (*arrivalIndex).byAddress, (*arrivalIndex).byName, (*arrivalIndex).byFormer, (*arrivalIndex).byCorrection,
-	(*arrivalIndex).byListedReference,
+	(*arrivalIndex).byListedReference, (*arrivalIndex).byStay,
 }
 
 // byReference matches the same reference if the name, e-mail or telephone agrees too, or the row has none. An arrival

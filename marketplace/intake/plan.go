@@ -34,6 +34,15 @@ type Plan struct {
 	// AnswerIDs means that the reference column only holds a form's IDs for its answers, and no room or offer keeps one.
 	AnswerIDs bool
 
+	Cautions []string // for the top of the preview: what Settle would not guess, and what packs will lack
+	Asks     []string // the fields of [Answers.All] whose answers matter to a list of stays
+	Hosts    *Plan    // see [RoomsAndHosts]; nil if there are none to add
+
+	unpublished []int            // the columns of notes that are not read
+	newHosts    map[int]bool     // the lines whose host can be added
+	lacking     map[string][]int // the lines whose rooms lack something that a pack needs
+	replan      func(context.Context) (*Plan, error)
+
 	table   *Table
 	mapping Mapping
 	moved   []string // see row.moved
@@ -60,6 +69,7 @@ type Plan struct {
 // newPlan returns the plan of a table before its rows are read.
 func newPlan(t *Table, read *Reading, columns []Column) *Plan {
 	p := &Plan{Reading: read, Remarks: read.remarks(t, columns), table: t, mapping: read.Mapping}
+	p.cautionUnread(listsOf(columns)[0])
 	for _, c := range columns {
 		if kindOfKey[c.Field] != isTrust || read.says(c.Field) {
 			continue
@@ -72,6 +82,8 @@ func newPlan(t *Table, read *Reading, columns []Column) *Plan {
 	}
 	return p
 }
+
+func (p *Plan) ask(field string) { p.Asks = appendOnce(p.Asks, field) }
 
 // Accepted returns the number of rows that the import takes.
 func (p *Plan) Accepted() int { return p.New + p.Updated }
@@ -108,6 +120,7 @@ type row struct {
 	alike   *marketplace.KnownArrival
 	change  Change
 	noCap   bool
+	lacks   []string       // see packLacks
 	advice  string         // added to the reason if the row is refused
 	remark  string         // from the dry run
 	record  marketplace.ID // that the row updates
@@ -143,10 +156,10 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	}
 	rows, repeated := lastOfEach(rows)
 	p.leaveOut(repeated, repeatedRow[one])
-	if rows, err = p.recognise(ctx, store, rows); err != nil {
+	if err := p.recall(ctx, store); err != nil {
 		return err
 	}
-	if err := p.recall(ctx, store); err != nil {
+	if rows, err = p.recognise(ctx, store, rows); err != nil {
 		return err
 	}
 	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
@@ -240,19 +253,24 @@ func (p *Plan) screen() []*Row {
 	rows := make([]*Row, 0, len(p.table.Rows))
 	s := newScreener(p.table, p.Reading)
 	s.ofStays = p.one == oneStay
+	marksUnknown := p.one != "arrival" // a recruit at "Stage 4" still needs a bed
 	var included, unknown []LeftOut
 	for i := range p.table.Rows {
 		r := &p.table.Rows[i]
 		r.fromText()
 		mark, leaveOut := s.screen(r)
-		if leaveOut {
-			p.LeftOut = append(p.LeftOut, LeftOut{r.Line, s.name(r), mark})
+		status := ""
+		if mark == "" && p.one != "" {
+			status = s.unknownStatus(r)
+		}
+		if leaveOut || status != "" && marksUnknown && p.Reading.all[AskMarked] == MarkedSkip {
+			p.LeftOut = append(p.LeftOut, LeftOut{r.Line, s.name(r), cmp.Or(mark, status)})
 			continue
 		}
 		if mark != "" {
 			included = append(included, LeftOut{r.Line, s.name(r), mark})
-		} else if why := s.unknownStatus(r); why != "" && p.one != "" {
-			unknown = append(unknown, LeftOut{r.Line, s.name(r), why})
+		} else if status != "" {
+			unknown = append(unknown, LeftOut{r.Line, s.name(r), status})
 		}
 		if s.crossedOut(r) { // the user wants it all the same
 			r = new(*r)
@@ -262,8 +280,11 @@ func (p *Plan) screen() []*Row {
 	}
 	unwanted := len(p.LeftOut)
 	p.Marked, p.LeftOut = unwanted+len(included), append(p.LeftOut, p.table.LeftOut...)
+	if marksUnknown {
+		p.Marked += len(unknown)
+	}
 	first := describeLines(p.LeftOut, "left out")
-	if unwanted > 0 && p.one != "" {
+	if unwanted > 0 && p.one != "" && !s.ofStays {
 		first = append(first, Remark{Text: "Leaving out a row does not remove anything from Settle. If the " + p.one +
 			" is already in Settle, you will need to close the record yourself."})
 	}
@@ -299,6 +320,9 @@ func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
 func (p *Plan) sort(r *row, result outcome) {
 	if r.moved != "" {
 		p.moved = append(p.moved, r.moved)
+	}
+	for _, what := range r.lacks {
+		p.lacking[what] = append(p.lacking[what], r.source.Line)
 	}
 	_, stay := r.command.(marketplace.ImportStay)
 	if r.remark != "" {

@@ -87,7 +87,7 @@ func editableForm() editableList {
 		{"Mobile", numbered("07700 9000%02d"), func(w *trust) string { return w.phone("Omar Reed") }, func(w *trust, v string) {
 			w.do(m.SetContact{Person: w.member("Omar Reed"), Phone: &v})
 		}},
-		{"Notes", numbered("Ward %d"), func(w *trust) string { return offer(w).Note }, func(w *trust, v string) {
+		{"Description", numbered("Ward %d"), func(w *trust) string { return offer(w).Note }, func(w *trust, v string) {
 			w.do(m.ChangeOffer{Offer: offer(w).Offer, Facts: offer(w).Facts, Note: &v})
 		}},
 	}}

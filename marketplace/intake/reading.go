@@ -45,7 +45,14 @@ const (
 )
 
 // AskRentPeriod is the field of Answers.All that gives the period of amounts for which the list has none: "month".
+// In a list of stays it can also be "stay".
 const AskRentPeriod = "rent_per"
+
+// The fields of Answers.All for a list of stays. Each is "yes" or "no".
+const (
+	AskAgreed  = "agreed"  // the hosts have agreed to the stays that are not marked as confirmed
+	AskReplace = "replace" // corrected and cancelled rows replace the list's earlier stays
+)
 
 // Reading is the interpretation of a table.
 type Reading struct {

@@ -35,7 +35,16 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 		if err != nil {
 			return nil, err
 		}
-		return p.recogniseArrivals(known, others, rows), nil
+		d := indexArrivals(known)
+		d.fromStays = func(arrival marketplace.ID) (only bool) {
+			err = cmp.Or(err, inspect(ctx, store, func(v marketplace.View) error {
+				only = onlyFromStays(v, p.memory, arrival)
+				return nil
+			}))
+			return only
+		}
+		rows = p.recogniseArrivals(d, others, rows)
+		return rows, err
 	case marketplace.ImportRoom:
 		if err := p.followMergedHosts(ctx, store, rows); err != nil {
 			return nil, err
@@ -47,8 +56,8 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 	return rows, nil
 }
 
-func (p *Plan) recogniseArrivals(known []marketplace.KnownArrival, others *otherTrusts, rows []row) []row {
-	d := indexArrivals(known)
+func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []row) []row {
+	known := d.known
 	people := make([]person, len(rows))
 	for i := range rows {
 		c := rows[i].command.(marketplace.ImportArrival)

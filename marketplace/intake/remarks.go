@@ -19,6 +19,11 @@ func (t *Table) columnName(column int) string {
 	return "“" + t.Header[column] + "”"
 }
 
+// ungrouped returns a column's folded heading, without brackets or the heading of its group.
+func (t *Table) ungrouped(column int) string {
+	return strings.TrimPrefix(written.Fold(unbracketed(t.Header[column])), written.Fold(t.upper[column])+" ")
+}
+
 func (t *Table) isHidden(column int) bool { return column < len(t.hidden) && t.hidden[column] }
 
 // remarks says what was assumed about the whole list, and what was not read.
@@ -134,4 +139,20 @@ func describeLines(lines []LeftOut, what string) (all []Remark) {
 		all = append(all, Remark{Text: text})
 	}
 	return all
+}
+
+// linesNamed returns "line 2", "lines 2 and 5", or a count if there are many.
+func linesNamed(lines []int) string {
+	const most = 10
+	switch {
+	case len(lines) == 1:
+		return fmt.Sprint("line ", lines[0])
+	case len(lines) > most:
+		return plural.Of(len(lines), "row")
+	}
+	var numbers []string
+	for _, line := range lines {
+		numbers = append(numbers, fmt.Sprint(line))
+	}
+	return "lines " + plural.And(numbers)
 }

@@ -23,6 +23,7 @@ type choice struct {
 	All     map[string]string  `json:"all,omitempty"`
 	Order   string             `json:"order,omitempty"` // of day and month, where the list showed it
 	Hosts   bool               `json:"hosts,omitempty"` // it was made by a version that reads hosts and addresses
+	Plain   bool               `json:"plain,omitempty"` // and by one that only publishes notes if the user chose to
 }
 
 // heading identifies a column by its heading and its index among equal headings.
@@ -53,7 +54,7 @@ func Remember(ctx context.Context, store Settings, what string, t *Table, r *Rea
 	if err != nil {
 		return err
 	}
-	c := choice{Make: layoutKey(what, t), Columns: map[string]heading{}, All: maps.Clone(a.All), Hosts: true}
+	c := choice{Make: layoutKey(what, t), Columns: map[string]heading{}, All: maps.Clone(a.All), Hosts: true, Plain: true}
 	for key, i := range r.Mapping {
 		if i >= 0 && i < len(t.Header) {
 			c.Columns[key] = headingAt(t, i)
@@ -67,7 +68,7 @@ func Remember(ctx context.Context, store Settings, what string, t *Table, r *Rea
 	}
 	// The next list may be of another hall or another flight.
 	maps.DeleteFunc(c.All, func(field, _ string) bool {
-		return field == AskDates || field == AskMarked || field == "address" || required[field].what != ""
+		return slices.Contains([]string{AskDates, AskMarked, AskAgreed, AskReplace, "address"}, field) || required[field].what != ""
 	})
 	all = slices.DeleteFunc(all, func(old choice) bool { return old.Make == c.Make })
 	all = append([]choice{c}, all[:min(len(all), maxChoices-1)]...)
@@ -106,6 +107,13 @@ func Remembered(ctx context.Context, store Settings, what string, t *Table, a An
 	}
 	if len(m) != len(c.Columns) {
 		return nil, a, false, nil // the headings are spelt differently, so the choice may not fit
+	}
+	for _, v := range vocabularies() {
+		for key, i := range m {
+			if !c.Plain && v.list == what && (what == "stays" || !v.isPlain(t, i, fieldOf(key))) {
+				return nil, a, false, nil // it may be an earlier version's guess
+			}
+		}
 	}
 	if !c.Hosts {
 		m.addHostColumns(what, t, samplesOf(t, dayOf(a.Today), a.Reference), make([]float64, len(t.Header)))

@@ -1,21 +1,20 @@
 package intake
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
 )
 
-// roomCheckColumns are what a room needs before its first guest. They are found only by these exact headings, because a
+// roomCheckColumns are what a room needs before its first guest. They are found only by these plain headings, because a
 // wrong guess would make a room look safe.
 var roomCheckColumns = []Column{
 	{Field: "premises", Label: "Type of home"},
 	{Field: "shared_space", Label: "Shared space"},
-	{Field: "furnished", Label: "Room is furnished"},
+	{Field: "furnished", Label: "Room is furnished", Aliases: []string{"furnished"}},
 	{Field: "consents", Label: "Permission to let"},
 	{Field: "smoke_tested", Label: "Last smoke alarm test"},
 	{Field: "gas_checked", Label: "Last gas check"},
@@ -66,7 +65,7 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 	}
 }
 
-// plainAnswer reads a yes or no. Unlike flag, it never copies a host's own words into the public description.
+// plainAnswer reads a yes or no. Unlike flag, it allows no other words.
 func (r *reader) plainAnswer(field string) (yes, said bool) {
 	answer := r.text(field)
 	if answer == "" {
@@ -94,12 +93,51 @@ func (r *reader) checkDate(field, exemption string) (on marketplace.Date, exempt
 	return m.date(), false
 }
 
-// noteUnusedChecks points out dates for a listed room that lacks some. A list must not replace what a lead has recorded.
-func (l *hostList) noteUnusedChecks(c *marketplace.ImportRoom, stored marketplace.RoomRow, row listedRoom) {
-	if stored.Lacks.SafetyDates && !c.Checks.SmokeAlarm.IsZero() {
-		l.remarks = append(l.remarks, Remark{row.line, fmt.Sprintf("%s’s room is already listed, and still needs safety check "+
-			"dates. An import does not change them. Enter any new dates in the listing.", cmp.Or(row.name, "This host"))})
+// plainCheck reduces a heading to its meaning, so that "Smoke alarm tested" is "Last smoke alarm test". Any other word,
+// such as "due", keeps them apart.
+func plainCheck(heading string) string {
+	var words []string
+	for _, w := range foldedWords(unbracketed(heading)) {
+		switch w {
+		case "last", "date", "of", "on", "safety", "is":
+		case "checked", "test", "tested":
+			words = append(words, "check")
+		case "co":
+			words = append(words, "carbon monoxide")
+		default:
+			words = append(words, w)
+		}
 	}
+	return strings.Join(words, " ")
+}
+
+// packLacks says what an arrival pack will lack after a row's drafts. Each sentence has a place for the lines.
+func packLacks(v marketplace.View, room marketplace.ID, drafts []marketplace.Draft) (lacks []string) {
+	var f marketplace.RoomFacts
+	if r, err := v.Room(room); err == nil {
+		f = r.Facts
+	}
+	for _, d := range drafts {
+		switch fact := d.Fact.(type) {
+		case *marketplace.RoomListed:
+			f = fact.Facts
+		case *marketplace.RoomChanged:
+			f = fact.Facts
+		}
+	}
+	if f.Lacks().Address {
+		lacks = append(lacks, "Arrival packs will have no address (%s). Fill in an “Address” column and import the list again.")
+	}
+	if f.Supply == marketplace.SupplyHome && f.Household.Adults == 0 {
+		lacks = append(lacks, "Arrival packs will not say who lives in the home (%s). "+
+			"Fill in “Adults in the home” and “Children in the home”, and import the list again.")
+	}
+	if f.Lacks().SafetyDates {
+		lacks = append(lacks, "Guests will not be ready to travel without safety check dates (%s). Fill in “Last gas check”, "+
+			"“Last smoke alarm test” and “Last carbon monoxide alarm test”. Unless “Shared space” is Yes, also fill in "+
+			"“Last electrical check”. Then import the list again.")
+	}
+	return lacks
 }
 
 // dropVolunteersLimit leaves "Maximum people" to the volunteers, in a list that also asks about help.

@@ -6,16 +6,18 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/written"
 )
 
 // roomDateColumns are found only by these exact headings, because a wrong guess would block a room's calendar.
 var roomDateColumns = []Column{{Field: "from", Label: "Room available from"}, {Field: "until", Label: "Room available until"}}
 
+// dueWords change a heading even in brackets: "Gas check (due)".
+var dueWords = wordSet("due next expiry expires renewal")
+
 // addExactColumns gives those columns, and the checks, to a list of rooms, and takes them from a list of offers.
 func (m Mapping) addExactColumns(list string, t *Table, points []float64) {
 	for _, c := range slices.Concat(roomDateColumns, roomCheckColumns) {
-		i := slices.IndexFunc(t.Header, func(heading string) bool { return written.Fold(unbracketed(heading)) == written.Fold(c.Label) })
+		i := t.plainColumn(c)
 		if i < 0 {
 			continue
 		}
@@ -24,6 +26,18 @@ func (m Mapping) addExactColumns(list string, t *Table, points []float64) {
 			m[c.Field], points[i] = i, sure
 		}
 	}
+}
+
+// plainColumn returns the column whose heading says the same as c's label, or -1.
+func (t *Table) plainColumn(c Column) int {
+	labels := append([]string{plainCheck(c.Label)}, c.Aliases...)
+	for i, heading := range t.Header {
+		same := slices.Contains(labels, plainCheck(heading)) || slices.Contains(labels, plainCheck(t.ungrouped(i)))
+		if same && !hasWord(foldedWords(t.upper[i]+" "+heading), dueWords) {
+			return i
+		}
+	}
+	return -1
 }
 
 // offeredNights returns the nights from today for which a row offers its room, and those around them that are blocked.

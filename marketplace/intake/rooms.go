@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -53,6 +54,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		return nil, err
 	}
 	p := newPlan(t, read, RoomColumns)
+	p.lacking, p.newHosts = map[string][]int{}, map[int]bool{}
 	blocked := &unavailable{}
 	if o.Unavailable != nil {
 		if blocked, err = readUnavailable(o.Unavailable, o.UnavailableMapping, o.Answers); err != nil {
@@ -69,6 +71,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	} else if err != nil {
 		return nil, err
 	}
+	var takeWomen []int
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
@@ -79,6 +82,12 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		offered, outside := r.offeredNights()
 		c.Unavailable = append(outside, blocked.ranges[c.Reference]...)
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
+		if r.newHost && r.reason == "" {
+			p.newHosts[source.Line] = true
+		}
+		if !c.Known.Has(marketplace.WomenOnly) && slices.ContainsFunc(source.Cells, mentionsOnlyWomen) {
+			takeWomen = append(takeWomen, source.Line)
+		}
 		hasReference := c.Reference != ""
 		if hosts != nil && hosts.isAnswerID(&r, &c) && (known || !c.Owner.IsZero()) {
 			c.Reference, p.AnswerIDs = "", true
@@ -127,6 +136,17 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	}
 	blocked.remarks(p)
 	p.askMonthly()
+	if len(takeWomen) > 0 {
+		p.caution("Settle has not used the words “women only” (%s). %s", linesNamed(takeWomen), notAHousehold)
+	}
+	for _, what := range slices.Sorted(maps.Keys(p.lacking)) {
+		if !t.emailed { // which has no columns to fill in
+			p.caution(what, linesNamed(p.lacking[what]))
+		}
+	}
+	for _, r := range p.Rejected {
+		delete(p.newHosts, r.Line)
+	}
 	return p, nil
 }
 
@@ -159,7 +179,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	r.roomChecks(&c)
 	c.Words = marketplace.RoomWords{
 		Title: r.text("title"), HouseRules: r.text("house_rules"),
-		Description: strings.TrimSpace(r.texts("description") + "\n" + strings.Join(r.kept, "\n")),
+		Description: strings.TrimSpace(r.texts("description")),
 	}
 	return c
 }
@@ -259,7 +279,7 @@ func bathroomIn(s string) marketplace.Bathroom {
 	return marketplace.BathroomUnknown
 }
 
-// bed reads a kind of bed. A bare number of beds does not say which kind; what is no bed at all is kept as text.
+// bed reads a kind of bed. A bare number of beds does not say which kind.
 func (r *reader) bed() marketplace.Bed {
 	s := r.text("beds")
 	bed := bedIn(s)

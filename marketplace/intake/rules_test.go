@@ -208,7 +208,7 @@ func TestOnlyARoomNumberGoesIntoATitle(t *testing.T) {
 	}
 }
 
-func TestAnUnknownStatusNeverLeavesARowOut(t *testing.T) {
+func TestAnUnknownStatusNeverLeavesAnArrivalOut(t *testing.T) {
 	o := newOffice(t)
 	o.answers.All = map[string]string{intake.AskMarked: intake.MarkedSkip}
 	list := "Name,Arrival date,Status\nMina Rao,18/02/2027,Stage 4\nTayo Oni,18/02/2027,Flight booked\n"

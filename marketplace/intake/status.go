@@ -11,7 +11,7 @@ import (
 )
 
 const (
-	endedPhrases = `withdrawn|withdrew|withdrawal|withdraw|cancell?ed|declined|rejected|refused|rescinded|revoked|resigned|` +
+	endedPhrases = `withdrawn|withdrew|withdrawal|withdraw|cancell?ed|declined|said no|rejected|refused|rescinded|revoked|resigned|` +
 		`(dropped|drop|pulled) out|not (coming|joining|proceeding|travelling|arriving|starting)|no show|did not (arrive|travel)|` +
 		`no longer (coming|joining|available|required|needed|volunteering|hosting|interested)|unsuccessful|` +
 		`duplicate|deleted|removed|archived|inactive|retired|delisted|do not (use|import)`

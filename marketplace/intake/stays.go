@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake/internal/spreadsheet"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -31,12 +32,14 @@ var StayColumns = []Column{
 	{"outcode", "Postcode", nil, false},
 	{"rental_area", "Rental area", nil, false},
 	{"rent_includes", "The rent includes", nil, false},
+	{"guest_email", "Guest’s email", nil, false},
+	{"guest_ref", "Guest’s reference", nil, false},
 }
 
 const oneStay = "stay"
 
 // onlyByHeading are the fields of a stay whose values prove nothing, so their whole heading must be known.
-var onlyByHeading = wordSet("rent_total host_name host_email host_trust room room_ref")
+var onlyByHeading = wordSet("rent_total host_name host_email host_trust room room_ref guest_email guest_ref")
 
 // PlanStays plans an import of stays with a dry run, and changes nothing. m is nil to detect the columns. source is the
 // name of the list that the rooms were imported from, if it had one.
@@ -47,13 +50,12 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 	}
 	p := newPlan(t, read, StayColumns)
 	p.one = oneStay
-	l := &stayList{source: source, options: RoomsBy(read.reference)}
-	for _, source := range p.screen() {
-		r := &stayRow{reader: newReader(t, read, StayColumns, source)}
-		r.parse(a.Org, &l.options)
-		l.rows = append(l.rows, r)
+	l := &stayList{source: source, options: RoomsBy(read.reference), plan: p, named: map[string]person{}}
+	l.parse(a.Org)
+	if err := p.recall(ctx, store); err != nil {
+		return nil, err
 	}
-	if err := cmp.Or(p.recall(ctx, store), l.match(ctx, store)); err != nil {
+	if err := l.match(ctx, store); err != nil {
 		return nil, err
 	}
 	var bookings, finished []row
@@ -78,13 +80,83 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 		}
 	}
 	// Bookings go first, so that a guest who also has a finished stay gets an open record.
-	err = p.try(ctx, store, append(bookings, finished...))
+	err = p.try(ctx, store, slices.Concat(l.removals, bookings, finished))
 	isFinished := func(c marketplace.Command) bool { return c.(marketplace.ImportStay).Stay.Nights.To <= l.today }
 	if l.computers > 1 && slices.ContainsFunc(p.Commands, isFinished) {
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle 0.3.0 and earlier do not count imported stays that have finished. " +
 			"Update every computer that is used for reports."})
 	}
 	return p, err
+}
+
+// parse reads the rows, including those that are clearly cancelled.
+func (l *stayList) parse(org string) {
+	t, read := l.plan.table, l.plan.Reading
+	parse := func(source *Row) *stayRow {
+		r := &stayRow{reader: newReader(t, read, StayColumns, source)}
+		r.parse(org, &l.options)
+		return r
+	}
+	for _, source := range l.plan.screen() {
+		l.rows = append(l.rows, parse(source))
+	}
+	s := newScreener(t, read)
+	s.ofStays = true
+	for _, source := range t.Rows {
+		if _, certain := s.markOf(&source); certain && read.all[AskMarked] != MarkedImport {
+			source.markup.Struck = nil
+			r := parse(&source)
+			r.cancelled = true
+			l.cancelled = append(l.cancelled, r)
+		}
+	}
+}
+
+// These match folded text.
+var (
+	agreementHeading = regexp.MustCompile(`^((stay|booking|guest|host) )?(status|state|stage|outcome|confirmed|agreed|accepted)$`)
+	saysAgreed       = regexp.MustCompile(`^((host|booking) )?(confirmed|booked|accepted|agreed)( by host)?$|^(yes|y|true)$`)
+	saysStaying      = regexp.MustCompile(`^(staying|current|active|ongoing|arrived|(moved|checked) in)$`)
+)
+
+// checkAgreed only lets an unfinished stay record the host's agreement if it has begun or is plainly confirmed.
+func (l *stayList) checkAgreed(r *stayRow) {
+	begun := r.Stay.Nights.From < l.today
+	agreed := begun
+	for i := range r.t.Header {
+		if r.row.Cells[i] == "" || !agreementHeading.MatchString(r.t.ungrouped(i)) {
+			continue
+		}
+		said := written.Fold(r.row.Cells[i])
+		plain := !strings.Contains(r.row.Cells[i], "?") && r.row.markup.StrikeOf(i) != spreadsheet.WhollyStruck
+		agreed = plain && (saysAgreed.MatchString(said) || r.Stay.Nights.From <= l.today && saysStaying.MatchString(said))
+		if !agreed {
+			break
+		}
+	}
+	if agreed || r.Stay.Nights.To <= l.today {
+		return
+	}
+	l.plan.ask(AskAgreed)
+	r.Unconfirmed = r.read.all[AskAgreed] != "yes"
+	switch {
+	case !r.Unconfirmed:
+	case begun:
+		r.fail("from", "The first night has passed, but the status does not say that the guest is staying. "+
+			"Enter “Confirmed” or “Cancelled”.")
+	default:
+		l.plan.caution("Future stays become requests to their hosts, unless their “Status” is “Confirmed”.")
+	}
+}
+
+// checkRentPeriod rejects an amount without a period, unless it is the weekly rent that Settle already has.
+func (l *stayList) checkRentPeriod(r *stayRow) {
+	week := r.Stay.Week
+	if r.noPeriod && week != r.listedRent && (r.was == nil || week != r.was.Week) {
+		l.plan.ask(AskRentPeriod)
+		r.fail("rent_week", "It is not clear whether “%s” is for a week or for the whole stay. "+
+			"Choose the rent period, or change the column’s heading to “Weekly rent” or “Total rent”.", short(r.text("rent_week")))
+	}
 }
 
 // stayRow is one row of a list of stays.
@@ -97,6 +169,12 @@ type stayRow struct {
 	was     *knownStay
 	change  Change
 	booking marketplace.ID // that it may already have
+
+	bookings   []*marketplace.Booking // of its room
+	listedRent marketplace.Pence
+	noPeriod   bool // the list does not say what the rent covers
+	cancelled  bool
+	renamed    bool // it corrects the guest of an earlier stay
 }
 
 var (
@@ -139,6 +217,7 @@ func (r *stayRow) parseGuests() {
 		case unnamedGuest.MatchString(name):
 		case len(all) == 1:
 			g.Given, g.Family = r.reader.names()
+			g.Email, g.Reference = r.answer("guest_email"), r.answer("guest_ref")
 			name = g.Given + " " + g.Family
 		default:
 			g.Given, g.Family = written.Person(name)
@@ -180,21 +259,21 @@ func (r *stayRow) parseRent() {
 	r.Stay.Included, _ = r.included()
 	said := r.needed(field)
 	pence, unit, ok := written.Money(forWholeStay.ReplaceAllString(r.markup(field).AsAmount(said), ""))
-	switch format := r.format(field); {
+	format := r.format(field)
+	bare := field == "rent_week" && ok && unit == written.Unsaid
+	noPeriod := bare && format.period.unit == written.Unsaid && r.text(field+":unit") == ""
+	switch {
 	case noRent.MatchString(said), ok && pence == 0:
-	case field == "rent_week" && ok && unit == written.Unsaid && forWholeStay.MatchString(said):
+	case bare && forWholeStay.MatchString(said), noPeriod && r.read.all[AskRentPeriod] == oneStay:
 		if format.foreign || format.pence || r.text(field+":currency") != "" && !strings.Contains(said, "£") {
 			r.fail(field, "“%s” may not be in pounds. Enter the amount in pounds in a “Total rent” column.", short(said))
 		}
 		r.Stay.Total = marketplace.Pence(pence)
 		r.warn("Settle has read “%s” as the rent for the whole stay.", short(said))
-	case field == "rent_week" && ok && unit == written.Unsaid && format.period == period{} && r.text(field+":unit") == "" &&
-		slices.Contains(foldedWords(r.heading(field)), "paid"):
-		r.fail(field, "It is not clear whether “%s” is for a week or for the whole stay. "+
-			"Change the column’s heading to “Weekly rent” or “Total rent”.", short(said))
 	case field == "rent_week":
 		r.Stay.Week, _ = r.money(field)
-	case !ok || unit != written.Unsaid || format.foreign || format.pence || format.period.unit != written.Unsaid:
+		r.noPeriod = noPeriod
+	case !ok || unit != written.Unsaid || format.foreign || format.pence || periodIn(r.heading(field)).unit != written.Unsaid:
 		r.fail(field, "In the “Total rent” column, “%s” is not an amount in pounds for the whole stay. Enter an amount like £420.", short(said))
 	default:
 		r.Stay.Total = marketplace.Pence(pence)

@@ -24,6 +24,13 @@ type stayList struct {
 
 	computers int // in the system
 
+	plan      *Plan
+	own       map[marketplace.ID]bool // the finished stays that came from this list
+	cancelled []*stayRow
+	removals  []row
+	continued bool              // the file is a newer copy of an earlier list, and not just the next month's
+	named     map[string]person // the first guest with each name
+
 	view     marketplace.View // while matching
 	members  *memberIndex
 	hosts    map[string][]*marketplace.KnownMember // by wordsOf
@@ -80,17 +87,39 @@ func (l *stayList) match(ctx context.Context, store Doer) error {
 		}
 		rows := slices.DeleteFunc(slices.Clone(l.rows), func(r *stayRow) bool { return r.reason != "" })
 		l.findEarlier(rows)
-		for _, r := range rows {
-			if err := l.findRoom(r); err != nil {
+		l.continued = l.plan.memory.Seen() || slices.ContainsFunc(rows, func(r *stayRow) bool { return r.was != nil })
+		for _, r := range slices.Concat(l.cancelled, rows) {
+			if r.was == nil {
+				l.correctStay(r)
+			}
+		}
+		for _, r := range slices.Concat(l.cancelled, rows) {
+			if err := l.matchRow(r); err != nil {
 				return err
 			}
-			l.findGuests(r)
-			l.complete(r)
-			l.checkOverlaps(r)
 		}
 		l.dateGuests(slices.DeleteFunc(rows, func(r *stayRow) bool { return r.reason != "" }))
 		return nil
 	})
+}
+
+func (l *stayList) matchRow(r *stayRow) error {
+	if err := l.findRoom(r); err != nil {
+		return err
+	}
+	l.findGuests(r)
+	if r.cancelled {
+		l.correctBooking(r)
+		return nil
+	}
+	l.checkAgreed(r)
+	l.checkRentPeriod(r)
+	if r.was == nil {
+		l.correctBooking(r)
+	}
+	l.complete(r)
+	l.checkOverlaps(r)
+	return nil
 }
 
 func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
@@ -137,6 +166,12 @@ func (l *stayList) readStays() error {
 		return nil
 	}
 	all, err := source.Statements(marketplace.StayImported{}.Kind())
+	l.own = map[marketplace.ID]bool{}
+	for _, s := range all {
+		if f, ok := s.Fact.(*marketplace.StayImported); ok && l.wrote(s.Ref) {
+			l.own[f.Stay] = true
+		}
+	}
 	for _, s := range marketplace.ImportedStays(all) {
 		opened, err := l.view.Opened(s.Ref)
 		if err != nil {
@@ -229,40 +264,10 @@ func (r *stayRow) useRoom(room *marketplace.Room) {
 	if f.Outcode = room.Facts.Outcode; r.text("rental_area") == "" || f.Area == "" {
 		f.Area = room.Facts.Area
 	}
+	r.bookings, r.listedRent = room.Bookings, room.Week
 	for _, b := range room.Bookings {
 		if b.State.Open() && b.Dates.To == f.Nights.To {
 			r.booking = b.ID
-		}
-	}
-}
-
-func (l *stayList) findGuests(r *stayRow) {
-	f, d, doubt := &r.Stay, l.arrivals, r.warn
-	if f.Nights.To > l.today { // a wrong guess would leave someone without a bed
-		doubt = func(format string, args ...any) { r.fail("name", format, args...) }
-	}
-	for i := range r.Guests {
-		g := &r.Guests[i]
-		personal := marketplace.Personal{Given: g.Given, Family: g.Family}
-		who, name := personOf(&personal, f.Org, marketplace.InstantOf(f.Nights.From.Time()), [16]byte{}), short(nameOf(&personal))
-		g.Key = l.idFor(r.names[i], f)
-		at, found := d.nearest(&who)
-		switch {
-		case found:
-			known := &d.known[d.keptOf(at)]
-			other, twice := d.nearestWhere(&who, func(i int) bool { return d.who[i].org == f.Org && d.keptOf(i) != d.keptOf(at) })
-			if twice && distance(&who, &d.who[other]) <= distance(&who, &d.who[at])+sameFlight {
-				doubt("Settle has more than one arrival called “%s”, and cannot tell who this guest is. "+
-					"Merge the records if they are for the same person, or record this stay on the Bookings page.", name)
-			} else if !who.within(&d.who[at], sameJourney) || !slices.Equal(who.words, d.who[at].words) {
-				r.warn("Settle has assumed that “%s” is the arrival “%s, %s”. Check that this is right.", name, nameOf(&known.Personal), known.At.Date().Long())
-			}
-			g.Arrival = known.Arrival
-		case slices.ContainsFunc(d.erased, func(i int) bool { had, _ := d.known[i].HadName(personal); return had }):
-			g.Given, g.Family = "", ""
-			doubt("This guest’s details have been erased, so Settle cannot keep their name. Remove the name from your list.")
-		case l.sealed[f.Org]:
-			doubt("Only leads at %s can check whether this guest is already in Settle. Ask one of them to import the list.", marketplace.OrgLabel(f.Org))
 		}
 	}
 }
@@ -274,7 +279,7 @@ func (l *stayList) complete(r *stayRow) {
 		if was = r.was.StayImported; r.where == "" || r.Traces == r.was.place || r.answer("room_ref") == was.Room.String() {
 			f.Room, f.Host, r.Traces = cmp.Or(f.Room, was.Room), cmp.Or(f.Host, was.Host), r.was.place
 		}
-		if len(was.People) == len(r.Guests) {
+		if len(was.People) == len(r.Guests) && !r.renamed {
 			f.People = was.People
 		}
 	}
@@ -322,7 +327,7 @@ func (l *stayList) checkOverlaps(r *stayRow) {
 		}
 		at := slices.IndexFunc(l.stays[trace], func(k *knownStay) bool {
 			return !k.replaced && k.Nights.Overlaps(f.Nights) &&
-				(k.row == nil || i == 0 && k.row.where == r.where || i > 0 && slices.Contains(k.row.names, r.names[i-1]))
+				(k.row == nil || i == 0 && k.row.where == r.where || i > 0 && k.row.hasGuest(r.Guests[i-1].Key))
 		})
 		if at < 0 {
 			continue
@@ -349,6 +354,10 @@ func (l *stayList) checkOverlaps(r *stayRow) {
 			l.stays[trace] = append(l.stays[trace], &knownStay{StayImported: f, place: traces[0], row: r})
 		}
 	}
+}
+
+func (r *stayRow) hasGuest(key marketplace.ID) bool {
+	return slices.ContainsFunc(r.Guests, func(g marketplace.StayGuest) bool { return g.Key == key })
 }
 
 // dateGuests sets the dates for new records: all of a guest's bookings, or else their latest finished stay.

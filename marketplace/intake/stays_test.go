@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -83,4 +84,143 @@ func TestAGuestWhoLivesInAStoppedHomeIsHelpedToMove(t *testing.T) {
 		expect.Contains(t, fmt.Sprint(must(w.here.Today(t.Context()))(w).Tasks), "Ana Lopez needs to move")
 		expect.Len(t, must(w.here.Notices(t.Context(), m.ID{}))(w), 0)
 	}
+}
+
+func TestOnlyAPlainStatusRecordsThatAHostAgreed(t *testing.T) {
+	w := withHosts(t, false)
+	for _, c := range []struct{ from, status, agreed, want string }{
+		{"04-01", "Confirmed", "", "becomes a confirmed booking"},
+		{"04-01", "", "", "becomes a request"},
+		{"04-01", "", "yes", "becomes a confirmed booking"},
+		{"04-01", "Awaiting host", "", "becomes a request"},
+		{"04-01", "Not confirmed", "", "becomes a request"},
+		{"04-01", "Confirmed?", "", "becomes a request"},
+		{"04-01", "Host said no", "yes", "was left out"},
+		{"03-01", "", "", "becomes a confirmed booking"},
+		{"03-01", "Moved in", "", "becomes a confirmed booking"},
+		{"03-01", "Awaiting host", "", "does not say that the guest is staying"},
+	} {
+		w.all = map[string]string{intake.AskAgreed: c.agreed}
+		p := w.preview("stays", stayHeadings+"Ana Lopez,Nora Field,2027-"+c.from+",2027-04-15,70,"+c.status)
+		expect.Contains(t, fmt.Sprint(p.Refusals(), p.Notes()), c.want, c)
+	}
+	w.all = map[string]string{intake.AskMarked: intake.MarkedSkip}
+	expect.Len(t, w.preview("stays", stayHeadings+"Ana Lopez,Nora Field,2027-04-01,2027-04-15,70,Awaiting host").LeftOut, 1)
+}
+
+func (w *trust) preview(what, text string) *intake.Plan {
+	w.t.Helper()
+	plans, _, err := w.plan(what, "list.csv", text)
+	expect.NoError(w.t, err)
+	return plans[0]
+}
+
+func TestThePeriodOfARentIsNeverGuessed(t *testing.T) {
+	w := withHosts(t, false)
+	for _, c := range []struct{ heading, amount, per, want string }{
+		{"Total price", "336", "", "£336.00"},
+		{"Cost (total)", "336", "week", "£336.00"},
+		{"Total weekly rent", "84", "", "£336.00"},
+		{"Price", "336", "", "rejected"},
+		{"Rent", "84", "", "rejected"},
+		{"Rent", "70", "", "£280.00"}, // as the room is listed
+		{"Price", "336", "stay", "£336.00"},
+		{"Price", "12", "night", "£336.00"},
+		{"Price", "£84 pw", "stay", "£336.00"},
+	} {
+		w.all = map[string]string{intake.AskRentPeriod: c.per}
+		got := "rejected"
+		list := "Guest,Host,From,To," + c.heading + "\nAna Lopez,Nora Field,2027-01-13,2027-02-10," + c.amount
+		for _, command := range w.preview("stays", list).Commands {
+			stay := command.(m.ImportStay).Stay
+			got = new(stay.Counted(&m.System{}, 0)).Rent().String()
+		}
+		expect.Equal(t, got, c.want, c)
+	}
+}
+
+func TestAGuestIsNotTakenForANamesake(t *testing.T) {
+	w := withHosts(t, false)
+	w.bring("arrivals", "a.csv", "Ref,Name,Arrival date,Email\nN7,Anju Thomas,2027-04-20,anju@example.org")
+	for row, want := range map[string]string{
+		"2027-04-20,,":                   "same",
+		"2027-03-10,,":                   "rejected",
+		"2027-03-10,ANJU@example.org,":   "same",
+		"2027-03-10,work@example.org,N7": "same",
+		"2027-04-20,other@example.org,":  "other",
+		"2027-04-20,,N8":                 "other",
+	} {
+		got := "rejected"
+		const list = "name,guest_name,Host,To,Weekly rent,From,Guest email,Guest ref\nNora Field,Anju Thomas,Nora Field,2027-05-20,70,"
+		for _, c := range w.preview("stays", list+row).Commands {
+			got = map[bool]string{true: "other", false: "same"}[c.(m.ImportStay).Guests[0].Arrival.IsZero()]
+		}
+		expect.Equal(t, got, want, row)
+	}
+	w.bring("stays", "b.csv", `Guest,Host,From,To,Weekly rent,Guest email
+Bea Cruz,Nora Field,2027-03-10,2027-03-30,70,bea@example.org
+Bea Cruz,Omar Hill,2027-03-10,2027-03-30,84,cruz@example.org`)
+	expect.Equal(t, w.booked(), "Bea Cruz arrived 20 £70.00; Bea Cruz arrived 20 £84.00")
+}
+
+func TestAListOffersToReplaceItsFinishedStays(t *testing.T) {
+	const ana = stayHeadings + "Ana Lopez,Nora Field,2027-01-01,2027-01-11,70,\n"
+	w := withHosts(t, false)
+	w.bring("stays", "stays.csv", ana+"Bea Cruz,Omar Hill,2027-01-14,2027-01-28,84,")
+	for row, nights := range map[string]int{
+		"Bea Cruz,Omar Hill,2027-02-14,2027-02-21,84,":          17,
+		"Bee Cruz,Omar Hill,2027-01-14,2027-01-28,84,":          24,
+		"Bea Cruz,Nora Field,2027-01-15,2027-01-28,84,":         23,
+		"Bea Cruz,Omar Hill,2027-01-14,2027-01-28,,Cancelled":   10,
+		"Bea Cruz,Omar Hill,2027-04-14,2027-04-28,84,Confirmed": 10,
+	} {
+		w.all = nil
+		expect.Contains(t, w.bring("stays", "stays.csv", ana+row), "the stay from 14 January 2027", row)
+		expect.Equal(t, w.nights(), 24, row)
+		w.all = map[string]string{intake.AskReplace: "yes"}
+		expect.Contains(t, w.bring("stays", "stays.csv", ana+row), "Cruz – Th", row)
+		expect.Equal(t, w.nights(), nights, row)
+		w.undo()
+	}
+	w.bring("stays", "stays.csv", ana)
+	expect.Equal(t, w.nights(), 24, "a missing row removes nothing")
+	w.bring("stays", "february.csv", stayHeadings+"Bea Cruz,Omar Hill,2027-02-14,2027-02-21,84,")
+	expect.Equal(t, w.nights(), 31, "another month's list replaces nothing")
+	w.all[intake.AskReplace] = "no"
+	w.bring("stays", "stays.csv", ana+"Bea Cruz,Omar Hill,2027-03-01,2027-03-02,84,")
+	expect.Equal(t, w.nights(), 32)
+}
+
+func TestAListCorrectsItsBookings(t *testing.T) {
+	for _, alwaysOn := range []bool{false, true} {
+		w := withHosts(t, alwaysOn)
+		for _, step := range []struct{ row, replace, want string }{
+			{"2027-04-01,2027-04-10,70,Asked", "", "requested 9"},
+			{"2027-04-01,2027-04-15,70,Asked", "yes", "requested 14"},
+			{"2027-04-01,2027-04-15,70,Confirmed", "", "confirmed 14"},
+			{"2027-05-01,2027-05-11,63,Confirmed", "", "confirmed 14"},
+			{"2027-05-01,2027-05-11,63,Confirmed", "yes", "confirmed 10 £63.00"},
+			{"2027-05-01,2027-05-11,63,Cancelled", "", "confirmed 10"},
+			{"2027-05-01,2027-05-11,63,Cancelled", "yes", "cancelled 10"},
+			{"2027-03-01,2027-03-25,70,", "", "arrived 24"},
+			{"2027-03-01,2027-03-27,70,", "yes", "arrived 26"},
+		} {
+			w.all = map[string]string{intake.AskReplace: step.replace}
+			said := w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,"+step.row)
+			w.share()
+			expect.Contains(t, w.booked(), step.want, step, said)
+		}
+		expect.Equal(t, strings.Count(w.booked(), "Ana"), 3)
+		w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-03-01,2027-03-18,70,")
+		expect.Equal(t, w.nights(), 17)
+	}
+}
+
+func TestAFinishedStayThatWasExtendedGetsABooking(t *testing.T) {
+	w := withHosts(t, false)
+	for _, to := range []string{"03-15", "03-25", "03-25"} {
+		w.bring("stays", "stays.csv", stayHeadings+"Ana Lopez,Nora Field,2027-03-01,2027-"+to+",70,")
+	}
+	expect.Equal(t, w.booked(), "Ana Lopez arrived 10 £70.00")
+	expect.Equal(t, w.nights(), 19)
 }

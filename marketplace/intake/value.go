@@ -36,6 +36,7 @@ type reader struct {
 
 	formerKeys [][16]byte // under which earlier versions may have imported the row
 
+	newHost   bool // the room's host is not a member, and the user could add them
 	gainsHost bool // the same pass adds the room's host first, which a dry run cannot show
 }
 
@@ -108,9 +109,13 @@ func (r *reader) fail(field, format string, args ...any) {
 	}
 }
 
-// keep puts a value that is not understood into the note and says so.
+// keep puts a value that is not understood into the note and says so. A room has no private note.
 func (r *reader) keep(field, value string) {
 	label := labelOf(r.columns, field)
+	if !listsOf(r.columns)[0].has("note") {
+		r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has left it out.", label, short(value))
+		return
+	}
 	r.kept = append(r.kept, storedLabel(r.columns, field)+": "+value)
 	r.warn("Settle does not recognise %[2]q in the “%[1]s” column and has added it to the notes.", label, short(value))
 }
@@ -216,7 +221,10 @@ func (r *reader) degrees(field string, bound float64) (f float64, ok bool) {
 	return f, true
 }
 
-// flag returns a yes or no; said is false where the cell is empty, or says something else, which is kept as text.
+// reliedOn are the fields for which "Yes, but…" is not a yes.
+var reliedOn = wordSet("step_free lock women_only smoke_alarm co_alarm")
+
+// flag returns a yes or no; said is false where the cell is empty, or says something else.
 func (r *reader) flag(field string) (yes, said bool) {
 	s := r.text(field)
 	if s == "" {
@@ -226,8 +234,8 @@ func (r *reader) flag(field string) (yes, said bool) {
 		return yes, true
 	}
 	first, rest, _ := strings.Cut(strings.NewReplacer(",", " ", "(", " ", ";", " ", "-", " ", "–", " ").Replace(s), " ")
-	if yes, ok := written.YesNo(first); ok && len(first) > 1 && strings.TrimSpace(rest) != "" {
-		r.kept = append(r.kept, storedLabel(r.columns, field)+": "+s)
+	if yes, ok := written.YesNo(first); ok && len(first) > 1 && strings.TrimSpace(rest) != "" && (!yes || !reliedOn[field]) {
+		r.warn("Settle has only used the first word of “%s” in the “%s” column.", short(s), labelOf(r.columns, field))
 		return yes, true
 	}
 	r.keep(field, s)

@@ -30,6 +30,8 @@ func TestHolds(t *testing.T) {
 		{"Adaeze Okafor", "Okafor Adaeze", true},
 		{"Adaeze Okafor", "Okafor, Adaeze", true},
 		{"Adaeze Okafor", "kafo", true},
+		{"K. P. Anju", "KP Anju", true},
+		{"Jack Price", "KP", false},
 		{"Abdul Rahman", "abdulrahman", true},
 		{"Adaeze Okafor", "Okafor Anju", false},
 		{"Adaeze Okafor", "eo", false},

@@ -50,7 +50,7 @@ var (
 		Plan: func(ctx context.Context, s Store, l List) (*intake.Plan, error) {
 			o := intake.RoomsBy(l.Answers.Reference)
 			o.Mapping, o.Answers, o.Source, o.Unavailable = l.Mapping, l.Answers, l.Source, l.Unavailable
-			return intake.Rooms(ctx, s, l.Table, o)
+			return intake.RoomsAndHosts(ctx, s, l.Table, o)
 		},
 	}
 	Offers = Kind{

@@ -47,7 +47,7 @@ func (x *export) readMembers(ctx context.Context) error {
 func (x *export) readStays(ctx context.Context) error {
 	table := &sheet{name: "stays.csv"}
 	table.add("guest", "trust_ods", "profession", "host", "host_email", "host_trust", "room", "room_ref", "outcode", "rental_area",
-		"rent_includes", "first_night", "leaving_date", "nights", "rent_week", "rent_total")
+		"rent_includes", "first_night", "leaving_date", "nights", "rent_week", "rent_total", "status")
 	x.sheets, x.booked = append(x.sheets, table), map[marketplace.ID]bool{}
 	stays, err := x.store.Stays(ctx, marketplace.NightsFilter{})
 	if err != nil {
@@ -135,5 +135,6 @@ func (x *export) addStay(table *sheet, s *marketplace.Stay, f marketplace.StayIm
 	host := x.members[s.HostID]
 	table.add(strings.Join(guests, " & "), s.GuestOrg, x.Reference.StaffGroupLabel(s.Group), host.Name, host.Contact.Email, s.HostOrg,
 		s.Title, s.Room.String(), f.Outcode, f.Area, strings.Join(f.Included.Names(), "; "), f.Nights.From.String(), f.Nights.To.String(),
-		cell.Number(f.Nights.Nights()), cell.If(f.Total == 0, cell.Pounds(f.Week)), cell.If(f.Total > 0, cell.Pounds(f.Total)))
+		cell.Number(f.Nights.Nights()), cell.If(f.Total == 0, cell.Pounds(f.Week)), cell.If(f.Total > 0, cell.Pounds(f.Total)),
+		"Confirmed")
 }

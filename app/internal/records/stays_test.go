@@ -84,6 +84,7 @@ func TestACurrentStayIsOneBooking(t *testing.T) {
 
 func TestAListDoesNotBringBackACancelledBooking(t *testing.T) {
 	s, list := withRooms(t, march), stayHeadings+"Ada Osei,Nora Field,GU2,2037-04-10,2037-04-22,70"
+	s.all = map[string]string{intake.AskAgreed: "yes"}
 	s.load(imports.Stays, "a.csv", list)
 	s.do(m.CancelBooking{Booking: s.bookings()[0].Booking})
 	expect.Contains(t, fmt.Sprint(s.plan(imports.Stays, "a.csv", list).Refusals()), "already has a booking")
@@ -113,8 +114,8 @@ func TestDoubtsAboutStaysAreShown(t *testing.T) {
 		{stayHeadings + "Ada Osei,Kim Gone,GU2,2037-04-01,2037-04-09,70", "needs a listed room", 1},
 		{stayHeadings + "Ada Osei,Nora Field,GU2,2037-04-01,2037-04-09,500", "is over the rent cap", 1},
 		{stayHeadings + "Cy Twin,Nora Field,GU2,2037-04-01,2037-04-09,70", "more than one arrival", 1},
-		{"Guest,Room,From,To,Rent\nAda Osei,Loft,2037-04-01,2037-04-09,70", "2 rooms match", 1},
-		{"Guest,Room,From,To,Rent\nAda Osei,A1,2030-04-01,2030-04-09,70\nBea Moyo,A1,2030-04-01,2030-04-09,70", "Another guest has", 1},
+		{"Guest,Room,From,To,Rent pw\nAda Osei,Loft,2037-04-01,2037-04-09,70", "2 rooms match", 1},
+		{"Guest,Room,From,To,Rent pw\nAda Osei,A1,2030-04-01,2030-04-09,70\nBea Moyo,A1,2030-04-01,2030-04-09,70", "Another guest has", 1},
 		{"Guest,From,To,Rent paid\nAda Osei,2030-04-01,2030-04-09,210", "for a week or for the whole stay", 1},
 		{"Guest,From,To,Nights,Rent\nAda Osei,2030-04-01,2030-04-09,9,70", "cover 8 nights", 1},
 	} {
@@ -158,6 +159,7 @@ func FuzzRowOfStays(f *testing.F) {
 func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 	const fortnight = "01/03/2023,15/03/2023,"
 	s := found(t, march)
+	s.all = map[string]string{intake.AskRentPeriod: "week"}
 	for rows, want := range map[string]string{
 		fortnight + "£200 total":             "14 £200.00 0",
 		fortnight + "200 for the whole stay": "14 £200.00 0",
@@ -198,7 +200,7 @@ func TestStaysThatDidNotHappenAreLeftOut(t *testing.T) {
 		{"Notes", "Cancelled - visa refused"}: 1, {"Comments", "no-show"}: 1, {"Status", "Cancelled"}: 1, {"Stay status", "No show"}: 1,
 		{"Notes", "Cancelled her last week"}: 0, {"Notes", "Flight cancelled"}: 0, {"Pickup", "Cancelled"}: 0,
 	} {
-		p := s.plan(imports.Stays, "a.csv", "Guest,From,To,Rent,"+column[0]+"\nAda Osei,2030-01-01,2030-01-08,70,"+column[1])
+		p := s.plan(imports.Stays, "a.csv", "Guest,From,To,Rent pw,"+column[0]+"\nAda Osei,2030-01-01,2030-01-08,70,"+column[1])
 		expect.Len(t, p.Commands, 1-leftOut, fmt.Sprint(column))
 		expect.Contains(t, fmt.Sprint(p.Notes()), column[1])
 	}
@@ -260,6 +262,7 @@ func TestCorrectingAnImportDoesNotTellTheHostThatNobodyIsComing(t *testing.T) {
 	expect.Equal(t, news(), "")
 
 	const future = stayHeadings + "Bea Moyo,Nora Field,GU2,2037-04-10,2037-04-22,70"
+	s.all = map[string]string{intake.AskAgreed: "yes"}
 	s.load(imports.Stays, "b.csv", future)
 	s.do(must(s.Notices(t.Context(), m.ID{}))[0].Told(m.InstantOf(march)))
 	s.undo("b.csv")

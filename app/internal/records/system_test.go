@@ -27,6 +27,7 @@ type system struct {
 	*sqlite.Store
 	t   testing.TB
 	now time.Time
+	all map[string]string // the answers for all rows
 }
 
 func found(t testing.TB, now time.Time) *system {
@@ -42,7 +43,7 @@ func found(t testing.TB, now time.Time) *system {
 func (s *system) plan(kind imports.Kind, name, text string) *intake.Plan {
 	return must(kind.Plan(s.t.Context(), s.Store, imports.List{
 		Table:   must(intake.ReadList(name, []byte(text), "", kind.Columns)),
-		Answers: intake.Answers{Org: "RA2", Today: s.now, Reference: must(assets.Builtin())},
+		Answers: intake.Answers{Org: "RA2", Today: s.now, Reference: must(assets.Builtin()), All: s.all},
 	}))
 }
 

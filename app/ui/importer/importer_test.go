@@ -305,3 +305,11 @@ func TestANewListReplacesOneThatIsStillBeingChecked(t *testing.T) {
 		}
 	}
 }
+
+func TestOneClickAddsRoomsAndHostsButNotNotes(t *testing.T) {
+	desk, _, s := put(t, "rooms")
+	s.(ui.Paster).Pasted("Name,Email,Postcode,Rent pw,Notes\nNora Field,nora@example.org,GU2 7XX,90,key safe 4471\n")
+	uitest.Wants(t, desk.Page(), "1 new host", "Before you import", "left out “Notes”", "no address")
+	uitest.Press(t, desk, "Import 1 room")
+	expect.Equal(t, desk.Toasts[len(desk.Toasts)-1], "1 room added, 1 host added.")
+}

@@ -96,7 +96,7 @@ func (s *screen) notes() fyne.CanvasObject {
 				"Check it in the “Columns” section."))
 		}
 	}
-	notes, aboutRows := s.plan.Notes(), 0
+	notes, aboutRows := s.plan.Notes()[len(s.topCautions()):], 0
 	for i, note := range notes {
 		if aboutRows += min(len(note.Lines), 1); aboutRows > 4*maxListed {
 			parts.Add(xwidget.NewText(xwidget.Muted, "And "+xwidget.FormatCount(len(notes)-i)+" more."))
@@ -151,6 +151,9 @@ func (s *screen) outcome() string {
 	if r.Rejected > 0 {
 		parts = append(parts, count(r.Rejected)+" rejected")
 	}
+	if s.plan.Hosts != nil {
+		parts = append(parts, xwidget.CountOf(s.plan.Hosts.New, "host", "hosts")+" added")
+	}
 	if n := len(s.plan.LeftOut); n > 0 && !s.isPart {
 		parts = append(parts, xwidget.CountOf(n, "line", "lines")+" left out")
 	}
@@ -175,7 +178,7 @@ func (s *screen) nextStep() (label string, to ui.Route) {
 		return "", to
 	case s.awaitedPeople() != "":
 		return "View rooms", ui.To(ui.PageMyRooms)
-	case s.kind.Name == imports.People.Name:
+	case s.kind.Name == imports.People.Name, s.plan.Hosts != nil:
 		return "View approvals", ui.To(ui.PagePeople).Set("view", "approvals")
 	case s.kind.Name != imports.Arrivals.Name || len(s.changed) == 0:
 		return "", to

@@ -137,7 +137,13 @@ func (s *screen) summary() fyne.CanvasObject {
 		for _, part := range s.parts() {
 			lines.Add(xwidget.NewLiveText(xwidget.Strong, part.counts()))
 		}
+		if s.plan.Hosts != nil {
+			lines.Add(xwidget.NewLiveText(xwidget.Strong, xwidget.CountOf(s.plan.Hosts.New, "new host", "new hosts")))
+		}
 		card.Add(lines)
+		if text := s.cautions(); text != "" {
+			card.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you import", text))
+		}
 	}
 	for _, column := range s.b.read.Mapping.Missing(s.kind.Columns) {
 		if column.Example() != "" {
@@ -172,6 +178,27 @@ func (s *screen) summary() fyne.CanvasObject {
 		card.Add(row)
 	}
 	return xwidget.NewTitledCard(where, card)
+}
+
+// cautions joins those of the list and its parts.
+func (s *screen) cautions() string {
+	var all []string
+	for _, part := range append(s.parts(), s) {
+		for _, text := range part.topCautions() {
+			if !slices.Contains(all, text) {
+				all = append(all, text)
+			}
+		}
+	}
+	return strings.Join(all, "\n")
+}
+
+// topCautions returns those that a preview shows first. Any others are among its notes.
+func (s *screen) topCautions() []string {
+	if s.result != nil {
+		return nil
+	}
+	return s.plan.Cautions[:min(len(s.plan.Cautions), maxListed)]
 }
 
 // valueForAll asks for a required value that no column supplies, such as the postcode of a hall.
@@ -253,9 +280,20 @@ func (s *screen) forAll() fyne.CanvasObject {
 		ask("Date order", hint, intake.AskDates, order(r), options)
 	}
 	if r.RentPeriodMissing() || s.b.answers.All[intake.AskRentPeriod] != "" {
-		ask("Rent period", "Used when your list does not say whether a rent is nightly, weekly or monthly", intake.AskRentPeriod, "week", []xwidget.Option{
-			{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"},
-		})
+		usual := "week"
+		periods := []xwidget.Option{{Value: "night", Label: "Nightly"}, {Value: "week", Label: "Weekly"}, {Value: "month", Label: "Monthly"}}
+		if s.kind.Name == imports.Stays.Name {
+			usual, periods = "", append(periods, xwidget.Option{Value: "stay", Label: "Whole stay"})
+		}
+		ask("Rent period", "Used when your list does not say what period a rent covers", intake.AskRentPeriod, usual, periods)
+	}
+	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskAgreed) {
+		ask("Have the hosts agreed?", "For stays that are not marked “Confirmed”", intake.AskAgreed, "no",
+			[]xwidget.Option{{Value: "no", Label: "Not all of them"}, {Value: "yes", Label: "Yes, to every stay"}})
+	}
+	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskReplace) {
+		ask("Earlier stays", "For rows that you have corrected or cancelled", intake.AskReplace, "",
+			[]xwidget.Option{{Value: "yes", Label: "Replace them"}, {Value: "no", Label: "Keep them"}})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
 		ask("Withdrawn or hidden rows", "This includes rows that are crossed out", intake.AskMarked, "", []xwidget.Option{

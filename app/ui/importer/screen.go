@@ -402,6 +402,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Undoing an import", Body: "You can undo recent imports on this computer, in any order. " +
 			"Records that have changed since then, or are still in use, are kept."},
 		{Heading: "Stays", Body: "A finished stay counts in reports at the rent that was paid. It causes no emails, tasks or rent owed. " +
-			"A current or future stay becomes a booking, so import its host and room first."},
+			"A current stay becomes a booking, so import its host and room first. " +
+			"A future stay becomes a request, unless its status is “Confirmed”."},
 	}
 }

@@ -25,6 +25,9 @@ var staysKind = kind{
 		{"Leaving date", nil, 1.2, ofStay(func(c marketplace.ImportStay) string { return c.Stay.Nights.To.Long() })},
 		{"Nights", nil, .5, ofStay(func(c marketplace.ImportStay) string { return xwidget.FormatCount(c.Stay.Nights.Nights()) })},
 		{"Rent", []string{"rent_week", "rent_total"}, 1, ofStay(func(c marketplace.ImportStay) string {
+			if c.Stay.Nights.Nights() == 0 {
+				return "To be cancelled"
+			}
 			if c.Stay.Total > 0 {
 				return c.Stay.Total.String() + " in total"
 			}

@@ -85,7 +85,7 @@ func (r *Row) isOld(steps []step, value string) bool {
 		if s.value == value {
 			return true
 		}
-		if r.wrote(s.entry) {
+		if r.Wrote(s.entry) {
 			return false
 		}
 	}

@@ -136,6 +136,17 @@ func Read(v marketplace.View, list List) (*Memory, error) {
 // Answered returns the time of the latest answer that has been imported about a record or member, or zero.
 func (m *Memory) Answered(about marketplace.ID) marketplace.Instant { return m.answered[about] }
 
+// Seen reports whether a file with the list's name has been imported.
+func (m *Memory) Seen() bool { return m.seen }
+
+// KindOf returns the [List.What] of the import that wrote an entry, or "".
+func (m *Memory) KindOf(entry marketplace.Ref) string {
+	if r := m.runOf(entry); r != nil {
+		return r.What
+	}
+	return ""
+}
+
 // runOf returns the transaction that wrote an entry, or nil if it was not an import or an undo.
 func (m *Memory) runOf(entry marketplace.Ref) *run {
 	runs := m.runs[entry.Device]
@@ -186,9 +197,9 @@ func (m *Memory) Row(v marketplace.View, about marketplace.ID, answered marketpl
 	return r
 }
 
-// wrote reports whether the row's list, or an earlier copy of it, wrote an entry. A file with a new name continues those
+// Wrote reports whether the row's list, or an earlier copy of it, wrote an entry. A file with a new name continues those
 // with the same headings. One whose name is known may be an old copy, so it only continues itself.
-func (r *Row) wrote(entry marketplace.Ref) bool {
+func (r *Row) Wrote(entry marketplace.Ref) bool {
 	run, list := r.m.runOf(entry), r.m.list
 	return run != nil && run.What == list.What &&
 		(run.Name == list.name || run.Layout == list.layout && (!r.m.seen || !r.answered.IsZero()))

@@ -151,7 +151,7 @@ func (r *Row) Unticked(o *marketplace.Offer) (Unticked, error) {
 		return run != nil && run.What == Offers && run.Layout == r.m.list.layout
 	}
 	switch {
-	case slices.ContainsFunc(steps, func(s step) bool { return ofForm(s) && r.wrote(s.entry) }) && !r.isOld(steps, closed):
+	case slices.ContainsFunc(steps, func(s step) bool { return ofForm(s) && r.Wrote(s.entry) }) && !r.isOld(steps, closed):
 		return Close, nil
 	case slices.ContainsFunc(steps, ofForm):
 		return Ask, nil

@@ -1,0 +1,124 @@
+package intake_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
+)
+
+func noraWith(headings, cells string) string {
+	return "Host,Email,Address,Postcode,Rent pw," + headings + "\nNora Field,nora@example.org,4 Invented Road,GU2 7XX,90," + cells
+}
+
+func TestOnlyPlainColumnsArePublished(t *testing.T) {
+	w := newTrust(t)
+	for heading, published := range map[string]bool{
+		"Description": true, "Room description": true, "House rules": true, "Room name": true,
+		"Notes": false, "Comments": false, "Details": false, "Anything else?": false, "Description of concerns": false,
+		"Property notes": false, "House keys": false, "Pets": false, "Parking": false, "Beds": false, "Rent includes": false,
+	} {
+		room := w.preview("rooms", noraWith(heading, "key safe 4471")).Commands[0].(m.ImportRoom)
+		expect.Equal(t, room.Words != m.RoomWords{}, published, heading)
+	}
+	expect.Contains(t, w.preview("rooms", noraWith("Notes", "divorcing")).Cautions[0], "left out “Notes”")
+	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(m.ImportRoom).Words.Title, "")
+
+	w.bring("hosts", "a.csv", noraWith("Description", "key safe 4471"))
+	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "key safe 4471")), "Everyone can already read")
+}
+
+func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
+	w := newTrust(t)
+	for column, want := range map[[2]string]m.Features{
+		{"Only women live there", "Yes"}: m.WomenOnly,
+		{"Women only", "Yes"}:            0,
+		{"Gender preference", "Female"}:  0,
+		{"Description", "women only"}:    0,
+		{"Pets", "None"}:                 m.NoPets,
+		{"Do you have pets?", "No"}:      m.NoPets,
+		{"Pets", "No pets"}:              m.NoPets,
+		{"Pets", "Cat"}:                  0,
+		{"Pets", "No dogs"}:              0,
+		{"Pets", "-"}:                    0,
+		{"Pets", "Not provided"}:         0,
+		{"Pets allowed", "No"}:           0,
+		{"Smoking", "No - only outside"}: 0,
+		{"Ground floor", "Yes"}:          0,
+		{"Step-free", "Yes but 2 steps"}: 0,
+	} {
+		p := w.preview("rooms", noraWith(column[0], column[1]))
+		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Features, want, column)
+	}
+	flat := w.preview("rooms", "Ref,Postcode,Rent pw,Women only\nA1,GU2,90,Yes").Commands[0].(m.ImportRoom)
+	expect.Equal(t, flat.Facts.Features, m.WomenOnly, "a list without hosts")
+	expect.Lacks(t, fmt.Sprint(w.preview("rooms", noraWith("Pets", "Cat")).Notes()), "Cat")
+	for heading, read := range map[string]bool{"Gas safety check date": true, "Gas check due": false, "Gas check (expiry)": false} {
+		room := w.preview("rooms", noraWith(heading, "1 March 2027")).Commands[0].(m.ImportRoom)
+		expect.Equal(t, !room.Checks.Gas.IsZero(), read, heading)
+	}
+}
+
+func TestChecksAreReadUnderAGroupHeading(t *testing.T) {
+	w := newTrust(t)
+	for group, read := range map[string]bool{"Checks": true, "Next due": false} {
+		list := "Details,,,,," + group + ",\n" + noraWith("Smoke alarm tested,Gas check", "1 March 2027,2 March 2027")
+		expect.Equal(t, !w.preview("rooms", list).Commands[0].(m.ImportRoom).Checks.Gas.IsZero(), read, group)
+	}
+}
+
+func TestAnEarlierVersionsGuessIsNotRemembered(t *testing.T) {
+	w, ctx := newTrust(t), t.Context()
+	table := read(t, "Postcode,Rent pw,Notes\nGU2,90,divorcing\n")
+	expect.NoError(t, w.here.SetSetting(ctx, "import.choices",
+		`[{"make":"rooms\nnotes\npostcode\nrent pw","hosts":true,"columns":{"description":{"text":"Notes"}}}]`))
+	_, _, ok, err := intake.Remembered(ctx, w.here, "rooms", table, intake.Answers{})
+	expect.NoError(t, err)
+	expect.Equal(t, ok, false)
+
+	chosen := intake.Answers{Columns: map[string]string{"description": "Notes"}}
+	expect.NoError(t, intake.Remember(ctx, w.here, "rooms", table, intake.Understand(table, intake.RoomColumns, chosen), chosen))
+	r, _, _, err := intake.Remembered(ctx, w.here, "rooms", table, intake.Answers{})
+	expect.NoError(t, err)
+	expect.Equal(t, r.Mapping["description"], 2)
+}
+
+func TestACorrectedSheetCompletesItsRooms(t *testing.T) {
+	w := newTrust(t)
+	room := func() *m.RoomDetail { return new(must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)) }
+	said := w.bring("hosts", "a.csv", noraWith("Smoke alarm tested", "1 March 2027"))
+	expect.Contains(t, said, "without safety check dates (line 2)")
+	expect.Contains(t, said, "who lives in the home (line 2)")
+	expect.Equal(t, w.rooms()[0].HostName, "Nora Field")
+
+	w.bring("hosts", "a.csv", noraWith("Gas check,Type of home", "2 March 2027,Annexe"))
+	w.undo()
+	expect.Equal(t, room().SafetyAnswers().Gas, 0)
+
+	whole := noraWith("Smoke alarm tested,Gas check,CO alarm test,Shared space,Furnished,Permission to let,Type of home,"+
+		"Adults in the home,Children in the home", "5 March 2027,No gas,Not needed,Yes,Yes,Yes,Main home,2,0")
+	expect.Len(t, w.preview("hosts", whole).Cautions, 0)
+	w.bring("hosts", "a.csv", whole)
+	expect.Equal(t, room().Facts.Guards, m.AllGuards)
+	expect.Equal(t, room().SafetyAnswers().SmokeAlarm.Long(), "1 March 2027")
+	expect.Equal(t, w.preview("hosts", whole).Unchanged, 1)
+}
+
+func TestOneUndoRemovesRoomsAndTheirHosts(t *testing.T) {
+	w := newTrust(t)
+	expect.Equal(t, w.preview("hosts", twoHosts+"\nPia Lane,pia@example.org,1 Dear Street,GU1 3AA,900").Hosts.New, 2)
+	w.bring("hosts", "a.csv", twoHosts)
+	w.undo()
+	for _, member := range must(w.here.Members(t.Context()))(w) {
+		expect.Equal(t, member.Person.Roles.Has(m.RoleHost), false, member.Name)
+	}
+}
+
+func TestANamesakeWithAnotherPhoneIsAnotherHost(t *testing.T) {
+	w := newTrust(t)
+	w.bring("hosts", "a.csv", "Host,Phone,Postcode,Rent pw\nNora Field,07700 900101,GU1,80")
+	expect.Contains(t, w.bring("hosts", "b.csv", noraWith("Phone", "07700 900202")), "treated them as 2 people")
+	expect.Equal(t, w.rooms()[0].Owner == w.rooms()[1].Owner, false)
+}

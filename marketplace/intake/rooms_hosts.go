@@ -1,0 +1,82 @@
+package intake
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// RoomsAndHosts is [Rooms], but it also adds the hosts who are not members yet, if the user may. One undo reverts both.
+func RoomsAndHosts(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, error) {
+	alone, err := Rooms(ctx, store, t, o)
+	if err != nil || len(alone.newHosts) == 0 {
+		return alone, err
+	}
+	hosts, err := alone.planHosts(ctx, store, o.Answers)
+	if err != nil {
+		return nil, err
+	}
+	plan := func(ctx context.Context, expected map[string]marketplace.ImportPerson) (*Plan, error) {
+		o.expected = expected
+		p, err := Rooms(ctx, store, t, o)
+		if err == nil {
+			p.takeHosts(hosts)
+		}
+		return p, err
+	}
+	p, err := plan(ctx, hosts.people)
+	if err == nil {
+		p.replan = func(ctx context.Context) (*Plan, error) { return plan(ctx, nil) }
+	}
+	return p, err
+}
+
+// planHosts reads the rows that have a new host as a list of people.
+func (p *Plan) planHosts(ctx context.Context, store Doer, a Answers) (*Plan, error) {
+	t, m := *p.table, Mapping{}
+	t.LeftOut = nil
+	t.Rows = slices.DeleteFunc(slices.Clone(t.Rows), func(r Row) bool { return !p.newHosts[r.Line] })
+	all := map[string]string{"roles": "host", AskMarked: MarkedImport}
+	for ofRoom, ofPerson := range map[string]string{
+		"host": "name", "host:given": "given_name", "host:family": "family_name",
+		"email": "email", "phone": "phone", "host_org": "trust_ods",
+	} {
+		all[ofPerson] = a.All[ofRoom]
+		if i, ok := p.mapping[ofRoom]; ok {
+			m[ofPerson] = i
+		}
+	}
+	a.All, a.Columns = all, nil
+	return People(ctx, store, &t, m, a)
+}
+
+func (p *Plan) takeHosts(hosts *Plan) {
+	p.Hosts = hosts
+	for _, r := range hosts.Remarks {
+		if r.Line != 0 && !slices.Contains(p.Remarks, r) {
+			p.Remarks = append(p.Remarks, r)
+		}
+	}
+	for _, r := range hosts.Rejected {
+		p.Remarks = append(p.Remarks, Remark{r.Line, r.Reason})
+	}
+}
+
+// addHosts applies the plan's hosts, and then plans its rooms again, because they need their hosts' IDs.
+func (p *Plan) addHosts(ctx context.Context, store Doer) error {
+	if p.replan == nil {
+		return nil
+	}
+	p.Hosts.partOf = p.one
+	added, err := p.Hosts.Apply(ctx, store, nil)
+	if err != nil {
+		return err
+	}
+	rooms, err := p.replan(ctx)
+	if err == nil {
+		*p = *rooms
+		p.rowsBefore = added.Accepted
+	}
+	return err
+}

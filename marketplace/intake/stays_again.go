@@ -1,0 +1,139 @@
+package intake
+
+import (
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// A list only replaces its own stays, when a row corrects or cancels one and the user agrees. A missing row removes nothing.
+
+// wrote reports whether this list, or an earlier copy of it, wrote an entry.
+func (l *stayList) wrote(entry marketplace.Ref) bool {
+	return l.plan.memory.Row(l.view, marketplace.ID{}, 0).Wrote(entry)
+}
+
+// offer asks whether a row replaces an earlier stay, and returns the answer. was describes that stay.
+func (l *stayList) offer(r *stayRow, was string, id marketplace.ID) bool {
+	verb := "replaces"
+	if r.cancelled {
+		verb = "cancels"
+	}
+	l.plan.ask(AskReplace)
+	switch r.read.all[AskReplace] {
+	case "":
+		l.plan.caution("Choose whether line %d (“%s”) %s the %s, which you imported earlier.", r.row.Line, short(r.fullName()), verb, was)
+	case "yes":
+		what := fmt.Sprintf("This row %s the %s.", verb, was)
+		r.change = Change{Line: r.row.Line, Subject: id, Name: r.fullName(), What: []string{what}}
+		return true
+	}
+	return false
+}
+
+// awaitAnswer rejects a row that would otherwise count a corrected stay twice.
+func (r *stayRow) awaitAnswer() {
+	if r.read.all[AskReplace] == "" {
+		r.fail("from", "This may be a correction or another stay. Choose whether to replace the earlier stay.")
+	}
+}
+
+// correctStay finds a finished stay that no row repeats, and that this row cancels or gives other dates or another name.
+func (l *stayList) correctStay(r *stayRow) {
+	f, ofGuest := &r.Stay, l.stays[l.trace(r.names[0])]
+	for i, k := range slices.Concat(ofGuest, l.stays[l.trace(r.where)]) {
+		if k.replaced || k.Org != f.Org || !l.own[k.Stay] {
+			continue
+		}
+		theirs, overlaps, samePlace := i < len(ofGuest), k.Nights.Overlaps(f.Nights), k.place == l.trace(r.where)
+		meant := l.continued && (theirs && (!overlaps || f.Nights.To <= l.today) || r.where != "" && k.Nights == f.Nights)
+		if r.cancelled {
+			meant = theirs && overlaps && samePlace
+		}
+		switch {
+		case theirs && samePlace && !r.cancelled && f.Nights.From == k.Nights.From && f.Nights.To > l.today && f.Total == 0:
+			r.warn("The nights from %s are already counted, so Settle only books the rest of this stay.", k.Nights)
+			f.Nights.From = k.Nights.To
+		case !meant:
+			continue
+		case !l.offer(r, "stay from "+k.Nights.String(), k.Stay):
+			r.awaitAnswer()
+		case r.cancelled || f.Nights.To > l.today:
+			k.replaced = true
+			l.remove(r, marketplace.ImportStay{Stay: marketplace.StayImported{Stay: k.Stay}})
+		default:
+			r.was, k.replaced, r.renamed = k, true, !theirs
+		}
+		return
+	}
+}
+
+func (l *stayList) remove(r *stayRow, c marketplace.ImportStay) {
+	c.Stay.Org, c.Stay.Room, c.Stay.Host = r.Stay.Org, r.Stay.Room, r.Stay.Host
+	c.Guests, c.Place = r.Guests, r.Place
+	l.removals = append(l.removals, row{source: r.row, command: c, change: r.change})
+	r.change = Change{}
+}
+
+// correctBooking finds a booking from this list that the row confirms, changes or cancels.
+func (l *stayList) correctBooking(r *stayRow) {
+	b := l.bookingOf(r)
+	if b == nil {
+		return
+	}
+	f, nights := &r.Stay, b.WholeStay()
+	same := f.Nights == nights && (f.Week == 0 || f.Week == b.Week)
+	if max(f.Nights.From, nights.From) <= l.today && b.State != marketplace.StateConfirmed { // only its end can change
+		same = f.Nights.To == nights.To
+	}
+	switch {
+	case same && !r.cancelled:
+		if b.State == marketplace.StateRequested && f.Nights == nights && !r.Unconfirmed {
+			r.Booking = b.ID
+			r.change = Change{Line: r.row.Line, Subject: b.ID, Name: r.fullName(), What: []string{"The host has now agreed."}}
+		}
+	case l.offer(r, fmt.Sprintf("booking from %s at %s", nights, b.Week.Week()), b.ID):
+		r.Booking = b.ID
+	case !nights.Overlaps(f.Nights):
+		r.awaitAnswer()
+	}
+	if r.Booking.IsZero() {
+		return
+	}
+	r.change.add("Undoing the import will not reverse this.")
+	if r.cancelled {
+		l.remove(r, marketplace.ImportStay{Booking: b.ID})
+	}
+}
+
+// bookingOf returns the open booking that the list made for a row's room and guests, unless it was changed in Settle.
+func (l *stayList) bookingOf(r *stayRow) *marketplace.Booking {
+	var guests []marketplace.ID
+	for _, g := range r.Guests {
+		guests = append(guests, g.Arrival)
+	}
+	for _, b := range r.bookings {
+		state := b.StateAt(marketplace.InstantOf(l.view.Now()))
+		open := state.In(marketplace.StateConfirmed, marketplace.StateArrived) ||
+			state == marketplace.StateRequested && b.Consent.IsZero()
+		if !open || !slices.Equal(b.Guests(), guests) || !l.wrote(b.Began) || l.changedByHand(b) {
+			continue
+		}
+		onAnotherRow := slices.ContainsFunc(l.rows, func(o *stayRow) bool {
+			return o != r && o.where == r.where && slices.Equal(o.names, r.names) && o.Stay.Nights.Overlaps(b.WholeStay())
+		})
+		if !onAnotherRow && (b.WholeStay().Overlaps(r.Stay.Nights) || l.continued && !r.cancelled && r.booking.IsZero()) {
+			return b
+		}
+	}
+	return nil
+}
+
+func (l *stayList) changedByHand(b *marketplace.Booking) bool {
+	return slices.ContainsFunc(b.Changes, func(c marketplace.BookingChange) bool {
+		return slices.ContainsFunc(b.Trail, func(s marketplace.Step) bool {
+			return marketplace.SubjectOf(s.Ref) == c.ID && !l.wrote(s.Ref)
+		})
+	})
+}

@@ -49,7 +49,9 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	var i int
 	var g marketplace.Gap
 	into := append(gapFields(&g), &i)
-	err = a.each(ctx, "SELECT "+gapColumns+", j.key FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value WHERE g.shown > ? ORDER BY g.place",
+	// The primary key gives each person's gaps in order, and sorting them again is slow.
+	err = a.each(ctx, "SELECT "+gapColumns+`, j.key FROM json_each(?1) j CROSS JOIN gap g ON g.arrival = j.value
+		WHERE +g.shown > ?2 AND g.holds <= ?2 AND g.held > ?2`,
 		[]any{list(rows), a.now}, func(scan scanner) error {
 			g = marketplace.Gap{}
 			err := scan(into...)

@@ -49,9 +49,10 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 	for _, j := range r.rows.Journeys {
 		if j.InCare && j.MayTick {
 			listed[j.Arrival] = true
-			list(r.withRequests(j.Journey), slices.DeleteFunc(slices.Clone(j.Gaps), func(g marketplace.Gap) bool {
-				return isSameBed(r.rows.Safety.Privacy, g)
-			}))
+			if len(r.rows.Safety.Privacy.Beds) > 0 {
+				j.Gaps = slices.DeleteFunc(slices.Clone(j.Gaps), func(g marketplace.Gap) bool { return isSameBed(r.rows.Safety.Privacy, g) })
+			}
+			list(r.withRequests(j.Journey), j.Gaps)
 		}
 	}
 	for _, p := range r.plansWithGaps() {

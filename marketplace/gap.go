@@ -534,7 +534,7 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 			arranged,
 		}
 	case CauseStaying:
-		if r, b, err := bookingOf(v, g.About); err == nil {
+		if r, b, err := bookingOf(v, g.About); err == nil && b.Dispute() == nil {
 			on := RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: Range{DateOf(v.Now()), b.Dates.To}}
 			return append([]Way{{Label: "Request longer stay", Do: on}}, ways...)
 		}

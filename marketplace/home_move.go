@@ -16,7 +16,8 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		return err
 	}
 	was := opened[FieldAddress]
-	if !house.Same(was, address) {
+	unchecked := was == "" && host != b.Actor().Person // a host who has lost their computer is asked for the same address
+	if unchecked || !house.Same(was, address) {
 		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
 	}
 	index, ok := HelpIndexOf(b).(interface{ RoomsOf(person ID) ([]ID, error) })
@@ -34,6 +35,14 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		}
 	}
 	return err
+}
+
+// house returns an ID that changes whenever the room is in another house.
+func (r *Room) house(v View) ID {
+	if h, err := v.Home(r.Facts.Home); err == nil {
+		return cmp.Or(h.House, h.ID)
+	}
+	return r.Facts.Home
 }
 
 // at returns the facts with an address's outcode. The rental area stays, and coordinators are told if it no longer fits.

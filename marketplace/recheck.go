@@ -41,7 +41,7 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 		return nil, err
 	}
 	for code := range p.Check(r.toRecheck(b) &^ seen).Each() {
-		all = append(all, p.objection(code, incident))
+		all = append(all, p.objection(v, code, incident))
 	}
 	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), slices.Compact(all))
 }
@@ -83,12 +83,12 @@ func lastIncident(v View, guests []ID) (last Instant, _ error) {
 	return last, err
 }
 
-func (p *Placement) objection(code fit.Findings, incident Instant) Objection {
+func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objection {
 	o := Objection{Cause: CauseChanged, Words: cmp.Or(p.cautions(code, true)...), key: unnamedKey}
 	switch {
 	case code.Has(fit.Clearance):
 		o = p.Clearance.objection()
-		o.key += " " + p.Room.Facts.Outcode + " " + p.Room.Facts.Home.String()
+		o.key += " " + p.Room.Facts.Outcode + " " + p.Room.house(v).String()
 	case code.Has(fit.Lodgers):
 		o.Words = "The home now takes no more than " + count(p.LodgerLimit, "lodger") + " at a time, and more are booked."
 		o.key = fmt.Sprint("lodgers ", p.LodgerLimit)

@@ -195,6 +195,9 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 	case marketplace.CauseLapsed:
 		detail = fmt.Sprintf("The booking for %s was not confirmed in time.", room)
 	case marketplace.CauseStaying:
+		if _, whole := r.Booking(g.About); whole != nil && whole.Dispute() != nil {
+			return a.Name + " may have no bed", fmt.Sprintf("Their booking for %s has ended. Check where they are staying.", room)
+		}
 		return fmt.Sprintf("%s is staying in %s, but the booking has ended", a.Name, room),
 			"Send the host a new request for the remaining nights."
 	case marketplace.CauseLeft:

@@ -38,7 +38,11 @@ func (w *week) readDesk(lead *colleague) *leadDesk {
 		}
 	}
 	for _, c := range valuesIn[m.RequestBooking](ways) {
-		if stays := w.stay(c.Instead).room; stays == nil || stays.ID != c.Room { // else a new trust is taking over her booking
+		staysOn := slices.ContainsFunc(w.stays(), func(b weekStay) bool {
+			livesThere := !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && slices.Equal(b.Guests(), c.Arrivals) && !w.hostOf(b.room).stopped
+			return b.room.ID == c.Room && (livesThere || b.ID == c.Instead) // or a new trust is taking over her booking
+		})
+		if !staysOn {
 			w.checkSuggested("Home or Gaps", c.Arrivals, c.Dates, c.Room)
 		}
 	}
@@ -60,8 +64,21 @@ func (w *weekModel) staysOf(g *weekGuest) []weekStay {
 
 // isUsable reports whether a booking gives its guests a bed.
 func (w *week) isUsable(b weekStay) bool {
+	// An acceptance counts while the lead has the task of confirming it, which says that approval is missing.
+	if b.State == m.StateConfirmed && w.isBarred(b.room) && !w.isKept(b.ID, b.Facts.People[0]) {
+		return false
+	}
 	host := w.hostOf(b.room)
 	return w.isPromised(b) && b.Dates.To > w.today() && !host.stopped && !host.left && b.room.State != m.RoomSuspended
+}
+
+// mayBeReplaced reports whether a guest has another bed for every night that she could still spend in a booking.
+func (w *week) mayBeReplaced(b weekStay, g *weekGuest) bool {
+	others := append(outsideBeds(g), m.Range{To: w.nightsOf(g).From})
+	for _, other := range where(w.staysOf(g), func(x weekStay) bool { return x != b && isFirm(x) && w.isUsable(x) }) {
+		others = append(others, other.Dates)
+	}
+	return len(b.Dates.Without(others...)) == 0
 }
 
 // mayLackAddress reports whether a host has claimed a room that was not listed for them.
@@ -77,7 +94,7 @@ func (w *week) objection(r *m.Room, g *weekGuest, nights m.Range) string {
 		return "its host is stopped"
 	case host.left:
 		return "its host has left"
-	case w.required && !host.approved:
+	case w.isBarred(r):
 		return "its host is not approved"
 	case slices.ContainsFunc(g.reported, func(id m.ID) bool { return w.person(id) == host }):
 		return "she was not safe with its host"
@@ -108,14 +125,9 @@ func (w *week) checkSuggested(page string, guests []m.ID, nights m.Range, rooms 
 
 // bedless returns the nights on which a guest has no bed.
 func (w *week) bedless(g *weekGuest) []m.Range {
-	var beds []m.Range
+	beds := outsideBeds(g)
 	for _, b := range where(w.staysOf(g), w.isUsable) {
 		beds = append(beds, b.Dates)
-	}
-	for _, a := range g.Arranged {
-		if a.Gap == m.GapBed {
-			beds = append(beds, a.Days)
-		}
 	}
 	return w.nightsOf(g).Without(beds...)
 }
@@ -136,7 +148,7 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 		sameHouse := !w.isUsable(b) && slices.ContainsFunc(w.staysOf(g), func(other weekStay) bool {
 			return isFirm(other) && w.isUsable(other) && other.room.Facts.Home == b.room.Facts.Home
 		})
-		if sameHouse || address == "" && mayLackAddress(b.room) {
+		if sameHouse || w.isUsable(b) && w.mayBeReplaced(b, g) || address == "" && mayLackAddress(b.room) {
 			continue
 		}
 		if shown := address != "" && strings.Contains(text, address); shown != w.isUsable(b) {
@@ -145,6 +157,7 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 	}
 	if w.isToLand(g) {
 		w.checkPack(desk, g, p, text)
+		w.checkLanding(desk, g, text)
 	}
 }
 
@@ -153,21 +166,24 @@ func (w *week) checkWhoHasABed(desk *leadDesk, g *weekGuest) {
 	row := firstWhere(desk.gaps.Rows, func(r m.GapRow) bool { return r.Arrival == g.ID })
 	pages := map[string]bool{
 		"Gaps": slices.ContainsFunc(row.Lacks, func(l m.Lack) bool {
-			return l.Want == m.WantBed && (len(missing) > 0 || l.Gap != nil && l.Gap.Nights.Overlaps(wanted))
+			return l.Want == m.WantBed && (len(missing) > 0 || l.Gap != nil && l.Gap.Kind != m.GapMisfit && l.Gap.Nights.Overlaps(wanted))
 		}),
 		"Place a cohort": slices.ContainsFunc(desk.market.People, func(p cohort.Person) bool {
 			return p.Arrival == g.ID && slices.ContainsFunc(p.Missing, wanted.Overlaps)
 		}),
 		"Home": slices.ContainsFunc(desk.tasks, func(t m.Task) bool {
 			hers := t.About == g.ID || slices.ContainsFunc(stays, func(b weekStay) bool { return b.ID == t.About })
-			return hers && (t.Kind == m.TaskPlaceArrival || t.Kind == "move_guest" || strings.Contains(t.Also, "bed"))
+			unapproved := strings.Contains(t.Title, "host for") && strings.Contains(t.Title, "is not approved")
+			return hers && (unapproved || t.Kind == m.TaskPlaceArrival || t.Kind == "move_guest" || strings.Contains(t.Also, "bed"))
 		}),
 	}
 	if len(missing) == 0 { // Home may still ask the lead to end or correct another booking
 		delete(pages, "Home")
 	}
 	// While a host is being asked, or nobody knows where she is, only Gaps has to list her.
-	undecided := slices.ContainsFunc(stays, func(b weekStay) bool { return b.State.In(m.StateRequested, m.StateNoShow) })
+	undecided := slices.ContainsFunc(stays, func(b weekStay) bool {
+		return b.State.In(m.StateRequested, m.StateNoShow) || b.State == m.StateCancelled && !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
+	})
 	if len(missing) > 0 && (len(g.Calls) > 0 || undecided) {
 		pages = map[string]bool{"Gaps": pages["Gaps"]}
 	}

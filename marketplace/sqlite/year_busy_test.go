@@ -19,7 +19,7 @@ import (
 )
 
 var (
-	histories   = flag.Uint64("histories", 0, "how many busy weeks to play; the default is 10, or 2 with -short")
+	histories   = flag.Uint64("histories", 0, "how many busy weeks to play; the default is 8, or 2 with -short")
 	historySeed = flag.Uint64("history", 0, "the first of them")
 )
 
@@ -28,7 +28,7 @@ var (
 func TestBusyWeeks(t *testing.T) {
 	count := *histories
 	if count == 0 {
-		if count = 10; testing.Short() {
+		if count = 8; testing.Short() {
 			count = 2
 		}
 	}
@@ -67,6 +67,7 @@ type week struct {
 	diary, broken []string
 	saved         map[string]int // by command
 
+	desks             map[string]*leadDesk // by trust, at the latest check
 	coordinator, node *colleague
 	serial            int // for values that are used only once
 	heads             map[m.DeviceID]uint64
@@ -85,7 +86,7 @@ func (w *week) unique(format string) string {
 
 func (w *week) phone() string   { return w.unique("07700 900%03d") }
 func (w *week) words() string   { return w.unique("Invented words %03d.") }
-func (w *week) address() string { return w.unique("1%03d Invented Road") }
+func (w *week) address() string { return w.unique("1%03[1]d%03[1]d Invented Road") } // never a typing slip for another
 
 // landing returns a time in the evening that no other landing has. Everything else happens earlier in the day.
 func (w *week) landing(day m.Date) m.Instant {
@@ -115,7 +116,7 @@ func (w *week) begin() {
 	w.must(w.coordinator, m.NameNode{Device: w.node.store.Device()})
 	for i, org := range weekTrusts {
 		w.leads[org] = w.join([]string{"Lea", "Ned"}[i], org, m.RoleLead)
-		w.must(w.leads[org], payment.SetDefault{Org: org, From: w.today(), Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+		w.must(w.leads[org], payment.SetDefault{Org: org, From: w.today() - 7, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
 	}
 	w.hosts = []*colleague{
 		w.join("Hana", "RXX", helps|anyOf(w, m.RoleLead, m.RoleLead, m.RoleCoordinator, m.RoleRegistrar)),
@@ -179,7 +180,7 @@ func (w *week) furnish(host *colleague) {
 
 // play shuffles the commands among the everyday work that gives them something to act on.
 func (w *week) play() {
-	deck := []func(){func() { anyOf(w, weekPlots...)(w) }}
+	deck := []func(){func() { anyOf(w, weekPlots...)(w) }, w.importStay}
 	for _, d := range everyDraw() {
 		for range d.times {
 			if w.chance(min(35*d.times, 70)) {
@@ -188,10 +189,10 @@ func (w *week) play() {
 		}
 	}
 	for range 4 {
-		deck = append(deck, w.placeGuest, w.placeGuest, w.findHelp, w.followTask, w.passDay)
+		deck = append(deck, w.placeGuest, w.placeGuest, w.findHelp, w.followTask, w.recordApart, w.passDay)
 	}
 	w.Shuffle(len(deck), func(i, j int) { deck[i], deck[j] = deck[j], deck[i] })
-	for round := range slices.Chunk(deck, 16) {
+	for round := range slices.Chunk(deck, 21) {
 		for _, act := range round {
 			act()
 		}
@@ -262,8 +263,8 @@ func (w *week) must(by *colleague, command m.Command) (began m.ID) {
 	return began
 }
 
-func (w *week) do(by *colleague, command m.Command) (m.Receipt, error) {
-	w.share(by)
+// save runs a command without sharing.
+func (w *week) save(by *colleague, command m.Command) (m.Receipt, error) {
 	w.clock.now = w.clock.now.Add(5 * time.Second)
 	r, err := by.store.Do(w.t.Context(), command)
 	if err != nil && m.CodeOf(err) == "internal" {
@@ -276,6 +277,16 @@ func (w *week) do(by *colleague, command m.Command) (m.Receipt, error) {
 	w.diary = append(w.diary, by.name+": "+w.describe(command))
 	w.note(by, command, r)
 	by.shared = -1
+	return r, nil
+}
+
+func (w *week) do(by *colleague, command m.Command) (m.Receipt, error) {
+	w.hearOf(command)
+	w.share(by)
+	r, err := w.save(by, command)
+	if len(r.Refs) == 0 {
+		return r, err
+	}
 	w.share(by)
 	for _, c := range w.computers() {
 		room, offer := w.rooms[r.Subjects[0]], w.offers[r.Subjects[0]]
@@ -339,6 +350,7 @@ func (w *week) observe() {
 	w.checkBeds()
 	w.checkNewTies(stays, matches, fresh)
 	w.noteEntries(fresh)
+	w.noteMoves(fresh)
 }
 
 func (w *week) reread(v m.View, id m.ID) {
@@ -356,16 +368,17 @@ func (w *week) check() {
 	w.diary = append(w.diary, "All computers share")
 	emails := w.sendEmails()
 	w.checkKeptAway(emails)
-	desks := map[string]*leadDesk{}
+	w.desks = map[string]*leadDesk{}
 	for _, org := range weekTrusts {
-		desks[org] = w.readDesk(w.leads[org])
+		w.desks[org] = w.readDesk(w.leads[org])
+		w.checkNights(w.desks[org])
 	}
 	for _, g := range w.guests {
 		if !g.Closed && !g.Erased && !g.Resident {
-			w.checkAgreement(desks[g.Facts.Org], g)
+			w.checkAgreement(w.desks[g.Facts.Org], g)
 		}
 	}
-	w.checkTold(desks, emails)
+	w.checkTold(w.desks, emails)
 }
 
 func anyOf[T any](w *week, from ...T) T { return from[w.IntN(len(from))] }

@@ -143,7 +143,7 @@ var stayDraws = []commandDraw{
 		landed := s.guestWho(func(g *weekGuest) bool { return g.Facts.At < s.now() })
 		return m.NoteStay{Room: s.aRoom().ID, Arrivals: []m.ID{landed.ID}, Nights: m.Range{From: s.today() - 1, To: s.today()}}
 	}),
-	draw(func(s *scene) m.ImportStay { // any other stay writes what the commands of a booking write
+	draw(func(s *scene) m.ImportStay { // see importStay for a current one
 		g, long := s.guestWho(func(*weekGuest) bool { return true }), s.today()-1000
 		return m.ImportStay{Guests: []m.StayGuest{{Arrival: g.ID}}, Traces: "none", Stay: m.StayImported{
 			Org: g.Facts.Org, HostOrg: g.Facts.Org, Stay: g.ID, Group: "nurse", Nights: m.Range{From: long, To: long + 7}, Week: 7000,

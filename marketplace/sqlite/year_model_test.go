@@ -33,6 +33,9 @@ type weekModel struct {
 	written   map[string]bool
 	incidents []m.ID
 	landings  int
+	slept     map[m.ID]*realStay
+	visits    map[visit]bool
+	kept      map[m.ID]bool // agreements that a lead has chosen to keep
 
 	mayLackNumber map[m.ID]bool // whoever accepted the match may not read the driver's number, so the lead is asked for it
 }
@@ -41,6 +44,7 @@ func newWeekModel() weekModel {
 	return weekModel{
 		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
 		joined: map[m.ID]m.ID{}, mayLackNumber: map[m.ID]bool{},
+		slept: map[m.ID]*realStay{}, visits: map[visit]bool{}, kept: map[m.ID]bool{},
 		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, told: map[m.ID]relied{}, written: map[string]bool{},
 	}
 }
@@ -57,6 +61,7 @@ type colleague struct {
 
 	mergedInto              *colleague
 	stopped, approved, left bool
+	checksCarried           bool       // by a merge, or to a first room
 	secrets                 []secret   // new since the stop
 	closedTo                []*m.Entry // likewise
 }
@@ -68,8 +73,9 @@ type weekGuest struct {
 	personal m.Personal
 	team     map[m.TeamRole]m.ID
 	keptFrom map[*colleague]bool
-	reported []m.ID // the hosts of her safety incidents
-	packed   relied // what her last pack said
+	reported []m.ID  // the hosts of her safety incidents
+	packed   relied  // what her last pack said
+	listed   m.Range // the nights of her imported stay
 }
 
 type weekStay struct {
@@ -153,6 +159,8 @@ func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
 	w.noteGuest(by, command, r)
 	w.noteMember(command, r)
 	w.noteSafety(by, command, r)
+	w.noteApproval(command)
+	w.noteStay(command, r)
 }
 
 func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
@@ -240,6 +248,7 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 			// They were asked under their other name, before anyone knew that it was them.
 			keep.secrets = where(keep.secrets, func(s secret) bool { return s.text != timeOfDay(p.Facts.At) })
 		}
+		keep.checksCarried, other.checksCarried = true, true
 		other.mergedInto, keep.phone = keep, "" // either number will do, until there is a new one
 		keep.stopped, keep.approved, other.stopped = keep.stopped || other.stopped, keep.approved || other.approved, false
 	case membermerge.Undo:

@@ -164,15 +164,15 @@ func (s *scene) newFlight() (m.ID, m.ArrivalFacts, m.Personal) {
 	return g.ID, facts, personal
 }
 
-func weekRoom() m.RoomFacts {
+func (w *week) roomFacts() m.RoomFacts {
 	return m.RoomFacts{
-		Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Bathroom: m.BathroomShared,
+		Outcode: anyOf(w, "GU1", "GU2", "GU3", "GU4"), Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Bathroom: m.BathroomShared,
 		Shared: m.SharedYes, Guests: 2, Guards: m.Furnished,
 	}
 }
 
 func (w *week) listing(home m.ID) m.ListRoom {
-	facts, today := weekRoom(), w.today()
+	facts, today := w.roomFacts(), w.today()
 	facts.Home = home
 	return m.ListRoom{
 		Facts: facts, Words: m.RoomWords{Title: w.unique("Room %03d")}, Week: 11000, Live: true,
@@ -181,7 +181,7 @@ func (w *week) listing(home m.ID) m.ListRoom {
 }
 
 func (w *week) importedRoom(org string, owner m.ID) m.ImportRoom {
-	facts, title := weekRoom(), w.unique("Room %03d")
+	facts, title := w.roomFacts(), w.unique("Room %03d")
 	facts.HostOrg, facts.Import = org, m.ImportKey(m.AggregateRoom, org, title)
 	return m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: title}, Week: 11000, Owner: owner, Address: w.address()}
 }

@@ -40,7 +40,8 @@ func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.En
 		if was.Booking == nil {
 			was.Booking = &m.Booking{}
 		}
-		if b.Dates.To <= w.today() { // it records what has already happened
+		movedIn := !isFirm(was) && b.Dates.To == w.guest(b.Facts.People[0]).listed.To
+		if b.Dates.To <= w.today() || movedIn { // it records what has already happened
 			continue
 		}
 		judge(was.State == m.StateDraft && b.State != m.StateDraft && b.State.Open(), "requested", b.ID, host, false)

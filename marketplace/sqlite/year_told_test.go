@@ -50,9 +50,8 @@ func (w *week) isToLand(g *weekGuest) bool { return isExpected(g) && g.Facts.At 
 
 func (w *week) pickups() []weekMatch {
 	return where(w.matches(), func(p weekMatch) bool {
-		driver := w.person(p.offer.Facts.Volunteer)
 		return p.State == m.PairingAccepted && p.offer.Facts.Kind == m.OfferPickup && w.isToLand(w.guest(p.Facts.Arrival)) &&
-			!driver.stopped && !driver.left
+			w.canDrive(p)
 	})
 }
 
@@ -122,7 +121,7 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 			w.breaks("told", "a new pack lacks the number %s for %s", phone, w.nameOf(id))
 		}
 	}
-	for _, b := range where(w.staysOf(g), isFirm) {
+	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && !w.mayBeReplaced(b, g) }) {
 		if details["use of "+b.ID.String()] = fmt.Sprint(w.isUsable(b)); w.isUsable(b) {
 			details["dates of "+b.ID.String()], details["payer of "+b.ID.String()] = b.Dates.String(), w.payerOf(b)
 			if !mayLackAddress(b.room) { // the number is sent with it

@@ -1,0 +1,158 @@
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/safety"
+)
+
+// The fourth promise also covers the landing: pack, host, driver and Gaps agree on the first night and on who has a driver.
+
+// visit is a trust's check of a person's house or, without one, of the person.
+type visit struct {
+	person *colleague
+	org    string
+	home   m.ID
+}
+
+func (w *week) noteApproval(command m.Command) {
+	moved := func(home m.ID) {
+		for v := range w.visits {
+			w.visits[v] = w.visits[v] && (home.IsZero() || v.home != home)
+		}
+	}
+	switch c := command.(type) {
+	case safety.Approve:
+		who := w.person(c.People[0])
+		rooms := where(inOrder(w.rooms), func(r *m.Room) bool { return w.hostOf(r) == who })
+		w.visits[visit{who, who.org, m.ID{}}] = !c.Withdraw
+		for _, r := range rooms {
+			w.visits[visit{who, who.org, r.Facts.Home}] = !c.Withdraw
+		}
+		who.checksCarried = who.checksCarried || len(rooms) == 0
+	case m.ChangeHome:
+		moved(c.Home)
+	case m.GiveAddress:
+		moved(c.Home)
+	case m.KeepRoom:
+		w.kept[c.Booking] = true
+	case m.KeepVolunteer:
+		w.kept[c.Pairing] = true
+	}
+}
+
+// isBarred reports whether a room lacks a required approval. The model does not follow checks from one record to another.
+func (w *week) isBarred(r *m.Room) bool {
+	host := w.hostOf(r)
+	if w.required && host.checksCarried {
+		return sure(w.coordinator.store.RoomDetail(w.t.Context(), r.ID)).Clearance.Barred()
+	}
+	return w.required && !w.visits[visit{host, host.org, r.Facts.Home}]
+}
+
+// isKept reports whether a lead has chosen to go ahead, and has not been asked again.
+func (w *week) isKept(agreement, guest m.ID) bool {
+	return w.kept[agreement] && !w.isQuestioned(agreement, guest, m.CauseUnapproved)
+}
+
+// isQuestioned reports whether Gaps asks the guest's lead about an agreement for one of some reasons.
+func (w *week) isQuestioned(agreement, guest m.ID, causes ...m.GapCause) bool {
+	return slices.ContainsFunc(valuesIn[m.Gap](w.desks[w.guest(guest).Facts.Org].gaps), func(g m.Gap) bool {
+		return g.About == agreement && slices.Contains(causes, g.Cause)
+	})
+}
+
+func (w *week) canDrive(p weekMatch) bool {
+	driver, guest := w.person(p.offer.Facts.Volunteer), p.Facts.Arrival
+	switch {
+	case driver.stopped, driver.left, w.isQuestioned(p.ID, guest, m.CauseAway):
+		return false
+	case driver.checksCarried:
+		return !w.isQuestioned(p.ID, guest, m.CauseUnapproved)
+	}
+	return !w.required || w.visits[visit{driver, driver.org, m.ID{}}] || w.isKept(p.ID, guest)
+}
+
+func outsideBeds(g *weekGuest) (all []m.Range) {
+	for _, a := range g.Arranged {
+		if a.Gap == m.GapBed {
+			all = append(all, a.Days)
+		}
+	}
+	return all
+}
+
+func (w *week) checkLanding(desk *leadDesk, g *weekGuest, pack string) {
+	if slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() }) {
+		return
+	}
+	night := m.Range{From: g.Facts.At.Date(), To: g.Facts.At.Date() + 1}
+	outside := slices.ContainsFunc(outsideBeds(g), night.Overlaps)
+	beds := where(w.staysOf(g), func(b weekStay) bool { return !outside && w.isUsable(b) && b.Dates.Overlaps(night) })
+	_, first, _ := strings.Cut(pack, "Where you will stay from")
+	first, _, _ = strings.Cut(first, "Where you will stay from")
+	if has := !strings.Contains(first, "not yet confirmed a room"); has != (outside || slices.ContainsFunc(beds, isFirm)) {
+		w.breaks("agree", "the pack has a bed for the first night of %s: %t. It says %.200q", w.nameOf(g.ID), has, first)
+	}
+	drivers, known := w.checkWhoHasADriver(desk, g, pack)
+	for _, p := range drivers {
+		w.checkDestination(p, outside, beds)
+	}
+	for _, b := range where(beds, func(b weekStay) bool { return isFirm(b) && b.Dates.From == night.From }) {
+		host := w.hostOf(b.room)
+		if !hasComputer(host) || b.room.Facts.Host != host.id {
+			continue
+		}
+		her := firstWhere(sure(host.store.Plan(w.t.Context(), b.ID)).Guests, func(x coming.Guest) bool { return x.Arrival == g.ID })
+		met := her.Pickup.Driver != "" && !her.Pickup.InDoubt
+		if her.Lands != g.Facts.At || known && met != (len(drivers) > 0) {
+			w.breaks("agree", "the host of %s expects %s with %+v", w.nameOf(b.ID), her.Lands, her.Pickup)
+		}
+	}
+}
+
+// checkWhoHasADriver returns her drivers, and whether a host's computer can tell that.
+func (w *week) checkWhoHasADriver(desk *leadDesk, g *weekGuest, pack string) (drivers []weekMatch, known bool) {
+	asked := where(w.matches(), func(p weekMatch) bool {
+		open := slices.Contains([]m.PairingState{m.PairingAsked, m.PairingAccepted, m.PairingDone, m.PairingEnded}, p.StateAt(w.now()))
+		return open && p.Facts.Arrival == g.ID && p.offer.Facts.Kind == m.OfferPickup
+	})
+	if g.ArrangedFor(m.GapPickup) || slices.ContainsFunc(asked, func(p weekMatch) bool {
+		return p.State != m.PairingAccepted || p.Facts.At != g.Facts.At && p.Facts.At.Date() == g.Facts.At.Date() // a driver may wait
+	}) {
+		return nil, false
+	}
+	drivers = where(asked, func(p weekMatch) bool { return p.Facts.At == g.Facts.At && w.canDrive(p) })
+	if met := strings.Contains(pack, "will meet you at the airport"); met != (len(drivers) > 0) {
+		w.breaks("agree", "the pack says that %s has a driver: %t", w.nameOf(g.ID), met)
+	}
+	row := firstWhere(desk.gaps.Rows, func(r m.GapRow) bool { return r.Arrival == g.ID })
+	lacks := slices.ContainsFunc(row.Lacks, func(l m.Lack) bool {
+		return l.Want == m.WantPickup && (len(drivers) == 0 || l.Gap == nil || l.Gap.Kind == m.GapPickup)
+	})
+	if due := g.Facts.At.Date() <= w.today()+m.PickupAhead; due && lacks == (len(drivers) > 0) {
+		w.breaks("agree", "Gaps says that %s needs a driver: %t", w.nameOf(g.ID), lacks)
+	}
+	return drivers, len(drivers) == len(asked)
+}
+
+// checkDestination allows for a driver's computer not knowing of a stop, if the lead is asked to tell them.
+func (w *week) checkDestination(p weekMatch, outside bool, beds []weekStay) {
+	driver := w.record(p.offer.Facts.Volunteer)
+	if !hasComputer(driver) || w.kept[p.ID] || w.isQuestioned(p.ID, p.Facts.Arrival, m.CauseRedirected) {
+		return
+	}
+	going := sure(driver.store.Plan(w.t.Context(), p.ID)).Going
+	right := going == ""
+	if outside {
+		right = strings.Contains(going, "their lead has arranged")
+	} else if len(beds) > 0 {
+		right = slices.ContainsFunc(beds, func(b weekStay) bool { return strings.HasSuffix(going, b.room.Facts.Outcode) })
+	}
+	if !right {
+		w.breaks("agree", "the driver is sent to %q for %s", going, w.nameOf(p.ID))
+	}
+}

@@ -1,0 +1,211 @@
+package sqlite_test
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// The fifth promise: after sharing, nights and rent match who really slept where, or a task names the difference.
+
+// realStay is what people said of a booking. What someone saw is true. What they assumed is true if nobody saw otherwise.
+type realStay struct {
+	seen, assumed m.Range // a zero date was not given
+	neverCame     bool
+	unshared      []*colleague // who may have recorded something about it offline
+}
+
+func (w *week) realStay(booking m.ID) *realStay {
+	if w.slept[booking] == nil {
+		w.slept[booking] = &realStay{}
+	}
+	return w.slept[booking]
+}
+
+func (w *week) nightsSlept(b weekStay) m.Range {
+	s := w.realStay(b.ID)
+	came, left := cmp.Or(s.seen.From, s.assumed.From), cmp.Or(s.seen.To, s.assumed.To, b.Dates.To)
+	if s.neverCame || came.IsZero() {
+		return m.Range{}
+	}
+	return m.Range{From: came, To: max(came, min(left, w.today()))}
+}
+
+func (w *week) noteStay(command m.Command, r m.Receipt) {
+	switch c := command.(type) {
+	case m.Batch:
+		for _, each := range c.Commands {
+			w.noteStay(each, r)
+		}
+	case m.MarkArrived:
+		if s := w.realStay(c.Booking); c.AsPlanned {
+			s.assumed.From = c.On
+		} else {
+			s.seen.From, s.neverCame = cmp.Or(c.On, w.today()), false
+		}
+	case m.MarkLeft:
+		if s := w.realStay(c.Booking); c.AsPlanned {
+			s.assumed.To = c.On
+		} else {
+			s.seen.To = cmp.Or(c.On, w.today())
+		}
+	case m.CancelBooking:
+		w.realStay(c.Booking).neverCame = true
+	case m.MarkNoShow:
+		w.realStay(c.Booking).neverCame = true
+	case m.UndoArrival:
+		s := w.realStay(c.Booking)
+		s.seen.From, s.assumed.From = 0, 0
+	case m.UndoDeparture:
+		s := w.realStay(c.Booking)
+		s.seen.To, s.assumed.To, s.neverCame = 0, 0, false
+	case m.NoteStay:
+		w.realStay(r.Began[0]).seen = c.Nights
+	}
+}
+
+// noteMoves follows what a request, an import or a duty records on a lead's behalf.
+func (w *week) noteMoves(fresh []*m.Entry) {
+	for _, e := range fresh {
+		switch f := e.Fact.(type) {
+		case *m.BookingMovedTo:
+			w.realStay(f.Booking).seen.To = f.On
+		case *m.BookingArrivedOn:
+			s := w.realStay(f.Booking)
+			s.assumed.From = cmp.Or(s.assumed.From, f.On)
+		case *m.BookingLeftOn:
+			s := w.realStay(f.Booking)
+			s.assumed.To = cmp.Or(s.assumed.To, f.On)
+		case *m.StayNoted:
+			if f.Booking.IsZero() {
+				w.realStay(m.SubjectOf(e.Ref)).seen = m.Range{From: f.Came, To: f.Left}
+			}
+		}
+	}
+}
+
+// importStay lists a guest who moved in a few days ago, with any host.
+func (w *week) importStay() {
+	room := anyOf(w, inOrder(w.rooms)...)
+	nights := m.Range{From: w.today() - 2, To: w.today() + anyOf[m.Date](w, 1, 1, 5)}
+	arrival := w.newScene().recordArrival()
+	arrival.Facts.Org, arrival.Facts.At, arrival.Facts.Nights = room.Facts.HostOrg, w.landing(nights.From), nights.Nights()
+	org := arrival.Facts.Org
+	g := w.guest(w.must(w.leads[org], arrival))
+	g.listed = nights
+	w.attempt(w.leads[org], m.ImportStay{Guests: []m.StayGuest{{Arrival: g.ID}}, Traces: "none", Stay: m.StayImported{
+		Org: org, HostOrg: org, Stay: g.ID, Group: "nurse", Room: room.ID, Nights: nights, Week: room.Week,
+	}})
+	w.shareAll()
+	stays := w.staysOf(g)
+	if len(stays) == 0 {
+		return
+	}
+	if !slices.ContainsFunc(stays, func(b weekStay) bool { return b.ArrivedOn == nights.From }) {
+		w.breaks("slept", "the import leaves out the past nights of %s", w.nameOf(stays[0].ID))
+	}
+	if b := firstWhere(stays, isFirm); b.Booking != nil && len(stays) == 1 {
+		w.realStay(b.ID).seen.From = nights.From
+	}
+}
+
+// recordApart has a lead record what is due as planned, while someone who knows better is offline too.
+func (w *week) recordApart() {
+	s := w.newScene()
+	b := s.stayThat(func(b weekStay) bool {
+		return b.State == m.StateConfirmed && b.Dates.From <= w.today() || b.State == m.StateArrived && b.Dates.To <= w.today()
+	})
+	if s.impossible {
+		return
+	}
+	lead, witness := w.leads[b.Facts.GuestOrg], w.hostOf(b.room)
+	if !hasComputer(witness) {
+		witness = w.coordinator
+	}
+	var assumed m.Command = m.MarkArrived{Booking: b.ID, On: b.Dates.From, AsPlanned: true}
+	seen := anyOf[m.Command](w, m.MarkArrived{Booking: b.ID, On: w.today()}, m.MarkNoShow{Booking: b.ID},
+		m.CancelBooking{Booking: b.ID, Side: m.SideHost})
+	if b.State == m.StateArrived {
+		assumed, seen = m.MarkLeft{Booking: b.ID, On: b.Dates.To, AsPlanned: true}, m.MarkLeft{Booking: b.ID, On: b.Dates.To - 1}
+	}
+	w.hearOf(assumed)
+	w.share(lead)
+	w.share(witness)
+	steps := []func(){func() { w.doOffline(lead, assumed, b.ID) }, func() { w.doOffline(witness, seen, b.ID) }}
+	for _, i := range w.Perm(len(steps)) {
+		steps[i]()
+	}
+}
+
+// doOffline leaves a command on its computer, while others carry on, until that computer is next needed.
+func (w *week) doOffline(by *colleague, command m.Command, booking m.ID) {
+	if r, _ := w.save(by, command); len(r.Refs) > 0 {
+		w.diary[len(w.diary)-1] += " (offline)"
+		w.realStay(booking).unshared = append(w.realStay(booking).unshared, by)
+	}
+}
+
+// hearOf shares what is known of a command's stays, because two people cannot both have seen different things.
+func (w *week) hearOf(command m.Command) {
+	for _, id := range valuesIn[m.ID](command) {
+		if s := w.slept[id]; s != nil {
+			for _, c := range s.unshared {
+				w.share(c)
+			}
+			s.unshared = nil
+		}
+	}
+}
+
+func (w *week) checkNights(desk *leadDesk) {
+	ctx, org := w.t.Context(), desk.lead.org
+	counted := map[m.ID]int{}
+	for _, s := range sure(desk.lead.store.Stays(ctx, m.NightsFilter{GuestOrg: org})) {
+		counted[s.Booking] += max(s.Slept.Nights(), 0)
+	}
+	stays := where(w.stays(), func(b weekStay) bool {
+		return b.Facts.GuestOrg == org && counted[b.ID]+w.nightsSlept(b).Nights() > 0
+	})
+	if len(stays) == 0 {
+		return
+	}
+	month := sure(payment.ReadMonth(ctx, desk.lead.store, org, w.today(), w.today()))
+	for _, b := range stays {
+		slept := w.nightsSlept(b)
+		line := firstWhere(valuesIn[payment.Line](month.Hosts), func(l payment.Line) bool { return l.Booking == b.ID })
+		if counted[b.ID] != slept.Nights() {
+			w.checkDifference(desk, b, line, counted[b.ID])
+			continue
+		}
+		rent := b.Week * m.Pence(max(slept.Clip(month.Days).Nights(), 0)) / 7
+		if w.payers[b.ID] != m.PayerGuest && (line.Owed < rent || line.Owed > rent+1) {
+			w.breaks("slept", "%s is owed instead of %s for %s", line.Owed, rent, w.nameOf(b.ID))
+		}
+	}
+}
+
+func (w *week) checkDifference(desk *leadDesk, b weekStay, line payment.Line, counted int) {
+	slept := w.nightsSlept(b)
+	tasks := textIn(where(desk.tasks, func(t m.Task) bool { return t.About == b.ID }))
+	if strings.Contains(tasks, "both recorded as staying") {
+		return
+	}
+	facts := []string{"recorded that the guest arrived on " + slept.From.Long(), "recorded that the guest left on " + slept.To.Long()}
+	if w.realStay(b.ID).neverCame {
+		if name := w.nameOf(b.Guests()[0]); slices.ContainsFunc(desk.tasks, func(t m.Task) bool {
+			return strings.HasPrefix(t.Title, name+" ") && strings.HasSuffix(t.Title, "but the booking has ended")
+		}) {
+			w.breaks("slept", "Home says that %s is staying, which was only assumed", name)
+		}
+		facts = []string{"cancelled this booking", "did not arrive"}
+	}
+	if !slices.ContainsFunc(facts, func(fact string) bool { return strings.Contains(tasks, fact) }) {
+		w.breaks("slept", "%d nights are counted instead of %d for %s. Its tasks: %q", counted, slept.Nights(), w.nameOf(b.ID), tasks)
+	} else if line.Owed > 0 && !line.Disputed {
+		w.breaks("slept", "Rent owed does not mark %s", w.nameOf(b.ID))
+	}
+	w.saved["a difference in nights"]++
+}

@@ -32,7 +32,9 @@ func (v *vocabulary) isPlain(t *Table, column int, field string) bool {
 	case "description", "note":
 		return saysDescription.MatchString(heading)
 	case "women_only": // in a list of hosts, "Women only" may just be who they take
-		ofHosts := slices.ContainsFunc(t.Header, func(h string) bool { return hasWord(foldedWords(h), hostWords) })
+		ofHosts := slices.ContainsFunc(t.Header, func(h string) bool {
+			return hasWord(foldedWords(h), hostWords) && !v.meanings(h)["host_org"].whole
+		})
 		return saysOnlyWomenLive.MatchString(heading) || !ofHosts && onlyWomen.MatchString(heading) && len(words) == 2
 	case "house_rules":
 		return slices.Contains(words, "rules")

@@ -52,7 +52,7 @@ func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
 		p := w.preview("rooms", noraWith(column[0], column[1]))
 		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Features, want, column)
 	}
-	flat := w.preview("rooms", "Ref,Postcode,Rent pw,Women only\nA1,GU2,90,Yes").Commands[0].(m.ImportRoom)
+	flat := w.preview("rooms", "host_org,Postcode,Rent pw,Women only\nRA2,GU2,90,Yes").Commands[0].(m.ImportRoom)
 	expect.Equal(t, flat.Facts.Features, m.WomenOnly, "a list without hosts")
 	expect.Lacks(t, fmt.Sprint(w.preview("rooms", noraWith("Pets", "Cat")).Notes()), "Cat")
 	for heading, read := range map[string]bool{"Gas safety check date": true, "Gas check due": false, "Gas check (expiry)": false} {

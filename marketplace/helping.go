@@ -36,12 +36,11 @@ func (h *Helping) Check(asked helpfit.Findings) helpfit.Findings {
 func (h *Helping) checkTerms() helpfit.Findings {
 	f, airport, dated := &h.Offer.Facts, h.Wanted.Airport, !h.Day.IsZero()
 	return helpfit.Left.If(h.HasLeft) |
-		helpfit.NotOffered.If(f.Kind != h.Wanted.Kind || h.State == OfferPaused || h.State == OfferClosed) |
+		helpfit.NotOffered.If(f.Kind != h.Wanted.Kind || !h.State.IsOffered()) |
 		helpfit.WrongAirport.If(airport != "" && len(f.Airports) > 0 && !slices.Contains(f.Airports, airport)) |
 		helpfit.WrongDay.If(dated && f.Kind.OneOff() && f.Days != 0 && f.Days&dayOf(h.Day) == 0) |
 		helpfit.OutsideDates.If(dated && (h.Day < f.From || !f.Until.IsZero() && h.Day > f.Until)) |
 		helpfit.TooFewSeats.If(h.Wanted.Seats > h.Offer.Means) |
-		helpfit.Unconfirmed.If(h.State == OfferLapsed) |
 		helpfit.Away.If(h.Volunteer.AwayOn(h.Day))
 }
 
@@ -69,9 +68,6 @@ func (h *Helping) refusal(code helpfit.Findings, at Instant) error {
 	case code == helpfit.OutsideDates:
 		return Errorf(Refused, "This volunteer is only available until %s, so they cannot help on %s. "+
 			"Choose an earlier date or another volunteer.", f.Until.Long(), h.Day.Long()).On("at")
-	case code == helpfit.Unconfirmed:
-		return Errorf(Refused, "The volunteer has not confirmed in the last %d days that they can still help. "+
-			"Ask them to confirm their offer, or choose someone else.", OfferLasts)
 	case code == helpfit.Away:
 		return Errorf(Refused, "This volunteer is away on %s. Ask someone else.", h.Day.Long())
 	case h.clash() == ClashLimit || !f.Kind.OneOff():

@@ -6,21 +6,39 @@ import (
 	"strings"
 )
 
-// OfferLasts is how long an offer stays open without being reconfirmed.
+// OfferLasts is how long an offer counts as confirmed. After that, its volunteer is asked last.
 const OfferLasts = 90 // days
 
-// StateAt returns the offer's state at a time: closed after its last day, lapsed after 90 days without confirmation,
-// full if all slots are taken. One-off offers are never full: see [Offer.Busy].
+// HeardOn returns the last day on which the volunteer confirmed the offer, answered a request or helped.
+func (o *Offer) HeardOn() Date {
+	last := o.ConfirmedAt.Date()
+	for _, p := range o.Pairings {
+		last = max(last, max(o.ConfirmedAt, p.AnsweredAt, p.ConsentAt).Date())
+		if p.State == PairingDone {
+			last = max(last, p.FinishedOn)
+		}
+		for _, c := range p.Contacts {
+			last = max(last, c.On)
+		}
+	}
+	return last
+}
+
+// IsOffered reports whether an offer in this state is neither paused nor closed.
+func (v OfferState) IsOffered() bool { return v != OfferPaused && v != OfferClosed }
+
+// StateAt returns the offer's state at a time: closed after its last day, full if all slots are taken, lapsed after 90
+// days of silence. One-off offers are never full: see [Offer.Busy].
 func (o *Offer) StateAt(now Instant) OfferState {
 	switch {
 	case o.State != OfferOpen:
 		return o.State
 	case !o.Facts.Until.IsZero() && now.Date() > o.Facts.Until:
 		return OfferClosed
-	case now.Date() > o.ConfirmedAt.Date()+OfferLasts:
-		return OfferLapsed
 	case !o.Facts.Kind.OneOff() && o.Taken() >= o.Means:
 		return OfferFull
+	case now.Date() > o.HeardOn()+OfferLasts:
+		return OfferLapsed
 	}
 	return OfferOpen
 }

@@ -152,11 +152,6 @@ func TestAskIsRefused(t *testing.T) {
 			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: offer, Arrival: s.arrival})
 			return err
 		}, "Enter the date and time."},
-		{"long unconfirmed", func(s welcome) error {
-			s.AdvanceTo(s.Today() + 91)
-			_, err := s.lead.Try(marketplace.AskVolunteer{Offer: s.offer, Arrival: s.lead.Arrival()})
-			return err
-		}, "The volunteer has not confirmed in the last 90 days that they can still help. Ask them to confirm their offer, or choose someone else."},
 	}
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {

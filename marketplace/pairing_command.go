@@ -111,7 +111,7 @@ func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
 		return err
 	}
 	found := h.Check(helpfit.Refuse)
-	unavailable := found & (helpfit.Clearance | helpfit.Left | helpfit.NotOffered | helpfit.Unconfirmed)
+	unavailable := found & (helpfit.Clearance | helpfit.Left | helpfit.NotOffered)
 	return cmp.Or(h.refusal(unavailable.First(), c.At), c.checkRequest(v, h.Offer), h.refusal(found.First(), c.At))
 }
 

@@ -198,10 +198,6 @@ var welcomeRefusals = refusals{
 		s.do(s.Founder, m.RevokeDevice{Device: s.driver.ID, Reason: m.ReasonLeft}).no(s.lead, s.question(0)).anotherVolunteer()
 	},
 	"as many people as they can": func(s *refusal) { s.asBuddy(); s.do(s.driver, s.yes()).no(s.lead, s.question(0)).anotherVolunteer() },
-	"Ask them to confirm their offer": func(s *refusal) {
-		s.AdvanceTo(s.Today() + 100)
-		s.no(s.lead, s.question(100)).anotherVolunteer().do(s.driver, m.MoveOffer{Offer: s.offer}).again()
-	},
 	"offer is paused": func(s *refusal) {
 		s.do(s.driver, m.MoveOffer{Offer: s.offer, To: m.OfferPaused}).no(s.lead, s.question(0)).anotherVolunteer()
 	},

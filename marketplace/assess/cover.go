@@ -155,7 +155,7 @@ func (c *Cover) countJourney(j *marketplace.Journey) {
 
 func (c *Cover) countOffer(o *marketplace.OfferRow) {
 	kind, org := o.Facts.Kind, c.p.System.OrgOn(o.Facts.Org, c.p.Today)
-	current := (o.State == marketplace.OfferOpen || o.State == marketplace.OfferFull) && o.Facts.From <= c.p.Today
+	current := o.State.IsOffered() && o.Facts.From <= c.p.Today
 	if !current || kind == marketplace.OfferWorship || kind == marketplace.OfferOther {
 		return
 	}

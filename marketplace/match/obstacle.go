@@ -184,8 +184,6 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 	case helpfit.TooFewSeats:
 		seats := fmt.Sprintf(" with %d or more seats", s.wanted.Seats)
 		return nobody + " on that day" + seats, recruit + seats
-	case helpfit.Unconfirmed:
-		return "The volunteers who could help need to confirm that their offers are still available", recruit
 	case helpfit.Barred:
 		return "The volunteers who could help have not been approved yet", recruit
 	case helpfit.OwnTeam:
@@ -218,8 +216,8 @@ func (r *roster) explainObstacle(s *seeker, o *offer) string {
 		helpfit.NotOffered: "is not offering this help at the moment", helpfit.WrongAirport: "does not offer pickups from " + r.airportName(s),
 		helpfit.TooFar: "does not cover that area", helpfit.WrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
 		helpfit.OutsideDates: "is not available on " + s.begins.Long(), helpfit.TooFewSeats: "does not have enough seats",
-		helpfit.Unconfirmed: "needs to confirm that their offer is still available", helpfit.OwnTeam: "is this person’s manager, supervisor or lead",
-		helpfit.Tried: "has already been asked", helpfit.Away: "is away", helpfit.Busy: "is fully booked at that time",
+		helpfit.OwnTeam: "is this person’s manager, supervisor or lead",
+		helpfit.Tried:   "has already been asked", helpfit.Away: "is away", helpfit.Busy: "is fully booked at that time",
 		helpfit.AskedEnough: "has already had the maximum of 3 requests in 14 days",
 	}[s.obstacleTo(o)]
 }

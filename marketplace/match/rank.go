@@ -27,6 +27,7 @@ const (
 	pointsAcceptedLast = 5
 	pointsFull         = -30 // in proportion to the places taken
 	pointsEachAsk      = -10
+	pointsUnconfirmed  = -200 // more than any merits make up for, so that they are asked last
 )
 
 // Candidate is a volunteer who could be asked.
@@ -104,7 +105,7 @@ func onePerVolunteer(options []option, most int) (kept []option) {
 type merits struct {
 	language                                                    string
 	sameTrip, abroad, sameRole, sameSite, sameOrg, acceptedLast bool
-	approvedTrip                                                bool
+	approvedTrip, unconfirmed                                   bool
 	km                                                          float64
 	supporting, places, asks                                    int
 }
@@ -130,6 +131,7 @@ func (s *seeker) meritsOf(o *offer) merits {
 			counted = append(counted, c)
 		}
 	}
+	m.unconfirmed = o.state == marketplace.OfferLapsed
 	m.approvedTrip = m.sameTrip && o.clearance.Unapproved == ""
 	m.supporting = marketplace.MostPeople(counted, s.wanted.Span)
 	return m
@@ -145,6 +147,7 @@ func (m merits) points() int {
 	return given(m.sameTrip, pointsSameTrip) + given(m.language != "", pointsLanguage) + given(m.abroad, pointsAbroad) +
 		given(m.sameRole, pointsSameRole) + given(m.sameSite, pointsSameSite) + given(m.sameOrg, pointsSameOrg) +
 		max(given(m.km < 5, pointsWithin5KM), given(m.km < 10, pointsWithin10KM)) + given(m.acceptedLast, pointsAcceptedLast) +
+		given(m.unconfirmed && !m.sameTrip, pointsUnconfirmed) +
 		given(m.approvedTrip, pointsApprovedTrip) + pointsFull*m.supporting/m.places + pointsEachAsk*m.asks
 }
 
@@ -161,6 +164,7 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 		from = "the person’s room"
 	}
 	add(s.mayBeInTheAir(), "Landing time not known")
+	add(m.unconfirmed, "Offer not confirmed since "+o.HeardOn().Long())
 	add(m.sameTrip, "Already asked to help with the same trip")
 	add(m.language != "", "Speaks "+r.ref.LanguageNames(m.language))
 	add(m.abroad, "Also moved to the UK")

@@ -134,7 +134,7 @@ func (r *roster) whyDrop(s *search, i int) marketplace.TurnEvent {
 	o := r.offerByID(x.offer.ID)
 	found := s.obstacleInTerms(o)
 	full := s.helping(o, o.by.Accepted(x.ID)).Check(helpfit.Busy) != 0
-	if found != helpfit.None && found != helpfit.Unconfirmed || full || slices.Contains(o.by.excess, x.ID) {
+	if found != helpfit.None || full || slices.Contains(o.by.excess, x.ID) {
 		return marketplace.TurnTaken
 	}
 	return 0

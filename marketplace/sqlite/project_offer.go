@@ -36,7 +36,7 @@ func projectOffer(ctx context.Context, t *tx, a *aggregate, o *marketplace.Offer
 	}
 	f := &o.Facts
 	if err := t.exec(ctx, offerWrite, a.id, a.subject, f.Kind, f.Volunteer, f.Org, joinCodes(f.Languages), joinCodes(f.Outcodes), joinCodes(f.Airports), f.Days,
-		o.Means, f.From, f.Until, o.State, o.ConfirmedAt.Date()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import), o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
+		o.Means, f.From, f.Until, o.State, o.HeardOn()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import), o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
 		return err
 	}
 	return projectPairings(ctx, t, a.id, o)

@@ -168,7 +168,7 @@ func (a *asking) leadsChores(orgs []string, rows []notice.Agreement, notices []n
 	return all
 }
 
-// unsentChores adds the chores of hosts and volunteers to more, for the people who have had no digest today.
+// unsentChores adds the chores of hosts to more, for the people who have had no digest today.
 func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.Chore) ([]notice.Chore, error) {
 	if _, open := notice.DigestKey(marketplace.ID{}, a.now); !open {
 		return nil, nil
@@ -180,13 +180,11 @@ func (a *asking) unsentChores(ctx context.Context, orgs []string, more []notice.
 			WHERE checked_until > 0 AND checked_until BETWEEN ?1 AND ?1 + ?4 AND +state = {room: live} AND host_left = 0
 		UNION ALL SELECT ifnull(b.host, b.owner), ?8, b.id, b.starts, r.text_entry FROM booking b CROSS JOIN room r ON r.room = b.room
 			WHERE b.state = {booking: confirmed} AND b.starts BETWEEN ?1 AND ?1 + ?5 AND b.rtr_on = 0 AND r.host_left = 0
-		UNION ALL SELECT volunteer, ?9, id, lapses, text_entry FROM offer
-			WHERE state = {offer: open} AND lapses BETWEEN ?1 + 1 AND ?1 + ?3 AND (until = 0 OR until >= lapses) AND volunteer_left = 0
 		) c CROSS JOIN person p ON p.id = c.person LEFT JOIN text t ON t.entry = c.text_entry AND t.field = {field: title}
 		WHERE p.org IN `+myTrusts+` ORDER BY c.due, c.id, c.kind`,
 		[]any{
 			a.today, list(orgs), taskrows.ReconfirmDays, marketplace.CheckAhead, marketplace.RightToRentWindow(a.today),
-			marketplace.TaskReconfirm, marketplace.TaskRenewCheck, marketplace.TaskRightToRent, notice.TaskConfirmOffer,
+			marketplace.TaskReconfirm, marketplace.TaskRenewCheck, marketplace.TaskRightToRent,
 		}, func(c *notice.Chore) []any {
 			return []any{&c.Key.Person, &c.Key.Kind, &c.Key.About, &c.Key.Cause, &c.By, &c.Title}
 		})

@@ -11,12 +11,12 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// offerStateAt is an offer's state. Its arguments are today twice, and the day for which a buddy is wanted.
+// offerStateAt is an offer's state. Its arguments are today, the day for which a buddy is wanted, and today again.
 var offerStateAt = fmt.Sprintf(`CASE WHEN o.state <> {offer: open} THEN o.state WHEN o.volunteer_left OR o.until > 0 AND ? > o.until THEN {offer: closed}
-	WHEN ? >= o.lapses THEN {offer: lapsed}
 	WHEN o.taken >= o.capacity AND o.kind IN (%s) AND (o.kind <> {help: buddy} OR o.capacity <= (SELECT count(*) FROM pairing p
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival a ON a.arrival = g.id
-		WHERE p.offer = o.offer AND p.state = {pairing: accepted} AND abs(max(ifnull(a.at, 0), p.asked_at) / %d - ?) < %d)) THEN {offer: full} ELSE {offer: open} END`,
+		WHERE p.offer = o.offer AND p.state = {pairing: accepted} AND abs(max(ifnull(a.at, 0), p.asked_at) / %d - ?) < %d)) THEN {offer: full}
+	WHEN ? >= o.lapses THEN {offer: lapsed} ELSE {offer: open} END`,
 	ongoingKinds(), day, marketplace.BuddyDays)
 
 // ongoingKinds lists the kinds of offer that are not one-off, and so occupy a slot continuously.
@@ -118,7 +118,7 @@ func (a *asking) whereOffers(ctx context.Context, f marketplace.OfferFilter) (wh
 		w.and("o.starts <= ? AND (o.until = 0 OR o.until >= ?) AND (o.days = 0 OR o.days & ? <> 0)", f.On, f.On, weekdayBit(f.On))
 	}
 	if f.OpenOnly {
-		w.and(offerStateAt+" = {offer: open}", a.today, a.today, max(a.today, f.On, f.Begins))
+		w.and(offerStateAt+" IN ({offer: open, lapsed})", a.today, max(a.today, f.On, f.Begins), a.today)
 	}
 	return w, nil
 }
@@ -133,7 +133,7 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 	query := `SELECT o.id, o.kind, o.volunteer, o.org, o.languages, o.outcodes, o.airports, o.days, o.capacity, o.starts, o.until, o.taken, ` + offerStateAt +
 		`, t.value, n.value FROM offer o LEFT JOIN text t ON t.entry = o.text_entry AND t.field = {field: title} LEFT JOIN text n ON n.entry = o.note_entry AND n.field = {field: offers}` +
 		w.String() + " ORDER BY o.kind, o.id LIMIT ? OFFSET ?"
-	args := append([]any{a.today, a.today, max(a.today, on)}, w.args...)
+	args := append([]any{a.today, max(a.today, on), a.today}, w.args...)
 	rows := []marketplace.OfferRow{}
 	err := a.each(ctx, query, append(args, limit, offset), func(scan scanner) error {
 		var r marketplace.OfferRow

@@ -201,9 +201,12 @@ func (a *asking) readWorkload(ctx context.Context, rows *taskrows.Rows) error {
 		rows.Workload, err = match.WorkloadOf(trialView{ctx, a}, a.me.Person)
 	}
 	if err == nil {
-		rows.LapsingOffers, err = collect(ctx, a, `SELECT id, kind, lapses FROM offer WHERE volunteer = ?1 AND state = {offer: open}
-			AND lapses <= ?2 + ?3 AND (until = 0 OR until >= max(lapses, ?2))`, []any{a.me.Person, a.today, taskrows.ReconfirmDays},
-			func(o *taskrows.LapsingOffer) []any { return []any{&o.ID, &o.Kind, &o.Lapses} })
+		const silentDays = 365
+		rows.SilentOffers, err = collect(ctx, a, `SELECT id, kind, volunteer, lapses - ?4 FROM offer
+			WHERE state = {offer: open} AND lapses - ?4 <= ?3 - ?5 AND (until = 0 OR until >= ?3) AND volunteer_left = 0
+			AND (volunteer IN `+myPeople+` OR org IN `+myTrusts+`)`,
+			a.withAffairs(ctx, a.today, marketplace.OfferLasts+1, silentDays),
+			func(o *taskrows.SilentOffer) []any { return []any{&o.ID, &o.Kind, &o.Volunteer, &o.Heard} })
 	}
 	return err
 }

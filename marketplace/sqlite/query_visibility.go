@@ -97,7 +97,7 @@ func (a *asking) onlyOwnMatches(w *where) {
 // onlyShownOffers limits the offers o to published ones and the user's own.
 func (a *asking) onlyShownOffers(w *where) {
 	if !a.seesAll(visibility.Listings) {
-		w.and("(o.volunteer = ? OR "+offerStateAt+" IN ({offer: open, full}))", a.me.Person, a.today, a.today, a.today)
+		w.and("(o.volunteer = ? OR "+offerStateAt+" IN ({offer: open, full, lapsed}))", a.me.Person, a.today, a.today, a.today)
 	}
 }
 

@@ -125,14 +125,14 @@ func (r *reader) findWorkloadTasks() {
 			detail: "You can raise your limit or stop supporting someone. You do not need to give a reason.",
 		})
 	}
-	for _, o := range r.rows.LapsingOffers {
-		detail := fmt.Sprintf("Confirm your offer before %s, or Settle will stop suggesting you to recruitment leads.", o.Lapses.Long())
-		if o.Lapses <= r.today {
-			detail = "Settle has stopped suggesting you to recruitment leads. Confirm your offer to get requests again."
+	for _, o := range r.rows.SilentOffers {
+		title := fmt.Sprintf("Is your “%s” offer still available?", o.Kind.Label())
+		if o.Volunteer != r.me.Person {
+			title = fmt.Sprintf("Ask %s whether their “%s” offer is still available", r.nameOf(o.Volunteer), o.Kind.Label())
 		}
 		r.addWorded(task{kind: taskConfirmOffer, about: o.ID}, text{
-			title:  fmt.Sprintf("Is your “%s” offer still available?", o.Kind.Label()),
-			detail: detail,
+			title:  title,
+			detail: "It has not been used or confirmed since " + o.Heard.Long() + ", so Settle suggests other volunteers first.",
 			ways: []marketplace.Way{
 				{Label: "Confirm offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferOpen}},
 				{Label: "Pause offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferPaused}},

@@ -75,12 +75,12 @@ func TestHelpThatCannotGoAheadAsAgreed(t *testing.T) {
 		{"over one's limit", func(h *home) { h.Workload = busy }, "your limit is 1"},
 		{"over their limit", func(h *home) { h.BusyVolunteers = []match.Workload{busy} }, "Sam has agreed to support 2 people"},
 		{"a full car", func(h *home) { h.BusyVolunteers = []match.Workload{full} }, "more people than the offer allows"},
-		{"an offer about to lapse", func(h *home) {
-			h.LapsingOffers = []taskrows.LapsingOffer{{Lapses: friday + 1}}
-		}, "before 16 January"},
-		{"a lapsed offer", func(h *home) {
-			h.LapsingOffers = []taskrows.LapsingOffer{{Lapses: friday}}
-		}, "has stopped suggesting you"},
+		{"one's own silent offer", func(h *home) {
+			h.SilentOffers = []taskrows.SilentOffer{{Volunteer: h.ruth.Person, Heard: friday - 365}}
+		}, "Is your “Something else” offer"},
+		{"a volunteer's silent offer", func(h *home) {
+			h.SilentOffers = []taskrows.SilentOffer{{Volunteer: h.maya.Person, Heard: friday - 365}}
+		}, "Ask Maya"},
 		{"before she lands", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX"}} }, "does not land until"},
 		{"she is not coming", func(h *home) {
 			h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX", Closed: true}}

@@ -152,10 +152,8 @@ func (s *screen) stateNotice(d marketplace.OfferDetail) (xwidget.BannerKind, str
 		return xwidget.BannerInfo, choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
 			"If its last day has passed, select “Edit offer” and change that date first.", "This offer is closed. Ask another volunteer.")
 	case marketplace.OfferLapsed:
-		return xwidget.BannerWarning, choose(d.Mine, "This offer has not been confirmed in the last 90 days. "+
-			"Confirm that it is still available to get requests again.", "The volunteer has "+
-			"not confirmed this offer in the last 90 days. Choose someone else, or ask the volunteer to confirm that it is "+
-			"still available.")
+		return xwidget.BannerInfo, "This offer has not been used or confirmed in the last 90 days. " +
+			"Leads can still send requests, but Settle suggests other volunteers first."
 	case marketplace.OfferOpen, marketplace.OfferFull:
 	}
 	return xwidget.BannerInfo, ""
@@ -178,7 +176,7 @@ func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 		if d.State != marketplace.OfferClosed {
 			out = append(out, xwidget.NewButton(xwidget.Secondary, "Close offer", s.closeOffer))
 		}
-		if d.State == marketplace.OfferOpen || d.State == marketplace.OfferFull {
+		if d.State.IsOffered() {
 			out = append(out, xwidget.NewButton(xwidget.Secondary, "Pause offer", func() { s.move(marketplace.OfferPaused, "The offer is paused.") }))
 		}
 		out = append(out, xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit offer", func() { s.edit(&d) }))
@@ -186,7 +184,7 @@ func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 		case marketplace.OfferPaused, marketplace.OfferClosed:
 			return append(out, open(xwidget.Primary, "Reopen offer"))
 		case marketplace.OfferLapsed:
-			return append(out, open(xwidget.Primary, "Confirm offer"))
+			out = append(out, open(xwidget.Secondary, "Confirm offer"))
 		case marketplace.OfferOpen, marketplace.OfferFull:
 		}
 	}
@@ -194,7 +192,8 @@ func (s *screen) actions(d marketplace.OfferDetail) []fyne.CanvasObject {
 		return out
 	}
 	later := d.State == marketplace.OfferFull && d.Facts.Kind == marketplace.OfferBuddy // may have a free slot by the landing
-	if (d.State == marketplace.OfferOpen || later) && s.desk.Me().Roles&(marketplace.RoleLead|marketplace.RoleCoordinator) != 0 && (!s.isMine(d) || s.arrival != nil) {
+	available := d.State == marketplace.OfferOpen || d.State == marketplace.OfferLapsed || later
+	if available && s.desk.Me().Roles&(marketplace.RoleLead|marketplace.RoleCoordinator) != 0 && (!s.isMine(d) || s.arrival != nil) {
 		verb := "Request help"
 		if s.arrival != nil {
 			verb = "Request help for " + s.arrival.Name
@@ -209,7 +208,7 @@ func (s *screen) move(to marketplace.OfferState, said string) {
 	id, was := s.detail.Offer, s.detail.State
 	s.desk.Act(marketplace.MoveOffer{Offer: id, To: to}, "", func(marketplace.Receipt) {
 		var undo func()
-		if to != marketplace.OfferOpen && (was == marketplace.OfferOpen || was == marketplace.OfferFull) {
+		if to != marketplace.OfferOpen && was.IsOffered() {
 			undo = func() {
 				s.desk.Act(marketplace.MoveOffer{Offer: id, To: marketplace.OfferOpen}, "The offer has been reopened.", nil)
 			}
@@ -237,7 +236,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Only the volunteer, the person’s recruitment leads and the coordinators can read them."},
 		{Heading: "Pausing and closing", Body: "Leads cannot send requests while an offer is paused or closed. " +
 			"Any help that has already been agreed will continue."},
-		{Heading: "Confirming an offer", Body: "Confirm your offer every 90 days, so that leads know you are still available."},
+		{Heading: "Confirming an offer", Body: "Answering a request or helping confirms your offer for 90 days. After that, you are asked last."},
 		{Heading: "If something is wrong", Body: "To report a problem with a request, select “View details”."},
 		{Heading: "Information you must not include", Body: "Do not write about anyone’s health, faith or immigration status. " + directoryNote},
 	}

@@ -49,7 +49,7 @@ func by(volunteer string) string {
 // none says that nothing matches and what to do.
 func (f *finder) none() fyne.CanvasObject {
 	if f.f.Kind == nil && f.f.Language == "" && f.f.On.IsZero() && f.f.Outcode == "" {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "Nobody has offered help yet",
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers are available",
 			"Ask colleagues to volunteer as drivers, buddies or guides, or add an offer of your own.",
 			xwidget.NewButton(xwidget.Secondary, "Offer help", f.s.offer)))
 	}

@@ -12,7 +12,7 @@ func (s *screen) Help() []ui.HelpSection {
 	everyone := []ui.HelpSection{
 		{Heading: "Offering help", Body: "Choose how you would like to help, and where and when. " +
 			"You can limit how many people you help at a time and add the dates when you are away. " +
-			"Confirm each offer every 90 days to keep it available."},
+			"If an offer is not used or confirmed for 90 days, other volunteers are asked first."},
 		{Heading: "Answering a request", Body: "Each request shows the deadline for your answer. " +
 			"You do not need to give a reason if you decline. The person’s name, flight and contact details are encrypted. " +
 			"Only you, their recruitment leads and the coordinators can read them."},

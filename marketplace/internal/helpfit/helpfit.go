@@ -15,10 +15,9 @@ const (
 	WrongDay
 	OutsideDates
 	TooFewSeats
-	Unconfirmed // the offer has lapsed
-	Barred      // they lack an approval that is required
-	OwnTeam     // the guest's manager, supervisor or lead
-	Tried       // they have been asked for this before
+	Barred  // they lack an approval that is required
+	OwnTeam // the guest's manager, supervisor or lead
+	Tried   // they have been asked for this before
 	Away
 	Busy
 	AskedEnough // lately
@@ -31,14 +30,14 @@ const (
 const (
 	Clearance = Stopped | Barred
 	// Terms depend only on what the volunteer has offered.
-	Terms = Left | NotOffered | WrongAirport | WrongDay | OutsideDates | TooFewSeats | Unconfirmed | Away
+	Terms = Left | NotOffered | WrongAirport | WrongDay | OutsideDates | TooFewSeats | Away
 	// Refuse means that nobody can ask the volunteer. With any other code, Settle does not suggest them but a lead can ask.
 	Refuse = Clearance | Terms&^TooFewSeats | Busy
 	// OfTheDay depend on when and where the help begins.
 	OfTheDay = WrongAirport | WrongDay | OutsideDates | Away
 	// Rechecking is asked of all open help, so a new code applies by default. A stop, a clash and a larger family have
-	// their own tasks, and someone who is helping need not confirm their offer.
-	Rechecking = (None - 1) &^ (Stopped | Busy | TooFewSeats | Unconfirmed)
+	// their own tasks.
+	Rechecking = (None - 1) &^ (Stopped | Busy | TooFewSeats)
 )
 
 // If returns the codes if the condition is true, and otherwise none.

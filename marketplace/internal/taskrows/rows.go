@@ -50,10 +50,10 @@ type Rows struct {
 	Moved         []marketplace.ID    // arrivals who have just changed trust, or are waiting to
 	ExpectedTwice [][2]marketplace.ID // arrivals who may be one person
 
-	Searches      []match.Search // for volunteers, where a lead may be needed
-	WishesToMove  []WishToMove
-	Workload      match.Workload // the person's own, if they have a profile
-	LapsingOffers []LapsingOffer
+	Searches     []match.Search // for volunteers, where a lead may be needed
+	WishesToMove []WishToMove
+	Workload     match.Workload // the person's own, if they have a profile
+	SilentOffers []SilentOffer
 
 	CallSheet []notice.Notice
 	Expired   []Expired
@@ -167,11 +167,12 @@ type OutdatedHelp struct {
 	Closed                      bool
 }
 
-// LapsingOffer is an offer of the person that needs confirming.
-type LapsingOffer struct {
-	ID     marketplace.ID
-	Kind   marketplace.OfferKind
-	Lapses marketplace.Date
+// SilentOffer is an offer whose volunteer has not been heard from for a year.
+type SilentOffer struct {
+	ID        marketplace.ID
+	Kind      marketplace.OfferKind
+	Volunteer marketplace.ID
+	Heard     marketplace.Date
 }
 
 // Problem is what is wrong with a live listing.

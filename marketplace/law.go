@@ -21,26 +21,32 @@ func afterRule(from Date, key string) Date {
 	return from.addMonths(int(rule.Number))
 }
 
-// RuleText returns the sentences of some rules, then the [StaleNote]. [RuleSource] gives their sources.
+// RuleText returns the sentences of some rules. A page or document that shows any gives the [StaleNote] once.
 func RuleText(today Date, keys ...string) string {
 	var sentences []string
 	for _, key := range keys {
 		sentences = append(sentences, RuleOn(key, today).String())
 	}
-	text := strings.TrimSuffix(strings.Join(sentences, " "), ".") + "."
-	return strings.TrimSpace(text + " " + StaleNote(today, keys...))
+	return strings.TrimSuffix(strings.Join(sentences, " "), ".") + "."
 }
 
 // StaleNote warns that one of the rules was last checked before the present tax year; it is empty where none was.
+// Without keys, it covers every rule.
 func StaleNote(today Date, keys ...string) string {
-	oldest := today
+	oldest, subject := today, "This information"
 	for _, key := range keys {
 		oldest = min(oldest, DateOf(RuleOn(key, today).Checked))
+	}
+	if len(keys) == 0 {
+		subject = "The legal information here"
+		for _, rule := range RulesInForce(today) {
+			oldest = min(oldest, DateOf(rule.Checked))
+		}
 	}
 	if oldest >= taxYearOf(today).From {
 		return ""
 	}
-	return "This information was last checked on " + oldest.Long() + ", before this tax year, and may be out of date."
+	return subject + " was last checked on " + oldest.Long() + ", before this tax year, and may be out of date."
 }
 
 // RulesInForce returns the version of each rule that is in force on a day.

@@ -15,7 +15,7 @@ func TestATextOlderThanItsTaxYearSaysSo(t *testing.T) {
 		next = marketplace.NewDate(checked.Time().Year()+1, 4, 6)
 	}
 	for on, stale := range map[marketplace.Date]bool{checked - 400: false, next - 1: false, next: true} {
-		if text := marketplace.RuleText(on, "hmo"); strings.Contains(text, "may be out of date") != stale || !strings.HasPrefix(text, "If more than 2 lodgers") {
+		if text := marketplace.StaleNote(on, "hmo"); strings.Contains(text, "may be out of date") != stale {
 			t.Errorf("on %s: %s", on, text)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"strings"
 )
 
 // HostYear is a host's income in one tax year. Earned, Expected and Nights are those under Rent a Room.
@@ -80,7 +81,7 @@ func TaxNotes(today Date) []string {
 		RuleText(today, "council_tax"), RuleText(today, "capital_gains"),
 		"Settle works out your income from the nights that guests stay. " +
 			"When you work out your tax under the Rent a Room scheme, use the actual amounts and dates of payments. " +
-			"This is not tax advice.",
+			strings.TrimSpace("This is not tax advice. "+StaleNote(today)),
 	}
 }
 

@@ -63,6 +63,7 @@ func (c *homeAddCmd) Run(e *env) error {
 		if marketplace.IsHMO(c.Lodgers, today) {
 			e.say("%s", marketplace.RuleText(today, "hmo"))
 		}
+		e.warn(marketplace.StaleNote(today))
 		return e.answer(struct {
 			Home string `json:"home"`
 		}{receipt.Began[0].String()}, func(p *paper) { p.f("Added the home: %s\n", receipt.Began[0]) })

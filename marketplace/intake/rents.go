@@ -19,6 +19,7 @@ import (
 var (
 	areaHeading    = regexp.MustCompile(`\b(brma|area)\b`)
 	rateHeading    = regexp.MustCompile(`\b(sar|shared|cat a|category a|room)\b`)
+	weeklyHeading  = regexp.MustCompile(`\bcat a\b`) // the Valuation Office Agency's tables
 	averageHeading = regexp.MustCompile(`\b(average|avg|median|mean)\b`)
 	rentHeading    = regexp.MustCompile(`\b(rent|price|amount)\b`)
 	periodHeading  = regexp.MustCompile(`^(per|period|unit|frequency)$`)
@@ -73,6 +74,9 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 		f.April = aprilIn(f.Heading + " and " + titles + " and " + t.Name)
 	}
 	tableUnit := cmp.Or(rentPeriod(f.Heading), rentPeriod(t.upper[amount]), rentPeriod(titles))
+	if weeklyHeading.MatchString(written.Fold(f.Heading)) {
+		tableUnit = cmp.Or(tableUnit, written.Week)
+	}
 	periods := headingsLike(t, periodHeading)
 	for _, row := range t.Rows {
 		pence, unit, ok := written.Money(row.amount(amount))

@@ -246,7 +246,7 @@ func (d *document) rights() {
 	if d.needsRentCheck() {
 		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))
 	}
-	d.say(gasRules(d.stays, today), marketplace.RuleText(today, "television"))
+	d.say(gasRules(d.stays, today), marketplace.RuleText(today, "television"), marketplace.StaleNote(today))
 	d.heading = "The information we keep about you"
 	d.say(fmt.Sprintf("%s keeps your name, contact details, flight details, needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+

@@ -51,8 +51,11 @@ func AgreementWith(b *marketplace.BookingDetail, r *marketplace.RoomDetail, pay 
 	}
 	return Report{
 		Title: "Lodger’s agreement", Subtitle: b.RoomTitle, System: system, Made: made, Handout: agreementType,
-		Notes: []string{"The host and the guest should each keep a signed copy. " +
-			"This agreement is a basic template for a room in the host’s only or main home. It is not legal advice."},
+		Notes: []string{
+			"The host and the guest should each keep a signed copy. " +
+				"This agreement is a basic template for a room in the host’s only or main home. It is not legal advice.",
+			marketplace.StaleNote(today),
+		},
 		Sections: []Section{
 			section("The stay", append(ifTenant,
 				fmt.Sprintf("%s (the host) agrees that %s (the guest) can live in a furnished room at %s.",

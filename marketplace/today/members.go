@@ -18,6 +18,7 @@ func (r *reader) findMemberTasks() {
 		return
 	}
 	r.findReusedInvitations()
+	r.findExpiringInvitations()
 	r.findRegistrarTasks()
 	r.findRemovedRegistrars()
 	r.findLeftOutWork()

@@ -15,7 +15,7 @@ func (s *screen) lodger() (fyne.CanvasObject, bool) {
 		return nil, false
 	}
 	occupier, notice := r.Tenure(s.today())
-	parts := listing.Notes(occupier, notice, r.MoneyNote(s.b.Week, s.today()))
+	parts := listing.Dated(listing.Notes(occupier, notice, r.MoneyNote(s.b.Week, s.today())), s.today())
 	if !r.TakesLodgers() {
 		return xwidget.NewTitledCard("What the law says", parts), true
 	}

@@ -26,5 +26,14 @@ func Declining(guest string, today marketplace.Date) fyne.CanvasObject {
 
 // Law folds rules of law away under a summary, for a form.
 func Law(summary string, today marketplace.Date, rules ...string) fyne.CanvasObject {
-	return xwidget.NewDetails(summary, xwidget.NewText(xwidget.Body, marketplace.RuleText(today, rules...)))
+	text := xwidget.NewText(xwidget.Body, marketplace.RuleText(today, rules...))
+	return xwidget.NewDetails(summary, Dated(xwidget.VBox(look.Space8, text), today))
+}
+
+// Dated adds a warning under a page's legal information once it may be out of date.
+func Dated(law *fyne.Container, today marketplace.Date) *fyne.Container {
+	if note := marketplace.StaleNote(today); note != "" {
+		law.Add(xwidget.NewText(xwidget.Muted, note))
+	}
+	return law
 }

@@ -126,7 +126,7 @@ func (s *roomPage) show() {
 		main.Add(c)
 	}
 	if notes := s.d.Cautions(marketplace.DateOf(s.desk.Now())); len(notes) > 0 {
-		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Notes(notes...)))
+		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Dated(listing.Notes(notes...), marketplace.DateOf(s.desk.Now()))))
 	}
 	aside := xwidget.VBox(look.PageGap, s.state(), s.price.card, s.instant(), s.keeper(), s.personal())
 	s.body.Objects = []fyne.CanvasObject{xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.MainAside(460, 320, look.PageGap, main, aside)}

@@ -55,7 +55,7 @@ func included(v marketplace.Included) string {
 func (s *screen) lodger() fyne.CanvasObject {
 	today := marketplace.DateOf(s.desk.Now())
 	notes := append(s.d.LawNotes(today), marketplace.LawNote{Title: "Right to rent", Text: s.rightToRent(today)})
-	return xwidget.NewTitledCard("What the lodger needs to know", listing.Notes(notes...))
+	return xwidget.NewTitledCard("What the lodger needs to know", listing.Dated(listing.Notes(notes...), today))
 }
 
 // rightToRent says who checks the right to rent and when, or why nobody has to.

@@ -318,9 +318,9 @@ func (p *Pairing) briefedBy(v View) bool {
 }
 
 // isNews reports whether a volunteer's copy of a guest's details is out of date. A driver without Settle is phoned about
-// each new copy, and is never given the email address.
+// each new copy, and is only given the email address of a guest with no phone number.
 func (o *Offer) isNews(v View, shared, fields map[Field]string) bool {
-	if o.Facts.Kind == OfferPickup && !v.System().Reachable(o.Facts.Volunteer) {
+	if o.Facts.Kind == OfferPickup && !v.System().Reachable(o.Facts.Volunteer) && fields[FieldPhone] != "" {
 		shared, fields = maps.Clone(shared), maps.Clone(fields)
 		for _, f := range []Field{FieldEmail, FieldContactBy} {
 			delete(shared, f)

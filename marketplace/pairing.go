@@ -1,5 +1,7 @@
 package marketplace
 
+import "settle.example/settle/internal/reach"
+
 // StateAt returns the pairing's state at a time. An unanswered request expires at its deadline, unless it is a claim
 // that waits for the current keeper.
 func (p *Pairing) StateAt(now Instant) PairingState {
@@ -35,6 +37,7 @@ type PairingRow struct {
 	Lands     Instant // the new landing time, if it no longer matches an open pickup
 	Terminal  string
 	Phone     string // the guest's
+	Email     string // the guest's
 	Note      string // from the lead
 	Volunteer string
 	State     PairingState
@@ -86,8 +89,9 @@ func (p *PairingRow) Details() (all []string) {
 			add("travelling with family, needs at least ", count(p.Party, "seat"))
 		}
 	}
-	add("phone ", p.Phone)
-	add("preferred contact: ", p.ContactBy)
+	for _, l := range reach.Lines(p.Phone, p.Email, p.ContactBy) {
+		all = append(all, l.String())
+	}
 	add("note: ", p.Note)
 	return all
 }

@@ -33,6 +33,7 @@ type pairingOut struct {
 	Airport   string `json:"airport,omitempty"`
 	Terminal  string `json:"terminal,omitempty"`
 	Phone     string `json:"phone,omitempty"`
+	Email     string `json:"email,omitempty"`
 	Note      string `json:"note,omitempty"`
 
 	Destination    string `json:"destination,omitempty"`
@@ -50,7 +51,7 @@ func pairingRow(r *marketplace.PairingRow) pairingOut {
 	return pairingOut{
 		Pairing: r.Pairing.String(), Offer: r.Offer.String(), Kind: r.Kind.String(), State: r.State.String(), Arrival: idText(r.Arrival), Guest: r.Guest,
 		Volunteer: r.Volunteer, At: landing(r.At), Deadline: landing(r.Deadline), Contacts: len(r.Contacts),
-		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Note: r.Note,
+		Flight: r.Flight, Airport: r.Airport, Terminal: r.Terminal, Phone: r.Phone, Email: r.Email, Note: r.Note,
 		Destination: r.Destination, Party: r.Party, ContactBy: r.ContactBy, VolunteerPhone: r.VolunteerPhone, Begins: r.Begins.String(),
 		Job: r.Job, Lead: r.Lead, clearanceOut: clearanceOf(r.Clearance),
 		NoTime: r.Kind == marketplace.OfferPickup && marketplace.MayLackTime(r.At),

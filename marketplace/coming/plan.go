@@ -18,7 +18,7 @@ type Source interface {
 	Plan(ctx context.Context, id marketplace.ID) (Plan, error)
 }
 
-// Plan is a booking or one-off help. The store adds the texts only when they are needed.
+// Plan is a booking, one-off help or the landing of a buddy's guest. The store adds the texts only when they are needed.
 type Plan struct {
 	ID       marketplace.ID
 	Person   marketplace.ID // the host or volunteer
@@ -67,6 +67,8 @@ type Guest struct {
 	Flight, Phone Detail
 	Terminal      string
 	Pickup        Pickup // for a host, once the booking is confirmed
+
+	Email, ContactBy string // for a volunteer who has accepted
 }
 
 // Detail is an encrypted text.

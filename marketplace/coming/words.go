@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 )
 
@@ -55,6 +56,8 @@ func (p *Plan) When(today marketplace.Date) string {
 			return "tonight"
 		}
 		return when + ", after midnight"
+	case p.Help == marketplace.OfferBuddy:
+		return when
 	case p.Help == marketplace.OfferPickup && marketplace.MayLackTime(at):
 		return when + " (time not known yet)"
 	default:
@@ -113,10 +116,13 @@ func (p Pickup) words() string {
 
 // Contacts returns who to phone.
 func (p *Plan) Contacts() []Line {
-	all := p.perGuest(func(g Guest) []Line {
+	all := p.perGuest(func(g Guest) (lines []Line) {
 		switch p.State {
 		case Confirmed, Started:
-			return []Line{{"Guest’s phone", g.Phone.words()}}
+			for _, l := range reach.Lines(g.Phone.words(), g.Email, g.ContactBy) {
+				lines = append(lines, Line(l))
+			}
+			return lines
 		case Asked, Accepted:
 			return []Line{{"Guest’s phone", "shared once the booking is confirmed"}}
 		default:

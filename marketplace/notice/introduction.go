@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 )
 
@@ -29,6 +30,7 @@ type Introduction struct {
 type Guest struct {
 	Name, Flight, Terminal string
 	Phone                  string // never emailed
+	Email, ContactBy       string // only for a volunteer, and never emailed
 }
 
 func (a *Agreement) needsIntroduction(now marketplace.Instant) bool {
@@ -137,7 +139,11 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 			add("Terminal", g.Terminal)
 		}
 		if byPhone {
-			add("Guest’s phone", g.Phone)
+			for _, l := range reach.Lines(g.Phone, g.Email, g.ContactBy) {
+				add(l.Label, l.Value)
+			}
+		} else if a.Room.IsZero() && !a.Help.OneOff() {
+			add("How to contact them", "ask the recruitment lead")
 		}
 	}
 	add("Lead’s phone", a.Introduction.Lead)

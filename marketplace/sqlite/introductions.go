@@ -195,6 +195,11 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 		}
 		src.keep(err)
 		told := guestIn(fields)
+		if g.Room.IsZero() && (g.Help != marketplace.OfferPickup || told.Phone == "") { // a driver only needs a number
+			details, err := a.pairingDetails(ctx, g.ID, guest.arrival)
+			src.keep(err)
+			told.Email, told.ContactBy = fields[marketplace.FieldEmail], details.ContactBy
+		}
 		if told.Name == "" {
 			told.Name = src.GuestName(g.ID, guest.arrival)
 		}

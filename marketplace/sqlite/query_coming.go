@@ -92,7 +92,7 @@ func (s *Store) Plan(ctx context.Context, id marketplace.ID) (p coming.Plan, err
 
 // ownHelp returns the described plan of one-off help that the user has accepted or is asked for. Otherwise it is empty.
 func (a *asking) ownHelp(ctx context.Context, pairing marketplace.ID) (coming.Plan, error) {
-	all, err := a.helpPlans(ctx, "p.state IN ({pairing: asked, accepted}) AND p.id = ? AND o.volunteer = ?", pairing, a.me.Person)
+	all, err := a.helpPlans(ctx, "p.at > 0 AND p.state IN ({pairing: asked, accepted}) AND p.id = ? AND o.volunteer = ?", pairing, a.me.Person)
 	if err != nil || len(all) == 0 {
 		return coming.Plan{}, err
 	}
@@ -256,7 +256,7 @@ func (a *asking) fillPickup(ctx context.Context, p *coming.Plan, g *coming.Guest
 	return err
 }
 
-// helpPlans returns the plans, without texts, of the open one-off pairings p, of offers o for arrivals v, that meet
+// helpPlans returns the plans, without texts, of the open one-off or buddy pairings p, of offers o for arrivals v, that meet
 // a condition.
 func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (all []coming.Plan, _ error) {
 	type row struct {
@@ -264,12 +264,12 @@ func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (
 		guest    coming.Guest
 		accepted bool
 	}
-	rows, err := collect(ctx, a, `SELECT p.id, o.volunteer, p.guest_org, p.answered_at, o.kind, p.at, p.arrival,
+	rows, err := collect(ctx, a, `SELECT p.id, o.volunteer, p.guest_org, p.answered_at, o.kind, iif(p.at > 0, p.at, v.at), p.arrival,
 			iif(v.org = p.guest_org, v.lead, NULL), p.lead, ifnull(v.closed, 0) <> 0, ifnull(v.at, p.at), v.airport,
 			max(iif(v.lands_since >= p.asked_at AND v.at <> p.at, v.lands_since, 0), iif(v.airport_since > p.asked_at, v.airport_since, 0)),
 			p.state = {pairing: accepted}
 		FROM offer o CROSS JOIN pairing p ON p.offer = o.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE p.at > 0 AND o.volunteer_left = 0 AND `+condition, args, func(r *row) []any {
+		WHERE (p.at > 0 OR o.kind = {help: buddy}) AND o.volunteer_left = 0 AND `+condition, args, func(r *row) []any {
 		return []any{
 			&r.ID, &r.Person, &r.GuestOrg, &r.Agreed, &r.Help, &r.Meeting, &r.arrival,
 			&r.named, &r.asked, &r.guest.Closed, &r.guest.Lands, &r.guest.Airport, &r.guest.Moved, &r.accepted,

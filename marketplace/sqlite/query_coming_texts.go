@@ -152,6 +152,11 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan) error {
 	src.keep(err)
 	g.Name, g.Terminal = src.GuestName(p.ID, g.Arrival), row.Terminal
 	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: len(shared) == 0}, coming.Detail{Text: row.Phone, Waiting: len(shared) == 0}
+	if p.State == coming.Confirmed {
+		details, err := a.pairingDetails(ctx, p.ID, g.Arrival)
+		src.keep(err)
+		g.Email, g.ContactBy = row.Email, details.ContactBy
+	}
 	p.Going, err = a.destination(ctx, g.Arrival, p.Time())
 	return cmp.Or(src.err, err)
 }

@@ -308,7 +308,7 @@ func (a *asking) fillMeeting(ctx context.Context, r *marketplace.PairingRow, ask
 	field := func(f marketplace.Field) string { return cmp.Or(current[f], shared[f]) }
 	r.Flight, r.Terminal, r.Note = field(marketplace.FieldFlight), field(marketplace.FieldTerminal), shared[marketplace.FieldNote]
 	if r.State == marketplace.PairingAccepted {
-		r.Phone = field(marketplace.FieldPhone)
+		r.Phone, r.Email = field(marketplace.FieldPhone), field(marketplace.FieldEmail)
 	}
 	return err
 }

@@ -52,6 +52,9 @@ func (r *reader) taskOfPlan(p *coming.Plan) (t task, counts bool) {
 	}
 	// It names no arrival, so that another task about the same guest cannot hide it.
 	t = task{kind: due, about: p.ID, due: p.Starts(), urgent: p.IsClose(r.now)}
+	if p.Help == marketplace.OfferBuddy { // nobody expects them at the airport
+		return t, false
+	}
 	if !t.urgent && p.JustChanged(r.now) {
 		t.kind = changed
 	}
@@ -138,6 +141,8 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 		c.Lines = []coming.Line{p.LeadLine()}
 	case p.InDoubt():
 		c.Title = fmt.Sprintf("The plans for %s have changed", names)
+	case p.Help == marketplace.OfferBuddy:
+		c.Title = fmt.Sprintf("You are a buddy for %s, who arrives %s", names, when)
 	case !p.IsStay():
 		c.Title = fmt.Sprintf("You are due to %s %s", helpPhrase(p.Help, names), when)
 	case p.State == coming.Accepted:

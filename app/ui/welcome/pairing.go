@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 )
@@ -103,7 +104,11 @@ func personDetails(p marketplace.PairingRow) string {
 	if p.Party > 1 {
 		family = "Travelling with family"
 	}
-	return joinFacts(p.Job, place, family, labelled("Phone ", p.Phone), labelled("Preferred contact: ", p.ContactBy), labelled("Note from their lead: ", p.Note))
+	facts := []string{p.Job, place, family}
+	for _, l := range reach.Lines(p.Phone, p.Email, p.ContactBy) {
+		facts = append(facts, l.String())
+	}
+	return joinFacts(append(facts, labelled("Note from their lead: ", p.Note))...)
 }
 
 // nextStep says what a request is waiting for, or what is in the guest's pack.

@@ -1,0 +1,15 @@
+// Package reach lists the ways to contact a guest, so that every page and message gives a volunteer the same ones.
+package reach
+
+import "slices"
+
+// Line is one contact detail.
+type Line struct{ Label, Value string }
+
+func (l Line) String() string { return l.Label + ": " + l.Value }
+
+// Lines returns the details that are known.
+func Lines(phone, email, preferred string) []Line {
+	all := []Line{{"Guest’s phone", phone}, {"Guest’s email", email}, {"Preferred contact", preferred}}
+	return slices.DeleteFunc(all, func(l Line) bool { return l.Value == "" })
+}

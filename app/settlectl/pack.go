@@ -18,7 +18,7 @@ import (
 // packCmd writes an arrival pack.
 type packCmd struct {
 	Arrival  string   `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	Out      string   `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .pdf or .html."`
+	Out      string   `required:"" placeholder:"FILE" type:"path" help:"The file to create. The name must end in .pdf or .html. A PDF is saved with a phone guide beside it."`
 	ICS      string   `name:"ics" placeholder:"FILE" type:"path" help:"Also save a calendar file with the key dates in the person’s first weeks."`
 	Language string   `placeholder:"L" help:"The language for your trust’s pack text, by name or code. Any text that has not been translated appears in English."`
 	Large    bool     `help:"Use large print (18 point)."`
@@ -65,6 +65,9 @@ func (c *packCmd) Run(e *env) error {
 		}
 		write := map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format]
 		err = e.exportFile(accesslog.Of(accesslog.Packs, 1), c.Out, write)
+		if err == nil && c.guide() != "" {
+			err = e.writeFile(c.guide(), p.WriteHTML)
+		}
 		if err == nil && c.ICS != "" {
 			err = e.writeFile(c.ICS, p.WriteCalendar)
 		}
@@ -75,23 +78,26 @@ func (c *packCmd) Run(e *env) error {
 	})
 }
 
+func (c *packCmd) guide() string {
+	return known(report.FormatOf(c.Out) == "pdf", pack.GuideBeside(c.Out))
+}
+
 func (c *packCmd) answer(e *env, p *pack.Pack) error {
 	id := p.Arrival.Arrival
 	sent, changed := p.Sent()
 	lacks, missing := missingOut(p.Missing(), report.FormatOf(c.Out))
-	if report.FormatOf(c.Out) == "html" {
-		e.warn(p.LinksWarning())
-	}
+	e.warn(p.LinksWarning())
 	return e.answer(struct {
 		Arrival string   `json:"arrival"`
 		File    string   `json:"file"`
+		Guide   string   `json:"guide,omitempty"`
 		ICS     string   `json:"ics,omitempty"`
 		Sent    string   `json:"sent_on,omitempty"`
 		Changed string   `json:"changed_since_sent,omitempty"`
 		Lacks   []string `json:"lacks"`
 		Missing []string `json:"missing"`
-	}{id.String(), c.Out, c.ICS, sent.String(), changed, lacks, missing}, func(out *paper) {
-		lines(out, "Pack", c.Out, "Calendar", c.ICS, "Last sent", sent.String())
+	}{id.String(), c.Out, c.guide(), c.ICS, sent.String(), changed, lacks, missing}, func(out *paper) {
+		lines(out, "Pack", c.Out, "Phone guide", c.guide(), "Calendar", c.ICS, "Last sent", sent.String())
 		if changed != "" {
 			out.f("The pack has changed since you sent it: %s.\n", changed)
 		}

@@ -21,7 +21,7 @@ type packsCmd struct {
 	To       marketplace.Date `placeholder:"DATE" help:"Only include people who arrive before this date."`
 	Org      organisation     `placeholder:"TRUST" help:"Only include people at this organisation. Default: everyone you can create a pack for."`
 	Arrivals []string         `placeholder:"ID" help:"Create packs for these people, instead of choosing by date or organisation."`
-	Format   string           `enum:"pdf,html" default:"pdf" help:"The file format: pdf or html. If a pack cannot be created as a PDF, it is saved as a web page."`
+	Format   string           `enum:"pdf,html" default:"pdf" help:"Use pdf for a PDF and a phone guide, or html for only the guide. If a pack cannot be created as a PDF, it is saved as a web page."`
 	Language string           `placeholder:"L" help:"The language to use for your trust’s own text in the packs. Enter its name or code. Default: English."`
 	Large    bool             `help:"Use large print (18 point)."`
 	Complete bool             `help:"Only save packs that have no missing details."`
@@ -42,6 +42,7 @@ type packOfManyOut struct {
 	Name    string           `json:"name"`
 	Arrives marketplace.Date `json:"arrives"`
 	File    string           `json:"file,omitempty"`
+	Guide   string           `json:"guide,omitempty"`
 	ICS     string           `json:"ics,omitempty"`
 	Draft   string           `json:"draft,omitempty"`
 	Lacks   []string         `json:"lacks"`
@@ -145,7 +146,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		out.Folder, out.Index = c.Out, filepath.Join(c.Out, pack.IndexName)
 	}
 	out.Shared, _ = missingOut(cohort.Shared, c.Format)
-	if c.Format == "html" && len(cohort.Members) > 0 {
+	if len(cohort.Members) > 0 {
 		e.warn(cohort.Members[0].LinksWarning())
 	}
 	e.warn(cohort.EmailWarning())
@@ -156,6 +157,7 @@ func (c *packsCmd) answer(e *env, cohort *pack.Cohort, saved map[marketplace.ID]
 		one.Lacks, one.Missing = missingOut(m.Gaps, c.Format)
 		if s, ok := saved[a.Arrival]; ok {
 			one.File, one.ICS = filepath.Join(c.Out, s.File), filepath.Join(c.Out, s.Calendar)
+			one.Guide = known(s.Guide != "", filepath.Join(c.Out, s.Guide))
 			one.Draft = known(c.Drafts, filepath.Join(c.Out, s.Draft))
 		}
 		out.Packs = append(out.Packs, one)

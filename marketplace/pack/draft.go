@@ -62,7 +62,7 @@ func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
 func (p *Pack) coveringNote() (subject, body string) {
 	subject = "Your arrival pack from " + p.Facts.OrgName
 	body = "Your arrival pack is attached. Please save it on your phone before you travel. " +
-		"The second file adds your key dates to your calendar."
+		"The web page (.html) is made for your phone. The last file adds your key dates to your calendar."
 	if on, _ := p.Sent(); p.Arrival.Closed {
 		body = "Your plans with us no longer apply. Do not use any pack that we sent you before."
 	} else if !on.IsZero() {

@@ -20,12 +20,12 @@ import (
 // IndexName is the file that says who each pack in a folder is for, with their email address.
 const IndexName = "who-gets-which-pack.csv"
 
-var indexHeadings = []string{"Pack", "Calendar", "Name", "Email", "Arrives", "Missing"}
+var indexHeadings = []string{"Pack", "Calendar", "Name", "Email", "Arrives", "Missing", "Phone guide"}
 
 // Folder is where the packs of a cohort are saved.
 type Folder struct {
 	Path   string
-	Web    bool // web pages instead of PDFs
+	Web    bool // only the web pages, without PDFs
 	Drafts bool // also a draft email for each person, with their files attached
 	// Write writes one file completely or not at all. what names it in errors.
 	Write    func(ctx context.Context, path, what string, write func(io.Writer) error) error
@@ -36,6 +36,7 @@ type Folder struct {
 type Saved struct {
 	Member
 	File, Calendar string
+	Guide          string // the web page, unless File is one
 	Draft          string // empty unless [Folder.Drafts] is set
 	WhyWeb         string // what a PDF could not show, if a web page was saved instead
 }
@@ -82,14 +83,23 @@ func (f Folder) saveOne(ctx context.Context, m Member, before []Saved) (Saved, e
 	if f.Web || s.WhyWeb != "" {
 		s.File, write = name+".html", whole.WriteHTML
 	}
-	file, calendar := &attachment{name: s.File}, &attachment{name: s.Calendar}
-	err = f.Write(ctx, filepath.Join(f.Path, s.File), "A pack", file.keeping(write))
-	if err == nil {
-		err = f.Write(ctx, filepath.Join(f.Path, s.Calendar), "A calendar file", calendar.keeping(m.WriteCalendar))
+	var files []*attachment
+	save := func(name, what string, write func(io.Writer) error) {
+		if err == nil {
+			file := &attachment{name: name}
+			files = append(files, file)
+			err = f.Write(ctx, filepath.Join(f.Path, name), what, file.keeping(write))
+		}
 	}
+	save(s.File, "A pack", write)
+	if guide := name + ".html"; guide != s.File {
+		s.Guide = guide
+		save(guide, "A phone guide", whole.WriteHTML)
+	}
+	save(s.Calendar, "A calendar file", m.WriteCalendar)
 	if err == nil && f.Drafts {
 		s.Draft = name + ".eml"
-		err = f.Write(ctx, filepath.Join(f.Path, s.Draft), "A draft email", func(w io.Writer) error { return m.writeDraft(w, file, calendar) })
+		err = f.Write(ctx, filepath.Join(f.Path, s.Draft), "A draft email", func(w io.Writer) error { return m.writeDraft(w, files...) })
 	}
 	return s, withoutCause(err)
 }
@@ -110,7 +120,7 @@ func (f Folder) removeEarlier(saved []Saved) error {
 		name := file.Name()
 		id := packFile.FindStringSubmatch(name)
 		if id != nil && slices.ContainsFunc(saved, func(s Saved) bool { return strings.HasPrefix(s.Arrival.Arrival.String(), id[1]) }) &&
-			!slices.ContainsFunc(saved, func(s Saved) bool { return s.File == name || s.Calendar == name || s.Draft == name }) {
+			!slices.ContainsFunc(saved, func(s Saved) bool { return s.File == name || s.Guide == name || s.Calendar == name || s.Draft == name }) {
 			err = errors.Join(err, os.Remove(filepath.Join(f.Path, name)))
 		}
 	}
@@ -127,7 +137,7 @@ func (f Folder) writeIndex(ctx context.Context, saved []Saved) error {
 		}
 		for _, s := range saved {
 			a := s.Arrival
-			out.Text([]string{s.File, s.Calendar, a.Name, a.Email, a.At.Date().String(), strings.Join(s.Labels(), "; ")})
+			out.Text([]string{s.File, s.Calendar, a.Name, a.Email, a.At.Date().String(), strings.Join(s.Labels(), "; "), s.Guide})
 		}
 		return out.Close()
 	})
@@ -165,3 +175,8 @@ func (p *Pack) namedFile() string {
 }
 
 var fileWord = regexp.MustCompile(`[\p{L}\p{M}\p{N}]+`)
+
+// GuideBeside returns where to save the phone guide that goes with a PDF.
+func GuideBeside(pdf string) string {
+	return strings.TrimSuffix(pdf, filepath.Ext(pdf)) + "-phone-guide.html"
+}

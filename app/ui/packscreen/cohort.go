@@ -37,13 +37,13 @@ type cohortScreen struct {
 	folder string // where saved is
 	saved  []pack.Saved
 
-	choices           *choices
-	web, onlyComplete *xwidget.CheckBox
-	header            *xwidget.PageHeader
-	notices           *fyne.Container
-	grid              *xwidget.Grid
-	rows              []pack.Member
-	page              fyne.CanvasObject
+	choices      *choices
+	onlyComplete *xwidget.CheckBox
+	header       *xwidget.PageHeader
+	notices      *fyne.Container
+	grid         *xwidget.Grid
+	rows         []pack.Member
+	page         fyne.CanvasObject
 }
 
 var (
@@ -60,14 +60,13 @@ func NewCohort(desk ui.Desk, data CohortData, r ui.Route) ui.Screen {
 // Content builds the page and begins to load it.
 func (s *cohortScreen) Content() fyne.CanvasObject {
 	s.choices = newChoices(s.desk, s.load)
-	s.web = xwidget.NewCheckBox("Save as web pages, not PDFs", nil)
 	s.onlyComplete = xwidget.NewCheckBox("Only save complete packs", func(bool) { s.show() })
 	s.header = xwidget.NewPageHeader("Arrival packs", "")
 	s.notices = xwidget.VBox(2)
 	s.grid = xwidget.NewTwoLineGrid(memberColumns, xwidget.RowsOf(&s.rows))
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PagePack, s.rows[row].Arrival.Arrival)) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Checking the packs…")
-	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete, s.web), s.notices)
+	s.page = xwidget.NewTablePage(s.header, nil, xwidget.NewPlainCard(s.grid), s.choices.bar(s.onlyComplete), s.notices)
 	s.load()
 	return s.page
 }
@@ -286,14 +285,14 @@ func (s *cohortScreen) save(drafts bool) {
 	name := "arrival-packs-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-1504")
 	s.desk.Save("Save the packs in a new folder", name, func(path string) {
 		var saved []pack.Saved
-		now, chosen, web := s.desk.Now(), s.choices.chosen(), s.web.Checked
+		now, chosen := s.desk.Now(), s.choices.chosen()
 		s.desk.Long("Saving packs in "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 			if err == nil {
 				err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(c.Members)))
 			}
 			if err == nil {
-				saved, err = pack.Folder{Path: path, Web: web, Drafts: drafts, Write: ui.WriteWhole, Progress: progress}.Save(ctx, c.Members)
+				saved, err = pack.Folder{Path: path, Drafts: drafts, Write: ui.WriteWhole, Progress: progress}.Save(ctx, c.Members)
 			}
 			return err
 		}, func(err error) {
@@ -315,7 +314,7 @@ func (s *cohortScreen) Help() []ui.HelpSection {
 		{Heading: "Language and phone number", Body: "The language only applies to your trust’s own text. The rest is in English. " +
 			"Include the country code (+44) in your phone number. Packs show it, and any contact details entered for the " +
 			"arrival’s lead. Without either, they show the lead’s saved number."},
-		{Heading: "The folder", Body: "The folder has a pack and a calendar file for each person. " +
+		{Heading: "The folder", Body: "The folder has a PDF, a phone guide and a calendar file for each person. " +
 			"Each file’s name includes the person’s name. There is also a list of their email addresses. " +
 			"Do not send this list."},
 		{Heading: "Draft emails", Body: "Each draft is addressed to one person and has their files attached. " + pack.DraftAdvice},

@@ -115,15 +115,13 @@ func (s *screen) show() {
 		p.Addresses[booking] = input.Text()
 	}
 	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", who is arriving on "+p.Arrival.At.Date().Long())
-	web := func() { s.save(".html") }
 	back := xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)
 	kind := saveKind(s.saved != nil && s.saved.SamePlans(p) && !p.Arrival.Closed)
+	label, extension := "Save pack", ".pdf"
 	if what := p.NoPDF(); what != "" {
-		s.header.SetActions(back, xwidget.NewButton(kind, "Save as a web page (a PDF cannot show "+what+")", web))
-	} else {
-		s.header.SetActions(back, xwidget.NewButton(xwidget.Secondary, "Save as a web page", web),
-			xwidget.NewButton(kind, "Save as a PDF", func() { s.save(".pdf") }))
+		label, extension = "Save as a web page (a PDF cannot show "+what+")", ".html"
 	}
+	s.header.SetActions(back, xwidget.NewButton(kind, label, func() { s.save(extension) }))
 	s.notices.Objects = nil
 	if s.saved != nil {
 		s.notices.Objects = append(s.notices.Objects, s.savedBanner())
@@ -165,7 +163,7 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 	if !s.pack.Arrival.Closed {
 		actions = append(actions, s.markSent(xwidget.Primary))
 	}
-	return xwidget.NewBanner(xwidget.BannerSuccess, "Saved", "The pack and its calendar file are in "+filepath.Dir(s.path)+
+	return xwidget.NewBanner(xwidget.BannerSuccess, "Saved", "The pack’s files, including the phone guide, are in "+filepath.Dir(s.path)+
 		". They are not encrypted, so only send them to the person they are for.", actions...)
 }
 
@@ -176,7 +174,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you sent this pack", "You sent this pack on "+on.Long()+
 			". Send a new one, because "+changed+".", s.markSent(xwidget.Secondary))
 	case on.IsZero():
-		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its calendar file.", s.markSent(xwidget.Secondary))
+		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its phone guide and calendar file.", s.markSent(xwidget.Secondary))
 	default:
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "Their flight, room, pickup, support "+
 			"contacts and payment arrangements have not changed since then.")
@@ -204,7 +202,7 @@ func pages(p *pack.Pack) (cards []fyne.CanvasObject) {
 	return cards
 }
 
-// save writes the document, and the calendar under the same name.
+// save writes the document, and the phone guide and calendar beside it.
 func (s *screen) save(extension string) {
 	ok := s.choices.keepPhone()
 	s.show() // takes an address that is still being typed
@@ -226,6 +224,11 @@ func (s *screen) save(extension string) {
 			}
 			if err := ui.WriteExport(ctx, s.desk, accesslog.Of(accesslog.Packs, 1), path, "The pack", write); err != nil {
 				return err
+			}
+			if extension == ".pdf" {
+				if err := ui.WriteWhole(ctx, pack.GuideBeside(path), "The phone guide", p.WriteHTML); err != nil {
+					return err
+				}
 			}
 			return ui.WriteWhole(ctx, calendar, "The calendar file", p.WriteCalendar)
 		}, func(err error) {
@@ -255,7 +258,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "What is in the pack", Body: "The pack only includes what has been arranged. " +
 			"It shows an address once the room is confirmed, and a volunteer’s first name once they have accepted. " +
 			"It never includes the person’s needs, their answers to questions or any private steps on their checklist."},
-		{Heading: "PDF or web page", Body: "The web page is designed for screen readers, and works on a phone with no internet " +
+		{Heading: "The phone guide", Body: "Send this web page with the PDF. It is designed for screen readers, and works on a phone with no internet " +
 			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
 		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, pickup or support " +
 			"contacts change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},

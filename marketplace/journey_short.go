@@ -10,10 +10,10 @@ import (
 var shortList = slices.Concat(
 	// Settle sees these for itself.
 	[]string{"named_pastoral", "bed_confirmed", "pickup_arranged", "buddy_named", "right_to_rent", "next_home", "guarantor"},
-	[]string{"welcome_call", StepPack, "checkin_1", "induction", "guardian_met", "checkin_28"},
+	[]string{"welcome_call", StepPack, "checkin_1", "induction", "guardian_met", "checkin_28", "checkin_182"},
 	// A visa or a registration depends on these.
 	[]string{"osce_sat", "osce_passed", "msw_plan", "refugee_case"},
-	[]string{"supervisor_named", "supervisor_met", "shadowing", "img_guide"}, inductionParts,
+	[]string{"supervisor_named", "supervisor_met", "shadowing"}, inductionParts,
 )
 
 var shortSteps = sync.OnceValue(func() Template {

@@ -10,8 +10,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-const anotherLabel = "I already use Settle on another computer"
-
 // another helps a member to ask for the invitation that makes this computer theirs.
 func (p *page) another() {
 	name, lost := xwidget.NewTextField(""), xwidget.NewCheckBox("It is lost or stolen", nil)

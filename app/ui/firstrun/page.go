@@ -106,19 +106,16 @@ func (p *page) choose() {
 			way(look.IconMail, "Join with an invitation",
 				"Choose this if you have been sent an invitation file or code.",
 				xwidget.NewButton(xwidget.Primary, "Join with an invitation", p.join)),
-			way(look.IconRefresh, anotherLabel, "Choose this for a new or second computer. You keep your roles, rooms and bookings.",
-				xwidget.NewButton(xwidget.Secondary, "Add this computer", p.another)),
 			way(look.IconPlus, "Set up a new system",
 				"Choose this if you are the first person in your area to use Settle. You can invite your colleagues afterwards.",
 				xwidget.NewButton(xwidget.Secondary, "Set up a new system", p.found)),
 			way(look.IconEye, "Try the demo",
 				"Explore Settle with made-up people, rooms and bookings. "+
 					"The demo is saved separately, and you can leave it at any time.",
-				xwidget.NewButton(xwidget.Secondary, "Open the demo", p.chooseDemoRole)),
-			way(look.IconUndo, "Restore a backup",
-				"Choose this if your data is damaged or lost, and you have a backup file. "+
-					"To restore it on a different computer, you also need the recovery file.",
-				xwidget.NewButton(xwidget.Secondary, "Restore a backup", p.restore))),
+				xwidget.NewButton(xwidget.Secondary, "Open the demo", p.chooseDemoRole))),
+		xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Body, "If you already use Settle on another computer, or have lost your data:"),
+			xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Quiet, "Add this computer", p.another),
+				xwidget.NewButton(xwidget.Quiet, "Restore a backup", p.restore))),
 		xwidget.NewText(xwidget.Caption, "Your data will be saved in "+p.backend.Folder()+"."))
 }
 

@@ -46,9 +46,17 @@ const directoryNote = "Places of worship, psychological support and wellbeing co
 	"people can get in touch privately. Settle never suggests volunteers for this type of support. " +
 	"If you offer it, ask a recruitment lead to add you to the Directory."
 
+// errands share one box until it is ticked. Their own boxes then appear, so that any of them can be left out.
+var errands = []marketplace.OfferKind{
+	marketplace.OfferShopping, marketplace.OfferTransport, marketplace.OfferSIM,
+	marketplace.OfferBank, marketplace.OfferGP, marketplace.OfferNI,
+}
+
 // kindBoxes returns the kinds to choose from.
 func (f *form) kindBoxes() fyne.CanvasObject {
 	all := xwidget.Columns(3, 224, 0)
+	f.errands = xwidget.Columns(3, 224, 0)
+	f.errands.Hide()
 	for _, c := range choices {
 		box := xwidget.NewCheckBox(c.kind.Label(), func(on bool) {
 			f.touch()
@@ -56,9 +64,19 @@ func (f *form) kindBoxes() fyne.CanvasObject {
 		})
 		box.Hidden = c.kind == marketplace.OfferWorship && f.s.route.Get("kind") != c.kind.String() // see directoryNote
 		f.kinds = append(f.kinds, box)
-		all.Add(box)
+		if slices.Contains(errands, c.kind) {
+			f.errands.Add(box)
+		} else {
+			all.Add(box)
+		}
 	}
-	return all
+	all.Add(xwidget.NewCheckBox("First-week errands", func(on bool) {
+		f.touch()
+		for _, kind := range errands {
+			f.pick(kind, on)
+		}
+	}))
+	return xwidget.VBox(0, all, f.errands)
 }
 
 func titleHint(kind marketplace.OfferKind) string {

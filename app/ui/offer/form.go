@@ -24,6 +24,7 @@ type form struct {
 	volunteer *volunteerChoice
 	abroad    *backgroundChoice
 	kinds     []*xwidget.CheckBox
+	errands   *fyne.Container
 	what      *xwidget.Text
 	title     *xwidget.TextField
 	places    *xwidget.TextField

@@ -20,6 +20,9 @@ func (f *form) pick(kind marketplace.OfferKind, on bool) {
 			f.picked = append(f.picked, c.kind)
 		}
 	}
+	if slices.Contains(errands, kind) {
+		f.errands.Show()
+	}
 	f.askWhatIsNeeded()
 }
 

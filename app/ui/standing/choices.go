@@ -14,7 +14,7 @@ func AllArrivals() ui.Route { return ui.To(ui.PageArrivals).Set("show", "all") }
 func ArrivalChoices(desk ui.Desk, current string) fyne.CanvasObject {
 	return tabRow(desk, current, []tab{
 		{"gaps", "Gaps", ui.To(ui.PageArrivals)},
-		{"all", "All", AllArrivals()},
+		{"all", "All", AllArrivals().SetFlag("past", true).SetFlag("down", true)},
 		{"cohort", "Place a cohort", ui.To(ui.PageCohort)},
 	})
 }

@@ -60,6 +60,7 @@ var (
 	_ match.Source              = data{}
 	_ notice.ConversationSource = data{}
 	_ notice.Source             = data{}
+	_ pack.LetterSource         = data{}
 	_ pack.RoomPageSource       = data{}
 	_ payment.Source            = data{}
 	_ reply.Store               = data{}

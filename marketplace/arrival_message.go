@@ -20,6 +20,7 @@ const (
 	MessageBuddy  MessageTopic = "buddy"
 	MessageMentor MessageTopic = "mentor"
 	MessageCoach  MessageTopic = "coach"
+	MessageHome   MessageTopic = "home" // she would like help to find her next one
 	MessageWell   MessageTopic = "well" // an answer to a check-in
 	MessageTalk   MessageTopic = "talk" // the other answer
 	MessageCall   MessageTopic = "call"
@@ -33,11 +34,36 @@ var messageLabels = map[MessageTopic]string{
 	MessageAgreed: "agreed to the room", MessageMove: "asked for another room", MessageFlight: "reported a changed flight",
 	MessageBuddy: "asked for a buddy", MessageMentor: "asked for a mentor", MessageCoach: "asked for a coach",
 	MessageWell: "said that things are going well", MessageTalk: "said that things are not going well", MessageCall: "asked for a phone call",
-	MessageOther: "sent a message",
+	MessageHome: "asked for help finding their next home", MessageOther: "sent a message",
 }
 
 // Label returns the words that follow a name: "asked for a buddy".
 func (t MessageTopic) Label() string { return cmp.Or(messageLabels[t], "sent a message") }
+
+var helpAskedFor = map[MessageTopic]OfferKind{
+	MessageBuddy: OfferBuddy, MessageMentor: OfferMentor, MessageCoach: OfferCoach, MessageHome: OfferHousing,
+}
+
+// Help returns the kind of help that a message asks for, if any.
+func (t MessageTopic) Help() (OfferKind, bool) {
+	kind, ok := helpAskedFor[t]
+	return kind, ok
+}
+
+// endMatchedRequests counts a request as followed up once a volunteer has accepted. Her own words may be about anything,
+// so someone still has to say that they have dealt with those.
+func (p *planner) endMatchedRequests() {
+	for i, m := range p.Messages {
+		kind, asks := m.Topic.Help()
+		asked := cmp.Or(m.Sent, startOf(m.On))
+		matched := slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool {
+			return h.Kind == kind && h.State != PairingAsked && !h.Stopped && h.Answered >= asked
+		})
+		if asks && matched && m.Words == "" {
+			p.Messages[i].FollowedUp = true
+		}
+	}
+}
 
 // An arrival's message is a private tick with her words beside it, so that it is encrypted, passed on and erased like
 // one. The tick is planned until a second one says that it is done. No journey has such a step, and older versions pass
@@ -175,7 +201,11 @@ func (c RecordMessage) Decide(v View) ([]Draft, error) {
 		}
 		fields[fieldMessageHost] = room.HostPerson().String()
 	}
-	return a.sealAnew(v, fact, fields)
+	drafts, err := a.sealAnew(v, fact, fields)
+	if err == nil && c.Topic == MessageBuddy && a.journey.buddy == WishNo { // she has changed her mind
+		drafts = append(drafts, Draft{Fact: &AnswersGiven{Arrival: a.ID, Buddy: WishYes}})
+	}
+	return drafts, err
 }
 
 // FollowUpMessage ends the task for an arrival's message, or undoes that.
@@ -235,7 +265,7 @@ func IsAnswerAboutRoom(fields map[Field]string) bool {
 func IsKeptFromHosts(fields map[Field]string) bool {
 	key, _, _ := strings.Cut(fields[fieldTick], " ")
 	m, _ := parseMessageKey(key)
-	return slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall, MessageOther}, m.Topic)
+	return slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall, MessageHome, MessageOther}, m.Topic)
 }
 
 // describeMessage words the tick of a message for the person who sent it.

@@ -251,6 +251,7 @@ const (
 	OfferKeys
 	OfferKit
 	OfferExam
+	OfferHousing
 )
 
 func (k OfferKind) known() bool { return int(k) < len(offerSet) }
@@ -258,7 +259,7 @@ func (k OfferKind) known() bool { return int(k) < len(offerSet) }
 // OneOff reports whether an offer of this kind happens once, at a time and place.
 func (k OfferKind) OneOff() bool {
 	switch k {
-	case OfferBuddy, OfferMentor, OfferCoach, OfferDialect, OfferFamily, OfferExam, OfferOther:
+	case OfferBuddy, OfferMentor, OfferCoach, OfferDialect, OfferFamily, OfferExam, OfferHousing, OfferOther:
 		return false
 	}
 	return true
@@ -422,6 +423,7 @@ var (
 		{"keys", "Keys and first evening"},
 		{"kit", "Starter kit"},
 		{"exam", "Exam practice"},
+		{"housing", "Finding a home"},
 	}
 	offerStateSet = enumeration{{"open", "Open"}, {"paused", "Paused"}, {"closed", "Closed"}, {"full", "Full"}, {"lapsed", "Needs reconfirming"}}
 	pairingSet    = enumeration{

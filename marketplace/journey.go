@@ -222,7 +222,7 @@ func (m TeamMember) Label() string {
 // HelpKinds is the help that a newcomer can ask for.
 var HelpKinds = []string{
 	"pickup", "sim", "bank", "ni", "gp", "transport", "tour", "dialect", "school", "family", "worship", "mentor", "coach",
-	"shopping", "keys", "kit", "exam",
+	"shopping", "keys", "kit", "exam", "housing",
 }
 
 // HelpLabel names one of [HelpKinds].

@@ -88,6 +88,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	p.readDays()
 	p.readBeds()
 	p.readPairings()
+	p.endMatchedRequests()
 	steps := p.stepsToPlan()
 	if !in.Brief || slices.ContainsFunc(steps, p.needsSealedFacts) {
 		if err := p.unsealFacts(); err != nil {

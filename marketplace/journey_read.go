@@ -25,6 +25,9 @@ func (a *Arrival) Lead() ID {
 	return a.By
 }
 
+// NextHome returns the plan for after their stay.
+func (a *Arrival) NextHome() NextHome { return a.journey.home }
+
 // opener is [View.Opened].
 type opener = func(Ref) (map[Field]string, error)
 

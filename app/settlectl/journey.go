@@ -90,6 +90,7 @@ type journeyCmd struct {
 	NoAnswer   noAnswerCmd    `cmd:"" help:"Record that you phoned an arrival to check in, and nobody answered."`
 	FollowedUp followedUpCmd  `cmd:"" help:"Mark an email from an arrival as followed up, so that it is no longer a task."`
 	Home       nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
+	Letter     agentLetterCmd `cmd:"" help:"Save a letter for a letting agent or bank, for you to sign."`
 	Template   templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
 }
 

@@ -30,6 +30,8 @@ const (
 
 	AutomaticBackups File = 14 // recorded once, when their folder is chosen
 	DraftEmails      File = 15
+	Letter           File = 16
+	Guarantees       File = 17
 )
 
 var fileWords = map[File]string{
@@ -39,6 +41,7 @@ var fileWords = map[File]string{
 	Income: "a host’s income statement", RejectedRows: "the rejected rows of an import", RoomPage: "a page that shows a guest a room",
 	accessLog: "the access log", AllRecords: "all records for another system, including stays, hosts and volunteers",
 	AutomaticBackups: "a backup of all data, and turned on automatic backups", DraftEmails: "draft emails to hosts and volunteers",
+	Letter: "a letter for a letting agent or bank", Guarantees: "a list of guarantees",
 }
 
 // Export is the command that records saving personal details to a file. The zero Export records nothing.

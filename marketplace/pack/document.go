@@ -234,6 +234,7 @@ func (d *document) rights() {
 			d.say(s.room.MoneyNote(s.Week, today).Text)
 		}
 	}
+	d.nextHome()
 	d.heading = "Renting in England"
 	d.say("If anyone asks you for money that is not listed in this pack, speak to your recruitment lead before you pay.")
 	if !slices.ContainsFunc(d.stays, func(s stay) bool { return s.pay.Deposit > 0 }) {

@@ -86,6 +86,11 @@ func (d *document) askUs() {
 	d.heading = "Someone to support you"
 	d.say("A buddy helps with everyday life. A mentor helps with your career. A coach helps you work towards a goal.")
 	d.links(tag, marketplace.MessageBuddy, marketplace.MessageMentor, marketplace.MessageCoach)
+	if d.needsNextHome() {
+		d.heading = "Finding your next home"
+		d.say(d.lastDay(), "There is advice under “"+pageRoom+"”.")
+		d.links(tag, marketplace.MessageHome)
+	}
 	d.heading = "How are you settling in?"
 	d.say("You can tell us at any time.")
 	d.links(tag, marketplace.MessageWell, marketplace.MessageTalk, marketplace.MessageCall)

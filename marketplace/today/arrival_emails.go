@@ -12,11 +12,6 @@ const (
 // goodNewsDays is how long a message that needs no action stays on the Home page.
 const goodNewsDays = 7
 
-var helpAskedFor = map[marketplace.MessageTopic]marketplace.OfferKind{
-	marketplace.MessageBuddy: marketplace.OfferBuddy, marketplace.MessageMentor: marketplace.OfferMentor,
-	marketplace.MessageCoach: marketplace.OfferCoach,
-}
-
 var messageAdvice = map[marketplace.MessageTopic]string{
 	marketplace.MessageMove:   "Their host has not been told. Speak to the guest in private before you do anything else.",
 	marketplace.MessageFlight: "Settle does not change their flight for you. Check that their record has the new details.",
@@ -29,7 +24,7 @@ var messageAdvice = map[marketplace.MessageTopic]string{
 func (r *reader) findArrivalEmails() {
 	for _, j := range r.rows.Journeys {
 		for _, m := range j.Messages {
-			_, wantsHelp := helpAskedFor[m.Topic]
+			_, wantsHelp := m.Topic.Help()
 			// Her own words may say anything, so someone must read them today.
 			t := task{kind: taskArrivalAsks, about: j.Arrival, arrival: j.Arrival, urgent: m.Words != "" || messageAdvice[m.Topic] != ""}
 			if !t.urgent && !wantsHelp {
@@ -56,8 +51,12 @@ func (r *reader) wordArrivalEmail(j *marketplace.Journey, m marketplace.ArrivalM
 	if advice := messageAdvice[m.Topic]; advice != "" {
 		t.detail += " " + advice
 	}
-	if kind, ok := helpAskedFor[m.Topic]; ok && j.Leads {
-		t.ways[0] = marketplace.Way{Label: "Find a " + string(m.Topic), Do: marketplace.AskVolunteer{Arrival: j.Arrival, Wanted: kind}, Open: true}
+	if kind, ok := m.Topic.Help(); ok && j.Leads {
+		label := "Find a " + string(m.Topic)
+		if kind == marketplace.OfferHousing {
+			label = "Find a volunteer"
+		}
+		t.ways[0] = marketplace.Way{Label: label, Do: marketplace.AskVolunteer{Arrival: j.Arrival, Wanted: kind}, Open: true}
 	}
 	t.ways = append(t.ways, marketplace.Way{Label: "Mark as followed up", Do: marketplace.FollowUpMessage{Arrival: j.Arrival, Key: m.Key}})
 	return t

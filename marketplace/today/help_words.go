@@ -27,6 +27,7 @@ var helpPhrases = map[marketplace.OfferKind]string{
 	marketplace.OfferKeys:      "welcome %s and hand over the keys",
 	marketplace.OfferKit:       "bring %s a starter kit",
 	marketplace.OfferExam:      "help %s practise for an exam",
+	marketplace.OfferHousing:   "help %s find a home",
 }
 
 // helpPhrase returns "help Ada Obi open a bank account".

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/pack"
 )
 
 // strip returns the four phases. Choosing one opens it.
@@ -220,7 +221,7 @@ func (s *screen) askToShare(m marketplace.TeamMember) {
 // asides returns the cards beside the steps. Answers, days and next home are for those who look after the newcomer.
 func (s *screen) asides() []fyne.CanvasObject {
 	j, cards := &s.journey, []fyne.CanvasObject{s.team()}
-	card := func(title, verb string, edit func(), pairs ...string) {
+	card := func(title, verb string, edit func(), pairs ...string) *fyne.Container {
 		rows := xwidget.VBox(look.Space16)
 		for pair := range slices.Chunk(pairs, 2) {
 			if pair[1] != "" {
@@ -228,6 +229,7 @@ func (s *screen) asides() []fyne.CanvasObject {
 			}
 		}
 		cards = append(cards, xwidget.NewTitledCard(title, rows, compact(xwidget.Quiet, verb, edit)))
+		return rows
 	}
 	if !j.MayTick {
 		return cards
@@ -239,8 +241,14 @@ func (s *screen) asides() []fyne.CanvasObject {
 	}
 	days[1] = cmp.Or(days[1], "Not recorded (assumed to be a week after landing)")
 	card("Key dates", "Edit dates", s.askDays, days...)
-	card("Next home", "Edit plan", s.askHome, "Current stay ends", long(j.StayEnds), "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
+	home := card("Next home", "Edit plan", s.askHome, "Current stay ends", long(j.StayEnds), "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
 		"Guarantor", j.Home.Guarantor.Label(), "Organisation", s.desk.Reference().OrganisationName(j.Home.Org))
+	if !j.Leads || s.detail.Closed {
+		return cards
+	}
+	if src, ok := s.data.(pack.LetterSource); ok {
+		home.Add(compact(xwidget.Secondary, "Save letter for an agent or bank", func() { s.createLetter(src) }))
+	}
 	return cards
 }
 

@@ -35,6 +35,7 @@ var choices = []choice{
 	{marketplace.OfferDialect, "Meet regularly to help someone practise local expressions and the " +
 		"words staff use on the ward."},
 	{marketplace.OfferExam, "Meet regularly to help someone prepare for a professional or English language exam."},
+	{marketplace.OfferHousing, "Help someone look for a home to rent, and go to viewings with them."},
 	{marketplace.OfferMentor, "Meet every few weeks to share your experience of working in the NHS."},
 	{marketplace.OfferCoach, "Meet regularly to help someone plan the next step in their career."},
 	{marketplace.OfferWorship, "Show someone the way to a place of worship. " +

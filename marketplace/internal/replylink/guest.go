@@ -17,6 +17,7 @@ var GuestLinks = []GuestLink{
 	{marketplace.MessageBuddy, "I would like a buddy", ""},
 	{marketplace.MessageMentor, "I would like a mentor", ""},
 	{marketplace.MessageCoach, "I would like a coach", ""},
+	{marketplace.MessageHome, "I need help finding my next home", ""},
 	{marketplace.MessageWell, "Things are going well", ""},
 	{marketplace.MessageTalk, "Things are not going well", ""},
 	{marketplace.MessageCall, "Please call me", "My phone number: \nA good time to call: \n"},

@@ -1,0 +1,46 @@
+package pack
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+const topicNextHome = "next_home"
+
+func (p *Pack) needsNextHome() bool { return p.Journey.Home.State != marketplace.HomeNotNeeded }
+
+func (d *document) nextHome() {
+	if !d.needsNextHome() {
+		return
+	}
+	d.topic(topicNextHome, d.lastDay())
+	switch home := d.Journey.Home; {
+	case home.Org != "" && home.Guarantor == marketplace.GuarantorAgreed:
+		d.say(d.guarantor() + " has agreed to be your guarantor.")
+	case home.Org != "" && home.Guarantor == marketplace.GuarantorRefused:
+		d.say(d.guarantor() + " cannot be your guarantor.")
+	case home.Org != "":
+		d.say(d.guarantor() + " has been asked to be your guarantor, and has not decided yet.")
+	case d.written(topicNextHome) == nil:
+		d.say("Ask your recruitment lead whether your trust can be your guarantor.")
+	}
+}
+
+func (p *Pack) guarantor() string {
+	if p.Journey.Home.Org == p.Arrival.Org {
+		return p.Facts.OrgName
+	}
+	return cmp.Or(p.ref.OrganisationName(p.Journey.Home.Org), p.Journey.Home.Org)
+}
+
+// lastDay says when the last bed that the pack gives ends. It is empty without one.
+func (p *Pack) lastDay() string {
+	for _, run := range slices.Backward(p.Journey.Plan().Runs()) {
+		if run.Outside != nil || slices.ContainsFunc(p.stays, func(s stay) bool { return s.provides(run) }) {
+			return "Your accommodation is arranged until " + fullDay(run.Nights.To) + "."
+		}
+	}
+	return ""
+}

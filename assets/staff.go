@@ -28,9 +28,11 @@ type staffWord struct {
 // StaffGroups returns every group in the order of the file.
 func (r *Reference) StaffGroups() []StaffGroup { return slices.Clone(r.groups) }
 
-// StaffGroupsByLabel returns every group in alphabetical order, for people to choose from.
+// StaffGroupsByLabel returns the groups that people choose from, in alphabetical order. Being a refugee is a route, so
+// that group is only for lists that give no profession.
 func (r *Reference) StaffGroupsByLabel() []StaffGroup {
-	return slices.SortedFunc(slices.Values(r.groups), func(a, b StaffGroup) int { return strings.Compare(a.Label, b.Label) })
+	groups := slices.DeleteFunc(r.StaffGroups(), func(g StaffGroup) bool { return g.Code == "refugee" })
+	return slices.SortedFunc(slices.Values(groups), func(a, b StaffGroup) int { return strings.Compare(a.Label, b.Label) })
 }
 
 // StaffGroup returns the group with the code.

@@ -70,7 +70,7 @@ func describeTick(sealed string) string {
 	if label := DayLabel(t.Step); label != "" && t.State != StepOpen {
 		return label + ": " + t.On.Long()
 	}
-	title := t.Step
+	title := strings.Replace(t.Step, stageKey, "Stage of registration, ", 1)
 	if i := slices.IndexFunc(builtinSteps(), func(s JourneyStep) bool { return s.Key == t.Step }); i >= 0 {
 		title = builtinSteps()[i].Title
 	}

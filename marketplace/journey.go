@@ -297,6 +297,7 @@ type Journey struct {
 
 	// MustMoveOn means that their stay is about to end, or has ended, with no next home recorded.
 	MustMoveOn bool
+	Stage      RegistrationStage
 
 	plan       GuestPlan
 	packEdited bool // see [planner.editsSince]

@@ -86,6 +86,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	p.Tries = p.log.tries(p.ticks)
 	p.plan = PlanOf(in)
 	p.readDays()
+	p.readStage()
 	p.readBeds()
 	p.readPairings()
 	p.endMatchedRequests()
@@ -292,7 +293,8 @@ func (p *planner) doneOn(key string) Date {
 func (p *planner) applies(s *JourneyStep) bool {
 	f := &p.facts
 	member := func(group string) bool {
-		return group == f.Group || group == groupRefugee && f.Route == RouteRefugee || group == "msw" && f.Route == RouteMSW
+		towardsGMC := f.Route == RouteMSW || f.Route == RouteRefugee && f.Group == "doctor"
+		return group == f.Group || group == groupRefugee && f.Route == RouteRefugee || group == "msw" && towardsGMC
 	}
 	switch {
 	case s.Off, s.Private && (!p.unsealed || p.ticksHidden), len(s.Groups) > 0 && !slices.ContainsFunc(s.Groups, member):

@@ -91,6 +91,7 @@ type journeyCmd struct {
 	FollowedUp followedUpCmd  `cmd:"" help:"Mark an email from an arrival as followed up, so that it is no longer a task."`
 	Home       nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
 	Letter     agentLetterCmd `cmd:"" help:"Save a letter for a letting agent or bank, for you to sign."`
+	Stage      stageCmd       `cmd:"" help:"Show or record how far someone has got towards professional registration."`
 	Template   templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
 }
 
@@ -301,6 +302,28 @@ func (c *nextHomeCmd) Run(e *env) error {
 		}{idText(j.Arrival), j.StayEnds, h.State.String(), h.From, h.Guarantor.String(), h.Org}, func(p *paper) {
 			lines(p, "Stay ends", j.StayEnds.Long(), "Next home", h.State.Label(), "From", h.From.Long(), "Guarantor", h.Guarantor.Label(), "Organisation", h.Org)
 		})
+	})
+}
+
+type stageCmd struct {
+	arrivalArg
+	Set *string `enum:"not_recorded,english,exams,applied,registered" help:"The stage that they have reached: ${enum}."`
+}
+
+// Run records the stage if one is given, and shows it.
+func (c *stageCmd) Run(e *env) error {
+	return e.withJourneys([]string{c.Arrival}, func(_ *sqlite.Store, j *marketplace.Journey) ([]marketplace.Command, error) {
+		switch {
+		case !j.Confidant:
+			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only their trust’s leads and their pastoral contact can see this.")
+		case c.Set == nil:
+			return nil, nil
+		}
+		return []marketplace.Command{j.SetStage(enumByName(*c.Set, marketplace.StageRegistered))}, nil
+	}, func(j *marketplace.Journey) error {
+		return e.answer(struct {
+			Stage string `json:"stage"`
+		}{j.Stage.String()}, func(p *paper) { lines(p, "Stage of registration", j.Stage.Label()) })
 	})
 }
 

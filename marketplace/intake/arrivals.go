@@ -396,7 +396,12 @@ var routeWords = []struct {
 	{"overseas", marketplace.RouteInternational},
 }
 
+var refugeeWords = regexp.MustCompile(`(?i)\b(refugee|asylum.seeker)s?\b`)
+
 func (r *arrivalReader) route(group string) marketplace.Route {
+	if refugeeWords.MatchString(cmp.Or(r.text("profession"), r.read.Title)) {
+		return marketplace.RouteRefugee
+	}
 	text := r.text("route")
 	said := written.Fold(text)
 	if said == "" {

@@ -73,7 +73,11 @@ func (s *screen) Shown() {
 func (f *form) cards() fyne.CanvasObject {
 	ref, facts, p := f.s.desk.Reference(), &f.facts, &f.personal
 	var groups, sites []xwidget.Option
-	for _, g := range ref.StaffGroupsByLabel() {
+	offered := ref.StaffGroupsByLabel()
+	if current, ok := ref.StaffGroup(facts.Group); ok && !slices.Contains(offered, current) {
+		offered = append(offered, current)
+	}
+	for _, g := range offered {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
 	workplaces, _ := ref.SitesLocalFirst(cmp.Or(facts.Org, f.s.desk.Me().Org))

@@ -241,6 +241,9 @@ func (s *screen) asides() []fyne.CanvasObject {
 	}
 	days[1] = cmp.Or(days[1], "Not recorded (assumed to be a week after landing)")
 	card("Key dates", "Edit dates", s.askDays, days...)
+	if j.HasStages() {
+		card("Registration", "Edit stage", s.askStage, "Stage", j.Stage.Label())
+	}
 	home := card("Next home", "Edit plan", s.askHome, "Current stay ends", long(j.StayEnds), "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
 		"Guarantor", j.Home.Guarantor.Label(), "Organisation", s.desk.Reference().OrganisationName(j.Home.Org))
 	if !j.Leads || s.detail.Closed {

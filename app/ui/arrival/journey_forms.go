@@ -236,3 +236,14 @@ func (s *screen) askHome() {
 		}.Show(s.desk)
 	})
 }
+
+func (s *screen) askStage() {
+	stage := xwidget.NewSelect("", choices(marketplace.StageRegistered), nil)
+	stage.Selected = int(s.journey.Stage)
+	ui.ActForm{
+		Title: "Registration for " + name(s.detail), Verb: "Save", Toast: "Saved.",
+		Body:    "Only the trust’s leads and the person giving pastoral support can see this.",
+		Fields:  []*xwidget.Field{xwidget.NewField("Stage", "", stage)},
+		Command: func() marketplace.Command { return s.journey.SetStage(marketplace.RegistrationStage(stage.Selected)) },
+	}.Show(s.desk)
+}

@@ -73,6 +73,7 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 	for _, g := range s.desk.Reference().StaffGroupsByLabel() {
 		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
+	groups = append(groups, xwidget.Option{Value: marketplace.RouteRefugee.String(), Label: marketplace.RouteRefugee.Label()})
 	f := &form{
 		step: step, title: xwidget.NewTextField(""), days: xwidget.NewNumberField(0, marketplace.JourneyLasts),
 		side: choice("", []string{"before", "after"}, side, sideLabel), from: choice("", anchors, step.From, s.draft.AnchorLabel),

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/held"
@@ -48,6 +49,7 @@ var (
 	_ ui.OfferSource     = data{}
 
 	_ accesslog.Recorder        = data{}
+	_ assess.LeaverSource       = data{}
 	_ asplanned.Source          = data{}
 	_ report.CaveatSource       = data{}
 	_ coming.Source             = data{}

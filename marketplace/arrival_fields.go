@@ -15,7 +15,7 @@ var guestFieldLabels = map[Field]string{
 	FieldHelp: "Help wanted", FieldMotives: "Reasons for coming", FieldWorries: "Worries", FieldCompanions: "Who is coming with you",
 	FieldMatchBy: "What you would like in a volunteer", FieldLetterText: "Text", fieldTick: "Private step", fieldParty: "People travelling",
 	fieldWantsMove: "Asked to move to another room", fieldTaxi: "Taxi firm", fieldTaxiPhone: "Taxi phone number",
-	fieldTaxiFare:      "Who pays for the taxi",
+	fieldTaxiFare: "Who pays for the taxi", fieldLeavingReason: "Why you left the trust",
 	fieldVolunteerWish: "Your wish about a volunteer", fieldMessageWords: "What you wrote in your email", FieldAddress: "Address",
 }
 
@@ -66,6 +66,9 @@ func describeTick(sealed string) string {
 		return "Phone call with no answer: " + at.String()
 	} else if strings.HasPrefix(t.Step, noAnswerKey) {
 		return "A phone call on " + t.On.Long() + " was recorded by mistake"
+	}
+	if t.Step == leftReasonKey {
+		return "Left the trust on " + t.On.Long()
 	}
 	if label := DayLabel(t.Step); label != "" && t.State != StepOpen {
 		return label + ": " + t.On.Long()

@@ -261,11 +261,12 @@ func IsAnswerAboutRoom(fields map[Field]string) bool {
 }
 
 // IsKeptFromHosts reports whether sealed fields record a guest's email that may be about how her stay is going. Good
-// news is kept from her hosts too, so that silence tells them nothing.
+// news is kept from her hosts too, so that silence tells them nothing. So is her reason for leaving the trust.
 func IsKeptFromHosts(fields map[Field]string) bool {
 	key, _, _ := strings.Cut(fields[fieldTick], " ")
 	m, _ := parseMessageKey(key)
-	return slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall, MessageHome, MessageOther}, m.Topic)
+	return key == leftReasonKey ||
+		slices.Contains([]MessageTopic{MessageAgreed, MessageMove, MessageWell, MessageTalk, MessageCall, MessageHome, MessageOther}, m.Topic)
 }
 
 // describeMessage words the tick of a message for the person who sent it.

@@ -298,6 +298,8 @@ type Journey struct {
 	// MustMoveOn means that their stay is about to end, or has ended, with no next home recorded.
 	MustMoveOn bool
 	Stage      RegistrationStage
+	Left       Date // see [Arrival.LeftOn]
+	LeftWhy    string
 
 	plan       GuestPlan
 	packEdited bool // see [planner.editsSince]

@@ -83,6 +83,9 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 			return Journey{}, err
 		}
 	}
+	if err := p.readLeaving(); err != nil {
+		return Journey{}, err
+	}
 	p.Tries = p.log.tries(p.ticks)
 	p.plan = PlanOf(in)
 	p.readDays()

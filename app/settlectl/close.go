@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"strings"
 
 	"settle.example/settle/internal/plural"
@@ -12,10 +13,15 @@ import (
 type closeCmd struct {
 	Arrival string             `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons}"`
+	On      marketplace.Date   `placeholder:"DATE" help:"With --reason left, the date they left the trust. Default: today."`
+	Why     string             `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
 
 // Run cancels their bookings and pairings, and prints who is told.
 func (c *closeCmd) Run(e *env) error {
+	if c.Reason != marketplace.ReasonLeft && (!c.On.IsZero() || c.Why != "") {
+		return usageError{errors.New("--on and --why can only be used with --reason left")}
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.arrival(s, c.Arrival)
 		if err != nil {
@@ -25,7 +31,11 @@ func (c *closeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		command, told := d.Closing(c.Reason)
+		closing, told := d.Closing(c.Reason)
+		var command marketplace.Command = closing
+		if c.Reason == marketplace.ReasonLeft {
+			command = marketplace.RecordLeaving{Arrival: id, On: c.On, Why: c.Why, Open: closing.Open}
+		}
 		if _, err := e.doExplained(s, command); err != nil {
 			return err
 		}
@@ -38,9 +48,13 @@ func (c *closeCmd) Run(e *env) error {
 			Closed  bool     `json:"closed"`
 			Told    []string `json:"told"`
 		}{id.String(), true, list(told)}, func(p *paper) {
-			if c.Reason == marketplace.ReasonFoundOwnHome {
+			switch c.Reason {
+			case marketplace.ReasonLeft:
+				p.f("%s has left the trust. Their record has been closed.\n", line(d.Name))
+			case marketplace.ReasonFoundOwnHome:
 				p.f("%s has found their own home. Their record has been closed.\n", line(d.Name))
-			} else {
+				p.f("To keep supporting them, reopen it and run: settlectl journey home %s --own\n", short(id))
+			default:
 				p.f("%s is not coming. Their record has been closed.\n", line(d.Name))
 			}
 			for _, sentence := range shared {

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -267,6 +268,7 @@ type nextHomeCmd struct {
 	From      marketplace.Date `placeholder:"DATE" help:"The first night in their next home."`
 	Guarantor *string          `enum:"not_asked,asked,agreed,refused,not_needed" help:"The status of their request for a guarantor: ${enum}."`
 	Org       *string          `placeholder:"ODS" help:"The organisation that has been asked to be the guarantor."`
+	Own       bool             `help:"Record that they have their own home, so they need no further bed. Their support continues."`
 }
 
 // Run notes what is given, and shows it.
@@ -286,7 +288,12 @@ func (c *nextHomeCmd) Run(e *env) error {
 			}
 			h.Org, h.Guarantor = string(org), cmp.Or(h.Guarantor, marketplace.GuarantorAsked)
 		}
-		if h == j.Home {
+		switch {
+		case c.Own && h != j.Home:
+			return nil, usageError{errors.New("--own cannot be used with other options")}
+		case c.Own:
+			return []marketplace.Command{marketplace.RecordOwnHome{Arrival: j.Arrival}}, nil
+		case h == j.Home:
 			return nil, nil
 		}
 		return []marketplace.Command{marketplace.PlanNextHome{Arrival: j.Arrival, Home: h}}, nil

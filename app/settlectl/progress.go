@@ -67,6 +67,8 @@ type orgCoverOut struct {
 	Arrivals *int64              `json:"arrivals"`
 	Received map[string]shareOut `json:"received"`
 	Places   map[string]int      `json:"places"`
+	Left6    *int64              `json:"left_within_6_months"`
+	Left12   *int64              `json:"left_within_12_months"`
 }
 
 type shareOut struct {
@@ -91,7 +93,10 @@ func (c *coverCmd) Run(e *env) error {
 }
 
 func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
-	out := orgCoverOut{org, name, number(cover.Arrivals(org)), map[string]shareOut{}, map[string]int{}}
+	out := orgCoverOut{
+		org, name, number(cover.Arrivals(org)), map[string]shareOut{}, map[string]int{},
+		number(cover.LeftWithin(org, 6)), number(cover.LeftWithin(org, 12)),
+	}
 	for _, step := range assess.CoverSteps {
 		share := cover.Share(org, step.Key)
 		o := shareOut{Text: share.Cell().String()}

@@ -95,7 +95,8 @@ type Cover struct {
 
 	p        *Progress
 	arrivals map[string]int
-	unhoused int // people whose stay has ended with no next home recorded
+	unhoused int                            // people whose stay has ended with no next home recorded
+	leavers  map[string][]marketplace.Range // from landing to leaving
 	shares   map[orgStep]Share
 	places   map[orgKind]int
 }
@@ -118,6 +119,9 @@ func (p *Progress) Cover(ctx context.Context, months int) (*Cover, error) {
 func (p *Progress) coverOf(ctx context.Context, landed marketplace.Range) (*Cover, error) {
 	c := &Cover{Landed: landed, p: p, arrivals: map[string]int{}, shares: map[orgStep]Share{}, places: map[orgKind]int{}}
 	if err := p.src.EachJourney(ctx, landed, c.countJourney); err != nil {
+		return nil, err
+	}
+	if err := c.countLeavers(ctx); err != nil {
 		return nil, err
 	}
 	offers, err := p.src.Offers(ctx, marketplace.OfferFilter{})
@@ -214,7 +218,8 @@ func (c *Cover) Loans() (all []Loan) {
 // Report returns the comparison. It has no total across organisations, so nothing can be subtracted to find a star.
 func (c *Cover) Report() report.Report {
 	r := c.p.titled("Support comparison", "Support in each organisation")
-	r.Sections, r.Notes = slices.Concat(c.supportSections(), c.offerSections(c.Orgs, c.Kinds), c.loanSections(c.Kinds)), []string{CoverNote, report.CompareNote}
+	r.Sections = slices.Concat(c.supportSections(), c.offerSections(c.Orgs, c.Kinds), c.loanSections(c.Kinds), c.leaverSections())
+	r.Notes = []string{CoverNote, report.CompareNote}
 	return r
 }
 

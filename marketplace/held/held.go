@@ -222,7 +222,7 @@ func (g *gatherer) addJourney(j *marketplace.Journey) {
 			steps = append(steps, s.Title, s.Note(j.Today))
 		}
 	}
-	g.add("Steps in your journey", steps...)
+	g.add("Steps in your journey", append(steps, "Left the trust", day(j.Left))...)
 	if h := j.Home; h != (marketplace.NextHome{}) {
 		g.add("Your next home", "Search", h.State.Label(), "From", day(h.From),
 			"Guarantor", strings.TrimSpace(h.Guarantor.Label()+" "+g.ref.OrganisationName(h.Org)))

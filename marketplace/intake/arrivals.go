@@ -325,7 +325,9 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 			}
 		}
 		if ok && known && n >= 0 && n <= unlimitedNights {
-			if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
+			if n == 0 {
+				r.warn("The length of stay is 0. If this person needs no bed, select “Has their own home” on their page.")
+			} else if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
 				r.warn("Settle has assumed that the length of stay “%s” is a number of nights.", s)
 			}
 			return n

@@ -38,9 +38,16 @@ func (p *Pack) guarantor() string {
 // lastDay says when the last bed that the pack gives ends. It is empty without one.
 func (p *Pack) lastDay() string {
 	for _, run := range slices.Backward(p.Journey.Plan().Runs()) {
-		if run.Outside != nil || slices.ContainsFunc(p.stays, func(s stay) bool { return s.provides(run) }) {
+		if run.Outside != nil && !p.livesAtHome(run.Nights) ||
+			slices.ContainsFunc(p.stays, func(s stay) bool { return s.provides(run) }) {
 			return "Your accommodation is arranged until " + fullDay(run.Nights.To) + "."
 		}
 	}
 	return ""
+}
+
+// livesAtHome reports whether nights outside Settle are in the person's own home.
+func (p *Pack) livesAtHome(nights marketplace.Range) bool {
+	home := p.Journey.Home
+	return !p.flies() && !p.needsNextHome() || home.State == marketplace.HomeFound && home.From == nights.From
 }

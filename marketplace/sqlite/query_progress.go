@@ -79,3 +79,21 @@ func withoutPerson(j *marketplace.Journey) marketplace.Journey {
 	}
 	return counted
 }
+
+// EachLeaver visits everyone who landed in a period and is recorded as having left their trust.
+func (s *Store) EachLeaver(ctx context.Context, landed marketplace.Range, visit func(org string, stayed marketplace.Range)) error {
+	return s.ask(ctx, func(a *asking) error {
+		closed, err := a.ids(ctx, "SELECT id FROM arrival WHERE closed <> 0 AND begun AND at >= ? AND at < ?",
+			startOf(landed.From), startOf(landed.To))
+		for _, id := range closed {
+			person, err := trialView{ctx, a}.Arrival(id)
+			if err != nil {
+				return err
+			}
+			if left := person.LeftOn(); !left.IsZero() {
+				visit(person.Facts.Org, marketplace.Range{From: person.Facts.At.Date(), To: left})
+			}
+		}
+		return err
+	})
+}

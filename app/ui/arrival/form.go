@@ -211,14 +211,18 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 }
 
 func (f *form) nights() *xwidget.Field {
-	input := xwidget.NewNumberField(1, 1200)
+	least, hint := 1, ""
+	if f.id.IsZero() {
+		least, hint = 0, "Enter 0 if they have their own home"
+	}
+	input := xwidget.NewNumberField(least, 1200)
 	if f.facts.Nights > 0 {
 		input.SetValue(f.facts.Nights)
 	}
 	var err error
 	f.readers = append(f.readers, func() { f.facts.Nights, err = input.Value() })
-	return f.require(xwidget.NewField("Nights needed", "", input), "Enter how many nights they need, from 1 to 1,200", func() bool {
-		return err == nil && f.facts.Nights > 0 || f.was.Facts.Nights == 0 && input.Text() == ""
+	return f.require(xwidget.NewField("Nights needed", hint, input), "Enter how many nights they need, from 1 to 1,200", func() bool {
+		return err == nil && input.Text() != "" && f.facts.Nights >= least || f.was.Facts.Nights == 0 && input.Text() == ""
 	})
 }
 
@@ -311,6 +315,7 @@ func (f *form) save() {
 				s.desk.Go(ui.To(ui.PageArrivals))
 				return
 			}
+			f.plans.ownHome = facts.Nights == 0
 			f.plans.saveAndOpen(s.desk, r.Began[len(r.Began)-1])
 		}, failed)
 		return

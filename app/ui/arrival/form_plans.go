@@ -15,6 +15,7 @@ import (
 type firstPlans struct {
 	start      marketplace.Date
 	taxiBooked bool
+	ownHome    bool
 }
 
 func (f *form) askFirstPlans() fyne.CanvasObject {
@@ -26,7 +27,7 @@ func (f *form) askFirstPlans() fyne.CanvasObject {
 		func([]string) { f.touched = true })
 	start := xwidget.NewDateField(func(time.Time) { f.touched = true })
 	start.Now = f.s.desk.Now
-	f.readers = append(f.readers, func() { f.plans = firstPlans{ui.DateIn(start), len(taxi.Values()) > 0} })
+	f.readers = append(f.readers, func() { f.plans = firstPlans{start: ui.DateIn(start), taxiBooked: len(taxi.Values()) > 0} })
 	box.Add(xwidget.Columns(2, 280, look.Space16,
 		f.require(xwidget.NewField("Airport pickup", "Leave this blank to find a volunteer later", taxi),
 			"Enter the taxi firm and its phone number",
@@ -47,6 +48,9 @@ func (p firstPlans) saveAndOpen(desk ui.Desk, id marketplace.ID) {
 	}
 	if p.taxiBooked {
 		all = append(all, marketplace.Arrange{Arrival: id, Gap: marketplace.GapPickup})
+	}
+	if p.ownHome {
+		all = append(all, marketplace.RecordOwnHome{Arrival: id})
 	}
 	desk.Go(ui.ToID(ui.PageArrival, id))
 	if len(all) > 0 {

@@ -249,6 +249,9 @@ func (s *screen) asides() []fyne.CanvasObject {
 	if !j.Leads || s.detail.Closed {
 		return cards
 	}
+	if j.Home.State < marketplace.HomeFound || s.needsRoom() {
+		home.Add(compact(xwidget.Secondary, "Has their own home", s.askOwnHome))
+	}
 	if src, ok := s.data.(pack.LetterSource); ok {
 		home.Add(compact(xwidget.Secondary, "Save letter for an agent or bank", func() { s.createLetter(src) }))
 	}

@@ -108,3 +108,28 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 	dismiss = s.desk.Dialog("Merge "+name(s.detail)+" with another record", xwidget.VBox(look.Space16, about, field),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Merge records", Kind: xwidget.Primary, Do: join})
 }
+
+func (s *screen) askLeaving() {
+	field, day := s.dateField("Leaving date", "This is counted on the Progress page, and is not encrypted", s.journey.Today)
+	why := textOf("")
+	ui.ActForm{
+		Title: "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
+		Body: "If they are still staying with a host, that stay continues until you end it.",
+		Fields: []*xwidget.Field{
+			field, xwidget.NewField("Why they left (optional)", "Only the trust’s leads and pastoral support can see this", why),
+		},
+		Command: func() marketplace.Command {
+			closing, _ := s.detail.Closing(marketplace.ReasonLeft)
+			return marketplace.RecordLeaving{Arrival: closing.Arrival, On: day(), Why: why.Text(), Open: closing.Open}
+		},
+	}.Show(s.desk)
+}
+
+func (s *screen) askOwnHome() {
+	s.desk.Ask(ui.Question{
+		Title: "Does " + name(s.detail) + " have their own home?", Verb: "Record own home", Keep: "Not now",
+		Body: "Settle will stop asking for a bed or a next home. Any bookings, volunteers and journey steps will continue.",
+	}, func() {
+		s.desk.Act(marketplace.RecordOwnHome{Arrival: s.detail.Arrival}, "Their own home has been recorded.", nil)
+	})
+}

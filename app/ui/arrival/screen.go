@@ -145,8 +145,8 @@ func (s *screen) show() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. "+
 			"It has been merged with another record for the same person."))
 	} else if d.Closed {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This arrival has been closed. "+
-			"You can reopen it if the person’s plans change."))
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", cmp.Or(s.journey.LeavingWords(),
+			"This arrival has been closed. You can reopen it if the person’s plans change.")))
 	}
 	cards := s.plan(d)
 	if len(d.Bookings) > 0 {
@@ -241,16 +241,22 @@ func (s *screen) findRoom() {
 func (s *screen) closeArrival() {
 	reason := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.ReasonArrivalCancelled.String(), Label: marketplace.ReasonArrivalCancelled.Label()},
-		{Value: marketplace.ReasonFoundOwnHome.String(), Label: marketplace.ReasonFoundOwnHome.Label()},
-		{Value: marketplace.ReasonAlreadyPlaced.String(), Label: marketplace.ReasonAlreadyPlaced.Label()},
+		{Value: marketplace.ReasonLeft.String(), Label: "Has left the trust"},
 		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
 	}, nil)
 	reason.SetValue(marketplace.ReasonArrivalCancelled.String())
-	s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "Their requests, bookings and "+
-		"volunteer matches will be cancelled. The hosts and volunteers will be told.", reason)),
+	var dismiss func()
+	dismiss = s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "Their requests, bookings and "+
+		"volunteer matches will be cancelled. The hosts and volunteers will be told. "+
+		"Do not close the record of someone who has found a home, because their support would end.", reason)),
 		ui.Verb{Text: "Close arrival", Kind: xwidget.Primary, Do: func() bool {
 			why, err := marketplace.ParseReason(reason.Value())
 			if err != nil {
+				return false
+			}
+			if why == marketplace.ReasonLeft {
+				dismiss()
+				s.askLeaving()
 				return false
 			}
 			close, told := s.detail.Closing(why)

@@ -1,0 +1,123 @@
+package marketplace
+
+import "cmp"
+
+// RecordOwnHome records that someone needs no bed beyond any that they have booked, and no next home. Their support
+// continues.
+type RecordOwnHome struct{ Arrival ID }
+
+// Decide implements [Command].
+func (c RecordOwnHome) Decide(v View) ([]Draft, error) {
+	a, err := arrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	home, nights := a.journey.home, a.Facts.Wanted()
+	home.State = HomeNotNeeded
+	for from := DateOf(v.Now()); ; {
+		id, err := v.BookedElsewhere(a.ID, Range{from, MaxDate}, ID{})
+		if err != nil {
+			return nil, err
+		}
+		if id.IsZero() {
+			break
+		}
+		_, b, err := bookingOf(v, id)
+		if err != nil {
+			return nil, err
+		}
+		home.State, home.From, nights.From = HomeFound, b.Dates.To, b.Dates.To
+		if b.Dates.To <= from {
+			break
+		}
+		from = b.Dates.To
+	}
+	all := []Command{PlanNextHome{Arrival: a.ID, Home: home}}
+	if nights.Nights() > 0 {
+		all = append(all, Arrange{Arrival: a.ID, Gap: GapBed, Nights: nights})
+	}
+	return Batch{Commands: all}.Decide(v)
+}
+
+// Leaving is stored as ticks, which older versions pass over. The day is plain, so that every computer can count it.
+const (
+	leftKey            = "left_the_trust"
+	leftReasonKey      = "left_the_trust_because"
+	fieldLeavingReason = Field(222)
+)
+
+// RecordLeaving records that someone has left their trust, and closes their record.
+type RecordLeaving struct {
+	Arrival ID
+	On      Date    // zero is today
+	Why     string  // optional; only the trust's leads and the pastoral person may read it
+	Open    *Agreed // see [ArrivalDetail.Closing]
+}
+
+// Decide implements [Command].
+func (c RecordLeaving) Decide(v View) ([]Draft, error) {
+	a, err := arrivalToChange(v, c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	today := DateOf(v.Now())
+	if c.On > today || !c.On.IsZero() && c.On < a.Facts.At.Date() {
+		return nil, Errorf(Invalid, "The leaving date cannot be in the future, or before they arrived (%s).", a.Facts.At.Date().Long()).On("on")
+	}
+	closing, err := CloseArrival{Arrival: a.ID, Reason: ReasonLeft, Open: c.Open}.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	ticks, err := a.journey.readTicks(v.Opened)
+	if err != nil {
+		return nil, err
+	}
+	left := &StepTicked{Arrival: a.ID, Step: leftKey, State: StepDone, On: cmp.Or(c.On, today)}
+	for _, t := range append(ticks[leftKey], ticks[leftReasonKey]...) {
+		left.Undoes = append(left.Undoes, t.ref)
+	}
+	drafts := append([]Draft{{Fact: left}}, closing...)
+	why, err := tidy("reason", c.Why, MaxProse)
+	if err != nil || why == "" {
+		return drafts, err
+	}
+	fields := (&StepTicked{Step: leftReasonKey, State: StepDone, On: left.On}).sealed()
+	fields[fieldLeavingReason] = why
+	reason, err := a.sealAnew(v, &StepTicked{Arrival: a.ID}, fields)
+	return append(reason, drafts...), err
+}
+
+// LeftOn returns the day on which they left their trust. It is zero if that is not recorded, or they never arrived.
+func (a *Arrival) LeftOn() (on Date) {
+	if !a.Closed || a.Reason != ReasonLeft {
+		return 0
+	}
+	for _, t := range a.journey.ticks {
+		if t.fact.Step == leftKey && t.fact.On >= a.Facts.At.Date() {
+			on = t.fact.On
+		}
+	}
+	return on
+}
+
+func (p *planner) readLeaving() error {
+	p.Left = p.in.Arrival.LeftOn()
+	reason := p.tick(leftReasonKey).ref
+	if p.Left.IsZero() || reason.IsZero() {
+		return nil
+	}
+	fields, err := p.log.read(p.in.Open, reason)
+	p.LeftWhy = fields[fieldLeavingReason]
+	return err
+}
+
+// LeavingWords says when they left their trust, and why if the reader may know. It is empty if they have not.
+func (j *Journey) LeavingWords() string {
+	switch {
+	case j.Left.IsZero():
+		return ""
+	case j.LeftWhy == "":
+		return "Left the trust on " + j.Left.Long() + "."
+	}
+	return "Left the trust on " + j.Left.Long() + ". Reason: “" + j.LeftWhy + "”"
+}

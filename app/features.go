@@ -2,6 +2,7 @@ package app
 
 import (
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/app/ui"
@@ -54,6 +55,7 @@ var (
 	_ report.CaveatSource       = data{}
 	_ coming.Source             = data{}
 	_ directory.Source          = data{}
+	_ guarantees.Source         = data{}
 	_ held.Source               = data{}
 	_ helpcount.Source          = data{}
 	_ intake.Lister             = data{}

@@ -93,6 +93,7 @@ type journeyCmd struct {
 	Home       nextHomeCmd    `cmd:"" help:"Show or record where someone will live next, and who their guarantor is."`
 	Letter     agentLetterCmd `cmd:"" help:"Save a letter for a letting agent or bank, for you to sign."`
 	Stage      stageCmd       `cmd:"" help:"Show or record how far someone has got towards professional registration."`
+	Guarantees guaranteesCmd  `cmd:"" help:"List the people for whom your trust is, or has been asked to be, a guarantor."`
 	Template   templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -27,6 +28,7 @@ const (
 	viewAssessment = "assessment"
 	viewPlan       = "plan"
 	viewFigures    = "figures"
+	viewGuarantees = "guarantees"
 )
 
 var views = []assess.Choice{
@@ -34,6 +36,7 @@ var views = []assess.Choice{
 	{Key: viewAssessment, Label: "Self-assessment"},
 	{Key: viewPlan, Label: "Action plan"},
 	{Key: viewFigures, Label: "Workforce figures"},
+	{Key: viewGuarantees, Label: "Guarantees"},
 }
 
 type screen struct {
@@ -52,6 +55,8 @@ type loaded struct {
 	org      string
 	cover    *assess.Cover
 	members  []marketplace.MemberRow
+
+	guarantees []guarantees.Guarantee
 }
 
 var (
@@ -77,7 +82,9 @@ func (s *screen) Content() fyne.CanvasObject {
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
 	var options []xwidget.Option
 	for _, v := range views {
-		options = append(options, xwidget.Option{Value: v.Key, Label: v.Label})
+		if v.Key != viewGuarantees || s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+			options = append(options, xwidget.Option{Value: v.Key, Label: v.Label})
+		}
 	}
 	tabs := xwidget.NewTabs(options, s.view, func(view string) { s.goWith("view", view) })
 	s.body = xwidget.VBox(look.Space16, muted("Loading…"))
@@ -95,7 +102,7 @@ func (s *screen) needsCover() bool { return s.view == viewCover || s.view == vie
 
 // Reload reads the page again if its figures may have changed.
 func (s *screen) Reload(c marketplace.Change) {
-	if s.needsCover() || c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
+	if s.needsCover() || s.view == viewGuarantees || c.Members() || slices.Contains(c.Kinds, marketplace.AggregateStatement) {
 		s.load()
 	}
 }
@@ -120,6 +127,10 @@ func (s *screen) load() {
 		if l.org, err = l.progress.OrgOrOwn(l.org); err != nil {
 			return l, err
 		}
+		if src, ok := s.data.(guarantees.Source); ok && s.view == viewGuarantees {
+			l.guarantees, err = guarantees.Read(ctx, src)
+			return l, err
+		}
 		if l.members, err = s.data.Members(ctx); err == nil && s.needsCover() {
 			l.cover, err = l.progress.Cover(ctx, s.months())
 		}
@@ -141,6 +152,8 @@ func (s *screen) parts() []fyne.CanvasObject {
 		return s.assessmentParts()
 	case viewPlan:
 		return s.planParts()
+	case viewGuarantees:
+		return s.guaranteeParts()
 	case viewFigures:
 		return s.figuresParts()
 	}
@@ -187,6 +200,6 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Workforce figures", Body: "Enter or import workforce figures once a year. " +
 			"Settle never stores the exact counts. " + assess.FiguresNote},
 		{Heading: "Who can see this", Body: "Everyone in your system can read the answers, pledges and figures. " +
-			"They also appear in the board paper."},
+			"They also appear in the board paper. Only leads and coordinators can list guarantees."},
 	}
 }

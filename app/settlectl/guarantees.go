@@ -1,0 +1,58 @@
+package main
+
+import (
+	"errors"
+	"strings"
+
+	"settle.example/settle/app/internal/guarantees"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+type guaranteesCmd struct {
+	Out string `placeholder:"FILE" type:"path" help:"Also save the list. The name must end in .csv or .xlsx."`
+}
+
+type guaranteeOut struct {
+	Arrival   string           `json:"arrival"`
+	Name      string           `json:"name"`
+	Org       string           `json:"org"`
+	Guarantor string           `json:"guarantor"`
+	From      marketplace.Date `json:"from,omitzero"`
+	Left      marketplace.Date `json:"left_on,omitzero"`
+}
+
+// Run lists the guarantees.
+func (c *guaranteesCmd) Run(e *env) error {
+	if format := report.FormatOf(c.Out); c.Out != "" && format != "csv" && format != "xlsx" {
+		return usageError{errors.New("the file name for --out must end in .csv or .xlsx")}
+	}
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		ref, err := s.Reference(e.ctx)
+		if err != nil {
+			return err
+		}
+		all, err := guarantees.Read(e.ctx, s)
+		r := guarantees.Report(all, ref, e.time())
+		if err == nil && c.Out != "" {
+			err = e.exportFile(accesslog.Of(accesslog.Guarantees, len(all)), c.Out, guarantees.Writer(r, c.Out))
+		}
+		if err != nil {
+			return err
+		}
+		out := []guaranteeOut{}
+		for _, g := range all {
+			out = append(out, guaranteeOut{g.Arrival.String(), g.Name, g.Home.Org, g.Home.Guarantor.String(), g.Home.From, g.Left})
+		}
+		return e.answer(out, func(p *paper) {
+			if len(all) == 0 {
+				p.f("No guarantees have been recorded.\n")
+				return
+			}
+			rows := printedRows(r.Sections[0].Table)
+			table(p, strings.ToUpper(strings.Join(rows[0], "|")), rows[1:])
+		})
+	})
+}

@@ -28,8 +28,8 @@ func onShortList(t *testing.T, group string, ticks ...StepTicked) *Journey {
 	return &j
 }
 
-func TestTheShortListHas12StepsAndKeepsExamsAndInduction(t *testing.T) {
-	for group, want := range map[string]int{"ahp": 12, "nurse": 14, "doctor": 20} {
+func TestTheShortListHas13StepsAndKeepsExamsAndInduction(t *testing.T) {
+	for group, want := range map[string]int{"ahp": 13, "nurse": 15, "doctor": 20} {
 		j, tracked := onShortList(t, group), 0
 		for _, phase := range Phases {
 			tracked += j.Progress(phase).All

@@ -28,7 +28,7 @@ func TestStepsGoByGroupAndRoute(t *testing.T) {
 		"nurse with children":    {marketplace.ArrivalFacts{Group: "nurse", Needs: marketplace.NeedChildren}, []string{"bank", "osce_sat", "school"}},
 		"nurse from Leeds":       {marketplace.ArrivalFacts{Group: "nurse", Route: marketplace.RouteDomestic}, []string{}},
 		"medical support worker": {marketplace.ArrivalFacts{Group: "msw"}, []string{"bank", "img_language", "msw_plan"}},
-		"refugee who lives here": {marketplace.ArrivalFacts{Group: "doctor", Route: marketplace.RouteRefugee}, []string{"img_language", "refugee_case"}},
+		"refugee who lives here": {marketplace.ArrivalFacts{Group: "doctor", Route: marketplace.RouteRefugee}, []string{"img_language", "msw_plan", "refugee_case"}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			j, err := marketplace.JourneyOf(marketplace.JourneyInput{

@@ -96,6 +96,7 @@ type adultOut struct {
 func (e *env) lawOf(d *marketplace.BookingDetail, r *marketplace.RoomDetail) lawOut {
 	now := marketplace.InstantOf(e.time())
 	today := now.Date()
+	e.warn(marketplace.StaleNote(today))
 	occupier, notice := r.Tenure(today)
 	out := lawOut{occupier.Title + ". " + occupier.Text, notice.Text, r.MoneyNote(d.Week, today).Text, r.RightToRentNote(&d.Fold, now), []adultOut{}}
 	if !d.RTRNeeded {

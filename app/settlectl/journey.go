@@ -149,6 +149,9 @@ type journeyOut struct {
 	Days    map[string]marketplace.Date `json:"days"`
 	Stopped bool                        `json:"stopped,omitempty"`
 	triesOut
+
+	Left    marketplace.Date `json:"left_on,omitzero"`
+	LeftWhy string           `json:"left_why,omitempty"`
 }
 
 type journeyStepOut struct {
@@ -175,7 +178,7 @@ func (c *journeyShowCmd) Run(e *env) error {
 
 // showJourney prints all steps as JSON. As text it prints only the named one, if any.
 func (e *env) showJourney(j *marketplace.Journey, key string) error {
-	out := journeyOut{idText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, triesOf(j.Tries)}
+	out := journeyOut{idText(j.Arrival), []journeyStepOut{}, j.Days, j.Stopped, triesOf(j.Tries), j.Left, j.LeftWhy}
 	var rows [][]string
 	for _, s := range j.Steps {
 		step := journeyStepOut{s.Key, s.Title, s.Phase, &s.Due, s.Status, s.Who, s.Floor, s.About, s.Private, s.On, s.ByName, s.Changed, s.Untracked}
@@ -187,6 +190,9 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 		}
 	}
 	return e.answer(out, func(p *paper) {
+		if !j.Left.IsZero() {
+			p.f("%s\n", line(j.LeavingWords()))
+		}
 		if j.Stopped {
 			p.f("This journey has ended, so you will not get any more reminders about its steps.\n")
 		}

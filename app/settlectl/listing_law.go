@@ -96,6 +96,9 @@ func (e *env) caution(d *marketplace.RoomDetail) {
 	for _, n := range d.Cautions(today) {
 		e.say("%s", n.Text)
 	}
+	if len(d.Cautions(today)) > 0 {
+		e.warn(marketplace.StaleNote(today))
+	}
 	var flags []string
 	if d.Declared().Premises == marketplace.PremisesUnknown {
 		e.say("Record what type of home the room is in. If it is not the host’s main home, the guest may be a tenant.")

@@ -82,6 +82,7 @@ var rentTables = []struct {
 }{
 	{"BRMA,Monthly UC LHA rates 2027 to 2028 - SAR,1 Bed 2027 to 2028\nLeeds,£400.50,\"£1,097.80\"\nYork,£410,£700\n", true, written.Month, marketplace.NewDate(2027, 4, 1)},
 	{",Monthly UC LHA rates 27/28,,\r\nBRMA,SAR,1 Bed,2 bed\r\nLeeds,\xa3400.50,\xa3700,\xa3800\r\nYork,\xa3410,\xa3700,\xa3800\r\n", true, written.Month, marketplace.NewDate(2027, 4, 1)},
+	{"BRMA;CAT A;CAT B\nLeeds;400,50;700\nYork;410;700\n", true, written.Week, 0},
 	{"Weekly rates\n\nBRMA;CAT A;CAT B\nLeeds;400,50;700\nYork;410;700\n", true, written.Week, 0},
 	{"Area,Number of rents,Median rent (pcm)\nLeeds,12,400.5\nYork,14,410\n", false, written.Month, 0},
 	{"Rental area,Average,Per\nLeeds,400.50,month\nYork,100,week\n", false, written.Month, 0},

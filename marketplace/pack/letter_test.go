@@ -8,10 +8,11 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/safety"
 )
 
 func (w *world) letter() string {
-	letter, err := pack.Letter(w.t.Context(), w.store, w.arrival, now)
+	letter, err := pack.Letter(w.t.Context(), w.store, w.arrival, w.now)
 	expect.NoError(w.t, err)
 	var lines []string
 	for _, s := range letter.Sections {
@@ -71,4 +72,53 @@ func TestAMatchEndsTheTaskForAnEmailedRequest(t *testing.T) {
 			expect.Len(t, w.tasks("arrival_asks"), c.left)
 		})
 	}
+}
+
+func TestALetterNeverLeadsToAnUnsafeHost(t *testing.T) {
+	leaves := func(why m.Reason) func(*scheme, m.ID) {
+		return func(s *scheme, stay m.ID) { s.do(m.MarkLeft{Booking: stay, Reason: why}) }
+	}
+	for name, c := range map[string]struct {
+		then  func(s *scheme, stay m.ID)
+		shown bool
+	}{
+		"still staying":       {func(*scheme, m.ID) {}, true},
+		"found a home":        {leaves(m.ReasonFoundOwnHome), true},
+		"left for safety":     {leaves(m.ReasonSafety), false},
+		"left unexplained":    {leaves(m.ReasonOther), false},
+		"the host is stopped": {func(s *scheme, _ m.ID) { s.do(safety.StopPlacements{Subject: s.room}) }, false},
+		"felt unsafe, but stayed to the end": {func(s *scheme, stay m.ID) {
+			s.do(safety.Answers{Booking: stay, From: m.SideGuest, Safe: m.WishNo})
+			s.wait(30)
+			s.do(m.MarkLeft{Booking: stay})
+		}, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := newScheme(t)
+			stay := s.place()
+			s.wait(7)
+			s.do(m.MarkArrived{Booking: stay})
+			s.wait(5)
+			c.then(s, stay)
+			letter := s.letter()
+			for _, words := range []string{"1 Mill Lane", "Moved in: 8 December 2026", "£90", "Reference from the host"} {
+				expect.Equal(t, strings.Contains(letter, words), c.shown, words)
+			}
+		})
+	}
+}
+
+func TestAnOwnHomeFollowsABookedStay(t *testing.T) {
+	s := newScheme(t)
+	stay := s.place()
+	expect.Contains(t, text(s.pack()), "arranged until Tuesday 5 January 2027")
+	s.wait(7)
+	s.do(m.MarkArrived{Booking: stay})
+	s.wait(20)
+	expect.Equal(t, s.pack().Journey.MustMoveOn, true)
+	s.do(m.RecordOwnHome{Arrival: s.arrival})
+	j := s.pack().Journey
+	expect.Equal(t, j.Home, m.NextHome{State: m.HomeFound, From: j.StayEnds})
+	expect.Equal(t, j.MustMoveOn || j.Stopped, false)
+	expect.Contains(t, text(s.pack()), "1 Mill Lane")
 }

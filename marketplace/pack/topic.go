@@ -148,7 +148,7 @@ var Topics = []Topic{
 		Key: topicNextHome, Page: pageRoom, Heading: "Your next home", Hint: "Say where to look, what letting agents ask for " +
 			"and whether your trust can be a guarantor.",
 		text: "Start looking about 8 weeks before you need to move. Letting agents usually ask for your passport, a right to rent " +
-			"share code, proof of income, a reference and a deposit.\nThey may also ask for a guarantor, who promises to pay " +
+			"share code, proof of income and a reference.\nThey may also ask for a guarantor, who promises to pay " +
 			"the rent if you cannot. Your recruitment lead can give you a letter about your job and your stay.",
 	},
 

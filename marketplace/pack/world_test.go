@@ -18,6 +18,7 @@ type world struct {
 	t       *testing.T
 	store   *sqlite.Store
 	arrival m.ID
+	now     time.Time
 }
 
 var now = time.Date(2026, 12, 1, 9, 0, 0, 0, time.UTC)
@@ -26,10 +27,11 @@ func newWorld(t *testing.T, lands m.Instant) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	founding := setup.Founding{System: "Trial", Person: "Ada Price", Org: "RA2", Roles: m.RoleLead | m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
-	store, err := setup.Found(t.Context(), t.TempDir(), ref, founding, sqlite.Options{Now: func() time.Time { return now }})
+	w := &world{t: t, now: now}
+	store, err := setup.Found(t.Context(), t.TempDir(), ref, founding, sqlite.Options{Now: func() time.Time { return w.now }})
 	expect.NoError(t, err)
 	t.Cleanup(func() { expect.NoError(t, store.Close()) })
-	w := &world{t: t, store: store}
+	w.store = store
 	w.arrival = w.do(m.RecordArrival{Facts: nurse(lands), Personal: m.Personal{Given: "Anju", Family: "Kurian", Flight: "AI 161"}}).Began[0]
 	return w
 }
@@ -56,7 +58,7 @@ func (w *world) plan(step string, on m.Date) {
 }
 
 func (w *world) pack() *pack.Pack {
-	p, err := pack.Read(w.t.Context(), w.store, w.arrival, now)
+	p, err := pack.Read(w.t.Context(), w.store, w.arrival, w.now)
 	expect.NoError(w.t, err)
 	return p
 }

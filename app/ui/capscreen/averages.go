@@ -100,7 +100,8 @@ func (a *averagesPart) arrange() {
 		a.fileName.Content = "Choose a file with the columns “Area” and “Average rent a week”."
 		fields = append(fields, chooser, a.sourceField)
 	case loadRates:
-		a.fileName.Content = "Download the file for England from the GOV.UK page “Universal Credit Local Housing Allowance rates”."
+		a.fileName.Content = "Use the table of 30th percentile rents in the Valuation Office Agency’s latest " +
+			"Local Housing Allowance workbook, on GOV.UK. The allowance itself can be frozen."
 		fields = append(fields, chooser, a.replace)
 	}
 	a.box.Objects = append([]fyne.CanvasObject{a.howField}, fields...)

@@ -46,6 +46,7 @@ func TestALeadOffersForAMemberWithoutSettle(t *testing.T) {
 
 func TestTheFormHasEveryKindButWorship(t *testing.T) {
 	desk := volunteerForm(t)
+	tick(t, desk, "First-week errands")
 	for _, kind := range m.OfferKinds() {
 		found := uitest.Find(desk.Page(), func(c *xwidget.CheckBox) bool { return c.Label == kind.Label() })
 		expect.Equal(t, found != nil, kind != m.OfferWorship)
@@ -88,4 +89,13 @@ func TestALeadGoesFromAnOfferToItsVolunteer(t *testing.T) {
 	desk.Put(offer.New(desk, lift(), ui.ToID(ui.PageOffer, id(11))))
 	uitest.Press(t, desk, "Act on their behalf")
 	expect.Equal(t, desk.Routes[0].GetID("volunteer"), id(9))
+}
+
+func TestOneBoxOffersEveryErrand(t *testing.T) {
+	desk := volunteerForm(t)
+	uitest.Lacks(t, desk.Page(), "Bank account")
+	tick(t, desk, "First-week errands")
+	uitest.Wants(t, desk.Page(), "Bank account")
+	uitest.Press(t, desk, "Save offer")
+	expect.Len(t, desk.Done[0].(m.Batch).Commands, 6)
 }

@@ -44,7 +44,7 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	uitest.Wants(t, d.Page(), "1 with no email address", "1 person has no email address")
 	files, err := os.ReadDir(d.Pick)
 	expect.NoError(t, err)
-	expect.Len(t, files, 5)
+	expect.Len(t, files, 7)
 	index, err := os.ReadFile(filepath.Join(d.Pick, pack.IndexName))
 	expect.NoError(t, err)
 	expect.Contains(t, string(index), "arrival-pack-2026-12-20-kofi-ansah-020000.ics,Kofi Ansah")

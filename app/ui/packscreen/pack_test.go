@@ -45,7 +45,7 @@ func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	d, dir := uitest.New(t), t.TempDir()
 	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", filepath.Join(dir, "p.html")
 	d.Put(packscreen.New(d, fake{changed: "the bed has changed"}, ui.To(ui.PagePack)))
-	uitest.Wants(t, d.Page(), "Plans have changed since you sent this pack", "Save as a PDF", "Ada Price: +44 7700 900555")
+	uitest.Wants(t, d.Page(), "Plans have changed since you sent this pack", "Save pack", "Ada Price: +44 7700 900555")
 	uitest.Lacks(t, d.Page(), "clocks go")
 
 	language := uitest.All[*xwidget.Select](d.Page())[0]
@@ -89,13 +89,13 @@ func TestOnlyAPacksCalendarIsReplaced(t *testing.T) {
 	d, dir := uitest.New(t), t.TempDir()
 	d.Pick = filepath.Join(dir, "rota.pdf")
 	d.Put(packscreen.New(d, fake{}, ui.To(ui.PagePack)))
-	uitest.Press(t, d, "Save as a PDF")
-	uitest.Press(t, d, "Save as a PDF")
+	uitest.Press(t, d, "Save pack")
+	uitest.Press(t, d, "Save pack")
 	expect.Len(t, d.Failed, 0)
 
 	rota := filepath.Join(dir, "rota.ics")
 	expect.NoError(t, os.WriteFile(rota, []byte("my shifts"), 0o600))
-	uitest.Press(t, d, "Save as a PDF")
+	uitest.Press(t, d, "Save pack")
 	expect.Len(t, d.Failed, 1)
 	got, err := os.ReadFile(rota)
 	expect.NoError(t, err)

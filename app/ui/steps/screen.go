@@ -267,7 +267,7 @@ func (s *screen) read(path string) {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "The short and full lists", Body: "The short list has about 12 steps for each person. The other steps are " +
+		{Heading: "The short and full lists", Body: "The short list has about 13 steps for each person. The other steps are " +
 			"optional, so nobody is reminded about them. A coordinator can change the list for everyone at any time. " +
 			"To track one optional step, select it and untick “Optional”."},
 		{Heading: "When changes apply", Body: "Changes apply to people who arrive on or after the date you select. " +

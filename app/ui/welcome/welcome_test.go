@@ -162,7 +162,7 @@ func TestNobodyMatchesAndNobodyOffersYet(t *testing.T) {
 	desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("kind", "coach")))
 	uitest.Wants(t, desk.Page(), "No volunteers found", "No offers found")
 	uitest.Press(t, desk, "Show available offers")
-	uitest.Wants(t, desk.Page(), "Nobody has offered help yet")
+	uitest.Wants(t, desk.Page(), "No volunteers are available")
 }
 
 func TestAFailureIsASentenceWithAWayOn(t *testing.T) {

@@ -1,0 +1,47 @@
+package arrival_test
+
+import (
+	"context"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/arrival"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Press(t, desk, "Close arrival")
+	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("left")
+	desk.Dialogs[0].Verbs[0].Do()
+	expect.Len(t, desk.Done, 0)
+	uitest.All[*xwidget.Field](desk.Dialogs[1].Content)[1].Control.(*xwidget.TextField).SetText("A promotion")
+	desk.Dialogs[1].Verbs[1].Do()
+	expect.Equal(t, desk.Done, []m.Command{m.RecordLeaving{
+		Arrival: m.ID{1}, On: m.NewDate(2026, 12, 15), Why: "A promotion", Open: &m.Agreed{Pairings: []m.ID{{5}}},
+	}})
+}
+
+type registering struct{ *data }
+
+func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
+	j, err := d.data.Journey(ctx, id)
+	j.Confidant, j.Stage = true, 1
+	return j, err
+}
+
+func TestAStageOfRegistrationIsSavedPrivately(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(arrival.New(desk, registering{someone()}, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Wants(t, desk.Page(), "Preparing for the English test")
+	uitest.Press(t, desk, "Edit stage")
+	uitest.All[*xwidget.Select](desk.Dialogs[0].Content)[0].Selected = 2
+	desk.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
+		m.TickStep{Arrival: m.ID{1}, Step: "registration_stage_exams", State: m.StepDone, Private: true},
+	})
+}

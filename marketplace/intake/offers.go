@@ -175,6 +175,12 @@ var kindWords = []struct {
 	{"exam", marketplace.OfferExam},
 	{"osce", marketplace.OfferExam},
 	{"plab", marketplace.OfferExam},
+	{"housing", marketplace.OfferHousing},
+	{"finding a home", marketplace.OfferHousing},
+	{"finding a flat", marketplace.OfferHousing},
+	{"finding a house", marketplace.OfferHousing},
+	{"flat hunt", marketplace.OfferHousing},
+	{"house hunt", marketplace.OfferHousing},
 }
 
 // offerKind returns the kind of offer that a text names.

@@ -253,12 +253,14 @@ func (d *document) rights() {
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
 		"If our time limit was different when we recorded your information, we use that earlier limit.", d.Facts.OrgName, d.Facts.KeptDays),
 		"Once your room is confirmed, your host can see your phone number and flight. "+
+			"Volunteers who agree to help you can see your phone number and email address. "+
 			"We may email your name and flight to your host, your driver and other volunteers who help you. "+
 			"We keep your name, phone number and flight on a booking for 1 year after your stay. "+
 			"Your host may record the date that your permission to stay in the UK ends. "+
 			"We also keep that date for 1 year after your stay. We keep messages for 1 year.",
 		"After that, we keep some information without your name. We keep your workplace, staff group, arrival details, "+
-			"budget and other checklist items. We also keep the room, the dates of your stay, the rent and who paid it. "+
+			"budget, any leaving date and other checklist items. "+
+			"We also keep the room, the dates of your stay, the rent and who paid it. "+
 			"These details are not encrypted, and are on the computers of all staff who use Settle with us.",
 		"Ask your recruitment lead if you want to see, correct or erase your information. "+
 			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",

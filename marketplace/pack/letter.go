@@ -42,8 +42,12 @@ func Letter(ctx context.Context, from LetterSource, arrival marketplace.ID, now 
 	}
 	d := document{Pack: p}
 	d.letter(s)
+	title := "To whom it may concern"
+	if p.me.Rehearsal {
+		title = practiceTag + title
+	}
 	return report.Report{
-		Title: "To whom it may concern", Subtitle: p.subtitle("From " + p.Facts.OrgName),
+		Title: title, Subtitle: "From " + p.Facts.OrgName,
 		Made: p.made, Sections: d.sections, Handout: letterType,
 	}, nil
 }

@@ -48,7 +48,7 @@ func (s *screen) erase() {
 			"what they and their hosts said about each stay",
 		},
 		Stays: []string{
-			"their trust, workplace, staff group, landing date, airport, length of stay and budget, without their name",
+			"their trust, workplace, staff group, landing and leaving dates, airport, length of stay and budget, without their name",
 			"their bookings and volunteer matches, which are not cancelled unless you close the arrival",
 			"any incidents that involve them, until each incident’s own deletion date",
 			"a short encrypted code that stops the person being added again if someone imports an old list",

@@ -203,9 +203,9 @@ func (a *asking) readWorkload(ctx context.Context, rows *taskrows.Rows) error {
 	if err == nil {
 		const silentDays = 365
 		rows.SilentOffers, err = collect(ctx, a, `SELECT id, kind, volunteer, lapses - ?4 FROM offer
-			WHERE state = {offer: open} AND lapses - ?4 <= ?3 - ?5 AND (until = 0 OR until >= ?3) AND volunteer_left = 0
-			AND (volunteer IN `+myPeople+` OR org IN `+myTrusts+`)`,
-			a.withAffairs(ctx, a.today, marketplace.OfferLasts+1, silentDays),
+			WHERE state = {offer: open} AND (until = 0 OR until >= max(lapses, ?3)) AND volunteer_left = 0
+			AND (volunteer = ?6 AND lapses <= ?3 + ?7 OR org IN `+myTrusts+` AND lapses - ?4 <= ?3 - ?5)`,
+			a.withAffairs(ctx, a.today, marketplace.OfferLasts+1, silentDays, a.me.Person, taskrows.ReconfirmDays),
 			func(o *taskrows.SilentOffer) []any { return []any{&o.ID, &o.Kind, &o.Volunteer, &o.Heard} })
 	}
 	return err

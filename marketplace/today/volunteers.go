@@ -132,7 +132,7 @@ func (r *reader) findWorkloadTasks() {
 		}
 		r.addWorded(task{kind: taskConfirmOffer, about: o.ID}, text{
 			title:  title,
-			detail: "It has not been used or confirmed since " + o.Heard.Long() + ", so Settle suggests other volunteers first.",
+			detail: "It has not been used or confirmed since " + o.Heard.Long() + ". After 90 days, other volunteers are asked first.",
 			ways: []marketplace.Way{
 				{Label: "Confirm offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferOpen}},
 				{Label: "Pause offer", Do: marketplace.MoveOffer{Offer: o.ID, To: marketplace.OfferPaused}},

@@ -225,7 +225,7 @@ func (x *export) readOffers(ctx context.Context) error {
 			strconv.Itoa(r.Facts.Capacity), strings.Join(r.Facts.Languages, ", "), r.Title, r.Note,
 			strings.Join(r.Facts.Airports, ", "), strings.Join(r.Facts.Outcodes, ", "))
 		table.people = append(table.people, cmp.Or(r.Facts.Volunteer, r.Offer).String())
-		if r.Mine && r.State == marketplace.OfferOpen {
+		if r.Mine && r.State.IsOffered() {
 			x.Closing = append(x.Closing, marketplace.MoveOffer{Offer: r.Offer, To: marketplace.OfferPaused})
 		}
 	}

@@ -167,7 +167,7 @@ type OutdatedHelp struct {
 	Closed                      bool
 }
 
-// SilentOffer is an offer whose volunteer has not been heard from for a year.
+// SilentOffer is the person's own offer that needs confirming, or one at their trust after a year of silence.
 type SilentOffer struct {
 	ID        marketplace.ID
 	Kind      marketplace.OfferKind

@@ -94,7 +94,9 @@ func (c *coverCmd) Run(e *env) error {
 
 func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 	out := orgCoverOut{
-		org, name, number(cover.Arrivals(org)), map[string]shareOut{}, map[string]int{},
+		org, name, number(cover.Arrivals(org)),
+		map[string]shareOut{},
+		map[string]int{},
 		number(cover.LeftWithin(org, 6)), number(cover.LeftWithin(org, 12)),
 	}
 	for _, step := range assess.CoverSteps {

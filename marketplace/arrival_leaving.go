@@ -14,7 +14,11 @@ func (c RecordOwnHome) Decide(v View) ([]Draft, error) {
 	}
 	home, nights := a.journey.home, a.Facts.Wanted()
 	home.State = HomeNotNeeded
-	for from := DateOf(v.Now()); ; {
+	today := DateOf(v.Now())
+	if today > nights.From+bedBehind { // earlier nights are no longer a gap, and may have been spent with a host
+		nights.From = today
+	}
+	for from := today; ; {
 		id, err := v.BookedElsewhere(a.ID, Range{from, MaxDate}, ID{})
 		if err != nil {
 			return nil, err

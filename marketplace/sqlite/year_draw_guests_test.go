@@ -72,6 +72,13 @@ var guestDraws = []commandDraw{
 	draw(func(s *scene) m.PlanNextHome {
 		return m.PlanNextHome{Arrival: s.aGuest().ID, Home: m.NextHome{State: m.HomeLooking}}
 	}),
+	draw(func(s *scene) m.RecordOwnHome { return m.RecordOwnHome{Arrival: s.aGuest().ID} }),
+	draw(func(s *scene) m.RecordLeaving {
+		g := s.aGuest()
+		detail, _ := s.leads[g.Facts.Org].store.ArrivalDetail(s.t.Context(), g.ID) // empty if the computer has been off
+		closing, _ := detail.Closing(m.ReasonLeft)
+		return m.RecordLeaving{Arrival: g.ID, Why: s.words(), Open: closing.Open}
+	}),
 	draw(func(s *scene) m.PassOnJourney {
 		s.by(s.coordinator, s.leads["RXX"], s.leads["RTP"])
 		return m.PassOnJourney{Arrival: s.guestWho(func(g *weekGuest) bool { return len(g.Former) > 0 }).ID}

@@ -142,8 +142,13 @@ func (r *Room) homeDue(v View) ([]Draft, error) {
 		return nil, err
 	}
 	next := h.Facts
-	if next.Host = r.Owner; !h.Facts.Limited() {
-		next.LodgerLimit = r.Facts.capacity()
+	next.Host = r.Owner
+	if !h.Facts.Limited() {
+		booked, err := v.LodgersIn(h.ID, Range{DateOf(v.Now()), MaxDate}, ID{})
+		if err != nil {
+			return nil, err
+		}
+		next.LodgerLimit = min(max(r.Facts.capacity(), booked), maxLodgers)
 	}
 	choices, err := ContactChoicesOf(v, r.Owner)
 	if err != nil {

@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unicode"
@@ -263,7 +264,11 @@ func (r *Room) addressDue(v View, b *Booking) (moved []string, due bool, err err
 		}
 	}
 	if min(since, now) > sentAt || changed && b.WayIn.IsZero() {
-		return moved, true, nil
+		// Sending the same address again would put the guest's pack out of date.
+		sent, err := v.Opened(cmp.Or(b.WayIn, b.Consent, b.Accepted))
+		if err != nil || len(moved) > 0 || sent[FieldAddress] != address {
+			return moved, true, err
+		}
 	}
 	if len(moved) > 0 { // the last one may have been sent before this computer heard of the move
 		sent, err := v.Opened(b.WayIn)

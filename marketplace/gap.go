@@ -37,6 +37,7 @@ const (
 	CauseUnapproved                  // the host or volunteer lacks an approval that is required
 	CauseChanged                     // there is some other [Objection]
 	CauseRedirected                  // the driver has not been told that the guest is going somewhere else
+	CauseLeaving                     // the guest has somewhere else to live well before the stay ends
 )
 
 // Span is the half-open time interval [From, Until).
@@ -174,7 +175,7 @@ type plan struct {
 func (p *plan) spans() []Span {
 	ends := []Instant{endOfTime}
 	for _, b := range p.beds {
-		if b.State == StateAccepted {
+		if b.State == StateAccepted || p.arrival.Closed && b.State == StateRequested && !b.Deadline.IsZero() {
 			ends = append(ends, b.Deadline+1)
 		}
 	}
@@ -206,7 +207,7 @@ func (p *plan) closed(s Span) []Gap {
 		if b.State == StateArrived && b.Out != CauseNone {
 			return []Gap{{Kind: GapBed, Cause: b.Out, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(b.Dates.To)}}}
 		}
-		if (b.State != StateArrived || b.Shared) && b.promised(s) {
+		if (b.State != StateArrived || b.Shared) && b.promised(s) || b.asked(s) {
 			return []Gap{{Kind: GapClosed, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(b.Dates.To)}}}
 		}
 	}
@@ -342,6 +343,11 @@ func (p *plan) broke(missing Range, s Span) (cause GapCause, about ID) {
 		return CauseDeclined, about
 	}
 	return CauseNone, ID{}
+}
+
+// asked reports whether the booking is an open request during s.
+func (b *PlannedBed) asked(s Span) bool {
+	return b.State == StateRequested && s.From <= cmp.Or(b.Deadline, endOfTime)
 }
 
 // promised reports whether the booking is still agreed during s.
@@ -496,6 +502,9 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		return ways
 	}
 	giveBack := func(why Reason) []Way {
+		if _, b, err := bookingOf(v, g.About); err == nil && b.State == StateRequested {
+			return []Way{{Label: "Withdraw request", Do: WithdrawBooking{Booking: b.ID}}}
+		}
 		return []Way{
 			{Label: "Cancel booking", Do: CancelBooking{Booking: g.About, Side: SideGuest, Reason: why}},
 			{Label: "Tell the volunteer", Do: TakeBackPairing{Pairing: g.About, Reason: why}},

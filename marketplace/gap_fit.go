@@ -138,11 +138,11 @@ func (r *Room) MisfitOf(v View, b *Booking) (Gap, []ID, error) {
 	if len(objections) > 0 {
 		return misfit(objections[0].Cause, b.ID, b.Dates, startOf(b.Dates.To)), b.Guests(), err
 	}
-	if err != nil || b.State == StateRequested { // confirming warns of needs
+	if err != nil {
 		return Gap{}, nil, err
 	}
 	short, err := r.ShortfallOf(v, b)
-	if err != nil || short.Gap(b).Kind == 0 {
+	if err != nil || short.Gap(b).Kind == 0 || b.State == StateRequested && !short.TooSmall { // confirming warns of needs
 		return Gap{}, nil, err
 	}
 	guests, err := short.Affected(v, b)
@@ -217,7 +217,7 @@ func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 	if len(objections) > 0 {
 		return misfit(objections[0].Cause, p.ID, Range{}, until), err
 	}
-	if err != nil || o.Facts.Kind != OfferPickup || p.State != PairingAccepted || v.System().HasLeft(o.Facts.Volunteer, 0) {
+	if err != nil || o.Facts.Kind != OfferPickup || v.System().HasLeft(o.Facts.Volunteer, 0) {
 		return Gap{}, err
 	}
 	needs, err := needsNow(v, p.Facts.Arrival)
@@ -258,6 +258,10 @@ func (g *Gap) misfitWays(v View, a *Arrival) []Way {
 		switch {
 		case b.State == StateRequested:
 			return []Way{{Label: "Withdraw request", Do: WithdrawBooking{Booking: b.ID}}}
+		case g.Cause == CauseLeaving:
+			dates := Range{b.Dates.From, max(a.ElsewhereFrom(), DateOf(v.Now()))}
+			shorten := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: dates}
+			ways[0] = Way{Label: "Propose the leaving date", Do: shorten, Replaces: b.Dates}
 		case g.Cause.rulesOut() && b.ArrivedOn.IsZero():
 			cancel := CancelBooking{Booking: b.ID, Side: SideGuest, Reason: ReasonPlansChanged}
 			return []Way{findRoom("Find another room", b.Guests(), another.Dates), ways[1], {Label: "Cancel booking", Do: cancel}}
@@ -294,6 +298,8 @@ func (g Gap) misfitLabel() string {
 		return "Room may not suit"
 	case CauseGone:
 		return "Volunteer has left"
+	case CauseLeaving:
+		return "Leaving early"
 	case CauseRedirected:
 		return "Driver has old address"
 	case CauseUnapproved:

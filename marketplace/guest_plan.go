@@ -190,8 +190,8 @@ func (p *GuestPlan) heldBeds() []JourneyBed {
 // OpenBeds returns the requests and bookings that can still go ahead.
 func (p *GuestPlan) OpenBeds() (all []JourneyBed) {
 	for _, b := range p.beds {
-		asked := b.State == StateRequested && p.now <= cmp.Or(b.Deadline, endOfTime)
-		if (asked || b.promised(Span{From: p.now})) && b.Out == CauseNone && !b.Stopped {
+		now := Span{From: p.now}
+		if (b.asked(now) || b.promised(now)) && b.Out == CauseNone && !b.Stopped {
 			all = append(all, b)
 		}
 	}

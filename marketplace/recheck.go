@@ -43,14 +43,49 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	for code := range p.Check(r.toRecheck(b) &^ seen).Each() {
 		all = append(all, p.objection(v, code, incident))
 	}
+	if from := b.spareFrom(v); !from.IsZero() {
+		words := "They have somewhere else to live from " + from.Long() + "."
+		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
+	}
 	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), slices.Compact(all))
+}
+
+// ElsewhereFrom returns the day on which the guest moves on for good, to their own home or a bed outside Settle, or zero.
+func (a *Arrival) ElsewhereFrom() (from Date) {
+	if a.journey.home.State == HomeFound {
+		from = a.journey.home.From
+	}
+	for _, x := range a.Arranged {
+		if wanted := a.Facts.Wanted(); x.Gap == GapBed && x.Days.From > wanted.From && x.Days.To >= wanted.To {
+			from = min(cmp.Or(from, MaxDate), x.Days.From)
+		}
+	}
+	return from
+}
+
+// spareFrom returns the day from which the only guest of a confirmed stay will not need it, or zero.
+func (b *Booking) spareFrom(v View) Date {
+	const daysToMove = 7 // for which someone may want both
+	if b.ConfirmedAt.IsZero() || len(b.Guests()) != 1 {
+		return 0
+	}
+	a, err := v.Arrival(b.Guests()[0])
+	if err != nil {
+		return 0
+	}
+	if from := a.ElsewhereFrom(); from > max(b.Dates.From, b.ArrivedOn) && from+daysToMove < b.Dates.To {
+		return from
+	}
+	return 0
 }
 
 func (r *Room) toRecheck(b *Booking) fit.Findings {
 	asked := fit.Rechecking &^ fit.NotLive.If(r.State != RoomRetired) // any other state only stops new requests
 	switch b.State {
 	case StateRequested:
-		return asked & fit.NotLive
+		listed := r.State != RoomRetired && r.State != RoomSuspended
+		blocked := slices.ContainsFunc(r.Blocks, func(x Block) bool { return x.Overlaps(b.Dates) })
+		return fit.Waiting &^ fit.NotLive.If(listed) &^ fit.Taken.If(!blocked) // losing to another guest has its own task
 	case StateAccepted:
 		return asked &^ fit.WarnedOfAtConfirming
 	case StateArrived:
@@ -94,6 +129,10 @@ func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objec
 		o.key = fmt.Sprint("lodgers ", p.LodgerLimit)
 	case code == fit.NotLive:
 		o.Words, o.key = "The room is no longer listed.", "retired"
+	case code == fit.HostLeft:
+		o.Words = "Its host has left the scheme."
+	case code == fit.Taken:
+		o.Words = "Some of the nights have been blocked."
 	case code == fit.HostAway:
 		o.key = "away " + p.AwayUntil.String()
 	case code == fit.WomenOnly:
@@ -136,7 +175,7 @@ func (o *Offer) toRecheck(p *Pairing, a *Arrival, today Date) helpfit.Findings {
 	asked := helpfit.Rechecking &^ helpfit.Left.If(pickup) // a driver leaves a gap
 	asked &^= helpfit.NotOffered.If(o.State != OfferClosed)
 	switch {
-	case p.State == PairingAsked, pickup && a.Outdates(p): // the volunteer has yet to answer about the day
+	case pickup && a.Outdates(p): // the driver has yet to answer about the new flight
 		return asked &^ helpfit.OfTheDay
 	case !o.Facts.Kind.OneOff() && max(a.Facts.At, p.AskedAt).Date() < today: // it has begun
 		return asked &^ helpfit.OfTheDay

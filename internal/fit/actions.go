@@ -31,6 +31,8 @@ const (
 
 	// Rechecking is asked of every open booking.
 	Rechecking = All &^ (agreedTerms&^NotLive | ofChoosing | withOwnTask | ofNeeds)
+	// Waiting is asked of a request instead: could its host still accept it?
+	Waiting = Refuse &^ (agreedTerms&^NotLive | Stopped | Calendar&^Taken)
 	// ofChoosing only matter while a room is being chosen.
 	ofChoosing = TurnedDown | Declined | Requests
 	// withOwnTask cannot be accepted, so each has a task that lasts until it is put right.

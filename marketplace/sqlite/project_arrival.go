@@ -12,7 +12,7 @@ import (
 
 var arrivalColumnNames = []string{
 	"arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
-	"last_entry", "import_key", "lands_since", "airport_since", "alias_entry", "arranged", "lead", "pastoral", "begun",
+	"last_entry", "import_key", "lands_since", "airport_since", "elsewhere", "alias_entry", "arranged", "lead", "pastoral", "begun",
 }
 
 var arrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
@@ -72,7 +72,8 @@ func arrivalValues(number int64, arrival *marketplace.Arrival) row {
 	f := &arrival.Facts
 	return row{
 		number, arrival.ID, f.Org, f.Site, f.Group, f.Route, f.At, f.Airport, f.Nights, f.Needs, f.Budget, arrival.Closed, arrival.Last, orNull(f.Import),
-		arrival.LandsSince, arrival.AirportSince, arrival.AliasIn(), arranged.String(), orNull(arrival.Lead()), orNull(arrival.Pastoral()), arrival.JourneyBegun(),
+		arrival.LandsSince, arrival.AirportSince, arrival.ElsewhereFrom(), arrival.AliasIn(), arranged.String(),
+		orNull(arrival.Lead()), orNull(arrival.Pastoral()), arrival.JourneyBegun(),
 	}
 }
 

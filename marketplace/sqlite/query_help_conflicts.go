@@ -57,7 +57,8 @@ func (a *asking) readOutdatedHelp(ctx context.Context, rows *taskrows.Rows) (err
 	}
 	rows.OutdatedHelp, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, p.guest_org, o.kind, p.at, n.at, n.closed
 		FROM arrival n CROSS JOIN pairing p ON p.arrival = n.id CROSS JOIN offer o ON o.offer = p.offer
-		WHERE n.at > ?2 AND p.state = {pairing: accepted} AND o.kind <> {help: pickup} AND NOT o.volunteer_left
+		WHERE n.at > ?2 AND (p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?1)
+			AND o.kind <> {help: pickup} AND NOT o.volunteer_left
 			AND (p.at = 0 OR p.at > ?1) AND (n.closed OR p.at > 0 AND p.at < n.at AND o.kind <> ?3)`,
 		[]any{a.now, a.now - taskrows.NewsDays*day, marketplace.OfferKit}, func(h *taskrows.OutdatedHelp) []any {
 			return []any{&h.Pairing, &h.Arrival, &h.Volunteer, &h.Org, &h.Kind, &h.At, &h.Lands, &h.Closed}

@@ -20,12 +20,15 @@ const (
 	wasEdited = `EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = v.arrival
 		AND e.clock < (SELECT clock FROM entry WHERE id = v.last_entry))`
 
+	isBlocked = "EXISTS (SELECT 1 FROM block k WHERE k.room = b.room AND k.starts < b.ends AND k.ends > b.starts)"
+
 	misfitBookings = misfitColumns + " FROM booking b" + misfitGuests + " ORDER BY b.id"
 	// Without NOT INDEXED, SQLite reads every agreed booking by its state.
 	misfitBookingsOfOne = misfitColumns + " FROM booking b NOT INDEXED" + misfitGuests +
 		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
 
-	misfitColumns = `SELECT b.id, v.id, b.room_changed OR r.state = {room: retired} OR ifnull((
+	misfitColumns = `SELECT b.id, v.id, b.room_changed OR r.state IN ({room: retired, suspended}) OR r.host_left
+		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR b.state = {booking: requested} AND ` + isBlocked + ` OR ifnull((
 			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
 				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)
 			FROM home h WHERE h.home = (SELECT id FROM aggregate WHERE subject = r.home)), 0),
@@ -33,7 +36,8 @@ const (
 	misfitGuests = ` CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN room r ON r.room = b.room
 		WHERE b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
-			AND p.left_on IS NULL AND NOT r.host_left AND r.state <> {room: suspended} AND ` + misfitArrival
+			AND p.left_on IS NULL AND (b.state = {booking: requested} OR NOT r.host_left AND r.state <> {room: suspended})
+			AND ` + misfitArrival
 
 	misfitPairings = `SELECT p.id, v.id, p.state = {pairing: declined}, o.kind = {help: pickup} AND ` + wasEdited + `,
 			v.last_entry, v.needs, o.volunteer, o.kind, o.state, o.volunteer_left, o.airports, o.days, o.starts, o.until,

@@ -281,6 +281,7 @@ CREATE TABLE arrival (
     pastoral      BLOB,
     begun         INTEGER NOT NULL, -- something of the journey is written
     airport_since INTEGER NOT NULL DEFAULT 0,
+    elsewhere     INTEGER NOT NULL DEFAULT 0, -- Arrival.ElsewhereFrom
     alias_entry   INTEGER NOT NULL DEFAULT 0,
     arranged      TEXT    NOT NULL DEFAULT '' -- gaps arranged outside Settle, a line each: kind, first day, end
 ) STRICT;

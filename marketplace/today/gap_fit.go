@@ -72,7 +72,14 @@ func (r *reader) describeShortfall(a *marketplace.ArrivalRow, g marketplace.Gap)
 	objections, _ := room.Objections(r.View(), b)
 	switch {
 	case b.State == marketplace.StateRequested:
-		return "The room requested for " + a.Name + " is no longer listed", "Withdraw the request, and find another room."
+		title = "The room requested for " + a.Name + " is no longer available"
+		if g.Cause == marketplace.CauseTooSmall {
+			title = "The room requested for " + a.Name + " is too small"
+		}
+		return title, sentences(wordsOf(objections), "Withdraw the request, and find another room.")
+	case g.Cause == marketplace.CauseLeaving:
+		title = "The room for " + a.Name + " is booked for longer than they need"
+		detail = "Agree a leaving date with the host, or keep this room until " + b.Dates.To.Long() + "."
 	case g.Cause == marketplace.CauseUnapproved && b.ArrivedOn.IsZero():
 		title = "The host for " + a.Name + " is not approved"
 		detail = "The pack leaves out the room until the checks are recorded, or you keep this room. Nothing has been cancelled."

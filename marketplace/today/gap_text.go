@@ -50,6 +50,10 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	case marketplace.GapClosed:
 		t.title = fmt.Sprintf("%s is not coming, but %s is still held for them from %s", a.Name, b.RoomTitle, b.WholeStay())
 		t.detail = "Cancel the booking so that someone else can have the room."
+		if b.State == marketplace.StateRequested {
+			t.title = fmt.Sprintf("%s is not coming, but the request for %s is still open", a.Name, b.RoomTitle)
+			t.detail = "Withdraw the request so that the host does not hold the room."
+		}
 		if b.Booking.IsZero() {
 			t.title, t.detail = a.Name+" is not coming, but a volunteer is still expecting them", "Tell the volunteer that they are no longer needed."
 		}
@@ -234,12 +238,28 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 	}
 	overtaken := r.rows != nil && slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
 	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() && !overtaken {
-		next = fmt.Sprintf("The host of %s has not answered yet.", quoted(a.BedTitle))
-		if room, b := r.Booking(a.Booking); room != nil && !b.Consent.IsZero() {
-			next = fmt.Sprintf("The host of %s has agreed, but the nights are not held yet. %s", quoted(a.BedTitle), r.reachKeeper(room))
-		}
+		next = r.describeWait(a, nights)
 	}
 	return title, sentences(detail, next)
+}
+
+// describeWait says what an open request is waiting for, and what would still be wrong if the host accepted it.
+func (r *reader) describeWait(a *marketplace.ArrivalRow, needed marketplace.Range) string {
+	words := fmt.Sprintf("The host of %s has not answered yet.", quoted(a.BedTitle))
+	room, b := r.Booking(a.Booking)
+	if room == nil {
+		return words
+	}
+	if !b.Consent.IsZero() {
+		words = fmt.Sprintf("The host of %s has agreed, but the nights are not held yet. %s", quoted(a.BedTitle), r.reachKeeper(room))
+	}
+	if first := max(b.Dates.From, r.today); first != needed.From && first != marketplace.NightOf(a.At) {
+		words += fmt.Sprintf(" The request is for different dates (%s).", b.Dates)
+	}
+	if c, err := room.Clearance(r.View()); err == nil && c.Barred() && !c.Stopped {
+		words = sentences(words, c.Unapproved+" You cannot confirm the booking until the checks are recorded.")
+	}
+	return words
 }
 
 // reachKeeper says how to get a host's answer to the computer that manages the room's calendar.

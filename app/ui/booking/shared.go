@@ -20,7 +20,7 @@ func (s *screen) sharedButtons() (all []fyne.CanvasObject) {
 	if !s.b.State.Open() || s.b.State == marketplace.StateDraft || !guest && (!host || !begun) {
 		return nil
 	}
-	if s.b.Gap.Kind == marketplace.GapMisfit {
+	if s.b.Gap.Kind == marketplace.GapMisfit && s.b.State != marketplace.StateRequested {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, "Keep this room", s.keepRoom))
 	}
 	if len(b.Guests()) > 1 {

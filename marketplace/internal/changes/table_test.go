@@ -1,0 +1,289 @@
+// Package changes_test tries every change to a host, home, room, volunteer or guest against every stage of a bed, a
+// pickup and a buddy. It checks who hears of the change, that nothing else is cancelled, and what a new pack names.
+package changes_test
+
+import (
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/roomoffer"
+	"settle.example/settle/marketplace/safety"
+)
+
+// A row has one cell for each stage:
+//
+//	bed                                    | pickup             | buddy
+//	requested accepted confirmed under way | requested accepted | requested accepted under way
+//
+// A cell says who must hear. A small letter means that they may, and anyone who is left out must not.
+//
+//	L  the guest's lead
+//	H  the host or volunteer, who works at another trust
+//	T  the lead at that trust
+//	.  nobody
+//	x  the arrangement ends; otherwise its state must not change
+//	#  a new pack leaves the room or volunteer out; otherwise it names those that are agreed
+//	P  the pack that was sent is marked as out of date
+//	?  a new pack may name them or not
+//	-  the change does not apply to this stage
+//
+// Write a row from what these people need, before you run it.
+const (
+	harmless = ". . . . | . . | . . ."
+	// The member's own affairs are nothing to the guest's lead.
+	ownAffair = "ht ht ht ht | ht ht | ht ht ht"
+	// A request can wait for its answer, but the lead must know before she confirms.
+	unsuitable = "l L L L | . . | . . ."
+	unapproved = "Lht Lht Lht? Lht? | Lht Lht? | Lht Lht? Lht?"
+	stopped    = "Lt Lt Lt# Lt# | Lt Lt# | Lt Lt# Lt#"
+)
+
+var memberChanges = []row{
+	change("placements are stopped", stopped, stop),
+	change("a lead reports the member", stopped, by(lead, func(s scene) safety.Report {
+		return safety.Report{Person: s.member, Kind: safety.KindSafety, Text: "He shouted at her."}
+	})),
+	change("placements resume", harmless, stop, by(coordinator, func(s scene) safety.ResumePlacements {
+		return safety.ResumePlacements{Subject: s.member, Note: "It was someone else."}
+	})),
+	change("a stopped member's computer is removed", stopped, stop, by(coordinator, func(s scene) safety.RemoveComputers {
+		return safety.RemoveComputers{Subject: s.member}
+	})),
+	change("a member with no computer is stopped", stopped, stop).in(imported),
+	change("approval is withdrawn", unapproved, withdrawApproval),
+	change("approval is renewed", harmless, approve(0)),
+	change("approval is withdrawn and given again", harmless, withdrawApproval, approve(0)),
+	change("a new check is required", unapproved, policy(func(p *safety.Policy) {
+		p.Host |= safety.CheckDBS
+		p.Volunteer |= safety.CheckDBS
+		p.Driver |= safety.CheckDBS
+	})),
+	change("approval becomes optional", harmless, policy(func(p *safety.Policy) { p.Required = false })),
+	change("the member changes trust and needs new checks", unapproved, roles("RA2", helps)),
+	change("the member also becomes a lead", ownAffair, roles(hostTrust, helps|m.RoleLead)),
+	change("the member is no longer a host", "Lht Lht Lht? Lht? | ht ht | ht ht ht", roles(hostTrust, m.RoleVolunteer)),
+	change("the volunteer role goes, but any member may help", ownAffair, roles(hostTrust, m.RoleHost)),
+	change("the member leaves", "Lht Lht Lht# Lht? | Lht Lht# | Lht Lht# Lht#", leave),
+	change("a member with no computer leaves", "Lht Lht Lht# Lht? | Lht Lht# | Lht Lht# Lht#", leave).in(imported),
+	change("the member's computer is lost", "lhT lht ht ht | lhT ht | lhT ht ht", loseComputer),
+	change("a lost computer's calendars are taken over", "lht lht ht ht | lht ht | lht ht ht", loseComputer,
+		by(coordinator, func(s scene) m.TakeKept {
+			return must(s.on[coordinator].KeptBy(s.T.Context(), s.on[host].Store.Device()))
+		})),
+	change("the member has a new number", ". . P l | . P | . l l",
+		by(host, func(s scene) m.SetContact { return m.SetContact{Person: s.member, Phone: new("07700 900999")} })),
+	change("a list gives the member a new number", ". . P l | . P | . l l", by(theirLead, func(s scene) m.ImportPerson {
+		return m.ImportPerson{Person: s.member, Name: memberName, Org: hostTrust, Roles: helps, Phone: "07700 900999"}
+	})).in(imported),
+	change("a duplicate record is merged", harmless, merge),
+	change("a stopped duplicate is merged", stopped,
+		by(coordinator, func(s scene) safety.StopPlacements { return safety.StopPlacements{Subject: s.duplicate} }), merge),
+	change("a merge is undone", harmless, merge,
+		by(coordinator, func(s scene) membermerge.Undo { return membermerge.Undo{Duplicate: s.duplicate} })),
+}
+
+var homeChanges = []row{
+	change("the host moves house", "Lht Lht Lht? Lht? | ht ht | ht ht ht", by(host, func(s scene) m.GiveAddress {
+		return m.GiveAddress{Home: s.home, Rooms: s.rooms(), Address: otherAddress}
+	})),
+	change("the home is given another address", "Lht Lht Lht? Lht? | ht ht | ht ht ht", by(host, func(s scene) m.ChangeHome {
+		return m.ChangeHome{Home: s.home, LodgerLimit: lodgers, Address: otherAddress}
+	})),
+	change("a list gives another address", "Lht Lht Lht? Lht? | ht ht | ht ht ht",
+		importRoom(func(c *m.ImportRoom) { c.Address = otherAddress })).in(imported),
+	change("the home takes more lodgers", harmless, lodgerLimit(lodgers+1)),
+	change("the home takes only one lodger", "Lh Lh Lh lh | h h | h h h", lodgerLimit(1)),
+	change("someone shares the income", harmless,
+		by(host, func(s scene) m.ShareHome { return m.ShareHome{Home: s.home, Shared: true} })),
+}
+
+var roomChanges = []row{
+	change("the room gains a desk", harmless, editRoom(func(f *m.RoomFacts) { f.Features |= m.Desk })),
+	change("the room is no longer step-free", unsuitable, editRoom(func(f *m.RoomFacts) { f.Features &^= m.StepFree })),
+	change("the room becomes women-only", unsuitable, editRoom(func(f *m.RoomFacts) { f.Features |= m.WomenOnly })),
+	change("the bathroom becomes shared", unsuitable, editRoom(func(f *m.RoomFacts) { f.Bathroom = m.BathroomShared })),
+	change("the host wants shorter stays in future", "l . . . | . . | . . .", editRoom(func(f *m.RoomFacts) { f.MaxNights = 7 })),
+	change("the host wants more notice in future", "l . . . | . . | . . .", editRoom(func(f *m.RoomFacts) { f.NoticeDays = 28 })),
+	change("a list says that the room has steps", unsuitable,
+		importRoom(func(c *m.ImportRoom) { c.Facts.Features &^= m.StepFree })).in(imported),
+	change("the rent rises for future guests", harmless,
+		eachRoom(host, func(s scene) m.PriceRoom { return m.PriceRoom{Room: s.listing, Week: rent + 500} })),
+	change("the cap falls below the rent", "lHt lHt Ht Ht | . . | . . .", by(coordinator, func(s scene) m.SetCap {
+		lower := founding(s.today()).Cap
+		lower.Percent, lower.From = 30, s.today()
+		return lower
+	})),
+	change("the host declares a main home", harmless, eachRoom(host, func(s scene) m.DeclareRoom {
+		return m.DeclareRoom{Room: s.listing, Declaration: m.Declaration{Premises: m.MainHome, Consents: true}}
+	})),
+	change("instant booking is turned on", "- . . . | . . | . . .", eachRoom(host, func(s scene) m.SetInstantRules {
+		return m.SetInstantRules{Room: s.listing, RoomRules: m.RoomRules{On: true}}
+	})),
+	change("the listing is paused", "l l . . | . . | . . .", moveRoom(host, m.RoomPaused)),
+	change("the listing is retired", "Lh - - - | . . | . . .", moveRoom(host, m.RoomRetired)),
+	change("the listing is suspended", "Lht Lht Lht# Lht# | . . | . . .", moveRoom(coordinator, m.RoomSuspended)),
+	change("a suspension is lifted", harmless, moveRoom(coordinator, m.RoomSuspended), moveRoom(coordinator, m.RoomLive)),
+	change("the listing is confirmed", harmless,
+		eachRoom(host, func(s scene) m.ReconfirmRoom { return m.ReconfirmRoom{Room: s.listing} })),
+	change("requested nights are blocked", "Lh - - - | . . | . . .", block(12)),
+	change("later nights are blocked", harmless, block(100)),
+	change("later nights are opened", harmless, block(100),
+		eachRoom(host, func(s scene) m.OpenDates { return m.OpenDates{Room: s.listing, Ranges: s.days(100, 102)} })),
+	change("the calendar is handed over", "t . . . | . . | . . .", eachRoom(host, func(s scene) m.HandKeeper {
+		return m.HandKeeper{Room: s.listing, To: s.on[theirLead].Store.Device()}
+	})),
+	change("the calendar is taken over", "ht h h h | . . | . . .", eachRoom(coordinator, func(s scene) m.TakeKeeper {
+		return m.TakeKeeper{Room: s.listing, To: s.on[theirLead].Store.Device()}
+	})),
+	change("the room belongs to someone unapproved", "Lht Lht Lht? Lht? | t t | t t t",
+		eachRoom(theirLead, func(s scene) m.NameOwner { return m.NameOwner{Room: s.listing, Person: s.duplicate} })).in(imported),
+	// A host's own home has a limit on lodgers, which starts at the number who are booked. Its address is passed on
+	// again, so the lead may be asked to resend the pack.
+	change("the host claims their imported rooms", "Lht ht lht ht | ht ht | ht ht ht",
+		by(host, func(s scene) roomoffer.Claim { return roomoffer.Claim{Room: s.listing} })).in(unclaimed),
+}
+
+var volunteerChanges = []row{
+	change("the offer gains a language", harmless, editOffer(func(_ scene, f *m.OfferFacts) { f.Languages = []string{"ml"} })),
+	change("the driver changes airport", ". . . . | Lh Lh? | - - -",
+		editOffer(func(_ scene, f *m.OfferFacts) { f.Airports = []string{"LGW"} })),
+	change("the driver changes days", ". . . . | Lh Lh? | - - -", editOffer(func(_ scene, f *m.OfferFacts) { f.Days = 1 })),
+	change("the offer ends before the landing", ". . . . | Lh Lh? | Lh Lh? lh",
+		editOffer(func(s scene, f *m.OfferFacts) { f.Until = s.today() + 2 })),
+	change("a list changes the driver's airport", ". . . . | Lht Lht? | - - -", eachOffer(theirLead, func(s scene) m.ImportOffer {
+		facts := s.offerFacts()
+		facts.Airports = []string{"LGW"}
+		return m.ImportOffer{Offer: s.listing, Facts: facts}
+	})).in(imported),
+	change("the offer is paused", ". . . . | l . | l . .", moveOffer(m.OfferPaused)),
+	change("the offer is closed", ". . . . | Lh Lh? | Lh Lh? lh", moveOffer(m.OfferClosed)),
+	change("the offer is confirmed", harmless, moveOffer(m.OfferOpen)),
+	change("the volunteer is away for the landing", ". . . . | Lh Lh? | lh lh .", by(host, func(s scene) m.DescribeVolunteer {
+		return m.DescribeVolunteer{Person: s.member, Profile: m.VolunteerProfile{Away: s.days(5, 15)}}
+	})),
+	change("the volunteer is away much later", harmless, by(host, func(s scene) match.EditProfile {
+		return match.EditProfile{Person: s.member, Edit: func(p *m.VolunteerProfile) { p.Away = s.days(150, 155) }}
+	})),
+	change("the volunteer lowers their limit", "ht ht ht ht | lht ht | lht ht ht", by(host, func(s scene) match.EditProfile {
+		return match.EditProfile{Person: s.member, Edit: func(p *m.VolunteerProfile) { p.Limit = 1 }}
+	})),
+	change("the offer is handed over", ". . . . | t . | t . .", eachOffer(host, func(s scene) m.HandOffer {
+		return m.HandOffer{Offer: s.listing, To: s.on[theirLead].Store.Device()}
+	})),
+	change("the offer is taken over", ". . . . | ht h | ht h h", eachOffer(coordinator, func(s scene) m.TakeOffer {
+		return m.TakeOffer{Offer: s.listing, To: s.on[theirLead].Store.Device()}
+	})),
+	change("the volunteer stops helping", "- - - - | - Lx# | - Lx# Lx#",
+		eachGuest(host, func(s scene) m.StopHelping { return m.StopHelping{Pairing: s.agreement} })),
+}
+
+var guestChanges = []row{
+	change("the flight is 2 days earlier", "Lh Lh LHP - | Lh lHP? | lh lh -",
+		editGuest(func(f *m.ArrivalFacts) { f.At -= 2 * day }), rebookTaxis),
+	change("the flight is 2 days later", "Lh Lh LHP - | Lh lHP? | lh lh -",
+		editGuest(func(f *m.ArrivalFacts) { f.At += 2 * day }), rebookTaxis),
+	change("the flight is 3 hours later", "h h HP - | Lh LHP? | l l -",
+		editGuest(func(f *m.ArrivalFacts) { f.At += day / 8 }), rebookTaxis),
+	change("the flight goes to another airport", "lh lh lhP - | Lh LHP? | l l -",
+		editGuest(func(f *m.ArrivalFacts) { f.Airport = "MAN" }), rebookTaxis),
+	change("a list delays the flight", "Lh Lh LHP - | Lh lHP? | lh lh -", eachGuest(lead, func(s scene) m.ImportArrival {
+		facts := s.guestFacts()
+		facts.At += 2 * day
+		return m.ImportArrival{Arrival: s.guest, Facts: facts, Personal: s.personal()}
+	}), rebookTaxis).in(imported),
+	change("the guest needs a home with no pets", "lh Lh Lh Lh | . . | . . .", editGuest(func(f *m.ArrivalFacts) { f.Needs |= m.NeedNoPets })),
+	change("the guest brings a family", "Lh Lh Lh Lh | Lh Lh? | . . .",
+		editGuest(func(f *m.ArrivalFacts) { f.Needs |= m.NeedCouple | m.NeedChildren })),
+	change("the guest has fewer needs", "h h h h | . . | . . .", editGuest(func(f *m.ArrivalFacts) { f.Needs = m.NeedStepFree })),
+	change("the guest has a new number", "h h h h | h H | h h h", editPersonal(func(p *m.Personal) { p.Phone = "07700 900888" })).in(imported),
+	change("the guest has a new reference", harmless, editPersonal(func(p *m.Personal) { p.Reference = "N204" })),
+	change("the guest is not coming", "hx Hx Hx? - | hx Hx? | hx Hx? -", eachGuest(lead, func(s scene) m.CloseArrival {
+		open := &m.Agreed{Pairings: []m.ID{s.agreement}}
+		if s.isBed() {
+			open = &m.Agreed{Bookings: []m.ID{s.agreement}}
+		}
+		return m.CloseArrival{Arrival: s.guest, Reason: m.ReasonArrivalCancelled, Open: open}
+	})),
+	change("the record is closed with nothing cancelled", "Lh Lh Lh? - | Lh Lh? | Lh Lh? Lh?", closeRecord),
+	change("the record is reopened", ". . . - | . . | . . .", closeRecord,
+		eachGuest(lead, func(s scene) m.ReopenArrival { return m.ReopenArrival{Arrival: s.guest} })),
+	change("the guest is erased", "Lh Lh Lh? - | Lh Lh? | Lh Lh? Lh?", closeRecord,
+		eachGuest(lead, func(s scene) m.EraseSubject { return m.EraseSubject{Subject: s.guest} })),
+	change("the guest's duplicate is merged", harmless, eachGuest(lead, func(s scene) m.SamePerson {
+		twin := s.do(lead, m.RecordArrival{Facts: s.guestFacts(), Personal: s.personal()})
+		return m.SamePerson{Arrival: s.guest, Other: twin}
+	})),
+	change("the guest moves to the host's trust", "lhT lhT lhT? lhT? | lhT lhT? | lhT lhT? lhT?",
+		eachGuest(coordinator, func(s scene) m.MoveArrival { return m.MoveArrival{Arrival: s.guest, Org: hostTrust} })),
+	change("a hotel or taxi is arranged as well", "l L L? L? | L L? | - - -", arrangeTwice),
+	change("that hotel or taxi is removed", ". . . . | . . | - - -", arrangeTwice,
+		eachGuest(lead, func(s scene) m.Unarrange { return m.Unarrange{Arrival: s.guest, Gap: s.need()} })),
+	change("the guest finds a home before the stay ends", "- - Lh Lh | - - | - - -", eachGuest(lead, func(s scene) m.PlanNextHome {
+		return m.PlanNextHome{Arrival: s.guest, Home: m.NextHome{State: m.HomeFound, From: s.today() + 15}}
+	})),
+	change("the member becomes the guest's pastoral contact", "lh lh lh lh | lh lh | lh lh lh", eachGuest(lead, func(s scene) m.NameTeam {
+		return m.NameTeam{Arrival: s.guest, Role: m.TeamPastoral, Person: s.member}
+	})),
+	change("the guest is reported", "l l l l | l l | l l l", eachGuest(coordinator, func(s scene) safety.Report {
+		return safety.Report{Person: s.guest, Kind: safety.KindSafety, Text: "She threatened a neighbour."}
+	})),
+	change("the guest does not feel safe", stopped, by(lead, func(s scene) safety.Answers {
+		stay := s.stages[3]
+		return safety.Answers{Booking: stay.agreement, From: m.SideGuest, Guest: stay.guest, Safe: m.WishNo}
+	})),
+}
+
+var expiries = []row{
+	change("approval expires", "LhT LhT LhT? LhT? | LhT LhT? | LhT LhT? LhT?", withdrawApproval, approve(-730)).overnight(),
+	change("the gas check expires", "lHt LHt LHt LHt | . . | . . .", eachRoom(host, func(s scene) m.ChangeRoom {
+		checks := s.safetyChecks()
+		checks.NoGas, checks.Gas = false, s.today()-365
+		return m.ChangeRoom{Room: s.listing, Facts: s.roomFacts(), Safety: &checks}
+	})).overnight(),
+	change("the listing or offer lapses", "lHt Ht Ht Ht | lHt Ht | lHt Ht Ht").in(lapsing).overnight(),
+	change("permission ends, but no new check is due for a year", "- - - lh | - - | - - -", eachGuest(host, func(s scene) m.RecordRightToRent {
+		return m.RecordRightToRent{Booking: s.agreement, ByHost: true, Adult: 1, Until: s.today()}
+	})).overnight(),
+	change("nobody answers or confirms in time", "Lhtx Lhtx - - | Lhtx - | Lhtx - -", wait(8)),
+	change("the landing passes with no news", "- - Lh - | - lH? | - - -", wait(13)),
+	change("the last night comes with no next home", "- - - Lh | - - | - - -", wait(nights-4)),
+}
+
+// noRow lists the other commands, by the reason.
+var noRow = map[string]string{
+	"it adds something that no arrangement relies on yet": `marketplace.RecordArrival marketplace.RecordColleague
+		marketplace.AddHome marketplace.ListRoom marketplace.MakeOffer marketplace.InvitePerson marketplace.AddAwaitedHost
+		marketplace.AddAwaitedVolunteer roomoffer.Offer roomoffer.Send listroom.newRoom listroom.addHost`,
+	"it acts on a booking itself, which TestBusyWeeks covers": `marketplace.RequestBooking marketplace.AcceptBooking
+		marketplace.ConfirmBooking marketplace.DraftBooking marketplace.CallHosts marketplace.StopCalls marketplace.AdvanceCalls
+		marketplace.WithdrawBooking marketplace.DeclineBooking marketplace.ReleaseBooking marketplace.CancelBooking
+		marketplace.ProposeChange marketplace.AnswerChange marketplace.MarkArrived marketplace.MarkNoShow marketplace.MarkLeft
+		marketplace.MoveBooking marketplace.UndoArrival marketplace.UndoDeparture marketplace.NoteStay marketplace.ImportStay
+		marketplace.RemoveGuest marketplace.RestoreGuest marketplace.AddGuest marketplace.KeepRoom marketplace.CountAdults
+		marketplace.AcceptExpired payment.Set safety.RecordChoice`,
+	"it acts on a match itself, which TestBusyWeeks covers": `marketplace.AskVolunteer marketplace.AcceptPairing
+		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
+		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance`,
+	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
+		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
+		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto
+		marketplace.RemovePhoto reply.saveMessage`,
+	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident
+		safety.CloseIncident safety.ReopenIncident`,
+	"it is about who can read something, or has read it": `marketplace.PassOnJourney marketplace.ShareConfidences
+		marketplace.ReadMessages safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List`,
+	"it is refused while a guest relies on the person": "marketplace.ErasePerson",
+	"it is part of a command that has a row": `marketplace.Batch marketplace.ClaimRoom safety.guarded safety.CarryChecks
+		safety.ReturnChecks safety.CarryVisit membermerge.decided leaver.nameSuccessor leaver.passPledge`,
+	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched reimport.Undo
+		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague`,
+	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
+		markettest.deciding`,
+	"it is about an organisation or a region": `marketplace.SetRetention marketplace.NameGuardian speakup.Details
+		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney marketplace.ChooseSteps
+		marketplace.SetMailDomains payment.SetDefault assess.SaveAnswers assess.SaveFigures assess.MakePledge assess.ChangePledge
+		directory.Save directory.TakeBack directory.EraseHistory region.SetArea region.AddEmployer region.ConfirmAreas
+		region.SaveWorkplace rents.Proposal rents.Shortfall`,
+	"it is about the network": `marketplace.NameNode marketplace.WithdrawInvitation marketplace.ChooseInvitee
+		marketplace.WriteAgain marketplace.PlaceNode sqlite.noteCall safety.ConfirmComputers`,
+}

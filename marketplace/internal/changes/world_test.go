@@ -1,0 +1,401 @@
+package changes_test
+
+import (
+	"os"
+	"slices"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+const (
+	guestTrust, hostTrust = "RXX", "RTP"
+	memberName            = "Hana Holt"
+	address               = "14 Invented Road, Guildford GU2 7XX"
+	otherAddress          = "9 Madeup Lane, Guildford GU2 9ZZ"
+
+	helps       = m.RoleHost | m.RoleVolunteer
+	usualChecks = safety.AllChecks &^ safety.CheckDBS
+	lodgers     = 4
+	nights      = 56
+	rent        = 10000
+	day         = 24 * 60 * 60
+)
+
+// monday is when each change happens.
+var monday = time.Date(2027, time.November, 8, 10, 0, 0, 0, time.UTC)
+
+type person int
+
+const (
+	coordinator person = iota
+	lead
+	theirLead
+	host // who is also the driver and the buddy
+	people
+)
+
+type progress int
+
+const (
+	requested progress = iota
+	accepted
+	confirmed
+	underWay
+)
+
+// stage is a column of the table. Each has its own guest, whose other needs are met outside Settle.
+type stage struct {
+	name     string
+	help     m.OfferKind // zero for a bed
+	progress progress
+	given    string
+	landsIn  int // days
+
+	guest, listing, agreement m.ID
+}
+
+var columns = []stage{
+	{name: "requested bed", progress: requested, given: "Anju", landsIn: 10},
+	{name: "accepted bed", progress: accepted, given: "Bola", landsIn: 10},
+	{name: "confirmed bed", progress: confirmed, given: "Chipo", landsIn: 10},
+	{name: "stay under way", progress: underWay, given: "Divya", landsIn: -3},
+	{name: "requested pickup", help: m.OfferPickup, progress: requested, given: "Esi", landsIn: 10},
+	{name: "accepted pickup", help: m.OfferPickup, progress: accepted, given: "Femi", landsIn: 11},
+	{name: "requested buddy", help: m.OfferBuddy, progress: requested, given: "Gita", landsIn: 10},
+	{name: "accepted buddy", help: m.OfferBuddy, progress: accepted, given: "Imani", landsIn: 10},
+	{name: "buddy under way", help: m.OfferBuddy, progress: underWay, given: "Joy", landsIn: -3},
+}
+
+func (s stage) isBed() bool { return s.help == 0 }
+
+// isAgreed reports whether the guest can rely on the arrangement.
+func (s stage) isAgreed() bool {
+	return s.progress >= confirmed || s.progress == accepted && !s.isBed()
+}
+
+func (s stage) need() m.GapKind {
+	if s.isBed() {
+		return m.GapBed
+	}
+	return m.GapPickup
+}
+
+// setting is how a world differs from the usual one.
+type setting struct {
+	fromList, noComputer bool
+	lapsing              bool // the listings and offers were last confirmed so long ago that they lapse tonight
+}
+
+var (
+	imported  = setting{fromList: true, noComputer: true}
+	unclaimed = setting{fromList: true}
+	lapsing   = setting{lapsing: true}
+)
+
+// world holds every stage at once.
+type world struct {
+	storetest.World
+	setting
+	dirs   [people]string
+	on     [people]*storetest.Computer
+	writer person // who ran the last command
+
+	member, duplicate, home m.ID
+	stages                  []stage
+}
+
+// scene is one stage in a world.
+type scene struct {
+	*world
+	stage
+}
+
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func founding(on m.Date) sqlite.Founding {
+	f := markettest.Founding(on)
+	return sqlite.Founding{
+		System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap,
+	}
+}
+
+func approvalRequired() safety.Policy {
+	p := safety.UsualPolicy()
+	p.Required = true
+	return p
+}
+
+// build returns a world whose stores are closed, ready to be copied.
+func build(t *testing.T, in setting) *world {
+	w := &world{World: storetest.World{T: t}, setting: in, stages: slices.Clone(columns)}
+	w.Now = monday.AddDate(0, 0, -20)
+	if in.lapsing {
+		w.Now = monday.AddDate(0, -6, 0)
+	}
+	w.addPeople()
+	w.addRooms()
+	if in.lapsing {
+		w.Now = monday.AddDate(0, 0, -m.OfferLasts)
+	}
+	w.addOffers()
+	w.do(coordinator, approvalRequired())
+	approve(0).run(w, w.stages)
+
+	w.Now = monday.AddDate(0, 0, -4)
+	w.arrange(func(s stage) bool { return s.progress == underWay })
+	w.Now = monday.Add(-time.Hour)
+	w.arrange(func(s stage) bool { return s.progress != underWay })
+	w.catchUp()
+	w.share()
+	for _, c := range w.Online {
+		expect.NoError(t, c.Close())
+	}
+	return w
+}
+
+// clone opens a copy of a world that has been built. The coordinator's computer stays off until it is needed.
+func (w *world) clone(t *testing.T) *world {
+	c := *w
+	c.World, c.on = storetest.World{T: t, Now: monday}, [people]*storetest.Computer{}
+	for who := lead; who < people; who++ {
+		if w.on[who] != nil {
+			c.switchOn(who)
+		}
+	}
+	return &c
+}
+
+func (w *world) switchOn(who person) {
+	if w.on[who] != nil {
+		return
+	}
+	dir := w.T.TempDir()
+	expect.NoError(w.T, os.CopyFS(dir, os.DirFS(w.dirs[who])))
+	store := must(sqlite.Open(w.T.Context(), dir, w.Options()))
+	w.T.Cleanup(func() { expect.NoError(w.T, store.Close()) })
+	w.on[who] = &storetest.Computer{Store: store}
+	w.Online = append(w.Online, w.on[who])
+}
+
+// do runs a command, and returns the ID of any record that it began. A lead acts for a member with no computer.
+func (w *world) do(who person, c m.Command) m.ID {
+	w.T.Helper()
+	if who == host && w.noComputer {
+		who = theirLead
+	}
+	w.switchOn(who)
+	if who != w.writer {
+		w.share()
+	}
+	w.writer = who
+	w.Now = w.Now.Add(time.Second)
+	receipt, err := w.on[who].Do(w.T.Context(), c)
+	if err != nil || len(receipt.Began) == 0 {
+		w.T.Fatalf("%T wrote nothing: %v", c, err)
+	}
+	return receipt.Began[0]
+}
+
+// share leaves out a computer that has been removed.
+func (w *world) share() {
+	if registrar := w.on[coordinator]; registrar != nil {
+		w.Online = slices.DeleteFunc(w.Online, func(c *storetest.Computer) bool {
+			return must(registrar.Admission(w.T.Context(), [32]byte(c.Store.Device()))) == sqlite.AdmissionRevoked
+		})
+	}
+	w.Share()
+}
+
+func (w *world) roomManager() person {
+	if w.fromList {
+		return theirLead
+	}
+	return host
+}
+
+func (w *world) today() m.Date { return m.DateOf(w.Now) }
+
+func (w *world) days(from, to m.Date) []m.Range {
+	return []m.Range{{From: w.today() + from, To: w.today() + to}}
+}
+
+func (w *world) rooms() (rooms []m.ID) {
+	for _, s := range w.stages {
+		if s.isBed() {
+			rooms = append(rooms, s.listing)
+		}
+	}
+	return rooms
+}
+
+func (w *world) addPeople() {
+	ctx := w.T.Context()
+	for who := range people {
+		w.dirs[who] = w.T.TempDir()
+	}
+	w.on[coordinator] = w.Add(sqlite.Found(ctx, w.dirs[coordinator], founding(w.today()), w.Options()))
+	join := func(who person, name, org string, roles m.Roles) {
+		invitation := must(w.on[coordinator].Invite(ctx, m.InvitePerson{Name: name, Org: org, Roles: roles}))
+		w.on[who] = w.Add(sqlite.Join(ctx, w.dirs[who], invitation, w.Options()))
+	}
+	add := func(name string) m.ID {
+		return m.PersonOf(w.Do(w.on[coordinator], m.ImportPerson{Name: name, Org: hostTrust, Roles: helps}).Refs[0])
+	}
+	join(lead, "Lea Okafor", guestTrust, m.RoleLead)
+	join(theirLead, "Ned Shaw", hostTrust, m.RoleLead)
+	if w.noComputer {
+		w.member = add(memberName)
+	} else {
+		join(host, memberName, hostTrust, helps)
+		w.member = w.on[host].Actor.Person
+	}
+	w.duplicate = add("Johanna Price")
+	w.do(host, m.SetContact{Person: w.member, Phone: new("07700 900100")})
+}
+
+func (w *world) addRooms() {
+	if !w.fromList {
+		w.home = w.do(host, m.AddHome{LodgerLimit: lodgers, Address: address})
+	}
+	for i, at := range w.stages {
+		switch s := (scene{w, at}); {
+		case s.isBed() && w.fromList:
+			w.share()
+			written := w.Do(w.on[theirLead], s.importedRoom()).Subjects
+			w.stages[i].listing = written[len(written)-1]
+		case s.isBed():
+			w.stages[i].listing = w.do(host, m.ListRoom{
+				Facts: s.roomFacts(), Words: m.RoomWords{Title: s.name}, Week: rent, Live: true, Safety: s.safetyChecks(),
+			})
+		}
+	}
+}
+
+func (w *world) addOffers() {
+	offers := map[m.OfferKind]m.ID{}
+	for i, at := range w.stages {
+		if at.isBed() {
+			continue
+		}
+		if offers[at.help].IsZero() {
+			offers[at.help] = w.do(host, m.MakeOffer{Facts: scene{w, at}.offerFacts()})
+		}
+		w.stages[i].listing = offers[at.help]
+	}
+}
+
+// arrange records some of the guests, and makes their arrangements.
+func (w *world) arrange(chosen func(stage) bool) {
+	for i, s := range w.stages {
+		if chosen(s) {
+			w.stages[i] = w.request(s)
+		}
+	}
+	for _, s := range w.stages {
+		if !chosen(s) || s.progress == requested {
+			continue
+		}
+		if s.isBed() {
+			w.do(w.roomManager(), m.AcceptBooking{Booking: s.agreement})
+		} else {
+			w.do(host, m.AcceptPairing{Pairing: s.agreement, Phone: "07700 900100"})
+		}
+	}
+	for _, s := range w.stages {
+		if chosen(s) && s.isBed() && s.isAgreed() {
+			w.do(lead, m.ConfirmBooking{Booking: s.agreement})
+		}
+	}
+}
+
+func (w *world) request(s stage) stage {
+	s.guest = w.do(lead, m.RecordArrival{Facts: s.guestFacts(), Personal: s.personal()})
+	if s.help != m.OfferPickup {
+		w.do(lead, m.Arrange{Arrival: s.guest, Gap: m.GapPickup})
+	}
+	if s.isBed() {
+		first := s.guestFacts().At.Date()
+		dates := m.Range{From: first, To: first + nights}
+		s.agreement = w.do(lead, m.RequestBooking{Room: s.listing, Arrivals: []m.ID{s.guest}, Dates: dates})
+		return s
+	}
+	w.do(lead, m.Arrange{Arrival: s.guest, Gap: m.GapBed, Address: "Station Hotel"})
+	s.agreement = w.do(lead, m.AskVolunteer{Offer: s.listing, Arrival: s.guest})
+	return s
+}
+
+// catchUp records arrivals, sends packs and makes calls, so that an old task cannot hide a new one.
+func (w *world) catchUp() {
+	w.share()
+	for _, s := range w.stages {
+		switch {
+		case s.progress == underWay && s.isBed():
+			w.do(lead, m.MarkArrived{Booking: s.agreement, On: s.guestFacts().At.Date()})
+			w.do(w.roomManager(), m.RecordRightToRent{Booking: s.agreement, ByHost: true, On: w.today() - 4, Unlimited: true})
+		case s.progress == underWay:
+			w.do(host, m.LogContact{Pairing: s.agreement})
+		case s.isAgreed():
+			w.do(lead, must(pack.Read(w.T.Context(), w.on[lead].Store, s.guest, w.Now)).MarkSent())
+		}
+	}
+	w.share()
+	for _, task := range w.tasks(lead) {
+		for _, way := range task.Ways() {
+			if told, ok := way.Do.(m.RecordNotices); ok {
+				w.do(lead, told)
+			}
+		}
+	}
+}
+
+func (s stage) guestFacts() m.ArrivalFacts {
+	return m.ArrivalFacts{
+		Org: guestTrust, Site: "RA201", Group: "nurse", Route: m.RouteInternational, Airport: "LHR", Nights: nights,
+		At: m.InstantOf(monday.AddDate(0, 0, s.landsIn)), Needs: m.NeedStepFree | m.NeedOwnBathroom,
+	}
+}
+
+func (s stage) personal() m.Personal {
+	return m.Personal{Given: s.given, Family: "Invented", Phone: "07700 900200", Flight: "VS101"}
+}
+
+func (w *world) roomFacts() m.RoomFacts {
+	return m.RoomFacts{
+		Home: w.home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Guests: 1,
+		Bathroom: m.BathroomPrivate, Shared: m.SharedYes, Features: m.StepFree, Guards: m.Furnished,
+	}
+}
+
+func (w *world) safetyChecks() m.RoomSafety {
+	return m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: w.today(), COAlarm: w.today(), Electrical: w.today()}
+}
+
+func (s scene) importedRoom() m.ImportRoom {
+	facts := s.roomFacts()
+	facts.HostOrg, facts.Import = hostTrust, m.ImportKey(m.AggregateRoom, hostTrust, s.name)
+	return m.ImportRoom{
+		Facts: facts, Known: m.StepFree, Words: m.RoomWords{Title: s.name}, Week: rent, Owner: s.member, Address: address,
+		Checks: s.safetyChecks(),
+	}
+}
+
+func (s scene) offerFacts() m.OfferFacts {
+	facts := m.OfferFacts{Kind: s.help, Volunteer: s.member, Org: hostTrust, Capacity: 3}
+	if s.help == m.OfferPickup {
+		facts.Airports, facts.Capacity = []string{"LHR"}, 2
+	}
+	return facts
+}

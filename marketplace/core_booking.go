@@ -55,6 +55,8 @@ type Booking struct {
 
 	undo    stayUndo
 	reports stayReports
+
+	RentChangedAt Instant `json:"-"`
 }
 
 // Step is one step of a booking's history: who did what, when.
@@ -413,6 +415,9 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 		return Applied, ""
 	}
 	c.State = ChangeInEffect
+	if c.Facts.Week != b.Week {
+		b.RentChangedAt = e.Clock.Instant()
+	}
 	b.Dates, b.Earlier = fact.Dates, b.rentsBefore(c.Facts.Week, c.AgreedOn)
 	if came := b.stay(f.notes[b.ID]).From; !came.IsZero() && came < b.Dates.From { // the guest came while the change waited
 		f.recordNote(e, b, &StayNoted{Came: came})

@@ -76,9 +76,12 @@ type roomFit struct {
 	guests   int
 	features Features
 	bathroom Bathroom
+	adults   int // who live there
 }
 
-func (f *RoomFacts) fit() roomFit { return roomFit{f.Guests, f.Features, f.Bathroom} }
+func (f *RoomFacts) fit() roomFit {
+	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults}
+}
 
 // noteFit remembers the listing as it is at a briefing, because bookings are folded after all changes to the listing.
 func (f *roomFold) noteFit(e *Entry) {

@@ -214,6 +214,19 @@ func (p *GuestPlan) Destination(at Instant) Run {
 	return Run{}
 }
 
+// Redirected returns when another bed replaced a pickup's destination, if that was since the driver agreed.
+func (p *GuestPlan) Redirected(at, agreed Instant) (changed Instant) {
+	going := p.Destination(at)
+	bed := cmp.Or(going.Bed, &JourneyBed{})
+	for _, old := range p.beds {
+		wasFirst := !old.Accepted.IsZero() && old.Dates.Overlaps(Range{NightOf(at), at.Date() + 1})
+		if going.HasBed() && wasFirst && old.Ended > agreed && old.Room != bed.Room {
+			changed = max(changed, old.Ended, bed.Accepted)
+		}
+	}
+	return changed
+}
+
 // SleepsElsewhereFirst reports whether the guest has another bed between the landing and a booking's first night. If so,
 // the landing does not affect its host.
 func (p *GuestPlan) SleepsElsewhereFirst(firstNight Date) bool {

@@ -218,3 +218,40 @@ func TestAStayThatEndsNeedsANextHomeWhateverTheSteps(t *testing.T) {
 		expect.Equal(t, len(j.StayLacks()) > 0, c.want, name)
 	}
 }
+
+func TestADriverHearsWhenAnotherBedReplacesTheFirst(t *testing.T) {
+	in := planOn(-5)
+	in.Beds = []JourneyBed{planBed('A', StateCancelled, 0, 10), planBed('B', StateConfirmed, 0, 10)}
+	in.Beds[0].Accepted, in.Beds[0].Ended, in.Beds[1].Accepted = 100, 300, 400
+	p := PlanOf(in)
+	expect.Equal(t, p.Redirected(in.Arrival.Facts.At, 200), 400)
+	expect.Equal(t, p.Redirected(in.Arrival.Facts.At, 350), 0)
+}
+
+func TestSilenceOutlastsABuddy(t *testing.T) {
+	in := planOn(30)
+	in.System = &System{}
+	in.Pairings = []JourneyPairing{{PlannedPickup: PlannedPickup{State: PairingEnded}, Kind: OfferBuddy, Heard: planDay + 5}}
+	j, err := JourneyOf(in)
+	expect.NoError(t, err)
+	expect.Equal(t, j.StayLacks()[0].Label, "no contact for 25 days")
+}
+
+func TestANewRentPutsThePackOutOfDate(t *testing.T) {
+	p := planner{log: &journeyLog{}, Journey: Journey{beds: []JourneyBed{{}}}}
+	sent := &StepTicked{Step: StepPack, State: StepDone}
+	expect.Equal(t, p.editsSince(sent), "")
+	p.beds[0].RentChanged = 1
+	expect.Equal(t, p.editsSince(sent), "the rent has changed")
+}
+
+func TestNoAirportDoesNotMeanNoPickupIsNeeded(t *testing.T) {
+	for route, want := range map[Route]bool{RouteInternational: true, RouteDomestic: false} {
+		in := planOn(-3)
+		in.System, in.Template, in.Brief = &System{}, BuiltinTemplate(), true
+		in.Arrival.Facts.Airport, in.Arrival.Facts.Route = "", route
+		j, err := JourneyOf(in)
+		expect.NoError(t, err)
+		expect.Equal(t, j.LacksAirport(), want)
+	}
+}

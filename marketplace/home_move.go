@@ -21,20 +21,47 @@ func (b *batchView) followAddress(h *Home, address string) error {
 		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
 	}
 	index, ok := HelpIndexOf(b).(interface{ RoomsOf(person ID) ([]ID, error) })
-	if !ok || house.Outcode(was) == house.Outcode(address) {
+	moved := was != "" && !house.Same(was, address)
+	if !ok || !moved && house.Outcode(was) == house.Outcode(address) {
 		return nil
 	}
 	rooms, err := index.RoomsOf(host)
 	for _, id := range rooms {
 		r, err := b.Room(id)
 		if err == nil && r.Facts.Home == h.ID && r.State != RoomRetired {
-			err = b.decide(ChangeRoom{Room: id, Facts: r.Facts.at(address)})
+			err = b.relocate(ChangeRoom{Room: id, Facts: r.Facts.at(address)}, moved)
 		}
 		if err != nil {
 			return err
 		}
 	}
 	return err
+}
+
+// relocate makes a change of address. Another house has none of the old one's safety checks, permission or way in, so
+// its listing is paused until the checks are entered.
+func (b *batchView) relocate(c ChangeRoom, moved bool) error {
+	if !moved {
+		return b.decide(c)
+	}
+	if err := b.follow(c.Room); err != nil {
+		return err
+	}
+	r, err := b.Room(c.Room)
+	if err != nil {
+		return err
+	}
+	listed, err := r.Opened(b.Opened)
+	if err == nil && r.State == RoomLive && !r.Facts.Pending {
+		err = b.decide(MoveRoom{Room: r.ID, To: RoomPaused})
+	}
+	if err != nil {
+		return err
+	}
+	declared, contact := r.Declared(), *cmp.Or(c.Contact, &ContactChange{})
+	declared.Consents, contact.DoorNotes = false, cmp.Or(contact.DoorNotes, new(""))
+	c.Declared, c.Contact, c.Safety = &declared, &contact, &RoomSafety{VouchedBy: listed[FieldVouchedBy]}
+	return b.decide(c)
 }
 
 // house returns an ID that changes whenever the room is in another house.

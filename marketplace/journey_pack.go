@@ -27,6 +27,7 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(was.Pickup == p.told.Pickup && slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool {
 		return h.Pairing == was.Pickup && h.Noted > sent.Instant()
 	}), "the driver’s phone number has changed")
+	add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.Instant() }), "the rent has changed")
 	add(edited.taxi > sent && p.told.Pickup.IsZero(), "the taxi details have changed")
 	add(edited.flight > sent, "the flight number or terminal has changed")
 	add(edited.workplace > sent, "the workplace has changed")

@@ -22,10 +22,11 @@ type JourneyBed struct {
 	NoAddress   bool
 	WayInAt     Instant // see [Booking]
 
-	Stopped   bool // so the guest must not be sent there
-	StoppedOn Date // if they are staying there
-	Accepted  Instant
-	Outcode   string
+	Stopped     bool // so the guest must not be sent there
+	StoppedOn   Date // if they are staying there
+	Accepted    Instant
+	Outcode     string
+	RentChanged Instant
 }
 
 // JourneyPairing is a pairing of any kind as a journey reads it.
@@ -234,9 +235,23 @@ func (p *planner) readPairings() {
 	}
 	p.told.OwnWay = p.told.Pickup.IsZero() && p.in.Arrival.ArrangedFor(GapPickup)
 	heard := max(p.Days[DayHeard], p.Days[DayAway], p.doneOn("checkin_1"), p.doneOn("checkin_7"), p.doneOn("checkin_28"))
+	p.keepSilence(heard)
 	p.Contact.Since = max(p.Contact.Since, heard)
 	if heard >= p.Contact.logged {
 		p.Contact.Tried = 0
+	}
+}
+
+// keepSilence goes on counting from a former buddy's last contact, until someone else has heard from the newcomer.
+func (p *planner) keepSilence(heard Date) {
+	for _, h := range p.in.Pairings {
+		former := h.Kind == OfferBuddy && p.told.Buddy.IsZero() && (h.State == PairingEnded || h.State == PairingAccepted)
+		if !former || p.Answers.Buddy == WishNo {
+			continue
+		}
+		if last := h.ContactAfter(p.landing); last.Since >= max(heard, p.Contact.Since) {
+			p.Contact = Contact{Since: last.Since, Until: last.Until}
+		}
 	}
 }
 
@@ -441,7 +456,9 @@ func (p *planner) mustMoveOn() bool {
 		return false
 	}
 	// An import or an upgrade must not revive old stays.
-	return unhoused || p.Short && p.Begun || p.StayEnds > max(p.Today-lookBack, p.log.recorded)
+	recent := p.StayEnds > max(p.Today-lookBack, p.log.recorded)
+	openEnded := len(p.beds) == 0 && p.facts.Nights == 0 && p.StayEnds == p.wanted.To // arranged with no dates
+	return unhoused || p.Short && p.Begun || recent && !openEnded
 }
 
 func (p *planner) knownNotNeeded(key string) bool {

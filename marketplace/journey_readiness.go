@@ -152,8 +152,19 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 		return Provided{ProvisionNotNeeded, "Landed", ""}
 	case j.paired("pickup", PairingAsked) != nil:
 		return providedAsked
+	case j.LacksAirport():
+		return Provided{ProvisionNotNeeded, "No airport", ""}
 	}
 	return providedNotNeeded
+}
+
+// LacksAirport reports whether someone may need a pickup, but Settle cannot tell because no airport is recorded.
+func (j *Journey) LacksAirport() bool {
+	if j.told.Airport != "" || j.Stopped || j.Lands.Date() < j.Today {
+		return false
+	}
+	step := j.Step("pickup_arranged")
+	return step != nil && !step.Answered() && j.paired("pickup", PairingAsked) == nil
 }
 
 // note is [Gap.Words], short enough for the grid.

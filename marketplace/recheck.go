@@ -43,6 +43,10 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	for code := range p.Check(r.toRecheck(b) &^ seen).Each() {
 		all = append(all, p.objection(v, code, incident))
 	}
+	if adults := r.Facts.Household.Adults; b.fit.adults > 0 && adults > b.fit.adults && b.State != StateRequested {
+		words := "More adults now live in the home. Tell the guest, and ask whether the household needs new checks."
+		all = append(all, Objection{Cause: CauseChanged, Words: words, key: fmt.Sprint("adults ", adults)})
+	}
 	if from := b.spareFrom(v); !from.IsZero() {
 		words := "They have somewhere else to live from " + from.Long() + "."
 		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
@@ -145,6 +149,9 @@ func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objec
 
 func (c Clearance) objection() Objection {
 	o := Objection{Cause: CauseChanged, Words: c.Unapproved, key: fmt.Sprint("approval ", int64(c.ApprovedUntil), c.Required)}
+	if !c.ApprovedUntil.IsZero() {
+		o.Words = "Their approval has expired, been withdrawn or does not cover where they now live or work."
+	}
 	if c.Required {
 		o.Cause = CauseUnapproved
 	}

@@ -65,6 +65,11 @@ func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
 			facts.Features |= m.WomenOnly
 			p.host.Do(m.ChangeRoom{Room: p.RoomIDs()[0], Facts: facts})
 		}},
+		"more adults move in": {room: m.CauseChanged, change: func(p *planned) {
+			facts := p.Room(p.RoomIDs()[0]).Facts
+			facts.Household.Adults += 2
+			p.host.Do(m.ChangeRoom{Room: p.RoomIDs()[0], Facts: facts})
+		}},
 		"the driver changes airports": {help: m.CauseChanged, change: func(p *planned) {
 			facts := p.Offer(p.OfferIDs()[0]).Facts
 			facts.Airports = []string{"MAN"}
@@ -126,4 +131,26 @@ var recheckRefusals = refusals{
 		s.setApproved(true, s.host)
 		s.again()
 	},
+}
+
+func TestAnotherHouseHasNoneOfTheOldOnesChecks(t *testing.T) {
+	for _, sameRecord := range []bool{true, false} {
+		p := newPlanned(t)
+		room := p.Room(p.RoomIDs()[0])
+		p.host.Do(m.ChangeRoom{Room: room.ID, Facts: room.Facts, Contact: &m.ContactChange{DoorNotes: new("Key safe 1111")}})
+		move := m.GiveAddress{Rooms: []m.ID{room.ID}, Address: "77 New Street, Farnham GU9 7XX", Phone: "07700 900111"}
+		if sameRecord {
+			move.Home = room.Facts.Home
+		}
+		p.Later()
+		p.host.Do(move)
+
+		room = p.Room(room.ID)
+		listed, err := room.Opened(p.host.View().Opened)
+		expect.NoError(t, err)
+		expect.Equal(t, listed[m.FieldDoorNotes]+listed[m.FieldGasSafety], "")
+		expect.Equal(t, room.Facts.Lacks(), m.RoomLacks{SafetyDates: true})
+		expect.Equal(t, room.State, m.RoomPaused)
+		expect.Equal(t, p.Booking(p.booking).State, m.StateConfirmed)
+	}
 }

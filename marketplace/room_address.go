@@ -26,6 +26,11 @@ type GiveAddress struct {
 func (c GiveAddress) Decide(v View) ([]Draft, error) {
 	b, contact := newBatchView(v), RoomContact{Phone: c.Phone, DoorNotes: c.DoorNotes}.Changed(RoomContact{})
 	if !c.Home.IsZero() {
+		for _, id := range c.Rooms { // a move changes them too
+			if err := b.follow(id); err != nil {
+				return nil, err
+			}
+		}
 		if err := b.decide(ChangeHome{Home: c.Home, Address: c.Address, Was: &HomeRow{}}); err != nil || contact == nil {
 			return b.drafts, err
 		}
@@ -36,11 +41,12 @@ func (c GiveAddress) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 		change := ChangeRoom{Room: id, Contact: contact, Facts: r.Facts.at(c.Address)}
-		if c.Home.IsZero() {
+		was, err := r.address(b)
+		if err == nil && c.Home.IsZero() {
 			change.Facts, err = b.readdress(r, c.Address)
 		}
 		if err == nil {
-			err = b.decide(change)
+			err = b.relocate(change, was != "" && change.Facts.Home != r.Facts.Home && !r.HostPerson().IsZero())
 		}
 		if err != nil {
 			return nil, err

@@ -398,7 +398,7 @@ type bookChangeCmd struct {
 	bookingArg
 	Arrive marketplace.Date  `placeholder:"DATE" help:"Propose a new first night."`
 	Leave  marketplace.Date  `placeholder:"DATE" help:"Propose a new leaving date."`
-	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115. You can also enter it in pence, such as 11500."`
+	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115. It applies from the day that it is agreed. You can also enter it in pence, such as 11500."`
 	Agree  bool              `help:"Accept the proposed change."`
 	Refuse bool              `help:"Decline the proposed change, or withdraw a change that you proposed."`
 	sideFlag

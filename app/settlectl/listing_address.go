@@ -11,7 +11,7 @@ import (
 type listingAddressCmd struct {
 	Phone     string   `help:"The contact phone number. This applies to all rooms in the home."`
 	DoorNotes string   `help:"How to get into the home. This applies to all its rooms."`
-	Address   string   `required:"" help:"The full address, with the postcode. Another house needs its own visit and safety checks. The address is shared with the guest's recruitment leads and the coordinators when a request is accepted."`
+	Address   string   `required:"" help:"The full address, with the postcode. Another house needs its own visit and safety checks, so its listing is paused until you enter them and publish it again. The address is shared with the guest's recruitment leads and the coordinators when a request is accepted."`
 	Home      string   `xor:"which" placeholder:"HOME" help:"The ID of the home. You can enter just the first 6 characters. Leave this out if there is only one home."`
 	Room      []string `xor:"which" placeholder:"ROOM" help:"The IDs of the rooms at this address, separated by commas."`
 	forFlag

@@ -236,7 +236,8 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 	for _, x := range tasks {
 		p.f("%s\n    %s\n", line(x.Title), line(strings.TrimSpace(x.Detail+" "+x.Also)))
 		for _, w := range x.Ways() {
-			if c, ok := w.Do.(marketplace.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() && sites[x.About] != "" {
+			if c, ok := w.Do.(marketplace.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() &&
+				c.Instead.IsZero() && sites[x.About] != "" {
 				p.f("    %s: %s --near %s\n", w.Label, commandLine(c), line(sites[x.About]))
 			} else {
 				showWays(p, []marketplace.Way{w})

@@ -125,7 +125,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 }
 
 // KeepRoomAdvice is what a lead reads before keeping a room.
-const KeepRoomAdvice = "Check that the room is still safe and suitable. If it does not meet a need, the host will see the guest’s current needs."
+const KeepRoomAdvice = "Check that the room is still safe and suitable. " +
+	"If the guest’s family or needs have changed, ask the host first. The host will then see those needs."
 
 // question returns the confirmation for a command that affects others.
 func question(w marketplace.Way) (Question, bool) {

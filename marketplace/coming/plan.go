@@ -69,6 +69,11 @@ type Guest struct {
 	Pickup        Pickup // for a host, once the booking is confirmed
 
 	Email, ContactBy string // for a volunteer who has accepted
+
+	// These are for a driver.
+	People     int // with their family, if there is more than one
+	NewAirport bool
+	Redirected marketplace.Instant // when their bed changed, if that was since the pickup was agreed
 }
 
 // Detail is an encrypted text.
@@ -171,7 +176,7 @@ func (p *Plan) IsClose(now marketplace.Instant) bool {
 func (p *Plan) JustChanged(now marketplace.Instant) bool {
 	last := p.LeadChanged
 	for _, g := range p.Guests {
-		last = max(last, g.Moved, g.Pickup.Changed)
+		last = max(last, g.Moved, g.Pickup.Changed, g.Redirected)
 	}
 	return p.State != Cancelled && last > now-newFor
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"settle.example/settle/internal/reach"
@@ -96,6 +97,9 @@ func (p *Plan) Travel() []Line {
 		all = []Line{{"Lands", marketplace.LandingInFull(g.Lands) + ", " + place}}
 		if p.State == Confirmed {
 			all = append(all, Line{"Flight", g.Flight.words()})
+		}
+		if g.People > 1 {
+			all = append(all, Line{"People travelling", strconv.Itoa(g.People)})
 		}
 		if p.State == Confirmed && p.IsStay() {
 			all = append(all, Line{"Driver", g.Pickup.words()})
@@ -193,6 +197,12 @@ func (p *Plan) changesOf(g Guest) (all []string) {
 		all = append(all, fmt.Sprintf("%s The room is still booked from %s.", g.newLanding(), p.Dates.From.Long()))
 	default:
 		all = append(all, g.newLanding())
+	}
+	if g.NewAirport && !g.Moved.IsZero() {
+		all = slices.Insert(all, 0, "The flight now lands at a different airport ("+g.Airport+").")
+	}
+	if !g.Redirected.IsZero() {
+		all = append(all, g.Name+" is now going to a different address.")
 	}
 	if !g.Pickup.Changed.IsZero() {
 		all = append(all, fmt.Sprintf("The driver has changed for %s.", g.Name))

@@ -3,6 +3,7 @@ package notice
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"settle.example/settle/internal/reach"
@@ -31,6 +32,8 @@ type Guest struct {
 	Name, Flight, Terminal string
 	Phone                  string // never emailed
 	Email, ContactBy       string // only for a volunteer, and never emailed
+
+	People int // with their family
 }
 
 func (a *Agreement) needsIntroduction(now marketplace.Instant) bool {
@@ -133,6 +136,9 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 	for _, g := range a.Introduction.Guests {
 		if add("Guest’s name", g.Name); a.isOpenPickup() {
 			g.Flight = cmp.Or(g.Flight, "not known yet")
+		}
+		if g.People > 1 {
+			add("People travelling", strconv.Itoa(g.People))
 		}
 		if !a.Lands.IsZero() {
 			add("Flight number", g.Flight)

@@ -195,6 +195,7 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 		}
 		src.keep(err)
 		told := guestIn(fields)
+		told.People = marketplace.NeedsOf(fields).Heads(1)
 		if g.Room.IsZero() && (g.Help != marketplace.OfferPickup || told.Phone == "") { // a driver only needs a number
 			details, err := a.pairingDetails(ctx, g.ID, guest.arrival)
 			src.keep(err)

@@ -157,6 +157,9 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan) error {
 		src.keep(err)
 		g.Email, g.ContactBy = row.Email, details.ContactBy
 	}
+	details, err := a.pairingDetails(ctx, p.ID, g.Arrival)
+	src.keep(err)
+	g.People = details.Party
 	p.Going, err = a.destination(ctx, g.Arrival, p.Time())
 	return cmp.Or(src.err, err)
 }

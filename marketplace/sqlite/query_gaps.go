@@ -51,6 +51,9 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow)
 	}
 	r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
 	gaps, err := a.shownGaps(ctx, row, r)
+	if p := a.plans.rechecked[r.Arrival]; p != nil && !r.BedArranged {
+		r.BedArranged = slices.ContainsFunc(p.Runs(), func(run marketplace.Run) bool { return run.Imported })
+	}
 	for _, g := range gaps {
 		switch {
 		case !g.OfPickup():

@@ -82,7 +82,8 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	const (
 		inCare   = "iif(?3 <> '', a.org = ?3, a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
 		hasBuddy = `EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-			WHERE p.arrival = a.id AND p.state = {pairing: accepted} AND o.kind = {help: buddy})`
+			WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended}) AND o.kind = {help: buddy}
+				AND (p.state = {pairing: accepted} OR max(a.at, p.answered_at) > ?14))`
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
@@ -92,7 +93,8 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
 	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps,
-		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead)
+		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
+		startOf(a.today-marketplace.BuddyDays))
 	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
 			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
 		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
@@ -103,7 +105,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 				OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
 				OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 					WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= ?11)
-			ELSE 1 END) OR `+moving+`)
+			ELSE 1 END) OR `+moving+` OR a.airport = '' AND a.at > ?8 - 86400 AND a.at / 86400 < ?13)
 		ORDER BY a.at, a.id`, args,
 		func(t *traveller) []any {
 			return []any{&t.row, &t.id, &t.revision, &t.state, &t.inCare, &t.booked, &t.paired}

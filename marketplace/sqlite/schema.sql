@@ -193,6 +193,7 @@ CREATE TABLE booking (
     arrival     BLOB    NOT NULL, -- the first who is still on it
     people      INTEGER NOT NULL, -- who are still on it
     guests_at   INTEGER NOT NULL, -- when someone other than the host last changed who is; else 0
+    rent_at     INTEGER NOT NULL, -- when a new rent took effect
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
     disputed    INTEGER NOT NULL, -- see Booking.Dispute
     starts      INTEGER NOT NULL,

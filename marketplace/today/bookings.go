@@ -168,11 +168,13 @@ func (r *reader) findChanges(b booking) {
 		toAnswer[c.By] = false
 		r.addForBooking(b, marketplace.TaskAnswerChange, c.Deadline, func(row marketplace.BookingRow) text {
 			var proposed []string
+			var also string
 			if c.Dates != row.Dates {
 				proposed = append(proposed, c.Dates.String())
 			}
 			if c.Week != row.Week {
 				proposed = append(proposed, c.Week.Week())
+				also = newRentAdvice(b)
 			}
 			if awaited, ok := r.awaitedChangeText(b, c, row, strings.Join(proposed, " at ")); ok {
 				return awaited
@@ -181,9 +183,18 @@ func (r *reader) findChanges(b booking) {
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
 				detail: fmt.Sprintf("%s is currently booked from %s at %s. Accept or decline the change by %s.",
 					row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
+				also: also,
 			}
 		})
 	}
+}
+
+func newRentAdvice(b booking) string {
+	advice := "The new rent applies to every night from the day that it is agreed."
+	if b.forGuest {
+		advice += " If the guest pays any of it, ask them first."
+	}
+	return advice
 }
 
 // findWaitingConsent finds a host's consent that has waited a day for the keeper, or whose keeper was removed.

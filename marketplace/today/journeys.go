@@ -30,6 +30,9 @@ func (r *reader) findJourneyTasks() {
 			turn := j.TurnOf(owner)
 			return turn == r.me.Person || turn.IsZero() && standsIn
 		}
+		if standsIn && j.LacksAirport() && j.Lands.Date() < r.today+escalationDays {
+			r.addMissingAirport(j.Journey)
+		}
 		if j.MustMoveOn && (isTurnOf("lead") || isTurnOf("pastoral")) {
 			steps = r.addStayEnding(j.Journey, steps)
 		}
@@ -49,6 +52,23 @@ func (r *reader) findJourneyTasks() {
 		due = due[:fewJourneys]
 	}
 	r.tasks = append(r.tasks, due...)
+}
+
+// addMissingAirport waits until the person's other gaps are closed, so that they have one task at a time.
+func (r *reader) addMissingAirport(j *marketplace.Journey) {
+	if slices.ContainsFunc(r.tasks, func(t task) bool { return t.about == j.Arrival && t.kind == marketplace.TaskPlaceArrival }) {
+		return
+	}
+	r.add(task{kind: marketplace.TaskMeetArrival, about: j.Arrival, arrival: j.Arrival, due: marketplace.LandedBy(j.Lands)}, func() text {
+		return text{
+			title:  fmt.Sprintf("Does %s need a pickup on %s?", r.ArrivalName(j.Arrival), j.Lands.Date().Long()),
+			detail: "No airport is recorded. Enter their flight, or mark their travel as arranged.",
+			ways: []marketplace.Way{
+				{Label: "View arrival", Do: marketplace.ChangeArrival{Arrival: j.Arrival}, Open: true},
+				{Label: "Mark as arranged", Do: marketplace.Arrange{Arrival: j.Arrival, Gap: marketplace.GapPickup}},
+			},
+		}
+	})
 }
 
 const taskNoNextHome marketplace.TaskKind = "no_next_home"
@@ -90,6 +110,9 @@ func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedS
 			title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
 			detail: sentences("Phone them or check with their buddy.", j.Tries.Words(j.Today)),
 			ways:   []marketplace.Way{lacks[i].Way, marketplace.SeeJourney(j.Arrival), j.NoAnswerWays()[0]},
+		}
+		if j.Contact.Buddy.IsZero() {
+			t.detail = sentences("Phone them. They no longer have a buddy.", j.Tries.Words(j.Today))
 		}
 		if j.Short {
 			t.also = alsoDue(len(due))

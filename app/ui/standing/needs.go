@@ -48,6 +48,8 @@ func PickupOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Landed"}
 	case r.HasPickup:
 		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.Pickup)}
+	case r.Airport == "" && r.Route <= marketplace.RouteInternational:
+		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "No airport"}
 	case r.Airport == "" || r.Route == marketplace.RouteDomestic:
 		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Not needed"}
 	}

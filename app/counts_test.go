@@ -94,7 +94,7 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 		}
 		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals)))[0]
 		var nextFlight []string // in any order, because ties go by random IDs
-		for row := range 4 {    // the guest in a stopped room comes first
+		for row := range 6 {    // the guest in a stopped room, and 2 with no next home, come first
 			nextFlight = append(nextFlight, gaps.Cells(row)[0].Text)
 		}
 		expect.Equal(t, slices.Contains(nextFlight, meera.Name), true, "with the others on the next flight", nextFlight)

@@ -105,10 +105,10 @@ func (f *StayImported) checkWarnings(v View, r *Room, b *Booking) error {
 		return err
 	}
 	placement := Placement{Room: r, Party: party, Nights: f.Nights}
-	if err := placement.read(v, checkFirst); err != nil || placement.Check(checkFirst) == 0 {
+	if err := placement.read(v, checkFirst); err != nil {
 		return err
 	}
-	return Errorf(Refused, "There is a warning about this request. Check and confirm it on the Bookings page.")
+	return placement.Refusal(placement.Check(checkFirst))
 }
 
 // confirmStay confirms an imported stay whose nights are held, and records the arrival if it has begun.

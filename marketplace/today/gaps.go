@@ -46,6 +46,9 @@ func (r *reader) plansWithGaps() (all []plan) {
 		if g.Cause == marketplace.CauseNone && isMissing(g.Kind) && !g.All {
 			return len(gapKinds) + int(g.Kind)
 		}
+		if g.Cause == marketplace.CauseUnapproved && !g.OfPickup() { // it has the task for a lost bed
+			return int(marketplace.GapBed)
+		}
 		return int(g.Kind)
 	}
 	for _, p := range all {

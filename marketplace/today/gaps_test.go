@@ -39,6 +39,10 @@ func TestAGapSaysWhatWentWrong(t *testing.T) {
 		{"a bed elsewhere", gap(m.GapDouble, m.CauseArranged), "has a bed outside Settle"},
 		{"2 drivers", gap(m.GapTwoDrivers, m.CauseNone), "A second driver"},
 		{"a taxi and a driver", gap(m.GapTwoDrivers, m.CauseArranged), "has other transport"},
+		{"an unapproved host comes before a spare driver", func(h *home) {
+			h.listGap(m.GapTwoDrivers, m.CauseNone)
+			h.listGap(m.GapMisfit, m.CauseUnapproved)
+		}, "(check_plan)"},
 		{"nights counted twice", gap(m.GapCountedTwice, m.CauseNone), "staying in 2 rooms"},
 		{"not coming, with a room", gap(m.GapClosed, m.CauseNone), "“Attic” is still held"},
 		{"not coming, with a volunteer", func(h *home) {

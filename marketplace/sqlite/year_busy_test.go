@@ -67,7 +67,6 @@ type week struct {
 	diary, broken []string
 	saved         map[string]int // by command
 
-	desks             map[string]*leadDesk // by trust, at the latest check
 	coordinator, node *colleague
 	serial            int // for values that are used only once
 	heads             map[m.DeviceID]uint64
@@ -368,17 +367,17 @@ func (w *week) check() {
 	w.diary = append(w.diary, "All computers share")
 	emails := w.sendEmails()
 	w.checkKeptAway(emails)
-	w.desks = map[string]*leadDesk{}
+	desks := map[string]*leadDesk{}
 	for _, org := range weekTrusts {
-		w.desks[org] = w.readDesk(w.leads[org])
-		w.checkNights(w.desks[org])
+		desks[org] = w.readDesk(w.leads[org])
+		w.checkNights(desks[org])
 	}
 	for _, g := range w.guests {
 		if !g.Closed && !g.Erased && !g.Resident {
-			w.checkAgreement(w.desks[g.Facts.Org], g)
+			w.checkAgreement(desks[g.Facts.Org], g)
 		}
 	}
-	w.checkTold(w.desks, emails)
+	w.checkTold(desks, emails)
 }
 
 func anyOf[T any](w *week, from ...T) T { return from[w.IntN(len(from))] }

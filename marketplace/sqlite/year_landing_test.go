@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/safety"
@@ -58,11 +59,19 @@ func (w *week) isKept(agreement, guest m.ID) bool {
 	return w.kept[agreement] && !w.isQuestioned(agreement, guest, m.CauseUnapproved)
 }
 
-// isQuestioned reports whether Gaps asks the guest's lead about an agreement for one of some reasons.
-func (w *week) isQuestioned(agreement, guest m.ID, causes ...m.GapCause) bool {
-	return slices.ContainsFunc(valuesIn[m.Gap](w.desks[w.guest(guest).Facts.Org].gaps), func(g m.Gap) bool {
-		return g.About == agreement && slices.Contains(causes, g.Cause)
-	})
+// isQuestioned asks the lead's computer about what the model does not follow. The pages must still agree with the answer.
+func (w *week) isQuestioned(agreement, guest m.ID, cause m.GapCause) bool {
+	var all []m.Objection
+	expect.NoError(w.t, w.leads[w.guest(guest).Facts.Org].store.WithView(w.t.Context(), func(v m.View) (err error) {
+		if b := w.stay(agreement); b.Booking != nil {
+			all, err = b.room.Objections(v, b.Booking)
+			return err
+		}
+		p := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == agreement })
+		all, err = p.offer.Objections(v, p.Pairing)
+		return err
+	}))
+	return slices.ContainsFunc(all, func(o m.Objection) bool { return o.Cause == cause })
 }
 
 func (w *week) canDrive(p weekMatch) bool {
@@ -99,7 +108,7 @@ func (w *week) checkLanding(desk *leadDesk, g *weekGuest, pack string) {
 	}
 	drivers, known := w.checkWhoHasADriver(desk, g, pack)
 	for _, p := range drivers {
-		w.checkDestination(p, outside, beds)
+		w.checkDestination(desk, p, outside, beds)
 	}
 	for _, b := range where(beds, func(b weekStay) bool { return isFirm(b) && b.Dates.From == night.From }) {
 		host := w.hostOf(b.room)
@@ -140,9 +149,10 @@ func (w *week) checkWhoHasADriver(desk *leadDesk, g *weekGuest, pack string) (dr
 }
 
 // checkDestination allows for a driver's computer not knowing of a stop, if the lead is asked to tell them.
-func (w *week) checkDestination(p weekMatch, outside bool, beds []weekStay) {
+func (w *week) checkDestination(desk *leadDesk, p weekMatch, outside bool, beds []weekStay) {
 	driver := w.record(p.offer.Facts.Volunteer)
-	if !hasComputer(driver) || w.kept[p.ID] || w.isQuestioned(p.ID, p.Facts.Arrival, m.CauseRedirected) {
+	toTell := strings.Contains(textIn(desk.tasks), "the address for "+w.nameOf(p.Facts.Arrival)+" Invented is changing")
+	if !hasComputer(driver) || w.kept[p.ID] || toTell {
 		return
 	}
 	going := sure(driver.store.Plan(w.t.Context(), p.ID)).Going

@@ -19,6 +19,7 @@ type HostYear struct {
 	NotedLater int  // of these nights, those that were noted after the year was over
 	CrossesOn  Date // the date on which the limit is crossed at the present bookings; zero: not
 	PerBooking []HostIncome
+	Unrecorded int // past nights that are not counted, because nobody has recorded the guest's arrival
 
 	Home   ID   // the home that decides the limit
 	Shared bool // somebody else had income from letting in it during the year
@@ -43,6 +44,10 @@ func (y *HostYear) Notes(today Date) []string {
 	var notes []string
 	if late := y.Late(); late != "" {
 		notes = append(notes, late)
+	}
+	if y.Unrecorded > 0 {
+		notes = append(notes, "These figures leave out "+count(y.Unrecorded, "booked night")+", because nobody has recorded "+
+			"that the guest arrived. If they stayed, ask their recruitment lead to record the arrival.")
 	}
 	if y.Expected > y.Limit {
 		choose := "To choose this method, tell HMRC by %s."
@@ -128,6 +133,8 @@ type Lettings struct {
 	Rooms []*Room
 	Stays []Stay
 
+	Unrecorded []Range // see [HostYear]
+
 	limit Pence // replaces the limit of every year
 }
 
@@ -141,13 +148,14 @@ func (l *Lettings) Years(today Date) []HostYear {
 	main, other := l.byPremises()
 	present := taxYearOf(today)
 	first, last := present, present
+	all := slices.Clone(l.Unrecorded)
 	for i := range l.Stays {
-		s := &l.Stays[i]
-		for _, nights := range []Range{s.Slept, s.Planned} {
-			if nights.Nights() > 0 {
-				first = earlier(first, taxYearOf(nights.From))
-				last = later(last, taxYearOf(nights.To-1))
-			}
+		all = append(all, l.Stays[i].Slept, l.Stays[i].Planned)
+	}
+	for _, nights := range all {
+		if nights.Nights() > 0 {
+			first = earlier(first, taxYearOf(nights.From))
+			last = later(last, taxYearOf(nights.To-1))
 		}
 	}
 	var years []HostYear
@@ -186,6 +194,9 @@ func (l *Lettings) room(id ID) *Room {
 
 func (l *Lettings) year(year Range, main, other []Stay) HostYear {
 	h := HostYear{Year: yearName(year), From: year.From, To: year.To}
+	for _, nights := range l.Unrecorded {
+		h.Unrecorded += some(nights.Clip(year)).Nights()
+	}
 	let := map[ID]bool{}
 	for i := range main {
 		if s := &main[i]; h.add(s, false) {

@@ -340,3 +340,13 @@ func (r Range) Without(others ...Range) []Range {
 	}
 	return subtractRanges([]Range{r}, joinRanges(others))
 }
+
+// HiddenRooms explains the lapsed listings that a search leaves out. It is empty if there are none.
+func HiddenRooms(ctx context.Context, list func(context.Context, RoomFilter) ([]RoomRow, error)) (string, error) {
+	lapsed, err := list(ctx, RoomFilter{State: new(RoomLapsed), Limit: 1})
+	if len(lapsed) == 0 {
+		return "", err
+	}
+	return "Some rooms are hidden because nobody has confirmed them for 6 months, or their safety checks have expired. " +
+		"Their host or a lead can update them on the My rooms page.", err
+}

@@ -329,12 +329,22 @@ func (c *searchRoomsCmd) Run(e *env) error {
 			}
 		}
 		var ways []marketplace.SearchWay
+		var lapsed string
 		if len(hits) == 0 && !e.json {
 			if ways, err = marketplace.WaysToRooms(e.ctx, search, s.FindRooms); err != nil {
 				return err
 			}
+			if lapsed, err = marketplace.HiddenRooms(e.ctx, s.Rooms); err != nil {
+				return err
+			}
 		}
-		return e.answer(out, func(p *paper) { showHits(p, hits, ways, search.Near, guest) })
+		return e.answer(out, func(p *paper) {
+			if len(hits) == 0 {
+				showWaysToRooms(p, ways, lapsed)
+			} else {
+				showHits(p, hits, search.Near, guest)
+			}
+		})
 	})
 }
 
@@ -366,18 +376,18 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string
 	return all
 }
 
-func showHits(p *paper, hits []marketplace.RoomHit, ways []marketplace.SearchWay, near bool, guest *marketplace.ArrivalRow) {
-	if len(hits) == 0 {
-		if len(ways) == 0 {
-			p.f("No rooms are available on these dates, even with fewer filters. Try different dates.\n")
-			return
-		}
-		p.f("No rooms match your search. Try one of these changes:\n")
-		for _, w := range ways {
-			p.f("  %s: %s\n", w.Words, plural.Count(w.Rooms, "room", "rooms"))
-		}
+func showWaysToRooms(p *paper, ways []marketplace.SearchWay, hidden string) {
+	if len(ways) == 0 {
+		p.f("No rooms are available on these dates, even with fewer filters. %s\n", cmp.Or(hidden, "Try different dates."))
 		return
 	}
+	p.f("%s Try one of these changes:\n", strings.TrimSpace("No rooms match your search. "+hidden))
+	for _, w := range ways {
+		p.f("  %s: %s\n", w.Words, plural.Count(w.Rooms, "room", "rooms"))
+	}
+}
+
+func showHits(p *paper, hits []marketplace.RoomHit, near bool, guest *marketplace.ArrivalRow) {
 	const inAnyRoom = fit.Traceable | fit.Reported
 	for _, caution := range new(marketplace.Placement).Cautions(hits[0].Findings & inAnyRoom) {
 		p.f("%s\n\n", caution)

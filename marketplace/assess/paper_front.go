@@ -26,7 +26,7 @@ func (b *paper) frontPage(topics []topic) []report.Section {
 	all := slices.Concat(
 		proseSection("Summary", fmt.Sprintf("This paper reports on the accommodation and support given to colleagues from "+
 			"overseas. It covers %s. %s", plural.Of(b.periods.months, "month"), nights)),
-		[]report.Section{requests(topics, risks, steps)}, b.keyFigures(), riskSections(topics, risks), b.stepSections(steps))
+		[]report.Section{requests(topics, risks, steps)}, b.keyFigures(), b.riskSections(topics, risks), b.stepSections(steps))
 	if left := leftOut(topics); len(left) > 0 {
 		all = append(all, proseSection("Not in this paper", strings.Join(left, " "))...)
 	}
@@ -100,7 +100,7 @@ func (b *paper) safetyScope() string {
 	return " (" + b.Name(b.safety.org) + " only)"
 }
 
-func riskSections(topics []topic, risks []risk) []report.Section {
+func (b *paper) riskSections(topics []topic, risks []risk) []report.Section {
 	s := report.Section{Heading: "Main risks", Bullets: len(risks) > 0}
 	for _, r := range risks {
 		s.Paragraphs = append(s.Paragraphs, r.text)
@@ -110,6 +110,10 @@ func riskSections(topics []topic, risks []risk) []report.Section {
 			return nil
 		}
 		s.Paragraphs = []string{"Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded."}
+	}
+	if isSmall(b.arrivals()) { // whether or not there is such a risk
+		s.Paragraphs = append(s.Paragraphs, "So few people arrived that some risks cannot be shown without identifying someone. "+
+			"Ask the scheme’s lead about beds, right to rent checks and support.")
 	}
 	return []report.Section{s}
 }

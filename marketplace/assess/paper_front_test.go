@@ -240,3 +240,12 @@ func TestASmallSchemesBoardGetsOnlyTheTotalOfNights(t *testing.T) {
 	s.add(10, "A", 14, 10, met)
 	expect.Contains(t, rowsOf(s.paper(t, 12), "Nights and savings")[0], "[A * 100 *", "a hidden figure is not zero")
 }
+
+func TestASmallSchemeIsToldThatRisksMayBeHidden(t *testing.T) {
+	for people, paragraphs := range map[int]int{7: 2, 8: 1} {
+		var s source
+		s.add(people, "A", 1, 10, met)
+		s.answer("A", "data", marketplace.RatingRed)
+		expect.Len(t, sectionOf(s.paper(t, 3), "Main risks").Paragraphs, paragraphs, people)
+	}
+}

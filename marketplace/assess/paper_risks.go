@@ -28,18 +28,25 @@ func (b *paper) risks() []risk {
 	return slices.DeleteFunc(all, func(r risk) bool { return r.text == "" })
 }
 
+func (b *paper) arrivals() (n int) {
+	for _, org := range b.cover.Orgs {
+		n += b.cover.arrivals[org]
+	}
+	return n
+}
+
 // bedRisk names no organisation, and says nothing among so few arrivals that it would point to one of them.
 func (b *paper) bedRisk() risk {
-	arrivals, without, unchecked := 0, 0, 0
+	without, unchecked := 0, 0
 	for _, org := range b.cover.Orgs {
 		beds := cmp.Or(b.cover.Share(org, "bed_booked"), b.cover.Share(org, "bed_confirmed")) // a trust can switch off the first
-		arrivals, without = arrivals+b.cover.arrivals[org], without+beds.due-beds.received
+		without += beds.due - beds.received
 		checks := b.cover.Share(org, "right_to_rent")
 		unchecked += checks.due - checks.received
 	}
 	var facts, assured []string
 	add := func(people int, fact, assurance string) {
-		if people == 0 || isSmall(arrivals) {
+		if people == 0 || isSmall(b.arrivals()) {
 			return
 		}
 		who := "About " + report.PublishPeople(people).String() + " people"

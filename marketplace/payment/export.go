@@ -30,6 +30,10 @@ func (m *Month) Warnings() (all []string) {
 	if n := len(m.Unrecorded); n > 0 {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not included because nobody has recorded who pays the rent.")
 	}
+	if m.imported > 0 {
+		all = append(all, "This list leaves out "+plural.Of(m.imported, "stay")+" that had already finished when imported. "+
+			"Check your own records for any unpaid rent.")
+	}
 	if n := len(m.Unchecked()); n > 0 {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
 			"guest arrived.")

@@ -63,8 +63,9 @@ type Month struct {
 	Unrecorded []Line // stays for which nobody has said who pays
 	List       List   // what an export holds, which includes adjustments for earlier months
 
-	booked []marketplace.RentRow
-	names  map[marketplace.ID]names // by booking
+	imported int // finished stays from a list, which are never owed
+	booked   []marketplace.RentRow
+	names    map[marketplace.ID]names // by booking
 }
 
 // names says whose a booking is.
@@ -183,7 +184,13 @@ func (m *Month) readBookings(
 			}
 			successors[s.GuestOrg] = facts.Org
 		}
-		if successors[s.GuestOrg] != m.Org || s.Imported != nil {
+		if successors[s.GuestOrg] != m.Org {
+			continue
+		}
+		if s.Imported != nil {
+			if s.Slept.Overlaps(m.Days) {
+				m.imported++
+			}
 			continue
 		}
 		if slept[s.Booking] == nil {

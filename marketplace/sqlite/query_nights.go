@@ -104,6 +104,11 @@ func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host
 			l.Homes = append(l.Homes, f.home)
 		case f.room != nil:
 			l.Rooms = append(l.Rooms, f.room)
+			for _, b := range f.room.Bookings {
+				if b.State == marketplace.StateConfirmed && b.Dates.From < a.today && !a.mask.alters(b.ID) {
+					l.Unrecorded = append(l.Unrecorded, marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, a.today)})
+				}
+			}
 		}
 	}
 	return nil

@@ -124,3 +124,10 @@ func tap(t *testing.T, in fyne.CanvasObject, label string) {
 	}
 	test.Tap(found)
 }
+
+// allLapsed has only rooms that a search leaves out.
+type allLapsed struct{ fake }
+
+func (*allLapsed) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.RoomRow, error) {
+	return []marketplace.RoomRow{{State: marketplace.RoomLapsed}}, nil
+}

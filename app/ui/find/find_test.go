@@ -502,3 +502,11 @@ func TestARoomThatSaidNoIsMarked(t *testing.T) {
 	_, page := open(t, m, stay.Set("arrival", m.arrivals[0].Arrival.String()))
 	uitest.Wants(t, page, "Previously declined", "best match first")
 }
+
+func TestAnEmptyResultSaysThatRoomsAreHidden(t *testing.T) {
+	for _, route := range []ui.Route{stay, ui.To(ui.PageFind)} {
+		d := uitest.New(t)
+		d.Put(find.New(d, &allLapsed{}, route))
+		uitest.Wants(t, d.Window().Content(), "Some rooms are hidden")
+	}
+}

@@ -1,7 +1,9 @@
 package find
 
 import (
+	"cmp"
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -20,19 +22,33 @@ func (s *screen) showNone() {
 		s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms have been listed yet",
 			"Rooms offered by colleagues, universities and trusts will appear here. "+
 				"You can list a room, or import rooms from a spreadsheet.", s.begin())))
-		return
+	} else {
+		s.putWays(nil, "")
 	}
-	s.putWays(nil, "")
 	c := s.c
-	ui.Load(s.desk.Work(), &s.ways, func(ctx context.Context) ([]marketplace.SearchWay, error) {
-		return marketplace.WaysToRooms(ctx, c.search(s.desk.Reference(), firstRooms), s.data.FindRooms)
+	ui.Load(s.desk.Work(), &s.ways, func(ctx context.Context) (n noRooms, err error) {
+		n.ways, err = marketplace.WaysToRooms(ctx, c.search(s.desk.Reference(), firstRooms), s.data.FindRooms)
+		if all, ok := s.data.(roomLister); ok && err == nil {
+			n.hidden, err = marketplace.HiddenRooms(ctx, all.Rooms)
+		}
+		return n, err
 	},
-		func(ways []marketplace.SearchWay, err error) {
-			if err != nil || c != s.c || len(s.hits) > 0 {
+		func(n noRooms, err error) {
+			if err != nil || c != s.c || len(s.hits) > 0 || c.unrestricted() && n.hidden == "" {
 				return // the explanation stays, without suggestions
 			}
-			s.putWays(ways, advice(ways))
+			s.putWays(n.ways, strings.TrimSpace(n.advice()))
 		})
+}
+
+type roomLister interface {
+	Rooms(ctx context.Context, f marketplace.RoomFilter) ([]marketplace.RoomRow, error)
+}
+
+// noRooms is what can be done about an empty result.
+type noRooms struct {
+	ways   []marketplace.SearchWay
+	hidden string
 }
 
 // begin suggests a first step when there are no rooms at all.
@@ -77,14 +93,14 @@ func (s *screen) why() string {
 	return words + "."
 }
 
-func advice(ways []marketplace.SearchWay) string {
-	switch len(ways) {
+func (n noRooms) advice() string {
+	switch len(n.ways) {
 	case 0:
-		return "No rooms are available, even with fewer filters. Try different dates."
+		return "No rooms are available, even with fewer filters. " + cmp.Or(n.hidden, "Try different dates.")
 	case 1:
-		return "To find a room, try changing your search:"
+		return n.hidden + " To find a room, try changing your search:"
 	}
-	return "To find a room, try one of these changes:"
+	return n.hidden + " To find a room, try one of these changes:"
 }
 
 // putWays explains an empty result and shows a button for each suggestion.

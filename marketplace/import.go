@@ -59,10 +59,11 @@ func (c Preview) Decide(v View) ([]Draft, error) {
 // batchView overlays the records that a batch has created on a view.
 type batchView struct {
 	View
-	drafts   []Draft
-	born     map[ID][]*Entry // entries of aggregates that the batch began
-	imports  map[[16]byte]ID
-	followed ID // see follow
+	drafts    []Draft
+	born      map[ID][]*Entry // entries of aggregates that the batch began
+	imports   map[[16]byte]ID
+	followed  ID // see follow
+	cancelled ID // a stored booking that the batch has cancelled to make way for a new one
 
 	newHomes, storedHomes map[string][]ID // by addressKey
 }
@@ -162,6 +163,15 @@ func (b *batchView) RoomOfBooking(id ID) (*Room, error) {
 		return b.Room(b.followed)
 	}
 	return b.View.RoomOfBooking(id)
+}
+
+// BookedElsewhere implements [View].
+func (b *batchView) BookedElsewhere(person ID, dates Range, except ID) (ID, error) {
+	id, err := b.View.BookedElsewhere(person, dates, except)
+	if id.IsZero() || id != b.cancelled {
+		return id, err
+	}
+	return b.View.BookedElsewhere(person, dates, b.cancelled)
 }
 
 // Arrival implements [View].

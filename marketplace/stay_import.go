@@ -15,8 +15,9 @@ type ImportStay struct {
 	Traces string // see [StayImported]
 	Place  string // the host or room as the list has it, for a preview; it is not stored
 
-	Unconfirmed bool // the list does not say that the host has agreed, so a future stay is only requested
-	Booking     ID   // from an earlier import, which the row corrects
+	Unconfirmed bool        // the list does not say that the host has agreed, so a future stay is only requested
+	Booking     ID          // from an earlier import, which the row corrects
+	Pays        *PaymentSet // for the bookings that the row makes, or else for the one that it names; nil for no change
 }
 
 // StayGuest is a guest of an [ImportStay]. A name is only ever stored in an arrival's record, where it can be erased.
@@ -30,6 +31,29 @@ type StayGuest struct {
 
 // Decide implements [Command].
 func (c ImportStay) Decide(v View) ([]Draft, error) {
+	drafts, err := c.stayDrafts(v)
+	if err != nil || c.Pays == nil {
+		return drafts, err
+	}
+	var bookings []ID
+	for i, d := range drafts {
+		_, request := d.Fact.(*BookingRequested)
+		if past, ok := d.Fact.(*StayNoted); request || ok && past.Booking.IsZero() {
+			bookings = append(bookings, SubjectOf(v.Next(i)))
+		}
+	}
+	if bookings == nil && !c.Pays.Booking.IsZero() {
+		bookings = []ID{c.Pays.Booking}
+	}
+	for _, id := range bookings {
+		pays := *c.Pays
+		pays.Booking = id
+		drafts = append(drafts, Draft{Fact: &pays})
+	}
+	return drafts, nil
+}
+
+func (c ImportStay) stayDrafts(v View) ([]Draft, error) {
 	f, sys, today := c.Stay, v.System(), DateOf(v.Now())
 	switch err := sys.mayState(v.Actor(), f.Org, today); {
 	case err != nil:

@@ -189,13 +189,16 @@ func (c ImportStay) correct(v View) ([]Draft, error) {
 	switch {
 	case f.Nights == Range{}:
 		return b.takeBack(v, r.ID, ReasonPlansChanged)
-	case b.State == StateRequested && f.Nights == b.Dates && cmp.Or(f.Week, b.Week) == b.Week && !c.Unconfirmed:
+	case b.State == StateRequested && f.Room == r.ID && f.Nights == b.Dates && cmp.Or(f.Week, b.Week) == b.Week && !c.Unconfirmed:
 		return f.agree(v, b.ID, nil)
-	case b.State == StateRequested:
-		if err := batch.decide(WithdrawBooking{Booking: b.ID}); err != nil {
-			return nil, err
+	case b.State == StateRequested, f.Room != r.ID && !c.Unconfirmed:
+		ended, refusal := b.takeBack(v, r.ID, ReasonAddedByMistake)
+		if refusal != nil {
+			return nil, refusal
 		}
-		c.Booking = ID{}
+		batch.take(ended)
+		batch.cancelled = b.ID
+		c.Booking, c.Pays = ID{}, nil
 		err = batch.decide(c)
 	case b.State == StateArrived && f.Nights.From == b.ArrivedOn && f.Nights.To <= DateOf(v.Now()):
 		return MarkLeft{Booking: b.ID, On: f.Nights.To}.Decide(v)

@@ -68,7 +68,7 @@ func (p *Plan) take(i int, o outcome) {
 	switch {
 	case o.err != nil:
 		p.reject(p.rows[i], p.fieldOf(o.err), marketplace.CodeOf(o.err), marketplace.Sentence(o.err))
-	case o.drafts == 0:
+	case o.drafts == 0 && !p.Hosts.changesLine(p.rows[i].Line):
 		p.applied.Unchanged++
 	default:
 		p.applied.Accepted++

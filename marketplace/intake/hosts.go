@@ -27,6 +27,10 @@ type hostList struct {
 	hasBlocks   func(room marketplace.ID, nights marketplace.Range) bool
 	err         error // of those two
 
+	hosted    map[string][]*hostedRoom          // by outcode
+	byLine    map[int]*marketplace.KnownMember  // the hosts whose contact details the list may change
+	corrected map[*marketplace.KnownMember]bool // those for whom it has others
+
 	listed  map[string]listedRoom     // the list's rooms, by host and by address
 	noRoom  map[marketplace.ID]Remark // hosts whose latest answer has no room
 	remarks []Remark
@@ -46,6 +50,7 @@ func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *Ro
 	offers := Understand(t, OfferColumns, Answers{Today: o.Today, Reference: o.Reference})
 	l = &hostList{
 		expected: o.expected, onePass: o.onePass, signUps: listsOffers(offers), stamped: t.stampColumn(false) >= 0, help: -1,
+		byLine: map[int]*marketplace.KnownMember{}, corrected: map[*marketplace.KnownMember]bool{},
 		listed: map[string]listedRoom{}, noRoom: map[marketplace.ID]Remark{}, offered: offeredRoles(t, Answers{Today: o.Today, Reference: o.Reference}),
 	}
 	if l.signUps && asksForAllHelp(t, offers.Mapping["kind"]) {
@@ -79,7 +84,7 @@ func newHostList(ctx context.Context, store Doer, t *Table, read *Reading, o *Ro
 		inUse := slices.DeleteFunc(slices.Clone(l.rooms), retired)
 		l.rooms = append(inUse, slices.DeleteFunc(l.rooms, func(r marketplace.RoomRow) bool { return !retired(r) })...)
 	}
-	return l, err
+	return l, cmp.Or(err, l.indexRooms(ctx, store))
 }
 
 // listsOffers reports whether a list has a column in which some people offer help.
@@ -106,6 +111,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		r.warn("The room’s title looks like an address, which everyone would see. Settle has used a general title instead.")
 		c.Words.Title = ""
 	}
+	if m := l.correctedHost(r, c, host); m != nil {
+		host, who = m, m.ID.String()
+	}
 	_, expected := l.expected[identity(name, c.Facts.HostOrg, email)]
 	erased := l.members.whyErased(name, c.Facts.HostOrg, email)
 	_, badEmail := marketplace.CheckEmail(email)
@@ -129,8 +137,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 			"Correct the host’s details, then import the list again.")
 	case host != nil && (!expected || host.Roles.Has(marketplace.RoleHost)):
 		c.Owner, c.Facts.HostOrg = host.ID, host.Org
+		l.compareDetails(r, c, host)
 	case !expected:
-		c.Email, c.Phone = email, r.phone()
+		c.Email, c.Phone = email, r.memberPhone(nil)
 		r.newHost = l.members.mayAdd && name != "" && c.Email+c.Phone != ""
 		r.warn("The host has not been added to Settle. The room is not linked to them, and Settle cannot email them. " +
 			"To add them, a coordinator imports this list with their name and contact details.")

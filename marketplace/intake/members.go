@@ -26,6 +26,11 @@ var PeopleColumns = []Column{
 // People plans an import of hosts and volunteers with a dry run, and changes nothing. An email address says who is who,
 // so namesakes are two people. m is nil to detect the columns.
 func People(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*Plan, error) {
+	return planPeople(ctx, store, t, m, a, nil)
+}
+
+// planPeople is [People] for a list in which the members on some lines are already known.
+func planPeople(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, known map[int]*marketplace.KnownMember) (*Plan, error) {
 	read, err := readingFor(t, PeopleColumns, m, a)
 	if err != nil {
 		return nil, err
@@ -40,6 +45,7 @@ func People(ctx context.Context, store Doer, t *Table, m Mapping, a Answers) (*P
 	p := newPlan(t, read, PeopleColumns)
 	list := peopleList{members: members, trust: namesIn(read.reference).trust, org: a.Org, earlier: map[string]marketplace.ImportPerson{}}
 	list.offered, list.awaited = offeredRoles(t, a), map[string]marketplace.ImportPerson{}
+	list.known = known
 	list.findNamesakes(t, read)
 	err = p.gather(ctx, store, "person", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, PeopleColumns, source)
@@ -77,6 +83,7 @@ type peopleList struct {
 	awaited map[string]marketplace.ImportPerson // see Plan.awaited
 	emails  map[string][]string                 // the list's addresses for each name
 	lines   map[string]int                      // of each identity's last row
+	known   map[int]*marketplace.KnownMember    // by line
 	others  namesakes
 	offered func(*Row) marketplace.Roles
 }
@@ -106,8 +113,9 @@ func identity(name, org, email string) string {
 
 func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	c := marketplace.ImportPerson{
-		Name: r.fullName(), Org: r.org("trust_ods", l.org, l.trust), Email: r.memberEmail(), Phone: r.phone(), Roles: r.roles(l.offered(r.row)),
+		Name: r.fullName(), Org: r.org("trust_ods", l.org, l.trust), Email: r.memberEmail(), Roles: r.roles(l.offered(r.row)),
 	}
+	c.Phone = r.memberPhone(cmp.Or(l.known[r.row.Line], l.members.withEmail(c.Email)))
 	if c.Name == "" {
 		r.fail("name", "The name is missing. Enter the person’s name.")
 	}
@@ -164,6 +172,8 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	m := l.members.withEmail(c.Email)
 	switch sameName := l.members.byName[c.Org+" "+wordsOf(c.Name)]; {
+	case m == nil && l.known[r.row.Line] != nil:
+		m = l.known[r.row.Line]
 	case m != nil && !mayBeOnePerson(nameLike(m, c.Name), c.Name):
 		r.fail("email", othersEmail, short(m.Name), short(c.Name))
 	case m != nil:
@@ -254,7 +264,8 @@ func (r *reader) roles(offered marketplace.Roles) (roles marketplace.Roles) {
 // memberIndex finds members by the details that this computer can read.
 type memberIndex struct {
 	byEmail map[string]*marketplace.KnownMember
-	byName  map[string][]*marketplace.KnownMember // by organisation and wordsOf
+	byName  map[string][]*marketplace.KnownMember       // by organisation and wordsOf
+	byID    map[marketplace.ID]*marketplace.KnownMember // also by those of merged records
 	erased  erasedMembers
 	mayAdd  bool
 	isLead  bool
@@ -284,12 +295,14 @@ func indexMembers(ctx context.Context, store Doer) (*memberIndex, error) {
 	if ctx.Err() != nil {
 		return nil, stopped(ctx.Err())
 	}
+	x.byID = map[marketplace.ID]*marketplace.KnownMember{}
 	for i := range all {
 		m := &all[i]
 		if m.Name == "" || x.erased.has(m.ID) { // the founder's name cannot be erased
 			continue
 		}
 		for _, record := range append([]marketplace.KnownMember{*m}, m.Duplicates...) {
+			x.byID[record.ID] = m
 			if key := m.Org + " " + wordsOf(record.Name); !slices.Contains(x.byName[key], m) {
 				x.byName[key] = append(x.byName[key], m)
 			}

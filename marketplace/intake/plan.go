@@ -36,11 +36,12 @@ type Plan struct {
 
 	Cautions []string // for the top of the preview: what Settle would not guess, and what packs will lack
 	Asks     []string // the fields of [Answers.All] whose answers matter to a list of stays
-	Hosts    *Plan    // see [RoomsAndHosts]; nil if there are none to add
+	Hosts    *Plan    // see [RoomsAndHosts]; nil if there are none to add or correct
 
-	unpublished []int            // the columns of notes that are not read
-	newHosts    map[int]bool     // the lines whose host can be added
-	lacking     map[string][]int // the lines whose rooms lack something that a pack needs
+	unpublished []int                            // the columns of notes that are not read
+	newHosts    map[int]bool                     // the lines whose host can be added or corrected
+	knownHosts  map[int]*marketplace.KnownMember // by line
+	lacking     map[string][]int                 // the lines whose rooms lack something that a pack needs
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table

@@ -38,6 +38,7 @@ type RoomOptions struct {
 
 	checkArea func(outcode, named string) (area, warning string, err error) // set by RoomsBy
 	expected  map[string]marketplace.ImportPerson                           // set by SignUps
+	hosts     *Plan                                                         // set by RoomsAndHosts
 	onePass   bool                                                          // the same pass imports the people
 }
 
@@ -82,6 +83,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		offered, outside := r.offeredNights()
 		c.Unavailable = append(outside, blocked.ranges[c.Reference]...)
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
+		r.gainsHost = r.gainsHost || o.hosts.changesLine(source.Line)
 		if r.newHost && r.reason == "" {
 			p.newHosts[source.Line] = true
 		}
@@ -113,6 +115,12 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	p.AnswerIDs = p.AnswerIDs && !keptReference
 	if hosts != nil {
 		err, p.Remarks = cmp.Or(err, hosts.err), append(p.Remarks, hosts.doubts()...)
+		p.knownHosts = hosts.byLine
+		for line, host := range hosts.byLine {
+			if hosts.corrected[host] {
+				p.newHosts[line] = true
+			}
+		}
 	}
 	if err != nil {
 		return nil, err

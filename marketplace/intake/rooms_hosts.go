@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// RoomsAndHosts is [Rooms], but it also adds the hosts who are not members yet, if the user may. One undo reverts both.
+// RoomsAndHosts is [Rooms], but it also adds new hosts and corrects contact details, if the user may. One undo reverts both.
 func RoomsAndHosts(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, error) {
 	alone, err := Rooms(ctx, store, t, o)
 	if err != nil || len(alone.newHosts) == 0 {
@@ -18,7 +18,7 @@ func RoomsAndHosts(ctx context.Context, store Doer, t *Table, o RoomOptions) (*P
 		return nil, err
 	}
 	plan := func(ctx context.Context, expected map[string]marketplace.ImportPerson) (*Plan, error) {
-		o.expected = expected
+		o.expected, o.hosts = expected, hosts
 		p, err := Rooms(ctx, store, t, o)
 		if err == nil {
 			p.takeHosts(hosts)
@@ -32,7 +32,7 @@ func RoomsAndHosts(ctx context.Context, store Doer, t *Table, o RoomOptions) (*P
 	return p, err
 }
 
-// planHosts reads the rows that have a new host as a list of people.
+// planHosts reads the rows that have a new or corrected host as a list of people.
 func (p *Plan) planHosts(ctx context.Context, store Doer, a Answers) (*Plan, error) {
 	t, m := *p.table, Mapping{}
 	t.LeftOut = nil
@@ -48,11 +48,17 @@ func (p *Plan) planHosts(ctx context.Context, store Doer, a Answers) (*Plan, err
 		}
 	}
 	a.All, a.Columns = all, nil
-	return People(ctx, store, &t, m, a)
+	return planPeople(ctx, store, &t, m, a, p.knownHosts)
+}
+
+// changesLine reports whether a line updates a record. p may be nil.
+func (p *Plan) changesLine(line int) bool {
+	return p != nil && slices.ContainsFunc(p.Changes, func(c Change) bool { return c.Line == line })
 }
 
 func (p *Plan) takeHosts(hosts *Plan) {
 	p.Hosts = hosts
+	p.Changes = append(p.Changes, hosts.Changes...)
 	for _, r := range hosts.Remarks {
 		if r.Line != 0 && !slices.Contains(p.Remarks, r) {
 			p.Remarks = append(p.Remarks, r)

@@ -194,8 +194,10 @@ func (s *screener) unknownStatus(r *Row) string {
 		if role < rowStatus || r.Cells[i] == "" || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			continue
 		}
-		words := foldedWords(clip(r.Cells[i], maxHeading))
+		said := written.Fold(clip(r.Cells[i], maxHeading))
+		words := strings.Fields(said)
 		known := len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !ordinaryStatusWords[w] })
+		known = known || s.ofStays && (saysStaying.MatchString(said) || saysFinished.MatchString(said))
 		if _, answered := written.YesNo(r.Cells[i]); role != rowStatus && answered {
 			continue
 		}

@@ -34,12 +34,13 @@ var StayColumns = []Column{
 	{"rent_includes", "The rent includes", nil, false},
 	{"guest_email", "Guest’s email", nil, false},
 	{"guest_ref", "Guest’s reference", nil, false},
+	{"payer", "Who pays", nil, false},
 }
 
 const oneStay = "stay"
 
 // onlyByHeading are the fields of a stay whose values prove nothing, so their whole heading must be known.
-var onlyByHeading = wordSet("rent_total host_name host_email host_trust room room_ref guest_email guest_ref")
+var onlyByHeading = wordSet("rent_total host_name host_email host_trust room room_ref guest_email guest_ref payer")
 
 // PlanStays plans an import of stays with a dry run, and changes nothing. m is nil to detect the columns. source is the
 // name of the list that the rooms were imported from, if it had one.
@@ -82,11 +83,20 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 	// Bookings go first, so that a guest who also has a finished stay gets an open record.
 	err = p.try(ctx, store, slices.Concat(l.removals, bookings, finished))
 	isFinished := func(c marketplace.Command) bool { return c.(marketplace.ImportStay).Stay.Nights.To <= l.today }
+	if slices.ContainsFunc(p.Commands, isHistory) {
+		p.caution("Finished stays count in reports, but not in rent owed. Check that their hosts have been paid.")
+	}
 	if l.computers > 1 && slices.ContainsFunc(p.Commands, isFinished) {
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle 0.3.0 and earlier do not count imported stays that have finished. " +
 			"Update every computer that is used for reports."})
 	}
 	return p, err
+}
+
+// isHistory reports whether a command records a finished stay that has no booking.
+func isHistory(command marketplace.Command) bool {
+	c := command.(marketplace.ImportStay)
+	return c.Booking.IsZero() && !c.Stay.Stay.IsZero() && c.Stay.Nights.Nights() > 0
 }
 
 // parse reads the rows, including those that are clearly cancelled.
@@ -116,6 +126,7 @@ func (l *stayList) parse(org string) {
 var (
 	agreementHeading = regexp.MustCompile(`^((stay|booking|guest|host) )?(status|state|stage|outcome|confirmed|agreed|accepted)$`)
 	saysAgreed       = regexp.MustCompile(`^((host|booking) )?(confirmed|booked|accepted|agreed)( by host)?$|^(yes|y|true)$`)
+	saysFinished     = regexp.MustCompile(`^(finished|ended|left|departed|past|(moved|checked) out)$`)
 	saysStaying      = regexp.MustCompile(`^(staying|current|active|ongoing|arrived|(moved|checked) in)$`)
 )
 

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -80,15 +81,22 @@ func (l *stayList) remove(r *stayRow, c marketplace.ImportStay) {
 func (l *stayList) correctBooking(r *stayRow) {
 	b := l.bookingOf(r)
 	if b == nil {
+		if own := r.ownBooking(); own != nil && r.Stay.Week != 0 && r.Stay.Week != own.Week {
+			r.warn("Settle has kept this booking’s rent of %s. To change it, open the booking and select “Propose a change”.", own.Week.Week())
+		}
 		return
 	}
 	f, nights := &r.Stay, b.WholeStay()
-	same := f.Nights == nights && (f.Week == 0 || f.Week == b.Week)
-	if max(f.Nights.From, nights.From) <= l.today && b.State != marketplace.StateConfirmed { // only its end can change
+	newRent := f.Week != 0 && f.Week != b.Week && f.Nights.To > l.today
+	same := f.Nights == nights
+	if max(f.Nights.From, nights.From) <= l.today && b.State != marketplace.StateConfirmed { // its first night cannot change
 		same = f.Nights.To == nights.To
 	}
+	if newRent && b.State == marketplace.StateArrived {
+		r.warn("A new rent only applies from today. Earlier nights stay at %s, so agree any difference with the host.", b.Week.Week())
+	}
 	switch {
-	case same && !r.cancelled:
+	case same && !newRent && !r.cancelled:
 		if b.State == marketplace.StateRequested && f.Nights == nights && !r.Unconfirmed {
 			r.Booking = b.ID
 			r.change = Change{Line: r.row.Line, Subject: b.ID, Name: r.fullName(), What: []string{"The host has now agreed."}}
@@ -109,15 +117,8 @@ func (l *stayList) correctBooking(r *stayRow) {
 
 // bookingOf returns the open booking that the list made for a row's room and guests, unless it was changed in Settle.
 func (l *stayList) bookingOf(r *stayRow) *marketplace.Booking {
-	var guests []marketplace.ID
-	for _, g := range r.Guests {
-		guests = append(guests, g.Arrival)
-	}
 	for _, b := range r.bookings {
-		state := b.StateAt(marketplace.InstantOf(l.view.Now()))
-		open := state.In(marketplace.StateConfirmed, marketplace.StateArrived) ||
-			state == marketplace.StateRequested && b.Consent.IsZero()
-		if !open || !slices.Equal(b.Guests(), guests) || !l.wrote(b.Began) || l.changedByHand(b) {
+		if !l.mayCorrect(r, b) {
 			continue
 		}
 		onAnotherRow := slices.ContainsFunc(l.rows, func(o *stayRow) bool {
@@ -136,4 +137,60 @@ func (l *stayList) changedByHand(b *marketplace.Booking) bool {
 			return marketplace.SubjectOf(s.Ref) == c.ID && !l.wrote(s.Ref)
 		})
 	})
+}
+
+func (l *stayList) mayCorrect(r *stayRow, b *marketplace.Booking) bool {
+	state := b.StateAt(marketplace.InstantOf(l.view.Now()))
+	open := state.In(marketplace.StateConfirmed, marketplace.StateArrived) ||
+		state == marketplace.StateRequested && b.Consent.IsZero()
+	return open && r.sameGuests(b) && l.wrote(b.Began) && !l.changedByHand(b)
+}
+
+func (r *stayRow) sameGuests(b *marketplace.Booking) bool {
+	return slices.EqualFunc(b.Guests(), r.Guests, func(id marketplace.ID, g marketplace.StayGuest) bool { return id == g.Arrival })
+}
+
+// ownBooking returns the open booking that a row repeats or corrects in its own room, whoever made it.
+func (r *stayRow) ownBooking() *marketplace.Booking {
+	for _, b := range r.bookings {
+		if b.ID == cmp.Or(r.Booking, r.booking) && r.sameGuests(b) {
+			return b
+		}
+	}
+	return nil
+}
+
+// correctRoom finds a booking from this list that a row puts in another room from its first night. A later night is a move.
+func (l *stayList) correctRoom(r *stayRow) error {
+	f, guest := &r.Stay, r.Guests[0].Arrival
+	if r.reason != "" || guest.IsZero() || f.Nights.To <= l.today || r.ownBooking() != nil {
+		return nil
+	}
+	if slices.ContainsFunc(slices.Concat(l.rows, l.cancelled), func(o *stayRow) bool {
+		return o != r && slices.Equal(o.names, r.names) && o.Stay.Nights.Overlaps(f.Nights)
+	}) {
+		return nil
+	}
+	parts, err := l.view.Parts(guest)
+	for _, e := range parts {
+		if _, request := e.Fact.(*marketplace.BookingRequested); !request || e.Subject == f.Room || !l.wrote(e.Ref) {
+			continue
+		}
+		room, err := l.view.Room(e.Subject)
+		if err != nil {
+			return err
+		}
+		b, found := room.BookingByID(marketplace.SubjectOf(e.Ref))
+		if !found || !l.mayCorrect(r, b) || b.WholeStay().From != f.Nights.From {
+			continue
+		}
+		if l.offer(r, "booking in another room from "+b.WholeStay().String(), b.ID) {
+			r.Booking = b.ID
+			r.change.add("None of its nights will count, and undoing the import will not restore it.")
+		} else {
+			r.fail("room", "This guest is booked in another room. If that was a mistake, choose to replace the earlier stay. "+
+				"If they have moved, open the booking and select “Move to another room”.")
+		}
+	}
+	return err
 }

@@ -32,6 +32,7 @@ type stayList struct {
 	named     map[string]person // the first guest with each name
 
 	view     marketplace.View // while matching
+	payments []*marketplace.Entry
 	members  *memberIndex
 	hosts    map[string][]*marketplace.KnownMember // by wordsOf
 	arrivals *arrivalIndex
@@ -82,7 +83,7 @@ func (l *stayList) match(ctx context.Context, store Doer) error {
 	}
 	return inspect(ctx, store, func(v marketplace.View) error {
 		l.view, l.today, l.computers = v, marketplace.DateOf(v.Now()), len(v.System().Devices)
-		if err := l.readStays(); err != nil {
+		if err := cmp.Or(l.readStays(), l.readPayments()); err != nil {
 			return err
 		}
 		rows := slices.DeleteFunc(slices.Clone(l.rows), func(r *stayRow) bool { return r.reason != "" })
@@ -117,6 +118,10 @@ func (l *stayList) matchRow(r *stayRow) error {
 	if r.was == nil {
 		l.correctBooking(r)
 	}
+	if err := l.correctRoom(r); err != nil {
+		return err
+	}
+	l.choosePayer(r)
 	l.complete(r)
 	l.checkOverlaps(r)
 	return nil
@@ -248,12 +253,13 @@ func (l *stayList) findRoom(r *stayRow) error {
 		r.fail("room", "%d rooms match “%s”. Add a “Room” column with the room’s title or reference.", len(found), short(r.Place))
 	case f.Nights.To > l.today:
 		r.fail("room", "This stay has not finished, so it needs a listed room. Settle cannot find one for “%s”. "+
-			"Check the host, room and postcode, or import the hosts and rooms first.", short(r.Place))
+			"Check the host, room and postcode, or import the hosts and rooms first.%s", short(r.Place), l.likelyHost(r.text("host_name")))
 	case member == nil && len(l.hosts[host]) > 0:
 		r.warn("Settle cannot tell which member “%s” is, so the stay has no host. Add or check the host’s email address.", short(r.Place))
 	case member == nil && host != "":
 		r.warn("The host “%s” is not a member, so Settle counts the stay without their name. "+
-			"To keep the name, import your hosts and then import this list again.", short(r.text("host_name")))
+			"To keep the name, import your hosts and then import this list again.%s",
+			short(r.text("host_name")), l.likelyHost(r.text("host_name")))
 	}
 	return nil
 }

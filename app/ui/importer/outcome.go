@@ -151,7 +151,7 @@ func (s *screen) outcome() string {
 	if r.Rejected > 0 {
 		parts = append(parts, count(r.Rejected)+" rejected")
 	}
-	if s.plan.Hosts != nil {
+	if s.plan.Hosts != nil && s.plan.Hosts.New > 0 {
 		parts = append(parts, xwidget.CountOf(s.plan.Hosts.New, "host", "hosts")+" added")
 	}
 	if n := len(s.plan.LeftOut); n > 0 && !s.isPart {
@@ -178,7 +178,7 @@ func (s *screen) nextStep() (label string, to ui.Route) {
 		return "", to
 	case s.awaitedPeople() != "":
 		return "View rooms", ui.To(ui.PageMyRooms)
-	case s.kind.Name == imports.People.Name, s.plan.Hosts != nil:
+	case s.kind.Name == imports.People.Name, s.plan.Hosts != nil && s.plan.Hosts.New > 0:
 		return "View approvals", ui.To(ui.PagePeople).Set("view", "approvals")
 	case s.kind.Name != imports.Arrivals.Name || len(s.changed) == 0:
 		return "", to

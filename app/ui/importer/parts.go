@@ -137,7 +137,7 @@ func (s *screen) summary() fyne.CanvasObject {
 		for _, part := range s.parts() {
 			lines.Add(xwidget.NewLiveText(xwidget.Strong, part.counts()))
 		}
-		if s.plan.Hosts != nil {
+		if s.plan.Hosts != nil && s.plan.Hosts.New > 0 {
 			lines.Add(xwidget.NewLiveText(xwidget.Strong, xwidget.CountOf(s.plan.Hosts.New, "new host", "new hosts")))
 		}
 		card.Add(lines)

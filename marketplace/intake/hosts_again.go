@@ -1,0 +1,135 @@
+package intake
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// A row that corrects a host's name or contact details must find their room, or one bed could be booked twice.
+
+const howToRename = "To correct the name, add it as a new person on the People page. Then merge the 2 records, keeping the new one."
+
+// hostedRoom is a member's room that is in use.
+type hostedRoom struct {
+	marketplace.RoomRow
+	host    *marketplace.KnownMember
+	address string // folded; empty if it is not known
+}
+
+type homeLister interface {
+	Homes(ctx context.Context) ([]marketplace.HomeRow, error)
+}
+
+func (l *hostList) indexRooms(ctx context.Context, store Doer) error {
+	here, ok := store.(homeLister)
+	if !ok {
+		return nil
+	}
+	homes, err := here.Homes(ctx)
+	addresses := map[marketplace.ID]string{}
+	for _, h := range homes {
+		addresses[h.Home] = written.Fold(h.Address)
+	}
+	l.hosted = map[string][]*hostedRoom{}
+	for _, r := range l.rooms {
+		if host := l.members.byID[cmp.Or(r.Host, r.Owner)]; host != nil && r.State != marketplace.RoomRetired {
+			l.hosted[r.Outcode] = append(l.hosted[r.Outcode], &hostedRoom{r, host, addresses[r.Home]})
+		}
+	}
+	return err
+}
+
+// hasRoom reports whether a member already has a room where a row's room is.
+func (l *hostList) hasRoom(host *marketplace.KnownMember, c *marketplace.ImportRoom) bool {
+	return slices.ContainsFunc(l.hosted[c.Facts.Outcode], func(h *hostedRoom) bool {
+		return h.host == host && (c.Address == "" || h.address == "" || h.address == written.Fold(c.Address))
+	})
+}
+
+// correctedHost returns the member whose address and phone number a row repeats, with a corrected name or email address.
+// It rejects a row that only probably repeats someone's room. known is the member with the row's own details, if any.
+func (l *hostList) correctedHost(r *reader, c *marketplace.ImportRoom, known *marketplace.KnownMember) *marketplace.KnownMember {
+	if c.Facts.Supply != marketplace.SupplyHome || l.hasRoom(known, c) {
+		return nil
+	}
+	name, address, phone := r.hostName(), written.Fold(c.Address), lastDigits(r.text("phone"))
+	var doubted *hostedRoom
+	for _, h := range l.hosted[c.Facts.Outcode] {
+		sameAddress := address != "" && address == h.address
+		samePhone := phone != "" && phone == lastDigits(h.host.Contact.Phone)
+		if h.host == known || !sameAddress && !samePhone {
+			continue
+		}
+		alike, both := mayBeOnePerson(h.host.Name, name), sameAddress && samePhone
+		oneChange := r.memberEmail() == "" || wordsOf(name) == wordsOf(h.host.Name)
+		if known == nil && alike && both && oneChange && !l.onePass && !l.stamped { // anyone can answer a form
+			return h.host
+		}
+		otherTitle := c.Words.Title != "" && written.Fold(c.Words.Title) != written.Fold(h.Title)
+		otherNumber := c.Number != "" && h.Ref != "" && h.Ref != c.Reference
+		if (alike || both) && !otherTitle && !otherNumber {
+			doubted = h
+		}
+	}
+	if doubted != nil {
+		r.fail("host", "This room may already be listed for %s. If this is the same host, update their contact details on the "+
+			"People page, or merge their 2 records. If it is another room, give it its own name in a “Title” column.", doubted.host.Name)
+	}
+	return nil
+}
+
+// compareDetails notes a row's new contact details for its host, and says what an import cannot change.
+func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *marketplace.KnownMember) {
+	if l.onePass {
+		return
+	}
+	name, email, phone := r.hostName(), r.memberEmail(), r.memberPhone(host)
+	if name != "" && wordsOf(name) != wordsOf(nameLike(host, name)) {
+		r.warn("%s is in Settle as “%s”, and an import cannot change a name. %s", short(name), host.Name, howToRename)
+	}
+	byEmail := l.members.withEmail(email) != nil
+	differs := email != "" && !byEmail || phone != "" && phone != host.Contact.Phone
+	onlyHosts := host.Roles&^marketplace.RoleVolunteer == marketplace.RoleHost
+	switch {
+	case l.members.mayAdd && onlyHosts && name != "" && (byEmail || l.hasRoom(host, c)):
+		l.byLine[r.row.Line] = host
+		l.corrected[host] = l.corrected[host] || differs
+	case differs:
+		r.warn("Settle has different contact details for %s, and has kept them. You can change them on the People page.", host.Name)
+	}
+}
+
+var mobileWithoutZero = regexp.MustCompile(`^7\d{3} ?\d{6}$`)
+
+// memberPhone reads a member's number. One that has lost its first 0 does not replace the whole number. known may be nil.
+func (r *reader) memberPhone(known *marketplace.KnownMember) string {
+	phone := r.phone()
+	if !mobileWithoutZero.MatchString(phone) {
+		return phone
+	}
+	r.warn("The phone number “%s” may have lost its first 0. Correct it, then import the list again.", phone)
+	if known != nil && lastDigits(known.Contact.Phone) == lastDigits(phone) {
+		return known.Contact.Phone
+	}
+	return phone
+}
+
+// likelyHost returns advice to append if an unknown host's name is like that of exactly one member with a room.
+func (l *stayList) likelyHost(name string) string {
+	var alike []string
+	for key, members := range l.hosts {
+		if len(l.rooms[key+"/"]) > 0 && mayBeOnePerson(members[0].Name, name) {
+			alike = append(alike, members[0].Name)
+		}
+	}
+	if len(alike) != 1 || strings.EqualFold(alike[0], name) {
+		return ""
+	}
+	return " If you mean “" + alike[0] + "”, use that spelling or add a “Host email” column."
+}

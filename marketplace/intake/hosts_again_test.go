@@ -1,0 +1,102 @@
+package intake_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+)
+
+const (
+	hostHeadings = "Host,Email,Mobile,Address,Postcode,Rent pw,Title\n"
+	misspelt     = hostHeadings + `Fay Green,fay@exmaple.org,07700 900106,6 Bay Road,GU2 7XX,80,
+Ian Jons,,07700 900109,9 May Road,GU2 7XX,80,`
+)
+
+func withMisspeltHosts(t *testing.T) *trust {
+	w := newTrust(t)
+	w.bring("hosts", "hosts.csv", misspelt)
+	return w
+}
+
+func TestAListOfRoomsCorrectsContactDetails(t *testing.T) {
+	w := withMisspeltHosts(t)
+	details := func() string {
+		return must(w.here.Contact(t.Context(), w.member("Fay Green")))(w).Email + " " + w.phone("Ian Jons")
+	}
+	corrected := strings.NewReplacer("exmaple", "example", "900109", "900999").Replace(misspelt)
+	p := w.preview("hosts", corrected)
+	expect.Equal(t, []int{p.New, p.Updated, p.Hosts.New, len(p.Changes)}, []int{0, 2, 0, 2})
+	expect.Equal(t, must(p.Apply(t.Context(), w.here, nil))(w).Accepted, 2)
+	expect.Equal(t, details(), "fay@example.org 07700 900999")
+	expect.Len(t, w.rooms(), 2)
+	expect.Equal(t, w.preview("hosts", corrected).Unchanged, 2)
+	w.undo()
+	expect.Equal(t, details(), "fay@exmaple.org 07700 900109")
+}
+
+func TestAListOfRoomsKeepsABetterPhoneNumber(t *testing.T) {
+	w := withMisspeltHosts(t)
+	w.do(m.SetContact{Person: w.member("Fay Green"), Phone: new("07700 900777")})
+	said := w.bring("hosts", "hosts.csv", strings.Replace(misspelt, "07700 900109", "7700900109", 1))
+	expect.Contains(t, said, "“7700900109” may have lost its first 0")
+	expect.Equal(t, w.phone("Fay Green"), "07700 900777")
+	expect.Equal(t, w.phone("Ian Jons"), "07700 900109")
+
+	said = w.bring("hosts", "b.csv", hostHeadings+"Ian Jons,,07700 900555,1 Far Road,GU1 3AA,80,")
+	expect.Contains(t, said, "different contact details for Ian Jons")
+	expect.Equal(t, w.phone("Ian Jons"), "07700 900109")
+}
+
+func TestACorrectedHostDoesNotListTheirBedTwice(t *testing.T) {
+	w := withMisspeltHosts(t)
+	for _, c := range []struct {
+		row, title, says string
+		added            int
+	}{
+		{"Ian Jones,,07700 900109,9 May Road", "", "is in Settle as “Ian Jons”", 0},
+		{"Fay Greene,fay@exmaple.org,07700 900106,6 Bay Road", "", "is in Settle as “Fay Green”", 0},
+		{"Fay Greene,fay@example.org,07700 900106,6 Bay Road", "", "already be listed for Fay Green", 0},
+		{"Fay Green,fay@example.org,07700 900555,6 Bay Road", "", "already be listed for Fay Green", 0},
+		{"Fay Green,fay@example.org,07700 900106,6 Bay Rd", "", "already be listed for Fay Green", 0},
+		{"Fay Green,fay@example.org,07700 900106,", "", "already be listed for Fay Green", 0},
+		{"Iain Jons,,07700 900109,9 May Road", "", "already be listed for Ian Jons", 0},
+		{"Una Jons,,07700 900109,9 May Road", "Attic", "", 1},
+		{"Fay Green,green@example.org,07700 900555,1 Far Road", "", "2 people", 1},
+	} {
+		p := w.preview("hosts", hostHeadings+c.row+",GU2 7XX,80,"+c.title)
+		expect.Contains(t, fmt.Sprint(p.Refusals(), p.Notes()), c.says, c)
+		expect.Equal(t, p.New, c.added, c)
+		expect.Equal(t, p.Hosts != nil, c.added > 0, c)
+	}
+	w.bring("form", "form.csv", strings.Replace(misspelt, "exmaple", "example", 1))
+	expect.Len(t, w.rooms(), 2)
+}
+
+func TestAStayWithAnUnknownHostNamesTheLikelyOne(t *testing.T) {
+	w := withMisspeltHosts(t)
+	p := w.preview("stays", stayHeadings+"Ana Lopez,Ian Jones,2027-03-10,2027-04-10,80,")
+	expect.Contains(t, fmt.Sprint(p.Refusals()), "If you mean “Ian Jons”")
+}
+
+func TestBillsIncludedIsAYesOrNo(t *testing.T) {
+	w := newTrust(t)
+	for column, want := range map[[2]string]m.Included{
+		{"Bills included?", "Yes"}:    m.IncludesBills,
+		{"Bills included?", "No"}:     0,
+		{"Bills not included", "Yes"}: 0,
+		{"Bills", "Yes"}:              0,
+	} {
+		p := w.preview("rooms", noraWith(column[0], column[1]))
+		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Included, want, column)
+	}
+}
+
+func TestLapsedRoomsAreSaidToBeHidden(t *testing.T) {
+	w := withHosts(t, false)
+	expect.Equal(t, must(m.HiddenRooms(t.Context(), w.here.Rooms))(w), "")
+	w.now = w.now.AddDate(0, 7, 0)
+	expect.Contains(t, must(m.HiddenRooms(t.Context(), w.here.Rooms))(w), "rooms are hidden")
+}

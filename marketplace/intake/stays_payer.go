@@ -1,0 +1,66 @@
+package intake
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+var payers = map[string]marketplace.Payer{"guest": marketplace.PayerGuest, "trust": marketplace.PayerTrust}
+
+// readPayments reads who pays for stays, if the list says so too.
+func (l *stayList) readPayments() error {
+	source, ok := marketplace.ViewAs[marketplace.StatementView](l.view)
+	if !ok || !l.plan.Reading.says("payer") {
+		return nil
+	}
+	defaults, errDefaults := source.Statements(marketplace.PaymentDefaultSet{}.Kind())
+	own, err := source.Statements(marketplace.PaymentSet{}.Kind())
+	for _, s := range slices.Concat(defaults, own) {
+		l.payments = append(l.payments, s.Entry)
+	}
+	return cmp.Or(errDefaults, err)
+}
+
+// choosePayer records who pays for an unfinished stay. A default with the same payer still applies, with its limits.
+func (l *stayList) choosePayer(r *stayRow) {
+	f, said := &r.Stay, r.answer("payer")
+	if said == "" || f.Nights.To <= l.today {
+		return
+	}
+	payer, plain := payers[strings.TrimPrefix(strings.ToLower(said), "the ")]
+	if !plain {
+		r.warn("Settle has not recorded who pays (“%s”). Enter Guest or Trust, or record it on the Bookings page.", short(said))
+		return
+	}
+	booking := marketplace.BookingRow{Dates: f.Nights}
+	if b := r.ownBooking(); b != nil {
+		booking.Booking = b.ID
+	}
+	facts := marketplace.PaymentFactsOf(l.view.System(), l.view.Actor(), l.payments, f.Org, l.today)
+	was := payment.Of(facts, &marketplace.BookingDetail{BookingRow: booking}, nil)
+	byHand := slices.ContainsFunc(facts.Entries, func(e *marketplace.Entry) bool {
+		set, ok := e.Fact.(*marketplace.PaymentSet)
+		return ok && set.Booking == booking.Booking && !l.wrote(e.Ref)
+	})
+	switch same := was.Terms.Payer == payer; {
+	case same && was.Own && !r.Booking.IsZero(): // for a booking that takes this one's place
+		r.Pays = &marketplace.PaymentSet{Org: f.Org, Terms: was.Terms, Deposit: was.Deposit}
+	case same:
+	case byHand:
+		r.warn("Settle has kept a different record of who pays for this stay. Check it on the Bookings page.")
+	default:
+		r.Pays = &marketplace.PaymentSet{Org: f.Org, Booking: booking.Booking, Terms: marketplace.PaymentTerms{Payer: payer}}
+		usual := payment.Of(facts, &marketplace.BookingDetail{BookingRow: marketplace.BookingRow{Dates: f.Nights}}, nil)
+		if usual.Terms.Payer == payer {
+			r.Pays.Terms = marketplace.PaymentTerms{}
+		}
+		if !booking.Booking.IsZero() {
+			r.change = Change{Line: r.row.Line, Subject: booking.Booking, Name: r.fullName(), What: r.change.What}
+			r.change.add("Who pays is now “%s”, even if you undo the import.", said)
+		}
+	}
+}

@@ -56,6 +56,9 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
 	}
 	if c.Gap == GapBed {
+		if days, err = a.afterStoppedStay(v, days); err != nil {
+			return nil, err
+		}
 		days = Range{cmp.Or(c.Nights.From, days.From), cmp.Or(c.Nights.To, days.To)}
 	}
 	if err := checkDates(days); err != nil {
@@ -72,6 +75,25 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 		drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: a.Arranged[same].Said}})
 	}
 	return drafts, err
+}
+
+// afterStoppedStay starts the nights tonight for a guest who lives in a stopped room. An earlier start would look like a
+// bed that they left for that room.
+func (a *Arrival) afterStoppedStay(v View, nights Range) (Range, error) {
+	today := DateOf(v.Now())
+	id, err := v.BookedElsewhere(a.ID, Range{today, today + 1}, ID{})
+	if id.IsZero() {
+		return nights, err
+	}
+	r, b, err := bookingOf(v, id)
+	if err != nil || b.State != StateArrived {
+		return nights, unlessMissing(err)
+	}
+	clearance, err := r.Clearance(v)
+	if clearance.Stopped {
+		nights = Range{today, max(nights.To, b.Dates.To)}
+	}
+	return nights, err
 }
 
 // ArrangedWords is [Arrangement.Label] with the address, if there is one.

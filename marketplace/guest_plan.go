@@ -120,7 +120,11 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 	}
 	for _, b := range p.beds {
 		if b.Stopped && !p.arrival.Closed {
-			all = addRun(all, Run{Nights: b.stillNeeded(p.now), Why: CauseUnavailable})
+			nights := b.stillNeeded(p.now)
+			if b.ArrivedOn.IsZero() {
+				nights = some(nights.Clip(Range{NightOf(p.arrival.Facts.At), MaxDate}))
+			}
+			all = addRun(all, Run{Nights: nights, Why: CauseUnavailable})
 		}
 	}
 	return joinRuns(all)

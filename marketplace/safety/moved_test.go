@@ -70,3 +70,13 @@ func TestALeadIsAskedAboutEachMove(t *testing.T) {
 		s.do(s.lea, m.KeepRoom{Booking: s.booking})
 	}
 }
+
+func TestABedWithoutDatesStartsTonightAfterAStop(t *testing.T) {
+	s := newScheme(t)
+	s.AdvanceTo(s.Today() + 20)
+	s.report(safety.KindSafety)
+	s.do(s.lea, m.Arrange{Arrival: s.ada, Gap: m.GapBed})
+	a, err := s.lea.View().Arrival(s.ada)
+	expect.NoError(t, err)
+	expect.Equal(t, a.Arranged[0].Days.From, s.Today())
+}

@@ -125,7 +125,12 @@ func (w *week) checkSuggested(page string, guests []m.ID, nights m.Range, rooms 
 
 // bedless returns the nights on which a guest has no bed.
 func (w *week) bedless(g *weekGuest) []m.Range {
-	beds := outsideBeds(g)
+	beds := slices.DeleteFunc(outsideBeds(g), func(bed m.Range) bool { // she left it for a room that was stopped later
+		return slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool {
+			host, movedIn := w.hostOf(b.room), b.State == m.StateArrived && bed.From <= b.ArrivedOn && b.ArrivedOn < bed.To
+			return movedIn && host.stopped && bed.From < host.stoppedOn
+		})
+	})
 	for _, b := range where(w.staysOf(g), w.isUsable) {
 		beds = append(beds, b.Dates)
 	}
@@ -174,7 +179,8 @@ func (w *week) checkWhoHasABed(desk *leadDesk, g *weekGuest) {
 		"Home": slices.ContainsFunc(desk.tasks, func(t m.Task) bool {
 			hers := t.About == g.ID || slices.ContainsFunc(stays, func(b weekStay) bool { return b.ID == t.About })
 			unapproved := strings.Contains(t.Title, "host for") && strings.Contains(t.Title, "is not approved")
-			return hers && (unapproved || t.Kind == m.TaskPlaceArrival || t.Kind == "move_guest" || strings.Contains(t.Also, "bed"))
+			return hers && (unapproved || t.Kind == m.TaskConflict ||
+				t.Kind == m.TaskPlaceArrival || t.Kind == "move_guest" || strings.Contains(t.Also, "bed"))
 		}),
 	}
 	if len(missing) == 0 { // Home may still ask the lead to end or correct another booking

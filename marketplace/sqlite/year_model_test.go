@@ -61,6 +61,7 @@ type colleague struct {
 
 	mergedInto              *colleague
 	stopped, approved, left bool
+	stoppedOn               m.Date
 	checksCarried           bool       // by a merge, or to a first room
 	secrets                 []secret   // new since the stop
 	closedTo                []*m.Entry // likewise
@@ -161,6 +162,9 @@ func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
 	w.noteSafety(by, command, r)
 	w.noteApproval(command)
 	w.noteStay(command, r)
+	for _, c := range where(w.people, func(c *colleague) bool { return c.stopped }) {
+		c.stoppedOn = cmp.Or(c.stoppedOn, w.today())
+	}
 }
 
 func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
@@ -248,6 +252,7 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 			// They were asked under their other name, before anyone knew that it was them.
 			keep.secrets = where(keep.secrets, func(s secret) bool { return s.text != timeOfDay(p.Facts.At) })
 		}
+		keep.stoppedOn, other.stoppedOn = cmp.Or(keep.stoppedOn, other.stoppedOn), 0
 		keep.checksCarried, other.checksCarried = true, true
 		other.mergedInto, keep.phone = keep, "" // either number will do, until there is a new one
 		keep.stopped, keep.approved, other.stopped = keep.stopped || other.stopped, keep.approved || other.approved, false
@@ -286,7 +291,7 @@ func (w *week) noteSafety(by *colleague, command m.Command, r m.Receipt) {
 		unsafe(c.Booking, c.Safe == m.WishNo)
 	case safety.ResumePlacements:
 		p := w.person(c.Subject)
-		p.stopped, p.secrets, p.closedTo = false, nil, nil
+		p.stopped, p.stoppedOn, p.secrets, p.closedTo = false, 0, nil, nil
 		for _, g := range w.guests {
 			delete(g.keptFrom, p)
 		}

@@ -31,6 +31,12 @@ func (w *week) nightsSlept(b weekStay) m.Range {
 	if s.neverCame || came.IsZero() {
 		return m.Range{}
 	}
+	for _, next := range b.room.Bookings { // the same guests may have booked the room again
+		since := cmp.Or(w.realStay(next.ID).seen.From, w.realStay(next.ID).assumed.From)
+		if !isFirm(b) && next.RequestedAt > b.RequestedAt && since >= came && slices.Equal(next.Facts.People, b.Facts.People) {
+			left = min(left, since)
+		}
+	}
 	return m.Range{From: came, To: max(came, min(left, w.today()))}
 }
 
@@ -190,7 +196,7 @@ func (w *week) checkNights(desk *leadDesk) {
 func (w *week) checkDifference(desk *leadDesk, b weekStay, line payment.Line, counted int) {
 	slept := w.nightsSlept(b)
 	tasks := textIn(where(desk.tasks, func(t m.Task) bool { return t.About == b.ID }))
-	if strings.Contains(tasks, "both recorded as staying") {
+	if strings.Contains(tasks, "both recorded as staying") || strings.Contains(tasks, "has not been reopened") {
 		return
 	}
 	facts := []string{"recorded that the guest arrived on " + slept.From.Long(), "recorded that the guest left on " + slept.To.Long()}

@@ -92,6 +92,12 @@ func (r *reader) findNextAnswer(b booking) {
 		})
 	case b.State == marketplace.StateConflict:
 		r.addForBooking(b, marketplace.TaskConflict, startOf(b.Dates.From), func(row marketplace.BookingRow) text {
+			if !b.ArrivedOn.IsZero() { // perhaps only as planned, while the host was releasing the nights
+				return text{
+					title:  fmt.Sprintf("%s is no longer held, so %s may need another room", row.RoomTitle, row.Guest),
+					detail: "Check where they are staying. Then cancel this booking, and request any nights that they still need.",
+				}
+			}
 			return text{
 				title: fmt.Sprintf("%s is double-booked, so %s needs another room", row.RoomTitle, row.Guest),
 				detail: fmt.Sprintf("This booking was confirmed in time, but someone else had already booked the room for "+

@@ -39,6 +39,15 @@ func (a *Arrival) CommitmentFor(kind OfferKind, at, asked Instant) Commitment {
 	return c
 }
 
+// IsOver reports whether ongoing help has passed the end of its [Commitment], although nobody has ended it.
+func (o *Offer) IsOver(v View, p *Pairing) bool {
+	if p.State != PairingAccepted || o.Facts.Kind.OneOff() {
+		return false
+	}
+	c, err := o.commitmentOf(v, p)
+	return err == nil && c.Span.Until <= InstantOf(v.Now())
+}
+
 func (o *Offer) commitmentOf(v View, p *Pairing) (Commitment, error) {
 	a, err := v.Arrival(p.Facts.Arrival)
 	if CodeOf(err) == NotFound {

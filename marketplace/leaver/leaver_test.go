@@ -218,6 +218,19 @@ func TestAVolunteerWithoutSettleIsOnTheCallSheet(t *testing.T) {
 	expect.Len(t, notice.CallSheet(sure(w.sue.Notices(t.Context(), m.ID{}))), 0)
 }
 
+func TestTheHostOfAStayUnderWayHearsOfTheNewLead(t *testing.T) {
+	w := newScheme(t)
+	w.Now = w.Now.AddDate(0, 2, 0)
+	w.Do(w.bob, m.MarkArrived{Booking: w.booking, On: m.DateOf(w.Now)})
+	w.Now = w.Now.AddDate(0, 0, 5)
+	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person})
+	all := sure(w.sue.Notices(t.Context(), m.ID{}))
+	expect.Len(t, all, 1)
+	contains(t, all[0].Who()+" "+all[0].Summary(), "Hana Holt", "Their contact is now Sue Marsh")
+	w.Now = w.Now.AddDate(0, 0, notice.NewsDays+1)
+	expect.Len(t, sure(w.sue.Notices(t.Context(), m.ID{})), 0)
+}
+
 func TestASuccessorsNumberIsErasedWithThem(t *testing.T) {
 	w := newScheme(t)
 	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})

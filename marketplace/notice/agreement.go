@@ -58,6 +58,8 @@ type Agreement struct {
 	LeadChanged marketplace.Instant // when Lead took over from someone who left
 	LeadPhone   string              // that was given then, for every member to read
 
+	Staying  bool                // the guest has moved in
+	NumberAt marketplace.Instant // when the guest's phone number changed, for a volunteer without Settle
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
 	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
 

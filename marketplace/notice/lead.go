@@ -5,7 +5,7 @@ const kindLead = "lead_changed"
 
 // hasLeadNews leaves out a change that a later confirmation already covers.
 func (a *Agreement) hasLeadNews() bool {
-	return (a.Stage == Accepted || a.Stage == Confirmed) && !a.LeadChanged.IsZero() && a.LeadChanged >= a.Since
+	return (a.Stage == Accepted || a.Stage == Confirmed || a.Staying) && !a.LeadChanged.IsZero() && a.LeadChanged >= a.Since
 }
 
 // newContact names the lead who has taken over.

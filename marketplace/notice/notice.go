@@ -17,6 +17,7 @@ const (
 	kindWithdrawn = "withdrawn"
 	kindMoved     = "landing_moved"
 	kindPayer     = "payer_changed"
+	kindNumber    = "number_changed"
 	kindDigest    = "digest"
 )
 
@@ -94,12 +95,19 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
 		lasts := kind == kindMoved && a.needsIntroduction(now) || a.Delivery[at].IsAwaited() // they have no other way to find out
 		lasts = lasts || kind == kindCancelled && a.stillExpects()
-		if !a.OfTrust && (lasts || at > now-NewsDays*day) && !a.isPast(now) {
+		switch {
+		case a.OfTrust || !lasts && at <= now-NewsDays*day:
+		case a.Staying:
+			add(kind, cause, Notice{arose: at})
+		case !a.isPast(now):
 			add(kind, cause, Notice{arose: at, Due: a.starts()})
 		}
 	}
 	if a.hasLeadNews() {
 		news(kindLead, fingerprint(a.Lead), a.LeadChanged)
+	}
+	if !a.NumberAt.IsZero() {
+		news(kindNumber, int64(a.NumberAt), a.NumberAt)
 	}
 	switch request := (Notice{arose: a.Since, Due: a.AnswerBy}); {
 	case a.Stage == Asked && a.Room.IsZero():
@@ -193,7 +201,7 @@ func (r *Reach) state() State {
 }
 
 func (n *Notice) stateUntold() State {
-	emailable := !n.isBacklog()
+	emailable := !n.isBacklog() && n.Key.Kind != kindNumber // a guest's number is never emailed
 	if n.Key.Kind == kindIntroduction {
 		emailable = n.Introduction.Released
 	}
@@ -257,6 +265,8 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned:
 		return ""
+	case n.Key.Kind == kindNumber && !n.isTold():
+		return "The guest has a new phone number."
 	case n.missesNote():
 		return "Automatic emails do not include the note to the host, because it is encrypted."
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:

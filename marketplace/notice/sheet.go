@@ -183,7 +183,7 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
-	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details",
+	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
 }
 
 // Label names the kind of notice.

@@ -61,6 +61,7 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
+	kindNumber:       {"Your colleague has a new phone number", "Please ask the recruitment lead for your colleague's new number."},
 	kindIntroduction: {"Who you will be helping", latestDetails},
 	kindWithdrawn:    {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
 }

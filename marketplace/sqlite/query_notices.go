@@ -205,6 +205,8 @@ const (
 			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND starts >= ?5)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND guests_at > ?4
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
+		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
+			WHERE ?6 IS NULL AND k.state = {booking: arrived} AND k.ends > ?5 AND (instr(x.body, k.lead) OR instr(x.body, k.arrival))
 		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)
 	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner))) AND r.host_left = 0
 	AND (news OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
@@ -220,6 +222,8 @@ const (
 		UNION ALL SELECT pairing FROM pairing WHERE ?6 IS NULL AND max(deadline, at, called_off) > ?4
 		UNION ALL SELECT q.pairing FROM arrival w CROSS JOIN pairing q ON q.arrival = w.id
 			WHERE ?6 IS NULL AND w.at > ?4 AND q.state = {pairing: accepted}
+		UNION ALL SELECT q.pairing FROM pairing q CROSS JOIN entry e ON e.id = q.asked_entry
+			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (e.clock >> 16) / 1000 > ?4
 		UNION ALL SELECT q.pairing FROM (` + recentLeavers + `) x CROSS JOIN pairing q
 			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (instr(x.body, q.lead) OR instr(x.body, q.arrival)))
 	AND (?7 OR p.guest_org IN ` + myTrusts + ` OR o.org IN ` + myTrusts + ` OR ?1 IN (p.lead, o.volunteer)) AND o.volunteer_left = 0
@@ -251,6 +255,8 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 			g.Stage = notice.Confirmed
 		case state.In(marketplace.StateCancelled, marketplace.StateWithdrawn) && accepted:
 			g.Stage = notice.Cancelled
+		case state == marketplace.StateArrived:
+			g.Staying = g.Dates.To > a.today
 		case state == marketplace.StateWithdrawn:
 			g.Stage = notice.Withdrawn
 		}
@@ -358,6 +364,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 			g.Introduction = notice.Introduction{Version: strconv.FormatUint(uint64(briefed), 10), Since: briefed.Instant()}
 		default:
 			g.Introduction.Version = "help"
+			err = cmp.Or(err, a.fillNewNumber(ctx, &g, briefed.Instant()))
 		}
 		upset := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Stage == notice.Confirmed && g.Moved >= g.Since
 		if err == nil && upset && !g.Meeting.IsZero() {

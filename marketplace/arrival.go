@@ -215,6 +215,7 @@ type ArrivalDetail struct {
 	Erased        bool
 	Tasks         []Task // one for each gap that shows now
 	Arranged      []Arrangement
+	Home          NextHome
 
 	MovingTo  string // the organisation of a move that is waiting for a coordinator's computer
 	MovedAway bool   // from the user's organisation

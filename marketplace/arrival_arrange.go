@@ -101,6 +101,10 @@ func (d *ArrivalDetail) ArrangedWords(a Arrangement) string {
 	if address := d.Addresses[a.Said]; address != "" {
 		return a.Label() + " (" + address + ")"
 	}
+	wanted := ArrivalFacts{At: d.At, Nights: d.Nights}
+	if a.Gap == GapBed && d.Home.State == HomeNotNeeded && a.Days.To == wanted.Wanted().To {
+		return "They have somewhere to live, so they do not need a bed from " + a.Days.From.Long()
+	}
 	return a.Label()
 }
 

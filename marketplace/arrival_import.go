@@ -141,6 +141,7 @@ type ImportedJourney struct {
 	Team    [teamRoles]TeamMember
 	Answers Answers
 	Start   Date // the first working day
+	OwnHome bool // only for a new record, so that an old list cannot undo a lead's plans
 }
 
 // importedView shows an arrival as its row leaves it.
@@ -161,6 +162,7 @@ func (j *ImportedJourney) after(v View, id ID, drafts []Draft) ([]Draft, error) 
 		}
 		a = *was
 	}
+	isNew := id.IsZero() || a.Closed && a.Reason == ReasonAddedByMistake
 	for _, d := range drafts {
 		switch f := d.Fact.(type) {
 		case *ArrivalRecorded:
@@ -177,6 +179,9 @@ func (j *ImportedJourney) after(v View, id ID, drafts []Draft) ([]Draft, error) 
 	commands, err := j.commands(v, &a)
 	if err != nil {
 		return nil, err
+	}
+	if j.OwnHome && isNew {
+		commands = append(commands, RecordOwnHome{Arrival: a.ID})
 	}
 	more, err := Batch{Commands: commands}.Decide(importedView{v, &a})
 	return append(drafts, more...), err

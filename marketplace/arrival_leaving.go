@@ -125,3 +125,25 @@ func (j *Journey) LeavingWords() string {
 	}
 	return "Left the trust on " + j.Left.Long() + ". Reason: “" + j.LeftWhy + "”"
 }
+
+// LeavingWarning is empty unless an organisation has agreed to be the guarantor.
+func (h NextHome) LeavingWarning() string {
+	if h.Guarantor != GuarantorAgreed || h.Org == "" {
+		return ""
+	}
+	return OrgLabel(h.Org) + " has agreed to be their guarantor. This may still apply after they leave, so tell its finance team."
+}
+
+// ClosingWarnings says what closing the record does not end.
+func (d *ArrivalDetail) ClosingWarnings() (all []string) {
+	for _, b := range d.Bookings {
+		if b.State == StateArrived && b.People < 2 {
+			all = append(all, "Their stay in “"+b.RoomTitle+"” continues, and so does any rent that the trust pays. "+
+				"Agree a leaving date with the host, and who will pay until then.")
+		}
+	}
+	if warning := d.Home.LeavingWarning(); warning != "" {
+		all = append(all, warning)
+	}
+	return all
+}

@@ -210,7 +210,7 @@ func (o *Offer) MisfitOf(v View, p *Pairing) (Gap, error) {
 	if p.State == PairingDeclined {
 		return misfit(CauseDeclined, p.ID, Range{}, until), nil
 	}
-	if p.State != PairingAccepted && p.State != PairingAsked {
+	if p.State != PairingAccepted && p.State != PairingAsked || o.IsOver(v, p) {
 		return Gap{}, nil
 	}
 	objections, err := o.Objections(v, p)
@@ -338,8 +338,26 @@ func (c KeepRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := r.refuseKeeping(v, b); err != nil {
+		return nil, err
+	}
 	briefing, err := r.briefOnNeeds(v, b)
 	return append(accepted, briefing...), err
+}
+
+// refuseKeeping refuses a room that would still be missing from the guest's plan.
+func (r *Room) refuseKeeping(v View, b *Booking) error {
+	c, err := r.Clearance(v)
+	switch out := r.BedOf(v.System(), b).Out; {
+	case err != nil:
+		return err
+	case c.Stopped || out == CauseSuspended:
+		return Errorf(Refused, "You cannot keep this room, because it is not available. Find another room, or speak to your coordinator.")
+	case out == CauseGone:
+		return Errorf(Refused, "You cannot keep this room, because its host has left the scheme. Find another room. "+
+			"If the host and guest agree to continue outside Settle, mark the bed as arranged.")
+	}
+	return nil
 }
 
 func (r *Room) briefOnNeeds(v View, b *Booking) ([]Draft, error) {

@@ -161,7 +161,7 @@ func (u *undoing) drafts(v PastView, needs *dependants) ([]Draft, error) {
 			return nil, err
 		}
 		retracted, err := u.retractJourney(v)
-		return append(drafts, retracted...), err
+		return slices.Concat(drafts, retracted, u.retractOwnHome()), err
 	case journeyFact:
 		return u.retractJourney(v)
 	case *RoomListed:
@@ -176,6 +176,21 @@ func (u *undoing) drafts(v PastView, needs *dependants) ([]Draft, error) {
 		return u.offer(v)
 	}
 	return u.room(v)
+}
+
+// retractOwnHome lets a corrected list ask for a bed.
+func (u *undoing) retractOwnHome() (drafts []Draft) {
+	for _, e := range u.imported {
+		switch e.Fact.(type) {
+		case *NextHomePlanned:
+			drafts = append(drafts, Draft{Fact: &NextHomePlanned{Arrival: u.id}})
+		case *ArrivalStep:
+			if len(drafts) > 0 { // otherwise it passes an address to another trust
+				drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: u.id, Undoes: e.Ref}})
+			}
+		}
+	}
+	return drafts
 }
 
 func (u *undoing) arrival(v PastView) ([]Draft, error) {

@@ -320,7 +320,8 @@ func (p *planner) applies(s *JourneyStep) bool {
 	case s.If == "", p.tick(s.Key).fact.State != StepOpen, slices.Contains(p.Answers.Help(), s.Helper):
 		return true
 	}
-	resident := f.Route == RouteDomestic || f.Airport == "" && (member(groupRefugee) || f.Route == RouteReturning)
+	housed := f.Route > RouteInternational && p.Home.State == HomeNotNeeded
+	resident := f.Route == RouteDomestic || f.Airport == "" && (member(groupRefugee) || f.Route == RouteReturning || housed)
 	switch s.If {
 	case "lands from abroad":
 		return !resident

@@ -318,6 +318,7 @@ type ImportOffer struct {
 	Offer ID // the matched record; zero looks up the import key, or else creates one
 
 	Reopen bool // if it is closed
+	Renew  bool // if it is open: the volunteer has offered it again
 	Close  bool // the volunteer no longer offers it; nothing else changes, and its pairings continue
 
 	// Awaited, if it has an email address, is a volunteer whom a coordinator must add first. See [AddAwaitedVolunteer].
@@ -377,7 +378,7 @@ func (c ImportOffer) Decide(v View) ([]Draft, error) {
 		drafts = nil
 	}
 	undone, err := importUndone(v, o)
-	if undone || c.Reopen && o.State == OfferClosed {
+	if undone || c.Reopen && o.State == OfferClosed || c.Renew && o.State == OfferOpen {
 		drafts = append(drafts, Draft{Subject: id, Fact: &OfferMoved{To: OfferOpen}})
 	}
 	return drafts, err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace/internal/helpfit"
@@ -51,7 +52,21 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 		words := "They have somewhere else to live from " + from.Long() + "."
 		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
 	}
+	all = append(all, b.resignation(v)...)
 	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), slices.Compact(all))
+}
+
+// resignation objects to a stay whose only guest has left their trust. In a shared room, that is a [GapClosed].
+func (b *Booking) resignation(v View) []Objection {
+	if b.State != StateArrived || len(b.Guests()) != 1 {
+		return nil
+	}
+	a, err := v.Arrival(b.Guests()[0])
+	if err != nil || a.LeftOn().IsZero() {
+		return nil
+	}
+	words := strings.TrimSpace("They left the trust on " + a.LeftOn().Long() + ". " + a.NextHome().LeavingWarning())
+	return []Objection{{Cause: CauseLeaving, Words: words, key: "resigned " + a.LeftOn().String()}}
 }
 
 // ElsewhereFrom returns the day on which the guest moves on for good, to their own home or a bed outside Settle, or zero.
@@ -174,7 +189,22 @@ func (o *Offer) Objections(v View, p *Pairing) (all []Objection, _ error) {
 	for found := h.Check(o.toRecheck(p, a, DateOf(v.Now()))); found != 0; found &^= found.First() {
 		all = append(all, h.objection(found.First()))
 	}
+	if o.Facts.Kind == OfferBuddy {
+		all = append(all, h.Volunteer.longAbsences(a.CommitmentFor(OfferBuddy, 0, p.AskedAt).Span, DateOf(v.Now()))...)
+	}
 	return unaccepted(v, p.ID, p.Facts.GuestOrg, []ID{a.ID}, slices.Compact(all))
+}
+
+// longAbsences objects to each time away that takes more than a holiday from a buddy's weeks, until they are back.
+func (p *VolunteerProfile) longAbsences(weeks Span, today Date) (all []Objection) {
+	const holiday = 16 // days: a fortnight with its weekends
+	for _, away := range p.Away {
+		if missed := away.Clip(Range{weeks.From.Date(), weeks.Until.Date()}); missed.Nights() > holiday && missed.To > today {
+			words := "They are away from " + Range{away.From, away.To - 1}.String() + "."
+			all = append(all, Objection{Cause: CauseChanged, Words: words, key: "back " + away.To.String()})
+		}
+	}
+	return all
 }
 
 func (o *Offer) toRecheck(p *Pairing, a *Arrival, today Date) helpfit.Findings {

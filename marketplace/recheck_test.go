@@ -51,11 +51,6 @@ func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
 			p.setApproved(true, p.host, p.driver)
 			p.setApproved(false, p.host, p.driver)
 		}, m.CauseChanged, m.CauseChanged},
-		"a stop has its own task": {change: func(p *planned) {
-			p.requireApproval()
-			p.lead.Do(safety.StopPlacements{Subject: p.host.Person})
-			p.lead.Do(safety.StopPlacements{Subject: p.driver.Person})
-		}},
 		"they take no new requests": {change: func(p *planned) {
 			p.host.Do(m.MoveRoom{Room: p.RoomIDs()[0], To: m.RoomPaused})
 			p.driver.Do(m.MoveOffer{Offer: p.OfferIDs()[0], To: m.OfferPaused})
@@ -87,6 +82,16 @@ func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
 	}
 }
 
+func TestAStopIsNotAnObjectionThatALeadCanAccept(t *testing.T) {
+	p := newPlanned(t)
+	p.requireApproval()
+	p.lead.Do(safety.StopPlacements{Subject: p.host.Person})
+	p.lead.Do(safety.StopPlacements{Subject: p.driver.Person})
+	expect.Equal(t, p.objections(t), [2]m.GapCause{})
+	_, err := p.lead.Try(m.KeepRoom{Booking: p.booking})
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+}
+
 func TestASecondWithdrawalIsANewObjection(t *testing.T) {
 	p := newPlanned(t)
 	p.requireApproval()
@@ -114,6 +119,14 @@ func TestOnlyTheGuestsLeadsAcceptAnObjection(t *testing.T) {
 }
 
 var recheckRefusals = refusals{
+	"keep this room, because it is not available": func(s *refusal) {
+		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).no(s.lead, m.KeepRoom{Booking: s.booking})
+		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomLive}).again()
+	},
+	"keep this room, because its host has left": func(s *refusal) {
+		s.do(s.Founder, m.RevokeDevice{Device: s.host.ID, Reason: m.ReasonLeft}).no(s.lead, m.KeepRoom{Booking: s.booking})
+		s.may(s.lead, m.Arrange{Arrival: s.arrival, Gap: m.GapBed})
+	},
 	"about your own approval": func(s *refusal) {
 		s.requireApproval()
 		s.do(s.Founder, m.ChangeRoles{Person: s.driver.Person, Org: "RXX", Roles: m.RoleLead | m.RoleVolunteer})

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"slices"
 	"strings"
 
 	"settle.example/settle/internal/plural"
@@ -57,11 +58,14 @@ func (c *closeCmd) Run(e *env) error {
 			default:
 				p.f("%s is not coming. Their record has been closed.\n", line(d.Name))
 			}
-			for _, sentence := range shared {
+			continuing := slices.Concat(shared, d.ClosingWarnings())
+			for _, sentence := range continuing {
 				p.f("%s\n", line(sentence))
 			}
 			if len(told) > 0 && len(shared) > 0 {
 				p.f("Settle will notify %s.\n", line(strings.Join(told, ", ")))
+			} else if len(told) > 0 && len(continuing) > 0 {
+				p.f("Their other arrangements have been cancelled. Settle will notify %s.\n", line(strings.Join(told, ", ")))
 			} else if len(told) > 0 {
 				p.f("Their requests, bookings and volunteer support have been cancelled. Settle will notify %s.\n", line(strings.Join(told, ", ")))
 			}

@@ -314,7 +314,14 @@ func (c *nextHomeCmd) Run(e *env) error {
 			Guarantor string           `json:"guarantor"`
 			Org       string           `json:"org,omitempty"`
 		}{idText(j.Arrival), j.StayEnds, h.State.String(), h.From, h.Guarantor.String(), h.Org}, func(p *paper) {
-			lines(p, "Stay ends", j.StayEnds.Long(), "Next home", h.State.Label(), "From", h.From.Long(), "Guarantor", h.Guarantor.Label(), "Organisation", h.Org)
+			var ends, from string
+			if !j.StayEnds.IsZero() && h.State != marketplace.HomeNotNeeded {
+				ends = j.StayEnds.Long()
+			}
+			if !h.From.IsZero() {
+				from = h.From.Long()
+			}
+			lines(p, "Stay ends", ends, "Next home", h.State.Label(), "From", from, "Guarantor", h.Guarantor.Label(), "Organisation", h.Org)
 		})
 	})
 }

@@ -113,7 +113,8 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 			f.Group = known.Group
 			c.Alias = alias(ref.StaffGroupLabel(marketplace.PlainGroup(f.Group)), f)
 		}
-		if said("route") == "" && f.Group == known.Group {
+		nowHere := livesHere(said("arrival_airport")) && known.Route <= marketplace.RouteInternational
+		if said("route") == "" && f.Group == known.Group && !nowHere {
 			f.Route = known.Route
 		}
 		if said("trust_ods") == "" {

@@ -90,7 +90,8 @@ type arrivalReader struct {
 	o        ArrivalOptions
 	staff    staff // zero if the list has none of journeyColumns
 	recorded *recordedLandings
-	takeOff  int // the column with the time of departure, or -1
+	takeOff  int  // the column with the time of departure, or -1
+	noBed    bool // the length of stay is 0
 }
 
 func (r *arrivalReader) arrival() marketplace.ImportArrival {
@@ -101,6 +102,9 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	f := marketplace.ArrivalFacts{
 		Org: org, Site: r.site(org), Group: group, Route: r.route(group), At: at, Airport: r.airport(),
 		Nights: r.stay(at), Languages: r.languages(), Import: key,
+	}
+	if f.Route <= marketplace.RouteInternational && livesHere(r.text("arrival_airport")) {
+		f.Route = marketplace.RouteDomestic
 	}
 	f.Budget = r.budget()
 	var unknown []string
@@ -113,6 +117,10 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 		}
 	}
 	journey := r.journey(org, at.Date()) // it may add to the note
+	if r.noBed {
+		journey = cmp.Or(journey, &marketplace.ImportedJourney{})
+		journey.OwnHome = true
+	}
 	who.Note = r.note(who.Given)
 	return marketplace.ImportArrival{Facts: f, Alias: alias(label, &f), Personal: who, DayOnly: !timed, Journey: journey}
 }
@@ -326,7 +334,9 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 		}
 		if ok && known && n >= 0 && n <= unlimitedNights {
 			if n == 0 {
-				r.warn("The length of stay is 0. If this person needs no bed, select “Has their own home” on their page.")
+				r.noBed = true
+				r.warn("The length of stay is 0, so a new arrival is recorded as having their own home. Settle will not ask for a bed. " +
+					"For someone who is already in Settle, select “Has their own home” on their page.")
 			} else if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
 				r.warn("Settle has assumed that the length of stay “%s” is a number of nights.", s)
 			}
@@ -351,8 +361,15 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 	return nights
 }
 
+var inTheUK = regexp.MustCompile(`^(n a |none )?(already )?((lives |living |based )?in (the )?(uk|country)|uk (based|resident))( already)?$`)
+
+func livesHere(cell string) bool { return inTheUK.MatchString(written.Fold(cell)) }
+
 func (r *arrivalReader) airport() string {
 	said := r.text("arrival_airport")
+	if livesHere(said) {
+		return ""
+	}
 	s := strings.ToUpper(said)
 	if s == "" || r.o.Airport == nil && len(s) == 3 || r.o.Airport != nil && r.o.Airport(s) {
 		return s
@@ -405,6 +422,9 @@ func (r *arrivalReader) route(group string) marketplace.Route {
 		return marketplace.RouteRefugee
 	}
 	text := r.text("route")
+	if livesHere(text) {
+		return marketplace.RouteDomestic
+	}
 	said := written.Fold(text)
 	if said == "" {
 		said = group

@@ -190,7 +190,7 @@ var homeFeatures = []struct {
 
 func (d *document) whatYouPay() {
 	d.heading = "What you will pay"
-	if len(d.stays) == 0 {
+	if d.mayRentElsewhere() {
 		d.say("Ask your recruitment lead what the rent will be and who will pay it.")
 	}
 	for _, s := range d.stays {
@@ -286,5 +286,10 @@ func (d *document) travel() {
 }
 
 func (p *Pack) needsRentCheck() bool {
-	return len(p.stays) == 0 || slices.ContainsFunc(p.stays, func(s stay) bool { return s.RTRNeeded })
+	return p.mayRentElsewhere() || slices.ContainsFunc(p.stays, func(s stay) bool { return s.RTRNeeded })
+}
+
+// mayRentElsewhere reports whether the guest has no room in Settle, and is not staying in their own home.
+func (p *Pack) mayRentElsewhere() bool {
+	return len(p.stays) == 0 && (p.flies() || p.Journey.Home.State != marketplace.HomeNotNeeded)
 }

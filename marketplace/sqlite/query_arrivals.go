@@ -320,7 +320,7 @@ func (a *asking) fillArrivalDetail(ctx context.Context, d *marketplace.ArrivalDe
 	d.Languages = f.arrival.Facts.Unsealed(fields).Languages
 	p := marketplace.PersonalOf(fields)
 	d.Given, d.Family, d.Email, d.Phone, d.Flight, d.Terminal, d.Note = p.Given, p.Family, p.Email, p.Phone, p.Flight, p.Terminal, p.Note
-	d.Arranged, d.Erased = f.arrival.Arranged, f.arrival.Erased
+	d.Arranged, d.Erased, d.Home = f.arrival.Arranged, f.arrival.Erased, f.arrival.NextHome()
 	a.fillMove(d, f.arrival)
 	if d.Addresses, err = f.arrival.ArrangedAddresses(a.open(ctx)); err != nil {
 		return err

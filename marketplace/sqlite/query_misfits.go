@@ -45,6 +45,8 @@ const (
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
 		WHERE ((p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3) AND (p.at > ?3 OR p.at IN (0, ?5))
+				AND (o.kind <> {help: buddy} OR max(v.at, p.asked_at) > ?6
+					OR EXISTS (SELECT 1 FROM contact t WHERE t.pairing = p.pairing AND t.happened > ?7))
 			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > ?3 OR p.at = ?5, p.answered_at > ?4)
 				AND NOT EXISTS (SELECT 1 FROM help_call c WHERE c.arrival = p.arrival AND c.kind = o.kind AND (c.open OR c.at >= p.asked_at))
 				AND (o.kind <> {help: pickup} OR EXISTS (SELECT 1 FROM gap x WHERE x.arrival = v.arrival AND x.kind = {gap: pickup}
@@ -91,6 +93,7 @@ func (a *asking) misfits(ctx context.Context, arrival marketplace.ID) (gapsByGue
 		return nil, err
 	}
 	args = append(args, a.now-taskrows.NewsDays*day, marketplace.LandingOn(a.today))
+	args = append(args, a.now-(marketplace.BuddyDays+1)*day, a.today-marketplace.BuddyDays)
 	return all, a.misfitHelp(ctx, pairings+" ORDER BY +p.id", args, all)
 }
 
@@ -156,7 +159,7 @@ func (a *asking) misfitHelp(ctx context.Context, query string, args []any, all g
 	view, everAway := trialView{ctx, a}, map[marketplace.ID]bool{}
 	for _, c := range found {
 		who := c.offer.Volunteer
-		if _, known := everAway[who]; !known && c.begins.Date() >= a.today {
+		if _, known := everAway[who]; !known && (c.begins.Date() >= a.today || c.offer.Kind == marketplace.OfferBuddy) {
 			if everAway[who], err = a.hasDaysAway(ctx, who); err != nil {
 				return err
 			}

@@ -29,7 +29,9 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
 			b.arrived_on, b.left_on, b.deadline, b.consent_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
 			r.home IS NOT NULL, b.rtr_on IS NOT NULL, b.rtr_on, b.disputed, iif(b.state = {booking: accepted},
-				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0), `+overtaken+`
+				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0), `+overtaken+`,
+			iif(b.state = {booking: arrived}, EXISTS (SELECT 1 FROM booking_person p CROSS JOIN aggregate g ON g.subject = p.arrival
+				CROSS JOIN arrival v ON v.arrival = g.id WHERE p.booking = b.booking AND p.left_on IS NULL AND v.closed), 0)
 		FROM booking b CROSS JOIN room r ON r.room = b.room WHERE b.booking IN (
 			SELECT booking FROM booking WHERE state IN ({booking: requested, accepted})
 				AND (deadline >= ?3 OR held_to > 0 OR consent_at > 0 OR arrived_on > 0)
@@ -47,7 +49,7 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 			return []any{
 				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
 				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.ConsentAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
-				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.Disputed, &b.InCall, &b.Overtaken,
+				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.Disputed, &b.InCall, &b.Overtaken, &b.GuestClosed,
 			}
 		})
 	if err != nil {
@@ -136,7 +138,8 @@ func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error
 	const booked = `SELECT 1 FROM booking b WHERE b.room = r.room
 		AND (b.state = {booking: arrived} OR b.state IN ({booking: accepted, confirmed}) AND b.ends > ?3)`
 	rows.Checks, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.checked_until FROM room r
-		WHERE r.checked_until > 0 AND r.checked_until <= ?3 + ?4 AND r.host_left = 0 AND (r.state = {room: live} OR EXISTS (`+booked+`))
+		WHERE r.checked_until > 0 AND r.checked_until <= ?3 + ?4 AND (r.state = {room: live} OR EXISTS (`+booked+`))
+		AND (r.host_left = 0 OR EXISTS (`+booked+` AND b.state = {booking: arrived}))
 		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
 			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
 		a.withAffairs(ctx, a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any { return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until} })

@@ -249,6 +249,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"trust needs an always-on computer", "trusts need an always-on computer"),
 	taskCheckPlan: kind(setback, TopicArrival, "View arrival",
 		"person’s arrangements need checking", "people’s arrangements need checking"),
+	taskAgreeLeaving: kind(setback, TopicBooking, "View booking",
+		"stay needs a leaving date", "stays need a leaving date"),
 	taskDisputed: kind(setback, TopicBooking, "View booking",
 		"stay has records that disagree", "stays have records that disagree"),
 	taskOvertaken: kind(setback, TopicBooking, "View booking",

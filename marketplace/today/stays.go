@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -11,6 +12,7 @@ import (
 // findStayTasks finds what an agreed stay needs around its first and last nights.
 func (r *reader) findStayTasks(b booking) {
 	r.findOwnAnswer(b)
+	r.findStayToEnd(b)
 	confirmed, from := b.State == marketplace.StateConfirmed, b.Dates.From
 	if confirmed && from < r.today && !r.stillToCome(b.ID) && !isBookedLate(r.rows.Safety.Privacy, b.ID) {
 		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
@@ -51,6 +53,31 @@ func (r *reader) findStayTasks(b booking) {
 			return text{title: title, detail: detail}
 		})
 	}
+}
+
+const taskAgreeLeaving marketplace.TaskKind = "agree_leaving"
+
+// findStayToEnd rechecks the stay of a guest whose record is closed. A room that is unavailable has a gap instead.
+func (r *reader) findStayToEnd(b booking) {
+	if !b.forGuest || !b.GuestClosed || b.Dates.To <= r.today || b.HostLeft || b.Suspended {
+		return
+	}
+	room, whole := r.Booking(b.ID)
+	if whole == nil {
+		return
+	}
+	objections, _ := room.Objections(r.View(), whole) // one unreadable record must not hide every task
+	if !slices.ContainsFunc(objections, func(o marketplace.Objection) bool { return o.Cause == marketplace.CauseLeaving }) {
+		return
+	}
+	r.addForBooking(b, taskAgreeLeaving, 0, func(row marketplace.BookingRow) text {
+		return text{
+			title: fmt.Sprintf("Agree when %s will leave %s, and who pays", row.Guest, row.RoomTitle),
+			detail: sentences(wordsOf(objections), "The stay continues until "+b.Dates.To.Long()+", with any rent that the trust has agreed to pay.",
+				"Record any changes on the booking, then mark this as agreed."),
+			ways: []marketplace.Way{{Label: "Mark as agreed", Do: marketplace.KeepRoom{Booking: b.ID}}},
+		}
+	})
 }
 
 const taskDisputed marketplace.TaskKind = "stay_records_differ"

@@ -65,7 +65,11 @@ func (r *reader) findPairingTasks() {
 			if p.Reason == marketplace.ReasonTooBusy {
 				why = "You had already accepted other requests, and this one would have put you over your limit."
 			}
-			add(marketplace.TaskSeePairing, 0, "The request to %[2]s has been cancelled", sentences(why, cmp.Or(r.stillGoing(p), "Thank you for offering to help.")))
+			next := r.stillGoing(p)
+			if own {
+				next = cmp.Or(next, "Thank you for offering to help.")
+			}
+			add(marketplace.TaskSeePairing, 0, "The request to %[2]s has been cancelled", sentences(why, next))
 		}
 		if accepted && p.Kind == marketplace.OfferBuddy && own && !r.rows.Workload.AwayOn(r.today) {
 			r.findBuddyTask(p)

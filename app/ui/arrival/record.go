@@ -2,6 +2,7 @@ package arrival
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -114,7 +115,7 @@ func (s *screen) askLeaving() {
 	why := textOf("")
 	ui.ActForm{
 		Title: "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
-		Body: "If they are still staying with a host, that stay continues until you end it.",
+		Body: strings.Join(s.detail.ClosingWarnings(), " "),
 		Fields: []*xwidget.Field{
 			field, xwidget.NewField("Why they left (optional)", "Only the trust’s leads and pastoral support can see this", why),
 		},

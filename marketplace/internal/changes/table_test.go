@@ -161,6 +161,9 @@ var volunteerChanges = []row{
 	change("the volunteer is away for the landing", ". . . . | Lh Lh? | lh lh .", by(host, func(s scene) m.DescribeVolunteer {
 		return m.DescribeVolunteer{Person: s.member, Profile: m.VolunteerProfile{Away: s.days(5, 15)}}
 	})),
+	change("the volunteer is away for a month", ". . . . | . . | Lh Lh Lh", by(host, func(s scene) match.EditProfile {
+		return match.EditProfile{Person: s.member, Edit: func(p *m.VolunteerProfile) { p.Away = s.days(20, 50) }}
+	})),
 	change("the volunteer is away much later", harmless, by(host, func(s scene) match.EditProfile {
 		return match.EditProfile{Person: s.member, Edit: func(p *m.VolunteerProfile) { p.Away = s.days(150, 155) }}
 	})),
@@ -195,7 +198,8 @@ var guestChanges = []row{
 	change("the guest brings a family", "Lh Lh Lh Lh | Lh Lh? | . . .",
 		editGuest(func(f *m.ArrivalFacts) { f.Needs |= m.NeedCouple | m.NeedChildren })),
 	change("the guest has fewer needs", "h h h h | . . | . . .", editGuest(func(f *m.ArrivalFacts) { f.Needs = m.NeedStepFree })),
-	change("the guest has a new number", "h h h h | h H | h h h", editPersonal(func(p *m.Personal) { p.Phone = "07700 900888" })).in(imported),
+	change("the guest has a new number", "h h h h | h H | h H H", editPersonal(func(p *m.Personal) { p.Phone = "07700 900888" })).in(imported),
+	change("the guest has a new flight number", "- - - - | - - | l l .", editPersonal(func(p *m.Personal) { p.Flight = "VS202" })).in(imported),
 	change("the guest has a new reference", harmless, editPersonal(func(p *m.Personal) { p.Reference = "N204" })),
 	change("the guest is not coming", "hx Hx Hx? - | hx Hx? | hx Hx? -", eachGuest(lead, func(s scene) m.CloseArrival {
 		open := &m.Agreed{Pairings: []m.ID{s.agreement}}
@@ -204,6 +208,10 @@ var guestChanges = []row{
 		}
 		return m.CloseArrival{Arrival: s.guest, Reason: m.ReasonArrivalCancelled, Open: open}
 	})),
+	change("the guest resigns", "- - - L? | - - | - - -",
+		eachGuest(lead, func(s scene) m.RecordLeaving { return m.RecordLeaving{Arrival: s.guest} })),
+	change("the guest has a home to go to afterwards", "- - l l | - - | - - -",
+		eachGuest(lead, func(s scene) m.RecordOwnHome { return m.RecordOwnHome{Arrival: s.guest} })),
 	change("the record is closed with nothing cancelled", "Lh Lh Lh? - | Lh Lh? | Lh Lh? Lh?", closeRecord),
 	change("the record is reopened", ". . . - | . . | . . .", closeRecord,
 		eachGuest(lead, func(s scene) m.ReopenArrival { return m.ReopenArrival{Arrival: s.guest} })),
@@ -240,7 +248,7 @@ var expiries = []row{
 		checks.NoGas, checks.Gas = false, s.today()-365
 		return m.ChangeRoom{Room: s.listing, Facts: s.roomFacts(), Safety: &checks}
 	})).overnight(),
-	change("the listing or offer lapses", "lHt Ht Ht Ht | lHt Ht | lHt Ht Ht").in(lapsing).overnight(),
+	change("the listing lapses, but recent answers keep an offer open", "lHt Ht Ht Ht | lt t | lt t t").in(lapsing).overnight(),
 	change("permission ends, but no new check is due for a year", "- - - lh | - - | - - -", eachGuest(host, func(s scene) m.RecordRightToRent {
 		return m.RecordRightToRent{Booking: s.agreement, ByHost: true, Adult: 1, Until: s.today()}
 	})).overnight(),

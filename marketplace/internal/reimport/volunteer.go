@@ -121,10 +121,12 @@ func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed 
 	current.Capacity = o.Means
 	r.keep(t, &row, &current)
 	c.Facts, c.Title, c.Note = row.OfferFacts, row.Title, row.Note
+	now := marketplace.InstantOf(r.v.Now())
 	if o.State != marketplace.OfferClosed {
+		c.Renew = r.answered <= now && r.answered.Date() > max(o.HeardOn(), now.Date()-marketplace.OfferLasts)
 		return false, nil
 	}
-	answeredSince := r.answered > moved.Clock.Instant() && r.answered <= marketplace.InstantOf(r.v.Now())
+	answeredSince := r.answered > moved.Clock.Instant() && r.answered <= now
 	c.Reopen = answeredSince || r.m.runOf(moved.Ref).isUndo() || len(t[cellState]) > 0 && !r.isOld(t[cellState], offered)
 	return !c.Reopen, nil
 }

@@ -100,6 +100,7 @@ type Booking struct {
 	Held, InCall        bool
 	Overtaken           bool // it asks for nights that are confirmed for someone else
 	Disputed            bool // see [marketplace.Booking.Dispute]
+	GuestClosed         bool // someone who is staying has a closed record
 	Suspended, HostLeft bool
 	HasHome             bool             // which has the address
 	NeedsCheck          bool             // of the right to rent

@@ -304,3 +304,17 @@ func (b *Booking) AgreedDatesSince(person ID, since Instant) bool {
 		return c.agreedBy == person && c.Facts.Dates == b.Dates && slices.ContainsFunc(b.Trail, isProposal)
 	})
 }
+
+// AwaitsCalendar reports whether both sides have agreed a change that the calendar's keeper has yet to make.
+func (b *Booking) AwaitsCalendar() bool {
+	return slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.State == ChangeAgreed })
+}
+
+// UnansweredExtension returns the leaving date of the latest proposal, if it was for a longer stay and this computer has
+// no answer. The other side may have accepted it offline.
+func (b *Booking) UnansweredExtension() Date {
+	if n := len(b.Changes); n > 0 && b.Changes[n-1].State == ChangeOpen && b.Changes[n-1].Facts.Dates.To > b.Dates.To {
+		return b.Changes[n-1].Facts.Dates.To
+	}
+	return 0
+}

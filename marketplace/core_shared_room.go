@@ -77,10 +77,11 @@ type roomFit struct {
 	features Features
 	bathroom Bathroom
 	adults   int // who live there
+	outcode  string
 }
 
 func (f *RoomFacts) fit() roomFit {
-	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults}
+	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode}
 }
 
 // noteFit remembers the listing as it is at a briefing, because bookings are folded after all changes to the listing.

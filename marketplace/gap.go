@@ -560,7 +560,7 @@ func findRoom(label string, people []ID, dates Range) Way {
 // proposal suggests moving the gap's booking to the landing: the whole stay or, if that fails, only its start.
 func (g *Gap) proposal(v View, a *Arrival) []Way {
 	_, b, err := bookingOf(v, g.About)
-	if err != nil || !b.landTogether(v, a) {
+	if err != nil || b.AwaitsCalendar() || !b.landTogether(v, a) {
 		return nil
 	}
 	from := max(a.Facts.Wanted().From, DateOf(v.Now()))

@@ -292,6 +292,9 @@ func (p *GuestPlan) Gaps() []Gap {
 		if g.Kind == GapPickup && g.Cause == CauseNone && slices.ContainsFunc(p.pairings, p.isLostDriver) {
 			g.Cause, g.Shows.From = CauseUnavailable, g.Holds.From
 		}
+		if g.Kind == GapPickup && g.Cause == CauseGone && g.Holds.Has(p.now) { // finding another driver comes first
+			all = slices.DeleteFunc(all, func(other Gap) bool { return other.Kind == GapMisfit && other.About == g.About })
+		}
 		all = append(all, g)
 	}
 	return p.withTaxi(all)

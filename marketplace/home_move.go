@@ -28,10 +28,15 @@ func (b *batchView) followAddress(h *Home, address string) error {
 	rooms, err := index.RoomsOf(host)
 	for _, id := range rooms {
 		r, err := b.Room(id)
-		if err == nil && r.Facts.Home == h.ID && r.State != RoomRetired {
-			err = b.relocate(ChangeRoom{Room: id, Facts: r.Facts.at(address)}, moved)
-		}
 		if err != nil {
+			return err
+		}
+		facts := r.Facts.at(address)
+		mayRelocate := facts.Outcode != r.Facts.Outcode || r.MayChange(b.System(), b.Actor(), DateOf(b.Now()))
+		if r.Facts.Home != h.ID || r.State == RoomRetired || !mayRelocate {
+			continue
+		}
+		if err := b.relocate(ChangeRoom{Room: id, Facts: facts}, moved); err != nil {
 			return err
 		}
 	}

@@ -44,10 +44,7 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	for code := range p.Check(r.toRecheck(b) &^ seen).Each() {
 		all = append(all, p.objection(v, code, incident))
 	}
-	if adults := r.Facts.Household.Adults; b.fit.adults > 0 && adults > b.fit.adults && b.State != StateRequested {
-		words := "More adults now live in the home. Tell the guest, and ask whether the household needs new checks."
-		all = append(all, Objection{Cause: CauseChanged, Words: words, key: fmt.Sprint("adults ", adults)})
-	}
+	all = append(all, r.changesOfHome(b)...)
 	if from := b.spareFrom(v); !from.IsZero() {
 		words := "They have somewhere else to live from " + from.Long() + "."
 		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
@@ -98,6 +95,23 @@ func (b *Booking) spareFrom(v View) Date {
 	return 0
 }
 
+// changesOfHome returns what would not stop a new booking, but is not what the guest was told.
+func (r *Room) changesOfHome(b *Booking) (all []Objection) {
+	then, now := b.fit, r.Facts.fit()
+	if b.State == StateRequested {
+		return nil
+	}
+	if then.outcode != "" && now.outcode != then.outcode {
+		words := "The room’s address has changed from " + then.outcode + " to " + now.outcode + ". Tell the guest and their driver."
+		all = append(all, Objection{Cause: CauseChanged, Words: words, key: "outcode " + now.outcode})
+	}
+	if then.adults > 0 && now.adults > then.adults {
+		words := "More adults now live in the home. Tell the guest, and ask whether the household needs new checks."
+		all = append(all, Objection{Cause: CauseChanged, Words: words, key: fmt.Sprint("adults ", now.adults)})
+	}
+	return all
+}
+
 func (r *Room) toRecheck(b *Booking) fit.Findings {
 	asked := fit.Rechecking &^ fit.NotLive.If(r.State != RoomRetired) // any other state only stops new requests
 	switch b.State {
@@ -143,6 +157,9 @@ func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objec
 	case code.Has(fit.Clearance):
 		o = p.Clearance.objection()
 		o.key += " " + p.Room.Facts.Outcode + " " + p.Room.house(v).String()
+		if p.Clearance.ApprovedUntil > p.Now {
+			o.Words = "The host’s approval was for another home or trust."
+		}
 	case code.Has(fit.Lodgers):
 		o.Words = "The home now takes no more than " + count(p.LodgerLimit, "lodger") + " at a time, and more are booked."
 		o.key = fmt.Sprint("lodgers ", p.LodgerLimit)
@@ -165,7 +182,7 @@ func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objec
 func (c Clearance) objection() Objection {
 	o := Objection{Cause: CauseChanged, Words: c.Unapproved, key: fmt.Sprint("approval ", int64(c.ApprovedUntil), c.Required)}
 	if !c.ApprovedUntil.IsZero() {
-		o.Words = "Their approval has expired, been withdrawn or does not cover where they now live or work."
+		o.Words = "They were approved, but that approval has ended."
 	}
 	if c.Required {
 		o.Cause = CauseUnapproved
@@ -209,8 +226,7 @@ func (p *VolunteerProfile) longAbsences(weeks Span, today Date) (all []Objection
 
 func (o *Offer) toRecheck(p *Pairing, a *Arrival, today Date) helpfit.Findings {
 	pickup := o.Facts.Kind == OfferPickup
-	asked := helpfit.Rechecking &^ helpfit.Left.If(pickup) // a driver leaves a gap
-	asked &^= helpfit.NotOffered.If(o.State != OfferClosed)
+	asked := helpfit.Rechecking &^ helpfit.NotOffered.If(o.State != OfferClosed)
 	switch {
 	case pickup && a.Outdates(p): // the driver has yet to answer about the new flight
 		return asked &^ helpfit.OfTheDay

@@ -60,6 +60,9 @@ func TestAnObjectionLastsUntilTheLeadAcceptsIt(t *testing.T) {
 			facts.Features |= m.WomenOnly
 			p.host.Do(m.ChangeRoom{Room: p.RoomIDs()[0], Facts: facts})
 		}},
+		"the host moves to another town": {room: m.CauseChanged, change: func(p *planned) {
+			p.host.Do(m.GiveAddress{Rooms: p.RoomIDs(), Address: "77 New Street, Farnham GU9 7XX"})
+		}},
 		"more adults move in": {room: m.CauseChanged, change: func(p *planned) {
 			facts := p.Room(p.RoomIDs()[0]).Facts
 			facts.Household.Adults += 2
@@ -166,4 +169,15 @@ func TestAnotherHouseHasNoneOfTheOldOnesChecks(t *testing.T) {
 		expect.Equal(t, room.State, m.RoomPaused)
 		expect.Equal(t, p.Booking(p.booking).State, m.StateConfirmed)
 	}
+}
+
+func TestAChangeThatWaitsForTheHostsComputer(t *testing.T) {
+	p := newPlanned(t)
+	p.lead.Do(m.ProposeChange{Booking: p.booking, Side: m.SideGuest, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
+	b := p.Booking(p.booking)
+	expect.Equal(t, b.UnansweredExtension(), p.dates.To+7)
+	expect.Equal(t, b.AwaitsCalendar(), false)
+	b.Changes[0].State = m.ChangeAgreed
+	expect.Equal(t, b.UnansweredExtension(), 0)
+	expect.Equal(t, b.AwaitsCalendar(), true)
 }

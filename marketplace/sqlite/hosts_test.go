@@ -199,8 +199,8 @@ Eve Hale,eve@example.org,A spare room,5 New Street,GU2 7XX,90
 	"an acceptance on a computer without the keys gets its address": func(p *plan) {
 		const address = "9 New Road" // no lead has it, so none can pass it on
 		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
-		p.do(p.host, m.ChangeHome{Home: sure(p.host.Homes(p.t.Context()))[0].Home, LodgerLimit: 2, Address: address})
 		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+		p.do(p.host, m.ChangeHome{Home: sure(p.host.Homes(p.t.Context()))[0].Home, LodgerLimit: 2, Address: address})
 		invitation := sure(p.founder.Invite(p.t.Context(), m.InvitePerson{Person: p.person(p.host)}))
 		second := sure(sqlite.Join(p.t.Context(), p.t.TempDir(), invitation, sqlite.Options{Now: p.c.Now}))
 		p.t.Cleanup(closing(p.t, second))

@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"slices"
+	"strconv"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
@@ -50,5 +51,33 @@ func (a *asking) fillEmailTerms(ctx context.Context, g *notice.Agreement) (err e
 		return a.fillWhoPays(ctx, g)
 	}
 	g.Going, err = a.destination(ctx, g.Arrival, g.Lands)
+	return err
+}
+
+// introduceIfUnheard treats a driver as if they had no computer, while it lacks a guest's new details or destination.
+func (a *asking) introduceIfUnheard(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
+	plan, err := a.publicPlan(ctx, g.Arrival)
+	if err != nil {
+		return err
+	}
+	changed := max(briefed, plan.Redirected(g.Lands, g.Since))
+	if changed <= max(g.Since, g.Moved) { // those have their own news
+		return nil
+	}
+	t, err := a.tracker(ctx)
+	if err != nil || !t.Tracks(changed, t.computers[g.Person]) {
+		return err
+	}
+	entries, err := collect(ctx, a, `SELECT d.key, e.id - (d.id << 40) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40
+		WHERE (e.clock >> 16) / 1000 = ?3 AND e.aggregate IN (SELECT offer FROM pairing WHERE id = ?1
+			UNION ALL SELECT b.room FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?2)`,
+		[]any{g.ID, g.Arrival, changed}, func(r *marketplace.Ref) []any { return []any{&r.Device, &r.Seq} })
+	if err != nil {
+		return err
+	}
+	progress, err := t.progress(ctx, g.Person, changed, entries)
+	if progress.IsOverdue(changed, g.Lands, a.now) {
+		g.Introduction = notice.Introduction{Version: strconv.FormatInt(int64(changed), 10), Since: changed}
+	}
 	return err
 }

@@ -208,7 +208,8 @@ const (
 		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
 			WHERE ?6 IS NULL AND k.state = {booking: arrived} AND k.ends > ?5 AND (instr(x.body, k.lead) OR instr(x.body, k.arrival))
 		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)
-	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner))) AND r.host_left = 0
+	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner)))
+	AND (r.host_left = 0 OR b.state = {booking: cancelled})
 	AND (news OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
 	AND (?6 IS NOT NULL OR NOT ` + overtaken + `) ORDER BY b.asked_at, b.id`
 
@@ -226,7 +227,8 @@ const (
 			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (e.clock >> 16) / 1000 > ?4
 		UNION ALL SELECT q.pairing FROM (` + recentLeavers + `) x CROSS JOIN pairing q
 			WHERE ?6 IS NULL AND q.state = {pairing: accepted} AND q.at = 0 AND (instr(x.body, q.lead) OR instr(x.body, q.arrival)))
-	AND (?7 OR p.guest_org IN ` + myTrusts + ` OR o.org IN ` + myTrusts + ` OR ?1 IN (p.lead, o.volunteer)) AND o.volunteer_left = 0
+	AND (?7 OR p.guest_org IN ` + myTrusts + ` OR o.org IN ` + myTrusts + ` OR ?1 IN (p.lead, o.volunteer))
+	AND (o.volunteer_left = 0 OR p.called_off > 0 AND p.at > ?3)
 	ORDER BY p.asked_at, p.id`
 )
 
@@ -365,6 +367,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		default:
 			g.Introduction.Version = "help"
 			err = cmp.Or(err, a.fillNewNumber(ctx, &g, briefed.Instant()))
+		}
+		if err == nil && g.Delivery != nil && g.Stage == notice.Confirmed && g.Lands > a.now {
+			err = a.introduceIfUnheard(ctx, &g, briefed.Instant())
 		}
 		upset := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Stage == notice.Confirmed && g.Moved >= g.Since
 		if err == nil && upset && !g.Meeting.IsZero() {

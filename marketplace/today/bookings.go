@@ -170,7 +170,7 @@ func (r *reader) findChanges(b booking) {
 	}
 	toAnswer := map[marketplace.Side]bool{marketplace.SideGuest: b.forHost, marketplace.SideHost: b.forGuest}
 	for _, c := range b.Changes {
-		if !toAnswer[c.By] {
+		if !toAnswer[c.By] || c.Dates == b.Dates && c.Week == r.BookingRow(b.ID).Week { // or the same change has been made
 			continue
 		}
 		toAnswer[c.By] = false

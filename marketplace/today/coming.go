@@ -92,11 +92,15 @@ func (r *reader) whileUnderWay(id marketplace.ID) string {
 	return ""
 }
 
-// leadOfHelp names the recruitment lead of the reader's own one-off help, with their number.
+// leadOfHelp names the recruitment lead of the reader's own one-off help, with their number, and says if a family is coming.
 func (r *reader) leadOfHelp(pairing marketplace.ID) string {
 	if src, ok := r.Source.(PlanSource); ok {
 		if p := src.OwnHelp(pairing); !p.ID.IsZero() {
-			return inSentences(p.LeadLine())
+			seats := ""
+			if len(p.Guests) > 0 && p.Guests[0].People > 1 {
+				seats = fmt.Sprintf("%d people are travelling, so check that you have enough seats.", p.Guests[0].People)
+			}
+			return sentences(seats, inSentences(p.LeadLine()))
 		}
 	}
 	return ""

@@ -36,7 +36,7 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 			"The driver may still have the area of a room that is not available. " +
 				"Ask them to check the address with you before they set off. Do not give a reason."
 	case marketplace.CauseGone:
-		return fmt.Sprintf("%s can no longer %s", volunteer, help), sentences(wordsOf(objections), "Cancel this help, and find another volunteer.")
+		return fmt.Sprintf("%s can no longer %s", volunteer, help), sentences(wordsOf(objections), "Cancel this help. Find another volunteer if it is still needed.")
 	case marketplace.CauseUnapproved:
 		return fmt.Sprintf("%s is not approved to %s", volunteer, help), sentences(wordsOf(objections),
 			"The pack leaves them out until their checks are recorded, or you keep this volunteer. Nothing has been cancelled.")

@@ -212,7 +212,12 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 			"Enter their new arrival date, or record that they are not coming."
 	case marketplace.CauseMoved:
 		title = fmt.Sprintf("%s, but their bed is booked from %s", r.sayWhen(t, a), b.WholeStay())
-		switch {
+		if a.At.Date() == b.Dates.From && g.Nights.From < b.Dates.From {
+			title = fmt.Sprintf("%s lands%s on %s, so they need a bed for the night before", a.Name, atTime(a.At), a.At.Date().Long())
+		}
+		switch listing, whole := r.Booking(b.Booking); {
+		case whole != nil && whole.AwaitsCalendar():
+			return title, "New dates have been agreed, but the nights are not held yet. " + r.reachKeeper(listing)
 		case b.HasChange:
 			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
 		case firstWayIs[marketplace.ProposeChange](t.ways):

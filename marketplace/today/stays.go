@@ -31,6 +31,7 @@ func (r *reader) findStayTasks(b booking) {
 			return text{
 				title:  fmt.Sprintf("Did %s leave on %s?", row.AllGuests(), row.Dates.To.Long()),
 				detail: fmt.Sprintf("Record when they left %s, so that their nights are counted correctly.", row.RoomTitle),
+				also:   r.mayHaveStayedOn(b.ID),
 			}
 		})
 	}
@@ -93,6 +94,14 @@ func (r *reader) addDispute(b booking) {
 		return t
 	})
 	r.tasks[len(r.tasks)-1].urgent = b.LeftOn.IsZero() // the guest may have no bed tonight
+}
+
+func (r *reader) mayHaveStayedOn(booking marketplace.ID) string {
+	_, b := r.Booking(booking)
+	if b == nil || b.UnansweredExtension().IsZero() {
+		return ""
+	}
+	return "Staying until " + b.UnansweredExtension().Long() + " was proposed, and no answer has reached this computer. Check first."
 }
 
 func (r *reader) isBookedAhead(b booking) bool {

@@ -175,7 +175,7 @@ func doubtAbout(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now 
 	switch {
 	case b.Clearance.Stopped || b.Gap.Kind != 0:
 		return cmp.Or(b.Gap.Words(), "There is a problem with this booking") + "."
-	case b.HasChange:
+	case b.HasChange, b.State == marketplace.StateArrived && !b.Fold.UnansweredExtension().IsZero():
 		return "A change to this booking is waiting for an answer."
 	case b.Side != marketplace.SideGuest:
 		return "Check this with the host or the guest’s lead."

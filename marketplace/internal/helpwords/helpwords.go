@@ -14,6 +14,7 @@ var tasks = map[string]string{
 	"school": "help with schools", "worship": "help find a place of worship", "transport": "help with public transport",
 	"dialect": "help with dialect and ward language", "ni": "help with a National Insurance number", "shopping": "help with shopping",
 	"family": "support a family", "keys": "help with keys and the first evening", "kit": "provide a starter kit", "exam": "help with exam practice",
+	"housing": "help find a home",
 }
 
 // Task completes "They have been asked to".

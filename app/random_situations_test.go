@@ -69,6 +69,11 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.act(match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []m.ID{u.addDriver()}}}})
 		return need.Arrival
 	},
+	"host-asked": func(u *randomUser) m.ID {
+		host := u.addMember(m.RoleHost)
+		u.act(m.SetContact{Person: host, Email: new("sam@example.org")})
+		return u.act(m.RequestBooking{Room: u.addRoom(host), Arrivals: []m.ID{u.addArrival()}, Dates: u.stay()})
+	},
 	"shared-car": func(u *randomUser) (pairing m.ID) {
 		offer := u.addDriver()
 		for range 2 {

@@ -24,10 +24,15 @@ func arrival(t testing.TB, s *sqlite.Store, c *clock, org string) marketplace.ID
 // live lists a room that may be asked for.
 func live(t testing.TB, s *sqlite.Store, c *clock, cell int32) marketplace.ID {
 	t.Helper()
+	return liveAt(t, s, c, cell, "1 Mill Lane, Guildford")
+}
+
+func liveAt(t testing.TB, s *sqlite.Store, c *clock, cell int32, address string) marketplace.ID {
+	t.Helper()
 	today := marketplace.DateOf(c.now)
 	return do(t, s, marketplace.ListRoom{
 		Facts: marketplace.RoomFacts{
-			Home: do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0], Outcode: "GU2",
+			Home: do(t, s, marketplace.AddHome{LodgerLimit: 2, Address: address}).Began[0], Outcode: "GU2",
 			Cell: marketplace.Cell{Lat: 5124 + cell, Lon: -60}, Area: "Guildford", Bed: marketplace.BedDouble, Bathroom: marketplace.BathroomShared,
 			Shared: marketplace.SharedYes, Guests: 1, Guards: marketplace.Furnished,
 		},

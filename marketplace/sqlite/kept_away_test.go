@@ -37,8 +37,7 @@ func newKeeping(t *testing.T, roles m.Roles) *keeping {
 	k := &keeping{t: t}
 	k.coordinator, k.c = found(t, capForEngland(t))
 	k.lead, k.hana, k.newHost = k.join("Lea Lead", m.RoleLead), k.join("Hana Host", roles), k.join("Nora Field", m.RoleHost)
-	k.newRoom = live(t, k.newHost, k.c, 1)
-	k.do(k.newHost, m.GiveAddress{Rooms: []m.ID{k.newRoom}, Address: newAddress})
+	k.newRoom = liveAt(t, k.newHost, k.c, 1, newAddress)
 	k.guest = k.do(k.lead, m.RecordArrival{
 		Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
 		Personal: m.Personal{Given: "Ada", Family: "Guest", Phone: "07700 900201", Flight: "BA100"},

@@ -264,7 +264,14 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	}
 	for _, row := range rows {
 		o := w.Offer(row.Offer)
-		expect.Equal(t, row.State, o.StateAt(w.Instant()))
+		want := o.StateAt(w.Instant())
+		if want == marketplace.OfferFull && o.Facts.Kind == marketplace.OfferBuddy && w.Today() > o.HeardOn()+marketplace.OfferLasts {
+			// The store also knows the landings, so it frees a place after its 12 weeks.
+			if row.State == marketplace.OfferLapsed {
+				want = row.State
+			}
+		}
+		expect.Equal(t, row.State, want)
 		expect.Equal(t, row.Taken, o.Taken())
 		expect.Equal(t, row.Facts.Kind, o.Facts.Kind)
 		expect.Equal(t, row.Facts.Airports, o.Facts.Airports)

@@ -97,10 +97,7 @@ func (h *placement) pages(s *sqlite.Store) string {
 
 func TestAGuestWhoFeelsUnsafeIsProtectedOnEveryComputer(t *testing.T) {
 	h := newPlacement(t, marketplace.RoleHost|marketplace.RoleLead)
-	spare := do(t, h.coordinator, marketplace.AddHome{LodgerLimit: 2, Address: "9 Other Street"}).Began[0]
-	otherRoom := live(t, h.coordinator, h.c, 1)
-	do(t, h.coordinator, marketplace.GiveAddress{Rooms: []marketplace.ID{otherRoom}, Address: "9 Other Street"})
-	expect.Equal(t, must[marketplace.RoomDetail](t)(h.coordinator.RoomDetail(t.Context(), otherRoom)).Facts.Home, spare)
+	otherRoom := liveAt(t, h.coordinator, h.c, 1, "9 Other Street")
 	h.share()
 	before := h.pages(h.host)
 	expect.Equal(t, h.finds(h.other), true)
@@ -152,8 +149,7 @@ func TestNobodyIsAskedToPhoneAStoppedHost(t *testing.T) {
 
 func TestAHostCannotLookUpWhereHerGuestIsMoving(t *testing.T) {
 	h := newPlacement(t, marketplace.RoleHost)
-	otherRoom := live(t, h.coordinator, h.c, 1)
-	do(t, h.coordinator, marketplace.GiveAddress{Rooms: []marketplace.ID{otherRoom}, Address: "9 Other Street"})
+	otherRoom := liveAt(t, h.coordinator, h.c, 1, "9 Other Street")
 	h.feelsUnsafe()
 	seen := func(s *sqlite.Store) []marketplace.BookingRow {
 		return must[[]marketplace.BookingRow](t)(s.Bookings(t.Context(), marketplace.BookingFilter{}))

@@ -124,7 +124,7 @@ func (w *scheme) askEverything(t *testing.T, s *sqlite.Store) []answer {
 	t.Helper()
 	all, arguments := w.askWithCallbacks(t.Context(), s), w.queries(t)
 	for method, call := range reflect.ValueOf(s).Methods() {
-		if slices.Contains(notQueries, method.Name) || method.Name == "WithView" || method.Name == "EachJourney" {
+		if slices.Contains(notQueries, method.Name) || slices.Contains([]string{"WithView", "EachJourney", "EachLeaver"}, method.Name) {
 			continue
 		}
 		calls := arguments[method.Name]
@@ -154,6 +154,11 @@ func (w *scheme) askWithCallbacks(ctx context.Context, s *sqlite.Store) []answer
 	add := func(query string) func(any, error) {
 		return func(value any, err error) { all = append(all, answer{query, value, err}) }
 	}
+	var stays []marketplace.Range
+	err = s.EachLeaver(ctx, marketplace.Range{From: w.today, To: w.today + 365}, func(_ string, stayed marketplace.Range) {
+		stays = append(stays, stayed)
+	})
+	add("EachLeaver")(stays, err)
 	add("match.WorkloadOf")(match.Read(ctx, s, match.WorkloadOf, w.volunteer))
 	add("match.Rank")(match.Read(ctx, s, match.Rank, match.Need{Arrival: w.arrival, Kind: marketplace.OfferBuddy}))
 	add("match.Searches")(match.Read(ctx, s, match.Searches, []marketplace.ID{w.arrival}))

@@ -85,7 +85,7 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 		"trust’s number added":   {typedPhone(""), words("phone", "Call 01632 960101."), help, false},
 		"out of hours added":     {words("out_of_hours", ""), words("out_of_hours", "01632 960102"), outOfHours, false},
 		"out of hours changed":   {nil, words("out_of_hours", "01632 960102"), outOfHours, false},
-		"household added":        {household(0), household(2), "who lives in the home has changed", false},
+		"household added":        {household(0), household(1), "who lives in the home has changed", false},
 		"workplace added": {
 			func(w *world) { w.change(func(f *m.ArrivalFacts) { f.Site = "" }) },
 			func(w *world) { w.change(func(f *m.ArrivalFacts) { f.Site = "RA201" }) }, "the workplace has changed", true,
@@ -129,6 +129,7 @@ func TestOtherChangesLeaveAPackUpToDate(t *testing.T) {
 	words("out_of_hours", "Call the site manager on +44 1632 960150.")(w)
 	driverPhone("07700 900123")(w)
 	typedPhone("+44 7700 900555")(w)
+	w.makeCalls() // she has no phone, so her driver needs the email address
 	expect.Equal(t, w.check().Sentence(), "Ready to travel.")
 	expect.Equal(t, saved.SamePlans(w.pack()), true)
 	driverPhone("07700 900124")(w)

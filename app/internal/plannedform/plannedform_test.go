@@ -27,7 +27,7 @@ func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
 	expect.Equal(t, desk.Toasts, []string{"You have recorded 1 arrival and 1 pickup."})
 	desk.Undos[len(desk.Undos)-1]()
 	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.MarkArrived{Booking: m.ID{1}, On: day}, m.FinishPairing{Pairing: m.ID{2}, To: m.PairingDone, On: day},
+		m.MarkArrived{Booking: m.ID{1}, On: day, AsPlanned: true}, m.FinishPairing{Pairing: m.ID{2}, To: m.PairingDone, On: day},
 	})
 	expect.Equal(t, desk.Done[1].(m.Batch).Commands, []m.Command{m.UndoArrival{Booking: m.ID{1}}, m.ReopenPairing{Pairing: m.ID{2}}})
 }

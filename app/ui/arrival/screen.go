@@ -246,9 +246,9 @@ func (s *screen) closeArrival() {
 	}, nil)
 	reason.SetValue(marketplace.ReasonArrivalCancelled.String())
 	var dismiss func()
-	dismiss = s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "Their requests, future bookings and "+
-		"volunteer matches will be cancelled. The hosts and volunteers will be told. "+
-		"Do not close the record of someone who has found a home, because their support would end.", reason)),
+	effect := xwidget.NewText(xwidget.Body, "Their requests, future bookings and volunteer matches will be cancelled. "+
+		"The hosts and volunteers will be told. Do not close the record of someone who has found a home, because their support would end.")
+	dismiss = s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "", reason), effect),
 		ui.Verb{Text: "Close arrival", Kind: xwidget.Primary, Do: func() bool {
 			why, err := marketplace.ParseReason(reason.Value())
 			if err != nil {

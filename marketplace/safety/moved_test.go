@@ -63,11 +63,13 @@ func TestALeadIsAskedAboutEachMove(t *testing.T) {
 	s := newScheme(t)
 	s.do(s.lea, safety.Approve{People: []m.ID{s.hana.Person}, Checks: safety.AllChecks})
 	objections := func(v m.View) ([]m.Objection, error) { return s.Room(s.room).Objections(v, s.Booking(s.booking)) }
+	by := s.lea // who cannot read the old address
 	for _, address := range []string{"9 Oak Road", "5 Third Avenue"} {
 		expect.Len(t, all(s, s.lea, objections), 0)
-		s.do(s.lea, m.GiveAddress{Home: s.Room(s.room).Facts.Home, Address: address}) // she cannot read the old one
+		s.do(by, m.GiveAddress{Home: s.Room(s.room).Facts.Home, Address: address})
 		expect.Len(t, all(s, s.lea, objections), 1)
 		s.do(s.lea, m.KeepRoom{Booking: s.booking})
+		by = s.hana
 	}
 }
 

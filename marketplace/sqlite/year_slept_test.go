@@ -31,12 +31,6 @@ func (w *week) nightsSlept(b weekStay) m.Range {
 	if s.neverCame || came.IsZero() {
 		return m.Range{}
 	}
-	for _, next := range b.room.Bookings { // the same guests may have booked the room again
-		since := cmp.Or(w.realStay(next.ID).seen.From, w.realStay(next.ID).assumed.From)
-		if !isFirm(b) && next.RequestedAt > b.RequestedAt && since >= came && slices.Equal(next.Facts.People, b.Facts.People) {
-			left = min(left, since)
-		}
-	}
 	return m.Range{From: came, To: max(came, min(left, w.today()))}
 }
 
@@ -88,6 +82,8 @@ func (w *week) noteMoves(fresh []*m.Entry) {
 		case *m.StayNoted:
 			if f.Booking.IsZero() {
 				w.realStay(m.SubjectOf(e.Ref)).seen = m.Range{From: f.Came, To: f.Left}
+			} else if s := w.realStay(f.Booking); s.assumed.To.IsZero() { // a new request takes over from an ended booking
+				s.assumed.To = f.Left
 			}
 		}
 	}

@@ -195,6 +195,7 @@ type journeyLog struct {
 	answers  []origin
 	ticks    []signed[StepTicked]
 	home     NextHome
+	homeAt   Instant // when its state last changed
 	copies   []signed[JourneyCopied]
 	edited   packEdits
 }
@@ -312,8 +313,11 @@ func (f *StepTicked) apply(l *journeyLog, o origin, _ Date) bool {
 	return true
 }
 
-func (f *NextHomePlanned) apply(l *journeyLog, _ origin, _ Date) bool {
+func (f *NextHomePlanned) apply(l *journeyLog, o origin, _ Date) bool {
 	if f.Home.valid() {
+		if l.home.State != f.Home.State {
+			l.homeAt = o.clock.Instant()
+		}
 		l.home = f.Home
 	}
 	return f.Home.valid()

@@ -255,3 +255,15 @@ func TestNoAirportDoesNotMeanNoPickupIsNeeded(t *testing.T) {
 		expect.Equal(t, j.LacksAirport(), want)
 	}
 }
+
+func TestAnOwnHomeCanFallThrough(t *testing.T) {
+	for lookingOn, want := range map[Date]bool{1: false, 5: true} {
+		in := planOn(6)
+		in.System, in.Beds = &System{}, []JourneyBed{planBed('A', StateArrived, 0, 10)}
+		in.Beds[0].State, in.Beds[0].LeftOn, in.Beds[0].Reason = StateEndedEarly, planDay+3, ReasonFoundOwnHome
+		in.Arrival.journey.home, in.Arrival.journey.homeAt = NextHome{State: HomeLooking}, planOn(lookingOn).Now
+		j, err := JourneyOf(in)
+		expect.NoError(t, err)
+		expect.Equal(t, j.MustMoveOn, want)
+	}
+}

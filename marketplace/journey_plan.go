@@ -438,7 +438,12 @@ func (p *planner) hasNextHome() bool {
 	}
 	last := len(p.beds) - 1
 	return last > 0 && p.beds[last].Dates.From > p.Today && p.beds[last].Dates.To > p.facts.Wanted().To ||
-		slices.ContainsFunc(p.in.Beds, func(b JourneyBed) bool { return b.Reason == ReasonFoundOwnHome })
+		slices.ContainsFunc(p.in.Beds, p.leftForOwnHome)
+}
+
+// leftForOwnHome is false if they have been recorded as looking since, because that home fell through.
+func (p *planner) leftForOwnHome(b JourneyBed) bool {
+	return b.Reason == ReasonFoundOwnHome && (p.Home.State != HomeLooking || p.log.homeAt <= max(b.Ended, startOf(b.LeftOn+1)))
 }
 
 // MoveOnAhead is how many days before the end of a stay a missing next home has a task of its own.
@@ -453,6 +458,7 @@ func (p *planner) mustMoveOn() bool {
 		return false
 	case p.hasNextHome(), p.knownNotNeeded("next_home"), ticked && !unhoused:
 		return false
+	case p.anyBed(func(b JourneyBed) bool { return b.Reason == ReasonFoundOwnHome }): // and it fell through
 	case p.wanted.To > max(p.StayEnds, p.Today): // those nights are a gap
 		return false
 	}

@@ -106,7 +106,12 @@ func (c AskVolunteer) deadline(a *Arrival, kind OfferKind, now time.Time) Instan
 
 // fits checks that the volunteer can be asked.
 func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
-	h, err := c.helping(v, o.without(c.Instead), a)
+	o = o.without(c.Instead)
+	w, err := o.volunteer(v)
+	if err != nil {
+		return err
+	}
+	h, err := c.helping(v, o, a, w)
 	if err != nil {
 		return err
 	}
@@ -132,13 +137,9 @@ func (c AskVolunteer) checkRequest(v View, o *Offer) error {
 	return nil
 }
 
-// helping reads the volunteer's profile and all that they have accepted.
-func (c AskVolunteer) helping(v View, o *Offer, a *Arrival) (*Helping, error) {
+// helping reads what the rule needs besides the volunteer.
+func (c AskVolunteer) helping(v View, o *Offer, a *Arrival, w *Volunteer) (*Helping, error) {
 	now := InstantOf(v.Now())
-	w, err := o.volunteer(v)
-	if err != nil {
-		return nil, err
-	}
 	wanted := a.CommitmentFor(o.Facts.Kind, c.At, now)
 	if wanted.Kind == OfferPickup {
 		needs, err := needsNow(v, a.ID)

@@ -196,7 +196,11 @@ func (o *Offer) Objections(v View, p *Pairing) (all []Objection, _ error) {
 	if err != nil {
 		return nil, unlessMissing(err)
 	}
-	h, err := AskVolunteer{At: p.Facts.At, Instead: p.ID}.helping(v, o, a)
+	w, err := profileOf(v, o.Facts.Volunteer) // without their other help, because a clash has its own task
+	if err != nil {
+		return nil, err
+	}
+	h, err := AskVolunteer{At: p.Facts.At, Instead: p.ID}.helping(v, o, a, w)
 	if err != nil || h.Clearance.Stopped {
 		return nil, err
 	}

@@ -267,3 +267,11 @@ func (f *RoomFacts) title(number string) string {
 	}
 	return what + ", " + f.Outcode
 }
+
+// Contradicts reports whether the list has another date for a safety check that the room already has. It is not imported.
+func (c ImportRoom) Contradicts(v View, r *Room) bool {
+	was, err := r.safetyAnswers(v)
+	differs := func(saved, listed Date) bool { return !saved.IsZero() && !listed.IsZero() && saved != listed }
+	return err == nil && (differs(was.Gas, c.Checks.Gas) || differs(was.Electrical, c.Checks.Electrical) ||
+		differs(was.SmokeAlarm, c.Checks.SmokeAlarm) || differs(was.COAlarm, c.Checks.COAlarm))
+}

@@ -128,7 +128,7 @@ func (c *todayCmd) Run(e *env) error {
 
 // collectLessOften is for short commands that fold many members or decrypt many names. Each name leaves 64 KiB of garbage
 // on a small heap.
-func collectLessOften() { debug.SetGCPercent(400) }
+func collectLessOften() { debug.SetGCPercent(800) }
 
 func checkKind(flag string, kind marketplace.TaskKind, known []marketplace.TaskKind) error {
 	if kind == "" || slices.Contains(known, kind) {

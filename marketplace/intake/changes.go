@@ -50,8 +50,12 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			}
 		}
 	}
-	if _, room := w.Command.(marketplace.ImportRoom); room && err == nil {
+	if c, room := w.Command.(marketplace.ImportRoom); room && err == nil {
 		w.row.lacks = packLacks(v, w.row.record, drafts)
+		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) && c.Contradicts(v, r) {
+			w.row.lacks = append(w.row.lacks, "Settle has kept its own safety check dates, which differ from your list (%s). "+
+				"To change them, edit the room’s listing.")
+		}
 	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err

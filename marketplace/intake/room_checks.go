@@ -45,7 +45,8 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 	}
 	var asked bool
 	if c.Declared.Consents, asked = r.plainAnswer("consents"); asked && !c.Declared.Consents {
-		r.warn("This host does not have permission to let the room yet. Ask them before you request it.")
+		r.warn("This host does not have permission to let the room yet. Ask them before you request it. " +
+			"If the listing says that they do, edit it.")
 	}
 	s := &c.Checks
 	s.SmokeAlarm, _ = r.checkDate("smoke_tested", "")

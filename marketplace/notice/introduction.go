@@ -83,6 +83,8 @@ func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 	switch {
 	case n.State == Mailed && changed && !n.Due.IsZero() && n.At >= n.Due-nearLanding:
 		return shortNotice
+	case n.State == Mailed && n.Room.IsZero() && !n.Help.OneOff() && !n.Node.Active:
+		return "The email does not say how to contact the guest."
 	case n.isTold() || n.State == Waiting && now < n.arose+patience:
 		return ""
 	case n.State == Waiting:

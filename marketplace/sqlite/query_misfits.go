@@ -32,7 +32,8 @@ const (
 			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
 				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)
 			FROM home h WHERE h.home = (SELECT id FROM aggregate WHERE subject = r.home)), 0),
-		` + wasEdited + `, v.last_entry, v.needs, r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.features`
+		` + wasEdited + `, v.last_entry, v.needs, r.id, r.home, ifnull(r.host, r.owner), r.outcode, r.supply, r.features,
+		b.state = {booking: arrived}`
 	misfitGuests = ` CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN room r ON r.room = b.room
 		WHERE b.state IN ({booking: requested, accepted, confirmed, arrived}) AND b.ends > ?4 AND (b.deadline = 0 OR b.deadline >= ?3)
@@ -68,6 +69,7 @@ type misfitCandidate struct {
 
 	room     safetyrows.Room
 	features marketplace.Features
+	staying  bool
 
 	offer             marketplace.OfferFacts
 	state             marketplace.OfferState
@@ -104,7 +106,7 @@ func mayHaveLostApproval(c marketplace.Clearance) bool {
 
 func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all gapsByGuest) error {
 	found, err := a.misfitCandidates(ctx, query, args, func(c *misfitCandidate) []any {
-		return []any{&c.room.ID, &c.room.Home, &c.room.Host, &c.room.Outcode, &c.room.Supply, &c.features}
+		return []any{&c.room.ID, &c.room.Home, &c.room.Host, &c.room.Outcode, &c.room.Supply, &c.features, &c.staying}
 	})
 	if err != nil || len(found) == 0 {
 		return err
@@ -123,9 +125,10 @@ func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all 
 		if err != nil {
 			return err
 		}
-		guestChanged := c.edited && (c.needs != 0 || c.features.Has(marketplace.WomenOnly)) || !incidents[c.guest].IsZero()
-		hostChanged := c.changed || away[c.room.ID] > a.today || mayHaveLostApproval(clearance)
-		if c.id == checked || !guestChanged && !hostChanged {
+		guestChanged := c.edited && (c.needs != 0 || c.features.Has(marketplace.WomenOnly))
+		hostChanged := c.changed || mayHaveLostApproval(clearance)
+		beforeMovingIn := !c.staying && (away[c.room.ID] > a.today || !incidents[c.guest].IsZero())
+		if c.id == checked || clearance.Stopped || !guestChanged && !hostChanged && !beforeMovingIn {
 			continue
 		}
 		checked = c.id

@@ -16,6 +16,7 @@ type planCache struct {
 	rechecked map[marketplace.ID]*recheckedPlan
 	complete  bool
 	displaced []safety.Displaced
+	guests    map[marketplace.ID]*marketplace.Arrival // because rechecking and wording a plan read one many times
 
 	imported      map[marketplace.ID][]marketplace.Range
 	importedSince marketplace.Date
@@ -81,6 +82,7 @@ func (a *asking) recheckAll(ctx context.Context) (all []*recheckedPlan, err erro
 func (a *asking) readRechecks(ctx context.Context, only marketplace.ID) error {
 	if a.plans.rechecked == nil {
 		a.plans.rechecked = map[marketplace.ID]*recheckedPlan{}
+		a.plans.guests = map[marketplace.ID]*marketplace.Arrival{}
 	}
 	a.plans.rechecked[only], a.plans.complete = nil, only.IsZero()
 	if len(a.myOrgs()) == 0 {

@@ -137,12 +137,15 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 func (a *asking) readChecks(ctx context.Context, rows *taskrows.Rows) (err error) {
 	const booked = `SELECT 1 FROM booking b WHERE b.room = r.room
 		AND (b.state = {booking: arrived} OR b.state IN ({booking: accepted, confirmed}) AND b.ends > ?3)`
-	rows.Checks, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.checked_until FROM room r
+	rows.Checks, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.checked_until,
+			EXISTS (`+booked+` AND b.state = {booking: arrived}) FROM room r
 		WHERE r.checked_until > 0 AND r.checked_until <= ?3 + ?4 AND (r.state = {room: live} OR EXISTS (`+booked+`))
 		AND (r.host_left = 0 OR EXISTS (`+booked+` AND b.state = {booking: arrived}))
 		AND (r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`
 			OR r.checked_until < ?3 AND EXISTS (`+booked+` AND b.guest_org IN `+myTrusts+`))`,
-		a.withAffairs(ctx, a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any { return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until} })
+		a.withAffairs(ctx, a.today, marketplace.CheckAhead), func(c *taskrows.Check) []any {
+			return []any{&c.Room, &c.Host, &c.HostOrg, &c.Until, &c.Occupied}
+		})
 	return err
 }
 

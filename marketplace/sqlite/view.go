@@ -296,7 +296,13 @@ func (v trialView) Arrival(id marketplace.ID) (*marketplace.Arrival, error) {
 	if arrival := v.a.folded[id]; arrival != nil {
 		return arrival, nil
 	}
+	if arrival := v.a.plans.guests[id]; arrival != nil {
+		return arrival, nil
+	}
 	f, err := v.a.fold(v.ctx, id, marketplace.AggregateArrival)
+	if v.a.plans.guests != nil {
+		v.a.plans.guests[id] = f.arrival
+	}
 	return found(f.arrival, err, "arrival")
 }
 

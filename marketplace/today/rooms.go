@@ -77,7 +77,8 @@ func (r *reader) missingFrom(id marketplace.ID) string {
 
 func (r *reader) findExpiringChecks() {
 	for _, c := range r.rows.Checks {
-		r.add(task{kind: marketplace.TaskRenewCheck, about: c.Room, due: startOf(c.Until + 1)}, func() text {
+		unsafe := c.Occupied && c.Until < r.today
+		r.add(task{kind: marketplace.TaskRenewCheck, about: c.Room, due: startOf(c.Until + 1), urgent: unsafe}, func() text {
 			room := marketplace.Room{ID: c.Room, CheckedUntil: c.Until, Facts: marketplace.RoomFacts{Host: c.Host, HostOrg: c.HostOrg}}
 			verb := "expires"
 			if room.ChecksOver(r.today) {
@@ -86,6 +87,9 @@ func (r *reader) findExpiringChecks() {
 			t := text{
 				title:  fmt.Sprintf("A safety check for %s %s on %s", quoted(r.RoomTitle(c.Room)), verb, c.Until.Long()),
 				detail: "Rooms without valid gas and electrical checks are hidden from searches. Agreed bookings are not affected.",
+			}
+			if unsafe {
+				t.detail = "A guest is living there, so the gas or electrical check needs to be renewed now."
 			}
 			if room.MayChange(r.sys, r.me, r.today) {
 				t.ways = []marketplace.Way{room.NewCheckWay()}

@@ -88,9 +88,19 @@ func (s *screen) onlyDefault() bool { return s.route.Get("show") == "default" }
 // Reload implements [ui.Reloader].
 func (s *screen) Reload(marketplace.Change) { s.load() }
 
+// readMonth reads the month of a day. The default is this month or, while that has no nights yet, the last one.
+func (s *screen) readMonth(ctx context.Context, org string, day, today marketplace.Date) (*payment.Month, error) {
+	if day.IsZero() && today.Time().Day() == 1 {
+		if last, err := payment.ReadMonth(ctx, s.data, org, today-1, today); err != nil || len(last.Hosts) > 0 {
+			return last, err
+		}
+	}
+	return payment.ReadMonth(ctx, s.data, org, cmp.Or(day, today), today)
+}
+
 func (s *screen) load() {
 	org, today := cmp.Or(s.route.Get("org"), s.desk.Me().Org), marketplace.DateOf(s.desk.Now())
-	day := today
+	var day marketplace.Date
 	if month, err := time.Parse(monthLayout, s.route.Get("month")); err == nil && marketplace.DateOf(month).Valid() {
 		day = marketplace.DateOf(month)
 	}
@@ -101,7 +111,7 @@ func (s *screen) load() {
 		if d.facts, err = s.data.PaymentFacts(ctx, org); err != nil {
 			return d, err
 		}
-		if d.month, err = payment.ReadMonth(ctx, s.data, org, day, today); err != nil {
+		if d.month, err = s.readMonth(ctx, org, day, today); err != nil {
 			return d, err
 		}
 		d.unbooked, err = safetyforms.Read(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))

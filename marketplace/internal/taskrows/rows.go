@@ -207,6 +207,7 @@ type Check struct {
 	Room, Host marketplace.ID
 	HostOrg    string
 	Until      marketplace.Date
+	Occupied   bool
 }
 
 // UnreadyRoom is a booked room that lacks its address or safety dates, with its next guest.

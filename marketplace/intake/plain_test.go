@@ -99,7 +99,9 @@ func TestACorrectedSheetCompletesItsRooms(t *testing.T) {
 
 	whole := noraWith("Smoke alarm tested,Gas check,CO alarm test,Shared space,Furnished,Permission to let,Type of home,"+
 		"Adults in the home,Children in the home", "5 March 2027,No gas,Not needed,Yes,Yes,Yes,Main home,2,0")
-	expect.Len(t, w.preview("hosts", whole).Cautions, 0)
+	cautions := w.preview("hosts", whole).Cautions
+	expect.Len(t, cautions, 1)
+	expect.Contains(t, cautions[0], "kept its own safety check dates")
 	w.bring("hosts", "a.csv", whole)
 	expect.Equal(t, room().Facts.Guards, m.AllGuards)
 	expect.Equal(t, room().SafetyAnswers().SmokeAlarm.Long(), "1 March 2027")

@@ -65,8 +65,8 @@ func (s *screen) takeNextStep() {
 // expected returns the guests who have a confirmed booking that is still to start.
 func (s *screen) expected(items []*item) []marketplace.ID {
 	guests, today := slices.Clone(s.housed), marketplace.DateOf(s.desk.Now())
-	for _, it := range items {
-		if b := it.bed; b != nil && b.State == marketplace.CallBooked && b.Nights.From > today {
+	for _, it := range slices.Concat(items, s.items) { // an answered request can be shown instead of its booking
+		if b := it.bed; b != nil && b.State == marketplace.CallBooked && b.Nights.From > today && !slices.Contains(guests, b.Arrival) {
 			guests = append(append(guests, b.Arrival), b.With...)
 		}
 	}

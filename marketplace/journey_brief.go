@@ -8,7 +8,8 @@ import (
 // stepsToPlan returns the template's steps or, for a brief journey, those that can matter today.
 func (p *planner) stepsToPlan() []*JourneyStep {
 	template := p.in.Template
-	wanted := make([]bool, len(template))
+	var usual [128]bool // so that a list of thousands allocates nothing here
+	wanted := slices.Grow(usual[:0], len(template))[:len(template)]
 	for i := range template {
 		if p.in.Brief && !p.mattersToday(&template[i]) {
 			continue

@@ -241,7 +241,7 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		}
 		repeats := l.Want == WantTidying && slices.ContainsFunc(row.Lacks, func(other Lack) bool { return other.Label == l.Label })
 		if !repeats && (l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying) {
-			row.Lacks = append(row.Lacks, l)
+			row.Lacks = append(slices.Grow(row.Lacks, max(0, len(gaps)-len(row.Lacks))), l)
 		}
 	}
 	if near && !j.Stopped && slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return !b.Stopped }) && j.told.Bed.IsZero() {

@@ -24,6 +24,9 @@ func (s RegistrationStage) Label() string { return stageSet.label(uint8(s)) }
 
 // readStage takes the furthest stage, if colleagues recorded different ones at the same time.
 func (p *planner) readStage() {
+	if len(p.ticks) == 0 {
+		return
+	}
 	for stage := range StageRegistered + 1 {
 		if !p.doneOn(stageKey + stage.String()).IsZero() {
 			p.Stage = stage

@@ -125,7 +125,8 @@ func TestAMergeLeavesOneHomeAtAnAddress(t *testing.T) {
 	p := &twice{plan: newPlan(t)}
 	p.signUp(firstSignUp)
 	own := p.roomAt("4 Invented")
-	p.signUp(strings.Replace(secondSignUp, "Rose Cottage", "4 INVENTED ROAD", 1))
+	// Under a similar name, the import would notice the second listing.
+	p.signUp(strings.NewReplacer("Rose Cottage", "4 INVENTED ROAD", "Nora Meadows", "Ellie Meadows").Replace(secondSignUp))
 	other := p.roomAt("4 INVENTED")
 	p.nora, p.again = own.Owner, other.Owner
 	p.do(p.founder, safety.Approve{People: []m.ID{p.again}, Checks: safety.CheckIdentity | safety.CheckHome | safety.CheckHousehold | safety.CheckReference})

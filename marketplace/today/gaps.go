@@ -36,7 +36,7 @@ func (r *reader) plansWithGaps() (all []plan) {
 			continue
 		}
 		if len(all) == 0 || all[len(all)-1].Arrival != g.Arrival {
-			all = append(all, plan{Landing: g.Landing})
+			all = append(all, plan{Landing: g.Landing, gaps: make([]marketplace.Gap, 0, 2)}) // a bed and a pickup
 		}
 		last := &all[len(all)-1]
 		last.gaps = append(last.gaps, g.Gap)

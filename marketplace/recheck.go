@@ -123,8 +123,9 @@ func (r *Room) toRecheck(b *Booking) fit.Findings {
 		return asked &^ fit.WarnedOfAtConfirming
 	case StateArrived:
 		return asked &^ fit.AboutMovingIn
+	default:
+		return asked
 	}
-	return asked
 }
 
 // seenBefore returns the findings that already applied when the lead chose or confirmed the room.

@@ -142,7 +142,8 @@ const checked = (fit.Refuse | fit.NeverSuggest) &^
 	(fit.Clearance | fit.Listing | fit.Past | fit.TooSoon | fit.Calendar | fit.AskedByOthers | fit.HomeFull)
 
 // obstacle ranks the findings among the lead's own limits, so that the rooms that came closest can be named.
-func (m *Market) obstacle(p *party, r *Room, km float64, l leeway) obstacle {
+func (m *Market) obstacle(p *party, r *Room, km float64) obstacle {
+	var l leeway
 	if p.isTooFar(km, &l) {
 		return tooFar
 	}

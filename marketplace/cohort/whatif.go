@@ -100,7 +100,7 @@ func (p *Proposal) pinning(other *layout) *Choice {
 func (l *layout) roomsToChange() (rooms []*Room) {
 	for i, p := range l.parties {
 		if n := l.plan.Room(i); n != assign.None && p.pin.IsZero() {
-			if r := &l.Rooms[n]; l.obstacle(&p, r, 0, leeway{}) != noObstacle && !slices.Contains(rooms, r) {
+			if r := &l.Rooms[n]; l.obstacle(&p, r, 0) != noObstacle && !slices.Contains(rooms, r) {
 				rooms = append(rooms, r)
 			}
 		}

@@ -245,7 +245,7 @@ func (l *layout) whyNone(i int) string {
 	}
 	last, rooms := tooFar, map[obstacle]int{}
 	for n, km := range l.km[p.people[0].Work] {
-		o := l.obstacle(p, &l.Rooms[n], km, leeway{})
+		o := l.obstacle(p, &l.Rooms[n], km)
 		last = max(last, o)
 		rooms[o]++
 	}
@@ -289,7 +289,7 @@ func (l *layout) ifWomen(i int) string {
 func (l *layout) awaitingApproval(p *party) string {
 	rooms := 0
 	for i := range l.Unapproved {
-		if r := &l.Unapproved[i]; l.obstacle(p, r, distance(p.people[0].Work, r), leeway{}) == noObstacle {
+		if r := &l.Unapproved[i]; l.obstacle(p, r, distance(p.people[0].Work, r)) == noObstacle {
 			rooms++
 		}
 	}

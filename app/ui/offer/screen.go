@@ -122,8 +122,8 @@ func (s *screen) show() {
 	if d.Clearance.Warning() != "" && !s.isMine(d) {
 		parts = append(parts, safetyforms.Warning(d.Clearance))
 	}
-	if kind, words := s.stateNotice(d); words != "" {
-		parts = append(parts, xwidget.NewBanner(kind, "", words))
+	if words := s.stateNotice(d); words != "" {
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", words))
 	}
 	parts = append(parts, xwidget.MainAside(480, 340, look.PageGap, s.pairings(d), s.details(d)))
 	s.put(xwidget.NewPage(header, xwidget.VBox(look.PageGap, parts...)))
@@ -144,19 +144,19 @@ func (s *screen) subtitle(d marketplace.OfferDetail) string {
 }
 
 // stateNotice says what keeps leads from asking, and what to do about it.
-func (s *screen) stateNotice(d marketplace.OfferDetail) (xwidget.BannerKind, string) {
+func (s *screen) stateNotice(d marketplace.OfferDetail) string {
 	switch d.State {
 	case marketplace.OfferPaused:
-		return xwidget.BannerInfo, choose(d.Mine, "This offer is paused. Reopen it to get requests again.", "This offer is paused. Ask another volunteer or check again later.")
+		return choose(d.Mine, "This offer is paused. Reopen it to get requests again.", "This offer is paused. Ask another volunteer or check again later.")
 	case marketplace.OfferClosed:
-		return xwidget.BannerInfo, choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
+		return choose(d.Mine, "This offer is closed. Reopen it to get requests again. "+
 			"If its last day has passed, select “Edit offer” and change that date first.", "This offer is closed. Ask another volunteer.")
 	case marketplace.OfferLapsed:
-		return xwidget.BannerInfo, "This offer has not been used or confirmed in the last 90 days. " +
+		return "This offer has not been used or confirmed in the last 90 days. " +
 			"Leads can still send requests, but Settle suggests other volunteers first."
 	case marketplace.OfferOpen, marketplace.OfferFull:
 	}
-	return xwidget.BannerInfo, ""
+	return ""
 }
 
 func choose(first bool, a, b string) string {

@@ -49,7 +49,11 @@ var rules = []rule{
 		why:    "only main.go may bring OpenGL in, so that every test builds and runs without it",
 	},
 	{
-		from: []string{"~/marketplace"}, only: []string{"std", written, plural, measure, fit, helpfit, mailto, "~/assets"},
+		from: []string{"~/marketplace"},
+		only: []string{
+			"std", written, plural, measure, fit, helpfit, mailto, "~/assets",
+			"~/internal/reach", "~/marketplace/internal/house",
+		},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
 	{

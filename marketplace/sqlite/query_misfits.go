@@ -45,7 +45,7 @@ const (
 			iif(o.kind = {help: pickup}, v.airport, ''), iif(p.at > 0, p.at, max(v.at, p.asked_at))
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE ((p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3) AND (p.at > ?3 OR p.at IN (0, ?5))
+		WHERE ((p.state = {pairing: accepted} OR p.state = {pairing: asked} AND p.deadline >= ?3) AND (p.at > ?3 OR p.at = 0 OR p.at = ?5)
 				AND (o.kind <> {help: buddy} OR max(v.at, p.asked_at) > ?6
 					OR EXISTS (SELECT 1 FROM contact t WHERE t.pairing = p.pairing AND t.happened > ?7))
 			OR p.state = {pairing: declined} AND iif(p.at > 0, p.at > ?3 OR p.at = ?5, p.answered_at > ?4)

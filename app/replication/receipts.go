@@ -56,7 +56,8 @@ func (s *Service) saveReceipts(ctx context.Context) {
 		}
 		held[peer] = heads[seq]
 	}
-	if s.store.NoteReceipts(ctx, delivery.Network, s.now(), held) == nil {
+	// The store passes over a computer that it does not know yet, so they also wait until this one has caught up.
+	if s.store.NoteReceipts(ctx, delivery.Network, s.now(), held) == nil && s.caughtUp.Load() {
 		maps.Copy(r.saved, r.waiting)
 		clear(r.waiting)
 	}

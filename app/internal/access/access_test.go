@@ -59,6 +59,20 @@ func TestIDsLastWhileShownAndAreNotReused(t *testing.T) {
 	expect.NotEqual(t, w.id(0), first)
 }
 
+func TestTheFocusIsRepeatedOnceAndOnlyInTheActiveWindow(t *testing.T) {
+	field := Node{Key: "field", States: Focused}
+	w := newWindow(t, field)
+	w.RepeatFocus()
+	events := w.Wait(t.Context())
+	expect.Len(t, events, 1)
+	expect.Equal(t, events[0].Kind, FocusMoved)
+	expect.Equal(t, w.show(field), "")
+
+	w.SetActive(false)
+	w.RepeatFocus()
+	expect.Equal(t, w.show(field), "")
+}
+
 func TestNewsIsToldOnceAndAfterTheFocus(t *testing.T) {
 	toast, field := Node{Key: "toast", News: "Saved"}, Node{Key: "field", States: Focused, News: "Error"}
 	list := Node{Key: "list", Role: List, News: "9 rows"}

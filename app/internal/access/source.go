@@ -26,6 +26,7 @@ type Source struct {
 	told     *Tree // the tree that Wait last reported
 	stale    atomic.Bool
 	inactive atomic.Bool
+	refocus  atomic.Bool
 	changed  chan struct{}
 }
 
@@ -60,11 +61,21 @@ func (s *Source) Refresh() *Tree {
 	root := s.describe()
 	root.Set(Active, !s.inactive.Load())
 	s.tree.Store(s.Tree().next(root))
+	s.wake()
+	return s.Tree()
+}
+
+// RepeatFocus makes Wait report the focus again, for a reader that may have missed it. Any goroutine may call it.
+func (s *Source) RepeatFocus() {
+	s.refocus.Store(true)
+	s.wake()
+}
+
+func (s *Source) wake() {
 	select {
 	case s.changed <- struct{}{}:
 	default:
 	}
-	return s.Tree()
 }
 
 // Wait returns the events since its last call, after the next Refresh, or nil once ctx ends. An adapter that is held up
@@ -74,9 +85,12 @@ func (s *Source) Wait(ctx context.Context) []Event {
 	case <-ctx.Done():
 		return nil
 	case <-s.changed:
-		old := s.told
+		old := *s.told
+		if s.refocus.Swap(false) {
+			old.Focus = nil
+		}
 		s.told = s.Tree()
-		return changes(old, s.told)
+		return changes(&old, s.told)
 	}
 }
 

@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"runtime"
+	"time"
 	"unsafe"
 
 	"golang.org/x/sys/windows"
@@ -43,6 +44,7 @@ func Serve(ctx context.Context, handle uintptr, from *access.Source) error {
 	definePatterns()
 	defineText()
 	_ = windows.CoInitializeEx(0, windows.COINIT_APARTMENTTHREADED) // it fails if the thread has COM already
+	startAutomation()
 
 	const windowProcedure = ^uintptr(3) // -4
 	toolkitProcedure = call(user32, "SetWindowLongPtrW", window, windowProcedure, windows.NewCallback(procedure))
@@ -51,6 +53,8 @@ func Serve(ctx context.Context, handle uintptr, from *access.Source) error {
 	}
 	source.SetActive(call(user32, "GetFocus") == window)
 	source.Touch()
+	// The window was shown first. NVDA remembers for half a second that it had no provider, and drops its events.
+	time.AfterFunc(time.Second, source.RepeatFocus)
 	go func() { // raising an event can wait for a reader
 		runtime.LockOSThread()
 		_ = windows.CoInitializeEx(0, windows.COINIT_MULTITHREADED) // as above
@@ -61,14 +65,30 @@ func Serve(ctx context.Context, handle uintptr, from *access.Source) error {
 	return nil
 }
 
+// startAutomation makes UI Automation start now, by looking up a property. If it started inside the first WM_GETOBJECT,
+// NVDA could miss the provider.
+func startAutomation() {
+	const property = 0
+	controlType := windows.GUID{
+		Data1: 0xca774fea, Data2: 0x28ac, Data3: 0x4bc2, Data4: [8]byte{0x94, 0xca, 0xac, 0xec, 0x6d, 0x6c, 0x10, 0xa3},
+	}
+	call(core, "UiaLookupId", property, uintptr(unsafe.Pointer(&controlType)))
+}
+
+// isOurObject reports whether WM_GETOBJECT asks for the window's contents. UI Automation asks for the root, and Active
+// Accessibility for the client area or an ID from an event. Windows describes the rest, such as the title bar.
+func isOurObject(id int32) bool {
+	const root, client = -25, -4
+	return id == root || id == client || id >= 0
+}
+
 func procedure(handle uintptr, message uint32, w, l uintptr) uintptr {
 	const (
 		destroy, resize, setFocus, killFocus, show, getObject, dropFiles = 0x2, 0x5, 0x7, 0x8, 0x18, 0x3d, 0x233
 		firstKey, lastKey, firstButton, lastButton                       = 0x100, 0x109, 0x201, 0x20e
-		rootObject                                                       = -25
 	)
 	switch {
-	case message == getObject && int32(l) == rootObject:
+	case message == getObject && isOurObject(int32(l)):
 		root := element(source.Tree().Root, simpleProvider)
 		defer release(root)
 		return call(core, "UiaReturnRawElementProvider", handle, w, l, root)

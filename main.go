@@ -72,13 +72,15 @@ func main() {
 			f.Quit()
 		}
 	}
+	about := app.Metadata(metadata)
 	if *answer {
+		delete(about.Migrations, "fyneDo") // so that Fyne reports a widget used from the wrong goroutine
 		o.Asks, o.Answers = os.Stdin, os.Stdout
 	}
 	if !app.Launch(&o) {
 		return
 	}
-	fyneapp.SetMetadata(app.Metadata(metadata))
+	fyneapp.SetMetadata(about)
 	f = fyneapp.New()
 	app.New(f, o).Run()
 }

@@ -21,10 +21,14 @@ func Metadata(file string) fyne.AppMetadata {
 			ID, Name, Version string
 			Build             int
 		}
+		Migrations map[string]bool
 	}
 	if _, err := toml.Decode(file, &parsed); err != nil {
 		panic(fmt.Sprintf("the built-in FyneApp.toml file could not be parsed: %v", err))
 	}
 	d := parsed.Details
-	return fyne.AppMetadata{ID: d.ID, Name: d.Name, Version: d.Version, Build: d.Build, Icon: fyne.NewStaticResource("icon.png", assets.Icon())}
+	return fyne.AppMetadata{
+		ID: d.ID, Name: d.Name, Version: d.Version, Build: d.Build,
+		Icon: fyne.NewStaticResource("icon.png", assets.Icon()), Migrations: parsed.Migrations,
+	}
 }

@@ -58,8 +58,7 @@ if [ "$action" = uninstall ]; then
 else
   scripts/deps.sh window
   say 'Building Settle. This takes several minutes the first time.'
-  # With x11 it runs through XWayland. Fyne's own Wayland window ends when its screen is unplugged.
-  go build -tags migrated_fynedo,x11 -ldflags "-s -w $stamp" -o bin/install/ . ./app/settlectl
+  go build -tags "$tags" -ldflags "-s -w $stamp" -o bin/install/ . ./app/settlectl
   files put
   [ -n "${3:-}" ] || say "Installed settle and settlectl in $root/bin."
 fi

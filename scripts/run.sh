@@ -15,5 +15,5 @@ mkdir -p bin
 printf 'Building Settle. This takes several minutes the first time, and a few seconds after that.\n' >&2
 # shellcheck source=scripts/version.sh
 . scripts/version.sh
-go build -ldflags "$stamp" -tags migrated_fynedo -o bin/settle .
+go build -ldflags "$stamp" -tags "$tags" -o bin/settle .
 exec bin/settle "$@"

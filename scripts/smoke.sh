@@ -12,7 +12,7 @@ export SETTLE_KEYRING=off # a person's own keyring is none of its business
 desktop=$PWD/bin/settle-checked
 
 found_demo
-go build -tags no_metadata -o "$desktop" .
+go build -o "$desktop" . # the tag migrated_fynedo would turn the check off
 start_screen 1280x800
 
 # poke NAME DATA ROUTE KEYS opens a screen, tabs through it and

@@ -30,7 +30,7 @@ build() {
   x86_64-w64-mingw32-windres -I bin/windows -I "$work" "$work/$1.rc" -O coff -o "$work/$1.o"
   rm -f "bin/windows/$1.exe" # Go would not notice that only the resources have changed
   GOOS=windows GOARCH=amd64 CGO_ENABLED=1 CC=x86_64-w64-mingw32-gcc \
-    go build -modfile "$modfile" -trimpath -tags migrated_fynedo \
+    go build -modfile "$modfile" -trimpath -tags "$tags" \
     -ldflags "-s -w $stamp -linkmode=external -extldflags=$work/$1.o $4" -o "bin/windows/$1.exe" "$2"
   check_imports "bin/windows/$1.exe"
 }

@@ -2,6 +2,9 @@
 # code like this, and a finding is an error, never a warning to scroll past.
 version: "2"
 
+run:
+  build-tags: [trials]
+
 linters:
   default: none
   enable:
@@ -24,7 +27,7 @@ linters:
   settings:
     depguard:
       # The full set of forbidden arrows, transitive ones too, is in
-      # arch_test.go; these few show up while you type.
+      # internal/repository/arch_test.go; these few show up while you type.
       rules:
         desktop-only:
           list-mode: lax

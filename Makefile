@@ -3,13 +3,14 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: future race soak wine wine-tests keyring mail folder guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test lint fmt sim bench shots smoke trial cohort match clean
+.PHONY: future race soak wine wine-tests keyring mail folder guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test test-all lint fmt sim bench shots smoke trial cohort match clean
 
 help:
 	@printf '%s\n' \
 		'make run        build and open Settle (shows a demo in the terminal if there is no display)' \
-		'make test       run every test once' \
-		'make race       run the long random tests, then the concurrent code with the race detector' \
+		'make test       run the everyday tests: every rule, and the main job from end to end' \
+		'make test-all   run those, then the whole-system trials, such as simulated years and random input' \
+		'make race       test the concurrent code with the race detector' \
 		'make future     run the tests with the clock set 3 years ahead' \
 		'make lint       check the code and the scripts' \
 		'make fmt        format the code' \
@@ -72,9 +73,11 @@ test quick:
 	@scripts/deps.sh window
 	@scripts/test.sh quick
 
+test-all: test
+	@scripts/test.sh trials
+
 race:
 	@scripts/deps.sh window
-	@scripts/test.sh trials
 	@scripts/test.sh race
 
 future:
@@ -92,21 +95,21 @@ fmt:
 	tool=$$(scripts/tools.sh); "$$tool" fmt
 
 sim:
-	go test ./app/simulation -run TestSimulation -v -count=1 -timeout 0 $(if $(SEED),-seed $(SEED),-seeds $(or $(SEEDS),10000))
-	$(if $(SEED),,go test ./app/simulation -run TestAYear -v -count=1 -timeout 0 -years 1)
-	$(if $(SEED),,go test ./app/simulation -run TestRecovery -count=1 -timeout 0 -histories $(or $(HISTORIES),500))
+	go test -tags trials ./app/simulation -run TestSimulation -v -count=1 -timeout 0 $(if $(SEED),-seed $(SEED),-seeds $(or $(SEEDS),10000))
+	$(if $(SEED),,go test -tags trials ./app/simulation -run TestAYear -v -count=1 -timeout 0 -years 1)
+	$(if $(SEED),,go test -tags trials ./app/simulation -run TestRecovery -count=1 -timeout 0 -histories $(or $(HISTORIES),500))
 
 soak:
-	$(if $(YEAR),,go test ./marketplace/sqlite -run TestBusyWeeks -count=1 -timeout 0 -histories $(or $(HISTORIES),200))
-	go test ./marketplace/markettest -run TestYears -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR) -years 1,-years $(or $(YEARS),1000))
-	go test ./marketplace/sqlite -run TestYearsOnStores -v -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR),-years $(or $(STORES),50))
+	$(if $(YEAR),,go test -tags trials ./marketplace/sqlite -run TestBusyWeeks -count=1 -timeout 0 -histories $(or $(HISTORIES),200))
+	go test -tags trials ./marketplace/markettest -run TestYears -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR) -years 1,-years $(or $(YEARS),1000))
+	go test -tags trials ./marketplace/sqlite -run TestYearsOnStores -v -count=1 -timeout 0 -days 365 $(if $(YEAR),-year $(YEAR),-years $(or $(STORES),50))
 
 fuzz:
 	@scripts/deps.sh window
 	scripts/test.sh fresh
 	scripts/fuzz.sh
 	scripts/test.sh ./app -run TestRandomDialogs -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
-	scripts/test.sh ./app -run TestRandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
+	scripts/test.sh ./app -run RandomInput -v -count=1 -timeout 0 -events $(or $(EVENTS),200000) -seed $(or $(SEED),1)
 
 bench:
 	@scripts/deps.sh window screen data

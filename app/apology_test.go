@@ -33,7 +33,7 @@ func recovering(t *testing.T) *desktop {
 	return d
 }
 
-func TestAPanicBringsOneApologyAndKeepsWhatWasTyped(t *testing.T) {
+func TestRaceAPanicBringsOneApologyAndKeepsWhatWasTyped(t *testing.T) {
 	d, field := recovering(t), xwidget.NewTextField("")
 	field.OnChanged = func(string) { slip() }
 	d.shell.Dialog("A form", field)
@@ -53,7 +53,7 @@ func TestAPanicBringsOneApologyAndKeepsWhatWasTyped(t *testing.T) {
 	expect.Equal(t, field.Text(), "aa")
 }
 
-func TestAPageThatCannotBeBuiltCanBeLeft(t *testing.T) {
+func TestRaceAPageThatCannotBeBuiltCanBeLeft(t *testing.T) {
 	d := recovering(t)
 	d.shell.Go(ui.To(ui.PageNights))
 	d.press("Try again")
@@ -62,7 +62,7 @@ func TestAPageThatCannotBeBuiltCanBeLeft(t *testing.T) {
 	expect.Lacks(t, d.says(), "Sorry")
 }
 
-func TestAPageStopsWaitingForAJobThatPanics(t *testing.T) {
+func TestRaceAPageStopsWaitingForAJobThatPanics(t *testing.T) {
 	d := recovering(t)
 	var loaded, ended error
 	ui.Load(d.work, new(ui.Latest), func(context.Context) (int, error) { panic("a slip") }, func(_ int, err error) { loaded = err })
@@ -78,7 +78,7 @@ func escapes(f func()) (escaped bool) {
 	return false
 }
 
-func TestAPanicInTheStoreOrInATestIsNotRecovered(t *testing.T) {
+func TestRaceAPanicInTheStoreOrInATestIsNotRecovered(t *testing.T) {
 	uitest.New(t)
 	expect.Equal(t, escapes(slip), true)
 	recovering(t)

@@ -60,7 +60,7 @@ func TestClosingHidesOnlyWhereTheIconCanBringSettleBack(t *testing.T) {
 	expect.Equal(t, d.background.hidden, false, "--background without a tray")
 }
 
-func TestANewTaskBringsOneNotification(t *testing.T) {
+func TestRaceANewTaskBringsOneNotification(t *testing.T) {
 	d := newDesktop(t)
 	icon := &fakeTray{notified: make(chan int, 10)}
 	d.background = background{icon: icon, inFront: true}

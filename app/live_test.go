@@ -179,9 +179,9 @@ func (d *desktop) expect(family string, days int) marketplace.ID {
 	}).Began[0]
 }
 
-// TestWhatOthersChangeShowsAndMovesNothing changes the store from outside while somebody types, has a row chosen and has
+// TestRaceWhatOthersChangeShowsAndMovesNothing changes the store from outside while somebody types, has a row chosen and has
 // scrolled, on each of the busiest pages.
-func TestWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
+func TestRaceWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 	day := func(n int) string { return (marketplace.DateOf(time.Now()) + marketplace.Date(n)).String() }
 	for _, c := range []struct {
 		page   string
@@ -249,7 +249,7 @@ func TestWhatOthersChangeShowsAndMovesNothing(t *testing.T) {
 	}
 }
 
-func TestPressingOpenTwiceOpensTheFolderOnce(t *testing.T) {
+func TestRacePressingOpenTwiceOpensTheFolderOnce(t *testing.T) {
 	d := newDesktop(t)
 	first := d.emptyFolder()
 	d.putDemo()

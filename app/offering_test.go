@@ -31,7 +31,7 @@ func (d *desktop) enterText(label, text string) {
 	}
 }
 
-func TestAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
+func TestRaceAnOfferGoesFromTheStartPageToApprovals(t *testing.T) {
 	d := newDesktop(t)
 	first := d.emptyFolder()
 	first.Open()

@@ -57,7 +57,7 @@ func (d *desktop) emptyFolder() *firstRun {
 	return first
 }
 
-func TestOpenedFilesLetAColleagueJoinInEitherOrder(t *testing.T) {
+func TestRaceOpenedFilesLetAColleagueJoinInEitherOrder(t *testing.T) {
 	for _, transferFirst := range []bool{false, true} {
 		d := newDesktop(t)
 		invitation, transfer := d.inviteByFile()
@@ -89,7 +89,7 @@ func TestOpenedFilesLetAColleagueJoinInEitherOrder(t *testing.T) {
 	}
 }
 
-func TestAMemberOpensFiles(t *testing.T) {
+func TestRaceAMemberOpensFiles(t *testing.T) {
 	d := newDesktop(t)
 	invitation, transfer := d.inviteByFile()
 	d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))

@@ -1,4 +1,4 @@
-//go:build !windows
+//go:build trials && !windows
 
 // On Windows the settings and the usual folders are in the registry, where the test cannot redirect them.
 
@@ -63,13 +63,21 @@ var seats = []seat{
 
 // TestRandomInput sends random input to every page, in every role, while changes arrive from another computer. Time is
 // simulated, and keys and IDs come from the seed.
-func TestRandomInput(t *testing.T) {
+func TestRandomInput(t *testing.T) { sendRandomInput(t, false) }
+
+// The race detector is too slow for more than one seat.
+func TestRaceRandomInput(t *testing.T) { sendRandomInput(t, true) }
+
+func sendRandomInput(t *testing.T, race bool) {
 	events, dialogs := *randomEvents, dialogsInSource(t)
 	if events == 0 {
 		events = expect.Rounds(10_000)
 	}
 	startCompression(t)
 	for i, seat := range seats {
+		if race != (seat.name == "empty-founder") {
+			continue
+		}
 		t.Run(seat.name, func(t *testing.T) {
 			// Each seat starts later than the last, because Fyne's caches expire by the clock.
 			u := &randomUser{seat: seat, dialogs: dialogs, start: time.Duration(i+1) * 2 * time.Hour}
@@ -81,7 +89,7 @@ func TestRandomInput(t *testing.T) {
 // run opens the window for the nth user of a test, and fails on a panic or a hang.
 func (u *randomUser) run(t *testing.T, nth int, use func()) {
 	u.Rand = rand.New(rand.NewPCG(*randomSeed, uint64(nth)))
-	u.trail.command = fmt.Sprintf("go test ./app -timeout 0 -run '%s$' -short=%t -seed %d -events %d",
+	u.trail.command = fmt.Sprintf("go test -tags trials ./app -timeout 0 -run '%s$' -short=%t -seed %d -events %d",
 		t.Name(), testing.Short(), *randomSeed, *randomEvents)
 	t.Log(u.trail.command)
 	u.prepare(t)

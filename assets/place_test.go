@@ -1,6 +1,7 @@
 package assets_test
 
 import (
+	"math/rand"
 	"strings"
 	"testing"
 	"testing/quick"
@@ -125,7 +126,8 @@ func TestTownsOfOneNameAreToldApart(t *testing.T) {
 
 func TestFindPlaceIsBoundedForAnyText(t *testing.T) {
 	r := builtin(t)
-	if err := quick.Check(func(q string) bool { return len(r.FindPlace(q)) <= 20 }, nil); err != nil {
+	seeded := &quick.Config{Rand: rand.New(rand.NewSource(1))}
+	if err := quick.Check(func(q string) bool { return len(r.FindPlace(q)) <= 20 }, seeded); err != nil {
 		t.Error(err)
 	}
 }

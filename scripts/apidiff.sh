@@ -9,6 +9,7 @@ version=v0.0.0-20261211212107-2c960c75c82f
 
 if ! git cat-file -e "$release^{commit}" 2>/dev/null; then
   echo "Exported names were NOT checked: this copy has no Git history back to $release. Use a full clone." >&2
+  [ -z "${CI:-}" ] || exit 1
   exit 0
 fi
 module=$(go list -m)

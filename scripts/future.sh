@@ -21,10 +21,12 @@ fi
 printf '{"Replace": {"%s": "%s"}}\n' "$original" "$work/time.go" >"$work/overlay.json"
 
 status=0
-LANG=en_GB.UTF-8 RAPID_SEED=1 go test -overlay "$work/overlay.json" -short -vet=off -timeout 60m "$@" || status=1
+LANG=en_GB.UTF-8 go test -tags trials -overlay "$work/overlay.json" -short -vet=off -timeout 60m "$@" || status=1
 check=${RELEASED_CHECK:-../shared/released/check}
 if [ -x "$check" ]; then
   go build -overlay "$work/overlay.json" -o "$work/settlectl" ./app/settlectl
-  "$check" "$work/settlectl" || status=1
+  CORRECTED=.ci/corrected.txt "$check" "$work/settlectl" || status=1
+else
+  echo "The demos of released versions were NOT checked, because $check is missing." >&2
 fi
 exit "$status"

@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-time=${TIME:-10m} jobs=${JOBS:-$(nproc)} pattern=${1:-.}
+time=${TIME:-10m} jobs=${JOBS:-$(getconf _NPROCESSORS_ONLN)} pattern=${1:-.}
 logs=$(mktemp -d)
 trap 'rm -rf "$logs"' EXIT
 

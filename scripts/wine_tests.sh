@@ -26,7 +26,7 @@ var deleteFallback bool
 func init() { deleteFallback = true }
 END
   printf '{"Replace": {"%s": "%s"}}' "$PWD/$package/wine_fallback_test.go" "$work/fallback.go" >"$work/overlay.json"
-  GOOS=windows GOARCH=amd64 CGO_ENABLED=1 CC=x86_64-w64-mingw32-gcc go test -c -vet=off -trimpath \
+  GOOS=windows GOARCH=amd64 CGO_ENABLED=1 CC=x86_64-w64-mingw32-gcc go test -c -tags trials -vet=off -trimpath \
     -overlay "$work/overlay.json" -ldflags -checklinkname=0 -o "$work/test.exe" "./$package"
   printf '%s: ' "$package"
   (cd "$package" && wine "$work/test.exe" -test.short) >"$work/log" 2>&1 || {

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"os"
 	"path/filepath"
 	"testing"
 
@@ -13,15 +12,20 @@ func TestMain(m *testing.M) {
 }
 
 // TestScripts runs what a person would type.
-func TestScripts(t *testing.T) {
+func TestScripts(t *testing.T) { runScripts(t, "testdata") }
+
+func TestRaceScripts(t *testing.T) { runScripts(t, "testdata/race") }
+
+func runScripts(t *testing.T, dir string) {
 	testscript.Run(t, testscript.Params{
-		Dir:  "testdata",
+		Dir:  dir,
 		Cmds: scriptCommands(),
 		Setup: func(env *testscript.Env) error {
 			env.Setenv("SETTLE_KEYRING", "off")
 			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command waits a second before it exits
-			env.Setenv("GOGC", os.Getenv("GOGC"))
+			env.Setenv("GOGC", "400")                 // most commands end before collecting would help
 			env.Setenv("XDG_DATA_HOME", filepath.Join(env.WorkDir, "share"))
+			env.Setenv("LocalAppData", filepath.Join(env.WorkDir, "share"))
 			return nil
 		},
 	})

@@ -24,7 +24,11 @@ type scriptCommand = func(ts *testscript.TestScript, neg bool, args []string)
 
 // scriptCommands are what the scripts use beside settlectl.
 func scriptCommands() map[string]scriptCommand {
-	return map[string]scriptCommand{"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile, "ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copyFolder, "await": await, "repeat": repeat, "fill": fill, "remember": remember}
+	return map[string]scriptCommand{
+		"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile,
+		"ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copyFolder,
+		"await": await, "repeat": repeat, "fill": fill, "remember": remember, "replace": replaceText, "locate": locateFile,
+	}
 }
 
 // ends CODE COMMAND … runs a command that must end with an exit code.
@@ -169,6 +173,25 @@ func repeat(ts *testscript.TestScript, _ bool, args []string) {
 	count, err := strconv.Atoi(args[2])
 	ts.Check(err)
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(strings.Repeat(args[1], count)), 0o600))
+}
+
+// replace FILE OLD NEW changes a text that must be in the file.
+func replaceText(ts *testscript.TestScript, _ bool, args []string) {
+	before, after, found := strings.Cut(ts.ReadFile(args[0]), args[1])
+	if !found {
+		ts.Fatalf("%s does not contain %q", args[0], args[1])
+	}
+	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(before+args[2]+after), 0o600))
+}
+
+// locate NAME PATTERN keeps the path of the only matching file in an environment variable.
+func locateFile(ts *testscript.TestScript, _ bool, args []string) {
+	files, err := filepath.Glob(ts.MkAbs(args[1]))
+	ts.Check(err)
+	if len(files) != 1 {
+		ts.Fatalf("got %q, want 1 file", files)
+	}
+	ts.Setenv(args[0], files[0])
 }
 
 // spoil FILE writes nonsense over every fourth page of a database but the first.

@@ -1,3 +1,5 @@
+//go:build trials
+
 package simulation_test
 
 import (

@@ -16,7 +16,7 @@
 // A third plays short recovery histories on the same, and compares what each person
 // can read with a model: see docs/contributing/testing.md.
 //
-//	go test ./app/simulation -run AYear -years 1 -timeout 0  # with 100 desktops
-//	go test ./app/simulation -seeds 10000   # what make sim does
-//	go test ./app/simulation -seed 4711 -v  # one seed again, event for event
+//	go test -tags trials ./app/simulation -run AYear -years 1 -timeout 0  # with 100 desktops
+//	go test -tags trials ./app/simulation -seeds 10000   # what make sim does
+//	go test -tags trials ./app/simulation -seed 4711 -v  # one seed again, event for event
 package simulation

@@ -1,3 +1,5 @@
+//go:build trials
+
 package simulation_test
 
 import (
@@ -60,7 +62,7 @@ func TestRecoveryHistories(t *testing.T) {
 	for n := range count {
 		seed := max(*firstHistory, 1) + n
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			defer t.Logf("To repeat: go test ./app/simulation -run Recovery -history %d -mishaps=%s -folder=%t", seed, *onlyMishaps, *alwaysFolder)
+			defer t.Logf("To repeat: go test -tags trials ./app/simulation -run Recovery -history %d -mishaps=%s -folder=%t", seed, *onlyMishaps, *alwaysFolder)
 			cryptotest.SetGlobalRandom(t, seed)
 			synctest.Test(t, func(t *testing.T) { playHistory(t, seed, deal(kinds, seed)) })
 		})

@@ -1,3 +1,5 @@
+//go:build trials
+
 package simulation_test
 
 import (
@@ -127,7 +129,7 @@ func TestSimulation(t *testing.T) {
 				total.add(w)
 				if w.wrong != "" {
 					hash, events := w.Trace()
-					t.Errorf("seed %d (%d events, trace %x): %s\n\tgo test ./app/simulation -run TestSimulation -seed %d -v", seed, events, hash[:8], w.wrong, seed)
+					t.Errorf("seed %d (%d events, trace %x): %s\n\tgo test -tags trials ./app/simulation -run TestSimulation -seed %d -v", seed, events, hash[:8], w.wrong, seed)
 				}
 			}
 		})

@@ -1,3 +1,5 @@
+//go:build trials
+
 package simulation_test
 
 import (
@@ -107,9 +109,9 @@ func (s *stored) do(c marketplace.Command) (r marketplace.Receipt, err error) {
 	return r, err
 }
 
-// TestStormsOverTheStore: a few storms over the real store, behind the adapter that
+// TestRaceStormsOverTheStore: a few storms over the real store, behind the adapter that
 // a node uses.
-func TestStormsOverTheStore(t *testing.T) {
+func TestRaceStormsOverTheStore(t *testing.T) {
 	for seed := range expect.Rounds[uint64](10) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { stormOverStores(t, seed) })
 	}

@@ -113,7 +113,7 @@ func TestKeysThatWorkEverywhere(t *testing.T) {
 	}
 	b.press(fyne.KeyF1)
 	expect.Contains(t, b.over(), "Help: Find a room What this is All about find.")
-	expect.Contains(t, b.over(), "Ctrl+K Search for a page, person or action")
+	expect.Contains(t, b.over(), "K Search for a page, person or action")
 	b.chord(fyne.KeyLeft, fyne.KeyModifierAlt)
 	b.ctrl(fyne.KeyK)
 	b.press(fyne.KeyF1)

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/app/xwidget"
 )
 
-// TestShut lets many goroutines enter while the door is shut: nothing runs once Shut has returned.
-func TestShut(t *testing.T) {
+// TestRaceShut lets many goroutines enter while the door is shut: nothing runs once Shut has returned.
+func TestRaceShut(t *testing.T) {
 	test.NewTempApp(t)
 	defer xwidget.Open()
 	for range 50 {

@@ -245,7 +245,7 @@ func TestRowList(t *testing.T) {
 	}
 }
 
-func TestPhotosKeepsTheLastUsed(t *testing.T) {
+func TestRacePhotosKeepsTheLastUsed(t *testing.T) {
 	newApp(t, look.Light)
 	loads := map[string]int{}
 	p := xwidget.NewPhotos(2, func(key string, _ int) (image.Image, error) {
@@ -276,7 +276,7 @@ func TestPhotosKeepsTheLastUsed(t *testing.T) {
 	}
 }
 
-func TestPhotosLoadOffTheGoroutineThatAsks(t *testing.T) {
+func TestRacePhotosLoadOffTheGoroutineThatAsks(t *testing.T) {
 	newApp(t, look.Light)
 	release, done := make(chan struct{}), make(chan struct{})
 	p := xwidget.NewPhotos(4, func(string, int) (image.Image, error) {

@@ -69,7 +69,7 @@ func same(a, b color.Color) bool {
 
 // Photos that were scrolled away before their turn are not loaded, and are
 // asked for again when they come back.
-func TestPhotosScrolledAway(t *testing.T) {
+func TestRacePhotosScrolledAway(t *testing.T) {
 	newApp(t, look.Light)
 	var loaded []string
 	var work func()

@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
-	"testing"
 
 	gocmp "github.com/google/go-cmp/cmp"
 )
@@ -87,14 +86,6 @@ func Lacks(t TB, got, unwanted string, about ...any) {
 	if strings.Contains(got, unwanted) {
 		fail(t, about, "got %q, want no %q in it", got, unwanted)
 	}
-}
-
-// Rounds returns how often a test repeats its trial: n, or a tenth of n with -short.
-func Rounds[N int | uint64](n N) N {
-	if testing.Short() {
-		return (n + 9) / 10
-	}
-	return n
 }
 
 func fail(t TB, about []any, format string, args ...any) {

@@ -80,7 +80,7 @@ func history(w *markettest.World, random *rand.Rand, acts int) {
 	}
 }
 
-func TestDigestIsTheSameWhateverTheOrder(t *testing.T) {
+func TestRaceDigestIsTheSameWhateverTheOrder(t *testing.T) {
 	dir := t.TempDir()
 	round := 0
 	rapid.Check(t, func(rt *rapid.T) {

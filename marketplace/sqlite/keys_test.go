@@ -190,7 +190,7 @@ func TestRestoreAsksForThePassphraseOfTheKeyHere(t *testing.T) {
 	closing(t, s)()
 }
 
-func TestTwoProcessesDoNotSwapKeys(t *testing.T) {
+func TestRaceTwoProcessesDoNotSwapKeys(t *testing.T) {
 	dir, o := keyed(t, sqlite.Options{})
 	change(t, dir, o, func(first *sqlite.Store) error {
 		change(t, dir, o, func(s *sqlite.Store) error { return s.Renew(context.Background()) })

@@ -85,9 +85,9 @@ const (
 	killSeed = 20261207
 )
 
-// TestKilled kills a process that acts, a thousand times, at moments of chance, and finds in the same folder, each time,
+// TestRaceKilled kills a process that acts, a thousand times, at moments of chance, and finds in the same folder, each time,
 // every act that was acknowledged and no half act.
-func TestKilled(t *testing.T) {
+func TestRaceKilled(t *testing.T) {
 	for n := range folders {
 		t.Run(fmt.Sprint("folder ", n+1), func(t *testing.T) {
 			t.Parallel()

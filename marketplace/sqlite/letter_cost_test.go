@@ -18,7 +18,7 @@ func writeEmptyLetters(tb testing.TB, s *sqlite.Store, n int) {
 	do(tb, s, marketplace.Batch{Commands: slices.Repeat([]marketplace.Command{letter}, n)})
 }
 
-func TestAGuardianTriesEachEmptyLetterOnce(t *testing.T) {
+func TestRaceAGuardianTriesEachEmptyLetterOnce(t *testing.T) {
 	w := newSpeakUpTrust(t)
 	other := w.addGuardian("Lena Marsh", "RA2")
 	_, writer := w.raise()

@@ -53,7 +53,7 @@ func TestDiskFull(t *testing.T) {
 	}
 }
 
-func TestLockedTooLong(t *testing.T) {
+func TestRaceLockedTooLong(t *testing.T) {
 	dir, c := t.TempDir(), &clock{time.Now()}
 	s := foundIn(t, dir, c)
 	other, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})
@@ -97,7 +97,7 @@ func TestNewerSchema(t *testing.T) {
 	}
 }
 
-func TestOlderRulesAreFoldedAnew(t *testing.T) {
+func TestRaceOlderRulesAreFoldedAnew(t *testing.T) {
 	dir := t.TempDir()
 	s := foundIn(t, dir, &clock{time.Now()})
 	do(t, s, pair())
@@ -117,8 +117,8 @@ func TestOlderRulesAreFoldedAnew(t *testing.T) {
 	}
 }
 
-// TestTwoWriters lets two stores on one folder act at the same time: one log comes of it.
-func TestTwoWriters(t *testing.T) {
+// TestRaceTwoWriters lets two stores on one folder act at the same time: one log comes of it.
+func TestRaceTwoWriters(t *testing.T) {
 	dir, c := t.TempDir(), &clock{time.Now()}
 	s := foundIn(t, dir, c)
 	start := length(t, s)
@@ -148,8 +148,8 @@ func TestTwoWriters(t *testing.T) {
 	expect.Equal(t, report.Devices, 1)
 }
 
-// TestTwoProcesses lets two more processes act while this one does.
-func TestTwoProcesses(t *testing.T) {
+// TestRaceTwoProcesses lets two more processes act while this one does.
+func TestRaceTwoProcesses(t *testing.T) {
 	dir := t.TempDir()
 	s := foundIn(t, dir, &clock{time.Now()})
 	start := length(t, s)
@@ -178,7 +178,7 @@ func TestTwoProcesses(t *testing.T) {
 	expect.Equal(t, report.Devices, 1)
 }
 
-func TestLock(t *testing.T) {
+func TestRaceLock(t *testing.T) {
 	dir, c := t.TempDir(), &clock{time.Now()}
 	s := foundIn(t, dir, c)
 	other, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})

@@ -3,9 +3,12 @@ package sqlite_test
 import (
 	"flag"
 	"os"
+	"strconv"
 	"testing"
 
 	"go.uber.org/goleak"
+
+	"settle.example/settle/internal/expect"
 )
 
 // TestMain lets the test binary act as other processes on the same folder (see killed_test.go), and checks that no
@@ -17,7 +20,7 @@ func TestMain(m *testing.M) {
 	flag.Parse()
 	if f := flag.Lookup("rapid.checks"); f.Value.String() == f.DefValue {
 		// A check here founds several stores; a hundred of them wait for the disk more than for the processor.
-		if err := f.Value.Set("25"); err != nil {
+		if err := f.Value.Set(strconv.Itoa(max(5, expect.Rounds(25)))); err != nil {
 			panic(err)
 		}
 	}

@@ -183,7 +183,7 @@ func TestRestoreRefuses(t *testing.T) {
 	}
 }
 
-func TestRestoreWhileOpen(t *testing.T) {
+func TestRaceRestoreWhileOpen(t *testing.T) {
 	dir, backup, _, c := backedUp(t)
 	s, err := sqlite.Open(context.Background(), dir, sqlite.Options{Now: c.Now})
 	if err != nil {
@@ -202,7 +202,7 @@ func TestRestoreWhileOpen(t *testing.T) {
 	do(t, s, pair())
 }
 
-func TestBackupWhileOthersWrite(t *testing.T) {
+func TestRaceBackupWhileOthersWrite(t *testing.T) {
 	s, c := found(t)
 	for range 20 {
 		do(t, s, pair())
@@ -250,7 +250,7 @@ func length0(t testing.TB) uint64 {
 	return length(t, s)
 }
 
-func TestBackupIsCancelled(t *testing.T) {
+func TestRaceBackupIsCancelled(t *testing.T) {
 	s, _ := found(t)
 	dir := t.TempDir()
 	ctx, cancel := context.WithCancel(context.Background())

@@ -30,7 +30,7 @@ func await(t *testing.T, changes <-chan marketplace.Change, want func(marketplac
 	}
 }
 
-func TestSubscribersHearOfChanges(t *testing.T) {
+func TestRaceSubscribersHearOfChanges(t *testing.T) {
 	dir, c := t.TempDir(), &clock{time.Now()}
 	s := foundIn(t, dir, c)
 	changes := make(chan marketplace.Change, 100)
@@ -72,7 +72,7 @@ func childCommand(act, dir string) *exec.Cmd {
 	return cmd
 }
 
-func TestManyChangesAreEverything(t *testing.T) {
+func TestRaceManyChangesAreEverything(t *testing.T) {
 	s, _ := found(t)
 	changes := make(chan marketplace.Change, 100)
 	defer s.Subscribe(func(c marketplace.Change) { changes <- c })()
@@ -84,7 +84,7 @@ func TestManyChangesAreEverything(t *testing.T) {
 	await(t, changes, func(c marketplace.Change) bool { return len(c.Subjects) == 0 })
 }
 
-func TestSubscribersMayCancelFromWithin(t *testing.T) {
+func TestRaceSubscribersMayCancelFromWithin(t *testing.T) {
 	s, _ := found(t)
 	calls := make(chan struct{}, 10)
 	var cancel func()

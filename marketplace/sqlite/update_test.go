@@ -34,7 +34,7 @@ func hasUpdateCopy(dir string) bool {
 	return ok
 }
 
-func TestAnUpdateWaitsForTheOtherWindow(t *testing.T) {
+func TestRaceAnUpdateWaitsForTheOtherWindow(t *testing.T) {
 	for _, change := range []string{olderSchema, "UPDATE meta SET rules = rules - 1"} {
 		dir := outdated(t, change)
 		before := tables(t, dir)
@@ -55,7 +55,7 @@ func TestAnUpdateWaitsForTheOtherWindow(t *testing.T) {
 	}
 }
 
-func TestTwoNewProgramsStartTogether(t *testing.T) {
+func TestRaceTwoNewProgramsStartTogether(t *testing.T) {
 	dir := outdated(t, olderSchema)
 	var stores [2]*sqlite.Store
 	var errs [2]error

@@ -91,9 +91,9 @@ func meanwhile(t *testing.T, dir string, c *clock) (again, stop func()) {
 	}
 }
 
-// TestErasedMeansErased erases 3,000 things, one after the other, while others write and read. No page, write-ahead log or
+// TestRaceErasedMeansErased erases 3,000 things, one after the other, while others write and read. No page, write-ahead log or
 // free space of either replica holds anything of them.
-func TestErasedMeansErased(t *testing.T) {
+func TestRaceErasedMeansErased(t *testing.T) {
 	mark, many := "Gorseberry", expect.Rounds(1500)
 	c := &clock{markettest.Start}
 	dirs := []string{t.TempDir(), t.TempDir()}

@@ -1,3 +1,5 @@
+//go:build trials
+
 package sqlite_test
 
 import (
@@ -39,7 +41,7 @@ func TestBusyWeeks(t *testing.T) {
 			w := &week{t: t, Rand: rand.New(rand.NewPCG(seed, 0)), saved: saved}
 			defer func() {
 				if t.Failed() {
-					t.Logf("%s\nRepeat with: go test ./marketplace/sqlite -run TestBusyWeeks -timeout 5m -histories 1 -history %d",
+					t.Logf("%s\nRepeat with: go test -tags trials ./marketplace/sqlite -run TestBusyWeeks -timeout 5m -histories 1 -history %d",
 						strings.Join(w.diary, "\n"), seed)
 				}
 			}()

@@ -1,3 +1,5 @@
+//go:build trials
+
 package sqlite_test
 
 import (
@@ -10,7 +12,6 @@ import (
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
-	"settle.example/settle/marketplace/sqlite"
 )
 
 var (
@@ -18,35 +19,6 @@ var (
 	yearSeed = flag.Uint64("year", 0, "the first of them")
 	yearDays = flag.Int("days", 50, "how long each is")
 )
-
-// stores is a [markettest.Cluster] of real stores.
-type stores struct {
-	t       *testing.T
-	options sqlite.Options
-}
-
-func (s *stores) keep(store *sqlite.Store, err error) markettest.Computer {
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	s.t.Cleanup(closing(s.t, store))
-	return store
-}
-
-func (s *stores) Found(now func() time.Time) markettest.Computer {
-	s.options.Now = now
-	return s.keep(sqlite.Found(s.t.Context(), s.t.TempDir(), founding(now()), s.options))
-}
-
-func (s *stores) Join(inviter markettest.Computer, who marketplace.InvitePerson) markettest.Computer {
-	i, err := inviter.(*sqlite.Store).Invite(s.t.Context(), who)
-	if err != nil {
-		s.t.Fatal(err)
-	}
-	return s.keep(sqlite.Join(s.t.Context(), s.t.TempDir(), i, s.options))
-}
-
-func (s *stores) Exchange(a, b markettest.Computer) { even(s.t, a.(*sqlite.Store), b.(*sqlite.Store)) }
 
 // seededStores gives each computer the same keys in every run. People's choices depend on IDs, which come from those keys.
 type seededStores struct {

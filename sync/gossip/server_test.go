@@ -148,6 +148,13 @@ func TestWhoGetsIn(t *testing.T) {
 // A node under a flood of two thousand connections that say nothing, noise, or
 // half a handshake keeps a member's link and lets another member in.
 func TestFlood(t *testing.T) {
+	stranger := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2)}
+	probe, err := net.ListenTCP("tcp", stranger)
+	if err != nil {
+		t.Skip("the flood needs a second loopback address, which macOS does not have by default:", err)
+	}
+	_ = probe.Close()
+
 	all := newMembers(upTo(3)...)
 	c := loopback(0, all)
 	c.Limits = gossip.DefaultLimits()
@@ -164,7 +171,7 @@ func TestFlood(t *testing.T) {
 
 	hello := clientHello(t)
 	payloads := [][]byte{nil, []byte("GET / HTTP/1.1\r\n\r\n"), hello[:len(hello)/2], hello, bytes.Repeat([]byte{0x16}, 4096)}
-	dialer := &net.Dialer{LocalAddr: &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2)}}
+	dialer := &net.Dialer{LocalAddr: stranger}
 	const flood = 2000
 	var mu sync.Mutex
 	var conns []net.Conn

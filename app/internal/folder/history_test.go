@@ -1,3 +1,5 @@
+//go:build trials
+
 package folder_test
 
 import (
@@ -85,15 +87,6 @@ func play(t *testing.T, seed uint64, concerns func(*computer) bool) *history {
 		h.check(c)
 	}
 	return h
-}
-
-func failing(operation string, err error) func(string, string) error {
-	return func(tried, _ string) error {
-		if tried == operation {
-			return err
-		}
-		return nil
-	}
 }
 
 func (h *history) work(c *computer) {

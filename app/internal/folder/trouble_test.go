@@ -165,3 +165,12 @@ func TestChoosingAFolderOnDisk(t *testing.T) {
 	expect.Equal(t, tom.savedProblem(), "")
 	expect.Equal(t, must(his.Flush(t.Context())), folder.Report{})
 }
+
+func failing(operation string, err error) func(string, string) error {
+	return func(tried, _ string) error {
+		if tried == operation {
+			return err
+		}
+		return nil
+	}
+}

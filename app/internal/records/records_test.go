@@ -101,11 +101,7 @@ func (s *system) byGuest() (all map[string][2]float64, leavers int) {
 }
 
 func TestAnExportGivesANewSystemTheSameNightsAndRent(t *testing.T) {
-	trials := uint64(30)
-	if testing.Short() {
-		trials = 3
-	}
-	for seed := range trials {
+	for seed := range expect.Rounds[uint64](30) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			old, folder := randomSystem(t, rand.New(rand.NewPCG(seed, 1))), t.TempDir()
 			must(records.Save(t.Context(), old.Store, folder, records.Options{All: true, Today: m.DateOf(old.now), Reference: must(assets.Builtin())}))

@@ -1,4 +1,4 @@
-package main_test
+package repository_test
 
 import (
 	"encoding/json"
@@ -17,6 +17,9 @@ import (
 
 // module is the module path; rules write "~" for it.
 const module = "settle.example/settle"
+
+// top is the folder of go.mod.
+const top = "../.."
 
 // listed is the part of a `go list -json` record that the tests here read.
 type listed struct {
@@ -41,7 +44,7 @@ type graph map[string]*listed
 // only on Windows is found on Linux too.
 func load(t *testing.T) graph {
 	t.Helper()
-	cmd := exec.Command("go", "list", "-e", "-deps", "-json", "./...")
+	cmd := exec.Command("go", "list", "-C", top, "-tags=trials", "-e", "-deps", "-json", "./...")
 	out, err := cmd.Output()
 	if err != nil {
 		if exit, ok := errors.AsType[*exec.ExitError](err); ok {

@@ -1,6 +1,4 @@
-// Package main_test guards the shape of the whole: which package may import
-// which, and that each says what it is for.
-package main_test
+package repository_test
 
 import (
 	"fmt"

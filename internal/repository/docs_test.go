@@ -1,4 +1,4 @@
-package main_test
+package repository_test
 
 import (
 	"io/fs"
@@ -21,7 +21,7 @@ var (
 // markdownPages returns the text of every page in the repository, by path.
 func markdownPages(t *testing.T) map[string]string {
 	t.Helper()
-	pages, root := map[string]string{}, os.DirFS(".")
+	pages, root := map[string]string{}, os.DirFS(top)
 	expect.NoError(t, fs.WalkDir(root, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || name == "." {
 			return err
@@ -55,12 +55,12 @@ func TestLinksWorkAndPicturesAreShown(t *testing.T) {
 				target = path.Join(path.Dir(name), file)
 			}
 			linked[target] = true
-			if _, err := os.Stat(target); err != nil || anchor != "" && !hasAnchor(pages[target], anchor) {
+			if _, err := os.Stat(path.Join(top, target)); err != nil || anchor != "" && !hasAnchor(pages[target], anchor) {
 				t.Errorf("%s links to %s, which does not exist", name, link[1])
 			}
 		}
 	}
-	pictures, err := os.ReadDir("docs/screens")
+	pictures, err := os.ReadDir(path.Join(top, "docs/screens"))
 	expect.NoError(t, err)
 	for _, picture := range pictures {
 		if name := "docs/screens/" + picture.Name(); !linked[name] {

@@ -1,4 +1,4 @@
-package main_test
+package repository_test
 
 import (
 	"go/ast"

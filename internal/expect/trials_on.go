@@ -1,0 +1,5 @@
+//go:build trials
+
+package expect
+
+const trials = true

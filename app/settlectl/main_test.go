@@ -1,14 +1,23 @@
 package main
 
 import (
+	"context"
+	"errors"
+	"os"
+	"os/exec"
 	"path/filepath"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
 )
 
+// ownProcess is the name by which scripts start the real program, in the background or with standard input.
+const ownProcess = "settlectl-process"
+
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"settlectl": main, "confined": confined})
+	testscript.Main(m, map[string]func(){ownProcess: main, "confined": confined})
 }
 
 // TestScripts runs what a person would type.
@@ -17,7 +26,9 @@ func TestScripts(t *testing.T) { runScripts(t, "testdata") }
 func TestRaceScripts(t *testing.T) { runScripts(t, "testdata/race") }
 
 func runScripts(t *testing.T, dir string) {
-	testscript.Run(t, testscript.Params{
+	t.Setenv("SETTLE_KEYRING", "off")
+	t.Setenv(passphraseFile, "")
+	testscript.RunT(inTurn{t}, testscript.Params{
 		Dir:  dir,
 		Cmds: scriptCommands(),
 		Setup: func(env *testscript.Env) error {
@@ -29,4 +40,56 @@ func runScripts(t *testing.T, dir string) {
 			return nil
 		},
 	})
+}
+
+// inTurn runs scripts one at a time, because their commands change the working directory.
+type inTurn struct{ *testing.T }
+
+func (inTurn) Parallel()     {}
+func (inTurn) Verbose() bool { return testing.Verbose() }
+
+func (t inTurn) Run(name string, script func(testscript.T)) {
+	t.T.Run(name, func(t *testing.T) { script(inTurn{t}) })
+}
+
+// settlectl ARG … runs a command that must succeed.
+func settlectl(ts *testscript.TestScript, neg bool, args []string) {
+	if code := runProgram(ts, "settlectl", args); (code != 0) != neg {
+		ts.Fatalf("it ended with %d", code)
+	}
+}
+
+// runProgram returns the exit code. Starting settlectl costs more than most commands, so they run in the test's process.
+func runProgram(ts *testscript.TestScript, program string, args []string) int {
+	if program == "settlectl" {
+		if !needsProcess(ts, args) {
+			return runHere(ts, args)
+		}
+		program = ownProcess
+	}
+	err := ts.Exec(program, args...)
+	if exit, ok := errors.AsType[*exec.ExitError](err); ok {
+		return exit.ExitCode()
+	}
+	ts.Check(err)
+	return 0
+}
+
+// needsProcess is true for a command that uses the default folder or exits early. A script that relies on its
+// environment, or tests the whole program, sets PROCESSES.
+func needsProcess(ts *testscript.TestScript, args []string) bool {
+	namesFolder := slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--data") })
+	exits := slices.ContainsFunc(args, func(arg string) bool { return arg == "--help" || arg == "-h" || arg == "--version" })
+	return !namesFolder || exits || ts.Getenv("PROCESSES") != ""
+}
+
+func runHere(ts *testscript.TestScript, args []string) int {
+	before, err := os.Getwd()
+	ts.Check(err)
+	ts.Check(os.Chdir(ts.MkAbs(".")))
+	defer func() { ts.Check(os.Chdir(before)) }()
+	ctx, cancel := context.WithCancel(context.Background())
+	defer cancel()
+	e := &env{ctx: ctx, out: ts.Stdout(), err: ts.Stderr()}
+	return e.call(args)
 }

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strconv"
 	"strings"
@@ -28,6 +27,7 @@ func scriptCommands() map[string]scriptCommand {
 		"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile,
 		"ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copyFolder,
 		"await": await, "repeat": repeat, "fill": fill, "remember": remember, "replace": replaceText, "locate": locateFile,
+		"settlectl": settlectl,
 	}
 }
 
@@ -38,14 +38,7 @@ func ends(ts *testscript.TestScript, neg bool, args []string) {
 	}
 	want, err := strconv.Atoi(args[0])
 	ts.Check(err)
-	err = ts.Exec(args[1], args[2:]...)
-	code := 0
-	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) {
-		code = exit.ExitCode()
-	} else {
-		ts.Check(err)
-	}
-	if code != want {
+	if code := runProgram(ts, args[1], args[2:]); code != want {
 		ts.Fatalf("it ended with %d, want %d", code, want)
 	}
 }
@@ -111,17 +104,17 @@ func at(text, path string) (any, error) {
 	return v, nil
 }
 
-// await PATH WANT COMMAND … runs a command again and again until it answers with WANT, or with anything for "*", at the
+// await PATH WANT settlectl … runs a command again and again until it answers with WANT, or with anything for "*", at the
 // path: what other processes bring takes its time. It gives up after a minute.
 func await(ts *testscript.TestScript, neg bool, args []string) {
-	if neg || len(args) < 3 {
-		ts.Fatalf("usage: await PATH WANT COMMAND …")
+	if neg || len(args) < 3 || args[2] != "settlectl" {
+		ts.Fatalf("usage: await PATH WANT settlectl …")
 	}
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	last := "nothing"
 	for end := time.Now().Add(time.Minute); time.Now().Before(end); <-tick.C {
-		if ts.Exec(args[2], args[3:]...) != nil {
+		if ts.Exec(ownProcess, args[3:]...) != nil {
 			continue
 		}
 		v, err := at(ts.ReadFile("stdout"), args[0])

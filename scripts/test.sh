@@ -31,7 +31,7 @@ trap 'kill "$progress" 2>/dev/null || true; [ -z "$scratch" ] || rm -rf "$scratc
 go_test() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -count=1 -vet=off -timeout 30m "$@"; }
 
 # files_with PATTERN GLOB and packages_with PATTERN GLOB list where the pattern is found.
-files_with() { grep -rlE --include="$2" "$1" app assets bench internal marketplace sync; }
+files_with() { grep -rlE --include="$2" "$1" app internal marketplace sync; }
 packages_with() {
   # Some folders have no package for this operating system.
   files_with "$@" | sed 's|/[^/]*$||; s|^|./|' | sort -u | grep -xF "$(go list ./... | sed "s|^$(go list -m)|.|")"

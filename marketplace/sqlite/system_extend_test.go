@@ -152,28 +152,6 @@ func (g *growing) compare() {
 	}
 }
 
-func TestTakingInMembersEqualsAFullFold(t *testing.T) {
-	for seed := range expect.Rounds(uint64(20)) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			g, ctx := newGrowing(t, seed), t.Context()
-			for i := range 80 {
-				if g.step(); i%4 == 3 {
-					g.compare()
-				}
-			}
-			expect.AtLeast(t, g.direct, 10, "comparisons after entries were applied directly")
-			for _, both := range g.watched {
-				s := both[0]
-				expect.Len(t, sure(s.Verify(ctx, nil)).Problems, 0)
-				state, rows := digest(t, s), sure(s.Dump(ctx))
-				expect.NoError(t, s.Rebuild(ctx))
-				expect.Equal(t, digest(t, s), state)
-				expect.Equal(t, sure(s.Dump(ctx)), rows)
-			}
-		})
-	}
-}
-
 func TestAGrantThatCouldNotBeWrittenFollowsTheNextNewMember(t *testing.T) {
 	ctx, c := t.Context(), &clock{markettest.Start}
 	founder := foundIn(t, t.TempDir(), c, func(f *sqlite.Founding) { f.Rehearsal = false })

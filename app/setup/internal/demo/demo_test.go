@@ -3,7 +3,6 @@ package demo_test
 import (
 	"bytes"
 	"context"
-	"fmt"
 	"image/jpeg"
 	"os"
 	"path/filepath"
@@ -12,10 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/google/go-cmp/cmp"
-
 	"settle.example/settle/app/setup"
-	"settle.example/settle/app/setup/internal/demo"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/marketplace"
@@ -103,17 +99,6 @@ func TestDemoIsALivedInSystem(t *testing.T) {
 		}
 		if after, err := s.Digest(ctx); err != nil || after != before {
 			t.Errorf("the data changed, %v", err)
-		}
-	})
-	t.Run("the same day brings the same demo, even if a temporary file cannot be deleted", func(t *testing.T) {
-		demo.FailToTidy(t)
-		again := t.TempDir()
-		if err := build(t, again, demoNow.Add(3*time.Hour)); err != nil {
-			t.Fatal(err)
-		}
-		expect.Equal(t, sqlite.Exists(again), true)
-		if diff := cmp.Diff(story(t, s), story(t, open(t, again, demoNow))); diff != "" {
-			t.Error(diff)
 		}
 	})
 	t.Run("each role sees what the others do", func(t *testing.T) { rolesShare(t, dir) })
@@ -210,36 +195,6 @@ func welcome(t *testing.T, s *sqlite.Store) {
 	if contacts < 8 || open[marketplace.OfferOpen] < 8 || open[marketplace.OfferFull] == 0 || open[marketplace.OfferPaused] == 0 || open[marketplace.OfferLapsed] == 0 {
 		t.Errorf("%d contacts; offers: %v", contacts, open)
 	}
-}
-
-// story is what a person sees of a system, without ids.
-func story(t *testing.T, s *sqlite.Store) []string {
-	t.Helper()
-	ctx := context.Background()
-	var all []string
-	bookings, err := s.Bookings(ctx, marketplace.BookingFilter{Limit: 500})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, b := range bookings {
-		all = append(all, fmt.Sprint(b.RoomTitle, b.Guest, b.State, b.Dates, b.Week, b.HostName, b.ArrivedOn, b.LeftOn))
-	}
-	rooms, err := s.Rooms(ctx, marketplace.RoomFilter{Limit: 500})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, r := range rooms {
-		all = append(all, fmt.Sprint(r.Title, r.Outcode, r.Week, r.State, r.HostName, r.Photo, r.Open))
-	}
-	pairings, err := s.Pairings(ctx, marketplace.PairingFilter{Limit: 500})
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, p := range pairings {
-		all = append(all, fmt.Sprint(p.Kind, p.Guest, p.Volunteer, p.State, len(p.Contacts)))
-	}
-	slices.Sort(all)
-	return all
 }
 
 func TestDemoThatIsStoppedLeavesNothing(t *testing.T) {

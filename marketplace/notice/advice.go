@@ -1,6 +1,7 @@
 package notice
 
 import (
+	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -30,10 +31,18 @@ func (n *Notice) advice() (all []string) {
 
 // note returns what the lead typed with a request. The opening already has the words that Settle adds.
 func (n *Notice) note() string {
-	if n.Key.Kind != marketplace.TaskAnswerRequest {
+	if n.Key.Kind != marketplace.TaskAnswerRequest && !n.AgreedWithoutLead() {
 		return ""
 	}
 	return typed(strings.TrimPrefix(strings.TrimPrefix(n.Note, marketplace.JoinWords), marketplace.TakeOverWords))
+}
+
+// AgreedWithoutLead reports whether a confirmed host has only heard from the node, and so has not had the lead's note.
+func (a *Agreement) AgreedWithoutLead() bool {
+	asked := func(g Given) bool { return g.Key.Kind == marketplace.TaskAnswerRequest }
+	fromLead := func(g Given) bool { return g.ByLead || g.Outcome == marketplace.NoticePhoned }
+	onlyNode := slices.ContainsFunc(a.Given, asked) && !slices.ContainsFunc(a.Given, fromLead)
+	return a.Stage == Confirmed && !a.UsesSettle && onlyNode
 }
 
 // missesNote reports whether the node's email is all that the host will get. The note is sealed, so that email lacks it.

@@ -98,6 +98,21 @@ var introductions = map[string]func(*introducing){
 		p.wants("[pickup]", 1)
 		expect.Lacks(p.t, p.readable(p.node), "Zuri")
 	},
+	"a host who accepts the node's email still gets the note": func(p *introducing) {
+		p.allow("example.org")
+		p.dates = m.Range{From: p.dates.To + 7, To: p.dates.To + 35}
+		guests := []m.ID{p.newGuest("Yara", "RA2")}
+		id := p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
+		expect.Lacks(p.t, p.send(), "toddler")
+		p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
+		p.do(p.founder, m.ConfirmBooking{Booking: id})
+		expect.Lacks(p.t, p.send()+p.readable(p.node), "toddler")
+		expect.Contains(p.t, notice.CallSheet(p.notices(id))[0].ToPassOn(), "toddler")
+		draft := notice.Drafts(p.notices(id), m.InstantOf(p.c.now))[0]
+		expect.Contains(p.t, draft.Body, "toddler")
+		p.do(p.founder, draft.Sent)
+		p.equal(notice.CountCalls(notice.CallSheet(p.notices(id))), 0)
+	},
 	"a lead who cannot read the details yet cannot end the calls": func(p *introducing) {
 		invitation := sure(p.founder.Invite(p.t.Context(), newLeadAt("RA2", "Lee")))
 		carry(p.t, p.founder, p.host)

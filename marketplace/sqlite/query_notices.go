@@ -89,7 +89,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 
 // fillNote adds the lead's note to a request. One that has expired needs it too, because a reply may quote it.
 func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
-	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over {
+	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && !g.AgreedWithoutLead() {
 		return nil
 	}
 	_, b, err := a.keptBooking(ctx, g.ID)

@@ -17,12 +17,13 @@ func ParseRoles(s string) (Roles, error) {
 var featureNames = []string{
 	"lock", "wifi", "kitchen", "desk", "washer", "parking", "linen", "step-free", "no-pets", "no-smoking", "women-only",
 	"couples", "children", "bus", "train", "heating", "storage", "garden", "vegetarian-kitchen", "halal-kitchen", "bicycle", "tv",
+	"women-guests",
 }
 
 var featureLabels = []string{
 	"Lock on the door", "Wi-Fi", "Use of the kitchen", "Desk", "Washing machine", "Parking", "Bed linen", "Step-free",
 	"No pets", "No smoking", "Women only", "Couples welcome", "Children welcome", "Bus nearby", "Train nearby", "Own heating control", "Storage",
-	"Garden", "Vegetarian kitchen", "Halal kitchen", "Bicycle storage", "TV",
+	"Garden", "Vegetarian kitchen", "Halal kitchen", "Bicycle storage", "TV", "Women guests only",
 }
 
 // AllFeatures returns every feature that this version knows, in order.
@@ -36,6 +37,9 @@ func AllFeatures() []Features {
 
 // Has reports whether every feature in q is there.
 func (f Features) Has(q Features) bool { return f&q == q }
+
+// ExcludesMen reports whether every guest must be a woman.
+func (f Features) ExcludesMen() bool { return f&(WomenOnly|WomenGuests) != 0 }
 
 // Names lists the features by the name that a search takes.
 func (f Features) Names() []string { return bitNames(uint64(f), featureNames) }

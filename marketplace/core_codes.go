@@ -53,6 +53,7 @@ const (
 	HalalKitchen
 	Bicycle // somewhere to keep one
 	TV
+	WomenGuests // the host only takes women, but men may live there
 )
 
 // Guards is the set of conditions that a room must meet to go live.

@@ -165,7 +165,7 @@ func (f *RoomFacts) Cautions(p Premises, lodgers int, today Date) []LawNote {
 	add(p == LetOnTenancy, "notice_tenant", "tenancy_statement")
 	add(home && IsHMO(cmp.Or(lodgers, f.Guests), today), "hmo")
 	add(int64(f.Guests) > RuleOn("room_sharers_max", today).Number, "overcrowding")
-	add(f.Features.Has(WomenOnly) && (!home || apart || f.Shared == SharedNo), "women_only")
+	add(f.Features.ExcludesMen() && (!home || apart || f.Shared == SharedNo), "women_only")
 	return notes
 }
 

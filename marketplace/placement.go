@@ -93,7 +93,7 @@ func (p *Placement) checkHost() fit.Findings {
 		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
 		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
-		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.Has(WomenOnly)) |
+		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
 		fit.SharedBathroom.If(p.Party.Needs&NeedOwnBathroom != 0 && f.Bathroom == BathroomShared)
 }
 

@@ -372,6 +372,8 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string
 	}
 	if guest == nil && h.Features.Has(marketplace.WomenOnly) {
 		all = append(all, "This home is for women only.")
+	} else if guest == nil && h.Features.ExcludesMen() {
+		all = append(all, "This host only takes women.")
 	}
 	return all
 }

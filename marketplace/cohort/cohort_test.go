@@ -288,7 +288,12 @@ func TestAProposalMentionsRoomsThatAwaitApproval(t *testing.T) {
 }
 
 func TestOnlyALeadChoosesARoomForWomen(t *testing.T) {
-	anu, women := person("Anu", 0, 28, 0), m.RoomFacts{Features: m.WomenOnly}
+	t.Run("a household of women", func(t *testing.T) { onlyALeadChooses(t, m.WomenOnly) })
+	t.Run("a host's wish", func(t *testing.T) { onlyALeadChooses(t, m.WomenGuests) })
+}
+
+func onlyALeadChooses(t *testing.T, feature m.Features) {
+	anu, women := person("Anu", 0, 28, 0), m.RoomFacts{Features: feature}
 	far, away, avoided := room("Far", 8, m.RoomFacts{}), room("Away", 1, women), room("Avoided", 1, women)
 	far.Bookings = []*m.Booking{{State: m.StateDeclined, Dates: anu.Stay}}
 	away.AwayUntil, avoided.Avoided = march+9, []m.ID{anu.Arrival}

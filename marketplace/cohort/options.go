@@ -128,7 +128,7 @@ func (l *layout) forWomen(p party) (all []assign.Option) {
 	}
 	for _, o := range l.ranked[p.taste()] {
 		r := &l.Rooms[o.Room]
-		if r.Facts.Features.Has(marketplace.WomenOnly) && p.check(r, fit.WomenOnly|fit.HostAway) == fit.WomenOnly {
+		if r.Facts.Features.ExcludesMen() && p.check(r, fit.WomenOnly|fit.HostAway) == fit.WomenOnly {
 			p.pin = r.ID
 			if l.obstacle(&p, r, l.km[p.people[0].Work][o.Room]) == noObstacle {
 				all = append(all, o.Option)

@@ -296,7 +296,7 @@ func (p *Proposal) Calls() (all []marketplace.Command) {
 			if most := p.layout.parties[line.parties[0]].most; most > 0 {
 				c.MaxWeek = max(most, s.Room.Week)
 			}
-			c.AllWomen = s.Pinned && s.Room.Facts.Features.Has(marketplace.WomenOnly)
+			c.AllWomen = s.Pinned && s.Room.Facts.Features.ExcludesMen()
 			for _, x := range line.People {
 				c.Arrivals = append(c.Arrivals, x.Arrival)
 			}

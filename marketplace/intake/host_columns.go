@@ -21,7 +21,7 @@ var (
 func foundLater(list string, c Column) bool {
 	same := func(h Column) bool { return h.Field == c.Field }
 	return (list == "rooms" || list == "offers") && slices.ContainsFunc(hostColumns, same) ||
-		list == "rooms" && slices.ContainsFunc(slices.Concat(roomDateColumns, householdColumns, roomCheckColumns), same)
+		list == "rooms" && slices.ContainsFunc(slices.Concat(roomDateColumns, householdColumns, roomCheckColumns, wishColumns), same)
 }
 
 // addHostColumns finds who a room or offer belongs to, and a room's address. points has each column's score.

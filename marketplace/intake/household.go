@@ -13,11 +13,13 @@ import (
 
 // These match folded text.
 var (
-	freeOf     = regexp.MustCompile(`^(no|non) |^nonsmok| free\b`) // "No pets", "Non-smoking", "Smoke free"
-	forWomen   = regexp.MustCompile(`^(f|females?|wom[ae]n|ladies)( only)?$`)
-	forAnyone  = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
-	onlyWomen  = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
-	saysFreeOf = regexp.MustCompile(`^(non? ?(pets|animals|smok\w+)|(pet|smoke) free)( home| household)?$`)
+	freeOf       = regexp.MustCompile(`^(no|non) |^nonsmok| free\b`) // "No pets", "Non-smoking", "Smoke free"
+	forWomen     = regexp.MustCompile(`^(f|females?|wom[ae]n|ladies)( only)?$`)
+	forAnyone    = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
+	onlyWomen    = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
+	takesWomen   = regexp.MustCompile(`\bonly ((take|want|accept|host)s? )?(a )?(females?|wom[ae]n|ladies)\b`)
+	notJustWomen = regexp.MustCompile(`\b(not|no longer|isn ?t) (only )?(females?|women|ladies)\b`)
+	saysFreeOf   = regexp.MustCompile(`^(non? ?(pets|animals|smok\w+)|(pet|smoke) free)( home| household)?$`)
 )
 
 // household reads whether a home has pets or smokers, and whether only women live there.
@@ -28,7 +30,8 @@ func (r *reader) household() (has, known marketplace.Features) {
 	}{
 		{marketplace.NoPets, func() (bool, bool) { return r.isFreeOf("pets_in_home") }},
 		{marketplace.NoSmoking, func() (bool, bool) { return r.isFreeOf("smoking_in_home") }},
-		{marketplace.WomenOnly, r.isWomenOnly},
+		{marketplace.WomenOnly, func() (bool, bool) { return r.isForWomen("women_only") }},
+		{marketplace.WomenGuests, r.takesOnlyWomen},
 	} {
 		yes, said := c.read()
 		if said {
@@ -37,6 +40,9 @@ func (r *reader) household() (has, known marketplace.Features) {
 		if yes {
 			has |= c.feature
 		}
+	}
+	if has.Has(marketplace.WomenOnly) { // which says more
+		has &^= marketplace.WomenGuests
 	}
 	return has, known
 }
@@ -58,19 +64,37 @@ func (r *reader) isFreeOf(field string) (free, said bool) {
 // countHeading finds "No. of pets".
 var countHeading = regexp.MustCompile(`^no of `)
 
-func (r *reader) isWomenOnly() (yes, said bool) {
-	switch cell := written.Fold(r.text("women_only")); {
+func (r *reader) isForWomen(field string) (yes, said bool) {
+	switch cell := written.Fold(r.text(field)); {
 	case forWomen.MatchString(cell):
 		return true, true
 	case forAnyone.MatchString(cell):
 		return false, true
 	}
-	return r.flag("women_only")
+	return r.flag(field)
+}
+
+// takesOnlyWomen also follows the words "women only" in any cell, because the safe reading is not to propose a man.
+func (r *reader) takesOnlyWomen() (yes, said bool) {
+	if yes, said = r.isForWomen("women_guests"); said {
+		return yes, true
+	}
+	yes = slices.ContainsFunc(r.row.Cells, mentionsOnlyWomen)
+	return yes, yes
 }
 
 func mentionsOnlyWomen(cell string) bool {
-	return strings.Contains(strings.ToLower(cell), "only") && onlyWomen.MatchString(written.Fold(cell))
+	if !strings.Contains(strings.ToLower(cell), "only") {
+		return false
+	}
+	said := written.Fold(cell)
+	return (onlyWomen.MatchString(said) || takesWomen.MatchString(said)) && !notJustWomen.MatchString(said)
 }
+
+// wishColumns have the headings that do not say who lives in the home.
+var wishColumns = []Column{{Field: "women_guests", Label: "Women guests only", Aliases: []string{
+	"women guests", "women only", "female only", "females only", "ladies only", "gender preference", "preferred gender",
+}}}
 
 // householdColumns say who lives in a home, which an arrival pack needs.
 var householdColumns = []Column{{Field: "adults", Label: "Adults in the home"}, {Field: "children", Label: "Children in the home"}}

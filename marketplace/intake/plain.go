@@ -60,7 +60,8 @@ func (p *Plan) cautionUnread(v *vocabulary) {
 			p.caution("Settle has left out %s, because it may be private. To show it to everyone, "+
 				"change its heading to “Description”.", name)
 		case withheld("women_only") && hasWord(foldedWords(c.Heading), wordSet("women female females ladies gender")):
-			p.caution("Settle has left out %s. %s", name, notAHousehold)
+			p.caution("Settle has left out %s. If it says which hosts only take women, "+
+				"change its heading to “Women guests only”.", name)
 		case withheld("pets_in_home") && hasWord(foldedWords(c.Heading), wordSet("pet pets")),
 			withheld("smoking_in_home") && hasWord(foldedWords(c.Heading), wordSet("smoking smokers")):
 			p.caution("Settle has left out %s, because it may be a rule for guests. If it describes the home, "+
@@ -68,9 +69,6 @@ func (p *Plan) cautionUnread(v *vocabulary) {
 		}
 	}
 }
-
-const notAHousehold = "A host who only takes women may live with men, so check this when you request the room. " +
-	"To mark a women-only home, enter Yes under “Only women live there”."
 
 // caution adds a sentence for the top of the preview, once.
 func (p *Plan) caution(format string, args ...any) {

@@ -33,21 +33,26 @@ func TestOnlyPlainColumnsArePublished(t *testing.T) {
 func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
 	w := newTrust(t)
 	for column, want := range map[[2]string]m.Features{
-		{"Only women live there", "Yes"}: m.WomenOnly,
-		{"Women only", "Yes"}:            0,
-		{"Gender preference", "Female"}:  0,
-		{"Description", "women only"}:    0,
-		{"Pets", "None"}:                 m.NoPets,
-		{"Do you have pets?", "No"}:      m.NoPets,
-		{"Pets", "No pets"}:              m.NoPets,
-		{"Pets", "Cat"}:                  0,
-		{"Pets", "No dogs"}:              0,
-		{"Pets", "-"}:                    0,
-		{"Pets", "Not provided"}:         0,
-		{"Pets allowed", "No"}:           0,
-		{"Smoking", "No - only outside"}: 0,
-		{"Ground floor", "Yes"}:          0,
-		{"Step-free", "Yes but 2 steps"}: 0,
+		{"Only women live there", "Yes"}:             m.WomenOnly,
+		{"Women only", "Yes"}:                        m.WomenGuests,
+		{"Women only", "No"}:                         0,
+		{"Gender", "Female"}:                         0,
+		{"Notes", "will only take a woman"}:          m.WomenGuests,
+		{"Notes", "no longer women only"}:            0,
+		{"Notes,Women guests only", "women only,No"}: 0,
+		{"Gender preference", "Female"}:              m.WomenGuests,
+		{"Description", "women only"}:                m.WomenGuests,
+		{"Pets", "None"}:                             m.NoPets,
+		{"Do you have pets?", "No"}:                  m.NoPets,
+		{"Pets", "No pets"}:                          m.NoPets,
+		{"Pets", "Cat"}:                              0,
+		{"Pets", "No dogs"}:                          0,
+		{"Pets", "-"}:                                0,
+		{"Pets", "Not provided"}:                     0,
+		{"Pets allowed", "No"}:                       0,
+		{"Smoking", "No - only outside"}:             0,
+		{"Ground floor", "Yes"}:                      0,
+		{"Step-free", "Yes but 2 steps"}:             0,
 	} {
 		p := w.preview("rooms", noraWith(column[0], column[1]))
 		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Features, want, column)
@@ -123,4 +128,16 @@ func TestANamesakeWithAnotherPhoneIsAnotherHost(t *testing.T) {
 	w.bring("hosts", "a.csv", "Host,Phone,Postcode,Rent pw\nNora Field,07700 900101,GU1,80")
 	expect.Contains(t, w.bring("hosts", "b.csv", noraWith("Phone", "07700 900202")), "treated them as 2 people")
 	expect.Equal(t, w.rooms()[0].Owner == w.rooms()[1].Owner, false)
+}
+
+func TestAListDoesNotRestoreAWishThatWasRemoved(t *testing.T) {
+	w, list := newTrust(t), noraWith("Notes", "women only please")
+	room := func() m.RoomDetail { return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w) }
+	expect.Contains(t, w.bring("hosts", "a.csv", list), "for women (line 2)")
+	facts := room().Facts
+	expect.Equal(t, facts.Features, m.WomenGuests)
+	facts.Features = 0
+	w.do(m.ChangeRoom{Room: room().ID, Facts: facts})
+	w.bring("hosts", "a.csv", list)
+	expect.Equal(t, room().Facts.Features, 0)
 }

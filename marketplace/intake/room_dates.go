@@ -16,9 +16,9 @@ var dueWords = wordSet("due next expiry expires renewal")
 
 // addExactColumns gives those columns, and the checks, to a list of rooms, and takes them from a list of offers.
 func (m Mapping) addExactColumns(list string, t *Table, points []float64) {
-	for _, c := range slices.Concat(roomDateColumns, roomCheckColumns) {
+	for _, c := range slices.Concat(roomDateColumns, roomCheckColumns, wishColumns) {
 		i := t.plainColumn(c)
-		if i < 0 {
+		if household, read := m["women_only"]; i < 0 || read && household == i {
 			continue
 		}
 		maps.DeleteFunc(m, func(_ string, column int) bool { return column == i })
@@ -28,13 +28,14 @@ func (m Mapping) addExactColumns(list string, t *Table, points []float64) {
 	}
 }
 
-// plainColumn returns the column whose heading says the same as c's label, or -1.
+// plainColumn returns the column whose heading says the same as c's label, or else an alias, or -1.
 func (t *Table) plainColumn(c Column) int {
-	labels := append([]string{plainCheck(c.Label)}, c.Aliases...)
-	for i, heading := range t.Header {
-		same := slices.Contains(labels, plainCheck(heading)) || slices.Contains(labels, plainCheck(t.ungrouped(i)))
-		if same && !hasWord(foldedWords(t.upper[i]+" "+heading), dueWords) {
-			return i
+	for _, label := range append([]string{plainCheck(c.Label)}, c.Aliases...) {
+		for i, heading := range t.Header {
+			same := label == plainCheck(heading) || label == plainCheck(t.ungrouped(i))
+			if same && !hasWord(foldedWords(t.upper[i]+" "+heading), dueWords) {
+				return i
+			}
 		}
 	}
 	return -1

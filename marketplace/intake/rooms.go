@@ -87,7 +87,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		if r.newHost && r.reason == "" {
 			p.newHosts[source.Line] = true
 		}
-		if !c.Known.Has(marketplace.WomenOnly) && slices.ContainsFunc(source.Cells, mentionsOnlyWomen) {
+		if c.Facts.Features.Has(marketplace.WomenGuests) {
 			takeWomen = append(takeWomen, source.Line)
 		}
 		hasReference := c.Reference != ""
@@ -145,7 +145,8 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	blocked.remarks(p)
 	p.askMonthly()
 	if len(takeWomen) > 0 {
-		p.caution("Settle has not used the words “women only” (%s). %s", linesNamed(takeWomen), notAHousehold)
+		p.caution("Your list says that some rooms are for women (%s), so their listings will say “Women guests only”. "+
+			"If that is wrong, or if only women live there, change the listing’s features.", linesNamed(takeWomen))
 	}
 	for _, what := range slices.Sorted(maps.Keys(p.lacking)) {
 		if !t.emailed { // which has no columns to fill in

@@ -125,7 +125,7 @@ func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all 
 		if err != nil {
 			return err
 		}
-		guestChanged := c.edited && (c.needs != 0 || c.features.Has(marketplace.WomenOnly))
+		guestChanged := c.edited && (c.needs != 0 || c.features.ExcludesMen())
 		hostChanged := c.changed || mayHaveLostApproval(clearance)
 		beforeMovingIn := !c.staying && (away[c.room.ID] > a.today || !incidents[c.guest].IsZero())
 		if c.id == checked || clearance.Stopped || !guestChanged && !hostChanged && !beforeMovingIn {

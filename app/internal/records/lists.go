@@ -63,6 +63,7 @@ func (x *export) readRooms(ctx context.Context) error {
 	if x.All {
 		rooms.extend("host_name")
 	}
+	rooms.extend("women_guests")
 	taken.add("ref", "from", "to")
 	selfListed := 0
 	for _, r := range rows {
@@ -103,6 +104,7 @@ func (x *export) readRooms(ctx context.Context) error {
 		if x.All {
 			rooms.extend(host.Name)
 		}
+		rooms.extend(cell.YesNo(f.Features.Has(marketplace.WomenGuests)))
 		if f.Supply == marketplace.SupplyHome {
 			rooms.people = append(rooms.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
 		}

@@ -28,6 +28,8 @@ func (s *screen) fitTags(h *marketplace.RoomHit) []xwidget.ItemTag {
 	tags := fittags.Of(h.Findings &^ fit.Noted) // the heading quotes the note
 	if s.arrival == nil && h.Features.Has(marketplace.WomenOnly) {
 		tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
+	} else if s.arrival == nil && h.Features.ExcludesMen() {
+		tags = append(tags, xwidget.ItemTag{Text: "Women guests only", Tone: look.Info})
 	}
 	return tags
 }

@@ -12,6 +12,7 @@ var featureIcons = map[marketplace.Features]look.Icon{
 	marketplace.Washer: look.IconWasher, marketplace.Parking: look.IconParking, marketplace.Linen: look.IconLinen,
 	marketplace.BusNearby: look.IconBus, marketplace.VegetarianKitchen: look.IconKitchen, marketplace.HalalKitchen: look.IconKitchen,
 	marketplace.CouplesWelcome: look.IconPeople, marketplace.ChildrenWelcome: look.IconPeople, marketplace.WomenOnly: look.IconPeople,
+	marketplace.WomenGuests: look.IconPeople,
 }
 
 // FeatureIcon returns the icon of a single feature; a tick where there is none of its own.

@@ -35,6 +35,7 @@ type ImportRoom struct {
 	// These answers, with Shared and the Furnished guard of Facts, never replace those that a room already has.
 	Checks   RoomSafety
 	Declared Declaration
+	Renew    bool // except that later dates in Checks do
 }
 
 // Title returns the title from the list, or else a generated one.
@@ -148,13 +149,16 @@ func (c ImportRoom) fillAnswers(v View, r *Room, change *ChangeRoom) error {
 	declared.Premises = cmp.Or(declared.Premises, c.Declared.Premises)
 	declared.Consents = declared.Consents || c.Declared.Consents && r.Facts.Pending
 	change.Declared = &declared
-	if !r.Facts.Pending || c.Checks == (RoomSafety{}) && !c.Declared.Consents {
+	if !r.Facts.Pending && !c.Renew || c.Checks == (RoomSafety{}) && !c.Declared.Consents {
 		return nil
 	}
 	was, err := r.safetyAnswers(v)
 	is, row := was, c.Checks
-	is.Gas, is.Electrical = cmp.Or(was.Gas, row.Gas), cmp.Or(was.Electrical, row.Electrical)
-	is.SmokeAlarm, is.COAlarm = cmp.Or(was.SmokeAlarm, row.SmokeAlarm), cmp.Or(was.COAlarm, row.COAlarm)
+	for i, date := range is.dates() {
+		if date.IsZero() || c.Renew {
+			*date = max(*date, *row.dates()[i])
+		}
+	}
 	if c.Declared.Consents && !cmp.Or(c.Owner, r.Owner).IsZero() {
 		is.VouchedBy = cmp.Or(was.VouchedBy, VouchedByTrust)
 	}
@@ -163,11 +167,20 @@ func (c ImportRoom) fillAnswers(v View, r *Room, change *ChangeRoom) error {
 	is.NoBurner = was.NoBurner || row.NoBurner
 	is.Burner = !is.NoBurner
 	met := is.guards(change.Facts.NeedsElectricalReport(declared.Premises))
-	loses := r.Facts.Guards&^met&SafetyDated != 0 // this computer cannot read the dates
-	if !loses && (filled || met&^r.Facts.Guards != 0) {
+	loses := r.Facts.Guards&^met&SafetyDated != 0
+	if !loses && !r.hidesChecks(was) && (filled || met&^r.Facts.Guards != 0) {
 		change.Safety = &is
 	}
 	return err
+}
+
+// hidesChecks reports whether the room has dates that this computer could not read.
+func (r *Room) hidesChecks(read RoomSafety) bool {
+	return r.Facts.Guards&SafetyDated != 0 && read.SmokeAlarm.IsZero()
+}
+
+func (s *RoomSafety) dates() [4]*Date {
+	return [...]*Date{&s.Gas, &s.Electrical, &s.SmokeAlarm, &s.COAlarm}
 }
 
 func (r *Room) safetyAnswers(v View) (RoomSafety, error) {
@@ -268,10 +281,20 @@ func (f *RoomFacts) title(number string) string {
 	return what + ", " + f.Outcode
 }
 
-// Contradicts reports whether the list has another date for a safety check that the room already has. It is not imported.
-func (c ImportRoom) Contradicts(v View, r *Room) bool {
+// CompareChecks reports whether the list has safety check dates that need Renew, and others that it can never import.
+func (c ImportRoom) CompareChecks(v View, r *Room) (newer, kept bool) {
 	was, err := r.safetyAnswers(v)
-	differs := func(saved, listed Date) bool { return !saved.IsZero() && !listed.IsZero() && saved != listed }
-	return err == nil && (differs(was.Gas, c.Checks.Gas) || differs(was.Electrical, c.Checks.Electrical) ||
-		differs(was.SmokeAlarm, c.Checks.SmokeAlarm) || differs(was.COAlarm, c.Checks.COAlarm))
+	if err != nil || r.hidesChecks(was) {
+		return false, false
+	}
+	for i, listed := range c.Checks.dates() {
+		saved := *was.dates()[i]
+		fillsGap := saved.IsZero() && r.Facts.Pending
+		newer = newer || *listed > saved && !fillsGap
+		kept = kept || !listed.IsZero() && *listed < saved
+	}
+	if !r.Facts.Host.IsZero() { // the host manages the room
+		return false, newer || kept
+	}
+	return newer, kept
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"errors"
+	"slices"
 
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/marketplace"
@@ -163,6 +164,9 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 	for _, text := range p.Cautions {
 		e.say("%s", line(text))
 	}
+	for _, q := range p.Questions {
+		e.say("%s If so, add --column %s=%q.", line(q.Text), q.Field, p.Reading.Columns[q.Column].Heading)
+	}
 	e.printChanges(p)
 	refusals, notes := p.Refusals(), p.Notes()[len(p.Cautions):]
 	for _, r := range refusals[:min(len(refusals), maxPrinted)] {
@@ -192,7 +196,7 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 			e.say("%s", howToAnswer[field])
 		}
 	}
-	if p.Reading.RentPeriodMissing() && len(p.Asks) == 0 && c.All[intake.AskRentPeriod] == "" {
+	if p.Reading.RentPeriodMissing() && !slices.Contains(p.Asks, intake.AskRentPeriod) && c.All[intake.AskRentPeriod] == "" {
 		e.say("If the rents are monthly, add --all rent_per=month.")
 	}
 }
@@ -200,5 +204,6 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 var howToAnswer = map[string]string{
 	intake.AskAgreed:     "If the hosts have agreed to all these stays, add --all agreed=yes.",
 	intake.AskReplace:    "To replace or cancel the earlier stays, add --all replace=yes. To keep them, add --all replace=no.",
+	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 }

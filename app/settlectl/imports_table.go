@@ -134,7 +134,8 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 			return err
 		}
 	}
-	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskAgreed, intake.AskReplace)
+	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod,
+		intake.AskAgreed, intake.AskReplace, intake.AskRenew)
 	for field := range c.All {
 		if !slices.Contains(fields, field) {
 			return noField(field, fields)

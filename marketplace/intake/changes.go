@@ -52,9 +52,8 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err == nil {
 		w.row.lacks = packLacks(v, w.row.record, drafts)
-		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) && c.Contradicts(v, r) {
-			w.row.lacks = append(w.row.lacks, "Settle has kept its own safety check dates, which differ from your list (%s). "+
-				"To change them, edit the room’s listing.")
+		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) {
+			w.row.compareChecks(v, r, &c)
 		}
 	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
@@ -222,6 +221,7 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("terminal", was.Terminal, is.Terminal)
 	c.text("taxi firm", was.Taxi, is.Taxi)
 	c.text("taxi’s phone number", was.TaxiPhone, is.TaxiPhone)
+	c.text("payer of the taxi", was.TaxiFare, is.TaxiFare)
 	c.text("wish about a volunteer", was.Wish, is.Wish)
 	c.text("reference", was.Reference, is.Reference)
 	if was.Note != is.Note {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -24,7 +25,12 @@ var detailColumns = []Column{
 		"wish", "wishes", "buddy wish", "buddy wishes", "volunteer wishes", "buddy gender", "volunteer gender", "driver preference",
 		"preferred buddy gender", "buddy gender preference", "preferred gender of buddy", "preferred volunteer gender",
 	}, false},
+	{"taxi_fare", "Who pays for the taxi", []string{"who pays for taxi", "who pays taxi", "taxi paid by"}, false},
 }
+
+// firmAndPhone matches "Wey Cars (tel. 01632 960123)". A firm has no long number, so a cell with 2 numbers stays whole.
+var firmAndPhone = regexp.MustCompile(`(?i)^(\D*?\d{0,3}\D*?\pL\.?)[\s,;:/(–-]+(?:(?:tel|phone|on)\b[.:\s]*)?` +
+	`((?:\+44|0)(?:[ -]?\d){9,10})\)?$`)
 
 func isDetail(c Column) bool {
 	return slices.ContainsFunc(detailColumns, func(d Column) bool { return d.Field == c.Field })
@@ -49,6 +55,10 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 		return said
 	}
 	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), written.Telephone(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
+	p.TaxiFare = stated("taxi_fare")
+	if parts := firmAndPhone.FindStringSubmatch(p.Taxi); parts != nil && p.TaxiPhone == "" {
+		p.Taxi, p.TaxiPhone = parts[1], parts[2]
+	}
 	if written.SpoiltNumber(p.TaxiPhone) {
 		r.warn("The taxi’s phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(p.TaxiPhone), howToSave)
 		p.TaxiPhone = ""

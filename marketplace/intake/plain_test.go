@@ -106,7 +106,7 @@ func TestACorrectedSheetCompletesItsRooms(t *testing.T) {
 		"Adults in the home,Children in the home", "5 March 2027,No gas,Not needed,Yes,Yes,Yes,Main home,2,0")
 	cautions := w.preview("hosts", whole).Cautions
 	expect.Len(t, cautions, 1)
-	expect.Contains(t, cautions[0], "kept its own safety check dates")
+	expect.Contains(t, cautions[0], "has newer safety check dates")
 	w.bring("hosts", "a.csv", whole)
 	expect.Equal(t, room().Facts.Guards, m.AllGuards)
 	expect.Equal(t, room().SafetyAnswers().SmokeAlarm.Long(), "1 March 2027")

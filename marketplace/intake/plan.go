@@ -34,9 +34,10 @@ type Plan struct {
 	// AnswerIDs means that the reference column only holds a form's IDs for its answers, and no room or offer keeps one.
 	AnswerIDs bool
 
-	Cautions []string // for the top of the preview: what Settle would not guess, and what packs will lack
-	Asks     []string // the fields of [Answers.All] whose answers matter to a list of stays
-	Hosts    *Plan    // see [RoomsAndHosts]; nil if there are none to add or correct
+	Cautions  []string // for the top of the preview: what Settle would not guess, and what packs will lack
+	Asks      []string // the fields of [Answers.All] whose answers matter to this list
+	Questions []Question
+	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
 
 	unpublished []int                            // the columns of notes that are not read
 	newHosts    map[int]bool                     // the lines whose host can be added or corrected
@@ -71,6 +72,7 @@ type Plan struct {
 func newPlan(t *Table, read *Reading, columns []Column) *Plan {
 	p := &Plan{Reading: read, Remarks: read.remarks(t, columns), table: t, mapping: read.Mapping}
 	p.cautionUnread(listsOf(columns)[0])
+	p.askAboutColumns(listsOf(columns)[0].list)
 	for _, c := range columns {
 		if kindOfKey[c.Field] != isTrust || read.says(c.Field) {
 			continue
@@ -137,6 +139,8 @@ type row struct {
 
 	key        [16]byte
 	formerKeys [][16]byte // see reader
+
+	newerChecks bool // than its room has
 }
 
 func (p *Plan) reject(r *Row, field string, code marketplace.Code, reason string) {
@@ -321,6 +325,9 @@ func (p *Plan) try(ctx context.Context, store Doer, rows []row) error {
 func (p *Plan) sort(r *row, result outcome) {
 	if r.moved != "" {
 		p.moved = append(p.moved, r.moved)
+	}
+	if r.newerChecks {
+		p.ask(AskRenew)
 	}
 	for _, what := range r.lacks {
 		p.lacking[what] = append(p.lacking[what], r.source.Line)

@@ -54,6 +54,9 @@ const (
 	AskReplace = "replace" // corrected and cancelled rows replace the list's earlier stays
 )
 
+// AskRenew is the field of Answers.All that says whether newer safety check dates replace a room's own: "yes" or "no".
+const AskRenew = "renew"
+
 // Reading is the interpretation of a table.
 type Reading struct {
 	Mapping Mapping

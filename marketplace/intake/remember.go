@@ -68,7 +68,8 @@ func Remember(ctx context.Context, store Settings, what string, t *Table, r *Rea
 	}
 	// The next list may be of another hall or another flight.
 	maps.DeleteFunc(c.All, func(field, _ string) bool {
-		return slices.Contains([]string{AskDates, AskMarked, AskAgreed, AskReplace, "address"}, field) || required[field].what != ""
+		once := []string{AskDates, AskMarked, AskAgreed, AskReplace, AskRenew, "address"}
+		return slices.Contains(once, field) || required[field].what != ""
 	})
 	all = slices.DeleteFunc(all, func(old choice) bool { return old.Make == c.Make })
 	all = append([]choice{c}, all[:min(len(all), maxChoices-1)]...)

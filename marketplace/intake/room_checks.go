@@ -12,7 +12,7 @@ import (
 // roomCheckColumns are what a room needs before its first guest. They are found only by these plain headings, because a
 // wrong guess would make a room look safe.
 var roomCheckColumns = []Column{
-	{Field: "premises", Label: "Type of home"},
+	{Field: "premises", Label: "Type of home", Aliases: []string{"main home"}},
 	{Field: "shared_space", Label: "Shared space"},
 	{Field: "furnished", Label: "Room is furnished", Aliases: []string{"furnished"}},
 	{Field: "consents", Label: "Permission to let"},
@@ -30,7 +30,7 @@ var premisesAnswers = map[string]marketplace.Premises{
 // roomChecks reads those columns. An answer that cannot be used leaves the room incomplete, but does not reject it.
 func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 	if answer := r.text("premises"); answer != "" && c.Facts.Supply == marketplace.SupplyHome {
-		if c.Declared.Premises = premisesAnswers[written.Fold(answer)]; c.Declared.Premises == marketplace.PremisesUnknown {
+		if c.Declared.Premises = r.premises(answer); c.Declared.Premises == marketplace.PremisesUnknown {
 			r.warn("Settle has not recorded the type of home (“%s”). Use Main home, Separate flat, Annexe or Second home.",
 				short(answer))
 		}
@@ -48,6 +48,7 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 		r.warn("This host does not have permission to let the room yet. Ask them before you request it. " +
 			"If the listing says that they do, edit it.")
 	}
+	c.Renew = r.read.all[AskRenew] == "yes"
 	s := &c.Checks
 	s.SmokeAlarm, _ = r.checkDate("smoke_tested", "")
 	s.Gas, s.NoGas = r.checkDate("gas_checked", "no gas")
@@ -63,6 +64,31 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 			r.warn("%s", marketplace.Sentence(err))
 			*check.date = 0
 		}
+	}
+}
+
+// premises also reads a yes under "Main home". A no does not say which type the home is.
+func (r *reader) premises(answer string) marketplace.Premises {
+	heading := r.heading("premises")
+	yes, _ := written.YesNo(plainNumber(answer))
+	if yes && aboutMainHome.MatchString(written.Fold(heading)) && !isNegative(heading) {
+		return marketplace.MainHome
+	}
+	return premisesAnswers[written.Fold(answer)]
+}
+
+// compareChecks says what becomes of the safety check dates that differ from the room's.
+func (r *row) compareChecks(v marketplace.View, room *marketplace.Room, c *marketplace.ImportRoom) {
+	newer, kept := c.CompareChecks(v, room)
+	r.newerChecks = newer
+	if newer && c.Renew {
+		r.lacks = append(r.lacks, "The newer safety check dates in your list replace those in Settle (%s).")
+	} else if newer {
+		r.lacks = append(r.lacks, "Your list has newer safety check dates (%s). Settle will only use them if you choose to.")
+	}
+	if kept {
+		r.lacks = append(r.lacks, "Settle has kept its own safety check dates, which differ from your list (%s). "+
+			"To change them, edit the room’s listing.")
 	}
 }
 

@@ -38,6 +38,9 @@ func PlanSignUps(ctx context.Context, store Doer, t *Table, m Mapping, a Answers
 		}
 		s.RoomsProblem = err
 	}
+	if s.Rooms != nil {
+		s.People.Asks = s.Rooms.Asks // the answers are given for the whole form
+	}
 	if listsOffers(Understand(t, OfferColumns, s.answersFor("trust_ods", "volunteer"))) {
 		if s.Offers, err = s.planOffers(ctx, store, s.People.people); err != nil {
 			return nil, err
@@ -71,6 +74,7 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	for from, to := range map[string]string{"trust_ods": org, "name": name, "email": "email", AskMarked: AskMarked} {
 		a.All[to], a.Columns[to] = s.answers.All[from], s.answers.Columns[from]
 	}
+	a.All[AskRenew] = s.answers.All[AskRenew]
 	for _, chosen := range []map[string]string{a.All, a.Columns} {
 		maps.DeleteFunc(chosen, func(_, value string) bool { return value == "" })
 	}

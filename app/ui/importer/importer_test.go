@@ -313,3 +313,12 @@ func TestOneClickAddsRoomsAndHostsButNotNotes(t *testing.T) {
 	uitest.Press(t, desk, "Import 1 room")
 	expect.Equal(t, desk.Toasts[len(desk.Toasts)-1], "1 room added, 1 host added.")
 }
+
+func TestALikelyColumnIsChosenWithOneClick(t *testing.T) {
+	desk, _, s := put(t, "rooms")
+	s.(ui.Paster).Pasted("Postcode,Weekly rent,Gas cert date\nGU2,70,1 March 2020\n")
+	uitest.Wants(t, desk.Page(), "Does “Gas cert date” show the date of the last gas check")
+	uitest.Picture(t, desk, "import-question")
+	uitest.Press(t, desk, "Yes, use “Gas cert date”")
+	uitest.Wants(t, desk.Page(), "The gas check on 1 March 2020 was more than a year ago")
+}

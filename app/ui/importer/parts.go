@@ -141,6 +141,9 @@ func (s *screen) summary() fyne.CanvasObject {
 			lines.Add(xwidget.NewLiveText(xwidget.Strong, xwidget.CountOf(s.plan.Hosts.New, "new host", "new hosts")))
 		}
 		card.Add(lines)
+		for _, q := range s.plan.Questions {
+			card.Add(s.question(q))
+		}
 		if text := s.cautions(); text != "" {
 			card.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you import", text))
 		}
@@ -178,6 +181,13 @@ func (s *screen) summary() fyne.CanvasObject {
 		card.Add(row)
 	}
 	return xwidget.NewTitledCard(where, card)
+}
+
+// question offers to import a column that has been left out.
+func (s *screen) question(q intake.Question) fyne.CanvasObject {
+	label := "Yes, use “" + s.columnLabel(q.Column) + "”"
+	yes := xwidget.NewButton(xwidget.Secondary, label, func() { s.mapColumn(q.Column, q.Field) })
+	return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, q.Text), xwidget.Flow(look.Space16, yes))
 }
 
 // cautions joins those of the list and its parts.
@@ -294,6 +304,10 @@ func (s *screen) forAll() fyne.CanvasObject {
 	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskReplace) {
 		ask("Earlier stays", "For rows that you have corrected or cancelled", intake.AskReplace, "",
 			[]xwidget.Option{{Value: "yes", Label: "Replace them"}, {Value: "no", Label: "Keep them"}})
+	}
+	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskRenew) {
+		ask("Newer safety check dates", "For rooms that are already listed", intake.AskRenew, "no",
+			[]xwidget.Option{{Value: "no", Label: "Leave them out"}, {Value: "yes", Label: "Use them"}})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
 		ask("Withdrawn or hidden rows", "This includes rows that are crossed out", intake.AskMarked, "", []xwidget.Option{

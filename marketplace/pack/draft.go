@@ -10,13 +10,31 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/webmail"
 	"settle.example/settle/marketplace"
 )
 
 // DraftAdvice says how to send the draft emails in a folder.
 const DraftAdvice = "Open each .eml file, check it and send it. Classic Outlook for Windows should open it as a draft. " +
-	"If it does not open as a draft, as in new Outlook or Outlook on the web, attach the files to a new email. " +
-	"If you use NHSmail, add [secure] to the subject to encrypt the email."
+	"For new Outlook or Outlook on the web, open " + emailsName + " and attach the files that it lists. " + secureAdvice
+
+const (
+	emailsName   = "emails-to-send.html"
+	secureAdvice = "If you use NHSmail, add [secure] to the subject to encrypt the email."
+)
+
+// writeEmails writes a page with the drafts that have just been saved.
+func writeEmails(w io.Writer, saved []Saved) error {
+	var all []webmail.Email
+	for _, s := range saved {
+		e := webmail.Email{Who: s.Arrival.Name, Caution: secureAdvice}
+		e.To, _ = marketplace.CheckEmail(s.Arrival.Email) // empty unless it is one address
+		e.Subject, e.Body = s.coveringNote()
+		e.Files = slices.DeleteFunc([]string{s.File, s.Guide, s.Calendar}, func(name string) bool { return name == "" })
+		all = append(all, e)
+	}
+	return webmail.Write(w, all)
+}
 
 // attachment is a file in a draft.
 type attachment struct {
@@ -62,7 +80,7 @@ func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
 func (p *Pack) coveringNote() (subject, body string) {
 	subject = "Your arrival pack from " + p.Facts.OrgName
 	body = "Your arrival pack is attached. Please save it on your phone before you travel. " +
-		"The web page (.html) is made for your phone. The last file adds your key dates to your calendar."
+		"The web page (.html) is made for your phone. The .ics file adds your key dates to your calendar."
 	if on, _ := p.Sent(); p.Arrival.Closed {
 		body = "Your plans with us no longer apply. Do not use any pack that we sent you before."
 	} else if !on.IsZero() {

@@ -64,7 +64,10 @@ func (f Folder) Save(ctx context.Context, members []Member) ([]Saved, error) {
 		return all, marketplace.Errorf(marketplace.Unavailable, "An earlier pack in %s could not be removed. "+
 			"If the file is open, close it and try again.", f.Path)
 	}
-	return all, f.writeIndex(ctx, all)
+	if err := f.writeIndex(ctx, all); err != nil || !f.Drafts {
+		return all, err
+	}
+	return all, f.Write(ctx, filepath.Join(f.Path, emailsName), emailsName, func(w io.Writer) error { return writeEmails(w, all) })
 }
 
 func (f Folder) saveOne(ctx context.Context, m Member, before []Saved) (Saved, error) {
@@ -119,8 +122,9 @@ func (f Folder) removeEarlier(saved []Saved) error {
 	for _, file := range files {
 		name := file.Name()
 		id := packFile.FindStringSubmatch(name)
-		if id != nil && slices.ContainsFunc(saved, func(s Saved) bool { return strings.HasPrefix(s.Arrival.Arrival.String(), id[1]) }) &&
-			!slices.ContainsFunc(saved, func(s Saved) bool { return s.File == name || s.Guide == name || s.Calendar == name || s.Draft == name }) {
+		earlier := id != nil && slices.ContainsFunc(saved, func(s Saved) bool { return strings.HasPrefix(s.Arrival.Arrival.String(), id[1]) }) &&
+			!slices.ContainsFunc(saved, func(s Saved) bool { return s.File == name || s.Guide == name || s.Calendar == name || s.Draft == name })
+		if earlier || name == emailsName {
 			err = errors.Join(err, os.Remove(filepath.Join(f.Path, name)))
 		}
 	}

@@ -91,7 +91,11 @@ func TestADraftHasItsPersonsFilesAndNeverOutlivesThem(t *testing.T) {
 		expect.Contains(t, string(content), want)
 		expect.Contains(t, string(content), "Practice only")
 	}
+	_, hers, _ := strings.Cut(read("emails-to-send.html"), "<h2>Béa")
+	for _, want := range []string{"to=bea%40example.org", "Hello Béa,", "<ul><li>" + row[0] + "</li><li>" + row[1] + "</li></ul>"} {
+		expect.Contains(t, hers, want)
+	}
 	folder.Drafts = false
 	w.save(folder, bea)
-	expect.Equal(t, read(name), "")
+	expect.Equal(t, read(name)+read("emails-to-send.html"), "")
 }

@@ -5,17 +5,16 @@ import (
 	"context"
 	"crypto/sha256"
 	"fmt"
-	"html/template"
 	"io"
 	"mime"
 	"mime/quotedprintable"
-	"net/url"
 	"os"
 	"path/filepath"
 	"strings"
 	"unicode"
 
 	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/internal/webmail"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
@@ -42,14 +41,16 @@ func Save(ctx context.Context, folder string, all []notice.Draft) error {
 	if os.MkdirAll(folder, 0o700) != nil {
 		return marketplace.Errorf(marketplace.Unavailable, "The folder %s could not be created. Choose a different name or location.", folder)
 	}
+	var emails []webmail.Email
 	for _, d := range all {
+		emails = append(emails, webmail.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()})
 		err := wholefile.Write(ctx, filepath.Join(folder, FileName(d)), "The email", func(w io.Writer) error { return write(w, d) })
 		if err != nil {
 			return err
 		}
 	}
 	return wholefile.Write(ctx, filepath.Join(folder, pageName), "The list of emails", func(w io.Writer) error {
-		return template.Must(template.New("").Funcs(template.FuncMap{"web": webLink}).Parse(page)).Execute(w, all)
+		return webmail.Write(w, emails)
 	})
 }
 
@@ -85,25 +86,3 @@ func write(w io.Writer, d notice.Draft) error {
 	}
 	return body.Close()
 }
-
-// webLink leaves out the text, because browsers and proxies keep a history of links.
-func webLink(d notice.Draft) string {
-	query := url.Values{"to": {d.To}, "subject": {d.Subject}}.Encode()
-	return "https://outlook.office.com/mail/deeplink/compose?" + strings.ReplaceAll(query, "+", "%20")
-}
-
-const page = `<!DOCTYPE html>
-<html lang="en-GB"><meta charset="utf-8"><title>Emails to send</title>
-<style>body{font-family:Arial,sans-serif;max-width:50em;margin:2em auto}textarea{width:100%;font:inherit}</style>
-<main><h1>Emails to send</h1>
-<p>Select each link, paste the text into the email that opens, and send it. Then mark the emails as sent in Settle.</p>
-<p>If a link does not work, copy the address, subject and text into a new email. Do not send this page to anyone.</p>
-{{range .}}<section><h2>{{.Who}}</h2>
-<p>To: {{.To}}<br>Subject: {{.Subject}}</p>
-<p>{{.Caution}}</p>
-<p><a href="{{web .}}" target="_blank" rel="noreferrer"
-onclick="this.closest('section').querySelector('textarea').select();return document.execCommand('copy')"
->Copy the text and open Outlook on the web</a></p>
-<textarea readonly rows="16" aria-label="Email to {{.Who}}">{{.Body}}</textarea></section>
-{{end}}</main></html>
-`

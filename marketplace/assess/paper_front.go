@@ -89,6 +89,7 @@ func (b *paper) keyFigures() []report.Section {
 	if slices.Contains(slices.Concat(t.Rows...), report.Suppressed()) {
 		intro += " A star (*) hides a figure that could identify someone."
 	}
+	intro = strings.TrimSpace(intro + " " + b.periods.withoutSaving())
 	return []report.Section{{Heading: "Key figures", Paragraphs: []string{intro}, Table: t}}
 }
 

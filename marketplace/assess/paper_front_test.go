@@ -249,3 +249,16 @@ func TestASmallSchemeIsToldThatRisksMayBeHidden(t *testing.T) {
 		expect.Len(t, sectionOf(s.paper(t, 3), "Main risks").Paragraphs, paragraphs, people)
 	}
 }
+
+func TestThePaperSaysWhichNightsHaveNoSaving(t *testing.T) {
+	intro := func(people, capMonthsAgo int) string {
+		s := source{firstCap: monthsBefore(today, capMonthsAgo).From}
+		s.add(people, "A", 2, 10, met)
+		s.add(people, "A", 14, 10, met)
+		return sectionOf(s.paper(t, 12), "Key figures").Paragraphs[0]
+	}
+	expect.Contains(t, intro(10, 1), "Savings for both periods leave out imported stays")
+	expect.Contains(t, intro(10, 6), "Savings for the previous period leave out")
+	expect.Lacks(t, intro(10, 20), "leave out")
+	expect.Lacks(t, intro(3, 1), "leave out", "the savings are hidden")
+}

@@ -18,6 +18,8 @@ type period struct {
 	byOrg map[string]report.Published // of the guest
 	total report.Published
 	help  report.HelpCells
+
+	lacksAverage bool // for some nights, and the saving is not hidden
 }
 
 // periods is a period with the equally long one before it.
@@ -115,6 +117,7 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, since
 	}
 	rows, total, _ := ledger.Published()
 	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundSaving(total)}
+	out.lacksAverage = ledger.Whole.NoAverage > 0 && total.Saving != report.Suppressed()
 	for _, row := range rows {
 		out.byOrg[row.GuestOrg] = roundSaving(row.Published)
 	}
@@ -188,6 +191,23 @@ func nightsSentence(total report.Published) string {
 			total.Nights, total.Saving)
 	}
 	return fmt.Sprintf("In this period, guests stayed for %s nights.", total.Nights)
+}
+
+// withoutSaving says which nights have no saving. It gives no number, which could be that of one guest.
+func (c periods) withoutSaving() string {
+	var when string
+	switch {
+	case c.now.lacksAverage && c.previous.lacksAverage:
+		when = "both periods"
+	case c.now.lacksAverage:
+		when = "this period"
+	case c.previous.lacksAverage:
+		when = "the previous period"
+	default:
+		return ""
+	}
+	return "Savings for " + when + " leave out imported stays that began before the first rent cap, " +
+		"or have no local average rent. Their nights are counted."
 }
 
 const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +

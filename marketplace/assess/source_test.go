@@ -30,6 +30,8 @@ type source struct {
 	guests []guest
 	offers []marketplace.OfferRow
 	facts  marketplace.ProgressFacts
+
+	firstCap marketplace.Date // earlier nights have no average
 }
 
 var met = marketplace.PlannedStep{Status: marketplace.StatusDone}
@@ -128,6 +130,9 @@ func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []m
 			i, rows = len(rows), append(rows, marketplace.NightsRow{GuestOrg: g.org})
 		}
 		r := &rows[i]
+		if g.lands < s.firstCap {
+			r.NoAverage += g.nights
+		}
 		r.People, r.Rooms, r.Nights, r.Saving = r.People+1, r.Rooms+1, r.Nights+g.nights, r.Saving+marketplace.Pence(500*g.nights)
 	}
 	return rows, nil

@@ -39,11 +39,17 @@ type listed struct {
 // other people's and the standard library's, by import path.
 type graph map[string]*listed
 
+// loaded is shared by the tests, because listing the packages takes seconds.
+var loaded graph
+
 // load asks the go command for the graph of every package below the module
 // root (-e: a tree that does not compile is for the compiler to judge), and adds what files for other systems import, so that a rule broken
 // only on Windows is found on Linux too.
 func load(t *testing.T) graph {
 	t.Helper()
+	if loaded != nil {
+		return loaded
+	}
 	cmd := exec.Command("go", "list", "-C", top, "-tags=trials", "-e", "-deps", "-json", "./...")
 	out, err := cmd.Output()
 	if err != nil {
@@ -56,6 +62,7 @@ func load(t *testing.T) graph {
 	for dec := json.NewDecoder(strings.NewReader(string(out))); ; {
 		p := new(listed)
 		if err := dec.Decode(p); errors.Is(err, io.EOF) {
+			loaded = g
 			return g
 		} else if err != nil {
 			t.Fatalf("go list answered something other than JSON: %v", err)

@@ -63,6 +63,10 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 	desk := tour{uitest.New(t), d.screens()}
 	desk.Person, desk.Time = d.shell.Me(), d.o.Now
 	t.Run("a count is the number of rows that it opens", func(t *testing.T) { checkCounts(t, desk) })
+	t.Run("Find and Arrivals count the same people with no bed", func(t *testing.T) {
+		uitest.Wants(t, desk.open(ui.To(ui.PageFind)), "3 colleagues need a bed")
+		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "3 need a bed")
+	})
 	t.Run("the same people are ready to travel", func(t *testing.T) {
 		meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
 		pairings, err := d.store.Pairings(t.Context(), marketplace.PairingFilter{Arrival: meera.Arrival})

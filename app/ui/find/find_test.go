@@ -99,7 +99,7 @@ func TestARowDoesNotRepeatItsTitle(t *testing.T) {
 
 func TestBeforeAnyDates(t *testing.T) {
 	d, page := open(t, market(), ui.To(ui.PageFind))
-	uitest.Wants(t, page, "7 rooms listed, cheapest first", "Incomplete", "1 colleague arriving in the next 21 days does not have a bed yet.")
+	uitest.Wants(t, page, "7 rooms listed, cheapest first", "Incomplete", "Enter the dates first.")
 	if focused := d.Window().Canvas().Focused(); focused == nil {
 		t.Error("the keyboard is nowhere")
 	}
@@ -239,7 +239,7 @@ func TestAnArrivalIsChosenFromTheList(t *testing.T) {
 	whom.OnChanged(whom.Options[2])
 	uitest.Wants(t, page, "Jun Tanaka", "Leaving date (42 nights)")
 	whom.OnChanged(whom.Options[0])
-	uitest.Wants(t, page, "1 colleague arriving in the next 21 days")
+	uitest.Wants(t, page, "Enter the dates first.")
 }
 
 func TestNoRoomOffersWhatWouldHelp(t *testing.T) {

@@ -44,9 +44,10 @@ type screen struct {
 	orgs    marketplace.OrgNames
 	arrival *marketplace.ArrivalRow
 	waiting []marketplace.ArrivalRow // without a bed, soonest first
+	bedless int                      // how many people Arrivals shows as needing a bed
 
-	rooms, whom, one, names, ways ui.Latest
-	wantsFocus                    bool // see focusResults
+	rooms, whom, overview, one, names, ways ui.Latest
+	wantsFocus                              bool // see focusResults
 
 	root          *xwidget.Scroll
 	header        *xwidget.PageHeader

@@ -5,15 +5,13 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
-
-// soonDays is within how many days an arrival without a bed is urgent.
-const soonDays = 21
 
 // anyone is the option for a search that is for nobody yet.
 var anyone = xwidget.Option{Value: "", Label: "Nobody selected"}
@@ -36,6 +34,25 @@ func (s *screen) loadWhom() {
 			s.waiting = rows
 			s.showWhom()
 		})
+	s.countBedless()
+}
+
+// countBedless counts from the list that Arrivals opens on, so that the two pages agree.
+func (s *screen) countBedless() {
+	data, ok := s.data.(optional.Overview)
+	if !ok {
+		return
+	}
+	read := func(ctx context.Context) ([]today.Person, error) { return data.Overview(ctx, today.OverviewFilter{}) }
+	ui.Load(s.desk.Work(), &s.overview, read, func(people []today.Person, _ error) { // after an error, no count is shown
+		s.bedless = 0
+		for _, p := range people {
+			if bed, known := p.Ready[marketplace.WantBed]; known && bed.State == marketplace.ProvisionMissing {
+				s.bedless++
+			}
+		}
+		s.showHeader()
+	})
 }
 
 // showWhom lists for whom a room can be looked for.
@@ -92,26 +109,8 @@ func (s *screen) subtitle() string {
 	if a := s.arrival; a != nil {
 		return describe(s.desk, *a)
 	}
-	soon := marketplace.DateOf(s.desk.Now()) + soonDays
-	n, asked := 0, 0
-	for _, a := range s.waiting {
-		switch state := standing.BedOf(&a, s.desk.Now()).State; { // as in Arrivals
-		case a.At.Date() > soon:
-		case state == marketplace.ProvisionMissing:
-			n++
-		default:
-			asked++
-		}
-	}
-	switch {
-	case n == 0 && asked > 0:
-		return "Everyone arriving in the next 21 days has a booking or a request. Some are not confirmed yet."
-	case n == 1:
-		return "1 colleague arriving in the next 21 days does not have a bed yet."
-	case n > 1:
-		return xwidget.FormatCount(n) + " colleagues arriving in the next 21 days do not have a bed yet."
-	case len(s.waiting) > 0:
-		return "Everyone arriving in the next 21 days has a bed."
+	if s.bedless > 0 {
+		return xwidget.CountOf(s.bedless, "colleague needs", "colleagues need") + " a bed. Choose who the room is for."
 	}
 	return "Enter the dates first. The results update as you type."
 }

@@ -86,6 +86,7 @@ measure marketplace/sqlite 'Benchmark(Act|Import|Match)$'
 measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/sqlite 'BenchmarkLetterSpace$' -count 1 -benchtime 1x
 measure app/internal/records 'BenchmarkImportStays$' -benchtime 1x
+measure app/settlectl 'BenchmarkDemo$' -benchtime 1x
 measure_growth
 measure marketplace/match 'BenchmarkSmallCohorts$' -count 1 -benchtime 400x
 measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
@@ -99,6 +100,7 @@ SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count
 SETTLE_BENCH_MEMBERS=$work/members measure bench/node 'BenchmarkNode$' -count 1 -benchtime 1x
 measure app/replication 'Benchmark(Share|Act)$'
 SETTLE_ENTRIES=50000 SETTLE_SECONDS=15 measure app/replication 'Benchmark(CatchUpLong|FiftyStores)$' -count 1 -benchtime 1x
+measure app/internal/folder 'BenchmarkFolder$' -count 1 -benchtime 1x
 if git cat-file -e "$first_release^{commit}" 2>/dev/null; then
   compare_catch_up
 fi

@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
@@ -48,11 +49,7 @@ func demoChanges(b *testing.B) (all []change) {
 func BenchmarkTraffic(b *testing.B) {
 	const computers, step, guestSize = 17, 5 * time.Minute, 700
 	changes := demoChanges(b)
-	w, sue := newWorld(b)
-	for n := 1; n < computers; n++ {
-		sue.admit(fmt.Sprint("Lead ", n), marketplace.RoleLead).use()
-	}
-	w.rest(w.all...)
+	w := newLeads(b, computers)
 	w.writes = nil
 	days := 0
 	for back := 364; back > 0; back -= *everyNthDay {
@@ -86,4 +83,52 @@ func BenchmarkTraffic(b *testing.B) {
 	}
 	b.ReportMetric(float64(len(w.writes))/float64(days), "files/day")
 	b.ReportMetric(float64(written)/1e6/float64(days), "MB/day")
+}
+
+// BenchmarkFolder measures one computer's work to share a change and receive one from each of the others, and then to
+// find that nothing is new. The folder is in memory, so the time that a sync program takes is left out.
+func BenchmarkFolder(b *testing.B) {
+	for _, computers := range []int{5, 50} {
+		b.Run(fmt.Sprint(computers), func(b *testing.B) {
+			w := newLeads(b, computers)
+			var busy, idle time.Duration
+			for b.Loop() {
+				for _, c := range w.all {
+					c.addGuest()
+				}
+				busy += w.timedRound()
+				busy += w.timedRound() // the first computers read what the later ones wrote
+				for _, c := range w.all {
+					expect.Equal(b, c.vector(), w.all[0].vector(), c.name)
+				}
+				w.rest(w.all...)
+				idle += w.timedRound()
+			}
+			turns := float64(b.N * computers)
+			b.ReportMetric(1000*busy.Seconds()/turns, "busy-ms")
+			b.ReportMetric(1000*idle.Seconds()/turns, "idle-ms")
+		})
+	}
+}
+
+// newLeads returns computers that use the folder and are up to date.
+func newLeads(b *testing.B, computers int) *world {
+	w, sue := newWorld(b)
+	for n := 1; n < computers; n++ {
+		sue.admit(fmt.Sprint("Lead ", n), marketplace.RoleLead).use()
+	}
+	w.rest(w.all...)
+	return w
+}
+
+// timedRound returns the time that one pass on every computer takes.
+func (w *world) timedRound() (spent time.Duration) {
+	w.wait(folder.Every)
+	for _, c := range w.all {
+		c.download()
+		start := time.Now()
+		c.pass()
+		spent += time.Since(start)
+	}
+	return spent
 }

@@ -17,6 +17,14 @@ import (
 // demoFolder is the demo's folder inside the data folder, which stays free for a real system.
 const demoFolder = "demo"
 
+// demoPages is the page on which each role of the demo opens: that of its main job.
+var demoPages = map[marketplace.Roles]ui.Page{
+	marketplace.RoleHost:        ui.PageMyRooms,
+	marketplace.RoleVolunteer:   ui.PageWelcome,
+	marketplace.RoleLead:        ui.PageFind,
+	marketplace.RoleCoordinator: ui.PageNights,
+}
+
 var _ firstrun.DemoRoles = (*firstRun)(nil)
 
 // Demo opens the demo as its coordinator.
@@ -31,6 +39,9 @@ func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress 
 	}
 	demo := filepath.Join(f.a.dir, demoFolder)
 	dir := setup.DemoFolder(demo, role)
+	if role == marketplace.RoleCoordinator && sqlite.Exists(demo) && !sqlite.Exists(dir) {
+		dir = demo // in an earlier version's demo, the founder is the coordinator
+	}
 	if !sqlite.Exists(dir) {
 		if sqlite.Exists(demo) { // an earlier version made it, with only the coordinator's computer
 			if _, err := moveAside(demo, "earlier"); err != nil {

@@ -58,6 +58,32 @@ func TestLeavingTheDemoFreesTheDataFolderAndKeepsTheDemo(t *testing.T) {
 	expect.Equal(t, first.Folder(), dir)
 }
 
+func TestEachRoleOfTheDemoOpensOnItsMainJob(t *testing.T) {
+	d := newDesktop(t)
+	first := d.emptyFolder()
+	folder := d.dir
+	d.dir = filepath.Join(folder, demoFolder)
+	d.putDemo()
+	d.dir = folder
+	for _, c := range []struct {
+		role marketplace.Roles
+		job  string
+	}{
+		{marketplace.RoleHost, "Decline"},
+		{marketplace.RoleVolunteer, "Decline"},
+		{marketplace.RoleLead, "4 colleagues need a bed"},
+		{marketplace.RoleCoordinator, "Nights provided"},
+	} {
+		expect.NoError(t, first.DemoAs(t.Context(), c.role, nil))
+		first.Open()
+		d.untilItSays(c.job)
+		expect.Equal(t, d.shell.Me().Roles, c.role)
+		expect.Lacks(t, d.says(), "Safety incident")
+		d.leaveDemo()
+		d.untilItSays("Set up a new system")
+	}
+}
+
 func TestOnlyTheDemoCanBeLeft(t *testing.T) {
 	for _, practice := range []bool{false, true} {
 		d := newDesktop(t)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -71,7 +72,8 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 			host.name, came.Room, lead.name, came.Guest, host.name, lead.name)
 		p.f("  While offline, %s offered to show new colleagues around.\n", a.name)
 		p.f("  That computer was then reconnected. Within %d milliseconds, all 3 computers had the same data (hash %s…).\n", came.Again.Milliseconds(), came.Digest[:12])
-		p.f("\nOpen the demo in the desktop app:   settle --data %s\n", dir)
+		p.f("\nOpen the demo as a recruitment lead:   settle --data %s\n", setup.DemoFolder(dir, marketplace.RoleLead))
+		p.f("Or open it with every role:   settle --data %s\n", dir)
 		p.f("Or open it as %s:   settle --data %s\n", lead.name, lead.folder)
 		p.f("Or try a command here:   settlectl --data %s bookings\n", dir)
 	})

@@ -12,7 +12,7 @@ import (
 
 // Demo creates a rehearsal system in dir with a year of invented history, and closes it. All of it comes from commands
 // on several stores. progress may be nil. The content is the same for the same day; ids and keys are not.
-// It opens as its coordinator. [DemoFolder] gives the folders of other roles.
+// It opens as its founder, who has every role. [DemoFolder] gives the folders of people who have one each.
 //
 // It fails with Refused where the folder has a system already. When it fails it leaves nothing behind.
 func Demo(ctx context.Context, dir string, ref *assets.Reference, now time.Time, progress func(done, total int)) (err error) {
@@ -24,10 +24,11 @@ func IsDemo(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, erro
 	return demo.Made(ctx, s, me)
 }
 
-// DemoFolder returns the data folder of the host, volunteer or lead of the demo in dir. For any other role it returns dir.
+// DemoFolder returns the data folder of the host, volunteer, lead or coordinator of the demo in dir.
+// For any other role it returns dir.
 func DemoFolder(dir string, role marketplace.Roles) string { return demo.Folder(dir, role) }
 
-// ShareDemo exchanges changes between the demo's host, volunteer or lead and its coordinator, who passes them on to the
+// ShareDemo exchanges changes between one of the demo's roles and its founder, who passes them on to the
 // others. It does nothing for any other store.
 func ShareDemo(ctx context.Context, store *sqlite.Store, o sqlite.Options) error {
 	return demo.Share(ctx, store, func(dir string) (*sqlite.Store, error) { return Open(ctx, dir, o) })

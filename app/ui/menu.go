@@ -61,8 +61,8 @@ var menu = []menuItem{
 		{label: "Bookings", keywords: "requests stays confirm cancel extend change dates messages agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
 	}},
 	{
-		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet", icon: look.IconWelcome, route: To(PageMatch),
-		also: []Route{To(PageWelcome), To(PageOffer), importOf("offers")}, roles: leads,
+		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet", icon: look.IconWelcome, route: To(PageWelcome),
+		also: []Route{To(PageMatch), To(PageOffer), importOf("offers")}, roles: leads,
 	},
 	{
 		label: "People", keywords: "members roles users invite invitation remove lost computer erase approvals access log", icon: look.IconPeople,

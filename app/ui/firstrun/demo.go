@@ -38,6 +38,6 @@ func (p *page) chooseDemoRole() {
 			as(look.IconWelcome, marketplace.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),
 			as(look.IconArrivals, marketplace.RoleLead, "Recruitment lead", "lead", "You find rooms and volunteers for your trust’s new nurses."),
 			as(look.IconReports, marketplace.RoleCoordinator, "Coordinator", "coordinator",
-				"You run the scheme for several trusts. You also have every other role.")),
+				"You run the scheme for several trusts, and report on the nights provided.")),
 		xwidget.Row(0, xwidget.NewIconButton(xwidget.Quiet, look.IconArrowLeft, "Back", p.start)))
 }

@@ -11,9 +11,9 @@ import (
 func WelcomeTabs(desk ui.Desk, current string) fyne.CanvasObject {
 	view := func(page ui.Page, name, label string) tab { return tab{name, label, ui.To(page).Set("view", name)} }
 	return tabRow(desk, current, []tab{
+		view(ui.PageWelcome, "offers", "All offers"),
 		view(ui.PageMatch, "cohort", "Match a cohort"),
 		view(ui.PageMatch, "colleagues", "Colleagues"),
-		view(ui.PageWelcome, "offers", "All offers"),
 		view(ui.PageWelcome, "mine", "My volunteering"),
 	})
 }

@@ -30,7 +30,12 @@ const (
 
 // demoCohorts returns a year of arrivals: all of them invented.
 func demoCohorts() []cohort {
-	return append(append(smallCohorts(), largerCohorts()...), unsafeCohort())
+	return append(append(smallCohorts(), largerCohorts()...), unsafeCohort(), waitingCohort())
+}
+
+// waitingCohort gives the lead who is shown 2 people who need a bed and want a buddy.
+func waitingCohort() cohort {
+	return cohort{18, 13, "LHR", "RTK", "RTK01", "nurse", abroad, 28, 13000, 0, []string{"Ancy Cherian ml", "Sana Malik ur"}, 40}
 }
 
 func smallCohorts() []cohort {

@@ -20,7 +20,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// The demo's founder, who is its user.
+// The demo's founder, whose computer passes changes between the others.
 const (
 	founderName = "Megan Ellis"
 	founderOrg  = "RA2"
@@ -37,7 +37,7 @@ const firstDay = -365
 const demoCap = 92
 
 // demoLeads is the leads with a computer of their own, by trust. The founder looks after the others.
-var demoLeads = map[string]string{"RTP": "Tom Okafor", "RTK": "Helen Marsh"}
+var demoLeads = map[string]string{"RTP": "Tom Okafor", "RTK": shownLead}
 
 // Build creates the demo in dir and closes it. When it fails it leaves nothing behind.
 func Build(ctx context.Context, dir string, ref *assets.Reference, now time.Time, progress func(done, total int)) (err error) {

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"errors"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -15,12 +16,12 @@ func (s *stage) people() {
 		})); err != nil {
 			return err
 		}
-		for _, org := range []string{"RTP", "RTK"} {
-			if err := s.join(demoLeads[org], org, marketplace.RoleLead|marketplace.RoleVolunteer); err != nil {
-				return err
-			}
-		}
-		return s.houses()
+		return errors.Join(
+			s.join(demoLeads["RTP"], "RTP", marketplace.RoleLead|marketplace.RoleVolunteer),
+			s.join(shownLead, "RTK", marketplace.RoleLead),
+			s.join(shownCoordinator, founderOrg, marketplace.RoleCoordinator),
+			s.houses(),
+		)
 	})
 	s.on(firstDay+1, 9, s.list)
 	for i, h := range demoHosts() {

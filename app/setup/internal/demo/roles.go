@@ -12,11 +12,13 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-// The people as whom the demo can be opened, besides its founder. The lead has asked the host for a room.
+// The people as whom the demo can be opened, each with only one role. The lead has asked the host for a room.
+// The founder has every role, so that a script can try any command in her folder.
 const (
-	shownHost      = "Imran Siddiqui"
-	shownVolunteer = "Graham Tull"
-	shownLead      = "Helen Marsh"
+	shownHost        = "Imran Siddiqui"
+	shownVolunteer   = "Graham Tull"
+	shownLead        = "Helen Marsh"
+	shownCoordinator = "Judith Amery"
 )
 
 // demoRole is a person whose computer is kept, in a folder inside the founder's.
@@ -29,9 +31,11 @@ var demoRoles = []demoRole{
 	{marketplace.RoleHost, shownHost, "as-host"},
 	{marketplace.RoleVolunteer, shownVolunteer, "as-volunteer"},
 	{marketplace.RoleLead, shownLead, "as-lead"},
+	{marketplace.RoleCoordinator, shownCoordinator, "as-coordinator"},
 }
 
-// Folder returns the data folder of the host, volunteer or lead of the demo in dir. For any other role it returns dir.
+// Folder returns the data folder of the host, volunteer, lead or coordinator of the demo in dir.
+// For any other role it returns dir.
 func Folder(dir string, role marketplace.Roles) string {
 	for _, r := range demoRoles {
 		if r.role == role {
@@ -41,8 +45,8 @@ func Folder(dir string, role marketplace.Roles) string {
 	return dir
 }
 
-// Share exchanges changes between the demo's host, volunteer or lead and its coordinator, who passes them on to the
-// others. It does nothing for any other store. open opens the coordinator's folder.
+// Share exchanges changes between one of the demo's roles and its founder, who passes them on to the
+// others. It does nothing for any other store. open opens the founder's folder.
 func Share(ctx context.Context, store *sqlite.Store, open func(dir string) (*sqlite.Store, error)) (err error) {
 	dir, folder := filepath.Split(filepath.Clean(store.Dir()))
 	if !slices.ContainsFunc(demoRoles, func(r demoRole) bool { return r.folder == folder }) || !sqlite.Exists(dir) {

@@ -39,7 +39,7 @@ func (s *stage) approvals() {
 	approve(start, founderName, usual.Host, start-20, "Joan Whitfield", "Imran Siddiqui", "Beth Carver")
 	approve(start, founderName, usual.Host, start-6, "Lucy Amankwah", "Peter Lindqvist")
 	approve(start, founderName, all, start-6, "Ruth Hanley")
-	approve(start, founderName, usual.Volunteer, start, demoLeads["RTP"], demoLeads["RTK"])
+	approve(start, founderName, usual.Volunteer, start, demoLeads["RTP"])
 	// These two were checked before the scheme moved to Settle.
 	approve(start, founderName, all, 35-twoYears, "Daniel Osei")
 	approve(start, founderName, usual.Host, -12-twoYears, "Carol Deakin")

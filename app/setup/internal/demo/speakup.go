@@ -19,6 +19,7 @@ func (s *stage) speakUp() {
 	s.guardianDetails(demoGuardian, "01632 960140", "Monday to Friday, 8am to 6pm")
 	s.guardianDetails(founderName, "01632 960141", "Tuesday and Thursday, 9am to 5pm")
 	s.guardianDetails("Idris Penhale", "01632 960142", "Monday to Friday, 9am to 5pm")
+	s.on(firstDay, 12, func() error { return s.guardianByPhone("Moira Fenwick", "RTK", "01632 960143") })
 	s.concern(-48, "Our study days for the OSCE keep being cancelled. The exam is in 3 weeks and we have had no practice.",
 		"Thank you for telling me. The education team has now set aside 2 study days a week for you. "+
 			"I did not mention any names to them.", true)
@@ -40,6 +41,19 @@ func (s *stage) guardianDetails(name, phone, hours string) {
 			return errorOnly(p.do(s.ctx, d))
 		})
 	})
+}
+
+// guardianByPhone records a guardian who does not use Settle.
+func (s *stage) guardianByPhone(name, org, phone string) error {
+	if err := s.member(name, org, marketplace.RoleGuardian); err != nil {
+		return err
+	}
+	d, err := speakup.DetailsOf(s.ctx, s.founder.store, s.persons[name])
+	if err != nil {
+		return err
+	}
+	d.Phone, d.Hours = phone, "Monday to Friday, 9am to 5pm"
+	return errorOnly(s.founder.do(s.ctx, d))
 }
 
 // concern schedules a concern from a colleague's computer, and the founder's reply if there is one.

@@ -34,18 +34,17 @@ func (s *screen) columns() []column {
 		{gridColumn{Title: "Name", Flex: 2, Sort: "name", Bold: true, Text: func(r row) string { return cmp.Or(r.Name, r.Alias) }}, nil},
 		{gridColumn{Title: "Staff group", HideBelow: 1240, Sort: "group", Text: func(r row) string { return ref.StaffGroupLabel(r.Group) }}, nil},
 		{gridColumn{Title: "Landing", Width: 176, Sort: defaultSort, Text: lands}, []filter{
-			{key: "past", position: 5, label: "Include past", icon: look.IconClock, widens: true, apply: func(q *query, _ string) { q.From = 0 }},
-			{key: "month", position: 2, question: "Landing month", label: "Any month", options: s.months, apply: inMonth},
-			{key: "within7", position: 3, label: "Within 7 days", icon: look.IconArrivals, apply: func(q *query, _ string) { q.Within7 = true }},
+			{key: "month", position: 3, question: "Landing month", label: "Any month", options: s.months, apply: inMonth},
+			{key: "within7", position: 4, label: "Within 7 days", icon: look.IconArrivals, apply: func(q *query, _ string) { q.Within7 = true }},
 		}},
 		{gridColumn{Title: "Trust", Flex: 1.5, HideBelow: 960, Text: func(r row) string { return s.trustName(r.Org) }}, []filter{
-			{key: "org", position: 1, question: "Trust", label: "All trusts", options: func() []xwidget.Option { return s.trusts(s.f.Org) }, width: 188, apply: func(q *query, code string) { q.Org = code }},
+			{key: "org", position: 2, question: "Trust", label: "All trusts", options: func() []xwidget.Option { return s.trusts(s.f.Org) }, width: 188, apply: func(q *query, code string) { q.Org = code }},
 		}},
 		{gridColumn{Title: "Workplace", Flex: 1.5, HideBelow: 1400, Text: func(r row) string { return ref.SiteName(r.Site) }}, nil},
 		{gridColumn{Title: "Nights", Width: 52, HideBelow: 1240, Right: true, Text: nights}, nil},
 		{gridColumn{Title: "Bed", Width: bedWidth, Sort: "bed", Cell: s.bed}, []filter{
-			{key: "nobed", position: 4, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
-			{key: "closed", position: 6, label: "Include closed", icon: look.IconEye, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
+			{key: "nobed", position: 1, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
+			{key: "closed", position: 5, label: "Include closed", icon: look.IconEye, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
 		}},
 		{gridColumn{Title: "Pickup", Width: pickupWidth, HideBelow: 800, Cell: s.pickup}, nil},
 		{gridColumn{Title: "Travel", Width: 148, Cell: s.travelCell}, nil},

@@ -39,6 +39,9 @@ func (s *screen) readRoute() {
 	if s.narrowed = q.Text != ""; s.narrowed { // a search also finds those who have landed
 		q.From -= marketplace.JourneyLasts
 	}
+	if r.Get("past") == "yes" {
+		q.From = 0
+	}
 	for _, f := range s.filters() {
 		if value := r.Get(f.key); value == "yes" || value != "" && f.options != nil {
 			f.apply(&q, value)
@@ -70,15 +73,19 @@ func (s *screen) filters() (all []filter) {
 
 // filterBar builds the search field and the filters' controls.
 func (s *screen) filterBar() fyne.CanvasObject {
-	s.search = xwidget.NewSearchField("Search by name or alias")
+	s.search = xwidget.NewSearchField("Name or alias")
 	s.search.SetText(s.f.Text)
 	s.search.OnChanged = func(text string) { s.choose(s.route.Set("text", text)) }
-	filters, line := s.filters(), []fyne.CanvasObject{xwidget.Sized(230, s.search)}
+	s.period = s.newPeriod(&s.route, s.choose)
+	line := []fyne.CanvasObject{xwidget.Sized(periodWidth, s.period), xwidget.Sized(searchWidth, s.search)}
+	filters := s.filters()
 	slices.SortStableFunc(filters, func(a, b filter) int { return a.position - b.position })
 	for _, f := range filters {
 		line = append(line, s.control(f))
 	}
-	return xwidget.NewFilterBar(line...)
+	bar := xwidget.NewFilterBar(line...)
+	bar.Always = 2
+	return bar
 }
 
 func (s *screen) control(f filter) fyne.CanvasObject {
@@ -129,7 +136,7 @@ func monthOf(d marketplace.Date) (from, to marketplace.Date) {
 
 func (s *screen) noMatches() fyne.CanvasObject {
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "No matching arrivals", "Try a different search, or remove a filter.",
-		xwidget.NewButton(xwidget.Secondary, "Show everyone", func() { s.desk.Go(standing.AllArrivals()) })))
+		xwidget.NewButton(xwidget.Secondary, "Show everyone", func() { s.desk.Go(withPeriod(standing.AllArrivals(), everyone)) })))
 }
 
 func (s *screen) nobodyExpected() fyne.CanvasObject {

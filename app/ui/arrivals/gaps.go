@@ -57,6 +57,7 @@ type gaps struct {
 	checks     map[marketplace.ID]travel.Check // of those whose packs have been sent
 
 	header *xwidget.PageHeader
+	period *xwidget.Select
 	search *xwidget.TextField
 	bar    selectionBar
 	next   followUps
@@ -82,6 +83,8 @@ func (s *gaps) Content() fyne.CanvasObject {
 		s.header.SetActions(s.actions()...)
 		tabs, filters = standing.ArrivalChoices(s.desk, "gaps"), append(filters, s.filters())
 		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
+		s.grid.Empty = xwidget.NewEmptyState(look.IconArrivals, "Nobody in this period matches your search",
+			"They may have landed already, or be arriving later.", xwidget.NewButton(xwidget.Secondary, "Search everyone", s.FocusSearch))
 		edges.Top = s.buildBar()
 	}
 	s.card = xwidget.NewPlainCard(xwidget.Frame(edges, s.grid))
@@ -95,36 +98,18 @@ func (s *gaps) leads() bool {
 	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
-// A period also lists anyone outside it who needs help now, and its label says so.
-const (
-	andProblems = ", plus problems"
-	usualPeriod = "Next 5 weeks" + andProblems
-)
-
 func (s *gaps) filters() fyne.CanvasObject {
-	periods := append([]xwidget.Option{
-		{Value: "7", Label: "Next 7 days" + andProblems},
-		{Label: usualPeriod},
-		{Value: "56", Label: "Next 8 weeks" + andProblems},
-		{Value: "366", Label: "Next 12 months" + andProblems},
-		{Value: standing.InNeed, Label: "Needs something"},
-	}, s.months()...)
-	period := xwidget.Named("Landing dates", xwidget.NewSelect(usualPeriod, periods, func(o xwidget.Option) {
-		key := "month"
-		if _, err := strconv.Atoi(o.Value); err == nil || o.Value == standing.InNeed {
-			key = "days"
-		}
-		s.route = s.route.Set("days", "").Set("month", "").Set(key, o.Value)
+	s.period = s.newPeriod(&s.route, func(to ui.Route) {
+		s.route = to
 		s.chooseOthers()
-	}))
-	period.SetValue(s.route.Get("days") + s.route.Get("month"))
+	})
 	s.search.SetText(s.route.Get("text"))
 	s.search.OnChanged = func(text string) {
 		s.route = s.route.Set("text", text)
 		s.show()
 		s.remember()
 	}
-	row := []fyne.CanvasObject{xwidget.Sized(272, period), xwidget.Sized(220, s.search)}
+	row := []fyne.CanvasObject{xwidget.Sized(periodWidth, s.period), xwidget.Sized(searchWidth, s.search)}
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
 		trust := xwidget.Named("Trust", xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
 			s.route = s.route.Set("org", o.Value)
@@ -154,8 +139,11 @@ func (s *gaps) remember() { s.desk.Replace(s.route.WithPeople(idsOf(s.selected()
 // Reload reads again. The selection stays.
 func (s *gaps) Reload(marketplace.Change) { s.load() }
 
-// FocusSearch goes to the list, which can search everyone.
-func (s *gaps) FocusSearch() { s.desk.Go(standing.AllArrivals().SetFlag("search", true)) }
+// Shown implements [ui.Shower].
+func (s *gaps) Shown() { s.keepFocus(s.route, s.period) }
+
+// FocusSearch searches everyone, whenever they land.
+func (s *gaps) FocusSearch() { s.desk.Go(withPeriod(s.route, everyone).SetFlag("search", true)) }
 
 func (s *gaps) load() {
 	f := today.OverviewFilter{GapFilter: marketplace.GapFilter{Org: s.route.Get("org")}}
@@ -230,12 +218,12 @@ func (s *gaps) nobodyDue() fyne.CanvasObject {
 		return s.later
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconArrivals, "Nobody is arriving in this period",
-		"Select a longer period, or import your list of arrivals.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
+		"Select another period to see past arrivals, or import your list of new ones.", xwidget.NewButton(xwidget.Secondary, "Import a file", s.importFile)))
 }
 
 // Help says what the page is for.
 func (s *gaps) Help() []ui.HelpSection {
-	everyone := []ui.HelpSection{
+	forAll := []ui.HelpSection{
 		{Heading: "Who is listed", Body: "The list shows everyone who is arriving in the period you select. " +
 			"“Plus problems” adds anyone else who needs help now, until their problem is fixed. " +
 			"The people who need help most urgently are at the top. Select a column heading to sort the list."},
@@ -243,7 +231,7 @@ func (s *gaps) Help() []ui.HelpSection {
 		{Heading: "Late steps", Body: "A step appears on this page once it is 3 days late. " +
 			"In the week before and the week after someone arrives, late steps appear straight away."},
 	}
-	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
+	return rolehelp.For(s.desk, forAll, []ui.HelpSection{
 		{Heading: "Selecting people", Body: "Tick a box, or press Space on a row. Hold Shift to tick several rows at once. " +
 			"To select everyone on a flight, search for the flight number and tick “Select all”. " +
 			"Select a name, or press Enter, to open that person’s page."},

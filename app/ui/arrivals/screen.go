@@ -41,6 +41,7 @@ type screen struct {
 	travel  *checker
 
 	header *xwidget.PageHeader
+	period *xwidget.Select
 	search *xwidget.TextField
 	grid   *xwidget.Grid
 	find   *xwidget.Button
@@ -115,6 +116,7 @@ func (s *screen) build() {
 
 // Shown focuses the search for somebody who came to search.
 func (s *screen) Shown() {
+	s.keepFocus(s.route, s.period)
 	if s.route.Get("search") != "" {
 		s.FocusSearch()
 	}
@@ -188,7 +190,7 @@ func (s *screen) countHidden() {
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Who is listed", Body: "The list shows everyone who is expected, in order of landing date. " +
+		{Heading: "Who is listed", Body: "The list is in order of landing date. To act on several people, select a shorter period. " +
 			"A red tag means that someone has no bed. " +
 			"It can also mean that they were due at their room and nobody has recorded their arrival."},
 		readyHelp,

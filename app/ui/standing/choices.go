@@ -12,9 +12,11 @@ func AllArrivals() ui.Route { return ui.To(ui.PageArrivals).Set("show", "all") }
 
 // ArrivalChoices returns the tabs of the pages of Arrivals. current is "gaps", "all" or "cohort".
 func ArrivalChoices(desk ui.Desk, current string) fyne.CanvasObject {
+	if current == "all" { // one of the overview's periods
+		current = "gaps"
+	}
 	return tabRow(desk, current, []tab{
-		{"gaps", "Gaps", ui.To(ui.PageArrivals)},
-		{"all", "All", AllArrivals().SetFlag("past", true).SetFlag("down", true)},
+		{"gaps", "Overview", ui.To(ui.PageArrivals)},
 		{"cohort", "Place a cohort", ui.To(ui.PageCohort)},
 	})
 }

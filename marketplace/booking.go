@@ -202,7 +202,10 @@ type BookingDetail struct {
 	KeeperName string
 	Turn       Turn
 	Cautions   []string // for the guest's side, until the stay begins; see [Cautions]
-	Tenancy    string   // [Room.TenancyWarning], until the booking is confirmed
+
+	CheckedUntil Date // see [Room]
+
+	Tenancy string // [Room.TenancyWarning], until the booking is confirmed
 
 	Clearance Clearance // of its room, for leads, until the booking ends; approval only until it is confirmed
 

@@ -89,6 +89,19 @@ func (r *Room) checkNewDates(v View, b *Booking, dates Range) error {
 	return r.placing(b, dates).refuse(v, asked&^fit.Barred.If(b.State == StateAccepted)) // confirming checks that
 }
 
+// ExtensionWarning says if new dates add nights that the home's safety checks do not cover. It is only a warning,
+// because the guest may have nowhere else to go.
+func (d *BookingDetail) ExtensionWarning(dates Range, today Date) string {
+	if d.CheckedUntil.IsZero() || dates.To <= max(d.Dates.To, d.CheckedUntil+1) {
+		return ""
+	}
+	const check = "This home’s gas check or electrician’s report "
+	if today > d.CheckedUntil {
+		return check + "expired on " + d.CheckedUntil.Long() + ". It needs to be renewed before the stay is extended."
+	}
+	return check + "expires on " + d.CheckedUntil.Long() + ". It will need to be renewed during the stay."
+}
+
 // AnswerChange agrees to or refuses a proposed change. The proposing side can withdraw it by refusing. The keeper then
 // applies an agreed change.
 type AnswerChange struct {

@@ -412,9 +412,6 @@ func (c *bookChangeCmd) Run(e *env) error {
 			"proposed change with --agree or --refuse.")
 	}
 	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
-		if !proposes {
-			return marketplace.AnswerChange{Booking: id, Agree: c.Agree}, nil
-		}
 		d, err := s.BookingDetail(e.ctx, id)
 		dates := d.Dates
 		if c.Arrive != 0 {
@@ -422,6 +419,16 @@ func (c *bookChangeCmd) Run(e *env) error {
 		}
 		if c.Leave != 0 {
 			dates.To = c.Leave
+		}
+		now := marketplace.InstantOf(e.time())
+		if open, ok := d.Fold.OpenChange(now); ok && c.Agree {
+			dates = open.Facts.Dates
+		}
+		if warning := d.ExtensionWarning(dates, now.Date()); warning != "" {
+			e.warn(warning)
+		}
+		if !proposes {
+			return marketplace.AnswerChange{Booking: id, Agree: c.Agree}, nil
 		}
 		return marketplace.ProposeChange{Booking: id, Side: c.side(), Dates: dates, Week: c.Rent}, err
 	})

@@ -34,7 +34,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		d.BookingRow, d.Fold = rows[0], *b
 		d.Total, d.StaysOn = b.Total(), r.StaysOn(b)
 		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
-		d.Occupier = r.Facts.Shared
+		d.Occupier, d.CheckedUntil = r.Facts.Shared, r.CheckedUntil
 		check := r.RightToRent(b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed
 		if !a.me.Person.IsZero() {

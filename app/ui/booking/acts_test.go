@@ -187,6 +187,19 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 	expect.Len(t, d.Done, 1)
 }
 
+func TestALongerStayWarnsOfAnExpiredCheck(t *testing.T) {
+	b := confirmed(marketplace.SideGuest, december.From)
+	b.detail.CheckedUntil = december.From - 100
+	d, _ := open(t, b)
+	uitest.Press(t, d, "Propose a change")
+	form := dialog(t, d, "Propose a change").Content
+	expect.Lacks(t, uitest.Said(form), "gas check")
+	dates := in[*xwidget.DateRangeField](t, form)
+	dates.SetValue(december.From.Time(), (december.To + 7).Time())
+	dates.OnRange(december.From.Time(), (december.To + 7).Time())
+	uitest.Wants(t, form, "expired on "+b.detail.CheckedUntil.Long())
+}
+
 func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	f := confirmed(marketplace.SideHost, december.From)
 	propose := func(side marketplace.Side) {

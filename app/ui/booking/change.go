@@ -74,11 +74,16 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 }
 
 func (s *screen) agree(c *marketplace.BookingChange) {
+	terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
+	body := []fyne.CanvasObject{paragraph(terms + s.rentFrom(c.Facts.Week))}
+	if warning := s.b.ExtensionWarning(c.Facts.Dates, s.today()); warning != "" {
+		body = append(body, xwidget.NewText(xwidget.Strong, warning))
+	}
 	s.ask(question{
 		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
 			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
 			"receives your answer.",
-		body:    []fyne.CanvasObject{paragraph(fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week()) + s.rentFrom(c.Facts.Week))},
+		body:    body,
 		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
 	})
 }
@@ -104,9 +109,12 @@ func (s *screen) propose() {
 	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "You can enter a lower rent, or a "+
 		"rent that was previously shown on this room’s listing.", rent)
 	sum := xwidget.NewLiveText(xwidget.Muted, "")
+	warning := xwidget.NewLiveText(xwidget.Strong, "")
 	tell := func() {
 		r, week, ok := s.proposed(dates, rent)
-		sum.Hidden = !ok
+		unchecked := s.b.ExtensionWarning(r, s.today())
+		sum.Hidden, warning.Hidden = !ok, unchecked == ""
+		warning.SetContent(unchecked)
 		sum.SetContent(fmt.Sprintf("The new total would be %s. The current total is %s.", s.b.Fold.TotalIf(r, week, s.today()), s.b.Total) + s.rentFrom(week))
 	}
 	dates.OnRange = func(time.Time, time.Time) { tell() }
@@ -115,7 +123,7 @@ func (s *screen) propose() {
 	s.ask(question{
 		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
 			"the change. You now need to wait for an answer.",
-		body:   []fyne.CanvasObject{paragraph("The booking will stay the same until the change is accepted."), nights, price, sum},
+		body:   []fyne.CanvasObject{paragraph("The booking will stay the same until the change is accepted."), nights, warning, price, sum},
 		fields: []field{{"dates", nights}, {"rent", price}},
 		command: func() (marketplace.Command, bool) {
 			_, _, err := dates.Value()

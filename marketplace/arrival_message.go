@@ -59,6 +59,7 @@ func (p *planner) endMatchedRequests() {
 		matched := slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool {
 			return h.Kind == kind && h.State != PairingAsked && !h.Stopped && h.Answered >= asked
 		})
+		p.Messages[i].Matched = asks && matched
 		if asks && matched && m.Words == "" {
 			p.Messages[i].FollowedUp = true
 		}
@@ -83,6 +84,7 @@ type ArrivalMessage struct {
 	Sent       Instant // zero if it is not known
 	On         Date    // when it was imported
 	FollowedUp bool
+	Matched    bool // a volunteer has since agreed to give the help that it asks for
 
 	room, digest string
 }

@@ -164,9 +164,35 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 		if r.Clearance, err = a.helpClearance(ctx, r.Facts.Volunteer, r.Facts.Kind); err != nil {
 			return nil, err
 		}
+		if err = a.freeFinishedPlaces(ctx, r); err != nil {
+			return nil, err
+		}
 		r.OrgName, err = a.org(ctx, r.Facts.Org)
 	}
 	return rows, err
+}
+
+// freeFinishedPlaces stops counting a buddy's matches that are over, although nobody has ended them.
+func (a *asking) freeFinishedPlaces(ctx context.Context, r *marketplace.OfferRow) error {
+	if r.Facts.Kind != marketplace.OfferBuddy || r.Taken == 0 {
+		return nil
+	}
+	old, err := one(ctx, a, "SELECT 1 FROM pairing WHERE offer = "+numberOf+" AND state = {pairing: accepted} AND asked_at < ?",
+		[]any{r.Offer, startOf(a.today + 1 - marketplace.BuddyDays)}, nil)
+	if !old {
+		return err
+	}
+	v := trialView{ctx, a}
+	o, err := v.Offer(r.Offer)
+	if err != nil {
+		return err
+	}
+	for _, p := range o.Pairings {
+		if o.IsOver(v, p) {
+			r.Taken--
+		}
+	}
+	return nil
 }
 
 // splitCodes reverses joinCodes.

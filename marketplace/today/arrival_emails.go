@@ -51,7 +51,10 @@ func (r *reader) wordArrivalEmail(j *marketplace.Journey, m marketplace.ArrivalM
 	if advice := messageAdvice[m.Topic]; advice != "" {
 		t.detail += " " + advice
 	}
-	if kind, ok := m.Topic.Help(); ok && j.Leads {
+	if m.Matched {
+		t.title = "Read what " + r.ArrivalName(j.Arrival) + " wrote when they asked for help"
+		t.detail += " A volunteer has now accepted. Check whether the email needs anything else."
+	} else if kind, ok := m.Topic.Help(); ok && j.Leads {
 		label := "Find a " + string(m.Topic)
 		if kind == marketplace.OfferHousing {
 			label = "Find a volunteer"

@@ -24,9 +24,11 @@ func (p *planner) editsSince(tick *StepTicked) string {
 		}
 	}
 	edited, was := &p.log.edited, tick.Told
-	add(was.Pickup == p.told.Pickup && slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool {
-		return h.Pairing == was.Pickup && h.Noted > sent.Instant()
-	}), "the driver’s phone number has changed")
+	noted := func(pairing ID) bool {
+		return slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool { return h.Pairing == pairing && h.Noted > sent.Instant() })
+	}
+	add(was.Pickup == p.told.Pickup && noted(was.Pickup), "the driver’s phone number has changed")
+	add(was.Buddy == p.told.Buddy && noted(was.Buddy), "the buddy’s details have changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.Instant() }), "the rent has changed")
 	add(edited.taxi > sent && p.told.Pickup.IsZero(), "the taxi details have changed")
 	add(edited.flight > sent, "the flight number or terminal has changed")

@@ -2,6 +2,7 @@ package main
 
 import (
 	"errors"
+	"math"
 	"path/filepath"
 	"strings"
 
@@ -11,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 type noticesCmd struct {
@@ -106,6 +108,14 @@ func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, erro
 	if typed == "" {
 		return s.Notices(e.ctx, marketplace.ID{})
 	}
+	id, err := e.bookingOrPairing(s, typed)
+	if err != nil {
+		return nil, err
+	}
+	return s.Notices(e.ctx, id)
+}
+
+func (e *env) bookingOrPairing(s *sqlite.Store, typed string) (marketplace.ID, error) {
 	id, err := e.pairing(s, typed)
 	if err != nil {
 		id, err = e.booking(s, typed)
@@ -118,10 +128,7 @@ func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, erro
 			return err
 		})
 	}
-	if err != nil {
-		return nil, err
-	}
-	return s.Notices(e.ctx, id)
+	return id, err
 }
 
 func (e *env) showNotices(all []notice.Notice) error {
@@ -168,8 +175,33 @@ func (e *env) showNotices(all []notice.Notice) error {
 
 type toldCmd struct {
 	About    string `arg:"" name:"booking-or-pairing" help:"The ID of the booking or match. You can enter just the first 6 characters."`
-	NoAnswer bool   `help:"Record that nobody answered. They stay on the list of people to phone."`
+	NoAnswer bool   `xor:"who" help:"Record that nobody answered. They stay on the list of people to phone."`
 	Undo     bool   `help:"With --no-answer, undo the latest unanswered call."`
+	Guest    bool   `xor:"who" help:"Record that you have given the guest their host’s or volunteer’s new phone number."`
+}
+
+// tellGuest ends the task to pass on a new number.
+func (c *toldCmd) tellGuest(e *env, s *sqlite.Store) error {
+	id, err := e.bookingOrPairing(s, c.About)
+	if err != nil {
+		return err
+	}
+	agenda, err := s.Agenda(e.ctx, today.Query{Kind: notice.TaskGiveNumber, Every: true, Limit: math.MaxInt32})
+	if err != nil {
+		return err
+	}
+	for _, task := range agenda.Tasks {
+		told, ok := task.Ways()[0].Do.(marketplace.RecordNotices)
+		if !ok || told[0].Key.About != id {
+			continue
+		}
+		if _, err := e.do(s, told); err != nil {
+			return err
+		}
+		out := []noticeOut{{About: id, Kind: task.Kind, State: notice.Telephoned, At: instant(marketplace.InstantOf(e.time()))}}
+		return e.answer(out, func(p *paper) { p.f("You have recorded that the guest has the new number.\n") })
+	}
+	return marketplace.Errorf(marketplace.Refused, "There is no new phone number to give to this guest.")
 }
 
 // command records the call, about the notice that the call sheet shows if there is one.
@@ -194,6 +226,9 @@ func (c *toldCmd) Run(e *env) error {
 		return usageError{errors.New("use --undo with --no-answer")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		if c.Guest {
+			return c.tellGuest(e, s)
+		}
 		all, err := e.noticesAbout(s, orText(c.About, "?"))
 		if err != nil {
 			return err

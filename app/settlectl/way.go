@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/rents"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -222,6 +223,9 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.RecordNotices:
 		if len(c) == 0 {
 			return ""
+		}
+		if c[0].Key.Kind == notice.TaskGiveNumber {
+			return words("told", short(c[0].Key.About), "--guest")
 		}
 		return words("told", short(c[0].Key.About))
 	case marketplace.RecordUnanswered:

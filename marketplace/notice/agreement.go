@@ -59,7 +59,7 @@ type Agreement struct {
 	LeadPhone   string              // that was given then, for every member to read
 
 	Staying  bool                // the guest has moved in
-	NumberAt marketplace.Instant // when the guest's phone number changed, for a volunteer without Settle
+	NumberAt marketplace.Instant // when the guest's phone number changed, for someone without Settle
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
 	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
 

@@ -13,7 +13,7 @@ func noRelay(a *notice.Agreement)  { a.Node.Active, a.Email = false, "nora@examp
 func withNote(a *notice.Agreement) { a.Note = m.JoinWords + " Her toddler\njoins her" }
 
 func expectsAda(a *notice.Agreement) {
-	a.Stage, a.Lands = notice.Confirmed, asked+720*hour
+	a.Stage, a.Lands, a.Airport = notice.Confirmed, asked+720*hour, "LHR"
 	a.Introduction = notice.Introduction{Version: "stay", Guests: []notice.Guest{{Name: "Ada Guest", Phone: "07700 900999"}}}
 }
 

@@ -22,6 +22,8 @@ func (n *Notice) duties() (text string) {
 	case named && n.Help == marketplace.OfferPickup:
 		return text + " Greet the guest by name, because we tell them not to go with a driver who does not know it. " +
 			"Before the day, agree the meeting point with the recruitment lead."
+	case named && n.Room.IsZero() && !n.Help.OneOff():
+		return text + " We do not email contact details, so the recruitment lead will phone to put you in touch."
 	case named && n.Room.IsZero():
 		return text + " Ask the recruitment lead to put you in touch."
 	case named:

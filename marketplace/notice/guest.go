@@ -8,7 +8,9 @@ import "cmp"
 func (n *Notice) GuestWords() string {
 	who := "This is for " + cmp.Or(n.Guest, "a new colleague")
 	switch {
-	case n.Stage == Cancelled || n.Stage == Withdrawn: // the guest's plans no longer concern them
+	case n.Stage == Cancelled || n.Stage == Withdrawn || n.Staying: // the guest's plans no longer concern them
+	case !n.flies() && !n.Lands.IsZero() && n.Moved.IsZero():
+		return who + ". They arrive on " + n.landing() + "."
 	case !n.Room.IsZero() && !n.Lands.IsZero() && n.Moved.IsZero():
 		return who + ". The flight lands on " + n.landing() + "."
 	case !n.Arrives.IsZero():

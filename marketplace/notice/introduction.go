@@ -83,7 +83,7 @@ func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 	switch {
 	case n.State == Mailed && changed && !n.Due.IsZero() && n.At >= n.Due-nearLanding:
 		return shortNotice
-	case n.State == Mailed && n.Room.IsZero() && !n.Help.OneOff() && !n.Node.Active:
+	case n.State == Mailed && n.Room.IsZero() && !n.Help.OneOff():
 		return "The email does not say how to contact the guest."
 	case n.isTold() || n.State == Waiting && now < n.arose+patience:
 		return ""
@@ -142,7 +142,7 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 		if g.People > 1 {
 			add("People travelling", strconv.Itoa(g.People))
 		}
-		if !a.Lands.IsZero() {
+		if !a.Lands.IsZero() && !a.Staying {
 			add("Flight number", g.Flight)
 			add("Terminal", g.Terminal)
 		}
@@ -150,8 +150,6 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 			for _, l := range reach.Lines(g.Phone, g.Email, g.ContactBy) {
 				add(l.Label, l.Value)
 			}
-		} else if a.Room.IsZero() && !a.Help.OneOff() {
-			add("How to contact them", "ask the recruitment lead")
 		}
 	}
 	add("Lead’s phone", a.Introduction.Lead)
@@ -182,7 +180,7 @@ func (n *Notice) ToPassOn() string {
 		}
 	}
 	if !n.Room.IsZero() && (n.Stage == Asked || n.Stage == Confirmed) && !n.Lands.IsZero() && n.Moved.IsZero() {
-		lines = append(lines, "Flight lands: "+n.landing())
+		lines = append(lines, n.landingLabel()+": "+n.landing())
 	}
 	if n.Pays != "" && n.change == (Change{}) {
 		lines = append(lines, "Who pays: "+n.Pays)

@@ -87,3 +87,36 @@ func TestABounceUndoesARecentEmailOfANewFlight(t *testing.T) {
 	expect.Len(t, notice.Bounced(all, m.ID{9}, asked), 0, "from someone else")
 	expect.Equal(t, newest(edited(a, then(m.NoticeRefused))).State, notice.Refused)
 }
+
+func TestALeadPhonesAnEmailedBuddyWithTheContactDetails(t *testing.T) {
+	a := edited(request(), help(m.OfferBuddy), introduced)
+	_, text := newest(a).Mailto(asked)
+	expect.Contains(t, text, "will phone")
+	expect.Lacks(t, text, "sk the recruitment lead")
+	expect.Lacks(t, text, "900123")
+	a = edited(a, then(m.NoticeMailed))
+	expect.Contains(t, newest(a).ToPassOn(), "07700 900123")
+	expect.Equal(t, newest(edited(a, then(m.NoticePhoned))).Call, "")
+}
+
+func TestAHostHearsOfNoFlightForSomeoneWhoLivesHere(t *testing.T) {
+	a := edited(request(), confirmed, noAddress, landsIn(240))
+	expect.Contains(t, newest(a).ToPassOn(), "Flight lands: 17 June")
+	a.Airport = ""
+	for _, n := range []*notice.Notice{newest(a), newest(edited(a, moved))} {
+		_, text := n.Mailto(asked)
+		expect.Contains(t, text, "Arrives: 17 June")
+		for _, word := range []string{"light", "land"} {
+			expect.Lacks(t, text+n.Summary()+n.GuestWords()+n.ToPassOn(), word)
+		}
+	}
+}
+
+func TestAnEarlierCallIsNotDescribedWithLaterPlans(t *testing.T) {
+	stay := edited(request(), then(m.NoticePhoned), confirmed, landsIn(240), moved)
+	stay.RoomTitle = "Loft"
+	expect.Equal(t, notice.Of([]notice.Agreement{stay}, asked)[0].Summary(), "Request: “Loft”.")
+	lift := edited(request(), pickup, then(m.NoticePhoned))
+	lift.Stage, lift.Replaced = notice.Cancelled, true
+	expect.Equal(t, notice.Of([]notice.Agreement{lift}, asked)[0].Summary(), "Request: Airport pickup.")
+}

@@ -21,6 +21,9 @@ const (
 	kindDigest    = "digest"
 )
 
+// TaskGiveNumber is the kind of a lead's task to give a guest a new phone number, and of the record that they have.
+const TaskGiveNumber marketplace.TaskKind = "give_number"
+
 // State is whether somebody has been told.
 type State string
 
@@ -57,6 +60,7 @@ type Notice struct {
 	Tries   marketplace.Tries
 
 	lastTry Try
+	history bool // the log records that it was given, but not the terms at the time
 	byLead  bool // see [Given]
 	arose   marketplace.Instant
 	change  Change
@@ -73,7 +77,7 @@ func Of(agreements []Agreement, now marketplace.Instant) (all []Notice) {
 		}
 		for _, g := range a.Given {
 			if !listed[g.Key] {
-				past := Notice{Agreement: a, Key: g.Key, State: Refused, At: g.At}
+				past := Notice{Agreement: a, Key: g.Key, State: Refused, At: g.At, history: true}
 				past.applyGiven()
 				all, listed[g.Key] = append(all, past), true
 			}
@@ -106,7 +110,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	if a.hasLeadNews() {
 		news(kindLead, fingerprint(a.Lead), a.LeadChanged)
 	}
-	if !a.NumberAt.IsZero() {
+	if a.hasNumberNews() {
 		news(kindNumber, int64(a.NumberAt), a.NumberAt)
 	}
 	switch request := (Notice{arose: a.Since, Due: a.AnswerBy}); {
@@ -142,6 +146,12 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	a.countTries(all)
 	return all
+}
+
+// hasNumberNews leaves out a host who gets the new number when they are first told who is coming.
+func (a *Agreement) hasNumberNews() bool {
+	introducedBefore := func(g Given) bool { return g.Key.Kind == kindIntroduction && g.At <= a.NumberAt }
+	return !a.NumberAt.IsZero() && (a.Room.IsZero() || a.Introduction.Version == "" || slices.ContainsFunc(a.Given, introducedBefore))
 }
 
 // stillExpects reports whether someone without Settle was told of a plan, but not that it was cancelled.
@@ -265,7 +275,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned:
 		return ""
-	case n.Key.Kind == kindNumber && !n.isTold():
+	case n.Key.Kind == kindNumber: // no email has the number
 		return "The guest has a new phone number."
 	case n.missesNote():
 		return "Automatic emails do not include the note to the host, because it is encrypted."

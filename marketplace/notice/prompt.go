@@ -59,7 +59,8 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 		opening = "The colleague you agreed to meet now lands " + when + ". Please tell us if you can still meet them."
 	}
 	for _, g := range p.Guests {
-		if line := "Flight lands: " + (&Agreement{Lands: g.Lands, Airport: g.Airport}).landing(); !g.Lands.IsZero() && !slices.Contains(lines, line) {
+		trip := Agreement{Room: p.Room, Lands: g.Lands, Airport: g.Airport}
+		if line := trip.landingLabel() + ": " + trip.landing(); !g.Lands.IsZero() && !slices.Contains(lines, line) {
 			lines = append(lines, line)
 		}
 	}

@@ -191,23 +191,30 @@ func (n *Notice) Label() string {
 	if n.Key.Reminder {
 		return "Reminder"
 	}
-	if n.losesPassenger() {
+	if n.Key.Kind == kindMoved && !n.flies() {
+		return "New arrival time"
+	}
+	if n.losesPassenger() && !n.history {
 		return "One person fewer"
 	}
-	if n.Replaced {
+	if n.Replaced && !n.history {
 		return "Replaced by a new request"
 	}
 	return cmp.Or(labels[n.Key.Kind], "Notice")
 }
 
-// Summary says what a call is about: the room or help, and its dates.
+// Summary says what a call is about: the room or help, and its dates. An earlier call may have given other dates.
 func (n *Notice) Summary() string {
 	what := n.Label() + ": " + n.Help.Label()
+	if !n.Room.IsZero() {
+		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+marketplace.RoomName(n.RoomTitle, n.Name)) + "”"
+	}
 	switch {
+	case n.history:
+		return what + "."
 	case !n.Room.IsZero():
 		stay := marketplace.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
-		what = n.Label() + ": " + strings.TrimSpace(n.Reference+" “"+marketplace.RoomName(n.RoomTitle, n.Name)) + "”, " +
-			stay.WholeStay().String() + ", " + cmp.Or(n.change.Week, n.Week).Week()
+		what += ", " + stay.WholeStay().String() + ", " + cmp.Or(n.change.Week, n.Week).Week()
 	case n.Meeting.IsZero():
 		what = n.undatedHelp()
 	case n.flightChanged():
@@ -219,6 +226,8 @@ func (n *Notice) Summary() string {
 	}
 	switch {
 	case n.Lands.IsZero() || n.Stage == Cancelled || n.Stage == Withdrawn || n.flightChanged():
+	case !n.Moved.IsZero() && !n.flies():
+		what += ". The arrival is now on " + n.landing()
 	case !n.Moved.IsZero() && n.People > 1:
 		what += ". One guest now lands on " + n.landing()
 	case !n.Moved.IsZero():

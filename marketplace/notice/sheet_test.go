@@ -22,7 +22,7 @@ func stage(s notice.Stage) edit { return func(a *notice.Agreement) { a.Stage = s
 
 func landsIn(hours m.Instant) edit {
 	return func(a *notice.Agreement) {
-		a.Lands = asked + hours*hour
+		a.Lands, a.Airport = asked+hours*hour, "LHR"
 		a.Dates = m.Range{From: a.Lands.Date(), To: a.Lands.Date() + 28}
 	}
 }

@@ -31,6 +31,8 @@ type wording struct{ subject, opening string }
 
 const latestDetails = "Here are the latest details. They replace any that we gave you before."
 
+const numberFollows = "We do not email contact details, so the recruitment lead will phone you with the new number."
+
 const practiceLine = "This email is from a practice system, which is used for training. The arrangements are not real."
 
 // practice labels an email from a practice system.
@@ -46,6 +48,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerChange:  {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
 
 	kindIntroduction: {"Who is coming to stay", latestDetails},
+	kindNumber:       {"Your guest has a new phone number", numberFollows},
 
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
@@ -61,7 +64,7 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
-	kindNumber:       {"Your colleague has a new phone number", "Please ask the recruitment lead for your colleague's new number."},
+	kindNumber:       {"Your colleague has a new phone number", numberFollows},
 	kindIntroduction: {"Who you will be helping", latestDetails},
 	kindWithdrawn:    {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
 }
@@ -70,6 +73,10 @@ func (n *Notice) wording() wording {
 	w := forHosts[n.Key.Kind]
 	if n.Room.IsZero() {
 		w = forVolunteers[n.Key.Kind]
+	}
+	if n.Key.Kind == kindMoved && !n.flies() {
+		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time. " +
+			"We will ask you before changing the booked dates."}
 	}
 	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
@@ -164,7 +171,7 @@ func (n *Notice) addTimes(add func(label, value string), now marketplace.Instant
 	if lands && n.isOpenPickup() {
 		add("Flight lands", n.newFlight())
 	} else if lands {
-		add("Flight lands", n.landing())
+		add(n.landingLabel(), n.landing())
 	}
 	if n.isOpenPickup() {
 		add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
@@ -187,6 +194,16 @@ func (a *Agreement) start(now marketplace.Instant) string {
 
 func withNights(r marketplace.Range) string {
 	return fmt.Sprintf("%s (%s)", r, plural.Of(r.Nights(), "night"))
+}
+
+// flies is false for a host's guest with no airport, who may live in the UK already.
+func (a *Agreement) flies() bool { return a.Airport != "" || a.Room.IsZero() }
+
+func (a *Agreement) landingLabel() string {
+	if a.flies() {
+		return "Flight lands"
+	}
+	return "Arrives"
 }
 
 func (a *Agreement) landing() string {

@@ -64,7 +64,7 @@ func TestAnEmailSaysWhatHasChanged(t *testing.T) {
 		"sharers":             {[]edit{sharers}, "Guests: 2"},
 		"a sharer's flight":   {[]edit{confirmed, sharers, landsIn(240), moved}, "for one of your guests"},
 		"a passenger fewer":   {[]edit{pickup, given(m.NoticeMailed, 0), oneFewer}, "our request for one more person"},
-		"no landing time":     {[]edit{noTime}, "Flight lands: 7 July 2027, time not known"},
+		"no landing time":     {[]edit{noTime}, "Arrives: 7 July 2027, time not known"},
 		"already here":        {[]edit{help(m.OfferBuddy), landed}, "Starts: Straight away"},
 		"the turn has ended":  {[]edit{func(a *notice.Agreement) { a.AnswerBy = asked - 1 }}, "as soon as you can"},
 		"where to drive":      {[]edit{pickup}, "Going to: Ask the recruitment lead"},

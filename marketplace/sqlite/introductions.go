@@ -156,37 +156,6 @@ func (a *asking) fillIntroduction(ctx context.Context, g *notice.Agreement) erro
 	return nil
 }
 
-// fillNewNumber compares a volunteer's briefings, because most are about something else, such as the flight.
-func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
-	if briefed <= g.Since {
-		return nil
-	}
-	v := trialView{ctx, a}
-	o, err := v.OfferOfPairing(g.ID)
-	if err != nil {
-		return err
-	}
-	if p, ok := o.PairingByID(g.ID); !ok || o.IsOver(v, p) {
-		return nil
-	}
-	var last string
-	return a.each(ctx, "SELECT id, clock FROM entry WHERE aggregate = "+numberOf+" AND instr(body, ?2) ORDER BY clock",
-		[]any{o.ID, g.Arrival}, func(scan scanner) error {
-			var entry int64
-			var clock marketplace.Clock
-			if err := scan(&entry, &clock); err != nil {
-				return err
-			}
-			fields, err := a.opened(ctx, entry)
-			phone := cmp.Or(fields[marketplace.FieldPhone], last)
-			if phone != last && clock.Instant() > g.Since {
-				g.NumberAt = clock.Instant()
-			}
-			last = phone
-			return err
-		})
-}
-
 func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (marketplace.Instant, error) {
 	var clock marketplace.Clock
 	source, err := refOfRow(ctx, a.querier, g.last)
@@ -199,7 +168,7 @@ func (a *asking) releasedAt(ctx context.Context, r release, g expectedGuest) (ma
 
 // introduceByLead adds the details that a lead has to pass on. Another trust's leads have those in the request.
 func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error {
-	if g.Introduction.Version == "" || g.Introduction.Guests != nil || g.Introduction.Unreadable {
+	if g.Introduction.Version == "" && g.NumberAt.IsZero() || g.Introduction.Guests != nil || g.Introduction.Unreadable {
 		return nil
 	}
 	guests, err := a.expectedGuests(ctx, g.ID)

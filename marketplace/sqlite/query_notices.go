@@ -125,7 +125,7 @@ func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, 
 func (a *asking) agreements(ctx context.Context, orgs []string, about marketplace.ID) ([]notice.Agreement, error) {
 	anyOrg := !about.IsZero() && a.me.Roles.Has(marketplace.RoleCoordinator)
 	args := []any{a.me.Person, list(orgs), a.now, a.now - notice.NewsDays*day, a.today, orNull(about), anyOrg}
-	bookings, err := a.bookingAgreements(ctx, args)
+	bookings, err := a.bookingAgreements(ctx, about, args)
 	if err != nil {
 		return nil, err
 	}
@@ -180,7 +180,7 @@ func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement
 }
 
 // The queries of agreements share their arguments: the user, organisations, now, the oldest news, today, one id, and
-// whether any organisation will do. Bookings also take the stays that have a new payer, and the supply that has hosts.
+// whether any organisation will do. Bookings also take the stays that have a new payer or number, and the supply that has hosts.
 const (
 	hasOpenChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?3)"
 
@@ -213,14 +213,23 @@ const (
 	AND (news OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
 	AND (?6 IS NOT NULL OR NOT ` + overtaken + `) ORDER BY b.asked_at, b.id`
 
+	// calledOffAt also counts help that ended with its colleague's removal. That is not withdrawn, so that reports count it.
+	// A day in summer starts an hour before its UTC date.
+	calledOffAt = `iif(p.state <> {pairing: ended} OR p.arrival IN (SELECT id FROM colleague), p.called_off,
+		(SELECT ifnull(max(e.clock >> 16) / 1000, p.called_off) FROM aggregate x CROSS JOIN entry e ON e.aggregate = x.id
+			WHERE x.subject = p.arrival AND x.id NOT IN (SELECT arrival FROM arrival)
+				AND (e.clock >> 16) / 1000 - p.finished_on * 86400 BETWEEN -3600 AND 86400))`
+
 	agreementPairings = `SELECT p.id, p.arrival, p.lead, o.volunteer, o.org, p.guest_org, o.kind, p.at, p.state, p.deadline,
-		p.consent_at > 0, p.called_off > 0, p.ended_by = {side: guest}, max(p.asked_at, p.answered_at, p.called_off), p.asked_at,
+		p.consent_at > 0, ` + calledOffAt + ` > 0, p.ended_by = {side: guest},
+		max(p.asked_at, p.answered_at, ` + calledOffAt + `), p.asked_at,
 		v.at, v.airport, max(v.lands_since, v.airport_since), ` + turnHours + `,
 		(SELECT clock FROM entry WHERE id = p.asked_entry)
 	FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE p.pairing IN (SELECT pairing FROM pairing WHERE id = ?6
-		UNION ALL SELECT pairing FROM pairing WHERE ?6 IS NULL AND max(deadline, at, called_off) > ?4
+		UNION ALL SELECT pairing FROM pairing p WHERE ?6 IS NULL
+			AND (max(deadline, at, called_off) > ?4 OR finished_on * 86400 > ?4 AND ` + calledOffAt + ` > 0)
 		UNION ALL SELECT q.pairing FROM arrival w CROSS JOIN pairing q ON q.arrival = w.id
 			WHERE ?6 IS NULL AND w.at > ?4 AND q.state = {pairing: accepted}
 		UNION ALL SELECT q.pairing FROM pairing q CROSS JOIN entry e ON e.id = q.asked_entry
@@ -232,12 +241,17 @@ const (
 	ORDER BY p.asked_at, p.id`
 )
 
-func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notice.Agreement, err error) {
+func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, args []any) (all []notice.Agreement, err error) {
 	payers, err := a.newPayers(ctx)
 	if err != nil {
 		return nil, err
 	}
-	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(slices.Collect(maps.Keys(payers))), marketplace.SupplyHome), func(scan scanner) error {
+	numbers, err := a.newGuestNumbers(ctx, about)
+	if err != nil {
+		return nil, err
+	}
+	changed := slices.AppendSeq(slices.Collect(maps.Keys(payers)), maps.Keys(numbers))
+	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(changed), marketplace.SupplyHome), func(scan scanner) error {
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
@@ -265,6 +279,8 @@ func (a *asking) bookingAgreements(ctx context.Context, args []any) (all []notic
 		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
 		if seesGuests {
 			g.Delivery = map[marketplace.Instant]delivery.Progress{}
+		} else if !suspended {
+			g.NumberAt = numbers[g.ID]
 		}
 		if !news && err == nil { // it stays news until it has reached them
 			news, err = a.fillDelivery(ctx, &g)
@@ -455,6 +471,7 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call)
 		g.Address = call
 		switch id := g.Key.About; {
+		case g.Key.Kind == notice.TaskGiveNumber: // that call was to the guest
 		case g.Outcome == noticeUnanswered:
 			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
 		case g.Outcome == noticeUndone:

@@ -321,6 +321,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is waiting for your own answer", "bookings are waiting for your own answer"),
 	marketplace.TaskAwaitAddress: kind(deadline, TopicBooking, "View booking",
 		"guest is waiting for an address", "guests are waiting for an address"),
+	taskGiveNumber: kind(setback, TopicArrival, "View arrival",
+		"new phone number needs passing on", "new phone numbers need passing on"),
 	taskNoNextHome: kind(deadline, TopicArrival, "View journey",
 		"person has no next home recorded", "people have no next home recorded"),
 	taskMaybeSameBed: kind(setback, TopicBooking, "View booking",

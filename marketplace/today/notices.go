@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -14,6 +15,7 @@ const (
 	taskExpired     marketplace.TaskKind = "request_expired"
 	taskHelpExpired marketplace.TaskKind = "pairing_expired"
 	taskNameNode    marketplace.TaskKind = "name_node"
+	taskGiveNumber  marketplace.TaskKind = "give_number"
 )
 
 func (r *reader) findPhoneCalls() {
@@ -60,6 +62,31 @@ func (r *reader) phoneText(n notice.Notice) text {
 		t.detail = sentences(t.detail, n.Number()+".")
 	}
 	return t
+}
+
+// findNewNumbers never puts a guest back in touch with someone who is stopped.
+func (r *reader) findNewNumbers() {
+	for _, n := range r.rows.NewNumbers {
+		if slices.Contains(r.rows.Stopped, n.About) {
+			continue
+		}
+		r.add(task{kind: taskGiveNumber, about: n.Arrival, arrival: n.Arrival}, func() text {
+			guests := r.ArrivalName(n.Arrival)
+			if n.IsStay {
+				row := r.BookingRow(n.About)
+				guests = row.AllGuests()
+			}
+			key := marketplace.NoticeKey{Kind: notice.TaskGiveNumber, About: n.About, Cause: int64(n.Since)}
+			return text{
+				title:  fmt.Sprintf("Give %s the new phone number for %s", guests, cmp.Or(r.PersonName(n.Person), "their host")),
+				detail: "The number is now " + n.Phone + ".",
+				ways: []marketplace.Way{
+					{Label: "Mark as passed on", Do: marketplace.RecordNotices{{Key: key, Outcome: marketplace.NoticePhoned}}},
+					marketplace.SeeJourney(n.Arrival),
+				},
+			}
+		})
+	}
 }
 
 func (r *reader) findExpiredRequests() {

@@ -72,3 +72,26 @@ func TestWhatACoordinatorHearsAboutRents(t *testing.T) {
 		}, "January has changed … This is for RTP … never for RA2"},
 	})
 }
+
+func TestAnExpiredCheckIsUrgentWhileAGuestLivesThere(t *testing.T) {
+	start := func(h *home) {
+		h.query.Urgent = true
+		h.Checks = []taskrows.Check{{Host: h.sam.Person, Until: friday - 1, Occupied: true}}
+	}
+	checkHome(t, start, homeCases{
+		{"the lead", asIs, "A guest is living there … Ask the host"},
+		{"the host", asSam, "renewed now"},
+		{"an empty room", func(h *home) { h.Checks[0].Occupied = false }, nothing},
+		{"its last day", func(h *home) { h.Checks[0].Until = friday }, nothing},
+	})
+}
+
+func TestAGuestIsGivenANewNumberUnlessItsOwnerIsStopped(t *testing.T) {
+	start := func(h *home) {
+		h.NewNumbers = []taskrows.NewNumber{{About: someID, Person: h.sam.Person, Phone: "07700 900999"}}
+	}
+	checkHome(t, start, homeCases{
+		{"a buddy", asIs, "new phone number for Sam … 07700 900999 … [Mark as passed on]"},
+		{"stopped", func(h *home) { h.Stopped = []m.ID{someID} }, nothing},
+	})
+}

@@ -70,9 +70,9 @@ var memberChanges = []row{
 		by(coordinator, func(s scene) m.TakeKept {
 			return must(s.on[coordinator].KeptBy(s.T.Context(), s.on[host].Store.Device()))
 		})),
-	change("the member has a new number", ". . P l | . P | . l l",
+	change("the member has a new number", ". . P L | . P | . P L",
 		by(host, func(s scene) m.SetContact { return m.SetContact{Person: s.member, Phone: new("07700 900999")} })),
-	change("a list gives the member a new number", ". . P l | . P | . l l", by(theirLead, func(s scene) m.ImportPerson {
+	change("a list gives the member a new number", ". . P L | . P | . P L", by(theirLead, func(s scene) m.ImportPerson {
 		return m.ImportPerson{Person: s.member, Name: memberName, Org: hostTrust, Roles: helps, Phone: "07700 900999"}
 	})).in(imported),
 	change("a duplicate record is merged", harmless, merge),
@@ -198,9 +198,11 @@ var guestChanges = []row{
 	change("the guest brings a family", "Lh Lh Lh Lh | Lh Lh? | . . .",
 		editGuest(func(f *m.ArrivalFacts) { f.Needs |= m.NeedCouple | m.NeedChildren })),
 	change("the guest has fewer needs", "h h h h | . . | . . .", editGuest(func(f *m.ArrivalFacts) { f.Needs = m.NeedStepFree })),
-	change("the guest has a new number", "h h h h | h H | h H H", editPersonal(func(p *m.Personal) { p.Phone = "07700 900888" })).in(imported),
+	change("the guest has a new number", "h h H H | h H | h H H", editPersonal(func(p *m.Personal) { p.Phone = "07700 900888" })).in(imported),
 	change("the guest has a new flight number", "- - - - | - - | l l .", editPersonal(func(p *m.Personal) { p.Flight = "VS202" })).in(imported),
 	change("the guest has a new reference", harmless, editPersonal(func(p *m.Personal) { p.Reference = "N204" })),
+	change("a host without Settle has a guest with a new reference", harmless,
+		editPersonal(func(p *m.Personal) { p.Reference = "N204" })).in(imported),
 	change("the guest is not coming", "hx Hx Hx? - | hx Hx? | hx Hx? -", eachGuest(lead, func(s scene) m.CloseArrival {
 		open := &m.Agreed{Pairings: []m.ID{s.agreement}}
 		if s.isBed() {

@@ -55,8 +55,9 @@ type Rows struct {
 	Workload     match.Workload // the person's own, if they have a profile
 	SilentOffers []SilentOffer
 
-	CallSheet []notice.Notice
-	Expired   []Expired
+	CallSheet  []notice.Notice
+	Expired    []Expired
+	NewNumbers []NewNumber
 
 	Plans    []coming.Plan // the person's own, the soonest first
 	Messages []marketplace.UnreadMessage
@@ -315,4 +316,12 @@ type Cancellation struct {
 	coming.Plan
 	At       marketplace.Instant
 	Progress delivery.Progress
+}
+
+// NewNumber is a host's or volunteer's phone number that their guest has yet to be given.
+type NewNumber struct {
+	About, Arrival, Person marketplace.ID
+	IsStay                 bool
+	Phone                  string
+	Since                  marketplace.Instant
 }

@@ -1,0 +1,183 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/notice"
+)
+
+// phoneReader returns the phone number in an entry, if it has the one that is wanted.
+type phoneReader func(*marketplace.Entry) (string, error)
+
+// latestNumber returns the last phone number in a record's entries, and when it replaced a different one or none.
+// It has to compare them, because most edits are about something else.
+func (a *asking) latestNumber(ctx context.Context, record marketplace.ID, read phoneReader) (
+	latest string, since marketplace.Instant, _ error,
+) {
+	stored, err := entriesWhere(ctx, a.querier, "outcome = 0 AND aggregate = "+numberOf, record)
+	entries := foldable(stored)
+	slices.SortStableFunc(entries, func(x, y *marketplace.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
+	for _, e := range entries {
+		phone, err := read(e)
+		if err != nil {
+			return "", 0, err
+		}
+		if phone != "" && phone != latest {
+			latest, since = phone, e.Clock.Instant()
+		}
+	}
+	return latest, since, err
+}
+
+func (a *asking) phoneWhere(ctx context.Context, wanted func(*marketplace.Entry) bool) phoneReader {
+	return func(e *marketplace.Entry) (string, error) {
+		if !wanted(e) {
+			return "", nil
+		}
+		fields, err := a.open(ctx)(e.Ref)
+		return fields[marketplace.FieldPhone], err
+	}
+}
+
+// fillNewNumber finds a guest's new number in her volunteer's briefings.
+func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
+	if briefed <= g.Since {
+		return nil
+	}
+	o, p, err := a.ongoingHelp(ctx, g.ID)
+	if p == nil {
+		return err
+	}
+	_, since, err := a.latestNumber(ctx, o.ID, a.phoneWhere(ctx, func(e *marketplace.Entry) bool {
+		briefing, ok := e.Fact.(*marketplace.PartyBriefed)
+		return ok && briefing.About == p.ID || e.Ref == p.Asked
+	}))
+	if since > g.Since {
+		g.NumberAt = since
+	}
+	return err
+}
+
+// ongoingHelp returns nil if the help is over.
+func (a *asking) ongoingHelp(ctx context.Context, pairing marketplace.ID) (*marketplace.Offer, *marketplace.Pairing, error) {
+	v := trialView{ctx, a}
+	o, err := v.OfferOfPairing(pairing)
+	if err != nil {
+		return nil, nil, err
+	}
+	if p, ok := o.PairingByID(pairing); ok && !o.IsOver(v, p) {
+		return o, p, nil
+	}
+	return nil, nil, nil
+}
+
+// newGuestNumbers returns the stays whose host cannot look up a guest's recent new number, with the time of the change.
+// only is a booking, or zero for all of them.
+func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[marketplace.ID]marketplace.Instant, error) {
+	type stay struct {
+		id, guest, host marketplace.ID
+		known           marketplace.Instant // any earlier number is not news
+	}
+	which := "?1 IS NULL"
+	if !only.IsZero() {
+		which = "b.id = ?1"
+	}
+	stays, err := collect(ctx, a, `SELECT b.id, p.arrival, b.host, max(b.confirmed_at, ?4)
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
+			CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN entry e ON e.id = v.last_entry
+		WHERE `+which+` AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND b.guest_org IN `+myTrusts+`
+			AND p.left_on IS NULL AND v.closed = 0 AND (e.clock >> 16) / 1000 > max(b.confirmed_at, ?4)`,
+		[]any{orNull(only), list(a.affairs(ctx).Orgs), a.today, a.now - notice.NewsDays*day},
+		func(s *stay) []any { return []any{&s.id, &s.guest, &s.host, &s.known} })
+	changed := map[marketplace.ID]marketplace.Instant{}
+	for _, s := range stays {
+		if a.sys.Reachable(s.host) {
+			continue
+		}
+		_, since, err := a.latestNumber(ctx, s.guest, a.phoneWhere(ctx, isGuestsDetails))
+		if err != nil {
+			return nil, err
+		}
+		if since > s.known {
+			changed[s.id] = max(changed[s.id], since)
+		}
+	}
+	return changed, err
+}
+
+func isGuestsDetails(e *marketplace.Entry) bool {
+	switch e.Fact.(type) {
+	case *marketplace.ArrivalRecorded, *marketplace.ArrivalChanged:
+		return true
+	}
+	return false
+}
+
+// readNewNumbers reads hosts' and volunteers' recent new numbers, for guests who have landed. Others get a new pack.
+func (a *asking) readNewNumbers(ctx context.Context, rows *taskrows.Rows) error {
+	type edited struct {
+		taskrows.NewNumber
+		known marketplace.Instant // any earlier number is not news
+	}
+	all, err := collect(ctx, a, `SELECT x.id, x.arrival, x.person, x.is_stay, max(x.agreed, v.at - 86400, ?1) AS known FROM (
+			SELECT id, arrival, ifnull(host, owner) AS person, 1 AS is_stay, confirmed_at AS agreed, way_in_at AS edited
+				FROM booking WHERE state IN ({booking: confirmed, arrived}) AND way_in_at > ?1 AND ends > ?3
+			UNION ALL SELECT p.id, p.arrival, o.volunteer, 0, p.answered_at, p.noted_at
+				FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+				WHERE p.noted_at > 0 AND p.noted_at > ?1 AND p.state = {pairing: accepted} AND p.at = 0
+		) x CROSS JOIN aggregate g ON g.subject = x.arrival CROSS JOIN arrival v ON v.arrival = g.id
+		WHERE v.org IN `+myTrusts+` AND v.closed = 0 AND v.at < ?4 AND x.edited > known`,
+		[]any{a.now - notice.NewsDays*day, list(a.affairs(ctx).Orgs), a.today, startOf(a.today)},
+		func(e *edited) []any { return []any{&e.About, &e.Arrival, &e.Person, &e.IsStay, &e.known} })
+	for _, e := range all {
+		fill := a.fillVolunteersNumber
+		if e.IsStay {
+			fill = a.fillHostsNumber
+		}
+		if err := fill(ctx, &e.NewNumber); err != nil {
+			return err
+		}
+		given, err := one(ctx, a, "SELECT 1 FROM notice WHERE about = ? AND kind = ? AND cause = ? AND outcome = ?",
+			[]any{e.About, string(notice.TaskGiveNumber), e.Since, marketplace.NoticePhoned}, nil)
+		if err != nil {
+			return err
+		}
+		if e.Since > e.known && !given {
+			rows.NewNumbers = append(rows.NewNumbers, e.NewNumber)
+		}
+	}
+	return err
+}
+
+func (a *asking) fillHostsNumber(ctx context.Context, n *taskrows.NewNumber) error {
+	room, b, err := a.keptBooking(ctx, n.About)
+	if b == nil {
+		return err
+	}
+	n.Phone, n.Since, err = a.latestNumber(ctx, room.ID, a.phoneWhere(ctx, func(e *marketplace.Entry) bool {
+		sent, ok := e.Fact.(*marketplace.BookingWayIn)
+		return ok && sent.Booking == b.ID || e.Ref == b.Consent || e.Ref == b.Accepted
+	}))
+	return err
+}
+
+// fillVolunteersNumber only uses a number that they have given for this guest, and have not removed.
+func (a *asking) fillVolunteersNumber(ctx context.Context, n *taskrows.NewNumber) error {
+	o, p, err := a.ongoingHelp(ctx, n.About)
+	if p == nil {
+		return err
+	}
+	refs := p.DetailsIn()
+	if now, err := marketplace.ReadPairingDetails(a.open(ctx), refs); err != nil || now.VolunteerPhone == "" {
+		return err
+	}
+	n.Phone, n.Since, err = a.latestNumber(ctx, o.ID, func(e *marketplace.Entry) (string, error) {
+		then, err := marketplace.ReadPairingDetails(a.open(ctx), refs[:slices.Index(refs, e.Ref)+1])
+		return then.VolunteerPhone, err
+	})
+	return err
+}

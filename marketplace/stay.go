@@ -63,7 +63,8 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	var drafts []Draft
-	if !plain || b.Noted != nil || b.undo.noted || overrules {
+	// A note counts as a decision, so an assumed date does without one.
+	if !plain || b.Noted != nil || b.undo.noted && !c.AsPlanned || overrules {
 		note := &StayNoted{Room: r.ID, Booking: b.ID, Came: c.On}
 		if !b.LeftOn.IsZero() && b.LeftOn < c.On {
 			return nil, Errorf(Invalid, "The guest left on %s, so they cannot have arrived on %s. Correct the leaving date first.", b.LeftOn.Long(), c.On.Long()).On("on")

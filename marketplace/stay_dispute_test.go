@@ -93,3 +93,14 @@ func TestAListThatWasLeftOpenOverrulesNobody(t *testing.T) {
 	_, err = p.then(p.host, p.leaves(9)).lead.Try(m.MarkLeft{Booking: p.booking, On: p.dates.To, AsPlanned: true})
 	expect.Equal(t, m.CodeOf(err), m.Changed)
 }
+
+func TestAnArrivalIsStillOnlyAssumedAfterOneWasUndone(t *testing.T) {
+	p := newPlanned(t)
+	p.AdvanceTo(p.dates.From + 3)
+	p.then(p.host, p.comes(-1)).then(p.host, m.UndoArrival{Booking: p.booking})
+	p.lead.Offline()
+	p.then(p.host, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	p.then(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From, AsPlanned: true})
+	p.lead.Online()
+	expect.Equal(t, p.Booking(p.booking).Dispute() != nil, true)
+}

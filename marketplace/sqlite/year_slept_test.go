@@ -109,10 +109,19 @@ func (w *week) importStay() {
 		return
 	}
 	if !slices.ContainsFunc(stays, func(b weekStay) bool { return b.ArrivedOn == nights.From }) {
-		w.breaks("slept", "the import leaves out the past nights of %s", w.nameOf(stays[0].ID))
+		w.checkAwaitsKeeper(stays[0])
 	}
 	if b := firstWhere(stays, isFirm); b.Booking != nil && len(stays) == 1 {
 		w.realStay(b.ID).seen.From = nights.From
+	}
+}
+
+// checkAwaitsKeeper lets an imported stay wait if the computer with its calendar was removed, and the lead is told.
+func (w *week) checkAwaitsKeeper(b weekStay) {
+	keeper := w.authorOf(&m.Entry{Ref: m.Ref{Device: b.room.Keeper}})
+	tasks := where(w.tasks(w.leads[b.Facts.GuestOrg]), func(t m.Task) bool { return t.About == b.ID || t.About == b.room.ID })
+	if hasComputer(keeper) || len(tasks) == 0 {
+		w.breaks("slept", "the import leaves out the past nights of %s", w.nameOf(b.ID))
 	}
 }
 

@@ -127,6 +127,7 @@ type demoCmd struct{}
 
 // Run founds it in the data folder, or in a new one where none was named, and shares it with two more computers.
 func (c *demoCmd) Run(e *env) error {
+	collectLessOften()
 	ref, err := assets.Builtin()
 	if err != nil {
 		return err

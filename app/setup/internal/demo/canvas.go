@@ -3,6 +3,7 @@ package demo
 import (
 	"image"
 	"image/color"
+	"image/draw"
 	"math"
 
 	"golang.org/x/image/vector"
@@ -63,27 +64,11 @@ func (c canvas) shape(fill color.NRGBA, points ...point) {
 		r.LineTo(at(p))
 	}
 	r.ClosePath()
-	// The rasterizer clips to the picture, so a shape that crosses the edge is drawn off-screen first.
-	if in := box.Intersect(c.Rect); in != box {
-		mask := image.NewAlpha(image.Rect(0, 0, box.Dx(), box.Dy()))
-		r.Draw(mask, mask.Rect, image.Opaque, image.Point{})
-		c.through(mask, box.Min, in, fill)
-		return
-	}
-	r.Draw(c.RGBA, box, image.NewUniform(fill), image.Point{})
-}
-
-// through fills a rectangle through a mask.
-func (c canvas) through(mask *image.Alpha, at image.Point, in image.Rectangle, fill color.NRGBA) {
-	for y := in.Min.Y; y < in.Max.Y; y++ {
-		for x := in.Min.X; x < in.Max.X; x++ {
-			a := float64(mask.AlphaAt(x-at.X, y-at.Y).A) / 255 * float64(fill.A) / 255
-			if a > 0 {
-				old := c.RGBAAt(x, y)
-				c.Set(x, y, mix(color.NRGBA{R: old.R, G: old.G, B: old.B, A: 0xff}, fill, a))
-			}
-		}
-	}
+	// Going through a mask is quicker, and lets a shape cross the edge.
+	mask := image.NewAlpha(r.Bounds())
+	r.DrawOp = draw.Src
+	r.Draw(mask, mask.Rect, image.Opaque, image.Point{})
+	draw.DrawMask(c.RGBA, box, image.NewUniform(fill), image.Point{}, mask, image.Point{}, draw.Over)
 }
 
 func (c canvas) box(x, y, w, h float64, fill color.NRGBA) {
@@ -118,8 +103,6 @@ func (c canvas) shade(x, y, w, h float64, top, foot color.NRGBA) {
 	in := image.Rect(int(x*zoom), int(y*zoom), int(math.Ceil((x+w)*zoom)), int(math.Ceil((y+h)*zoom))).Intersect(c.Rect)
 	for row := in.Min.Y; row < in.Max.Y; row++ {
 		line := mix(top, foot, float64(row-in.Min.Y)/float64(in.Dy()))
-		for column := in.Min.X; column < in.Max.X; column++ {
-			c.SetRGBA(column, row, color.RGBA{line.R, line.G, line.B, 0xff})
-		}
+		draw.Draw(c.RGBA, image.Rect(in.Min.X, row, in.Max.X, row+1), image.NewUniform(line), image.Point{}, draw.Src)
 	}
 }

@@ -150,9 +150,8 @@ func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now tim
 
 // runYear schedules the year's events and runs them.
 func (s *stage) runYear(progress func(done, total int)) error {
-	pictures := s.draw()
 	s.people()
-	s.on(firstDay+1, 12, func() error { return s.addPhotos(pictures) })
+	s.photos()
 	s.listings()
 	s.recordArrivals()
 	s.stays()

@@ -76,31 +76,30 @@ type drawn struct {
 
 // draw draws each distinct picture once, in the background.
 func (s *stage) draw() <-chan drawn {
-	out := make(chan drawn)
+	out := make(chan drawn, 2*len(s.order)) // room for them all
 	go func() {
 		defer close(out)
 		seen := map[picture]bool{}
 		for _, r := range s.order {
 			for _, p := range r.photos() {
+				if s.ctx.Err() != nil {
+					return
+				}
 				if seen[p] {
 					continue
 				}
 				seen[p] = true
 				d := drawn{of: p}
 				d.jpeg, d.err = p.jpeg()
-				select {
-				case out <- d:
-				case <-s.ctx.Done():
-					return
-				}
+				out <- d
 			}
 		}
 	}()
 	return out
 }
 
-// addPhotos stores the photos and adds them to their rooms, as whoever lists them.
-func (s *stage) addPhotos(pictures <-chan drawn) error {
+// storePhotos puts the photos on the founder's computer.
+func (s *stage) storePhotos(pictures <-chan drawn) error {
 	for d := range pictures {
 		if d.err != nil {
 			return d.err
@@ -111,17 +110,21 @@ func (s *stage) addPhotos(pictures <-chan drawn) error {
 		}
 		s.blobs[d.of] = storedPhoto{id, len(d.jpeg)}
 	}
-	var commands []marketplace.Command
+	return s.ctx.Err() // drawing may have been stopped
+}
+
+// photos schedules the adding of photos late in the year, so that nothing waits for them to be drawn.
+func (s *stage) photos() {
+	pictures := s.draw()
+	s.on(-25, 16, func() error { return s.storePhotos(pictures) })
 	for _, r := range s.order {
 		for _, p := range r.photos() {
-			b, ok := s.blobs[p]
-			if !ok {
-				return s.ctx.Err() // drawing was stopped
-			}
-			commands = append(commands, marketplace.AddPhoto{Room: r.id, Photo: b.id, Width: photoWidth, Height: photoHeight, Size: b.size, Caption: p.caption()})
+			s.act(-25, 17, hostOf(r), func() marketplace.Command {
+				b := s.blobs[p]
+				return marketplace.AddPhoto{Room: r.id, Photo: b.id, Width: photoWidth, Height: photoHeight, Size: b.size, Caption: p.caption()}
+			}, nil)
 		}
 	}
-	return errorOnly(s.founder.do(s.ctx, commands...))
 }
 
 // storedPhoto is a photo that the founder's computer holds.

@@ -33,7 +33,7 @@ func (t Template) anchorOf(i int) int {
 	if slices.Contains(StepAnchors, t[i].From) {
 		return -1
 	}
-	return slices.IndexFunc(t, func(s JourneyStep) bool { return s.Key == t[i].From })
+	return t.Index(t[i].From)
 }
 
 // mattersToday is false for a step that cannot be chased or counted today. It must agree with schedule.

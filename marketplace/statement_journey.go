@@ -47,7 +47,12 @@ func (s JourneyStep) LikelyPhase() Phase {
 
 // Index returns the position of the step with a key, or -1.
 func (t Template) Index(key string) int {
-	return slices.IndexFunc(t, func(s JourneyStep) bool { return s.Key == key })
+	for i := range t { // without copying each step
+		if t[i].Key == key {
+			return i
+		}
+	}
+	return -1
 }
 
 // Step returns the step with a key, or the zero step.

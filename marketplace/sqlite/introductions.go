@@ -13,6 +13,7 @@ import (
 
 // expectedGuest is one guest of a booking or pairing.
 type expectedGuest struct {
+	place                 int
 	arrival, named, asked marketplace.ID // see leadOf
 	org                   string
 	last                  int64 // the arrival's last entry; zero for a colleague who lives here already
@@ -21,14 +22,18 @@ type expectedGuest struct {
 
 // expectedGuests leaves out those who are no longer coming.
 func (a *asking) expectedGuests(ctx context.Context, agreement marketplace.ID) ([]expectedGuest, error) {
-	return collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known FROM (
+	all, err := collect(ctx, a, `SELECT b.arrival, `+namedLead+`, b.lead, ifnull(v.org, b.guest_org), v.last_entry, b.known, b.place FROM (
 			SELECT p.arrival, p.place, k.lead, k.guest_org, EXISTS (SELECT 1 FROM booking_person x CROSS JOIN booking e ON e.booking = x.booking
 				WHERE x.arrival = p.arrival AND e.room = k.room AND e.arrived_on > 0) AS known
 			FROM booking k CROSS JOIN booking_person p ON p.booking = k.booking WHERE k.id = ?1 AND p.left_on IS NULL
 			UNION ALL SELECT arrival, 0, lead, guest_org, 0 FROM pairing WHERE id = ?1
 		) b LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
-		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague) ORDER BY b.place`, []any{agreement},
-		func(g *expectedGuest) []any { return []any{&g.arrival, &g.named, &g.asked, &g.org, &g.last, &g.known} })
+		WHERE v.closed = 0 OR b.arrival IN (SELECT id FROM colleague)`, []any{agreement},
+		func(g *expectedGuest) []any {
+			return []any{&g.arrival, &g.named, &g.asked, &g.org, &g.last, &g.known, &g.place}
+		})
+	slices.SortFunc(all, func(x, y expectedGuest) int { return x.place - y.place }) // SQLite is slow to sort so few
+	return all, err
 }
 
 // A release lets a node email one agreement's details to one address. It is a ContactShared whose About is the release's

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
+	"slices"
 	"strings"
 	"time"
 
@@ -347,6 +348,9 @@ func collect[T any](ctx context.Context, q querier, query string, args []any, co
 	err = q.each(ctx, query, args, func(scan scanner) error {
 		row = *new(T)
 		err := scan(into...)
+		if len(all) == cap(all) { // append would copy a long list 5 times over
+			all = slices.Grow(all, len(all))
+		}
 		all = append(all, row)
 		return err
 	})

@@ -255,6 +255,10 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	if err := a.fillArrivalGaps(ctx, r); err != nil {
 		return err
 	}
+	// Much quicker than the next queries, which sort.
+	if paired, err := one(ctx, a, "SELECT 1 FROM pairing WHERE arrival = ?", []any{r.Arrival}, nil); !paired {
+		return err
+	}
 	if r.Pickup, r.HasPickup, err = a.pairedAs(ctx, r.Arrival, marketplace.OfferPickup); err != nil {
 		return err
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
 )
@@ -16,6 +17,7 @@ type planCache struct {
 	rechecked map[marketplace.ID]*recheckedPlan
 	complete  bool
 	displaced []safety.Displaced
+	keptAway  *keptaway.Rule
 	guests    map[marketplace.ID]*marketplace.Arrival // because rechecking and wording a plan read one many times
 
 	imported      map[marketplace.ID][]marketplace.Range

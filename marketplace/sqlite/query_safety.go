@@ -65,11 +65,14 @@ func (a *asking) keptFrom(ctx context.Context, guest marketplace.ID) (people []m
 	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		return nil, nil
 	}
-	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
-	if err != nil {
-		return nil, err
+	if a.plans.keptAway == nil {
+		rule, err := safety.Guards{}.KeptAway(trialView{ctx, a})
+		if err != nil {
+			return nil, err
+		}
+		a.plans.keptAway = rule
 	}
-	for _, o := range rule.Orders[guest] {
+	for _, o := range a.plans.keptAway.Orders[guest] {
 		if !o.Keeps(a.me) {
 			people = append(people, o.People...)
 		}

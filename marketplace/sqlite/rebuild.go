@@ -284,12 +284,12 @@ func (t *tx) leaveToSystem(ctx context.Context, r *refolded) error {
 	return nil
 }
 
-// minParallel is the smallest number of items that is worth a goroutine.
+// minParallel is the smallest number of folds that is worth a goroutine.
 const minParallel = 16
 
-// inParallel calls f for 0 to n−1, in parallel if n is large enough. The calls must be independent.
+// inParallel calls f for 0 to n−1 on every core. The calls must be independent, and as slow as encrypting something.
 func inParallel(n int, f func(i int)) {
-	workers := min(runtime.GOMAXPROCS(0), n/minParallel)
+	workers := min(runtime.GOMAXPROCS(0), n)
 	if workers < 2 {
 		for i := range n {
 			f(i)

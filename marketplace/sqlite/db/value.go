@@ -4,6 +4,8 @@ import (
 	"database/sql/driver"
 	"fmt"
 	"reflect"
+
+	"settle.example/settle/marketplace"
 )
 
 // Value converts an argument to a driver value. Named integers, strings and byte arrays become their underlying types;
@@ -19,6 +21,8 @@ func Value(a any) (driver.Value, error) {
 		return a, nil // returning v would allocate again
 	case int:
 		return int64(v), nil
+	case marketplace.ID:
+		return v[:], nil
 	}
 	v := reflect.ValueOf(a)
 	switch v.Kind() {
@@ -72,6 +76,11 @@ func assign(dest any, v driver.Value) error {
 		}
 		*d = b
 		return nil
+	case *marketplace.ID:
+		if b, _ := v.([]byte); len(b) == len(d) {
+			*d = marketplace.ID(b)
+			return nil
+		}
 	case *string:
 		s, ok := v.(string)
 		if !ok && v != nil {

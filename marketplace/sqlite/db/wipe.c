@@ -44,8 +44,9 @@ typedef struct vfs { // sqlite3_vfs
 // The driver's package links in these SQLite functions.
 extern vfs *sqlite3_vfs_find(const char *name) __attribute__((weak));
 extern int sqlite3_vfs_register(vfs *, int make_default) __attribute__((weak));
+extern int sqlite3_config(int option, ...) __attribute__((weak));
 
-enum { ok = 0, error = 1, not_found = 12, no_memory = 7, is_main_db = 0x100, op_pragma = 14 };
+enum { ok = 0, error = 1, not_found = 12, no_memory = 7, is_main_db = 0x100, op_pragma = 14, count_memory = 9 };
 
 // A file is the default VFS's file followed by this struct, which holds the wrapped methods.
 typedef struct {
@@ -156,6 +157,8 @@ static int open_wiped(vfs *v, const char *name, file *f, int flags, int *flags_o
 
 // settle_register_wiping registers the VFS under the name "settle". It is called once.
 int settle_register_wiping(void) {
+  // Counting takes a global lock for every allocation. This has no effect if SQLite has already started.
+  if (sqlite3_config) sqlite3_config(count_memory, 0);
   if (!sqlite3_vfs_find || !sqlite3_vfs_register || !(theirs = sqlite3_vfs_find(NULL))) return error;
   ours = *theirs;
   ours.file_size = (int)(file_size() + sizeof(tail));

@@ -35,7 +35,8 @@ func (d MailDomains) Allows(address string) bool {
 
 // MailDomainsAdvice explains the choice to whoever makes it.
 const MailDomainsAdvice = "Settle can email a guest’s name and flight, and the lead’s phone number, to confirmed hosts and " +
-	"volunteers. It only does this for the work email domains that you enter, and only over an encrypted connection (TLS). " +
+	"volunteers, and a lead’s note with a request. " +
+	"It only does this for the work email domains that you enter, and only over an encrypted connection (TLS). " +
 	"Leads are asked to contact anyone else. Check with your data protection officer first, because Settle cannot erase an email."
 
 const maxMailDomains = 20

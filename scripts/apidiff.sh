@@ -30,7 +30,7 @@ if [ ! -s "$released" ]; then
 fi
 
 # These constants may change their value, but not their name or type: the version, and sentences that people read.
-may_change='Version|UsedBefore|StepFreeCaution|AllWithheld|SuppressionNote|HelpSuppressed|HiddenText|ListingShown|NextSteps|DraftAdvice'
+may_change='Version|UsedBefore|StepFreeCaution|AllWithheld|SuppressionNote|HelpSuppressed|HiddenText|ListingShown|NextSteps|DraftAdvice|MailDomainsAdvice'
 broken=$("$tool" -m -incompatible "$released" "$module")
 if grep '^- ' <<<"$broken" | grep -Evw "($may_change): value changed"; then
   echo "These changes break programs written against $release. Keep the old names and add new ones." >&2

@@ -37,15 +37,31 @@ func (n *Notice) note() string {
 	return typed(strings.TrimPrefix(strings.TrimPrefix(n.Note, marketplace.JoinWords), marketplace.TakeOverWords))
 }
 
-// AgreedWithoutLead reports whether a confirmed host has only heard from the node, and so has not had the lead's note.
+// AgreedWithoutLead reports whether a confirmed host has only heard from the node, without the lead's note.
 func (a *Agreement) AgreedWithoutLead() bool {
 	asked := func(g Given) bool { return g.Key.Kind == marketplace.TaskAnswerRequest }
 	fromLead := func(g Given) bool { return g.ByLead || g.Outcome == marketplace.NoticePhoned }
 	onlyNode := slices.ContainsFunc(a.Given, asked) && !slices.ContainsFunc(a.Given, fromLead)
-	return a.Stage == Confirmed && !a.UsesSettle && onlyNode
+	return a.Stage == Confirmed && !a.UsesSettle && onlyNode && !a.wasEmailedNote()
 }
 
-// missesNote reports whether the node's email is all that the host will get. The note is sealed, so that email lacks it.
+// missesNote reports whether the node's email is all that the host will get, and lacks the note.
 func (n *Notice) missesNote() bool {
-	return !n.UsesSettle && (n.State == Waiting || n.State == Mailed && !n.byLead) && n.note() != ""
+	return !n.UsesSettle && (n.State == Waiting || n.State == Mailed && !n.byLead) && n.note() != "" && !n.wasEmailedNote()
+}
+
+// noteKey records that the node's email had the note. To earlier versions it is the request again.
+func (a *Agreement) noteKey() marketplace.NoticeKey {
+	return marketplace.NoticeKey{Person: a.Person, Kind: marketplace.TaskAnswerRequest, About: a.ID, Cause: 1}
+}
+
+func (a *Agreement) wasEmailedNote() (emailed bool) {
+	for _, g := range a.Given {
+		if g.IsBounce() {
+			emailed = false
+		} else if g.Key == a.noteKey() {
+			emailed = g.Outcome == marketplace.NoticeMailed
+		}
+	}
+	return emailed
 }

@@ -127,7 +127,7 @@ type Details struct {
 	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
-	Note                           string // from the lead to the host; the store adds it, but never for the node's emails
+	Note                           string // from the lead to the host; the node only has it if it was released
 
 	roomDetailsIn    marketplace.Ref  // stands for Email, if only the room has one
 	howToReach       string           // the lead, once it is confirmed

@@ -87,7 +87,7 @@ func TestAnEmailDoesNotReplaceAnUrgentCall(t *testing.T) {
 func TestALeadPassesOnTheNoteThatTheNodeCannot(t *testing.T) {
 	a := edited(request(), withNote, given(m.NoticeMailed, 0))
 	a.Email = "nora@example.org"
-	expect.Contains(t, newest(a).Call, "do not include the note")
+	expect.Contains(t, newest(a).Call, "has not been emailed")
 	sentByLead(&a)
 	expect.Equal(t, newest(a).Call, "")
 }

@@ -116,6 +116,9 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		}
 		e.Subject, e.keys, paragraphs = n.subject(), append(e.keys, n.Key), n.addTo(paragraphs, now)
 		e.ask(&n, now)
+		if n.note() != "" {
+			e.keys, e.NamesGuest = append(e.keys, n.noteKey()), true
+		}
 		e.NamesGuest = e.NamesGuest || len(n.Introduction.Guests) > 0
 	}
 	contacts, err := r.leadContacts(v)

@@ -76,7 +76,7 @@ func Of(agreements []Agreement, now marketplace.Instant) (all []Notice) {
 			listed[n.Key] = true
 		}
 		for _, g := range a.Given {
-			if !listed[g.Key] {
+			if !listed[g.Key] && g.Key != a.noteKey() {
 				past := Notice{Agreement: a, Key: g.Key, State: Refused, At: g.At, history: true}
 				past.applyGiven()
 				all, listed[g.Key] = append(all, past), true
@@ -278,7 +278,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	case n.Key.Kind == kindNumber: // no email has the number
 		return "The guest has a new phone number."
 	case n.missesNote():
-		return "Automatic emails do not include the note to the host, because it is encrypted."
+		return "The note to the host has not been emailed."
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
 	case n.isOverdue(now):

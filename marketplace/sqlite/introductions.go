@@ -70,6 +70,10 @@ func (d *shareDuties) releases(a *asking, v marketplace.View, guests []marketpla
 	if on, err := one(d.ctx, a, "SELECT 1 FROM statement WHERE kind = ? LIMIT 1", []any{marketplace.MailDomainsSet{}.Kind()}, nil); !on {
 		return nil, err
 	}
+	due, err := d.releaseNotes(a, v, guests)
+	if err != nil {
+		return nil, err
+	}
 	whose := "p.arrival IN " + myPeople
 	if d.everyone || d.addresses {
 		whose = "?1 IS NOT NULL"
@@ -89,13 +93,25 @@ func (d *shareDuties) releases(a *asking, v marketplace.View, guests []marketpla
 	return due, err
 }
 
+// reachOfReader follows a merge of the reader's records, and returns how they are emailed.
+func (d *shareDuties) reachOfReader(a *asking, v marketplace.View, s *sharing) (to notice.Reach, err error) {
+	if s.reader, err = a.toBeTold(d.ctx, s.reader); err != nil || a.sys.Persons[s.reader] == nil {
+		return to, err
+	}
+	to.Node = a.sys.NodeOf(a.sys.Persons[s.reader].Org, a.today)
+	to.Contact, err = marketplace.ContactOf(v, s.reader)
+	return to, err
+}
+
+// mayReach allows for another trust's address, which cannot be read here. The node checks every address.
+func (r release) mayReach(to notice.Reach) bool {
+	return !r.id.IsZero() && (to.Contact.Email == "" || r.Allows(to.Contact.Email))
+}
+
 func (d *shareDuties) release(a *asking, v marketplace.View, s sharing) (due []marketplace.Draft, err error) {
 	agreement := s.about
-	if s.reader, err = a.toBeTold(d.ctx, s.reader); err != nil || a.sys.Persons[s.reader] == nil {
-		return nil, err
-	}
-	to := notice.Reach{Node: a.sys.NodeOf(a.sys.Persons[s.reader].Org, a.today)}
-	if to.Contact, err = marketplace.ContactOf(v, s.reader); err != nil {
+	to, err := d.reachOfReader(a, v, &s)
+	if err != nil {
 		return nil, err
 	}
 	wanted := []marketplace.Field{marketplace.FieldGivenName, marketplace.FieldFamilyName}
@@ -108,8 +124,7 @@ func (d *shareDuties) release(a *asking, v marketplace.View, s sharing) (due []m
 		if err != nil {
 			return nil, err
 		}
-		// Another trust's address cannot be read here. The node checks it, as it checks every address.
-		if r.id.IsZero() || !a.actsFor(g.org) || to.Contact.Email != "" && !r.Allows(to.Contact.Email) {
+		if !r.mayReach(to) || !a.actsFor(g.org) {
 			continue
 		}
 		s.about, s.node, s.arrival, s.named, s.asked, s.org, s.details = r.id, to.Node.Device, g.arrival, g.named, g.asked, g.org, g.last
@@ -228,11 +243,8 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 	var told []notice.Guest
 	var first marketplace.ID
 	for _, guest := range guests {
-		keptAway := slices.ContainsFunc(a.overTLS.Orders[guest.arrival], func(o keptaway.Order) bool {
-			return o.Keeps(marketplace.Actor{Person: g.Person})
-		})
 		r, err := a.releaseFor(v, g.ID, guest.org, g.Reach)
-		if err != nil || keptAway || !r.Allows(address) || guest.last == 0 {
+		if err != nil || a.isKeptFromEmails(g.Person, guest.arrival) || !r.Allows(address) || guest.last == 0 {
 			return err
 		}
 		source, err := refOfRow(ctx, a.querier, guest.last)
@@ -247,6 +259,12 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 	}
 	g.Introduction.Guests = told
 	return a.introduceLead(ctx, g, guests[0], first)
+}
+
+func (a *asking) isKeptFromEmails(person, guest marketplace.ID) bool {
+	return slices.ContainsFunc(a.overTLS.Orders[guest], func(o keptaway.Order) bool {
+		return o.Keeps(marketplace.Actor{Person: person})
+	})
 }
 
 func guestIn(fields map[marketplace.Field]string) notice.Guest {

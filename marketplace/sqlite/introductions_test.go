@@ -98,11 +98,27 @@ var introductions = map[string]func(*introducing){
 		p.wants("[pickup]", 1)
 		expect.Lacks(p.t, p.readable(p.node), "Zuri")
 	},
-	"a host who accepts the node's email still gets the note": func(p *introducing) {
+	"the note is emailed to a listed domain, and only over TLS": func(p *introducing) {
 		p.allow("example.org")
 		p.dates = m.Range{From: p.dates.To + 7, To: p.dates.To + 35}
 		guests := []m.ID{p.newGuest("Yara", "RA2")}
 		id := p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
+		expect.Lacks(p.t, p.due()[0].Body, "toddler")
+		expect.Contains(p.t, p.send(), "toddler")
+		expect.Lacks(p.t, p.readable(p.node), "Yara")
+		expect.Len(p.t, p.notices(id), 1)
+		p.equal(notice.CountCalls(notice.CallSheet(p.notices(id))), 0)
+		p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
+		p.do(p.founder, m.ConfirmBooking{Booking: id})
+		p.send()
+		p.equal(notice.CountCalls(notice.CallSheet(p.notices(id))), 0)
+	},
+	"a note from before the domain was listed is passed on by the lead": func(p *introducing) {
+		p.dates = m.Range{From: p.dates.To + 7, To: p.dates.To + 35}
+		guests := []m.ID{p.newGuest("Yara", "RA2")}
+		id := p.do(p.founder, m.RequestBooking{Room: p.room, Arrivals: guests, Dates: p.dates, Note: "Her toddler joins her"})
+		p.wait(1)
+		p.allow("example.org")
 		expect.Lacks(p.t, p.send(), "toddler")
 		p.do(p.founder, m.AcceptBooking{Booking: id, Via: m.ViaPhone})
 		p.do(p.founder, m.ConfirmBooking{Booking: id})

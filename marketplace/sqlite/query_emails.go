@@ -124,7 +124,8 @@ func (a *asking) recipients(ctx context.Context, orgs []string) (all []notice.Re
 	people := map[marketplace.ID]notice.Recipient{}
 	for _, n := range notices {
 		if n.State == notice.Waiting {
-			if err := errors.Join(a.fillEmailTerms(ctx, n.Agreement), a.introduceByEmail(ctx, n.Agreement)); err != nil {
+			g := n.Agreement
+			if err := errors.Join(a.fillEmailTerms(ctx, g), a.introduceByEmail(ctx, g), a.noteByEmail(ctx, g)); err != nil {
 				return nil, err
 			}
 			people[n.Person] = notice.Recipient{Notices: append(people[n.Person].Notices, n)}

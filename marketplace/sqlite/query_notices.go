@@ -87,32 +87,6 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 	return all, nil
 }
 
-// fillNote adds the lead's note to a request. One that has expired needs it too, because a reply may quote it.
-func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
-	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && !g.AgreedWithoutLead() {
-		return nil
-	}
-	_, b, err := a.keptBooking(ctx, g.ID)
-	if b == nil {
-		return err
-	}
-	v := trialView{ctx, a}
-	guest, err := v.Arrival(b.Facts.People[0])
-	if marketplace.CodeOf(err) == marketplace.NotFound {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	for _, call := range guest.Calls {
-		if slices.ContainsFunc(call.Asks, func(ask marketplace.CallAsk) bool { return ask.Request == g.ID }) {
-			return nil // Settle wrote this note, and it may list the guest's needs
-		}
-	}
-	fields, err := v.Opened(b.NamesIn())
-	g.Note = fields[marketplace.FieldNote]
-	return err
-}
-
 func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, error) {
 	if !g.Room.IsZero() {
 		return a.isStopped(ctx, g.Room)

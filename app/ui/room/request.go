@@ -142,8 +142,8 @@ func (f *request) chosen(o xwidget.Option) {
 
 // noteHint says what a host may want to know, from the needs that no listing answers.
 func (f *request) noteHint() string {
-	hint := "Add anything that could help the host decide. If they do not use Settle, your call or draft email will " +
-		"include this note, but automatic emails will not. Do not include health details or other private information."
+	hint := "Add anything that could help the host decide. If they do not use Settle, they get this note by " +
+		"phone or email. Do not include health details or other private information."
 	if a := f.s.arrival; a != nil && a.Needs&marketplace.NeedQuiet != 0 {
 		hint = "The guest needs to rest after night shifts, so ask the host whether the home is quiet during the day. " + hint
 	}

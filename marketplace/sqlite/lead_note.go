@@ -1,0 +1,96 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// fillNote adds the lead's note to a request. One that has expired needs it too, because a reply may quote it.
+func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
+	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && !g.AgreedWithoutLead() {
+		return nil
+	}
+	_, b, err := a.keptBooking(ctx, g.ID)
+	if b == nil {
+		return err
+	}
+	fields, err := typedRequest(trialView{ctx, a}, b)
+	g.Note = fields[marketplace.FieldNote]
+	return err
+}
+
+// typedRequest opens a request, unless Settle wrote its note, which may then list the guest's needs.
+func typedRequest(v marketplace.View, b *marketplace.Booking) (map[marketplace.Field]string, error) {
+	guest, err := v.Arrival(b.Facts.People[0])
+	if marketplace.CodeOf(err) == marketplace.NotFound {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	for _, call := range guest.Calls {
+		if slices.ContainsFunc(call.Asks, func(ask marketplace.CallAsk) bool { return ask.Request == b.ID }) {
+			return nil, nil
+		}
+	}
+	return v.Opened(b.NamesIn())
+}
+
+// releaseNotes gives the node the notes of requests that the user is making now, so never one typed before a trust allowed
+// it. A note about sharers stays with the lead, because a copy is erased with only one guest.
+func (d *shareDuties) releaseNotes(a *asking, v marketplace.View, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
+	requests, err := a.ids(d.ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival IN `+myPeople+` AND b.state = {booking: requested} AND b.lead = ?2`, list(guests), a.me.Person)
+	for i := 0; i < len(requests) && err == nil; i++ {
+		var drafts []marketplace.Draft
+		drafts, err = d.releaseNote(a, v, requests[i])
+		due = append(due, drafts...)
+	}
+	return due, err
+}
+
+func (d *shareDuties) releaseNote(a *asking, v marketplace.View, booking marketplace.ID) ([]marketplace.Draft, error) {
+	room, err := v.RoomOfBooking(booking)
+	if err != nil {
+		return nil, err
+	}
+	b, found := room.BookingByID(booking)
+	if !found || b.RequestedAt < a.now || len(b.Facts.People) > 1 {
+		return nil, nil
+	}
+	s := sharing{reader: room.HostPerson(), org: b.Facts.GuestOrg, ends: b.Dates.To}
+	to, err := d.reachOfReader(a, v, &s)
+	if err != nil || a.sys.Reachable(s.reader) { // they can read it in Settle
+		return nil, err
+	}
+	r, err := a.releaseFor(v, booking, s.org, to)
+	if err != nil || !r.mayReach(to) {
+		return nil, err
+	}
+	s.about, s.node = r.id, to.Node.Device
+	open := func() (map[marketplace.Field]string, error) { return typedRequest(v, b) }
+	return d.share(s, b.Facts.People[0], b.NamesIn(), open, marketplace.FieldNote)
+}
+
+// noteByEmail adds the note if it was released to this node.
+func (a *asking) noteByEmail(ctx context.Context, g *notice.Agreement) error {
+	if a.overTLS == nil || g.Stage != notice.Asked || g.Room.IsZero() {
+		return nil
+	}
+	_, b, err := a.keptBooking(ctx, g.ID)
+	if b == nil {
+		return err
+	}
+	v, guest := trialView{ctx, a}, b.Facts.People[0]
+	address, unread := g.Contact.EmailOnNode(v)
+	r, err := a.releaseFor(v, g.ID, b.Facts.GuestOrg, g.Reach)
+	if err = cmp.Or(err, unread); err != nil || !r.Allows(address) || a.isKeptFromEmails(g.Person, guest) {
+		return err
+	}
+	fields, _, err := a.sharedContact(ctx, r.id, guest, b.NamesIn())
+	g.Note = fields[marketplace.FieldNote]
+	return err
+}

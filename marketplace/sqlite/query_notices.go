@@ -66,7 +66,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
-			g.Lands, g.Moved = 0, 0
+			g.Lands, g.Moved, g.NumberAt = 0, 0, 0
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
 		}

@@ -102,9 +102,11 @@ func (a *asking) onlyShownOffers(w *where) {
 }
 
 // noOthersDrafts hides a draft room r from everyone except its host or, if it has none, those who manage it.
+// Once a list has put a guest in it, leads need it for her pack and rent.
 func (a *asking) noOthersDrafts(w *where) {
 	if !a.seesAll(visibility.Drafts) {
 		w.and(`(r.state <> {room: draft} OR ifnull(r.host, r.owner) IS ?
+			OR EXISTS (SELECT 1 FROM booking WHERE room = r.room AND state <> {booking: draft})
 			OR (r.host IS NULL OR r.offered_at > 0) AND (? OR r.host_org IN (SELECT value FROM json_each(?))))`,
 			a.me.Person, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.myOrgs()))
 	}

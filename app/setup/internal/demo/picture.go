@@ -116,7 +116,7 @@ func (s *stage) storePhotos(pictures <-chan drawn) error {
 // photos schedules the adding of photos late in the year, so that nothing waits for them to be drawn.
 func (s *stage) photos() {
 	pictures := s.draw()
-	s.on(-25, 16, func() error { return s.storePhotos(pictures) })
+	s.on(-25, 17, func() error { return s.storePhotos(pictures) }) // any earlier, and they would be deleted as unused
 	for _, r := range s.order {
 		for _, p := range r.photos() {
 			s.act(-25, 17, hostOf(r), func() marketplace.Command {

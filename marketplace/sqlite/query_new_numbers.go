@@ -18,7 +18,7 @@ type phoneReader func(*marketplace.Entry) (string, error)
 func (a *asking) latestNumber(ctx context.Context, record marketplace.ID, read phoneReader) (
 	latest string, since marketplace.Instant, _ error,
 ) {
-	stored, err := entriesWhere(ctx, a.querier, "outcome = 0 AND aggregate = "+numberOf, record)
+	stored, err := entriesWhere(ctx, a.querier, "outcome = {outcome: applied} AND aggregate = "+numberOf, record)
 	entries := foldable(stored)
 	slices.SortStableFunc(entries, func(x, y *marketplace.Entry) int { return cmp.Compare(x.Clock, y.Clock) })
 	for _, e := range entries {

@@ -252,6 +252,19 @@ func checkArrivals(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	}
 }
 
+// finishedBuddies counts the matches that no longer take a place, although nobody has ended them.
+func finishedBuddies(t *testing.T, s *sqlite.Store, o *marketplace.Offer) (n int) {
+	expect.NoError(t, s.WithView(ctx, func(v marketplace.View) error {
+		for _, p := range o.Pairings {
+			if o.Facts.Kind == marketplace.OfferBuddy && o.IsOver(v, p) {
+				n++
+			}
+		}
+		return nil
+	}))
+	return n
+}
+
 func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 	rows := pages(t, func(limit, offset int) ([]marketplace.OfferRow, error) {
 		return s.Offers(ctx, marketplace.OfferFilter{Limit: limit, Offset: offset})
@@ -272,7 +285,7 @@ func checkOffers(t *testing.T, w *markettest.World, s *sqlite.Store) {
 			}
 		}
 		expect.Equal(t, row.State, want)
-		expect.Equal(t, row.Taken, o.Taken())
+		expect.Equal(t, row.Taken, o.Taken()-finishedBuddies(t, s, o))
 		expect.Equal(t, row.Facts.Kind, o.Facts.Kind)
 		expect.Equal(t, row.Facts.Airports, o.Facts.Airports)
 		d := must[marketplace.OfferDetail](t)(s.OfferDetail(ctx, row.Offer))

@@ -72,7 +72,7 @@ func (s overTLS) DueEmails(ctx context.Context, began marketplace.Instant) ([]no
 }
 
 type mailCmd struct {
-	Domains mailDomainsCmd `cmd:"" help:"Show or change the work email domains at which confirmed hosts and volunteers are sent their guest’s name and flight."`
+	Domains mailDomainsCmd `cmd:"" help:"Show or change the work email domains at which confirmed hosts and volunteers are sent their guest’s name and flight. Requests also include the lead’s note."`
 	Test    mailTestCmd    `cmd:"" help:"Send a test email. This command uses the same email options as settlectl node."`
 }
 

@@ -124,6 +124,7 @@ func (f *form) askAboutEmails() fyne.CanvasObject {
 		})
 	domains := f.ask("Work email domains that can receive guests’ details (optional)",
 		"For example, nhs.net. Confirmed hosts and volunteers there can be emailed a guest’s name and flight. "+
+			"A request to a host can include the lead’s note. "+
 			"Ask your data protection officer first, because Settle cannot erase an email.",
 		strings.Join(f.stored.domains.Domains, ", "), func(text string) (marketplace.Command, error) {
 			_, err := marketplace.ParseMailDomains(text)

@@ -13,6 +13,7 @@ import (
 	"math/big"
 	"net"
 	"os"
+	"runtime"
 	"slices"
 	"strings"
 	"sync"
@@ -150,9 +151,10 @@ func TestWhoGetsIn(t *testing.T) {
 func TestFlood(t *testing.T) {
 	stranger := &net.TCPAddr{IP: net.IPv4(127, 0, 0, 2)}
 	probe, err := net.ListenTCP("tcp", stranger)
-	if err != nil {
+	if err != nil && runtime.GOOS == "darwin" {
 		t.Skip("the flood needs a second loopback address, which macOS does not have by default:", err)
 	}
+	expect.NoError(t, err)
 	_ = probe.Close()
 
 	all := newMembers(upTo(3)...)

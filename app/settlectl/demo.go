@@ -59,10 +59,7 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		p.f("  Hosts, trusts and a student residence have listed %d rooms.\n", rooms)
 		p.f("  %d colleagues from overseas were expected, and %d bookings were made for them.\n", arrivals, bookings)
 		p.f("  Guests stayed for %s nights, saving %s compared with average local rents. Another %d nights are planned.\n", plural.Number(whole.Nights), whole.Saving, whole.Planned)
-		p.f("  %[2]s has %[1]d tasks today, starting with:\n", today.TotalTasks, me.Name)
-		for _, t := range today.Tasks[:min(3, len(today.Tasks))] {
-			p.f("    %s\n", line(t.Title))
-		}
+		p.f("  %[2]s has %[1]d tasks today.\n", today.TotalTasks, me.Name)
 		a, host, lead := came.Machines[0], came.Machines[1], came.Machines[2]
 		p.f("\nThe demo then simulated 3 computers at 3 different trusts, each with its own data. " +
 			"All of this ran on your computer:\n\n")

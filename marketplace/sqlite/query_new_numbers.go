@@ -117,21 +117,21 @@ func isGuestsDetails(e *marketplace.Entry) bool {
 	return false
 }
 
-// readNewNumbers reads hosts' and volunteers' recent new numbers, for guests who have landed. Others get a new pack.
+// readNewNumbers reads hosts' and volunteers' new numbers, for guests who have landed. Others get a new pack.
 func (a *asking) readNewNumbers(ctx context.Context, rows *taskrows.Rows) error {
 	type edited struct {
 		taskrows.NewNumber
 		known marketplace.Instant // any earlier number is not news
 	}
-	all, err := collect(ctx, a, `SELECT x.id, x.arrival, x.person, x.is_stay, max(x.agreed, v.at - 86400, ?1) AS known FROM (
+	all, err := collect(ctx, a, `SELECT x.id, x.arrival, x.person, x.is_stay, max(x.agreed, v.at - 86400) AS known FROM (
 			SELECT id, arrival, ifnull(host, owner) AS person, 1 AS is_stay, confirmed_at AS agreed, way_in_at AS edited
-				FROM booking WHERE state IN ({booking: confirmed, arrived}) AND way_in_at > ?1 AND ends > ?3
+				FROM booking WHERE state IN ({booking: confirmed, arrived}) AND way_in_at > confirmed_at AND ends > ?3
 			UNION ALL SELECT p.id, p.arrival, o.volunteer, 0, p.answered_at, p.noted_at
 				FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-				WHERE p.noted_at > 0 AND p.noted_at > ?1 AND p.state = {pairing: accepted} AND p.at = 0
+				WHERE p.noted_at > 0 AND p.state = {pairing: accepted} AND p.at = 0
 		) x CROSS JOIN aggregate g ON g.subject = x.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE v.org IN `+myTrusts+` AND v.closed = 0 AND v.at < ?4 AND x.edited > known`,
-		[]any{a.now - notice.NewsDays*day, list(a.affairs(ctx).Orgs), a.today, startOf(a.today)},
+		WHERE v.org IN `+myTrusts+` AND v.closed = 0 AND v.at < ?1 AND x.edited > known`,
+		[]any{startOf(a.today), list(a.affairs(ctx).Orgs), a.today},
 		func(e *edited) []any { return []any{&e.About, &e.Arrival, &e.Person, &e.IsStay, &e.known} })
 	for _, e := range all {
 		fill := a.fillVolunteersNumber

@@ -233,14 +233,16 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 			continue
 		}
 		by := max(cmp.Or(g.Nights.From, landing), j.Today)
+		if by > horizon && g.Cause == CauseNone && g.want() != WantTidying {
+			continue
+		}
 		g, open := g.Unrequested(j.asked, j.Today)
-		l := Lack{Want: WantTidying, Label: lowerFirst(g.Words()), Gap: &g, By: by}
-		l.Want = cmp.Or(map[GapKind]Want{GapBed: WantBed, GapPickup: WantPickup}[g.Kind], l.Want)
+		l := Lack{Want: g.want(), Label: lowerFirst(g.Words()), Gap: &g, By: by}
 		if !open {
 			l.Label, l.Gap, l.requested = l.Label+", waiting for host", nil, true
 		}
 		repeats := l.Want == WantTidying && slices.ContainsFunc(row.Lacks, func(other Lack) bool { return other.Label == l.Label })
-		if !repeats && (l.By <= horizon || g.Cause != CauseNone || l.Want == WantTidying) {
+		if !repeats {
 			row.Lacks = append(slices.Grow(row.Lacks, max(0, len(gaps)-len(row.Lacks))), l)
 		}
 	}
@@ -264,6 +266,16 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		j.addSteps(&row)
 	}
 	return row
+}
+
+func (g Gap) want() Want {
+	switch g.Kind {
+	case GapBed:
+		return WantBed
+	case GapPickup:
+		return WantPickup
+	}
+	return WantTidying
 }
 
 // addSteps gives a row the same late steps as the journey shows, and the steps whose details have changed.

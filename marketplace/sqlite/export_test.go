@@ -295,3 +295,15 @@ func BytesInUse(tb interface{ Fatal(...any) }, s *Store) (n int) {
 	}
 	return n
 }
+
+// DoAndRead decrypts a command's first entry before the commit, which an error from read prevents.
+func DoAndRead(ctx context.Context, s *Store, c marketplace.Command, read func(map[marketplace.Field]string) error) error {
+	_, err := s.do(ctx, c, func(t *tx, r marketplace.Receipt) error {
+		fields, err := s.opened(ctx, t, r.Refs[0])
+		if err != nil {
+			return err
+		}
+		return read(fields)
+	})
+	return err
+}

@@ -221,6 +221,10 @@ func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author mark
 	if !ok {
 		fields, ok = s.people.get(at)
 	}
+	t, writing := q.(*tx)
+	if !ok && writing && t.keepsMembers() {
+		fields, ok = t.decrypted[at]
+	}
 	if ok {
 		// Do not serve cached fields that this or another process has erased since.
 		state, err := partState(ctx, q, row)
@@ -241,10 +245,25 @@ func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author mark
 	if later.open(p, author, fields); len(fields) == 0 && isLabelled(p) {
 		return fields, nil // not cached, because its key may still be passed
 	}
-	if t, writing := q.(*tx); !writing || t.unchanged() { // otherwise the entry may be rolled back
+	if !writing || t.unchanged() {
 		s.fields.put(at, fields)
+	} else if t.keepsMembers() { // the entry may still be rolled back
+		t.decrypted[at] = fields
 	}
 	return copyForCommand(q, fields), nil
+}
+
+// keepsMembers reports whether the transaction has so far left alone who may read what.
+func (t *tx) keepsMembers() bool { return t.meta.members == t.metaBefore.members && !t.pending.system }
+
+// keepDecrypted saves later commands from decrypting again what a committed transaction has read.
+func (s *Store) keepDecrypted(t *tx) {
+	if !t.keepsMembers() || t.truncate {
+		return
+	}
+	for at, fields := range t.decrypted {
+		s.fields.put(at, fields)
+	}
 }
 
 // copyForCommand protects cached fields from a command, which may edit them for a new entry.

@@ -52,7 +52,9 @@ type asking struct {
 
 	removed bool // see isRemoved
 
-	revision int64 // of the snapshot; zero within a command
+	revision, members int64 // of the snapshot and of its system; zero within a command
+
+	openedRefs map[marketplace.Ref]map[marketplace.Field]string // nil within a command, which may erase or edit them
 
 	people        map[marketplace.ID]string // names looked up so far
 	orgs          map[string]string
@@ -107,8 +109,9 @@ func (s *Store) askEvenIfRemoved(ctx context.Context, f func(a *asking) error) e
 		}
 		now := marketplace.InstantOf(s.now())
 		a := &asking{
-			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self, revision: m.revision,
+			querier: q, s: s, now: now, today: now.Date(), sys: sys, self: m.self, revision: m.revision, members: m.members,
 			people: map[marketplace.ID]string{}, orgs: map[string]string{}, templates: map[templateKey]marketplace.Template{},
+			openedRefs: map[marketplace.Ref]map[marketplace.Field]string{},
 		}
 		a.me, _ = sys.ActorOf(m.self)
 		if a.removed, err = isRemoved(ctx, q, sys, m.self); err != nil {

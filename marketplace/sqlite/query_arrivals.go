@@ -166,25 +166,42 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 // arrivalRows reads one row for each number in its first argument, in that order; the other arguments are the time.
 // Someone who has moved into 2 rooms is in the later one, although their departure has not been recorded.
 const arrivalRows = `SELECT a.id, a.org, a.site, a.staff_group, a.route, a.at, a.airport, a.nights, a.needs, a.budget, a.closed, a.last_entry, t.value,
+	a.arrival, a.arranged <> '',
 	(SELECT b.booking FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = a.id AND ` + bedRank + ` > 0 ORDER BY ` + bedRank + ` DESC, iif(b.state = {booking: arrived}, -b.starts, b.starts), b.id LIMIT 1)
 	FROM json_each(?) j CROSS JOIN arrival a ON a.arrival = j.value LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} ORDER BY j.key`
 
+// listedArrival is what is read for a whole page at once, to fill in its rows.
+type listedArrival struct {
+	row, last, bed int64
+	hasArranged    bool
+	fields         map[marketplace.Field]string
+}
+
 func (a *asking) arrivals(ctx context.Context, found []int64) ([]marketplace.ArrivalRow, error) {
 	rows := make([]marketplace.ArrivalRow, 0, len(found))
-	lasts, beds := make([]int64, 0, len(found)), make([]int64, 0, len(found))
+	listed, lasts := make([]listedArrival, 0, len(found)), make([]int64, 0, len(found))
 	err := a.each(ctx, arrivalRows, []any{a.now, a.now, list(found)}, func(scan scanner) error {
 		var r marketplace.ArrivalRow
-		var last, bed int64
-		err := scan(&r.Arrival, &r.Org, &r.Site, &r.Group, &r.Route, &r.At, &r.Airport, &r.Nights, &r.Needs, &r.Budget, &r.Closed, &last, &r.Alias, &bed)
-		rows, lasts, beds = append(rows, r), append(lasts, last), append(beds, bed)
+		var l listedArrival
+		err := scan(&r.Arrival, &r.Org, &r.Site, &r.Group, &r.Route, &r.At, &r.Airport, &r.Nights, &r.Needs, &r.Budget, &r.Closed,
+			&l.last, &r.Alias, &l.row, &l.hasArranged, &l.bed)
+		rows, listed, lasts = append(rows, r), append(listed, l), append(lasts, l.last)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
+	opened, err := a.personalAll(ctx, lasts)
+	if err != nil {
+		return nil, err
+	}
+	if a.plans.stored, err = storedGaps(ctx, a, found); err != nil {
+		return nil, err
+	}
 	for i := range rows {
-		if err := a.fillArrival(ctx, &rows[i], lasts[i], beds[i]); err != nil {
+		listed[i].fields = opened[i]
+		if err := a.fillArrival(ctx, &rows[i], listed[i]); err != nil {
 			return nil, err
 		}
 	}
@@ -192,8 +209,11 @@ func (a *asking) arrivals(ctx context.Context, found []int64) ([]marketplace.Arr
 }
 
 // fillArrival adds the values from other tables to a row: name, bed, pickup and buddy.
-func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, last, bed int64) error {
-	fields, err := a.personal(ctx, last)
+func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) (err error) {
+	fields := l.fields
+	if nameIn(fields) == "" { // it may need a key that was passed on later
+		fields, err = a.personal(ctx, l.last)
+	}
 	if err == nil && len(fields) == 0 {
 		fields, err = a.pastoralCopy(ctx, r.Arrival)
 	}
@@ -219,13 +239,13 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 			r.JoinedTo = f.arrival.JoinedTo
 		}
 	}
-	if bed != 0 {
+	if l.bed != 0 {
 		var outcode string
 		var host marketplace.ID
 		var shared bool
 		var ends, left marketplace.Date
 		var w where
-		w.and("b.booking = ? AND p.arrival = ?", bed, r.Arrival)
+		w.and("b.booking = ? AND p.arrival = ?", l.bed, r.Arrival)
 		a.onlyOwnBeds(&w)
 		found, err := one(ctx, a, "SELECT b.id, "+guestStateAt+`, b.starts, b.ends, b.left_on, r.id, t.value, r.outcode, ifnull(b.host, b.owner),
 				b.people > 1
@@ -252,7 +272,7 @@ func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, las
 	if r.Reported, err = (safety.Guards{}).Reported(trialView{ctx, a}, r.Arrival); err != nil {
 		return err
 	}
-	if err := a.fillArrivalGaps(ctx, r); err != nil {
+	if err := a.fillArrivalGaps(ctx, r, l); err != nil {
 		return err
 	}
 	// Much quicker than the next queries, which sort.

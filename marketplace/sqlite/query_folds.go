@@ -18,6 +18,7 @@ type foldKey struct {
 type keptFold struct {
 	foldKey
 	arrival *marketplace.Arrival
+	brief   *keptJourney // of the arrival
 	room    *marketplace.Room
 	reader  marketplace.Actor // of the room; see hideConcerns
 }

@@ -44,13 +44,15 @@ func (a *asking) shownGaps(ctx context.Context, row int64, r *marketplace.Arriva
 }
 
 // fillArrivalGaps adds the arrival's gaps to its row.
-func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow) error {
-	planned, row, err := plannedArrival(ctx, a, r.Arrival)
-	if err != nil {
-		return err
+func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) error {
+	if l.hasArranged {
+		planned, _, err := plannedArrival(ctx, a, r.Arrival)
+		if err != nil {
+			return err
+		}
+		r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
 	}
-	r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
-	gaps, err := a.shownGaps(ctx, row, r)
+	gaps, err := a.shownGaps(ctx, l.row, r)
 	if p := a.plans.rechecked[r.Arrival]; p != nil && !r.BedArranged {
 		r.BedArranged = slices.ContainsFunc(p.Runs(), func(run marketplace.Run) bool { return run.Imported })
 	}

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -32,42 +33,48 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
 	}
+	basis, err := a.journeyBasis(ctx)
+	if err != nil {
+		return nil, err
+	}
 	all, rows := make([]taskrows.Journey, 0, len(people)), make([]int64, 0, len(people))
+	var agreed []int64
 	for _, p := range people {
 		if a.folded[p.id] == nil || a.mask.hides(p.id) { // the user could not act on it
 			continue
 		}
-		j, err := a.foldedJourney(ctx, p, true)
+		j, err := a.briefJourney(ctx, p, basis)
 		if err != nil {
 			return nil, err
 		}
-		all, rows = append(all, taskrows.Journey{Journey: &j, InCare: p.inCare}), append(rows, p.row)
+		all, rows = append(all, taskrows.Journey{Journey: j, InCare: p.inCare}), append(rows, p.row)
+		if p.booked || p.paired {
+			agreed = append(agreed, p.row)
+		}
 	}
 	if !scope.withGaps {
 		return all, nil
 	}
-	var i int
-	var g marketplace.Gap
-	into := append(gapFields(&g), &i)
-	// The primary key gives each person's gaps in order, and sorting them again is slow.
-	err = a.each(ctx, "SELECT "+gapColumns+`, j.key FROM json_each(?1) j CROSS JOIN gap g ON g.arrival = j.value
-		WHERE +g.shown > ?2 AND g.holds <= ?2 AND g.held > ?2`,
-		[]any{list(rows), a.now}, func(scan scanner) error {
-			g = marketplace.Gap{}
-			err := scan(into...)
-			all[i].Gaps = append(all[i].Gaps, g)
-			return err
-		})
+	stored, err := storedGaps(ctx, a, agreed)
 	for i := range all {
-		j := &all[i]
-		if p := a.plans.rechecked[j.Arrival]; p != nil {
-			j.Gaps = a.gapsForLeads(j.Org, p.gaps)
-		}
-		for n := range j.Gaps {
-			a.markMove(ctx, &j.Gaps[n], j.Arrival)
-		}
+		a.fillJourneyGaps(ctx, &all[i], stored, rows[i])
 	}
 	return all, err
+}
+
+// fillJourneyGaps works out the gaps of someone with no booking or volunteer, which is quicker than reading them.
+func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]marketplace.Gap, row int64) {
+	gaps, isRead := stored[row]
+	if !isRead {
+		gaps = marketplace.GapsOf(a.folded[j.Arrival], nil, nil)
+	}
+	j.Gaps = slices.DeleteFunc(gaps, func(g marketplace.Gap) bool { return g.Shows.Until <= a.now || !g.Holds.Has(a.now) })
+	if p := a.plans.rechecked[j.Arrival]; p != nil {
+		j.Gaps = a.gapsForLeads(j.Org, p.gaps)
+	}
+	for n := range j.Gaps {
+		a.markMove(ctx, &j.Gaps[n], j.Arrival)
+	}
 }
 
 // travellers leaves out people who land too far ahead or landed too long ago to need anything, unless their journey is
@@ -112,7 +119,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		})
 }
 
-// prepareJourneys reads what foldedJourney needs for many people at once.
+// prepareJourneys reads what journeyInput needs for many people at once.
 func (a *asking) prepareJourneys(ctx context.Context, people []traveller) error {
 	var booked, paired []marketplace.ID
 	for _, p := range people {
@@ -137,8 +144,8 @@ func (a *asking) prepareJourneys(ctx context.Context, people []traveller) error 
 	return a.foldArrivals(ctx, people)
 }
 
-func (a *asking) foldedJourney(ctx context.Context, p traveller, brief bool) (j marketplace.Journey, err error) {
-	in := marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id], Brief: brief}
+func (a *asking) journeyInput(ctx context.Context, p traveller) (in marketplace.JourneyInput, err error) {
+	in = marketplace.JourneyInput{System: a.sys, Reader: a.me, Now: a.now, Arrival: a.folded[p.id]}
 	in.Beds, in.Pairings = p.beds, p.pairings
 	if p.inCare {
 		in.Open = a.open(ctx)
@@ -153,8 +160,5 @@ func (a *asking) foldedJourney(ctx context.Context, p traveller, brief bool) (j 
 	if err == nil && p.inCare {
 		in.KeptAway, err = a.keptFrom(ctx, p.id)
 	}
-	if err != nil {
-		return j, err
-	}
-	return marketplace.JourneyOf(in)
+	return in, err
 }

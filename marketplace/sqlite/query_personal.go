@@ -69,7 +69,14 @@ func (a *asking) mergeApart(ctx context.Context, lasts []int64, all []map[market
 // open returns the callback for [marketplace.Arrival.Opened].
 func (a *asking) open(ctx context.Context) func(marketplace.Ref) (map[marketplace.Field]string, error) {
 	return func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
-		return a.s.opened(ctx, a.querier, ref)
+		if fields, ok := a.openedRefs[ref]; ok {
+			return fields, nil
+		}
+		fields, err := a.s.opened(ctx, a.querier, ref)
+		if err == nil && a.openedRefs != nil {
+			a.openedRefs[ref] = fields
+		}
+		return fields, err
 	}
 }
 

@@ -19,6 +19,7 @@ type planCache struct {
 	displaced []safety.Displaced
 	keptAway  *keptaway.Rule
 	guests    map[marketplace.ID]*marketplace.Arrival // because rechecking and wording a plan read one many times
+	stored    map[int64][]marketplace.Gap             // of a page of arrivals, by row
 
 	imported      map[marketplace.ID][]marketplace.Range
 	importedSince marketplace.Date
@@ -86,6 +87,33 @@ func (a *asking) readRechecks(ctx context.Context, only marketplace.ID) error {
 		a.plans.rechecked = map[marketplace.ID]*recheckedPlan{}
 		a.plans.guests = map[marketplace.ID]*marketplace.Arrival{}
 	}
+	moment := recheckMoment{a.revision, a.me, a.now}
+	mayShare := a.revision != 0 && a.mask == nil
+	if kept := a.s.rechecks.Load(); mayShare && kept != nil && kept.moment == moment {
+		a.plans.rechecked, a.plans.displaced, a.plans.complete = maps.Clone(kept.plans), kept.displaced, true
+		return nil
+	}
+	err := a.workOutRechecks(ctx, only)
+	if err == nil && mayShare && only.IsZero() {
+		a.s.rechecks.Store(&sharedRechecks{moment, maps.Clone(a.plans.rechecked), a.plans.displaced})
+	}
+	return err
+}
+
+// sharedRechecks saves the several queries of one page from each rechecking everyone. They must not change it.
+type sharedRechecks struct {
+	moment    recheckMoment
+	plans     map[marketplace.ID]*recheckedPlan
+	displaced []safety.Displaced
+}
+
+type recheckMoment struct {
+	revision int64
+	reader   marketplace.Actor
+	now      marketplace.Instant
+}
+
+func (a *asking) workOutRechecks(ctx context.Context, only marketplace.ID) error {
 	a.plans.rechecked[only], a.plans.complete = nil, only.IsZero()
 	if len(a.myOrgs()) == 0 {
 		return nil
@@ -216,7 +244,30 @@ func (a *asking) knownGaps(ctx context.Context, row int64, guest marketplace.ID)
 	} else if p != nil {
 		return slices.Clone(p.gaps), nil
 	}
+	if gaps, ok := a.plans.stored[row]; ok {
+		return slices.Clone(gaps), nil
+	}
 	return gapsOf(ctx, a, row)
+}
+
+// storedGaps is gapsOf for many rows.
+func storedGaps(ctx context.Context, q querier, rows []int64) (map[int64][]marketplace.Gap, error) {
+	all := make(map[int64][]marketplace.Gap, len(rows))
+	for _, row := range rows {
+		all[row] = nil
+	}
+	var row int64
+	var g marketplace.Gap
+	into := append(gapFields(&g), &row)
+	// The primary key gives each person's gaps in order, and sorting them again is slow.
+	err := q.each(ctx, "SELECT "+gapColumns+", g.arrival FROM json_each(?) j CROSS JOIN gap g ON g.arrival = j.value",
+		[]any{list(slices.Sorted(maps.Keys(all)))}, func(scan scanner) error {
+			g = marketplace.Gap{}
+			err := scan(into...)
+			all[row] = append(all[row], g)
+			return err
+		})
+	return all, err
 }
 
 // gapsForLeads leaves out what a stop has caused, unless the user is one of the guest's leads.

@@ -56,7 +56,11 @@ func (s *Store) EachJourney(ctx context.Context, landed marketplace.Range, visit
 			if a.folded[p.id] == nil {
 				continue
 			}
-			j, err := a.foldedJourney(ctx, p, false)
+			in, err := a.journeyInput(ctx, p)
+			if err != nil {
+				return err
+			}
+			j, err := marketplace.JourneyOf(in)
 			if err != nil {
 				return err
 			}

@@ -79,6 +79,7 @@ type Store struct {
 	rentChanges cache[rentChangesKey, keptRentChanges]
 	guestNights cache[string, keptNights] // by organisation
 	removals    atomic.Pointer[knownRemovals]
+	rechecks    atomic.Pointer[sharedRechecks]
 	safety      atomic.Pointer[safetyCache]
 	mask        atomic.Pointer[ownMask]
 	letters     letterCache
@@ -124,6 +125,7 @@ func (s *Store) committed(t *tx) {
 	if t.truncate {
 		s.fields.clear()
 		s.people.clear()
+		s.rechecks.Store(nil)
 	}
 	if t.meta.revision != t.metaBefore.revision {
 		s.watch.notify(t.meta.revision, changeOf(t.changed))

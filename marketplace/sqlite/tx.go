@@ -59,6 +59,8 @@ type tx struct {
 	holdCalls      bool                          // calls are not advanced
 	safety         safetyrows.Changes            // for safetyDuties
 	safetyCache    *safetyCache
+
+	decrypted map[openedKey]map[marketplace.Field]string // see keepDecrypted
 }
 
 // meta is the one row of the table of that name.
@@ -124,9 +126,15 @@ func (s *Store) attempt(ctx context.Context, f func(*tx) error, as db.Durability
 		s.giveWriter(c)
 		return db.Explain(err)
 	}
-	t := &tx{conn: c, s: s, now: s.now(), pending: newPending(), dutySources: map[dutyKey]dutySource{}, cells: map[marketplace.Cell]*countedCell{}, last: map[string]int64{}, logs: map[marketplace.DeviceID]deviceLog{}, received: map[int64]uint64{}, plans: map[marketplace.ID]bool{}}
+	t := &tx{
+		conn: c, s: s, now: s.now(), pending: newPending(), dutySources: map[dutyKey]dutySource{},
+		cells: map[marketplace.Cell]*countedCell{}, last: map[string]int64{}, logs: map[marketplace.DeviceID]deviceLog{},
+		received: map[int64]uint64{}, plans: map[marketplace.ID]bool{}, decrypted: map[openedKey]map[marketplace.Field]string{},
+	}
 	before := s.disk.rows(context.WithoutCancel(ctx), t)
-	err = t.run(ctx, f)
+	if err = t.run(ctx, f); err == nil {
+		s.keepDecrypted(t) // before another transaction can change the members
+	}
 	*wrote = s.disk.rows(context.WithoutCancel(ctx), t) > before
 	s.giveWriter(c)
 	if err != nil {

@@ -12,9 +12,7 @@ func (c RecordNotices) Decide(v View) (drafts []Draft, err error) {
 			return nil, Errorf(NotAllowed, "Only a lead or coordinator can record a phone call. Ask one of them.")
 		}
 		if given.Outcome == NoticePhoned {
-			if _, _, err = onSide(v, given.Key.About, SideNone); CodeOf(err) == NotFound {
-				_, _, err = partyTo(v, given.Key.About)
-			}
+			err = mayPhoneAbout(v, given.Key.About)
 		}
 		if err != nil {
 			return nil, err
@@ -22,6 +20,23 @@ func (c RecordNotices) Decide(v View) (drafts []Draft, err error) {
 		drafts = append(drafts, Draft{Fact: &given})
 	}
 	return drafts, nil
+}
+
+// mayPhoneAbout allows either side of a booking or pairing. It also allows the leads of a guest who has since changed
+// trust, because they pass on news to her.
+func mayPhoneAbout(v View, agreement ID) error {
+	leads := func(guest ID) bool { _, err := arrivalToChange(v, guest); return err == nil }
+	if _, b, err := bookingOf(v, agreement); CodeOf(err) != NotFound {
+		if err == nil && !slices.ContainsFunc(b.Guests(), leads) {
+			_, _, err = onSide(v, agreement, SideNone)
+		}
+		return err
+	}
+	_, p, err := pairingOf(v, agreement)
+	if err == nil && !leads(p.Facts.Arrival) {
+		_, _, err = partyTo(v, agreement)
+	}
+	return err
 }
 
 // copyForNode returns the copy that the member's node needs, and the entry that already holds it, if any.

@@ -5,9 +5,13 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/sync/oplog"
 )
 
 // Fixed examples of features that meet only in a few of TestBusyWeeks' histories.
@@ -73,4 +77,34 @@ func TestAFormerLeadStillSendsHerOwnNumberToGuests(t *testing.T) {
 	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleHost})
 	k.hosts()
 	expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Phone, newPhone)
+}
+
+func TestANewTrustCanMarkANumberAsPassedOn(t *testing.T) {
+	p := newPlan(t)
+	newLead := invite(t, p.founder, p.c, t.TempDir(), "Ned Lead", "RTP", m.RoleLead)
+	even(t, p.founder, newLead)
+	var calls []m.Command
+	for _, about := range []m.ID{p.booking, p.lift().Pairing} {
+		call := m.RecordNotices{{Key: m.NoticeKey{Kind: notice.TaskGiveNumber, About: about, Cause: 1}, Outcome: m.NoticePhoned}}
+		_, err := newLead.Do(t.Context(), call)
+		expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+		calls = append(calls, call)
+	}
+	p.do(p.founder, m.MoveArrival{Arrival: p.guest, Org: "RTP"})
+	even(t, p.founder, newLead)
+	expect.Len(t, do(t, newLead, m.Batch{Commands: calls}).Refs, 2)
+}
+
+func TestAGuestsPageSaysHowToReachTheComputerWithTheCalendar(t *testing.T) {
+	p := newPlan(t)
+	p.c.set(p.dates.From - 3)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+	booking := p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	do(t, p.founder, m.AcceptBooking{Booking: booking, Via: m.ViaPhone}) // while the host's computer is off
+	even(t, p.founder, p.lead)
+	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Ask Siân Rees to open Settle.")
+
+	held := map[oplog.DeviceID][]sqlite.Held{oplog.DeviceID(p.founder.Device()): nil}
+	expect.NoError(t, p.lead.NoteReceipts(t.Context(), delivery.Hand, p.c.now, held))
+	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Send Siân Rees a transfer file")
 }

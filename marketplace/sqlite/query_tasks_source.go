@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/today"
@@ -32,6 +33,12 @@ func (s *taskSource) lookUp(query string, id marketplace.ID, dest ...any) {
 }
 
 func (s *taskSource) View() marketplace.View { return trialView{s.ctx, s.a} }
+
+func (s *taskSource) SharingRoute() delivery.Route {
+	standing, err := s.a.delivery(s.ctx)
+	s.keep(err)
+	return standing.Route
+}
 
 func (s *taskSource) PersonName(id marketplace.ID) string {
 	name, err := s.a.person(s.ctx, id)

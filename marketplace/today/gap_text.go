@@ -241,7 +241,7 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 			next = fmt.Sprintf("Find a room for %s.", plural.Of(nights.Nights(), "night"))
 		}
 	}
-	overtaken := r.rows != nil && slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
+	overtaken := slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
 	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() && !overtaken {
 		next = r.describeWait(a, nights)
 	}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -151,7 +152,17 @@ type reader struct {
 	olderNews bool // see Summary.OlderNews
 }
 
+// routeSource is a [Source] that knows how its computer shares.
+type routeSource interface{ SharingRoute() delivery.Route }
+
+// newReader takes nil rows for wording a single task.
 func newReader(src Source, rows *taskrows.Rows) *reader {
+	if rows == nil {
+		rows = &taskrows.Rows{}
+		if s, ok := src.(routeSource); ok {
+			rows.Delivery.Route = s.SharingRoute()
+		}
+	}
 	v := src.View()
 	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}
 	r.today, r.sites = r.now.Date(), map[marketplace.ID]string{}

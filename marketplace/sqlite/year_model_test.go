@@ -38,13 +38,14 @@ type weekModel struct {
 	visits    map[visit]bool
 	kept      map[m.ID]bool // agreements that a lead has chosen to keep
 
-	mayLackNumber map[m.ID]bool // whoever accepted the match may not read the driver's number, so the lead is asked for it
+	hostNames     map[[16]byte]string // in lists of rooms, by the key of the import
+	mayLackNumber map[m.ID]bool       // whoever accepted the match may not read the driver's number, so the lead is asked for it
 }
 
 func newWeekModel() weekModel {
 	return weekModel{
 		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
-		joined: map[m.ID]m.ID{}, mayLackNumber: map[m.ID]bool{},
+		joined: map[m.ID]m.ID{}, mayLackNumber: map[m.ID]bool{}, hostNames: map[[16]byte]string{},
 		slept: map[m.ID]*realStay{}, visits: map[visit]bool{}, kept: map[m.ID]bool{},
 		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, told: map[m.ID]relied{}, written: map[string]bool{},
 	}
@@ -223,8 +224,15 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		add(c.Name, c.Org, c.Roles)
 	case m.InvitePerson:
 		add(c.Name, c.Org, c.Roles)
+	case m.ImportRoom:
+		w.hostNames[c.Facts.Import] = c.HostName
 	case m.AddAwaitedHost:
-		add(w.unique("Awaited%d"), w.rooms[c.Room].Facts.HostOrg, m.RoleHost)
+		listed := w.rooms[c.Room].Facts
+		namesake := slices.ContainsFunc(w.people, func(p *colleague) bool {
+			return p.name == w.hostNames[listed.Import] && w.person(p.id).stopped
+		})
+		add(w.unique("Awaited%d"), listed.HostOrg, m.RoleHost)
+		w.people[len(w.people)-1].stopped = namesake // until a coordinator says that they are someone else
 	case m.AddAwaitedVolunteer:
 		if !c.Discard {
 			add(w.unique("Awaited%d"), "RXX", m.RoleVolunteer)

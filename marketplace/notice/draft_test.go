@@ -102,3 +102,12 @@ func TestALinkHasAllOfItsTextOrSaysSo(t *testing.T) {
 		expect.Equal(t, notice.NeedsPasting(link), !strings.Contains(link, "confirmed%20the%20booking"), words)
 	}
 }
+
+func TestADraftSaysOnceWhatAVolunteerDoes(t *testing.T) {
+	a := edited(request(), help(m.OfferPickup), noRelay, expectsAda)
+	a.ByThem = true
+	body := draftsOf(a)[0].Body
+	for _, words := range []string{"now confirmed", "latest details", "Greet the guest"} {
+		expect.Equal(t, strings.Count(body, words), 1, words)
+	}
+}

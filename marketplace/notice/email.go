@@ -168,8 +168,11 @@ func (n *Notice) addTo(paragraphs []string, now marketplace.Instant) []string {
 	if n.NeedsAnswer() {
 		return append(paragraphs, n.paragraph(now))
 	}
-	opening, terms := n.wording().opening, n.terms(now)
+	opening, terms, duties := n.wording().opening, n.terms(now), n.duties()
 	if i := slices.Index(paragraphs, terms); i >= 0 {
+		if slices.ContainsFunc(paragraphs[:i], func(p string) bool { return strings.HasSuffix(p, duties) }) {
+			opening = strings.TrimSuffix(opening, duties)
+		}
 		return slices.Insert(paragraphs, i, opening)
 	}
 	return append(paragraphs, opening, terms)

@@ -65,9 +65,7 @@ func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketp
 	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due, own: own}, func() text {
 		row := r.BookingRow(b.ID)
 		row.RoomTitle = quoted(row.RoomTitle)
-		t := words(row)
-		t.title = strings.ReplaceAll(t.title, " A colleague", " "+unnamed) // a guest whose name cannot be read
-		return t
+		return words(row)
 	})
 }
 

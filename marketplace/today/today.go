@@ -219,6 +219,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 	all := make([]marketplace.Task, len(tasks))
 	for i, t := range tasks {
 		w := t.words()
+		w.title = strings.ReplaceAll(w.title, " A colleague", " "+unnamed) // a guest whose name is erased or cannot be read
 		if t.landing && !w.saysWhen {
 			a := r.ArrivalRow(t.arrival)
 			w.detail = sentences(r.whoArrivesWhen(&a)+".", w.detail)

@@ -28,7 +28,7 @@ func (a *Arrival) CommitmentFor(kind OfferKind, at, asked Instant) Commitment {
 		c.Span = Span{LandsFrom(at), startOf(at.Date() + 1)}
 	case kind.OneOff():
 		c.Span = Span{at, at + clash}
-	case kind == OfferBuddy:
+	case kind == OfferBuddy, kind == OfferHousing: // these end without anyone saying so
 		c.Span = Span{startOf(begins), startOf(begins + BuddyDays)}
 	default:
 		c.Span = Span{startOf(begins), endOfTime}

@@ -131,7 +131,7 @@ func (s *seeker) meritsOf(o *offer) merits {
 			counted = append(counted, c)
 		}
 	}
-	m.unconfirmed = o.state == marketplace.OfferLapsed
+	m.unconfirmed = s.today > o.HeardOn()+marketplace.OfferLasts // its state may be full, from matches that are over
 	m.approvedTrip = m.sameTrip && o.clearance.Unapproved == ""
 	m.supporting = marketplace.MostPeople(counted, s.wanted.Span)
 	return m

@@ -15,6 +15,7 @@ import (
 type scheme struct {
 	*world
 	room, offer m.ID
+	people      []m.ID
 }
 
 func newScheme(t *testing.T) *scheme {
@@ -49,6 +50,7 @@ func (s *scheme) member(name string, role m.Roles) (id m.ID) {
 			id = p.Person.ID
 		}
 	}
+	s.people = append(s.people, id)
 	return id
 }
 
@@ -69,8 +71,8 @@ func (s *scheme) place() m.ID {
 	return booking
 }
 
-func (s *scheme) suggested() []match.Candidate {
-	ranking, err := safety.Read(s.t.Context(), s.store, match.Rank, match.Need{Arrival: s.arrival, Kind: m.OfferPickup})
+func (s *scheme) suggested(kind m.OfferKind) []match.Candidate {
+	ranking, err := safety.Read(s.t.Context(), s.store, match.Rank, match.Need{Arrival: s.arrival, Kind: kind})
 	expect.NoError(s.t, err)
 	expect.Equal(s.t, ranking.Why, "", s.now)
 	return ranking.Candidates
@@ -89,6 +91,8 @@ func (s *scheme) followHome(seen map[m.TaskKind]int) {
 			room, err := s.store.RoomDetail(s.t.Context(), task.About)
 			expect.NoError(s.t, err)
 			s.do(m.ChangeRoom{Room: task.About, Facts: room.Facts, Safety: s.checks()})
+		case "renew_approval":
+			s.do(safety.Approve{People: []m.ID{task.About}, Checks: safety.AllChecks})
 		case "confirm_offer":
 			s.do(task.Ways()[0].Do)
 		}
@@ -97,6 +101,11 @@ func (s *scheme) followHome(seen map[m.TaskKind]int) {
 
 func TestASchemeThatOnlyFollowsHomeLastsTwoYears(t *testing.T) {
 	s, seen := newScheme(t), map[m.TaskKind]int{}
+	policy, err := safety.ReadAll(t.Context(), s.store, safety.PolicyOf)
+	expect.NoError(t, err)
+	policy.Required = true
+	s.do(policy)
+	s.do(safety.Approve{People: s.people, Checks: safety.AllChecks})
 	for month := 1; month <= 25; month++ {
 		s.wait(30)
 		s.followHome(seen)
@@ -104,13 +113,14 @@ func TestASchemeThatOnlyFollowsHomeLastsTwoYears(t *testing.T) {
 			continue
 		}
 		s.place()
-		pairing := s.do(m.AskVolunteer{Offer: s.suggested()[0].Offer, Arrival: s.arrival}).Began[0]
+		pairing := s.do(m.AskVolunteer{Offer: s.suggested(m.OfferPickup)[0].Offer, Arrival: s.arrival}).Began[0]
 		s.do(m.AnswerPairing{Pairing: pairing, Accept: true})
 		expect.Contains(t, text(s.pack()), "Omar will meet you")
 		expect.Contains(t, text(s.pack()), "1 Mill Lane")
 	}
 	expect.Equal(t, strings.Count(text(s.pack()), "may be out of date"), 1)
 	expect.Equal(t, seen["confirm_offer"], 1)
+	expect.Equal(t, seen["renew_approval"], 2)
 	for _, kind := range []m.TaskKind{m.TaskReconfirm, m.TaskRenewCheck, "review_rents", "review_law"} {
 		expect.AtLeast(t, seen[kind], 1, kind)
 	}
@@ -121,7 +131,7 @@ func TestASilentVolunteerIsAskedLastUntilTheyAnswer(t *testing.T) {
 	s.wait(m.OfferLasts + 1)
 	fresh := s.driver("Pia Stone")
 	s.place()
-	all := s.suggested()
+	all := s.suggested(m.OfferPickup)
 	expect.Len(t, all, 2)
 	expect.Equal(t, all[0].Offer, fresh)
 	expect.Equal(t, all[1].Reasons[0], "Offer not confirmed since 1 December 2026")
@@ -134,4 +144,34 @@ func TestASilentVolunteerIsAskedLastUntilTheyAnswer(t *testing.T) {
 	offer, err := s.store.OfferDetail(t.Context(), s.offer)
 	expect.NoError(t, err)
 	expect.Equal(t, offer.State, m.OfferOpen)
+}
+
+func TestHelpThatNobodyEndsFreesItsPlace(t *testing.T) {
+	for _, kind := range []m.OfferKind{m.OfferBuddy, m.OfferHousing} {
+		t.Run(kind.String(), func(t *testing.T) {
+			s := newScheme(t)
+			offer := s.do(m.MakeOffer{Facts: m.OfferFacts{Kind: kind, Capacity: 1, Volunteer: s.member("Pia Stone", m.RoleVolunteer)}}).Began[0]
+			helps := func() {
+				pairing := s.do(m.AskVolunteer{Offer: offer, Arrival: s.arrival}).Began[0]
+				s.do(m.AnswerPairing{Pairing: pairing, Accept: true})
+			}
+			listed := func() m.OfferRow {
+				rows, err := s.store.Offers(t.Context(), m.OfferFilter{Kind: &kind})
+				expect.NoError(t, err)
+				return rows[0]
+			}
+			s.place()
+			helps()
+			s.wait(m.BuddyDays)
+			expect.Equal(t, listed().State, m.OfferFull)
+
+			s.wait(14)
+			expect.Equal(t, listed().State, m.OfferLapsed)
+			expect.Equal(t, listed().Taken, 0)
+			s.place()
+			expect.Equal(t, s.suggested(kind)[0].Reasons[0], "Offer not confirmed since 1 December 2026")
+			helps()
+			expect.Equal(t, listed().Taken, 1)
+		})
+	}
 }

@@ -13,7 +13,8 @@ import (
 
 // offerStateAt is an offer's state. Its arguments are today, the day for which a buddy is wanted, and today again.
 var offerStateAt = fmt.Sprintf(`CASE WHEN o.state <> {offer: open} THEN o.state WHEN o.volunteer_left OR o.until > 0 AND ? > o.until THEN {offer: closed}
-	WHEN o.taken >= o.capacity AND o.kind IN (%s) AND (o.kind <> {help: buddy} OR o.capacity <= (SELECT count(*) FROM pairing p
+	WHEN o.taken >= o.capacity AND o.kind IN (%s)
+		AND (o.kind NOT IN ({help: buddy}, {help: housing}) OR o.capacity <= (SELECT count(*) FROM pairing p
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival a ON a.arrival = g.id
 		WHERE p.offer = o.offer AND p.state = {pairing: accepted} AND abs(max(ifnull(a.at, 0), p.asked_at) / %d - ?) < %d)) THEN {offer: full}
 	WHEN ? >= o.lapses THEN {offer: lapsed} ELSE {offer: open} END`,
@@ -172,9 +173,10 @@ func (a *asking) offers(ctx context.Context, w where, on marketplace.Date, limit
 	return rows, err
 }
 
-// freeFinishedPlaces stops counting a buddy's matches that are over, although nobody has ended them.
+// freeFinishedPlaces stops counting matches that are over, although nobody has ended them.
 func (a *asking) freeFinishedPlaces(ctx context.Context, r *marketplace.OfferRow) error {
-	if r.Facts.Kind != marketplace.OfferBuddy || r.Taken == 0 {
+	ends := r.Facts.Kind == marketplace.OfferBuddy || r.Facts.Kind == marketplace.OfferHousing
+	if !ends || r.Taken == 0 {
 		return nil
 	}
 	old, err := one(ctx, a, "SELECT 1 FROM pairing WHERE offer = "+numberOf+" AND state = {pairing: accepted} AND asked_at < ?",

@@ -26,6 +26,24 @@ func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	}})
 }
 
+func TestSomeoneWhoMovedInIsTakenToHaveLeftTheTrust(t *testing.T) {
+	for want, arrived := range map[string]m.Date{"arrival_cancelled": 0, "left": m.NewDate(2026, 12, 8)} {
+		desk, d := uitest.New(t), someone()
+		d.d.Bookings = []m.BookingRow{{Booking: m.ID{7}, ArrivedOn: arrived}}
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+		uitest.Press(t, desk, "Close arrival")
+		expect.Equal(t, uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].Value(), want)
+	}
+}
+
+func TestSomeoneWhoLivesHereHasNotLanded(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	d.d.Airport, d.d.Flight, d.d.Route, d.d.Pairings = "", "", m.RouteRefugee, nil
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Wants(t, desk.Page(), "Not needed")
+	uitest.Lacks(t, desk.Page(), "Landed")
+}
+
 type registering struct{ *data }
 
 func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {

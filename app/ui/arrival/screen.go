@@ -3,6 +3,7 @@ package arrival
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -237,14 +238,18 @@ func (s *screen) findRoom() {
 		Set("leave", nights.To.String()).Set("near", d.Site))
 }
 
-// closeArrival asks why they will not come.
+// closeArrival asks why. Someone who has moved in cannot be "no longer coming", and would not be counted as a leaver.
 func (s *screen) closeArrival() {
 	reason := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.ReasonArrivalCancelled.String(), Label: marketplace.ReasonArrivalCancelled.Label()},
 		{Value: marketplace.ReasonLeft.String(), Label: "Has left the trust"},
 		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
 	}, nil)
-	reason.SetValue(marketplace.ReasonArrivalCancelled.String())
+	likeliest := marketplace.ReasonArrivalCancelled
+	if slices.ContainsFunc(s.detail.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
+		likeliest = marketplace.ReasonLeft
+	}
+	reason.SetValue(likeliest.String())
 	var dismiss func()
 	effect := xwidget.NewText(xwidget.Body, "Their requests, future bookings and volunteer matches will be cancelled. "+
 		"The hosts and volunteers will be told. Do not close the record of someone who has found a home, because their support would end.")

@@ -35,6 +35,7 @@ func BedOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 
 // PickupOf returns the state of an arrival's pickup, in the words that Gaps uses.
 func PickupOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
+	livesHere := r.Route == marketplace.RouteDomestic || r.Airport == "" && r.Route > marketplace.RouteInternational
 	switch {
 	case r.PickupGap.Kind != 0:
 		return r.PickupGap.Provided()
@@ -44,14 +45,14 @@ func PickupOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 		return marketplace.Provided{State: marketplace.ProvisionDone, Label: Word(r.Pickup)}
 	case r.PickupArranged:
 		return arrangedOutside
-	case marketplace.LandedBy(r.At) < marketplace.InstantOf(now):
+	case marketplace.LandedBy(r.At) < marketplace.InstantOf(now) && !livesHere:
 		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Landed"}
 	case r.HasPickup:
 		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.Pickup)}
-	case r.Airport == "" && r.Route <= marketplace.RouteInternational:
-		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "No airport"}
-	case r.Airport == "" || r.Route == marketplace.RouteDomestic:
+	case livesHere:
 		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Not needed"}
+	case r.Airport == "":
+		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "No airport"}
 	}
 	return marketplace.Gap{Kind: marketplace.GapPickup}.Provided()
 }

@@ -42,7 +42,7 @@ func (s *screen) plan(c today.Coming) fyne.CanvasObject {
 		facts.Add(xwidget.Inset(0, 0, look.Space8, 0, xwidget.NewBanner(xwidget.BannerWarning, "", strings.Join(c.Changes, " "))))
 	}
 	for _, l := range c.Lines {
-		label := container.NewGridWrap(fyne.NewSize(112, 22), xwidget.NewLine(xwidget.Muted, l.Label))
+		label := container.NewGridWrap(fyne.NewSize(132, 22), xwidget.NewLine(xwidget.Muted, l.Label))
 		facts.Add(xwidget.TopRow(look.Space8, label, xwidget.Grow(xwidget.NewText(xwidget.Body, l.Value))))
 	}
 	c.Detail = ""

@@ -58,7 +58,16 @@ func (f *form) kindBoxes() fyne.CanvasObject {
 	all := xwidget.Columns(3, 224, 0)
 	f.errands = xwidget.Columns(3, 224, 0)
 	f.errands.Hide()
+	everyErrand := xwidget.NewCheckBox("First-week errands", func(on bool) {
+		f.touch()
+		for _, kind := range errands {
+			f.pick(kind, on)
+		}
+	})
 	for _, c := range choices {
+		if c.kind == errands[0] {
+			all.Add(everyErrand)
+		}
 		box := xwidget.NewCheckBox(c.kind.Label(), func(on bool) {
 			f.touch()
 			f.pick(c.kind, on)
@@ -71,12 +80,6 @@ func (f *form) kindBoxes() fyne.CanvasObject {
 			all.Add(box)
 		}
 	}
-	all.Add(xwidget.NewCheckBox("First-week errands", func(on bool) {
-		f.touch()
-		for _, kind := range errands {
-			f.pick(kind, on)
-		}
-	}))
 	return xwidget.VBox(0, all, f.errands)
 }
 

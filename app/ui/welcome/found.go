@@ -105,7 +105,7 @@ func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 			}
 			return c
 		}},
-		{Title: "Places left", Width: 124, Cell: func(o row) xwidget.Cell {
+		{Title: "Places left", Width: 156, Cell: func(o row) xwidget.Cell {
 			if o.Clearance.Stopped {
 				return xwidget.TagCell(look.Danger, "Not available")
 			}

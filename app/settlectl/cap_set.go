@@ -20,7 +20,7 @@ type capSetCmd struct {
 	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Set an area's average weekly rent, not including bills, such as Leeds=£110. Repeat this option for each area."`
 	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area and its average weekly rent. Repeat this option for each area."`
 	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import local averages from a CSV or XLSX file with the columns Area and Average."`
-	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the Local Housing Allowance rates that the Department for Work and Pensions publishes each April."`
+	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the 30th percentile rents from the Valuation Office Agency's latest Local Housing Allowance workbook. The allowance itself can be frozen."`
 	Sheet          string            `help:"The sheet to import, if the workbook has more than one."`
 	ReplaceEntered bool              `help:"Use with --rates to also replace averages that a coordinator has entered or raised."`
 	Raise          float64           `placeholder:"PERCENT" help:"Raise every average by this percentage."`

@@ -14,7 +14,7 @@ import (
 type closeCmd struct {
 	Arrival string             `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons}"`
-	On      marketplace.Date   `placeholder:"DATE" help:"With --reason left, the date they left the trust. Default: today."`
+	On      marketplace.Date   `placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
 	Why     string             `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
 

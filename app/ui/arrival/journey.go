@@ -244,7 +244,11 @@ func (s *screen) asides() []fyne.CanvasObject {
 	if j.HasStages() {
 		card("Registration", "Edit stage", s.askStage, "Stage", j.Stage.Label())
 	}
-	home := card("Next home", "Edit plan", s.askHome, "Current stay ends", long(j.StayEnds), "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
+	stayEnds := long(j.StayEnds)
+	if j.Home.State == marketplace.HomeNotNeeded && len(s.detail.Bookings) == 0 { // their own home has no last day
+		stayEnds = ""
+	}
+	home := card("Next home", "Edit plan", s.askHome, "Current stay ends", stayEnds, "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
 		"Guarantor", j.Home.Guarantor.Label(), "Organisation", s.desk.Reference().OrganisationName(j.Home.Org))
 	if !j.Leads || s.detail.Closed {
 		return cards

@@ -36,12 +36,20 @@ func TestSomeoneWhoMovedInIsTakenToHaveLeftTheTrust(t *testing.T) {
 	}
 }
 
-func TestSomeoneWhoLivesHereHasNotLanded(t *testing.T) {
+type housed struct{ *data }
+
+func (d housed) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
+	j, err := d.data.Journey(ctx, id)
+	j.Home.State, j.StayEnds = m.HomeNotNeeded, m.NewDate(2026, 12, 9)
+	return j, err
+}
+
+func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Airport, d.d.Flight, d.d.Route, d.d.Pairings = "", "", m.RouteRefugee, nil
-	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
-	uitest.Wants(t, desk.Page(), "Not needed")
-	uitest.Lacks(t, desk.Page(), "Landed")
+	desk.Put(arrival.New(desk, housed{d}, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Wants(t, desk.Page(), "Next home", "Not needed")
+	uitest.Lacks(t, desk.Page(), "Landed", "Current stay ends")
 }
 
 type registering struct{ *data }

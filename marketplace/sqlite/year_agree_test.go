@@ -153,13 +153,14 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && b.Dates.To > w.today() }) {
 		address := sure(desk.lead.store.BookingDetail(w.t.Context(), b.ID)).Address
 		sameHouse := !w.isUsable(b) && slices.ContainsFunc(w.staysOf(g), func(other weekStay) bool {
-			return isFirm(other) && w.isUsable(other) && other.room.Facts.Home == b.room.Facts.Home
+			lastMorning := other.State == m.StateArrived && other.Dates.To == w.today() && !w.hostOf(other.room).stopped
+			return (isFirm(other) && w.isUsable(other) || lastMorning) && other.room.Facts.Home == b.room.Facts.Home
 		})
 		if sameHouse || w.isUsable(b) && w.mayBeReplaced(b, g) || address == "" && mayLackAddress(b.room) {
 			continue
 		}
 		if shown := address != "" && strings.Contains(text, address); shown != w.isUsable(b) {
-			w.breaks("agree", "the pack has the address: %t, for %s at %q", shown, w.nameOf(b.ID), address)
+			w.breaks("agree", "the pack has the address: %t, for %s (%s) at %q", shown, w.nameOf(b.ID), b.State, address)
 		}
 	}
 	if w.isToLand(g) {

@@ -202,7 +202,9 @@ func (d *ArrivalDetail) Closing(why Reason) (c CloseArrival, told []string) {
 	for i := range d.Pairings {
 		if p := &d.Pairings[i]; p.State == PairingAsked || p.State == PairingAccepted {
 			open.Pairings = append(open.Pairings, p.Pairing)
-			tell(p.Volunteer, "")
+			if why != ReasonLeft || !p.Over {
+				tell(p.Volunteer, "")
+			}
 		}
 	}
 	return CloseArrival{Arrival: d.Arrival, Reason: why, Open: &open}, told
@@ -260,18 +262,31 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 		}
 	}
 	for _, id := range open.Pairings {
-		_, p, err := partyTo(v, id)
+		o, p, err := partyTo(v, id)
 		if err != nil {
 			return nil, err
 		}
 		if p.Facts.Arrival != a.ID || p.State != PairingAsked && p.State != PairingAccepted {
 			continue
 		}
-		if err := add(TakeBackPairing{Pairing: id, Reason: c.Reason}.Decide(v)); err != nil {
+		if err := add(c.endHelp(v, a, o.Facts.Kind, p)); err != nil {
 			return nil, err
 		}
 	}
 	return append(drafts, Draft{Subject: a.ID, Fact: &ArrivalClosed{Reason: c.Reason}}), nil
+}
+
+// endHelp withdraws a pairing, so that its volunteer is told. Help that a leaver has already had is not withdrawn.
+func (c CloseArrival) endHelp(v View, a *Arrival, kind OfferKind, p *Pairing) ([]Draft, error) {
+	help := PairingRow{Kind: kind, State: p.State, At: p.Facts.At, Contacts: p.Contacts}
+	help.Begins = max(a.Facts.At, p.AnsweredAt).Date()
+	switch {
+	case c.Reason != ReasonLeft || !help.IsOverAt(InstantOf(v.Now())):
+		return TakeBackPairing{Pairing: p.ID, Reason: c.Reason}.Decide(v)
+	case kind.OneOff(): // someone still has to record whether it happened
+		return nil, nil
+	}
+	return FinishPairing{Pairing: p.ID, To: PairingEnded}.Decide(v)
 }
 
 // AliasIn returns the entry whose text holds the alias.

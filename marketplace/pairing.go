@@ -56,6 +56,7 @@ type PairingRow struct {
 	Destination string  // of one-off help: the town and first part of the postcode, once a bed is booked
 	Begins      Date    // of ongoing help: the landing or the acceptance, whichever is later
 	AnswerBy    Instant // when the next volunteer is asked; an answer counts until Deadline
+	Over        bool    // see [PairingRow.IsOverAt]
 	Consented   bool    // accepted, and waiting for the computer that keeps the offer
 	MayAnswer   bool    // the user is the volunteer, or can answer for them
 	Job         string  // the guest's staff group and workplace, as every member can see them
@@ -68,6 +69,16 @@ func (p *PairingRow) Week(on Date) int {
 		return 0
 	}
 	return int(on-p.Begins)/7 + 1
+}
+
+// IsOverAt reports whether accepted help asks nothing more of the volunteer, although nobody has recorded its end.
+func (p *PairingRow) IsOverAt(now Instant) bool {
+	if p.State != PairingAccepted || p.Kind.OneOff() && p.At.IsZero() {
+		return false
+	}
+	c := new(Arrival).CommitmentFor(p.Kind, p.At, startOf(p.Begins))
+	c.extend(p.Contacts)
+	return c.Span.Until <= now
 }
 
 // Details returns what a volunteer needs in order to meet the guest, beside name and time.

@@ -48,6 +48,16 @@ func (o *Offer) IsOver(v View, p *Pairing) bool {
 	return err == nil && c.Span.Until <= InstantOf(v.Now())
 }
 
+// extend continues a commitment for as long as they keep in touch after its planned end.
+func (c *Commitment) extend(contacts []ContactLogged) {
+	planned := c.Span.Until
+	for _, contact := range contacts {
+		if on := startOf(contact.On); on >= planned {
+			c.Span.Until, c.changed = max(c.Span.Until, startOf(contact.On+continuedDays)), endOfTime
+		}
+	}
+}
+
 func (o *Offer) commitmentOf(v View, p *Pairing) (Commitment, error) {
 	a, err := v.Arrival(p.Facts.Arrival)
 	if CodeOf(err) == NotFound {
@@ -58,12 +68,7 @@ func (o *Offer) commitmentOf(v View, p *Pairing) (Commitment, error) {
 	}
 	c := a.CommitmentFor(o.Facts.Kind, p.Facts.At, p.AskedAt)
 	c.Pairing, c.Offer, c.Accepted = p.ID, o.ID, p.State == PairingAccepted
-	planned := c.Span.Until
-	for _, contact := range p.Contacts {
-		if on := startOf(contact.On); on >= planned {
-			c.Span.Until, c.changed = max(c.Span.Until, startOf(contact.On+continuedDays)), endOfTime
-		}
-	}
+	c.extend(p.Contacts)
 	if c.Kind == OfferPickup && c.Span.Until > InstantOf(v.Now()) {
 		var details PairingDetails
 		details, err = ReadPairingDetails(v.Opened, p.DetailsIn())

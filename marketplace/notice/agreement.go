@@ -66,6 +66,7 @@ type Agreement struct {
 	Help    marketplace.OfferKind
 	Meeting marketplace.Instant // of one-off help
 	Arrives marketplace.Date    // the day of the landing, for ongoing help
+	Ended   bool                // ongoing help stopped because the guest left, so it is not called cancelled
 
 	Others   int                 // who still share the trip, where this person's part in it has changed
 	OthersAt marketplace.Instant // when the last of them is to be met

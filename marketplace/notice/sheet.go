@@ -194,6 +194,9 @@ func (n *Notice) Label() string {
 	if n.Key.Kind == kindMoved && !n.flies() {
 		return "New arrival time"
 	}
+	if n.Ended && n.Key.Kind == kindCancelled {
+		return "End of match"
+	}
 	if n.losesPassenger() && !n.history {
 		return "One person fewer"
 	}

@@ -84,6 +84,9 @@ func (n *Notice) wording() wording {
 	if n.addsGuest && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can another guest share the room?", marketplace.JoinWords + " Do you agree?"}
 	}
+	if n.Ended && n.Key.Kind == kindCancelled {
+		w = wording{"Your match has ended", "We have ended this match, so you do not need to do anything more. Thank you for volunteering."}
+	}
 	if n.ImportUndone && n.Key.Kind == kindCancelled {
 		w.opening = "We have cancelled this booking because it was recorded by mistake. " +
 			"If you are expecting this guest, or they are staying with you, please contact the recruitment lead."

@@ -211,6 +211,16 @@ var journeys = map[string]func(*plan){
 		p.do(p.host, p.reads(p.host, "12 weeks as a buddy for Adaeze")[1].Do)
 		p.equal(p.tasksOf(p.host, m.TaskKeepInTouch), 0)
 	},
+	"a buddy hears that a leaver's match has ended": func(p *plan) {
+		p.leaveOnDay(83)
+		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 1)
+		p.reads(p.host, "There is no longer any need to support")
+	},
+	"a buddy hears nothing of a leaver once the 12 weeks are over": func(p *plan) {
+		p.leaveOnDay(85)
+		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 0)
+		p.equal(p.page(p.lead).Pairings[0].State, m.PairingEnded)
+	},
 	"silence reaches a pastoral person who is not a lead": func(p *plan) {
 		pastoral := invite(p.t, p.founder, p.c, p.t.TempDir(), "Joan Ede", "RXX", m.RoleVolunteer)
 		evenAll(p.t, p.founder, pastoral, p.lead)
@@ -272,4 +282,14 @@ func TestJourneys(t *testing.T) {
 			p.equal(sure(p.lead.Digest(t.Context())), sure(p.founder.Digest(t.Context())))
 		})
 	}
+}
+
+// leaveOnDay gives the guest a buddy, and later records that she has left the trust.
+func (p *plan) leaveOnDay(n int) {
+	offer := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+	p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest}), Accept: true})
+	p.day(n)
+	d := p.page(p.lead)
+	closing, _ := d.Closing(m.ReasonLeft)
+	p.do(p.lead, m.RecordLeaving{Arrival: p.guest, Open: closing.Open})
 }

@@ -195,7 +195,7 @@ const (
 				AND (e.clock >> 16) / 1000 - p.finished_on * 86400 BETWEEN -3600 AND 86400))`
 
 	agreementPairings = `SELECT p.id, p.arrival, p.lead, o.volunteer, o.org, p.guest_org, o.kind, p.at, p.state, p.deadline,
-		p.consent_at > 0, ` + calledOffAt + ` > 0, p.ended_by = {side: guest},
+		p.consent_at > 0, ` + calledOffAt + ` > 0, p.ended_by = {side: guest}, p.reason,
 		max(p.asked_at, p.answered_at, ` + calledOffAt + `), p.asked_at,
 		v.at, v.airport, max(v.lands_since, v.airport_since), ` + turnHours + `,
 		(SELECT clock FROM entry WHERE id = p.asked_entry)
@@ -320,10 +320,11 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var g notice.Agreement
 		var state marketplace.PairingState
 		var consented, calledOff, byLead bool
+		var reason marketplace.Reason
 		var hours int
 		var briefed marketplace.Clock
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
-			&consented, &calledOff, &byLead, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed)
+			&consented, &calledOff, &byLead, &reason, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed)
 		if err == nil {
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}
@@ -342,7 +343,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		case state == marketplace.PairingAccepted:
 			g.Stage, g.ByThem = notice.Confirmed, true
 		case calledOff:
-			g.Stage = notice.Cancelled
+			g.Stage, g.Ended = notice.Cancelled, reason == marketplace.ReasonLeft && !g.Help.OneOff()
 		case state == marketplace.PairingWithdrawn && byLead && inTime && err == nil:
 			var last marketplace.Clock
 			_, last, err = a.clocksOf(ctx, g.ID)

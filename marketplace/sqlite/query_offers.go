@@ -301,6 +301,7 @@ func (a *asking) pairings(ctx context.Context, f marketplace.PairingFilter) ([]m
 			return nil, err
 		}
 		r.Contacts, err = a.contacts(ctx, h.pairing, r.Pairing)
+		r.Over = r.IsOverAt(a.now)
 	}
 	return rows, err
 }

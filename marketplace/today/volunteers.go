@@ -60,6 +60,12 @@ func (r *reader) findPairingTasks() {
 		case p.State == marketplace.PairingAsked && p.Deadline >= r.now && !slices.Contains(r.rows.Stopped, p.ID):
 			due, title, detail := r.question(p)
 			add(marketplace.TaskAnswerPairing, due, title, detail)
+		case r.isCancellationNews(p) && p.Reason == marketplace.ReasonLeft && !p.Kind.OneOff():
+			detail := "Their recruitment lead has ended this match."
+			if own {
+				detail = sentences(detail, "Thank you for volunteering.")
+			}
+			add(marketplace.TaskSeePairing, 0, "There is no longer any need to %[2]s", detail)
 		case r.isCancellationNews(p):
 			why := "Their recruitment lead says that plans have changed."
 			if p.Reason == marketplace.ReasonTooBusy {

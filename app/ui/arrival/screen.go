@@ -251,8 +251,9 @@ func (s *screen) closeArrival() {
 	}
 	reason.SetValue(likeliest.String())
 	var dismiss func()
-	effect := xwidget.NewText(xwidget.Body, "Their requests, future bookings and volunteer matches will be cancelled. "+
-		"The hosts and volunteers will be told. Do not close the record of someone who has found a home, because their support would end.")
+	effect := xwidget.NewText(xwidget.Body, "Their requests and future bookings will be cancelled, and their volunteer matches will end. "+
+		"Hosts and volunteers who still expect to help will be told. "+
+		"Do not close the record of someone who has found a home, because their support would end.")
 	dismiss = s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "", reason), effect),
 		ui.Verb{Text: "Close arrival", Kind: xwidget.Primary, Do: func() bool {
 			why, err := marketplace.ParseReason(reason.Value())

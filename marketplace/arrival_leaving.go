@@ -54,7 +54,7 @@ const (
 type RecordLeaving struct {
 	Arrival ID
 	On      Date    // zero is today
-	Why     string  // optional; only the trust's leads and the pastoral person may read it
+	Why     string  // optional; for the trust's leads, and a pastoral person who is a coordinator
 	Open    *Agreed // see [ArrivalDetail.Closing]
 }
 

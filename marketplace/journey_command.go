@@ -366,7 +366,8 @@ func (a *Arrival) copiesFor(sys *System, open opener, to CopyReader, of []origin
 		if err != nil {
 			return nil, err
 		}
-		if len(fields) == 0 {
+		// Reopening a record must not pass on why they left.
+		if len(fields) == 0 || !to.Person.IsZero() && fields[fieldLeavingReason] != "" {
 			continue
 		}
 		people, err := readers(o.ref)

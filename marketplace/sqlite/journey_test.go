@@ -211,6 +211,18 @@ var journeys = map[string]func(*plan){
 		p.do(p.host, p.reads(p.host, "12 weeks as a buddy for Adaeze")[1].Do)
 		p.equal(p.tasksOf(p.host, m.TaskKeepInTouch), 0)
 	},
+	"a pastoral contact reads why she left only if they are a coordinator": func(p *plan) {
+		p.day(30)
+		p.pastoral(p.host)
+		p.do(p.lead, m.RecordLeaving{Arrival: p.guest, Why: "Nearer her sister"})
+		p.equal(p.journey(p.host).LeftWhy, "")
+		p.do(p.lead, m.ReopenArrival{Arrival: p.guest})
+		p.meet()
+		expect.Lacks(p.t, p.readable(p.host), "Nearer her sister")
+		p.pastoral(p.founder)
+		p.do(p.lead, m.RecordLeaving{Arrival: p.guest, Why: "A promotion"})
+		p.equal(p.journey(p.founder).LeftWhy, "A promotion")
+	},
 	"a buddy hears that a leaver's match has ended": func(p *plan) {
 		p.leaveOnDay(83)
 		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 1)

@@ -19,6 +19,7 @@ func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("left")
 	desk.Dialogs[0].Verbs[0].Do()
 	expect.Len(t, desk.Done, 0)
+	uitest.Wants(t, desk.Dialogs[1].Content, "their pastoral contact if that person is a coordinator")
 	uitest.All[*xwidget.Field](desk.Dialogs[1].Content)[1].Control.(*xwidget.TextField).SetText("A promotion")
 	desk.Dialogs[1].Verbs[1].Do()
 	expect.Equal(t, desk.Done, []m.Command{m.RecordLeaving{

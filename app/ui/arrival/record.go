@@ -112,12 +112,13 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 
 func (s *screen) askLeaving() {
 	field, day := s.dateField("Leaving date", "This is counted on the Progress page, and is not encrypted", s.journey.Today)
+	const readers = "Only the trust’s leads can see this, and their pastoral contact if that person is a coordinator"
 	why := textOf("")
 	ui.ActForm{
 		Title: "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
 		Body: strings.Join(s.detail.ClosingWarnings(), " "),
 		Fields: []*xwidget.Field{
-			field, xwidget.NewField("Why they left (optional)", "Only the trust’s leads and pastoral support can see this", why),
+			field, xwidget.NewField("Why they left (optional)", readers, why),
 		},
 		Command: func() marketplace.Command {
 			closing, _ := s.detail.Closing(marketplace.ReasonLeft)

@@ -13,7 +13,7 @@ import (
 // closeCmd closes an arrival who will not come.
 type closeCmd struct {
 	Arrival string             `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons}"`
+	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons} Every reason ends their support, even found_own_home. To record a home and continue their support, use: settlectl journey home ARRIVAL --own"`
 	On      marketplace.Date   `placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
 	Why     string             `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
@@ -54,7 +54,9 @@ func (c *closeCmd) Run(e *env) error {
 				p.f("%s has left the trust. Their record has been closed.\n", line(d.Name))
 			case marketplace.ReasonFoundOwnHome:
 				p.f("%s has found their own home. Their record has been closed.\n", line(d.Name))
-				p.f("To keep supporting them, reopen it and run: settlectl journey home %s --own\n", short(id))
+				p.f("This ends their support, including any buddy. To record their home and continue their support instead, run:\n")
+				p.f("    settlectl reopen %[1]s\n    settlectl journey home %[1]s --own\n", short(id))
+				p.f("You will then need to ask their volunteers again.\n")
 			default:
 				p.f("%s is not coming. Their record has been closed.\n", line(d.Name))
 			}

@@ -102,10 +102,33 @@ func (d *ArrivalDetail) ArrangedWords(a Arrangement) string {
 		return a.Label() + " (" + address + ")"
 	}
 	wanted := ArrivalFacts{At: d.At, Nights: d.Nights}
-	if a.Gap == GapBed && d.Home.State == HomeNotNeeded && a.Days.To == wanted.Wanted().To {
+	if onlyOwnHome(d.Home, wanted.Wanted(), []Arrangement{a}, d.Addresses) {
 		return "They have somewhere to live, so they do not need a bed from " + a.Days.From.Long()
 	}
 	return a.Label()
+}
+
+// HasOwnHome reports whether they live in their own home, in place of any booked or arranged bed.
+func (d *ArrivalDetail) HasOwnHome() bool {
+	wanted := ArrivalFacts{At: d.At, Nights: d.Nights}
+	return d.Booking.IsZero() && d.BedGap.Kind == 0 && onlyOwnHome(d.Home, wanted.Wanted(), d.Arranged, d.Addresses)
+}
+
+func (p *planner) readOwnHome() error {
+	a := p.in.Arrival
+	if p.Home.State != HomeNotNeeded || len(a.Arranged) == 0 {
+		return nil
+	}
+	addresses, err := a.ArrangedAddresses(p.in.Open)
+	p.OwnHome = len(p.beds) == 0 && onlyOwnHome(p.Home, a.Facts.Wanted(), a.Arranged, addresses)
+	return err
+}
+
+// onlyOwnHome recognises what [RecordOwnHome] writes. A bed with an address, or one that ends sooner, is somewhere else.
+func onlyOwnHome(home NextHome, wanted Range, arranged []Arrangement, addresses map[Ref]string) bool {
+	isBed := func(x Arrangement) bool { return x.Gap == GapBed }
+	isElsewhere := func(x Arrangement) bool { return isBed(x) && (x.Days.To != wanted.To || addresses[x.Said] != "") }
+	return home.State == HomeNotNeeded && slices.ContainsFunc(arranged, isBed) && !slices.ContainsFunc(arranged, isElsewhere)
 }
 
 // ArrangedAddresses returns the addresses of the beds that were arranged outside Settle, by [Arrangement.Said].

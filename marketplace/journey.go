@@ -300,6 +300,7 @@ type Journey struct {
 	Stage      RegistrationStage
 	Left       Date // see [Arrival.LeftOn]
 	LeftWhy    string
+	OwnHome    bool // see [ArrivalDetail.HasOwnHome]
 
 	plan       GuestPlan
 	packEdited bool // see [planner.editsSince]

@@ -92,6 +92,9 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	p.readDays()
 	p.readStage()
 	p.readBeds()
+	if err := p.readOwnHome(); err != nil {
+		return Journey{}, err
+	}
 	p.readPairings()
 	p.endMatchedRequests()
 	steps := p.stepsToPlan()

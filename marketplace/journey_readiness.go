@@ -53,6 +53,7 @@ var (
 	providedAsked     = Provided{State: ProvisionAsked, Label: "Requested"}
 	providedNotNeeded = Provided{State: ProvisionNotNeeded, Label: "Not needed"}
 	providedElsewhere = Provided{State: ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
+	providedOwnHome   = Provided{State: ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
 )
 
 // Provided returns the state of the bed or pickup that a gap is about.
@@ -132,6 +133,8 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 		return Provided{ProvisionDone, "Confirmed", j.StayEnds.Time().Format("Until 2 Jan")}
 	case len(j.beds) > 0 && (j.told.OwnBed == 0 || j.StayEnds <= j.Today): // every stay has ended
 		return Provided{ProvisionDone, j.beds[len(j.beds)-1].State.Label(), ""}
+	case j.OwnHome:
+		return providedOwnHome
 	case j.told.OwnBed > 0, len(j.plan.imported) > 0:
 		return providedElsewhere
 	}

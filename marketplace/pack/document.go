@@ -91,6 +91,7 @@ func (d *document) stress(texts ...string) { d.add(report.Section{Strong: true},
 // topic adds a topic's heading, any facts in bold, and its paragraph.
 func (d *document) topic(key string, facts ...string) {
 	t, _ := TopicOf(key)
+	t.text = d.ifHosted(t.text, cmp.Or(t.atHome, t.text))
 	d.heading = t.Heading
 	d.stress(facts...)
 	paragraphs := d.written(key)
@@ -159,15 +160,16 @@ func (d *document) people() {
 	for i, m := range d.Journey.Team {
 		role := marketplace.TeamRole(i)
 		d.heading = role.Label()
+		about := askAbout[role]
 		if role == marketplace.TeamLead {
-			m.Contact = d.leadContact()
+			m.Contact, about = d.leadContact(), d.ifHosted(about, "Ask them about starting work and your documents.")
 		}
 		switch {
 		case m.Name != "" && d.canContact(m):
 			d.stress(m.Label())
-			d.say(askAbout[role])
+			d.say(about)
 		case role != marketplace.TeamSupervisor:
-			d.say("We will tell you who this will be. " + askAbout[role])
+			d.say("We will tell you who this will be. " + about)
 		}
 	}
 	for _, h := range d.helpers() {
@@ -190,7 +192,9 @@ func (d *document) wrong() {
 	d.page(pageWrong)
 	d.stress(marketplace.RuleOn("urgent_help", d.Journey.Today).String())
 	d.ifUnsafe()
-	d.topic("wrong_room")
+	if !d.hasNoHost() {
+		d.topic("wrong_room")
+	}
 	d.topic("wrong_work")
 	d.topic("harassment")
 	d.speakUp()
@@ -218,7 +222,7 @@ func mayPayRent(s stay) bool {
 }
 
 func (d *document) rights() {
-	d.page(pageRoom)
+	d.page(d.rightsPage())
 	today := d.Journey.Today
 	var before string
 	for _, s := range d.stays {
@@ -247,17 +251,13 @@ func (d *document) rights() {
 	if d.needsRentCheck() {
 		d.say("Your host must check your right to rent. " + marketplace.RuleText(today, "right_to_rent_how"))
 	}
-	d.say(gasRules(d.stays, today), marketplace.RuleText(today, "television"), marketplace.StaleNote(today))
+	forGuests := join("\n", gasRules(d.stays, today), marketplace.RuleText(today, "television"))
+	d.say(d.ifHosted(forGuests, ""), marketplace.StaleNote(today))
 	d.heading = "The information we keep about you"
 	d.say(fmt.Sprintf("%s keeps your name, contact details, flight details, needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
 		"If our time limit was different when we recorded your information, we use that earlier limit.", d.Facts.OrgName, d.Facts.KeptDays),
-		"Once your room is confirmed, your host can see your phone number and flight. "+
-			"Volunteers who agree to help you can see your phone number and email address. "+
-			"We may email your name and flight to your host, your driver and other volunteers who help you. "+
-			"We keep your name, phone number and flight on a booking for 1 year after your stay. "+
-			"Your host may record the date that your permission to stay in the UK ends. "+
-			"We also keep that date for 1 year after your stay. We keep messages for 1 year.",
+		d.whoSeesDetails(),
 		"After that, we keep some information without your name. We keep your workplace, staff group, arrival details, "+
 			"budget, any leaving date and other checklist items. "+
 			"We also keep the room, the dates of your stay, the rent and who paid it. "+
@@ -265,6 +265,19 @@ func (d *document) rights() {
 		"Ask your recruitment lead if you want to see, correct or erase your information. "+
 			"If anyone reports a problem with your stay, we keep that report separately until its own deletion date.",
 		marketplace.RuleText(today, "data_complaint"))
+}
+
+// whoSeesDetails still describes hosts to someone who has had a booking, because its details are kept.
+func (p *Pack) whoSeesDetails() string {
+	const volunteers = "Volunteers who agree to help you can see your phone number and email address. "
+	if p.hasNoHost() && len(p.Arrival.Bookings) == 0 {
+		return volunteers + "We may email your name and any flight to volunteers who help you. We keep messages for 1 year."
+	}
+	return "Once your room is confirmed, your host can see your phone number and flight. " + volunteers +
+		"We may email your name and flight to your host, your driver and other volunteers who help you. " +
+		"We keep your name, phone number and flight on a booking for 1 year after your stay. " +
+		"Your host may record the date that your permission to stay in the UK ends. " +
+		"We also keep that date for 1 year after your stay. We keep messages for 1 year."
 }
 
 // gasRules is empty if every home is known to have no gas.

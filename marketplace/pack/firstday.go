@@ -61,7 +61,7 @@ func (d *document) whoMeetsYou() {
 		d.say(d.taxi())
 	default:
 		d.stress("We have not yet arranged for anyone to meet you.")
-		d.say("Before you fly, ask your recruitment lead how to get to your room.")
+		d.say("Before you fly, ask your recruitment lead how to get to your " + d.ifHosted("room.", "home."))
 		d.unconfirmedTaxi()
 	}
 	when, unknown := fullDay(a.At.Date()), " Please confirm your landing time with your recruitment lead."
@@ -282,7 +282,9 @@ func (d *document) travel() {
 		}
 		d.topic("nobody_there")
 	}
-	d.topic("way")
+	if !d.hasNoHost() {
+		d.topic("way")
+	}
 }
 
 func (p *Pack) needsRentCheck() bool {
@@ -291,5 +293,5 @@ func (p *Pack) needsRentCheck() bool {
 
 // mayRentElsewhere reports whether the guest has no room in Settle, and is not staying in their own home.
 func (p *Pack) mayRentElsewhere() bool {
-	return len(p.stays) == 0 && (p.flies() || p.Journey.Home.State != marketplace.HomeNotNeeded)
+	return len(p.stays) == 0 && !p.hasNoHost() && (p.flies() || p.needsNextHome())
 }

@@ -88,7 +88,7 @@ func (d *document) askUs() {
 	d.links(tag, marketplace.MessageBuddy, marketplace.MessageMentor, marketplace.MessageCoach)
 	if d.needsNextHome() {
 		d.heading = "Finding your next home"
-		d.say(d.lastDay(), "There is advice under “"+pageRoom+"”.")
+		d.say(d.lastDay(), "There is advice under “"+d.rightsPage()+"”.")
 		d.links(tag, marketplace.MessageHome)
 	}
 	d.heading = "How are you settling in?"
@@ -100,7 +100,7 @@ func (d *document) askUs() {
 func (d *document) phoneInstead() {
 	d.heading = "I do not feel safe"
 	d.stress("If you are in danger, call 999 and ask for the police.")
-	d.say("Otherwise, call your recruitment lead or pastoral support contact. You can leave at any time, without telling your host.")
+	d.say(join(" ", "Otherwise, call your recruitment lead or pastoral support contact.", d.freeToLeave()))
 	if number := d.outOfHours(); number.Text != "" {
 		d.say("At night, at weekends or if you cannot talk to them, call:")
 		number.Text = emailAddress.ReplaceAllString(number.Text, "")

@@ -49,5 +49,32 @@ func (p *Pack) lastDay() string {
 // livesAtHome reports whether nights outside Settle are in the person's own home.
 func (p *Pack) livesAtHome(nights marketplace.Range) bool {
 	home := p.Journey.Home
-	return !p.flies() && !p.needsNextHome() || home.State == marketplace.HomeFound && home.From == nights.From
+	return p.Journey.OwnHome || !p.flies() && !p.needsNextHome() ||
+		home.State == marketplace.HomeFound && home.From == nights.From
+}
+
+// hasNoHost reports whether the person lives in their own home, and has no other bed to come.
+func (p *Pack) hasNoHost() bool {
+	home, today := p.Journey.Home, p.Journey.Today
+	movedIn := home.State == marketplace.HomeFound && !home.From.IsZero() && home.From <= today
+	if p.needsNextHome() && !movedIn || len(p.stays) > 0 || len(p.bedless()) > 0 {
+		return false
+	}
+	return !slices.ContainsFunc(p.elsewhere(), func(a marketplace.Arrangement) bool {
+		return a.Days.To > today && (p.Arrival.Addresses[a.Said] != "" || !p.livesAtHome(a.Days))
+	})
+}
+
+// ifHosted chooses the words for someone who has a host or may get one, or else those for someone in their own home.
+func (p *Pack) ifHosted(hosted, atHome string) string {
+	if p.hasNoHost() {
+		return atHome
+	}
+	return hosted
+}
+
+func (p *Pack) rightsPage() string { return p.ifHosted(pageRoom, "Your rights") }
+
+func (p *Pack) freeToLeave() string {
+	return p.ifHosted("You can leave at any time, without telling your host.", "")
 }

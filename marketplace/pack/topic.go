@@ -28,7 +28,12 @@ type Topic struct {
 
 	text string // what the pack says while nobody has written it
 	rule string // and before it, the key of a text in assets/reference/uk_rules.csv
+
+	atHome string // replaces text for someone who has no host
 }
+
+const ifHarassed = "Write down what happened, when it happened and who saw it. " +
+	"Then tell someone named in this pack, a union or the Freedom to Speak Up guardian."
 
 // Topics is all of them, in the order of the pack. Those that are not printed in it come last.
 var Topics = []Topic{
@@ -97,9 +102,8 @@ var Topics = []Topic{
 	{
 		Key: "harassment", Page: pageWrong, Heading: "If you are bullied or harassed", Hint: "Explain how to report " +
 			"bullying or harassment, and what happens next.",
-		text: "Nobody has the right to bully or harass you. This applies to colleagues, patients and hosts. " +
-			"Write down what happened, when it happened and who saw it. " +
-			"Then tell someone named in this pack, a union or the Freedom to Speak Up guardian.",
+		text:   "Nobody has the right to bully or harass you. This applies to colleagues, patients and hosts. " + ifHarassed,
+		atHome: "Nobody has the right to bully or harass you. This applies to colleagues and patients. " + ifHarassed,
 	},
 	{
 		Key: "guardian", Page: pageWrong, Heading: "Speaking up in confidence", Hint: "List any other ways to speak up. " +
@@ -121,7 +125,8 @@ var Topics = []Topic{
 	},
 	{
 		Key: "shops", Page: pageAround, Heading: "Shops", Hint: "List local supermarkets, markets and international food shops.",
-		text: "Ask your host or a colleague where you can buy food from your home country. Large shops close early on Sundays.",
+		text:   "Ask your host or a colleague where you can buy food from your home country. Large shops close early on Sundays.",
+		atHome: "Ask a colleague where you can buy food from your home country. Large shops close early on Sundays.",
 	},
 	{
 		Key: "transport", Page: pageAround, Heading: "Getting around", Hint: "Give details of buses to each hospital, " +

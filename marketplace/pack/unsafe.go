@@ -40,8 +40,8 @@ func (p *Pack) outOfHours() marketplace.Paragraph {
 func (d *document) ifUnsafe() {
 	d.heading = "If you do not feel safe"
 	d.stress("If you are in danger, call 999 and ask for the police.")
-	d.say("You can leave at any time, without telling your host. Go somewhere with other people, such as your hospital. " +
-		"Then call your recruitment lead or pastoral support contact.") // the lead may be the host
+	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.",
+		"Then call your recruitment lead or pastoral support contact.")) // the lead may be the host
 	number := d.outOfHours()
 	if number.Text == "" {
 		d.say("Ask your recruitment lead now for a number that you can call at night and at weekends.")

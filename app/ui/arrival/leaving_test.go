@@ -53,6 +53,16 @@ func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
 	uitest.Lacks(t, desk.Page(), "Landed", "Current stay ends")
 }
 
+func TestAnOwnHomeIsNotAnArrangedBed(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	wanted := m.ArrivalFacts{At: d.d.At, Nights: d.d.Nights}
+	d.d.Booking, d.d.Bookings, d.d.BedGap, d.d.BedArranged = m.ID{}, nil, m.Gap{}, true
+	d.d.Home.State, d.d.Arranged = m.HomeNotNeeded, []m.Arrangement{{Gap: m.GapBed, Days: wanted.Wanted()}}
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Wants(t, desk.Page(), "Own home")
+	uitest.Lacks(t, desk.Page(), "Outside Settle")
+}
+
 type registering struct{ *data }
 
 func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {

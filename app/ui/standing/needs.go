@@ -8,6 +8,7 @@ import (
 
 var (
 	arrangedOutside = marketplace.Provided{State: marketplace.ProvisionDone, Label: "Arranged", Note: "Outside Settle"}
+	ownHome         = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"}
 	closedArrival   = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Closed"}
 )
 
@@ -31,6 +32,14 @@ func BedOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
 	}
 	return marketplace.Gap{Kind: marketplace.GapBed, All: true}.Provided()
+}
+
+// BedInDetail is [BedOf], except that it can tell an own home from an arranged bed.
+func BedInDetail(d *marketplace.ArrivalDetail, now time.Time) marketplace.Provided {
+	if d.HasOwnHome() && !d.Closed {
+		return ownHome
+	}
+	return BedOf(&d.ArrivalRow, now)
 }
 
 // PickupOf returns the state of an arrival's pickup, in the words that Gaps uses.

@@ -433,6 +433,7 @@ var kinds = func() map[string]kind {
 	add(of[StayImported](AggregateStatement, true))
 	add(of[PaymentDefaultSet](AggregateStatement, true))
 	add(of[PaymentSet](AggregateStatement, true))
+	add(of[GuestPayerSet](AggregateStatement, true))
 	add(of[RentExported](AggregateStatement, true))
 	add(of[AssessmentGiven](AggregateStatement, true))
 	add(of[FiguresGiven](AggregateStatement, true))

@@ -85,6 +85,25 @@ func (f *PaymentSet) valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && f.Terms.Valid() && f.Deposit >= 0
 }
 
+// GuestPayerSet is a statement of who pays one guest's rent. It replaces a default that has another payer.
+type GuestPayerSet struct {
+	Org     string `cbor:"1,keyasint"`
+	Arrival ID     `cbor:"2,keyasint"`
+	Payer   Payer  `cbor:"3,keyasint"`
+}
+
+// Kind implements [Fact].
+func (GuestPayerSet) Kind() string { return "payment.guest" }
+
+// Version implements [Fact].
+func (GuestPayerSet) Version() uint { return 1 }
+
+func (f *GuestPayerSet) owner() string { return f.Org }
+
+func (f *GuestPayerSet) valid(Date) bool {
+	return f.Org != "" && !f.Arrival.IsZero() && (f.Payer == PayerGuest || f.Payer == PayerTrust)
+}
+
 // MaxRentRows is how many rows one [RentExported] holds, so that it fits into an entry.
 const MaxRentRows = 800
 

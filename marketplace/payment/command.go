@@ -41,10 +41,15 @@ type Set struct {
 	Booking marketplace.ID
 	Terms   marketplace.PaymentTerms
 	Deposit marketplace.Pence
+	// Arrival, in place of Booking, sets only the payer, for all the stays of someone who has no booking yet.
+	Arrival marketplace.ID
 }
 
 // Decide implements [marketplace.Command].
 func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	if !c.Arrival.IsZero() {
+		return c.forGuest(v)
+	}
 	room, err := v.RoomOfBooking(c.Booking)
 	if err != nil {
 		return nil, err
@@ -73,6 +78,31 @@ func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	return []marketplace.Draft{{Fact: &fact}}, nil
 }
+
+func (c Set) forGuest(v marketplace.View) ([]marketplace.Draft, error) {
+	a, err := v.Arrival(c.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	fact := marketplace.GuestPayerSet{Org: a.Facts.Org, Arrival: a.ID, Payer: c.Terms.Payer}
+	own, errOwn := factsToChange(v, fact.Org, fact.Kind())
+	usual, errUsual := factsToChange(v, fact.Org, marketplace.PaymentDefaultSet{}.Kind())
+	parts, err := v.Parts(a.ID)
+	switch err = cmp.Or(errOwn, errUsual, err); {
+	case err != nil:
+		return nil, err
+	case fact.Payer != marketplace.PayerGuest && fact.Payer != marketplace.PayerTrust:
+		return nil, marketplace.Errorf(marketplace.Invalid, "Select whether the guest or the trust pays.").On("payer")
+	case fact.Payer == cmp.Or(ownPayer(own.Entries, a.ID), DefaultOn(usual, a.Facts.At.Date()).Terms.Payer):
+		return nil, nil
+	case slices.ContainsFunc(parts, isRequest): // a host may have been told, and rent may have been paid
+		return nil, marketplace.Errorf(marketplace.Refused, "Settle has not changed who pays, because a room has already "+
+			"been requested for this person. Check their booking, and select “Change who pays” if it is wrong.")
+	}
+	return []marketplace.Draft{{Fact: &fact}}, nil
+}
+
+func isRequest(e *marketplace.Entry) bool { return e.Kind == marketplace.BookingRequested{}.Kind() }
 
 func check(t marketplace.PaymentTerms) error {
 	switch {

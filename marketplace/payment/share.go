@@ -15,6 +15,8 @@ type sharer struct {
 	leaves marketplace.Date // MaxDate if they stay to the end
 	terms  marketplace.PaymentTerms
 
+	exception bool // a list of arrivals gave them another payer than the default's
+
 	// A default counts a person's nights over all their rooms, so that moving does not start it again.
 	firstEver    marketplace.Date
 	nightsBefore int
@@ -56,9 +58,14 @@ func (b *Booking) people() []marketplace.ID {
 	return b.Everyone
 }
 
-// usualTerms returns the trust's default, less the nights that the guest has already had.
+// usualTerms returns the trust's default, less the nights that the guest has already had, unless they have another payer.
 func (g *sharer) usualTerms(entries []*marketplace.Entry) marketplace.PaymentTerms {
 	t := defaultOn(entries, g.firstEver).Terms
+	own := ownPayer(entries, g.id)
+	g.exception = own != marketplace.PayerUnset && own != t.Payer
+	if g.exception {
+		return marketplace.PaymentTerms{Payer: own, When: t.When, ViaTrust: t.ViaTrust && own == marketplace.PayerGuest}
+	}
 	if t.Nights > 0 {
 		if t.Nights = max(0, t.Nights-g.nightsBefore); t.Nights == 0 {
 			t.Payer = marketplace.PayerGuest

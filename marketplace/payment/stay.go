@@ -149,6 +149,15 @@ func ownTerms(entries []*marketplace.Entry, booking marketplace.ID) marketplace.
 	return marketplace.PaymentSet{}
 }
 
+func ownPayer(entries []*marketplace.Entry, guest marketplace.ID) marketplace.Payer {
+	for _, e := range slices.Backward(entries) {
+		if f, ok := e.Fact.(*marketplace.GuestPayerSet); ok && f.Arrival == guest {
+			return f.Payer
+		}
+	}
+	return marketplace.PayerUnset
+}
+
 func defaultOn(entries []*marketplace.Entry, firstNight marketplace.Date) marketplace.PaymentDefaultSet {
 	for _, e := range slices.Backward(entries) {
 		if f, ok := e.Fact.(*marketplace.PaymentDefaultSet); ok && f.From <= firstNight {

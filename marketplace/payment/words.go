@@ -2,6 +2,7 @@ package payment
 
 import (
 	"fmt"
+	"slices"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -69,6 +70,8 @@ func (s Stay) summary(v voice) []string {
 	all := s.sentences(v)
 	if !s.Recorded() {
 		all = append(all, "Nobody has recorded who pays the rent.")
+	} else if !s.Own && slices.ContainsFunc(s.guests, func(g sharer) bool { return g.exception }) {
+		all = append(all, "The trust’s list of arrivals says who pays.")
 	} else if !s.Own {
 		all = append(all, "This is the trust’s default arrangement.")
 	}

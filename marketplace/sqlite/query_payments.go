@@ -25,8 +25,8 @@ func (s *Store) PaymentFacts(ctx context.Context, org string) (f marketplace.Pay
 }
 
 func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.PaymentFacts, _ error) {
-	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?))",
-		marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind())
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?))",
+		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind())
 	if err != nil {
 		return f, err
 	}

@@ -216,6 +216,9 @@ type Approve struct {
 	On       marketplace.Date // zero is today
 	Room     marketplace.ID   // in the home that was seen; zero is every home that they have now
 	Withdraw bool             // the checks were recorded by mistake
+	// OnlyNewer skips a check that was withdrawn, or made on or after On. So an old list cannot bring a check back, or
+	// pass a visit on to another home.
+	OnlyNewer bool
 }
 
 // Decide implements [marketplace.Command].
@@ -251,7 +254,16 @@ func (c Approve) record(d *desk, person marketplace.ID) error {
 		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can record checks for %s.",
 			marketplace.OrgLabel(p.Org), d.personName(person))
 	}
-	list, _ := d.checksOf(person)
+	list, complete := d.checksOf(person)
+	if c.OnlyNewer && !complete {
+		return marketplace.Errorf(marketplace.Unavailable, "This computer cannot read the checks for %s yet. "+
+			"Share changes with a coordinator’s computer, then try again.", d.personName(person))
+	}
+	for _, made := range list {
+		if c.OnlyNewer && (made.on.IsZero() || made.on >= c.On) {
+			c.Checks &^= made.check
+		}
+	}
 	before := list.String()
 	homes, err := c.homes(d, person, list)
 	if err != nil {

@@ -2,6 +2,9 @@
 package taxiform
 
 import (
+	"cmp"
+	"strings"
+
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -25,5 +28,15 @@ func Fields(p marketplace.Personal) ([]*xwidget.Field, func() marketplace.Person
 func Set(arrival marketplace.ID, taxi marketplace.Personal) marketplace.Command {
 	return marketplace.EditPersonal{Arrival: arrival, Edit: func(p *marketplace.Personal) {
 		p.Taxi, p.TaxiPhone, p.TaxiFare = taxi.Taxi, taxi.TaxiPhone, taxi.TaxiFare
+	}}
+}
+
+// Add is like [Set], but without a firm it keeps the arrival's taxi and only changes the details that were entered.
+func Add(arrival marketplace.ID, taxi marketplace.Personal) marketplace.Command {
+	if strings.TrimSpace(taxi.Taxi) != "" {
+		return Set(arrival, taxi)
+	}
+	return marketplace.EditPersonal{Arrival: arrival, Edit: func(p *marketplace.Personal) {
+		p.TaxiPhone, p.TaxiFare = cmp.Or(taxi.TaxiPhone, p.TaxiPhone), cmp.Or(taxi.TaxiFare, p.TaxiFare)
 	}}
 }

@@ -54,14 +54,14 @@ func (s *gaps) arrangePickups(people []today.Person) {
 	ui.ActForm{
 		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged",
 		Body: "You have selected " + namesOf(people) + ". Settle will stop reminding you to find a driver. " +
-			"If you enter a taxi, it replaces any other in their arrival packs.",
+			"Leave the firm empty to keep the taxi that each person already has, such as one from your list.",
 		Toast: "A pickup has been recorded for " + countPeople(len(people)) + ".", Fields: fields,
 		Command: func() marketplace.Command {
 			var all marketplace.Batch
 			for _, p := range people {
 				all.Commands = append(all.Commands, marketplace.Arrange{Arrival: p.Arrival, Gap: marketplace.GapPickup})
 				if taxi := answers(); taxi != (marketplace.Personal{}) {
-					all.Commands = append(all.Commands, taxiform.Set(p.Arrival, taxi))
+					all.Commands = append(all.Commands, taxiform.Add(p.Arrival, taxi))
 				}
 			}
 			return all

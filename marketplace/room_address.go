@@ -149,7 +149,8 @@ func (l RoomLacks) Warning() string {
 	case l.Address:
 		return "This room has no address. The guest will not know where to go until it is entered."
 	case l.SafetyDates:
-		return "This room has no safety check dates. Ask the host about their gas check and alarms before the guest moves in."
+		return "This room has no safety check dates, or only some. Ask the host about their gas check, alarms and any " +
+			"electrical check before the guest moves in."
 	}
 	return ""
 }

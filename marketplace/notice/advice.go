@@ -7,7 +7,10 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-const askForSafetyDates = "Before the guest moves in, please give us the dates of your gas safety check and alarm tests."
+const (
+	askForSafetyDates = "Before the guest moves in, please give us the dates of your gas safety check and alarm tests."
+	askForElectrical  = "We also need the date of your last electrical check, if you have had one."
+)
 
 // advice is what a host has to hear beside the terms, in the same words by phone and by email.
 func (n *Notice) advice() (all []string) {
@@ -25,6 +28,9 @@ func (n *Notice) advice() (all []string) {
 	}
 	if (asks || expects) && n.lacksSafetyDates {
 		all = append(all, askForSafetyDates)
+		if n.needsElectrical {
+			all = append(all, askForElectrical)
+		}
 	}
 	return all
 }

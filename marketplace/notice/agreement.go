@@ -134,6 +134,7 @@ type Details struct {
 	howToReach       string           // the lead, once it is confirmed
 	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
 	lacksSafetyDates bool
+	needsElectrical  bool
 
 	arrived   marketplace.Date
 	continues bool // see [marketplace.Room.Continues]
@@ -184,6 +185,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		}
 	}
 	a.lacksSafetyDates = room.Facts.Lacks().SafetyDates
+	a.needsElectrical = room.Facts.NeedsElectricalReport(room.Declared().Premises)
 	if len(room.Sealed) > 0 {
 		a.roomDetailsIn = room.Sealed[0]
 	}

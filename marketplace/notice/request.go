@@ -22,7 +22,7 @@ func (n Notice) Wordings() string {
 	n.Key.Reminder = true
 	return strings.Join([]string{
 		practiceLine, greeting(n.Name), n.paragraph(n.Since), n.paragraphWith(linksAdvice, n.Due+1), "Accept Decline",
-		askForSafetyDates, keepPrivate, n.howToReach,
+		askForSafetyDates, askForElectrical, keepPrivate, n.howToReach,
 		stillGoAdvice, "I can still go", "To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.", closing,
 	}, "\n")
 }

@@ -163,7 +163,7 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 	}
 	if p.LacksSafetyDates() {
 		c.add(noSafetyDates)
-		c.Note = "Ask the host for the dates of their gas check and alarm tests"
+		c.Note = "Ask the host for the dates of their gas check, alarm tests and any electrical check"
 	}
 	order := []marketplace.Want{marketplace.WantBed, marketplace.WantPickup, marketplace.WantPack}
 	slices.SortStableFunc(c.Missing, func(x, y Missing) int { return slices.Index(order, x.Want) - slices.Index(order, y.Want) })

@@ -205,5 +205,7 @@ var howToAnswer = map[string]string{
 	intake.AskAgreed:     "If the hosts have agreed to all these stays, add --all agreed=yes.",
 	intake.AskReplace:    "To replace or cancel the earlier stays, add --all replace=yes. To keep them, add --all replace=no.",
 	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
+	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
+	intake.AskRename:     "To use the names in the list, add --all rename=yes.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 }

@@ -160,6 +160,9 @@ func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error
 				"If it is available again, reopen it on the offer’s page.", c.Facts.Kind.Label(), name))
 		}
 	}
+	if len(r.followUps) > 0 {
+		r.name = cmp.Or(r.name, name)
+	}
 	p.remarkKept(r.source, name, past)
 	return err
 }

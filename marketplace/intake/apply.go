@@ -55,6 +55,9 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 			progress(p.done, all)
 		}
 	}
+	if err := p.followUp(ctx, store); err != nil {
+		return p.result(), err
+	}
 	return p.result(), p.noteAnswers(ctx, store)
 }
 
@@ -65,10 +68,15 @@ func (p *Plan) result() Result {
 
 // take records the outcome of the i-th command.
 func (p *Plan) take(i int, o outcome) {
+	following := p.following[i]
+	if following != nil && following.record.IsZero() {
+		following.record = o.id
+	}
 	switch {
 	case o.err != nil:
+		delete(p.following, i)
 		p.reject(p.rows[i], p.fieldOf(o.err), marketplace.CodeOf(o.err), marketplace.Sentence(o.err))
-	case o.drafts == 0 && !p.Hosts.changesLine(p.rows[i].Line):
+	case o.drafts == 0 && following == nil && !p.Hosts.changesLine(p.rows[i].Line):
 		p.applied.Unchanged++
 	default:
 		p.applied.Accepted++

@@ -122,6 +122,7 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 		journey.OwnHome = true
 	}
 	who.Note = r.note(who.Given)
+	r.readPayer()
 	return marketplace.ImportArrival{Facts: f, Alias: alias(label, &f), Personal: who, DayOnly: !timed, Journey: journey}
 }
 

@@ -51,10 +51,13 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err == nil {
-		w.row.lacks = packLacks(v, w.row.record, drafts)
+		w.row.lacks = append(w.row.lacks, packLacks(v, w.row.record, &c, drafts)...)
 		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) {
 			w.row.compareChecks(v, r, &c)
 		}
+	}
+	if err == nil {
+		w.row.dropDoneFollowUps(v, drafts)
 	}
 	if err != nil || len(drafts) == 0 || recordOf(drafts).IsZero() {
 		return drafts, err

@@ -60,7 +60,8 @@ var (
 		{"women_only", "Women only", []string{"female only"}, false},
 		{"smoke_alarm", "Smoke alarm", []string{"smoke detector"}, false},
 		{"co_alarm", "Carbon monoxide alarm", []string{"carbon monoxide alarm", "co detector", "carbon monoxide detector"}, false},
-	}, slices.Concat(hostColumns, roomDateColumns, householdColumns, roomCheckColumns, wishColumns)...)
+	}, slices.Concat(hostColumns, roomDateColumns, householdColumns, roomCheckColumns, wishColumns, approvalColumns,
+		[]Column{residentsColumn})...)
 	UnavailableColumns = []Column{
 		{"ref", "Reference", []string{"reference", "id", "room", "room ref", "room id"}, true},
 		{"from", "From", []string{"start", "first night", "from date", "arrive"}, true},

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// detailColumns are an arrival's taxi and their wish about a volunteer.
+// detailColumns are an arrival's taxi, their wish about a volunteer and who pays their rent.
 var detailColumns = []Column{
 	{"taxi", "Taxi firm", []string{
 		"taxi company", "taxi name", "taxi provider", "taxi details", "cab firm", "cab company", "minicab firm", "transfer company",
@@ -26,6 +26,9 @@ var detailColumns = []Column{
 		"preferred buddy gender", "buddy gender preference", "preferred gender of buddy", "preferred volunteer gender",
 	}, false},
 	{"taxi_fare", "Who pays for the taxi", []string{"who pays for taxi", "who pays taxi", "taxi paid by"}, false},
+	{"rent_payer", "Who pays the rent", []string{
+		"who pays rent", "rent paid by", "accommodation paid by", "who pays for accommodation",
+	}, false},
 }
 
 // firmAndPhone matches "Wey Cars (tel. 01632 960123)". A firm has no long number, so a cell with 2 numbers stays whole.

@@ -61,6 +61,8 @@ var kindOfKey = map[string]kind{
 	"step_free": isFlag, "pets_in_home": isFlag, "smoke_alarm": isFlag, "co_alarm": isFlag,
 	"from": isMoment, "to": isMoment, "to:last": isMoment, "to:nights": isNights, "until": isMoment, "days": isDays, "kind": isOffer,
 	"smoke_tested": isMoment, "gas_checked": isMoment, "co_tested": isMoment, "wiring_checked": isMoment,
+	"identity_checked": isMoment, "home_visited": isMoment, "household_agreed": isMoment, "reference_received": isMoment,
+	"dbs_checked": isMoment, "approved": isMoment,
 	"rent_total": isMoney, "date": isMoment, "first_day": isMoment, "beds": isBed, "bathroom": isBathroom, "supply": isHome,
 }
 

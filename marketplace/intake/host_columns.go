@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -21,7 +22,7 @@ var (
 func foundLater(list string, c Column) bool {
 	same := func(h Column) bool { return h.Field == c.Field }
 	return (list == "rooms" || list == "offers") && slices.ContainsFunc(hostColumns, same) ||
-		list == "rooms" && slices.ContainsFunc(slices.Concat(roomDateColumns, householdColumns, roomCheckColumns, wishColumns), same)
+		list == "rooms" && slices.ContainsFunc(slices.Concat(exactColumns, householdColumns), same)
 }
 
 // addHostColumns finds who a room or offer belongs to, and a room's address. points has each column's score.
@@ -29,7 +30,7 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 	if list != "rooms" && list != "offers" {
 		return
 	}
-	m.addExactColumns(list, t, points)
+	m.addExactColumns(list, t, samples, points)
 	m.addHousehold(list, t, points)
 	delete(m, "email")
 	delete(m, "phone")
@@ -43,6 +44,11 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 	if list == "offers" {
 		return
 	}
+	if i, ok := m["ref"]; ok && points[i] < sure && datesOnly(samples[i]) { // such as "ID verified"
+		delete(m, "ref")
+		points[i] = 0
+	}
+	m.addBedsUnderRoom(t, samples, points)
 	m.dropVolunteersLimit(t, samples, points)
 	const byHeading = 0.55 // any long number looks like a phone number
 	take("phone", "phone", byHeading)
@@ -66,6 +72,31 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 		}
 		m[key], points[i] = i, sure
 	}
+}
+
+// addBedsUnderRoom reads a "Room" column of "Single" and "Double" as beds, unless it could be the rooms' references.
+func (m Mapping) addBedsUnderRoom(t *Table, samples []*sample, points []float64) {
+	i := slices.IndexFunc(t.Header, func(h string) bool { return written.Fold(h) == "room" })
+	if i < 0 || m.has("beds") || len(samples[i].cells) == 0 {
+		return
+	}
+	cells := slices.Sorted(slices.Values(samples[i].cells))
+	if slices.ContainsFunc(cells, func(cell string) bool { return bedIn(cell) == marketplace.BedUnknown }) {
+		return
+	}
+	if ref, ok := m["ref"]; ok && ref == i && len(slices.Compact(cells)) < len(samples[i].cells) {
+		delete(m, "ref")
+	}
+	if !m.uses(i) {
+		m["beds"], points[i] = i, sure
+	}
+}
+
+// datesOnly reports whether a column mostly holds dates that cannot be room numbers.
+func datesOnly(s *sample) bool {
+	return s.share(isMoment) >= 0.8 && s.share(isNumber) == 0 && slices.ContainsFunc(s.cells, func(cell string) bool {
+		return len(cell) >= len("01/01/27")
+	})
 }
 
 func (m Mapping) uses(column int) bool {

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -90,19 +91,54 @@ func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *ma
 		return
 	}
 	name, email, phone := r.hostName(), r.memberEmail(), r.memberPhone(host)
-	if name != "" && wordsOf(name) != wordsOf(nameLike(host, name)) {
-		r.warn("%s is in Settle as “%s”, and an import cannot change a name. %s", short(name), host.Name, howToRename)
-	}
 	byEmail := l.members.withEmail(email) != nil
 	differs := email != "" && !byEmail || phone != "" && phone != host.Contact.Phone
 	onlyHosts := host.Roles&^marketplace.RoleVolunteer == marketplace.RoleHost
+	mayCorrect := l.members.mayAdd && onlyHosts && name != "" && (byEmail || l.hasRoom(host, c))
 	switch {
-	case l.members.mayAdd && onlyHosts && name != "" && (byEmail || l.hasRoom(host, c)):
+	case name == "" || wordsOf(name) == wordsOf(nameLike(host, name)):
+	case mayCorrect && !l.stamped && !l.members.invited[host.ID]:
+		r.followUps = append(r.followUps, (&renaming{host, name}).followUp())
+	default:
+		r.warn("%s is in Settle as “%s”, and this import cannot change their name. %s", short(name), host.Name, howToRename)
+	}
+	switch {
+	case mayCorrect:
 		l.byLine[r.row.Line] = host
 		l.corrected[host] = l.corrected[host] || differs
 	case differs:
 		r.warn("Settle has different contact details for %s, and has kept them. You can change them on the People page.", host.Name)
 	}
+}
+
+// renaming is a host's name as a list spells it.
+type renaming struct {
+	host *marketplace.KnownMember
+	name string
+}
+
+func (n *renaming) followUp() followUp {
+	return followUp{
+		ask: AskRename, rename: n, change: "The host’s name has changed from " + n.host.Name + " to " + n.name + ".",
+		offer:   n.name + " is in Settle as “" + n.host.Name + "” (%s). Settle only changes the name if you choose to.",
+		caution: "The name " + n.name + " replaces “" + n.host.Name + "” (%s), even if you undo the import.",
+	}
+}
+
+// renameHosts merges each host into a new record with the list's name, because a member's name cannot change.
+func (p *Plan) renameHosts(ctx context.Context, store Doer) error {
+	for host, name := range p.renamed {
+		added, err := store.Do(ctx, marketplace.ImportPerson{Name: name, Org: host.Org, Roles: host.Roles})
+		if err != nil {
+			return err
+		}
+		delete(p.renamed, host)
+		merge := membermerge.Merge{Keep: marketplace.PersonOf(added.Refs[0]), Duplicate: host.ID}
+		if _, err := store.Do(context.WithoutCancel(ctx), merge); err != nil { // or they would be left with 2 records
+			return err
+		}
+	}
+	return nil
 }
 
 var mobileWithoutZero = regexp.MustCompile(`^7\d{3} ?\d{6}$`)

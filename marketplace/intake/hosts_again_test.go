@@ -85,6 +85,7 @@ func TestBillsIncludedIsAYesOrNo(t *testing.T) {
 	w := newTrust(t)
 	for column, want := range map[[2]string]m.Included{
 		{"Bills included?", "Yes"}:    m.IncludesBills,
+		{"Bills inc?", "Y"}:           m.IncludesBills,
 		{"Bills included?", "No"}:     0,
 		{"Bills not included", "Yes"}: 0,
 		{"Bills", "Yes"}:              0,
@@ -92,6 +93,12 @@ func TestBillsIncludedIsAYesOrNo(t *testing.T) {
 		p := w.preview("rooms", noraWith(column[0], column[1]))
 		expect.Equal(t, p.Commands[0].(m.ImportRoom).Facts.Included, want, column)
 	}
+}
+
+func TestARoomColumnCanHoldTheBed(t *testing.T) {
+	list := noraWith("Room", "Double\nIan Jons,ian@example.org,9 May Road,GU2 7XX,80,Double")
+	p := newTrust(t).preview("rooms", list)
+	expect.Equal(t, p.Commands[1].(m.ImportRoom).Facts.Bed, m.BedDouble)
 }
 
 func TestLapsedRoomsAreSaidToBeHidden(t *testing.T) {

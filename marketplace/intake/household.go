@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strconv"
@@ -99,6 +100,14 @@ var wishColumns = []Column{{Field: "women_guests", Label: "Women guests only", A
 // householdColumns say who lives in a home, which an arrival pack needs.
 var householdColumns = []Column{{Field: "adults", Label: "Adults in the home"}, {Field: "children", Label: "Children in the home"}}
 
+// residentsColumn says the same in one cell, which must match residentsCell.
+var (
+	residentsColumn = Column{Field: "residents", Label: "Who lives there", Aliases: []string{"household", "who lives in the home"}}
+	residentsCell   = regexp.MustCompile(`^(\d+) adults?(?: (?:and )?(\d+|no) (?:child|children|kids?))?$`)
+)
+
+func countsResidents(cell string) bool { return residentsCell.MatchString(written.Fold(cell)) }
+
 // residentsHeading must name the home, because "Adults" alone may be how many the room sleeps.
 var residentsHeading = regexp.MustCompile(`^(?:how many |number of |no of )?(adults|children)(?: including you(?:rself)?)?` +
 	`(?:(?: live| living)? (?:in (?:the |your )?(?:home|house|household)|at home)| live there)(?: including you(?:rself)?)?$`)
@@ -124,7 +133,13 @@ const mostResidents = 20
 func (r *reader) residents() (h marketplace.Household) {
 	adults, children := r.text("adults"), r.text("children")
 	if adults == "" && children == "" {
-		return h
+		both := r.answer("residents")
+		if both == "" {
+			return h
+		}
+		if found := residentsCell.FindStringSubmatch(written.Fold(both)); found != nil {
+			adults, children = found[1], cmp.Or(found[2], "0")
+		}
 	}
 	if slices.Contains([]string{"no", "none"}, written.Fold(children)) {
 		children = "0"

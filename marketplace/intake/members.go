@@ -266,6 +266,7 @@ type memberIndex struct {
 	byEmail map[string]*marketplace.KnownMember
 	byName  map[string][]*marketplace.KnownMember       // by organisation and wordsOf
 	byID    map[marketplace.ID]*marketplace.KnownMember // also by those of merged records
+	invited map[marketplace.ID]bool                     // to use Settle, or already using it
 	erased  erasedMembers
 	mayAdd  bool
 	isLead  bool
@@ -284,6 +285,10 @@ func indexMembers(ctx context.Context, store Doer) (*memberIndex, error) {
 		roles := v.Actor().Roles
 		x.isLead = roles.Has(marketplace.RoleLead)
 		x.mayAdd = roles.Has(marketplace.RoleCoordinator) || roles.Has(marketplace.RoleRegistrar) && roles.Has(marketplace.RoleLead)
+		x.invited = map[marketplace.ID]bool{}
+		for _, i := range v.System().Invitations {
+			x.invited[i.Person] = true
+		}
 		if all, err = marketplace.KnownMembers(v); err != nil {
 			return err
 		}

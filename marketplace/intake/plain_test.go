@@ -66,6 +66,22 @@ func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
 	}
 }
 
+func TestAPreviewNamesTheAnswerThatIsMissing(t *testing.T) {
+	w := newTrust(t)
+	for shared, want := range map[string]string{
+		"": "“Shared space” column", "No": "date of an electrical check", "Yes": "Permission to let",
+	} {
+		list := noraWith("Smoke alarm tested,Gas check,CO alarm test,Shared space", "5 March 2027,No gas,Not needed,"+shared)
+		said := fmt.Sprint(w.preview("hosts", list).Cautions)
+		expect.Contains(t, said, want)
+		expect.Lacks(t, said, "Last gas check")
+	}
+	whole := noraWith("Smoke alarm tested,Gas check,CO alarm test,Shared space,Furnished,Permission to let,Household",
+		"5 March 2027,No gas,Not needed,Yes,Yes,Yes,1 adult")
+	expect.Len(t, w.preview("hosts", whole).Cautions, 0)
+	expect.Contains(t, fmt.Sprint(w.preview("hosts", noraWith("Main home?", "N")).Cautions), "as a second home (line 2)")
+}
+
 func TestChecksAreReadUnderAGroupHeading(t *testing.T) {
 	w := newTrust(t)
 	for group, read := range map[string]bool{"Checks": true, "Next due": false} {

@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/reimport"
@@ -39,10 +41,12 @@ type Plan struct {
 	Questions []Question
 	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
 
-	unpublished []int                            // the columns of notes that are not read
-	newHosts    map[int]bool                     // the lines whose host can be added or corrected
-	knownHosts  map[int]*marketplace.KnownMember // by line
-	lacking     map[string][]int                 // the lines whose rooms lack something that a pack needs
+	unpublished []int                               // the columns of notes that are not read
+	newHosts    map[int]bool                        // the lines whose host can be added or corrected
+	knownHosts  map[int]*marketplace.KnownMember    // by line
+	lacking     map[string][]int                    // the lines for each caution that names them
+	following   map[int]*row                        // the rows that have follow-ups, by their command
+	renamed     map[*marketplace.KnownMember]string // the hosts' corrected names, once their rows are saved
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table
@@ -71,6 +75,8 @@ type Plan struct {
 // newPlan returns the plan of a table before its rows are read.
 func newPlan(t *Table, read *Reading, columns []Column) *Plan {
 	p := &Plan{Reading: read, Remarks: read.remarks(t, columns), table: t, mapping: read.Mapping}
+	p.lacking, p.following = map[string][]int{}, map[int]*row{}
+	p.renamed = map[*marketplace.KnownMember]string{}
 	p.cautionUnread(listsOf(columns)[0])
 	p.askAboutColumns(listsOf(columns)[0].list)
 	for _, c := range columns {
@@ -141,6 +147,7 @@ type row struct {
 	formerKeys [][16]byte // see reader
 
 	newerChecks bool // than its room has
+	followUps   []followUp
 }
 
 func (p *Plan) reject(r *Row, field string, code marketplace.Code, reason string) {
@@ -170,7 +177,13 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
 		return err
 	}
-	return p.try(ctx, store, rows)
+	err = p.try(ctx, store, rows)
+	if !p.table.emailed { // which has no columns to fill in
+		for _, what := range slices.Sorted(maps.Keys(p.lacking)) {
+			p.caution("%s", strings.Replace(what, "(%s)", "("+linesNamed(p.lacking[what])+")", 1))
+		}
+	}
+	return err
 }
 
 // parse returns the rows that can be read, oldest answer first, and the line that uses each key.
@@ -205,6 +218,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 		next := row{
 			source: source, command: c, same: r.same, recognise: r.recognise, gainsHost: r.gainsHost,
 			name: r.person, answerer: r.answerer, answered: p.stamps[source.Line], about: r.about,
+			followUps: r.followUps, lacks: r.cautions,
 		}
 		if key != [16]byte{} {
 			next.key, next.formerKeys = key, r.formerKeys
@@ -336,11 +350,17 @@ func (p *Plan) sort(r *row, result outcome) {
 	if r.remark != "" {
 		p.remark(r.source, r.remark)
 	}
+	if result.err == nil {
+		p.askAboutFollowUps(r)
+	}
 	switch {
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap
 		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
 		return
+	case result.drafts == 0 && len(r.followUps) > 0:
+		p.Updated++
+		p.Changes = append(p.Changes, r.change)
 	case result.drafts == 0 && r.gainsHost:
 		p.Updated++
 	case result.drafts == 0:
@@ -359,6 +379,9 @@ func (p *Plan) sort(r *row, result outcome) {
 	default:
 		p.Updated++
 		p.Changes = append(p.Changes, r.change)
+	}
+	if len(r.followUps) > 0 {
+		p.following[len(p.Commands)] = r
 	}
 	p.Commands = append(p.Commands, r.command)
 	p.rows = append(p.rows, r.source)
@@ -386,6 +409,7 @@ func (p *Plan) fieldOf(err error) string {
 type outcome struct {
 	drafts int
 	birth  bool // the first draft creates a record
+	ofHome int  // the drafts that come before a room's own
 	err    error
 	id     marketplace.ID // of what it is about, once it is done
 }
@@ -395,12 +419,15 @@ func run(ctx context.Context, store Doer, all []marketplace.Command, as func(mar
 	outcomes := make([]outcome, len(all))
 	batch := marketplace.Batch{Commands: all, Each: func(i int, drafts []marketplace.Draft, err error) {
 		outcomes[i] = outcome{drafts: len(drafts), birth: len(drafts) > 0 && recordOf(drafts).IsZero(), err: err}
+		if outcomes[i].birth {
+			outcomes[i].ofHome = len(drafts) - len(afterHome(drafts))
+		}
 	}}
 	receipt, err := store.Do(ctx, as(batch))
 	next := 0
 	for i := range outcomes {
 		if o := &outcomes[i]; o.drafts > 0 && next < len(receipt.Subjects) {
-			o.id = receipt.Subjects[next]
+			o.id = receipt.Subjects[next+o.ofHome]
 			next += o.drafts
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -31,7 +32,13 @@ var likelyColumns = []struct {
 	{"rooms", "smoke_tested", regexp.MustCompile(`\bsmoke\b`), "the date of the last smoke alarm test"},
 	{"rooms", "co_tested", regexp.MustCompile(`\b(co|monoxide)\b`), "the date of the last carbon monoxide alarm test"},
 	{"rooms", "wiring_checked", regexp.MustCompile(`\b(electric|eicr)`), "the date of the last electrical check, not its expiry"},
+	{"rooms", "dbs_checked", regexp.MustCompile(`\bdbs\b`), "when the DBS check was done"},
+	{"rooms", "home_visited", regexp.MustCompile(`\bvisit`), "when the home was visited"},
+	{"rooms", "identity_checked", regexp.MustCompile(`\b(id|identity)\b`), "when the host’s identity was checked"},
+	{"rooms", "reference_received", regexp.MustCompile(`\bref(erence)?s?\b`), "when the host’s reference was received"},
+	{"rooms", "approved", regexp.MustCompile(`\b(approved|vetted)\b`), "when the host had passed all their checks"},
 	{"rooms", "premises", aboutMainHome, "whether the room is in the host’s main home"},
+	{"arrivals", "rent_payer", aboutPayer, "who pays the rent"},
 	{"arrivals", "taxi", regexp.MustCompile(`\b(taxi|pick ?up|transport|transfer)\b`), "a taxi firm, for the arrival pack"},
 }
 
@@ -43,6 +50,7 @@ func (p *Plan) askAboutColumns(list string) {
 			continue
 		}
 		heading, name := written.Fold(c.Heading), p.table.columnName(i)
+		asked := len(p.Questions)
 		for _, likely := range likelyColumns {
 			if likely.list == list && likely.heading.MatchString(heading) && p.mayHold(i, likely.field) {
 				p.Questions = append(p.Questions, Question{i, likely.field, fmt.Sprintf("Does %s show %s?", name, likely.holds)})
@@ -50,8 +58,10 @@ func (p *Plan) askAboutColumns(list string) {
 			}
 		}
 		switch {
+		case len(p.Questions) > asked:
 		case list == "rooms" && aboutApproval.MatchString(heading):
-			p.caution("An import does not approve hosts. Afterwards, open People, then Approvals, and select “Record checks”.")
+			p.caution("Settle has left out %s, because it needs the date on which each check was made. "+
+				"Add the dates, or select “Record checks” under People, then Approvals.", name)
 		case (list == "rooms" || list == "arrivals") && aboutPayer.MatchString(heading):
 			p.caution("Settle has left out %s. Record who usually pays the rent in Settings, under “Scheme details”. "+
 				"For an exception, select “Change who pays” on the booking.", name)
@@ -67,6 +77,8 @@ func (p *Plan) mayHold(column int, field string) bool {
 		return false
 	case field == "premises":
 		return values.share(isAnswer) > 0
+	case field == "rent_payer":
+		return slices.ContainsFunc(values.cells, func(cell string) bool { return payerIn(cell) != marketplace.PayerUnset })
 	case field == "taxi":
 		return slices.ContainsFunc(values.cells, firmAndPhone.MatchString)
 	}

@@ -25,6 +25,10 @@ func TestOnlyALikelyColumnIsAskedAbout(t *testing.T) {
 		{"rooms", noraWith("Gas cert date,Last gas check", "1 March 2027,2 March 2027"), ""},
 		{"arrivals", adaWith("Transport", "Wey Cars 01632 960123"), "taxi"},
 		{"arrivals", adaWith("Transport", "Train"), ""},
+		{"arrivals", adaWith("Who pays", "Trust"), "rent_payer"},
+		{"rooms", noraWith("DBS applied for", "1 March 2027"), "dbs_checked"},
+		{"rooms", noraWith("ID verified", "01/03/2027"), "identity_checked"},
+		{"rooms", noraWith("DBS expiry", "1 March 2027"), ""},
 	} {
 		got := ""
 		for _, q := range w.preview(c.what, c.list).Questions {
@@ -36,15 +40,18 @@ func TestOnlyALikelyColumnIsAskedAbout(t *testing.T) {
 
 func TestAPreviewSaysWhereToRecordWhatItLeavesOut(t *testing.T) {
 	w := newTrust(t)
-	expect.Contains(t, w.preview("hosts", noraWith("Date approved", "1 March 2027")).Cautions[0], "Record checks")
-	expect.Contains(t, w.preview("arrivals", adaWith("Who pays", "Trust")).Cautions[0], "Change who pays")
+	expect.Contains(t, w.preview("hosts", noraWith("DBS", "Yes")).Cautions[0], "Record checks")
+	expect.Contains(t, w.preview("arrivals", adaWith("Who pays", "Ward 4")).Cautions[0], "Change who pays")
 }
 
 func TestOnlyAYesUnderMainHomeIsAMainHome(t *testing.T) {
 	w := newTrust(t)
 	for column, want := range map[[2]string]m.Premises{
 		{"Main home?", "Y"}:                      m.MainHome,
-		{"Main home", "No"}:                      m.PremisesUnknown,
+		{"Main home", "No"}:                      m.SecondHome,
+		{"Main home?", "No - annexe"}:            m.Annexe,
+		{"Main home?", "No - main home"}:         m.PremisesUnknown,
+		{"Main home?", "Not sure"}:               m.PremisesUnknown,
 		{"Type of home", "Yes"}:                  m.PremisesUnknown,
 		{"Main home,Type of home", "Yes,Annexe"}: m.Annexe,
 	} {

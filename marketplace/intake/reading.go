@@ -57,6 +57,12 @@ const (
 // AskRenew is the field of Answers.All that says whether newer safety check dates replace a room's own: "yes" or "no".
 const AskRenew = "renew"
 
+// AskChecked is the field of Answers.All that says whether the trust made the checks of hosts that a list dates: "yes" or "no".
+const AskChecked = "checked"
+
+// AskRename is the field of Answers.All that says whether a list's spelling of a host's name replaces Settle's: "yes" or "no".
+const AskRename = "rename"
+
 // Reading is the interpretation of a table.
 type Reading struct {
 	Mapping Mapping

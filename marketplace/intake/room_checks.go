@@ -67,14 +67,25 @@ func (r *reader) roomChecks(c *marketplace.ImportRoom) {
 	}
 }
 
-// premises also reads a yes under "Main home". A no does not say which type the home is.
+// premises also reads a yes, a no or "No, annexe" under "Main home". A bare no must not be left unknown, because an
+// unknown home counts as the main one for tax.
 func (r *reader) premises(answer string) marketplace.Premises {
-	heading := r.heading("premises")
-	yes, _ := written.YesNo(plainNumber(answer))
-	if yes && aboutMainHome.MatchString(written.Fold(heading)) && !isNegative(heading) {
-		return marketplace.MainHome
+	heading, said := r.heading("premises"), written.Fold(answer)
+	if !aboutMainHome.MatchString(written.Fold(heading)) || isNegative(heading) {
+		return premisesAnswers[said]
 	}
-	return premisesAnswers[written.Fold(answer)]
+	switch yes, plain := written.YesNo(plainNumber(answer)); {
+	case yes:
+		return marketplace.MainHome
+	case plain:
+		r.cautions = append(r.cautions, "Settle reads a No under “"+heading+"” as a second home (%s). "+
+			"If it is an annexe or a separate flat, edit the listing.")
+		return marketplace.SecondHome
+	}
+	if p := premisesAnswers[strings.TrimPrefix(said, "no ")]; p != marketplace.MainHome || said == "main home" {
+		return p
+	}
+	return marketplace.PremisesUnknown
 }
 
 // compareChecks says what becomes of the safety check dates that differ from the room's.
@@ -113,8 +124,11 @@ func (r *reader) checkDate(field, exemption string) (on marketplace.Date, exempt
 	trial := *r // so that a bad date does not reject the row
 	m, ok := trial.moment(field, r.read.today)
 	if !ok || m.yearless || m.date() > marketplace.DateOf(r.read.today) {
-		r.warn("Settle has not recorded “%s” under “%s”. Ask the host for the date of the check, with its year.",
-			short(answer), r.heading(field))
+		advice := "Enter the date on which the check was made, with its year."
+		if exemption != "" {
+			advice += " If it does not apply, enter “" + strings.ToUpper(exemption[:1]) + exemption[1:] + "”."
+		}
+		r.warn("Settle has not recorded “%s” under “%s”. %s", short(answer), r.heading(field), advice)
 		return 0, false
 	}
 	return m.date(), false
@@ -139,7 +153,7 @@ func plainCheck(heading string) string {
 }
 
 // packLacks says what an arrival pack will lack after a row's drafts. Each sentence has a place for the lines.
-func packLacks(v marketplace.View, room marketplace.ID, drafts []marketplace.Draft) (lacks []string) {
+func packLacks(v marketplace.View, room marketplace.ID, c *marketplace.ImportRoom, drafts []marketplace.Draft) (lacks []string) {
 	var f marketplace.RoomFacts
 	if r, err := v.Room(room); err == nil {
 		f = r.Facts
@@ -159,10 +173,24 @@ func packLacks(v marketplace.View, room marketplace.ID, drafts []marketplace.Dra
 		lacks = append(lacks, "Arrival packs will not say who lives in the home (%s). "+
 			"Fill in “Adults in the home” and “Children in the home”, and import the list again.")
 	}
-	if f.Lacks().SafetyDates {
+	s := &c.Checks
+	gasAndAlarms := (s.NoGas || s.Gas.Valid()) && s.SmokeAlarm.Valid() && (!s.NeedsCOAlarm() || s.COAlarm.Valid())
+	switch {
+	case !f.Lacks().SafetyDates:
+	case gasAndAlarms && f.Supply == marketplace.SupplyHome && f.Shared == marketplace.SharedUnknown:
+		lacks = append(lacks, "Guests will not be ready to travel until you say whether they share a kitchen, bathroom or "+
+			"living room (%s). Fill in a “Shared space” column with Yes or No, and import the list again.")
+	case gasAndAlarms && !s.Electrical.Valid():
+		lacks = append(lacks, "Guests will not be ready to travel without the date of an electrical check (%s). "+
+			"Fill in “Last electrical check” and import the list again.")
+	default:
 		lacks = append(lacks, "Guests will not be ready to travel without safety check dates (%s). Fill in “Last gas check”, "+
 			"“Last smoke alarm test” and “Last carbon monoxide alarm test”. Unless “Shared space” is Yes, also fill in "+
 			"“Last electrical check”. Then import the list again.")
+	}
+	answered := f.Guards&marketplace.Furnished != 0 && (c.Declared.Consents || f.Guards&marketplace.Vouched != 0)
+	if gasAndAlarms && f.Supply == marketplace.SupplyHome && !answered {
+		lacks = append(lacks, "Listings stay incomplete without a Yes under “Room is furnished” and “Permission to let” (%s).")
 	}
 	return lacks
 }

@@ -14,11 +14,20 @@ var roomDateColumns = []Column{{Field: "from", Label: "Room available from"}, {F
 // dueWords change a heading even in brackets: "Gas check (due)".
 var dueWords = wordSet("due next expiry expires renewal")
 
+// exactColumns are found only by their own headings.
+var exactColumns = slices.Concat(roomDateColumns, roomCheckColumns, wishColumns, approvalColumns, []Column{residentsColumn})
+
 // addExactColumns gives those columns, and the checks, to a list of rooms, and takes them from a list of offers.
-func (m Mapping) addExactColumns(list string, t *Table, points []float64) {
-	for _, c := range slices.Concat(roomDateColumns, roomCheckColumns, wishColumns) {
+func (m Mapping) addExactColumns(list string, t *Table, samples []*sample, points []float64) {
+	for _, c := range exactColumns {
 		i := t.plainColumn(c)
 		if household, read := m["women_only"]; i < 0 || read && household == i {
+			continue
+		}
+		if isApproval(c) && samples[i].share(isMoment) == 0 { // "Approved" may hold a status
+			continue
+		}
+		if c.Field == residentsColumn.Field && !slices.ContainsFunc(samples[i].cells, countsResidents) {
 			continue
 		}
 		maps.DeleteFunc(m, func(_ string, column int) bool { return column == i })

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"fmt"
-	"maps"
 	"math"
 	"slices"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -55,7 +55,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		return nil, err
 	}
 	p := newPlan(t, read, RoomColumns)
-	p.lacking, p.newHosts = map[string][]int{}, map[int]bool{}
+	p.newHosts = map[int]bool{}
 	blocked := &unavailable{}
 	if o.Unavailable != nil {
 		if blocked, err = readUnavailable(o.Unavailable, o.UnavailableMapping, o.Answers); err != nil {
@@ -72,6 +72,15 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	} else if err != nil {
 		return nil, err
 	}
+	var policy safety.Policy
+	if read.says("approved") {
+		if err := inspect(ctx, store, func(v marketplace.View) (err error) {
+			policy, err = safety.PolicyOf(v)
+			return err
+		}); err != nil {
+			return nil, err
+		}
+	}
 	var takeWomen []int
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
@@ -83,6 +92,9 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		offered, outside := r.offeredNights()
 		c.Unavailable = append(outside, blocked.ranges[c.Reference]...)
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
+		if !c.Owner.IsZero() || r.gainsHost {
+			r.followUps = append(r.hostChecks(c.Owner, policy.Host), r.followUps...) // a new name comes last
+		}
 		r.gainsHost = r.gainsHost || o.hosts.changesLine(source.Line)
 		if r.newHost && r.reason == "" {
 			p.newHosts[source.Line] = true
@@ -147,11 +159,6 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	if len(takeWomen) > 0 {
 		p.caution("Your list says that some rooms are for women (%s), so their listings will say “Women guests only”. "+
 			"If that is wrong, or if only women live there, change the listing’s features.", linesNamed(takeWomen))
-	}
-	for _, what := range slices.Sorted(maps.Keys(p.lacking)) {
-		if !t.emailed { // which has no columns to fill in
-			p.caution(what, linesNamed(p.lacking[what]))
-		}
 	}
 	for _, r := range p.Rejected {
 		delete(p.newHosts, r.Line)

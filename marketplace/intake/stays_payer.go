@@ -9,7 +9,36 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-var payers = map[string]marketplace.Payer{"guest": marketplace.PayerGuest, "trust": marketplace.PayerTrust}
+var payers = map[string]marketplace.Payer{
+	"guest": marketplace.PayerGuest, "self": marketplace.PayerGuest, "trust": marketplace.PayerTrust,
+}
+
+func payerIn(cell string) marketplace.Payer {
+	return payers[strings.TrimPrefix(strings.ToLower(cell), "the ")]
+}
+
+const unknownPayer = "Settle has not recorded who pays (“%s”). Enter Guest or Trust, or record it on the Bookings page."
+
+// readPayer records who will pay an arrival's rent.
+func (r *arrivalReader) readPayer() {
+	said := r.answer("rent_payer")
+	terms := marketplace.PaymentTerms{Payer: payerIn(said)}
+	if terms.Payer == marketplace.PayerUnset {
+		if said != "" {
+			r.warn(unknownPayer, short(said))
+		}
+		return
+	}
+	caution := "Your list says that the guest pays the rent (%s)."
+	if terms.Payer == marketplace.PayerTrust {
+		caution = "Your list says that the trust pays the rent (%s). " +
+			"It pays for every night, unless you set a limit in Settings, under “Scheme details”."
+	}
+	r.followUps = []followUp{{
+		caution: caution, change: "Who pays is now “" + said + "”, even if you undo the import.",
+		command: func(arrival marketplace.ID) marketplace.Command { return payment.Set{Arrival: arrival, Terms: terms} },
+	}}
+}
 
 // readPayments reads who pays for stays, if the list says so too.
 func (l *stayList) readPayments() error {
@@ -31,9 +60,9 @@ func (l *stayList) choosePayer(r *stayRow) {
 	if said == "" || f.Nights.To <= l.today {
 		return
 	}
-	payer, plain := payers[strings.TrimPrefix(strings.ToLower(said), "the ")]
-	if !plain {
-		r.warn("Settle has not recorded who pays (“%s”). Enter Guest or Trust, or record it on the Bookings page.", short(said))
+	payer := payerIn(said)
+	if payer == marketplace.PayerUnset {
+		r.warn(unknownPayer, short(said))
 		return
 	}
 	booking := marketplace.BookingRow{Dates: f.Nights}

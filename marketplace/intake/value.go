@@ -36,6 +36,9 @@ type reader struct {
 
 	formerKeys [][16]byte // under which earlier versions may have imported the row
 
+	followUps []followUp
+	cautions  []string // for the top of the preview, each with a place for the lines
+
 	newHost   bool // the room's host is not a member, and the user could add them
 	gainsHost bool // the same pass adds the room's host first, which a dry run cannot show
 }

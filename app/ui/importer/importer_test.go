@@ -322,3 +322,25 @@ func TestALikelyColumnIsChosenWithOneClick(t *testing.T) {
 	uitest.Press(t, desk, "Yes, use “Gas cert date”")
 	uitest.Wants(t, desk.Page(), "The gas check on 1 March 2020 was more than a year ago")
 }
+
+func TestHostsChecksWaitForOneClick(t *testing.T) {
+	desk, _, s := put(t, "rooms")
+	list := "Host,Email,Postcode,Rent pw,DBS date\nNora Field,nora@example.org,GU2 7XX,90,1 March 2020\n"
+	s.(ui.Paster).Pasted(list)
+	uitest.Wants(t, desk.Page(), "only records them if you confirm")
+	uitest.Press(t, desk, "Yes, my trust made these checks")
+	uitest.Wants(t, desk.Page(), "They count towards approval")
+
+	s.(ui.Paster).Pasted(strings.ReplaceAll(list, "2020", "2021"))
+	uitest.Wants(t, desk.Page(), "only records them if you confirm")
+}
+
+func TestAWorkplaceCanBeChosenForAllArrivals(t *testing.T) {
+	desk, w, s := put(t, "arrivals")
+	s.(ui.Paster).Pasted("Name,Arrival date\nAmara Osei,2027-02-08\n")
+	choice := uitest.Find(desk.Page(), func(s *xwidget.Select) bool { return s.Options[0].Label == "Leave it out" })
+	site := choice.Options[1]
+	choice.OnChanged(site)
+	uitest.Press(t, desk, "Import 1 person")
+	expect.Equal(t, w.Arrival(w.ArrivalIDs()[0]).Facts.Site, site.Value)
+}

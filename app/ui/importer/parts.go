@@ -147,6 +147,9 @@ func (s *screen) summary() fyne.CanvasObject {
 		if text := s.cautions(); text != "" {
 			card.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you import", text))
 		}
+		if row := s.offers(); len(row.Objects) > 0 {
+			card.Add(row)
+		}
 	}
 	for _, column := range s.b.read.Mapping.Missing(s.kind.Columns) {
 		if column.Example() != "" {
@@ -188,6 +191,22 @@ func (s *screen) question(q intake.Question) fyne.CanvasObject {
 	label := "Yes, use “" + s.columnLabel(q.Column) + "”"
 	yes := xwidget.NewButton(xwidget.Secondary, label, func() { s.mapColumn(q.Column, q.Field) })
 	return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, q.Text), xwidget.Flow(look.Space16, yes))
+}
+
+// offers returns a button for each offer in the cautions. Once it is selected, forAll can withdraw the answer.
+func (s *screen) offers() *fyne.Container {
+	row := xwidget.Flow(look.Space16)
+	for _, offer := range []struct{ field, label string }{
+		{intake.AskChecked, "Yes, my trust made these checks"}, {intake.AskRename, "Use the list’s names"},
+	} {
+		if slices.Contains(s.plan.Asks, offer.field) && s.b.answers.All[offer.field] == "" {
+			row.Add(xwidget.NewButton(xwidget.Secondary, offer.label, func() {
+				s.b.answers.All[offer.field] = "yes"
+				s.makePlan()
+			}))
+		}
+	}
+	return row
 }
 
 // cautions joins those of the list and its parts.
@@ -262,6 +281,7 @@ func (s *screen) forAll() fyne.CanvasObject {
 		choose.SetValue(chosen)
 		fields = append(fields, xwidget.NewField(label, hint, choose))
 	}
+	const workplace = "work_site_postcode"
 	r := s.b.read
 	if _, said := r.Mapping[s.kind.OrgField]; !said {
 		ask("Organisation for all rows", "Your list does not include this information", s.kind.OrgField, s.b.answers.Org, s.trusts())
@@ -276,6 +296,15 @@ func (s *screen) forAll() fyne.CanvasObject {
 			hint = "Based on the title “" + r.Title + "”"
 		}
 		ask("Profession for all rows", hint, "profession", "", options)
+	}
+	if _, said := r.Mapping[workplace]; !said && s.kind.Name == imports.Arrivals.Name {
+		options := []xwidget.Option{{Label: "Leave it out"}}
+		for _, site := range s.desk.Reference().SitesOf(cmp.Or(s.b.answers.All[s.kind.OrgField], s.b.answers.Org)) {
+			options = append(options, xwidget.Option{Value: site.Code, Label: site.Name})
+		}
+		if _, ownTrusts := r.Mapping[s.kind.OrgField]; len(options) > 1 && !ownTrusts {
+			ask("Workplace for all rows", "Arrival packs are incomplete without it", workplace, "", options)
+		}
 	}
 	if r.Matters || r.Swapped || s.b.answers.All[intake.AskDates] != "" {
 		hint := "Check how dates are written in your list"
@@ -308,6 +337,14 @@ func (s *screen) forAll() fyne.CanvasObject {
 	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskRenew) {
 		ask("Newer safety check dates", "For rooms that are already listed", intake.AskRenew, "no",
 			[]xwidget.Option{{Value: "no", Label: "Leave them out"}, {Value: "yes", Label: "Use them"}})
+	}
+	if s.b.answers.All[intake.AskChecked] != "" {
+		ask("Hosts’ checks", "For the dates in your list", intake.AskChecked, "no",
+			[]xwidget.Option{{Value: "no", Label: "Leave them out"}, {Value: "yes", Label: "Record them"}})
+	}
+	if s.b.answers.All[intake.AskRename] != "" {
+		ask("Hosts’ names", "For names that are different in your list", intake.AskRename, "no",
+			[]xwidget.Option{{Value: "no", Label: "Keep Settle’s names"}, {Value: "yes", Label: "Use the list’s names"}})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
 		ask("Withdrawn or hidden rows", "This includes rows that are crossed out", intake.AskMarked, "", []xwidget.Option{

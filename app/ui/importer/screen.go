@@ -253,11 +253,16 @@ func (s *screen) do() {
 	s.wait("Importing the list. You can use other pages while you wait.")
 	var came intake.Result
 	var last *intake.Last
+	continues := s.result != nil && s.last != nil
 	s.desk.Long(s.kind.title, func(ctx context.Context, progress func(int, int)) (err error) {
+		before, _, err := intake.LastImport(ctx, s.store)
+		if err != nil {
+			return err
+		}
 		came, err = plan.apply(ctx, store, progress)
 		ctx = context.WithoutCancel(ctx) // a cancelled import must be undoable too
-		if l, ok, wrong := intake.LastImport(ctx, s.store); wrong == nil && ok {
-			last = &l
+		if l, ok, wrong := intake.LastImport(ctx, s.store); wrong == nil && ok && (continues || l.Number != before.Number) {
+			last = &l // or Undo would reverse an earlier import
 		}
 		return errors.Join(err, intake.Remember(ctx, s.store, s.kind.Name, b.table, b.read, b.answers))
 	}, func(err error) {

@@ -120,3 +120,10 @@ func TestHostsChecksFollowTheOrderOfTheListsOtherDates(t *testing.T) {
 	w.bring("hosts", "a.csv", noraWith("ID seen,Home visit", "02/01/2027,02/25/2027"))
 	expect.Contains(t, w.checks("Nora Field"), "identity 2027-02-01, home 2027-02-25")
 }
+
+func TestEachUnreadCheckIsPointedOut(t *testing.T) {
+	list := noraWith("Home visit,DBS date", "1 March 2027,2 March 2027\nIan Jons,ian@example.org,9 May Road,GU2 7XX,80,booked,applied")
+	said := fmt.Sprint(newTrust(t).preview("hosts", list).Notes())
+	expect.Contains(t, said, "Line 3: Settle has not recorded “booked” in the Home visit column")
+	expect.Contains(t, said, "Line 3: Settle has not recorded “applied” in the DBS check column")
+}

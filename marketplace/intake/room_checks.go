@@ -128,7 +128,8 @@ func (r *reader) checkDate(field, exemption string) (on marketplace.Date, exempt
 		if exemption != "" {
 			advice += " If it does not apply, enter “" + strings.ToUpper(exemption[:1]) + exemption[1:] + "”."
 		}
-		r.warn("Settle has not recorded “%s” under “%s”. %s", short(answer), r.heading(field), advice)
+		// The label is not quoted, or one row's notes about several checks would be shown as one.
+		r.warn("Settle has not recorded “%s” in the %s column. %s", short(answer), labelOf(r.columns, field), advice)
 		return 0, false
 	}
 	return m.date(), false

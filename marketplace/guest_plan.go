@@ -158,7 +158,7 @@ func (p *GuestPlan) nightsIn(b *JourneyBed, beds []JourneyBed) Range {
 // nightsOutside ends an arrangement when the guest moved from it into a room.
 func (p *GuestPlan) nightsOutside(x Arrangement) Range {
 	for _, b := range p.beds {
-		staying := b.State == StateArrived && b.Out == CauseNone && (b.Stopped || x.Days.To <= b.Dates.To)
+		staying := b.State == StateArrived && (b.Stopped || b.Out == CauseNone && x.Days.To <= b.Dates.To)
 		if staying && x.LeftFor(b.ArrivedOn, cmp.Or(b.StoppedOn, MaxDate)) {
 			x.Days.To = b.ArrivedOn
 		}

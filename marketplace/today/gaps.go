@@ -65,8 +65,8 @@ func isMissing(kind marketplace.GapKind) bool {
 func (r *reader) concernsReader(g *taskrows.Gap) bool {
 	broken := g.Cause != marketplace.CauseNone
 	switch {
-	case g.Cause == marketplace.CauseConflict: // the booking has its own task
-		return false
+	case g.Cause == marketplace.CauseConflict: // the booking has its own task, but not at a trust that she has since moved to
+		return r.responsibleFor(g.Org) && g.AgreedBy != "" && !r.responsibleFor(g.AgreedBy)
 	case r.isLeftToCall(g):
 		return false
 	case isSameBed(r.rows.Safety.Privacy, g.Gap):

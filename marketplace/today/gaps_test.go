@@ -34,6 +34,7 @@ func TestAGapSaysWhatWentWrong(t *testing.T) {
 		{"she did not come", gap(m.GapBed, m.CauseNotCome), "did not arrive on 19 February"},
 		{"the host declined", gap(m.GapBed, m.CauseDeclined), "has declined"},
 		{"a conflict has its own task", gap(m.GapBed, m.CauseConflict), nothing},
+		{"but not at her new trust", func(h *home) { h.listGap(m.GapBed, m.CauseConflict).AgreedBy = "RTP" }, "has no bed"},
 		{"the dates are astray", gap(m.GapAstray, m.CauseMoved), "Check the dates."},
 		{"2 rooms", gap(m.GapDouble, m.CauseNone), "has 2 rooms booked … You cannot do this yourself"},
 		{"a bed elsewhere", gap(m.GapDouble, m.CauseArranged), "has a bed outside Settle"},

@@ -106,8 +106,29 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	payer, err := kept.adoptPayer(v, gone)
+	if err != nil {
+		return nil, err
+	}
 	closed, err := CloseArrival{Arrival: gone.ID, Reason: ReasonReplaced, Open: &Agreed{Bookings: gone.bookings}}.Decide(v)
-	return slices.Concat(drafts, plan, closed), err
+	return slices.Concat(drafts, plan, payer, closed), err
+}
+
+// adoptPayer keeps what a list said of the other record, unless a host may already have been told who pays.
+func (t twin) adoptPayer(v View, gone twin) (drafts []Draft, _ error) {
+	if t.bookings != nil || t.Facts.Org != gone.Facts.Org {
+		return nil, nil
+	}
+	all, err := statementsFor(v, &GuestPayerSet{Org: t.Facts.Org})
+	for _, s := range all {
+		switch f, ok := s.Fact.(*GuestPayerSet); {
+		case ok && f.Arrival == gone.ID:
+			drafts = []Draft{{Fact: &GuestPayerSet{Org: f.Org, Arrival: t.ID, Payer: f.Payer}}}
+		case ok && f.Arrival == t.ID: // the later one wins
+			drafts = nil
+		}
+	}
+	return drafts, err
 }
 
 // mergedWith returns the change that gives t the values of both records.

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
@@ -107,4 +108,23 @@ func TestAGuestsPageSaysHowToReachTheComputerWithTheCalendar(t *testing.T) {
 	held := map[oplog.DeviceID][]sqlite.Held{oplog.DeviceID(p.founder.Device()): nil}
 	expect.NoError(t, p.lead.NoteReceipts(t.Context(), delivery.Hand, p.c.now, held))
 	expect.Contains(t, textIn(p.page(p.lead).Tasks), "Send Siân Rees a transfer file")
+}
+
+func TestAGuestsOwnPayerOutlastsAMergeAndIsOnlyShownToHerHost(t *testing.T) {
+	for listedFirst := range 2 { // because the lower ID is kept
+		p := newPlan(t)
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+		p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+		records := []m.ID{arrival(t, p.lead, p.c, "RXX"), arrival(t, p.lead, p.c, "RXX")}
+		p.do(p.lead, payment.Set{Arrival: records[listedFirst], Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+		expect.Len(t, valuesIn[m.GuestPayerSet](sure(p.host.PaymentFacts(t.Context(), "RXX"))), 0)
+
+		p.do(p.lead, m.SamePerson{Arrival: records[0], Other: records[1]})
+		p.guest = slices.MinFunc(records, func(x, y m.ID) int { return slices.Compare(x[:], y[:]) })
+		booking := p.book(p.host, p.room)
+		for _, reader := range []*sqlite.Store{p.lead, p.host} {
+			detail := sure(reader.BookingDetail(t.Context(), booking))
+			expect.Equal(t, sure(payment.Read(t.Context(), reader, &detail)).Terms.Payer, m.PayerGuest)
+		}
+	}
 }

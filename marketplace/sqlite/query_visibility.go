@@ -81,9 +81,18 @@ func (a *asking) onlyOwnPayments(ctx context.Context, entries []*marketplace.Ent
 		return entries, nil
 	}
 	own, err := a.ids(ctx, "SELECT b.id FROM booking b"+w.String(), w.args...)
+	if err != nil {
+		return nil, err
+	}
+	guests, err := a.ids(ctx, "SELECT g.arrival FROM booking b CROSS JOIN booking_person g ON g.booking = b.booking"+w.String(), w.args...)
 	return slices.DeleteFunc(entries, func(e *marketplace.Entry) bool {
-		set, ok := e.Fact.(*marketplace.PaymentSet)
-		return ok && !slices.Contains(own, set.Booking)
+		switch set := e.Fact.(type) {
+		case *marketplace.PaymentSet:
+			return !slices.Contains(own, set.Booking)
+		case *marketplace.GuestPayerSet:
+			return !slices.Contains(guests, set.Arrival)
+		}
+		return false
 	}), err
 }
 

@@ -102,6 +102,9 @@ func (w *week) breaks(promise, format string, args ...any) {
 		fault := fmt.Sprintf("BROKEN (%s): %s", promise, fmt.Sprintf(format, args...))
 		w.broken, w.diary = append(w.broken, format), append(w.diary, fault)
 		w.t.Error(fault)
+		for _, b := range where(w.stays(), func(b weekStay) bool { return strings.Contains(fault, w.nameOf(b.Facts.People[0])) }) {
+			w.t.Logf("%s is %s for %s. Arrived: %q. Left: %q", w.nameOf(b.ID), b.State, b.Dates, b.ArrivedOn, b.LeftOn)
+		}
 	}
 }
 

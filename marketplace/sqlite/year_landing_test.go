@@ -47,10 +47,11 @@ func (w *week) noteApproval(command m.Command) {
 	}
 }
 
-// isBarred reports whether a room lacks a required approval. The model does not follow checks from one record to another.
+// isBarred reports whether a room lacks a required approval. The model does not follow checks from one record to another,
+// or to a room that was listed as somebody else's or nobody's.
 func (w *week) isBarred(r *m.Room) bool {
 	host := w.hostOf(r)
-	if w.required && host.checksCarried {
+	if w.required && (host.checksCarried || mayLackAddress(r)) {
 		return sure(w.coordinator.store.RoomDetail(w.t.Context(), r.ID)).Clearance.Barred()
 	}
 	return w.required && !w.visits[visit{host, host.org, r.Facts.Home}]

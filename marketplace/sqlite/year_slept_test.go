@@ -63,7 +63,10 @@ func (w *week) noteStay(command m.Command, r m.Receipt) {
 		s.seen.From, s.assumed.From = 0, 0
 	case m.UndoDeparture:
 		s := w.realStay(c.Booking)
-		s.seen.To, s.assumed.To, s.neverCame = 0, 0, false
+		s.neverCame = false
+		if w.stay(c.Booking).State != m.StateNoShow { // undoing that leaves any recorded departure
+			s.seen.To, s.assumed.To = 0, 0
+		}
 	case m.NoteStay:
 		w.realStay(r.Began[0]).seen = c.Nights
 	}

@@ -87,7 +87,7 @@ func TestAPlanAccountsForEachNight(t *testing.T) {
 			staying(in)
 			in.Beds[0].Stopped, in.Beds[0].StoppedOn, in.Beds[0].Out = true, planDay+4, CauseGone
 			planHotel(in, 0, 10) // which she never used
-		}, "A 0-4, lost 4-10"},
+		}, "lost 4-10"},
 		"a confirmed move": {func(in *JourneyInput) {
 			staying(in)
 			in.Beds = append(in.Beds, planBed('B', StateConfirmed, 6, 10))

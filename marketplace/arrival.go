@@ -195,6 +195,7 @@ type ArrivalRow struct {
 
 	BedGap, PickupGap           Gap  // the worst that shows now; Kind is zero where none does
 	BedArranged, PickupArranged bool // outside Settle, for some of the nights or for the landing
+	OwnHome                     bool // so they need no bed, and have no booking
 
 	Traceable bool // see [TraceWarning]
 	Reported  bool // the reader can see an open safety incident about this guest

@@ -108,19 +108,19 @@ func (d *ArrivalDetail) ArrangedWords(a Arrangement) string {
 	return a.Label()
 }
 
-// HasOwnHome reports whether they live in their own home, in place of any booked or arranged bed.
-func (d *ArrivalDetail) HasOwnHome() bool {
-	wanted := ArrivalFacts{At: d.At, Nights: d.Nights}
-	return d.Booking.IsZero() && d.BedGap.Kind == 0 && onlyOwnHome(d.Home, wanted.Wanted(), d.Arranged, d.Addresses)
+// HasOwnHome reports whether they have their own home in place of any bed arranged outside Settle.
+func (a *Arrival) HasOwnHome(open func(Ref) (map[Field]string, error)) (bool, error) {
+	if a.NextHome().State != HomeNotNeeded || len(a.Arranged) == 0 {
+		return false, nil
+	}
+	addresses, err := a.ArrangedAddresses(open)
+	return onlyOwnHome(a.NextHome(), a.Facts.Wanted(), a.Arranged, addresses), err
 }
 
-func (p *planner) readOwnHome() error {
-	a := p.in.Arrival
-	if p.Home.State != HomeNotNeeded || len(a.Arranged) == 0 {
-		return nil
+func (p *planner) readOwnHome() (err error) {
+	if len(p.beds) == 0 {
+		p.OwnHome, err = p.in.Arrival.HasOwnHome(p.in.Open)
 	}
-	addresses, err := a.ArrangedAddresses(p.in.Open)
-	p.OwnHome = len(p.beds) == 0 && onlyOwnHome(p.Home, a.Facts.Wanted(), a.Arranged, addresses)
 	return err
 }
 

@@ -300,7 +300,7 @@ type Journey struct {
 	Stage      RegistrationStage
 	Left       Date // see [Arrival.LeftOn]
 	LeftWhy    string
-	OwnHome    bool // see [ArrivalDetail.HasOwnHome]
+	OwnHome    bool // see [Arrival.HasOwnHome]
 
 	plan       GuestPlan
 	packEdited bool // see [planner.editsSince]

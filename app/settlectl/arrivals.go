@@ -83,12 +83,12 @@ func landing(at marketplace.Instant) string {
 }
 
 // bedWords describes the state of an arrival's bed.
-func bedWords(r *marketplace.ArrivalRow, ownHome bool) string {
+func bedWords(r *marketplace.ArrivalRow) string {
 	switch {
-	case ownHome:
-		return "Not needed (own home)"
 	case r.BedGap.Kind != 0 && r.BedState != marketplace.StateRequested:
 		return r.BedGap.Words()
+	case r.OwnHome:
+		return "Not needed (own home)"
 	case r.Booking.IsZero() && r.BedArranged:
 		return "Arranged outside Settle"
 	case r.Booking.IsZero():
@@ -110,15 +110,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 		}
 		e.sayWhichArrivals(me)
 		out, ready := make([]arrivalOut, len(rows)), make([]string, len(rows))
-		ownHome := make([]bool, len(rows))
 		for i := range rows {
-			if rows[i].BedArranged && rows[i].Booking.IsZero() { // a row cannot tell an own home from a hotel
-				d, err := s.ArrivalDetail(e.ctx, rows[i].Arrival)
-				if err != nil {
-					return err
-				}
-				ownHome[i] = d.HasOwnHome()
-			}
 			check, isFinal := travel.Glance(&rows[i], e.time())
 			if !isFinal {
 				if check, err = travel.Read(e.ctx, s, rows[i].Arrival, e.time()); err != nil {
@@ -136,7 +128,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 			var cells [][]string
 			for i := range rows {
 				r := &rows[i]
-				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r, ownHome[i]), r.BedTitle, ready[i]})
+				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
 			}
 			table(p, "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL", cells)
 		})
@@ -225,7 +217,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
-			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow, d.HasOwnHome()), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
+			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)

@@ -52,6 +52,15 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow,
 		}
 		r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
 	}
+	if r.BedArranged && r.Booking.IsZero() {
+		arrival, err := trialView{ctx, a}.Arrival(r.Arrival)
+		if err == nil {
+			r.OwnHome, err = arrival.HasOwnHome(a.open(ctx))
+		}
+		if err != nil {
+			return err
+		}
+	}
 	gaps, err := a.shownGaps(ctx, l.row, r)
 	if p := a.plans.rechecked[r.Arrival]; p != nil && !r.BedArranged {
 		r.BedArranged = slices.ContainsFunc(p.Runs(), func(run marketplace.Run) bool { return run.Imported })

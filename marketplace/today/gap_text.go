@@ -327,11 +327,10 @@ func (r *reader) landingText(arrival marketplace.ID) text {
 		t.detail = fmt.Sprintf("They are booked into %s.", quoted(a.BedTitle))
 	case a.BedState == marketplace.StateAccepted:
 		t.detail = fmt.Sprintf("The booking for %s has not been confirmed yet.", quoted(a.BedTitle))
+	case a.OwnHome:
+		t.detail = "They have their own home."
 	case a.BedArranged:
 		t.detail = "Their bed was arranged outside Settle."
-		if j := r.Journey(arrival); j != nil && j.OwnHome {
-			t.detail = "They have their own home."
-		}
 	}
 	if a.PickupGap.Kind == marketplace.GapPickup {
 		t.detail = sentences(t.detail, "No pickup has been arranged.")

@@ -63,7 +63,7 @@ func (s *screen) flightSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 
 func (s *screen) bedSummary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	i := slices.IndexFunc(d.Bookings, func(b marketplace.BookingRow) bool { return b.Booking == d.Booking })
-	need := s.travel.Need(marketplace.WantBed, standing.BedInDetail(&d, s.desk.Now()))
+	need := s.travel.Need(marketplace.WantBed, standing.BedOf(&d.ArrivalRow, s.desk.Now()))
 	if i < 0 {
 		return needFact("Bed", marketplace.WantBed, need)
 	}

@@ -26,20 +26,14 @@ func BedOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.BedState)}
 	case booked:
 		return marketplace.Provided{State: marketplace.ProvisionDone, Label: Word(r.BedState)}
+	case r.OwnHome:
+		return ownHome
 	case r.BedArranged:
 		return arrangedOutside
 	case r.At.Date() < today:
 		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
 	}
 	return marketplace.Gap{Kind: marketplace.GapBed, All: true}.Provided()
-}
-
-// BedInDetail is [BedOf], except that it can tell an own home from an arranged bed.
-func BedInDetail(d *marketplace.ArrivalDetail, now time.Time) marketplace.Provided {
-	if d.HasOwnHome() && !d.Closed {
-		return ownHome
-	}
-	return BedOf(&d.ArrivalRow, now)
 }
 
 // PickupOf returns the state of an arrival's pickup, in the words that Gaps uses.

@@ -78,11 +78,10 @@ func (a *asking) readExpectedTwice(ctx context.Context, rows *taskrows.Rows) err
 		last int64
 	}
 	all, err := collect(ctx, a, `WITH due AS NOT MATERIALIZED (
-			SELECT id, org, at, last_entry, (SELECT min(e.id) >> 40 FROM entry e WHERE e.aggregate = arrival) AS one,
-				(SELECT max(e.id) >> 40 FROM entry e WHERE e.aggregate = arrival) AS other
-			FROM arrival WHERE at > ?3 AND NOT closed AND (?5 OR org IN `+myTrusts+`))
-		SELECT id, org, at, last_entry FROM due WHERE at IN (SELECT at FROM due GROUP BY at
-			HAVING count(*) > 1 AND (min(org) <> max(org) OR min(one) <> max(other)) ORDER BY at LIMIT ?4)
+			SELECT arrival, id, org, at, last_entry FROM arrival WHERE at > ?3 AND NOT closed AND (?5 OR org IN `+myTrusts+`))
+		SELECT id, org, at, last_entry FROM due WHERE at IN (
+			SELECT at FROM due CROSS JOIN entry e ON e.aggregate = due.arrival GROUP BY at
+			HAVING min(arrival) <> max(arrival) AND (min(org) <> max(org) OR min(e.id) >> 40 <> max(e.id) >> 40) ORDER BY at LIMIT ?4)
 		ORDER BY at, id LIMIT ?4`, a.withAffairs(ctx, a.now, namesCompared, a.me.Roles.Has(marketplace.RoleCoordinator)),
 		func(c *candidate) []any { return []any{&c.id, &c.org, &c.at, &c.last} })
 	if err != nil || len(all) == 0 {

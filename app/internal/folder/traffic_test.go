@@ -101,7 +101,7 @@ func BenchmarkFolder(b *testing.B) {
 				for _, c := range w.all {
 					expect.Equal(b, c.vector(), w.all[0].vector(), c.name)
 				}
-				w.rest(w.all...)
+				w.sendReceipts()
 				idle += w.timedRound()
 			}
 			turns := float64(b.N * computers)
@@ -115,10 +115,20 @@ func BenchmarkFolder(b *testing.B) {
 func newLeads(b *testing.B, computers int) *world {
 	w, sue := newWorld(b)
 	for n := 1; n < computers; n++ {
-		sue.admit(fmt.Sprint("Lead ", n), marketplace.RoleLead).use()
+		sue.admit(fmt.Sprint("Lead ", n), marketplace.RoleLead).carry(sue)
 	}
-	w.rest(w.all...)
+	for _, c := range w.all[1:] { // by hand, because each would otherwise admit each of the others separately
+		sue.carry(c)
+		c.use()
+	}
+	w.sendReceipts()
 	return w
+}
+
+// sendReceipts waits for as long as a receipt can be put off.
+func (w *world) sendReceipts() {
+	w.wait(15 * time.Minute)
+	w.converge(w.all...)
 }
 
 // timedRound returns the time that one pass on every computer takes.

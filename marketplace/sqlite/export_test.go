@@ -29,9 +29,7 @@ func Volatile(s *Store) error {
 		return err
 	}
 	defer s.giveWriter(c)
-	Flushes(s, func() error { return nil })
-	c.Synchronous = [2]string{"OFF", "OFF"}
-	return c.Script("PRAGMA synchronous = OFF")
+	return c.SkipFlushes()
 }
 
 // Flushes replaces a store's fsync.

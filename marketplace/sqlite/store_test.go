@@ -98,3 +98,12 @@ func TestFoundAndDo(t *testing.T) {
 	expect.Equal(t, me.Name, "Maya Okafor")
 	expect.Equal(t, me.Rehearsal, true)
 }
+
+func TestOnlyAPracticeSystemCanSkipFlushes(t *testing.T) {
+	for _, practice := range []bool{true, false} {
+		s, c := found(t, func(f *sqlite.Founding) { f.Rehearsal = practice })
+		expect.Equal(t, s.SkipFlushes(t.Context()) == nil, practice)
+		live(t, s, c, 0)
+		expect.Equal(t, sure(sqlite.WaitedForDisk(s)), !practice)
+	}
+}

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"sync/atomic"
@@ -174,6 +175,20 @@ func (s *Store) takeWriter(ctx context.Context) (*conn, error) {
 	case <-ctx.Done():
 		return nil, ctx.Err()
 	}
+}
+
+// SkipFlushes stops a practice system from waiting for the disk until it is next opened. It is for building one that
+// would be thrown away after a power cut. The caller must flush its files after closing it.
+func (s *Store) SkipFlushes(ctx context.Context) error {
+	c, err := s.takeWriter(ctx)
+	if err != nil {
+		return err
+	}
+	defer s.giveWriter(c)
+	if m, err := readMeta(ctx, &tx{conn: c}); err != nil || !m.rehearsal {
+		return cmp.Or(err, errors.New("only a practice system may skip saving to the disk"))
+	}
+	return c.SkipFlushes()
 }
 
 func (s *Store) giveWriter(c *conn) { s.writer <- c }

@@ -78,6 +78,13 @@ func (w *Writer) SetDurability(d Durability) error {
 	return err
 }
 
+// SkipFlushes stops commits from waiting for the disk, so a power cut can damage the file.
+func (w *Writer) SkipFlushes() error {
+	w.Wait()
+	w.SyncWAL, w.Synchronous = func() error { return nil }, [2]string{Durable: "OFF", Lazy: "OFF"}
+	return w.Script("PRAGMA synchronous = OFF")
+}
+
 // Commit ends the transaction. bulk marks it as large. After an erasure it truncates the WAL; if a long read blocks
 // that, the commit stands and the truncation is retried.
 func (w *Writer) Commit(bulk, erased bool) error {

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io/fs"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -68,6 +69,9 @@ func Build(ctx context.Context, dir string, ref *assets.Reference, now time.Time
 		err = keepRoles(scene)
 	}
 	if err == nil {
+		err = flushAll(filepath.Join(scene, "founder"))
+	}
+	if err == nil {
 		err = moveInto(dir, filepath.Join(scene, "founder"))
 	}
 	// The demo is finished even if a virus scanner still holds one of the other computers' files.
@@ -96,6 +100,20 @@ func vacantFolder(ctx context.Context, dir string, now time.Time) error {
 
 func systemThere(dir string) error {
 	return marketplace.Errorf(marketplace.Refused, "There is already a Settle system in %s. Choose another folder for the demo.", dir)
+}
+
+// flushAll waits for the disk once, instead of after each of the year's commands.
+func flushAll(dir string) error {
+	return filepath.WalkDir(dir, func(path string, e fs.DirEntry, err error) error {
+		if err != nil || !strings.Contains(e.Name(), ".db") {
+			return err
+		}
+		f, err := os.OpenFile(path, os.O_RDWR, 0)
+		if err != nil {
+			return err
+		}
+		return errors.Join(f.Sync(), f.Close())
+	})
 }
 
 // moveInto moves the files of from into dir. The database goes last, because it marks the system as present.
@@ -137,7 +155,7 @@ func foundDemo(ctx context.Context, scene string, ref *assets.Reference, now tim
 	s.founder = &player{founderName, store}
 	s.players[founderName] = s.founder
 	me, err := store.Me(ctx)
-	if err != nil {
+	if err = errors.Join(err, store.SkipFlushes(ctx)); err != nil {
 		return nil, errors.Join(err, s.close())
 	}
 	s.persons[founderName] = me.Person

@@ -159,7 +159,7 @@ func (s *stage) join(name, org string, roles marketplace.Roles) error {
 	}
 	p := &player{name, store}
 	s.players[name], s.persons[name] = p, marketplace.PersonOf(marketplace.Ref{Device: marketplace.DeviceID(i.Inviter), Seq: i.Seq})
-	return s.syncStores(p)
+	return errors.Join(store.SkipFlushes(s.ctx), s.syncStores(p))
 }
 
 // with syncs a person with the founder before and after they act.

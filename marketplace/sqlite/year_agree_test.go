@@ -83,8 +83,11 @@ func (w *week) mayBeReplaced(b weekStay, g *weekGuest) bool {
 	return len(b.Dates.Without(others...)) == 0
 }
 
-// mayLackAddress reports whether a host has claimed a room that was not listed for them.
-func mayLackAddress(r *m.Room) bool { return !r.ClaimedOn.IsZero() && r.Owner.IsZero() }
+// isClaimedByAnother reports whether a host has claimed a room that was not listed for them.
+func isClaimedByAnother(r *m.Room) bool { return !r.ClaimedOn.IsZero() && r.Owner.IsZero() }
+
+// mayLackAddress is also true if the only computer that could read the address has been removed.
+func (w *week) mayLackAddress(r *m.Room) bool { return isClaimedByAnother(r) || w.hostOf(r).removed }
 
 // objection says why a room will not do, if the model knows of a reason.
 func (w *week) objection(r *m.Room, g *weekGuest, nights m.Range) string {
@@ -156,7 +159,7 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 			lastMorning := other.State == m.StateArrived && other.Dates.To == w.today() && !w.hostOf(other.room).stopped
 			return (isFirm(other) && w.isUsable(other) || lastMorning) && other.room.Facts.Home == b.room.Facts.Home
 		})
-		if sameHouse || w.isUsable(b) && w.mayBeReplaced(b, g) || address == "" && mayLackAddress(b.room) {
+		if sameHouse || w.isUsable(b) && w.mayBeReplaced(b, g) || address == "" && w.mayLackAddress(b.room) {
 			continue
 		}
 		if shown := address != "" && strings.Contains(text, address); shown != w.isUsable(b) {

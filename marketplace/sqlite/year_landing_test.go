@@ -51,7 +51,7 @@ func (w *week) noteApproval(command m.Command) {
 // or to a room that was listed as somebody else's or nobody's.
 func (w *week) isBarred(r *m.Room) bool {
 	host := w.hostOf(r)
-	if w.required && (host.checksCarried || mayLackAddress(r)) {
+	if w.required && (host.checksCarried || isClaimedByAnother(r)) {
 		return sure(w.coordinator.store.RoomDetail(w.t.Context(), r.ID)).Clearance.Barred()
 	}
 	return w.required && !w.visits[visit{host, host.org, r.Facts.Home}]

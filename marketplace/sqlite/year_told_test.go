@@ -126,7 +126,7 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && !w.mayBeReplaced(b, g) }) {
 		if details["use of "+b.ID.String()] = fmt.Sprint(w.isUsable(b)); w.isUsable(b) {
 			details["dates of "+b.ID.String()], details["payer of "+b.ID.String()] = b.Dates.String(), w.payerOf(b)
-			if !mayLackAddress(b.room) { // the number is sent with it
+			if !w.mayLackAddress(b.room) { // the number is sent with it
 				number(b.ID, cmp.Or(w.numbers[b.room.ID], w.hostOf(b.room).phone))
 			}
 		}

@@ -321,7 +321,9 @@ func (c RevokeDevice) Decide(v View) ([]Draft, error) {
 	if since.IsZero() {
 		since = InstantOf(v.Now())
 	}
-	return append(drafts, Draft{Fact: &MemberDated{Of: v.Next(0), Since: since, Trusted: c.Reason == ReasonReplaced}}), nil
+	drafts = append(drafts, Draft{Fact: &MemberDated{Of: v.Next(0), Since: since, Trusted: c.Reason == ReasonReplaced}})
+	merged, err := c.forDuplicates(v, d.Person)
+	return append(drafts, merged...), err
 }
 
 // SuccessorsOf returns the admitted successors of a device, sorted by id.

@@ -130,6 +130,20 @@ func (c ChangeRoles) forDuplicates(v View) (drafts []Draft, _ error) {
 	return drafts, err
 }
 
+// forDuplicates makes the merged records leave too, if this is the last computer of someone who has left.
+func (c RevokeDevice) forDuplicates(v View, person ID) ([]Draft, error) {
+	sys := v.System()
+	if c.Reason != ReasonLeft || !v.Actor().manages() || sys.Persons[person] == nil {
+		return nil, nil
+	}
+	for id, d := range sys.Devices {
+		if d.Person == person && !d.Revoked && id != c.Device {
+			return nil, nil
+		}
+	}
+	return ChangeRoles{Person: person, Org: sys.Persons[person].Org}.forDuplicates(v)
+}
+
 // addProfilesOf adds what a volunteer's merged records said, until the profile is next saved.
 func (w *Volunteer) addProfilesOf(v View, index HelpIndex, merges Merges) error {
 	for _, id := range merges.Duplicates(w.Person) {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -126,5 +127,19 @@ func TestAGuestsOwnPayerOutlastsAMergeAndIsOnlyShownToHerHost(t *testing.T) {
 			detail := sure(reader.BookingDetail(t.Context(), booking))
 			expect.Equal(t, sure(payment.Read(t.Context(), reader, &detail)).Terms.Payer, m.PayerGuest)
 		}
+	}
+}
+
+func TestADriverWhoseLastComputerLeftTakesHerMergedRecordWithHer(t *testing.T) {
+	for reason, hasDriver := range map[m.Reason]bool{m.ReasonLost: true, m.ReasonLeft: false} {
+		p := newPlan(t)
+		guest := arrival(t, p.lead, p.c, "RXX")
+		listed := m.PersonOf(do(t, p.founder, m.ImportPerson{Name: "Sian Rees", Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
+		offer := p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Volunteer: listed, Org: "RA2", Capacity: 1}})
+		p.do(p.founder, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: guest}), Accept: true})
+		p.do(p.founder, membermerge.Merge{Keep: sure(p.host.Me(t.Context())).Person, Duplicate: listed})
+		do(t, p.founder, m.RevokeDevice{Device: p.host.Device(), Reason: reason})
+		even(t, p.founder, p.lead)
+		expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), guest)).PickupGap.Kind == 0, hasDriver, reason)
 	}
 }

@@ -151,6 +151,9 @@ func (a *asking) openedAll(ctx context.Context, rows []int64) ([]map[marketplace
 			}
 		})
 		for n, i := range part {
+			if !here[n] { // it may still arrive, or be hidden only by a wrong date
+				keys[i] = openedKey{}
+			}
 			if len(all[i]) == 0 && isLabelled(boxes[n]) && err == nil { // it needs a passed key, so it is not cached here
 				keys[i] = openedKey{}
 				all[i], err = a.opened(ctx, rows[i])

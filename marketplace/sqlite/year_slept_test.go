@@ -8,7 +8,9 @@ import (
 	"strings"
 
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
 )
 
 // The fifth promise: after sharing, nights and rent match who really slept where, or a task names the difference.
@@ -165,8 +167,16 @@ func (w *week) doOffline(by *colleague, command m.Command, booking m.ID) {
 }
 
 // hearOf shares what is known of a command's stays, because two people cannot both have seen different things.
+// Before a removal it shares everything, because a removed computer's unshared work never counts.
 func (w *week) hearOf(command m.Command) {
-	for _, id := range valuesIn[m.ID](command) {
+	about := valuesIn[m.ID](command)
+	switch command.(type) {
+	case m.RevokeDevice, leaver.Leave, safety.RemoveComputers:
+		for _, b := range w.stays() {
+			about = append(about, b.ID)
+		}
+	}
+	for _, id := range about {
 		if s := w.slept[id]; s != nil {
 			for _, c := range s.unshared {
 				w.share(c)

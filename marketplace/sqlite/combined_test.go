@@ -143,3 +143,15 @@ func TestADriverWhoseLastComputerLeftTakesHerMergedRecordWithHer(t *testing.T) {
 		expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), guest)).PickupGap.Kind == 0, hasDriver, reason)
 	}
 }
+
+func TestAListTellsAnOwnHomeFromAHotel(t *testing.T) {
+	s, c := found(t, func(f *sqlite.Founding) { f.Roles |= m.RoleLead })
+	atHome, inHotel := arrival(t, s, c, "RXX"), arrival(t, s, c, "RXX")
+	do(t, s, m.RecordOwnHome{Arrival: atHome})
+	do(t, s, m.Arrange{Arrival: inHotel, Gap: m.GapBed})
+	rows := sure(s.Arrivals(t.Context(), m.ArrivalFilter{}))
+	expect.Len(t, rows, 2)
+	for _, r := range rows {
+		expect.Equal(t, []bool{r.BedArranged, r.OwnHome}, []bool{true, r.Arrival == atHome})
+	}
+}

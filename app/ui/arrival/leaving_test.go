@@ -55,9 +55,8 @@ func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
 
 func TestAnOwnHomeIsNotAnArrangedBed(t *testing.T) {
 	desk, d := uitest.New(t), someone()
-	wanted := m.ArrivalFacts{At: d.d.At, Nights: d.d.Nights}
-	d.d.Booking, d.d.Bookings, d.d.BedGap, d.d.BedArranged = m.ID{}, nil, m.Gap{}, true
-	d.d.Home.State, d.d.Arranged = m.HomeNotNeeded, []m.Arrangement{{Gap: m.GapBed, Days: wanted.Wanted()}}
+	d.d.Booking, d.d.Bookings, d.d.BedGap = m.ID{}, nil, m.Gap{}
+	d.d.BedArranged, d.d.OwnHome = true, true
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
 	uitest.Wants(t, desk.Page(), "Own home")
 	uitest.Lacks(t, desk.Page(), "Outside Settle")

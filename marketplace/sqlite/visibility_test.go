@@ -42,7 +42,7 @@ var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Before
 	MissingBlobs MovedSince NoteCall NoteClock NoteHolders NoteNodeHolders PhotosNotAt Kept CaughtUp NeedsInvitation
 	NoteReceipts NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
-	SetSetting Setting Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
+	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
 	Decrypted DoUnguarded Dump Project NoteBackup`)
 
 // aboutTheComputer are the queries that a removed computer still answers.

@@ -202,7 +202,7 @@ func (d *ArrivalDetail) Closing(why Reason) (c CloseArrival, told []string) {
 	for i := range d.Pairings {
 		if p := &d.Pairings[i]; p.State == PairingAsked || p.State == PairingAccepted {
 			open.Pairings = append(open.Pairings, p.Pairing)
-			if why != ReasonLeft || !p.Over {
+			if why.neverCame() || !p.Over {
 				tell(p.Volunteer, "")
 			}
 		}
@@ -276,12 +276,15 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 	return append(drafts, Draft{Subject: a.ID, Fact: &ArrivalClosed{Reason: c.Reason}}), nil
 }
 
-// endHelp withdraws a pairing, so that its volunteer is told. Help that a leaver has already had is not withdrawn.
+// neverCame reports whether a record closed for this reason had no help, whatever was agreed.
+func (r Reason) neverCame() bool { return r == ReasonArrivalCancelled || r == ReasonAddedByMistake }
+
+// endHelp withdraws a pairing, so that its volunteer is told. Help that has already been given is not withdrawn.
 func (c CloseArrival) endHelp(v View, a *Arrival, kind OfferKind, p *Pairing) ([]Draft, error) {
 	help := PairingRow{Kind: kind, State: p.State, At: p.Facts.At, Contacts: p.Contacts}
 	help.Begins = max(a.Facts.At, p.AnsweredAt).Date()
 	switch {
-	case c.Reason != ReasonLeft || !help.IsOverAt(InstantOf(v.Now())):
+	case c.Reason.neverCame() || !help.IsOverAt(InstantOf(v.Now())):
 		return TakeBackPairing{Pairing: p.ID, Reason: c.Reason}.Decide(v)
 	case kind.OneOff(): // someone still has to record whether it happened
 		return nil, nil

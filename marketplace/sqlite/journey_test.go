@@ -233,6 +233,13 @@ var journeys = map[string]func(*plan){
 		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 0)
 		p.equal(p.page(p.lead).Pairings[0].State, m.PairingEnded)
 	},
+	"a finished buddy hears nothing when a record is closed for another reason": func(p *plan) {
+		d := p.withBuddyOnDay(85)
+		closing, _ := d.Closing(m.ReasonFoundOwnHome)
+		p.do(p.lead, closing)
+		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 0)
+		p.equal(p.page(p.lead).Pairings[0].State, m.PairingEnded)
+	},
 	"silence reaches a pastoral person who is not a lead": func(p *plan) {
 		pastoral := invite(p.t, p.founder, p.c, p.t.TempDir(), "Joan Ede", "RXX", m.RoleVolunteer)
 		evenAll(p.t, p.founder, pastoral, p.lead)
@@ -296,12 +303,17 @@ func TestJourneys(t *testing.T) {
 	}
 }
 
-// leaveOnDay gives the guest a buddy, and later records that she has left the trust.
-func (p *plan) leaveOnDay(n int) {
+// withBuddyOnDay gives the guest a buddy, and returns her page on a later day.
+func (p *plan) withBuddyOnDay(n int) m.ArrivalDetail {
 	offer := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
 	p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest}), Accept: true})
 	p.day(n)
-	d := p.page(p.lead)
+	return p.page(p.lead)
+}
+
+// leaveOnDay records that a guest who has a buddy has left the trust.
+func (p *plan) leaveOnDay(n int) {
+	d := p.withBuddyOnDay(n)
 	closing, _ := d.Closing(m.ReasonLeft)
 	p.do(p.lead, m.RecordLeaving{Arrival: p.guest, Open: closing.Open})
 }

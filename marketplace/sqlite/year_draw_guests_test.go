@@ -181,8 +181,12 @@ var stayDraws = []commandDraw{
 	}),
 	draw(func(s *scene) m.CountAdults { return m.CountAdults{Booking: s.aStay().ID, Adults: 2} }),
 	draw(func(s *scene) payment.Set {
+		if s.chance(35) {
+			g := s.guestWho(func(g *weekGuest) bool { return isExpected(g) && len(s.staysOf(g)) == 0 })
+			return payment.Set{Arrival: g.ID, Terms: m.PaymentTerms{Payer: m.PayerGuest}}
+		}
 		return payment.Set{Booking: s.aStay().ID, Terms: m.PaymentTerms{Payer: anyOf(s.week, m.PayerGuest, m.PayerTrust)}}
-	}).repeated(2),
+	}).repeated(3),
 	draw(func(s *scene) m.RecordUnanswered {
 		b := s.stayIn(m.StateRequested)
 		return m.RecordUnanswered{Key: m.NoticeKey{Person: s.hostOf(b.room).id, Kind: m.TaskAnswerRequest, About: b.ID}}

@@ -79,6 +79,9 @@ type weekGuest struct {
 	reported []m.ID  // the hosts of her safety incidents
 	packed   relied  // what her last pack said
 	listed   m.Range // the nights of her imported stay
+
+	paysHerselfAt string // the trust whose list of arrivals says so
+	mayPayHerself bool   // it said so of one of her 2 records
 }
 
 type weekStay struct {
@@ -188,6 +191,7 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 		one, other := w.guest(c.Arrival), w.guest(c.Other)
 		maps.Copy(one.keptFrom, other.keptFrom)
 		for _, g := range []*weekGuest{one, other} {
+			g.mayPayHerself = one.paysHerselfAt+other.paysHerselfAt != "" || one.mayPayHerself || other.mayPayHerself
 			g.packed = nil // either pack may be the one that she has
 			g.keptFrom, g.personal = one.keptFrom, sure(by.store.ArrivalDetail(w.t.Context(), g.ID)).Personal
 		}
@@ -202,7 +206,11 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 	case m.AnswerChange: // the host proposed it or agreed to it
 		delete(w.told[c.Booking], "dates")
 	case payment.Set:
-		w.payers[c.Booking] = c.Terms.Payer
+		if g := w.guest(c.Arrival); g != nil {
+			g.paysHerselfAt = g.Facts.Org
+		} else {
+			w.payers[c.Booking] = c.Terms.Payer
+		}
 	case m.AcceptPairing:
 		offer := firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == c.Pairing }).offer.Facts
 		w.mayLackNumber[c.Pairing] = by.stopped || w.person(offer.Volunteer).org != offer.Org

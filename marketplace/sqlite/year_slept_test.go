@@ -207,10 +207,26 @@ func (w *week) checkNights(desk *leadDesk) {
 			continue
 		}
 		rent := b.Week * m.Pence(max(slept.Clip(month.Days).Nights(), 0)) / 7
-		if w.payers[b.ID] != m.PayerGuest && (line.Owed < rent || line.Owed > rent+1) {
-			w.breaks("slept", "%s is owed instead of %s for %s", line.Owed, rent, w.nameOf(b.ID))
+		if least, most := w.trustOwes(b, rent); line.Owed < least || line.Owed > most+1 {
+			w.breaks("slept", "%s is owed instead of %s for %s", line.Owed, most, w.nameOf(b.ID))
 		}
 	}
+}
+
+// trustOwes returns the limits of a trust's part of the rent. They differ only if it may pay for some nights or guests.
+func (w *week) trustOwes(b weekStay, rent m.Pence) (least, most m.Pence) {
+	first := w.guest(b.Facts.People[0])
+	listed := slices.ContainsFunc(slices.Concat(b.Facts.People, b.Guests()), func(id m.ID) bool {
+		return w.guest(id).mayPayHerself || w.guest(id).paysHerselfAt == b.Facts.GuestOrg
+	})
+	switch payer := w.payers[b.ID]; {
+	case payer != m.PayerGuest && !listed:
+		return rent, rent
+	case payer == m.PayerUnset && len(b.Facts.People) == 1 && !first.mayPayHerself && slices.Equal(b.Guests(), b.Facts.People):
+		w.saved["rent that a guest pays"]++
+		return 0, 0
+	}
+	return 0, rent
 }
 
 func (w *week) checkDifference(desk *leadDesk, b weekStay, line payment.Line, counted int) {

@@ -112,6 +112,19 @@ var plans = map[string]func(*plan){
 		_, err := p.lead.Do(p.t.Context(), m.RequestBooking{Room: p.room, Arrivals: []m.ID{arrival(p.t, p.lead, p.c, "RXX")}, Dates: before})
 		p.equal(m.CodeOf(err), m.NotFree)
 	},
+	"an early guest who moves before her first night has left": func(p *plan) {
+		p.day(-2)
+		p.do(p.host, m.MarkArrived{Booking: p.booking})
+		p.day(-1)
+		p.dates.From--
+		room := live(p.t, p.host, p.c, 1)
+		p.meet()
+		other := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: p.dates, Instead: p.booking})
+		p.do(p.host, m.AcceptBooking{Booking: other})
+		p.do(p.lead, m.MoveBooking{Booking: p.booking, To: other})
+		p.equal(p.stay(p.lead).LeftOn, p.dates.From)
+		p.equal(sure(p.lead.FindRooms(p.t.Context(), m.RoomSearch{Dates: p.dates, Limit: 9}))[0].Room, p.room)
+	},
 	"who did not come, and came after all, stays on": func(p *plan) {
 		p.c.now = p.c.now.AddDate(0, 0, 37)
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})

@@ -39,7 +39,9 @@ func (r *Room) twins(v View) (all []otherListing, _ error) {
 		}
 		superseded := slices.ContainsFunc(all, func(t otherListing) bool { return t.Kept == f.Kept && t.Other == f.Other })
 		_, author := v.System().StandingOf(e.Ref)
-		if err != nil || superseded || e.Ref.Device != kept.Keeper && !kept.mayAnswer(v.System(), author, e.date()) {
+		// A host cannot answer for a listing that was imported for them, but may retire their own in its favour.
+		answers := func(r *Room) bool { return r.mayAnswer(v.System(), author, e.date()) }
+		if err != nil || superseded || e.Ref.Device != kept.Keeper && !answers(kept) && !answers(other) {
 			continue
 		}
 		t := otherListing{BedShared: f}

@@ -34,6 +34,19 @@ func oneBed(t *testing.T) (p *twice, booking m.ID) {
 	return p, booking
 }
 
+func TestAHostCanKeepTheListingThatWasImportedForThem(t *testing.T) {
+	p := newTwice(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+	p.do(p.founder, membermerge.Merge{Keep: sure(p.host.Me(t.Context())).Person, Duplicate: p.again})
+	laptop := p.anotherLaptop()
+	asked := p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	even(t, p.founder, laptop)
+	do(t, laptop, membermerge.KeepListing{Keep: p.sameRoom, Other: p.room})
+	p.do(p.host, m.AcceptBooking{Booking: asked}) // before hearing of that
+	even(t, p.founder, laptop)
+	expect.Len(t, p.listing(p.sameRoom).Blocks, 1)
+}
+
 func TestTwoListingsOfOneBedShareACalendar(t *testing.T) {
 	p, booking := oneBed(t)
 	expect.Equal(t, p.listing(p.sameRoom).Facts.Home, p.listing(p.ownRoom).Facts.Home)

@@ -31,7 +31,8 @@ func (w *week) realStay(booking m.ID) *realStay {
 
 func (w *week) nightsSlept(b weekStay) m.Range {
 	s := w.realStay(b.ID)
-	came, left := cmp.Or(s.seen.From, s.assumed.From), cmp.Or(s.seen.To, s.assumed.To, b.Dates.To)
+	came := cmp.Or(s.seen.From, s.assumed.From)
+	left := cmp.Or(s.seen.To, s.assumed.To, max(b.Dates.To, came+1)) // even after her booking, she stays the night that she comes
 	if s.neverCame || came.IsZero() {
 		return m.Range{}
 	}

@@ -67,6 +67,21 @@ func (c ReadMessages) Decide(v View) (drafts []Draft, _ error) {
 	return drafts, nil
 }
 
+// ReadersOf returns the sides that are told of a person's message. A coordinator from another trust does not speak for
+// the guest's lead, so that lead is told too. The leads who manage both sides need no telling.
+func (r *Room) ReadersOf(sys *System, b *Booking, writer Actor, on Date) (sides []Side) {
+	from := r.SideOf(sys, b, writer, on)
+	oneTeam := r.Facts.Host.IsZero() && sys.statesFor(r.Facts.HostOrg, b.Facts.GuestOrg, on)
+	outsider := writer.Person != b.Facts.Lead && !sys.statesFor(writer.Org, b.Facts.GuestOrg, on) && writer.Roles.Has(RoleCoordinator)
+	if from != SideHost && !oneTeam {
+		sides = append(sides, SideHost)
+	}
+	if outsider || from == SideHost && !oneTeam {
+		sides = append(sides, SideGuest)
+	}
+	return sides
+}
+
 // announce drafts what follows a command's first entry, a letter: it tells the other side, and counts as reading their
 // messages. Pairings have no page for messages, so theirs are not announced.
 func announce(v View, booking ID) (drafts []Draft, _ error) {
@@ -79,15 +94,12 @@ func announce(v View, booking ID) (drafts []Draft, _ error) {
 		return nil, err
 	}
 	sys, me, today := v.System(), v.Actor(), DateOf(v.Now())
-	from, to := SideGuest, SideHost
-	if r.SideOf(sys, b, me, today) == SideHost {
-		from, to = to, from
-	}
-	if oneTeam := r.Facts.Host.IsZero() && sys.statesFor(r.Facts.HostOrg, b.Facts.GuestOrg, today); !oneTeam {
+	readers := r.ReadersOf(sys, b, me, today)
+	for _, to := range readers {
 		drafts = append(drafts, Draft{Fact: &MessageSent{Booking: booking, To: to, Letter: v.Next(0)}})
 	}
 	for _, m := range unread {
-		if m.To == from && (m.Org != "" || m.Host == me.Person) {
+		if m.To == r.SideOf(sys, b, me, today) && !slices.Contains(readers, m.To) && (m.Org != "" || m.Host == me.Person) {
 			forTeam := m.Org != "" && me.Roles.Has(RoleLead|RoleCoordinator)
 			drafts = append(drafts, Draft{Fact: &MessageRead{Message: m.ID, Reader: me.Person, ForTeam: forTeam}})
 		}

@@ -66,6 +66,14 @@ func TestProgress(t *testing.T) {
 	}
 }
 
+func TestSomeoneWhoIsNotOnTheFolderStillNeedsFiles(t *testing.T) {
+	s := standing("Team", Computer{Route: Hand, Heard: friday}, Computer{Route: Folder, Heard: friday}, Computer{},
+		Computer{Route: Hand, Heard: friday, Holds: 5})
+	for i, c := range s.Others {
+		expect.Equal(t, s.NeedsFile(c), i == 0, i)
+	}
+}
+
 func TestTheFolderStatusCountsReceipts(t *testing.T) {
 	s := standing("Team", Computer{Route: Folder, Heard: friday, Holds: 5}, Computer{})
 	expect.Equal(t, s.Reached(), "Your changes have reached 1 of 2 computers. Last heard from a colleague at 10:42.")

@@ -85,6 +85,12 @@ func (s Standing) HasUnconfirmed() bool {
 	return s.Latest > s.Relayed || slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Route != "" && !c.HasAll })
 }
 
+// NeedsFile reports whether someone must carry this computer's changes to another, even if the rest share automatically.
+// It is false for one that has never sent a file here, because someone else passes changes to it.
+func (s Standing) NeedsFile(c Computer) bool {
+	return !c.HasAll && (c.Route == Hand || s.Route == Hand && (c.Route != "" || !c.Heard.IsZero()))
+}
+
 // IsStale reports whether a working day has passed without news from any other computer.
 func (s Standing) IsStale(now marketplace.Instant) bool {
 	return len(s.Others) > 0 && !s.Since.IsZero() && now >= workingDayAfter(s.lastNews())

@@ -32,7 +32,8 @@ func (r Route) When() string {
 func (r Route) CatchUp() string {
 	switch r {
 	case Folder:
-		return "Check that the shared folder is syncing, and ask a colleague to open Settle."
+		return "Check that the shared folder is syncing, and ask a colleague to open Settle. " +
+			"If they do not use the folder, ask for a transfer file."
 	case Hand:
 		return "Ask a colleague for a new transfer file, and import it."
 	default:

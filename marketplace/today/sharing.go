@@ -31,9 +31,8 @@ func (r *reader) findSharingTasks() {
 			detail: "Your colleagues share their changes through a folder called " + quoted(s.FolderAsked) + ". " +
 				"Make sure that it syncs to this computer, then choose it on the Sharing page.",
 		})
-	case s.Route == delivery.Hand:
-		r.findWhoNeedsFile()
 	}
+	r.findWhoNeedsFile()
 	if s.IsStale(r.now) {
 		risk := "You may be missing new requests or changes of plan."
 		if r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
@@ -72,22 +71,26 @@ func (r *reader) findUnheardCancellations() {
 	}
 }
 
-// findWhoNeedsFile leaves out computers that have never sent a file here, because someone else passes changes to them.
 func (r *reader) findWhoNeedsFile() {
+	s := &r.rows.Delivery
 	var people []marketplace.ID
-	for _, c := range r.rows.Delivery.Others {
-		if !c.HasAll && (c.Route != "" || !c.Heard.IsZero()) && !slices.Contains(people, c.Person) {
+	for _, c := range s.Others {
+		if s.NeedsFile(c) && !slices.Contains(people, c.Person) {
 			people = append(people, c.Person)
 		}
 	}
 	if len(people) == 0 {
 		return
 	}
+	instead := "A shared folder would do all this for you."
+	if s.Folder != "" {
+		instead = "Or ask them to choose the shared folder on their Sharing page. They may need to update Settle first."
+	}
 	r.add(task{kind: taskSendFile}, func() text {
 		return text{
 			title: "Send a transfer file to " + r.listPeople(people),
 			detail: "They may not have your latest changes. Send the file by email, on Teams or on a USB stick. " +
-				"This task stays until you import a file back from them. A shared folder would do all this for you.",
+				"This task stays until you import a file back from them. " + instead,
 		}
 	})
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -77,24 +78,24 @@ func (s Status) ByFile(standing delivery.Standing) []delivery.Computer {
 	})
 }
 
-// adoptReceipts takes over what an earlier version knew from transfer files, so that a scheme that shares by hand is
+// AdoptReceipts takes over what an earlier version knew from transfer files, so that a scheme that shares by hand is
 // warned from its first day after upgrading. Their dates were not kept.
-func (s *Service) adoptReceipts(ctx context.Context) error {
-	self := oplog.DeviceID(s.self)
-	holders, err := bundleHolders(ctx, s.store, self)
-	if err != nil || len(holders) == 0 || !s.status.SharedAt.IsZero() { // it has shared over the network
+func AdoptReceipts(ctx context.Context, store *sqlite.Store) error {
+	self := oplog.DeviceID(store.Device())
+	holders, err := bundleHolders(ctx, store, self)
+	if err != nil || len(holders) == 0 || !Read(store.Dir()).SharedAt.IsZero() { // it has shared over the network
 		return err
 	}
-	if standing, err := s.store.Delivery(ctx); err != nil || !standing.Since.IsZero() {
+	if standing, err := store.Delivery(ctx); err != nil || !standing.Since.IsZero() {
 		return err
 	}
 	held := map[oplog.DeviceID][]oplog.Held{}
 	for _, h := range holders {
-		hash, err := s.store.HashAt(ctx, oplog.Place{Device: self, Seq: h.Seq})
+		hash, err := store.HashAt(ctx, oplog.Place{Device: self, Seq: h.Seq})
 		if err != nil {
 			return err
 		}
 		held[h.Device] = []oplog.Held{{Device: self, Seq: h.Seq, Hash: hash}}
 	}
-	return s.store.NoteReceipts(ctx, delivery.Hand, time.Unix(0, 0), held)
+	return store.NoteReceipts(ctx, delivery.Hand, time.Unix(0, 0), held)
 }

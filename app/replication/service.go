@@ -172,7 +172,7 @@ func (s *Service) connect(ctx context.Context, o Options, system oplog.Hash, sel
 	if s.status, err = Now(ctx, s.store); err != nil {
 		return err
 	}
-	if err := s.adoptReceipts(ctx); err != nil {
+	if err := AdoptReceipts(ctx, s.store); err != nil {
 		s.log.Error("could not read earlier receipts", slog.Any("err", err))
 	}
 	due, err := s.store.RenewalDue(ctx)

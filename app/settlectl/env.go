@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -116,6 +117,7 @@ func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
 	me, err := e.store.Me(e.ctx)
 	if err == nil {
 		e.mark(me)
+		_ = replication.AdoptReceipts(e.ctx, e.store) // a folder that cannot be written to can still be read
 		err = f(e.store, me)
 	}
 	if err == nil && e.store != nil {

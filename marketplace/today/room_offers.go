@@ -59,10 +59,11 @@ func (r *reader) nextStepFor(id marketplace.ID) string {
 	return ""
 }
 
-// findOfferedRooms tells leads about each new offer until its host is approved for it.
+// findOfferedRooms tells leads about each new offer until its host is approved for it and has published it.
 func (r *reader) findOfferedRooms() {
 	for _, row := range r.rows.Offered {
-		if row.Clearance.Unapproved == "" || row.Clearance.Stopped {
+		approved := row.Clearance.Unapproved == ""
+		if approved && row.State != marketplace.RoomDraft || row.Clearance.Stopped {
 			continue
 		}
 		r.add(task{kind: taskSeeOfferedRoom, about: row.Room}, func() text {
@@ -70,6 +71,9 @@ func (r *reader) findOfferedRooms() {
 				title:  fmt.Sprintf("%s has offered a room in %s", cmp.Or(row.HostName, "A colleague"), row.Outcode),
 				detail: "The rent is " + row.Week.Week() + ".",
 				also:   "Contact them to arrange their checks, then record the checks under Approvals.",
+			}
+			if approved {
+				t.also = "They are approved, so you can book the room once they have finished their listing."
 			}
 			if room, err := r.View().Room(row.Room); err == nil { // the Source keeps the error
 				t.detail = sentences(t.detail, roomoffer.Availability(room, r.today))

@@ -46,13 +46,14 @@ func TestABookedRoomThatLacksDetails(t *testing.T) {
 	})
 }
 
-func TestALeadHearsOfAnOfferUntilItsHostIsApproved(t *testing.T) {
+func TestALeadHearsOfAnOfferUntilItCanBeBooked(t *testing.T) {
 	start := func(h *home) {
 		h.Offered = []m.RoomRow{{Room: h.sam.Room(), HostName: "Sam", Outcode: "GU2", Clearance: m.Clearance{Unapproved: "Not yet."}}}
 	}
 	checkHome(t, start, homeCases{
 		{"waiting", asIs, "Sam has offered a room in GU2"},
-		{"approved", func(h *home) { h.Offered[0].Clearance.Unapproved = "" }, nothing},
+		{"approved", func(h *home) { h.Offered[0].Clearance.Unapproved = "" }, "once they have finished their listing"},
+		{"approved and published", func(h *home) { h.Offered[0].Clearance.Unapproved, h.Offered[0].State = "", m.RoomLive }, nothing},
 		{"stopped", func(h *home) { h.Offered[0].Clearance.Stopped = true }, nothing},
 	})
 }

@@ -1,9 +1,11 @@
 package app
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
 	"path/filepath"
 	"sync"
 
@@ -37,7 +39,7 @@ func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress 
 	if err := f.release(); err != nil {
 		return err
 	}
-	demo := filepath.Join(f.a.dir, demoFolder)
+	demo := f.demoDir()
 	dir := setup.DemoFolder(demo, role)
 	if role == marketplace.RoleCoordinator && sqlite.Exists(demo) && !sqlite.Exists(dir) {
 		dir = demo // in an earlier version's demo, the founder is the coordinator
@@ -54,6 +56,33 @@ func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress 
 	}
 	f.a.dir, f.a.dirAfterDemo = dir, f.a.dir
 	return nil
+}
+
+// HasDemo reports whether an earlier visit has left a demo.
+func (f *firstRun) HasDemo() bool { return sqlite.Exists(f.demoDir()) }
+
+func (f *firstRun) demoDir() string {
+	return filepath.Join(cmp.Or(f.a.dirAfterDemo, f.a.dir), demoFolder)
+}
+
+// DiscardDemo deletes the demo, whose dates soon pass. It refuses any other system that has been put in its folder.
+func (f *firstRun) DiscardDemo(ctx context.Context) error {
+	if err := f.release(); err != nil {
+		return err
+	}
+	store, err := setup.Open(ctx, f.demoDir(), setup.Options(f.a.o.Now, ""))
+	if err != nil {
+		return err
+	}
+	me, errMe := store.Me(ctx)
+	isDemo, err := setup.IsDemo(ctx, store, me)
+	if err := errors.Join(errMe, err, store.Close()); err != nil {
+		return err
+	}
+	if !isDemo {
+		return marketplace.Errorf(marketplace.Refused, "Settle has not deleted %s, because it contains a system that is not the demo.", f.demoDir())
+	}
+	return os.RemoveAll(f.demoDir())
 }
 
 // shareDemo keeps a role's folder up to date with the rest of the demo, which uses no network, while the shell is open.

@@ -56,6 +56,21 @@ func TestLeavingTheDemoFreesTheDataFolderAndKeepsTheDemo(t *testing.T) {
 	d.leaveDemo()
 	d.untilItSays("Set up a new system")
 	expect.Equal(t, first.Folder(), dir)
+
+	expect.Equal(t, first.HasDemo(), true)
+	expect.NoError(t, first.DiscardDemo(t.Context()))
+	expect.Equal(t, first.HasDemo(), false)
+}
+
+func TestStartingTheDemoAgainDeletesNoOtherSystem(t *testing.T) {
+	d := newDesktop(t)
+	first := &firstRun{a: d.App}
+	expect.NoError(t, first.release())
+	expect.NoError(t, d.outside.Close())
+	_, err := moveAside(d.dir, demoFolder)
+	expect.NoError(t, err)
+	expect.Equal(t, marketplace.CodeOf(first.DiscardDemo(t.Context())), marketplace.Refused)
+	expect.Equal(t, first.HasDemo(), true)
 }
 
 func TestEachRoleOfTheDemoOpensOnItsMainJob(t *testing.T) {

@@ -15,6 +15,12 @@ type DemoRoles interface {
 	DemoAs(ctx context.Context, role marketplace.Roles, progress func(done, total int)) error
 }
 
+// demoKeeper is a Backend that keeps the demo between visits.
+type demoKeeper interface {
+	HasDemo() bool
+	DiscardDemo(ctx context.Context) error
+}
+
 // chooseDemoRole asks who to open the demo as.
 func (p *page) chooseDemoRole() {
 	backend, ok := p.backend.(DemoRoles)
@@ -22,17 +28,28 @@ func (p *page) chooseDemoRole() {
 		p.demo()
 		return
 	}
+	intro := xwidget.VBox(look.Space8, xwidget.NewTitle("Choose a role in the demo"),
+		xwidget.NewText(xwidget.Muted, "To try another role, leave the demo and open it again. Any changes that you have "+
+			"made will still be there."))
+	keeper, keeps := p.backend.(demoKeeper)
+	afresh := xwidget.NewCheckBox("Start again with today’s dates, and delete my changes to the demo", nil)
+	if keeps && keeper.HasDemo() {
+		intro.Add(afresh)
+	}
 	as := func(icon look.Icon, role marketplace.Roles, title, name, sentence string) fyne.CanvasObject {
 		return way(icon, title, sentence, xwidget.NewButton(xwidget.Secondary, "Open as a "+name, func() {
+			discard := afresh.Checked
 			p.run("Preparing the demo", nil, func(ctx context.Context, progress func(done, total int)) (string, error) {
+				if discard {
+					if err := keeper.DiscardDemo(ctx); err != nil {
+						return "", err
+					}
+				}
 				return "", backend.DemoAs(ctx, role, progress)
 			})
 		}))
 	}
-	p.put(1040,
-		xwidget.VBox(look.Space8, xwidget.NewTitle("Choose a role in the demo"),
-			xwidget.NewText(xwidget.Muted, "To try another role, leave the demo and open it again. Any changes that you have "+
-				"made will still be there.")),
+	p.put(1040, intro,
 		xwidget.Columns(2, 380, look.PageGap,
 			as(look.IconRooms, marketplace.RoleHost, "Host", "host", "You have a guest in your spare room, and a new request to answer."),
 			as(look.IconWelcome, marketplace.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),

@@ -19,7 +19,7 @@ func matching(t *testing.T, s *sqlite.Store) {
 	}
 	pickups := shown(match.Read(ctx, s, match.Propose, match.Choice{Kind: marketplace.OfferPickup}))
 	expect.Contains(t, pickups, "Nobody is offering pickups from Gatwick on Sundays")
-	expect.Contains(t, pickups, "Sharing the car with Emily Reyes, Gift Zulu and Sindhu Nair")
+	expect.Contains(t, pickups, "Sharing the car with Emily Reyes and Gift Zulu")
 	expect.Contains(t, shown(match.Read(ctx, s, match.Propose, match.Choice{Kind: marketplace.OfferBuddy})), "Speaks Malayalam")
 	expect.Contains(t, shown(match.Read(ctx, s, match.Colleagues, "")), "Mentor: Abigail Nkosi")
 

@@ -65,7 +65,7 @@ func demoPairings() []*demoPairing {
 		{offer: "heathrow", guest: "Meera Krishnan", asked: -3, answer: yes},
 		{offer: "heathrow", guest: "Adaeze Obi", asked: -1, answer: none},
 		{offer: "estate", guest: "Rosalie Tan", asked: -20, answer: yes},
-		{offer: "estate", guest: "Lakshmi Iyer", asked: -1, answer: none},
+		{offer: "estate", guest: "Sindhu Nair", asked: -1, answer: none}, // the demo's lead sees his answer
 		{offer: "gatwick", guest: "Fatou Camara", asked: -22, answer: yes, end: marketplace.PairingDone, ended: -16},
 		{offer: "gatwick", guest: "Liezl Garcia", asked: -22, answer: yes, end: marketplace.PairingNotDone, ended: -16},
 		{offer: "gatwick", guest: "Zainab Lawal", asked: -2, answer: no, why: marketplace.ReasonTooBusy},

@@ -40,7 +40,7 @@ func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine b
 	case *BookingNoShowed:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.noShow(e, a) })
 	case *BookingMovedTo:
-		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return b.moveOn(e, a, fact) })
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.moveGuest(e, b, a, fact) })
 	case *PartyBriefed:
 		outcome, why = f.act(e, fact.About, SideGuest, func(b *Booking, _ Actor) string { return f.briefHost(e, b, fact) })
 	case *GuestLeft:

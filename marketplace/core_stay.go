@@ -284,6 +284,17 @@ func (b *Booking) noShow(e *Entry, a Actor) string {
 	return ""
 }
 
+// moveGuest also ends the stay of a guest whose arrival the calendar does not show, because it was only noted or the nights
+// were taken back. That is a note too, so that every version releases the same nights.
+func (f *roomFold) moveGuest(e *Entry, b *Booking, a Actor, fact *BookingMovedTo) string {
+	why, n := b.moveOn(e, a, fact), f.notes[b.ID]
+	slept, hasLeft := b.stay(n), !b.LeftOn.IsZero() || n != nil && !n.left.IsZero()
+	if why == "" && !hasLeft && slept.Nights() > 0 && slept.From <= fact.On && fact.On <= e.date() {
+		f.recordNote(e, b, &StayNoted{Left: fact.On})
+	}
+	return why
+}
+
 // moveOn applies a move to another booking. Before the arrival all nights become free; after it, those from the date
 // on.
 func (b *Booking) moveOn(e *Entry, a Actor, fact *BookingMovedTo) string {

@@ -120,9 +120,6 @@ func (b *Booking) endingWith(room ID, fact Fact) []Draft {
 	if b.ArrivedOn.IsZero() && !b.undo.came.IsZero() {
 		drafts = append(drafts, Draft{Subject: room, Fact: &BookingLeftOn{Booking: b.ID, On: b.undo.came}, ForOlderVersions: true})
 	}
-	if move, ok := fact.(*BookingMovedTo); ok && b.State == StateArrived && b.marked().state != StateArrived {
-		drafts = append(drafts, Draft{Fact: &StayNoted{Room: room, Booking: b.ID, Left: move.On}}) // only a note says that she came
-	}
 	return drafts
 }
 

@@ -71,7 +71,7 @@ debian:
 
 test quick:
 	@scripts/deps.sh window
-	@scripts/test.sh quick
+	@scripts/test.sh $(if $(filter test-all,$(MAKECMDGOALS)),rest,quick)
 
 test-all: test
 	@scripts/test.sh trials

@@ -2,7 +2,8 @@
 # Runs the Go tests:
 #
 #   scripts/test.sh quick    what `go test ./...` runs
-#   scripts/test.sh trials   what the build tag "trials" adds to that
+#   scripts/test.sh trials   the tests that the build tag "trials" adds or enlarges
+#   scripts/test.sh rest     the others, so that with the trials each test runs once
 #   scripts/test.sh race     the concurrent code, with the race detector
 #   scripts/test.sh fresh    the property tests, with new seeds
 #   scripts/test.sh ARG…     go test -tags trials ARG…, with the same settings
@@ -34,32 +35,41 @@ go_test() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -count=1 -vet=off -
 files_with() { grep -rlE --include="$2" "$1" app internal marketplace sync; }
 packages_with() {
   # Some folders have no package for this operating system.
-  files_with "$@" | sed 's|/[^/]*$||; s|^|./|' | sort -u | grep -xF "$(go list ./... | sed "s|^$(go list -m)|.|")"
+  files_with "$@" | sed 's|/[^/]*$||; s|^|./|' | sort -u | grep -xF "$(go list -tags trials ./... | sed "s|^$(go list -m)|.|")"
 }
 
-# tests_with PATTERN [FLAG…] runs the tests that contain the pattern. Outside a test, it selects the whole file.
-tests_with() {
-  local names
-  names=$(awk -v pattern="$1" '
+# names_with PATTERN lists the tests that contain the pattern. Outside a test, it selects the whole file.
+names_with() {
+  awk -v pattern="$1" '
     /^func / || FNR == 1 { test = "" }
     /^func Test/ { test = $2; sub(/\(.*/, "", test); all[FILENAME] = all[FILENAME] test "\n" }
     $0 ~ pattern { if (test) print test; else whole[FILENAME] = 1 }
     END { for (file in whole) printf "%s", all[file] }
-  ' $(files_with "$1" '*_test.go') | sort -u | paste -sd '|' -)
-  go_test -tags trials -run "^($names)$" "${@:2}" $(packages_with "$1" '*_test.go')
+  ' $(files_with "$1" '*_test.go') | grep -vx TestMain | sort -u | paste -sd '|' -
 }
+
+# tests_with PATTERN [FLAG…] runs every test that has one of those names.
+tests_with() {
+  local names
+  names=$(names_with "$1")
+  go_test -tags trials -run "^($names)$" "${@:2}" $(packages_with "^func ($names)\(" '*_test.go')
+}
+
+trials='^//go:build .*trials|expect[.]Rounds'
 
 # Without no_emoji, Fyne copies a font of 4 MB for each test window, which the race detector makes very slow.
 race() { go_test -short -race -tags trials,no_emoji "$@"; }
 
 case $1 in
-  quick)
+  quick | rest)
+    skip=
+    [ "$1" = quick ] || skip="^($(names_with "$trials"))$"
     # Results come in the order given. The first are quick to build, and the longest must not start last.
     # Leaving out the packages with no tests saves compiling OpenGL.
     with_tests='{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}'
-    go_test $(go list -e -f "$with_tests" ./sync/... ./marketplace/sqlite ./app/settlectl ./...)
+    go_test -skip "$skip" $(go list -e -f "$with_tests" ./sync/... ./marketplace/sqlite ./app/settlectl ./...)
     ;;
-  trials) tests_with '^//go:build .*trials|expect[.]Rounds' ;;
+  trials) tests_with "$trials" ;;
   fresh) RAPID_SEED=0 tests_with 'rapid[.]' -count="${REPEATS:-10}" -timeout 0 ;;
   race)
     # A package that has tests named TestRace… runs only those. Any other with concurrent code runs all its tests,

@@ -7,7 +7,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -23,11 +22,15 @@ func TestMain(m *testing.M) {
 // TestScripts runs what a person would type.
 func TestScripts(t *testing.T) { runScripts(t, "testdata") }
 
-func TestRaceScripts(t *testing.T) { runScripts(t, "testdata/race") }
+// defaultFolderVariables decide the data folder on each operating system.
+var defaultFolderVariables = []string{"XDG_DATA_HOME", "LocalAppData", "HOME"}
 
 func runScripts(t *testing.T, dir string) {
 	t.Setenv("SETTLE_KEYRING", "off")
 	t.Setenv(passphraseFile, "")
+	for _, name := range defaultFolderVariables {
+		t.Setenv(name, "") // restores what the scripts change
+	}
 	testscript.RunT(inTurn{t}, testscript.Params{
 		Dir:  dir,
 		Cmds: scriptCommands(),
@@ -35,8 +38,9 @@ func runScripts(t *testing.T, dir string) {
 			env.Setenv("SETTLE_KEYRING", "off")
 			env.Setenv("GORACE", "atexit_sleep_ms=0") // else each command waits a second before it exits
 			env.Setenv("GOGC", "400")                 // most commands end before collecting would help
-			env.Setenv("XDG_DATA_HOME", filepath.Join(env.WorkDir, "share"))
-			env.Setenv("LocalAppData", filepath.Join(env.WorkDir, "share"))
+			for _, name := range defaultFolderVariables {
+				env.Setenv(name, filepath.Join(env.WorkDir, "share"))
+			}
 			return nil
 		},
 	})
@@ -75,12 +79,11 @@ func runProgram(ts *testscript.TestScript, program string, args []string) int {
 	return 0
 }
 
-// needsProcess is true for a command that uses the default folder or exits early. A script that relies on its
-// environment, or tests the whole program, sets PROCESSES.
+// needsProcess is true for a command that exits early. A script that relies on its environment, or tests the whole
+// program, sets PROCESSES.
 func needsProcess(ts *testscript.TestScript, args []string) bool {
-	namesFolder := slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--data") })
 	exits := slices.ContainsFunc(args, func(arg string) bool { return arg == "--help" || arg == "-h" || arg == "--version" })
-	return !namesFolder || exits || ts.Getenv("PROCESSES") != ""
+	return exits || ts.Getenv("PROCESSES") != ""
 }
 
 func runHere(ts *testscript.TestScript, args []string) int {
@@ -88,6 +91,9 @@ func runHere(ts *testscript.TestScript, args []string) int {
 	ts.Check(err)
 	ts.Check(os.Chdir(ts.MkAbs(".")))
 	defer func() { ts.Check(os.Chdir(before)) }()
+	for _, name := range defaultFolderVariables {
+		ts.Check(os.Setenv(name, ts.Getenv(name)))
+	}
 	ctx, cancel := context.WithCancel(context.Background())
 	defer cancel()
 	e := &env{ctx: ctx, out: ts.Stdout(), err: ts.Stderr()}

@@ -1,3 +1,5 @@
+//go:build trials
+
 package changes_test
 
 import (

@@ -1,3 +1,5 @@
+//go:build trials
+
 package demo_test
 
 import (

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"sync/atomic"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/written"
@@ -47,8 +48,16 @@ func namesIn(ref *assets.Reference) *names {
 	if ref == nil {
 		return builtinNames()
 	}
-	return indexNames(ref)
+	n := lastNames.Load()
+	if n == nil || n.ref != ref {
+		n = indexNames(ref)
+		lastNames.Store(n)
+	}
+	return n
 }
+
+// lastNames is kept because an import reads its headings several times.
+var lastNames atomic.Pointer[names]
 
 func indexNames(ref *assets.Reference) *names {
 	n := &names{ref: ref, towns: map[string][]string{}}

@@ -126,9 +126,11 @@ func NightsToSearch(lands Instant, nights int) Range {
 // carries the interval in which it exists.
 func GapsOf(a *Arrival, beds []PlannedBed, pickups []PlannedPickup) []Gap {
 	p := plan{arrival: a, beds: beds, pickups: pickups, wanted: a.Facts.Wanted()}
-	// A stay that is under way says how long a bed is needed, whatever the record says.
+	// A stay that is under way says how long a bed is needed, whatever the record says. If the record has no number
+	// of nights, so does a booking that the guest has lost.
 	for _, b := range beds {
-		if b.State == StateArrived && b.Out != CauseNone || a.Facts.Nights == 0 && b.State == StateEndedEarly {
+		lost := b.State == StateEndedEarly || b.isTakenAway() && b.Dates.Overlaps(a.Facts.Stay())
+		if b.State == StateArrived && b.Out != CauseNone || a.Facts.Nights == 0 && lost {
 			p.wanted.To = max(p.wanted.To, b.Dates.To)
 		}
 	}
@@ -360,6 +362,11 @@ func (b *PlannedBed) holds(s Span) bool {
 	return b.promised(s) && b.Out == CauseNone || b.State == StateCompleted || b.State == StateEndedEarly || b.State == StateMoved
 }
 
+// isTakenAway reports whether a booking cannot begin, although the guest's side still wanted it.
+func (b *PlannedBed) isTakenAway() bool {
+	return b.State == StateCancelled && b.By == SideHost || b.State == StateConflict || b.State == StateConfirmed && b.Out != CauseNone
+}
+
 // nights returns the nights that the booking covers, using the actual arrival and departure.
 func (b *PlannedBed) nights() Range {
 	nights := b.Dates
@@ -534,7 +541,11 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		}
 		return ways
 	}
-	ways := []Way{findRoom("Find a room", []ID{a.ID}, g.Ahead(DateOf(v.Now()))), arranged}
+	toBook := g.Ahead(DateOf(v.Now()))
+	if g.All && g.Nights.Nights() == 1 && a.Facts.Nights == 0 {
+		toBook.To = max(toBook.To, a.Facts.Stay().To)
+	}
+	ways := []Way{findRoom("Find a room", []ID{a.ID}, toBook), arranged}
 	switch g.Cause {
 	case CauseNotCome:
 		return []Way{

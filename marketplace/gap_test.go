@@ -59,6 +59,12 @@ func TestAPlanThatNoLongerHolds(t *testing.T) {
 				p.host.Do(marketplace.CancelBooking{Booking: p.booking, Reason: marketplace.ReasonHostUnwell})
 			}, marketplace.GapBed, marketplace.CauseCancelled, whole,
 		},
+		"the host cancels, and no number of nights is recorded": {
+			func(p *planned) {
+				p.lands(0, func(f *marketplace.ArrivalFacts) { f.Nights = 0 })
+				p.host.Do(marketplace.CancelBooking{Booking: p.booking, Reason: marketplace.ReasonHostUnwell})
+			}, marketplace.GapBed, marketplace.CauseCancelled, whole,
+		},
 		"the room is suspended": {
 			func(p *planned) {
 				p.Founder.Do(marketplace.MoveRoom{Room: p.RoomIDs()[0], To: marketplace.RoomSuspended, Reason: marketplace.ReasonSafety})

@@ -216,7 +216,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	return e.answer(out, func(p *paper) {
 		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
-			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", fmt.Sprint(d.Nights),
+			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish)
 		for _, said := range out.Arranged {
@@ -248,4 +248,11 @@ func (e *env) sayWhichArrivals(me marketplace.Me) {
 	if !e.json && !visibility.Arrivals.OpenTo(me.Roles) {
 		e.say("You can only see the people you give pastoral support to.")
 	}
+}
+
+func nightsNeeded(n int) string {
+	if n == 0 {
+		return "Not recorded"
+	}
+	return fmt.Sprint(n)
 }

@@ -125,6 +125,13 @@ var plans = map[string]func(*plan){
 		p.equal(p.stay(p.lead).LeftOn, p.dates.From)
 		p.equal(sure(p.lead.FindRooms(p.t.Context(), m.RoomSearch{Dates: p.dates, Limit: 9}))[0].Room, p.room)
 	},
+	"a search is for the usual stay if no number of nights is recorded": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Nights = 0 })
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.day(-3)
+		search, _ := p.reads(p.lead, "has no bed")[0].Do.(m.RequestBooking)
+		p.equal(search.Dates.Nights(), m.UsualNights)
+	},
 	"who did not come, and came after all, stays on": func(p *plan) {
 		p.c.now = p.c.now.AddDate(0, 0, 37)
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})

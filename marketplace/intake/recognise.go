@@ -108,8 +108,8 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
 			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+
-				"only leads at %s can see the names of their arrivals. Ask one of those leads to import this list, or add "+
-				"a “Candidate ID” column.", c.Facts.Org))
+				"only leads at %s can see the names of their arrivals. If you have just joined them, share changes with a coordinator "+
+				"first. Otherwise ask one of those leads to import this list, or add a “Candidate ID” column.", c.Facts.Org))
 			continue
 		default:
 			r.alike = d.alike(&people[i])

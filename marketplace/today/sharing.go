@@ -29,7 +29,8 @@ func (r *reader) findSharingTasks() {
 		r.addWorded(task{kind: taskChooseFolder}, text{
 			title: "Choose the shared folder",
 			detail: "Your colleagues share their changes through a folder called " + quoted(s.FolderAsked) + ". " +
-				"Make sure that it syncs to this computer, then choose it on the Sharing page.",
+				"Make sure that it syncs to this computer, then choose it on the Sharing page. " +
+				"Until then, send them a transfer file. If you cannot use the folder, select “I share another way” on that page.",
 		})
 	}
 	r.findWhoNeedsFile()

@@ -306,7 +306,8 @@ func (a *App) enter(start opened) {
 	}
 	a.connection = connect(a.store, start.me.Org, start.settings, a.share)
 	var leaveDemo func()
-	if a.inDemo = start.demo || a.dirAfterDemo != ""; a.inDemo {
+	a.inDemo = start.demo || a.dirAfterDemo != ""
+	if a.dirAfterDemo != "" || start.demo && !setup.IsDemoRole(a.dir) { // a role opened with --data has no folder to return to
 		leaveDemo = a.leaveDemo
 	}
 	a.shellWork, a.appearance.settings = a.work.Child(), start.settings

@@ -97,6 +97,12 @@ func TestEachRoleOfTheDemoOpensOnItsMainJob(t *testing.T) {
 		d.leaveDemo()
 		d.untilItSays("Set up a new system")
 	}
+
+	// Leaving a role that was opened with --data would take its folder out of the demo.
+	d.dir = setup.DemoFolder(first.demoDir(), marketplace.RoleHost)
+	first.Open()
+	d.untilItSays("Decline")
+	expect.Lacks(t, d.says(), "Leave the demo")
 }
 
 func TestOnlyTheDemoCanBeLeft(t *testing.T) {

@@ -118,12 +118,25 @@ func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
 	if err == nil {
 		e.mark(me)
 		_ = replication.AdoptReceipts(e.ctx, e.store) // a folder that cannot be written to can still be read
+		e.shareDemo(me)
 		err = f(e.store, me)
 	}
 	if err == nil && e.store != nil {
 		e.backUpIfDue()
+		e.shareDemo(me)
 	}
 	return errors.Join(err, e.closeStore())
+}
+
+// shareDemo lets the roles of the demo see each other's changes, as they do in the window.
+func (e *env) shareDemo(me marketplace.Me) {
+	isDemo, err := setup.IsDemo(e.ctx, e.store, me)
+	if isDemo {
+		err = setup.ShareDemo(e.ctx, e.store, setup.Options(e.now, ""))
+	}
+	if err != nil {
+		e.say("The demo’s other roles may have different data. %s", marketplace.Sentence(err))
+	}
 }
 
 func (e *env) withReference(f func(*sqlite.Store, marketplace.Me, *assets.Reference) error) error {

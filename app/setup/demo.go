@@ -28,6 +28,9 @@ func IsDemo(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, erro
 // For any other role it returns dir.
 func DemoFolder(dir string, role marketplace.Roles) string { return demo.Folder(dir, role) }
 
+// IsDemoRole reports whether dir is a folder that [DemoFolder] gives for one role.
+func IsDemoRole(dir string) bool { return demo.IsRole(dir) }
+
 // ShareDemo exchanges changes between one of the demo's roles and its founder, who passes them on to the
 // others. It does nothing for any other store.
 func ShareDemo(ctx context.Context, store *sqlite.Store, o sqlite.Options) error {

@@ -45,14 +45,19 @@ func Folder(dir string, role marketplace.Roles) string {
 	return dir
 }
 
+// IsRole reports whether a data folder is that of one of the roles of a demo.
+func IsRole(dir string) bool {
+	demo, folder := filepath.Split(filepath.Clean(dir))
+	return slices.ContainsFunc(demoRoles, func(r demoRole) bool { return r.folder == folder }) && sqlite.Exists(demo)
+}
+
 // Share exchanges changes between one of the demo's roles and its founder, who passes them on to the
 // others. It does nothing for any other store. open opens the founder's folder.
 func Share(ctx context.Context, store *sqlite.Store, open func(dir string) (*sqlite.Store, error)) (err error) {
-	dir, folder := filepath.Split(filepath.Clean(store.Dir()))
-	if !slices.ContainsFunc(demoRoles, func(r demoRole) bool { return r.folder == folder }) || !sqlite.Exists(dir) {
+	if !IsRole(store.Dir()) {
 		return nil
 	}
-	founder, err := open(dir)
+	founder, err := open(filepath.Dir(filepath.Clean(store.Dir())))
 	if err != nil {
 		return err
 	}

@@ -67,9 +67,9 @@ func (c ReadMessages) Decide(v View) (drafts []Draft, _ error) {
 	return drafts, nil
 }
 
-// ReadersOf returns the sides that are told of a person's message. A coordinator from another trust does not speak for
+// readersOf returns the sides that are told of a person's message. A coordinator from another trust does not speak for
 // the guest's lead, so that lead is told too. The leads who manage both sides need no telling.
-func (r *Room) ReadersOf(sys *System, b *Booking, writer Actor, on Date) (sides []Side) {
+func (r *Room) readersOf(sys *System, b *Booking, writer Actor, on Date) (sides []Side) {
 	from := r.SideOf(sys, b, writer, on)
 	oneTeam := r.Facts.Host.IsZero() && sys.statesFor(r.Facts.HostOrg, b.Facts.GuestOrg, on)
 	outsider := writer.Person != b.Facts.Lead && !sys.statesFor(writer.Org, b.Facts.GuestOrg, on) && writer.Roles.Has(RoleCoordinator)
@@ -94,7 +94,7 @@ func announce(v View, booking ID) (drafts []Draft, _ error) {
 		return nil, err
 	}
 	sys, me, today := v.System(), v.Actor(), DateOf(v.Now())
-	readers := r.ReadersOf(sys, b, me, today)
+	readers := r.readersOf(sys, b, me, today)
 	for _, to := range readers {
 		drafts = append(drafts, Draft{Fact: &MessageSent{Booking: booking, To: to, Letter: v.Next(0)}})
 	}

@@ -60,7 +60,7 @@ var comings = map[string]func(*mailing){
 	"a message from another trust's coordinator is a task for the host and the lead": func(p *mailing) {
 		p.write(p.founder)
 		p.equal(fmt.Sprint(p.unread(p.host), p.unread(p.lead), p.unread(p.founder)), "1 1 0")
-		expect.Contains(p.t, sure(p.founder.Conversation(p.t.Context(), p.booking)).Advice(), "Settle tells Tom Price")
+		expect.Contains(p.t, sure(p.founder.Conversation(p.t.Context(), p.booking)).Advice(), "Settle tells Siân Rees")
 	},
 	"a host gets the numbers, and loses them when their owners are erased": func(p *mailing) {
 		p.expects(p.host, "is coming to stay on", "Driver: Siân Rees", "Tom Price (phone number not known yet)", "not yet recorded who pays")

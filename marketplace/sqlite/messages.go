@@ -131,7 +131,7 @@ func (s *Store) Conversation(ctx context.Context, booking marketplace.ID) (c not
 		if c.Unread = len(drafts); err != nil {
 			return err
 		}
-		if !slices.Contains(r.ReadersOf(a.sys, b, a.me, a.today), marketplace.SideGuest) {
+		if r.SideOf(a.sys, b, a.me, a.today) == marketplace.SideGuest {
 			return a.fillHostAsReader(ctx, &c, r, b)
 		}
 		plans, err := a.stayPlans(ctx, "b.id = ?", booking)

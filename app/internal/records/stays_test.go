@@ -184,6 +184,12 @@ func TestDatesAndRentsAsPeopleTypeThem(t *testing.T) {
 	}
 }
 
+func TestAStaysDatesMayBeHeadedInThePresentTense(t *testing.T) {
+	p := withRooms(t, march).plan(imports.Stays, "a.csv", "Guest,Arrives,Leaves,Weekly rent\nAda Osei,01/03/2023,15/03/2023,70")
+	expect.Len(t, p.Commands, 1)
+	expect.Equal(t, new(p.Commands[0].(m.ImportStay).Stay).Counted(&m.System{}, 0).Slept.Nights(), 14)
+}
+
 func TestRequestsSentOneAtATimeAreWithdrawnWithTheirList(t *testing.T) {
 	s := withRooms(t, march)
 	s.load(imports.Arrivals, "wrong.csv", "Name,Arrival date\nAda Osei,2037-04-01")

@@ -236,7 +236,7 @@ func (s *CallStatus) readNeed(v View) error {
 		for _, x := range a.Arranged {
 			if x.Gap == GapBed {
 				need = subtractRanges(need, []Range{x.Days})
-				s.over = s.over || a.Facts.Nights == 0 && x.Days == a.Facts.Wanted()
+				s.over = s.over || a.Facts.Nights == 0 && x.Days == a.Facts.Wanted() && a.NextHome().State == HomeNotNeeded
 			}
 		}
 		for i := 0; i < len(need); {

@@ -16,6 +16,15 @@ func (g *Gap) Ahead(today Date) Range {
 	return Range{max(g.Nights.From, today), max(g.Nights.To, today+1)}
 }
 
+// ToBook returns the nights for which a room is sought. For somebody with no number of nights, only the first is known
+// to be missing, and a room is sought for the usual stay.
+func (g *Gap) ToBook(f *ArrivalFacts) Range {
+	if g.All && g.Nights == f.Wanted() {
+		return f.Stay()
+	}
+	return g.Nights
+}
+
 func (g *Gap) candidates(v View, a *Arrival) []Way {
 	if from, to := g.PlannedMove(v, a.ID); to != nil {
 		return from.waysToMove(to, DateOf(v.Now()))
@@ -61,11 +70,8 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		}
 		return ways
 	}
-	toBook := g.Ahead(DateOf(v.Now()))
-	if g.All && g.Nights.Nights() == 1 && a.Facts.Nights == 0 {
-		toBook.To = max(toBook.To, a.Facts.Stay().To)
-	}
-	ways := []Way{findRoom("Find a room", []ID{a.ID}, toBook), arranged}
+	sought := Gap{Nights: g.ToBook(&a.Facts)}
+	ways := []Way{findRoom("Find a room", []ID{a.ID}, sought.Ahead(DateOf(v.Now()))), arranged}
 	switch g.Cause {
 	case CauseNotCome:
 		return []Way{

@@ -456,8 +456,10 @@ const MoveOnAhead = 14
 func (p *planner) mustMoveOn() bool {
 	ticked := p.tick("next_home").fact.State == StepDone || p.tick("next_home").fact.State == StepNotNeeded
 	unhoused := p.Home.State == HomeLooking || p.Home.State == HomeFound
+	// With no number of nights, a hotel for the first one closes the gap. The second cannot wait until they have landed.
+	firstNightOnly := len(p.beds) == 0 && p.facts.Nights == 0 && p.StayEnds == p.wanted.To
 	switch {
-	case p.StayEnds.IsZero(), p.StayEnds > p.Today+MoveOnAhead, p.Today < p.landing, p.in.Arrival.Closed:
+	case p.StayEnds.IsZero(), p.StayEnds > p.Today+MoveOnAhead, p.Today < p.landing && !firstNightOnly, p.in.Arrival.Closed:
 		return false
 	case p.hasNextHome(), p.knownNotNeeded("next_home"), ticked && !unhoused:
 		return false
@@ -467,8 +469,7 @@ func (p *planner) mustMoveOn() bool {
 	}
 	// An import or an upgrade must not revive old stays.
 	recent := p.StayEnds > max(p.Today-lookBack, p.log.recorded)
-	openEnded := len(p.beds) == 0 && p.facts.Nights == 0 && p.StayEnds == p.wanted.To // arranged with no dates
-	return unhoused || p.Short && p.Begun || recent && !openEnded
+	return unhoused || p.Short && p.Begun || recent
 }
 
 func (p *planner) knownNotNeeded(key string) bool {

@@ -213,6 +213,13 @@ var callings = map[string]func(*calling){
 		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{To: p.dates.From + 2}})
 		p.equal(p.request(0).Dates, m.Range{From: p.dates.From + 2, To: p.dates.To})
 	},
+	"with no number of nights, only their own home ends the search": func(p *calling) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Nights = 0 })
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{To: p.dates.From + 1}})
+		p.equal(p.request(0).Dates, m.Range{From: p.dates.From + 1, To: p.dates.To})
+		p.do(p.lead, m.RecordOwnHome{Arrival: p.guest})
+		p.stands(p.lead, "0 withdrawn, 0 withdrawn")
+	},
 	"a bed is found by hand, and cancelled later": func(p *calling) {
 		p.do(p.lead, m.CancelBooking{Booking: p.book(p.host, p.rooms[3])})
 		p.wait(100, p.lead)

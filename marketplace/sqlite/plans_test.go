@@ -132,6 +132,26 @@ var plans = map[string]func(*plan){
 		search, _ := p.reads(p.lead, "has no bed")[0].Do.(m.RequestBooking)
 		p.equal(search.Dates.Nights(), m.UsualNights)
 	},
+	"a task and a cohort seek the same nights after a short booking is lost": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Nights = 0 })
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.dates.To = p.dates.From + 14
+		p.do(p.host, m.CancelBooking{Booking: p.book(p.host, p.room), Reason: m.ReasonHostUnwell})
+		search, _ := p.reads(p.lead, "cancelled")[0].Do.(m.RequestBooking)
+		p.equal(search.Dates, p.dates)
+		expect.Equal(p.t, sure(p.lead.Market(p.t.Context())).People[0].Missing, []m.Range{p.dates})
+	},
+	"a hotel for the first night leaves a task if no number of nights is recorded": func(p *plan) {
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.Nights = 0 })
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{From: p.dates.From, To: p.dates.From + 1}})
+		for _, day := range []int{-3, 0, 2} {
+			p.day(day)
+			p.reads(p.lead, "has no home recorded from "+(p.dates.From+1).Long())
+		}
+		p.do(p.lead, m.RecordOwnHome{Arrival: p.guest})
+		p.equal(p.tasksOf(p.lead, "no_next_home"), 0)
+	},
 	"who did not come, and came after all, stays on": func(p *plan) {
 		p.c.now = p.c.now.AddDate(0, 0, 37)
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})

@@ -85,8 +85,8 @@ func (a *asking) fillMissing(ctx context.Context, p *cohort.Person, row int64, a
 		if g.Kind != marketplace.GapBed || !g.Holds.Has(a.now) || g.Cause == marketplace.CauseNotCome || g.Cause == marketplace.CauseStaying {
 			continue
 		}
-		if g.All && a.now < g.Shows.Until {
-			g.Nights.To = max(g.Nights.To, p.Stay.To)
+		if a.now < g.Shows.Until {
+			g.Nights = g.ToBook(&arrival.Facts)
 		}
 		g.Nights.From = max(g.Nights.From, a.today)
 		p.Missing = append(p.Missing, g.Nights.Without(slices.Concat(asked, p.Missing)...)...)

@@ -64,8 +64,8 @@ func (a *asking) forecastGuests(ctx context.Context, beds *forecast.Beds) error 
 			}
 		}
 	}
-	// As in a cohort, somebody with no number of nights needs the usual stay.
-	beds.Needed, err = collect(ctx, a, `SELECT g.starts, iif(g.every AND a.nights = 0, g.starts + ?2, g.ends), count(*)
+	// The nights are those of [marketplace.Gap.ToBook].
+	beds.Needed, err = collect(ctx, a, `SELECT g.starts, iif(g.every AND a.nights = 0 AND g.ends = g.starts + 1, g.starts + ?2, g.ends), count(*)
 		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
 		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND a.closed = 0
 			AND a.arrival NOT IN (SELECT value FROM json_each(?3)) GROUP BY 1, 2`,

@@ -95,7 +95,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
 	// A stay may be ending, or have ended lately.
-	const moving = `(a.at < ?8 + 86400 AND a.at >= ?5 AND a.arranged <> '' AND a.at / 86400 + a.nights < ?13 + 2
+	const moving = `((a.at < ?8 + 86400 OR a.nights = 0) AND a.at >= ?5 AND a.arranged <> '' AND a.at / 86400 + a.nights < ?13 + 2
 		OR a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`

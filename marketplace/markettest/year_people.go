@@ -205,6 +205,10 @@ func (y *year) closeGap(c *colleague, arrival marketplace.ID, g marketplace.Gap)
 			if !chance(random, 20) {
 				continue
 			}
+		case marketplace.RemoveGuest:
+			if do.On.IsZero() && y.newcomerOf(arrival).booking == do.Booking { // she came early, and the lead would ask
+				continue
+			}
 		}
 		if w.Open {
 			continue

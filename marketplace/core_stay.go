@@ -49,6 +49,7 @@ type noted struct {
 	on         Date
 	by         Ref // the newest note
 	at         Instant
+	converted  bool    // the newest note was written as an arrival or departure: see orNote
 	extra      []Range // nights beyond those that the calendar held for it
 }
 
@@ -121,8 +122,11 @@ func (f *roomFold) orNote(e *Entry, b *Booking, a Actor, why string, fact *StayN
 		return why
 	}
 	overtaken := b.Dates != b.Facts.Dates || b.State == StateCancelled || b.State == StateNoShow || b.State == StateConflict
-	came := !fact.Came.IsZero() || b.stay(f.notes[b.ID]).Nights() > 0
+	n := f.notes[b.ID]
+	correctsItself := n != nil && n.converted && n.by.Device == e.Ref.Device
+	came := !fact.Came.IsZero() || b.stay(n).Nights() > 0 || correctsItself
 	if why != "" && overtaken && came && !b.ConfirmedAt.IsZero() && f.note(e, b, a, fact) == "" {
+		f.notes[b.ID].converted = true
 		return ""
 	}
 	return why
@@ -131,7 +135,7 @@ func (f *roomFold) orNote(e *Entry, b *Booking, a Actor, why string, fact *StayN
 // repeatsNote reports whether a note from the same command directly precedes an entry.
 func (f *roomFold) repeatsNote(e *Entry, b *Booking) bool {
 	n := f.notes[b.ID]
-	return n != nil && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant()
+	return n != nil && !n.converted && n.by.Device == e.Ref.Device && n.by.Seq+2 >= e.Ref.Seq && n.at == e.Clock.Instant()
 }
 
 func (f *roomFold) recordNote(e *Entry, b *Booking, fact *StayNoted) {
@@ -149,7 +153,7 @@ func (f *roomFold) recordNote(e *Entry, b *Booking, fact *StayNoted) {
 	if !fact.Left.IsZero() {
 		n.left = fact.Left
 	}
-	n.on, n.by, n.at = max(n.on, e.date()), e.Ref, e.Clock.Instant()
+	n.on, n.by, n.at, n.converted = max(n.on, e.date()), e.Ref, e.Clock.Instant(), false
 	f.noted = append(f.noted, noteAt{b, *n})
 	f.dateNights(e, b)
 }

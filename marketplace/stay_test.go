@@ -199,3 +199,33 @@ func TestAnArrivalOutlastsAChangeOfPlanMadeApart(t *testing.T) {
 		}
 	}
 }
+
+func TestALeavingDateIsCorrectedApartFromACancellation(t *testing.T) {
+	for name, c := range map[string]struct {
+		mistyped marketplace.Date // days after the arrival
+		atOnce   bool
+	}{
+		"at once":              {2, true},
+		"later":                {2, false},
+		"the day of arrival":   {0, false},
+		"the same day at once": {0, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l := newLodging(t)
+			l.AdvanceTo(l.from)
+			l.lead.Offline()
+			l.host.Do(marketplace.CancelBooking{Booking: l.booking})
+			l.AdvanceTo(l.from + 3)
+			l.lead.Do(marketplace.MarkArrived{Booking: l.booking, On: l.from})
+			for _, day := range []marketplace.Date{l.from + c.mistyped, l.from + 3} {
+				if !c.atOnce {
+					l.Later()
+				}
+				l.lead.Do(marketplace.MarkLeft{Booking: l.booking, On: day})
+			}
+			l.lead.Online()
+			l.AdvanceTo(l.from + 9)
+			l.want(3)
+		})
+	}
+}

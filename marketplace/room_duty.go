@@ -34,6 +34,9 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 	if due, err := r.agreedDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}
+	if due, err := r.sleptDue(v); err != nil || len(due) > 0 {
+		return due, err
+	}
 	if due, err := r.ownRoomDue(v); err != nil || len(due) > 0 {
 		return due, err
 	}

@@ -132,6 +132,10 @@ func (b *Booking) agreement(v View) (*StayAgreed, error) {
 	if b.Consent.IsZero() || !b.State.In(StateRequested, StateAccepted) {
 		return nil, nil
 	}
+	return b.importedAgreement(v)
+}
+
+func (b *Booking) importedAgreement(v View) (*StayAgreed, error) {
 	links, err := linksTo(v, StayAgreed{}.Kind(), b.ID)
 	for _, e := range links {
 		if f := e.Fact.(*StayAgreed); f.Booking == b.ID && f.Org == b.Facts.GuestOrg {
@@ -170,6 +174,36 @@ func (r *Room) agreedDue(v View) ([]Draft, error) {
 		}
 		due, err := confirmStay(dryRun{v}, b.ID, agreed.From)
 		if !isRefusal(err) { // or else the lead's task says why
+			return due, err
+		}
+	}
+	return nil, nil
+}
+
+// sleptDue records the past nights of a stay that this computer imported, if the keeper gave its other nights to
+// somebody else first. Confirming it would have recorded them.
+func (r *Room) sleptDue(v View) ([]Draft, error) {
+	for _, b := range r.Bookings {
+		if b.Consent.Device != v.Actor().Device || b.State != StateDeclined || b.Reason != ReasonDatesNoLongerFree {
+			continue
+		}
+		agreed, err := b.importedAgreement(v)
+		if err != nil {
+			return nil, err
+		}
+		if agreed == nil {
+			continue
+		}
+		past := Range{agreed.From, b.Facts.Dates.From}
+		isNoted := func(o *Booking) bool { return o.Facts.Dates == past && slices.Equal(o.Facts.People, b.Facts.People) }
+		if past.Nights() <= 0 || slices.ContainsFunc(r.Bookings, isNoted) { // even if somebody has taken them back since
+			continue
+		}
+		due, err := NoteStay{Room: r.ID, Arrivals: b.Facts.People, Nights: past}.Decide(v)
+		if err == nil {
+			due[0].Fact.(*StayNoted).Facts.Week = b.Facts.Week
+		}
+		if !isRefusal(err) {
 			return due, err
 		}
 	}

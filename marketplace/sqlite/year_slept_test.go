@@ -90,11 +90,17 @@ func (w *week) noteMoves(fresh []*m.Entry) {
 		case *m.StayNoted:
 			if f.Booking.IsZero() {
 				w.realStay(m.SubjectOf(e.Ref)).seen = m.Range{From: f.Came, To: f.Left}
-			} else if s := w.realStay(f.Booking); s.assumed.To.IsZero() { // a new request takes over from an ended booking
+			} else if s := w.realStay(f.Booking); w.isListedArrival(f) { // the import had to wait for the calendar
+				s.seen.From = cmp.Or(s.seen.From, f.Came)
+			} else if s.assumed.To.IsZero() { // a new request takes over from an ended booking
 				s.assumed.To = f.Left
 			}
 		}
 	}
+}
+
+func (w *week) isListedArrival(f *m.StayNoted) bool {
+	return !f.Came.IsZero() && f.Left.IsZero() && f.Came == w.guest(w.stay(f.Booking).Facts.People[0]).listed.From
 }
 
 // importStay lists a guest who moved in a few days ago, with any host.

@@ -1,0 +1,50 @@
+package marketplace_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+// roomDuties stands in for a store, which does them by itself.
+type roomDuties struct{ room marketplace.ID }
+
+func (c roomDuties) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	r, err := v.Room(c.room)
+	if err != nil {
+		return nil, err
+	}
+	return r.Duties(v)
+}
+
+func TestAnImportedStayKeepsItsPastNightsIfTheRestAreTaken(t *testing.T) {
+	w := markettest.NewWorld(t)
+	host, lead := w.Join("Siân Rees", "RA2", marketplace.RoleHost), w.Join("Tom Price", "RA2", marketplace.RoleLead)
+	room, guest := host.Room(), lead.Arrival()
+	stay := marketplace.StayImported{Org: "RA2", HostOrg: "RA2", Stay: guest, Group: "nurse", Room: room, Week: w.Room(room).Week, Nights: w.Stay(-2, 7)}
+	lead.Offline()
+	lead.Do(marketplace.ImportStay{Guests: []marketplace.StayGuest{{Arrival: guest}}, Traces: "none", Stay: stay})
+	w.Later()
+	w.Founder.Booked(host, room, w.Founder.Arrival(), w.Stay(1, 7))
+	lead.Online()
+	w.Later()
+
+	slept := func() (all []marketplace.Stay) {
+		lead.Do(roomDuties{room})
+		for _, s := range marketplace.StaysOf(w.System(), w.Room(room), w.Today()) {
+			if s.Slept.Nights() > 0 {
+				all = append(all, s)
+			}
+		}
+		return all
+	}
+	counted := slept()
+	expect.Len(t, counted, 1)
+	expect.Equal(t, counted[0].Slept, w.Stay(-2, 2))
+	expect.Equal(t, counted[0].Persons, []marketplace.ID{guest})
+
+	lead.Do(marketplace.MarkLeft{Booking: counted[0].Booking, On: stay.Nights.From})
+	expect.Len(t, slept(), 0, "nights that were taken back are not recorded again")
+}

@@ -211,7 +211,8 @@ func (h *story) diverge(c *computer) {
 			h.connect(h.others(c, colleague)...)
 		}
 	}, func() { h.act(c) })
-	if !passedOn || slices.Contains(h.hosts, c) { // otherwise a colleague can restore all of it
+	erasedSince := slices.ContainsFunc(h.guests, func(g *guest) bool { return slices.Contains(h.facts[copied+len(lost):], g.erased) })
+	if !passedOn || erasedSince || slices.Contains(h.hosts, c) { // otherwise a colleague can restore all of it
 		h.followAdvice()
 		h.enterAgain(c, lost)
 	}

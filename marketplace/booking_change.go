@@ -281,8 +281,12 @@ func (s *Stay) firstNight() Date {
 }
 
 // News returns the last step that the other side did not expect: a note of other nights or other guests, an undoing,
-// or an early end of what was agreed. It is zero where there is none.
+// or an early end of what was agreed. If the booking is still confirmed, a step that is not noted is a withdrawal
+// that came too late. It is zero where there is none.
 func (b *Booking) News() (step Step, noted bool) {
+	if b.State == StateConfirmed && b.withdrawnLate.At > b.GuestsChanged.At {
+		return b.withdrawnLate, false
+	}
 	ended := !b.AcceptedAt.IsZero() && slices.Contains([]BookingState{StateCancelled, StateWithdrawn, StateMoved, StateEndedEarly, StateNoShow}, b.State)
 	if !ended && b.Noted == nil && b.GuestsChanged.At.IsZero() && b.undo.step.At.IsZero() {
 		return Step{}, false

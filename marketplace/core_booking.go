@@ -53,8 +53,9 @@ type Booking struct {
 	GuestsChanged Step        // the last change to that
 	fit           roomFit     // the listing when a lead last chose it
 
-	undo    stayUndo
-	reports stayReports
+	undo          stayUndo
+	reports       stayReports
+	withdrawnLate Step // a withdrawal that was written before its computer had heard of the confirmation
 
 	RentChangedAt Instant `json:"-"`
 }

@@ -99,6 +99,10 @@ func (f *roomFold) withdraw(e *Entry, b *Booking, a Actor) string {
 		b.step(e, a.Person, "withdrew the request")
 		return ""
 	}
+	if b.State == StateConfirmed { // the guest keeps the bed, but whoever wrote this believes that it was given up
+		b.step(e, a.Person, "tried to withdraw the request, but it had already been confirmed")
+		b.withdrawnLate = b.Trail[len(b.Trail)-1]
+	}
 	return "over"
 }
 

@@ -25,6 +25,8 @@ type fact struct {
 	kept    int    // days until it expires; 0 for never
 	lapses  bool   // an acceptance is only sure to last a day
 
+	withdraws *guest // whose request it ends, unless a confirmation got there first
+
 	shared    bool // it has reached another computer
 	mayBeLost bool // its only copy was destroyed
 }
@@ -124,6 +126,8 @@ func (h *story) expected(f *fact, c *computer) (least, most int) {
 		return 0, 1
 	case f.bedOf != nil && (f.bedOf.cancelled || f.bedOf.displaced || f.bedOf.erased != nil):
 		return 0, 1
+	case f.withdraws != nil && hasBed(h.bookingOf(f.by, f.withdraws)) && h.leadIsTold(f.withdraws):
+		return 0, 0
 	case f.lapses && (age > day || h.hasRival(f.bedOf)):
 		return 0, 1
 	}

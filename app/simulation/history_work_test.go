@@ -180,7 +180,11 @@ func (h *story) cancel(c *computer, g *guest) {
 		}
 		return marketplace.CancelBooking{Booking: b.Booking}
 	}
-	if h.save(c, command, fact{text: g.booking() + hasEnded, readers: h.bothSides(g)}) != nil {
+	ended := fact{text: g.booking() + hasEnded, readers: h.bothSides(g)}
+	if _, withdraws := command().(marketplace.WithdrawBooking); withdraws {
+		ended.withdraws = g
+	}
+	if h.save(c, command, ended) != nil {
 		g.cancelled = true
 	}
 }

@@ -152,6 +152,24 @@ var plans = map[string]func(*plan){
 		p.do(p.lead, m.RecordOwnHome{Arrival: p.guest})
 		p.equal(p.tasksOf(p.lead, "no_next_home"), 0)
 	},
+	"a withdrawal that crosses a confirmation is a task for the leads": func(p *plan) {
+		colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", m.RoleLead)
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+		even(p.t, p.founder, colleague)
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		hostsNews := p.tasksOf(p.host, m.TaskSeeBooking)
+		do(p.t, colleague, m.WithdrawBooking{Booking: p.booking})
+		even(p.t, p.founder, colleague)
+		p.meet()
+		p.equal(p.stay(p.lead).State, m.StateConfirmed)
+		p.reads(colleague, "Lea Osei tried to withdraw the request")
+		p.reads(p.lead, "is still confirmed")
+		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), hostsNews)
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.equal(p.tasksOf(p.lead, m.TaskSeeBooking), 0)
+	},
 	"who did not come, and came after all, stays on": func(p *plan) {
 		p.c.now = p.c.now.AddDate(0, 0, 37)
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})

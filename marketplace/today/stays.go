@@ -221,6 +221,10 @@ func (r *reader) findBookingNews(b booking) {
 	}
 	step, noted := whole.News()
 	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
+	if step != (marketplace.Step{}) && !noted && whole.State == marketplace.StateConfirmed {
+		r.addLateWithdrawal(b, step)
+		return
+	}
 	if step == (marketplace.Step{}) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
 		return
 	}
@@ -231,6 +235,20 @@ func (r *reader) findBookingNews(b booking) {
 		return text{
 			title:  fmt.Sprintf("%s: %s %s", row.Guest, r.nameOf(step.By), marketplace.StepWords(step.What)),
 			detail: fmt.Sprintf("If this is wrong, open the booking for %s.", row.RoomTitle),
+		}
+	})
+}
+
+// addLateWithdrawal tells the guest's side, including whoever withdrew. Nothing has changed for the host.
+func (r *reader) addLateWithdrawal(b booking, step marketplace.Step) {
+	if !b.forGuest {
+		return
+	}
+	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
+		return text{
+			title: fmt.Sprintf("%s’s booking for %s is still confirmed", row.Guest, row.RoomTitle),
+			detail: fmt.Sprintf("%s tried to withdraw the request, but it had already been confirmed on another computer. "+
+				"Cancel the booking if it is not needed.", cmp.Or(r.PersonName(step.By), "Someone")),
 		}
 	})
 }

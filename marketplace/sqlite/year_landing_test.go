@@ -36,6 +36,9 @@ func (w *week) noteApproval(command m.Command) {
 			w.visits[visit{who, who.org, r.Facts.Home}] = !c.Withdraw
 		}
 		who.checksCarried = who.checksCarried || len(rooms) == 0
+	case m.ChangeRoles: // a trust's own checks count again if the person comes back to it
+		who := w.person(c.Person)
+		who.approved = who.approved || w.visits[visit{who, c.Org, m.ID{}}]
 	case m.ChangeHome:
 		moved(c.Home)
 	case m.GiveAddress:

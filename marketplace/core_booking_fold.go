@@ -100,8 +100,7 @@ func (f *roomFold) withdraw(e *Entry, b *Booking, a Actor) string {
 		return ""
 	}
 	if b.State == StateConfirmed { // the guest keeps the bed, but whoever wrote this believes that it was given up
-		b.step(e, a.Person, "tried to withdraw the request, but it had already been confirmed")
-		b.withdrawnLate = b.Trail[len(b.Trail)-1]
+		b.withdrawnLate = Step{Ref: e.Ref, At: e.Clock.Instant(), By: a.Person, What: "tried to withdraw the request"}
 	}
 	return "over"
 }

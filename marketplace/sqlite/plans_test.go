@@ -170,6 +170,25 @@ var plans = map[string]func(*plan){
 		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
 		p.equal(p.tasksOf(p.lead, m.TaskSeeBooking), 0)
 	},
+	"a late withdrawal does not hide a change of guests from the host": func(p *plan) {
+		colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", m.RoleLead)
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		twin := p.do(p.host, room(func(l *m.ListRoom) {
+			l.Facts.Home, l.Facts.Guests = sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home, 2
+		}))
+		sharer := arrival(p.t, p.lead, p.c, "RXX")
+		p.booking = p.do(p.lead, m.RequestBooking{Room: twin, Arrivals: []m.ID{p.guest, sharer}, Dates: p.dates})
+		even(p.t, p.founder, colleague)
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		before := p.tasksOf(p.host, m.TaskSeeBooking)
+		p.do(p.lead, m.RemoveGuest{Booking: p.booking, Arrival: sharer})
+		do(p.t, colleague, m.WithdrawBooking{Booking: p.booking})
+		even(p.t, p.founder, colleague)
+		p.meet()
+		p.reads(p.lead, "is still confirmed")
+		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), before+1)
+	},
 	"who did not come, and came after all, stays on": func(p *plan) {
 		p.c.now = p.c.now.AddDate(0, 0, 37)
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})

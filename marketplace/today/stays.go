@@ -222,8 +222,14 @@ func (r *reader) findBookingNews(b booking) {
 	step, noted := whole.News()
 	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
 	if step != (marketplace.Step{}) && !noted && whole.State == marketplace.StateConfirmed {
-		r.addLateWithdrawal(b, step)
-		return
+		if b.forGuest {
+			r.addLateWithdrawal(b, step)
+			return
+		}
+		// Nothing has changed for the host, who must still hear of a change of guests.
+		if step, noted = whole.GuestsChanged, true; !r.isNews(step.At) {
+			return
+		}
 	}
 	if step == (marketplace.Step{}) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
 		return
@@ -239,11 +245,8 @@ func (r *reader) findBookingNews(b booking) {
 	})
 }
 
-// addLateWithdrawal tells the guest's side, including whoever withdrew. Nothing has changed for the host.
+// addLateWithdrawal tells the guest's side, including whoever withdrew.
 func (r *reader) addLateWithdrawal(b booking, step marketplace.Step) {
-	if !b.forGuest {
-		return
-	}
 	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {
 		return text{
 			title: fmt.Sprintf("%s’s booking for %s is still confirmed", row.Guest, row.RoomTitle),

@@ -375,7 +375,8 @@ func (c ClockOff) Endangers(command Command) bool {
 		return true
 	}
 	switch command := command.(type) {
-	case RequestBooking, AddGuest, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, AskVolunteer, AnswerPairing:
+	case RequestBooking, AddGuest, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, CallHosts, AcceptExpired,
+		AskVolunteer, AnswerPairing, AcceptPairing, interface{ SetsDeadline() }:
 		return c.Ahead.Abs() > clockAskAbove
 	case Batch:
 		return slices.ContainsFunc(command.Commands, c.Endangers)

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
 )
 
 func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {
@@ -24,6 +25,15 @@ func TestWhatAnOwnerIsToldOfTheClock(t *testing.T) {
 		off := marketplace.JudgeClock(c.ahead)
 		if off.Sentence() != c.told || off.Endangers(marketplace.AcceptBooking{}) != c.asks || off.Endangers(marketplace.AddHome{}) {
 			t.Errorf("%s: %q", name, off.Sentence())
+		}
+	}
+}
+
+func TestAWrongClockEndangersTheCommandsThatButtonsSend(t *testing.T) {
+	off := marketplace.ClockOff{Ahead: -20 * time.Hour}
+	for _, c := range []marketplace.Command{marketplace.AcceptPairing{}, marketplace.AcceptExpired{}, marketplace.CallHosts{}, match.AskInTurn{}} {
+		if !off.Endangers(c) {
+			t.Errorf("%T has a deadline, but no warning", c)
 		}
 	}
 }

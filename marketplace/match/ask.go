@@ -27,6 +27,9 @@ type AskInTurn struct {
 	Each func(i int, pairing marketplace.ID, err error)
 }
 
+// SetsDeadline marks the command for [marketplace.ClockOff.Endangers].
+func (AskInTurn) SetsDeadline() {}
+
 // Decide implements [marketplace.Command].
 func (c AskInTurn) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	return withRoster(v, func(r *roster) ([]marketplace.Draft, error) {

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/people"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/assess"
@@ -53,6 +54,7 @@ var (
 	_ assess.LeaverSource       = data{}
 	_ asplanned.Source          = data{}
 	_ report.CaveatSource       = data{}
+	_ caution.Source            = data{}
 	_ coming.Source             = data{}
 	_ directory.Source          = data{}
 	_ guarantees.Source         = data{}

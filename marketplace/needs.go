@@ -137,18 +137,26 @@ func (h *RoomHit) Facts() *RoomFacts {
 	return &RoomFacts{Guests: h.Sleeps, Features: h.Features, Bathroom: h.Bathroom}
 }
 
-// Cautions is [Cautions] for a booking, with its guests' needs as they are now.
-func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
+// CautionsAbout words the asked findings for a booking, or for a request that is about to be sent.
+func (r *Room) CautionsAbout(v View, b *Booking, asked fit.Findings) ([]string, error) {
 	party, err := ReadParty(v, b.Guests())
 	if err != nil {
 		return nil, err
 	}
 	p, confirmed := Placement{Room: r, Party: party, Nights: b.Dates}, b.State.In(StateConfirmed, StateArrived)
-	asked := fit.Cautioning &^ (fit.Traceable | fit.WarnedOfAtConfirming | fit.SharedBathroom).If(confirmed)
+	asked &^= (fit.Traceable | fit.WarnedOfAtConfirming | fit.SharedBathroom).If(confirmed)
 	if err := p.read(v, asked); err != nil {
 		return nil, err
 	}
-	all := p.cautions(p.Check(asked), confirmed)
+	return p.cautions(p.Check(asked), confirmed), nil
+}
+
+// Cautions is [Cautions] for a booking, with its guests' needs as they are now.
+func (r *Room) Cautions(v View, b *Booking) ([]string, error) {
+	all, err := r.CautionsAbout(v, b, fit.Cautioning)
+	if err != nil {
+		return nil, err
+	}
 	if awaited, err := r.AwaitsOwnAnswer(v, b); err != nil {
 		return nil, err
 	} else if awaited {

@@ -77,8 +77,8 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 }
 
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
-	e.warn(d.Cautions...)
-	e.warn(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	e.warnOnce(d.Cautions...)
+	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
 	return e.answer(struct {
 		Booking  string   `json:"booking"`
 		State    string   `json:"state"`
@@ -157,7 +157,8 @@ func (e *env) confirmTraceable(s *sqlite.Store, guests []marketplace.ID) error {
 	if !atTerminal() || !slices.ContainsFunc(guests, traceable) {
 		return nil
 	}
-	e.say("%s\nDo you still want to request this room? Type yes or no.", marketplace.TraceWarning)
+	e.warnOnce(marketplace.TraceWarning)
+	e.say("Do you still want to request this room? Type yes or no.")
 	if !typesYes() {
 		return marketplace.Errorf(marketplace.Refused, "The room has not been requested.")
 	}
@@ -248,13 +249,6 @@ func (c *bookConfirmCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		room, err := s.RoomDetail(e.ctx, before.Room)
-		if err != nil {
-			return err
-		}
-		if before.State == marketplace.StateAccepted {
-			e.warn(before.NeedsNow.Question(&room.Facts), room.Facts.Lacks().Warning(), before.Tenancy)
-		}
 		if _, err := e.do(s, marketplace.ConfirmBooking{Booking: id}); err != nil {
 			return err
 		}
@@ -263,6 +257,7 @@ func (c *bookConfirmCmd) Run(e *env) error {
 			return err
 		}
 		after.Clearance.Unapproved = before.Clearance.Unapproved // a confirmed booking no longer carries it
+		e.warned = append(e.warned, after.Cautions...)           // they were said before confirming, in other words
 		return e.printBooking(&after, "")
 	})
 }
@@ -419,13 +414,6 @@ func (c *bookChangeCmd) Run(e *env) error {
 		}
 		if c.Leave != 0 {
 			dates.To = c.Leave
-		}
-		now := marketplace.InstantOf(e.time())
-		if open, ok := d.Fold.OpenChange(now); ok && c.Agree {
-			dates = open.Facts.Dates
-		}
-		if warning := d.ExtensionWarning(dates, now.Date()); warning != "" {
-			e.warn(warning)
 		}
 		if !proposes {
 			return marketplace.AnswerChange{Booking: id, Agree: c.Agree}, nil

@@ -28,6 +28,7 @@ type env struct {
 	model    *kong.Application
 	store    *sqlite.Store // while it is open
 	openErr  error
+	warned   []string // see warnOnce
 
 	meter *meter // the latest one, which a message replaces
 }

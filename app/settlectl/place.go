@@ -409,7 +409,6 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 	var tally cohort.Tally
 	switch {
 	case c.Confirm:
-		e.warn(cohort.ConfirmWarning(calls))
 		batch = tally.Batch(cohort.Confirmations(calls))
 	case slices.Contains(c.Stop, "all"):
 		batch.Commands = cohort.Stops(calls)

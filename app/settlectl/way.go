@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -21,11 +22,17 @@ type wayOut struct {
 	Line  string `json:"line,omitempty"`
 }
 
-// do runs a command and reports the plans that it broke.
+// do prints a command's cautions, runs it and reports the plans that it broke.
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
 	if delivery.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the command
 		e.warn(standing.Warning())
+	}
+	cautions := caution.Load(e.ctx, s, c)
+	if _, many := c.(marketplace.Batch); many {
+		e.warnOnce(cautions.WithNames()...)
+	} else {
+		e.warnOnce(cautions.Sentences(caution.Read)...)
 	}
 	r, err := e.doExplained(s, c)
 	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
@@ -35,6 +42,16 @@ func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, e
 		e.say("%s", line(b.Sentence))
 	}
 	return r, err
+}
+
+// warnOnce leaves out what it has said before, because a booking repeats the cautions of the command that made it.
+func (e *env) warnOnce(warnings ...string) {
+	for _, warning := range warnings {
+		if !slices.Contains(e.warned, warning) {
+			e.warned = append(e.warned, warning)
+			e.warn(warning)
+		}
+	}
 }
 
 func waysOut(ways []marketplace.Way) []wayOut {

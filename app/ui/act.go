@@ -3,9 +3,11 @@ package ui
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
@@ -15,22 +17,38 @@ func (s *Shell) Act(c marketplace.Command, toast string, done func(marketplace.R
 	s.Try(c, toast, done, s.Fail)
 }
 
-// Try runs a command in the background and passes any error to failed. The toast offers Undo if the command has an
-// inverse. Undo runs a new command; saving is never delayed.
+// Try runs a command in the background and passes any error to failed. It first asks about any cautions that the page
+// has not shown. The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
 func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
-	run, stale := func() { s.try(c, toast, done, failed) }, ""
-	if delivery.NeedsWarning(c) {
-		stale = s.sharing.Stale
+	plain := caution.Plain(c)
+	run := func() { s.try(plain, toast, done, failed) }
+	source, ok := s.o.Store.(caution.Source)
+	if !ok || !caution.Covers(c) {
+		s.askFirst(plain, nil, run, failed)
+		return
 	}
-	switch clock := s.sharing.Clock; {
-	case clock.Endangers(c):
-		risk := strings.TrimSpace(clock.Sentence() + " " + clock.Consequence() + "\n\n" + stale)
-		s.confirmRisk("Continue without checking the clock?", risk, "Check this computer’s date and time, then try again.", run, failed)
-	case stale != "":
-		s.confirmRisk("Confirm without your colleagues’ latest changes?", stale, s.sharing.Route.CatchUp(), run, failed)
-	default:
+	s.o.Work.Start(func(ctx context.Context) {
+		unread := caution.Load(ctx, source, c).WithNames()
+		s.o.Work.Deliver(func() { s.askFirst(plain, unread, run, failed) })
+	})
+}
+
+// askFirst puts a command's cautions and the risks of this computer into one question, if there are any.
+func (s *Shell) askFirst(c marketplace.Command, risks []string, run func(), failed func(error)) {
+	title, remedy := "Do you want to continue?", ""
+	if delivery.NeedsWarning(c) && s.sharing.Stale != "" {
+		title, remedy = "Confirm without your colleagues’ latest changes?", s.sharing.Route.CatchUp()
+		risks = slices.Insert(risks, 0, s.sharing.Stale)
+	}
+	if clock := s.sharing.Clock; clock.Endangers(c) {
+		title, remedy = "Continue without checking the clock?", "Check this computer’s date and time, then try again."
+		risks = slices.Insert(risks, 0, clock.Sentence()+" "+clock.Consequence())
+	}
+	if len(risks) == 0 {
 		run()
+		return
 	}
+	s.confirmRisk(title, strings.Join(risks, "\n\n"), remedy, run, failed)
 }
 
 func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {

@@ -21,6 +21,8 @@ func Confirmations(calls []marketplace.CallRow) (all []marketplace.Command) {
 
 // ConfirmWarning says what the rooms of [Confirmations] lack, including approval, and how many are probably tenancies.
 // It ends with what to ask the hosts, and may be empty.
+//
+// Deprecated: Settle no longer uses it, so it does not get new warnings.
 func ConfirmWarning(calls []marketplace.CallRow) string {
 	var noAddress, noSafetyDates, unapproved, tenancies int
 	var questions []string

@@ -144,3 +144,12 @@ func (x helpIndex) Searching() ([]marketplace.ID, error) {
 }
 
 func (helpIndex) Reference() (*assets.Reference, error) { return assets.Builtin() }
+
+func (x helpIndex) AcceptedFor(guest marketplace.ID, nights marketplace.Range) (all []marketplace.ID, _ error) {
+	for id, b := range x.r.stays[guest] {
+		if b.StateAt(x.d.world.Instant()) == marketplace.StateAccepted && b.Dates.Overlaps(nights) && b.Left(guest) == nil {
+			all = append(all, id)
+		}
+	}
+	return all, nil
+}

@@ -243,6 +243,13 @@ func bookedElsewhere(ctx context.Context, q querier, now marketplace.Instant, ar
 	return id, err
 }
 
+// AcceptedFor implements caution.Index.
+func (x helpIndex) AcceptedFor(guest marketplace.ID, nights marketplace.Range) ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = ? AND p.left_on IS NULL AND b.starts < ? AND b.ends > ? AND `+bookingStateAt+` = {booking: accepted}`,
+		guest, nights.To, nights.From, x.a.now)
+}
+
 // roomOfBooking returns the room that a booking belongs to; zero when it is not here.
 func roomOfBooking(ctx context.Context, q querier, booking marketplace.ID) (marketplace.ID, error) {
 	var id marketplace.ID

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/visibility"
@@ -148,15 +149,7 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 
 func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
 	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", b.Deadline, row.RoomTitle)
-	if b.InCall {
-		detail = sentences(detail, r.changedSinceRequest(row))
-	}
-	if room, err := r.View().RoomOfBooking(row.Booking); err == nil {
-		if folded, ok := room.BookingByID(row.Booking); ok {
-			clearance, _ := room.Clearance(r.View()) // confirming checks it again
-			detail = sentences(detail, r.cautions(room, folded), clearance.Warning())
-		}
-	}
+	detail = sentences(detail, r.beforeConfirming(b.ID, caution.Read))
 	host := cmp.Or(row.HostName, "The host")
 	return text{title: fmt.Sprintf("%s has accepted the request for %s to stay from %s", host, row.Guest, row.Dates), detail: detail}
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -118,20 +119,15 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 		if passedOver || state > marketplace.StateCompleted || state < furthest || state == marketplace.StateRequested && x.Event != marketplace.TurnAsked {
 			continue
 		}
-		switch {
-		case state != marketplace.StateAccepted:
-			row.Check = ""
-		case furthest == state:
-			row.Check = "2 hosts have accepted. When you confirm one booking, the other will be cancelled."
-		default:
-			row.Check = r.checkBeforeConfirming(s, x)
-		}
 		furthest, row.Booking, row.Room, row.RoomTitle = state, x.Booking.ID, x.Room.ID, title
 		row.Lacks, row.Clearance, row.Tenancy = x.Room.Facts.Lacks(), x.Clearance, x.Room.ProbablyTenancy()
 		if state == marketplace.StateAccepted {
 			needs, _ := x.Booking.NeedsNow(r.View()) // Check says if they cannot be read
 			row.Question = needs.Question(&x.Room.Facts)
 		}
+	}
+	if furthest == marketplace.StateAccepted {
+		row.Check = r.beforeConfirming(row.Booking, caution.CheckFirst)
 	}
 	next, best := r.describeNextTurn(s)
 	row.Words, row.NextBest = sentences(row.Words, describeSilence(silent), next, row.Check), best
@@ -147,36 +143,14 @@ func (r *reader) referencedTitle(room *marketplace.Room) string {
 	return title
 }
 
-func (r *reader) checkBeforeConfirming(s *marketplace.CallStatus, x marketplace.CallRequest) string {
-	if x.Clearance.Barred() {
-		return x.Clearance.Warning()
+// beforeConfirming gives any reason why a booking cannot be confirmed, then its cautions of at least a level.
+func (r *reader) beforeConfirming(booking marketplace.ID, least caution.Level) string {
+	cautions, refusal := caution.Before(r.View(), marketplace.ConfirmBooking{Booking: booking})
+	words := sentences(cautions.Sentences(least)...)
+	if refusal != nil {
+		return sentences(marketplace.Sentence(refusal), words)
 	}
-	_, needs := r.Party(x.Booking)
-	if x.Booking.Dates.To != s.Nights.To || x.Booking.Dates.From < s.Nights.From {
-		return "The host accepted different dates from the ones the guest now needs. Check the dates before you confirm."
-	}
-	return sentences(s.Doubt(x, needs), r.cautions(x.Room, x.Booking))
-}
-
-// cautions says what to check about a room before confirming.
-func (r *reader) cautions(room *marketplace.Room, b *marketplace.Booking) string {
-	all, err := room.Cautions(r.View(), b)
-	if err != nil {
-		return "Settle could not check whether this room meets the guest’s needs. Check this yourself before you confirm."
-	}
-	return sentences(all...)
-}
-
-// changedSinceRequest says what has changed since a call sent this request, if anything.
-func (r *reader) changedSinceRequest(b marketplace.BookingRow) string {
-	for _, s := range r.Calls(b.Arrival) {
-		for _, x := range s.Requests {
-			if doubt := s.Doubt(x, b.Needs); x.Booking.ID == b.Booking && doubt != "" {
-				return doubt
-			}
-		}
-	}
-	return ""
+	return words
 }
 
 func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRequest, room string) string {

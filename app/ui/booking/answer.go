@@ -75,7 +75,9 @@ func (s *screen) accept() {
 		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
 	}
 	s.explainLaterComputer(&q)
-	s.warnOfTenancy(&q)
+	if s.b.Tenancy != "" {
+		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
+	}
 	s.ask(q)
 }
 

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 )
 
@@ -76,7 +77,8 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 func (s *screen) agree(c *marketplace.BookingChange) {
 	terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
 	body := []fyne.CanvasObject{paragraph(terms + s.rentFrom(c.Facts.Week))}
-	if warning := s.b.ExtensionWarning(c.Facts.Dates, s.today()); warning != "" {
+	warning := s.b.ExtensionWarning(c.Facts.Dates, s.today())
+	if warning != "" {
 		body = append(body, xwidget.NewText(xwidget.Strong, warning))
 	}
 	s.ask(question{
@@ -84,7 +86,7 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
 			"receives your answer.",
 		body:    body,
-		command: always(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}),
+		command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, warning)),
 	})
 }
 
@@ -137,7 +139,7 @@ func (s *screen) propose() {
 				nights.Check(errors.New("Enter both dates.")) //nolint:staticcheck // shown as it is
 				return nil, false
 			}
-			return marketplace.ProposeChange{Booking: s.b.Booking, Dates: r, Week: week}, true
+			return caution.Shown(marketplace.ProposeChange{Booking: s.b.Booking, Dates: r, Week: week}, warning.Content), true
 		},
 	})
 }

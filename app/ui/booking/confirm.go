@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 )
 
@@ -31,62 +31,36 @@ func (s *screen) openIfAsked() {
 	}
 }
 
-func (s *screen) cautions() fyne.CanvasObject {
-	return xwidget.NewBanner(xwidget.BannerWarning, "This room may not suit the guest", strings.Join(s.b.Cautions, " "))
-}
-
-// confirm first says what the room lacks. A lead who manages the room can enter its address in the same step.
+// confirm first shows the cautions. A lead who manages the room can enter its address in the same step.
 func (s *screen) confirm() {
-	lacks := s.lacks()
+	confirm := caution.Shown(marketplace.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
 	q := question{
 		title: "Confirm this booking?", verb: "Confirm", kind: xwidget.Primary, keep: "Not yet",
 		toast: "The booking for " + s.guest() + " is confirmed.",
 		body: []fyne.CanvasObject{
 			paragraph(fmt.Sprintf("You are booking “%s” from %s. The rent is %s, or %s in total.", s.b.RoomTitle, withNights(s.b.Dates), s.b.Week.Week(), s.b.Total)),
 		},
-		command: always(marketplace.ConfirmBooking{Booking: s.b.Booking}),
+		command: always(confirm),
 	}
-	if s.b.Clearance.Warning() != "" {
-		q.body = append(q.body, safetyforms.Warning(s.b.Clearance))
-	}
-	if old := s.b.counterpart; !old.Booking.IsZero() && old.State.In(marketplace.StateConfirmed) && old.Dates.Overlaps(s.b.Dates) {
-		q.body = append(q.body, paragraph("This also cancels the guest’s booking for “"+old.RoomTitle+"”. "+
-			"Its host will see that the guest has another room."))
-	}
-	if len(s.b.Cautions) > 0 {
-		q.body = append(q.body, s.cautions())
-	}
-	if ask := s.b.NeedsNow.Question(&s.b.room.Facts); ask != "" {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", ask))
-	}
-	s.warnOfTenancy(&q)
-	if warning := lacks.Warning(); warning != "" {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning+" You will see a reminder on the Home "+
-			"page until the missing details are added."))
+	for _, warning := range s.b.beforeConfirming {
+		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
 	switch {
-	case !lacks.Address:
+	case !s.lacks().Address:
 		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you will be able to see the address and create "+
 			"the arrival pack."))
 	case s.b.room.Mine:
-		s.askForAddress(&q)
+		s.askForAddress(&q, confirm)
 	}
 	s.ask(q)
 }
 
-func (s *screen) warnOfTenancy(q *question) {
-	if s.b.Tenancy != "" {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
-	}
-}
-
-func (s *screen) askForAddress(q *question) {
+func (s *screen) askForAddress(q *question, confirm marketplace.Command) {
 	address := xwidget.NewTextField("")
 	address.MaxLength = marketplace.MaxLine
 	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now, including the postcode", address)
 	q.body, q.fields = append(q.body, f), []field{{"address", f}}
 	q.command = func() (marketplace.Command, bool) {
-		confirm := marketplace.ConfirmBooking{Booking: s.b.Booking}
 		if text := strings.TrimSpace(address.Text()); text != "" {
 			give := marketplace.GiveAddress{Rooms: []marketplace.ID{s.b.Room}, Address: text}
 			return marketplace.Batch{Commands: []marketplace.Command{give, confirm}}, true

@@ -9,13 +9,12 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-func TestConfirmingAnImportedRoomWarnsAndTakesItsAddress(t *testing.T) {
+func TestConfirmingAnImportedRoomTakesItsAddress(t *testing.T) {
 	f := accepted(marketplace.SideGuest)
 	f.room.Facts, f.room.Mine = marketplace.RoomFacts{HostOrg: "RA2", Pending: true}, true
 	d, _ := open(t, f)
 	uitest.Press(t, d, "Confirm booking")
 	dialog := d.Dialogs[0].Content
-	uitest.Wants(t, dialog, "no address and no safety check dates")
 	uitest.Lacks(t, dialog, "you will be able to see the address")
 	uitest.Find(dialog, func(*xwidget.TextField) bool { return true }).SetText("4 Invented Road ")
 	say(t, d, "Confirm")
@@ -24,25 +23,9 @@ func TestConfirmingAnImportedRoomWarnsAndTakesItsAddress(t *testing.T) {
 	})
 }
 
-func TestConfirmingRepeatsTheCautions(t *testing.T) {
-	f := accepted(marketplace.SideGuest)
-	f.detail.Cautions = []string{"This room sleeps 1, but 3 people are coming."}
-	d, _ := open(t, f)
-	uitest.Press(t, d, "Confirm booking")
-	uitest.Wants(t, d.Dialogs[0].Content, "This room sleeps 1, but 3 people are coming.")
-}
-
 func TestAConfirmedBookingWarnsWhenTheFamilyNoLongerFits(t *testing.T) {
 	f := confirmed(marketplace.SideGuest, date(2027, 1, 6))
 	f.detail.Cautions = []string{"This room sleeps 1, but 4 people are coming."}
 	_, page := open(t, f)
 	uitest.Wants(t, page, "This room sleeps 1, but 4 people are coming.")
-}
-
-func TestConfirmingSaysWhatToAskTheHost(t *testing.T) {
-	f := accepted(marketplace.SideGuest)
-	f.detail.NeedsNow, f.room.Facts.Features = marketplace.NeedHalalKitchen|marketplace.NeedParking, marketplace.Parking
-	d, _ := open(t, f)
-	uitest.Press(t, d, "Confirm booking")
-	uitest.Wants(t, d.Dialogs[0].Content, "Ask the host first about: halal kitchen.")
 }

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace"
@@ -153,7 +154,8 @@ func isTraceable(h marketplace.RoomHit) bool { return h.Findings.Has(fit.Traceab
 
 // askFor requests a replacement room. It can be undone.
 func (s *screen) askFor(h marketplace.RoomHit) {
-	s.desk.Act(marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking},
+	request := marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking}
+	s.desk.Act(caution.Shown(request, h.Clearance.Warning()),
 		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(marketplace.Receipt) { s.closeRooms() })
 }
 

@@ -17,12 +17,13 @@ import (
 type hosted struct {
 	*fake
 	safety.Source
+	world      *markettest.World
 	lead, host *markettest.Device
 }
 
 func newHosted(t *testing.T, f *fake) *hosted {
 	w := markettest.NewWorld(t)
-	h := &hosted{fake: f, lead: w.Join(lead, "RA2", m.RoleLead), host: w.Join(host, "RA2", m.RoleHost|m.RoleLead)}
+	h := &hosted{fake: f, world: w, lead: w.Join(lead, "RA2", m.RoleLead), host: w.Join(host, "RA2", m.RoleHost|m.RoleLead)}
 	f.detail.Room, f.room.Facts.Host = h.host.Room(), h.host.Person
 	f.detail.Booking = h.lead.Booked(h.host, f.detail.Room, h.lead.Arrival(), w.Stay(35, 28))
 	return h
@@ -56,6 +57,8 @@ func TestAHostWhoIsALeadSeesNothingOfAStop(t *testing.T) {
 
 func TestAStoppedRoomCannotBeConfirmed(t *testing.T) {
 	h := newHosted(t, accepted(m.SideGuest))
+	h.detail.Booking = h.lead.Request(h.detail.Room, h.lead.Arrival(), h.world.Stay(70, 28))
+	h.host.Do(m.AcceptBooking{Booking: h.detail.Booking})
 	d := h.open(t, h.lead, "confirm")
 	uitest.Wants(t, dialog(t, d, "Confirm this booking?").Content, "has not been approved yet")
 	h.lead.Do(safety.StopPlacements{Subject: h.detail.Room})

@@ -4,6 +4,7 @@ import (
 	"context"
 	"reflect"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -11,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
@@ -38,8 +40,9 @@ type pageData struct {
 	notices []notice.Notice
 	pay     payment.Stay
 
-	plan         coming.Plan
-	conversation notice.Conversation
+	plan             coming.Plan
+	conversation     notice.Conversation
+	beforeConfirming []string
 
 	feedback    safety.Feedback
 	incidents   []safety.Incident
@@ -166,6 +169,9 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 			return b, err
 		}
 	}
+	if source, ok := s.data.(caution.Source); ok && b.State == marketplace.StateAccepted {
+		b.beforeConfirming = caution.Load(ctx, source, marketplace.ConfirmBooking{Booking: s.id}).Sentences(caution.Read)
+	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err
 	}
@@ -217,7 +223,7 @@ func (s *screen) show() {
 		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "The records of this stay disagree", d.Words("Someone"), ways))
 	}
 	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
-		main.Add(s.cautions())
+		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "This room may not suit the guest", strings.Join(s.b.Cautions, " ")))
 	}
 	if c, ok := s.change(); ok {
 		main.Add(c)

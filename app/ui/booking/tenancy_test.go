@@ -7,18 +7,11 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-func TestAProbableTenancyIsShownBeforeAcceptingAndConfirming(t *testing.T) {
+func TestAProbableTenancyIsShownBeforeAccepting(t *testing.T) {
 	const warning = "The guest will probably be an assured tenant."
-	for _, c := range []struct {
-		f             *fake
-		button, title string
-	}{
-		{requested(marketplace.SideHost), "Accept", "Accept this guest?"},
-		{accepted(marketplace.SideGuest), "Confirm booking", "Confirm this booking?"},
-	} {
-		c.f.detail.Tenancy = warning
-		d, _ := open(t, c.f)
-		uitest.Press(t, d, c.button)
-		uitest.Wants(t, dialog(t, d, c.title).Content, warning)
-	}
+	f := requested(marketplace.SideHost)
+	f.detail.Tenancy = warning
+	d, _ := open(t, f)
+	uitest.Press(t, d, "Accept")
+	uitest.Wants(t, dialog(t, d, "Accept this guest?").Content, warning)
 }

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
@@ -173,7 +174,7 @@ func (s *screen) saveFrom(a *answer, i int) {
 		return
 	}
 	it := a.items[i]
-	s.desk.Try(a.commands[i], "", func(marketplace.Receipt) {
+	s.desk.Try(caution.Shown(a.commands[i], it.warnings...), "", func(marketplace.Receipt) {
 		if a.outcome != standing.RequestWaiting && (a.outcome != standing.RequestContacted || !it.notice.NeedsAnswer()) {
 			s.finish(it, a.outcome)
 		}

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -20,7 +21,7 @@ func (s *screen) confirm(it *item) {
 		Title: "Confirm the booking for " + it.guest + "?", Verb: "Confirm", Keep: "Not yet",
 		Body: strings.Join(append([]string{it.lines[0]}, it.warnings...), "\n\n"),
 	}, func() {
-		s.desk.Act(marketplace.ConfirmBooking{Booking: it.id}, "The booking for "+it.guest+" is confirmed.", func(marketplace.Receipt) {
+		s.desk.Act(it.confirmation(), "The booking for "+it.guest+" is confirmed.", func(marketplace.Receipt) {
 			if s.closed {
 				return
 			}
@@ -31,6 +32,10 @@ func (s *screen) confirm(it *item) {
 			s.load()
 		})
 	})
+}
+
+func (it *item) confirmation() marketplace.Command {
+	return caution.Shown(marketplace.ConfirmBooking{Booking: it.id}, it.warnings...)
 }
 
 func (s *screen) confirmed(it *item) {
@@ -153,7 +158,7 @@ func sharedWarnings(items []*item) (banners []fyne.CanvasObject) {
 func (s *screen) confirmAll(items []*item) {
 	var commands []marketplace.Command
 	for _, it := range items {
-		commands = append(commands, marketplace.ConfirmBooking{Booking: it.id})
+		commands = append(commands, it.confirmation())
 	}
 	var tally cohort.Tally
 	batch, refused := tally.Batch(commands), make([]bool, len(items))

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -77,7 +78,7 @@ func (it *item) canAnswer() bool {
 func (it *item) needsCall() bool { return it.notice != nil && it.notice.Call != "" }
 
 func (it *item) canConfirm() bool {
-	return it.bed != nil && it.bed.State == marketplace.CallAccepted && !it.bed.refused
+	return it.bed != nil && it.bed.State == marketplace.CallAccepted && it.bed.refusal == nil
 }
 
 // lister turns records into items, one for each booking or pairing.
@@ -111,6 +112,7 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	}
 	l.addDeclined(r.declined)
 	for _, it := range l.items {
+		it.warnings = append(it.warnings, r.beforeAccepting[it.id].Sentences(caution.Read)...)
 		it.lines = slices.DeleteFunc(it.lines, func(s string) bool { return s == "" })
 		it.warnings = slices.DeleteFunc(it.warnings, func(s string) bool { return s == "" })
 		own := []string{it.name, it.number, it.email, it.title(), it.id.String()[:10]}
@@ -211,7 +213,11 @@ func (l *lister) addBed(b *bed) {
 	status, due := bedStatuses[b.State], marketplace.InstantOf(b.Nights.From.Time())
 	switch {
 	case b.State == marketplace.CallAccepted:
-		if it.warnings, due = b.warnings(), b.confirmBy; b.Check != "" {
+		it.warnings, due = b.cautions.Sentences(caution.Read), b.confirmBy
+		if b.refusal != nil {
+			it.warnings = slices.Insert(it.warnings, 0, marketplace.Sentence(b.refusal))
+		}
+		if b.refusal != nil || len(b.cautions.Sentences(caution.Acknowledge)) > 0 {
 			status = standing.RequestToCheck
 		}
 		if !due.IsZero() {
@@ -228,18 +234,6 @@ func (l *lister) addBed(b *bed) {
 		}
 		it.status, it.due = status, due
 	}
-}
-
-// warnings returns all that a lead must read before confirming.
-func (b *bed) warnings() []string {
-	all := []string{b.Check, b.Question, b.Lacks.Warning()}
-	if !b.Clearance.Barred() { // else Check has it
-		all = append(all, b.Clearance.Warning())
-	}
-	if b.host != nil {
-		all = append(all, b.host.Tenancy)
-	}
-	return all
 }
 
 func itemOfPairing(p *marketplace.PairingRow, status standing.Request) *item {

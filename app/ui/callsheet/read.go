@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -28,6 +28,8 @@ type records struct {
 	searches []match.Search
 	pairings []marketplace.PairingRow
 	declined []*item
+
+	beforeAccepting map[marketplace.ID]caution.List // an answer is saved later, so its row shows these
 }
 
 // bed is a search for a room, or a booking that was requested singly and needs confirming or an address.
@@ -37,7 +39,8 @@ type bed struct {
 	week      marketplace.Pence
 	confirmBy marketplace.Instant
 	mayEdit   bool // the user can enter the room's address
-	refused   bool // it cannot be confirmed, and Check says why
+	cautions  caution.List
+	refusal   error // why it cannot be confirmed
 }
 
 // read returns only the notices unless the source is a [Data].
@@ -45,6 +48,12 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 	data, ok := source.(Data)
 	if r.notices, err = source.Notices(ctx, marketplace.ID{}); err != nil || !ok {
 		return r, err
+	}
+	r.beforeAccepting = map[marketplace.ID]caution.List{}
+	for i := range r.notices {
+		if n := &r.notices[i]; n.Current && n.NeedsAnswer() {
+			r.beforeAccepting[n.ID] = caution.Load(ctx, data, n.Answer(true))
+		}
 	}
 	if r.beds, err = readBeds(ctx, data, now.Date()); err != nil {
 		return r, err
@@ -89,7 +98,7 @@ func readBeds(ctx context.Context, data Data, today marketplace.Date) (beds []be
 	}
 	return beds, data.WithView(ctx, func(v marketplace.View) error {
 		for i := range beds {
-			if err := beds[i].readRoom(v, accepted); err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
+			if err := beds[i].readRoom(v); err != nil && marketplace.CodeOf(err) != marketplace.NotFound {
 				return err
 			}
 		}
@@ -117,7 +126,7 @@ func withoutAddress(ctx context.Context, data Data, today marketplace.Date) (all
 }
 
 // readRoom adds the host of an accepted or confirmed booking, and what the room lacks.
-func (b *bed) readRoom(v marketplace.View, accepted []marketplace.BookingRow) error {
+func (b *bed) readRoom(v marketplace.View) error {
 	if b.State != marketplace.CallAccepted && b.State != marketplace.CallBooked || b.Room.IsZero() {
 		return nil
 	}
@@ -129,7 +138,7 @@ func (b *bed) readRoom(v marketplace.View, accepted []marketplace.BookingRow) er
 	if err != nil {
 		return err
 	}
-	b.host, b.Lacks, b.Tenancy = host, room.Facts.Lacks(), room.ProbablyTenancy()
+	b.host, b.Lacks = host, room.Facts.Lacks()
 	b.mayEdit = room.MayChange(v.System(), v.Actor(), marketplace.DateOf(v.Now()))
 	i := slices.IndexFunc(room.Bookings, func(x *marketplace.Booking) bool { return x.ID == b.Booking })
 	if i < 0 {
@@ -141,43 +150,12 @@ func (b *bed) readRoom(v marketplace.View, accepted []marketplace.BookingRow) er
 		return nil
 	}
 	b.confirmBy = booking.ConfirmBy
-	return b.readChecks(v, room, booking, accepted)
+	b.cautions, b.refusal = caution.Before(v, marketplace.ConfirmBooking{Booking: b.Booking})
+	return nil
 }
 
 func hostOf(v marketplace.View, room *marketplace.Room, booking marketplace.ID) (*notice.Agreement, error) {
 	host := &notice.Agreement{ID: booking, Room: room.ID, Person: cmp.Or(room.Facts.Host, room.Owner), Org: room.Facts.HostOrg}
 	host.OfTrust = host.Person.IsZero() && room.Facts.Supply != marketplace.SupplyHome
 	return host, host.Describe(v)
-}
-
-// readChecks finds every reason not to confirm a booking together with others.
-func (b *bed) readChecks(v marketplace.View, room *marketplace.Room, booking *marketplace.Booking, accepted []marketplace.BookingRow) (err error) {
-	if b.Clearance, err = room.Clearance(v); err != nil {
-		return err
-	}
-	drafts, err := marketplace.ConfirmBooking{Booking: b.Booking}.Decide(v)
-	if err != nil {
-		b.refused, b.Check = true, marketplace.Sentence(err)
-		return nil
-	}
-	checks, err := room.Cautions(v, booking)
-	if err != nil {
-		checks = []string{"Settle could not check whether this room meets the guest’s needs. Check this yourself before you confirm."}
-	}
-	needs, _ := booking.NeedsNow(v) // the checks say if they cannot be read
-	b.Question = needs.Question(&room.Facts)
-	if len(drafts) > 1 {
-		checks = append(checks, "Confirming this booking also cancels the guest’s booking for a room that is no longer available.")
-	}
-	for _, other := range accepted {
-		if b.Check == "" && other.Booking != b.Booking && other.Arrival == b.Arrival && other.Dates.Overlaps(b.Nights) {
-			b.Check = "Another host has also accepted this guest for these nights. Only confirm one of the bookings."
-		}
-	}
-	for _, check := range checks {
-		if !strings.Contains(b.Check, check) { // a search has its cautions already
-			b.Check = strings.TrimSpace(b.Check + " " + check)
-		}
-	}
-	return nil
 }

@@ -278,7 +278,14 @@ func TestABookingToCheckNeedsItsOwnTickAndThePacksComeNext(t *testing.T) {
 func TestTwoHostsForOneGuestAreNeverConfirmedTogether(t *testing.T) {
 	o := newOffice(t)
 	o.accepting()
-	o.accepted[1].Arrival = o.accepted[0].Arrival
+	o.accepted = o.accepted[2:]
+	host, guest, dates := o.world.Join("Tia Host", "RA2", m.RoleHost), o.Arrival(), o.world.Stay(35, 28)
+	for _, room := range []m.ID{host.Room(), host.Room()} {
+		o.accepted = append(o.accepted, m.BookingRow{Booking: o.Request(room, guest, dates), Room: room, Arrival: guest, Dates: dates, Side: m.SideGuest})
+	}
+	for _, b := range o.accepted[1:] {
+		host.Do(m.AcceptBooking{Booking: b.Booking})
+	}
 	o.show(page)
 	o.press("Confirm 1 booking")
 	expect.Len(t, uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content), 0)

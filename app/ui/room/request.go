@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
@@ -35,6 +35,8 @@ type request struct {
 	content *fyne.Container
 	close   func()
 	sending bool
+
+	ofRoom, ofGuests []string // the cautions on show
 }
 
 // openRequest opens the form.
@@ -72,8 +74,11 @@ func newRequest(s *screen) *request {
 	f.problem.Hide()
 	f.caution = xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	f.content = xwidget.VBox(look.Space16, f.problem, f.caution)
-	if s.d.Clearance.Warning() != "" {
-		f.content.Add(safetyforms.Warning(s.d.Clearance))
+	f.ofRoom = []string{s.d.Clearance.Warning(), s.d.TenancyWarning(s.today())}
+	for _, warning := range f.ofRoom {
+		if warning != "" {
+			f.content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+		}
 	}
 	for i := range min(max(1, s.d.Facts.Guests), 4) {
 		f.addPerson(i)
@@ -173,13 +178,13 @@ func (f *request) showCost() {
 		rent := marketplace.Rent(f.s.d.Week, xwidget.Nights(from, to))
 		f.total.Content = "The total rent is " + rent.String() + " (" + f.s.d.Week.Week() + "). " + f.total.Content
 	}
-	cautions := placement.Cautions(found)
+	f.ofGuests = placement.Cautions(found)
 	heading := "This room may not be suitable"
 	if found.Has(fit.Traceable) {
 		heading = "This booking could be traced"
 	}
-	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(cautions, " "))
-	f.caution.Hidden = len(cautions) == 0
+	f.caution.Set(xwidget.BannerWarning, heading, strings.Join(f.ofGuests, " "))
+	f.caution.Hidden = len(f.ofGuests) == 0
 	f.refresh()
 }
 
@@ -240,7 +245,8 @@ func (f *request) send() bool {
 	if first := f.people[0]; first.Value() != "" {
 		names = first.Options[first.Selected].Label
 	}
-	f.s.desk.Try(c, "You have requested “"+f.s.name()+"” for "+names+".", func(r marketplace.Receipt) {
+	shown := caution.Shown(c, slices.Concat(f.ofRoom, f.ofGuests)...)
+	f.s.desk.Try(shown, "You have requested “"+f.s.name()+"” for "+names+".", func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()
 		f.s.stay.Dates = c.Dates

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 )
@@ -118,6 +119,7 @@ func (d *Desk) Act(c marketplace.Command, toast string, done func(marketplace.Re
 
 // Try is Act whose failure goes to the screen.
 func (d *Desk) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+	c = caution.Plain(c)
 	d.Done = append(d.Done, c)
 	var receipt marketplace.Receipt
 	if d.Do != nil {

@@ -1,0 +1,108 @@
+package caution
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft) error {
+	r, b, err := c.booking(booking)
+	if err != nil {
+		return err
+	}
+	if _, leads := r.Sides(c.System(), b, c.Actor(), c.today()); !leads {
+		return nil
+	}
+	names, err := c.Opened(b.NamesIn())
+	if err != nil {
+		return err
+	}
+	c.guests = plural.And(strings.Split(names[marketplace.FieldName], "\n"))
+	return errors.Join(c.otherBookings(b, drafts), c.suitability(r, b), c.letting(r, len(drafts) == 0))
+}
+
+func (c *checker) suitability(r *marketplace.Room, b *marketplace.Booking) error {
+	doubts, err := r.Cautions(c.View, b)
+	if err != nil {
+		return err
+	}
+	c.add(CheckFirst, doubts...)
+	notes, err := r.CautionsAbout(c.View, b, fit.Warn&^(fit.Cautioning|fit.Clearance))
+	if err != nil {
+		return err
+	}
+	c.add(Read, notes...)
+	needs, err := b.NeedsNow(c.View)
+	c.add(Read, needs.Question(&r.Facts), r.Facts.Lacks().Warning())
+	return err
+}
+
+// Index is the part of a store's [marketplace.HelpIndex] that finds rival bookings.
+type Index interface {
+	// AcceptedFor returns a guest's bookings that are waiting to be confirmed and have some of the nights.
+	AcceptedFor(guest marketplace.ID, nights marketplace.Range) ([]marketplace.ID, error)
+}
+
+// otherBookings says what confirming means for the guest's other rooms.
+func (c *checker) otherBookings(b *marketplace.Booking, drafts []marketplace.Draft) error {
+	explained, err := c.search(b)
+	if err != nil {
+		return err
+	}
+	for _, d := range drafts {
+		if cancelled, ok := d.Fact.(*marketplace.BookingCancelled); ok {
+			explained = append(explained, cancelled.Booking)
+			c.add(Acknowledge, "Confirming this booking also cancels the guest’s booking for a room that is no longer available. "+
+				"Its host will see that the guest has another room.")
+		}
+	}
+	index, ok := marketplace.HelpIndexOf(c.View).(Index)
+	if !ok {
+		return nil
+	}
+	for _, guest := range b.Guests() {
+		accepted, err := index.AcceptedFor(guest, b.Dates)
+		if err != nil {
+			return err
+		}
+		if slices.ContainsFunc(accepted, func(id marketplace.ID) bool { return id != b.ID && !slices.Contains(explained, id) }) {
+			c.add(Acknowledge, "Another host has also accepted this guest for these nights. Only confirm one of the bookings.")
+		}
+	}
+	return nil
+}
+
+// search says what has changed since a search for a bed sent the request. It returns the search's other acceptances.
+func (c *checker) search(b *marketplace.Booking) (spare []marketplace.ID, _ error) {
+	a, err := c.Arrival(b.Facts.People[0])
+	if err != nil || len(a.Calls) == 0 {
+		return nil, err
+	}
+	calls, err := a.CallsAt(c.View)
+	if err != nil {
+		return nil, err
+	}
+	asked, err := c.Opened(b.Began)
+	for _, s := range calls {
+		i := slices.IndexFunc(s.Requests, func(x marketplace.CallRequest) bool { return x.Booking.ID == b.ID })
+		if i < 0 {
+			continue
+		}
+		for _, x := range s.Requests {
+			if x.Booking.ID != b.ID && x.Booking.StateAt(marketplace.InstantOf(c.Now())) == marketplace.StateAccepted {
+				spare = append(spare, x.Booking.ID)
+				c.add(CheckFirst, "2 hosts have accepted. When you confirm one booking, the other will be cancelled.")
+			}
+		}
+		if b.Dates.To != s.Nights.To || b.Dates.From < s.Nights.From {
+			c.add(CheckFirst, "The host accepted different dates from the ones the guest now needs. Check the dates before you confirm.")
+		}
+		c.add(CheckFirst, s.Doubt(s.Requests[i], marketplace.NeedsOf(asked)))
+	}
+	return spare, err
+}

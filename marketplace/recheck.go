@@ -41,8 +41,10 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	for code := range p.Check(r.toRecheck(b) &^ seen).Each() {
-		all = append(all, p.objection(v, code, incident))
+	// Losing nights to another guest has its own task.
+	asked := r.toRecheck(b) &^ seen &^ fit.Taken.If(nights.Nights() <= 0 || !overlapsAny(r.blocked(), nights))
+	for code := range p.Check(asked).Each() {
+		all = append(all, p.objection(v, b, code, incident))
 	}
 	all = append(all, r.changesOfHome(b)...)
 	if from := b.spareFrom(v); !from.IsZero() {
@@ -64,35 +66,6 @@ func (b *Booking) resignation(v View) []Objection {
 	}
 	words := strings.TrimSpace("They left the trust on " + a.LeftOn().Long() + ". " + a.NextHome().LeavingWarning())
 	return []Objection{{Cause: CauseLeaving, Words: words, key: "resigned " + a.LeftOn().String()}}
-}
-
-// ElsewhereFrom returns the day on which the guest moves on for good, to their own home or a bed outside Settle, or zero.
-func (a *Arrival) ElsewhereFrom() (from Date) {
-	if a.journey.home.State == HomeFound {
-		from = a.journey.home.From
-	}
-	for _, x := range a.Arranged {
-		if wanted := a.Facts.Wanted(); x.Gap == GapBed && x.Days.From > wanted.From && x.Days.To >= wanted.To {
-			from = min(cmp.Or(from, MaxDate), x.Days.From)
-		}
-	}
-	return from
-}
-
-// spareFrom returns the day from which the only guest of a confirmed stay will not need it, or zero.
-func (b *Booking) spareFrom(v View) Date {
-	const daysToMove = 7 // for which someone may want both
-	if b.ConfirmedAt.IsZero() || len(b.Guests()) != 1 {
-		return 0
-	}
-	a, err := v.Arrival(b.Guests()[0])
-	if err != nil {
-		return 0
-	}
-	if from := a.ElsewhereFrom(); from > max(b.Dates.From, b.ArrivedOn) && from+daysToMove < b.Dates.To {
-		return from
-	}
-	return 0
 }
 
 // changesOfHome returns what would not stop a new booking, but is not what the guest was told.
@@ -117,8 +90,7 @@ func (r *Room) toRecheck(b *Booking) fit.Findings {
 	switch b.State {
 	case StateRequested:
 		listed := r.State != RoomRetired && r.State != RoomSuspended
-		blocked := slices.ContainsFunc(r.Blocks, func(x Block) bool { return x.Overlaps(b.Dates) })
-		return fit.Waiting &^ fit.NotLive.If(listed) &^ fit.Taken.If(!blocked) // losing to another guest has its own task
+		return fit.Waiting &^ fit.NotLive.If(listed)
 	case StateAccepted:
 		return asked &^ fit.WarnedOfAtConfirming
 	case StateArrived:
@@ -152,7 +124,7 @@ func lastIncident(v View, guests []ID) (last Instant, _ error) {
 	return last, err
 }
 
-func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objection {
+func (p *Placement) objection(v View, b *Booking, code fit.Findings, incident Instant) Objection {
 	o := Objection{Cause: CauseChanged, Words: cmp.Or(p.cautions(code, true)...), key: unnamedKey}
 	switch {
 	case code.Has(fit.Clearance):
@@ -169,7 +141,7 @@ func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objec
 	case code == fit.HostLeft:
 		o.Words = "Its host has left the scheme."
 	case code == fit.Taken:
-		o.Words = "Some of the nights have been blocked."
+		o = p.Room.blockedDuring(b)
 	case code == fit.HostAway:
 		o.key = "away " + p.AwayUntil.String()
 	case code == fit.WomenOnly:
@@ -178,6 +150,20 @@ func (p *Placement) objection(v View, code fit.Findings, incident Instant) Objec
 		o.arose = incident
 	}
 	return o
+}
+
+// blockedDuring objects to a booking that has blocked nights. An offline computer can block them at any stage.
+func (r *Room) blockedDuring(b *Booking) Objection {
+	blocked := b.Dates.Without(b.Dates.Without(r.blocked()...)...)
+	span, nights := Range{blocked[0].From, blocked[len(blocked)-1].To}, 0
+	for _, x := range blocked {
+		nights += x.Nights()
+	}
+	words := "The room’s calendar has " + count(nights, "blocked night") + " from " + span.String() + "."
+	if b.State != StateRequested {
+		words += " Ask the host whether the room is available then. If it is, the nights need to be unblocked."
+	}
+	return Objection{Cause: CauseChanged, Words: words, key: fmt.Sprintf("blocked %s %s %d", span.From, span.To, nights)}
 }
 
 func (c Clearance) objection() Objection {

@@ -36,7 +36,7 @@ const (
 	// ofChoosing only matter while a room is being chosen.
 	ofChoosing = TurnedDown | Declined | Requests
 	// withOwnTask cannot be accepted, so each has a task that lasts until it is put right.
-	withOwnTask = Stopped | HostLeft | Calendar | MaybeSameBed | Traceable
+	withOwnTask = Stopped | HostLeft | Calendar&^Taken | MaybeSameBed | Traceable
 	// ofNeeds are compared need by need, because one code can cover several.
 	ofNeeds = FamilyTooLarge | SharedBathroom | Questions
 

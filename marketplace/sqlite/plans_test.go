@@ -189,6 +189,26 @@ var plans = map[string]func(*plan){
 		p.reads(p.lead, "is still confirmed")
 		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), before+1)
 	},
+	"nights that were blocked offline are a task at every stage, until the room is kept": func(p *plan) {
+		laptop := p.anotherLaptop()
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		even(p.t, p.founder, laptop)
+		week := []m.Range{{From: p.dates.From + 7, To: p.dates.From + 14}}
+		do(p.t, laptop, m.BlockDates{Room: p.room, Ranges: week})
+		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		even(p.t, p.founder, laptop)
+		p.meet()
+		words := "7 blocked nights from " + week[0].String()
+		p.reads(p.lead, words)
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		p.reads(p.lead, words)
+		p.day(0)
+		p.do(p.host, m.MarkArrived{Booking: p.booking})
+		p.do(p.lead, p.reads(p.lead, words)[1].Do)
+		p.day(9)
+		p.equal(p.page(p.lead).BedGap.Kind, m.GapKind(0))
+	},
 	"who did not come, and came after all, stays on": func(p *plan) {
 		p.c.now = p.c.now.AddDate(0, 0, 37)
 		p.do(p.host, m.MarkNoShow{Booking: p.booking})

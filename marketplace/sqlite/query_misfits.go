@@ -28,7 +28,7 @@ const (
 		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
 
 	misfitColumns = `SELECT b.id, v.id, b.room_changed OR r.state IN ({room: retired, suspended}) OR r.host_left
-		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR b.state = {booking: requested} AND ` + isBlocked + ` OR ifnull((
+		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR ` + isBlocked + ` OR ifnull((
 			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
 				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)
 			FROM home h WHERE h.home = (SELECT id FROM aggregate WHERE subject = r.home)), 0),

@@ -280,13 +280,26 @@ func (s *Stay) firstNight() Date {
 	return s.Planned.From
 }
 
-// News returns the last step that the other side did not expect: a note of other nights or other guests, an undoing,
-// or an early end of what was agreed. If the booking is still confirmed, a step that is not noted is a withdrawal
-// that came too late. It is zero where there is none.
+// News returns the later of [Booking.LastSurprise] and [Booking.LateWithdrawal].
 func (b *Booking) News() (step Step, noted bool) {
-	if b.State == StateConfirmed && b.withdrawnLate.At > b.GuestsChanged.At {
-		return b.withdrawnLate, false
+	step, noted = b.LastSurprise()
+	if late := b.LateWithdrawal(); late.At > step.At {
+		return late, false
 	}
+	return step, noted
+}
+
+// LateWithdrawal returns a withdrawal that crossed the confirmation, while the booking is still confirmed.
+func (b *Booking) LateWithdrawal() Step {
+	if b.State != StateConfirmed {
+		return Step{}
+	}
+	return b.withdrawnLate
+}
+
+// LastSurprise returns the last step that the other side did not expect: a note of other nights or other guests, an
+// undoing, or an early end of what was agreed. It is zero where there is none.
+func (b *Booking) LastSurprise() (step Step, noted bool) {
 	ended := !b.AcceptedAt.IsZero() && slices.Contains([]BookingState{StateCancelled, StateWithdrawn, StateMoved, StateEndedEarly, StateNoShow}, b.State)
 	if !ended && b.Noted == nil && b.GuestsChanged.At.IsZero() && b.undo.step.At.IsZero() {
 		return Step{}, false

@@ -189,6 +189,23 @@ var plans = map[string]func(*plan){
 		p.reads(p.lead, "is still confirmed")
 		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), before+1)
 	},
+	"a late withdrawal does not hide an undone arrival from the host": func(p *plan) {
+		colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", m.RoleLead)
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.day(0)
+		p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+		even(p.t, p.founder, colleague)
+		p.do(p.host, m.AcceptBooking{Booking: p.booking})
+		p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+		do(p.t, colleague, m.WithdrawBooking{Booking: p.booking})
+		p.meet()
+		p.do(p.lead, m.MarkArrived{Booking: p.booking})
+		p.do(p.lead, m.UndoArrival{Booking: p.booking})
+		even(p.t, p.founder, colleague)
+		p.meet()
+		p.reads(p.lead, "is still confirmed")
+		p.reads(p.host, "If this is wrong, open the booking")
+	},
 	"nights that were blocked offline are a task at every stage, until the room is kept": func(p *plan) {
 		laptop := p.anotherLaptop()
 		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})

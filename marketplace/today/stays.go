@@ -219,19 +219,12 @@ func (r *reader) findBookingNews(b booking) {
 		})
 		return
 	}
-	step, noted := whole.News()
-	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
-	if step != (marketplace.Step{}) && !noted && whole.State == marketplace.StateConfirmed {
-		if b.forGuest {
-			r.addLateWithdrawal(b, step)
-			return
-		}
-		// Nothing has changed for the host, who must still hear of a change of guests.
-		if step, noted = whole.GuestsChanged, true; !r.isNews(step.At) {
-			return
-		}
+	if late := whole.LateWithdrawal(); b.forGuest && r.isNews(late.At) {
+		r.addLateWithdrawal(b, late)
 	}
-	if step == (marketplace.Step{}) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
+	step, noted := whole.LastSurprise()
+	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
+	if !r.isNews(step.At) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
 		return
 	}
 	r.addForBooking(b, marketplace.TaskSeeBooking, 0, func(row marketplace.BookingRow) text {

@@ -56,13 +56,16 @@ func (s Services) Note(today Date) string {
 
 // drafts returns the policy's entry, whose ref will be first, followed by its ceiling and services if it has any.
 func (c SetCap) drafts(system ID, first Ref) []Draft {
-	if c.Services == (Services{}) {
+	if c.Services == (Services{}) && !c.HomesOnly {
 		return []Draft{c.draft(system)}
 	}
 	ceiling := SetCap{Percent: 100, From: MinDate, Source: "The highest rents, including bills and meals, allowed by the " +
 		"cap from " + c.From.Long() + "."}
 	for _, a := range c.Areas {
 		most := (a.Average + c.Services.For(PricedServices)) * Pence(c.Percent) / 100
+		if c.HomesOnly {
+			most = maxWeek
+		}
 		ceiling.Areas = append(ceiling.Areas, CapArea{Area: a.Area, Average: max(1, min(most, maxWeek))})
 	}
 	sums := &CapServiced{System: system, Cap: first, Ceiling: Ref{Device: first.Device, Seq: first.Seq + 1}, Services: c.Services}
@@ -91,8 +94,8 @@ func (s *System) AverageUnder(version Ref, area string, in Included) Pence {
 		return 0
 	}
 	_, average := policy.LimitWith(area, in)
-	if average > 0 && policy.Ceiling.IsZero() {
-		if i := slices.IndexFunc(s.Caps, func(c Cap) bool { return !c.Ceiling.IsZero() }); i >= 0 {
+	if average > 0 && policy.Services == (Services{}) {
+		if i := slices.IndexFunc(s.Caps, func(c Cap) bool { return c.Services != Services{} }); i >= 0 {
 			average += s.Caps[i].Services.For(in)
 		}
 	}
@@ -122,13 +125,41 @@ func (s *System) checkRent(week Pence, f *RoomFacts, on Date) (Ref, error) {
 	if err != nil {
 		return Ref{}, err
 	}
-	if err := policy.Check(week, f.Area, f.Included); err != nil {
+	if err := policy.CheckRoom(week, f); err != nil {
 		return Ref{}, err
 	}
 	if week > plain {
 		return policy.Ceiling, nil
 	}
 	return policy.Ref, nil
+}
+
+// OfOrganisation reports whether a university or trust lets the room. A host can state any supply, so that is not enough.
+func (f *RoomFacts) OfOrganisation() bool { return f.Supply != SupplyHome && f.Host.IsZero() }
+
+// Exempts reports whether a room is not capped. A room in someone's home always is.
+func (c *Cap) Exempts(f *RoomFacts) bool { return c.HomesOnly && f.OfOrganisation() }
+
+// Forbids reports whether a rent is too high for a room. The store's overCap asks the same in SQL.
+func (c *Cap) Forbids(week Pence, f *RoomFacts) bool {
+	limit, average := c.LimitWith(f.Area, f.Included)
+	return average > 0 && week > limit && !c.Exempts(f)
+}
+
+// HomesOnlyAdvice is for someone whose university or trust room is over the cap.
+const HomesOnlyAdvice = "A coordinator can allow higher rents for university and trust rooms by selecting “Cap homes only” " +
+	"on the Rent cap page (settlectl cap set --homes-only)."
+
+// CheckRoom refuses a rent that the policy forbids, and says who can change that.
+func (c *Cap) CheckRoom(week Pence, f *RoomFacts) error {
+	if !c.Forbids(week, f) {
+		return nil
+	}
+	advice := "If the cap seems too low for your area, ask your coordinator, who can change it."
+	if f.OfOrganisation() {
+		advice = HomesOnlyAdvice
+	}
+	return Errorf(OverCap, "%s %s", Sentence(c.Check(week, f.Area, f.Included)), advice).On("rent")
 }
 
 // Check refuses a rent over the cap: it says what the cap is, where it comes from and which rent would pass.
@@ -194,11 +225,7 @@ func (c *Cap) Age(today Date) string {
 // Reprice reports whether the listing's rent is over the cap in force on a date.
 func (r *Room) Reprice(sys *System, on Date) bool {
 	policy, ok := sys.CapOn(on)
-	if !ok {
-		return false
-	}
-	limit, average := policy.LimitWith(r.Facts.Area, r.Facts.Included)
-	return average > 0 && r.Week > limit
+	return ok && policy.Forbids(r.Week, &r.Facts)
 }
 
 // thousands formats a count with separators: 1,204.
@@ -212,7 +239,8 @@ type SetCap struct {
 	Areas   []CapArea
 	Source  string // where the figures come from
 
-	Services Services // zero adds nothing for bills and meals
+	Services  Services // zero adds nothing for bills and meals
+	HomesOnly bool     // leaves the rooms of universities and trusts uncapped
 }
 
 // Decide implements [Command].

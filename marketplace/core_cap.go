@@ -105,7 +105,17 @@ func (s *System) serviceCap(actor Actor, m *CapServiced) (Outcome, string) {
 		return Void, "invalid"
 	}
 	policy.Services, policy.Ceiling, ceiling.CeilingOf = m.Services, m.Ceiling, m.Cap
+	policy.HomesOnly = ceiling.unlimited()
 	return Applied, ""
+}
+
+func (c *Cap) unlimited() bool {
+	for _, a := range c.Areas {
+		if a.Average < maxWeek {
+			return false
+		}
+	}
+	return true
 }
 
 func (c *Cap) paired() bool { return !c.Ceiling.IsZero() || !c.CeilingOf.IsZero() }

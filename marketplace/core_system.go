@@ -105,6 +105,8 @@ type Cap struct {
 	Services  Services
 	Ceiling   Ref // what a rent above the plain limit names; see CapServiced
 	CeilingOf Ref // set where this is no version but the ceiling of one
+
+	HomesOnly bool // its ceiling has no limits, so that organisations' rooms need not be capped; see Cap.Exempts
 }
 
 // Standing is the membership status of an entry's device at that entry.

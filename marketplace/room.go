@@ -156,6 +156,7 @@ type RoomRow struct {
 
 	Clearance      Clearance
 	CalendarHidden bool // the user may not know Open and NextFrom, which are zero
+	NotCapped      bool // see Cap.Exempts; CapWeek is then the cap for homes
 }
 
 // RoomDetail is a room's page.
@@ -176,6 +177,7 @@ type RoomDetail struct {
 	HostName    string
 	HostOrgName string
 	Reprice     bool
+	NotCapped   bool // see Cap.Exempts; CapWeek is then the cap for homes
 	Mine        bool // this person may change it
 	KeptHere    bool // this device keeps its calendar
 	KeptBy      KeeperRow

@@ -29,6 +29,8 @@ type ImportRoom struct {
 	// HostName, also sealed, asks for that host to be added, and HostVolunteers as a volunteer too. See [AddAwaitedHost].
 	HostName       string
 	HostVolunteers bool
+	// InHome says that the row names a host or calls the room a home. The cap then applies, whatever the room's supply.
+	InHome bool
 	// New says that the row matches no stored room, even if another room has its import key.
 	New bool
 
@@ -64,7 +66,32 @@ func (c ImportRoom) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	if err := c.refuseUncappedHome(v, id); err != nil {
+		return nil, err
+	}
 	return append(b.drafts, drafts...), nil
+}
+
+// refuseUncappedHome stops a home from avoiding the cap as an organisation's room. id is zero for a new room.
+func (c ImportRoom) refuseUncappedHome(v View, id ID) error {
+	policy, ok := v.System().CapOn(DateOf(v.Now()))
+	if !ok || !policy.HomesOnly || !c.InHome {
+		return nil
+	}
+	facts := c.Facts
+	if !id.IsZero() {
+		r, err := v.Room(id)
+		if err != nil || r.Week == c.Week {
+			return err
+		}
+		facts = c.over(&r.Facts)
+	}
+	limit, _ := policy.LimitWith(facts.Area, facts.Included)
+	if !policy.Exempts(&facts) || c.Week <= limit {
+		return nil
+	}
+	return Errorf(OverCap, "This row names a host or a home, so the rent cap of %s applies. Lower the rent. "+
+		"If a university or trust lets the room, remove the host’s name and check the type of accommodation.", limit.Week()).On("rent")
 }
 
 func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
@@ -112,6 +139,9 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 	}
 	if !r.Facts.Host.IsZero() {
 		return nil, nil
+	}
+	if r.Facts.OfOrganisation() { // earlier versions took "Staff home" for a trust's room, which cannot be given a host
+		c.Owner, c.HostName = ID{}, ""
 	}
 	change := ChangeRoom{Room: id, Facts: c.over(&r.Facts), Week: c.Week}
 	if c.Words.Title != "" {

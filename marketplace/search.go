@@ -38,6 +38,7 @@ type RoomHit struct {
 	Week       Pence
 	CapWeek    Pence // of its area under the policy in force
 	AvgWeek    Pence
+	NotCapped  bool    // see Cap.Exempts
 	Cell       Cell    // its position, to a hundredth of a degree
 	DistanceKM float64 // from the place to the room's hundredth of a degree; −1 without a place
 	Features   Features

@@ -95,3 +95,10 @@ func capAreaOf(c *marketplace.CapPolicy, area string) capAreaOut {
 	withBills, _ := c.LimitWith(area, marketplace.IncludesBills)
 	return capAreaOut{area, limit, a.Average, a.Base, a.Percentile, a.Sample, a.Effective.String(), a.Origin(), withBills}
 }
+
+func capText(limit string, notCapped bool) string {
+	if notCapped {
+		return "Not capped"
+	}
+	return limit
+}

@@ -42,6 +42,7 @@ type roomOut struct {
 	State    string            `json:"state"`
 	Pending  bool              `json:"pending"`
 	Reprice  bool              `json:"reprice"`
+	Uncapped bool              `json:"not_capped,omitempty"`
 	Supply   string            `json:"supply"`
 	HostOrg  string            `json:"host_org"`
 	Host     string            `json:"host,omitempty"`
@@ -68,7 +69,7 @@ func (c *roomsCmd) Run(e *env) error {
 			out[i] = roomOut{
 				Room: r.Room.String(), Title: r.Title, Outcode: r.Outcode, Area: r.Area, Week: r.Week, CapWeek: r.CapWeek, State: r.State.String(),
 				Pending: r.Pending, Reprice: r.Reprice, Supply: r.Supply.String(), HostOrg: r.HostOrg, Host: r.HostName, Open: r.Open,
-				NextFrom: r.NextFrom.String(), Ref: r.Ref, Hidden: r.CalendarHidden, clearanceOut: clearanceOf(r.Clearance),
+				NextFrom: r.NextFrom.String(), Ref: r.Ref, Uncapped: r.NotCapped, Hidden: r.CalendarHidden, clearanceOut: clearanceOf(r.Clearance),
 			}
 		}
 		return e.answer(out, func(p *paper) {
@@ -79,7 +80,8 @@ func (c *roomsCmd) Run(e *env) error {
 					next = "Not shown"
 				}
 				name := marketplace.RoomName(r.Title, r.HostName)
-				cells = append(cells, []string{short(r.Room), r.Outcode, r.Week.String(), status, r.HostOrg, r.HostName, next, name})
+				rent := r.Week.String() + known(r.NotCapped, " (not capped)")
+				cells = append(cells, []string{short(r.Room), r.Outcode, rent, status, r.HostOrg, r.HostName, next, name})
 			}
 			table(p, "ROOM|POSTCODE|WEEKLY RENT|STATUS|ORGANISATION|HOST|NEXT STAY|TITLE", cells)
 		})
@@ -108,6 +110,7 @@ type roomDetailOut struct {
 	Consents    bool              `json:"consents"`
 	CapSource   string            `json:"cap_source,omitempty"`
 	Reprice     bool              `json:"reprice"`
+	Uncapped    bool              `json:"not_capped,omitempty"`
 	Pending     bool              `json:"pending"`
 	Missing     []string          `json:"to_complete"`
 	Supply      string            `json:"supply"`
@@ -170,7 +173,7 @@ func (c *roomCmd) Run(e *env) error {
 			Guests: max(f.Guests, 1), MinNights: f.MinNights, MaxNights: f.MaxNights, NoticeDays: f.NoticeDays, GapDays: f.GapDays, HostOrg: f.HostOrg,
 			Host: d.HostName, Address: d.Address, Phone: d.Phone, DoorNotes: d.DoorNotes, Photos: len(d.Photos), Confirmed: d.ConfirmedOn.String(),
 			Keeper: d.Keeper.String(), KeptHere: d.KeptHere, Instant: instantOf(&d.Instant.RoomRules), Busy: []busyOut{},
-			Includes: list(f.Included.Names()), Premises: d.Declared().Premises.String(), Consents: d.Declared().Consents,
+			Includes: list(f.Included.Names()), Premises: d.Declared().Premises.String(), Consents: d.Declared().Consents, Uncapped: d.NotCapped,
 			GuestsSaid: feedbackRows(said), Hidden: d.CalendarHidden, Waiting: d.Waiting, clearanceOut: clearanceOf(d.Clearance),
 		}
 		for _, b := range d.Busy {
@@ -199,7 +202,8 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 		"Room", d.ID.String(), "Title", marketplace.RoomName(d.Title, d.HostName),
 		"Status", d.StateNow.Label(), "Warning", d.Clearance.Warning(),
 		"Location", f.Outcode+", "+f.Area,
-		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", d.CapWeek.Week(), d.AvgWeek), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
+		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", capText(d.CapWeek.Week(), d.NotCapped), d.AvgWeek),
+		"Source of average", d.CapArea.Origin(), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
 		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of home", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
 		"Features", strings.Join(f.Features.Labels(), ", "), "Missing details", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
 		"Over the cap", yes(d.Reprice), "Requests", d.Instant.Label(), "House rules", d.Rules, "Waiting", d.Waiting, "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Description", d.Description,
@@ -249,6 +253,7 @@ type hitOut struct {
 	Week      marketplace.Pence `json:"rent_week_pence"`
 	CapWeek   marketplace.Pence `json:"cap_week_pence"`
 	AvgWeek   marketplace.Pence `json:"average_week_pence"`
+	Uncapped  bool              `json:"not_capped,omitempty"`
 	Distance  *float64          `json:"distance_km"`
 	Features  []string          `json:"features"`
 	Bathroom  string            `json:"bathroom"`
@@ -320,7 +325,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 			out[i] = hitOut{
 				Room: h.Room.String(), Title: h.Title, Outcode: h.Outcode, Area: h.Area, Week: h.Week, CapWeek: h.CapWeek, AvgWeek: h.AvgWeek,
 				Features: list(h.Features.Names()), Bathroom: h.Bathroom.String(), Bed: h.Bed.String(), Supply: h.Supply.String(), HostOrg: h.HostOrg,
-				Host: h.HostName, Pending: h.Pending, MinNights: h.MinNights, MaxNights: h.MaxNights, Asked: h.Asked,
+				Host: h.HostName, Pending: h.Pending, MinNights: h.MinNights, MaxNights: h.MaxNights, Asked: h.Asked, Uncapped: h.NotCapped,
 				Sleeps: h.Sleeps, Cautions: hitCautions(&h, guest), Hidden: hidden, clearanceOut: clearanceOf(h.Clearance),
 			}
 			if search.Near {
@@ -403,7 +408,7 @@ func showHits(p *paper, hits []marketplace.RoomHit, near bool, guest *marketplac
 		h.Findings &^= inAnyRoom // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
 		cells = append(cells, []string{
-			short(h.Room), h.Outcode, far, h.Week.String(), h.CapWeek.String(), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,
+			short(h.Room), h.Outcode, far, h.Week.String(), capText(h.CapWeek.String(), h.NotCapped), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,
 		})
 	}
 	table(p, "ROOM|POSTCODE|MILES|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)

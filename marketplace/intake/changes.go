@@ -45,6 +45,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		policy, inForce := v.System().CapOn(marketplace.DateOf(v.Now()))
 		w.row.noCap = !inForce
 		if inForce && marketplace.CodeOf(err) == marketplace.OverCap {
+			w.row.dear = !policy.HomesOnly && c.Facts.OfOrganisation() && !c.InHome
 			if limit, _ := policy.LimitWith(c.Facts.Area, c.Facts.Included|marketplace.IncludesBills); c.Week <= limit {
 				w.row.advice = " If the rent includes bills, add a column called “Rent includes” to your list and enter “bills”."
 			}

@@ -27,10 +27,12 @@ type Plan struct {
 	LeftOut   []LeftOut // lines that are neither imported nor refused, in the order of the file
 	Marked    int       // rows that are crossed out, hidden or have a status such as "Withdrawn"; see AskMarked
 	NoCap     bool      // rooms are refused because no rent cap is in force
-	Remarks   []Remark
-	Changes   []Change // what the updated rows would change
-	Alike     []Alike  // new arrivals that may be duplicates
-	Reading   *Reading // how the columns were interpreted
+	// NeedsHomesOnly says that some refused rooms would be allowed if only homes were capped.
+	NeedsHomesOnly bool
+	Remarks        []Remark
+	Changes        []Change // what the updated rows would change
+	Alike          []Alike  // new arrivals that may be duplicates
+	Reading        *Reading // how the columns were interpreted
 	// CheckBuilding means that the matched rooms may be those of another building with the same room numbers.
 	CheckBuilding bool
 	// AnswerIDs means that the reference column only holds a form's IDs for its answers, and no room or offer keeps one.
@@ -129,6 +131,7 @@ type row struct {
 	alike   *marketplace.KnownArrival
 	change  Change
 	noCap   bool
+	dear    bool           // see Plan.NeedsHomesOnly
 	lacks   []string       // see packLacks
 	advice  string         // added to the reason if the row is refused
 	remark  string         // from the dry run
@@ -356,6 +359,7 @@ func (p *Plan) sort(r *row, result outcome) {
 	switch {
 	case result.err != nil:
 		p.NoCap = p.NoCap || r.noCap
+		p.NeedsHomesOnly = p.NeedsHomesOnly || r.dear
 		p.reject(r.source, p.fieldOf(result.err), marketplace.CodeOf(result.err), marketplace.Sentence(result.err)+r.advice)
 		return
 	case result.drafts == 0 && len(r.followUps) > 0:

@@ -187,6 +187,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
 		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum stay (%d). Correct one of them.", f.MinNights, f.MaxNights)
 	}
+	c.InHome = c.Facts.Supply == marketplace.SupplyHome && r.text("supply") != ""
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Features, c.Known = r.features()
 	c.Facts.Household = r.residents()
@@ -323,9 +324,17 @@ func bedIn(s string) marketplace.Bed {
 // homes are words for a home, as lists of rooms have them in a column of types.
 var homes = regexp.MustCompile(`home|house|lodg|flat|apartment|bungalow|studio|cottage|detached|terrace|maisonette|annexe?|private|family|host|room`)
 
+// someonesHome finds "Staff home" and "Hosted by staff". A hospital's "nurses' home" is a residence.
+var (
+	someonesHome = regexp.MustCompile(`\b(homes?|homestay|hosts?|hosted|lodgers?|spare room|staff members?|member of staff)\b`)
+	nursesHome   = regexp.MustCompile(`\bnurses homes?\b`)
+)
+
 func supplyIn(s string) (marketplace.Supply, bool) {
 	s = written.Fold(s)
 	switch {
+	case someonesHome.MatchString(s) && !nursesHome.MatchString(s):
+		return marketplace.SupplyHome, true
 	case strings.Contains(s, "university"), strings.Contains(s, "student"), strings.Contains(s, "hall"):
 		return marketplace.SupplyUniversity, true
 	case strings.Contains(s, "trust"), strings.Contains(s, "hospital"), strings.Contains(s, "staff"):

@@ -17,6 +17,7 @@ type Room struct {
 	Week          marketplace.Pence
 	Included      marketplace.Included
 	OverCap       bool // of the area that its outcode suggests; set by [Mismatches]
+	Supply        marketplace.Supply
 }
 
 // Mismatch is the rooms of one outcode that are listed in the same unexpected rental area.
@@ -52,7 +53,8 @@ func Mismatches(ref *assets.Reference, policy *marketplace.Cap, rooms []Room, co
 			expected, _ := ref.MappedArea(room.Outcode)
 			i, all = len(all), append(all, Mismatch{Outcode: room.Outcode, Area: room.Area, Expected: expected})
 		}
-		if limit, average := policy.LimitWith(all[i].Expected.Area, room.Included); average > 0 && room.Week > limit {
+		moved := marketplace.RoomFacts{Area: all[i].Expected.Area, Included: room.Included, Supply: room.Supply, Host: room.Host}
+		if policy.Forbids(room.Week, &moved) {
 			room.OverCap = true
 			all[i].OverCap++
 		}

@@ -16,12 +16,7 @@ type Shortfall struct {
 
 // ShortfallOf checks today's cap, then those to come. Versions that start on the same day must be oldest first.
 func ShortfallOf(ref *assets.Reference, versions []marketplace.Cap, today marketplace.Date) Shortfall {
-	days := []marketplace.Date{today}
-	for _, v := range versions {
-		days = append(days, max(today, v.From))
-	}
-	slices.Sort(days)
-	for _, day := range slices.Compact(days) {
+	for _, day := range startsFrom(versions, today) {
 		current, ok := (&marketplace.System{Caps: versions}).CapOn(day)
 		if !ok {
 			continue
@@ -35,6 +30,16 @@ func ShortfallOf(ref *assets.Reference, versions []marketplace.Cap, today market
 		}
 	}
 	return Shortfall{}
+}
+
+// startsFrom returns today, and the later days on which a version starts.
+func startsFrom(versions []marketplace.Cap, today marketplace.Date) []marketplace.Date {
+	days := []marketplace.Date{today}
+	for _, v := range versions {
+		days = append(days, max(today, v.From))
+	}
+	slices.Sort(days)
+	return slices.Compact(days)
 }
 
 func hasLostAreas(current, earlier *marketplace.Cap) bool {

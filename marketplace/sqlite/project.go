@@ -304,7 +304,7 @@ func projectSystem(ctx context.Context, t *tx, sys *marketplace.System) error {
 }
 
 // projectCaps writes the versions of the cap policy. Only two things about a version can change: its amounts for
-// services, which arrive in a separate entry, and whether it is in effect.
+// services and its scope, which arrive in a separate entry, and whether it is in effect.
 func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
 	existing := map[int64]string{}
 	if err := t.each(ctx, "SELECT entry, services FROM cap", nil, func(scan scanner) error {
@@ -325,7 +325,7 @@ func projectCaps(ctx context.Context, t *tx, sys *marketplace.System) error {
 		if err != nil {
 			return err
 		}
-		if services := fmt.Sprintf("%d", c.Services); existing[entry] != services {
+		if services := fmt.Sprintf("%d %t", c.Services, c.HomesOnly); existing[entry] != services {
 			if err := projectCap(ctx, t, entry, c, services); err != nil {
 				return err
 			}
@@ -350,7 +350,8 @@ func projectCap(ctx context.Context, t *tx, entry int64, c *marketplace.Cap, ser
 		}
 		for area := range c.Areas {
 			most, _ := c.LimitWith(area, in)
-			if err := t.exec(ctx, "INSERT OR REPLACE INTO cap_area (cap, area, included, most) VALUES (?, ?, ?, ?)", entry, area, in, most); err != nil {
+			if err := t.exec(ctx, "INSERT OR REPLACE INTO cap_area (cap, area, included, most, exempts) VALUES (?, ?, ?, ?, ?)",
+				entry, area, in, most, c.HomesOnly); err != nil {
 				return err
 			}
 		}

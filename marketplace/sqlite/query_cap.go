@@ -9,6 +9,28 @@ import (
 	"settle.example/settle/marketplace"
 )
 
+// overCap is marketplace.Cap.Forbids, for a room r and a row c of cap_area.
+const overCap = `r.area = c.area AND r.included = c.included AND r.week > c.most
+	AND NOT (c.exempts AND r.supply <> {supply: home} AND r.host IS NULL)`
+
+const roomsOverCap = "cap_area c CROSS JOIN room r ON " + overCap
+
+// capRow returns the row id of the current rent cap, or zero.
+func (a *asking) capRow(ctx context.Context) (int64, error) {
+	if c, ok := a.sys.CapOn(a.today); ok {
+		return entryRow(ctx, a.querier, c.Ref)
+	}
+	return 0, nil
+}
+
+// capToday returns the current rent cap, or one without areas.
+func (a *asking) capToday() *marketplace.Cap {
+	if c, ok := a.sys.CapOn(a.today); ok {
+		return c
+	}
+	return &marketplace.Cap{}
+}
+
 // CapPolicies implements marketplace.Queries: the latest to come into force first.
 func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error) {
 	rows := []marketplace.CapPolicy{}
@@ -33,25 +55,39 @@ func (s *Store) CapPolicies(ctx context.Context) ([]marketplace.CapPolicy, error
 	return rows, err
 }
 
-// CapPreview implements marketplace.Queries, with the published sums for services.
+// CapPreview implements marketplace.Queries, with the current cap's scope and sums for services.
 func (s *Store) CapPreview(ctx context.Context, percent int, areas []marketplace.CapArea) (marketplace.CapPreview, error) {
-	policy := marketplace.Cap{Percent: percent, Areas: map[string]marketplace.CapArea{}}
-	for _, a := range areas {
+	next := marketplace.SetCap{Percent: percent, Areas: areas}
+	err := s.ask(ctx, func(a *asking) error {
+		current := a.capToday()
+		next.Services, next.HomesOnly = cmp.Or(current.Services, marketplace.PublishedServices(a.today)), current.HomesOnly
+		return nil
+	})
+	if err != nil {
+		return marketplace.CapPreview{}, err
+	}
+	return s.RoomsOver(ctx, next)
+}
+
+// RoomsOver counts the live rooms whose rent a new cap would forbid.
+func (s *Store) RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error) {
+	policy := marketplace.Cap{Percent: next.Percent, Areas: map[string]marketplace.CapArea{}, Services: next.Services, HomesOnly: next.HomesOnly}
+	for _, a := range next.Areas {
 		policy.Areas[a.Area] = a
 	}
 	p := marketplace.CapPreview{In: []marketplace.AreaCount{}}
 	err := s.ask(ctx, func(a *asking) error {
-		policy.Services = marketplace.PublishedServices(a.today)
+		const query = "SELECT r.area, r.included, r.week, iif(r.host IS NULL, r.supply, {supply: home}), count(*) FROM room r WHERE " +
+			roomStateAt + " = {room: live} GROUP BY 1, 2, 3, 4"
 		over := map[string]int{}
-		err := a.each(ctx, "SELECT r.area, r.included, r.week, count(*) FROM room r WHERE "+roomStateAt+" = {room: live} GROUP BY r.area, r.included, r.week", []any{a.today}, func(scan scanner) error {
-			var area string
+		err := a.each(ctx, query, []any{a.today}, func(scan scanner) error {
+			var facts marketplace.RoomFacts
 			var week marketplace.Pence
-			var in marketplace.Included
 			var n int
-			err := scan(&area, &in, &week, &n)
+			err := scan(&facts.Area, &facts.Included, &week, &facts.Supply, &n)
 			p.Live += n
-			if limit, average := policy.LimitWith(area, in); average > 0 && week > limit {
-				over[area] += n
+			if policy.Forbids(week, &facts) {
+				over[facts.Area] += n
 				p.Over += n
 			}
 			return err
@@ -90,6 +126,6 @@ func (a *asking) capPolicy(ctx context.Context, c *marketplace.Cap) (marketplace
 	if p.By, err = a.person(ctx, author.Person); err != nil {
 		return p, err
 	}
-	_, err = one(ctx, a, "SELECT count(*) FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most WHERE c.cap = ? AND r.state = {room: live}", []any{entry}, &p.Over)
+	_, err = one(ctx, a, "SELECT count(*) FROM "+roomsOverCap+" WHERE c.cap = ? AND r.state = {room: live}", []any{entry}, &p.Over)
 	return p, err
 }

@@ -66,7 +66,7 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 	}
 	_, err = one(ctx, a, `SELECT count(*) FROM (SELECT room FROM block WHERE ends > ?1 AND starts <= ?1
 		UNION SELECT room FROM booking WHERE held_to > 0 AND held_to > ?1 AND held_from <= ?1
-		UNION SELECT r.room FROM cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most
+		UNION SELECT r.room FROM `+roomsOverCap+`
 			WHERE c.cap = ?3 AND r.state = {room: live}
 		UNION SELECT value FROM json_each(?2)) x CROSS JOIN room r ON r.room = x.room
 		WHERE r.state = {room: live} AND r.host_left = 0 AND r.lapses > ?1`,

@@ -93,7 +93,7 @@ const guestsArg = 2
 const spotMatches = `s.features & ?2 = ?2 AND s.lapses > ?3 AND s.guests >= ?4 AND (?5 = 0 OR s.bathroom = ?5) AND ?6 >> s.supply & 1
 	AND (?7 = '' OR s.host_org = ?7) AND s.min_nights <= ?8 AND s.max_nights >= ?9 AND s.notice_days <= ?10 AND s.week <= ?11
 	AND (s.week <= ifnull((SELECT c.most FROM cap_area c WHERE c.cap = ?12 AND c.area = s.area AND c.included = 0), s.week)
-		OR s.week <= (SELECT c.most FROM room r CROSS JOIN cap_area c ON c.cap = ?12 AND c.area = r.area AND c.included = r.included WHERE r.room = s.room))
+		OR NOT EXISTS (SELECT 1 FROM room r CROSS JOIN cap_area c ON c.cap = ?12 AND ` + overCap + ` WHERE r.room = s.room))
 	AND ifnull((SELECT b.ends FROM busy b WHERE b.room = s.room AND b.starts < ?13 ORDER BY b.starts DESC LIMIT 1), 0) <= ?14
 	AND NOT EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < ?13 AND u.ends > ?14 AND u.until >= ?3)`
 
@@ -383,24 +383,6 @@ func (f *finder) full(ctx context.Context, batch []candidate) (map[int64]bool, e
 		full[c.room] = p.Check(fit.Lodgers) != 0
 	}
 	return full, nil
-}
-
-// capRow returns the row id of the current rent cap, or zero.
-func (a *asking) capRow(ctx context.Context) (int64, error) {
-	if c, ok := a.sys.CapOn(a.today); ok {
-		return entryRow(ctx, a.querier, c.Ref)
-	}
-	return 0, nil
-}
-
-// capOf returns an area's maximum weekly rent under the current policy, and the estimated average that it is based on.
-// Both are zero for an area that the policy does not list.
-func (a *asking) capOf(area string, in marketplace.Included) (most, average marketplace.Pence) {
-	policy, ok := a.sys.CapOn(a.today)
-	if !ok {
-		return 0, 0
-	}
-	return policy.LimitWith(area, in)
 }
 
 // boxAround returns the bounding box of the cells within km of a place. Near a pole or the date line it spans all

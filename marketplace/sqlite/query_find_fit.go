@@ -89,7 +89,9 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
 			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &h.Asked)
 		h.DistanceKM, h.Cell = batch[len(hits)].distance, cellOfSpot(batch[len(hits)].cell)
-		h.CapWeek, h.AvgWeek = f.capOf(h.Area, in)
+		policy := f.capToday()
+		h.CapWeek, h.AvgWeek = policy.LimitWith(h.Area, in)
+		h.NotCapped = policy.Exempts(&marketplace.RoomFacts{Supply: h.Supply, Host: host})
 		hits = append(hits, h)
 		places = append(places, safetyrows.Room{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
 		return err

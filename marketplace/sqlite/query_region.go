@@ -106,10 +106,10 @@ func (a *asking) mismatchesWhere(ctx context.Context, condition string, arg any,
 		limit += len(confirmations)
 	}
 	// The plus sign keeps SQLite from choosing the index of states, which holds nearly every room.
-	rooms, err := collect(ctx, a, "SELECT r.id, r.host, r.outcode, r.area, r.week, r.included, t.value"+roomFrom+
+	rooms, err := collect(ctx, a, "SELECT r.id, r.host, r.outcode, r.area, r.week, r.included, r.supply, t.value"+roomFrom+
 		" WHERE "+condition+" AND +r.state IN ({room: live, paused}) LIMIT ?", []any{arg, limit},
 		func(r *region.Room) []any {
-			return []any{&r.ID, &r.Host, &r.Outcode, &r.Area, &r.Week, &r.Included, &r.Title}
+			return []any{&r.ID, &r.Host, &r.Outcode, &r.Area, &r.Week, &r.Included, &r.Supply, &r.Title}
 		})
 	if err != nil || len(rooms) == 0 {
 		return nil, err

@@ -14,9 +14,6 @@ import (
 // roomStateAt is a room's state as Room.StateAt has it, with the date as its argument.
 const roomStateAt = "iif(r.state = {room: live} AND r.lapses <= ?, {room: lapsed}, r.state)"
 
-// overCap reports whether a room's rent is over the cap, with the policy's row as its argument.
-const overCap = "r.week > (SELECT c.most FROM cap_area c WHERE c.cap = ? AND c.area = r.area AND c.included = r.included)"
-
 // roomFrom is the tables of a room list; the host's name is joined for what people search by.
 const roomFrom = ` FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
 	LEFT JOIN person p ON p.id = ifnull(r.host, r.owner) LEFT JOIN text n ON n.entry = p.name_entry AND n.field = {field: name}`
@@ -93,11 +90,11 @@ func (a *asking) whereRooms(ctx context.Context, f marketplace.RoomFilter) (wher
 			marketplace.SupplyHome, f.ClaimableBy)
 	}
 	if f.Reprice {
-		policy, err := a.policy(ctx)
+		policy, err := a.capRow(ctx)
 		if err != nil {
 			return w, err
 		}
-		w.and("r.state <> {room: retired} AND "+overCap, policy)
+		w.and("r.state <> {room: retired} AND EXISTS (SELECT 1 FROM cap_area c WHERE c.cap = ? AND "+overCap+")", policy)
 	}
 	if f.Text != "" {
 		referenced, err := a.roomsWithReference(ctx, f)
@@ -139,15 +136,6 @@ func (a *asking) roomsWithReference(ctx context.Context, f marketplace.RoomFilte
 	return string(rooms), err
 }
 
-// policy returns the row of the cap policy in force; 0 where there is none.
-func (a *asking) policy(ctx context.Context) (int64, error) {
-	c, ok := a.sys.CapOn(a.today)
-	if !ok {
-		return 0, nil
-	}
-	return entryRow(ctx, a.querier, c.Ref)
-}
-
 const roomColumns = `r.room, r.id, t.value, r.outcode, r.area, r.included, r.week, ` + roomStateAt + `, r.pending, r.host_org, r.host, n.value, r.supply, r.photo,
 	r.home, r.sealed, r.state, r.owner, r.safety_dated = 0,
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND ` + bookingStateAt + ` IN ({booking: requested, accepted, confirmed, arrived, conflict})),
@@ -170,8 +158,10 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 		if !a.seesCalendarOf(cmp.Or(r.Host, r.Owner)) {
 			r.Open, r.NextFrom, r.CalendarHidden = 0, 0, true
 		}
-		r.CapWeek, _ = a.capOf(r.Area, in)
-		r.Reprice = stored != marketplace.RoomRetired && r.CapWeek > 0 && r.Week > r.CapWeek
+		policy, facts := a.capToday(), marketplace.RoomFacts{Area: r.Area, Included: in, Supply: r.Supply, Host: r.Host}
+		r.CapWeek, _ = policy.LimitWith(r.Area, in)
+		r.NotCapped = policy.Exempts(&facts)
+		r.Reprice = stored != marketplace.RoomRetired && policy.Forbids(r.Week, &facts)
 		rows, entries = append(rows, r), append(entries, sealed)
 		return err
 	})
@@ -298,7 +288,7 @@ func (a *asking) fillCap(ctx context.Context, d *marketplace.RoomDetail) error {
 	if !ok {
 		return nil
 	}
-	d.CapPercent = policy.Percent
+	d.CapPercent, d.NotCapped = policy.Percent, policy.Exempts(&d.Facts)
 	d.CapArea, d.CapBasis = policy.Areas[d.Facts.Area], policy.Basis(d.Facts.Area, d.Facts.Included)
 	d.CapWeek, d.AvgWeek = policy.LimitWith(d.Facts.Area, d.Facts.Included)
 	d.Reprice = d.State != marketplace.RoomRetired && d.Room.Reprice(a.sys, a.today)

@@ -88,7 +88,7 @@ func (a *asking) readPairings(ctx context.Context, rows *taskrows.Rows) (err err
 
 // listingsWithProblems only counts the rooms of an organisation beyond the first few, unless every one is wanted.
 func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []taskrows.Listings, err error) {
-	policy, err := a.policy(ctx)
+	policy, err := a.capRow(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -97,8 +97,7 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 		own     = " WHERE r.state = {room: live} AND r.host = ?3 AND "
 		managed = " WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN " + myTrusts +
 			" OR r.host <> ?3 AND r.host IN " + myPeople + " AND r.host_left = 0) AND "
-		byHost  = "room r INDEXED BY room_host"
-		overCap = "cap_area c CROSS JOIN room r ON r.area = c.area AND r.included = c.included AND r.week > c.most"
+		byHost = "room r INDEXED BY room_host"
 	)
 	fields := func(r *taskrows.Listing) []any { return []any{&r.ID, &r.Area, &r.Included, &r.Week, &r.Lapses} }
 	limit := taskrows.FewListings
@@ -111,7 +110,7 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 		arg                             any
 	}{
 		{taskrows.Incomplete, byHost, "room r INDEXED BY room_pending", "r.pending = 1 AND ?4", true},
-		{taskrows.OverCap, overCap, overCap, "c.cap = ?4", policy},
+		{taskrows.OverCap, roomsOverCap, roomsOverCap, "c.cap = ?4", policy},
 		{
 			taskrows.Unconfirmed, byHost, "room r INDEXED BY room_lapses",
 			"r.lapses <= ?4 AND r.lapses <> r.checked_until + 1", a.today + taskrows.ReconfirmDays,

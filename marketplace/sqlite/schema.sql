@@ -28,7 +28,7 @@ CREATE TABLE cap (
     entry    INTEGER NOT NULL PRIMARY KEY, -- the entry that set it
     percent  INTEGER NOT NULL,
     starts   INTEGER NOT NULL,
-    services TEXT    NOT NULL DEFAULT '' -- the sums that its rows of cap_area were made with
+    services TEXT    NOT NULL DEFAULT '' -- the sums and scope that its rows of cap_area were made with
 ) STRICT;
 
 -- The greatest weekly rent of an area under one version of the policy, for each set of services.
@@ -37,6 +37,7 @@ CREATE TABLE cap_area (
     area     TEXT    NOT NULL,
     included INTEGER NOT NULL,
     most     INTEGER NOT NULL, -- pence a week
+    exempts  INTEGER NOT NULL, -- marketplace.Cap.HomesOnly
     PRIMARY KEY (cap, area, included)
 ) STRICT, WITHOUT ROWID;
 

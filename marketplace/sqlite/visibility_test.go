@@ -61,6 +61,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Backup":        {{filepath.Join(t.TempDir(), "backup"), sqlite.Progress(nil)}},
 		"BookingDetail": {{w.booking}},
 		"Bookings":      {{marketplace.BookingFilter{}}, {marketplace.BookingFilter{Room: w.room}}, {marketplace.BookingFilter{Arrival: w.arrival}}},
+		"RoomsOver":     {{marketplace.SetCap{Percent: 90}}},
 		"CapPreview":    {{90, []marketplace.CapArea(nil)}},
 		"ClosedNights":  {{[]marketplace.ID{w.room}, year}},
 		"Contact":       {{w.host}},

@@ -136,6 +136,9 @@ func (c *comparison) heads(rooms []marketplace.RoomDetail) fyne.CanvasObject {
 		picture.Proportion = 1.6
 		picture.Hidden = bare
 		note, tone := listing.PriceNoteIn(c.desk.Reference(), d.Facts.Outcode, d.Facts.Area, d.Week, d.AvgWeek)
+		if d.NotCapped {
+			note, tone = listing.NotCappedNote()
+		}
 		price := xwidget.NewText(xwidget.Caption, note)
 		price.Color = tone.Figure()
 		title := xwidget.NewText(xwidget.Strong, marketplace.RoomName(d.Title, d.HostName))

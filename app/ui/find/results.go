@@ -163,6 +163,9 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	item.Detail = s.what(h)
 	item.Figure = h.Week.Week()
 	item.FigureNote, item.FigureTone = listing.PriceNoteIn(s.desk.Reference(), h.Outcode, h.Area, h.Week, h.AvgWeek)
+	if h.NotCapped {
+		item.FigureNote, item.FigureTone = listing.NotCappedNote()
+	}
 	item.Photo = listing.PhotoKey(h.Photo)
 	copy(item.Tags[:], append(s.fitTags(h), tagsOf(h)...))
 	for _, id := range s.picked {

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
@@ -37,6 +38,11 @@ func (s *screen) refused() fyne.CanvasObject {
 	if more := len(causes) - maxCauses; more > 0 {
 		rows = append(rows, xwidget.NewText(xwidget.Muted, "Save the rejected rows to see "+
 			xwidget.CountOf(more, "more reason.", "more reasons.")))
+	}
+	if s.plan.NeedsHomesOnly {
+		allow := listing.HomesOnlyButton(s.desk, s.makePlan)
+		allow.Hidden = !s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
+		rows = append(rows, xwidget.NewInsetText(marketplace.HomesOnlyAdvice), xwidget.Row(0, allow))
 	}
 	return xwidget.NewTitledCard("Rejected: "+s.kind.count(len(s.plan.Rejected)), xwidget.VBox(look.Space8, rows...),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Save the rejected rows", s.saveRejects))

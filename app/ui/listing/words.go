@@ -118,10 +118,10 @@ func Dates(r marketplace.Range) string {
 	return r.String() + ", " + xwidget.CountOf(r.Nights(), "night", "nights")
 }
 
-// CapNote explains a room's cap. source is the policy's, and applies to an average that was entered.
+// CapNote explains a room's cap. source is the policy's, and applies to an average without a base rate.
 func CapNote(basis string, area marketplace.CapArea, source string, today marketplace.Date) string {
-	if area.Origin() != "" {
-		source = fmt.Sprintf("%d%% of rents in the area were below the Local Housing Allowance of %s. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
+	if area.Base > 0 {
+		source = fmt.Sprintf("%d%% of rents in the area were below %s at that time. %s", area.Percentile, area.Base.Week(), marketplace.StaleNote(today, "average_age"))
 	}
 	return strings.TrimSpace("The cap is " + basis + ". " + source)
 }

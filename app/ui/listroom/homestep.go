@@ -31,6 +31,7 @@ type homeStep struct {
 	home, areas  *xwidget.Select
 	fHome, fArea *xwidget.Field
 	limit        *xwidget.Text
+	homesOnly    *xwidget.Button
 }
 
 func newHomeStep(s *screen) *homeStep {
@@ -43,11 +44,12 @@ func newHomeStep(s *screen) *homeStep {
 	areas := listing.AreaOptions(s.desk.Reference(), &s.policy.Cap)
 	h.areas = xwidget.NewSelect("Select an area", areas, func(xwidget.Option) { s.arrange() })
 	h.fHome, h.fArea = xwidget.NewField("Where is the room?", "", h.home), xwidget.NewField("Rental area", "", h.areas)
+	h.homesOnly = listing.HomesOnlyButton(s.desk, s.reloadCap)
 	return h
 }
 
 func (h *homeStep) content() fyne.CanvasObject {
-	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(h.fArea, h.limit))
+	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(h.fArea, xwidget.VBox(look.Space8, h.limit, xwidget.Row(0, h.homesOnly))))
 }
 
 func (h *homeStep) fields() []*xwidget.Field { return append(h.q.Fields(), h.fHome, h.fArea) }
@@ -124,9 +126,33 @@ func (h *homeStep) check(a *answers, how validation) {
 	}
 }
 
+// capFacts returns the facts that decide the room's cap.
+func (h *homeStep) capFacts(a *answers) *marketplace.RoomFacts {
+	facts := &marketplace.RoomFacts{Area: a.Area, Included: a.Included, Supply: a.Supply}
+	if h.s.room != nil {
+		facts.Host = h.s.room.Facts.Host
+	}
+	return facts
+}
+
 func (h *homeStep) checkCap(a *answers) {
+	facts, coordinates := h.capFacts(a), h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
+	over := h.s.policy.Forbids(a.Week, facts)
+	h.homesOnly.Hidden = !over || !coordinates || !facts.OfOrganisation()
+	advice := ""
+	switch {
+	case !h.homesOnly.Hidden:
+		advice = " To allow higher rents for university and trust rooms, select “Cap homes only”."
+	case facts.OfOrganisation():
+		advice = " Or ask your coordinator to select “Cap homes only”, which allows higher rents for university and trust rooms."
+	case !coordinates:
+		advice = " If the cap seems too low, ask your coordinator, who can change it."
+	}
+	if over && !coordinates && h.s.policy.By != "" {
+		advice += " The cap was set by " + h.s.policy.By + "."
+	}
 	if limit, _ := h.s.policy.LimitWith(a.Area, a.Included); limit > 0 && a.Week > 0 {
-		setError(h.q.Rent, a.Week > limit, "This is over the rent cap. Enter "+limit.String()+" or less.")
+		setError(h.q.Rent, over, "This is over the rent cap. Enter "+limit.String()+" or less."+advice)
 	}
 }
 
@@ -148,6 +174,9 @@ func (h *homeStep) arrange(a *answers) {
 
 	limit, _ := h.s.policy.LimitWith(a.Area, a.Included)
 	h.limit.Content, h.limit.Hidden = roomoffer.CapWords(&h.s.policy.Cap, a.Area, a.Included), limit <= 0
+	if h.s.policy.Exempts(h.capFacts(a)) {
+		h.limit.Content = listing.NotCapped
+	}
 	if isNew && a.inOwnHome() {
 		h.limit.Content += " " + roomoffer.Earnings(min(cmp.Or(a.Week, limit), limit), h.s.today())
 	}

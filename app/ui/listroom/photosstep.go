@@ -63,6 +63,7 @@ func (p *photosStep) get(ctx context.Context, id marketplace.BlobID) ([]byte, er
 
 // Reload looks for photos that were on another computer only. What is being written stays.
 func (s *screen) Reload(marketplace.Change) {
+	s.reloadCap()
 	if len(s.steps) > stepPhotos {
 		s.steps[stepPhotos].(*photosStep).shows.Again()
 	}

@@ -42,6 +42,7 @@ type screen struct {
 	saved  bool
 
 	read, keep ui.Latest
+	capRead    ui.Latest
 
 	page        *fyne.Container
 	header      *xwidget.PageHeader
@@ -106,6 +107,21 @@ func (s *screen) load() {
 			return
 		}
 		s.begin(k)
+	})
+}
+
+// reloadCap applies a cap that a coordinator changes while the form is open.
+func (s *screen) reloadCap() {
+	if len(s.steps) == 0 {
+		return
+	}
+	ui.Load(s.desk.Work(), &s.capRead, s.data.CapPolicies, func(policies []marketplace.CapPolicy, _ error) { // saving checks it again
+		for i, p := range policies {
+			if p.Now && s.policy != nil && (p.Ref != s.policy.Ref || p.Ceiling != s.policy.Ceiling) {
+				s.policy = &policies[i]
+				s.arrange()
+			}
+		}
 	})
 }
 

@@ -3,6 +3,7 @@ package myrooms
 import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -48,12 +49,16 @@ func (p *price) show(d *marketplace.RoomDetail) {
 	}
 	p.was = d.Week
 	p.meter.Area, p.meter.Cap, p.meter.Average = d.Facts.Area, int64(d.CapWeek), int64(d.AvgWeek)
+	p.meter.Hidden, p.field.Hint = d.NotCapped, ""
+	if d.NotCapped {
+		p.field.Hint = listing.NotCapped
+	}
 	p.typed()
 }
 
 func (p *price) typed() {
 	p.meter.SetPrice(int64(ui.PenceIn(p.week)))
-	p.atCap.Hidden = p.s.d.CapWeek <= 0 || ui.PenceIn(p.week) == p.s.d.CapWeek
+	p.atCap.Hidden = p.s.d.NotCapped || p.s.d.CapWeek <= 0 || ui.PenceIn(p.week) == p.s.d.CapWeek
 	p.atCap.SetText("Set rent to the cap (" + p.s.d.CapWeek.String() + ")")
 	if p.touched() {
 		p.set.Enable()

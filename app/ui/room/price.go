@@ -44,6 +44,9 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 	if d.Week == 0 {
 		p.week.Content, p.night.Content = "Rent not set", "The host has not entered the rent."
 	}
+	if d.NotCapped && d.Week > 0 {
+		p.night.Content += " (not capped)"
+	}
 	p.free.Hidden, p.total.Hidden, p.trouble.Hidden = !dates.Valid(), !dates.Valid() || d.Week == 0, true
 	p.dates.Content = "Select nights in the calendar to see the cost."
 	if d.CalendarHidden {
@@ -59,6 +62,7 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 		}
 	}
 	p.meter.Area, p.meter.Price, p.meter.Cap, p.meter.Average = d.Facts.Area, int64(d.Week), int64(d.CapWeek), int64(d.AvgWeek)
+	p.meter.Hidden = d.NotCapped
 	p.source.Content = sourceOf(&d, today)
 	p.card.Refresh()
 }
@@ -107,6 +111,9 @@ func asked(d *marketplace.RoomDetail, dates marketplace.Range) string {
 func sourceOf(d *marketplace.RoomDetail, today marketplace.Date) string {
 	if d.CapWeek == 0 {
 		return "There is no rent cap for this area yet. A coordinator can add one on the Rent cap page."
+	}
+	if d.NotCapped {
+		return listing.NotCapped + " The cap for a room in a home here is " + d.CapWeek.Week() + ", which is " + d.CapBasis + "."
 	}
 	return listing.CapNote(d.CapBasis, d.CapArea, d.CapSource, today)
 }

@@ -13,6 +13,7 @@ import (
 // sets holds the numbers that SQL may name. States have the names that settlectl prints.
 var sets = map[string]map[string]int{
 	"booking": named[marketplace.BookingState](),
+	"supply":  named[marketplace.Supply](),
 	"room":    named[marketplace.RoomState](),
 	"offer":   named[marketplace.OfferState](),
 	"pairing": named[marketplace.PairingState](),

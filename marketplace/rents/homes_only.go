@@ -1,0 +1,41 @@
+package rents
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// HomesOnlyNote says what it means to cap only homes.
+const HomesOnlyNote = "University and trust rooms can be listed at any rent, and are marked “Not capped”. " +
+	"Stays above the cap are reported separately from savings. A room in someone’s home is always capped."
+
+// CapHomesOnly stops capping the rooms of universities and trusts, today and in the caps that are due to start.
+// It changes nothing else.
+type CapHomesOnly struct{}
+
+// Decide implements [marketplace.Command].
+func (CapHomesOnly) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	var batch marketplace.Batch
+	for _, day := range startsFrom(v.System().Caps, marketplace.DateOf(v.Now())) {
+		policy, ok := v.System().CapOn(day)
+		if !ok || policy.HomesOnly {
+			continue
+		}
+		text, err := v.Text(policy.Ref)
+		if err != nil {
+			return nil, err
+		}
+		batch.Commands = append(batch.Commands, marketplace.SetCap{
+			Percent: policy.Percent, From: day, Areas: sortedAreas(policy.Areas), Source: text[marketplace.FieldSource],
+			Services: policy.Services, HomesOnly: true,
+		})
+	}
+	return batch.Decide(v)
+}
+
+func sortedAreas(areas map[string]marketplace.CapArea) []marketplace.CapArea {
+	return slices.SortedFunc(maps.Values(areas), func(a, b marketplace.CapArea) int { return cmp.Compare(a.Area, b.Area) })
+}

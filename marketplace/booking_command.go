@@ -2,6 +2,7 @@ package marketplace
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/fit"
 )
@@ -34,7 +35,8 @@ func onSide(v View, id ID, side Side) (*Room, *Booking, error) {
 	}
 	switch {
 	case side == SideHost && !host:
-		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead at %s acting for them, can do this.", OrgLabel(r.Facts.HostOrg))
+		return nil, nil, Errorf(NotAllowed, "Only the host, or a lead at %s acting for them, can do this. Ask %s.",
+			OrgLabel(r.Facts.HostOrg), LeadsToAsk(v, r.Facts.HostOrg))
 	case side == SideGuest && !guest:
 		return nil, nil, Errorf(NotAllowed, "Only a lead at %s or a coordinator can do this.", OrgLabel(b.Facts.GuestOrg))
 	case !host && !guest:
@@ -52,7 +54,11 @@ func (b *Booking) refuse(v View, r *Room) *Error {
 	switch state := b.StateAt(now); {
 	case state == StateDraft:
 		return e.Instead(v, Way{Label: "Send request", Say: "Send the request first.", Do: RequestBooking{Booking: b.ID}})
-	case state == StateRequested && !b.Consent.IsZero():
+	case state == StateRequested && b.answered():
+		if cover := r.CoverWay(v); cover.Do != nil || cover.Open {
+			cover.Say = strings.TrimSpace("The host has agreed, but the nights are not held yet. " + cover.Say)
+			return e.Instead(v, cover)
+		}
 		return e.Instead(v, Way{Say: "The host has agreed. Wait for the computer that manages the room’s calendar to connect.", Open: true})
 	case state == StateRequested:
 		return e.Instead(v, Way{Say: "The host needs to answer first.", Open: true})
@@ -419,7 +425,7 @@ func (b *Booking) Actions(now Instant, side Side) []BookingAction {
 	case StateDraft:
 		offer(guest, ActSend, ActWithdraw)
 	case StateRequested:
-		offer(host && b.Consent.IsZero() && !b.waits, ActAccept, ActDecline)
+		offer(host && !b.answered(), ActAccept, ActDecline)
 		offer(guest, ActWithdraw)
 	case StateAccepted:
 		offer(guest, ActConfirm, ActCancel)

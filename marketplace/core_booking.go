@@ -49,6 +49,9 @@ type Booking struct {
 	ending Ref  // the entry that ended it
 	waits  bool // the keeper's acceptance holds nights but depends on missing entries
 
+	claimedAt  Instant // of Claim
+	notChanged PendingDates  // the last change, if its nights were taken
+
 	GuestsLeft    []GuestLeft // who has been taken off a shared booking; see Guests
 	GuestsChanged Step        // the last change to that
 	fit           roomFit     // the listing when a lead last chose it
@@ -290,6 +293,7 @@ type BookingChange struct {
 
 	AgreedOn Date // its rent holds from this night on
 	agreedBy ID
+	agreedAt Instant
 }
 
 // changeOf locates a proposed change by its booking and index.
@@ -365,6 +369,7 @@ func (f *roomFold) answerChange(e *Entry, fact *ChangeAnswered) (Outcome, string
 	}
 	if c.State = ChangeRefused; fact.Agree {
 		c.State, c.AgreedOn, c.agreedBy = ChangeAgreed, e.date(), actor.Person
+		c.agreedAt = e.Clock.Instant()
 		b.step(e, actor.Person, "agreed to the change")
 	} else {
 		b.step(e, actor.Person, "said no to the change")
@@ -412,10 +417,11 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 		return Void, "other_dates"
 	case b.Held != fact.Dates:
 		c.State = ChangeNotFree
+		b.notChanged = PendingDates{Dates: fact.Dates, Since: e.Clock.Instant(), Refused: true}
 		b.step(e, f.writer(e), "could not change the booking: the nights are taken")
 		return Applied, ""
 	}
-	c.State = ChangeInEffect
+	c.State, b.notChanged = ChangeInEffect, PendingDates{}
 	if c.Facts.Week != b.Week {
 		b.RentChangedAt = e.Clock.Instant()
 	}

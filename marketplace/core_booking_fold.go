@@ -7,7 +7,8 @@ import "slices"
 func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine bool) {
 	switch fact := e.Fact.(type) {
 	case nil, *RoomOwner, *RoomListed, *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomRules, *RoomPhotoAdded, *RoomPhotoRemoved,
-		*RoomOffered, *RoomPhotosErased, *RoomBlockAsked, *KeeperHanded, *KeeperTaken, *KeeperBegan, *KeeperBlocked, *KeeperOpened, *BookingDrafted, *BookingRequested:
+		*RoomOffered, *RoomPhotosErased, *RoomBlockAsked, *KeeperHanded, *KeeperTaken, *KeeperCovered,
+		*KeeperBegan, *KeeperBlocked, *KeeperOpened, *BookingDrafted, *BookingRequested:
 		return Applied, "", false
 	case *KeeperAccepted:
 		outcome, why = f.accept(e, fact)
@@ -155,7 +156,7 @@ func (f *roomFold) accept(e *Entry, fact *KeeperAccepted) (Outcome, string) {
 	if outcome, why := f.keeperVerdict(e); outcome != Applied && !f.claimResolved(e.Ref) {
 		if b != nil && f.occ.claimed[e.Ref] != nil {
 			if outcome, _ := f.acceptable(e, b); outcome == Applied {
-				b.Claim = e.Ref
+				b.Claim, b.claimedAt = e.Ref, e.Clock.Instant()
 			}
 		}
 		return outcome, why

@@ -349,6 +349,7 @@ var kinds = func() map[string]kind {
 	add(of[KeeperOpened](AggregateRoom, false))
 	add(of[KeeperHanded](AggregateRoom, false))
 	add(of[KeeperTaken](AggregateRoom, false))
+	add(of[KeeperCovered](AggregateRoom, false))
 	add(of[KeeperBegan](AggregateRoom, false))
 	add(of[KeeperAdopted](AggregateRoom, false))
 	add(of[BookingConflicted](AggregateRoom, false))
@@ -408,6 +409,7 @@ var kinds = func() map[string]kind {
 	add(of[OfferMoved](AggregateOffer, false))
 	add(of[OfferHanded](AggregateOffer, false))
 	add(of[OfferTaken](AggregateOffer, false))
+	add(of[OfferCovered](AggregateOffer, false))
 	add(of[OfferBegan](AggregateOffer, false))
 	add(of[PairingAskedFor](AggregateOffer, false))
 	add(of[PairingAnswered](AggregateOffer, false))
@@ -448,6 +450,7 @@ var kinds = func() map[string]kind {
 	add(of[DetailsSaved](AggregateStatement, true))
 	add(of[AccessRead](AggregateStatement, true))
 	add(of[DeviceUpdated](AggregateStatement, true))
+	add(of[DeviceReads](AggregateStatement, true))
 	add(of[KeysPassed](AggregateStatement, true))
 	add(of[MemberLeft](AggregateStatement, true))
 	return m

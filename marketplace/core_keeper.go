@@ -10,7 +10,7 @@ import (
 // of the keeper's owner.
 type KeeperHanded struct {
 	To   DeviceID `cbor:"1,keyasint"`
-	Ends Ref      `cbor:"2,keyasint"`          // the entry that opened the epoch which this ends: the room's birth, or an earlier KeeperHanded or KeeperTaken
+	Ends Ref      `cbor:"2,keyasint"`          // the entry that opened the epoch which this ends: the room's birth, or an earlier transfer
 	Last Ref      `cbor:"3,keyasint,omitzero"` // the old keeper's last entry that counts; if that keeper is the author, this entry is the last
 }
 
@@ -20,7 +20,7 @@ type KeeperTaken KeeperHanded
 
 // KeeperBegan is a new keeper's first entry in its epoch. Its calendar entries count from here on.
 type KeeperBegan struct {
-	Opened Ref `cbor:"1,keyasint"` // the KeeperHanded or KeeperTaken
+	Opened Ref `cbor:"1,keyasint"` // the transfer
 }
 
 // KeeperAdopted blocks the nights of an acceptance that an earlier keeper wrote past the end of its epoch.
@@ -52,7 +52,7 @@ func (BookingConflicted) Version() uint { return 1 }
 // Epoch is a time during which one device keeps a room's calendar. The first begins with the room; each hand-over or
 // take-over opens another.
 type Epoch struct {
-	Opened Ref // the room's birth, a KeeperHanded or a KeeperTaken
+	Opened Ref // the room's birth or a transfer
 	Keeper DeviceID
 	Begun  bool // the keeper has started, so its acceptances count
 	// After lists the earlier keepers' last entries, which this keeper needs before it starts. A take-over from a keeper
@@ -60,6 +60,10 @@ type Epoch struct {
 	After []Ref
 
 	last Ref // the keeper's last stored entry in this aggregate
+
+	first     firstOwner
+	covered   bool // see Covered
+	givenAway bool // a keeper has handed it to another person's device
 }
 
 // epoch is an Epoch with the range (from, to] of the keeper's log that counts in it.
@@ -81,12 +85,15 @@ type succession struct {
 	epochs     []epoch          // in effect, in their order
 	claimants  map[DeviceID]uint64
 	judged     map[Ref]judgement
+	first      firstOwner
+	covered    bool
 }
 
 // successionOf computes the keepers, starting with the device that created the room.
 func successionOf(sys *System, entries []*Entry, birth *Entry) *succession {
 	s := &succession{
 		sys: sys, entries: entries, began: map[Ref]*Entry{}, successors: map[Ref][]*Entry{}, claimants: map[DeviceID]uint64{}, judged: map[Ref]judgement{},
+		first: firstOwnerOf(birth),
 	}
 	to := map[Ref]DeviceID{}
 	for _, e := range entries {
@@ -94,6 +101,7 @@ func successionOf(sys *System, entries []*Entry, birth *Entry) *succession {
 			s.successors[h.Ends] = append(s.successors[h.Ends], e)
 			s.judged[e.Ref] = judgement{Void, "no_such_epoch"}
 			to[e.Ref] = h.To
+			s.covered = s.covered || rankOf(e) == byCover
 		}
 	}
 	for _, e := range entries {
@@ -109,13 +117,16 @@ func successionOf(sys *System, entries []*Entry, birth *Entry) *succession {
 	return s
 }
 
-// handing returns the fact of a KeeperHanded or KeeperTaken, or nil for other entries.
+// handing returns the fact of a transfer, or nil for other entries.
 func handing(e *Entry) *KeeperHanded {
 	if h, ok := factOf[*KeeperHanded](e); ok {
 		return h
 	}
 	if t, ok := factOf[*KeeperTaken](e); ok {
 		return (*KeeperHanded)(t)
+	}
+	if c, ok := factOf[*KeeperCovered](e); ok {
+		return (*KeeperHanded)(c)
 	}
 	return nil
 }
@@ -130,7 +141,8 @@ func factOf[F Fact](e *Entry) (f F, ok bool) {
 }
 
 // follow walks the tree of epochs from first. Of an epoch's authorised successors, the first take-over wins, or else
-// the first hand-over. Keepers on losing branches are recorded too, because their acceptances become claims.
+// the first hand-over, or else the first cover. Keepers on losing branches are recorded too, because their acceptances
+// become claims.
 func (s *succession) follow(first epoch, winning bool) {
 	type branch struct {
 		epoch
@@ -141,10 +153,10 @@ func (s *succession) follow(first epoch, winning bool) {
 		if from, ok := s.claimants[at.Keeper]; !ok || at.from < from {
 			s.claimants[at.Keeper] = at.from
 		}
-		next := s.successorsOf(&at.epoch)
-		for i, e := range next {
-			h := handing(e)
-			after := branch{epoch{Epoch: Epoch{Opened: e.Ref, Keeper: h.To}, from: notBegun, to: math.MaxUint64}, at.winning && i == 0}
+		next, lapsed := s.successorsOf(&at.epoch)
+		for i, e := range slices.Concat(next, lapsed) {
+			h, authorised := handing(e), i < len(next)
+			after := branch{epoch{Epoch: Epoch{Opened: e.Ref, Keeper: h.To}, from: notBegun, to: math.MaxUint64}, at.winning && authorised && i == 0}
 			if b := s.began[e.Ref]; b != nil {
 				after.Begun, after.from = true, b.Ref.Seq
 			}
@@ -153,11 +165,13 @@ func (s *succession) follow(first epoch, winning bool) {
 					at.to = e.Ref.Seq
 				}
 				after.After = []Ref{{Device: at.Keeper, Seq: at.to}}
-				if _, taken := e.Fact.(*KeeperTaken); at.Begun || !taken {
+				handed := rankOf(e) == byHandOver
+				after.givenAway = at.givenAway || handed && !s.sameOwner(at.Keeper, h.To)
+				if at.Begun || handed {
 					after.After = append(after.After, at.After...)
 				}
 				s.judged[e.Ref] = judgement{Applied, ""}
-			} else {
+			} else if authorised {
 				s.judged[e.Ref] = judgement{Void, "superseded"}
 			}
 			queue = append(queue, after)
@@ -168,26 +182,36 @@ func (s *succession) follow(first epoch, winning bool) {
 	}
 }
 
-// successorsOf returns the authorised entries that end the epoch, the winner first.
-func (s *succession) successorsOf(at *epoch) []*Entry {
-	var with []*Entry
+// successorsOf returns the authorised entries that end the epoch, the winner first, and the covers that have lapsed.
+func (s *succession) successorsOf(at *epoch) (with, lapsed []*Entry) {
 	for _, e := range s.successors[at.Opened] {
 		outcome, why := s.mayEnd(e, at)
 		s.judged[e.Ref] = judgement{outcome, why}
 		if outcome == Applied {
 			with = append(with, e)
+		} else if s.isLapsedCover(e, at) {
+			lapsed = append(lapsed, e)
 		}
 	}
 	slices.SortStableFunc(with, func(a, b *Entry) int { return cmp.Compare(rankOf(a), rankOf(b)) })
-	return with
+	return with, lapsed
 }
 
-// rankOf sorts take-overs before hand-overs. Ties stay in fold order.
+// The ranks of transfers that end the same epoch. The lowest wins, and ties stay in fold order.
+const (
+	byTakeOver = iota
+	byHandOver
+	byCover // last, so that a simultaneous hand-over to the host wins
+)
+
 func rankOf(e *Entry) int {
-	if _, ok := e.Fact.(*KeeperTaken); ok {
-		return 0
+	switch e.Fact.(type) {
+	case *KeeperTaken:
+		return byTakeOver
+	case *KeeperCovered:
+		return byCover
 	}
-	return 1
+	return byHandOver
 }
 
 // mayEnd checks who may end an epoch. The keeper may hand over whatever its membership, and so may its owner; a
@@ -198,6 +222,9 @@ func (s *succession) mayEnd(e *Entry, at *epoch) (Outcome, string) {
 	h := handing(e)
 	if h.To.IsZero() || !h.Last.IsZero() && h.Last.Device != at.Keeper || h.Last.Seq > maxSeq {
 		return Void, "invalid"
+	}
+	if rankOf(e) == byCover {
+		return s.mayCover(e, at)
 	}
 	_, taken := e.Fact.(*KeeperTaken)
 	if !taken && e.Ref.Device == at.Keeper && e.Ref.Seq > at.from {
@@ -255,6 +282,7 @@ func (s *succession) claims(ref Ref) bool {
 // current returns the current epoch.
 func (s *succession) current() *epoch {
 	p := &s.epochs[len(s.epochs)-1]
+	p.first, p.covered = s.first, s.covered
 	p.last = Ref{Device: p.Keeper}
 	for _, e := range s.entries {
 		if e != nil && e.Ref.Device == p.Keeper {

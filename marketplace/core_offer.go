@@ -360,6 +360,8 @@ func asCalendars(e *Entry) *Entry {
 		c.Fact = (*KeeperHanded)(fact)
 	case *OfferTaken:
 		c.Fact = (*KeeperTaken)(fact)
+	case *OfferCovered:
+		c.Fact = (*KeeperCovered)(fact)
 	case *OfferBegan:
 		c.Fact = (*KeeperBegan)(fact)
 	default:
@@ -371,7 +373,7 @@ func asCalendars(e *Entry) *Entry {
 // judge returns the verdict on a transfer entry. ok is false for other entries.
 func (f *offerFold) judge(e *Entry) (j judgement, ok bool) {
 	switch fact := e.Fact.(type) {
-	case *OfferHanded, *OfferTaken:
+	case *OfferHanded, *OfferTaken, *OfferCovered:
 		return f.keepers.judged[e.Ref], true
 	case *OfferBegan:
 		if first := f.keepers.began[fact.Opened]; first == nil || first.Ref != e.Ref {

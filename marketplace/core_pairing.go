@@ -128,8 +128,9 @@ func (f *offerFold) answer(e *Entry, actor Actor, fact *PairingAnswered) (Outcom
 		return Void, "claimed" // a keeper's acceptance overrides it
 	}
 	p.State, p.Reason, p.AnsweredAt = PairingDeclined, fact.Reason, e.Clock.Instant()
+	agreed := !p.ConsentAt.IsZero() || !p.Claim.IsZero()
 	p.keeperSaidNo, p.Claim = keeper, Ref{}
-	if (keeper || fact.Reason == ReasonTooBusy) && !p.ConsentAt.IsZero() { // the volunteer believes that they accepted
+	if (keeper || fact.Reason == ReasonTooBusy) && agreed { // the volunteer believes that they accepted
 		p.CalledOff = p.AnsweredAt
 	}
 	return Applied, ""

@@ -9,7 +9,7 @@ func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine boo
 		return Unreadable, "newer", true
 	}
 	switch fact := e.Fact.(type) {
-	case *KeeperHanded, *KeeperTaken:
+	case *KeeperHanded, *KeeperTaken, *KeeperCovered:
 		j := f.occ.judged[e.Ref]
 		return j.outcome, j.why, true
 	case *KeeperBegan:

@@ -130,3 +130,20 @@ func (*DeviceUpdated) owner() string { return "" }
 func (*DeviceUpdated) valid(Date) bool { return true }
 
 func (*DeviceUpdated) allows(*System, Actor, Date) bool { return true }
+
+// DeviceReads says which release its author's device has reached: 6 for 0.6.0. It is a duty, once for each level.
+type DeviceReads struct {
+	Level uint `cbor:"1,keyasint"`
+}
+
+// Kind implements [Fact].
+func (DeviceReads) Kind() string { return "device.reads" }
+
+// Version implements [Fact].
+func (DeviceReads) Version() uint { return 1 }
+
+func (*DeviceReads) owner() string { return "" }
+
+func (f *DeviceReads) valid(Date) bool { return f.Level > 0 }
+
+func (*DeviceReads) allows(*System, Actor, Date) bool { return true }

@@ -41,8 +41,9 @@ func (c HandKeeper) Decide(v View) ([]Draft, error) {
 	return []Draft{{Subject: r.ID, Fact: &KeeperHanded{To: c.To, Ends: r.Kept.Opened, Last: r.Kept.last}}}, nil
 }
 
-// TakeKeeper lets a registrar give a calendar whose keeper is lost to another device. Acceptances by the old keeper
-// that arrive later become claims for the new one.
+// TakeKeeper lets a registrar give a calendar whose keeper is lost to another device. A lead at the host's trust, or a
+// coordinator, may take it from a colleague's computer to their own. Acceptances by the old keeper that arrive later
+// become claims for the new one.
 type TakeKeeper struct {
 	Room ID
 	To   DeviceID // zero is this one
@@ -54,17 +55,14 @@ func (c TakeKeeper) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !v.Actor().Roles.Has(RoleRegistrar) {
-		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) can take over a calendar from a lost "+
-			"computer. Ask them to do this.")
-	}
-	if c.To.IsZero() {
-		c.To = v.Actor().Device
-	}
-	if _, err := v.System().nextKeeper(r.Keeper, c.To, "this room’s calendar"); err != nil {
+	transfer, isCover, err := r.keeping(v).takeOver(v, c.To, "this room’s calendar")
+	if err != nil {
 		return nil, err
 	}
-	return []Draft{{Subject: r.ID, Fact: &KeeperTaken{To: c.To, Ends: r.Kept.Opened, Last: r.Kept.last}}}, nil
+	if isCover {
+		return []Draft{{Subject: r.ID, Fact: (*KeeperCovered)(&transfer)}}, nil
+	}
+	return []Draft{{Subject: r.ID, Fact: (*KeeperTaken)(&transfer)}}, nil
 }
 
 // nextKeeper checks the proposed keeper and returns its actor. what is for the error message, such as "this offer".
@@ -92,6 +90,8 @@ type KeeperRow struct {
 	Linked   bool    // connected with this computer now
 
 	SeenHidden bool // the user may not know when it was last seen
+
+	TakeOver Way `json:"-"` // on a room's page: how the user can move the calendar to this computer, if at all
 }
 
 // Label names it within a sentence: "the host’s computer", "Royal Surrey’s always-on computer".
@@ -135,6 +135,9 @@ type Turn struct {
 
 	HostOnly  bool // the host answers in person: see [AnswersInPerson]
 	Overtaken bool // the nights are confirmed for someone else
+
+	Cover Way    `json:"-"` // see [Room.CoverWay]
+	Ask   string // who can record the host's answer, if the user is a lead who cannot
 }
 
 // Linked notes which of the computers are connected with this one now.
@@ -151,6 +154,10 @@ func (t Turn) Sentence(now Instant) string {
 		switch {
 		case t.Keeper.Here:
 			return ""
+		case t.Cover.Do != nil && t.Cover.Say != "" && !t.Keeper.Linked:
+			return t.Cover.Say
+		case t.Cover.Open:
+			return "Waiting for " + t.Keeper.whereabouts(now) + ". " + t.Cover.Say
 		case t.Keeper.Revoked:
 			return "The computer that managed this room’s calendar has been removed. " +
 				"Ask your Settle registrar (who manages access) to choose another computer."
@@ -172,6 +179,8 @@ func (t Turn) Sentence(now Instant) string {
 		waiting := "Waiting for " + host + " to answer."
 		if t.HostOnly {
 			waiting += " They have chosen to answer requests themselves, so ask them to open Settle."
+		} else if t.Ask != "" {
+			waiting += " If they have given you their answer, ask " + t.Ask + " to record it."
 		}
 		switch {
 		case t.HostHere:
@@ -209,7 +218,7 @@ func seen(now, at Instant, linked bool) string {
 func (r *Room) WaitsFor(sys *System, b *Booking, now Instant) WaitsFor {
 	switch b.StateAt(now) {
 	case StateRequested:
-		if !b.Consent.IsZero() || b.waits || r.Instant.On && r.instant(sys, b, now) {
+		if b.answered() || r.Instant.On && r.instant(sys, b, now) {
 			return WaitsForKeeper
 		}
 		return WaitsForHost

@@ -183,7 +183,7 @@ func withoutHandOvers(history []*Entry) []*Entry {
 	}
 	return slices.DeleteFunc(slices.Clone(history), func(e *Entry) bool {
 		switch e.Fact.(type) {
-		case *KeeperHanded, *KeeperBegan, *OfferHanded, *OfferBegan:
+		case *KeeperHanded, *KeeperCovered, *KeeperBegan, *OfferHanded, *OfferCovered, *OfferBegan:
 			return true
 		}
 		return raising[e.Ref]

@@ -91,8 +91,7 @@ func (c HandOffer) Decide(v View) ([]Draft, error) {
 	return []Draft{{Subject: o.ID, Fact: &OfferHanded{To: c.To, Ends: o.Kept.Opened, Last: o.Kept.last}}}, nil
 }
 
-// TakeOffer lets a registrar give an offer whose keeper is lost to another device. Acceptances by the old keeper that
-// arrive later become claims for the new one.
+// TakeOffer is like [TakeKeeper], for an offer.
 type TakeOffer struct {
 	Offer ID
 	To    DeviceID // zero is this one
@@ -104,14 +103,12 @@ func (c TakeOffer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !v.Actor().Roles.Has(RoleRegistrar) {
-		return nil, Errorf(NotAllowed, "Only a Settle registrar (who manages access) can take over an offer from a lost computer. Ask them to do this.")
-	}
-	if c.To.IsZero() {
-		c.To = v.Actor().Device
-	}
-	if _, err := v.System().nextKeeper(o.Keeper, c.To, "this offer"); err != nil {
+	transfer, isCover, err := o.keeping(v).takeOver(v, c.To, "this offer")
+	if err != nil {
 		return nil, err
 	}
-	return []Draft{{Subject: o.ID, Fact: &OfferTaken{To: c.To, Ends: o.Kept.Opened, Last: o.Kept.last}}}, nil
+	if isCover {
+		return []Draft{{Subject: o.ID, Fact: (*OfferCovered)(&transfer)}}, nil
+	}
+	return []Draft{{Subject: o.ID, Fact: (*OfferTaken)(&transfer)}}, nil
 }

@@ -58,6 +58,7 @@ type PairingRow struct {
 	AnswerBy    Instant // when the next volunteer is asked; an answer counts until Deadline
 	Over        bool    // see [PairingRow.IsOverAt]
 	Consented   bool    // accepted, and waiting for the computer that keeps the offer
+	Cover       Way     `json:"-"` // if Consented: see [Offer.CoverWay]
 	MayAnswer   bool    // the user is the volunteer, or can answer for them
 	Job         string  // the guest's staff group and workplace, as every member can see them
 	Lead        string  // the guest's recruitment lead, or else the lead who asked

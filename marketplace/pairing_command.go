@@ -188,7 +188,8 @@ func (c AnswerPairing) decide(v View, mayConsent bool) ([]Draft, error) {
 		return nil, err
 	}
 	if !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
-		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can answer this request.", OrgLabel(o.Facts.Org))
+		return nil, Errorf(NotAllowed, "Only the volunteer or a lead at %s can answer this request. Ask %s.",
+			OrgLabel(o.Facts.Org), LeadsToAsk(v, o.Facts.Org))
 	}
 	switch state := p.StateAt(InstantOf(v.Now())); state {
 	case PairingAsked:

@@ -43,8 +43,8 @@ var roomRefusals = refusals{
 		s.no(s.host, m.HandKeeper{Room: s.room, To: s.lead.ID})
 		s.may(s.host, m.HandKeeper{Room: s.room, To: s.host.Second().ID}).may(s.host, m.HandKeeper{Room: s.room, To: s.hostsLead().ID})
 	},
-	"can take over a calendar":             func(s *refusal) { s.no(s.lead, m.TakeKeeper{Room: s.room}).by(s.Founder) },
-	"already manages this room’s calendar": func(s *refusal) { s.no(s.host, m.HandKeeper{Room: s.room, To: s.host.ID}).final() },
+	"(who manages access) can take over this": func(s *refusal) { s.no(s.lead, m.TakeKeeper{Room: s.room}).by(s.Founder) },
+	"already manages this room’s calendar":    func(s *refusal) { s.no(s.host, m.HandKeeper{Room: s.room, To: s.host.ID}).final() },
 	"end that booking first": func(s *refusal) {
 		s.no(s.host, m.BlockDates{Room: s.room, Ranges: []m.Range{s.dates}}).do(s.host, m.CancelBooking{Booking: s.booking}).again()
 	},
@@ -193,7 +193,10 @@ var welcomeRefusals = refusals{
 	"Transfer the offer to": func(s *refusal) {
 		s.no(s.driver, m.HandOffer{Offer: s.offer, To: s.host.ID}).may(s.driver, m.HandOffer{Offer: s.offer, To: s.lead.ID})
 	},
-	"can take over an offer": func(s *refusal) { s.no(s.lead, m.TakeOffer{Offer: s.offer}).by(s.Founder) },
+	"You cannot take over this": func(s *refusal) {
+		s.do(s.Founder, m.TakeKeeper{Room: s.room})
+		s.no(s.lead, m.TakeKeeper{Room: s.room}).by(s.Join("Dee Cover", s.Room(s.room).Facts.HostOrg, m.RoleLead))
+	},
 	"volunteer no longer uses Settle": func(s *refusal) {
 		s.do(s.Founder, m.RevokeDevice{Device: s.driver.ID, Reason: m.ReasonLeft}).no(s.lead, s.question(0)).anotherVolunteer()
 	},

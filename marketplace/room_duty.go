@@ -126,9 +126,11 @@ func (r *Room) KeeperDuties(device DeviceID, now Instant) []Draft {
 	return r.handDue()
 }
 
-// handDue hands the calendar of a room that was imported for its host to the device on which they claimed it.
+// handDue hands the calendar of a room that was imported for its host to the device on which they claimed it. Leads may
+// have covered for each other until then.
 func (r *Room) handDue() []Draft {
-	if r.Epoch > 1 || r.ClaimedOn.IsZero() || r.ClaimedOn == r.Keeper {
+	withLeads := r.Epoch <= 1 || r.Kept.covered && !r.Kept.givenAway
+	if !withLeads || r.ClaimedOn.IsZero() || r.ClaimedOn == r.Keeper {
 		return nil
 	}
 	return []Draft{{Subject: r.ID, Fact: &KeeperHanded{To: r.ClaimedOn, Ends: r.Kept.Opened}}}

@@ -91,7 +91,8 @@ var roomFacts = []marketplace.Fact{
 	&marketplace.BookingConsented{}, &marketplace.KeeperAccepted{}, &marketplace.KeeperReleased{}, &marketplace.BookingConfirmed{}, &marketplace.BookingCancelled{},
 	&marketplace.BookingArrivedOn{}, &marketplace.BookingLeftOn{}, &marketplace.BookingNoShowed{}, &marketplace.BookingMovedTo{}, &marketplace.ChangeProposed{},
 	&marketplace.ChangeAnswered{}, &marketplace.KeeperChanged{}, &marketplace.RightToRentSeen{}, &marketplace.RightToRentChecked{}, &marketplace.RoomDeclared{}, &marketplace.HomeAdded{},
-	&marketplace.KeeperHanded{}, &marketplace.KeeperTaken{}, &marketplace.KeeperBegan{}, &marketplace.KeeperAdopted{}, &marketplace.BookingConflicted{},
+	&marketplace.KeeperHanded{}, &marketplace.KeeperTaken{}, &marketplace.KeeperCovered{},
+	&marketplace.KeeperBegan{}, &marketplace.KeeperAdopted{}, &marketplace.BookingConflicted{},
 	&marketplace.RoomRules{}, &marketplace.BookingWayIn{}, &marketplace.RoomOffered{},
 }
 

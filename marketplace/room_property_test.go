@@ -75,7 +75,7 @@ func (c *crowd) opening() marketplace.Ref {
 	refs := []marketplace.Ref{c.Room(c.room).Kept.Opened}
 	for _, w := range c.Written() {
 		switch w.Entry.Fact.(type) {
-		case *marketplace.RoomListed, *marketplace.KeeperHanded, *marketplace.KeeperTaken:
+		case *marketplace.RoomListed, *marketplace.KeeperHanded, *marketplace.KeeperTaken, *marketplace.KeeperCovered:
 			refs = append(refs, w.Entry.Ref)
 		}
 	}
@@ -255,6 +255,8 @@ func (c *crowd) unseats(opened marketplace.Ref) bool {
 			handed = *fact
 		case *marketplace.KeeperTaken:
 			handed = marketplace.KeeperHanded(*fact)
+		case *marketplace.KeeperCovered:
+			handed = marketplace.KeeperHanded(*fact)
 		default:
 			return false
 		}
@@ -398,6 +400,8 @@ func checkKeeperDecides(t *rapid.T, c *crowd) {
 		case *marketplace.KeeperHanded:
 			keepers[fact.To] = true
 		case *marketplace.KeeperTaken:
+			keepers[fact.To] = true
+		case *marketplace.KeeperCovered:
 			keepers[fact.To] = true
 		}
 	}

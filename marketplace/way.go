@@ -40,13 +40,8 @@ type dryRun struct{ View }
 
 // KeeperWays returns how this person can move the room's calendar to their own computer, if at all.
 func (r *Room) KeeperWays(v View) []Way {
-	for _, w := range []Way{
-		{Label: "Manage on this computer", Do: HandKeeper{Room: r.ID, To: v.Actor().Device}},
-		{Label: "Take over calendar", Do: TakeKeeper{Room: r.ID}},
-	} {
-		if w.passes(v) {
-			return []Way{w}
-		}
+	if w := r.keeping(v).way(v); w.Do != nil {
+		return []Way{w}
 	}
 	return nil
 }

@@ -79,6 +79,9 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 	e.warnOnce(d.Cautions...)
 	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	if pending := d.Fold.PendingDates(); pending.Dates.Nights() > 0 {
+		e.sayCover(d.Turn.Cover)
+	}
 	return e.answer(struct {
 		Booking  string   `json:"booking"`
 		State    string   `json:"state"`

@@ -188,6 +188,7 @@ func (c *bookingCmd) Run(e *env) error {
 		}
 		err = e.answer(out, func(p *paper) {
 			showBooking(p, ref, d, out.Waiting, slept)
+			showWays(p, []marketplace.Way{d.Turn.Cover})
 			showPlan(p, &plan)
 			showHistory(p, d, letters)
 			out.Law.show(p)

@@ -11,7 +11,7 @@ import (
 type keeperCmd struct {
 	Room     string `arg:"" name:"room" help:"The ID of the room or offer. You can enter just the first 6 characters."`
 	HandTo   string `placeholder:"DEVICE" xor:"next" help:"Transfer the calendar or offer to another computer. Enter the ID of the computer. It must be yours, or an always-on computer at the host's or volunteer's organisation."`
-	TakeOver bool   `xor:"next" help:"Take over the calendar or offer from a lost computer. Only Settle registrars can do this."`
+	TakeOver bool   `xor:"next" help:"Take over the calendar or offer from a colleague who is away. You must be a coordinator, or a lead at the host's or volunteer's trust. Settle registrars can also take over from any lost computer."`
 }
 
 // keeperOut is the keeper of a room or an offer.
@@ -53,6 +53,8 @@ func (c *keeperCmd) Run(e *env) error {
 		return e.answer(out, func(p *paper) {
 			p.f("%s is managed by %s.\n", line(what), line(by.Label()))
 			switch {
+			case by.Revoked && by.TakeOver.Say != "":
+				p.f("That computer has been removed. Run this command with --take-over.\n")
 			case by.Revoked:
 				p.f("That computer has been removed. Ask your Settle registrar (who manages access) to run this command " +
 					"with --take-over.\n")
@@ -125,4 +127,14 @@ func (c *keeperCmd) change(e *env, s *sqlite.Store, k keepable) error {
 	}
 	_, err := e.do(s, command)
 	return err
+}
+
+// sayCover says what a lead can do about a booking or match that is waiting for a colleague's computer.
+func (e *env) sayCover(cover marketplace.Way) {
+	if cover.Say != "" {
+		e.say("%s", line(cover.Say))
+	}
+	if cover.Do != nil {
+		e.say("%s: %s", cover.Label, commandLine(cover.Do))
+	}
 }

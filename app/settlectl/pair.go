@@ -129,6 +129,7 @@ func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID, warned bool)
 			if r.Consented {
 				e.say("This request has been accepted. It will be confirmed automatically when the computer that manages " +
 					"this offer next connects.")
+				e.sayCover(r.Cover)
 			}
 			return e.answer(struct {
 				Pairing string `json:"pairing"`

@@ -173,7 +173,8 @@ func (w *world) checkAuthority(m *machine) {
 func keepers(e *entry) bool {
 	switch e.Fact.(type) {
 	case *marketplace.BookingDeclined, *marketplace.KeeperAccepted, *marketplace.KeeperReleased, *marketplace.KeeperBlocked, *marketplace.KeeperOpened, *marketplace.KeeperChanged,
-		*marketplace.KeeperHanded, *marketplace.KeeperTaken, *marketplace.KeeperBegan, *marketplace.KeeperAdopted, *marketplace.BookingConflicted:
+		*marketplace.KeeperHanded, *marketplace.KeeperTaken, *marketplace.KeeperCovered,
+		*marketplace.KeeperBegan, *marketplace.KeeperAdopted, *marketplace.BookingConflicted:
 		return true
 	}
 	return false

@@ -26,6 +26,8 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).proposing
 	case marketplace.AnswerChange:
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
+	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.ListRoom, marketplace.ChangeRoom:
+		return (*checker).olderVersions
 	}
 	return nil
 }

@@ -180,13 +180,15 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
 		return err
 	}
-	err = p.try(ctx, store, rows)
+	if err := p.try(ctx, store, rows); err != nil {
+		return err
+	}
 	if !p.table.emailed { // which has no columns to fill in
 		for _, what := range slices.Sorted(maps.Keys(p.lacking)) {
 			p.caution("%s", strings.Replace(what, "(%s)", "("+linesNamed(p.lacking[what])+")", 1))
 		}
 	}
-	return err
+	return p.warnOfOlderVersions(ctx, store)
 }
 
 // parse returns the rows that can be read, oldest answer first, and the line that uses each key.

@@ -130,6 +130,7 @@ type Details struct {
 	Needs                          marketplace.Needs
 	Note                           string // from the lead to the host; the node only has it if it was released
 
+	leadsToAsk       string           // if the user cannot record the answer
 	roomDetailsIn    marketplace.Ref  // stands for Email, if only the room has one
 	howToReach       string           // the lead, once it is confirmed
 	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
@@ -158,6 +159,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	a.Name, a.LeadName = names.ofPerson(a.Person), names.ofPerson(a.Lead)
 	a.OrgName, a.LeadOrgName = names.ofOrg(a.Org), names.ofOrg(a.GuestOrg)
 	a.MayAnswer = me.Speaks(a.Org) || me.Roles.Has(marketplace.RoleLead) && sys.OrgOn(me.Org, today) == sys.OrgOn(a.Org, today)
+	if !a.MayAnswer && me.Roles.Has(marketplace.RoleLead) {
+		a.leadsToAsk = marketplace.LeadsToAsk(v, a.Org)
+	}
 	if a.InPerson, err = marketplace.AnswersInPerson(v, a.Person); err != nil {
 		return err
 	}
@@ -220,12 +224,20 @@ func (a *Agreement) Who() string {
 // Number returns the phone number, or says who has it.
 func (a *Agreement) Number() string {
 	if a.OthersPhone() {
-		return "Ask the leads at " + a.OrgName + " to phone them"
+		return "Ask " + cmp.Or(a.leadsToAsk, "the leads at "+a.OrgName) + " to phone them"
 	}
 	if a.PhoneUnreadable {
 		return cmp.Or(a.Phone, "This computer cannot read their phone number yet")
 	}
 	return cmp.Or(a.Phone, "No phone number recorded")
+}
+
+// WhoRecords tells another trust's lead who can record the answer. It is empty for anyone else.
+func (d Details) WhoRecords() string {
+	if d.leadsToAsk == "" || d.InPerson {
+		return ""
+	}
+	return "If they have given you their answer, ask " + d.leadsToAsk + " to record it."
 }
 
 // OthersPhone reports whether only the leads at the person's own trust can read their number.

@@ -116,7 +116,7 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 	}
 	isTheirLead := func(r reader) bool { return d.sys.IsLeadAt(r.Actor, x.Org, d.today) }
 	_, asker := d.sys.StandingOf(request)
-	x.Unseen = !d.isUpdated(request.Device) || slices.Contains(s.hidden, asker.Person) ||
+	x.Unseen = !d.seesStops(request.Device) || slices.Contains(s.hidden, asker.Person) ||
 		!slices.ContainsFunc(d.ableReaders(x.Org, s.hidden), isTheirLead)
 	for _, r := range d.leadsAndCoordinators() {
 		if slices.Contains(s.hidden, r.Person) && (isTheirLead(r) || r.Person == asker.Person) {
@@ -231,7 +231,7 @@ func (d *desk) incidentsDue(orgs []string) (all []IncidentDue) {
 
 func (d *desk) leadsWithOlderComputers() (names []string) {
 	for _, r := range d.leadsAndCoordinators() {
-		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return !d.isUpdated(id) }) {
+		if slices.ContainsFunc(r.devices, func(id marketplace.DeviceID) bool { return !d.seesStops(id) }) {
 			names = append(names, d.personName(r.Person))
 		}
 	}

@@ -3,21 +3,26 @@ package safety
 import (
 	"slices"
 
+	"settle.example/settle/internal/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
-// Duties returns what a lead's or coordinator's computer writes by itself after some changes.
+// Duties returns what a computer writes by itself after some changes. Only a lead's or coordinator's does more than
+// announce its version.
 func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketplace.Draft, error) {
-	if !isStaff(v.Actor()) {
+	if v.Actor().Person.IsZero() {
 		return nil, nil
 	}
 	return decide(v, func(d *desk) error {
+		d.announceUpdate(changes)
+		if !isStaff(d.me) {
+			return nil
+		}
 		changed := map[safetyrows.List][]marketplace.ID{}
 		for _, key := range changes.Lists {
 			changed[key.List] = append(changed[key.List], key.About)
 		}
-		d.announceUpdate(changes)
 		d.keepApprovals(changed)
 		d.keepStops(changes, changed[safetyrows.Stops])
 		if len(changed[safetyrows.Merges])+len(changed[safetyrows.Stops]) > 0 {
@@ -36,46 +41,39 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 	})
 }
 
-// announceUpdate waits until it matters or the user saves something, so that merely opening Settle or importing a
+// announceUpdate waits until it matters or a lead saves something, so that merely opening Settle or importing a
 // transfer file leaves nothing to share.
 func (d *desk) announceUpdate(changes *safetyrows.Changes) {
-	if !changes.Acted && !changes.Members && len(changes.Lists) == 0 || d.keepsAway(d.me.Device) {
-		return
-	}
-	if changes.Acted || len(d.listed(safetyrows.Stops, marketplace.ID{}))+len(d.listed(safetyrows.Incidents, marketplace.ID{})) > 0 {
-		d.drafts = append(d.drafts, marketplace.Draft{
-			Fact: &marketplace.DeviceUpdated{}, Private: marketplace.Private{Text: fields{marketplace.FieldTitle: keepsAwayMark}},
-		})
+	due := d.level(d.me.Device).Announcement()
+	if len(due) > 0 && d.levelMatters(changes) {
+		d.drafts = append(d.drafts, due...)
 	}
 }
 
-// isUpdated reports whether a device has said that it can see stops. A new key for the same data folder need not
-// say so again, because an older version cannot open that folder.
-func (d *desk) isUpdated(device marketplace.DeviceID) bool {
-	return cached(d, device, func() bool {
-		if len(d.listed(safetyrows.Updates, marketplace.ID(device[:]))) > 0 {
-			return true
-		}
-		successor := d.sys.Devices[device]
-		return successor != nil && !successor.Of.IsZero() && d.isUpdated(successor.Of)
+func (d *desk) levelMatters(changes *safetyrows.Changes) bool {
+	if isStaff(d.me) && (changes.Acted || d.mustShowItSeesStops(changes)) {
+		return true
+	}
+	matters, err := older.Matters(d.View)
+	return d.found(err) && matters
+}
+
+func (d *desk) mustShowItSeesStops(changes *safetyrows.Changes) bool {
+	if !changes.Members && len(changes.Lists) == 0 || d.level(d.me.Device) >= older.KeepsAway {
+		return false
+	}
+	return len(d.listed(safetyrows.Stops, marketplace.ID{}))+len(d.listed(safetyrows.Incidents, marketplace.ID{})) > 0
+}
+
+func (d *desk) level(device marketplace.DeviceID) older.Level {
+	return cached(d, device, func() older.Level {
+		level, err := older.LevelOf(d.View, device)
+		d.found(err)
+		return level
 	})
 }
 
-// keepsAwayMark is the text of an announcement from 0.4.0 or later. Version 0.3.0 announces itself once, with no text.
-const keepsAwayMark = "keeps away"
-
-// keepsAway is like isUpdated, for a version that passes nothing on to someone who is stopped.
-func (d *desk) keepsAway(device marketplace.DeviceID) bool {
-	type key marketplace.DeviceID
-	return cached(d, key(device), func() bool {
-		if said := d.listed(safetyrows.Updates, marketplace.ID(device[:])); len(said) > 0 {
-			text, err := d.Text(said[0].Ref)
-			return d.found(err) && len(text) > 0 || len(said) > 1
-		}
-		successor := d.sys.Devices[device]
-		return successor != nil && !successor.Of.IsZero() && d.keepsAway(successor.Of)
-	})
-}
+func (d *desk) seesStops(device marketplace.DeviceID) bool { return d.level(device) >= older.SeesStops }
 
 func (d *desk) keepApprovals(changed map[safetyrows.List][]marketplace.ID) {
 	people := changed[safetyrows.Approvals]

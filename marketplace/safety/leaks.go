@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/older"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -53,21 +54,23 @@ func (d *desk) leakWarning(org string, people []marketplace.ID) string {
 	if !slices.ContainsFunc(people, d.sys.Reachable) {
 		return ""
 	}
-	var older, silent, warnings []string
+	var outdated, silent, warnings []string
 	if names := d.leadsWhoMayStillSee(people); names != nil {
 		warnings = append(warnings, plural.And(names)+" may have an older version of Settle. It would show them the guest’s "+
 			"new plans, and may show the address of any room you book. Ask IT to update their computer, but do not say why.")
 	}
 	for _, r := range d.readersFor(org, people) {
-		unsure := slices.DeleteFunc(slices.Clone(r.devices), func(id marketplace.DeviceID) bool { return id == d.me.Device || d.keepsAway(id) })
-		if slices.ContainsFunc(unsure, d.isUpdated) {
-			older = append(older, d.personName(r.Person))
+		unsure := slices.DeleteFunc(slices.Clone(r.devices), func(id marketplace.DeviceID) bool {
+			return id == d.me.Device || d.level(id) >= older.KeepsAway
+		})
+		if slices.ContainsFunc(unsure, d.seesStops) {
+			outdated = append(outdated, d.personName(r.Person))
 		} else if len(unsure) > 0 {
 			silent = append(silent, d.personName(r.Person))
 		}
 	}
-	if slices.Sort(older); older != nil {
-		warnings = append(warnings, plural.And(older)+" last used an older version of Settle, which would pass on a new "+
+	if slices.Sort(outdated); outdated != nil {
+		warnings = append(warnings, plural.And(outdated)+" last used an older version of Settle, which would pass on a new "+
 			"flight or phone number. Ask them to update Settle before you change either.")
 	}
 	if slices.Sort(silent); silent != nil {
@@ -83,7 +86,7 @@ func notHeardFrom(names []string) string {
 
 // leadsWhoMayStillSee names those of some stopped people who are leads, and whose own computer may hide nothing.
 func (d *desk) leadsWhoMayStillSee(people []marketplace.ID) (names []string) {
-	mayBeOlder := func(id marketplace.DeviceID) bool { return !d.keepsAway(id) }
+	mayBeOlder := func(id marketplace.DeviceID) bool { return d.level(id) < older.KeepsAway }
 	for _, r := range d.leadsAndCoordinators() {
 		if slices.Contains(people, r.Person) && slices.ContainsFunc(r.devices, mayBeOlder) {
 			names = append(names, d.personName(r.Person))

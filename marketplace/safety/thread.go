@@ -151,7 +151,7 @@ func (d *desk) readersFor(org string, except []marketplace.ID) []reader {
 // ableReaders is readersFor without those who will only be able to read once they update Settle.
 func (d *desk) ableReaders(org string, except []marketplace.ID) []reader {
 	return slices.DeleteFunc(d.readersFor(org, except), func(r reader) bool {
-		return r.Person != d.me.Person && !slices.ContainsFunc(r.devices, d.isUpdated)
+		return r.Person != d.me.Person && !slices.ContainsFunc(r.devices, d.seesStops)
 	})
 }
 

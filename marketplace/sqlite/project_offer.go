@@ -10,7 +10,7 @@ import (
 
 var (
 	offerWrite = upsert("offer", "offer", "offer", "id", "kind", "volunteer", "org", "languages", "outcodes", "airports", "days", "capacity", "starts", "until",
-		"state", "lapses", "taken", "text_entry", "import_key", "keeper", "volunteer_left", "note_entry")
+		"state", "lapses", "taken", "text_entry", "import_key", "keeper", "volunteer_left", "note_entry", "covered")
 	pairingColumnNames = []string{
 		"id", "offer", "asked_entry", "arrival", "guest_org", "lead", "at", "deadline", "state", "reason",
 		"finished_on", "asked_at", "answered_at", "ended_by", "called_off", "consent_at", "stopped_at", "noted_at", "details",
@@ -36,7 +36,8 @@ func projectOffer(ctx context.Context, t *tx, a *aggregate, o *marketplace.Offer
 	}
 	f := &o.Facts
 	if err := t.exec(ctx, offerWrite, a.id, a.subject, f.Kind, f.Volunteer, f.Org, joinCodes(f.Languages), joinCodes(f.Outcodes), joinCodes(f.Airports), f.Days,
-		o.Means, f.From, f.Until, o.State, o.HeardOn()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import), o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note); err != nil {
+		o.Means, f.From, f.Until, o.State, o.HeardOn()+marketplace.OfferLasts+1, o.Taken(), text, orNull(f.Import),
+		o.Keeper, t.sys.HasLeft(f.Volunteer, 0), note, o.Kept.Covered()); err != nil {
 		return err
 	}
 	return projectPairings(ctx, t, a.id, o)
@@ -83,7 +84,7 @@ func pairingValues(sys *marketplace.System, o *marketplace.Offer, p *marketplace
 	}
 	return row{
 		p.NamesIn(), f.Arrival, f.GuestOrg, f.Lead, f.At, f.Deadline, p.State, p.Reason,
-		p.FinishedOn, p.AskedAt, p.AnsweredAt, p.TakenBackBy, p.CalledOff, p.ConsentAt, stopped, p.NotedAt, p.DetailsIn(),
+		p.FinishedOn, p.AskedAt, p.AnsweredAt, p.TakenBackBy, p.CalledOff, consentAt(p), stopped, p.NotedAt, p.DetailsIn(),
 	}
 }
 
@@ -93,4 +94,12 @@ func joinCodes(codes []string) string {
 		return ""
 	}
 	return "," + strings.Join(codes, ",") + ","
+}
+
+// consentAt counts an earlier keeper's acceptance as a consent, because both wait for the keeper.
+func consentAt(p *marketplace.Pairing) marketplace.Instant {
+	if p.ConsentAt.IsZero() && !p.Claim.IsZero() {
+		return p.AskedAt
+	}
+	return p.ConsentAt
 }

@@ -5,7 +5,9 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
 )
 
 // keeper describes the keeper of a room or offer. owner is the room's host, if any.
@@ -27,11 +29,22 @@ func (a *asking) keeper(ctx context.Context, id marketplace.DeviceID, owner mark
 			return k, err
 		}
 	}
-	k.Seen, k.AlwaysOn, err = a.seen(ctx, id)
+	if k.Seen, k.AlwaysOn, err = a.seen(ctx, id); err != nil {
+		return k, err
+	}
+	receipt, err := readNote[delivery.Receipt](ctx, a, settingReceipt+id.String())
+	if receipt.What.Route.UsesFiles() { // such a computer is never seen on the network
+		k.Seen = max(k.Seen, min(marketplace.Instant(receipt.What.Heard), a.now))
+	}
 	if a.hidesLastSeen(d.Person, k.AlwaysOn) {
 		k.Seen, k.SeenHidden = 0, true
 	}
 	return k, err
+}
+
+// Keeper lets a command say whose computer it waits for.
+func (x helpIndex) Keeper(id marketplace.DeviceID) (marketplace.KeeperRow, error) {
+	return x.a.keeper(x.ctx, id, marketplace.ID{})
 }
 
 // lastActive returns the later of a device's last contact and its newest entry, and whether it claims to be always on.
@@ -72,6 +85,12 @@ func (a *asking) turn(ctx context.Context, r *marketplace.Room, b *marketplace.B
 		if _, err := one(ctx, a, "SELECT "+overtaken+" FROM booking b WHERE b.id = ?", []any{b.ID}, &s.Overtaken); err != nil {
 			return s, err
 		}
+	}
+	if s.For == marketplace.WaitsForKeeper {
+		s.Cover = r.CoverWay(trialView{ctx, a})
+	}
+	if host, guest := r.Sides(a.sys, b, a.me, a.today); s.For == marketplace.WaitsForHost && guest && !host && !a.sys.Reachable(r.Facts.Host) {
+		s.Ask = marketplace.LeadsToAsk(trialView{ctx, a}, r.Facts.HostOrg)
 	}
 	if r.Facts.Host.IsZero() {
 		return s, nil
@@ -180,4 +199,15 @@ func (a *asking) keptBy(ctx context.Context, devices []marketplace.DeviceID) (al
 			return err
 		})
 	return all, err
+}
+
+func (a *asking) readWaitingMatches(ctx context.Context, rows *taskrows.Rows) (err error) {
+	rows.WaitingMatches, err = collect(ctx, a, `SELECT p.id, p.arrival, p.consent_at, p.deadline
+		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+		WHERE p.consent_at > 0 AND p.state = {pairing: asked} AND p.deadline >= ?1
+			AND (o.org IN `+myTrusts+` OR p.guest_org IN `+myTrusts+`)`,
+		[]any{a.now, list(a.affairs(ctx).Orgs)}, func(m *taskrows.WaitingMatch) []any {
+			return []any{&m.ID, &m.Arrival, &m.Since, &m.Deadline}
+		})
+	return err
 }

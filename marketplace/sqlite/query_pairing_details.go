@@ -34,6 +34,13 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 		}
 		r.MayAnswer = r.MayAnswer && (!r.InPerson || r.VolunteerID == a.me.Person)
 	}
+	if r.Consented {
+		offer, err := trialView{ctx, a}.Offer(r.Offer)
+		if err != nil {
+			return err
+		}
+		r.Cover = offer.CoverWay(trialView{ctx, a})
+	}
 	if r.AnswerBy = r.Deadline; hours > 0 {
 		r.AnswerBy = min(r.Deadline, match.TurnEnd(asked, hours, r.Kind.Latest(r.At)))
 	}

@@ -253,6 +253,9 @@ func (s *Store) RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.
 		if d.KeptBy, err = a.keeper(ctx, f.room.Keeper, f.room.Facts.Host); err != nil {
 			return err
 		}
+		if ways := f.room.KeeperWays(trialView{ctx, a}); len(ways) > 0 {
+			d.KeptBy.TakeOver = ways[0]
+		}
 		for _, fill := range []func(context.Context, *marketplace.RoomDetail) error{
 			a.fillWords, a.fillCap, a.fillHost, a.fillSealed, a.roomWaiting, a.fillBusy, a.fillBackground,
 		} {

@@ -27,7 +27,7 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 	soon := a.today + max(marketplace.RightToRentWindow(a.today), marketplace.BedAhead)
 	correctable := a.today - 2*365
 	rows.Bookings, err = collect(ctx, a, `SELECT b.id, b.arrival, b.host, b.host_org, b.guest_org, b.state, b.starts, b.ends,
-			b.arrived_on, b.left_on, b.deadline, b.consent_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
+			b.arrived_on, b.left_on, b.deadline, b.calendar_at, b.news_at, b.held_to > 0, r.state = {room: suspended}, r.host_left,
 			r.home IS NOT NULL, b.rtr_on IS NOT NULL, b.rtr_on, b.disputed, iif(b.state = {booking: accepted},
 				EXISTS (SELECT 1 FROM aggregate g CROSS JOIN call c ON c.arrival = g.id WHERE g.subject = b.arrival), 0), `+overtaken+`,
 			iif(b.state = {booking: arrived}, EXISTS (SELECT 1 FROM booking_person p CROSS JOIN aggregate g ON g.subject = p.arrival
@@ -39,16 +39,17 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: arrived, conflict})
 			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: expired, cancelled, no_show}) AND arrived_on > 0 AND left_on = 0
 			UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?5
+			UNION ALL SELECT booking FROM booking WHERE calendar_at > 0 AND ends > ?7
 			UNION ALL SELECT booking FROM booking WHERE disputed AND arrived_on > ?7
 			UNION ALL SELECT booking FROM change WHERE state = {change: open} AND deadline >= ?3
 			UNION ALL SELECT booking FROM room x CROSS JOIN booking y ON y.room = x.room WHERE x.host = ?6
 				AND (x.state = {room: suspended} OR y.state = {booking: confirmed}))
 		AND (b.guest_org IN `+myTrusts+` OR b.host IN `+myPeople+` OR b.host IS NULL AND b.host_org IN `+myTrusts+`
-			OR b.state = {booking: requested} AND b.consent_at > 0) ORDER BY b.news_at DESC`,
+			OR b.calendar_at > 0) ORDER BY b.news_at DESC`,
 		a.withAffairs(ctx, a.now, soon, a.now-taskrows.NewsDays*day, a.me.Person, correctable), func(b *taskrows.Booking) []any {
 			return []any{
 				&b.ID, &b.Arrival, &b.Host, &b.HostOrg, &b.GuestOrg, &b.State, &b.Dates.From, &b.Dates.To,
-				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.ConsentAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
+				&b.ArrivedOn, &b.LeftOn, &b.Deadline, &b.PendingAt, &b.NewsAt, &b.Held, &b.Suspended, &b.HostLeft,
 				&b.HasHome, &b.NeedsCheck, &b.OldestCheck, &b.Disputed, &b.InCall, &b.Overtaken, &b.GuestClosed,
 			}
 		})

@@ -94,8 +94,11 @@ CREATE TABLE room (
     checked_until INTEGER NOT NULL DEFAULT 0,
     safety_dated  INTEGER NOT NULL DEFAULT 0,
     offered_at    INTEGER NOT NULL DEFAULT 0, -- when its host sent it to their trust
+    covered       INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
     keeper        BLOB              -- the keeping device's key
 ) STRICT;
+CREATE INDEX room_covered ON room (covered) WHERE covered;
+CREATE INDEX room_for_women ON room (state) WHERE features & {feature: women_guests};
 CREATE INDEX room_home ON room (home) WHERE home IS NOT NULL;
 CREATE INDEX room_owner ON room (owner) WHERE owner IS NOT NULL;
 CREATE INDEX room_host ON room (host) WHERE host IS NOT NULL;
@@ -213,6 +216,7 @@ CREATE TABLE booking (
     ended_at    INTEGER NOT NULL DEFAULT 0,
     news_at     INTEGER NOT NULL DEFAULT 0, -- when it last ended or its stay was noted
     consent_at  INTEGER NOT NULL DEFAULT 0, -- of a consent that waits for the keeper
+    calendar_at INTEGER NOT NULL DEFAULT 0, -- see Booking.PendingDates
     asked_at    INTEGER NOT NULL,
     accepted_at INTEGER NOT NULL,
     confirmed_at INTEGER NOT NULL,
@@ -225,6 +229,7 @@ CREATE INDEX booking_list ON booking (starts);
 CREATE INDEX booking_state ON booking (state, starts);
 CREATE INDEX booking_host_away ON booking (ends) WHERE reason IN ({reason: host_unwell, home_repairs, host_unavailable});
 CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety}; -- only older versions write it
+CREATE INDEX booking_calendar ON booking (ends) WHERE calendar_at > 0;
 CREATE INDEX booking_disputed ON booking (arrived_on) WHERE disputed;
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 
@@ -354,8 +359,10 @@ CREATE TABLE offer (
     import_key     BLOB,
     volunteer_left INTEGER NOT NULL DEFAULT 0,
     note_entry     INTEGER NOT NULL DEFAULT 0,
+    covered        INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
     keeper         BLOB              -- the keeping device's key
 ) STRICT;
+CREATE INDEX offer_covered ON offer (covered) WHERE covered;
 CREATE INDEX offer_import ON offer (import_key) WHERE import_key IS NOT NULL;
 CREATE INDEX offer_kind ON offer (kind, id);
 CREATE INDEX offer_volunteer ON offer (volunteer);
@@ -385,6 +392,7 @@ CREATE TABLE pairing (
 ) STRICT;
 CREATE INDEX pairing_stopped ON pairing (stopped_at) WHERE stopped_at > 0;
 CREATE INDEX pairing_noted ON pairing (noted_at) WHERE noted_at > 0;
+CREATE INDEX pairing_consented ON pairing (deadline) WHERE consent_at > 0 AND state = {pairing: asked};
 CREATE INDEX pairing_offer ON pairing (offer);
 CREATE INDEX pairing_arrival ON pairing (arrival);
 CREATE INDEX pairing_guest_org ON pairing (guest_org);

@@ -213,6 +213,11 @@ var helpDraws = []commandDraw{
 		return m.HandOffer{Offer: s.anOffer().ID, To: anyOf(s.week, s.computers()...).store.Device()}
 	}),
 	draw(func(s *scene) m.TakeOffer {
+		if s.chance(50) {
+			o := s.anOffer()
+			s.by(s.leads[o.Facts.Org])
+			return m.TakeOffer{Offer: o.ID}
+		}
 		defer s.by(s.coordinator)
 		return m.TakeOffer{Offer: s.anOffer().ID, To: s.leads["RXX"].store.Device()}
 	}),

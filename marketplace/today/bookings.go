@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
-	"settle.example/settle/marketplace/visibility"
 )
 
 // booking is a booking with the sides that the reader acts for.
@@ -24,7 +23,7 @@ func (r *reader) findBookingTasks() {
 	for i := range r.rows.Bookings {
 		b := booking{Booking: &r.rows.Bookings[i]}
 		b.forHost, b.forGuest = r.sidesOf(b.Host, b.HostOrg, b.GuestOrg)
-		r.findWaitingConsent(b)
+		r.findPendingDates(b)
 		if !b.forHost && !b.forGuest {
 			continue
 		}
@@ -194,54 +193,6 @@ func newRentAdvice(b booking) string {
 		advice += " If the guest pays any of it, ask them first."
 	}
 	return advice
-}
-
-// findWaitingConsent finds a host's consent that has waited a day for the keeper, or whose keeper was removed.
-func (r *reader) findWaitingConsent(b booking) {
-	waiting := b.State == marketplace.StateRequested && !b.ConsentAt.IsZero() && b.Dates.To > r.today
-	if !waiting || !b.forHost && !r.me.Roles.Has(marketplace.RoleRegistrar) {
-		return
-	}
-	room, _ := r.Booking(b.ID)
-	if room == nil {
-		return
-	}
-	keeper := r.Keeper(room)
-	ownOther := keeper.Hosts && !keeper.Here && b.Host == r.me.Person // they can fix that themselves, so they hear at once
-	if !keeper.Revoked && !ownOther && r.now < b.ConsentAt+day {
-		return
-	}
-	if !b.forHost && !visibility.Stays.OpenTo(r.me.Roles) { // a registrar can help without knowing whose booking it is
-		r.addWorded(task{kind: marketplace.TaskAwaitKeeper, due: b.ConsentAt + day}, text{
-			title:  "A booking cannot go ahead until the computer that manages its room’s calendar connects",
-			detail: fmt.Sprintf("The computer belongs to %s. If it cannot connect, take over the calendar.", cmp.Or(keeper.Person, "a former member")),
-			ways:   room.KeeperWays(r.View()),
-		})
-		return
-	}
-	due := startOf(b.Dates.From)
-	if ownOther { // the request may expire long before the stay
-		due = min(due, startOf(r.today+1)-1)
-	}
-	r.addForBooking(b, marketplace.TaskAwaitKeeper, due, func(row marketplace.BookingRow) text {
-		owner := cmp.Or(keeper.Person, "its owner")
-		t := text{
-			title:  fmt.Sprintf("The booking for %s cannot go ahead until the computer that manages %s connects", row.Guest, row.RoomTitle),
-			detail: r.advice("Ask "+owner+" to open Settle on that computer.", "Send "+owner+" a transfer file, and import one back."),
-			ways:   room.KeeperWays(r.View()),
-		}
-		if keeper.Revoked {
-			t.detail = "That computer has been removed."
-		} else if keeper.Hosts && b.Host == r.me.Person {
-			t.detail = r.advice("Open Settle on", "Swap transfer files with") +
-				" your other computer, or manage the room’s calendar on this one."
-		}
-		if len(t.ways) == 0 {
-			t.detail += " Your Settle registrar (who manages access) can also see this task. " +
-				"They can transfer the room’s calendar to another computer."
-		}
-		return t
-	})
 }
 
 // findTwins finds what a double import leaves to a person: two guests in a room, or two beds for a guest.

@@ -67,7 +67,7 @@ func TestAConsentThatWaitsForAnotherComputer(t *testing.T) {
 	start := func(h *home) {
 		h.reader, h.room = h.sam, &m.Room{}
 		b := h.listBooking(m.StateRequested)
-		b.ConsentAt, b.Deadline = at(0, 8), 0
+		b.PendingAt, b.Deadline = at(0, 8), 0
 	}
 	checkHome(t, start, homeCases{
 		{"under a day", asIs, nothing},

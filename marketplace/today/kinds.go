@@ -331,6 +331,12 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"right to rent check is due", "right to rent checks are due"),
 	marketplace.TaskAwaitKeeper: kind(deadline, TopicBooking, "View booking",
 		"booking is waiting for another computer to connect", "bookings are waiting for another computer to connect"),
+	taskMatchWaits: kind(deadline, TopicHelp, "View details",
+		"match is waiting for another computer to connect", "matches are waiting for another computer to connect"),
+	taskNotChanged: kind(setback, TopicBooking, "View booking",
+		"booking could not be changed", "bookings could not be changed"),
+	taskOlderSettle: kind(setback, TopicPeople, "View people",
+		"warning is about older versions of Settle", "warnings are about older versions of Settle"),
 
 	marketplace.TaskNameLead: kind(followUp, TopicPeople, "View people",
 		"organisation has no recruitment lead", "organisations have no recruitment lead"),

@@ -124,7 +124,7 @@ func TestNobodyIsAskedWhetherADelayedGuestHasArrived(t *testing.T) {
 func TestARegistrarHearsOfAStuckBookingButNotWhoseItIs(t *testing.T) {
 	c := newColleagues(t)
 	rows := taskrows.Rows{Bookings: []taskrows.Booking{{
-		ID: m.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: m.StateRequested, Dates: c.Stay(40, 28), ConsentAt: c.Instant(),
+		ID: m.ID{1}, Host: c.host, HostOrg: "RA2", GuestOrg: "RXX", State: m.StateRequested, Dates: c.Stay(40, 28), PendingAt: c.Instant(),
 	}}}
 	expect.Len(t, c.whose(rows), 0)
 	c.AdvanceTo(c.Today() + 2)

@@ -31,8 +31,11 @@ func (s *screen) waitsForOwnComputer() bool {
 	return s.isHost() && turn.For == marketplace.WaitsForKeeper && turn.Keeper.Hosts && !turn.Keeper.Here && !turn.Keeper.Revoked
 }
 
-// manageHere offers to move the calendar from the host's other computer, which may never connect again.
+// manageHere offers to move the calendar from a colleague's computer, or from the host's other one.
 func (s *screen) manageHere() []fyne.CanvasObject {
+	if turn := &s.b.Turn; turn.Cover.Do != nil {
+		return []fyne.CanvasObject{ui.WayButton(s.desk, turn.Cover)}
+	}
 	if !s.waitsForOwnComputer() {
 		return nil
 	}

@@ -84,6 +84,9 @@ func (s *screen) itemActions(r *row, it *item) (all actions) {
 	if asksDriver(it) && len(r.those((*item).canAnswer)) == 1 {
 		all.add(xwidget.Quiet, "Accept with another number", 0, func() { s.acceptWithNumber([]*item{it}) })
 	}
+	if it.cover.Do != nil {
+		all.add(xwidget.Secondary, it.cover.Label, 0, ui.WayButton(s.desk, it.cover).OnTapped)
+	}
 	if it.stillGo != nil {
 		all.add(xwidget.Secondary, "Driver can still go", 0, func() { s.desk.Act(it.stillGo, "The pickup has been moved to the new landing.", nil) })
 	}

@@ -55,6 +55,7 @@ type item struct {
 	isOwn    bool                // the user is the host or volunteer who has to answer
 	isNews   bool                // it has been confirmed or changed recently
 	isAgreed bool                // the host or volunteer has accepted
+	cover    marketplace.Way     // if it is waiting for a colleague's computer
 	stillGo  marketplace.Command // if the user can record that the driver agrees to a new landing
 	bed      *bed
 	search   *match.Search
@@ -95,6 +96,7 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	for i := range sheet {
 		l.addNotice(&sheet[i])
 	}
+	l.addHeldUp(r.heldUp)
 	for i := range r.beds {
 		l.addBed(&r.beds[i])
 	}
@@ -166,6 +168,9 @@ func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
 		text += "They have chosen to answer requests themselves, so ask them to open Settle. "
 	} else if n.NeedsAnswer() && n.UsesSettle && !n.Contact.LeadsAnswer {
 		text += "They usually answer in Settle. "
+	}
+	if who := n.WhoRecords(); who != "" && n.NeedsAnswer() && !n.UsesSettle {
+		text += who + " "
 	}
 	if n.Call == "" && !n.OfTrust {
 		text += n.Status(now) + ". "
@@ -258,6 +263,7 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 		status = standing.RequestUnavailable
 	case p.Consented:
 		status = standing.RequestUnsettled
+		it.offerCover(p.Cover)
 	case p.State == marketplace.PairingAsked && p.WithoutSettle && it.canAnswer() && !isEmailed(it.notice):
 		status = standing.RequestToAnswer
 	case len(followUps) > 0:

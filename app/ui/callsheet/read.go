@@ -28,6 +28,7 @@ type records struct {
 	searches []match.Search
 	pairings []marketplace.PairingRow
 	declined []*item
+	heldUp   []*item
 
 	beforeAccepting map[marketplace.ID]caution.List // an answer is saved later, so its row shows these
 }
@@ -56,6 +57,9 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 		}
 	}
 	if r.beds, err = readBeds(ctx, data, now.Date()); err != nil {
+		return r, err
+	}
+	if r.heldUp, err = readHeldUp(ctx, data); err != nil {
 		return r, err
 	}
 	if r.searches, err = match.Read(ctx, data, match.Searches, nil); err != nil {

@@ -27,11 +27,13 @@ func (s *roomPage) keeper() fyne.CanvasObject {
 	if mine && !k.Revoked && len(s.successors()) > 0 {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Transfer calendar", s.handOn))
 	}
+	if k.TakeOver.Do != nil {
+		acts.Add(ui.WayButton(s.desk, k.TakeOver))
+	}
 	switch {
-	case k.Revoked && me.Roles.Has(marketplace.RoleRegistrar):
+	case k.Revoked && k.TakeOver.Do != nil:
 		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle. " +
 			"Requests cannot be accepted until another computer takes over."))
-		acts.Add(xwidget.NewButton(xwidget.Secondary, "Take over calendar", func() { s.desk.Ask(standing.TakeOver(s.name()), s.takeOver) }))
 	case k.Revoked:
 		content.Add(xwidget.NewInsetText("The computer that managed this calendar has been removed from Settle, so " +
 			"requests cannot be accepted. Ask your Settle registrar (who manages access) to transfer the calendar to " +
@@ -90,11 +92,6 @@ func (s *roomPage) handOn() {
 		to.SetError("Select a computer.")
 		return false
 	}})
-}
-
-// takeOver makes this computer the keeper instead of a lost one.
-func (s *roomPage) takeOver() {
-	s.desk.Act(marketplace.TakeKeeper{Room: s.d.ID}, "This computer now manages the calendar.", nil)
 }
 
 // owners returns the members by id.

@@ -83,11 +83,13 @@ func TestACalendarElsewhereSaysWhereAndWhatToDo(t *testing.T) {
 	uitest.Lacks(t, d.Page(), "Transfer calendar", "Take over calendar")
 
 	f.detail.KeptBy.Revoked = true
+	f.detail.KeptBy.TakeOver = marketplace.Way{Label: "Take over calendar", Do: marketplace.TakeKeeper{Room: marketplace.ID{7}}}
 	d = start(t, f, single)
 	uitest.Press(t, d, "Take over calendar")
 	expect.Len(t, d.Done, 1)
 	expect.Equal[any](t, d.Done[0], marketplace.TakeKeeper{Room: marketplace.ID{7}})
 	expect.Contains(t, d.Asked[0].Body, "the host and the lead will see a double booking")
+	f.detail.KeptBy.TakeOver = marketplace.Way{}
 	host := uitest.New(t)
 	host.Person.Roles = marketplace.RoleHost
 	host.Put(myrooms.New(host, f, single))

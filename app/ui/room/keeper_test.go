@@ -19,6 +19,7 @@ func TestWhoKeepsTheCalendar(t *testing.T) {
 	const kept = "This room’s calendar is managed by the host’s computer. Has not connected yet."
 	_, _, page := open(t, m, route, as(marketplace.RoleLead))
 	uitest.Lacks(t, page, kept)
+	m.room.KeptBy.TakeOver = marketplace.Way{Label: "Take over calendar", Do: marketplace.TakeKeeper{Room: id(1)}}
 	d, s, page := open(t, m, route, as(marketplace.RoleRegistrar))
 	uitest.Wants(t, page, kept)
 	tap(t, page, "Take over calendar")

@@ -81,7 +81,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	} else {
 		n, phone := &b.notices[call], "Phone the host"
 		if n.OthersPhone() {
-			phone = "A lead at the host’s trust needs to phone them"
+			phone = n.Number()
 		}
 		next = n.Call + " " + phone + " and record their answer on the Requests page by " + b.Deadline.String() + "."
 		if n.Email == "" && b.HostEmail == "" {

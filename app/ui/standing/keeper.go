@@ -15,6 +15,8 @@ func KeptBy(k marketplace.KeeperRow, now marketplace.Instant) string {
 }
 
 // TakeOver lets a registrar make this computer a room's keeper instead of a lost one, after confirmation.
+//
+// Deprecated: [ui.WayButton] asks this itself.
 func TakeOver(title string) ui.Question {
 	return ui.Question{
 		Title: "Manage the calendar for “" + title + "” on this computer?",

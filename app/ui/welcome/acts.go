@@ -40,6 +40,7 @@ func (s *screen) volunteerButtons(g group) (row buttonRow) {
 			s.act(marketplace.StillGo{Pairing: p.Pairing, Lands: p.Lands, Airport: p.Airport}, "The pickup has been moved to the new landing.")
 		})
 	}
+	row = append(row, s.coverButton(g[0])...)
 	switch p := g[0]; {
 	case !isOpen(p):
 		row.add(xwidget.Secondary, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) })
@@ -68,6 +69,14 @@ func (s *screen) volunteerButtons(g group) (row buttonRow) {
 		})
 	}
 	return row
+}
+
+// coverButton lets a lead confirm a match that is waiting for a colleague's computer.
+func (s *screen) coverButton(p marketplace.PairingRow) buttonRow {
+	if p.Cover.Do == nil {
+		return nil
+	}
+	return ui.WayButtons(s.desk, []marketplace.Way{p.Cover})
 }
 
 func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
@@ -100,6 +109,7 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 
 // leadButtons returns what a lead can do with arranged help.
 func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
+	row = s.coverButton(p)
 	switch {
 	case p.Side != marketplace.SideGuest || !isOpen(p):
 	case p.State == marketplace.PairingAsked:

@@ -115,6 +115,8 @@ func personDetails(p marketplace.PairingRow) string {
 func (s *screen) nextStep(g group) string {
 	p, now := g[0], s.desk.Now()
 	switch {
+	case p.Cover.Say != "":
+		return "This request has been accepted but is not confirmed yet. " + p.Cover.Say
 	case p.Consented:
 		return "This request has been accepted but is not confirmed yet. " +
 			"If there is still a place, it will be confirmed automatically when the computer that manages this offer connects."

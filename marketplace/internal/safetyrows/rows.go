@@ -67,7 +67,7 @@ func KeyOf(e *marketplace.Entry) (Key, bool) {
 		return Key{Merges, f.Person}, true
 	case *marketplace.ChecksSet:
 		return Key{List: Policies}, true
-	case *marketplace.DeviceUpdated:
+	case *marketplace.DeviceUpdated, *marketplace.DeviceReads:
 		return Key{Updates, marketplace.ID(e.Ref.Device[:])}, true
 	}
 	return Key{}, false

@@ -4,6 +4,7 @@ package taskrows
 
 import (
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/coming"
@@ -77,6 +78,9 @@ type Rows struct {
 	Awaited int // the person's bookings and pairings whose guests' details have not reached this computer
 	Leavers []leaver.News
 
+	Older          older.Warning
+	WaitingMatches []WaitingMatch
+
 	Granters unreadable.Granters // who a new lead's computer is waiting for
 
 	Computer Computer
@@ -97,7 +101,8 @@ type Booking struct {
 	Dates               marketplace.Range
 	ArrivedOn, LeftOn   marketplace.Date
 	Deadline            marketplace.Instant
-	ConsentAt, NewsAt   marketplace.Instant
+	NewsAt              marketplace.Instant
+	PendingAt            marketplace.Instant // see [marketplace.Booking.PendingDates]
 	Held, InCall        bool
 	Overtaken           bool // it asks for nights that are confirmed for someone else
 	Disputed            bool // see [marketplace.Booking.Dispute]
@@ -144,6 +149,12 @@ type Pairing struct {
 	Reason                  marketplace.Reason
 	Consented, Noted        bool
 	TurnHours               int // if volunteers are being asked in turn
+}
+
+// WaitingMatch is a request that a volunteer has accepted, and that waits for the offer's keeper.
+type WaitingMatch struct {
+	ID, Arrival     marketplace.ID
+	Since, Deadline marketplace.Instant
 }
 
 // Expired is a request that a host or volunteer did not answer.

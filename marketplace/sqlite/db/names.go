@@ -21,6 +21,7 @@ var sets = map[string]map[string]int{
 	"side":    named[marketplace.Side](),
 
 	"change":    {"open": int(marketplace.ChangeOpen)},
+	"feature":   {"women_guests": int(marketplace.WomenGuests)},
 	"aggregate": {"system": int(marketplace.AggregateSystem), "letter": int(marketplace.AggregateLetter)},
 	"outcome":   {"applied": int(marketplace.Applied), "waiting": int(marketplace.Waiting)},
 	"part":      {"owed": int(oplog.Owed), "expired": int(oplog.PastDate), "present": int(oplog.Present)},

@@ -1,0 +1,118 @@
+package older
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Feature is something that an older version gets wrong without saying so.
+//
+// Stops are not among them, because a stopped lead reads these warnings too. Package safety compares levels itself.
+type Feature uint8
+
+// The features.
+const (
+	WomenGuests Feature = iota
+	GuestPayer
+	Cover
+	HomesOnlyCap
+)
+
+// features has a row for each Feature. All of them concern every lead and coordinator.
+var features = [...]struct {
+	level Level
+	use   func(records) (use, error)
+	nodes bool   // it also concerns the always-on computers
+	harm  string // follows "An older version"
+}{
+	WomenGuests: {
+		level: release5, use: roomsForWomen,
+		harm: "may ignore “Women guests only”, and let a lead book a man into such a room.",
+	},
+	GuestPayer: {
+		level: release5, use: stated(marketplace.GuestPayerSet{}),
+		harm: "may ignore who pays an imported arrival’s rent, and export the wrong rent owed.",
+	},
+	Cover: {
+		level: release6, use: covered, nodes: true,
+		harm: "will not show new bookings or matches once a colleague has taken over a calendar or offer. " +
+			"Its user could book a second bed, or leave nights out of the rent owed.",
+	},
+	HomesOnlyCap: {
+		level: release6, use: capsHomesOnly,
+		harm: "hides university and trust rooms that cost more than the cap. If a coordinator saves the cap there, " +
+			"those rooms will be capped again.",
+	},
+}
+
+type records struct {
+	marketplace.View
+	Index
+}
+
+// use says whether a system relies on a feature.
+type use struct {
+	inUse  bool
+	people []marketplace.ID // the hosts and volunteers whom it also concerns
+}
+
+func roomsForWomen(r records) (use, error) {
+	found, err := r.HasRoomForWomen()
+	return use{inUse: found}, err
+}
+
+// stated is for a feature that is in use once there is a statement of its kind.
+func stated(fact marketplace.Fact) func(records) (use, error) {
+	return func(r records) (use, error) {
+		found, err := r.HasStatement(fact.Kind())
+		return use{inUse: found}, err
+	}
+}
+
+func covered(r records) (use, error) {
+	people, err := r.Covered()
+	return use{inUse: len(people) > 0, people: people}, err
+}
+
+// capsHomesOnly also looks at the last cap that is due to start.
+func capsHomesOnly(r records) (use, error) {
+	now, _ := r.System().CapOn(marketplace.DateOf(r.Now()))
+	last, _ := r.System().CapOn(marketplace.MaxDate)
+	return use{inUse: now.HomesOnly || last.HomesOnly}, nil
+}
+
+// need is a feature, with the hosts and volunteers whom it concerns.
+type need struct {
+	feature Feature
+	people  []marketplace.ID
+}
+
+func (n need) concerns(sys *marketplace.System, a marketplace.Actor) bool {
+	return a.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) || slices.Contains(n.people, a.Person) ||
+		features[n.feature].nodes && sys.WasNamed(a.Device)
+}
+
+// needsOf returns the features that are in use.
+func needsOf(v marketplace.View) (all []need, _ error) {
+	index, ok := marketplace.HelpIndexOf(v).(Index)
+	if !ok {
+		return nil, nil
+	}
+	for feature, row := range features {
+		found, err := row.use(records{v, index})
+		if err != nil {
+			return nil, err
+		}
+		if found.inUse {
+			all = append(all, need{Feature(feature), found.people})
+		}
+	}
+	return all, nil
+}
+
+// Matters reports whether a feature in use concerns this computer, so that colleagues need to know its level.
+func Matters(v marketplace.View) (bool, error) {
+	needs, err := needsOf(v)
+	return slices.ContainsFunc(needs, func(n need) bool { return n.concerns(v.System(), v.Actor()) }), err
+}

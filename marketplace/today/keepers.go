@@ -1,0 +1,144 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
+)
+
+const (
+	taskMatchWaits marketplace.TaskKind = "match_awaits_keeper"
+	taskNotChanged marketplace.TaskKind = "change_not_made"
+)
+
+// findPendingDates finds an acceptance or agreed change that the room's calendar does not hold.
+func (r *reader) findPendingDates(b booking) {
+	involved, registrar := b.forHost || b.forGuest || r.responsibleFor(b.HostOrg), r.me.Roles.Has(marketplace.RoleRegistrar)
+	if b.PendingAt.IsZero() || !involved && !registrar {
+		return
+	}
+	room, whole := r.Booking(b.ID)
+	if room == nil {
+		return
+	}
+	pending, cover := whole.PendingDates(), room.CoverWay(r.View())
+	switch {
+	case max(b.Dates.To, pending.Dates.To) <= r.today:
+	case pending.Refused:
+		r.findRefusedChange(b, pending)
+	case involved && r.timeToCover(b.ID, cover, b.PendingAt):
+		r.addForBooking(b, marketplace.TaskAwaitKeeper, b.neededBy(), func(row marketplace.BookingRow) text {
+			agreed := fmt.Sprintf("The host of %s has agreed to %s, but the calendar has not been updated.", row.RoomTitle, pending.Dates)
+			return coverText(b.waitingPart()+" for "+row.Guest, agreed, cover)
+		})
+	case b.forHost || registrar:
+		r.findSilentKeeper(b, room)
+	}
+}
+
+// timeToCover tells a lead who can cover at once. One who can only ask waits a day, so that the others have time to act.
+func (r *reader) timeToCover(agreement marketplace.ID, cover marketplace.Way, since marketplace.Instant) bool {
+	return !slices.Contains(r.rows.Stopped, agreement) && (cover.Do != nil || cover.Open && r.now >= since+day)
+}
+
+func coverText(what, agreed string, cover marketplace.Way) text {
+	t := text{title: what + " is waiting for another computer", detail: sentences(agreed, cover.Say)}
+	if cover.Do != nil {
+		t.ways = []marketplace.Way{cover}
+	}
+	return t
+}
+
+func (b booking) waitingPart() string {
+	if b.State == marketplace.StateRequested {
+		return "The booking"
+	}
+	return "The change to the booking"
+}
+
+// neededBy is the first night or, once the guest has moved in, the present leaving date.
+func (b booking) neededBy() marketplace.Instant {
+	if b.State == marketplace.StateArrived {
+		return startOf(b.Dates.To)
+	}
+	return startOf(b.Dates.From)
+}
+
+// findSilentKeeper finds a keeper that has not answered for a day, or has been removed.
+func (r *reader) findSilentKeeper(b booking, room *marketplace.Room) {
+	keeper := r.Keeper(room)
+	ownOther := keeper.Hosts && !keeper.Here && b.Host == r.me.Person // they can fix that themselves, so they hear at once
+	if !keeper.Revoked && !ownOther && r.now < b.PendingAt+day {
+		return
+	}
+	if !b.forHost && !visibility.Stays.OpenTo(r.me.Roles) { // a registrar can help without knowing whose booking it is
+		r.addWorded(task{kind: marketplace.TaskAwaitKeeper, due: b.PendingAt + day}, text{
+			title:  "A booking cannot go ahead until the computer that manages its room’s calendar connects",
+			detail: fmt.Sprintf("The computer belongs to %s. If it cannot connect, take over the calendar.", cmp.Or(keeper.Person, "a former member")),
+			ways:   room.KeeperWays(r.View()),
+		})
+		return
+	}
+	due := b.neededBy()
+	if ownOther { // the request may expire long before the stay
+		due = min(due, startOf(r.today+1)-1)
+	}
+	r.addForBooking(b, marketplace.TaskAwaitKeeper, due, func(row marketplace.BookingRow) text {
+		owner := cmp.Or(keeper.Person, "its owner")
+		t := text{
+			title:  fmt.Sprintf("%s for %s cannot go ahead until the computer that manages %s connects", b.waitingPart(), row.Guest, row.RoomTitle),
+			detail: r.advice("Ask "+owner+" to open Settle on that computer.", "Send "+owner+" a transfer file, and import one back."),
+			ways:   room.KeeperWays(r.View()),
+		}
+		if keeper.Revoked {
+			t.detail = "That computer has been removed."
+		} else if keeper.Hosts && b.Host == r.me.Person {
+			t.detail = r.advice("Open Settle on", "Swap transfer files with") +
+				" your other computer, or manage the room’s calendar on this one."
+		}
+		if len(t.ways) == 0 {
+			t.detail += " Your Settle registrar (who manages access) can also see this task. " +
+				"They can transfer the room’s calendar to another computer."
+		}
+		return t
+	})
+}
+
+// findRefusedChange finds an agreed change whose nights were taken. An offline computer may have shown it as made.
+func (r *reader) findRefusedChange(b booking, change marketplace.PendingDates) {
+	if !b.forHost && !b.forGuest || !r.isNews(change.Since) {
+		return
+	}
+	r.addForBooking(b, taskNotChanged, b.neededBy(), func(row marketplace.BookingRow) text {
+		t := text{
+			title: fmt.Sprintf("The booking for %s could not be changed to %s", row.Guest, change.Dates),
+			detail: fmt.Sprintf("The change was agreed, but some of those nights are no longer available. %s is still booked from %s.",
+				row.RoomTitle, row.Dates),
+		}
+		if b.forGuest {
+			t.detail += " Tell the guest and the host, and check that the guest has a bed for the other nights."
+		}
+		return t
+	})
+}
+
+func (r *reader) findWaitingMatches() {
+	for _, m := range r.rows.WaitingMatches {
+		offer, err := r.View().OfferOfPairing(m.ID)
+		if err != nil { // the match's own page reports it
+			continue
+		}
+		cover := offer.CoverWay(r.View())
+		if !r.timeToCover(m.ID, cover, m.Since) {
+			continue
+		}
+		r.add(task{kind: taskMatchWaits, about: m.ID, arrival: m.Arrival, due: m.Deadline}, func() text {
+			guest, volunteer := r.GuestName(m.ID, m.Arrival), cmp.Or(r.PersonName(offer.Facts.Volunteer), "The volunteer")
+			agreed := fmt.Sprintf("%s has agreed to %s, but this is not confirmed yet.", volunteer, helpPhrase(offer.Facts.Kind, guest))
+			return coverText("The match for "+guest, agreed, cover)
+		})
+	}
+}

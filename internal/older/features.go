@@ -77,9 +77,11 @@ func covered(r records) (use, error) {
 
 // capsHomesOnly also looks at the last cap that is due to start.
 func capsHomesOnly(r records) (use, error) {
-	now, _ := r.System().CapOn(marketplace.DateOf(r.Now()))
-	last, _ := r.System().CapOn(marketplace.MaxDate)
-	return use{inUse: now.HomesOnly || last.HomesOnly}, nil
+	homesOnly := func(on marketplace.Date) bool {
+		policy, found := r.System().CapOn(on)
+		return found && policy.HomesOnly
+	}
+	return use{inUse: homesOnly(marketplace.DateOf(r.Now())) || homesOnly(marketplace.MaxDate)}, nil
 }
 
 // need is a feature, with the hosts and volunteers whom it concerns.

@@ -38,12 +38,16 @@ func newKeeping(t *testing.T, roles m.Roles) *keeping {
 	k.coordinator, k.c = found(t, capForEngland(t))
 	k.lead, k.hana, k.newHost = k.join("Lea Lead", m.RoleLead), k.join("Hana Host", roles), k.join("Nora Field", m.RoleHost)
 	k.newRoom = liveAt(t, k.newHost, k.c, 1, newAddress)
-	k.guest = k.do(k.lead, m.RecordArrival{
+	k.enter(k.lead)
+	k.dates = m.Range{From: m.DateOf(k.c.now) + 1, To: m.DateOf(k.c.now) + 29}
+	return k
+}
+
+func (k *keeping) enter(lead *sqlite.Store) {
+	k.guest = k.do(lead, m.RecordArrival{
 		Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(k.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
 		Personal: m.Personal{Given: "Ada", Family: "Guest", Phone: "07700 900201", Flight: "BA100"},
 	})
-	k.dates = m.Range{From: m.DateOf(k.c.now) + 1, To: m.DateOf(k.c.now) + 29}
-	return k
 }
 
 func (k *keeping) join(name string, roles m.Roles) *sqlite.Store {
@@ -166,6 +170,12 @@ func TestNothingNewReachesSomeoneWhoIsStopped(t *testing.T) {
 		"buddy and lead":       {m.RoleVolunteer | m.RoleLead, func(k *keeping) { k.helps(m.OfferBuddy) }},
 		"pastoral contact":     {m.RoleVolunteer, func(k *keeping) { k.isNamed(m.TeamPastoral) }},
 		"named lead":           {m.RoleLead, func(k *keeping) { k.isNamed(m.TeamLead) }},
+		"lead who entered her": {m.RoleLead, func(k *keeping) { k.enter(k.hana) }},
+		"lead who requested her room": {m.RoleLead, func(k *keeping) {
+			room := live(k.t, k.join("Olga Other", m.RoleHost), k.c, 0)
+			k.share()
+			k.do(k.hana, m.RequestBooking{Room: room, Arrivals: []m.ID{k.guest}, Dates: k.dates})
+		}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

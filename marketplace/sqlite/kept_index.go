@@ -11,7 +11,15 @@ import (
 
 var _ keptaway.Index = helpIndex{}
 
-// Ties implements keptaway.Index. A lead who only entered the arrival is not tied to her.
+// openRequests selects guests with the leads who made their open requests. It keeps the rows with a column in myPeople.
+func openRequests(column string) string {
+	return `(SELECT p.arrival, b.lead FROM booking_person p JOIN booking b ON b.booking = p.booking
+			WHERE b.state IN ({booking: requested, accepted, confirmed, arrived}) AND ` + column + ` IN ` + myPeople + `
+		UNION SELECT p.arrival, lead FROM pairing p WHERE state IN ({pairing: asked, accepted}) AND ` + column + ` IN ` + myPeople + `)`
+}
+
+// Ties implements keptaway.Index. A guest's leads are the one on her page, whether they were named or only entered her,
+// and whoever made her open requests, because hosts and volunteers know them as her lead.
 func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 	if len(guests) == 0 {
 		return nil, nil
@@ -19,7 +27,7 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 	const ofGuests = " FROM aggregate g CROSS JOIN arrival v ON v.arrival = g.id WHERE g.subject IN " + myPeople
 	ties, err := collect(x.ctx, x.a, `SELECT p.arrival, ifnull(b.host, b.owner), b.id, r.id, r.home,
 			b.state IN ({booking: requested, accepted, confirmed, arrived}), b.accepted_at > 0, b.arrived_on > 0,
-			b.state IN ({booking: ended_early, no_show}) AND b.ends > ?3 OR EXISTS (SELECT 1 FROM change c
+			b.state IN ({booking: ended_early, no_show}) AND b.ends > ?2 OR EXISTS (SELECT 1 FROM change c
 				WHERE c.booking = b.booking AND c.state = {change: open} AND (c.starts < b.starts OR c.ends > b.ends)), 0
 		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking CROSS JOIN room r ON r.room = b.room
 		WHERE p.arrival IN `+myPeople+`
@@ -27,9 +35,9 @@ func (x helpIndex) Ties(guests []marketplace.ID) ([]keptaway.Tie, error) {
 			o.kind = {help: pickup}
 		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer WHERE p.arrival IN `+myPeople+`
 		UNION ALL SELECT v.id, v.pastoral, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.pastoral IS NOT NULL
-		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+`
-			AND EXISTS (SELECT 1 FROM entry WHERE aggregate = v.arrival AND instr(body, ?2) AND instr(body, v.lead))
-		ORDER BY 1, 3`, []any{list(guests), []byte(marketplace.TeamNamed{}.Kind()), x.a.today}, func(t *keptaway.Tie) []any {
+		UNION ALL SELECT v.id, v.lead, NULL, NULL, NULL, 1, 0, 0, 0, 0`+ofGuests+` AND v.lead IS NOT NULL
+		UNION ALL SELECT arrival, lead, NULL, NULL, NULL, 1, 0, 0, 0, 0 FROM `+openRequests("p.arrival")+`
+		ORDER BY 1, 3`, []any{list(guests), x.a.today}, func(t *keptaway.Tie) []any {
 		return []any{&t.Guest, &t.Person, &t.Agreement, &t.Room.ID, &t.Room.Home, &t.Open, &t.Hosted, &t.MovedIn, &t.MayGrow, &t.Drives}
 	})
 	for i := 0; i < len(ties) && err == nil; i++ {
@@ -43,6 +51,7 @@ func (x helpIndex) TiedGuests(f safetyrows.RoomFilter) ([]marketplace.ID, error)
 	return x.a.ids(x.ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.room IN (`+roomsInFilter+`)
 		UNION SELECT p.arrival FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer IN `+myPeople+`
+		UNION SELECT arrival FROM `+openRequests("lead")+`
 		UNION SELECT id FROM arrival WHERE pastoral IN `+myPeople+` OR lead IN `+myPeople, filterArgs(&f)...)
 }
 

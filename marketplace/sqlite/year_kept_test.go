@@ -129,6 +129,9 @@ func (w *week) noteEntries(fresh []*m.Entry) {
 		tie(p.Facts.Arrival, w.person(p.offer.Facts.Volunteer))
 	}
 	for _, g := range w.guests {
+		if lead := g.Lead(); !lead.IsZero() {
+			tie(g.ID, w.person(lead))
+		}
 		for _, id := range g.team {
 			tie(g.ID, w.person(id))
 		}

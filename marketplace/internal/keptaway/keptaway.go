@@ -52,7 +52,7 @@ func (o *Order) Owns(t Tie) bool { return slices.Contains(o.People, t.Person) }
 // Tie joins a member to a guest.
 type Tie struct {
 	Guest, Person marketplace.ID
-	Agreement     marketplace.ID  // a booking or pairing; zero for a named lead or pastoral contact
+	Agreement     marketplace.ID  // a booking or pairing; zero for a lead or pastoral contact
 	Room          safetyrows.Room // of a booking
 
 	Open    bool // it has not ended

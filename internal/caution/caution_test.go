@@ -71,6 +71,41 @@ func TestARefusalIsNotPrecededByAQuestion(t *testing.T) {
 	expect.Len(t, caution.Load(t.Context(), s.lead, m.Batch{Commands: []m.Command{s.confirm}}), 0)
 }
 
+func TestARequiredApprovalIsOnlyInTheRefusal(t *testing.T) {
+	s := newScene(t, m.RoleHost)
+	policy := safety.UsualPolicy()
+	policy.Required = true
+	s.Founder.Do(policy)
+	all, refusal := caution.Before(s.lead.View(), s.confirm)
+	expect.Contains(t, m.Sentence(refusal), "has not been approved")
+	expect.Len(t, all, 2, "her needs")
+}
+
+func TestASearchThatHasBeenOvertakenIsCheckedFirst(t *testing.T) {
+	s := newScene(t, m.RoleHost)
+	guest, rooms := s.lead.Arrival(), []m.ID{s.host.Room(), s.host.Room()}
+	s.lead.Do(m.CallHosts{Arrivals: []m.ID{guest}, Nights: s.Stay(35, 28), Rooms: rooms})
+	a, err := s.lead.View().Arrival(guest)
+	expect.NoError(t, err)
+	calls, err := a.CallsAt(s.lead.View())
+	expect.NoError(t, err)
+	s.Advance(calls[0].TurnEnds.Time().Sub(s.Now()))
+	s.lead.Do(m.AdvanceCalls{Arrival: guest, Again: new(m.Instant)})
+	a, err = s.lead.View().Arrival(guest)
+	expect.NoError(t, err)
+	for _, ask := range a.Calls[0].Asks {
+		s.confirm.Booking = ask.Request
+		s.host.Do(m.AcceptBooking{Booking: ask.Request})
+	}
+	expect.Equal(t, read(s.lead.View(), s.confirm, caution.Acknowledge),
+		"2 hosts have accepted. When you confirm one booking, the other will be cancelled.")
+
+	later := a.Facts
+	later.At += 3 * 24 * 60 * 60
+	s.lead.Do(m.ChangeArrival{Arrival: guest, Facts: later})
+	expect.Contains(t, read(s.lead.View(), s.confirm, caution.CheckFirst), "accepted different dates")
+}
+
 type unreadable struct{ m.View }
 
 func (unreadable) Opened(m.Ref) (map[m.Field]string, error) { return nil, errors.New("disk error") }

@@ -45,18 +45,6 @@ func TestASearchSaysWhatEachHostHasDone(t *testing.T) {
 		{"just asked", asIs, "has until … no more reserve rooms … Room: Attic … never not answered"},
 		{"their turn is over", func(*home) { x.Booking.RequestedAt = at(-9, 9) }, "The host of “Attic” has not answered yet"},
 		{"accepted", accept, "has accepted. Confirm the booking by 18 January"},
-		{"accepted twice", func(h *home) {
-			accept(h)
-			s.Requests = append(s.Requests, *x)
-		}, "2 hosts have accepted"},
-		{"accepted for other dates", func(h *home) {
-			accept(h)
-			s.Nights.To++
-		}, "accepted different dates"},
-		{"accepted without approval", func(h *home) {
-			accept(h)
-			x.Clearance = m.Clearance{Required: true, Unapproved: "Not approved."}
-		}, "Not approved."},
 		{"booked", state(m.StateConfirmed), "is booked"},
 		{"declined", state(m.StateDeclined), "“Attic” declined. … never Room: Attic"},
 		{"expired", state(m.StateExpired), "did not answer"},

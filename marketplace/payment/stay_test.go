@@ -39,6 +39,8 @@ func trustPays(nights int) m.PaymentTerms { return m.PaymentTerms{Payer: m.Payer
 func TestHowManyNightsTheTrustPaysFor(t *testing.T) {
 	usual := &m.PaymentDefaultSet{From: first - 30, Terms: trustPays(28)}
 	own := &m.PaymentSet{Booking: m.ID{1}, Terms: m.PaymentTerms{Payer: m.PayerTrust, Until: first + 4}}
+	elsewhere := booking(2, m.StateMoved, first-20, 10)
+	elsewhere.GuestOrg = "RXX"
 	for name, c := range map[string]struct {
 		source
 		want int
@@ -51,6 +53,7 @@ func TestHowManyNightsTheTrustPaysFor(t *testing.T) {
 		"back to the default":      {source{facts: []m.Fact{usual, own, &m.PaymentSet{Booking: m.ID{1}}}}, 28},
 		"a second room":            {source{[]m.Fact{usual}, []m.BookingRow{booking(2, m.StateMoved, first-20, 10)}}, 18},
 		"paid nights already used": {source{[]m.Fact{usual}, []m.BookingRow{booking(2, m.StateCompleted, first-30, 30)}}, 0},
+		"another trust's nights":   {source{[]m.Fact{usual}, []m.BookingRow{elsewhere}}, 28},
 		"a cancelled first room":   {source{[]m.Fact{usual}, []m.BookingRow{booking(2, m.StateCancelled, first-10, 10)}}, 28},
 	} {
 		stay, err := payment.Read(t.Context(), c.source, &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)})

@@ -143,7 +143,7 @@ func (n *Notice) Status(now marketplace.Instant) string {
 // Explanation goes with Status. It may be empty.
 func (n *Notice) Explanation(now marketplace.Instant) string {
 	if n.Call != "" && n.ForCoordinator {
-		return "They need to know that this has ended. Ask a coordinator before you contact them."
+		return "They need to know that this has ended. Before you contact them, ask a coordinator who is not involved."
 	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
 	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Stage == Asked && n.Tenancy != "" && !n.OfTrust {

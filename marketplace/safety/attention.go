@@ -145,7 +145,8 @@ type Attention struct {
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
 
-	OwnStops []safetyrows.OwnStop
+	OwnStops  []safetyrows.OwnStop
+	Oversight safetyrows.Oversight
 }
 
 // OlderComputersWords tells a coordinator what to do about OlderComputers. Settle cannot tell an older version from a
@@ -201,7 +202,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
 		})
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
-		a.OwnStops = d.ownStops()
+		a.OwnStops, a.Oversight = d.ownStops(), d.oversight()
 		return a, nil
 	})
 }

@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -114,8 +115,9 @@ func (c RemoveComputers) Decide(v marketplace.View) ([]marketplace.Draft, error)
 		theirs := d.copiesOfAll(stops)
 		switch {
 		case !d.isCoordinator():
+			instead := d.oversight()
 			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can remove the computers of someone "+
-				"who is stopped. Ask your coordinator.")
+				"who is stopped. %s", cmp.Or(instead.Appoint, "Ask "+cmp.Or(instead.Ask, "your coordinator")+"."))
 		case len(stops) == 0:
 			return nil, notStopped()
 		case !theirs.stillReceive():

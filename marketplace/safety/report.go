@@ -315,13 +315,18 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 // topicSafeguarding is the key of the pack text in which a trust names its safeguarding contact.
 const topicSafeguarding = "safeguarding"
 
-func (d *desk) emergency(org string) string {
+// safeguardingContact is empty if the trust has not named one.
+func (d *desk) safeguardingContact(org string) (contact string) {
 	all, err := d.index.Statements(marketplace.WordsSet{}.Kind())
 	d.found(err)
-	contact := "Then contact your trust’s safeguarding team. Your switchboard has their number."
 	for _, p := range marketplace.WordsOf(d.sys, all, org, d.today).For(org, topicSafeguarding, marketplace.English) {
 		contact = "Safeguarding contact: " + strings.TrimRight(p.Text, ". \n") + "."
 	}
+	return contact
+}
+
+func (d *desk) emergency(org string) string {
+	contact := cmp.Or(d.safeguardingContact(org), "Then contact your trust’s safeguarding team. Your switchboard has their number.")
 	return "If anyone is in immediate danger, call 999. " + contact +
 		" Settle keeps a record, but does not replace your trust’s safeguarding procedure."
 }

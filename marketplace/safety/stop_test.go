@@ -161,3 +161,32 @@ func TestTheCoordinatorHearsOfOlderComputers(t *testing.T) {
 	expect.Len(t, a.Displaced, 1)
 	expect.Equal(t, a.Displaced[0].Booking.ID, request)
 }
+
+func TestAStoppedLeadsOwnEntryCannotHideTheStop(t *testing.T) {
+	s := newScheme(t, marketplace.RoleLead)
+	stop := s.do(s.lea, safety.StopPlacements{Subject: s.room})
+	s.Later()
+	s.hana.Write(all(s, s.hana, safety.Hiding(stop, s.lea.Person))...)
+	expect.Equal(t, s.clearance(s.lea, s.room).Stopped, true)
+
+	s.otto.Write(all(s, s.otto, safety.Hiding(stop, s.lea.Person))...)
+	expect.Equal(t, s.clearance(s.lea, s.room).Stopped, false, "the same entry counts if another lead writes it")
+}
+
+func TestALeadIsNeverSentToAStoppedCoordinator(t *testing.T) {
+	s := newScheme(t)
+	s.report(safety.KindSafety)
+	expect.Equal(t, s.attention(s.lea).Oversight.Ask, "", "any coordinator will do")
+
+	s.do(s.lea, safety.StopPlacements{Subject: s.cora.Person})
+	expect.Contains(t, s.attention(s.lea).Oversight.Advice, "Do not discuss this with Cora Coordinator. Speak to")
+	expect.Contains(t, s.refused(s.lea, safety.RemoveComputers{Subject: s.cora.Person}, marketplace.NotAllowed), "recovery file")
+	expect.Equal(t, s.attention(s.cora).Oversight.Ask, "", "she learns nothing")
+
+	s.Join("Reg Istrar", "RA2", marketplace.RoleRegistrar)
+	expect.Contains(t, s.attention(s.lea).Oversight.Appoint, "ask Reg Istrar to appoint")
+
+	s.leadingCoordinator()
+	expect.Equal(t, s.attention(s.lea).Oversight.Ask, "Cal Coordinator")
+	expect.Equal(t, s.attention(s.lea).Oversight.Advice, "")
+}

@@ -118,8 +118,8 @@ func (r *reader) removeComputersText(x *safety.Invited) text {
 // arrangeByPhone is the next step for a guest whose booking could be traced.
 const arrangeByPhone = "Arrange a bed by phone, without requesting or blocking the room in Settle."
 
-const whyByPhone = marketplace.TraceWarning + " You can book the bed once a coordinator has removed that person’s computers. " +
-	"Ask the new host not to tell anyone where the guest is."
+const whyByPhone = marketplace.TraceWarning + " You can book the bed once a coordinator who is not involved has removed " +
+	"that person’s computers. Ask the new host not to tell anyone where the guest is."
 
 // asksForRoom reports whether a way would put a new room on record.
 func asksForRoom(w marketplace.Way) bool {

@@ -112,6 +112,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"person needs another contact", "people need another contact"),
 	taskCoverTrust: kind(warning, TopicPeople, "View people",
 		"trust needs another recruitment lead", "trusts need another recruitment lead"),
+	taskNoOversight: kind(warning, TopicStops, "View stopped placements",
+		"stop needs another coordinator", "stops need another coordinator"),
 	taskOlderComputers: kind(warning, TopicStops, "View stopped placements",
 		"stop may not be seen on every lead’s computer", "stops may not be seen on every lead’s computer"),
 	taskPlansNotPrivate: kind(warning, TopicStops, "View stopped placements",

@@ -55,7 +55,7 @@ func (r *reader) phoneText(n notice.Notice) text {
 		t.ways = []marketplace.Way{{Label: n.ContactedLabel(), Do: told}}
 	}
 	if n.ForCoordinator {
-		t.title = "Ask a coordinator to contact " + n.Who()
+		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
 	} else if n.Phone != "" {
 		t.title += " on " + n.Phone
 	} else {

@@ -20,6 +20,7 @@ const (
 	taskConfirmComputer  marketplace.TaskKind = "confirm_computer"
 	taskReplaceContact   marketplace.TaskKind = "replace_contact"
 	taskCoverTrust       marketplace.TaskKind = "cover_trust"
+	taskNoOversight      marketplace.TaskKind = "no_coordinator_can_act"
 	taskReviewStop       marketplace.TaskKind = "review_stop"
 	taskRenewApproval    marketplace.TaskKind = "renew_approval"
 	taskApprove          marketplace.TaskKind = "approve"
@@ -179,10 +180,13 @@ func (r *reader) wouldAccept(c marketplace.Command) bool {
 	return err == nil
 }
 
+// overseer is who a lead should ask about someone who is stopped.
+func (r *reader) overseer() string { return cmp.Or(r.rows.Safety.Oversight.Ask, "a coordinator") }
+
 func (r *reader) notToldWords(who string) string {
 	words := "The " + who + " has not been told."
 	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
-		words += " Ask a coordinator before you contact the " + who + "."
+		words += " Ask " + r.overseer() + " before you contact the " + who + "."
 	}
 	return words
 }
@@ -222,6 +226,13 @@ func (r *reader) findStopTasks() {
 			title: "This computer is waiting for information from another lead’s computer",
 			detail: safety.StopsAwaited + " Settle will get the list when " +
 				r.advice("another lead or a coordinator next connects.", "you swap transfer files with another lead or a coordinator."),
+		})
+	}
+	if instead := attention.Oversight; instead.Advice != "" {
+		r.addWorded(task{kind: taskNoOversight, urgent: true}, text{
+			title: "No coordinator can help with the stopped placements", detail: instead.Advice, also: instead.Appoint,
+			why: "Only a coordinator who is not involved can remove a stopped person’s computers or resume placements. " +
+				"Other members will see that there is a new coordinator.",
 		})
 	}
 	for _, vacancy := range attention.Vacancies {

@@ -82,7 +82,7 @@ func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.Canvas
 	for _, b := range d.Bookings {
 		if s.stay.stopped[b.Booking] {
 			banners = append(banners, xwidget.NewBanner(xwidget.BannerError, name(d)+" needs another room",
-				"“"+b.RoomTitle+"” is not available. Settle has not told the host, so ask a coordinator before you contact the host.",
+				"“"+b.RoomTitle+"” is not available. Settle has not told the host. Before you contact them, ask a coordinator who is not involved.",
 				compact(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })))
 		}
 	}

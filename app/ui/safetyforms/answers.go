@@ -81,7 +81,7 @@ func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefing
 		briefing, happened = b.host, "Placements with "+b.host.About+" have been stopped. Settle does not tell the host, "+
 			"and the booking has not been cancelled."
 		next = "Ask the guest whether they need somewhere else to sleep tonight, and find them another room. " +
-			"Phone a coordinator before anyone speaks to the host."
+			"Before anyone speaks to the host, phone a coordinator who is not involved."
 	}
 	happened = desk.Sharing().WithDelay(happened)
 	content := xwidget.VBox(look.Space16, paragraph(happened), xwidget.NewText(xwidget.Strong, next), xwidget.NewInsetText(briefing.Emergency))

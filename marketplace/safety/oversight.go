@@ -1,0 +1,62 @@
+package safety
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
+)
+
+// oversight says who a lead can turn to when "ask a coordinator" could send them to someone whom a stop covers.
+func (d *desk) oversight() (o safetyrows.Oversight) {
+	var covered []marketplace.ID
+	for _, s := range d.stops().all {
+		covered = with(covered, s.hidden...)
+	}
+	if len(covered) == 0 || d.isCoordinator() {
+		return o
+	}
+	free, involved := d.holders(marketplace.RoleCoordinator, covered)
+	if len(free) > 0 {
+		if len(involved) > 0 {
+			o.Ask = strings.Join(free, " or ")
+		}
+		return o
+	}
+	o.Ask = "your trust’s safeguarding team"
+	o.Advice = strings.TrimSpace(d.guardianAdvice(&matter{cover: cover{hidden: covered}, org: d.me.Org}) + " " + d.safeguardingContact(d.me.Org))
+	if len(involved) > 0 {
+		o.Advice = "Do not discuss this with " + plural.And(involved) + ". " + o.Advice
+	}
+	o.Appoint = "Once any guests are safe, " + d.howToAppoint(covered)
+	return o
+}
+
+func (d *desk) howToAppoint(covered []marketplace.ID) string {
+	if d.me.Roles.Has(marketplace.RoleRegistrar) {
+		return "make a colleague a coordinator on the People page."
+	}
+	if registrars, _ := d.holders(marketplace.RoleRegistrar, covered); len(registrars) > 0 {
+		return "ask " + strings.Join(registrars, " or ") + " to appoint another coordinator. Do not say why."
+	}
+	return "ask IT to run “settlectl recover” on your computer with the system’s recovery file. " +
+		"You can then appoint another coordinator on the People page."
+}
+
+// holders names the members who have a role and a computer, divided by whether a stop covers them.
+func (d *desk) holders(role marketplace.Roles, covered []marketplace.ID) (free, involved []string) {
+	for id, device := range d.sys.Devices {
+		switch a, member := d.sys.ActorOf(id); {
+		case !member || device.Revoked || !a.Roles.Has(role):
+		case slices.Contains(covered, a.Person):
+			involved = with(involved, d.personName(a.Person))
+		default:
+			free = with(free, d.personName(a.Person))
+		}
+	}
+	slices.Sort(free)
+	slices.Sort(involved)
+	return free, involved
+}

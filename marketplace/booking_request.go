@@ -204,7 +204,7 @@ func gatherParty(v View, ids []ID, find func(ID) (*Arrival, error)) (*party, err
 			return nil, err
 		}
 		p.names = append(p.names, name)
-		p.add(id, a.Facts.Unsealed(opened).Needs)
+		p.add(id, a.Facts.Unsealed(opened).Needs, opened[fieldWomensRoom])
 	}
 	return p, nil
 }

@@ -60,7 +60,7 @@ func (c CallHosts) Decide(v View) ([]Draft, error) {
 	var first error
 	for i, room := range c.Rooms {
 		// The lead may have pinned the first room, knowing that its host is back.
-		known := fit.HostAway | fit.WomenOnly.If(c.AllWomen)
+		known := fit.HostAway | fit.JustDeclined | fit.WomenOnly.If(c.AllWomen)
 		drafts, err := s.ask(v, room, unsuggested&^known.If(i == 0), []Draft{{Fact: &call.Facts}})
 		if !isRefusal(err) {
 			return drafts, err
@@ -267,7 +267,7 @@ func (s *CallStatus) readPerson(v View, a *Arrival) error {
 	}
 	opened, err := a.Opened(v.Opened)
 	s.coming = append(s.coming, a)
-	s.party.add(a.ID, a.Facts.Unsealed(opened).Needs)
+	s.party.add(a.ID, a.Facts.Unsealed(opened).Needs, opened[fieldWomensRoom])
 	if history, ok := historyOf(v); ok && err == nil && !s.party.traceable {
 		s.party.traceable, err = history.Traceable(v, a.ID)
 	}

@@ -97,9 +97,13 @@ type Personal struct {
 	Taxi, TaxiPhone string // the firm that takes them from the airport
 	Wish            string // about a volunteer; see [Personal.VolunteerWish]
 	TaxiFare        string // who pays, in words for the pack
+	WomensRoom      string // whether they can have a room for women: "yes", "no" or empty
 }
 
-const fieldTaxiFare Field = 194
+const (
+	fieldTaxiFare   Field = 194
+	fieldWomensRoom Field = 227
+)
 
 // personalField ties one text of [Personal] to the sealed field that stores it.
 type personalField struct {
@@ -125,6 +129,7 @@ func (p *Personal) texts() []personalField {
 		{fieldTaxiPhone, "taxi phone number", MaxName, true, &p.TaxiPhone},
 		{fieldVolunteerWish, "wish about a volunteer", MaxProse, true, &p.Wish},
 		{fieldTaxiFare, "taxi fare", MaxName, true, &p.TaxiFare},
+		{fieldWomensRoom, "answer about rooms for women", MaxName, true, &p.WomensRoom},
 	}
 }
 

@@ -6,7 +6,7 @@ import "slices"
 // entry's time, so an entry written after a deadline is void whenever it arrives.
 func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine bool) {
 	switch fact := e.Fact.(type) {
-	case nil, *RoomOwner, *RoomListed, *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomRules, *RoomPhotoAdded, *RoomPhotoRemoved,
+	case nil, *CommuteStated, *RoomOwner, *RoomListed, *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomRules, *RoomPhotoAdded, *RoomPhotoRemoved,
 		*RoomOffered, *RoomPhotosErased, *RoomBlockAsked, *KeeperHanded, *KeeperTaken, *KeeperCovered,
 		*KeeperBegan, *KeeperBlocked, *KeeperOpened, *BookingDrafted, *BookingRequested:
 		return Applied, "", false
@@ -448,7 +448,7 @@ func (f *roomFold) beginBooking(e *Entry, facts *BookingFacts, state BookingStat
 	if outcome != Applied && !promised {
 		return outcome, why
 	}
-	b := &Booking{ID: id, Began: e.Ref, Area: f.room.Facts.Area, Included: f.room.Facts.Included, fit: f.room.Facts.fit()}
+	b := &Booking{ID: id, Began: e.Ref, Area: f.room.Facts.Area, Included: f.room.Facts.Included, fit: f.room.fit()}
 	b.ask(e, facts, policy, state)
 	f.bookings[id] = b
 	f.room.Bookings = append(f.room.Bookings, b)
@@ -502,7 +502,7 @@ func (f *roomFold) sendDraft(e *Entry, fact *BookingRequested) (Outcome, string)
 	if outcome != Applied && !promised || outcome == Void && why == "price" {
 		return outcome, why
 	}
-	b.Began, b.Included, b.fit = e.Ref, f.room.Facts.Included, f.room.Facts.fit()
+	b.Began, b.Included, b.fit = e.Ref, f.room.Facts.Included, f.room.fit()
 	b.ask(e, facts, policy, StateRequested)
 	return outcome, why
 }

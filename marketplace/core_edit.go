@@ -67,7 +67,7 @@ var fieldNames = map[Field]string{
 	FieldEmail: "e-mail", FieldTitle: "title", FieldDescription: "description",
 	FieldHouseRules: "house rules", FieldAddress: "address", FieldDoorNotes: "door notes", FieldOffers: "note", FieldVouchedBy: "who vouches",
 	FieldGasSafety: "gas check", FieldSmokeAlarm: "smoke alarm", FieldCOAlarm: "carbon monoxide alarm", FieldElectrical: "electrical check",
-	FieldNeeds: "needs", FieldLanguages: "languages", FieldRoute: "route",
+	FieldNeeds: "needs", FieldLanguages: "languages", FieldRoute: "route", FieldHousehold: "pets, people or availability",
 }
 
 // fieldName names a field in a message about a replaced edit. A field without a name is not reported.

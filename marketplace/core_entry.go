@@ -337,6 +337,7 @@ var kinds = func() map[string]kind {
 	add(of[RoomReconfirmed](AggregateRoom, false))
 	add(of[RoomChecked](AggregateRoom, false))
 	add(of[RoomDeclared](AggregateRoom, false))
+	add(of[CommuteStated](AggregateRoom, false))
 	add(of[RoomOffered](AggregateRoom, false))
 	add(of[RoomClaimed](AggregateRoom, false))
 	add(of[RoomRules](AggregateRoom, false))

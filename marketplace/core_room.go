@@ -39,6 +39,9 @@ type Room struct {
 	FirstOwner ID // tells the rooms of two merged members apart
 
 	OfferedAt Instant // when its host first sent it to their trust; zero if they never did
+
+	Commutes      []Commute // at most one for each workplace
+	householdEdit Ref       // the entry that last set FieldHousehold
 }
 
 // Photo is one photo of a room.
@@ -287,8 +290,12 @@ func (f *BookingFacts) valid() bool {
 	return f.Dates.Valid() && f.Week > 0 && f.Week <= maxWeek && f.Deadline.Valid() && !f.Lead.IsZero()
 }
 
+// FieldHousehold is a text of a listing: its pets, who lives there and when the room is free, a line each.
+const FieldHousehold Field = 226
+
 var roomShape = recordShape{
-	fields: []Field{FieldTitle, FieldDescription, FieldHouseRules},
+	fields: []Field{FieldTitle, FieldDescription, FieldHouseRules, FieldHousehold},
+	added:  []Field{FieldHousehold},
 	facts: map[uint]string{
 		1: "home", 5: "postcode", 7: "rental area", 8: "bed", 9: "bathroom", 10: "shared space", 11: "what it has", 12: "what the rent includes",
 		13: "number of guests", 14: "household", 15: "least nights", 16: "most nights", 17: "notice", 18: "days between guests",

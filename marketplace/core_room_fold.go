@@ -104,7 +104,7 @@ func (f *roomFold) createRoom(index int) bool {
 	at := e.Clock.Instant()
 	r := &Room{
 		ID: e.Subject, Facts: fact.Facts.clone(), State: RoomDraft, ListedAt: at, ConfirmedOn: at.Date(),
-		Keeper: keeps.Keeper, Epoch: len(f.occ.epochs), Kept: keeps.Epoch, Text: e.Ref, Sealed: []Ref{e.Ref},
+		Keeper: keeps.Keeper, Epoch: len(f.occ.epochs), Kept: keeps.Epoch, Text: e.Ref, Sealed: []Ref{e.Ref}, householdEdit: e.Ref,
 	}
 	r.Facts.Pending = r.Facts.Pending && r.Facts.Import != [16]byte{} && r.Facts.Guards != AllGuards
 	f.room = r

@@ -52,7 +52,7 @@ func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine boo
 		f.consents[e.Ref] = e
 	case *RoomListed:
 		return Void, "born_already", true
-	case *RoomOwner, *RoomPhotosErased, *RoomOffered:
+	case *RoomOwner, *RoomPhotosErased, *RoomOffered, *CommuteStated:
 	case *RoomChanged, *RecordEdited, *RoomPriced, *RoomMoved, *RoomReconfirmed, *RoomChecked, *RoomDeclared, *RoomClaimed, *RoomPhotoAdded, *RoomPhotoRemoved, *RoomBlockAsked:
 	default:
 		return Applied, "", false
@@ -116,6 +116,8 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 		return r.nameOwner(f.sys, actor, fact, e)
 	case *RoomPhotosErased:
 		return r.erasePhotos(f.sys, actor, fact, on)
+	case *CommuteStated:
+		return r.stateCommute(actor, fact)
 	case *RoomClaimed:
 		return f.claim(e, actor, fact, on)
 	case *RoomBlockAsked:
@@ -191,9 +193,16 @@ func (f *roomFold) change(e *Entry, actor Actor, next *RoomFacts, on Date) (Outc
 	if facts.Home != was.Home {
 		r.HomeSince = e.Clock.Instant()
 	}
+	outcode := was.Outcode
 	f.merger.begin(r.Text)
 	r.Facts = mergeChange(&f.merger, e, actor.Person, r.Facts, facts, func(merged *RoomFacts) bool { return merged.takeRules(&facts) })
 	r.Text, r.Merged = f.merger.result()
+	if r.Facts.Outcode != outcode {
+		r.Commutes = nil
+	}
+	if edit := f.merger.edits[e.Ref]; edit != nil && slices.Contains(edit.Fields, FieldHousehold) {
+		r.householdEdit = e.Ref
+	}
 	r.Sealed = append(r.Sealed, e.Ref)
 	r.ConfirmedOn = max(r.ConfirmedOn, on)
 	return Applied, ""

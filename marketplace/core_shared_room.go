@@ -73,15 +73,18 @@ func (b *Booking) hasBegun(today Date) bool { return today >= b.Dates.From || !b
 
 // roomFit is the part of a listing that a guest's needs are compared with.
 type roomFit struct {
-	guests   int
-	features Features
-	bathroom Bathroom
-	adults   int // who live there
-	outcode  string
+	guests    int
+	features  Features
+	bathroom  Bathroom
+	adults    int // who live there
+	outcode   string
+	household Ref
+	commutes  []Commute
 }
 
-func (f *RoomFacts) fit() roomFit {
-	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode}
+func (r *Room) fit() roomFit {
+	f := &r.Facts
+	return roomFit{f.Guests, f.Features, f.Bathroom, f.Household.Adults, f.Outcode, r.householdEdit, r.Commutes}
 }
 
 // noteFit remembers the listing as it is at a briefing, because bookings are folded after all changes to the listing.
@@ -89,7 +92,7 @@ func (f *roomFold) noteFit(e *Entry) {
 	if f.fits == nil {
 		f.fits = map[Ref]roomFit{}
 	}
-	f.fits[e.Ref] = f.room.Facts.fit()
+	f.fits[e.Ref] = f.room.fit()
 }
 
 // briefHost applies new details of the guests. Unless they are for a new computer, the lead has checked the room again.

@@ -3,6 +3,7 @@ package marketplace
 import (
 	"cmp"
 	"math"
+	"reflect"
 	"slices"
 	"strconv"
 )
@@ -201,7 +202,7 @@ func misfit(cause GapCause, about ID, nights Range, until Instant) Gap {
 }
 
 // ChangedSince reports whether the room's size or features have changed since a lead chose it for a booking.
-func (r *Room) ChangedSince(b *Booking) bool { return b.fit != r.Facts.fit() }
+func (r *Room) ChangedSince(b *Booking) bool { return !reflect.DeepEqual(b.fit, r.fit()) }
 
 // MisfitOf returns the gap of help that was declined, has an [Objection], or is now for more people than the car takes.
 // Its Kind is zero if there is none. The caller must leave out a declined request that another has replaced.

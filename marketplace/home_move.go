@@ -43,7 +43,7 @@ func (b *batchView) followAddress(h *Home, address string) error {
 	return err
 }
 
-// relocate makes a change of address. Another house has none of the old one's safety checks, permission or way in, so
+// relocate makes a change of address. Another house has none of the old one's safety checks, permission, journeys or way in, so
 // its listing is paused until the checks are entered.
 func (b *batchView) relocate(c ChangeRoom, moved bool) error {
 	if !moved {
@@ -63,6 +63,7 @@ func (b *batchView) relocate(c ChangeRoom, moved bool) error {
 	if err != nil {
 		return err
 	}
+	b.take(r.restoreCommutes(&Room{Facts: r.Facts}))
 	declared, contact := r.Declared(), *cmp.Or(c.Contact, &ContactChange{})
 	declared.Consents, contact.DoorNotes = false, cmp.Or(contact.DoorNotes, new(""))
 	c.Declared, c.Contact, c.Safety = &declared, &contact, &RoomSafety{VouchedBy: listed[FieldVouchedBy]}

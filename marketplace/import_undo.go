@@ -103,7 +103,7 @@ func copiesOfName(v View, arrival ID) (refs []Ref, _ error) {
 func importKind(f Fact) bool {
 	switch f.(type) {
 	case *ArrivalRecorded, *ArrivalChanged, *ArrivalReopened, *RoomListed, *RoomChanged, *RoomPriced, *KeeperBlocked, *RoomBlockAsked, *OfferMade, *OfferChanged,
-		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *TeamNamed, *AnswersGiven, *StepTicked:
+		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *CommuteStated, *TeamNamed, *AnswersGiven, *StepTicked:
 		return true
 	}
 	return false
@@ -261,6 +261,7 @@ func (u *undoing) room(v View) ([]Draft, error) {
 	}
 	change := ChangeRoom{Room: u.id, Facts: was.Facts, Declared: new(was.Declared()), Words: &RoomWords{
 		Title: text[FieldTitle], Description: text[FieldDescription], HouseRules: text[FieldHouseRules],
+		Notes: HouseholdIn(text[FieldHousehold], was.Facts.Features),
 	}}
 	if was.Facts.Pending && !is.Facts.Pending {
 		return nil, Errorf(Changed, "The import completed this room’s listing. Edit the listing to correct any wrong answers.")
@@ -290,6 +291,7 @@ func (u *undoing) room(v View) ([]Draft, error) {
 		}
 		drafts = append(drafts, next...)
 	}
+	drafts = append(drafts, is.restoreCommutes(was)...)
 	if was.Owner != is.Owner {
 		drafts = append(drafts, Draft{Fact: &RoomOwner{Of: u.id, Person: was.Owner}})
 	}

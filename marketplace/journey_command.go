@@ -420,6 +420,7 @@ func (a *Arrival) CopiesDue(v View) ([]Draft, error) {
 		delete(fields, FieldNote)
 		delete(fields, FieldReference)
 		delete(fields, fieldVolunteerWish)
+		delete(fields, fieldWomensRoom)
 		due = append(due, a.journeyDraft(sys, today, &JourneyCopied{Arrival: a.ID, For: to, Changes: a.changes}, fields))
 	}
 	return due, err

@@ -4,7 +4,7 @@ package marketplace
 const (
 	// ListingShown says what Settle shows to other members.
 	ListingShown = "Once you publish, every member can see the host’s name and trust, the listing, its photos and the " +
-		"household details. They see the first part of the postcode and the location to about half a mile. " +
+		"household details. They see the first part of the postcode and any journey times, but not the address. " +
 		"Recruitment leads and coordinators can also see the room’s calendar and bookings."
 
 	// ListingStored says what is on every disk although Settle does not show it.

@@ -93,7 +93,8 @@ var needInNote = regexp.MustCompile(`allerg|asthma|wheelchair|stairs|step free|g
 	`\b(pets?|cats?|dogs?|wife|husband|partner|spouse|child|children|kids|baby|family of|dependants?)\b`)
 
 // OtherNeeds returns the lines of the note that placing cannot take into account: needs that an import did not
-// understand, and anything else that reads like one.
+// understand, and anything else that reads like one. They keep a booking from being confirmed with a whole cohort.
+// To show a lead the note, use [Personal.Notes].
 func (p Personal) OtherNeeds() (all []string) {
 	for line := range strings.Lines(p.Note) {
 		label, need, _ := strings.Cut(line, ":")

@@ -3,7 +3,9 @@ package marketplace
 import (
 	"slices"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/household"
 )
 
 // Party is the guests who need one room.
@@ -11,27 +13,38 @@ type Party struct {
 	Arrivals []ID // empty if nobody has been chosen yet
 	People   int  // on the booking, so without their families
 	Needs    Needs
+	// Workplaces are where they have to get to. See [Party.Locate].
+	Workplaces []assets.Place
 
-	mayHaveMen bool // someone did not ask for a women-only home
+	mayHaveMen bool // someone is not known to be able to have a room for women
+	hasMen     bool // someone is known not to be
 	traceable  bool
 	reported   bool
-	otherNeeds []string
+	otherNeeds bool // see [Personal.OtherNeeds]
+	notes      []string
+	jobs       []job
 }
+
+type job struct{ employer, site string }
 
 // PartyOf returns the party of some arrivals.
 func PartyOf(guests ...*ArrivalRow) (p Party) {
 	for _, g := range guests {
-		p.add(g.Arrival, g.Needs)
+		p.add(g.Arrival, g.Needs, g.Personal.WomensRoom)
 		p.traceable = p.traceable || g.Traceable
 		p.reported = p.reported || g.Reported
-		p.otherNeeds = append(p.otherNeeds, g.Personal.OtherNeeds()...)
+		p.otherNeeds = p.otherNeeds || len(g.Personal.OtherNeeds()) > 0
+		p.notes = append(p.notes, g.Personal.Notes()...)
+		p.jobs = append(p.jobs, job{g.Org, g.Site})
 	}
 	return p
 }
 
-func (p *Party) add(arrival ID, needs Needs) {
+func (p *Party) add(arrival ID, needs Needs, womensRoom string) {
 	p.Arrivals, p.People, p.Needs = append(p.Arrivals, arrival), p.People+1, p.Needs|needs
-	p.mayHaveMen = p.mayHaveMen || needs&NeedWomenOnly == 0
+	p.hasMen = p.hasMen || womensRoom == WomensRoomNo
+	loneWoman := womensRoom == WomensRoomYes && needs.Heads(1) == 1 // the answer says nothing about her family
+	p.mayHaveMen = p.mayHaveMen || p.hasMen || needs&NeedWomenOnly == 0 && !loneWoman
 }
 
 func (p *Party) includesAny(arrivals []ID) bool {
@@ -47,6 +60,7 @@ type Placement struct {
 	Now    Instant
 	System *System // only needed for the findings in fit.Listing
 
+	Household   household.Notes
 	Clearance   Clearance
 	Avoided     []ID    // arrivals who had a safety incident with the host
 	AwayUntil   Date    // the latest [Room.HostAwayUntil] of the host's rooms
@@ -74,10 +88,13 @@ func (p *Placement) Check(asked fit.Findings) fit.Findings {
 		found |= fit.Taken.If(!p.Room.freeBut(p.Nights, p.booking)) | fit.NoGap.If(p.tooClose() != nil) |
 			fit.Reopening.If(p.reopening() != Range{}) | fit.SameBed.If(overlapsAny(p.twinNights, p.Nights))
 	}
-	if asked.Has(fit.TurnedDown | fit.Declined | fit.Requests) {
+	if asked.Has(fit.TurnedDown | fit.Refusals | fit.Requests) {
 		found |= p.checkHistory(asked)
 	}
-	if asked.Has(fit.Questions) {
+	if asked.Has(fit.Journey) {
+		found |= p.checkJourney()
+	}
+	if asked.Has(fit.Questions | fit.ToRead) {
 		found |= p.checkQuestions()
 	}
 	return found & asked
@@ -94,6 +111,7 @@ func (p *Placement) checkHost() fit.Findings {
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
 		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
 		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
+		fit.HasPets.If(p.Party.Needs&NeedNoPets != 0 && p.Household.Pets != "") |
 		fit.SharedBathroom.If(p.Party.Needs&NeedOwnBathroom != 0 && f.Bathroom == BathroomShared)
 }
 
@@ -139,11 +157,17 @@ func (p *Placement) reopening() Range {
 	return Range{}
 }
 
+// refusalRespected is for how many days a host who has declined some nights is not suggested for them.
+const refusalRespected = 14
+
 func (p *Placement) checkHistory(asked fit.Findings) (found fit.Findings) {
 	for _, b := range p.Room.Bookings {
 		theirs := p.Party.includesAny(b.Facts.People)
 		found |= fit.TurnedDown.If(theirs && b.rulesOut(p.Nights))
-		found |= fit.Declined.If(b.State == StateDeclined && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights))
+		if b.State == StateDeclined && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights) {
+			lately := p.Now.Date() <= b.EndedAt.Date()+refusalRespected
+			found |= fit.JustDeclined.If(lately) | fit.Declined.If(!lately)
+		}
 		switch {
 		case b.State != StateRequested, !p.Room.withGap(b.Dates).Overlaps(p.Nights), slices.Contains(p.sent, b.ID):
 		case theirs:
@@ -152,7 +176,7 @@ func (p *Placement) checkHistory(asked fit.Findings) (found fit.Findings) {
 			found |= fit.AskedByOthers.If(b.awaitsAnswer(p.Now))
 		}
 	}
-	return found
+	return found &^ fit.Declined.If(found.Has(fit.JustDeclined))
 }
 
 // rulesOut reports whether the host refused some of the nights, or the guests gave up the room because of the room itself.
@@ -166,7 +190,11 @@ func (b *Booking) rulesOut(nights Range) bool {
 func (p *Placement) checkQuestions() fit.Findings {
 	f := &p.Room.Facts
 	open := p.Party.Needs.Unsaid(f) &^ needsOfSize
-	found := fit.Noted.If(len(p.Party.otherNeeds) > 0) |
+	if p.Household.Pets != "" { // there is nothing to ask
+		open &^= NeedNoPets
+	}
+	found := fit.Noted.If(p.Party.otherNeeds) | fit.Remarked.If(len(p.Party.notes) > 0 && !p.Party.otherNeeds) |
+		fit.SometimesFree.If(p.Household.Availability != "") |
 		fit.AskKitchen.If(open&(NeedVegetarianKitchen|NeedHalalKitchen) != 0 && !f.Features.Has(Kitchen))
 	for _, c := range needCautions {
 		found |= c.code.If(open&c.need != 0)

@@ -23,6 +23,7 @@ func ReadParty(v View, arrivals []ID) (Party, error) {
 			return Party{}, err
 		}
 		guests[i].Needs, guests[i].Personal = a.Facts.Unsealed(opened).Needs, PersonalOf(opened)
+		guests[i].Org, guests[i].Site = a.Facts.Org, a.Facts.Site
 		if history, ok := historyOf(v); ok {
 			if guests[i].Traceable, err = history.Traceable(v, id); err != nil {
 				return Party{}, err
@@ -58,6 +59,12 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 	if asked.Has(fit.Clearance) {
 		p.Clearance, err = p.Room.Clearance(v)
 	}
+	if err == nil && (asked.Has(fit.Questions|fit.ToRead) || asked.Has(fit.HasPets) && p.Party.Needs&NeedNoPets != 0) {
+		p.Household, err = p.Room.ReadHousehold(v)
+	}
+	if err == nil && asked.Has(fit.Journey) {
+		err = p.readWorkplaces(v)
+	}
 	if err == nil && asked.Has(fit.Avoided) {
 		p.Avoided, err = p.Room.avoidedBy(v)
 	}
@@ -72,6 +79,14 @@ func (p *Placement) read(v View, asked fit.Findings) (err error) {
 	}
 	if err == nil && asked.Has(fit.Lodgers) {
 		err = p.readLodgers(v)
+	}
+	return err
+}
+
+func (p *Placement) readWorkplaces(v View) error {
+	ref, err := referenceOf(v)
+	if err == nil {
+		p.Party.Locate(ref)
 	}
 	return err
 }
@@ -154,7 +169,7 @@ func (p *Placement) readLodgers(v View) error {
 func (d *RoomDetail) Placement(nights Range, now Instant, guests ...*ArrivalRow) *Placement {
 	p := &Placement{
 		Room: &d.Room, Party: PartyOf(guests...), Nights: nights, Now: now, Clearance: d.Clearance, Avoided: d.Avoided,
-		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit, MaybeTaken: d.MaybeTaken,
+		AwayUntil: max(d.AwayUntil, d.HostAwayUntil()), LodgerLimit: d.LodgerLimit, MaybeTaken: d.MaybeTaken, Household: d.Household,
 	}
 	for _, stay := range d.LodgerStays { // the home is fullest on somebody's first night
 		first, there := max(stay.From, nights.From), 0

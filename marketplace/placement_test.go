@@ -3,6 +3,7 @@ package marketplace
 import (
 	"testing"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/fit"
 )
@@ -33,6 +34,12 @@ func TestPlacementFindings(t *testing.T) {
 	unapproved := func(required bool) edit {
 		return func(p *Placement) { p.Clearance = Clearance{Unapproved: "Not approved.", Required: required} }
 	}
+	works := func(north float64, stated ...Commute) edit {
+		return func(p *Placement) {
+			p.Room.Facts.Cell.Lat, p.Room.Commutes = 5100, stated
+			p.Party.Workplaces = []assets.Place{{Code: "H", Name: "the hospital", Lat: 51 + north}}
+		}
+	}
 
 	var seen fit.Findings
 	for _, c := range []struct {
@@ -51,7 +58,7 @@ func TestPlacementFindings(t *testing.T) {
 		{"too short", func(p *Placement) { p.Room.Facts.MinNights = 29 }, fit.TooShort},
 		{"too long", func(p *Placement) { p.Room.Facts.MaxNights = 27 }, fit.TooLong},
 		{"too soon", func(p *Placement) { p.Room.Facts.NoticeDays = 11 }, fit.TooSoon},
-		{"two in a single", func(p *Placement) { p.Party.add(bea, 0) }, fit.TooMany | fit.FamilyTooLarge},
+		{"two in a single", func(p *Placement) { p.Party.add(bea, 0, "") }, fit.TooMany | fit.FamilyTooLarge},
 		{"taken", booked(bea, held), fit.Taken},
 		{"booked in what may be the same bed", func(p *Placement) { p.MaybeTaken = []Range{nights} }, fit.MaybeSameBed},
 		{"taken in its other listing", func(p *Placement) { p.twinNights = []Range{nights} }, fit.SameBed},
@@ -87,6 +94,15 @@ func TestPlacementFindings(t *testing.T) {
 		{"some kitchen", needs(NeedHalalKitchen, Kitchen, 0), fit.AskOther},
 		{"a halal kitchen", needs(NeedHalalKitchen, HalalKitchen, 0), 0},
 		{"no answer about the household", needs(NeedsOfHealth|NeedWomenOnly, 0, 0), fit.Health | fit.AskWomenOnly},
+		{"any other note", func(p *Placement) { p.Party = PartyOf(&ArrivalRow{Personal: Personal{Note: "Likes tea"}}) }, fit.Remarked},
+		{"just declined for another guest", booked(bea, Booking{State: StateDeclined, EndedAt: now}), fit.JustDeclined},
+		{"a dog", func(p *Placement) { p.Party.Needs, p.Household.Pets = NeedNoPets, "Dog" }, fit.HasPets},
+		{"term time", func(p *Placement) { p.Household.Availability = "Term time" }, fit.SometimesFree},
+		{"work is close", works(0.04), 0},
+		{"work is far", works(0.05), fit.UncheckedJourney},
+		{"an hour to work", works(0.05, Commute{"H", "bus", 60}), 0},
+		{"over an hour to work", works(0.01, Commute{"H", "bus", 65}), fit.LongJourney},
+		{"a journey to another hospital", works(0.05, Commute{"X", "bus", 10}), fit.UncheckedJourney},
 		{"a note", func(p *Placement) { p.Party = PartyOf(&ArrivalRow{Personal: Personal{Note: "Needs: a cot"}}) }, fit.Noted},
 	} {
 		p := &Placement{

@@ -110,10 +110,7 @@ func (p *Placement) Cautions(found fit.Findings) []string { return p.cautions(fo
 
 func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) {
 	for code := range found.Each() {
-		if code == fit.FamilyTooLarge {
-			all = append(all, fmt.Sprintf("This room sleeps %d, but %s are coming.", p.Room.Facts.capacity(),
-				plural.Count(p.Party.Needs.Heads(p.Party.People), "person", "people")))
-		} else if words, ok := fixedCautions[code]; ok {
+		if words := p.caution(code); words != "" {
 			all = append(all, words)
 		}
 	}
@@ -128,10 +125,32 @@ func (p *Placement) cautions(found fit.Findings, confirmed bool) (all []string) 
 			all = append(all, c.doubt+" Ask the host first.")
 		}
 	}
+	notes := "“" + strings.Join(p.Party.notes, "; ") + "”. " + p.Household.Company()
 	if found.Has(fit.Noted) {
-		all = append(all, "Check that the host can meet this need: “"+strings.Join(p.Party.otherNeeds, "; ")+"”.")
+		all = append(all, strings.TrimSpace("Check that the host can meet this need: "+notes))
+	} else if found.Has(fit.Remarked) {
+		all = append(all, strings.TrimSpace("The note about the guest says: "+notes))
 	}
 	return all
+}
+
+func (p *Placement) caution(code fit.Findings) string {
+	switch {
+	case code == fit.FamilyTooLarge:
+		return fmt.Sprintf("This room sleeps %d, but %s are coming.", p.Room.Facts.capacity(),
+			plural.Count(p.Party.Needs.Heads(p.Party.People), "person", "people"))
+	case code == fit.WomenOnly && p.Party.hasMen:
+		return "This home is for women only, but a guest’s record says that they cannot have a room for women."
+	case code == fit.HasPets:
+		return "The guest needs a home without pets, but this home has pets: “" + p.Household.Pets + "”."
+	case code == fit.SometimesFree:
+		return p.Household.When()
+	case code.Has(fit.Journey):
+		return p.Trip().Warning()
+	case code.Has(fit.Refusals):
+		return fixedCautions[fit.Declined]
+	}
+	return fixedCautions[code]
 }
 
 // TraceWarning is for a lead who is about to book a room for a guest whom a stop protects.

@@ -46,7 +46,12 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	for code := range p.Check(asked).Each() {
 		all = append(all, p.objection(v, b, code, incident))
 	}
-	all = append(all, r.changesOfHome(b)...)
+	journeys, errJourneys := p.newJourneys(v, b)
+	company, errCompany := r.newCompany(v, b)
+	if err := cmp.Or(errJourneys, errCompany); err != nil {
+		return nil, err
+	}
+	all = slices.Concat(all, r.changesOfHome(b), journeys, company)
 	if from := b.spareFrom(v); !from.IsZero() {
 		words := "They have somewhere else to live from " + from.Long() + "."
 		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
@@ -70,7 +75,7 @@ func (b *Booking) resignation(v View) []Objection {
 
 // changesOfHome returns what would not stop a new booking, but is not what the guest was told.
 func (r *Room) changesOfHome(b *Booking) (all []Objection) {
-	then, now := b.fit, r.Facts.fit()
+	then, now := b.fit, r.fit()
 	if b.State == StateRequested {
 		return nil
 	}
@@ -104,7 +109,7 @@ func (r *Room) toRecheck(b *Booking) fit.Findings {
 func (p *Placement) seenBefore(v View, b *Booking, incident Instant) (fit.Findings, error) {
 	sent, err := v.Opened(b.NamesIn())
 	then := Placement{Room: &Room{Facts: *b.listingThen()}, Party: p.Party}
-	if p.Party.People == 1 && NeedsOf(sent)&NeedWomenOnly != 0 {
+	if p.Party.People == 1 && NeedsOf(sent)&NeedWomenOnly != 0 || p.Party.hasMen {
 		then.Party.mayHaveMen = false
 	}
 	return then.Check(fit.WomenOnly) | fit.WomenOnly.If(len(sent) == 0) |

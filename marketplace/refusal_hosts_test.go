@@ -77,6 +77,17 @@ var roomRefusals = refusals{
 		c.Words = &m.RoomWords{Title: "Garden room"}
 		s.may(s.host, c)
 	},
+	"can record a room’s journey to work": func(s *refusal) {
+		s.no(s.host, m.StateCommute{Room: s.unclaimed(), Commute: m.Commute{Site: "RA201", By: "none"}}).by(s.lead)
+	},
+	"workplace that this journey goes to": func(s *refusal) {
+		s.no(s.host, m.StateCommute{Room: s.room, Commute: m.Commute{Site: "LHR", By: "none"}}).
+			may(s.host, m.StateCommute{Room: s.room, Commute: m.Commute{Site: "RA201", By: "none"}})
+	},
+	"how many minutes it takes": func(s *refusal) {
+		s.no(s.host, m.StateCommute{Room: s.room, Commute: m.Commute{Site: "RA201", By: "bus"}}).
+			may(s.host, m.StateCommute{Room: s.room, Commute: m.Commute{Site: "RA201", By: "bus", Minutes: 20}})
+	},
 	"has not claimed this room yet": func(s *refusal) { s.no(s.host, m.ReconfirmRoom{Room: s.unclaimed()}).by(s.Founder) },
 	"Only the host can change this room": func(s *refusal) {
 		s.no(s.lead, m.ReconfirmRoom{Room: s.room}).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace/written"
 )
@@ -167,6 +168,7 @@ type RoomDetail struct {
 	Title       string
 	Description string
 	Rules       string
+	Household   household.Notes
 	Captions    []string // of Photos, in their order
 	CapWeek     Pence
 	AvgWeek     Pence

@@ -28,6 +28,7 @@ type ListRoom struct {
 func (c ListRoom) Decide(v View) ([]Draft, error) {
 	sys, actor, today := v.System(), v.Actor(), DateOf(v.Now())
 	facts := c.Facts.clone()
+	c.Words.reconcilePets(&facts, "")
 	if c.For == actor.Person && !facts.Pending {
 		c.For = ID{}
 	}
@@ -192,6 +193,10 @@ func (c ChangeRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	c.rebaseOn(r, standing)
+	if c.Words != nil {
+		c.Words = new(*c.Words) // the caller may decide again
+		c.Words.reconcilePets(&c.Facts, HouseholdIn(standing[FieldHousehold], r.Facts.Features).Pets)
+	}
 	declared := r.Declared()
 	if c.Declared != nil {
 		declared = *c.Declared
@@ -390,6 +395,7 @@ func (c *ChangeRoom) rebaseOn(r *Room, current map[Field]string) {
 			Title:       rebase(current[FieldTitle], c.Was.Title, c.Words.Title),
 			Description: rebase(current[FieldDescription], c.Was.Description, c.Words.Description),
 			HouseRules:  rebase(current[FieldHouseRules], c.Was.Rules, c.Words.HouseRules),
+			Notes:       rebase(HouseholdIn(current[FieldHousehold], r.Facts.Features), c.Was.Household, c.Words.Notes),
 		}
 	}
 }

@@ -86,7 +86,7 @@ func (f *feed) fill(v reflect.Value) {
 
 var roomFacts = []marketplace.Fact{
 	&marketplace.RoomListed{}, &marketplace.RoomChanged{}, &marketplace.RoomPriced{}, &marketplace.RoomMoved{}, &marketplace.RoomReconfirmed{},
-	&marketplace.RoomClaimed{}, &marketplace.RoomPhotoAdded{}, &marketplace.RoomPhotoRemoved{}, &marketplace.RoomBlockAsked{}, &marketplace.KeeperBlocked{},
+	&marketplace.CommuteStated{}, &marketplace.RoomClaimed{}, &marketplace.RoomPhotoAdded{}, &marketplace.RoomPhotoRemoved{}, &marketplace.RoomBlockAsked{}, &marketplace.KeeperBlocked{},
 	&marketplace.KeeperOpened{}, &marketplace.BookingDrafted{}, &marketplace.BookingRequested{}, &marketplace.BookingWithdrawn{}, &marketplace.BookingDeclined{},
 	&marketplace.BookingConsented{}, &marketplace.KeeperAccepted{}, &marketplace.KeeperReleased{}, &marketplace.BookingConfirmed{}, &marketplace.BookingCancelled{},
 	&marketplace.BookingArrivedOn{}, &marketplace.BookingLeftOn{}, &marketplace.BookingNoShowed{}, &marketplace.BookingMovedTo{}, &marketplace.ChangeProposed{},

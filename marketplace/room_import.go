@@ -38,6 +38,8 @@ type ImportRoom struct {
 	Checks   RoomSafety
 	Declared Declaration
 	Renew    bool // except that later dates in Checks do
+
+	Commutes []Commute // the answers for other workplaces stay
 }
 
 // Title returns the title from the list, or else a generated one.
@@ -129,7 +131,7 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 	}
 	room := &Room{ID: SubjectOf(v.Next(0)), Keeper: v.Actor().Device}
 	awaited, err := c.awaitHost(v, room.ID)
-	return slices.Concat(drafts, c.blocks(v, room), awaited), err
+	return slices.Concat(drafts, c.blocks(v, room), awaited, room.commuteDrafts(c.Facts.Outcode, c.Commutes...)), err
 }
 
 func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
@@ -164,7 +166,7 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 			drafts = append(drafts, firstOwnerDrafts(v, id, change.Facts.Home, c.Owner)...)
 		}
 	}
-	drafts = append(drafts, c.blocks(v, r)...)
+	drafts = slices.Concat(drafts, c.blocks(v, r), r.commuteDrafts(c.Facts.Outcode, c.Commutes...))
 	if r.State == RoomRetired && r.Reason == ReasonAddedByMistake { // its import was undone
 		drafts = append(drafts, Draft{Subject: id, Fact: &RoomMoved{To: RoomLive}})
 	}

@@ -1,12 +1,17 @@
 package marketplace
 
-import "maps"
+import (
+	"maps"
+
+	"settle.example/settle/internal/household"
+)
 
 // RoomWords is what everyone who is signed in may read of a room.
 type RoomWords struct {
 	Title       string // needed
 	Description string
 	HouseRules  string
+	household.Notes
 }
 
 func (w RoomWords) text() (map[Field]string, error) {
@@ -21,7 +26,11 @@ func (w RoomWords) text() (map[Field]string, error) {
 		return nil, err
 	}
 	text[FieldTitle] = title
-	return text, nil
+	notes, err := householdText(w.Notes)
+	if notes != "" {
+		text[FieldHousehold] = notes
+	}
+	return text, err
 }
 
 // RoomContact is what only the host's side reads, and a guest's leads once the host has accepted: class B. The

@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"slices"
 
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/measure"
 )
 
@@ -27,6 +29,8 @@ type RoomSearch struct {
 	For []ID
 	// Suggest leaves out the rooms that Settle never suggests, and puts those with the least doubt first.
 	Suggest bool
+	// Workplace is the code of the site to give journeys to, if the search is not For anyone.
+	Workplace string
 }
 
 // RoomHit is a room that a search found.
@@ -56,6 +60,8 @@ type RoomHit struct {
 	HostAway   bool // see [Room.HostAwayUntil]
 	Clearance  Clearance
 	Findings   fit.Findings // see [Placement.Check]
+	Trip       commute.Trip
+	Household  household.Notes
 }
 
 // SearchWay is a modified search that finds rooms.

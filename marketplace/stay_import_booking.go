@@ -11,7 +11,7 @@ const (
 	// livingThere would refuse a request, but not a guest who has moved in. Only a recorded guest gets help to move.
 	livingThere = fit.Stopped | fit.Barred | fit.NotLive | fit.HostLeft | fit.TooLong
 	// checkFirst leaves a future stay as a request, for the lead to look at.
-	checkFirst = fit.Stopped | fit.Traceable | fit.NeverSuggest&^(fit.Requests|fit.TurnedDown|fit.WomenOnly)
+	checkFirst = fit.Stopped | fit.Traceable | fit.NeverSuggest&^(fit.Requests|fit.TurnedDown|fit.JustDeclined|fit.WomenOnly)
 )
 
 // book drafts the booking of a current or future stay.

@@ -140,6 +140,8 @@ type arrivalCmd struct {
 	Arrival string  `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	SameAs  string  `placeholder:"ARRIVAL" help:"Merge this record with a duplicate for the same person. Settle closes the record that has no bed arranged."`
 	Wish    *string `placeholder:"TEXT" help:"Record what they would like in a volunteer, such as 'a woman, please'. You then choose their volunteers yourself. To remove the wish, use --wish \"\"."`
+
+	WomensRoom *string `enum:"yes,no,unknown" placeholder:"ANSWER" help:"Record whether they can have a room for women: yes, no or unknown. The answer is encrypted."`
 }
 
 // arrivalDetailOut is an arrival's page.
@@ -161,6 +163,8 @@ type arrivalDetailOut struct {
 	TaxiFare  string       `json:"taxi_fare,omitempty"`
 	Wish      string       `json:"volunteer_wish,omitempty"`
 	ToTravel  []string     `json:"needed_to_travel,omitempty"`
+
+	WomensRoom string `json:"womens_room,omitempty"`
 }
 
 // Run shows it.
@@ -175,13 +179,22 @@ func (c *arrivalCmd) Run(e *env) error {
 				return err
 			}
 		}
-		if c.Wish != nil {
-			if _, err = e.do(s, marketplace.EditPersonal{Arrival: id, Edit: func(p *marketplace.Personal) { p.Wish = *c.Wish }}); err != nil {
+		if c.Wish != nil || c.WomensRoom != nil {
+			if _, err = e.do(s, marketplace.EditPersonal{Arrival: id, Edit: c.edit}); err != nil {
 				return err
 			}
 		}
 		return e.showArrival(s, id)
 	})
+}
+
+func (c *arrivalCmd) edit(p *marketplace.Personal) {
+	if c.Wish != nil {
+		p.Wish = *c.Wish
+	}
+	if c.WomensRoom != nil {
+		p.WomensRoom = known(*c.WomensRoom != "unknown", *c.WomensRoom)
+	}
 }
 
 func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
@@ -198,6 +211,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
 		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, TaxiFare: d.Personal.TaxiFare, Wish: d.Personal.VolunteerWish(),
+		WomensRoom: d.Personal.WomensRoom,
 	}
 	check, err := travel.Read(e.ctx, s, id, e.time())
 	if err != nil {
@@ -218,7 +232,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
-			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish)
+			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)
 		}

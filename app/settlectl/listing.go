@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"math"
 
+	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/roomoffer"
@@ -20,7 +21,8 @@ type listingCmd struct {
 	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, or on behalf of a host who does not use Settle."`
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
-	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home a room is in, permission to rent it out and the dates of safety checks."`
+	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home a room is in, who lives there, permission to rent it out and the dates of safety checks."`
+	Journey   listingJourneyCmd   `cmd:"" help:"Record how someone without a car would get from a room to work."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
 	Instant   listingInstantCmd   `cmd:"" help:"Choose which requests are accepted automatically."`
@@ -92,6 +94,7 @@ type listingAddCmd struct {
 	MinNights   int                  `help:"The minimum number of nights."`
 	MaxNights   int                  `help:"The maximum number of nights."`
 	Draft       bool                 `help:"Save the listing as a draft."`
+	livingFlags
 	declareFlags
 	safetyFlags
 	forFlag
@@ -121,7 +124,9 @@ func (c *listingAddCmd) Run(e *env) error {
 			return err
 		}
 		receipt, err := e.do(s, marketplace.ListRoom{
-			Facts: facts, Words: marketplace.RoomWords{Title: c.Title, Description: c.Description, HouseRules: c.Rules},
+			Facts: facts, Words: marketplace.RoomWords{
+				Title: c.Title, Description: c.Description, HouseRules: c.Rules, Notes: c.livingFlags.over(household.Notes{}),
+			},
 			Contact: marketplace.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
 			Safety:  c.safetyFlags.over(marketplace.RoomSafety{}), Declared: c.declareFlags.over(marketplace.Declaration{}),
 			Week: c.Rent, Live: c.Rent > 0 && !c.Draft, For: owner,

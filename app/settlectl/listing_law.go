@@ -62,6 +62,7 @@ type listingDeclareCmd struct {
 	SharedSpace string           `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
 	Furnished   bool             `help:"Confirm that the room is furnished."`
 	householdFlags
+	livingFlags
 	safetyFlags
 }
 
@@ -72,6 +73,9 @@ func (c *listingDeclareCmd) Run(e *env) error {
 		declared.Since = cmp.Or(c.Since, declared.Since)
 		change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
 		change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, marketplace.SharedNo), d.Facts.Shared)
+		if notes := c.livingFlags.over(d.Household); notes != d.Household {
+			change.Words = &marketplace.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
+		}
 		if c.Furnished {
 			change.Facts.Guards |= marketplace.Furnished
 		}

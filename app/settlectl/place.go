@@ -48,6 +48,7 @@ type proposedOut struct {
 	Leave    marketplace.Date  `json:"leave"`
 	Week     marketplace.Pence `json:"rent_week_pence"`
 	Distance *float64          `json:"distance_km"`
+	Journey  *commuteOut       `json:"journey,omitempty"`
 	Costs    string            `json:"costs,omitempty"`
 	Check    string            `json:"check,omitempty"`
 	clearanceOut
@@ -85,7 +86,7 @@ func helpOf(h cohort.Help) (out helpOut, how string) {
 
 func proposed(s cohort.Stay) proposedOut {
 	out := proposedOut{Room: s.Room.ID.String(), Arrive: s.Nights.From, Leave: s.Nights.To, Week: s.Room.Week}
-	out.Unapproved = s.Room.Unapproved
+	out.Unapproved, out.Journey = s.Room.Unapproved, commuteOf(s.Commute)
 	if s.DistanceKM >= 0 {
 		out.Distance = new(math.Round(s.DistanceKM*100) / 100)
 	}
@@ -93,10 +94,13 @@ func proposed(s cohort.Stay) proposedOut {
 }
 
 func stayCells(s cohort.Stay) []string {
-	return []string{s.Nights.From.Short(), fmt.Sprint(s.Nights.Nights()), short(s.Room.ID), s.Room.Title, s.Distance(), s.Room.Week.String()}
+	return []string{
+		s.Nights.From.Short(), fmt.Sprint(s.Nights.Nights()), short(s.Room.ID), s.Room.Title,
+		known(s.Commute.By == "", s.Distance()), s.Commute.Label(), s.Room.Week.String(),
+	}
 }
 
-const stayHeadings = "FROM|NIGHTS|ROOM|TITLE|DISTANCE|WEEKLY RENT"
+const stayHeadings = "FROM|NIGHTS|ROOM|TITLE|DISTANCE|JOURNEY|WEEKLY RENT"
 
 // Run proposes, and asks unless it is a dry run. An interrupt shows the best so far and asks nobody.
 func (c *placeCmd) Run(e *env) error {

@@ -6,6 +6,7 @@ import (
 	"math"
 	"strings"
 
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
 	units "settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
@@ -136,6 +137,8 @@ type roomDetailOut struct {
 	Busy        []busyOut         `json:"busy"`
 	Hidden      bool              `json:"calendar_hidden,omitempty"`
 	GuestsSaid  []feedbackOut     `json:"guests_said"`
+	Journeys    []commuteOut      `json:"journeys,omitempty"`
+	livingOut
 	clearanceOut
 
 	Waiting string `json:"waiting_for_details,omitempty"`
@@ -176,6 +179,14 @@ func (c *roomCmd) Run(e *env) error {
 			Includes: list(f.Included.Names()), Premises: d.Declared().Premises.String(), Consents: d.Declared().Consents, Uncapped: d.NotCapped,
 			GuestsSaid: feedbackRows(said), Hidden: d.CalendarHidden, Waiting: d.Waiting, clearanceOut: clearanceOf(d.Clearance),
 		}
+		out.livingOut = livingOut(d.Household)
+		for _, journey := range d.Commutes {
+			out.Journeys = append(out.Journeys, commuteOut(journey))
+		}
+		ref, err := e.reference()
+		if err != nil {
+			return err
+		}
 		for _, b := range d.Busy {
 			o := busyOut{From: b.From.String(), To: b.To.String(), Booking: idText(b.Booking), Who: b.Who}
 			if !b.Booking.IsZero() {
@@ -185,6 +196,7 @@ func (c *roomCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			showRoom(p, &d)
+			showCommutes(p, ref, d.Commutes)
 			if len(said) > 0 {
 				p.f("\nWhat guests have said\n")
 				showFeedback(p, said)
@@ -205,6 +217,8 @@ func showRoom(p *paper, d *marketplace.RoomDetail) {
 		"Rent", d.Week.Week(), "Includes", strings.Join(f.Included.Names(), ", "), "Cap", fmt.Sprintf("%s (average rent %s)", capText(d.CapWeek.Week(), d.NotCapped), d.AvgWeek),
 		"Source of average", d.CapArea.Origin(), "Offered by", cmp.Or(d.HostName, d.HostOrgName),
 		"Organisation", d.HostOrgName, "Type of room", f.Supply.Label(), "Type of home", d.Declared().Premises.Label(), "Bed", f.Bed.Label(), "Bathroom", f.Bathroom.Label(),
+		"Household", known(f.Household.Adults > 0, plural.Of(f.Household.Adults, "adult")+" and "+plural.Count(f.Household.Children, "child", "children")),
+		"Who lives there", d.Household.Residents, "Pets", d.Household.Pets, "When it is free", d.Household.Availability,
 		"Features", strings.Join(f.Features.Labels(), ", "), "Missing details", strings.Join(append(f.Guards.Missing(), d.Undeclared()...), "; "),
 		"Over the cap", yes(d.Reprice), "Requests", d.Instant.Label(), "House rules", d.Rules, "Waiting", d.Waiting, "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Description", d.Description,
 	)
@@ -267,7 +281,9 @@ type hitOut struct {
 	Asked     int               `json:"asked_by_others"`
 	Sleeps    int               `json:"sleeps"`
 	Cautions  []string          `json:"cautions,omitempty"`
-	Hidden    bool              `json:"calendar_hidden,omitempty"`
+	Journey   *commuteOut       `json:"journey,omitempty"`
+	livingOut
+	Hidden bool `json:"calendar_hidden,omitempty"`
 	clearanceOut
 }
 
@@ -295,7 +311,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		search.Near, search.Lat, search.Lon = true, place.Lat, place.Lon
+		search.Near, search.Lat, search.Lon, search.Workplace = true, place.Lat, place.Lon, place.Code
 		if !e.json {
 			e.say("Searching near %s (%s)", place.Name, place.Code)
 		}
@@ -327,6 +343,7 @@ func (c *searchRoomsCmd) Run(e *env) error {
 				Features: list(h.Features.Names()), Bathroom: h.Bathroom.String(), Bed: h.Bed.String(), Supply: h.Supply.String(), HostOrg: h.HostOrg,
 				Host: h.HostName, Pending: h.Pending, MinNights: h.MinNights, MaxNights: h.MaxNights, Asked: h.Asked, Uncapped: h.NotCapped,
 				Sleeps: h.Sleeps, Cautions: hitCautions(&h, guest), Hidden: hidden, clearanceOut: clearanceOf(h.Clearance),
+				Journey: commuteOf(h.Trip.Answer), livingOut: livingOut(h.Household),
 			}
 			if search.Near {
 				km := math.Round(h.DistanceKM*10) / 10
@@ -367,11 +384,14 @@ func (c *searchRoomsCmd) guest(e *env, s *sqlite.Store) (*marketplace.ArrivalRow
 }
 
 func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string {
-	p := marketplace.Placement{Room: &marketplace.Room{Facts: *h.Facts()}}
+	p := marketplace.Placement{Room: &marketplace.Room{Facts: *h.Facts()}, Household: h.Household}
 	if guest != nil {
 		p.Party = marketplace.PartyOf(guest)
 	}
-	all := p.Cautions(h.Findings)
+	all := p.Cautions(h.Findings &^ fit.Journey)
+	if h.Findings.Has(fit.Journey) {
+		all = append(all, h.Trip.Warning())
+	}
 	if h.Findings.Has(fit.AskOther) {
 		all = append(all, p.Party.Needs.Question(h.Facts()))
 	}
@@ -403,13 +423,20 @@ func showHits(p *paper, hits []marketplace.RoomHit, near bool, guest *marketplac
 	for _, h := range hits {
 		far := ""
 		if near {
-			far = fmt.Sprintf("%.1f", h.DistanceKM/units.MileKM)
+			far = fmt.Sprint(units.WholeMiles(h.DistanceKM))
 		}
 		h.Findings &^= inAnyRoom // said once, above
 		check := strings.TrimSpace(h.Clearance.Warning() + " " + strings.Join(hitCautions(&h, guest), " "))
+		if !h.Findings.Has(fit.Noted | fit.Remarked) { // which say it already
+			check = strings.TrimSpace(check + " " + h.Household.Company())
+		}
 		cells = append(cells, []string{
-			short(h.Room), h.Outcode, far, h.Week.String(), capText(h.CapWeek.String(), h.NotCapped), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps), check,
+			short(h.Room), h.Outcode, far, h.Week.String(), capText(h.CapWeek.String(), h.NotCapped), h.HostOrg, h.Title, fmt.Sprint(h.Sleeps),
+			known(h.Trip.To != "", h.Trip.Label()), check,
 		})
 	}
-	table(p, "ROOM|POSTCODE|MILES|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|CHECK", cells)
+	table(p, "ROOM|POSTCODE|MILES|WEEKLY RENT|CAP|ORGANISATION|TITLE|SLEEPS|JOURNEY|CHECK", cells)
+	if near {
+		p.f("\n%s\n", commute.Basis)
+	}
 }

@@ -24,21 +24,21 @@ const (
 	// TakingOver changes only the trust.
 	TakingOver = (Refuse | Barred) &^ (agreedTerms | Calendar | Lodgers)
 	// Renewing sends an expired request again. The lead chose the room, and confirming checks the approval.
-	Renewing = NeverSuggest &^ (Barred | TurnedDown | Mismatch | Requests)
+	Renewing = NeverSuggest &^ (Barred | TurnedDown | JustDeclined | Mismatch | Requests)
 
 	// Cautioning is what a lead reads before confirming. Approval has its own sentence.
-	Cautioning = (NeverSuggest | Warn) &^ (Clearance | TurnedDown | Requests | HostAway)
+	Cautioning = (NeverSuggest | Warn) &^ (Clearance | TurnedDown | Requests | HostAway | ToRead)
 
-	// Rechecking is asked of every open booking.
-	Rechecking = All &^ (agreedTerms&^NotLive | ofChoosing | withOwnTask | ofNeeds)
+	// Rechecking is asked of every open booking. Journeys are asked about guest by guest.
+	Rechecking = All &^ (agreedTerms&^NotLive | ofChoosing | withOwnTask | ofNeeds | Journey)
 	// Waiting is asked of a request instead: could its host still accept it?
 	Waiting = Refuse &^ (agreedTerms&^NotLive | Stopped | Calendar&^Taken)
 	// ofChoosing only matter while a room is being chosen.
-	ofChoosing = TurnedDown | Declined | Requests
+	ofChoosing = TurnedDown | Refusals | Requests | Remarked | SometimesFree
 	// withOwnTask cannot be accepted, so each has a task that lasts until it is put right.
 	withOwnTask = Stopped | HostLeft | Calendar&^Taken | MaybeSameBed | Traceable
 	// ofNeeds are compared need by need, because one code can cover several.
-	ofNeeds = FamilyTooLarge | SharedBathroom | Questions
+	ofNeeds = FamilyTooLarge | SharedBathroom | HasPets | Questions
 
 	// WarnedOfAtConfirming need no task before then.
 	WarnedOfAtConfirming = Clearance | Avoided | Reported

@@ -34,11 +34,13 @@ const (
 
 	Avoided        // a guest had a safety incident with this host
 	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
+	JustDeclined   // the host has lately refused another guest some of these nights
 	HostAway       // ill, or having repairs
 	MaybeSameBed   // booked in a listing that a merge of its host's records may have duplicated
 	FamilyTooLarge // counting partners and children
-	WomenOnly      // and a guest did not ask for that; nobody's sex is recorded
+	WomenOnly      // and nobody has recorded that every guest can have such a room
 	SharedBathroom // and a guest needs their own
+	HasPets        // and a guest needs a home without
 	AskedAlready   // for one of these guests
 	AskedByOthers  // and likely to be accepted
 
@@ -49,8 +51,13 @@ const (
 	AskKitchen // a guest has a diet, and the listing does not even mention a kitchen
 	AskOther
 	Noted      // a guest's note has a need that Settle does not understand
-	Declined   // the host refused another guest some of these nights, and has not been asked about this one
+	Declined   // as JustDeclined, but longer ago
 	Unapproved // whether or not approval is required
+
+	LongJourney      // to a guest's workplace, as someone has stated it
+	UncheckedJourney // and the workplace is probably too far to walk to
+	Remarked         // a guest has a note that is not Noted
+	SometimesFree    // the listing says in words when the room is free
 
 	All Findings = 1<<iota - 1
 )
@@ -66,7 +73,11 @@ const (
 	Requests  = AskedAlready | AskedByOthers
 	Health    = AskSteps | AskPets | AskSmoking
 	Questions = Health | AskWomenOnly | AskKitchen | AskOther | Noted
-	Mismatch  = FamilyTooLarge | WomenOnly | SharedBathroom
+	Mismatch  = FamilyTooLarge | WomenOnly | SharedBathroom | HasPets
+	Refusals  = JustDeclined | Declined
+	Journey   = LongJourney | UncheckedJourney
+	// ToRead is shown to a lead, but is no reason to hold back a booking.
+	ToRead = UncheckedJourney | Remarked | SometimesFree
 )
 
 // The levels. Each code has exactly one.
@@ -74,9 +85,9 @@ const (
 	// Refuse means that nobody can request the room.
 	Refuse = Past | Stopped | Listing | Terms | Calendar | Lodgers
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
-	NeverSuggest = Barred | Avoided | TurnedDown | HostAway | MaybeSameBed | Mismatch | Requests
+	NeverSuggest = Barred | Avoided | TurnedDown | JustDeclined | HostAway | MaybeSameBed | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.
-	Warn = Traceable | Reported | Questions | Declined | Unapproved
+	Warn = Traceable | Reported | Questions | Declined | Unapproved | LongJourney | ToRead
 )
 
 // Has reports whether any of the codes was found.
@@ -105,5 +116,5 @@ func (f Findings) Each() iter.Seq[Findings] {
 // Doubt orders rooms, the lowest first. A need of health outweighs all other warnings.
 func (f Findings) Doubt() int {
 	count := func(codes Findings) int { return bits.OnesCount64(uint64(f & codes)) }
-	return 100*count(Refuse|NeverSuggest) + 10*count(Health) + count(Unapproved) + count(Warn)
+	return 100*count(Refuse|NeverSuggest) + 10*count(Health) + count(Unapproved|LongJourney) + count(Warn&^ToRead)
 }

@@ -40,6 +40,3 @@ func Miles(km float64) string {
 	}
 	return "1 mile"
 }
-
-// MilesAndTenths writes kilometres for comparing: "2.4 miles".
-func MilesAndTenths(km float64) string { return fmt.Sprintf("%.1f miles", km/MileKM) }

@@ -36,5 +36,4 @@ func TestPeopleReadMiles(t *testing.T) {
 	for km, want := range map[float64]string{0: "1 mile", 2.4: "1 mile", 2.5: "2 miles", 40: "25 miles"} {
 		expect.Equal(t, measure.Miles(km), want)
 	}
-	expect.Equal(t, measure.MilesAndTenths(10), "6.2 miles")
 }

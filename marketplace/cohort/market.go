@@ -3,13 +3,14 @@
 package cohort
 
 import (
-	"cmp"
 	"math"
 	"math/bits"
 	"slices"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -37,8 +38,9 @@ type Person struct {
 // Room is a room that can be requested.
 type Room struct {
 	*marketplace.Room
-	Title string
-	Free  []marketplace.Range
+	Title     string
+	Free      []marketplace.Range
+	Household household.Notes
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool
 	AwayUntil    marketplace.Date    // see [marketplace.Room.HostAwayUntil]
@@ -102,6 +104,7 @@ type party struct {
 	within float64
 	near   assets.Place
 	chosen bool
+	wary   bool // a note about them mentions animals
 	pin    marketplace.ID
 	held   string         // why they are left out
 	beside marketplace.ID // the room that they have for the rest of their stay, if these are the few nights that it lacks
@@ -141,6 +144,9 @@ type leeway struct {
 const checked = (fit.Refuse | fit.NeverSuggest) &^
 	(fit.Clearance | fit.Listing | fit.Past | fit.TooSoon | fit.Calendar | fit.AskedByOthers | fit.HomeFull)
 
+// leadsChoice keeps a room out of a proposal, but not out of the other rooms that a lead is offered.
+const leadsChoice = fit.WomenOnly | fit.JustDeclined
+
 // obstacle ranks the findings among the lead's own limits, so that the rooms that came closest can be named.
 func (m *Market) obstacle(p *party, r *Room, km float64) obstacle {
 	var l leeway
@@ -159,11 +165,12 @@ func (m *Market) placementOf(p *party) *marketplace.Placement {
 // obstacleIn is for a room that is near enough. It reuses the party's placement, because this is the innermost loop.
 func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room, l *leeway) obstacle {
 	placement.Room, placement.Avoided, placement.AwayUntil, placement.MaybeTaken = r.Room, r.Avoided, r.AwayUntil, r.MaybeTaken
+	placement.Household.Pets = r.Household.Pets
 	if len(p.people) > 1 { // every home takes one lodger
 		placement.LodgerLimit = m.Homes[r.Facts.Home].Limit
 	}
 	const size, length = fit.TooMany | fit.FamilyTooLarge, fit.TooShort | fit.TooLong
-	excused := (fit.HostAway | fit.WomenOnly).If(p.pin == r.ID) | length.If(l.anyLength) |
+	excused := (fit.HostAway | leadsChoice).If(p.pin == r.ID) | length.If(l.anyLength) |
 		size.If(l.heads > 0 && p.heads() <= max(r.Facts.Guests, 1)+l.heads)
 	switch found := placement.Check(checked &^ excused); {
 	case found.Has(size | fit.HomeTooSmall):
@@ -189,7 +196,8 @@ func (m *Market) obstacleIn(placement *marketplace.Placement, p *party, r *Room,
 
 // cost returns what counts against a room. A need of health weighs as much as four others, and more than being unready.
 func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
-	cost = int64(r.Week) + int64(math.Round(penceAKM*max(km, 0)+penceASecondKM*max(distance(t.near, r), 0)))
+	effort := r.CommuteTo(t.work.Code).Effort(km)
+	cost = max(0, int64(r.Week)+int64(math.Round(penceAKM*effort+penceASecondKM*max(distance(t.near, r), 0))))
 	needs := 0
 	if t.needs != 0 {
 		open := t.needs.Unsaid(&r.Facts)
@@ -198,6 +206,9 @@ func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
 		if placement.Check(fit.AskKitchen) != 0 {
 			needs++
 		}
+	}
+	if t.wary && r.Household.Pets != "" {
+		needs += 4
 	}
 	return cost, int64(penceUnsaid*needs + penceUnready*r.unready())
 }
@@ -280,6 +291,10 @@ func (c *Choice) partiesOf(people []*Person) (all []party) {
 		p.most += c.ExtraRent
 	}
 	p.guests = marketplace.PartyOf(rows...)
+	for _, x := range people {
+		p.guests.Workplaces = append(p.guests.Workplaces, x.Work)
+		p.wary = p.wary || household.MentionsAnimals(x.Personal.Note)
+	}
 	switch {
 	case slices.ContainsFunc(people, isTraceable) && (c.Counted || len(c.Arrivals) != len(people)): // a request cannot be taken off a disk
 		p.held = "A booking could be traced by someone who must be kept away from them. See their task on the Home page"
@@ -325,9 +340,5 @@ func Workplace(site, org string) (assets.Place, error) {
 // WorkplaceIn returns an arrival's workplace or, if none is recorded, their employer's main site. It returns zero for a
 // workplace that this computer does not know yet, since the main site may be far from it.
 func WorkplaceIn(ref *assets.Reference, site, org string) assets.Place {
-	s, _ := ref.Workplace(site)
-	if site == "" {
-		s = cmp.Or(ref.SitesOf(org)...)
-	}
-	return assets.Place{Code: s.Code, Name: s.Name, Lat: s.Lat, Lon: s.Lon}
+	return commute.Workplace(ref, site, org)
 }

@@ -24,9 +24,10 @@ type survey struct {
 type taste struct {
 	work, near assets.Place
 	needs      marketplace.Needs
+	wary       bool
 }
 
-func (p *party) taste() taste { return taste{p.people[0].Work, p.near, p.guests.Needs} }
+func (p *party) taste() taste { return taste{p.people[0].Work, p.near, p.guests.Needs, p.wary} }
 
 type rankedRoom struct {
 	assign.Option
@@ -120,15 +121,20 @@ func (l *layout) passing(p *party, until obstacle) []assign.Option {
 // options returns the rooms that would take the party for all its nights, the best first.
 func (l *layout) options(p *party) []assign.Option { return l.passing(p, noObstacle) }
 
-// forWomen returns the rooms that would take the party if they are all women, the best first. Nobody's sex is
-// recorded, so only the lead can choose one.
-func (l *layout) forWomen(p party) (all []assign.Option) {
+// ifChosen returns the rooms that would take the party but for some findings of leadsChoice, the best first.
+func (l *layout) ifChosen(p party, despite fit.Findings) (all []assign.Option) {
 	if p.held != "" {
 		return nil
 	}
+	if slices.ContainsFunc(p.people, func(x *Person) bool { return x.Personal.WomensRoom == marketplace.WomensRoomNo }) {
+		despite &^= fit.WomenOnly
+	}
 	for _, o := range l.ranked[p.taste()] {
 		r := &l.Rooms[o.Room]
-		if r.Facts.Features.ExcludesMen() && p.check(r, fit.WomenOnly|fit.HostAway) == fit.WomenOnly {
+		if !r.Facts.Features.ExcludesMen() && !despite.Has(fit.JustDeclined) {
+			continue
+		}
+		if found := l.placementIn(&p, r).Check(leadsChoice | fit.HostAway); found != 0 && found&^despite == 0 {
 			p.pin = r.ID
 			if l.obstacle(&p, r, l.km[p.people[0].Work][o.Room]) == noObstacle {
 				all = append(all, o.Option)
@@ -138,14 +144,21 @@ func (l *layout) forWomen(p party) (all []assign.Option) {
 	return all
 }
 
-func (p *party) check(r *Room, asked fit.Findings) fit.Findings {
-	placement := marketplace.Placement{Room: r.Room, Party: p.guests, Nights: p.nights, AwayUntil: r.AwayUntil}
-	return placement.Check(asked)
+func (m *Market) placementIn(p *party, r *Room) *marketplace.Placement {
+	placement := m.placementOf(p)
+	placement.Room, placement.AwayUntil, placement.Household = r.Room, r.AwayUntil, r.Household
+	return placement
 }
 
 // cautionIn says what a lead must know before choosing a room. It may be empty.
-func (p *party) cautionIn(r *Room) string {
-	return strings.Join(new(marketplace.Placement).Cautions(p.check(r, fit.WomenOnly|fit.Declined)), " ")
+func (m *Market) cautionIn(p *party, r *Room) string {
+	placement := m.placementIn(p, r)
+	found := placement.Check(fit.WomenOnly | fit.Refusals | fit.Journey | fit.SometimesFree)
+	says := placement.Cautions(found &^ fit.UncheckedJourney)
+	if found.Has(fit.UncheckedJourney) { // in short, because the distance is beside it
+		says = append(says, "Check the journey to work for 7am on a Sunday.")
+	}
+	return strings.TrimSpace(r.Household.Company() + " " + strings.Join(says, " "))
 }
 
 // optionsOf returns the options of a party that has a room. The caller must not change them.

@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 )
@@ -21,8 +22,6 @@ type Proposal struct {
 
 	choice Choice
 	layout *layout
-	gap    float64 // of the whole stays' cost to its bound
-	proven bool    // that no more people can have a whole stay
 }
 
 // Line is one person, or those who share a room.
@@ -43,6 +42,7 @@ type Stay struct {
 	AskFirst   marketplace.Needs // that the listing does not promise to meet
 	Reserves   []*Room
 	Pinned     bool
+	Commute    commute.Answer // to the same place as DistanceKM
 }
 
 // layout is parties in a plan, under the same numbers.
@@ -62,8 +62,7 @@ func (m *Market) Propose(ctx context.Context, c Choice, progress func(done float
 	l := m.newLayout(parties)
 	unmet = append(unmet, l.fill(ctx, l.contenders(parties))...)
 	p := &Proposal{choice: c, layout: l, Unmet: unmet}
-	bound := l.plan.Solve(ctx, progress)
-	p.gap, p.proven = bound.Gap(l.plan.Score())
+	l.plan.Solve(ctx, progress)
 	if l.without() > 0 {
 		l.splitRest(ctx)
 	}
@@ -190,7 +189,11 @@ func (l *layout) windows(p *party) (all []assign.Window) {
 
 func (l *layout) stay(i, room int) Stay {
 	p, r := &l.parties[i], &l.Rooms[room]
-	return Stay{Room: r, Nights: p.nights, DistanceKM: l.km[p.people[0].Work][room], AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID}
+	work := p.people[0].Work
+	return Stay{
+		Room: r, Nights: p.nights, DistanceKM: l.km[work][room], Commute: r.CommuteTo(work.Code),
+		AskFirst: p.guests.Needs.Unsaid(&r.Facts), Pinned: p.pin == r.ID,
+	}
 }
 
 func (l *layout) lines() (all []Line) {

@@ -188,11 +188,11 @@ func (p *Proposal) Alternatives(line *Line, most int) (all []Alternative) {
 			return slices.ContainsFunc(line.Stays, func(s Stay) bool { return s.Room == &l.Rooms[o.Room] }) ||
 				slices.ContainsFunc(l.plan.Rivals(i, o.Room), func(g int) bool { return l.plan.Party(g).Rank == assign.Pinned })
 		}
-		options, forWomen := slices.DeleteFunc(l.options(party), taken), slices.DeleteFunc(l.forWomen(*party), taken)
+		options, doubtful := slices.DeleteFunc(l.options(party), taken), slices.DeleteFunc(l.ifChosen(*party, leadsChoice), taken)
 		if free := slices.IndexFunc(options, func(o assign.Option) bool { return l.plan.Free(i, o.Room) }); free >= most {
 			options[most-1] = options[free]
 		}
-		for _, o := range slices.Concat(options[:min(most, len(options))], forWomen[:min(most, len(forWomen))]) {
+		for _, o := range slices.Concat(options[:min(most, len(options))], doubtful[:min(most, len(doubtful))]) {
 			plan := l.plan.Clone()
 			if !plan.Pin(i, o) {
 				continue
@@ -203,7 +203,7 @@ func (p *Proposal) Alternatives(line *Line, most int) (all []Alternative) {
 					break
 				}
 			}
-			all = append(all, Alternative{l.stay(i, o.Room), l.costs(i, plan), party.cautionIn(&l.Rooms[o.Room]), plan, i})
+			all = append(all, Alternative{l.stay(i, o.Room), l.costs(i, plan), l.cautionIn(party, &l.Rooms[o.Room]), plan, i})
 		}
 	}
 	return all
@@ -269,11 +269,14 @@ func (l *layout) costs(who int, plan *assign.Plan) string {
 }
 
 func difference(was, is Stay) string {
-	way, rent := "same distance", "same rent"
-	if km := is.DistanceKM - was.DistanceKM; km >= 0.05*measure.MileKM {
-		way = measure.MilesAndTenths(km) + " further away"
-	} else if km <= -0.05*measure.MileKM {
-		way = measure.MilesAndTenths(-km) + " nearer"
+	way, rent := "similar distance", "same rent"
+	switch km := is.DistanceKM - was.DistanceKM; {
+	case is.Commute.By != "" || was.Commute.By != "":
+		way = strings.ToLower(is.Commute.Label())
+	case km >= measure.MileKM:
+		way = "about " + measure.Miles(km) + " further away"
+	case km <= -measure.MileKM:
+		way = "about " + measure.Miles(-km) + " nearer"
 	}
 	if more := is.Room.Week - was.Room.Week; more > 0 {
 		rent = more.Week() + " more"

@@ -2,10 +2,10 @@ package cohort
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
@@ -24,20 +24,20 @@ func names(people []*Person) string {
 	return strings.Join(all, " and ")
 }
 
-// Distance is "2.4 miles"; empty where it is not known.
+// Distance is "about 2 miles"; empty where it is not known.
 func (s Stay) Distance() string {
 	if s.DistanceKM < 0 {
 		return ""
 	}
-	return measure.MilesAndTenths(s.DistanceKM)
+	return "about " + measure.Miles(s.DistanceKM)
 }
 
 // String is where, how far and how much.
 func (s Stay) String() string {
-	if s.DistanceKM < 0 {
-		return s.Room.Title + ", " + s.Room.Week.Week()
+	if s.Commute.By == "" && s.DistanceKM >= 0 {
+		return fmt.Sprintf("%s, %s (%s is %s from work, journey not checked)", s.Room.Title, s.Room.Week.Week(), s.Room.Facts.Outcode, s.Distance())
 	}
-	return fmt.Sprintf("%s, %s from work, %s", s.Room.Title, s.Distance(), s.Room.Week.Week())
+	return fmt.Sprintf("%s, %s (%s)", s.Room.Title, s.Room.Week.Week(), strings.ToLower(s.Commute.Label()))
 }
 
 // Counts returns how many people have one room, several in a row, and nights without any.
@@ -67,36 +67,34 @@ func (p *Proposal) Summary() string {
 		s += fmt.Sprintf(", %d with a bed for only part of their stay", some)
 	}
 	s += ", " + plural.Number(without-some) + " without a bed."
-	var stays, known, km, rent float64
+	var stays, unchecked int
+	var rent marketplace.Pence
 	for _, l := range p.Lines {
 		for _, x := range l.Stays {
-			if stays, rent = stays+1, rent+float64(x.Room.Week); x.DistanceKM >= 0 {
-				known, km = known+1, km+x.DistanceKM
+			stays, rent = stays+1, rent+x.Room.Week
+			if x.Commute.By == "" {
+				unchecked++
 			}
 		}
 	}
 	if stays == 0 {
 		return s
 	}
-	cost, are := "On average, the rooms cost", "are"
+	cost := "On average, the rooms cost"
 	if stays == 1 {
-		cost, are = "The room costs", "is"
+		cost = "The room costs"
 	}
-	s += fmt.Sprintf(" %s £%.0f a week", cost, rent/stays/100)
-	if known > 0 {
-		s += fmt.Sprintf(" and %s %s from work", are, measure.MilesAndTenths(km/known))
-	}
+	s += fmt.Sprintf(" %s £%.0f a week.", cost, float64(rent)/float64(stays)/100)
 	switch {
 	case p.Stopped:
-		return s + ". This is the best result Settle found before you stopped the search."
+		s += " This is the best result Settle found before you stopped the search."
 	case len(p.Pins()) > 0:
-		return s + ". This includes the rooms you chose."
-	case !p.proven || p.gap > 0.05:
-		return s + ". This is the best result Settle found. There may be a better one."
-	case p.gap <= 0 && split == 0:
-		return s + ". This is the best possible result."
+		s += " This includes the rooms you chose."
 	}
-	return s + fmt.Sprintf(". This is within %.0f%% of the best possible result.", max(1, math.Ceil(100*p.gap)))
+	if unchecked > 0 {
+		s += " " + plural.Count(unchecked, "journey to work has", "journeys to work have") + " not been checked. " + commute.Basis
+	}
+	return s
 }
 
 func (p *Proposal) partlyPlaced() (people int) {
@@ -128,11 +126,16 @@ func (l *layout) why(line *Line) string {
 	if len(line.Stays) > 0 {
 		says = append(l.parties[line.parties[0]].cautions(), says...)
 	}
+	for _, x := range line.People {
+		if notes := x.Personal.Notes(); notes != nil {
+			says = append(says, "Their note says: “"+strings.Join(notes, "; ")+"”")
+		}
+	}
 	for _, i := range line.parties {
 		if l.lacks(i) {
 			continue
 		}
-		if caution := l.parties[i].cautionIn(&l.Rooms[l.plan.Room(i)]); caution != "" {
+		if caution := l.cautionIn(&l.parties[i], &l.Rooms[l.plan.Room(i)]); caution != "" {
 			says = append(says, strings.TrimSuffix(caution, "."))
 		}
 	}
@@ -142,11 +145,6 @@ func (l *layout) why(line *Line) string {
 		if s.Room.OverLocalCap {
 			says = slices.Insert(says, 0, "The rent is over the rent cap for "+s.Room.Facts.Outcode+", so check with your "+
 				"coordinator")
-		}
-	}
-	for _, x := range line.People {
-		if other := x.Personal.OtherNeeds(); other != nil {
-			says = append(says, "Check that the room meets this need: “"+strings.Join(other, "; ")+"”")
 		}
 	}
 	if line.isOverBudget() {
@@ -199,7 +197,11 @@ func (l *layout) whyThis(i int) string {
 	beaten := func(by func(Stay) bool) bool {
 		return slices.ContainsFunc(options, func(o assign.Option) bool { return by(l.stay(i, o.Room)) })
 	}
-	nearest := own.DistanceKM >= 0 && !beaten(func(s Stay) bool { return s.DistanceKM < own.DistanceKM })
+	nearer := func(s Stay) bool { return s.Commute.Effort(s.DistanceKM) < own.Commute.Effort(own.DistanceKM) }
+	nearest, closeness := own.DistanceKM >= 0 && !beaten(nearer), "Nearest area"
+	if beaten(func(s Stay) bool { return s.Commute.By != "" }) {
+		closeness = "Probably the easiest journey"
+	}
 	cheapest := !beaten(func(s Stay) bool { return s.Room.Week < own.Room.Week })
 	of := " of " + plural.Of(len(options), "available room")
 	at := slices.IndexFunc(options, func(o assign.Option) bool { return o.Room == room })
@@ -207,17 +209,19 @@ func (l *layout) whyThis(i int) string {
 	case len(options) == 1:
 		return "The only suitable room available" + l.ifWomen(i)
 	case nearest && cheapest:
-		return "Nearest and cheapest" + of
+		return closeness + " and lowest rent" + of
 	case options[at].Cost > options[0].Cost:
 		return l.whyNotBetter(i, options[:at])
-	case beaten(func(s Stay) bool { return s.AskFirst&^own.AskFirst != 0 }):
+	case beaten(func(s Stay) bool {
+		return s.AskFirst&^own.AskFirst != 0 || p.wary && s.Room.Household.Pets != "" && own.Room.Household.Pets == ""
+	}):
 		return "Best match for their needs out" + of
 	case !nearest && !beaten(func(s Stay) bool {
-		return (s.DistanceKM < own.DistanceKM || s.Room.Week < own.Room.Week) && s.Room.unready() <= own.Room.unready()
+		return (nearer(s) || s.Room.Week < own.Room.Week) && s.Room.unready() <= own.Room.unready()
 	}) && beaten(func(s Stay) bool { return s.Room.unready() > own.Room.unready() }):
 		return "Nearer or cheaper rooms have no address or no approved host"
 	case nearest:
-		return "Nearest" + of
+		return closeness + of
 	case cheapest && beaten(func(s Stay) bool { return s.Room.Week > own.Room.Week }):
 		return "Cheapest" + of
 	}
@@ -278,7 +282,7 @@ func (l *layout) whyNone(i int) string {
 
 // ifWomen returns a sentence to append, if the lead could choose a room for women only.
 func (l *layout) ifWomen(i int) string {
-	rooms := slices.DeleteFunc(l.forWomen(l.parties[i]), func(o assign.Option) bool { return !l.plan.Free(i, o.Room) })
+	rooms := slices.DeleteFunc(l.ifChosen(l.parties[i], fit.WomenOnly), func(o assign.Option) bool { return !l.plan.Free(i, o.Room) })
 	if len(rooms) == 0 {
 		return ""
 	}

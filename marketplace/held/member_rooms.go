@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -92,6 +94,9 @@ func (g *memberGatherer) addRoom(v marketplace.View, r *marketplace.Room) (title
 			}
 			pairs = append(pairs, label, week.Week())
 		}
+	}
+	for _, c := range r.Commutes {
+		pairs = append(pairs, "Journey to "+g.ref.SiteName(c.Site), commute.Answer(c).Label())
 	}
 	for _, d := range r.Declarations {
 		pairs = append(pairs, "The room is part of", d.Premises.Label(), "You have permission to let it", yesNo(d.Consents))
@@ -215,11 +220,16 @@ var memberFieldLabels = map[marketplace.Field]string{
 	marketplace.FieldDoorNotes: "How to get in", marketplace.FieldVouchedBy: "Who vouched for you",
 	marketplace.FieldGasSafety: "Gas safety check", marketplace.FieldSmokeAlarm: "Smoke alarm tested",
 	marketplace.FieldCOAlarm: "Carbon monoxide alarm tested", marketplace.FieldElectrical: "Electrical check",
+	marketplace.FieldHousehold: "About your home",
 }
 
 func describeMemberFields(fields map[marketplace.Field]string) (pairs []string) {
 	for _, f := range slices.Sorted(maps.Keys(fields)) {
 		value := strings.TrimSpace(fields[f])
+		if f == marketplace.FieldHousehold {
+			notes := household.FromStored(fields[f])
+			value = strings.TrimSpace(notes.Company() + " " + notes.When())
+		}
 		if on, err := marketplace.ParseDate(value); err == nil && f >= marketplace.FieldGasSafety && f <= marketplace.FieldElectrical {
 			value = on.Long()
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -149,6 +150,13 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		}
 		c.text("postcode", r.Facts.Outcode, fact.Facts.Outcode)
 		c.text("rental area", r.Facts.Area, fact.Facts.Area)
+	case *marketplace.CommuteStated:
+		r, err := v.Room(fact.Room)
+		if err != nil {
+			return err
+		}
+		c.add("The journey to %s is now “%s”.", ref.SiteName(fact.Commute.Site), commute.Answer(fact.Commute).Label())
+		return c.room(v, r)
 	case *marketplace.RoomDeclared:
 		c.add("The type of home or permission to let is now recorded.")
 	case *marketplace.RoomOwner:
@@ -227,6 +235,7 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("taxi’s phone number", was.TaxiPhone, is.TaxiPhone)
 	c.text("payer of the taxi", was.TaxiFare, is.TaxiFare)
 	c.text("wish about a volunteer", was.Wish, is.Wish)
+	c.text("answer about rooms for women", was.WomensRoom, is.WomensRoom)
 	c.text("reference", was.Reference, is.Reference)
 	if was.Note != is.Note {
 		c.add("There is a new note.")

@@ -61,7 +61,7 @@ var (
 		{"smoke_alarm", "Smoke alarm", []string{"smoke detector"}, false},
 		{"co_alarm", "Carbon monoxide alarm", []string{"carbon monoxide alarm", "co detector", "carbon monoxide detector"}, false},
 	}, slices.Concat(hostColumns, roomDateColumns, householdColumns, roomCheckColumns, wishColumns, approvalColumns,
-		[]Column{residentsColumn})...)
+		[]Column{residentsColumn, availabilityColumn, journeyColumn}, journeyParts)...)
 	UnavailableColumns = []Column{
 		{"ref", "Reference", []string{"reference", "id", "room", "room ref", "room id"}, true},
 		{"from", "From", []string{"start", "first night", "from date", "arrive"}, true},

@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// detailColumns are an arrival's taxi, their wish about a volunteer and who pays their rent.
+// detailColumns are an arrival's taxi, their wish about a volunteer, who pays their rent and which rooms they can have.
 var detailColumns = []Column{
 	{"taxi", "Taxi firm", []string{
 		"taxi company", "taxi name", "taxi provider", "taxi details", "cab firm", "cab company", "minicab firm", "transfer company",
@@ -29,6 +29,7 @@ var detailColumns = []Column{
 	{"rent_payer", "Who pays the rent", []string{
 		"who pays rent", "rent paid by", "accommodation paid by", "who pays for accommodation",
 	}, false},
+	{"womens_room", "Can have a room for women", nil, false},
 }
 
 // firmAndPhone matches "Wey Cars (tel. 01632 960123)". A firm has no long number, so a cell with 2 numbers stays whole.
@@ -59,6 +60,7 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 	}
 	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), written.Telephone(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
 	p.TaxiFare = stated("taxi_fare")
+	p.WomensRoom = womensRoomIn(r.answer("womens_room"))
 	if parts := firmAndPhone.FindStringSubmatch(p.Taxi); parts != nil && p.TaxiPhone == "" {
 		p.Taxi, p.TaxiPhone = parts[1], parts[2]
 	}
@@ -66,6 +68,17 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 		r.warn("The taxi’s phone number “%s” was not imported because the spreadsheet has rounded it. %s", short(p.TaxiPhone), howToSave)
 		p.TaxiPhone = ""
 	}
+}
+
+// womensRoomIn also reads a column of M and F, which only the user can choose. Any other answer is left for a lead to ask about.
+func womensRoomIn(cell string) string {
+	switch written.Fold(cell) {
+	case "f", "female", "woman", "y", "yes", "true":
+		return marketplace.WomensRoomYes
+	case "m", "male", "man", "n", "no", "false":
+		return marketplace.WomensRoomNo
+	}
+	return ""
 }
 
 // wishInPreference returns a buddy preference that only a lead can meet, such as "female".

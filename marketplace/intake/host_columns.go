@@ -22,7 +22,7 @@ var (
 func foundLater(list string, c Column) bool {
 	same := func(h Column) bool { return h.Field == c.Field }
 	return (list == "rooms" || list == "offers") && slices.ContainsFunc(hostColumns, same) ||
-		list == "rooms" && slices.ContainsFunc(slices.Concat(exactColumns, householdColumns), same)
+		list == "rooms" && slices.ContainsFunc(slices.Concat(exactColumns, householdColumns, journeyParts, []Column{journeyColumn}), same)
 }
 
 // addHostColumns finds who a room or offer belongs to, and a room's address. points has each column's score.
@@ -44,6 +44,7 @@ func (m Mapping) addHostColumns(list string, t *Table, samples []*sample, points
 	if list == "offers" {
 		return
 	}
+	m.addJourneys(t, points)
 	if i, ok := m["ref"]; ok && points[i] < sure && datesOnly(samples[i]) { // such as "ID verified"
 		delete(m, "ref")
 		points[i] = 0

@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
+	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -100,10 +102,12 @@ var wishColumns = []Column{{Field: "women_guests", Label: "Women guests only", A
 // householdColumns say who lives in a home, which an arrival pack needs.
 var householdColumns = []Column{{Field: "adults", Label: "Adults in the home"}, {Field: "children", Label: "Children in the home"}}
 
-// residentsColumn says the same in one cell, which must match residentsCell.
+// residentsColumn says the same in one cell, as numbers that match residentsCell or in words.
 var (
-	residentsColumn = Column{Field: "residents", Label: "Who lives there", Aliases: []string{"household", "who lives in the home"}}
-	residentsCell   = regexp.MustCompile(`^(\d+) adults?(?: (?:and )?(\d+|no) (?:child|children|kids?))?$`)
+	residentsColumn = Column{Field: "residents", Label: "Who lives there", Aliases: []string{
+		"household", "who lives in the home", "who else lives there", "who lives in your home", "who lives here", "lives with",
+	}}
+	residentsCell = regexp.MustCompile(`^(\d+) adults?(?: (?:and )?(\d+|no) (?:child|children|kids?))?$`)
 )
 
 func countsResidents(cell string) bool { return residentsCell.MatchString(written.Fold(cell)) }
@@ -133,13 +137,11 @@ const mostResidents = 20
 func (r *reader) residents() (h marketplace.Household) {
 	adults, children := r.text("adults"), r.text("children")
 	if adults == "" && children == "" {
-		both := r.answer("residents")
-		if both == "" {
+		found := residentsCell.FindStringSubmatch(written.Fold(r.answer("residents")))
+		if found == nil {
 			return h
 		}
-		if found := residentsCell.FindStringSubmatch(written.Fold(both)); found != nil {
-			adults, children = found[1], cmp.Or(found[2], "0")
-		}
+		adults, children = found[1], cmp.Or(found[2], "0")
 	}
 	if slices.Contains([]string{"no", "none"}, written.Fold(children)) {
 		children = "0"
@@ -151,4 +153,48 @@ func (r *reader) residents() (h marketplace.Household) {
 		return h
 	}
 	return marketplace.Household{Adults: a, Children: c}
+}
+
+// availabilityColumn is kept as words. Only roomDateColumns block nights.
+var availabilityColumn = Column{Field: "when_free", Label: "When the room is free", Aliases: []string{
+	"when free", "room availability", "availability", "when available", "when the room available", "dates available", "available dates",
+}}
+
+// householdNotes keeps the host's own words about pets, people and when the room is free.
+func (r *reader) householdNotes() (n household.Notes) {
+	if free, said := r.isFreeOf("pets_in_home"); said && !free {
+		n.Pets = r.publicWords("pets_in_home")
+		if _, plain := written.YesNo(plainNumber(n.Pets)); plain || n.Pets == "" {
+			n.Pets = "Yes"
+		}
+	}
+	switch said := r.publicWords("residents"); {
+	case countsResidents(said):
+	case household.NamesNobody(foldedWords(said)):
+		n.Residents = said
+	default:
+		r.warn("Settle has left out who lives in this home, because “%s” may include a name. "+
+			"Use words like “A woman and her teenage son”, or add it to the listing later.", short(said))
+	}
+	if n.Availability = r.publicWords("when_free"); n.Availability != "" {
+		r.cautions = append(r.cautions, "Leads will see what your list says about when rooms are free (%s). It is not encrypted, "+
+			"and blocks no nights. To block nights, use columns called “Room available from” and “Room available until”.")
+	}
+	return n
+}
+
+// contactDetail finds an email address or a phone number.
+var contactDetail = regexp.MustCompile(`@|(\d ?){9}`)
+
+// publicWords returns a cell that will be part of a listing. It leaves out a yes or no, which describes nothing.
+func (r *reader) publicWords(field string) string {
+	said := r.answer(field)
+	if _, plain := written.YesNo(said); plain {
+		return ""
+	}
+	if utf8.RuneCountInString(said) > marketplace.MaxName || contactDetail.MatchString(said) {
+		r.warn("Settle has left out the words under “%s”. Use up to %d characters, with no contact details.", r.heading(field), marketplace.MaxName)
+		return ""
+	}
+	return said
 }

@@ -38,6 +38,13 @@ var likelyColumns = []struct {
 	{"rooms", "reference_received", regexp.MustCompile(`\bref(erence)?s?\b`), "when the host’s reference was received"},
 	{"rooms", "approved", regexp.MustCompile(`\b(approved|vetted)\b`), "when the host had passed all their checks"},
 	{"rooms", "premises", aboutMainHome, "whether the room is in the host’s main home"},
+	{"rooms", "from", regexp.MustCompile(`\b(available|free|vacant) from\b|^date available$`), "the first night that the room is free"},
+	{"rooms", "until", regexp.MustCompile(`\b(available|free) (until|till|to)\b`), "the day that the room stops being free"},
+	{"rooms", "when_free", regexp.MustCompile(`^(available|free)( from| until)?$`), "when the room is free, for leads to read"},
+	{
+		"arrivals", "womens_room", regexp.MustCompile(`^(sex|gender|m f|f m|male (or )?female)( m f)?$`),
+		"who can have a room for women (Settle would store an encrypted yes or no)",
+	},
 	{"arrivals", "rent_payer", aboutPayer, "who pays the rent"},
 	{"arrivals", "taxi", regexp.MustCompile(`\b(taxi|pick ?up|transport|transfer)\b`), "a taxi firm, for the arrival pack"},
 }
@@ -75,6 +82,10 @@ func (p *Plan) mayHold(column int, field string) bool {
 	switch {
 	case p.Reading.says(field):
 		return false
+	case field == "when_free":
+		return values.share(isAnswer) < 1
+	case field == "womens_room":
+		return slices.ContainsFunc(values.cells, func(cell string) bool { return womensRoomIn(cell) != "" })
 	case field == "premises":
 		return values.share(isAnswer) > 0
 	case field == "rent_payer":

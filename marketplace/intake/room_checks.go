@@ -170,7 +170,7 @@ func packLacks(v marketplace.View, room marketplace.ID, c *marketplace.ImportRoo
 	if f.Lacks().Address {
 		lacks = append(lacks, "Arrival packs will have no address (%s). Fill in an “Address” column and import the list again.")
 	}
-	if f.Supply == marketplace.SupplyHome && f.Household.Adults == 0 {
+	if f.Supply == marketplace.SupplyHome && f.Household.Adults == 0 && c.Words.Residents == "" {
 		lacks = append(lacks, "Arrival packs will not say who lives in the home (%s). "+
 			"Fill in “Adults in the home” and “Children in the home”, and import the list again.")
 	}

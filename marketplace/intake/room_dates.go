@@ -15,7 +15,7 @@ var roomDateColumns = []Column{{Field: "from", Label: "Room available from"}, {F
 var dueWords = wordSet("due next expiry expires renewal")
 
 // exactColumns are found only by their own headings.
-var exactColumns = slices.Concat(roomDateColumns, roomCheckColumns, wishColumns, approvalColumns, []Column{residentsColumn})
+var exactColumns = slices.Concat(roomDateColumns, roomCheckColumns, wishColumns, approvalColumns, []Column{residentsColumn, availabilityColumn})
 
 // addExactColumns gives those columns, and the checks, to a list of rooms, and takes them from a list of offers.
 func (m Mapping) addExactColumns(list string, t *Table, samples []*sample, points []float64) {
@@ -27,7 +27,7 @@ func (m Mapping) addExactColumns(list string, t *Table, samples []*sample, point
 		if isApproval(c) && samples[i].share(isMoment) == 0 { // "Approved" may hold a status
 			continue
 		}
-		if c.Field == residentsColumn.Field && !slices.ContainsFunc(samples[i].cells, countsResidents) {
+		if c.Field == availabilityColumn.Field && list != "rooms" { // a volunteer has availability too
 			continue
 		}
 		maps.DeleteFunc(m, func(_ string, column int) bool { return column == i })

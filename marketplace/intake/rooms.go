@@ -196,8 +196,9 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	r.roomChecks(&c)
 	c.Words = marketplace.RoomWords{
 		Title: r.text("title"), HouseRules: r.text("house_rules"),
-		Description: strings.TrimSpace(r.texts("description")),
+		Description: strings.TrimSpace(r.texts("description")), Notes: r.householdNotes(),
 	}
+	c.Commutes = r.commutes(org)
 	return c
 }
 

@@ -160,7 +160,7 @@ func (d *document) household(s *stay) string {
 	facts := s.room.Facts
 	var all []string
 	switch h := facts.Household; {
-	case !s.inHome():
+	case !s.inHome(), h.Adults == 0 && s.room.Household.Residents != "":
 	case h.Adults == 0:
 		all = append(all, "Ask your recruitment lead who lives there.")
 	case h.Children > 0:
@@ -176,7 +176,7 @@ func (d *document) household(s *stay) string {
 			all = append(all, f.sentence)
 		}
 	}
-	return strings.Join(all, " ")
+	return join(" ", append(all, s.room.Household.Company())...)
 }
 
 var homeFeatures = []struct {
@@ -284,6 +284,13 @@ func (d *document) travel() {
 	}
 	if !d.hasNoHost() {
 		d.topic("way")
+	}
+	for _, s := range d.stays {
+		d.heading = "Getting to work"
+		if len(d.stays) > 1 {
+			d.heading += " from “" + s.RoomTitle + "”"
+		}
+		d.say(d.gettingToWork(&s))
 	}
 }
 

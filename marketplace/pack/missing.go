@@ -84,7 +84,7 @@ func (p *Pack) missingBeds() (all missingList) {
 	for _, s := range p.stays {
 		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not available on this "+
 			"computer. Ask the host for the address and add it to this pack.")
-		all.add(s.inHome() && s.room.Facts.Household.Adults == 0, "household", "Household", "The listing for “"+s.RoomTitle+"” does not say who lives there. Ask the host to add this.")
+		all.add(s.inHome() && s.room.Facts.Household.Adults == 0 && s.room.Household.Residents == "", "household", "Household", "The listing for “"+s.RoomTitle+"” does not say who lives there. Ask the host to add this.")
 		all.add(!s.pay.Recorded(), "payer", "Who pays", "Nobody has recorded who pays the rent for “"+s.RoomTitle+
 			"”. Record this on the booking, or set who usually pays at your trust.")
 		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest needs to pay the "+

@@ -7,10 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/report"
 )
@@ -81,6 +80,8 @@ func readForRoomPage(ctx context.Context, from RoomPageSource, booking, guest ma
 		return nil, err
 	}
 	s.RoomTitle, s.room.Rules = s.withoutContacts(s.RoomTitle), s.withoutContacts(s.room.Rules)
+	notes := &s.room.Household
+	notes.Pets, notes.Residents = s.withoutContacts(notes.Pets), s.withoutContacts(notes.Residents)
 	p.stays = []stay{s}
 	return p.withPhotos(ctx)
 }
@@ -98,24 +99,24 @@ func (s *stay) certainty() string {
 	}
 }
 
-// whereItIs gives whole miles, because a listing's position is no more exact than that.
 func (d *document) whereItIs(s *stay) {
 	d.heading = "Where it is"
 	if town, ok := d.ref.OutcodeTown(s.Outcode); ok {
 		d.say("The room is in the " + town + " area.")
 	}
-	site := cohort.WorkplaceIn(d.ref, d.Arrival.Site, d.Arrival.Org)
-	if cell := s.room.Facts.Cell; cell != (marketplace.Cell{}) && (site.Lat != 0 || site.Lon != 0) {
-		distance := measure.Miles(cell.DistanceKM(site.Lat, site.Lon))
-		place := "your workplace, " + site.Name + "."
-		if d.Arrival.Site == "" {
-			place = site.Name + ". Ask your recruitment lead whether you will work there."
-		}
-		d.say("It is about " + distance + " in a straight line from " + place)
-	} else {
-		d.say("Ask your recruitment lead how far it is from your workplace.")
-	}
+	d.say(d.gettingToWork(s))
 	d.say("Your recruitment lead can give you the address once the room is confirmed.")
+}
+
+func (p *Pack) gettingToWork(s *stay) string {
+	trip := s.room.TripTo(commute.Workplace(p.ref, p.Arrival.Site, p.Arrival.Org))
+	switch {
+	case p.Arrival.Site == "" && trip.To != "":
+		return trip.Sentence() + " Ask your recruitment lead whether you will work there."
+	case trip.By == "" || trip.By == commute.NoWay:
+		return trip.Sentence() + " Ask your recruitment lead how you will get to work."
+	}
+	return trip.Sentence()
 }
 
 func (d *document) aboutTheHome(s *stay) {

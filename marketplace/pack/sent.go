@@ -120,7 +120,8 @@ func (p *Pack) SamePlans(other *Pack) bool {
 	return p.MarkSent().Told == other.MarkSent().Told && p.leftOut() == other.leftOut() && p.details() == other.details() &&
 		slices.EqualFunc(p.stays, other.stays, func(a, b stay) bool {
 			x, y := a.room.Facts.Household, b.room.Facts.Household
-			return a.pay.Same(b.pay) && a.People == b.People && x.Adults == y.Adults && x.Children == y.Children
+			return a.pay.Same(b.pay) && a.People == b.People && x.Adults == y.Adults && x.Children == y.Children &&
+				a.room.Household.Company() == b.room.Household.Company() && p.gettingToWork(&a) == other.gettingToWork(&b)
 		})
 }
 

@@ -14,7 +14,7 @@ var bookingColumnNames = []string{
 	"booking", "id", "sum", "room", "began_entry", "host", "host_org", "guest_org", "staff_group", "lead", "arrival",
 	"people", "starts", "ends", "week", "state", "deadline", "held_from", "held_to", "arrived_on", "left_on", "rtr_seen", "rtr_on", "via", "way_in_at",
 	"asked_at", "accepted_at", "confirmed_at", "ended_by", "reason", "ended_at", "news_at", "consent_at", "owner",
-	"guests_at", "room_changed", "disputed", "rent_at", "calendar_at",
+	"guests_at", "room_changed", "disputed", "rent_at", "site", "calendar_at",
 }
 
 var bookings = newProjection("booking", "booking", bookingColumnNames...)
@@ -121,7 +121,7 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		max(len(guests), 1), b.Dates.From, b.Dates.To, b.Week, state, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), b.Dispute() != nil,
-		b.RentChangedAt, b.PendingDates().Since,
+		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
 	}}
 	for _, c := range b.Changes {
 		if c.State != marketplace.ChangeAgreed && r.RequestBehind(&c) != nil {

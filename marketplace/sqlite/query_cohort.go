@@ -169,7 +169,7 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if len(room.Free) == 0 || clearance.Barred() {
 			continue
 		}
-		if room.Title, err = a.roomTitle(ctx, r); err != nil {
+		if err := a.fillMarketWords(ctx, &room); err != nil {
 			return err
 		}
 		if room.MaybeTaken, err = a.maybeTakenIn(ctx, m, r); err != nil {
@@ -301,10 +301,12 @@ func (a *asking) ids(ctx context.Context, query string, args ...any) (all []mark
 	return all, err
 }
 
-func (a *asking) roomTitle(ctx context.Context, r *marketplace.Room) (string, error) {
-	text, err := a.s.text(ctx, a.querier, r.Text)
+func (a *asking) fillMarketWords(ctx context.Context, r *cohort.Room) error {
+	text, err := r.Words(trialView{ctx, a}.Text)
 	if err != nil {
-		return "", err
+		return err
 	}
-	return a.roomName(ctx, text[marketplace.FieldTitle], r.Facts.Outcode, r.HostPerson())
+	r.Household = marketplace.HouseholdIn(text[marketplace.FieldHousehold], r.Facts.Features)
+	r.Title, err = a.roomName(ctx, text[marketplace.FieldTitle], r.Facts.Outcode, r.HostPerson())
+	return err
 }

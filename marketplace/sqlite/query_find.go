@@ -58,6 +58,9 @@ func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) (
 	if err := f.readBackground(ctx); err != nil {
 		return nil, err
 	}
+	if err := f.readWorkplaces(ctx); err != nil {
+		return nil, err
+	}
 	wanted := f.limit
 	if search.Suggest {
 		f.limit = max(wanted, suggestFrom)
@@ -66,9 +69,7 @@ func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) (
 	if err := f.find(ctx); err != nil {
 		return nil, err
 	}
-	if search.Suggest {
-		slices.SortStableFunc(f.hits, func(x, y marketplace.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
-	}
+	f.rank()
 	return f.hits[:min(len(f.hits), wanted)], nil
 }
 

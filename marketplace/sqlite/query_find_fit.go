@@ -1,10 +1,15 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
+	"encoding/json"
 	"slices"
 
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/safety"
@@ -45,7 +50,7 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		return err
 	}
 	v := trialView{ctx, f.asking}
-	var rooms, requested []marketplace.ID
+	var rooms, requested, declined []marketplace.ID
 	if len(f.search.For) > 0 {
 		if f.party, err = marketplace.ReadParty(v, f.search.For); err != nil {
 			return err
@@ -61,15 +66,57 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 		requested, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
 			WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?)`, f.now)
 	}
+	if err == nil {
+		declined, err = f.ids(ctx, `SELECT r.id FROM booking b CROSS JOIN room r ON r.room = b.room
+			WHERE b.state = {booking: declined} AND b.starts < ? AND b.ends > ?`, f.search.Dates.To, f.search.Dates.From)
+	}
 	f.history = map[marketplace.ID]bool{}
-	for _, id := range slices.Concat(rooms, requested) {
+	for _, id := range slices.Concat(rooms, requested, declined) {
 		f.history[id] = true
 	}
 	return err
 }
 
+// readWorkplaces follows readBackground, which finds the guests.
+func (f *finder) readWorkplaces(ctx context.Context) error {
+	if len(f.party.Arrivals) == 0 && f.search.Workplace == "" {
+		return nil
+	}
+	ref, err := f.localReference(ctx)
+	if err != nil {
+		return err
+	}
+	f.party.Locate(ref)
+	if _, isSite := ref.Site(f.search.Workplace); isSite && len(f.party.Arrivals) == 0 {
+		f.party.Workplaces = []assets.Place{commute.Workplace(ref, f.search.Workplace, "")}
+	}
+	return nil
+}
+
+// rank reorders the nearest rooms, because stated minutes count for more than straight lines.
+func (f *finder) rank() {
+	if f.search.Near && slices.ContainsFunc(f.hits, func(h marketplace.RoomHit) bool { return h.Trip.By != "" }) {
+		slices.SortStableFunc(f.hits, func(x, y marketplace.RoomHit) int {
+			return cmp.Compare(x.Trip.Effort(x.DistanceKM), y.Trip.Effort(y.DistanceKM))
+		})
+	}
+	if f.search.Suggest {
+		slices.SortStableFunc(f.hits, func(x, y marketplace.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
+	}
+}
+
+// householdOf shows when a room is free only to those who may see its calendar.
+func (a *asking) householdOf(host marketplace.ID, text string, has marketplace.Features) household.Notes {
+	notes := marketplace.HouseholdIn(text, has)
+	if notes.Availability != "" && !a.seesCalendarOf(host) {
+		notes.Availability = ""
+	}
+	return notes
+}
+
 const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
-	r.home, r.min_nights, r.max_nights, t.value, max(r.guests, 1),
+	r.home, r.min_nights, r.max_nights, t.value, max(r.guests, 1), r.commutes,
+	(SELECT value FROM text WHERE entry = r.household_entry AND field = {field: household}),
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
 	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
 	ORDER BY j.key`
@@ -82,12 +129,18 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 	}
 	hits := make([]marketplace.RoomHit, 0, len(rooms))
 	places := make([]safetyrows.Room, 0, len(rooms))
+	commutes := make([][]marketplace.Commute, len(rooms))
 	err := f.each(ctx, findHits, []any{list(rooms), f.now, f.search.Dates.To, f.search.Dates.From, f.me.Person}, func(scan scanner) error {
 		var h marketplace.RoomHit
 		var host, home marketplace.ID
 		var in marketplace.Included
+		var stated, notes string
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &h.Asked)
+			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &stated, &notes, &h.Asked)
+		if err == nil && stated != "" {
+			err = json.Unmarshal([]byte(stated), &commutes[len(hits)])
+		}
+		h.Household = f.householdOf(host, notes, h.Features)
 		h.DistanceKM, h.Cell = batch[len(hits)].distance, cellOfSpot(batch[len(hits)].cell)
 		policy := f.capToday()
 		h.CapWeek, h.AvgWeek = policy.LimitWith(h.Area, in)
@@ -98,7 +151,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 	})
 	for i := 0; i < len(hits) && err == nil; i++ {
 		h := &hits[i]
-		if err = f.check(ctx, h, places[i]); err != nil || f.search.Suggest && h.Findings.Has(fit.NeverSuggest) {
+		if err = f.check(ctx, h, places[i], commutes[i]); err != nil || f.search.Suggest && h.Findings.Has(fit.NeverSuggest) {
 			continue
 		}
 		h.HostName, err = f.person(ctx, places[i].Host)
@@ -109,14 +162,15 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 }
 
 // check adds the findings to a room that can be requested.
-func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyrows.Room) (err error) {
+func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyrows.Room, commutes []marketplace.Commute) (err error) {
 	if h.Clearance, err = f.roomClearance(ctx, row); err != nil {
 		return err
 	}
 	p := marketplace.Placement{
-		Room: &marketplace.Room{Facts: *h.Facts()}, Party: f.party, Nights: f.search.Dates, Now: f.now,
+		Room: &marketplace.Room{Facts: *h.Facts(), Commutes: commutes}, Household: h.Household, Party: f.party, Nights: f.search.Dates, Now: f.now,
 		Clearance: h.Clearance, AwayUntil: f.away[h.Room], Avoided: slices.Concat(f.avoided[row.Host], f.avoided[h.Room]),
 	}
+	p.Room.Facts.Outcode, p.Room.Facts.Cell = h.Outcode, h.Cell
 	p.Nights.From = max(p.Nights.From, f.today)
 	if p.MaybeTaken, err = (helpIndex{ctx, f.asking}).MaybeTaken(h.Room, row.Host); err != nil {
 		return err
@@ -127,7 +181,7 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 		}
 	}
 	h.Findings = p.Check((fit.NeverSuggest | fit.Warn) &^ fit.Requests.If(!f.search.Suggest))
-	h.HostAway = h.Findings.Has(fit.HostAway)
+	h.HostAway, h.Trip = h.Findings.Has(fit.HostAway), p.Trip()
 	return nil
 }
 

@@ -27,7 +27,8 @@ const (
 	misfitBookingsOfOne = misfitColumns + " FROM booking b NOT INDEXED" + misfitGuests +
 		" AND b.booking IN (SELECT booking FROM booking_person WHERE arrival = ?1) ORDER BY b.id"
 
-	misfitColumns = `SELECT b.id, v.id, b.room_changed OR r.state IN ({room: retired, suspended}) OR r.host_left
+	misfitColumns = `SELECT b.id, v.id, b.room_changed OR b.site <> v.site OR b.guest_org <> v.org
+		OR r.state IN ({room: retired, suspended}) OR r.host_left
 		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR ` + isBlocked + ` OR ifnull((
 			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
 				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)

@@ -275,6 +275,7 @@ func (a *asking) fillWords(ctx context.Context, d *marketplace.RoomDetail) error
 	})
 	d.Title = titleOf(text[marketplace.FieldTitle], d.Facts.Outcode)
 	d.Description, d.Rules = text[marketplace.FieldDescription], text[marketplace.FieldHouseRules]
+	d.Household = a.householdOf(d.HostPerson(), text[marketplace.FieldHousehold], d.Facts.Features)
 	for _, p := range d.Photos {
 		if err != nil {
 			return err

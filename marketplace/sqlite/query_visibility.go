@@ -165,6 +165,6 @@ func listingOf(r *marketplace.Room) *marketplace.Room {
 	return &marketplace.Room{
 		ID: r.ID, Facts: r.Facts, Week: r.Week, Cap: r.Cap, State: r.State, ListedAt: r.ListedAt, ConfirmedOn: r.ConfirmedOn,
 		CheckedUntil: r.CheckedUntil, Keeper: r.Keeper, Epoch: r.Epoch, Instant: r.Instant, Text: r.Text, Photos: r.Photos,
-		Owner: r.Owner, Declarations: r.Declarations, Merged: r.Merged,
+		Owner: r.Owner, Declarations: r.Declarations, Merged: r.Merged, Commutes: r.Commutes,
 	}
 }

@@ -93,6 +93,8 @@ CREATE TABLE room (
     included      INTEGER NOT NULL DEFAULT 0, -- marketplace.PricedServices
     checked_until INTEGER NOT NULL DEFAULT 0,
     safety_dated  INTEGER NOT NULL DEFAULT 0,
+    household_entry INTEGER NOT NULL DEFAULT 0,
+    commutes      TEXT    NOT NULL DEFAULT '', -- as a JSON list, if there are any
     offered_at    INTEGER NOT NULL DEFAULT 0, -- when its host sent it to their trust
     covered       INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
     keeper        BLOB              -- the keeping device's key
@@ -198,6 +200,7 @@ CREATE TABLE booking (
     people      INTEGER NOT NULL, -- who are still on it
     guests_at   INTEGER NOT NULL, -- when someone other than the host last changed who is; else 0
     rent_at     INTEGER NOT NULL, -- when a new rent took effect
+    site        TEXT    NOT NULL DEFAULT '', -- the first guest's workplace, when a lead chose the room
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
     disputed    INTEGER NOT NULL, -- see Booking.Dispute
     starts      INTEGER NOT NULL,

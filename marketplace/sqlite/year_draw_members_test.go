@@ -49,6 +49,9 @@ var roomDraws = []commandDraw{
 		s.by(s.coordinator)
 		return m.MoveRoom{Room: s.aRoom().ID, To: anyOf(s.week, m.RoomLive, m.RoomLive, m.RoomPaused, m.RoomSuspended), Reason: m.ReasonOther}
 	}).repeated(2),
+	draw(func(s *scene) m.StateCommute {
+		return m.StateCommute{Room: s.aRoom().ID, Commute: m.Commute{Site: "RA201", By: "bus", Minutes: 75}}
+	}),
 	draw(func(s *scene) m.ReconfirmRoom { return m.ReconfirmRoom{Room: s.aRoom().ID} }),
 	draw(func(s *scene) m.BlockDates { return m.BlockDates{Room: s.aRoom().ID, Ranges: s.someNights()} }),
 	draw(func(s *scene) m.OpenDates {

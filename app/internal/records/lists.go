@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/cell"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
@@ -30,8 +31,10 @@ type sheet struct {
 
 func (s *sheet) add(cells ...string) { s.rows = append(s.rows, cells) }
 
-// extend adds a cell to the last row.
-func (s *sheet) extend(cell string) { s.rows[len(s.rows)-1] = append(s.rows[len(s.rows)-1], cell) }
+// extend adds cells to the last row.
+func (s *sheet) extend(cells ...string) {
+	s.rows[len(s.rows)-1] = append(s.rows[len(s.rows)-1], cells...)
+}
 
 // write saves the table as CSV that opens in a spreadsheet and imports again unchanged.
 func (s *sheet) write(folder string) (err error) {
@@ -63,7 +66,7 @@ func (x *export) readRooms(ctx context.Context) error {
 	if x.All {
 		rooms.extend("host_name")
 	}
-	rooms.extend("women_guests")
+	rooms.extend("women_guests", "who_lives_there", "when_free", "journey")
 	taken.add("ref", "from", "to")
 	selfListed := 0
 	for _, r := range rows {
@@ -97,14 +100,14 @@ func (x *export) readRooms(ctx context.Context) error {
 		for _, feature := range intake.FeatureColumns {
 			row = append(row, cell.YesNo(f.Features.Has(feature)))
 		}
-		row = append(row, cell.If(f.Features.Has(marketplace.NoPets), "no")) // a listing cannot tell "yes" from no answer
+		row = append(row, cmp.Or(d.Household.Pets, cell.If(f.Features.Has(marketplace.NoPets), "no")))
 		rooms.add(append(row, strings.Join(f.Included.Names(), "; "), d.Address,
 			cmp.Or(d.Email, d.OwnerDetails.Email, host.Contact.Email), cmp.Or(d.Phone, d.OwnerDetails.Phone),
 			cell.If(f.Features.Has(marketplace.NoSmoking), "no"), cell.YesNo(f.Features.Has(marketplace.WomenOnly)))...)
 		if x.All {
 			rooms.extend(host.Name)
 		}
-		rooms.extend(cell.YesNo(f.Features.Has(marketplace.WomenGuests)))
+		rooms.extend(cell.YesNo(f.Features.Has(marketplace.WomenGuests)), d.Household.Residents, d.Household.Availability, journeys(d.Commutes))
 		if f.Supply == marketplace.SupplyHome {
 			rooms.people = append(rooms.people, cmp.Or(f.Host, d.OwnerDetails.Person, f.Home, r.Room).String())
 		}
@@ -120,6 +123,14 @@ func (x *export) readRooms(ctx context.Context) error {
 	}
 	x.sheets = append(x.sheets, rooms, taken)
 	return nil
+}
+
+func journeys(all []marketplace.Commute) string {
+	var said []string
+	for _, c := range all {
+		said = append(said, c.Site+": "+commute.Answer(c).Label())
+	}
+	return strings.Join(said, "; ")
 }
 
 func degrees(hundredths int32) string {
@@ -152,7 +163,7 @@ func (x *export) readArrivals(ctx context.Context) error {
 	table := &sheet{name: "arrivals.csv"}
 	table.add("ref", "given_name", "family_name", "profession", "trust_ods", "work_site", "arrival_airport", "arrival_local", "nights_wanted", "need", "budget_week", "email", "phone", "flight", "note", "terminal",
 		"lead", "lead_contact", "pastoral", "pastoral_contact", "manager", "manager_contact", "supervisor", "supervisor_contact", "first_day", "buddy",
-		"taxi", "taxi_phone", "volunteer_wish", "taxi_fare")
+		"taxi", "taxi_phone", "volunteer_wish", "taxi_fare", "womens_room")
 	past := &sheet{name: "past-arrivals.csv", rows: slices.Clone(table.rows)}
 	if x.sheets = append(x.sheets, table); x.All {
 		x.sheets = append(x.sheets, past)
@@ -189,7 +200,7 @@ func (x *export) readArrivals(ctx context.Context) error {
 			table = past
 		}
 		table.add(append(row, dateText(j.Days[marketplace.DayStart]), cell.If(j.Answers.Buddy != marketplace.WishUnsaid, j.Answers.Buddy.String()),
-			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare)...)
+			d.Personal.Taxi, d.Personal.TaxiPhone, d.Personal.Wish, d.Personal.TaxiFare, d.Personal.WomensRoom)...)
 		table.people = append(table.people, r.Arrival.String())
 		if waiting[r.Arrival] {
 			x.Closing = append(x.Closing, marketplace.CloseArrival{Arrival: r.Arrival, Reason: marketplace.ReasonPlansChanged})

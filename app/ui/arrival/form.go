@@ -114,13 +114,13 @@ func (f *form) cards() fyne.CanvasObject {
 		f.first, top = day, xwidget.VBox(look.PageGap, reportedFlight(*f.reported), travel, personal)
 	}
 	return xwidget.VBox(look.PageGap, top,
-		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family())),
+		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family(), f.womensRoom())),
 		card("Contact details",
 			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
 			f.text("Wish about a volunteer", "For example “a woman, please”. "+
 				"If you enter a wish, you will need to choose their volunteers yourself. Volunteers cannot see this", 200, &p.Wish),
-			xwidget.NewField("Note for the leads", "If you start a line with “Needs:”, Settle shows that line when you choose "+
+			xwidget.NewField("Note for the leads", "Settle shows this note when you choose "+
 				"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 
@@ -279,6 +279,14 @@ func (f *form) family() *xwidget.Field {
 		f.facts.Needs = f.facts.Needs.WithFamily(n)
 	})
 	return field
+}
+
+func (f *form) womensRoom() *xwidget.Field {
+	options := []xwidget.Option{
+		{Label: "Not recorded"}, {Value: marketplace.WomensRoomYes, Label: "Yes"}, {Value: marketplace.WomensRoomNo, Label: "No"},
+	}
+	return f.choice("Can they have a room for women?", "Some hosts only take women. If you select Yes, Settle also suggests "+
+		"those rooms. This answer is optional and encrypted", "Not recorded", options, &f.personal.WomensRoom)
 }
 
 func (f *form) changed() bool { return f.touched || !slices.Equal(f.spoken, f.was.Facts.Languages) }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -126,14 +127,7 @@ func (s *screen) alternatives(hits []marketplace.RoomHit, err error) fyne.Canvas
 }
 
 func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObject {
-	near := ""
-	if place, ok := listing.Place(s.desk.Reference(), s.remainingStay().Near); ok {
-		near = listing.Away(h.DistanceKM, listing.PlaceName(place))
-	}
-	detail := h.Outcode
-	if near != "" {
-		detail = near + ", " + h.Outcode
-	}
+	detail := strings.TrimSuffix(listing.Whereabouts(&h)+" · "+h.Household.Company(), " · ")
 	total := marketplace.Rent(h.Week, s.remainingStay().Dates.Nights())
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))

@@ -35,7 +35,7 @@ func workplacesOf(lines []*cohort.Line) (all []*workplace) {
 		w := all[i]
 		w.people += len(l.People)
 		for _, stay := range l.Stays {
-			w.rooms = append(w.rooms, listing.MapRoom{Cell: stay.Room.Facts.Cell, Label: l.Name() + ", " + stay.Distance()})
+			w.rooms = append(w.rooms, listing.MapRoom{Cell: stay.Room.Facts.Cell, Label: l.Name() + ", " + journey(stay)})
 			w.lines = append(w.lines, l)
 		}
 	}

@@ -126,6 +126,14 @@ const hostNotApproved = "Host not approved"
 
 const nothingSent = "Nothing is sent to hosts until you send the requests."
 
+// journey gives the distance only if nobody has stated the minutes.
+func journey(s cohort.Stay) string {
+	if s.Commute.By != "" || s.Distance() == "" {
+		return s.Commute.Label()
+	}
+	return s.Commute.Label() + " (" + s.Distance() + ")"
+}
+
 func roomCell(l *cohort.Line) xwidget.Cell {
 	if len(l.Stays) == 0 {
 		return xwidget.TagCell(look.Danger, "No bed")
@@ -137,13 +145,13 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 			warning = hostNotApproved
 		}
 		rooms = append(rooms, s.Room.Facts.Outcode)
-		terms = append(terms, strings.TrimPrefix(s.Distance()+", "+s.Room.Week.String(), ", "))
+		terms = append(terms, s.Room.Week.Week()+", "+strings.ToLower(journey(s)))
 	}
 	if first := l.Stays[0]; len(l.Stays) == 1 {
 		if marketplace.RoomWithOutcode(first.Room.Title, rooms[0]) != first.Room.Title {
 			terms[0] = rooms[0] + ", " + terms[0]
 		}
-		return xwidget.Cell{Text: first.Room.Title, Warning: warning, Secondary: terms[0] + " a week"}
+		return xwidget.Cell{Text: first.Room.Title, Warning: warning, Secondary: terms[0]}
 	}
 	last := l.Stays[len(l.Stays)-1].Nights.From.Time().Format("2 Jan")
 	return xwidget.Cell{Text: strings.Join(rooms, ", then ") + " on " + last, Warning: warning, Secondary: strings.Join(terms, " · ")}
@@ -314,6 +322,7 @@ func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
 			"as low as it can. When comparing rooms, it treats each mile from work as an extra £6.44 a week in rent. " +
+			"If someone has recorded the journey, its minutes count instead. " +
 			"A stay is only split between rooms if the person would otherwise have no bed. " +
 			"If a type of room is in short supply, Settle saves it for later arrivals who need it."},
 		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms for that person. " +

@@ -77,7 +77,7 @@ func (s *screen) open(l *cohort.Line) {
 }
 
 func stayRow(stay cohort.Stay, note string, act fyne.CanvasObject) fyne.CanvasObject {
-	terms := strings.TrimPrefix(stay.Distance()+" · "+stay.Room.Week.Week()+" · "+nights(stay.Nights), " · ")
+	terms := journey(stay) + " · " + stay.Room.Week.Week() + " · " + nights(stay.Nights)
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, stay.Room.Title), xwidget.NewText(xwidget.Caption, terms), xwidget.NewText(xwidget.Muted, note))
 	if stay.Room.Unapproved != "" {
 		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, hostNotApproved)))

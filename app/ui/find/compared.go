@@ -121,9 +121,12 @@ func addStay(add adder, desk ui.Desk, stay listing.Stay) {
 	}
 	if place, ok := listing.Place(desk.Reference(), stay.Near); ok {
 		add("Distance", func(d *marketplace.RoomDetail) value {
-			at := d.Facts.Cell
-			return textValue(listing.Away(listing.Kilometres(float64(at.Lat)/100, float64(at.Lon)/100, place.Lat, place.Lon), listing.PlaceName(place)))
+			trip := d.TripTo(place)
+			return textValue(trip.From.Away(trip.KM))
 		})
+		if _, isSite := desk.Reference().Site(place.Code); isSite {
+			add("Getting to work", func(d *marketplace.RoomDetail) value { return textValue(d.CommuteTo(place.Code).Label()) })
+		}
 	}
 	add("Postcode area", func(d *marketplace.RoomDetail) value {
 		if town, ok := desk.Reference().OutcodeTown(d.Facts.Outcode); ok {
@@ -141,6 +144,7 @@ func addHome(add adder, desk ui.Desk, rooms []marketplace.RoomDetail) {
 	add("Household", func(d *marketplace.RoomDetail) value {
 		return textValue(listing.Household(d.Facts.Household, desk.Reference()))
 	})
+	add("People and pets", func(d *marketplace.RoomDetail) value { return textValue(d.Household.Company()) })
 	add("Shared space", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Shared.Label()) })
 	add("Booking terms", func(d *marketplace.RoomDetail) value {
 		return textValue(strings.Join(listing.Terms(d.Facts), ". ") + ".")

@@ -114,6 +114,7 @@ func (c criteria) search(ref *assets.Reference, limit int) marketplace.RoomSearc
 	}
 	if place, ok := listing.Place(ref, c.Near); ok {
 		s.Near, s.Lat, s.Lon, s.WithinKM = true, place.Lat, place.Lon, float64(c.within)
+		s.Workplace = place.Code
 	}
 	return s
 }

@@ -121,7 +121,7 @@ func (s *screen) showCount() {
 		words += " listed"
 	}
 	switch _, near := s.place(); {
-	case s.byFit:
+	case s.byFit, n > 1 && near && slices.ContainsFunc(s.hits, func(h marketplace.RoomHit) bool { return h.Trip.By != "" }):
 		words += ", best match first"
 	case n > 1 && near:
 		words += ", nearest first"
@@ -176,19 +176,8 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 
 // where says how far the room is.
 func (s *screen) where(h *marketplace.RoomHit) string {
-	name := ""
-	if place, ok := s.place(); ok {
-		name = listing.PlaceName(place)
-	}
 	town, _ := s.desk.Reference().OutcodeTown(h.Outcode)
-	away := listing.Away(h.DistanceKM, name)
-	if away != "" && s.area.panel.Visible() { // the map names the place, and leaves less room
-		away = listing.About(h.DistanceKM)
-	}
-	if marketplace.RoomWithOutcode(h.Title, h.Outcode) == h.Title {
-		return joined(away, town)
-	}
-	return joined(away, h.Outcode, town)
+	return joined(listing.Whereabouts(h), town)
 }
 
 // what describes the room's bed, host and features.
@@ -211,7 +200,7 @@ func (s *screen) what(h *marketplace.RoomHit) string {
 			has[i] = listing.Lower(has[i])
 		}
 	}
-	return joined("Sleeps "+strconv.Itoa(max(h.Sleeps, 1)), bed, whose, strings.Join(has, ", "))
+	return joined("Sleeps "+strconv.Itoa(max(h.Sleeps, 1)), strings.TrimSuffix(h.Household.Company(), "."), bed, whose, strings.Join(has, ", "))
 }
 
 // joined joins the non-empty parts with a dot.

@@ -128,9 +128,8 @@ func describe(desk ui.Desk, a marketplace.ArrivalRow) string {
 		}
 		s += " Needs: " + listing.And(needs) + "."
 	}
-	if other := a.Personal.OtherNeeds(); other != nil {
-		s += " Other needs: “" +
-			strings.Join(other, "; ") + "”. Settle cannot search for these, so check that the room is suitable."
+	if notes := a.Personal.Notes(); notes != nil {
+		s += " Their note says: “" + strings.Join(notes, "; ") + "”."
 	}
 	if !a.Booking.IsZero() && a.BedState == marketplace.StateRequested {
 		s += " You have already requested “" + a.BedTitle + "”."

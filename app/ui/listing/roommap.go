@@ -77,7 +77,7 @@ func (m *RoomMap) Show(centre assets.Place, rooms []MapRoom) {
 		towns = append(towns, offset(centre, t.Lat, t.Lon, t.Name))
 	}
 	m.area.Set(PlaceName(centre), towns, pins)
-	m.key.Content = "The cross marks " + PlaceName(centre) + ". Each dot shows the location of a room, to within about half a mile."
+	m.key.Content = "The cross marks " + PlaceName(centre) + ". A dot usually marks the middle of a postcode district, not the room itself."
 	m.Content.Refresh()
 }
 

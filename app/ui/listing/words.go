@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -37,6 +38,18 @@ func Away(km float64, place string) string {
 		return ""
 	}
 	return About(km) + " from " + place
+}
+
+// Whereabouts gives a found room's journey to work. If nobody has checked that, it adds the distance.
+func Whereabouts(h *marketplace.RoomHit) string {
+	where := h.Outcode
+	if h.DistanceKM >= 0 && h.Trip.By == "" {
+		where = commute.Origin{Outcode: h.Outcode, Lat: h.Cell.Lat, Lon: h.Cell.Lon}.Away(h.DistanceKM)
+	}
+	if h.Trip.To == "" {
+		return where
+	}
+	return h.Trip.Label() + " · " + where
 }
 
 // About rounds a distance: "About 3 miles".

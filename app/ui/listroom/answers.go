@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
 )
 
@@ -41,6 +42,8 @@ type answers struct {
 	Adults      int
 	Children    int
 	Languages   []string
+	Household   household.Notes
+	Commute     marketplace.Commute // zero unless it is to be saved
 
 	Week marketplace.Pence
 
@@ -74,7 +77,7 @@ func answersOf(d *marketplace.RoomDetail, homes []marketplace.HomeRow) answers {
 		Title: d.Title, Description: d.Description, Bed: f.Bed, Bathroom: f.Bathroom, Shared: f.Shared, Furnished: f.Guards&marketplace.Furnished != 0,
 		Features: f.Features, Included: f.Included, Guests: max(1, f.Guests), Adults: f.Household.Adults, Children: f.Household.Children,
 		Languages: slices.Clone(f.Household.Languages), Week: d.Week, MinNights: f.MinNights, MaxNights: f.MaxNights, Notice: f.NoticeDays, Gap: f.GapDays,
-		Rules: d.Rules, Instant: d.Instant.RoomRules, VouchedBy: safe.VouchedBy, Declared: d.Declared(),
+		Rules: d.Rules, Household: d.Household, Instant: d.Instant.RoomRules, VouchedBy: safe.VouchedBy, Declared: d.Declared(),
 		Gas: safe.Gas, NoGas: safe.NoGas, Smoke: safe.SmokeAlarm, CO: safe.COAlarm, NoBurner: safe.NoBurner, Wiring: safe.Electrical,
 	}
 	if a.Managed = f.Supply == marketplace.SupplyHome && f.Host.IsZero(); a.Managed {
@@ -168,7 +171,7 @@ func hundredths(degrees float64) int32 {
 }
 
 func (a *answers) words() marketplace.RoomWords {
-	return marketplace.RoomWords{Title: a.Title, Description: a.Description, HouseRules: a.Rules}
+	return marketplace.RoomWords{Title: a.Title, Description: a.Description, HouseRules: a.Rules, Notes: a.Household}
 }
 
 func (a *answers) contact() marketplace.RoomContact {

@@ -19,6 +19,7 @@ type newRoom struct {
 	rules  marketplace.RoomRules
 	blocks []marketplace.Range
 	photos []picture
+	toWork marketplace.Commute
 
 	send    bool                  // it is the user's own offer to their trust
 	contact []marketplace.Command // saves the host's own contact details
@@ -26,7 +27,7 @@ type newRoom struct {
 
 // newListing returns the command that lists a room as the steps describe it.
 func (a *answers) newListing(ref *assets.Reference, live bool) newRoom {
-	l := newRoom{home: a.newHome(), rules: a.Instant, blocks: a.Blocks, photos: a.Photos}
+	l := newRoom{home: a.newHome(), rules: a.Instant, blocks: a.Blocks, photos: a.Photos, toWork: a.Commute}
 	l.room = marketplace.ListRoom{
 		Facts: a.facts(ref, marketplace.RoomFacts{}), Words: a.words(), Contact: a.contact(), Safety: a.safety(), Week: a.Week, Live: live,
 		Declared: a.Declared, For: a.For,
@@ -67,6 +68,9 @@ func (l newRoom) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	all = append(all, room)
 	if l.send {
 		all = append(all, roomoffer.Send{Room: id})
+	}
+	if l.toWork.Site != "" {
+		all = append(all, marketplace.StateCommute{Room: id, Commute: l.toWork})
 	}
 	if l.rules.On {
 		all = append(all, marketplace.SetInstantRules{Room: id, RoomRules: l.rules})
@@ -163,6 +167,9 @@ func (a *answers) changes(ref *assets.Reference, d *marketplace.RoomDetail, was 
 	}
 	if price && !first {
 		all = append(all, marketplace.PriceRoom{Room: d.ID, Week: a.Week})
+	}
+	if a.Commute.Site != "" {
+		all = append(all, marketplace.StateCommute{Room: d.ID, Commute: a.Commute})
 	}
 	if a.Instant != was.Instant {
 		all = append(all, marketplace.SetInstantRules{Room: d.ID, RoomRules: a.Instant})

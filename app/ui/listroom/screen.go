@@ -198,7 +198,7 @@ func (s *screen) begin(k pageData) {
 	default:
 		s.header.SetTitle("Offer a room", "You decide which guests to accept. You can add safety checks and other details later.")
 	}
-	s.steps = []step{newHostStep(s), newHomeStep(s), newSafetyStep(s), newRoomStep(s), newRulesStep(s), newPhotosStep(s)}
+	s.steps = []step{newHostStep(s), newHomeStep(s), newLivingStep(s), newSafetyStep(s), newRoomStep(s), newRulesStep(s), newPhotosStep(s)}
 	for _, st := range s.steps {
 		st.write(&s.a)
 	}

@@ -14,6 +14,7 @@ import (
 const (
 	stepHost = iota
 	stepHome
+	stepLiving
 	stepSafety
 	stepRoom
 	stepRules
@@ -21,8 +22,8 @@ const (
 )
 
 var stepNames = []string{
-	"Contact details", "Address and rent", "Safety checks and permission", "Bed, features and description",
-	"House rules and length of stay", "Photos",
+	"Contact details", "Address and rent", "Getting to work, pets and people", "Safety checks and permission",
+	"Bed, features and description", "House rules and length of stay", "Photos",
 }
 
 // stepKeys are the steps' names in a route.

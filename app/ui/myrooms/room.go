@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/commuteform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -122,6 +123,7 @@ func (s *roomPage) show() {
 	}
 	main.Add(s.calendar.card)
 	main.Add(s.hostCard())
+	main.Add(commuteform.Card(s.desk, &s.d.Room, ""))
 	if c := s.guests(); c != nil {
 		main.Add(c)
 	}

@@ -3,10 +3,12 @@ package room
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/commuteform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/roomoffer"
 )
@@ -30,7 +32,7 @@ func (s *screen) show() {
 		s.asking.showCost()
 	}
 
-	main := xwidget.VBox(look.PageGap, s.gallery, s.about(), s.nights.card, s.home(), s.lodger())
+	main := xwidget.VBox(look.PageGap, s.gallery, s.about(), commuteform.Card(s.desk, &d.Room, s.workplace()), s.nights.card, s.home(), s.lodger())
 	aside := xwidget.VBox(look.PageGap, s.price.card, s.host())
 	if c := s.safetyCard(); c != nil {
 		aside.Add(c)
@@ -72,15 +74,24 @@ func (s *screen) subtitle() string {
 		n := s.stay.Dates.Nights()
 		words += ", " + marketplace.Rent(d.Week, n).String() + " for " + xwidget.CountOf(n, "night", "nights")
 	}
-	if place, ok := listing.Place(s.desk.Reference(), s.stay.Near); ok {
-		at := d.Facts.Cell
-		away := listing.Kilometres(float64(at.Lat)/100, float64(at.Lon)/100, place.Lat, place.Lon)
-		words += ". " + listing.Away(away, listing.PlaceName(place))
+	if site := s.workplace(); site != "" {
+		words += ". To " + s.desk.Reference().SiteName(site) + ": " + listing.Lower(d.CommuteTo(site).Label())
 	}
 	if s.arrival != nil {
 		words = "For " + s.arrival.Name + ": " + words
 	}
 	return words + ". " + s.area() + "."
+}
+
+// workplace returns the code of the guest's workplace, or else of the site that was searched near. It may be empty.
+func (s *screen) workplace() string {
+	ref := s.desk.Reference()
+	if s.arrival != nil {
+		return commute.Workplace(ref, s.arrival.Site, s.arrival.Org).Code
+	}
+	near, _ := listing.Place(ref, s.stay.Near)
+	site, _ := ref.Site(near.Code)
+	return site.Code
 }
 
 // area returns the postcode area with its town.

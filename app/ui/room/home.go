@@ -24,6 +24,12 @@ func (s *screen) home() fyne.CanvasObject {
 	} else {
 		facts = append(facts, fact("Type of room", f.Supply.Label()))
 	}
+	notes := s.d.Household
+	for _, note := range [][2]string{{"Who lives there", notes.Residents}, {"Pets", notes.Pets}, {"When the room is free", notes.Availability}} {
+		if note[1] != "" {
+			facts = append(facts, fact(note[0], note[1]))
+		}
+	}
 	facts = append(facts, fact("Type of home", s.d.Declared().Premises.Label()), fact("The rent includes", notSaid(included(f.Included))),
 		fact("Booking terms", strings.Join(listing.Terms(*f), ". ")+"."))
 	if s.d.Instant.On {

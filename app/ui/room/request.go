@@ -169,6 +169,7 @@ func (f *request) showCost() {
 		nights = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
 	}
 	placement := f.s.d.Placement(nights, marketplace.InstantOf(f.s.desk.Now()), f.guests()...)
+	placement.Party.Locate(f.s.desk.Reference())
 	found := placement.Check(fit.All &^ fit.Listing)
 	switch {
 	case err != nil || from.IsZero():

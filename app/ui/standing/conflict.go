@@ -129,7 +129,7 @@ func (c Conflict) room(desk ui.Desk, h marketplace.RoomHit, best bool) fyne.Canv
 		title = append(title, xwidget.NewTag(look.Success, "Closest match"))
 	}
 	words := xwidget.VBox(2, xwidget.Flow(look.Space8, title...),
-		xwidget.NewText(xwidget.Muted, listing.Away(h.DistanceKM, "the original room")+", "+h.Outcode),
+		xwidget.NewText(xwidget.Muted, h.Trip.Label()+" · "+h.Outcode),
 		xwidget.NewText(xwidget.Body, h.Week.Week()+", "+marketplace.Rent(h.Week, left.Nights()).String()+" in total. "+c.costs(h)))
 	fittags.AddTo(words, h.Findings)
 	parts := []fyne.CanvasObject{xwidget.Grow(words)}

@@ -19,7 +19,7 @@ var labels = map[string]string{
 	"MinNights": "minimum stay", "MaxNights": "maximum stay", "HouseRules": "house rules", "Outcodes": "areas",
 	"Capacity": "number of people", "From": "first day", "Until": "last day",
 	"Taxi": "taxi firm", "TaxiPhone": "taxi phone number", "Wish": "wish about a volunteer", "LastDay": "last day",
-	"TaxiFare": "payer of the taxi",
+	"TaxiFare": "payer of the taxi", "WomensRoom": "answer about rooms for women", "Residents": "household",
 }
 
 // fieldsOf returns the fields of the struct that p points to, with those of its embedded structs. Each is one cell, so a

@@ -17,6 +17,7 @@ const noMaximum = math.MaxInt32
 const (
 	cellFeatures = "features"
 	cellIncluded = "services included in the rent"
+	cellJourney  = "journey to work"
 )
 
 // roomFacts are the facts that a list can give, apart from the sets of features and services.
@@ -39,9 +40,10 @@ func roomFactsOf(f *marketplace.RoomFacts) *roomFacts {
 	}
 }
 
-func roomWordsOf(text map[marketplace.Field]string) *marketplace.RoomWords {
+func roomWordsOf(text map[marketplace.Field]string, f *marketplace.RoomFacts) *marketplace.RoomWords {
 	return &marketplace.RoomWords{
 		Title: text[marketplace.FieldTitle], Description: text[marketplace.FieldDescription], HouseRules: text[marketplace.FieldHouseRules],
+		Notes: marketplace.HouseholdIn(text[marketplace.FieldHousehold], f.Features),
 	}
 }
 
@@ -69,7 +71,7 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	if err != nil {
 		return stored, err
 	}
-	history, t, words := standing(r.m, history, refOf), trail{}, roomWordsOf(text)
+	history, t, words := standing(r.m, history, refOf), trail{}, roomWordsOf(text, &room.Facts)
 	if stored.Address, err = r.readAddresses(t, history); err != nil {
 		return stored, err
 	}
@@ -88,6 +90,11 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
 	c.Words.Description, c.Words.HouseRules = cmp.Or(c.Words.Description, words.Description), cmp.Or(c.Words.HouseRules, words.HouseRules)
+	c.Words.Pets, c.Words.Residents = cmp.Or(c.Words.Pets, words.Pets), cmp.Or(c.Words.Residents, words.Residents)
+	c.Words.Availability = cmp.Or(c.Words.Availability, words.Availability)
+	c.Commutes = slices.DeleteFunc(slices.Clone(c.Commutes), func(row marketplace.Commute) bool {
+		return r.keeps(t[cellJourney+row.Site], fmt.Sprint(row), fmt.Sprint(room.CommuteTo(row.Site)), cellJourney)
+	})
 	c.Unavailable = r.withoutReopened(c.Unavailable, room, history)
 	if c.Email+c.Phone == "" {
 		return stored, nil
@@ -135,6 +142,9 @@ func (r *Row) readRoom(t trail, e *marketplace.Entry, withContact bool) error {
 	if f, ok := e.Fact.(*marketplace.RoomListed); ok {
 		t.add(e.Ref, &roomRent{f.Week})
 	}
+	if f, ok := e.Fact.(*marketplace.CommuteStated); ok {
+		t.set(e.Ref, cellJourney+f.Commute.Site, fmt.Sprint(f.Commute))
+	}
 	facts := listedFacts(e)
 	if facts == nil {
 		return nil
@@ -143,7 +153,7 @@ func (r *Row) readRoom(t trail, e *marketplace.Entry, withContact bool) error {
 	t.set(e.Ref, cellFeatures, fmt.Sprint(uint64(facts.Features)))
 	t.set(e.Ref, cellIncluded, fmt.Sprint(uint64(facts.Included)))
 	text, err := r.v.Text(e.Ref)
-	if t.add(e.Ref, roomWordsOf(text)); err != nil || !withContact {
+	if t.add(e.Ref, roomWordsOf(text, facts)); err != nil || !withContact {
 		return err
 	}
 	opened, err := r.v.Opened(e.Ref) // only the fields that the entry changed

@@ -35,7 +35,7 @@ var sets = map[string]map[string]int{
 	"cause": {"none": int(marketplace.CauseNone), "arranged": int(marketplace.CauseArranged)},
 	"field": {
 		"title": int(marketplace.FieldTitle), "name": int(marketplace.FieldName),
-		"alias": int(marketplace.FieldAlias), "offers": int(marketplace.FieldOffers),
+		"alias": int(marketplace.FieldAlias), "offers": int(marketplace.FieldOffers), "household": int(marketplace.FieldHousehold),
 	},
 }
 

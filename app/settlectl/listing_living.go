@@ -1,0 +1,87 @@
+package main
+
+import (
+	"cmp"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/household"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// listingJourneyCmd records how a guest would get to work.
+type listingJourneyCmd struct {
+	roomArg
+	To      string `required:"" placeholder:"WORKPLACE" help:"The hospital or other workplace, by name or code."`
+	By      string `required:"" enum:"walk,cycle,bus,train,shuttle,other,none,unknown" help:"How they would travel: walk, cycle, bus, train, shuttle or other. Use none if they would need a car or taxi, or unknown to remove the answer."`
+	Minutes int    `placeholder:"N" help:"The minutes from door to door. Settle rounds this up to the next 5."`
+}
+
+// Help gives the question.
+func (*listingJourneyCmd) Help() string { return commute.Question }
+
+// Run records it.
+func (c *listingJourneyCmd) Run(e *env) error {
+	work, err := e.placeNamed(c.To)
+	if err != nil {
+		return err
+	}
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.room(s, c.Room)
+		if err != nil {
+			return err
+		}
+		answer := marketplace.Commute{Site: work.Code, By: commute.WayOf(c.By).Code, Minutes: c.Minutes}
+		if _, err := e.do(s, marketplace.StateCommute{Room: id, Commute: answer}); err != nil {
+			return err
+		}
+		return e.printListingState(s, id, func(d *marketplace.RoomDetail) { e.say("%s", d.TripTo(work).Sentence()) })
+	})
+}
+
+// commuteOut is a stated journey.
+type commuteOut struct {
+	Site    string `json:"workplace"`
+	By      string `json:"by"`
+	Minutes int    `json:"minutes,omitempty"`
+}
+
+// commuteOf is nil if the journey has not been checked.
+func commuteOf(a commute.Answer) *commuteOut {
+	if a.By == "" {
+		return nil
+	}
+	return new(commuteOut(a))
+}
+
+func showCommutes(p *paper, ref *assets.Reference, all []marketplace.Commute) {
+	p.f("\nGetting to work for 7am without a car, including on Sundays\n")
+	for _, c := range all {
+		p.f("  %s: %s\n", line(ref.SiteName(c.Site)), commute.Answer(c).Label())
+	}
+	if len(all) == 0 {
+		p.f("  %s\n", commute.NotChecked)
+	}
+}
+
+// livingOut is [household.Notes] in JSON.
+type livingOut struct {
+	Pets         string `json:"pets,omitempty"`
+	Residents    string `json:"who_lives_there,omitempty"`
+	Availability string `json:"when_free,omitempty"`
+}
+
+// livingFlags are nil unless given, because an empty text removes an answer.
+type livingFlags struct {
+	Pets          *string `placeholder:"TEXT" help:"The pets in the home, such as 'A small dog' or 'None'."`
+	WhoLivesThere *string `placeholder:"TEXT" help:"Who lives in the home, without names, such as 'A woman and her teenage son'."`
+	WhenFree      *string `placeholder:"TEXT" help:"When the room is free, such as 'Term time only'. This does not block any nights."`
+}
+
+// over applies the flags to the stored answers.
+func (f livingFlags) over(n household.Notes) household.Notes {
+	return household.Notes{
+		Pets: *cmp.Or(f.Pets, &n.Pets), Residents: *cmp.Or(f.WhoLivesThere, &n.Residents), Availability: *cmp.Or(f.WhenFree, &n.Availability),
+	}
+}

@@ -1,0 +1,63 @@
+package cohort_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+)
+
+func TestAProposalUsesWhatTheLeadKnows(t *testing.T) {
+	type scene struct {
+		guest     *cohort.Person
+		near, far *cohort.Room
+	}
+	now := m.InstantOf((march - 30).Time())
+	byBus := func(site string, minutes int) []m.Commute {
+		return []m.Commute{{Site: site, By: commute.Bus, Minutes: minutes}}
+	}
+	declined := func(daysAgo m.Instant) func(scene) {
+		return func(s scene) {
+			s.near.Bookings = []*m.Booking{{State: m.StateDeclined, Dates: s.guest.Stay, EndedAt: now - daysAgo*24*60*60}}
+		}
+	}
+	forWomen := func(answer string, needs m.Needs) func(scene) {
+		return func(s scene) {
+			s.near.Facts.Features, s.guest.Personal.WomensRoom, s.guest.Needs = m.WomenGuests, answer, needs
+		}
+	}
+	for name, c := range map[string]struct {
+		edit      func(scene)
+		room, why string
+		others    int
+	}{
+		"across the river":    {func(s scene) { s.near.Commutes = byBus("H", 120) }, "Far", "Check the journey", 1},
+		"a quick bus":         {func(s scene) { s.far.Commutes = byBus("H", 20) }, "Far", "easiest journey", 1},
+		"to another hospital": {func(s scene) { s.far.Commutes = byBus("X", 20) }, "Near", "Nearest area", 1},
+		"any note":            {func(s scene) { s.guest.Personal.Note = "Would prefer female host" }, "Near", "prefer female host", 1},
+		"a dog":               {func(s scene) { s.near.Household.Pets = "Dog" }, "Near", "Pets: Dog", 1},
+		"scared of dogs":      {func(s scene) { s.near.Household.Pets, s.guest.Personal.Note = "Dog", "Scared of dogs" }, "Far", "Scared", 1},
+		"needs no pets":       {func(s scene) { s.near.Household.Pets, s.guest.Needs = "Dog", m.NeedNoPets }, "Far", "only suitable", 0},
+		"just declined":       {declined(14), "Far", "only suitable", 1},
+		"declined long ago":   {declined(15), "Near", "declined", 1},
+		"a woman":             {forWomen(m.WomensRoomYes, 0), "Near", "Nearest area", 1},
+		"with her partner":    {forWomen(m.WomensRoomYes, m.NeedCouple), "Far", "only suitable", 1},
+		"not recorded":        {forWomen("", 0), "Far", "For a woman", 1},
+		"a man":               {forWomen(m.WomensRoomNo, 0), "Far", "only suitable", 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			market := cohort.Market{
+				Now: now, People: []cohort.Person{person("Anu", 0, 28, 0)},
+				Rooms: []cohort.Room{room("Near", 1, m.RoomFacts{Guests: 2}), room("Far", 8, m.RoomFacts{Guests: 2})},
+			}
+			market.People[0].Work.Name = "the hospital"
+			c.edit(scene{&market.People[0], &market.Rooms[0], &market.Rooms[1]})
+			p := market.Propose(t.Context(), cohort.Choice{}, nil)
+			expect.Equal(t, p.Lines[0].Stays[0].Room.Title, c.room)
+			expect.Contains(t, p.Lines[0].Why, c.why)
+			expect.Len(t, p.Alternatives(&p.Lines[0], m.MaxAlternatives), c.others)
+		})
+	}
+}

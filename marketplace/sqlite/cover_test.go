@@ -2,6 +2,7 @@ package sqlite_test
 
 import (
 	"cmp"
+	"flag"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -104,9 +105,10 @@ func TestAnOfflineExtensionThatClashesGivesATask(t *testing.T) {
 	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), second)).Dates, c.nights(10, 25))
 }
 
+var covers = flag.Uint64("covers", 0, "how many histories TestCoverHistories plays")
+
 func TestCoverHistories(t *testing.T) {
-	for i := range cmp.Or(*histories, expect.Rounds[uint64](20)) {
-		seed := *historySeed + i
+	for seed := range cmp.Or(*covers, expect.Rounds[uint64](20)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c, random := newCovering(t), rand.New(rand.NewPCG(seed, 0))
 			for range 40 {

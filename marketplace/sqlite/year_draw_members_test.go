@@ -62,6 +62,11 @@ var roomDraws = []commandDraw{
 		return m.HandKeeper{Room: s.aRoom().ID, To: anyOf(s.week, s.computers()...).store.Device()}
 	}),
 	draw(func(s *scene) m.TakeKeeper {
+		if s.chance(50) {
+			r := s.aRoom()
+			s.by(s.leads[r.Facts.HostOrg])
+			return m.TakeKeeper{Room: r.ID}
+		}
 		defer s.by(s.coordinator)
 		return m.TakeKeeper{Room: s.aRoom().ID, To: s.leads["RXX"].store.Device()}
 	}),

@@ -65,7 +65,7 @@ func TestAcceptancesToConfirm(t *testing.T) {
 
 func TestAConsentThatWaitsForAnotherComputer(t *testing.T) {
 	start := func(h *home) {
-		h.reader, h.room = h.sam, &m.Room{}
+		h.reader, h.room, h.whole = h.sam, &m.Room{}, &m.Booking{}
 		b := h.listBooking(m.StateRequested)
 		b.PendingAt, b.Deadline = at(0, 8), 0
 	}

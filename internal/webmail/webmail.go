@@ -30,6 +30,7 @@ const page = `<!DOCTYPE html>
 <html lang="en-GB"><meta charset="utf-8"><title>Emails to send</title>
 <style>body{font-family:Arial,sans-serif;max-width:50em;margin:2em auto}textarea{width:100%;font:inherit}</style>
 <main><h1>Emails to send</h1>
+<p>Sign in to Outlook on the web first. Otherwise it may change the subjects, and Settle may not recognise the replies.</p>
 <p>Select each link, paste the text into the email that opens, and send it. Then mark them as sent in Settle.</p>
 <p>If a link does not work, copy the address, subject and text into a new email. Do not send this page to anyone.</p>
 {{range .}}<section><h2>{{.Who}}</h2>

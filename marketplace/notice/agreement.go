@@ -137,6 +137,8 @@ type Details struct {
 	lacksSafetyDates bool
 	needsElectrical  bool
 
+	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
+
 	arrived   marketplace.Date
 	continues bool // see [marketplace.Room.Continues]
 	addsGuest bool
@@ -169,6 +171,13 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		if a.howToReach, err = (leadAt{a.Lead, a.GuestOrg}).howToReach(v, a.LeadPhone); err != nil {
 			return err
 		}
+	}
+	domains, err := marketplace.MailDomainsOf(v, a.GuestOrg)
+	if err != nil {
+		return err
+	}
+	if len(domains.Domains) > 0 {
+		a.domains = &domains
 	}
 	contact, err := marketplace.ContactOf(v, a.Person)
 	if err == nil && a.MayAnswer && contact.Phone == "" {

@@ -14,7 +14,11 @@ type Draft struct {
 	Who, To, Subject, Body string
 	Private                bool                      // it names a guest, or has the lead's note
 	Sent                   marketplace.RecordNotices // records that it has been sent
+	Outside                bool                      // it is private, and its address is not at a listed work domain
 }
+
+// secureMark in a subject makes NHSmail encrypt the email.
+const secureMark = "[secure] "
 
 // Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
 func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
@@ -56,11 +60,20 @@ func (n *Notice) Draft(now marketplace.Instant) Draft {
 		paragraphs = append(paragraphs, keepPrivate)
 	}
 	d.Subject, d.Body = practice(n.practice, n.subject(), strings.Join(paragraphs, "\n\n"))
+	d.Outside = d.Private && d.To != "" && n.domains != nil && !n.domains.Allows(d.To)
+	if d.Outside {
+		d.Subject = secureMark + d.Subject
+	}
 	return d
 }
 
 // Caution says what to know before sending the draft.
 func (d Draft) Caution() string {
+	if d.Outside {
+		return "The email to " + d.To + " has details about the guest, and that address is not at a listed work domain. " +
+			"Settle has added [secure] to the subject, so that NHSmail encrypts it. " +
+			"If you do not use NHSmail, encrypt it another way or phone instead."
+	}
 	if d.Private {
 		return "This email includes details about the guest. If you use NHSmail, add [secure] to the subject to encrypt it."
 	}

@@ -24,7 +24,7 @@ type subject struct {
 }
 
 var (
-	subjectPrefix = regexp.MustCompile(`(?i)^\s*(?:(re|aw|fwd?|ext|external)\s*:|[\[*]+\s*(?:ext|external)(?: email| sender)?\s*[\]*]+:?)`)
+	subjectPrefix = regexp.MustCompile(`(?i)^\s*(?:(re|aw|fwd?|ext|external)\s*:|[\[*]+\s*(?:ext|external|secure)(?: email| sender)?\s*[\]*]+:?)`)
 	autoSubject   = regexp.MustCompile(`(?i)auto(matic|mated)?[ -]?(reply|response)|^\W*(out of (the )?office|ooo)\s*(:|re:|$)|` +
 		`^\W*(auto|read|not read|delivered):`)
 	receiptSubject = regexp.MustCompile(`(?i)^\W*(read|delivered):`)

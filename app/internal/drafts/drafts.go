@@ -23,13 +23,14 @@ const pageName = "all-emails.html"
 
 // Advice says how to send the emails in a folder.
 const Advice = "In classic Outlook, open each .eml file and send it. For new Outlook or Outlook on the web, open " + pageName + ". " +
-	"If an email has details about a guest, add [secure] to its subject in NHSmail. " +
+	"If an email has details about a guest, make sure that its subject has [secure] in NHSmail. " +
 	"The files are not encrypted, so delete them when you have finished."
 
 // FileName changes with what the draft says, so that an old file cannot stand for newer news.
 func FileName(d notice.Draft) string {
 	words := strings.FieldsFunc(strings.ToLower(d.Who), func(r rune) bool { return !unicode.IsLetter(r) })
-	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(fmt.Append(nil, d.To, d.Subject, d.Sent)))
+	subject := strings.TrimPrefix(d.Subject, "[secure] ") // listing a domain is not news
+	return fmt.Sprintf("%.40s-%.4x.eml", strings.Join(words, "-"), sha256.Sum256(fmt.Append(nil, d.To, subject, d.Sent)))
 }
 
 // Save writes a file for each draft, and a page with all of them. It refuses a folder that has other files, which could

@@ -59,6 +59,9 @@ func (s *screen) askWhichWereSent(folder string, all []notice.Draft) {
 		boxes[i] = xwidget.NewCheckBox(d.Who+": "+d.Subject, nil)
 		boxes[i].Checked = true
 		content.Objects = append(content.Objects, boxes[i])
+		if d.Outside {
+			content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", d.Caution()))
+		}
 	}
 	s.desk.Dialog("Send "+plural.Of(len(all), "email")+" from your mailbox", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Mark as sent", Kind: xwidget.Primary, Do: func() bool {

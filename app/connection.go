@@ -200,6 +200,7 @@ func (c *connection) sharing(ctx context.Context, st replication.Status) (ui.Sha
 	}
 	now.Route, now.FolderProblem = standing.Route, standing.FolderProblem
 	now.Reached, now.Stale = standing.Reached(), standing.Warning()
+	now.Fault, now.Advice = standing.Fault(), standing.Advice()
 	for _, p := range st.Peers {
 		if p.Linked {
 			now.Coming = max(now.Coming, whole(p.Lacks))

@@ -77,6 +77,9 @@ func recordHolder(ctx context.Context, store *sqlite.Store, c *Contents, route d
 	if len(c.Held) == 0 {
 		return nil
 	}
+	if err := store.NoteAhead(ctx, c.From, c.Held); err != nil {
+		return err
+	}
 	if err := store.NoteReceipts(ctx, route, c.Made, map[oplog.DeviceID][]oplog.Held{c.From: c.Held}); err != nil {
 		return err
 	}

@@ -152,15 +152,15 @@ func (e *env) printPass(s *sqlite.Store, report folder.Report, out syncOut, befo
 	}); err != nil {
 		return err
 	}
-	if standing.IsStale(standing.Now) && !report.Failed {
-		e.say("%s. %s", standing.NoNews(), standing.Route.CatchUp())
+	if !report.Failed {
+		e.warn(standing.Advice())
 	}
 	return e.sayProblems(report)
 }
 
 // remindOfFolder follows a removal.
-func (e *env) remindOfFolder(s *sqlite.Store) {
+func (e *env) remindOfFolder(s *sqlite.Store, advice string) {
 	if path, _ := s.Setting(e.ctx, delivery.SettingFolder); path != "" { // the removal itself has been saved
-		e.say("%s", delivery.RemoveFolderAccess)
+		e.warn(advice)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/safety"
@@ -50,7 +51,7 @@ func (c *memberLeftCmd) Run(e *env) error {
 			if _, err := s.Do(e.ctx, leave); err != nil {
 				return err
 			}
-			e.remindOfFolder(s)
+			e.remindOfFolder(s, delivery.RemoveFolderAccess)
 		}
 		out := leftOut{leave.Person.String(), plan.Name, idText(leave.Successor), list(plan.Steps), list(plan.Warnings), c.DryRun}
 		return e.answer(out, out.show)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/copies"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -277,7 +278,7 @@ func (c *revokeCmd) Run(e *env) error {
 		if _, err := e.do(s, revoke); err != nil {
 			return err
 		}
-		e.remindOfFolder(s)
+		e.remindOfFolder(s, delivery.RemoveFolderAccess)
 		rows, err := s.Members(e.ctx)
 		if err != nil {
 			return err

@@ -3,6 +3,7 @@ package main
 import (
 	"slices"
 
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -296,7 +297,7 @@ func (*placementsRemoveCmd) remove(e *env, s *sqlite.Store, c safety.RemoveCompu
 	if _, err := e.do(s, c); err != nil {
 		return err
 	}
-	e.remindOfFolder(s)
+	e.remindOfFolder(s, delivery.RemoveFolderAccessNow)
 	return nil
 }
 

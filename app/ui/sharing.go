@@ -28,7 +28,8 @@ type Sharing struct {
 	Route         delivery.Route
 	Reached       string // the status, if this computer shares by folder or by hand
 	FolderProblem string
-	Stale         string // the warning before confirming a booking, after a working day without news
+	Stale         string // the warning before confirming a booking, if changes may be missing
+	Fault, Advice string // see [delivery.Standing]
 }
 
 // Line returns the status text, its icon, and whether it is urgent. The icon's shape carries the meaning without
@@ -43,6 +44,8 @@ func (s Sharing) Line(now time.Time) (mark look.Icon, sentence string, urgent bo
 		return look.IconWarning, s.Clock.Sentence(), true
 	case s.FolderProblem != "":
 		return look.IconWarning, "Your work is saved, but the shared folder needs attention. Find out why.", true
+	case s.Fault != "":
+		return look.IconWarning, s.Fault, true
 	case s.Reached != "" && s.Stale != "":
 		return look.IconWarning, s.Reached, false
 	case s.Reached != "":

@@ -64,8 +64,8 @@ func follow(desk Desk, w marketplace.Way) {
 	}
 	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
-		if removesComputer(w.Do) && desk.Sharing().Route == delivery.Folder {
-			q.Body += " " + delivery.RemoveFolderAccess
+		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == delivery.Folder {
+			q.Body += " " + advice
 		}
 		desk.Ask(q, act)
 		return
@@ -73,12 +73,14 @@ func follow(desk Desk, w marketplace.Way) {
 	act()
 }
 
-func removesComputer(c marketplace.Command) bool {
+func folderAdvice(c marketplace.Command) string {
 	switch c.(type) {
-	case safety.RemoveComputers, marketplace.RevokeDevice:
-		return true
+	case safety.RemoveComputers:
+		return delivery.RemoveFolderAccessNow
+	case marketplace.RevokeDevice:
+		return delivery.RemoveFolderAccess
 	}
-	return false
+	return ""
 }
 
 // completionRoute returns the page on which the user completes a command.

@@ -78,7 +78,7 @@ func TestRemovingComputersWarnsFirstAndMentionsASharedFolder(t *testing.T) {
 	d.Status.Route = delivery.Folder
 	way := marketplace.Way{Label: "Remove their computers", Say: "Hana will notice.", Do: safety.RemoveComputers{}}
 	ui.WayButtons(d, []marketplace.Way{way})[0].(*xwidget.Button).Tapped(nil)
-	expect.Equal(t, d.Asked[0].Body, way.Say+" "+delivery.RemoveFolderAccess)
+	expect.Equal(t, d.Asked[0].Body, way.Say+" "+delivery.RemoveFolderAccessNow)
 }
 
 func TestAnExplanationIsAClickAway(t *testing.T) {

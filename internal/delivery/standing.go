@@ -24,6 +24,7 @@ type Computer struct {
 	Saved    marketplace.Instant // its newest entry here; only known if it has a Route
 	Holds    uint64              // how much of this computer's log it is known to hold
 	HasAll   bool                // that covers [Standing.Latest]
+	Ahead    bool                // its last file showed changes that this computer still lacks
 }
 
 // Standing is how this computer shares, and how far its changes have got.
@@ -36,6 +37,8 @@ type Standing struct {
 	Shared    uint64              // its last entry that any other computer holds
 	Relayed   uint64              // and that one on the network holds
 	Others    []Computer
+
+	Unreceived bool // see [Standing.IsPassedOver]
 
 	Folder, FolderProblem, FolderAsked string // the settings
 
@@ -89,6 +92,17 @@ func (s Standing) HasUnconfirmed() bool {
 // It is false for one that has never sent a file here, because someone else passes changes to it.
 func (s Standing) NeedsFile(c Computer) bool {
 	return !c.HasAll && (c.Route == Hand || s.Route == Hand && (c.Route != "" || !c.Heard.IsZero()))
+}
+
+// IsBehind reports whether another computer is known to hold changes that this one lacks. News from a third does not help.
+func (s Standing) IsBehind() bool {
+	return slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Ahead })
+}
+
+// IsPassedOver reports whether work that nobody holds should have arrived, because a colleague wrote to the folder at least
+// a day after it was saved. A colleague who has not opened Settle proves nothing.
+func (s Standing) IsPassedOver(saved marketplace.Instant) bool {
+	return !saved.IsZero() && slices.ContainsFunc(s.Others, func(c Computer) bool { return c.Route == Folder && c.Heard >= saved+day })
 }
 
 // IsStale reports whether a working day has passed without news from any other computer.

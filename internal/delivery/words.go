@@ -3,6 +3,7 @@ package delivery
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -63,12 +64,63 @@ func (s Standing) NoNews() string {
 	return silence + "since " + s.News.Date().Long()
 }
 
-// Warning is for someone about to confirm a booking. It is empty unless the news is stale.
-func (s Standing) Warning() string {
-	if !s.IsStale(s.Now) {
-		return ""
+// What to say if [Standing.IsBehind].
+const (
+	Behind             = "This computer is missing some of your colleagues’ changes"
+	StopMayBeAmongThem = "A colleague may have stopped placements with a host."
+)
+
+// What to say of [Standing.Unreceived].
+const (
+	Unreceived   = "Your changes have not reached your colleagues"
+	CheckUploads = "A colleague used Settle over a day after you saved some work, but did not get it. " +
+		"Check that OneDrive or your sync program is running without errors, and ask them to check theirs. Phone about anything urgent."
+)
+
+// FillGap says how a computer that is behind can catch up. who has the missing changes.
+func (r Route) FillGap(who string) string {
+	if r == Folder {
+		return "Check that the shared folder is syncing, and ask " + who + " to open Settle or send a transfer file."
 	}
-	return s.NoNews() + ". " + StopMayBeMissing + " " + s.Route.CatchUp() + " If you cannot wait, check with a colleague by phone."
+	return "Ask " + who + " for a transfer file that includes everything, and import it."
+}
+
+// Warning is for someone about to confirm a booking. It is empty unless this computer is behind, or its news is stale.
+func (s Standing) Warning() string {
+	const phone = " If you cannot wait, check with a colleague by phone."
+	switch {
+	case s.IsBehind():
+		return Behind + ". " + StopMayBeAmongThem + " " + s.Route.FillGap("your colleagues") + phone
+	case s.IsStale(s.Now):
+		return s.NoNews() + ". " + StopMayBeMissing + " " + s.Route.CatchUp() + phone
+	}
+	return ""
+}
+
+// Advice says what may be wrong in either direction, and what to do. It is empty if all is well.
+func (s Standing) Advice() string {
+	var said []string
+	switch {
+	case s.IsBehind():
+		said = append(said, Behind+".", s.Route.FillGap("your colleagues"))
+	case s.IsStale(s.Now):
+		said = append(said, s.NoNews()+".", s.Route.CatchUp())
+	}
+	if s.Unreceived {
+		said = append(said, Unreceived+".", CheckUploads)
+	}
+	return strings.Join(said, " ")
+}
+
+// Fault is a known failure to receive or send, for the status line. Silence is not one.
+func (s Standing) Fault() string {
+	switch {
+	case s.IsBehind():
+		return Behind + "."
+	case s.Unreceived:
+		return Unreceived + "."
+	}
+	return ""
 }
 
 // NeedsWarning reports whether a command confirms a booking.

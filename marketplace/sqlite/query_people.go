@@ -153,7 +153,7 @@ func (s *Store) Computers(ctx context.Context) ([]marketplace.ComputerRow, error
 	return rows, err
 }
 
-// activity is when a device wrote its first entry, and what lastActive returns for it.
+// activity is when a device wrote its first entry, and the latest of its entries, connections and receipts.
 type activity struct {
 	joined, last marketplace.Instant
 	alwaysOn     bool
@@ -176,7 +176,10 @@ func (a *asking) activities(ctx context.Context) (map[marketplace.DeviceID]activ
 	if err != nil {
 		return nil, err
 	}
-	return all, a.each(ctx, `SELECT device, max(at), max(always_on) FROM address GROUP BY device`, nil, func(scan scanner) error {
+	return all, a.each(ctx, `SELECT device, max(at), max(always_on) FROM (SELECT device, at, always_on FROM address
+		UNION ALL SELECT unhex(substr(key, length(?1) + 1)), min(value ->> '$.What.Heard', ?2), 0
+			FROM setting WHERE key BETWEEN ?1 AND ?1 || 'g' AND json_valid(value))
+		GROUP BY device`, []any{settingReceipt, a.now}, func(scan scanner) error {
 		var id marketplace.DeviceID
 		var contact marketplace.Instant
 		var alwaysOn bool

@@ -133,10 +133,10 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 		return *a.cachedDelivery, nil
 	}
 	const value = "(SELECT value FROM setting WHERE key = ?)"
-	var apart string
-	_, err = one(ctx, a, "SELECT "+value+", "+value+", "+value+", "+value,
-		[]any{delivery.SettingFolder, delivery.SettingFolderProblem, delivery.SettingFolderAsked, settingApart},
-		&s.Folder, &s.FolderProblem, &s.FolderAsked, &apart)
+	var apart, ahead string
+	_, err = one(ctx, a, "SELECT "+value+", "+value+", "+value+", "+value+", "+value,
+		[]any{delivery.SettingFolder, delivery.SettingFolderProblem, delivery.SettingFolderAsked, settingApart, settingAhead},
+		&s.Folder, &s.FolderProblem, &s.FolderAsked, &apart, &ahead)
 	if err != nil || a.removed || a.sys.Rehearsal && apart != "" && s.Folder == "" {
 		a.cachedDelivery = &delivery.Standing{}
 		return delivery.Standing{}, err
@@ -162,6 +162,16 @@ func (a *asking) delivery(ctx context.Context) (s delivery.Standing, err error) 
 	}
 	s.Since, s.Now = first.at(), a.now
 	s.Summarise()
+	if err := a.markAhead(ctx, s.Others, ahead); err != nil {
+		return s, err
+	}
+	if s.Folder != "" && s.Latest > s.Shared {
+		saved, err := a.firstWorkAfter(ctx, log, s.Shared)
+		if err != nil {
+			return s, err
+		}
+		s.Unreceived = s.IsPassedOver(saved)
+	}
 	a.cachedDelivery = &s
 	return s, nil
 }

@@ -147,5 +147,5 @@ func stem(system oplog.Hash, start string) string {
 // belongsTo reports whether a name came from newName. Sync programs add to the names of their conflict copies.
 func belongsTo(system oplog.Hash, name string) bool {
 	name = strings.ToLower(name)
-	return len(name) > 2*halfName && strings.HasSuffix(name, extension) && strings.HasPrefix(name, stem(system, name[:halfName]))
+	return len(name) > 2*halfName && strings.Contains(name, extension) && strings.HasPrefix(name, stem(system, name[:halfName]))
 }

@@ -28,6 +28,7 @@ const (
 	damaged   verdict = "damaged"
 	tooNew    verdict = "newer"
 	oversized verdict = "oversized"
+	stray     verdict = "stray" // a sync program's copy or unfinished download, such as NAME.settle.conflict1
 )
 
 // file is what is known of one file in the folder. Only a signed one has a header and a label.

@@ -8,6 +8,7 @@ import (
 	"io/fs"
 	"path/filepath"
 	"slices"
+	"strings"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -66,7 +67,13 @@ func (p *pass) read() error {
 // what is missing may be a safety stop.
 func (p *pass) noteReceipts() (heard bool, _ error) {
 	for _, f := range p.readerFiles() {
-		if f.Noted || !p.holdsAllOf(f) {
+		if !p.holdsAllOf(f) { // even if it was noted, as a backup may have been restored since
+			if err := p.store.NoteAhead(p.ctx, f.Header.From, f.Header.Held); err != nil {
+				return heard, err
+			}
+			continue
+		}
+		if f.Noted {
 			continue
 		}
 		if err := p.transfer.Receipt(p.ctx, f.Header); err != nil {
@@ -90,7 +97,9 @@ func (p *pass) isCaughtUp() bool {
 func (p *pass) readEach(files []*file) (readable []*file, _ error) {
 	var waited time.Duration
 	for _, f := range files {
-		if f.Stamp.Size > maxFile {
+		if !strings.EqualFold(filepath.Ext(f.Name), extension) {
+			f.Verdict = stray
+		} else if f.Stamp.Size > maxFile {
 			f.Verdict = oversized
 		}
 		if f.Verdict != unopened && !p.worthRetrying(f) {

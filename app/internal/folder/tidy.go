@@ -19,7 +19,8 @@ const (
 	maxDeleted = 10
 )
 
-// tidy deletes this computer's old files, and abandoned ones that hold nothing new. A nil needed keeps its last files.
+// tidy deletes this computer's old files, and abandoned ones that are unusable or hold nothing new. A nil needed keeps
+// its last files.
 func (p *pass) tidy(needed map[slot]bool) {
 	current, deleted := p.current(), 0
 	for _, f := range slices.Backward(p.newestFirst()) {
@@ -43,8 +44,11 @@ func (p *pass) tidy(needed map[slot]bool) {
 }
 
 func (p *pass) isAbandoned(f *file) bool {
-	if f.Mine || f.Verdict != signed || p.here.locked || !f.Label.For.IsZero() || p.at.Sub(f.Seen) < abandonedAfter {
+	if f.Mine || p.here.locked || !f.Label.For.IsZero() || p.at.Sub(f.Seen) < abandonedAfter {
 		return false
+	}
+	if f.Verdict != signed { // any other kind may be of use to another computer
+		return f.Verdict == damaged || f.Verdict == oversized || f.Verdict == stray
 	}
 	lacks := slices.ContainsFunc(f.Label.Carries, func(r oplog.Range) bool { return p.here.head(r.Device).Seq < r.To })
 	return p.here.isRemoved(f.Header.From) || f.Imported && !lacks

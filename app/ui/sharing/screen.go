@@ -112,6 +112,8 @@ func (s *screen) load() {
 // waits describes pending changes in both directions.
 func (s State) waits() string {
 	switch {
+	case s.Fault != "":
+		return "Your work is saved on this computer. " + s.Advice
 	case s.Reached != "" && s.Route == delivery.Hand:
 		return "Your work is saved on this computer. " + delivery.UntilFileReturns
 	case s.Reached != "" && s.Stale != "":

@@ -17,6 +17,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/internal/handover"
 	"settle.example/settle/app/internal/tray"
@@ -384,6 +385,7 @@ func (a *App) close() {
 		a.unlock()
 	}
 	if a.store != nil {
+		autobackup.BeforeClosing(a.store, time.Now()) // after a failure, Settle tries again when it opens
 		if err := a.store.Close(); err != nil {
 			ui.LogFailure(a.close, err)
 		}

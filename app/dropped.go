@@ -6,13 +6,14 @@ import (
 
 	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/app/replication"
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/sync/identity"
 )
 
 // isInvitation reports whether a file holds an invitation, even one that has expired.
 func isInvitation(path string) bool {
-	if about, err := os.Stat(path); err != nil || !about.Mode().IsRegular() {
+	if about, err := os.Stat(path); err != nil || !filekind.IsOrdinary(about.Mode()) {
 		return false
 	}
 	text, _, err := invitefile.Read(path)

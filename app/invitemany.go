@@ -3,6 +3,7 @@ package app
 import (
 	"context"
 
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/marketplace"
 )
@@ -11,6 +12,9 @@ import (
 func (p peopleData) InviteMany(ctx context.Context, people []marketplace.KnownMember, path string, today marketplace.Instant,
 	progress func(done, all int),
 ) (string, error) {
+	if err := location.RefuseInvitation(ctx, p.Store, path); err != nil {
+		return "", err
+	}
 	addresses, err := p.reachable(ctx)
 	if err != nil {
 		return "", err

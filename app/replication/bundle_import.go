@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
@@ -52,7 +53,7 @@ func Import(ctx context.Context, store *sqlite.Store, file string, o Importing) 
 	open := func(use func(*bufio.Reader, Contents) error) error { return withBundle(ctx, store, file, keys, use) }
 	info, err := os.Stat(file)
 	i := importer{ctx: ctx, store: store, o: o}
-	if err = i.take(open, err == nil && info.Mode().IsRegular()); err != nil {
+	if err = i.take(open, err == nil && filekind.IsOrdinary(info.Mode())); err != nil {
 		return i.done, err
 	}
 	maker, err := store.Admission(ctx, i.done.From)

@@ -12,6 +12,7 @@ import (
 	"unicode"
 
 	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace/sqlite"
@@ -31,11 +32,10 @@ func (f InvitationFile) Save(ctx context.Context, store *sqlite.Store, path stri
 	if err != nil {
 		return err
 	}
-	shared := SharedFolder(store, nil)
-	if err := shared.RefuseInvitation(ctx, path); err != nil {
+	if err := location.RefuseInvitation(ctx, store, path); err != nil {
 		return err
 	}
-	at, err := shared.Path(ctx)
+	at, err := SharedFolder(store, nil).Path(ctx)
 	if err != nil {
 		return err
 	}

@@ -1,7 +1,11 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
+
 	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/backupplan"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -9,11 +13,14 @@ import (
 
 // backupsOut is the state of automatic backups. It is zero while they are off.
 type backupsOut struct {
-	Folder  string `json:"folder"`
-	File    string `json:"file,omitempty"` // that this command made
-	MadeAt  string `json:"made_at,omitempty"`
-	Problem string `json:"problem,omitempty"`
+	Folder   string `json:"folder"`
+	File     string `json:"file,omitempty"` // that this command made
+	MadeAt   string `json:"made_at,omitempty"`
+	Problem  string `json:"problem,omitempty"`
+	Recovery string `json:"recovery_file,omitempty"` // that this command moved
 }
+
+const moveRecoveryLine = "settlectl backup --move-recovery FOLDER"
 
 func backupsOf(p backupplan.Plan) backupsOut {
 	if p.Folder == "" {
@@ -30,24 +37,44 @@ func showBackups(p *paper, plan backupplan.Plan) {
 	}
 }
 
-func (e *env) useBackupFolder(s *sqlite.Store, folder string) error {
-	if err := autobackup.Use(e.ctx, s, folder, e.time()); err != nil {
-		return err
+// setUp chooses the backup folder, moves the recovery file, or both.
+func (c *backupCmd) setUp(e *env, s *sqlite.Store) error {
+	if c.Folder != "" {
+		if err := autobackup.Use(e.ctx, s, c.Folder, e.time()); err != nil {
+			return err
+		}
 	}
 	plan, err := autobackup.Plan(e.ctx, s)
 	if err != nil {
 		return err
 	}
 	out := backupsOf(plan)
-	if n := len(plan.Files); n > 0 {
+	if n := len(plan.Files); n > 0 && c.Folder != "" {
 		out.File = plan.Files[n-1]
 	}
-	return e.answer(out, func(p *paper) {
-		showBackups(p, plan)
-		p.f("Backups are made while Settle or settlectl node is running, and after other settlectl commands.\n" +
-			"Parts of a backup are not encrypted, so do not share the folder. To restore a backup on a new computer, " +
-			"you will also need your scheme’s recovery file. Keep that file somewhere else.\n")
+	recovery := filepath.Join(s.Dir(), sqlite.RecoveryName)
+	if c.MoveRecovery != "" {
+		if out.Recovery, err = location.MoveRecovery(e.ctx, s, recovery, c.MoveRecovery); err != nil {
+			e.warn(plan.Sentence())
+			return err
+		}
+	}
+	err = e.answer(out, func(p *paper) {
+		if c.Folder != "" {
+			showBackups(p, plan)
+			p.f("Backups are made while Settle or settlectl node is running, and after other settlectl commands.\n" +
+				"Parts of a backup are not encrypted, so do not share the folder. To restore a backup on a new computer, " +
+				"you will also need your scheme’s recovery file. Keep that file somewhere else.\n")
+		}
+		if out.Recovery != "" {
+			p.f("The recovery file has been moved to %s. Keep it away from this computer.\n", line(out.Recovery))
+		}
 	})
+	if _, gone := os.Stat(recovery); gone == nil {
+		e.say("One step is left. The recovery file is still on this computer, and would be lost with it. "+
+			"To move the file to a USB stick, run %s.", moveRecoveryLine)
+	}
+	return err
 }
 
 func (e *env) stopBackups(s *sqlite.Store) error {
@@ -57,9 +84,11 @@ func (e *env) stopBackups(s *sqlite.Store) error {
 	return e.answer(backupsOut{}, func(p *paper) { p.f("Automatic backups are off. Your existing backups have been kept.\n") })
 }
 
-// backUpIfDue serves people who never leave Settle running. The command has succeeded, whatever happens here.
+// backUpIfDue ends every command, and never changes its result.
 func (e *env) backUpIfDue() {
-	if problem := autobackup.MakeIfDue(e.ctx, e.store, e.time()); problem != "" {
-		e.say("%s", line(problem))
+	if e.ctx.Err() != nil { // a running node or sync has been stopped
+		e.warn(autobackup.BeforeClosing(e.store, e.time()))
+	} else {
+		e.warn(autobackup.MakeIfDue(e.ctx, e.store, backupplan.AfterCommand, e.time()))
 	}
 }

@@ -5,11 +5,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"time"
 
 	"github.com/alecthomas/kong"
 
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
@@ -122,8 +124,10 @@ func (e *env) with(f func(s *sqlite.Store, me marketplace.Me) error) error {
 		e.shareDemo(me)
 		err = f(e.store, me)
 	}
-	if err == nil && e.store != nil {
+	if e.store != nil { // a command that failed may still have saved something
 		e.backUpIfDue()
+	}
+	if err == nil && e.store != nil {
 		e.shareDemo(me)
 	}
 	return errors.Join(err, e.closeStore())
@@ -188,5 +192,14 @@ func (e *env) reference() (*assets.Reference, error) {
 
 // writeFile writes a file atomically.
 func (e *env) writeFile(path string, write func(io.Writer) error) error {
+	defer e.warnIfShared(path)
 	return wholefile.Write(e.ctx, path, path, write)
+}
+
+// warnIfShared follows every attempt to save a file or folder that is not encrypted.
+func (e *env) warnIfShared(path string) {
+	if _, err := os.Stat(path); err == nil && e.store != nil && location.IsShared(e.ctx, e.store, path) {
+		e.say("%s is in your scheme’s shared folder. %s If it has personal details, move it somewhere private now "+
+			"and empty the folder’s recycle bin.", line(path), location.WhoCanOpen)
+	}
 }

@@ -24,6 +24,7 @@ func (c *exportCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		defer e.warnIfShared(c.Folder)
 		saved, err := records.Save(e.ctx, s, c.Folder, records.Options{All: c.All, Today: marketplace.DateOf(e.time()), Reference: ref})
 		if err != nil {
 			return err

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/imports"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/mailmerge"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
@@ -23,6 +24,12 @@ type importPeopleCmd struct {
 // Run imports them.
 func (c *importPeopleCmd) Run(e *env) error {
 	if c.Invite != "" && !c.DryRun {
+		if err := e.openStore(); err != nil {
+			return err
+		}
+		if err := location.RefuseInvitation(e.ctx, e.store, c.Invite); err != nil {
+			return err
+		}
 		if err := os.MkdirAll(c.Invite, 0o700); err != nil {
 			return marketplace.Errorf(marketplace.Invalid, "The folder %s cannot be created because %s. Choose another folder.", line(c.Invite), writeFailure(err))
 		}

@@ -10,6 +10,7 @@ import (
 	qrcode "github.com/skip2/go-qrcode"
 
 	"settle.example/settle/app/internal/copies"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -121,7 +122,7 @@ func (c *inviteCmd) allowForFolder(e *env, s *sqlite.Store) error {
 	if path, err := shared.Path(e.ctx); err != nil || path == "" {
 		return err
 	}
-	if err := shared.RefuseInvitation(e.ctx, c.Out); err != nil || len(c.Address) > 0 {
+	if err := location.RefuseInvitation(e.ctx, s, c.Out); err != nil || len(c.Address) > 0 {
 		return err
 	}
 	c.Records = true

@@ -105,22 +105,25 @@ func (c *verifyCmd) Run(e *env) error {
 // backupCmd copies all data into one file.
 type backupCmd struct {
 	File   string `arg:"" optional:"" type:"path" help:"The backup file to create. It must not already exist."`
-	Folder string `xor:"automatic" placeholder:"FOLDER" help:"Back up to this folder now, and then automatically each day that your records change."`
-	Stop   bool   `xor:"automatic" help:"Stop making automatic backups."`
+	Folder string `xor:"automatic" placeholder:"FOLDER" help:"Back up to this folder now, and then automatically as your records change."`
+	Stop   bool   `xor:"automatic,recovery" help:"Stop making automatic backups."`
+
+	MoveRecovery string `xor:"recovery" placeholder:"FOLDER" help:"Move the recovery file to this folder, away from this computer and its backups."`
 }
 
 // Run copies it.
 func (c *backupCmd) Run(e *env) error {
-	if automatic := c.Folder != "" || c.Stop; automatic == (c.File != "") {
-		return usageError{errors.New("enter either a file for the backup, --folder FOLDER or --stop")}
+	if automatic := c.Folder != "" || c.MoveRecovery != "" || c.Stop; automatic == (c.File != "") {
+		return usageError{errors.New("enter either a file for the backup, --folder FOLDER, --move-recovery FOLDER or --stop")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		switch {
 		case c.Stop:
 			return e.stopBackups(s)
-		case c.Folder != "":
-			return e.useBackupFolder(s, c.Folder)
+		case c.File == "":
+			return c.setUp(e, s)
 		}
+		defer e.warnIfShared(c.File)
 		recorded, err := setup.Backup(e.ctx, s, c.File, nil)
 		if err != nil {
 			return err
@@ -223,6 +226,8 @@ func (c *statusCmd) Run(e *env) error {
 
 			Route         delivery.Route `json:"shares_by,omitempty"`
 			NoNews        bool           `json:"no_news,omitempty"`
+			Behind        bool           `json:"behind,omitempty"`
+			NotSending    bool           `json:"changes_not_received,omitempty"`
 			FolderProblem string         `json:"folder_problem,omitempty"`
 
 			Backups backupsOut `json:"automatic_backups,omitzero"`
@@ -231,7 +236,7 @@ func (c *statusCmd) Run(e *env) error {
 			vector.Entries(), counts[marketplace.Waiting], counts[marketplace.Unreadable], counts[marketplace.Void], lost == nil,
 			shared.Connected, shared.Listens, shared.Linked(), shared.InStep, shared.Waits(), sharedAt, string(shared.Trouble), shared.TroubleAt,
 			shared.Proxy, shared.Photos, shared.PhotosForNode, int64(shared.Clock.Ahead.Seconds()), emails,
-			standing.Route, standing.IsStale(standing.Now), standing.FolderProblem,
+			standing.Route, standing.IsStale(standing.Now), standing.IsBehind(), standing.Unreceived, standing.FolderProblem,
 			backupsOf(backups),
 		}
 		return e.answer(out, func(p *paper) {
@@ -268,10 +273,7 @@ func deliveryWords(s replication.Status, standing delivery.Standing) (said []str
 	if standing.Route == delivery.Hand && s.Waits() > 0 {
 		said = append(said, delivery.UntilFileReturns)
 	}
-	if standing.IsStale(standing.Now) {
-		said = append(said, standing.NoNews()+". "+standing.Route.CatchUp())
-	}
-	return said
+	return append(said, standing.Advice())
 }
 
 // sharedWords describes the changes that no peer holds yet.

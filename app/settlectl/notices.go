@@ -70,8 +70,9 @@ func (c *noticesCmd) Run(e *env) error {
 }
 
 type draftOut struct {
-	To   string `json:"to"`
-	File string `json:"file"`
+	To      string `json:"to"`
+	File    string `json:"file"`
+	Outside bool   `json:"outside_domains,omitempty"`
 }
 
 // runDrafts saves the waiting emails, or marks those in a folder as sent.
@@ -86,6 +87,7 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err
 		_, err = e.do(s, drafts.Sent(all))
 	} else if len(all) > 0 {
 		if err = accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err == nil {
+			defer e.warnIfShared(c.Drafts)
 			err = drafts.Save(e.ctx, c.Drafts, all)
 		}
 	}
@@ -94,7 +96,10 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err
 	}
 	out := make([]draftOut, len(all))
 	for i, d := range all {
-		out[i] = draftOut{d.To, filepath.Join(c.Drafts+c.Sent, drafts.FileName(d))}
+		out[i] = draftOut{d.To, filepath.Join(c.Drafts+c.Sent, drafts.FileName(d)), d.Outside}
+		if d.Outside && c.Drafts != "" {
+			e.warn(d.Caution())
+		}
 	}
 	return e.answer(out, func(p *paper) {
 		p.f("%s %s. To see who is still waiting, run settlectl notices --phone.\n", plural.Of(len(all), "email"), done)

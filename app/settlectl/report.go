@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/helpcount"
@@ -118,7 +119,7 @@ func isFile(w io.Writer) bool {
 		return false
 	}
 	info, err := f.Stat()
-	return err == nil && info.Mode().IsRegular()
+	return err == nil && filekind.IsOrdinary(info.Mode())
 }
 
 func (c *reportFlags) chooseFormat(e *env) error {

@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -204,7 +205,7 @@ func (c *joinCmd) Run(e *env) error {
 
 // invitationOf reads a file of that name, or a code.
 func invitationOf(text string) (replication.Invitation, error) {
-	if info, err := os.Stat(text); err == nil && info.Mode().IsRegular() {
+	if info, err := os.Stat(text); err == nil && filekind.IsOrdinary(info.Mode()) {
 		return replication.ReadInvitation(text)
 	}
 	if !strings.HasPrefix(strings.ToUpper(strings.TrimSpace(text)), "SETTLE") {

@@ -77,7 +77,7 @@ var firstStepLines = map[marketplace.TaskKind]string{
 	today.StepOffer:    words("offering --help"),
 	today.StepScheme:   words("words out_of_hours --set TEXT"),
 	today.StepStays:    words("import stays FILE"),
-	today.StepBackup:   words("backup FILE"),
+	today.StepBackup:   words("backup --folder FOLDER"),
 	today.StepFolder:   words("folder use PATH"),
 	today.StepAlwaysOn: words("node --help"),
 	today.StepGuardian: words("guardian --help"),
@@ -251,7 +251,9 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 			p.f("    View approvals: %s\n", words("approvals"))
 		} else if today.KindOf(x.Kind).Topic == today.TopicContact {
 			p.f("    View your details: %s\n", words("member contact"))
-		} else if x.Kind == "back_up_work" {
+		} else if x.Kind == "move_recovery_file" {
+			p.f("    Move the file: %s\n", moveRecoveryLine)
+		} else if x.Kind == "back_up_work" || x.Kind == "check_backups" {
 			p.f("    Choose a backup folder: %s\n", words("backup --folder FOLDER"))
 		}
 		if x.Why != "" {

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/sqlite"
@@ -30,7 +30,7 @@ func Backup(ctx context.Context, s *sqlite.Store, file string, progress sqlite.P
 	if recorded {
 		_ = s.SetSetting(ctx, today.HideSetting(today.StepBackup), "done")
 	}
-	if !autobackup.Within(file, s.Dir()) {
+	if !location.Within(file, s.Dir()) {
 		_ = s.NoteBackup(ctx, last)
 	}
 	return recorded, nil

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 )
@@ -40,7 +41,7 @@ type saveDialog struct {
 	close  func()
 }
 
-// Save asks for a file name and folder, and confirms before overwriting. It writes nothing itself.
+// Save asks for a file name and folder, and confirms before overwriting or using the shared folder. It writes nothing itself.
 func (s *Shell) Save(title, name string, chosen func(path string)) {
 	v := &saveDialog{shell: s, folder: s.folder(), suffix: filepath.Ext(name), chosen: chosen, name: xwidget.NewTextField("")}
 	v.name.SetText(name)
@@ -73,9 +74,14 @@ func (v *saveDialog) save() bool {
 		return false
 	}
 	s, path := v.shell, filepath.Join(v.folder, name)
-	s.o.Work.Start(func(context.Context) {
+	s.o.Work.Start(func(ctx context.Context) {
 		info, err := os.Stat(path)
 		folder := isFolder(v.folder)
+		done := func() { v.done(path) }
+		// A transfer file is encrypted, and an invitation there is refused.
+		if v.suffix != FileExtension && location.IsShared(ctx, s.o.Store, path) {
+			done = func() { v.confirmShared(path) }
+		}
 		s.o.Work.Deliver(func() {
 			switch {
 			case !folder:
@@ -84,15 +90,23 @@ func (v *saveDialog) save() bool {
 				v.field.SetError("A folder with this name already exists. Choose another name.")
 			case err == nil:
 				s.Ask(Question{Title: "Replace the file?", Body: name + " already exists. If you replace the file, its " +
-					"contents will be lost.", Verb: "Replace file", Keep: "Keep existing file", Destructive: true}, func() { v.done(path) })
+					"contents will be lost.", Verb: "Replace file", Keep: "Keep existing file", Destructive: true}, done)
 			case errors.Is(err, fs.ErrNotExist):
-				v.done(path)
+				done()
 			default:
 				v.field.SetError("Settle cannot open this folder. Choose another folder.")
 			}
 		})
 	})
 	return false
+}
+
+func (v *saveDialog) confirmShared(path string) {
+	v.shell.Ask(Question{
+		Title: "Save in the shared folder?",
+		Body:  "You have chosen your scheme’s shared folder. " + location.WhoCanOpen + " Save personal details somewhere private instead.",
+		Verb:  "Save there anyway", Keep: "Go back", Destructive: true,
+	}, func() { v.done(path) })
 }
 
 func (v *saveDialog) done(path string) {

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
 )
 
@@ -290,5 +291,19 @@ func TestSaveGoesToAnotherFolder(t *testing.T) {
 	b.click("Save")
 	if got != filepath.Join(inner, "nights.csv") || b.top() != nil {
 		t.Errorf("chose %q; still open: %v", got, b.top() != nil)
+	}
+}
+
+func TestSavingInTheSharedFolderAsksFirst(t *testing.T) {
+	for name, asks := range map[string]bool{"arrivals.csv": true, "packs": true, "changes.settle": false} {
+		b, folder := filesBench(t)
+		b.SetSetting(delivery.SettingFolder, folder)
+		saved := false
+		b.Save("Save", name, func(string) { saved = true })
+		b.press(fyne.KeyReturn)
+		expect.Equal(t, saved, !asks, name)
+		if asks {
+			expect.Contains(t, b.wholeTexts(), "including any hosts")
+		}
 	}
 }

@@ -1,24 +1,65 @@
 package ui
 
 import (
-	"bytes"
 	"context"
-	"io"
 	"net/url"
-	"os"
-	"path/filepath"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/storage"
 
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
+// ShowRecoveryFile asks the user to print or move the recovery file. done runs once it has moved, or they select Close.
+func ShowRecoveryFile(desk Desk, title, file string, done func()) {
+	var dismiss func()
+	problem := xwidget.VBox(0)
+	problem.Hide()
+	buttons := recoveryButtons(desk.Window(), desk.Work(), settingsOf(desk), file, func(moved string, err error) {
+		if err != nil {
+			problem.RemoveAll()
+			problem.Show()
+			problem.Add(xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+			return
+		}
+		dismiss()
+		desk.Toast("The recovery file has been moved to "+moved+". Store it somewhere safe, away from this computer.", nil)
+		done()
+	})
+	advice := xwidget.NewText(xwidget.Body, "You will need the recovery file to restore a backup if this computer is lost. "+
+		"Anyone who has both the file and a backup can read all your data, so keep them separately.\n\n"+
+		"Move the file to a USB stick, or print it and then delete it. The file is saved as "+file+".")
+	dismiss = desk.Dialog(title, xwidget.VBox(look.Space16, problem, advice, buttons),
+		Verb{Text: "Close", Kind: xwidget.Secondary, Do: func() bool {
+			done()
+			return true
+		}})
+}
+
+// noSettings stands in where there is no store, and so no shared folder.
+type noSettings struct{}
+
+func (noSettings) Setting(context.Context, string) (string, error) { return "", nil }
+
+func settingsOf(desk Desk) location.Settings {
+	if shell, ok := desk.(*Shell); ok {
+		return shell.o.Store
+	}
+	return noSettings{}
+}
+
 // KeepApart returns buttons that print the recovery file or move it to a stick. The callback runs on the UI goroutine
 // with the new path or an error.
+//
+// Deprecated: use [ShowRecoveryFile], which also keeps the file out of the shared folder.
 func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, err error)) fyne.CanvasObject {
+	return recoveryButtons(w, work, noSettings{}, file, moved)
+}
+
+func recoveryButtons(w fyne.Window, work *Work, s location.Settings, file string, moved func(string, error)) fyne.CanvasObject {
 	return xwidget.Flow(look.Space16,
 		xwidget.NewIconButton(xwidget.Secondary, look.IconPrint, "Open file to print", func() {
 			if err := openFile(file); err != nil {
@@ -29,8 +70,7 @@ func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, 
 		xwidget.NewIconButton(xwidget.Secondary, look.IconDownload, "Move to a USB stick", func() {
 			ChooseFolder(w, work, "Choose the USB stick, or a folder on it", func(folder string) {
 				work.Start(func(ctx context.Context) {
-					to := filepath.Join(folder, filepath.Base(file))
-					err := move(ctx, file, to)
+					to, err := location.MoveRecovery(ctx, s, file, folder)
 					work.Deliver(func() { moved(to, err) })
 				})
 			})
@@ -43,32 +83,4 @@ func openFile(path string) error {
 		return err
 	}
 	return fyne.CurrentApp().OpenURL(u)
-}
-
-// move removes the source only after the copy is readable in full. It never overwrites a file.
-func move(ctx context.Context, from, to string) error {
-	if _, err := os.Lstat(to); err == nil {
-		return marketplace.Errorf(marketplace.Refused, "A file called %s already exists in %s. "+
-			"It may belong to another system. Choose another folder.", filepath.Base(to), filepath.Dir(to))
-	}
-	content, err := os.ReadFile(from)
-	if err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "Settle cannot find the recovery file at %s. "+
-			"Check whether it has already been moved.", from)
-	}
-	if err := WriteWhole(ctx, to, "The recovery file", func(w io.Writer) error {
-		_, err := w.Write(content)
-		return err
-	}); err != nil {
-		return err
-	}
-	if there, err := os.ReadFile(to); err != nil || !bytes.Equal(there, content) {
-		return marketplace.Errorf(marketplace.Unavailable, "Settle could not read the copy it saved in %s. "+
-			"The original file is still on this computer. Try another USB stick.", filepath.Dir(to))
-	}
-	if err := os.Remove(from); err != nil {
-		return marketplace.Errorf(marketplace.Unavailable, "The recovery file has been copied to %s, but the original is "+
-			"still on this computer. You need to delete %s.", to, from)
-	}
-	return nil
 }

@@ -17,13 +17,30 @@ import (
 // FileName is the plan's name in the data folder.
 const FileName = "backups.json"
 
-// Keep is how many backups are kept. Age is ignored, so that a wrong date cannot delete them.
+// Subfolder is created only when a folder is chosen. So nothing is written to an unmounted drive's empty folder, or to
+// somebody else's USB stick that gets the same drive letter.
+const Subfolder = "Settle backups"
+
+// Keep is how many backups are kept, each the last of its day. Age is ignored, so that a wrong date cannot delete them.
 const Keep = 7
 
+// Every is how often a running program asks whether a backup is due.
+const Every = 5 * time.Minute
+
 const (
-	retryAfter   = time.Hour
-	changedAfter = 20 * time.Hour     // under a day, so that an early start does not miss one
+	changedAfter = time.Hour - Every
 	idleAfter    = 7 * 24 * time.Hour // so that erased and expired details leave an idle computer's backups too
+	maxQuick     = 32 << 20           // the bytes that are worth copying after each command
+)
+
+// Occasion is why a program asks whether a backup is due.
+type Occasion uint8
+
+// The occasions.
+const (
+	Routine      Occasion = iota
+	AfterCommand          // of settlectl, which may be the day's last or one of thousands
+	OpenOrClose
 )
 
 // Plan is where automatic backups go, and how they have gone so far.
@@ -33,7 +50,9 @@ type Plan struct {
 	Files   []string  // the paths that this computer has written, oldest first; nothing else is ever deleted
 	Made    time.Time // of the latest complete backup
 	Digest  string    // of the records in it
+	Size    int64     // of its file
 	Checked time.Time
+	Entries uint64 // that this computer held when it checked
 	Problem string // why the latest attempt failed, and what to do
 }
 
@@ -48,8 +67,17 @@ func Read(dir string, system [32]byte) Plan {
 }
 
 // MayBeDue reports whether the records are worth comparing. Time counts both ways, as the clock may have been wrong.
-func (p Plan) MayBeDue(now time.Time) bool {
-	return p.Folder != "" && now.Sub(p.Checked).Abs() >= retryAfter && now.Sub(p.Made).Abs() >= changedAfter
+func (p Plan) MayBeDue(on Occasion, now time.Time, entries uint64) bool {
+	switch waited := now.Sub(p.Checked).Abs(); {
+	case p.Folder == "":
+		return false
+	case on == OpenOrClose, on == AfterCommand && entries != p.Entries && p.Size <= maxQuick:
+		return true
+	case p.Problem != "":
+		return waited >= Every
+	default:
+		return waited >= changedAfter
+	}
 }
 
 // Outdated reports whether the latest backup needs a successor, given the present digest of the records.
@@ -62,6 +90,6 @@ func (p Plan) Sentence() string {
 	if p.Folder == "" {
 		return ""
 	}
-	return fmt.Sprintf("Settle saves a backup in %s each day that your records change, and keeps the latest %d. "+
-		"The last one was made on %s.", p.Folder, Keep, marketplace.InstantOf(p.Made))
+	return fmt.Sprintf("Settle saves a backup in %s every hour while your records change, and when it closes. "+
+		"It keeps one a day, up to %d. The last one was made on %s.", p.Folder, Keep, marketplace.InstantOf(p.Made))
 }

@@ -23,22 +23,26 @@ func (s *Store) NoteBackup(ctx context.Context, last marketplace.Ref) error {
 	return s.publishNote(ctx, settingBackedUp, backedUp{last.Device, last.Seq})
 }
 
-// noteRestored is for the backup s, whose own note is about the backup before it.
-func (s *Store) noteRestored(ctx context.Context, self marketplace.DeviceID) error {
-	seq, err := s.Length(ctx)
+// BackupPlanChanged reloads the pages that show the plan of automatic backups, which is kept outside the database.
+func (s *Store) BackupPlanChanged() {
+	s.watch.notifyLocal(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateSystem}})
+}
+
+// readUncopied reads the state of backups, and finds the oldest work that is neither on another computer nor in a backup.
+func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
+	m, err := readMeta(ctx, a)
 	if err != nil {
 		return err
 	}
-	return s.NoteBackup(ctx, marketplace.Ref{Device: self, Seq: seq})
-}
-
-// readUncopied finds the oldest work that is neither on another computer nor in a backup.
-func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
+	u, plan := &rows.Uncopied, backupplan.Read(a.s.dir, m.system)
+	u.Automatic, u.Problem = plan.Folder != "", plan.Problem
+	if err := a.readRestored(ctx, u, plan); err != nil {
+		return err
+	}
 	standing, err := a.delivery(ctx)
 	if err != nil || standing.Latest <= standing.Shared { // both are zero in the demo
 		return err
 	}
-	u := &rows.Uncopied
 	if u.Since, err = a.oldestUncopied(ctx, standing.Shared); err != nil || u.Since.IsZero() {
 		return err
 	}
@@ -49,9 +53,8 @@ func (a *asking) readUncopied(ctx context.Context, rows *taskrows.Rows) error {
 		}
 		u.Connected = compared.at()
 	}
-	m, err := readMeta(ctx, a)
-	u.Alone, u.Problem = len(standing.Others) == 0, backupplan.Read(a.s.dir, m.system).Problem
-	return err
+	u.Alone = len(standing.Others) == 0
+	return nil
 }
 
 // oldestUncopied goes back through this computer's keys, as far as the latest that has a copy.

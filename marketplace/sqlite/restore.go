@@ -11,6 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite/db"
@@ -95,7 +96,7 @@ func restore(ctx context.Context, file, dir string, r Restoring) (*Store, Restor
 	}
 	done := Restored{MayWrite: s.device() != nil, Sentence: why, Kept: kept}
 	if done.MayWrite {
-		done.Sentence = sinceTheBackup
+		done.Sentence = sinceTheBackup + s.leftToDo(ctx)
 	}
 	if done.MayWrite && r.Recovery != "" { // whoever has the file may name registrars
 		err := s.Recover(ctx, r.Recovery, r.Passphrase)
@@ -206,7 +207,7 @@ func dataFileAt(path string) (string, error) {
 		return "", marketplace.Errorf(marketplace.NotFound, "There is no file at %s. Check the name of the backup.", path)
 	case errors.Is(err, fs.ErrPermission):
 		return "", mayNotRead(path)
-	case err == nil && !info.Mode().IsRegular():
+	case err == nil && !filekind.IsOrdinary(info.Mode()):
 		return "", marketplace.Errorf(marketplace.Invalid, "%s is not a backup file. Choose the backup file instead.", path)
 	}
 	return path, err

@@ -56,13 +56,16 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(leads && !done.Arrivals, StepArrivals, "Add the people who are arriving", "Settle will show who needs a bed.")
 	offer(coordinates && !done.Bookings, StepStays, "Is your scheme already running?",
 		"Import your list of past and current stays, so that calendars and reports include them.")
-	offer(done.RecoveryFile != "" && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
+	backUp := coordinates && alone && (done.Rooms || done.Arrivals) && !r.needsBackup() &&
+		!slices.Contains(done.Hidden, HideSetting(StepBackup))
+		// Turning backups on includes moving the file.
+	offer(done.RecoveryFile != "" && !backUp && !r.rows.Uncopied.Automatic && (!r.sys.Rehearsal || !done.Bookings), StepRecovery,
 		"Keep the recovery file somewhere safe", "You will need the file if this computer is lost. "+
 			"Move it somewhere else, such as a USB stick.")
 	offer(coordinates && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
 		"Check the rent cap", "Hosts cannot charge more than the cap. Check that the amount is right for your area.")
-	offer(coordinates && alone && (done.Rooms || done.Arrivals) && !r.needsBackup(), StepBackup, "Make a backup",
-		"Your records are only on this computer. Save a copy somewhere else.")
+	offer(backUp, StepBackup, "Make a backup",
+		"Your records are only on this computer. Save a copy somewhere else, and keep the recovery file separately.")
 	usesFolder := r.rows.Delivery.Folder != ""
 	unconnected := has(marketplace.RoleRegistrar) && (alone || !r.sys.Rehearsal) && len(r.sys.NamedNodes(r.today)) == 0
 	offer(unconnected && !usesFolder && !r.rows.Delivery.Networked, StepFolder, "Share changes with your colleagues",

@@ -1,6 +1,7 @@
 package today
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/delivery"
@@ -10,6 +11,8 @@ import (
 
 const (
 	taskNoNews        marketplace.TaskKind = "no_news"
+	taskBehind        marketplace.TaskKind = "behind"
+	taskUnreceived    marketplace.TaskKind = "changes_not_received"
 	taskSendFile      marketplace.TaskKind = "send_transfer_file"
 	taskFolderProblem marketplace.TaskKind = "folder_problem"
 	taskChooseFolder  marketplace.TaskKind = "choose_folder"
@@ -34,12 +37,9 @@ func (r *reader) findSharingTasks() {
 		})
 	}
 	r.findWhoNeedsFile()
-	if s.IsStale(r.now) {
-		risk := "You may be missing new requests or changes of plan."
-		if r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			risk = delivery.StopMayBeMissing
-		}
-		r.addWorded(task{kind: taskNoNews}, text{title: s.NoNews(), detail: sentences(risk, s.Route.CatchUp())})
+	r.findMissingNews()
+	if s.Unreceived {
+		r.addWorded(task{kind: taskUnreceived}, text{title: delivery.Unreceived, detail: delivery.CheckUploads})
 	}
 	r.findUnheardCancellations()
 	for _, stop := range r.rows.UnheardStops {
@@ -49,6 +49,34 @@ func (r *reader) findSharingTasks() {
 				"They will get it " + s.Route.When() + ".",
 		})
 	}
+}
+
+func (r *reader) findMissingNews() {
+	s, places := &r.rows.Delivery, r.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator)
+	risk := "You may be missing new requests or changes of plan."
+	switch {
+	case s.IsBehind():
+		who := "a recruitment lead"
+		if places {
+			risk, who = delivery.StopMayBeAmongThem, r.whoIsAhead()
+		}
+		r.addWorded(task{kind: taskBehind}, text{title: delivery.Behind, detail: sentences(risk, s.Route.FillGap(who))})
+	case s.IsStale(r.now):
+		if places {
+			risk = delivery.StopMayBeMissing
+		}
+		r.addWorded(task{kind: taskNoNews}, text{title: s.NoNews(), detail: sentences(risk, s.Route.CatchUp())})
+	}
+}
+
+func (r *reader) whoIsAhead() string {
+	var people []marketplace.ID
+	for _, c := range r.rows.Delivery.Others {
+		if c.Ahead && c.Person != r.me.Person && !slices.Contains(people, c.Person) {
+			people = append(people, c.Person)
+		}
+	}
+	return cmp.Or(r.listPeople(people), "whoever has your other computer")
 }
 
 func (r *reader) findUnheardCancellations() {

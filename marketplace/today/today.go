@@ -95,7 +95,7 @@ var finders = []func(*reader){
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 	(*reader).findOlderVersions, (*reader).findWaitingMatches,
-	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findUncopiedWork,
+	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
 }
 

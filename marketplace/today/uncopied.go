@@ -7,11 +7,46 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-const taskBackUp marketplace.TaskKind = "back_up_work"
+const (
+	taskBackUp       marketplace.TaskKind = "back_up_work"
+	taskCheckBackups marketplace.TaskKind = "check_backups"
+	taskMoveRecovery marketplace.TaskKind = "move_recovery_file"
+	taskRemoveOld    marketplace.TaskKind = "remove_old_computer"
+)
 
 func (r *reader) needsBackup() bool {
 	u := r.rows.Uncopied
 	return !u.Since.IsZero() && backupplan.Overdue(max(u.Since, u.Connected), r.now)
+}
+
+// findBackupTasks finds what would stop the user from replacing a lost computer, or is left to do afterwards.
+func (r *reader) findBackupTasks() {
+	u := &r.rows.Uncopied
+	switch {
+	case u.Problem != "":
+		r.addWorded(task{kind: taskCheckBackups}, text{title: "Check your automatic backups", detail: u.Problem})
+	case u.NotResumed:
+		r.addWorded(task{kind: taskCheckBackups}, text{
+			title:  "Turn on backups for this computer",
+			detail: "Restoring a backup does not turn on automatic backups. Choose a backup folder to protect your new work.",
+		})
+	}
+	if u.Automatic && r.rows.Setup.RecoveryFile != "" {
+		r.addWorded(task{kind: taskMoveRecovery}, text{
+			title: "Move the recovery file off this computer",
+			detail: "If this computer is lost, you will need the recovery file to restore your backups. " +
+				"Move it to a USB stick, or print it and then delete it.",
+		})
+	}
+	for _, key := range u.OldKeys {
+		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, text{
+			title: "Remove your old computer if you no longer use it",
+			detail: "You restored a backup from computer " + shortID(key) + ", which still has access and manages any calendars " +
+				"that it had. If someone else may have used it, remove it in People instead, and enter the date it was lost.",
+			ways: []marketplace.Way{{Label: "Remove old computer", Do: marketplace.RevokeDevice{Device: key}}},
+		})
+	}
+	r.findUncopiedWork()
 }
 
 func (r *reader) findUncopiedWork() {

@@ -4,18 +4,17 @@ package autobackup
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"encoding/json"
-	"fmt"
+	"errors"
 	"io"
 	"log/slog"
 	"os"
 	"path/filepath"
 	"time"
 
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/backupplan"
-	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/sqlite"
@@ -23,9 +22,8 @@ import (
 )
 
 const (
-	// subfolder is created only by Use. So nothing is written to an unmounted drive's empty folder, or to somebody
-	// else's USB stick that gets the same drive letter.
-	subfolder = "Settle backups"
+	// closingLimit is how long a slow drive can keep Settle from closing.
+	closingLimit = time.Minute
 	// snapshotName is in the data folder. The store never waits for the chosen folder, so it can always close.
 	snapshotName = "backup-in-progress.db"
 )
@@ -44,19 +42,19 @@ func Use(ctx context.Context, s *sqlite.Store, folder string, now time.Time) err
 	if err != nil {
 		return err
 	}
-	if filepath.Base(folder) != subfolder {
-		folder = filepath.Join(folder, subfolder)
+	if filepath.Base(folder) != backupplan.Subfolder {
+		folder = filepath.Join(folder, backupplan.Subfolder)
 	}
-	shared, err := s.Setting(ctx, delivery.SettingFolder)
-	if err != nil {
-		return err
+	if location.IsShared(ctx, s, folder) {
+		return marketplace.Errorf(marketplace.Refused, "You cannot keep backups in your scheme’s shared folder, "+
+			"because parts of a backup are not encrypted. Choose a folder that only you can open.")
 	}
 	return update(ctx, s, func(p *backupplan.Plan) error {
-		err := watch(ctx, filepath.Dir(folder), func(func() error) error { return prepare(folder, s.Dir(), shared) })
+		err := watch(ctx, filepath.Dir(folder), func(func() error) error { return prepare(folder, s.Dir()) })
 		if err != nil {
 			return err
 		}
-		if err := backUp(ctx, s, p, folder, now); err != nil {
+		if err := backUp(ctx, s, p, folder, now, true); err != nil {
 			return err
 		}
 		if p.Folder != folder {
@@ -77,40 +75,53 @@ func Stop(ctx context.Context, s *sqlite.Store) error {
 	})
 }
 
-// Run makes backups as they become due, until ctx ends.
+// Run makes backups as they become due, until ctx ends. Call [BeforeClosing] once nothing else is saving.
 func Run(ctx context.Context, s *sqlite.Store, now func() time.Time, log *slog.Logger) {
-	for ctx.Err() == nil {
-		if problem := MakeIfDue(ctx, s, now()); problem != "" { // not logged, because a path may name its user
+	var logged time.Time
+	for on := backupplan.OpenOrClose; ctx.Err() == nil; on = backupplan.Routine {
+		problem := MakeIfDue(ctx, s, on, now()) // not logged, because a path may name its user
+		if problem != "" && time.Since(logged) >= time.Hour {
 			log.Warn("the automatic backup needs attention: see This computer, or run settlectl status")
+			logged = time.Now()
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(5 * time.Minute):
+		case <-time.After(backupplan.Every):
 		}
 	}
 }
 
+// BeforeClosing backs up any work since the last backup, and returns any problem.
+func BeforeClosing(s *sqlite.Store, now time.Time) (problem string) {
+	ctx, cancel := context.WithTimeout(context.Background(), closingLimit)
+	defer cancel()
+	return MakeIfDue(ctx, s, backupplan.OpenOrClose, now)
+}
+
 // MakeIfDue makes a backup if one is due. It returns any problem with this attempt, which the plan also keeps.
-func MakeIfDue(ctx context.Context, s *sqlite.Store, now time.Time) (problem string) {
-	if p, err := Plan(ctx, s); err != nil || !p.MayBeDue(now) {
+func MakeIfDue(ctx context.Context, s *sqlite.Store, on backupplan.Occasion, now time.Time) (problem string) {
+	plan, err := Plan(ctx, s)
+	if err != nil || plan.Folder == "" {
+		return ""
+	}
+	held, err := s.Vector(ctx)
+	if err != nil || !plan.MayBeDue(on, now, held.Entries()) {
 		return ""
 	}
 	// If another program has the plan, or it cannot be saved, the next call tries again.
 	_ = update(ctx, s, func(p *backupplan.Plan) error {
-		if !p.MayBeDue(now) {
+		if !p.MayBeDue(on, now, held.Entries()) {
 			return nil
 		}
-		digest, err := s.Digest(ctx)
-		if err == nil && p.Outdated(now, digest) {
-			err = backUp(ctx, s, p, p.Folder, now)
-		}
-		if ctx.Err() != nil {
+		switch err := backUp(ctx, s, p, p.Folder, now, false); {
+		case errors.Is(ctx.Err(), context.Canceled):
 			return ctx.Err()
-		}
-		if err != nil {
+		case err != nil && ctx.Err() != nil:
+			p.Problem = "Settle closed before it could finish a backup in " + p.Folder + ". Choose a folder on a faster drive."
+		case err != nil:
 			p.Problem = marketplace.Sentence(err)
 		}
-		p.Checked, problem = now, p.Problem
+		p.Checked, p.Entries, problem = now, held.Entries(), p.Problem
 		return nil
 	})
 	return problem
@@ -129,7 +140,12 @@ func update(ctx context.Context, s *sqlite.Store, change func(*backupplan.Plan) 
 	if err != nil {
 		return err
 	}
-	return cmp.Or(change(&p), save(ctx, s, &p))
+	was := p
+	err = cmp.Or(change(&p), save(ctx, s, &p))
+	if p.Folder != was.Folder || p.Problem != was.Problem || !p.Made.Equal(was.Made) {
+		s.BackupPlanChanged()
+	}
+	return err
 }
 
 func discardSnapshot(s *sqlite.Store) {
@@ -145,15 +161,35 @@ func save(ctx context.Context, s *sqlite.Store, p *backupplan.Plan) error {
 	})
 }
 
-// backUp adds a backup to a folder, and only then deletes the oldest.
-func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder string, now time.Time) error {
-	if err := tidy(ctx, p, folder, len(p.Files)); err != nil {
+// backUp brings a folder's backups up to date, and only then deletes older ones. It looks at the folder even if nothing
+// has changed, so that a missing drive is reported before there is work to lose.
+func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder string, now time.Time, always bool) error {
+	known := len(p.Files)
+	if err := tidy(ctx, p, folder, nil); err != nil {
 		return err
 	}
 	digest, err := s.Digest(ctx) // before the snapshot, so that a change in between counts as new
 	if err != nil {
 		return err
 	}
+	if len(p.Files) < known { // the latest may be among those that have gone
+		p.Digest = ""
+	}
+	if always || p.Outdated(now, digest) {
+		if err := addFile(ctx, s, p, folder, now); err != nil {
+			return err
+		}
+		p.Made, p.Digest = now, digest
+	}
+	p.Problem = ""
+	if tidy(ctx, p, folder, p.Surplus(folder)) != nil && ctx.Err() == nil {
+		p.Problem = "Settle made a backup, but could not delete its older ones. " +
+			"Check that you are allowed to delete files in " + folder + "."
+	}
+	return nil
+}
+
+func addFile(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder string, now time.Time) (err error) {
 	last := marketplace.Ref{Device: s.Device()}
 	if last.Seq, err = s.Length(ctx); err != nil {
 		return err
@@ -162,8 +198,10 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 	if err := s.Backup(ctx, snapshot, nil); err != nil {
 		return err
 	}
-	date := now.In(marketplace.London).Format("2006-01-02-1504")
-	file := filepath.Join(folder, fmt.Sprintf("settle-backup-%s-%.8s-%.6s.db", date, s.Device(), rand.Text()))
+	if info, err := os.Stat(snapshot); err == nil {
+		p.Size = info.Size()
+	}
+	file := filepath.Join(folder, backupplan.NewName(s.Device(), now))
 	p.Files = append(p.Files, file)
 	if err := save(ctx, s, p); err != nil { // first, so that a crash leaves no file that is never deleted
 		return err
@@ -171,11 +209,5 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 	if err := watch(ctx, folder, func(alive func() error) error { return copyFile(snapshot, file, alive) }); err != nil {
 		return err
 	}
-	p.Made, p.Digest, p.Problem = now, digest, ""
-	if tidy(ctx, p, folder, backupplan.Keep) != nil && ctx.Err() == nil {
-		p.Problem = "Settle made a backup, but could not delete its older ones. " +
-			"Check that you are allowed to delete files in " + folder + "."
-	}
-	// The plan is saved first, because the note reloads the page that shows it.
-	return cmp.Or(save(ctx, s, p), s.NoteBackup(ctx, last))
+	return s.NoteBackup(ctx, last)
 }

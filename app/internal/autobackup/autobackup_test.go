@@ -39,17 +39,17 @@ func newLaptop(t *testing.T) *laptop {
 func (l *laptop) use() { expect.NoError(l.T, Use(l.T.Context(), l.Store, l.drive, l.Now)) }
 
 func (l *laptop) work() {
-	_, err := l.Store.Invite(l.T.Context(), m.InvitePerson{Name: "Host " + l.Now.Format("Jan 2 15"), Org: l.Org, Roles: m.RoleHost})
+	_, err := l.Store.Invite(l.T.Context(), m.InvitePerson{Name: "Host " + l.Now.Format("Jan 2 15 04 05"), Org: l.Org, Roles: m.RoleHost})
 	expect.NoError(l.T, err)
 }
 
 func (l *laptop) after(d time.Duration) (problem string) {
 	l.Now = l.Now.Add(d)
-	return MakeIfDue(l.T.Context(), l.Store, l.Now)
+	return MakeIfDue(l.T.Context(), l.Store, backupplan.Routine, l.Now)
 }
 
 func (l *laptop) files() []string {
-	files, err := filepath.Glob(filepath.Join(l.drive, subfolder, "*"))
+	files, err := filepath.Glob(filepath.Join(l.drive, backupplan.Subfolder, "*"))
 	expect.NoError(l.T, err)
 	return files
 }
@@ -73,10 +73,10 @@ func TestWhenBackupsAreMade(t *testing.T) {
 		{"only the access log changed", func() { l.World.Do(l.Computer, accesslog.Export{File: accesslog.Backup}) }, day, 1},
 		{"work", l.work, time.Hour, 2},
 		{"more on the same day", l.work, time.Hour, 2},
-		{"the next day", idle, day, 3},
+		{"the next day", l.work, day, 3},
 		{"an idle week", idle, 7 * day, 4},
 		{"a year fast", idle, 365 * day, 5},
-		{"corrected", idle, -365 * day, 6},
+		{"corrected", idle, -364 * day, 6},
 		{"it can still save", l.work, day, 7},
 	} {
 		step.before()
@@ -87,6 +87,53 @@ func TestWhenBackupsAreMade(t *testing.T) {
 	expect.NoError(t, Stop(t.Context(), l.Store))
 	l.after(7 * day)
 	expect.Equal(t, l.files(), before)
+}
+
+func (l *laptop) isBackedUp() bool {
+	digest, err := l.Digest(l.T.Context())
+	expect.NoError(l.T, err)
+	return l.plan().Digest == digest
+}
+
+func TestTheDaysBackupIsReplacedHourlyAndOnClosing(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	l.after(0)
+	l.work()
+	l.after(backupplan.Every)
+	expect.Equal(t, l.isBackedUp(), false)
+	l.after(time.Hour - 2*backupplan.Every)
+	expect.Equal(t, l.isBackedUp(), true, "within an hour")
+	l.work()
+	expect.Equal(t, BeforeClosing(l.Store, l.Now), "")
+	expect.Equal(t, l.isBackedUp(), true, "on closing")
+	before := l.files()
+	expect.Len(t, before, 1)
+	BeforeClosing(l.Store, l.Now)
+	expect.Equal(t, l.files(), before, "nothing has changed")
+
+	expect.NoError(t, os.Remove(before[0]))
+	BeforeClosing(l.Store, l.Now)
+	expect.Len(t, l.files(), 1, "a deleted backup is made again")
+	expect.NoError(t, l.Renew(t.Context()))
+	BeforeClosing(l.Store, l.Now)
+	expect.Len(t, l.files(), 2, "a new key, as after a restore, replaces nothing")
+}
+
+func TestAFailedBackupReplacesNothing(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	before := l.files()
+	l.work()
+	expect.NoError(t, os.MkdirAll(filepath.Join(l.Dir(), snapshotName, "in the way"), 0o700))
+	expect.Contains(t, BeforeClosing(l.Store, l.Now), snapshotName)
+	expect.Equal(t, l.files(), before)
+}
+
+func TestALargeSystemIsNotCopiedAfterEveryCommand(t *testing.T) {
+	p := backupplan.Plan{Folder: "H:", Checked: markettest.Start, Size: 1 << 30}
+	expect.Equal(t, p.MayBeDue(backupplan.AfterCommand, p.Checked, 1), false)
+	expect.Equal(t, p.MayBeDue(backupplan.AfterCommand, p.Checked.Add(time.Hour), 1), true)
 }
 
 func TestOnlyItsOwnOldBackupsAreDeleted(t *testing.T) {
@@ -127,7 +174,7 @@ func TestARefusedFolderLeavesTheChoiceAlone(t *testing.T) {
 		filepath.Join(l.drive, "typo"): "is missing", l.files()[0]: "cannot save a backup",
 	} {
 		expect.Contains(t, m.Sentence(Use(t.Context(), l.Store, folder, l.Now)), want)
-		expect.Equal(t, l.plan().Folder, filepath.Join(l.drive, subfolder))
+		expect.Equal(t, l.plan().Folder, filepath.Join(l.drive, backupplan.Subfolder))
 	}
 	expect.Equal(t, backupplan.Read(l.Dir(), [32]byte{1}).Folder, "", "another system in the same data folder")
 }
@@ -152,6 +199,6 @@ func TestAHangingFolderIsAbandoned(t *testing.T) {
 		expect.Contains(t, m.Sentence(watch(t.Context(), "H:", hang)), "not responding")
 		closing, cancel := context.WithCancel(t.Context())
 		cancel()
-		expect.Equal(t, errors.Is(watch(closing, "H:", hang), context.Canceled), true)
+		expect.Equal(t, errors.Is(watch(closing, "E:", hang), context.Canceled), true)
 	})
 }

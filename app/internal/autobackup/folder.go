@@ -9,21 +9,29 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 	"time"
 
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/backupplan"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
 )
 
 const (
-	patience = 30 * time.Second // without any progress
+	patience = 10 * time.Second // without any progress
 	partial  = ".part"
 )
+
+// stuck has the folders whose abandoned work has not returned. Each further try would hang another thread.
+var stuck sync.Map
 
 // watch runs work on a folder, and abandons it if it stalls or ctx ends, because a call to a lost network drive cannot be
 // interrupted. Long work calls alive after each step, and stops if that fails.
 func watch(ctx context.Context, folder string, work func(alive func() error) error) error {
+	if _, hanging := stuck.Load(folder); hanging {
+		return cmp.Or(ctx.Err(), explain(folder, os.ErrDeadlineExceeded))
+	}
 	ctx, abandon := context.WithCancel(ctx)
 	defer abandon()
 	stalled := time.NewTimer(patience)
@@ -38,6 +46,11 @@ func watch(ctx context.Context, folder string, work func(alive func() error) err
 	case err := <-done:
 		return cmp.Or(ctx.Err(), explain(folder, err))
 	case <-stalled.C:
+		stuck.Store(folder, true)
+		go func() {
+			<-done
+			stuck.Delete(folder)
+		}()
 		return explain(folder, os.ErrDeadlineExceeded)
 	case <-ctx.Done():
 		return ctx.Err()
@@ -63,37 +76,15 @@ func explain(folder string, err error) error {
 }
 
 // prepare creates the subfolder, unless it is no place for backups.
-func prepare(folder, data, shared string) error {
-	within := func(outer string) bool { return Within(folder, outer) || Within(filepath.Dir(folder), outer) }
-	switch {
-	case within(data):
+func prepare(folder, data string) error {
+	if location.Within(folder, data) {
 		return marketplace.Errorf(marketplace.Refused, "Backups in Settle’s data folder would be lost with your data. "+
 			"Choose a folder on a network drive or USB stick.")
-	case within(shared):
-		return marketplace.Errorf(marketplace.Refused, "You cannot keep backups in your scheme’s shared folder, "+
-			"because parts of a backup are not encrypted. Choose a folder that only you can open.")
 	}
 	if err := os.Mkdir(folder, 0o700); !errors.Is(err, fs.ErrExist) {
 		return err
 	}
 	return nil
-}
-
-// Within reports whether an existing absolute path is the folder outer or is inside it, under any name. It reads the disk.
-func Within(path, outer string) bool {
-	wanted, err := os.Stat(outer)
-	if err != nil {
-		return false
-	}
-	if resolved, err := filepath.EvalSymlinks(path); err == nil {
-		path = resolved
-	}
-	for last := ""; path != last; last, path = path, filepath.Dir(path) {
-		if info, err := os.Stat(path); err == nil && os.SameFile(info, wanted) {
-			return true
-		}
-	}
-	return false
 }
 
 // copyFile gives the copy its name only once all of it is on the disk.
@@ -116,15 +107,15 @@ func fill(out *os.File, from string, alive func() error) (err error) {
 	}
 	defer func() { err = errors.Join(err, in.Close()) }()
 	for {
-		n, err := io.Copy(out, io.LimitReader(in, 2<<20))
+		n, err := io.Copy(out, io.LimitReader(in, 1<<20))
 		if err = cmp.Or(err, out.Sync(), alive()); err != nil || n == 0 {
 			return err
 		}
 	}
 }
 
-// tidy deletes this computer's unfinished files in a folder, and all but its newest complete ones.
-func tidy(ctx context.Context, p *backupplan.Plan, folder string, keep int) error {
+// tidy deletes this computer's unfinished files in a folder, and the surplus ones. It forgets those that have gone.
+func tidy(ctx context.Context, p *backupplan.Plan, folder string, surplus []string) error {
 	files := slices.Clone(p.Files) // abandoned work must not touch the plan
 	var undeleted error
 	err := watch(ctx, folder, func(alive func() error) error {
@@ -138,9 +129,10 @@ func tidy(ctx context.Context, p *backupplan.Plan, folder string, keep int) erro
 			_ = os.Remove(file + partial) // there is rarely one
 			_, err := os.Lstat(file)
 			gone := errors.Is(err, fs.ErrNotExist)
-			if err == nil && keep > 0 {
-				keep--
-			} else if err == nil {
+			if err != nil && !gone { // it may be unfinished, so must not replace another
+				return err
+			}
+			if !gone && slices.Contains(surplus, file) {
 				err = os.Remove(file)
 				gone, undeleted = err == nil, cmp.Or(undeleted, err)
 			}

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"settle.example/settle/app/internal/autobackup"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 )
@@ -104,21 +105,11 @@ func (f *Folder) checkFamiliar(ctx context.Context, path string, listed map[stri
 	return refusal
 }
 
-// RefuseInvitation fails if an invitation would be saved in the shared folder.
-func (f *Folder) RefuseInvitation(ctx context.Context, file string) error {
-	path, err := f.Path(ctx)
-	if err != nil || path == "" || !f.contains(ctx, path, filepath.Dir(file)) {
-		return err
-	}
-	return marketplace.Errorf(marketplace.Refused, "Do not save an invitation in the shared folder, because anyone who "+
-		"can open the folder could use it. Save it somewhere else and send it privately.")
-}
-
 // contains reports whether inner is outer or is inside it, by any name. A folder that cannot be reached contains nothing.
 func (f *Folder) contains(ctx context.Context, outer, inner string) bool {
 	found, _ := within(ctx, &f.watchdog, outer, 0, func() (bool, error) {
 		path, err := filepath.Abs(inner)
-		return inner != "" && autobackup.Within(path, outer), err
+		return inner != "" && location.Within(path, outer), err
 	})
 	return found
 }

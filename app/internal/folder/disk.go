@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -57,9 +58,8 @@ func (realDisk) list(dir string) (map[string]stamp, error) {
 	}
 	all := map[string]stamp{}
 	for _, e := range entries {
-		// Windows calls OneDrive's placeholders irregular.
-		wanted := strings.EqualFold(filepath.Ext(e.Name()), extension) || e.Name() == sqlite.RecoveryName
-		if e.Type()&^fs.ModeIrregular != 0 || !wanted {
+		wanted := strings.Contains(strings.ToLower(e.Name()), extension) || e.Name() == sqlite.RecoveryName
+		if !wanted || !filekind.IsOrdinary(e.Type()) {
 			continue
 		}
 		if info, err := e.Info(); err == nil { // otherwise it has just been deleted

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/folder"
+	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
@@ -93,18 +94,21 @@ func TestAHangingFolderBlocksNothing(t *testing.T) {
 	}
 }
 
-func TestBadFilesAreSkippedAndLeftAlone(t *testing.T) {
+func TestBadFilesAreSkippedAndDeletedAfter30Days(t *testing.T) {
 	w, sue, tom, _ := newScheme(t)
 	tom.addGuest()
 	tom.sync()
 	sue.download()
 	_, key := sue.identity()
-	huge, junk := sue.newName(), sue.newName()
+	huge, junk, newer, conflict := sue.newName(), sue.newName(), sue.newName(), sue.newName()+".conflict1"
+	const foreign = "0123456789abcdef.settle.conflict1"
+	sue.disk.Put(conflict, []byte("copy"))
+	sue.disk.Put(foreign, []byte("copy"))
 	sue.disk.Files[huge] = folder.File{Size: folder.MaxFile + 1}
 	sue.disk.Put(junk, []byte("junk"))
-	sue.disk.Put(sue.newName(), must(folder.Encrypt([]byte("settle/bundle/2\n"), []identity.Recipient{key.Recipient()})))
+	sue.disk.Put(newer, must(folder.Encrypt([]byte("settle/bundle/2\n"), []identity.Recipient{key.Recipient()})))
 	sue.disk.Before = func(operation, name string) error {
-		if name == huge || name == junk && operation == "remove" {
+		if name == foreign || name == newer && operation == "remove" || (name == huge || name == conflict) && operation == "read" {
 			t.Error("Settle tried to", operation, name)
 		}
 		return nil
@@ -113,10 +117,12 @@ func TestBadFilesAreSkippedAndLeftAlone(t *testing.T) {
 	expect.Equal(t, report.Skipped, 2)
 	expect.Contains(t, report.Problem, "newer version")
 	expect.Equal(t, sue.guests(), 1)
-	w.wait(40 * day)
-	for range 3 {
-		expect.Equal(t, sue.pass().Skipped, 2)
-	}
+	w.wait(29 * day)
+	expect.Equal(t, sue.pass().Skipped, 2)
+	w.wait(day)
+	sue.pass() // each deletes at most 10
+	expect.Equal(t, sue.pass().Skipped, 0)
+	expect.Len(t, sue.disk.Files[conflict].Content, 0)
 }
 
 func TestAFileFromTheFutureWarnsUntilItIsReplaced(t *testing.T) {
@@ -155,7 +161,7 @@ func TestChoosingAFolderOnDisk(t *testing.T) {
 	must(hers.Pass(t.Context()))
 	must(his.Use(t.Context(), w.path, false))
 	expect.Equal(t, must(hers.Pass(t.Context())).Readers, 1)
-	expect.Contains(t, marketplace.Sentence(hers.RefuseInvitation(t.Context(), filepath.Join(w.path, "Lea.settle"))), "privately")
+	expect.Contains(t, marketplace.Sentence(location.RefuseInvitation(t.Context(), sue, filepath.Join(w.path, "Lea.settle"))), "privately")
 
 	expect.NoError(t, os.RemoveAll(w.path))
 	expect.Equal(t, must(his.Flush(t.Context())).Failed, true)

@@ -20,6 +20,7 @@ import (
 	"github.com/fsnotify/fsnotify"
 
 	"settle.example/settle/app/internal/invitefile"
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
@@ -59,7 +60,7 @@ func Identify(path string) File {
 
 // openRegular refuses a folder, and a pipe that would never end.
 func openRegular(path string) (*os.File, error) {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+	if info, err := os.Stat(path); err != nil || !filekind.IsOrdinary(info.Mode()) {
 		return nil, errors.Join(err, os.ErrInvalid)
 	}
 	return os.Open(path)

@@ -49,7 +49,7 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 		start := compactButton(xwidget.Secondary, today.KindOf(t.Kind).Button, func() {
 			switch t.Kind {
 			case today.StepRecovery:
-				s.showRecoveryFile(t.Title, summary.RecoveryFile)
+				ui.ShowRecoveryFile(s.desk, t.Title, summary.RecoveryFile, s.load)
 				return
 			case today.StepFolder:
 				if source, ok := s.data.(folderform.Source); ok {
@@ -78,22 +78,4 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 		})))
 	}
 	return rows
-}
-
-func (s *screen) showRecoveryFile(title, file string) {
-	var dismiss func()
-	buttons := ui.KeepApart(s.desk.Window(), s.desk.Work(), file, func(moved string, err error) {
-		if dismiss(); err != nil {
-			s.desk.Fail(err)
-			return
-		}
-		s.desk.Toast("The recovery file has been moved to "+moved+". Store it somewhere safe, away from this computer.", nil)
-		s.load()
-	})
-	advice := xwidget.NewText(xwidget.Body, "Anyone who has the recovery file and a copy of your Settle data can read all "+
-		"of that data. Move the file to a USB stick, or print it and then delete it. The file is saved as "+file+".")
-	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, advice, buttons), ui.Verb{Text: "Close", Kind: xwidget.Secondary, Do: func() bool {
-		s.load()
-		return true
-	}})
 }

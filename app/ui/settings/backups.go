@@ -25,6 +25,7 @@ type Backups interface {
 type backupCard struct {
 	desk    ui.Desk
 	machine Backups
+	chosen  func() // after a new folder has its first backup
 	latest  ui.Latest
 
 	folder      string
@@ -41,7 +42,7 @@ func (c *backupCard) content() fyne.CanvasObject {
 	})
 	c.retry = xwidget.NewButton(xwidget.Secondary, "Try again", func() { c.use(c.folder) })
 	c.stop = xwidget.NewButton(xwidget.Secondary, "Stop automatic backups", func() {
-		c.change("Stopping backups", "Automatic backups are off. Your existing backups have been kept.", c.machine.StopBackups)
+		c.change("Stopping backups", "Automatic backups are off. Your existing backups have been kept.", c.machine.StopBackups, nil)
 	})
 	c.problem.Hidden, c.retry.Hidden, c.stop.Hidden = true, true, true
 	c.body = xwidget.VBox(look.Space16, c.problem, c.status, xwidget.Flow(look.Space16, c.retry, choose, c.stop),
@@ -73,10 +74,14 @@ func (c *backupCard) use(folder string) {
 	if c.folder != "" && c.folder != folder {
 		done += " Your earlier backups are still in " + c.folder + "."
 	}
-	c.change("Making a backup", done, func(ctx context.Context) error { return c.machine.UseBackupFolder(ctx, folder) })
+	var next func()
+	if c.folder != folder {
+		next = c.chosen
+	}
+	c.change("Making a backup", done, func(ctx context.Context) error { return c.machine.UseBackupFolder(ctx, folder) }, next)
 }
 
-func (c *backupCard) change(title, done string, do func(context.Context) error) {
+func (c *backupCard) change(title, done string, do func(context.Context) error, next func()) {
 	c.desk.Long(title, func(ctx context.Context, _ func(int, int)) error { return do(ctx) }, func(err error) {
 		if err != nil {
 			c.desk.Fail(err)
@@ -84,5 +89,8 @@ func (c *backupCard) change(title, done string, do func(context.Context) error) 
 		}
 		c.desk.Toast(done, nil)
 		c.load()
+		if next != nil {
+			next()
+		}
 	})
 }

@@ -58,6 +58,7 @@ type screen struct {
 	sizeText, auditText, keyText *xwidget.Text
 	warning, keyActs, result     *fyne.Container
 	backups                      *backupCard // nil if they are not offered
+	recovery                     string      // see [State]
 }
 
 var (
@@ -92,7 +93,9 @@ func (s *screen) Content() fyne.CanvasObject {
 		content.Objects = slices.Insert(content.Objects, 2, card)
 	}
 	if b, ok := s.machine.(Backups); ok && !s.desk.Me().Removed {
-		s.backups = &backupCard{desk: s.desk, machine: b}
+		s.backups = &backupCard{desk: s.desk, machine: b, chosen: func() {
+			s.askAboutRecovery("Now move the recovery file off this computer")
+		}}
 		content.Objects = slices.Insert(content.Objects, 1, s.backups.content())
 	}
 	// First, for those who cannot read the rest yet.
@@ -128,23 +131,24 @@ func (s *screen) load() {
 
 // warn says that the recovery file still lies beside the data, where it does.
 func (s *screen) warn(file string) {
-	s.warning.Objects = nil
+	s.warning.Objects, s.recovery = nil, file
 	if file != "" {
 		s.warning.Add(xwidget.NewBanner(xwidget.BannerWarning, "The recovery file is still on this computer",
 			"Move "+file+" to a USB stick or print it, and keep it away from this computer. "+
 				"You will need the file if this computer is lost. Anyone who has the file, and its passphrase if you set one, "+
 				"can unlock your data.",
-			ui.KeepApart(s.desk.Window(), s.desk.Work(), file, func(moved string, err error) {
-				if err != nil {
-					s.desk.Fail(err)
-					return
-				}
-				s.desk.Toast("The recovery file has been moved to "+moved+". Keep it away from this computer.", nil)
-				s.load()
+			xwidget.NewButton(xwidget.Secondary, "Print or move recovery file", func() {
+				s.askAboutRecovery("Keep the recovery file somewhere safe")
 			})))
 	}
 	s.warning.Hidden = file == ""
 	s.warning.Refresh()
+}
+
+func (s *screen) askAboutRecovery(title string) {
+	if s.recovery != "" {
+		ui.ShowRecoveryFile(s.desk, title, s.recovery, s.load)
+	}
 }
 
 // setAside says how many entries are not in effect, and why.

@@ -8,4 +8,8 @@ type Uncopied struct {
 	Connected marketplace.Instant // the last connection, if that was under a version that kept no receipts
 	Alone     bool                // there is no other computer
 	Problem   string              // with automatic backups
+
+	Automatic  bool                   // backups are on
+	NotResumed bool                   // a backup was recently restored on this new computer, and they have never been on here
+	OldKeys    []marketplace.DeviceID // of the computer that made that backup, until they are removed
 }

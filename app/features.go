@@ -36,6 +36,7 @@ import (
 var (
 	_ optional.Agenda         = data{}
 	_ optional.AreaMismatches = data{}
+	_ optional.RoomsOver      = data{}
 	_ optional.BedForecast    = data{}
 	_ optional.ClosedNights   = data{}
 	_ optional.FollowUps      = data{}

@@ -23,7 +23,7 @@ type AreaRent struct {
 	Area             string
 	RateYear         string // as "2026-27"; may be empty
 	From             time.Time
-	LHAWeekPence     int64   // shared accommodation rate; 0 when the average was measured
+	LHAWeekPence     int64   // shared accommodation rate; 0 when the average does not rest on it
 	Percentile       int     // of rents, that LHAWeekPence stands for; 0 without it
 	ListP30Pence     int64   // that percentile in the list of rents; 0 when not known
 	ListMedianPence  int64   // the median in the same list; 0 when not known
@@ -31,10 +31,11 @@ type AreaRent struct {
 	Factor           float64 // ListMedianPence / ListP30Pence; 0 without LHAWeekPence
 	AverageWeekPence int64
 	Source           string
+	RentsTo          time.Time // for an estimate without LHAWeekPence, the end of the year that it is for
 }
 
 // Estimated reports whether the average is estimated from a percentile.
-func (a AreaRent) Estimated() bool { return a.LHAWeekPence > 0 }
+func (a AreaRent) Estimated() bool { return a.LHAWeekPence > 0 || !a.RentsTo.IsZero() }
 
 // AreaGuess is the rental area that an outcode usually belongs to. Area boundaries cross outcodes, so it is only a
 // suggestion.
@@ -130,6 +131,7 @@ func (r *Reference) readRents(t *table, _ bool) {
 			SampleSize:       int(x.optionalNumber("list_n", 10_000_000)),
 			AverageWeekPence: x.number("estimated_average_week_pence", 1, most),
 			Source:           x.text("source"),
+			RentsTo:          x.date("rents_to"),
 		}
 		if x.optional("factor") != "" {
 			a.Factor = x.decimal("factor", 0.5, 3)

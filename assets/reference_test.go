@@ -109,6 +109,9 @@ func TestEverySiteAndOrganisationIsPlaced(t *testing.T) {
 
 func TestRentsAreConsistent(t *testing.T) {
 	for _, a := range builtin(t).AreaRents() {
+		if !a.RentsTo.IsZero() {
+			continue
+		}
 		want := float64(a.LHAWeekPence) * float64(a.ListMedianPence) / float64(a.ListP30Pence)
 		if math.Abs(want-float64(a.AverageWeekPence)) > 1 {
 			t.Errorf("%s %s: average %d, allowance times factor %.1f", a.Area, a.RateYear, a.AverageWeekPence, want)
@@ -125,12 +128,13 @@ func TestAreaRent(t *testing.T) {
 		name, area, day string
 		want            int64 // pence a week; 0 for none
 	}{
-		{"the year in force", "Guildford", "2026-11-21", 13079},
-		{"the first day", "Guildford", "2026-04-01", 13079},
+		{"the year in force", "Guildford", "2026-11-21", 15407},
+		{"the first day", "Guildford", "2025-10-01", 15407},
+		{"the frozen allowance", "Guildford", "2025-09-30", 13079},
 		{"before the reset", "Guildford", "2024-03-31", 12444},
-		{"after the last year", "Walton", "2030-01-01", 16208},
-		{"another case", "crawley AND reigate", "2026-12-01", 12203},
-		{"an ampersand", "Crawley & Reigate", "2026-12-01", 12203},
+		{"after the last year", "Walton", "2030-01-01", 17028},
+		{"another case", "crawley AND reigate", "2026-12-01", 15407},
+		{"an ampersand", "Crawley & Reigate", "2026-12-01", 15407},
 		{"before the first year", "Guildford", "2021-01-01", 0},
 		{"an unknown area", "Atlantis", "2026-12-01", 0},
 	} {

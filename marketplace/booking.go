@@ -181,6 +181,7 @@ type BookingDetail struct {
 	Fold       Booking // the folded booking
 	Total      Pence   // rent for all nights
 	AvgWeek    Pence   // what its rent is compared with, as in reports
+	AvgFrom    string  // see System.OriginUnder
 	Address    string
 	Phone      string
 	DoorNotes  string

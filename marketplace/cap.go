@@ -1,10 +1,8 @@
 package marketplace
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/plural"
 )
@@ -49,9 +47,14 @@ func (s Services) Note(today Date) string {
 		return bare + " The cap does not include an amount for bills or meals yet. " +
 			"This makes it too low for rents that include them. A coordinator can fix this by saving the cap again."
 	}
+	estimate := ""
+	if rule := RuleOn("services_bills", today); rule.Confidence == "policy" {
+		estimate = " Settle’s own estimate for bills is " + Pence(rule.Number).Week() + ". This is not an official figure, " +
+			"and a coordinator can change the amount."
+	}
 	return fmt.Sprintf("%s If a rent includes these, Settle increases the average weekly rent that it is compared with. "+
 		"It adds %s for bills, and %s for breakfast or %s for meals. This affects both the cap and the savings shown in reports.",
-		bare, s.Bills, s.Breakfast, s.Meals)
+		bare, s.Bills, s.Breakfast, s.Meals) + estimate
 }
 
 // drafts returns the policy's entry, whose ref will be first, followed by its ceiling and services if it has any.
@@ -81,25 +84,6 @@ func (c *Cap) LimitWith(area string, in Included) (limit, average Pence) {
 	}
 	average = a.Average + c.Services.For(in)
 	return average * Pence(c.Percent) / 100, average
-}
-
-// AverageUnder returns what a rent set under a version of the cap policy is compared with; zero where that is not
-// known. A version without sums for services takes the first that the system set.
-func (s *System) AverageUnder(version Ref, area string, in Included) Pence {
-	policy, ok := s.CapByRef(version)
-	if ok && !policy.CeilingOf.IsZero() {
-		policy, ok = s.CapByRef(policy.CeilingOf)
-	}
-	if !ok {
-		return 0
-	}
-	_, average := policy.LimitWith(area, in)
-	if average > 0 && policy.Services == (Services{}) {
-		if i := slices.IndexFunc(s.Caps, func(c Cap) bool { return c.Services != Services{} }); i >= 0 {
-			average += s.Caps[i].Services.For(in)
-		}
-	}
-	return average
 }
 
 // CapFor returns the policy in force on a date and its limit for a rental area. It fails if either is missing.
@@ -174,52 +158,6 @@ func (c *Cap) Check(week Pence, area string, in Included) error {
 	}
 	return Errorf(OverCap, "%s is over the rent cap for %s. The cap is %s, which is %s. Enter a rent of %s or less.%s",
 		week.Week(), area, limit.Week(), c.Basis(area, in), limit, hint).On("rent")
-}
-
-// Basis explains an area's cap: "90 % of an estimated average of £130.79 (…)".
-func (c *Cap) Basis(area string, in Included) string {
-	a := c.Areas[area]
-	source := cmp.Or(a.Origin(), "the rent cap from "+c.From.Long())
-	if a.Sample > 0 {
-		source += ", based on " + count(a.Sample, "rent")
-	}
-	sum := c.Services.For(in)
-	if with := strings.Join((in & PricedServices).Names(), " and "); sum > 0 {
-		source += ", with " + sum.String() + " added for " + with
-	} else if with != "" {
-		source += ", with nothing added for " + with + " until a coordinator saves the cap again"
-	}
-	average := "an estimated average rent"
-	if a.Base == 0 {
-		average, source = "an average rent", "entered by your coordinator for "+source
-	}
-	return fmt.Sprintf("%d%% of %s of %s (%s)", c.Percent, average, a.Average+sum, source)
-}
-
-// Origin names the published rate behind the average with its true age; empty for an average that was entered.
-func (a CapArea) Origin() string {
-	if a.Base <= 0 || a.Effective.IsZero() {
-		return ""
-	}
-	if frozen := RuleOn("average_age", a.Effective); DateOf(frozen.From) <= a.Effective && a.Effective <= DateOf(frozen.Checked) {
-		return frozen.Value
-	}
-	return "Local Housing Allowance of " + a.Effective.Long()
-}
-
-// Age says how old the rates behind the averages are; empty where all were entered.
-func (c *Cap) Age(today Date) string {
-	var newest CapArea
-	for _, a := range c.Areas {
-		if a.Origin() != "" && a.Effective > newest.Effective {
-			newest = a
-		}
-	}
-	if newest.Origin() == "" {
-		return ""
-	}
-	return strings.TrimSpace("The estimated averages are based on the " + newest.Origin() + ". Rents today are likely to be higher. " +
-		StaleNote(today, "average_age"))
 }
 
 // Reprice reports whether the listing's rent is over the cap in force on a date.

@@ -8,7 +8,8 @@ import (
 )
 
 func withServices(m *market) {
-	m.Founder.Do(marketplace.SetCap{Percent: 90, From: m.Today(), Areas: markettest.Areas(), Source: "Test", Services: marketplace.PublishedServices(m.Today())})
+	sums := marketplace.Services{Bills: 25_20, Breakfast: 4_30, Meals: 23_60}
+	m.Founder.Do(marketplace.SetCap{Percent: 90, From: m.Today(), Areas: markettest.Areas(), Source: "Test", Services: sums})
 }
 
 func TestTheCapComparesLikeWithLike(t *testing.T) {

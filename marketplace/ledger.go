@@ -51,6 +51,10 @@ type NightsRow struct {
 	PlannedPeople int // different people behind the nights planned
 	NoAverage     int // imported nights that have no average to compare with
 	NotedLater    int // nights slept that were noted after the period; where it has no end, after their month
+
+	Uncapped     int    // nights slept in organisations' rooms at rents above the cap, for which no saving is counted
+	UncappedRent Pence  // their part of Rent
+	AveragesFrom string // the source and age of the averages behind Saving; only if the ledger is not grouped
 }
 
 // Stay holds the nights of one booking. The figures in reports are sums of stays.
@@ -73,6 +77,9 @@ type Stay struct {
 	Home     ID
 	HostID   ID
 	NotedOn  Date // the day on which its nights were last noted or corrected afterwards; zero where they were not
+
+	Cap       Ref  // the version that AvgWeek comes from
+	NotCapped bool // see SetAsideUncapped
 
 	Earlier []EarlierRent // the rents before Week
 	Late    []LateNights
@@ -116,7 +123,13 @@ func (r *NightsReport) Add(s *Stay) {
 }
 
 // Rows returns the grouped rows.
-func (r *NightsReport) Rows() []NightsRow { return r.groups.rows() }
+func (r *NightsReport) Rows() []NightsRow {
+	rows := r.groups.rows()
+	if len(rows) == 1 && r.follow.sys != nil {
+		rows[0].AveragesFrom = r.groups.used.origins(r.follow.sys)
+	}
+	return rows
+}
 
 // SelectStays returns the stays behind a figure, clipped to the filter's dates, so that their nights and money add up
 // to it. Limit and Offset are left to the caller.
@@ -205,10 +218,14 @@ type grouping struct {
 	party  []int32      // the numbers of the current stay's people
 	at     ID           // and its room
 	room   int32        // that room's number
+	used   averagesUsed
 }
 
 func newGrouping(f NightsFilter) grouping {
-	return grouping{by: f.By, window: f.window(), end: f.To, words: map[string]int32{"": 0}, keys: map[nightsKey]int32{}, groups: map[groupKey]*nightsGroup{}, ids: map[ID]int32{}}
+	return grouping{
+		by: f.By, window: f.window(), end: f.To, used: averagesUsed{},
+		words: map[string]int32{"": 0}, keys: map[nightsKey]int32{}, groups: map[groupKey]*nightsGroup{}, ids: map[ID]int32{},
+	}
 }
 
 func (g *grouping) add(s *Stay, host, guest string) {
@@ -299,6 +316,12 @@ func (g *grouping) count(key groupKey, s *Stay, slept, planned Range) {
 	row.Saving += average - rent
 	if s.SavingUnknown() {
 		row.NoAverage += slept.Nights()
+	}
+	if s.NotCapped {
+		row.addUncapped(s, slept)
+	}
+	if g.by == 0 {
+		g.used.add(s, slept)
 	}
 	group.people = g.appendPresent(group.people, s, slept)
 	group.rooms = append(group.rooms, g.room)
@@ -401,7 +424,7 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		s = Stay{
 			Booking: b.ID, Room: r.ID, HostOrg: r.Facts.HostOrg, GuestOrg: b.Facts.GuestOrg, Area: b.Area,
 			Slept: slept, Planned: planned, Week: b.Week, People: len(b.Facts.People), Persons: b.Facts.People,
-			Supply: r.Facts.Supply, Home: r.Facts.Home, HostID: r.HostPerson(),
+			Supply: r.Facts.Supply, Home: r.Facts.Home, HostID: r.HostPerson(), Cap: b.Cap,
 		}
 		if s.Group, s.left = b.StaffGroup(), b.GuestsLeft; len(s.left) > 0 {
 			s.Persons = slices.DeleteFunc(slices.Clone(s.Persons), b.neverStayed)
@@ -411,6 +434,9 @@ func EachStay(sys *System, r *Room, today Date, take func(*Stay)) {
 		for _, was := range b.Earlier {
 			was.AvgWeek = sys.AverageUnder(was.Cap, b.Area, b.Included)
 			s.Earlier = append(s.Earlier, was)
+		}
+		if r.Facts.OfOrganisation() {
+			s.SetAsideUncapped(sys, b.Included)
 		}
 		if b.Noted != nil {
 			s.NotedOn = b.Noted.On

@@ -14,7 +14,14 @@ var systemRefusals = refusals{
 	"can change this. Ask them": func(s *refusal) {
 		s.no(s.host, m.SetWords{Org: "RA2", Topic: "shops", Text: "Market on Friday."}).by(s.Founder)
 	},
-	"can set the rent cap":   func(s *refusal) { s.no(s.lead, s.capOf(80)).by(s.Founder) },
+	"can set the rent cap": func(s *refusal) { s.no(s.lead, s.capOf(80)).by(s.Founder) },
+	"names a host or a home": func(s *refusal) {
+		policy, row := s.capOf(90), m.ImportRoom{Facts: s.Room(s.room).Facts, Week: 200_00, InHome: true}
+		policy.HomesOnly, row.Facts.Supply = true, m.SupplyTrust
+		s.do(s.Founder, policy).no(s.Founder, row)
+		row.InHome = false
+		s.may(s.Founder, row)
+	},
 	"is in the past. Choose": func(s *refusal) { c := s.capOf(80); c.From--; s.no(s.Founder, c).may(s.Founder, s.capOf(80)) },
 	"by the person themselves": func(s *refusal) {
 		s.do(s.lead, m.CancelBooking{Booking: s.booking}).no(s.lead, m.ErasePerson{Person: s.host.Person}).by(s.host, s.Founder)

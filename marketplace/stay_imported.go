@@ -58,11 +58,11 @@ func (f *StayImported) Counted(sys *System, recorded Date) Stay {
 		NotedOn: recorded, Imported: f,
 	}
 	if policy, ok := sys.CapOn(f.Nights.From); ok {
-		s.AvgWeek = sys.AverageUnder(policy.Ref, f.Area, f.Included)
+		s.Cap, s.AvgWeek = policy.Ref, sys.AverageUnder(policy.Ref, f.Area, f.Included)
 	}
 	if nights := f.Nights.Nights(); f.Total > 0 { // the last night takes the odd pence
 		week := f.Total * 7 / Pence(nights)
-		s.Earlier = []EarlierRent{{Until: f.Nights.To - 1, Week: week, AvgWeek: s.AvgWeek}}
+		s.Earlier = []EarlierRent{{Until: f.Nights.To - 1, Week: week, Cap: s.Cap, AvgWeek: s.AvgWeek}}
 		s.Week = 7 * (f.Total - Rent(week, nights-1))
 	}
 	return s
@@ -81,7 +81,7 @@ func (p *party) refuseImported(v View, nights Range) error {
 }
 
 // SavingUnknown reports whether the stay was imported from a place or time that has no average rent.
-func (s *Stay) SavingUnknown() bool { return s.Imported != nil && s.AvgWeek <= 0 }
+func (s *Stay) SavingUnknown() bool { return s.Imported != nil && s.AvgWeek <= 0 && !s.NotCapped }
 
 // SavingUnknown reports whether none of the nights slept has an average to compare with.
-func (r NightsRow) SavingUnknown() bool { return r.Nights > 0 && r.NoAverage == r.Nights }
+func (r NightsRow) SavingUnknown() bool { return r.NoAverage > 0 && r.NoAverage+r.Uncapped == r.Nights }

@@ -46,7 +46,7 @@ type_text '12 Example Road, Guildford'
 press Tab
 type_text 'GU2 7XX'
 press Tab
-type_text 130
+type_text 150
 press Tab Tab # past the bills
 type_text 1
 press Tab
@@ -54,7 +54,7 @@ type_text 0
 press Return
 still
 # The cap, and the price that would pass.
-see 'over the rent cap' '£117.71 or less'
+see 'over the rent cap' '£138.66 or less'
 expect 'refused a room over the cap' 0 'length' rooms
 press ctrl+a
 type_text 110

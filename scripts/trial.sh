@@ -73,8 +73,8 @@ same 'refused without a price' "$(rows "$work/rejects.csv" 'c("rent_week_gbp") =
 same 'refused over the cap' "$(rows "$work/rejects.csv" 'c("rent_week_gbp") != "" && tolower($0) ~ /cap/')" "$((rejected - priceless))"
 same 'rows refused for any other reason' "$(rows "$work/rejects.csv" 'c("rent_week_gbp") != "" && tolower($0) !~ /cap/')" 0
 if [ "$rooms" = 804 ]; then
-  same 'rooms accepted' "$accepted" 438
-  same 'rooms over the cap' "$((rejected - priceless))" 161
+  same 'rooms accepted' "$accepted" 493
+  same 'rooms over the cap' "$((rejected - priceless))" 106
   same 'rooms without a price' "$priceless" 205
 fi
 

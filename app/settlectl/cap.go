@@ -1,6 +1,8 @@
 package main
 
 import (
+	"cmp"
+
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/rents"
@@ -10,7 +12,7 @@ import (
 // capCmd shows or sets the rent cap.
 type capCmd struct {
 	Show capShowCmd `cmd:"" default:"1" help:"Show the current rent cap for each area, starting with local areas."`
-	Set  capSetCmd  `cmd:"" help:"Change the rent cap percentage or the average rents. Settle's built-in averages are based on rents up to September 2023, so they are probably too low."`
+	Set  capSetCmd  `cmd:"" help:"Change the rent cap percentage, the average rents, the amount for bills or which rooms are capped."`
 }
 
 // capShowCmd shows the cap in force.
@@ -27,6 +29,7 @@ type capOut struct {
 	Bills     marketplace.Pence `json:"bills_week_pence"`
 	Breakfast marketplace.Pence `json:"breakfast_week_pence"`
 	Meals     marketplace.Pence `json:"meals_week_pence"`
+	HomesOnly bool              `json:"homes_only"`
 }
 
 type capAreaOut struct {
@@ -53,8 +56,12 @@ func (c *capShowCmd) Run(e *env) error {
 			if ref, p.err = e.reference(); p.err != nil {
 				return
 			}
+			today := marketplace.DateOf(e.time())
 			p.f("The cap is %d%% of the average rent. It has applied since %s.\n%s %s\n%s\n\n", policy.Percent, policy.From.Long(), line(policy.Source),
-				rents.CautionFor(&policy.Cap), policy.Services.Note(marketplace.DateOf(e.time())))
+				cmp.Or(rents.CautionFor(&policy.Cap), policy.Age(today)), policy.Services.Note(today))
+			if policy.HomesOnly {
+				p.f("%s\n\n", rents.HomesOnlyNote)
+			}
 			var cells [][]string
 			areas, _ := ref.AreasLocalFirst(sortedKeys(policy.Areas))
 			for _, area := range areas {
@@ -82,7 +89,7 @@ func (e *env) capInForce(s *sqlite.Store) (*marketplace.CapPolicy, error) {
 }
 
 func capOutOf(c *marketplace.CapPolicy) capOut {
-	out := capOut{Percent: c.Percent, From: c.From.String(), Source: c.Source, Over: c.Over, Areas: []capAreaOut{}}
+	out := capOut{Percent: c.Percent, From: c.From.String(), Source: c.Source, Over: c.Over, HomesOnly: c.HomesOnly, Areas: []capAreaOut{}}
 	out.Bills, out.Breakfast, out.Meals = c.Services.Bills, c.Services.Breakfast, c.Services.Meals
 	for _, area := range sortedKeys(c.Areas) {
 		out.Areas = append(out.Areas, capAreaOf(c, area))

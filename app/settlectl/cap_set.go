@@ -19,19 +19,29 @@ type capSetCmd struct {
 	From           marketplace.Date  `placeholder:"DATE" help:"The date the cap starts. Default: today, or 1 April if you are importing next year's rates."`
 	Average        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Set an area's average weekly rent, not including bills, such as Leeds=£110. Repeat this option for each area."`
 	NewArea        map[string]string `mapsep:"none" placeholder:"AREA=AMOUNT" help:"Add a rental area and its average weekly rent. Repeat this option for each area."`
-	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import local averages from a CSV or XLSX file with the columns Area and Average."`
-	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the 30th percentile rents from the Valuation Office Agency's latest Local Housing Allowance workbook. The allowance itself can be frozen."`
-	Sheet          string            `help:"The sheet to import, if the workbook has more than one."`
+	Averages       string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the Valuation Office Agency's Shadow List of Rents, or your own CSV or XLSX file with the columns Area and Average."`
+	Rates          string            `xor:"file" type:"path" placeholder:"FILE" help:"Import the 30th percentile rents from the Valuation Office Agency's latest Local Housing Allowance workbook."`
+	Sheet          string            `help:"The sheet to import, if the workbook has more than one. Default: the 30th percentiles, or the first table of rents."`
 	ReplaceEntered bool              `help:"Use with --rates to also replace averages that a coordinator has entered or raised."`
 	Raise          float64           `placeholder:"PERCENT" help:"Raise every average by this percentage."`
 	AllAreas       bool              `help:"Set a cap for every rental area that does not have one, including areas that were removed."`
 	BuiltIn        bool              `help:"Go back to Settle's built-in estimates. This replaces any averages that have been entered."`
-	Source         string            `help:"Where the new figures come from. Required when you enter, import or raise averages."`
+	Newer          bool              `help:"Replace older estimates with Settle's newer ones. This keeps any averages that have been entered."`
+	Bills          string            `placeholder:"AMOUNT" help:"The weekly amount added to the average for a rent that includes bills, such as £17. Default: unchanged."`
+	HomesOnly      *bool             `negatable:"" help:"Cap only the rooms in people's homes, so that university and trust rooms can be listed at any rent. Default: unchanged."`
+	Source         string            `help:"Where the new figures come from. Required when you enter, import or raise your own averages."`
 	DryRun         bool              `help:"Show the old and new caps without saving anything."`
 }
 
 func (c *capSetCmd) change(today marketplace.Date) (change rents.Change, err error) {
-	change = rents.Change{AllAreas: c.AllAreas, BuiltIn: c.BuiltIn, Raise: c.Raise}
+	change = rents.Change{AllAreas: c.AllAreas, BuiltIn: c.BuiltIn, Newer: c.Newer, Raise: c.Raise, HomesOnly: c.HomesOnly}
+	if c.Bills != "" {
+		bills, err := parsePence(c.Bills)
+		if err != nil {
+			return change, usageError{fmt.Errorf("--bills: %w", err)}
+		}
+		change.Bills = &bills
+	}
 	if c.Percent != nil {
 		if change.Percent = *c.Percent; change.Percent == 0 {
 			return change, usageError{errors.New("--percent must be from 1 to 100")}
@@ -99,7 +109,7 @@ type capChangeOut struct {
 
 func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) error {
 	policy := proposal.Policy()
-	rooms, err := s.CapPreview(e.ctx, policy.Percent, proposal.Cap.Areas)
+	rooms, err := s.RoomsOver(e.ctx, proposal.Cap)
 	if err != nil {
 		return err
 	}
@@ -111,6 +121,9 @@ func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) er
 		cells = append(cells, []string{d.Area, cmp.Or(known(d.Old > 0, d.Old.String()), "none"), d.New.String()})
 	}
 	e.warn(proposal.Notes...)
+	if proposal.Older != "" && e.json { // otherwise it follows the long table
+		e.warn(proposal.Older)
+	}
 	e.warn(proposal.Skipped...)
 	return e.answer(struct {
 		capOut
@@ -123,6 +136,6 @@ func (c *capSetCmd) answer(e *env, s *sqlite.Store, proposal *rents.Proposal) er
 		}
 		p.f("%s %d%% of the average rent from %s.\nAreas with a new cap: %d. Live rooms over the cap: %d of %d.\n",
 			cmp.Or(known(c.DryRun, "Nothing has been saved. The cap would be"), "The cap is"), policy.Percent, policy.From.Long(), len(changes), rooms.Over, rooms.Live)
-		lines(p, "Note:", rents.CautionFor(&policy.Cap))
+		lines(p, "Note:", rents.CautionFor(&policy.Cap), "Warning:", proposal.Older)
 	})
 }

@@ -2,6 +2,7 @@ package main
 
 import (
 	"io"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -33,6 +34,9 @@ func (c *nightsCmd) Run(e *env) error {
 		}
 		if late := l.Late(); late != "" && c.Format == "csv" { // which holds the table alone
 			e.say("%s", late)
+		}
+		if notes := l.SavingNotes(); len(notes) > 0 && c.Format == "csv" {
+			e.say("%s", strings.Join(notes, " "))
 		}
 		err = c.deliver(e, func(w io.Writer) error { return c.write(w, l, help) })
 		if err != nil || c.Format == "json" && c.Out == "" {
@@ -69,6 +73,9 @@ type nightsOut struct {
 	Later      *int           `json:"noted_later"`
 	Unrecorded *int64         `json:"unrecorded_nights"`
 	Help       helpGivenOut   `json:"help"`
+
+	SavingNotes []string `json:"saving_notes"`
+	Uncapped    *int     `json:"uncapped_nights"`
 }
 
 type nightsRowOut struct {
@@ -92,6 +99,10 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help) error {
 	}
 	if l.Internal || l.Whole.NotedLater == 0 {
 		out.Later = &l.Whole.NotedLater
+	}
+	out.SavingNotes = list(l.SavingNotes())
+	if l.Internal {
+		out.Uncapped = &l.Whole.Uncapped
 	}
 	for _, r := range rows {
 		o := nightsRowOut{

@@ -247,6 +247,8 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 			for _, l := range answerLines(x.Kind, short(x.About)) {
 				p.f("    %s\n", l)
 			}
+		} else if today.KindOf(x.Kind).Topic == today.TopicRents {
+			p.f("    Preview the new cap: %s\n", words("cap set --newer --dry-run"))
 		} else if today.KindOf(x.Kind).Topic == today.TopicApprovals {
 			p.f("    View approvals: %s\n", words("approvals"))
 		} else if today.KindOf(x.Kind).Topic == today.TopicContact {

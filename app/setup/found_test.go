@@ -34,8 +34,8 @@ func TestAFoundedSystemHasTheReferenceDatasOrganisationsAndCap(t *testing.T) {
 		t.Fatalf("%d policies, %v; want 1", len(caps), err)
 	}
 	limit, _, ok := caps[0].Limit("Guildford")
-	if !ok || limit != 11771 {
-		t.Fatalf("the cap of Guildford is %v, want £117.71", limit)
+	if !ok || limit != 13866 {
+		t.Fatalf("the cap of Guildford is %v, want £138.66", limit)
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/rents"
 )
 
 // rule adds a command's cautions, given what it would write. There are no drafts if it would be refused.
@@ -28,6 +29,12 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
 	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.ListRoom, marketplace.ChangeRoom:
 		return (*checker).olderVersions
+	case rents.CapHomesOnly:
+		return (*checker).cappingHomesOnly
+	case *rents.Proposal:
+		if command.Cap.HomesOnly {
+			return (*checker).cappingHomesOnly
+		}
 	}
 	return nil
 }

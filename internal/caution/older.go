@@ -50,3 +50,9 @@ func (c *checker) forWomen(added marketplace.Features) (older.Warning, error) {
 	}
 	return older.Before(c.View, older.WomenGuests)
 }
+
+func (c *checker) cappingHomesOnly([]marketplace.Draft) error {
+	warning, err := older.Before(c.View, older.HomesOnlyCap)
+	c.add(Read, warning.String())
+	return err
+}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
@@ -20,6 +21,7 @@ type period struct {
 	help  report.HelpCells
 
 	lacksAverage bool // for some nights, and the saving is not hidden
+	savingNotes  []string
 }
 
 // periods is a period with the equally long one before it.
@@ -118,6 +120,7 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, since
 	rows, total, _ := ledger.Published()
 	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundSaving(total)}
 	out.lacksAverage = ledger.Whole.NoAverage > 0 && total.Saving != report.Suppressed()
+	out.savingNotes = ledger.SavingNotes()
 	for _, row := range rows {
 		out.byOrg[row.GuestOrg] = roundSaving(row.Published)
 	}
@@ -250,7 +253,11 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 		t.Rows = append(t.Rows, row(b.Name(org), c.now.of(org), c.previous.of(org)))
 	}
 	t.Total = row("Total", c.now.total, c.previous.total)
-	nights.sections = []report.Section{{Heading: "Nights and savings", Table: t, Chart: chart}}
+	basis := slices.Clone(c.now.savingNotes)
+	if earlier := c.previous.savingNotes; len(earlier) > 0 {
+		basis = append(basis, "Previous period: "+strings.Join(earlier, " "))
+	}
+	nights.sections = []report.Section{{Heading: "Nights and savings", Paragraphs: basis, Table: t, Chart: chart}}
 	nights.notes = []string{nightsNote, starNote}
 	return nights
 }

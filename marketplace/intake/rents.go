@@ -17,14 +17,15 @@ import (
 
 // Headings of a table of rents, folded.
 var (
-	areaHeading    = regexp.MustCompile(`\b(brma|area)\b`)
-	rateHeading    = regexp.MustCompile(`\b(sar|shared|cat a|category a|room)\b`)
-	weeklyHeading  = regexp.MustCompile(`\bcat a\b`) // the Valuation Office Agency's tables
-	averageHeading = regexp.MustCompile(`\b(average|avg|median|mean)\b`)
-	rentHeading    = regexp.MustCompile(`\b(rent|price|amount)\b`)
-	periodHeading  = regexp.MustCompile(`^(per|period|unit|frequency)$`)
-	otherHeading   = regexp.MustCompile(`\b(code|id|count|number|sample|beds?|bedrooms?)\b`)
-	rateYears      = regexp.MustCompile(`\b(?:20)?(\d\d) (?:to )?(?:20)?(\d\d)\b`)
+	areaHeading     = regexp.MustCompile(`\b(brma|area)\b`)
+	rateHeading     = regexp.MustCompile(`\b(sar|shared|cat a|category a|room)\b`)
+	weeklyHeading   = regexp.MustCompile(`\bcat a\b`) // the Valuation Office Agency's tables
+	averageHeading  = regexp.MustCompile(`\b(average|avg|median|mean)\b`)
+	rentHeading     = regexp.MustCompile(`\b(rent|price|amount)\b`)
+	periodHeading   = regexp.MustCompile(`^(per|period|unit|frequency)$`)
+	otherHeading    = regexp.MustCompile(`\b(code|id|count|number|sample|beds?|bedrooms?)\b`)
+	categoryHeading = regexp.MustCompile(`^lha ?type$`) // the Shadow List of Rents
+	rateYears       = regexp.MustCompile(`\b(?:20)?(\d\d) (?:to )?(?:20)?(\d\d)\b`)
 )
 
 const maxRentRows = 2000
@@ -47,12 +48,17 @@ func rentHeaderPoints(l *spreadsheet.Line) int {
 	return 6 // as for two key fields
 }
 
-// ReadRents reads rents by rental area: DWP's table of Local Housing Allowance if rates is set, otherwise local averages.
-func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
-	t, err := ReadListFile(path, sheet, rentList)
+// readRentTable reads a table with a row for each rental area.
+func readRentTable(path string, data []byte, sheet string, rates bool) (*rents.File, error) {
+	official := findPercentiles(path, data)
+	t, err := ReadList(path, data, cmp.Or(sheet, official.sheet), rentList)
 	if err != nil {
 		return nil, err
 	}
+	if len(headingsLike(t, categoryHeading)) > 0 {
+		return nil, invalid("%s has a row for each rent, but is not the CSV file as it was published.", t.Name)
+	}
+	rates = rates || official.sheet != "" && t.Sheet == official.sheet
 	if len(t.Rows) > maxRentRows {
 		return nil, invalid("%s has more than %s rows. Use a table with one row for each rental area.", t.Name, thousands(maxRentRows))
 	}
@@ -60,7 +66,7 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	f := &rents.File{Name: t.Name, Rates: rates, Heading: t.Header[amount]}
+	f := &rents.File{Name: t.Name, Sheet: t.Sheet, Rates: rates, Heading: t.Header[amount]}
 	titles := t.upper[amount]
 	for _, l := range t.LeftOut {
 		if l.Line < t.HeaderLine {
@@ -72,6 +78,10 @@ func ReadRents(path, sheet string, rates bool) (*rents.File, error) {
 	if rates {
 		// DWP has published new rates under the previous year's title, so the latest year counts.
 		f.April = aprilIn(f.Heading + " and " + titles + " and " + t.Name)
+		f.Percentiles = percentileTitle.MatchString(written.Fold(titles + " " + f.Heading + " " + t.Sheet))
+	}
+	if f.Percentiles {
+		f.RentsTo = cmp.Or(official.rentsTo, rentsToIn(titles+" and "+t.Name))
 	}
 	tableUnit := cmp.Or(rentPeriod(f.Heading), rentPeriod(t.upper[amount]), rentPeriod(titles))
 	if weeklyHeading.MatchString(written.Fold(f.Heading)) {
@@ -115,7 +125,9 @@ func rentColumns(t *Table, rates bool) (area, amount int, err error) {
 	}
 	areas := slices.DeleteFunc(headingsLike(t, areaHeading), func(i int) bool { return slices.Contains(amounts, i) })
 	switch {
-	case len(areas) != 1:
+	case len(areas) > 1:
+		return 0, 0, invalid("%s has more than one column of areas.", t.Name)
+	case len(areas) == 0:
 		return 0, 0, invalid("%s needs one column of rental areas, with the heading “Area” or “BRMA”.", t.Name)
 	case len(amounts) == 0:
 		return 0, 0, invalid("%s does not have a column of room rents. Check that it is the right file, or change the "+

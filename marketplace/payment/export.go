@@ -38,6 +38,10 @@ func (m *Month) Warnings() (all []string) {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
 			"guest arrived.")
 	}
+	if m.residence {
+		all = append(all, "For university and trust rooms, this list names the organisation that listed the room, which may "+
+			"be your own trust. Check who should receive that rent before you pay.")
+	}
 	for _, h := range m.Hosts {
 		if slices.ContainsFunc(h.Lines, func(l Line) bool { return l.Disputed }) {
 			all = append(all, "The records of a stay with "+h.Name+" disagree. Before you pay, the guest’s lead needs to "+

@@ -63,9 +63,10 @@ type Month struct {
 	Unrecorded []Line // stays for which nobody has said who pays
 	List       List   // what an export holds, which includes adjustments for earlier months
 
-	imported int // finished stays from a list, which are never owed
-	booked   []marketplace.RentRow
-	names    map[marketplace.ID]names // by booking
+	imported  int  // finished stays from a list, which are never owed
+	residence bool // see notePayee
+	booked    []marketplace.RentRow
+	names     map[marketplace.ID]names // by booking
 }
 
 // names says whose a booking is.
@@ -234,6 +235,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 	line.Disputed = b.Fold.Dispute() != nil
 	if line.Amounts != (Amounts{}) {
 		m.addLine(who.host, line)
+		m.notePayee(room)
 	}
 }
 
@@ -258,6 +260,12 @@ func (m *Month) addLine(host Host, line Line) {
 	m.Hosts[i].Lines = append(m.Hosts[i].Lines, line)
 	m.Hosts[i].add(line.Amounts)
 	m.Amounts.add(line.Amounts)
+}
+
+// notePayee records a payee who may not be the landlord, because a residence is paid to the organisation that listed it.
+func (m *Month) notePayee(room *marketplace.RoomDetail) {
+	ownRoom := room.Facts.Supply == marketplace.SupplyTrust && room.Facts.HostOrg == m.Org
+	m.residence = m.residence || ownRoom || room.Facts.Supply == marketplace.SupplyUniversity
 }
 
 func hostOf(room *marketplace.RoomDetail, name string) Host {

@@ -23,13 +23,17 @@ type Change struct {
 
 	AllAreas bool  // add or restore the areas that the cap lacks
 	BuiltIn  bool  // go back to the built-in estimates, replacing entered averages too
+	Newer    bool  // replace older estimates with the built-in ones, and keep entered averages
 	File     *File // published rates or local averages
 	// ReplaceEntered lets published rates replace averages that a coordinator entered or raised.
 	ReplaceEntered bool
 	Raise          float64 // every average, in per cent
 	Averages       []Average
 
-	Source string // of the new figures; needed unless they are published rates
+	Bills     *marketplace.Pence // added to the average for a rent with bills; nil keeps it
+	HomesOnly *bool              // nil keeps it
+
+	Source string // of the new figures; needed unless they are from an official file
 }
 
 // Average is a weekly rent without bills, entered by a coordinator.
@@ -51,7 +55,8 @@ type Proposal struct {
 	Differences []Difference // local areas first
 	Skipped     []string     // why rows of the file were not used
 	Notes       []string
-	NeedsSource bool // it cannot be saved until [Change.Source] is given
+	Older       string // warns that the file is older than the figures in use
+	NeedsSource bool   // it cannot be saved until [Change.Source] is given
 
 	ref   *assets.Reference
 	areas map[string]marketplace.CapArea
@@ -89,15 +94,13 @@ func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) 
 	p.Cap.Percent, p.Cap.Source = cmp.Or(c.Percent, base.Percent, p.Cap.Percent), cmp.Or(base.Source, builtinSource)
 	if c.AllAreas {
 		p.restoreAreas(&base.Cap, versions)
-		if c.Percent == 0 && len(base.Areas) > 0 {
-			p.Cap.Services = base.Services // adding areas changes no existing cap
-		}
 	}
-	p.takeBuiltIn(c.AllAreas || len(base.Areas) == 0, c.BuiltIn)
-	if err := cmp.Or(p.applyFile(c), p.raiseAll(c), p.enterAverages(c)); err != nil {
+	p.takeBuiltIn(c, len(base.Areas) == 0)
+	if err := cmp.Or(p.applyFile(c), p.raiseAll(c), p.enterAverages(c), p.setServices(c, &base.Cap)); err != nil {
 		return nil, err
 	}
-	p.Cap.Areas = slices.SortedFunc(maps.Values(p.areas), func(a, b marketplace.CapArea) int { return cmp.Compare(a.Area, b.Area) })
+	p.Cap.Areas = sortedAreas(p.areas)
+	p.setScope(c, &base.Cap)
 	next := p.Policy()
 	names, _ := ref.AreasLocalFirst(p.areaNames())
 	for _, name := range names {
@@ -111,7 +114,7 @@ func Propose(ref *assets.Reference, versions []marketplace.CapPolicy, c Change) 
 
 // Policy returns the new version as it would be shown.
 func (p *Proposal) Policy() marketplace.CapPolicy {
-	next := marketplace.Cap{Percent: p.Cap.Percent, From: p.Cap.From, Areas: p.areas, Services: p.Cap.Services}
+	next := marketplace.Cap{Percent: p.Cap.Percent, From: p.Cap.From, Areas: p.areas, Services: p.Cap.Services, HomesOnly: p.Cap.HomesOnly}
 	return marketplace.CapPolicy{Cap: next, Source: p.Cap.Source}
 }
 
@@ -130,7 +133,7 @@ func (p *Proposal) restoreAreas(base *marketplace.Cap, earlier []marketplace.Cap
 		}
 		for name, area := range version.Areas {
 			now, ok := p.areas[name]
-			wasReset := first && !isEntered(now) && now.Effective <= lastFrozenRates && (isEntered(area) || area.Effective > now.Effective)
+			wasReset := first && now.Frozen() && (!area.Frozen() || area.Effective > now.Effective)
 			if !ok || wasReset {
 				p.areas[name] = area
 			}
@@ -142,16 +145,25 @@ func (p *Proposal) restoreAreas(base *marketplace.Cap, earlier []marketplace.Cap
 	}
 }
 
-// takeBuiltIn brings estimates up to date, since a newer Settle may carry newer rates.
-func (p *Proposal) takeBuiltIn(addMissing, replaceAll bool) {
+// takeBuiltIn uses the built-in estimates where the change asks for them, and nowhere else.
+func (p *Proposal) takeBuiltIn(c Change, first bool) {
+	updated := c.BuiltIn
 	for _, builtin := range p.Cap.Areas {
 		now, ok := p.areas[builtin.Area]
-		if !ok && addMissing || ok && (replaceAll || !addMissing && !isEntered(now) && builtin.Effective > now.Effective) {
-			p.areas[builtin.Area] = builtin
+		if !ok && (first || c.AllAreas) || ok && (c.BuiltIn || c.Newer && !isEntered(now) && isOlder(now, builtin)) {
+			p.areas[builtin.Area], updated = builtin, updated || ok
 		}
 	}
-	if replaceAll {
-		p.addSources("From " + p.Cap.From.Long() + ", the built-in estimates apply again.")
+	if updated {
+		p.addSources("From " + p.Cap.From.Long() + ", the built-in estimates apply. " + builtinSource)
+		p.note("Savings on existing bookings will not change. A listed room is compared with the new average once its rent is changed.")
+	}
+}
+
+// noteAreas adds a note that names some areas, if there are any.
+func (p *Proposal) noteAreas(format string, areas []string) {
+	if areas, _ = p.ref.AreasLocalFirst(areas); len(areas) > 0 {
+		p.note(format, someOf(areas))
 	}
 }
 

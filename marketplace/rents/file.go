@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
@@ -18,7 +19,20 @@ type File struct {
 	April   marketplace.Date // the start of the year that the file names; zero if it names none
 	Rows    []Row
 	Skipped []string // why other rows could not be read
+
+	Sheet       string
+	Percentiles bool             // the Rates are 30th percentiles, which are never frozen
+	Measured    bool             // the averages are medians of the Shadow List of Rents
+	RentsTo     marketplace.Date // for those two, the end of their year of rents; zero if it is not known
 }
+
+// FilesThatWork is the advice for any other file.
+const FilesThatWork = "Settle can import 2 files from the Valuation Office Agency on GOV.UK: the Shadow List of Rents (CSV) " +
+	"and the Local Housing Allowance workbook. It can also import your own table with the columns “Area” and " +
+	"“Average rent a week”. It cannot use tables by council, such as those from the ONS."
+
+// leastSample is the fewest rents whose median is used.
+const leastSample = 30
 
 // Row is one area's rent as a file gives it.
 type Row struct {
@@ -26,6 +40,7 @@ type Row struct {
 	Area   string
 	Amount marketplace.Pence
 	Unit   written.Unit // Unsaid is a month for rates, as DWP publishes them, and a week for averages
+	Sample int          // the rents behind a measured average
 }
 
 func (f *File) weekly(row Row) marketplace.Pence {
@@ -41,10 +56,14 @@ func (p *Proposal) applyFile(c Change) error {
 	if f == nil {
 		return nil
 	}
+	if f.RentsTo > c.From {
+		return invalid("file", "%s seems to be for %s, which has not ended. Check the date in the file’s name.", f.Name, yearTo(f.RentsTo))
+	}
 	p.Skipped = slices.Clone(f.Skipped)
 	known := append(p.areaNames(), p.ref.Areas()...)
 	seen := map[string]Row{}
-	var used, kept []string
+	var used, kept, few, frozen, older []string
+	var inUse marketplace.Date
 	for _, row := range f.Rows {
 		name, ok := region.AreaNamed(known, row.Area)
 		if !ok {
@@ -60,21 +79,45 @@ func (p *Proposal) applyFile(c Change) error {
 		seen[name] = row
 		next, problem := p.areaFrom(f, name, row)
 		switch now, has := p.areas[name]; {
+		case f.Measured && row.Sample < leastSample:
+			few = append(few, name)
 		case problem != "":
 			p.Skipped = append(p.Skipped, fmt.Sprintf("Line %d: %s", row.Line, problem))
 		case f.Rates && has && isEntered(now) && !c.ReplaceEntered:
 			kept = append(kept, name)
+		case f.Rates && !f.Percentiles && next.Base != f.weekly(row):
+			p.areas[name], frozen = next, append(frozen, name)
 		default:
+			if isOlder(next, now) {
+				older, inUse = append(older, name), max(inUse, now.RentsTo())
+			}
 			p.areas[name], used = next, append(used, name)
 		}
 	}
-	if len(used)+len(kept) == 0 {
-		return invalid("file", "Settle could not use any of the rents in %s. %s", f.Name, cmp.Or(p.Skipped...))
+	if len(used)+len(kept)+len(frozen) == 0 {
+		advice := strings.TrimSpace(cmp.Or(p.Skipped...) + " " + FilesThatWork)
+		if len(few) > 0 {
+			advice = fmt.Sprintf("An area needs at least %d room rents. Use the whole list, as it is published.", leastSample)
+		}
+		return invalid("file", "Settle could not use any of the rents in %s. %s", f.Name, advice)
 	}
-	p.describeFile(f, kept, slices.DeleteFunc(p.areaNames(), func(name string) bool { return seen[name] != Row{} }))
+	if older, _ = p.ref.AreasLocalFirst(older); len(older) > 0 {
+		p.Older = fmt.Sprintf("This file is older than the figures that it replaces for %s. Those are for %s.", someOf(older), yearTo(inUse))
+	}
+	p.describeFile(f)
+	p.noteAreas("The rates for %s have been frozen since 2024. Settle has newer figures, so it has not used these rates.", frozen)
+	p.noteAreas(fmt.Sprintf("The file has fewer than %d room rents for %%s, so the average rent there will not change.", leastSample), few)
+	p.noteAreas("A coordinator entered, imported or raised the average rents for %s, so these will not change. "+
+		"To use the new rates instead, choose the option to replace those averages.", kept)
+	p.noteAreas("The file has no rent for %s, so the average rent there will not change.",
+		slices.DeleteFunc(p.areaNames(), func(name string) bool { return seen[name] != Row{} }))
 	switch {
 	case len(used) == 0:
 		return nil
+	case f.Measured:
+		return p.credit("Medians of the Valuation Office Agency’s Shadow List of Rents", cmp.Or(c.Source, f.Name))
+	case f.Percentiles:
+		return p.credit("The Valuation Office Agency’s 30th percentile rents", cmp.Or(c.Source, f.Name))
 	case f.Rates:
 		return p.credit("Local Housing Allowance rates", cmp.Or(c.Source, f.Name))
 	}
@@ -85,16 +128,25 @@ func (p *Proposal) applyFile(c Change) error {
 func (p *Proposal) areaFrom(f *File, name string, row Row) (next marketplace.CapArea, problem string) {
 	week, now := f.weekly(row), p.areas[name]
 	builtin, _ := builtinArea(p.ref, name, p.Cap.From)
-	switch {
+	allowance, _ := builtinArea(p.ref, name, frozenDay)
+	if builtin.Base > 0 {
+		allowance = builtin
+	}
+	switch frozen := !f.Percentiles && (week == now.Base || week == allowance.Base); {
+	case f.Measured:
+		next = marketplace.CapArea{Area: name, Average: week, Percentile: 50, Sample: row.Sample, Effective: f.RentsTo}
 	case !f.Rates:
 		next = marketplace.CapArea{Area: name, Average: week}
-	case week == now.Base: // a frozen rate keeps its true age
+	case frozen && !isEntered(now): // it says nothing new, so the average keeps its true age
 		next = now
-	case week == builtin.Base:
+	case frozen:
 		next = builtin
 	default:
-		next = builtin
+		next = allowance
 		next.Area, next.Base, next.Effective = name, week, cmp.Or(f.April, p.Cap.From)
+		if f.Percentiles {
+			next.Effective = f.RentsTo
+		}
 		next.Percentile, next.Factor = cmp.Or(next.Percentile, 30), cmp.Or(next.Factor, factorScale)
 		next.Average = (week*marketplace.Pence(next.Factor) + factorScale/2) / factorScale
 	}
@@ -108,20 +160,33 @@ func (p *Proposal) areaFrom(f *File, name string, row Row) (next marketplace.Cap
 	return next, ""
 }
 
-func (p *Proposal) describeFile(f *File, kept, missing []string) {
-	p.note("Settle has used the rents in the “%s” column.", f.Heading)
+func (p *Proposal) describeFile(f *File) {
+	column := "the “" + f.Heading + "” column"
+	if f.Sheet != "" {
+		column += " of the sheet “" + f.Sheet + "”"
+	}
+	switch {
+	case f.Measured:
+		p.note("Settle has used the median rent for a room (Cat A) in each area of the Shadow List of Rents.")
+	case f.Percentiles:
+		p.note("Settle has used the 30th percentile rents in %s.", column)
+	default:
+		p.note("Settle has used the rents in %s.", column)
+	}
+	switch {
+	case f.Measured && !f.RentsTo.IsZero():
+		p.note("The file’s name shows that these rents are for %s.", yearTo(f.RentsTo))
+	case !f.RentsTo.IsZero():
+		p.note("These rents are for %s.", yearTo(f.RentsTo))
+	case f.Measured, f.Percentiles:
+		p.note("The file does not say which year its rents are for, so they may be older than the figures in use. " +
+			"To record the year, add the edition to the file’s name, like “April 2026”.")
+	}
 	if slices.ContainsFunc(f.Rows, func(row Row) bool { return row.Unit == written.Unsaid }) {
 		period := "weekly"
 		if f.Rates {
 			period = "monthly"
 		}
 		p.note("Settle has assumed that amounts are %s unless they say “week” or “month”.", period)
-	}
-	if kept, _ = p.ref.AreasLocalFirst(kept); len(kept) > 0 {
-		p.note("A coordinator entered or raised the average rents for %s, so these will not change. "+
-			"To use the new rates instead, choose the option to replace those averages.", someOf(kept))
-	}
-	if missing, _ = p.ref.AreasLocalFirst(missing); len(missing) > 0 {
-		p.note("The file has no rent for %s, so the average rent there will not change.", someOf(missing))
 	}
 }

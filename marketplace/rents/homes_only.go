@@ -36,6 +36,17 @@ func (CapHomesOnly) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	return batch.Decide(v)
 }
 
+func (p *Proposal) setScope(c Change, base *marketplace.Cap) {
+	p.Cap.HomesOnly = *cmp.Or(c.HomesOnly, &base.HomesOnly)
+	switch {
+	case p.Cap.HomesOnly && !base.HomesOnly:
+		p.note("%s", HomesOnlyNote)
+	case base.HomesOnly && !p.Cap.HomesOnly:
+		p.note("University and trust rooms will be capped again. Those over the cap will be hidden from searches. " +
+			"Their bookings will not change.")
+	}
+}
+
 func sortedAreas(areas map[string]marketplace.CapArea) []marketplace.CapArea {
 	return slices.SortedFunc(maps.Values(areas), func(a, b marketplace.CapArea) int { return cmp.Compare(a.Area, b.Area) })
 }

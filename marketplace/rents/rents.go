@@ -12,20 +12,19 @@ import (
 // CautionFor returns the warning to show with a cap that still rests on the frozen rates, or else "".
 func CautionFor(policy *marketplace.Cap) string {
 	for _, area := range policy.Areas {
-		if !isEntered(area) && area.Effective <= lastFrozenRates {
-			return "Settle’s built-in average rents are estimates based on rents up to September 2023, so they are " +
-				"probably too low. A coordinator can enter local averages or raise them all by a percentage."
+		if area.Frozen() {
+			return "This cap uses estimates based on rents up to September 2023, which are probably too low. " +
+				"A coordinator can choose newer averages."
 		}
 	}
 	return ""
 }
 
-// lastFrozenRates is the start of the last year that is known to use the rates of 2024. Programs that know only 20 areas
-// carry nothing newer.
-var lastFrozenRates = marketplace.NewDate(2026, 4, 1)
+// frozenDay is a day on which the reference data gives the frozen allowance, with each area's factor.
+var frozenDay = marketplace.NewDate(2025, 4, 1)
 
-const builtinSource = "Estimated from the Local Housing Allowance for shared accommodation and the 2020 List of Rents " +
-	"(Valuation Office Agency and DWP). Open Government Licence v3.0."
+const builtinSource = "Estimated by Settle from the Valuation Office Agency’s 30th percentile of room rents and the ONS " +
+	"Price Index of Private Rents. Open Government Licence v3.0."
 
 // FirstCap returns the cap that a system begins with: every area at its built-in average for a day.
 func FirstCap(ref *assets.Reference, on marketplace.Date) marketplace.SetCap {
@@ -46,6 +45,13 @@ func builtinArea(ref *assets.Reference, name string, on marketplace.Date) (marke
 	if !ok {
 		return marketplace.CapArea{}, false
 	}
+	if rent.LHAWeekPence == 0 {
+		area := marketplace.CapArea{Area: name, Average: marketplace.Pence(rent.AverageWeekPence), Sample: rent.SampleSize}
+		if rent.Estimated() {
+			area.Effective = marketplace.NewDate(rent.RentsTo.Date())
+		}
+		return area, true
+	}
 	return marketplace.CapArea{
 		Area: name, Average: marketplace.Pence(rent.AverageWeekPence), Base: marketplace.Pence(rent.LHAWeekPence),
 		Percentile: rent.Percentile, Sample: rent.SampleSize, Effective: marketplace.NewDate(rent.From.Date()),
@@ -55,5 +61,7 @@ func builtinArea(ref *assets.Reference, name string, on marketplace.Date) (marke
 
 const factorScale = 10000 // of [marketplace.CapArea.Factor]
 
-// isEntered reports whether a coordinator gave the average, so that no published rate is behind it.
-func isEntered(area marketplace.CapArea) bool { return area.Base == 0 }
+// isEntered reports whether a coordinator gave the average or loaded a measured one. An estimate does not replace it.
+func isEntered(area marketplace.CapArea) bool {
+	return area.Base == 0 && area.Effective.IsZero() || area.Measured()
+}

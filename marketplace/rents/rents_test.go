@@ -34,6 +34,15 @@ func newHistory(t *testing.T) *history {
 	return h
 }
 
+// frozenHistory has the cap that version 0.5.0 began with.
+func frozenHistory(t *testing.T) *history {
+	h := newHistory(t)
+	p, err := rents.Propose(h.ref, nil, rents.Change{From: marketplace.NewDate(2025, 4, 1)})
+	expect.NoError(t, err)
+	h.versions[0] = p.Policy()
+	return h
+}
+
 func (h *history) save(c rents.Change) *rents.Proposal {
 	h.t.Helper()
 	c.From = max(c.From, today)
@@ -60,7 +69,7 @@ func ratesFile(rows ...rents.Row) *rents.File {
 func TestEnteredAveragesSurviveLaterChanges(t *testing.T) {
 	h := newHistory(t)
 	p := h.save(rents.Change{Averages: leeds, Source: "Council survey"})
-	expect.Equal(t, p.Differences, []rents.Difference{{Area: "Leeds", Old: 7659, New: 9900}})
+	expect.Equal(t, p.Differences, []rents.Difference{{Area: "Leeds", Old: 9730, New: 9900}})
 	file := ratesFile(rents.Row{Area: "Leeds", Amount: 43452})
 	for _, c := range []rents.Change{{Percent: 80}, {AllAreas: true}, {File: file}} {
 		p = h.save(c)
@@ -71,7 +80,7 @@ func TestEnteredAveragesSurviveLaterChanges(t *testing.T) {
 	h.save(rents.Change{File: file, ReplaceEntered: true})
 	expect.Equal(t, h.average("Leeds"), 10639) // £434.52 a month is £100 a week, and the factor is 1.0639
 	h.save(rents.Change{BuiltIn: true})
-	expect.Equal(t, h.average("Leeds"), 8511)
+	expect.Equal(t, h.average("Leeds"), 10812)
 }
 
 func TestRatesChangeOnlyTheAreasTheyName(t *testing.T) {
@@ -90,7 +99,7 @@ func TestRatesChangeOnlyTheAreasTheyName(t *testing.T) {
 }
 
 func TestRaisingNeedsASourceAndEndsTheCaution(t *testing.T) {
-	h := newHistory(t)
+	h := frozenHistory(t)
 	expect.Contains(t, rents.CautionFor(&h.versions[0].Cap), "September 2023")
 	expect.Equal(t, h.save(rents.Change{Raise: 12.5}).NeedsSource, true)
 	expect.Equal(t, h.average("Leeds"), 9575)
@@ -99,7 +108,7 @@ func TestRaisingNeedsASourceAndEndsTheCaution(t *testing.T) {
 
 func TestACapCutByAnOlderProgramIsRestored(t *testing.T) {
 	h := newHistory(t)
-	cut := h.versions[0]
+	cut := frozenHistory(t).versions[0]
 	cut.Percent, cut.From, cut.Areas = 85, april, maps.Clone(cut.Areas)
 	maps.DeleteFunc(cut.Areas, func(name string, _ marketplace.CapArea) bool { return name != "Guildford" })
 	h.save(rents.Change{Source: "Survey", Averages: []rents.Average{{Area: "Guildford", Week: 15000}, {Area: "Flintshire", Week: 9000, New: true}}})
@@ -120,6 +129,8 @@ func TestMistakesAreNamed(t *testing.T) {
 		"Did you mean Leeds":       {Averages: []rents.Average{{Area: "Leedss", Week: 11000}}},
 		"You entered £1.10":        {Averages: []rents.Average{{Area: "Leeds", Week: 110}}},
 		"on one line":              {Averages: []rents.Average{{Area: "a\nb", Week: 11000, New: true}}},
+		"You entered £0.17":        {Bills: new(marketplace.Pence(17))},
+		"has not ended":            {File: &rents.File{Measured: true, RentsTo: april}},
 		"more than 0%":             {Raise: math.NaN()},
 		"characters or fewer":      {Raise: 1, Source: strings.Repeat("x", 401)},
 		"not use any of the rents": {File: ratesFile(rents.Row{Area: "Cardiff", Amount: 40000})},

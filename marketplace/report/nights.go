@@ -169,11 +169,10 @@ func Nights(l Ledger) Report {
 			"If several people share a room, each night is counted once.",
 		"The saving is the area’s average rent for a room minus the agreed rent, for the nights that guests have stayed. " +
 			"The average comes from the rent cap that applied when the rent was set. " +
-			"It is estimated from the Local Housing Allowance, unless a coordinator entered or raised it. " +
 			"If the rent includes bills or meals, the rent cap’s extra amounts for these are added to the average. " +
 			"No saving is counted for an imported stay if Settle has no average for its place and time.",
 	}
-	r.Sections = []Section{{Table: t}}
+	r.Sections = []Section{{Table: t, Paragraphs: l.SavingNotes()}}
 	for _, words := range []string{l.Caveats.Uncounted(l.Internal), l.Late()} {
 		if words != "" {
 			r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, words)

@@ -153,7 +153,7 @@ func TestAnEstimateIsNeverAGuess(t *testing.T) {
 	expect.NoError(t, err)
 	e, err := signup.EstimateFor(ref, " gu2 7xx", today)
 	expect.NoError(t, err)
-	expect.Equal(t, e.Headline(), "You could earn up to £117.71 a week")
+	expect.Equal(t, e.Headline(), "You could earn up to £138.66 a week")
 	expect.Contains(t, e.Caution(), "estimate for the Guildford rental area")
 	expect.Equal(t, e.Warning(e.Week), "")
 	expect.Contains(t, e.Warning(e.Week+1), "above the estimated rent cap")

@@ -34,6 +34,7 @@ func (s *Store) BookingDetail(ctx context.Context, id marketplace.ID) (marketpla
 		d.BookingRow, d.Fold = rows[0], *b
 		d.Total, d.StaysOn = b.Total(), r.StaysOn(b)
 		d.AvgWeek = a.sys.AverageUnder(b.Cap, b.Area, b.Included)
+		d.AvgFrom = a.sys.OriginUnder(b.Cap, b.Area)
 		d.Occupier, d.CheckedUntil = r.Facts.Shared, r.CheckedUntil
 		check := r.RightToRent(b, a.now)
 		d.RTRFrom, d.RTRNeeded = check.From, check.Needed

@@ -81,7 +81,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	search := marketplace.RoomSearch{Dates: stay, Near: true, Lat: 51.2405, Lon: -0.6052, Features: marketplace.Wifi | marketplace.Desk, MaxWeek: 11500}
 	hits := must[[]marketplace.RoomHit](t)(s.FindRooms(ctx, search))
 	if len(hits) != 1 || hits[0].Room != r || hits[0].Title != "Quiet room near the hospital" || hits[0].HostName != "Maya Okafor" ||
-		hits[0].CapWeek != 11771 || hits[0].AvgWeek != 13079 || hits[0].DistanceKM <= 0 || hits[0].DistanceKM > 2 || hits[0].Asked != 0 {
+		hits[0].CapWeek != 13866 || hits[0].AvgWeek != 15407 || hits[0].DistanceKM <= 0 || hits[0].DistanceKM > 2 || hits[0].Asked != 0 {
 		t.Fatalf("the search found %+v", hits)
 	}
 	today := must[marketplace.Today](t)(s.Today(ctx))
@@ -154,7 +154,7 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 	expect.Equal(t, rows[0].Planned, 12)
 	expect.Equal(t, rows[1].Planned, 3)
 	expect.Equal(t, rows[0].People, 1)
-	expect.Equal(t, rows[0].Saving, 13*(13079-11000)/7)
+	expect.Equal(t, rows[0].Saving, 13*(15407-11000)/7)
 	stays := must[[]marketplace.Stay](t)(s.Stays(ctx, marketplace.NightsFilter{WithMonth: date(2026, 12, 1)}))
 	expect.Len(t, stays, 1)
 	expect.Equal(t, stays[0].Booking, b)

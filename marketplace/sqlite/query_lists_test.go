@@ -192,7 +192,7 @@ func TestRoomsAreFound(t *testing.T) {
 	}
 	rows := must[[]marketplace.RoomRow](t)(s.Rooms(ctx, marketplace.RoomFilter{Pending: true}))
 	expect.Equal(t, rows[0].Ref, "R0001")
-	expect.Equal(t, rows[0].CapWeek, 11771)
+	expect.Equal(t, rows[0].CapWeek, 13866)
 	expect.Equal(t, rows[0].Pending, true)
 	d := must[marketplace.RoomDetail](t)(s.RoomDetail(ctx, own))
 	expect.Equal(t, d.Mine, true)

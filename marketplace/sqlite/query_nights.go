@@ -187,6 +187,9 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 		condition, args = " WHERE y.held_to > ? AND y.held_from <= ?", []any{scope.since, a.today}
 	}
 	for i := range imported {
+		if err := a.setAsideUncapped(ctx, &imported[i]); err != nil {
+			return err
+		}
 		take(&imported[i])
 	}
 	return a.eachRealStay(ctx, condition, args, func(s *marketplace.Stay) {
@@ -194,6 +197,19 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 			take(s)
 		}
 	})
+}
+
+// setAsideUncapped treats an imported stay in an organisation's listed room like a booked one.
+func (a *asking) setAsideUncapped(ctx context.Context, s *marketplace.Stay) error {
+	if policy, ok := a.sys.CapByRef(s.Cap); !ok || !policy.HomesOnly {
+		return nil
+	}
+	var room marketplace.RoomFacts
+	_, err := one(ctx, a, "SELECT supply, host FROM room WHERE room = "+numberOf, []any{s.Room}, &room.Supply, &room.Host)
+	if room.OfOrganisation() {
+		s.SetAsideUncapped(a.sys, s.Imported.Included)
+	}
+	return err
 }
 
 // eachRealStay reads the booked stays in the matching rows y, including those that the user's mask hides.

@@ -134,6 +134,7 @@ func (a *asking) readAreas(ctx context.Context, rows *taskrows.Rows) (err error)
 		return err
 	}
 	rows.CapShortfall = rents.ShortfallOf(ref, a.sys.Caps, a.today)
+	rows.NewerRents = rents.NewerThan(ref, a.sys.Caps, a.today)
 	rows.AreaMismatches, err = a.areaMismatches(ctx, taskrows.MismatchesCounted)
 	return err
 }

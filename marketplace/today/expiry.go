@@ -8,6 +8,7 @@ import (
 const (
 	taskInvitationsEnd marketplace.TaskKind = "invitations_expiring"
 	taskReviewRents    marketplace.TaskKind = "review_rents"
+	taskNewerRents     marketplace.TaskKind = "newer_rents"
 	taskReviewLaw      marketplace.TaskKind = "review_law"
 )
 
@@ -40,10 +41,13 @@ func (r *reader) findAgeingFacts() {
 		return
 	}
 	const year = 365
-	if latest, ok := r.sys.CapOn(marketplace.MaxDate); ok && (r.today-latest.From)%year >= year-reviewAhead {
+	if newer := r.rows.NewerRents; !newer.From.IsZero() {
+		title, detail := newer.Words()
+		r.addWorded(task{kind: taskNewerRents}, text{title: title, detail: detail})
+	} else if latest, ok := r.sys.CapOn(marketplace.MaxDate); ok && (r.today-latest.From)%year >= year-reviewAhead {
 		r.addWorded(task{kind: taskReviewRents}, text{
 			title:  "Check the rent cap against this year’s rents",
-			detail: "The cap has not changed since " + latest.From.Long() + ". If local rents have risen, raise the averages.",
+			detail: "The cap has not changed since " + latest.From.Long() + ". Import the latest Shadow List of Rents, or raise the averages.",
 		})
 	}
 	if marketplace.StaleNote(r.today+reviewAhead) != "" && marketplace.StaleNote(r.today) == "" {

@@ -47,6 +47,7 @@ const (
 	TopicBed       Topic = "bed"
 	TopicBooking   Topic = "booking"
 	TopicCalls     Topic = "calls"
+	TopicRents     Topic = "rents"
 	TopicCap       Topic = "cap"
 	TopicCohort    Topic = "cohort"
 	TopicComputer  Topic = "computer"
@@ -311,6 +312,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"reminder about unused invitations", "reminders about unused invitations"),
 	taskReviewRents: kind(news, TopicCap, "View rent cap",
 		"rent cap needs its yearly check", "rent caps need their yearly check"),
+	taskNewerRents: kind(news, TopicRents, "Preview the new cap",
+		"rent cap can use newer average rents", "rent caps can use newer average rents"),
 	taskReviewLaw: kind(news, TopicComputer, "View this computer",
 		"update is due", "updates are due"),
 	taskSeeReplacement: kind(news, TopicSearches, "View requests",

@@ -28,8 +28,11 @@ func (r *reader) findListingTasks() {
 		kind := listingKinds[l.Problem]
 		if l.ManagedCount > len(l.Managed) {
 			l.Managed = nil
-			r.addWorded(task{kind: kind, count: l.ManagedCount},
-				text{title: kinds[kind].Headline(l.ManagedCount), detail: listingAdvice[l.Problem]})
+			summary := text{title: kinds[kind].Headline(l.ManagedCount), detail: listingAdvice[l.Problem]}
+			if l.Problem == taskrows.OverCap {
+				summary.detail += r.homesOnlyAdvice()
+			}
+			r.addWorded(task{kind: kind, count: l.ManagedCount}, summary)
 		}
 		for _, room := range slices.Concat(l.Own, l.Managed) {
 			undated := func(u taskrows.UnreadyRoom) bool { return u.Room == room.ID && u.SafetyDates }
@@ -56,6 +59,9 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 			most, _ := policy.LimitWith(room.Area, room.Included)
 			t.detail = fmt.Sprintf("The cap for %s is now %s. %s", room.Area, most.Week(), t.detail)
 		}
+		if listed, err := r.View().Room(room.ID); err == nil && listed.Facts.OfOrganisation() {
+			t.detail += r.homesOnlyAdvice()
+		}
 		return t
 	}
 	detail := fmt.Sprintf("You need to confirm before %s that the room is still available. "+
@@ -65,6 +71,18 @@ func (r *reader) listingText(problem taskrows.Problem, room taskrows.Listing) te
 			"Confirm it is available or pause the listing."
 	}
 	return text{title: fmt.Sprintf("Is %s still available?", name), detail: detail}
+}
+
+// homesOnlyAdvice offers the choice to cap only homes, which an older version can end without saying so.
+func (r *reader) homesOnlyAdvice() string {
+	if policy, ok := r.sys.CapOn(r.today); !ok || policy.HomesOnly {
+		return ""
+	}
+	advice := " " + marketplace.HomesOnlyAdvice
+	if slices.ContainsFunc(r.sys.Caps, func(c marketplace.Cap) bool { return c.HomesOnly && c.From <= r.today }) {
+		advice += " This was selected before. Saving the cap in Settle 0.5.0 or earlier turns it off."
+	}
+	return advice
 }
 
 func (r *reader) missingFrom(id marketplace.ID) string {

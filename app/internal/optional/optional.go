@@ -47,6 +47,11 @@ type AreaMismatches interface {
 	AreaMismatches(ctx context.Context) ([]region.Mismatch, error)
 }
 
+// RoomsOver previews a whole new cap, including its amount for bills and its scope.
+type RoomsOver interface {
+	RoomsOver(ctx context.Context, next marketplace.SetCap) (marketplace.CapPreview, error)
+}
+
 // Guardians gives the people who receive concerns.
 type Guardians interface {
 	Guardians(ctx context.Context) ([]marketplace.Guardian, error)

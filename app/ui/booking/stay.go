@@ -55,7 +55,8 @@ func (s *screen) stay() fyne.CanvasObject {
 	}
 	add("Host", s.host()+hostOrg(s.b.HostName, s.orgs.Name(s.b.HostOrg)))
 	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {
-		add("Price check", s.b.Week.Week()+" is "+note)
+		add("Price check", s.b.Week.Week()+" is "+note+" of "+s.b.AvgWeek.String())
+		add("Source of average", s.b.AvgFrom)
 	}
 	add("Note to the host", s.b.Note)
 	return xwidget.NewTitledCard("Stay details", xwidget.VBox(look.Space16, figures, xwidget.NewRule(), rows))

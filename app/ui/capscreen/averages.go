@@ -27,6 +27,7 @@ const (
 	importAverages = "import"
 	raiseAverages  = "raise"
 	loadRates      = "rates"
+	newerAverages  = "newer"
 	resetAverages  = "published"
 )
 
@@ -58,10 +59,11 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 	a := &averagesPart{f: f, base: base, box: xwidget.VBox(look.Space16), enteredBox: xwidget.Columns(2, 200, look.Space16)}
 	a.how = xwidget.NewSelect("", []xwidget.Option{
 		{Value: keepAverages, Label: "Keep the current averages"},
+		{Value: newerAverages, Label: "Use Settle’s newer estimates and keep entered averages"},
 		{Value: enterAverages, Label: "Enter local averages or add an area"},
-		{Value: importAverages, Label: "Import local averages from a file"},
+		{Value: importAverages, Label: "Import the Shadow List of Rents or local averages"},
 		{Value: raiseAverages, Label: "Raise all averages by a percentage"},
-		{Value: loadRates, Label: "Import Local Housing Allowance rates for April"},
+		{Value: loadRates, Label: "Import the Local Housing Allowance workbook"},
 		{Value: resetAverages, Label: "Go back to the built-in estimates"},
 	}, func(xwidget.Option) {
 		a.arrange()
@@ -90,6 +92,7 @@ func newAveragesPart(f *form, base *marketplace.Cap) *averagesPart {
 func (a *averagesPart) arrange() {
 	a.file, a.fileProblem, a.fileName = nil, incomplete("file", "Choose a file."), xwidget.NewText(xwidget.Muted, "")
 	chooser := xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Secondary, "Choose a file", a.chooseFile), xwidget.Grow(a.fileName))
+	a.sourceField.Hidden = false
 	var fields []fyne.CanvasObject
 	switch a.how.Value() {
 	case enterAverages:
@@ -97,11 +100,12 @@ func (a *averagesPart) arrange() {
 	case raiseAverages:
 		fields = append(fields, a.raiseField, a.sourceField)
 	case importAverages:
-		a.fileName.Content = "Choose a file with the columns “Area” and “Average rent a week”."
+		a.fileName.Content = "Choose the Valuation Office Agency’s Shadow List of Rents from GOV.UK, or your own file with " +
+			"the columns “Area” and “Average rent a week”."
 		fields = append(fields, chooser, a.sourceField)
 	case loadRates:
-		a.fileName.Content = "Use the table of 30th percentile rents in the Valuation Office Agency’s latest " +
-			"Local Housing Allowance workbook, on GOV.UK. The allowance itself can be frozen."
+		a.fileName.Content = "Choose the Valuation Office Agency’s latest " +
+			"Local Housing Allowance workbook from GOV.UK. Settle uses its sheet of 30th percentile rents."
 		fields = append(fields, chooser, a.replace)
 	}
 	a.box.Objects = append([]fyne.CanvasObject{a.howField}, fields...)
@@ -147,6 +151,7 @@ func (a *averagesPart) chooseFile() {
 				return
 			}
 			a.file, a.fileProblem = file, err
+			a.sourceField.Hidden = err == nil && (file.Measured || file.Rates) // an official file is its own source
 			a.fileName.SetContent(filepath.Base(path))
 			if err == nil && file.April > ui.DateIn(a.f.from) {
 				a.f.from.SetValue(file.April.Time())
@@ -160,6 +165,8 @@ func (a *averagesPart) chooseFile() {
 func (a *averagesPart) read(c *rents.Change) (err error) {
 	c.Source = a.source.Text()
 	switch a.how.Value() {
+	case newerAverages:
+		c.Newer = true
 	case resetAverages:
 		c.BuiltIn = true
 	case loadRates:

@@ -72,7 +72,7 @@ func policy(t *testing.T, seq uint64, percent int, from marketplace.Date) market
 		Source: "Local Housing Allowance, shared accommodation rate (Valuation Office Agency and DWP), times median over 30th percentile of the 2020 list of rents: an estimate.",
 	}
 	for _, area := range ref.Areas() {
-		a, ok := ref.AreaRent(area, from.Time())
+		a, ok := ref.AreaRent(area, marketplace.NewDate(2025, time.April, 1).Time()) // the frozen allowance
 		if !ok {
 			continue
 		}
@@ -141,14 +141,14 @@ func (o onDialog) Content() fyne.CanvasObject {
 func TestTheCapInForceStandsWithTheFiguresBehindIt(t *testing.T) {
 	d, _ := open(t, market(t))
 	page := d.Window().Content()
-	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "the rent must be lowered", "probably too low",
+	uitest.Wants(t, page, "90% of each area’s average rent since 1 November 2026. A new cap starts on 1 April 2027.", "the rent must be lowered", "Newer average rents",
 		"Set by Siân Rees on 1 November 2026.", "Upcoming", "Current")
 	grid := in[*xwidget.Grid](t, page)
 	found := false
 	for i := range grid.Len() {
 		if cells := grid.Cells(i); cells[0].Text == "Guildford" {
 			found = true
-			for j, want := range []string{"Guildford", "£118.52", "1 Apr 2026", "30th", "106", "1.1035", "£130.79", "£117.71"} {
+			for j, want := range []string{"Guildford", "Estimated", "Sep 2023", "106", "£118.52", "1.1035", "£130.79", "£117.71"} {
 				if cells[j].Text != want {
 					t.Errorf("column %d is %q, want %q", j, cells[j].Text, want)
 				}
@@ -272,13 +272,25 @@ func TestTheFirstCapBeginsFromThePublishedAverages(t *testing.T) {
 	uitest.Wants(t, form, "There are no live rooms to check against this cap.")
 	reviewAndSave(d)
 	c := d.Done[0].(*rents.Proposal).Cap
-	want := policy(t, 1, 90, founded)
-	if c.Percent != 90 || len(c.Areas) != len(want.Areas) {
-		t.Fatalf("did %d %% with %d areas", c.Percent, len(c.Areas))
-	}
-	for _, a := range c.Areas {
-		expect.Equal(t, a, want.Areas[a.Area])
-	}
+	expect.Equal(t, c, rents.FirstCap(d.Reference(), marketplace.DateOf(d.Time)))
+}
+
+func TestTheTaskOpensAPreviewOfTheNewerAverages(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(capscreen.New(d, market(t), ui.To(ui.PageCap).Set("do", "newer")))
+	expect.Equal(t, in[*xwidget.Grid](t, d.Dialogs[1].Content).Len(), 152)
+	expect.Len(t, d.Done, 0)
+}
+
+func TestACoordinatorCapsHomesOnlyAndChangesTheBills(t *testing.T) {
+	d, _ := open(t, market(t))
+	uitest.Press(t, d, "Change the cap")
+	form := d.Dialogs[0].Content
+	in[*xwidget.MoneyField](t, form).SetPence(20_00)
+	in[*xwidget.CheckBox](t, form).Tapped(&fyne.PointEvent{})
+	reviewAndSave(d)
+	uitest.Wants(t, d.Dialogs[1].Content, "always capped", "to £20.00 a week")
+	expect.Equal(t, d.Done[0].(*rents.Proposal).Cap.HomesOnly, true)
 }
 
 func TestWhatCannotBeRead(t *testing.T) {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -18,25 +19,30 @@ import (
 
 // form is the change of the cap, while it is filled in.
 type form struct {
-	s        *screen
-	percent  *xwidget.NumberField
-	from     *xwidget.DateField
-	averages *averagesPart
-	preview  *xwidget.Text
-	content  *fyne.Container
+	s         *screen
+	percent   *xwidget.NumberField
+	from      *xwidget.DateField
+	averages  *averagesPart
+	bills     *xwidget.MoneyField
+	homesOnly *xwidget.CheckBox
+	preview   *xwidget.Text
+	content   *fyne.Container
 
-	percentField, fromField *xwidget.Field
-	wrong                   *xwidget.ErrorSummary
+	percentField, fromField, billsField *xwidget.Field
+	wrong                               *xwidget.ErrorSummary
 
 	generation   int // counts preview requests
 	reviewing    ui.Latest
 	percentTyped bool
+	scopeChosen  bool
 	busy         bool
 	close        func()
 }
 
 // change shows the form, with the policy in force filled in.
-func (s *screen) change() {
+func (s *screen) change() { s.openForm() }
+
+func (s *screen) openForm() *form {
 	base, _ := s.inForce()
 	f := &form{s: s, percent: xwidget.NewNumberField(1, 100), preview: xwidget.NewText(xwidget.Body, "")}
 	f.percent.Suffix = "%"
@@ -51,22 +57,63 @@ func (s *screen) change() {
 	f.percentField = xwidget.NewField("Percentage", "Enter the cap as a percentage of each area’s average rent", f.percent)
 	f.fromField = xwidget.NewField("Start date", "Enter today’s date or a later one", f.from)
 	f.averages = newAveragesPart(f, &base.Cap)
-	f.wrong = xwidget.NewErrorSummary(f.percentField, f.fromField, f.averages.sourceField)
+	f.bills = xwidget.NewMoneyField("a week")
+	f.bills.OnChanged = func(string) { f.updatePreview() }
+	f.billsField = xwidget.NewField("New amount for bills (optional)", fmt.Sprintf("Currently %s. Settle’s own estimate is %s.",
+		base.Services.Bills, marketplace.PublishedServices(s.today()).Bills), f.bills)
+	f.homesOnly = xwidget.NewCheckBox("Cap homes only, and allow any rent for university and trust rooms", func(bool) {
+		f.scopeChosen = true
+		f.updatePreview()
+	})
+	f.homesOnly.Checked = base.HomesOnly
+	f.wrong = xwidget.NewErrorSummary(f.percentField, f.fromField, f.billsField, f.averages.sourceField)
 	ground := xwidget.NewSurface(look.ColorInset)
 	ground.Radius = look.CardRadius
 	f.content = xwidget.VBox(look.Space16, f.wrong, xwidget.Columns(2, 220, look.Space16, f.percentField, f.fromField),
-		f.averages.box, xwidget.Stack(ground, xwidget.Pad(12, f.preview)))
+		f.averages.box, f.billsField, f.homesOnly, xwidget.Stack(ground, xwidget.Pad(12, f.preview)))
 	f.updatePreview()
 	f.close = s.desk.Dialog("Change the cap", f.content,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Review changes", Kind: xwidget.Primary, Do: f.review})
+	return f
 }
 
-// dateChanged shows the percentage that is already planned for that day, unless the user has typed one.
+// reviewNewer previews the newer built-in averages, if there are any.
+func (s *screen) reviewNewer() {
+	newer := s.newer()
+	if newer.From.IsZero() {
+		return
+	}
+	f := s.openForm()
+	f.from.SetValue(newer.From.Time())
+	f.averages.how.SetValue(newerAverages)
+	f.dateChanged()
+	f.review()
+}
+
+func (s *screen) newer() rents.Newer {
+	if !s.mayChange() {
+		return rents.Newer{}
+	}
+	return rents.NewerThan(s.desk.Reference(), s.versions(), s.today())
+}
+
+// versions returns the caps, oldest first.
+func (s *screen) versions() (all []marketplace.Cap) {
+	for _, p := range slices.Backward(s.policies) {
+		all = append(all, p.Cap)
+	}
+	return all
+}
+
+// dateChanged shows the percentage and scope that are already planned for that day, unless the user has changed them.
 func (f *form) dateChanged() {
 	i := slices.IndexFunc(f.s.policies, func(p marketplace.CapPolicy) bool { return p.From <= ui.DateIn(f.from) })
 	if i >= 0 && !f.percentTyped {
 		f.percent.SetValue(f.s.policies[i].Percent)
 		f.percentTyped = false
+	}
+	if i >= 0 && !f.scopeChosen {
+		f.homesOnly.Checked = f.s.policies[i].HomesOnly
 	}
 	f.updatePreview()
 }
@@ -84,6 +131,16 @@ func (f *form) propose() (*rents.Proposal, error) {
 	change := rents.Change{Percent: percent, From: ui.DateIn(f.from)}
 	if change.From.IsZero() {
 		return nil, incomplete("from", "Enter a start date. It must be today or later.")
+	}
+	if f.scopeChosen {
+		change.HomesOnly = &f.homesOnly.Checked
+	}
+	if strings.TrimSpace(f.bills.Text()) != "" {
+		bills, err := f.bills.Pence()
+		if err != nil {
+			return nil, incomplete("bills", "Enter the amount for bills in pounds, like 17.50.")
+		}
+		change.Bills = new(marketplace.Pence(bills))
 	}
 	if err := f.averages.read(&change); err != nil {
 		return nil, err
@@ -119,7 +176,9 @@ func (f *form) review() bool {
 
 func (f *form) refuse(err error) {
 	f.busy = false
-	showRefusal(err, f.wrong, map[string]*xwidget.Field{"percent": f.percentField, "from": f.fromField, "source": f.averages.sourceField})
+	showRefusal(err, f.wrong, map[string]*xwidget.Field{
+		"percent": f.percentField, "from": f.fromField, "bills": f.billsField, "source": f.averages.sourceField,
+	})
 }
 
 // showRefusal puts an error at the field that it names, or else in the summary.
@@ -137,11 +196,7 @@ func showRefusal(err error, summary *xwidget.ErrorSummary, fields map[string]*xw
 
 // shortfallBanner offers to add the areas that the current cap, or one to come, is missing. It is nil if none are.
 func (s *screen) shortfallBanner() fyne.CanvasObject {
-	var versions []marketplace.Cap
-	for _, p := range slices.Backward(s.policies) {
-		versions = append(versions, p.Cap)
-	}
-	shortfall := rents.ShortfallOf(s.desk.Reference(), versions, s.today())
+	shortfall := rents.ShortfallOf(s.desk.Reference(), s.versions(), s.today())
 	if shortfall.From.IsZero() || !s.mayChange() {
 		return nil
 	}

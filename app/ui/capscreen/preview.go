@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -33,6 +34,9 @@ func (f *form) updatePreview() {
 func (f *form) countRooms(proposal *rents.Proposal, latest *ui.Latest, text *xwidget.Text, box *fyne.Container) {
 	mine := f.generation
 	ui.Load(f.s.desk.Work(), latest, func(ctx context.Context) (marketplace.CapPreview, error) {
+		if rooms, ok := f.s.data.(optional.RoomsOver); ok {
+			return rooms.RoomsOver(ctx, proposal.Cap)
+		}
 		return f.s.data.CapPreview(ctx, proposal.Cap.Percent, proposal.Cap.Areas)
 	}, func(p marketplace.CapPreview, err error) {
 		if mine != f.generation {
@@ -50,16 +54,19 @@ func (f *form) countRooms(proposal *rents.Proposal, latest *ui.Latest, text *xwi
 // changesOf lists the old and new caps, and anything in a file that was not used.
 func changesOf(p *rents.Proposal) fyne.CanvasObject {
 	box := xwidget.VBox(12)
+	if p.Older != "" {
+		box.Add(xwidget.NewBanner(xwidget.BannerWarning, "", p.Older))
+	}
 	if n := len(p.Skipped); n > 0 {
 		const named = 20
-		box.Add(xwidget.NewBanner(xwidget.BannerWarning, xwidget.CountOf(n, "row", "rows")+" will not be used",
+		box.Add(xwidget.NewBanner(xwidget.BannerWarning, "Some rows will not be used",
 			strings.Join(p.Skipped[:min(n, named)], "\n")))
 	}
 	for _, note := range p.Notes {
 		box.Add(xwidget.NewText(xwidget.Body, note))
 	}
 	if len(p.Differences) == 0 {
-		box.Add(xwidget.NewText(xwidget.Muted, "The cap will not change in any area."))
+		box.Add(xwidget.NewText(xwidget.Muted, "The cap for a rent without bills will not change in any area."))
 		return box
 	}
 	box.Add(xwidget.NewGrid([]xwidget.Column[rents.Difference]{

@@ -48,7 +48,8 @@ var (
 	_ ui.Helper   = (*screen)(nil)
 )
 
-// New makes the page. With view=postcodes it shows a coordinator the rooms and postcodes to check.
+// New makes the page. With view=postcodes it shows a coordinator the rooms and postcodes to check. With do=newer it
+// previews the newer averages.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r}
 }
@@ -92,6 +93,11 @@ func (s *screen) load() {
 		}
 		s.policies, s.mismatches = got.policies, got.mismatches
 		s.show()
+		if s.route.Get("do") == newerAverages {
+			s.route = s.route.Set("do", "")
+			s.desk.Replace(s.route)
+			s.reviewNewer()
+		}
 	})
 }
 
@@ -117,11 +123,18 @@ func (s *screen) show() {
 	if p.Now && p.Services == (marketplace.Services{}) {
 		services = xwidget.NewBanner(xwidget.BannerInfo, "", p.Services.Note(s.today()))
 	}
-	if text := rents.CautionFor(&p.Cap); text != "" {
+	var scope fyne.CanvasObject
+	if p.HomesOnly {
+		scope = xwidget.NewInsetText(rents.HomesOnlyNote)
+	}
+	if newer := s.newer(); !newer.From.IsZero() {
+		title, detail := newer.Words()
+		caution = xwidget.NewBanner(xwidget.BannerInfo, title, detail, xwidget.NewButton(xwidget.Secondary, "Preview the new cap", s.reviewNewer))
+	} else if text := rents.CautionFor(&p.Cap); text != "" {
 		caution = xwidget.NewInsetText(text)
 	}
 	areas, local := s.desk.Reference().AreasLocalFirst(slices.Collect(maps.Keys(p.Areas)))
-	s.put(s.shortfallBanner(), s.tiles(p, areas[:local]), caution, s.table(p, areas), services,
+	s.put(s.shortfallBanner(), s.tiles(p, areas[:local]), caution, scope, s.table(p, areas), services,
 		xwidget.Columns(2, 360, look.PageGap, s.source(p), s.history()))
 }
 
@@ -194,7 +207,7 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 		scope, local = " cap", slices.Sorted(maps.Keys(p.Areas))
 	}
 	lowest, highest := bounds(p, local)
-	tone, note := look.Success, "all rents are within the cap"
+	tone, note := look.Success, "no rents need to be lowered"
 	if p.Over > 0 {
 		tone, note = look.Danger, "the rent must be lowered"
 	} else if slices.ContainsFunc(s.mismatches, func(m region.Mismatch) bool { return m.OverCap > 0 }) {
@@ -210,8 +223,8 @@ func (s *screen) tiles(p marketplace.CapPolicy, local []string) fyne.CanvasObjec
 // source builds the card of where the figures come from.
 func (s *screen) source(p marketplace.CapPolicy) fyne.CanvasObject {
 	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Body, p.Source),
-		xwidget.NewText(xwidget.Body, "To estimate an area’s average rent, Settle multiplies the base rate by the factor "+
-			"shown in the table. The cap is a percentage of this average, rounded down to the nearest penny."))
+		xwidget.NewText(xwidget.Body, "If the table shows a base rate, the average is that rate multiplied by the "+
+			"factor. The cap is a percentage of the average, rounded down to the nearest penny."))
 	if age := p.Age(s.today()); age != "" {
 		parts.Add(xwidget.NewText(xwidget.Body, age))
 	}
@@ -267,11 +280,13 @@ func (s *screen) empty() fyne.CanvasObject {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "About the rent cap", Body: "The cap is the highest weekly rent a host can charge. It is a percentage of the average rent for a room in that rental area."},
-		{Heading: "How the average is estimated", Body: "Settle uses the Local Housing Allowance for shared accommodation " +
-			"as a base rate. Only about 3 in 10 rooms cost less than this rate. " +
-			"Settle adjusts it to estimate a typical (median) rent."},
-		{Heading: "Small samples", Body: "The “Rents” column shows how many rents each estimate is based on. " +
-			"An estimate may be less reliable if it is based on fewer than 30 rents."},
+		{Heading: "How the average is estimated", Body: "Settle starts from the official 30th percentile of room rents for " +
+			"the year to September 2024. It adds 8% to estimate a typical (median) rent, then the region’s rise in rents over " +
+			"the next year. In 28 areas it adds more, so that the cap is no lower than in earlier versions. " +
+			"An estimate can be wrong by more than 10%."},
+		{Heading: "Measured rents", Body: "For measured averages, import the Valuation Office Agency’s Shadow List of Rents. " +
+			"Settle uses it for areas with at least 30 room rents. The “Rents” column shows how many there were."},
+		{Heading: "Cap homes only", Body: "A coordinator can choose this when they change the cap. " + rents.HomesOnlyNote},
 		{Heading: "Changing the cap", Body: "A coordinator can change the cap from today or a later date. " +
 			"The rent for agreed bookings does not change. Rooms over the new cap are hidden from searches until their " +
 			"rent is lowered."},

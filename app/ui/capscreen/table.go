@@ -9,7 +9,6 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/written"
@@ -39,19 +38,27 @@ func bounds(p marketplace.CapPolicy, areas []string) (lowest, highest areaCap) {
 }
 
 // areaRow is the figures of one area, as text.
-type areaRow struct{ name, base, from, percentile, sample, factor, average, limit, withBills string }
+type areaRow struct{ name, kind, rentsTo, base, sample, factor, average, limit, withBills string }
 
 func areaRows(p marketplace.CapPolicy, areas []string) (rows []areaRow) {
 	for _, name := range areas {
 		limit, area, _ := p.Limit(name)
 		withBills, _ := p.LimitWith(name, marketplace.IncludesBills)
 		r := areaRow{name: name, average: area.Average.String(), limit: limit.String(), withBills: withBills.String()}
+		r.kind = "Estimated"
+		if area.Measured() {
+			r.kind = "Measured"
+		} else if area.Origin() == "" {
+			r.kind = "Entered"
+		}
+		if to := area.RentsTo(); !to.IsZero() {
+			r.rentsTo = to.Time().Format("Jan 2006")
+		}
+		if area.Sample > 0 {
+			r.sample = xwidget.FormatCount(area.Sample)
+		}
 		if area.Base > 0 {
-			r.base, r.from = area.Base.String(), area.Effective.Short()
-			if area.Percentile > 0 {
-				r.percentile = plural.Ordinal(area.Percentile)
-			}
-			r.sample, r.factor = xwidget.FormatCount(area.Sample), fmt.Sprintf("%.4f", float64(area.Factor)/10000)
+			r.base, r.factor = area.Base.String(), fmt.Sprintf("%.4f", float64(area.Factor)/10000)
 		}
 		rows = append(rows, r)
 	}
@@ -61,17 +68,22 @@ func areaRows(p marketplace.CapPolicy, areas []string) (rows []areaRow) {
 // table builds the card of a policy's areas with the figures behind every cap.
 func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObject {
 	var rows []areaRow
-	grid := xwidget.NewGrid([]xwidget.Column[areaRow]{
+	columns := []xwidget.Column[areaRow]{
 		{Title: "Area", Flex: 2, Bold: true, Text: func(r areaRow) string { return r.name }},
-		{Title: "Base rate", Width: 88, Right: true, Text: func(r areaRow) string { return r.base }},
-		{Title: "Rate starts", Width: 108, Right: true, HideBelow: 1060, Text: func(r areaRow) string { return r.from }},
-		{Title: "Percentile", Width: 92, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.percentile }},
-		{Title: "Rents", Width: 64, Right: true, HideBelow: 700, Text: func(r areaRow) string { return r.sample }},
-		{Title: "Factor", Width: 76, Right: true, HideBelow: 800, Text: func(r areaRow) string { return r.factor }},
+		{Title: "Source", Width: 100, HideBelow: 700, Text: func(r areaRow) string { return r.kind }},
+		{Title: "Rents up to", Width: 104, Right: true, Text: func(r areaRow) string { return r.rentsTo }},
+		{Title: "Rents", Width: 64, Right: true, HideBelow: 800, Text: func(r areaRow) string { return r.sample }},
+		{Title: "Base rate", Width: 88, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.base }},
+		{Title: "Factor", Width: 76, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.factor }},
 		{Title: "Average", Width: 92, Right: true, Text: func(r areaRow) string { return r.average }},
 		{Title: "Weekly cap", Width: 104, Right: true, Bold: true, Text: func(r areaRow) string { return r.limit }},
 		{Title: "With bills", Width: 96, Right: true, Bold: true, Text: func(r areaRow) string { return r.withBills }},
-	}, xwidget.RowsOf(&rows))
+	}
+	all := areaRows(p, areas)
+	unused := func(c xwidget.Column[areaRow]) bool {
+		return !slices.ContainsFunc(all, func(r areaRow) bool { return c.Text(r) != "" })
+	}
+	grid := xwidget.NewGrid(slices.DeleteFunc(columns, unused), xwidget.RowsOf(&rows))
 	s.search.OnChanged = func(typed string) {
 		byPostcode, _ := s.desk.Reference().MappedArea(typed)
 		rows = areaRows(p, slices.DeleteFunc(slices.Clone(areas), func(area string) bool {
@@ -106,6 +118,5 @@ func (s *screen) describeSearch(typed string, found int) string {
 	if found == 0 {
 		return "No areas found. Try a postcode instead."
 	}
-	return "These are weekly rents for a room in a shared home. Local areas are listed first. " +
-		"If an area has no base rate, its average was entered or raised by a coordinator."
+	return "These are weekly rents for a room in a shared home. Local areas are listed first."
 }

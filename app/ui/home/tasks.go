@@ -36,6 +36,7 @@ var topics = map[today.Topic]struct {
 	today.TopicBooking:  {look.IconBookings, ui.PageBooking, ui.To(ui.PageBookings)},
 	today.TopicAreas:    {look.IconPound, "", ui.To(ui.PageCap).Set("view", "postcodes")},
 	today.TopicCalls:    {look.IconPhone, "", ui.To(ui.PageCallSheet)},
+	today.TopicRents:    {look.IconPound, "", ui.To(ui.PageCap).Set("do", "newer")},
 	today.TopicCap:      {look.IconPound, "", ui.To(ui.PageCap)},
 	today.TopicCohort:   {look.IconBookings, "", ui.HostsAnswers()},
 	today.TopicComputer: {look.IconDownload, "", ui.To(ui.PageSettings)},

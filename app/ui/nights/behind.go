@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
 )
 
 // openRow shows the stays behind a group.
@@ -36,7 +37,13 @@ func (s *screen) openRow(r marketplace.NightsRow) {
 // open shows the stays that match a filter. trim removes the nights that the figure does not count.
 func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marketplace.Stay)) {
 	f.By = 0
-	ui.Load(s.desk.Work(), &s.staysLoad, func(ctx context.Context) ([]marketplace.Stay, error) { return s.data.Stays(ctx, f) }, func(stays []marketplace.Stay, err error) {
+	var whole []marketplace.NightsRow
+	ui.Load(s.desk.Work(), &s.staysLoad, func(ctx context.Context) (_ []marketplace.Stay, err error) {
+		if whole, err = s.data.Nights(ctx, f); err != nil {
+			return nil, err
+		}
+		return s.data.Stays(ctx, f)
+	}, func(stays []marketplace.Stay, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return
@@ -50,11 +57,17 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 			{Title: "Room", Flex: 1.4, Cell: func(r marketplace.Stay) xwidget.Cell { return xwidget.Cell{Text: r.Title, Secondary: r.Area} }},
 			{Title: "Provided", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Slept.Nights()) }},
 			{Title: "Planned", Width: 90, Right: true, Text: func(r marketplace.Stay) string { return strconv.Itoa(r.Planned.Nights()) }},
-			{Title: "Rent", Width: 110, Right: true, Text: func(r marketplace.Stay) string { return r.Rent().String() }},
-			{Title: "Saved", Width: 100, Right: true, Text: func(r marketplace.Stay) string { return saved(r.Saving(), r.SavingUnknown()) }},
+			{Title: "Rent", Width: 130, Right: true, Cell: func(r marketplace.Stay) xwidget.Cell {
+				return xwidget.Cell{Text: r.Rent().String(), Secondary: weekly(r, r.Week.Week())}
+			}},
+			{Title: "Saved", Width: 140, Right: true, Cell: savedCell},
 		}, xwidget.RowsOf(&stays))
+		summary := []string{sumOf(stays)}
+		if len(whole) > 0 && slices.ContainsFunc(stays, func(st marketplace.Stay) bool { return st.Slept.Nights() > 0 }) {
+			summary = append(summary, report.SavingNotes(whole[0], true)...)
+		}
 		closeSheet := s.desk.Sheet(title, xwidget.Wide(xwidget.Frame(xwidget.Edges{
-			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Body, sumOf(stays))),
+			Top: xwidget.Inset(0, 0, look.Space16, 0, xwidget.NewText(xwidget.Body, strings.Join(summary, " "))),
 		}, grid)))
 		grid.OnActivated = func(i int) {
 			if i < len(stays) && stays[i].Imported != nil {
@@ -65,6 +78,24 @@ func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marke
 			}
 		}
 	})
+}
+
+// weekly leaves out a weekly figure that does not apply to the whole stay.
+func weekly(s marketplace.Stay, figure string) string {
+	if len(s.Earlier) > 0 {
+		return ""
+	}
+	return figure
+}
+
+func savedCell(s marketplace.Stay) xwidget.Cell {
+	switch {
+	case s.NotCapped && s.Saving() == 0:
+		return xwidget.Cell{Text: "Not capped"}
+	case s.AvgWeek <= 0:
+		return xwidget.Cell{Text: saved(s.Saving(), s.SavingUnknown())}
+	}
+	return xwidget.Cell{Text: s.Saving().String(), Secondary: weekly(s, "average "+s.AvgWeek.String())}
 }
 
 // sumOf says what the stays add up to.

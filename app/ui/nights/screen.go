@@ -2,6 +2,7 @@ package nights
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -162,9 +163,10 @@ func (s *screen) show(got figures) {
 	s.chart.SetData(labels, xwidget.Series{Name: "Provided", Values: slept})
 	s.chart.SetGhost(xwidget.Series{Name: "Including planned nights", Values: planned})
 	s.table.reload()
-	late := xwidget.NewText(xwidget.Muted, marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
-	late.Hidden = late.Content == ""
-	s.put(xwidget.VBox(look.PageGap, s.tiles.root, late,
+	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
+	about := xwidget.NewText(xwidget.Muted, strings.TrimSpace(strings.Join(notes, " ")))
+	about.Hidden = about.Content == ""
+	s.put(xwidget.VBox(look.PageGap, s.tiles.root, about,
 		xwidget.NewTitledCard("By month", s.chart), s.table.root))
 }
 
@@ -218,7 +220,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
 			"minus the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +
 			"If the rent includes bills or meals, Settle increases the average by the amount that the rent cap allows for " +
-			"them. Averages are estimates. You can see where each one comes from on the Rent cap page."},
+			"them. Each stay keeps the average from the day its rent was set. University and trust rooms above the cap are left out."},
 		{Heading: "Exports", Body: "Small numbers are hidden in exports. Figures that cover fewer than 8 people, or only " +
 			"one room or volunteer, are replaced with a star. Some other figures are also hidden, to make them harder to " +
 			"work out. Comparing exports whose dates or groups overlap can still reveal them, so check each export " +

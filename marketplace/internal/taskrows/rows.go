@@ -22,6 +22,7 @@ type Rows struct {
 	Frozen []marketplace.ID // agreements that the person sees as they were at a stop, and cannot act on
 
 	CapShortfall   rents.Shortfall
+	NewerRents     rents.Newer
 	AreaMismatches []region.Mismatch // for a coordinator
 	OwnMismatches  []region.Mismatch // of the rooms that the person hosts
 
@@ -102,7 +103,7 @@ type Booking struct {
 	ArrivedOn, LeftOn   marketplace.Date
 	Deadline            marketplace.Instant
 	NewsAt              marketplace.Instant
-	PendingAt            marketplace.Instant // see [marketplace.Booking.PendingDates]
+	PendingAt           marketplace.Instant // see [marketplace.Booking.PendingDates]
 	Held, InCall        bool
 	Overtaken           bool // it asks for nights that are confirmed for someone else
 	Disputed            bool // see [marketplace.Booking.Dispute]

@@ -5,10 +5,12 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+
+	"settle.example/settle/marketplace/internal/notelines"
 )
 
-// ImportArrival creates or updates an arrival from a row of a list. Empty cells keep the current values. It writes
-// nothing if nothing changes.
+// ImportArrival creates or updates an arrival from a row of a list. Empty cells keep the current values, and a note is
+// only added to. It writes nothing if nothing changes.
 type ImportArrival struct {
 	Facts    ArrivalFacts // Import is zero if the list has no reference for the person
 	Alias    string       // as in RecordArrival; updated when the date, the airport or the group changes
@@ -56,6 +58,7 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 		c.Facts.At = a.Facts.At
 	}
 	facts, personal := c.Facts.over(a.Facts.Unsealed(opened)), c.Personal.over(PersonalOf(opened))
+	personal.Note = notelines.Add(opened[FieldNote], c.Personal.Note)
 	if facts.Org != a.Facts.Org && c.Facts.Site == "" {
 		facts.Site = "" // it was the old organisation's
 	}

@@ -144,6 +144,7 @@ func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error
 		if name, err = past.Arrival(id, &c); len(past.Kept) > 0 {
 			c.Alias = alias(p.Reading.reference.StaffGroupLabel(marketplace.PlainGroup(c.Facts.Group)), &c.Facts)
 		}
+		p.remarkPooled(r.source, name, past)
 		r.command = c
 	case marketplace.ImportRoom:
 		var stored reimport.StoredRoom
@@ -165,6 +166,18 @@ func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error
 	}
 	p.remarkKept(r.source, name, past)
 	return err
+}
+
+// remarkPooled says where an arrival's needs or note will differ from the row's.
+func (p *Plan) remarkPooled(source *Row, name string, past *reimport.Row) {
+	if past.OthersNeeds != 0 {
+		p.remark(source, fmt.Sprintf("Settle has kept these needs for “%s”, although they are not in this list: %s. "+
+			"If they no longer apply, remove them in Settle.", name, strings.Join(past.OthersNeeds.Labels(), ", ")))
+	}
+	if past.NoteIsFull {
+		p.remark(source, fmt.Sprintf("The list’s note for “%s” has not been added, because their note in Settle would be too long. "+
+			"Shorten the note in Settle, then import the list again.", name))
+	}
 }
 
 // remarkKept says which of a row's cells were not used because they are out of date.

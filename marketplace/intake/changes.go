@@ -237,8 +237,12 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("wish about a volunteer", was.Wish, is.Wish)
 	c.text("answer about rooms for women", was.WomensRoom, is.WomensRoom)
 	c.text("reference", was.Reference, is.Reference)
-	if was.Note != is.Note {
+	switch {
+	case was.Note == is.Note:
+	case was.Note == "":
 		c.add("There is a new note.")
+	default:
+		c.add("There is a new note. The earlier note has been kept too.")
 	}
 }
 

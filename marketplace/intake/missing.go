@@ -116,7 +116,7 @@ func checkAnswers(all map[string]string) error {
 	for question, allowed := range map[string][]string{
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
 		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"},
-		AskChecked: {"yes", "no"}, AskRename: {"yes", "no"},
+		AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
 	} {
 		if said := all[question]; said != "" && !slices.Contains(allowed, said) {
 			return invalid("You cannot use “%s” for the “%s” setting. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))

@@ -160,7 +160,8 @@ type arrivalIndex struct {
 	keptAs map[int]int      // for a record that was joined, the one that stays
 	erased []int
 
-	fromStays func(arrival marketplace.ID) bool // see onlyFromStays
+	fromStays func(arrival marketplace.ID) bool            // see onlyFromStays
+	isSame    func(arrival marketplace.ID, p *person) bool // see byOtherName
 }
 
 // joined reports whether an older version merged a record into another, without saying which.
@@ -243,7 +244,7 @@ func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
 // never takes the arrival of a later row.
 var rules = []func(d *arrivalIndex, p *person) (int, bool){
 	(*arrivalIndex).byReference, (*arrivalIndex).byAddress, (*arrivalIndex).byName, (*arrivalIndex).byFormer, (*arrivalIndex).byCorrection,
-	(*arrivalIndex).byListedReference, (*arrivalIndex).byStay,
+	(*arrivalIndex).byListedReference, (*arrivalIndex).byStay, (*arrivalIndex).byOtherName,
 }
 
 // byReference matches the same reference if the name, e-mail or telephone agrees too, or the row has none. An arrival

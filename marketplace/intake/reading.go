@@ -63,6 +63,10 @@ const AskChecked = "checked"
 // AskRename is the field of Answers.All that says whether a list's spelling of a host's name replaces Settle's: "yes" or "no".
 const AskRename = "rename"
 
+// AskSamePerson is the field of Answers.All that says whether a row with an arrival's reference and contact details, but
+// another name, is about that arrival: "yes" or "no".
+const AskSamePerson = "same_person"
+
 // Reading is the interpretation of a table.
 type Reading struct {
 	Mapping Mapping

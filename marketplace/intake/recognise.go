@@ -43,6 +43,13 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 			}))
 			return only
 		}
+		d.isSame = func(arrival marketplace.ID, who *person) (same bool) {
+			err = cmp.Or(err, inspect(ctx, store, func(v marketplace.View) (err error) {
+				same, err = hadName(v, arrival, who)
+				return err
+			}))
+			return same || p.Reading.all[AskSamePerson] == "yes"
+		}
 		rows = p.recogniseArrivals(d, others, rows)
 		return rows, err
 	case marketplace.ImportRoom:
@@ -93,6 +100,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		} else {
 			elsewhere = others.whyNotNew(d, &people[i], &c)
 		}
+		other, inDoubt := d.underOtherName(&people[i])
 		switch {
 		case elsewhere != "":
 			p.reject(r.source, "trust_ods", marketplace.Refused, elsewhere)
@@ -105,6 +113,9 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		case found[i]:
 		case d.wasErased(&people[i], &c):
 			p.leaveOutErased(r.source)
+			continue
+		case inDoubt && p.Reading.all[AskSamePerson] == "":
+			p.askIfSame(r.source, &c.Personal, &known[other].Personal)
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
 			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+

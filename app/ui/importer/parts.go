@@ -196,12 +196,15 @@ func (s *screen) question(q intake.Question) fyne.CanvasObject {
 // offers returns a button for each offer in the cautions. Once it is selected, forAll can withdraw the answer.
 func (s *screen) offers() *fyne.Container {
 	row := xwidget.Flow(look.Space16)
-	for _, offer := range []struct{ field, label string }{
-		{intake.AskChecked, "Yes, my trust made these checks"}, {intake.AskRename, "Use the list’s names"},
+	for _, offer := range []struct{ field, answer, label string }{
+		{intake.AskChecked, "yes", "Yes, my trust made these checks"},
+		{intake.AskRename, "yes", "Use the list’s names"},
+		{intake.AskSamePerson, "yes", "Correct the name"},
+		{intake.AskSamePerson, "no", "Add a new person"},
 	} {
 		if slices.Contains(s.plan.Asks, offer.field) && s.b.answers.All[offer.field] == "" {
 			row.Add(xwidget.NewButton(xwidget.Secondary, offer.label, func() {
-				s.b.answers.All[offer.field] = "yes"
+				s.b.answers.All[offer.field] = offer.answer
 				s.makePlan()
 			}))
 		}
@@ -345,6 +348,10 @@ func (s *screen) forAll() fyne.CanvasObject {
 	if s.b.answers.All[intake.AskRename] != "" {
 		ask("Hosts’ names", "For names that are different in your list", intake.AskRename, "no",
 			[]xwidget.Option{{Value: "no", Label: "Keep Settle’s names"}, {Value: "yes", Label: "Use the list’s names"}})
+	}
+	if s.b.answers.All[intake.AskSamePerson] != "" {
+		ask("Different names", "For rows with the same reference and contact details", intake.AskSamePerson, "no",
+			[]xwidget.Option{{Value: "no", Label: "Add new people"}, {Value: "yes", Label: "Correct the names"}})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {
 		ask("Withdrawn or hidden rows", "This includes rows that are crossed out", intake.AskMarked, "", []xwidget.Option{

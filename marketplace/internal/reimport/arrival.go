@@ -25,19 +25,24 @@ func (r *Row) Arrival(id marketplace.ID, c *marketplace.ImportArrival) (name str
 	}
 	a := records[0]
 	history, err := r.arrivalHistory(a.ID, id)
-	if err != nil || len(history) < 2 {
+	if err != nil || len(history) < 2 && c.Facts.Needs == 0 && c.Personal.Note == "" {
 		return "", err
 	}
 	t, row := trail{}, arrivalCells{c.Facts, c.Personal}
 	if a.ID != id { // the command ignores these of a duplicate
 		row.Given, row.Family, row.Reference = "", "", ""
 	}
+	var said pooled
 	for _, e := range history {
 		cells, err := r.readArrival(t, e)
 		if err != nil {
 			return "", err
 		}
-		if cells != nil && c.DayOnly && cells.At.Date() == c.Facts.At.Date() {
+		if cells == nil {
+			continue
+		}
+		said.add(cells, r.Wrote(e.Ref))
+		if c.DayOnly && cells.At.Date() == c.Facts.At.Date() {
 			row.At = cells.At // a day without a time is the same landing
 		}
 	}
@@ -46,6 +51,7 @@ func (r *Row) Arrival(id marketplace.ID, c *marketplace.ImportArrival) (name str
 		return "", err
 	}
 	current := arrivalCellsOf(a.Facts, opened)
+	r.pool(&said, &row, current)
 	if r.keep(t, &row, current); row.At != current.At {
 		row.At = c.Facts.At
 	}

@@ -186,6 +186,10 @@ type Row struct {
 	Kept []string
 	// Unsure means that the list may have changed: nothing shows what it said about one of those details before.
 	Unsure bool
+	// OthersNeeds stay although the row leaves them out, because its list did not add them.
+	OthersNeeds marketplace.Needs
+	// NoteIsFull means that the row's note did not fit after the arrival's own.
+	NoteIsFull bool
 }
 
 // Row starts the comparison of a row about a record or member. answered is the row's timestamp, or zero.

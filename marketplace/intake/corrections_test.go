@@ -1,0 +1,71 @@
+package intake_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
+)
+
+func nurseWith(name, heading, cell string) string {
+	return "Ref,First name,Surname,Profession,Arrival date,Airport,Email," + heading +
+		"\nIR-702," + name + ",Nurse,2027-04-20T10:00,LHR,nurse@example.org," + cell
+}
+
+func (w *trust) onlyNurse() m.KnownArrival {
+	w.t.Helper()
+	all := must(w.here.KnownArrivals(w.t.Context()))(w)
+	expect.Len(w.t, all, 1)
+	return all[0]
+}
+
+func TestAListOnlyAddsToANote(t *testing.T) {
+	w := newTrust(t)
+	w.bring("arrivals", "form.csv", nurseWith("Bea,Cruz", "Comments", "Severe peanut allergy"))
+	agency := nurseWith("Bea,Cruz", "Notes", "Visa granted")
+	w.bring("arrivals", "agency.csv", agency)
+	expect.Equal(t, w.onlyNurse().Personal.Note, "Severe peanut allergy\nVisa granted")
+	expect.Equal(t, w.preview("arrivals", agency).Unchanged, 1)
+
+	full := strings.Repeat("a", m.MaxProse)
+	w.do(m.EditPersonal{Arrival: w.onlyNurse().Arrival, Edit: func(p *m.Personal) { p.Note = full }})
+	expect.Contains(t, w.bring("arrivals", "agency.csv", agency), "kept the current note")
+	expect.Contains(t, w.bring("arrivals", "agency.csv", nurseWith("Bea,Cruz", "Flight,Notes", "BA74,Tall")), "would be too long")
+	expect.Equal(t, w.onlyNurse().Personal.Note, full)
+	expect.Equal(t, w.onlyNurse().Personal.Flight, "BA74")
+}
+
+func TestAListOnlyRemovesItsOwnNeeds(t *testing.T) {
+	w := newTrust(t)
+	w.bring("arrivals", "form.csv", nurseWith("Bea,Cruz", "Allergies", "cats"))
+	for _, need := range []string{"parking", "step free"} {
+		expect.Contains(t, w.bring("arrivals", "agency.csv", nurseWith("Bea,Cruz", "Needs", need)), "kept these needs")
+		expect.Len(t, must(w.here.ArrivalDetail(t.Context(), w.onlyNurse().Arrival))(w).Needs.Names(), 2)
+	}
+}
+
+func TestAnotherNameWithTheSameReferenceIsAQuestion(t *testing.T) {
+	first, second := nurseWith("Bea,Curz", "Flight", "BA74"), nurseWith("Beatriz,Cruz", "Flight", "BA74")
+	for answer, people := range map[string]int{"yes": 1, "no": 2} {
+		w := newTrust(t)
+		w.bring("arrivals", "a.csv", first)
+		asked := w.preview("arrivals", second)
+		expect.Equal(t, asked.Asks, []string{intake.AskSamePerson})
+		expect.Len(t, asked.Rejected, 1)
+		w.all = map[string]string{intake.AskSamePerson: answer}
+		w.bring("arrivals", "a.csv", second)
+		expect.Len(t, must(w.here.KnownArrivals(t.Context()))(w), people)
+		w.all = nil
+		expect.Equal(t, w.preview("arrivals", second).Unchanged, 1)
+	}
+}
+
+func TestAnOldListKeepsACorrectedName(t *testing.T) {
+	w, list := newTrust(t), nurseWith("Bea,Curz", "Flight", "BA74")
+	w.bring("arrivals", "a.csv", list)
+	w.do(m.EditPersonal{Arrival: w.onlyNurse().Arrival, Edit: func(p *m.Personal) { p.Given, p.Family = "Beatriz", "Cruz" }})
+	expect.Contains(t, w.bring("arrivals", "a.csv", list), "kept the current name")
+	expect.Equal(t, w.onlyNurse().Personal.Family, "Cruz")
+}

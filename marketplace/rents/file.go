@@ -72,7 +72,8 @@ func (p *Proposal) applyFile(c Change) error {
 		}
 		if first, twice := seen[name]; twice {
 			if f.weekly(first) != f.weekly(row) {
-				return invalid("file", "Lines %d and %d give different rents for %s. Remove one of them.", first.Line, row.Line, name)
+				return invalid("file", "Lines %d and %d give different rents for %s. Remove one of them. %s",
+					first.Line, row.Line, name, FilesThatWork)
 			}
 			continue
 		}

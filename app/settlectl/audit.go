@@ -18,8 +18,8 @@ type auditCmd struct {
 	Kind   accesslog.Kind   `enum:",invitation,computer,role,guardian,approval,erasure,export,move,merge" default:"" placeholder:"TYPE" help:"Only show one type: invitation, computer, role, guardian, approval, erasure, export, move or merge."`
 	Person string           `placeholder:"PERSON" help:"Only show what was done by or to this member. Enter their ID."`
 	Org    organisation     `placeholder:"TRUST" help:"Only show what involves this organisation."`
-	From   marketplace.Date `placeholder:"DATE" help:"The first day to show."`
-	To     marketplace.Date `placeholder:"DATE" help:"The last day to show."`
+	From   marketplace.Date `year:"past" placeholder:"DATE" help:"The first day to show."`
+	To     marketplace.Date `year:"nearest" placeholder:"DATE" help:"The last day to show."`
 	Out    string           `placeholder:"FILE" type:"path" help:"Also save the list to a file. The name must end in .csv or .xlsx."`
 }
 

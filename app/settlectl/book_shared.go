@@ -46,7 +46,7 @@ func (c *bookAddCmd) Run(e *env) error {
 type bookRemoveCmd struct {
 	bookingArg
 	Guest   string           `required:"" placeholder:"GUEST" help:"The guest's name as the booking shows it, or the ID of their arrival."`
-	Left    marketplace.Date `placeholder:"DATE" xor:"left" help:"The date they left. Leave this out if they never stayed."`
+	Left    marketplace.Date `year:"past" placeholder:"DATE" xor:"left" help:"The date they left. Leave this out if they never stayed."`
 	OwnHome bool             `xor:"home" help:"They have found their own home, so they do not need another bed."`
 	Undo    bool             `xor:"left,home" help:"Put the guest back on the booking."`
 }

@@ -27,12 +27,12 @@ func (f declareFlags) over(d marketplace.Declaration) marketplace.Declaration {
 // safetyFlags are who vouches, and the safety checks.
 type safetyFlags struct {
 	VouchedBy  string           `placeholder:"NAME" help:"The name of someone at work who can vouch for you."`
-	Gas        marketplace.Date `placeholder:"DATE" help:"The date of the last gas safety check. You must give your guest a copy of the record."`
+	Gas        marketplace.Date `year:"past" placeholder:"DATE" help:"The date of the last gas safety check. You must give your guest a copy of the record."`
 	NoGas      bool             `help:"Confirm that there is no gas in the home."`
 	Burner     *bool            `negatable:"" help:"Whether any room used as living space has a fuel-burning boiler, stove or fire. Default: yes if the home has gas."`
-	SmokeAlarm marketplace.Date `placeholder:"DATE" help:"The date the smoke alarm was tested."`
-	COAlarm    marketplace.Date `name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if any room used as living space has a fuel-burning boiler, stove or fire."`
-	Electrical marketplace.Date `placeholder:"DATE" help:"The date of the electrician's report. Required if the guest does not share any living space with you."`
+	SmokeAlarm marketplace.Date `year:"past" placeholder:"DATE" help:"The date the smoke alarm was tested."`
+	COAlarm    marketplace.Date `year:"past" name:"co-alarm" placeholder:"DATE" help:"The date the carbon monoxide alarm was tested. Required if any room used as living space has a fuel-burning boiler, stove or fire."`
+	Electrical marketplace.Date `year:"past" placeholder:"DATE" help:"The date of the electrician's report. Required if the guest does not share any living space with you."`
 }
 
 // over applies the flags to the stored answers.
@@ -58,7 +58,7 @@ type householdFlags struct {
 type listingDeclareCmd struct {
 	roomArg
 	declareFlags
-	Since       marketplace.Date `placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
+	Since       marketplace.Date `year:"past" placeholder:"DATE" help:"The date the type of home changed. Leave this out if it has never changed."`
 	SharedSpace string           `enum:"unknown,shared,not_shared" default:"unknown" help:"Whether the guest shares a kitchen, bathroom or living room: shared or not_shared."`
 	Furnished   bool             `help:"Confirm that the room is furnished."`
 	householdFlags

@@ -17,8 +17,8 @@ import (
 
 // reportFlags are the flags that the reports of nights and of help share.
 type reportFlags struct {
-	From     marketplace.Date     `xor:"from" placeholder:"DATE" help:"The start date for the report."`
-	To       marketplace.Date     `xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
+	From     marketplace.Date     `year:"nearest" xor:"from" placeholder:"DATE" help:"The start date for the report."`
+	To       marketplace.Date     `year:"nearest" xor:"to" placeholder:"DATE" help:"The end date for the report. This date is not included."`
 	Year     financialYear        `xor:"from,to" placeholder:"YEAR" help:"Cover the NHS financial year that starts on 1 April of this year."`
 	By       marketplace.NightsBy `placeholder:"WHAT" help:"How to group the figures: month, host_org, guest_org, area or staff_group. Use commas to choose more than one."`
 	Follow   bool                 `help:"If an organisation has closed or merged, count it under the organisation that replaced it."`

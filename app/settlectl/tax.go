@@ -14,8 +14,8 @@ import (
 
 // taxCmd shows a host's own income against the Rent a Room limit.
 type taxCmd struct {
-	SharedSince marketplace.Date `xor:"share" placeholder:"DATE" help:"The date when you started sharing the rental income from your home with someone else. Your Rent a Room limit is halved from that tax year onwards."`
-	AloneSince  marketplace.Date `xor:"share" placeholder:"DATE" help:"The date you became the only person getting rental income from your home."`
+	SharedSince marketplace.Date `year:"nearest" xor:"share" placeholder:"DATE" help:"The date when you started sharing the rental income from your home with someone else. Your Rent a Room limit is halved from that tax year onwards."`
+	AloneSince  marketplace.Date `year:"nearest" xor:"share" placeholder:"DATE" help:"The date you became the only person getting rental income from your home."`
 	Home        string           `placeholder:"HOME" help:"The ID of the home, for use with --shared-since or --alone-since. You can enter just the first 6 characters. Default: the home used to work out your limit on that date."`
 	Out         string           `placeholder:"FILE" type:"path" help:"Save a statement of your rental income to this file. The file name must end in .pdf or .html."`
 	forFlag

@@ -10,6 +10,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"settle.example/settle/internal/yearless"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -17,7 +18,7 @@ import (
 // mappers read the domain's values from the command line, with the domain's own sentences for what is wrong.
 func (e *env) mappers() []kong.Option {
 	return []kong.Option{
-		mapped(e.date),
+		mappedWithTag(func(s string, tag *kong.Tag) (marketplace.Date, error) { return e.dateIn(s, tag.Get("year")) }),
 		mapped(marketplace.ParseFeatures),
 		mapped(marketplace.ParseRoles),
 		mapped(marketplace.ParseReason),
@@ -31,12 +32,16 @@ func (e *env) mappers() []kong.Option {
 
 // mapped reads values of a type with parse.
 func mapped[T any](parse func(string) (T, error)) kong.Option {
+	return mappedWithTag(func(s string, _ *kong.Tag) (T, error) { return parse(s) })
+}
+
+func mappedWithTag[T any](parse func(string, *kong.Tag) (T, error)) kong.Option {
 	return kong.TypeMapper(reflect.TypeFor[T](), kong.MapperFunc(func(ctx *kong.DecodeContext, target reflect.Value) error {
 		var s string
 		if err := ctx.Scan.PopValueInto(ctx.Value.Name, &s); err != nil {
 			return err
 		}
-		v, err := parse(s)
+		v, err := parse(s, ctx.Value.Tag)
 		if err != nil {
 			return errors.New(strings.TrimSuffix(err.Error(), "."))
 		}
@@ -46,8 +51,19 @@ func mapped[T any](parse func(string) (T, error)) kong.Option {
 }
 
 // date reads a day as people write it, day first. One without a year is the next such day.
-func (e *env) date(s string) (marketplace.Date, error) {
-	at, _, err := written.Moment(s, written.Open, e.time().In(marketplace.London))
+func (e *env) date(s string) (marketplace.Date, error) { return e.dateIn(s, "") }
+
+// dateIn is date for a flag whose year tag may be "past" or "nearest".
+func (e *env) dateIn(s, year string) (_ marketplace.Date, err error) {
+	var at time.Time
+	switch now := e.time().In(marketplace.London); year {
+	case "past":
+		at, err = yearless.Field{Max: now}.Read(s, written.Open, now)
+	case "nearest":
+		at, err = yearless.Field{}.Read(s, written.Open, now)
+	default:
+		at, _, err = written.Moment(s, written.Open, now)
+	}
 	if err != nil {
 		return 0, fmt.Errorf("%q: %w. Enter a date like 7 December 2026, 7/12/2026 or 2026-12-07", line(clip(s)), err)
 	}

@@ -8,6 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/yearless"
+	"settle.example/settle/marketplace/written"
 )
 
 var (
@@ -21,6 +23,8 @@ type DateField struct {
 	TextField
 	// Min and Max bound the date, both included; zero is no bound.
 	Min, Max time.Time
+	// Ahead takes a date without a year to be the next such day. Otherwise it is the nearest within the bounds.
+	Ahead bool
 	// Now returns the current time; nil uses the system clock.
 	Now func() time.Time
 	// OnDate is called when the date changes, with the zero time for none. It fires once the year is typed, or at the
@@ -60,9 +64,17 @@ func (f *DateField) today() time.Time {
 	return DayOf(f.Now())
 }
 
+// parse reads the text without checking the bounds.
+func (f *DateField) parse(earliest time.Time) (time.Time, error) {
+	if f.Ahead && earliest.IsZero() {
+		earliest = f.today()
+	}
+	return dayOrError(yearless.Field{Min: earliest, Max: f.Max, Soonest: f.Ahead}.Read(f.Text(), written.DayFirst, f.today()))
+}
+
 // Value returns the date, the zero time for an empty field, or an error to show in the form.
 func (f *DateField) Value() (time.Time, error) {
-	t, err := ParseDay(f.Text(), f.today())
+	t, err := f.parse(f.Min)
 	switch {
 	case errors.Is(err, ErrNoDay):
 		return time.Time{}, nil

@@ -37,11 +37,9 @@ const arrivalDate, leavingDate = "Arrival date", "Leaving date"
 func NewDateRangeField(changed func(from, to time.Time)) *DateRangeField {
 	f := &DateRangeField{OnRange: changed, nights: NewText(Muted, "")}
 	f.Arrive, f.Leave = NewDateField(nil), NewDateField(nil)
+	f.Leave.Ahead = true
 	f.Arrive.OnDate = func(t time.Time) {
-		f.Leave.Min = time.Time{}
-		if !t.IsZero() {
-			f.Leave.Min = t.AddDate(0, 0, 1)
-		}
+		f.leaveAfter(t)
 		f.changed()
 	}
 	f.Leave.OnDate = func(time.Time) { f.changed() }
@@ -54,12 +52,19 @@ func NewDateRangeField(changed func(from, to time.Time)) *DateRangeField {
 	return f
 }
 
+func (f *DateRangeField) leaveAfter(arrival time.Time) {
+	f.Leave.Min = time.Time{}
+	if !arrival.IsZero() {
+		f.Leave.Min = arrival.AddDate(0, 0, 1)
+	}
+}
+
 // Value returns the range [from, to), two zero times when both are empty, or an error to show in the form.
 func (f *DateRangeField) Value() (from, to time.Time, err error) {
 	if from, err = f.Arrive.Value(); err != nil {
 		return time.Time{}, time.Time{}, err
 	}
-	if to, err = ParseDay(f.Leave.Text(), f.Leave.today()); err != nil && !errors.Is(err, ErrNoDay) {
+	if to, err = f.Leave.parse(from); err != nil && !errors.Is(err, ErrNoDay) {
 		return time.Time{}, time.Time{}, err
 	}
 	switch {
@@ -79,6 +84,7 @@ func (f *DateRangeField) Value() (from, to time.Time, err error) {
 func (f *DateRangeField) SetValue(from, to time.Time) {
 	f.from, f.to = from, to
 	f.Arrive.SetValue(from)
+	f.leaveAfter(from)
 	f.Leave.SetValue(to)
 	f.showNights()
 }

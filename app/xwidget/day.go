@@ -71,6 +71,10 @@ func FormatDayLong(t time.Time) string {
 // from today on.
 func ParseDay(s string, today time.Time) (time.Time, error) {
 	at, _, err := written.Moment(s, written.DayFirst, DayOf(today))
+	return dayOrError(at, err)
+}
+
+func dayOrError(at time.Time, err error) (time.Time, error) {
 	switch {
 	case errors.Is(err, written.ErrEmpty):
 		return time.Time{}, ErrNoDay

@@ -40,6 +40,7 @@ func New(now func() time.Time, longestStreet int, moved, priced func()) *Questio
 		adults: xwidget.NewNumberField(1, mostResidents), children: xwidget.NewNumberField(0, mostResidents),
 		from: xwidget.NewDateField(nil), until: xwidget.NewDateField(nil),
 	}
+	q.from.Ahead, q.until.Ahead = true, true
 	q.street.MaxLength, q.postcode.MaxLength, q.postcode.Chars = longestStreet, 10, 10
 	q.postcode.OnChanged, q.rent.OnChanged = func(string) { moved() }, func(string) { priced() }
 	q.from.Now, q.until.Now = now, now

@@ -83,6 +83,7 @@ func (s *screen) recordCheck() {
 		who.SetValue("host")
 	}
 	ends := xwidget.NewDateField(nil)
+	ends.Ahead = true
 	ends.Now = s.desk.Now
 	unlimited := xwidget.NewCheckGroup([]xwidget.Option{{Value: "yes", Label: "Their right to rent has no time limit"}}, false, nil)
 	d, on := s.dayField("Date of the check", "", s.today()-400, s.today(), s.today())

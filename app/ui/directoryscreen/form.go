@@ -46,6 +46,7 @@ func (s *screen) newForm(item directory.Item) *form {
 	f.date.Now = s.desk.Now
 	f.date.SetValue(ui.DayOf(item.Date))
 	f.lastDay = xwidget.NewDateField(nil)
+	f.date.Ahead, f.lastDay.Ahead = true, true
 	f.lastDay.Now = s.desk.Now
 	f.lastDay.SetValue(ui.DayOf(item.LastDay))
 	dates := xwidget.Columns(2, 180, look.Space16, f.field("date", "Date", f.date), f.field("last_day", "Last day (optional)", f.lastDay))

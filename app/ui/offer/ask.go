@@ -112,6 +112,7 @@ func name(r marketplace.ArrivalRow) string {
 func (a *requestDialog) build(options []xwidget.Option) {
 	a.who = xwidget.NewSelect("Select a person", options, func(xwidget.Option) { a.chosen() })
 	a.on = xwidget.NewDateField(nil)
+	a.on.Ahead = true
 	a.on.Now = a.s.desk.Now
 	a.at = xwidget.NewClockField()
 	a.note = xwidget.NewTextArea(3, marketplace.MaxProse)

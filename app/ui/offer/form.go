@@ -124,6 +124,7 @@ func (f *form) build() {
 	f.contactBox = xwidget.Columns(2, 280, look.Space16, f.contact.Phone, f.contact.Email)
 	f.from = xwidget.NewDateField(func(time.Time) { f.touch() })
 	f.until = xwidget.NewDateField(func(time.Time) { f.touch() })
+	f.from.Ahead, f.until.Ahead = true, true
 	f.from.Now, f.until.Now = now, now
 	f.language = xwidget.NewLookup("Add a language", f.suggest, f.add)
 	f.spoken = xwidget.Flow(look.Space8)

@@ -79,6 +79,7 @@ func (s *screen) editPledge(title string, p marketplace.Pledge) {
 		}
 	}
 	text, owner, due := xwidget.NewTextArea(3, marketplace.MaxLine), selectOf("", owners, p.Owner.String()), xwidget.NewDateField(nil)
+	due.Ahead = true
 	text.SetText(p.Text)
 	due.Now = s.desk.Now
 	due.SetValue(ui.DayOf(p.Due))

@@ -94,6 +94,7 @@ func (s *screen) changeLimit(w *match.Workload) {
 
 func (s *screen) addDaysAway(w *match.Workload) {
 	first, last := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
+	first.Ahead, last.Ahead = true, true
 	first.Now, last.Now = s.desk.Now, s.desk.Now
 	firstField := xwidget.NewField("First day away", "", first)
 	lastField := xwidget.NewField("Last day away", "Leave this blank to add a single day", last)

@@ -24,11 +24,16 @@ func (c *BookingChange) StateAt(now Instant) ChangeState {
 // OpenChange returns the proposed change that waits for an answer now, the newest first.
 func (b *Booking) OpenChange(now Instant) (*BookingChange, bool) {
 	for i := len(b.Changes) - 1; i >= 0; i-- {
-		if c := &b.Changes[i]; c.StateAt(now) == ChangeOpen {
+		if c := &b.Changes[i]; c.StateAt(now) == ChangeOpen && b.CanTake(c) {
 			return c, true
 		}
 	}
 	return nil, false
+}
+
+// CanTake reports whether a change could still take effect. Once a booking has ended, only the rent of its nights can.
+func (b *Booking) CanTake(c *BookingChange) bool {
+	return b.State.Open() || !c.RentFrom.IsZero() && b.stay(nil).Nights() > 0
 }
 
 // ended reports whether the booking no longer needs its nights, and from which date; zero means all of them. It returns

@@ -43,6 +43,15 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 	if err := c.check(v, r, b, now); err != nil {
 		return nil, err
 	}
+	switch plain := b.Corrected.plainWeek; {
+	case plain == 0:
+	case c.Week == b.Week:
+		c.Week = plain
+	case c.Dates == b.Dates:
+		return r.repricing(v, b, c.Side, c.Week, now.Date())
+	default:
+		return nil, Errorf(Invalid, "This booking’s rent has been corrected, so change the dates and the rent separately.").On("rent")
+	}
 	deadline := civilAfter(now + Instant(answerTime.Seconds()))
 	if c.Dates.From > now.Date() {
 		deadline = answerBy(now, min(c.Dates.From, max(b.Dates.From, now.Date()+1)))
@@ -53,11 +62,14 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	state := b.StateAt(now)
 	if state != StateAccepted && state != StateConfirmed && state != StateArrived {
+		if c.Week != b.Week && !b.ArrivedOn.IsZero() {
+			correct := CorrectBooking{Booking: b.ID, Week: c.Week}
+			return b.stateError(now).Instead(v, Way{Label: "Correct this booking", Say: "If the rent was wrong, correct the booking.", Do: correct})
+		}
 		return b.refuse(v, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
-		return Errorf(Refused, "There is already a proposed change for the dates %s. It expires on %s. "+
-			"Answer or withdraw that change first.", open.Facts.Dates, open.Facts.Deadline)
+		return open.refuseAnother()
 	}
 	if err := checkDates(c.Dates); err != nil {
 		return err
@@ -81,6 +93,11 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
 	return r.checkNewDates(v, b, c.Dates)
+}
+
+func (c *BookingChange) refuseAnother() error {
+	return Errorf(Refused, "There is already a proposed change for the dates %s. It expires on %s. "+
+		"Answer or withdraw that change first.", c.Facts.Dates, c.Facts.Deadline)
 }
 
 // checkNewDates lets a stay with a stopped or unapproved host be shortened, but not extended.
@@ -135,6 +152,9 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 		if err := refuseAnswerFor(v, r.Facts.Host); err != nil {
 			return nil, err
 		}
+	}
+	if !change.RentFrom.IsZero() {
+		return []Draft{{Fact: &RepricingAnswered{Room: r.ID, Booking: b.ID, Change: change.ID, Agree: c.Agree}}}, nil
 	}
 	if c.Agree {
 		if err := r.checkNewDates(v, b, change.Facts.Dates); err != nil {
@@ -298,14 +318,15 @@ func (b *Booking) LateWithdrawal() Step {
 }
 
 // LastSurprise returns the last step that the other side did not expect: a note of other nights or other guests, an
-// undoing, or an early end of what was agreed. It is zero where there is none.
+// undoing, a correction, or an early end of what was agreed. It is zero where there is none.
 func (b *Booking) LastSurprise() (step Step, noted bool) {
 	ended := !b.AcceptedAt.IsZero() && slices.Contains([]BookingState{StateCancelled, StateWithdrawn, StateMoved, StateEndedEarly, StateNoShow}, b.State)
-	if !ended && b.Noted == nil && b.GuestsChanged.At.IsZero() && b.undo.step.At.IsZero() {
+	if !ended && b.Noted == nil && b.GuestsChanged.At.IsZero() && b.undo.step.At.IsZero() && b.Corrected.step.At.IsZero() {
 		return Step{}, false
 	}
 	for _, s := range slices.Backward(b.Trail) {
-		if noted := strings.HasPrefix(s.What, notedStep) || s == b.GuestsChanged || s == b.undo.step; noted || ended && s.Ref == b.ending {
+		noted := strings.HasPrefix(s.What, notedStep) || s == b.GuestsChanged || s == b.undo.step || s == b.Corrected.step
+		if noted || ended && s.Ref == b.ending {
 			return s, noted
 		}
 	}

@@ -55,6 +55,8 @@ type RequestBooking struct {
 	Note     string
 	Booking  ID // a draft to send; the fields above may then be empty
 	Instead  ID // the booking that this one replaces; they may overlap
+
+	PastWeek Pence // the rent of past nights, as in [NoteStay]
 }
 
 // Decide implements [Command].
@@ -67,7 +69,7 @@ func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 	}
 	over, ahead := c.split(DateOf(v.Now()))
 	if over.Nights() > 0 && ahead.Nights() <= 0 {
-		return NoteStay{Room: r.ID, Arrivals: c.Arrivals, Nights: over, Note: c.Note}.Decide(v)
+		return NoteStay{Room: r.ID, Arrivals: c.Arrivals, Nights: over, Note: c.Note, Week: c.PastWeek}.Decide(v)
 	}
 	p, err := newParty(v, c.Arrivals)
 	if err != nil {
@@ -109,7 +111,7 @@ func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 		}
 	}
 	if over.Nights() > 0 {
-		d, err := p.note(v, r, over, c.Note)
+		d, err := p.note(v, r, over, c.PastWeek, c.Note)
 		if err != nil {
 			return nil, err
 		}

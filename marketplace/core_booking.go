@@ -49,8 +49,8 @@ type Booking struct {
 	ending Ref  // the entry that ended it
 	waits  bool // the keeper's acceptance holds nights but depends on missing entries
 
-	claimedAt  Instant // of Claim
-	notChanged PendingDates  // the last change, if its nights were taken
+	claimedAt  Instant      // of Claim
+	notChanged PendingDates // the last change, if its nights were taken
 
 	GuestsLeft    []GuestLeft // who has been taken off a shared booking; see Guests
 	GuestsChanged Step        // the last change to that
@@ -60,7 +60,8 @@ type Booking struct {
 	reports       stayReports
 	withdrawnLate Step // a withdrawal that was written before its computer had heard of the confirmation
 
-	RentChangedAt Instant `json:"-"`
+	RentChangedAt Instant     `json:"-"`
+	Corrected     Corrections `json:"-"`
 }
 
 // Step is one step of a booking's history: who did what, when.
@@ -294,6 +295,8 @@ type BookingChange struct {
 	AgreedOn Date // its rent holds from this night on
 	agreedBy ID
 	agreedAt Instant
+
+	RentFrom Date `json:"-"` // as in [BookingRepriced]; zero for an ordinary change
 }
 
 // changeOf locates a proposed change by its booking and index.
@@ -424,6 +427,7 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 	c.State, b.notChanged = ChangeInEffect, PendingDates{}
 	if c.Facts.Week != b.Week {
 		b.RentChangedAt = e.Clock.Instant()
+		f.followRent(b, c)
 	}
 	b.Dates, b.Earlier = fact.Dates, b.rentsBefore(c.Facts.Week, c.AgreedOn)
 	if came := b.stay(f.notes[b.ID]).From; !came.IsZero() && came < b.Dates.From { // the guest came while the change waited
@@ -434,7 +438,7 @@ func (f *roomFold) applyChange(e *Entry, fact *KeeperChanged) (Outcome, string) 
 		b.Cap = policy
 	}
 	b.Week = c.Facts.Week
-	b.step(e, f.writer(e), "changed the booking to "+b.Dates.String()+" at "+b.Week.Week())
+	b.step(e, f.writer(e), "changed the booking to "+b.Dates.String()+" at "+f.rentsOf(b).week.Week())
 	b.Trail[len(b.Trail)-1].DecidedBy = c.agreedBy
 	return Applied, ""
 }

@@ -48,6 +48,14 @@ func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine b
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.guestLeft(e, b, a, fact) })
 	case *StayUndone:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string { return f.undoStay(e, b, a, fact) })
+	case *StayCorrected:
+		outcome, why = f.act(e, fact.Booking, SideGuest, func(b *Booking, a Actor) string { return b.correctStay(e, a, fact) })
+	case *BookingRepriced:
+		outcome, why = f.reprice(e, fact)
+	case *RepricingAnswered:
+		outcome, why = f.answerRepricing(e, fact)
+	case *BookingReinstated:
+		outcome, why = f.reinstate(e, fact)
 	case *KeeperRefusedUndo:
 		outcome, why = f.refuseUndo(e, fact)
 	case *BookingWayIn:

@@ -8,6 +8,7 @@ type Room struct {
 	Cap          Ref       // the policy version that it was priced under
 	Prices       []Pence   // every rent that it has had, oldest first
 	PriceCaps    []Ref     // the policy version of each price
+	pricedOn     []Date    // the day of each price
 	State        RoomState // draft, live, paused, suspended or retired as stored; see StateAt
 	Reason       Reason    // why suspended
 	ListedAt     Instant

@@ -56,6 +56,8 @@ type roomFold struct {
 	noted       []noteAt               // in the order of folding
 	fits        map[Ref]roomFit        // see noteFit
 	judged      map[ID]uint8           // how a booking's acceptances are judged: a bit for each Outcome among them
+
+	repricings map[*Booking]*repricing
 }
 
 // findBirth returns the index of the entry that the room's id derives from, or −1.
@@ -112,7 +114,7 @@ func (f *roomFold) createRoom(index int) bool {
 	case unpriced:
 		f.unproven[fact.Week] = true
 	case fact.Week > 0:
-		r.price(fact.Week, fact.Cap)
+		r.price(fact.Week, fact.Cap, e.date())
 	}
 	if fact.Live && !unpriced {
 		r.State = RoomLive
@@ -220,6 +222,7 @@ func (f *roomFold) finish() {
 		}
 	}
 	f.countNights()
+	f.overlayRents()
 	blocks := slices.Clone(f.occ.blocks)
 	for _, n := range f.occ.nights {
 		if f.bookings[n.booking] == nil { // its request is missing, but the nights are still taken

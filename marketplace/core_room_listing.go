@@ -156,7 +156,7 @@ func (f *roomFold) changeListing(e *Entry, actor Actor) (Outcome, string) {
 			f.unproven[fact.Week] = f.unproven[fact.Week] || outcome == Waiting
 			return outcome, why
 		}
-		r.price(fact.Week, fact.Cap)
+		r.price(fact.Week, fact.Cap, e.date())
 		r.ConfirmedOn = max(r.ConfirmedOn, on)
 	case *RoomReconfirmed:
 		if !fact.On.Valid() || fact.On > on {
@@ -266,8 +266,8 @@ func (f *roomFold) askToBlock(e *Entry, actor Actor, fact *RoomBlockAsked, on Da
 	return Applied, ""
 }
 
-func (r *Room) price(week Pence, policy Ref) {
-	r.Week, r.Cap = week, policy
+func (r *Room) price(week Pence, policy Ref, on Date) {
+	r.Week, r.Cap, r.pricedOn = week, policy, append(r.pricedOn, on)
 	r.Prices, r.PriceCaps = append(r.Prices, week), append(r.PriceCaps, policy)
 }
 

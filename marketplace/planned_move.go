@@ -172,6 +172,9 @@ func (r *Room) takeOverDue(v View) ([]Draft, error) {
 		if old.Week < b.Week {
 			discount, _ := ProposeChange{Booking: b.ID, Side: SideGuest, Week: old.Week}.Decide(dryRun{v}) // the bed matters more
 			due = append(due, discount...)
+		} else if old.Week > b.Week {
+			corrected, _ := r.repricing(dryRun{v}, b, SideGuest, old.Week, MinDate)
+			due = append(due, corrected...)
 		}
 		return due, err
 	}

@@ -214,6 +214,7 @@ type NoteStay struct {
 	Arrivals []ID
 	Nights   Range
 	Note     string
+	Week     Pence // zero is the rent that was listed on the first night
 }
 
 // Decide implements [Command].
@@ -238,7 +239,7 @@ func (c NoteStay) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	d, err := p.note(v, r, c.Nights, c.Note)
+	d, err := p.note(v, r, c.Nights, c.Week, c.Note)
 	if err != nil {
 		return nil, err
 	}
@@ -262,7 +263,7 @@ func (c *RequestBooking) split(today Date) (over, ahead Range) {
 }
 
 // note drafts a StayNoted for past nights that were agreed outside Settle, for example by telephone.
-func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) {
+func (p *party) note(v View, r *Room, nights Range, week Pence, text string) (Draft, error) {
 	today := DateOf(v.Now())
 	switch {
 	case nights.From < today-maxNoteAge:
@@ -281,6 +282,9 @@ func (p *party) note(v View, r *Room, nights Range, text string) (Draft, error) 
 	}
 	d, err := p.draft(v, r, nights, text)
 	if err != nil {
+		return Draft{}, err
+	}
+	if p.facts.Week, err = r.pastRent(v, week, nights.From); err != nil {
 		return Draft{}, err
 	}
 	p.facts.Deadline = InstantOf(v.Now())

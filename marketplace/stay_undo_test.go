@@ -26,7 +26,7 @@ func (p *planned) olderRoom() *m.Room {
 	var entries []*m.Entry
 	for _, w := range p.Written() {
 		switch w.Entry.Fact.(type) {
-		case *m.StayUndone, *m.KeeperRefusedUndo:
+		case *m.StayUndone, *m.KeeperRefusedUndo, *m.BookingRepriced, *m.RepricingAnswered:
 		default:
 			if w.Entry.Subject == p.RoomIDs()[0] {
 				entries = append(entries, w.Entry)

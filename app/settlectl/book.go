@@ -32,6 +32,7 @@ type bookCmd struct {
 	Remove    bookRemoveCmd    `cmd:"" help:"Take one guest off a shared booking, or put them back. The booking continues for the others."`
 	Keep      bookKeepCmd      `cmd:"" help:"Record that the room still suits the guest after their needs or the listing changed. The host sees the new needs."`
 	Change    bookChangeCmd    `cmd:"" help:"Propose new dates or a new rent, or accept or decline a proposed change."`
+	Correct   bookCorrectCmd   `cmd:"" help:"Correct the dates, the rent or who pays. You can also reinstate a booking, or remove a stay that never happened."`
 	Checked   bookCheckedCmd   `cmd:"" help:"Record a right to rent check for one adult. The host must keep a dated copy of the evidence."`
 	Adults    bookAdultsCmd    `cmd:"" help:"Record how many adults are moving in. Each adult needs a right to rent check."`
 	Agreement bookAgreementCmd `cmd:"" help:"Create a lodger agreement for the host and guest to sign."`
@@ -108,16 +109,22 @@ type bookRequestCmd struct {
 	Note    string           `help:"A note for the host."`
 	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
 	Instead string           `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
+
+	Rent marketplace.Pence `placeholder:"AMOUNT" help:"The weekly rent of nights in the past, such as £95. Default: the rent that was listed on the first night."`
 }
 
 // Run asks for it.
 func (c *bookRequestCmd) Run(e *env) error {
+	isPast := !c.Draft && c.Arrive < marketplace.DateOf(e.time())
+	if c.Rent != 0 && !isPast {
+		return usageError{errors.New("--rent is only for nights in the past. A request uses the listed rent")}
+	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		room, err := e.room(s, c.Room)
 		if err != nil {
 			return err
 		}
-		request := marketplace.RequestBooking{Room: room, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, Note: c.Note}
+		request := marketplace.RequestBooking{Room: room, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, Note: c.Note, PastWeek: c.Rent}
 		for _, typed := range c.Arrival {
 			id, err := e.arrival(s, typed)
 			if err != nil {
@@ -140,6 +147,11 @@ func (c *bookRequestCmd) Run(e *env) error {
 		receipt, err := e.do(s, command)
 		if err != nil {
 			return err
+		}
+		if isPast {
+			if err := e.sayPastRent(s, receipt.Began[len(receipt.Began)-1]); err != nil {
+				return err
+			}
 		}
 		mail := ""
 		if !c.Draft {
@@ -312,12 +324,12 @@ func (c *bookReleaseCmd) Run(e *env) error {
 
 // nightFlag is the first night of a stay.
 type nightFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. Default: tonight (or last night, if you run the command in the early hours of the morning)."`
+	On marketplace.Date `year:"nearest" placeholder:"DATE" help:"The first night the guest stayed. This can be in the past. Default: tonight (or last night, if you run the command in the early hours of the morning)."`
 }
 
 // onFlag is the day on which something happened.
 type onFlag struct {
-	On marketplace.Date `placeholder:"DATE" help:"The date this happened. Default: today."`
+	On marketplace.Date `year:"nearest" placeholder:"DATE" help:"The date this happened. Default: today."`
 }
 
 // bookArrivedCmd records that the guest came.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/correction"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -14,7 +15,7 @@ import (
 type closeCmd struct {
 	Arrival string             `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
 	Reason  marketplace.Reason `default:"arrival_cancelled" placeholder:"REASON" help:"${reasons} Every reason ends their support, even found_own_home. To record a home and continue their support, use: settlectl journey home ARRIVAL --own"`
-	On      marketplace.Date   `placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
+	On      marketplace.Date   `year:"past" placeholder:"DATE" help:"With --reason left, the date they left the trust. This is not encrypted. Default: today."`
 	Why     string             `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
 
@@ -40,6 +41,12 @@ func (c *closeCmd) Run(e *env) error {
 		if _, err := e.doExplained(s, command); err != nil {
 			return err
 		}
+		if c.Reason == marketplace.ReasonAddedByMistake {
+			for _, stay := range correction.StaysOf(&d) {
+				e.say("Their stay in %s still counts in reports and rent owed. If it never happened, run:\n    %s",
+					line(stay.Words), commandLine(stay.Remove))
+			}
+		}
 		shared, err := e.sharedRooms(s, &d)
 		if err != nil {
 			return err
@@ -57,6 +64,8 @@ func (c *closeCmd) Run(e *env) error {
 				p.f("This ends their support, including any buddy. To record their home and continue their support instead, run:\n")
 				p.f("    settlectl reopen %[1]s\n    settlectl journey home %[1]s --own\n", short(id))
 				p.f("You will then need to ask their volunteers again.\n")
+			case marketplace.ReasonAddedByMistake:
+				p.f("%s was added by mistake. Their record has been closed.\n", line(d.Name))
 			default:
 				p.f("%s is not coming. Their record has been closed.\n", line(d.Name))
 			}

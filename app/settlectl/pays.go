@@ -118,10 +118,27 @@ func printDefaults(e *env, facts marketplace.PaymentFacts) error {
 // bookPaysCmd shows or sets who pays for one stay.
 type bookPaysCmd struct {
 	bookingArg
+	stayTermsFlags
+}
+
+// stayTermsFlags change who pays for one stay.
+type stayTermsFlags struct {
 	Payer string `enum:",guest,trust,default" default:"" placeholder:"guest|trust|default" help:"Who pays the rent. If you choose “trust”, the trust pays for every night unless you use --nights or --until."`
 	termsFlags
 	Until   marketplace.Date   `placeholder:"DATE" help:"The last night that the trust pays for."`
 	Deposit *marketplace.Pence `placeholder:"AMOUNT" help:"The deposit that the host has asked for, such as £100 (or 10000 in pence). Use 0 to remove it."`
+}
+
+// change returns nil if no flag was given.
+func (f stayTermsFlags) change(stay payment.Stay) (marketplace.Command, error) {
+	terms, given, err := f.apply(stay.Terms, f.Payer, f.Until)
+	if err != nil || !given && f.Deposit == nil {
+		return nil, err
+	}
+	if !given && !stay.Own {
+		terms = marketplace.PaymentTerms{} // a deposit alone does not end the default
+	}
+	return payment.Set{Booking: stay.Booking, Terms: terms, Deposit: *cmp.Or(f.Deposit, &stay.Deposit)}, nil
 }
 
 // Run changes what the flags say, and shows the result.
@@ -139,15 +156,12 @@ func (c *bookPaysCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		terms, given, err := c.apply(stay.Terms, c.Payer, c.Until)
+		change, err := c.change(stay)
 		if err != nil {
 			return err
 		}
-		if !given && !stay.Own {
-			terms = marketplace.PaymentTerms{} // a deposit alone does not end the default
-		}
-		if given || c.Deposit != nil {
-			if _, err = e.do(s, payment.Set{Booking: id, Terms: terms, Deposit: *cmp.Or(c.Deposit, &stay.Deposit)}); err != nil {
+		if change != nil {
+			if _, err = e.do(s, change); err != nil {
 				return err
 			}
 			if stay, err = payment.Read(e.ctx, s, &b); err != nil {

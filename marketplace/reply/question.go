@@ -187,6 +187,9 @@ func ofBooking(b *marketplace.Booking, now marketplace.Instant) *question {
 
 func ofChange(booking marketplace.ID, c *marketplace.BookingChange, now marketplace.Instant) *question {
 	q := &question{about: booking, change: c.ID, booking: true, summary: "Proposed change: " + c.Facts.Dates.String() + "."}
+	if !c.RentFrom.IsZero() {
+		q.summary = "Proposed rent: " + marketplace.RentFromNight(c.Facts.Week, c.RentFrom) + "."
+	}
 	switch c.StateAt(now) {
 	case marketplace.ChangeOpen:
 		q.closed = "You cannot record an answer to this change. View the booking to find out why."

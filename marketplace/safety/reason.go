@@ -20,6 +20,9 @@ func (c guarded) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		err = refuseUnsafe(v, drafts)
 	}
 	left, _ := c.Command.(marketplace.MarkLeft)
+	if correction, ok := c.Command.(marketplace.CorrectBooking); ok {
+		left = correction.Departure()
+	}
 	if err == nil && left.Reason == marketplace.ReasonOther && !left.DropReason && !left.Booking.IsZero() {
 		err = keepPrivateReason(v, left.Booking, drafts)
 	}

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/correction"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/travel"
 )
@@ -243,6 +244,7 @@ func (s *screen) closeArrival() {
 	reason := xwidget.NewRadioGroup([]xwidget.Option{
 		{Value: marketplace.ReasonArrivalCancelled.String(), Label: marketplace.ReasonArrivalCancelled.Label()},
 		{Value: marketplace.ReasonLeft.String(), Label: "Has left the trust"},
+		{Value: marketplace.ReasonAddedByMistake.String(), Label: marketplace.ReasonAddedByMistake.Label()},
 		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
 	}, nil)
 	likeliest := marketplace.ReasonArrivalCancelled
@@ -270,10 +272,27 @@ func (s *screen) closeArrival() {
 			if len(told) > 0 {
 				done += " Settle will notify " + strings.Join(told, ", ") + "."
 			}
+			if stays := correction.StaysOf(&s.detail); why == marketplace.ReasonAddedByMistake && len(stays) > 0 {
+				dismiss()
+				s.closeWithStays(close, stays, done)
+				return false
+			}
 			s.desk.Act(close, done, nil)
 			return true
 		}},
 		ui.Verb{Text: "Go back", Kind: xwidget.Secondary})
+}
+
+// closeWithStays offers to remove the stays of a record that was added by mistake.
+func (s *screen) closeWithStays(closing marketplace.CloseArrival, stays []correction.Stay, toast string) {
+	var all []marketplace.Command
+	body := "These stays would still count in reports and rent owed, so closing the record will remove them:\n"
+	for _, stay := range stays {
+		all, body = append(all, stay.Remove), body+"\n"+stay.Words
+	}
+	body += "\n\nIf someone did stay, go back and choose another reason."
+	q := ui.Question{Title: "Remove their stays too?", Body: body, Verb: "Remove stays and close", Keep: "Go back", Destructive: true}
+	s.desk.Ask(q, func() { s.desk.Act(marketplace.Batch{Commands: append(all, closing)}, toast, nil) })
 }
 
 // Help says what the page is for.

@@ -32,10 +32,6 @@ var acts = map[marketplace.BookingAction]act{
 	marketplace.ActNoShow:   {"Record no-show", false, (*screen).noShow},
 	marketplace.ActMove:     {"Move to another room", false, (*screen).move},
 	marketplace.ActPropose:  {"Propose a change", false, (*screen).propose},
-
-	marketplace.ActUndoArrived: {"Undo arrival", false, (*screen).undoArrival},
-	marketplace.ActUndoLeft:    {"Undo departure", false, (*screen).undoDeparture},
-	marketplace.ActUndoNoShow:  {"Undo no-show", false, (*screen).undoNoShow},
 }
 
 // buttons returns the allowed actions, the likeliest first and primary. Changes and right to rent checks have separate
@@ -44,7 +40,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 	var all []fyne.CanvasObject
 	for i, name := range s.inOrder() {
 		a, ok := acts[name]
-		if !ok {
+		if !ok || s.repeats(name) {
 			continue
 		}
 		kind := xwidget.Secondary
@@ -57,12 +53,20 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		if name == marketplace.ActMove && len(s.b.MovedGuests) > 0 && !s.mayRehouse() {
 			a.label = "Record move"
 		}
-		if corrects := s.correctionLabel(name); corrects != "" {
-			a.label = corrects
+		if name == marketplace.ActArrived && s.today() < s.b.Dates.From {
+			a.label = "Record early arrival"
 		}
 		all = append(all, xwidget.NewButton(kind, a.label, func() { a.do(s) }))
 	}
-	return s.withLinks(append(all, s.sharedButtons()...))
+	if s.b.reinstated {
+		view := func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.Corrected.ReinstatedAs)) }
+		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "View new booking", view)}
+	}
+	all = s.withLinks(append(all, s.sharedButtons()...))
+	if len(s.slips()) > 0 {
+		all = append(all, xwidget.NewButton(xwidget.Secondary, correctLabel, s.correct))
+	}
+	return all
 }
 
 // withLinks adds the buttons that lead to other pages.
@@ -105,23 +109,10 @@ func (s *screen) packIsNext() bool {
 	return s.b.State == marketplace.StateConfirmed && s.b.Gap.Kind == 0 && !s.mustAnswer() && !slices.ContainsFunc(s.inOrder(), s.primary)
 }
 
-// correctionLabel returns the label of an action that corrects an earlier one, or "".
-func (s *screen) correctionLabel(a marketplace.BookingAction) string {
-	switch {
-	case a == marketplace.ActArrived && s.b.State == marketplace.StateConfirmed && s.today() < s.b.Dates.From:
-		return "Record early arrival"
-	case a == marketplace.ActArrived && !s.b.State.Open() && s.b.ArrivedOn.IsZero():
-		return "Record arrival"
-	case a == marketplace.ActLeft && s.b.LeftOn.IsZero():
-		return ""
-	case a == marketplace.ActArrived && s.b.State == marketplace.StateArrived:
-		return "Correct arrival date"
-	case a == marketplace.ActArrived && s.b.State != marketplace.StateConfirmed:
-		return "Correct arrival date"
-	case a == marketplace.ActLeft && s.b.State != marketplace.StateArrived:
-		return "Correct leaving date"
-	}
-	return ""
+// repeats reports whether an action would record a date again. The correction form does that.
+func (s *screen) repeats(a marketplace.BookingAction) bool {
+	return a == marketplace.ActArrived && (s.b.State == marketplace.StateArrived || !s.b.ArrivedOn.IsZero()) ||
+		a == marketplace.ActLeft && !s.b.LeftOn.IsZero()
 }
 
 // inOrder sorts the primary action first, and those that end a booking early last.
@@ -142,7 +133,10 @@ func (s *screen) inOrder() []marketplace.BookingAction {
 
 // primary reports whether an action is the expected one now. Leaving is always allowed, but primary only once it is due.
 func (s *screen) primary(a marketplace.BookingAction) bool {
-	return acts[a].primary && s.correctionLabel(a) == "" && (a != marketplace.ActLeft || s.today() >= s.b.Dates.To)
+	if a == marketplace.ActArrived {
+		return s.b.State == marketplace.StateConfirmed && s.today() >= s.b.Dates.From
+	}
+	return acts[a].primary && !s.repeats(a) && (a != marketplace.ActLeft || s.today() >= s.b.Dates.To)
 }
 
 // mustAnswer reports whether a change awaits this user's answer, which is then the primary button.

@@ -205,7 +205,7 @@ func reasonsOf(side marketplace.Side) []marketplace.Reason {
 
 // cancelling says what a cancellation means, by how near the first night is.
 func (s *screen) cancelling() string {
-	text := "You cannot undo this. The nights will become available for other guests."
+	text := "The nights will become available for other guests."
 	if n := int(s.b.Dates.From - s.today()); n >= 0 && n <= 14 && !s.b.Clearance.Stopped {
 		return fmt.Sprintf("The stay starts %s. %s %s", standing.Day(s.today(), s.b.Dates.From), text, s.phoneToo())
 	}

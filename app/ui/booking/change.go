@@ -36,7 +36,13 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label),
 			xwidget.InColumn("Current", xwidget.NewText(xwidget.Body, is)), xwidget.InColumn("Proposed", t))
 	}
-	rent := s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
+	total, rent := s.b.Total, s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
+	nights, newNights, week := s.b.WholeStay(), s.stayIf(c.Facts.Dates), s.b.Week.Week()
+	if !c.RentFrom.IsZero() {
+		nights, total = s.b.Fold.Counted(s.now())
+		newNights, rent = s.b.Fold.After(c, s.today()).Counted(s.now())
+		week = s.b.Fold.Rents()
+	}
 	who := "Guest’s proposed change"
 	if c.Facts.Side == marketplace.SideHost {
 		who = "Host’s proposed change"
@@ -46,9 +52,14 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	}
 	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Current booking"), xwidget.NewText(xwidget.Caption, who)),
 		xwidget.NewRule(),
-		line("Nights", listing.Dates(s.b.WholeStay()), listing.Dates(s.stayIf(c.Facts.Dates))), line("Rent", s.b.Week.Week(), c.Facts.Week.Week()), line("Total", s.b.Total.String(), rent.String()))
+		line("Nights", listing.Dates(nights), listing.Dates(newNights)),
+		line("Rent", week, marketplace.RentFromNight(c.Facts.Week, c.RentFrom)),
+		line("Total", total.String(), rent.String()))
 	text := fmt.Sprintf("The booking will stay the same until the change is accepted. "+
-		"The proposal will expire if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline)) + s.rentFrom(c.Facts.Week)
+		"The proposal will expire if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline))
+	if c.RentFrom.IsZero() {
+		text += s.rentFrom(c.Facts.Week)
+	}
 	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
 	buttons := xwidget.Flow(look.Space8)
 	if s.can(marketplace.ActAgree) {
@@ -75,6 +86,10 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 }
 
 func (s *screen) agree(c *marketplace.BookingChange) {
+	if !c.RentFrom.IsZero() {
+		s.agreeRent(c)
+		return
+	}
 	terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
 	body := []fyne.CanvasObject{paragraph(terms + s.rentFrom(c.Facts.Week))}
 	warning := s.b.ExtensionWarning(c.Facts.Dates, s.today())
@@ -87,6 +102,14 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 			"receives your answer.",
 		body:    body,
 		command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, warning)),
+	})
+}
+
+func (s *screen) agreeRent(c *marketplace.BookingChange) {
+	_, total := s.b.Fold.After(c, s.today()).Counted(s.now())
+	body := fmt.Sprintf("The rent will be %s. The total will be %s.", marketplace.RentFromNight(c.Facts.Week, c.RentFrom), total)
+	s.desk.Ask(ui.Question{Title: "Accept this rent?", Body: body, Verb: "Accept change", Keep: "Not yet"}, func() {
+		s.desk.Act(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, "The rent has been updated.", nil)
 	})
 }
 

@@ -1,9 +1,7 @@
 package booking
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -46,14 +44,12 @@ func (s *screen) arrived() {
 	last := s.today()
 	d, on := s.dayField("When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter "+
 		"the day before.", last-maxCorrectionDays, last,
-		cmp.Or(s.b.ArrivedOn, min(s.b.Dates.From, marketplace.NightOf(s.now()))))
-	title, verb, keep, note := "Record that "+s.guest()+" arrived", "Record arrival", "Not yet", " You can correct the date later."
-	if !s.b.ArrivedOn.IsZero() {
-		title, verb, keep, note = "Correct the arrival date for "+s.guest(), "Save date", "Cancel", ""
-	}
+		min(s.b.Dates.From, marketplace.NightOf(s.now())))
 	s.ask(question{
-		title: title, verb: verb, kind: xwidget.Primary, keep: keep, toast: "You have recorded that " + s.guest() + " arrived.",
-		body: []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter." + note), on}, fields: []field{{"on", on}},
+		title: "Record that " + s.guest() + " arrived", verb: "Record arrival", kind: xwidget.Primary, keep: "Not yet",
+		toast:  "You have recorded that " + s.guest() + " arrived.",
+		body:   []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter. You can correct the date later."), on},
+		fields: []field{{"on", on}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)
 			return marketplace.MarkArrived{Booking: s.b.Booking, On: day}, ok
@@ -63,12 +59,9 @@ func (s *screen) arrived() {
 
 // left asks for the day of leaving, and for a reason if it is early.
 func (s *screen) left() {
-	suggested := cmp.Or(s.b.LeftOn, min(s.today(), s.b.Dates.To))
+	suggested := min(s.today(), s.b.Dates.To)
 	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
 	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideHost })
-	if !s.b.LeftOn.IsZero() && slices.Contains(leaveReasons, s.b.Fold.Reason) {
-		choose.SetValue(s.b.Fold.Reason.String())
-	}
 	d, on := s.dayField("When did they leave?", "Enter the date they left. The night before this date counts as their last night.", s.b.ArrivedOn, s.today(), suggested)
 	early := func(t time.Time) bool { day := ui.DateOf(t); return !day.IsZero() && day < s.b.Dates.To }
 	why.Hidden = !early(suggested.Time())
@@ -77,24 +70,16 @@ func (s *screen) left() {
 		why.Hidden = !early(t)
 		content.Refresh()
 	}
-	title, verb, keep := "Correct the leaving date for "+s.guest(), "Save date", "Cancel"
-	if s.b.LeftOn.IsZero() {
-		title, verb, keep = "Record that "+s.guest()+" left", "Record departure", "Not yet"
-		content.Add(paragraph("This ends the booking, and any nights that are left become available again. You can undo this while they are still available."))
-	}
+	content.Add(paragraph("This ends the booking, and any nights that are left become available again. You can undo this while they are still available."))
 	s.ask(question{
-		title: title, verb: verb, kind: xwidget.Primary, keep: keep, toast: "You have recorded that " + s.guest() + " left.",
-		body: []fyne.CanvasObject{content}, fields: []field{{"on", on}, {"reason", why}},
+		title: "Record that " + s.guest() + " left", verb: "Record departure", kind: xwidget.Primary, keep: "Not yet",
+		toast: "You have recorded that " + s.guest() + " left.",
+		body:  []fyne.CanvasObject{content}, fields: []field{{"on", on}, {"reason", why}},
 		command: func() (marketplace.Command, bool) {
 			day, ok := dayIn(d, on)
 			c := marketplace.MarkLeft{Booking: s.b.Booking, On: day}
 			if ok && day < s.b.Dates.To {
 				c.Reason, ok = reasonIn(choose, why)
-				c.DropReason = c.Reason == marketplace.ReasonOther && s.b.Fold.Reason != marketplace.ReasonOther &&
-					slices.Contains(leaveReasons, s.b.Fold.Reason)
-			}
-			if c.Reason == marketplace.ReasonSafety && s.b.Fold.Reason == marketplace.ReasonSafety {
-				c.Reason = marketplace.ReasonOther // correcting the date must not raise the incident again
 			}
 			return c, ok
 		},

@@ -40,6 +40,9 @@ type pageData struct {
 	notices []notice.Notice
 	pay     payment.Stay
 
+	mayAgree   bool // the user can record the host's agreement
+	reinstated bool // another booking has taken its place
+
 	plan             coming.Plan
 	conversation     notice.Conversation
 	beforeConfirming []string
@@ -173,6 +176,9 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 		b.beforeConfirming = caution.Load(ctx, source, marketplace.ConfirmBooking{Booking: s.id}).Sentences(caution.Read)
 	}
 	if err = s.readPayment(ctx, &b); err != nil {
+		return b, err
+	}
+	if err = s.readCorrections(ctx, &b); err != nil {
 		return b, err
 	}
 	b.Actions = allowed(&b.BookingDetail)

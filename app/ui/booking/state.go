@@ -135,6 +135,10 @@ func (s *screen) next() string {
 		return fmt.Sprintf("%s (%s)", standing.By(now, at), standing.Left(now, at))
 	}
 	switch {
+	case s.b.reinstated:
+		return "This booking ended by mistake, and a new booking has replaced it."
+	case !s.b.LeftOn.IsZero() && s.b.LeftOn == s.b.ArrivedOn && s.b.State != marketplace.StateMoved:
+		return "No nights or rent are counted for this stay."
 	case s.b.Clearance.Stopped && s.b.State == marketplace.StateConfirmed:
 		return "The guest is due to arrive on " + s.b.Dates.From.Long() + ". Do not send them to this room."
 	case s.b.Clearance.Stopped && s.b.State < marketplace.StateConfirmed:
@@ -216,6 +220,9 @@ func (s *screen) ended() string {
 	case marketplace.StateEndedEarly:
 		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are no longer held.", s.b.LeftOn.Long(), why, slept)
 	case marketplace.StateDeclined:
+		if _, guest := s.sides(); !guest {
+			return "This request was declined" + why + ". If that was a mistake, send a message to ask " + s.lead() + " to reinstate it."
+		}
 		if !s.b.TurnEnds.IsZero() {
 			return "The host declined" + why + ". If there are any reserve rooms left, Settle will automatically request the next one."
 		}

@@ -3,9 +3,11 @@ package bookings
 import (
 	"context"
 	"slices"
+	"time"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 )
 
@@ -69,18 +71,58 @@ func (s *screen) stayForm(c stayChoices, today marketplace.Date) ui.ActForm {
 	who, person := choice("Who stayed?", "Select who stayed", "If you cannot find the person, ask their lead to record the stay.", c.people)
 	where, room := choice("Which room did they stay in?", "Select a room", "", c.rooms)
 	when, nights := ui.NightsField(s.desk, marketplace.Range{From: today - 1, To: today})
+	price, rent := s.pastRent(where.Control.(*xwidget.Select), when.Control.(*xwidget.DateRangeField))
 	return ui.ActForm{
 		Title: "Record a past stay", Verb: "Record stay", Toast: "The stay has been recorded and will count towards the " +
-			"total number of nights.", Fields: []*xwidget.Field{who, where, when},
+			"total number of nights.", Fields: []*xwidget.Field{who, where, when, price},
 		Body: "Use this for a stay that was agreed by phone or in person. If there is already a booking, correct its dates instead.",
 		Command: func() marketplace.Command {
 			slept, ok := nights()
-			note := marketplace.NoteStay{Room: room(), Arrivals: []marketplace.ID{person()}, Nights: slept}
-			if !ok || note.Room.IsZero() || note.Arrivals[0].IsZero() {
+			week, priced := rent()
+			note := marketplace.NoteStay{Room: room(), Arrivals: []marketplace.ID{person()}, Nights: slept, Week: week}
+			if !ok || !priced || note.Room.IsZero() || note.Arrivals[0].IsZero() {
 				return nil
 			}
 			return note
 		},
+	}
+}
+
+// pastRent shows the rent that the room had on the first night, until the user enters another. read returns zero for that rent.
+func (s *screen) pastRent(room *xwidget.Select, dates *xwidget.DateRangeField) (field *xwidget.Field, read func() (marketplace.Pence, bool)) {
+	amount, suggested := xwidget.NewMoneyField("a week"), ""
+	suggest := func() {
+		source, ok := s.data.(caution.Source)
+		id, err := marketplace.ParseID(room.Value())
+		night := ui.DateIn(dates.Arrive)
+		if !ok || err != nil || night.IsZero() {
+			return
+		}
+		ui.Load(s.desk.Work(), &s.noting, func(ctx context.Context) (r *marketplace.Room, err error) {
+			err = source.WithView(ctx, func(v marketplace.View) error {
+				r, err = v.Room(id)
+				return err
+			})
+			return r, err
+		}, func(r *marketplace.Room, err error) {
+			if err == nil && amount.Text() == suggested {
+				amount.SetPence(int64(r.RentOn(night)))
+				suggested = amount.Text()
+			}
+		})
+	}
+	room.OnChanged, dates.OnRange = func(xwidget.Option) { suggest() }, func(time.Time, time.Time) { suggest() }
+	suggest()
+	field = xwidget.NewField("Rent", "Settle suggests the rent that was listed on the first night.", amount)
+	return field, func() (marketplace.Pence, bool) {
+		if amount.Text() == suggested {
+			return 0, true
+		}
+		pence, err := amount.Pence()
+		if err == nil && pence == 0 {
+			err = marketplace.Errorf(marketplace.Invalid, "Enter a rent of more than £0.")
+		}
+		return marketplace.Pence(pence), field.Check(err)
 	}
 }
 

@@ -2,6 +2,7 @@ package standing
 
 import (
 	"errors"
+	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -84,9 +85,7 @@ func (f *termsForm) showParts() {
 
 // terms returns false after marking a field that needs correcting.
 func (f *termsForm) terms() (t marketplace.PaymentTerms, ok bool) {
-	for _, field := range f.fields {
-		field.SetError("")
-	}
+	f.clearErrors()
 	t = marketplace.PaymentTerms{Payer: marketplace.PayerTrust, ViaTrust: f.to.Value() == "trust", When: payment.FrequencyOf(f.when.Value())}
 	switch f.payer.Value() {
 	case payUnset:
@@ -134,18 +133,51 @@ func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, 
 	}})
 }
 
-// EditWhoPays asks who pays for one stay, and about a deposit.
-func EditWhoPays(desk ui.Desk, stay payment.Stay) {
+func newStayForm(stay payment.Stay) *termsForm {
 	terms := stay.Terms
 	if !stay.Own {
 		terms = marketplace.PaymentTerms{ViaTrust: terms.ViaTrust, When: terms.When} // kept if only the payer is changed
 	}
+	return newTermsForm(terms, "Use the trust’s default", true)
+}
+
+// WhoPaysQuestions returns the questions about who pays for one stay, for another form. read returns nil if an answer is
+// missing, and with mark it says so at the field.
+func WhoPaysQuestions(stay payment.Stay, changed func()) (questions fyne.CanvasObject, read func(mark bool) marketplace.Command) {
+	f := newStayForm(stay)
+	for _, choice := range []*xwidget.Select{f.payer, f.to, f.when} {
+		choice.OnChanged = func(xwidget.Option) {
+			f.showParts()
+			changed()
+		}
+	}
+	f.nights.OnChanged, f.until.OnDate = func(string) { changed() }, func(time.Time) { changed() }
+	return f.box, func(mark bool) marketplace.Command {
+		terms, ok := f.terms()
+		if ok {
+			return payment.Set{Booking: stay.Booking, Terms: terms, Deposit: stay.Deposit}
+		}
+		if !mark {
+			f.clearErrors()
+		}
+		return nil
+	}
+}
+
+func (f *termsForm) clearErrors() {
+	for _, field := range f.fields {
+		field.SetError("")
+	}
+}
+
+// EditWhoPays asks who pays for one stay, and about a deposit.
+func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 	deposit := xwidget.NewMoneyField("")
 	if stay.Deposit > 0 {
 		deposit.SetPence(int64(stay.Deposit))
 	}
 	field := xwidget.NewField("Deposit (optional)", "Only enter a deposit if the host has asked the guest for one.", deposit)
-	newTermsForm(terms, "Use the trust’s default", true).ask(desk, "Who pays for this stay", "deposit", field, func(t marketplace.PaymentTerms) marketplace.Command {
+	newStayForm(stay).ask(desk, "Who pays for this stay", "deposit", field, func(t marketplace.PaymentTerms) marketplace.Command {
 		if _, err := deposit.Pence(); err != nil && deposit.Text() != "" {
 			field.Check(err)
 			return nil

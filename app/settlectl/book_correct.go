@@ -1,0 +1,140 @@
+package main
+
+import (
+	"errors"
+
+	"settle.example/settle/internal/correction"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// bookCorrectCmd puts a slip right.
+type bookCorrectCmd struct {
+	bookingArg
+	Arrive marketplace.Date   `year:"nearest" placeholder:"DATE" help:"The correct first night."`
+	Leave  marketplace.Date   `year:"nearest" placeholder:"DATE" help:"The correct leaving date."`
+	Rent   *marketplace.Pence `placeholder:"AMOUNT" help:"The correct weekly rent, such as £95 (or 9500 in pence). It also applies to nights that have passed."`
+	From   marketplace.Date   `year:"nearest" placeholder:"DATE" help:"With --rent, the first night at that rent. Default: the whole stay."`
+	stayTermsFlags
+	NotArrived bool `help:"Undo an arrival that was recorded by mistake."`
+	Reinstate  bool `help:"Undo a mistaken cancellation, refusal, withdrawal, departure or no-show. The first 3 make a new booking with the same terms, and record any past nights as stayed."`
+	Mistake    bool `help:"Remove a stay that never happened. Its nights and rent no longer count."`
+	Agreed     bool `help:"Record that the host has already agreed. Otherwise they are asked or told."`
+	DryRun     bool `help:"Show the nights and rent before and after, without saving."`
+}
+
+// Run shows the totals before and after, and saves the correction.
+func (c *bookCorrectCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.booking(s, c.Booking)
+		if err != nil {
+			return err
+		}
+		d, err := s.BookingDetail(e.ctx, id)
+		if err != nil {
+			return err
+		}
+		pay, err := payment.Read(e.ctx, s, &d)
+		if err != nil {
+			return err
+		}
+		command, err := c.command(id, pay)
+		if err != nil {
+			return err
+		}
+		preview, err := correction.Load(e.ctx, s, command, pay)
+		if err != nil {
+			return err
+		}
+		if c.DryRun {
+			e.warnOnce(preview.Cautions...)
+		} else if d, err = e.correct(s, command); err != nil {
+			return err
+		}
+		return c.print(e, &d, preview)
+	})
+}
+
+func (c *bookCorrectCmd) command(id marketplace.ID, pay payment.Stay) (command marketplace.CorrectBooking, err error) {
+	command = marketplace.CorrectBooking{
+		Booking: id, Dates: marketplace.Range{From: c.Arrive, To: c.Leave}, From: c.From,
+		NotArrived: c.NotArrived, Reinstate: c.Reinstate, Mistake: c.Mistake, Agreed: c.Agreed,
+	}
+	if c.Rent != nil {
+		command.Week = *c.Rent
+	}
+	command.Pays, err = c.change(pay)
+	switch {
+	case err != nil:
+	case c.Rent != nil && *c.Rent == 0:
+		err = usageError{errors.New("--rent must be more than 0")}
+	case command == marketplace.CorrectBooking{Booking: id, Agreed: c.Agreed}:
+		err = usageError{errors.New("enter what to correct, such as --rent, --arrive, --leave, --payer, --reinstate or --mistake")}
+	}
+	return command, err
+}
+
+// correct saves a correction, and returns the booking or the one that has taken its place.
+func (e *env) correct(s *sqlite.Store, c marketplace.CorrectBooking) (marketplace.BookingDetail, error) {
+	if _, err := e.do(s, c); err != nil {
+		return marketplace.BookingDetail{}, err
+	}
+	d, err := s.BookingDetail(e.ctx, c.Booking)
+	if next := d.Fold.Corrected.ReinstatedAs; c.Reinstate && !next.IsZero() {
+		return s.BookingDetail(e.ctx, next)
+	}
+	e.warnOnce(d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	if d.Fold.AwaitsCalendar() {
+		e.say("The booking will be updated when the computer that manages this room’s calendar connects.")
+	}
+	return d, err
+}
+
+func (c *bookCorrectCmd) print(e *env, d *marketplace.BookingDetail, preview correction.Preview) error {
+	saved := preview.Changes && !c.DryRun
+	return e.answer(struct {
+		Booking string            `json:"booking"`
+		State   string            `json:"state"`
+		Saved   bool              `json:"saved"`
+		Waits   bool              `json:"awaits_answer"`
+		Before  correction.Totals `json:"before"`
+		After   correction.Totals `json:"after"`
+	}{d.Booking.String(), d.State.String(), saved, preview.Waits, preview.Before, preview.After}, func(p *paper) {
+		p.f("%s  %s: %s\n", short(d.Booking), d.State.Label(), line(d.RoomTitle))
+		for _, row := range preview.Rows() {
+			if row.Before == row.After {
+				p.f("%s: %s\n", row.Label, row.After)
+			} else {
+				p.f("%s: %s (before: %s)\n", row.Label, row.After, row.Before)
+			}
+		}
+		for _, note := range preview.Notes {
+			p.f("%s\n", note)
+		}
+		if !saved {
+			p.f("Nothing has been changed.\n")
+		}
+	})
+}
+
+func correctionLine(c marketplace.CorrectBooking) string {
+	what := "--rent " + c.Week.String()
+	if c.Mistake {
+		what = "--mistake"
+	} else if c.Reinstate {
+		what = "--reinstate"
+	}
+	return words("book correct", short(c.Booking), what)
+}
+
+// sayPastRent says which rent a request used for nights that have passed.
+func (e *env) sayPastRent(s *sqlite.Store, stay marketplace.ID) error {
+	d, err := s.BookingDetail(e.ctx, stay)
+	if err != nil {
+		return err
+	}
+	e.say("The rent from %s is %s (%s in total). If that is wrong, run: settlectl book correct %s --rent AMOUNT",
+		d.Dates, d.Week.Week(), d.Total, short(stay))
+	return nil
+}

@@ -1,0 +1,162 @@
+package booking
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/correction"
+	"settle.example/settle/marketplace"
+)
+
+const correctLabel = "Correct this booking"
+
+// correctionForm asks what is wrong, and shows the nights and money before and after.
+type correctionForm struct {
+	*screen
+	choice          *xwidget.RadioGroup
+	wrong           *xwidget.Field
+	agreed          *xwidget.CheckBox
+	parts           map[string]slipPart // by the label of their slip
+	inputs, outcome *fyne.Container
+
+	previews  ui.Latest
+	cautions  []string                   // that outcome shows
+	unchanged marketplace.CorrectBooking // the last that would have saved nothing
+}
+
+func (s *screen) correct() {
+	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space4)}
+	var options []xwidget.Option
+	var fields []field
+	for _, slip := range s.slips() {
+		f.parts[slip.label] = slip.build(f)
+		options = append(options, xwidget.Option{Value: slip.label, Label: slip.label})
+		fields = append(fields, f.parts[slip.label].fields...)
+	}
+	f.choice = xwidget.NewRadioGroup(options, func(xwidget.Option) { f.chosen() })
+	f.wrong = xwidget.NewField("What is wrong?", "", f.choice)
+	f.agreed = xwidget.NewCheckBox("The host has already agreed to this", func(bool) { f.preview() })
+	if len(options) == 1 {
+		f.choice.SetValue(options[0].Value)
+		f.chosen()
+	}
+	s.ask(question{
+		title: correctLabel, verb: "Save correction", kind: xwidget.Primary, keep: "Cancel", toast: "Your correction has been saved.",
+		body: []fyne.CanvasObject{f.wrong, f.inputs, f.outcome}, fields: append(fields, field{"slip", f.wrong}),
+		command: f.command,
+		done:    f.saved,
+	})
+}
+
+// saved opens the booking that has taken this one's place, if there is one.
+func (f *correctionForm) saved() {
+	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (marketplace.BookingDetail, error) {
+		return f.data.BookingDetail(ctx, f.id)
+	}, func(d marketplace.BookingDetail, _ error) {
+		if next := d.Fold.Corrected.ReinstatedAs; !next.IsZero() {
+			f.desk.Go(ui.ToID(ui.PageBooking, next))
+		}
+	})
+}
+
+func (f *correctionForm) chosen() {
+	part := f.parts[f.choice.Value()]
+	f.inputs.Objects = []fyne.CanvasObject{part.content}
+	if part.needsHost && f.b.mayAgree {
+		f.inputs.Add(f.agreed)
+	}
+	f.preview()
+}
+
+// read returns the correction so far. With mark, it sets an error on a field that is not ready.
+func (f *correctionForm) read(mark bool) (marketplace.CorrectBooking, bool) {
+	part, chosen := f.parts[f.choice.Value()]
+	c := marketplace.CorrectBooking{Booking: f.b.Booking, Agreed: part.needsHost && f.agreed.Checked}
+	ready := chosen && part.fill(&c, mark)
+	return c, ready
+}
+
+func (f *correctionForm) command() (marketplace.Command, bool) {
+	c, ready := f.read(true)
+	switch {
+	case f.choice.Value() == "":
+		f.wrong.SetError("Select what is wrong.")
+	case ready && f.unchanged == c:
+		f.wrong.SetError("You have not changed anything. Enter the correct details.")
+		ready = false
+	}
+	return caution.Shown(c, f.cautions...), ready
+}
+
+func (f *correctionForm) preview() {
+	source, canPreview := f.data.(caution.Source)
+	c, ready := f.read(false)
+	pay := f.b.pay
+	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (*correction.Preview, error) {
+		if !ready || !canPreview {
+			return nil, nil
+		}
+		p, err := correction.Load(ctx, source, c, pay)
+		return &p, err
+	}, func(p *correction.Preview, err error) {
+		f.outcome.Objects, f.cautions = nil, nil
+		if err != nil {
+			f.outcome.Add(xwidget.NewLiveText(xwidget.Strong, marketplace.Sentence(err)))
+		} else if p != nil {
+			f.showOutcome(c, *p)
+		}
+		if dialog := f.desk.Window().Canvas().Overlays().Top(); dialog != nil {
+			dialog.Refresh()
+		}
+	})
+}
+
+func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.Preview) {
+	if !p.Changes {
+		f.unchanged = c
+	}
+	f.cautions = p.Cautions
+	for _, warning := range p.Cautions {
+		f.outcome.Add(xwidget.NewInsetText(warning))
+	}
+	caption := func(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.Caption, text) }
+	line := func(label string, before, after fyne.CanvasObject) {
+		f.outcome.Add(xwidget.TopRow(0, rowLabel(label), xwidget.Grow(xwidget.Columns(2, 90, look.Space8, before, after))))
+	}
+	f.outcome.Add(xwidget.NewRule())
+	line("", caption("Before"), caption("After"))
+	for _, row := range p.Rows() {
+		after := xwidget.NewText(xwidget.Strong, row.After)
+		if row.After == row.Before {
+			after = xwidget.NewText(xwidget.Muted, "No change")
+		}
+		line(row.Label, xwidget.InColumn("Before", xwidget.NewText(xwidget.Body, row.Before)), xwidget.InColumn("After", after))
+	}
+	for _, note := range p.Notes {
+		f.outcome.Add(xwidget.NewText(xwidget.Muted, note))
+	}
+}
+
+// readCorrections finds out whether the booking has been reinstated, and whether the user can record the host's agreement.
+func (s *screen) readCorrections(ctx context.Context, b *pageData) error {
+	if id := b.Fold.Corrected.ReinstatedAs; !id.IsZero() {
+		next, err := s.data.BookingDetail(ctx, id)
+		b.reinstated = err == nil && (next.State.Open() || next.Agreed())
+	}
+	source, ok := s.data.(caution.Source)
+	if !ok || b.Side != marketplace.SideGuest {
+		return nil
+	}
+	return source.WithView(ctx, func(v marketplace.View) error {
+		room := marketplace.Room{Facts: b.room.Facts}
+		forHost, _ := room.Sides(v.System(), &b.Fold, v.Actor(), marketplace.DateOf(v.Now()))
+		inPerson, err := marketplace.AnswersInPerson(v, room.Facts.Host)
+		b.mayAgree = forHost && !inPerson
+		return err
+	})
+}

@@ -1,0 +1,151 @@
+package booking
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// slip is one answer to "What is wrong?".
+type slip struct {
+	label string
+	build func(*correctionForm) slipPart
+}
+
+// slipPart is the questions for one slip.
+type slipPart struct {
+	content   fyne.CanvasObject
+	fields    []field
+	needsHost bool // they agree, or are told
+	fill      func(c *marketplace.CorrectBooking, mark bool) (ready bool)
+}
+
+// slips returns what this user can correct.
+func (s *screen) slips() (all []slip) {
+	host, guest := s.sides()
+	offer := func(possible bool, label string, build func(*correctionForm) slipPart) {
+		if possible && (host || guest) {
+			all = append(all, slip{label, build})
+		}
+	}
+	b := &s.b
+	counts := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) || b.ArrivedOn != b.LeftOn
+	offer(counts || !b.ArrivedOn.IsZero(), "The dates", (*correctionForm).dates)
+	offer(counts, "The rent", (*correctionForm).rent)
+	offer(counts && b.pay.MayChange, "Who pays", (*correctionForm).payer)
+	offer(s.can(marketplace.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)
+	offer(s.can(marketplace.ActUndoLeft), "The guest has not left", (*correctionForm).reopen)
+	offer(s.can(marketplace.ActUndoNoShow), "The guest has arrived or is still coming", (*correctionForm).reopen)
+	offer(guest && b.Fold.IsCalledOff(), "It was "+b.State.String()+" by mistake", (*correctionForm).reinstate)
+	offer(guest && counts, "This stay was entered by mistake", (*correctionForm).mistake)
+	return all
+}
+
+func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.CorrectBooking, bool) bool) {
+	input := xwidget.NewDateRangeField(nil)
+	input.SetNow(f.desk.Now)
+	input.SetValue(cmp.Or(f.b.ArrivedOn, f.b.Dates.From).Time(), cmp.Or(f.b.LeftOn, f.b.Dates.To).Time())
+	input.OnRange = func(time.Time, time.Time) { f.preview() }
+	nights := xwidget.NewField("Nights", "", input)
+	return nights, func(c *marketplace.CorrectBooking, mark bool) bool {
+		from, to, err := input.Value()
+		c.Dates = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
+		return err == nil || mark && nights.Check(err)
+	}
+}
+
+func (f *correctionForm) dates() slipPart {
+	nights, fill := f.nightsField()
+	choose, why := reasonField("Why did they leave early?", whoSeesReason, leaveReasons)
+	f.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideHost })
+	was := f.b.Fold.Reason
+	if slices.Contains(leaveReasons, was) {
+		choose.SetValue(was.String())
+	}
+	why.Hidden = f.b.LeftOn.IsZero() || f.b.LeftOn >= f.b.Dates.To
+	return slipPart{
+		content: xwidget.VBox(look.Space16, nights, why), fields: []field{{"dates", nights}}, needsHost: true,
+		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+			if reason, err := marketplace.ParseReason(choose.Value()); err == nil && reason != was && !why.Hidden {
+				c.Reason = &reason
+			}
+			return fill(c, mark)
+		},
+	}
+}
+
+func (f *correctionForm) rent() slipPart {
+	amount, day := xwidget.NewMoneyField("a week"), xwidget.NewDateField(nil)
+	amount.SetPence(int64(f.b.Week))
+	day.Now = f.desk.Now
+	day.Min, day.Max = cmp.Or(f.b.ArrivedOn, f.b.Dates.From).Time(), (cmp.Or(f.b.LeftOn, f.b.Dates.To) - 1).Time()
+	day.SetValue(day.Min)
+	amount.OnChanged, day.OnDate = func(string) { f.preview() }, func(time.Time) { f.preview() }
+	rent, from := xwidget.NewField("Correct rent", "", amount), xwidget.NewField("From the night of", "", day)
+	return slipPart{
+		content: xwidget.Columns(2, 200, look.Space16, rent, from), fields: []field{{"rent", rent}, {"from", from}}, needsHost: true,
+		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+			pence, badRent := amount.Pence()
+			night, badDay := day.Value()
+			if mark {
+				rent.Check(badRent)
+				from.Check(badDay)
+			}
+			c.Week, c.From = marketplace.Pence(pence), ui.DateOf(night)
+			return badRent == nil && badDay == nil
+		},
+	}
+}
+
+func (f *correctionForm) payer() slipPart {
+	questions, read := standing.WhoPaysQuestions(f.b.pay, f.preview)
+	return slipPart{content: questions, fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+		c.Pays = read(mark)
+		return c.Pays != nil
+	}}
+}
+
+// explained is the part for a slip that needs no more answers.
+func explained(text string, set func(*marketplace.CorrectBooking)) slipPart {
+	return slipPart{content: paragraph(text), fill: func(c *marketplace.CorrectBooking, _ bool) bool {
+		set(c)
+		return true
+	}}
+}
+
+func (*correctionForm) notArrived() slipPart {
+	return explained("The booking will go back to confirmed, and its nights will still be held. "+
+		"No nights will be counted until you record the arrival again.", func(c *marketplace.CorrectBooking) { c.NotArrived = true })
+}
+
+func (f *correctionForm) reopen() slipPart {
+	return explained("The booking will continue until "+f.b.Dates.To.Long()+", as long as its nights are still available.",
+		func(c *marketplace.CorrectBooking) { c.Reinstate = true })
+}
+
+func (f *correctionForm) reinstate() slipPart {
+	nights, fill := f.nightsField()
+	text := paragraph("Settle will book the room again, with the same rent, deposit and payment terms.")
+	return slipPart{
+		content: xwidget.VBox(look.Space16, text, nights), fields: []field{{"dates", nights}}, needsHost: true,
+		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
+			c.Reinstate = true
+			return fill(c, mark)
+		},
+	}
+}
+
+func (f *correctionForm) mistake() slipPart {
+	part := explained("Its nights and rent will no longer count. Its history and any incident will be kept.",
+		func(c *marketplace.CorrectBooking) { c.Mistake = true })
+	part.needsHost = !f.b.ArrivedOn.IsZero() // before that, it is a cancellation
+	return part
+}

@@ -1,0 +1,30 @@
+package booking_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestMistakesCanBeUndone(t *testing.T) {
+	for _, c := range []struct {
+		action marketplace.BookingAction
+		slip   string
+		want   marketplace.Command
+	}{
+		{marketplace.ActUndoArrived, "The guest has not arrived yet", marketplace.CorrectBooking{Booking: id(9), NotArrived: true}},
+		{marketplace.ActUndoLeft, "The guest has not left", marketplace.CorrectBooking{Booking: id(9), Reinstate: true}},
+		{marketplace.ActUndoNoShow, "The guest has arrived or is still coming", marketplace.CorrectBooking{Booking: id(9), Reinstate: true}},
+	} {
+		f := staying(marketplace.SideGuest)
+		f.detail.Actions = []marketplace.BookingAction{c.action}
+		d, _ := open(t, f)
+		uitest.Press(t, d, "Correct this booking")
+		in[*xwidget.RadioGroup](t, dialog(t, d, "Correct this booking").Content).SetValue(c.slip)
+		say(t, d, "Save correction")
+		expect.Equal[any](t, last(t, d), c.want)
+	}
+}

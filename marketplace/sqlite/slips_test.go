@@ -1,0 +1,280 @@
+package sqlite_test
+
+import (
+	"encoding/json"
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/correction"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	arrivalpack "settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+var slipHistories = flag.Uint64("slips", 6, "how many histories TestCorrectedSlipsLeaveNoTrace plays")
+
+// TestCorrectedSlipsLeaveNoTrace plays each random stay twice: once without slips, and once with slips that are corrected.
+// The nights, the rent and all new documents must be the same, for the lead and the host.
+func TestCorrectedSlipsLeaveNoTrace(t *testing.T) {
+	made := map[string]int{}
+	for seed := range *slipHistories {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			got, want := playSlips(t, seed, made), playSlips(t, seed, nil)
+			for i := range min(len(got), len(want)) {
+				if got[i] != want[i] {
+					t.Fatalf("after the corrections:\n%s\nwithout the slips:\n%s", got[i], want[i])
+				}
+			}
+			expect.Equal(t, len(got), len(want))
+		})
+	}
+	t.Log(made)
+}
+
+// slipStory is one stay. plot decides what really happens, and luck decides the slips and how they are corrected.
+type slipStory struct {
+	t          *testing.T
+	plot, luck *rand.Rand
+	made       map[string]int // nil if nobody slips
+	clock      *clock
+	lead, host *sqlite.Store // the same, if the host has no computer
+
+	room, guest, booking m.ID
+	dates                m.Range
+	week                 m.Pence
+	terms                m.PaymentTerms
+	due                  []func() // corrections that can wait
+	seen                 []any
+}
+
+func playSlips(t *testing.T, seed uint64, made map[string]int) []string {
+	s := &slipStory{t: t, plot: rand.New(rand.NewPCG(seed, 1)), luck: rand.New(rand.NewPCG(seed, 2)), made: made}
+	s.begin()
+	s.book()
+	s.perhapsLook()
+	s.arrive()
+	s.perhapsLook()
+	s.leave()
+	s.export()
+	s.look()
+	return strings.Split(string(sure(json.MarshalIndent(append(s.seen, s.export()), "", ""))), "\n")
+}
+
+func (s *slipStory) slips(what string) bool {
+	if s.made == nil || s.luck.IntN(100) >= 35 {
+		return false
+	}
+	s.made[what]++
+	s.t.Log(what)
+	return true
+}
+
+// mistyped returns the value that is entered, and plans its correction if that is the wrong one.
+func mistyped[T any](s *slipStory, what string, right, wrong T, correction func() m.CorrectBooking) T {
+	if !s.slips(what) {
+		return right
+	}
+	s.due = append(s.due, func() { s.correct(correction()) })
+	return wrong
+}
+
+func (s *slipStory) today() m.Date { return m.DateOf(s.clock.now) }
+
+func (s *slipStory) save(by *sqlite.Store, c m.Command) m.Receipt {
+	s.t.Helper()
+	s.clock.now = s.clock.now.Add(time.Minute)
+	r, err := by.Do(s.t.Context(), c)
+	expect.NoError(s.t, err, fmt.Sprintf("%T%+[1]v", c))
+	return r
+}
+
+func (s *slipStory) do(by *sqlite.Store, c m.Command) m.Receipt {
+	s.t.Helper()
+	defer s.share()
+	return s.save(by, c)
+}
+
+func (s *slipStory) share() {
+	for moved := s.host != s.lead; moved; {
+		moved = carry(s.t, s.lead, s.host).Entries+carry(s.t, s.host, s.lead).Entries > 0
+	}
+}
+
+// endByMistake may be corrected before the host's computer hears of it.
+func (s *slipStory) endByMistake(c m.Command) {
+	s.save(s.lead, c)
+	if s.luck.IntN(2) == 0 {
+		s.share()
+	}
+}
+
+func (s *slipStory) detail() *m.BookingDetail {
+	return new(sure(s.lead.BookingDetail(s.t.Context(), s.booking)))
+}
+
+// correct gets the host's agreement one way or the other, and expects what the preview said.
+func (s *slipStory) correct(c m.CorrectBooking) {
+	s.t.Helper()
+	c.Booking, c.Agreed = s.booking, c.Agreed || s.luck.IntN(2) == 0
+	preview, err := correction.Load(s.t.Context(), s.lead, c, sure(payment.Read(s.t.Context(), s.lead, s.detail())))
+	expect.NoError(s.t, err, c)
+	s.do(s.lead, c)
+	if next := s.detail().Fold.Corrected.ReinstatedAs; !next.IsZero() {
+		s.booking = next
+		s.agree()
+	} else if preview.Waits {
+		s.do(s.host, m.AnswerChange{Booking: s.booking, Agree: true})
+	}
+	nights, rent := s.detail().Fold.Counted(m.InstantOf(s.clock.now))
+	expect.Equal(s.t, []any{preview.After.Nights, preview.After.Rent}, []any{nights.Nights(), rent}, c)
+}
+
+func (s *slipStory) agree() {
+	if s.detail().State == m.StateRequested {
+		s.do(s.host, m.AcceptBooking{Booking: s.booking})
+	}
+	if s.detail().State == m.StateAccepted {
+		s.do(s.lead, m.ConfirmBooking{Booking: s.booking})
+	}
+}
+
+func (s *slipStory) begin() {
+	s.lead, s.clock = found(s.t)
+	s.host, s.week = s.lead, m.Pence(7000+s.plot.IntN(2500))
+	s.dates.From = s.today() + m.Date(5+s.plot.IntN(25))
+	s.dates.To = s.dates.From + m.Date(14+s.plot.IntN(30))
+	listed := mistyped(s, "rent", s.week, m.Pence(5900+4000*s.luck.IntN(2)), func() m.CorrectBooking { return m.CorrectBooking{Week: s.week} })
+	const address = "1 Invented Road"
+	words, facts := m.RoomWords{Title: "Garden room"}, m.RoomFacts{
+		Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Bathroom: m.BathroomShared,
+		Shared: m.SharedYes, Guests: 1, Guards: m.Furnished, HostOrg: "RA2",
+	}
+	if s.plot.IntN(2) == 0 {
+		s.host = invite(s.t, s.lead, s.clock, s.t.TempDir(), "Hana", "RA2", m.RoleHost)
+		s.share()
+		facts.Home = s.do(s.host, m.AddHome{LodgerLimit: 1, Address: address}).Began[0]
+		checks := m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: s.today(), COAlarm: s.today(), Electrical: s.today()}
+		s.do(s.host, m.ListRoom{Facts: facts, Words: words, Week: listed, Live: true, Safety: checks})
+	} else {
+		facts.Import = m.ImportKey(m.AggregateRoom, "RA2", words.Title)
+		s.do(s.lead, m.ImportRoom{Facts: facts, Words: words, Week: listed, Address: address})
+	}
+	s.room = sure(s.lead.Rooms(s.t.Context(), m.RoomFilter{}))[0].Room
+	s.do(s.lead, payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 3}})
+	s.guest = s.do(s.lead, m.RecordArrival{Personal: m.Personal{Given: "Bea", Family: "Invented"}, Facts: m.ArrivalFacts{
+		Org: "RA2", Site: "RA201", Group: "nurse", Route: m.RouteInternational, Airport: "LHR", Nights: s.dates.Nights(),
+		At: m.InstantOf(s.dates.From.Time().Add(7 * time.Hour)),
+	}}).Began[0]
+}
+
+func (s *slipStory) book() {
+	asked := s.dates
+	if s.slips("booked dates") {
+		asked = m.Range{From: asked.From + 1, To: asked.To - 3}
+	}
+	s.booking = s.do(s.lead, m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.guest}, Dates: asked}).Began[0]
+	s.terms = m.PaymentTerms{Payer: m.PayerTrust, Nights: 10 * s.plot.IntN(2), ViaTrust: s.plot.IntN(2) == 0}
+	terms := mistyped(s, "payer", s.terms, m.PaymentTerms{Payer: m.PayerGuest}, func() m.CorrectBooking {
+		return m.CorrectBooking{Pays: payment.Set{Booking: s.booking, Terms: s.terms, Deposit: 10000}}
+	})
+	s.do(s.lead, payment.Set{Booking: s.booking, Terms: terms, Deposit: 10000})
+	if s.slips("refusal") {
+		s.do(s.host, m.DeclineBooking{Booking: s.booking})
+		s.correct(m.CorrectBooking{Reinstate: true})
+	}
+	s.agree()
+	s.correct(m.CorrectBooking{Dates: s.dates})
+	if s.plot.IntN(3) == 0 { // a real discount
+		s.week -= 700
+		s.correct(m.CorrectBooking{Week: s.week})
+	}
+	if s.slips("cancellation") {
+		s.endByMistake(m.CancelBooking{Booking: s.booking})
+		s.correct(m.CorrectBooking{Reinstate: true})
+	}
+}
+
+func (s *slipStory) arrive() {
+	s.clock.set(s.dates.From + 3)
+	if s.slips("no-show") {
+		s.endByMistake(m.MarkNoShow{Booking: s.booking})
+		s.correct(m.CorrectBooking{Reinstate: true})
+	}
+	if s.slips("cancellation after the first night") {
+		s.endByMistake(m.CancelBooking{Booking: s.booking})
+		s.correct(m.CorrectBooking{Reinstate: true, Agreed: true})
+		return
+	}
+	came := mistyped(s, "arrival date", s.dates.From, s.dates.From+m.Date(4*s.luck.IntN(2)-2), func() m.CorrectBooking {
+		return m.CorrectBooking{Dates: m.Range{From: s.dates.From}}
+	})
+	s.do(s.lead, m.MarkArrived{Booking: s.booking, On: came})
+	if s.slips("departure") {
+		s.endByMistake(m.MarkLeft{Booking: s.booking})
+		s.correct(m.CorrectBooking{Reinstate: true})
+	}
+}
+
+func (s *slipStory) leave() {
+	left := s.dates.To - m.Date(3*s.plot.IntN(2))
+	s.clock.set(s.dates.To + 10)
+	entered := mistyped(s, "leaving date", left, left+m.Date(4*s.luck.IntN(2)-2), func() m.CorrectBooking {
+		return m.CorrectBooking{Dates: m.Range{To: left}}
+	})
+	s.do(s.lead, m.MarkLeft{Booking: s.booking, On: entered})
+	if s.slips("a stay that never happened") {
+		stay := s.do(s.lead, m.NoteStay{Room: s.room, Arrivals: []m.ID{s.guest}, Nights: m.Range{From: s.today() - 5, To: s.today()}}).Began[0]
+		s.do(s.lead, payment.Set{Booking: stay, Terms: s.terms})
+		s.due = append(s.due, func() { s.do(s.lead, m.CorrectBooking{Booking: stay, Mistake: true}) })
+	}
+}
+
+// export saves each month's list of rent owed, and returns what they add up to.
+func (s *slipStory) export() (total m.Pence) {
+	for day := s.dates.From - 2; day <= s.today(); day++ {
+		if day == s.today() || (day+1).Time().Day() == 1 {
+			list := sure(s.lead.PaymentBooks(s.t.Context(), "RA2")).List(day)
+			s.do(s.lead, list)
+			for _, row := range list.Rows {
+				total += row.Owed
+			}
+		}
+	}
+	return total
+}
+
+func (s *slipStory) perhapsLook() {
+	if s.plot.IntN(2) == 0 {
+		s.look()
+	}
+}
+
+// look makes the outstanding corrections in any order, and keeps what people would then read.
+func (s *slipStory) look() {
+	for _, i := range s.luck.Perm(len(s.due)) {
+		s.due[i]()
+	}
+	s.due = nil
+	s.clock.set(s.today() + 1)
+	ctx := s.t.Context()
+	for _, store := range []*sqlite.Store{s.lead, s.host} {
+		d, room := sure(store.BookingDetail(ctx, s.booking)), sure(store.RoomDetail(ctx, s.room))
+		pay := sure(payment.Read(ctx, store, &d))
+		nights, rent := d.Fold.SleptBy(s.today())
+		s.seen = append(s.seen, nights, rent, pay.Summary(), report.AgreementWith(&d, &room, pay.ForAgreement(), "Trial", s.clock.now))
+	}
+	var nights int
+	var saving m.Pence
+	for _, stay := range sure(s.lead.Stays(ctx, m.NightsFilter{})) {
+		nights, saving = nights+stay.Slept.Nights(), saving+stay.Saving()
+	}
+	guide := sure(arrivalpack.Read(ctx, s.lead, s.guest, s.clock.now))
+	s.seen = append(s.seen, nights, saving, guide.Document())
+}

@@ -25,6 +25,11 @@ func WayButtons(desk Desk, ways []marketplace.Way) (all []fyne.CanvasObject) {
 	return all
 }
 
+// WayButton returns a full-size button for one way.
+func WayButton(desk Desk, w marketplace.Way) *xwidget.Button {
+	return xwidget.NewButton(xwidget.Secondary, w.Label, func() { follow(desk, w) })
+}
+
 // TaskWhy returns a task's explanation behind a link. It is hidden if there is none.
 func TaskWhy(t marketplace.Task) fyne.CanvasObject {
 	if t.Why == "" {
@@ -179,11 +184,9 @@ func question(w marketplace.Way) (Question, bool) {
 	case match.StopSearch:
 		q.Body = "Unanswered requests will be withdrawn and nobody else will be asked."
 	case marketplace.TakeOffer:
-		q.Body = "This computer will manage the offer from now on. Only do this if the computer that manages it now is " +
-			"lost or no longer used."
+		q.Body, q.Destructive = takeOverAdvice(w, "Settle will decline it"), w.Say == ""
 	case marketplace.TakeKeeper:
-		q.Body = "This computer will manage the calendar from now on. Only do this if the computer that manages it now is " +
-			"lost or no longer used."
+		q.Body, q.Destructive = takeOverAdvice(w, "the host and the lead will see a double booking and a list of other rooms"), w.Say == ""
 	case marketplace.CloseArrival:
 		q.Body = fmt.Sprintf("This arrival’s record will be closed with the reason “%s”. You can reopen it later.", c.Reason.Label())
 	case marketplace.RevokeDevice:
@@ -196,6 +199,16 @@ func question(w marketplace.Way) (Question, bool) {
 		return q, false
 	}
 	return q, true
+}
+
+// takeOverAdvice explains taking over a calendar or offer. Only covering for a colleague comes with its own sentence.
+func takeOverAdvice(w marketplace.Way, afterClash string) string {
+	when := "Only do this if the computer that manages it now is lost or will never be used again."
+	if w.Say != "" {
+		when = w.Say + " Your colleague can take over again in the same way."
+	}
+	return when + "\n\nExisting arrangements will not change. The other computer may have accepted a request that it has not " +
+		"shared yet. If that request clashes with a new one, " + afterClash + "."
 }
 
 // MoveCancelled is the toast for cancelling a move to another trust.
@@ -246,6 +259,10 @@ func doneToast(c marketplace.Command) string {
 		if c.To == marketplace.RoomSuspended {
 			return "The room has been suspended."
 		}
+	case marketplace.TakeKeeper:
+		return "This computer now manages the calendar."
+	case marketplace.TakeOffer, marketplace.HandOffer:
+		return "This computer now manages the offer."
 	case marketplace.HandKeeper:
 		return CalendarMovedHere
 	case marketplace.KeepRoom:

@@ -35,7 +35,10 @@ func (v *view) index() helpIndex { return helpIndex{v.ctx, v.t.asking(v.w.actor)
 // asking returns a query on the transaction.
 func (t *tx) asking(me marketplace.Actor) *asking {
 	now := marketplace.InstantOf(t.now)
-	return &asking{querier: t, s: t.s, sys: t.sys, me: me, self: t.meta.self, now: now, today: now.Date(), orgs: map[string]string{}}
+	return &asking{
+		querier: t, s: t.s, sys: t.sys, me: me, self: t.meta.self, now: now, today: now.Date(),
+		people: map[marketplace.ID]string{}, orgs: map[string]string{},
+	}
 }
 
 func (x helpIndex) OffersBy(person marketplace.ID) ([]marketplace.ID, error) {

@@ -31,7 +31,7 @@ func (r *reader) findPendingDates(b booking) {
 		r.findRefusedChange(b, pending)
 	case involved && r.timeToCover(b.ID, cover, b.PendingAt):
 		r.addForBooking(b, marketplace.TaskAwaitKeeper, b.neededBy(), func(row marketplace.BookingRow) text {
-			agreed := fmt.Sprintf("The host of %s has agreed to %s, but the calendar has not been updated.", row.RoomTitle, pending.Dates)
+			agreed := fmt.Sprintf("The host of %s has agreed to a stay from %s, but the calendar has not been updated.", row.RoomTitle, pending.Dates)
 			return coverText(b.waitingPart()+" for "+row.Guest, agreed, cover)
 		})
 	case b.forHost || registrar:

@@ -128,7 +128,7 @@ func (f *roomFold) decline(e *Entry, fact *BookingDeclined) (Outcome, string) {
 
 func (f *roomFold) refuse(e *Entry, b *Booking, by ID, fact *BookingDeclined) string {
 	switch {
-	case f.acceptedAs(b, Applied):
+	case f.acceptedAs(b, Applied), f.claimedUnderCover(b):
 		return "accepted"
 	case b.State != StateRequested:
 		return "over"

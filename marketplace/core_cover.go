@@ -72,6 +72,24 @@ func (s *succession) isLapsedCover(e *Entry, at *epoch) bool {
 	return s.sys.actsFor(unaware, s.first.org, e.date()) || s.sys.actsFor(s.sys.formerActor(e.Ref), s.first.org, e.date())
 }
 
+// claimedUnderCover reports whether a covered room has a claim for the booking. Two keepers may have answered one consent.
+// The acceptance then overrides the refusal, so that a clash is reported as a double booking. Other rooms keep the rule of
+// earlier versions, which must agree about them.
+func (f *roomFold) claimedUnderCover(b *Booking) bool {
+	if !f.occ.covered {
+		return false
+	}
+	for _, e := range f.occ.claimed {
+		if e.Fact.(*KeeperAccepted).Booking != b.ID {
+			continue
+		}
+		if outcome, _ := f.acceptable(e, b); outcome == Applied {
+			return true
+		}
+	}
+	return false
+}
+
 // sameOwner reports whether two devices are known to belong to one person.
 func (s *succession) sameOwner(a, b DeviceID) bool {
 	if s.sys == nil {

@@ -116,6 +116,26 @@ func TestCoverIsOfferedAgainWhenTheWinnerCannotAnswer(t *testing.T) {
 	expect.Equal(t, h.Booking(id).State, m.StateConfirmed)
 }
 
+func TestAConfirmedBookingIsNotQuietlyDeclinedByAnotherKeeper(t *testing.T) {
+	h := newHoliday(t)
+	h.sue.Offline()
+	h.Founder.Offline()
+	h.cover(h.Founder)
+	h.Founder.Booked(h.Founder, h.room, h.Founder.Arrival(), h.Stay(35, 28))
+	id := h.dee.Request(h.room, h.dee.Arrival(), h.Stay(35, 28))
+	h.dee.Do(m.AcceptBooking{Booking: id})
+	h.dee.Offline()
+	h.Later()
+	h.Founder.Online()
+	expect.Equal(t, h.Booking(id).State, m.StateDeclined)
+	h.cover(h.dee)
+	h.dee.Do(m.ConfirmBooking{Booking: id})
+	h.Later()
+	h.dee.Online()
+	expect.Equal(t, h.Booking(id).State, m.StateConflict)
+	h.CheckRefold(1, 10)
+}
+
 func TestABackdatedRemovalLeavesACoversAcceptancesAsClaims(t *testing.T) {
 	h := newHoliday(t)
 	h.sue.Offline()

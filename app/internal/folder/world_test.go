@@ -175,6 +175,9 @@ func (w *world) converge(on ...*computer) {
 		w.round(on...)
 	}
 	for _, c := range on[1:] {
+		if len(on) == len(w.all) {
+			expect.Equal(w, c.standing().Fault(), "", c.name)
+		}
 		expect.Equal(w, c.vector(), on[0].vector(), c.name, c.pass().Problem)
 		expect.Equal(w, must(c.Digest(w.Context())), must(on[0].Digest(w.Context())), c.name)
 	}

@@ -1,0 +1,77 @@
+package folder_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+func (c *computer) standing() delivery.Standing { return must(c.Delivery(c.w.Context())) }
+
+func (c *computer) task(kind marketplace.TaskKind) (detail string) {
+	for _, task := range must(c.Agenda(c.w.Context(), today.Query{Kind: kind, Limit: 1})).Tasks {
+		detail = task.Detail
+	}
+	return detail
+}
+
+func TestHearingFromAnotherAbsenteeDoesNotEndTheWarning(t *testing.T) {
+	for name, catchUp := range map[string]func(sue, tom *computer){
+		"by folder": func(sue, tom *computer) { sue.w.converge(sue, tom) },
+		"by hand":   (*computer).carry,
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, sue, tom, hana := newScheme(t)
+			una := sue.admit("Una", marketplace.RoleLead).use()
+			w.rest(w.all...)
+			w.wait(40 * day)
+			w.rest(sue, una)
+			sue.addGuest()
+			w.rest(sue, una)
+
+			w.converge(tom, hana)
+			expect.Contains(t, tom.standing().Warning(), delivery.Behind)
+			expect.Contains(t, tom.task("behind"), "ask Sue and Una to open Settle")
+			expect.Lacks(t, hana.task("behind"), "stopped")
+			clear(w.cloud)
+			w.converge(tom, hana)
+			expect.Equal(t, tom.standing().IsBehind(), true, "after the files have gone")
+
+			catchUp(sue, tom)
+			expect.Equal(t, tom.standing().Warning(), "")
+		})
+	}
+}
+
+func TestUploadsThatStopAreNoticedButQuietColleaguesAreNot(t *testing.T) {
+	w, sue, tom, hana := newScheme(t)
+	sue.disk.Changed, hana.disk.Changed = func(string, []byte) {}, func(string, []byte) {}
+	sue.addGuest()
+	hana.raiseConcern()
+	w.round(sue, tom, sue)
+	w.wait(5 * day)
+	sue.sync()
+	expect.Equal(t, sue.standing().Fault(), "", "nobody has opened Settle")
+
+	w.round(tom, sue, hana)
+	expect.Equal(t, sue.task("changes_not_received"), delivery.CheckUploads)
+	expect.Equal(t, hana.standing().Fault(), "", "a concern must not show")
+
+	sue.disk.Changed = sue.upload
+	w.converge(sue, tom)
+	expect.Equal(t, sue.standing().Fault(), "")
+}
+
+func TestAColleagueWhoOnlyReadsHasBeenSeen(t *testing.T) {
+	w, sue, tom, _ := newScheme(t)
+	w.wait(5 * day)
+	w.round(tom, sue)
+	seen := map[marketplace.DeviceID]marketplace.Date{}
+	for _, c := range must(sue.Computers(t.Context())) {
+		seen[c.Device] = c.Seen.Date()
+	}
+	expect.Equal(t, seen[tom.Device()], w.today())
+}

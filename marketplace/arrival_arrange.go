@@ -56,6 +56,9 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
 	}
 	if c.Gap == GapBed {
+		if n := needOf(a, nil); !n.lostFrom.IsZero() && n.lostFrom < n.wanted.To {
+			days = Range{n.lostFrom, n.wanted.To}
+		}
 		if days, err = a.afterStoppedStay(v, days); err != nil {
 			return nil, err
 		}
@@ -73,6 +76,9 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 	drafts, err := a.sealAnew(v, &ArrivalStep{Arrival: a.ID, Step: step, State: StepNotNeeded, Days: days}, fields)
 	if err == nil && same >= 0 {
 		drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: a.Arranged[same].Said}})
+	}
+	if err == nil && c.Gap == GapPickup {
+		drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Step: taxiFor + a.Facts.landingKey()}})
 	}
 	return drafts, err
 }
@@ -101,34 +107,10 @@ func (d *ArrivalDetail) ArrangedWords(a Arrangement) string {
 	if address := d.Addresses[a.Said]; address != "" {
 		return a.Label() + " (" + address + ")"
 	}
-	wanted := ArrivalFacts{At: d.At, Nights: d.Nights}
-	if onlyOwnHome(d.Home, wanted.Wanted(), []Arrangement{a}, d.Addresses) {
+	if d.OwnHome && a.Gap == GapBed {
 		return "They have somewhere to live, so they do not need a bed from " + a.Days.From.Long()
 	}
 	return a.Label()
-}
-
-// HasOwnHome reports whether they have their own home in place of any bed arranged outside Settle.
-func (a *Arrival) HasOwnHome(open func(Ref) (map[Field]string, error)) (bool, error) {
-	if a.NextHome().State != HomeNotNeeded || len(a.Arranged) == 0 {
-		return false, nil
-	}
-	addresses, err := a.ArrangedAddresses(open)
-	return onlyOwnHome(a.NextHome(), a.Facts.Wanted(), a.Arranged, addresses), err
-}
-
-func (p *planner) readOwnHome() (err error) {
-	if len(p.beds) == 0 {
-		p.OwnHome, err = p.in.Arrival.HasOwnHome(p.in.Open)
-	}
-	return err
-}
-
-// onlyOwnHome recognises what [RecordOwnHome] writes. A bed with an address, or one that ends sooner, is somewhere else.
-func onlyOwnHome(home NextHome, wanted Range, arranged []Arrangement, addresses map[Ref]string) bool {
-	isBed := func(x Arrangement) bool { return x.Gap == GapBed }
-	isElsewhere := func(x Arrangement) bool { return isBed(x) && (x.Days.To != wanted.To || addresses[x.Said] != "") }
-	return home.State == HomeNotNeeded && slices.ContainsFunc(arranged, isBed) && !slices.ContainsFunc(arranged, isElsewhere)
 }
 
 // ArrangedAddresses returns the addresses of the beds that were arranged outside Settle, by [Arrangement.Said].
@@ -147,12 +129,16 @@ func (a *Arrival) ArrangedAddresses(open func(Ref) (map[Field]string, error)) (a
 }
 
 // addressesFor seals those addresses again, for the trust that the arrival is moving to.
-func (a *Arrival) addressesFor(v View, org string) (drafts []Draft, _ error) {
+func (a *Arrival) addressesFor(v View, org string) ([]Draft, error) {
+	return a.sealAddresses(v, org, func(Arrangement) bool { return true })
+}
+
+func (a *Arrival) sealAddresses(v View, org string, chosen func(Arrangement) bool) (drafts []Draft, _ error) {
 	addresses, err := a.ArrangedAddresses(v.Opened)
 	moved, today := *a, DateOf(v.Now())
 	moved.Facts.Org = org
 	for _, x := range a.Arranged {
-		if address := addresses[x.Said]; address != "" && x.Days.To >= today {
+		if address := addresses[x.Said]; address != "" && x.Days.To >= today && chosen(x) {
 			again := &ArrivalStep{Arrival: a.ID, Step: gapSteps[x.Gap], State: StepNotNeeded, Days: x.Days}
 			drafts = append(drafts, moved.journeyDraft(v.System(), today, again, map[Field]string{FieldAddress: address}),
 				Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
@@ -184,6 +170,10 @@ func (c Unarrange) Decide(v View) ([]Draft, error) {
 		if x.Gap == c.Gap && (c.Said.IsZero() || x.Said == c.Said) {
 			drafts = append(drafts, Draft{Fact: &ArrivalStep{Arrival: a.ID, Undoes: x.Said}})
 		}
+	}
+	if home := a.journey.home; c.Gap == GapBed && c.Said.IsZero() && home.State == HomeNotNeeded && !home.From.IsZero() {
+		home.From = 0 // this undoes [RecordOwnHome] too
+		drafts = append(drafts, Draft{Fact: &NextHomePlanned{Arrival: a.ID, Home: home}})
 	}
 	return drafts, nil
 }

@@ -2,47 +2,6 @@ package marketplace
 
 import "cmp"
 
-// RecordOwnHome records that someone needs no bed beyond any that they have booked, and no next home. Their support
-// continues.
-type RecordOwnHome struct{ Arrival ID }
-
-// Decide implements [Command].
-func (c RecordOwnHome) Decide(v View) ([]Draft, error) {
-	a, err := arrivalToChange(v, c.Arrival)
-	if err != nil {
-		return nil, err
-	}
-	home, nights := a.journey.home, a.Facts.Wanted()
-	home.State = HomeNotNeeded
-	today := DateOf(v.Now())
-	if today > nights.From+bedBehind { // earlier nights are no longer a gap, and may have been spent with a host
-		nights.From = today
-	}
-	for from := today; ; {
-		id, err := v.BookedElsewhere(a.ID, Range{from, MaxDate}, ID{})
-		if err != nil {
-			return nil, err
-		}
-		if id.IsZero() {
-			break
-		}
-		_, b, err := bookingOf(v, id)
-		if err != nil {
-			return nil, err
-		}
-		home.State, home.From, nights.From = HomeFound, b.Dates.To, b.Dates.To
-		if b.Dates.To <= from {
-			break
-		}
-		from = b.Dates.To
-	}
-	all := []Command{PlanNextHome{Arrival: a.ID, Home: home}}
-	if nights.Nights() > 0 {
-		all = append(all, Arrange{Arrival: a.ID, Gap: GapBed, Nights: nights})
-	}
-	return Batch{Commands: all}.Decide(v)
-}
-
 // Leaving is stored as ticks, which older versions pass over. The day is plain, so that every computer can count it.
 const (
 	leftKey            = "left_the_trust"

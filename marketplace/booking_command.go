@@ -231,7 +231,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 	if err := r.checkSendGuests(v, b); err != nil {
 		return nil, err
 	}
-	drafts := []Draft{{Subject: r.ID, Fact: &BookingConfirmed{Booking: b.ID}}}
+	drafts := []Draft{r.confirmation(v, b)}
 	if r.continues(b) { // the guest is already there
 		drafts = append(drafts, Draft{Subject: r.ID, Fact: &BookingArrivedOn{Booking: b.ID, On: b.Dates.From}})
 	}

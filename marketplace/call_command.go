@@ -236,9 +236,10 @@ func (s *CallStatus) readNeed(v View) error {
 		for _, x := range a.Arranged {
 			if x.Gap == GapBed {
 				need = subtractRanges(need, []Range{x.Days})
-				s.over = s.over || a.Facts.Nights == 0 && x.Days == a.Facts.Wanted() && a.NextHome().State == HomeNotNeeded
+				s.over = s.over || a.standsForHome(x) && x.Days == a.Facts.Wanted() && x.Days.Overlaps(s.Nights)
 			}
 		}
+		need = subtractRanges(need, []Range{a.homeDuring(s.Nights)})
 		for i := 0; i < len(need); {
 			bed, _, err := bedElsewhere(v, id, need[i], ID{})
 			if err != nil {

@@ -1,6 +1,10 @@
 package marketplace
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+	"strings"
+)
 
 // Arrival is the fold of an arrival's entries.
 type Arrival struct {
@@ -38,6 +42,8 @@ type Arrival struct {
 	sealedApart  bool // the last change was a move, and left fields in entries that were sealed before it
 
 	taxiSince Instant // when transport was last arranged outside Settle
+
+	Housing Housing `json:"-"`
 }
 
 // ArrivalFacts describes a colleague who comes from overseas. Names, contacts and flight number are sealed to the
@@ -359,6 +365,11 @@ func (ArrivalStep) Version() uint { return 1 }
 // gapSteps maps each kind of gap to the step that closes it.
 var gapSteps = map[GapKind]string{GapBed: "bed_booked", GapPickup: "pickup_arranged", GapAstray: "bed_dates"}
 
+// taxiFor starts the step that says which landing some transport was arranged for.
+const taxiFor = "pickup_for "
+
+func (f *ArrivalFacts) landingKey() string { return fmt.Sprint(int64(f.At), " ", f.Airport) }
+
 const maxArrangements = 32
 
 // Arrangement is something that a lead has taken care of outside Settle: a hotel, a cousin, the train.
@@ -384,6 +395,12 @@ func (a *Arrival) takeStep(e *Entry, fact *ArrivalStep) (Outcome, string) {
 		if kind == GapPickup {
 			a.taxiSince = e.Clock.Instant()
 		}
+		if kind == GapBed {
+			a.noteBed(fact.Days, e.Ref)
+		}
+	}
+	if landing, ok := strings.CutPrefix(fact.Step, taxiFor); ok && landing != a.Facts.landingKey() {
+		a.taxiSince = 0 // its author had not heard of a change
 	}
 	return Applied, ""
 }

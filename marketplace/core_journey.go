@@ -195,15 +195,15 @@ type journeyLog struct {
 	answers  []origin
 	ticks    []signed[StepTicked]
 	home     NextHome
-	homeAt   Instant // when its state last changed
+	homeBeds []Ref // see [Arrival.noteBed]
 	copies   []signed[JourneyCopied]
 	edited   packEdits
 }
 
 // packEdits holds when details in a pack were last edited. Most are sealed, so a tick cannot repeat them in [Told].
 type packEdits struct {
-	taxi, flight, workplace Clock
-	numbers                 [TeamPastoral + 1]Clock
+	taxi, flight, workplace, home Clock
+	numbers                       [TeamPastoral + 1]Clock
 }
 
 // note records a change to the arrival. edit is nil if an older version wrote the change.
@@ -253,7 +253,7 @@ func (a *Arrival) LookedAfterBy(sys *System, actor Actor, on Date) bool {
 }
 
 func (a *Arrival) takeJourney(sys *System, e *Entry, actor Actor, fact journeyFact) (Outcome, string) {
-	on := e.date()
+	on, home := e.date(), a.journey.home
 	allowed := a.LookedAfterBy(sys, actor, on) || on <= a.journey.relieved[actor.Person]+handOverDays
 	if named, ok := fact.(*TeamNamed); ok && named.Role <= TeamPastoral {
 		allowed = sys.actsFor(actor, a.Facts.Org, on)
@@ -268,6 +268,9 @@ func (a *Arrival) takeJourney(sys *System, e *Entry, actor Actor, fact journeyFa
 		return Void, "invalid"
 	case !a.JourneyBegun():
 		a.journey.begun = on
+	}
+	if _, planned := fact.(*NextHomePlanned); planned {
+		a.noteHousing(home, e)
 	}
 	return Applied, ""
 }
@@ -313,11 +316,8 @@ func (f *StepTicked) apply(l *journeyLog, o origin, _ Date) bool {
 	return true
 }
 
-func (f *NextHomePlanned) apply(l *journeyLog, o origin, _ Date) bool {
+func (f *NextHomePlanned) apply(l *journeyLog, _ origin, _ Date) bool {
 	if f.Home.valid() {
-		if l.home.State != f.Home.State {
-			l.homeAt = o.clock.Instant()
-		}
 		l.home = f.Home
 	}
 	return f.Home.valid()

@@ -38,6 +38,7 @@ const (
 	CauseChanged                     // there is some other [Objection]
 	CauseRedirected                  // the driver has not been told that the guest is going somewhere else
 	CauseLeaving                     // the guest has somewhere else to live well before the stay ends
+	CauseHomeLost                    // the guest's own home fell through
 )
 
 // Span is the half-open time interval [From, Until).
@@ -128,27 +129,7 @@ func NightsToSearch(lands Instant, nights int) Range {
 // GapsOf returns what is missing or wrong in an arrival's plan. It is pure and does not use the current time: each gap
 // carries the interval in which it exists.
 func GapsOf(a *Arrival, beds []PlannedBed, pickups []PlannedPickup) []Gap {
-	p := plan{arrival: a, beds: beds, pickups: pickups, wanted: a.Facts.Wanted()}
-	// A stay that is under way says how long a bed is needed, whatever the record says. If the record has no number
-	// of nights, so does a booking that the guest has lost.
-	for _, b := range beds {
-		lost := b.State == StateEndedEarly || b.isTakenAway() && b.Dates.Overlaps(a.Facts.Stay())
-		if b.State == StateArrived && b.Out != CauseNone || a.Facts.Nights == 0 && lost {
-			p.wanted.To = max(p.wanted.To, b.Dates.To)
-		}
-	}
-	// A guest who found a home of their own wants no more nights from then on.
-	for _, b := range beds {
-		if b.Reason != ReasonFoundOwnHome {
-			continue
-		}
-		switch {
-		case b.State == StateEndedEarly:
-			p.wanted.To = min(p.wanted.To, b.LeftOn)
-		case b.State == StateCancelled && b.By == SideGuest:
-			p.wanted.To = min(p.wanted.To, b.Dates.From)
-		}
-	}
+	p := plan{arrival: a, beds: beds, pickups: pickups, need: needOf(a, beds)}
 	var all []Gap
 	for _, s := range p.spans() {
 		found := p.during(s)
@@ -173,7 +154,7 @@ type plan struct {
 	arrival *Arrival
 	beds    []PlannedBed
 	pickups []PlannedPickup
-	wanted  Range
+	need
 }
 
 // spans splits time at the deadlines, so that no agreement changes within a span.
@@ -255,9 +236,8 @@ func (p *plan) bedGaps(s Span) []Gap {
 			held = append(held, x.Days)
 		}
 	}
-	held = joinRanges(held)
-	for _, missing := range subtractRanges([]Range{p.wanted}, held) {
-		g := Gap{Kind: GapBed, Nights: missing, All: missing == p.wanted, Shows: Span{math.MinInt64, startOf(missing.To)}}
+	for _, missing := range p.wanted.Without(held...) {
+		g := Gap{Kind: GapBed, Nights: missing, All: missing == p.wanted && p.isWholeStay(), Shows: Span{math.MinInt64, startOf(missing.To)}}
 		if g.Cause, g.About = p.broke(missing, s); g.Cause == CauseNone {
 			g.Shows.From = startOf(missing.From - BedAhead)
 		}
@@ -268,7 +248,11 @@ func (p *plan) bedGaps(s Span) []Gap {
 	}
 	for _, b := range p.beds {
 		if b.awaited(s) && !slices.ContainsFunc(all, func(g Gap) bool { return g.About == b.Booking }) && (p.early(&b) || p.stranded(&b, held)) {
-			all = append(all, Gap{Kind: GapAstray, Cause: CauseMoved, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(b.Dates.To)}})
+			until := b.Dates.To
+			if !p.early(&b) && p.arrival.ArrangedFor(GapBed) { // by then, they have stayed there
+				until = p.wanted.To
+			}
+			all = append(all, Gap{Kind: GapAstray, Cause: CauseMoved, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(until)}})
 		}
 		if p.followsSharers(&b) {
 			shows := Span{math.MinInt64, startOf(p.wanted.From + bedBehind)}
@@ -276,6 +260,24 @@ func (p *plan) bedGaps(s Span) []Gap {
 		}
 	}
 	return all
+}
+
+// isWholeStay is false if an own home has taken the place of the first nights or the last.
+func (p *plan) isWholeStay() bool {
+	if p.homeFrom.IsZero() && p.lostFrom.IsZero() {
+		return true
+	}
+	stay := p.arrival.Facts.Stay()
+	return p.wanted.From == stay.From && cmp.Or(p.homeFrom, MaxDate) >= stay.To
+}
+
+// hasSettled reports whether the guest has lived somewhere, so that later stays have nothing to do with the landing.
+func (p *plan) hasSettled() bool {
+	return !p.homeFrom.IsZero() || !p.lostFrom.IsZero() || p.hasStayed()
+}
+
+func (p *plan) hasStayed() bool {
+	return slices.ContainsFunc(p.beds, func(b PlannedBed) bool { return !b.ArrivedOn.IsZero() })
 }
 
 // followsSharers reports whether a shared stay has begun without this guest, who lands later.
@@ -300,7 +302,7 @@ func (p *plan) early(b *PlannedBed) bool {
 // stranded reports whether a bed starts well after the nights wanted and does not continue another.
 func (p *plan) stranded(b *PlannedBed, held []Range) bool {
 	return p.arrival.Facts.Nights > 0 && b.Dates.From > p.wanted.To+bedBehind && !overlapsAny(held, Range{b.Dates.From - 1, b.Dates.From}) &&
-		!p.arrival.ArrangedFor(GapAstray)
+		!p.arrival.ArrangedFor(GapAstray) && !p.hasSettled()
 }
 
 // countedTwice returns the nights for which the guest is noted in two rooms. Each gap is about the stay that began first.
@@ -340,12 +342,15 @@ func (p *plan) broke(missing Range, s Span) (cause GapCause, about ID) {
 		return cause, about
 	}
 	for _, b := range p.beds {
-		if b.awaited(s) && (missing.From == p.wanted.From || missing.From == b.Dates.To && p.early(&b)) {
+		if b.awaited(s) && !p.hasStayed() && (missing.From == p.arrival.Facts.Wanted().From || missing.From == b.Dates.To && p.early(&b)) {
 			return CauseMoved, b.Booking
 		}
 	}
 	if about = p.declined(missing); !about.IsZero() {
 		return CauseDeclined, about
+	}
+	if !p.lostFrom.IsZero() && missing.To > p.lostFrom {
+		return CauseHomeLost, ID{}
 	}
 	return CauseNone, ID{}
 }

@@ -39,6 +39,9 @@ func (p *plan) replacedBeds(s Span) (all []Gap) {
 				nights.To = max(nights.To, min(x.Days.To, b.Dates.To))
 			}
 		}
+		if b.awaited(s) && p.arrival.homeDuring(b.Dates) == b.Dates {
+			nights = b.Dates
+		}
 		if b.awaited(s) && (nights == b.Dates || nights.Nights() > 0 && !p.arrival.ArrangedFor(GapAstray)) {
 			shows := Span{math.MinInt64, startOf(nights.To)}
 			all = append(all, Gap{Kind: GapDouble, Cause: CauseArranged, About: b.Booking, Nights: nights, Shows: shows})
@@ -91,6 +94,9 @@ func (g *Gap) keepBooking(a *Arrival) []Way {
 		if x.replaces(g.Nights) {
 			return []Way{{Label: "Keep the booking", Do: Unarrange{Arrival: a.ID, Gap: GapBed, Said: x.Said}}}
 		}
+	}
+	if a.homeDuring(g.Nights) == g.Nights {
+		return []Way{{Label: "Keep the booking", Do: RecordOwnHome{Arrival: a.ID}}}
 	}
 	return nil
 }

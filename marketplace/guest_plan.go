@@ -60,12 +60,13 @@ type Run struct {
 	Outside  *Arrangement // such as a hotel
 	Imported bool         // a finished stay from a list
 	Why      GapCause     // there is no bed
+	OwnHome  bool         // Outside is set too, if an earlier version stored the home as a bed
 }
 
 // HasBed reports whether the guest has somewhere to sleep.
-func (r Run) HasBed() bool { return r.Bed != nil || r.Outside != nil || r.Imported }
+func (r Run) HasBed() bool { return r.Bed != nil || r.Outside != nil || r.Imported || r.OwnHome }
 
-// Runs accounts for each night from the landing to the guest's own home, in order.
+// Runs accounts for each night from the landing on, in order. The guest's own home has no last night.
 func (p *GuestPlan) Runs() []Run {
 	if p.arrival == nil {
 		return nil
@@ -110,7 +111,7 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 	}
 	for i, x := range slices.Backward(p.arrival.Arranged) {
 		if x.Gap == GapBed {
-			all = addRun(all, Run{Nights: p.nightsOutside(x), Outside: &p.arrival.Arranged[i]})
+			all = addRun(all, Run{Nights: p.nightsOutside(x), Outside: &p.arrival.Arranged[i], OwnHome: p.arrival.standsForHome(x)})
 		}
 	}
 	for i, b := range beds {
@@ -118,16 +119,32 @@ func (p *GuestPlan) agreedRuns() (all []Run) {
 			all = addRun(all, Run{Nights: p.nightsIn(&b, beds), Bed: &beds[i]})
 		}
 	}
+	home := p.need().homeFrom
 	for _, b := range p.beds {
 		if b.Stopped && !p.arrival.Closed {
 			nights := b.stillNeeded(p.now)
+			if home > b.Dates.From && home >= tonight {
+				nights.To = min(nights.To, home)
+			}
 			if b.ArrivedOn.IsZero() {
 				nights = some(nights.Clip(Range{NightOf(p.arrival.Facts.At), MaxDate}))
 			}
 			all = addRun(all, Run{Nights: nights, Why: CauseUnavailable})
 		}
 	}
+	if !home.IsZero() {
+		all = addRun(all, Run{Nights: Range{max(home, p.arrival.Facts.Wanted().From), MaxDate}, OwnHome: true})
+	}
 	return joinRuns(all)
+}
+
+func (p *GuestPlan) need() need { return needOf(p.arrival, p.plannedBeds()) }
+
+func (p *GuestPlan) plannedBeds() (all []PlannedBed) {
+	for _, b := range p.beds {
+		all = append(all, b.PlannedBed)
+	}
+	return all
 }
 
 func joinRuns(runs []Run) (all []Run) {
@@ -310,17 +327,13 @@ func (p *GuestPlan) plainGaps() []Gap {
 	for _, nights := range p.imported {
 		arrival.Arranged = append(slices.Clip(arrival.Arranged), Arrangement{Gap: GapBed, Days: nights})
 	}
-	var beds []PlannedBed
-	for _, b := range p.beds {
-		beds = append(beds, b.PlannedBed)
-	}
 	var pickups []PlannedPickup
 	for _, h := range p.pairings {
 		if h.Kind == OfferPickup && !p.isLostDriver(h) {
 			pickups = append(pickups, h.PlannedPickup)
 		}
 	}
-	return GapsOf(&arrival, beds, pickups)
+	return GapsOf(&arrival, p.plannedBeds(), pickups)
 }
 
 // withTaxi asks at once about transport that was arranged outside Settle for an earlier flight.

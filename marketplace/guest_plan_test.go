@@ -46,6 +46,8 @@ func runName(r Run) string {
 	switch {
 	case r.Bed != nil:
 		return string(r.Bed.Booking[:1])
+	case r.OwnHome:
+		return "home"
 	case r.Outside != nil:
 		return "hotel"
 	case r.Imported:
@@ -95,7 +97,10 @@ func TestAPlanAccountsForEachNight(t *testing.T) {
 		"her own home": {func(in *JourneyInput) {
 			staying(in)
 			in.Beds[0].State, in.Beds[0].LeftOn, in.Beds[0].Reason = StateEndedEarly, planDay+3, ReasonFoundOwnHome
-		}, "A 0-3"},
+		}, "A 0-3, home 3-999"},
+		"a stopped room until her own home": {func(in *JourneyInput) {
+			in.Beds[0].Stopped, in.Arrival.Housing.From = true, planDay+6
+		}, "lost 0-6, home 6-999"},
 		"an imported stay": {func(in *JourneyInput) {
 			in.Beds, in.Imported, in.Now = nil, []Range{planNights(0, 4)}, planOn(4).Now
 		}, "imported 0-4, none 4-10"},
@@ -107,7 +112,7 @@ func TestAPlanAccountsForEachNight(t *testing.T) {
 			p := PlanOf(in)
 			var runs []string
 			for _, r := range p.Runs() {
-				runs = append(runs, fmt.Sprintf("%s %d-%d", runName(r), r.Nights.From-planDay, r.Nights.To-planDay))
+				runs = append(runs, fmt.Sprintf("%s %d-%d", runName(r), r.Nights.From-planDay, min(r.Nights.To-planDay, 999)))
 			}
 			expect.Equal(t, strings.Join(runs, ", "), c.want)
 		})
@@ -258,17 +263,5 @@ func TestNoAirportDoesNotMeanNoPickupIsNeeded(t *testing.T) {
 		j, err := JourneyOf(in)
 		expect.NoError(t, err)
 		expect.Equal(t, j.LacksAirport(), want)
-	}
-}
-
-func TestAnOwnHomeCanFallThrough(t *testing.T) {
-	for lookingOn, want := range map[Date]bool{1: false, 5: true} {
-		in := planOn(6)
-		in.System, in.Beds = &System{}, []JourneyBed{planBed('A', StateArrived, 0, 10)}
-		in.Beds[0].State, in.Beds[0].LeftOn, in.Beds[0].Reason = StateEndedEarly, planDay+3, ReasonFoundOwnHome
-		in.Arrival.journey.home, in.Arrival.journey.homeAt = NextHome{State: HomeLooking}, planOn(lookingOn).Now
-		j, err := JourneyOf(in)
-		expect.NoError(t, err)
-		expect.Equal(t, j.MustMoveOn, want)
 	}
 }

@@ -305,11 +305,11 @@ type Journey struct {
 	plan       GuestPlan
 	packEdited bool // see [planner.editsSince]
 	told       Told
-	wanted     Range
-	asked      []Range // nights for which a host has yet to answer
-	reachable  [teamRoles]ID
-	beds       []JourneyBed
-	pairings   []JourneyPairing
+	need
+	asked     []Range // nights for which a host has yet to answer
+	reachable [teamRoles]ID
+	beds      []JourneyBed
+	pairings  []JourneyPairing
 }
 
 // Step finds a step of the plan. It is nil where the step does not apply.

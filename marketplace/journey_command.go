@@ -184,6 +184,8 @@ type TickStep struct {
 	Private bool // built-in private steps are sealed without it
 	Told    Told
 	Again   bool // record it even if the step is already in this state
+
+	Edition string // of the pack's details, as the user saw them
 }
 
 // Tick returns the command for a step of this plan, with the details that the user saw.
@@ -194,6 +196,9 @@ func (j *Journey) Tick(key string, state StepState, on Date) TickStep {
 	}
 	if state == StepDone && !c.Private {
 		c.Told, c.Again = j.told.by(key), key == StepPack && j.packEdited
+	}
+	if state == StepDone && key == StepPack {
+		c.Edition = j.edition()
 	}
 	return c
 }
@@ -243,6 +248,9 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 		fact = &StepTicked{Arrival: a.ID, Undoes: fact.Undoes}
 	}
 	drafts, err := a.sealAnew(v, fact, fields)
+	if c.Edition != "" {
+		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: editionKey + c.Edition, State: StepDone, On: today}})
+	}
 	return append(drafts, arranged...), err
 }
 
@@ -292,13 +300,23 @@ func (c PlanNextHome) Decide(v View) ([]Draft, error) {
 		c.Home.Org = ""
 	}
 	switch {
-	case err != nil || c.Home == a.journey.home:
+	case err != nil || c.Home == a.journey.home && c.Home.State != HomeLooking: // a home may have come and gone since
 		return nil, err
 	case !c.Home.valid():
 		return nil, Errorf(Invalid, "Select whether this person is looking for a home, has found one or does not need one. "+
 			"Then select whether a guarantor has been asked or is needed.")
 	}
-	return []Draft{{Fact: &NextHomePlanned{Arrival: a.ID, Home: c.Home}}}, nil
+	was := a.journey.home
+	if was.isSettled() && !c.Home.isSettled() && c.Home.From == was.From { // or it would pass for the date of the next home
+		c.Home.From = 0
+	}
+	drafts := []Draft{{Fact: &NextHomePlanned{Arrival: a.ID, Home: c.Home}}}
+	if !c.Home.givesUp(was) || !v.System().actsFor(v.Actor(), a.Facts.Org, DateOf(v.Now())) {
+		return drafts, nil
+	}
+	// The fold drops the beds that look like the old home. Those with an address are real.
+	kept, err := a.sealAddresses(v, a.Facts.Org, a.standsForHome)
+	return append(drafts, kept...), err
 }
 
 // adoptJourney writes the journey of a second record of the same person again for this one. What this one has said stays.
@@ -325,6 +343,9 @@ func (a *Arrival) adoptJourney(v View, other *journeyLog) (drafts []Draft, err e
 		again(o, &AnswersGiven{Arrival: a.ID, Buddy: cmp.Or(own.Buddy, other.buddy)})
 	}
 	for _, t := range other.ticks {
+		if strings.HasPrefix(t.fact.Step, editionKey) { // it describes the other record's entries
+			continue
+		}
 		t.fact.Arrival, t.fact.Undoes = a.ID, nil
 		again(t.origin, &t.fact)
 	}

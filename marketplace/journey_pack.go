@@ -1,6 +1,8 @@
 package marketplace
 
 import (
+	"fmt"
+	"hash/crc32"
 	"slices"
 	"strings"
 )
@@ -33,9 +35,45 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(edited.taxi > sent && p.told.Pickup.IsZero(), "the taxi details have changed")
 	add(edited.flight > sent, "the flight number or terminal has changed")
 	add(edited.workplace > sent, "the workplace has changed")
+	add(edited.home > sent && was.OwnBed == p.told.OwnBed, "the plans for their own home have changed")
 	add(edited.numbers[TeamLead] > sent && was.Lead == p.told.Lead, "the recruitment lead’s phone number has changed")
 	add(edited.numbers[TeamPastoral] > sent && was.Pastoral == p.told.Pastoral, "the phone number for pastoral support has changed")
+	add(len(all) == 0 && was == p.told && p.missedEdits(), "some details were changed on another computer")
 	return strings.Join(all, "; ")
+}
+
+// editionKey starts the tick that follows a sent pack's, and has its edition. Older versions pass over it.
+const editionKey = "pack_edition_"
+
+// edition identifies the last edit to each detail that [Told] cannot repeat. It is stored, so its form must not change.
+func (j *Journey) edition() string {
+	if j.plan.arrival == nil {
+		return ""
+	}
+	edited, noted := j.plan.arrival.journey.edited, Instant(0)
+	if !j.told.Pickup.IsZero() {
+		edited.taxi = 0
+	}
+	for _, h := range j.pairings {
+		if h.Pairing == j.told.Pickup || h.Pairing == j.told.Buddy {
+			noted += h.Noted
+		}
+	}
+	for _, b := range j.beds {
+		noted += b.RentChanged
+	}
+	clocks := fmt.Appendf(nil, "%d %d %d %d %d %d", noted, edited.taxi, edited.flight, edited.workplace, edited.home, edited.numbers)
+	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(clocks))
+}
+
+// missedEdits reports whether the last pack was sent from a computer that had not heard of an earlier edit.
+func (p *planner) missedEdits() bool {
+	for _, t := range slices.Backward(p.log.ticks) {
+		if sent, ok := strings.CutPrefix(t.fact.Step, editionKey); ok || t.fact.Step == StepPack {
+			return ok && sent != p.edition()
+		}
+	}
+	return false
 }
 
 // IsDetails reports whether the note changes the pairing's sealed details. For a pickup, they are the driver's number.

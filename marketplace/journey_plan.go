@@ -68,7 +68,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	a, today := in.Arrival, in.Now.Date()
 	p := planner{in: in, log: &a.journey, landing: a.Facts.At.Date(), facts: a.Facts, Journey: Journey{
 		Arrival: a.ID, Org: a.Facts.Org, Lands: a.Facts.At, Today: today, Home: a.journey.home, Days: map[string]Date{}, Begun: a.JourneyBegun(),
-		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, wanted: a.Facts.Wanted(), Short: in.Template.IsShort(),
+		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, Short: in.Template.IsShort(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.actsFor(in.Reader, a.Facts.Org, today),
 	}}
 	p.Confidant = p.MayTick && (in.System.IsLeadAt(in.Reader, a.Facts.Org, today) || in.Reader.Person == a.Pastoral())
@@ -89,10 +89,10 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	}
 	p.Tries = p.log.tries(p.ticks)
 	p.plan = PlanOf(in)
+	p.need = p.plan.need()
 	p.readDays()
 	p.readStage()
-	p.readBeds()
-	if err := p.readOwnHome(); err != nil {
+	if err := p.readBeds(); err != nil {
 		return Journey{}, err
 	}
 	p.readPairings()
@@ -199,7 +199,7 @@ func (p *planner) readDays() {
 	p.told.Start = p.Days[DayStart]
 }
 
-func (p *planner) readBeds() {
+func (p *planner) readBeds() (err error) {
 	p.beds = p.plan.heldBeds()
 	for _, b := range p.beds {
 		p.StayEnds = max(p.StayEnds, b.nights().To)
@@ -219,10 +219,16 @@ func (p *planner) readBeds() {
 	}
 	for _, x := range p.in.Arrival.Arranged {
 		if x.Gap == GapBed {
-			p.StayEnds = max(p.StayEnds, x.Days.To)
 			p.told.OwnBed += x.Days.Nights()
 		}
+		if x.Gap == GapBed && (p.Home.State != HomeFound || !p.in.Arrival.standsForHome(x)) {
+			p.StayEnds = max(p.StayEnds, x.Days.To)
+		}
 	}
+	if len(p.beds) == 0 {
+		p.OwnHome, err = p.in.Arrival.HasOwnHome(p.in.Open)
+	}
+	return err
 }
 
 func (p *planner) readPairings() {
@@ -441,12 +447,7 @@ func (p *planner) hasNextHome() bool {
 	}
 	last := len(p.beds) - 1
 	return last > 0 && p.beds[last].Dates.From > p.Today && p.beds[last].Dates.To > p.facts.Wanted().To ||
-		slices.ContainsFunc(p.in.Beds, p.leftForOwnHome)
-}
-
-// leftForOwnHome is false if they have been recorded as looking since, because that home fell through.
-func (p *planner) leftForOwnHome(b JourneyBed) bool {
-	return b.Reason == ReasonFoundOwnHome && (p.Home.State != HomeLooking || p.log.homeAt <= max(b.Ended, startOf(b.LeftOn+1)))
+		!p.homeFrom.IsZero() && p.Home.State != HomeNotNeeded
 }
 
 // MoveOnAhead is how many days before the end of a stay a missing next home has a task of its own.
@@ -463,7 +464,6 @@ func (p *planner) mustMoveOn() bool {
 		return false
 	case p.hasNextHome(), p.knownNotNeeded("next_home"), ticked && !unhoused:
 		return false
-	case p.anyBed(func(b JourneyBed) bool { return b.Reason == ReasonFoundOwnHome }): // and it fell through
 	case p.wanted.To > max(p.StayEnds, p.Today): // those nights are a gap
 		return false
 	}
@@ -475,7 +475,7 @@ func (p *planner) mustMoveOn() bool {
 func (p *planner) knownNotNeeded(key string) bool {
 	switch key {
 	case "bed_booked", "bed_confirmed", "keys", "room_ready":
-		return len(p.beds) == 0 && p.in.Arrival.ArrangedFor(GapBed)
+		return p.OwnHome || len(p.beds) == 0 && p.in.Arrival.ArrangedFor(GapBed)
 	case "pickup_arranged", "met":
 		return p.in.Arrival.ArrangedFor(GapPickup)
 	case "buddy_named":

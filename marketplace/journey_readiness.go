@@ -65,7 +65,7 @@ func (g Gap) Provided() Provided {
 		return Provided{ProvisionToCheck, "Check", g.note()}
 	case g.Cause == CauseMoved || g.Cause == CauseNotCome || g.Cause == CauseStaying: // another room is not the answer
 		return Provided{ProvisionToCheck, "Check", g.Words()}
-	case g.Cause == CauseLeft || g.Cause == CauseLapsed || g.Cause == CauseConflict: // their words would repeat the tag
+	case g.Cause == CauseLeft, g.Cause == CauseLapsed, g.Cause == CauseConflict, g.Cause == CauseHomeLost: // their words would repeat the tag
 		return Provided{ProvisionMissing, "No bed", g.Nights.From.Time().Format("From 2 Jan")}
 	case g.Cause == CauseUnavailable:
 		return Provided{ProvisionMissing, "No bed", "Not available"}

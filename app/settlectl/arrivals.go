@@ -218,6 +218,9 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		return err
 	}
 	out.Ready, out.ToTravel = isReady(check), check.Codes()
+	if d.OwnHome && !d.Home.From.IsZero() {
+		d.Arranged = append(d.Arranged, marketplace.Arrangement{Gap: marketplace.GapBed, Days: marketplace.Range{From: d.Home.From}})
+	}
 	for _, a := range d.Arranged {
 		out.Arranged = append(out.Arranged, d.ArrangedWords(a))
 	}

@@ -300,7 +300,7 @@ func (c *nextHomeCmd) Run(e *env) error {
 			return nil, usageError{errors.New("--own cannot be used with other options")}
 		case c.Own:
 			return []marketplace.Command{marketplace.RecordOwnHome{Arrival: j.Arrival}}, nil
-		case h == j.Home:
+		case h == j.Home && c.State == nil:
 			return nil, nil
 		}
 		return []marketplace.Command{marketplace.PlanNextHome{Arrival: j.Arrival, Home: h}}, nil

@@ -171,6 +171,8 @@ func commandLine(c marketplace.Command) string {
 		return words("team", short(c.Arrival), "--"+c.Role.String(), "PERSON")
 	case marketplace.RecordAnswers:
 		return words("answers", short(c.Arrival), "--buddy YES_OR_NO --contact HOW")
+	case marketplace.RecordOwnHome:
+		return words("journey home", short(c.Arrival), "--own")
 	case marketplace.PlanNextHome:
 		return words("journey home", short(c.Arrival), "--state STATE")
 	case marketplace.LogContact:

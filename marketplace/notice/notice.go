@@ -97,7 +97,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		all = append(append(all, n), n.reminder(now)...)
 	}
 	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
-		lasts := kind == kindMoved && a.needsIntroduction(now) || a.Delivery[at].IsAwaited() // they have no other way to find out
+		lasts := kind == kindMoved && (a.Crossed || a.needsIntroduction(now)) || a.Delivery[at].IsAwaited() // they have no other way to find out
 		lasts = lasts || kind == kindCancelled && a.stillExpects()
 		switch {
 		case a.OfTrust || !lasts && at <= now-NewsDays*day:
@@ -129,7 +129,11 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(kindIntroduction, fingerprint(a.Introduction.Version), Notice{arose: a.Introduction.Since, Due: a.starts()})
 	}
 	if (a.Stage == Accepted || a.Stage == Confirmed) && !a.Lands.IsZero() && !a.Moved.IsZero() {
-		news(kindMoved, fingerprint(int64(a.Moved), int64(a.Lands), a.Airport), a.Moved)
+		cause := fingerprint(int64(a.Moved), int64(a.Lands), a.Airport)
+		if a.Crossed { // they may have heard the new landing first, and then the old one
+			cause = fingerprint(cause)
+		}
+		news(kindMoved, cause, a.Moved)
 	}
 	if a.hasGuestNews(now) {
 		n := Notice{arose: a.GuestsAt}
@@ -148,10 +152,14 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	return all
 }
 
-// hasNumberNews leaves out a host who gets the new number when they are first told who is coming.
+// hasNumberNews leaves out someone who gets the new number when they are first told who is coming. That call records the
+// number that it gave, so a call from a computer that had an older one leaves this notice open.
 func (a *Agreement) hasNumberNews() bool {
-	introducedBefore := func(g Given) bool { return g.Key.Kind == kindIntroduction && g.At <= a.NumberAt }
-	return !a.NumberAt.IsZero() && (a.Room.IsZero() || a.Introduction.Version == "" || slices.ContainsFunc(a.Given, introducedBefore))
+	introduced := func(g Given) bool {
+		return g.Key.Kind == kindIntroduction && (g.At <= a.NumberAt || g.Outcome == marketplace.NoticePhoned)
+	}
+	sinceAgreed := a.NumberAt > a.Since && (a.Room.IsZero() || a.Introduction.Version == "")
+	return !a.NumberAt.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))
 }
 
 // stillExpects reports whether someone without Settle was told of a plan, but not that it was cancelled.

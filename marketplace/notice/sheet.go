@@ -102,6 +102,10 @@ func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) 
 		if !n.Key.Reminder && !a.OfTrust && (n.State != Telephoned || n.Call != "") {
 			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
 		}
+		if n.Key.Kind == kindIntroduction && !a.NumberAt.IsZero() && !a.hasNumberNews() {
+			n.Key.Kind, n.Key.Cause = kindNumber, int64(a.NumberAt)
+			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
+		}
 	}
 	return c
 }

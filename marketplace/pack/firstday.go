@@ -116,9 +116,6 @@ func (d *document) whereYouStay() {
 	}
 	for _, a := range d.elsewhere() {
 		address := join(", ", strings.Split(d.Arrival.Addresses[a.Said], "\n")...)
-		if address == "" && d.livesAtHome(a.Days) {
-			continue
-		}
 		beds = append(beds, bed{a.Days, false, address, "You will stay in the accommodation you agreed with your recruitment " +
 			"lead. Keep the address with you when you travel."})
 	}

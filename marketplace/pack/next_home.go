@@ -38,31 +38,27 @@ func (p *Pack) guarantor() string {
 // lastDay says when the last bed that the pack gives ends. It is empty without one.
 func (p *Pack) lastDay() string {
 	for _, run := range slices.Backward(p.Journey.Plan().Runs()) {
-		if run.Outside != nil && !p.livesAtHome(run.Nights) ||
-			slices.ContainsFunc(p.stays, func(s stay) bool { return s.provides(run) }) {
+		if p.isElsewhere(run) && !run.OwnHome || slices.ContainsFunc(p.stays, func(s stay) bool { return s.provides(run) }) {
 			return "Your accommodation is arranged until " + fullDay(run.Nights.To) + "."
 		}
 	}
 	return ""
 }
 
-// livesAtHome reports whether nights outside Settle are in the person's own home.
-func (p *Pack) livesAtHome(nights marketplace.Range) bool {
-	home := p.Journey.Home
-	return p.Journey.OwnHome || !p.flies() && !p.needsNextHome() ||
-		home.State == marketplace.HomeFound && home.From == nights.From
+// isElsewhere reports whether a run is in a bed outside Settle that the pack has to describe.
+func (p *Pack) isElsewhere(run marketplace.Run) bool {
+	atHome := run.OwnHome || !p.flies() && !p.needsNextHome()
+	return run.Outside != nil && (!atHome || p.Arrival.Addresses[run.Outside.Said] != "")
 }
 
 // hasNoHost reports whether the person lives in their own home, and has no other bed to come.
 func (p *Pack) hasNoHost() bool {
-	home, today := p.Journey.Home, p.Journey.Today
-	movedIn := home.State == marketplace.HomeFound && !home.From.IsZero() && home.From <= today
+	today := p.Journey.Today
+	movedIn := p.Journey.Plan().Destination(max(p.Arrival.At, marketplace.LandingOn(today))).OwnHome
 	if p.needsNextHome() && !movedIn || len(p.stays) > 0 || len(p.bedless()) > 0 {
 		return false
 	}
-	return !slices.ContainsFunc(p.elsewhere(), func(a marketplace.Arrangement) bool {
-		return a.Days.To > today && (p.Arrival.Addresses[a.Said] != "" || !p.livesAtHome(a.Days))
-	})
+	return !slices.ContainsFunc(p.elsewhere(), func(a marketplace.Arrangement) bool { return a.Days.To > today })
 }
 
 // ifHosted chooses the words for someone who has a host or may get one, or else those for someone in their own home.

@@ -324,7 +324,7 @@ func (p *Pack) bedless() (all []marketplace.Range) {
 // elsewhere returns the beds that are arranged outside Settle.
 func (p *Pack) elsewhere() (all []marketplace.Arrangement) {
 	for _, run := range p.Journey.Plan().Runs() {
-		if run.Outside != nil && run.Nights.To > marketplace.NightOf(p.Arrival.At) {
+		if p.isElsewhere(run) && run.Nights.To > marketplace.NightOf(p.Arrival.At) {
 			all = append(all, marketplace.Arrangement{Gap: marketplace.GapBed, Days: run.Nights, Said: run.Outside.Said})
 		}
 	}

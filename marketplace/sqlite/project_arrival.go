@@ -13,6 +13,7 @@ import (
 var arrivalColumnNames = []string{
 	"arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
 	"last_entry", "import_key", "lands_since", "airport_since", "elsewhere", "alias_entry", "arranged", "lead", "pastoral", "begun",
+	"home_from", "lost_from", "looking_at",
 }
 
 var arrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
@@ -74,6 +75,7 @@ func arrivalValues(number int64, arrival *marketplace.Arrival) row {
 		number, arrival.ID, f.Org, f.Site, f.Group, f.Route, f.At, f.Airport, f.Nights, f.Needs, f.Budget, arrival.Closed, arrival.Last, orNull(f.Import),
 		arrival.LandsSince, arrival.AirportSince, arrival.ElsewhereFrom(), arrival.AliasIn(), arranged.String(),
 		orNull(arrival.Lead()), orNull(arrival.Pastoral()), arrival.JourneyBegun(),
+		arrival.Housing.From, arrival.Housing.LostFrom, arrival.Housing.LookingAt,
 	}
 }
 
@@ -186,8 +188,10 @@ func gapFields(g *marketplace.Gap) []any {
 func plannedArrival(ctx context.Context, q querier, id marketplace.ID) (a marketplace.Arrival, row int64, err error) {
 	var arranged string
 	f := &a.Facts
-	_, err = one(ctx, q, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since, arranged FROM arrival WHERE arrival = `+numberOf, []any{id},
-		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince, &arranged)
+	_, err = one(ctx, q, `SELECT arrival, org, route, at, airport, nights, closed, lands_since, airport_since, arranged,
+		home_from, lost_from, looking_at FROM arrival WHERE arrival = `+numberOf, []any{id},
+		&row, &f.Org, &f.Route, &f.At, &f.Airport, &f.Nights, &a.Closed, &a.LandsSince, &a.AirportSince, &arranged,
+		&a.Housing.From, &a.Housing.LostFrom, &a.Housing.LookingAt)
 	for line := range strings.Lines(arranged) {
 		var x marketplace.Arrangement
 		if _, err := fmt.Sscan(line, &x.Gap, &x.Days.From, &x.Days.To); err != nil {

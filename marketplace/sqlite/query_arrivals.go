@@ -166,7 +166,7 @@ func (a *asking) arrivalsByName(ctx context.Context, w where, desc bool, limit, 
 // arrivalRows reads one row for each number in its first argument, in that order; the other arguments are the time.
 // Someone who has moved into 2 rooms is in the later one, although their departure has not been recorded.
 const arrivalRows = `SELECT a.id, a.org, a.site, a.staff_group, a.route, a.at, a.airport, a.nights, a.needs, a.budget, a.closed, a.last_entry, t.value,
-	a.arrival, a.arranged <> '',
+	a.arrival, a.arranged <> '' OR a.home_from > 0 AND a.home_from <= a.at / 86400 + max(a.nights, 1),
 	(SELECT b.booking FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 		WHERE p.arrival = a.id AND ` + bedRank + ` > 0 ORDER BY ` + bedRank + ` DESC, iif(b.state = {booking: arrived}, -b.starts, b.starts), b.id LIMIT 1)
 	FROM json_each(?) j CROSS JOIN arrival a ON a.arrival = j.value LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias} ORDER BY j.key`

@@ -180,10 +180,12 @@ func (a *asking) fillPlanGuests(ctx context.Context, p *coming.Plan) (err error)
 		if g.Lands, err = a.landingFor(ctx, g.Arrival, g.Lands, p.Dates.From); err != nil {
 			return err
 		}
-		order := notice.Agreement{ID: p.ID, Arrival: g.Arrival, Since: p.Agreed, Moved: g.Moved}
+		order := notice.Agreement{ID: p.ID, Arrival: g.Arrival, Room: p.Room, Stage: notice.Confirmed, Since: p.Agreed, Lands: g.Lands, Moved: g.Moved}
 		if g.Moved = 0; !p.Agreed.IsZero() && !g.Lands.IsZero() {
-			err = a.orderEvents(ctx, &order)
-			g.Moved = order.Moved
+			err = a.fillLandingNews(ctx, &order)
+			if order.Arrival == g.Arrival {
+				g.Moved = order.Moved
+			}
 		}
 		if g.Moved.IsZero() && g.Lands.Date() < p.Dates.From-1 { // they will have landed long before
 			g.Lands = 0

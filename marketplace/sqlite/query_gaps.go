@@ -45,14 +45,16 @@ func (a *asking) shownGaps(ctx context.Context, row int64, r *marketplace.Arriva
 
 // fillArrivalGaps adds the arrival's gaps to its row.
 func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) error {
+	hasHome := false
 	if l.hasArranged {
 		planned, _, err := plannedArrival(ctx, a, r.Arrival)
 		if err != nil {
 			return err
 		}
 		r.BedArranged, r.PickupArranged = planned.ArrangedFor(marketplace.GapBed), planned.ArrangedFor(marketplace.GapPickup)
+		hasHome = !planned.Housing.From.IsZero()
 	}
-	if r.BedArranged && r.Booking.IsZero() {
+	if (r.BedArranged || hasHome) && r.Booking.IsZero() {
 		arrival, err := trialView{ctx, a}.Arrival(r.Arrival)
 		if err == nil {
 			r.OwnHome, err = arrival.HasOwnHome(a.open(ctx))
@@ -60,6 +62,7 @@ func (a *asking) fillArrivalGaps(ctx context.Context, r *marketplace.ArrivalRow,
 		if err != nil {
 			return err
 		}
+		r.BedArranged = r.BedArranged || r.OwnHome
 	}
 	gaps, err := a.shownGaps(ctx, l.row, r)
 	if p := a.plans.rechecked[r.Arrival]; p != nil && !r.BedArranged {

@@ -45,7 +45,7 @@ func (a *asking) phoneWhere(ctx context.Context, wanted func(*marketplace.Entry)
 
 // fillNewNumber finds a guest's new number in her volunteer's briefings.
 func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
-	if briefed <= g.Since {
+	if briefed <= g.AskedAt {
 		return nil
 	}
 	o, p, err := a.ongoingHelp(ctx, g.ID)
@@ -56,7 +56,7 @@ func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed
 		briefing, ok := e.Fact.(*marketplace.PartyBriefed)
 		return ok && briefing.About == p.ID || e.Ref == p.Asked
 	}))
-	if since > g.Since {
+	if since > g.AskedAt {
 		g.NumberAt = since
 	}
 	return err
@@ -86,11 +86,11 @@ func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[
 	if !only.IsZero() {
 		which = "b.id = ?1"
 	}
-	stays, err := collect(ctx, a, `SELECT b.id, p.arrival, b.host, max(b.confirmed_at, ?4)
+	stays, err := collect(ctx, a, `SELECT b.id, p.arrival, b.host, max(b.asked_at, ?4)
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
 			CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN entry e ON e.id = v.last_entry
 		WHERE `+which+` AND b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND b.guest_org IN `+myTrusts+`
-			AND p.left_on IS NULL AND v.closed = 0 AND (e.clock >> 16) / 1000 > max(b.confirmed_at, ?4)`,
+			AND p.left_on IS NULL AND v.closed = 0 AND (e.clock >> 16) / 1000 > max(b.asked_at, ?4)`,
 		[]any{orNull(only), list(a.affairs(ctx).Orgs), a.today, a.now - notice.NewsDays*day},
 		func(s *stay) []any { return []any{&s.id, &s.guest, &s.host, &s.known} })
 	changed := map[marketplace.ID]marketplace.Instant{}

@@ -121,7 +121,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 			}
 		}
 		g.Reach, ids[i] = reaches[g.Person], g.ID
-		if err := cmp.Or(a.orderEvents(ctx, g), a.fillIntroduction(ctx, g)); err != nil {
+		if err := cmp.Or(a.fillLandingNews(ctx, g), a.fillIntroduction(ctx, g)); err != nil {
 			return nil, err
 		}
 		if _, err := a.fillDelivery(ctx, g); err != nil {
@@ -382,6 +382,31 @@ func (a *asking) clocksOf(ctx context.Context, id marketplace.ID) (first, last m
 		AND aggregate IN (SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT offer FROM pairing WHERE id = ?1)`,
 		[]any{id}, &first, &last)
 	return first, last, err
+}
+
+// fillLandingNews keeps a change of landing that came after the latest stage, or that the confirmation did not have.
+// Confirmations by versions before 0.6.0 name no landing, so their notices and keys stay as they were.
+func (a *asking) fillLandingNews(ctx context.Context, g *notice.Agreement) error {
+	mayHaveMoved := !g.Lands.IsZero() && (!g.Moved.IsZero() || g.People > 1)
+	err := a.orderEvents(ctx, g)
+	if err != nil || !mayHaveMoved || !g.Moved.IsZero() || g.Room.IsZero() || g.Stage != notice.Confirmed {
+		return err
+	}
+	return a.each(ctx, `SELECT t.value, v.id, v.at, v.airport, max(v.lands_since, v.airport_since) AS moved
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
+			CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN entry e ON e.aggregate = b.room CROSS JOIN text t ON t.entry = e.id
+		WHERE b.id = ? AND p.left_on IS NULL AND moved BETWEEN 1 AND b.confirmed_at AND (e.clock >> 16) / 1000 = b.confirmed_at
+			AND t.field = ? ORDER BY moved, p.place`, []any{g.ID, marketplace.FieldLandings}, func(scan scanner) error {
+		var given string
+		var guest marketplace.ID
+		var now marketplace.ArrivalFacts
+		var moved marketplace.Instant
+		err := scan(&given, &guest, &now.At, &now.Airport, &moved)
+		if marketplace.GaveOtherLanding(given, guest, &now) {
+			g.Arrival, g.Lands, g.Airport, g.Moved, g.Crossed = guest, now.At, now.Airport, moved, true
+		}
+		return err
+	})
 }
 
 // orderEvents compares the latest stage with the naming of the node and the last move of the landing. Projections have

@@ -137,6 +137,9 @@ func (a *asking) destination(ctx context.Context, arrival marketplace.ID, at mar
 		return "", err
 	}
 	run := plan.Destination(at)
+	if run.OwnHome && run.Outside == nil {
+		return "their own home (ask the lead where)", nil
+	}
 	if run.Outside != nil {
 		return "somewhere their lead has arranged (ask the lead where)", nil
 	}

@@ -292,6 +292,9 @@ CREATE TABLE arrival (
     begun         INTEGER NOT NULL, -- something of the journey is written
     airport_since INTEGER NOT NULL DEFAULT 0,
     elsewhere     INTEGER NOT NULL DEFAULT 0, -- Arrival.ElsewhereFrom
+    home_from     INTEGER NOT NULL DEFAULT 0, -- this and the next 2: Arrival.Housing
+    lost_from     INTEGER NOT NULL DEFAULT 0,
+    looking_at    INTEGER NOT NULL DEFAULT 0,
     alias_entry   INTEGER NOT NULL DEFAULT 0,
     arranged      TEXT    NOT NULL DEFAULT '' -- gaps arranged outside Settle, a line each: kind, first day, end
 ) STRICT;

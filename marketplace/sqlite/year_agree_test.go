@@ -139,6 +139,15 @@ func (w *week) bedless(g *weekGuest) []m.Range {
 	for _, b := range where(w.staysOf(g), w.isUsable) {
 		beds = append(beds, b.Dates)
 	}
+	if home := g.NextHome(); home.State >= m.HomeFound && !home.From.IsZero() {
+		from := g.Housing.From
+		for _, b := range w.staysOf(g) { // she is not at home while she has a room that began later
+			if b.State == m.StateArrived && b.ArrivedOn >= from {
+				from = m.MaxDate
+			}
+		}
+		beds = append(beds, m.Range{From: from, To: m.MaxDate})
+	}
 	return w.nightsOf(g).Without(beds...)
 }
 

@@ -237,6 +237,9 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 		if g.Cause == marketplace.CauseDeclined {
 			detail = fmt.Sprintf("The host of %s has declined.", room)
 		}
+		if g.Cause == marketplace.CauseHomeLost {
+			detail = "They are looking for a home again."
+		}
 		if g.All && a.Nights > 1 {
 			next = fmt.Sprintf("Find a room for %s.", plural.Of(nights.Nights(), "night"))
 		}

@@ -60,14 +60,18 @@ func table() []row {
 	return slices.Concat(memberChanges, homeChanges, roomChanges, volunteerChanges, guestChanges, expiries)
 }
 
-// TestEveryChangeAtEveryStage compares each changed world with one in which the same time passed and nothing happened.
-func TestEveryChangeAtEveryStage(t *testing.T) {
+func TestEveryChangeAtEveryStage(t *testing.T) { try(t, table()) }
+
+// try compares each changed world with one in which the same time passed and nothing happened.
+func try(t *testing.T, rows []row) {
 	cryptotest.SetGlobalRandom(t, 1)
 	worlds, unchanged := map[setting]*world{}, map[trial][]outcome{}
-	for _, in := range []setting{{}, imported, unclaimed, lapsing} {
-		worlds[in] = build(t, in)
+	for _, r := range rows {
+		if worlds[r.setting] == nil {
+			worlds[r.setting] = build(t, r.setting)
+		}
 	}
-	for _, r := range table() {
+	for _, r := range rows {
 		t.Run(r.name, func(t *testing.T) {
 			expect.Len(t, r.cells, len(columns))
 			control := r.trial
@@ -134,7 +138,7 @@ func without(all, old []string) []string {
 	return rest
 }
 
-func (w *world) play(r row) []outcome {
+func (w *world) apply(r row) {
 	var stages []stage
 	for i, cell := range r.cells {
 		if cell != "-" {
@@ -145,6 +149,14 @@ func (w *world) play(r row) []outcome {
 		s.run(w, stages)
 	}
 	w.share()
+}
+
+func (w *world) play(r row) []outcome {
+	if w.crossed {
+		w.cross(r)
+	} else {
+		w.apply(r)
+	}
 	w.Now = w.Now.AddDate(0, 0, r.daysLater)
 
 	outcomes := make([]outcome, len(w.stages))
@@ -168,6 +180,8 @@ func (w *world) play(r row) []outcome {
 
 func (s stage) involves(id m.ID) bool { return id == s.guest || id == s.listing || id == s.agreement }
 
+var timeOfDay = regexp.MustCompile(`\d\d:\d\d`)
+
 // listen reports every task and notice. A lead's task to phone the host is how the host hears.
 func (w *world) listen(r row, hear func(who person, about m.ID, kind m.TaskKind)) {
 	for who := lead; who < people; who++ {
@@ -179,7 +193,7 @@ func (w *world) listen(r row, hear func(who person, about m.ID, kind m.TaskKind)
 			case notice.TaskTelephone:
 				hear(host, task.About, task.Kind)
 			case m.TaskPlaceArrival, m.TaskConfirmBooking: // she has one until she confirms, so different advice is news
-				hear(who, task.About, task.Kind+m.TaskKind(": "+task.Detail))
+				hear(who, task.About, task.Kind+m.TaskKind(": "+timeOfDay.ReplaceAllString(task.Detail, "")))
 			case m.TaskJourneySteps: // routine, apart from sending the pack again
 			default:
 				hear(who, task.About, task.Kind)
@@ -199,13 +213,14 @@ func (w *world) tasks(who person) []m.Task {
 
 func (w *world) stateOf(s stage) (state string, open bool) {
 	expect.NoError(w.T, w.on[lead].WithView(w.T.Context(), func(v m.View) error {
+		state = "void"
 		if s.isBed() {
-			is := must(v.Room(s.listing)).Bookings[0].StateAt(m.InstantOf(w.Now))
-			state, open = is.Label(), is.Open()
-		} else {
-			all := must(v.Offer(s.listing)).Pairings
-			i := slices.IndexFunc(all, func(p *m.Pairing) bool { return p.ID == s.agreement })
-			is := all[i].StateAt(m.InstantOf(w.Now))
+			if b, ok := must(v.Room(s.listing)).BookingByID(s.agreement); ok {
+				is := b.StateAt(m.InstantOf(w.Now))
+				state, open = is.Label(), is.Open()
+			}
+		} else if p, ok := must(v.Offer(s.listing)).PairingByID(s.agreement); ok {
+			is := p.StateAt(m.InstantOf(w.Now))
 			state, open = is.Label(), is == m.PairingAsked || is == m.PairingAccepted
 		}
 		return nil

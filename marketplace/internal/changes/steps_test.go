@@ -15,12 +15,13 @@ import (
 // step is part of a change. It is given the stages that the row applies to.
 type step struct {
 	command string
+	by      person
 	run     func(*world, []stage)
 }
 
 // each runs a command once for each record that the stages have.
 func each[C m.Command](who person, record func(scene) m.ID, command func(scene) C) step {
-	return step{reflect.TypeFor[C]().String(), func(w *world, stages []stage) {
+	return step{reflect.TypeFor[C]().String(), who, func(w *world, stages []stage) {
 		done := map[m.ID]bool{{}: true}
 		for _, at := range stages {
 			s := scene{w, at}

@@ -189,6 +189,9 @@ var guestChanges = []row{
 		editGuest(func(f *m.ArrivalFacts) { f.At += 2 * day }), rebookTaxis),
 	change("the flight is 3 hours later", "h h HP - | Lh LHP? | l l -",
 		editGuest(func(f *m.ArrivalFacts) { f.At += day / 8 }), rebookTaxis),
+	change("the flight is 3 hours later, and the member has no computer", "h h HP - | Lh LHP? | l l -",
+		editGuest(func(f *m.ArrivalFacts) { f.At += day / 8 }), rebookTaxis).in(imported),
+	change("the guest lands at another terminal", "h h hP - | h hP | h hP -", editPersonal(func(p *m.Personal) { p.Terminal = "5" })),
 	change("the flight goes to another airport", "lh lh lhP - | Lh LHP? | l l -",
 		editGuest(func(f *m.ArrivalFacts) { f.Airport = "MAN" }), rebookTaxis),
 	change("a list delays the flight", "Lh Lh LHP - | Lh lHP? | lh lh -", eachGuest(lead, func(s scene) m.ImportArrival {
@@ -207,7 +210,9 @@ var guestChanges = []row{
 		editPersonal(func(p *m.Personal) { p.Reference = "N204" })).in(imported),
 	change("the guest is not coming", "hx Hx Hx? - | hx Hx? | hx Hx? -", eachGuest(lead, func(s scene) m.CloseArrival {
 		open := &m.Agreed{Pairings: []m.ID{s.agreement}}
-		if s.isBed() {
+		if s.agreement.IsZero() {
+			open = nil
+		} else if s.isBed() {
 			open = &m.Agreed{Bookings: []m.ID{s.agreement}}
 		}
 		return m.CloseArrival{Arrival: s.guest, Reason: m.ReasonArrivalCancelled, Open: open}

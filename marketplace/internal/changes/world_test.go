@@ -38,6 +38,7 @@ type person int
 
 const (
 	coordinator person = iota
+	laptop             // the lead's second computer
 	lead
 	theirLead
 	host // who is also the driver and the buddy
@@ -94,6 +95,7 @@ func (s stage) need() m.GapKind {
 type setting struct {
 	fromList, noComputer bool
 	lapsing              bool // the listings and offers were last confirmed so long ago that they lapse tonight
+	crossed              bool // the last step of each arrangement is still to be taken: see cross
 }
 
 var (
@@ -160,7 +162,10 @@ func build(t *testing.T, in setting) *world {
 	w.arrange(func(s stage) bool { return s.progress == underWay })
 	w.Now = monday.Add(-time.Hour)
 	w.arrange(func(s stage) bool { return s.progress != underWay })
-	w.catchUp()
+	w.begin()
+	if !in.crossed {
+		w.tellEveryone(lead)
+	}
 	w.share()
 	for _, c := range w.Online {
 		expect.NoError(t, c.Close())
@@ -172,7 +177,8 @@ func build(t *testing.T, in setting) *world {
 func (w *world) clone(t *testing.T) *world {
 	c := *w
 	c.World, c.on = storetest.World{T: t, Now: monday}, [people]*storetest.Computer{}
-	for who := lead; who < people; who++ {
+	c.stages = slices.Clone(w.stages)
+	for who := laptop; who < people; who++ {
 		if w.on[who] != nil {
 			c.switchOn(who)
 		}
@@ -257,6 +263,10 @@ func (w *world) addPeople() {
 		return m.PersonOf(w.Do(w.on[coordinator], m.ImportPerson{Name: name, Org: hostTrust, Roles: helps}).Refs[0])
 	}
 	join(lead, "Lea Okafor", guestTrust, m.RoleLead)
+	if w.crossed {
+		invitation := must(w.on[coordinator].Invite(ctx, m.InvitePerson{Person: w.on[lead].Actor.Person}))
+		w.on[laptop] = w.Add(sqlite.Join(ctx, w.dirs[laptop], invitation, w.Options()))
+	}
 	join(theirLead, "Ned Shaw", hostTrust, m.RoleLead)
 	if w.noComputer {
 		w.member = add(memberName)
@@ -303,45 +313,49 @@ func (w *world) addOffers() {
 func (w *world) arrange(chosen func(stage) bool) {
 	for i, s := range w.stages {
 		if chosen(s) {
-			w.stages[i] = w.request(s)
+			w.stages[i].guest = w.addGuest(s)
 		}
 	}
-	for _, s := range w.stages {
-		if !chosen(s) || s.progress == requested {
-			continue
-		}
-		if s.isBed() {
-			w.do(w.roomManager(), m.AcceptBooking{Booking: s.agreement})
-		} else {
-			w.do(host, m.AcceptPairing{Pairing: s.agreement, Phone: "07700 900100"})
-		}
-	}
-	for _, s := range w.stages {
-		if chosen(s) && s.isBed() && s.isAgreed() {
-			w.do(lead, m.ConfirmBooking{Booking: s.agreement})
+	for next := range underWay {
+		for i, s := range w.stages {
+			if chosen(s) && (next < s.progress || next == s.progress && !w.crossed) {
+				w.advance(lead, &w.stages[i], next)
+			}
 		}
 	}
 }
 
-func (w *world) request(s stage) stage {
-	s.guest = w.do(lead, m.RecordArrival{Facts: s.guestFacts(), Personal: s.personal()})
+func (w *world) addGuest(s stage) m.ID {
+	guest := w.do(lead, m.RecordArrival{Facts: s.guestFacts(), Personal: s.personal()})
 	if s.help != m.OfferPickup {
-		w.do(lead, m.Arrange{Arrival: s.guest, Gap: m.GapPickup})
+		w.do(lead, m.Arrange{Arrival: guest, Gap: m.GapPickup})
 	}
-	if s.isBed() {
+	if !s.isBed() {
+		w.do(lead, m.Arrange{Arrival: guest, Gap: m.GapBed, Address: "Station Hotel"})
+	}
+	return guest
+}
+
+// advance takes one step of an arrangement. desk is the computer that the lead uses.
+func (w *world) advance(desk person, s *stage, to progress) {
+	switch {
+	case to == requested && s.isBed():
 		first := s.guestFacts().At.Date()
 		dates := m.Range{From: first, To: first + nights}
-		s.agreement = w.do(lead, m.RequestBooking{Room: s.listing, Arrivals: []m.ID{s.guest}, Dates: dates})
-		return s
+		s.agreement = w.do(desk, m.RequestBooking{Room: s.listing, Arrivals: []m.ID{s.guest}, Dates: dates})
+	case to == requested:
+		s.agreement = w.do(desk, m.AskVolunteer{Offer: s.listing, Arrival: s.guest})
+	case to == accepted && s.isBed():
+		w.do(w.roomManager(), m.AcceptBooking{Booking: s.agreement})
+	case to == accepted:
+		w.do(host, m.AcceptPairing{Pairing: s.agreement, Phone: "07700 900100"})
+	case s.isBed():
+		w.do(desk, m.ConfirmBooking{Booking: s.agreement})
 	}
-	w.do(lead, m.Arrange{Arrival: s.guest, Gap: m.GapBed, Address: "Station Hotel"})
-	s.agreement = w.do(lead, m.AskVolunteer{Offer: s.listing, Arrival: s.guest})
-	return s
 }
 
-// catchUp records arrivals, sends packs and makes calls, so that an old task cannot hide a new one.
-func (w *world) catchUp() {
-	w.share()
+// begin records the start of the stay and the help that are under way.
+func (w *world) begin() {
 	for _, s := range w.stages {
 		switch {
 		case s.progress == underWay && s.isBed():
@@ -349,15 +363,22 @@ func (w *world) catchUp() {
 			w.do(w.roomManager(), m.RecordRightToRent{Booking: s.agreement, ByHost: true, On: w.today() - 4, Unlimited: true})
 		case s.progress == underWay:
 			w.do(host, m.LogContact{Pairing: s.agreement})
-		case s.isAgreed():
-			w.do(lead, must(pack.Read(w.T.Context(), w.on[lead].Store, s.guest, w.Now)).MarkSent())
 		}
 	}
+}
+
+// tellEveryone sends packs and makes calls, so that an old task cannot hide a new one.
+func (w *world) tellEveryone(desk person) {
 	w.share()
-	for _, task := range w.tasks(lead) {
+	for _, s := range w.stages {
+		if s.isAgreed() && s.progress != underWay {
+			w.do(desk, must(pack.Read(w.T.Context(), w.on[desk].Store, s.guest, w.Now)).MarkSent())
+		}
+	}
+	for _, task := range w.tasks(desk) {
 		for _, way := range task.Ways() {
 			if told, ok := way.Do.(m.RecordNotices); ok {
-				w.do(lead, told)
+				w.do(desk, told)
 			}
 		}
 	}

@@ -16,27 +16,26 @@ import (
 // ShowRecoveryFile asks the user to print or move the recovery file. done runs once it has moved, or they select Close.
 func ShowRecoveryFile(desk Desk, title, file string, done func()) {
 	var dismiss func()
-	problem := xwidget.VBox(0)
-	problem.Hide()
+	finish := func() bool {
+		if shell, ok := desk.(*Shell); ok {
+			shell.count() // the store cannot announce that a file has gone
+		}
+		done()
+		return true
+	}
 	buttons := recoveryButtons(desk.Window(), desk.Work(), settingsOf(desk), file, func(moved string, err error) {
+		dismiss()
 		if err != nil {
-			problem.RemoveAll()
-			problem.Show()
-			problem.Add(xwidget.NewBanner(xwidget.BannerError, "", marketplace.Sentence(err)))
+			desk.Fail(err)
 			return
 		}
-		dismiss()
 		desk.Toast("The recovery file has been moved to "+moved+". Store it somewhere safe, away from this computer.", nil)
-		done()
+		finish()
 	})
 	advice := xwidget.NewText(xwidget.Body, "You will need the recovery file to restore a backup if this computer is lost. "+
 		"Anyone who has both the file and a backup can read all your data, so keep them separately.\n\n"+
 		"Move the file to a USB stick, or print it and then delete it. The file is saved as "+file+".")
-	dismiss = desk.Dialog(title, xwidget.VBox(look.Space16, problem, advice, buttons),
-		Verb{Text: "Close", Kind: xwidget.Secondary, Do: func() bool {
-			done()
-			return true
-		}})
+	dismiss = desk.Dialog(title, xwidget.VBox(look.Space16, advice, buttons), Verb{Text: "Close", Kind: xwidget.Secondary, Do: finish})
 }
 
 // noSettings stands in where there is no store, and so no shared folder.

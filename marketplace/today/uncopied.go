@@ -41,8 +41,8 @@ func (r *reader) findBackupTasks() {
 	for _, key := range u.OldKeys {
 		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, text{
 			title: "Remove your old computer if you no longer use it",
-			detail: "You restored a backup from computer " + shortID(key) + ", which still has access and manages any calendars " +
-				"that it had. If someone else may have used it, remove it in People instead, and enter the date it was lost.",
+			detail: "You restored a backup from computer " + shortID(key) + ", which still has access. " +
+				"If someone else may have used it, remove it in People instead, and enter the date it was lost.",
 			ways: []marketplace.Way{{Label: "Remove old computer", Do: marketplace.RevokeDevice{Device: key}}},
 		})
 	}

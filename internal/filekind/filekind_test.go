@@ -1,0 +1,17 @@
+package filekind_test
+
+import (
+	"io/fs"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/filekind"
+)
+
+func TestAPlaceholderIsAFile(t *testing.T) {
+	for mode, want := range map[fs.FileMode]bool{
+		0o600: true, fs.ModeIrregular: true, fs.ModeDir | fs.ModeIrregular: false, fs.ModeNamedPipe: false,
+	} {
+		expect.Equal(t, filekind.IsOrdinary(mode), want, mode)
+	}
+}

@@ -1,7 +1,6 @@
 package household_test
 
 import (
-	"strings"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -19,6 +18,15 @@ func TestNamesAreNotPublished(t *testing.T) {
 	for words, want := range map[string]bool{
 		"me and my husband 2 teenage sons": true, "lives alone": true, "me and my daughter lily": false, "me 07700 900123": false,
 	} {
-		expect.Equal(t, household.NamesNobody(strings.Fields(words)), want, words)
+		expect.Equal(t, household.NamesNobody(words), want, words)
+	}
+}
+
+func TestOnlyThePetsArePublished(t *testing.T) {
+	for answer, want := range map[string]string{
+		"Yes - 2 small dogs": "Yes - 2 small dogs", "Dog (was her late husband's) and a rabbit": "Dog, rabbit",
+		"No dogs": "", "Cats welcome": "", "key safe 4471": "",
+	} {
+		expect.Equal(t, household.PetsIn(answer), want, answer)
 	}
 }

@@ -160,27 +160,41 @@ var availabilityColumn = Column{Field: "when_free", Label: "When the room is fre
 	"when free", "room availability", "availability", "when available", "when the room available", "dates available", "available dates",
 }}
 
+var alwaysFree = regexp.MustCompile(`^((available|free|vacant)( now)?|now|immediately|always|any ?time|all year( round)?)$`)
+
 // householdNotes keeps the host's own words about pets, people and when the room is free.
 func (r *reader) householdNotes() (n household.Notes) {
 	if free, said := r.isFreeOf("pets_in_home"); said && !free {
-		n.Pets = r.publicWords("pets_in_home")
-		if _, plain := written.YesNo(plainNumber(n.Pets)); plain || n.Pets == "" {
-			n.Pets = "Yes"
-		}
+		n.Pets = r.pets()
 	}
 	switch said := r.publicWords("residents"); {
 	case countsResidents(said):
-	case household.NamesNobody(foldedWords(said)):
+	case household.NamesNobody(said):
 		n.Residents = said
 	default:
 		r.warn("Settle has left out who lives in this home, because “%s” may include a name. "+
 			"Use words like “A woman and her teenage son”, or add it to the listing later.", short(said))
 	}
-	if n.Availability = r.publicWords("when_free"); n.Availability != "" {
+	if when := r.publicWords("when_free"); when != "" && !alwaysFree.MatchString(written.Fold(when)) {
+		n.Availability = when
 		r.cautions = append(r.cautions, "Leads will see what your list says about when rooms are free (%s). It is not encrypted, "+
 			"and blocks no nights. To block nights, use columns called “Room available from” and “Room available until”.")
 	}
 	return n
+}
+
+// pets is for a home that is not free of them.
+func (r *reader) pets() string {
+	said := r.text("pets_in_home")
+	if _, plain := written.YesNo(plainNumber(said)); plain {
+		return "Yes"
+	}
+	pets := household.PetsIn(said)
+	if pets == "" || utf8.RuneCountInString(pets) > marketplace.MaxName {
+		r.warn("Settle cannot tell which pets “%s” means. Add them to the listing after the import.", short(said))
+		return ""
+	}
+	return pets
 }
 
 // contactDetail finds an email address or a phone number.

@@ -27,6 +27,9 @@ func (m Mapping) addExactColumns(list string, t *Table, samples []*sample, point
 		if isApproval(c) && samples[i].share(isMoment) == 0 { // "Approved" may hold a status
 			continue
 		}
+		if c.Field == residentsColumn.Field && samples[i].share(isAnswer) == 1 {
+			continue
+		}
 		if c.Field == availabilityColumn.Field && list != "rooms" { // a volunteer has availability too
 			continue
 		}

@@ -53,7 +53,7 @@ func statusRoleOf(heading, field string, ofPeople bool) statusRole {
 		return nameStatus
 	case field == "note" || field == "description":
 		return remarkStatus
-	case field != "" || said == ReasonColumn:
+	case field != "" && field != availabilityColumn.Field || said == ReasonColumn:
 		return noStatus
 	case statusWords[said] || said == "availability" || said == "available":
 		return rowStatus

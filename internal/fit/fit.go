@@ -116,5 +116,5 @@ func (f Findings) Each() iter.Seq[Findings] {
 // Doubt orders rooms, the lowest first. A need of health outweighs all other warnings.
 func (f Findings) Doubt() int {
 	count := func(codes Findings) int { return bits.OnesCount64(uint64(f & codes)) }
-	return 100*count(Refuse|NeverSuggest) + 10*count(Health) + count(Unapproved|LongJourney) + count(Warn&^ToRead)
+	return 100*count(Refuse|NeverSuggest) + 12*count(Health) + count(Unapproved|LongJourney) + count(Warn&^ToRead)
 }

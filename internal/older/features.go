@@ -17,6 +17,7 @@ const (
 	GuestPayer
 	Cover
 	HomesOnlyCap
+	Journeys
 )
 
 // features has a row for each Feature. All of them concern every lead and coordinator.
@@ -39,6 +40,10 @@ var features = [...]struct {
 		harm: "will not show new bookings or matches once a colleague has taken over a calendar or offer. " +
 			"Its user could book a second bed, or leave nights out of the rent owed.",
 	},
+	Journeys: {
+		level: release6, use: journeys,
+		harm: "does not show rooms’ journeys or pets, so it may suggest a room from which the guest cannot get to work.",
+	},
 	HomesOnlyCap: {
 		level: release6, use: capsHomesOnly,
 		harm: "hides university and trust rooms that cost more than the cap. If a coordinator saves the cap there, " +
@@ -59,6 +64,11 @@ type use struct {
 
 func roomsForWomen(r records) (use, error) {
 	found, err := r.HasRoomForWomen()
+	return use{inUse: found}, err
+}
+
+func journeys(r records) (use, error) {
+	found, err := r.HasCommute()
 	return use{inUse: found}, err
 }
 

@@ -30,6 +30,8 @@ type Index interface {
 	HasStatement(kind string) (bool, error)
 	// HasRoomForWomen reports whether a live room has [marketplace.WomenGuests].
 	HasRoomForWomen() (bool, error)
+	// HasCommute reports whether any room has a stated journey to work.
+	HasCommute() (bool, error)
 	// Covered returns the hosts and volunteers of the rooms and offers that have been covered, with zero for no host.
 	Covered() ([]marketplace.ID, error)
 }

@@ -50,7 +50,7 @@ var rules = []rule{
 		from: []string{"~/marketplace"},
 		only: []string{
 			"std", written, plural, measure, fit, helpfit, mailto, "~/assets",
-			"~/internal/reach", "~/marketplace/internal/house", "~/marketplace/internal/notelines",
+			"~/internal/reach", "~/marketplace/internal/house", "~/internal/commute", "~/internal/household", "~/marketplace/internal/notelines",
 		},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
@@ -64,7 +64,7 @@ var rules = []rule{
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/backupplan", "~/internal/delivery", "~/internal/filekind", "~/internal/older", "~/internal/rename", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
+		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/commute", "~/internal/household", "~/internal/backupplan", "~/internal/delivery", "~/internal/filekind", "~/internal/older", "~/internal/rename", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{

@@ -125,7 +125,7 @@ func TestPropose(t *testing.T) {
 			people{noted},
 			rooms{far},
 			cohort.Choice{},
-			[]string{"Ada in Far: Check that the room meets this need: “near a mosque”. Ask the host first about: smoke-free home. The only suitable room available."},
+			[]string{"Ada in Far: Their note says: “Likes tea; near a mosque”. Ask the host first about: smoke-free home. The only suitable room available."},
 		},
 		"a family of four": {
 			people{person("Iyer", 0, 28, family.WithFamily(4))}, rooms{large}, cohort.Choice{}, []string{"Iyer: No room is large enough. Settle looked for a room for 4 people."},
@@ -298,6 +298,7 @@ func onlyALeadChooses(t *testing.T, feature m.Features) {
 	far.Bookings = []*m.Booking{{State: m.StateDeclined, Dates: anu.Stay}}
 	away.AwayUntil, avoided.Avoided = march+9, []m.ID{anu.Arrival}
 	market := cohort.Market{People: []cohort.Person{anu}, Rooms: []cohort.Room{far, away, avoided, room("A", 1, women), room("B", 2, women)}}
+	market.Now = m.InstantOf(march.Time()) // long after the refusal
 	p := market.Propose(t.Context(), cohort.Choice{}, nil)
 	expect.Equal(t, lines(p), []string{"Anu in Far: The host declined another request for some of these nights. " +
 		"The only suitable room available. For a woman, you can also choose from 2 women-only rooms."})

@@ -39,3 +39,12 @@ func (x helpIndex) Covered() (people []marketplace.ID, _ error) {
 	}
 	return people, nil
 }
+
+func (x helpIndex) HasCommute() (bool, error) {
+	for _, r := range x.r.rooms {
+		if len(r.Commutes) > 0 {
+			return true, nil
+		}
+	}
+	return false, nil
+}

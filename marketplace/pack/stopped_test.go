@@ -101,5 +101,5 @@ func TestARoomPageMeasuresFromTheTrustsMainSiteIfNoWorkplaceIsRecorded(t *testin
 	_, booking := w.confirmedBed(landing(time.January, 11, 9).Date())
 	page, err := pack.RoomPage(t.Context(), w.store, booking, "", now)
 	expect.NoError(t, err)
-	expect.Contains(t, fmt.Sprint(page.Sections), "miles in a straight line from Royal Surrey County Hospital. Ask your")
+	expect.Contains(t, fmt.Sprint(page.Sections), "miles from Royal Surrey County Hospital in a straight line. Ask your")
 }

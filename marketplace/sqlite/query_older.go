@@ -27,6 +27,11 @@ func (x helpIndex) HasRoomForWomen() (bool, error) {
 		WHERE features & {feature: women_guests} AND state = {room: live} LIMIT 1`, nil, nil)
 }
 
+// HasCommute implements [older.Index].
+func (x helpIndex) HasCommute() (bool, error) {
+	return one(x.ctx, x.a, "SELECT 1 FROM room INDEXED BY room_commutes WHERE commutes <> '' LIMIT 1", nil, nil)
+}
+
 // Covered implements [older.Index].
 func (x helpIndex) Covered() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, `SELECT ifnull(host, owner) FROM room INDEXED BY room_covered WHERE covered

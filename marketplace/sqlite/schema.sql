@@ -99,6 +99,7 @@ CREATE TABLE room (
     covered       INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
     keeper        BLOB              -- the keeping device's key
 ) STRICT;
+CREATE INDEX room_commutes ON room (state) WHERE commutes <> '';
 CREATE INDEX room_covered ON room (covered) WHERE covered;
 CREATE INDEX room_for_women ON room (state) WHERE features & {feature: women_guests};
 CREATE INDEX room_home ON room (home) WHERE home IS NOT NULL;

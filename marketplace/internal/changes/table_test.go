@@ -102,6 +102,9 @@ var homeChanges = []row{
 var roomChanges = []row{
 	change("the room gains a desk", harmless, editRoom(func(f *m.RoomFacts) { f.Features |= m.Desk })),
 	change("the room is no longer step-free", unsuitable, editRoom(func(f *m.RoomFacts) { f.Features &^= m.StepFree })),
+	change("the journey to work takes 2 hours", unsuitable, eachRoom(host, func(s scene) m.StateCommute {
+		return m.StateCommute{Room: s.listing, Commute: m.Commute{Site: "RA201", By: "bus", Minutes: 120}}
+	})),
 	change("the room becomes women-only", unsuitable, editRoom(func(f *m.RoomFacts) { f.Features |= m.WomenOnly })),
 	change("the bathroom becomes shared", unsuitable, editRoom(func(f *m.RoomFacts) { f.Bathroom = m.BathroomShared })),
 	change("the host wants shorter stays in future", "l . . . | . . | . . .", editRoom(func(f *m.RoomFacts) { f.MaxNights = 7 })),

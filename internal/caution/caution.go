@@ -87,6 +87,7 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 	if err != nil || check(&c, drafts) != nil {
 		c.add(CheckFirst, unchecked)
 	}
+	slices.SortStableFunc(c.found, func(a, b Caution) int { return int(b.Level - a.Level) })
 	return c.found, refusal
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -20,15 +19,15 @@ func (d *desk) oversight() (o safetyrows.Oversight) {
 	}
 	free, involved := d.holders(marketplace.RoleCoordinator, covered)
 	if len(free) > 0 {
-		if len(involved) > 0 {
+		if involved {
 			o.Ask = strings.Join(free, " or ")
 		}
 		return o
 	}
 	o.Ask = "your trust’s safeguarding team"
 	o.Advice = strings.TrimSpace(d.guardianAdvice(&matter{cover: cover{hidden: covered}, org: d.me.Org}) + " " + d.safeguardingContact(d.me.Org))
-	if len(involved) > 0 {
-		o.Advice = "Do not discuss this with " + plural.And(involved) + ". " + o.Advice
+	if involved {
+		o.Advice = "Every coordinator is covered by a stop, so do not discuss this with them. " + o.Advice
 	}
 	o.Appoint = "Once any guests are safe, " + d.howToAppoint(covered)
 	return o
@@ -45,18 +44,17 @@ func (d *desk) howToAppoint(covered []marketplace.ID) string {
 		"You can then appoint another coordinator on the People page."
 }
 
-// holders names the members who have a role and a computer, divided by whether a stop covers them.
-func (d *desk) holders(role marketplace.Roles, covered []marketplace.ID) (free, involved []string) {
+// holders names the members who have a role and a computer. involved reports whether any were left out as covered.
+func (d *desk) holders(role marketplace.Roles, covered []marketplace.ID) (free []string, involved bool) {
 	for id, device := range d.sys.Devices {
 		switch a, member := d.sys.ActorOf(id); {
 		case !member || device.Revoked || !a.Roles.Has(role):
 		case slices.Contains(covered, a.Person):
-			involved = with(involved, d.personName(a.Person))
+			involved = true
 		default:
 			free = with(free, d.personName(a.Person))
 		}
 	}
 	slices.Sort(free)
-	slices.Sort(involved)
 	return free, involved
 }

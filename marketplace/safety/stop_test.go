@@ -179,7 +179,7 @@ func TestALeadIsNeverSentToAStoppedCoordinator(t *testing.T) {
 	expect.Equal(t, s.attention(s.lea).Oversight.Ask, "", "any coordinator will do")
 
 	s.do(s.lea, safety.StopPlacements{Subject: s.cora.Person})
-	expect.Contains(t, s.attention(s.lea).Oversight.Advice, "Do not discuss this with Cora Coordinator. Speak to")
+	expect.Contains(t, s.attention(s.lea).Oversight.Advice, "do not discuss this with them. Speak to")
 	expect.Contains(t, s.refused(s.lea, safety.RemoveComputers{Subject: s.cora.Person}, marketplace.NotAllowed), "recovery file")
 	expect.Equal(t, s.attention(s.cora).Oversight.Ask, "", "she learns nothing")
 

@@ -232,7 +232,8 @@ func (r *reader) findStopTasks() {
 		r.addWorded(task{kind: taskNoOversight, urgent: true}, text{
 			title: "No coordinator can help with the stopped placements", detail: instead.Advice, also: instead.Appoint,
 			why: "Only a coordinator who is not involved can remove a stopped person’s computers or resume placements. " +
-				"Other members will see that there is a new coordinator.",
+				"The present coordinators will see any new appointment, and any use of the recovery file. " +
+				"If only they have that file, leave it to the safeguarding team to ask for it.",
 		})
 	}
 	for _, vacancy := range attention.Vacancies {
@@ -240,10 +241,16 @@ func (r *reader) findStopTasks() {
 		if !slices.ContainsFunc(attention.Leaks, func(leak safety.Leak) bool { return slices.Contains(leak.Guests, vacancy.Arrival) }) {
 			detail += " The contact will not see changes to their plans."
 		}
-		r.addWorded(task{kind: taskReplaceContact, about: vacancy.Arrival}, text{
-			title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
-			detail: detail,
-			ways:   []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
+		r.add(task{kind: taskReplaceContact, about: vacancy.Arrival}, func() text {
+			t := text{
+				title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
+				detail: detail,
+				ways:   []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
+			}
+			if len(attention.Vacancies) > maxNamed && vacancy.Role == marketplace.TeamLead {
+				t.also = "To change many at once, import your arrivals again with a “Recruitment lead” column."
+			}
+			return t
 		})
 	}
 	r.findLeaks()
@@ -305,10 +312,16 @@ func (r *reader) findLeaks() {
 	}
 }
 
+// maxNamed keeps a task readable when a stopped lead had hundreds of guests.
+const maxNamed = 10
+
 func (r *reader) listArrivals(arrivals []marketplace.ID) string {
 	var names []string
-	for _, id := range arrivals {
+	for _, id := range arrivals[:min(len(arrivals), maxNamed)] {
 		names = append(names, r.ArrivalName(id))
+	}
+	if more := len(arrivals) - maxNamed; more > 0 {
+		names = append(names, plural.Of(more, "other"))
 	}
 	return plural.And(names)
 }

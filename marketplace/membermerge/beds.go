@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-// Listing is a room of a merged member.
+// Listing is a room of a member.
 type Listing struct {
 	Room     marketplace.ID
 	Title    string
@@ -30,10 +30,19 @@ const maxPairs = 12
 // SameBeds pairs the listings of a merged member for which [marketplace.Room.MayShareBedWith] is true.
 // Those with the same title come first. It is empty for anyone but the
 // member's leads and the coordinators.
-func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error) {
+func SameBeds(v marketplace.View, person marketplace.ID) ([]Pair, error) {
+	return pairsOf(v, person, (*marketplace.Room).MayShareBedWith)
+}
+
+// AllPairs is [SameBeds] for any two listings of a host, for a lead who knows that a room was listed twice.
+func AllPairs(v marketplace.View, person marketplace.ID) ([]Pair, error) {
+	return pairsOf(v, person, func(_, _ *marketplace.Room) bool { return true })
+}
+
+func pairsOf(v marketplace.View, person marketplace.ID, wanted func(a, b *marketplace.Room) bool) (pairs []Pair, _ error) {
 	merges, err := marketplace.MergesOf(v)
 	p := v.System().Persons[merges.Kept(person)]
-	if err != nil || p == nil || len(merges.Duplicates(p.ID)) == 0 || !actsFor(v, p.Org) {
+	if err != nil || p == nil || !actsFor(v, p.Org) {
 		return nil, err
 	}
 	records, err := marketplace.RecordsOfMember(v, p.ID)
@@ -61,7 +70,7 @@ func SameBeds(v marketplace.View, person marketplace.ID) (pairs []Pair, _ error)
 	for i, a := range listings {
 		for k, b := range listings[:i] {
 			switch {
-			case !rooms[i].MayShareBedWith(rooms[k]):
+			case !wanted(rooms[i], rooms[k]):
 			case a.ListedFor == p.ID:
 				pairs = append(pairs, Pair{a, b})
 			default:

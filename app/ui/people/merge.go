@@ -32,7 +32,7 @@ func (m *members) duplicates(r marketplace.MemberRow, then func(func()) func()) 
 		part.Add(xwidget.Row(12, xwidget.Grow(xwidget.NewText(xwidget.Body, "Merged with "+m.recordWords(d.Person, name))), undo))
 	}
 	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Merge with a duplicate", then(func() { m.chooseDuplicate(r) })))
-	if len(r.Duplicates) > 0 && r.Person.Roles.Has(marketplace.RoleHost) {
+	if r.Person.Roles.Has(marketplace.RoleHost) {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Check for rooms listed twice", then(func() { m.checkBeds(r.Person.ID, true) })))
 	}
 	part.Add(acts)
@@ -116,10 +116,13 @@ func (m *members) separate(duplicate marketplace.ID, name string) {
 	})
 }
 
-// checkBeds shows the listings that may be for the same bed. asked means that the user is also told if there are none.
+// checkBeds shows the listings that may be for the same bed. A user who asked sees every pair, or is told that there is none.
 func (m *members) checkBeds(person marketplace.ID, asked bool) {
 	s := m.s
 	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) ([]membermerge.Pair, error) {
+		if asked {
+			return safety.Read(ctx, s.source, membermerge.AllPairs, person)
+		}
 		return safety.Read(ctx, s.source, membermerge.SameBeds, person)
 	}, func(pairs []membermerge.Pair, err error) {
 		switch {
@@ -128,20 +131,23 @@ func (m *members) checkBeds(person marketplace.ID, asked bool) {
 		case len(pairs) > 0:
 			m.showBeds(person, pairs)
 		case asked:
-			s.desk.Dialog("No rooms seem to be listed twice", xwidget.NewText(xwidget.Body, "The merged records have no available "+
-				"listings in the same postcode area."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+			s.desk.Dialog("No rooms seem to be listed twice", xwidget.NewText(xwidget.Body, "This host does not have 2 available "+
+				"listings. If you have paused the duplicate, make it available again first."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 		}
 	})
 }
 
 // listingOption says which record a listing came from and when, because 2 listings for one bed are often identical.
-func (m *members) listingOption(person marketplace.ID, l membermerge.Listing) xwidget.Option {
-	record := "the duplicate"
-	if l.ListedFor == person {
-		record = "the kept record"
+func (m *members) listingOption(person marketplace.ID, l, other membermerge.Listing) xwidget.Option {
+	record := ", from the duplicate"
+	switch l.ListedFor {
+	case other.ListedFor:
+		record = ""
+	case person:
+		record = ", from the kept record"
 	}
 	return xwidget.Option{
-		Value: l.Room.String(), Label: l.Title + ", from " + record,
+		Value: l.Room.String(), Label: l.Title + record,
 		Note: l.Week.Week() + ", " + plural.Of(l.Bookings, "booking") + ", added " + l.ListedAt.Date().Short() + ", ID " + l.Room.String()[:10],
 	}
 }
@@ -154,7 +160,7 @@ func (m *members) showBeds(person marketplace.ID, pairs []membermerge.Pair) {
 		"cannot be booked twice. The other is retired, or paused if it has bookings. Its bookings continue, and Settle blocks those "+
 		"nights in the listing that you keep."))
 	for i, p := range pairs {
-		groups = append(groups, xwidget.NewRadioGroup([]xwidget.Option{m.listingOption(person, p.Own), m.listingOption(person, p.Other)},
+		groups = append(groups, xwidget.NewRadioGroup([]xwidget.Option{m.listingOption(person, p.Own, p.Other), m.listingOption(person, p.Other, p.Own)},
 			func(o xwidget.Option) {
 				chosen = membermerge.KeepListing{Keep: p.Own.Room, Other: p.Other.Room}
 				if o.Value != p.Own.Room.String() {

@@ -20,6 +20,8 @@ type incidentCmd struct {
 	Note   incidentNoteCmd   `cmd:"" help:"Add a note. Type the note when asked, or send it to standard input."`
 	Close  incidentCloseCmd  `cmd:"" help:"Close an incident. Type the outcome when asked, or send it to standard input. This does not resume placements."`
 	Reopen incidentReopenCmd `cmd:"" help:"Reopen a closed incident. Type the reason when asked, or send it to standard input."`
+
+	Correct incidentCorrectCmd `cmd:"" help:"Record that an incident was filed on the wrong person or booking. Only a coordinator can do this. Type the reason when asked, or send it to standard input. This does not resume placements."`
 }
 
 type incidentAddCmd struct {
@@ -49,6 +51,10 @@ func (c *incidentAddCmd) Run(e *env) error {
 		}
 		stops := c.Kind == safety.KindSafety && briefing.Stops != ""
 		e.brief(briefing, stops)
+		if c.About == "host" && c.Pairing != "" {
+			e.warn("A report on a match cannot be filed on a host, so this one will be filed on " + briefing.About +
+				". Name the host in your description. A coordinator can then correct who it is about.")
+		}
 		receipt, err := e.doTyped(s, "description of what happened", func(text string) marketplace.Command {
 			report.Text = text
 			return report

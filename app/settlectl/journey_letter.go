@@ -34,6 +34,11 @@ func (c *agentLetterCmd) Run(e *env) error {
 		if word := report.Unprintable(letter); word != "" && flags.Format == "pdf" {
 			return marketplace.Errorf(marketplace.Invalid, "A PDF cannot show “%s”. Use a file name that ends in .html.", line(word))
 		}
+		warning, err := pack.LetterWarning(e.ctx, s, id, e.time())
+		if err != nil {
+			return err
+		}
+		e.warn(warning)
 		write := func(w io.Writer) error { return flags.writeReport(w, letter) }
 		if err := e.exportFile(accesslog.Of(accesslog.Letter, 1), c.Out, write); err != nil {
 			return err

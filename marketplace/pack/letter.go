@@ -52,6 +52,18 @@ func Letter(ctx context.Context, from LetterSource, arrival marketplace.ID, now 
 	}, nil
 }
 
+// LetterWarning tells the signer if [Letter] leaves out where the guest has stayed. It does not say which reason applies.
+func LetterWarning(ctx context.Context, from LetterSource, arrival marketplace.ID, now time.Time) (string, error) {
+	p, err := readPlans(ctx, from, arrival, now)
+	if err != nil || !slices.ContainsFunc(p.Arrival.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
+		return "", err
+	}
+	if s, err := p.stayForLetter(ctx, from); err != nil || s != nil {
+		return "", err
+	}
+	return "The letter leaves out their stay and its address. Settle does this if a stay ended early or there may be a concern about it.", nil
+}
+
 // stayForLetter returns nil if the guest has not moved in anywhere, or if nobody should be sent to their last host.
 func (p *Pack) stayForLetter(ctx context.Context, from LetterSource) (*stay, error) {
 	var last marketplace.BookingRow

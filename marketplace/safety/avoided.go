@@ -38,7 +38,7 @@ func (d *desk) avoided() map[marketplace.ID][]marketplace.ID {
 }
 
 func (x *incident) rulesOutPlace() bool {
-	return x.kind == KindSafety && !x.reporterOnly && !x.place().IsZero()
+	return x.kind == KindSafety && !x.reporterOnly && !x.place().IsZero() && x.mistake == ""
 }
 
 // Reported reports whether the actor can read an open safety incident about a guest.

@@ -133,7 +133,7 @@ func (Guards) LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.
 		last := map[marketplace.ID]marketplace.Instant{}
 		for _, x := range d.incidents() {
 			for _, guest := range x.guests {
-				if x.kind == KindSafety && !x.reporterOnly {
+				if x.kind == KindSafety && !x.reporterOnly && x.mistake == "" {
 					last[guest] = max(last[guest], x.opened())
 				}
 			}

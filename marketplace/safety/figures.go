@@ -38,7 +38,7 @@ func FiguresOf(v marketplace.View, p Period) (Figures, error) {
 			add(&f.ApprovedHosts, a.Host && a.State == Approved)
 		}
 		for _, x := range d.incidents() {
-			if counts(x.thread.org) && !x.reporterOnly {
+			if counts(x.thread.org) && !x.reporterOnly && x.mistake != originRefiled {
 				add(&f.Opened, within(x.opened()))
 				add(&f.Closed, x.closed != nil && within(x.closed.clock.Instant()))
 			}

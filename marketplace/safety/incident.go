@@ -42,7 +42,8 @@ type incident struct {
 	owner        marketplace.ID
 	closed       *event // nil while it is open
 	ended        bool
-	reporterOnly bool // the actor sees their own report and whether it is closed, and nothing more
+	mistake      string // see mistakeIn
+	reporterOnly bool   // the actor sees their own report and whether it is closed, and nothing more
 }
 
 func (x *incident) reporter() marketplace.ID {
@@ -87,6 +88,7 @@ func (d *desk) readIncident(t *thread) *incident {
 			x.apply(e)
 		}
 	}
+	x.mistake = d.mistakeIn(x.read)
 	d.followMerges(&x.cover)
 	x.party = d.merges().Kept(x.party)
 	if d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
@@ -154,6 +156,7 @@ type Incident struct {
 	OwnerName    string
 	History      []IncidentStep
 	Outcome      string
+	Misfiled     bool // see [CorrectIncident]
 	Closed       marketplace.Instant
 	Stopped      marketplace.ID // the person or room whom it is about, while placements with them are stopped
 	Readers      []Reader
@@ -213,6 +216,10 @@ func (d *desk) describeIncident(x *incident) Incident {
 	}
 	if described.Owner = d.ownerOf(x); !described.Owner.IsZero() {
 		described.OwnerName = d.personName(described.Owner)
+	}
+	if x.mistake != "" {
+		described.Misfiled = true
+		described.Title += " (filed by mistake)"
 	}
 	if x.closed != nil {
 		described.Outcome, described.Closed = x.closed.fields[fieldText], x.closed.clock.Instant()

@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"cmp"
 	"context"
 	"io"
 	"path/filepath"
@@ -14,20 +15,26 @@ import (
 // createLetter reads the letter first, because a name that a PDF cannot show needs a web page.
 func (s *screen) createLetter(src pack.LetterSource) {
 	id, now := s.detail.Arrival, s.desk.Now()
-	read := func(ctx context.Context) (report.Report, error) { return pack.Letter(ctx, src, id, now) }
+	var warning string
+	read := func(ctx context.Context) (letter report.Report, err error) {
+		if warning, err = pack.LetterWarning(ctx, src, id, now); err != nil {
+			return letter, err
+		}
+		return pack.Letter(ctx, src, id, now)
+	}
 	ui.Load(s.desk.Work(), &s.asking, read, func(letter report.Report, err error) {
 		switch {
 		case err != nil:
 			s.desk.Fail(err)
 		case report.Unprintable(letter) != "":
-			s.saveLetter("html", func(w io.Writer) error { return report.WriteHTML(w, letter) })
+			s.saveLetter("html", warning, func(w io.Writer) error { return report.WriteHTML(w, letter) })
 		default:
-			s.saveLetter("pdf", func(w io.Writer) error { return report.WritePDF(w, letter) })
+			s.saveLetter("pdf", warning, func(w io.Writer) error { return report.WritePDF(w, letter) })
 		}
 	})
 }
 
-func (s *screen) saveLetter(format string, write func(io.Writer) error) {
+func (s *screen) saveLetter(format, warning string, write func(io.Writer) error) {
 	s.desk.Save("Save a letter to sign", "letter-"+s.detail.Arrival.String()[:6]+"."+format, func(path string) {
 		if report.FormatOf(path) != format {
 			path += "." + format
@@ -39,7 +46,7 @@ func (s *screen) saveLetter(format string, write func(io.Writer) error) {
 				s.desk.Fail(err)
 				return
 			}
-			ui.Saved(s.desk, "The letter has been saved. Check it, sign it and give it to the person it is about.", path)
+			ui.Saved(s.desk, "The letter has been saved. "+cmp.Or(warning, "Check it, sign it and give it to the person it is about."), path)
 		})
 	})
 }

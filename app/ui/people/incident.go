@@ -18,11 +18,11 @@ import (
 
 // incidentPage shows one incident. It is not a [ui.Titler], so that the palette does not list it among recent pages.
 type incidentPage struct {
-	desk   ui.Desk
-	source safety.Source
-	id     marketplace.ID
-	x      safety.Incident
-	latest ui.Latest
+	desk           ui.Desk
+	source         safety.Source
+	id             marketplace.ID
+	x              safety.Incident
+	latest, asking ui.Latest
 
 	header     *xwidget.PageHeader
 	body, page *fyne.Container
@@ -144,6 +144,9 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 			button(xwidget.Secondary, "Pass to someone else", p.pass)
 		}
 		button(xwidget.Secondary, "Close incident", p.close)
+	}
+	if lists, ok := p.source.(subjectLists); ok && !x.ReporterOnly && !x.Misfiled && p.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+		button(xwidget.Secondary, "Correct who it is about", func() { p.loadSubjects(lists) })
 	}
 	card := xwidget.VBox(look.Space16,
 		xwidget.Row(12, xwidget.NewTag(incidentStatus(x)), xwidget.Grow(xwidget.NewText(xwidget.Body, sentence))))

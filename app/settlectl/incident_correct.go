@@ -1,0 +1,51 @@
+package main
+
+import (
+	"errors"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+type incidentCorrectCmd struct {
+	incidentArg
+	Booking string `xor:"subject" placeholder:"ID" help:"The right booking. Settle copies the report to a new incident. A safety incident stops placements with the host."`
+	Pairing string `xor:"subject" placeholder:"ID" help:"The right match, instead of a booking."`
+	Person  string `xor:"subject" placeholder:"PERSON" help:"The right member, arrival or room, instead of a booking."`
+	About   string `enum:",host,volunteer,guest" default:"" placeholder:"WHO" help:"Enter guest if the problem is with the guest on that booking or match. Default: the host or volunteer."`
+}
+
+// Run corrects the incident, and prints it.
+func (c *incidentCorrectCmd) Run(e *env) error {
+	if c.About != "" && c.Booking+c.Pairing == "" || c.About == "host" && c.Pairing != "" {
+		return usageError{errors.New("use --about with the host’s --booking or the volunteer’s --pairing")}
+	}
+	return c.showAfter(e, func(s *sqlite.Store, id marketplace.ID) (err error) {
+		var right safety.Report
+		refiles := c.Booking+c.Pairing+c.Person != ""
+		if refiles {
+			subject := incidentAddCmd{Booking: c.Booking, Pairing: c.Pairing, Person: c.Person, About: c.About}
+			if right, err = subject.report(e, s); err != nil {
+				return err
+			}
+		}
+		receipt, err := e.doTyped(s, "reason for the correction", func(text string) marketplace.Command {
+			return safety.CorrectIncident{
+				Incident: id, Booking: right.Booking, Pairing: right.Pairing, Person: right.Person, AboutGuest: right.AboutGuest, Text: text,
+			}
+		})
+		if err != nil || !refiles {
+			return err
+		}
+		refiled, err := safety.Read(e.ctx, s, safety.IncidentByID, receipt.Began[0])
+		if err != nil {
+			return err
+		}
+		e.warn("The report has been copied to " + short(refiled.ID) + ": " + refiled.Title + ".")
+		if !refiled.Stopped.IsZero() {
+			e.sayStopped(s, refiled.About)
+		}
+		return nil
+	})
+}

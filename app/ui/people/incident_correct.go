@@ -1,0 +1,93 @@
+package people
+
+import (
+	"cmp"
+	"context"
+	"strconv"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// subjectLists is what the source must also be for a coordinator to correct an incident.
+type subjectLists interface {
+	Members(ctx context.Context) ([]marketplace.MemberRow, error)
+	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
+}
+
+// maxSubjectStays bounds the latest stays that are offered, because each guest's name is decrypted.
+const maxSubjectStays = 300
+
+// subjects are what an incident could be about. An option's value is its place in corrections.
+type subjects struct {
+	options     []xwidget.Option
+	corrections []safety.CorrectIncident
+}
+
+func (s *subjects) add(label string, c safety.CorrectIncident) {
+	s.options = append(s.options, xwidget.Option{Value: strconv.Itoa(len(s.corrections)), Label: label})
+	s.corrections = append(s.corrections, c)
+}
+
+func readSubjects(ctx context.Context, lists subjectLists) (all subjects, _ error) {
+	all.add("Not known, or already recorded separately", safety.CorrectIncident{})
+	stays, err := lists.Bookings(ctx, marketplace.BookingFilter{Limit: maxSubjectStays, States: []marketplace.BookingState{
+		marketplace.StateConfirmed, marketplace.StateArrived, marketplace.StateCompleted, marketplace.StateEndedEarly,
+	}})
+	if err != nil {
+		return all, err
+	}
+	for _, b := range stays {
+		host, from := cmp.Or(b.HostName, b.RoomTitle), " from "+b.Dates.From.Short()
+		all.add(host+", hosting "+b.Guest+from, safety.CorrectIncident{Booking: b.Booking})
+		all.add(b.Guest+", guest of "+host+from, safety.CorrectIncident{Booking: b.Booking, AboutGuest: true})
+	}
+	members, err := lists.Members(ctx)
+	for _, m := range members {
+		if !m.This && !m.AlwaysOn && m.Name != "" {
+			all.add(m.Name+", "+marketplace.OrgLabel(m.Person.Org), safety.CorrectIncident{Person: m.Person.ID})
+		}
+	}
+	return all, err
+}
+
+func (p *incidentPage) loadSubjects(lists subjectLists) {
+	read := func(ctx context.Context) (subjects, error) { return readSubjects(ctx, lists) }
+	ui.Load(p.desk.Work(), &p.asking, read, func(all subjects, err error) {
+		if err != nil {
+			p.desk.Fail(err)
+			return
+		}
+		p.correct(all)
+	})
+}
+
+func (p *incidentPage) correct(all subjects) {
+	hint := "Settle copies the report to a new incident about them."
+	if p.x.Kind == safety.KindSafety {
+		hint += " If they are a host or volunteer, placements with them stop."
+	}
+	choice, why := xwidget.NewSelect("Select a person", all.options, nil), proseField(2)
+	subject := xwidget.NewField("Who is it really about?", hint, choice)
+	form{
+		title: "Correct who this incident is about", verb: "Save correction", toast: "The incident has been corrected.",
+		intro:  "This report will be kept, and closed as a mistake. Placements that are stopped stay stopped until you resume them.",
+		fields: []field{{"subject", subject}, {"text", xwidget.NewField("Reason for the correction", "", why)}},
+		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Anyone who could read this report may still see it. "+
+			"The person who reported it will see that it is closed, so tell them what happens next.")},
+		command: func() (marketplace.Command, bool) {
+			i, err := strconv.Atoi(choice.Value())
+			if err != nil {
+				subject.SetError("Select who the incident is about.")
+				return nil, false
+			}
+			c := all.corrections[i]
+			c.Incident, c.Text = p.id, why.Text()
+			return c, true
+		},
+	}.show(p.desk)
+}

@@ -1,0 +1,106 @@
+package safety
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// The origins of an event that closes an incident as a mistake. Older versions see an ordinary outcome.
+const (
+	originMisfiled = "misfiled"
+	originRefiled  = "refiled" // and there is a new incident in its place
+)
+
+// CorrectIncident records that an incident was filed on the wrong person or booking. The report stays, closed, and no
+// longer counts against them unless it is reopened. No stop is lifted.
+//
+// If the right booking, match or person is given, the report is recorded again as a new incident, because that has
+// other readers. As in [Report], it may stop placements.
+type CorrectIncident struct {
+	Incident                 marketplace.ID
+	Booking, Pairing, Person marketplace.ID // at most one
+	AboutGuest               bool
+	Text                     string // why
+}
+
+// Decide implements [marketplace.Command].
+func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) error {
+		x, err := d.change(c.Incident)
+		switch {
+		case err != nil:
+			return err
+		case !d.isCoordinator():
+			return errMayNotCorrect
+		case x.mistake != "":
+			return marketplace.Errorf(marketplace.Refused, "This incident has already been corrected. If that was wrong, reopen it first.")
+		}
+		why, err := checkText("reason for the correction", c.Text)
+		if err != nil {
+			return err
+		}
+		closing := fields{
+			fieldAct: actClose, fieldOrigin: originMisfiled, fieldOwner: idLines(d.me.Person),
+			fieldText: "Filed on the wrong person or booking. " + why,
+		}
+		wrong := *x // x is cached
+		if len(ids(c.Booking, c.Pairing, c.Person)) > 0 {
+			right, err := c.matter(d, x)
+			if err != nil {
+				return err
+			}
+			d.refile(x, right)
+			closing[fieldOrigin], closing[fieldHidden] = originRefiled, idLines(right.hidden...)
+			wrong.hidden = with(x.hidden, right.hidden...)
+		}
+		d.addEvent(&wrong, closing)
+		return nil
+	})
+}
+
+var errMayNotCorrect = marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator who is not involved can correct an incident. "+
+	"Ask one of them.")
+
+func (c CorrectIncident) matter(d *desk, x *incident) (matter, error) {
+	m, err := Report{Booking: c.Booking, Pairing: c.Pairing, Person: c.Person, AboutGuest: c.AboutGuest}.matter(d)
+	if len(m.guests) == 0 { // only the person was wrong
+		m.guests, m.org = x.guests, x.thread.org
+	}
+	sameAgreement := !c.Person.IsZero() || m.booking == x.booking && m.pairing == x.pairing
+	switch {
+	case err != nil:
+		return m, err
+	case slices.Contains(m.hidden, d.me.Person):
+		return m, errMayNotCorrect
+	case sameAgreement && m.about == x.about && m.place() == x.place() && slices.Equal(m.guests, x.guests):
+		return m, marketplace.Errorf(marketplace.Invalid, "The incident is already about them. Choose another person or booking.")
+	}
+	return m, nil
+}
+
+func (d *desk) refile(x *incident, m matter) {
+	content := m.content(x.kind, x.read[0].fields[fieldText]+"\n\nThis was first reported on "+x.opened().Date().Long()+
+		", and filed on the wrong person or booking. Any earlier notes are on that incident.")
+	content[fieldReporter] = idLines(x.reporter())
+	d.openIncident(marketplace.ID{}, m, content)
+}
+
+// mistakeIn returns the origin of a coordinator's correction that has not been undone by reopening the incident.
+func (d *desk) mistakeIn(events []*event) (origin string) {
+	coordinated := func(t marketplace.Term) bool { return t.Roles.Has(marketplace.RoleCoordinator) }
+	for _, e := range events {
+		by := d.sys.Persons[e.by]
+		switch {
+		case e.fields[fieldAct] == actReopen:
+			origin = ""
+		case e.isCorrection() && by != nil && slices.ContainsFunc(by.Terms, coordinated):
+			origin = e.fields[fieldOrigin]
+		}
+	}
+	return origin
+}
+
+func (e *event) isCorrection() bool {
+	return e.fields[fieldAct] == actClose && (e.fields[fieldOrigin] == originMisfiled || e.fields[fieldOrigin] == originRefiled)
+}

@@ -1,0 +1,40 @@
+package safety_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+func TestACorrectedIncidentKeepsItsReportAndItsStop(t *testing.T) {
+	s := newScheme(t)
+	id := s.report(safety.KindSafety)
+	before := read(s, s.lea, safety.IncidentByID, id)
+	correct := safety.CorrectIncident{Incident: id, Text: "It was another house."}
+	s.refused(s.lea, correct, m.NotAllowed)
+	s.refused(s.cora, safety.CorrectIncident{Incident: id, Booking: s.booking, Text: "The same."}, m.Invalid)
+	s.do(s.cora, correct)
+	s.refused(s.cora, correct, m.Refused)
+
+	after := read(s, s.lea, safety.IncidentByID, id)
+	expect.Equal(t, []any{after.Misfiled, after.Open, after.Text}, []any{true, false, before.Text})
+	expect.Equal(t, s.clearance(s.lea, s.room).Stopped, true)
+	expect.Len(t, all(s, s.lea, safety.Guards{}.Avoided)[s.hana.Person], 0)
+
+	s.do(s.lea, safety.ReopenIncident{Incident: id, Text: "It was this house after all."})
+	expect.Equal(t, all(s, s.lea, safety.Guards{}.Avoided)[s.hana.Person], []m.ID{s.ada})
+}
+
+func TestAReportFiledOnTheGuestMovesToHerHost(t *testing.T) {
+	s := newScheme(t, m.RoleCoordinator)
+	id := s.do(s.lea, safety.Report{Person: s.ada, Kind: safety.KindSafety, Text: "Her host shouts at her."})
+	correct := safety.CorrectIncident{Incident: id, Person: s.hana.Person, Text: "It is about the host."}
+	s.refused(s.hana, correct, m.NotFound)
+	refiled := read(s, s.lea, safety.IncidentByID, s.do(s.cora, correct))
+	expect.Equal(t, []any{refiled.Stopped, refiled.ReportedBy, refiled.Guests}, []any{s.hana.Person, "Lea Lead", []m.ID{s.ada}})
+	expect.Contains(t, refiled.Text, "Her host shouts at her.")
+	expect.Equal(t, read(s, s.lea, safety.Guards{}.Reported, s.ada), false)
+	expect.Len(t, all(s, s.hana, safety.Incidents), 0)
+}

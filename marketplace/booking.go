@@ -265,6 +265,7 @@ type Letter struct {
 	From string
 	Mine bool
 	Text string
+	Ref  Ref // for [EraseLetter]
 }
 
 // SideOf returns the person's main side of a booking. The host is on the host's side. Anyone else who may act for both

@@ -319,6 +319,7 @@ var kinds = func() map[string]kind {
 	add(of[OrgRecorded](AggregateSystem, false))
 	add(of[CapSet](AggregateSystem, false))
 	add(of[CapServiced](AggregateSystem, false))
+	add(of[MemberRenamed](AggregateSystem, false))
 	add(of[RetentionSet](AggregateSystem, false))
 	add(of[NodeNamed](AggregateSystem, false))
 	add(of[NodeReady](AggregateSystem, false))

@@ -21,7 +21,7 @@ type Erasure struct {
 const maxErased = 500
 
 // FoldErasure folds an erasure, which is one entry. A coordinator may erase any entry; others only those that they
-// wrote and the one with their name. The founding entry cannot be erased.
+// wrote and those with their names. The founding entry cannot be erased.
 func FoldErasure(sys *System, entries []*Entry) (*Erasure, []Verdict) {
 	var erasure *Erasure
 	verdicts := foldEach(sys, entries, func(e *Entry, actor Actor) (Outcome, string) {
@@ -57,7 +57,7 @@ func (s *System) mayErase(actor Actor, ref Ref) (Outcome, string) {
 
 // authoredOrNames reports whether the person wrote the entry, or it names them.
 func (s *System) authoredOrNames(person ID, ref Ref) bool {
-	if p := s.Persons[person]; p != nil && p.Name == ref {
+	if p := s.Persons[person]; p != nil && slices.Contains(p.Names(), ref) {
 		return true
 	}
 	d := s.Devices[ref.Device]

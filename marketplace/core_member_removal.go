@@ -23,11 +23,11 @@ type Removal struct {
 // reach returns how far the log of the removed device counts.
 func (r *Removal) reach() uint64 { return max(r.LastGood, r.held[r.Device]) }
 
-// comesLate reports whether a fact is folded after membership is final. Such facts are statements about logs and
+// comesLate reports whether a fact is folded after membership is final. Such facts are statements about names, logs and
 // devices, and do not change who is a member.
 func comesLate(f Fact) bool {
 	switch f.(type) {
-	case *MemberDated, *LogHeld, *NodePlaced, *LogRewritten, *MemberCalled:
+	case *MemberDated, *LogHeld, *NodePlaced, *LogRewritten, *MemberCalled, *MemberRenamed:
 		return true
 	}
 	return false
@@ -67,6 +67,8 @@ func (f *systemFold) applyLate(late []*Entry) []Verdict {
 		switch fact := e.Fact.(type) {
 		case *LogRewritten:
 			judged[i] = s.rewritten(e, fact)
+		case *MemberRenamed:
+			judged[i] = s.rename(e, fact)
 		case *MemberCalled:
 			_, judged[i].outcome, judged[i].why = s.Author(e)
 		}

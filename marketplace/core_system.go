@@ -46,6 +46,9 @@ type Person struct {
 	Name  Ref // the entry whose text holds the display name
 	Terms []Term
 
+	Renamed     Clock // when the name last changed; zero if it never has
+	formerNames []Ref
+
 	present bool // has an active device
 	left    bool // a device was revoked because they left
 

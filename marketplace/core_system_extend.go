@@ -80,6 +80,8 @@ func (x *foldIndex) noteNames(fact Fact) {
 		x.ids[f.Person] = true
 	case *MemberRoles:
 		x.ids[f.Person] = true
+	case *MemberRenamed:
+		x.ids[f.Person] = true
 	case revoker:
 		x.devices[f.revocation().Device] = true
 	case *MemberUninvited:
@@ -201,7 +203,7 @@ func (x *extension) invite(e *Entry, actor Actor, m *MemberInvited) bool {
 		}
 		writableMap(&s.Persons, &x.copied.persons)
 		s.introduce(person, m.Org, m.Roles, e.Ref)
-	case known == nil || !x.entry(known.Name).Before(e):
+	case known == nil || !x.entry(known.Added()).Before(e):
 		return false
 	}
 	writableMap(&s.invited, &x.copied.invited)[e.Ref] = person

@@ -43,23 +43,29 @@ func erase(v View, about ID, want func(*Entry) bool) ([]Draft, error) {
 
 func eraseEntries(v View, entries []*Entry) ([]Draft, error) {
 	sys, actor := v.System(), v.Actor()
-	var refs []Ref
+	var refs, renames []Ref
 	others := false
 	for _, e := range entries {
 		if outcome, _ := sys.mayErase(actor, e.Ref); outcome != Applied {
 			others = others || e.Ref != sys.Founded
 			continue
 		}
-		refs = append(refs, e.Ref)
+		if _, ok := e.Fact.(*MemberRenamed); ok {
+			renames = append(renames, e.Ref)
+		} else {
+			refs = append(refs, e.Ref)
+		}
 	}
+	// An older version does not know whom a rename is about, so it could void the whole erasure.
+	parts := slices.AppendSeq(slices.Collect(slices.Chunk(refs, maxErased)), slices.Chunk(renames, 1))
 	switch {
-	case len(refs) == 0 && others:
+	case len(parts) == 0 && others:
 		return nil, Errorf(NotAllowed, "Someone else entered these details. Ask a coordinator to erase them.")
-	case len(refs) == 0:
+	case len(parts) == 0:
 		return nil, Errorf(NotFound, "There are no details to erase.")
 	}
 	var drafts []Draft
-	for part := range slices.Chunk(refs, maxErased) {
+	for _, part := range parts {
 		drafts = append(drafts, Draft{Fact: &PartsErased{Refs: slices.Clone(part)}})
 	}
 	return drafts, nil

@@ -203,6 +203,8 @@ type TeamMember struct {
 	Name    string
 	Contact string
 	Gone    bool // has left, or is no longer a lead there
+
+	Corrected Clock // when Contact last followed a change in the member's own details
 }
 
 // Label returns the member in a line.

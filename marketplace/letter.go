@@ -49,6 +49,21 @@ func (c WriteLetter) Decide(v View) ([]Draft, error) {
 	}}, announced...), nil
 }
 
+// EraseLetter erases one of the user's own messages on every computer.
+type EraseLetter struct{ Letter Ref }
+
+// Decide implements [Command].
+func (c EraseLetter) Decide(v View) ([]Draft, error) {
+	fields, err := v.Opened(c.Letter)
+	if err != nil {
+		return nil, err
+	}
+	if fields[FieldLetterKind] != LetterMessage || !v.System().authoredOrNames(v.Actor().Person, c.Letter) {
+		return nil, Errorf(NotAllowed, "You can only erase your own messages. If this one is still shown, ask its writer to erase it.")
+	}
+	return []Draft{{Fact: &PartsErased{Refs: []Ref{c.Letter}}}}, nil
+}
+
 // LetterMessage is the kind, within the seal, of a message between the two sides.
 const LetterMessage = "message"
 
@@ -165,6 +180,17 @@ func (b *briefing) owedTo(device DeviceID) bool {
 
 // NamesIn returns the entry that holds the guests' details for the host.
 func (b *Booking) NamesIn() Ref { return cmp.Or(b.brief.entry, b.Began) }
+
+// CurrentNames returns the names in the request, with any corrections that this computer can read.
+func (b *Booking) CurrentNames(v View) ([]string, error) {
+	if index, ok := HelpIndexOf(v).(interface {
+		GuestNames(*Booking) ([]string, error)
+	}); ok {
+		return index.GuestNames(b)
+	}
+	fields, err := v.Opened(b.NamesIn())
+	return strings.FieldsFunc(fields[FieldName], func(r rune) bool { return r == '\n' }), err
+}
 
 // NamesIn returns the entry that holds the guest's details for the volunteer.
 func (p *Pairing) NamesIn() Ref { return cmp.Or(p.brief.entry, p.Asked) }

@@ -52,6 +52,8 @@ func (p *Person) gavePhoneBeforeLeading(in Ref, own bool) bool {
 	return !own || !then.Has(leadRoles)
 }
 
+func (d ContactDetails) phoneRemoved() bool { return d.PhoneIn.IsZero() && d.PhoneSince != 0 }
+
 // Mail reports whether the member has an email address and accepts emails.
 func (d ContactDetails) Mail() bool { return !d.EmailIn.IsZero() && !d.MailOff }
 
@@ -253,12 +255,14 @@ func (c SetContact) drafts(org string, was ContactDetails) ([]Draft, error) {
 	return []Draft{d}, nil
 }
 
+var errNoSuchMember = Errorf(NotFound, "This person is not a member of this system. Check the list of people.")
+
 // managedMember returns a member if the actor is that person or acts for their organisation.
 func managedMember(v View, person ID) (*Person, error) {
 	p := v.System().Persons[person]
 	switch {
 	case p == nil:
-		return nil, Errorf(NotFound, "This person is not a member of this system. Check the list of people.")
+		return nil, errNoSuchMember
 	case p.ID != v.Actor().Person && !v.System().actsFor(v.Actor(), p.Org, DateOf(v.Now())):
 		return nil, Errorf(NotAllowed, "Only this person, a lead at %s or a coordinator can do this. Ask one of them.", OrgLabel(p.Org))
 	}

@@ -183,21 +183,15 @@ func openContact(v View, person ID, in Ref) (map[Field]string, error) {
 }
 
 // HostContact returns how to reach the room's host, given the listing's sealed fields. The listing's details come first,
-// unless they are ones that the host has since replaced in their contact details.
+// unless they are ones that the host has since replaced or removed in their contact details.
 func (r *Room) HostContact(v View, listed map[Field]string) (RoomContact, error) {
-	contact := RoomContact{Phone: listed[FieldPhone], Email: listed[FieldEmail]}
-	now, err := replayContact(v, r.HostPerson(), func(e *Entry) (bool, error) {
-		was, err := openContact(v, r.HostPerson(), e.Ref)
-		if was[FieldPhone] == contact.Phone {
-			contact.Phone = ""
-		}
-		if was[FieldEmail] == contact.Email {
-			contact.Email = ""
-		}
-		return true, err
-	})
-	if err == nil {
-		err = now.open(v)
+	history, err := ContactHistoryOf(v, r.HostPerson())
+	if err != nil {
+		return RoomContact{}, err
 	}
-	return RoomContact{Phone: cmp.Or(contact.Phone, now.Phone, listed[FieldPhone]), Email: cmp.Or(contact.Email, now.Email, listed[FieldEmail])}, err
+	own := history.now
+	err = own.open(v)
+	return RoomContact{
+		Phone: cmp.Or(history.Current(listed[FieldPhone]), own.Phone), Email: cmp.Or(history.Current(listed[FieldEmail]), own.Email),
+	}, err
 }

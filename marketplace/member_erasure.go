@@ -192,12 +192,12 @@ func traceOfEmail(person ID, email string) string {
 	return memberTrace(person, emailTrace, strings.ToLower(email))
 }
 
-// erasureMark drafts the statement, with traces of the name and of every email address that the member had.
+// erasureMark drafts the statement, with traces of every name and email address that the member had.
 func (m *MemberRecords) erasureMark(v View) (Draft, error) {
 	p, mark := m.Person, Draft{Fact: &MemberErased{Person: m.Person.ID}}
 	var traces []string
-	for _, record := range append([]*Person{p}, m.Duplicates...) {
-		text, err := v.Text(record.Name)
+	for _, ref := range m.names() {
+		text, err := v.Text(ref)
 		if err != nil {
 			return mark, err
 		}

@@ -59,7 +59,8 @@ type KnownMember struct {
 	Contact ContactDetails
 	Emails  []string // every address that they have had, in lower case, so that an old list still finds them
 
-	Duplicates []KnownMember // records that were merged into this one. Emails includes theirs
+	FormerNames []string
+	Duplicates  []KnownMember // records that were merged into this one. Emails includes theirs
 }
 
 // KnownMembers returns every member, in the order of their ids, with the details that this computer can read.
@@ -71,6 +72,9 @@ func KnownMembers(v View) ([]KnownMember, error) {
 			return nil, err
 		}
 		m := KnownMember{Person: p, Name: text[FieldName]}
+		if m.FormerNames, err = p.FormerNames(v.Text); err != nil {
+			return nil, err
+		}
 		m.Contact, err = replayContact(v, p.ID, func(e *Entry) (bool, error) {
 			fields, err := v.Opened(e.Ref)
 			if email := fields[FieldEmail]; email != "" {
@@ -113,11 +117,11 @@ func (c TakeBack) people(v View, written []*Entry, needs *dependants) (drafts []
 		b := newBatchView(v)
 		b.take(drafts)
 		undo := c.removeMember
-		if !c.wrote(p.Name) {
+		if !c.wrote(p.Added()) {
 			undo = c.restoreMember
 		}
 		taken, err := undo(b, p, e)
-		if err == nil && c.wrote(p.Name) && needs.inStays[person] {
+		if err == nil && c.wrote(p.Added()) && needs.inStays[person] {
 			err = errInUse
 		}
 		if err != nil && !isRefusal(err) {
@@ -172,7 +176,7 @@ func (c TakeBack) removeMember(v View, p *Person, _ *Entry) ([]Draft, error) {
 	if slices.ContainsFunc(p.Terms, func(t Term) bool { return t.Roles != p.Roles || t.Org != p.Org }) {
 		return nil, errTouched
 	}
-	erased, err := erase(v, p.ID, func(e *Entry) bool { return e.Subject != sys.ID || e.Ref == p.Name })
+	erased, err := erase(v, p.ID, func(e *Entry) bool { return e.Subject != sys.ID || slices.Contains(p.Names(), e.Ref) })
 	return slices.Concat(uninvited, []Draft{{Subject: sys.ID, Fact: &MemberRoles{Person: p.ID, Org: p.Org}}}, erased), err
 }
 

@@ -213,7 +213,16 @@ func (m *MemberRecords) isDescribedBy(v View, e *Entry) (bool, error) {
 		fields, err := v.Opened(e.Ref)
 		return fields[FieldLetterKind] == LetterMessage && (m.predatesErasure(e) || m.isPartyTo(fields[FieldLetterAbout])), err
 	}
-	return e.Ref == m.Person.Name || slices.ContainsFunc(m.Duplicates, func(p *Person) bool { return e.Ref == p.Name }), nil
+	return slices.Contains(m.names(), e.Ref), nil
+}
+
+// names returns the entries with every name of the member and their duplicates.
+func (m *MemberRecords) names() []Ref {
+	all := m.Person.Names()
+	for _, p := range m.Duplicates {
+		all = append(all, p.Names()...)
+	}
+	return all
 }
 
 // predatesErasure lets people end an erased member's last bookings, and lets one who is also a lead or guardian carry on.

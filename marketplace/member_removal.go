@@ -102,7 +102,7 @@ func (s *System) Follows(f Fact) []Ref {
 	}
 	person := func(id ID) {
 		if p := s.Persons[id]; p != nil {
-			add(p.Name)
+			add(p.Added())
 		}
 		for i := range s.removals {
 			if r := &s.removals[i]; !id.IsZero() && r.Person == id {
@@ -127,6 +127,10 @@ func (s *System) Follows(f Fact) []Ref {
 		person(f.Person)
 	case *MemberRoles:
 		person(f.Person)
+	case *MemberRenamed:
+		if p := s.Persons[f.Person]; p != nil {
+			add(p.Name)
+		}
 	case revoker:
 		device(f.revocation().Device)
 	case *MemberUninvited:

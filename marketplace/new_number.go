@@ -18,15 +18,35 @@ func (r *Room) hasNewNumber(v View, b *Booking, sentAt Instant) (bool, error) {
 		}
 	}
 	if err != nil || len(sent) == 0 {
-		return contact.Phone != "" && min(contact.PhoneSince.Instant(), InstantOf(v.Now())) > sentAt, err
+		return min(contact.PhoneSince.Instant(), InstantOf(v.Now())) > sentAt, err
 	}
-	now, err := r.wayIn(v, b.Facts.GuestOrg)
-	return len(now.Seal) > 0 && slices.ContainsFunc([]Field{FieldPhone, FieldDoorNotes}, func(f Field) bool {
-		return now.Seal[0].Fields[f] != "" && now.Seal[0].Fields[f] != sent[f]
-	}), err
+	wayIn, err := r.wayIn(v, b.Facts.GuestOrg)
+	if err != nil || len(wayIn.Seal) == 0 {
+		return false, err
+	}
+	now := wayIn.Seal[0].Fields
+	if now[FieldDoorNotes] != "" && now[FieldDoorNotes] != sent[FieldDoorNotes] {
+		return true, nil
+	}
+	if phone, known := now[FieldPhone]; !known || phone == sent[FieldPhone] {
+		return false, nil
+	}
+	contested, err := r.mayBeSentBack(v, b, sent[FieldPhone])
+	return !contested, err
 }
 
-// newNumbersDue replaces a volunteer's number on a match, if it is one that they have since replaced in their contact details.
+// mayBeSentBack reports whether an older version may have put the listing's number back since it was corrected. Those
+// versions only follow an exact copy, and never a removal. Correcting them again would never end.
+func (r *Room) mayBeSentBack(v View, b *Booking, sent string) (bool, error) {
+	listed, err := r.Opened(v.Opened)
+	if err != nil || sent == "" || sent != listed[FieldPhone] {
+		return false, err
+	}
+	h, err := ContactHistoryOf(v, r.HostPerson())
+	return b.WayInAt > h.now.PhoneSince.Instant() && (h.now.phoneRemoved() || !slices.Contains(h.phones, sent)), err
+}
+
+// newNumbersDue brings a volunteer's number on each match up to date.
 func (o *Offer) newNumbersDue(v View) (due []Draft, _ error) {
 	given := slices.DeleteFunc(slices.Clone(o.Pairings), func(p *Pairing) bool { return p.State != PairingAccepted || p.NotedAt.IsZero() })
 	if len(given) == 0 || !o.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
@@ -41,34 +61,15 @@ func (o *Offer) newNumbersDue(v View) (due []Draft, _ error) {
 	if err != nil || len(given) == 0 {
 		return nil, err
 	}
-	if err := contact.open(v); err != nil || !fitsPack(contact.Phone) {
-		return nil, err
-	}
-	earlier, err := numbersOf(v, merges.Records(contact.Person))
+	history, err := ContactHistoryOf(v, contact.Person, merges.Duplicates(contact.Person)...)
 	for _, p := range given {
 		told, err := ReadPairingDetails(v.Opened, p.DetailsIn())
 		if err != nil {
 			return nil, err
 		}
-		if told.VolunteerPhone != contact.Phone && slices.Contains(earlier, told.VolunteerPhone) {
-			due = append(due, o.sealedNote(v, p, fieldVolunteerPhone, contact.Phone))
+		if phone := history.Current(told.VolunteerPhone); phone != told.VolunteerPhone && (phone == "" || fitsPack(phone)) {
+			due = append(due, o.sealedNote(v, p, fieldVolunteerPhone, phone))
 		}
 	}
 	return due, err
-}
-
-// numbersOf returns every phone number that some records of a member have had.
-func numbersOf(v View, records []ID) (all []string, _ error) {
-	for _, person := range records {
-		if _, err := replayContact(v, person, func(e *Entry) (bool, error) {
-			was, err := openContact(v, person, e.Ref)
-			if was[FieldPhone] != "" {
-				all = append(all, was[FieldPhone])
-			}
-			return false, err
-		}); err != nil {
-			return nil, err
-		}
-	}
-	return all, nil
 }

@@ -171,8 +171,9 @@ type MemberRow struct {
 	Devices []Device
 	This    bool
 
-	AlwaysOn   bool              // it is not a person: see [System.IsAlwaysOn]
-	Duplicates []DuplicateRecord // merged into this record, and not listed themselves
+	FormerNames []string          // so that an old list still finds them
+	AlwaysOn    bool              // it is not a person: see [System.IsAlwaysOn]
+	Duplicates  []DuplicateRecord // merged into this record, and not listed themselves
 }
 
 // AuditRow is an entry that is not in effect.

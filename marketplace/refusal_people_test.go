@@ -26,6 +26,16 @@ var peopleRefusals = refusals{
 	"Only this person": func(s *refusal) {
 		s.no(s.host, m.SetContact{Person: s.driver.Person, Mail: m.SwitchOff}).by(s.driver, s.lead, s.Founder)
 	},
+	"You cannot change this person’s name": func(s *refusal) {
+		s.no(s.host, m.RenameMember{Person: s.driver.Person, Name: "Dai Rees"}).by(s.driver, s.Founder)
+	},
+	"to recognise a computer": func(s *refusal) {
+		s.no(s.host, m.RenameMember{Name: m.AlwaysOnName}).may(s.host, m.RenameMember{Name: "Siân Price"})
+	},
+	"only erase your own messages": func(s *refusal) {
+		letter := s.lead.Do(m.WriteLetter{About: s.requested(), Text: "She is unwell"}).Refs[0]
+		s.no(s.host, m.EraseLetter{Letter: letter}).by(s.lead)
+	},
 	"listed for another host": func(s *refusal) {
 		room, jo := s.unclaimed(), s.Join("Jo Marsh", "RA2", m.RoleHost)
 		s.do(s.Founder, m.NameOwner{Room: room, Person: s.Founder.Person}).no(jo, m.ClaimRoom{Room: room})

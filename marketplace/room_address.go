@@ -185,6 +185,13 @@ func (r *Room) wayIn(v View, guestOrg string) (Private, error) {
 	if len(fields) == 0 {
 		return Private{}, nil
 	}
+	own, err := ContactChoicesOf(v, r.HostPerson())
+	if err != nil {
+		return Private{}, err
+	}
+	if host.Phone == "" && own.phoneRemoved() {
+		fields[FieldPhone] = "" // readers merge this over the number that was sent before
+	}
 	to := []Audience{{Ring: RingLeads, Org: guestOrg}}
 	if r.Facts.Host.IsZero() { // so that the other leads of the room can tell that the address was sent
 		to = append(to, Audience{Ring: RingLeads, Org: r.Facts.HostOrg})

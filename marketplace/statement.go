@@ -178,6 +178,9 @@ type PackFacts struct {
 
 	// When the number in [SettingLeadPhone] was last entered where there was none, and last replaced or removed.
 	PhoneAdded, PhoneReplaced Instant
+
+	OwnContact ContactHistory // the user's, which that number follows
+	Renamed    map[ID]Clock   // when members' names last changed
 }
 
 // SettingLeadPhone is the key under which a computer keeps the number that its user gives to guests.

@@ -38,6 +38,8 @@ type bookCmd struct {
 	Agreement bookAgreementCmd `cmd:"" help:"Create a lodger agreement for the host and guest to sign."`
 	Pays      bookPaysCmd      `cmd:"" help:"Show or change the deposit for a stay, and who pays the rent."`
 	Message   bookMessageCmd   `cmd:"" help:"Send a message to the host or lead about a booking."`
+
+	EraseMessage bookEraseMessageCmd `cmd:"" help:"Erase one of your own messages on every computer."`
 }
 
 // bookingArg is the booking that a command is about.

@@ -2,6 +2,7 @@ package main
 
 import (
 	"cmp"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -53,6 +54,30 @@ func (c *memberContactCmd) Run(e *env) error {
 				p.f("They have not chosen this themselves, so a lead can still record an answer that they give by phone.\n")
 			}
 		})
+	})
+}
+
+// memberRenameCmd corrects a member's name.
+type memberRenameCmd struct {
+	Person string `arg:"" help:"The ID of the person. You can enter just the first 6 characters."`
+	Name   string `arg:"" help:"Their full name."`
+}
+
+// Run saves the name.
+func (c *memberRenameCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.person(s, c.Person)
+		if err != nil {
+			return err
+		}
+		if _, err := e.do(s, marketplace.RenameMember{Person: id, Name: c.Name}); err != nil {
+			return err
+		}
+		name := strings.TrimSpace(c.Name)
+		return e.answer(struct {
+			Person string `json:"person"`
+			Name   string `json:"name"`
+		}{id.String(), name}, func(p *paper) { p.f("The name is now %s. New packs, agreements and lists will use it.\n", line(name)) })
 	})
 }
 

@@ -21,7 +21,7 @@ func EditContact(desk Desk, source ContactSource, person marketplace.ID, name st
 				desk.Fail(err)
 				return
 			}
-			contactForm(was, name, desk.Me()).Show(desk)
+			contactForm(desk, was, name).Show(desk)
 		})
 }
 
@@ -30,7 +30,8 @@ func OwnContactButton(desk Desk, source ContactSource) *xwidget.Button {
 	return xwidget.NewButton(xwidget.Secondary, "Your contact details", func() { EditContact(desk, source, desk.Me().Person, "") })
 }
 
-func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me) ActForm {
+func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm {
+	me := desk.Me()
 	email, phone := xwidget.NewTextField(""), xwidget.NewTextField("")
 	email.MaxLength, phone.MaxLength = marketplace.MaxName, marketplace.MaxName
 	email.SetText(was.Email)
@@ -38,15 +39,21 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	options := []xwidget.Option{{Value: "mail", Label: "Email them about requests and changes"}}
 	f := ActForm{
 		Title: "Contact details for " + name, Verb: "Save details", Toast: "The contact details have been saved.",
-		Body: "Only this person, their trust’s leads and the coordinators can see these details. " +
+		Body: "Only this person, their trust’s leads and the coordinators can see the email address and phone number. " +
 			"If their trust sends emails from Settle, the computer that sends them can also read the email address. " +
 			"When they accept a guest or an airport pickup, the guest and their leads also get the phone number.",
 	}
 	own := was.Person == me.Person
 	if own {
-		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see these "+
-			"details. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
+		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see your email address "+
+			"and phone number. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
 		options[0].Label = "Email me about requests and changes"
+		name = me.Name
+		f.Done = func(marketplace.Receipt) { // so that the box on the pack's page shows what the pack will say
+			if was.Phone != "" && desk.Setting(SettingPhone) == was.Phone {
+				desk.SetSetting(SettingPhone, phone.Text())
+			}
+		}
 	}
 	choices := xwidget.NewCheckGroup(options, false, nil)
 	if !was.MailOff {
@@ -58,7 +65,8 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 	if confirmsPhone {
 		phoneField.Hint = "Saving makes this your number as a lead. Change it if it is private."
 	}
-	f.Fields = []*xwidget.Field{emailField, phoneField, xwidget.NewField("Preferences", "", choices)}
+	newName, nameField := NameField(name)
+	f.Fields = []*xwidget.Field{nameField, emailField, phoneField, xwidget.NewField("Preferences", "", choices)}
 	whoAnswers := whoAnswersChoice(was)
 	if own {
 		f.Fields = append(f.Fields, xwidget.NewField("Can your recruitment leads answer requests for you?",
@@ -79,9 +87,20 @@ func contactForm(was marketplace.ContactDetails, name string, me marketplace.Me)
 		if own && whoAnswers.Value() != "" {
 			c.LeadsAnswer = marketplace.SwitchTo(whoAnswers.Value() == "leads")
 		}
-		return c
+		if newName.Text() == name {
+			return c
+		}
+		return marketplace.Batch{Commands: []marketplace.Command{marketplace.RenameMember{Person: was.Person, Name: newName.Text()}, c}}
 	}
 	return f
+}
+
+// NameField edits a member's name.
+func NameField(name string) (*xwidget.TextField, *xwidget.Field) {
+	box := xwidget.NewTextField("")
+	box.MaxLength = marketplace.MaxName
+	box.SetText(name)
+	return box, xwidget.NewField("Name", "Everyone who uses Settle can see this", box)
 }
 
 // whoAnswersChoice starts empty until the member has chosen, so that saving an email address chooses nothing.

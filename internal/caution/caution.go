@@ -27,7 +27,7 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).proposing
 	case marketplace.AnswerChange:
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
-	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.ListRoom, marketplace.ChangeRoom:
+	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ListRoom, marketplace.ChangeRoom:
 		return (*checker).olderVersions
 	case rents.CapHomesOnly:
 		return (*checker).cappingHomesOnly

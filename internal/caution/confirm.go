@@ -3,7 +3,6 @@ package caution
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
@@ -18,11 +17,11 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 	if _, leads := r.Sides(c.System(), b, c.Actor(), c.today()); !leads {
 		return nil
 	}
-	names, err := c.Opened(b.NamesIn())
+	names, err := b.CurrentNames(c.View)
 	if err != nil {
 		return err
 	}
-	c.guests = plural.And(strings.Split(names[marketplace.FieldName], "\n"))
+	c.guests = plural.And(names)
 	return errors.Join(c.otherBookings(b, drafts), c.suitability(r, b), c.letting(r, len(drafts) == 0))
 }
 

@@ -32,6 +32,8 @@ func (c *checker) whoIsBehind(draft marketplace.Draft) (none older.Warning, _ er
 			return none, err
 		}
 		return older.Before(c.View, older.Cover, offer.Facts.Volunteer)
+	case *marketplace.MemberRenamed:
+		return older.Before(c.View, older.Renames)
 	case *marketplace.RoomListed:
 		return c.forWomen(fact.Facts.Features)
 	case *marketplace.RoomChanged:

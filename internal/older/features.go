@@ -18,6 +18,7 @@ const (
 	Cover
 	HomesOnlyCap
 	Journeys
+	Renames
 )
 
 // features has a row for each Feature. All of them concern every lead and coordinator.
@@ -48,6 +49,10 @@ var features = [...]struct {
 		level: release6, use: capsHomesOnly,
 		harm: "hides university and trust rooms that cost more than the cap. If a coordinator saves the cap there, " +
 			"those rooms will be capped again.",
+	},
+	Renames: {
+		level: release6, use: renamed, nodes: true,
+		harm: "still shows and prints a member’s old name, and may add them again if a list has their new name.",
 	},
 }
 
@@ -83,6 +88,13 @@ func stated(fact marketplace.Fact) func(records) (use, error) {
 func covered(r records) (use, error) {
 	people, err := r.Covered()
 	return use{inUse: len(people) > 0, people: people}, err
+}
+
+func renamed(r records) (found use, _ error) {
+	for _, p := range r.System().Persons {
+		found.inUse = found.inUse || p.Renamed != 0
+	}
+	return found, nil
 }
 
 // capsHomesOnly also looks at the last cap that is due to start.

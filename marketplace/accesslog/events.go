@@ -2,6 +2,7 @@ package accesslog
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"settle.example/settle/internal/plural"
@@ -75,6 +76,8 @@ func (w *logWriter) addMembership() {
 			}
 		case *marketplace.MemberRoles:
 			w.addRoles(r, f)
+		case *marketplace.MemberRenamed:
+			w.addRename(r, f.Person)
 		case *marketplace.NodeNamed:
 			what := "Chose computer " + computerID(f.Device) + " as the always-on computer"
 			if f.Device.IsZero() {
@@ -128,6 +131,17 @@ func (w *logWriter) addRoles(r accessrows.Row, f *marketplace.MemberRoles) {
 	if (was.roles ^ now.roles).Has(marketplace.RoleGuardian) || now.roles.Has(marketplace.RoleGuardian) && was.org != now.org {
 		e.alsoKind = kindGuardian
 	}
+}
+
+func (w *logWriter) addRename(r accessrows.Row, person marketplace.ID) {
+	what := "Changed a member’s name"
+	if p := w.sys.Persons[person]; p != nil {
+		if i := slices.Index(p.Names(), r.Ref); i > 0 {
+			was, is := w.text(p.Names()[i-1], marketplace.FieldName), w.text(r.Ref, marketplace.FieldName)
+			what += when(was != "" && is != "", " from "+was+" to "+is)
+		}
+	}
+	w.add(r, kindRole, person, what)
 }
 
 func (w *logWriter) addLeavers() {

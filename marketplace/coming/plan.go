@@ -68,6 +68,8 @@ type Guest struct {
 	Terminal      string
 	Pickup        Pickup // for a host, once the booking is confirmed
 
+	NameCorrected bool // since the host was asked
+
 	Email, ContactBy string // for a volunteer who has accepted
 
 	// These are for a driver.

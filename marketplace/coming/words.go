@@ -123,6 +123,9 @@ func (p *Plan) Contacts() []Line {
 	all := p.perGuest(func(g Guest) (lines []Line) {
 		switch p.State {
 		case Confirmed, Started:
+			if g.NameCorrected {
+				lines = append(lines, Line{"Guest’s name", "corrected to " + g.Name + ". Check any agreement that you have already printed."})
+			}
 			for _, l := range reach.Lines(g.Phone.words(), g.Email, g.ContactBy) {
 				lines = append(lines, Line(l))
 			}

@@ -110,6 +110,13 @@ func (g *memberGatherer) readPerson(v marketplace.View) (err error) {
 	for _, t := range p.Terms[:max(0, len(p.Terms)-1)] {
 		pairs = append(pairs, "Earlier roles", rolesWords(t.Roles)+" at "+g.ref.OrganisationName(t.Org))
 	}
+	former, err := p.FormerNames(v.Text)
+	if err != nil {
+		return err
+	}
+	for _, name := range former {
+		pairs = append(pairs, "Earlier name", name)
+	}
 	for _, other := range g.Duplicates {
 		text, err := v.Text(other.Name)
 		if err != nil {

@@ -23,10 +23,19 @@ func mayBeOnePerson(a, b string) bool {
 	return n >= min(len(x), len(y)) || x[0] == y[0] || shortFor(x[0], y[0]) || shortFor(y[0], x[0])
 }
 
-// nameLike returns a member's name, or that of a record that was merged into theirs if a row has that one.
-func nameLike(m *marketplace.KnownMember, name string) string {
+// everyName returns a member's name, then their former names and those of their merged records.
+func everyName(m *marketplace.KnownMember) []string {
+	names := append([]string{m.Name}, m.FormerNames...)
 	for i := range m.Duplicates {
-		if other := m.Duplicates[i].Name; wordsOf(other) == wordsOf(name) {
+		names = append(names, everyName(&m.Duplicates[i])...)
+	}
+	return names
+}
+
+// nameLike returns a member's name, or another name of theirs if a row has that one.
+func nameLike(m *marketplace.KnownMember, name string) string {
+	for _, other := range everyName(m) {
+		if wordsOf(other) == wordsOf(name) {
 			return other
 		}
 	}

@@ -53,7 +53,8 @@ func (x *erasedMembers) readAdded(v marketplace.View, members []marketplace.Know
 	x.added = map[marketplace.ID]marketplace.Clock{}
 	for i := range members {
 		if m := &members[i]; m.Contact.EmailIn.IsZero() {
-			invited, err := past.Written(m.Person.Name.Device, m.Person.Name.Seq, m.Person.Name.Seq)
+			first := m.Added()
+			invited, err := past.Written(first.Device, first.Seq, first.Seq)
 			if err != nil {
 				return err
 			}

@@ -15,7 +15,6 @@ type followUp struct {
 	caution string // replaces the offer
 	change  string // what it does to an existing record
 	command func(record marketplace.ID) marketplace.Command
-	rename  *renaming // in place of command
 }
 
 // dropDoneFollowUps keeps those that would change the row's record. drafts are the row's own.
@@ -28,9 +27,6 @@ func (r *row) dropDoneFollowUps(v marketplace.View, drafts []marketplace.Draft) 
 		return
 	}
 	r.followUps = slices.DeleteFunc(r.followUps, func(f followUp) bool {
-		if f.rename != nil {
-			return false
-		}
 		drafts, err := f.command(r.record).Decide(v)
 		if err != nil {
 			r.remark = marketplace.Sentence(err)
@@ -71,16 +67,12 @@ func (p *Plan) followUp(ctx context.Context, store Doer) error {
 		var round []marketplace.Command
 		var rows []*row
 		for _, i := range slices.Sorted(maps.Keys(p.following)) {
-			switch r := p.following[i]; {
-			case len(r.followUps) == 0 || r.record.IsZero() || len(round) == batchRows:
-			case r.followUps[0].rename != nil:
-				p.renamed[r.followUps[0].rename.host], r.followUps = r.followUps[0].rename.name, nil
-			default:
+			if r := p.following[i]; len(r.followUps) > 0 && !r.record.IsZero() && len(round) < batchRows {
 				round, rows = append(round, r.followUps[0].command(r.record)), append(rows, r)
 			}
 		}
 		if len(round) == 0 {
-			return p.renameHosts(ctx, store)
+			return nil
 		}
 		outcomes, _, err := run(ctx, store, round, func(b marketplace.Batch) marketplace.Command { return b })
 		if err != nil {

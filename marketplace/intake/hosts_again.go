@@ -8,13 +8,12 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/written"
 )
 
 // A row that corrects a host's name or contact details must find their room, or one bed could be booked twice.
 
-const howToRename = "To correct the name, add it as a new person on the People page. Then merge the 2 records, keeping the new one."
+const howToRename = "To correct the name, open their record on the People page and select “Edit contact details”."
 
 // hostedRoom is a member's room that is in use.
 type hostedRoom struct {
@@ -98,7 +97,7 @@ func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *ma
 	switch {
 	case name == "" || wordsOf(name) == wordsOf(nameLike(host, name)):
 	case mayCorrect && !l.stamped && !l.members.invited[host.ID]:
-		r.followUps = append(r.followUps, (&renaming{host, name}).followUp())
+		r.followUps = append(r.followUps, renaming(host, name))
 	default:
 		r.warn("%s is in Settle as “%s”, and this import cannot change their name. %s", short(name), host.Name, howToRename)
 	}
@@ -111,34 +110,14 @@ func (l *hostList) compareDetails(r *reader, c *marketplace.ImportRoom, host *ma
 	}
 }
 
-// renaming is a host's name as a list spells it.
-type renaming struct {
-	host *marketplace.KnownMember
-	name string
-}
-
-func (n *renaming) followUp() followUp {
+// renaming gives a host the name that a list has for them.
+func renaming(host *marketplace.KnownMember, name string) followUp {
 	return followUp{
-		ask: AskRename, rename: n, change: "The host’s name has changed from " + n.host.Name + " to " + n.name + ".",
-		offer:   n.name + " is in Settle as “" + n.host.Name + "” (%s). Settle only changes the name if you choose to.",
-		caution: "The name " + n.name + " replaces “" + n.host.Name + "” (%s), even if you undo the import.",
+		ask: AskRename, change: "The host’s name has changed from " + host.Name + " to " + name + ".",
+		offer:   name + " is in Settle as “" + host.Name + "” (%s). Settle only changes the name if you choose to.",
+		caution: "The name " + name + " replaces “" + host.Name + "” (%s), even if you undo the import.",
+		command: func(marketplace.ID) marketplace.Command { return marketplace.RenameMember{Person: host.ID, Name: name} },
 	}
-}
-
-// renameHosts merges each host into a new record with the list's name, because a member's name cannot change.
-func (p *Plan) renameHosts(ctx context.Context, store Doer) error {
-	for host, name := range p.renamed {
-		added, err := store.Do(ctx, marketplace.ImportPerson{Name: name, Org: host.Org, Roles: host.Roles})
-		if err != nil {
-			return err
-		}
-		delete(p.renamed, host)
-		merge := membermerge.Merge{Keep: marketplace.PersonOf(added.Refs[0]), Duplicate: host.ID}
-		if _, err := store.Do(context.WithoutCancel(ctx), merge); err != nil { // or they would be left with 2 records
-			return err
-		}
-	}
-	return nil
 }
 
 var mobileWithoutZero = regexp.MustCompile(`^7\d{3} ?\d{6}$`)

@@ -61,7 +61,11 @@ func (m *memberLists) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		if row := (marketplace.MemberRow{Person: *p, Name: text[marketplace.FieldName]}); v.System().HasLeft(id, 0) {
+		row := marketplace.MemberRow{Person: *p, Name: text[marketplace.FieldName]}
+		if row.FormerNames, err = p.FormerNames(v.Text); err != nil {
+			return nil, err
+		}
+		if v.System().HasLeft(id, 0) {
 			m.left = append(m.left, row)
 		} else {
 			m.active = append(m.active, row)

@@ -308,7 +308,9 @@ func indexMembers(ctx context.Context, store Doer) (*memberIndex, error) {
 		}
 		for _, record := range append([]marketplace.KnownMember{*m}, m.Duplicates...) {
 			x.byID[record.ID] = m
-			if key := m.Org + " " + wordsOf(record.Name); !slices.Contains(x.byName[key], m) {
+		}
+		for _, name := range everyName(m) {
+			if key := m.Org + " " + wordsOf(name); !slices.Contains(x.byName[key], m) {
 				x.byName[key] = append(x.byName[key], m)
 			}
 		}

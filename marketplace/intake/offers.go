@@ -44,17 +44,22 @@ func wordsOf(name string) string {
 	return strings.Join(words, " ")
 }
 
-// Volunteers finds members by name, ignoring case, accents and word order.
+// Volunteers finds members by name, or else by a former name, ignoring case, accents and word order.
 func Volunteers(members []marketplace.MemberRow) func(name, org string) (marketplace.ID, error) {
 	type who struct{ name, org string }
-	known := map[who][]marketplace.ID{}
+	known, former := map[who][]marketplace.ID{}, map[who][]marketplace.ID{}
 	for i := range members {
 		m := &members[i]
 		w := who{wordsOf(m.Name), m.Person.Org}
 		known[w] = append(known[w], m.Person.ID)
+		for _, name := range m.FormerNames {
+			w.name = wordsOf(name)
+			former[w] = slices.Compact(append(former[w], m.Person.ID))
+		}
 	}
 	return func(name, org string) (marketplace.ID, error) {
-		switch ids := known[who{wordsOf(name), org}]; len(ids) {
+		w := who{wordsOf(name), org}
+		switch ids := firstFound(known[w], former[w]); len(ids) {
 		case 0:
 			return marketplace.ID{}, invalid("There is no member called %q at %s. Import this list as “hosts and "+
 				"volunteers” first, then import it again to add the offers.", short(name), short(org))

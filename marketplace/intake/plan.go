@@ -43,12 +43,11 @@ type Plan struct {
 	Questions []Question
 	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
 
-	unpublished []int                               // the columns of notes that are not read
-	newHosts    map[int]bool                        // the lines whose host can be added or corrected
-	knownHosts  map[int]*marketplace.KnownMember    // by line
-	lacking     map[string][]int                    // the lines for each caution that names them
-	following   map[int]*row                        // the rows that have follow-ups, by their command
-	renamed     map[*marketplace.KnownMember]string // the hosts' corrected names, once their rows are saved
+	unpublished []int                            // the columns of notes that are not read
+	newHosts    map[int]bool                     // the lines whose host can be added or corrected
+	knownHosts  map[int]*marketplace.KnownMember // by line
+	lacking     map[string][]int                 // the lines for each caution that names them
+	following   map[int]*row                     // the rows that have follow-ups, by their command
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table
@@ -78,7 +77,6 @@ type Plan struct {
 func newPlan(t *Table, read *Reading, columns []Column) *Plan {
 	p := &Plan{Reading: read, Remarks: read.remarks(t, columns), table: t, mapping: read.Mapping}
 	p.lacking, p.following = map[string][]int{}, map[int]*row{}
-	p.renamed = map[*marketplace.KnownMember]string{}
 	p.cautionUnread(listsOf(columns)[0])
 	p.askAboutColumns(listsOf(columns)[0].list)
 	for _, c := range columns {

@@ -93,7 +93,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		c.Unavailable = append(outside, blocked.ranges[c.Reference]...)
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
 		if !c.Owner.IsZero() || r.gainsHost {
-			r.followUps = append(r.hostChecks(c.Owner, policy.Host), r.followUps...) // a new name comes last
+			r.followUps = append(r.hostChecks(c.Owner, policy.Host), r.followUps...)
 		}
 		r.gainsHost = r.gainsHost || o.hosts.changesLine(source.Line)
 		if r.newHost && r.reason == "" {

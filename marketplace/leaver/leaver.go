@@ -101,7 +101,10 @@ func (d *desk) lastHandover(person marketplace.ID) (x departure, ok bool) {
 	return departure{}, false
 }
 
-func (d *desk) phoneIn(x departure) string { return d.text(x.Ref, marketplace.FieldDescription) }
+func (d *desk) phoneIn(x departure) string {
+	history := keep[marketplace.ContactHistory](d)(marketplace.ContactHistoryOf(d.View, x.Successor))
+	return history.AsLead().Current(d.text(x.Ref, marketplace.FieldDescription))
+}
 
 // phoneForPacks falls back on the successor's contact details, if they are a lead whose number hosts get too.
 func (d *desk) phoneForPacks(x departure) string {

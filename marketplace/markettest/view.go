@@ -194,7 +194,7 @@ func (v view) Parts(about marketplace.ID) ([]*marketplace.Entry, error) {
 	for _, w := range v.d.world.written {
 		_, letter := w.Entry.Fact.(*marketplace.LetterWritten)
 		d := v.r.sys.Devices[w.Entry.Ref.Device]
-		mine := subjects[w.Entry.Subject] || p != nil && p.Name == w.Entry.Ref || letter && d != nil && d.Person == about
+		mine := subjects[w.Entry.Subject] || p != nil && slices.Contains(p.Names(), w.Entry.Ref) || letter && d != nil && d.Person == about
 		if mine && !w.Private.Empty() && w.Entry.Ref.Seq <= v.r.heads[w.Entry.Ref.Device] {
 			all = append(all, w.Entry)
 		}

@@ -60,6 +60,7 @@ type Agreement struct {
 
 	Staying  bool                // the guest has moved in
 	NumberAt marketplace.Instant // when the guest's phone number changed, for someone without Settle
+	NameAt   marketplace.Instant // the same for their name
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
 	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
 
@@ -213,7 +214,11 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if _, err := marketplace.ParseID(a.Reference); err == nil { // from an export, and no help to a reader
 		a.Reference = ""
 	}
-	a.Phone, a.Email = cmp.Or(a.Phone, sealed[marketplace.FieldPhone]), cmp.Or(a.Email, sealed[marketplace.FieldEmail])
+	if err == nil && (a.Phone == "" && sealed[marketplace.FieldPhone] != "" || a.Email == "" && sealed[marketplace.FieldEmail] != "") {
+		var listed marketplace.RoomContact
+		listed, err = room.HostContact(v, sealed)
+		a.Phone, a.Email = cmp.Or(a.Phone, listed.Phone), cmp.Or(a.Email, listed.Email)
+	}
 	if err == nil && a.MayAnswer && !a.PhoneUnreadable && len(sealed) == 0 && room.Facts.Host.IsZero() {
 		a.PhoneUnreadable, err = unreadable.Any(v, room.Sealed...)
 	}

@@ -18,6 +18,7 @@ const (
 	kindMoved     = "landing_moved"
 	kindPayer     = "payer_changed"
 	kindNumber    = "number_changed"
+	kindName      = "name_changed"
 	kindDigest    = "digest"
 )
 
@@ -110,7 +111,10 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	if a.hasLeadNews() {
 		news(kindLead, fingerprint(a.Lead), a.LeadChanged)
 	}
-	if a.hasNumberNews() {
+	if a.isNewDetail(a.NameAt) {
+		news(kindName, int64(a.NameAt), a.NameAt)
+	}
+	if a.isNewDetail(a.NumberAt) {
 		news(kindNumber, int64(a.NumberAt), a.NumberAt)
 	}
 	switch request := (Notice{arose: a.Since, Due: a.AnswerBy}); {
@@ -152,14 +156,14 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	return all
 }
 
-// hasNumberNews leaves out someone who gets the new number when they are first told who is coming. That call records the
-// number that it gave, so a call from a computer that had an older one leaves this notice open.
-func (a *Agreement) hasNumberNews() bool {
+// isNewDetail leaves out someone who gets a new number or name when they are first told who is coming. That call records the
+// one that it gave, so a call from a computer that had an older one leaves this notice open.
+func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 	introduced := func(g Given) bool {
-		return g.Key.Kind == kindIntroduction && (g.At <= a.NumberAt || g.Outcome == marketplace.NoticePhoned)
+		return g.Key.Kind == kindIntroduction && (g.At <= changed || g.Outcome == marketplace.NoticePhoned)
 	}
-	sinceAgreed := a.NumberAt > a.Since && (a.Room.IsZero() || a.Introduction.Version == "")
-	return !a.NumberAt.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))
+	sinceAgreed := changed > a.Since && (a.Room.IsZero() || a.Introduction.Version == "")
+	return !changed.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))
 }
 
 // stillExpects reports whether someone without Settle was told of a plan, but not that it was cancelled.
@@ -219,7 +223,7 @@ func (r *Reach) state() State {
 }
 
 func (n *Notice) stateUntold() State {
-	emailable := !n.isBacklog() && n.Key.Kind != kindNumber // a guest's number is never emailed
+	emailable := !n.isBacklog() && n.Key.Kind != kindNumber && n.Key.Kind != kindName // a lead passes these on
 	if n.Key.Kind == kindIntroduction {
 		emailable = n.Introduction.Released
 	}
@@ -285,6 +289,8 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return ""
 	case n.Key.Kind == kindNumber: // no email has the number
 		return "The guest has a new phone number."
+	case n.Key.Kind == kindName:
+		return "The guest’s name has been corrected."
 	case n.missesNote():
 		return "The note to the host has not been emailed."
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:

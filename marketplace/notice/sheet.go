@@ -102,8 +102,13 @@ func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) 
 		if !n.Key.Reminder && !a.OfTrust && (n.State != Telephoned || n.Call != "") {
 			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
 		}
-		if n.Key.Kind == kindIntroduction && !a.NumberAt.IsZero() && !a.hasNumberNews() {
+		introduces := n.Key.Kind == kindIntroduction
+		if introduces && !a.NumberAt.IsZero() && !a.isNewDetail(a.NumberAt) {
 			n.Key.Kind, n.Key.Cause = kindNumber, int64(a.NumberAt)
+			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
+		}
+		if introduces && !a.NameAt.IsZero() && !a.isNewDetail(a.NameAt) {
+			n.Key.Kind, n.Key.Cause = kindName, int64(a.NameAt)
 			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
 		}
 	}
@@ -188,6 +193,7 @@ var labels = map[marketplace.TaskKind]string{
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
 	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
+	kindName: "Guest’s corrected name",
 }
 
 // Label names the kind of notice.

@@ -49,6 +49,8 @@ var forHosts = map[marketplace.TaskKind]wording{
 
 	kindIntroduction: {"Who is coming to stay", latestDetails},
 	kindNumber:       {"Your guest has a new phone number", numberFollows},
+	kindName: {"We have corrected your guest's name", "We have corrected your guest's name in our records. " +
+		"Please check the name on your agreement and on any right to rent check."},
 
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
@@ -65,6 +67,7 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
 		"Thank you for offering to help."},
 	kindNumber:       {"Your colleague has a new phone number", numberFollows},
+	kindName:         {"We have corrected your colleague's name", "We have corrected the name of the colleague you are helping."},
 	kindIntroduction: {"Who you will be helping", latestDetails},
 	kindWithdrawn:    {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
 }

@@ -29,7 +29,7 @@ func (p *Pack) typedPhone() string {
 	if CheckPhone(p.Phone) != nil {
 		return ""
 	}
-	return strings.TrimSpace(p.Phone)
+	return p.Facts.OwnContact.AsLead().Current(strings.TrimSpace(p.Phone))
 }
 
 func (p *Pack) userIsLead() bool { return p.Journey.Team[marketplace.TeamLead].Person == p.me.Person }

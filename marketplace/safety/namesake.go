@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"maps"
 	"slices"
@@ -19,7 +20,9 @@ func (d *desk) stopNamesakes() {
 	stops := map[string]*stop{}
 	for _, s := range slices.Backward(d.stops().all) { // the oldest counts
 		if d.sys.Persons[s.person] != nil && !s.namesake {
-			stops[firstAndLast(d.keptName(s.person, s.name))] = s
+			for _, name := range append(d.namesOf(s.person), s.name) {
+				stops[firstAndLast(name)] = s
+			}
 		}
 	}
 	if delete(stops, ""); len(stops) == 0 {
@@ -30,7 +33,10 @@ func (d *desk) stopNamesakes() {
 		if !p.Roles.Has(marketplace.ImportedRoles) || person == d.me.Person || d.stops().people[person] {
 			continue
 		}
-		s := stops[firstAndLast(d.text(p.Name, marketplace.FieldName))]
+		var s *stop
+		for _, name := range d.namesOf(person) {
+			s = cmp.Or(s, stops[firstAndLast(name)])
+		}
 		if s == nil || !d.addedSince(p, s) {
 			continue
 		}
@@ -45,6 +51,14 @@ func (d *desk) stopNamesakes() {
 	}
 }
 
+// namesOf includes former names, so that changing a name does not get round a stop.
+func (d *desk) namesOf(person marketplace.ID) (names []string) {
+	for _, ref := range d.sys.Persons[person].Names() {
+		names = append(names, d.text(ref, marketplace.FieldName))
+	}
+	return names
+}
+
 func (d *desk) addedSince(p *marketplace.Person, s *stop) bool {
 	past, ok := marketplace.ViewAs[marketplace.PastView](d.View)
 	if !ok {
@@ -54,7 +68,8 @@ func (d *desk) addedSince(p *marketplace.Person, s *stop) bool {
 	if d.text(d.sys.Persons[s.person].Name, marketplace.FieldName) == "" {
 		since -= day // nothing else would show an erased person's second record, so allow for a slow clock
 	}
-	added, err := past.Written(p.Name.Device, p.Name.Seq, p.Name.Seq)
+	first := p.Added()
+	added, err := past.Written(first.Device, first.Seq, first.Seq)
 	return d.found(err) && len(added) > 0 && added[0].Clock.Instant() > since
 }
 

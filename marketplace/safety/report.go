@@ -138,15 +138,17 @@ func (d *desk) describeMatter(m *matter) (about, involves string) {
 // namesSentFor returns the guests' names. A host or volunteer has them from the request.
 func (d *desk) namesSentFor(m *matter) string {
 	var sent fields
+	var names []string
 	if m.party == d.me.Person {
 		if _, b, err := d.booking(m.booking); d.found(err) {
-			sent = d.open(b.NamesIn())
+			names, err = b.CurrentNames(d.View)
+			d.found(err)
 		} else if _, p, err := d.pairing(m.pairing); d.found(err) {
 			sent = d.open(p.NamesIn())
 		}
 	}
 	name := strings.TrimSpace(sent[marketplace.FieldGivenName] + " " + sent[marketplace.FieldFamilyName])
-	return cmp.Or(plural.And(sent.lines(marketplace.FieldName)), name, d.guestNames(m.guests))
+	return cmp.Or(plural.And(names), name, d.guestNames(m.guests))
 }
 
 // Report records an incident. Its id is the first in the receipt's Began. A safety incident about a host or volunteer

@@ -140,6 +140,13 @@ func (t *tx) touchRecordsOf(ctx context.Context, id marketplace.ID, devices devi
 	if devices&deviceAdded != 0 {
 		t.keyDuties(ctx).people[id] = true
 	}
+	if was == nil && is.Renamed != 0 || was != nil && !slices.Equal(was.Names(), is.Names()) {
+		// A name may have been corrected offline after an erasure, or its erasure may have arrived first.
+		t.erasedDuties(ctx).people[id] = true
+		if err := t.touchWhere(ctx, "SELECT id FROM aggregate WHERE kind = ?", marketplace.AggregateErasure); err != nil {
+			return err
+		}
+	}
 	replaced := devices != 0 && before.Replacement(id) != after.Replacement(id)
 	if was == nil || replaced || devices&deviceAdded != 0 || was.Roles != is.Roles || was.Org != is.Org || before.Reachable(id) != after.Reachable(id) {
 		// A pastoral person or a lead may be owed copies now.

@@ -19,7 +19,7 @@ func projectContact(ctx context.Context, t *tx, a *aggregate, e *marketplace.Ent
 		return nil
 	}
 	entry, err := entryRow(ctx, t, e.Ref)
-	if err == nil && f.Phone == marketplace.SwitchOn { // guests may need the new number
+	if err == nil && f.Phone != marketplace.SwitchKept { // guests may need the new number
 		err = t.touchWhere(ctx, `SELECT b.room FROM booking b WHERE b.room IN (SELECT room FROM room WHERE `+hostedBy+`)
 				AND +b.state IN ({booking: accepted, confirmed, arrived})
 			UNION SELECT o.offer FROM offer o CROSS JOIN pairing p ON p.offer = o.offer WHERE o.volunteer = ?1 AND p.state = {pairing: accepted}
@@ -58,6 +58,16 @@ func (x helpIndex) Addresses(host marketplace.ID) (all []marketplace.AddressEntr
 
 func (a *asking) contactOf(ctx context.Context, person marketplace.ID) (marketplace.ContactDetails, error) {
 	return marketplace.ContactOf(trialView{ctx, a}, person)
+}
+
+func (a *asking) contactHistory(ctx context.Context, person marketplace.ID) (marketplace.ContactHistory, error) {
+	return marketplace.ContactHistoryOf(trialView{ctx, a}, person)
+}
+
+// hostsPhone returns the number that was sent with an acceptance, corrected if this computer can read the host's record.
+func (a *asking) hostsPhone(ctx context.Context, r *marketplace.Room, sent map[marketplace.Field]string) (string, error) {
+	history, err := a.contactHistory(ctx, r.HostPerson())
+	return history.Current(sent[marketplace.FieldPhone]), err
 }
 
 // Contact returns how to reach a member, as far as this computer may read it.

@@ -175,7 +175,9 @@ func (a *asking) fillHostAsReader(ctx context.Context, c *notice.Conversation, r
 		return nil
 	}
 	shared, err := a.merged(ctx, []marketplace.Ref{b.Consent, b.Accepted, b.WayIn})
-	c.Phone = cmp.Or(c.Phone, shared[marketplace.FieldPhone])
+	if err == nil && c.Phone == "" {
+		c.Phone, err = a.hostsPhone(ctx, r, shared)
+	}
 	return err
 }
 

@@ -75,11 +75,13 @@ func (a *asking) parts(ctx context.Context, about marketplace.ID) ([]*marketplac
 		return nil, err
 	}
 	if p := a.sys.Persons[about]; p != nil {
-		row, err := entryRow(ctx, a.querier, p.Name)
-		if err != nil {
-			return nil, err
+		for _, name := range p.Names() {
+			row, err := entryRow(ctx, a.querier, name)
+			if err != nil {
+				return nil, err
+			}
+			rows = append(rows, row)
 		}
-		rows = append(rows, row)
 		if err := collect(`SELECT e.id FROM statement s CROSS JOIN entry e ON e.id = s.entry WHERE s.kind = ? AND instr(e.body, ?)`,
 			marketplace.MemberLeft{}.Kind(), about); err != nil {
 			return nil, err

@@ -101,7 +101,10 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 	if err != nil {
 		return err
 	}
-	d.Names, d.Note = namesIn(fields), fields[marketplace.FieldNote]
+	d.Note = fields[marketplace.FieldNote]
+	if d.Names, err = a.guestNames(ctx, b); err != nil {
+		return err
+	}
 	if len(d.Names) == 0 {
 		if d.Names, err = a.partyNames(ctx, b.Facts.People); err != nil {
 			return err
@@ -124,7 +127,10 @@ func (a *asking) fillParties(ctx context.Context, d *marketplace.BookingDetail, 
 		if err != nil {
 			return err
 		}
-		d.Address, d.Phone, d.DoorNotes = shared[marketplace.FieldAddress], shared[marketplace.FieldPhone], shared[marketplace.FieldDoorNotes]
+		d.Address, d.DoorNotes = shared[marketplace.FieldAddress], shared[marketplace.FieldDoorNotes]
+		if d.Phone, err = a.hostsPhone(ctx, r, shared); err != nil {
+			return err
+		}
 	}
 	if guest {
 		all, err := a.pairings(ctx, marketplace.PairingFilter{Arrival: d.Arrival, Open: true})
@@ -155,11 +161,7 @@ func (a *asking) fillSentPhone(ctx context.Context, d *marketplace.BookingDetail
 	if err != nil || sent[marketplace.FieldPhone] == "" {
 		return err
 	}
-	if d.Phone = sent[marketplace.FieldPhone]; d.Fold.Facts.GuestOrg != r.Facts.HostOrg {
-		return nil
-	}
-	now, err := r.HostContact(trialView{ctx, a}, sent)
-	d.Phone = now.Phone
+	d.Phone, err = a.hostsPhone(ctx, r, sent)
 	return err
 }
 

@@ -150,23 +150,27 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 	if a.me.Person.IsZero() {
 		return nil, nil
 	}
-	began := map[int64]int64{}
-	if err := a.each(ctx, "SELECT booking, began_entry FROM booking WHERE host = ?", []any{a.me.Person}, func(scan scanner) error {
-		var booking, entry int64
-		err := scan(&booking, &entry)
-		began[booking] = entry
-		return err
-	}); err != nil {
+	type hosted struct {
+		id         marketplace.ID
+		row, began int64
+	}
+	bookings, err := collect(ctx, a, "SELECT id, booking, began_entry FROM booking WHERE host = ?", []any{a.me.Person},
+		func(b *hosted) []any { return []any{&b.id, &b.row, &b.began} })
+	if err != nil {
 		return nil, err
 	}
 	var named []int64
-	for booking, entry := range began {
-		fields, err := a.opened(ctx, entry)
+	for _, b := range bookings {
+		fields, err := a.opened(ctx, b.began)
 		if err != nil {
 			return nil, err
 		}
-		if written.Holds(written.Fold(strings.Join(namesIn(fields), " ")), text) {
-			named = append(named, booking)
+		current, err := a.presentGuests(ctx, b.id, namesIn(fields))
+		if err != nil {
+			return nil, err
+		}
+		if written.Holds(written.Fold(strings.Join(append(current, namesIn(fields)...), " ")), text) {
+			named = append(named, b.row)
 		}
 	}
 	return named, nil

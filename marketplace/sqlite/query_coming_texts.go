@@ -62,11 +62,14 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 		return src.err
 	}
 	p.AgreedDates, p.AgreedWeek = b.Facts.Dates, b.Facts.Week
-	names := namesIn(src.opened(b.NamesIn()))
+	asked := namesIn(src.opened(b.NamesIn()))
+	names, err := a.guestNames(ctx, b)
+	src.keep(err)
 	for i := range p.Guests {
 		g := &p.Guests[i]
 		if place := slices.Index(b.Facts.People, g.Arrival); place >= 0 && place < len(names) {
 			g.Name = names[place]
+			g.NameCorrected = names[place] != asked[place]
 		} else {
 			g.Name = src.GuestName(p.ID, g.Arrival)
 		}
@@ -105,16 +108,21 @@ func (a *asking) describeLead(ctx context.Context, p *coming.Plan) (err error) {
 		return err
 	}
 	own, err := a.s.opened(ctx, a.querier, p.LeadPhoneIn)
-	if p.LeadPhone.Text = own[marketplace.FieldPhone]; err != nil || p.LeadPhone.Text != "" {
+	if err != nil {
+		return err
+	}
+	if phone := own[marketplace.FieldPhone]; phone != "" {
+		history, err := a.contactHistory(ctx, p.Lead)
+		p.LeadPhone.Text = history.AsLead().Current(phone)
 		return err
 	}
 	erased, err := isErased(ctx, a.querier, p.LeadPhoneIn)
 	if err != nil || erased {
 		return err
 	}
-	fields, _, err := a.sharedContact(ctx, p.ID, p.Lead, p.LeadPhoneIn)
+	fields, err := a.leadsCopy(ctx, p)
 	open := p.State != coming.Over && p.State != coming.Cancelled // no copy is made otherwise
-	p.LeadPhone = coming.Detail{Text: fields[marketplace.FieldPhone], Waiting: open, Private: p.Person != a.me.Person}
+	p.LeadPhone = coming.Detail{Text: fields[marketplace.FieldPhone], Waiting: open && fields[fieldCorrects] == "", Private: p.Person != a.me.Person}
 	return err
 }
 

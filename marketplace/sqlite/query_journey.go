@@ -61,7 +61,13 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 		}
 	}
 	for i := range j.Team {
-		name(j.Team[i].Person, &j.Team[i].Name)
+		member := &j.Team[i]
+		name(member.Person, &member.Name)
+		if err == nil && member.Contact != "" {
+			var history marketplace.ContactHistory
+			history, err = a.contactHistory(ctx, member.Person)
+			history.Correct(member)
+		}
 	}
 	for i := range j.NotShared {
 		name(j.NotShared[i].Person, &j.NotShared[i].Name)

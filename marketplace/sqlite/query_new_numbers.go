@@ -33,6 +33,30 @@ func (a *asking) latestNumber(ctx context.Context, record marketplace.ID, read p
 	return latest, since, err
 }
 
+// guestNews is when a guest's number and name last changed. Each is zero unless that is news.
+type guestNews struct{ number, name marketplace.Instant }
+
+// add takes in the changes after a time, among some of a record's entries.
+func (n *guestNews) add(ctx context.Context, a *asking, record marketplace.ID, after marketplace.Instant, wanted func(*marketplace.Entry) bool) error {
+	var name string
+	_, since, err := a.latestNumber(ctx, record, func(e *marketplace.Entry) (string, error) {
+		if !wanted(e) {
+			return "", nil
+		}
+		fields, err := a.open(ctx)(e.Ref)
+		next := cmp.Or(nameIn(fields), name)
+		if name != "" && next != name && e.Clock.Instant() > after {
+			n.name = max(n.name, e.Clock.Instant())
+		}
+		name = next
+		return fields[marketplace.FieldPhone], err
+	})
+	if since > after {
+		n.number = max(n.number, since)
+	}
+	return err
+}
+
 func (a *asking) phoneWhere(ctx context.Context, wanted func(*marketplace.Entry) bool) phoneReader {
 	return func(e *marketplace.Entry) (string, error) {
 		if !wanted(e) {
@@ -43,7 +67,7 @@ func (a *asking) phoneWhere(ctx context.Context, wanted func(*marketplace.Entry)
 	}
 }
 
-// fillNewNumber finds a guest's new number in her volunteer's briefings.
+// fillNewNumber finds a guest's new number or name in her volunteer's briefings.
 func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed marketplace.Instant) error {
 	if briefed <= g.AskedAt {
 		return nil
@@ -52,13 +76,12 @@ func (a *asking) fillNewNumber(ctx context.Context, g *notice.Agreement, briefed
 	if p == nil {
 		return err
 	}
-	_, since, err := a.latestNumber(ctx, o.ID, a.phoneWhere(ctx, func(e *marketplace.Entry) bool {
+	var news guestNews
+	err = news.add(ctx, a, o.ID, g.AskedAt, func(e *marketplace.Entry) bool {
 		briefing, ok := e.Fact.(*marketplace.PartyBriefed)
 		return ok && briefing.About == p.ID || e.Ref == p.Asked
-	}))
-	if since > g.AskedAt {
-		g.NumberAt = since
-	}
+	})
+	g.NumberAt, g.NameAt = news.number, news.name
 	return err
 }
 
@@ -75,9 +98,9 @@ func (a *asking) ongoingHelp(ctx context.Context, pairing marketplace.ID) (*mark
 	return nil, nil, nil
 }
 
-// newGuestNumbers returns the stays whose host cannot look up a guest's recent new number, with the time of the change.
+// newGuestNumbers returns the stays whose host cannot look up a guest's recent new number or name.
 // only is a booking, or zero for all of them.
-func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[marketplace.ID]marketplace.Instant, error) {
+func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[marketplace.ID]guestNews, error) {
 	type stay struct {
 		id, guest, host marketplace.ID
 		known           marketplace.Instant // any earlier number is not news
@@ -93,17 +116,17 @@ func (a *asking) newGuestNumbers(ctx context.Context, only marketplace.ID) (map[
 			AND p.left_on IS NULL AND v.closed = 0 AND (e.clock >> 16) / 1000 > max(b.asked_at, ?4)`,
 		[]any{orNull(only), list(a.affairs(ctx).Orgs), a.today, a.now - notice.NewsDays*day},
 		func(s *stay) []any { return []any{&s.id, &s.guest, &s.host, &s.known} })
-	changed := map[marketplace.ID]marketplace.Instant{}
+	changed := map[marketplace.ID]guestNews{}
 	for _, s := range stays {
 		if a.sys.Reachable(s.host) {
 			continue
 		}
-		_, since, err := a.latestNumber(ctx, s.guest, a.phoneWhere(ctx, isGuestsDetails))
-		if err != nil {
+		news := changed[s.id]
+		if err := news.add(ctx, a, s.guest, s.known, isGuestsDetails); err != nil {
 			return nil, err
 		}
-		if since > s.known {
-			changed[s.id] = max(changed[s.id], since)
+		if news != (guestNews{}) {
+			changed[s.id] = news
 		}
 	}
 	return changed, err
@@ -162,6 +185,13 @@ func (a *asking) fillHostsNumber(ctx context.Context, n *taskrows.NewNumber) err
 		sent, ok := e.Fact.(*marketplace.BookingWayIn)
 		return ok && sent.Booking == b.ID || e.Ref == b.Consent || e.Ref == b.Accepted
 	}))
+	if err != nil || n.Phone == "" {
+		return err
+	}
+	last, err := a.open(ctx)(b.WayIn)
+	if phone, given := last[marketplace.FieldPhone]; given && phone == "" { // it has been removed
+		n.Phone, n.Since = "", b.WayInAt
+	}
 	return err
 }
 

@@ -66,7 +66,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
-			g.Lands, g.Moved, g.NumberAt = 0, 0, 0
+			g.Lands, g.Moved, g.NumberAt, g.NameAt = 0, 0, 0, 0
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
 		}
@@ -254,7 +254,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		if seesGuests {
 			g.Delivery = map[marketplace.Instant]delivery.Progress{}
 		} else if !suspended {
-			g.NumberAt = numbers[g.ID]
+			g.NumberAt, g.NameAt = numbers[g.ID].number, numbers[g.ID].name
 		}
 		if !news && err == nil { // it stays news until it has reached them
 			news, err = a.fillDelivery(ctx, &g)

@@ -337,7 +337,10 @@ func (a *asking) fillMeeting(ctx context.Context, r *marketplace.PairingRow, ask
 	field := func(f marketplace.Field) string { return cmp.Or(current[f], shared[f]) }
 	r.Flight, r.Terminal, r.Note = field(marketplace.FieldFlight), field(marketplace.FieldTerminal), shared[marketplace.FieldNote]
 	if r.State == marketplace.PairingAccepted {
-		r.Phone, r.Email = field(marketplace.FieldPhone), field(marketplace.FieldEmail)
+		if len(current) == 0 { // otherwise an empty value has been removed
+			current = shared
+		}
+		r.Phone, r.Email = current[marketplace.FieldPhone], current[marketplace.FieldEmail]
 	}
 	return err
 }

@@ -76,11 +76,15 @@ func (s *Store) Members(ctx context.Context) ([]marketplace.MemberRow, error) {
 				return err
 			}
 			slices.SortFunc(devices[id], func(x, y marketplace.Device) int { return slices.Compare(x.ID[:], y.ID[:]) })
+			former, err := p.FormerNames(trialView{ctx, a}.Text)
+			if err != nil {
+				return err
+			}
 			person := *p
 			person.Terms = slices.Clone(p.Terms)
 			rows = append(rows, marketplace.MemberRow{
 				Person: person, Name: name, Devices: devices[id], This: id == a.me.Person, Duplicates: duplicates,
-				AlwaysOn: a.sys.IsAlwaysOn(id, name),
+				AlwaysOn: a.sys.IsAlwaysOn(id, name), FormerNames: former,
 			})
 		}
 		return nil

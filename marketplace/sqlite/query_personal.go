@@ -255,10 +255,8 @@ func (a *asking) guest(ctx context.Context, began int64, arrival marketplace.ID)
 	if err != nil {
 		return "", err
 	}
-	if names := namesIn(fields); len(names) > 1 {
+	if names := namesIn(fields); len(names) > 0 {
 		return a.nameInParty(ctx, names, began, arrival)
-	} else if len(names) == 1 {
-		return names[0], nil
 	}
 	name, alias, err := a.arrivalNames(ctx, arrival)
 	if name != "" || err != nil {
@@ -279,23 +277,14 @@ func (a *asking) fillGuest(ctx context.Context, r *marketplace.BookingRow, began
 	}
 	names := namesIn(fields)
 	if r.Needs = marketplace.NeedsOf(fields); len(names) == 1 {
-		r.Guest = names[0]
+		r.Guest, err = a.currentName(ctx, r.Booking, r.Arrival, names[0])
 	} else {
 		r.Guest, err = a.guest(ctx, began, r.Arrival)
 	}
 	if err != nil || r.People < 2 {
 		return err
 	}
-	var sharers []string
-	err = a.each(ctx, `SELECT p.place FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
-		WHERE b.id = ? AND p.left_on IS NULL ORDER BY p.place`, []any{r.Booking}, func(scan scanner) error {
-		var place int
-		err := scan(&place)
-		if place < len(names) {
-			sharers = append(sharers, names[place])
-		}
-		return err
-	})
+	sharers, err := a.presentGuests(ctx, r.Booking, names)
 	r.Sharers = plural.And(sharers)
 	return err
 }

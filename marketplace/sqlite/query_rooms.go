@@ -328,8 +328,12 @@ func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) erro
 	if err != nil {
 		return err
 	}
-	d.Phone, d.DoorNotes = fields[marketplace.FieldPhone], fields[marketplace.FieldDoorNotes]
-	d.Email, d.Reference = fields[marketplace.FieldEmail], fields[marketplace.FieldReference]
+	history, err := a.contactHistory(ctx, d.Room.HostPerson())
+	if err != nil {
+		return err
+	}
+	d.Phone, d.DoorNotes = history.Current(fields[marketplace.FieldPhone]), fields[marketplace.FieldDoorNotes]
+	d.Email, d.Reference = history.Current(fields[marketplace.FieldEmail]), fields[marketplace.FieldReference]
 	for _, f := range safetyFields {
 		if fields[f] != "" {
 			if d.Safety == nil {

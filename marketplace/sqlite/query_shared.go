@@ -24,12 +24,15 @@ func (a *asking) ownShares(ctx context.Context, d *marketplace.ArrivalDetail) er
 	})
 }
 
-// nameInParty picks one guest from the names that were sent with a shared booking.
+// nameInParty picks one guest from the names that were sent with a booking or pairing, and corrects the name.
 func (a *asking) nameInParty(ctx context.Context, names []string, began int64, arrival marketplace.ID) (string, error) {
 	var place int
-	_, err := one(ctx, a, `SELECT p.place FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = ? AND b.began_entry = ?`, []any{arrival, began}, &place)
-	return names[min(place, len(names)-1)], err
+	var booking marketplace.ID
+	if _, err := one(ctx, a, `SELECT p.place, b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = ? AND b.began_entry = ?`, []any{arrival, began}, &place, &booking); err != nil {
+		return "", err
+	}
+	return a.currentName(ctx, booking, arrival, names[min(place, len(names)-1)])
 }
 
 // fillLatestLanding gives a shared booking the landing that changed last, so that its host hears about every guest's.

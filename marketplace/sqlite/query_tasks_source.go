@@ -114,7 +114,9 @@ func (s *taskSource) Entered(id marketplace.ID) marketplace.Instant {
 func (s *taskSource) Party(b *marketplace.Booking) ([]string, marketplace.Needs) {
 	fields, err := s.View().Opened(b.Began)
 	s.keep(err)
-	return namesIn(fields), marketplace.NeedsOf(fields)
+	names, err := s.a.guestNames(s.ctx, b)
+	s.keep(err)
+	return names, marketplace.NeedsOf(fields)
 }
 
 func (s *taskSource) ArrivalRow(id marketplace.ID) marketplace.ArrivalRow {

@@ -147,6 +147,7 @@ func (a *asking) letter(ctx context.Context, entry int64) (l marketplace.Letter,
 	_, author := a.sys.StandingOf(e.entry.Ref)
 	l = marketplace.Letter{
 		At: e.entry.Clock.Instant(), Mine: author.Person == a.me.Person && !author.Person.IsZero(), Text: fields[marketplace.FieldLetterText],
+		Ref: e.entry.Ref,
 	}
 	l.From, err = a.person(ctx, author.Person)
 	return l, true, err

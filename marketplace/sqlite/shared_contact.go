@@ -63,6 +63,8 @@ type sharing struct {
 	ends                                 marketplace.Date
 	details                              int64 // the arrival's last entry, if a host is to have their details
 
+	readerOrg string // without a reader: the copy is for the leads who manage the room
+
 	node   marketplace.DeviceID // for a release: the copy is for this computer to email
 	flight bool                 // for a release: the reader needs to know it
 }
@@ -114,8 +116,12 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 		}
 		due = append(append(due, lead...), guest...)
 	}
+	names, err := d.correctedNames(a, touched)
+	if err != nil {
+		return nil, err
+	}
 	releases, err := d.releases(a, v, touched)
-	return append(due, releases...), err
+	return slices.Concat(due, names, releases), err
 }
 
 // leavesToOthers reports whether a computer that is catching up passes over another lead's guest. Computers that were up to
@@ -147,6 +153,11 @@ func (d *shareDuties) leadsNumber(a *asking, v marketplace.View, s sharing) ([]m
 	source, err := lead.phoneIn(v)
 	if err != nil || source.IsZero() {
 		return nil, err
+	}
+	if source == lead.contact {
+		if due, corrected, err := d.correctedContact(v, s, lead); corrected || err != nil {
+			return due, err
+		}
 	}
 	return d.share(s, lead.person, source, func() (map[marketplace.Field]string, error) { return v.Opened(source) }, marketplace.FieldPhone)
 }
@@ -193,6 +204,9 @@ func (d *shareDuties) share(s sharing, of marketplace.ID, source marketplace.Ref
 		return nil, err
 	}
 	to := []marketplace.Audience{{Ring: marketplace.RingPerson, Person: s.reader}, {Ring: marketplace.RingLeads, Org: s.org}}
+	if s.reader.IsZero() && s.readerOrg != "" {
+		to[0] = marketplace.Audience{Ring: marketplace.RingLeads, Org: s.readerOrg}
+	}
 	return []marketplace.Draft{{
 		Fact:        &marketplace.ContactShared{About: s.about, Org: s.org, Of: of, Source: source, Computers: len(computers)},
 		Private:     marketplace.Private{Seal: []marketplace.Seal{{Class: marketplace.ClassB, To: to, Devices: computers, Fields: fields}}},

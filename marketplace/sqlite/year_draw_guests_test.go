@@ -172,6 +172,16 @@ var stayDraws = []commandDraw{
 	}),
 	draw(func(s *scene) m.KeepVolunteer { return m.KeepVolunteer{Pairing: s.aMatch(), Told: s.chance(30)} }),
 	draw(func(s *scene) m.KeepRoom { return m.KeepRoom{Booking: s.aStay().ID} }),
+	draw(func(s *scene) m.EraseLetter {
+		stay := s.aStay()
+		s.by(s.coordinator)
+		written, err := s.coordinator.store.Do(s.t.Context(), m.WriteLetter{About: stay.ID, Text: s.words()})
+		if err != nil {
+			s.impossible = true
+			return m.EraseLetter{}
+		}
+		return m.EraseLetter{Letter: written.Refs[0]}
+	}),
 	draw(func(s *scene) m.WriteLetter {
 		return m.WriteLetter{About: anyOf(s.week, s.aMatch, func() m.ID { return s.aStay().ID })(), Text: s.words()}
 	}).repeated(2),

@@ -10,6 +10,9 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
+// misspelt begins a name that is then corrected, so no new document may have it.
+const misspelt = "Misspelt"
+
 var roomDraws = []commandDraw{
 	draw(func(s *scene) m.AddHome {
 		s.by(s.memberWho(hasComputer))
@@ -114,6 +117,14 @@ var memberDraws = []commandDraw{
 	draw(func(s *scene) m.SetContact {
 		return m.SetContact{Person: s.aMember().id, Phone: new(s.phone()), LeadsAnswer: anyOf(s.week, m.SwitchKept, m.SwitchOn)}
 	}).repeated(3),
+	draw(func(s *scene) m.RenameMember {
+		who := s.aMember()
+		s.by(s.coordinator)
+		if !s.impossible {
+			s.must(s.coordinator, m.RenameMember{Person: who.id, Name: s.unique(misspelt + "%d")})
+		}
+		return m.RenameMember{Person: who.id, Name: who.name}
+	}),
 	draw(func(s *scene) m.ChangeRoles {
 		c := s.aMember()
 		s.by(s.coordinator, s.twoRoles())
@@ -198,6 +209,10 @@ var safetyDraws = []commandDraw{
 	draw(func(s *scene) safety.ReopenIncident {
 		return safety.ReopenIncident{Incident: s.anIncident(), Text: s.words()}
 	}).repeated(3),
+	draw(func(s *scene) safety.CorrectIncident {
+		defer s.by(s.coordinator)
+		return safety.CorrectIncident{Incident: s.anIncident(), Booking: anyOf(s.week, m.ID{}, s.stayWithHost().ID), Text: s.words()}
+	}),
 	draw(func(s *scene) safety.ShareIncident {
 		return safety.ShareIncident{Incident: s.anIncident(), With: s.twoRoles().id}
 	}),

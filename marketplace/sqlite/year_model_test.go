@@ -304,6 +304,13 @@ func (w *week) noteSafety(by *colleague, command m.Command, r m.Receipt) {
 	case safety.Report:
 		w.incidents = append(w.incidents, r.Began[0])
 		unsafe(c.Booking, c.Kind == safety.KindSafety)
+	case safety.CorrectIncident:
+		wrong := sure(safety.Read(w.t.Context(), by.store, safety.IncidentByID, c.Incident))
+		for _, id := range wrong.Guests {
+			g := w.guest(id)
+			g.reported = where(g.reported, func(host m.ID) bool { return w.person(host) != w.person(wrong.Person) })
+		}
+		unsafe(c.Booking, !c.Booking.IsZero() && wrong.Kind == safety.KindSafety)
 	case safety.Answers:
 		unsafe(c.Booking, c.Safe == m.WishNo)
 	case safety.ResumePlacements:

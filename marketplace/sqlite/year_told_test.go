@@ -119,6 +119,9 @@ func (w *week) makeCalls(desk *leadDesk) {
 // checkPack checks that a new pack has the present numbers, and that the lead is told if the last one is out of date.
 func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text string) {
 	details := relied{"landing": g.Facts.At.String(), "flight": g.personal.Flight}
+	if strings.Contains(text, misspelt) {
+		w.breaks("told", "a new pack for %s has a name that was corrected", w.nameOf(g.ID))
+	}
 	number := func(id m.ID, phone string) {
 		if details["number for "+id.String()] = phone; !strings.Contains(text, phone) {
 			w.breaks("told", "a new pack lacks the number %s for %s", phone, w.nameOf(id))

@@ -77,9 +77,13 @@ func (r *reader) findNewNumbers() {
 				guests = row.AllGuests()
 			}
 			key := marketplace.NoticeKey{Kind: notice.TaskGiveNumber, About: n.About, Cause: int64(n.Since)}
+			whose := cmp.Or(r.PersonName(n.Person), "their host")
+			title, detail := fmt.Sprintf("Give %s the new phone number for %s", guests, whose), "The number is now "+n.Phone+"."
+			if n.Phone == "" {
+				title, detail = fmt.Sprintf("Tell %s not to use the phone number for %s", guests, whose), "The number has been removed."
+			}
 			return text{
-				title:  fmt.Sprintf("Give %s the new phone number for %s", guests, cmp.Or(r.PersonName(n.Person), "their host")),
-				detail: "The number is now " + n.Phone + ".",
+				title: title, detail: detail,
 				ways: []marketplace.Way{
 					{Label: "Mark as passed on", Do: marketplace.RecordNotices{{Key: key, Outcome: marketplace.NoticePhoned}}},
 					marketplace.SeeJourney(n.Arrival),

@@ -114,7 +114,7 @@ func (s *screen) history() fyne.CanvasObject {
 func (s *screen) thread() fyne.CanvasObject {
 	parts := xwidget.VBox(12)
 	for _, l := range s.b.letters {
-		parts.Add(letter(l, !l.Mine && !slices.Contains(s.known, l)))
+		parts.Add(s.letter(l, !l.Mine && !slices.Contains(s.known, l)))
 	}
 	host, guest := s.sides()
 	if !host && !guest && s.isListedForMe() {
@@ -144,7 +144,7 @@ func (s *screen) thread() fyne.CanvasObject {
 }
 
 // letter is one message: the user's own at the right and tinted, the others' at the left.
-func letter(l marketplace.Letter, isNew bool) fyne.CanvasObject {
+func (s *screen) letter(l marketplace.Letter, isNew bool) fyne.CanvasObject {
 	from := l.From
 	if l.Mine {
 		from = "You"
@@ -164,7 +164,17 @@ func letter(l marketplace.Letter, isNew bool) fyne.CanvasObject {
 		text = xwidget.Announced("New message from "+from+": "+l.Text, text)
 	}
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Caption, from+", "+l.At.String()), text)
+	if l.Mine {
+		words.Add(xwidget.Row(0, xwidget.NewLink("Erase message", func() { s.askToErase(l) })))
+	}
 	return xwidget.Inset(0, right, 0, left, xwidget.Stack(ground, xwidget.Inset(10, 14, 12, 14, words)))
+}
+
+func (s *screen) askToErase(l marketplace.Letter) {
+	s.desk.Ask(ui.Question{
+		Title: "Erase this message?", Verb: "Erase message", Keep: "Keep message", Destructive: true,
+		Body: "It will be erased from other computers when they next share changes. Someone may already have read it. You cannot undo this.",
+	}, func() { s.desk.Act(marketplace.EraseLetter{Letter: l.Ref}, "Your message has been erased.", nil) })
 }
 
 // write sends the message. The text stays in the box until it is stored.

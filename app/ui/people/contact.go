@@ -37,11 +37,15 @@ func (m *members) contactCell(r marketplace.MemberRow) xwidget.Cell {
 	return xwidget.Cell{Text: d.Email, Secondary: d.Phone}
 }
 
-// contact shows how to reach a member, and what their lead can do for them. It is nil for anyone else.
+// contact shows how to reach a member, and what their lead can do for them. A registrar can only correct their name. It is
+// nil for anyone else.
 func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyne.CanvasObject {
 	data, ok := m.s.data.(contactData)
 	desk, id := m.s.desk, r.Person.ID
 	if !ok || !r.This && !desk.Me().Speaks(r.Person.Org) {
+		if ok && m.s.manages() {
+			return xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Edit name", then(func() { m.rename(r) })))
+		}
 		return nil
 	}
 	d := m.s.all.contacts[id]
@@ -73,6 +77,16 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 	}
 	return xwidget.VBox(look.Space8, xwidget.VBox(2, xwidget.NewText(xwidget.Caption, "Contact details"),
 		xwidget.NewText(xwidget.Body, email), xwidget.NewText(xwidget.Body, phone)), acts)
+}
+
+func (m *members) rename(r marketplace.MemberRow) {
+	name, nameField := ui.NameField(r.Name)
+	m.s.ask(form{
+		title: "Edit the name of " + nameOf(r), verb: "Save name", toast: "The name has been saved.", fields: []field{{"name", nameField}},
+		command: func() (marketplace.Command, bool) {
+			return marketplace.RenameMember{Person: r.Person.ID, Name: name.Text()}, true
+		},
+	})
 }
 
 // openAsked opens the person whom the route names, once.

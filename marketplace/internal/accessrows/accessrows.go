@@ -31,12 +31,12 @@ type Row struct {
 	Targets []*marketplace.Entry // that it erased
 }
 
-// IsMembership reports whether an entry of the system changes who has access.
+// IsMembership reports whether an entry of the system changes who has access, or their name.
 func IsMembership(e *marketplace.Entry) bool {
 	switch e.Fact.(type) {
 	case *marketplace.SystemFounded, *marketplace.MemberInvited, *marketplace.MemberUninvited, *marketplace.MemberJoined,
 		*marketplace.MemberUpheld, *marketplace.MemberRevoked, *marketplace.MemberRevokedV2, *marketplace.MemberDated,
-		*marketplace.MemberRoles, *marketplace.NodeNamed:
+		*marketplace.MemberRoles, *marketplace.NodeNamed, *marketplace.MemberRenamed:
 		return true
 	}
 	return false

@@ -77,6 +77,10 @@ var memberChanges = []row{
 	change("a list gives the member a new number", ". . P L | . P | . P L", by(theirLead, func(s scene) m.ImportPerson {
 		return m.ImportPerson{Person: s.member, Name: memberName, Org: hostTrust, Roles: helps, Phone: "07700 900999"}
 	})).in(imported),
+	change("the member's name is corrected", ". . P . | . P | . . .",
+		by(host, func(scene) m.RenameMember { return m.RenameMember{Name: memberName + "-Jones"} })),
+	change("the member's number is removed", ". . P L | . P | . P .",
+		by(host, func(s scene) m.SetContact { return m.SetContact{Person: s.member, Phone: new("")} })),
 	change("a duplicate record is merged", harmless, merge),
 	change("a stopped duplicate is merged", stopped,
 		by(coordinator, func(s scene) safety.StopPlacements { return safety.StopPlacements{Subject: s.duplicate} }), merge),
@@ -207,6 +211,7 @@ var guestChanges = []row{
 		editGuest(func(f *m.ArrivalFacts) { f.Needs |= m.NeedCouple | m.NeedChildren })),
 	change("the guest has fewer needs", "h h h h | . . | . . .", editGuest(func(f *m.ArrivalFacts) { f.Needs = m.NeedStepFree })),
 	change("the guest has a new number", "h h H H | h H | h H H", editPersonal(func(p *m.Personal) { p.Phone = "07700 900888" })).in(imported),
+	change("the guest's name is corrected", "h h H H | h H | h H H", editPersonal(func(p *m.Personal) { p.Family += "-Cruz" })).in(imported),
 	change("the guest has a new flight number", "- - - - | - - | l l .", editPersonal(func(p *m.Personal) { p.Flight = "VS202" })).in(imported),
 	change("the guest has a new reference", harmless, editPersonal(func(p *m.Personal) { p.Reference = "N204" })),
 	change("a host without Settle has a guest with a new reference", harmless,
@@ -287,9 +292,10 @@ var noRow = map[string]string{
 	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
 		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto
-		marketplace.RemovePhoto reply.saveMessage`,
+		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter`,
 	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident
 		safety.CloseIncident safety.ReopenIncident`,
+	"it closes one incident, and reports another as safety.Report does": "safety.CorrectIncident",
 	"it is about who can read something, or has read it": `marketplace.PassOnJourney marketplace.ShareConfidences
 		marketplace.ReadMessages safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List`,
 	"it is refused while a guest relies on the person": "marketplace.ErasePerson",

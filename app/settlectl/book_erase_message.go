@@ -1,0 +1,72 @@
+package main
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// bookEraseMessageCmd erases one of the user's messages.
+type bookEraseMessageCmd struct {
+	bookingArg
+	Message string `arg:"" optional:"" help:"The ID of the message. Leave it out to list your messages and their IDs."`
+}
+
+type ownMessageOut struct {
+	Message string `json:"message"`
+	letterOut
+}
+
+func messageID(l marketplace.Letter) marketplace.ID { return marketplace.SubjectOf(l.Ref) }
+
+// Run erases the message, if one is given, and lists those that are left.
+func (c *bookEraseMessageCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		booking, err := e.booking(s, c.Booking)
+		if err != nil {
+			return err
+		}
+		letters, err := s.Thread(e.ctx, booking)
+		if err == nil && c.Message != "" {
+			letters, err = c.erase(e, s, letters)
+		}
+		if err != nil {
+			return err
+		}
+		letters = slices.DeleteFunc(letters, func(l marketplace.Letter) bool { return !l.Mine })
+		out := []ownMessageOut{}
+		for _, l := range letters {
+			out = append(out, ownMessageOut{messageID(l).String(), letterOut{instant(l.At), l.From, l.Text}})
+		}
+		return e.answer(out, func(p *paper) {
+			switch {
+			case c.Message != "":
+				p.f("Your message has been erased. Other computers erase it when they next share changes. Someone may already have read it.\n")
+			case len(letters) == 0:
+				p.f("You have no messages on this booking.\n")
+			default:
+				p.f("To erase one of these messages, run this command again with its ID.\n")
+				for _, l := range letters {
+					p.f("%s  %s  %s\n", short(messageID(l)), l.At, line(l.Text))
+				}
+			}
+		})
+	})
+}
+
+// erase returns the letters that are left.
+func (c *bookEraseMessageCmd) erase(e *env, s *sqlite.Store, letters []marketplace.Letter) ([]marketplace.Letter, error) {
+	id, err := pick("a message", c.Message, func(offset int) ([]marketplace.ID, error) {
+		return ids(letters[min(offset, len(letters)):], nil, messageID)
+	})
+	if err != nil {
+		return nil, err
+	}
+	i := slices.IndexFunc(letters, func(l marketplace.Letter) bool { return messageID(l) == id })
+	if i < 0 {
+		return nil, marketplace.Errorf(marketplace.NotFound, "This booking has no message with that ID. Leave out the ID to list your messages.")
+	}
+	_, err = e.do(s, marketplace.EraseLetter{Letter: letters[i].Ref})
+	return slices.Delete(letters, i, i+1), err
+}

@@ -1,0 +1,113 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (k *keeping) renameGuest(family string) {
+	k.do(k.lead, m.EditPersonal{Arrival: k.guest, Edit: func(p *m.Personal) { p.Family = family }})
+}
+
+// namesOf returns every name that a computer still has for a member.
+func (k *keeping) namesOf(s *sqlite.Store, person m.ID) string {
+	rows := sure(s.Members(k.t.Context()))
+	row := rows[slices.IndexFunc(rows, func(r m.MemberRow) bool { return r.Person.ID == person })]
+	return strings.Join(append(row.FormerNames, row.Name), ", ")
+}
+
+func TestCorrectedGuestNameReachesHerHost(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	for _, family := range []string{"Cruz", "Guest", "Santos"} {
+		k.renameGuest(family)
+		for _, s := range []*sqlite.Store{k.lead, k.hana} {
+			d, want := sure(s.BookingDetail(t.Context(), k.own)), "Ada "+family
+			expect.Equal(t, []string{d.Guest, d.Names[0], sure(s.Plan(t.Context(), k.own)).Guests[0].Name}, []string{want, want, want})
+			expect.Len(t, sure(s.Bookings(t.Context(), m.BookingFilter{Text: family})), 1)
+		}
+	}
+}
+
+func TestCorrectedGuestNameIsKeptFromAStoppedHost(t *testing.T) {
+	for _, roles := range []m.Roles{m.RoleHost, m.RoleHost | m.RoleLead} {
+		k := newKeeping(t, roles)
+		k.hosts()
+		k.stop()
+		k.renameGuest("Santos")
+		expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Names, []string{"Ada Guest"})
+		expect.Equal(t, strings.Contains(k.pages(k.hana), "Santos"), false)
+	}
+}
+
+func TestCorrectedLeadNumberFollowsHerRecord(t *testing.T) {
+	for entered, want := range map[string][]string{
+		"+44 7700 900111":              {"07700 900222", ""},
+		"lea@example.org, 07700900111": {"lea@example.org, 07700 900222", "lea@example.org"},
+		"01632 960111":                 {"01632 960111", "01632 960111"},
+	} {
+		k := newKeeping(t, m.RoleHost)
+		k.do(k.lead, m.SetContact{Phone: new("07700 900111")})
+		k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamLead, Person: k.person(k.lead), Contact: entered})
+		k.hosts()
+		for i, phone := range []string{"07700 900222", ""} {
+			k.do(k.lead, m.SetContact{Phone: &phone})
+			expect.Equal(t, sure(k.lead.Journey(t.Context(), k.guest)).Team[m.TeamLead].Contact, want[i])
+			expect.Equal(t, sure(k.hana.Plan(t.Context(), k.own)).LeadPhone.Text, want[i])
+		}
+	}
+}
+
+func TestCorrectedNumberCanBeRemovedFromAnotherTrustsBooking(t *testing.T) {
+	p := newMailing(t)
+	p.listContact(m.ContactChange{Phone: new("07700 900321")})
+	for _, phone := range []string{"07700 900321", "", "07700 900322"} {
+		p.do(p.host, m.SetContact{Phone: &phone})
+		p.equal(p.stay(p.lead).Phone, phone)
+		p.equal(p.stay(p.host).Phone, phone)
+	}
+}
+
+func TestCorrectedMemberNamesAreAllErased(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	hana := k.person(k.hana)
+	_, err := k.lead.Do(t.Context(), m.RenameMember{Person: hana, Name: "Hana Other"})
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed, "she has her own computer")
+	k.do(k.coordinator, m.RenameMember{Person: hana, Name: "Hana Hurst"})
+	k.do(k.hana, m.RenameMember{Name: "Hannah Hurst"})
+	expect.Equal(t, k.namesOf(k.lead, hana), "Hana Host, Hana Hurst, Hannah Hurst")
+	sure(k.coordinator.Invite(t.Context(), m.InvitePerson{Person: hana}))
+
+	do(t, k.coordinator, m.RenameMember{Person: hana, Name: "Hannah Offline"})
+	k.do(k.hana, m.ErasePerson{})
+	for _, s := range append(k.everyone, k.coordinator) {
+		expect.Equal(t, k.namesOf(s, hana), "")
+	}
+	_, err = k.coordinator.Do(t.Context(), m.RenameMember{Person: hana, Name: "Hana Again"})
+	expect.Equal(t, m.CodeOf(err), m.Refused)
+}
+
+func TestCorrectedNameDoesNotGetRoundAStop(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.stop()
+	k.do(k.hana, m.RenameMember{Name: "Hannah Hurst"})
+	k.c.now = k.c.now.AddDate(0, 0, 1)
+	for i, name := range []string{"Hana Host", "Hannah Hurst"} {
+		k.do(k.coordinator, m.ImportPerson{Name: name, Org: "RXX", Roles: m.RoleHost})
+		expect.Len(t, sure(safety.ReadAll(t.Context(), k.lead, safety.Stops)), i+2)
+	}
+}
+
+func TestCorrectedThreadLosesAnErasedMessage(t *testing.T) {
+	p := newMailing(t)
+	p.write(p.lead)
+	p.do(p.lead, m.EraseLetter{Letter: sure(p.lead.Thread(t.Context(), p.booking))[0].Ref})
+	p.equal(fmt.Sprint(len(sure(p.host.Thread(t.Context(), p.booking))), p.unread(p.host)), "0 0")
+}

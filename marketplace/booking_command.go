@@ -69,7 +69,11 @@ func (b *Booking) refuse(v View, r *Room) *Error {
 	}
 	another := findRoom("Find another room", b.Guests(), ahead)
 	another.Say = "Request another room."
-	return e.Instead(v, Way{Label: "Request again", Say: "Request the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: ahead}}, another)
+	again := Way{Label: "Request again", Say: "Request the room again.", Do: RequestBooking{Room: r.ID, Arrivals: b.Guests(), Dates: ahead}}
+	if b.IsCalledOff() { // a plain request would lose its terms
+		again = Way{Label: "Correct this booking", Say: "If that was a mistake, reinstate it.", Do: CorrectBooking{Booking: b.ID, Reinstate: true}}
+	}
+	return e.Instead(v, again, another)
 }
 
 // endings returns the ways to end a booking. Its state decides which of them is allowed.
@@ -448,6 +452,8 @@ func (b *Booking) Actions(now Instant, side Side) []BookingAction {
 	if state == StateAccepted || state == StateConfirmed || state == StateArrived {
 		can = append(can, b.changeActions(now, side)...)
 		offer(state != StateAccepted, ActRTR)
+	} else if c, open := b.OpenChange(now); open && !c.RentFrom.IsZero() {
+		can = append(can, b.changeActions(now, side)...)
 	}
 	offer(state == StateArrived, ActArrived) // to correct the date
 	offer(state == StateCompleted || state == StateEndedEarly, ActArrived, ActLeft)

@@ -219,7 +219,7 @@ var bookingRefusals = refusals{
 		s.host.Online()
 		s.again()
 	},
-	"“Cancelled”. Request the room again": func(s *refusal) {
+	"“Cancelled”. If that was a mistake, reinstate it": func(s *refusal) {
 		s.do(s.lead, m.CancelBooking{Booking: s.booking}).no(s.lead, m.ConfirmBooking{Booking: s.booking}).way()
 	},
 	"The nights will be held when": func(s *refusal) {

@@ -3,6 +3,10 @@ package marketplace_test
 import m "settle.example/settle/marketplace"
 
 var undoRefusals = refusals{
+	"already been reinstated": func(s *refusal) {
+		reinstate := m.CorrectBooking{Booking: s.booking, Reinstate: true}
+		s.do(s.lead, m.CancelBooking{Booking: s.booking}).do(s.lead, reinstate).no(s.lead, reinstate).final()
+	},
 	"now blocked or booked for someone else": func(s *refusal) {
 		s.stayFor(10).then(s.lead, m.MarkLeft{Booking: s.booking})
 		next := s.lead.Booked(s.host, s.room, s.other, s.Stay(5, 7))

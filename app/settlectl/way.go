@@ -83,6 +83,8 @@ func commandLine(c marketplace.Command) string {
 		return placeLine(c)
 	case marketplace.ProposeChange:
 		return words("book change", short(c.Booking), flag("arrive", c.Dates.From), flag("leave", c.Dates.To), sideWord(c.Side))
+	case marketplace.CorrectBooking:
+		return correctionLine(c)
 	case marketplace.AnswerChange:
 		if c.Agree {
 			return words("book change", short(c.Booking), "--agree")

@@ -118,6 +118,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		return ToID(PageArrival, c.Arrival).Set("do", "home"), true
 	case marketplace.ConfirmBooking: // its dialog says what the room lacks
 		return ToID(PageBooking, c.Booking).Set("do", "confirm"), true
+	case marketplace.CorrectBooking:
+		return ToID(PageBooking, c.Booking).Set("do", "correct"), true
 	case marketplace.MoveBooking:
 		return ToID(PageBooking, c.Booking).Set("do", "rehouse"), true
 	case marketplace.ChangeRoom:

@@ -17,6 +17,7 @@ const (
 	GuestPayer
 	Cover
 	HomesOnlyCap
+	CorrectedRent
 	Journeys
 	Renames
 )
@@ -53,6 +54,10 @@ var features = [...]struct {
 	Renames: {
 		level: release6, use: renamed, nodes: true,
 		harm: "still shows and prints a member’s old name, and may add them again if a list has their new name.",
+	},
+	CorrectedRent: {
+		level: release6, use: repriced,
+		harm: "cannot show or accept a corrected rent. If rent owed is exported there, that list will reverse the correction.",
 	},
 }
 
@@ -95,6 +100,11 @@ func renamed(r records) (found use, _ error) {
 		found.inUse = found.inUse || p.Renamed != 0
 	}
 	return found, nil
+}
+
+func repriced(r records) (use, error) {
+	hosts, err := r.Repriced()
+	return use{inUse: len(hosts) > 0, people: hosts}, err
 }
 
 // capsHomesOnly also looks at the last cap that is due to start.

@@ -34,6 +34,8 @@ type Index interface {
 	HasCommute() (bool, error)
 	// Covered returns the hosts and volunteers of the rooms and offers that have been covered, with zero for no host.
 	Covered() ([]marketplace.ID, error)
+	// Repriced returns the hosts of the bookings whose rent has been corrected, with zero for no host.
+	Repriced() ([]marketplace.ID, error)
 }
 
 // LevelOf returns the highest level that a computer has announced. A new key for the same data folder inherits it.

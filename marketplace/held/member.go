@@ -300,7 +300,8 @@ var noticeTopics = map[marketplace.TaskKind]string{
 	marketplace.TaskRenewCheck: "A safety check", marketplace.TaskRightToRent: "A right to rent check",
 	"confirmed": "A booking or match was confirmed", "cancelled": "A booking or match was cancelled",
 	"withdrawn": "A request was withdrawn", "landing_moved": "A landing time changed",
-	"day_before": "A reminder of a guest or pickup", "message": "A new message about a booking",
+	"stay_corrected": "A stay was corrected",
+	"day_before":     "A reminder of a guest or pickup", "message": "A new message about a booking",
 }
 
 func rolesWords(r marketplace.Roles) string { return cmp.Or(strings.Join(r.Names(), ", "), "No role") }

@@ -48,3 +48,14 @@ func (x helpIndex) HasCommute() (bool, error) {
 	}
 	return false, nil
 }
+
+func (x helpIndex) Repriced() (hosts []marketplace.ID, _ error) {
+	for _, r := range x.r.rooms {
+		for _, b := range r.Bookings {
+			if b.Corrected.Repriced {
+				hosts = append(hosts, r.HostPerson())
+			}
+		}
+	}
+	return hosts, nil
+}

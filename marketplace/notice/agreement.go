@@ -53,6 +53,8 @@ type Agreement struct {
 	People  int
 	Changes []Change
 
+	CorrectedAt marketplace.Instant // when a lead corrected the nights slept, if that was recently
+
 	ImportUndone bool // that is why it was cancelled, which says nothing about the real stay
 
 	LeadChanged marketplace.Instant // when Lead took over from someone who left
@@ -108,6 +110,7 @@ type Change struct {
 	ID              marketplace.ID
 	Dates           marketplace.Range
 	Week            marketplace.Pence
+	RentFrom        marketplace.Date // of a corrected rent
 	Asked, Deadline marketplace.Instant
 }
 
@@ -142,7 +145,9 @@ type Details struct {
 	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
 
 	arrived   marketplace.Date
-	continues bool // see [marketplace.Room.Continues]
+	counted   marketplace.Range
+	total     marketplace.Pence // of those nights
+	continues bool              // see [marketplace.Room.Continues]
 	addsGuest bool
 	practice  bool
 
@@ -195,6 +200,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
 		a.arrived = b.ArrivedOn
+		a.counted, a.total = b.Counted(marketplace.InstantOf(v.Now()))
 		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
 			a.checkFrom = check.From
 		}

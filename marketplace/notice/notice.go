@@ -19,6 +19,7 @@ const (
 	kindPayer     = "payer_changed"
 	kindNumber    = "number_changed"
 	kindName      = "name_changed"
+	kindCorrected = "stay_corrected"
 	kindDigest    = "digest"
 )
 
@@ -149,6 +150,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	if !a.PayerAt.IsZero() && !a.OfTrust {
 		add(kindPayer, int64(a.PayerAt), Notice{arose: a.PayerAt})
 	}
+	if !a.CorrectedAt.IsZero() && !a.OfTrust {
+		add(kindCorrected, int64(a.CorrectedAt), Notice{arose: a.CorrectedAt})
+	}
 	for _, c := range a.Changes {
 		add(marketplace.TaskAnswerChange, fingerprint(c.ID), Notice{arose: c.Asked, Due: c.Deadline, change: c})
 	}
@@ -236,7 +240,7 @@ func (n *Notice) stateUntold() State {
 // isBacklog reports whether this is news from before the person could be emailed. An open question never is.
 func (n *Notice) isBacklog() bool {
 	switch n.Key.Kind {
-	case kindMoved, kindGuests, kindLead, kindPayer:
+	case kindMoved, kindGuests, kindLead, kindCorrected, kindPayer:
 		return n.arose < n.Node.Since.Instant()
 	}
 	return !n.NeedsAnswer() && n.BeforeNode
@@ -276,7 +280,7 @@ const shortNotice = "The plans changed at short notice."
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindPayer
+		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer
 	late := n.arose + (n.Due-n.arose)*2/3
 	switch {
 	case n.OfTrust:

@@ -192,7 +192,8 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
-	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
+	kindCorrected: "Corrected stay",
+	kindPayer:     "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
 	kindName: "Guest’s corrected name",
 }
 
@@ -225,9 +226,11 @@ func (n *Notice) Summary() string {
 	switch {
 	case n.history:
 		return what + "."
+	case n.Key.Kind == kindCorrected:
+		return what + ". " + n.corrected()
 	case !n.Room.IsZero():
 		stay := marketplace.BookingRow{Dates: cmp.Or(n.change.Dates, n.Dates), ArrivedOn: n.arrived}
-		what += ", " + stay.WholeStay().String() + ", " + cmp.Or(n.change.Week, n.Week).Week()
+		what += ", " + stay.WholeStay().String() + ", " + marketplace.RentFromNight(cmp.Or(n.change.Week, n.Week), n.change.RentFrom)
 	case n.Meeting.IsZero():
 		what = n.undatedHelp()
 	case n.flightChanged():

@@ -55,6 +55,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
+	kindCorrected: {"We have corrected a stay", "We have corrected our record of this stay. If it is wrong, please tell us."},
 	kindPayer:     {"Who pays your rent has changed", "We have changed who pays the rent for this booking. If this is a problem, please tell us."},
 	kindMoved: {"Your guest's flight has changed", "Your guest's landing time or airport has changed. " +
 		"We will ask you before changing the booked dates."},
@@ -148,8 +149,11 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	if cmp.Or(n.change.Dates, n.Dates) != n.Dates {
 		add("New dates", n.wholeStay(n.change.Dates))
 	}
-	if cmp.Or(n.change.Week, n.Week) != n.Week {
-		add("New rent", n.change.Week.Week())
+	if cmp.Or(n.change.Week, n.Week) != n.Week || !n.change.RentFrom.IsZero() {
+		add("New rent", marketplace.RentFromNight(n.change.Week, n.change.RentFrom))
+	}
+	if n.Key.Kind == kindCorrected {
+		add("Correction", n.corrected())
 	}
 	n.addTimes(add, now)
 	if start := n.start(now); start != "" {
@@ -158,6 +162,13 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
 	add("Reference", reference(n.ID))
 	return strings.Join(append([]string{strings.Join(lines, "\n")}, n.advice()...), "\n\n")
+}
+
+func (n *Notice) corrected() string {
+	if n.counted.Nights() <= 0 {
+		return "The stay from " + n.Dates.String() + " has been removed, so no rent is due."
+	}
+	return "The stay is now from " + n.counted.String() + ", and its total rent is " + n.total.String() + "."
 }
 
 // addTimes never gives a time that a flight change has replaced without saying so.

@@ -15,6 +15,7 @@ var bookingColumnNames = []string{
 	"people", "starts", "ends", "week", "state", "deadline", "held_from", "held_to", "arrived_on", "left_on", "rtr_seen", "rtr_on", "via", "way_in_at",
 	"asked_at", "accepted_at", "confirmed_at", "ended_by", "reason", "ended_at", "news_at", "consent_at", "owner",
 	"guests_at", "room_changed", "disputed", "rent_at", "site", "calendar_at",
+	"repriced", "corrected_at", "reinstated_until",
 }
 
 var bookings = newProjection("booking", "booking", bookingColumnNames...)
@@ -122,12 +123,16 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), b.Dispute() != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
+		b.Corrected.Repriced, b.Corrected.NightsAt, r.ReinstatedUntil(b),
 	}}
 	for _, c := range b.Changes {
+		if !c.RentFrom.IsZero() && !b.CanTake(&c) {
+			continue
+		}
 		if c.State != marketplace.ChangeAgreed && r.RequestBehind(&c) != nil {
 			continue // the request has the task and the email
 		}
-		rows.changes = append(rows.changes, row{c.ID, c.Facts.Side, c.Facts.Dates.From, c.Facts.Dates.To, c.Facts.Week, c.State, c.Facts.Deadline})
+		rows.changes = append(rows.changes, row{c.ID, c.Facts.Side, c.Facts.Dates.From, c.Facts.Dates.To, c.Facts.Week, c.RentFrom, c.State, c.Facts.Deadline})
 	}
 	if err := rows.row.convert(); err != nil {
 		return rows, err
@@ -149,7 +154,7 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 var (
 	sharerColumnNames = []string{"booking", "arrival", "place", "left_on", "own_home"}
 	personInsert      = db.NewInsert("booking_person", sharerColumnNames...)
-	changeInsert      = db.NewInsert("change", "booking", "id", "side", "starts", "ends", "week", "state", "deadline")
+	changeInsert      = db.NewInsert("change", "booking", "id", "side", "starts", "ends", "week", "rent_from", "state", "deadline")
 )
 
 // writeParts inserts the booking's child rows.

@@ -81,7 +81,7 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 	if err != nil {
 		return false, err
 	}
-	times := []marketplace.Instant{g.Since, g.Moved, g.GuestsAt, g.PayerAt, g.LeadChanged}
+	times := []marketplace.Instant{g.Since, g.Moved, g.GuestsAt, g.CorrectedAt, g.PayerAt, g.LeadChanged}
 	if g.Stage == notice.Withdrawn {
 		times = append(times, g.AskedAt)
 	}

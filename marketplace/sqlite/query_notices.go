@@ -167,6 +167,7 @@ const (
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		v.at, r.state = {room: suspended}, ` + hasOpenChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
+		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
 			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR b.guests_at > ?4 OR ` + hasOpenChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
@@ -177,7 +178,7 @@ const (
 			AND (deadline >= ?3 OR deadline = 0)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved})
 			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND starts >= ?5)
-		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND guests_at > ?4
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND max(guests_at, corrected_at) > ?4
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
 			WHERE ?6 IS NULL AND k.state = {booking: arrived} AND k.ends > ?5 AND (instr(x.body, k.lead) OR instr(x.body, k.arrival))
@@ -229,14 +230,16 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
-		var accepted, changing, claimed, news, suspended bool
+		var accepted, reinstated, changing, claimed, news, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
-			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &news)
+			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &reinstated, &news)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
 			return err
+		case reinstated: // the new booking has the news
+			g.CorrectedAt = 0
 		case state == marketplace.StateRequested && g.Deadline >= a.now:
 			g.Stage, err = notice.Asked, a.fillAnswerBy(ctx, &g)
 		case state == marketplace.StateAccepted && g.Deadline >= a.now:
@@ -264,7 +267,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		} else if !news {
 			return err
 		}
-		if changing && state.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
+		if changing {
 			err = a.fillChanges(ctx, &g)
 		}
 		if err == nil {
@@ -308,8 +311,11 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 	}
 	for _, c := range b.Changes {
 		i := slices.IndexFunc(b.Trail, func(s marketplace.Step) bool { return marketplace.SubjectOf(s.Ref) == c.ID })
-		if f := c.Facts; i >= 0 && f.Side == marketplace.SideGuest && c.StateAt(a.now) == marketplace.ChangeOpen {
-			g.Changes = append(g.Changes, notice.Change{ID: c.ID, Dates: f.Dates, Week: f.Week, Asked: b.Trail[i].At, Deadline: f.Deadline})
+		isOpen := c.StateAt(a.now) == marketplace.ChangeOpen && b.CanTake(&c) && b.State != marketplace.StateConflict
+		if f := c.Facts; i >= 0 && f.Side == marketplace.SideGuest && isOpen {
+			g.Changes = append(g.Changes, notice.Change{
+				ID: c.ID, Dates: f.Dates, Week: f.Week, RentFrom: c.RentFrom, Asked: b.Trail[i].At, Deadline: f.Deadline,
+			})
 		}
 	}
 	return nil

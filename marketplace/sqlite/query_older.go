@@ -38,6 +38,11 @@ func (x helpIndex) Covered() ([]marketplace.ID, error) {
 		UNION ALL SELECT volunteer FROM offer INDEXED BY offer_covered WHERE covered`)
 }
 
+// Repriced implements [older.Index].
+func (x helpIndex) Repriced() ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, "SELECT ifnull(host, owner) FROM booking WHERE repriced")
+}
+
 func (a *asking) readOlder(ctx context.Context, rows *taskrows.Rows) (err error) {
 	if a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		rows.Older, err = older.Now(trialView{ctx, a})

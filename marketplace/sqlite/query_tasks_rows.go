@@ -57,11 +57,11 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 		return err
 	}
 	changes := map[marketplace.ID][]taskrows.Change{}
-	err = a.each(ctx, `SELECT b.id, c.side, c.starts, c.ends, c.week, c.deadline FROM change c CROSS JOIN booking b ON b.booking = c.booking
+	err = a.each(ctx, `SELECT b.id, c.side, c.starts, c.ends, c.week, c.rent_from, c.deadline FROM change c CROSS JOIN booking b ON b.booking = c.booking
 		WHERE c.state = {change: open} AND c.deadline >= ? ORDER BY c.deadline, c.id`, []any{a.now}, func(scan scanner) error {
 		var id marketplace.ID
 		var c taskrows.Change
-		err := scan(&id, &c.By, &c.Dates.From, &c.Dates.To, &c.Week, &c.Deadline)
+		err := scan(&id, &c.By, &c.Dates.From, &c.Dates.To, &c.Week, &c.RentFrom, &c.Deadline)
 		changes[id] = append(changes[id], c)
 		return err
 	})

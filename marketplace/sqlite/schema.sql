@@ -202,6 +202,9 @@ CREATE TABLE booking (
     guests_at   INTEGER NOT NULL, -- when someone other than the host last changed who is; else 0
     rent_at     INTEGER NOT NULL, -- when a new rent took effect
     site        TEXT    NOT NULL DEFAULT '', -- the first guest's workplace, when a lead chose the room
+    repriced    INTEGER NOT NULL, -- see Corrections
+    corrected_at INTEGER NOT NULL, -- see Corrections.NightsAt
+    reinstated_until INTEGER NOT NULL, -- see Room.ReinstatedUntil
     room_changed INTEGER NOT NULL, -- its size or features, since a lead chose it
     disputed    INTEGER NOT NULL, -- see Booking.Dispute
     starts      INTEGER NOT NULL,
@@ -235,6 +238,7 @@ CREATE INDEX booking_host_away ON booking (ends) WHERE reason IN ({reason: host_
 CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety}; -- only older versions write it
 CREATE INDEX booking_calendar ON booking (ends) WHERE calendar_at > 0;
 CREATE INDEX booking_disputed ON booking (arrived_on) WHERE disputed;
+CREATE INDEX booking_repriced ON booking (host, owner) WHERE repriced;
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 
 -- The arrivals of a booking's party.
@@ -256,6 +260,7 @@ CREATE TABLE change (
     starts   INTEGER NOT NULL,
     ends     INTEGER NOT NULL,
     week     INTEGER NOT NULL,
+    rent_from INTEGER NOT NULL, -- see BookingChange.RentFrom
     state    INTEGER NOT NULL, -- as the entries say, never lapsed
     deadline INTEGER NOT NULL
 ) STRICT, WITHOUT ROWID;

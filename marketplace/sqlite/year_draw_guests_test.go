@@ -148,6 +148,7 @@ var stayDraws = []commandDraw{
 	draw(func(s *scene) m.UndoDeparture {
 		return m.UndoDeparture{Booking: s.stayIn(m.StateEndedEarly, m.StateMoved, m.StateNoShow).ID}
 	}).repeated(2),
+	draw((*scene).correctBooking).repeated(4),
 	draw(func(s *scene) m.NoteStay {
 		landed := s.guestWho(func(g *weekGuest) bool { return g.Facts.At < s.now() })
 		return m.NoteStay{Room: s.aRoom().ID, Arrivals: []m.ID{landed.ID}, Nights: m.Range{From: s.today() - 1, To: s.today()}}

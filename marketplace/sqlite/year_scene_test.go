@@ -224,6 +224,22 @@ func (s *scene) confirmBooking() m.ConfirmBooking {
 	return m.ConfirmBooking{Booking: s.stayIn(m.StateAccepted).ID}
 }
 
+func (s *scene) correctBooking() m.CorrectBooking {
+	c := m.CorrectBooking{Agreed: s.chance(60)}
+	switch s.IntN(6) {
+	case 0:
+		c.Booking, c.Week = s.aStay().ID, anyOf[m.Pence](s.week, 7000, 11200)
+	case 1:
+		c.Booking, c.Mistake = s.stayIn(m.StateArrived, m.StateEndedEarly, m.StateCompleted).ID, true
+	case 2:
+		c.Booking, c.Dates.From = s.stayIn(m.StateArrived).ID, s.today()
+	default:
+		isAhead := func(b weekStay) bool { return b.IsCalledOff() && b.Dates.From >= s.today() && b.ArrivedOn.IsZero() }
+		c.Booking, c.Reinstate = s.stayThat(isAhead).ID, true
+	}
+	return c
+}
+
 func (s *scene) askVolunteer() m.AskVolunteer {
 	return m.AskVolunteer{Offer: anyOf(s.week, inOrder(s.offers)...).ID, Arrival: s.aGuest().ID, Note: s.words()}
 }

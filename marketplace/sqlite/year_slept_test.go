@@ -70,6 +70,15 @@ func (w *week) noteStay(command m.Command, r m.Receipt) {
 		if w.stay(c.Booking).State != m.StateNoShow { // undoing that leaves any recorded departure
 			s.seen.To, s.assumed.To = 0, 0
 		}
+	case m.CorrectBooking:
+		switch s, b := w.realStay(c.Booking), w.stay(c.Booking); {
+		case c.Mistake && b.State == m.StateArrived:
+			s.neverCame = true
+		case c.Mistake:
+			s.seen = m.Range{From: b.ArrivedOn, To: b.ArrivedOn}
+		case !c.Dates.From.IsZero():
+			s.seen.From, s.neverCame = c.Dates.From, false
+		}
 	case m.NoteStay:
 		w.realStay(r.Began[0]).seen = c.Nights
 	}
@@ -79,6 +88,8 @@ func (w *week) noteStay(command m.Command, r m.Receipt) {
 func (w *week) noteMoves(fresh []*m.Entry) {
 	for _, e := range fresh {
 		switch f := e.Fact.(type) {
+		case *m.BookingReinstated:
+			w.payers[f.As] = w.payers[f.Booking]
 		case *m.BookingMovedTo:
 			w.realStay(f.Booking).seen.To = f.On
 		case *m.BookingArrivedOn:

@@ -155,12 +155,17 @@ func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
 
 // findChanges finds the earliest open proposal from the other side.
 func (r *reader) findChanges(b booking) {
-	if len(b.Changes) == 0 || !b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) {
+	if len(b.Changes) == 0 {
 		return
 	}
+	isOpen := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived)
 	toAnswer := map[marketplace.Side]bool{marketplace.SideGuest: b.forHost, marketplace.SideHost: b.forGuest}
 	for _, c := range b.Changes {
-		if !toAnswer[c.By] || c.Dates == b.Dates && c.Week == r.BookingRow(b.ID).Week { // or the same change has been made
+		if toAnswer[c.By] && !c.RentFrom.IsZero() {
+			toAnswer[c.By] = false
+			r.addCorrectedRent(b, c)
+		}
+		if !isOpen || !toAnswer[c.By] || c.Dates == b.Dates && c.Week == r.BookingRow(b.ID).Week { // or the same change has been made
 			continue
 		}
 		toAnswer[c.By] = false

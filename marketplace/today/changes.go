@@ -33,6 +33,20 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 	}, true
 }
 
+func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
+	r.addForBooking(b, marketplace.TaskAnswerChange, c.Deadline, func(row marketplace.BookingRow) text {
+		proposed := marketplace.RentFromNight(c.Week, c.RentFrom)
+		if awaited, ok := r.awaitedChangeText(b, c, row, proposed); ok {
+			return awaited
+		}
+		return text{
+			title: fmt.Sprintf("Should the rent for %s be %s?", row.Guest, proposed),
+			detail: fmt.Sprintf("The booking for %s from %s is recorded at %s. Accept or decline the change by %s.",
+				row.RoomTitle, row.WholeStay(), row.Week.Week(), c.Deadline),
+		}
+	})
+}
+
 // warnsOfDriver reports whether a task says that an agreed pickup has gone wrong. No other task about the same person
 // says so, so none may take its place.
 func (r *reader) warnsOfDriver(t task) bool {

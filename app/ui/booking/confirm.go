@@ -21,6 +21,8 @@ func (s *screen) openIfAsked() {
 	s.first = ""
 	s.desk.Replace(ui.ToID(ui.PageBooking, s.id)) // so that Back does not ask again
 	switch _, guest := s.sides(); {
+	case first == "correct" && len(s.slips()) > 0:
+		s.correct()
 	case !guest:
 	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()

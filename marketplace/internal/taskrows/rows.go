@@ -128,6 +128,7 @@ type Change struct {
 	By       marketplace.Side
 	Dates    marketplace.Range
 	Week     marketplace.Pence
+	RentFrom marketplace.Date // of a corrected rent
 	Deadline marketplace.Instant
 }
 

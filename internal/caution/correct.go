@@ -1,0 +1,51 @@
+package caution
+
+import (
+	"errors"
+	"slices"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/older"
+	"settle.example/settle/marketplace"
+)
+
+func (c *checker) correcting(command marketplace.CorrectBooking, drafts []marketplace.Draft) error {
+	if len(drafts) == 0 {
+		return nil
+	}
+	r, was, err := c.booking(command.Booking)
+	if err != nil {
+		return err
+	}
+	after, _, err := command.Preview(c.View)
+	if err != nil {
+		return err
+	}
+	b := after[len(after)-1]
+	_, leads := r.Sides(c.System(), was, c.Actor(), c.today())
+	if reinstated := b.ID != was.ID; leads && b.Corrected.Repriced && (reinstated || slices.ContainsFunc(drafts, reprices)) {
+		warning, err := older.Before(c.View, older.CorrectedRent, r.Facts.Host)
+		if err != nil {
+			return err
+		}
+		c.add(Read, warning.String())
+	}
+	if command.Mistake && len(was.Guests()) > 1 {
+		c.add(Read, "This removes the stay for everyone who shares it. To take off only one person, remove that guest instead.")
+	}
+	if command.Mistake && was.State == marketplace.StateArrived {
+		c.add(Read, "This guest is recorded as staying now. Their room will become available for other guests.")
+	}
+	if b.ID == was.ID || !b.State.Open() {
+		return c.proposing(drafts)
+	}
+	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.
+	doubts, err := r.CautionsAbout(c.View, b, (fit.NeverSuggest|fit.Warn)&^(fit.Refusals|fit.Clearance))
+	c.add(Read, doubts...)
+	return errors.Join(err, c.letting(r, false))
+}
+
+func reprices(d marketplace.Draft) bool {
+	_, ok := d.Fact.(*marketplace.BookingRepriced)
+	return ok
+}

@@ -36,6 +36,9 @@ func (p *Proposal) setServices(c Change, base *marketplace.Cap) error {
 func (p *Proposal) describeBills(base *marketplace.Cap) {
 	next := p.Policy()
 	p.note("The amount added for bills will change from %s to %s.", base.Services.Bills, next.Services.Bills.Week())
+	if base.Services == (marketplace.Services{}) {
+		p.note("Savings may also rise for earlier stays whose rent included bills or meals.")
+	}
 	lower := slices.DeleteFunc(p.areaNames(), func(name string) bool {
 		old, _ := base.LimitWith(name, marketplace.IncludesBills)
 		limit, _ := next.LimitWith(name, marketplace.IncludesBills)

@@ -156,7 +156,7 @@ func (p *Proposal) takeBuiltIn(c Change, first bool) {
 	}
 	if updated {
 		p.addSources("From " + p.Cap.From.Long() + ", the built-in estimates apply. " + builtinSource)
-		p.note("Savings on existing bookings will not change. A listed room is compared with the new average once its rent is changed.")
+		p.note("In reports of savings, existing bookings keep their earlier average. So does a listed room, until its rent is changed.")
 	}
 }
 

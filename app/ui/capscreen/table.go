@@ -74,7 +74,7 @@ func (s *screen) table(p marketplace.CapPolicy, areas []string) fyne.CanvasObjec
 		{Title: "Rents up to", Width: 104, Right: true, Text: func(r areaRow) string { return r.rentsTo }},
 		{Title: "Rents", Width: 64, Right: true, HideBelow: 800, Text: func(r areaRow) string { return r.sample }},
 		{Title: "Base rate", Width: 88, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.base }},
-		{Title: "Factor", Width: 76, Right: true, HideBelow: 940, Text: func(r areaRow) string { return r.factor }},
+		{Title: "Factor", Width: 76, Right: true, HideBelow: 1060, Text: func(r areaRow) string { return r.factor }},
 		{Title: "Average", Width: 92, Right: true, Text: func(r areaRow) string { return r.average }},
 		{Title: "Weekly cap", Width: 104, Right: true, Bold: true, Text: func(r areaRow) string { return r.limit }},
 		{Title: "With bills", Width: 96, Right: true, Bold: true, Text: func(r areaRow) string { return r.withBills }},

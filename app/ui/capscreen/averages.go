@@ -153,6 +153,11 @@ func (a *averagesPart) chooseFile() {
 			a.file, a.fileProblem = file, err
 			a.sourceField.Hidden = err == nil && (file.Measured || file.Rates) // an official file is its own source
 			a.fileName.SetContent(filepath.Base(path))
+			if err != nil {
+				a.f.refuse(err)
+			} else {
+				a.f.wrong.Update()
+			}
 			if err == nil && file.April > ui.DateIn(a.f.from) {
 				a.f.from.SetValue(file.April.Time())
 			}

@@ -93,6 +93,11 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.addRoom(duplicate)
 		return u.merge(keep, duplicate)
 	},
+	"listed-twice": func(u *randomUser) m.ID {
+		host := u.addMember(m.RoleHost)
+		u.addRoom(host)
+		return u.addRoom(host)
+	},
 	"laptop": func(u *randomUser) m.ID {
 		u.addComputer()
 		return u.addRoom(m.ID{})

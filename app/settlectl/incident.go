@@ -111,6 +111,7 @@ type incidentOut struct {
 	Owner      string      `json:"owner,omitempty"`
 	OwnerName  string      `json:"owner_name,omitempty"`
 	Stopped    bool        `json:"placements_stopped"`
+	Misfiled   bool        `json:"filed_by_mistake,omitempty"`
 }
 
 func incidentRow(x *safety.Incident) incidentOut {
@@ -118,11 +119,13 @@ func incidentRow(x *safety.Incident) incidentOut {
 		Incident: x.ID.String(), Kind: x.Kind, State: cmp.Or(known(x.Open, "open"), "closed"), Title: x.Title, About: x.About,
 		Person: idText(x.Person), Room: idText(x.Room), Booking: idText(x.Booking), Pairing: idText(x.Pairing),
 		Reported: instant(x.Reported), ReportedBy: x.ReportedBy, Owner: idText(x.Owner), OwnerName: x.OwnerName,
-		Stopped: !x.Stopped.IsZero(),
+		Stopped: !x.Stopped.IsZero(), Misfiled: x.Misfiled,
 	}
 }
 
-func incidentStatus(x *safety.Incident) string { return cmp.Or(known(x.Open, "Open"), "Closed") }
+func incidentStatus(x *safety.Incident) string {
+	return cmp.Or(known(x.Open, "Open"), known(x.Misfiled, "Filed by mistake"), "Closed")
+}
 
 // incidentOwner is empty for a reporter, who is not told the owner.
 func incidentOwner(x *safety.Incident) string {

@@ -52,6 +52,9 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 		button("View host", func() { s.desk.Go(ui.To(ui.PagePeople).Set("person", d.Owner.String())) })
 		button("Change host", s.nameHost)
 	}
+	if !d.HostPerson().IsZero() && d.State == marketplace.RoomLive {
+		button("Join with a duplicate", s.findDuplicates)
+	}
 	return xwidget.NewTitledCard("Address and contact", xwidget.VBox(look.Space16, lines, acts))
 }
 

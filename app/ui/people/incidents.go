@@ -44,6 +44,8 @@ func newIncidents(s *screen) *incidents {
 
 func incidentStatus(x *safety.Incident) (look.Tone, string) {
 	switch {
+	case x.Misfiled:
+		return look.Neutral, "Filed by mistake"
 	case !x.Open:
 		return look.Neutral, "Closed"
 	case x.Owner.IsZero() && !x.ReporterOnly:

@@ -132,7 +132,7 @@ func (m *members) checkBeds(person marketplace.ID, asked bool) {
 			m.showBeds(person, pairs)
 		case asked:
 			s.desk.Dialog("No rooms seem to be listed twice", xwidget.NewText(xwidget.Body, "This host does not have 2 available "+
-				"listings. If you have paused the duplicate, make it available again first."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+				"listings. If you have paused the duplicate, open the other room in My rooms and select “Join with a duplicate”."), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 		}
 	})
 }

@@ -65,6 +65,7 @@ func (StayCorrected) Version() uint     { return 1 }
 type Corrections struct {
 	ReinstatedAs ID      // the booking that took its place
 	Repriced     bool    // it has a rent or a proposal that older versions cannot see
+	Removed      bool    // the latest correction said that the stay never happened
 	NightsAt     Instant // when a lead last corrected the nights slept without the host
 
 	step      Step  // the latest, which is news to the other side
@@ -253,6 +254,7 @@ func (f *roomFold) reinstate(e *Entry, fact *BookingReinstated) (Outcome, string
 }
 
 func (b *Booking) correctStay(e *Entry, a Actor, fact *StayCorrected) string {
+	b.Corrected.Removed = fact.Mistake
 	if !fact.Agreed {
 		b.Corrected.NightsAt = e.Clock.Instant()
 	}

@@ -24,7 +24,8 @@ func (c *checker) correcting(command marketplace.CorrectBooking, drafts []market
 	b := after[len(after)-1]
 	_, leads := r.Sides(c.System(), was, c.Actor(), c.today())
 	if reinstated := b.ID != was.ID; leads && b.Corrected.Repriced && (reinstated || slices.ContainsFunc(drafts, reprices)) {
-		warning, err := older.Before(c.View, older.CorrectedRent, r.Facts.Host)
+		// A host's computer only gives its version once it has the correction, so Home names them later.
+		warning, err := older.Before(c.View, older.CorrectedRent)
 		if err != nil {
 			return err
 		}

@@ -4,9 +4,9 @@ package correction
 import (
 	"context"
 	"slices"
+	"strconv"
 
 	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -64,6 +64,9 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 	if b.IsCalledOff() && c.Reinstate && p.After.dates.From < now.Date() {
 		p.note("This records that the guest arrived on " + p.After.dates.From.Long() + ". If they did not, change the first night.")
 	}
+	if len(after) > 1 {
+		p.note("The nights so far count straight away, as a separate stay.")
+	}
 	if c.Week != 0 && c.Week != r.Week {
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
 	}
@@ -119,18 +122,20 @@ func totals(parts []*marketplace.Booking, pay payment.Stay, drafts []marketplace
 // Row is one line of a preview.
 type Row struct{ Label, Before, After string }
 
-// Rows leaves out the amounts that are nothing both before and after.
+// Rows leaves out what stays the same, except the nights and their total.
 func (p Preview) Rows() []Row {
-	rows := []Row{{"Nights", p.Before.nights(), p.After.nights()}, {"Rent", p.Before.weekly, p.After.weekly}}
-	add := func(label string, before, after marketplace.Pence) {
-		if before != 0 || after != 0 {
-			rows = append(rows, Row{label, before.String(), after.String()})
+	var rows []Row
+	add := func(always bool, label, before, after string) {
+		if always || before != after {
+			rows = append(rows, Row{label, before, after})
 		}
 	}
-	add("Total", p.Before.Rent, p.After.Rent)
-	add("Trust pays", p.Before.Trust, p.After.Trust)
-	add("Guest pays", p.Before.Guest, p.After.Guest)
-	add("Deposit", p.Before.deposit, p.After.deposit)
+	add(true, "Nights", p.Before.nights(), p.After.nights())
+	add(true, "Total rent", p.Before.Rent.String(), p.After.Rent.String())
+	add(false, "Weekly rent", p.Before.weekly, p.After.weekly)
+	add(false, "Trust pays", p.Before.Trust.String(), p.After.Trust.String())
+	add(false, "Guest pays", p.Before.Guest.String(), p.After.Guest.String())
+	add(false, "Deposit", p.Before.deposit.String(), p.After.deposit.String())
 	return rows
 }
 
@@ -138,5 +143,5 @@ func (t Totals) nights() string {
 	if t.Nights == 0 {
 		return "None"
 	}
-	return plural.Of(t.Nights, "night") + " from " + t.dates.From.Short()
+	return strconv.Itoa(t.Nights) + ", from " + t.dates.From.Short()
 }

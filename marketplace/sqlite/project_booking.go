@@ -117,6 +117,9 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 	if state == marketplace.StateCompleted && b.AcceptedAt.IsZero() && b.ArrivedOn == b.LeftOn {
 		state = marketplace.StateCancelled // a stay that was only noted can be undone in no other way
 	}
+	if b.Corrected.Removed && !state.Open() && b.ArrivedOn == b.LeftOn {
+		state = marketplace.StateCancelled
+	}
 	rows = bookingRows{id: b.ID, people: b.Facts.People, left: b.GuestsLeft, row: row{
 		b.NamesIn(), orNull(r.Facts.Host), r.Facts.HostOrg, b.Facts.GuestOrg, b.StaffGroup(), b.Facts.Lead, firstOf(guests),
 		max(len(guests), 1), b.Dates.From, b.Dates.To, b.Week, state, b.Lapses(), b.Held.From, b.Held.To, b.ArrivedOn, b.LeftOn,

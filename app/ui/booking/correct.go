@@ -46,14 +46,14 @@ func (s *screen) correct() {
 		f.chosen()
 	}
 	s.ask(question{
-		title: correctLabel, verb: "Save correction", kind: xwidget.Primary, keep: "Cancel", toast: "Your correction has been saved.",
+		title: correctLabel, verb: "Save correction", kind: xwidget.Primary, keep: "Cancel",
 		body: []fyne.CanvasObject{f.wrong, f.inputs, f.outcome}, fields: append(fields, field{"slip", f.wrong}),
 		command: f.command,
 		done:    f.saved,
 	})
 }
 
-// saved opens the booking that has taken this one's place, if there is one.
+// saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
 func (f *correctionForm) saved() {
 	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (marketplace.BookingDetail, error) {
 		return f.data.BookingDetail(ctx, f.id)
@@ -61,6 +61,13 @@ func (f *correctionForm) saved() {
 		if next := d.Fold.Corrected.ReinstatedAs; !next.IsZero() {
 			f.desk.Go(ui.ToID(ui.PageBooking, next))
 		}
+		toast := "Your correction has been saved."
+		if d.HasChange {
+			toast += " The proposed change is waiting for an answer."
+		} else if d.Fold.AwaitsCalendar() {
+			toast += " The booking will be updated when the computer that manages the room’s calendar connects."
+		}
+		f.desk.Toast(toast, nil)
 	})
 }
 

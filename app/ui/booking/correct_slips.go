@@ -36,13 +36,16 @@ func (s *screen) slips() (all []slip) {
 			all = append(all, slip{label, build})
 		}
 	}
-	b := &s.b
+	b, notLeft := &s.b, "The guest has not left"
+	if b.Fold.Corrected.Removed && b.ArrivedOn == b.LeftOn {
+		notLeft = "It was removed by mistake"
+	}
 	counts := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) || b.ArrivedOn != b.LeftOn
 	offer(counts || !b.ArrivedOn.IsZero(), "The dates", (*correctionForm).dates)
 	offer(counts, "The rent", (*correctionForm).rent)
 	offer(counts && b.pay.MayChange, "Who pays", (*correctionForm).payer)
 	offer(s.can(marketplace.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)
-	offer(s.can(marketplace.ActUndoLeft), "The guest has not left", (*correctionForm).reopen)
+	offer(s.can(marketplace.ActUndoLeft), notLeft, (*correctionForm).reopen)
 	offer(s.can(marketplace.ActUndoNoShow), "The guest has arrived or is still coming", (*correctionForm).reopen)
 	offer(guest && b.Fold.IsCalledOff(), "It was "+b.State.String()+" by mistake", (*correctionForm).reinstate)
 	offer(guest && counts, "This stay was entered by mistake", (*correctionForm).mistake)

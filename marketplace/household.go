@@ -67,7 +67,8 @@ func householdText(n household.Notes) (_ string, err error) {
 }
 
 // newCompany objects if the listing's people or pets have changed since the lead chose the room.
-func (r *Room) newCompany(v View, b *Booking) ([]Objection, error) {
+func (p *Placement) newCompany(v View, b *Booking) ([]Objection, error) {
+	r := p.Room
 	if b.fit.household == r.householdEdit || !b.State.In(StateAccepted, StateConfirmed) {
 		return nil, nil
 	}
@@ -81,5 +82,8 @@ func (r *Room) newCompany(v View, b *Booking) ([]Objection, error) {
 		return nil, err
 	}
 	words := "The listing has changed. " + now.Company() + " Check that the guest is happy with this."
+	if notes := p.Party.notes; notes != nil {
+		words += " Their note says: “" + strings.Join(notes, "; ") + "”."
+	}
 	return []Objection{{Cause: CauseChanged, Words: words, key: "household " + SubjectOf(r.householdEdit).String()}}, err
 }

@@ -47,7 +47,7 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 		all = append(all, p.objection(v, b, code, incident))
 	}
 	journeys, errJourneys := p.newJourneys(v, b)
-	company, errCompany := r.newCompany(v, b)
+	company, errCompany := p.newCompany(v, b)
 	if err := cmp.Or(errJourneys, errCompany); err != nil {
 		return nil, err
 	}

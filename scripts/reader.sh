@@ -49,7 +49,7 @@ keys BackSpace
 hear '\bQ\b'
 keys ctrl+a
 hear 'GU2 7XX selected'
-answer 'Weekly rent entry' 130
+answer 'Weekly rent entry' 150
 hear 'Error: This is over the rent cap'
 keys ctrl+a
 write 110

@@ -77,9 +77,11 @@ func NamesNobody(text string) bool {
 }
 
 // PetsIn returns what can be published from a private list's answer about pets. If the answer says more than which
-// animals there are, it gives only the animals. It is empty if they are not clear.
+// animals there are, it gives only the animals. It is empty if it mentions none.
 func PetsIn(answer string) string {
 	switch {
+	case denial.MatchString(answer) && pet.MatchString(answer): // "No, but a dog stays at weekends"
+		return "Possibly, so ask the host"
 	case denial.MatchString(answer):
 		return ""
 	case NamesNobody(answer):

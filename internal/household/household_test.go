@@ -25,7 +25,7 @@ func TestNamesAreNotPublished(t *testing.T) {
 func TestOnlyThePetsArePublished(t *testing.T) {
 	for answer, want := range map[string]string{
 		"Yes - 2 small dogs": "Yes - 2 small dogs", "Dog (was her late husband's) and a rabbit": "Dog, rabbit",
-		"No dogs": "", "Cats welcome": "", "key safe 4471": "",
+		"No but my daughter's dog stays": "Possibly, so ask the host", "No, only outside": "", "key safe 4471": "",
 	} {
 		expect.Equal(t, household.PetsIn(answer), want, answer)
 	}

@@ -40,6 +40,8 @@ func TestAProposalUsesWhatTheLeadKnows(t *testing.T) {
 		"a dog":               {func(s scene) { s.near.Household.Pets = "Dog" }, "Near", "Pets: Dog", 1},
 		"scared of dogs":      {func(s scene) { s.near.Household.Pets, s.guest.Personal.Note = "Dog", "Scared of dogs" }, "Far", "Scared", 1},
 		"needs no pets":       {func(s scene) { s.near.Household.Pets, s.guest.Needs = "Dog", m.NeedNoPets }, "Far", "only suitable", 0},
+		"pets not known":      {func(s scene) { s.guest.Personal.Note = "Cat allergy" }, "Near", "whether there are pets", 1},
+		"weekdays only":       {func(s scene) { s.near.Household.Availability = "Mon-Fri only" }, "Far", "Best match", 1},
 		"just declined":       {declined(14), "Far", "only suitable", 1},
 		"declined long ago":   {declined(15), "Near", "declined", 1},
 		"a woman":             {forWomen(m.WomensRoomYes, 0), "Near", "Nearest area", 1},

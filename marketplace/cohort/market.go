@@ -207,10 +207,22 @@ func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
 			needs++
 		}
 	}
-	if t.wary && r.Household.Pets != "" {
-		needs += 4
+	return cost, int64(penceUnsaid*(needs+r.doubts(t.wary)) + penceUnready*r.unready())
+}
+
+// doubts weighs what the listing says in words, as a number of needs. wary is as in [party].
+func (r *Room) doubts(wary bool) (needs int) {
+	const serious = 4
+	if r.Household.Availability != "" {
+		needs += serious
 	}
-	return cost, int64(penceUnsaid*needs + penceUnready*r.unready())
+	if wary && r.Household.Pets != "" {
+		needs += serious
+	}
+	if wary && !r.Facts.Features.Has(marketplace.NoPets) {
+		needs++
+	}
+	return needs
 }
 
 // unready counts what must be put right before a guest can be sent to the room.

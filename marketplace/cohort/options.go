@@ -158,6 +158,9 @@ func (m *Market) cautionIn(p *party, r *Room) string {
 	if found.Has(fit.UncheckedJourney) { // in short, because the distance is beside it
 		says = append(says, "Check the journey to work for 7am on a Sunday.")
 	}
+	if p.wary && r.Household.Pets == "" && !r.Facts.Features.Has(marketplace.NoPets) {
+		says = append(says, "The listing does not say whether there are pets.")
+	}
 	return strings.TrimSpace(r.Household.Company() + " " + strings.Join(says, " "))
 }
 

@@ -213,7 +213,7 @@ func (l *layout) whyThis(i int) string {
 	case options[at].Cost > options[0].Cost:
 		return l.whyNotBetter(i, options[:at])
 	case beaten(func(s Stay) bool {
-		return s.AskFirst&^own.AskFirst != 0 || p.wary && s.Room.Household.Pets != "" && own.Room.Household.Pets == ""
+		return s.AskFirst&^own.AskFirst != 0 || s.Room.doubts(p.wary) > own.Room.doubts(p.wary)
 	}):
 		return "Best match for their needs out" + of
 	case !nearest && !beaten(func(s Stay) bool {

@@ -83,7 +83,15 @@ func (r *reader) takesOnlyWomen() (yes, said bool) {
 		return yes, true
 	}
 	yes = slices.ContainsFunc(r.row.Cells, mentionsOnlyWomen)
+	if !yes && slices.ContainsFunc(r.row.Cells, mentionsPreferringWomen) {
+		r.cautions = append(r.cautions, "Some hosts may prefer a woman as their guest (%s). Ask them. "+
+			"If they do, enter Yes in a column called “Women guests only”.")
+	}
 	return yes, yes
+}
+
+func mentionsPreferringWomen(cell string) bool {
+	return strings.Contains(strings.ToLower(cell), "prefer") && hasWord(foldedWords(cell), wordSet("female females woman women lady ladies"))
 }
 
 func mentionsOnlyWomen(cell string) bool {
@@ -175,7 +183,8 @@ func (r *reader) householdNotes() (n household.Notes) {
 		r.warn("Settle has left out who lives in this home, because “%s” may include a name. "+
 			"Use words like “A woman and her teenage son”, or add it to the listing later.", short(said))
 	}
-	if when := r.publicWords("when_free"); when != "" && !alwaysFree.MatchString(written.Fold(when)) {
+	from, _ := r.datesInWords()
+	if when := r.publicWords("when_free"); when != "" && from.IsZero() && !alwaysFree.MatchString(written.Fold(when)) {
 		n.Availability = when
 		r.cautions = append(r.cautions, "Leads will see what your list says about when rooms are free (%s). It is not encrypted, "+
 			"and blocks no nights. To block nights, use columns called “Room available from” and “Room available until”.")

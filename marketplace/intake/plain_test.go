@@ -2,6 +2,7 @@ package intake_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -156,4 +157,12 @@ func TestAListDoesNotRestoreAWishThatWasRemoved(t *testing.T) {
 	w.do(m.ChangeRoom{Room: room().ID, Facts: facts})
 	w.bring("hosts", "a.csv", list)
 	expect.Equal(t, room().Facts.Features, 0)
+}
+
+func TestAHostsOwnWordsAreNotLost(t *testing.T) {
+	w := newTrust(t)
+	summer := w.preview("rooms", noraWith("Availability", "From 1 June 2047 to 31 August 2047")).Commands[0].(m.ImportRoom)
+	expect.Equal(t, summer.Unavailable[0].To, m.NewDate(2047, 6, 1))
+	expect.Equal(t, summer.Unavailable[1].From, m.NewDate(2047, 8, 31))
+	expect.Contains(t, strings.Join(w.preview("rooms", noraWith("Notes", "Would prefer a female")).Cautions, " "), "prefer a woman")
 }

@@ -5,7 +5,9 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
 )
 
 // roomDateColumns are found only by these exact headings, because a wrong guess would block a room's calendar.
@@ -57,6 +59,9 @@ func (t *Table) plainColumn(c Column) int {
 func (r *reader) offeredNights() (offered marketplace.Range, blocked []marketplace.Range) {
 	today := marketplace.DateOf(r.read.today)
 	from, until := r.dates("until")
+	if from.IsZero() && until.IsZero() {
+		from, until = r.datesInWords()
+	}
 	offered = marketplace.Range{From: max(from, today), To: marketplace.MaxDate}
 	if from > today {
 		blocked = append(blocked, marketplace.Range{From: today, To: from})
@@ -70,6 +75,26 @@ func (r *reader) offeredNights() (offered marketplace.Range, blocked []marketpla
 		r.warn("This room was only offered until %s. Ask the host whether it is still available.", until.Long())
 	}
 	return offered, append(blocked, marketplace.Range{From: until, To: min(until+unlimitedNights, marketplace.MaxDate)})
+}
+
+// plainDates needs the months in words and the years, so that it can only be read in one way.
+var plainDates = regexp.MustCompile(`(?i)^(?:available |free )?from (\d\w* [a-z]+ \d{4})(?: (?:to|until) (\d\w* [a-z]+ \d{4}))?\.?$`)
+
+// datesInWords reads an availability such as "From 1 June 2027 to 31 August 2027". Any other gives zeros.
+func (r *reader) datesInWords() (from, until marketplace.Date) {
+	found := plainDates.FindStringSubmatch(r.text(availabilityColumn.Field))
+	if found == nil {
+		return 0, 0
+	}
+	first, _, errFirst := written.Moment(found[1], written.DayFirst, r.read.today)
+	last, _, errLast := written.Moment(found[2], written.DayFirst, r.read.today)
+	switch {
+	case errFirst == nil && found[2] == "":
+		return marketplace.NewDate(first.Date()), 0
+	case errFirst == nil && errLast == nil && last.After(first):
+		return marketplace.NewDate(first.Date()), marketplace.NewDate(last.Date())
+	}
+	return 0, 0
 }
 
 // warnOfBlockedNights points out dates that have become wider, because an import never reopens nights.

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 )
@@ -100,7 +101,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Place a cohort", nothingSent, xwidget.NewButton(xwidget.Secondary, "View requests", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
-		{Title: "Room", Flex: 6.5, Cell: roomCell},
+		{Title: "Room", Flex: 6, Cell: roomCell},
+		{Title: "Journey", Flex: 4, HideBelow: 700, Cell: journeyCell},
 		{Title: "Reason", Flex: 10, HideBelow: 520, Text: func(l *cohort.Line) string { return strings.TrimSuffix(l.Why, ".") }},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
@@ -126,12 +128,30 @@ const hostNotApproved = "Host not approved"
 
 const nothingSent = "Nothing is sent to hosts until you send the requests."
 
-// journey gives the distance only if nobody has stated the minutes.
-func journey(s cohort.Stay) string {
+// straightLine is empty if someone has stated the minutes.
+func straightLine(s cohort.Stay) string {
 	if s.Commute.By != "" || s.Distance() == "" {
-		return s.Commute.Label()
+		return ""
 	}
-	return s.Commute.Label() + " (" + s.Distance() + ")"
+	return s.Room.Facts.Outcode + " is " + s.Distance()
+}
+
+func journey(s cohort.Stay) string {
+	return strings.TrimSuffix(s.Commute.Label()+", "+straightLine(s), ", ")
+}
+
+// journeyCell shows the hardest journey of a stay that is split between rooms.
+func journeyCell(l *cohort.Line) xwidget.Cell {
+	if len(l.Stays) == 0 {
+		return xwidget.Cell{}
+	}
+	s := slices.MaxFunc(l.Stays, func(a, b cohort.Stay) int {
+		return cmp.Compare(a.Commute.Effort(a.DistanceKM), b.Commute.Effort(b.DistanceKM))
+	})
+	if s.Commute.IsLong() {
+		return xwidget.TagCell(look.Warning, s.Commute.Label())
+	}
+	return xwidget.Cell{Text: s.Commute.Label(), Secondary: straightLine(s)}
 }
 
 func roomCell(l *cohort.Line) xwidget.Cell {
@@ -141,11 +161,14 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 	var rooms, terms []string
 	warning := ""
 	for _, s := range l.Stays {
+		if s.Room.Household.Availability != "" {
+			warning = cmp.Or(warning, "Check when it is free")
+		}
 		if s.Room.Unapproved != "" {
 			warning = hostNotApproved
 		}
 		rooms = append(rooms, s.Room.Facts.Outcode)
-		terms = append(terms, s.Room.Week.Week()+", "+strings.ToLower(journey(s)))
+		terms = append(terms, s.Room.Week.Week())
 	}
 	if first := l.Stays[0]; len(l.Stays) == 1 {
 		if marketplace.RoomWithOutcode(first.Room.Title, rooms[0]) != first.Room.Title {
@@ -242,6 +265,7 @@ func unapproved(p *cohort.Proposal) string {
 
 func (s *screen) showNotes(warnings ...string) {
 	counts, averages, _ := strings.Cut(s.proposal.Summary(), ". ") // one line has no room for both
+	averages = strings.TrimSuffix(averages, " "+commute.Basis)     // which is in the help
 	s.header.SetTitle(s.header.Title, cmp.Or(unapproved(s.proposal), averages, nothingSent))
 	row := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, strings.TrimSuffix(counts, ".")+".")))
 	if _, _, without := s.proposal.Counts(); without > 0 {
@@ -322,7 +346,7 @@ func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
 			"as low as it can. When comparing rooms, it treats each mile from work as an extra £6.44 a week in rent. " +
-			"If someone has recorded the journey, its minutes count instead. " +
+			"If someone has recorded the journey, its minutes count instead. " + commute.Basis + " " +
 			"A stay is only split between rooms if the person would otherwise have no bed. " +
 			"If a type of room is in short supply, Settle saves it for later arrivals who need it."},
 		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms for that person. " +

@@ -155,7 +155,7 @@ func (t Turn) Sentence(now Instant) string {
 		case t.Keeper.Here:
 			return ""
 		case t.Cover.Do != nil && t.Cover.Say != "" && !t.Keeper.Linked:
-			return t.Cover.Say
+			return "Waiting for another computer. " + t.Cover.Say
 		case t.Cover.Open:
 			return "Waiting for " + t.Keeper.whereabouts(now) + ". " + t.Cover.Say
 		case t.Keeper.Revoked:

@@ -40,7 +40,7 @@ var features = [...]struct {
 	Cover: {
 		level: release6, use: covered, nodes: true,
 		harm: "will not show new bookings or matches once a colleague has taken over a calendar or offer. " +
-			"Its user could book a second bed, or leave nights out of the rent owed.",
+			"Its user could miss a double booking, book a second bed, or leave nights out of the rent owed.",
 	},
 	Journeys: {
 		level: release6, use: journeys,

@@ -217,7 +217,7 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 		}
 		switch listing, whole := r.Booking(b.Booking); {
 		case whole != nil && whole.AwaitsCalendar():
-			return title, "New dates have been agreed, but the nights are not held yet. " + r.reachKeeper(listing)
+			return title, "New dates have been agreed, but the nights are not held yet. " + r.reachKeeper(t, listing)
 		case b.HasChange:
 			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
 		case firstWayIs[marketplace.ProposeChange](t.ways):
@@ -246,20 +246,20 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 	}
 	overtaken := slices.ContainsFunc(r.rows.Bookings, func(x taskrows.Booking) bool { return x.ID == a.Booking && x.Overtaken })
 	if a.BedState == marketplace.StateRequested && !a.Booking.IsZero() && !overtaken {
-		next = r.describeWait(a, nights)
+		next = r.describeWait(t, a, nights)
 	}
 	return title, sentences(detail, next)
 }
 
 // describeWait says what an open request is waiting for, and what would still be wrong if the host accepted it.
-func (r *reader) describeWait(a *marketplace.ArrivalRow, needed marketplace.Range) string {
+func (r *reader) describeWait(t *text, a *marketplace.ArrivalRow, needed marketplace.Range) string {
 	words := fmt.Sprintf("The host of %s has not answered yet.", quoted(a.BedTitle))
 	room, b := r.Booking(a.Booking)
 	if room == nil {
 		return words
 	}
-	if !b.Consent.IsZero() {
-		words = fmt.Sprintf("The host of %s has agreed, but the nights are not held yet. %s", quoted(a.BedTitle), r.reachKeeper(room))
+	if !b.Consent.IsZero() || !b.Claim.IsZero() {
+		words = fmt.Sprintf("The host of %s has agreed, but the nights are not held yet. %s", quoted(a.BedTitle), r.reachKeeper(t, room))
 	}
 	if first := max(b.Dates.From, r.today); first != needed.From && first != marketplace.NightOf(a.At) {
 		words += fmt.Sprintf(" The request is for different dates (%s).", b.Dates)
@@ -271,7 +271,14 @@ func (r *reader) describeWait(a *marketplace.ArrivalRow, needed marketplace.Rang
 }
 
 // reachKeeper says how to get a host's answer to the computer that manages the room's calendar.
-func (r *reader) reachKeeper(room *marketplace.Room) string {
+func (r *reader) reachKeeper(t *text, room *marketplace.Room) string {
+	cover := room.CoverWay(r.View())
+	if cover.Do != nil {
+		t.ways = slices.Insert(t.ways, 0, cover)
+	}
+	if cover.Say != "" {
+		return cover.Say
+	}
 	keeper := r.Keeper(room)
 	if keeper.Revoked {
 		return "Ask your Settle registrar (who manages access) to take over the room’s calendar."

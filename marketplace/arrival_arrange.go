@@ -56,7 +56,7 @@ func (c Arrange) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Choose what you want to mark as arranged. You can choose the bed, the pickup or the dates.")
 	}
 	if c.Gap == GapBed {
-		if n := needOf(a, nil); !n.lostFrom.IsZero() && n.lostFrom < n.wanted.To {
+		if n := needOf(a, nil); days.To <= n.lostFrom && n.lostFrom < n.wanted.To {
 			days = Range{n.lostFrom, n.wanted.To}
 		}
 		if days, err = a.afterStoppedStay(v, days); err != nil {

@@ -251,7 +251,8 @@ func (p *GuestPlan) Redirected(at, agreed Instant) (changed Instant) {
 // SleepsElsewhereFirst reports whether the guest has another bed between the landing and a booking's first night. If so,
 // the landing does not affect its host.
 func (p *GuestPlan) SleepsElsewhereFirst(firstNight Date) bool {
-	return slices.ContainsFunc(p.agreedRuns(), func(r Run) bool {
+	livedAtHome := min(p.need().wanted.From, firstNight) > p.arrival.Facts.Wanted().From // until it fell through
+	return livedAtHome || slices.ContainsFunc(p.agreedRuns(), func(r Run) bool {
 		stayed := r.Bed != nil && !r.Bed.ArrivedOn.IsZero()
 		return r.HasBed() && r.Nights.From < firstNight && (stayed || r.Nights.To > p.arrival.Facts.Wanted().From)
 	})

@@ -2,8 +2,8 @@ package marketplace
 
 import "strings"
 
-// FieldLandings is the text of a confirmation, with each guest's landing as the lead's computer had it. Times of entries
-// cannot show that, because an earlier change can arrive later. Every computer has the landings already.
+// FieldLandings is the text of a confirmation or a request for a pickup, with each guest's landing as the lead's computer had it.
+// Times of entries cannot show that, because an earlier change can arrive later. Every computer has the landings already.
 const FieldLandings Field = 237
 
 func landingLine(guest ID, f *ArrivalFacts) string {

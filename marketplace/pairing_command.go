@@ -79,12 +79,16 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	private := o.sealed(a.Facts.Org, fields)
+	if o.Facts.Kind == OfferPickup {
+		private.Text = map[Field]string{FieldLandings: landingLine(a.ID, &a.Facts)}
+	}
 	return append(before, Draft{
 		Subject: o.ID,
 		Fact: &PairingAskedFor{
 			Arrival: a.ID, GuestOrg: a.Facts.Org, Lead: v.Actor().Person, At: c.At, Deadline: c.deadline(a, o.Facts.Kind, v.Now()),
 		},
-		Private:     o.sealed(a.Facts.Org, fields),
+		Private:     private,
 		DeleteAfter: DateOf(v.Now()) + PairingKept,
 	}), nil
 }

@@ -26,7 +26,7 @@ func (c StillGo) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Changed, "The flight has changed again. Check the new time and airport, then answer again.")
 	}
 	fact := &PairingRetimed{Offer: o.ID, Pairing: p.ID, At: c.Lands, Airport: c.Airport, LandsSince: a.LandsSince, AirportSince: a.AirportSince}
-	if p.Retimed != nil && *p.Retimed == *fact || max(a.LandsSince, a.AirportSince) < p.AskedAt && !a.Outdates(p) {
+	if p.Retimed != nil && *p.Retimed == *fact || max(a.LandsSince, a.AirportSince).IsZero() && !a.Outdates(p) {
 		return nil, nil
 	}
 	if err := o.checkRetimed(v, *p, c.Lands); err != nil {

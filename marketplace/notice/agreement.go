@@ -78,7 +78,7 @@ type Agreement struct {
 	Lands   marketplace.Instant // zero if the landing does not affect them
 	Airport string
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since or Crossed is set
-	Crossed bool                // the lead who confirmed had not heard of that change
+	Crossed bool                // the lead who confirmed the room or asked the driver had not heard of that change
 
 	Introduction Introduction
 

@@ -31,8 +31,8 @@ func (p *plan) hearFrom(s *sqlite.Store) {
 	p.meet()
 }
 
-func (p *plan) untoldLandings() (n int) {
-	for _, x := range sure(p.lead.Notices(p.t.Context(), p.booking)) {
+func (p *plan) untoldLandings(about m.ID) (n int) {
+	for _, x := range sure(p.lead.Notices(p.t.Context(), about)) {
 		if x.Current && x.Key.Kind == "landing_moved" && x.State != "telephoned" {
 			n++
 		}
@@ -66,9 +66,9 @@ func TestAHostHearsOfALandingThatTheConfirmationMissed(t *testing.T) {
 				p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
 			}
 			p.hearFrom(colleague)
-			expect.Equal(t, p.untoldLandings(), c.want)
+			expect.Equal(t, p.untoldLandings(p.booking), c.want)
 			tell(p.lead)
-			expect.Equal(t, p.untoldLandings(), 0)
+			expect.Equal(t, p.untoldLandings(p.booking), 0)
 		})
 	}
 }
@@ -83,4 +83,17 @@ func TestATaxiForALandingThatHadAlreadyChanged(t *testing.T) {
 	expect.Equal(t, p.page(p.lead).PickupGap.Cause, m.CauseMoved)
 	p.do(p.lead, taxi)
 	expect.Equal(t, p.page(p.lead).PickupGap, m.Gap{})
+}
+
+func TestADriverHearsOfALandingThatTheRequestMissed(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing, Reason: m.ReasonPlansChanged})
+	lands, colleague := p.page(p.lead).At, p.delayOffline()
+	p.change(colleague, func(a *m.ArrivalSeen) { a.Facts.At, a.Facts.Airport = lands, "MAN" })
+	pickup := p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: p.guest})
+	p.do(p.host, m.AnswerPairing{Pairing: pickup, Accept: true})
+	p.hearFrom(colleague)
+	expect.Equal(t, p.untoldLandings(pickup), 1)
+	p.do(p.host, m.StillGo{Pairing: pickup, Lands: lands, Airport: "MAN"})
+	expect.Equal(t, p.untoldLandings(pickup), 0)
 }

@@ -82,6 +82,16 @@ var ownHomes = map[string]func(*plan){
 		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed})
 		p.needsBed(0, 0)
 	},
+	"a host in month 9 is not told of the landing": func(p *plan) {
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.do(p.lead, m.RecordOwnHome{Arrival: p.guest})
+		p.day(260)
+		p.do(p.host, m.ReconfirmRoom{Room: p.room})
+		saved := do(p.t, p.lead, m.PlanNextHome{Arrival: p.guest, Home: m.NextHome{State: m.HomeLooking}})
+		p.dates = m.Range{From: p.dates.From + 260, To: p.dates.From + 288}
+		expect.Contains(p.t, saved.Broke[0].Sentence, "now needs a bed from "+p.dates.String())
+		p.equal(sure(p.lead.Notices(p.t.Context(), p.book(p.host, p.room)))[0].Lands, m.Instant(0))
+	},
 	"a later stay is not compared with the landing": func(p *plan) {
 		p.stayFor(28)
 		p.day(28)

@@ -390,19 +390,22 @@ func (a *asking) clocksOf(ctx context.Context, id marketplace.ID) (first, last m
 	return first, last, err
 }
 
-// fillLandingNews keeps a change of landing that came after the latest stage, or that the confirmation did not have.
-// Confirmations by versions before 0.6.0 name no landing, so their notices and keys stay as they were.
+// fillLandingNews keeps a change of landing that came after the latest stage, or that the lead had not heard of.
+// Versions before 0.6.0 did not record the landing that they gave, so their notices and keys stay as they were.
 func (a *asking) fillLandingNews(ctx context.Context, g *notice.Agreement) error {
 	mayHaveMoved := !g.Lands.IsZero() && (!g.Moved.IsZero() || g.People > 1)
 	err := a.orderEvents(ctx, g)
-	if err != nil || !mayHaveMoved || !g.Moved.IsZero() || g.Room.IsZero() || g.Stage != notice.Confirmed {
+	if err != nil || !mayHaveMoved || !g.Moved.IsZero() || g.Stage != notice.Confirmed {
 		return err
 	}
-	return a.each(ctx, `SELECT t.value, v.id, v.at, v.airport, max(v.lands_since, v.airport_since) AS moved
-		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN aggregate g ON g.subject = p.arrival
-			CROSS JOIN arrival v ON v.arrival = g.id CROSS JOIN entry e ON e.aggregate = b.room CROSS JOIN text t ON t.entry = e.id
-		WHERE b.id = ? AND p.left_on IS NULL AND moved BETWEEN 1 AND b.confirmed_at AND (e.clock >> 16) / 1000 = b.confirmed_at
-			AND t.field = ? ORDER BY moved, p.place`, []any{g.ID, marketplace.FieldLandings}, func(scan scanner) error {
+	err = a.each(ctx, `SELECT t.value, v.id, v.at, v.airport, max(v.lands_since, v.airport_since) AS moved FROM (
+			SELECT p.arrival, b.room AS record, b.confirmed_at AS given FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+				WHERE b.id = ?1 AND p.left_on IS NULL
+			UNION ALL SELECT arrival, offer, asked_at FROM pairing WHERE id = ?1
+		) x CROSS JOIN aggregate g ON g.subject = x.arrival CROSS JOIN arrival v ON v.arrival = g.id
+			CROSS JOIN entry e ON e.aggregate = x.record CROSS JOIN text t ON t.entry = e.id
+		WHERE moved > 0 AND moved < x.given AND (e.clock >> 16) / 1000 = x.given AND t.field = ?2
+		ORDER BY moved, v.id`, []any{g.ID, marketplace.FieldLandings}, func(scan scanner) error {
 		var given string
 		var guest marketplace.ID
 		var now marketplace.ArrivalFacts
@@ -413,6 +416,10 @@ func (a *asking) fillLandingNews(ctx context.Context, g *notice.Agreement) error
 		}
 		return err
 	})
+	if err == nil && g.Crossed && g.Room.IsZero() { // the driver may have agreed to it since
+		err = a.fillFlightAsked(ctx, g)
+	}
+	return err
 }
 
 // orderEvents compares the latest stage with the naming of the node and the last move of the landing. Projections have

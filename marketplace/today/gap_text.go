@@ -364,6 +364,8 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 		what = fmt.Sprintf("The booking for %s had already ended, so they need a new booking for the remaining nights.", name)
 	case g.Cause == marketplace.CauseNotCome:
 		what = name + " did not arrive."
+	case g.Cause == marketplace.CauseHomeLost:
+		what = fmt.Sprintf("%s now needs a bed from %s.", name, g.Ahead(r.today))
 	case g.Cause == marketplace.CauseMoved:
 		what = fmt.Sprintf("The booking for %s starts on %s, which does not match their arrival date.", name, from.Long())
 	default:

@@ -82,7 +82,7 @@ func TestPropose(t *testing.T) {
 		"but not at the price of a bed": {
 			people{anu, person("Iyer", 40, 28, family)}, rooms{large}, cohort.Choice{To: march + 31}, []string{"Anu in Large: The only suitable room available."},
 		},
-		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest and cheapest of 2 available rooms."}},
+		"nor for somebody who has another": {people{anu, ben}, rooms{large, far}, cohort.Choice{To: march + 31}, []string{"Anu in Large/Far: Nearest area and lowest rent of 2 available rooms."}},
 		"a far room before a split":        {people{anu}, append(short, far), cohort.Choice{}, []string{"Anu in Far: The only suitable room available."}},
 		"a split before no bed":            {people{anu}, short, cohort.Choice{}, []string{"Anu in A in B: No room is available for all 56 nights, so the stay is split between rooms."}},
 		"a women's home only for who asked": {
@@ -95,7 +95,7 @@ func TestPropose(t *testing.T) {
 			people{person("Eve", 0, 28, m.NeedHalalKitchen)},
 			rooms{large, room("Kitchen", 1, m.RoomFacts{Features: m.Kitchen})},
 			cohort.Choice{},
-			[]string{"Eve in Kitchen/Large: Ask the host first about: halal kitchen. Nearest and cheapest of 2 available rooms."},
+			[]string{"Eve in Kitchen/Large: Ask the host first about: halal kitchen. Nearest area and lowest rent of 2 available rooms."},
 		},
 		"step-free where a listing says so": {
 			people{person("Eve", 0, 28, m.NeedStepFree)},
@@ -119,7 +119,7 @@ func TestPropose(t *testing.T) {
 			people{person("Eve", 0, 28, m.NeedStepFree)},
 			rooms{addressed, room("Level", 15, m.RoomFacts{Features: m.StepFree})},
 			cohort.Choice{},
-			[]string{"Eve in Level/Addressed: Nearest and cheapest of 2 available rooms."},
+			[]string{"Eve in Level/Addressed: Nearest area and lowest rent of 2 available rooms."},
 		},
 		"a need that was not understood": {
 			people{noted},

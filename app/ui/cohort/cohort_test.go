@@ -49,7 +49,7 @@ func TestWidenChooseComeBackAndAsk(t *testing.T) {
 	uitest.Wants(t, sheet(d), "Search within 6 miles", "1 more person would have a bed")
 	pressInSheet(d, "Apply change")
 	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(1)
-	uitest.Wants(t, sheet(d), "Anu would move to another room (4.8 miles further away, £12.00 a week more)")
+	uitest.Wants(t, sheet(d), "Anu would move to another room (about 5 miles further away, £12.00 a week more)")
 	pressInSheet(d, "Choose room")
 
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))

@@ -29,7 +29,7 @@ func TestCompareSaysWhatDiffers(t *testing.T) {
 	d, _ := compare(t, m, withRooms(stay.Set("arrival", id(101).String()), 1, 4))
 	page := d.Window().Content()
 	uitest.Wants(t, page, "For Ngozi Adeyemi, 7 December 2026 to 4 January 2027, 28 nights", "Differences", "Availability Available Not available",
-		"Total rent £384.00 £352.00", "Distance About 1 mile from Royal Surrey County Hospital About 2 miles", "Lock on the door Yes Ask the host",
+		"Total rent £384.00 £352.00", "Distance About 1 mile away in GU2 About 2 miles", "Lock on the door Yes Ask the host",
 		"Halal kitchen Ask the host Yes", "The same for all rooms", "“Room in a family house” is the cheapest. Choosing it instead of the most expensive room would save £32.00 over the whole stay.")
 	words := uitest.Painted(page)
 	differ, same, _ := strings.Cut(words, "The same for all rooms")

@@ -82,7 +82,7 @@ func open(t *testing.T, m *fake, r ui.Route) (*uitest.Desk, fyne.CanvasObject) {
 
 func TestRoomsThatAreFree(t *testing.T) {
 	_, page := open(t, market(), stay)
-	uitest.Wants(t, page, "5 rooms available for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 mile · GU2 · Guildford",
+	uitest.Wants(t, page, "5 rooms available for 28 nights, nearest first", "Quiet double room near the hospital", "About 1 mile away in GU2 · Guildford",
 		"£96.00 a week", "£35 below the area average", "University residence", "University of Surrey", "1 request waiting", "Own bathroom",
 		"Leaving date (28 nights)", "7 December 2026", "4 January 2027")
 	uitest.Lacks(t, page, "Room in a family house", "East Surrey") // one is taken from 3 January, the other too far away
@@ -93,7 +93,7 @@ func TestARowDoesNotRepeatItsTitle(t *testing.T) {
 	m.rooms = m.rooms[:1]
 	m.rooms[0].Title = "Siân Rees’s room, GU2"
 	_, page := open(t, m, stay)
-	uitest.Wants(t, page, "Siân Rees’s room, GU2", "About 1 mile · Guildford")
+	uitest.Wants(t, page, "Siân Rees’s room, GU2", "About 1 mile away in GU2 · Guildford")
 	uitest.Lacks(t, page, "· Siân Rees")
 }
 
@@ -161,7 +161,7 @@ func TestAPlaceIsLookedUp(t *testing.T) {
 	c.Focus(first[*xwidget.Lookup](t, page))
 	typeIn(c, "east surrey h")
 	c.Focused().TypedKey(&fyne.KeyEvent{Name: fyne.KeyReturn})
-	uitest.Wants(t, page, "1 room available for 28 nights", "About 1 mile · RH1", "The cross marks East Surrey Hospital")
+	uitest.Wants(t, page, "1 room available for 28 nights", "About 1 mile away in RH1", "The cross marks East Surrey Hospital")
 	last := m.searches[len(m.searches)-1]
 	expect.Equal(t, last.Near, true)
 	expect.Equal(t, last.WithinKM, 20)

@@ -35,6 +35,6 @@ func TestTheMapFollowsTheResults(t *testing.T) {
 
 	uitest.Press(t, d, "Hide map")
 	expect.Len(t, uitest.All[*xwidget.AreaMap](d.Page()), 0)
-	uitest.Wants(t, d.Page(), "About 1 mile from Royal Surrey County Hospital")
+	uitest.Wants(t, d.Page(), "About 1 mile away in GU2")
 	expect.Equal(t, d.Prefs[ui.SettingFindMap], "off")
 }

@@ -66,7 +66,7 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 		phoneField.Hint = "Saving makes this your number as a lead. Change it if it is private."
 	}
 	newName, nameField := NameField(name)
-	f.Fields = []*xwidget.Field{nameField, emailField, phoneField, xwidget.NewField("Preferences", "", choices)}
+	f.Fields = []*xwidget.Field{emailField, phoneField, nameField, xwidget.NewField("Preferences", "", choices)}
 	whoAnswers := whoAnswersChoice(was)
 	if own {
 		f.Fields = append(f.Fields, xwidget.NewField("Can your recruitment leads answer requests for you?",

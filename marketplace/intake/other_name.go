@@ -2,6 +2,7 @@ package intake
 
 import (
 	"fmt"
+	"slices"
 
 	"settle.example/settle/marketplace"
 )
@@ -47,11 +48,25 @@ func hadName(v marketplace.View, arrival marketplace.ID, p *person) (bool, error
 	return false, err
 }
 
-// askIfSame holds a row back until the user says whether it is about an arrival with another name.
-func (p *Plan) askIfSame(source *Row, listed, known *marketplace.Personal) {
+// askIfSame asks whether a row is about an arrival with another name. If the names are at all alike, it holds the row back
+// until there is an answer. Otherwise a new person is more likely, and is the default.
+func (p *Plan) askIfSame(d *arrivalIndex, source *Row, who *person, name string) (heldBack bool) {
+	i, inDoubt := d.underOtherName(who)
+	if !inDoubt || p.Reading.all[AskSamePerson] != "" {
+		return false
+	}
 	p.ask(AskSamePerson)
-	p.caution("Is %s (line %d) the same person as %s, who is already in Settle? They have the same reference and contact details.",
-		short(nameOf(listed)), source.Line, short(nameOf(known)))
-	p.reject(source, "name", marketplace.Refused,
-		fmt.Sprintf("This may be %s. Choose whether to correct the name or add a new person.", short(nameOf(known))))
+	known := short(nameOf(&d.known[i].Personal))
+	question := fmt.Sprintf("Is %s (line %d) the same person as %s, who is already in Settle? "+
+		"They have the same reference and contact details.", short(name), source.Line, known)
+	alike := slices.ContainsFunc(who.words, func(word string) bool {
+		return slices.ContainsFunc(d.who[i].words, func(other string) bool { return nearly(word, other) })
+	})
+	if !alike {
+		p.caution("%s Settle adds a new person unless you choose to correct the name. You can also merge the 2 records afterwards.", question)
+		return false
+	}
+	p.caution("%s", question)
+	p.reject(source, "name", marketplace.Refused, "This may be "+known+". Choose whether to correct the name or add a new person.")
+	return true
 }

@@ -100,7 +100,6 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		} else {
 			elsewhere = others.whyNotNew(d, &people[i], &c)
 		}
-		other, inDoubt := d.underOtherName(&people[i])
 		switch {
 		case elsewhere != "":
 			p.reject(r.source, "trust_ods", marketplace.Refused, elsewhere)
@@ -114,8 +113,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		case d.wasErased(&people[i], &c):
 			p.leaveOutErased(r.source)
 			continue
-		case inDoubt && p.Reading.all[AskSamePerson] == "":
-			p.askIfSame(r.source, &c.Personal, &known[other].Personal)
+		case p.askIfSame(d, r.source, &people[i], nameOf(&c.Personal)):
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
 			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+

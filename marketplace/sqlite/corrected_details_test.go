@@ -68,7 +68,8 @@ func TestCorrectedLeadNumberFollowsHerRecord(t *testing.T) {
 func TestCorrectedNumberCanBeRemovedFromAnotherTrustsBooking(t *testing.T) {
 	p := newMailing(t)
 	p.listContact(m.ContactChange{Phone: new("07700 900321")})
-	for _, phone := range []string{"07700 900321", "", "07700 900322"} {
+	p.equal(p.stay(p.lead).Phone, "07700 900321")
+	for _, phone := range []string{"", "07700 900322"} {
 		p.do(p.host, m.SetContact{Phone: &phone})
 		p.equal(p.stay(p.lead).Phone, phone)
 		p.equal(p.stay(p.host).Phone, phone)

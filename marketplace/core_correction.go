@@ -31,12 +31,13 @@ type BookingReinstated struct {
 	As      ID `cbor:"3,keyasint"`
 }
 
-// StayCorrected follows the entries with which a lead corrected the nights slept, so that the host is told.
+// StayCorrected follows the entries with which a lead corrected a stay that has begun, so that the host is told.
 type StayCorrected struct {
 	Room    ID   `cbor:"1,keyasint"`
 	Booking ID   `cbor:"2,keyasint"`
 	Mistake bool `cbor:"3,keyasint,omitzero"` // the stay never happened
 	Agreed  bool `cbor:"4,keyasint,omitzero"` // the host already knows
+	Payer   bool `cbor:"5,keyasint,omitzero"` // it is about who pays, instead of the nights
 }
 
 // Record implements [Attached].
@@ -254,6 +255,10 @@ func (f *roomFold) reinstate(e *Entry, fact *BookingReinstated) (Outcome, string
 }
 
 func (b *Booking) correctStay(e *Entry, a Actor, fact *StayCorrected) string {
+	if fact.Payer {
+		b.correctionStep(e, a, "corrected the payment terms")
+		return ""
+	}
 	b.Corrected.Removed = fact.Mistake
 	if !fact.Agreed {
 		b.Corrected.NightsAt = e.Clock.Instant()

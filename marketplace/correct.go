@@ -218,11 +218,16 @@ func (x *correcting) propose(proposal []Draft, err error) error {
 	return nil
 }
 
-func (x *correcting) correctPayer(*Room, *Booking) error {
+func (x *correcting) correctPayer(r *Room, b *Booking) error {
 	if x.Pays == nil {
 		return nil
 	}
-	return x.batch.decide(x.Pays)
+	drafts, err := x.Pays.Decide(x.batch)
+	if len(drafts) > 0 && !b.ArrivedOn.IsZero() {
+		drafts = append(drafts, Draft{Fact: &StayCorrected{Room: r.ID, Booking: b.ID, Payer: true}})
+	}
+	x.batch.take(drafts)
+	return err
 }
 
 func (x *correcting) tellHost(r *Room, b *Booking) error {

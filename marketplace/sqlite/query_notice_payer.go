@@ -18,7 +18,9 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 	}
 	stays, err := collect(ctx, a, `SELECT DISTINCT b.id, b.guest_org, b.starts, b.ends, b.arrived_on, b.accepted_at
 		FROM entry e CROSS JOIN booking b WHERE e.id IN (`+payments+`) AND (e.clock >> 16) / 1000 > ?3
-			AND b.state IN ({booking: accepted, confirmed, arrived}) AND b.accepted_at < (e.clock >> 16) / 1000
+			AND b.booking IN (SELECT booking FROM booking WHERE state IN ({booking: accepted, confirmed, arrived})
+				UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?3 AND left_on > arrived_on)
+			AND (b.left_on = 0 OR b.news_at >= (e.clock >> 16) / 1000) AND b.accepted_at < (e.clock >> 16) / 1000
 			AND (instr(e.body, b.id) OR instr(e.body, CAST(?1 AS BLOB)))`, []any{usual, own, oldest}, func(s *stay) []any {
 		return []any{&s.Booking, &s.GuestOrg, &s.Dates.From, &s.Dates.To, &s.ArrivedOn, &s.agreed}
 	})

@@ -17,7 +17,7 @@ var systemRefusals = refusals{
 	"can set the rent cap": func(s *refusal) { s.no(s.lead, s.capOf(80)).by(s.Founder) },
 	"names a host or a home": func(s *refusal) {
 		policy, row := s.capOf(90), m.ImportRoom{Facts: s.Room(s.room).Facts, Week: 200_00, InHome: true}
-		policy.HomesOnly, row.Facts.Supply = true, m.SupplyTrust
+		policy.HomesOnly, row.Facts.Supply, row.Facts.Import = true, m.SupplyTrust, [16]byte{7}
 		s.do(s.Founder, policy).no(s.Founder, row)
 		row.InHome = false
 		s.may(s.Founder, row)

@@ -119,7 +119,7 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	_, badEmail := marketplace.CheckEmail(email)
 	switch {
 	case c.Facts.Supply != marketplace.SupplyHome:
-		c.Email, c.Phone, c.InHome = email, r.phone(), name != ""
+		c.Email, c.Phone = email, r.phone()
 		return false
 	case erased != "":
 		r.leftOut = erased

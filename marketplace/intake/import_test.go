@@ -72,7 +72,7 @@ func TestImportRooms(t *testing.T) {
 		t.Fatal("the plan changed something")
 	}
 	want := map[int]string{
-		4: "£117.72 a week is over the rent cap for Guildford. The cap is £117.71 a week, which is 90% of an estimated average rent of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023, based on 106 rents). Enter a rent of £117.71 or less. If the cap seems too low for your area, ask your coordinator, who can change it.",
+		4: "£117.72 a week is over the rent cap for Guildford. The cap is £117.71 a week, which is 90% of an estimated average rent of £130.79 (Local Housing Allowance as set on 31 January 2024, from rents up to September 2023, based on 106 rents). Enter a rent of £117.71 or less. If the cap seems too low for your area, ask your coordinator, who can change it. If this room is not in someone’s home, add a column called “Supply” and enter “university” or “trust”.",
 		5: "The rent is missing. Enter the weekly rent in pounds.",
 		7: "The reference Q1 is already used on line 3. Enter a different reference for each room.",
 	}

@@ -187,7 +187,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
 		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum stay (%d). Correct one of them.", f.MinNights, f.MaxNights)
 	}
-	c.InHome = c.Facts.Supply == marketplace.SupplyHome && r.text("supply") != ""
+	c.InHome = r.hostName() != "" || c.Facts.Supply == marketplace.SupplyHome && r.text("supply") != ""
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
 	c.Facts.Features, c.Known = r.features()
 	c.Facts.Household = r.residents()
@@ -344,7 +344,14 @@ func supplyIn(s string) (marketplace.Supply, bool) {
 	return marketplace.SupplyHome, s == "" || homes.MatchString(s)
 }
 
+// residence finds an organisation's building under "Type of home".
+var residence = regexp.MustCompile(`^(university|trust)$|^halls?\b|\b(student|university|staff|trust|hospital) (halls?|accommodation|residences?)\b`)
+
 func (r *reader) supply() marketplace.Supply {
+	if r.text("supply") == "" && r.hostName() == "" && residence.MatchString(written.Fold(r.text("premises"))) {
+		supply, _ := supplyIn(r.text("premises"))
+		return supply
+	}
 	supply, ok := supplyIn(r.text("supply"))
 	if !ok {
 		r.fail("supply", "%q is not a type of accommodation. Enter “home”, “university” or “trust”.", short(r.text("supply")))

@@ -156,6 +156,9 @@ func (p *Proposal) takeBuiltIn(c Change, first bool) {
 	}
 	if updated {
 		p.addSources("From " + p.Cap.From.Long() + ", the built-in estimates apply. " + builtinSource)
+		if slices.Equal(sortedAreas(p.areas), p.Cap.Areas) {
+			p.Cap.Source = builtinSource // no area rests on an earlier source
+		}
 		p.note("In reports of savings, existing bookings keep their earlier average. So does a listed room, until its rent is changed.")
 	}
 }

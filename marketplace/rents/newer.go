@@ -39,7 +39,7 @@ func NewerThan(ref *assets.Reference, versions []marketplace.Cap, today marketpl
 func (n Newer) Words() (title, detail string) {
 	return "Newer average rents are available for the rent cap",
 		fmt.Sprintf("Your cap uses rents up to September 2023. Settle now has estimates for %s. "+
-			"In %s, the cap would change from %s to %s. Nothing changes until you save a new cap.",
+			"In %s, for example, the cap would change from %s to %s. Nothing changes until you save a new cap.",
 			yearTo(n.rentsTo), n.Example.Area, n.Example.Old, n.Example.New.Week())
 }
 

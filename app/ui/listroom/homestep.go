@@ -44,7 +44,10 @@ func newHomeStep(s *screen) *homeStep {
 	areas := listing.AreaOptions(s.desk.Reference(), &s.policy.Cap)
 	h.areas = xwidget.NewSelect("Select an area", areas, func(xwidget.Option) { s.arrange() })
 	h.fHome, h.fArea = xwidget.NewField("Where is the room?", "", h.home), xwidget.NewField("Rental area", "", h.areas)
-	h.homesOnly = listing.HomesOnlyButton(s.desk, s.reloadCap)
+	h.homesOnly = listing.HomesOnlyButton(s.desk, func() {
+		s.policy.HomesOnly = true // at once, because reloading the cap can take a moment
+		s.arrange()
+	})
 	return h
 }
 

@@ -33,7 +33,7 @@ func TestThePageSaysWhatTheRoomIs(t *testing.T) {
 	uitest.Wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. To Royal Surrey County Hospital: journey not checked. GU2, Guildford.",
 		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Available on these nights",
 		"Someone else has requested some of these nights", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
-		"30% of rents in the area were below the Local Housing Allowance of £115.07 a week", "Lock on the door", "Double bed",
+		"30% of rents in the area were below £115.07 a week", "Lock on the door", "Double bed",
 		"2 adults, who speak English and", "Bills, council tax and internet", "Stays of 7 to 90 nights", "No smoking in the house.",
 		"Excluded occupier", "reasonable notice", "Right to rent", "9 November 2026", "The host must check every adult", "Amara Obi", "Royal Surrey NHS Foundation Trust",
 		"You can see the address and phone number once a booking is confirmed.", "Suspend this room")

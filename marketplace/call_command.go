@@ -239,7 +239,7 @@ func (s *CallStatus) readNeed(v View) error {
 				s.over = s.over || a.standsForHome(x) && x.Days == a.Facts.Wanted() && x.Days.Overlaps(s.Nights)
 			}
 		}
-		need = subtractRanges(need, []Range{a.homeDuring(s.Nights)})
+		need = subtractRanges(need, []Range{a.HomeDuring(s.Nights)})
 		for i := 0; i < len(need); {
 			bed, _, err := bedElsewhere(v, id, need[i], ID{})
 			if err != nil {

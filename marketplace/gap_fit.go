@@ -39,7 +39,7 @@ func (p *plan) replacedBeds(s Span) (all []Gap) {
 				nights.To = max(nights.To, min(x.Days.To, b.Dates.To))
 			}
 		}
-		if b.awaited(s) && p.arrival.homeDuring(b.Dates) == b.Dates {
+		if b.awaited(s) && p.arrival.HomeDuring(b.Dates) == b.Dates {
 			nights = b.Dates
 		}
 		if b.awaited(s) && (nights == b.Dates || nights.Nights() > 0 && !p.arrival.ArrangedFor(GapAstray)) {
@@ -95,8 +95,8 @@ func (g *Gap) keepBooking(a *Arrival) []Way {
 			return []Way{{Label: "Keep the booking", Do: Unarrange{Arrival: a.ID, Gap: GapBed, Said: x.Said}}}
 		}
 	}
-	if a.homeDuring(g.Nights) == g.Nights {
-		return []Way{{Label: "Keep the booking", Do: RecordOwnHome{Arrival: a.ID}}}
+	if a.HomeDuring(g.Nights) == g.Nights {
+		return []Way{{Label: "Change the moving date", Do: PlanNextHome{Arrival: a.ID, Home: a.NextHome()}, Open: true}}
 	}
 	return nil
 }
@@ -269,6 +269,9 @@ func (g *Gap) misfitWays(v View, a *Arrival) []Way {
 			dates := Range{b.Dates.From, max(a.ElsewhereFrom(), DateOf(v.Now()))}
 			shorten := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: dates}
 			ways[0] = Way{Label: "Propose the leaving date", Do: shorten, Replaces: b.Dates}
+		case g.Cause == CauseChanged && b.overwritten() != nil:
+			again := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: b.overwritten().Facts.Dates}
+			ways = slices.Insert(ways, 0, Way{Label: "Propose new dates", Do: again, Replaces: b.Dates})
 		case g.Cause.rulesOut() && b.ArrivedOn.IsZero():
 			cancel := CancelBooking{Booking: b.ID, Side: SideGuest, Reason: ReasonPlansChanged}
 			return []Way{findRoom("Find another room", b.Guests(), another.Dates), ways[1], {Label: "Cancel booking", Do: cancel}}

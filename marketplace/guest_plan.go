@@ -97,6 +97,9 @@ func addRun(all []Run, run Run) []Run {
 // agreedRuns decides between beds for the same night. Where the guest has slept comes first, then what the lead has
 // arranged outside Settle, then the firmest booking.
 func (p *GuestPlan) agreedRuns() (all []Run) {
+	if p.arrival == nil {
+		return nil
+	}
 	beds, tonight := p.heldBeds(), p.now.Date()
 	slices.SortStableFunc(beds, func(x, y JourneyBed) int {
 		return cmp.Or(cmp.Compare(y.ArrivedOn, x.ArrivedOn), cmp.Compare(y.State, x.State), cmp.Compare(y.Accepted, x.Accepted))

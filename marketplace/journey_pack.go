@@ -25,9 +25,11 @@ func (p *planner) editsSince(tick *StepTicked) string {
 			all = append(all, what)
 		}
 	}
-	edited, was := &p.log.edited, tick.Told
+	edited, was, missed := &p.log.edited, tick.Told, p.missedEdits()
 	noted := func(pairing ID) bool {
-		return slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool { return h.Pairing == pairing && h.Noted > sent.Instant() })
+		return slices.ContainsFunc(p.pairings, func(h JourneyPairing) bool {
+			return h.Pairing == pairing && (h.Noted > sent.Instant() || missed && h.Noted == sent.Instant())
+		})
 	}
 	add(was.Pickup == p.told.Pickup && noted(was.Pickup), "the driver’s phone number has changed")
 	add(was.Buddy == p.told.Buddy && noted(was.Buddy), "the buddy’s details have changed")
@@ -38,7 +40,7 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(edited.home > sent && was.OwnBed == p.told.OwnBed, "the plans for their own home have changed")
 	add(edited.numbers[TeamLead] > sent && was.Lead == p.told.Lead, "the recruitment lead’s phone number has changed")
 	add(edited.numbers[TeamPastoral] > sent && was.Pastoral == p.told.Pastoral, "the phone number for pastoral support has changed")
-	add(len(all) == 0 && was == p.told && p.missedEdits(), "some details were changed on another computer")
+	add(len(all) == 0 && was == p.told && missed, "some details were changed on another computer")
 	return strings.Join(all, "; ")
 }
 

@@ -57,9 +57,9 @@ func (b *PlannedBed) givenUpForHome() Date {
 	return b.LeftOn
 }
 
-// homeDuring returns those of some nights that the guest's recorded home provides. If a lead seeks a room long after the
+// HomeDuring returns those of some nights that the guest's recorded home provides. If a lead seeks a room long after the
 // guest moved in, that record is probably out of date.
-func (a *Arrival) homeDuring(nights Range) Range {
+func (a *Arrival) HomeDuring(nights Range) Range {
 	h := a.Housing
 	if h.From.IsZero() || nights.From >= max(h.From, a.Facts.Stay().To, h.LostFrom+UsualNights) {
 		return Range{}
@@ -80,7 +80,7 @@ func (a *Arrival) HasOwnHome(open func(Ref) (map[Field]string, error)) (bool, er
 	}), err
 }
 
-// RecordOwnHome records that someone needs no bed beyond any that they have booked, and no next home. Their support
+// RecordOwnHome records that someone needs no bed beyond any that is confirmed, and no next home. Their support
 // continues.
 type RecordOwnHome struct{ Arrival ID }
 
@@ -108,7 +108,9 @@ func (c RecordOwnHome) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
-		home.State, home.From = HomeFound, b.Dates.To
+		if b.State != StateAccepted { // otherwise, a task asks whether the room is still wanted
+			home.State, home.From = HomeFound, b.Dates.To
+		}
 		if b.Dates.To <= from {
 			break
 		}

@@ -56,8 +56,28 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 		words := "They have somewhere else to live from " + from.Long() + "."
 		all = append(all, Objection{Cause: CauseLeaving, Words: words, key: "leaving " + from.String()})
 	}
+	if c := b.overwritten(); c != nil {
+		words := "2 changes of dates were agreed on different computers. The booking has the older one (" + b.Dates.String() +
+			"). The newer one was " + c.Facts.Dates.String() + ". Ask the host which is right."
+		all = append(all, Objection{Cause: CauseChanged, Words: words, key: "change " + c.ID.String()})
+	}
 	all = append(all, b.resignation(v)...)
 	return unaccepted(v, b.ID, b.Facts.GuestOrg, b.Guests(), slices.Compact(all))
+}
+
+// overwritten returns the newest change of dates, if an older one reached the calendar after it.
+func (b *Booking) overwritten() (newest *BookingChange) {
+	hasOlder := false
+	for i, c := range b.Changes {
+		switch {
+		case c.State != ChangeInEffect || !c.RentFrom.IsZero():
+		case c.Facts.Dates == b.Dates:
+			hasOlder, newest = true, nil
+		case hasOlder:
+			newest = &b.Changes[i]
+		}
+	}
+	return newest
 }
 
 // resignation objects to a stay whose only guest has left their trust. In a shared room, that is a [GapClosed].

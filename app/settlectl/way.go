@@ -173,9 +173,10 @@ func commandLine(c marketplace.Command) string {
 		return words("team", short(c.Arrival), "--"+c.Role.String(), "PERSON")
 	case marketplace.RecordAnswers:
 		return words("answers", short(c.Arrival), "--buddy YES_OR_NO --contact HOW")
-	case marketplace.RecordOwnHome:
-		return words("journey home", short(c.Arrival), "--own")
 	case marketplace.PlanNextHome:
+		if !c.Home.From.IsZero() {
+			return words("journey home", short(c.Arrival), "--state STATE --from DATE")
+		}
 		return words("journey home", short(c.Arrival), "--state STATE")
 	case marketplace.LogContact:
 		return words("pair contact", short(c.Pairing), "--how", c.How.String())

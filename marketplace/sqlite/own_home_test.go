@@ -1,7 +1,6 @@
 package sqlite_test
 
 import (
-	"slices"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -115,9 +114,12 @@ var ownHomes = map[string]func(*plan){
 		p.needsBed(-2, 26)
 	},
 	"a room that her own home replaces is a task": func(p *plan) {
-		p.nextHome(m.HomeFound, p.dates.From)
+		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})
+		p.do(p.host, m.AcceptBooking{Booking: p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})})
+		p.do(p.lead, m.RecordOwnHome{Arrival: p.guest})
 		ways := p.reads(p.lead, "is still booked")
-		p.do(p.lead, ways[slices.IndexFunc(ways, func(w m.Way) bool { return w.Label == "Keep the booking" })].Do)
+		p.equal(ways[0].Label+", "+ways[1].Label, "Cancel booking, Change the moving date")
+		p.nextHome(m.HomeFound, p.dates.To)
 		p.equal(p.page(p.lead).BedGap, m.Gap{})
 	},
 }

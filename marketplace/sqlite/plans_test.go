@@ -206,6 +206,22 @@ var plans = map[string]func(*plan){
 		p.reads(p.lead, "is still confirmed")
 		p.reads(p.host, "If this is wrong, open the booking")
 	},
+	"older dates that overwrite newer ones are a task": func(p *plan) {
+		laptop, longer := p.anotherLaptop(), m.Range{From: p.dates.From, To: p.dates.To + 7}
+		colleague := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", m.RoleLead)
+		agree := m.AnswerChange{Booking: p.booking, Agree: true}
+		evenAll(p.t, p.founder, colleague, laptop)
+		p.do(colleague, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})
+		even(p.t, colleague, laptop)
+		p.do(laptop, agree)
+		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: longer})
+		p.do(p.host, agree)
+		p.hearFrom(laptop)
+		p.do(p.lead, p.reads(p.lead, "The newer one was "+longer.String())[0].Do)
+		p.do(p.host, agree)
+		p.equal(p.stay(p.lead).Dates, longer)
+		p.equal(p.page(p.lead).BedGap, m.Gap{})
+	},
 	"nights that were blocked offline are a task at every stage, until the room is kept": func(p *plan) {
 		laptop := p.anotherLaptop()
 		p.do(p.lead, m.CancelBooking{Booking: p.booking, Reason: m.ReasonOther})

@@ -29,6 +29,7 @@ const (
 
 	misfitColumns = `SELECT b.id, v.id, b.room_changed OR b.site <> v.site OR b.guest_org <> v.org
 		OR r.state IN ({room: retired, suspended}) OR r.host_left
+		OR (SELECT count(*) FROM change c WHERE c.booking = b.booking) > 1
 		OR v.elsewhere > b.starts AND v.elsewhere < b.ends OR ` + isBlocked + ` OR ifnull((
 			SELECT h.lodger_limit < (SELECT sum(guests) FROM room WHERE home = h.id)
 				AND EXISTS (SELECT 1 FROM entry WHERE aggregate = h.home AND id <> h.last_entry)

@@ -130,7 +130,7 @@ func (s *screen) askLeaving() {
 func (s *screen) askOwnHome() {
 	s.desk.Ask(ui.Question{
 		Title: "Does " + name(s.detail) + " have their own home?", Verb: "Record own home", Keep: "Not now",
-		Body: "Settle will stop asking for a bed or a next home. Any bookings, volunteers and journey steps will continue.",
+		Body: "Settle will stop asking for a bed or a next home. Any confirmed bookings, volunteers and journey steps will continue.",
 	}, func() {
 		s.desk.Act(marketplace.RecordOwnHome{Arrival: s.detail.Arrival}, "Their own home has been recorded.", nil)
 	})

@@ -42,6 +42,12 @@ func TestOnlySomeCautionsHoldABookingBack(t *testing.T) {
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.Read), "has not been approved")
 }
 
+func TestAGuestWithTheirOwnHomeMayNotNeedTheRoom(t *testing.T) {
+	s := newScene(t, m.RoleHost)
+	s.lead.Do(m.RecordOwnHome{Arrival: s.guest})
+	expect.Contains(t, read(s.lead.View(), s.confirm, caution.Acknowledge), "has their own home")
+}
+
 func TestAHostNeverGetsALeadsCautions(t *testing.T) {
 	s := newScene(t, m.RoleHost)
 	expect.Equal(t, read(s.host.View(), s.confirm, caution.Read), "")

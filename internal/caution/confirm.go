@@ -22,6 +22,11 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 		return err
 	}
 	c.guests = plural.And(names)
+	for _, guest := range b.Guests() {
+		if a, err := c.Arrival(guest); err == nil && a.HomeDuring(b.Dates) == b.Dates {
+			c.add(Acknowledge, "A guest on this booking has their own home for all these nights. Check that they still need the room.")
+		}
+	}
 	return errors.Join(c.otherBookings(b, drafts), c.suitability(r, b), c.letting(r, len(drafts) == 0))
 }
 

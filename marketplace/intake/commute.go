@@ -22,9 +22,9 @@ var journeyParts = []Column{
 }
 
 var (
-	// journeyHeading captures the destination in "Minutes to Exmouth Hospital".
-	journeyHeading = regexp.MustCompile(`(?i)^(?:(?:journey|commute|travel[ _]time|travel[ _]minutes)(?:[ _](?:time|minutes|mins))?|` +
-		`(?:(?:journey|commute|travel)(?: time)?|minutes|mins|time|getting)[ _]to[ _](.+?))(?: without a car)?[?:]?$`)
+	// journeyHeading captures the destination in a folded heading: "minutes to exmouth hospital".
+	journeyHeading = regexp.MustCompile(`^(?:(?:journey|commute|travel time|travel minutes)(?: (?:time|minutes|mins))?|` +
+		`(?:(?:journey|commute|travel)(?: time)?|minutes|mins|time|getting) to (.+?))(?: without a car)?$`)
 	anyWorkplace = regexp.MustCompile(`(?i)^(the )?(nearest )?(hospital|work|workplace)?$`)
 	notACommute  = regexp.MustCompile(`(?i)by car|\(car|driv|\b(miles|km|hours|hrs|station|stop|shops?|town|airport|call|contact)\b`)
 )
@@ -33,7 +33,7 @@ var (
 func (m Mapping) addJourneys(t *Table, points []float64) {
 	key, found := journeyColumn.Field, 0
 	for i, heading := range t.Header {
-		if !journeyHeading.MatchString(strings.TrimSpace(unbracketed(heading))) || notACommute.MatchString(heading) {
+		if !journeyHeading.MatchString(t.ungrouped(i)) || notACommute.MatchString(heading) {
 			continue
 		}
 		maps.DeleteFunc(m, func(_ string, column int) bool { return column == i })
@@ -99,9 +99,11 @@ func (r *reader) commute(key, said, employer string) (marketplace.Commute, bool)
 
 // destination returns the workplace that the heading or the row names, if any.
 func (r *reader) destination(key string) string {
-	found := journeyHeading.FindStringSubmatch(strings.TrimSpace(unbracketed(r.heading(key))))
-	if found != nil && !anyWorkplace.MatchString(found[1]) {
-		return found[1]
+	if i, ok := r.column(key); ok {
+		found := journeyHeading.FindStringSubmatch(r.t.ungrouped(i))
+		if found != nil && !anyWorkplace.MatchString(found[1]) {
+			return found[1]
+		}
 	}
 	if strings.EqualFold(r.heading("host_org"), "hospital") {
 		return cmp.Or(r.answer("journey_to"), r.answer("host_org"))

@@ -194,6 +194,9 @@ func (s *screener) unknownStatus(r *Row) string {
 		if role < rowStatus || r.Cells[i] == "" || r.markup.StrikeOf(i) == spreadsheet.WhollyStruck {
 			continue
 		}
+		if s.read.Columns[i].Field == availabilityColumn.Field { // its words are kept for the leads
+			continue
+		}
 		said := written.Fold(clip(r.Cells[i], maxHeading))
 		words := strings.Fields(said)
 		known := len(words) > 0 && !slices.ContainsFunc(words, func(w string) bool { return !ordinaryStatusWords[w] })

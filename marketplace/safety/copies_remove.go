@@ -1,7 +1,6 @@
 package safety
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -115,9 +114,8 @@ func (c RemoveComputers) Decide(v marketplace.View) ([]marketplace.Draft, error)
 		theirs := d.copiesOfAll(stops)
 		switch {
 		case !d.isCoordinator():
-			instead := d.oversight()
 			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can remove the computers of someone "+
-				"who is stopped. %s", cmp.Or(instead.Appoint, "Ask "+cmp.Or(instead.Ask, "your coordinator")+"."))
+				"who is stopped. %s", d.askCoordinator())
 		case len(stops) == 0:
 			return nil, notStopped()
 		case !theirs.stillReceive():

@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -31,6 +32,12 @@ func (d *desk) oversight() (o safetyrows.Oversight) {
 	}
 	o.Appoint = "Once any guests are safe, " + d.howToAppoint(covered)
 	return o
+}
+
+// askCoordinator ends the refusal of something that only a coordinator may do about a stop.
+func (d *desk) askCoordinator() string {
+	o := d.oversight()
+	return cmp.Or(o.Appoint, "Ask "+cmp.Or(o.Ask, "your coordinator")+".")
 }
 
 func (d *desk) howToAppoint(covered []marketplace.ID) string {

@@ -286,6 +286,7 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 		b := Briefing{Emergency: d.emergency(m.org)}
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
+		readers := "the coordinators and the recruitment leads"
 		switch able := d.ableReaders(m.org, m.hidden); {
 		case len(d.readersFor(m.org, m.hidden)) == 0:
 			b.Warning = d.nobodyCanRead(&m)
@@ -293,12 +294,13 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 			b.Warning = "Nobody can read this report until they update Settle. " + d.guardianAdvice(&m)
 		case !slices.ContainsFunc(able, isCoordinator):
 			b.Warning = "No coordinator can read this report. " + d.guardianAdvice(&m)
+			readers = "the recruitment leads"
 			fallthrough
 		default:
-			b.Readers = fmt.Sprintf("Only the coordinators and the recruitment leads at %s can read this report. "+
-				"It is hidden from the host or volunteer involved, even if they are a lead.", marketplace.OrgLabel(m.org))
+			b.Readers = fmt.Sprintf("Only %s at %s can read this report. "+
+				"It is hidden from the host or volunteer involved, even if they are a lead.", readers, marketplace.OrgLabel(m.org))
 			if m.party == d.me.Person {
-				b.Readers = fmt.Sprintf("Only the coordinators and the recruitment leads at %s can read this report.", marketplace.OrgLabel(m.org))
+				b.Readers = fmt.Sprintf("Only %s at %s can read this report.", readers, marketplace.OrgLabel(m.org))
 				if !m.pairing.IsZero() {
 					b.Readers += " It is hidden from your colleague’s host."
 				}

@@ -222,7 +222,7 @@ func (c ResumePlacements) Decide(v marketplace.View) ([]marketplace.Draft, error
 		}
 		switch {
 		case !d.isCoordinator():
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can resume placements. Ask your coordinator.")
+			return marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator can resume placements. %s", d.askCoordinator())
 		case d.merges().Kept(subject) == d.me.Person: // whether or not they are stopped
 			return marketplace.Errorf(marketplace.NotAllowed, "You cannot resume placements with yourself. "+
 				"Only another coordinator can do this.")

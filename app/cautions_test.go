@@ -205,6 +205,11 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			p.do(m.AcceptBooking{Booking: rival, Via: m.ViaPhone})
 			return confirm
 		}},
+		"confirm after an earlier flight": {toConfirm, "The guest lands on 7 March", func(p *placing) m.Command {
+			confirm := p.secondAccepts()
+			p.lands(placingNights.From - 3)
+			return confirm
+		}},
 		"request for a reported guest": {toRequest, "Speak to a coordinator", func(p *placing) m.Command {
 			p.reportGuest()
 			return p.request(p.second)

@@ -30,7 +30,7 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 			return err
 		}
 		unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
-		doubts, err := r.CautionsAbout(c.View, unsent, fit.NeverSuggest|fit.Warn)
+		doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
 		c.add(Read, doubts...)
 		return errors.Join(err, c.letting(r, false))
 	}
@@ -40,7 +40,7 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 // letting adds the host's approval and the kind of tenancy. A host who is also a lead is not told about their own
 // approval, and a refusal already says if it is required.
 func (c *checker) letting(r *marketplace.Room, refused bool) error {
-	clearance, err := r.Clearance(c.View)
+	clearance, err := r.Clearance(c)
 	if r.HostPerson() != c.Actor().Person && !(refused && clearance.Barred()) {
 		c.add(Read, clearance.Warning())
 	}
@@ -55,7 +55,7 @@ func (c *checker) proposing(drafts []marketplace.Draft) error {
 			if err != nil {
 				return err
 			}
-			c.newDates(r, b, change.Dates)
+			return c.newDates(r, b, change.Dates)
 		}
 	}
 	return nil
@@ -66,14 +66,18 @@ func (c *checker) answering(answer marketplace.AnswerChange) error {
 	if err != nil {
 		return err
 	}
-	if change, ok := b.OpenChange(marketplace.InstantOf(c.Now())); ok && answer.Agree {
-		c.newDates(r, b, change.Facts.Dates)
+	if change, ok := b.OpenChange(c.now()); ok && answer.Agree {
+		return c.newDates(r, b, change.Facts.Dates)
 	}
 	return nil
 }
 
 // newDates is read by hosts as well as leads.
-func (c *checker) newDates(r *marketplace.Room, b *marketplace.Booking, dates marketplace.Range) {
+func (c *checker) newDates(r *marketplace.Room, b *marketplace.Booking, dates marketplace.Range) error {
 	booked := marketplace.BookingDetail{BookingRow: marketplace.BookingRow{Dates: b.Dates}, CheckedUntil: r.CheckedUntil}
 	c.add(Read, booked.ExtensionWarning(dates, c.today()))
+	if _, leads := r.Sides(c.System(), b, c.Actor(), c.today()); !leads {
+		return nil
+	}
+	return c.changedNights(b, dates)
 }

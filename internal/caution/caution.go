@@ -41,25 +41,7 @@ func ruleFor(command marketplace.Command) rule {
 	return nil
 }
 
-// checker collects the cautions of one command.
-type checker struct {
-	marketplace.View
-	found  List
-	guests string // their names, once a rule has read them
-}
-
-func (c *checker) add(level Level, sentences ...string) {
-	for _, text := range sentences {
-		caution := Caution{Level: level, Text: text, Guests: c.guests}
-		if text != "" && !slices.Contains(c.found, caution) {
-			c.found = append(c.found, caution)
-		}
-	}
-}
-
-func (c *checker) today() marketplace.Date { return marketplace.DateOf(c.Now()) }
-
-const unchecked = "Settle could not check whether this room meets the guest’s needs. Check this yourself before you continue."
+const unchecked = "Settle could not check for warnings, such as whether a room meets a guest’s needs. Check the details yourself before you continue."
 
 // Before returns what the view's actor has still to read before a command, and its refusal if it would be refused.
 // A failure to read is itself a caution, so that it neither blocks the command nor passes for "nothing to check".
@@ -81,12 +63,12 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 	if check == nil {
 		return nil, nil
 	}
-	drafts, err := command.Decide(v)
+	c := newChecker(v)
+	drafts, err := command.Decide(c)
 	if _, refused := errors.AsType[*marketplace.Error](err); refused {
 		refusal, err = err, nil
 	}
-	c := checker{View: v}
-	if err != nil || check(&c, drafts) != nil {
+	if err != nil || check(c, drafts) != nil {
 		c.add(CheckFirst, unchecked)
 	}
 	slices.SortStableFunc(c.found, func(a, b Caution) int { return int(b.Level - a.Level) })

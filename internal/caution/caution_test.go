@@ -112,6 +112,19 @@ func TestASearchThatHasBeenOvertakenIsCheckedFirst(t *testing.T) {
 	expect.Contains(t, read(s.lead.View(), s.confirm, caution.CheckFirst), "accepted different dates")
 }
 
+func TestOnlyALeadHearsWhatNewDatesDoToThePlan(t *testing.T) {
+	s := newScene(t, m.RoleHost)
+	s.lead.Do(s.confirm)
+	shorten := m.ProposeChange{Booking: s.confirm.Booking, Dates: s.Stay(35, 15)}
+	expect.Contains(t, read(s.lead.View(), shorten, caution.Read), "no bed from "+s.Stay(50, 13).String())
+	expect.Equal(t, read(s.host.View(), shorten, caution.Read), "")
+
+	s.lead.Do(m.PlanNextHome{Arrival: s.guest, Home: m.NextHome{State: m.HomeFound, From: shorten.Dates.To}})
+	expect.Equal(t, read(s.lead.View(), shorten, caution.Read), "")
+	extend := m.ProposeChange{Booking: s.confirm.Booking, Dates: s.Stay(35, 40)}
+	expect.Contains(t, read(s.lead.View(), extend, caution.Read), "their own home")
+}
+
 type unreadable struct{ m.View }
 
 func (unreadable) Opened(m.Ref) (map[m.Field]string, error) { return nil, errors.New("disk error") }

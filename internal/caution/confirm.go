@@ -17,7 +17,7 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 	if _, leads := r.Sides(c.System(), b, c.Actor(), c.today()); !leads {
 		return nil
 	}
-	names, err := b.CurrentNames(c.View)
+	names, err := b.CurrentNames(c)
 	if err != nil {
 		return err
 	}
@@ -31,28 +31,22 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 }
 
 func (c *checker) suitability(r *marketplace.Room, b *marketplace.Booking) error {
-	doubts, err := r.Cautions(c.View, b)
+	doubts, err := r.Cautions(c, b)
 	if err != nil {
 		return err
 	}
 	c.add(CheckFirst, doubts...)
-	notes, err := r.CautionsAbout(c.View, b, fit.Warn&^(fit.Cautioning|fit.Clearance))
+	notes, err := r.CautionsAbout(c, b, fit.Warn&^(fit.Cautioning|fit.Clearance))
 	if err != nil {
 		return err
 	}
 	c.add(Read, notes...)
-	needs, err := b.NeedsNow(c.View)
+	needs, err := b.NeedsNow(c)
 	c.add(Read, needs.Question(&r.Facts), r.Facts.Lacks().Warning())
 	return err
 }
 
-// Index is the part of a store's [marketplace.HelpIndex] that finds rival bookings.
-type Index interface {
-	// AcceptedFor returns a guest's bookings that are waiting to be confirmed and have some of the nights.
-	AcceptedFor(guest marketplace.ID, nights marketplace.Range) ([]marketplace.ID, error)
-}
-
-// otherBookings says what confirming means for the guest's other rooms.
+// otherBookings says what confirming means for the guest's other rooms and nights.
 func (c *checker) otherBookings(b *marketplace.Booking, drafts []marketplace.Draft) error {
 	explained, err := c.search(b)
 	if err != nil {
@@ -65,20 +59,16 @@ func (c *checker) otherBookings(b *marketplace.Booking, drafts []marketplace.Dra
 				"Its host will see that the guest has another room.")
 		}
 	}
-	index, ok := marketplace.HelpIndexOf(c.View).(Index)
-	if !ok {
-		return nil
+	isRival := func(other marketplace.PlannedBed) bool {
+		waiting := other.State == marketplace.StateAccepted && other.Deadline >= c.now()
+		return waiting && other.Booking != b.ID && other.Dates.Overlaps(b.Dates) && !slices.Contains(explained, other.Booking)
 	}
-	for _, guest := range b.Guests() {
-		accepted, err := index.AcceptedFor(guest, b.Dates)
-		if err != nil {
-			return err
-		}
-		if slices.ContainsFunc(accepted, func(id marketplace.ID) bool { return id != b.ID && !slices.Contains(explained, id) }) {
+	return c.eachPlan(b, func(a *marketplace.Arrival, beds []marketplace.PlannedBed) {
+		if slices.ContainsFunc(beds, isRival) {
 			c.add(Acknowledge, "Another host has also accepted this guest for these nights. Only confirm one of the bookings.")
 		}
-	}
-	return nil
+		c.movedLanding(b, a, beds)
+	})
 }
 
 // search says what has changed since a search for a bed sent the request. It returns the search's other acceptances.
@@ -87,7 +77,7 @@ func (c *checker) search(b *marketplace.Booking) (spare []marketplace.ID, _ erro
 	if err != nil || len(a.Calls) == 0 {
 		return nil, err
 	}
-	calls, err := a.CallsAt(c.View)
+	calls, err := a.CallsAt(c)
 	if err != nil {
 		return nil, err
 	}
@@ -98,7 +88,7 @@ func (c *checker) search(b *marketplace.Booking) (spare []marketplace.ID, _ erro
 			continue
 		}
 		for _, x := range s.Requests {
-			if x.Booking.ID != b.ID && x.Booking.StateAt(marketplace.InstantOf(c.Now())) == marketplace.StateAccepted {
+			if x.Booking.ID != b.ID && x.Booking.StateAt(c.now()) == marketplace.StateAccepted {
 				spare = append(spare, x.Booking.ID)
 				c.add(CheckFirst, "2 hosts have accepted. When you confirm one booking, the other will be cancelled.")
 			}

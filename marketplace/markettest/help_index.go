@@ -145,10 +145,15 @@ func (x helpIndex) Searching() ([]marketplace.ID, error) {
 
 func (helpIndex) Reference() (*assets.Reference, error) { return assets.Builtin() }
 
-func (x helpIndex) AcceptedFor(guest marketplace.ID, nights marketplace.Range) (all []marketplace.ID, _ error) {
+func (x helpIndex) BedsOf(guest marketplace.ID) (all []marketplace.PlannedBed, _ error) {
+	v := x.d.View()
 	for id, b := range x.r.stays[guest] {
-		if b.StateAt(x.d.world.Instant()) == marketplace.StateAccepted && b.Dates.Overlaps(nights) && b.Left(guest) == nil {
-			all = append(all, id)
+		room, err := v.RoomOfBooking(id)
+		if err != nil {
+			return nil, err
+		}
+		if b.Left(guest) == nil {
+			all = append(all, room.BedOf(v.System(), b))
 		}
 	}
 	return all, nil

@@ -243,11 +243,13 @@ func bookedElsewhere(ctx context.Context, q querier, now marketplace.Instant, ar
 	return id, err
 }
 
-// AcceptedFor implements caution.Index.
-func (x helpIndex) AcceptedFor(guest marketplace.ID, nights marketplace.Range) ([]marketplace.ID, error) {
-	return x.a.ids(x.ctx, `SELECT b.id FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
-		WHERE p.arrival = ? AND p.left_on IS NULL AND b.starts < ? AND b.ends > ? AND `+bookingStateAt+` = {booking: accepted}`,
-		guest, nights.To, nights.From, x.a.now)
+// BedsOf implements caution.Index.
+func (x helpIndex) BedsOf(guest marketplace.ID) (all []marketplace.PlannedBed, _ error) {
+	beds, err := x.a.journeyBeds(x.ctx, guest)
+	for _, b := range beds[guest] {
+		all = append(all, b.PlannedBed)
+	}
+	return all, err
 }
 
 // roomOfBooking returns the room that a booking belongs to; zero when it is not here.

@@ -1,0 +1,65 @@
+package caution
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Index is the part of a store's [marketplace.HelpIndex] that finds a guest's bookings.
+type Index interface {
+	BedsOf(guest marketplace.ID) ([]marketplace.PlannedBed, error)
+}
+
+// eachPlan calls check with each guest of a booking and all their beds.
+func (c *checker) eachPlan(b *marketplace.Booking, check func(*marketplace.Arrival, []marketplace.PlannedBed)) error {
+	index, ok := marketplace.HelpIndexOf(c).(Index)
+	if !ok {
+		return nil
+	}
+	for _, guest := range b.Guests() {
+		a, err := c.Arrival(guest)
+		if err != nil {
+			return err
+		}
+		beds, err := index.BedsOf(guest)
+		if err != nil {
+			return err
+		}
+		check(a, beds)
+	}
+	return nil
+}
+
+func (c *checker) gaps(a *marketplace.Arrival, beds []marketplace.PlannedBed) []marketplace.Gap {
+	return slices.DeleteFunc(marketplace.GapsOf(a, beds, nil), func(g marketplace.Gap) bool { return !g.Holds.Has(c.now()) })
+}
+
+// movedLanding warns of a booking that no longer matches the flight.
+func (c *checker) movedLanding(b *marketplace.Booking, a *marketplace.Arrival, beds []marketplace.PlannedBed) {
+	for _, g := range c.gaps(a, beds) {
+		if g.About == b.ID && g.Cause == marketplace.CauseMoved {
+			c.add(Acknowledge, "The guest lands on "+a.Facts.At.Date().Long()+", and this booking does not match the nights that they need. "+
+				"Change its dates, or arrange any other nights separately.")
+		}
+	}
+}
+
+// changedNights tells a lead what new dates would do to the guests' plans.
+func (c *checker) changedNights(b *marketplace.Booking, dates marketplace.Range) error {
+	return c.eachPlan(b, func(a *marketplace.Arrival, beds []marketplace.PlannedBed) {
+		for i := range beds {
+			if beds[i].Booking == b.ID {
+				beds[i].Dates = dates
+			}
+		}
+		for _, g := range c.gaps(a, beds) {
+			if nights := g.Ahead(c.today()); g.Kind == marketplace.GapBed && nights.Overlaps(b.Dates) && !nights.Overlaps(dates) {
+				c.add(Read, "With these dates, the guest will have no bed from "+nights.String()+".")
+			}
+		}
+		if home := a.HomeDuring(dates); home.Nights() > 0 && dates.To > b.Dates.To {
+			c.add(Read, "The guest has their own home from "+home.From.Long()+". Check that they need the extra nights.")
+		}
+	})
+}

@@ -86,9 +86,17 @@ func (s *System) Undated() []Removal {
 // Recovered returns the changes of roles that the recovery file made.
 func (s *System) Recovered() []Removal {
 	return slices.DeleteFunc(slices.Clone(s.removals), func(r Removal) bool {
-		by := s.Devices[r.Ref.Device]
-		return r.Person.IsZero() || by == nil || !by.Root
+		return r.Person.IsZero() || !s.IsRecovery(r.Ref.Device)
 	})
+}
+
+// IsRecovery reports whether a device is the temporary one that the recovery file uses, rather than a computer that was
+// restored with it. It has the name of some registrar, who need not have had anything to do with it.
+func (s *System) IsRecovery(device DeviceID) bool {
+	const mostEntries = 4 // joining, one action with its date, and removing itself
+	d := s.Devices[device]
+	return d != nil && d.Root && d.Revoked && d.LastGood <= mostEntries &&
+		slices.ContainsFunc(s.removals, func(r Removal) bool { return r.Device == device && r.Ref.Device == device })
 }
 
 // Follows returns the system entries that a new entry with this fact must follow in fold order: those that it changes

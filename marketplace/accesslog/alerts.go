@@ -106,7 +106,7 @@ func (f *finder) isNews(r accessrows.Row) bool {
 // isMine reports whether the user clearly wrote an entry: on a computer that is older than this one, or that this one
 // invited. Anybody could be at another computer in their name.
 func (f *finder) isMine(r accessrows.Row) bool {
-	if f.owner(r.Ref.Device) != f.me.Person || f.isRecovery(r.Ref.Device) {
+	if f.owner(r.Ref.Device) != f.me.Person || f.sys.IsRecovery(r.Ref.Device) {
 		return false
 	}
 	keys := f.lineage(r.Ref.Device)

@@ -41,7 +41,7 @@ func (f *finder) findAppointments() {
 		switch fact := r.Fact.(type) {
 		case *marketplace.MemberRoles:
 			// Another task reports the use of the recovery file.
-			if fact.Person == f.me.Person || !f.isNews(r) || f.isMine(r) || f.isRecovery(r.Ref.Device) || !f.counts(r, managers) {
+			if fact.Person == f.me.Person || !f.isNews(r) || f.isMine(r) || f.sys.IsRecovery(r.Ref.Device) || !f.counts(r, managers) {
 				continue
 			}
 			g := grant{Row: r, person: fact.Person, by: r.Ref.Device, was: f.postBefore(fact.Person, r.Clock), to: post{org: fact.Org, roles: fact.Roles}}

@@ -34,7 +34,7 @@ func (f *finder) findComputers(upgraded marketplace.Clock) {
 
 // isUnexpected reports whether the user must hear of a computer in their name.
 func (f *finder) isUnexpected(r accessrows.Row, j *marketplace.MemberJoined, upgraded marketplace.Clock) bool {
-	if f.isRecovery(r.Ref.Device) || f.isHere(j.Invitation.Device) {
+	if f.sys.IsRecovery(r.Ref.Device) || f.isHere(j.Invitation.Device) {
 		return false
 	}
 	if r.Clock > f.began.Clock {
@@ -88,7 +88,7 @@ func (f *finder) findOwnRoles() {
 	for _, r := range f.rows {
 		m, ok := r.Fact.(*marketplace.MemberRoles)
 		// The recovery file only changes the roles of the person who uses it.
-		if ok && m.Person == f.me.Person && f.isNews(r) && !f.isMine(r) && !f.isRecovery(r.Ref.Device) && f.counts(r, managers) {
+		if ok && m.Person == f.me.Person && f.isNews(r) && !f.isMine(r) && !f.sys.IsRecovery(r.Ref.Device) && f.counts(r, managers) {
 			changes = append(changes, r)
 		}
 	}

@@ -22,7 +22,7 @@ func (w *logWriter) add(r accessrows.Row, kind Kind, about marketplace.ID, what 
 	if r.Void {
 		e.What += ". This no longer has any effect"
 	}
-	if !w.isRecovery(r.Ref.Device) {
+	if !w.sys.IsRecovery(r.Ref.Device) {
 		e.ByID = w.owner(r.Ref.Device)
 		e.By = w.name(e.ByID)
 		w.involve(&e, w.postBefore(e.ByID, r.Clock).org)
@@ -104,7 +104,7 @@ func (w *logWriter) addJoin(r accessrows.Row, j *marketplace.MemberJoined) {
 	owner, computer := w.owner(r.Ref.Device), "computer "+computerID(r.Ref.Device)
 	switch {
 	case owner.IsZero():
-	case w.isRecovery(r.Ref.Device):
+	case w.sys.IsRecovery(r.Ref.Device):
 		w.add(r, kindComputer, marketplace.ID{}, "Was used to change access")
 	case j.Proof == marketplace.ProofRoot:
 		w.add(r, kindComputer, owner, "Added "+computer+" using the recovery file")
@@ -117,7 +117,7 @@ func (w *logWriter) addJoin(r accessrows.Row, j *marketplace.MemberJoined) {
 }
 
 func (w *logWriter) addRemoval(r accessrows.Row, device marketplace.DeviceID, reason marketplace.Reason) {
-	if !w.isRecovery(device) {
+	if !w.sys.IsRecovery(device) {
 		why := when(reason != 0, " ("+strings.ToLower(reason.Label())+")")
 		w.add(r, kindComputer, w.owner(device), "Removed computer "+computerID(device)+why)
 	}
@@ -125,7 +125,7 @@ func (w *logWriter) addRemoval(r accessrows.Row, device marketplace.DeviceID, re
 
 func (w *logWriter) addRoles(r accessrows.Row, f *marketplace.MemberRoles) {
 	was, now := w.postBefore(f.Person, r.Clock), post{org: f.Org, roles: f.Roles}
-	own := when(w.owner(r.Ref.Device) == f.Person && !w.isRecovery(r.Ref.Device), "their own ")
+	own := when(w.owner(r.Ref.Device) == f.Person && !w.sys.IsRecovery(r.Ref.Device), "their own ")
 	e := w.add(r, kindRole, f.Person, "Changed "+own+"roles from "+w.postWords(was)+" to "+w.postWords(now))
 	w.involve(e, f.Org)
 	if (was.roles ^ now.roles).Has(marketplace.RoleGuardian) || now.roles.Has(marketplace.RoleGuardian) && was.org != now.org {

@@ -141,15 +141,6 @@ func (h *history) invitee(invitation marketplace.Ref) marketplace.ID {
 	return marketplace.PersonOf(invitation)
 }
 
-// isRecovery reports whether a device is the temporary one that the recovery file uses. It has the name of some registrar,
-// who need not have had anything to do with it.
-func (h *history) isRecovery(device marketplace.DeviceID) bool {
-	const mostEntries = 4 // joining, one action with its date, and removing itself
-	d := h.sys.Devices[device]
-	return d != nil && d.Root && d.Revoked && d.LastGood <= mostEntries &&
-		slices.ContainsFunc(h.sys.Removals(), func(r marketplace.Removal) bool { return r.Device == device && r.Ref.Device == device })
-}
-
 func (h *history) isActive(device marketplace.DeviceID) bool {
 	_, active := h.sys.ActorOf(device)
 	return active

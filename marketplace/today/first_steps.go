@@ -65,7 +65,7 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 	offer(coordinates && len(r.sys.Caps) <= capsAtSetup && !done.Bookings, StepCap,
 		"Check the rent cap", "Hosts cannot charge more than the cap. Check that the amount is right for your area.")
 	offer(backUp, StepBackup, "Make a backup",
-		"Your records are only on this computer. Save a copy somewhere else, and keep the recovery file separately.")
+		"Your records are only on this computer. Save a copy somewhere else.")
 	usesFolder := r.rows.Delivery.Folder != ""
 	unconnected := has(marketplace.RoleRegistrar) && (alone || !r.sys.Rehearsal) && len(r.sys.NamedNodes(r.today)) == 0
 	offer(unconnected && !usesFolder && !r.rows.Delivery.Networked, StepFolder, "Share changes with your colleagues",

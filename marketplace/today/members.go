@@ -78,7 +78,7 @@ func (r *reader) findRemovedRegistrars() {
 		}
 		how := fmt.Sprintf("computer %s, which belongs to %s. If that computer was stolen, remove it and enter the date it "+
 			"went missing. This will undo all changes made on it since that date.", shortID(by), r.ownerName(by))
-		if d := r.sys.Devices[by]; d != nil && d.Root && d.Revoked {
+		if r.sys.IsRecovery(by) {
 			how = "the recovery file. If nobody in your team did this, someone else has the file."
 		}
 		r.addWorded(task{kind: marketplace.TaskRegistrarRemoved, about: was.Person}, text{

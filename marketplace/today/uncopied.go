@@ -42,7 +42,8 @@ func (r *reader) findBackupTasks() {
 		r.addWorded(task{kind: taskRemoveOld, about: r.me.Person}, text{
 			title: "Remove your old computer if you no longer use it",
 			detail: "You restored a backup from computer " + shortID(key) + ", which still has access. " +
-				"If someone else may have used it, remove it in People instead, and enter the date it was lost.",
+				"If you share with colleagues, get their latest changes first. " +
+				"If someone else may have used that computer, remove it in People instead, and enter the date it was lost.",
 			ways: []marketplace.Way{{Label: "Remove old computer", Do: marketplace.RevokeDevice{Device: key}}},
 		})
 	}

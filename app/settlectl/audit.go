@@ -82,6 +82,9 @@ func printLog(e *env, log accesslog.Log) error {
 
 // exportFile is writeFile for personal details. The file is kept only once the access log has recorded it.
 func (e *env) exportFile(x accesslog.Export, path string, write func(io.Writer) error) error {
+	if err := e.checkPrivate(path); err != nil {
+		return err
+	}
 	return e.writeFile(path, x.Recording(e.ctx, e.store, write))
 }
 

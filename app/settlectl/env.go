@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"strings"
 	"time"
 
@@ -31,6 +30,8 @@ type env struct {
 	store    *sqlite.Store // while it is open
 	openErr  error
 	warned   []string // see warnOnce
+
+	allowShared bool // see checkPrivate
 
 	meter *meter // the latest one, which a message replaces
 }
@@ -192,14 +193,14 @@ func (e *env) reference() (*assets.Reference, error) {
 
 // writeFile writes a file atomically.
 func (e *env) writeFile(path string, write func(io.Writer) error) error {
-	defer e.warnIfShared(path)
 	return wholefile.Write(e.ctx, path, path, write)
 }
 
-// warnIfShared follows every attempt to save a file or folder that is not encrypted.
-func (e *env) warnIfShared(path string) {
-	if _, err := os.Stat(path); err == nil && e.store != nil && location.IsShared(e.ctx, e.store, path) {
-		e.say("%s is in your scheme’s shared folder. %s If it has personal details, move it somewhere private now "+
-			"and empty the folder’s recycle bin.", line(path), location.WhoCanOpen)
+// checkPrivate comes before saving personal details. A warning afterwards would be too late, as the folder syncs at once.
+func (e *env) checkPrivate(path string) error {
+	if path == "" || e.allowShared || !location.IsShared(e.ctx, e.store, path) {
+		return nil
 	}
+	return marketplace.Errorf(marketplace.Refused, "%s has not been saved, because it would put personal details in your scheme’s "+
+		"shared folder. %s Choose somewhere private, or add --allow-shared-folder.", line(path), location.WhoCanOpen)
 }

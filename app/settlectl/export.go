@@ -24,7 +24,9 @@ func (c *exportCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		defer e.warnIfShared(c.Folder)
+		if err := e.checkPrivate(c.Folder); err != nil {
+			return err
+		}
 		saved, err := records.Save(e.ctx, s, c.Folder, records.Options{All: c.All, Today: marketplace.DateOf(e.time()), Reference: ref})
 		if err != nil {
 			return err

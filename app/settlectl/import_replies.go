@@ -90,6 +90,9 @@ func (c *importRepliesCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if err := e.checkPrivate(c.Rejects); err != nil {
+			return err
+		}
 		if err := c.tick(plan); err != nil {
 			return err
 		}

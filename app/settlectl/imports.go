@@ -98,6 +98,9 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 		if err != nil {
 			return err
 		}
+		if err := e.checkPrivate(c.Rejects); err != nil {
+			return err
+		}
 		result := p.Result()
 		if !c.DryRun {
 			if result, err = p.Apply(e.ctx, s, nil); err != nil {

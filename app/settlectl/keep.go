@@ -123,7 +123,9 @@ func (c *backupCmd) Run(e *env) error {
 		case c.File == "":
 			return c.setUp(e, s)
 		}
-		defer e.warnIfShared(c.File)
+		if err := e.checkPrivate(c.File); err != nil {
+			return err
+		}
 		recorded, err := setup.Backup(e.ctx, s, c.File, nil)
 		if err != nil {
 			return err

@@ -77,6 +77,9 @@ type draftOut struct {
 
 // runDrafts saves the waiting emails, or marks those in a folder as sent.
 func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err error) {
+	if err := e.checkPrivate(c.Drafts); err != nil {
+		return err
+	}
 	done := "saved"
 	if c.Sent != "" {
 		all, done = drafts.In(c.Sent, all), "marked as sent"
@@ -87,7 +90,6 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err
 		_, err = e.do(s, drafts.Sent(all))
 	} else if len(all) > 0 {
 		if err = accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err == nil {
-			defer e.warnIfShared(c.Drafts)
 			err = drafts.Save(e.ctx, c.Drafts, all)
 		}
 	}
@@ -104,7 +106,7 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err
 	return e.answer(out, func(p *paper) {
 		p.f("%s %s. To see who is still waiting, run settlectl notices --phone.\n", plural.Of(len(all), "email"), done)
 		if c.Drafts != "" && len(all) > 0 {
-			p.f("%s\nBefore you delete them, run %s.\n", drafts.Advice, words("notices --sent", c.Drafts))
+			p.f("%s\nBefore you delete them, run %s.\n", drafts.Advice, words("notices --sent", `"`+c.Drafts+`"`))
 		}
 	})
 }

@@ -85,6 +85,9 @@ func exportOwed(e *env, s *sqlite.Store, m *payment.Month, path string, write fu
 	if err := m.List.Refusal(); err != nil {
 		return err
 	}
+	if err := e.checkPrivate(path); err != nil {
+		return err
+	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
 	return e.writeFile(path, func(w io.Writer) error {
 		if err := logged(w); err != nil {

@@ -63,6 +63,9 @@ func (c *packCmd) Run(e *env) error {
 			return marketplace.Errorf(marketplace.Invalid, "Settle cannot display %s in a PDF. "+
 				"To save the pack as a web page instead, use --out with a file name that ends in .html.", line(what))
 		}
+		if err := e.checkPrivate(c.ICS); err != nil {
+			return err
+		}
 		write := map[string]func(io.Writer) error{"pdf": p.WritePDF, "html": p.WriteHTML}[format]
 		err = e.exportFile(accesslog.Of(accesslog.Packs, 1), c.Out, write)
 		if err == nil && c.guide() != "" {

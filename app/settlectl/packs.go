@@ -126,10 +126,12 @@ func (c *packsCmd) save(e *env, cohort *pack.Cohort) (map[marketplace.ID]pack.Sa
 	if c.DryRun || len(members) == 0 {
 		return nil, nil
 	}
+	if err := e.checkPrivate(c.Out); err != nil {
+		return nil, err
+	}
 	if err := accesslog.Of(accesslog.Packs, len(members)).Record(e.ctx, e.store); err != nil {
 		return nil, err
 	}
-	defer e.warnIfShared(c.Out)
 	saved, err := pack.Folder{Path: c.Out, Web: c.Format == "html", Drafts: c.Drafts, Write: wholefile.Write}.Save(e.ctx, members)
 	byArrival := map[marketplace.ID]pack.Saved{}
 	for _, s := range saved {

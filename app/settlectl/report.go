@@ -87,7 +87,13 @@ func (c *reportFlags) deliver(e *env, write func(io.Writer) error) error {
 	if c.Out == "" {
 		return write(e.out)
 	}
-	if err := e.exportFile(accesslog.OfReport(c.Internal), c.Out, write); err != nil {
+	var err error
+	if c.Internal {
+		err = e.exportFile(accesslog.OfReport(true), c.Out, write)
+	} else {
+		err = e.writeFile(c.Out, write)
+	}
+	if err != nil {
 		return err
 	}
 	e.say("The report has been saved as %s.", c.Out)

@@ -41,7 +41,8 @@ func (o firstOwner) keptByColleague(sys *System, keeper DeviceID) bool {
 	return p != nil && slices.ContainsFunc(p.everTo(Ref{Device: keeper, Seq: maxSeq}), leads)
 }
 
-// mayCover is mayEnd for a KeeperCovered.
+// mayCover is mayEnd for a KeeperCovered. No earlier version has to agree, so a cover that colleagues held before its
+// author was removed still counts, like the bookings that rely on it.
 func (s *succession) mayCover(e *Entry, at *epoch) (Outcome, string) {
 	if handing(e).To != e.Ref.Device {
 		return Void, "invalid"
@@ -49,7 +50,7 @@ func (s *succession) mayCover(e *Entry, at *epoch) (Outcome, string) {
 	if s.sys == nil || s.sys.Devices[at.Keeper] == nil {
 		return Waiting, "membership"
 	}
-	actor, outcome, why := judged(s.sys.strictStanding(e.Ref))
+	actor, outcome, why := s.sys.Author(e)
 	if outcome != Applied {
 		return outcome, why
 	}
@@ -68,8 +69,7 @@ func (s *succession) isLapsedCover(e *Entry, at *epoch) bool {
 	if s.sys.Devices[at.Keeper] != nil && !s.first.keptByColleague(s.sys, at.Keeper) {
 		return false
 	}
-	unaware, _, _ := s.sys.Author(e) // they may not have heard of a change of role
-	return s.sys.actsFor(unaware, s.first.org, e.date()) || s.sys.actsFor(s.sys.formerActor(e.Ref), s.first.org, e.date())
+	return s.sys.actsFor(s.sys.formerActor(e.Ref), s.first.org, e.date())
 }
 
 // claimedUnderCover reports whether a covered room has a claim for the booking. Two keepers may have answered one consent.

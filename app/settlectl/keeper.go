@@ -96,7 +96,8 @@ func roomKept(e *env, s *sqlite.Store, id marketplace.ID) keepable {
 		marketplace.TakeKeeper{Room: id},
 		func() (string, keeperOut, marketplace.KeeperRow, error) {
 			d, err := s.RoomDetail(e.ctx, id)
-			return "The calendar for “" + d.Title + "”", keeperOut{Room: id.String(), Epoch: d.Epoch}, d.KeptBy, err
+			what := "The calendar for “" + marketplace.RoomName(d.Title, d.HostName) + "”"
+			return what, keeperOut{Room: id.String(), Epoch: d.Epoch}, d.KeptBy, err
 		},
 	}
 }

@@ -66,6 +66,8 @@ type records struct {
 	Index
 }
 
+func (r records) Unwrap() marketplace.View { return r.View }
+
 // use says whether a system relies on a feature.
 type use struct {
 	inUse  bool

@@ -105,6 +105,19 @@ func TestAnOfflineExtensionThatClashesGivesATask(t *testing.T) {
 	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), second)).Dates, c.nights(10, 25))
 }
 
+func TestRemovingALostComputerKeepsTheCoverThatItShared(t *testing.T) {
+	c := newCovering(t)
+	do(t, c.dee, m.TakeKeeper{Room: c.room})
+	kept, clashing := c.book(c.dee, c.nights(0, 10)), c.book(c.sue, c.nights(0, 10))
+	even(t, c.sue, c.dee)
+	c.clock.now = c.clock.now.Add(time.Hour)
+	do(t, c.ann, m.RevokeDevice{Device: c.dee.Device(), Reason: m.ReasonLost}) // before she has heard of the cover
+	even(t, c.ann, c.sue)
+	do(t, c.sue, m.TakeKeeper{Room: c.room})
+	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), kept)).State, m.StateConfirmed)
+	expect.Equal(t, sure(c.sue.BookingDetail(t.Context(), clashing)).State, m.StateConflict)
+}
+
 var covers = flag.Uint64("covers", 0, "how many histories TestCoverHistories plays")
 
 func TestCoverHistories(t *testing.T) {

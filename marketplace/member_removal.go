@@ -178,6 +178,10 @@ func (s *System) Empowers(device DeviceID, f Fact) []Ref {
 	case *MemberInvited, *MemberRoles, *MemberRevokedV2, *MemberUninvited, *MemberUpheld, *OrgRecorded, *CapSet:
 		actor, _ := s.ActorOf(device)
 		return s.Follows(&MemberRoles{Person: actor.Person})
+	case *RingGranted:
+		if actor, _ := s.ActorOf(device); actor.manages() {
+			return s.Follows(&MemberRoles{Person: actor.Person})
+		}
 	}
 	return nil
 }

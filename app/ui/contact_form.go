@@ -45,10 +45,10 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 	}
 	own := was.Person == me.Person
 	if own {
-		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see your email address "+
-			"and phone number. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
+		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see your contact "+
+			"details. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
 		options[0].Label = "Email me about requests and changes"
-		name = me.Name
+		name, f.paired = me.Name, true
 		f.Done = func(marketplace.Receipt) { // so that the box on the pack's page shows what the pack will say
 			if was.Phone != "" && desk.Setting(SettingPhone) == was.Phone {
 				desk.SetSetting(SettingPhone, phone.Text())
@@ -66,7 +66,7 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 		phoneField.Hint = "Saving makes this your number as a lead. Change it if it is private."
 	}
 	newName, nameField := NameField(name)
-	f.Fields = []*xwidget.Field{emailField, phoneField, nameField, xwidget.NewField("Preferences", "", choices)}
+	f.Fields = []*xwidget.Field{emailField, nameField, phoneField, xwidget.NewField("Preferences", "", choices)}
 	whoAnswers := whoAnswersChoice(was)
 	if own {
 		f.Fields = append(f.Fields, xwidget.NewField("Can your recruitment leads answer requests for you?",
@@ -100,7 +100,7 @@ func NameField(name string) (*xwidget.TextField, *xwidget.Field) {
 	box := xwidget.NewTextField("")
 	box.MaxLength = marketplace.MaxName
 	box.SetText(name)
-	return box, xwidget.NewField("Name", "Everyone who uses Settle can see this", box)
+	return box, xwidget.NewField("Name (seen by everyone)", "", box)
 }
 
 // whoAnswersChoice starts empty until the member has chosen, so that saving an email address chooses nothing.

@@ -2,6 +2,7 @@ package ui
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -19,6 +20,8 @@ type ActForm struct {
 	Command func() marketplace.Command
 	// Done, if set, is called once the command has succeeded.
 	Done func(marketplace.Receipt)
+
+	paired bool // the first 2 fields share a line, so that a long form fits a small screen
 }
 
 // Show opens the dialog. It stays open, showing any error, until the command succeeds.
@@ -27,6 +30,9 @@ func (f ActForm) Show(desk Desk) {
 	parts := []fyne.CanvasObject{wrong, xwidget.NewText(xwidget.Body, f.Body)}
 	for _, field := range f.Fields {
 		parts = append(parts, field)
+	}
+	if f.paired {
+		parts = slices.Replace(parts, 2, 4, fyne.CanvasObject(xwidget.Columns(2, 200, look.Space16, parts[2], parts[3])))
 	}
 	var dismiss func()
 	busy := false

@@ -36,6 +36,8 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.Instant() }), "the rent has changed")
 	add(edited.taxi > sent && p.told.Pickup.IsZero(), "the taxi details have changed")
 	add(edited.flight > sent, "the flight number or terminal has changed")
+	add(edited.name > sent, "their name has been corrected")
+	add(edited.email > sent, "their email address has changed")
 	add(edited.workplace > sent, "the workplace has changed")
 	add(edited.home > sent && was.OwnBed == p.told.OwnBed, "the plans for their own home have changed")
 	add(edited.numbers[TeamLead] > sent && was.Lead == p.told.Lead, "the recruitment lead’s phone number has changed")

@@ -63,6 +63,9 @@ type Agreement struct {
 	Staying  bool                // the guest has moved in
 	NumberAt marketplace.Instant // when the guest's phone number changed, for someone without Settle
 	NameAt   marketplace.Instant // the same for their name
+
+	LeadNumberAt marketplace.Instant // and for the lead's number
+
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
 	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
 

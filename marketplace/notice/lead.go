@@ -1,5 +1,7 @@
 package notice
 
+import "settle.example/settle/marketplace"
+
 // kindLead is the news that the lead has left, and who has taken over.
 const kindLead = "lead_changed"
 
@@ -19,4 +21,19 @@ func (a *Agreement) newContact() string {
 func (a *Agreement) leadWording() wording {
 	return wording{"You have a new contact", "The recruitment lead for these arrangements has left. The arrangements have not " +
 		"changed. If you have a question, please contact " + a.newContact() + "."}
+}
+
+const kindLeadNumber = "lead_number_changed"
+
+var newLeadNumber = wording{"Your contact's phone number has changed", "Please do not use the number that we gave you for the recruitment lead."}
+
+// hasOldLeadNumber reports whether they were last given the lead's number before it changed.
+func (a *Agreement) hasOldLeadNumber() bool {
+	var last marketplace.Instant
+	for _, g := range a.Given {
+		if g.Key.Kind == kindIntroduction {
+			last = max(last, g.At)
+		}
+	}
+	return !last.IsZero() && last < a.LeadNumberAt && !a.Stopped
 }

@@ -112,6 +112,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	if a.hasLeadNews() {
 		news(kindLead, fingerprint(a.Lead), a.LeadChanged)
 	}
+	if a.hasOldLeadNumber() {
+		news(kindLeadNumber, int64(a.LeadNumberAt), a.LeadNumberAt)
+	}
 	if a.isNewDetail(a.NameAt) {
 		news(kindName, int64(a.NameAt), a.NameAt)
 	}
@@ -226,8 +229,15 @@ func (r *Reach) state() State {
 	return Waiting
 }
 
+// newDetails has the reason to phone about each detail that no automatic email gives.
+var newDetails = map[marketplace.TaskKind]string{
+	kindNumber:     "The guest has a new phone number.",
+	kindName:       "The guest’s name has been corrected.",
+	kindLeadNumber: "The phone number that they have for the lead is out of date.",
+}
+
 func (n *Notice) stateUntold() State {
-	emailable := !n.isBacklog() && n.Key.Kind != kindNumber && n.Key.Kind != kindName // a lead passes these on
+	emailable := !n.isBacklog() && newDetails[n.Key.Kind] == ""
 	if n.Key.Kind == kindIntroduction {
 		emailable = n.Introduction.Released
 	}
@@ -291,10 +301,8 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned:
 		return ""
-	case n.Key.Kind == kindNumber: // no email has the number
-		return "The guest has a new phone number."
-	case n.Key.Kind == kindName:
-		return "The guest’s name has been corrected."
+	case newDetails[n.Key.Kind] != "":
+		return newDetails[n.Key.Kind]
 	case n.missesNote():
 		return "The note to the host has not been emailed."
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:

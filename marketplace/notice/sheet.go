@@ -194,7 +194,7 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
 	kindCorrected: "Corrected stay",
 	kindPayer:     "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
-	kindName: "Guest’s corrected name",
+	kindName: "Guest’s corrected name", kindLeadNumber: "Lead’s new phone number",
 }
 
 // Label names the kind of notice.

@@ -47,6 +47,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerRequest: {"Can you host a guest?", "Can a new colleague stay in your room?"},
 	marketplace.TaskAnswerChange:  {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
 
+	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who is coming to stay", latestDetails},
 	kindNumber:       {"Your guest has a new phone number", numberFollows},
 	kindName: {"We have corrected your guest's name", "We have corrected your guest's name in our records. " +
@@ -69,6 +70,7 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 		"Thank you for offering to help."},
 	kindNumber:       {"Your colleague has a new phone number", numberFollows},
 	kindName:         {"We have corrected your colleague's name", "We have corrected the name of the colleague you are helping."},
+	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who you will be helping", latestDetails},
 	kindWithdrawn:    {"We no longer need your help this time", "We have withdrawn this request. You do not need to answer."},
 }

@@ -5,9 +5,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -111,4 +113,20 @@ func TestCorrectedThreadLosesAnErasedMessage(t *testing.T) {
 	p.write(p.lead)
 	p.do(p.lead, m.EraseLetter{Letter: sure(p.lead.Thread(t.Context(), p.booking))[0].Ref})
 	p.equal(fmt.Sprint(len(sure(p.host.Thread(t.Context(), p.booking))), p.unread(p.host)), "0 0")
+}
+
+func TestCorrectedLeadNumberIsPassedOnByPhone(t *testing.T) {
+	p := newIntroducing(t)
+	p.phone(p.booking)
+	p.phone(p.pickup)
+	p.c.now = p.c.now.Add(time.Minute)
+	p.do(p.founder, m.SetContact{Phone: new("01632 960778")})
+	for _, id := range []m.ID{p.booking, p.pickup} {
+		toPhone := func(n notice.Notice) bool {
+			return n.ID == id && n.Call != "" && strings.Contains(n.Introduction.Lead, "01632 960778")
+		}
+		p.equal(slices.ContainsFunc(p.notices(m.ID{}), toPhone), true)
+		p.phone(id)
+		p.equal(slices.ContainsFunc(p.notices(m.ID{}), toPhone), false)
+	}
 }

@@ -99,7 +99,11 @@ func (a *asking) isWithStopped(ctx context.Context, g *notice.Agreement) (bool, 
 func (a *asking) agreements(ctx context.Context, orgs []string, about marketplace.ID) ([]notice.Agreement, error) {
 	anyOrg := !about.IsZero() && a.me.Roles.Has(marketplace.RoleCoordinator)
 	args := []any{a.me.Person, list(orgs), a.now, a.now - notice.NewsDays*day, a.today, orNull(about), anyOrg}
-	bookings, err := a.bookingAgreements(ctx, about, args)
+	leadNumbers, err := a.newLeadNumbers(ctx)
+	if err != nil {
+		return nil, err
+	}
+	bookings, err := a.bookingAgreements(ctx, about, args, slices.Collect(maps.Keys(leadNumbers)))
 	if err != nil {
 		return nil, err
 	}
@@ -121,6 +125,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 			}
 		}
 		g.Reach, ids[i] = reaches[g.Person], g.ID
+		g.LeadNumberAt = leadNumbers[g.ID]
 		if err := cmp.Or(a.fillLandingNews(ctx, g), a.fillIntroduction(ctx, g)); err != nil {
 			return nil, err
 		}
@@ -216,7 +221,7 @@ const (
 	ORDER BY p.asked_at, p.id`
 )
 
-func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, args []any) (all []notice.Agreement, err error) {
+func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, args []any, changed []marketplace.ID) (all []notice.Agreement, err error) {
 	payers, err := a.newPayers(ctx)
 	if err != nil {
 		return nil, err
@@ -225,7 +230,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 	if err != nil {
 		return nil, err
 	}
-	changed := slices.AppendSeq(slices.Collect(maps.Keys(payers)), maps.Keys(numbers))
+	changed = slices.AppendSeq(slices.AppendSeq(changed, maps.Keys(payers)), maps.Keys(numbers))
 	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(changed), marketplace.SupplyHome), func(scan scanner) error {
 		var g notice.Agreement
 		var supply marketplace.Supply

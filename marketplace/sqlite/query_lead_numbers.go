@@ -1,0 +1,66 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// newLeadNumbers returns when the lead's number changed, for each agreement with someone who cannot look it up in Settle.
+func (a *asking) newLeadNumbers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
+	oldest := a.now - notice.NewsDays*day
+	leads, err := a.ids(ctx, `SELECT p.id FROM person p WHERE p.roles & ?1 AND (SELECT count(*) > 1 AND max(e.clock >> 16) / 1000 > ?2
+		FROM member_contact c CROSS JOIN entry e ON e.id = c.entry WHERE c.person = p.id)`, marketplace.RoleLead|marketplace.RoleCoordinator, oldest)
+	changed := map[marketplace.ID]marketplace.Instant{}
+	for _, lead := range leads {
+		own, err := marketplace.ContactChoicesOf(trialView{ctx, a}, lead)
+		if err != nil {
+			return nil, err
+		}
+		since := own.AsLead().PhoneSince.Instant()
+		if since <= oldest {
+			continue
+		}
+		agreements, err := a.relyingOnNumberOf(ctx, lead)
+		if err != nil {
+			return nil, err
+		}
+		for _, id := range agreements {
+			changed[id] = since
+		}
+	}
+	return changed, err
+}
+
+// relyingOnNumberOf returns the stays and matches of people without Settle whose number for a lead follows the lead's record.
+func (a *asking) relyingOnNumberOf(ctx context.Context, person marketplace.ID) (agreements []marketplace.ID, _ error) {
+	history, err := a.contactHistory(ctx, person)
+	if err != nil || !history.HasChanges() {
+		return nil, err
+	}
+	rows, err := collect(ctx, a, `SELECT b.id, b.helper, b.arrival, `+namedLead+`, b.lead FROM (
+			SELECT id, host AS helper, arrival, lead, guest_org FROM booking WHERE state IN ({booking: confirmed, arrived}) AND ends > ?2
+			UNION ALL SELECT p.id, o.volunteer, p.arrival, p.lead, p.guest_org FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+				WHERE p.state = {pairing: accepted}
+		) b CROSS JOIN aggregate g ON g.subject = b.arrival CROSS JOIN arrival v ON v.arrival = g.id WHERE ?1 IN (b.lead, v.lead)`,
+		[]any{person, a.today}, func(s *sharing) []any { return []any{&s.about, &s.reader, &s.arrival, &s.named, &s.asked} })
+	for _, s := range rows {
+		if a.sys.Reachable(s.reader) {
+			continue
+		}
+		lead, err := a.leadOf(ctx, s.reader, s.arrival, s.named, s.asked, 0)
+		if err != nil {
+			return nil, err
+		}
+		entered, err := a.open(ctx)(lead.contact)
+		if err != nil {
+			return nil, err
+		}
+		contact := entered[marketplace.FieldPhone]
+		if lead.person == person && (lead.contact.IsZero() || history.Current(contact) != contact) {
+			agreements = append(agreements, s.about)
+		}
+	}
+	return agreements, err
+}

@@ -31,7 +31,7 @@ type BookingReinstated struct {
 	As      ID `cbor:"3,keyasint"`
 }
 
-// StayCorrected follows the entries with which a lead corrected a stay that has begun, so that the host is told.
+// StayCorrected follows the entries with which a lead corrected a stay, so that the host is told.
 type StayCorrected struct {
 	Room    ID   `cbor:"1,keyasint"`
 	Booking ID   `cbor:"2,keyasint"`

@@ -104,7 +104,7 @@ func (x *correcting) check(r *Room) error {
 	}
 	if x.Mistake || booksAgain {
 		if _, _, err := onSide(x.batch, x.Booking, SideGuest); err != nil {
-			return err
+			return errLeadUndoes()
 		}
 	}
 	if !x.Agreed {
@@ -223,7 +223,7 @@ func (x *correcting) correctPayer(r *Room, b *Booking) error {
 		return nil
 	}
 	drafts, err := x.Pays.Decide(x.batch)
-	if len(drafts) > 0 && !b.ArrivedOn.IsZero() {
+	if len(drafts) > 0 && (b.promised() || !b.ArrivedOn.IsZero()) {
 		drafts = append(drafts, Draft{Fact: &StayCorrected{Room: r.ID, Booking: b.ID, Payer: true}})
 	}
 	x.batch.take(drafts)
@@ -251,9 +251,13 @@ func (c CorrectBooking) Preview(v View) (after []*Booking, _ []Draft, _ error) {
 		return nil, nil, err
 	}
 	for _, d := range x.batch.drafts {
-		if link, ok := d.Fact.(*BookingReinstated); ok {
+		switch link := d.Fact.(type) {
+		case *BookingReinstated:
 			next, _ := r.BookingByID(link.As)
 			after = append(after, next)
+		case *StayAgreed: // its past nights are recorded once the keeper has answered
+			next, _ := r.BookingByID(link.Booking)
+			next.Dates.From = link.From
 		}
 	}
 	if len(after) > 0 {

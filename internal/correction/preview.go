@@ -64,6 +64,9 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 	if b.IsCalledOff() && c.Reinstate && p.After.dates.From < now.Date() {
 		p.note("This records that the guest arrived on " + p.After.dates.From.Long() + ". If they did not, change the first night.")
 	}
+	if byLead && p.Before.Guest != p.After.Guest && p.Before.Nights > 0 && p.After.Nights > 0 {
+		p.note("This changes what the guest pays. Tell them, because Settle does not.")
+	}
 	if len(after) > 1 {
 		p.note("The nights so far count straight away, as a separate stay.")
 	}

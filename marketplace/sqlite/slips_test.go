@@ -18,7 +18,7 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-var slipHistories = flag.Uint64("slips", 6, "how many histories TestCorrectedSlipsLeaveNoTrace plays")
+var slipHistories = flag.Uint64("slips", 10, "how many histories TestCorrectedSlipsLeaveNoTrace plays")
 
 // TestCorrectedSlipsLeaveNoTrace plays each random stay twice: once without slips, and once with slips that are corrected.
 // The nights, the rent and all new documents must be the same, for the lead and the host.

@@ -287,7 +287,8 @@ func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest e
 
 // Introduce adds what a lead has to pass on, for a task's text.
 func (s *taskSource) Introduce(g *notice.Agreement) {
-	if s.keep(s.a.introduceByLead(s.ctx, g)); g.Room.IsZero() {
+	s.keep(s.a.introduceByLead(s.ctx, g))
+	if g.Room.IsZero() || !g.PayerAt.IsZero() {
 		s.keep(s.a.fillEmailTerms(s.ctx, g))
 	}
 }

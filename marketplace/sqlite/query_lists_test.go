@@ -218,7 +218,7 @@ func TestRoomsAreFound(t *testing.T) {
 	// A lower cap from tomorrow marks what is over it, and takes it out of the search.
 	c.now = c.now.AddDate(0, 0, 1)
 	areas := must[[]marketplace.CapPolicy](t)(s.CapPolicies(ctx))[0].Areas
-	lower := marketplace.SetCap{Percent: 60, From: marketplace.DateOf(c.now), Source: "A council of hosts"}
+	lower := marketplace.SetCap{Percent: 50, From: marketplace.DateOf(c.now), Source: "A council of hosts"}
 	for _, a := range areas {
 		lower.Areas = append(lower.Areas, a)
 	}

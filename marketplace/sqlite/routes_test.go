@@ -28,7 +28,7 @@ type randomScheme struct {
 func newRandomScheme(t *testing.T, seed uint64) *randomScheme {
 	s := &randomScheme{Rand: rand.New(rand.NewPCG(seed, 1)), t: t}
 	s.lead, s.c = found(t)
-	for _, needs := range []m.Needs{0, m.NeedHalalKitchen, m.NeedCouple, m.NeedWomenOnly, m.NeedOwnBathroom, m.NeedStepFree} {
+	for _, needs := range []m.Needs{0, m.NeedHalalKitchen, m.NeedCouple, m.NeedWomenOnly, m.NeedOwnBathroom, m.NeedStepFree | m.NeedNoPets} {
 		s.guests = append(s.guests, do(t, s.lead, m.RecordArrival{
 			Facts:    m.ArrivalFacts{Group: "nurse", At: m.InstantOf(s.c.now.AddDate(0, 0, 5+s.IntN(30))), Nights: 7 + s.IntN(20), Needs: needs},
 			Personal: m.Personal{Given: "Ada", Family: fmt.Sprint("Guest", len(s.guests))},
@@ -57,6 +57,7 @@ func (s *randomScheme) addHost(story string) {
 	for i := range 3 {
 		s.rooms = append(s.rooms, do(t, host, room(func(c *m.ListRoom) {
 			f := &c.Facts
+			c.Words.Pets = []string{"", "None", "A dog"}[i]
 			if f.Home, f.Guests, f.GapDays = home, 1+s.IntN(2), s.IntN(8); i > 0 {
 				f.MinNights, f.MaxNights, f.NoticeDays = s.sometimes(14), s.sometimes(18), s.sometimes(14)
 				f.Features = []m.Features{0, m.Kitchen, m.WomenOnly, m.StepFree}[s.IntN(4)]
@@ -136,7 +137,7 @@ func TestEveryRouteAgreesWhichRoomsWillDo(t *testing.T) {
 		}
 	}
 	const drawn = fit.Stopped | fit.TooShort | fit.TooLong | fit.TooSoon | fit.Taken | fit.NoGap | fit.HomeFull | fit.Avoided |
-		fit.TurnedDown | fit.HostAway | fit.Mismatch | fit.AskedByOthers | fit.AskKitchen
+		fit.TurnedDown | fit.JustDeclined | fit.HostAway | fit.Mismatch | fit.AskedByOthers | fit.AskKitchen
 	expect.Equal(t, drawn&^seen, 0, "findings that never came up")
 }
 

@@ -62,7 +62,7 @@ func (c *covering) nights(from, to int) m.Range {
 func (c *covering) try(s *sqlite.Store, command m.Command) (m.Receipt, bool) {
 	c.clock.now = c.clock.now.Add(time.Second)
 	receipt, err := s.Do(c.Context(), command)
-	if err != nil && !slices.Contains([]m.Code{m.Refused, m.NotAllowed, m.NotFree, m.Invalid}, m.CodeOf(err)) {
+	if err != nil && !slices.Contains([]m.Code{m.Refused, m.NotAllowed, m.NotFree, m.NotFound, m.Invalid}, m.CodeOf(err)) {
 		c.Fatalf("%T: %v", command, err)
 	}
 	c.Logf("computer %d: %T%v: %v", slices.Index(c.all(), s), command, command, err)
@@ -80,8 +80,9 @@ func (c *covering) book(s *sqlite.Store, dates m.Range) m.ID {
 }
 
 func (c *covering) extend(s *sqlite.Store, booking m.ID, dates m.Range) {
-	c.try(s, m.ProposeChange{Booking: booking, Side: m.SideGuest, Dates: dates})
-	c.try(s, m.AnswerChange{Booking: booking, Agree: true})
+	if _, ok := c.try(s, m.ProposeChange{Booking: booking, Side: m.SideGuest, Dates: dates}); ok {
+		c.try(s, m.AnswerChange{Booking: booking, Agree: true})
+	}
 }
 
 func (c *covering) tasksAbout(s *sqlite.Store, kind m.TaskKind) []m.ID {

@@ -21,8 +21,6 @@ type cli struct {
 	Now     time.Time        `placeholder:"INSTANT" help:"Run the command as if it were this date and time, such as 2027-01-05T09:00:00Z. This only works in a practice system."`
 	Version kong.VersionFlag `help:"Show the version number."`
 
-	AllowSharedFolder bool `help:"Save personal details even in the shared folder."`
-
 	Found   foundCmd   `cmd:"" group:"begin" help:"Set up a new system for your trust or board, with you as its first member."`
 	Demo    demoCmd    `cmd:"" group:"begin" help:"Set up a demo system with made-up people and a year of activity."`
 	Join    joinCmd    `cmd:"" group:"begin" help:"Use an invitation to join an existing system."`
@@ -190,7 +188,7 @@ func otherCommands(args []string) []string {
 	name := ""
 	for i := 0; i < len(args) && name == ""; i++ {
 		switch flag, _, joined := strings.Cut(args[i], "="); flag {
-		case "--json", "--allow-shared-folder":
+		case "--json":
 		case "--data", "--now":
 			if !joined {
 				i++
@@ -228,7 +226,7 @@ func (e *env) call(args []string) int {
 	if err != nil {
 		return e.fail(usage(err))
 	}
-	e.json, e.now, e.model, e.allowShared = c.JSON, c.Now, k.Model, c.AllowSharedFolder
+	e.json, e.now, e.model = c.JSON, c.Now, k.Model
 	if c.Data != nil {
 		// An empty name comes from an unset variable. It must not mean the working directory.
 		if *c.Data == "" {

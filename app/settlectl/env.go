@@ -10,7 +10,6 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
@@ -31,7 +30,7 @@ type env struct {
 	openErr  error
 	warned   []string // see warnOnce
 
-	allowShared bool // see checkPrivate
+	warnedOfShared bool // see checkPrivate
 
 	meter *meter // the latest one, which a message replaces
 }
@@ -194,13 +193,4 @@ func (e *env) reference() (*assets.Reference, error) {
 // writeFile writes a file atomically.
 func (e *env) writeFile(path string, write func(io.Writer) error) error {
 	return wholefile.Write(e.ctx, path, path, write)
-}
-
-// checkPrivate comes before saving personal details. A warning afterwards would be too late, as the folder syncs at once.
-func (e *env) checkPrivate(path string) error {
-	if path == "" || e.allowShared || !location.IsShared(e.ctx, e.store, path) {
-		return nil
-	}
-	return marketplace.Errorf(marketplace.Refused, "%s has not been saved, because it would put personal details in your scheme’s "+
-		"shared folder. %s Choose somewhere private, or add --allow-shared-folder.", line(path), location.WhoCanOpen)
 }

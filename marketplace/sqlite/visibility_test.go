@@ -43,7 +43,7 @@ var notQueries = strings.Fields(`Abandon Addresses Admission Admit Append Before
 	NoteReceipts NoteRemoved NoteSilent Owed OwnPhotos Part Proof Protection PutBlob PutPart
 	PutPhoto ReadRuns Rebuild RecentRemovals Recipients Recover RecoverFrom Redate Refused Reissue Renew RenewalDue Ripen Runs SaveAddresses SetPassphrase
 	SetSetting Setting SkipFlushes Standings Subscribe Used Vector Verify WrittenAgain FailedDuty Health Repair
-	Decrypted DoUnguarded Dump Project NoteBackup`)
+	Decrypted DoUnguarded Dump Project NoteBackup NoteAhead BackupPlanChanged`)
 
 // aboutTheComputer are the queries that a removed computer still answers.
 var aboutTheComputer = strings.Fields("Audit ClockOff Computers Delivery Me Members Nodes Organisations Reference")

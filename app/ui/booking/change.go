@@ -92,8 +92,7 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 	}
 	terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
 	body := []fyne.CanvasObject{paragraph(terms + s.rentFrom(c.Facts.Week))}
-	warning := s.b.ExtensionWarning(c.Facts.Dates, s.today())
-	if warning != "" {
+	for _, warning := range s.b.beforeAgreeing {
 		body = append(body, xwidget.NewText(xwidget.Strong, warning))
 	}
 	s.ask(question{
@@ -101,7 +100,7 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
 			"receives your answer.",
 		body:    body,
-		command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, warning)),
+		command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, s.b.beforeAgreeing...)),
 	})
 }
 

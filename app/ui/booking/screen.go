@@ -46,6 +46,7 @@ type pageData struct {
 	plan             coming.Plan
 	conversation     notice.Conversation
 	beforeConfirming []string
+	beforeAgreeing   []string
 
 	feedback    safety.Feedback
 	incidents   []safety.Incident
@@ -174,6 +175,9 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	}
 	if source, ok := s.data.(caution.Source); ok && b.State == marketplace.StateAccepted {
 		b.beforeConfirming = caution.Load(ctx, source, marketplace.ConfirmBooking{Booking: s.id}).Sentences(caution.Read)
+	}
+	if source, ok := s.data.(caution.Source); ok && slices.Contains(b.Actions, marketplace.ActAgree) {
+		b.beforeAgreeing = caution.Load(ctx, source, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
 	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err

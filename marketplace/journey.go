@@ -305,7 +305,8 @@ type Journey struct {
 	OwnHome    bool // see [Arrival.HasOwnHome]
 
 	plan       GuestPlan
-	packEdited bool // see [planner.editsSince]
+	packEdited bool  // see [planner.editsSince]
+	renamed    Clock // see [planner.noteName]
 	told       Told
 	need
 	asked     []Range // nights for which a host has yet to answer

@@ -37,6 +37,7 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(edited.taxi > sent && p.told.Pickup.IsZero(), "the taxi details have changed")
 	add(edited.flight > sent, "the flight number or terminal has changed")
 	add(edited.name > sent, "their name has been corrected")
+	add(p.renamed > sent, "the name of their host, driver or a contact has been corrected")
 	add(edited.email > sent, "their email address has changed")
 	add(edited.workplace > sent, "the workplace has changed")
 	add(edited.home > sent && was.OwnBed == p.told.OwnBed, "the plans for their own home have changed")
@@ -44,6 +45,13 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(edited.numbers[TeamPastoral] > sent && was.Pastoral == p.told.Pastoral, "the phone number for pastoral support has changed")
 	add(len(all) == 0 && was == p.told && missed, "some details were changed on another computer")
 	return strings.Join(all, "; ")
+}
+
+// noteName keeps the time of the latest correction to the name of anyone in the pack.
+func (p *planner) noteName(person ID) {
+	if member := p.in.System.Persons[person]; member != nil {
+		p.renamed = max(p.renamed, member.Renamed)
+	}
 }
 
 // editionKey starts the tick that follows a sent pack's, and has its edition. Older versions pass over it.
@@ -67,6 +75,7 @@ func (j *Journey) edition() string {
 		noted += b.RentChanged
 	}
 	clocks := fmt.Appendf(nil, "%d %d %d %d %d %d", noted, edited.taxi, edited.flight, edited.workplace, edited.home, edited.numbers)
+	clocks = fmt.Appendf(clocks, " %d %d %d", edited.name, edited.email, j.renamed)
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(clocks))
 }
 

@@ -27,6 +27,7 @@ type JourneyBed struct {
 	Accepted    Instant
 	Outcode     string
 	RentChanged Instant
+	Host        ID
 }
 
 // JourneyPairing is a pairing of any kind as a journey reads it.
@@ -169,6 +170,7 @@ func (p *planner) unseal() (err error) {
 	lead.Person, lead.Named = a.Lead(), !a.Lead().IsZero()
 	lead.Gone = lead.Named && !sys.canLead(lead.Person, p.Org, p.Today)
 	for role, m := range p.Team {
+		p.noteName(m.Person)
 		if !m.Gone && sys.Reachable(m.Person) && !slices.Contains(p.in.KeptAway, m.Person) {
 			p.reachable[role] = m.Person
 		}
@@ -207,6 +209,7 @@ func (p *planner) readBeds() (err error) {
 			continue
 		}
 		p.told.LastBed, p.told.InAll = b.Booking, p.told.InAll+b.Dates.Nights()
+		p.noteName(b.Host)
 		p.told.WayIn = max(p.told.WayIn, b.WayInAt)
 		if p.told.Bed.IsZero() {
 			p.told.Bed, p.told.Nights = b.Booking, b.Dates
@@ -236,6 +239,7 @@ func (p *planner) readPairings() {
 	for _, h := range p.pairings {
 		if h.Kind == OfferPickup && h.State != PairingAsked && !h.Stopped {
 			p.told.Pickup = h.Pairing
+			p.noteName(h.Volunteer)
 		}
 		if h.Kind == OfferBuddy && h.State == PairingAccepted && !h.Stopped && (p.told.Buddy.IsZero() || h.Heard > p.Contact.Since) {
 			p.told.Buddy = h.Pairing

@@ -180,7 +180,6 @@ type PackFacts struct {
 	PhoneAdded, PhoneReplaced Instant
 
 	OwnContact ContactHistory // the user's, which that number follows
-	Renamed    map[ID]Clock   // when members' names last changed
 }
 
 // SettingLeadPhone is the key under which a computer keeps the number that its user gives to guests.

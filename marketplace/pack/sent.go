@@ -40,28 +40,12 @@ func (p *Pack) otherChanges() string {
 		then := p.asOf(sent)
 		add(slices.ContainsFunc(p.stays, func(s stay) bool { return p.householdChanged(&s, sent) }), "who lives in the home has changed")
 		add(then.writtenNumbers(topicOutOfHours) != p.writtenNumbers(topicOutOfHours), "the out-of-hours number has changed")
-		add(p.namesSomeoneRenamed(sent), "someone’s name has been corrected")
 		corrected := slices.ContainsFunc(p.Journey.Team[:], func(m marketplace.TeamMember) bool { return m.Corrected > sent })
 		add(corrected || p.leadPhoneSince > sent || step.By == p.me.Person && p.ownPhoneChanged(sent.Instant()) ||
 			then.writtenNumbers("phone") != p.writtenNumbers("phone"), "the number to call for help has changed")
 		add(step.Changed == "" && p.driverNotedSince(sent), "the driver’s phone number has changed")
 	}
 	return join("; ", all...)
-}
-
-// namesSomeoneRenamed reports whether a host, the driver or someone in the team has had a new name since a time.
-func (p *Pack) namesSomeoneRenamed(since marketplace.Clock) bool {
-	var people []marketplace.ID
-	for _, m := range p.Journey.Team {
-		people = append(people, m.Person)
-	}
-	for _, s := range p.stays {
-		people = append(people, s.room.HostPerson())
-	}
-	if driver := p.acceptedPickup(); driver != nil {
-		people = append(people, driver.VolunteerID)
-	}
-	return slices.ContainsFunc(people, func(id marketplace.ID) bool { return p.Facts.Renamed[id] > since })
 }
 
 // lastTick returns the clock of the last entry about sending the pack, or zero.

@@ -25,7 +25,7 @@ func (t *tx) noteLeadPhone(ctx context.Context, next string) error {
 	return t.writeNote(ctx, settingPhoneReplaced, true)
 }
 
-// fillPackChanges adds what a pack needs to tell whether the household, a name or the user's number has changed.
+// fillPackChanges adds what a pack needs to tell whether the household or the user's number has changed.
 func (a *asking) fillPackChanges(ctx context.Context, arrival marketplace.ID, f *marketplace.PackFacts) error {
 	added, err := readNote[bool](ctx, a.querier, settingPhoneAdded)
 	if err != nil {
@@ -37,12 +37,6 @@ func (a *asking) fillPackChanges(ctx context.Context, arrival marketplace.ID, f 
 	}
 	if f.OwnContact, err = a.contactHistory(ctx, a.me.Person); err != nil {
 		return err
-	}
-	f.Renamed = map[marketplace.ID]marketplace.Clock{}
-	for id, p := range a.sys.Persons {
-		if p.Renamed != 0 {
-			f.Renamed[id] = p.Renamed
-		}
 	}
 	listings, err := entriesWhere(ctx, a.querier, `aggregate IN (SELECT b.room FROM booking_person p
 			CROSS JOIN booking b ON b.booking = p.booking WHERE p.arrival = ?1)

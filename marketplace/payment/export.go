@@ -39,8 +39,7 @@ func (m *Month) Warnings() (all []string) {
 			"guest arrived.")
 	}
 	if m.residence {
-		all = append(all, "For university and trust rooms, this list names the organisation that listed the room, which may "+
-			"be your own trust. Check who should receive that rent before you pay.")
+		all = append(all, "A university or trust room is shown under the organisation that listed it. Check who should receive that rent.")
 	}
 	for _, h := range m.Hosts {
 		if slices.ContainsFunc(h.Lines, func(l Line) bool { return l.Disputed }) {

@@ -146,7 +146,13 @@ func (w *week) bedless(g *weekGuest) []m.Range {
 				from = m.MaxDate
 			}
 		}
-		beds = append(beds, m.Range{From: from, To: m.MaxDate})
+		var booked []m.Range // in spite of her home, so a stop must not be taken to mean that she goes there
+		for _, b := range w.staysOf(g) {
+			if isFirm(b) && w.hostOf(b.room).stopped && b.Dates.From >= from {
+				booked = append(booked, b.Dates)
+			}
+		}
+		beds = append(beds, m.Range{From: from, To: m.MaxDate}.Without(booked...)...)
 	}
 	return w.nightsOf(g).Without(beds...)
 }

@@ -35,15 +35,17 @@ func watch(ctx context.Context, folder string, work func(alive func() error) err
 	ctx, abandon := context.WithCancel(ctx)
 	defer abandon()
 	stalled := time.NewTimer(patience)
-	done := make(chan error, 1)
+	var err error
+	done := make(chan struct{})
 	go func() {
-		done <- work(func() error {
+		defer close(done)
+		err = work(func() error {
 			stalled.Reset(patience)
 			return ctx.Err()
 		})
 	}()
 	select {
-	case err := <-done:
+	case <-done:
 		return cmp.Or(ctx.Err(), explain(folder, err))
 	case <-stalled.C:
 		stuck.Store(folder, true)

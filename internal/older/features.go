@@ -62,11 +62,9 @@ var features = [...]struct {
 }
 
 type records struct {
-	marketplace.View
+	view marketplace.View
 	Index
 }
-
-func (r records) Unwrap() marketplace.View { return r.View }
 
 // use says whether a system relies on a feature.
 type use struct {
@@ -98,7 +96,7 @@ func covered(r records) (use, error) {
 }
 
 func renamed(r records) (found use, _ error) {
-	for _, p := range r.System().Persons {
+	for _, p := range r.view.System().Persons {
 		found.inUse = found.inUse || p.Renamed != 0
 	}
 	return found, nil
@@ -112,10 +110,10 @@ func repriced(r records) (use, error) {
 // capsHomesOnly also looks at the last cap that is due to start.
 func capsHomesOnly(r records) (use, error) {
 	homesOnly := func(on marketplace.Date) bool {
-		policy, found := r.System().CapOn(on)
+		policy, found := r.view.System().CapOn(on)
 		return found && policy.HomesOnly
 	}
-	return use{inUse: homesOnly(marketplace.DateOf(r.Now())) || homesOnly(marketplace.MaxDate)}, nil
+	return use{inUse: homesOnly(marketplace.DateOf(r.view.Now())) || homesOnly(marketplace.MaxDate)}, nil
 }
 
 // need is a feature, with the hosts and volunteers whom it concerns.

@@ -74,7 +74,7 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 		"driver’s number changed": {nil, driverPhone("07700 900124"), driver, true},
 		"driver’s number in the same second": {nil, func(w *world) {
 			sure(w.store.Do(w.t.Context(), m.GivePhone{Pairing: w.pickup, Phone: "07700 900124"}))
-		}, driver, false},
+		}, driver, true},
 		"taxi’s number added":    {byTaxi, personal(func(p *m.Personal) { p.TaxiPhone = "01632 960100" }), "the taxi details have changed", true},
 		"name corrected":         {nil, personal(func(p *m.Personal) { p.Family = "Cruze" }), "their name has been corrected", true},
 		"email corrected":        {nil, personal(func(p *m.Personal) { p.Email = "right@example.org" }), "their email address has changed", true},

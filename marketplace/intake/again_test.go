@@ -363,6 +363,22 @@ func TestARoomThatWasChangedInSettleIsStillRecognised(t *testing.T) {
 	expect.Equal(t, fmt.Sprint(is.Title, " ", is.Description, " ", is.Week), "Attic Sunny £95.00")
 }
 
+func TestAListOnlyReplacesItsOwnHouseRules(t *testing.T) {
+	w := newTrust(t)
+	bring := func(rules string) m.RoomDetail {
+		w.bring("rooms", "a", "Ref,Title,Postcode,Weekly rent,House rules\nR1,Loft,GU2,90,"+rules)
+		return must(w.here.RoomDetail(t.Context(), w.rooms()[0].Room))(w)
+	}
+	bring("No parties")
+	room := bring("No smoking")
+	expect.Equal(t, room.Rules, "No smoking")
+	typed := m.ChangeRoom{Room: room.ID, Facts: room.Facts, Words: &m.RoomWords{Title: "Loft", HouseRules: "No nuts"}}
+	w.do(typed)
+	expect.Equal(t, bring("Shoes off").Rules, "No nuts\nShoes off")
+	w.do(typed)
+	expect.Equal(t, bring("Shoes off").Rules, "No nuts")
+}
+
 func TestAJourneyThatWasChangedInSettleIsKept(t *testing.T) {
 	w, list := newTrust(t), "Name,Arrival date,First working day,Line manager\nMina Rao,14/05/2027,20/05/2027,Sam Hill"
 	w.bring("arrivals", "a", list)

@@ -71,6 +71,7 @@ type asking struct {
 	free      *cohort.Market
 	folded    map[marketplace.ID]*marketplace.Arrival // see foldArrivals
 	reasonsIn map[marketplace.ID]*marketplace.Offer   // see offerForReasons
+	folds     map[aggregateOfKind]folded              // set by a query that asks for the same records many times, and changes none
 	plans     planCache
 	safety    *safetyCache
 	mask      *mask
@@ -296,9 +297,17 @@ func (r reader) each(ctx context.Context, query string, args []any, f func(scan 
 	})
 }
 
+type aggregateOfKind struct {
+	id   marketplace.ID
+	kind marketplace.AggregateKind
+}
+
 // fold folds one aggregate from its entries, for detail pages, which show more than the projection holds. The result is
 // zero if there is no such aggregate.
 func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.AggregateKind) (folded, error) {
+	if f, ok := a.folds[aggregateOfKind{id, kind}]; ok {
+		return f, nil
+	}
 	var aggregate int64
 	found, err := one(ctx, a, "SELECT id FROM aggregate WHERE subject = ? AND kind = ?", []any{id, kind}, &aggregate)
 	if !found || err != nil {
@@ -314,6 +323,9 @@ func (a *asking) fold(ctx context.Context, id marketplace.ID, kind marketplace.A
 	f := a.mask.fold(a.sys, kind, entries)
 	a.hideConcerns(&f)
 	a.mask.hideGuests(&f)
+	if a.folds != nil {
+		a.folds[aggregateOfKind{id, kind}] = f
+	}
 	return f, nil
 }
 

@@ -12,6 +12,7 @@ import (
 // Calls returns the calls for nights to come of the arrivals for whom this person may act, in the order of the landings.
 func (s *Store) Calls(ctx context.Context) (all []marketplace.CallRow, err error) {
 	err = s.ask(ctx, func(a *asking) error {
+		a.folds = map[aggregateOfKind]folded{}
 		rows, err := a.called(ctx, "a.at + max(a.nights, ?) * ? > ?", marketplace.UsualNights, day, a.now)
 		src := a.taskSource(ctx)
 		all = today.CallRows(src, rows)

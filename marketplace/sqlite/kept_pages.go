@@ -214,7 +214,7 @@ func (a *asking) behind(m *mask) *asking {
 	r.mask = m
 	masked := *a
 	masked.querier, masked.mask = r, m
-	masked.bedCalls, masked.free, masked.folded = nil, nil, nil
+	masked.bedCalls, masked.free, masked.folded, masked.folds = nil, nil, nil, nil
 	masked.plans = planCache{}
 	return &masked
 }

@@ -287,6 +287,9 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 		m.content(c.Kind, "") // names the room
 		b.About, _ = d.describeMatter(&m)
 		readers := "the coordinators and the recruitment leads"
+		if !slices.ContainsFunc(d.readersFor(m.org, m.hidden), isCoordinator) { // one who has only to update still counts
+			readers = "the recruitment leads"
+		}
 		switch able := d.ableReaders(m.org, m.hidden); {
 		case len(d.readersFor(m.org, m.hidden)) == 0:
 			b.Warning = d.nobodyCanRead(&m)
@@ -294,7 +297,6 @@ func BriefingFor(v marketplace.View, c Report) (Briefing, error) {
 			b.Warning = "Nobody can read this report until they update Settle. " + d.guardianAdvice(&m)
 		case !slices.ContainsFunc(able, isCoordinator):
 			b.Warning = "No coordinator can read this report. " + d.guardianAdvice(&m)
-			readers = "the recruitment leads"
 			fallthrough
 		default:
 			b.Readers = fmt.Sprintf("Only %s at %s can read this report. "+

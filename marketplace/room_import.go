@@ -81,6 +81,7 @@ func (c ImportRoom) refuseUncappedHome(v View, id ID) error {
 		return nil
 	}
 	facts := c.Facts
+	facts.Host = ID{} // as a new room is listed
 	if !id.IsZero() {
 		r, err := v.Room(id)
 		if err != nil || r.Week == c.Week {

@@ -203,7 +203,7 @@ type journeyLog struct {
 // packEdits holds when details in a pack were last edited. Most are sealed, so a tick cannot repeat them in [Told].
 type packEdits struct {
 	taxi, flight, workplace, home Clock
-	name, email                   Clock // the guest's
+	name                          Clock // the guest's
 	numbers                       [TeamPastoral + 1]Clock
 }
 
@@ -223,9 +223,6 @@ func (p *packEdits) note(at Clock, edit *RecordEdited, newWorkplace bool) {
 	}
 	if slices.Contains(edit.Fields, FieldGivenName) || slices.Contains(edit.Fields, FieldFamilyName) {
 		p.name = at
-	}
-	if slices.Contains(edit.Fields, FieldEmail) {
-		p.email = at
 	}
 }
 

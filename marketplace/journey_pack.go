@@ -38,7 +38,6 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(edited.flight > sent, "the flight number or terminal has changed")
 	add(edited.name > sent, "their name has been corrected")
 	add(p.renamed > sent, "the name of their host, driver or a contact has been corrected")
-	add(edited.email > sent, "their email address has changed")
 	add(edited.workplace > sent, "the workplace has changed")
 	add(edited.home > sent && was.OwnBed == p.told.OwnBed, "the plans for their own home have changed")
 	add(edited.numbers[TeamLead] > sent && was.Lead == p.told.Lead, "the recruitment lead’s phone number has changed")
@@ -75,7 +74,7 @@ func (j *Journey) edition() string {
 		noted += b.RentChanged
 	}
 	clocks := fmt.Appendf(nil, "%d %d %d %d %d %d", noted, edited.taxi, edited.flight, edited.workplace, edited.home, edited.numbers)
-	clocks = fmt.Appendf(clocks, " %d %d %d", edited.name, edited.email, j.renamed)
+	clocks = fmt.Appendf(clocks, " %d %d", edited.name, j.renamed)
 	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(clocks))
 }
 

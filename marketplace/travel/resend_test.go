@@ -77,7 +77,6 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 		}, driver, true},
 		"taxi’s number added":    {byTaxi, personal(func(p *m.Personal) { p.TaxiPhone = "01632 960100" }), "the taxi details have changed", true},
 		"name corrected":         {nil, personal(func(p *m.Personal) { p.Family = "Cruze" }), "their name has been corrected", true},
-		"email corrected":        {nil, personal(func(p *m.Personal) { p.Email = "right@example.org" }), "their email address has changed", true},
 		"terminal changed":       {nil, personal(func(p *m.Personal) { p.Terminal = "2" }), "the flight number or terminal has changed", true},
 		"lead’s number added":    {typedPhone(""), leadPhone("07700 900125"), lead, true},
 		"lead’s number changed":  {leadPhone("07700 900125"), leadPhone("07700 900126"), lead, true},

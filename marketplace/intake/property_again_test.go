@@ -3,6 +3,7 @@ package intake_test
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -27,7 +28,7 @@ type editableList struct {
 }
 
 // TestImportingAgainChangesOnlyWhatChangedInTheList has two leads take turns to edit records in Settle, edit the lists and
-// import them. Each value must be the one that was changed last, in either place.
+// import them. Each value must be the one that was changed last, in either place. A typed description of a room is only added to.
 func TestImportingAgainChangesOnlyWhatChangedInTheList(t *testing.T) {
 	for seed := range expect.Rounds(uint64(40)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -42,12 +43,14 @@ func TestImportingAgainChangesOnlyWhatChangedInTheList(t *testing.T) {
 func (l editableList) play(w *trust, r *rand.Rand) {
 	listed, want := make([][]string, len(l.cells)), make([]string, len(l.cells)) // every value that the list has had
 	n, renamed, story := 0, r.IntN(2), ""
+	typed := make([]string, len(l.cells))
 	for round := range 8 {
 		headings, row := l.headings, l.row
 		for i, c := range l.cells {
 			if n++; round > 0 && r.IntN(3) == 0 {
 				want[i] = c.value(40 + n)
 				c.edit(w, want[i])
+				typed[i] = want[i]
 				story += "In Settle: " + want[i] + "\n"
 			}
 			if round == 0 || r.IntN(3) == 0 {
@@ -66,7 +69,14 @@ func (l editableList) play(w *trust, r *rand.Rand) {
 		}
 		story += row + "\n" + w.bring(l.what, fmt.Sprint(l.what, round*renamed, ".csv"), headings+"\n"+row)
 		for i, c := range l.cells {
-			expect.Equal(w.t, c.read(w), want[i], c.heading, story)
+			if l.what != "rooms" || c.heading != "Description" || typed[i] == "" {
+				expect.Equal(w.t, c.read(w), want[i], c.heading, story)
+				continue
+			}
+			expect.Contains(w.t, c.read(w), typed[i], story)
+			if earlier := listed[i][:len(listed[i])-1]; !slices.Contains(earlier, want[i]) { // a deleted line does not come back
+				expect.Contains(w.t, c.read(w), want[i], story)
+			}
 		}
 	}
 }

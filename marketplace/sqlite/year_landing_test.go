@@ -107,6 +107,8 @@ func (w *week) checkLanding(desk *leadDesk, g *weekGuest, pack string) {
 	night := m.Range{From: g.Facts.At.Date(), To: g.Facts.At.Date() + 1}
 	outside := slices.ContainsFunc(outsideBeds(g), night.Overlaps)
 	beds := where(w.staysOf(g), func(b weekStay) bool { return !outside && w.isUsable(b) && b.Dates.Overlaps(night) })
+	hasHome := !g.Housing.From.IsZero() && g.Housing.From <= night.From
+	outside = outside || hasHome && len(beds) == 0 && !slices.ContainsFunc(w.bedless(g), night.Overlaps)
 	_, first, _ := strings.Cut(pack, "Where you will stay from")
 	first, _, _ = strings.Cut(first, "Where you will stay from")
 	if has := !strings.Contains(first, "not yet confirmed a room"); has != (outside || slices.ContainsFunc(beds, isFirm)) {
@@ -164,7 +166,8 @@ func (w *week) checkDestination(desk *leadDesk, p weekMatch, outside bool, beds 
 	going := sure(driver.store.Plan(w.t.Context(), p.ID)).Going
 	right := going == ""
 	if outside {
-		right = strings.Contains(going, "their lead has arranged")
+		right = strings.Contains(going, "their lead has arranged") ||
+			!w.guest(p.Facts.Arrival).Housing.From.IsZero() && strings.Contains(going, "their own home")
 	} else if len(beds) > 0 {
 		right = slices.ContainsFunc(beds, func(b weekStay) bool { return strings.HasSuffix(going, b.room.Facts.Outcode) })
 	}

@@ -451,6 +451,7 @@ var kinds = func() map[string]kind {
 	add(of[OutcodeSet](AggregateStatement, true))
 	add(of[AreaConfirmed](AggregateStatement, true))
 	add(of[LeadsNoted](AggregateStatement, true))
+	add(of[RecordNoted](AggregateStatement, true))
 	add(of[MemberChecked](AggregateStatement, true))
 	add(of[ChecksSet](AggregateStatement, true))
 	add(of[DetailsSaved](AggregateStatement, true))

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -157,6 +158,8 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = "Marking this email as followed up does not change their flight. If you have not entered the new details, " +
 			"go back and do that first. Otherwise their driver and host will expect them at the old time."
 		return q, c.Topic() == marketplace.MessageFlight && !c.Reopen
+	case diary.Erase:
+		q.Body = "The note will be erased from every computer. You cannot undo this."
 	case marketplace.SamePerson:
 		q.Body = "Settle will keep one record, with the details from both. You cannot undo this."
 	case marketplace.StopHelping:
@@ -253,6 +256,13 @@ func doneToast(c marketplace.Command) string {
 		return "The invitation has been withdrawn."
 	case safety.RemoveComputers:
 		return "Their access has been removed. Other computers will block them as soon as they receive this change."
+	case diary.MarkDone:
+		if c.Reopen {
+			return "The note has been reopened."
+		}
+		return "The note has been marked as done."
+	case diary.Erase:
+		return "The note has been erased."
 	case accesslog.MarkRead:
 		return "The task has been marked as read."
 	case marketplace.WithdrawBooking:

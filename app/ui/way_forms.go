@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/marketplace"
 )
 
@@ -78,6 +79,10 @@ func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
 		if c.Gap == marketplace.GapBed {
 			return arrangeForm(desk, c), true
 		}
+	case diary.PutOff:
+		return putOffForm(desk, c), true
+	case diary.HandOver:
+		return handOverForm(c), true
 	case marketplace.GiveAddress:
 		return AddressForm(c), true
 	}

@@ -9,6 +9,7 @@ import (
 	"errors"
 	"slices"
 
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/rents"
 )
@@ -23,6 +24,12 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, drafts []marketplace.Draft) error { return c.confirming(command.Booking, drafts) }
 	case marketplace.RequestBooking, marketplace.AddGuest:
 		return (*checker).requesting
+	case marketplace.CallHosts:
+		return func(c *checker, _ []marketplace.Draft) error { return c.openNotes(command.Arrivals) }
+	case diary.Add:
+		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
+	case diary.HandOver:
+		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
 	case marketplace.ProposeChange:
 		return (*checker).proposing
 	case marketplace.CorrectBooking:

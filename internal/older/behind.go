@@ -29,17 +29,25 @@ func Now(v marketplace.View) (Warning, error) {
 	if err != nil || len(needs) == 0 {
 		return Warning{}, err
 	}
-	return behind(v, needs)
+	return behind(v, needs, computersConcerned(v, needs))
 }
 
 // Before returns the warning for a step that uses a feature, perhaps for some hosts or volunteers.
 func Before(v marketplace.View, feature Feature, people ...marketplace.ID) (Warning, error) {
-	return behind(v, []need{{feature, people}})
+	needs := []need{{feature, people}}
+	return behind(v, needs, computersConcerned(v, needs))
 }
 
-func behind(v marketplace.View, needs []need) (Warning, error) {
+// For returns the warning for a step that only depends on one colleague's computers.
+func For(v marketplace.View, feature Feature, colleague marketplace.ID) (Warning, error) {
+	needs := []need{{feature: feature}}
+	theirs := slices.DeleteFunc(computersConcerned(v, needs), func(a marketplace.Actor) bool { return a.Person != colleague })
+	return behind(v, needs, theirs)
+}
+
+func behind(v marketplace.View, needs []need, computers []marketplace.Actor) (Warning, error) {
 	names, unmet := map[string]bool{}, map[Feature]bool{}
-	for _, owner := range computersConcerned(v, needs) {
+	for _, owner := range computers {
 		level, err := LevelOf(v, owner.Device)
 		if err != nil {
 			return Warning{}, err

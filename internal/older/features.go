@@ -20,6 +20,7 @@ const (
 	CorrectedRent
 	Journeys
 	Renames
+	Notes
 )
 
 // features has a row for each Feature. All of them concern every lead and coordinator.
@@ -54,6 +55,10 @@ var features = [...]struct {
 	Renames: {
 		level: release6, use: renamed, nodes: true,
 		harm: "still shows and prints a member’s old name, and may add them again if a list has their new name.",
+	},
+	Notes: {
+		level: release6, use: stated(marketplace.RecordNoted{}),
+		harm: "does not show notes or reminders, and leaves them out of a copy of someone’s data.",
 	},
 	CorrectedRent: {
 		level: release6, use: repriced,

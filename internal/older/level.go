@@ -58,6 +58,12 @@ func LevelOf(v marketplace.View, device marketplace.DeviceID) (level Level, _ er
 	return level, nil
 }
 
+// Has reports whether a computer is known to have a feature.
+func Has(v marketplace.View, device marketplace.DeviceID, feature Feature) (bool, error) {
+	level, err := LevelOf(v, device)
+	return level >= features[feature].level, err
+}
+
 func levelIn(v marketplace.View, said []*marketplace.Entry) (level Level, _ error) {
 	for _, e := range said {
 		if reads, ok := e.Fact.(*marketplace.DeviceReads); ok {

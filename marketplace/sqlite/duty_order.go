@@ -20,6 +20,7 @@ const (
 	linkTurn
 	keyTurn
 	leaverTurn
+	diaryTurn
 	recordTurn // each room, offer or other record that has changed
 )
 

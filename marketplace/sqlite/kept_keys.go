@@ -27,7 +27,9 @@ func (w *logWriter) limits(ctx context.Context, drafts []marketplace.Draft) ([]k
 	}
 	limits, err := rule.Limits(v, v.index(), drafts)
 	for i := 0; i < len(drafts) && err == nil; i++ {
-		if _, isNote := drafts[i].Fact.(*marketplace.LeadsNoted); !isNote {
+		switch drafts[i].Fact.(type) {
+		case *marketplace.LeadsNoted, *marketplace.RecordNoted:
+		default:
 			continue
 		}
 		var unconfirmed map[marketplace.DeviceID]marketplace.ID
@@ -138,6 +140,9 @@ func (w *logWriter) keptAwayDuties(ctx context.Context) ([]sealedDraft, error) {
 	changes.Members = changes.Members || w.t.membersChanged
 	drafts, err := safety.Guards{}.KeptAwayDuties(v, v.index(), &changes, w.t.plans)
 	stopsChanged := slices.ContainsFunc(changes.Lists, func(k safetyrows.Key) bool { return k.List == safetyrows.Stops })
+	if changes.Members || stopsChanged {
+		w.t.reviewNotes(ctx, 0)
+	}
 	if err == nil && len(drafts) == 0 && (changes.Members || changes.Labelled || stopsChanged) {
 		drafts, err = labelledKeysDue(v)
 	}

@@ -66,6 +66,9 @@ func (t *tx) watchHandovers(ctx context.Context, f *folded) error {
 			t.watchLeaver(left.Person)
 		}
 	}
+	if err := t.watchDiary(ctx, f); err != nil {
+		return err
+	}
 	return t.watchKeys(ctx, f)
 }
 

@@ -229,6 +229,8 @@ func (r *reissue) private(ctx context.Context, fact marketplace.Fact, part []byt
 		return r.ring(f, &p)
 	case *marketplace.LetterWritten:
 		return r.letter(ctx, &p)
+	case *marketplace.RecordNoted:
+		return r.note(ctx, f, &p)
 	}
 	var boxes []oplog.SealedBox
 	keys, err := r.keys(ctx)

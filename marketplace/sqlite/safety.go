@@ -40,6 +40,7 @@ func projectSafety(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 		err = errors.Join(t.exec(ctx, "UPDATE call SET wake = 0 WHERE open AND wake > 0"), t.exec(ctx, "UPDATE help_due SET wake = 0 WHERE wake > 0"))
 	}
 	if f, ok := e.Fact.(*marketplace.LeadsNoted); ok && (f.Open == marketplace.SwitchOff || !f.Of.IsZero()) {
+		t.reviewNotes(ctx, 0)
 		err = errors.Join(err, t.retryHeldBack(ctx)) // a stop may have ended, or a computer been confirmed
 	}
 	return true, errors.Join(err, t.noteSafetyChanged(ctx))

@@ -120,6 +120,9 @@ func (p *sealPlan) seal(self *identity.Device) ([]byte, error) {
 				fields = withReaders(fields, p.readers[i])
 			}
 		}
+		if _, ok := p.draft.Fact.(*marketplace.RecordNoted); ok { // who is left out would show whom it is about
+			class, fields = oplog.ClassLetter, withReaders(fields, p.readers[i])
+		}
 		box, err := sealBox(self, class, byNumber(fields), p.readers[i])
 		if err != nil {
 			return nil, err

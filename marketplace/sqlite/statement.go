@@ -19,6 +19,9 @@ func (v trialView) Statements(kind string) ([]marketplace.Statement, error) {
 // projectStatement lists a statement that is in effect; nil removes it.
 func projectStatement(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
 	if e == nil {
+		if err := t.noteDiaryChanged(ctx); err != nil { // it may have been a note
+			return err
+		}
 		return t.exec(ctx, "DELETE FROM statement WHERE statement = ?", a.id)
 	}
 	entry, err := entryRow(ctx, t, e.Ref)

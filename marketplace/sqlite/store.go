@@ -83,6 +83,7 @@ type Store struct {
 	safety      atomic.Pointer[safetyCache]
 	mask        atomic.Pointer[ownMask]
 	letters     letterCache
+	diary       atomic.Pointer[openDiary]
 	localView   atomic.Pointer[localView]
 	owedAfter   atomic.Int64          // the cursor of Owed
 	stalled     atomic.Pointer[error] // see stalledBy
@@ -125,6 +126,7 @@ func (s *Store) committed(t *tx) {
 	if t.truncate {
 		s.fields.clear()
 		s.people.clear()
+		s.diary.Store(nil)
 		s.rechecks.Store(nil)
 	}
 	if t.meta.revision != t.metaBefore.revision {

@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -33,6 +34,7 @@ type record struct {
 	journey marketplace.Journey
 	stay    stayRecord
 	travel  travel.Check
+	notes   notecard.Notes
 }
 
 type screen struct {
@@ -106,6 +108,9 @@ func (s *screen) load() {
 		if err == nil {
 			r.travel, err = readTravel(ctx, s.data, &r.detail, now)
 		}
+		if err == nil {
+			r.notes, err = notecard.Read(ctx, s.data, id)
+		}
 		return r, err
 	},
 		func(r record, err error) {
@@ -150,6 +155,7 @@ func (s *screen) show() {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", cmp.Or(s.journey.LeavingWords(),
 			"This arrival has been closed. You can reopen it if the person’s plans change.")))
 	}
+	parts = append(parts, notecard.New(s.desk, s.notes))
 	cards := s.plan(d)
 	if len(d.Bookings) > 0 {
 		cards = append(cards, s.beds(d))

@@ -4,6 +4,7 @@ package taskrows
 
 import (
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -19,6 +20,8 @@ import (
 
 // Rows is everything that may give one person a task. The store leaves out finished and distant records.
 type Rows struct {
+	Reminders []diary.Note // that are due
+
 	Frozen []marketplace.ID // agreements that the person sees as they were at a stop, and cannot act on
 
 	CapShortfall   rents.Shortfall

@@ -1,0 +1,143 @@
+// Package notecard shows the notes about a guest or member, and adds one.
+package notecard
+
+import (
+	"context"
+	"strconv"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/diary"
+	"settle.example/settle/marketplace"
+)
+
+// Notes is what the card shows.
+type Notes struct {
+	person marketplace.ID
+	all    []diary.Note
+	form   diary.Form
+}
+
+// Read must not be called on the UI goroutine. It finds nothing if data is not a store.
+func Read(ctx context.Context, data any, person marketplace.ID) (Notes, error) {
+	n := Notes{person: person}
+	source, ok := data.(caution.Source)
+	if !ok {
+		return n, nil
+	}
+	err := source.WithView(ctx, func(v marketplace.View) (err error) {
+		if n.all, err = diary.About(v, person); err != nil {
+			return err
+		}
+		n.form, err = diary.FormFor(v, person)
+		return err
+	})
+	return n, err
+}
+
+// New returns a card with the latest notes. It is hidden from someone who can neither read nor add one.
+func New(desk ui.Desk, n Notes) fyne.CanvasObject {
+	var buttons []fyne.CanvasObject
+	if len(n.all) > 0 {
+		buttons = append(buttons, button(xwidget.Quiet, "All notes ("+strconv.Itoa(len(n.all))+")", func() { n.showAll(desk) }))
+	}
+	if len(n.form.Readers) > 0 {
+		buttons = append(buttons, button(xwidget.Secondary, "Add a note", func() { n.addForm(desk).Show(desk) }))
+	}
+	if len(buttons) == 0 {
+		return &fyne.Container{Hidden: true}
+	}
+	rows := xwidget.VBox(look.Space8)
+	for _, note := range n.latest() {
+		rows.Add(signed(&note, xwidget.NewText(xwidget.Strong, note.Excerpt())))
+	}
+	if len(n.all) == 0 {
+		rows.Add(xwidget.NewText(xwidget.Muted, "No notes or reminders"))
+	}
+	return xwidget.NewCard(xwidget.Row(look.Space16, xwidget.Grow(rows), xwidget.VBox(2, buttons...)))
+}
+
+// latest shows several of a guest's open notes, so that a later one does not bury "do not book yet".
+func (n Notes) latest() []diary.Note {
+	const forAGuest = 3
+	switch open := diary.Open(n.all); {
+	case len(open) == 0:
+		return n.all[:min(len(n.all), 1)]
+	case open[0].OnMember:
+		return open[:1]
+	default:
+		return open[:min(len(open), forAGuest)]
+	}
+}
+
+func signed(note *diary.Note, text *xwidget.Text) fyne.CanvasObject {
+	if note.Done {
+		text = xwidget.NewText(xwidget.Muted, text.Content)
+	}
+	return xwidget.VBox(2, text, xwidget.NewText(xwidget.Caption, strings.TrimSpace(note.Status()+" "+note.Signature())))
+}
+
+func button(kind xwidget.ButtonKind, label string, pressed func()) fyne.CanvasObject {
+	b := xwidget.NewButton(kind, label, pressed)
+	b.Compact = true
+	return b
+}
+
+// showAll closes the list before any action, which would make it out of date.
+func (n Notes) showAll(desk ui.Desk) {
+	var dismiss func()
+	var rows []fyne.CanvasObject
+	for _, note := range n.all {
+		ways := note.Ways()
+		if note.MayErase {
+			ways = append(ways, marketplace.Way{Label: "Erase note", Do: diary.Erase{Note: note.ID}})
+		}
+		actions := xwidget.Flow(look.Space8)
+		for _, way := range ways {
+			follow := ui.WayButton(desk, way).OnTapped
+			actions.Add(button(xwidget.Quiet, way.Label, func() {
+				dismiss()
+				follow()
+			}))
+		}
+		rows = append(rows, xwidget.VBox(look.Space8, signed(&note, xwidget.NewText(xwidget.Body, note.Text)), actions))
+	}
+	dismiss = desk.Dialog("Notes about "+n.all[0].AboutName, xwidget.Ruled(rows...), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+}
+
+func (n Notes) addForm(desk ui.Desk) ui.ActForm {
+	text := xwidget.NewTextArea(3, diary.MaxText)
+	day := xwidget.NewDateField(nil)
+	day.Now, day.Min = desk.Now, ui.DayOf(marketplace.DateOf(desk.Now()))
+	var options []xwidget.Option
+	for _, r := range n.form.Readers {
+		options = append(options, xwidget.Option{Value: r.Person.String(), Label: r.Name})
+	}
+	owner := xwidget.NewSelect("", options, nil)
+	owner.SetValue(desk.Me().Person.String())
+	textField, dayField := xwidget.NewField("Note", "", text), xwidget.NewField("Date of reminder (optional)", "", day)
+	fields := []*xwidget.Field{textField, dayField}
+	if len(options) > 1 {
+		fields = append(fields, xwidget.NewField("Who should be reminded?", "If you choose a colleague and no date, they are reminded today.", owner))
+	}
+	return ui.ActForm{
+		Title: "Add a note about " + n.form.Name, Verb: "Save note", Toast: "The note has been saved.", Fields: fields,
+		Body: n.form.Advice + " If you are worried about someone’s safety, use “Report a problem” instead.",
+		Command: func() marketplace.Command {
+			if strings.TrimSpace(text.Text()) == "" {
+				textField.SetError("Enter the note")
+				return nil
+			}
+			due, err := day.Value()
+			if !dayField.Check(err) {
+				return nil
+			}
+			return diary.Add{About: n.person, Text: text.Text(), Due: ui.DateOf(due), Owner: n.form.Readers[owner.Selected].Person}
+		},
+	}
+}

@@ -1,0 +1,39 @@
+package caution
+
+import (
+	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// notesQuoted is how many of a guest's notes fit in a question.
+const notesQuoted = 5
+
+// openNotes quotes the notes that are not done, because any of them may say "do not book yet".
+func (c *checker) openNotes(guests []marketplace.ID) error {
+	for _, guest := range guests {
+		all, err := diary.About(c, guest)
+		if err != nil {
+			return err
+		}
+		open := diary.Open(all)
+		for _, n := range open[:min(len(open), notesQuoted)] {
+			c.add(Read, "Note about "+n.AboutName+": “"+n.Excerpt()+"” "+n.Signature())
+		}
+		if more := len(open) - notesQuoted; more > 0 {
+			c.add(Read, open[0].AboutName+" also has "+plural.Of(more, "earlier note")+". Read their notes before you continue.")
+		}
+	}
+	return nil
+}
+
+// assigning warns before a reminder is given to a colleague who may not see it.
+func (c *checker) assigning(owner marketplace.ID) error {
+	if owner.IsZero() || owner == c.Actor().Person {
+		return nil
+	}
+	warning, err := older.For(c.View, older.Notes, owner)
+	c.add(Read, warning.String())
+	return err
+}

@@ -1,0 +1,142 @@
+// Package diary keeps leads' notes and reminders about guests, hosts and volunteers.
+//
+// A note is one entry, sealed to its readers' computers. Each change to its reminder is another, which copies none of
+// its words. A key cannot be recalled, so every query asks again who may read.
+package diary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// The sealed fields of a [marketplace.RecordNoted].
+const (
+	fieldAbout                    = marketplace.FieldLetterAbout
+	fieldText                     = marketplace.FieldLetterText
+	fieldNote   marketplace.Field = 228 // the note that a change is about
+	fieldDue    marketplace.Field = 229
+	fieldOwner  marketplace.Field = 230
+	fieldDone   marketplace.Field = 231 // "true" or "false"
+	fieldBarred marketplace.Field = 232 // Exclusion.Barred, as its writer knew it
+	fieldStops  marketplace.Field = 233 // Exclusion.Stops, in the same way
+)
+
+type fields = map[marketplace.Field]string
+
+// Index is what this package reads from a store. A [marketplace.HelpIndex] may implement it.
+type Index interface {
+	// Diary returns the lines that this computer can decrypt, whether or not its user may still read them.
+	Diary() (*Book, error)
+	// KeptFromNotes returns who must not read the notes on a person's records.
+	KeptFromNotes(records []marketplace.ID) (Exclusion, error)
+	// ArrivalName returns the alias if the name cannot be read.
+	ArrivalName(marketplace.ID) (string, error)
+	// BedsOf returns a guest's bookings.
+	BedsOf(guest marketplace.ID) ([]marketplace.PlannedBed, error)
+	// Erasures returns the statements that a member is erased.
+	Erasures(member marketplace.ID) ([]*marketplace.Entry, error)
+}
+
+// Line is a decrypted entry: a note or a change.
+type Line struct {
+	*marketplace.Entry
+	Org      string
+	Until    marketplace.Date // its last day
+	Fields   map[marketplace.Field]string
+	SealedTo []marketplace.DeviceID
+}
+
+// id is zero for a field that is missing or malformed.
+func (l *Line) id(field marketplace.Field) marketplace.ID {
+	if l.Fields[field] == "" {
+		return marketplace.ID{}
+	}
+	id, _ := marketplace.ParseID(l.Fields[field])
+	return id
+}
+
+func (l *Line) ids(field marketplace.Field) (all []marketplace.ID) {
+	for word := range strings.FieldsSeq(l.Fields[field]) {
+		if id, err := marketplace.ParseID(word); err == nil {
+			all = append(all, id)
+		}
+	}
+	return all
+}
+
+func joinIDs(ids []marketplace.ID) string {
+	words := make([]string, len(ids))
+	for i, id := range ids {
+		words[i] = id.String()
+	}
+	return strings.Join(words, " ")
+}
+
+func (l *Line) dueDay() marketplace.Date {
+	day, _ := marketplace.ParseDate(l.Fields[fieldDue])
+	return day
+}
+
+// thread is a note with its changes. The latest value of each field counts.
+type thread struct {
+	*Line
+	changes      []*Line
+	about, owner marketplace.ID
+	due          marketplace.Date
+	done         bool
+}
+
+func (t *thread) apply(l *Line) {
+	t.due = cmp.Or(l.dueDay(), t.due)
+	t.owner = cmp.Or(l.id(fieldOwner), t.owner)
+	if done, stated := l.Fields[fieldDone]; stated {
+		t.done = done == "true"
+	}
+}
+
+// Book is lines arranged for looking up. It never changes, so queries can share it.
+type Book struct {
+	Lines []*Line // oldest first
+
+	byID      map[marketplace.ID]*thread
+	byRecord  map[marketplace.ID][]*thread
+	reminders []*thread // that are not done, by due day
+}
+
+// NewBook sorts the lines. It ignores a change whose note is missing or belongs to another trust.
+func NewBook(lines []*Line) *Book {
+	slices.SortFunc(lines, oldestFirst)
+	b := &Book{Lines: lines, byID: map[marketplace.ID]*thread{}, byRecord: map[marketplace.ID][]*thread{}}
+	for _, l := range lines {
+		switch t := b.byID[l.id(fieldNote)]; {
+		case l.Fields[fieldText] != "":
+			t = &thread{Line: l, about: l.id(fieldAbout)}
+			t.apply(l)
+			b.byID[l.Subject] = t
+			b.byRecord[t.about] = append(b.byRecord[t.about], t)
+			b.reminders = append(b.reminders, t)
+		case t != nil && t.Org == l.Org:
+			t.apply(l)
+			t.changes = append(t.changes, l)
+		}
+	}
+	b.reminders = slices.DeleteFunc(b.reminders, func(t *thread) bool { return t.done || t.due.IsZero() })
+	slices.SortStableFunc(b.reminders, func(x, y *thread) int { return cmp.Compare(x.due, y.due) })
+	return b
+}
+
+func oldestFirst(x, y *Line) int {
+	return cmp.Or(cmp.Compare(x.Clock, y.Clock), x.Ref.Compare(y.Ref))
+}
+
+// about returns the threads on some records, newest first.
+func (b *Book) about(records []marketplace.ID) (all []*thread) {
+	for _, id := range records {
+		all = append(all, b.byRecord[id]...)
+	}
+	slices.SortFunc(all, func(x, y *thread) int { return oldestFirst(y.Line, x.Line) })
+	return all
+}

@@ -1,0 +1,244 @@
+package diary
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"settle.example/settle/marketplace"
+)
+
+const (
+	// MaxText is the most characters in a note.
+	MaxText = 2000
+
+	furthestDue = 731 // days from today
+	daysToAct   = 14  // a reminder that is put off stays on Home for at least this long
+	mostSealed  = 40  // computers; any others are passed the key
+)
+
+func decide(v marketplace.View, f func(*desk) ([]marketplace.Draft, error)) ([]marketplace.Draft, error) {
+	var refusal error = marketplace.Errorf(marketplace.Unavailable, "Notes are not available on this computer.")
+	drafts, err := withDesk(v, func(d *desk) (drafts []marketplace.Draft) {
+		drafts, refusal = f(d)
+		return drafts
+	})
+	return drafts, cmp.Or(err, refusal)
+}
+
+// Add writes a note about a guest or member. With a due day, it is also a reminder.
+type Add struct {
+	About marketplace.ID
+	Text  string
+	Due   marketplace.Date
+	Owner marketplace.ID // zero is the writer; a colleague is reminded today, unless there is a due day
+}
+
+// Decide implements [marketplace.Command].
+func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) ([]marketplace.Draft, error) {
+		s := d.subject(c.About)
+		org, err := d.trustFor(s)
+		if err != nil {
+			return nil, err
+		}
+		if !d.mayRead(d.me, s, org) {
+			return nil, marketplace.Errorf(marketplace.Changed, "You cannot add this note at the moment. "+
+				"If it cannot wait, ask another lead or a coordinator to add it.")
+		}
+		text := strings.TrimSpace(strings.ReplaceAll(c.Text, "\r\n", "\n"))
+		owner := cmp.Or(c.Owner, d.me.Person)
+		if owner != d.me.Person {
+			c.Due = cmp.Or(c.Due, d.today)
+		}
+		readers := d.readers(s, org)
+		if err := cmp.Or(checkText(text), d.checkDue(cmp.Or(c.Due, d.today)), checkOwner(owner, readers)); err != nil {
+			return nil, err
+		}
+		content := fields{fieldText: text, fieldOwner: owner.String()}
+		if !c.Due.IsZero() {
+			content[fieldDue] = c.Due.String()
+		}
+		return d.draft(s, Line{Org: org, Until: d.keptUntil(s, org, c.Due), Fields: content}, readers), nil
+	})
+}
+
+// trustFor returns the trust that a new note belongs to. Its refusals say nothing that the user does not know.
+func (d *desk) trustFor(s *subject) (string, error) {
+	switch {
+	case !d.me.Roles.Has(staffRoles):
+		return "", marketplace.Errorf(marketplace.NotAllowed, "Only recruitment leads and coordinators can add notes. Ask one of them.")
+	case len(s.records) == 0:
+		return "", marketplace.Errorf(marketplace.NotFound, "Settle cannot find this person. Check the list of arrivals or members.")
+	case s.guest != nil && !d.actsFor(d.me, s.org):
+		return "", marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can add a note about this person. "+
+			"Ask one of them.", marketplace.OrgLabel(s.org))
+	case s.erased:
+		return "", marketplace.Errorf(marketplace.Refused, "You cannot add a note, because this person’s details have been erased.")
+	case slices.Contains(d.exclusion(s).Barred, d.me.Person):
+		return "", marketplace.Errorf(marketplace.NotAllowed, "You cannot add or read notes about yourself, your household or your own guests. "+
+			"Ask another lead or a coordinator.")
+	case !d.actsFor(d.me, s.org): // hosts and volunteers also help other trusts' guests
+		return d.me.Org, nil
+	}
+	return s.org, nil
+}
+
+func checkText(text string) error {
+	hidden := func(r rune) bool { return unicode.IsControl(r) && r != '\n' && r != '\t' }
+	switch length := utf8.RuneCountInString(text); {
+	case length == 0:
+		return marketplace.Errorf(marketplace.Invalid, "Enter the note.")
+	case length > MaxText:
+		return marketplace.Errorf(marketplace.Invalid, "The note must be %d characters or fewer. You entered %d.", MaxText, length)
+	case !utf8.ValidString(text) || strings.ContainsFunc(text, hidden):
+		return marketplace.Errorf(marketplace.Invalid, "Some characters in the note cannot be read. Enter the text again.")
+	}
+	return nil
+}
+
+func (d *desk) checkDue(day marketplace.Date) error {
+	if day < d.today || day > d.today+furthestDue {
+		return marketplace.Errorf(marketplace.Invalid, "The date of the reminder must be today or within the next 2 years.")
+	}
+	return nil
+}
+
+func checkOwner(owner marketplace.ID, readers []marketplace.Actor) error {
+	if !slices.ContainsFunc(readers, func(a marketplace.Actor) bool { return a.Person == owner }) {
+		return marketplace.Errorf(marketplace.Refused, "That person cannot read this note. Choose another lead at this trust, or a coordinator.")
+	}
+	return nil
+}
+
+// keptUntil is the end of a month, because every computer can see the date, and an exact one could identify a guest.
+func (d *desk) keptUntil(s *subject, org string, due marketplace.Date) marketplace.Date {
+	last := max(d.today, due)
+	if s.guest != nil {
+		last = max(last, s.guest.Facts.At.Date()+marketplace.Date(s.guest.Facts.Nights))
+		beds, err := d.index.BedsOf(s.guest.ID)
+		d.found(err)
+		for _, bed := range beds {
+			if bed.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
+				last = max(last, bed.Dates.To)
+			}
+		}
+	}
+	day := (last + marketplace.Date(d.sys.Retention(org))).Time()
+	return min(marketplace.NewDate(day.AddDate(0, 1, -day.Day()).Date()), marketplace.MaxDate)
+}
+
+// draft never seals to the leads' ring, which the guest's host may be given later.
+func (d *desk) draft(s *subject, l Line, readers []marketplace.Actor) []marketplace.Draft {
+	l.Fields[fieldAbout] = s.records[0].String()
+	l.Fields[fieldBarred] = joinIDs(d.exclusion(s).Barred)
+	l.Fields[fieldStops] = joinIDs(d.exclusion(s).Stops)
+	seal := marketplace.Seal{Class: marketplace.ClassB, Fields: l.Fields}
+	for _, a := range readers[:min(len(readers), mostSealed)] {
+		seal.Devices = append(seal.Devices, a.Device)
+	}
+	return []marketplace.Draft{{
+		Fact: &marketplace.RecordNoted{Org: l.Org}, Private: marketplace.Private{Seal: []marketplace.Seal{seal}}, DeleteAfter: l.Until,
+	}}
+}
+
+// onNote decides a command about a note. One that the user may not read is treated as missing.
+func onNote(v marketplace.View, id marketplace.ID, f func(*desk, *thread) ([]marketplace.Draft, error)) ([]marketplace.Draft, error) {
+	return decide(v, func(d *desk) ([]marketplace.Draft, error) {
+		t := d.book().byID[id]
+		if t == nil || !d.shows(t) {
+			return nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this note. It may have been erased. Check the list of notes.")
+		}
+		return f(d, t)
+	})
+}
+
+func (d *desk) change(t *thread, content fields) []marketplace.Draft {
+	content[fieldNote] = t.Subject.String()
+	return d.draft(d.subject(t.about), Line{Org: t.Org, Until: t.Until, Fields: content}, d.readersOf(t))
+}
+
+// MarkDone takes a note off Home and out of the warnings. It stays in the person's record.
+type MarkDone struct {
+	Note   marketplace.ID
+	Reopen bool
+}
+
+// Decide implements [marketplace.Command].
+func (c MarkDone) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return onNote(v, c.Note, func(d *desk, t *thread) ([]marketplace.Draft, error) {
+		if t.done != c.Reopen {
+			return nil, nil
+		}
+		return d.change(t, fields{fieldDone: strconv.FormatBool(!c.Reopen)}), nil
+	})
+}
+
+// Undo implements [marketplace.Undoable].
+func (c MarkDone) Undo(marketplace.Receipt) (marketplace.Command, bool) {
+	return MarkDone{Note: c.Note, Reopen: !c.Reopen}, true
+}
+
+// PutOff gives a note another due day, and reopens it if it was done.
+type PutOff struct {
+	Note marketplace.ID
+	Due  marketplace.Date
+}
+
+// Decide implements [marketplace.Command].
+func (c PutOff) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return onNote(v, c.Note, func(d *desk, t *thread) ([]marketplace.Draft, error) {
+		if err := d.checkDue(c.Due); err != nil {
+			return nil, err
+		}
+		if c.Due > t.Until-daysToAct {
+			return nil, marketplace.Errorf(marketplace.Refused, "This note will be deleted after %s. "+
+				"For a reminder after %s, add a new note.", t.Until.Long(), (t.Until - daysToAct).Long())
+		}
+		return d.change(t, t.reopening(fields{fieldDue: c.Due.String()})), nil
+	})
+}
+
+// reopening leaves an open note's state alone, because a colleague may have marked it as done meanwhile.
+func (t *thread) reopening(content fields) fields {
+	if t.done {
+		content[fieldDone] = "false"
+	}
+	return content
+}
+
+// HandOver gives a reminder to another reader. A note without a due day becomes due today.
+type HandOver struct {
+	Note, Owner marketplace.ID
+	Choices     []Reader // for a form
+}
+
+// Decide implements [marketplace.Command].
+func (c HandOver) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return onNote(v, c.Note, func(d *desk, t *thread) ([]marketplace.Draft, error) {
+		if err := checkOwner(c.Owner, d.readersOf(t)); err != nil {
+			return nil, err
+		}
+		content := fields{fieldOwner: c.Owner.String()}
+		if t.due.IsZero() {
+			content[fieldDue] = d.today.String()
+		}
+		return d.change(t, t.reopening(content)), nil
+	})
+}
+
+// Erase removes a note from every computer.
+type Erase struct{ Note marketplace.ID }
+
+// Decide implements [marketplace.Command].
+func (c Erase) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return onNote(v, c.Note, func(d *desk, t *thread) ([]marketplace.Draft, error) {
+		if !d.mayErase(t.Line) {
+			return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the person who wrote this note or a coordinator can erase it. Ask one of them.")
+		}
+		return d.erasures(append([]*Line{t.Line}, t.changes...)), nil
+	})
+}

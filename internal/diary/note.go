@@ -1,0 +1,113 @@
+package diary
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// Note is a note that the user may read.
+type Note struct {
+	ID, About  marketplace.ID
+	AboutName  string
+	OnMember   bool
+	At         marketplace.Instant
+	Writer     marketplace.ID
+	WriterName string
+	Text       string
+	KeptUntil  marketplace.Date
+	MayErase   bool
+
+	Due       marketplace.Date // zero unless it is a reminder
+	Owner     marketplace.ID
+	OwnerName string
+	Done      bool
+	Changes   []Change // oldest first
+
+	others []Reader // who an open reminder can be handed to
+}
+
+// Change is something that was done to a reminder.
+type Change struct {
+	At     marketplace.Instant
+	By     marketplace.ID
+	ByName string
+	Words  string
+}
+
+func (d *desk) note(t *thread) Note {
+	s, writer := d.subject(t.about), d.writerOf(t.Line)
+	n := Note{
+		ID: t.Subject, About: s.records[0], AboutName: d.nameOf(s), OnMember: s.guest == nil,
+		At: t.Clock.Instant(), Writer: writer, WriterName: d.memberName(writer),
+		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
+	}
+	if !t.due.IsZero() {
+		n.Owner, n.OwnerName = t.owner, d.memberName(t.owner)
+		n.others = slices.DeleteFunc(d.peopleAt(d.readersOf(t)), func(r Reader) bool { return r.Person == t.owner })
+	}
+	for _, l := range t.changes {
+		by := d.writerOf(l)
+		n.Changes = append(n.Changes, Change{l.Clock.Instant(), by, d.memberName(by), d.describe(l)})
+	}
+	return n
+}
+
+func (d *desk) describe(change *Line) string {
+	switch {
+	case change.Fields[fieldOwner] != "":
+		return "Reminder handed over to " + d.memberName(change.id(fieldOwner))
+	case change.Fields[fieldDue] != "":
+		return "Reminder moved to " + change.dueDay().Long()
+	case change.Fields[fieldDone] == "true":
+		return "Note marked as done"
+	}
+	return "Note reopened"
+}
+
+// Signature says who wrote the note, and when.
+func (n *Note) Signature() string {
+	return "Added by " + n.WriterName + " on " + n.At.Date().Long() + "."
+}
+
+// Status says who will be reminded, or that the note is done. It is empty for any other note.
+func (n *Note) Status() string {
+	switch {
+	case n.Done:
+		return "Done."
+	case n.Due.IsZero():
+		return ""
+	}
+	return "Reminder for " + n.OwnerName + " on " + n.Due.Long() + "."
+}
+
+// Excerpt returns the start of the text, on one line.
+func (n *Note) Excerpt() string {
+	const most = 240
+	text := []rune(strings.Join(strings.Fields(n.Text), " "))
+	if len(text) > most {
+		return string(text[:most]) + "…"
+	}
+	return string(text)
+}
+
+// Ways returns what any reader can do with the note.
+func (n *Note) Ways() []marketplace.Way {
+	if n.Done {
+		return []marketplace.Way{{Label: "Reopen", Do: MarkDone{Note: n.ID, Reopen: true}}}
+	}
+	ways := []marketplace.Way{{Label: "Mark as done", Do: MarkDone{Note: n.ID}}}
+	if !n.Due.IsZero() {
+		ways = append(ways, marketplace.Way{Label: "Put off", Do: PutOff{Note: n.ID}, Open: true})
+	}
+	if len(n.others) > 0 {
+		ways = append(ways, marketplace.Way{Label: "Hand over", Do: HandOver{Note: n.ID, Choices: n.others}, Open: true})
+	}
+	return ways
+}
+
+// Open returns the notes that are not done.
+func Open(all []Note) []Note {
+	return slices.DeleteFunc(slices.Clone(all), func(n Note) bool { return n.Done })
+}

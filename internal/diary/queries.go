@@ -1,0 +1,84 @@
+package diary
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// About returns the notes about a guest or member that the user may read, newest first.
+func About(v marketplace.View, person marketplace.ID) ([]Note, error) {
+	return withDesk(v, func(d *desk) (all []Note) {
+		book := d.book()
+		if len(book.Lines) == 0 {
+			return nil
+		}
+		for _, t := range book.about(d.subject(person).records) {
+			if d.shows(t) {
+				all = append(all, d.note(t))
+			}
+		}
+		return all
+	})
+}
+
+// Search returns the newest notes that contain some words. No words find every note, and a limit of 0 is no limit.
+func Search(v marketplace.View, words string, limit int) ([]Note, error) {
+	return withDesk(v, func(d *desk) (all []Note) {
+		book := d.book()
+		for _, l := range slices.Backward(book.Lines) {
+			t := book.byID[l.Subject]
+			if t == nil || !written.Holds(written.Fold(t.Fields[fieldText]), words) || !d.shows(t) {
+				continue
+			}
+			all = append(all, d.note(t))
+			if len(all) == limit {
+				break
+			}
+		}
+		return all
+	})
+}
+
+// Due returns the reminders for the user's Home: their own, and those that their owner may not see.
+func Due(v marketplace.View) ([]Note, error) {
+	return withDesk(v, func(d *desk) (all []Note) {
+		for _, t := range d.book().reminders {
+			if t.due > d.today {
+				break
+			}
+			if d.shows(t) && (t.owner == d.me.Person || !d.reachesOwner(t)) {
+				all = append(all, d.note(t))
+			}
+		}
+		return all
+	})
+}
+
+// Form is what someone needs to know before they add a note. It is zero if they cannot add one.
+type Form struct {
+	Name    string // of the person whom the note is about
+	Advice  string
+	Readers []Reader
+}
+
+// FormFor looks the same to someone who is kept from the person as it did before.
+func FormFor(v marketplace.View, person marketplace.ID) (Form, error) {
+	return withDesk(v, func(d *desk) Form {
+		s := d.subject(person)
+		org, refusal := d.trustFor(s)
+		if refusal != nil {
+			return Form{}
+		}
+		except := "this person’s hosts"
+		if s.guest == nil {
+			except = "this person and their household"
+		}
+		return Form{
+			Name: d.nameOf(s), Readers: d.peopleAt(append(d.readers(s, org), d.me)),
+			Advice: "Leads at " + marketplace.OrgLabel(org) + " and coordinators can read this note, except " + except + ". " +
+				"The person can ask for a copy of it.",
+		}
+	})
+}

@@ -1,0 +1,41 @@
+package safety
+
+import (
+	"maps"
+	"slices"
+
+	"settle.example/settle/internal/diary"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+)
+
+// KeptFromNotes returns who must not read the notes on the records of one guest or member. A note about a member can
+// mention any guest, so it is kept from everyone who is kept from one.
+func (g Guards) KeptFromNotes(v marketplace.View, index keptaway.Index, records []marketplace.ID) (diary.Exclusion, error) {
+	rule, err := g.KeptAway(v)
+	if err != nil {
+		return diary.Exclusion{}, err
+	}
+	return withDesk(v, func(d *desk) (diary.Exclusion, error) {
+		x := diary.Exclusion{Computers: slices.Collect(maps.Keys(d.unconfirmed())), Ended: rule.Ended}
+		guests := records
+		if d.sys.Persons[records[0]] != nil {
+			guests = slices.Collect(maps.Keys(rule.Orders))
+			x.Barred = d.coverOfPerson(records[0]).hidden
+		}
+		for _, guest := range guests {
+			for _, o := range rule.Orders[guest] {
+				x.Stops = with(x.Stops, o.Stop)
+				x.Stopped = with(x.Stopped, o.People...)
+				x.Computers = with(x.Computers, o.Computers...)
+			}
+		}
+		ties, err := index.Ties(records)
+		for _, t := range ties {
+			if !t.Room.ID.IsZero() && !t.Person.IsZero() && (t.Hosted || t.Open) {
+				x.Barred = with(x.Barred, d.coverOfPerson(t.Person).hidden...)
+			}
+		}
+		return x, err
+	})
+}

@@ -153,7 +153,7 @@ func (p *Placement) objection(v View, b *Booking, code fit.Findings, incident In
 	o := Objection{Cause: CauseChanged, Words: cmp.Or(p.cautions(code, true)...), key: unnamedKey}
 	switch {
 	case code.Has(fit.Clearance):
-		o = p.Clearance.objection()
+		o = p.Clearance.objection("host")
 		o.key += " " + p.Room.Facts.Outcode + " " + p.Room.house(v).String()
 		if p.Clearance.ApprovedUntil > p.Now {
 			o.Words = "The host’s approval was for another home or trust."
@@ -191,10 +191,10 @@ func (r *Room) blockedDuring(b *Booking) Objection {
 	return Objection{Cause: CauseChanged, Words: words, key: fmt.Sprintf("blocked %s %s %d", span.From, span.To, nights)}
 }
 
-func (c Clearance) objection() Objection {
+func (c Clearance) objection(role string) Objection {
 	o := Objection{Cause: CauseChanged, Words: c.Unapproved, key: fmt.Sprint("approval ", int64(c.ApprovedUntil), c.Required)}
 	if !c.ApprovedUntil.IsZero() {
-		o.Words = "They were approved, but that approval has ended."
+		o.Words = "The " + role + "’s approval has ended."
 	}
 	if c.Required {
 		o.Cause = CauseUnapproved
@@ -217,7 +217,7 @@ func (o *Offer) Objections(v View, p *Pairing) (all []Objection, _ error) {
 		return nil, err
 	}
 	if c := h.Clearance; c.Unapproved != "" && c.ApprovedUntil >= p.AskedAt {
-		all = append(all, c.objection())
+		all = append(all, c.objection("volunteer"))
 	}
 	for found := h.Check(o.toRecheck(p, a, DateOf(v.Now()))); found != 0; found &^= found.First() {
 		all = append(all, h.objection(found.First()))
@@ -258,7 +258,7 @@ func (h *Helping) objection(code helpfit.Findings) Objection {
 	day := h.Day.String()
 	switch code {
 	case helpfit.Barred:
-		return h.Clearance.objection()
+		return h.Clearance.objection("volunteer")
 	case helpfit.Away:
 		o := Objection{Cause: CauseChanged, Words: "They will be away on " + h.Day.Long() + ".", key: "away " + day}
 		if h.Offer.Facts.Kind.OneOff() {

@@ -20,7 +20,8 @@ type todayCmd struct {
 	Urgent   bool                 `xor:"list" help:"List everything that needs doing today. Each person appears once."`
 	Arriving bool                 `xor:"list" help:"List everyone who is arriving today or tonight."`
 	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
-	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap. It is only hidden on this computer."`
+	Org      string               `xor:"list" placeholder:"ODS" help:"For coordinators: list the routine tasks that the summary leaves to this trust's leads."`
+	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap, or the newer_rents task. It is only hidden on this computer."`
 	Read     string               `placeholder:"ID" help:"Mark a task about a change of access or contact details as read. It is only removed on this computer."`
 }
 
@@ -85,15 +86,19 @@ var firstStepLines = map[marketplace.TaskKind]string{
 
 // Run prints the summary or a list.
 func (c *todayCmd) Run(e *env) error {
-	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, today.FirstSteps())); err != nil {
+	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, append(today.FirstSteps(), today.TaskNewerRents))); err != nil {
 		return err
 	}
 	collectLessOften()
 	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Arriving: c.Arriving, Limit: defaultTasks}
-	if c.All || c.Urgent || c.Arriving || c.Kind != "" {
-		q.Every, q.Limit = true, math.MaxInt
+	if c.All || c.Urgent || c.Arriving || c.Kind != "" || c.Org != "" {
+		q.Every, q.Limit, q.Trust = true, math.MaxInt, strings.ToUpper(c.Org)
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	q.Brief = c.Org != "" || !q.Every && !e.json
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		if c.Org != "" && !me.Roles.Has(marketplace.RoleCoordinator) {
+			return marketplace.Errorf(marketplace.Invalid, "Only coordinators can use --org. To list your tasks, use --all.")
+		}
 		if c.Skip != "" {
 			if err := s.SetSetting(e.ctx, today.HideSetting(c.Skip), "skipped"); err != nil {
 				return err
@@ -201,6 +206,16 @@ func showSummary(p *paper, a *today.Agenda) {
 		p.f("    %s: %s\n", today.KindOf(t.Kind).Button, line(cmp.Or(firstStepLines[t.Kind], a.RecoveryFile)))
 		p.f("    Skip: %s\n", words("today --skip", string(t.Kind)))
 	}
+	heading("Other leads’ work", len(a.Trusts))
+	for _, t := range a.Trusts {
+		p.f("%s\n    %s\n", line(t.Name), t.Detail)
+		if t.Tasks > 0 {
+			p.f("    View tasks: %s\n", words("today --org", t.Org))
+		}
+		if t.Steps {
+			p.f("    View arrivals: %s\n", words("gaps --org", t.Org))
+		}
+	}
 	heading("Arrivals’ progress (for details, run settlectl gaps)", len(a.Journeys))
 	showTasks(p, a.Journeys)
 }
@@ -249,6 +264,7 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 			}
 		} else if today.KindOf(x.Kind).Topic == today.TopicRents {
 			p.f("    Preview the new cap: %s\n", words("cap set --newer --dry-run"))
+			p.f("    Dismiss: %s\n", words("today --skip", string(x.Kind)))
 		} else if today.KindOf(x.Kind).Topic == today.TopicApprovals {
 			p.f("    View approvals: %s\n", words("approvals"))
 		} else if today.KindOf(x.Kind).Topic == today.TopicContact {
@@ -293,6 +309,8 @@ func answerLines(kind marketplace.TaskKind, id string) []string {
 		return []string{"View stopped placements: " + words("placements stopped")}
 	case topic == today.TopicApprovals:
 		return []string{"Record checks: " + words("approve", id, "--checks CHECKS")}
+	case topic == today.TopicRoom, topic == today.TopicListing, topic == today.TopicMyRooms:
+		return []string{"View room: " + words("room", id)}
 	case topic == today.TopicArrival:
 		return []string{"View journey: " + words("journey", id)}
 	}

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 func (p *plan) journey(s *sqlite.Store) *m.Journey {
@@ -175,6 +176,11 @@ var journeys = map[string]func(*plan){
 		p.equal(hear(), [3]int{1, 1, 0})
 		p.day(-25)
 		p.equal(hear(), [3]int{1, 1, 1})
+		for reader, want := range map[*sqlite.Store][2]int{p.host: {1, 0}, p.lead: {0, 0}, p.founder: {0, 1}} {
+			home, err := reader.Agenda(p.t.Context(), today.Query{Summary: true, Journeys: true, Brief: true})
+			p.equal(err, nil)
+			p.equal([2]int{len(home.Journeys), len(home.Trusts)}, want)
+		}
 		d := p.page(p.lead)
 		closing, _ := d.Closing(m.ReasonArrivalCancelled)
 		p.do(p.lead, closing)

@@ -12,7 +12,7 @@ import (
 type journeyScope struct {
 	marketplace.GapFilter
 	withGaps bool // also those that nobody has begun, and the gaps of each
-	everyOrg bool // also those that are not in the user's care
+	everyOrg bool // also those that are not in the user's care, begun or not
 }
 
 // traveller is an arrival whose journey is under way.
@@ -99,7 +99,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		OR a.id IN (SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early}) AND b.ends >= ?11
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
-	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps,
+	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
 		startOf(a.today-marketplace.BuddyDays))
 	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,

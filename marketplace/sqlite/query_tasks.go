@@ -2,9 +2,11 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -41,6 +43,9 @@ func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (ag
 				return notHere("person")
 			}
 			a.me = marketplace.Actor{Person: p.ID, Org: p.Org, Roles: p.Roles}
+		}
+		if q.Brief && a.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+			q.Journeys = false // their tasks and the Arrivals page say the same
 		}
 		rows, err := a.taskRows(ctx, q)
 		if err != nil {
@@ -82,10 +87,27 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 			return nil, err
 		}
 	}
-	if rows.Listings, err = a.listingsWithProblems(ctx, q.Every); err != nil {
+	coordinates := a.me.Roles.Has(marketplace.RoleCoordinator)
+	if q.Brief && coordinates {
+		rows.OtherLeads = a.otherLeads(ctx)
+	}
+	oversees := len(rows.OtherLeads) > 0
+	if rows.Listings, err = a.listingsWithProblems(ctx, q.Every || oversees); err != nil {
 		return nil, err
 	}
-	scope := journeyScope{withGaps: q.Journeys, everyOrg: q.Journeys && a.me.Roles.Has(marketplace.RoleCoordinator)}
+	scope := journeyScope{withGaps: q.Journeys, everyOrg: q.Journeys && coordinates || oversees}
 	rows.Journeys, err = a.journeysUnderWay(ctx, scope)
 	return rows, err
+}
+
+// otherLeads leaves out anyone who is kept from a guest, because they do not get all of their trust's tasks.
+func (a *asking) otherLeads(ctx context.Context) map[string][]marketplace.ID {
+	all, kept := map[string][]marketplace.ID{}, safety.Guards{}.KeptFromGuests(trialView{ctx, a})
+	for id, p := range a.sys.Persons {
+		if p.Roles.Has(marketplace.RoleLead) && id != a.me.Person && a.sys.Reachable(id) && !slices.Contains(kept, id) {
+			org := a.sys.OrgOn(p.Org, a.today)
+			all[org] = append(all[org], id)
+		}
+	}
+	return all
 }

@@ -94,13 +94,15 @@ func (a *asking) listingsWithProblems(ctx context.Context, every bool) (all []ta
 		return nil, err
 	}
 	const (
-		columns = "SELECT r.id, r.area, r.included, r.week, r.lapses FROM "
+		columns = "SELECT r.id, r.host_org, r.area, r.included, r.week, r.lapses FROM "
 		own     = " WHERE r.state = {room: live} AND r.host = ?3 AND "
 		managed = " WHERE r.state = {room: live} AND (r.host IS NULL AND r.host_org IN " + myTrusts +
 			" OR r.host <> ?3 AND r.host IN " + myPeople + " AND r.host_left = 0) AND "
 		byHost = "room r INDEXED BY room_host"
 	)
-	fields := func(r *taskrows.Listing) []any { return []any{&r.ID, &r.Area, &r.Included, &r.Week, &r.Lapses} }
+	fields := func(r *taskrows.Listing) []any {
+		return []any{&r.ID, &r.HostOrg, &r.Area, &r.Included, &r.Week, &r.Lapses}
+	}
 	limit := taskrows.FewListings
 	if every {
 		limit = -1

@@ -1,6 +1,8 @@
 package today
 
 import (
+	"slices"
+
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -8,9 +10,11 @@ import (
 const (
 	taskInvitationsEnd marketplace.TaskKind = "invitations_expiring"
 	taskReviewRents    marketplace.TaskKind = "review_rents"
-	taskNewerRents     marketplace.TaskKind = "newer_rents"
 	taskReviewLaw      marketplace.TaskKind = "review_law"
 )
+
+// TaskNewerRents offers newer averages for the rent cap. Like a first step, it is hidden by its [HideSetting].
+const TaskNewerRents marketplace.TaskKind = "newer_rents"
 
 // Days of warning.
 const (
@@ -41,9 +45,9 @@ func (r *reader) findAgeingFacts() {
 		return
 	}
 	const year = 365
-	if newer := r.rows.NewerRents; !newer.From.IsZero() {
+	if newer := r.rows.NewerRents; !newer.From.IsZero() && !slices.Contains(r.rows.Setup.Hidden, HideSetting(TaskNewerRents)) {
 		title, detail := newer.Words()
-		r.addWorded(task{kind: taskNewerRents}, text{title: title, detail: detail})
+		r.addWorded(task{kind: TaskNewerRents}, text{title: title, detail: detail})
 	} else if latest, ok := r.sys.CapOn(marketplace.MaxDate); ok && (r.today-latest.From)%year >= year-reviewAhead {
 		r.addWorded(task{kind: taskReviewRents}, text{
 			title:  "Check the rent cap against this year’s rents",

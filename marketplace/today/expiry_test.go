@@ -23,3 +23,10 @@ func TestASenderHearsBeforeAnInvitationExpires(t *testing.T) {
 		{"a colleague's", sent(func(i *m.Invitation) { i.By = someID }), nothing},
 	})
 }
+
+func TestNewerRentsCanBeDismissed(t *testing.T) {
+	checkHome(t, func(h *home) { h.reader, h.query.Kind, h.NewerRents.From = h.maya, "newer_rents", friday }, homeCases{
+		{"offered", asIs, "Newer average rents"},
+		{"dismissed", func(h *home) { h.Setup.Hidden = []string{"home.hide.newer_rents"} }, nothing},
+	})
+}

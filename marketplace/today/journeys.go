@@ -43,7 +43,7 @@ func (r *reader) findJourneyTasks() {
 			due = append(due, r.stepsTask(j.Journey, steps))
 		}
 	}
-	if more := len(due) - fewJourneys; more > 1 && !r.every {
+	if more := len(due) - fewJourneys; more > 1 && !r.every && len(r.rows.OtherLeads) == 0 {
 		slices.SortStableFunc(due, func(x, y task) int { return cmp.Compare(x.due, y.due) })
 		next := due[fewJourneys]
 		r.addWorded(task{kind: next.kind, arrival: next.arrival, due: next.due + 1, count: more}, text{
@@ -100,6 +100,9 @@ func alsoDue(steps int) string {
 
 // findSilence reports whether nobody has heard from someone. On the short list, its task also counts their steps that are due.
 func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
+	if !j.Contact.Silent(j.Today) { // wording the lacks of everyone else is slow
+		return false
+	}
 	lacks := j.StayLacks()
 	i := slices.IndexFunc(lacks, func(l marketplace.Lack) bool { return l.Want == marketplace.WantContact })
 	if i < 0 {
@@ -150,33 +153,40 @@ func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedS
 
 // countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.
 func (r *reader) countJourneys(gaps *marketplace.GapList) (all []marketplace.Task) {
-	if len(gaps.Rows) > 0 {
+	if len(gaps.Rows) > 0 && !r.brief {
 		detail := gaps.TallyWords() + ". These numbers only include what is due now."
 		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: gaps.Headline(), Detail: detail})
-	} else if len(gaps.Next) > 0 && len(r.affairs.Orgs) == 0 { // a pastoral person has no other link to them
-		title := "You are supporting " + plural.Count(len(gaps.Next), "person", "people")
+	} else if people := len(gaps.Rows) + len(gaps.Next); people > 0 && len(r.affairs.Orgs) == 0 { // a pastoral person has no other link to them
+		title := "You are supporting " + plural.Count(people, "person", "people")
 		all = append(all, marketplace.Task{Kind: marketplace.TaskSeeGaps, Title: title, Detail: gaps.Headline() + "."})
 	}
 	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
 		return all
 	}
-	late, waived := map[string]int{}, map[string]int{}
-	for _, j := range r.rows.Journeys {
-		l, w := j.Overdue()
-		late[j.Org] += l
-		waived[j.Org] += w
-	}
-	for _, org := range slices.Sorted(maps.Keys(late)) {
-		var counts []string
-		if late[org] > 0 {
-			counts = append(counts, plural.Count(late[org], "step is", "steps are")+" 10 or more days late.")
-		}
-		if waived[org] > 0 {
-			counts = append(counts, plural.Count(waived[org], "required step was", "required steps were")+" marked as not needed.")
-		}
-		if len(counts) > 0 {
-			all = append(all, marketplace.Task{Kind: marketplace.TaskLateSteps, Title: r.OrgName(org), Detail: sentences(counts...)})
-		}
+	steps := r.lateSteps(func(j *marketplace.Journey) string { return j.Org })
+	for _, org := range slices.Sorted(maps.Keys(steps)) {
+		all = append(all, marketplace.Task{Kind: marketplace.TaskLateSteps, Title: r.OrgName(org), Detail: steps[org]})
 	}
 	return all
+}
+
+// lateSteps says how many steps are very late or were waived, for each trust that has any.
+func (r *reader) lateSteps(trustOf func(*marketplace.Journey) string) map[string]string {
+	late, waived, words := map[string]int{}, map[string]int{}, map[string]string{}
+	for _, j := range r.rows.Journeys {
+		if l, w := j.Overdue(); l+w > 0 {
+			org := trustOf(j.Journey)
+			late[org] += l
+			waived[org] += w
+		}
+	}
+	for org := range late {
+		if late[org] > 0 {
+			words[org] = plural.Count(late[org], "step is", "steps are") + " 10 or more days late."
+		}
+		if waived[org] > 0 {
+			words[org] = sentences(words[org], plural.Count(waived[org], "required step was", "required steps were")+" marked as not needed.")
+		}
+	}
+	return words
 }

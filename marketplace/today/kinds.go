@@ -316,7 +316,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"reminder about unused invitations", "reminders about unused invitations"),
 	taskReviewRents: kind(news, TopicCap, "View rent cap",
 		"rent cap needs its yearly check", "rent caps need their yearly check"),
-	taskNewerRents: kind(news, TopicRents, "Preview the new cap",
+	TaskNewerRents: kind(news, TopicRents, "Preview the new cap",
 		"rent cap can use newer average rents", "rent caps can use newer average rents"),
 	taskReviewLaw: kind(news, TopicComputer, "View this computer",
 		"update is due", "updates are due"),

@@ -30,6 +30,9 @@ func (r *reader) findPhoneCalls() {
 
 // countContacts counts the people whom a lead has to phone, or whose answers are awaited. It is zero for other kinds.
 func (r *reader) countContacts(kind marketplace.TaskKind) int {
+	if len(r.left) > 0 { // the Requests page also lists other leads' people
+		return 0
+	}
 	switch kind {
 	case taskTelephone:
 		return notice.CountPeople(r.rows.CallSheet, (*notice.Notice).NeedsCall)

@@ -39,6 +39,7 @@ type Line struct {
 	Button string            // opens the list
 	Only   *marketplace.Task // the task itself, if there is only one and it is about someone new or their driver
 	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
+	Named  bool              // Title says that some of the tasks are in First
 	NoBed  bool              // it counts someone who has no bed
 }
 
@@ -230,7 +231,7 @@ func (r *reader) summarise() Summary {
 			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: &r.wordTasks(leading[i : i+1])[0]})
 			continue
 		}
-		if n == shown[t.kind] || isComing(t.kind) {
+		if n == shown[t.kind] || isComing(t.kind) || r.brief && t.asksForAnswer() && r.areAllCalls(t.kind) {
 			continue
 		}
 		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
@@ -239,12 +240,13 @@ func (r *reader) summarise() Summary {
 			if line.Title = placing.Title; placing.Before.IsZero() {
 				line.Button = "View list"
 			}
-			if shown[t.kind] > 0 {
-				line.Title += " (including " + plural.Number(shown[t.kind]) + " named above)"
-			}
 		}
 		if t.kind == marketplace.TaskRightToRent {
 			line.Title = r.rightToRentHeadline(r.tasks, n)
+		}
+		if shown[t.kind] > 0 && (r.brief || t.kind == marketplace.TaskPlaceArrival) {
+			line.Title += " (including " + plural.Number(shown[t.kind]) + " named above)"
+			line.Named = true
 		}
 		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()

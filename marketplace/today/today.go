@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -58,6 +59,11 @@ type Query struct {
 	Summary  bool // fill in Agenda.Summary and the figures
 	Journeys bool // fill in Agenda.Journeys, which takes every journey under way
 
+	// Brief is for people rather than scripts. The summary says each thing once, and other leads' routine work is left out
+	// of a coordinator's tasks. Trust then lists that work for one trust instead.
+	Brief bool
+	Trust string
+
 	Every         bool                 // list each task separately, rather than one task for many rooms or journeys
 	Kind          marketplace.TaskKind // list only this kind
 	Urgent        bool                 // list only what must be done today
@@ -70,6 +76,7 @@ type Agenda struct {
 	marketplace.Today
 	Summary
 	Journeys []marketplace.Task // counts, without names
+	Trusts   []Trust            // for a coordinator's brief summary
 	GapTally string             // the first count's detail, as scripts read it
 
 	Separate int                       // the number of tasks, counting each room or journey of a shared task
@@ -102,12 +109,16 @@ var finders = []func(*reader){
 // AgendaOf works out the tasks of the person whom src views.
 func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	r := newReader(src, rows)
-	r.every = q.Every
+	r.every, r.brief = q.Every, q.Brief
 	for _, find := range finders {
 		find(r)
 	}
 	r.tasks = slices.DeleteFunc(r.tasks, func(t task) bool { return slices.Contains(rows.Frozen, t.about) })
 	r.rankTasks(r.tasks)
+	r.left = r.leaveToLeads()
+	if q.Trust != "" {
+		r.tasks = r.left[q.Trust]
+	}
 	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs}
 	for _, t := range r.tasks {
 		a.Counted[t.kind] = append(a.Counted[t.kind], t.about)
@@ -118,7 +129,10 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		a.Title = a.Placing.Title
 	}
 	if q.Summary {
-		a.Summary = r.summarise()
+		a.Summary, a.Trusts = r.summarise(), r.trustLines()
+	}
+	if q.Trust != "" {
+		a.Title = plural.Of(len(r.tasks), "routine task") + " at " + r.OrgName(q.Trust)
 	}
 	if q.Journeys {
 		gaps := r.listGaps(marketplace.GapFilter{})
@@ -147,7 +161,9 @@ type reader struct {
 	now     marketplace.Instant
 	today   marketplace.Date
 	every   bool // see Query.Every
+	brief   bool // see Query.Brief
 	tasks   []task
+	left    map[string][]task // to the leads of each trust
 	sites   map[marketplace.ID]string
 
 	olderNews bool // see Summary.OlderNews

@@ -121,7 +121,7 @@ func TestTodayComesFirstWithEachPersonOnce(t *testing.T) {
 		"Ravi arrives tonight at 01:00",
 	})
 	expect.Equal(t, a.Lines, []today.Line{
-		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Button: "Find beds", NoBed: true},
+		{Kind: marketplace.TaskPlaceArrival, Count: 64, Title: "64 people need a bed in the next 3 weeks (including 3 named above)", Named: true, Button: "Find beds", NoBed: true},
 		{Kind: marketplace.TaskAnswerRequest, Count: 1, Title: "1 room request needs an answer", Button: "View requests"},
 	})
 	expect.Equal(t, l.lookups, 4) // only what is shown is worded

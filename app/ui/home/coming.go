@@ -22,7 +22,10 @@ func (s *screen) comingRows(d pageData) (rows []fyne.CanvasObject) {
 		}
 	}
 	if d.ComingLater > 0 {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "You also have "+plural.Count(d.ComingLater, "later arrangement", "later arrangements")+"."))
+		rows = append(rows, xwidget.Row(0, xwidget.NewLink("Show "+plural.Of(d.ComingLater, "later arrangement"), func() {
+			s.query.Every = true
+			s.load()
+		})))
 	}
 	return rows
 }

@@ -40,6 +40,14 @@ var byHand = map[marketplace.TaskKind]struct {
 // stepsShown is how many first steps are in view. The rest are behind a link.
 const stepsShown = 4
 
+// hideButton hides a first step or a suggestion on this computer.
+func (s *screen) hideButton(label string, kind marketplace.TaskKind) fyne.CanvasObject {
+	return compactButton(xwidget.Quiet, label, func() {
+		s.desk.SetSetting(today.HideSetting(kind), "skipped")
+		s.load()
+	})
+}
+
 func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 	for _, t := range summary.FirstSteps {
 		setting := today.HideSetting(t.Kind)
@@ -61,10 +69,7 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 			}
 			s.desk.Go(stepRoutes[t.Kind])
 		})
-		skip := compactButton(xwidget.Quiet, "Skip", func() {
-			s.desk.SetSetting(setting, "skipped")
-			s.load()
-		})
+		skip := s.hideButton("Skip", t.Kind)
 		buttons := []fyne.CanvasObject{start, skip}
 		if form, ok := byHand[t.Kind]; ok {
 			buttons = []fyne.CanvasObject{compactButton(xwidget.Secondary, form.label, func() { s.desk.Go(form.to) }), start, skip}

@@ -35,7 +35,8 @@ var matchDrivers = ui.To(ui.PageMatch).Set("kind", marketplace.OfferPickup.Strin
 
 func queryOf(r ui.Route) today.Query {
 	from, _ := strconv.ParseUint(r.Get("from"), 10, 30)
-	q := today.Query{Every: true, Offset: int(from), Limit: tasksAPage}
+	q := today.Query{Every: true, Offset: int(from), Limit: tasksAPage, Trust: r.Get("trust")}
+	q.Brief = q.Trust != "" || r.Get("own") != ""
 	switch which := r.Get("tasks"); {
 	case which == listToday:
 		q.Urgent = true
@@ -44,7 +45,7 @@ func queryOf(r ui.Route) today.Query {
 	case slices.Contains(today.Kinds(), marketplace.TaskKind(which)):
 		q.Kind = marketplace.TaskKind(which)
 	case which != listAll:
-		return today.Query{Summary: true, Journeys: true}
+		return today.Query{Summary: true, Journeys: true, Brief: true}
 	}
 	return q
 }

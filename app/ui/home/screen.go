@@ -52,6 +52,7 @@ var (
 )
 
 // New makes the summary. With the choice "tasks" it lists those of one kind, or "today" or "all", starting at "from".
+// For a coordinator, "own" leaves out other leads' routine work, and "trust" lists only that.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r, query: queryOf(r)}
 }
@@ -82,6 +83,10 @@ func (s *screen) load() {
 		s.incident = slices.ContainsFunc(slices.Concat(d.First, d.Tasks), func(t marketplace.Task) bool {
 			return today.KindOf(t.Kind).Topic == today.TopicIncident
 		})
+		if s.desk.Setting(today.HideSetting(today.TaskNewerRents)) != "" { // the store may not have saved it yet
+			d.Lines = slices.DeleteFunc(d.Lines, func(l today.Line) bool { return l.Kind == today.TaskNewerRents })
+			d.Tasks = slices.DeleteFunc(d.Tasks, func(t marketplace.Task) bool { return t.Kind == today.TaskNewerRents })
+		}
 		switch {
 		case err != nil:
 			s.body.Objects[0] = ui.Failure(err, s.load)
@@ -181,6 +186,8 @@ func (s *screen) Help() []ui.HelpSection {
 		"Once the host accepts, the lead has up to 3 working days to confirm. After that, the nights can go to someone else.")
 	add(leads, "Incidents", "A safety incident appears in red at the top of each coordinator’s Home page until "+
 		"someone takes it. It returns after 7 days without a note.")
+	add(marketplace.RoleCoordinator, "Other leads’ work", "Routine work has one row for each trust. Your own tasks still include "+
+		"safety, anything due today and anyone without a bed in the next 7 days.")
 	add(leads, "Figures", "Select a figure to see the details. “Nights this month” only counts nights that guests "+
 		"have already stayed.")
 	return append(sections, ui.HelpSection{

@@ -56,7 +56,10 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if len(cards) == 0 {
 		cards = append(cards, s.noTasks())
 	}
-	add("Journeys", s.journeyRows(d.Journeys))
+	add("Other leads’ work", s.trustRows(d.Trusts))
+	if !leads { // a pastoral contact has no Arrivals in the menu
+		add("Journeys", s.taskRows(d, d.Journeys))
+	}
 	main := xwidget.VBox(look.PageGap, cards...)
 	figures := s.figures(&d.Agenda)
 	if len(figures.Objects) == 0 || len(steps) > 0 && !d.inUse() {
@@ -116,6 +119,12 @@ func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 		return taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record)
 	}
 	title, to := s.listOf(l)
+	if to.Page == ui.PageHome && len(d.Trusts) > 0 {
+		to = to.Set("own", "yes")
+	}
+	if l.People > 0 && l.Named { // one person may have several of the tasks
+		title += " (including anyone named above)"
+	}
 	return taskRow(marketplace.Task{Kind: l.Kind, Title: title}, s.buttonTo(l.Button, to))
 }
 
@@ -148,17 +157,17 @@ func (s *screen) linkTo(label string, to ui.Route) fyne.CanvasObject {
 	return xwidget.Row(0, xwidget.NewLink(label, func() { s.desk.Go(to) }))
 }
 
-func (s *screen) journeyRows(counts []marketplace.Task) (rows []fyne.CanvasObject) {
-	for _, t := range counts {
-		if t.Kind == marketplace.TaskSeeGaps {
-			to := ui.To(ui.PageArrivals)
-			if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-				to = to.Set("days", standing.InNeed)
-			}
-			rows = append(rows, taskRow(t, s.buttonTo(today.KindOf(t.Kind).Button, to)))
-		} else {
-			rows = append(rows, taskRow(t))
+func (s *screen) trustRows(trusts []today.Trust) (rows []fyne.CanvasObject) {
+	for _, t := range trusts {
+		var buttons []fyne.CanvasObject
+		if t.Tasks > 0 {
+			buttons = append(buttons, s.buttonTo("View tasks", listRoute(listAll).Set("trust", t.Org)))
 		}
+		if t.Steps {
+			buttons = append(buttons, s.buttonTo("View arrivals", ui.To(ui.PageArrivals).Set("org", t.Org).Set("days", standing.InNeed)))
+		}
+		row := marketplace.Task{Kind: marketplace.TaskLateSteps, Title: t.Name, Detail: t.Detail}
+		rows = append(rows, taskRow(row, xwidget.Row(look.Space8, buttons...)))
 	}
 	return rows
 }

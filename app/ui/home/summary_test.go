@@ -22,10 +22,11 @@ import (
 type agenda struct {
 	data
 	summary today.Summary
+	trusts  []today.Trust
 }
 
 func (d *agenda) Agenda(_ context.Context, q today.Query) (today.Agenda, error) {
-	a := today.Agenda{Summary: d.summary, Today: marketplace.Today{TotalTasks: 45}}
+	a := today.Agenda{Summary: d.summary, Trusts: d.trusts, Today: marketplace.Today{TotalTasks: 45}}
 	for i := q.Offset; i < min(q.Offset+q.Limit, a.TotalTasks); i++ {
 		a.Tasks = append(a.Tasks, marketplace.Task{Kind: q.Kind, Title: fmt.Sprintf("Guest %d needs a bed", i+1)})
 	}
@@ -173,4 +174,24 @@ func TestHelpCoversOnlyTheReadersJob(t *testing.T) {
 		}
 		expect.Equal(t, headings, want)
 	}
+}
+
+func TestATrustsLineOpensWhatItCounts(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(home.New(desk, &agenda{
+		summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Button: "Find beds"}}},
+		trusts:  []today.Trust{{Org: "RXX", Tasks: 2, Steps: true}},
+	}, ui.To(ui.PageHome)))
+	for i, x := range [][3]string{{"Find beds", "own", "yes"}, {"View tasks", "trust", "RXX"}, {"View arrivals", "org", "RXX"}} {
+		uitest.Press(t, desk, x[0])
+		expect.Equal(t, desk.Routes[i].Get(x[1]), x[2])
+	}
+}
+
+func TestNewerRentsGoWhenDismissed(t *testing.T) {
+	desk := uitest.New(t)
+	line := today.Line{Kind: today.TaskNewerRents, Only: &marketplace.Task{Kind: today.TaskNewerRents}}
+	desk.Put(home.New(desk, &agenda{summary: today.Summary{Lines: []today.Line{line}}}, ui.To(ui.PageHome)))
+	uitest.Press(t, desk, "Dismiss")
+	uitest.Wants(t, desk.Page(), "You have no tasks today")
 }

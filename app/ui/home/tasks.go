@@ -96,6 +96,8 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	}
 	buttons := ui.WayButtons(s.desk, t.Ways())
 	switch kind := today.KindOf(t.Kind); {
+	case t.Kind == today.TaskNewerRents:
+		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Dismiss", t.Kind)}
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
 	case kind.Topic == today.TopicContact:

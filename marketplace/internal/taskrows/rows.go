@@ -24,6 +24,8 @@ type Rows struct {
 
 	Frozen []marketplace.ID // agreements that the person sees as they were at a stop, and cannot act on
 
+	OtherLeads map[string][]marketplace.ID // by trust: those to whom a coordinator's routine work can be left
+
 	CapShortfall   rents.Shortfall
 	NewerRents     rents.Newer
 	AreaMismatches []region.Mismatch // for a coordinator
@@ -213,6 +215,7 @@ type Listings struct {
 // Listing is a live room.
 type Listing struct {
 	ID       marketplace.ID
+	HostOrg  string
 	Area     string
 	Included marketplace.Included
 	Week     marketplace.Pence

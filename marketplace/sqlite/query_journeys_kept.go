@@ -3,14 +3,15 @@ package sqlite
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"settle.example/settle/marketplace"
 )
 
-// Most people on a long list have no booking or volunteer yet. Their brief journeys only change with their own record or
-// the day, so they are kept between queries.
+// Most people on a long list have no volunteer or open request. Their brief journeys only change with their own record,
+// their beds or the day, so they are kept between queries.
 
-// journeyBasis is what such a journey depends on, apart from the arrival's fold.
+// journeyBasis is what such a journey depends on, apart from the arrival's fold and beds.
 type journeyBasis struct {
 	members int64 // the revision of the system
 	reader  marketplace.Actor
@@ -22,6 +23,7 @@ type journeyBasis struct {
 // keptJourney needed nothing to be decrypted, so keeping it does not affect erasure. Queries must not change it.
 type keptJourney struct {
 	basis   journeyBasis
+	beds    []marketplace.JourneyBed
 	journey *marketplace.Journey
 }
 
@@ -42,9 +44,12 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	}
 	in.Brief, basis.inCare = true, p.inCare
 	fold, _ := a.keptFolds().get(p.id)
-	standsAlone := !p.booked && !p.paired && len(in.Misfits)+len(in.Imported)+len(in.KeptAway) == 0
+	mayExpire := slices.ContainsFunc(p.beds, func(b marketplace.JourneyBed) bool {
+		return b.State.In(marketplace.StateRequested, marketplace.StateAccepted)
+	})
+	standsAlone := !mayExpire && !p.paired && len(in.Misfits)+len(in.Imported)+len(in.KeptAway) == 0
 	keep := standsAlone && a.revision != 0 && fold.foldKey == p.foldKey
-	if keep && fold.brief != nil && fold.brief.basis == basis {
+	if keep && fold.brief != nil && fold.brief.basis == basis && slices.Equal(fold.brief.beds, p.beds) {
 		return fold.brief.journey, nil
 	}
 	if open := in.Open; open != nil {
@@ -55,7 +60,7 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	}
 	j, err := marketplace.JourneyOf(in)
 	if err == nil && keep {
-		fold.brief = &keptJourney{basis, &j}
+		fold.brief = &keptJourney{basis, p.beds, &j}
 		a.keptFolds().put(p.id, fold)
 	}
 	return &j, err

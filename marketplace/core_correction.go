@@ -246,9 +246,7 @@ func (f *roomFold) reinstate(e *Entry, fact *BookingReinstated) (Outcome, string
 		if slices.Equal(next.Facts.People, old.Facts.People) {
 			next.Checks, next.RightToRent, next.AdultsSaid = slices.Clone(old.Checks), slices.Clone(old.RightToRent), old.AdultsSaid
 		}
-		if old.Corrected.step.At != e.Clock.Instant() || old.Corrected.ReinstatedAs.IsZero() { // past nights have their own entry
-			old.correctionStep(e, a, "reinstated the booking, which had ended by mistake")
-		}
+		old.correctionStep(e, a, "reinstated the booking, which had ended by mistake")
 		old.Corrected.ReinstatedAs = next.ID
 		return ""
 	})

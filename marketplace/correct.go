@@ -240,8 +240,8 @@ func (x *correcting) tellHost(r *Room, b *Booking) error {
 }
 
 // Preview returns the drafts, and the booking as it will be once everyone has answered. A booking that is reinstated gives
-// way to 1 or 2 others.
-func (c CorrectBooking) Preview(v View) (after []*Booking, _ []Draft, _ error) {
+// way to another.
+func (c CorrectBooking) Preview(v View) (after *Booking, _ []Draft, _ error) {
 	x, err := c.run(v)
 	if err != nil {
 		return nil, nil, err
@@ -253,14 +253,13 @@ func (c CorrectBooking) Preview(v View) (after []*Booking, _ []Draft, _ error) {
 	for _, d := range x.batch.drafts {
 		switch link := d.Fact.(type) {
 		case *BookingReinstated:
-			next, _ := r.BookingByID(link.As)
-			after = append(after, next)
+			after, _ = r.BookingByID(link.As)
 		case *StayAgreed: // its past nights are recorded once the keeper has answered
 			next, _ := r.BookingByID(link.Booking)
 			next.Dates.From = link.From
 		}
 	}
-	if len(after) > 0 {
+	if after != nil {
 		return after, x.batch.drafts, nil
 	}
 	if b.undoWaits(x.now) {
@@ -275,7 +274,7 @@ func (c CorrectBooking) Preview(v View) (after []*Booking, _ []Draft, _ error) {
 			b = b.After(&change, x.now.Date())
 		}
 	}
-	return []*Booking{b}, x.batch.drafts, nil
+	return b, x.batch.drafts, nil
 }
 
 // Counted returns the nights that the booking stands for, as slept or else as booked, and their rent.

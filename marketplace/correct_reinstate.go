@@ -27,7 +27,7 @@ func (r *Room) ReinstatedUntil(b *Booking) Instant {
 	}
 }
 
-// bookAgain requests the same room for the same guests. As in any request, past nights are recorded as slept.
+// bookAgain requests the same room for the same guests. Past nights count as slept, whatever the host answers.
 func (x *correcting) bookAgain(r *Room, old *Booking) error {
 	if next, ok := r.BookingByID(old.Corrected.ReinstatedAs); ok && next.nightsInUse(x.now).Nights() > 0 {
 		return Errorf(Refused, "This booking has already been reinstated. Open the guest’s record to see the new booking.")
@@ -46,18 +46,23 @@ func (x *correcting) bookAgain(r *Room, old *Booking) error {
 	}
 	request := SubjectOf(v.Next(0))
 	_, asks := drafts[0].Fact.(*BookingRequested)
-	if asks && x.Agreed && nights.From < x.now.Date() { // the arrival will add the past nights to the request
+	begun := asks && nights.From < x.now.Date()
+	if begun { // the arrival adds the past nights to the request, so they need no stay of their own
 		drafts = drafts[:len(drafts)-1]
 	}
-	carried, err := x.carryOver(r, old, drafts)
+	terms, err := old.carryTerms(x.batch, request, old.movesIn())
 	if err != nil {
 		return err
 	}
-	x.batch.take(append(drafts, carried...))
-	if !asks || !x.Agreed {
-		return nil
+	drafts = append(drafts, Draft{Fact: &BookingReinstated{Room: r.ID, Booking: old.ID, As: request}})
+	x.batch.take(append(drafts, terms...))
+	switch {
+	case asks && x.Agreed:
+		return x.agreeAgain(v, request, nights)
+	case begun:
+		x.batch.take([]Draft{{Fact: &StayNoted{Room: r.ID, Booking: request, Came: nights.From}}})
 	}
-	return x.agreeAgain(v, request, nights)
+	return nil
 }
 
 func (x *correcting) requestAgain(v View, r *Room, old *Booking, nights Range) ([]Draft, error) {
@@ -98,25 +103,6 @@ func begunBy(d Draft) *BookingFacts {
 		}
 	}
 	return nil
-}
-
-// carryOver drafts the links and payment terms of the bookings that some drafts begin, the earliest nights first.
-func (x *correcting) carryOver(r *Room, old *Booking, drafts []Draft) (carried []Draft, _ error) {
-	from := old.movesIn()
-	for i, d := range slices.Backward(drafts) {
-		facts, id := begunBy(d), SubjectOf(x.batch.Next(i))
-		if facts == nil {
-			continue
-		}
-		terms, err := old.carryTerms(x.batch, id, from)
-		if err != nil {
-			return nil, err
-		}
-		carried = append(carried, Draft{Fact: &BookingReinstated{Room: r.ID, Booking: old.ID, As: id}})
-		carried = append(carried, terms...)
-		from += Date(facts.Dates.Nights())
-	}
-	return carried, nil
 }
 
 // agreeAgain accepts for the host. It confirms a booking that was confirmed before, unless the lead has something to check.

@@ -17,11 +17,10 @@ func (c *checker) correcting(command marketplace.CorrectBooking, drafts []market
 	if err != nil {
 		return err
 	}
-	after, _, err := command.Preview(c.View)
+	b, _, err := command.Preview(c.View)
 	if err != nil {
 		return err
 	}
-	b := after[len(after)-1]
 	_, leads := r.Sides(c.System(), was, c.Actor(), c.today())
 	if reinstated := b.ID != was.ID; leads && b.Corrected.Repriced && (reinstated || slices.ContainsFunc(drafts, reprices)) {
 		// A host's computer only gives its version once it has the correction, so Home names them later.

@@ -52,7 +52,7 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 	}
 	b, _ := r.BookingByID(c.Booking)
 	now := marketplace.InstantOf(v.Now())
-	p := Preview{Before: totals([]*marketplace.Booking{b}, pay, nil, now), After: totals(after, pay, drafts, now), Changes: len(drafts) > 0}
+	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now), Changes: len(drafts) > 0}
 	if !p.Changes {
 		return p, nil
 	}
@@ -60,15 +60,12 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 	p.Cautions = cautions.Sentences(caution.Read)
 	byLead := r.SideOf(v.System(), b, v.Actor(), now.Date()) == marketplace.SideGuest
 	p.Waits = slices.ContainsFunc(drafts, asks) && (!c.Agreed || !byLead)
-	p.whoAnswers(c.Agreed, byLead, after[len(after)-1], now)
+	p.whoAnswers(c.Agreed, byLead, after, now)
 	if b.IsCalledOff() && c.Reinstate && p.After.dates.From < now.Date() {
 		p.note("This records that the guest arrived on " + p.After.dates.From.Long() + ". If they did not, change the first night.")
 	}
 	if byLead && p.Before.Guest != p.After.Guest && p.Before.Nights > 0 && p.After.Nights > 0 {
 		p.note("This changes what the guest pays. Tell them, because Settle does not.")
-	}
-	if len(after) > 1 {
-		p.note("The nights so far count straight away, as a separate stay.")
 	}
 	if c.Week != 0 && c.Week != r.Week {
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
@@ -104,21 +101,15 @@ func (p *Preview) whoAnswers(agreed, byLead bool, after *marketplace.Booking, no
 	}
 }
 
-// totals adds up the parts of one stay, which are in order and have the same rents.
-func totals(parts []*marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft, now marketplace.Instant) (t Totals) {
-	for i, b := range parts {
-		nights, rent := b.Counted(now)
-		if i == 0 {
-			t.dates.From = nights.From
-		}
-		t.dates.To, t.Nights, t.Rent = nights.To, t.Nights+nights.Nights(), t.Rent+rent
-	}
+func totals(b *marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft, now marketplace.Instant) (t Totals) {
+	t.dates, t.Rent = b.Counted(now)
+	t.Nights = t.dates.Nights()
 	if t.Nights == 0 {
 		return Totals{weekly: "None"}
 	}
-	pay = pay.Corrected(parts[0], t.dates, drafts)
+	pay = pay.Corrected(b, t.dates, drafts)
 	trust, guest := pay.Parts()
-	t.Trust, t.Guest, t.deposit, t.weekly = trust.Rent, guest.Rent, pay.Deposit, parts[0].Rents()
+	t.Trust, t.Guest, t.deposit, t.weekly = trust.Rent, guest.Rent, pay.Deposit, b.Rents()
 	return t
 }
 

@@ -46,12 +46,13 @@ type slipStory struct {
 	clock      *clock
 	lead, host *sqlite.Store // the same, if the host has no computer
 
-	room, guest, booking m.ID
-	dates                m.Range
-	week                 m.Pence
-	terms                m.PaymentTerms
-	due                  []func() // corrections that can wait
-	seen                 []any
+	room, booking m.ID
+	guests        []m.ID
+	dates         m.Range
+	week          m.Pence
+	terms         m.PaymentTerms
+	due           []func() // corrections that can wait
+	seen          []any
 }
 
 func playSlips(t *testing.T, seed uint64, made map[string]int) []string {
@@ -84,6 +85,21 @@ func mistyped[T any](s *slipStory, what string, right, wrong T, correction func(
 	s.due = append(s.due, func() { s.correct(correction()) })
 	return wrong
 }
+
+// enter saves a name or number, perhaps wrongly at first.
+func (s *slipStory) enter(by *sqlite.Store, what, right, wrong string, command func(string) m.Command) (entered string) {
+	entered = right
+	if s.slips(what) {
+		entered = wrong
+		s.due = append(s.due, func() { s.do(by, command(right)) })
+	}
+	s.do(by, command(entered))
+	return entered
+}
+
+func setPhone(phone string) m.Command { return m.SetContact{Phone: &phone} }
+
+func rename(name string) m.Command { return m.RenameMember{Name: name} }
 
 func (s *slipStory) today() m.Date { return m.DateOf(s.clock.now) }
 
@@ -154,12 +170,14 @@ func (s *slipStory) begin() {
 	const address = "1 Invented Road"
 	words, facts := m.RoomWords{Title: "Garden room"}, m.RoomFacts{
 		Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Bed: m.BedDouble, Bathroom: m.BathroomShared,
-		Shared: m.SharedYes, Guests: 1, Guards: m.Furnished, HostOrg: "RA2",
+		Shared: m.SharedYes, Guests: 2, Guards: m.Furnished, HostOrg: "RA2",
 	}
 	if s.plot.IntN(2) == 0 {
 		s.host = invite(s.t, s.lead, s.clock, s.t.TempDir(), "Hana", "RA2", m.RoleHost)
 		s.share()
-		facts.Home = s.do(s.host, m.AddHome{LodgerLimit: 1, Address: address}).Began[0]
+		s.enter(s.host, "host's name", "Hana Hurst", "Hana Hrust", rename)
+		s.enter(s.host, "host's number", "07700 900301", "07700 900310", setPhone)
+		facts.Home = s.do(s.host, m.AddHome{LodgerLimit: 2, Address: address}).Began[0]
 		checks := m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: s.today(), COAlarm: s.today(), Electrical: s.today()}
 		s.do(s.host, m.ListRoom{Facts: facts, Words: words, Week: listed, Live: true, Safety: checks})
 	} else {
@@ -168,10 +186,27 @@ func (s *slipStory) begin() {
 	}
 	s.room = sure(s.lead.Rooms(s.t.Context(), m.RoomFilter{}))[0].Room
 	s.do(s.lead, payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 3}})
-	s.guest = s.do(s.lead, m.RecordArrival{Personal: m.Personal{Given: "Bea", Family: "Invented"}, Facts: m.ArrivalFacts{
+	s.enter(s.lead, "lead's name", "Lea Field", "Lea Feild", rename)
+	leadPhone := s.enter(s.lead, "lead's number", "07700 900302", "07700 900320", setPhone)
+	s.addGuest("Bea", leadPhone)
+	if s.plot.IntN(2) == 0 {
+		s.addGuest("Cleo", leadPhone)
+	}
+}
+
+func (s *slipStory) addGuest(name, leadPhone string) {
+	guest := s.do(s.lead, m.RecordArrival{Personal: m.Personal{Given: name}, Facts: m.ArrivalFacts{
 		Org: "RA2", Site: "RA201", Group: "nurse", Route: m.RouteInternational, Airport: "LHR", Nights: s.dates.Nights(),
 		At: m.InstantOf(s.dates.From.Time().Add(7 * time.Hour)),
 	}}).Began[0]
+	s.guests = append(s.guests, guest)
+	s.do(s.lead, m.NameTeam{Arrival: guest, Role: m.TeamLead, Person: sure(s.lead.Me(s.t.Context())).Person, Contact: leadPhone})
+	s.enter(s.lead, "guest's name", "Cruz", "Curz", func(family string) m.Command {
+		return m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.Family = family }}
+	})
+	s.enter(s.lead, "guest's number", "07700 900303", "07700 900330", func(phone string) m.Command {
+		return m.EditPersonal{Arrival: guest, Edit: func(p *m.Personal) { p.Phone = phone }}
+	})
 }
 
 func (s *slipStory) book() {
@@ -179,7 +214,7 @@ func (s *slipStory) book() {
 	if s.slips("booked dates") {
 		asked = m.Range{From: asked.From + 1, To: asked.To - 3}
 	}
-	s.booking = s.do(s.lead, m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.guest}, Dates: asked}).Began[0]
+	s.booking = s.do(s.lead, m.RequestBooking{Room: s.room, Arrivals: s.guests, Dates: asked}).Began[0]
 	s.terms = m.PaymentTerms{Payer: m.PayerTrust, Nights: 10 * s.plot.IntN(2), ViaTrust: s.plot.IntN(2) == 0}
 	terms := mistyped(s, "payer", s.terms, m.PaymentTerms{Payer: m.PayerGuest}, func() m.CorrectBooking {
 		return m.CorrectBooking{Pays: payment.Set{Booking: s.booking, Terms: s.terms, Deposit: 10000}}
@@ -209,7 +244,7 @@ func (s *slipStory) arrive() {
 	}
 	if s.slips("cancellation after the first night") {
 		s.endByMistake(m.CancelBooking{Booking: s.booking})
-		s.correct(m.CorrectBooking{Reinstate: true, Agreed: true})
+		s.correct(m.CorrectBooking{Reinstate: true})
 		return
 	}
 	came := mistyped(s, "arrival date", s.dates.From, s.dates.From+m.Date(4*s.luck.IntN(2)-2), func() m.CorrectBooking {
@@ -230,7 +265,7 @@ func (s *slipStory) leave() {
 	})
 	s.do(s.lead, m.MarkLeft{Booking: s.booking, On: entered})
 	if s.slips("a stay that never happened") {
-		stay := s.do(s.lead, m.NoteStay{Room: s.room, Arrivals: []m.ID{s.guest}, Nights: m.Range{From: s.today() - 5, To: s.today()}}).Began[0]
+		stay := s.do(s.lead, m.NoteStay{Room: s.room, Arrivals: s.guests, Nights: m.Range{From: s.today() - 5, To: s.today()}}).Began[0]
 		s.do(s.lead, payment.Set{Booking: stay, Terms: s.terms})
 		s.due = append(s.due, func() { s.do(s.lead, m.CorrectBooking{Booking: stay, Mistake: true}) })
 	}
@@ -269,12 +304,20 @@ func (s *slipStory) look() {
 		pay := sure(payment.Read(ctx, store, &d))
 		nights, rent := d.Fold.SleptBy(s.today())
 		s.seen = append(s.seen, nights, rent, pay.Summary(), report.AgreementWith(&d, &room, pay.ForAgreement(), "Trial", s.clock.now))
+		if plan := sure(store.Plan(ctx, s.booking)); d.State.Open() { // hosts get no numbers afterwards
+			s.seen = append(s.seen, plan.LeadName, plan.LeadPhone)
+			for _, guest := range plan.Guests {
+				s.seen = append(s.seen, guest.Name, guest.Phone)
+			}
+		}
 	}
 	var nights int
 	var saving m.Pence
 	for _, stay := range sure(s.lead.Stays(ctx, m.NightsFilter{})) {
 		nights, saving = nights+stay.Slept.Nights(), saving+stay.Saving()
 	}
-	guide := sure(arrivalpack.Read(ctx, s.lead, s.guest, s.clock.now))
-	s.seen = append(s.seen, nights, saving, guide.Document())
+	s.seen = append(s.seen, nights, saving)
+	for _, guest := range s.guests {
+		s.seen = append(s.seen, sure(arrivalpack.Read(ctx, s.lead, guest, s.clock.now)).Document())
+	}
 }

@@ -9,11 +9,11 @@ import (
 	"settle.example/settle/marketplace/coming"
 )
 
-// A lead's contact for one guest follows the lead's own record. Hosts and drivers can read neither, so they get a
-// ContactShared with the result. Its About changes with that record, so an earlier correction stops counting.
+// A lead's contact for one guest follows the lead's own record. Hosts, drivers and pastoral contacts cannot read that,
+// so they get a ContactShared with the result. Its About changes with the record, so an earlier correction stops counting.
 
-// fieldCorrects is sealed in such a copy, and is all that is left if the number was removed. It holds the agreement's ID,
-// by which a stop applies to the copy.
+// fieldCorrects is sealed in such a copy, and is all that is left if the number was removed. It holds the ID of the
+// agreement or guest, by which a stop applies to the copy.
 const fieldCorrects marketplace.Field = 249
 
 func contactCopyID(v marketplace.View, agreement, lead marketplace.ID) (marketplace.ID, error) {
@@ -53,4 +53,50 @@ func (a *asking) leadsCopy(ctx context.Context, p *coming.Plan) (map[marketplace
 		fields, _, err = a.sharedContact(ctx, p.ID, p.Lead, p.LeadPhoneIn)
 	}
 	return fields, err
+}
+
+// pastoralContacts drafts the copies for those who give pastoral support.
+func (d *shareDuties) pastoralContacts(a *asking, v marketplace.View, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
+	which := "v.arrival IN (SELECT id FROM aggregate WHERE subject IN " + myPeople + ")"
+	if d.everyone {
+		which = "?1 IS NOT NULL"
+	}
+	rows, err := collect(d.ctx, a, `SELECT v.id, v.pastoral, v.lead, v.org, v.at / ?2 + ?3 AS ends FROM arrival v
+		WHERE `+which+` AND v.pastoral IS NOT NULL AND v.closed = 0 AND ends >= ?4
+			AND (SELECT count(*) FROM member_contact c WHERE c.person = v.lead) > 1 ORDER BY v.id`,
+		[]any{list(guests), day, marketplace.JourneyLasts, a.today},
+		func(s *sharing) []any { return []any{&s.about, &s.reader, &s.named, &s.org, &s.ends} })
+	for _, s := range rows {
+		if !a.actsFor(s.org) || !a.sys.Reachable(s.reader) || s.reader == s.named || d.leavesToOthers(s, a.me.Person) {
+			continue
+		}
+		lead, err := a.leadOf(d.ctx, s.reader, s.about, s.named, marketplace.ID{}, 0)
+		if err != nil {
+			return nil, err
+		}
+		if lead.contact.IsZero() {
+			continue
+		}
+		drafts, _, err := d.correctedContact(v, s, lead)
+		if err != nil {
+			return nil, err
+		}
+		due = append(due, drafts...)
+	}
+	return due, err
+}
+
+// correctForPastoral applies such a copy to a guest's lead.
+func (a *asking) correctForPastoral(ctx context.Context, guest marketplace.ID, member *marketplace.TeamMember) error {
+	lead, err := a.leadOf(ctx, a.me.Person, guest, member.Person, marketplace.ID{}, 0)
+	if err != nil || lead.contact.IsZero() {
+		return err
+	}
+	fields, err := a.leadsCopy(ctx, &coming.Plan{ID: guest, Lead: lead.person, LeadPhoneIn: lead.contact})
+	if err != nil || len(fields) == 0 {
+		return err
+	}
+	own, err := marketplace.ContactChoicesOf(trialView{ctx, a}, lead.person)
+	member.Contact, member.Corrected = fields[marketplace.FieldPhone], max(member.Corrected, own.PhoneSince)
+	return err
 }

@@ -59,9 +59,11 @@ func TestCorrectedLeadNumberFollowsHerRecord(t *testing.T) {
 		k.do(k.lead, m.SetContact{Phone: new("07700 900111")})
 		k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamLead, Person: k.person(k.lead), Contact: entered})
 		k.hosts()
+		k.isNamed(m.TeamPastoral)
 		for i, phone := range []string{"07700 900222", ""} {
 			k.do(k.lead, m.SetContact{Phone: &phone})
 			expect.Equal(t, sure(k.lead.Journey(t.Context(), k.guest)).Team[m.TeamLead].Contact, want[i])
+			expect.Equal(t, sure(k.hana.Journey(t.Context(), k.guest)).Team[m.TeamLead].Contact, want[i])
 			expect.Equal(t, sure(k.hana.Plan(t.Context(), k.own)).LeadPhone.Text, want[i])
 		}
 	}
@@ -129,4 +131,44 @@ func TestCorrectedLeadNumberIsPassedOnByPhone(t *testing.T) {
 		p.phone(id)
 		p.equal(slices.ContainsFunc(p.notices(m.ID{}), toPhone), false)
 	}
+}
+
+func TestCorrectedGuestNameReachesABookingThatIsOver(t *testing.T) {
+	for name, end := range map[string]func(*keeping){
+		"declined": func(k *keeping) {
+			room := live(t, k.hana, k.c, 0)
+			k.share()
+			k.own = k.do(k.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{k.guest}, Dates: k.dates})
+			k.do(k.hana, m.DeclineBooking{Booking: k.own})
+		},
+		"cancelled": func(k *keeping) {
+			k.hosts()
+			k.do(k.lead, m.CancelBooking{Booking: k.own})
+		},
+		"ended early": func(k *keeping) {
+			k.hosts()
+			k.c.set(k.dates.From + 3)
+			k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+			k.do(k.lead, m.MarkLeft{Booking: k.own})
+		},
+	} {
+		k := newKeeping(t, m.RoleHost)
+		end(k)
+		k.do(k.lead, m.EditPersonal{Arrival: k.guest, Edit: func(p *m.Personal) { p.Family, p.Phone = "Cruz", newPhone }})
+		expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Guest, "Ada Cruz", name)
+		expect.Equal(t, strings.Contains(k.pages(k.hana), newPhone), false, name)
+		k.stop()
+		k.renameGuest("Santos")
+		expect.Equal(t, sure(k.hana.BookingDetail(t.Context(), k.own)).Guest, "Ada Cruz", name)
+	}
+}
+
+func TestCorrectedLeadNumberIsKeptFromAStoppedPastoralContact(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	k.do(k.lead, setPhone("07700 900111"))
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamLead, Person: k.person(k.lead), Contact: "07700 900111"})
+	k.isNamed(m.TeamPastoral)
+	k.stop()
+	k.do(k.lead, setPhone(newPhone))
+	expect.Equal(t, sure(k.hana.Journey(t.Context(), k.guest)).Team[m.TeamLead].Contact, "07700 900111")
 }

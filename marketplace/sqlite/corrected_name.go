@@ -86,15 +86,15 @@ type namedGuest struct {
 	place   int
 }
 
-// correctedNames drafts the copies for the open bookings and past stays of some guests.
+// correctedNames drafts the copies for every host who was given some guests' names, however the booking ended.
 func (d *shareDuties) correctedNames(a *asking, guests []marketplace.ID) (due []marketplace.Draft, _ error) {
 	rows, err := collect(d.ctx, a, `SELECT b.id, b.host, b.host_org, p.arrival, v.lead, b.lead, b.guest_org, b.ends, v.last_entry,
 			b.began_entry, p.place
 		FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
-		WHERE p.arrival IN `+myPeople+` AND (b.host IS NOT NULL OR b.host_org <> b.guest_org) AND p.left_on IS NULL AND b.ends > ?2
-			AND (b.state IN ({booking: confirmed, arrived, completed}) OR b.state IN ({booking: requested, accepted}) AND b.deadline >= ?3)
-		ORDER BY b.id, p.place`, []any{list(guests), a.today - marketplace.BookingKept, a.now}, func(g *namedGuest) []any {
+		WHERE p.arrival IN `+myPeople+` AND (b.host IS NOT NULL OR b.host_org <> b.guest_org) AND b.ends > ?2
+			AND (b.asked_at > 0 OR b.arrived_on > 0)
+		ORDER BY b.id, p.place`, []any{list(guests), a.today - marketplace.BookingKept}, func(g *namedGuest) []any {
 		return []any{&g.about, &g.reader, &g.readerOrg, &g.arrival, &g.named, &g.asked, &g.org, &g.ends, &g.details, &g.request, &g.place}
 	})
 	for _, g := range rows {

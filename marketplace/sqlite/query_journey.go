@@ -69,6 +69,9 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 			history.Correct(member)
 		}
 	}
+	if lead := &j.Team[marketplace.TeamLead]; err == nil && lead.Contact != "" && in.Arrival.Pastoral() == a.me.Person {
+		err = a.correctForPastoral(ctx, id, lead)
+	}
 	for i := range j.NotShared {
 		name(j.NotShared[i].Person, &j.NotShared[i].Name)
 	}

@@ -120,8 +120,12 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 	if err != nil {
 		return nil, err
 	}
+	pastoral, err := d.pastoralContacts(a, v, touched)
+	if err != nil {
+		return nil, err
+	}
 	releases, err := d.releases(a, v, touched)
-	return slices.Concat(due, names, releases), err
+	return slices.Concat(due, names, pastoral, releases), err
 }
 
 // leavesToOthers reports whether a computer that is catching up passes over another lead's guest. Computers that were up to

@@ -110,7 +110,7 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	return stored, err
 }
 
-// prose returns what a row makes of a listing's text. A list can replace its own words, but only adds to anyone else's.
+// prose returns what a row makes of a room's or offer's text. A list can replace its own words, but only adds to anyone else's.
 func (r *Row) prose(steps []step, row, current, label string) string {
 	byOthers := slices.ContainsFunc(steps, func(s step) bool { return s.value != "" && !r.Wrote(s.entry) })
 	if row == "" || !byOthers {

@@ -120,7 +120,8 @@ func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed 
 	row, current := offerCells{c.Facts, c.Title, c.Note}, offerCells{o.Facts, text[marketplace.FieldTitle], text[marketplace.FieldOffers]}
 	current.Capacity = o.Means
 	r.keep(t, &row, &current)
-	c.Facts, c.Title, c.Note = row.OfferFacts, row.Title, row.Note
+	c.Facts, c.Title = row.OfferFacts, row.Title
+	c.Note = r.prose(t["Note"], row.Note, current.Note, "description")
 	now := marketplace.InstantOf(r.v.Now())
 	if o.State != marketplace.OfferClosed {
 		c.Renew = r.answered <= now && r.answered.Date() > max(o.HeardOn(), now.Date()-marketplace.OfferLasts)

@@ -210,6 +210,6 @@ var howToAnswer = map[string]string{
 	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
 	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",
-	intake.AskSamePerson: "To correct these names, add --all same_person=yes. To add new people, add --all same_person=no.",
+	intake.AskSamePerson: "To correct a name, add --all same_person:LINE=yes. To add a new person, use no. Leave out :LINE to answer for all other rows.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
 }

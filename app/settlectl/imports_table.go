@@ -137,7 +137,7 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod,
 		intake.AskAgreed, intake.AskReplace, intake.AskRenew, intake.AskChecked, intake.AskRename, intake.AskSamePerson)
 	for field := range c.All {
-		if !slices.Contains(fields, field) {
+		if !slices.Contains(fields, intake.WithoutLine(field)) {
 			return noField(field, fields)
 		}
 	}

@@ -69,3 +69,18 @@ func TestAnOldListKeepsACorrectedName(t *testing.T) {
 	expect.Contains(t, w.bring("arrivals", "a.csv", list), "kept the current name")
 	expect.Equal(t, w.onlyNurse().Personal.Family, "Cruz")
 }
+
+func TestAnotherNameIsAnsweredForEachPerson(t *testing.T) {
+	list := func(first, second string) string {
+		return nurseWith(first, "Flight", "BA74") + "\nIR-703," + second + ",Nurse,2027-04-20T10:00,LHR,other@example.org,BA74"
+	}
+	w, changed := newTrust(t), list("Beatriz,Cruz", "Marisol,Santos")
+	w.bring("arrivals", "a.csv", list("Bea,Curz", "Tess,Santso"))
+	w.all = map[string]string{"same_person:2": "yes"}
+	half := w.preview("arrivals", changed)
+	expect.Equal(t, []int{half.Updated, len(half.Rejected), len(half.OtherNames)}, []int{1, 1, 2})
+	expect.Equal(t, half.OtherNames[1], intake.OtherName{Line: 3, Name: "Marisol Santos", Known: "Tess Santso"})
+	w.all[intake.AskSamePerson] = "no"
+	all := w.preview("arrivals", changed)
+	expect.Equal(t, []int{all.Updated, all.New, len(all.Asks)}, []int{1, 1, 0})
+}

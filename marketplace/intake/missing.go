@@ -113,12 +113,13 @@ func (r *Reading) hasNames() bool {
 
 // checkAnswers refuses an answer for all rows that Settle would otherwise ignore.
 func checkAnswers(all map[string]string) error {
-	for question, allowed := range map[string][]string{
+	choices := map[string][]string{
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
 		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"},
 		AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
-	} {
-		if said := all[question]; said != "" && !slices.Contains(allowed, said) {
+	}
+	for question, said := range all {
+		if allowed := choices[WithoutLine(question)]; allowed != nil && said != "" && !slices.Contains(allowed, said) {
 			return invalid("You cannot use “%s” for the “%s” setting. Use one of these: %s.", short(said), question, strings.Join(allowed, ", "))
 		}
 	}

@@ -1,11 +1,37 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"settle.example/settle/marketplace"
 )
+
+// OtherName is a row that has an arrival's reference and contact details, but not their name.
+type OtherName struct {
+	Line        int
+	Name, Known string // in the list, and in Settle
+}
+
+// Field returns the field of [Answers.All] that answers [AskSamePerson] for this row only.
+func (o OtherName) Field() string { return AskSamePerson + ":" + strconv.Itoa(o.Line) }
+
+// WithoutLine returns a field of [Answers.All] without the line that [OtherName.Field] adds.
+func WithoutLine(field string) string {
+	question, line, _ := strings.Cut(field, ":")
+	if _, err := strconv.Atoi(line); err == nil && question == AskSamePerson {
+		return question
+	}
+	return field
+}
+
+// samePersonAnswer prefers the answer for a line to the one for all rows.
+func (r *Reading) samePersonAnswer(line int) string {
+	return cmp.Or(r.all[OtherName{Line: line}.Field()], r.all[AskSamePerson])
+}
 
 // underOtherName finds the arrival who has a row's reference and contact details, whatever their name. It may be a
 // correction, or an agency may have given the place to someone else.
@@ -25,7 +51,7 @@ func (d *arrivalIndex) underOtherName(p *person) (int, bool) {
 // byOtherName matches such an arrival once they are known to be the same person.
 func (d *arrivalIndex) byOtherName(p *person) (int, bool) {
 	i, ok := d.underOtherName(p)
-	return i, ok && d.isSame != nil && d.isSame(d.known[i].Arrival, p)
+	return i, ok && d.isSame != nil && d.isSame(i, p)
 }
 
 // hadName reports whether an arrival had a row's name before it was corrected.
@@ -50,15 +76,15 @@ func hadName(v marketplace.View, arrival marketplace.ID, p *person) (bool, error
 
 // askIfSame asks whether a row is about an arrival with another name. If the names are at all alike, it holds the row back
 // until there is an answer. Otherwise a new person is more likely, and is the default.
-func (p *Plan) askIfSame(d *arrivalIndex, source *Row, who *person, name string) (heldBack bool) {
+func (p *Plan) askIfSame(d *arrivalIndex, source *Row, who *person) (heldBack bool) {
 	i, inDoubt := d.underOtherName(who)
-	if !inDoubt || p.Reading.all[AskSamePerson] != "" {
+	if !inDoubt || p.Reading.samePersonAnswer(source.Line) != "" {
 		return false
 	}
 	p.ask(AskSamePerson)
 	known := short(nameOf(&d.known[i].Personal))
 	question := fmt.Sprintf("Is %s (line %d) the same person as %s, who is already in Settle? "+
-		"They have the same reference and contact details.", short(name), source.Line, known)
+		"They have the same reference and contact details.", short(who.name), source.Line, known)
 	alike := slices.ContainsFunc(who.words, func(word string) bool {
 		return slices.ContainsFunc(d.who[i].words, func(other string) bool { return nearly(word, other) })
 	})

@@ -28,6 +28,9 @@ type person struct {
 	org       string
 	reference string // as the list gave it
 	nobody    bool   // there are no identifying values
+
+	line int    // of a row
+	name string // as that row gives it
 }
 
 func personOf(p *marketplace.Personal, org string, at marketplace.Instant, key [16]byte) person {
@@ -160,8 +163,8 @@ type arrivalIndex struct {
 	keptAs map[int]int      // for a record that was joined, the one that stays
 	erased []int
 
-	fromStays func(arrival marketplace.ID) bool            // see onlyFromStays
-	isSame    func(arrival marketplace.ID, p *person) bool // see byOtherName
+	fromStays func(arrival marketplace.ID) bool // see onlyFromStays
+	isSame    func(known int, p *person) bool   // see byOtherName
 }
 
 // joined reports whether an older version merged a record into another, without saying which.

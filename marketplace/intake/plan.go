@@ -43,6 +43,8 @@ type Plan struct {
 	Questions []Question
 	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
 
+	OtherNames []OtherName // whether or not they have an answer
+
 	unpublished []int                            // the columns of notes that are not read
 	newHosts    map[int]bool                     // the lines whose host can be added or corrected
 	knownHosts  map[int]*marketplace.KnownMember // by line

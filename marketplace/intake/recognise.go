@@ -43,12 +43,15 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 			}))
 			return only
 		}
-		d.isSame = func(arrival marketplace.ID, who *person) (same bool) {
+		d.isSame = func(i int, who *person) (same bool) {
 			err = cmp.Or(err, inspect(ctx, store, func(v marketplace.View) (err error) {
-				same, err = hadName(v, arrival, who)
+				same, err = hadName(v, known[i].Arrival, who)
 				return err
 			}))
-			return same || p.Reading.all[AskSamePerson] == "yes"
+			if !same {
+				p.OtherNames = append(p.OtherNames, OtherName{who.line, short(who.name), short(nameOf(&known[i].Personal))})
+			}
+			return same || p.Reading.samePersonAnswer(who.line) == "yes"
 		}
 		rows = p.recogniseArrivals(d, others, rows)
 		return rows, err
@@ -69,6 +72,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 	for i := range rows {
 		c := rows[i].command.(marketplace.ImportArrival)
 		people[i] = personOf(&c.Personal, c.Facts.Org, c.Facts.At, c.Facts.Import)
+		people[i].line, people[i].name = rows[i].source.Line, nameOf(&c.Personal)
 	}
 	dropShared(people)
 	found, record := make([]bool, len(rows)), make([]int, len(rows))
@@ -113,7 +117,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		case d.wasErased(&people[i], &c):
 			p.leaveOutErased(r.source)
 			continue
-		case p.askIfSame(d, r.source, &people[i], nameOf(&c.Personal)):
+		case p.askIfSame(d, r.source, &people[i]):
 			continue
 		case sealed[c.Facts.Org] && c.Facts.Import == [16]byte{}:
 			p.reject(r.source, "ref", marketplace.NotAllowed, fmt.Sprintf("Settle cannot check for duplicates, because "+

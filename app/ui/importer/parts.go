@@ -147,6 +147,9 @@ func (s *screen) summary() fyne.CanvasObject {
 		if text := s.cautions(); text != "" {
 			card.Add(xwidget.NewBanner(xwidget.BannerWarning, "Before you import", text))
 		}
+		if len(s.plan.OtherNames) > 0 {
+			card.Add(s.otherNames())
+		}
 		if row := s.offers(); len(row.Objects) > 0 {
 			card.Add(row)
 		}
@@ -193,14 +196,28 @@ func (s *screen) question(q intake.Question) fyne.CanvasObject {
 	return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, q.Text), xwidget.Flow(look.Space16, yes))
 }
 
+// otherNames asks about each row that may be a known person under another name.
+func (s *screen) otherNames() fyne.CanvasObject {
+	const most = 60 // any others are asked about at the next import
+	var fields []fyne.CanvasObject
+	options := []xwidget.Option{{Value: "yes", Label: "Correct the name"}, {Value: "no", Label: "Add a new person"}}
+	for _, row := range s.plan.OtherNames[:min(len(s.plan.OtherNames), most)] {
+		choose := s.newSelect("Select an option", options, func(o xwidget.Option) {
+			s.b.answers.All[row.Field()] = o.Value
+			s.makePlan()
+		})
+		choose.SetValue(cmp.Or(s.b.answers.All[row.Field()], s.b.answers.All[intake.AskSamePerson]))
+		fields = append(fields, xwidget.NewField(fmt.Sprintf("%s (line %d)", row.Name, row.Line), "Settle has "+row.Known, choose))
+	}
+	return xwidget.Columns(3, 220, look.Space16, fields...)
+}
+
 // offers returns a button for each offer in the cautions. Once it is selected, forAll can withdraw the answer.
 func (s *screen) offers() *fyne.Container {
 	row := xwidget.Flow(look.Space16)
 	for _, offer := range []struct{ field, answer, label string }{
 		{intake.AskChecked, "yes", "Yes, my trust made these checks"},
 		{intake.AskRename, "yes", "Use the list’s names"},
-		{intake.AskSamePerson, "yes", "Correct the name"},
-		{intake.AskSamePerson, "no", "Add a new person"},
 	} {
 		if slices.Contains(s.plan.Asks, offer.field) && s.b.answers.All[offer.field] == "" {
 			row.Add(xwidget.NewButton(xwidget.Secondary, offer.label, func() {
@@ -349,8 +366,8 @@ func (s *screen) forAll() fyne.CanvasObject {
 		ask("Hosts’ names", "For names that are different in your list", intake.AskRename, "no",
 			[]xwidget.Option{{Value: "no", Label: "Keep Settle’s names"}, {Value: "yes", Label: "Use the list’s names"}})
 	}
-	if s.b.answers.All[intake.AskSamePerson] != "" {
-		ask("Different names", "For rows with the same reference and contact details", intake.AskSamePerson, "no",
+	if s.plan != nil && len(s.plan.OtherNames) > 1 {
+		ask("Different names", "For everyone you have not answered for", intake.AskSamePerson, "",
 			[]xwidget.Option{{Value: "no", Label: "Add new people"}, {Value: "yes", Label: "Correct the names"}})
 	}
 	if s.plan != nil && s.plan.Marked > 0 {

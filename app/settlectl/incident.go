@@ -206,6 +206,8 @@ type incidentDetailOut struct {
 	KeptUntil string            `json:"kept_until"`
 	Readers   []readerOut       `json:"readers"`
 	NotShared []readerOut       `json:"not_shared_with,omitempty"`
+
+	Correction string `json:"correction,omitempty"`
 }
 
 type incidentStepOut struct {
@@ -221,7 +223,7 @@ type readerOut struct {
 func incidentDetail(x *safety.Incident) incidentDetailOut {
 	out := incidentDetailOut{
 		incidentOut: incidentRow(x), Text: x.Text, Involves: x.Involves, History: []incidentStepOut{}, Outcome: x.Outcome,
-		Closed: instant(x.Closed), KeptUntil: x.KeptUntil.String(), Readers: []readerOut{},
+		Closed: instant(x.Closed), KeptUntil: x.KeptUntil.String(), Readers: []readerOut{}, Correction: x.Correction,
 	}
 	for _, step := range x.History {
 		out.History = append(out.History, incidentStepOut{stepOut{instant(step.At), step.By, step.What}, step.Text})
@@ -242,7 +244,7 @@ func showIncident(p *paper, x *safety.Incident) {
 	}
 	lines(p, "Incident", x.ID.String(), "Type", x.Kind.Label(), "About", x.About, "Also involved", x.Involves,
 		"Booking", short(x.Booking), "Match", short(x.Pairing), "Status", incidentStatus(x), "Owner", incidentOwner(x),
-		"Who can read it", plural.And(readers), "Kept until", x.KeptUntil.Long())
+		"Who can read it", plural.And(readers), "Kept until", x.KeptUntil.Long(), "Correction", x.Correction)
 	p.f("\n%s  %s reported it\n%s\n", x.Reported, line(x.ReportedBy), paragraph(x.Text, "  "))
 	for _, step := range x.History {
 		if p.f("\n%s  %s %s\n", step.At, line(step.By), line(step.What)); step.Text != "" {

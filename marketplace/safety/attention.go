@@ -130,6 +130,7 @@ func (d *desk) withLeads(x Displaced, s *stop, agreedBy string, request marketpl
 // Attention is what a lead or coordinator needs to do. Package today words it.
 type Attention struct {
 	Incidents []IncidentDue
+	Corrected []Incident // the actor's own reports, whatever their role
 	Displaced []Displaced
 	Stops     []StopNews // for a coordinator
 	Awaited   bool       // see [StopsAwaited]
@@ -183,6 +184,7 @@ const (
 // AttentionOf returns what needs the actor. orgs are the trusts that they are responsible for.
 func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 	return withDesk(v, func(d *desk) (a Attention, _ error) {
+		a.Corrected = d.correctedReports()
 		if !isStaff(d.me) {
 			return a, nil
 		}

@@ -28,13 +28,25 @@ func (d *desk) avoided() map[marketplace.ID][]marketplace.ID {
 		if read[t.id] || !d.actsFor(d.me, t.org) {
 			continue
 		}
-		for _, note := range d.opened(t) {
-			if place := d.merges().Kept(note.fields.id(fieldPerson)); note.fields[fieldAct] == actAvoid && place != d.me.Person {
+		for _, note := range d.warningsIn(t) {
+			if place := d.merges().Kept(note.fields.id(fieldPerson)); place != d.me.Person {
 				avoided[place] = with(avoided[place], note.ids(fieldGuests)...)
 			}
 		}
 	}
 	return avoided
+}
+
+// warningsIn leaves out the warnings that have been withdrawn.
+func (d *desk) warningsIn(t *thread) (standing []*event) {
+	notes := d.opened(t)
+	for _, note := range notes {
+		withdraws := func(e *event) bool { return e.fields.id(fieldWithdrawn) == note.id }
+		if note.fields[fieldAct] == actAvoid && !slices.ContainsFunc(notes, withdraws) {
+			standing = append(standing, note)
+		}
+	}
+	return standing
 }
 
 func (x *incident) rulesOutPlace() bool {
@@ -59,6 +71,9 @@ func (d *desk) warnNewTrusts(wanted func(guest marketplace.ID) bool) {
 		return
 	}
 	for _, x := range d.incidents() {
+		if x.mistake != "" && slices.ContainsFunc(x.guests, wanted) {
+			d.withdrawWarnings(x)
+		}
 		for _, guest := range x.guests {
 			if !x.rulesOutPlace() || !wanted(guest) {
 				continue
@@ -75,7 +90,7 @@ func (d *desk) warnTrust(x *incident, guest marketplace.ID, org string) {
 		if t.org != org {
 			continue
 		}
-		notes := slices.DeleteFunc(d.opened(t), func(e *event) bool { return e.fields.id(fieldGuests) != guest })
+		notes := slices.DeleteFunc(d.warningsIn(t), func(e *event) bool { return e.fields.id(fieldGuests) != guest })
 		if len(notes) > 0 {
 			d.copyForNewReaders(t, notes[:1], x.hidden)
 			return
@@ -83,4 +98,17 @@ func (d *desk) warnTrust(x *incident, guest marketplace.ID, org string) {
 	}
 	d.add(&thread{id: x.id, topic: marketplace.NoteIncident, org: org}, x.keptUntil(), x.hidden,
 		fields{fieldAct: actAvoid, fieldPerson: idLines(x.place()), fieldGuests: idLines(guest)})
+}
+
+// withdrawWarnings follows a correction. If the incident is reopened, the trust gets a new warning.
+func (d *desk) withdrawWarnings(x *incident) {
+	for _, t := range d.threads(marketplace.NoteIncident, x.id) {
+		for _, warning := range d.warningsIn(t) {
+			d.add(t, warning.until, x.hidden,
+				fields{fieldAct: actWithdraw, fieldWithdrawn: idLines(warning.id), fieldGuests: warning.fields[fieldGuests]})
+		}
+		// A coordinator who had not heard of the correction may have copied a warning for a new lead.
+		withdrawals := slices.DeleteFunc(d.opened(t), func(e *event) bool { return e.fields[fieldAct] != actWithdraw })
+		d.copyForNewReaders(t, withdrawals, x.hidden)
+	}
 }

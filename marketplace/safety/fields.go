@@ -49,6 +49,8 @@ const (
 	fieldSeen      marketplace.Field = 176 // see keptaway.Seen
 	fieldSent      marketplace.Field = 177 // a receipt for each order
 	fieldComputers marketplace.Field = 178 // a line each
+
+	fieldWithdrawn marketplace.Field = 238 // the ID of a warning
 )
 
 // The values of fieldAct.
@@ -60,6 +62,9 @@ const (
 	actReopen = "reopen"
 	actHide   = "hide"
 	actAvoid  = "avoid" // for a guest's new trust
+
+	actWithdraw = "withdraw" // an actAvoid
+	actTell     = "tell"     // the reporter, of a correction
 
 	actCover  = "cover" // begins or widens a stop
 	actOrder  = "order"

@@ -149,6 +149,7 @@ type Incident struct {
 	ReportedBy string
 	Reported   marketplace.Instant
 	KeptUntil  marketplace.Date
+	Correction string // for the reporter, after a [CorrectIncident]
 
 	// ReporterOnly is set for someone who reported it and may not read the rest. The fields below are then empty.
 	ReporterOnly bool
@@ -211,6 +212,7 @@ func (d *desk) describeIncident(x *incident) Incident {
 	}
 	described.About, described.Involves = d.describeMatter(&x.matter)
 	described.Title = x.title(described.About)
+	described.Correction = correctionWords(d.toldOfCorrection(x))
 	if x.reporterOnly {
 		return described
 	}

@@ -45,6 +45,7 @@ func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error)
 			fieldText: "Filed on the wrong person or booking. " + why,
 		}
 		wrong := *x // x is cached
+		accused := false
 		if len(ids(c.Booking, c.Pairing, c.Person)) > 0 {
 			right, err := c.matter(d, x)
 			if err != nil {
@@ -53,8 +54,12 @@ func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error)
 			d.refile(x, right)
 			closing[fieldOrigin], closing[fieldHidden] = originRefiled, idLines(right.hidden...)
 			wrong.hidden = with(x.hidden, right.hidden...)
+			accused = right.about == marketplace.SideHost && slices.Contains(right.hidden, x.reporter())
 		}
 		d.addEvent(&wrong, closing)
+		if !accused { // nobody is told of a report about their own household
+			d.tellReporter(&wrong, closing[fieldOrigin])
+		}
 		return nil
 	})
 }
@@ -84,6 +89,55 @@ func (d *desk) refile(x *incident, m matter) {
 		", and filed on the wrong person or booking. Any earlier notes are on that incident.")
 	content[fieldReporter] = idLines(x.reporter())
 	d.openIncident(marketplace.ID{}, m, content)
+}
+
+// tellReporter drafts the only note that a host or volunteer can read about their report. It names nobody and gives no reason.
+func (d *desk) tellReporter(x *incident, origin string) {
+	reporter := reader{Actor: marketplace.Actor{Person: x.reporter()}}
+	for id, device := range d.sys.Devices {
+		if device.Person == reporter.Person && !device.Revoked {
+			reporter.devices = append(reporter.devices, id)
+		}
+	}
+	reporter.computers = len(reporter.devices)
+	others := slices.DeleteFunc(d.readersOf(x.thread), func(r reader) bool { return r.Person == reporter.Person })
+	hidden := slices.DeleteFunc(slices.Clone(x.hidden), func(id marketplace.ID) bool { return id == reporter.Person })
+	fact := marketplace.LeadsNoted{Topic: x.topic, Org: x.thread.org, Thread: x.id, Until: max(x.keptUntil(), d.keptUntil(x.thread.org))}
+	d.write(fact, append([]reader{reporter}, others...), hidden, fields{fieldAct: actTell, fieldOrigin: origin})
+}
+
+// toldOfCorrection returns that note if it is for the actor, unless the incident has been reopened since.
+func (d *desk) toldOfCorrection(x *incident) *event {
+	for _, e := range slices.Backward(x.events) {
+		switch {
+		case x.reporter() != d.me.Person, factOf(e.entries[0]).Open == marketplace.SwitchOn:
+			return nil
+		case e.fields[fieldAct] == actTell && e.by != d.me.Person:
+			return e
+		}
+	}
+	return nil
+}
+
+func correctionWords(told *event) string {
+	const found = "A coordinator found that your report was filed on the wrong person or booking. "
+	switch {
+	case told == nil:
+		return ""
+	case told.fields[fieldOrigin] == originRefiled:
+		return found + "They have filed it again, so you do not need to repeat it."
+	}
+	return found + "They have closed it. If you are still worried, report the problem again or speak to a coordinator."
+}
+
+// correctedReports returns the actor's own reports that were corrected recently.
+func (d *desk) correctedReports() (all []Incident) {
+	for _, x := range d.incidents() {
+		if told := d.toldOfCorrection(x); told != nil && d.now < told.clock.Instant()+newsDays*day {
+			all = append(all, d.describeIncident(x))
+		}
+	}
+	return all
 }
 
 // mistakeIn returns the origin of a coordinator's correction that has not been undone by reopening the incident.

@@ -38,3 +38,27 @@ func TestAReportFiledOnTheGuestMovesToHerHost(t *testing.T) {
 	expect.Equal(t, read(s, s.lea, safety.Guards{}.Reported, s.ada), false)
 	expect.Len(t, all(s, s.hana, safety.Incidents), 0)
 }
+
+func TestAReporterIsToldOfACorrectionUnlessItIsAboutThem(t *testing.T) {
+	s := newScheme(t)
+	told := func(v m.View) ([]safety.Incident, error) {
+		attention, err := safety.AttentionOf(v, nil)
+		return attention.Corrected, err
+	}
+	id := s.do(s.hana, safety.Report{Booking: s.booking, Kind: safety.KindMoney, Text: "The rent is late."})
+	s.do(s.cora, safety.CorrectIncident{Incident: id, Text: "It was another guest."})
+	expect.Len(t, all(s, s.hana, told), 1)
+	expect.Len(t, all(s, s.lea, told), 0)
+	own := read(s, s.hana, safety.IncidentByID, id)
+	expect.Contains(t, own.Correction, "They have closed it")
+	expect.Equal(t, own.Outcome, "")
+
+	s.do(s.cora, safety.ReopenIncident{Incident: id, Text: "It was this stay."})
+	s.do(s.cora, safety.CorrectIncident{Incident: id, Person: s.hana.Person, Text: "She asks for too much."})
+	expect.Len(t, all(s, s.hana, told), 0)
+
+	s.do(s.cora, safety.CorrectIncident{Incident: s.report(safety.KindMoney), Person: s.ada, Text: "It is about the guest."})
+	expect.Contains(t, all(s, s.lea, told)[0].Correction, "filed it again")
+	s.AdvanceTo(s.Today() + 15)
+	expect.Len(t, all(s, s.lea, told), 0)
+}

@@ -172,3 +172,21 @@ func TestCorrectedLeadNumberIsKeptFromAStoppedPastoralContact(t *testing.T) {
 	k.do(k.lead, setPhone(newPhone))
 	expect.Equal(t, sure(k.hana.Journey(t.Context(), k.guest)).Team[m.TeamLead].Contact, "07700 900111")
 }
+
+func TestCorrectedIncidentNoLongerWarnsTheNewTrust(t *testing.T) {
+	k := newKeeping(t, m.RoleHost)
+	next := k.add(invite(t, k.coordinator, k.c, t.TempDir(), "Otto Other", "RA2", m.RoleLead))
+	avoided := func() []m.ID {
+		return sure(safety.ReadAll(t.Context(), next, safety.Guards{}.Avoided))[k.person(k.hana)]
+	}
+	k.hosts()
+	id := k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindSafety, Text: "Shouting."})
+	k.do(k.lead, m.CancelBooking{Booking: k.own})
+	k.do(k.coordinator, m.MoveArrival{Arrival: k.guest, Org: "RA2"})
+	for range 2 {
+		expect.Equal(t, avoided(), []m.ID{k.guest})
+		k.do(k.coordinator, safety.CorrectIncident{Incident: id, Text: "It was another house."})
+		expect.Len(t, avoided(), 0)
+		k.do(k.coordinator, safety.ReopenIncident{Incident: id, Text: "It was this house."})
+	}
+}

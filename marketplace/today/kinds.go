@@ -159,6 +159,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"computer is waiting for your guests’ details", "computers are waiting for your guests’ details"),
 	taskColleagueLeft: kind(followUp, TopicPeople, "View people",
 		"colleague has left", "colleagues have left"),
+	taskReportCorrected: kind(news, TopicIncident, "View report",
+		"report has been corrected", "reports have been corrected"),
 	taskReviewStop: kind(followUp, TopicStops, "View stopped placements",
 		"stop on placements needs reviewing", "stops on placements need reviewing"),
 	taskSeeOfferedRoom: kind(followUp, TopicApprovals, "View approvals",

@@ -12,6 +12,7 @@ import (
 
 const (
 	taskIncident         marketplace.TaskKind = "see_incident"
+	taskReportCorrected  marketplace.TaskKind = "report_corrected"
 	taskMoveGuest        marketplace.TaskKind = "move_guest"
 	taskReplaceVolunteer marketplace.TaskKind = "replace_volunteer"
 	taskOlderComputers   marketplace.TaskKind = "older_computers"
@@ -28,6 +29,10 @@ const (
 
 // findIncidentTasks never quotes an incident, because other people can see a Home page over a shoulder.
 func (r *reader) findIncidentTasks() {
+	for _, x := range r.rows.Safety.Corrected {
+		title := "Your report of " + x.Reported.Date().Long() + " has been corrected"
+		r.addWorded(task{kind: taskReportCorrected, about: x.ID}, text{title: title, detail: x.Correction})
+	}
 	for _, x := range r.rows.Safety.Incidents {
 		t := text{detail: fmt.Sprintf("%s reported it on %s.", x.ReportedBy, x.Reported.Date().Long())}
 		switch {

@@ -126,7 +126,7 @@ func (p *incidentPage) statusCard() fyne.CanvasObject {
 	var sentence string
 	switch {
 	case x.ReporterOnly:
-		sentence = "You can see your own report, but not the notes about it."
+		sentence = cmp.Or(x.Correction, "You can see your own report, but not the notes about it.")
 	case !x.Open:
 		sentence = "It was closed on " + x.Closed.Date().Long() + "."
 		button(xwidget.Secondary, "Reopen incident", p.reopen)

@@ -72,8 +72,12 @@ func IncidentRow(desk ui.Desk, x safety.Incident) fyne.CanvasObject {
 		tag = xwidget.NewTag(look.Warning, "Open")
 	}
 	if x.ReporterOnly {
-		return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Your report: "+x.Kind.Label()),
-			reportStart(desk, x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))), tag)
+		report := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Your report: "+x.Kind.Label()),
+			reportStart(desk, x.Text), xwidget.NewText(xwidget.Caption, x.Reported.String()))
+		if x.Correction != "" {
+			report.Add(paragraph(x.Correction))
+		}
+		return xwidget.TopRow(look.Space16, xwidget.Grow(report), tag)
 	}
 	title := xwidget.NewLink(x.Title, func() { desk.Go(ui.ToID(ui.PageIncident, x.ID)) })
 	return xwidget.TopRow(look.Space16, xwidget.Grow(xwidget.VBox(2, title,

@@ -46,6 +46,23 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	return strings.Join(all, "; ")
 }
 
+// PackWarning says that a pack may have gone to the wrong email address, if one is replaced before the stay is over.
+// The pack still counts as sent, because a journey cannot tell a corrected address from a first one.
+func (a *Arrival) PackWarning(was, is string, today Date) string {
+	sent := false
+	for _, t := range a.journey.ticks {
+		if t.fact.Step == StepPack {
+			sent = t.fact.State == StepDone
+		}
+	}
+	over := a.Closed || today > a.Facts.At.Date()+Date(a.Facts.Nights)
+	if !sent || over || was == "" || strings.EqualFold(was, is) {
+		return ""
+	}
+	return "Their arrival pack has already been marked as sent. If it went to " + was + ", they may not have received it. " +
+		"Check with them, or send the pack again."
+}
+
 // noteName keeps the time of the latest correction to the name of anyone in the pack.
 func (p *planner) noteName(person ID) {
 	if member := p.in.System.Persons[person]; member != nil {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -142,6 +143,11 @@ type arrivalCmd struct {
 	Wish    *string `placeholder:"TEXT" help:"Record what they would like in a volunteer, such as 'a woman, please'. You then choose their volunteers yourself. To remove the wish, use --wish \"\"."`
 
 	WomensRoom *string `enum:"yes,no,unknown" placeholder:"ANSWER" help:"Record whether they can have a room for women: yes, no or unknown. The answer is encrypted."`
+
+	GivenName  *string `placeholder:"NAME" help:"Correct their given name."`
+	FamilyName *string `placeholder:"NAME" help:"Correct their family name."`
+	Email      *string `placeholder:"ADDRESS" help:"Correct their email address. Use '' to remove it."`
+	Phone      *string `placeholder:"NUMBER" help:"Correct their phone number. Use '' to remove it."`
 }
 
 // arrivalDetailOut is an arrival's page.
@@ -179,7 +185,7 @@ func (c *arrivalCmd) Run(e *env) error {
 				return err
 			}
 		}
-		if c.Wish != nil || c.WomensRoom != nil {
+		if cmp.Or(c.Wish, c.WomensRoom, c.GivenName, c.FamilyName, c.Email, c.Phone) != nil {
 			if _, err = e.do(s, marketplace.EditPersonal{Arrival: id, Edit: c.edit}); err != nil {
 				return err
 			}
@@ -189,9 +195,11 @@ func (c *arrivalCmd) Run(e *env) error {
 }
 
 func (c *arrivalCmd) edit(p *marketplace.Personal) {
-	if c.Wish != nil {
-		p.Wish = *c.Wish
-	}
+	p.Given = *cmp.Or(c.GivenName, &p.Given)
+	p.Family = *cmp.Or(c.FamilyName, &p.Family)
+	p.Email = *cmp.Or(c.Email, &p.Email)
+	p.Phone = *cmp.Or(c.Phone, &p.Phone)
+	p.Wish = *cmp.Or(c.Wish, &p.Wish)
 	if c.WomensRoom != nil {
 		p.WomensRoom = known(*c.WomensRoom != "unknown", *c.WomensRoom)
 	}

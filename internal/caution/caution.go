@@ -34,6 +34,8 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).proposing
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
+	case marketplace.ChangeArrival, marketplace.EditPersonal:
+		return (*checker).editingGuest
 	case marketplace.AnswerChange:
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
 	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ListRoom, marketplace.ChangeRoom:

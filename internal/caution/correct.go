@@ -49,3 +49,17 @@ func reprices(d marketplace.Draft) bool {
 	_, ok := d.Fact.(*marketplace.BookingRepriced)
 	return ok
 }
+
+func (c *checker) editingGuest(drafts []marketplace.Draft) error {
+	if len(drafts) == 0 || len(drafts[0].Private.Seal) == 0 {
+		return nil
+	}
+	guest, err := c.Arrival(drafts[0].Subject)
+	if err != nil {
+		return err
+	}
+	is := drafts[0].Private.Seal[0].Fields
+	was, err := guest.Opened(c.Opened)
+	c.add(Read, guest.PackWarning(was[marketplace.FieldEmail], is[marketplace.FieldEmail], c.today()))
+	return err
+}

@@ -134,6 +134,9 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		}
 		c.arrival(ref, new(a.Facts.Unsealed(opened)), new(fact.Facts.Unsealed(d.Private.Seal[0].Fields)))
 		c.person(&was, &is)
+		if warning := a.PackWarning(was.Email, is.Email, marketplace.DateOf(v.Now())); warning != "" {
+			c.add("%s", warning)
+		}
 	case *marketplace.RoomPriced:
 		r, err := v.Room(d.Subject)
 		if err != nil {

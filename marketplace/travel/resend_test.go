@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
@@ -135,4 +136,20 @@ func TestOtherChangesLeaveAPackUpToDate(t *testing.T) {
 	expect.Equal(t, saved.SamePlans(w.pack()), true)
 	driverPhone("07700 900124")(w)
 	expect.Equal(t, saved.SamePlans(w.pack()), false, "the saved file cannot be marked as sent")
+}
+
+func TestCorrectingAnEmailWarnsOfASentPack(t *testing.T) {
+	w := newWorld(t)
+	save := func(email string) string {
+		edit := m.EditPersonal{Arrival: w.anju, Edit: func(p *m.Personal) { p.Email = email }}
+		defer w.do(edit)
+		return strings.Join(caution.Load(t.Context(), w.store, edit).Sentences(caution.Read), " ")
+	}
+	w.book(w.anju).giveAddress()
+	save("first@example.org")
+	expect.Equal(t, save(""), "", "nothing has been sent")
+	w.sendPack()
+	expect.Equal(t, save("Ajnu@example.org"), "", "a first address")
+	expect.Equal(t, save("ajnu@example.org"), "", "the same address")
+	expect.Contains(t, save("anju@example.org"), "If it went to ajnu@example.org")
 }

@@ -7,6 +7,7 @@ package notice
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
@@ -147,12 +148,14 @@ type Details struct {
 
 	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
 
-	arrived   marketplace.Date
-	counted   marketplace.Range
-	total     marketplace.Pence // of those nights
-	continues bool              // see [marketplace.Room.Continues]
-	addsGuest bool
-	practice  bool
+	arrived    marketplace.Date
+	counted    marketplace.Range
+	total      marketplace.Pence // of those nights
+	continues  bool              // see [marketplace.Room.Continues]
+	addsGuest  bool
+	reinstates bool
+	rents      string // of a stay that has more than one
+	practice   bool
 
 	PhoneUnreadable bool // a number may be saved for the user, but this computer cannot read it
 
@@ -203,6 +206,9 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
 		a.arrived = b.ArrivedOn
+		if len(b.Earlier) > 0 {
+			a.rents = b.Rents()
+		}
 		a.counted, a.total = b.Counted(marketplace.InstantOf(v.Now()))
 		if check := room.RightToRent(b, marketplace.InstantOf(v.Now())); check.Needed && !check.Seen {
 			a.checkFrom = check.From
@@ -214,6 +220,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 		a.roomDetailsIn = room.Sealed[0]
 	}
 	a.addsGuest = room.AddsGuest(a.ID)
+	a.reinstates = slices.ContainsFunc(room.Bookings, func(b *marketplace.Booking) bool { return b.Corrected.ReinstatedAs == a.ID })
 	words, err := room.Words(v.Text)
 	if err != nil {
 		return err

@@ -87,6 +87,10 @@ func (n *Notice) wording() wording {
 	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
 	}
+	if n.reinstates && n.Key.Kind == marketplace.TaskAnswerRequest {
+		w = wording{"Can we restore a booking?", "We recorded by mistake that this booking was not going ahead. " +
+			"We would like to restore it for the same guest. Do you agree?"}
+	}
 	if n.addsGuest && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can another guest share the room?", marketplace.JoinWords + " Do you agree?"}
 	}
@@ -135,12 +139,16 @@ func (n *Notice) terms(now marketplace.Instant) string {
 		lines = n.guestLines(false)
 	}
 	add := func(label, value string) { lines = append(lines, label+": "+value) }
-	if n.Room.IsZero() {
+	switch {
+	case n.Room.IsZero():
 		add("Type of help", n.Help.Label())
-	} else {
+	case n.Key.Kind == kindCorrected: // the booked dates would contradict it
+		add("Room", typed(n.RoomTitle))
+		add("Correction", n.corrected())
+	default:
 		add("Room", typed(n.RoomTitle))
 		add("Dates", n.wholeStay(n.Dates))
-		add("Rent", n.Week.Week())
+		add("Rent", cmp.Or(n.rents, n.Week.Week()))
 		if n.Pays != "" && n.change == (Change{}) {
 			add("Who pays", typed(n.Pays))
 		}
@@ -154,9 +162,6 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	if cmp.Or(n.change.Week, n.Week) != n.Week || !n.change.RentFrom.IsZero() {
 		add("New rent", marketplace.RentFromNight(n.change.Week, n.change.RentFrom))
 	}
-	if n.Key.Kind == kindCorrected {
-		add("Correction", n.corrected())
-	}
 	n.addTimes(add, now)
 	if start := n.start(now); start != "" {
 		add("Starts", start)
@@ -168,9 +173,9 @@ func (n *Notice) terms(now marketplace.Instant) string {
 
 func (n *Notice) corrected() string {
 	if n.counted.Nights() <= 0 {
-		return "The stay from " + n.Dates.String() + " has been removed, so no rent is due."
+		return "The stay from " + n.wholeStay(n.Dates) + " has been removed, so no rent is due."
 	}
-	return "The stay is now from " + n.counted.String() + ", and its total rent is " + n.total.String() + "."
+	return "The stay is now from " + withNights(n.counted) + ", and its total rent is " + n.total.String() + "."
 }
 
 // addTimes never gives a time that a flight change has replaced without saying so.
@@ -241,7 +246,7 @@ func (n *Notice) howToAnswer(how string, now marketplace.Instant) string {
 	if n.Due < now {
 		when = "Please answer as soon as you can. We may also have asked someone else."
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest {
+	if n.Key.Kind == marketplace.TaskAnswerRequest && n.arrived.IsZero() {
 		how += " We will only give the guest your address once you have accepted and we have confirmed the booking."
 	}
 	if n.AsksDriver() && !n.InPerson {

@@ -190,3 +190,23 @@ func TestCorrectedIncidentNoLongerWarnsTheNewTrust(t *testing.T) {
 		k.do(k.coordinator, safety.ReopenIncident{Incident: id, Text: "It was this house."})
 	}
 }
+
+func TestCorrectedStayIsExplainedByEmail(t *testing.T) {
+	p := newIntroducing(t)
+	dates := p.stay(p.founder).Dates
+	email := func() string {
+		return p.notices(p.booking)[0].Draft(m.InstantOf(p.c.now)).Body
+	}
+	p.c.set(dates.From + 3)
+	p.do(p.founder, m.CancelBooking{Booking: p.booking})
+	p.do(p.founder, m.CorrectBooking{Booking: p.booking, Reinstate: true})
+	p.booking = p.stay(p.founder).Fold.Corrected.ReinstatedAs
+	expect.Contains(t, email(), "restore it for the same guest")
+	expect.Contains(t, email(), dates.String())
+
+	p.do(p.founder, m.AcceptBooking{Booking: p.booking})
+	p.do(p.founder, m.ConfirmBooking{Booking: p.booking})
+	p.do(p.founder, m.CorrectBooking{Booking: p.booking, Dates: m.Range{To: dates.From + 2}})
+	expect.Contains(t, email(), "(2 nights)")
+	expect.Equal(t, strings.Contains(email(), dates.String()), false)
+}

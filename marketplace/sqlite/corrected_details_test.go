@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 func (k *keeping) renameGuest(family string) {
@@ -203,6 +204,8 @@ func TestCorrectedStayIsExplainedByEmail(t *testing.T) {
 	p.booking = p.stay(p.founder).Fold.Corrected.ReinstatedAs
 	expect.Contains(t, email(), "restore it for the same guest")
 	expect.Contains(t, email(), dates.String())
+	tasks := sure(p.founder.Agenda(t.Context(), today.Query{Every: true, Limit: 100})).Tasks
+	expect.Contains(t, fmt.Sprint(tasks), "the remaining nights are not booked yet")
 
 	p.do(p.founder, m.AcceptBooking{Booking: p.booking})
 	p.do(p.founder, m.ConfirmBooking{Booking: p.booking})

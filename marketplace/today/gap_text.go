@@ -202,6 +202,10 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 		if _, whole := r.Booking(g.About); whole != nil && whole.Dispute() != nil {
 			return a.Name + " may have no bed", fmt.Sprintf("Their booking for %s has ended. Check where they are staying.", room)
 		}
+		if b.State == marketplace.StateRequested {
+			return fmt.Sprintf("%s is staying in %s, but the remaining nights are not booked yet", a.Name, room),
+				"The host has a request for them. Confirm the booking when it has been accepted."
+		}
 		return fmt.Sprintf("%s is staying in %s, but the booking has ended", a.Name, room),
 			"Send the host a new request for the remaining nights."
 	case marketplace.CauseLeft:
@@ -360,6 +364,8 @@ func BrokenPlan(src Source, arrival marketplace.ID, g marketplace.Gap) marketpla
 		what = fmt.Sprintf("A room is still booked for %s on these nights.", name)
 	case g.Kind == marketplace.GapPickup:
 		what = fmt.Sprintf("The pickup for %s needs to be rearranged.", name)
+	case g.Cause == marketplace.CauseStaying && r.BookingRow(g.About).State == marketplace.StateRequested:
+		what = fmt.Sprintf("The remaining nights for %s are not booked until the request has been accepted.", name)
 	case g.Cause == marketplace.CauseStaying:
 		what = fmt.Sprintf("The booking for %s had already ended, so they need a new booking for the remaining nights.", name)
 	case g.Cause == marketplace.CauseNotCome:

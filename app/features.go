@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/assess"
@@ -70,6 +71,7 @@ var (
 	_ pack.LetterSource         = data{}
 	_ pack.RoomPageSource       = data{}
 	_ payment.Source            = data{}
+	_ rentpaid.Source           = data{}
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ safety.Source             = data{}

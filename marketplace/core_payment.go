@@ -153,3 +153,23 @@ func (f *RentExported) valid(Date) bool {
 	return f.Org != "" && f.Month.Valid() && f.Month.Time().Day() == 1 && f.Through >= f.Month && f.Through <= f.Month+31 &&
 		f.Part >= 0 && f.Part < f.Parts && len(f.Rows) <= MaxRentRows
 }
+
+// RentPaid is a statement that finance has paid one exported list. With neither On nor Outside, it undoes that.
+type RentPaid struct {
+	Org     string `cbor:"1,keyasint"`
+	List    Ref    `cbor:"2,keyasint"` // the first part of its [RentExported]
+	On      Date   `cbor:"3,keyasint,omitzero"`
+	Outside bool   `cbor:"4,keyasint,omitzero"` // the list was recorded without a file, because it had already been paid
+}
+
+// Kind implements [Fact].
+func (RentPaid) Kind() string { return "payment.paid" }
+
+// Version implements [Fact].
+func (RentPaid) Version() uint { return 1 }
+
+func (f *RentPaid) owner() string { return f.Org }
+
+func (f *RentPaid) valid(Date) bool {
+	return f.Org != "" && !f.List.IsZero() && f.List.Seq <= maxSeq && (f.On.IsZero() || f.On.Valid())
+}

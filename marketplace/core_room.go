@@ -43,6 +43,13 @@ type Room struct {
 
 	Commutes      []Commute // at most one for each workplace
 	householdEdit Ref       // the entry that last set FieldHousehold
+
+	formerHosts []formerHost // oldest first
+}
+
+type formerHost struct {
+	person ID
+	until  Clock
 }
 
 // Photo is one photo of a room.

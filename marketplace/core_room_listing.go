@@ -1,6 +1,9 @@
 package marketplace
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // applyListing applies the entries about the listing and the calendar, and those that create bookings.
 func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine bool) {
@@ -59,7 +62,11 @@ func (f *roomFold) applyListing(e *Entry) (outcome Outcome, why string, mine boo
 	}
 	actor, outcome, why := f.author(e)
 	if outcome == Applied {
+		was := cmp.Or(f.room.Facts.Host, f.room.Owner)
 		outcome, why = f.changeListing(e, actor)
+		if !was.IsZero() && was != cmp.Or(f.room.Facts.Host, f.room.Owner) {
+			f.room.formerHosts = append(f.room.formerHosts, formerHost{was, e.Clock})
+		}
 	} else if fact, ok := e.Fact.(*RoomPriced); ok && fact.Week > 0 {
 		if under, _ := underCap(f.sys, fact.Cap, f.room.Facts.Area, fact.Week, e.Clock.Instant().Date()); under == Applied {
 			f.revokedRents[fact.Week] = fact.Cap

@@ -8,6 +8,16 @@ import (
 // HostPerson returns whose room it is: its host, or else the owner for whom leads manage it. It may be zero.
 func (r *Room) HostPerson() ID { return cmp.Or(r.Facts.Host, r.Owner) }
 
+// HostAt is [Room.HostPerson] at an earlier time. The first host who was named counts from the start.
+func (r *Room) HostAt(then Clock) ID {
+	for _, former := range r.formerHosts {
+		if then < former.until {
+			return former.person
+		}
+	}
+	return r.HostPerson()
+}
+
 // OwnerContact returns how to reach the member for whom leads manage the room. It is empty for any other room.
 func (r *Room) OwnerContact(v View) (ContactDetails, error) {
 	if r.Owner.IsZero() || !r.Facts.Host.IsZero() {

@@ -23,6 +23,7 @@ type Books struct {
 	Orgs     []string // the organisation and its predecessors
 	Today    marketplace.Date
 	Exports  []*marketplace.Entry // its statements of kind payment.exported, oldest first
+	Paid     []*marketplace.Entry // and of kind payment.paid
 	Bookings []Booking
 	Stays    []marketplace.Stay // whole, as the ledger has them
 
@@ -60,11 +61,18 @@ type exported struct {
 	on     marketplace.Date
 	parts  int  // that have arrived
 	counts bool // it is the latest of its month
+
+	clock    marketplace.Clock
+	versions []*exported // all the lists of its month, including itself, oldest first
+
+	paid, outside bool // see [marketplace.RentPaid]
+	paidOn        marketplace.Date
 }
 
 // unreplaced returns the lists that no later one has replaced knowingly, oldest first.
 func (b *Books) unreplaced() (all []*exported) {
 	begun := map[marketplace.Ref]*exported{}
+	byMonth := map[marketplace.Date][]*exported{}
 	for _, e := range b.Exports {
 		f, ok := e.Fact.(*marketplace.RentExported)
 		if !ok {
@@ -73,7 +81,7 @@ func (b *Books) unreplaced() (all []*exported) {
 		first := marketplace.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - uint64(f.Part)}
 		list := begun[first]
 		if list == nil {
-			list = &exported{RentExported: *f, ref: first, on: e.Clock.Instant().Date()}
+			list = &exported{RentExported: *f, ref: first, on: e.Clock.Instant().Date(), clock: e.Clock}
 			begun[first] = list
 		} else {
 			list.Rows = append(slices.Clip(list.Rows), f.Rows...)
@@ -87,6 +95,15 @@ func (b *Books) unreplaced() (all []*exported) {
 		}
 		list.counts = true
 		all = append(all, list)
+		byMonth[list.Month] = append(byMonth[list.Month], list)
+	}
+	for _, list := range all {
+		list.versions = byMonth[list.Month]
+	}
+	for _, e := range b.Paid {
+		if f, ok := e.Fact.(*marketplace.RentPaid); ok && begun[f.List] != nil {
+			begun[f.List].mark(f)
+		}
 	}
 	return all
 }
@@ -108,8 +125,10 @@ type trustMonth struct {
 	org   string
 }
 
+const everyMonth marketplace.Date = -1
+
 // unexported returns the rows that would make the lists agree with the stays. It looks at the months that have been
-// exported and at the one that is being exported, which may be zero.
+// exported and at the one that is being exported, which may be zero or everyMonth.
 func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows []marketplace.RentRow) {
 	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
 	for _, list := range lists {
@@ -127,7 +146,9 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 	for i := range b.Bookings {
 		orgOf[b.Bookings[i].Booking] = b.Bookings[i].GuestOrg
 	}
-	owed := b.owed(func(m trustMonth) bool { return m.month == exporting || !through[m].IsZero() })
+	owed := b.owed(func(m trustMonth) bool {
+		return exporting == everyMonth || m.month == exporting || !through[m].IsZero()
+	})
 	for a := range told {
 		known := orgOf[a.booking] != "" && !b.hides(a.booking) // it may not have arrived here yet
 		if _, ok := owed[a]; !ok && known {

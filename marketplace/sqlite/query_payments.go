@@ -50,10 +50,7 @@ func (s *Store) PaymentBooks(ctx context.Context, org string) (books *payment.Bo
 			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
 				"trust owes. Ask one of them.", marketplace.OrgLabel(org))
 		}
-		exports, err := a.rentExports(ctx)
-		if err == nil {
-			books, err = a.books(ctx, marketplace.PaymentFactsOf(a.sys, a.me, exports, org, a.today))
-		}
+		books, err = a.books(ctx, org)
 		return err
 	})
 	return books, err
@@ -97,26 +94,35 @@ func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, e
 }
 
 func (a *asking) compareRentExports(ctx context.Context, org string) ([]payment.Change, error) {
-	exports, err := a.rentExports(ctx)
-	own := marketplace.PaymentFactsOf(a.sys, a.me, exports, org, a.today)
-	if err != nil || own.Org != org || !own.MayChange || len(own.Entries) == 0 {
-		return nil, err
+	if a.sys.OrgOn(org, a.today) != org || !a.actsFor(org) {
+		return nil, nil
 	}
-	books, err := a.books(ctx, own)
+	books, err := a.books(ctx, org)
 	if err != nil {
 		return nil, err
 	}
 	return books.Changes(), nil
 }
 
-func (a *asking) rentExports(ctx context.Context) ([]*marketplace.Entry, error) {
-	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", marketplace.RentExported{}.Kind())
-	return foldable(entries), err
+// rentStatements returns an organisation's statements of one kind.
+func (a *asking) rentStatements(ctx context.Context, org string, kind marketplace.Fact) ([]*marketplace.Entry, error) {
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?)", kind.Kind())
+	return marketplace.PaymentFactsOf(a.sys, a.me, foldable(entries), org, a.today).Entries, err
 }
 
-func (a *asking) books(ctx context.Context, exports marketplace.PaymentFacts) (b *payment.Books, err error) {
-	b = &payment.Books{Orgs: a.orgCodes(exports.Org), Today: a.today, Exports: exports.Entries}
-	if b.Facts, err = a.paymentFacts(ctx, exports.Org); err != nil {
+// books leaves it to the caller to check who is asking.
+func (a *asking) books(ctx context.Context, org string) (b *payment.Books, err error) {
+	b = &payment.Books{Orgs: a.orgCodes(a.sys.OrgOn(org, a.today)), Today: a.today}
+	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
+		return nil, err
+	}
+	if b.Facts.ImportedNights, err = a.importedNights(ctx, b.Facts); err != nil { // a host's facts have none
+		return nil, err
+	}
+	if b.Exports, err = a.rentStatements(ctx, org, marketplace.RentExported{}); err != nil {
+		return nil, err
+	}
+	if b.Paid, err = a.rentStatements(ctx, org, marketplace.RentPaid{}); err != nil {
 		return nil, err
 	}
 	const ofTrust = " WHERE b.guest_org IN (SELECT value FROM json_each(?))"

@@ -77,6 +77,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"FindRooms":     {{marketplace.RoomSearch{}}},
 		"Gaps":          {{marketplace.GapFilter{}}},
 		"HelpPairings":  {{false}},
+		"HostRent":      {{w.host}},
 		"HostYears":     {{w.host}},
 		"Journey":       {{w.arrival}},
 		"KeptBy":        {{hosts}},

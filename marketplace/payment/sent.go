@@ -1,0 +1,108 @@
+package payment
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// mark applies a statement that a list was paid, or undoes one.
+func (l *exported) mark(f *marketplace.RentPaid) {
+	l.outside = l.outside || f.Outside
+	l.paid = f.Outside || !f.On.IsZero()
+	l.paidOn = f.On
+}
+
+// withdrawn reports whether "paid outside Settle" has been undone. The rows still count, but finance has never had them.
+func (l *exported) withdrawn() bool { return l.outside && !l.paid }
+
+// sentRow is a row with the first list that gave it to finance, and the first that paid it. Either may be nil.
+type sentRow struct {
+	marketplace.RentRow
+	sent, paid *exported
+}
+
+// history follows a list's rows through all the lists of its month, so that exporting again undoes no payment.
+func (l *exported) history() []sentRow {
+	rows := make([]sentRow, len(l.Rows))
+	for i, r := range l.Rows {
+		rows[i].RentRow = r
+	}
+	for _, version := range slices.Backward(l.versions) {
+		if version.withdrawn() {
+			continue
+		}
+		unmatched := make(map[marketplace.RentRow]int, len(version.Rows))
+		for _, r := range version.Rows {
+			r.Exported = 0 // 2 computers may export the same row on different days
+			unmatched[r]++
+		}
+		for i, r := range l.Rows {
+			r.Exported = 0
+			if unmatched[r] == 0 {
+				continue
+			}
+			unmatched[r]--
+			rows[i].sent = version
+			if version.paid {
+				rows[i].paid = version
+			}
+		}
+	}
+	return rows
+}
+
+// sentRows returns the rows of all the lists that count.
+func sentRows(lists []*exported) (rows []sentRow) {
+	for _, list := range lists {
+		if list.counts {
+			rows = append(rows, list.history()...)
+		}
+	}
+	return rows
+}
+
+func (r sentRow) amount() rentpaid.Amount {
+	a := rentpaid.Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: rentpaid.NotSent}
+	if r.paid != nil {
+		a.State, a.On = rentpaid.Paid, r.paid.paidOn
+	} else if r.sent != nil {
+		a.State, a.On = rentpaid.Sent, r.sent.on
+	}
+	return a
+}
+
+// formerHost returns who the row was exported for, if the room now has another host.
+func (r sentRow) formerHost(room *marketplace.Room, merges marketplace.Merges) marketplace.ID {
+	if r.sent == nil {
+		return marketplace.ID{}
+	}
+	then := merges.Kept(room.HostAt(r.sent.clock))
+	if then == merges.Kept(room.HostPerson()) {
+		return marketplace.ID{}
+	}
+	return then
+}
+
+// HostRent returns the rent of the stays in a host's rooms. It leaves out rent that was exported for an earlier host.
+func (b *Books) HostRent(rooms []*marketplace.Room, merges marketplace.Merges) (all rentpaid.Amounts) {
+	roomOf := map[marketplace.ID]*marketplace.Room{}
+	for _, room := range rooms {
+		for _, booking := range room.Bookings {
+			roomOf[booking.ID] = room
+		}
+	}
+	lists := b.unreplaced()
+	rows := sentRows(lists)
+	for _, r := range b.unexported(lists, everyMonth) {
+		rows = append(rows, sentRow{RentRow: r})
+	}
+	for _, r := range rows {
+		room := roomOf[r.Booking]
+		if room != nil && !b.hides(r.Booking) && r.formerHost(room, merges).IsZero() {
+			all = append(all, r.amount())
+		}
+	}
+	return all
+}

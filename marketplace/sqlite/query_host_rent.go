@@ -1,0 +1,66 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// HostRent implements [rentpaid.Source]. The host and their leads see all of it, and other leads what their own trust owes.
+func (s *Store) HostRent(ctx context.Context, host marketplace.ID) (all rentpaid.Amounts, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		all, err = trialView{ctx, a}.HostRent(host)
+		return err
+	})
+	return all, err
+}
+
+// HostRent is [Store.HostRent] for a caution.
+func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error) {
+	merges, err := marketplace.MergesOf(v)
+	host = merges.Kept(host)
+	person := v.a.sys.Persons[host]
+	if err != nil || person == nil {
+		return nil, err
+	}
+	rooms, err := v.roomsHostedBy(host)
+	if err != nil {
+		return nil, err
+	}
+	payers := map[string]bool{}
+	for _, room := range rooms {
+		for _, b := range room.Bookings {
+			payers[v.a.sys.OrgOn(b.Facts.GuestOrg, v.a.today)] = true
+		}
+	}
+	for _, org := range slices.Sorted(maps.Keys(payers)) {
+		if host != v.a.me.Person && !v.a.actsFor(person.Org) && !v.a.actsFor(org) {
+			continue
+		}
+		books, err := v.a.books(v.ctx, org)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, books.HostRent(rooms, merges)...)
+	}
+	slices.SortStableFunc(all, func(a, b rentpaid.Amount) int { return cmp.Compare(a.Month, b.Month) })
+	return slices.DeleteFunc(all, func(a rentpaid.Amount) bool { return v.a.mask.alters(a.Booking) }), nil
+}
+
+func (v trialView) roomsHostedBy(host marketplace.ID) (rooms []*marketplace.Room, _ error) {
+	ids, err := v.a.ids(v.ctx, "SELECT id FROM room WHERE "+hostedBy, host)
+	for _, id := range ids {
+		room, err := v.Room(id)
+		if err != nil {
+			return nil, err
+		}
+		if room.Facts.Supply == marketplace.SupplyHome { // any other room's rent goes to an organisation
+			rooms = append(rooms, room)
+		}
+	}
+	return rooms, err
+}

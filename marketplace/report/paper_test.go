@@ -267,3 +267,19 @@ func TestPercentagesAndRatingsKeepTheirMeaning(t *testing.T) {
 	expect.Contains(t, page.String(), `<span class="rated red">&lt;No&gt;</span>`)
 	expect.Contains(t, page.String(), "19.7%")
 }
+
+func TestPDFTablesKeepWordsWhole(t *testing.T) {
+	for name, c := range map[string]struct {
+		dates  int
+		shares []float64
+	}{"crowded": {dates: 9}, "smaller type": {dates: 15}, "narrow share": {1, []float64{30, 1}}} {
+		table := &report.Table{Columns: make([]report.Column, 1+c.dates), Shares: c.shares}
+		row := []report.Cell{report.Text(strings.Repeat("A long note. ", 9))}
+		for range c.dates {
+			row = append(row, report.Text("31 December 2026"))
+		}
+		table.Rows = [][]report.Cell{row}
+		_, drawn := pages(t, report.Report{Title: "Rent", Sections: []report.Section{{Table: table}}})
+		expect.Equal(t, bytes.Count(drawn[0], drawnText("December")), c.dates, name)
+	}
+}

@@ -1,11 +1,14 @@
 package report
 
+import "strings"
+
 // Bounds of a table on paper, in millimetres and lines.
 const (
 	maxCellWidth = 75.0 // wider texts are wrapped
 	minCellWidth = 12.0
 	tintGap      = 0.4 // around a coloured cell
 	maxCellLines = 20  // per row; longer text is truncated
+	minTableSize = 6.5 // points
 )
 
 // widest returns the natural width of the widest table.
@@ -15,31 +18,44 @@ func (p *pdf) widest() float64 {
 		if s.Table == nil || s.Table.Shares != nil {
 			continue
 		}
-		sum := 0.0
-		for _, w := range p.naturalWidths(s.Table) {
-			sum += w
-		}
-		widest = max(widest, sum)
+		widest = max(widest, sumOf(p.naturalWidths(s.Table)))
 	}
 	return widest
 }
 
+func sumOf(widths []float64) (sum float64) {
+	for _, w := range widths {
+		sum += w
+	}
+	return sum
+}
+
 // naturalWidths returns how wide each column would be if no text but very long ones were wrapped.
-func (p *pdf) naturalWidths(t *Table) []float64 {
+func (p *pdf) naturalWidths(t *Table) []float64 { return p.measure(t, bodySize, p.GetStringWidth) }
+
+func (p *pdf) widestWord(text string) (widest float64) {
+	for word := range strings.FieldsSeq(text) {
+		widest = max(widest, p.GetStringWidth(word))
+	}
+	return widest
+}
+
+// measure returns the width that each column needs at a type size.
+func (p *pdf) measure(t *Table, size float64, widthOf func(string) float64) []float64 {
 	widths := make([]float64, len(t.Columns))
-	measure := func(row []Cell) {
+	include := func(row []Cell) {
 		for i, c := range row {
-			widths[i] = max(widths[i], p.GetStringWidth(c.String()))
+			widths[i] = max(widths[i], widthOf(c.String()))
 		}
 	}
-	p.font("B", bodySize, colourText)
+	p.font("B", size, colourText)
 	for i, c := range t.Columns {
-		widths[i] = p.GetStringWidth(c.heading())
+		widths[i] = widthOf(c.heading())
 	}
-	measure(t.Total)
-	p.font("", bodySize, colourText)
+	include(t.Total)
+	p.font("", size, colourText)
 	for _, row := range t.Rows {
-		measure(row)
+		include(row)
 	}
 	for i, w := range widths {
 		// Slightly more, so that rounding does not wrap the widest text.
@@ -48,45 +64,40 @@ func (p *pdf) naturalWidths(t *Table) []float64 {
 	return widths
 }
 
-// widths fits the natural widths to the page. If they are too wide, text columns shrink first. If they are narrower,
-// the first column gets the rest.
-func (p *pdf) widths(t *Table) []float64 {
-	if t.Shares != nil {
-		return p.sharedWidths(t.Shares)
+// layout fits a table to the page. Each column first gets room for its longest word, in smaller type if necessary. The
+// rest is shared among the columns that want more.
+func (p *pdf) layout(t *Table) (widths []float64, size float64) {
+	size = bodySize
+	widths = p.measure(t, size, p.widestWord)
+	for sumOf(widths) > p.width() && size > minTableSize {
+		size--
+		widths = p.measure(t, size, p.widestWord)
 	}
-	widths := p.naturalWidths(t)
-	sum, yielding := 0.0, 0.0
-	for i, w := range widths {
-		sum += w
-		if t.Columns[i].Align == AlignLeft {
-			yielding += w
-		}
+	spare := p.width() - sumOf(widths)
+	if spare <= 0 {
+		return p.sharedWidths(widths), size
 	}
-	over := sum - p.width()
-	switch {
-	case over <= 0:
-		widths[0] += min(-over, 20)
-	case yielding-over >= minCellWidth*float64(len(widths)):
-		for i := range widths {
-			if t.Columns[i].Align == AlignLeft {
-				widths[i] *= 1 - over/yielding
-			}
-		}
-	default:
-		for i := range widths {
-			widths[i] *= p.width() / sum
-		}
+	wanted := p.sharedWidths(t.Shares)
+	if t.Shares == nil {
+		wanted = p.measure(t, size, p.GetStringWidth)
 	}
-	return widths
+	for i := range wanted {
+		wanted[i] = max(wanted[i], widths[i])
+	}
+	extra := sumOf(wanted) - sumOf(widths)
+	if extra <= spare {
+		wanted[0] += min(spare-extra, 20)
+		return wanted, size
+	}
+	for i := range widths {
+		widths[i] += (wanted[i] - widths[i]) * spare / extra
+	}
+	return widths, size
 }
 
 func (p *pdf) sharedWidths(shares []float64) (widths []float64) {
-	sum := 0.0
 	for _, share := range shares {
-		sum += share
-	}
-	for _, share := range shares {
-		widths = append(widths, p.width()*share/sum)
+		widths = append(widths, p.width()*share/sumOf(shares))
 	}
 	return widths
 }
@@ -97,8 +108,9 @@ func (p *pdf) keptTogether(s Section) float64 {
 	if s.Table == nil || s.Table.Shares == nil {
 		return least
 	}
-	p.font("", bodySize, colourText)
-	height, widths := headings+float64(len(s.Paragraphs))*lineHeight, p.widths(s.Table)
+	widths, size := p.layout(s.Table)
+	p.font("", size, colourText)
+	height := headings + float64(len(s.Paragraphs))*lineHeight
 	for _, row := range s.Table.all() {
 		lines := 1
 		for i, c := range row {
@@ -114,12 +126,12 @@ func (p *pdf) keptTogether(s Section) float64 {
 
 // table writes a table over as many pages as it needs.
 func (p *pdf) table(t *Table) {
-	widths := p.widths(t)
+	widths, size := p.layout(t)
 	headings := make([]Cell, len(t.Columns))
 	for i, c := range t.Columns {
 		headings[i] = Text(c.heading())
 	}
-	head := func() { p.row(t.Columns, headings, widths, rowHead) }
+	head := func() { p.row(t.Columns, headings, widths, size, rowHead) }
 	if t.Caption != "" {
 		p.room(25)
 		p.prose(t.Caption, "B", bodySize, lineHeight+0.6, colourText)
@@ -128,10 +140,10 @@ func (p *pdf) table(t *Table) {
 	head()
 	p.again = head
 	for _, row := range t.Rows {
-		p.row(t.Columns, row, widths, rowBody)
+		p.row(t.Columns, row, widths, size, rowBody)
 	}
 	if len(t.Total) > 0 {
-		p.row(t.Columns, t.Total, widths, rowTotal)
+		p.row(t.Columns, t.Total, widths, size, rowTotal)
 	}
 	p.again = nil
 	p.Ln(3)
@@ -155,12 +167,12 @@ const (
 )
 
 // row writes one row, its cells wrapped, on one page.
-func (p *pdf) row(cols []Column, row []Cell, widths []float64, look rowLook) {
+func (p *pdf) row(cols []Column, row []Cell, widths []float64, size float64, look rowLook) {
 	style := ""
 	if look != rowBody {
 		style = "B"
 	}
-	p.font(style, bodySize, colourText)
+	p.font(style, size, colourText)
 	cells, most := make([][]string, len(row)), 1
 	for i, c := range row {
 		cells[i] = p.wrap(c.String(), widths[i]-2*cellPad)
@@ -173,11 +185,8 @@ func (p *pdf) row(cols []Column, row []Cell, widths []float64, look rowLook) {
 	if look != rowHead {
 		p.room(height)
 	}
-	p.font(style, bodySize, colourText)
-	x, y, total := pageMargin, p.GetY(), 0.0
-	for _, w := range widths {
-		total += w
-	}
+	p.font(style, size, colourText)
+	x, y, total := pageMargin, p.GetY(), sumOf(widths)
 	if look == rowHead {
 		p.fill(colourPage)
 		p.Rect(x, y, total, height, "F")

@@ -100,6 +100,7 @@ type HostIncome struct {
 	Other   bool  // not under Rent a Room
 
 	Calculation string // of Amount; see [Calculation]
+	Dates       Range  // of its nights in the year
 }
 
 // AllowanceOf returns the limit of a host's homes: the lowest that they gave, AllowanceFull where they gave none.
@@ -262,6 +263,7 @@ func (y *HostYear) add(s *Stay, other bool) bool {
 	row := &y.PerBooking[len(y.PerBooking)-1]
 	row.Nights, row.Amount, row.Earned = row.Nights+nights, row.Amount+amount, row.Earned+earned
 	for _, part := range append(s.ByRent(slept), s.ByRent(planned)...) {
+		row.Dates = Range{cmp.Or(row.Dates.From, part.Nights.From), part.Nights.To}
 		row.Calculation = Calculation(row.Calculation, part.Nights.Nights(), part.Week, part.Rent)
 	}
 	return true

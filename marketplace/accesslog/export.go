@@ -32,6 +32,12 @@ const (
 	DraftEmails      File = 15
 	Letter           File = 16
 	Guarantees       File = 17
+
+	// Version 0.5.0 lists these as "personal details".
+	ArrivalList    File = 18
+	BookingList    File = 19
+	MemberList     File = 20
+	EmailAddresses File = 21
 )
 
 var fileWords = map[File]string{
@@ -42,6 +48,8 @@ var fileWords = map[File]string{
 	accessLog: "the access log", AllRecords: "all records for another system, including stays, hosts and volunteers",
 	AutomaticBackups: "a backup of all data, and turned on automatic backups", DraftEmails: "draft emails to hosts and volunteers",
 	Letter: "a letter for a letting agent or bank", Guarantees: "a list of guarantees",
+	ArrivalList: "a list of arrivals", BookingList: "a list of bookings", MemberList: "a list of members",
+	EmailAddresses: "members’ email addresses to the clipboard",
 }
 
 // Export is the command that records saving personal details to a file. The zero Export records nothing.

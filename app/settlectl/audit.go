@@ -50,7 +50,7 @@ func (c *auditCmd) Run(e *env) error {
 			return err
 		}
 		if log = log.Where(filter); c.Out != "" {
-			write := log.Writer(report.FormatOf(c.Out), me.System, e.time())
+			write := log.Writer(report.FormatOf(c.Out), report.SystemOf(me), e.time())
 			if write == nil {
 				return usageError{errors.New("the file name for --out must end in .csv or .xlsx")}
 			}

@@ -148,7 +148,7 @@ func (c *bookAgreementCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		agreement := report.AgreementWith(d, r, pay.ForAgreement(), me.System, e.time())
+		agreement := report.AgreementWith(d, r, pay.ForAgreement(), me.System, e.time()).MadeBy(me)
 		if warning := report.PDFWarning(agreement); warning != "" && report.FormatOf(c.Out) == "pdf" {
 			e.say("%s", line(warning))
 		}

@@ -29,13 +29,13 @@ func (c *guaranteesCmd) Run(e *env) error {
 	if format := report.FormatOf(c.Out); c.Out != "" && format != "csv" && format != "xlsx" {
 		return usageError{errors.New("the file name for --out must end in .csv or .xlsx")}
 	}
-	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		ref, err := s.Reference(e.ctx)
 		if err != nil {
 			return err
 		}
 		all, err := guarantees.Read(e.ctx, s)
-		r := guarantees.Report(all, ref, e.time())
+		r := guarantees.Report(all, ref, e.time()).MadeBy(me)
 		if err == nil && c.Out != "" {
 			err = e.exportFile(accesslog.Of(accesslog.Guarantees, len(all)), c.Out, guarantees.Writer(r, c.Out))
 		}

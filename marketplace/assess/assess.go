@@ -75,11 +75,7 @@ func orgsByName[V any](p *Progress, orgs map[string]V) []string {
 }
 
 func (p *Progress) titled(title, subtitle string) report.Report {
-	r := report.Report{Title: title, Subtitle: subtitle, System: p.me.System, Made: p.now.In(marketplace.London)}
-	if p.me.Rehearsal {
-		r.System += " (practice system)"
-	}
-	return r
+	return report.Report{Title: title, Subtitle: subtitle, System: report.SystemOf(p.me), Made: p.now.In(marketplace.London)}
 }
 
 // Choice is one of a fixed list. Its key is stored, so it never changes its meaning.

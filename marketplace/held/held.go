@@ -87,7 +87,7 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 	if err != nil {
 		return nil, err
 	}
-	g := gatherer{Record: &Record{system: me.System}, ref: ref, members: members, device: me.Device, listed: map[Item]bool{}}
+	g := gatherer{Record: &Record{system: report.SystemOf(me)}, ref: ref, members: members, device: me.Device, listed: map[Item]bool{}}
 	if err := src.WithView(ctx, func(v marketplace.View) error { return g.readRecords(v, id) }); err != nil {
 		return nil, err
 	}

@@ -196,11 +196,8 @@ func Nights(l Ledger) Report {
 
 // titled returns an empty report that says whose figures these are.
 func (l Ledger) titled(title, subtitle string) Report {
-	r := Report{Title: title, Subtitle: subtitle, System: l.System, Made: l.Made.In(marketplace.London), Internal: l.Internal}
-	if l.Rehearsal {
-		r.System += " (practice system)"
-	}
-	return r
+	system := SystemOf(marketplace.Me{System: l.System, Rehearsal: l.Rehearsal})
+	return Report{Title: title, Subtitle: subtitle, System: system, Made: l.Made.In(marketplace.London), Internal: l.Internal}
 }
 
 func figures(p Published) []Cell { return []Cell{p.Nights, p.Planned, p.People, p.Rent, p.Saving} }

@@ -23,7 +23,7 @@ func (s *screen) agreement() {
 	content := xwidget.VBox(look.Space16, paragraph(marketplace.RuleText(s.today(), "agreement")+" The file is not "+
 		"encrypted, so only share it with the host and the guest."),
 		xwidget.NewField("Format", "", choose))
-	page := report.AgreementWith(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now())
+	page := report.AgreementWith(&s.b.BookingDetail, &s.b.room, s.b.pay.ForAgreement(), s.desk.Me().System, s.desk.Now()).MadeBy(s.desk.Me())
 	if warning := report.PDFWarning(page); warning != "" {
 		content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}

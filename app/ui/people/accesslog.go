@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/report"
 )
 
 // accessLog is the tab that shows who was given access, and who erased or exported personal details.
@@ -179,7 +180,7 @@ func (t *accessLog) export() {
 
 func (t *accessLog) save(log accesslog.Log, format string) {
 	desk := t.s.desk
-	write := log.Writer(format, desk.Me().System, desk.Now())
+	write := log.Writer(format, report.SystemOf(desk.Me()), desk.Now())
 	desk.Save("Save the access log", "access-log-"+t.s.today().String()+"."+format, func(path string) {
 		desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteExport(ctx, desk, log.Export(), path, "The access log", write)

@@ -16,7 +16,7 @@ func (s *screen) guaranteeParts() []fyne.CanvasObject {
 	if len(s.guarantees) == 0 {
 		return []fyne.CanvasObject{muted("No guarantees have been recorded. Add one under “Next home” on the person’s page.")}
 	}
-	list := guarantees.Report(s.guarantees, s.desk.Reference(), s.desk.Now())
+	list := guarantees.Report(s.guarantees, s.desk.Reference(), s.desk.Now()).MadeBy(s.desk.Me())
 	export := accesslog.Of(accesslog.Guarantees, len(s.guarantees))
 	return []fyne.CanvasObject{s.sectionCard(list.Sections[0], smallButton(xwidget.Secondary, "Export list", func() {
 		s.desk.Save("Save the list of guarantees", "guarantees.xlsx", func(path string) {

@@ -1,0 +1,20 @@
+package report
+
+import "settle.example/settle/marketplace"
+
+// SystemOf returns the system's name for [Report.System]. It says if the system is for practice.
+func SystemOf(me marketplace.Me) string {
+	if me.Rehearsal {
+		return me.System + " (practice system)"
+	}
+	return me.System
+}
+
+// MadeBy names the user's system. A practice document also says so in its title, so that nobody signs it or acts on it.
+func (r Report) MadeBy(me marketplace.Me) Report {
+	r.System = SystemOf(me)
+	if me.Rehearsal {
+		r.Title = "[Practice] " + r.Title
+	}
+	return r
+}

@@ -29,6 +29,7 @@ type paper struct {
 	periods periods
 	cover   *Cover
 	caveats report.Caveats
+	cost    []report.Cell // a row of the key figures; nil if the author may not know it
 
 	uncheckedRooms bool
 	safety         *guestSafety // nil if the source has no safety records
@@ -73,6 +74,9 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 		}
 	}
 	if b.safety, err = p.readSafety(ctx, b.periods); err != nil {
+		return r, err
+	}
+	if b.cost, err = b.readCost(ctx); err != nil {
 		return r, err
 	}
 	chart, err := p.quarterChart(ctx, b.periods)
@@ -291,7 +295,11 @@ func (p *Progress) turnoverSummary() []string {
 	if len(bars) < 2 || bars[0].Value == bars[len(bars)-1].Value {
 		return nil
 	}
-	low, high := bars[0], bars[len(bars)-1]
+	labels := map[report.Cell][]string{}
+	for _, bar := range bars {
+		labels[bar.Value] = append(labels[bar.Value], bar.Label)
+	}
+	low, high := bars[0].Value, bars[len(bars)-1].Value
 	return []string{fmt.Sprintf("Turnover of staff trained overseas ranges from %s%% (%s) to %s%% (%s).",
-		low.Value, low.Label, high.Value, high.Label)}
+		low, strings.Join(labels[low], "; "), high, strings.Join(labels[high], "; "))}
 }

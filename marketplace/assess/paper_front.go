@@ -44,17 +44,18 @@ func requests(topics []topic, risks []risk, steps []step) report.Section {
 	} else if !anyShown(topics) {
 		asks[0] = "Note that there are no figures to report yet."
 	}
-	var orgs []string
+	var groups []string
 	subjects := map[string][]string{}
 	for _, r := range risks {
 		if r.ask != "" {
 			asks = append(asks, r.ask)
 		} else if r.subject != "" {
-			orgs, subjects[r.org] = append(orgs, r.org), append(subjects[r.org], r.subject)
+			groups = append(groups, r.orgs)
+			subjects[r.orgs] = append(subjects[r.orgs], r.subject)
 		}
 	}
-	for _, org := range slices.Compact(orgs) {
-		asks = append(asks, "Ask "+org+" to report back on "+plural.And(subjects[org])+".")
+	for _, orgs := range slices.Compact(groups) {
+		asks = append(asks, "Ask "+orgs+" to report back on "+plural.And(subjects[orgs])+".")
 	}
 	if slices.ContainsFunc(steps, step.suggested) {
 		asks = append(asks, "Decide whether to take each suggested step, and agree its owner and date.")
@@ -68,7 +69,12 @@ func (b *paper) keyFigures() []report.Section {
 	now, previous := b.periods.now, b.periods.previous
 	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
 	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
+		row("Guests who stayed (to the nearest 5)", now.guests(), previous.guests())
 		row("Nights that guests stayed", now.total.Nights, previous.total.Nights)
+		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent)
+		if b.cost != nil {
+			t.Rows = append(t.Rows, b.cost)
+		}
 		row("Estimated savings on rent", now.total.Saving, previous.total.Saving)
 	}
 	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {

@@ -67,7 +67,8 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 	s.pledge("B", "", "We will write a guide.", today).State = marketplace.PledgeDone
 	r := s.paper(t, 3)
 	expect.Equal(t, rowsOf(r, "Key figures"), []string{
-		"[Nights that guests stayed 400 0]", "[Estimated savings on rent £2,000 £0]", "[Airport pickups (to the nearest 5) 30 0]",
+		"[Guests who stayed (to the nearest 5) 40 0]", "[Nights that guests stayed 400 0]", "[Total rent, whoever pays it £4,000 £0]",
+		"[Estimated savings on rent £2,000 £0]", "[Airport pickups (to the nearest 5) 30 0]",
 	})
 	expect.Equal(t, sectionOf(r, "Main risks").Paragraphs, []string{
 		"Support: “Airport pickup” was recorded for 50% of people who arrived at B. " +

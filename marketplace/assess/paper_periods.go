@@ -30,7 +30,8 @@ type periods struct {
 	now, previous period
 }
 
-// choosePeriods returns the shortest periods without stars or, failing that, those that show the most figures.
+// choosePeriods returns the shortest periods without stars or, failing that, those that show the most figures. If
+// none shows any, it tries all dates since the start.
 func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best periods, err error) {
 	if !wanted.Year.IsZero() {
 		year := wanted.Year.FinancialYear()
@@ -58,7 +59,14 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 	if wanted.SinceStart {
 		lengths = []int{age}
 	}
+	longestUsual := slices.Max(lengths)
+	if wanted.Months == 0 && age > longestUsual {
+		lengths = append(lengths, age)
+	}
 	for _, months := range lengths {
+		if months > longestUsual && mostShown > 0 {
+			break
+		}
 		next := periods{months: months}
 		if next.now, err = p.readPeriod(ctx, monthsBefore(end, months), months >= age); err != nil {
 			return best, err
@@ -118,21 +126,34 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, since
 		return out, err
 	}
 	rows, total, _ := ledger.Published()
-	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundSaving(total)}
+	out = period{Range: days, byOrg: map[string]report.Published{}, total: roundMoney(total)}
 	out.lacksAverage = ledger.Whole.NoAverage > 0 && total.Saving != report.Suppressed()
 	out.savingNotes = ledger.SavingNotes()
 	for _, row := range rows {
-		out.byOrg[row.GuestOrg] = roundSaving(row.Published)
+		out.byOrg[row.GuestOrg] = roundMoney(row.Published)
 	}
 	_, out.help, _ = report.Help{Counts: help}.Published()
 	return out, nil
 }
 
-func roundSaving(p report.Published) report.Published {
+func roundMoney(p report.Published) report.Published {
 	if pence, shown := p.Saving.Number(); shown {
 		p.Saving = report.Estimate(pence)
 	}
+	if pence, shown := p.Rent.Number(); shown {
+		p.Rent = report.Estimate(pence)
+	}
 	return p
+}
+
+// guests is hidden if any organisation's are, because the paper's numbers of arrivals could be subtracted from it.
+func (p period) guests() report.Cell {
+	for _, row := range p.byOrg {
+		if row.People == report.Suppressed() {
+			return row.People
+		}
+	}
+	return p.total.People
 }
 
 // isTotalAlone reports whether there were too few guests to show anything but their nights.
@@ -144,9 +165,9 @@ func (p period) isTotalAlone() bool {
 // of returns the figures of an organisation's guests.
 func (p period) of(org string) report.Published {
 	if p.isTotalAlone() {
-		return report.Published{Nights: report.Suppressed(), Saving: report.Suppressed()}
+		return report.Published{Nights: report.Suppressed(), Saving: report.Suppressed(), Rent: report.Suppressed()}
 	}
-	return cmp.Or(p.byOrg[org], roundSaving(report.Exact(report.Count{})))
+	return cmp.Or(p.byOrg[org], roundMoney(report.Exact(report.Count{})))
 }
 
 func (p period) countCells() (shown, stars int) {
@@ -214,9 +235,9 @@ func (c periods) withoutSaving() string {
 }
 
 const nightsNote = "“Nights” means the number of nights that guests stayed. Savings are estimated by subtracting the " +
-	"agreed rent from the average rent for a room in the area. They are rounded to the nearest £10."
+	"agreed rent from the average rent for a room in the area. Amounts are rounded to the nearest £10."
 
-const starNote = "In the figures for nights, savings and help from volunteers, a star (*) replaces a figure that covers " +
+const starNote = "In the figures for guests, nights, money and help from volunteers, a star (*) replaces a figure that covers " +
 	"fewer than 8 people, or only one room or volunteer. " +
 	"The total of nights since the start, or for 12 months or more, only needs 3 guests. " +
 	"Some other figures are also hidden, to make it harder to work out the small numbers."
@@ -259,6 +280,9 @@ func (b *paper) nightsTopic(chart *report.Chart) topic {
 	}
 	nights.sections = []report.Section{{Heading: "Nights and savings", Paragraphs: basis, Table: t, Chart: chart}}
 	nights.notes = []string{nightsNote, starNote}
+	if b.cost != nil {
+		nights.notes = append(nights.notes, costNote)
+	}
 	return nights
 }
 

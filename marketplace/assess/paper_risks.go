@@ -19,7 +19,7 @@ type risk struct {
 	text string
 	ask  string // what the board is asked to do, if anything
 
-	org, subject string // or who it should ask for a report, by name, and on what
+	orgs, subject string // or who it should ask for a report, by name, and on what
 }
 
 // risks returns at most one risk of each kind, with beds and safety first.
@@ -97,27 +97,52 @@ func (b *paper) safetyRisk() risk {
 	}
 }
 
-// supportRisk names the lowest share that is shown.
-func (b *paper) supportRisk() (r risk) {
-	lowest := lowShare + 1
+// supportRisk names every organisation that has the lowest share that is shown.
+func (b *paper) supportRisk() risk {
+	lowest := lowShare
+	stepOf := map[string]string{} // each one's first step with that share
 	for _, step := range CoverSteps {
 		for _, org := range b.cover.Orgs {
-			share := b.cover.Share(org, step.Key)
-			if percent, _, shown := share.Percent(); shown && percent < lowest {
-				lowest, r = percent, risk{
-					text: fmt.Sprintf("Support: “%s” was recorded for %s of people who arrived at %s. "+
-						"Some support may have been given but not recorded.",
-						step.Label, strings.ToLower(share.Cell().String()), b.Name(org)),
-					org: b.Name(org), subject: "support for arrivals",
-				}
+			percent, _, shown := b.cover.Share(org, step.Key).Percent()
+			if !shown || percent > lowest {
+				continue
 			}
+			if percent < lowest {
+				clear(stepOf)
+			}
+			lowest = percent
+			stepOf[org] = cmp.Or(stepOf[org], step.Key)
 		}
 	}
-	return r
+	if len(stepOf) == 0 {
+		return risk{}
+	}
+	all, text := orgsByName(b.Progress, stepOf), "Support: "
+	for _, step := range CoverSteps {
+		orgs := slices.DeleteFunc(slices.Clone(all), func(org string) bool { return stepOf[org] != step.Key })
+		if len(orgs) > 0 {
+			// Both "0%" and "under 5%" round to zero, and only the second is true of both.
+			best := slices.MaxFunc(orgs, func(x, y string) int {
+				return b.cover.Share(x, step.Key).received - b.cover.Share(y, step.Key).received
+			})
+			share := strings.ToLower(b.cover.Share(best, step.Key).Cell().String())
+			text += fmt.Sprintf("“%s” was recorded for %s of people who arrived at %s. ", step.Label, share, b.allNames(orgs))
+		}
+	}
+	return risk{text: text + "Some support may have been given but not recorded.", orgs: b.allNames(all), subject: "support for arrivals"}
+}
+
+func (p *Progress) allNames(orgs []string) string {
+	var names []string
+	for _, org := range orgs {
+		names = append(names, p.Name(org))
+	}
+	return plural.And(names)
 }
 
 // turnoverRisk names the highest turnover of staff trained overseas that has risen, or is above that of UK staff.
-func (b *paper) turnoverRisk() (r risk) {
+func (b *paper) turnoverRisk() risk {
+	var orgs, facts []string
 	highest := 0
 	for _, org := range b.currentOrgs(func(string) bool { return true }) {
 		year := b.latestYear(org)
@@ -129,15 +154,23 @@ func (b *paper) turnoverRisk() (r risk) {
 		if uk, shown := year.Rate(TrainedUK, Leavers); shown && rate > uk {
 			against = append(against, fmt.Sprintf("%d%% for staff trained in the UK", uk))
 		}
-		if len(against) > 0 && rate > highest {
-			highest, r = rate, risk{
-				text: fmt.Sprintf("Retention: Turnover of staff trained overseas at %s was %d%% in the year ending in %d, compared with %s.",
-					b.Name(org), rate, year.Year, plural.And(against)),
-				org: b.Name(org), subject: "staff turnover",
-			}
+		if len(against) == 0 || rate < highest {
+			continue
 		}
+		if rate > highest {
+			highest, orgs, facts = rate, nil, nil
+		}
+		orgs = append(orgs, org)
+		facts = append(facts, fmt.Sprintf("Turnover of staff trained overseas at %s was %d%% in the year ending in %d, compared with %s.",
+			b.Name(org), rate, year.Year, plural.And(against)))
 	}
-	return r
+	if len(orgs) == 0 {
+		return risk{}
+	}
+	if len(orgs) > maxNames {
+		facts = []string{fmt.Sprintf("Turnover of staff trained overseas was %d%% at %s.", highest, b.someNames(orgs))}
+	}
+	return risk{text: "Retention: " + strings.Join(facts, " "), orgs: b.allNames(orgs), subject: "staff turnover"}
 }
 
 // questionTopics describes each of the five questions to someone who has not read them.

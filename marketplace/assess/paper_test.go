@@ -101,3 +101,26 @@ func TestTheChartSplitsAPeriodOnlyIfEveryQuarterCanBeShown(t *testing.T) {
 	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 6), "Nights and savings").Chart.Bars), "[{Jan 2026 to Jun 2026 110} {Jul 2026 to Sep 2026 80} {Oct 2026 to Dec 2026 90}]")
 	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Nights and savings").Chart.Bars[:2]), "[{Jan 2026 to Mar 2026 *} {Apr 2026 to Jun 2026 90}]")
 }
+
+func TestAnOldPilotIsReportedUntilThereAreNewerFigures(t *testing.T) {
+	var s source
+	s.add(5, "A", 36, 10, met)
+	expect.Contains(t, sectionOf(s.paper(t, 0), "Summary").Paragraphs[0], "36 months. In this period, guests stayed for 50 nights.")
+	s.add(3, "A", 1, 10, met)
+	expect.Contains(t, sectionOf(s.paper(t, 0), "Summary").Paragraphs[0], "30 nights")
+}
+
+func TestTiedTrustsAreTreatedAlike(t *testing.T) {
+	var s source
+	s.add(10, "A", 1, 10, met)
+	s.leavers("A", 2026, 15, 10)
+	for _, org := range []string{"A", "B", "C"} {
+		s.add(10, org, 1, 10, missed)
+	}
+	s.leavers("B", 2026, 20, 10)
+	s.leavers("C", 2026, 20, 10)
+	r := s.paper(t, 3)
+	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs[1], "Ask B and C to report back on support for arrivals and staff turnover.")
+	expect.Contains(t, sectionOf(r, "Main risks").Paragraphs[0], "at B and C.")
+	expect.Contains(t, sectionOf(r, "Workforce").Paragraphs[0], "20% (B, 2026; C, 2026)")
+}

@@ -130,6 +130,7 @@ func (s *source) Nights(_ context.Context, f marketplace.NightsFilter) (rows []m
 			i, rows = len(rows), append(rows, marketplace.NightsRow{GuestOrg: g.org})
 		}
 		r := &rows[i]
+		r.Rent += marketplace.Pence(1000 * g.nights)
 		if g.lands < s.firstCap {
 			r.NoAverage += g.nights
 		}

@@ -1,0 +1,38 @@
+package assess
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
+	for name, c := range map[string]struct {
+		guests, paidFor, rooms byte
+		each                   marketplace.Pence
+		want                   string
+	}{
+		"all of the rent":         {8, 8, 2, 100_00, "£800"},
+		"part of everyone's":      {8, 8, 2, 50_00, "£400"},
+		"two large groups":        {16, 8, 2, 100_00, "£800"},
+		"few are paid for":        {16, 7, 2, 100_00, "*"},
+		"one pays their own rent": {9, 8, 2, 100_00, "*"},
+		"one host's income":       {8, 8, 1, 100_00, "*"},
+		"no payer":                {8, 0, 2, 0, "None recorded"},
+	} {
+		var stays []marketplace.Stay
+		cost := map[marketplace.ID]marketplace.Pence{}
+		for i := range c.guests {
+			id := marketplace.ID{1, i}
+			stays = append(stays, marketplace.Stay{
+				Booking: id, Room: marketplace.ID{2, i % c.rooms}, Persons: []marketplace.ID{id},
+				Week: 100_00, Slept: marketplace.Range{From: today - 7, To: today},
+			})
+			if i < c.paidFor {
+				cost[id] = c.each
+			}
+		}
+		expect.Equal(t, publishCost(stays, cost).String(), c.want, name)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/records"
+	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/callsheet"
 	"settle.example/settle/app/ui/importer"
@@ -75,6 +76,7 @@ var (
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ safety.Source             = data{}
+	_ statement.Payments        = data{}
 	_ travel.UntoldSource       = data{}
 	_ travel.Source             = data{}
 

@@ -6,6 +6,7 @@ import (
 	"io"
 	"strings"
 
+	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/report"
@@ -91,11 +92,11 @@ func (c *taxCmd) saveStatement(e *env, s *sqlite.Store, host marketplace.ID, me 
 	if !ok {
 		return usageError{errors.New("the file name for --out must end in .pdf or .html")}
 	}
-	statement, err := report.TaxStatement(e.ctx, s, host, me.System, e.time())
+	income, err := statement.Read(e.ctx, s, host, me, e.time())
 	if err != nil {
 		return err
 	}
-	return e.exportFile(accesslog.About(accesslog.Income, host, me.Person), c.Out, func(w io.Writer) error { return write(w, statement) })
+	return e.exportFile(accesslog.About(accesslog.Income, host, me.Person), c.Out, func(w io.Writer) error { return write(w, income) })
 }
 
 // share records what the flags say of somebody else's income.

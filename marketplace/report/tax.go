@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"settle.example/settle/marketplace"
@@ -18,6 +19,16 @@ type TaxSource interface {
 
 // TaxStatement returns a host's income in each tax year, for them to keep. A zero host is the user. It names no guest.
 func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, system string, made time.Time) (Report, error) {
+	r, err := TaxStatementWith(ctx, source, host, made, func(marketplace.HostIncome) (string, error) { return NotKnown, nil })
+	r.System = system
+	return r, err
+}
+
+// PayerOf says who pays for a booking's nights in a tax year, or nothing if that is not recorded.
+type PayerOf func(marketplace.HostIncome) (string, error)
+
+// TaxStatementWith is [TaxStatement] with each stay's payer.
+func TaxStatementWith(ctx context.Context, source TaxSource, host marketplace.ID, made time.Time, payerOf PayerOf) (Report, error) {
 	years, err := source.HostYears(ctx, host)
 	if err != nil {
 		return Report{}, err
@@ -44,35 +55,56 @@ func TaxStatement(ctx context.Context, source TaxSource, host marketplace.ID, sy
 	}
 	today := marketplace.DateOf(made)
 	r := Report{
-		Title: "Income statement", Subtitle: name, System: system, Made: made,
+		Title: "Income statement", Subtitle: name, Made: made.In(marketplace.London),
 		Sections: []Section{who}, Notes: marketplace.TaxNotes(today),
 	}
 	for _, y := range years {
 		s := Section{Heading: fmt.Sprintf("Tax year %s (%s to %s)", y.Year, y.From.Long(), (y.To - 1).Long())}
-		s.Paragraphs = append([]string{fmt.Sprintf("You have earned %s so far. With the bookings already agreed, you can "+
-			"expect to earn %s in total. Your Rent a Room limit is %s.",
-			y.Earned, y.Expected, y.Limit)}, y.Notes(today)...)
+		s.Paragraphs = append([]string{incomeSentence(y, today)}, y.Notes(today)...)
 		if len(y.PerBooking) > 0 {
-			s.Table = incomeTable(y.PerBooking)
+			if s.Table, err = incomeTable(y.PerBooking, payerOf); err != nil {
+				return Report{}, err
+			}
 		}
 		r.Sections = append(r.Sections, s)
 	}
 	return r, nil
 }
 
-func incomeTable(bookings []marketplace.HostIncome) *Table {
-	t := &Table{Caption: "Income by booking", Columns: []Column{
+func incomeSentence(y marketplace.HostYear, today marketplace.Date) string {
+	if y.To <= today {
+		return fmt.Sprintf("You earned %s. Your Rent a Room limit was %s.", y.Earned, y.Limit)
+	}
+	return fmt.Sprintf("You have earned %s so far. With the bookings already agreed, you can expect to earn %s in total. "+
+		"Your Rent a Room limit is %s.", y.Earned, y.Expected, y.Limit)
+}
+
+func incomeTable(bookings []marketplace.HostIncome, payerOf PayerOf) (t *Table, err error) {
+	t = &Table{Caption: "Income by booking", Shares: []float64{5, 2.4, 3.2, 3.2, 5, 4.2, 4.2, 5}, Columns: []Column{
 		{Title: "Room"},
 		{Title: "Nights", Align: AlignRight},
 		{Title: "Earned", Align: AlignRight},
 		{Title: "Expected", Align: AlignRight},
 		{Title: "Calculation"},
+		{Title: "First night"},
+		{Title: "Last night"},
+		{Title: "Who pays"},
 	}}
-	for _, b := range bookings {
+	byDate := func(a, b marketplace.HostIncome) int { return cmp.Compare(a.Dates.From, b.Dates.From) }
+	for _, b := range slices.SortedStableFunc(slices.Values(bookings), byDate) {
 		if b.Other {
 			b.Title += " (not covered by Rent a Room)"
 		}
-		t.Rows = append(t.Rows, []Cell{Text(b.Title), Int(int64(b.Nights)), Pence(int64(b.Earned)), Pence(int64(b.Amount)), Text(b.Calculation)})
+		var payer string
+		if !b.Booking.IsZero() {
+			if payer, err = payerOf(b); err != nil {
+				return nil, err
+			}
+		}
+		t.Rows = append(t.Rows, []Cell{
+			Text(b.Title), Int(int64(b.Nights)), Pence(int64(b.Earned)), Pence(int64(b.Amount)), Text(b.Calculation),
+			Text(b.Dates.From.Short()), Text((b.Dates.To - 1).Short()), Text(cmp.Or(payer, "Not recorded")),
+		})
 	}
-	return t
+	return t, nil
 }

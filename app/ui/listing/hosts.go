@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -56,17 +57,17 @@ func HostOptions(hosts []Host, org string) (options []xwidget.Option) {
 
 // SaveTaxStatement asks where to save a host's statement of income, and writes it. A zero host is the user.
 func SaveTaxStatement(desk ui.Desk, source report.TaxSource, host marketplace.ID) {
-	system, now, export := desk.Me().System, desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
+	me, now, export := desk.Me(), desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
 	desk.Save("Save the income statement", "income-statement-"+marketplace.DateOf(now).String()+".pdf", func(path string) {
 		if !strings.EqualFold(filepath.Ext(path), ".pdf") {
 			path += ".pdf"
 		}
 		desk.Long("Saving the income statement", func(ctx context.Context, _ func(int, int)) error {
-			statement, err := report.TaxStatement(ctx, source, host, system, now)
+			income, err := statement.Read(ctx, source, host, me, now)
 			if err != nil {
 				return err
 			}
-			return ui.WriteExport(ctx, desk, export, path, "The statement", func(w io.Writer) error { return report.WritePDF(w, statement) })
+			return ui.WriteExport(ctx, desk, export, path, "The statement", func(w io.Writer) error { return report.WritePDF(w, income) })
 		}, func(err error) {
 			if err != nil {
 				desk.Fail(err)

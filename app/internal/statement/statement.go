@@ -1,0 +1,67 @@
+// Package statement adds who pays, and when they paid, to a host's income statement.
+package statement
+
+import (
+	"cmp"
+	"context"
+	"time"
+
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/report"
+)
+
+// Payments is what a source must also be for the statement to have payers and payments. The store is one.
+type Payments interface {
+	payment.HostSource
+	rentpaid.Source
+}
+
+// Read returns a host's statement. A zero host is the user.
+func Read(ctx context.Context, source report.TaxSource, host marketplace.ID, me marketplace.Me, now time.Time) (report.Report, error) {
+	payments, ok := source.(Payments)
+	if !ok {
+		return report.TaxStatement(ctx, source, host, report.SystemOf(me), now)
+	}
+	r, err := report.TaxStatementWith(ctx, source, host, now, func(income marketplace.HostIncome) (string, error) {
+		stay, err := payments.WhoPays(ctx, income.Booking)
+		return payers(stay, income.Dates), err
+	})
+	if err != nil {
+		return r, err
+	}
+	amounts, err := payments.HostRent(ctx, cmp.Or(host, me.Person))
+	if len(amounts.ByMonth()) > 0 {
+		r.Sections = append(r.Sections, paymentSection(amounts))
+	}
+	return r.MadeBy(me), err
+}
+
+// payers says who pays for some nights of a stay, or nothing if that is not recorded. It names no guest.
+func payers(stay payment.Stay, nights marketplace.Range) string {
+	trust, guest := stay.Parts()
+	byTrust, byGuest := trust.Nights.Overlaps(nights), guest.Nights.Overlaps(nights)
+	switch {
+	case byTrust && byGuest:
+		return stay.Trust + ", and the guest from " + max(guest.Nights.From, nights.From).Short()
+	case byTrust:
+		return stay.Trust
+	case byGuest && stay.Terms.ViaTrust:
+		return "The guest, through " + stay.Trust
+	case byGuest:
+		return "The guest"
+	}
+	return ""
+}
+
+func paymentSection(amounts rentpaid.Amounts) report.Section {
+	t := &report.Table{Columns: []report.Column{{Title: "Month of stay"}, {Title: "Amount", Align: report.AlignRight}, {Title: "Status"}}}
+	for _, a := range amounts.ByMonth() {
+		month := a.Month.Time().Format("January 2006")
+		t.Rows = append(t.Rows, []report.Cell{report.Text(month), report.Pence(int64(a.Pence)), report.Text(a.Status())})
+	}
+	return report.Section{Heading: "Payments from trusts", Table: t, Paragraphs: []string{
+		amounts.Summary(), "This does not include rent that a guest pays directly to you. Check the dates against your bank statements.",
+	}}
+}

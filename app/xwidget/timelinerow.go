@@ -66,6 +66,12 @@ func (r *timelineRow) AccessibilityLabel() string {
 	for _, b := range r.shows().Bars {
 		said += ". " + b.Detail
 	}
+	if len(r.shows().Bars) == 0 {
+		said += ". " + r.shows().Note
+	}
+	if len(r.shows().Closed) > 0 {
+		said += ". Has nights that are not available"
+	}
 	return said
 }
 

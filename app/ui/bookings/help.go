@@ -14,8 +14,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The list", Body: "Each row is a booking. Select a column heading to sort the list, and select it again " +
 			"to reverse the order. You can filter by status or month, or search by name, room, host or postcode. " +
 			"Press Ctrl and F to search."},
-		{Heading: "The timeline", Body: "Each row is a room that has a stay in the 10 weeks shown. " +
-			"The host has marked the shaded nights as unavailable. " +
+		{Heading: "The timeline", Body: "Each row is a room. Rooms with a stay in the 10 weeks shown come first. " +
+			"Shaded nights are not available, or have a booking that your filters hide. " +
 			"Select a bar to open the booking, or use the arrow keys and press Enter."},
 		{Heading: "Deadlines", Body: "A host has about 3 days to answer, or less if the stay starts soon. " +
 			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +

@@ -9,7 +9,6 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -18,7 +17,7 @@ import (
 )
 
 // The timeline shows timelineWeeks, moves by timelineStep and reads up to timelineStays.
-const timelineWeeks, timelineStep, timelineStays = 10, 4, 2000
+const timelineWeeks, timelineStep, timelineStays = 10, 4, 10_000
 
 // timelineStates are those of stays that have, or may get, nights in a room.
 var timelineStates = []marketplace.BookingState{
@@ -30,6 +29,7 @@ var timelineStates = []marketplace.BookingState{
 type stays struct {
 	period marketplace.Range
 	rows   []marketplace.BookingRow // by first night
+	rooms  []marketplace.RoomRow
 	closed map[marketplace.ID][]marketplace.Range
 }
 
@@ -84,21 +84,29 @@ func (t *timeline) read(ctx context.Context, c choices) (got stays, err error) {
 	if got.rows, err = t.s.data.Bookings(ctx, f); err != nil {
 		return got, err
 	}
-	if data, ok := t.s.data.(optional.ClosedNights); ok {
-		var rooms []marketplace.ID
-		for _, b := range got.rows {
-			if !slices.Contains(rooms, b.Room) {
-				rooms = append(rooms, b.Room)
-			}
+	everyStay := got.rows
+	if c.whose != whoseAll || c.text != "" {
+		everyStay, err = t.s.data.Bookings(ctx, marketplace.BookingFilter{States: f.States, From: f.From, To: f.To, Limit: f.Limit})
+		if err != nil {
+			return got, err
 		}
-		got.closed, err = data.ClosedNights(ctx, rooms, got.period)
 	}
+	if len(everyStay) < timelineStays { // otherwise a room might only seem to be empty
+		if got.rooms, err = t.readRooms(ctx, c); err != nil {
+			return got, err
+		}
+	}
+	got.closed, err = t.readClosed(ctx, got, everyStay)
 	return got, err
+}
+
+func nightsOf(b marketplace.BookingRow) marketplace.Range {
+	return marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
 }
 
 func (t *timeline) show(got stays) {
 	rows, rooms, count := t.rowsOf(got)
-	title := xwidget.CountOf(count, "stay", "stays") + " in " + xwidget.CountOf(rooms, "room", "rooms")
+	title := xwidget.CountOf(count, "stay", "stays") + ", " + xwidget.CountOf(rooms, "room", "rooms")
 	if len(got.rows) == timelineStays {
 		title = "The first " + title
 	}
@@ -106,7 +114,8 @@ func (t *timeline) show(got stays) {
 	t.chart.Set(got.period.From.Time(), timelineWeeks, marketplace.DateOf(t.s.desk.Now()).Time(), rows)
 }
 
-// rowsOf returns the rooms in the order of their first stays. Stays that overlap, such as two requests, get a row each.
+// rowsOf returns the rooms in the order of their first stays, then those with none. Stays that overlap, such as two
+// requests, get a row each.
 func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count int) {
 	bar := func(nights marketplace.Range) xwidget.TimelineBar {
 		return xwidget.TimelineBar{From: int(nights.From - got.period.From), To: int(nights.To - got.period.From)}
@@ -114,7 +123,7 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 	var order []marketplace.ID
 	lanes := map[marketplace.ID][]xwidget.TimelineRow{}
 	for _, b := range got.rows {
-		nights := marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
+		nights := nightsOf(b)
 		if !nights.Valid() || !nights.Overlaps(got.period) {
 			continue
 		}
@@ -136,17 +145,28 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 			if len(room) == 0 {
 				row.Note, order = b.Outcode+", "+cmp.Or(b.HostName, t.s.orgs.Name(b.HostOrg)), append(order, b.Room)
 			}
-			for _, closed := range got.closed[b.Room] {
-				row.Closed = append(row.Closed, bar(closed))
-			}
 			lane, room = len(room), append(room, row)
 		}
 		room[lane].Bars = append(room[lane].Bars, stay)
 		lanes[b.Room] = room
 		count++
 	}
+	for _, r := range got.rooms {
+		if lanes[r.Room] == nil {
+			order = append(order, r.Room)
+			lanes[r.Room] = []xwidget.TimelineRow{{Title: r.Title, Note: r.Outcode + ", " + cmp.Or(r.HostName, t.s.orgs.Name(r.HostOrg))}}
+		}
+		if why := unavailable(r); why != "" {
+			lanes[r.Room][0].Note = why + " · " + lanes[r.Room][0].Note
+		}
+	}
 	for _, room := range order {
-		rows = append(rows, lanes[room]...)
+		for _, row := range lanes[room] {
+			for _, closed := range got.closed[room] {
+				row.Closed = append(row.Closed, bar(closed))
+			}
+			rows = append(rows, row)
+		}
 	}
 	return rows, len(order), count
 }

@@ -24,7 +24,7 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 		row(4, "Ben Okoro", "Loft room", m.StateCancelled, 20, 7, loft),
 	}}
 	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "timeline"))
-	uitest.Wants(t, d.Page(), "3 stays in 1 room, 16 Nov 2026 to 24 Jan 2027", "23 Nov")
+	uitest.Wants(t, d.Page(), "3 stays, 1 room, 16 Nov 2026 to 24 Jan 2027", "23 Nov")
 	chart := find[*xwidget.Timeline](t, d)
 	rows := chart.Rows()
 	expect.Len(t, rows, 2)
@@ -34,7 +34,40 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 	}
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, f.rows[2].Booking)})
 	uitest.Press(t, d, "Later")
-	uitest.Wants(t, d.Page(), "0 stays in 0 rooms, 14 Dec 2026")
+	uitest.Wants(t, d.Page(), "0 stays, 0 rooms, 14 Dec 2026")
+}
+
+// withRooms has only other trusts' bookings.
+type withRooms struct {
+	fake
+	rooms []m.RoomRow
+}
+
+func (w *withRooms) Rooms(context.Context, m.RoomFilter) ([]m.RoomRow, error) { return w.rooms, nil }
+
+func (w *withRooms) Bookings(ctx context.Context, f m.BookingFilter) ([]m.BookingRow, error) {
+	if f.Mine {
+		return nil, nil
+	}
+	return w.fake.Bookings(ctx, f)
+}
+
+func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
+	d, data := uitest.New(t), &withRooms{rooms: []m.RoomRow{
+		{Room: m.ID{1}, State: m.RoomLive},
+		{Room: m.ID{2}, State: m.RoomLive},
+		{Room: m.ID{3}, State: m.RoomPaused},
+		{Room: m.ID{4}, State: m.RoomLive, Clearance: m.Clearance{Stopped: true}},
+		{Room: m.ID{5}, State: m.RoomRetired},
+	}}
+	data.rows = []m.BookingRow{row(1, "Joy Mathew", "Loft room", m.StateConfirmed, 2, 7, func(b *m.BookingRow) { b.Room = m.ID{2} })}
+	d.Put(bookings.New(d, data, ui.To(ui.PageBookings).Set("view", "timeline")))
+	rows := find[*xwidget.Timeline](t, d).Rows()
+	expect.Len(t, rows, 4)
+	expect.Len(t, rows[0].Closed, 0)
+	expect.Equal(t, rows[1].Closed, []xwidget.TimelineBar{{From: 7, To: 14}})
+	expect.Contains(t, rows[2].Note, "Paused")
+	expect.Len(t, rows[3].Closed, 1)
 }
 
 type planning struct{ fake }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/travel"
@@ -20,6 +21,7 @@ type arrivalsCmd struct {
 	Closed     bool             `help:"Include closed arrivals."`
 	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words."`
 	paging
+	listFlag
 }
 
 // arrivalOut is an arrival in a list.
@@ -125,14 +127,16 @@ func (c *arrivalsCmd) Run(e *env) error {
 				ready[i] = check.Missing[0].Label
 			}
 		}
-		return e.answer(out, func(p *paper) {
-			var cells [][]string
-			for i := range rows {
-				r := &rows[i]
-				cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
-			}
-			table(p, "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL", cells)
-		})
+		const headings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL"
+		var cells [][]string
+		for i := range rows {
+			r := &rows[i]
+			cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
+		}
+		if err := c.saveList(e, listfile.Arrivals, headings, cells); err != nil {
+			return err
+		}
+		return e.answer(out, func(p *paper) { table(p, headings, cells) })
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -22,6 +23,7 @@ type bookingsCmd struct {
 	Sort    string                     `enum:",dates,guest,room,rent,state,next" default:"" placeholder:"BY" help:"Sort by dates, guest, room, rent, state or next (the next step). Default: by start date, with the latest first."`
 	Desc    bool                       `help:"Reverse the order."`
 	paging
+	listFlag
 }
 
 // bookingOut is a booking in a list.
@@ -85,6 +87,9 @@ func (c *bookingsCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if err := c.saveList(e, listfile.Bookings, bookingHeadings, bookingCells(rows)); err != nil {
+			return err
+		}
 		out := make([]bookingOut, len(rows))
 		for i := range rows {
 			out[i] = bookingRow(&rows[i])
@@ -93,12 +98,17 @@ func (c *bookingsCmd) Run(e *env) error {
 	})
 }
 
+const bookingHeadings = "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM"
+
 func showBookings(p *paper, rows []marketplace.BookingRow) {
-	var cells [][]string
+	table(p, bookingHeadings, bookingCells(rows))
+}
+
+func bookingCells(rows []marketplace.BookingRow) (cells [][]string) {
 	for _, r := range rows {
 		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.State.Label()), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
-	table(p, "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM", cells)
+	return cells
 }
 
 // bookingCmd shows a booking.

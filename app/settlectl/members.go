@@ -16,6 +16,7 @@ import (
 type membersCmd struct {
 	Text   string `placeholder:"WORDS" help:"Only show people whose name, organisation or roles contain these words."`
 	Copies bool   `help:"Only show people who hold a copy of the records: on an active or removed computer, or in an invitation."`
+	listFlag
 }
 
 // memberOut is a member or an invited person.
@@ -91,6 +92,9 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	held := copies.Holders(rows, invitations)
 	if c.Copies {
 		rows = slices.DeleteFunc(rows, func(r marketplace.MemberRow) bool { return held[r.Person.ID] == copies.Held{} })
+	}
+	if err := c.saveMembers(e, rows); err != nil {
+		return err
 	}
 	computers, err := s.Computers(e.ctx)
 	if err != nil {

@@ -1,6 +1,7 @@
 package arrivals_test
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"testing"
@@ -23,7 +24,7 @@ type data struct {
 
 func (d *data) Arrivals(_ context.Context, f marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
 	d.asked = append(d.asked, f)
-	return d.rows[min(f.Offset, len(d.rows)):min(f.Offset+f.Limit, len(d.rows))], d.err
+	return d.rows[min(f.Offset, len(d.rows)):min(f.Offset+cmp.Or(f.Limit, len(d.rows)), len(d.rows))], d.err
 }
 
 func (d *data) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (int, error) {

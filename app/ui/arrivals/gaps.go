@@ -80,7 +80,7 @@ func (s *gaps) Content() fyne.CanvasObject {
 	var filters []fyne.CanvasObject
 	var edges xwidget.Edges
 	if s.leads() {
-		s.header.SetActions(s.actions()...)
+		s.header.SetActions(s.actions(s.capture)...)
 		tabs, filters = standing.ArrivalChoices(s.desk, "gaps"), append(filters, s.filters())
 		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
 		s.grid.Empty = xwidget.NewEmptyState(look.IconArrivals, "Nobody in this period matches your search",
@@ -184,13 +184,9 @@ func (s *gaps) show() {
 	if !s.loaded {
 		return
 	}
-	words := strings.Fields(written.Fold(s.search.Text()))
 	people := s.checked()
 	s.header.SetTitle("Arrivals", headline(people, s.countReady()))
-	s.shown = slices.DeleteFunc(people, func(p today.Person) bool {
-		text := written.Fold(strings.Join([]string{p.Name, p.Airport, p.Flight, strings.ReplaceAll(p.Flight, " ", "")}, " "))
-		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
-	})
+	s.shown = matching(people, s.search.Text())
 	sortPeople(s.shown, s.grid.Sort, s.grid.SortDescending)
 	s.grid.Reload()
 	s.showBar()
@@ -199,6 +195,14 @@ func (s *gaps) show() {
 		return
 	}
 	s.put(s.card)
+}
+
+func matching(people []today.Person, search string) []today.Person {
+	words := strings.Fields(written.Fold(search))
+	return slices.DeleteFunc(people, func(p today.Person) bool {
+		text := written.Fold(strings.Join([]string{p.Name, p.Airport, p.Flight, strings.ReplaceAll(p.Flight, " ", "")}, " "))
+		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
+	})
 }
 
 func (s *gaps) put(o fyne.CanvasObject) {

@@ -6,6 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/app/internal/savelist"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -22,8 +24,9 @@ type Data interface {
 // entrance is the ways to add arrivals, which the gaps and the list share.
 type entrance struct{ desk ui.Desk }
 
-func (s entrance) actions() []fyne.CanvasObject {
+func (s entrance) actions(capture func() savelist.Reader) []fyne.CanvasObject {
 	return []fyne.CanvasObject{
+		savelist.Button(s.desk, listfile.Arrivals, capture),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a file", s.importFile),
 		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add an arrival", s.record),
 	}
@@ -74,7 +77,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Arrivals", "", s.actions()...)
+	s.header = xwidget.NewPageHeader("Arrivals", "", s.actions(s.capture)...)
 	s.build()
 	s.find = xwidget.NewIconButton(xwidget.Secondary, look.IconFind, "Find a room", s.findRoom)
 	s.find.Compact = true

@@ -25,6 +25,9 @@ type checker struct {
 	asked        map[marketplace.ID]bool // since the data last changed
 	queue        []marketplace.ID
 	busy, asking bool
+
+	readNow func(marketplace.ID) // replaces the queue; see newWaitingChecker
+	failed  error
 }
 
 func newChecker(desk ui.Desk, data Data, changed func()) *checker {
@@ -33,12 +36,27 @@ func newChecker(desk ui.Desk, data Data, changed func()) *checker {
 	return c
 }
 
+// newWaitingChecker reads each check when it is asked for, so that a saved list has no gaps. It is not for the UI goroutine.
+func newWaitingChecker(ctx context.Context, desk ui.Desk, data Data) *checker {
+	c := newChecker(desk, data, nil)
+	c.readNow = func(id marketplace.ID) {
+		check, err := travel.Read(ctx, c.source, id, desk.Now())
+		c.known[id], c.asked[id] = check, true
+		c.failed = cmp.Or(c.failed, err)
+	}
+	return c
+}
+
 // expire makes everyone be checked again. Their last results are shown until then.
 func (c *checker) expire() { clear(c.asked) }
 
 // of returns a person's check, or false while the first one is being read.
 func (c *checker) of(id marketplace.ID) (travel.Check, bool) {
-	if c.source != nil && !c.asked[id] {
+	switch {
+	case c.source == nil || c.asked[id]:
+	case c.readNow != nil:
+		c.readNow(id)
+	default:
 		c.asked[id], c.queue, c.asking = true, append(c.queue, id), true
 		c.readQueue()
 		c.asking = false
@@ -173,18 +191,22 @@ func (s *gaps) countReady() (n int) {
 
 // notesCell says that someone is ready to travel, or lists what is missing but has no column.
 func (s *gaps) notesCell(p today.Person) xwidget.Cell {
-	check, labels := s.checks[p.Arrival], otherLacks(p)
+	if check := s.checks[p.Arrival]; check.IsReady() {
+		tone, tag := standing.TravelTag(check)
+		return xwidget.Cell{Tag: tag, Tone: tone, Secondary: dotted(s.notes(p))}
+	}
+	return listCell(s.notes(p))
+}
+
+func (s *gaps) notes(p today.Person) []string {
+	labels := otherLacks(p)
 	if note := s.travel.known[p.Arrival].Note; note != "" {
 		labels = append(labels, note)
 	}
-	if check.IsReady() {
-		tone, tag := standing.TravelTag(check)
-		return xwidget.Cell{Tag: tag, Tone: tone, Secondary: dotted(labels)}
-	}
-	for _, m := range check.Missing {
+	for _, m := range s.checks[p.Arrival].Missing {
 		if m.Detail != "" {
 			labels = slices.Insert(labels, 0, "Missing from pack: "+m.Detail)
 		}
 	}
-	return listCell(labels)
+	return labels
 }

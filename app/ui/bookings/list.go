@@ -10,6 +10,9 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/app/internal/savelist"
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -38,7 +41,10 @@ type list struct {
 func newList(s *screen) *list {
 	l := &list{s: s, count: xwidget.NewText(xwidget.Strong, ""), hold: container.NewStack()}
 	l.build()
-	l.root = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(l.count)}, l.hold))
+	save := savelist.Button(s.desk, listfile.Bookings, l.capture)
+	save.Compact = true
+	top := xwidget.Row(look.Space8, xwidget.Grow(l.count), save)
+	l.root = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(top)}, l.hold))
 	return l
 }
 
@@ -63,8 +69,7 @@ func (l *list) build() {
 // first rows.
 func (l *list) show(total int) {
 	l.count.SetContent(xwidget.CountOf(total, "booking", "bookings"))
-	s, f := l.s, l.s.c.filter(l.s.desk)
-	f.Sort, f.Desc = cmp.Or(s.c.sort, defaultSort), s.c.desc
+	s, f := l.s, l.query()
 	l.grid.Sort, l.grid.SortDescending = f.Sort, f.Desc
 	next := ui.NewPages(s.desk.Work(), func(context.Context) (int, error) { return total, nil },
 		func(ctx context.Context, offset, limit int) ([]row, error) {
@@ -80,6 +85,12 @@ func (l *list) show(total int) {
 	}
 	l.pending = next
 	next.Reset()
+}
+
+func (l *list) query() marketplace.BookingFilter {
+	f := l.s.c.filter(l.s.desk)
+	f.Sort, f.Desc = cmp.Or(l.s.c.sort, defaultSort), l.s.c.desc
+	return f
 }
 
 // read reads a page of rows.
@@ -143,17 +154,21 @@ func (l *list) columns() []xwidget.Column[row] {
 			return xwidget.Cell{Text: nights(r.WholeStay(), s.desk.Now()), Secondary: xwidget.CountOf(r.WholeStay().Nights(), "night", "nights")}
 		}},
 		{Title: "Weekly rent", Width: 108, HideBelow: 860, Right: true, Sort: "rent", Text: func(r row) string { return r.Week.String() }},
-		{Title: "Status", Width: 132, Sort: "state", Cell: func(r row) xwidget.Cell {
-			tone, tag := s.mark(r.BookingRow)
-			return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
-		}},
-		{Title: "Next step", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: func(r row) xwidget.Cell {
-			if s.stopped[r.Booking] {
-				return xwidget.Cell{Text: "Find another room"}
-			}
-			return next(r, s.desk.Now())
-		}},
+		{Title: "Status", Width: 132, Sort: "state", Cell: s.statusCell},
+		{Title: "Next step", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: s.nextCell},
 	}
+}
+
+func (s *screen) statusCell(r row) xwidget.Cell {
+	tone, tag := s.mark(r.BookingRow)
+	return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
+}
+
+func (s *screen) nextCell(r row) xwidget.Cell {
+	if s.stopped[r.Booking] {
+		return xwidget.Cell{Text: "Find another room"}
+	}
+	return next(r, s.desk.Now())
 }
 
 // routeSort returns a sort key as the route holds it: empty for the default, and for a key that no column has.

@@ -133,6 +133,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	}
 	s.line = xwidget.Flow(look.Space8, wide(300, s.text), wide(190, s.role), wide(210, s.standing))
 	s.members, s.invitations, s.orgs, s.workplaces = newMembers(s), newInvitations(s), newOrgs(s), newWorkplaces(s)
+	s.line.Add(s.members.listActions())
 	s.approvals, s.incidents, s.log = newApprovals(s), newIncidents(s), newAccessLog(s)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading members…")))
 	s.root = xwidget.NewTablePage(s.header, s.tabs, s.body, s.line, s.log.filters)
@@ -314,6 +315,7 @@ func (s *screen) head() {
 	setVisible(s.log.filters, s.view == viewLog)
 	setVisible(s.line.Objects[1], s.view == viewPeople)
 	setVisible(s.line.Objects[2], s.view == viewApprovals)
+	setVisible(s.line.Objects[3], s.view == viewPeople)
 	s.header.Title, s.header.Subtitle = title, line
 	s.header.SetActions(actions...)
 	s.root.Refresh()

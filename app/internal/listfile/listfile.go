@@ -1,0 +1,70 @@
+// Package listfile writes a list of arrivals, bookings or members to a file, for both programs.
+package listfile
+
+import (
+	"io"
+	"strings"
+	"time"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/report"
+)
+
+// Kind is what a list is of.
+type Kind struct {
+	Title string
+	file  accesslog.File
+}
+
+// The kinds of list.
+var (
+	Arrivals = Kind{"Arrivals", accesslog.ArrivalList}
+	Bookings = Kind{"Bookings", accesslog.BookingList}
+	People   = Kind{"People", accesslog.MemberList}
+)
+
+// List is rows under headings.
+type List struct {
+	Kind
+	Filters  []string // that chose the rows, in words
+	Headings []string
+	Rows     [][]report.Cell
+}
+
+// Texts returns a cell for each text. A spreadsheet never reads one as a formula or number.
+func Texts(texts ...string) (cells []report.Cell) {
+	for _, text := range texts {
+		cells = append(cells, report.Text(text))
+	}
+	return cells
+}
+
+// Export returns the list's entry in the access log.
+func (l List) Export() accesslog.Export {
+	export := accesslog.Of(l.file, len(l.Rows))
+	if l.Kind == Bookings { // its rows are not people
+		export.People = 0
+	}
+	return export
+}
+
+// Writer returns what writes the list as "xlsx" or "pdf", or nil for any other format.
+func (l List) Writer(format string, me marketplace.Me, now time.Time) func(io.Writer) error {
+	write := map[string]func(io.Writer, report.Report) error{"xlsx": report.WriteXLSX, "pdf": report.WritePDF}[format]
+	if write == nil {
+		return nil
+	}
+	table := &report.Table{Rows: l.Rows}
+	for _, heading := range l.Headings {
+		table.Columns = append(table.Columns, report.Column{Title: heading})
+	}
+	about := append([]string{plural.Of(len(l.Rows), "row")}, l.Filters...)
+	warning := "Saved by " + me.Name + ". This list contains personal details. Keep it private, and delete it when you have finished."
+	r := report.Report{
+		Title: l.Title, Subtitle: strings.Join(about, " · "), Made: now.In(marketplace.London),
+		Sections: []report.Section{{Paragraphs: []string{warning}, Table: table}},
+	}
+	return func(w io.Writer) error { return write(w, r.MadeBy(me)) }
+}

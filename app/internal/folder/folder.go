@@ -51,6 +51,7 @@ type Folder struct {
 	now      func() time.Time // the computer's own clock, never a practice system's
 	disk     disk
 	watchdog watchdog
+	saved    savedMemory // only used under the lock
 }
 
 // New returns the store's shared folder, whether or not one has been chosen.
@@ -110,14 +111,14 @@ type pass struct {
 
 // visit makes a pass, and returns the error that cut it short as well as reporting it.
 func (f *Folder) visit(ctx context.Context, path string, flush bool) (Report, error) {
-	p := &pass{Folder: f, memory: loadMemory(f.store.Dir(), path), ctx: ctx, at: f.now().Round(0)}
+	p := &pass{Folder: f, memory: f.saved.load(f.store.Dir(), path), ctx: ctx, at: f.now().Round(0)}
 	err := p.read()
 	if err == nil {
 		var needed map[slot]bool
 		needed, err = p.write(flush)
 		p.tidy(needed) // even after a failure, as it may free the space
 	}
-	err = cmp.Or(err, p.save(f.store.Dir()))
+	err = cmp.Or(err, f.saved.save(f.store.Dir(), p.memory))
 	return p.report(err), err
 }
 

@@ -46,7 +46,7 @@ func FuzzMemory(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text []byte, listed string) {
 		dir := t.TempDir()
 		expect.NoError(t, os.WriteFile(filepath.Join(dir, memoryName), text, 0o600))
-		m := loadMemory(dir, "d")
+		m := new(savedMemory).load(dir, "d")
 		m.follow(map[string]stamp{listed: {}}, oplog.Hash{}, time.Time{})
 		for _, file := range m.newestFirst() {
 			expect.Equal(t, file.Name, listed)
@@ -59,4 +59,17 @@ func TestPast50ComputersNeedAnAlwaysOnOne(t *testing.T) {
 	p, reader := pass{memory: &memory{}, at: now}, []*file{{Header: Header{Made: now}}}
 	expect.Equal(t, p.warning(slices.Repeat(reader, 49)), "")
 	expect.Contains(t, p.warning(slices.Repeat(reader, 50)), "always-on computer")
+}
+
+func TestAPassSeesWhatAnotherProcessSaved(t *testing.T) {
+	dir := t.TempDir()
+	var window, command savedMemory
+	m := window.load(dir, "d")
+	m.Files["a"] = &file{Name: "a"}
+	expect.NoError(t, window.save(dir, m))
+
+	m = command.load(dir, "d")
+	m.Files["a"].Imported = true
+	expect.NoError(t, command.save(dir, m))
+	expect.Equal(t, window.load(dir, "d").Files["a"].Imported, true)
 }

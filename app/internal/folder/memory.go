@@ -7,6 +7,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"time"
 
@@ -57,32 +58,54 @@ type memory struct {
 	Refusals map[oplog.DeviceID]uint64 // the serial of each notice of this computer's removal, by its writer
 
 	Unwritten bool `json:",omitzero"` // the last write failed
-
-	saved []byte
 }
 
-func loadMemory(dataDir, path string) *memory {
-	m := &memory{}
-	text, err := os.ReadFile(filepath.Join(dataDir, memoryName))
-	if err != nil || json.Unmarshal(text, m) != nil {
-		m = &memory{}
+// clone shares the headers' and labels' slices, which never change.
+func (m *memory) clone() *memory {
+	copied := *m
+	copied.Files, copied.Lacked, copied.Refusals = maps.Clone(m.Files), maps.Clone(m.Lacked), maps.Clone(m.Refusals)
+	for name, f := range m.Files {
+		copied.Files[name] = new(*f)
 	}
+	return &copied
+}
+
+// savedMemory is the memory's file as this process last saw it. With many computers, decoding and encoding it would take
+// most of an idle pass.
+type savedMemory struct {
+	text    []byte
+	decoded memory
+}
+
+// load always reads the file, which another process may have replaced.
+func (s *savedMemory) load(dataDir, path string) *memory {
+	text, _ := os.ReadFile(filepath.Join(dataDir, memoryName)) // without it, every file is opened again
+	if !bytes.Equal(text, s.text) {
+		*s = savedMemory{text: text}
+		if json.Unmarshal(text, &s.decoded) != nil {
+			s.decoded = memory{}
+		}
+		maps.DeleteFunc(s.decoded.Files, func(name string, f *file) bool { return f == nil || f.Name != name })
+	}
+	m := s.decoded.clone()
 	if m.Dir != path || m.Files == nil {
 		m.Dir, m.Files = path, map[string]*file{}
 	}
 	if m.Refusals == nil {
 		m.Refusals = map[oplog.DeviceID]uint64{}
 	}
-	maps.DeleteFunc(m.Files, func(name string, f *file) bool { return f == nil || f.Name != name })
-	m.saved = text
 	return m
 }
 
-func (m *memory) save(dataDir string) error {
+func (s *savedMemory) save(dataDir string, m *memory) error {
+	if reflect.DeepEqual(m, &s.decoded) {
+		return nil
+	}
 	text, err := json.Marshal(m)
-	if err != nil || bytes.Equal(text, m.saved) {
+	if err != nil {
 		return err
 	}
+	*s = savedMemory{text: text, decoded: *m.clone()}
 	path := filepath.Join(dataDir, memoryName)
 	if err := cmp.Or(os.WriteFile(path+".new", text, 0o600), identity.Belong(path+".new")); err != nil {
 		return err

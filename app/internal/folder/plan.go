@@ -48,7 +48,7 @@ func planFor(s *standing, readers []reader) plan {
 			first = 1
 		default:
 			for _, r := range readers {
-				first = min(first, firstToSend(s, log.Device, r, readers))
+				first = min(first, firstToSend(s, log, r, readers))
 			}
 		}
 		if first <= log.Seq {
@@ -72,16 +72,17 @@ func (s *standing) offersUnasked(log oplog.DeviceID) bool {
 }
 
 // firstToSend returns the first entry of a log that this computer should send to r. It is past the end if there is none.
-func firstToSend(s *standing, log oplog.DeviceID, r reader, all []reader) uint64 {
+func firstToSend(s *standing, head oplog.Held, r reader, all []reader) uint64 {
+	log := head.Device
 	if r.differs[log] {
 		return 1 // so that it finds where the histories part
 	}
-	lacks := oplog.Range{Device: log, From: r.Header.head(log).Seq + 1, To: s.news(log)}
-	lacks.To = max(lacks.To, lacks.From)
-	first := lacks.From
-	mustSend := log == s.From || lacks.From <= s.removal(log)
-	if !mustSend && slices.ContainsFunc(all, func(other reader) bool { return other.supplies(r, lacks) }) {
-		first = oplog.MaxSeq
+	first := r.Header.head(log).Seq + 1
+	if first <= head.Seq && log != s.From && first > s.removal(log) { // it is lacked, and may be left to another file
+		lacks := oplog.Range{Device: log, From: first, To: max(s.news(log), first)}
+		if slices.ContainsFunc(all, func(other reader) bool { return other.supplies(r, lacks) }) {
+			first = oplog.MaxSeq
+		}
 	}
 	for _, part := range r.wants {
 		if part.Device == log {
@@ -93,10 +94,12 @@ func firstToSend(s *standing, log oplog.DeviceID, r reader, all []reader) uint64
 
 // supplies reports whether another reader can be expected to get some entries from this file.
 func (r reader) supplies(to reader, lacks oplog.Range) bool {
+	if r.file == to.file || !r.Label.carries(lacks) {
+		return false
+	}
 	knowsReader := r.Header.head(to.Header.From).Seq > 0
 	missed := to.Seen.Sub(r.Seen) > lateAfter
-	return r.file != to.file && knowsReader && !missed && len(r.differs) == 0 && r.Label.carries(lacks) &&
-		holdsAll(&to.Header, r.Label.Needs)
+	return knowsReader && !missed && len(r.differs) == 0 && holdsAll(&to.Header, r.Label.Needs)
 }
 
 func holdsAll(h *Header, places []oplog.Place) bool {

@@ -80,3 +80,11 @@ func (s *standing) news(log oplog.DeviceID) uint64 { return s.marks.News[marketp
 func (s *standing) removal(log oplog.DeviceID) uint64 {
 	return s.marks.Removals[marketplace.DeviceID(log)]
 }
+
+func (s *standing) headHashes() map[oplog.Place]oplog.Hash {
+	hashes := make(map[oplog.Place]oplog.Hash, len(s.Held))
+	for _, h := range s.Held {
+		hashes[oplog.Place{Device: h.Device, Seq: h.Seq}] = h.Hash
+	}
+	return hashes
+}

@@ -40,16 +40,19 @@ func (p *pass) write(flush bool) (map[slot]bool, error) {
 
 func (p *pass) own(kind purpose) slot { return slot{writer: p.here.From, purpose: kind} }
 
-// compare looks up what the plan needs to know about a file.
-func (p *pass) compare(f *file) (reader, error) {
+// compare looks up what the plan needs to know about a file. Most files name the same heads, so hashes keeps those that
+// have been looked up.
+func (p *pass) compare(f *file, hashes map[oplog.Place]oplog.Hash) (reader, error) {
 	r := reader{file: f, differs: map[oplog.DeviceID]bool{}}
 	for _, theirs := range f.Header.Held {
-		if theirs == p.here.head(theirs.Device) {
-			continue
-		}
-		ours, err := p.store.HashAt(p.ctx, oplog.Place{Device: theirs.Device, Seq: theirs.Seq})
-		if err != nil {
-			return r, err
+		at := oplog.Place{Device: theirs.Device, Seq: theirs.Seq}
+		ours, known := hashes[at]
+		if !known {
+			var err error
+			if ours, err = p.store.HashAt(p.ctx, at); err != nil {
+				return r, err
+			}
+			hashes[at] = ours
 		}
 		if !ours.IsZero() && ours != theirs.Hash {
 			r.differs[theirs.Device] = true
@@ -67,8 +70,9 @@ func (p *pass) compare(f *file) (reader, error) {
 
 func (p *pass) writeChanges(flush bool) error {
 	var readers []reader
+	hashes := p.here.headHashes()
 	for _, f := range p.readerFiles() {
-		r, err := p.compare(f)
+		r, err := p.compare(f, hashes)
 		if err != nil {
 			return err
 		}
@@ -112,7 +116,7 @@ func (p *pass) isDue(next plan, readers int) (bool, error) {
 	if !p.NewsAt.IsZero() && elapsed(p.NewsAt, p.at, receiptDelay(readers)) {
 		return true, nil
 	}
-	own, err := p.compare(last)
+	own, err := p.compare(last, p.here.headHashes())
 	return next.outdates(&p.here, own), err
 }
 

@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
+	"sync/atomic"
 
 	"settle.example/settle/sync/oplog"
 )
@@ -31,6 +32,7 @@ type keySecret struct {
 	raw       [32]byte
 	recipient Recipient
 	private   *ecdh.PrivateKey
+	lastPlace atomic.Int64 // see fileOpener
 }
 
 // newKey makes a key of 32 secret bytes. They must be clamped (RFC 7748 §5), so

@@ -7,6 +7,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"encoding/base64"
+	"errors"
 	"slices"
 
 	"filippo.io/age"
@@ -71,6 +72,24 @@ func (k *keySecret) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
 		}
 		if fileKey, err := aead.Open(nil, make([]byte, aead.NonceSize()), s.Body, nil); err == nil {
 			return fileKey, nil
+		}
+	}
+	return nil, age.ErrIncorrectIdentity
+}
+
+// fileOpener starts at the stanza that opened the last file. Members list their readers in the same order, so that one
+// usually fits, however many there are.
+type fileOpener struct{ *keySecret }
+
+// Unwrap implements age.Identity.
+func (k fileOpener) Unwrap(stanzas []*age.Stanza) ([]byte, error) {
+	start := int(k.lastPlace.Load())
+	for i := range stanzas {
+		at := (start + i) % len(stanzas)
+		fileKey, err := k.keySecret.Unwrap(stanzas[at : at+1])
+		if !errors.Is(err, age.ErrIncorrectIdentity) {
+			k.lastPlace.Store(int64(at))
+			return fileKey, err
 		}
 	}
 	return nil, age.ErrIncorrectIdentity

@@ -37,7 +37,12 @@ func EncryptFile(w io.Writer, to []Recipient) (io.WriteCloser, error) {
 // ErrDamaged for what is no such file, and with ErrNotForYou; what it returns fails with ErrDamaged where the file was
 // truncated or changed. It holds little in memory, whatever r holds.
 func DecryptFile(r io.Reader, keys ...Key) (io.Reader, error) {
-	identities := ageIdentities(keys)
+	var identities []age.Identity
+	for _, k := range keys {
+		if k.secret != nil {
+			identities = append(identities, fileOpener{k.secret()})
+		}
+	}
 	if len(identities) == 0 {
 		return nil, ErrNotForYou
 	}

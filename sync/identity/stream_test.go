@@ -96,3 +96,13 @@ func FuzzDecryptFile(f *testing.F) {
 		}
 	})
 }
+
+func TestAKeyOpensFilesWhereverItIsListed(t *testing.T) {
+	key := fresh(t)
+	me, other := key.Recipient(), fresh(t).Recipient()
+	for i, readers := range [][]identity.Recipient{{other, other, me}, {me, other, other}, {other, other, me}, {other, me}, {me}} {
+		if _, err := identity.DecryptFile(bytes.NewReader(encrypted(t, nil, readers...)), key); err != nil {
+			t.Errorf("file %d: %v", i, err)
+		}
+	}
+}

@@ -231,3 +231,12 @@ func TestLinksBelowFactsDoNotRepeatTheFirstLabel(t *testing.T) {
 		xwidget.NewLink("View booking", nil), xwidget.NewLink("View room", nil)))
 	expect.Contains(t, everythingIn(readerOf(show(t, card, 600, 400)).Refresh()), "View booking. Type. Safety. Owner. Lea\nView room\n")
 }
+
+func TestATextWithItsOwnNewsIsNotRepeated(t *testing.T) {
+	limit := xwidget.NewLiveText(xwidget.Body, "Up to £120. You could earn £4.")
+	limit.News = "Up to £120."
+	w := show(t, limit, 600, 400)
+	limit.SetContent("Up to £120. You could earn £44.")
+	expect.Equal(t, newsIn(w), "Up to £120.")
+	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "£44")
+}

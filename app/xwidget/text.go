@@ -65,6 +65,8 @@ type Text struct {
 	Align fyne.TextAlign
 	// MaxLines, when above 0, truncates the text with an ellipsis.
 	MaxLines int
+	// News, if set, is announced in place of the content, so changes to the content alone are silent.
+	News string
 
 	live    bool
 	echo    *Dialog // repeats live text above its buttons

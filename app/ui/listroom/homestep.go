@@ -180,6 +180,7 @@ func (h *homeStep) arrange(a *answers) {
 	if h.s.policy.Exempts(h.capFacts(a)) {
 		h.limit.Content = listing.NotCapped
 	}
+	h.limit.News = h.limit.Content // the earnings change with every digit of the rent
 	if isNew && a.inOwnHome() {
 		h.limit.Content += " " + roomoffer.Earnings(min(cmp.Or(a.Week, limit), limit), h.s.today())
 	}

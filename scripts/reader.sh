@@ -45,14 +45,20 @@ visit 'Offer a room'
 hear '(Offer|List) a room'
 answer 'Phone entry' '07700 900101'
 answer 'postcode entry' 'GU2 7XXQ'
+hear 'you can charge up to'
 keys BackSpace
 hear '\bQ\b'
-keys ctrl+a
-hear 'GU2 7XX selected'
+keys shift+Left
+hear '\bX selected'
+# Orca names the text instead if Ctrl is up before it hears of the selection, so hold Ctrl until it has spoken.
+listen_to xdotool keydown ctrl key a
+hear 'entire document selected'
+listen_to xdotool keyup ctrl
 answer 'Weekly rent entry' 150
 hear 'Error: This is over the rent cap'
 keys ctrl+a
 write 110
+check 'the cap is not repeated while the host types' not said 'you can charge up to'
 answer 'Adults in the home entry' 1
 answer 'Children in the home entry' 0
 keys Return

@@ -171,6 +171,7 @@ func (s *stage) runYear(progress func(done, total int)) error {
 	s.people()
 	s.photos()
 	s.listings()
+	s.commutes()
 	s.recordArrivals()
 	s.stays()
 	s.letters()

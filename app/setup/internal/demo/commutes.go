@@ -1,0 +1,30 @@
+package demo
+
+import (
+	"settle.example/settle/internal/commute"
+	"settle.example/settle/marketplace"
+)
+
+// commutes states the journey to work from the rooms nearest to each main hospital. The others are left to be checked.
+func (s *stage) commutes() {
+	const royalSurrey, eastSurrey, stPeters = "RA201", "RTP04", "RTK01"
+	s.on(-20, 12, func() error {
+		var all []marketplace.Command
+		state := func(site, by string, minutes int, rooms ...string) {
+			journey := marketplace.Commute{Site: site, By: by, Minutes: minutes}
+			for _, key := range rooms {
+				all = append(all, marketplace.StateCommute{Room: s.rooms[key].id, Commute: journey})
+			}
+		}
+		state(royalSurrey, commute.Walk, 5, "tannery", "tannery2", "gardenview", "gardenview2", "gardenview3")
+		state(royalSurrey, commute.Walk, 10, "stag1", "stag2", "stag3", "stag4", "stag5")
+		state(royalSurrey, commute.Bus, 25, "attic", "lark", "orchard")
+		state(royalSurrey, commute.Train, 45, "weyside", "weyside2")
+		state(eastSurrey, commute.Walk, 5, "canada", "canada2")
+		state(eastSurrey, commute.Bus, 20, "colliers", "colliers2", "heath")
+		state(stPeters, commute.Walk, 5, "abbey", "abbey2", "abbey3")
+		state(stPeters, commute.Bus, 15, "ferry", "crouch", "crouch2")
+		_, err := s.founder.do(s.ctx, all...)
+		return err
+	})
+}

@@ -5,9 +5,10 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if [ "$(uname -s)" = Linux ] && [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
-  scripts/deps.sh cgo
   printf 'Settle cannot open its window because there is no display. Showing a demo in the terminal instead.\n' >&2
-  exec go run ./app/settlectl demo
+  printf 'Building bin/settlectl. This takes a few minutes the first time.\n' >&2
+  make --no-print-directory --silent settlectl
+  exec bin/settlectl demo
 fi
 
 scripts/deps.sh window

@@ -1,6 +1,12 @@
 package main
 
 import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+
 	"settle.example/settle/app/setup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -29,7 +35,7 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 	if len(nights) > 0 {
 		whole = nights[0]
 	}
-	today, err := s.Today(e.ctx)
+	jobs, err := e.demoJobs(s, came.Booking)
 	if err != nil {
 		return err
 	}
@@ -56,22 +62,75 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		Digest   string            `json:"digest"`
 	}{me.System, dir, rooms, arrivals, bookings, whole.Nights, whole.Planned, whole.Saving, machines, came.Booking.String(), came.Digest}, func(p *paper) {
 		p.f("%s contains made-up people and a year of activity up to today.\n\n", me.System)
-		p.f("  Hosts, trusts and a student residence have listed %d rooms.\n", rooms)
-		p.f("  %d colleagues from overseas were expected, and %d bookings were made for them.\n", arrivals, bookings)
-		p.f("  Guests stayed for %s nights, saving %s compared with average local rents. Another %d nights are planned.\n", plural.Number(whole.Nights), whole.Saving, whole.Planned)
-		p.f("  %[2]s has %[1]d tasks today.\n", today.TotalTasks, me.Name)
-		a, host, lead := came.Machines[0], came.Machines[1], came.Machines[2]
-		p.f("\nThe demo then simulated 3 computers at 3 different trusts, each with its own data. " +
-			"All of this ran on your computer:\n\n")
-		p.f("  %s at %s and %s at %s joined by invitation and received all the data.\n", host.name, host.org, lead.name, lead.org)
-		p.f("  %s's computer was disconnected.\n", a.name)
-		p.f("  %s listed \"%s\". %s found the room and requested it for %s. %s accepted the request and %s confirmed the booking.\n",
-			host.name, came.Room, lead.name, came.Guest, host.name, lead.name)
-		p.f("  While offline, %s offered to show new colleagues around.\n", a.name)
-		p.f("  That computer was then reconnected. Within %d milliseconds, all 3 computers had the same data (hash %s…).\n", came.Again.Milliseconds(), came.Digest[:12])
-		p.f("\nOpen the demo as a recruitment lead:   settle --data %s\n", setup.DemoFolder(dir, marketplace.RoleLead))
-		p.f("Or open it with every role:   settle --data %s\n", dir)
-		p.f("Or open it as %s:   settle --data %s\n", lead.name, lead.folder)
-		p.f("Or try a command here:   settlectl --data %s bookings\n", dir)
+		p.f("1. Hosts, trusts and a student residence have listed %d rooms. The rent is capped below the local average.\n\n", rooms)
+		p.columns(jobs.rooms)
+		p.f("\n2. Leads have made %d bookings for %d colleagues from overseas. The last used 3 simulated computers.\n\n", bookings, arrivals)
+		came.print(p, &jobs.booking)
+		p.f("\n3. Guests have stayed for %s nights, saving %s on average local rents. Another %d nights are planned.\n\n",
+			plural.Number(whole.Nights), whole.Saving, whole.Planned)
+		p.columns(jobs.months)
+		printNextSteps(p, dir)
 	})
+}
+
+// demoJobs is a sample of each of the three main jobs.
+type demoJobs struct {
+	rooms, months [][]string
+	booking       marketplace.BookingDetail
+}
+
+func (e *env) demoJobs(s *sqlite.Store, booking marketplace.ID) (jobs demoJobs, _ error) {
+	const shown = 3
+	rooms, err := s.Rooms(e.ctx, marketplace.RoomFilter{State: new(marketplace.RoomLive), Limit: shown})
+	if err != nil {
+		return jobs, err
+	}
+	jobs.rooms = [][]string{{"", "ROOM", "AREA", "A WEEK", "CAP"}}
+	for _, r := range rooms {
+		jobs.rooms = append(jobs.rooms, []string{"", r.Title, r.Outcode, r.Week.String(), r.CapWeek.String()})
+	}
+	months, err := s.Nights(e.ctx, marketplace.NightsFilter{By: marketplace.ByMonth, To: marketplace.DateOf(e.time())})
+	if err != nil {
+		return jobs, err
+	}
+	jobs.months = [][]string{{"", "MONTH", "NIGHTS", "SAVED"}}
+	for _, m := range months[max(len(months)-shown, 0):] {
+		jobs.months = append(jobs.months, []string{"", m.Month.Time().Format("January 2006"), plural.Number(m.Nights), m.Saving.String()})
+	}
+	jobs.booking, err = s.BookingDetail(e.ctx, booking)
+	return jobs, err
+}
+
+func (came shared) print(p *paper, b *marketplace.BookingDetail) {
+	offline, host, lead := came.Machines[0].name, came.Machines[1].name, came.Machines[2].name
+	p.f("  %s listed \"%s\" at %s.\n", host, came.Room, b.Week.Week())
+	p.f("  %s requested it for %s: %d nights from %s, costing %s.\n", lead, came.Guest, b.Dates.Nights(),
+		b.Dates.From.Time().Format("2 January"), b.Total)
+	p.f("  %s accepted and %s confirmed, while %s was working offline.\n", host, lead, offline)
+	p.f("  All 3 computers had the same data %d milliseconds after she reconnected.\n", came.Again.Milliseconds())
+}
+
+// printNextSteps only names programs that are here, as they must be typed.
+func printNextSteps(p *paper, dir string) {
+	asLead := "--data " + shellWord(setup.DemoFolder(dir, marketplace.RoleLead))
+	p.f("\nTry it as a recruitment lead:\n\n")
+	for _, command := range []string{"today", "bookings", "owed"} {
+		p.f("  %s %s %s\n", shellWord(os.Args[0]), asLead, command)
+	}
+	folder, _ := filepath.Split(os.Args[0])
+	if _, err := exec.LookPath(folder + "settle"); err == nil {
+		p.f("\nWith a display, you can open the window too:\n\n  %s %s\n", shellWord(folder+"settle"), asLead)
+	}
+	p.f("\nFor every role at once, use --data %s\n", shellWord(dir))
+}
+
+// shellWord quotes a path if a shell would otherwise split or expand it.
+func shellWord(path string) string {
+	switch {
+	case !strings.ContainsAny(path, " \t'\"`$&;|<>()[]{}*?!#"):
+		return path
+	case runtime.GOOS == "windows":
+		return `"` + path + `"`
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
 }

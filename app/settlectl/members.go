@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"
@@ -14,7 +15,7 @@ import (
 
 // membersCmd lists the members.
 type membersCmd struct {
-	Text   string `placeholder:"WORDS" help:"Only show people whose name, organisation or roles contain these words."`
+	Text   string `placeholder:"WORDS" help:"Only show people whose name, organisation or roles contain these words, or who have this phone number or email address."`
 	Copies bool   `help:"Only show people who hold a copy of the records: on an active or removed computer, or in an invitation."`
 	listFlag
 }
@@ -76,6 +77,10 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 	if err != nil {
 		return err
 	}
+	reached, err := lookup.Members(e.ctx, s, c.Text)
+	if err != nil {
+		return err
+	}
 	rows = slices.DeleteFunc(rows, func(r marketplace.MemberRow) bool {
 		said := []string{r.Name, r.Person.Org, strings.Join(r.Person.Roles.Names(), " ")}
 		for _, o := range orgs {
@@ -83,7 +88,7 @@ func (c *membersCmd) print(e *env, s *sqlite.Store) error {
 				said = append(said, o.NameText)
 			}
 		}
-		return !written.Holds(written.Fold(strings.Join(said, " ")), c.Text)
+		return !reached[r.Person.ID] && !written.Holds(written.Fold(strings.Join(said, " ")), c.Text)
 	})
 	invitations, err := s.Invitations(e.ctx)
 	if err != nil {

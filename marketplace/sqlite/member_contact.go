@@ -3,11 +3,15 @@ package sqlite
 import (
 	"context"
 
+	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
-var _ marketplace.PeopleIndex = helpIndex{}
+var (
+	_ marketplace.PeopleIndex = helpIndex{}
+	_ lookup.Index            = helpIndex{}
+)
 
 // projectContact lists a statement under the member whose contact details it holds; nil removes it.
 func projectContact(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
@@ -36,6 +40,29 @@ func (x helpIndex) Contacts(person marketplace.ID) ([]*marketplace.Entry, error)
 	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM member_contact WHERE person = ?)", person)
 	sortEntries(entries)
 	return foldable(entries), err
+}
+
+// EverReachedBy implements lookup.Index. It decrypts in bulk, because it runs for each key that is typed.
+func (x helpIndex) EverReachedBy(contact lookup.Contact) (found []marketplace.ID, _ error) {
+	var people []marketplace.ID
+	var entries []int64
+	err := x.a.each(x.ctx, "SELECT person, entry FROM member_contact", nil, func(scan scanner) error {
+		var person marketplace.ID
+		var entry int64
+		err := scan(&person, &entry)
+		people, entries = append(people, person), append(entries, entry)
+		return err
+	})
+	if err != nil {
+		return nil, err
+	}
+	opened, err := x.a.openedAll(x.ctx, entries)
+	for i, fields := range opened {
+		if contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
+			found = append(found, people[i])
+		}
+	}
+	return found, err
 }
 
 func (x helpIndex) HomesOf(person marketplace.ID) ([]marketplace.ID, error) {

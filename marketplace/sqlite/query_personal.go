@@ -7,6 +7,7 @@ import (
 	"strings"
 	"sync"
 
+	"settle.example/settle/internal/lookup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -323,16 +324,16 @@ func namesIn(fields map[marketplace.Field]string) []string {
 	return names
 }
 
-// arrivalsNamed returns the arrivals in the user's care whose name, reference or sealed staff group matches a
-// search. They are decrypted and compared in memory.
+// arrivalsNamed returns the arrivals that the user can read whose name, reference, sealed staff group, phone number or
+// email address matches a search. They are decrypted and compared in memory.
 func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.ID, error) {
-	orgs := a.affairs(ctx).Orgs
-	if len(orgs) == 0 {
-		return nil, nil
+	var readable where
+	if !a.me.Roles.Has(marketplace.RoleCoordinator) {
+		readable.and("org IN (SELECT value FROM json_each(?)) OR pastoral = ?", list(a.affairs(ctx).Orgs), orNull(a.me.Person))
 	}
 	var ids, named []marketplace.ID
 	var lasts []int64
-	if err := a.each(ctx, "SELECT id, last_entry FROM arrival WHERE org IN (SELECT value FROM json_each(?))", []any{list(orgs)}, func(scan scanner) error {
+	if err := a.each(ctx, "SELECT id, last_entry FROM arrival"+readable.String(), readable.args, func(scan scanner) error {
 		var id marketplace.ID
 		var last int64
 		err := scan(&id, &last)
@@ -345,8 +346,15 @@ func (a *asking) arrivalsNamed(ctx context.Context, text string) ([]marketplace.
 	if err != nil {
 		return nil, err
 	}
+	contact := lookup.Parse(text)
 	for i, fields := range opened {
-		if written.Holds(written.Fold(nameIn(fields)+" "+fields[marketplace.FieldReference]+" "+marketplace.SealedGroup(fields)), text) {
+		if fields != nil && len(fields) == 0 { // sealed for others
+			if fields, err = a.pastoralCopy(ctx, ids[i]); err != nil {
+				return nil, err
+			}
+		}
+		if contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) ||
+			written.Holds(written.Fold(nameIn(fields)+" "+fields[marketplace.FieldReference]+" "+marketplace.SealedGroup(fields)), text) {
 			named = append(named, ids[i])
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
@@ -109,11 +110,11 @@ func (a *asking) whereRooms(ctx context.Context, f marketplace.RoomFilter) (wher
 // maxReferencesRead bounds the references that one search decrypts.
 const maxReferencesRead = 5000
 
-// roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference contains the text.
-// Decrypting takes time, so a search of all rooms looks at references only if the text has a digit.
+// roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference, phone number or email
+// address matches. Decrypting takes time, so a search of all rooms looks at these only for a digit or an email address.
 func (a *asking) roomsWithReference(ctx context.Context, f marketplace.RoomFilter) (string, error) {
-	found := []int64{}
-	if text := strings.ToLower(strings.TrimSpace(f.Text)); f.Mine || strings.ContainsAny(text, "0123456789") {
+	found, contact := []int64{}, lookup.Parse(f.Text)
+	if text := strings.ToLower(strings.TrimSpace(f.Text)); f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789") {
 		args := []any{list(a.myOrgs()), a.me.Roles.Has(marketplace.RoleCoordinator), maxReferencesRead}
 		err := a.each(ctx, `SELECT room, sealed FROM room WHERE host IS NULL AND import_key IS NOT NULL
 			AND (host_org IN (SELECT value FROM json_each(?)) OR ?) LIMIT ?`, args, func(scan scanner) error {
@@ -123,7 +124,8 @@ func (a *asking) roomsWithReference(ctx context.Context, f marketplace.RoomFilte
 				return err
 			}
 			fields, err := a.listingFields(ctx, sealed)
-			if strings.Contains(strings.ToLower(fields[marketplace.FieldReference]), text) {
+			if strings.Contains(strings.ToLower(fields[marketplace.FieldReference]), text) ||
+				contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
 				found = append(found, room)
 			}
 			return err

@@ -58,14 +58,17 @@ func (x helpIndex) TiedGuests(f safetyrows.RoomFilter) ([]marketplace.ID, error)
 // agreementRecord selects the row of a booking's room, or of a pairing's offer.
 const agreementRecord = "SELECT room FROM booking WHERE id = ?1 UNION ALL SELECT offer FROM pairing WHERE id = ?1"
 
+// statementsNaming selects the entries of one kind of statement that name an ID.
+const statementsNaming = "SELECT s.entry FROM statement s CROSS JOIN entry e ON e.id = s.entry WHERE s.kind = ? AND instr(e.body, ?)"
+
 // Changes implements keptaway.Index.
 func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error) {
 	ties, err := x.Ties([]marketplace.ID{guest})
 	if err != nil {
 		return nil, err
 	}
-	add := func(tie keptaway.Tie, where string, id marketplace.ID) error {
-		entries, err := entriesWhere(x.ctx, x.a.querier, where, id)
+	add := func(tie keptaway.Tie, where string, args ...any) error {
+		entries, err := entriesWhere(x.ctx, x.a.querier, where, args...)
 		for _, e := range foldable(entries) {
 			all = append(all, keptaway.Change{Entry: e, Tie: tie})
 		}
@@ -76,6 +79,15 @@ func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error
 			AND (instr(body, ?1) OR id IN (`+requestEntry+`))`, tie.Agreement); err != nil {
 			return nil, err
 		}
+		if tie.Room.ID.IsZero() {
+			continue
+		}
+		if err := add(tie, "id IN ("+statementsNaming+")", marketplace.PaymentSet{}.Kind(), tie.Agreement); err != nil {
+			return nil, err
+		}
+	}
+	if err := add(keptaway.Tie{}, "id IN ("+statementsNaming+")", marketplace.GuestPayerSet{}.Kind(), guest); err != nil {
+		return nil, err
 	}
 	err = add(keptaway.Tie{}, "aggregate = "+numberOf, guest)
 	return all, err

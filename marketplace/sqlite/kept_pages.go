@@ -62,11 +62,15 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 		if err != nil {
 			return nil, err
 		}
-		before := len(hidden)
+		before := len(m.later)
 		var changed []keptaway.Tie
 		var shown []*marketplace.Entry
 		for _, c := range changes {
 			switch hides := slices.ContainsFunc(orders, func(o keptaway.Order) bool { return o.Hides(a.sys, c) }); {
+			case hides && c.Kind == marketplace.GuestPayerSet{}.Kind(): // it stays in the tables, as it can decide their own rent
+				m.later[c.Ref] = true
+			case hides && c.Kind == marketplace.PaymentSet{}.Kind():
+				hidden, changed, m.later[c.Ref] = append(hidden, c.Ref), append(changed, c.Tie), true
 			case hides && c.Agreement.IsZero():
 				hidden, m.later[c.Ref] = append(hidden, c.Ref), true
 			case hides:
@@ -75,7 +79,7 @@ func (a *asking) maskFor(ctx context.Context, rule *keptaway.Rule, who marketpla
 				shown = append(shown, c.Entry)
 			}
 		}
-		if len(hidden)+len(changed) == before {
+		if len(m.later)+len(changed) == before {
 			continue
 		}
 		for _, tie := range slices.Compact(changed) {

@@ -192,8 +192,7 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 	if err != nil || own < 0 {
 		return payment.Stay{}, err
 	}
-	entries, err := entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN (?1, ?2)
-		UNION ALL SELECT s.entry FROM statement s CROSS JOIN entry e ON e.id = s.entry WHERE s.kind = ?3 AND instr(e.body, ?4))`,
+	entries, err := entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN (?, ?) UNION ALL `+statementsNaming+`)`,
 		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind(), booking)
 	if err != nil {
 		return payment.Stay{}, err

@@ -74,7 +74,7 @@ type Index interface {
 	Ties(guests []marketplace.ID) ([]Tie, error)
 	// TiedGuests returns the guests who may be tied to the filter's rooms, or to its hosts in any role.
 	TiedGuests(safetyrows.RoomFilter) ([]marketplace.ID, error)
-	// Changes returns the entries of a guest's record, bookings and pairings.
+	// Changes returns the entries of a guest's record, bookings and pairings, and of who pays for them.
 	Changes(guest marketplace.ID) ([]Change, error)
 	// Encode returns a fact as it would be stored.
 	Encode(marketplace.Fact) ([]byte, error)

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -83,6 +84,7 @@ var (
 	_ held.MemberSource = (*sqlite.Store)(nil) // for the page This computer
 	_ records.Store     = (*sqlite.Store)(nil)
 	_ held.MemberSource = peopleData{}
+	_ hostpage.Source   = peoplePage{}
 	_ importer.Inviter  = peopleData{}
 	_ optional.AlwaysOn = peoplePage{}
 	_ optional.Listener = peopleData{}

@@ -276,7 +276,7 @@ func (u *randomUser) oneOfEach(byState map[string][]marketplace.ID) (ids []marke
 // unpictured are the routes that scripts/screens.txt lacks.
 var unpictured = []string{
 	"compare", "arrival", "my-rooms/{room}", "my-rooms?view=tax", "list-room/{room}", "welcome/{pairing}",
-	"people?person={person}", "who-pays?show=default", "import?what=arrivals&file=arrivals.csv",
+	"people?person={person}", "people/{person}", "who-pays?show=default", "import?what=arrivals&file=arrivals.csv",
 	"room/{room}?arrive=2027-02-01&leave=2027-03-01", "import?what=rooms&file=rooms.csv", "people?view=invitations",
 	"people?view=organisations", "people?add=host", "arrivals?show=gaps&days=366&people={arrival}", "bookings?view=list",
 	"call-sheet?who=volunteers", "call-sheet?who=hosts", "match?arrival={arrival}&kind=pickup", "match?kind=buddy",

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/travel"
@@ -19,7 +20,7 @@ type arrivalsCmd struct {
 	To         marketplace.Date `placeholder:"DATE" help:"Only show people who land before this date."`
 	WithoutBed bool             `help:"Only show people who do not have a bed."`
 	Closed     bool             `help:"Include closed arrivals."`
-	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words."`
+	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words, or who have this phone number or email address."`
 	paging
 	listFlag
 }
@@ -174,7 +175,8 @@ type arrivalDetailOut struct {
 	Wish      string       `json:"volunteer_wish,omitempty"`
 	ToTravel  []string     `json:"needed_to_travel,omitempty"`
 
-	WomensRoom string `json:"womens_room,omitempty"`
+	WomensRoom string       `json:"womens_room,omitempty"`
+	History    []historyOut `json:"history"`
 }
 
 // Run shows it.
@@ -218,12 +220,16 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
+	changes, err := history.OfGuest(e.ctx, s, ref, id)
+	if err != nil {
+		return err
+	}
 	lands := marketplace.LandingInFull(d.At)
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
 		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, TaxiFare: d.Personal.TaxiFare, Wish: d.Personal.VolunteerWish(),
-		WomensRoom: d.Personal.WomensRoom,
+		WomensRoom: d.Personal.WomensRoom, History: historyOf(changes),
 	}
 	check, err := travel.Read(e.ctx, s, id, e.time())
 	if err != nil {
@@ -269,6 +275,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 			p.f("\n")
 			showPairings(p, d.Pairings)
 		}
+		showHistory(p, changes)
 	})
 }
 

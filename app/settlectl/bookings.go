@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/history"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -140,6 +141,7 @@ type bookingDetailOut struct {
 	Waiting    string            `json:"waiting,omitempty"` // for whom, in a sentence
 	Awaited    string            `json:"waiting_for_details,omitempty"`
 	Steps      []stepOut         `json:"steps"`
+	History    []historyOut      `json:"history"`
 	Messages   []letterOut       `json:"messages"`
 	planOut
 }
@@ -177,11 +179,16 @@ func (c *bookingCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		changes, err := history.OfBooking(e.ctx, s, id)
+		if err != nil {
+			return err
+		}
 		out := bookingDetailOut{
 			bookingOut: bookingRow(&d.BookingRow), Total: d.Total, Names: list(d.GuestNames()), GuestsLeft: d.GuestsLeft(),
 			Lead: d.LeadName, Note: d.Note, Address: d.Address, Phone: d.Phone,
 			DoorNotes: d.DoorNotes, Occupier: d.Occupier.String(), RTRFrom: d.RTRFrom.String(), RTRNeeded: d.RTRNeeded, Actions: []string{},
 			Keeper: d.KeeperName, KeptHere: d.KeptHere, Waiting: d.Turn.Sentence(marketplace.InstantOf(e.time())), Steps: []stepOut{}, Messages: []letterOut{},
+			History: historyOf(changes),
 		}
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
 		slept := known(out.Slept > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
@@ -200,7 +207,8 @@ func (c *bookingCmd) Run(e *env) error {
 			showBooking(p, ref, d, out.Waiting, slept)
 			showWays(p, []marketplace.Way{d.Turn.Cover})
 			showPlan(p, &plan)
-			showHistory(p, d, letters)
+			showHistory(p, changes)
+			showLetters(p, letters)
 			out.Law.show(p)
 		})
 		if err == nil && len(letters) > 0 {
@@ -230,13 +238,7 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 		"Arrived", d.ArrivedOn.Short(), "Left", d.LeftOn.Short(), "Address", d.Address, "Phone", d.Phone, "How to get in", d.DoorNotes, "Note", d.Note)
 }
 
-func showHistory(p *paper, d *marketplace.BookingDetail, letters []marketplace.Letter) {
-	if len(d.Steps) > 0 {
-		p.f("\n")
-	}
-	for _, s := range d.Steps {
-		p.f("%s  %s %s\n", s.At, line(s.Who), line(marketplace.StepWords(s.What)))
-	}
+func showLetters(p *paper, letters []marketplace.Letter) {
 	for _, l := range letters {
 		p.f("%s  %s wrote: %s\n", l.At, line(l.From), line(l.Text))
 	}

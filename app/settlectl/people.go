@@ -15,6 +15,7 @@ type memberCmd struct {
 
 	Left       memberLeftCmd       `cmd:"" help:"Record that someone has left. This removes their computers, roles and invitations, and hands their work to a successor."`
 	Withdraw   memberWithdrawCmd   `cmd:"" help:"Withdraw an unused invitation, for example if it was sent to the wrong person."`
+	Show       memberShowCmd       `cmd:"" help:"Show a host’s or volunteer’s guests, rooms, rent, notes and history."`
 	Contact    memberContactCmd    `cmd:"" help:"Show or change a member’s email address and phone number, and whether they get emails."`
 	Rename     memberRenameCmd     `cmd:"" help:"Correct a member’s name, or your own."`
 	Merge      memberMergeCmd      `cmd:"" help:"Merge 2 records of the same host or volunteer."`

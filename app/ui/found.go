@@ -7,6 +7,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/hostpage"
+	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/written"
@@ -27,9 +29,9 @@ const (
 
 // searchResult is a search result that leads to a page.
 type searchResult struct {
-	title, hint, words string
-	icon               look.Icon
-	route              Route
+	title, hint string
+	icon        look.Icon
+	route       Route
 }
 
 // findAll returns the matching arrivals, members and rooms whose pages the user may open.
@@ -38,28 +40,19 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 		return nil, nil
 	}
 	var all []searchResult
-	var arrivals []marketplace.ArrivalRow
-	var err error
-	if visibility.Arrivals.OpenTo(roles) {
-		if arrivals, err = in.Arrivals(ctx, marketplace.ArrivalFilter{Text: text, Closed: true, Limit: maxResults}); err != nil {
-			return nil, err
-		}
+	arrivals, err := in.Arrivals(ctx, marketplace.ArrivalFilter{Text: text, Closed: true, Limit: maxResults})
+	if err != nil {
+		return nil, err
 	}
 	for _, a := range arrivals {
-		all = append(all, searchResult{a.Name, "Arrival", strings.Join([]string{a.Alias, a.Ref, a.Site, a.Airport, a.Group}, " "), look.IconArrivals, ToID(PageArrival, a.Arrival)})
+		all = append(all, searchResult{a.Name, "Arrival", look.IconArrivals, ToID(PageArrival, a.Arrival)})
 	}
-	var members []marketplace.MemberRow
 	if visibility.Access.OpenTo(roles) {
-		if members, err = in.Members(ctx); err != nil {
+		members, err := findMembers(ctx, in, text, roles)
+		if err != nil {
 			return nil, err
 		}
-	}
-	n := 0
-	for _, m := range members {
-		if n < maxResults && !m.AlwaysOn && written.Holds(written.Fold(m.Name), text) {
-			all = append(all, searchResult{m.Name, "Member", "", look.IconPeople, To(PagePeople).Set("text", m.Name)})
-			n++
-		}
+		all = append(all, members...)
 	}
 	if !visibility.Stays.OpenTo(roles) {
 		own, err := findOwn(ctx, in, text)
@@ -68,9 +61,30 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		title := strings.TrimPrefix(r.Ref+" · "+r.Title, " · ")
-		all = append(all, searchResult{title, "Room", strings.Join([]string{r.Outcode, r.Area, r.HostName}, " "), look.IconRooms, ToID(PageRoom, r.Room)})
+		all = append(all, searchResult{title, "Room", look.IconRooms, ToID(PageRoom, r.Room)})
 	}
 	return all, err
+}
+
+func findMembers(ctx context.Context, in Finder, text string, roles marketplace.Roles) (found []searchResult, err error) {
+	var reached map[marketplace.ID]bool
+	if source, ok := in.(lookup.Source); ok {
+		if reached, err = lookup.Members(ctx, source, text); err != nil {
+			return nil, err
+		}
+	}
+	members, err := in.Members(ctx)
+	for _, m := range members {
+		if len(found) == maxResults || m.AlwaysOn || !reached[m.Person.ID] && !written.Holds(written.Fold(m.Name), text) {
+			continue
+		}
+		route := To(PagePeople).Set("text", m.Name)
+		if hostpage.Has(&m, roles) {
+			route = ToID(PagePeople, m.Person.ID)
+		}
+		found = append(found, searchResult{m.Name, "Member", look.IconPeople, route})
+	}
+	return found, err
 }
 
 // GuestFinder is a Finder that also searches a host's guests and the people whom a volunteer helps.
@@ -83,7 +97,7 @@ type GuestFinder interface {
 func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, err error) {
 	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Mine: true, Text: text, Limit: maxResults})
 	for _, r := range rooms {
-		all = append(all, searchResult{r.Title, "Your room", r.Ref + " " + r.Outcode + " " + r.Area, look.IconRooms, ToID(PageMyRooms, r.Room)})
+		all = append(all, searchResult{r.Title, "Your room", look.IconRooms, ToID(PageMyRooms, r.Room)})
 	}
 	guests, ok := in.(GuestFinder)
 	if !ok || err != nil {
@@ -94,12 +108,12 @@ func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, e
 		return nil, err
 	}
 	for _, b := range bookings {
-		all = append(all, searchResult{b.Guest, "Booking from " + b.WholeStay().From.Long(), text, look.IconBookings, ToID(PageBooking, b.Booking)})
+		all = append(all, searchResult{b.Guest, "Booking from " + b.WholeStay().From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
 	}
 	pairings, err := guests.Pairings(ctx, marketplace.PairingFilter{Open: true})
 	for _, p := range pairings {
-		if written.Holds(written.Fold(p.Guest), text) {
-			all = append(all, searchResult{p.Guest, p.Kind.Label(), "", look.IconWelcome, ToID(PageWelcome, p.Pairing)})
+		if written.Holds(written.Fold(p.Guest), text) || lookup.Parse(text).Matches(p.Phone, p.Email) {
+			all = append(all, searchResult{p.Guest, p.Kind.Label(), look.IconWelcome, ToID(PageWelcome, p.Pairing)})
 		}
 	}
 	return all, err
@@ -118,8 +132,8 @@ func (s *Shell) find(text string) {
 			return // pages and actions are still offered
 		}
 		commands := make([]xwidget.Command, len(all))
-		for i, f := range all {
-			commands[i] = xwidget.Command{Title: f.title, Hint: f.hint, Words: f.words, Icon: f.icon, Run: s.goes(f.route)}
+		for i, f := range all { // they have matched already, perhaps by a detail that is not shown
+			commands[i] = xwidget.Command{Title: f.title, Hint: f.hint, Words: text, Icon: f.icon, Run: s.goes(f.route)}
 		}
 		palette.SetFound(append(commands, s.buttons(text)...))
 	})

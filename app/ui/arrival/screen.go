@@ -9,12 +9,14 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/historycard"
 	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/correction"
+	"settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/travel"
 )
@@ -35,6 +37,7 @@ type record struct {
 	stay    stayRecord
 	travel  travel.Check
 	notes   notecard.Notes
+	history []history.Line
 }
 
 type screen struct {
@@ -97,7 +100,7 @@ func (s *screen) Leave() string {
 }
 
 func (s *screen) load() {
-	id, now := s.route.ID, s.desk.Now()
+	id, now, ref := s.route.ID, s.desk.Now(), s.desk.Reference()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (r record, err error) {
 		if r.detail, err = s.data.ArrivalDetail(ctx, id); err == nil {
 			r.journey, err = s.data.Journey(ctx, id)
@@ -110,6 +113,9 @@ func (s *screen) load() {
 		}
 		if err == nil {
 			r.notes, err = notecard.Read(ctx, s.data, id)
+		}
+		if source, ok := s.data.(history.Source); ok && err == nil {
+			r.history, err = history.OfGuest(ctx, source, ref, id)
 		}
 		return r, err
 	},
@@ -160,7 +166,7 @@ func (s *screen) show() {
 	if len(d.Bookings) > 0 {
 		cards = append(cards, s.beds(d))
 	}
-	main := xwidget.VBox(look.PageGap, append(cards, s.volunteers(d))...)
+	main := xwidget.VBox(look.PageGap, append(cards, s.volunteers(d), historycard.New(s.desk, s.history))...)
 	s.body.Objects = append(parts, s.summary(d), s.strip(), xwidget.MainAside(480, 340, look.PageGap, main, xwidget.VBox(look.PageGap, append(s.asides(), s.known(d))...)))
 	s.put(s.page)
 	if target := s.targets[s.focus]; target != nil {

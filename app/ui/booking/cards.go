@@ -98,18 +98,6 @@ func (s *screen) addressCard() fyne.CanvasObject {
 	return xwidget.NewTitledCard("Address and contact details", parts)
 }
 
-// history builds the card of all steps with names and times, the latest first.
-func (s *screen) history() fyne.CanvasObject {
-	parts := xwidget.VBox(12)
-	for _, step := range slices.Backward(s.b.Steps) {
-		parts.Add(xwidget.VBox(2, paragraph(s.who(step.Who)+" "+marketplace.StepWords(step.What)), xwidget.NewText(xwidget.Caption, step.At.String())))
-	}
-	if len(s.b.Steps) == 0 {
-		parts.Add(xwidget.NewText(xwidget.Muted, "This booking has no history yet."))
-	}
-	return xwidget.NewTitledCard("History", parts)
-}
-
 // thread builds the card of the messages of both sides, with the box to write one.
 func (s *screen) thread() fyne.CanvasObject {
 	parts := xwidget.VBox(12)

@@ -8,11 +8,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/historycard"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
@@ -37,6 +39,7 @@ type pageData struct {
 	marketplace.BookingDetail
 	room    marketplace.RoomDetail
 	letters []marketplace.Letter
+	history []history.Line
 	notices []notice.Notice
 	pay     payment.Stay
 
@@ -179,6 +182,12 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if source, ok := s.data.(caution.Source); ok && slices.Contains(b.Actions, marketplace.ActAgree) {
 		b.beforeAgreeing = caution.Load(ctx, source, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
 	}
+	b.history = history.Steps(&b.BookingDetail)
+	if source, ok := s.data.(history.Source); ok {
+		if b.history, err = history.OfBooking(ctx, source, s.id); err != nil {
+			return b, err
+		}
+	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err
 	}
@@ -256,7 +265,7 @@ func (s *screen) show() {
 	if !s.news {
 		main.Add(s.thread())
 	}
-	main.Add(s.history())
+	main.Add(historycard.New(s.desk, s.b.history))
 	aside := xwidget.VBox(look.PageGap, s.room(), s.addressCard())
 	if check, ok := s.rightToRent(); ok {
 		aside.Add(check)

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
 )
 
@@ -113,11 +114,12 @@ func (s *screen) heading() string {
 
 // lastStep returns who did what last, and when.
 func (s *screen) lastStep() string {
-	if len(s.b.Steps) == 0 {
+	steps := history.Steps(&s.b.BookingDetail)
+	if len(steps) == 0 {
 		return ""
 	}
-	last := s.b.Steps[len(s.b.Steps)-1]
-	return s.who(last.Who) + " " + marketplace.StepWords(last.What) + " (saved on " + last.At.String() + ")."
+	last := steps[len(steps)-1]
+	return s.who(last.Who) + " " + last.What + " (saved on " + last.At.String() + ")."
 }
 
 // who names a step's actor: "You" for this user.

@@ -49,7 +49,7 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 	if managed && d.Owner.IsZero() {
 		button("Add host", s.nameHost)
 	} else if managed {
-		button("View host", func() { s.desk.Go(ui.To(ui.PagePeople).Set("person", d.Owner.String())) })
+		button("View host", func() { s.desk.Go(ui.ToID(ui.PagePeople, d.Owner)) })
 		button("Change host", s.nameHost)
 	}
 	if !d.HostPerson().IsZero() && d.State == marketplace.RoomLive {

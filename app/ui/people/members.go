@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
 )
 
@@ -34,7 +35,7 @@ func newMembers(s *screen) *members {
 		{Title: "Roles", Flex: 2, HideBelow: 520, Text: rolesOrLeft},
 		{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell},
 	}, xwidget.RowsOf(&m.rows))
-	m.grid.OnActivated = m.open
+	m.grid.OnActivated = m.activate
 	m.card = xwidget.NewPlainCard(m.grid)
 	return m
 }
@@ -53,8 +54,11 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 			return all.copies[r.Person.ID] == copies.Held{}
 		})
 	}
+	contact := lookup.Parse(text)
 	for _, r := range listed {
-		if matches(text, r.Name, m.s.all.orgs.Name(r.Person.Org), all.contacts[r.Person.ID].Email) && (held == 0 || r.Person.Roles.Has(held)) {
+		d := all.contacts[r.Person.ID]
+		found := contact.Matches(d.Phone, d.Email) || matches(text, r.Name, m.s.all.orgs.Name(r.Person.Org), d.Email)
+		if found && (held == 0 || r.Person.Roles.Has(held)) {
 			m.rows = append(m.rows, r)
 		}
 	}

@@ -6,8 +6,18 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/marketplace"
 )
+
+// activate opens the page of a host or volunteer, or anyone else's sheet.
+func (m *members) activate(i int) {
+	if _, ok := m.s.data.(hostpage.Source); ok && i >= 0 && i < len(m.rows) && hostpage.Has(&m.rows[i], m.s.desk.Me().Roles) {
+		m.s.desk.Go(ui.ToID(ui.PagePeople, m.rows[i].Person.ID))
+		return
+	}
+	m.open(i)
+}
 
 // open shows a person's roles, computers and actions in a sheet.
 func (m *members) open(i int) {

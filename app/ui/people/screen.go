@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -101,8 +102,16 @@ var (
 	_ ui.Searcher = (*screen)(nil)
 )
 
-// New makes the page for a route. Its route parameters are view, text, role, show and person.
+// New makes the page for a route. Its route parameters are view, text, role, show and person. With an ID, it is the page
+// of one host or volunteer.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	if source, ok := data.(hostpage.Source); ok && !r.ID.IsZero() {
+		return &hostScreen{desk: desk, data: data, source: source, person: r.ID}
+	}
+	return newScreen(desk, data, r)
+}
+
+func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
 	s := &screen{desk: desk, data: data, route: r, view: r.Get("view")}
 	s.source, _ = data.(SafetyData)
 	if !s.mayView(s.view) {
@@ -384,7 +393,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"People who have a computer get an invitation file. " +
 			"If someone does not have a computer, a lead phones them and records their replies."},
 		{Heading: "Hosts and volunteers who do not use Settle", Body: "Select “Import” to add everyone who filled in your " +
-			"sign-up form. Select a person’s name to change their contact details, list their room or add their offer of help."},
+			"sign-up form. Select a person’s name to see their guests, rooms, rent and notes. " +
+			"Then select “Details and checks” to change their details, roles or computers, or to list their room or help."},
 		{Heading: "Invitations", Body: "An invitation can only be used once. It works even when your computer is switched " +
 			"off. If 2 computers use the same invitation, neither can join until you select the correct one. " +
 			"Unused invitations expire, and you can withdraw one that was sent by mistake."},

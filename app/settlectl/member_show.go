@@ -1,0 +1,70 @@
+package main
+
+import (
+	"settle.example/settle/internal/hostpage"
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// memberShowCmd shows the page of a host or volunteer.
+type memberShowCmd struct {
+	Person string `arg:"" help:"The ID of the host or volunteer. You can enter just the first 6 characters."`
+}
+
+type memberPageOut struct {
+	Person  string            `json:"person"`
+	Name    string            `json:"name"`
+	Phone   string            `json:"phone,omitempty"`
+	Email   string            `json:"email,omitempty"`
+	Stopped bool              `json:"stopped,omitempty"`
+	Records []memberRecordOut `json:"records"`
+	NotSent marketplace.Pence `json:"not_sent_pence"`
+	Sent    marketplace.Pence `json:"sent_pence"`
+	Paid    marketplace.Pence `json:"paid_pence"`
+	History []historyOut      `json:"history"`
+}
+
+type memberRecordOut struct {
+	Kind   string `json:"kind"`
+	ID     string `json:"id"`
+	Title  string `json:"title"`
+	Detail string `json:"detail"`
+}
+
+// Run shows it.
+func (c *memberShowCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		id, err := e.person(s, c.Person)
+		if err != nil {
+			return err
+		}
+		m, err := hostpage.Read(e.ctx, s, id)
+		if err != nil {
+			return err
+		}
+		out := memberPageOut{
+			Person: m.Person.String(), Name: m.Name, Phone: m.Phone, Email: m.Email, Stopped: m.Stopped, Records: []memberRecordOut{},
+			NotSent: m.Rent.Total(rentpaid.NotSent), Sent: m.Rent.Total(rentpaid.Sent), Paid: m.Rent.Total(rentpaid.Paid), History: historyOf(m.History),
+		}
+		var rows [][]string
+		add := func(kind string, items []hostpage.Item) {
+			for _, item := range items {
+				out.Records = append(out.Records, memberRecordOut{kind, item.ID.String(), item.Title, item.Detail})
+				rows = append(rows, []string{kind, short(item.ID), item.Title, item.Detail})
+			}
+		}
+		add("booking", m.Guests)
+		add("room", m.Rooms)
+		return e.answer(out, func(p *paper) {
+			lines(p, "Name", m.Name, "Warning", known(m.Stopped, "Placements are stopped. Settle has not told this person."),
+				"Phone", m.Phone, "Email", m.Email, "Payee reference", known(m.Hosts, rentpaid.Reference(m.Person)), "Rent", m.Rent.Summary())
+			for _, month := range m.Rent.Lines() {
+				p.f("%s\n", month)
+			}
+			p.f("%s\n", known(m.Hosts, hostpage.RentCovers+"\n"))
+			table(p, "TYPE|ID|NAME|DETAILS", rows)
+			showHistory(p, m.History)
+		})
+	})
+}

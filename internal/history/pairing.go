@@ -1,0 +1,60 @@
+package history
+
+import "settle.example/settle/marketplace"
+
+const accepted, declined = "accepted", "declined"
+
+func (r *reader) addPairings(of marketplace.ID) {
+	entries, offers := map[marketplace.ID][]*marketplace.Entry{}, map[marketplace.ID]*marketplace.Offer{}
+	for _, row := range ask(r, r.index.ShownPairings, of) {
+		if offers[row.Offer] == nil {
+			entries[row.Offer], offers[row.Offer] = ask(r, r.index.ShownEntries, row.Offer), ask(r, r.view.Offer, row.Offer)
+		}
+		if r.err != nil {
+			return
+		}
+		if p, ok := offers[row.Offer].PairingByID(row.Pairing); ok {
+			r.addPairing(&row, p, entries[row.Offer])
+		}
+	}
+}
+
+func (r *reader) addPairing(row *marketplace.PairingRow, p *marketplace.Pairing, entries []*marketplace.Entry) {
+	volunteer, last := r.name(row.VolunteerID), ""
+	for _, e := range entries {
+		id, what := pairingStep(e, p)
+		if id != p.ID || what == last { // the computer that keeps the offer repeats what others decided
+			continue
+		}
+		last = what
+		if (what == accepted || what == declined) && r.author(e.Ref) != row.VolunteerID {
+			what = "recorded that " + volunteer + " " + what
+		}
+		r.add(e, what, row.Kind.Label()+": "+volunteer+" for "+row.Guest)
+	}
+}
+
+func pairingStep(e *marketplace.Entry, p *marketplace.Pairing) (pairing marketplace.ID, what string) {
+	switch f := e.Fact.(type) {
+	case *marketplace.PairingAskedFor:
+		return marketplace.SubjectOf(e.Ref), "asked for help"
+	case *marketplace.PairingNoted:
+		if e.Clock.Instant() == p.ConsentAt {
+			return f.Pairing, accepted
+		}
+	case *marketplace.PairingAnswered:
+		if f.Accept {
+			return f.Pairing, accepted
+		}
+		return f.Pairing, declined
+	case *marketplace.PairingRetimed:
+		return f.Pairing, "changed the time to " + marketplace.LandingInFull(f.At)
+	case *marketplace.PairingTakenBack:
+		return f.Pairing, "cancelled the match"
+	case *marketplace.PairingFinished:
+		return f.Pairing, "marked the match as “" + f.To.Label() + "”"
+	case *marketplace.PairingReopened:
+		return f.Pairing, "reopened the match"
+	}
+	return pairing, ""
+}

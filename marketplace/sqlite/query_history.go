@@ -1,0 +1,92 @@
+package sqlite
+
+import (
+	"slices"
+
+	recordhistory "settle.example/settle/internal/history"
+	"settle.example/settle/marketplace"
+)
+
+var _ recordhistory.Index = helpIndex{}
+
+// roomsOfHost selects the rooms of a list of records, which it takes twice.
+const roomsOfHost = `(SELECT room FROM room WHERE host IN (SELECT unhex(value) FROM json_each(?))
+	OR host IS NULL AND owner IN (SELECT unhex(value) FROM json_each(?)))`
+
+func (x helpIndex) ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail, error) {
+	records, err := x.a.withDuplicates(x.ctx, of)
+	if err != nil {
+		return nil, err
+	}
+	var w where
+	w.and(`b.booking IN (SELECT booking FROM booking WHERE id = ? UNION ALL SELECT booking FROM booking_person WHERE arrival = ?
+		UNION ALL SELECT booking FROM booking WHERE room IN `+roomsOfHost+`)`, of, of, records, records)
+	x.a.noDraftsOfOthers(&w)
+	x.a.onlyOwnBeds(&w)
+	rows, err := x.a.bookingsWhere(x.ctx, w)
+	if err != nil {
+		return nil, err
+	}
+	if x.a.folds == nil { // a host's bookings share a few rooms
+		x.a.folds = map[aggregateOfKind]folded{}
+	}
+	var all []marketplace.BookingDetail
+	for _, row := range slices.Backward(rows) {
+		_, b, err := x.a.booking(x.ctx, row.Booking)
+		if err != nil {
+			return nil, err
+		}
+		d := marketplace.BookingDetail{BookingRow: row, Fold: *b}
+		if d.RecordedBy, err = x.a.person(x.ctx, b.RecordedBy); err != nil {
+			return nil, err
+		}
+		if err := x.a.fillSteps(x.ctx, &d); err != nil {
+			return nil, err
+		}
+		all = append(all, d)
+	}
+	return all, nil
+}
+
+func (x helpIndex) ShownPairings(of marketplace.ID) (all []marketplace.PairingRow, _ error) {
+	if x.a.sys.Persons[of] == nil {
+		return x.a.pairings(x.ctx, marketplace.PairingFilter{Arrival: of})
+	}
+	offers, err := x.OffersBy(of)
+	for _, offer := range offers {
+		rows, err := x.a.pairings(x.ctx, marketplace.PairingFilter{Offer: offer})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, rows...)
+	}
+	return all, err
+}
+
+func (x helpIndex) ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error) {
+	records, err := x.a.withDuplicates(x.ctx, host)
+	if err != nil {
+		return nil, err
+	}
+	var w where
+	w.and("r.room IN "+roomsOfHost, records, records)
+	x.a.onlyShownRooms(&w)
+	return x.a.rooms(x.ctx, w, -1, 0)
+}
+
+func (x helpIndex) ShownEntries(record marketplace.ID) ([]*marketplace.Entry, error) {
+	if err := x.a.requireArrival(x.ctx, record); err != nil {
+		return nil, err
+	}
+	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", record)
+	return foldable(x.a.mask.earlier(entries)), err
+}
+
+func (x helpIndex) ShownTerms(org string) ([]*marketplace.Entry, error) {
+	facts, err := x.a.paymentFacts(x.ctx, org)
+	return slices.DeleteFunc(facts.Entries, func(e *marketplace.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
+}
+
+func (x helpIndex) MemberName(person marketplace.ID) (string, error) {
+	return x.a.person(x.ctx, person)
+}

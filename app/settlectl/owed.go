@@ -19,8 +19,15 @@ import (
 type owedCmd struct {
 	Month string       `placeholder:"YYYY-MM" help:"The month to show. Default: last month."`
 	Org   organisation `placeholder:"TRUST" help:"The trust to show. Default: your organisation."`
-	Out   string       `placeholder:"FILE" type:"path" help:"Also export the list to a file. The name must end in .xlsx, .csv, .pdf or .html. Settle records the export, and shows later changes as adjustments in the next one."`
+	Out   string       `placeholder:"FILE" type:"path" xor:"action" help:"Also export the list to a file. The name must end in .xlsx, .csv, .pdf or .html. Settle records the export, and shows later changes as adjustments in the next one."`
 	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
+
+	Copy        bool             `help:"With --out, save a copy of the list that was exported. This does not change any list."`
+	Months      bool             `xor:"action" help:"Show whether each month has been sent, changed or paid."`
+	Paid        marketplace.Date `xor:"action" placeholder:"DATE" year:"past" help:"Record when finance paid the month’s exported list. Hosts can see this date."`
+	PaidOutside bool             `xor:"action" help:"Record that the month was paid without a list from Settle."`
+	AndEarlier  bool             `help:"With --paid-outside, include all earlier months that have not been exported."`
+	Unpaid      bool             `xor:"action" help:"Undo --paid or --paid-outside for the month."`
 }
 
 type amountsOut struct {
@@ -41,11 +48,18 @@ type owedStayOut struct {
 type owedHostOut struct {
 	Host string `json:"host"`
 	amountsOut
-	Stays []owedStayOut `json:"stays"`
+	Stays     []owedStayOut `json:"stays"`
+	Reference string        `json:"payee_reference"`
 }
 
 // Run prints it, and saves it if asked.
 func (c *owedCmd) Run(e *env) error {
+	if c.Copy && c.Out == "" {
+		return usageError{errors.New("--copy needs --out FILE")}
+	}
+	if c.AndEarlier && !c.PaidOutside {
+		return usageError{errors.New("--and-earlier needs --paid-outside")}
+	}
 	today := marketplace.DateOf(e.time())
 	day := today - marketplace.Date(today.Time().Day())
 	if c.Month != "" {
@@ -59,17 +73,28 @@ func (c *owedCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if command := c.payment(m); command != nil {
+			if _, err := e.do(s, command); err != nil {
+				return err
+			}
+			if m, err = payment.ReadMonth(e.ctx, s, m.Org, day, today); err != nil {
+				return err
+			}
+			return printMonths(e, m)
+		}
+		if c.Months {
+			return printMonths(e, m)
+		}
 		unbooked, err := safety.ReadAll(e.ctx, s, safety.UnbookedWarning(m.Org, m.Days))
 		if err != nil {
 			return err
 		}
 		e.warn(unbooked)
+		if c.Copy {
+			return c.saveCopy(e, s, me, m)
+		}
 		if c.Out != "" {
-			write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
-			if write == nil {
-				return usageError{errors.New("the file name for --out must end in .xlsx, .csv, .pdf or .html")}
-			}
-			if err := exportOwed(e, s, m, c.Out, write); err != nil {
+			if err := c.export(e, s, me, m); err != nil {
 				return err
 			}
 		}
@@ -80,16 +105,33 @@ func (c *owedCmd) Run(e *env) error {
 	})
 }
 
-// exportOwed keeps the file only if both the access log and the list were recorded.
-func exportOwed(e *env, s *sqlite.Store, m *payment.Month, path string, write func(io.Writer) error) error {
+func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) error {
+	recorded, err := m.Copy()
+	if err != nil {
+		return err
+	}
+	if err := c.export(e, s, me, recorded); err != nil {
+		return err
+	}
+	return e.answer(map[string]marketplace.Pence{"list_total_pence": recorded.List.Total()}, func(p *paper) {
+		p.f("Saved a copy of the list for %s, which comes to %s.\n", m.Name(), recorded.List.Total())
+	})
+}
+
+// export keeps the file only if both the access log and the list were recorded.
+func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) error {
+	write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
+	if write == nil {
+		return usageError{errors.New("the file name for --out must end in .xlsx, .csv, .pdf or .html")}
+	}
 	if err := m.List.Refusal(); err != nil {
 		return err
 	}
-	if err := e.checkPrivate(path); err != nil {
+	if err := e.checkPrivate(c.Out); err != nil {
 		return err
 	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
-	return e.writeFile(path, func(w io.Writer) error {
+	return e.writeFile(c.Out, func(w io.Writer) error {
 		if err := logged(w); err != nil {
 			return err
 		}
@@ -126,13 +168,19 @@ func printAdjustments(p *paper, m *payment.Month) {
 }
 
 func printOwed(e *env, m *payment.Month) error {
+	var checks []string
+	for _, c := range m.Checks() {
+		checks = append(checks, c.Text)
+	}
+	e.warn(checks...)
+	e.warn(m.OtherMonths())
 	var hosts []owedHostOut
 	var rows [][]string
 	row := func(name string, a payment.Amounts) {
 		rows = append(rows, []string{name, strconv.Itoa(a.Nights), a.Owed.String(), a.FromGuest.String(), a.Booked.String()})
 	}
 	for _, h := range m.Hosts {
-		hosts = append(hosts, owedHostOut{h.Name, amountsOut(h.Amounts), owedStays(h.Lines)})
+		hosts = append(hosts, owedHostOut{h.Name, amountsOut(h.Amounts), owedStays(h.Lines), h.Reference()})
 		row(h.Name, h.Amounts)
 	}
 	row("Total", m.Amounts)
@@ -146,10 +194,11 @@ func printOwed(e *env, m *payment.Month) error {
 
 		Adjustments []adjustmentOut   `json:"adjustments"`
 		ListTotal   marketplace.Pence `json:"list_total_pence"`
+		Checks      []string          `json:"check_before_paying,omitempty"`
 		Incomplete  bool              `json:"may_be_incomplete,omitempty"`
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
-		adjustmentsOf(m), m.List.Total(), m.List.Refusal() != nil,
+		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil,
 	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"
@@ -168,21 +169,26 @@ func (c *bookPaysCmd) Run(e *env) error {
 				return err
 			}
 		}
-		return printWhoPays(e, stay)
+		rent, err := rentpaid.OfStay(e.ctx, s, &b.BookingRow)
+		if err != nil {
+			return err
+		}
+		return printWhoPays(e, stay, rent)
 	})
 }
 
-func printWhoPays(e *env, stay payment.Stay) error {
+func printWhoPays(e *env, stay payment.Stay, rent rentpaid.Amounts) error {
 	trust, guest := stay.Parts()
 	return e.answer(struct {
 		Booking string `json:"booking"`
 		termsOut
-		Default bool              `json:"follows_default"`
-		Trust   marketplace.Pence `json:"trust_pence"`
-		Guest   marketplace.Pence `json:"guest_pence"`
-		Deposit marketplace.Pence `json:"deposit_pence"`
-	}{stay.Booking.String(), termsOf(stay.Terms), !stay.Own, trust.Rent, guest.Rent, stay.Deposit}, func(p *paper) {
-		for _, text := range stay.Summary() {
+		Default  bool              `json:"follows_default"`
+		Trust    marketplace.Pence `json:"trust_pence"`
+		Guest    marketplace.Pence `json:"guest_pence"`
+		Deposit  marketplace.Pence `json:"deposit_pence"`
+		Payments []string          `json:"payments,omitempty"`
+	}{stay.Booking.String(), termsOf(stay.Terms), !stay.Own, trust.Rent, guest.Rent, stay.Deposit, rent.Lines()}, func(p *paper) {
+		for _, text := range append(stay.Summary(), rent.Lines()...) {
 			p.f("%s\n", line(text))
 		}
 	})

@@ -262,6 +262,8 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 			for _, l := range answerLines(x.Kind, short(x.About)) {
 				p.f("    %s\n", l)
 			}
+		} else if today.KindOf(x.Kind).Topic == today.TopicPayments {
+			p.f("    View rent owed: %s\n", words("owed --months"))
 		} else if today.KindOf(x.Kind).Topic == today.TopicRents {
 			p.f("    Preview the new cap: %s\n", words("cap set --newer --dry-run"))
 			p.f("    Dismiss: %s\n", words("today --skip", string(x.Kind)))

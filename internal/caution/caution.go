@@ -40,6 +40,8 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
 	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ListRoom, marketplace.ChangeRoom:
 		return (*checker).olderVersions
+	case marketplace.ErasePerson:
+		return func(c *checker, _ []marketplace.Draft) error { return c.erasing(command) }
 	case rents.CapHomesOnly:
 		return (*checker).cappingHomesOnly
 	case *rents.Proposal:

@@ -55,6 +55,27 @@ type Source interface {
 	HostRent(ctx context.Context, host marketplace.ID) (Amounts, error)
 }
 
+// StaySource is a [Source] that knows whose room a stay is in.
+type StaySource interface {
+	Source
+	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+}
+
+// OfStay returns the rent of one booking, for its host or a lead.
+func OfStay(ctx context.Context, from StaySource, b *marketplace.BookingRow) (Amounts, error) {
+	if b.ArrivedOn.IsZero() && b.State.Open() {
+		return nil, nil
+	}
+	room, err := from.RoomDetail(ctx, b.Room)
+	if marketplace.CodeOf(err) == marketplace.NotAllowed { // a pastoral contact cannot see a paused room
+		return nil, nil
+	} else if err != nil {
+		return nil, err
+	}
+	all, err := from.HostRent(ctx, room.HostPerson())
+	return all.Of(b.Booking), err
+}
+
 // Of returns the amounts of one stay.
 func (all Amounts) Of(booking marketplace.ID) Amounts {
 	return slices.DeleteFunc(slices.Clone(all), func(a Amount) bool { return a.Booking != booking })
@@ -114,3 +135,9 @@ func (all Amounts) Summary() string {
 
 // Reference returns what identifies a host in the lists for finance. The letter stops a spreadsheet reading it as a number.
 func Reference(host marketplace.ID) string { return "H-" + host.String()[:10] }
+
+// Check is a reason to look at a stay before paying its rent.
+type Check struct {
+	Booking     marketplace.ID
+	Label, Text string
+}

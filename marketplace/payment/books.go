@@ -128,7 +128,7 @@ type trustMonth struct {
 const everyMonth marketplace.Date = -1
 
 // unexported returns the rows that would make the lists agree with the stays. It looks at the months that have been
-// exported and at the one that is being exported, which may be zero or everyMonth.
+// exported and at the one that is being exported, which may be everyMonth.
 func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows []marketplace.RentRow) {
 	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
 	for _, list := range lists {

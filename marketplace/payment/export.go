@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -20,6 +21,19 @@ func (m *Month) Unchecked() (all []Line) {
 		all = append(all, slices.DeleteFunc(slices.Clone(h.Lines), func(l Line) bool { return !l.ArrivalUnchecked })...)
 	}
 	return all
+}
+
+const (
+	residenceWarning = "A university or trust room is shown under the organisation that listed it. Check who should receive that rent."
+	practiceNote     = "This list is from a practice system. Do not pay it."
+)
+
+func disputeWarning(h Host) string {
+	return "The records of a stay with " + h.Name + " disagree. Before you pay, the guest’s lead needs to check the dates on their Home page."
+}
+
+func (m *Month) copyNote() string {
+	return "This is a copy of the list from " + m.List.Before.Long() + ". Do not pay it again."
 }
 
 // Warnings says why the total may be wrong.
@@ -39,12 +53,11 @@ func (m *Month) Warnings() (all []string) {
 			"guest arrived.")
 	}
 	if m.residence {
-		all = append(all, "A university or trust room is shown under the organisation that listed it. Check who should receive that rent.")
+		all = append(all, residenceWarning)
 	}
 	for _, h := range m.Hosts {
 		if slices.ContainsFunc(h.Lines, func(l Line) bool { return l.Disputed }) {
-			all = append(all, "The records of a stay with "+h.Name+" disagree. Before you pay, the guest’s lead needs to "+
-				"check the dates on their Home page.")
+			all = append(all, disputeWarning(h))
 		}
 	}
 	return all
@@ -77,8 +90,13 @@ func (m *Month) ListNotes() (all []string) {
 	if m.List.incomplete { // its amounts must not be paid
 		return nil
 	}
+	if m.isCopy {
+		return []string{m.copyNote()}
+	}
 	switch l := m.List; {
 	case l.Before.IsZero():
+	case l.New == 0 && m.Progress().State == rentpaid.Paid:
+		all = append(all, m.Progress().Status()+". Do not pay this list again.")
 	case l.New == 0:
 		all = append(all, "This month was exported on "+l.Before.Long()+". The exported list still has the same rows, so they "+
 			"must only be paid once.")
@@ -116,18 +134,38 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 	r := report.Report{
 		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), System: system, Made: made,
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
-		Notes: append(append(m.Warnings(), m.ListNotes()...),
+		Notes: []string{
 			"“Owed” is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
-			"“Booked” is the rent for future nights, and for stays where the guest’s arrival has not been recorded. "+
+			"“Booked” is the rent for future nights, and for stays where the guest’s arrival has not been recorded. " +
 				"It is not included in “Owed”.",
-			"To check a row, multiply its nights by the weekly rent, divide by 7 and round to the nearest penny. "+
+			"To check a row, multiply its nights by the weekly rent, divide by 7 and round to the nearest penny. " +
 				"Then add any rounding, which makes the rows of a stay add up to its total rent.",
-			"Settle does not make payments or track what you have already paid. "+
-				"This file includes people’s names, so only share it with your finance team."),
+			"Settle does not make payments. This file includes people’s names, so only share it with your finance team.",
+		},
+	}
+	if name := m.preparedBy().Name; name != "" {
+		r.Subtitle += ". Prepared by " + name
+	}
+	if m.audit.practice {
+		r.Title, r.System = "[Practice] "+r.Title, system+" (practice system)"
+	}
+	if m.isCopy {
+		r.Title += " (copy)"
 	}
 	write := map[string]func(io.Writer, report.Report) error{"xlsx": report.WriteXLSX, "pdf": report.WritePDF, "html": report.WriteHTML}[format]
 	if format == "pdf" {
 		fitToPage(r.Sections[1].Table)
+	}
+	if format == "html" {
+		keepOnlyReference(r.Sections[1].Table)
+	}
+	if format == "pdf" || format == "html" {
+		keepOnlyReference(r.Sections[0].Table)
+		if first := m.beforePaying(); len(first) > 0 {
+			r.Sections = slices.Insert(r.Sections, 0, report.Section{Heading: "Check before paying", Paragraphs: first})
+		}
+	} else { // a workbook's sheets keep their order
+		r.Notes = append(m.beforePaying(), r.Notes...)
 	}
 	if format == "csv" {
 		if byStay {
@@ -140,6 +178,18 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		return nil
 	}
 	return func(w io.Writer) error { return write(w, r) }
+}
+
+// beforePaying returns what finance should read first.
+func (m *Month) beforePaying() (all []string) {
+	if m.audit.practice {
+		all = append(all, practiceNote)
+	}
+	all = append(all, m.ListNotes()...)
+	for _, c := range m.Checks() {
+		all = append(all, c.Text)
+	}
+	return append(all, m.Warnings()...)
 }
 
 // ForAgreement returns what an agreement says about paying.

@@ -17,6 +17,7 @@ type List struct {
 
 	record marketplace.RentExported // zero if saving the list changes nothing
 	known  int                      // how many statements it was worked out from
+	sent   []*exported              // the recorded lists that finance has had, and that still count
 
 	incomplete bool // it may lack the rows of a hidden booking
 }
@@ -34,9 +35,12 @@ func (b *Books) List(day marketplace.Date) List {
 		if old.Month != month.From {
 			continue
 		}
-		same = record.Replaces == nil && old.Through == record.Through && old.Org == record.Org
+		same = record.Replaces == nil && old.Through == record.Through && old.Org == record.Org && !old.withdrawn()
 		if record.Replaces = append(record.Replaces, old.ref); old.counts {
-			l.Rows, l.Before = append(l.Rows, old.Rows...), old.on
+			l.Rows = append(l.Rows, old.Rows...)
+		}
+		if old.counts && !old.withdrawn() {
+			l.sent, l.Before = append(l.sent, old), old.on
 		}
 	}
 	l.incomplete = b.hidesNightsBefore(month.To)
@@ -71,6 +75,18 @@ func (l List) Refusal() error {
 // Total returns what the list asks finance to pay, adjustments included.
 func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
 
+// history returns the rows, each with any list that has already had it.
+func (l List) history() []sentRow {
+	recorded, rows := sentRows(l.sent), make([]sentRow, len(l.Rows))
+	for i, r := range l.Rows {
+		rows[i].RentRow = r
+		if len(recorded) > 0 && recorded[0].RentRow == r {
+			rows[i], recorded = recorded[0], recorded[1:]
+		}
+	}
+	return rows
+}
+
 // Decide implements [marketplace.Command]. If it fails, the file must not be kept.
 func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	if err := l.Refusal(); err != nil || l.record.Org == "" {
@@ -101,11 +117,12 @@ type Change struct {
 
 // Changes returns the exported months that have changed since, or that 2 computers exported differently. Nights that
 // were still to come at an export are no change. A reader with hidden nights gets none, because the totals would reveal them.
-func (b *Books) Changes() (all []Change) {
-	if b.hidesNightsBefore(marketplace.MaxDate) {
-		return nil
-	}
-	lists := b.unreplaced()
+func (b *Books) Changes() []Change {
+	_, changes := b.Review()
+	return changes
+}
+
+func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Change) {
 	for _, lost := range lists {
 		i := slices.IndexFunc(lists, func(l *exported) bool { return l.counts && l.Month == lost.Month && l.Org == lost.Org })
 		if i < 0 || total(lost.Rows).Owed == total(lists[i].Rows).Owed {
@@ -117,7 +134,7 @@ func (b *Books) Changes() (all []Change) {
 				"finance team to check it against what they have paid.", total(lists[i].Rows).Owed, total(lost.Rows).Owed),
 		})
 	}
-	rows := slices.DeleteFunc(b.unexported(lists, 0), func(r marketplace.RentRow) bool { return !r.Adjusts })
+	rows := slices.DeleteFunc(slices.Clone(unexported), func(r marketplace.RentRow) bool { return !r.Adjusts })
 	for len(rows) > 0 {
 		month, stays, n := monthOf(rows[0].From), map[marketplace.ID]bool{}, 0
 		for ; n < len(rows) && rows[n].From < month.To; n++ {

@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -60,11 +61,15 @@ type Month struct {
 	Org, Trust string
 	Days       marketplace.Range
 	Hosts      []Host
-	Unrecorded []Line // stays for which nobody has said who pays
-	List       List   // what an export holds, which includes adjustments for earlier months
+	Unrecorded []Line          // stays for which nobody has said who pays
+	List       List            // what an export holds, which includes adjustments for earlier months
+	Months     rentpaid.Months // all the trust's, as in [Books.Review]
 
+	books     *Books
+	audit     audit
+	isCopy    bool
 	imported  int  // finished stays from a list, which are never owed
-	residence bool // see notePayee
+	residence bool // see mayNotBeLandlord
 	booked    []marketplace.RentRow
 	names     map[marketplace.ID]names // by booking
 }
@@ -74,12 +79,14 @@ type names struct {
 	host        Host // without amounts or lines
 	guest, room string
 	sharers     sharers
+	booking     *marketplace.Booking // this and listing are nil until the booking reaches this computer
+	listing     *marketplace.Room
 }
 
 func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
 	name := roomName(cmp.Or(room.Title, b.RoomTitle), room.Reference)
 	all := sharersOf(stay, b)
-	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all}
+	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all, &b.Fold, &room.Room}
 }
 
 // ReadMonth works out what an organisation owes for the month of a day. Only its leads and coordinators may ask.
@@ -127,7 +134,8 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 	if books == nil {
 		return nil
 	}
-	m.List = books.List(m.Days.From)
+	m.books, m.List = books, books.List(m.Days.From)
+	m.Months, _ = books.Review()
 	for _, r := range m.List.Rows {
 		if _, known := m.names[r.Booking]; known {
 			continue
@@ -148,6 +156,9 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 			return err
 		}
 		m.names[r.Booking] = namesOf(stay, &b, &room)
+	}
+	if source, ok := from.(viewSource); ok {
+		return source.WithView(ctx, m.readAudit)
 	}
 	return nil
 }
@@ -235,7 +246,7 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 	line.Disputed = b.Fold.Dispute() != nil
 	if line.Amounts != (Amounts{}) {
 		m.addLine(who.host, line)
-		m.notePayee(room)
+		m.residence = m.residence || m.mayNotBeLandlord(&room.Room)
 	}
 }
 
@@ -262,10 +273,10 @@ func (m *Month) addLine(host Host, line Line) {
 	m.Amounts.add(line.Amounts)
 }
 
-// notePayee records a payee who may not be the landlord, because a residence is paid to the organisation that listed it.
-func (m *Month) notePayee(room *marketplace.RoomDetail) {
+// mayNotBeLandlord reports whether the payee is in doubt, because a residence is paid to the organisation that listed it.
+func (m *Month) mayNotBeLandlord(room *marketplace.Room) bool {
 	ownRoom := room.Facts.Supply == marketplace.SupplyTrust && room.Facts.HostOrg == m.Org
-	m.residence = m.residence || ownRoom || room.Facts.Supply == marketplace.SupplyUniversity
+	return ownRoom || room.Facts.Supply == marketplace.SupplyUniversity
 }
 
 func hostOf(room *marketplace.RoomDetail, name string) Host {

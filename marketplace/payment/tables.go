@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -10,15 +11,16 @@ import (
 
 // tableRow is a row of the list, or nights that are booked and not owed yet.
 type tableRow struct {
-	marketplace.RentRow
+	sentRow
 	names
 	booked bool
 	parts  string // of each sharer
 }
 
-func (m *Month) tableRow(r marketplace.RentRow, booked bool) tableRow {
+func (m *Month) tableRow(r sentRow, booked bool) tableRow {
 	who := m.names[r.Booking]
-	guests, parts := who.sharers.divide(r)
+	who.host = m.payee(r)
+	guests, parts := who.sharers.divide(r.RentRow)
 	who.guest = cmp.Or(guests, who.guest)
 	return tableRow{r, who, booked, parts}
 }
@@ -42,11 +44,11 @@ func (r tableRow) label() string {
 
 // tableRows returns the rows by host, with each host's adjustments last.
 func (m *Month) tableRows() (rows []tableRow) {
-	for _, r := range m.List.Rows {
+	for _, r := range m.List.history() {
 		rows = append(rows, m.tableRow(r, false))
 	}
 	for _, r := range m.booked {
-		rows = append(rows, m.tableRow(r, true))
+		rows = append(rows, m.tableRow(sentRow{RentRow: r}, true))
 	}
 	adjusted := func(r tableRow) marketplace.Date {
 		if r.Adjusts {
@@ -64,8 +66,10 @@ func (m *Month) tableRows() (rows []tableRow) {
 // hostTable joins a host's rows of one type that were first exported together.
 func (m *Month) hostTable() *report.Table {
 	t := m.newTable([]string{"Host", "Host’s organisation", "Rooms"}, report.Column{Title: "Calculation"})
+	addColumns(t, financeColumns...)
 	for rows := m.tableRows(); len(rows) > 0; {
 		first := rows[0]
+		var joined []tableRow
 		host, owed, booked := first.host, "", ""
 		for ; len(rows) > 0 && rows[0].host.key == host.key; rows = rows[1:] {
 			r := rows[0]
@@ -76,14 +80,16 @@ func (m *Month) hostTable() *report.Table {
 			} else {
 				break
 			}
+			joined = append(joined, r)
 			host.add(r.amounts())
 			host.Lines = append(host.Lines, Line{Room: r.room})
 		}
 		if owed != "" && booked != "" {
 			owed += ". Booked: "
 		}
-		t.Rows = append(t.Rows, append(host.cells(report.Text(host.Name), report.Text(host.Org), report.Text(host.Rooms())),
-			report.Text(owed+booked), report.Text(first.label()), dateCell(first.Exported)))
+		cells := host.cells(report.Text(host.Name), report.Text(host.Org), report.Text(host.Rooms()))
+		cells = append(cells, report.Text(owed+booked), report.Text(first.label()), dateCell(first.Exported))
+		t.Rows = append(t.Rows, append(cells, m.financeCells(joined...)...))
 	}
 	return t
 }
@@ -91,8 +97,8 @@ func (m *Month) hostTable() *report.Table {
 func (m *Month) stayTable() *report.Table {
 	t := m.newTable([]string{"Host", "Room", "Guest", "Booking", "First night", "Last night", "Weekly rent"},
 		report.Column{Title: "Booked nights", Align: report.AlignRight}, report.Column{Title: "Rounding", Align: report.AlignRight, Unit: "£"})
-	t.Columns = append(t.Columns, report.Column{Title: "Each sharer’s part"})
-	t.Total = append(t.Total, report.Cell{})
+	addColumns(t, "Each sharer’s part")
+	addColumns(t, financeColumns...)
 	for _, r := range m.tableRows() {
 		var first, last marketplace.Date
 		booked := 0
@@ -103,11 +109,66 @@ func (m *Month) stayTable() *report.Table {
 		}
 		cells := r.amounts().cells(report.Text(r.host.Name), report.Text(r.room), report.Text(r.guest), report.Text(r.Booking.String()[:10]),
 			dateCell(first), dateCell(last), report.Pence(int64(r.Week)))
-		t.Rows = append(t.Rows, append(cells,
+		cells = append(cells,
 			report.Int(int64(booked)), report.Pence(int64(r.Owed-multiplied(r.RentRow))),
-			report.Text(r.label()), dateCell(r.Exported), report.Text(r.parts)))
+			report.Text(r.label()), dateCell(r.Exported), report.Text(r.parts))
+		t.Rows = append(t.Rows, append(cells, m.financeCells(r)...))
 	}
 	return t
+}
+
+// financeColumns end every row, because a CSV file has no heading or notes.
+var financeColumns = []string{"Payee reference", "Month", "Paying trust", "Prepared by", "Check before paying", "Note"}
+
+func addColumns(t *report.Table, titles ...string) {
+	for _, title := range titles {
+		t.Columns = append(t.Columns, report.Column{Title: title})
+		t.Total = append(t.Total, report.Cell{})
+	}
+}
+
+// financeCells fills financeColumns for some rows of one host.
+func (m *Month) financeCells(rows ...tableRow) []report.Cell {
+	var checks, notes []string
+	var repeated marketplace.Pence
+	for _, r := range rows {
+		if r.sent != nil {
+			repeated += r.Owed
+		}
+		if r.booked || r.booking == nil {
+			continue
+		}
+		for _, c := range m.checksOf(r.RentRow) {
+			checks = appendNew(checks, c.Text)
+		}
+		if r.booking.Dispute() != nil {
+			checks = appendNew(checks, disputeWarning(r.host))
+		}
+		if m.mayNotBeLandlord(r.listing) {
+			checks = appendNew(checks, residenceWarning)
+		}
+	}
+	if m.audit.practice {
+		notes = append(notes, practiceNote)
+	}
+	if m.isCopy {
+		notes = append(notes, m.copyNote())
+	} else if repeated != 0 {
+		notes = append(notes, repeated.String()+" of this row has already been sent or paid. Only pay it once.")
+	}
+	return []report.Cell{
+		report.Text(rows[0].host.Reference()), report.Text(m.Name()), report.Text(m.Trust), report.Text(m.preparedBy().Name),
+		report.Text(strings.Join(checks, " ")), report.Text(strings.Join(notes, " ")),
+	}
+}
+
+// keepOnlyReference drops the other financeColumns, which a page gives once, at the top.
+func keepOnlyReference(t *report.Table) {
+	n := len(t.Columns) - len(financeColumns) + 1
+	t.Columns, t.Total = t.Columns[:n], t.Total[:n]
+	for i, row := range t.Rows {
+		t.Rows[i] = row[:n]
+	}
 }
 
 // fitToPage makes the table of stays narrow enough to print. The table of hosts still has the date of export.
@@ -117,7 +178,7 @@ func fitToPage(t *report.Table) {
 	t.Columns, t.Total = t.Columns[:n], t.Total[:n]
 	const guest = 2
 	for i, row := range t.Rows {
-		if parts := row[len(row)-1].String(); parts != "" {
+		if parts := row[len(row)-len(financeColumns)-1].String(); parts != "" {
 			row[guest] = report.Text(row[guest].String() + " (" + parts + ")")
 		}
 		t.Rows[i] = row[:n]

@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
@@ -56,7 +57,7 @@ func (s *Store) PaymentBooks(ctx context.Context, org string) (books *payment.Bo
 	return books, err
 }
 
-// rentChangesKey is everything outside the log that [payment.Books.Changes] depends on.
+// rentChangesKey is everything outside the log that [payment.Books.Review] depends on.
 type rentChangesKey struct {
 	reader marketplace.Actor
 	org    string
@@ -67,21 +68,28 @@ type rentChangesKey struct {
 type keptRentChanges struct {
 	revision int64 // of the last snapshot in which they were right
 	changes  []payment.Change
+	months   rentpaid.Months
 }
 
 // RentChanges implements [today.BooksSource].
-func (s *taskSource) RentChanges(org string) []payment.Change {
+func (s *taskSource) RentChanges(org string) []payment.Change { return s.reviewRent(org).changes }
+
+// RentMonths gives Home the months that have not been sent.
+func (s *taskSource) RentMonths(org string) rentpaid.Months { return s.reviewRent(org).months }
+
+func (s *taskSource) reviewRent(org string) keptRentChanges {
 	a, key := s.a, rentChangesKey{s.a.me, org, s.a.today}
 	kept, _ := a.s.rentChanges.get(key)
 	stale, err := a.rentMayDifferFrom(s.ctx, kept.revision)
 	if err == nil && stale {
-		kept.changes, err = a.compareRentExports(s.ctx, org)
+		kept, err = a.compareRentExports(s.ctx, org)
 	}
 	if err == nil {
-		a.s.rentChanges.put(key, keptRentChanges{a.revision, kept.changes})
+		kept.revision = a.revision
+		a.s.rentChanges.put(key, kept)
 	}
 	s.keep(err)
-	return kept.changes
+	return kept
 }
 
 // rentMayDifferFrom looks only at the records changed since a revision. Zero stands for an unknown revision.
@@ -93,15 +101,19 @@ func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, e
 		[]any{revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement}, new(int))
 }
 
-func (a *asking) compareRentExports(ctx context.Context, org string) ([]payment.Change, error) {
+func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptRentChanges, _ error) {
 	if a.sys.OrgOn(org, a.today) != org || !a.actsFor(org) {
-		return nil, nil
+		return kept, nil
+	}
+	facts, err := a.paymentFacts(ctx, org)
+	if err != nil || len(facts.Entries) == 0 { // nothing is owed until someone says who pays
+		return kept, err
 	}
 	books, err := a.books(ctx, org)
-	if err != nil {
-		return nil, err
+	if err == nil {
+		kept.months, kept.changes = books.Review()
 	}
-	return books.Changes(), nil
+	return kept, err
 }
 
 // rentStatements returns an organisation's statements of one kind.

@@ -369,6 +369,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking has no arrival recorded", "bookings have no arrival recorded"),
 	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
 		"booking has no departure recorded", "bookings have no departure recorded"),
+	taskRentNotSent: kind(followUp, TopicPayments, "View rent owed",
+		"trust has rent to send to finance", "trusts have rent to send to finance"),
 	taskRentChanged: kind(followUp, TopicPayments, "View rent owed",
 		"exported list of rent owed has changed", "exported lists of rent owed have changed"),
 	marketplace.TaskCorrectStay: kind(followUp, TopicArrival, "View arrival",

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -15,6 +16,9 @@ import (
 func (s *screen) readPayment(ctx context.Context, b *pageData) (err error) {
 	if source, ok := s.data.(payment.Source); ok {
 		b.pay, err = payment.Read(ctx, source, &b.BookingDetail)
+	}
+	if source, ok := s.data.(rentpaid.StaySource); ok && err == nil && b.pay.Recorded() {
+		b.rent, err = rentpaid.OfStay(ctx, source, &b.BookingRow)
 	}
 	return err
 }
@@ -31,6 +35,12 @@ func (s *screen) addPayment(to *fyne.Container) {
 	}
 	for _, text := range summary {
 		lines.Add(paragraph(text))
+	}
+	if payments := s.b.rent.Lines(); len(payments) > 0 {
+		lines.Add(xwidget.NewText(xwidget.Strong, "Rent from the trust so far"))
+		for _, text := range payments {
+			lines.Add(paragraph(text))
+		}
 	}
 	var actions []fyne.CanvasObject
 	if pay.MayChange {

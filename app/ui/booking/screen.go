@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
@@ -42,6 +43,7 @@ type pageData struct {
 	history []history.Line
 	notices []notice.Notice
 	pay     payment.Stay
+	rent    rentpaid.Amounts
 
 	mayAgree   bool // the user can record the host's agreement
 	reinstated bool // another booking has taken its place

@@ -1,6 +1,8 @@
 package payments
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -13,12 +15,24 @@ import (
 // The months that can be chosen, counted from this one.
 const monthsAhead, monthsBack = 3, 24
 
+const everyMonth = "all"
+
 func (s *screen) choices() fyne.CanvasObject {
 	today := marketplace.DateOf(s.desk.Now())
 	var months, orgs []xwidget.Option
+	chosen := s.got.month.Days.From.Time().Format(monthLayout)
+	if s.hasEndedMonth() {
+		months = append(months, xwidget.Option{Value: everyMonth, Label: "All months"})
+	}
+	if s.allMonths() {
+		chosen = everyMonth
+	}
 	for i := monthsAhead; i >= -monthsBack; i-- {
 		month := today.Time().AddDate(0, i, 1-today.Time().Day())
 		months = append(months, xwidget.Option{Value: month.Format(monthLayout), Label: month.Format("January 2006")})
+	}
+	if !slices.ContainsFunc(months, func(o xwidget.Option) bool { return o.Value == chosen }) {
+		months = append(months, xwidget.Option{Value: chosen, Label: s.got.month.Name()})
 	}
 	for _, o := range s.got.orgs {
 		if o.Code == s.got.facts.Org || s.desk.Me().Speaks(o.Code) && o.ValidOn(today) {
@@ -42,7 +56,7 @@ func (s *screen) choices() fyne.CanvasObject {
 	if len(payment.Defaults(s.got.facts)) == 0 {
 		usual = button("Set who usually pays", func() { standing.EditPaymentDefault(s.desk, s.got.facts) })
 	}
-	bar := xwidget.NewFilterBar(field(190, "Month", "month", s.got.month.Days.From.Time().Format(monthLayout), months), trust, usual)
+	bar := xwidget.NewFilterBar(field(190, "Month", "month", chosen, months), trust, usual)
 	bar.Always = 2
 	return bar
 }

@@ -48,12 +48,19 @@ func rowsOf(m *payment.Month) (rows []row) {
 		})
 	}
 	for _, h := range m.Hosts {
-		host := xwidget.Cell{Text: h.Name, Bold: true}
+		host := xwidget.Cell{Text: h.Name, Bold: true, Secondary: h.Reference()}
 		if len(h.Lines) > 1 {
 			host.Secondary = h.Owed.String() + " in total for " + plural.Of(len(h.Lines), "stay")
 		}
 		for _, l := range h.Lines {
 			rows = append(rows, row{l.Booking, host, xwidget.Cell{Text: l.Guest, Secondary: l.Room}, describe(l), l.Owed.String()})
+		}
+	}
+	for _, c := range m.Checks() {
+		for i := range rows {
+			if rows[i].booking == c.Booking && rows[i].details.Warning == "" {
+				rows[i].details.Warning = c.Label
+			}
 		}
 	}
 	return rows
@@ -91,7 +98,18 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 	if unbooked != "" {
 		all = append(all, unbooked)
 	}
-	if m.Warnings() != nil || unbooked != "" {
+	const mostChecks = 3
+	checks := m.Checks()
+	for _, c := range checks[:min(len(checks), mostChecks)] {
+		all = append(all, c.Text)
+	}
+	if len(checks) > mostChecks {
+		all = append(all, "Other stays to check are marked below, and explained in the exported list.")
+	}
+	if others := m.OtherMonths(); others != "" {
+		all = append(all, others)
+	}
+	if m.Warnings() != nil || unbooked != "" || checks != nil {
 		kind = xwidget.BannerWarning
 	}
 	if m.Adjustments() != nil && m.List.Refusal() == nil {

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
@@ -46,12 +47,13 @@ type screen struct {
 	latest ui.Latest
 	got    pageData
 
-	rows []row
+	rows   []row
+	months []rentpaid.Month
 
-	header      *xwidget.PageHeader
-	grid        *xwidget.Grid
-	card, page  fyne.CanvasObject
-	above, body *fyne.Container
+	header                *xwidget.PageHeader
+	grid, monthGrid       *xwidget.Grid
+	card, monthCard, page fyne.CanvasObject
+	above, body           *fyne.Container
 }
 
 var (
@@ -77,6 +79,9 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.grid.OnActivated = func(i int) { s.desk.Go(ui.ToID(ui.PageBooking, s.rows[i].booking)) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "No stays this month are recorded as paid for by the trust.")
 	s.card, s.above = xwidget.NewPlainCard(s.grid), xwidget.VBox(look.Space8)
+	s.monthGrid = xwidget.NewGrid(monthColumns, xwidget.RowsOf(&s.months))
+	s.monthGrid.OnActivated = func(i int) { s.openMonth(s.months[i]) }
+	s.monthCard = xwidget.NewPlainCard(s.monthGrid)
 	s.body = xwidget.Stack(xwidget.NewText(xwidget.Muted, "Loading…"))
 	s.page = xwidget.NewTablePage(s.header, nil, s.body, s.above)
 	s.load()
@@ -87,16 +92,6 @@ func (s *screen) onlyDefault() bool { return s.route.Get("show") == "default" }
 
 // Reload implements [ui.Reloader].
 func (s *screen) Reload(marketplace.Change) { s.load() }
-
-// readMonth reads the month of a day. The default is this month or, while that has no nights yet, the last one.
-func (s *screen) readMonth(ctx context.Context, org string, day, today marketplace.Date) (*payment.Month, error) {
-	if day.IsZero() && today.Time().Day() == 1 {
-		if last, err := payment.ReadMonth(ctx, s.data, org, today-1, today); err != nil || len(last.Hosts) > 0 {
-			return last, err
-		}
-	}
-	return payment.ReadMonth(ctx, s.data, org, cmp.Or(day, today), today)
-}
 
 func (s *screen) load() {
 	org, today := cmp.Or(s.route.Get("org"), s.desk.Me().Org), marketplace.DateOf(s.desk.Now())
@@ -111,7 +106,7 @@ func (s *screen) load() {
 		if d.facts, err = s.data.PaymentFacts(ctx, org); err != nil {
 			return d, err
 		}
-		if d.month, err = s.readMonth(ctx, org, day, today); err != nil {
+		if d.month, err = payment.ReadMonth(ctx, s.data, org, cmp.Or(day, today), today); err != nil {
 			return d, err
 		}
 		d.unbooked, err = safetyforms.Read(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))
@@ -131,15 +126,21 @@ func (s *screen) load() {
 			s.body.Objects = []fyne.CanvasObject{xwidget.VBox(0, s.defaultCard())}
 			return
 		}
+		if s.allMonths() {
+			s.header.SetActions(append(actions, s.showMonths()...)...)
+			return
+		}
 		s.header.SetTitle("Rent owed", totals(d.month))
-		s.header.SetActions(append(actions, xwidget.NewButton(xwidget.Primary, "Export "+d.month.Name(), s.export))...)
-		s.rows, s.above.Objects, s.body.Objects = rowsOf(d.month), append([]fyne.CanvasObject{s.choices()}, notices(d.month, d.unbooked)...), []fyne.CanvasObject{s.card}
+		s.header.SetActions(append(actions, s.monthActions()...)...)
+		s.rows = rowsOf(d.month)
+		s.above.Objects = append([]fyne.CanvasObject{s.choices()}, notices(d.month, d.unbooked)...)
+		s.body.Objects = []fyne.CanvasObject{s.card}
 		s.grid.Reload()
 	})
 }
 
-func (s *screen) export() {
-	if err := s.got.month.List.Refusal(); err != nil {
+func (s *screen) export(m *payment.Month, isCopy bool) {
+	if err := m.List.Refusal(); err != nil {
 		s.desk.Fail(err)
 		return
 	}
@@ -151,24 +152,30 @@ func (s *screen) export() {
 		{Value: byStay, Label: "CSV with a row for each stay"},
 	}, nil)
 	format.SetValue("xlsx")
-	m := s.got.month
-	s.desk.Dialog("Export rent owed for "+m.Name(), xwidget.VBox(look.Space16,
+	title, effect := "Export rent owed for ", "Settle will record this list as sent, so remember to send the file to your finance team."
+	name := "rent-owed-" + m.Org + "-" + m.Days.From.Time().Format(monthLayout)
+	if isCopy {
+		title, effect = "Save a copy of the list for ", "The file will be marked as a copy. Saving it does not change any list."
+		name += "-copy"
+	}
+	s.desk.Dialog(title+m.Name(), xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Strong, "The exported list comes to "+m.List.Total().String()+"."),
+		xwidget.NewText(xwidget.Body, effect),
 		xwidget.NewField("Format", "The file includes people’s names, so only share it with your finance team.", format)),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			if format.Value() == byStay {
-				s.save(m, "csv", true)
+				s.save(m, name, "csv", true)
 			} else {
-				s.save(m, format.Value(), false)
+				s.save(m, name, format.Value(), false)
 			}
 			return true
 		}})
 }
 
-func (s *screen) save(m *payment.Month, format string, byStay bool) {
+func (s *screen) save(m *payment.Month, name, format string, byStay bool) {
 	write := m.Writer(format, byStay, s.desk.Me().System, s.desk.Now())
-	s.desk.Save("Save the list of rent owed", "rent-owed-"+m.Org+"-"+m.Days.From.Time().Format(monthLayout)+"."+format, func(path string) {
+	s.desk.Save("Save the list of rent owed", name+"."+format, func(path string) {
 		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteWhole(ctx, path, "The list", func(w io.Writer) error {
 				if err := write(w); err != nil {
@@ -204,8 +211,9 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
 			"arrived. Cancelled bookings are not counted. Select a row to open its booking."},
-		{Heading: "Paying hosts", Body: "Settle does not make payments, store bank details or track what you have already " +
-			"paid. Export each month’s figures for your finance team."},
+		{Heading: "Paying hosts", Body: "Settle does not make payments or store bank details. Export each month for your " +
+			"finance team. When they have paid, select “Mark as paid”, so that hosts can see the date. To keep a list for your " +
+			"own records, select “Save a copy”."},
 		{Heading: "Adjustments", Body: "If a month’s figures change after you export them, your trust’s leads get a task on " +
 			"the Home page. " +
 			"The next export shows the difference in separate rows, so send every export to your finance team. " +

@@ -65,7 +65,7 @@ func TestAMonthIsExported(t *testing.T) {
 	d := uitest.New(t)
 	d.Pick = filepath.Join(t.TempDir(), "owed.csv")
 	usual := &m.PaymentDefaultSet{From: nights.From, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 8}}
-	d.Put(payments.New(d, fake{[]*m.Entry{{Fact: usual}}}, ui.To(ui.PagePayments)))
+	d.Put(payments.New(d, fake{[]*m.Entry{{Fact: usual}}}, ui.To(ui.PagePayments).Set("month", "2026-11")))
 	uitest.Wants(t, d.Page(), "Joan Whitfield", "£114.29 for 8 nights")
 	uitest.Press(t, d, "Export November 2026")
 	uitest.Wants(t, d.Dialogs[0].Content, "The exported list comes to £114.29.")

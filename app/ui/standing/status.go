@@ -2,6 +2,7 @@ package standing
 
 import (
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -68,6 +69,11 @@ var statuses = map[State]status{
 	marketplace.PairingDone:      {"Done", look.Success},
 	marketplace.PairingNotDone:   {"Did not happen", look.Danger},
 	marketplace.PairingEnded:     {"Ended", look.Neutral},
+
+	rentpaid.NotSent: {"Not sent", look.Warning},
+	rentpaid.Sent:    {"Sent", look.Info},
+	rentpaid.Changed: {"Changed", look.Warning},
+	rentpaid.Paid:    {"Paid", look.Success},
 
 	RequestNeedsRoom:      {"Needs a room", look.Danger},
 	RequestNeedsVolunteer: {"Needs a volunteer", look.Danger},

@@ -1,0 +1,62 @@
+package payments
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+var monthColumns = []xwidget.Column[rentpaid.Month]{
+	{Title: "Month", Flex: 2, Bold: true, Text: rentpaid.Month.Name},
+	{Title: "Status", Width: 110, Cell: func(m rentpaid.Month) xwidget.Cell { return xwidget.TagCell(standing.Tag(m.State)) }},
+	{Title: "Details", Flex: 4, HideBelow: 800, Text: rentpaid.Month.Status},
+	{Title: "Not sent", Width: 110, Right: true, Bold: true, Text: func(m rentpaid.Month) string { return unlessZero(m.NotSent) }},
+	{Title: "Sent, not paid", Width: 130, Right: true, HideBelow: 500, Text: func(m rentpaid.Month) string { return unlessZero(m.Sent) }},
+	{Title: "Paid", Width: 110, Right: true, HideBelow: 620, Text: func(m rentpaid.Month) string { return unlessZero(m.Paid) }},
+}
+
+func unlessZero(amount marketplace.Pence) string {
+	if amount == 0 {
+		return ""
+	}
+	return amount.String()
+}
+
+// allMonths reports whether the page lists the months. Until one has ended, it shows this month's stays.
+func (s *screen) allMonths() bool {
+	return cmp.Or(s.route.Get("month"), everyMonth) == everyMonth && s.hasEndedMonth()
+}
+
+func (s *screen) hasEndedMonth() bool {
+	return len(s.got.month.Months) > 0 && s.got.month.Months[0].Ended
+}
+
+// showMonths lists the months that need something, oldest first, and then the paid ones, newest first.
+func (s *screen) showMonths() (actions []fyne.CanvasObject) {
+	all := s.got.month.Months
+	paid := all.Where(func(m rentpaid.Month) bool { return m.State == rentpaid.Paid })
+	slices.Reverse(paid)
+	s.months = append(all.Where(func(m rentpaid.Month) bool { return m.State != rentpaid.Paid }), paid...)
+	s.above.Objects, s.body.Objects = []fyne.CanvasObject{s.choices()}, []fyne.CanvasObject{s.monthCard}
+	s.monthGrid.Reload()
+
+	s.header.SetTitle("Rent owed", "Select a month to export it, save a copy or mark it as paid.")
+	if len(all.NeverSent()) > 0 {
+		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Paid outside Settle", s.askPaidOutside))
+	}
+	if due := all.Due(); len(due) > 0 {
+		s.header.SetTitle("Rent owed", due.NotSent().String()+" for past months has not been sent to finance.")
+		actions = append(actions, xwidget.NewButton(xwidget.Primary, "View "+due[0].Name(), func() { s.openMonth(due[0]) }))
+	}
+	return actions
+}
+
+func (s *screen) openMonth(m rentpaid.Month) {
+	s.desk.Go(s.route.Set("month", m.First.Time().Format(monthLayout)))
+}

@@ -1,0 +1,82 @@
+package rentpaid
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Month says how far a trust's list for one month has got.
+type Month struct {
+	First   marketplace.Date
+	State   State
+	On      marketplace.Date  // as in [Amount], for the latest rows of its list
+	NotSent marketplace.Pence // for the month's own nights
+	Sent    marketplace.Pence // in its list, and not marked as paid
+	Paid    marketplace.Pence
+	Ended   bool
+	Due     bool // it has ended, and some of its nights have never been sent
+}
+
+// Label returns the words for a state.
+func (s State) Label() string {
+	return map[State]string{NotSent: "Not sent", Sent: "Sent", Changed: "Changed", Paid: "Paid"}[s]
+}
+
+// Name returns the month as "January 2027".
+func (m Month) Name() string { return m.First.Time().Format("January 2006") }
+
+// Status explains the month's state.
+func (m Month) Status() string {
+	switch {
+	case m.State == NotSent && !m.Ended:
+		return "The month has not ended"
+	case m.State == NotSent:
+		return "Not sent to finance yet"
+	case m.State == Changed:
+		return "Changed since it was sent"
+	case m.State == Sent:
+		return "Sent to finance on " + m.On.Long()
+	case m.On.IsZero():
+		return "Paid outside Settle"
+	}
+	return "Paid on " + m.On.Long()
+}
+
+// Months is in date order.
+type Months []Month
+
+// Where returns the months that pass a test.
+func (all Months) Where(wanted func(Month) bool) Months {
+	return slices.DeleteFunc(slices.Clone(all), func(m Month) bool { return !wanted(m) })
+}
+
+// Due returns the months that finance is waiting for.
+func (all Months) Due() Months { return all.Where(func(m Month) bool { return m.Due }) }
+
+// NeverSent returns the months that have ended, and have no list.
+func (all Months) NeverSent() Months {
+	return all.Where(func(m Month) bool { return m.Ended && m.State == NotSent })
+}
+
+// NotSent adds up what finance has not been sent.
+func (all Months) NotSent() (sum marketplace.Pence) {
+	for _, m := range all {
+		sum += m.NotSent
+	}
+	return sum
+}
+
+// Names returns words such as "January 2027 and March 2027". It shortens a long list.
+func (all Months) Names() string {
+	const most = 6
+	if len(all) > most {
+		return plural.Of(len(all), "month") + " from " + all[0].Name() + " to " + all[len(all)-1].Name()
+	}
+	names := make([]string, len(all))
+	for i, m := range all {
+		names[i] = m.Name()
+	}
+	return plural.And(names)
+}

@@ -1,0 +1,179 @@
+package payment
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// viewSource is a source that can say who did what. The store is one.
+type viewSource interface {
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+}
+
+// audit is what finance needs to check a list.
+type audit struct {
+	preparer, exporter Host // the reader, and whoever saved the recorded list; only their names and keys are set
+	practice           bool
+	merges             marketplace.Merges
+	formerHosts        map[marketplace.ID][]Host // by booking: those for whom some of its rent was exported
+	selfArranged       map[marketplace.ID]bool   // by booking
+	elsewhere          map[marketplace.ID][]marketplace.Range
+}
+
+func (m *Month) readAudit(v marketplace.View) (err error) {
+	a, sys := &m.audit, v.System()
+	a.practice, a.elsewhere = sys.Rehearsal, m.books.nightsInTwoStays()
+	a.formerHosts, a.selfArranged = map[marketplace.ID][]Host{}, map[marketplace.ID]bool{}
+	if a.merges, err = marketplace.MergesOf(v); err != nil {
+		return err
+	}
+	a.preparer = member(v, v.Actor().Person)
+	for _, list := range m.List.sent {
+		a.exporter = member(v, authorOf(sys, list.ref))
+	}
+	for _, r := range sentRows(m.books.unreplaced()) {
+		who := m.names[r.Booking]
+		if who.listing == nil {
+			continue
+		}
+		if former := r.formerHost(who.listing, a.merges); !former.IsZero() {
+			a.formerHosts[r.Booking] = append(a.formerHosts[r.Booking], member(v, former))
+		}
+	}
+	for id, who := range m.names {
+		a.selfArranged[id] = !who.host.key.id.IsZero() && arrangedBy(sys, who.host.key.id, who.booking, m.books.Facts.Entries)
+	}
+	return nil
+}
+
+func authorOf(sys *marketplace.System, ref marketplace.Ref) marketplace.ID {
+	if d := sys.Devices[ref.Device]; d != nil {
+		return d.Person
+	}
+	return marketplace.ID{}
+}
+
+func member(v marketplace.View, id marketplace.ID) Host {
+	var text map[marketplace.Field]string
+	if p := v.System().Persons[id]; p != nil {
+		text, _ = v.Text(p.Name) // the reference still identifies them
+	}
+	return Host{Name: cmp.Or(text[marketplace.FieldName], "Member "+rentpaid.Reference(id)), key: hostKey{id: id}}
+}
+
+// arrangedBy reports whether someone requested or confirmed a booking, or set who pays for it.
+func arrangedBy(sys *marketplace.System, person marketplace.ID, b *marketplace.Booking, terms []*marketplace.Entry) bool {
+	confirmed := func(s marketplace.Step) bool { return s.By == person && s.What == "confirmed" }
+	setPayer := func(e *marketplace.Entry) bool {
+		switch f := e.Fact.(type) {
+		case *marketplace.PaymentSet:
+			return f.Booking == b.ID && authorOf(sys, e.Ref) == person
+		case *marketplace.GuestPayerSet:
+			return slices.Contains(b.Facts.People, f.Arrival) && authorOf(sys, e.Ref) == person
+		}
+		return false
+	}
+	return b.Facts.Lead == person || slices.ContainsFunc(b.Trail, confirmed) || slices.ContainsFunc(terms, setPayer)
+}
+
+// nightsInTwoStays returns, by booking, the nights that one of its guests is also recorded as spending in another.
+func (b *Books) nightsInTwoStays() map[marketplace.ID][]marketplace.Range {
+	type visit struct {
+		booking marketplace.ID
+		nights  marketplace.Range
+	}
+	slept, twice := map[marketplace.ID][]marketplace.Range{}, map[marketplace.ID][]marketplace.Range{}
+	for i := range b.Stays {
+		slept[b.Stays[i].Booking] = append(slept[b.Stays[i].Booking], b.Stays[i].Slept)
+	}
+	visits := map[marketplace.ID][]visit{}
+	for _, row := range b.Bookings {
+		for _, guest := range row.Everyone {
+			for _, nights := range slept[row.Booking] {
+				visits[guest] = append(visits[guest], visit{row.Booking, marketplace.OwnNights(nights, guest, row.Left)})
+			}
+		}
+	}
+	for _, all := range visits {
+		for _, one := range all {
+			for _, other := range all {
+				if both := one.nights.Clip(other.nights); one.booking != other.booking && both.Nights() > 0 {
+					twice[one.booking] = append(twice[one.booking], both)
+				}
+			}
+		}
+	}
+	return twice
+}
+
+// preparedBy returns whose list it is. A copy is its original author's.
+func (m *Month) preparedBy() Host {
+	if m.isCopy {
+		return m.audit.exporter
+	}
+	return m.audit.preparer
+}
+
+// payee returns who a row names. Changing a room's host must not rewrite what finance was sent.
+func (m *Month) payee(r sentRow) Host {
+	who := m.names[r.Booking]
+	for _, former := range m.audit.formerHosts[r.Booking] {
+		if former.key.id == r.formerHost(who.listing, m.audit.merges) {
+			former.Org = who.host.Org
+			return former
+		}
+	}
+	return who.host
+}
+
+// Reference identifies the host to finance. An organisation's is its code.
+func (h Host) Reference() string {
+	if h.key.id.IsZero() {
+		return h.key.org
+	}
+	return rentpaid.Reference(h.key.id)
+}
+
+// Checks returns the reasons to check some rows of the list before paying them.
+func (m *Month) Checks() (all []rentpaid.Check) {
+	for _, r := range m.List.Rows {
+		all = appendNew(all, m.checksOf(r)...)
+	}
+	return all
+}
+
+// checksOf names no guests, because the list by host has none.
+func (m *Month) checksOf(r marketplace.RentRow) (all []rentpaid.Check) {
+	host, booking := m.names[r.Booking].host, "booking "+r.Booking.String()[:10]
+	add := func(label, text string) {
+		all = appendNew(all, rentpaid.Check{Booking: r.Booking, Label: label, Text: text})
+	}
+	nights := marketplace.Range{From: r.From, To: r.From + marketplace.Date(r.Nights)}
+	if r.Nights > 0 && slices.ContainsFunc(m.audit.elsewhere[r.Booking], nights.Overlaps) {
+		add("Same nights in 2 stays", host.Name+"’s guest ("+booking+") is recorded in 2 stays for the same nights. "+
+			"The guest’s lead needs to check the dates.")
+	}
+	for _, former := range m.audit.formerHosts[r.Booking] {
+		add("Host has changed", "Rent for "+booking+" was exported for "+former.Name+", but the host is now "+host.Name+". "+
+			"Check who should receive that rent.")
+	}
+	if m.audit.selfArranged[r.Booking] {
+		add("Arranged by its host", host.Name+" arranged "+booking+" in their own room. Someone else should approve this rent.")
+	} else if !host.key.id.IsZero() && host.key == m.preparedBy().key {
+		add("Your own room", host.Name+" prepared this list, and is the host of "+booking+". Someone else should approve this rent.")
+	}
+	return all
+}
+
+func appendNew[T comparable](all []T, more ...T) []T {
+	for _, each := range more {
+		if !slices.Contains(all, each) {
+			all = append(all, each)
+		}
+	}
+	return all
+}

@@ -87,3 +87,44 @@ func TestADepositThatCannotBeReadIsNotSaved(t *testing.T) {
 	d.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, d.Done, []m.Command{payment.Set{Booking: m.ID{1}, Deposit: 5000}})
 }
+
+// booked is a fake that also has the books, in which the trust pays for every night.
+type booked struct {
+	fake
+	exports []*m.Entry
+}
+
+func (b booked) PaymentBooks(ctx context.Context, org string) (*payment.Books, error) {
+	stays, err := b.Stays(ctx, m.NightsFilter{})
+	usual := &m.PaymentDefaultSet{From: nights.From, Terms: m.PaymentTerms{Payer: m.PayerTrust}}
+	return &payment.Books{
+		Facts: m.PaymentFacts{Org: org, Entries: []*m.Entry{{Fact: usual}}}, Today: m.NewDate(2026, 12, 1), Stays: stays, Exports: b.exports,
+		Bookings: []payment.Booking{{BookingRow: m.BookingRow{Booking: m.ID{1}, GuestOrg: org, State: m.StateCompleted, Dates: nights}}},
+	}, err
+}
+
+func TestThePageOpensOnTheMonthsToSend(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(payments.New(d, booked{}, ui.To(ui.PagePayments)))
+	uitest.Wants(t, d.Page(), "£142.86 for past months has not been sent")
+	uitest.Press(t, d, "View November 2026")
+	expect.Equal(t, d.Routes[0].Get("month"), "2026-11")
+	uitest.Press(t, d, "Paid outside Settle")
+	d.Dialogs[0].Verbs[1].Do()
+	expect.Len(t, d.Done, 0, "no month is chosen by default")
+}
+
+func TestASentMonthIsCopiedOrMarkedAsPaid(t *testing.T) {
+	d := uitest.New(t)
+	sent := &m.RentExported{
+		Org: "RA2", Month: m.NewDate(2026, 11, 1), Through: m.NewDate(2026, 12, 1), Covers: []string{"RA2"}, Parts: 1,
+		Rows: []m.RentRow{{Booking: m.ID{1}, From: nights.From, Nights: 10, Week: 10000, Owed: 14286}},
+	}
+	d.Put(payments.New(d, booked{exports: []*m.Entry{{Fact: sent}}}, ui.To(ui.PagePayments).Set("month", "2026-11")))
+	uitest.Press(t, d, "Mark as paid")
+	d.Dialogs[0].Verbs[1].Do()
+	expect.Len(t, d.Done, 1)
+	uitest.Press(t, d, "Save a copy")
+	d.Dialogs[1].Verbs[1].Do()
+	expect.Equal(t, d.Offered, []string{"rent-owed-RA2-2026-11-copy.xlsx"})
+}

@@ -1,0 +1,62 @@
+package sqlite_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/rentpaid"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// newPaidStay has a guest who has spent 3 nights with Hana, at the trust's expense.
+func newPaidStay(t *testing.T) *keeping {
+	k := newKeeping(t, m.RoleHost)
+	k.hosts()
+	k.c.runOn(t, 4, k.everyone...)
+	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+	k.do(k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	return k
+}
+
+func (k *keeping) rentMonth(s *sqlite.Store) *payment.Month {
+	return sure(payment.ReadMonth(k.t.Context(), s, "RXX", k.dates.From, m.DateOf(k.c.now)))
+}
+
+func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
+	k := newPaidStay(t)
+	do(t, k.lead, k.rentMonth(k.lead).List)
+	do(t, k.lead, k.rentMonth(k.lead).MarkPaid(k.dates.From))
+	k.c.now = k.c.now.Add(time.Hour)
+	do(t, k.coordinator, k.rentMonth(k.coordinator).List)
+	k.share()
+	rent := sure(k.hana.HostRent(t.Context(), k.person(k.hana)))
+	expect.Equal(t, rent[0].Status(), "paid on "+k.dates.From.Long())
+	expect.Equal(t, rent.Total(rentpaid.Paid), k.rentMonth(k.lead).Owed)
+	expect.Len(t, sure(k.newHost.HostRent(t.Context(), k.person(k.hana))), 0)
+
+	_, err := k.hana.Do(t.Context(), k.rentMonth(k.lead).MarkPaid(0))
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(0))
+	expect.Equal(t, k.rentMonth(k.lead).Progress().State, rentpaid.Sent)
+}
+
+func TestAStoppedHostSeesNoRentForTheNextRoom(t *testing.T) {
+	k := newPaidStay(t)
+	k.stop()
+	k.dates.From = m.DateOf(k.c.now)
+	next := k.book(k.newHost, k.newRoom)
+	k.do(k.lead, m.MoveBooking{Booking: k.own, To: next})
+	k.do(k.lead, m.MarkArrived{Booking: next})
+	k.do(k.coordinator, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleHost | m.RoleLead})
+	k.c.runOn(t, 2, k.everyone...)
+	k.do(k.lead, k.rentMonth(k.lead).List)
+	k.do(k.lead, k.rentMonth(k.lead).MarkPaid(k.dates.From))
+	expect.Len(t, sure(k.lead.HostRent(t.Context(), k.person(k.newHost))), 1)
+	expect.Len(t, sure(k.hana.HostRent(t.Context(), k.person(k.newHost))), 0)
+	expect.Len(t, k.rentMonth(k.hana).Months, 0)
+	_, err := k.rentMonth(k.hana).Copy()
+	expect.Equal(t, m.CodeOf(err), m.Changed)
+}

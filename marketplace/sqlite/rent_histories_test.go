@@ -1,0 +1,224 @@
+package sqlite_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/rentpaid"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+var rentHistories = flag.Uint64("rents", 4, "how many histories TestRentHistories plays")
+
+const nightly = 1000 // pence, so that the model need not round
+
+// TestRentHistories checks a real store against a model that counts single nights:
+//   - Every owed night of a finished month is in exactly one list, or a task names its month.
+//   - Each export has what version 0.5.0 would put in it, whatever has been copied or marked as paid.
+//   - The host sees exactly what has been sent and paid.
+func TestRentHistories(t *testing.T) {
+	for seed := range *rentHistories {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			h := newRentHistory(t, seed)
+			steps := []func(){h.wait, h.wait, h.book, h.changePayer, h.shorten, h.export, h.export, h.saveCopy, h.pay, h.payOutside}
+			h.book()
+			for range 30 {
+				steps[h.random.IntN(len(steps))]()
+				h.check()
+			}
+		})
+	}
+}
+
+type rentNight struct {
+	booking m.ID
+	date    m.Date
+}
+
+type rentStay struct {
+	id        m.ID
+	nights    m.Range
+	guestPays bool
+}
+
+type rentHistory struct {
+	t      *testing.T
+	random *rand.Rand
+	store  *sqlite.Store
+	clock  *clock
+	began  m.Date
+
+	stays []*rentStay
+	lists map[m.Date][]m.RentRow // the latest of each month
+	paid  map[m.Date]m.Pence
+}
+
+func newRentHistory(t *testing.T, seed uint64) *rentHistory {
+	h := &rentHistory{t: t, random: rand.New(rand.NewPCG(seed, 1)), lists: map[m.Date][]m.RentRow{}, paid: map[m.Date]m.Pence{}}
+	h.store, h.clock = found(t)
+	h.began = h.today()
+	do(t, h.store, payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	return h
+}
+
+func startOfMonth(day m.Date) m.Date { return day + 1 - m.Date(day.Time().Day()) }
+
+func (h *rentHistory) today() m.Date      { return m.DateOf(h.clock.now) }
+func (h *rentHistory) anyStay() *rentStay { return h.stays[h.random.IntN(len(h.stays))] }
+
+func (h *rentHistory) anyMonth() *payment.Month {
+	day := h.began + m.Date(h.random.IntN(int(h.today()-h.began)+1))
+	return sure(payment.ReadMonth(h.t.Context(), h.store, "RA2", day, h.today()))
+}
+
+// wait stops before there are more months than a task names.
+func (h *rentHistory) wait() {
+	if h.today() < h.began+130 {
+		h.clock.runOn(h.t, 1+h.random.IntN(30), h.store)
+	}
+	for _, s := range h.stays {
+		if s.nights.To <= h.today() && sure(h.store.BookingDetail(h.t.Context(), s.id)).LeftOn.IsZero() {
+			do(h.t, h.store, m.MarkLeft{Booking: s.id, On: s.nights.To})
+		}
+	}
+}
+
+func (h *rentHistory) book() {
+	nights := m.Range{From: h.today(), To: h.today() + m.Date(14+h.random.IntN(50))}
+	room := do(h.t, h.store, m.ListRoom{Words: m.RoomWords{Title: "Attic"}, Week: 7 * nightly, Live: true, Facts: m.RoomFacts{
+		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: 1,
+		Pending: true, Import: [16]byte{1, byte(len(h.stays))},
+	}}).Subjects[0]
+	do(h.t, h.store, m.NameOwner{Room: room, Person: personAt(h.t, h.store)})
+	guest := do(h.t, h.store, nurse(nights.From, "Ada", fmt.Sprint("Guest", len(h.stays)), func(c *m.RecordArrival) {
+		c.Personal.Email, c.Personal.Reference = "", ""
+	})).Began[0]
+	id := do(h.t, h.store, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: nights}).Began[0]
+	do(h.t, h.store, m.AcceptBooking{Booking: id})
+	do(h.t, h.store, m.ConfirmBooking{Booking: id})
+	do(h.t, h.store, m.MarkArrived{Booking: id, On: nights.From})
+	h.stays = append(h.stays, &rentStay{id: id, nights: nights})
+}
+
+func (h *rentHistory) changePayer() {
+	s, payer := h.anyStay(), m.PayerTrust
+	s.guestPays = !s.guestPays
+	if s.guestPays {
+		payer = m.PayerGuest
+	}
+	do(h.t, h.store, payment.Set{Booking: s.id, Terms: m.PaymentTerms{Payer: payer}})
+}
+
+// shorten records an early departure, perhaps long afterwards.
+func (h *rentHistory) shorten() {
+	if s := h.anyStay(); s.nights.From < h.today() && h.today() < s.nights.To {
+		s.nights.To = s.nights.From + 1 + m.Date(h.random.IntN(int(h.today()-s.nights.From)))
+		do(h.t, h.store, m.MarkLeft{Booking: s.id, On: s.nights.To})
+	}
+}
+
+// unlisted returns how often each night is owed, less how often the lists have it.
+func (h *rentHistory) unlisted() map[rentNight]int {
+	nights := map[rentNight]int{}
+	for _, s := range h.stays {
+		for day := s.nights.From; day < min(s.nights.To, h.today()) && !s.guestPays; day++ {
+			nights[rentNight{s.id, day}]++
+		}
+	}
+	for _, rows := range h.lists {
+		for _, r := range rows {
+			length := max(r.Nights, -r.Nights)
+			for i := range length {
+				nights[rentNight{r.Booking, r.From + m.Date(i)}] -= r.Nights / length
+			}
+		}
+	}
+	return nights
+}
+
+func (h *rentHistory) listed(month m.Date) m.Pence { return payment.List{Rows: h.lists[month]}.Total() }
+
+func (h *rentHistory) export() {
+	month := h.anyMonth()
+	first := month.Days.From
+	want := h.listed(first)
+	for night, times := range h.unlisted() {
+		_, exported := h.lists[startOfMonth(night.date)]
+		if night.date < month.Days.To && (night.date >= first || exported) {
+			want += m.Pence(times) * nightly
+		}
+	}
+	expect.Equal(h.t, month.List.Total(), want, month.Name())
+	do(h.t, h.store, month.List)
+	h.lists[first] = month.List.Rows
+}
+
+func (h *rentHistory) saveCopy() {
+	month := h.anyMonth()
+	recorded, err := month.Copy()
+	_, exported := h.lists[month.Days.From]
+	expect.Equal(h.t, err == nil, exported)
+	if exported {
+		expect.Equal(h.t, fmt.Sprint(recorded.List.Rows), fmt.Sprint(h.lists[month.Days.From]))
+		expect.Len(h.t, do(h.t, h.store, recorded.List).Refs, 0)
+	}
+}
+
+func (h *rentHistory) pay() {
+	month := h.anyMonth()
+	_, err := h.store.Do(h.t.Context(), month.MarkPaid(h.today()))
+	expect.Equal(h.t, err == nil, len(h.lists[month.Days.From]) > 0, err)
+	h.paid[month.Days.From] = h.listed(month.Days.From)
+}
+
+func (h *rentHistory) payOutside() {
+	month, added := h.anyMonth(), map[m.Date]m.Pence{}
+	for night := range h.unlisted() {
+		first := startOfMonth(night.date)
+		if _, exported := h.lists[first]; !exported && first <= month.Days.From && first < startOfMonth(h.today()) {
+			added[first] += nightly
+		}
+	}
+	_, err := h.store.Do(h.t.Context(), month.PaidOutside(m.MinDate, month.Days.From))
+	expect.Equal(h.t, err == nil, len(added) > 0, err)
+	for first, pence := range added {
+		recorded := sure(sure(payment.ReadMonth(h.t.Context(), h.store, "RA2", first, h.today())).Copy())
+		expect.Equal(h.t, recorded.List.Total(), pence)
+		h.lists[first], h.paid[first] = recorded.List.Rows, pence
+	}
+}
+
+func (h *rentHistory) check() {
+	tasks := ""
+	for _, task := range sure(h.store.Agenda(h.t.Context(), today.Query{Every: true, Limit: 500})).Tasks {
+		if today.KindOf(task.Kind).Topic == today.TopicPayments {
+			tasks += task.Title + task.Detail
+		}
+	}
+	want, wrong := map[rentpaid.State]m.Pence{}, map[m.Date]bool{}
+	for night, times := range h.unlisted() {
+		first := startOfMonth(night.date)
+		wrong[first] = wrong[first] || times != 0
+		want[rentpaid.NotSent] += m.Pence(times) * nightly
+	}
+	for first := range wrong {
+		if first < startOfMonth(h.today()) {
+			expect.Equal(h.t, strings.Contains(tasks, first.Time().Format("January 2006")), wrong[first], first, tasks)
+		}
+	}
+	for first := range h.lists {
+		want[rentpaid.Sent] += h.listed(first) - h.paid[first]
+		want[rentpaid.Paid] += h.paid[first]
+	}
+	rent := sure(h.store.HostRent(h.t.Context(), personAt(h.t, h.store)))
+	for state, pence := range want {
+		expect.Equal(h.t, rent.Total(state), pence, state)
+	}
+}

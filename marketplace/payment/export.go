@@ -132,7 +132,7 @@ func (h Host) Rooms() string {
 // written, [Month.List] must be done as a command, or the next list will not show what has changed.
 func (m *Month) Writer(format string, byStay bool, system string, made time.Time) func(io.Writer) error {
 	r := report.Report{
-		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), System: system, Made: made,
+		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), Made: made,
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
 		Notes: []string{
 			"“Owed” is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
@@ -146,9 +146,7 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 	if name := m.preparedBy().Name; name != "" {
 		r.Subtitle += ". Prepared by " + name
 	}
-	if m.audit.practice {
-		r.Title, r.System = "[Practice] "+r.Title, system+" (practice system)"
-	}
+	r = r.MadeBy(marketplace.Me{System: system, Rehearsal: m.audit.practice})
 	if m.isCopy {
 		r.Title += " (copy)"
 	}

@@ -1,15 +1,47 @@
 package demo
 
 import (
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
 
-// payments has the founder's trust pay for each person's first four weeks.
+// payments has every trust pay for each person's first four weeks.
 func (s *stage) payments() {
-	s.on(firstDay+1, 13, func() error {
-		terms := marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: 28, When: marketplace.WeeklyInAdvance}
-		_, err := s.founder.store.Do(s.ctx, payment.SetDefault{Org: "RA2", Terms: terms})
+	for _, org := range []string{"RA2", "RTK", "RTP", "RXX"} {
+		s.on(firstDay+1, 13, func() error {
+			terms := marketplace.PaymentTerms{Payer: marketplace.PayerTrust, Nights: 28, When: marketplace.WeeklyInAdvance}
+			_, err := s.founder.store.Do(s.ctx, payment.SetDefault{Org: org, Terms: terms})
+			return err
+		})
+		s.on(-1, 16, func() error { return s.payHosts(org) })
+	}
+}
+
+// payHosts leaves last month to be sent. The latest month before it is exported and paid, and the rest were paid outside Settle.
+func (s *stage) payHosts(org string) error {
+	store, today := s.founder.store, marketplace.DateOf(s.clock)
+	books, err := store.PaymentBooks(s.ctx, org)
+	if err != nil {
 		return err
-	})
+	}
+	lastMonth := marketplace.DateOf(s.today.Time().AddDate(0, -1, 1-s.today.Time().Day()))
+	months, _ := books.Review()
+	months = months.Where(func(m rentpaid.Month) bool { return m.First < lastMonth })
+	if len(months) == 0 {
+		return nil
+	}
+	latest := months[len(months)-1].First
+	if _, err := store.Do(s.ctx, books.List(latest)); err != nil {
+		return err
+	}
+	month, err := payment.ReadMonth(s.ctx, store, org, latest, today)
+	if err != nil {
+		return err
+	}
+	if _, err := store.Do(s.ctx, month.MarkPaid(month.Days.To+9)); err != nil || len(months) == 1 {
+		return err
+	}
+	_, err = store.Do(s.ctx, month.PaidOutside(marketplace.MinDate, latest))
+	return err
 }

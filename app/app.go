@@ -385,7 +385,7 @@ func (a *App) close() {
 		a.unlock()
 	}
 	if a.store != nil {
-		autobackup.BeforeClosing(a.store, time.Now()) // after a failure, Settle tries again when it opens
+		autobackup.BeforeClosing(a.store, time.Now()) // for a shutdown, or changes that came after backUpThen
 		if err := a.store.Close(); err != nil {
 			ui.LogFailure(a.close, err)
 		}

@@ -125,7 +125,7 @@ func (a *App) closeWindow() {
 func (a *App) quit(end func()) {
 	if a.shell == nil {
 		end()
-	} else if a.shell.Quit(end) {
+	} else if a.shell.Quit(func() { a.backUpThen(end) }) {
 		a.raise()
 	}
 }

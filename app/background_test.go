@@ -10,8 +10,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/handover"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/expect"
 )
 
@@ -49,6 +51,7 @@ func TestClosingHidesOnlyWhereTheIconCanBringSettleBack(t *testing.T) {
 		d.window, d.background = w, background{icon: &fakeTray{absent: c.absent}}
 		d.setBackground(c.on, !c.absent)
 		d.closeWindow()
+		d.until("the window is idle", func() bool { return !d.work.Busy() })
 		expect.Equal(t, d.background.hidden, c.hides, c)
 		expect.Equal(t, w.closed, !c.hides, c)
 	}
@@ -102,4 +105,16 @@ func TestNothingUsesFynesNotifications(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestClosingSaysThatTheBackupFailed(t *testing.T) {
+	d, drive := newDesktop(t), t.TempDir()
+	expect.NoError(t, autobackup.Use(t.Context(), d.store, drive, d.now()))
+	expect.NoError(t, os.RemoveAll(drive))
+	d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
+	closed := false
+	d.quit(func() { closed = true })
+	d.until("the window is idle", func() bool { return !d.work.Busy() })
+	expect.Equal(t, closed, false)
+	uitest.Wants(t, d.window.Canvas().Overlays().Top(), "cannot save a backup", "Close anyway")
 }

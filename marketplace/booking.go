@@ -13,6 +13,22 @@ func (b *Booking) Lapses() Instant {
 	return 0
 }
 
+// Clashed reports whether the host's side agreed, but the keeper then found the nights taken. Its state is declined,
+// although nobody refused the guest.
+func (b *Booking) Clashed() bool {
+	return b.State == StateDeclined && b.Reason == ReasonDatesNoLongerFree && !b.Consent.IsZero()
+}
+
+// Ending returns the step that ended the booking. It may be zero.
+func (b *Booking) Ending() Step {
+	for _, step := range b.Trail {
+		if step.Ref == b.ending {
+			return step
+		}
+	}
+	return Step{}
+}
+
 // StateAt returns the change's state at a time. An unanswered change lapses at its deadline.
 func (c *BookingChange) StateAt(now Instant) ChangeState {
 	if c.State == ChangeOpen && now > c.Facts.Deadline {
@@ -53,27 +69,16 @@ func (b *Booking) ended() (from Date, ok bool) {
 }
 
 const (
-	answerTime   = 72 * time.Hour
 	leastTime    = 2 * time.Hour
 	eveningHour  = 18
 	lastHourLast = 24*time.Hour - time.Second
 )
 
-// answerBy returns the deadline for answering about a stay whose first night is first. It is 72 hours from now, or the
-// next midday if that is at night, but no later than 18:00 on the day before. If that leaves less than two hours, the
-// limit is 18:00 on the day itself, and then the end of that day.
+// answerBy returns the deadline for answering about a stay, or confirming it. It is the usual one, but no later than 18:00
+// on the day before the first night. If that leaves less than two hours, the limit is 18:00 on the day itself, and then the
+// end of that day.
 func answerBy(now Instant, first Date) Instant {
-	return min(civilAfter(now+Instant(answerTime/time.Second)), lastChance(now, first))
-}
-
-// confirmBy returns the deadline for confirming a host's yes. It is like answerBy, but counts only working days, because
-// leads work office hours.
-func confirmBy(now Instant, first Date) Instant {
-	end := afterWorkingHours(now, int(answerTime/time.Hour))
-	if end == startOf(end.Date()) { // "by Wednesday, 23:59" is clearer than "by Thursday, 00:00"
-		return min(end-1, lastChance(now, first))
-	}
-	return min(civilAfter(end), lastChance(now, first))
+	return min(usualDeadline(now), lastChance(now, first))
 }
 
 // lastChance returns the latest deadline that a stay's first night allows.

@@ -52,7 +52,7 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 	default:
 		return nil, Errorf(Invalid, "This booking’s rent has been corrected, so change the dates and the rent separately.").On("rent")
 	}
-	deadline := civilAfter(now + Instant(answerTime.Seconds()))
+	deadline := usualDeadline(now)
 	if c.Dates.From > now.Date() {
 		deadline = answerBy(now, min(c.Dates.From, max(b.Dates.From, now.Date()+1)))
 	}

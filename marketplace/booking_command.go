@@ -213,7 +213,7 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 		d.Fact = &BookingConsented{Booking: b.ID, Via: c.Via}
 		return []Draft{d}, nil
 	}
-	d.Fact = &KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: confirmBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates}
+	d.Fact = &KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: answerBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates}
 	return append(r.releaseLost(lost, []Range{b.Facts.Dates}), d), nil
 }
 

@@ -220,6 +220,8 @@ func TestDeadlines(t *testing.T) {
 		first     int // of December
 	}{
 		{"weeks ahead: 72 hours", at(1, 9, 0), at(4, 9, 0), 30},
+		{"over a weekend", at(3, 9, 0), at(8, 9, 0), 30},
+		{"not on Saturday after a late evening", at(1, 21, 0), at(7, 12, 0), 30},
 		{"two days ahead: the evening before", at(5, 9, 0), at(6, 18, 0), 7},
 		{"on the evening before: the day itself", at(6, 17, 0), at(7, 18, 0), 7},
 		{"on the day", at(7, 9, 0), at(7, 18, 0), 7},

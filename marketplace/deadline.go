@@ -15,6 +15,20 @@ func IsCivilHour(at Instant) bool {
 	return at >= londonTime(at.Date(), dayBegins) && at <= londonTime(at.Date(), dayEnds)
 }
 
+// usualDeadline returns when any question that is asked now expires, unless its answer is needed sooner. Only working
+// days count, because leads record many of the answers.
+func usualDeadline(now Instant) Instant {
+	end := afterWorkingHours(now, int(AnswerWithin/time.Hour))
+	if end == startOf(end.Date()) { // "by Wednesday, 23:59" is clearer than "by Thursday, 00:00"
+		return end - 1
+	}
+	end = civilAfter(end)
+	for !workingDay(end.Date()) {
+		end = londonTime(end.Date()+1, midday)
+	}
+	return end
+}
+
 // civilAfter moves a deadline that falls at night to the next midday.
 func civilAfter(at Instant) Instant {
 	if IsCivilHour(at) {

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/internal/helpfit"
 )
 
-// AnswerWithin is how long a volunteer, like a host, has to answer.
+// AnswerWithin is how long a volunteer, like a host, has to answer. Only working days count.
 const AnswerWithin = 72 * time.Hour
 
 // PairingKept is how long after a pairing was asked for the names in it are kept, in days.
@@ -93,9 +93,9 @@ func (c AskVolunteer) Decide(v View) ([]Draft, error) {
 	}), nil
 }
 
-// deadline returns 72 hours from now, or the time of the pairing or the landing if that is sooner. It avoids the night.
+// deadline returns the usual one, or the time of the pairing or the landing if that is sooner. It avoids the night.
 func (c AskVolunteer) deadline(a *Arrival, kind OfferKind, now time.Time) Instant {
-	deadline := civilAfter(InstantOf(now.Add(AnswerWithin)))
+	deadline := usualDeadline(InstantOf(now))
 	for _, event := range []Instant{kind.Latest(c.At), LandedBy(a.Facts.At)} {
 		switch {
 		case event <= InstantOf(now):

@@ -161,7 +161,7 @@ func (r *Room) answerDue(b *Booking, now Instant) Fact {
 		}
 		return &KeeperAccepted{
 			Booking: b.ID, By: by, Via: b.Via, Consent: b.Consent,
-			Deadline: confirmBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates,
+			Deadline: answerBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates,
 		}
 	}
 	if !b.promised() || b.Held.Nights() <= 0 {
@@ -220,7 +220,7 @@ func (r *Room) instantDue(v View) ([]Draft, error) {
 			Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+BookingKept, MaxDate),
 			Fact: &KeeperAccepted{
 				Booking: b.ID, By: by, Via: ViaRules, Consent: r.Instant.Ref,
-				Deadline: confirmBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates,
+				Deadline: answerBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates,
 			},
 		})
 	}

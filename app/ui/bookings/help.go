@@ -17,7 +17,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "The timeline", Body: "Each row is a room. Rooms with a stay in the 10 weeks shown come first. " +
 			"Shaded nights are not available, or have a booking that your filters hide. " +
 			"Select a bar to open the booking, or use the arrow keys and press Enter."},
-		{Heading: "Deadlines", Body: "A host has about 3 days to answer, or less if the stay starts soon. " +
+		{Heading: "Deadlines", Body: "A host has 3 working days to answer, or less if the stay starts soon. " +
 			"The lead then has up to 3 working days to confirm. If either deadline is missed, the request expires, even if " +
 			"Settle is closed. A deadline turns red when there is less than a day left."},
 		{Heading: "Double bookings", Body: rolehelp.DoubleBookings},

@@ -20,7 +20,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"Press Enter to confirm your selection, or Escape to clear it. " +
 			"The panel on the right shows the cost and whether the nights are available."},
 		{Heading: "Requesting the room", Body: "Select the guest, then select “Send request”. " +
-			"The host has about 3 days to answer, or less if the stay starts soon. The form shows the deadline. " +
+			"The host has 3 working days to answer, or less if the stay starts soon. The form shows the deadline. " +
 			"The nights are not held until the host accepts. You then have up to 3 working days to confirm the booking. " +
 			"You can withdraw the request at any time."},
 		{Heading: "If the host rarely uses Settle", Body: "After you send the request, select “Email the host”. " +

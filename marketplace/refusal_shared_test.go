@@ -13,6 +13,10 @@ func (s *refusal) share() (stay m.ID, dates m.Range) {
 }
 
 var sharedRefusals = refusals{
+	"does not belong to the guest’s trust": func(s *refusal) {
+		request := m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.other}, Dates: s.Stay(100, 7)}
+		s.no(s.lead, m.BookOwnRoom{Room: s.room, Request: request}).way()
+	},
 	"part of a request to add a guest": func(s *refusal) {
 		stay, dates := s.share()
 		s.do(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other})

@@ -375,7 +375,7 @@ func (c ClockOff) Endangers(command Command) bool {
 		return true
 	}
 	switch command := command.(type) {
-	case RequestBooking, AddGuest, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, CallHosts, AcceptExpired,
+	case RequestBooking, AddGuest, AcceptBooking, ConfirmBooking, ProposeChange, AnswerChange, CallHosts, AcceptExpired, BookOwnRoom,
 		AskVolunteer, AnswerPairing, AcceptPairing, interface{ SetsDeadline() }:
 		return c.Ahead.Abs() > clockAskAbove
 	case Batch:

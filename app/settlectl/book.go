@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"
@@ -82,6 +83,9 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 	e.warnOnce(d.Cautions...)
 	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
+	if d.Note != "" && d.Side == marketplace.SideHost && d.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
+		e.say("Note from the recruitment lead: %s", line(d.Note))
+	}
 	if pending := d.Fold.PendingDates(); pending.Dates.Nights() > 0 {
 		e.sayCover(d.Turn.Cover)
 	}
@@ -111,6 +115,7 @@ type bookRequestCmd struct {
 	Note    string           `help:"A note for the host."`
 	Draft   bool             `help:"Save the request as a draft. Send it later with settlectl book send."`
 	Instead string           `placeholder:"BOOKING" help:"The ID of the booking that this request replaces."`
+	OwnRoom bool             `help:"Accept and confirm the booking too. The room must belong to the guest’s trust."`
 
 	Rent marketplace.Pence `placeholder:"AMOUNT" help:"The weekly rent of nights in the past, such as £95. Default: the rent that was listed on the first night."`
 }
@@ -120,6 +125,9 @@ func (c *bookRequestCmd) Run(e *env) error {
 	isPast := !c.Draft && c.Arrive < marketplace.DateOf(e.time())
 	if c.Rent != 0 && !isPast {
 		return usageError{errors.New("--rent is only for nights in the past. A request uses the listed rent")}
+	}
+	if c.OwnRoom && (c.Draft || c.Instead != "") {
+		return usageError{errors.New("--own-room cannot be used with --draft or --instead")}
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		room, err := e.room(s, c.Room)
@@ -146,9 +154,15 @@ func (c *bookRequestCmd) Run(e *env) error {
 		if c.Draft {
 			command = marketplace.DraftBooking{Room: room, Arrivals: request.Arrivals, Dates: request.Dates, Note: c.Note}
 		}
+		if c.OwnRoom {
+			command = marketplace.BookOwnRoom{Room: room, Request: request}
+		}
 		receipt, err := e.do(s, command)
 		if err != nil {
 			return err
+		}
+		if c.OwnRoom {
+			return e.printOwnBooking(s, receipt.Began[0])
 		}
 		if isPast {
 			if err := e.sayPastRent(s, receipt.Began[len(receipt.Began)-1]); err != nil {
@@ -163,6 +177,19 @@ func (c *bookRequestCmd) Run(e *env) error {
 		}
 		return e.printBookingState(s, receipt.Began[0], mail)
 	})
+}
+
+func (e *env) printOwnBooking(s *sqlite.Store, id marketplace.ID) error {
+	d, err := s.BookingDetail(e.ctx, id)
+	if err != nil {
+		return err
+	}
+	if d.State == marketplace.StateRequested {
+		e.say("This room is not booked yet. %s", ownroom.Waits)
+		e.sayCover(d.Turn.Cover)
+	}
+	e.warned = append(e.warned, d.Cautions...) // they were said before booking, in other words
+	return e.printBooking(&d, "")
 }
 
 // confirmTraceable asks first, because a request cannot be taken off other computers. A script only gets the warning.

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/sqlite"
@@ -27,6 +28,7 @@ type placeCmd struct {
 	Together  []string          `sep:"none" placeholder:"ARRIVAL,ARRIVAL" help:"Let these people share a room."`
 	Near      []string          `sep:"none" placeholder:"ARRIVAL=PLACE" help:"Another place that a person needs to live near, in addition to their workplace. Settle does not save this place."`
 	Options   string            `placeholder:"ARRIVAL" help:"Show other rooms for this person, and how each choice affects everyone else. No requests are sent."`
+	OwnRooms  bool              `help:"Book rooms that belong to the guest’s trust straight away, except any that you need to check first."`
 	DryRun    bool              `help:"Show the suggestions without sending any requests."`
 }
 
@@ -136,33 +138,38 @@ func (c *placeCmd) Run(e *env) error {
 		case c.DryRun || p.Stopped || len(calls) == 0:
 			e.say("%s No requests were sent.", p.Summary())
 		default:
-			return e.askHosts(s, p)
+			return c.askHosts(e, s, p)
 		}
 		return e.showProposal(p)
 	}))
 }
 
 // askHosts sends a proposal's requests. As in the window, one that is refused does not stop the others.
-func (e *env) askHosts(s *sqlite.Store, p *cohort.Proposal) error {
-	var tally cohort.Tally
-	batch, progress := tally.Batch(p.Calls()), e.startMeter("Checking requests")
+func (c *placeCmd) askHosts(e *env, s *sqlite.Store, p *cohort.Proposal) (err error) {
+	plan := &ownroom.Plan{Commands: p.Calls()}
+	if c.OwnRooms {
+		if plan, err = ownroom.PlanFor(e.ctx, s, p); err != nil {
+			return err
+		}
+	}
+	batch, progress := plan.Command(), e.startMeter("Checking requests")
 	count := batch.Each
 	batch.Each = func(i int, drafts []marketplace.Draft, err error) {
 		count(i, drafts, err)
 		progress.checked(i+1, len(batch.Commands))
 	}
-	_, err := e.do(s, batch)
+	_, err = e.do(s, batch)
 	progress.erase()
 	if err != nil {
 		return err
 	}
-	if tally.Done == 0 && len(tally.Refused) > 0 {
-		return tally.Refused[0]
+	if plan.Done == 0 && len(plan.Refused) > 0 {
+		return plan.Refused[0]
 	}
-	tally.DropRefused(p)
-	e.say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), line(tally.Words("request", "made")))
+	plan.DropRefused(p)
+	e.say("%s %s To see the hosts’ replies, run settlectl calls.", p.Summary(), line(plan.Outcome("request", "made")))
 	e.sayWhoToPhone(s, marketplace.TaskAnswerRequest)
-	if err := e.showProposal(p); err != nil || len(tally.Refused) == 0 {
+	if err := e.showProposal(p); err != nil || len(plan.Refused) == 0 {
 		return err
 	}
 	return errPartial

@@ -30,6 +30,8 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
 	case diary.HandOver:
 		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
+	case marketplace.BookOwnRoom:
+		return (*checker).bookingOwnRoom
 	case marketplace.ProposeChange:
 		return (*checker).proposing
 	case marketplace.CorrectBooking:

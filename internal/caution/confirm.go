@@ -3,6 +3,7 @@ package caution
 import (
 	"errors"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
@@ -21,6 +22,36 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 	if err != nil {
 		return err
 	}
+	return c.sendingGuests(r, b, names, drafts)
+}
+
+// bookingOwnRoom has the cautions of both requesting and confirming.
+func (c *checker) bookingOwnRoom(drafts []marketplace.Draft) error {
+	for _, d := range drafts {
+		request, ok := d.Fact.(*marketplace.BookingRequested)
+		if !ok {
+			continue
+		}
+		r, err := c.Room(d.Subject)
+		if err != nil {
+			return err
+		}
+		b := &marketplace.Booking{ID: unsaved, Facts: request.Facts, Dates: request.Facts.Dates}
+		names := strings.Split(d.Private.Seal[0].Fields[marketplace.FieldName], "\n")
+		if err := c.sendingGuests(r, b, names, drafts); err != nil {
+			return err
+		}
+		doubts, err := r.CautionsAbout(c, b, fit.NeverSuggest&^(fit.Cautioning|fit.Clearance))
+		c.add(Read, doubts...)
+		return err
+	}
+	return nil
+}
+
+// unsaved is the id of a booking that the command itself would begin.
+var unsaved = marketplace.ID{1}
+
+func (c *checker) sendingGuests(r *marketplace.Room, b *marketplace.Booking, names []string, drafts []marketplace.Draft) error {
 	c.guests = plural.And(names)
 	for _, guest := range b.Guests() {
 		if a, err := c.Arrival(guest); err == nil && a.HomeDuring(b.Dates) == b.Dates {
@@ -66,6 +97,9 @@ func (c *checker) otherBookings(b *marketplace.Booking, drafts []marketplace.Dra
 	return c.eachPlan(b, func(a *marketplace.Arrival, beds []marketplace.PlannedBed) {
 		if slices.ContainsFunc(beds, isRival) {
 			c.add(Acknowledge, "Another host has also accepted this guest for these nights. Only confirm one of the bookings.")
+		}
+		if b.ID == unsaved {
+			beds = append(beds, marketplace.PlannedBed{Booking: b.ID, State: marketplace.StateConfirmed, Dates: b.Dates})
 		}
 		c.movedLanding(b, a, beds)
 	})

@@ -91,7 +91,7 @@ func (p Progress) IsOverdue(made, due, now marketplace.Instant) bool {
 	pressing := !due.IsZero() && now >= min(max(made+receiptTakes, due-nearlyDue), due-4*hour)
 	switch p {
 	case InFolder, Offline:
-		return pressing || now >= workingDayAfter(made)
+		return pressing || now >= WorkingDayAfter(made)
 	case Unconfirmed:
 		return pressing
 	default:

@@ -107,7 +107,7 @@ func (s Standing) IsPassedOver(saved marketplace.Instant) bool {
 
 // IsStale reports whether a working day has passed without news from any other computer.
 func (s Standing) IsStale(now marketplace.Instant) bool {
-	return len(s.Others) > 0 && !s.Since.IsZero() && now >= workingDayAfter(s.lastNews())
+	return len(s.Others) > 0 && !s.Since.IsZero() && now >= WorkingDayAfter(s.lastNews())
 }
 
 // lastNews falls back on the first receipt if every computer that was heard has been removed.
@@ -118,8 +118,8 @@ func (s Standing) lastNews() marketplace.Instant {
 	return s.News
 }
 
-// workingDayAfter returns the same time on the next working day. From a day off, it is the end of that working day.
-func workingDayAfter(at marketplace.Instant) marketplace.Instant {
+// WorkingDayAfter returns the same time on the next working day. From a day off, it is the end of that working day.
+func WorkingDayAfter(at marketplace.Instant) marketplace.Instant {
 	next := at + day
 	for !next.Date().IsWorkingDay() {
 		next += day

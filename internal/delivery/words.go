@@ -125,11 +125,13 @@ func (s Standing) Fault() string {
 
 // NeedsWarning reports whether a command confirms a booking.
 func NeedsWarning(c marketplace.Command) bool {
-	if batch, ok := c.(marketplace.Batch); ok {
-		return slices.ContainsFunc(batch.Commands, NeedsWarning)
+	switch c := c.(type) {
+	case marketplace.Batch:
+		return slices.ContainsFunc(c.Commands, NeedsWarning)
+	case marketplace.ConfirmBooking, marketplace.BookOwnRoom:
+		return true
 	}
-	_, confirms := c.(marketplace.ConfirmBooking)
-	return confirms
+	return false
 }
 
 // Reached is the status of a computer that shares by folder or by hand. It is empty for any other, or if it is alone.

@@ -4,7 +4,6 @@ package cohort
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -15,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 )
@@ -235,6 +235,9 @@ func (s *screen) show(p *cohort.Proposal) {
 		s.ask.SetText("Ask " + xwidget.CountOf(n, "host", "hosts"))
 		s.ask.Enable()
 	}
+	if len(ownroom.Among(p)) > 0 {
+		s.ask.SetText("Book or request rooms")
+	}
 	s.grid.Reload()
 	if len(p.Lines) == 0 {
 		fill(s.body, xwidget.NewCard(xwidget.NewEmptyState(look.IconBed, "Nobody needs a room",
@@ -303,43 +306,6 @@ func (s *screen) Reload(c marketplace.Change) {
 }
 
 func (s *screen) seeAnswers() { s.desk.Go(ui.HostsAnswers()) }
-
-func (s *screen) askHosts() {
-	p := s.proposal
-	if p == nil { // the press itself ended an edit of a limit
-		return
-	}
-	body := "You will need to phone any hosts who do not use Settle and cannot be emailed. " +
-		"They will be listed on the Requests page. If a host declines or does not answer in time, Settle will request the " +
-		"next reserve room. Nothing is booked until you confirm."
-	if n := len(p.Calls()); n > countHosts(p) {
-		body = fmt.Sprintf("There are %d requests, so some hosts will get more than one. %s", n, body)
-	}
-	body = strings.TrimSpace(body + " " + unapproved(p))
-	if _, _, without := p.Counts(); without > 0 {
-		body += fmt.Sprintf(" %s still without a bed for some or all of their stay.", xwidget.CountOf(without, "person is", "people are"))
-	}
-	s.desk.Ask(ui.Question{Title: s.ask.Text + "?", Body: body, Verb: "Send requests", Keep: "Not yet"}, func() {
-		var tally cohort.Tally
-		s.desk.Act(tally.Batch(p.Calls()), "", func(marketplace.Receipt) {
-			words := tally.Words("room", "requested")
-			if before := len(p.Calls()) - tally.Done - len(tally.Refused); before > 0 {
-				words += fmt.Sprintf(" Rooms had already been arranged for another %d.", before)
-			}
-			s.desk.Toast(words, nil)
-			if len(tally.Refused) > 0 {
-				s.place()
-				return
-			}
-			s.choice.Pins = s.pinsBut(func(id marketplace.ID) bool { return p.LineOf(id) != nil })
-			if s.remember(); len(s.choice.Arrivals) > 0 {
-				s.desk.Back() // to the selection, which may need drivers and buddies next
-				return
-			}
-			s.seeAnswers()
-		})
-	})
-}
 
 // Help implements [ui.Helper].
 func (*page) Help() []ui.HelpSection {

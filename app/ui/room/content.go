@@ -54,6 +54,11 @@ func (s *screen) showHeader() {
 	}
 	d := &s.d
 	s.ask.Hidden = !s.mayAsk() || s.closed() != ""
+	if s.isOwnRoom() {
+		s.ask.SetText("Book this room")
+	} else {
+		s.ask.SetText("Request this room")
+	}
 	s.change.Hidden = !d.Mine
 	s.header.Title, s.header.Subtitle = s.name(), s.subtitle()
 	if s.sent == nil {

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 )
 
@@ -50,9 +51,24 @@ func (s *screen) openRequest() {
 	}
 	f := newRequest(s)
 	s.asking = f
-	f.close = s.desk.Dialog("Request “"+s.name()+"”", f.content,
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Send request", Kind: xwidget.Primary, Do: f.send})
+	title, verbs := "Request", []ui.Verb{
+		{Text: "Cancel", Kind: xwidget.Secondary},
+		{Text: "Send request", Kind: xwidget.Primary, Do: func() bool { return f.send(false) }},
+	}
+	if s.isOwnRoom() {
+		title, verbs[1].Kind = "Book", xwidget.Secondary
+		verbs = append(verbs, ui.Verb{Text: "Book room", Kind: xwidget.Primary, Do: func() bool { return f.send(true) }})
+	}
+	f.close = s.desk.Dialog(title+" “"+s.name()+"”", f.content, verbs...)
+}
+
+// isOwnRoom reports whether the room can be booked in one step. A move cannot, because the first booking has to end.
+func (s *screen) isOwnRoom() bool {
+	org := s.desk.Me().Org
+	if s.arrival != nil {
+		org = s.arrival.Org
+	}
+	return s.d.Facts.BelongsTo(org) && s.stay.Instead.IsZero()
 }
 
 // choices is for whom the room can be asked: those without a bed, and first for whom the page was opened.
@@ -75,6 +91,9 @@ func newRequest(s *screen) *request {
 	f.caution = xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	f.content = xwidget.VBox(look.Space16, f.problem, f.caution)
 	f.ofRoom = []string{s.d.Clearance.Warning(), s.d.TenancyWarning(s.today())}
+	if s.isOwnRoom() {
+		f.ofRoom = append(f.ofRoom, s.d.Facts.Lacks().Warning())
+	}
 	for _, warning := range f.ofRoom {
 		if warning != "" {
 			f.content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
@@ -92,6 +111,9 @@ func newRequest(s *screen) *request {
 	f.nights = xwidget.NewField("Dates of the stay", "", f.dates)
 	f.note = xwidget.NewTextArea(3, maxNote)
 	f.noted = xwidget.NewField("Note to the host", f.noteHint(), f.note)
+	if s.isOwnRoom() {
+		f.noted = xwidget.NewField("Note", "Do not include health details or other private information.", f.note)
+	}
 	f.content.Add(f.nights)
 	f.content.Add(f.total)
 	f.content.Add(f.noted)
@@ -164,6 +186,12 @@ func (f *request) showCost() {
 		deadline := marketplace.RequestDeadline(now, max(ui.DateOf(from), now.Date()))
 		f.total.Content = "The host has until " + deadline.String() + " to answer. " + notHeld
 	}
+	if f.s.isOwnRoom() {
+		f.total.Content = "This is the trust’s own room, so only send a request if a colleague needs to agree."
+		if f.s.d.Room.Keeper != f.s.desk.Me().Device {
+			f.total.Content += " " + ownroom.Waits
+		}
+	}
 	nights := marketplace.Range{From: f.s.today(), To: f.s.today()}
 	if err == nil && !from.IsZero() {
 		nights = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
@@ -230,8 +258,8 @@ func (f *request) command() (c marketplace.RequestBooking, ok bool) {
 	return c, whoOK && nightsOK
 }
 
-// send sends the request. The form stays until it is done, and says why it cannot be.
-func (f *request) send() bool {
+// send sends the request, or books the room. The form stays until it is done, and says why it cannot be.
+func (f *request) send(book bool) bool {
 	if f.sending {
 		return false
 	}
@@ -246,8 +274,13 @@ func (f *request) send() bool {
 	if first := f.people[0]; first.Value() != "" {
 		names = first.Options[first.Selected].Label
 	}
-	shown := caution.Shown(c, slices.Concat(f.ofRoom, f.ofGuests)...)
-	f.s.desk.Try(shown, "You have requested “"+f.s.name()+"” for "+names+".", func(r marketplace.Receipt) {
+	var command marketplace.Command = c
+	toast := "You have requested “" + f.s.name() + "” for " + names + "."
+	if book { // the banner says whether the nights are held
+		command, toast = marketplace.BookOwnRoom{Room: c.Room, Request: c}, ""
+	}
+	shown := caution.Shown(command, slices.Concat(f.ofRoom, f.ofGuests)...)
+	f.s.desk.Try(shown, toast, func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()
 		f.s.stay.Dates = c.Dates

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
@@ -70,7 +71,14 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	if b == nil {
 		return nil
 	}
-	title := "You have requested this room for " + b.Guest + " from " + listing.Dates(b.WholeStay())
+	stay := b.Guest + " from " + listing.Dates(b.WholeStay())
+	if b.State == marketplace.StateConfirmed {
+		return xwidget.NewBanner(xwidget.BannerSuccess, "This room is booked for "+stay, "")
+	}
+	if b.State == marketplace.StateRequested && !b.Fold.Consent.IsZero() && s.isOwnRoom() {
+		return xwidget.NewBanner(xwidget.BannerWarning, "This room is not booked yet for "+stay, ownroom.Waits)
+	}
+	title := "You have requested this room for " + stay
 	next := "The host has until " + b.Deadline.String() + " to answer. You can check for their answer on the Requests page."
 	if b.State != marketplace.StateRequested {
 		return xwidget.NewBanner(xwidget.BannerSuccess, title, "Booking status: "+listing.Lower(standing.Word(b.State))+".")

@@ -10,6 +10,8 @@ import (
 const (
 	askForSafetyDates = "Before the guest moves in, please give us the dates of your gas safety check and alarm tests."
 	askForElectrical  = "We also need the date of your last electrical check, if you have had one."
+	howToCheck        = "Enter the guest’s share code and date of birth at https://www.gov.uk/view-right-to-rent and check their photo. " +
+		"British and Irish citizens can show a passport instead. Please tell us when you have done the check."
 )
 
 // advice is what a host has to hear beside the terms, in the same words by phone and by email.
@@ -24,7 +26,7 @@ func (n *Notice) advice() (all []string) {
 	}
 	if expects && !n.checkFrom.IsZero() {
 		all = append(all, "By law, you must check every adult’s right to rent before they move in. Do this on or after "+
-			n.checkFrom.Long()+", and keep a dated copy. The recruitment lead can help. Do not email any documents.")
+			n.checkFrom.Long()+", and keep a dated copy. The recruitment lead can help. Do not email any documents. "+howToCheck)
 	}
 	if (asks || expects) && n.lacksSafetyDates {
 		all = append(all, askForSafetyDates)

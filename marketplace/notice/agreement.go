@@ -148,6 +148,7 @@ type Details struct {
 
 	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
 
+	jobs       []string // of the guests, where an email may give them
 	arrived    marketplace.Date
 	counted    marketplace.Range
 	total      marketplace.Pence // of those nights
@@ -205,7 +206,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	}
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
-		a.arrived = b.ArrivedOn
+		a.arrived, a.jobs = b.ArrivedOn, jobsOf(b)
 		if len(b.Earlier) > 0 {
 			a.rents = b.Rents()
 		}

@@ -37,3 +37,28 @@ func (n *Notice) holdsUpTravel(now marketplace.Instant) bool {
 	needed := n.Key.Kind == kindConfirmed || n.Key.Kind == kindMoved || n.Key.Kind == kindGuests
 	return needed && n.delivery().IsMissing(n.arose, n.Due, now)
 }
+
+// chaseFrom returns when an unanswered question needs a call, however it was asked.
+func (n *Notice) chaseFrom() marketplace.Instant {
+	wait := (n.Due - n.arose) * 2 / 3
+	if starts := n.starts(); !starts.IsZero() && starts < n.arose+soon { // days off make the deadline later, but not the landing
+		wait = min(wait, 2*day)
+	}
+	return n.arose + wait
+}
+
+// leftUntil returns until when someone can answer on their own computer without being phoned. It may be zero.
+func (n *Notice) leftUntil() marketplace.Instant {
+	progress := n.Delivery[n.arose]
+	if !n.NeedsAnswer() || !n.UsesSettle || n.Contact.LeadsAnswer || progress != delivery.Held && progress != delivery.InFolder {
+		return 0
+	}
+	until := min(delivery.WorkingDayAfter(n.arose), n.chaseFrom())
+	if starts := n.starts(); !starts.IsZero() {
+		until = min(until, starts-soon)
+	}
+	if first := n.change.Dates.From; !first.IsZero() {
+		until = min(until, marketplace.InstantOf(first.Time())-soon)
+	}
+	return until
+}

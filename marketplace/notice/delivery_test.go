@@ -45,3 +45,25 @@ func TestHavingAComputerIsNotBeingTold(t *testing.T) {
 		})
 	}
 }
+
+func TestAHostHasAWorkingDayToAnswerInSettle(t *testing.T) {
+	for name, c := range map[string]struct {
+		progress     delivery.Progress
+		hours, lands m.Instant
+		call         bool
+	}{
+		"her computer has it":  {delivery.Held, 23, 700, false},
+		"it is in the folder":  {delivery.InFolder, 1, 700, false},
+		"a working day later":  {delivery.Held, 24, 700, true},
+		"the guest lands soon": {delivery.Held, 0, 160, true},
+		"it needs a file":      {delivery.NeedsFile, 0, 700, true},
+		"nobody can tell":      {delivery.Assumed, 0, 700, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			a := request()
+			a.UsesSettle, a.Node.Active, a.AnswerBy, a.Lands = true, false, asked+72*hour, asked+c.lands*hour
+			a.Delivery = map[m.Instant]delivery.Progress{asked: c.progress}
+			expect.Equal(t, notice.Of([]notice.Agreement{a}, asked+c.hours*hour)[0].Call != "", c.call)
+		})
+	}
+}

@@ -48,6 +48,7 @@ const (
 	day         = 24 * hour
 	patience    = hour // with a node or relay
 	nearLanding = 48 * hour
+	soon        = 7 * day // from then on, no call is put off
 )
 
 // Notice is one thing to tell a host or volunteer.
@@ -291,7 +292,7 @@ const shortNotice = "The plans changed at short notice."
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
 		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer
-	late := n.arose + (n.Due-n.arose)*2/3
+	late := n.chaseFrom()
 	switch {
 	case n.OfTrust:
 		return ""
@@ -299,7 +300,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return n.reasonToIntroduce(now)
 	case n.NeedsAnswer() && now >= late && (n.State == Mailed || n.State == Telephoned && n.At < late):
 		return "They have not answered yet."
-	case n.State == Telephoned:
+	case n.State == Telephoned, now < n.leftUntil():
 		return ""
 	case newDetails[n.Key.Kind] != "":
 		return newDetails[n.Key.Kind]

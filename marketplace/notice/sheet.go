@@ -168,6 +168,9 @@ func (n *Notice) progress(now marketplace.Instant) string {
 	if n.OfTrust {
 		return "This room is managed by the trust, so there is no host to contact."
 	}
+	if until := n.leftUntil(); n.Current && now < until && n.obstacle() != "" {
+		return "If they have not answered in Settle by " + until.String() + ", you will be asked to phone them."
+	}
 	if n.isReceived() {
 		return strings.TrimSpace("Their computer has this, but Settle cannot tell whether they have read it. " + n.Call)
 	}

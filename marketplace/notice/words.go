@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
+	"settle.example/settle/assets"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -156,6 +158,9 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	if n.People > 1 || n.Key.Kind == kindGuests {
 		add("Guests", fmt.Sprint(n.People))
 	}
+	if n.Key.Kind == marketplace.TaskAnswerRequest && len(n.jobs) > 0 {
+		add("Guest’s job", strings.Join(n.jobs, ", "))
+	}
 	if cmp.Or(n.change.Dates, n.Dates) != n.Dates {
 		add("New dates", n.wholeStay(n.change.Dates))
 	}
@@ -169,6 +174,19 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
 	add("Reference", reference(n.ID))
 	return strings.Join(append([]string{strings.Join(lines, "\n")}, n.advice()...), "\n\n")
+}
+
+func jobsOf(b *marketplace.Booking) (labels []string) {
+	ref, err := assets.Builtin()
+	if err != nil {
+		return nil
+	}
+	for _, group := range ref.StaffGroups() {
+		if slices.Contains(b.Facts.Groups, group.Code) && marketplace.GroupInMail(group.Code) {
+			labels = append(labels, group.Label)
+		}
+	}
+	return labels
 }
 
 func (n *Notice) corrected() string {
@@ -265,7 +283,7 @@ func (c *Chore) paragraph() string {
 		return fmt.Sprintf("A safety check for your room %s expires on %s. Please tell us the date of the new check.", title, by)
 	case marketplace.TaskRightToRent:
 		return fmt.Sprintf("Please check your guest's right to rent before they move into %s on %s. "+
-			"The recruitment lead can help. Do not email any documents.\nReference: %s", title, by, reference(c.Key.About))
+			"The recruitment lead can help. Do not email any documents. %s\nReference: %s", title, by, howToCheck, reference(c.Key.About))
 	case TaskConfirmOffer:
 		return fmt.Sprintf("Are you still available to help with %s? Please confirm before %s.", title, by)
 	case TaskTelephone:

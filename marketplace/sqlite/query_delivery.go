@@ -85,6 +85,9 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 	if g.Stage == notice.Withdrawn {
 		times = append(times, g.AskedAt)
 	}
+	for _, change := range g.Changes {
+		times = append(times, change.Asked)
+	}
 	for _, at := range times {
 		if at.IsZero() || !t.Tracks(at, t.computers[g.Person]) {
 			continue

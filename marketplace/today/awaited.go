@@ -12,7 +12,7 @@ import (
 func (r *reader) awaitedRequests(soon marketplace.Span) map[marketplace.ID]bool {
 	all := map[marketplace.ID]bool{}
 	for _, n := range r.rows.CallSheet {
-		inHand := n.Call != "" || n.State == notice.Mailed || n.State == notice.Waiting || n.State == notice.Telephoned
+		inHand := n.Call != "" || n.UsesSettle || n.State == notice.Mailed || n.State == notice.Waiting || n.State == notice.Telephoned
 		if inHand && n.NeedsAnswer() && !n.OfTrust && n.Person != r.me.Person && n.Due >= r.now && soon.Has(n.Due) {
 			all[n.ID] = true
 		}

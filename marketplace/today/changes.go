@@ -21,6 +21,8 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 	}
 	asked := "needs to be asked"
 	switch n := r.rows.CallSheet[i]; {
+	case n.UsesSettle && n.Call == "" && n.State != notice.Waiting:
+		asked = "has been asked in Settle"
 	case n.State == notice.Mailed || n.State == notice.Telephoned:
 		asked = "has been asked"
 	case n.State == notice.Waiting && n.Call == "":

@@ -164,7 +164,7 @@ func (p *Placement) checkHistory(asked fit.Findings) (found fit.Findings) {
 	for _, b := range p.Room.Bookings {
 		theirs := p.Party.includesAny(b.Facts.People)
 		found |= fit.TurnedDown.If(theirs && b.rulesOut(p.Nights))
-		if b.State == StateDeclined && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights) {
+		if b.State == StateDeclined && !b.Clashed() && !theirs && p.booking.IsZero() && b.Dates.Overlaps(p.Nights) {
 			lately := p.Now.Date() <= b.EndedAt.Date()+refusalRespected
 			found |= fit.JustDeclined.If(lately) | fit.Declined.If(!lately)
 		}

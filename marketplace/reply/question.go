@@ -173,7 +173,7 @@ func (q *question) repeatedBy(later *question) { q.expired, q.recorded = false, 
 func ofBooking(b *marketplace.Booking, now marketplace.Instant) *question {
 	q := &question{about: b.ID, booking: true, summary: "Request: a room, " + b.Dates.String() + ".", closed: closedWithdrawn}
 	switch state := b.StateAt(now); {
-	case state == marketplace.StateDeclined:
+	case state == marketplace.StateDeclined && !b.Clashed():
 		q.recorded = saysNo
 	case !b.AcceptedAt.IsZero() || !b.Consent.IsZero():
 		q.recorded = saysYes

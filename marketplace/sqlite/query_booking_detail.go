@@ -224,6 +224,9 @@ func (a *asking) fillSteps(ctx context.Context, d *marketplace.BookingDetail) er
 		if who == "" {
 			who = "Someone"
 		}
+		if d.Fold.Clashed() && step == d.Fold.Ending() {
+			who, step.What = "Settle", "found the nights taken"
+		}
 		d.Steps = append(d.Steps, marketplace.StepRow{At: step.At, Who: who, What: step.What})
 	}
 	return nil

@@ -178,7 +178,11 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 
 const bookingColumns = `b.booking, b.id, r.id, t.value, r.outcode, ` + bookingStateAt + `, b.starts, b.ends, b.week, b.people, b.staff_group, b.guest_org,
 	b.host_org, b.host, b.owner, b.deadline, b.arrived_on, b.left_on, b.arrival, r.photo, b.rtr_seen, b.via, b.began_entry,
-	(SELECT min(c.deadline) FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?)`
+	(SELECT min(c.deadline) FROM change c WHERE ` + changeWaits + `)`
+
+// changeWaits mirrors [marketplace.Booking.OpenChange]. Its argument is the time.
+const changeWaits = `c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?
+	AND (c.rent_from > 0 OR b.state IN ({booking: accepted, confirmed, arrived, conflict}))`
 
 const bookingJoin = " CROSS JOIN room r ON r.room = b.room LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}"
 
@@ -261,7 +265,7 @@ const (
 	// byNext sorts by when action is next needed: conflicts first, then by deadline or else by the day of arrival or
 	// departure. Ended bookings come last. A day is 86,400 seconds.
 	byNext = "CASE " + bookingStateAt + ` WHEN {booking: conflict} THEN 0 ELSE ifnull(
-		(SELECT min(d) FROM (SELECT b.deadline AS d WHERE b.deadline >= ? UNION ALL SELECT c.deadline FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?)),
+		(SELECT min(d) FROM (SELECT b.deadline AS d WHERE b.deadline >= ? UNION ALL SELECT c.deadline FROM change c WHERE ` + changeWaits + `)),
 		CASE ` + bookingStateAt + ` WHEN {booking: arrived} THEN b.ends * 86400 WHEN {booking: draft} THEN b.starts * 86400 WHEN {booking: requested} THEN b.starts * 86400 WHEN {booking: accepted} THEN b.starts * 86400
 			WHEN {booking: confirmed} THEN b.starts * 86400 ELSE 1e15 END) END`
 	byRoom = `(SELECT lower(ifnull(nullif(t.value, ''), 'Room in ' || r.outcode)) FROM room r LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}

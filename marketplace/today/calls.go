@@ -164,7 +164,7 @@ func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRe
 		return room + " is booked."
 	case lostRoom(x):
 		return room + " has been taken by someone else."
-	case x.Event == marketplace.TurnTaken:
+	case x.Event == marketplace.TurnTaken, b.Clashed():
 		return room + " is no longer available."
 	case x.Event != marketplace.TurnAsked:
 		return ""

@@ -23,9 +23,13 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 		return "Check the help arranged for " + a.Name, ""
 	}
 	volunteer, help := cmp.Or(r.PersonName(offer.Facts.Volunteer), "A volunteer"), helpPhrase(offer.Facts.Kind, a.Name)
+	whyNot := "They declined the request, and nobody else has been asked."
 	var objections []marketplace.Objection
 	if p, ok := offer.PairingByID(g.About); ok {
 		objections, _ = offer.Objections(r.View(), p) // they have just been read, and the title is true without them
+		if !p.CalledOff.IsZero() && p.Reason == marketplace.ReasonTooBusy {
+			whyNot = "They accepted, but were already fully booked. Nobody else has been asked."
+		}
 		if !p.Facts.At.IsZero() {
 			help += " on " + p.Facts.At.Date().Long()
 		}
@@ -47,7 +51,7 @@ func (r *reader) describeMisfit(a *marketplace.ArrivalRow, g marketplace.Gap) (t
 		return fmt.Sprintf("%s is due to %s, but will be away", volunteer, help),
 			"Check with them. If they cannot go, find another volunteer."
 	case marketplace.CauseDeclined:
-		return fmt.Sprintf("%s cannot %s", volunteer, help), "They declined the request, and nobody else has been asked."
+		return fmt.Sprintf("%s cannot %s", volunteer, help), whyNot
 	}
 	return fmt.Sprintf("The car collecting %s may be too small", a.Name),
 		fmt.Sprintf("%d people are now travelling, which is more than %s agreed to take. "+

@@ -84,6 +84,9 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		t.detail += " You cannot do this yourself. The recruitment leads who made the arrangement have also been asked to " +
 			"deal with it."
 	}
+	if g.Kind == marketplace.GapBed {
+		t.detail = sentences(t.detail, r.endedByStoppedLead(arrival, g.Nights))
+	}
 	for _, other := range gaps[1:] {
 		r.mentionGap(&t, &a, other)
 	}
@@ -240,6 +243,9 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 		}
 		if g.Cause == marketplace.CauseDeclined {
 			detail = fmt.Sprintf("The host of %s has declined.", room)
+			if _, whole := r.Booking(g.About); whole != nil && whole.Clashed() {
+				detail = fmt.Sprintf("The request for %s was accepted, but the nights had already been taken on another computer.", room)
+			}
 		}
 		if g.Cause == marketplace.CauseHomeLost {
 			detail = "They are looking for a home again."

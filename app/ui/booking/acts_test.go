@@ -257,3 +257,16 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 	}
 	uitest.Wants(t, page, "Confirm by Tuesday, 08:30")
 }
+
+func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
+	f := requested(marketplace.SideHost)
+	f.detail.Note = "She works nights."
+	_, page := open(t, f)
+	uitest.Wants(t, page, "Note from the recruitment lead: She works nights.")
+
+	for _, state := range []marketplace.BookingState{marketplace.StateDeclined, marketplace.StateExpired} {
+		f.detail.State, f.detail.Actions = state, nil
+		_, page = open(t, f)
+		expect.Lacks(t, uitest.Said(page), "another room")
+	}
+}

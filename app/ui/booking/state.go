@@ -27,6 +27,9 @@ func (s *screen) state() fyne.CanvasObject {
 	parts := xwidget.VBox(look.Space16,
 		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Heading, s.heading())), xwidget.NewTag(standing.Mark(s.b.BookingRow))),
 		xwidget.NewJourneyStrip(s.journey()...), words)
+	if s.b.Note != "" && s.can(marketplace.ActAccept) {
+		parts.Add(xwidget.NewInsetText(standing.LeadsNote + s.b.Note))
+	}
 	if buttons := append(s.manageHere(), s.buttons()...); len(buttons) > 0 {
 		parts.Add(xwidget.Flow(look.Space8, buttons...))
 	}
@@ -84,6 +87,9 @@ func (s *screen) speaksFor() string {
 func (s *screen) heading() string {
 	if s.awaitsOwnAnswer() {
 		return "Waiting for your answer"
+	}
+	if s.b.Fold.Clashed() {
+		return "The nights were not available"
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:
@@ -156,7 +162,7 @@ func (s *screen) next() string {
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:
-		return "The host has not been asked yet, so the nights are not being held. Send the request or withdraw it."
+		return "The host has not been asked yet, so the nights are not being held." + s.forLead("Send the request or withdraw it.")
 	case marketplace.StateRequested:
 		by := s.b.Fold.Facts.Deadline
 		switch {
@@ -222,13 +228,7 @@ func (s *screen) ended() string {
 	case marketplace.StateEndedEarly:
 		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are no longer held.", s.b.LeftOn.Long(), why, slept)
 	case marketplace.StateDeclined:
-		if _, guest := s.sides(); !guest {
-			return "This request was declined" + why + ". If that was a mistake, send a message to ask " + s.lead() + " to reinstate it."
-		}
-		if !s.b.TurnEnds.IsZero() {
-			return "The host declined" + why + ". If there are any reserve rooms left, Settle will automatically request the next one."
-		}
-		return "The host declined" + why + ". The nights are available for other guests. Find another room for " + s.guest() + "."
+		return s.declined(why)
 	case marketplace.StateWithdrawn:
 		return "The request was withdrawn. The nights are not being held."
 	case marketplace.StateCancelled:
@@ -249,19 +249,41 @@ func (s *screen) ended() string {
 	return "You need a newer version of Settle to see all the details of this booking. Install the latest version."
 }
 
+func (s *screen) declined(why string) string {
+	what := "The host declined" + why + "."
+	switch {
+	case s.b.Fold.Clashed():
+		what = standing.Clashed
+	case s.b.Side == marketplace.SideHost:
+		return "This request was declined" + why + ". If that was a mistake, send a message to ask " + s.lead() + " to reinstate it."
+	}
+	if !s.b.TurnEnds.IsZero() {
+		return what + s.forLead("If there are any reserve rooms left, Settle will automatically request the next one.")
+	}
+	return what + s.forLead("Find another room for "+s.guest()+".")
+}
+
+// forLead returns advice that only the guest's side can follow, after a space.
+func (s *screen) forLead(advice string) string {
+	if _, guest := s.sides(); !guest {
+		return ""
+	}
+	return " " + advice
+}
+
 func (s *screen) expired() string {
 	f := s.b.Fold
 	if f.State == marketplace.StateRequested {
-		return fmt.Sprintf("This request expired because there was no answer by %s. The nights are not being held. "+
-			"Request this room again, or find another room.", f.Facts.Deadline)
+		return fmt.Sprintf("This request expired because there was no answer by %s. The nights are not being held.", f.Facts.Deadline) +
+			s.forLead("Request this room again, or find another room.")
 	}
 	if s.can(marketplace.ActRelease) {
 		return fmt.Sprintf("This booking expired because %s did not confirm it by %s. The nights are still being held. "+
 			"Select “Release nights” to make them available to other guests, or send a message to ask what happened.", s.lead(), f.ConfirmBy)
 	}
 	if f.Held.Nights() > 0 {
-		return fmt.Sprintf("This booking was not confirmed by %s. The host may still be holding the nights. "+
-			"Send the host a message, or request the room again.", f.ConfirmBy)
+		return fmt.Sprintf("This booking was not confirmed by %s. The host may still be holding the nights.", f.ConfirmBy) +
+			s.forLead("Send the host a message, or request the room again.")
 	}
 	return fmt.Sprintf("This booking was not confirmed by %s, so the nights are available again.", f.ConfirmBy)
 }

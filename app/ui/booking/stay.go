@@ -58,7 +58,9 @@ func (s *screen) stay() fyne.CanvasObject {
 		add("Price check", s.b.Week.Week()+" is "+note+" of "+s.b.AvgWeek.String())
 		add("Source of average", s.b.AvgFrom)
 	}
-	add("Note to the host", s.b.Note)
+	if !s.can(marketplace.ActAccept) { // or else it is above that button
+		add("Note to the host", s.b.Note)
+	}
 	return xwidget.NewTitledCard("Stay details", xwidget.VBox(look.Space16, figures, xwidget.NewRule(), rows))
 }
 

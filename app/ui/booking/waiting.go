@@ -50,6 +50,8 @@ func (s *screen) nextOfConsent() string {
 	switch {
 	case s.waitsForOwnComputer():
 		return "You have accepted, but the nights are not being held yet. To hold them now, select “Manage on this computer”."
+	case !s.hasHost():
+		return "This room is not booked yet. The nights will be checked and held when this request reaches " + keeperWords(s.b.KeeperName) + "."
 	case s.isHost():
 		return "You have accepted. The nights will be held once your answer reaches the computer that manages the room’s calendar."
 	}

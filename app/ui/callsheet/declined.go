@@ -57,8 +57,16 @@ func declinedHelp(v marketplace.View, p *marketplace.PairingRow, since marketpla
 
 func declinedRoom(v marketplace.View, b *marketplace.BookingRow, since marketplace.Instant) (*item, error) {
 	room, err := v.Room(b.Room)
-	if err != nil || !slices.ContainsFunc(room.Bookings, func(x *marketplace.Booking) bool { return x.ID == b.Booking && x.EndedAt > since }) {
+	if err != nil {
 		return nil, err
+	}
+	booking, ok := room.BookingByID(b.Booking)
+	if !ok || booking.EndedAt <= since {
+		return nil, nil
+	}
+	lines := []string{"“" + b.RoomTitle + "”, " + b.Dates.String() + "."}
+	if booking.Clashed() {
+		lines = append(lines, standing.Clashed)
 	}
 	host, err := hostOf(v, room, b.Booking)
 	if err != nil {
@@ -66,7 +74,7 @@ func declinedRoom(v marketplace.View, b *marketplace.BookingRow, since marketpla
 	}
 	return &item{
 		contact: contactOf(host), id: b.Booking, arrival: b.Arrival, isRoom: true, guest: b.Guest, what: "Room", status: standing.RequestDeclined,
-		lines: []string{"“" + b.RoomTitle + "”, " + b.Dates.String() + "."},
+		lines: lines,
 	}, nil
 }
 

@@ -145,6 +145,9 @@ func (l *lister) addNotice(n *notice.Notice) {
 	switch {
 	case it.isOwn:
 		it.status, it.lines[1] = standing.RequestToAnswer, "This request is for you. Please answer by "+n.Due.String()+"."
+		if n.Note != "" {
+			it.lines = append(it.lines, standing.LeadsNote+n.Note)
+		}
 	case n.Call != "" && n.ForCoordinator:
 		it.status = standing.RequestToFollowUp
 	case n.Call != "":

@@ -42,20 +42,31 @@ func requests(ctx context.Context, data Data, room marketplace.ID) ([]marketplac
 	return mine, turns, err
 }
 
-// tenancyWarnings returns the warning, if any, for the room of each request.
-func tenancyWarnings(ctx context.Context, data Data, rows []marketplace.BookingRow, today marketplace.Date) (map[marketplace.ID]string, error) {
-	warnings := map[marketplace.ID]string{}
+// bookingSource is a [Data] that can read a request's note.
+type bookingSource interface {
+	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+}
+
+// beforeAccepting returns each request's note and tenancy warning, if it has them.
+func beforeAccepting(ctx context.Context, data Data, rows []marketplace.BookingRow, today marketplace.Date) (map[marketplace.ID][]string, error) {
+	toRead := map[marketplace.ID][]string{}
 	for _, b := range rows {
-		if _, known := warnings[b.Room]; known {
-			continue
-		}
 		room, err := data.RoomDetail(ctx, b.Room)
+		var detail marketplace.BookingDetail
+		if source, ok := data.(bookingSource); ok && err == nil {
+			detail, err = source.BookingDetail(ctx, b.Booking)
+		}
 		if err != nil {
 			return nil, err
 		}
-		warnings[b.Room] = room.TenancyWarning(today)
+		if detail.Note != "" {
+			toRead[b.Booking] = []string{standing.LeadsNote + detail.Note}
+		}
+		if warning := room.TenancyWarning(today); warning != "" {
+			toRead[b.Booking] = append(toRead[b.Booking], warning)
+		}
 	}
-	return warnings, nil
+	return toRead, nil
 }
 
 // answered reports whether a request waits for the room's calendar and no longer for a person.
@@ -72,13 +83,13 @@ func waiting(rows []marketplace.BookingRow, turns map[marketplace.ID]marketplace
 }
 
 // requestsCard lists requests with accept and decline. named says which room each is for.
-func requestsCard(desk ui.Desk, rows []marketplace.BookingRow, turns map[marketplace.ID]marketplace.Turn, tenancies map[marketplace.ID]string, orgs marketplace.OrgNames, named bool) fyne.CanvasObject {
+func requestsCard(desk ui.Desk, rows []marketplace.BookingRow, turns map[marketplace.ID]marketplace.Turn, toRead map[marketplace.ID][]string, orgs marketplace.OrgNames, named bool) fyne.CanvasObject {
 	all := xwidget.VBox(look.Space16)
 	for i, b := range rows {
 		if i > 0 {
 			all.Add(xwidget.NewRule())
 		}
-		all.Add(request(desk, b, turns[b.Booking], tenancies[b.Room], orgs, named))
+		all.Add(request(desk, b, turns[b.Booking], toRead[b.Booking], orgs, named))
 	}
 	title := "Waiting for your answer"
 	if waiting(rows, turns) == 0 {
@@ -87,7 +98,7 @@ func requestsCard(desk ui.Desk, rows []marketplace.BookingRow, turns map[marketp
 	return xwidget.NewTitledCard(title, all)
 }
 
-func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, tenancy string, orgs marketplace.OrgNames, named bool) fyne.CanvasObject {
+func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, toRead []string, orgs marketplace.OrgNames, named bool) fyne.CanvasObject {
 	title := "Request for " + standing.Guest(b) + ", " + listing.Dates(b.Dates)
 	if named {
 		title = "Request for " + standing.Guest(b) + " to stay in “" + b.RoomTitle + "”, " + listing.Dates(b.Dates)
@@ -113,8 +124,8 @@ func request(desk ui.Desk, b marketplace.BookingRow, turn marketplace.Turn, tena
 		see.Compact = true
 		return xwidget.VBox(look.Space8, words, xwidget.Flow(look.Space8, see))
 	}
-	if tenancy != "" {
-		words.Add(xwidget.NewText(xwidget.Body, tenancy))
+	for _, text := range toRead {
+		words.Add(xwidget.NewText(xwidget.Body, text))
 	}
 	if by := b.AnswerBy(marketplace.InstantOf(desk.Now())); by != b.Deadline {
 		words.Add(xwidget.NewText(xwidget.Body, "Answer by "+by.String()+". After that, the recruitment lead may also ask "+

@@ -71,6 +71,7 @@ type roomData struct {
 	d         marketplace.RoomDetail
 	requests  []marketplace.BookingRow
 	turns     map[marketplace.ID]marketplace.Turn
+	toRead    map[marketplace.ID][]string
 	orgs      marketplace.OrgNames
 	computers []marketplace.ComputerRow
 	owners    map[marketplace.ID]marketplace.Person
@@ -82,6 +83,9 @@ func (s *roomPage) load() {
 			return k, err
 		}
 		if k.requests, k.turns, err = requests(ctx, s.data, s.route.ID); err != nil {
+			return k, err
+		}
+		if k.toRead, err = beforeAccepting(ctx, s.data, k.requests, marketplace.DateOf(s.desk.Now())); err != nil {
 			return k, err
 		}
 		if k.computers, err = s.data.Computers(ctx); err != nil {
@@ -118,8 +122,7 @@ func (s *roomPage) show() {
 	s.price.show(&s.d)
 	main := xwidget.VBox(look.PageGap)
 	if len(s.requests) > 0 {
-		tenancies := map[marketplace.ID]string{s.d.ID: s.d.TenancyWarning(marketplace.DateOf(s.desk.Now()))}
-		main.Add(requestsCard(s.desk, s.requests, s.turns, tenancies, s.orgs, false))
+		main.Add(requestsCard(s.desk, s.requests, s.turns, s.toRead, s.orgs, false))
 	}
 	main.Add(s.calendar.card)
 	main.Add(s.hostCard())
@@ -206,6 +209,9 @@ func (s *roomPage) explain() string {
 		return "This room does not appear in searches yet. The draft is already stored on every member’s computer, " +
 			"but Settle does not show it to other members."
 	case marketplace.RoomLive:
+		if d.Reprice {
+			return "Nobody can request this room while its rent is over the cap."
+		}
 		return "Recruitment leads can find and request this room. To keep the listing live, confirm by " +
 			d.ConfirmedUntil().Long() + " that the room is still available."
 	case marketplace.RoomPaused:

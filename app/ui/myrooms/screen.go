@@ -122,7 +122,7 @@ type listData struct {
 	requests  []marketplace.BookingRow
 	guests    []marketplace.BookingRow // in the user's own rooms
 	turns     map[marketplace.ID]marketplace.Turn
-	tenancies map[marketplace.ID]string
+	toRead    map[marketplace.ID][]string
 	orgs      marketplace.OrgNames
 	unclaimed []marketplace.RoomRow
 }
@@ -170,7 +170,7 @@ func (s *list) get(ctx context.Context) (m listData, err error) {
 	if m.guests, err = s.ownGuests(ctx, m.rooms); err != nil {
 		return m, err
 	}
-	if m.tenancies, err = tenancyWarnings(ctx, s.data, m.requests, marketplace.DateOf(s.desk.Now())); err != nil {
+	if m.toRead, err = beforeAccepting(ctx, s.data, m.requests, marketplace.DateOf(s.desk.Now())); err != nil {
 		return m, err
 	}
 	if m.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
@@ -198,7 +198,7 @@ func (s *list) show(m listData) {
 		s.body.Add(safetyforms.Progress(m.approval))
 	}
 	if len(m.requests) > 0 {
-		s.body.Add(requestsCard(s.desk, m.requests, m.turns, m.tenancies, m.orgs, true))
+		s.body.Add(requestsCard(s.desk, m.requests, m.turns, m.toRead, m.orgs, true))
 	}
 	if len(m.guests) > 0 {
 		s.body.Add(s.guestsCard(m.guests))
@@ -298,6 +298,7 @@ func (s *list) verb(r marketplace.RoomRow) (string, func()) {
 		return func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room).Set("step", step)) }
 	}
 	switch {
+	case r.State == marketplace.RoomRetired:
 	case r.Reprice:
 		return "Change rent", to("price")
 	case r.State == marketplace.RoomLapsed:
@@ -328,6 +329,9 @@ func next(r marketplace.RoomRow) string {
 // lacks says why a room cannot be asked for, or what it should still say.
 func lacks(r marketplace.RoomRow) string {
 	switch {
+	case r.State == marketplace.RoomRetired:
+	case r.Reprice && r.State != marketplace.RoomLive:
+		return "The rent is over the current cap of " + r.CapWeek.Week() + "."
 	case r.Reprice:
 		return "The rent cap is now " + r.CapWeek.Week() + ". Lower the rent so that the room appears in searches again. " +
 			"Agreed bookings are not affected."
@@ -335,6 +339,8 @@ func lacks(r marketplace.RoomRow) string {
 		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
 	case r.State == marketplace.RoomDraft:
 		return "This room will not appear in searches until you publish it."
+	case r.Pending && r.State != marketplace.RoomLive:
+		return "This listing is incomplete."
 	case r.Pending:
 		return "Recruitment leads can request this room, but its listing is incomplete."
 	}

@@ -102,3 +102,9 @@ func Guest(b marketplace.BookingRow) string {
 	}
 	return name
 }
+
+// Clashed explains a booking that is [marketplace.Booking.Clashed].
+const Clashed = "This request was accepted, but the nights had already been taken on the computer that manages the room’s calendar."
+
+// LeadsNote introduces the note that came with a request.
+const LeadsNote = "Note from the recruitment lead: "

@@ -43,7 +43,7 @@ func (c *checker) bookingOwnRoom(drafts []marketplace.Draft) error {
 		}
 		doubts, err := r.CautionsAbout(c, b, fit.NeverSuggest&^(fit.Cautioning|fit.Clearance))
 		c.add(Read, doubts...)
-		return err
+		return errors.Join(err, c.openNotes(b.Guests()))
 	}
 	return nil
 }

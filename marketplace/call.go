@@ -48,6 +48,7 @@ type CallRow struct {
 	RoomTitle string
 	Words     string    // what happened, and what happens next
 	Check     string    // why a yes is not confirmed together with others
+	Warnings  []string  // everything to read before confirming it
 	Lacks     RoomLacks // of the room that was accepted
 	Clearance Clearance // likewise
 	Tenancy   bool      // likewise: see [Room.ProbablyTenancy]

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -418,9 +419,10 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 	}
 	var batch marketplace.Batch
 	var tally cohort.Tally
+	var cautions caution.List
 	switch {
 	case c.Confirm:
-		batch = tally.Batch(cohort.Confirmations(calls))
+		batch, cautions = tally.Batch(cohort.Confirmations(calls)), cautionsOfConfirming(calls)
 	case slices.Contains(c.Stop, "all"):
 		batch.Commands = cohort.Stops(calls)
 	default:
@@ -433,7 +435,7 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 			batch.Commands = append(append(batch.Commands, marketplace.StopCalls{Arrival: id}), cohort.Stops(theirs)...)
 		}
 	}
-	if _, err := e.do(s, batch); err != nil || !c.Confirm {
+	if _, err := e.doWith(s, batch, cautions); err != nil || !c.Confirm {
 		return err
 	}
 	e.say("%s", line(tally.Words("booking", "confirmed")))
@@ -443,4 +445,17 @@ func (c *callsCmd) act(e *env, s *sqlite.Store) error {
 		}
 	}
 	return nil
+}
+
+// cautionsOfConfirming saves checking every booking a second time.
+func cautionsOfConfirming(calls []marketplace.CallRow) (all caution.List) {
+	for _, call := range calls {
+		if call.State != marketplace.CallAccepted || call.Check != "" {
+			continue
+		}
+		for _, text := range call.Warnings {
+			all = append(all, caution.Caution{Text: text, Guests: call.Name})
+		}
+	}
+	return all
 }

@@ -24,11 +24,15 @@ type wayOut struct {
 
 // do prints a command's cautions, runs it and reports the plans that it broke.
 func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, error) {
+	return e.doWith(s, c, caution.Load(e.ctx, s, c))
+}
+
+// doWith is do for a command whose cautions have just been read.
+func (e *env) doWith(s *sqlite.Store, c marketplace.Command, cautions caution.List) (marketplace.Receipt, error) {
 	if delivery.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the command
 		e.warn(standing.Warning())
 	}
-	cautions := caution.Load(e.ctx, s, c)
 	if _, many := c.(marketplace.Batch); many {
 		e.warnOnce(cautions.WithNames()...)
 	} else {

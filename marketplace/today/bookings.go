@@ -148,7 +148,8 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 
 func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {
 	detail := fmt.Sprintf("Confirm the booking by %s to keep %s.", b.Deadline, row.RoomTitle)
-	detail = sentences(detail, r.beforeConfirming(b.ID, caution.Read))
+	cautions, _ := r.beforeConfirming(b.ID, caution.Read)
+	detail = sentences(detail, cautions)
 	host := cmp.Or(row.HostName, "The host")
 	return text{title: fmt.Sprintf("%s has accepted the request for %s to stay from %s", host, row.Guest, row.Dates), detail: detail}
 }

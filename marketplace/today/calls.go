@@ -127,7 +127,7 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 		}
 	}
 	if furthest == marketplace.StateAccepted {
-		row.Check = r.beforeConfirming(row.Booking, caution.CheckFirst)
+		row.Check, row.Warnings = r.beforeConfirming(row.Booking, caution.CheckFirst)
 	}
 	next, best := r.describeNextTurn(s)
 	row.Words, row.NextBest = sentences(row.Words, describeSilence(silent), next, row.Check), best
@@ -143,14 +143,15 @@ func (r *reader) referencedTitle(room *marketplace.Room) string {
 	return title
 }
 
-// beforeConfirming gives any reason why a booking cannot be confirmed, then its cautions of at least a level.
-func (r *reader) beforeConfirming(booking marketplace.ID, least caution.Level) string {
+// beforeConfirming gives any reason why a booking cannot be confirmed, then its cautions of at least a level. It also
+// returns those of every level.
+func (r *reader) beforeConfirming(booking marketplace.ID, least caution.Level) (words string, all []string) {
 	cautions, refusal := caution.Before(r.View(), marketplace.ConfirmBooking{Booking: booking})
-	words := sentences(cautions.Sentences(least)...)
+	words = sentences(cautions.Sentences(least)...)
 	if refusal != nil {
-		return sentences(marketplace.Sentence(refusal), words)
+		words = sentences(marketplace.Sentence(refusal), words)
 	}
-	return words
+	return words, cautions.Sentences(caution.Read)
 }
 
 func (r *reader) describeRequest(s *marketplace.CallStatus, x marketplace.CallRequest, room string) string {

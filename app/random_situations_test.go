@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -25,6 +26,11 @@ var situations = map[string]func(*randomUser) m.ID{
 	"arrival": (*randomUser).addArrival,
 	"room":    func(u *randomUser) m.ID { return u.addRoom(m.ID{}) },
 	"couple":  func(u *randomUser) m.ID { return u.book(u.addArrival(), u.addArrival()) },
+	"reminder": func(u *randomUser) m.ID {
+		guest := u.addArrival()
+		u.act(diary.Add{About: guest, Text: "Do not book yet", Due: m.DateOf(u.now())})
+		return guest
+	},
 	"one-left": func(u *randomUser) m.ID {
 		guest := u.addArrival()
 		booking := u.book(u.addArrival(), guest)

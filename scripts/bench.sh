@@ -93,7 +93,7 @@ measure marketplace/sqlite 'BenchmarkRebuild$' -count 1 -benchtime "${runs}x"
 measure marketplace/cohort 'BenchmarkPropose$'
 measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
 measure internal/painter 'BenchmarkScroll$' -benchtime 2s
-measure bench/home 'BenchmarkHome$' -count 1 -benchtime 9x
+measure bench/home 'Benchmark(Home|Notes)$' -count 1 -benchtime 9x
 measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/(join|lead|commands)' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count 1 -benchtime "${runs}x"

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -224,6 +225,10 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
+	notes, err := e.notesAbout(s, id)
+	if err != nil {
+		return err
+	}
 	lands := marketplace.LandingInFull(d.At)
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
@@ -249,10 +254,13 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
 	}
 	return e.answer(out, func(p *paper) {
+		for _, n := range diary.Open(notes) {
+			showNote(p, &n)
+		}
 		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
-			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Note", d.Note,
+			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)

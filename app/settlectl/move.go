@@ -56,6 +56,7 @@ func (c *moveCmd) Run(e *env) error {
 				p.f("%s has moved to %s. The leads there will see a task.\n", name, to)
 			}
 			p.f("Bookings and matches continue, and the trust that arranged each one still manages it.\n")
+			p.f("Notes and reminders stay with %s.\n", from)
 			p.f("Answers and private steps stay with %s. If the person agrees, a lead there can share them: settlectl team %s --pass-on\n",
 				from, short(id))
 		})

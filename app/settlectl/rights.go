@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -144,6 +145,9 @@ func (e *env) leftAfterErasing(s *sqlite.Store, id marketplace.ID) (out erasedOu
 		out.Arrival, out.Closed = records[0].ID, records[0].Closed
 		for _, a := range records {
 			out.Records = append(out.Records, a.ID.String())
+		}
+		if out.Waiting, err = diary.AwaitingErasure(v, id); err != nil {
+			return err
 		}
 		left, err := marketplace.EntriesAbout(v, records)
 		for _, entry := range left {

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -260,6 +261,12 @@ func commandLine(c marketplace.Command) string {
 		return words("journey no-answer", short(c.Arrival))
 	case marketplace.FollowUpMessage:
 		return words("journey followed-up", short(c.Arrival), c.Key)
+	case diary.MarkDone:
+		return words("note done", short(c.Note))
+	case diary.PutOff:
+		return words("note put-off", short(c.Note), "--due DATE")
+	case diary.HandOver:
+		return words("note hand-over", short(c.Note), "--owner MEMBER")
 	case accesslog.MarkRead:
 		return words("today --read", short(c.ID()))
 	case marketplace.NameNode:

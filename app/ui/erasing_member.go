@@ -18,6 +18,7 @@ func EraseMember(desk Desk, person marketplace.ID, name string, own bool) {
 		Goes: []string{
 			whose + " name, address, phone number and email address, including the copies in bookings",
 			"the descriptions and photos of " + their + " rooms and offers, and " + their + " messages",
+			"any notes and reminders on " + their + " record",
 		},
 		Stays: []string{
 			"dates, rents and nights booked (without a name), and guests’ own details",

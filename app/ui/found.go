@@ -63,7 +63,11 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 		title := strings.TrimPrefix(r.Ref+" · "+r.Title, " · ")
 		all = append(all, searchResult{title, "Room", look.IconRooms, ToID(PageRoom, r.Room)})
 	}
-	return all, err
+	if err != nil {
+		return nil, err
+	}
+	notes, err := findNotes(ctx, in, text)
+	return append(all, notes...), err
 }
 
 func findMembers(ctx context.Context, in Finder, text string, roles marketplace.Roles) (found []searchResult, err error) {

@@ -112,10 +112,15 @@ func (s *system) fillRooms() {
 	s.doAll(rooms, func(i int) marketplace.Command { return marketplace.ConfirmBooking{Booking: asked[i].Booking} })
 }
 
-func BenchmarkHome(b *testing.B) {
+func buildProgram(b *testing.B) string {
 	b.Setenv("SETTLE_KEYRING", "off")
 	program := filepath.Join(b.TempDir(), "settlectl.exe")
 	must(exec.Command("go", "build", "-o", program, "../../app/settlectl").Output())
+	return program
+}
+
+func BenchmarkHome(b *testing.B) {
+	program := buildProgram(b)
 	systems := map[string]*system{"new": newSystem(b, program, 0), "begun": newSystem(b, program, 0), "old": newSystem(b, program, 10)}
 	begun := systems["begun"]
 	me := must(begun.Me(b.Context()))

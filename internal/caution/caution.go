@@ -77,7 +77,7 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 		return nil, nil
 	}
 	c := newChecker(v)
-	drafts, err := command.Decide(c)
+	drafts, err := draftsOf(c, command)
 	if _, refused := errors.AsType[*marketplace.Error](err); refused {
 		refusal, err = err, nil
 	}
@@ -86,6 +86,14 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 	}
 	slices.SortStableFunc(c.found, func(a, b Caution) int { return int(b.Level - a.Level) })
 	return c.found, refusal
+}
+
+// draftsOf does not decide a search for beds. Its rule needs no drafts, and a cohort's would take twice as long.
+func draftsOf(v marketplace.View, command marketplace.Command) ([]marketplace.Draft, error) {
+	if _, isSearch := command.(marketplace.CallHosts); isSearch {
+		return nil, nil
+	}
+	return command.Decide(v)
 }
 
 // Source is a store.

@@ -83,9 +83,11 @@ func (n *Note) Status() string {
 }
 
 // Excerpt returns the start of the text, on one line.
-func (n *Note) Excerpt() string {
+func (n *Note) Excerpt() string { return excerpt(n.Text) }
+
+func excerpt(whole string) string {
 	const most = 240
-	text := []rune(strings.Join(strings.Fields(n.Text), " "))
+	text := []rune(strings.Join(strings.Fields(whole), " "))
 	if len(text) > most {
 		return string(text[:most]) + "…"
 	}

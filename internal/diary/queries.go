@@ -2,6 +2,7 @@ package diary
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -25,11 +26,20 @@ func About(v marketplace.View, person marketplace.ID) ([]Note, error) {
 
 // Search returns the newest notes that contain some words. No words find every note, and a limit of 0 is no limit.
 func Search(v marketplace.View, words string, limit int) ([]Note, error) {
+	return newest(v, limit, func(t *thread) bool { return written.Holds(written.Fold(t.Fields[fieldText]), words) })
+}
+
+// WithID returns the notes whose IDs start with some digits.
+func WithID(v marketplace.View, prefix string) ([]Note, error) {
+	return newest(v, 0, func(t *thread) bool { return strings.HasPrefix(t.Subject.String(), prefix) })
+}
+
+func newest(v marketplace.View, limit int, wanted func(*thread) bool) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		book := d.book()
 		for _, l := range slices.Backward(book.Lines) {
 			t := book.byID[l.Subject]
-			if t == nil || !written.Holds(written.Fold(t.Fields[fieldText]), words) || !d.shows(t) {
+			if t == nil || !wanted(t) || !d.shows(t) {
 				continue
 			}
 			all = append(all, d.note(t))
@@ -38,6 +48,23 @@ func Search(v marketplace.View, words string, limit int) ([]Note, error) {
 			}
 		}
 		return all
+	})
+}
+
+// Latest returns the start of each person's newest note that is not done.
+func Latest(v marketplace.View, people []marketplace.ID) (map[marketplace.ID]string, error) {
+	return withDesk(v, func(d *desk) map[marketplace.ID]string {
+		book, latest := d.book(), map[marketplace.ID]string{}
+		if len(book.Lines) == 0 {
+			return nil
+		}
+		for _, id := range people {
+			all := book.about(d.subject(id).records)
+			if i := slices.IndexFunc(all, func(t *thread) bool { return !t.done && d.shows(t) }); i >= 0 {
+				latest[id] = excerpt(all[i].Fields[fieldText])
+			}
+		}
+		return latest
 	})
 }
 

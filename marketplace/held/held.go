@@ -99,6 +99,9 @@ func Read(ctx context.Context, src Source, ref *assets.Reference, id marketplace
 	if err := src.WithView(ctx, g.readHistory); err != nil { // after the bookings, which say whether the user is a host
 		return nil, err
 	}
+	if err := src.WithView(ctx, g.readNotes); err != nil {
+		return nil, err
+	}
 	return g.Record, nil
 }
 

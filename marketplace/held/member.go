@@ -61,7 +61,7 @@ func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, pe
 	}
 	for _, read := range []func() error{
 		inView(g.readPerson), g.readComputers, inView(g.readApproval), inView(g.readHomes), g.readRooms, g.readIncome,
-		inView(g.readVolunteer), g.readOffers, inView(g.readNotices), inView(g.readVersions),
+		inView(g.readVolunteer), g.readOffers, inView(g.readNotices), inView(g.readVersions), inView(g.readNotes),
 	} {
 		if err := read(); err != nil {
 			return nil, err
@@ -340,9 +340,9 @@ func (r *Record) memberNotes() []string {
 }
 
 func (r *Record) memberAdvice() string {
-	advice := "Read the file before you send it, because messages can mention other people. The file is not encrypted."
+	advice := "Read the file before you send it, because notes and messages can mention other people. The file is not encrypted."
 	if r.own {
-		advice = "The file is not encrypted, so keep it somewhere safe."
+		advice = "The file is not encrypted, so keep it somewhere safe. For any notes that leads have written about you, ask a coordinator."
 	}
 	if r.NotOpened == nil {
 		return advice

@@ -3,6 +3,8 @@ package sqlite
 import (
 	"context"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -52,4 +54,57 @@ func SealedKinds(ctx context.Context, s *Store) (kinds []string, err error) {
 		return err
 	})
 	return kinds, err
+}
+
+// StoredNotes returns the notes and changes whose bytes are on this disk, and whether any key on the disk opens each.
+func StoredNotes(ctx context.Context, s *Store) (opens map[marketplace.Ref]bool, err error) {
+	opens = map[marketplace.Ref]bool{}
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		keys, err := s.ringKeys(ctx, a.querier)
+		if err != nil {
+			return err
+		}
+		passed, err := s.readPassedKeys(ctx, a.querier)
+		if err != nil {
+			return err
+		}
+		entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = 'record.noted')")
+		for _, e := range entries {
+			p, here, err := s.private(ctx, a.querier, e.row)
+			if err != nil {
+				return err
+			}
+			if here {
+				fields := unseal(p, e.entry.Ref.Device, keys)
+				laterKeys{passed: passed}.open(p, e.entry.Ref.Device, fields)
+				opens[e.entry.Ref] = len(fields) > 0
+			}
+		}
+		return err
+	})
+	return opens, err
+}
+
+// StoredText returns the bytes of the data file and its WAL, and every plain text, since some are stored compressed.
+func StoredText(ctx context.Context, s *Store) (text string, err error) {
+	for _, name := range []string{fileName, fileName + "-wal"} {
+		bytes, err := os.ReadFile(filepath.Join(s.dir, name))
+		if err != nil {
+			return "", err
+		}
+		text += string(bytes)
+	}
+	var plain []map[uint]string
+	err = s.askEvenIfRemoved(ctx, func(a *asking) error {
+		entries, err := entriesWhere(ctx, a.querier, "1")
+		for _, e := range entries {
+			p, _, err := s.private(ctx, a.querier, e.row)
+			if err != nil {
+				return err
+			}
+			plain = append(plain, p.Text)
+		}
+		return err
+	})
+	return text + fmt.Sprint(plain), err
 }

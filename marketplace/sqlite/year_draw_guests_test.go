@@ -5,6 +5,7 @@ package sqlite_test
 import (
 	"slices"
 
+	"settle.example/settle/internal/diary"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/payment"
@@ -173,6 +174,11 @@ var stayDraws = []commandDraw{
 	}),
 	draw(func(s *scene) m.KeepVolunteer { return m.KeepVolunteer{Pairing: s.aMatch(), Told: s.chance(30)} }),
 	draw(func(s *scene) m.KeepRoom { return m.KeepRoom{Booking: s.aStay().ID} }),
+	draw((*scene).newNote).repeated(2),
+	draw(func(s *scene) diary.MarkDone { return diary.MarkDone{Note: s.aNote()} }),
+	draw(func(s *scene) diary.PutOff { return diary.PutOff{Note: s.aNote(), Due: m.DateOf(s.clock.now) + 1} }),
+	draw(func(s *scene) diary.HandOver { return diary.HandOver{Note: s.aNote(), Owner: s.coordinator.id} }),
+	draw(func(s *scene) diary.Erase { return diary.Erase{Note: s.aNote()} }),
 	draw(func(s *scene) m.EraseLetter {
 		stay := s.aStay()
 		s.by(s.coordinator)
@@ -270,4 +276,19 @@ var helpDraws = []commandDraw{
 	draw(func(s *scene) match.StopSearch {
 		return match.StopSearch{Arrival: s.guestWho(func(g *weekGuest) bool { return len(g.HelpCalls) > 0 }).ID, Kind: s.helpKind()}
 	}),
+}
+
+func (s *scene) newNote() diary.Add {
+	return diary.Add{About: s.guestWho(func(*weekGuest) bool { return true }).ID, Text: s.words(), Due: m.DateOf(s.clock.now)}
+}
+
+func (s *scene) aNote() m.ID {
+	add := s.newNote()
+	s.by(s.coordinator)
+	written, err := s.coordinator.store.Do(s.t.Context(), add)
+	if err != nil {
+		s.impossible = true
+		return m.ID{}
+	}
+	return written.Began[0]
 }

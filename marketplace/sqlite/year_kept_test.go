@@ -31,7 +31,7 @@ var (
 		booking.way_in keeper.accepted party.briefed message.sent contact.shared pairing.asked pairing.noted stay.noted
 		booking.right_to_rent_checked stay.imported`)
 	// These are checked by their values alone.
-	sealedOtherwise = strings.Fields(`leads.noted letter.written keys.passed ring.made ring.granted home.added home.changed
+	sealedOtherwise = strings.Fields(`leads.noted record.noted letter.written keys.passed ring.made ring.granted home.added home.changed
 		room.listed room.changed room.rules member.contact member.checked volunteer.about node.address member.erased arrival.erased
 		host.awaited`)
 )

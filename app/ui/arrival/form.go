@@ -120,7 +120,7 @@ func (f *form) cards() fyne.CanvasObject {
 			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
 			f.text("Wish about a volunteer", "For example “a woman, please”. "+
 				"If you enter a wish, you will need to choose their volunteers yourself. Volunteers cannot see this", 200, &p.Wish),
-			xwidget.NewField("Note for the leads", "Settle shows this note when you choose "+
+			xwidget.NewField("Other needs", "Settle shows these to leads when they choose "+
 				"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
 }
 

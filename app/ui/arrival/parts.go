@@ -41,7 +41,6 @@ func (s *screen) known(d marketplace.ArrivalDetail) fyne.CanvasObject {
 		{"Taxi", d.Personal.TaxiWords()},
 		{"Wish about a volunteer", d.Personal.VolunteerWish()},
 		{"Can have a room for women", map[string]string{marketplace.WomensRoomYes: "Yes", marketplace.WomensRoomNo: "No"}[d.Personal.WomensRoom]},
-		{"Note", d.Note},
 		{"Your reference for this person", d.Ref},
 	}
 	for _, f := range sealed {

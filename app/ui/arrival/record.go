@@ -42,7 +42,7 @@ func (s *screen) erase() {
 		Note:  note,
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
 		Goes: []string{
-			"their name, contact details, flight, note and reference, including in merged records",
+			"their name, contact details, flight, notes, reminders and reference, including in merged records",
 			"their accommodation needs, languages, recruitment route, questionnaire answers, private journey steps and " +
 				"team contacts",
 			"their details and messages in any bookings or volunteer requests",

@@ -325,13 +325,13 @@ func (s *screen) Help() []ui.HelpSection {
 			"Only the trust’s leads and the person giving pastoral support can see them. Coordinators cannot see them."},
 		{Heading: "Who can see personal details", Body: "Names, contact details, flights, notes, needs, languages, " +
 			"recruitment routes and refugee status are encrypted. The organisation’s leads and the coordinators can see them. " +
-			"The person giving pastoral support can see all of these except the note. " +
+			"The person giving pastoral support can see all of these except notes and “Other needs”. " +
 			"Hosts and volunteers see the name when they are asked. Volunteers also see the flight, and get " +
 			"contact details once they accept. A confirmed host sees the flight and phone number. " +
 			"A host who gets a request also sees what the guest needs from the room."},
 		{Heading: "Faith, health and ethnic origin", Body: "Someone’s needs, languages and recruitment route can reveal their " +
 			"faith, health or ethnic origin. " + marketplace.RuleText(marketplace.DateOf(s.desk.Now()), "special_category") +
-			" Do not include nationality, passport or visa details in the note."},
+			" Do not include nationality, passport or visa details in a note."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +

@@ -17,6 +17,9 @@ import (
 // summary answers what a lead is asked on the phone: when they land, where they sleep, who meets them and their number.
 func (s *screen) summary(d marketplace.ArrivalDetail) fyne.CanvasObject {
 	facts := xwidget.Columns(4, 150, look.Space16, s.flightSummary(d), s.bedSummary(d), s.pickupSummary(d), contactSummary(d))
+	if d.Note != "" {
+		facts = xwidget.VBox(look.Space16, facts, labelled("Other needs", d.Note))
+	}
 	return xwidget.NewCard(s.withTravel(facts))
 }
 

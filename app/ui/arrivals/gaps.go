@@ -49,10 +49,12 @@ type gaps struct {
 	data            GapData
 	route           ui.Route
 	latest, members ui.Latest
+	notesLoad       ui.Latest
 
 	all, shown []today.Person // shown is searched and sorted
 	loaded     bool
-	ticked     map[marketplace.ID]bool // only those who are shown count as selected
+	ticked     map[marketplace.ID]bool   // only those who are shown count as selected
+	openNotes  map[marketplace.ID]string // see diary.Latest
 	travel     *checker
 	checks     map[marketplace.ID]travel.Check // of those whose packs have been sent
 
@@ -163,6 +165,7 @@ func (s *gaps) load() {
 		s.later = nil
 		s.travel.expire()
 		s.show()
+		s.loadNotes()
 		if s.loadFollowUps(); len(all) == 0 && s.leads() && !f.Lacking {
 			s.offerLater()
 		}

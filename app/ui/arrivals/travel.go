@@ -200,6 +200,9 @@ func (s *gaps) notesCell(p today.Person) xwidget.Cell {
 
 func (s *gaps) notes(p today.Person) []string {
 	labels := otherLacks(p)
+	if note := s.openNotes[p.Arrival]; note != "" {
+		labels = slices.Insert(labels, 0, note)
+	}
 	if note := s.travel.known[p.Arrival].Note; note != "" {
 		labels = append(labels, note)
 	}

@@ -64,6 +64,8 @@ const taskRenewApproval marketplace.TaskKind = "renew_approval"
 func taskRoute(t marketplace.Task) ui.Route {
 	topic := topics[today.KindOf(t.Kind).Topic]
 	switch {
+	case t.Kind == today.TaskMemberReminder:
+		return ui.ToID(ui.PagePeople, t.About)
 	case t.Kind == taskRenewApproval:
 		return topic.list.Set("show", "expiring")
 	case today.KindOf(t.Kind).Topic == today.TopicApprovals:
@@ -100,6 +102,9 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Dismiss", t.Kind)}
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
+	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder:
+		view := compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) })
+		return []fyne.CanvasObject{xwidget.Row(look.Space8, buttons[0], view), xwidget.Row(look.Space8, buttons[1:]...)}
 	case kind.Topic == today.TopicContact:
 		if source, ok := s.data.(ui.ContactSource); ok {
 			return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))

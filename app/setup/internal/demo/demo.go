@@ -175,6 +175,7 @@ func (s *stage) runYear(progress func(done, total int)) error {
 	s.recordArrivals()
 	s.stays()
 	s.letters()
+	s.reminder()
 	s.ownContacts()
 	s.notices()
 	s.speakUp()

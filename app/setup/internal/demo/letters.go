@@ -1,6 +1,9 @@
 package demo
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/internal/diary"
+	"settle.example/settle/marketplace"
+)
 
 // letter is a message between the two sides of a booking of the demo.
 type letter struct {
@@ -25,6 +28,14 @@ func demoLetters() []letter {
 		{"Meera Krishnan", -19, true, "That’s fine, we’ll be up. I hope she doesn’t mind a child who asks lots of questions!"},
 		{"Meera Krishnan", -19, false, "She has 2 little brothers, so she says she’s used to it."},
 	}
+}
+
+// reminder plans one that is due today.
+func (s *stage) reminder() {
+	const guest = "Meera Krishnan"
+	s.act(-2, 15, leadOf(s.orgs[guest]), func() marketplace.Command {
+		return diary.Add{About: s.arrivals[guest], Text: "Ask her host if there is space to store a second suitcase.", Due: s.today}
+	}, nil)
 }
 
 // letters plans the messages.

@@ -1,0 +1,223 @@
+package main
+
+import (
+	"strings"
+
+	"settle.example/settle/internal/diary"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// noteCmd writes notes and reminders.
+type noteCmd struct {
+	Add      noteAddCmd      `cmd:"" help:"Add a note about a guest or member. They can ask for a copy. If you are worried about someone’s safety, use settlectl incident instead."`
+	Done     noteDoneCmd     `cmd:"" help:"Mark a note or reminder as done. It stays in the person’s record."`
+	PutOff   notePutOffCmd   `cmd:"" help:"Change the date of a reminder."`
+	HandOver noteHandOverCmd `cmd:"" help:"Give a reminder to a colleague."`
+	Erase    noteEraseCmd    `cmd:"" help:"Erase a note, or your own message on a booking, from every computer."`
+}
+
+type noteOut struct {
+	Note      string `json:"note"`
+	Person    string `json:"person"`
+	Name      string `json:"name"`
+	At        string `json:"at"`
+	By        string `json:"by"`
+	Text      string `json:"text"`
+	Due       string `json:"due,omitempty"`
+	Owner     string `json:"owner,omitempty"`
+	Done      bool   `json:"done"`
+	KeptUntil string `json:"kept_until"`
+}
+
+func noteOutOf(n *diary.Note) noteOut {
+	return noteOut{
+		Note: n.ID.String(), Person: n.About.String(), Name: n.AboutName, At: instant(n.At), By: n.WriterName, Text: n.Text,
+		Due: n.Due.String(), Owner: idText(n.Owner), Done: n.Done, KeptUntil: n.KeptUntil.String(),
+	}
+}
+
+func showNote(p *paper, n *diary.Note) {
+	p.f("%s  Note about %s: %s\n", short(n.ID), line(n.AboutName), line(n.Text))
+	p.f("    %s\n", line(strings.TrimSpace(n.Status()+" "+n.Signature())))
+}
+
+// notesAbout returns everyone's notes for a zero person.
+func (e *env) notesAbout(s *sqlite.Store, person marketplace.ID) (all []diary.Note, err error) {
+	err = s.WithView(e.ctx, func(v marketplace.View) error {
+		if person.IsZero() {
+			all, err = diary.Search(v, "", 0)
+		} else {
+			all, err = diary.About(v, person)
+		}
+		return err
+	})
+	return all, err
+}
+
+// notesCmd lists notes.
+type notesCmd struct {
+	Person string `arg:"" optional:"" help:"The ID or full name of a guest or member. Default: everyone."`
+}
+
+// Run lists them, newest first.
+func (c *notesCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+		var person marketplace.ID
+		if c.Person != "" {
+			if person, _, err = e.dataSubject(s, c.Person); err != nil {
+				return err
+			}
+		}
+		all, err := e.notesAbout(s, person)
+		if err != nil {
+			return err
+		}
+		out := notesOut{Notes: []noteOut{}}
+		for _, n := range all {
+			out.Notes = append(out.Notes, noteOutOf(&n))
+		}
+		return e.answer(out, func(p *paper) {
+			if len(all) == 0 {
+				p.f("There are no notes to show.\n")
+			}
+			for _, n := range all {
+				showNote(p, &n)
+			}
+		})
+	})
+}
+
+type notesOut struct {
+	Notes []noteOut `json:"notes"`
+}
+
+type noteAddCmd struct {
+	Person string           `arg:"" help:"The ID or full name of the guest or member."`
+	Text   string           `arg:"" help:"The note, in quotation marks."`
+	Due    marketplace.Date `placeholder:"DATE" help:"Show the note as a task from this date. Default: today if the owner is a colleague, and otherwise never."`
+	Owner  string           `placeholder:"MEMBER" help:"The ID or full name of the lead or coordinator to remind. Default: you."`
+}
+
+// Run adds it, and says who can read it.
+func (c *noteAddCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
+		add := diary.Add{Text: c.Text, Due: c.Due}
+		add.About, _, err = e.dataSubject(s, c.Person)
+		if err == nil && c.Owner != "" {
+			add.Owner, _, err = e.dataSubject(s, c.Owner)
+		}
+		if err != nil {
+			return err
+		}
+		receipt, err := e.do(s, add)
+		if err != nil {
+			return err
+		}
+		err = s.WithView(e.ctx, func(v marketplace.View) error {
+			form, err := diary.FormFor(v, add.About)
+			e.say("%s", form.Advice)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		return e.answerNote(s, receipt.Began[0])
+	})
+}
+
+func (e *env) notesWithID(s *sqlite.Store, prefix string) (all []diary.Note, err error) {
+	err = s.WithView(e.ctx, func(v marketplace.View) error {
+		all, err = diary.WithID(v, strings.ToLower(strings.TrimSpace(prefix)))
+		return err
+	})
+	return all, err
+}
+
+// answerNote shows a note as a command has left it.
+func (e *env) answerNote(s *sqlite.Store, id marketplace.ID) error {
+	found, err := e.notesWithID(s, id.String())
+	if err != nil {
+		return err
+	}
+	if len(found) > 0 {
+		return e.answer(noteOutOf(&found[0]), func(p *paper) { showNote(p, &found[0]) })
+	}
+	return e.answer(map[string]any{"note": id, "erased": true}, func(p *paper) {
+		p.f("The note has been erased. Other computers erase it when they next share changes. Someone may already have read it.\n")
+	})
+}
+
+type noteArg struct {
+	Note string `arg:"" help:"The ID of the note, from settlectl notes. You can enter just the first 6 characters."`
+}
+
+func (a noteArg) change(e *env, s *sqlite.Store, command func(note marketplace.ID) marketplace.Command) error {
+	id, err := pick("a note", a.Note, func(int) ([]marketplace.ID, error) {
+		found, err := e.notesWithID(s, a.Note)
+		return ids(found, err, func(n diary.Note) marketplace.ID { return n.ID })
+	})
+	if err != nil {
+		return err
+	}
+	if _, err := e.do(s, command(id)); err != nil {
+		return err
+	}
+	return e.answerNote(s, id)
+}
+
+type noteDoneCmd struct {
+	noteArg
+	Undo bool `help:"Reopen the note."`
+}
+
+// Run marks it.
+func (c *noteDoneCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.MarkDone{Note: id, Reopen: c.Undo} })
+	})
+}
+
+type notePutOffCmd struct {
+	noteArg
+	Due marketplace.Date `required:"" placeholder:"DATE" help:"The new date."`
+}
+
+// Run changes the date.
+func (c *notePutOffCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.PutOff{Note: id, Due: c.Due} })
+	})
+}
+
+type noteHandOverCmd struct {
+	noteArg
+	Owner string `required:"" placeholder:"MEMBER" help:"The ID or full name of the lead or coordinator to remind."`
+}
+
+// Run changes the owner.
+func (c *noteHandOverCmd) Run(e *env) error {
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		owner, _, err := e.dataSubject(s, c.Owner)
+		if err != nil {
+			return err
+		}
+		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.HandOver{Note: id, Owner: owner} })
+	})
+}
+
+type noteEraseCmd struct {
+	noteArg
+	Booking string `placeholder:"ID" help:"Erase your message on this booking instead. To list your messages, run settlectl book erase-message."`
+}
+
+// Run erases it.
+func (c *noteEraseCmd) Run(e *env) error {
+	if c.Booking != "" {
+		message := bookEraseMessageCmd{bookingArg: bookingArg{Booking: c.Booking}, Message: c.Note}
+		return message.Run(e)
+	}
+	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		return c.change(e, s, func(id marketplace.ID) marketplace.Command { return diary.Erase{Note: id} })
+	})
+}

@@ -1,0 +1,101 @@
+package sqlite_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/membermerge"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func notesOn(t *testing.T, s *sqlite.Store, person m.ID) []diary.Note {
+	return sure(safety.ReadAll(t.Context(), s, func(v m.View) ([]diary.Note, error) { return diary.About(v, person) }))
+}
+
+func (k *keeping) reminders(s *sqlite.Store) []diary.Note {
+	return sure(safety.ReadAll(k.t.Context(), s, diary.Due))
+}
+
+func (k *keeping) failsWith(s *sqlite.Store, c m.Command, code m.Code) {
+	k.t.Helper()
+	_, err := s.Do(k.t.Context(), c)
+	expect.Equal(k.t, m.CodeOf(err), code, err)
+}
+
+func TestDiaryRemindsTheOwnerUntilSheCannotRead(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	note := k.do(k.lead, diary.Add{About: k.guest, Text: "Do not book yet", Owner: k.person(k.hana)})
+	expect.Len(t, k.reminders(k.hana), 1)
+	expect.Len(t, k.reminders(k.lead), 0)
+	k.failsWith(k.hana, diary.Erase{Note: note}, m.NotAllowed)
+
+	k.do(k.lead, diary.Add{About: k.guest, Text: "She phoned"})
+	request := m.RequestBooking{Room: k.newRoom, Arrivals: []m.ID{k.guest}, Dates: k.dates}
+	cohort := m.Batch{Commands: []m.Command{m.CallHosts{Arrivals: request.Arrivals}}}
+	warnings := func(c m.Command) string { return strings.Join(caution.Load(t.Context(), k.lead, c).WithNames(), " ") }
+	expect.Contains(t, warnings(request), "Do not book yet")
+	expect.Contains(t, warnings(cohort), "Do not book yet")
+
+	k.hosts()
+	expect.Len(t, notesOn(t, k.hana, k.guest), 0, "she has the key, but is now the host")
+	expect.Len(t, k.reminders(k.lead), 1)
+	k.failsWith(k.hana, diary.MarkDone{Note: note}, m.NotFound)
+	k.failsWith(k.lead, diary.HandOver{Note: note, Owner: k.person(k.hana)}, m.Refused)
+	k.do(k.coordinator, diary.MarkDone{Note: note})
+	expect.Len(t, k.reminders(k.lead), 0)
+	expect.Lacks(t, warnings(cohort), "Do not book yet")
+}
+
+func TestDiaryReachesLaterLeadsUnlessSelfAppointed(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleRegistrar)
+	k.do(k.lead, diary.Add{About: k.guest, Text: "Earlier"})
+	k.do(k.hana, m.ChangeRoles{Person: k.person(k.hana), Org: "RXX", Roles: m.RoleRegistrar | m.RoleLead})
+	k.do(k.lead, diary.Add{About: k.guest, Text: "Later"})
+	expect.Len(t, notesOn(t, k.hana, k.guest), 1)
+	expect.Len(t, notesOn(t, k.join("Lars Later", m.RoleLead), k.guest), 2)
+}
+
+func TestDiaryIsKeptFromAHouseholdAndUntilAStopEnds(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	nora := k.person(k.newHost)
+	k.isNamed(m.TeamLead)
+	k.stop()
+	k.do(k.lead, diary.Add{About: nora, Text: "Ada may move here"})
+	expect.Len(t, notesOn(t, k.hana, nora), 0)
+	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana)})
+	expect.Len(t, notesOn(t, k.hana, nora), 1)
+
+	k.book(k.newHost, k.newRoom)
+	k.enter(k.lead)
+	k.book(k.hana, liveAt(t, k.hana, k.c, 1, newAddress))
+	k.do(k.lead, diary.Add{About: nora, Text: "Saxophone"})
+	k.wantNone("the keys of her housemate", k.keys(k.hana), "Saxophone")
+	expect.Len(t, notesOn(t, k.hana, nora), 0)
+}
+
+func TestDiaryFollowsAMergeAndExpires(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	hana := k.person(k.hana)
+	k.do(k.coordinator, m.SetRetention{Org: "RXX", Days: m.MinRetention})
+	twin := m.PersonOf(do(t, k.coordinator, m.InvitePerson{Name: "H Host", Org: "RXX", Roles: m.RoleHost}).Refs[0])
+	note := k.do(k.coordinator, diary.Add{About: twin, Text: "Phoned about rent"})
+	k.do(k.coordinator, membermerge.Merge{Keep: hana, Duplicate: twin})
+	expect.Len(t, notesOn(t, k.hana, twin), 0)
+
+	until := notesOn(t, k.lead, hana)[0].KeptUntil
+	expect.Equal(t, (until + 1).Time().Day(), 1)
+	expect.AtLeast(t, until, m.DateOf(k.c.now)+m.MinRetention)
+	k.failsWith(k.lead, diary.PutOff{Note: note, Due: until}, m.Refused)
+	k.c.now = (until + 2).Time()
+	k.enter(k.lead)
+	expect.Equal(t, len(sure(sqlite.StoredNotes(t.Context(), k.lead))), 0)
+}

@@ -114,6 +114,9 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 		}
 		c.printProblems(e, p)
 		answer := c.answerFor(t, p, result)
+		if kind.Name == imports.Stays.Name {
+			answer.Requested = &result.Requested
+		}
 		if c.afterwards != nil {
 			if err := c.afterwards(s, p, &answer); err != nil {
 				return err
@@ -124,6 +127,9 @@ func (c *importFlags) importTable(e *env, kind imports.Kind, t *intake.Table) er
 				answer.Table.print(out)
 			}
 			out.f("%s\n", result)
+			if result.Requested > 0 {
+				out.f("Stays that are only requests: %d. A request expires if nobody answers it.\n", result.Requested)
+			}
 			if answer.HostsAdded > 0 {
 				out.f("New hosts: %d.\n", answer.HostsAdded)
 			}
@@ -212,4 +218,8 @@ var howToAnswer = map[string]string{
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",
 	intake.AskSamePerson: "To correct a name, add --all same_person:LINE=yes. To add a new person, use no. Leave out :LINE to answer for all other rows.",
 	intake.AskRentPeriod: "To choose the rent period, add --all rent_per=week. You can also use night, month or stay.",
+
+	intake.AskSharedSpace: "If every guest will share a kitchen, bathroom or living room, add --all shared_space=yes.",
+	intake.AskFurnished:   "If every room is furnished, add --all furnished=yes.",
+	intake.AskPermission:  "If every host has told you that they have permission to let, add --all consents=yes.",
 }

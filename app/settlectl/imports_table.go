@@ -16,6 +16,7 @@ type importAnswer struct {
 	Accepted   int              `json:"accepted"`
 	Rejected   int              `json:"rejected"`
 	Unchanged  int              `json:"unchanged"`
+	Requested  *int             `json:"requested,omitempty"` // only for stays
 	DryRun     bool             `json:"dry_run,omitempty"`
 	Table      *understoodTable `json:"table,omitempty"`
 	LeftOut    []leftOutLine    `json:"left_out,omitempty"`

@@ -14,11 +14,12 @@ type Result struct {
 	Accepted  int
 	Unchanged int
 	Rejected  int
+	Requested int // the accepted stays that are only requests
 }
 
 // Result returns the result that the plan would have.
 func (p *Plan) Result() Result {
-	return Result{Accepted: p.Accepted(), Unchanged: p.Unchanged, Rejected: len(p.Rejected)}
+	return Result{Accepted: p.Accepted(), Unchanged: p.Unchanged, Rejected: len(p.Rejected), Requested: p.requests}
 }
 
 // Apply executes the plan in transactions of 500 rows, and calls progress, if set, after each. If ctx ends or the store
@@ -63,7 +64,10 @@ func (p *Plan) Apply(ctx context.Context, store Doer, progress func(done, all in
 
 // result returns the plan's result so far.
 func (p *Plan) result() Result {
-	return Result{Accepted: p.applied.Accepted, Unchanged: p.Unchanged + p.applied.Unchanged, Rejected: len(p.Rejected)}
+	r := p.applied
+	r.Unchanged += p.Unchanged
+	r.Rejected = len(p.Rejected)
+	return r
 }
 
 // take records the outcome of the i-th command.
@@ -80,6 +84,9 @@ func (p *Plan) take(i int, o outcome) {
 		p.applied.Unchanged++
 	default:
 		p.applied.Accepted++
+		if o.request {
+			p.applied.Requested++
+		}
 	}
 	if n, ok := slices.BinarySearchFunc(p.Alike, i, func(a Alike, i int) int { return a.command - i }); ok {
 		p.Alike[n].Arrival = o.id

@@ -56,7 +56,9 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 	}
 	if c, room := w.Command.(marketplace.ImportRoom); room && err == nil {
-		w.row.lacks = append(w.row.lacks, packLacks(v, w.row.record, &c, drafts)...)
+		facts := factsAfter(v, w.row.record, drafts)
+		w.row.lacks = append(w.row.lacks, packLacks(facts, &c)...)
+		w.row.unanswered = unanswered(facts, &c)
 		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) {
 			w.row.compareChecks(v, r, &c)
 		}

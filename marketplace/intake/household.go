@@ -195,6 +195,11 @@ func (r *reader) householdNotes() (n household.Notes) {
 // pets is for a home that is not free of them.
 func (r *reader) pets() string {
 	said := r.text("pets_in_home")
+	if said == "yes" && (r.t.hasLayout(firstRooms) || r.t.hasLayout(secondRooms)) {
+		r.cautions = append(r.cautions, "Settle 0.3.0 and earlier exported “yes” for pets even if the host had not said (%s). "+
+			"Ask these hosts, and add any pets to their listings.")
+		return ""
+	}
 	if _, plain := written.YesNo(plainNumber(said)); plain {
 		return "Yes"
 	}

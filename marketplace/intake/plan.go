@@ -50,6 +50,7 @@ type Plan struct {
 	knownHosts  map[int]*marketplace.KnownMember // by line
 	lacking     map[string][]int                 // the lines for each caution that names them
 	following   map[int]*row                     // the rows that have follow-ups, by their command
+	requests    int                              // in the dry run; see leavesRequest
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table
@@ -149,7 +150,8 @@ type row struct {
 	key        [16]byte
 	formerKeys [][16]byte // see reader
 
-	newerChecks bool // than its room has
+	newerChecks bool     // than its room has
+	unanswered  []string // the questions about its room
 	followUps   []followUp
 }
 
@@ -348,6 +350,11 @@ func (p *Plan) sort(r *row, result outcome) {
 	if r.newerChecks {
 		p.ask(AskRenew)
 	}
+	for _, field := range r.unanswered {
+		if !p.Reading.says(field) && !p.table.emailed { // one answer for all rows would replace those in a column
+			p.ask(field)
+		}
+	}
 	for _, what := range r.lacks {
 		p.lacking[what] = append(p.lacking[what], r.source.Line)
 	}
@@ -391,6 +398,9 @@ func (p *Plan) sort(r *row, result outcome) {
 	}
 	p.Commands = append(p.Commands, r.command)
 	p.rows = append(p.rows, r.source)
+	if result.request {
+		p.requests++
+	}
 	p.answers = append(p.answers, marketplace.FormAnswer{About: r.about, At: r.answered})
 }
 
@@ -418,6 +428,8 @@ type outcome struct {
 	ofHome int  // the drafts that come before a room's own
 	err    error
 	id     marketplace.ID // of what it is about, once it is done
+
+	request bool // see leavesRequest
 }
 
 // run does commands in one transaction, as the command that as makes of their batch.
@@ -425,6 +437,7 @@ func run(ctx context.Context, store Doer, all []marketplace.Command, as func(mar
 	outcomes := make([]outcome, len(all))
 	batch := marketplace.Batch{Commands: all, Each: func(i int, drafts []marketplace.Draft, err error) {
 		outcomes[i] = outcome{drafts: len(drafts), birth: len(drafts) > 0 && recordOf(drafts).IsZero(), err: err}
+		outcomes[i].request = leavesRequest(drafts)
 		if outcomes[i].birth {
 			outcomes[i].ofHome = len(drafts) - len(afterHome(drafts))
 		}

@@ -54,6 +54,13 @@ const (
 	AskReplace = "replace" // corrected and cancelled rows replace the list's earlier stays
 )
 
+// The columns of a list of rooms that Settle asks about if they are missing, as fields of Answers.All. Each is "yes" or "no".
+const (
+	AskSharedSpace = "shared_space"
+	AskFurnished   = "furnished"
+	AskPermission  = "consents"
+)
+
 // AskRenew is the field of Answers.All that says whether newer safety check dates replace a room's own: "yes" or "no".
 const AskRenew = "renew"
 

@@ -153,8 +153,8 @@ func plainCheck(heading string) string {
 	return strings.Join(words, " ")
 }
 
-// packLacks says what an arrival pack will lack after a row's drafts. Each sentence has a place for the lines.
-func packLacks(v marketplace.View, room marketplace.ID, c *marketplace.ImportRoom, drafts []marketplace.Draft) (lacks []string) {
+// factsAfter returns a room's facts after a row's drafts.
+func factsAfter(v marketplace.View, room marketplace.ID, drafts []marketplace.Draft) *marketplace.RoomFacts {
 	var f marketplace.RoomFacts
 	if r, err := v.Room(room); err == nil {
 		f = r.Facts
@@ -167,6 +167,28 @@ func packLacks(v marketplace.View, room marketplace.ID, c *marketplace.ImportRoo
 			f = fact.Facts
 		}
 	}
+	return &f
+}
+
+// unanswered returns the yes or no questions that a room in a home still needs.
+func unanswered(f *marketplace.RoomFacts, c *marketplace.ImportRoom) (fields []string) {
+	if f.Supply != marketplace.SupplyHome {
+		return nil
+	}
+	if f.Shared == marketplace.SharedUnknown {
+		fields = append(fields, AskSharedSpace)
+	}
+	if f.Guards&marketplace.Furnished == 0 {
+		fields = append(fields, AskFurnished)
+	}
+	if !c.Declared.Consents && f.Guards&marketplace.Vouched == 0 {
+		fields = append(fields, AskPermission)
+	}
+	return fields
+}
+
+// packLacks says all that a room still needs, so that a list is only corrected once. Each sentence has a place for the lines.
+func packLacks(f *marketplace.RoomFacts, c *marketplace.ImportRoom) (lacks []string) {
 	if f.Lacks().Address {
 		lacks = append(lacks, "Arrival packs will have no address (%s). Fill in an “Address” column and import the list again.")
 	}
@@ -180,7 +202,7 @@ func packLacks(v marketplace.View, room marketplace.ID, c *marketplace.ImportRoo
 	case !f.Lacks().SafetyDates:
 	case gasAndAlarms && f.Supply == marketplace.SupplyHome && f.Shared == marketplace.SharedUnknown:
 		lacks = append(lacks, "Guests will not be ready to travel until you say whether they share a kitchen, bathroom or "+
-			"living room (%s). Fill in a “Shared space” column with Yes or No, and import the list again.")
+			"living room (%s). Answer “Shared space” with Yes or No. If it is No, also fill in “Last electrical check”.")
 	case gasAndAlarms && !s.Electrical.Valid():
 		lacks = append(lacks, "Guests will not be ready to travel without the date of an electrical check (%s). "+
 			"Fill in “Last electrical check” and import the list again.")
@@ -189,8 +211,7 @@ func packLacks(v marketplace.View, room marketplace.ID, c *marketplace.ImportRoo
 			"“Last smoke alarm test” and “Last carbon monoxide alarm test”. Unless “Shared space” is Yes, also fill in "+
 			"“Last electrical check”. Then import the list again.")
 	}
-	answered := f.Guards&marketplace.Furnished != 0 && (c.Declared.Consents || f.Guards&marketplace.Vouched != 0)
-	if gasAndAlarms && f.Supply == marketplace.SupplyHome && !answered {
+	if open := unanswered(f, c); slices.Contains(open, AskFurnished) || slices.Contains(open, AskPermission) {
 		lacks = append(lacks, "Listings stay incomplete without a Yes under “Room is furnished” and “Permission to let” (%s).")
 	}
 	return lacks

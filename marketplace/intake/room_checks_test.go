@@ -1,9 +1,11 @@
 package intake_test
 
 import (
+	"fmt"
 	"testing"
 
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/marketplace/intake"
 )
 
 func TestAFormCanCompleteARoom(t *testing.T) {
@@ -23,6 +25,27 @@ func TestAFormCanCompleteARoom(t *testing.T) {
 		w.bring("form", "a", form+dates)
 		expect.Equal(t, w.rooms()[0].Pending, !complete, dates)
 	}
+}
+
+func TestEveryMissingColumnIsNamedAtOnce(t *testing.T) {
+	p := newTrust(t).preview("rooms", "Ref,Postcode,Weekly rent\nR1,GU2 7XX,90")
+	for _, heading := range []string{
+		"Address", "Adults in the home", "Children in the home", "Shared space", "Room is furnished", "Permission to let",
+		"Last gas check", "Last smoke alarm test", "Last carbon monoxide alarm test", "Last electrical check",
+	} {
+		expect.Contains(t, fmt.Sprint(p.Cautions), "“"+heading+"”")
+	}
+	expect.Equal(t, fmt.Sprint(p.Asks), "[shared_space furnished consents]")
+	p = newTrust(t).preview("rooms", "Ref,Postcode,Weekly rent,Permission to let\nR1,GU2 7XX,90,No\nR2,GU2 7XX,90,")
+	expect.Equal(t, fmt.Sprint(p.Asks), "[shared_space furnished]")
+}
+
+func TestAnswersForAllRowsCompleteARoom(t *testing.T) {
+	w := newTrust(t)
+	w.all = map[string]string{intake.AskSharedSpace: "yes", intake.AskFurnished: "yes", intake.AskPermission: "yes"}
+	w.bring("form", "a", "Host,Email,Address,Postcode,Weekly rent,Last smoke alarm test,Last gas check,Last carbon monoxide alarm test\n"+
+		"Nora Field,nora@example.org,4 Invented Road,GU2 7XX,90,2020-01-01,No gas,Not needed")
+	expect.Equal(t, w.rooms()[0].Pending, false)
 }
 
 func TestAVolunteersLimitIsNotHowManyARoomSleeps(t *testing.T) {

@@ -74,7 +74,9 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	for from, to := range map[string]string{"trust_ods": org, "name": name, "email": "email", AskMarked: AskMarked} {
 		a.All[to], a.Columns[to] = s.answers.All[from], s.answers.Columns[from]
 	}
-	a.All[AskRenew], a.All[AskChecked] = s.answers.All[AskRenew], s.answers.All[AskChecked]
+	for _, field := range []string{AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
+		a.All[field] = s.answers.All[field]
+	}
 	for _, chosen := range []map[string]string{a.All, a.Columns} {
 		maps.DeleteFunc(chosen, func(_, value string) bool { return value == "" })
 	}

@@ -148,6 +148,11 @@ func (l *stayList) checkAgreed(r *stayRow) {
 	if agreed || r.Stay.Nights.To <= l.today {
 		return
 	}
+	if r.read.all[AskAgreed] == "" && r.t.hasLayout(agreedStays) {
+		l.plan.caution("This list has the columns of an export from Settle 0.4.0, so its stays count as agreed. " +
+			"If you have added any that are not agreed, add a “Status” column.")
+		return
+	}
 	l.plan.ask(AskAgreed)
 	r.Unconfirmed = r.read.all[AskAgreed] != "yes"
 	switch {
@@ -157,16 +162,6 @@ func (l *stayList) checkAgreed(r *stayRow) {
 			"Enter “Confirmed” or “Cancelled”.")
 	default:
 		l.plan.caution("Future stays become requests to their hosts, unless their “Status” is “Confirmed”.")
-	}
-}
-
-// checkRentPeriod rejects an amount without a period, unless it is the weekly rent that Settle already has.
-func (l *stayList) checkRentPeriod(r *stayRow) {
-	week := r.Stay.Week
-	if r.noPeriod && week != r.listedRent && (r.was == nil || week != r.was.Week) {
-		l.plan.ask(AskRentPeriod)
-		r.fail("rent_week", "It is not clear whether “%s” is for a week or for the whole stay. "+
-			"Choose the rent period, or change the column’s heading to “Weekly rent” or “Total rent”.", short(r.text("rent_week")))
 	}
 }
 
@@ -320,6 +315,19 @@ func bookingRemark(v marketplace.View, c marketplace.ImportStay, drafts []market
 		text += " " + clearance.Unapproved
 	}
 	return text, err
+}
+
+// leavesRequest reports whether the drafts of a stay make a request that someone must still answer or confirm.
+func leavesRequest(drafts []marketplace.Draft) (requested bool) {
+	for _, d := range drafts {
+		switch d.Fact.(type) {
+		case *marketplace.BookingRequested:
+			requested = true
+		case *marketplace.BookingConfirmed, *marketplace.StayAgreed:
+			requested = false
+		}
+	}
+	return requested
 }
 
 // nextBatch returns how many commands can share a transaction. A booking must see earlier ones for the same home or guest.

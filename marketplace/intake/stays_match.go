@@ -22,7 +22,8 @@ type stayList struct {
 	today   marketplace.Date
 	options RoomOptions
 
-	computers int // in the system
+	computers int       // in the system
+	weekly    rentRange // see weeklyAmounts
 
 	plan      *Plan
 	own       map[marketplace.ID]bool // the finished stays that came from this list
@@ -87,6 +88,7 @@ func (l *stayList) match(ctx context.Context, store Doer) error {
 			return err
 		}
 		rows := slices.DeleteFunc(slices.Clone(l.rows), func(r *stayRow) bool { return r.reason != "" })
+		l.weekly = weeklyAmounts(rows)
 		l.findEarlier(rows)
 		l.continued = l.plan.memory.Seen() || slices.ContainsFunc(rows, func(r *stayRow) bool { return r.was != nil })
 		for _, r := range slices.Concat(l.cancelled, rows) {

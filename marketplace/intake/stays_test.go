@@ -115,14 +115,15 @@ func (w *trust) preview(what, text string) *intake.Plan {
 	return plans[0]
 }
 
-func TestThePeriodOfARentIsNeverGuessed(t *testing.T) {
+func TestThePeriodOfARentMustBeClear(t *testing.T) {
 	w := withHosts(t, false)
 	for _, c := range []struct{ heading, amount, per, want string }{
 		{"Total price", "336", "", "£336.00"},
 		{"Cost (total)", "336", "week", "£336.00"},
 		{"Total weekly rent", "84", "", "£336.00"},
 		{"Price", "336", "", "rejected"},
-		{"Rent", "84", "", "rejected"},
+		{"Rent", "84", "", "£336.00"},
+		{"Rent", "84", "stay", "£84.00"},
 		{"Rent", "70", "", "£280.00"}, // as the room is listed
 		{"Price", "336", "stay", "£336.00"},
 		{"Price", "12", "night", "£336.00"},
@@ -136,6 +137,50 @@ func TestThePeriodOfARentIsNeverGuessed(t *testing.T) {
 			got = new(stay.Counted(&m.System{}, 0)).Rent().String()
 		}
 		expect.Equal(t, got, c.want, c)
+	}
+}
+
+func TestABareRentIsWeeklyIfNothingElseIsPlausible(t *testing.T) {
+	w := withHosts(t, false)
+	for nightsAndRents, accepted := range map[string]int{
+		"28,95":               1,
+		"28,95 10,110":        2,
+		"28,95 28,100 28,380": 2,
+		"28,95 28,380 21,285": 0,
+		"10,110":              0,
+		"1,60":                0,
+		"28,45":               0,
+		"90,300":              0,
+	} {
+		list := "Guest,From,Nights,Rent"
+		for i, cells := range strings.Fields(nightsAndRents) {
+			list += fmt.Sprintf("\n%s Lopez,2026-10-01,%s", []string{"Ana", "Bea", "Cleo"}[i], cells)
+		}
+		p := w.preview("stays", list)
+		expect.Equal(t, p.Accepted(), accepted, nightsAndRents)
+		expect.Equal(t, strings.Contains(fmt.Sprint(p.Cautions), "as weekly rents"), accepted > 0, nightsAndRents)
+	}
+}
+
+func TestAGuessNeverReplacesAChosenRentPeriod(t *testing.T) {
+	const list = "Guest,From,Nights,Rent\nAna Lopez,2026-10-01,28,95"
+	w := withHosts(t, false)
+	w.all = map[string]string{intake.AskRentPeriod: "stay"}
+	w.bring("stays", "list.csv", list)
+	w.all = nil
+	expect.Len(t, w.preview("stays", list).Rejected, 1)
+}
+
+func TestOnlySettlesOwnExportNeedsNoStatus(t *testing.T) {
+	const list = "guest,trust_ods,profession,host,host_email,host_trust,room,room_ref,outcode,rental_area,rent_includes," +
+		"first_night,leaving_date,nights,rent_week,rent_total%s\nAna Lopez,RA2,Nurse,Nora Field,,RA2,,,,,,2027-04-01,2027-04-15,14,70.00,"
+	w := withHosts(t, false)
+	for _, c := range []struct {
+		more, agreed string
+		requested    int
+	}{{"", "", 0}, {"," + intake.ReasonColumn, "", 0}, {",status", "", 1}, {"", "no", 1}} {
+		w.all = map[string]string{intake.AskAgreed: c.agreed}
+		expect.Equal(t, w.preview("stays", fmt.Sprintf(list, c.more)).Result(), intake.Result{Accepted: 1, Requested: c.requested}, c)
 	}
 }
 

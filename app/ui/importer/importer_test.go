@@ -344,3 +344,17 @@ func TestAWorkplaceCanBeChosenForAllArrivals(t *testing.T) {
 	uitest.Press(t, desk, "Import 1 person")
 	expect.Equal(t, w.Arrival(w.ArrivalIDs()[0]).Facts.Site, site.Value)
 }
+
+func TestRoomsAreAskedAboutOnceForEachList(t *testing.T) {
+	const list = "Ref\tPostcode\tWeekly rent\n"
+	desk, _, s := put(t, "rooms")
+	s.(ui.Paster).Pasted(list + "R1\tGU2 7XX\t70")
+	for _, question := range []string{"Is there shared space?", "Are the rooms furnished?", "Do the hosts have permission to let?"} {
+		uitest.Wants(t, desk.Page(), "Listings stay incomplete")
+		fieldLabelled(t, desk, question).Control.(*xwidget.Select).OnChanged(xwidget.Option{Value: "yes"})
+	}
+	uitest.Lacks(t, desk.Page(), "Listings stay incomplete")
+	uitest.Press(t, desk, "Import 1 room")
+	s.(ui.Paster).Pasted(list + "R2\tGU1 3XX\t70")
+	uitest.Wants(t, desk.Page(), "Listings stay incomplete")
+}

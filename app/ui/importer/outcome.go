@@ -118,6 +118,10 @@ func (s *screen) ending() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerInfo, "Saved, and waiting for a coordinator", strings.TrimSpace(s.partsOutcome())+
 			" Your coordinator has a task to add "+names+". You can then record their checks under Approvals.", back)
 	}
+	if n := s.result.Requested; s.ended == nil && n > 0 {
+		return xwidget.NewBanner(xwidget.BannerWarning, "Imported, but not all confirmed", s.outcome()+" "+
+			xwidget.CountOf(n, "stay is only a request", "stays are only requests")+". Check the Bookings page, because requests expire.", back)
+	}
 	if s.ended == nil {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), back)
 	}

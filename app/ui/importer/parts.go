@@ -159,6 +159,9 @@ func (s *screen) summary() fyne.CanvasObject {
 			card.Add(s.valueForAll(column))
 		}
 	}
+	if questions := s.roomQuestions(); questions != nil {
+		card.Add(questions)
+	}
 	card.Add(s.forAll())
 	if s.kind.Name == imports.Rooms.Name {
 		fields := []fyne.CanvasObject{s.listNameField()}
@@ -291,15 +294,7 @@ func (s *screen) listNameField() fyne.CanvasObject {
 func (s *screen) forAll() fyne.CanvasObject {
 	fields := []fyne.CanvasObject{}
 	ask := func(label, hint, field, chosen string, options []xwidget.Option) {
-		choose := s.newSelect("Select an option", options, func(o xwidget.Option) {
-			s.b.answers.All[field] = o.Value
-			s.makePlan()
-		})
-		if said := s.b.answers.All[field]; said != "" {
-			chosen = said
-		}
-		choose.SetValue(chosen)
-		fields = append(fields, xwidget.NewField(label, hint, choose))
+		fields = append(fields, s.selectForAll(label, hint, field, chosen, options))
 	}
 	const workplace = "work_site_postcode"
 	r := s.b.read

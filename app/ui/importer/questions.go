@@ -1,0 +1,42 @@
+package importer
+
+import (
+	"cmp"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace/intake"
+)
+
+// selectForAll asks one question for all rows. It shows usual until there is an answer.
+func (s *screen) selectForAll(label, hint, field, usual string, options []xwidget.Option) fyne.CanvasObject {
+	choose := s.newSelect("Select an option", options, func(o xwidget.Option) {
+		s.b.answers.All[field] = o.Value
+		s.makePlan()
+	})
+	choose.SetValue(cmp.Or(s.b.answers.All[field], usual))
+	return xwidget.NewField(label, hint, choose)
+}
+
+// roomQuestions asks what a list of rooms has no column for, or returns nil. Safety check dates differ for each home, so
+// they are not asked.
+func (s *screen) roomQuestions() fyne.CanvasObject {
+	options := []xwidget.Option{{Label: "Not all, or not sure"}, {Value: "yes", Label: "Yes, for every room"}}
+	var fields []fyne.CanvasObject
+	for _, q := range []struct{ field, label, hint string }{
+		{intake.AskSharedSpace, "Is there shared space?", "A kitchen, bathroom or living room"},
+		{intake.AskFurnished, "Are the rooms furnished?", "Your list does not say"},
+		{intake.AskPermission, "Do the hosts have permission to let?", "Only select Yes if they have all told you"},
+	} {
+		if s.b.answers.All[q.field] != "" || s.plan != nil && slices.Contains(s.plan.Asks, q.field) {
+			fields = append(fields, s.selectForAll(q.label, q.hint, q.field, "", options))
+		}
+	}
+	if len(fields) == 0 {
+		return nil
+	}
+	return xwidget.FormColumn(float32(len(fields))*340, xwidget.Columns(len(fields), 220, look.Space16, fields...))
+}

@@ -1,0 +1,24 @@
+package intake
+
+import (
+	"slices"
+	"strings"
+)
+
+// The headings of files that earlier releases exported, and whose cells mean something else in other lists.
+var (
+	// 0.4.0 had no status, because it left out requests.
+	agreedStays = strings.Fields("guest trust_ods profession host host_email host_trust room room_ref outcode " +
+		"rental_area rent_includes first_night leaving_date nights rent_week rent_total")
+	// 0.1.0 wrote "yes" under pets_in_home if the host had not said.
+	firstRooms = strings.Fields("ref title host_org outcode lat lon rental_area rent_week supply beds bathroom max_guests " +
+		"min_nights max_nights description house_rules lock wifi kitchen desk washer parking linen step_free pets_in_home rent_includes")
+	// So did 0.2.0 and 0.3.0.
+	secondRooms = slices.Concat(firstRooms, strings.Fields("address email phone smoking_in_home women_only"))
+)
+
+// hasLayout reports whether a table has those headings and no others, in any order.
+func (t *Table) hasLayout(headings []string) bool {
+	named := slices.DeleteFunc(slices.Clone(t.Header), func(heading string) bool { return heading == "" })
+	return len(named) >= len(headings) && layoutKey("", &Table{Header: named}) == layoutKey("", &Table{Header: headings})
+}

@@ -42,12 +42,7 @@ func checkRelease(t *testing.T, release string) {
 			Answer  any
 		}
 		expect.NoError(t, json.Unmarshal(line, &then))
-		var out, messages bytes.Buffer
-		e := &env{ctx: t.Context(), out: &out, err: &messages}
-		code := e.call(append([]string{"--data", dir}, strings.Fields(then.Command)...))
-		expect.Equal(t, code, 0, then.Command, messages.String())
-		var now any
-		expect.NoError(t, json.Unmarshal(out.Bytes(), &now))
+		now := answerOf(t, 0, append([]string{"--data", dir}, strings.Fields(then.Command)...)...)
 		for _, loss := range lostValues("", then.Answer, now) {
 			t.Errorf("settlectl %s: %s", then.Command, loss)
 		}

@@ -103,6 +103,9 @@ func TestASecondWithdrawalIsANewObjection(t *testing.T) {
 		expect.Equal(t, p.objections(t), [2]m.GapCause{})
 		p.setApproved(false, p.host, p.driver)
 		expect.Equal(t, p.objections(t), [2]m.GapCause{m.CauseUnapproved, m.CauseUnapproved})
+		objections, err := p.Room(p.RoomIDs()[0]).Objections(p.lead.View(), p.Booking(p.booking))
+		expect.NoError(t, err)
+		expect.Equal(t, objections[0].Words, "The host’s approval has ended.")
 		p.keepBoth()
 	}
 }

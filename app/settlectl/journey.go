@@ -50,8 +50,8 @@ func (c *gapsCmd) Run(e *env) error {
 	if err != nil {
 		return err
 	}
+	collectLessOften()
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		collectLessOften()
 		e.sayWhichArrivals(me)
 		gaps, err := s.Gaps(e.ctx, f)
 		if err != nil {

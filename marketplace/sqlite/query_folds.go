@@ -13,8 +13,8 @@ type foldKey struct {
 	state    string
 }
 
-// keptFold is a fold that is kept between queries, so that Home only folds what has changed. It has no sealed details,
-// so keeping it does not affect erasure. Queries share it and must not change it.
+// keptFold is a fold that is kept between queries, so that Home only folds what has changed. Erasure clears it,
+// because its journey may have sealed details. Queries share it and must not change it.
 type keptFold struct {
 	foldKey
 	arrival *marketplace.Arrival

@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -20,11 +21,25 @@ type journeyBasis struct {
 	inCare  bool
 }
 
-// keptJourney needed nothing to be decrypted, so keeping it does not affect erasure. Queries must not change it.
+// keptJourney is shared by queries, which must not change it.
 type keptJourney struct {
 	basis   journeyBasis
 	beds    []marketplace.JourneyBed
+	opened  map[marketplace.Ref]map[marketplace.Field]string
 	journey *marketplace.Journey
+}
+
+// holds also opens the sealed details again, because they may have been erased or shared since.
+func (k *keptJourney) holds(basis journeyBasis, in *marketplace.JourneyInput) bool {
+	if k == nil || k.basis != basis || !slices.Equal(k.beds, in.Beds) {
+		return false
+	}
+	for ref, before := range k.opened {
+		if fields, err := in.Open(ref); err != nil || !maps.Equal(fields, before) {
+			return false
+		}
+	}
+	return true
 }
 
 func (a *asking) journeyBasis(ctx context.Context) (journeyBasis, error) {
@@ -49,18 +64,21 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	})
 	standsAlone := !mayExpire && !p.paired && len(in.Misfits)+len(in.Imported)+len(in.KeptAway) == 0
 	keep := standsAlone && a.revision != 0 && fold.foldKey == p.foldKey
-	if keep && fold.brief != nil && fold.brief.basis == basis && slices.Equal(fold.brief.beds, p.beds) {
+	if keep && fold.brief.holds(basis, &in) {
 		return fold.brief.journey, nil
 	}
+	opened := map[marketplace.Ref]map[marketplace.Field]string{}
 	if open := in.Open; open != nil {
 		in.Open = func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
-			keep = false
-			return open(ref)
+			keep = keep && a.mask == nil // erasure only clears the store's own folds
+			fields, err := open(ref)
+			opened[ref] = fields
+			return fields, err
 		}
 	}
 	j, err := marketplace.JourneyOf(in)
 	if err == nil && keep {
-		fold.brief = &keptJourney{basis, p.beds, &j}
+		fold.brief = &keptJourney{basis, p.beds, opened, &j}
 		a.keptFolds().put(p.id, fold)
 	}
 	return &j, err

@@ -66,3 +66,24 @@ func TestDetailsThatWereRolledBackAreNotRemembered(t *testing.T) {
 	expect.Equal(t, sure(store.ArrivalDetail(t.Context(), guest)).Name, "Bola Invented")
 	expect.Equal(t, sure(store.Arrivals(t.Context(), m.ArrivalFilter{}))[0].Name, "Bola Invented")
 }
+
+func TestAKeptJourneyFollowsItsBedAndAnErasureElsewhere(t *testing.T) {
+	dir, c := t.TempDir(), &clock{markettest.Start}
+	store := foundIn(t, withTables(t, dir), c, func(f *sqlite.Founding) { f.Roles |= m.RoleLead | m.RoleHost })
+	guest, lands := arrival(t, store, c, ""), m.DateOf(c.now)+35
+	bed := do(t, store, room()).Began[0]
+	c.set(lands + 40)
+	page := func(s *sqlite.Store) today.Agenda {
+		return sure(s.Agenda(t.Context(), today.Query{Every: true, Journeys: true, Limit: 50}))
+	}
+	for _, change := range []m.Command{
+		m.RecordAnswers{Arrival: guest, Buddy: m.WishYes},
+		m.NoteStay{Room: bed, Arrivals: []m.ID{guest}, Nights: m.Range{From: lands, To: lands + 28}},
+		m.EraseSubject{Subject: guest},
+	} {
+		other := sure(sqlite.Open(t.Context(), dir, sqlite.Options{Now: c.Now}))
+		do(t, other, change)
+		expect.Equal(t, page(store), page(other))
+		expect.NoError(t, other.Close())
+	}
+}

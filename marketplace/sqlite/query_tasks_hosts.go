@@ -8,27 +8,14 @@ import (
 )
 
 // readUnreadyRooms reads the rooms with a confirmed guest but no address or safety dates, for both sides.
-func (a *asking) readUnreadyRooms(ctx context.Context, rows *taskrows.Rows) error {
-	type sealedRoom struct {
-		taskrows.UnreadyRoom
-		sealed string
-	}
-	rooms, err := collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.home IS NULL, r.safety_dated = 0, min(b.starts), b.id, b.arrival,
-		r.sealed
+func (a *asking) readUnreadyRooms(ctx context.Context, rows *taskrows.Rows) (err error) {
+	rows.Unready, err = collect(ctx, a, `SELECT r.id, r.host, r.host_org, r.home IS NULL, r.safety_dated = 0, min(b.starts), b.id, b.arrival
 		FROM booking b INDEXED BY booking_state CROSS JOIN room r ON r.room = b.room
 		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends > ?3 AND (r.home IS NULL OR r.safety_dated = 0)
 		AND (b.guest_org IN `+myTrusts+` OR r.host IN `+myPeople+` OR r.host IS NULL AND r.host_org IN `+myTrusts+`)
-		GROUP BY r.room`, a.withAffairs(ctx, a.today), func(r *sealedRoom) []any {
-		return []any{&r.Room, &r.Host, &r.HostOrg, &r.Address, &r.SafetyDates, &r.From, &r.Booking, &r.Arrival, &r.sealed}
+		GROUP BY r.room`, a.withAffairs(ctx, a.today), func(r *taskrows.UnreadyRoom) []any {
+		return []any{&r.Room, &r.Host, &r.HostOrg, &r.Address, &r.SafetyDates, &r.From, &r.Booking, &r.Arrival}
 	})
-	for _, r := range rooms {
-		fields, err := a.listingFields(ctx, r.sealed)
-		if err != nil {
-			return err
-		}
-		r.Reference = fields[marketplace.FieldReference]
-		rows.Unready = append(rows.Unready, r.UnreadyRoom)
-	}
 	return err
 }
 

@@ -126,6 +126,7 @@ func (s *Store) committed(t *tx) {
 	if t.truncate {
 		s.fields.clear()
 		s.people.clear()
+		s.keptFolds.clear()
 		s.diary.Store(nil)
 		s.rechecks.Store(nil)
 	}

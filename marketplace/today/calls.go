@@ -137,10 +137,15 @@ func (r *reader) callRow(a *marketplace.ArrivalRow, s *marketplace.CallStatus) m
 // referencedTitle adds a room's reference if this computer can read it, because many imported rooms have the same title.
 func (r *reader) referencedTitle(room *marketplace.Room) string {
 	title := r.RoomTitle(room.ID)
-	if fields, err := room.Opened(r.View().Opened); err == nil && fields[marketplace.FieldReference] != "" {
-		return title + " (" + fields[marketplace.FieldReference] + ")"
+	if reference := r.referenceOf(room); reference != "" {
+		return title + " (" + reference + ")"
 	}
 	return title
+}
+
+func (r *reader) referenceOf(room *marketplace.Room) string {
+	fields, _ := room.Opened(r.View().Opened) // a task is still true without it
+	return fields[marketplace.FieldReference]
 }
 
 // beforeConfirming gives any reason why a booking cannot be confirmed, then its cautions of at least a level. It also

@@ -42,9 +42,11 @@ func (r *reader) unreadyText(u taskrows.UnreadyRoom, missing string, way marketp
 		title:  fmt.Sprintf("%s has no %s recorded", quoted(b.RoomTitle), missing),
 		detail: fmt.Sprintf("%s is booked there from %s.", b.Guest, b.WholeStay().From.Long()),
 	}
-	// Many imported rooms have the same title. An export's references are IDs, which help nobody.
-	if _, notAnID := marketplace.ParseID(u.Reference); u.Reference != "" && notAnID != nil {
-		t.title = u.Reference + " " + t.title
+	if listed, err := r.View().Room(u.Room); err == nil { // many imported rooms have the same title
+		reference := r.referenceOf(listed)
+		if _, notAnID := marketplace.ParseID(reference); notAnID != nil { // an export's references are IDs, which help nobody
+			t.title = sentences(reference, t.title)
+		}
 	}
 	room := marketplace.Room{Facts: marketplace.RoomFacts{Host: u.Host, HostOrg: u.HostOrg}}
 	switch {

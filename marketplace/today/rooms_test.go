@@ -41,7 +41,10 @@ func TestABookedRoomThatLacksDetails(t *testing.T) {
 	checkHome(t, start, homeCases{
 		{"the lead, urgently", func(h *home) { h.query.Urgent = true }, "Ask Sam to enter the address"},
 		{"the host", asSam, "has no address … never Ask"},
-		{"a managed room", func(*home) { u.Host, u.Reference = m.ID{}, "R12" }, "R12 “Attic” … Ask a lead at RA2"},
+		{"a managed room", func(*home) { u.Host = m.ID{} }, "Ask a lead at RA2"},
+		{"its reference", func(h *home) {
+			h.reader, u.Room = h.sam, h.sam.Room(func(c *m.ListRoom) { c.Contact.Reference = "R12" })
+		}, "R12 “Attic”"},
 		{"safety dates", func(h *home) { h.reader, u.SafetyDates = h.sam, true }, "[Enter dates]"},
 	})
 }

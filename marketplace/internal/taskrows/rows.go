@@ -234,7 +234,6 @@ type Check struct {
 type UnreadyRoom struct {
 	Room, Host, Booking, Arrival marketplace.ID
 	HostOrg                      string
-	Reference                    string // from its import, if the user can read it
 	From                         marketplace.Date
 	marketplace.RoomLacks
 }

@@ -152,7 +152,7 @@ func (r *Room) answerDue(b *Booking, now Instant) Fact {
 		return nil // already accepted; that takes effect when its dependencies arrive
 	}
 	if b.State == StateRequested && !b.Consent.IsZero() && b.AcceptedAt.IsZero() {
-		if !r.Free(b.Facts.Dates) {
+		if !r.freeBut(b.Facts.Dates, b.ID) { // its own guest may be there already
 			return &BookingDeclined{Booking: b.ID, Reason: ReasonDatesNoLongerFree}
 		}
 		by := b.ConsentBy

@@ -305,9 +305,9 @@ func (s *slipStory) look() {
 		nights, rent := d.Fold.SleptBy(s.today())
 		s.seen = append(s.seen, nights, rent, pay.Summary(), report.AgreementWith(&d, &room, pay.ForAgreement(), "Trial", s.clock.now))
 		if plan := sure(store.Plan(ctx, s.booking)); d.State.Open() { // hosts get no numbers afterwards
-			s.seen = append(s.seen, plan.LeadName, plan.LeadPhone)
+			s.seen = append(s.seen, plan.LeadName, plan.LeadPhone.Text)
 			for _, guest := range plan.Guests {
-				s.seen = append(s.seen, guest.Name, guest.Phone)
+				s.seen = append(s.seen, guest.Name, guest.Phone.Text)
 			}
 		}
 	}

@@ -377,7 +377,7 @@ func (t *tx) project(ctx context.Context, a *aggregate, f folded, isNew bool) er
 // stays out of the general table, which is read without an index.
 func projectAnyStatement(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
 	for _, index := range []func(context.Context, *tx, *aggregate, *marketplace.Entry) error{
-		projectContact, projectErased, projectVolunteer,
+		projectContact, projectErased, projectVolunteer, notePayerChanged,
 	} {
 		if err := index(ctx, t, a, e); err != nil {
 			return err

@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"context"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -91,6 +92,25 @@ func (x helpIndex) Changes(guest marketplace.ID) (all []keptaway.Change, _ error
 	}
 	err = add(keptaway.Tie{}, "aggregate = "+numberOf, guest)
 	return all, err
+}
+
+// notePayerChanged makes the guests' duties due, so that the computer of anyone kept from them knows to hide the change.
+func notePayerChanged(ctx context.Context, t *tx, _ *aggregate, e *marketplace.Entry) error {
+	if e == nil {
+		return nil
+	}
+	switch f := e.Fact.(type) {
+	case *marketplace.GuestPayerSet:
+		t.plans[f.Arrival] = true
+	case *marketplace.PaymentSet:
+		guests, err := t.asking(marketplace.Actor{}).ids(ctx,
+			"SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id = ?", f.Booking)
+		for _, guest := range guests {
+			t.plans[guest] = true
+		}
+		return err
+	}
+	return nil
 }
 
 func (helpIndex) Encode(f marketplace.Fact) ([]byte, error) { return oplog.Marshal(f) }

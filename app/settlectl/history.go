@@ -1,6 +1,10 @@
 package main
 
-import "settle.example/settle/internal/history"
+import (
+	"settle.example/settle/internal/history"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
 
 // historyOut is a line of History. Its words may change between versions.
 type historyOut struct {
@@ -14,6 +18,22 @@ func historyOf(lines []history.Line) []historyOut {
 		out[i] = historyOut{stepOut{instant(l.At), l.Who, l.What}, l.About}
 	}
 	return out
+}
+
+func (e *env) personWithHistory(s *sqlite.Store, typed string) (person marketplace.ID, lines []history.Line, _ error) {
+	ref, err := e.reference()
+	if err != nil {
+		return person, nil, err
+	}
+	person, isMember, err := e.dataSubject(s, typed)
+	switch {
+	case err != nil:
+	case isMember:
+		lines, err = history.OfMember(e.ctx, s, person)
+	default:
+		lines, err = history.OfGuest(e.ctx, s, ref, person)
+	}
+	return person, lines, err
 }
 
 func showHistory(p *paper, lines []history.Line) {

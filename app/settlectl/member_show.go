@@ -9,7 +9,7 @@ import (
 
 // memberShowCmd shows the page of a host or volunteer.
 type memberShowCmd struct {
-	Person string `arg:"" help:"The ID of the host or volunteer. You can enter just the first 6 characters."`
+	Person string `arg:"" help:"The ID or full name of the host or volunteer."`
 }
 
 type memberPageOut struct {
@@ -35,7 +35,7 @@ type memberRecordOut struct {
 // Run shows it.
 func (c *memberShowCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.person(s, c.Person)
+		id, _, err := e.dataSubject(s, c.Person)
 		if err != nil {
 			return err
 		}
@@ -63,7 +63,9 @@ func (c *memberShowCmd) Run(e *env) error {
 				p.f("%s\n", month)
 			}
 			p.f("%s\n", known(m.Hosts, hostpage.RentCovers+"\n"))
-			table(p, "TYPE|ID|NAME|DETAILS", rows)
+			if len(rows) > 0 {
+				table(p, "TYPE|ID|NAME|DETAILS", rows)
+			}
 			showHistory(p, m.History)
 		})
 	})

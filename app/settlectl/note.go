@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -64,8 +65,9 @@ type notesCmd struct {
 func (c *notesCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
 		var person marketplace.ID
+		var changes []history.Line
 		if c.Person != "" {
-			if person, _, err = e.dataSubject(s, c.Person); err != nil {
+			if person, changes, err = e.personWithHistory(s, c.Person); err != nil {
 				return err
 			}
 		}
@@ -73,7 +75,7 @@ func (c *notesCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		out := notesOut{Notes: []noteOut{}}
+		out := notesOut{Notes: []noteOut{}, History: historyOf(changes)}
 		for _, n := range all {
 			out.Notes = append(out.Notes, noteOutOf(&n))
 		}
@@ -84,12 +86,14 @@ func (c *notesCmd) Run(e *env) error {
 			for _, n := range all {
 				showNote(p, &n)
 			}
+			showHistory(p, changes)
 		})
 	})
 }
 
 type notesOut struct {
-	Notes []noteOut `json:"notes"`
+	Notes   []noteOut    `json:"notes"`
+	History []historyOut `json:"history,omitempty"`
 }
 
 type noteAddCmd struct {

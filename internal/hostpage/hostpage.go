@@ -84,7 +84,11 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 	for _, r := range rooms {
 		p.Hosts = true
 		if r.State != marketplace.RoomRetired {
-			p.Rooms = append(p.Rooms, Item{r.Room, r.Title, cmp.Or(r.Clearance.Warning(), r.State.Label()) + " · " + r.Week.Week()})
+			detail := r.State.Label() + " · " + r.Week.Week()
+			if warning := r.Clearance.Warning(); warning != "" {
+				detail += " · " + warning
+			}
+			p.Rooms = append(p.Rooms, Item{r.Room, r.Title, detail})
 		}
 	}
 	bookings, err := index.ShownBookings(p.Person)

@@ -1,10 +1,12 @@
 package sqlite
 
 import (
+	"cmp"
 	"slices"
 
 	recordhistory "settle.example/settle/internal/history"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
 )
 
 var _ recordhistory.Index = helpIndex{}
@@ -75,8 +77,11 @@ func (x helpIndex) ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error
 }
 
 func (x helpIndex) ShownEntries(record marketplace.ID) ([]*marketplace.Entry, error) {
-	if err := x.a.requireArrival(x.ctx, record); err != nil {
-		return nil, err
+	if !x.a.seesAll(visibility.Arrivals) { // a colleague who already lives here is in no list of arrivals
+		f, err := x.a.fold(x.ctx, record, marketplace.AggregateArrival)
+		if err != nil || f.arrival != nil && (f.arrival.Pastoral() != x.a.me.Person || x.a.me.Roles == 0) {
+			return nil, cmp.Or(err, visibility.Arrivals.Refusal())
+		}
 	}
 	entries, err := entriesWhere(x.ctx, x.a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", record)
 	return foldable(x.a.mask.earlier(entries)), err

@@ -144,7 +144,7 @@ func (w *noteWorld) together(s *sqlite.Store, c m.Command) bool {
 func (w *noteWorld) stopOrResume() {
 	var c m.Command = safety.StopPlacements{Subject: w.users[w.hana]}
 	if w.hanaStopped {
-		c = safety.ResumePlacements{Subject: w.users[w.hana]}
+		c = safety.ResumePlacements{Subject: w.users[w.hana], Note: "Resolved"}
 	}
 	expect.Equal(w.t, w.together(w.coordinator, c), true)
 	w.hanaStopped = !w.hanaStopped

@@ -70,7 +70,7 @@ func TestDiaryIsKeptFromAHouseholdAndUntilAStopEnds(t *testing.T) {
 	k.stop()
 	k.do(k.lead, diary.Add{About: nora, Text: "Ada may move here"})
 	expect.Len(t, notesOn(t, k.hana, nora), 0)
-	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana)})
+	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "Resolved"})
 	expect.Len(t, notesOn(t, k.hana, nora), 1)
 
 	k.book(k.newHost, k.newRoom)
@@ -98,4 +98,25 @@ func TestDiaryFollowsAMergeAndExpires(t *testing.T) {
 	k.c.now = (until + 2).Time()
 	k.enter(k.lead)
 	expect.Equal(t, len(sure(sqlite.StoredNotes(t.Context(), k.lead))), 0)
+}
+
+func TestDiarySurvivesACopiedFolder(t *testing.T) {
+	t.Parallel()
+	founder, c := found(t)
+	dir := t.TempDir()
+	lead := invite(t, founder, c, dir, "Lea Lead", "RA2", m.RoleLead)
+	even(t, founder, lead)
+	one, two, shared := twins(t, lead, dir, c)
+	for _, s := range []*sqlite.Store{one, two} {
+		note := do(t, s, diary.Add{About: arrival(t, s, c, "RA2"), Text: "Saxophone"}).Began[0]
+		do(t, s, diary.MarkDone{Note: note})
+	}
+	everywhere(t, one, two, shared, founder)
+	for _, s := range []*sqlite.Store{one, two} {
+		expect.Equal(t, reissued(t, s).Left, 0)
+		even(t, founder, s)
+	}
+	all := sure(safety.ReadAll(t.Context(), founder, func(v m.View) ([]diary.Note, error) { return diary.Search(v, "saxo", 0) }))
+	expect.Len(t, all, 2)
+	expect.Len(t, diary.Open(all), 0)
 }

@@ -7,6 +7,7 @@ package diary
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -16,7 +17,8 @@ import (
 const (
 	fieldAbout                    = marketplace.FieldLetterAbout
 	fieldText                     = marketplace.FieldLetterText
-	fieldNote   marketplace.Field = 228 // the note that a change is about
+	fieldTurn                     = marketplace.FieldReference // of a change: one more than any that its writer had seen
+	fieldNote   marketplace.Field = 228                        // the note that a change is about
 	fieldDue    marketplace.Field = 229
 	fieldOwner  marketplace.Field = 230
 	fieldDone   marketplace.Field = 231 // "true" or "false"
@@ -80,6 +82,12 @@ func (l *Line) dueDay() marketplace.Date {
 	return day
 }
 
+// turn is 0 for a note. It orders a thread, because a colleague's clock may be slow.
+func (l *Line) turn() int {
+	turn, _ := strconv.Atoi(cmp.Or(l.Fields[fieldTurn], "0"))
+	return turn
+}
+
 // thread is a note with its changes. The latest value of each field counts.
 type thread struct {
 	*Line
@@ -87,9 +95,11 @@ type thread struct {
 	about, owner marketplace.ID
 	due          marketplace.Date
 	done         bool
+	lastTurn     int
 }
 
 func (t *thread) apply(l *Line) {
+	t.lastTurn = l.turn()
 	t.due = cmp.Or(l.dueDay(), t.due)
 	t.owner = cmp.Or(l.id(fieldOwner), t.owner)
 	if done, stated := l.Fields[fieldDone]; stated {
@@ -110,7 +120,9 @@ type Book struct {
 func NewBook(lines []*Line) *Book {
 	slices.SortFunc(lines, oldestFirst)
 	b := &Book{Lines: lines, byID: map[marketplace.ID]*thread{}, byRecord: map[marketplace.ID][]*thread{}}
-	for _, l := range lines {
+	inTurn := slices.Clone(lines)
+	slices.SortStableFunc(inTurn, func(x, y *Line) int { return cmp.Compare(x.turn(), y.turn()) })
+	for _, l := range inTurn {
 		switch t := b.byID[l.id(fieldNote)]; {
 		case l.Fields[fieldText] != "":
 			t = &thread{Line: l, about: l.id(fieldAbout)}

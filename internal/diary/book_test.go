@@ -16,7 +16,8 @@ func TestChangesMadeOfflineAllCount(t *testing.T) {
 	book := NewBook([]*Line{
 		line(4, "RTK", fields{fieldNote: note.String(), fieldDone: "true"}),
 		line(3, "RA2", fields{fieldNote: note.String(), fieldOwner: owner.String()}),
-		line(2, "RA2", fields{fieldNote: note.String(), fieldDue: "2037-03-09"}),
+		line(2, "RA2", fields{fieldNote: note.String(), fieldDue: "2037-03-07", fieldTurn: "1"}),
+		line(0, "RA2", fields{fieldNote: note.String(), fieldDue: "2037-03-09", fieldTurn: "2"}), // by a slow clock
 		line(1, "RA2", fields{fieldText: "Phone her", fieldDue: "2037-03-05"}),
 		line(5, "RA2", fields{fieldNote: "damaged", fieldDue: "soon"}),
 	})

@@ -158,6 +158,7 @@ func onNote(v marketplace.View, id marketplace.ID, f func(*desk, *thread) ([]mar
 
 func (d *desk) change(t *thread, content fields) []marketplace.Draft {
 	content[fieldNote] = t.Subject.String()
+	content[fieldTurn] = strconv.Itoa(t.lastTurn + 1)
 	return d.draft(d.subject(t.about), Line{Org: t.Org, Until: t.Until, Fields: content}, d.readersOf(t))
 }
 

@@ -71,7 +71,7 @@ func TestAKeptJourneyFollowsItsBedAndAnErasureElsewhere(t *testing.T) {
 	dir, c := t.TempDir(), &clock{markettest.Start}
 	store := foundIn(t, withTables(t, dir), c, func(f *sqlite.Founding) { f.Roles |= m.RoleLead | m.RoleHost })
 	guest, lands := arrival(t, store, c, ""), m.DateOf(c.now)+35
-	bed := do(t, store, room()).Began[0]
+	bed := lodging(t, store)
 	c.set(lands + 40)
 	page := func(s *sqlite.Store) today.Agenda {
 		return sure(s.Agenda(t.Context(), today.Query{Every: true, Journeys: true, Limit: 50}))

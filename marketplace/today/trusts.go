@@ -14,7 +14,7 @@ import (
 type Trust struct {
 	Org, Name, Detail string
 	Tasks             int  // [Query.Trust] lists them
-	Steps             bool // Detail also counts journey steps
+	Steps             bool // Detail also counts journey steps or next homes
 }
 
 // routineKinds can be left to a trust's leads. A kind that is about safety or the law must not be added.
@@ -108,10 +108,20 @@ func (r *reader) trustLines() (all []Trust) {
 		return nil
 	}
 	steps := r.lateSteps(func(j *marketplace.Journey) string { return r.otherLeadsTrust(j.Org, j.TurnOf("lead")) })
+	homeless := map[string]int{}
+	for _, j := range r.rows.Journeys {
+		isListed := func(t task) bool { return t.kind == taskNoNextHome && t.about == j.Arrival }
+		if j.MustMoveOn && j.StayEnds < r.today+escalationDays && !slices.ContainsFunc(r.tasks, isListed) {
+			homeless[r.sys.OrgOn(j.Org, r.today)]++
+		}
+	}
 	for _, org := range slices.Sorted(maps.Keys(r.rows.OtherLeads)) {
 		line := Trust{Org: org, Name: r.OrgName(org), Detail: steps[org], Tasks: len(r.left[org]), Steps: steps[org] != ""}
 		if line.Tasks > 0 {
 			line.Detail = sentences(plural.Count(line.Tasks, "routine task is", "routine tasks are")+" waiting for a lead.", line.Detail)
+		}
+		if n := homeless[org]; n > 0 { // only the guest's own team has that task
+			line.Detail, line.Steps = sentences(kinds[taskNoNextHome].Headline(n)+".", line.Detail), true
 		}
 		if line.Detail != "" {
 			all = append(all, line)

@@ -38,6 +38,10 @@ func TestWhatACoordinatorLeavesToLeads(t *testing.T) {
 		{"no bed in 6 days", func(h *home) { h.Gaps[0].Nights.From-- }, kept},
 		{"the trust has no lead", func(h *home) { h.OtherLeads = map[string][]m.ID{"RA2": {someID}} }, kept},
 		{"she is a lead too", func(h *home) { h.reader = h.w.Join("Meg", "RXX", m.RoleCoordinator|m.RoleLead) }, kept},
+		{"a stay is ending", func(h *home) {
+			j := h.listJourney(otherID, -20)
+			j.MustMoveOn, j.StayEnds, h.Journeys[0].InCare = true, friday+2, false
+		}, "RXX: 1 person has no next home recorded. 1 routine task"},
 		{"late steps share the line", func(h *home) {
 			h.listJourney(h.ada, -20).Steps = []m.PlannedStep{lateStep("bank", "Open an account")}
 		}, "RXX: 2 routine tasks are waiting for a lead. 1 step is 10 or more days late."},

@@ -101,14 +101,9 @@ func notePayerChanged(ctx context.Context, t *tx, _ *aggregate, e *marketplace.E
 	}
 	switch f := e.Fact.(type) {
 	case *marketplace.GuestPayerSet:
-		t.plans[f.Arrival] = true
+		t.replan(f.Arrival)
 	case *marketplace.PaymentSet:
-		guests, err := t.asking(marketplace.Actor{}).ids(ctx,
-			"SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id = ?", f.Booking)
-		for _, guest := range guests {
-			t.plans[guest] = true
-		}
-		return err
+		return t.replanWhere(ctx, "SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking WHERE b.id = ?", f.Booking)
 	}
 	return nil
 }

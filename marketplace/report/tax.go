@@ -80,14 +80,13 @@ func incomeSentence(y marketplace.HostYear, today marketplace.Date) string {
 }
 
 func incomeTable(bookings []marketplace.HostIncome, payerOf PayerOf) (t *Table, err error) {
-	t = &Table{Caption: "Income by booking", Shares: []float64{5, 2.4, 3.2, 3.2, 5, 4.2, 4.2, 5}, Columns: []Column{
+	t = &Table{Caption: "Income by booking", Shares: []float64{34, 14, 19, 19, 24, 30, 40}, Columns: []Column{
 		{Title: "Room"},
 		{Title: "Nights", Align: AlignRight},
 		{Title: "Earned", Align: AlignRight},
 		{Title: "Expected", Align: AlignRight},
 		{Title: "Calculation"},
-		{Title: "First night"},
-		{Title: "Last night"},
+		{Title: "First and last night"},
 		{Title: "Who pays"},
 	}}
 	byDate := func(a, b marketplace.HostIncome) int { return cmp.Compare(a.Dates.From, b.Dates.From) }
@@ -103,7 +102,7 @@ func incomeTable(bookings []marketplace.HostIncome, payerOf PayerOf) (t *Table, 
 		}
 		t.Rows = append(t.Rows, []Cell{
 			Text(b.Title), Int(int64(b.Nights)), Pence(int64(b.Earned)), Pence(int64(b.Amount)), Text(b.Calculation),
-			Text(b.Dates.From.Short()), Text((b.Dates.To - 1).Short()), Text(cmp.Or(payer, "Not recorded")),
+			Text(b.Dates.From.Short() + " to " + (b.Dates.To - 1).Short()), Text(cmp.Or(payer, "Not recorded")),
 		})
 	}
 	return t, nil

@@ -75,6 +75,9 @@ func (s *gaps) capture() savelist.Reader {
 	if org := s.route.Get("org"); org != "" {
 		filters = append(filters, s.trustName(org))
 	}
+	if len(s.openNotes) > 0 { // erasing could not reach them in a file
+		filters = append(filters, "Typed notes and reminders are not included")
+	}
 	return func(ctx context.Context) (listfile.List, error) {
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
 		people := matching(saved.checked(), search)

@@ -1,6 +1,7 @@
 package bookings
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -21,6 +22,9 @@ func (t *timeline) readRooms(ctx context.Context, c choices) ([]marketplace.Room
 		f.HostOrg = me.Org
 	}
 	rooms, err := t.s.data.Rooms(ctx, f)
+	slices.SortStableFunc(rooms, func(a, b marketplace.RoomRow) int {
+		return cmp.Or(cmp.Compare(a.Outcode, b.Outcode), cmp.Compare(a.Title, b.Title))
+	})
 	return slices.DeleteFunc(rooms, func(r marketplace.RoomRow) bool {
 		return r.State == marketplace.RoomDraft || r.State == marketplace.RoomRetired || r.CalendarHidden
 	}), err

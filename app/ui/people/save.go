@@ -23,7 +23,7 @@ func (m *members) listActions() fyne.CanvasObject {
 	emails := xwidget.NewButton(xwidget.Secondary, "Copy email addresses", m.copyEmails)
 	save.Compact, emails.Compact = true, true
 	emails.Hidden = !m.s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	return xwidget.Row(look.Space8, save, emails)
+	return xwidget.Inset(look.Space4, 0, 0, 0, xwidget.Row(look.Space8, save, emails))
 }
 
 func (m *members) capture() savelist.Reader {

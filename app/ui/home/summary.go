@@ -164,7 +164,8 @@ func (s *screen) trustRows(trusts []today.Trust) (rows []fyne.CanvasObject) {
 			buttons = append(buttons, s.buttonTo("View tasks", listRoute(listAll).Set("trust", t.Org)))
 		}
 		if t.Steps {
-			buttons = append(buttons, s.buttonTo("View arrivals", ui.To(ui.PageArrivals).Set("org", t.Org).Set("days", standing.InNeed)))
+			needs := ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", standing.InNeed)
+			buttons = append(buttons, s.buttonTo("View arrivals", needs.Set("org", t.Org)))
 		}
 		row := marketplace.Task{Kind: marketplace.TaskLateSteps, Title: t.Name, Detail: t.Detail}
 		rows = append(rows, taskRow(row, xwidget.Row(look.Space8, buttons...)))

@@ -167,6 +167,7 @@ type BookingRow struct {
 	Photo     BlobID
 	HasChange bool
 	RTRSeen   bool
+	Clashed   bool    // see [Booking.Clashed]
 	Via       Via     // how the host consented; meaningless before the consent
 	Gap       Gap     // why the guest cannot rely on it; Kind is zero if they can
 	TurnEnds  Instant // of a requested or declined booking whose call is open; else zero
@@ -178,6 +179,14 @@ func (b BookingRow) AnswerBy(now Instant) Instant {
 		return min(b.TurnEnds, b.Deadline)
 	}
 	return b.Deadline
+}
+
+// Status is the label of the booking's state, except that a clash is not called declined.
+func (b BookingRow) Status() string {
+	if b.Clashed {
+		return "Nights taken"
+	}
+	return b.State.Label()
 }
 
 // Agreed reports whether the booking was accepted and has not since been cancelled or lost.

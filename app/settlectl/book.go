@@ -83,9 +83,6 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 	e.warnOnce(d.Cautions...)
 	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
-	if d.Note != "" && d.Side == marketplace.SideHost && d.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
-		e.say("Note from the recruitment lead: %s", line(d.Note))
-	}
 	if pending := d.Fold.PendingDates(); pending.Dates.Nights() > 0 {
 		e.sayCover(d.Turn.Cover)
 	}
@@ -96,7 +93,7 @@ func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 		Cautions []string `json:"cautions,omitempty"`
 		clearanceOut
 	}{d.Booking.String(), d.State.String(), mailto, d.Cautions, clearanceOf(d.Clearance)}, func(p *paper) {
-		p.f("%s  %s: %s, from %s\n", short(d.Booking), cmp.Or(d.Gap.Words(), d.State.Label()), line(d.RoomTitle), d.WholeStay())
+		p.f("%s  %s: %s, from %s\n", short(d.Booking), cmp.Or(d.Gap.Words(), d.Status()), line(d.RoomTitle), d.WholeStay())
 		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
 			p.f("%s %s.\n", line(d.Steps[n-1].Who), marketplace.StepWords(d.Steps[n-1].What))
 		}

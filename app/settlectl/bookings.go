@@ -107,7 +107,7 @@ func showBookings(p *paper, rows []marketplace.BookingRow) {
 
 func bookingCells(rows []marketplace.BookingRow) (cells [][]string) {
 	for _, r := range rows {
-		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.State.Label()), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
+		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.Status()), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	return cells
 }
@@ -227,7 +227,7 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 	for _, g := range d.MovedGuests {
 		moved = append(moved, ref.OrganisationName(g.Org))
 	}
-	lines(p, "Booking", d.Booking.String(), "Status", d.State.Label(), "Warning", d.Clearance.Warning(),
+	lines(p, "Booking", d.Booking.String(), "Status", d.Status(), "Warning", d.Clearance.Warning(),
 		"Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
 		"Room", marketplace.RoomWithOutcode(d.RoomTitle, d.Outcode),
 		"Guest", strings.Join(d.GuestNames(), ", "), "No longer a guest", strings.Join(d.GuestsLeft(), " "),

@@ -178,6 +178,7 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 
 const bookingColumns = `b.booking, b.id, r.id, t.value, r.outcode, ` + bookingStateAt + `, b.starts, b.ends, b.week, b.people, b.staff_group, b.guest_org,
 	b.host_org, b.host, b.owner, b.deadline, b.arrived_on, b.left_on, b.arrival, r.photo, b.rtr_seen, b.via, b.began_entry,
+	ifnull(b.state = {booking: declined} AND b.reason = {reason: dates_no_longer_free} AND b.consent_at > 0, 0),
 	(SELECT min(c.deadline) FROM change c WHERE ` + changeWaits + `)`
 
 // changeWaits mirrors [marketplace.Booking.OpenChange]. Its argument is the time.
@@ -227,7 +228,7 @@ func (a *asking) bookingRow(ctx context.Context, scan scanner) (r marketplace.Bo
 	var host, owner marketplace.ID
 	var change marketplace.Instant
 	if err := scan(nil, &r.Booking, &r.Room, &r.RoomTitle, &r.Outcode, &r.State, &r.Dates.From, &r.Dates.To, &r.Week, &r.People, &r.Group, &r.GuestOrg,
-		&r.HostOrg, &host, &owner, &r.Deadline, &r.ArrivedOn, &r.LeftOn, &r.Arrival, &r.Photo, &r.RTRSeen, &r.Via, &began, &change); err != nil {
+		&r.HostOrg, &host, &owner, &r.Deadline, &r.ArrivedOn, &r.LeftOn, &r.Arrival, &r.Photo, &r.RTRSeen, &r.Via, &began, &r.Clashed, &change); err != nil {
 		return r, 0, err
 	}
 	if r.RoomTitle, err = a.roomName(ctx, r.RoomTitle, r.Outcode, cmp.Or(host, owner)); err != nil {

@@ -130,6 +130,7 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	room, which, standIn := row.RoomTitle, "", ""
 	if b.Host == r.me.Person {
 		room, which = "your room", fmt.Sprintf("The request is for %s.", row.RoomTitle)
+		which = sentences(which, r.leadsNote(row))
 	} else if row.HostName != "" {
 		standIn = r.askTheHost(row)
 	}
@@ -144,6 +145,19 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.Dates),
 		detail: sentences(which, r.whoPays(b.ID), by, standIn),
 	}
+}
+
+// leadsNote is empty for a call's request, whose note Settle writes.
+func (r *reader) leadsNote(row marketplace.BookingRow) string {
+	room, b := r.Booking(row.Booking)
+	if room == nil || !row.TurnEnds.IsZero() {
+		return ""
+	}
+	sent, err := r.View().Opened(b.NamesIn())
+	if err != nil || sent[marketplace.FieldNote] == "" {
+		return ""
+	}
+	return "Note from the recruitment lead: " + quoted(sent[marketplace.FieldNote])
 }
 
 func (r *reader) confirmText(b booking, row marketplace.BookingRow) text {

@@ -266,7 +266,9 @@ func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
 
 	for _, state := range []marketplace.BookingState{marketplace.StateDeclined, marketplace.StateExpired} {
 		f.detail.State, f.detail.Actions = state, nil
-		_, page = open(t, f)
-		expect.Lacks(t, uitest.Said(page), "another room")
+		d := uitest.New(t)
+		d.Person.Roles = marketplace.RoleHost
+		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
+		expect.Lacks(t, uitest.Said(d.Window().Content()), "another room")
 	}
 }

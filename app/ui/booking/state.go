@@ -88,9 +88,6 @@ func (s *screen) heading() string {
 	if s.awaitsOwnAnswer() {
 		return "Waiting for your answer"
 	}
-	if s.b.Fold.Clashed() {
-		return "The nights were not available"
-	}
 	switch s.b.State {
 	case marketplace.StateDraft:
 		return "This request has not been sent"
@@ -115,7 +112,7 @@ func (s *screen) heading() string {
 	case marketplace.StateWithdrawn, marketplace.StateDeclined, marketplace.StateExpired, marketplace.StateCancelled,
 		marketplace.StateNoShow, marketplace.StateEndedEarly, marketplace.StateMoved:
 	}
-	return s.b.State.Label()
+	return s.b.Status()
 }
 
 // lastStep returns who did what last, and when.
@@ -319,7 +316,7 @@ func (s *screen) journey() []xwidget.JourneyStep {
 	}
 	switch over := !s.b.State.Open() || s.b.State == marketplace.StateConflict; {
 	case over && stay.State != xwidget.StepDone: // later steps will not happen
-		return append(all[:at:at], xwidget.JourneyStep{Title: s.b.State.Label(), State: xwidget.StepProblem, Note: shortDay(f.EndedAt)})
+		return append(all[:at:at], xwidget.JourneyStep{Title: s.b.Status(), State: xwidget.StepProblem, Note: shortDay(f.EndedAt)})
 	case at < len(all) && !over:
 		all[at].State = xwidget.StepNow
 	}

@@ -171,6 +171,10 @@ func (s *screen) showPrice() {
 	s.price.area.Hidden = !known || expected.Area == s.d.Facts.Area
 	s.price.area.Content = region.Mismatch{Outcode: s.d.Facts.Outcode, Area: s.d.Facts.Area, Expected: expected}.Reason()
 	s.price.show(s.d, s.stay.Dates, marketplace.InstantOf(s.desk.Now()), s.closed() == "")
+	if s.sent != nil && s.sent.Dates == s.stay.Dates && s.isOwnRoom() { // it was the user who took these nights
+		s.price.free.Hidden, s.price.trouble.Hidden = true, true
+		s.price.card.Refresh()
+	}
 }
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }

@@ -91,6 +91,9 @@ func Mark(b marketplace.BookingRow) (look.Tone, string) {
 	if b.Gap.Kind != 0 {
 		return look.Danger, b.Gap.Words()
 	}
+	if b.Clashed {
+		return look.Neutral, b.Status()
+	}
 	return Tag(b.State)
 }
 

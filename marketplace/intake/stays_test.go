@@ -182,6 +182,8 @@ func TestOnlySettlesOwnExportNeedsNoStatus(t *testing.T) {
 		w.all = map[string]string{intake.AskAgreed: c.agreed}
 		expect.Equal(t, w.preview("stays", fmt.Sprintf(list, c.more)).Result(), intake.Result{Accepted: 1, Requested: c.requested}, c)
 	}
+	saved := must(w.preview("stays", fmt.Sprintf(list, ",status")).Apply(t.Context(), w.here, nil))(w)
+	expect.Equal(t, saved.Requested, 1)
 }
 
 func TestAGuestIsNotTakenForANamesake(t *testing.T) {

@@ -228,6 +228,13 @@ func (x *export) readOffers(ctx context.Context) error {
 		if r.State == marketplace.OfferClosed {
 			continue
 		}
+		if r.Mine && r.State.IsOffered() {
+			x.Closing = append(x.Closing, marketplace.MoveOffer{Offer: r.Offer, To: marketplace.OfferPaused})
+		}
+		if r.Clearance.Stopped { // the other system would offer it
+			x.Notes = append(x.Notes, "An offer from "+r.Volunteer+" has not been exported because it is not available. Ask a coordinator.")
+			continue
+		}
 		var days []string
 		for day := range 7 {
 			if r.Facts.Days&(1<<day) != 0 {
@@ -238,9 +245,6 @@ func (x *export) readOffers(ctx context.Context) error {
 			strconv.Itoa(r.Facts.Capacity), strings.Join(r.Facts.Languages, ", "), r.Title, r.Note,
 			strings.Join(r.Facts.Airports, ", "), strings.Join(r.Facts.Outcodes, ", "))
 		table.people = append(table.people, cmp.Or(r.Facts.Volunteer, r.Offer).String())
-		if r.Mine && r.State.IsOffered() {
-			x.Closing = append(x.Closing, marketplace.MoveOffer{Offer: r.Offer, To: marketplace.OfferPaused})
-		}
 	}
 	x.sheets = append(x.sheets, table)
 	return nil

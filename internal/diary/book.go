@@ -36,8 +36,8 @@ type Index interface {
 	KeptFromNotes(records []marketplace.ID) (Exclusion, error)
 	// ArrivalName returns the alias if the name cannot be read.
 	ArrivalName(marketplace.ID) (string, error)
-	// BedsOf returns a guest's bookings.
-	BedsOf(guest marketplace.ID) ([]marketplace.PlannedBed, error)
+	// BookedUntil returns the last leaving date of a guest's confirmed bookings, or zero.
+	BookedUntil(records []marketplace.ID) (marketplace.Date, error)
 	// Erasures returns the statements that a member is erased.
 	Erasures(member marketplace.ID) ([]*marketplace.Entry, error)
 }

@@ -118,14 +118,9 @@ func checkOwner(owner marketplace.ID, readers []marketplace.Actor) error {
 func (d *desk) keptUntil(s *subject, org string, due marketplace.Date) marketplace.Date {
 	last := max(d.today, due)
 	if s.guest != nil {
-		last = max(last, s.guest.Facts.At.Date()+marketplace.Date(s.guest.Facts.Nights))
-		beds, err := d.index.BedsOf(s.guest.ID)
+		booked, err := d.index.BookedUntil(s.records)
 		d.found(err)
-		for _, bed := range beds {
-			if bed.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
-				last = max(last, bed.Dates.To)
-			}
-		}
+		last = max(last, booked, s.guest.Facts.At.Date()+marketplace.Date(s.guest.Facts.Nights))
 	}
 	day := (last + marketplace.Date(d.sys.Retention(org))).Time()
 	return min(marketplace.NewDate(day.AddDate(0, 1, -day.Day()).Date()), marketplace.MaxDate)

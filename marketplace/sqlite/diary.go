@@ -186,6 +186,13 @@ func (x helpIndex) KeptFromNotes(records []marketplace.ID) (diary.Exclusion, err
 	return safety.Guards{}.KeptFromNotes(trialView(x), x, records)
 }
 
+// BookedUntil implements [diary.Index].
+func (x helpIndex) BookedUntil(records []marketplace.ID) (last marketplace.Date, err error) {
+	_, err = one(x.ctx, x.a, `SELECT ifnull(max(b.ends), 0) FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE b.state IN ({booking: confirmed, arrived}) AND p.arrival IN `+myPeople, []any{list(records)}, &last)
+	return last, err
+}
+
 func (a *asking) readReminders(ctx context.Context, rows *taskrows.Rows) (err error) {
 	rows.Reminders, err = diary.Due(trialView{ctx, a})
 	return err

@@ -68,9 +68,11 @@ func lostValues(path string, then, now any) (lost []string) {
 			return []string{fmt.Sprintf("%s had %d items, and is %v", path, len(then), now)}
 		}
 		for i, old := range then {
-			if !slices.ContainsFunc(items, func(item any) bool { return lostValues("", old, item) == nil }) {
-				lost = append(lost, lostValues(fmt.Sprintf("%s.%d", path, i), old, items[i])...)
+			var candidates [][]string
+			for _, item := range slices.Concat(items[i:], items[:i]) { // the same position wins a tie
+				candidates = append(candidates, lostValues(fmt.Sprintf("%s.%d", path, i), old, item))
 			}
+			lost = append(lost, slices.MinFunc(candidates, func(a, b []string) int { return len(a) - len(b) })...)
 		}
 	default:
 		if then != nil && then != now {

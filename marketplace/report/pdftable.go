@@ -68,6 +68,9 @@ func (p *pdf) measure(t *Table, size float64, widthOf func(string) float64) []fl
 // rest is shared among the columns that want more.
 func (p *pdf) layout(t *Table) (widths []float64, size float64) {
 	size = bodySize
+	if t.Shares == nil && sumOf(p.naturalWidths(t)) > 1.4*p.width() {
+		size -= 2 // or its rows would have about one word on each line
+	}
 	widths = p.measure(t, size, p.widestWord)
 	for sumOf(widths) > p.width() && size > minTableSize {
 		size--

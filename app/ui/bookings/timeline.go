@@ -42,7 +42,7 @@ type timeline struct {
 }
 
 func newTimeline(s *screen) *timeline {
-	t := &timeline{s: s, chart: xwidget.NewTimeline("Room (grey: not free)"), title: xwidget.NewText(xwidget.Strong, "")}
+	t := &timeline{s: s, chart: xwidget.NewTimeline("Room (grey: unavailable)"), title: xwidget.NewText(xwidget.Strong, "")}
 	t.chart.OnOpened = func(key string) {
 		if id, err := marketplace.ParseID(key); err == nil {
 			s.open(id)

@@ -182,6 +182,11 @@ type arrivalDetailOut struct {
 
 // Run shows it.
 func (c *arrivalCmd) Run(e *env) error {
+	if c.Email != nil {
+		if _, err := marketplace.CheckEmail(*c.Email); err != nil {
+			return err
+		}
+	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, err := e.arrival(s, c.Arrival)
 		if err != nil {

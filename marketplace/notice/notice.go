@@ -302,7 +302,7 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned, now < n.leftUntil():
 		return ""
-	case newDetails[n.Key.Kind] != "":
+	case newDetails[n.Key.Kind] != "" && n.State != Mailed: // only a lead's own email has them
 		return newDetails[n.Key.Kind]
 	case n.missesNote():
 		return "The note to the host has not been emailed."

@@ -149,7 +149,7 @@ func (n *Notice) terms(now marketplace.Instant) string {
 		add("Correction", n.corrected())
 	default:
 		add("Room", typed(n.RoomTitle))
-		add("Dates", n.wholeStay(n.Dates))
+		add("Dates", n.stayDates())
 		add("Rent", cmp.Or(n.rents, n.Week.Week()))
 		if n.Pays != "" && n.change == (Change{}) {
 			add("Who pays", typed(n.Pays))
@@ -187,6 +187,14 @@ func jobsOf(b *marketplace.Booking) (labels []string) {
 		}
 	}
 	return labels
+}
+
+// stayDates gives the nights that rent is due for, if the news is who pays for them.
+func (n *Notice) stayDates() string {
+	if n.Key.Kind == kindPayer && n.counted.Nights() > 0 {
+		return withNights(n.counted)
+	}
+	return n.wholeStay(n.Dates)
 }
 
 func (n *Notice) corrected() string {

@@ -213,3 +213,15 @@ func TestCorrectedStayIsExplainedByEmail(t *testing.T) {
 	expect.Contains(t, email(), "(2 nights)")
 	expect.Equal(t, strings.Contains(email(), dates.String()), false)
 }
+
+func TestCorrectedNameNeedsNoCallOnceItIsEmailed(t *testing.T) {
+	p := newIntroducing(t)
+	p.phone(p.booking)
+	p.c.now = p.c.now.Add(time.Minute)
+	p.do(p.founder, m.EditPersonal{Arrival: p.guest, Edit: func(guest *m.Personal) { guest.Family = "Cruz" }})
+	drafts := notice.Drafts(p.notices(p.booking), m.InstantOf(p.c.now))
+	expect.Len(t, drafts, 1)
+	expect.Contains(t, drafts[0].Body, "Zuri Cruz")
+	p.do(p.founder, drafts[0].Sent)
+	expect.Len(t, notice.CallSheet(p.notices(p.booking)), 0)
+}

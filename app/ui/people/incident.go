@@ -44,8 +44,11 @@ func NewIncident(desk ui.Desk, source safety.Source, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (p *incidentPage) Content() fyne.CanvasObject {
-	p.header = xwidget.NewPageHeader("Incident", "", xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "All incidents",
-		func() { p.desk.Go(ui.To(ui.PagePeople).Set("view", viewIncidents)) }))
+	label, back := "Home", ui.To(ui.PageHome) // a host or volunteer has no list of incidents
+	if p.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		label, back = "All incidents", ui.To(ui.PagePeople).Set("view", viewIncidents)
+	}
+	p.header = xwidget.NewPageHeader("Incident", "", xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, label, func() { p.desk.Go(back) }))
 	p.note = proseField(3)
 	p.noteField = xwidget.NewField("Add a note", "", p.note)
 	p.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the incident…")))

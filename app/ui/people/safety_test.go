@@ -306,3 +306,10 @@ func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
 	expect.Equal(t, w.Room(w.room).State, marketplace.RoomSuspended)
 	uitest.Lacks(t, d.Page(), "Suspend “")
 }
+
+func TestAHostLeavesAnIncidentForHome(t *testing.T) {
+	w := newScheme(t)
+	d := w.at(t, w.host, w.incident(safety.KindMoney))
+	uitest.Press(t, d, "Home")
+	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageHome)})
+}

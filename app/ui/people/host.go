@@ -115,7 +115,7 @@ func (s *hostScreen) rent() fyne.CanvasObject {
 		months = append(months, xwidget.NewText(xwidget.Body, line))
 	}
 	return xwidget.NewTitledCard("Rent", xwidget.VBox(look.Space8,
-		xwidget.NewText(xwidget.Strong, cmp.Or(s.shown.Rent.Summary(), "There is no rent to show.")), firstFew(months, 2),
+		xwidget.NewText(xwidget.Strong, cmp.Or(s.shown.Rent.Summary(), "There is no rent to show.")), firstFew(months, 4),
 		xwidget.NewText(xwidget.Caption, hostpage.RentCovers+" Payee reference: "+rentpaid.Reference(s.shown.Person))))
 }
 

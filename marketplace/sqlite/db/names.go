@@ -30,7 +30,7 @@ var sets = map[string]map[string]int{
 	"reason": {
 		"host_unwell": int(marketplace.ReasonHostUnwell), "home_repairs": int(marketplace.ReasonHomeRepairs),
 		"host_unavailable": int(marketplace.ReasonHostUnavailable), "safety": int(marketplace.ReasonSafety),
-		"added_by_mistake": int(marketplace.ReasonAddedByMistake),
+		"added_by_mistake": int(marketplace.ReasonAddedByMistake), "dates_no_longer_free": int(marketplace.ReasonDatesNoLongerFree),
 	},
 	"cause": {"none": int(marketplace.CauseNone), "arranged": int(marketplace.CauseArranged)},
 	"field": {

@@ -97,6 +97,9 @@ func (c *owedCmd) Run(e *env) error {
 			if err := c.export(e, s, me, m); err != nil {
 				return err
 			}
+			if !m.List.Before.IsZero() && m.List.New > 0 {
+				e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
+			}
 		}
 		for _, warning := range append(m.Warnings(), m.ListNotes()...) {
 			e.say("%s", warning)

@@ -156,7 +156,14 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 		}
 	}
 	for a, now := range owed {
-		rows = append(rows, a.difference(told[a], now, through[trustMonth{a.month, orgOf[a.booking]}])...)
+		until := through[trustMonth{a.month, orgOf[a.booking]}]
+		if exporting != everyMonth || !until.IsZero() || told[a] != nil { // otherwise there is nothing to compare or tidy
+			now = a.difference(told[a], now, until)
+		}
+		rows = append(rows, now...)
+	}
+	if exporting == everyMonth { // these are only added up
+		return rows
 	}
 	slices.SortStableFunc(rows, func(x, y marketplace.RentRow) int {
 		return cmp.Or(cmp.Compare(x.From, y.From), slices.Compare(x.Booking[:], y.Booking[:]), cmp.Compare(x.Owed, y.Owed))

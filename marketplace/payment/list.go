@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -135,6 +136,7 @@ func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Chang
 		})
 	}
 	rows := slices.DeleteFunc(slices.Clone(unexported), func(r marketplace.RentRow) bool { return !r.Adjusts })
+	slices.SortFunc(rows, func(x, y marketplace.RentRow) int { return cmp.Compare(x.From, y.From) })
 	for len(rows) > 0 {
 		month, stays, n := monthOf(rows[0].From), map[marketplace.ID]bool{}, 0
 		for ; n < len(rows) && rows[n].From < month.To; n++ {

@@ -41,13 +41,15 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 		if host != v.a.me.Person && !v.a.actsFor(person.Org) && !v.a.actsFor(org) {
 			continue
 		}
-		books, err := v.a.books(v.ctx, org)
+		books, err := v.a.booksFor(v.ctx, org, host)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, books.HostRent(rooms, merges)...)
 	}
-	slices.SortStableFunc(all, func(a, b rentpaid.Amount) int { return cmp.Compare(a.Month, b.Month) })
+	slices.SortStableFunc(all, func(a, b rentpaid.Amount) int {
+		return cmp.Or(cmp.Compare(a.Month, b.Month), slices.Compare(a.Booking[:], b.Booking[:]))
+	})
 	return slices.DeleteFunc(all, func(a rentpaid.Amount) bool { return v.a.mask.alters(a.Booking) }), nil
 }
 

@@ -97,16 +97,28 @@ func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, e
 	if revision == 0 || revision > a.revision {
 		return true, nil
 	}
-	return one(ctx, a, "SELECT 1 FROM aggregate INDEXED BY aggregate_revision WHERE revision > ? AND kind IN (?, ?, ?) LIMIT 1",
-		[]any{revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement}, new(int))
+	return one(ctx, a, `SELECT 1 FROM aggregate g INDEXED BY aggregate_revision WHERE revision > ? AND kind IN (?, ?, ?)
+		AND NOT EXISTS (SELECT 1 FROM main.statement s WHERE s.statement = g.id AND s.kind IN (?, ?)) LIMIT 1`,
+		[]any{
+			revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement,
+			marketplace.NoticeGiven{}.Kind(), marketplace.NoticeUnanswered{}.Kind(), // the most frequent statements
+		}, new(int))
 }
 
 func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptRentChanges, _ error) {
 	if a.sys.OrgOn(org, a.today) != org || !a.actsFor(org) {
 		return kept, nil
 	}
-	facts, err := a.paymentFacts(ctx, org)
-	if err != nil || len(facts.Entries) == 0 { // nothing is owed until someone says who pays
+	// There is nothing to send until someone has said who pays, and a stay began before this month.
+	const query = `SELECT 1 WHERE EXISTS (SELECT 1 FROM statement WHERE kind = ?1)
+		OR EXISTS (SELECT 1 FROM statement WHERE kind IN (?2, ?3, ?4))
+		AND EXISTS (SELECT 1 FROM main.booking WHERE starts <= ?5 OR arrived_on BETWEEN 1 AND ?5)`
+	lastMonthEnd := a.today - marketplace.Date(a.today.Time().Day())
+	needed, err := one(ctx, a, query, []any{
+		marketplace.RentExported{}.Kind(), marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(),
+		marketplace.PaymentSet{}.Kind(), lastMonthEnd,
+	}, new(int))
+	if err != nil || !needed {
 		return kept, err
 	}
 	books, err := a.books(ctx, org)
@@ -123,7 +135,12 @@ func (a *asking) rentStatements(ctx context.Context, org string, kind marketplac
 }
 
 // books leaves it to the caller to check who is asking.
-func (a *asking) books(ctx context.Context, org string) (b *payment.Books, err error) {
+func (a *asking) books(ctx context.Context, org string) (*payment.Books, error) {
+	return a.booksFor(ctx, org, marketplace.ID{})
+}
+
+// booksFor only reads the stays of a host's guests, including those in other rooms. A zero host means everyone.
+func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) (b *payment.Books, err error) {
 	b = &payment.Books{Orgs: a.orgCodes(a.sys.OrgOn(org, a.today)), Today: a.today}
 	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
 		return nil, err
@@ -137,13 +154,20 @@ func (a *asking) books(ctx context.Context, org string) (b *payment.Books, err e
 	if b.Paid, err = a.rentStatements(ctx, org, marketplace.RentPaid{}); err != nil {
 		return nil, err
 	}
-	const ofTrust = " WHERE b.guest_org IN (SELECT value FROM json_each(?))"
-	if b.Bookings, err = a.paidBookings(ctx, ofTrust, list(b.Orgs)); err != nil {
+	ofTrust, args := " WHERE b.guest_org IN (SELECT value FROM json_each(?))", []any{list(b.Orgs)}
+	if !host.IsZero() {
+		ofTrust += ` AND b.booking IN (SELECT other.booking FROM main.room r CROSS JOIN main.booking own ON own.room = r.room
+			CROSS JOIN main.booking_person guest ON guest.booking = own.booking
+			CROSS JOIN main.booking_person other ON other.arrival = guest.arrival WHERE r.host = ? OR r.owner = ?)`
+		args = append(args, host, host)
+	}
+	if b.Bookings, err = a.paidBookings(ctx, ofTrust, args...); err != nil {
 		return nil, err
 	}
 	// The mask is passed over here, so that nobody exports a list without knowing that it is short.
+	b.Stays = make([]marketplace.Stay, 0, len(b.Bookings))
 	b.Hidden = map[marketplace.ID]marketplace.Date{}
-	err = a.eachRealStay(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", []any{list(b.Orgs)}, func(s *marketplace.Stay) {
+	err = a.eachRealStay(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, func(s *marketplace.Stay) {
 		switch {
 		case !a.mask.alters(s.Booking):
 			b.Stays = append(b.Stays, *s)

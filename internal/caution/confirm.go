@@ -43,7 +43,7 @@ func (c *checker) bookingOwnRoom(drafts []marketplace.Draft) error {
 		}
 		doubts, err := r.CautionsAbout(c, b, fit.NeverSuggest&^(fit.Cautioning|fit.Clearance))
 		c.add(Read, doubts...)
-		return errors.Join(err, c.openNotes(b.Guests()))
+		return err
 	}
 	return nil
 }
@@ -58,7 +58,7 @@ func (c *checker) sendingGuests(r *marketplace.Room, b *marketplace.Booking, nam
 			c.add(Acknowledge, "A guest on this booking has their own home for all these nights. Check that they still need the room.")
 		}
 	}
-	return errors.Join(c.otherBookings(b, drafts), c.suitability(r, b), c.letting(r, len(drafts) == 0))
+	return errors.Join(c.otherBookings(b, drafts), c.suitability(r, b), c.openNotes(b.Guests()), c.letting(r, len(drafts) == 0))
 }
 
 func (c *checker) suitability(r *marketplace.Room, b *marketplace.Booking) error {

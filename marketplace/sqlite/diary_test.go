@@ -42,7 +42,11 @@ func TestDiaryRemindsTheOwnerUntilSheCannotRead(t *testing.T) {
 	expect.Contains(t, warnings(request), "Do not book yet")
 	expect.Contains(t, warnings(cohort), "Do not book yet")
 
-	k.hosts()
+	room := live(t, k.hana, k.c, 0)
+	k.share()
+	booking := k.do(k.lead, m.RequestBooking{Room: room, Arrivals: request.Arrivals, Dates: k.dates})
+	k.do(k.hana, m.AcceptBooking{Booking: booking})
+	expect.Contains(t, warnings(m.ConfirmBooking{Booking: booking}), "Do not book yet")
 	expect.Len(t, notesOn(t, k.hana, k.guest), 0, "she has the key, but is now the host")
 	expect.Len(t, k.reminders(k.lead), 1)
 	k.failsWith(k.hana, diary.MarkDone{Note: note}, m.NotFound)

@@ -200,8 +200,8 @@ func (s *gaps) notesCell(p today.Person) xwidget.Cell {
 
 func (s *gaps) notes(p today.Person) []string {
 	labels := otherLacks(p)
-	if note := s.openNotes[p.Arrival]; note != "" {
-		labels = slices.Insert(labels, 0, note)
+	if note := s.openNotes[p.Arrival]; note != "" { // after the warnings, which a long one would hide
+		labels = append(labels, note)
 	}
 	if note := s.travel.known[p.Arrival].Note; note != "" {
 		labels = append(labels, note)

@@ -33,7 +33,7 @@ func disputeWarning(h Host) string {
 }
 
 func (m *Month) copyNote() string {
-	return "This is a copy of the list from " + m.List.Before.Long() + ". Do not pay it again."
+	return "This is a copy of the list from " + m.List.Before.Long() + ". Only pay that list once."
 }
 
 // Warnings says why the total may be wrong.

@@ -173,8 +173,7 @@ func keepOnlyReference(t *report.Table) {
 
 // fitToPage makes the table of stays narrow enough to print. The table of hosts still has the date of export.
 func fitToPage(t *report.Table) {
-	t.Shares = []float64{55, 52, 55, 47, 50, 50, 47, 41, 60, 56, 56, 47, 56, 63}
-	n := len(t.Shares)
+	const n = 14 // up to the type
 	t.Columns, t.Total = t.Columns[:n], t.Total[:n]
 	const guest = 2
 	for i, row := range t.Rows {

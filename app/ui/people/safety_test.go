@@ -309,7 +309,7 @@ func TestACoordinatorCanSuspendRoomsThatOlderComputersStillOffer(t *testing.T) {
 
 func TestAHostLeavesAnIncidentForHome(t *testing.T) {
 	w := newScheme(t)
-	d := w.at(t, w.host, w.incident(safety.KindMoney))
+	d := w.at(t, w.otherHost, w.incident(safety.KindMoney))
 	uitest.Press(t, d, "Home")
 	expect.Equal(t, d.Routes, []ui.Route{ui.To(ui.PageHome)})
 }

@@ -415,3 +415,19 @@ func TestSeatsAreForPickupsAndMaximumPeopleForOtherHelp(t *testing.T) {
 		expect.Equal(t, w.offer("Nora Field", m.OfferBuddy).Facts.Capacity, 2, headings)
 	}
 }
+
+func TestOnlyARowWithItsIDReplacesAnEntrysTypedDescription(t *testing.T) {
+	w, list := newTrust(t), "Name,Category,Description,ID\nTanyard Lettings,landlord,"
+	w.bring("directory", "a", list+"Flats,")
+	it := only(w, w.directory().Own())
+	it.Description = "No guarantor needed"
+	w.do(w.directory().Save(it))
+	for _, c := range [][2]string{
+		{strings.Repeat("x", 990) + ",", "No guarantor needed"}, // both would not fit
+		{"Houses,", "No guarantor needed\nHouses"},
+		{"Studios," + it.ID.String(), "Studios"},
+	} {
+		w.bring("directory", "a", list+c[0])
+		expect.Equal(t, only(w, w.directory().Own()).Description, c[1])
+	}
+}

@@ -89,11 +89,12 @@ func (p *Plan) directoryRows(v marketplace.View, d *directory.Directory, version
 	var removed []*Row
 	for _, r := range readers {
 		save, past := d.Save(r.merged()), p.memory.Row(v, marketplace.ID{}, 0)
-		if past.Item(versions[save.Item.ID], &save.Item.Details, r.stored.Details) {
+		listed, hasID := save.Item.Details, strings.EqualFold(r.text("ref"), r.stored.ID.String())
+		if past.Item(versions[save.Item.ID], &save.Item.Details, r.stored.Details, hasID) {
 			removed = append(removed, r.row)
 			continue
 		}
-		if len(past.Kept) > 0 {
+		if save.Item.Details != listed {
 			save = d.Save(save.Item)
 			p.remarkKept(r.row, r.stored.Name, past)
 		}

@@ -29,7 +29,7 @@ type editableList struct {
 
 // TestImportingAgainChangesOnlyWhatChangedInTheList has two leads take turns to edit records in Settle, edit the lists and
 // import them. Each value must be the one that was changed last, in either place.
-// A typed description of a room or offer is only added to.
+// A typed description is only added to.
 func TestImportingAgainChangesOnlyWhatChangedInTheList(t *testing.T) {
 	for seed := range expect.Rounds(uint64(40)) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
@@ -70,7 +70,7 @@ func (l editableList) play(w *trust, r *rand.Rand) {
 		}
 		story += row + "\n" + w.bring(l.what, fmt.Sprint(l.what, round*renamed, ".csv"), headings+"\n"+row)
 		for i, c := range l.cells {
-			if l.what == "directory" || c.heading != "Description" || typed[i] == "" {
+			if c.heading != "Description" || typed[i] == "" {
 				expect.Equal(w.t, c.read(w), want[i], c.heading, story)
 				continue
 			}

@@ -92,8 +92,8 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &c.Words, words)
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
-	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description")
-	c.Words.HouseRules = r.prose(t["HouseRules"], c.Words.HouseRules, words.HouseRules, "house rules")
+	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description", marketplace.MaxProse)
+	c.Words.HouseRules = r.prose(t["HouseRules"], c.Words.HouseRules, words.HouseRules, "house rules", marketplace.MaxProse)
 	c.Words.Pets, c.Words.Residents = cmp.Or(c.Words.Pets, words.Pets), cmp.Or(c.Words.Residents, words.Residents)
 	c.Words.Availability = cmp.Or(c.Words.Availability, words.Availability)
 	c.Commutes = slices.DeleteFunc(slices.Clone(c.Commutes), func(row marketplace.Commute) bool {
@@ -110,15 +110,15 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	return stored, err
 }
 
-// prose returns what a row makes of a room's or offer's text. A list can replace its own words, but only adds to anyone else's.
-func (r *Row) prose(steps []step, row, current, label string) string {
+// prose returns what a row makes of a record's text. A list can replace its own words, but only adds to anyone else's.
+func (r *Row) prose(steps []step, row, current, label string, limit int) string {
 	byOthers := slices.ContainsFunc(steps, func(s step) bool { return s.value != "" && !r.Wrote(s.entry) })
 	if row == "" || !byOthers {
 		return cmp.Or(row, current)
 	}
 	both := notelines.Add(current, row)
 	deleted := slices.ContainsFunc(steps, func(s step) bool { return r.Wrote(s.entry) && strings.HasSuffix(s.value, plain(row)) })
-	if both != current && (deleted || utf8.RuneCountInString(both) > marketplace.MaxProse) {
+	if both != current && (deleted || utf8.RuneCountInString(both) > limit) {
 		r.note(label)
 		return current
 	}

@@ -121,7 +121,7 @@ func (r *Row) Offer(id marketplace.ID, c *marketplace.ImportOffer) (staysClosed 
 	current.Capacity = o.Means
 	r.keep(t, &row, &current)
 	c.Facts, c.Title = row.OfferFacts, row.Title
-	c.Note = r.prose(t["Note"], row.Note, current.Note, "description")
+	c.Note = r.prose(t["Note"], row.Note, current.Note, "description", marketplace.MaxProse)
 	now := marketplace.InstantOf(r.v.Now())
 	if o.State != marketplace.OfferClosed {
 		c.Renew = r.answered <= now && r.answered.Date() > max(o.HeardOn(), now.Date()-marketplace.OfferLasts)

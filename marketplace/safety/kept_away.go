@@ -44,7 +44,7 @@ func (Guards) OrdersReceived(v marketplace.View) (*keptaway.Rule, error) {
 }
 
 func (d *desk) orderOf(s *stop, guest marketplace.ID) keptaway.Order {
-	return keptaway.Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest]}
+	return keptaway.Order{Stop: s.id, People: s.hidden, Computers: d.addedBy(s.hidden), Seen: s.guests[guest], Since: s.since}
 }
 
 func (d *desk) ordersReceived() *keptaway.Rule {
@@ -56,6 +56,7 @@ func (d *desk) ordersReceived() *keptaway.Rule {
 			if len(factOf(x.entries[0]).Readers) == 0 && d.openEvent(x) && x.fields[fieldAct] == actOrder {
 				latest[x.fields.id(fieldGuests)] = keptaway.Order{
 					Stop: t.id, People: x.ids(fieldHidden), Computers: x.devices(fieldComputers), Seen: keptaway.ParseSeen(x.fields[fieldSeen]),
+					Since: t.events[0].entries[0].Clock.Instant(),
 				}
 			}
 		}

@@ -24,6 +24,7 @@ type Order struct {
 	People    []marketplace.ID
 	Computers []marketplace.DeviceID // that they added in other names, and may be using themselves
 	Seen      Seen                   // what they may go on seeing
+	Since     marketplace.Instant    // when the stop was made
 }
 
 // Keeps reports whether the order applies to someone.
@@ -81,7 +82,15 @@ type Index interface {
 }
 
 // IsNew reports whether a change was made since the stop, and is not about the own agreement of those who are kept away.
-func (o *Order) IsNew(c Change) bool { return !o.Seen.Has(c.Ref) && !o.Owns(c.Tie) }
+func (o *Order) IsNew(c Change) bool {
+	switch c.Fact.(type) {
+	case *marketplace.PaymentSet, *marketplace.GuestPayerSet: // a stop made before 0.6.0 left these out of Seen
+		if c.Clock.Instant() < o.Since {
+			return false
+		}
+	}
+	return !o.Seen.Has(c.Ref) && !o.Owns(c.Tie)
+}
 
 // Hides reports whether a change is kept off the pages and emails of the people who are kept away.
 func (o *Order) Hides(sys *marketplace.System, c Change) bool {

@@ -58,3 +58,16 @@ func FuzzStoredForms(f *testing.F) {
 		expect.Equal(t, keptaway.ParseLabel(label).String(), label)
 	})
 }
+
+func TestAPayerFromBeforeAnOlderVersionsStopIsNotNew(t *testing.T) {
+	entry := &m.Entry{Ref: m.Ref{Seq: 1}, Clock: 1 << 50}
+	isNew := func(fact m.Fact, stoppedAfter m.Instant) bool {
+		entry.Fact = fact
+		order := keptaway.Order{Since: entry.Clock.Instant() + stoppedAfter}
+		return order.IsNew(keptaway.Change{Entry: entry})
+	}
+	expect.Equal(t, isNew(&m.PaymentSet{}, 1), false)
+	expect.Equal(t, isNew(&m.GuestPayerSet{}, 1), false)
+	expect.Equal(t, isNew(&m.PaymentSet{}, 0), true)
+	expect.Equal(t, isNew(&m.ArrivalChanged{}, 1), true, "a slow clock must not reveal her plans")
+}

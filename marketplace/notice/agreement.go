@@ -57,6 +57,7 @@ type Agreement struct {
 	CorrectedAt marketplace.Instant // when a lead corrected the nights slept, if that was recently
 
 	ImportUndone bool // that is why it was cancelled, which says nothing about the real stay
+	Clashed      bool // it counts as cancelled, because the host had agreed; see [marketplace.Booking.Clashed]
 
 	LeadChanged marketplace.Instant // when Lead took over from someone who left
 	LeadPhone   string              // that was given then, for every member to read

@@ -177,7 +177,7 @@ func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 // stillExpects reports whether someone without Settle was told of a plan, but not that it was cancelled.
 func (a *Agreement) stillExpects() bool {
 	knows := func(g Given) bool { return g.Key.Kind == kindCancelled && g.Outcome != marketplace.NoticeRefused }
-	return !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && a.wasTold() && !slices.ContainsFunc(a.Given, knows)
+	return !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && (a.wasTold() || a.Clashed) && !slices.ContainsFunc(a.Given, knows)
 }
 
 func (a *Agreement) wasTold() bool {

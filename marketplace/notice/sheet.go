@@ -244,6 +244,8 @@ func (n *Notice) Summary() string {
 		what += ", " + n.Help.When(n.Meeting)
 	}
 	switch {
+	case n.Clashed:
+		return what + ". " + nightsTaken
 	case n.Lands.IsZero() || n.Stage == Cancelled || n.Stage == Withdrawn || n.flightChanged():
 	case !n.Moved.IsZero() && !n.flies():
 		what += ". The arrival is now on " + n.landing()

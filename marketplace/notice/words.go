@@ -35,6 +35,8 @@ const latestDetails = "Here are the latest details. They replace any that we gav
 
 const numberFollows = "We do not email contact details, so the recruitment lead will phone you with the new number."
 
+const nightsTaken = "Some of the nights were already taken, so this request will not go ahead. Other bookings are not affected."
+
 const practiceLine = "This email is from a practice system, which is used for training. The arrangements are not real."
 
 // practice labels an email from a practice system.
@@ -98,6 +100,9 @@ func (n *Notice) wording() wording {
 	}
 	if n.Ended && n.Key.Kind == kindCancelled {
 		w = wording{"Your match has ended", "We have ended this match, so you do not need to do anything more. Thank you for volunteering."}
+	}
+	if n.Clashed && n.Key.Kind == kindCancelled {
+		w = wording{"We could not book your room", "Thank you for accepting. " + nightsTaken}
 	}
 	if n.ImportUndone && n.Key.Kind == kindCancelled {
 		w.opening = "We have cancelled this booking because it was recorded by mistake. " +

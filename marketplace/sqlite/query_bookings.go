@@ -178,8 +178,11 @@ func (a *asking) guestsNamed(ctx context.Context, text string) ([]int64, error) 
 
 const bookingColumns = `b.booking, b.id, r.id, t.value, r.outcode, ` + bookingStateAt + `, b.starts, b.ends, b.week, b.people, b.staff_group, b.guest_org,
 	b.host_org, b.host, b.owner, b.deadline, b.arrived_on, b.left_on, b.arrival, r.photo, b.rtr_seen, b.via, b.began_entry,
-	ifnull(b.state = {booking: declined} AND b.reason = {reason: dates_no_longer_free} AND b.consent_at > 0, 0),
+	` + bookingClashed + `,
 	(SELECT min(c.deadline) FROM change c WHERE ` + changeWaits + `)`
+
+// bookingClashed mirrors [marketplace.Booking.Clashed].
+const bookingClashed = "ifnull(b.state = {booking: declined} AND b.reason = {reason: dates_no_longer_free} AND b.consent_at > 0, 0)"
 
 // changeWaits mirrors [marketplace.Booking.OpenChange]. Its argument is the time.
 const changeWaits = `c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?

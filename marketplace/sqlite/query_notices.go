@@ -172,7 +172,7 @@ const (
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		v.at, r.state = {room: suspended}, ` + hasOpenChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
-		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3,
+		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3, ` + bookingClashed + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
 			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR b.guests_at > ?4 OR ` + hasOpenChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
@@ -183,6 +183,7 @@ const (
 			AND (deadline >= ?3 OR deadline = 0)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved})
 			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND starts >= ?5)
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state = {booking: declined} AND starts >= ?5 - 1 AND consent_at > 0
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND max(guests_at, corrected_at) > ?4
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
@@ -238,7 +239,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		var accepted, reinstated, changing, claimed, news, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
-			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &reinstated, &news)
+			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &reinstated, &g.Clashed, &news)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		switch {
 		case err != nil:
@@ -253,6 +254,8 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 			g.Stage = notice.Confirmed
 		case state.In(marketplace.StateCancelled, marketplace.StateWithdrawn) && accepted:
 			g.Stage = notice.Cancelled
+		case g.Clashed:
+			g.Stage, g.ByThem = notice.Cancelled, false
 		case state == marketplace.StateArrived:
 			g.Staying = g.Dates.To > a.today
 		case state == marketplace.StateWithdrawn:

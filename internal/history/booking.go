@@ -5,11 +5,12 @@ import (
 	"context"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
 
-// OfBooking returns a booking's steps and its changes of payer and deposit, oldest first.
+// OfBooking returns a booking's steps, changes of payer and deposit, and payments, oldest first.
 func OfBooking(ctx context.Context, src Source, booking marketplace.ID) ([]Line, error) {
 	return read(ctx, src, func(r *reader) {
 		r.addBookings(booking, func(*marketplace.BookingDetail) string { return "" })
@@ -44,6 +45,31 @@ func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDe
 			r.lines = append(r.lines, line)
 		}
 		r.addTerms(&d, about)
+		if !d.ArrivedOn.IsZero() || d.Agreed() && !d.State.Open() {
+			r.addRent(&d, about)
+		}
+	}
+}
+
+// addRent has a line for each month in each list. It leaves out a payment that was undone.
+func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
+	if _, known := r.rent[d.Room]; !known {
+		r.rent[d.Room] = ask(r, r.index.ShownRent, d.Room)
+	}
+	said := map[string]rentpaid.Step{}
+	say := func(step rentpaid.Step, what string) {
+		if !step.Ref.IsZero() && said[what] != step {
+			said[what] = step
+			r.add(&marketplace.Entry{Ref: step.Ref, Clock: step.Clock}, what, about)
+		}
+	}
+	for _, a := range r.rent[d.Room].Of(d.Booking) {
+		rent := "rent for " + a.Month.Time().Format("January 2006")
+		if a.Pence < 0 {
+			rent = "a reduction in " + rent
+		}
+		say(a.Exported, "sent "+rent+" to finance")
+		say(a.Marked, "marked "+rent+" as "+a.Status())
 	}
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -37,6 +38,8 @@ type Index interface {
 	ShownEntries(record marketplace.ID) ([]*marketplace.Entry, error)
 	// ShownTerms returns what an organisation has stated about who pays, oldest first.
 	ShownTerms(org string) ([]*marketplace.Entry, error)
+	// ShownRent is [rentpaid.Source.HostRent].
+	ShownRent(host marketplace.ID) (rentpaid.Amounts, error)
 	Contacts(person marketplace.ID) ([]*marketplace.Entry, error)
 	MemberName(person marketplace.ID) (string, error)
 }
@@ -45,14 +48,15 @@ type Index interface {
 type reader struct {
 	view  marketplace.View
 	index Index
-	terms map[string][]*marketplace.Entry // by organisation
+	terms map[string][]*marketplace.Entry     // by organisation
+	rent  map[marketplace.ID]rentpaid.Amounts // by room
 	lines []Line
 	err   error
 }
 
 // read returns the gathered lines, oldest first.
 func read(ctx context.Context, src Source, gather func(*reader)) ([]Line, error) {
-	r := reader{terms: map[string][]*marketplace.Entry{}}
+	r := reader{terms: map[string][]*marketplace.Entry{}, rent: map[marketplace.ID]rentpaid.Amounts{}}
 	err := src.WithView(ctx, func(v marketplace.View) error {
 		if index, ok := marketplace.HelpIndexOf(v).(Index); ok {
 			r.view, r.index = v, index

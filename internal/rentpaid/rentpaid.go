@@ -29,6 +29,14 @@ type Amount struct {
 	Pence   marketplace.Pence
 	State   State
 	On      marketplace.Date // when it was sent or paid; zero if it was paid outside Settle
+
+	Exported, Marked Step // who sent it to finance, and who marked it as paid; either may be zero
+}
+
+// Step is the entry that moved some rent on.
+type Step struct {
+	Ref   marketplace.Ref
+	Clock marketplace.Clock
 }
 
 // Status returns words such as "paid on 5 February 2027".
@@ -51,28 +59,16 @@ type Amounts []Amount
 
 // Source is the store.
 type Source interface {
-	// HostRent returns the rent that trusts owe or have paid to a host, as far as the user may see it.
+	// HostRent returns the rent that trusts owe or have paid to a host, or for one room, as far as the user may see it.
 	HostRent(ctx context.Context, host marketplace.ID) (Amounts, error)
 }
 
-// StaySource is a [Source] that knows whose room a stay is in.
-type StaySource interface {
-	Source
-	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
-}
-
 // OfStay returns the rent of one booking, for its host or a lead.
-func OfStay(ctx context.Context, from StaySource, b *marketplace.BookingRow) (Amounts, error) {
+func OfStay(ctx context.Context, from Source, b *marketplace.BookingRow) (Amounts, error) {
 	if b.ArrivedOn.IsZero() && b.State.Open() {
 		return nil, nil
 	}
-	room, err := from.RoomDetail(ctx, b.Room)
-	if marketplace.CodeOf(err) == marketplace.NotAllowed { // a pastoral contact cannot see a paused room
-		return nil, nil
-	} else if err != nil {
-		return nil, err
-	}
-	all, err := from.HostRent(ctx, room.HostPerson())
+	all, err := from.HostRent(ctx, b.Room)
 	return all.Of(b.Booking), err
 }
 

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -67,6 +68,7 @@ type exported struct {
 
 	paid, outside bool // see [marketplace.RentPaid]
 	paidOn        marketplace.Date
+	marked        rentpaid.Step
 }
 
 // unreplaced returns the lists that no later one has replaced knowingly, oldest first.
@@ -102,7 +104,7 @@ func (b *Books) unreplaced() (all []*exported) {
 	}
 	for _, e := range b.Paid {
 		if f, ok := e.Fact.(*marketplace.RentPaid); ok && begun[f.List] != nil {
-			begun[f.List].mark(f)
+			begun[f.List].mark(f, rentpaid.Step{Ref: e.Ref, Clock: e.Clock})
 		}
 	}
 	return all

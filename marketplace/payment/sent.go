@@ -8,10 +8,10 @@ import (
 )
 
 // mark applies a statement that a list was paid, or undoes one.
-func (l *exported) mark(f *marketplace.RentPaid) {
+func (l *exported) mark(f *marketplace.RentPaid, step rentpaid.Step) {
 	l.outside = l.outside || f.Outside
 	l.paid = f.Outside || !f.On.IsZero()
-	l.paidOn = f.On
+	l.paidOn, l.marked = f.On, step
 }
 
 // withdrawn reports whether "paid outside Settle" has been undone. The rows still count, but finance has never had them.
@@ -65,8 +65,11 @@ func sentRows(lists []*exported) (rows []sentRow) {
 
 func (r sentRow) amount() rentpaid.Amount {
 	a := rentpaid.Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: rentpaid.NotSent}
+	if r.sent != nil && !r.sent.outside {
+		a.Exported = rentpaid.Step{Ref: r.sent.ref, Clock: r.sent.clock}
+	}
 	if r.paid != nil {
-		a.State, a.On = rentpaid.Paid, r.paid.paidOn
+		a.State, a.On, a.Marked = rentpaid.Paid, r.paid.paidOn, r.paid.marked
 	} else if r.sent != nil {
 		a.State, a.On = rentpaid.Sent, r.sent.on
 	}

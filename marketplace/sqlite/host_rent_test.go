@@ -36,6 +36,7 @@ func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
 	expect.Equal(t, rent[0].Status(), "paid on "+k.dates.From.Long())
 	expect.Equal(t, rent.Total(rentpaid.Paid), k.rentMonth(k.lead).Owed)
 	expect.Len(t, sure(k.newHost.HostRent(t.Context(), k.person(k.hana))), 0)
+	expect.Len(t, sure(k.newHost.HostRent(t.Context(), sure(k.lead.BookingDetail(t.Context(), k.own)).Room)), 0)
 
 	_, err := k.hana.Do(t.Context(), k.rentMonth(k.lead).MarkPaid(0))
 	expect.Equal(t, m.CodeOf(err), m.NotAllowed)

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	recordhistory "settle.example/settle/internal/history"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -90,6 +91,10 @@ func (x helpIndex) ShownEntries(record marketplace.ID) ([]*marketplace.Entry, er
 func (x helpIndex) ShownTerms(org string) ([]*marketplace.Entry, error) {
 	facts, err := x.a.paymentFacts(x.ctx, org)
 	return slices.DeleteFunc(facts.Entries, func(e *marketplace.Entry) bool { return x.a.mask != nil && x.a.mask.later[e.Ref] }), err
+}
+
+func (x helpIndex) ShownRent(host marketplace.ID) (rentpaid.Amounts, error) {
+	return trialView(x).HostRent(host)
 }
 
 func (x helpIndex) MemberName(person marketplace.ID) (string, error) {

@@ -22,14 +22,17 @@ func (s *Store) HostRent(ctx context.Context, host marketplace.ID) (all rentpaid
 // HostRent is [Store.HostRent] for a caution.
 func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error) {
 	merges, err := marketplace.MergesOf(v)
-	host = merges.Kept(host)
-	person := v.a.sys.Persons[host]
-	if err != nil || person == nil {
-		return nil, err
-	}
-	rooms, err := v.roomsHostedBy(host)
 	if err != nil {
 		return nil, err
+	}
+	host = merges.Kept(host)
+	rooms, err := v.roomsHostedBy(host)
+	if err != nil || len(rooms) == 0 {
+		return nil, err
+	}
+	seesAll := v.a.actsFor(rooms[0].Facts.HostOrg)
+	if person := v.a.sys.Persons[merges.Kept(rooms[0].HostPerson())]; person != nil {
+		seesAll = person.ID == v.a.me.Person || v.a.actsFor(person.Org)
 	}
 	payers := map[string]bool{}
 	for _, room := range rooms {
@@ -38,7 +41,7 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 		}
 	}
 	for _, org := range slices.Sorted(maps.Keys(payers)) {
-		if host != v.a.me.Person && !v.a.actsFor(person.Org) && !v.a.actsFor(org) {
+		if !seesAll && !v.a.actsFor(org) {
 			continue
 		}
 		books, err := v.a.booksFor(v.ctx, org, host)
@@ -54,7 +57,7 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 }
 
 func (v trialView) roomsHostedBy(host marketplace.ID) (rooms []*marketplace.Room, _ error) {
-	ids, err := v.a.ids(v.ctx, "SELECT id FROM room WHERE "+hostedBy, host)
+	ids, err := v.a.ids(v.ctx, "SELECT id FROM room WHERE room = (SELECT id FROM aggregate WHERE subject = ?1) OR "+hostedBy, host)
 	for _, id := range ids {
 		room, err := v.Room(id)
 		if err != nil {

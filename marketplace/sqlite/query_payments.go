@@ -139,7 +139,7 @@ func (a *asking) books(ctx context.Context, org string) (*payment.Books, error) 
 	return a.booksFor(ctx, org, marketplace.ID{})
 }
 
-// booksFor only reads the stays of a host's guests, including those in other rooms. A zero host means everyone.
+// booksFor only reads the stays of a host's or room's guests, including those in other rooms. A zero host means everyone.
 func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) (b *payment.Books, err error) {
 	b = &payment.Books{Orgs: a.orgCodes(a.sys.OrgOn(org, a.today)), Today: a.today}
 	if b.Facts, err = a.paymentFacts(ctx, org); err != nil {
@@ -158,8 +158,9 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 	if !host.IsZero() {
 		ofTrust += ` AND b.booking IN (SELECT other.booking FROM main.room r CROSS JOIN main.booking own ON own.room = r.room
 			CROSS JOIN main.booking_person guest ON guest.booking = own.booking
-			CROSS JOIN main.booking_person other ON other.arrival = guest.arrival WHERE r.host = ? OR r.owner = ?)`
-		args = append(args, host, host)
+			CROSS JOIN main.booking_person other ON other.arrival = guest.arrival
+			WHERE r.host = ? OR r.owner = ? OR r.room = ` + numberOf + ")"
+		args = append(args, host, host, host)
 	}
 	if b.Bookings, err = a.paidBookings(ctx, ofTrust, args...); err != nil {
 		return nil, err

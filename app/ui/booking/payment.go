@@ -17,7 +17,7 @@ func (s *screen) readPayment(ctx context.Context, b *pageData) (err error) {
 	if source, ok := s.data.(payment.Source); ok {
 		b.pay, err = payment.Read(ctx, source, &b.BookingDetail)
 	}
-	if source, ok := s.data.(rentpaid.StaySource); ok && err == nil && b.pay.Recorded() {
+	if source, ok := s.data.(rentpaid.Source); ok && err == nil && b.pay.Recorded() {
 		b.rent, err = rentpaid.OfStay(ctx, source, &b.BookingRow)
 	}
 	return err

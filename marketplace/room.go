@@ -156,8 +156,9 @@ type RoomRow struct {
 	Lacks    RoomLacks
 
 	Clearance      Clearance
-	CalendarHidden bool // the user may not know Open and NextFrom, which are zero
-	NotCapped      bool // see Cap.Exempts; CapWeek is then the cap for homes
+	ListedHost     string // the sealed name of a host who is not a member
+	CalendarHidden bool   // the user may not know Open and NextFrom, which are zero
+	NotCapped      bool   // see Cap.Exempts; CapWeek is then the cap for homes
 }
 
 // RoomDetail is a room's page.

@@ -10,7 +10,7 @@ import (
 
 // awaitHost drafts that request for an imported room, unless it has been made.
 func (c ImportRoom) awaitHost(v View, room ID) ([]Draft, error) {
-	if c.HostName == "" {
+	if c.HostName == "" || c.OnlyKeepName {
 		return nil, nil
 	}
 	fact := &HostAwaited{Room: room, Org: c.Facts.HostOrg, Volunteers: c.HostVolunteers}

@@ -29,6 +29,8 @@ type ImportRoom struct {
 	// HostName, also sealed, asks for that host to be added, and HostVolunteers as a volunteer too. See [AddAwaitedHost].
 	HostName       string
 	HostVolunteers bool
+	// OnlyKeepName asks nobody to add the host, because a long list would give a coordinator a task for each row.
+	OnlyKeepName bool
 	// InHome says that the row names a host or calls the room a home. The cap then applies, whatever the room's supply.
 	InHome bool
 	// New says that the row matches no stored room, even if another room has its import key.
@@ -223,7 +225,7 @@ func (r *Room) safetyAnswers(v View) (RoomSafety, error) {
 
 // addHostDetails adds the list's address and contact details to the change of a room.
 func (c ImportRoom) addHostDetails(v *batchView, r *Room, change *ChangeRoom) error {
-	if c.Owner.IsZero() && c.Address+c.Email+c.Phone == "" || !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
+	if c.Owner.IsZero() && c.Address+c.Email+c.Phone+c.HostName == "" || !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		return nil // the change says who may
 	}
 	if !c.Owner.IsZero() && c.Owner != r.Owner {

@@ -9,7 +9,7 @@ import (
 
 // memberShowCmd shows the page of a host or volunteer.
 type memberShowCmd struct {
-	Person string `arg:"" help:"The ID or full name of the host or volunteer."`
+	Person string `arg:"" help:"The ID or full name of the host or volunteer. For a host who is not a member, use their room’s ID."`
 }
 
 type memberPageOut struct {
@@ -37,7 +37,10 @@ func (c *memberShowCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		id, _, err := e.dataSubject(s, c.Person)
 		if err != nil {
-			return err
+			var notRoom error
+			if id, notRoom = e.room(s, c.Person); notRoom != nil {
+				return err
+			}
 		}
 		m, err := hostpage.Read(e.ctx, s, id)
 		if err != nil {

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/marketplace/written"
 )
@@ -61,13 +63,37 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		title := strings.TrimPrefix(r.Ref+" · "+r.Title, " · ")
+		byHost := written.Holds(written.Fold(r.ListedHost), text) || !lookup.Parse(text).IsZero()
+		if byHost && r.Supply == marketplace.SupplyHome && cmp.Or(r.Host, r.Owner).IsZero() {
+			all = append(all, searchResult{cmp.Or(r.ListedHost, "Host") + " · " + title, "Host", look.IconPeople, ToID(PagePeople, r.Room)})
+		}
 		all = append(all, searchResult{title, "Room", look.IconRooms, ToID(PageRoom, r.Room)})
 	}
 	if err != nil {
 		return nil, err
 	}
+	colleagues, colleaguesErr := findColleagues(ctx, in, text)
 	notes, err := findNotes(ctx, in, text)
-	return append(all, notes...), err
+	return slices.Concat(all, colleagues, notes), cmp.Or(colleaguesErr, err)
+}
+
+// findColleagues searches those who already live here, and so are in no list of arrivals.
+func findColleagues(ctx context.Context, in Finder, text string) (found []searchResult, err error) {
+	source, ok := in.(lookup.Source)
+	if !ok {
+		return nil, nil
+	}
+	err = source.WithView(ctx, func(v marketplace.View) error {
+		colleagues, err := match.Colleagues(v, "")
+		for _, c := range colleagues {
+			if written.Holds(written.Fold(c.Name), text) || lookup.Parse(text).Matches(c.Personal.Phone, c.Personal.Email) {
+				route := To(PageMatch).Set("view", "colleagues").Set("text", c.Name)
+				found = append(found, searchResult{c.Name, "Colleague", look.IconWelcome, route})
+			}
+		}
+		return err
+	})
+	return found[:min(len(found), maxResults)], err
 }
 
 func findMembers(ctx context.Context, in Finder, text string, roles marketplace.Roles) (found []searchResult, err error) {

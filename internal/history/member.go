@@ -33,10 +33,7 @@ func OfMember(ctx context.Context, src Source, person marketplace.ID) ([]Line, e
 		if r.view.Actor().Speaks(p.Org) {
 			r.addContact(person)
 		}
-		for _, room := range ask(r, r.index.ShownRooms, person) {
-			r.addListing(room.Room, room.Title)
-		}
-		r.addBookings(person, func(d *marketplace.BookingDetail) string { return "Booking for " + d.AllGuests() })
+		r.addHosting(person)
 		r.addPairings(person)
 		r.addNotes(person)
 	})
@@ -77,4 +74,16 @@ func (r *reader) addListing(id marketplace.ID, name string) {
 			}
 		}
 	}
+}
+
+// OfRoom stands in for [OfMember] if a room's host is not a member.
+func OfRoom(ctx context.Context, src Source, room marketplace.ID) ([]Line, error) {
+	return read(ctx, src, func(r *reader) { r.addHosting(room) })
+}
+
+func (r *reader) addHosting(hostOrRoom marketplace.ID) {
+	for _, room := range ask(r, r.index.ShownRooms, hostOrRoom) {
+		r.addListing(room.Room, room.Title)
+	}
+	r.addBookings(hostOrRoom, func(d *marketplace.BookingDetail) string { return "Booking for " + d.AllGuests() })
 }

@@ -25,12 +25,13 @@ type Item struct {
 	Title, Detail string
 }
 
-// Page is about one member.
+// Page is about one host or volunteer.
 type Page struct {
 	marketplace.ContactDetails
 	Name, Org string
 	Hosts     bool
 	Stopped   bool // they must not be told
+	NotMember bool // Person is then their room
 
 	Guests, Rooms []Item // present and next guests, by their first night
 	Rent          rentpaid.Amounts
@@ -46,7 +47,7 @@ func Has(m *marketplace.MemberRow, reader marketplace.Roles) bool {
 	return helps && !m.This && !m.AlwaysOn && visibility.Planning.OpenTo(reader)
 }
 
-// Read returns a member's page. Only leads and coordinators may ask.
+// Read returns the page of a member, or of a room's host. Only leads and coordinators may ask.
 func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err error) {
 	if err = src.WithView(ctx, func(v marketplace.View) error { return p.read(v, person) }); err != nil {
 		return p, err
@@ -54,7 +55,11 @@ func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err e
 	if p.Rent, err = src.HostRent(ctx, p.Person); err != nil {
 		return p, err
 	}
-	p.History, err = history.OfMember(ctx, src, p.Person)
+	historyOf := history.OfMember
+	if p.NotMember {
+		historyOf = history.OfRoom
+	}
+	p.History, err = historyOf(ctx, src, p.Person)
 	return p, err
 }
 
@@ -62,12 +67,17 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	if !visibility.Planning.OpenTo(v.Actor().Roles) {
 		return visibility.Planning.Refusal()
 	}
+	index := marketplace.HelpIndexOf(v).(history.Index)
+	if room, err := v.Room(person); err == nil && !room.Facts.OfOrganisation() {
+		if person = room.HostPerson(); person.IsZero() {
+			return cmp.Or(p.readListed(v, room), p.readHosting(v, index))
+		}
+	}
 	merges, err := marketplace.MergesOf(v)
 	member := v.System().Persons[merges.Kept(person)]
 	if member == nil || err != nil {
 		return cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this person. Check the list of members."))
 	}
-	index := marketplace.HelpIndexOf(v).(history.Index)
 	if p.ContactDetails, err = marketplace.ContactOf(v, member.ID); err != nil {
 		return err
 	}
@@ -77,6 +87,17 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	p.Stopped = slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == member.ID })
 	p.Hosts = member.Roles.Has(marketplace.RoleHost)
 	return cmp.Or(nameErr, stopsErr, p.readHosting(v, index))
+}
+
+// readListed takes the details that were imported with a room.
+func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
+	listed, err := room.Opened(v.Opened)
+	p.Person, p.NotMember, p.Org = room.ID, true, room.Facts.HostOrg
+	p.Name = cmp.Or(listed[marketplace.FieldName], "Host")
+	p.Phone, p.Email = listed[marketplace.FieldPhone], listed[marketplace.FieldEmail]
+	clearance, clearanceErr := room.Clearance(v)
+	p.Stopped = clearance.Stopped
+	return cmp.Or(err, clearanceErr)
 }
 
 func (p *Page) readHosting(v marketplace.View, index history.Index) error {

@@ -140,6 +140,9 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		l.compareDetails(r, c, host)
 	case !expected:
 		c.Email, c.Phone = email, r.memberPhone(nil)
+		if len(name) <= marketplace.MaxName && !saysNothing(name) {
+			c.HostName, c.OnlyKeepName = name, true
+		}
 		r.newHost = l.members.mayAdd && name != "" && c.Email+c.Phone != ""
 		r.warn("The host has not been added to Settle. The room is not linked to them, and Settle cannot email them. " +
 			"To add them, a coordinator imports this list with their name and contact details.")
@@ -286,7 +289,8 @@ func (r *reader) hostName() string {
 func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email string, formerRefs, formerTitles []string) marketplace.ImportRoom {
 	name := row.name
 	theirs := func(r marketplace.RoomRow) bool {
-		return !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
+		named := name != "" && r.ListedHost == name && r.Email == "" && r.Outcode == c.Facts.Outcode && r.HostOrg == c.Facts.HostOrg
+		return named || !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
 	}
 	titled := func(r marketplace.RoomRow, title string) bool { return written.Fold(r.Title) == written.Fold(title) }
 	otherNumber := func(r marketplace.RoomRow) bool {

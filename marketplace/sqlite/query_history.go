@@ -12,8 +12,8 @@ import (
 
 var _ recordhistory.Index = helpIndex{}
 
-// roomsOfHost selects the rooms of a list of records, which it takes twice.
-const roomsOfHost = `(SELECT room FROM room WHERE host IN (SELECT unhex(value) FROM json_each(?))
+// roomsOfHost selects one room, and the rooms of a list of records, which it takes twice.
+const roomsOfHost = `(SELECT room FROM room WHERE room = ` + numberOf + ` OR host IN (SELECT unhex(value) FROM json_each(?))
 	OR host IS NULL AND owner IN (SELECT unhex(value) FROM json_each(?)))`
 
 func (x helpIndex) ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail, error) {
@@ -23,7 +23,7 @@ func (x helpIndex) ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail
 	}
 	var w where
 	w.and(`b.booking IN (SELECT booking FROM booking WHERE id = ? UNION ALL SELECT booking FROM booking_person WHERE arrival = ?
-		UNION ALL SELECT booking FROM booking WHERE room IN `+roomsOfHost+`)`, of, of, records, records)
+		UNION ALL SELECT booking FROM booking WHERE room IN `+roomsOfHost+`)`, of, of, of, records, records)
 	x.a.noDraftsOfOthers(&w)
 	x.a.onlyOwnBeds(&w)
 	rows, err := x.a.bookingsWhere(x.ctx, w)
@@ -72,7 +72,7 @@ func (x helpIndex) ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error
 		return nil, err
 	}
 	var w where
-	w.and("r.room IN "+roomsOfHost, records, records)
+	w.and("r.room IN "+roomsOfHost, host, records, records)
 	x.a.onlyShownRooms(&w)
 	return x.a.rooms(x.ctx, w, -1, 0)
 }

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/written"
 )
 
 // roomStateAt is a room's state as Room.StateAt has it, with the date as its argument.
@@ -110,29 +111,31 @@ func (a *asking) whereRooms(ctx context.Context, f marketplace.RoomFilter) (wher
 // maxReferencesRead bounds the references that one search decrypts.
 const maxReferencesRead = 5000
 
-// roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference, phone number or email
-// address matches. Decrypting takes time, so a search of all rooms looks at these only for a digit or an email address.
+// roomsWithReference returns, as JSON, the rooms that the user manages and whose sealed reference or host's details match.
+// Decrypting takes time, so a search of all rooms for plain words only opens homes whose host is not a member.
 func (a *asking) roomsWithReference(ctx context.Context, f marketplace.RoomFilter) (string, error) {
-	found, contact := []int64{}, lookup.Parse(f.Text)
-	if text := strings.ToLower(strings.TrimSpace(f.Text)); f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789") {
-		args := []any{list(a.myOrgs()), a.me.Roles.Has(marketplace.RoleCoordinator), maxReferencesRead}
-		err := a.each(ctx, `SELECT room, sealed FROM room WHERE host IS NULL AND import_key IS NOT NULL
-			AND (host_org IN (SELECT value FROM json_each(?)) OR ?) LIMIT ?`, args, func(scan scanner) error {
-			var room int64
-			var sealed string
-			if err := scan(&room, &sealed); err != nil {
-				return err
-			}
-			fields, err := a.listingFields(ctx, sealed)
-			if strings.Contains(strings.ToLower(fields[marketplace.FieldReference]), text) ||
-				contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
-				found = append(found, room)
-			}
+	found, contact, text := []int64{}, lookup.Parse(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
+	opensAll := f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789")
+	args := []any{marketplace.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(marketplace.RoleCoordinator), maxReferencesRead}
+	err := a.each(ctx, `SELECT room, sealed, owner IS NULL AND supply = ? AS unlinked FROM room
+		WHERE host IS NULL AND (unlinked OR ? AND import_key IS NOT NULL)
+		AND (host_org IN (SELECT value FROM json_each(?)) OR ?) LIMIT ?`, args, func(scan scanner) error {
+		var room int64
+		var sealed string
+		var unlinked bool
+		if err := scan(&room, &sealed, &unlinked); err != nil {
 			return err
-		})
-		if err != nil {
-			return "", err
 		}
+		fields, err := a.listingFields(ctx, sealed)
+		if opensAll && strings.Contains(strings.ToLower(fields[marketplace.FieldReference]), text) ||
+			unlinked && written.Holds(written.Fold(fields[marketplace.FieldName]), text) ||
+			contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
+			found = append(found, room)
+		}
+		return err
+	})
+	if err != nil {
+		return "", err
 	}
 	rooms, err := json.Marshal(found)
 	return string(rooms), err
@@ -178,6 +181,9 @@ func (a *asking) rooms(ctx context.Context, w where, limit, offset int) ([]marke
 		r := &rows[i]
 		r.Ref, r.Email = fields[marketplace.FieldReference], fields[marketplace.FieldEmail]
 		place := safetyrows.Room{ID: r.Room, Home: r.Home, Host: cmp.Or(r.Host, r.Owner), Outcode: r.Outcode, Supply: r.Supply}
+		if place.Host.IsZero() {
+			r.ListedHost = fields[marketplace.FieldName]
+		}
 		if r.Clearance, err = a.roomClearance(ctx, place); err != nil {
 			return nil, err
 		}

@@ -32,6 +32,7 @@ func (s *colleagues) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Colleagues", "International colleagues who already live in the UK and would like support.",
 		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add a colleague", add))
 	s.search = xwidget.NewSearchField("Search by name, workplace or volunteer")
+	s.search.SetText(s.route.Get("text"))
 	s.search.OnChanged = func(string) { s.list() }
 	s.grid = xwidget.NewGrid([]xwidget.Column[match.Colleague]{
 		{Title: "Name", Bold: true, Text: func(c match.Colleague) string { return c.Name }},

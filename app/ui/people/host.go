@@ -59,6 +59,10 @@ func (*hostScreen) Confidential() bool { return true }
 
 // openSheet borrows the sheet of the list of people, whose forms need all the members. The list itself is not shown.
 func (s *hostScreen) openSheet() {
+	if s.shown.NotMember {
+		s.desk.Go(ui.ToID(ui.PageMyRooms, s.shown.Person))
+		return
+	}
 	newScreen(s.desk, s.data, ui.ToID(ui.PagePeople, s.person).SetID("person", s.shown.Person)).Content()
 }
 
@@ -87,6 +91,9 @@ func (s *hostScreen) show() {
 	main, aside := xwidget.VBox(look.PageGap), xwidget.VBox(look.PageGap, notecard.New(s.desk, p.notes))
 	if p.Stopped {
 		main.Add(xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", notTold(p.Name)))
+	}
+	if p.NotMember {
+		aside.Add(xwidget.NewText(xwidget.Muted, "This host is not a member, so this page covers one room and has no notes. A coordinator can add them."))
 	}
 	if p.Hosts {
 		main.Add(s.items("Guests", "Nobody is staying or expected.", ui.PageBooking, p.Guests))

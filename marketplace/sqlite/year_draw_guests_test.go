@@ -102,6 +102,14 @@ var stayDraws = []commandDraw{
 	draw((*scene).requestBooking).repeated(2),
 	draw((*scene).acceptBooking),
 	draw((*scene).confirmBooking),
+	draw(func(s *scene) m.BookOwnRoom {
+		c := s.requestBooking()
+		flat := s.importedRoom(s.guest(c.Arrivals[0]).Facts.Org, m.ID{})
+		flat.Facts.Supply = m.SupplyTrust
+		s.must(anyOf(s.week, s.leads[flat.Facts.HostOrg], s.coordinator), flat) // who then keeps its calendar
+		c.Room, c.Instead = s.roomThat(func(r *m.Room) bool { return r.Facts.Import == flat.Facts.Import }).ID, m.ID{}
+		return m.BookOwnRoom{Room: c.Room, Request: c}
+	}).repeated(2),
 	draw(func(s *scene) m.DraftBooking {
 		c := s.requestBooking()
 		return m.DraftBooking{Room: c.Room, Arrivals: c.Arrivals, Dates: c.Dates, Note: c.Note}

@@ -56,7 +56,7 @@ func (s *screen) stay() fyne.CanvasObject {
 	add("Host", s.host()+hostOrg(s.b.HostName, s.orgs.Name(s.b.HostOrg)))
 	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {
 		add("Price check", s.b.Week.Week()+" is "+note+" of "+s.b.AvgWeek.String())
-		add("Source of average", s.b.AvgFrom)
+		add("Average from", s.b.AvgFrom)
 	}
 	if !s.can(marketplace.ActAccept) { // or else it is above that button
 		add("Note to the host", s.b.Note)

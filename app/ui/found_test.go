@@ -1,0 +1,32 @@
+package ui
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/storetest"
+	m "settle.example/settle/marketplace"
+)
+
+func TestSearchFindsPeopleWhoAreNotMembersForTheirOwnTrust(t *testing.T) {
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	w := storetest.World{T: t, Now: time.Date(2027, 3, 2, 9, 0, 0, 0, time.UTC)}
+	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	ann := w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, w.Options()))
+	w.Do(ann, m.RecordColleague{Group: "nurse", Personal: m.Personal{Given: "Remi", Family: "Cole", Phone: "07700 900444"}})
+	facts := m.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Guests: 1}
+	w.Do(ann, m.ImportRoom{Facts: facts, Week: 7000, HostName: "Meena Patel", OnlyKeepName: true, Phone: "07700 900555"})
+	other := w.Invite(ann, m.InvitePerson{Name: "Ned Other", Org: "RTP", Roles: m.RoleLead})
+	for text, page := range map[string]Page{"remi": PageMatch, "900444": PageMatch, "patel": PagePeople, "900555": PagePeople} {
+		found, err := findAll(t.Context(), ann, text, founding.Roles)
+		expect.NoError(t, err)
+		expect.Equal(t, len(found) > 0 && found[0].route.Page == page, true, text)
+		found, err = findAll(t.Context(), other, text, m.RoleLead)
+		expect.NoError(t, err)
+		expect.Len(t, found, 0, text)
+	}
+}

@@ -1,6 +1,8 @@
 package main
 
 import (
+	"strings"
+
 	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
@@ -53,6 +55,7 @@ func (c *memberShowCmd) Run(e *env) error {
 		var rows [][]string
 		add := func(kind string, items []hostpage.Item) {
 			for _, item := range items {
+				item.Detail = strings.Trim(item.Brief+" · "+item.Detail, " ·")
 				out.Records = append(out.Records, memberRecordOut{kind, item.ID.String(), item.Title, item.Detail})
 				rows = append(rows, []string{kind, short(item.ID), item.Title, item.Detail})
 			}

@@ -23,6 +23,7 @@ type Source interface {
 type Item struct {
 	ID            marketplace.ID
 	Title, Detail string
+	Brief         string // fits beside the title
 }
 
 // Page is about one host or volunteer.
@@ -105,11 +106,7 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 	for _, r := range rooms {
 		p.Hosts = true
 		if r.State != marketplace.RoomRetired {
-			detail := r.State.Label() + " · " + r.Week.Week()
-			if warning := r.Clearance.Warning(); warning != "" {
-				detail += " · " + warning
-			}
-			p.Rooms = append(p.Rooms, Item{r.Room, r.Title, detail})
+			p.Rooms = append(p.Rooms, Item{r.Room, r.Title, r.Clearance.Warning(), r.State.Label() + " · " + r.Week.Week()})
 		}
 	}
 	bookings, err := index.ShownBookings(p.Person)
@@ -118,10 +115,11 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 			continue
 		}
 		detail := cmp.Or(b.Gap.Words(), b.State.Label()) + " · " + b.WholeStay().String() + landing(v, &b.BookingRow)
+		guest := Item{ID: b.Booking, Title: b.AllGuests(), Detail: detail}
 		if i := slices.IndexFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(rooms) > 1 {
-			detail += " · " + rooms[i].Title
+			guest.Brief = rooms[i].Title
 		}
-		p.Guests = append(p.Guests, Item{b.Booking, b.AllGuests(), detail})
+		p.Guests = append(p.Guests, guest)
 	}
 	return cmp.Or(roomsErr, err)
 }

@@ -111,9 +111,13 @@ func (s *hostScreen) items(title, none string, opens ui.Page, items []hostpage.I
 	var rows []fyne.CanvasObject
 	for _, item := range items {
 		link := xwidget.NewLink(item.Title, func() { s.desk.Go(ui.ToID(opens, item.ID)) })
-		rows = append(rows, xwidget.VBox(2, xwidget.Row(0, link), xwidget.NewText(xwidget.Body, item.Detail)))
+		row := xwidget.VBox(0, xwidget.Flow(look.Space8, link, xwidget.NewLine(xwidget.Muted, item.Brief)))
+		if item.Detail != "" {
+			row.Add(xwidget.NewText(xwidget.Body, item.Detail))
+		}
+		rows = append(rows, row)
 	}
-	return xwidget.NewTitledCard(title, firstFew(rows, 3))
+	return xwidget.NewTitledCard(title, firstFew(rows, 5))
 }
 
 func (s *hostScreen) rent() fyne.CanvasObject {

@@ -64,7 +64,7 @@ func (c *memberShowCmd) Run(e *env) error {
 		add("room", m.Rooms)
 		return e.answer(out, func(p *paper) {
 			lines(p, "Name", m.Name, "Warning", known(m.Stopped, "Placements are stopped. Settle has not told this person."),
-				"Phone", m.Phone, "Email", m.Email, "Payee reference", known(m.Hosts, rentpaid.Reference(m.Person)), "Rent", m.Rent.Summary())
+				"Phone", m.Phone, "Email", m.Email, "Payee reference", known(m.Hosts, m.Payee), "Rent", m.Rent.Summary())
 			for _, month := range m.Rent.Lines() {
 				p.f("%s\n", month)
 			}

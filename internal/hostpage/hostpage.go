@@ -30,6 +30,7 @@ type Item struct {
 type Page struct {
 	marketplace.ContactDetails
 	Name, Org string
+	Payee     string // their reference in the lists for finance
 	Hosts     bool
 	Stopped   bool // they must not be told
 	NotMember bool // Person is then their room
@@ -86,6 +87,7 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	stops, stopsErr := safety.Stops(v)
 	p.Name, p.Org = cmp.Or(name, "Someone"), member.Org
 	p.Stopped = slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == member.ID })
+	p.Payee = rentpaid.Reference(member.ID)
 	p.Hosts = member.Roles.Has(marketplace.RoleHost)
 	return cmp.Or(nameErr, stopsErr, p.readHosting(v, index))
 }
@@ -96,6 +98,7 @@ func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
 	p.Person, p.NotMember, p.Org = room.ID, true, room.Facts.HostOrg
 	p.Name = cmp.Or(listed[marketplace.FieldName], "Host")
 	p.Phone, p.Email = listed[marketplace.FieldPhone], listed[marketplace.FieldEmail]
+	p.Payee = rentpaid.Reference(cmp.Or(room.Facts.Home, room.ID))
 	clearance, clearanceErr := room.Clearance(v)
 	p.Stopped = clearance.Stopped
 	return cmp.Or(err, clearanceErr)

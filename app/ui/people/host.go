@@ -16,7 +16,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -111,7 +110,7 @@ func (s *hostScreen) items(title, none string, opens ui.Page, items []hostpage.I
 	var rows []fyne.CanvasObject
 	for _, item := range items {
 		link := xwidget.NewLink(item.Title, func() { s.desk.Go(ui.ToID(opens, item.ID)) })
-		row := xwidget.VBox(0, xwidget.Flow(look.Space8, link, xwidget.NewLine(xwidget.Muted, item.Brief)))
+		row := xwidget.VBox(0, xwidget.Row(look.Space8, link, xwidget.Grow(xwidget.NewLine(xwidget.Muted, item.Brief))))
 		if item.Detail != "" {
 			row.Add(xwidget.NewText(xwidget.Body, item.Detail))
 		}
@@ -127,7 +126,7 @@ func (s *hostScreen) rent() fyne.CanvasObject {
 	}
 	return xwidget.NewTitledCard("Rent", xwidget.VBox(look.Space8,
 		xwidget.NewText(xwidget.Strong, cmp.Or(s.shown.Rent.Summary(), "There is no rent to show.")), firstFew(months, 4),
-		xwidget.NewText(xwidget.Caption, hostpage.RentCovers+" Payee reference: "+rentpaid.Reference(s.shown.Person))))
+		xwidget.NewText(xwidget.Caption, hostpage.RentCovers+" Payee reference: "+s.shown.Payee)))
 }
 
 // firstFew folds the later rows away, so that every card fits on a small screen.

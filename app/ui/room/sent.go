@@ -91,7 +91,8 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		if n.OthersPhone() {
 			phone = n.Number()
 		}
-		next = n.Call + " " + phone + " and record their answer on the Requests page by " + b.Deadline.String() + "."
+		next = "The host has until " + b.Deadline.String() + " to answer. " + n.Call + " " +
+			phone + " and record their answer on the Requests page."
 		if n.Email == "" && b.HostEmail == "" {
 			return xwidget.NewBanner(xwidget.BannerSuccess, title, next)
 		}

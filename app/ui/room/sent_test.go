@@ -27,6 +27,6 @@ func TestAHostWithNoComputerOrEmailMustBePhoned(t *testing.T) {
 		return marketplace.Receipt{Began: []marketplace.ID{id(80)}}, nil
 	}
 	form(t, d, d.Page(), "Request this room").Verbs[1].Do()
-	uitest.Wants(t, d.Page(), "Phone the host and record their answer")
+	uitest.Wants(t, d.Page(), "The host has until", "to answer. They have no email address. Phone the host and record their answer")
 	uitest.Lacks(t, d.Page(), "Email the host")
 }

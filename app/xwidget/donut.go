@@ -26,6 +26,8 @@ var (
 
 // Donut shows the parts of a whole, with a legend that gives each part's name,
 // figure and share. The pointer and the arrow keys put one part in the middle.
+//
+// Deprecated: Settle no longer uses this widget.
 type Donut struct {
 	control
 	Slices []Slice

@@ -16,6 +16,8 @@ var (
 
 // QRCode is a QR code for a telephone to read. Its squares are whole pixels at every scale, black on white in both
 // themes: readers need the contrast and the white margin.
+//
+// Deprecated: Settle no longer uses this widget.
 type QRCode struct {
 	widget.BaseWidget
 	// Side is the width and the height.

@@ -16,6 +16,8 @@ var (
 )
 
 // Stepper shows progress through a wizard: "Step 2 of 5", the step's name and a segmented bar.
+//
+// Deprecated: Settle no longer uses this widget.
 type Stepper struct {
 	widget.BaseWidget
 	// Steps are the names of the steps.

@@ -170,7 +170,7 @@ var groups = []kong.Group{
 }
 
 const description = "Settle helps you find fairly priced rooms and volunteer support for colleagues from overseas. " +
-	"With settlectl, you can do the same tasks as in the desktop app from a terminal or script."
+	"With settlectl, you can do most of the desktop app's tasks from a terminal or script."
 
 // parser returns the parser of the grammar into c.
 func parser(c *cli, e *env, args []string) (*kong.Kong, error) {

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"slices"
 	"strings"
 
 	"settle.example/settle/internal/diary"
@@ -12,6 +13,7 @@ import (
 // noteCmd writes notes and reminders.
 type noteCmd struct {
 	Add      noteAddCmd      `cmd:"" help:"Add a note about a guest or member. They can ask for a copy. If you are worried about someone’s safety, use settlectl incident instead."`
+	Remind   noteRemindCmd   `cmd:"" help:"Add a general reminder for your trust’s leads. For anything about a person, use settlectl note add instead."`
 	Done     noteDoneCmd     `cmd:"" help:"Mark a note or reminder as done. It stays in the person’s record."`
 	PutOff   notePutOffCmd   `cmd:"" help:"Change the date of a reminder."`
 	HandOver noteHandOverCmd `cmd:"" help:"Give a reminder to a colleague."`
@@ -20,8 +22,8 @@ type noteCmd struct {
 
 type noteOut struct {
 	Note      string `json:"note"`
-	Person    string `json:"person"`
-	Name      string `json:"name"`
+	Person    string `json:"person,omitempty"`
+	Name      string `json:"name,omitempty"`
 	At        string `json:"at"`
 	By        string `json:"by"`
 	Text      string `json:"text"`
@@ -32,14 +34,18 @@ type noteOut struct {
 }
 
 func noteOutOf(n *diary.Note) noteOut {
-	return noteOut{
-		Note: n.ID.String(), Person: n.About.String(), Name: n.AboutName, At: instant(n.At), By: n.WriterName, Text: n.Text,
+	out := noteOut{
+		Note: n.ID.String(), Name: n.AboutName, At: instant(n.At), By: n.WriterName, Text: n.Text,
 		Due: n.Due.String(), Owner: idText(n.Owner), Done: n.Done, KeptUntil: n.KeptUntil.String(),
 	}
+	if n.About != diary.Nobody {
+		out.Person = n.About.String()
+	}
+	return out
 }
 
 func showNote(p *paper, n *diary.Note) {
-	p.f("%s  Note about %s: %s\n", short(n.ID), line(n.AboutName), line(n.Text))
+	p.f("%s  %s: %s\n", short(n.ID), line(n.Title()), line(n.Text))
 	p.f("    %s\n", line(strings.TrimSpace(n.Status()+" "+n.Signature())))
 }
 
@@ -58,7 +64,8 @@ func (e *env) notesAbout(s *sqlite.Store, person marketplace.ID) (all []diary.No
 
 // notesCmd lists notes.
 type notesCmd struct {
-	Person string `arg:"" optional:"" help:"The ID or full name of a guest or member. Default: everyone."`
+	Person    string `arg:"" optional:"" help:"The ID or full name of a guest or member. Default: everyone."`
+	Reminders bool   `help:"Only list reminders that are not done, including your colleagues’."`
 }
 
 // Run lists them, newest first.
@@ -74,6 +81,9 @@ func (c *notesCmd) Run(e *env) error {
 		all, err := e.notesAbout(s, person)
 		if err != nil {
 			return err
+		}
+		if c.Reminders {
+			all = slices.DeleteFunc(diary.Open(all), func(n diary.Note) bool { return n.Due.IsZero() })
 		}
 		out := notesOut{Notes: []noteOut{}, History: historyOf(changes)}
 		for _, n := range all {
@@ -97,17 +107,29 @@ type notesOut struct {
 }
 
 type noteAddCmd struct {
-	Person string           `arg:"" help:"The ID or full name of the guest or member."`
-	Text   string           `arg:"" help:"The note, in quotation marks."`
-	Due    marketplace.Date `placeholder:"DATE" help:"Show the note as a task from this date. Default: today if the owner is a colleague, and otherwise never."`
-	Owner  string           `placeholder:"MEMBER" help:"The ID or full name of the lead or coordinator to remind. Default: you."`
+	Person string `arg:"" help:"The ID or full name of the guest or member."`
+	noteRemindCmd
 }
 
-// Run adds it, and says who can read it.
-func (c *noteAddCmd) Run(e *env) error {
+// Run adds a note about the person.
+func (c *noteAddCmd) Run(e *env) error { return c.add(e, &c.Person) }
+
+type noteRemindCmd struct {
+	Text  string           `arg:"" help:"The note, in quotation marks."`
+	Due   marketplace.Date `placeholder:"DATE" help:"Show the note as a task from this date. Default: today for a general reminder or a colleague, and otherwise never."`
+	Owner string           `placeholder:"MEMBER" help:"The ID or full name of the lead or coordinator to remind. Default: you."`
+}
+
+// Run adds a general reminder.
+func (c *noteRemindCmd) Run(e *env) error { return c.add(e, nil) }
+
+// add also says who can read the note.
+func (c *noteRemindCmd) add(e *env, person *string) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) (err error) {
-		add := diary.Add{Text: c.Text, Due: c.Due}
-		add.About, _, err = e.dataSubject(s, c.Person)
+		add := diary.Add{About: diary.Nobody, Text: c.Text, Due: c.Due}
+		if person != nil {
+			add.About, _, err = e.dataSubject(s, *person)
+		}
 		if err == nil && c.Owner != "" {
 			add.Owner, _, err = e.dataSubject(s, c.Owner)
 		}

@@ -18,13 +18,23 @@ func findNotes(ctx context.Context, in Finder, text string) (all []searchResult,
 	err = source.WithView(ctx, func(v marketplace.View) error {
 		notes, err := diary.Search(v, text, maxResults)
 		for _, n := range notes {
-			route := ToID(PageArrival, n.About)
-			if n.OnMember {
-				route = ToID(PagePeople, n.About)
-			}
-			all = append(all, searchResult{"Note about " + n.AboutName, n.At.Date().Long(), look.IconEdit, route})
+			all = append(all, searchResult{n.Title(), n.At.Date().Long(), look.IconEdit, ToNote(&n)})
 		}
 		return err
 	})
 	return all, err
+}
+
+// Reminders is the list of open reminders.
+func Reminders() Route { return To(PageHome).Set("view", "reminders") }
+
+// ToNote returns the page that shows a note.
+func ToNote(n *diary.Note) Route {
+	switch {
+	case n.About == diary.Nobody:
+		return Reminders()
+	case n.OnMember:
+		return ToID(PagePeople, n.About)
+	}
+	return ToID(PageArrival, n.About)
 }

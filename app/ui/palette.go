@@ -110,6 +110,7 @@ var acts = []act{
 	{"Offer a room", "list a room add new spare host", look.IconPlus, OfferOwnRoom(), 0},
 	{"List a room", "add new colleague trust residence", look.IconPlus, To(PageListRoom), leads},
 	{"Add an arrival", "new guest person recruit", look.IconPlus, To(PageArrival), leads},
+	{"Reminders", "add a reminder notes overdue", look.IconEdit, Reminders(), leads},
 	{"Import arrivals", "spreadsheet csv excel upload cohort", look.IconUpload, To(PageImport).Set("what", "arrivals"), leads},
 	{"Place a cohort", "beds many arrivals proposal allocate ask hosts", look.IconBed, To(PageCohort), leads},
 	{"Match a cohort", "volunteers buddies pickups drivers", look.IconWelcome, To(PageMatch), leads},

@@ -13,7 +13,7 @@ func putOffForm(desk Desk, c diary.PutOff) ActForm {
 	day.SetValue(DayOf(today + 1))
 	field := xwidget.NewField("New date", "", day)
 	return ActForm{
-		Title: "Put off this reminder", Verb: "Save date", Toast: "The reminder has a new date.",
+		Title: "Change the date of this reminder", Verb: "Save date", Toast: "The reminder has a new date.",
 		Body:   "The reminder will appear on Home from this date.",
 		Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {

@@ -32,7 +32,7 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 		unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
 		doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
 		c.add(Read, doubts...)
-		return errors.Join(err, c.openNotes(request.Facts.People), c.letting(r, false))
+		return errors.Join(err, c.openNotes(request.Facts.People, r.HostPerson()), c.letting(r, false))
 	}
 	return nil
 }

@@ -5,15 +5,16 @@ import (
 	"settle.example/settle/internal/older"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"slices"
 )
 
-// notesQuoted is how many of a guest's notes fit in a question.
+// notesQuoted is how many of a person's notes fit in a question.
 const notesQuoted = 5
 
 // openNotes quotes the notes that are not done, because any of them may say "do not book yet".
-func (c *checker) openNotes(guests []marketplace.ID) error {
-	for _, guest := range guests {
-		all, err := diary.About(c, guest)
+func (c *checker) openNotes(guests []marketplace.ID, hosts ...marketplace.ID) error {
+	for _, person := range slices.Concat(guests, hosts) {
+		all, err := diary.About(c, person)
 		if err != nil {
 			return err
 		}
@@ -34,6 +35,9 @@ func (c *checker) assigning(owner marketplace.ID) error {
 		return nil
 	}
 	warning, err := older.For(c.View, older.Notes, owner)
-	c.add(Read, warning.String())
+	if warning.Title != "" { // a colleague who has just joined has not announced their version
+		c.add(Read, "Settle cannot tell yet whether your colleague’s computer shows reminders. They may have just joined, or need to update Settle. "+
+			"For now, this reminder will also appear on your Home page when it is due.")
+	}
 	return err
 }

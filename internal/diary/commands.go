@@ -31,7 +31,7 @@ func decide(v marketplace.View, f func(*desk) ([]marketplace.Draft, error)) ([]m
 
 // Add writes a note about a guest or member. With a due day, it is also a reminder.
 type Add struct {
-	About marketplace.ID
+	About marketplace.ID // or Nobody, for a general reminder, which is due today by default
 	Text  string
 	Due   marketplace.Date
 	Owner marketplace.ID // zero is the writer; a colleague is reminded today, unless there is a due day
@@ -51,7 +51,7 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		text := strings.TrimSpace(strings.ReplaceAll(c.Text, "\r\n", "\n"))
 		owner := cmp.Or(c.Owner, d.me.Person)
-		if owner != d.me.Person {
+		if owner != d.me.Person || c.About == Nobody {
 			c.Due = cmp.Or(c.Due, d.today)
 		}
 		readers := d.readers(s, org)
@@ -79,8 +79,8 @@ func (d *desk) trustFor(s *subject) (string, error) {
 	case s.erased:
 		return "", marketplace.Errorf(marketplace.Refused, "You cannot add a note, because this person’s details have been erased.")
 	case slices.Contains(d.exclusion(s).Barred, d.me.Person):
-		return "", marketplace.Errorf(marketplace.NotAllowed, "You cannot add or read notes about yourself, your household or your own guests. "+
-			"Ask another lead or a coordinator.")
+		return "", marketplace.Errorf(marketplace.NotAllowed, "You cannot add or read notes about yourself, "+
+			"someone you live with, or a guest in your home. Ask another lead or a coordinator.")
 	case !d.actsFor(d.me, s.org): // hosts and volunteers also help other trusts' guests
 		return d.me.Org, nil
 	}

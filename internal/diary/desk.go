@@ -22,6 +22,9 @@ type desk struct {
 	staff    map[string][]marketplace.Actor // see staffAt
 }
 
+// Unwrap is for [marketplace.ViewAs].
+func (d *desk) Unwrap() marketplace.View { return d.View }
+
 // withDesk returns the zero answer for a view that has no notes.
 func withDesk[T any](v marketplace.View, f func(*desk) T) (none T, _ error) {
 	index, ok := marketplace.HelpIndexOf(v).(Index)
@@ -74,6 +77,9 @@ func (d *desk) writerOf(l *Line) marketplace.ID {
 	return author.Person
 }
 
+// Nobody is the subject of a general reminder. It is not zero, so that a missing ID never widens a note's readers.
+var Nobody = marketplace.ID{0xff}
+
 // subject is the person whom a note is about.
 type subject struct {
 	records []marketplace.ID     // the one that stays comes first; none if this computer does not know the person
@@ -87,6 +93,8 @@ type subject struct {
 func (d *desk) subject(id marketplace.ID) *subject {
 	switch {
 	case d.subjects[id] != nil:
+	case id == Nobody:
+		d.subjects[id] = &subject{records: []marketplace.ID{Nobody}, org: d.me.Org}
 	case d.sys.Persons[id] != nil:
 		d.subjects[id] = d.member(id)
 	default:
@@ -120,6 +128,9 @@ func (d *desk) guest(id marketplace.ID) *subject {
 }
 
 func (d *desk) nameOf(s *subject) string {
+	if s.records[0] == Nobody {
+		return ""
+	}
 	if s.guest == nil {
 		return d.memberName(s.records[0])
 	}

@@ -33,13 +33,13 @@ type Change struct {
 	At     marketplace.Instant
 	By     marketplace.ID
 	ByName string
-	Words  string
+	Words  string // the rest of a sentence that begins with ByName
 }
 
 func (d *desk) note(t *thread) Note {
 	s, writer := d.subject(t.about), d.writerOf(t.Line)
 	n := Note{
-		ID: t.Subject, About: s.records[0], AboutName: d.nameOf(s), OnMember: s.guest == nil,
+		ID: t.Subject, About: s.records[0], AboutName: d.nameOf(s), OnMember: d.sys.Persons[t.about] != nil,
 		At: t.Clock.Instant(), Writer: writer, WriterName: d.memberName(writer),
 		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
 	}
@@ -57,13 +57,24 @@ func (d *desk) note(t *thread) Note {
 func (d *desk) describe(change *Line) string {
 	switch {
 	case change.Fields[fieldOwner] != "":
-		return "Reminder handed over to " + d.memberName(change.id(fieldOwner))
+		return "handed a reminder over to " + d.memberName(change.id(fieldOwner))
 	case change.Fields[fieldDue] != "":
-		return "Reminder moved to " + change.dueDay().Long()
+		return "moved a reminder to " + change.dueDay().Long()
 	case change.Fields[fieldDone] == "true":
-		return "Note marked as done"
+		return "marked a note as done"
 	}
-	return "Note reopened"
+	return "reopened a note"
+}
+
+// Title says who the note is about.
+func (n *Note) Title() string {
+	switch {
+	case n.About == Nobody:
+		return "General reminder"
+	case n.Due.IsZero():
+		return "Note about " + n.AboutName
+	}
+	return "Reminder about " + n.AboutName
 }
 
 // Signature says who wrote the note, and when.
@@ -101,7 +112,7 @@ func (n *Note) Ways() []marketplace.Way {
 	}
 	ways := []marketplace.Way{{Label: "Mark as done", Do: MarkDone{Note: n.ID}}}
 	if !n.Due.IsZero() {
-		ways = append(ways, marketplace.Way{Label: "Put off", Do: PutOff{Note: n.ID}, Open: true})
+		ways = append(ways, marketplace.Way{Label: "Change date", Do: PutOff{Note: n.ID}, Open: true})
 	}
 	if len(n.others) > 0 {
 		ways = append(ways, marketplace.Way{Label: "Hand over", Do: HandOver{Note: n.ID, Choices: n.others}, Open: true})

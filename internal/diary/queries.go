@@ -68,14 +68,29 @@ func Latest(v marketplace.View, people []marketplace.ID) (map[marketplace.ID]str
 	})
 }
 
-// Due returns the reminders for the user's Home: their own, and those that their owner may not see.
+// Reminders returns everyone's open reminders that the user may read, soonest first.
+func Reminders(v marketplace.View, limit int) ([]Note, error) {
+	return withDesk(v, func(d *desk) (all []Note) {
+		for _, t := range d.book().reminders {
+			if len(all) < limit && d.shows(t) {
+				all = append(all, d.note(t))
+			}
+		}
+		return all
+	})
+}
+
+// daysForOwner is how long a reminder waits for an owner who may be away. It allows for a weekend.
+const daysForOwner = 3
+
+// Due returns the reminders for the user's Home: their own, and those that their owner has left or may not see.
 func Due(v marketplace.View) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		for _, t := range d.book().reminders {
 			if t.due > d.today {
 				break
 			}
-			if d.shows(t) && (t.owner == d.me.Person || !d.reachesOwner(t)) {
+			if d.shows(t) && (t.owner == d.me.Person || d.today >= t.due+daysForOwner || !d.reachesOwner(t)) {
 				all = append(all, d.note(t))
 			}
 		}
@@ -98,14 +113,18 @@ func FormFor(v marketplace.View, person marketplace.ID) (Form, error) {
 		if refusal != nil {
 			return Form{}
 		}
-		except := "this person’s hosts"
-		if s.guest == nil {
-			except = "this person and their household"
-		}
-		return Form{
-			Name: d.nameOf(s), Readers: d.peopleAt(append(d.readers(s, org), d.me)),
-			Advice: "Leads at " + marketplace.OrgLabel(org) + " and coordinators can read this note, except " + except + ". " +
-				"The person can ask for a copy of it.",
-		}
+		return Form{Name: d.nameOf(s), Readers: d.peopleAt(append(d.readers(s, org), d.me)), Advice: advice(s, org)}
 	})
+}
+
+func advice(s *subject, org string) string {
+	const onRequest = " The person can ask for a copy of it."
+	readers := "Leads at " + marketplace.OrgLabel(org) + " and coordinators can read this "
+	switch {
+	case s.records[0] == Nobody:
+		return readers + "reminder, even if they are also hosts. Put anything about a person in a note on their record instead."
+	case s.guest == nil:
+		return readers + "note, except this person and their household." + onRequest
+	}
+	return readers + "note, except this person’s hosts." + onRequest
 }

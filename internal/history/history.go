@@ -90,7 +90,7 @@ func (r *reader) addNotes(person marketplace.ID) {
 	for _, n := range slices.Backward(notes) {
 		r.lines = append(r.lines, Line{At: n.At, Who: n.WriterName, What: "wrote a note: “" + n.Excerpt() + "”"})
 		for _, c := range n.Changes {
-			r.lines = append(r.lines, Line{c.At, c.ByName, "updated a note. " + c.Words, "“" + n.Excerpt() + "”"})
+			r.lines = append(r.lines, Line{c.At, c.ByName, c.Words, "“" + n.Excerpt() + "”"})
 		}
 	}
 }

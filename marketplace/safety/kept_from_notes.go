@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/marketplace/internal/keptaway"
 )
 
-// KeptFromNotes returns who must not read the notes on the records of one guest or member. A note about a member can
-// mention any guest, so it is kept from everyone who is kept from one.
+// KeptFromNotes returns who must not read the notes on the records of one guest or member. A note about a member or
+// nobody can mention any guest, so it is kept from everyone who is kept from one.
 func (g Guards) KeptFromNotes(v marketplace.View, index keptaway.Index, records []marketplace.ID) (diary.Exclusion, error) {
 	rule, err := g.KeptAway(v)
 	if err != nil {
@@ -19,8 +19,11 @@ func (g Guards) KeptFromNotes(v marketplace.View, index keptaway.Index, records 
 	return withDesk(v, func(d *desk) (diary.Exclusion, error) {
 		x := diary.Exclusion{Computers: slices.Collect(maps.Keys(d.unconfirmed())), Ended: rule.Ended}
 		guests := records
-		if d.sys.Persons[records[0]] != nil {
+		isMember := d.sys.Persons[records[0]] != nil
+		if isMember || records[0] == diary.Nobody {
 			guests = slices.Collect(maps.Keys(rule.Orders))
+		}
+		if isMember {
 			x.Barred = d.coverOfPerson(records[0]).hidden
 		}
 		for _, guest := range guests {

@@ -74,6 +74,8 @@ func TestDiaryIsKeptFromAHouseholdAndUntilAStopEnds(t *testing.T) {
 	k.stop()
 	k.do(k.lead, diary.Add{About: nora, Text: "Ada may move here"})
 	expect.Len(t, notesOn(t, k.hana, nora), 0)
+	k.do(k.lead, diary.Add{About: diary.Nobody, Text: "Take Ada her trombone"})
+	k.wantNone("the keys of a stopped lead", k.keys(k.hana), "trombone")
 	k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "Resolved"})
 	expect.Len(t, notesOn(t, k.hana, nora), 1)
 
@@ -123,4 +125,40 @@ func TestDiarySurvivesACopiedFolder(t *testing.T) {
 	all := sure(safety.ReadAll(t.Context(), founder, func(v m.View) ([]diary.Note, error) { return diary.Search(v, "saxo", 0) }))
 	expect.Len(t, all, 2)
 	expect.Len(t, diary.Open(all), 0)
+}
+
+func TestDiaryRemindsOthersWhenTheOwnerIsAway(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleHost)
+	k.do(k.lead, diary.Add{About: diary.Nobody, Text: "Order SIM cards"})
+	expect.Len(t, k.reminders(k.lead), 1)
+	k.c.now = k.c.now.AddDate(0, 0, 2)
+	expect.Len(t, k.reminders(k.coordinator), 0)
+	k.c.now = k.c.now.AddDate(0, 0, 1)
+	expect.Len(t, k.reminders(k.coordinator), 1)
+	k.wantNone("a host's keys", k.keys(k.hana), "SIM cards")
+	k.failsWith(k.lead, diary.Add{Text: "The person is missing"}, m.NotFound)
+}
+
+func TestDiaryShowsAHostsNoteBeforeARequest(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	request := m.RequestBooking{Room: live(t, k.hana, k.c, 0), Arrivals: []m.ID{k.guest}, Dates: k.dates}
+	warnings := func(s *sqlite.Store) string {
+		return strings.Join(caution.Load(t.Context(), s, request).WithNames(), " ")
+	}
+	note := k.do(k.lead, diary.Add{About: k.person(k.hana), Text: "Send nobody yet"})
+	expect.Contains(t, warnings(k.lead), "Send nobody yet")
+	expect.Lacks(t, warnings(k.hana), "Send nobody yet")
+	k.do(k.lead, diary.MarkDone{Note: note})
+	expect.Lacks(t, warnings(k.lead), "Send nobody yet")
+}
+
+func TestDiaryAllowsForAColleagueWhoHasJustJoined(t *testing.T) {
+	t.Parallel()
+	founder, c := found(t)
+	lead := invite(t, founder, c, t.TempDir(), "Lea Lead", "RA2", m.RoleLead)
+	even(t, founder, lead)
+	add := diary.Add{About: diary.Nobody, Text: "Order SIM cards", Owner: personAt(t, lead)}
+	expect.Contains(t, strings.Join(caution.Load(t.Context(), founder, add).WithNames(), " "), "may have just joined")
 }

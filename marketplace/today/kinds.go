@@ -60,6 +60,7 @@ const (
 	TopicPayments  Topic = "payments"
 	TopicPeople    Topic = "people"
 	TopicPledge    Topic = "pledge"
+	TopicReminders Topic = "reminders"
 	TopicRoom      Topic = "room"
 	TopicSearches  Topic = "searches"
 	TopicSharing   Topic = "sharing"
@@ -115,6 +116,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"reminder about a guest is due", "reminders about guests are due"),
 	TaskMemberReminder: kind(warning, TopicPeople, "View person",
 		"reminder about a member is due", "reminders about members are due"),
+	TaskGeneralReminder: kind(warning, TopicReminders, "View all",
+		"general reminder is due", "general reminders are due"),
 	taskCoverTrust: kind(warning, TopicPeople, "View people",
 		"trust needs another recruitment lead", "trusts need another recruitment lead"),
 	taskNoOversight: kind(warning, TopicStops, "View stopped placements",

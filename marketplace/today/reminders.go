@@ -1,13 +1,15 @@
 package today
 
 import (
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/marketplace"
 )
 
-// The reminders that leads write. Each is about a person, and its ways name the note.
+// The reminders that leads write. Their ways name the note.
 const (
-	TaskGuestReminder  marketplace.TaskKind = "guest_reminder"
-	TaskMemberReminder marketplace.TaskKind = "member_reminder"
+	TaskGuestReminder   marketplace.TaskKind = "guest_reminder"
+	TaskMemberReminder  marketplace.TaskKind = "member_reminder"
+	TaskGeneralReminder marketplace.TaskKind = "general_reminder"
 )
 
 func (r *reader) findReminders() {
@@ -16,12 +18,15 @@ func (r *reader) findReminders() {
 		if n.OnMember {
 			t.kind = TaskMemberReminder
 		}
-		words := text{title: "Reminder about " + n.AboutName, detail: sentences(quoted(n.Excerpt()), n.Signature()), ways: n.Ways()}
+		if n.About == diary.Nobody {
+			t.kind, t.about = TaskGeneralReminder, marketplace.ID{}
+		}
+		words := text{title: n.Title(), detail: sentences(quoted(n.Excerpt()), n.Signature()), ways: n.Ways()}
 		if n.Due < r.today {
 			words.detail += " It was due on " + n.Due.Long() + "."
 		}
 		if n.Owner != r.me.Person {
-			words.detail += " It is for " + n.OwnerName + ", who may not be able to see it."
+			words.detail += " It is for " + n.OwnerName + ", who may not have seen it."
 		}
 		r.addWorded(t, words)
 	}

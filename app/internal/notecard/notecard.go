@@ -1,4 +1,4 @@
-// Package notecard shows the notes about a guest or member, and adds one.
+// Package notecard shows the notes about a guest or member, and the list of reminders.
 package notecard
 
 import (
@@ -21,6 +21,8 @@ type Notes struct {
 	person marketplace.ID
 	all    []diary.Note
 	form   diary.Form
+
+	reminders []diary.Note // about anyone; only read for diary.Nobody
 }
 
 // Read must not be called on the UI goroutine. It finds nothing if data is not a store.
@@ -35,6 +37,9 @@ func Read(ctx context.Context, data any, person marketplace.ID) (Notes, error) {
 			return err
 		}
 		n.form, err = diary.FormFor(v, person)
+		if err == nil && person == diary.Nobody {
+			n.reminders, err = diary.Reminders(v, remindersShown)
+		}
 		return err
 	})
 	return n, err
@@ -42,13 +47,7 @@ func Read(ctx context.Context, data any, person marketplace.ID) (Notes, error) {
 
 // New returns a card with the latest notes. It is hidden from someone who can neither read nor add one.
 func New(desk ui.Desk, n Notes) fyne.CanvasObject {
-	var buttons []fyne.CanvasObject
-	if len(n.all) > 0 {
-		buttons = append(buttons, button(xwidget.Quiet, "All notes ("+strconv.Itoa(len(n.all))+")", func() { n.showAll(desk) }))
-	}
-	if len(n.form.Readers) > 0 {
-		buttons = append(buttons, button(xwidget.Secondary, "Add a note", func() { n.addForm(desk).Show(desk) }))
-	}
+	buttons := n.buttons(desk, "All notes", "Add a note")
 	if len(buttons) == 0 {
 		return &fyne.Container{Hidden: true}
 	}
@@ -60,6 +59,16 @@ func New(desk ui.Desk, n Notes) fyne.CanvasObject {
 		rows.Add(xwidget.NewText(xwidget.Muted, "No notes or reminders"))
 	}
 	return xwidget.NewCard(xwidget.Row(look.Space16, xwidget.Grow(rows), xwidget.VBox(2, buttons...)))
+}
+
+func (n Notes) buttons(desk ui.Desk, allLabel, addLabel string) (buttons []fyne.CanvasObject) {
+	if len(n.all) > 0 {
+		buttons = append(buttons, button(xwidget.Quiet, allLabel+" ("+strconv.Itoa(len(n.all))+")", func() { n.showAll(desk) }))
+	}
+	if len(n.form.Readers) > 0 {
+		buttons = append(buttons, button(xwidget.Secondary, addLabel, func() { n.add(desk) }))
+	}
+	return buttons
 }
 
 // latest shows several of a guest's open notes, so that a later one does not bury "do not book yet".
@@ -107,26 +116,37 @@ func (n Notes) showAll(desk ui.Desk) {
 		}
 		rows = append(rows, xwidget.VBox(look.Space8, signed(&note, xwidget.NewText(xwidget.Body, note.Text)), actions))
 	}
-	dismiss = desk.Dialog("Notes about "+n.all[0].AboutName, xwidget.Ruled(rows...), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
+	title := "Notes about " + n.all[0].AboutName
+	if n.person == diary.Nobody {
+		title = "General reminders"
+	}
+	dismiss = desk.Dialog(title, xwidget.Ruled(rows...), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 }
 
-func (n Notes) addForm(desk ui.Desk) ui.ActForm {
+func (n Notes) add(desk ui.Desk) {
 	text := xwidget.NewTextArea(3, diary.MaxText)
 	day := xwidget.NewDateField(nil)
 	day.Now, day.Min = desk.Now, ui.DayOf(marketplace.DateOf(desk.Now()))
+	title, noun := "Add a note about "+n.form.Name, "note"
+	dayLabel, ownerHint := "Date of reminder (optional)", "If you choose a colleague and no date, they are reminded today."
+	if n.person == diary.Nobody {
+		title, noun = "Add a general reminder", "reminder"
+		dayLabel, ownerHint = "Date of reminder", ""
+		day.SetValue(day.Min)
+	}
 	var options []xwidget.Option
 	for _, r := range n.form.Readers {
 		options = append(options, xwidget.Option{Value: r.Person.String(), Label: r.Name})
 	}
 	owner := xwidget.NewSelect("", options, nil)
 	owner.SetValue(desk.Me().Person.String())
-	textField, dayField := xwidget.NewField("Note", "", text), xwidget.NewField("Date of reminder (optional)", "", day)
+	textField, dayField := xwidget.NewField("Note", "", text), xwidget.NewField(dayLabel, "", day)
 	fields := []*xwidget.Field{textField, dayField}
 	if len(options) > 1 {
-		fields = append(fields, xwidget.NewField("Who should be reminded?", "If you choose a colleague and no date, they are reminded today.", owner))
+		fields = append(fields, xwidget.NewField("Who should be reminded?", ownerHint, owner))
 	}
-	return ui.ActForm{
-		Title: "Add a note about " + n.form.Name, Verb: "Save note", Toast: "The note has been saved.", Fields: fields,
+	ui.ActForm{
+		Title: title, Verb: "Save " + noun, Toast: "The " + noun + " has been saved.", Fields: fields,
 		Body: n.form.Advice + " If you are worried about someone’s safety, use “Report a problem” instead.",
 		Command: func() marketplace.Command {
 			if strings.TrimSpace(text.Text()) == "" {
@@ -139,5 +159,5 @@ func (n Notes) addForm(desk ui.Desk) ui.ActForm {
 			}
 			return diary.Add{About: n.person, Text: text.Text(), Due: ui.DateOf(due), Owner: n.form.Readers[owner.Selected].Person}
 		},
-	}
+	}.Show(desk)
 }

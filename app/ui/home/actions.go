@@ -14,13 +14,14 @@ func (s *screen) actions() []fyne.CanvasObject {
 		return xwidget.NewButton(kind, label, func() { s.desk.Go(r) })
 	}
 	offer := xwidget.NewButton(xwidget.Secondary, "Offer a room or help", s.chooseOffer)
+	reminders := to(xwidget.Secondary, "Reminders", ui.Reminders())
 	switch roles := s.desk.Me().Roles; {
 	case roles.Has(marketplace.RoleLead):
-		return []fyne.CanvasObject{offer, to(xwidget.Primary, "Find a room", ui.To(ui.PageFind))}
+		return []fyne.CanvasObject{reminders, offer, to(xwidget.Primary, "Find a room", ui.To(ui.PageFind))}
 	case roles.Has(marketplace.RoleGuardian): // the same whether or not there are any
 		return []fyne.CanvasObject{offer, to(xwidget.Primary, "Check for concerns", ui.To(ui.PageSpeakUp).Set("show", "concerns"))}
 	case roles.Has(marketplace.RoleCoordinator):
-		return []fyne.CanvasObject{offer, to(xwidget.Primary, "View approvals", ui.To(ui.PagePeople).Set("view", "approvals"))}
+		return []fyne.CanvasObject{reminders, offer, to(xwidget.Primary, "View approvals", ui.To(ui.PagePeople).Set("view", "approvals"))}
 	case roles.Has(marketplace.RoleHost):
 		return []fyne.CanvasObject{to(xwidget.Secondary, "Offer help", ui.To(ui.PageOffer)), to(xwidget.Primary, "Offer a room", ui.OfferOwnRoom())}
 	case roles.Has(marketplace.RoleRegistrar):

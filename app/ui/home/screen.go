@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
@@ -54,6 +55,9 @@ var (
 // New makes the summary. With the choice "tasks" it lists those of one kind, or "today" or "all", starting at "from".
 // For a coordinator, "own" leaves out other leads' routine work, and "trust" lists only that.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	if r == ui.Reminders() {
+		return notecard.NewReminders(desk, data)
+	}
 	return &screen{desk: desk, data: data, route: r, query: queryOf(r)}
 }
 

@@ -55,6 +55,7 @@ var topics = map[today.Topic]struct {
 	today.TopicContact:   {look.IconPhone, "", ui.To(ui.PageHome)},
 	today.TopicApprovals: {look.IconPeople, "", ui.To(ui.PagePeople).Set("view", "approvals")},
 	today.TopicIncident:  {look.IconWarning, ui.PageIncident, ui.To(ui.PagePeople).Set("view", "incidents")},
+	today.TopicReminders: {look.IconEdit, "", ui.Reminders()},
 	today.TopicStops:     {look.IconLock, "", ui.To(ui.PagePeople).Set("view", "stops")},
 }
 
@@ -102,7 +103,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Dismiss", t.Kind)}
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
-	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder:
+	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder || t.Kind == today.TaskGeneralReminder:
 		view := compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) })
 		return []fyne.CanvasObject{xwidget.Row(look.Space8, buttons[0], view), xwidget.Row(look.Space8, buttons[1:]...)}
 	case kind.Topic == today.TopicContact:

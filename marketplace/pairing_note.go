@@ -140,11 +140,17 @@ type AcceptPairing struct {
 	Pairing ID
 	Phone   string // see [GivePhone]. For a pickup, the default is the number in the driver's contact details
 	NoPhone bool   // do not use that default
+
+	Lands   Instant // with Airport, the [NewLanding] that the driver was shown, if any
+	Airport string
 }
 
 // Decide implements [Command].
 func (c AcceptPairing) Decide(v View) ([]Draft, error) {
 	drafts, err := AnswerPairing{Pairing: c.Pairing, Accept: true}.decide(v, true)
+	if err == nil && !c.Lands.IsZero() {
+		drafts, err = c.withNewLanding(v, drafts)
+	}
 	if err == nil && strings.TrimSpace(c.Phone) == "" && !c.NoPhone {
 		c.Phone, err = usualPhone(v, c.Pairing)
 	}

@@ -8,7 +8,9 @@ type StillGo struct {
 }
 
 // Decide implements [Command].
-func (c StillGo) Decide(v View) ([]Draft, error) {
+func (c StillGo) Decide(v View) ([]Draft, error) { return c.decide(v, PairingAccepted) }
+
+func (c StillGo) decide(v View, expected PairingState) ([]Draft, error) {
 	o, p, err := partyTo(v, c.Pairing)
 	if err != nil {
 		return nil, err
@@ -20,7 +22,7 @@ func (c StillGo) Decide(v View) ([]Draft, error) {
 	switch {
 	case err != nil:
 		return nil, err
-	case o.Facts.Kind != OfferPickup || p.State != PairingAccepted || a.Closed || LandedBy(a.Facts.At) <= InstantOf(v.Now()):
+	case o.Facts.Kind != OfferPickup || p.State != expected || a.Closed || LandedBy(a.Facts.At) <= InstantOf(v.Now()):
 		return nil, Errorf(Invalid, "You can only do this for an accepted airport pickup, before the flight lands.")
 	case c.Lands != a.Facts.At || c.Airport != a.Facts.Airport:
 		return nil, Errorf(Changed, "The flight has changed again. Check the new time and airport, then answer again.")
@@ -33,6 +35,29 @@ func (c StillGo) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	return []Draft{{Fact: fact}}, nil
+}
+
+// NewLanding returns the landing that has replaced the one that a pickup is for. Its time is zero if none is known.
+func NewLanding(v View, pairing ID) (lands Instant, airport string) {
+	o, p, err := pairingOf(v, pairing)
+	if err != nil || o.Facts.Kind != OfferPickup || p.State != PairingAsked && p.State != PairingAccepted {
+		return 0, ""
+	}
+	a, err := v.Arrival(p.Facts.Arrival)
+	if err != nil || a.Closed || !a.Outdates(p) {
+		return 0, ""
+	}
+	return a.Facts.At, a.Facts.Airport
+}
+
+// withNewLanding moves a pickup as it is accepted. An answer that waits for the keeper cannot be moved yet.
+func (c AcceptPairing) withNewLanding(v View, answer []Draft) ([]Draft, error) {
+	o, _, err := pairingOf(v, c.Pairing)
+	if err != nil || o.Keeper != v.Actor().Device || LandedBy(c.Lands) <= InstantOf(v.Now()) {
+		return answer, err
+	}
+	moved, err := StillGo{Pairing: c.Pairing, Lands: c.Lands, Airport: c.Airport}.decide(v, PairingAsked)
+	return append(answer, moved...), err
 }
 
 // checkRetimed applies the checks of an acceptance to a new time.

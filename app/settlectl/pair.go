@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -170,8 +171,28 @@ type pairAcceptCmd struct {
 
 // Run accepts it.
 func (c *pairAcceptCmd) Run(e *env) error {
-	return c.act(e, func(id marketplace.ID) marketplace.Command {
-		return marketplace.AcceptPairing{Pairing: id, Phone: c.Phone, NoPhone: c.NoPhone}
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		id, err := e.pairing(s, c.Pairing)
+		if err != nil {
+			return err
+		}
+		accept := marketplace.AcceptPairing{Pairing: id, Phone: c.Phone, NoPhone: c.NoPhone}
+		if err := s.WithView(e.ctx, func(v marketplace.View) error {
+			o, err := v.OfferOfPairing(id)
+			if err == nil && o.Facts.Volunteer == me.Person && o.Keeper == v.Actor().Device { // anyone else gets a caution
+				accept.Lands, accept.Airport = marketplace.NewLanding(v, id)
+			}
+			return err
+		}); err != nil {
+			return err
+		}
+		if _, err := e.do(s, accept); err != nil {
+			return err
+		}
+		if !accept.Lands.IsZero() {
+			e.warn(coming.FlightChanged(accept.Lands, accept.Airport) + " If you cannot go then, run: " + words("pair stop", short(id)))
+		}
+		return e.printPairingState(s, id, false)
 	})
 }
 

@@ -34,6 +34,8 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).bookingOwnRoom
 	case marketplace.ProposeChange:
 		return (*checker).proposing
+	case marketplace.AcceptPairing:
+		return func(c *checker, drafts []marketplace.Draft) error { return c.acceptingPickup(command.Pairing, drafts) }
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
 	case marketplace.ChangeArrival, marketplace.EditPersonal:

@@ -213,6 +213,11 @@ func (p *Plan) changesOf(g Guest) (all []string) {
 	return all
 }
 
+// FlightChanged is for someone about to answer a request for a pickup.
+func FlightChanged(lands marketplace.Instant, airport string) string {
+	return "The flight has changed since this request was sent. " + Guest{Name: "It", Lands: lands, Airport: airport}.newLanding()
+}
+
 // AdviceForDriver tells a driver what to do when the landing is no longer the one that they agreed to.
 func AdviceForDriver(agreed marketplace.Instant) string {
 	return "The landing has changed. You agreed to " + marketplace.LandingInFull(agreed) + ". If you can still go, select " +

@@ -98,7 +98,7 @@ func (r *reader) findGapTasks() {
 		}
 		// Someone who has lost tonight's bed stays urgent. Someone who landed weeks ago and never had one is probably
 		// housed outside Settle, and must not hide tonight's arrivals.
-		t.urgent = isLost(&g) && g.Nights.From <= r.today
+		t.urgent = isLost(&g) && g.Nights.From <= r.today || p.At.Date() <= r.today+1 && slices.ContainsFunc(p.gaps, misleadsDriver)
 		t.bedless = g.Kind == marketplace.GapBed && g.Nights.From <= max(r.today, p.At.Date())
 		t.bed = marketplace.ProvisionAsked
 		if rest, open := g.Unrequested(r.rows.Requested[p.Arrival], r.today); open {
@@ -106,6 +106,10 @@ func (r *reader) findGapTasks() {
 		}
 		r.add(t, func() text { return r.gapText(p.Arrival, p.gaps) })
 	}
+}
+
+func misleadsDriver(g marketplace.Gap) bool {
+	return g.Kind == marketplace.GapPickup && g.Cause == marketplace.CauseMoved
 }
 
 // ArrivalTasks returns a task for each gap, for the arrival's own page.

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/match"
 )
@@ -31,8 +32,13 @@ func (r *reader) findPairingTasks() {
 			own := kind == marketplace.TaskAnswerPairing && p.Volunteer == r.me.Person
 			r.add(task{kind: kind, about: p.ID, arrival: p.Arrival, due: due, own: own}, func() text {
 				help := helpPhrase(p.Kind, r.GuestName(p.ID, p.Arrival))
+				lands, airport := marketplace.NewLanding(r.View(), p.ID)
 				if !p.At.IsZero() {
-					help += " on " + p.Kind.When(p.At)
+					help += " on " + p.Kind.When(cmp.Or(lands, p.At))
+				}
+				detail := detail
+				if !lands.IsZero() && kind == marketplace.TaskAnswerPairing {
+					detail = sentences(coming.FlightChanged(lands, airport), detail)
 				}
 				t, who := text{detail: detail}, "you"
 				if p.Volunteer != r.me.Person {
@@ -51,7 +57,7 @@ func (r *reader) findPairingTasks() {
 			add(marketplace.TaskFinishPairing, latest, "Did %s %s?",
 				sentences("Record what happened, to keep the recruitment lead up to date.", r.whileUnderWay(p.ID)))
 		case p.VolunteerLeft, p.State == marketplace.PairingAsked && p.Consented:
-		case accepted && own && !p.At.IsZero() && r.rows.Workload.AwayOn(p.At.Date()):
+		case accepted && own && !p.At.IsZero() && r.isAwayFor(p):
 			add(taskAwayForHelp, latest, "You are due to %[2]s, but you will be away", "If you cannot go, select “Stop helping”. "+
 				"Settle will ask another volunteer.")
 		case accepted && own && p.Kind == marketplace.OfferPickup && !p.Noted && p.At < r.now+marketplace.BedAhead*day:
@@ -81,6 +87,11 @@ func (r *reader) findPairingTasks() {
 			r.findBuddyTask(p)
 		}
 	}
+}
+
+func (r *reader) isAwayFor(p taskrows.Pairing) bool {
+	lands, _ := marketplace.NewLanding(r.View(), p.ID)
+	return r.rows.Workload.AwayOn(cmp.Or(lands, p.At).Date())
 }
 
 // asksAgain reports whether next is an open request for the same one-off help as was, which the lead has called off.

@@ -17,7 +17,7 @@ func (s *screen) accept(g group) {
 	}
 	phone, field := s.phoneField(g)
 	problem, busy := xwidget.NewErrorSummary(), false
-	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+" on "+g[0].Kind.When(g[0].At)+"."),
+	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+" on "+s.timing(g[0])+"."),
 		xwidget.NewText(xwidget.Body, s.flight(g)), field)
 	var dismiss func()
 	dismiss = s.desk.Dialog("Accept this pickup?", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
@@ -43,7 +43,11 @@ func (s *screen) acceptEach(g group, next int, phone string, saved func(), refus
 		return
 	}
 	leftOut := phone == "" && g[next].Kind == marketplace.OfferPickup
-	s.desk.Try(marketplace.AcceptPairing{Pairing: g[next].Pairing, Phone: phone, NoPhone: leftOut}, "",
+	accept := marketplace.AcceptPairing{Pairing: g[next].Pairing, Phone: phone, NoPhone: leftOut}
+	if p := g[next]; !p.Lands.IsZero() && isOwn(s.desk.Me(), p) { // a lead may be recording an answer to the old time
+		accept.Lands, accept.Airport = p.Lands, p.Airport
+	}
+	s.desk.Try(accept, "",
 		func(marketplace.Receipt) { s.acceptEach(g, next+1, phone, saved, refused) },
 		func(err error) {
 			if next == 0 {

@@ -161,6 +161,8 @@ func (s *screen) warnings(p marketplace.PairingRow) (all []string) {
 	case p.Lands.IsZero():
 	case p.State == marketplace.PairingAccepted && isOwn(s.desk.Me(), p):
 		all = append(all, coming.AdviceForDriver(p.At))
+	case isOwn(s.desk.Me(), p):
+		all = append(all, coming.FlightChanged(p.Lands, p.Airport))
 	default:
 		all = append(all, "The flight now lands on "+marketplace.LandingInFull(p.Lands)+". This pickup was requested for "+
 			p.Kind.When(p.At)+", so the recruitment lead needs to rearrange it.")

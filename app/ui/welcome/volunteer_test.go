@@ -95,6 +95,16 @@ func TestADriverKnowsWhatToDoAboutANewLanding(t *testing.T) {
 	expect.Equal(t, desk.Done, []m.Command{m.StillGo{Pairing: p.Pairing, Lands: p.Lands}})
 }
 
+func TestADriverAcceptsTheNewLanding(t *testing.T) {
+	p := m.PairingRow{Pairing: id(1), Side: m.SideHost, Kind: m.OfferPickup, State: m.PairingAsked, At: at(30, 6), Lands: at(30, 9)}
+	desk := volunteer(t)
+	desk.Put(welcome.New(desk, &data{pairings: []m.PairingRow{p}}, minePage))
+	uitest.Wants(t, desk.Page(), "The flight has changed")
+	uitest.Press(t, desk, "Accept")
+	uitest.Press(t, desk, "Accept pickup")
+	expect.Equal(t, desk.Done, []m.Command{m.AcceptPairing{Pairing: p.Pairing, NoPhone: true, Lands: p.Lands}})
+}
+
 func TestAVolunteersButtons(t *testing.T) {
 	mentor := ongoing(m.OfferMentor, 30, m.ContactLogged{On: date(9), How: m.ContactMessage})
 	moving, past := mentor, m.PairingRow{Kind: m.OfferTour, State: m.PairingAccepted, At: at(19, 6)}

@@ -14,6 +14,8 @@ type ProposeChange struct {
 	Side    Side  // SideNone means the actor's side
 	Dates   Range // zero keeps the dates
 	Week    Pence // zero keeps the rent
+
+	OwnRoom bool // accept the change too, because the room belongs to the guests' trust
 }
 
 // Decide implements [Command].
@@ -21,6 +23,9 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 	r, b, err := onSide(v, c.Booking, c.Side)
 	if err != nil {
 		return nil, err
+	}
+	if c.OwnRoom {
+		return c.andAccept(v, r, b)
 	}
 	now := InstantOf(v.Now())
 	if c.Side == SideNone {

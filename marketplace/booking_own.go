@@ -75,3 +75,24 @@ func (r *Room) confirmOnceHeld(batch *batchView, b *Booking) error {
 	}
 	return err
 }
+
+func (c ProposeChange) andAccept(v View, r *Room, b *Booking) ([]Draft, error) {
+	c.OwnRoom = false
+	if !r.Facts.BelongsTo(b.Facts.GuestOrg) {
+		return nil, Errorf(Refused, "This is not the trust’s own room, so both sides need to agree. Propose the change instead.").
+			Offering(v, Way{Label: "Propose change", Do: c})
+	}
+	proposal, err := c.Decide(v)
+	if _, writes := ViewAs[PastView](v); err != nil || !writes { // a preview only checks the proposal
+		return proposal, err
+	}
+	batch := newBatchView(v)
+	if err := batch.follow(r.ID); err != nil {
+		return nil, err
+	}
+	batch.take(proposal)
+	if err := batch.decide(AnswerChange{Booking: b.ID, Agree: true}); err != nil {
+		return nil, err
+	}
+	return batch.drafts, nil
+}

@@ -96,7 +96,7 @@ func findRoom(label string, people []ID, dates Range) Way {
 
 // proposal suggests moving the gap's booking to the landing: the whole stay or, if that fails, only its start.
 func (g *Gap) proposal(v View, a *Arrival) []Way {
-	_, b, err := bookingOf(v, g.About)
+	r, b, err := bookingOf(v, g.About)
 	if err != nil || b.AwaitsCalendar() || !b.landTogether(v, a) {
 		return nil
 	}
@@ -112,7 +112,11 @@ func (g *Gap) proposal(v View, a *Arrival) []Way {
 		if slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.State == ChangeRefused && c.Facts.Dates.From == from }) {
 			break
 		}
-		if w := (Way{Label: "Propose new dates", Do: ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{from, to}}, Replaces: b.Dates}); w.passes(v) {
+		change, label := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{from, to}}, "Propose new dates"
+		if r.Facts.BelongsTo(b.Facts.GuestOrg) {
+			change.OwnRoom, label = true, "Change the dates"
+		}
+		if w := (Way{Label: label, Do: change, Replaces: b.Dates}); w.passes(v) {
 			return []Way{w}
 		}
 	}

@@ -17,6 +17,11 @@ var sharedRefusals = refusals{
 		request := m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.other}, Dates: s.Stay(100, 7)}
 		s.no(s.lead, m.BookOwnRoom{Room: s.room, Request: request}).way()
 	},
+	"is not the trust’s own room": func(s *refusal) {
+		stay, dates := s.share()
+		dates.To++
+		s.no(s.lead, m.ProposeChange{Booking: stay, Dates: dates, OwnRoom: true}).way()
+	},
 	"part of a request to add a guest": func(s *refusal) {
 		stay, dates := s.share()
 		s.do(s.lead, m.RemoveGuest{Booking: stay, Arrival: s.other})

@@ -62,5 +62,8 @@ func (c RequestBooking) Undo(r Receipt) (Command, bool) {
 
 // Undo implements [Undoable].
 func (c ProposeChange) Undo(r Receipt) (Command, bool) {
+	if c.OwnRoom {
+		return nil, false
+	}
 	return AnswerChange{Booking: c.Booking, Change: r.Began[0]}, true
 }

@@ -83,7 +83,8 @@ func (e *env) printBookingState(s *sqlite.Store, id marketplace.ID, mailto strin
 func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 	e.warnOnce(d.Cautions...)
 	e.warnOnce(d.Clearance.Warning(), d.Tenancy, d.UnreadableAddress, d.Fold.NotReopened(marketplace.InstantOf(e.time())))
-	if pending := d.Fold.PendingDates(); pending.Dates.Nights() > 0 {
+	waits := d.Fold.PendingDates().Dates.Nights() > 0
+	if waits {
 		e.sayCover(d.Turn.Cover)
 	}
 	return e.answer(struct {
@@ -96,6 +97,9 @@ func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 		p.f("%s  %s: %s, from %s\n", short(d.Booking), cmp.Or(d.Gap.Words(), d.Status()), line(d.RoomTitle), d.WholeStay())
 		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
 			p.f("%s %s.\n", line(d.Steps[n-1].Who), marketplace.StepWords(d.Steps[n-1].What))
+		}
+		if waits {
+			p.f("These dates are not booked until the computer that manages the calendar has checked them.\n")
 		}
 		if mailto != "" {
 			p.f("If the host rarely opens Settle, email them with this link:\n%s\n", mailto)
@@ -183,7 +187,6 @@ func (e *env) printOwnBooking(s *sqlite.Store, id marketplace.ID) error {
 	}
 	if d.State == marketplace.StateRequested {
 		e.say("This room is not booked yet. %s", ownroom.Waits)
-		e.sayCover(d.Turn.Cover)
 	}
 	e.warned = append(e.warned, d.Cautions...) // they were said before booking, in other words
 	return e.printBooking(&d, "")
@@ -437,6 +440,8 @@ type bookChangeCmd struct {
 	Rent   marketplace.Pence `placeholder:"AMOUNT" help:"Propose a new weekly rent, such as £115. It applies from the day that it is agreed. You can also enter it in pence, such as 11500."`
 	Agree  bool              `help:"Accept the proposed change."`
 	Refuse bool              `help:"Decline the proposed change, or withdraw a change that you proposed."`
+
+	OwnRoom bool `help:"Accept your change too. The room must belong to the guest’s trust."`
 	sideFlag
 }
 
@@ -459,7 +464,7 @@ func (c *bookChangeCmd) Run(e *env) error {
 		if !proposes {
 			return marketplace.AnswerChange{Booking: id, Agree: c.Agree}, nil
 		}
-		return marketplace.ProposeChange{Booking: id, Side: c.side(), Dates: dates, Week: c.Rent}, err
+		return marketplace.ProposeChange{Booking: id, Side: c.side(), Dates: dates, Week: c.Rent, OwnRoom: c.OwnRoom}, err
 	})
 }
 

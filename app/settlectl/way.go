@@ -87,7 +87,8 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.CallHosts:
 		return placeLine(c)
 	case marketplace.ProposeChange:
-		return words("book change", short(c.Booking), flag("arrive", c.Dates.From), flag("leave", c.Dates.To), sideWord(c.Side))
+		return words("book change", short(c.Booking), flag("arrive", c.Dates.From), flag("leave", c.Dates.To), sideWord(c.Side),
+			known(c.OwnRoom, "--own-room"))
 	case marketplace.CorrectBooking:
 		return correctionLine(c)
 	case marketplace.AnswerChange:

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 )
 
@@ -22,6 +23,9 @@ func newDatesForm(desk Desk, c marketplace.ProposeChange, agreed marketplace.Ran
 			}
 			return c
 		},
+	}
+	if c.OwnRoom {
+		form.Title, form.Verb, form.Body, form.Toast = "Change the dates", "Save change", ownroom.Changes, "Your change has been saved."
 	}
 	if agreed.Valid() {
 		form.Body = "The room is booked from " + agreed.String() + ". " + form.Body

@@ -16,6 +16,10 @@ import (
 const Waits = "Another computer manages the calendar, and must check that the nights are still available. " +
 	"When this computer gets the answer, Settle will confirm the booking or give you a task on the Home page."
 
+// Changes explains what happens to a change of dates or rent.
+const Changes = "This room belongs to the trust, so nobody else needs to agree. " +
+	"If another computer manages the calendar, the change will apply once that computer has checked it."
+
 // Plan is the commands that carry out a proposal, one for each of its calls.
 type Plan struct {
 	cohort.Tally

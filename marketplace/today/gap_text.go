@@ -227,6 +227,8 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 			return title, "New dates have been agreed, but the nights are not held yet. " + r.reachKeeper(t, listing)
 		case b.HasChange:
 			return title, fmt.Sprintf("New dates have been proposed for %s. If the new dates are declined, find another room.", room)
+		case firstWayIs[marketplace.ProposeChange](t.ways) && t.ways[0].Do.(marketplace.ProposeChange).OwnRoom:
+			return title, fmt.Sprintf("Change the dates for %s, or find another room.", room)
 		case firstWayIs[marketplace.ProposeChange](t.ways):
 			return title, fmt.Sprintf("Propose the new dates to the host of %s, or find another room.", room)
 		case g.Kind == marketplace.GapAstray:

@@ -50,6 +50,9 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		if name == marketplace.ActAccept && !s.isHost() && s.hasHost() {
 			a.label = "Record acceptance"
 		}
+		if name == marketplace.ActPropose && s.changesAlone() {
+			a.label = "Change booking"
+		}
 		if name == marketplace.ActMove && len(s.b.MovedGuests) > 0 && !s.mayRehouse() {
 			a.label = "Record move"
 		}

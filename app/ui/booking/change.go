@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 )
 
@@ -124,7 +125,12 @@ func (s *screen) refuse(change marketplace.ID, mine bool) {
 	s.desk.Ask(q, func() { s.desk.Act(marketplace.AnswerChange{Booking: s.b.Booking, Change: change}, toast, nil) })
 }
 
-// propose asks for new dates or a new rent. It can be undone, so it needs no confirmation.
+// changesAlone reports whether a change needs nobody else's agreement.
+func (s *screen) changesAlone() bool {
+	return s.b.room.Facts.BelongsTo(s.b.GuestOrg)
+}
+
+// propose asks for new dates or a new rent.
 func (s *screen) propose() {
 	dates, rent := xwidget.NewDateRangeField(nil), xwidget.NewMoneyField("a week")
 	dates.SetNow(s.desk.Now)
@@ -144,7 +150,7 @@ func (s *screen) propose() {
 	dates.OnRange = func(time.Time, time.Time) { tell() }
 	rent.OnChanged = func(string) { tell() }
 	tell()
-	s.ask(question{
+	q := question{
 		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
 			"the change. You now need to wait for an answer.",
 		body:   []fyne.CanvasObject{paragraph("The booking will stay the same until the change is accepted."), nights, warning, price, sum},
@@ -161,9 +167,15 @@ func (s *screen) propose() {
 				nights.Check(errors.New("Enter both dates.")) //nolint:staticcheck // shown as it is
 				return nil, false
 			}
-			return caution.Shown(marketplace.ProposeChange{Booking: s.b.Booking, Dates: r, Week: week}, warning.Content), true
+			change := marketplace.ProposeChange{Booking: s.b.Booking, Dates: r, Week: week, OwnRoom: s.changesAlone()}
+			return caution.Shown(change, warning.Content), true
 		},
-	})
+	}
+	if s.changesAlone() {
+		q.title, q.verb, q.toast = "Change booking", "Save change", "Your change has been saved."
+		q.body[0] = paragraph(ownroom.Changes)
+	}
+	s.ask(q)
 }
 
 // proposed returns the form's values if they are valid.

@@ -35,7 +35,12 @@ var trailWords = func() *strings.Replacer {
 }()
 
 // StepWords returns the What of a [Step] or [StepRow] as people read it.
-func StepWords(what string) string { return trailWords.Replace(what) }
+func StepWords(what string) string { return cmp.Or(bareSteps[what], trailWords.Replace(what)) }
+
+var bareSteps = map[string]string{
+	"agreed": "agreed to the request", "accepted": "accepted the request", "declined": "declined the request",
+	"confirmed": "confirmed the booking", "cancelled": "cancelled the booking",
+}
 
 var shownFields = map[string]string{
 	"telephone number":         "phone number",

@@ -2,7 +2,7 @@ package history
 
 import "settle.example/settle/marketplace"
 
-const accepted, declined = "accepted", "declined"
+const accepted, declined = "accepted the request", "declined the request"
 
 func (r *reader) addPairings(of marketplace.ID) {
 	entries, offers := map[marketplace.ID][]*marketplace.Entry{}, map[marketplace.ID]*marketplace.Offer{}
@@ -37,7 +37,7 @@ func (r *reader) addPairing(row *marketplace.PairingRow, p *marketplace.Pairing,
 func pairingStep(e *marketplace.Entry, p *marketplace.Pairing) (pairing marketplace.ID, what string) {
 	switch f := e.Fact.(type) {
 	case *marketplace.PairingAskedFor:
-		return marketplace.SubjectOf(e.Ref), "asked for help"
+		return marketplace.SubjectOf(e.Ref), "asked a volunteer"
 	case *marketplace.PairingNoted:
 		if e.Clock.Instant() == p.ConsentAt {
 			return f.Pairing, accepted

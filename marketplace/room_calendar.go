@@ -72,6 +72,11 @@ type BlockDates struct {
 // Decide implements [Command].
 func (c BlockDates) Decide(v View) ([]Draft, error) {
 	r, err := roomToChange(v, c.Room)
+	if CodeOf(err) == NotAllowed && answersForHostOf(v, c.Room) {
+		return nil, Errorf(NotAllowed, "Only the host can block these dates. Ask them to do this on their computer. "+
+			"Until then, add a note on the host’s page, which leads will see before they request the room. "+
+			"A coordinator can also suspend the listing.")
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -85,6 +90,12 @@ func (c BlockDates) Decide(v View) ([]Draft, error) {
 		}
 	}
 	return r.calendarDrafts(v, ranges, false), nil
+}
+
+// answersForHostOf reports whether the actor takes calls from a room's host, who has a computer of their own.
+func answersForHostOf(v View, room ID) bool {
+	r, err := v.Room(room)
+	return err == nil && v.System().Reachable(r.Facts.Host) && r.mayAnswer(v.System(), v.Actor(), DateOf(v.Now()))
 }
 
 // OpenDates opens blocked nights. It frees the nights of a lost request, but never those of a booking.

@@ -25,7 +25,8 @@ func (w *trust) checks(name string) string {
 func TestHostsChecksAreRecordedOnceTheTrustConfirmsThem(t *testing.T) {
 	for _, what := range []string{"hosts", "form"} {
 		w := newTrust(t)
-		list := noraWith("ID seen,DBS date,Home visit,Ref received", "1 March 2027,2 March 2027,3 March 2027,booked 30 March 2027")
+		list := noraWith("Shared space,Furnished,Permission to let,ID seen,DBS date,Home visit,Ref received",
+			"Yes,Yes,Yes,1 March 2027,2 March 2027,3 March 2027,booked 30 March 2027")
 		expect.Equal(t, w.preview(what, list).Asks, []string{intake.AskChecked})
 		w.bring(what, "a.csv", list)
 		expect.Equal(t, w.checks("Nora Field"), "; missing [identity home household reference]")
@@ -60,7 +61,7 @@ func TestAnOldListCannotRestoreACheckOrPassAVisitOn(t *testing.T) {
 func TestAListCorrectsAHostsNameOnRequest(t *testing.T) {
 	w := newTrust(t)
 	w.all = map[string]string{intake.AskChecked: "yes"}
-	list := noraWith("ID seen", "1 March 2027")
+	list := noraWith("Shared space,Furnished,Permission to let,ID seen", "Yes,Yes,Yes,1 March 2027")
 	w.bring("hosts", "a.csv", list)
 	corrected := strings.Replace(list, "Nora Field", "Nora Fielding", 1)
 	expect.Equal(t, w.preview("hosts", corrected).Asks, []string{intake.AskRename})

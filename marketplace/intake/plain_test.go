@@ -70,7 +70,7 @@ func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {
 func TestAPreviewNamesTheAnswerThatIsMissing(t *testing.T) {
 	w := newTrust(t)
 	for shared, want := range map[string]string{
-		"": "“Shared space” column", "No": "date of an electrical check", "Yes": "Permission to let",
+		"": "Answer “Shared space”", "No": "date of an electrical check", "Yes": "Permission to let",
 	} {
 		list := noraWith("Smoke alarm tested,Gas check,CO alarm test,Shared space", "5 March 2027,No gas,Not needed,"+shared)
 		said := fmt.Sprint(w.preview("hosts", list).Cautions)

@@ -18,7 +18,7 @@ type listingCmd struct {
 	Checklist listingChecklistCmd `cmd:"" help:"Show what is left to do before your room's first guest."`
 	Home      homeAddCmd          `cmd:"" help:"Add a home. Settle encrypts the address."`
 	Address   listingAddressCmd   `cmd:"" help:"Add or change the address for a home, or for the rooms you choose."`
-	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, or on behalf of a host who does not use Settle."`
+	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, for your trust, or on behalf of a host who does not use Settle."`
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
 	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home a room is in, who lives there, permission to rent it out and the dates of safety checks."`
@@ -120,8 +120,10 @@ func (c *listingAddCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if facts.Home, err = e.home(s, c.Home, owner); err != nil {
-			return err
+		if facts.Supply == marketplace.SupplyHome || c.Home != "" { // a trust's room is not in the lead's own home
+			if facts.Home, err = e.home(s, c.Home, owner); err != nil {
+				return err
+			}
 		}
 		receipt, err := e.do(s, marketplace.ListRoom{
 			Facts: facts, Words: marketplace.RoomWords{
@@ -137,6 +139,13 @@ func (c *listingAddCmd) Run(e *env) error {
 		e.say("%s", listingPrivacy)
 		return e.printListingState(s, receipt.Began[0], e.caution)
 	})
+}
+
+// providers says who provides the premises that are nobody's home.
+var providers = map[marketplace.Premises]marketplace.Supply{
+	marketplace.LetOnLicence: marketplace.SupplyTrust,
+	marketplace.LetOnTenancy: marketplace.SupplyTrust,
+	marketplace.StudentHall:  marketplace.SupplyUniversity,
 }
 
 // facts builds the room's facts from the flags.
@@ -163,6 +172,10 @@ func (c *listingAddCmd) facts(e *env) (marketplace.RoomFacts, error) {
 	f.Bed, f.Bathroom = enumByName(c.Bed, marketplace.BedSofa), enumByName(c.Bathroom, marketplace.BathroomPrivate)
 	if f.Guests = c.Guests; f.Guests == 0 && f.Bed.Sleeps() > 1 {
 		f.Guests = f.Bed.Sleeps()
+	}
+	f.Supply = providers[marketplace.ParsePremises(c.Premises)]
+	if f.Supply != marketplace.SupplyHome && c.For != "" {
+		return f, marketplace.Errorf(marketplace.Invalid, "This type of room belongs to an organisation, so it has no host. Leave out --for.")
 	}
 	f.Shared = enumByName(c.SharedSpace, marketplace.SharedNo)
 	if c.Furnished {

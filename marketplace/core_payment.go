@@ -154,12 +154,13 @@ func (f *RentExported) valid(Date) bool {
 		f.Part >= 0 && f.Part < f.Parts && len(f.Rows) <= MaxRentRows
 }
 
-// RentPaid is a statement that finance has paid one exported list. With neither On nor Outside, it undoes that.
+// RentPaid is a statement that finance has paid one exported list. Without On, Outside or Undated, it undoes that.
 type RentPaid struct {
 	Org     string `cbor:"1,keyasint"`
 	List    Ref    `cbor:"2,keyasint"` // the first part of its [RentExported]
 	On      Date   `cbor:"3,keyasint,omitzero"`
 	Outside bool   `cbor:"4,keyasint,omitzero"` // the list was recorded without a file, because it had already been paid
+	Undated bool   `cbor:"5,keyasint,omitzero"` // it was marked together with a later month
 }
 
 // Kind implements [Fact].

@@ -95,8 +95,13 @@ func (c TakeBack) stays(v View, written []*Entry) (drafts []Draft, _ *dependants
 		versions[id] = append(versions[id], s.Entry)
 	}
 	d := &dependants{now: InstantOf(v.Now()), inStays: map[ID]bool{}, ended: map[ID]bool{}}
+	listed, err := bookingsInRentLists(v)
+	if err != nil {
+		return nil, nil, err
+	}
+	endBooking := func(v View, id ID) ([]Draft, error) { return c.endBooking(v, id, listed[id]) }
 	for _, e := range written {
-		id, undo := SubjectOf(e.Ref), c.endBooking
+		id, undo := SubjectOf(e.Ref), endBooking
 		switch f := e.Fact.(type) {
 		case *StayImported:
 			id, undo = f.Stay, func(v View, id ID) ([]Draft, error) { return restoreStay(v, e, versions[id]) }
@@ -149,8 +154,23 @@ func restoreStay(v View, e *Entry, versions []*Entry) ([]Draft, error) {
 	return []Draft{was.draft(opened[FieldReference])}, err
 }
 
+func bookingsInRentLists(v View) (map[ID]bool, error) {
+	source, ok := ViewAs[StatementView](v)
+	if !ok {
+		return nil, nil
+	}
+	lists, err := source.Statements(RentExported{}.Kind())
+	listed := map[ID]bool{}
+	for _, list := range lists {
+		for _, row := range list.Fact.(*RentExported).Rows {
+			listed[row.Booking] = true
+		}
+	}
+	return listed, err
+}
+
 // endBooking ends an imported booking, unless someone has acted on it since.
-func (c TakeBack) endBooking(v View, id ID) ([]Draft, error) {
+func (c TakeBack) endBooking(v View, id ID, inRentList bool) ([]Draft, error) {
 	r, b, err := bookingOf(v, id)
 	later := func(s Step) bool { // the keeper's answer, the confirmation and an imported rent follow automatically
 		own := s.Ref.Device == c.Device
@@ -163,6 +183,9 @@ func (c TakeBack) endBooking(v View, id ID) ([]Draft, error) {
 		return nil, err
 	case slices.ContainsFunc(b.Trail, later):
 		return nil, errTouched
+	case inRentList:
+		return nil, Errorf(Changed, "Settle has kept this stay because its rent has been sent to finance or paid. "+
+			"If the stay never happened, correct the booking, then undo the import again.")
 	}
 	return b.takeBack(v, r.ID, ReasonAddedByMistake)
 }

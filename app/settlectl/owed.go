@@ -26,7 +26,7 @@ type owedCmd struct {
 	Months      bool             `xor:"action" help:"Show whether each month has been sent, changed or paid."`
 	Paid        marketplace.Date `xor:"action" placeholder:"DATE" year:"past" help:"Record when finance paid the month’s exported list. Hosts can see this date."`
 	PaidOutside bool             `xor:"action" help:"Record that the month was paid without a list from Settle."`
-	AndEarlier  bool             `help:"With --paid-outside, include all earlier months that have not been exported."`
+	AndEarlier  bool             `help:"With --paid, also mark all earlier exported months as paid, without a date. With --paid-outside, include all earlier months that have not been exported."`
 	Unpaid      bool             `xor:"action" help:"Undo --paid or --paid-outside for the month."`
 }
 
@@ -57,8 +57,8 @@ func (c *owedCmd) Run(e *env) error {
 	if c.Copy && c.Out == "" {
 		return usageError{errors.New("--copy needs --out FILE")}
 	}
-	if c.AndEarlier && !c.PaidOutside {
-		return usageError{errors.New("--and-earlier needs --paid-outside")}
+	if c.AndEarlier && !c.PaidOutside && c.Paid.IsZero() {
+		return usageError{errors.New("--and-earlier needs --paid or --paid-outside")}
 	}
 	today := marketplace.DateOf(e.time())
 	day := today - marketplace.Date(today.Time().Day())
@@ -100,6 +100,9 @@ func (c *owedCmd) Run(e *env) error {
 			if !m.List.Before.IsZero() && m.List.New > 0 {
 				e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
 			}
+		}
+		if c.Out == "" && m.MayBePaidOutside() {
+			e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
 		}
 		for _, warning := range append(m.Warnings(), m.ListNotes()...) {
 			e.say("%s", warning)

@@ -9,6 +9,8 @@ import (
 // payment returns the command that the flags ask for, or nil.
 func (c *owedCmd) payment(m *payment.Month) marketplace.Command {
 	switch {
+	case c.AndEarlier && !c.PaidOutside:
+		return m.MarkPaidWithEarlier(c.Paid)
 	case c.AndEarlier:
 		return m.PaidOutside(marketplace.MinDate, m.Days.From)
 	case c.PaidOutside:
@@ -26,6 +28,7 @@ type owedMonthOut struct {
 	NotSent marketplace.Pence `json:"not_sent_pence"`
 	Sent    marketplace.Pence `json:"sent_pence"`
 	Paid    marketplace.Pence `json:"paid_pence"`
+	Twice   bool              `json:"exported_twice,omitempty"`
 }
 
 func printMonths(e *env, m *payment.Month) error {
@@ -35,7 +38,7 @@ func printMonths(e *env, m *payment.Month) error {
 	var months []owedMonthOut
 	var rows [][]string
 	for _, each := range m.Months {
-		months = append(months, owedMonthOut{each.First.Time().Format("2006-01"), each.State, each.On, each.NotSent, each.Sent, each.Paid})
+		months = append(months, owedMonthOut{each.First.Time().Format("2006-01"), each.State, each.On, each.NotSent, each.Sent, each.Paid, each.Twice})
 		rows = append(rows, []string{each.Name(), each.Status(), each.NotSent.String(), each.Sent.String(), each.Paid.String()})
 	}
 	return e.answer(list(months), func(p *paper) {

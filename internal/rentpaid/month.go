@@ -17,6 +17,7 @@ type Month struct {
 	Paid    marketplace.Pence
 	Ended   bool
 	Due     bool // it has ended, and some of its nights have never been sent
+	Twice   bool // 2 computers exported the same total, and nobody has marked it as paid since seeing both lists
 }
 
 // Label returns the words for a state.
@@ -27,6 +28,9 @@ func (s State) Label() string {
 // Name returns the month as "January 2027".
 func (m Month) Name() string { return m.First.Time().Format("January 2006") }
 
+// NeverSent reports whether the month has ended, and has no list.
+func (m Month) NeverSent() bool { return m.Ended && m.State == NotSent }
+
 // Status explains the month's state.
 func (m Month) Status() string {
 	switch {
@@ -36,10 +40,12 @@ func (m Month) Status() string {
 		return "Not sent to finance yet"
 	case m.State == Changed:
 		return "Changed since it was sent"
+	case m.Twice:
+		return "Exported on 2 computers"
 	case m.State == Sent:
 		return "Sent to finance on " + m.On.Long()
 	case m.On.IsZero():
-		return "Paid outside Settle"
+		return "Paid (date not recorded)"
 	}
 	return "Paid on " + m.On.Long()
 }
@@ -56,9 +62,7 @@ func (all Months) Where(wanted func(Month) bool) Months {
 func (all Months) Due() Months { return all.Where(func(m Month) bool { return m.Due }) }
 
 // NeverSent returns the months that have ended, and have no list.
-func (all Months) NeverSent() Months {
-	return all.Where(func(m Month) bool { return m.Ended && m.State == NotSent })
-}
+func (all Months) NeverSent() Months { return all.Where(Month.NeverSent) }
 
 // NotSent adds up what finance has not been sent.
 func (all Months) NotSent() (sum marketplace.Pence) {
@@ -67,6 +71,17 @@ func (all Months) NotSent() (sum marketplace.Pence) {
 	}
 	return sum
 }
+
+// Sent adds up what finance has been sent, and is not marked as paid.
+func (all Months) Sent() (sum marketplace.Pence) {
+	for _, m := range all {
+		sum += m.Sent
+	}
+	return sum
+}
+
+// TwiceAdvice is for a month that was exported [Month.Twice].
+const TwiceAdvice = "Your finance team may have 2 lists for the same rent. Ask them to pay only one, then mark the month as paid."
 
 // Names returns words such as "January 2027 and March 2027". It shortens a long list.
 func (all Months) Names() string {

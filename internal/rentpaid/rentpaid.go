@@ -28,7 +28,7 @@ type Amount struct {
 	Month   marketplace.Date // the first day of the month of its nights
 	Pence   marketplace.Pence
 	State   State
-	On      marketplace.Date // when it was sent or paid; zero if it was paid outside Settle
+	On      marketplace.Date // when it was sent or paid; zero if that is not recorded
 
 	Exported, Marked Step // who sent it to finance, and who marked it as paid; either may be zero
 }

@@ -85,12 +85,25 @@ func PlanStays(ctx context.Context, store Doer, t *Table, m Mapping, a Answers, 
 	isFinished := func(c marketplace.Command) bool { return c.(marketplace.ImportStay).Stay.Nights.To <= l.today }
 	if slices.ContainsFunc(p.Commands, isHistory) {
 		p.caution("Finished stays count in reports, but not in rent owed. Check that their hosts have been paid.")
+		if read.says("payer") {
+			p.caution("Settle has ignored who paid for finished stays, so board papers will not count their rent as a cost to trusts.")
+		}
+	}
+	if slices.ContainsFunc(p.Commands, l.addsPastNights) {
+		p.Remarks = append(p.Remarks, Remark{Text: "Rent owed will include the past nights of current stays. " +
+			"If the trust has already paid for a month, record it as “Paid outside Settle” before you export it."})
 	}
 	if l.computers > 1 && slices.ContainsFunc(p.Commands, isFinished) {
 		p.Remarks = append(p.Remarks, Remark{Text: "Settle 0.3.0 and earlier do not count imported stays that have finished. " +
 			"Update every computer that is used for reports."})
 	}
 	return p, err
+}
+
+// addsPastNights reports whether a command books a stay that has begun.
+func (l *stayList) addsPastNights(command marketplace.Command) bool {
+	c := command.(marketplace.ImportStay)
+	return c.Booking.IsZero() && c.Stay.Nights.From < l.today && l.today < c.Stay.Nights.To
 }
 
 // isHistory reports whether a command records a finished stay that has no booking.

@@ -22,6 +22,7 @@ type audit struct {
 	formerHosts        map[marketplace.ID][]Host // by booking: those for whom some of its rent was exported
 	selfArranged       map[marketplace.ID]bool   // by booking
 	elsewhere          map[marketplace.ID][]marketplace.Range
+	importedOn         map[marketplace.ID]marketplace.Date
 }
 
 func (m *Month) readAudit(v marketplace.View) (err error) {
@@ -47,7 +48,26 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	for id, who := range m.names {
 		a.selfArranged[id] = !who.host.key.id.IsZero() && arrangedBy(sys, who.host.key.id, who.booking, m.books.Facts.Entries)
 	}
-	return nil
+	return m.readImports(v)
+}
+
+// readImports finds the bookings that came from a list. Settle cannot know what was paid for them before that.
+func (m *Month) readImports(v marketplace.View) error {
+	source, ok := marketplace.ViewAs[marketplace.StatementView](v)
+	if !ok {
+		return nil
+	}
+	imports, err := source.Statements(marketplace.ListImported{}.Kind())
+	m.audit.importedOn = map[marketplace.ID]marketplace.Date{}
+	for _, s := range imports {
+		entries := uint64(s.Fact.(*marketplace.ListImported).Entries)
+		for id, who := range m.names {
+			if b := who.booking; b != nil && b.Began.Device == s.Ref.Device && b.Began.Seq < s.Ref.Seq && s.Ref.Seq <= b.Began.Seq+entries {
+				m.audit.importedOn[id] = s.Clock.Instant().Date()
+			}
+		}
+	}
+	return err
 }
 
 func authorOf(sys *marketplace.System, ref marketplace.Ref) marketplace.ID {
@@ -140,14 +160,23 @@ func (h Host) Reference() string {
 
 // Checks returns the reasons to check some rows of the list before paying them.
 func (m *Month) Checks() (all []rentpaid.Check) {
-	for _, r := range m.List.Rows {
+	for _, r := range m.List.history() {
 		all = appendNew(all, m.checksOf(r)...)
 	}
 	return all
 }
 
+// MayBePaidOutside reports whether a month that was never sent has nights from before their stay was imported.
+func (m *Month) MayBePaidOutside() bool {
+	return m.Progress().NeverSent() && slices.ContainsFunc(m.List.Rows, m.beforeImport)
+}
+
+func (m *Month) beforeImport(r marketplace.RentRow) bool {
+	return r.Nights > 0 && r.From < m.audit.importedOn[r.Booking]
+}
+
 // checksOf names no guests, because the list by host has none.
-func (m *Month) checksOf(r marketplace.RentRow) (all []rentpaid.Check) {
+func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	host, booking := m.names[r.Booking].host, "booking "+r.Booking.String()[:10]
 	add := func(label, text string) {
 		all = appendNew(all, rentpaid.Check{Booking: r.Booking, Label: label, Text: text})
@@ -156,6 +185,10 @@ func (m *Month) checksOf(r marketplace.RentRow) (all []rentpaid.Check) {
 	if r.Nights > 0 && slices.ContainsFunc(m.audit.elsewhere[r.Booking], nights.Overlaps) {
 		add("Same nights in 2 stays", host.Name+"’s guest ("+booking+") is recorded in 2 stays for the same nights. "+
 			"The guest’s lead needs to check the dates.")
+	}
+	if imported := m.audit.importedOn[r.Booking]; m.beforeImport(r.RentRow) && r.paid == nil {
+		add("May already be paid", host.Name+" may already have been paid for nights before "+imported.Long()+", when "+booking+
+			" was imported. Check your earlier records.")
 	}
 	for _, former := range m.audit.formerHosts[r.Booking] {
 		add("Host has changed", "Rent for "+booking+" was exported for "+former.Name+", but the host is now "+host.Name+". "+

@@ -52,6 +52,9 @@ func (m *Month) Warnings() (all []string) {
 		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
 			"guest arrived.")
 	}
+	if m.Progress().Twice {
+		all = append(all, "This month was exported on 2 computers. "+rentpaid.TwiceAdvice)
+	}
 	if m.residence {
 		all = append(all, residenceWarning)
 	}
@@ -101,8 +104,12 @@ func (m *Month) ListNotes() (all []string) {
 		all = append(all, "This month was exported on "+l.Before.Long()+". The exported list still has the same rows, so they "+
 			"must only be paid once.")
 	default:
-		all = append(all, "This month was exported on "+l.Before.Long()+". This list replaces that one. If it has been paid, "+
-			"only pay the difference, which is "+total(l.Rows[len(l.Rows)-l.New:]).Owed.String()+".")
+		difference := total(l.Rows[len(l.Rows)-l.New:]).Owed
+		advice := "only pay the difference, which is " + difference.String() + "."
+		if difference < 0 {
+			advice = "the trust has paid " + (-difference).String() + " too much in total. Only use the new rows."
+		}
+		all = append(all, "This month was exported on "+l.Before.Long()+". This list replaces that one. If it has been paid, "+advice)
 	}
 	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.From < m.Days.From })
 	if later := m.Owed - total(own).Owed; later != 0 && !m.List.Before.IsZero() {

@@ -32,6 +32,9 @@ func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	expect.Contains(t, o.Changes()[0].Detail, "owes £20.00 more")
 	month := payment.Month{List: o.List(january)}
 	expect.Contains(t, month.ListNotes()[0], "only pay the difference, which is £20.00")
+	o.stay(0, nights(january, 5), 7000)
+	month.List = o.List(january)
+	expect.Contains(t, month.ListNotes()[0], "paid £20.00 too much")
 }
 
 func TestNothingIsOwedWithoutAConfirmedBooking(t *testing.T) {

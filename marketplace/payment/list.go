@@ -19,6 +19,7 @@ type List struct {
 	record marketplace.RentExported // zero if saving the list changes nothing
 	known  int                      // how many statements it was worked out from
 	sent   []*exported              // the recorded lists that finance has had, and that still count
+	twice  []*exported              // those of them that have twins, and the twins
 
 	incomplete bool // it may lack the rows of a hidden booking
 }
@@ -42,6 +43,9 @@ func (b *Books) List(day marketplace.Date) List {
 		}
 		if old.counts && !old.withdrawn() {
 			l.sent, l.Before = append(l.sent, old), old.on
+			if twins := old.twins(lists); len(twins) > 0 {
+				l.twice = append(append(l.twice, old), twins...)
+			}
 		}
 	}
 	l.incomplete = b.hidesNightsBefore(month.To)

@@ -41,6 +41,9 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow) (a
 			unexported = append(slices.Clip(unexported), list.Rows...)
 		default:
 			wasSent[list.Month] = true
+			if len(list.twins(lists)) > 0 {
+				monthFor(list.Month).Twice = true
+			}
 			for _, r := range list.history() {
 				r.addTo(monthFor(list.Month))
 			}

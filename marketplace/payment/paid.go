@@ -9,13 +9,24 @@ import (
 
 // markPaid names the lists that its user saw, so that a colleague's later export is not marked by accident.
 type markPaid struct {
-	month *Month
-	on    marketplace.Date // zero undoes
+	month   *Month
+	on      marketplace.Date // zero undoes
+	earlier rentpaid.Months
 }
 
 // MarkPaid returns the command that records when finance paid the month's list, or corrects that date. A zero date undoes
 // the month's latest payment.
-func (m *Month) MarkPaid(on marketplace.Date) marketplace.Command { return markPaid{m, on} }
+func (m *Month) MarkPaid(on marketplace.Date) marketplace.Command { return markPaid{m, on, nil} }
+
+// EarlierUnpaid returns the earlier months that were sent, and are not marked as paid.
+func (m *Month) EarlierUnpaid() rentpaid.Months {
+	return m.Months.Where(func(each rentpaid.Month) bool { return each.First < m.Days.From && each.Sent != 0 })
+}
+
+// MarkPaidWithEarlier also marks [Month.EarlierUnpaid]. They get no date, because hosts use the dates for tax.
+func (m *Month) MarkPaidWithEarlier(on marketplace.Date) marketplace.Command {
+	return markPaid{m, on, m.EarlierUnpaid()}
+}
 
 // Decide implements [marketplace.Command].
 func (c markPaid) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
@@ -41,17 +52,22 @@ func (c markPaid) Decide(v marketplace.View) (drafts []marketplace.Draft, _ erro
 	for _, list := range lists {
 		drafts = append(drafts, marketplace.Draft{Fact: &marketplace.RentPaid{Org: m.Org, List: list.ref, On: c.on}})
 	}
+	for _, month := range c.earlier {
+		for _, list := range m.books.List(month.First).unpaid() {
+			drafts = append(drafts, marketplace.Draft{Fact: &marketplace.RentPaid{Org: m.Org, List: list.ref, Undated: true}})
+		}
+	}
 	return drafts, nil
 }
 
-// unpaid returns the recorded lists that have a row to pay. There can be several after trusts have merged.
+// unpaid returns the recorded lists that have a row to pay, or a twin. There can be several after trusts have merged.
 func (l List) unpaid() (lists []*exported) {
 	for _, list := range l.sent {
 		if slices.ContainsFunc(list.history(), func(r sentRow) bool { return r.paid == nil }) {
 			lists = append(lists, list)
 		}
 	}
-	return lists
+	return appendNew(lists, l.twice...)
 }
 
 // lastPaid returns the lists that were marked with the month's latest payment. Colleagues may each have marked their own.

@@ -10,12 +10,27 @@ import (
 // mark applies a statement that a list was paid, or undoes one.
 func (l *exported) mark(f *marketplace.RentPaid, step rentpaid.Step) {
 	l.outside = l.outside || f.Outside
-	l.paid = f.Outside || !f.On.IsZero()
+	l.paid = f.Outside || f.Undated || !f.On.IsZero()
 	l.paidOn, l.marked = f.On, step
 }
 
 // withdrawn reports whether "paid outside Settle" has been undone. The rows still count, but finance has never had them.
 func (l *exported) withdrawn() bool { return l.outside && !l.paid }
+
+// twins returns the lists with the same total that were made on other computers, unaware of this one. Marking the month as
+// paid marks them all, which shows that somebody has seen them together.
+func (l *exported) twins(unreplaced []*exported) (all []*exported) {
+	for _, other := range unreplaced {
+		if other.counts || other.Month != l.Month || other.Org != l.Org || other.withdrawn() || other.outside && l.outside {
+			continue
+		}
+		seen := l.paid && other.paid && l.marked.Ref.Device == other.marked.Ref.Device
+		if owed := total(l.Rows).Owed; !seen && owed != 0 && owed == total(other.Rows).Owed {
+			all = append(all, other)
+		}
+	}
+	return all
+}
 
 // sentRow is a row with the first list that gave it to finance, and the first that paid it. Either may be nil.
 type sentRow struct {

@@ -138,7 +138,7 @@ func (m *Month) financeCells(rows ...tableRow) []report.Cell {
 		if r.booked || r.booking == nil {
 			continue
 		}
-		for _, c := range m.checksOf(r.RentRow) {
+		for _, c := range m.checksOf(r.sentRow) {
 			checks = appendNew(checks, c.Text)
 		}
 		if r.booking.Dispute() != nil {
@@ -154,7 +154,7 @@ func (m *Month) financeCells(rows ...tableRow) []report.Cell {
 	if m.isCopy {
 		notes = append(notes, m.copyNote())
 	} else if repeated != 0 {
-		notes = append(notes, repeated.String()+" of this row has already been sent or paid. Only pay it once.")
+		checks = append(checks, repeated.String()+" of this row has already been sent or paid. Only pay it once.")
 	}
 	return []report.Cell{
 		report.Text(rows[0].host.Reference()), report.Text(m.Name()), report.Text(m.Trust), report.Text(m.preparedBy().Name),

@@ -44,6 +44,23 @@ func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
 	expect.Equal(t, k.rentMonth(k.lead).Progress().State, rentpaid.Sent)
 }
 
+func TestBothLeadsHearOfRentExportedTwice(t *testing.T) {
+	k := newPaidStay(t)
+	both := []*sqlite.Store{k.lead, k.coordinator}
+	for _, s := range both {
+		do(t, s, k.rentMonth(s).List)
+		do(t, s, k.rentMonth(s).MarkPaid(k.dates.From))
+	}
+	k.share()
+	for _, s := range both {
+		expect.Contains(t, k.rentMonth(s).Warnings()[0], "may have 2 lists")
+	}
+	expect.Equal(t, k.hasTask(k.lead, "rent_sent_twice"), true)
+	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(k.dates.From))
+	expect.Equal(t, k.hasTask(k.lead, "rent_sent_twice"), false)
+	expect.Equal(t, k.rentMonth(k.lead).Progress().Paid, k.rentMonth(k.lead).Owed)
+}
+
 func TestAStoppedHostSeesNoRentForTheNextRoom(t *testing.T) {
 	k := newPaidStay(t)
 	k.stop()

@@ -198,7 +198,7 @@ func (h *rentHistory) payOutside() {
 func (h *rentHistory) check() {
 	tasks := ""
 	for _, task := range sure(h.store.Agenda(h.t.Context(), today.Query{Every: true, Limit: 500})).Tasks {
-		if today.KindOf(task.Kind).Topic == today.TopicPayments {
+		if today.KindOf(task.Kind).Topic == today.TopicPayments && task.Kind != "rent_not_paid" {
 			tasks += task.Title + task.Detail
 		}
 	}

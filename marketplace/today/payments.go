@@ -7,9 +7,14 @@ import (
 )
 
 const (
-	taskRentChanged marketplace.TaskKind = "exported_rent_changed"
-	taskRentNotSent marketplace.TaskKind = "rent_not_sent"
+	taskRentChanged   marketplace.TaskKind = "exported_rent_changed"
+	taskRentNotSent   marketplace.TaskKind = "rent_not_sent"
+	taskRentNotPaid   marketplace.TaskKind = "rent_not_paid"
+	taskRentSentTwice marketplace.TaskKind = "rent_sent_twice"
 )
+
+// daysToPay allows for a monthly payment run.
+const daysToPay = 31
 
 // BooksSource is a [Source] that knows what has been exported for finance.
 type BooksSource interface {
@@ -28,19 +33,35 @@ func (r *reader) findRentChanges() {
 		return
 	}
 	for _, org := range r.affairs.Orgs {
-		r.findUnsentRent(org)
+		if books, ok := r.Source.(monthsSource); ok {
+			months := books.RentMonths(org)
+			r.findUnsentRent(org, months.Due())
+			r.findSentRent(org, months)
+		}
 		for _, c := range source.RentChanges(org) {
 			r.addRentTask(taskRentChanged, org, c.Title, c.Detail)
 		}
 	}
 }
 
-func (r *reader) findUnsentRent(org string) {
-	source, ok := r.Source.(monthsSource)
-	if !ok {
+// findSentRent names all the months in one task, because a scheme that has just upgraded has marked none as paid.
+func (r *reader) findSentRent(org string, months rentpaid.Months) {
+	if twice := months.Where(func(m rentpaid.Month) bool { return m.Twice }); len(twice) > 0 {
+		r.addRentTask(taskRentSentTwice, org, "Rent owed for "+twice.Names()+" was exported on 2 computers", rentpaid.TwiceAdvice)
+	}
+	late := months.Where(func(m rentpaid.Month) bool { return m.Sent > 0 && m.On+daysToPay <= r.today })
+	if len(late) == 0 {
 		return
 	}
-	due := source.RentMonths(org).Due()
+	next := "Then mark it as paid."
+	if len(late) > 1 {
+		next = "Then mark the latest month as paid, and include the earlier months."
+	}
+	r.addRentTask(taskRentNotPaid, org, late.Sent().String()+" of hosts’ rent was sent to finance, but is not marked as paid",
+		sentences("Check that your finance team has paid the rent for "+late.Names()+".", next))
+}
+
+func (r *reader) findUnsentRent(org string, due rentpaid.Months) {
 	if len(due) == 0 {
 		return
 	}

@@ -21,11 +21,13 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Mark as not paid", s.markUnpaid))
 	}
 	switch {
-	case progress.State == rentpaid.Paid:
+	case progress.State == rentpaid.Paid && !progress.Twice:
 		return actions
-	case progress.State == rentpaid.Sent:
+	case progress.State == rentpaid.Sent, progress.State == rentpaid.Paid:
 		return append(actions, xwidget.NewButton(xwidget.Primary, "Mark as paid", s.askPaid))
-	case progress.Sent != 0:
+	case m.MayBePaidOutside():
+		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Paid outside Settle", s.askPaidOutside))
+	case progress.Sent != 0, progress.Twice:
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Mark as paid", s.askPaid))
 	}
 	return append(actions, xwidget.NewButton(xwidget.Primary, "Export "+m.Name(), func() { s.export(m, false) }))
@@ -45,13 +47,23 @@ func (s *screen) askPaid() {
 	date.SetValue(date.Max)
 	field := xwidget.NewField("When were the hosts paid?", "Hosts will see this date.", date)
 	about := "This covers the " + m.Progress().Sent.String() + " that was sent to finance on " + m.Progress().On.Long() + "."
+	if m.Progress().Twice {
+		about = "This month was exported on 2 computers. Check that your finance team has only paid one list."
+	}
+	months := m.EarlierUnpaid()
+	earlier := xwidget.NewCheckBox("Also mark "+months.Names()+" as paid ("+months.Sent().String()+"), without a date", nil)
+	earlier.Hidden = len(months) == 0
 	s.askToMark("Mark "+m.Name()+" as paid", about, field, func() marketplace.Command {
-		if on := ui.DateIn(date); !on.IsZero() {
-			return m.MarkPaid(on)
+		on := ui.DateIn(date)
+		switch {
+		case on.IsZero():
+			field.SetError("Enter today’s date or an earlier one.")
+			return nil
+		case earlier.Checked:
+			return m.MarkPaidWithEarlier(on)
 		}
-		field.SetError("Enter today’s date or an earlier one.")
-		return nil
-	})
+		return m.MarkPaid(on)
+	}, earlier)
 }
 
 func (s *screen) askPaidOutside() {
@@ -80,7 +92,7 @@ func (s *screen) askPaidOutside() {
 }
 
 // askToMark shows a form with one field. command returns nil after marking that field.
-func (s *screen) askToMark(title, about string, field *xwidget.Field, command func() marketplace.Command) {
+func (s *screen) askToMark(title, about string, field *xwidget.Field, command func() marketplace.Command, more ...fyne.CanvasObject) {
 	var dismiss func()
 	save := func() bool {
 		if c := command(); c != nil {
@@ -89,6 +101,7 @@ func (s *screen) askToMark(title, about string, field *xwidget.Field, command fu
 		}
 		return false
 	}
-	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, about), field),
+	form := append([]fyne.CanvasObject{xwidget.NewText(xwidget.Body, about), field}, more...)
+	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, form...),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Mark as paid", Kind: xwidget.Primary, Do: save})
 }

@@ -83,6 +83,9 @@ func describe(l payment.Line) xwidget.Cell {
 
 func totals(m *payment.Month) string {
 	words := fmt.Sprintf("%s is owed to hosts for %s", m.Owed, plural.Of(m.Nights, "night"))
+	if m.Progress().Paid != 0 || m.List.Total() != m.Owed { // a different amount is left to pay
+		words = fmt.Sprintf("The rent for %s is %s", plural.Of(m.Nights, "night"), m.Owed)
+	}
 	if m.FromGuest != 0 {
 		words += fmt.Sprintf(", including %s to collect from guests", m.FromGuest)
 	}
@@ -105,6 +108,9 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 	}
 	if len(checks) > mostChecks {
 		all = append(all, "Other stays to check are marked below, and explained in the exported list.")
+	}
+	if m.MayBePaidOutside() {
+		all = append(all, "If every host has already been paid for this month, select “Paid outside Settle” instead of exporting it.")
 	}
 	if others := m.OtherMonths(); others != "" {
 		all = append(all, others)

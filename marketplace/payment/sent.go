@@ -103,8 +103,9 @@ func (r sentRow) formerHost(room *marketplace.Room, merges marketplace.Merges) m
 	return then
 }
 
-// HostRent returns the rent of the stays in a host's rooms. It leaves out rent that was exported for an earlier host.
-func (b *Books) HostRent(rooms []*marketplace.Room, merges marketplace.Merges) (all rentpaid.Amounts) {
+// HostRent returns a host's rent in some rooms. Exported rent stays with whoever was the host then. A room's ID stands for
+// its present host.
+func (b *Books) HostRent(host marketplace.ID, rooms []*marketplace.Room, merges marketplace.Merges) (all rentpaid.Amounts) {
 	roomOf := map[marketplace.ID]*marketplace.Room{}
 	for _, room := range rooms {
 		for _, booking := range room.Bookings {
@@ -118,7 +119,11 @@ func (b *Books) HostRent(rooms []*marketplace.Room, merges marketplace.Merges) (
 	}
 	for _, r := range rows {
 		room := roomOf[r.Booking]
-		if room != nil && !b.hides(r.Booking) && r.formerHost(room, merges).IsZero() {
+		if room == nil || b.hides(r.Booking) {
+			continue
+		}
+		hostsNow := host == room.ID || host == merges.Kept(room.HostPerson())
+		if former := r.formerHost(room, merges); former == host || former.IsZero() && hostsNow {
 			all = append(all, r.amount())
 		}
 	}

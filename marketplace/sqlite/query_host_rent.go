@@ -31,7 +31,7 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 		return nil, err
 	}
 	seesAll := v.a.actsFor(rooms[0].Facts.HostOrg)
-	if person := v.a.sys.Persons[merges.Kept(rooms[0].HostPerson())]; person != nil {
+	if person := cmp.Or(v.a.sys.Persons[host], v.a.sys.Persons[merges.Kept(rooms[0].HostPerson())]); person != nil {
 		seesAll = person.ID == v.a.me.Person || v.a.actsFor(person.Org)
 	}
 	payers := map[string]bool{}
@@ -48,7 +48,7 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, books.HostRent(rooms, merges)...)
+		all = append(all, books.HostRent(host, rooms, merges)...)
 	}
 	slices.SortStableFunc(all, func(a, b rentpaid.Amount) int {
 		return cmp.Or(cmp.Compare(a.Month, b.Month), slices.Compare(a.Booking[:], b.Booking[:]))
@@ -56,8 +56,17 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 	return slices.DeleteFunc(all, func(a rentpaid.Amount) bool { return v.a.mask.alters(a.Booking) }), nil
 }
 
+// mayHaveChangedHost matches the rooms with bookings that have been in more than one name.
+const mayHaveChangedHost = `owner IS NOT NULL AND EXISTS (SELECT 1 FROM main.booking b WHERE b.room = room.room)
+	AND (host != owner OR (SELECT count(*) FROM entry e WHERE e.aggregate = room.room AND e.kind = 'room.owner') > 1)`
+
+// roomsHostedBy includes rooms that a member may have hosted before.
 func (v trialView) roomsHostedBy(host marketplace.ID) (rooms []*marketplace.Room, _ error) {
-	ids, err := v.a.ids(v.ctx, "SELECT id FROM room WHERE room = (SELECT id FROM aggregate WHERE subject = ?1) OR "+hostedBy, host)
+	condition := "room = (SELECT id FROM aggregate WHERE subject = ?1)"
+	if v.a.sys.Persons[host] != nil {
+		condition = hostedBy + " OR " + mayHaveChangedHost
+	}
+	ids, err := v.a.ids(v.ctx, "SELECT id FROM room WHERE "+condition, host)
 	for _, id := range ids {
 		room, err := v.Room(id)
 		if err != nil {

@@ -38,6 +38,10 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, drafts []marketplace.Draft) error { return c.acceptingPickup(command.Pairing, drafts) }
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
+	case marketplace.MarkArrived:
+		if command.On.IsZero() { // a date that someone has chosen needs no warning
+			return (*checker).arrivingTonight
+		}
 	case marketplace.ChangeArrival, marketplace.EditPersonal:
 		return (*checker).editingGuest
 	case marketplace.AnswerChange:

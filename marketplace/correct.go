@@ -110,8 +110,11 @@ func (x *correcting) check(r *Room) error {
 	if !x.Agreed {
 		return nil
 	}
-	_, _, err := onSide(x.batch, x.Booking, SideHost)
-	return cmp.Or(err, refuseAnswerFor(x.batch, r.Facts.Host))
+	if _, _, err := onSide(x.batch, x.Booking, SideHost); err != nil {
+		return Errorf(NotAllowed, "Only a lead at %s or a coordinator can record that this host has agreed. "+
+			"Make the correction without --agreed, and Settle will ask or tell the host.", OrgLabel(r.Facts.HostOrg))
+	}
+	return refuseAnswerFor(x.batch, r.Facts.Host)
 }
 
 func (x *correcting) remove(r *Room, b *Booking) error {

@@ -3,7 +3,8 @@ package marketplace
 import (
 	"cmp"
 	"slices"
-	"strings"
+
+	"settle.example/settle/internal/plural"
 )
 
 // Covered reports whether anyone has covered the room or offer, even without effect. Versions before 0.6.0 cannot
@@ -162,7 +163,7 @@ func LeadsToAsk(v View, org string) string {
 	slices.Sort(names)
 	slices.Sort(elsewhere)
 	names = append(names, elsewhere...)
-	return cmp.Or(strings.Join(names[:min(len(names), mostToAsk)], " or "), "a lead at "+OrgLabel(org))
+	return cmp.Or(plural.Or(names[:min(len(names), mostToAsk)]), "a lead at "+OrgLabel(org))
 }
 
 // PendingDates returns what was agreed for the booking and is not in the calendar. It is zero if there is nothing.

@@ -31,7 +31,7 @@ func importOf(what string) Route { return To(PageImport).Set("what", what) }
 var menu = []menuItem{
 	{label: "Home", keywords: "start today tasks", icon: look.IconHome, route: To(PageHome)},
 	{
-		label: "My rooms", keywords: "host home calendar list tax requests rent price earnings dates address photos", icon: look.IconRooms, route: To(PageMyRooms),
+		label: "My rooms", keywords: "host home calendar list income tax requests rent price earnings dates address photos", icon: look.IconRooms, route: To(PageMyRooms),
 		also: []Route{To(PageListRoom), To(PageRoom)}, roles: marketplace.RoleHost, except: leads,
 		parts: []menuItem{
 			{label: "Bookings", keywords: "guests requests stays who pays rent payments messages cancel agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
@@ -55,7 +55,7 @@ var menu = []menuItem{
 			route: To(PageFind), also: []Route{To(PageRoom), To(PageCompare)},
 		},
 		{
-			label: "My rooms", keywords: "listings host home calendar list tax rent price", icon: look.IconRooms,
+			label: "My rooms", keywords: "listings host home calendar list income tax rent price", icon: look.IconRooms,
 			route: To(PageMyRooms), also: []Route{To(PageListRoom), importOf("rooms")},
 		},
 		{label: "Bookings", keywords: "requests stays confirm cancel extend change dates messages agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},

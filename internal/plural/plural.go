@@ -27,9 +27,14 @@ func Number(n int) string {
 }
 
 // And joins words as people do: "bills, internet and linen".
-func And(words []string) string {
+func And(words []string) string { return join(words, " and ") }
+
+// Or returns "A, B or C".
+func Or(words []string) string { return join(words, " or ") }
+
+func join(words []string, beforeLast string) string {
 	if n := len(words); n > 1 {
-		return strings.Join(words[:n-1], ", ") + " and " + words[n-1]
+		return strings.Join(words[:n-1], ", ") + beforeLast + words[n-1]
 	}
 	return strings.Join(words, "")
 }

@@ -63,8 +63,9 @@ func (s *list) guestsCard(bookings []marketplace.BookingRow) fyne.CanvasObject {
 	for _, b := range bookings {
 		view := xwidget.NewButton(xwidget.Quiet, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		view.Compact = true
+		nights := marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
 		words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, cmp.Or(b.Guest, "A colleague")),
-			xwidget.NewText(xwidget.Muted, listing.Dates(b.WholeStay())+" · "+b.Week.Week()+" · "+b.RoomTitle))
+			xwidget.NewText(xwidget.Muted, listing.Dates(nights)+" · "+b.Week.Week()+" · "+b.RoomTitle))
 		rows.Add(xwidget.NewRule())
 		rows.Add(xwidget.Row(look.Space16, xwidget.Grow(words), xwidget.NewTag(standing.Tag(b.State)), view))
 	}

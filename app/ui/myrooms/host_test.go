@@ -55,9 +55,10 @@ func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
 	coming, past := request(), request()
 	coming.Booking, coming.State, coming.Guest = marketplace.ID{51}, marketplace.StateConfirmed, "Jaya Menon"
 	past.Booking, past.State, past.Guest = marketplace.ID{52}, marketplace.StateCompleted, "Ravi Nair"
+	past.ArrivedOn, past.LeftOn = past.Dates.From+1, past.Dates.From+34
 	f.bookings = []marketplace.BookingRow{past, coming}
 	uitest.Shot(t, host, "myrooms-guests", myrooms.New(host, f, all))
-	uitest.Wants(t, host.Page(), "Jaya Menon", "Ravi Nair")
+	uitest.Wants(t, host.Page(), "Jaya Menon", "Ravi Nair", "33 nights")
 	for _, button := range []string{"View booking", "Bookings", "Income and tax"} {
 		uitest.Press(t, host, button)
 	}

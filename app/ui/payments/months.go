@@ -14,7 +14,7 @@ import (
 
 var monthColumns = []xwidget.Column[rentpaid.Month]{
 	{Title: "Month", Flex: 2, Bold: true, Text: rentpaid.Month.Name},
-	{Title: "Status", Width: 110, Cell: func(m rentpaid.Month) xwidget.Cell { return xwidget.TagCell(standing.Tag(m.State)) }},
+	{Title: "Status", Width: 130, Cell: func(m rentpaid.Month) xwidget.Cell { return xwidget.TagCell(standing.Tag(m.State)) }},
 	{Title: "Details", Flex: 4, HideBelow: 800, Text: rentpaid.Month.Status},
 	{Title: "Not sent", Width: 110, Right: true, Bold: true, Text: func(m rentpaid.Month) string { return unlessZero(m.NotSent) }},
 	{Title: "Sent, not paid", Width: 130, Right: true, HideBelow: 500, Text: func(m rentpaid.Month) string { return unlessZero(m.Sent) }},

@@ -71,7 +71,7 @@ var statuses = map[State]status{
 	marketplace.PairingEnded:     {"Ended", look.Neutral},
 
 	rentpaid.NotSent: {"Not sent", look.Warning},
-	rentpaid.Sent:    {"Sent", look.Info},
+	rentpaid.Sent:    {"With finance", look.Info},
 	rentpaid.Changed: {"Changed", look.Warning},
 	rentpaid.Paid:    {"Paid", look.Success},
 

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -31,6 +32,7 @@ func TestEveryStateHasARow(t *testing.T) {
 	for _, states := range [][]State{
 		statesOf[marketplace.BookingState](), statesOf[marketplace.RoomState](), statesOf[marketplace.OfferState](),
 		statesOf[marketplace.PairingState](), requests,
+		{rentpaid.NotSent, rentpaid.Sent, rentpaid.Changed, rentpaid.Paid},
 	} {
 		for _, s := range states {
 			if rows++; statuses[s].word == "" {
@@ -44,7 +46,7 @@ func TestEveryStateHasARow(t *testing.T) {
 }
 
 func TestOnlyWhatIsSettledAndGoodIsGreen(t *testing.T) {
-	good := map[string]bool{"Confirmed": true, "Accepted": true, "Done": true, "Live": true, "Available": true}
+	good := map[string]bool{"Confirmed": true, "Accepted": true, "Done": true, "Live": true, "Available": true, "Paid": true}
 	for state, s := range statuses {
 		if (s.tone == look.Success) != good[s.word] {
 			t.Errorf("%T %q is %v", state, s.word, s.tone)

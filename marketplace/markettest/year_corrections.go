@@ -112,6 +112,10 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 		return
 	}
 	y.converge()
+	if month := y.rentMonth(c, org, day); month != nil && day.Time().Month()%2 == 0 && y.try(c, month.PaidOutside(month.Days.From, day)) {
+		y.count("months paid outside")
+		y.converge()
+	}
 	books, online := y.booksOf(c, org), c.d.alone == nil
 	if month := y.misstated(org, day, false); online && !month.IsZero() && len(books.Hidden) == 0 &&
 		!slices.ContainsFunc(books.Changes(), func(c payment.Change) bool { return c.Month == month }) {
@@ -122,6 +126,7 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 		return
 	}
 	y.count("exports")
+	y.markPaid(c, org, day)
 	for _, row := range list.Rows[len(list.Rows)-list.New:] {
 		if off := 7*row.Owed - row.Week*marketplace.Pence(row.Nights); max(off, -off) > 7*3 {
 			y.breaks("money", "%d nights at %s are exported as %s", row.Nights, row.Week.Week(), row.Owed)
@@ -133,6 +138,32 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 	y.converge()
 	if month := y.misstated(org, day, true); online && !month.IsZero() {
 		y.breaks("money", "%s’s lists do not add up to what it owes for the month from %s", org, month.Long())
+	}
+}
+
+// rentMonth returns nil for a computer that has no store.
+func (y *year) rentMonth(c *colleague, org string, day marketplace.Date) *payment.Month {
+	store, ok := c.d.store.(payment.MonthSource)
+	if !ok {
+		return nil
+	}
+	month, err := payment.ReadMonth(context.Background(), store, org, day, y.Today())
+	if err != nil {
+		y.breaks("money", "%s cannot read a month of %s: %v", c.name, org, err)
+	}
+	return month
+}
+
+// markPaid must leave nothing waiting for finance, and change no list.
+func (y *year) markPaid(c *colleague, org string, day marketplace.Date) {
+	before := y.rentMonth(c, org, day)
+	if before == nil || !y.try(c, before.MarkPaidWithEarlier(y.Today())) {
+		return
+	}
+	y.count("months marked as paid")
+	after := y.rentMonth(c, org, day)
+	if after.Progress().Sent != 0 || len(after.EarlierUnpaid()) > 0 || after.List.Total() != before.List.Total() {
+		y.breaks("money", "marking %s as paid left some of %s’s rent unpaid, or changed its list", after.Name(), org)
 	}
 }
 

@@ -56,15 +56,15 @@ func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error)
 	return slices.DeleteFunc(all, func(a rentpaid.Amount) bool { return v.a.mask.alters(a.Booking) }), nil
 }
 
-// mayHaveChangedHost matches the rooms with bookings that have been in more than one name.
-const mayHaveChangedHost = `owner IS NOT NULL AND EXISTS (SELECT 1 FROM main.booking b WHERE b.room = room.room)
-	AND (host != owner OR (SELECT count(*) FROM entry e WHERE e.aggregate = room.room AND e.kind = 'room.owner') > 1)`
+// onceOwnedBy narrows to the booked rooms that were ever put in a member's name. The room's fold says when.
+const onceOwnedBy = `owner IS NOT NULL AND EXISTS (SELECT 1 FROM main.booking b WHERE b.room = room.room)
+	AND EXISTS (SELECT 1 FROM entry e WHERE e.aggregate = room.room AND instr(e.body, ?1) AND instr(e.body, CAST('room.owner' AS BLOB)))`
 
 // roomsHostedBy includes rooms that a member may have hosted before.
 func (v trialView) roomsHostedBy(host marketplace.ID) (rooms []*marketplace.Room, _ error) {
 	condition := "room = (SELECT id FROM aggregate WHERE subject = ?1)"
 	if v.a.sys.Persons[host] != nil {
-		condition = hostedBy + " OR " + mayHaveChangedHost
+		condition = hostedBy + " OR " + onceOwnedBy
 	}
 	ids, err := v.a.ids(v.ctx, "SELECT id FROM room WHERE "+condition, host)
 	for _, id := range ids {

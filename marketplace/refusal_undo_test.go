@@ -7,6 +7,11 @@ var undoRefusals = refusals{
 		reinstate := m.CorrectBooking{Booking: s.booking, Reinstate: true}
 		s.do(s.lead, m.CancelBooking{Booking: s.booking}).do(s.lead, reinstate).no(s.lead, reinstate).final()
 	},
+	"without --agreed": func(s *refusal) {
+		s.stayFor(10)
+		s.no(s.lead, m.CorrectBooking{Booking: s.booking, Mistake: true, Agreed: true}).
+			may(s.lead, m.CorrectBooking{Booking: s.booking, Mistake: true})
+	},
 	"now blocked or booked for someone else": func(s *refusal) {
 		s.stayFor(10).then(s.lead, m.MarkLeft{Booking: s.booking})
 		next := s.lead.Booked(s.host, s.room, s.other, s.Stay(5, 7))

@@ -53,6 +53,9 @@ func (w *week) noteApproval(command m.Command) {
 // isBarred reports whether a room lacks a required approval. The model does not follow checks from one record to another,
 // or to a room that was listed as somebody else's or nobody's.
 func (w *week) isBarred(r *m.Room) bool {
+	if r.Facts.OfOrganisation() { // it has no host to approve
+		return false
+	}
 	host := w.hostOf(r)
 	if w.required && (host.checksCarried || isClaimedByAnother(r)) {
 		return sure(w.coordinator.store.RoomDetail(w.t.Context(), r.ID)).Clearance.Barred()

@@ -47,7 +47,7 @@ func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.En
 			continue
 		}
 		judge(was.State == m.StateDraft && b.State != m.StateDraft && b.State.Open(), "requested", b.ID, host, false)
-		judge(isFirm(b) && was.State < m.StateConfirmed, "confirmed", b.ID, host, true)
+		judge(isFirm(b) && was.State < m.StateConfirmed, "confirmed", b.ID, host, !b.room.Facts.OfOrganisation())
 		judge(isFirm(b) && isFirm(was) && len(b.Guests()) > len(was.Guests()), "guest added", b.ID, host, false)
 	}
 	for _, p := range w.matches() {

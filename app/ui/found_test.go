@@ -15,7 +15,7 @@ func TestSearchFindsPeopleWhoAreNotMembersForTheirOwnTrust(t *testing.T) {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
 	w := storetest.World{T: t, Now: time.Date(2027, 3, 2, 9, 0, 0, 0, time.UTC)}
-	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: m.RoleLead | m.RoleRegistrar, Rehearsal: true}
+	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
 	ann := w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, w.Options()))
 	w.Do(ann, m.RecordColleague{Group: "nurse", Personal: m.Personal{Given: "Remi", Family: "Cole", Phone: "07700 900444"}})
 	facts := m.RoomFacts{HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Guests: 1, Import: [16]byte{1}}

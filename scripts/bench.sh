@@ -86,6 +86,7 @@ measure marketplace/sqlite 'Benchmark(Act|Import|Match)$'
 measure marketplace/sqlite 'BenchmarkReplies$' -benchtime 1x
 measure marketplace/sqlite 'BenchmarkLetterSpace$' -count 1 -benchtime 1x
 measure app/internal/records 'BenchmarkImportStays$' -benchtime 1x
+measure marketplace/intake/internal/shadowlist 'BenchmarkRead$' -benchtime 1x
 measure app/settlectl 'BenchmarkDemo$' -benchtime 1x
 measure_growth
 measure marketplace/match 'BenchmarkSmallCohorts$' -count 1 -benchtime 400x

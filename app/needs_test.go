@@ -49,7 +49,8 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 		}), true)
 	})
 	t.Run("Home and Gaps count the same beds", func(t *testing.T) {
-		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "3 need a bed · 1 is waiting for a host", "2 need a pickup")
+		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "Miriam Lungu needs to move",
+			"2 people need a bed in the next 3 weeks and 1 person is waiting for a host")
 		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "3 need a bed.")
 	})
 }

@@ -66,7 +66,7 @@ func (e *env) printDemo(s *sqlite.Store, me marketplace.Me, dir string, came sha
 		p.columns(jobs.rooms)
 		p.f("\n2. Leads have made %d bookings for %d colleagues from overseas. The last used 3 simulated computers.\n\n", bookings, arrivals)
 		came.print(p, &jobs.booking)
-		p.f("\n3. Guests have stayed for %s nights, saving %s on average local rents. Another %d nights are planned.\n\n",
+		p.f("\n3. Guests have stayed for %s nights, saving %s compared with average rents. Another %d are planned.\n\n",
 			plural.Number(whole.Nights), whole.Saving, whole.Planned)
 		p.columns(jobs.months)
 		printNextSteps(p, dir)

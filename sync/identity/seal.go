@@ -240,8 +240,9 @@ func openAge(ciphertext []byte, none error, identities ...age.Identity) ([]byte,
 	if err != nil {
 		return nil, ErrDamaged
 	}
-	plaintext, err := io.ReadAll(io.NewSectionReader(r, 0, size)) // no longer than the ciphertext
-	if err != nil {
+	// Read it all at once, because age allocates 64 KiB for each read.
+	plaintext := make([]byte, size) // no longer than the ciphertext
+	if _, err := io.ReadFull(io.NewSectionReader(r, 0, size), plaintext); err != nil {
 		return nil, ErrDamaged
 	}
 	return plaintext, nil

@@ -30,11 +30,11 @@ func demoLetters() []letter {
 	}
 }
 
-// reminder plans one that is due today.
+// reminder plans one that is due today, for the lead as whom the demo opens.
 func (s *stage) reminder() {
-	const guest = "Meera Krishnan"
+	const guest = "Samuel Addo"
 	s.act(-2, 15, leadOf(s.orgs[guest]), func() marketplace.Command {
-		return diary.Add{About: s.arrivals[guest], Text: "Ask her host if there is space to store a second suitcase.", Due: s.today}
+		return diary.Add{About: s.arrivals[guest], Text: "Ask whether he has had his first payslip.", Due: s.today}
 	}, nil)
 }
 

@@ -58,7 +58,8 @@ answer 'Weekly rent entry' 150
 hear 'Error: This is over the rent cap'
 keys ctrl+a
 write 110
-check 'the cap is not repeated while the host types' not said 'you can charge up to'
+hear 0
+check 'the cap is announced once' test "$(grep -c 'you can charge up to' "$speech")" = 1
 answer 'Adults in the home entry' 1
 answer 'Children in the home entry' 0
 keys Return

@@ -244,7 +244,7 @@ func (d *describer) text(t *Text, in surroundings) []*access.Node {
 		d.captions[all[0]] = true
 	}
 	if t.isNews() || d.search != nil || t.Color == look.ColorError { // also why a search shows nothing, or an error outside any field
-		return withNews(all, cmp.Or(t.News, t.Content))
+		return withNews(all, t.takeNews())
 	}
 	return all
 }

@@ -236,7 +236,10 @@ func TestATextWithItsOwnNewsIsNotRepeated(t *testing.T) {
 	limit := xwidget.NewLiveText(xwidget.Body, "Up to £120. You could earn £4.")
 	limit.News = "Up to £120."
 	w := show(t, limit, 600, 400)
-	limit.SetContent("Up to £120. You could earn £44.")
 	expect.Equal(t, newsIn(w), "Up to £120.")
+	limit.SetContent("Up to £120. You could earn £44.")
+	expect.Equal(t, newsIn(w), "")
 	expect.Contains(t, everythingIn(readerOf(w).Refresh()), "£44")
+	limit.News = "Up to £135."
+	expect.Equal(t, newsIn(w), "Up to £135.")
 }

@@ -66,6 +66,15 @@ func (t *Text) isNews() bool {
 	return t.live || t.answers
 }
 
+// takeNews returns the words to announce, if any.
+func (t *Text) takeNews() string {
+	if t.News != "" && t.News == t.announced {
+		return ""
+	}
+	t.announced = t.News
+	return cmp.Or(t.News, t.Content)
+}
+
 // spelled names each character, with pauses between them.
 func spelled(text string) string {
 	names := map[string]string{" ": "space", "-": "dash", ".": "dot", ",": "comma", "@": "at", "_": "underscore", ":": "colon"}

@@ -65,7 +65,7 @@ type Text struct {
 	Align fyne.TextAlign
 	// MaxLines, when above 0, truncates the text with an ellipsis.
 	MaxLines int
-	// News, if set, is announced in place of the content, so changes to the content alone are silent.
+	// News, if set, is announced once in place of the content. Other changes, and being shown again, are silent.
 	News string
 
 	live    bool
@@ -74,6 +74,7 @@ type Text struct {
 
 	column    string // what readers get before the content
 	described string // the content that readers last got
+	announced string // the News that they last got
 	answers   bool   // it changed while the user was working on the page
 }
 

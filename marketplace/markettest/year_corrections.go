@@ -112,7 +112,8 @@ func (y *year) export(c *colleague, org string, day marketplace.Date) {
 		return
 	}
 	y.converge()
-	if month := y.rentMonth(c, org, day); month != nil && day.Time().Month()%2 == 0 && y.try(c, month.PaidOutside(month.Days.From, day)) {
+	paysOutside := (int(day.Time().Month())+slices.Index(trusts, org))%2 == 1
+	if month := y.rentMonth(c, org, day); month != nil && paysOutside && y.try(c, month.PaidOutside(month.Days.From, day)) {
 		y.count("months paid outside")
 		y.converge()
 	}

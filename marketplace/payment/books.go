@@ -69,6 +69,7 @@ type exported struct {
 	paid, outside bool // see [marketplace.RentPaid]
 	paidOn        marketplace.Date
 	marked        rentpaid.Step
+	markers       []marketplace.DeviceID // every computer that has marked it, because their clocks may disagree
 }
 
 // unreplaced returns the lists that no later one has replaced knowingly, oldest first.

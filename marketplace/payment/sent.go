@@ -12,6 +12,7 @@ func (l *exported) mark(f *marketplace.RentPaid, step rentpaid.Step) {
 	l.outside = l.outside || f.Outside
 	l.paid = f.Outside || f.Undated || !f.On.IsZero()
 	l.paidOn, l.marked = f.On, step
+	l.markers = append(l.markers, step.Ref.Device)
 }
 
 // withdrawn reports whether "paid outside Settle" has been undone. The rows still count, but finance has never had them.
@@ -24,7 +25,8 @@ func (l *exported) twins(unreplaced []*exported) (all []*exported) {
 		if other.counts || other.Month != l.Month || other.Org != l.Org || other.withdrawn() || other.outside && l.outside {
 			continue
 		}
-		seen := l.paid && other.paid && l.marked.Ref.Device == other.marked.Ref.Device
+		markedOther := func(d marketplace.DeviceID) bool { return slices.Contains(other.markers, d) }
+		seen := l.paid && slices.ContainsFunc(l.markers, markedOther)
 		if owed := total(l.Rows).Owed; !seen && owed != 0 && owed == total(other.Rows).Owed {
 			all = append(all, other)
 		}

@@ -94,7 +94,7 @@ var roomRefusals = refusals{
 	},
 	"Only the host can block these dates": func(s *refusal) {
 		away := m.BlockDates{Room: s.room, Ranges: []m.Range{s.Stay(200, 7)}}
-		s.no(s.lead, away).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)
+		s.no(s.Founder, away).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)
 	},
 	"can list the room again for them": func(s *refusal) {
 		s.do(s.Founder, m.RevokeDevice{Device: s.host.ID})

@@ -74,7 +74,7 @@ func (c BlockDates) Decide(v View) ([]Draft, error) {
 	r, err := roomToChange(v, c.Room)
 	if CodeOf(err) == NotAllowed && answersForHostOf(v, c.Room) {
 		return nil, Errorf(NotAllowed, "Only the host can block these dates. Ask them to do this on their computer. "+
-			"Until then, add a note on the host’s page, which leads will see before they request the room. "+
+			"Until then, add a note on the host’s page, which your trust’s leads will see before they request the room. "+
 			"A coordinator can also suspend the listing.")
 	}
 	if err != nil {

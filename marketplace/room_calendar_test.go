@@ -101,7 +101,7 @@ func TestBlockDatesIsRefused(t *testing.T) {
 		{"backwards", host, []marketplace.Range{{From: d + 5, To: d}}, marketplace.Invalid, "must be after the first night"},
 		{"too long", host, []marketplace.Range{{From: d, To: d + 1201}}, marketplace.Invalid, "up to 1,200 nights at a time. The dates you entered (2 November 2026 to 15 February 2030) cover 1,201 nights"},
 		{"a guest's nights", host, []marketplace.Range{{From: stay.To - 1, To: stay.To + 3}}, marketplace.NotFree, "A guest has a booking from 7 December 2026 to 4 January 2027."},
-		{"somebody else's room", lead, []marketplace.Range{w.Stay(1, 1)}, marketplace.NotAllowed, "add a note on the host’s page"},
+		{"somebody else's room", lead, []marketplace.Range{w.Stay(1, 1)}, marketplace.NotAllowed, "Only the host can change this room."},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			_, err := c.by.Try(marketplace.BlockDates{Room: id, Ranges: c.dates})

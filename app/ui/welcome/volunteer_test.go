@@ -58,7 +58,7 @@ func TestWhatAPairingShows(t *testing.T) {
 		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. After that, other volunteers may be asked too. You can still answer until Thursday", "Stop helping"},
 		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may also have been asked", "Answer by"},
 		{m.PairingRow{Consented: true}, "has been accepted but is not confirmed yet", "Decline"},
-		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now lands on 30 November", "Going to"},
+		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now arrives on 30 November", "Going to"},
 		{m.PairingRow{Kind: m.OfferPickup, PairingDetails: m.PairingDetails{Party: 3}}, "At least 3 passengers", "one car"},
 		{m.PairingRow{Kind: m.OfferPickup, Terminal: "5", Destination: "Leeds LS2"}, "Terminal 5 · 1 passenger\nGoing to Leeds LS2", "family"},
 		{m.PairingRow{State: m.PairingAccepted, PairingDetails: m.PairingDetails{ContactBy: "Text"}}, "Preferred contact: Text", "Week"},
@@ -101,7 +101,7 @@ func TestADriverAcceptsTheNewLanding(t *testing.T) {
 	desk.Put(welcome.New(desk, &data{pairings: []m.PairingRow{p}}, minePage))
 	uitest.Wants(t, desk.Page(), "The flight has changed")
 	uitest.Press(t, desk, "Accept")
-	uitest.Press(t, desk, "Accept pickup")
+	lastDialog(desk).Verbs[1].Do()
 	expect.Equal(t, desk.Done, []m.Command{m.AcceptPairing{Pairing: p.Pairing, NoPhone: true, Lands: p.Lands}})
 }
 

@@ -122,7 +122,7 @@ func (a *Adapter) node(m dbus.Message) *access.Node {
 	n := cmp.Or(tree.Node(access.ID(id)), a.visited.find(access.ID(id)))
 	news, recent := a.news.texts.Load(access.ID(id))
 	switch {
-	case recent && part != "" && tree.Node(access.ID(id)) == nil:
+	case recent && part != "" && (tree.Node(access.ID(id)) == nil || n.Role == access.Text && n.News == ""):
 		return &access.Node{Role: notice, Name: news.(string), Parent: tree.Root}
 	case err != nil || n == nil:
 		return &access.Node{Role: defunct, Index: -1, States: access.Disabled | access.Offscreen}

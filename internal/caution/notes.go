@@ -1,11 +1,12 @@
 package caution
 
 import (
+	"slices"
+
 	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/older"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"slices"
 )
 
 // notesQuoted is how many of a person's notes fit in a question.

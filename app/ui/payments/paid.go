@@ -1,6 +1,8 @@
 package payments
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -74,11 +76,11 @@ func (s *screen) askPaidOutside() {
 		commands[label] = m.PaidOutside(months[0].First, months[len(months)-1].First)
 	}
 	months := m.Months.NeverSent()
-	for i := len(months) - 1; i >= 0; i-- {
+	for i, month := range slices.Backward(months) {
 		if i > 0 {
-			offer(months[i].Name()+" and all earlier months", months[:i+1])
+			offer(month.Name()+" and all earlier months", months[:i+1])
 		}
-		offer(months[i].Name()+" only", months[i:i+1])
+		offer(month.Name()+" only", months[i:i+1])
 	}
 	choice := xwidget.NewSelect("", options, nil)
 	field := xwidget.NewField("Which months have been paid?", "This does not affect months that you have exported.", choice)

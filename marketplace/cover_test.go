@@ -54,7 +54,7 @@ func TestAColleagueFinishesAWaitingBooking(t *testing.T) {
 func TestWhoCannotCover(t *testing.T) {
 	h := newHoliday(t)
 	_, err := h.tom.Try(m.TakeKeeper{Room: h.room})
-	sentence(t, err, m.NotAllowed, "Ask Dee Cover or Sue Away")
+	sentence(t, err, m.NotAllowed, "Ask Dee Cover, Sue Away or Maya Okafor")
 	leadAndHost := h.Join("Hana Host", "RXX", m.RoleLead|m.RoleHost)
 	own := leadAndHost.Room()
 	for name, c := range map[string]struct {

@@ -59,6 +59,7 @@ reads=(
 # Sentences for people may be reworded, so null stands for any value.
 prose='^steps.*title$|(^|[.])(detail|note|notes|what|waiting|words|hint|origin|source|cap_source|cautions|reasons|problems)([.][0-9]+)?$'
 prose+='|[.]act$|approval_warning$|^to_complete|^law[.](occupier|notice|deposit_and_fees|right_to_rent)$'
+prose+='|^saving_notes|^history.*about$'
 for line in "${reads[@]}"; do
   # shellcheck disable=SC2086 # one word for each argument
   ctl $line | jq -c --arg command "--now $now --json $line" --arg prose "$prose" \

@@ -69,8 +69,8 @@ func (y *year) checkStopsKnown() {
 	}
 }
 
-// isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host or volunteer, or as
-// that of someone who shares her room.
+// isKeptFrom reports whether a lead leaves a guest to the others, because of a stop as her host, volunteer or lead,
+// or as that of someone who shares her room.
 func (y *year) isKeptFrom(c *colleague, guest marketplace.ID) bool {
 	if !y.isStopped(c) {
 		return false
@@ -79,10 +79,21 @@ func (y *year) isKeptFrom(c *colleague, guest marketplace.ID) bool {
 	for _, b := range y.shared.stays[guest] {
 		party = append(party, b.Facts.People...)
 	}
-	return slices.ContainsFunc(party, func(person marketplace.ID) bool {
-		return slices.ContainsFunc(sorted(y.shared.stays[person]), func(id marketplace.ID) bool { return y.hostOf(id) == c }) ||
-			len(y.helpWhere(func(h help) bool { return h.by == c && h.Facts.Arrival == person })) > 0
-	})
+	return slices.ContainsFunc(party, func(person marketplace.ID) bool { return y.isTiedTo(c, person) })
+}
+
+// isTiedTo counts requests that have ended too, because a stop never drops a guest whom it has listed.
+func (y *year) isTiedTo(c *colleague, guest marketplace.ID) bool {
+	actor, _ := c.d.replica().sys.ActorOf(c.d.ID)
+	if a := y.shared.arrivals[guest]; a != nil && a.Lead() == actor.Person {
+		return true
+	}
+	for id, b := range y.shared.stays[guest] {
+		if y.hostOf(id) == c || b.Facts.Lead == actor.Person {
+			return true
+		}
+	}
+	return len(y.helpWhere(func(h help) bool { return h.Facts.Arrival == guest && (h.by == c || h.Facts.Lead == actor.Person) })) > 0
 }
 
 // isStopped reports whether a colleague's store may be keeping them from some guests.

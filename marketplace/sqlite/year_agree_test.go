@@ -148,7 +148,8 @@ func (w *week) bedless(g *weekGuest) []m.Range {
 		}
 		var booked []m.Range // in spite of her home, so a stop must not be taken to mean that she goes there
 		for _, b := range w.staysOf(g) {
-			if isFirm(b) && w.hostOf(b.room).stopped && b.Dates.From >= from {
+			stillThere := b.State == m.StateCancelled && !b.ArrivedOn.IsZero() && b.LeftOn.IsZero()
+			if (isFirm(b) || stillThere) && w.hostOf(b.room).stopped && b.Dates.From >= from {
 				booked = append(booked, b.Dates)
 			}
 		}

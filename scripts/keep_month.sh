@@ -16,7 +16,7 @@ declare -A ids
 # Keeps numbers, flags, codes, dates and names. Sentences may be reworded, and IDs and sizes differ in each run.
 stable='
   def is_code: test("^[A-Za-z0-9_:-]*$") and (test("^[0-9a-f]{10,}$") | not);
-  def kept: (.key | IN("table", "notes", "bytes", "entries") | not)
+  def kept: (.key | IN("table", "notes", "bytes", "entries", "payee_reference") | not)
     and ((.value | type) != "string" or (.value | is_code) or (.key | IN("name", "guest", "host")));
   walk(if type == "object" then with_entries(select(kept))
     elif type == "array" then map(select(type != "string" or is_code)) | sort

@@ -284,7 +284,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		if err == nil && seesGuests && !g.Moved.IsZero() {
 			err = a.dropKnownLanding(ctx, &g)
 		}
-		if err == nil && g.People > 1 && !g.Lands.IsZero() && (g.Stage == notice.Accepted || g.Stage == notice.Confirmed) {
+		if err == nil && g.People > 1 && (g.Stage == notice.Accepted || g.Stage == notice.Confirmed) {
 			err = a.fillLatestLanding(ctx, &g)
 		}
 		all = append(all, g)

@@ -37,12 +37,19 @@ func (a *asking) nameInParty(ctx context.Context, names []string, began int64, a
 
 // fillLatestLanding gives a shared booking the landing that changed last, so that its host hears about every guest's.
 func (a *asking) fillLatestLanding(ctx context.Context, g *notice.Agreement) error {
+	latest := *g
 	_, err := one(ctx, a, `SELECT v.id, v.at, v.airport, max(v.lands_since, v.airport_since) AS moved
 		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
 		WHERE b.id = ? AND p.left_on IS NULL AND moved >= b.accepted_at
 		ORDER BY v.at >= ? AND moved >= ? DESC, moved DESC, p.place LIMIT 1`, // someone who has landed must not hide another's news
-		[]any{g.ID, a.now, g.Since}, &g.Arrival, &g.Lands, &g.Airport, &g.Moved)
+		[]any{g.ID, a.now, g.Since}, &latest.Arrival, &latest.Lands, &latest.Airport, &latest.Moved)
+	if err == nil && g.Lands.IsZero() { // the first guest is not coming from the airport, but another may be
+		latest.Lands, err = a.landingFor(ctx, latest.Arrival, latest.Lands, g.Dates.From)
+	}
+	if !latest.Lands.IsZero() {
+		*g = latest
+	}
 	return err
 }
 

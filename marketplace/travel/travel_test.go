@@ -1,6 +1,7 @@
 package travel_test
 
 import (
+	"slices"
 	"testing"
 
 	"settle.example/settle/internal/expect"
@@ -70,6 +71,22 @@ func TestASharedBookingIsMarkedWhicheverGuestsFlightMoves(t *testing.T) {
 		w.change(func(f *m.ArrivalFacts) { f.At -= 2 * day })
 		expect.Equal(t, sure(w.store.Bookings(t.Context(), m.BookingFilter{}))[0].Gap.Words(), "Dates do not match", place)
 	}
+}
+
+func TestAHostHearsOfAFlightChangeAlthoughTheOtherGuestLandsEarlier(t *testing.T) {
+	w := newWorld(t)
+	w.supply = m.SupplyHome
+	early := w.facts
+	early.At -= 7 * day
+	bea := w.arrival("Bea", early)
+	w.do(m.Arrange{Arrival: bea, Gap: m.GapBed, Nights: m.Range{From: early.Wanted().From, To: w.facts.Wanted().From}})
+	w.book(bea, w.anju)
+	w.change(func(f *m.ArrivalFacts) { f.At += day })
+	var kinds []m.TaskKind
+	for _, n := range sure(w.store.Notices(t.Context(), w.booking)) {
+		kinds = append(kinds, n.Key.Kind)
+	}
+	expect.Equal(t, slices.Contains(kinds, "landing_moved"), true, kinds)
 }
 
 func TestHomeSaysWhetherTodaysArrivalIsReadyUntilTheyLand(t *testing.T) {

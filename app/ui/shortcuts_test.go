@@ -34,7 +34,7 @@ func TestPaletteOffersWhatThePersonMayDo(t *testing.T) {
 			"Offer help, Offer a room, Choose a booking to report a problem, Search on this page, Read this page, Help with this page"},
 		{"a lead", marketplace.RoleLead, "Wave a flag, Home, Arrivals, Requests, Rooms, " +
 			"Find a room, My rooms, Bookings, Volunteers, People, Incidents, Organisations, Directory, Reports, Nights, Progress, Beds needed, Rent owed, Speak up, " +
-			"Settings, This computer, Sharing, Rent cap, Journey steps, Pack text, Scheme details, Offer help, Offer a room, List a room, Add an arrival, Import arrivals, " +
+			"Settings, This computer, Sharing, Rent cap, Journey steps, Pack text, Scheme details, Offer help, Offer a room, List a room, Add an arrival, Reminders, Import arrivals, " +
 			"Place a cohort, Match a cohort, Volunteers to recruit, Mentoring for colleagues, Import rooms, Import stays, Import offers, " +
 			"Import directory entries, View help given by volunteers, Approvals, Stopped placements, Create arrival packs, " +
 			"Action plan, Search on this page, Read this page, Help with this page"},
@@ -89,7 +89,7 @@ func TestPaletteRemembersEachPageOnce(t *testing.T) {
 	b.Go(ui.To(ui.PageHome))
 	b.ctrl(fyne.KeyK)
 	b.typeIn("room in")
-	if got, want := b.titles(), "Room in B, Room in A, Room in H, Room in G, Room in F, Room in E, Find a room, My rooms"; got != want {
+	if got, want := b.titles(), "Room in B, Room in A, Room in H, Room in G, Room in F, Room in E, My rooms, Find a room"; got != want {
 		t.Errorf("offers %q, want %q", got, want)
 	}
 }

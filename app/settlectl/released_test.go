@@ -95,3 +95,15 @@ func TestLostValuesAreSeen(t *testing.T) {
 		expect.Equal(t, strings.Join(lostValues("", then, now), "; "), want)
 	}
 }
+
+// answerOf runs a command that must exit with code, and returns its JSON.
+func answerOf(t *testing.T, code int, args ...string) (answer any) {
+	t.Helper()
+	var out, messages bytes.Buffer
+	e := &env{ctx: t.Context(), out: &out, err: &messages}
+	expect.Equal(t, e.call(args), code, args, messages.String())
+	if out.Len() > 0 {
+		expect.NoError(t, json.Unmarshal(out.Bytes(), &answer))
+	}
+	return answer
+}

@@ -1,3 +1,5 @@
+//go:build trials
+
 package main
 
 import (
@@ -26,18 +28,6 @@ func eachRelease(t *testing.T, name string, test func(t *testing.T, path string)
 			test(t, path)
 		})
 	}
-}
-
-// answerOf runs a command that must exit with code, and returns its JSON.
-func answerOf(t *testing.T, code int, args ...string) (answer any) {
-	t.Helper()
-	var out, messages bytes.Buffer
-	e := &env{ctx: t.Context(), out: &out, err: &messages}
-	expect.Equal(t, e.call(args), code, args, messages.String())
-	if out.Len() > 0 {
-		expect.NoError(t, json.Unmarshal(out.Bytes(), &answer))
-	}
-	return answer
 }
 
 // TestReleasedMonth repeats commands that write, and wants the exit codes, states and sums that each release gave.

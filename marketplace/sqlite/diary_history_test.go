@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -16,7 +17,7 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-var diaryHistories = flag.Uint64("diaries", 2, "how many histories TestDiaryHistories plays")
+var diaryHistories = flag.Uint64("diaries", 0, "how many histories TestDiaryHistories plays")
 
 // noteWorld is a plain model of who is excluded from notes. Notes, renames and erasures are written offline. A booking,
 // stop or new role is shared at once, because no computer can apply one that it has not received.
@@ -36,7 +37,7 @@ type noteWorld struct {
 
 // Nobody gets a note's key while excluded, every due note reaches a Home, and erasure leaves no note or name on any disk.
 func TestDiaryHistories(t *testing.T) {
-	for seed := range *diaryHistories {
+	for seed := range cmp.Or(*diaryHistories, expect.Rounds[uint64](10)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			t.Parallel()
 			w := newNoteWorld(t, seed)

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"math/rand/v2"
@@ -15,7 +16,7 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-var rentHistories = flag.Uint64("rents", 4, "how many histories TestRentHistories plays")
+var rentHistories = flag.Uint64("rents", 0, "how many histories TestRentHistories plays")
 
 const nightly = 1000 // pence, so that the model need not round
 
@@ -24,7 +25,7 @@ const nightly = 1000 // pence, so that the model need not round
 //   - Each export has what version 0.5.0 would put in it, whatever has been copied or marked as paid.
 //   - The host sees exactly what has been sent and paid.
 func TestRentHistories(t *testing.T) {
-	for seed := range *rentHistories {
+	for seed := range cmp.Or(*rentHistories, expect.Rounds[uint64](10)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			h := newRentHistory(t, seed)
 			steps := []func(){h.wait, h.wait, h.book, h.changePayer, h.shorten, h.export, h.export, h.saveCopy, h.pay, h.payOutside}

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -18,13 +19,13 @@ import (
 	"settle.example/settle/marketplace/sqlite"
 )
 
-var slipHistories = flag.Uint64("slips", 10, "how many histories TestCorrectedSlipsLeaveNoTrace plays")
+var slipHistories = flag.Uint64("slips", 0, "how many histories TestCorrectedSlipsLeaveNoTrace plays")
 
 // TestCorrectedSlipsLeaveNoTrace plays each random stay twice: once without slips, and once with slips that are corrected.
 // The nights, the rent and all new documents must be the same, for the lead and the host.
 func TestCorrectedSlipsLeaveNoTrace(t *testing.T) {
 	made := map[string]int{}
-	for seed := range *slipHistories {
+	for seed := range cmp.Or(*slipHistories, expect.Rounds[uint64](10)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			got, want := playSlips(t, seed, made), playSlips(t, seed, nil)
 			for i := range min(len(got), len(want)) {

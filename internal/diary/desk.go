@@ -11,7 +11,7 @@ const staffRoles = marketplace.RoleLead | marketplace.RoleCoordinator
 
 // desk answers one query or command. It keeps the first failure to read, which then replaces the answer.
 type desk struct {
-	marketplace.View
+	view  marketplace.View
 	index Index
 	sys   *marketplace.System
 	me    marketplace.Actor
@@ -22,9 +22,6 @@ type desk struct {
 	staff    map[string][]marketplace.Actor // see staffAt
 }
 
-// Unwrap is for [marketplace.ViewAs].
-func (d *desk) Unwrap() marketplace.View { return d.View }
-
 // withDesk returns the zero answer for a view that has no notes.
 func withDesk[T any](v marketplace.View, f func(*desk) T) (none T, _ error) {
 	index, ok := marketplace.HelpIndexOf(v).(Index)
@@ -32,7 +29,7 @@ func withDesk[T any](v marketplace.View, f func(*desk) T) (none T, _ error) {
 		return none, nil
 	}
 	d := &desk{
-		View: v, index: index, sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
+		view: v, index: index, sys: v.System(), me: v.Actor(), today: marketplace.DateOf(v.Now()),
 		subjects: map[marketplace.ID]*subject{}, staff: map[string][]marketplace.Actor{},
 	}
 	answer := f(d)
@@ -67,7 +64,7 @@ func (d *desk) memberName(id marketplace.ID) string {
 	if p == nil {
 		return unknown
 	}
-	text, err := d.Text(p.Name)
+	text, err := d.view.Text(p.Name)
 	d.found(err)
 	return cmp.Or(text[marketplace.FieldName], unknown)
 }
@@ -104,7 +101,7 @@ func (d *desk) subject(id marketplace.ID) *subject {
 }
 
 func (d *desk) member(id marketplace.ID) *subject {
-	merges, err := marketplace.MergesOf(d.View)
+	merges, err := marketplace.MergesOf(d.view)
 	d.found(err)
 	s := &subject{records: merges.Records(id), org: d.sys.Persons[merges.Kept(id)].Org}
 	s.erased = slices.ContainsFunc(s.records, func(record marketplace.ID) bool {
@@ -115,7 +112,7 @@ func (d *desk) member(id marketplace.ID) *subject {
 }
 
 func (d *desk) guest(id marketplace.ID) *subject {
-	records, err := marketplace.RecordsOf(d.View, id)
+	records, err := marketplace.RecordsOf(d.view, id)
 	if !d.found(err) {
 		return &subject{}
 	}

@@ -88,7 +88,7 @@ func (d *desk) reachesOwner(t *thread) bool {
 		if a.Person != t.owner || !d.isFor(a, t.Line) {
 			return false
 		}
-		shows, err := older.Has(d.View, a.Device, older.Notes)
+		shows, err := older.Has(d.view, a.Device, older.Notes)
 		return d.found(err) && shows
 	})
 }

@@ -38,7 +38,7 @@ func (s *screen) columns() []column {
 			{key: "within7", position: 4, label: "Within 7 days", icon: look.IconArrivals, apply: func(q *query, _ string) { q.Within7 = true }},
 		}},
 		{gridColumn{Title: "Trust", Flex: 1.5, HideBelow: 960, Text: func(r row) string { return s.trustName(r.Org) }}, []filter{
-			{key: "org", position: 2, question: "Trust", label: "All trusts", options: func() []xwidget.Option { return s.trusts(s.f.Org) }, width: 188, apply: func(q *query, code string) { q.Org = code }},
+			{key: "org", position: 2, question: "Trust", label: "All trusts", options: func() []xwidget.Option { return s.trusts(s.f.Load().Org) }, width: 188, apply: func(q *query, code string) { q.Org = code }},
 		}},
 		{gridColumn{Title: "Workplace", Flex: 1.5, HideBelow: 1400, Text: func(r row) string { return ref.SiteName(r.Site) }}, nil},
 		{gridColumn{Title: "Nights", Width: 52, HideBelow: 1240, Right: true, Text: nights}, nil},

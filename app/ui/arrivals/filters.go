@@ -51,7 +51,7 @@ func (s *screen) readRoute() {
 	if q.EveryOrg = q.Within7 && seesAllTrusts(s.desk); q.Within7 && !q.EveryOrg {
 		q.Org = "" // the same people as the Home page counts
 	}
-	s.f = q
+	s.f.Store(&q)
 }
 
 func seesAllTrusts(desk ui.Desk) bool { return desk.Me().Roles.Has(marketplace.RoleCoordinator) }
@@ -74,7 +74,7 @@ func (s *screen) filters() (all []filter) {
 // filterBar builds the search field and the filters' controls.
 func (s *screen) filterBar() fyne.CanvasObject {
 	s.search = xwidget.NewSearchField("Name or alias")
-	s.search.SetText(s.f.Text)
+	s.search.SetText(s.f.Load().Text)
 	s.search.OnChanged = func(text string) { s.choose(s.route.Set("text", text)) }
 	s.period = s.newPeriod(&s.route, s.choose)
 	line := []fyne.CanvasObject{xwidget.Sized(periodWidth, s.period), xwidget.Sized(searchWidth, s.search)}

@@ -24,13 +24,14 @@ func landingCells(name string, lands marketplace.Instant, airport string) []repo
 
 // capture is for [savelist.Button].
 func (s *screen) capture() savelist.Reader {
-	saved := &screen{entrance: s.entrance, f: s.f}
-	filters := append(savelist.Filters(s.f.Text, s.period), s.filterLabels()...)
+	saved := &screen{entrance: s.entrance}
+	saved.f.Store(s.f.Load())
+	filters := append(savelist.Filters(s.f.Load().Text, s.period), s.filterLabels()...)
 	return func(ctx context.Context) (listfile.List, error) {
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
 		list := listfile.List{Filters: filters}
 		list.Headings = slices.Concat(landingHeadings, []string{"Staff group", "Trust", "Workplace", "Nights", "Bed", "Pickup", "Travel"})
-		rows, err := s.data.Arrivals(ctx, saved.f)
+		rows, err := s.data.Arrivals(ctx, *saved.f.Load())
 		for _, r := range rows {
 			list.Rows = append(list.Rows, saved.savedRow(r))
 		}

@@ -2,6 +2,7 @@ package arrivals
 
 import (
 	"context"
+	"sync/atomic"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -36,8 +37,8 @@ type screen struct {
 	entrance
 	data     Data
 	route    ui.Route
-	f        query
-	narrowed bool // a filter or the search hides some arrivals
+	f        atomic.Pointer[query] // rows are read in the background while the user types
+	narrowed bool                  // a filter or the search hides some arrivals
 
 	rows    *ui.Pages[marketplace.ArrivalRow]
 	bedless ui.Latest
@@ -65,9 +66,9 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s.readRoute()
 	s.travel = newChecker(desk, data, func() { s.grid.Reload() })
 	s.rows = ui.NewPages(desk.Work(),
-		func(ctx context.Context) (int, error) { return data.CountArrivals(ctx, s.f) },
+		func(ctx context.Context) (int, error) { return data.CountArrivals(ctx, *s.f.Load()) },
 		func(ctx context.Context, offset, limit int) ([]marketplace.ArrivalRow, error) {
-			f := s.f
+			f := *s.f.Load()
 			f.Offset, f.Limit = offset, limit
 			return data.Arrivals(ctx, f)
 		})
@@ -96,12 +97,12 @@ func (s *screen) build() {
 	sort := defaultSort
 	for _, c := range s.columns() {
 		columns = append(columns, c.gridColumn)
-		if c.Sort != "" && c.Sort == s.f.Sort {
+		if c.Sort != "" && c.Sort == s.f.Load().Sort {
 			sort = c.Sort
 		}
 	}
 	s.grid = xwidget.NewTwoLineGrid(columns, s.rows)
-	s.grid.Sort, s.grid.SortDescending = sort, s.f.Desc
+	s.grid.Sort, s.grid.SortDescending = sort, s.f.Load().Desc
 	s.grid.OnActivated = func(i int) {
 		if row, ok := s.rows.At(i); ok {
 			s.desk.Go(ui.ToID(ui.PageArrival, row.Arrival))
@@ -162,11 +163,11 @@ func (s *screen) count() {
 		s.countHidden()
 		return
 	}
-	f := s.f
+	f := *s.f.Load()
 	f.WithoutBed = true
 	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
 		line := countPeople(s.rows.Len()) + " listed"
-		if err == nil && n > 0 && !s.f.WithoutBed {
+		if err == nil && n > 0 && !s.f.Load().WithoutBed {
 			line += ", " + xwidget.FormatCount(n) + " without a bed"
 		}
 		s.header.SetTitle("Arrivals", line)
@@ -175,7 +176,7 @@ func (s *screen) count() {
 
 // countHidden explains an empty list, which leaves out past and closed arrivals even when no filter is set.
 func (s *screen) countHidden() {
-	f := marketplace.ArrivalFilter{Org: s.f.Org, Closed: true}
+	f := marketplace.ArrivalFilter{Org: s.f.Load().Org, Closed: true}
 	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
 		switch {
 		case err != nil:

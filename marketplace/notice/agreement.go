@@ -149,7 +149,7 @@ type Details struct {
 
 	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
 
-	jobs       []string // of the guests, where an email may give them
+	jobs       string // of the guests, where an email may give them
 	arrived    marketplace.Date
 	counted    marketplace.Range
 	total      marketplace.Pence // of those nights

@@ -163,8 +163,8 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	if n.People > 1 || n.Key.Kind == kindGuests {
 		add("Guests", fmt.Sprint(n.People))
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest && len(n.jobs) > 0 {
-		add("Guest’s job", strings.Join(n.jobs, ", "))
+	if n.Key.Kind == marketplace.TaskAnswerRequest && n.jobs != "" {
+		add("Guest’s job", n.jobs)
 	}
 	if cmp.Or(n.change.Dates, n.Dates) != n.Dates {
 		add("New dates", n.wholeStay(n.change.Dates))
@@ -181,17 +181,18 @@ func (n *Notice) terms(now marketplace.Instant) string {
 	return strings.Join(append([]string{strings.Join(lines, "\n")}, n.advice()...), "\n\n")
 }
 
-func jobsOf(b *marketplace.Booking) (labels []string) {
+func jobsOf(b *marketplace.Booking) string {
 	ref, err := assets.Builtin()
 	if err != nil {
-		return nil
+		return ""
 	}
+	var labels []string
 	for _, group := range ref.StaffGroups() {
 		if slices.Contains(b.Facts.Groups, group.Code) && marketplace.GroupInMail(group.Code) {
 			labels = append(labels, group.Label)
 		}
 	}
-	return labels
+	return strings.Join(labels, ", ")
 }
 
 // stayDates gives the nights that rent is due for, if the news is who pays for them.

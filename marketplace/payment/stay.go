@@ -29,6 +29,9 @@ type Stay struct {
 	entries []*marketplace.Entry
 	guests  []sharer
 	only    marketplace.ID // see [Stay.For]
+
+	included      marketplace.Included
+	arrived, left bool
 }
 
 // HostSource is a [Source] that can answer for a host, who cannot list their guest's bookings in other rooms.
@@ -86,6 +89,8 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 	own := &Booking{b.BookingRow, b.Fold.Facts.People, b.Fold.GuestsLeft}
 	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
 	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
+	s.included = b.Fold.Included
+	s.arrived, s.left = !b.ArrivedOn.IsZero(), !b.LeftOn.IsZero()
 	return s
 }
 

@@ -26,6 +26,13 @@ func FrequencyOf(code string) marketplace.Frequency {
 	return marketplace.FrequencyUnset
 }
 
+// Sentences and [Rows] both say these.
+const (
+	afterEachMonth = "We send this to finance after each month ends."
+	dividedEqually = "Guests who share the room divide each night’s rent equally."
+	oneDeposit     = "This is one deposit for everyone in the room."
+)
+
 // voice is how sentences name the guest and the host.
 type voice struct{ pays, host, nothing, deposit string }
 
@@ -86,7 +93,7 @@ func (s Stay) deposit(v voice) string {
 		return ""
 	}
 	if s.Shared() {
-		return v.deposit + s.Deposit.String() + ". This is one deposit for everyone in the room."
+		return v.deposit + s.Deposit.String() + ". " + oneDeposit
 	}
 	return v.deposit + s.Deposit.String() + "."
 }
@@ -94,7 +101,7 @@ func (s Stay) deposit(v voice) string {
 func (s Stay) sentences(v voice) (all []string) {
 	trust, guest := s.Parts()
 	if s.Shared() && s.only.IsZero() && s.Recorded() {
-		all = append(all, "Guests who share the room divide each night’s rent equally. These amounts are for the whole room.")
+		all = append(all, dividedEqually+" These amounts are for the whole room.")
 	}
 	if trust != (Part{}) {
 		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights)))
@@ -117,19 +124,27 @@ func (s Stay) sentences(v voice) (all []string) {
 	return append(all, text)
 }
 
-// timing says when the rent for some nights is paid. A stay within one period has nothing to split.
-func timing(when marketplace.Frequency, nights marketplace.Range) string {
+// isOnePayment reports whether the nights are within one period, so that there is nothing to split.
+func isOnePayment(when marketplace.Frequency, nights marketplace.Range) bool {
 	const week, shortestMonth = 7, 28
+	if when == marketplace.WeeklyInAdvance {
+		return nights.Nights() <= week
+	}
 	sameMonth := nights.From.Time().Format("2006-01") == (nights.To - 1).Time().Format("2006-01")
-	switch n := nights.Nights(); {
+	return sameMonth || when == marketplace.MonthlyInAdvance && nights.Nights() <= shortestMonth
+}
+
+// timing says when the rent for some nights is paid.
+func timing(when marketplace.Frequency, nights marketplace.Range) string {
+	switch {
 	case when == marketplace.FrequencyUnset:
 		return ""
-	case when == marketplace.WeeklyInAdvance && n <= week, when == marketplace.MonthlyInAdvance && (n <= shortestMonth || sameMonth):
-		return " This is one payment, made in advance."
-	case when == marketplace.MonthlyInArrears && sameMonth:
+	case !isOnePayment(when, nights):
+		return " This total is split into payments made " + Frequencies[when].Words + "."
+	case when == marketplace.MonthlyInArrears:
 		return " This is one payment, made at the end of the month."
 	}
-	return " This total is split into payments made " + Frequencies[when].Words + "."
+	return " This is one payment, made in advance."
 }
 
 // describe names the first and last night, since "until" leaves a reader unsure about the last.

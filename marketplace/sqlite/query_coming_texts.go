@@ -203,10 +203,8 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 	facts.OrgName = src.OrgName(facts.Org)
 	facts.ImportedNights, err = a.importedNights(ctx, facts)
 	src.keep(err)
-	if len(entries) > 0 {
-		if _, b := src.Booking(booking); b != nil {
-			d.Fold = *b
-		}
+	if _, b := src.Booking(booking); b != nil {
+		d.Fold = *b
 	}
 	return payment.OfGuests(facts, &d, rows), src.err
 }

@@ -1,0 +1,185 @@
+package payment
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Reader is who some [Rows] are addressed to.
+type Reader uint8
+
+// The readers.
+const (
+	ToStaff Reader = iota
+	ToHost
+	ToGuest
+)
+
+// Row is one labelled fact about a stay. It has no typed text.
+type Row struct {
+	Label  string // "Trust pays"
+	Value  string // "£480"
+	Detail string // "for 28 nights from 25 January"
+	Note   string // a sentence to show below, if one is needed
+}
+
+// String returns the row as one line, without its note.
+func (r Row) String() string { return strings.TrimSpace(r.Label + ": " + r.Value + " " + r.Detail) }
+
+// Rows are a stay's dates, rent and payers, as emails, guides and screens show them. A row that does not apply is zero.
+type Rows struct {
+	Nights                         marketplace.Range
+	Arrives, Leaves, Rent, Total   Row
+	Trust, Guest, NoPayer, Deposit Row
+}
+
+// Payers returns the rows that say who pays what.
+func (r Rows) Payers() []Row {
+	return slices.DeleteFunc([]Row{r.Trust, r.Guest, r.NoPayer, r.Deposit}, func(row Row) bool { return row == Row{} })
+}
+
+// Pounds writes an amount as rows do: "£480" or "£139.50".
+func Pounds(p marketplace.Pence) string { return strings.TrimSuffix(p.String(), ".00") }
+
+// Rows describes the nights as they happened, or else as they are booked.
+func (s Stay) Rows(to Reader) Rows {
+	const inFull = "Monday 2 January 2006"
+	nights := s.ownNights()
+	r := Rows{
+		Nights:  nights,
+		Arrives: Row{Label: "Arrives", Value: nights.From.Time().Format(inFull)},
+		Leaves:  Row{Label: "Leaves", Value: nights.To.Time().Format(inFull)},
+		Rent:    s.rentRow(nights),
+		Total:   s.totalRow(nights, to),
+		Deposit: s.depositRow(to),
+	}
+	if s.arrived {
+		r.Arrives.Label = "Arrived"
+	}
+	if s.left {
+		r.Leaves.Label = "Left"
+	}
+	if !s.Recorded() {
+		r.NoPayer = Row{Label: "Who pays", Value: "Not recorded yet"}
+	}
+	trust, guest := s.Parts()
+	if trust != (Part{}) {
+		r.Trust = trustRow(trust, to)
+	}
+	if guest != (Part{}) {
+		r.Guest = s.guestRow(guest, to)
+	}
+	return r
+}
+
+// ownNights ends early for a guest who leaves a shared room.
+func (s Stay) ownNights() marketplace.Range {
+	nights := s.nights
+	for _, g := range s.guests {
+		if g.id == s.only {
+			nights.To = min(nights.To, g.leaves)
+		}
+	}
+	return nights
+}
+
+func weekly(p marketplace.Pence) string { return Pounds(p) + " a week" }
+
+func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
+
+func (s Stay) rentRow(nights marketplace.Range) Row {
+	row := Row{Label: "Rent", Value: weekly(s.priced.Week)}
+	var details []string
+	if s.Shared() {
+		details = append(details, "for the whole room")
+	}
+	if included := s.included & marketplace.PricedServices; included != 0 {
+		details = append(details, "including "+plural.And(included.Names()))
+	}
+	for i, at := range s.priced.ByRent(nights) {
+		if i == 0 {
+			row.Value = weekly(at.Week)
+		} else {
+			details = append(details, "then "+weekly(at.Week)+" from "+dayAndMonth(at.Nights.From))
+		}
+	}
+	row.Detail = strings.Join(details, ", ")
+	return row
+}
+
+func (s Stay) totalRow(nights marketplace.Range, to Reader) Row {
+	row := Row{Label: "Total", Value: Pounds(s.Rent()), Detail: "for " + plural.Of(nights.Nights(), "night")}
+	if s.Shared() {
+		row.Note = dividedEqually
+	}
+	if to == ToGuest && !s.only.IsZero() {
+		row.Label = "Your part"
+	}
+	return row
+}
+
+func (p Part) row(label string) Row {
+	return Row{Label: label, Value: Pounds(p.Rent), Detail: "for " + plural.Of(p.Nights.Nights(), "night") + " from " + dayAndMonth(p.Nights.From)}
+}
+
+func trustRow(p Part, to Reader) Row {
+	if to == ToGuest {
+		return p.row("Your trust pays")
+	}
+	row := p.row("Trust pays")
+	if to == ToHost {
+		row.Note = afterEachMonth
+	}
+	return row
+}
+
+func (s Stay) guestRow(p Part, to Reader) Row {
+	row := p.row("Guest pays")
+	switch via := s.Terms.ViaTrust; {
+	case via && to == ToHost: // when the guest pays says nothing about when the host is paid
+		row.Label, row.Note = "Guest pays through the trust", afterEachMonth
+		return row
+	case via && to == ToGuest:
+		row.Label, row.Note = "You pay your trust", "The trust then pays your host."
+	case via:
+		row.Label, row.Note = "Guest pays the trust", "The trust then pays the host."
+	case to == ToGuest:
+		row.Label = "You pay your host"
+	}
+	row.Detail += ", " + s.instalments(p.Nights)
+	return row
+}
+
+// instalments follows a total, so it never lets that read as the amount of each payment.
+func (s Stay) instalments(nights marketplace.Range) string {
+	when := s.Terms.When
+	switch once := isOnePayment(when, nights); {
+	case when == marketplace.FrequencyUnset:
+		return "on dates to be agreed"
+	case once && when == marketplace.MonthlyInArrears:
+		return "in one payment at the end of the month"
+	case once:
+		return "in one payment in advance"
+	}
+	if rents := s.paid(viaTrust|byGuest, s.priced, nights); when == marketplace.WeeklyInAdvance && len(rents) == 1 {
+		return "at " + weekly(rents[0].Week) + " in advance"
+	}
+	return "split into payments " + Frequencies[when].Words
+}
+
+func (s Stay) depositRow(to Reader) Row {
+	if s.Deposit == 0 {
+		return Row{}
+	}
+	row := Row{Label: "Deposit", Value: Pounds(s.Deposit)}
+	if to != ToGuest {
+		row.Detail = "paid by the guest"
+	}
+	if s.Shared() {
+		row.Note = oneDeposit
+	}
+	return row
+}

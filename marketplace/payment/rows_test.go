@@ -1,0 +1,59 @@
+package payment_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+func stayOnTerms(b *m.BookingDetail, terms m.PaymentTerms) payment.Stay {
+	set := &m.Entry{Fact: &m.PaymentSet{Booking: b.Booking, Terms: terms}}
+	return payment.Of(m.PaymentFacts{Entries: []*m.Entry{set}}, b, nil)
+}
+
+func TestRowsSayWhoPaysAndWhen(t *testing.T) {
+	const whole, finance = "£420 for 42 nights from 14 January", "|We send this to finance after each month ends."
+	viaTrust := m.PaymentTerms{Payer: m.PayerGuest, When: m.WeeklyInAdvance, ViaTrust: true}
+	for _, c := range []struct {
+		terms m.PaymentTerms
+		to    payment.Reader
+		want  string
+	}{
+		{m.PaymentTerms{}, payment.ToHost, "Who pays: Not recorded yet|"},
+		{trustPays(0), payment.ToGuest, "Your trust pays: " + whole + "|"},
+		{m.PaymentTerms{Payer: m.PayerGuest}, payment.ToStaff, "Guest pays: " + whole + ", on dates to be agreed|"},
+		{viaTrust, payment.ToHost, "Guest pays through the trust: " + whole + finance},
+		{viaTrust, payment.ToGuest, "You pay your trust: " + whole + ", at £70 a week in advance|The trust then pays your host."},
+		{
+			m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.MonthlyInAdvance},
+			payment.ToHost,
+			"Trust pays: £280 for 28 nights from 14 January" + finance + "|Guest pays: £140 for 14 nights from 11 February, in one payment in advance|",
+		},
+	} {
+		var got []string
+		for _, row := range stayOnTerms(&m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 42)}, c.terms).Rows(c.to).Payers() {
+			got = append(got, row.String(), row.Note)
+		}
+		expect.Equal(t, strings.Join(got, "|"), c.want)
+	}
+}
+
+func TestRowsFollowALateArrivalANewRentAndASharerWhoLeaves(t *testing.T) {
+	b := &m.BookingDetail{BookingRow: booking(1, m.StateArrived, first-1, 29)}
+	b.ArrivedOn, b.Fold.Included = first, m.IncludesBills
+	b.Fold.Earlier = []m.EarlierRent{{Until: first + 7, Week: 6350}}
+	terms := m.PaymentTerms{Payer: m.PayerGuest, When: m.WeeklyInAdvance}
+	rows := stayOnTerms(b, terms).Rows(payment.ToStaff)
+	expect.Equal(t, rows.Arrives.String(), "Arrived: Thursday 14 January 2027")
+	expect.Equal(t, rows.Rent.String(), "Rent: £63.50 a week including bills, then £70 a week from 21 January")
+	expect.Equal(t, rows.Total.String(), "Total: £273.50 for 28 nights")
+	expect.Contains(t, rows.Guest.Detail, "split into payments every week")
+
+	b.Fold.Facts.People, b.Fold.GuestsLeft = []m.ID{{9}, {8}}, []m.GuestLeft{{Arrival: m.ID{8}, On: first + 7}}
+	rows = stayOnTerms(b, terms).For(m.ID{8}).Rows(payment.ToGuest)
+	expect.Equal(t, rows.Leaves.String(), "Leaves: Thursday 21 January 2027")
+	expect.Equal(t, rows.Total.String(), "Your part: £31.75 for 7 nights")
+}

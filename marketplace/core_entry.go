@@ -444,6 +444,7 @@ var kinds = func() map[string]kind {
 	add(of[GuestPayerSet](AggregateStatement, true))
 	add(of[RentExported](AggregateStatement, true))
 	add(of[RentPaid](AggregateStatement, true))
+	add(of[PayeePaid](AggregateStatement, true))
 	add(of[AssessmentGiven](AggregateStatement, true))
 	add(of[FiguresGiven](AggregateStatement, true))
 	add(of[PledgeMade](AggregateStatement, true))

@@ -174,3 +174,26 @@ func (f *RentPaid) owner() string { return f.Org }
 func (f *RentPaid) valid(Date) bool {
 	return f.Org != "" && !f.List.IsZero() && f.List.Seq <= maxSeq && (f.On.IsZero() || f.On.Valid())
 }
+
+// PayeePaid is a statement that one payee's rows of an exported list were settled on a day, or else are not. It overrides
+// the list's [RentPaid]. It names rows, so that it holds when their host is merged, renamed or made a member.
+type PayeePaid struct {
+	Org   string `cbor:"1,keyasint"`
+	List  Ref    `cbor:"2,keyasint"` // the first part of its [RentExported]
+	Rows  []uint `cbor:"3,keyasint"` // from 0, counted through all the parts
+	On    Date   `cbor:"4,keyasint,omitzero"`
+	Again bool   `cbor:"5,keyasint,omitzero"` // the list asks for these unpaid rows again, so its own payment will cover them
+	Host  ID     `cbor:"6,keyasint,omitzero"` // only says whose computers need to understand this
+}
+
+// Kind implements [Fact].
+func (PayeePaid) Kind() string { return "payment.payee" }
+
+// Version implements [Fact].
+func (PayeePaid) Version() uint { return 1 }
+
+func (f *PayeePaid) owner() string { return f.Org }
+
+func (f *PayeePaid) valid(Date) bool {
+	return f.Org != "" && !f.List.IsZero() && f.List.Seq <= maxSeq && len(f.Rows) > 0 && (f.On.IsZero() || f.On.Valid() && !f.Again)
+}

@@ -8,6 +8,9 @@ import (
 // HostPerson returns whose room it is: its host, or else the owner for whom leads manage it. It may be zero.
 func (r *Room) HostPerson() ID { return cmp.Or(r.Facts.Host, r.Owner) }
 
+// HasFormerHost reports whether the room has passed from one host to another.
+func (r *Room) HasFormerHost() bool { return len(r.formerHosts) > 0 }
+
 // HostAt is [Room.HostPerson] at an earlier time. The first host who was named counts from the start.
 func (r *Room) HostAt(then Clock) ID {
 	for _, former := range r.formerHosts {

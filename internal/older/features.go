@@ -21,6 +21,7 @@ const (
 	Journeys
 	Renames
 	Notes
+	PayeePayments
 )
 
 // features has a row for each Feature. All of them concern every lead and coordinator.
@@ -63,6 +64,10 @@ var features = [...]struct {
 	CorrectedRent: {
 		level: release6, use: repriced,
 		harm: "cannot show or accept a corrected rent. If rent owed is exported there, that list will reverse the correction.",
+	},
+	PayeePayments: {
+		level: release7, use: paidSeparately,
+		harm: "only shows whether a whole month’s rent was paid, so it can show an unpaid host as paid, or a paid host as unpaid.",
 	},
 }
 
@@ -110,6 +115,19 @@ func renamed(r records) (found use, _ error) {
 func repriced(r records) (use, error) {
 	hosts, err := r.Repriced()
 	return use{inUse: len(hosts) > 0, people: hosts}, err
+}
+
+func paidSeparately(r records) (found use, _ error) {
+	source, ok := marketplace.ViewAs[marketplace.StatementView](r.view)
+	if !ok {
+		return found, nil
+	}
+	all, err := source.Statements(marketplace.PayeePaid{}.Kind())
+	for _, s := range all {
+		found.inUse = true
+		found.people = append(found.people, s.Fact.(*marketplace.PayeePaid).Host)
+	}
+	return found, err
 }
 
 // capsHomesOnly also looks at the last cap that is due to start.

@@ -15,8 +15,9 @@ const (
 	KeepsAway Level = 4 // it passes nothing on to someone who is stopped
 	release5  Level = 5 // never announced: 0.5.0 says the same as 0.4.0
 	release6  Level = 6
+	release7  Level = 7
 
-	current = release6
+	current = release7
 )
 
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.

@@ -97,6 +97,7 @@ CREATE TABLE room (
     commutes      TEXT    NOT NULL DEFAULT '', -- as a JSON list, if there are any
     offered_at    INTEGER NOT NULL DEFAULT 0, -- when its host sent it to their trust
     covered       INTEGER NOT NULL DEFAULT 0, -- see Epoch.Covered
+    rehosted      INTEGER NOT NULL DEFAULT 0, -- see Room.HasFormerHost
     keeper        BLOB              -- the keeping device's key
 ) STRICT;
 CREATE INDEX room_commutes ON room (state) WHERE commutes <> '';

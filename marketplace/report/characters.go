@@ -64,8 +64,8 @@ func lacking(r Report) (word string, symbols []string) {
 		return "", nil // WritePDF reports both
 	}
 	buf := &sfnt.Buffer{}
-	for _, s := range append(r.Sections, Section{Paragraphs: append(r.Notes, r.Title, r.Subtitle)}) {
-		for w := range strings.FieldsSeq(s.Heading + " " + strings.Join(s.Paragraphs, " ")) {
+	for _, s := range append(r.Sections, Section{Paragraphs: append(r.Notes, r.From, r.Title, r.Subtitle)}) {
+		for w := range strings.FieldsSeq(s.Heading + " " + strings.Join(s.Lines(), " ")) {
 			for _, c := range w {
 				if font.has(buf, c) {
 					continue

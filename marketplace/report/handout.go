@@ -16,18 +16,9 @@ var handoutSource string
 
 var handoutTemplate = template.Must(template.New("handout").Funcs(template.FuncMap{
 	"inOrder": written.InOrder, "byline": Report.byline, "direction": direction, "numbersInOrder": numbersInOrder,
-	"runs": runs, "source": pictureSource, "href": href, "listed": listedParts,
+	"runs": runs, "source": pictureSource, "href": href, "parts": partsOf, "bands": bandsOf, "dial": Call.link,
+	"street": streetSVG,
 }).Parse(handoutSource))
-
-// listedParts returns the numbers of the listed sections that belong to the part that starts at a section.
-func listedParts(sections []Section, start int) (all []int) {
-	for i := start + 1; i < len(sections) && sections[i].Minor; i++ {
-		if sections[i].Listed {
-			all = append(all, i)
-		}
-	}
-	return all
-}
 
 // direction returns the dir attribute of a paragraph. "auto" goes by the first letter, which is wrong for Arabic that
 // begins with "NHS".
@@ -46,6 +37,9 @@ func numbersInOrder(s string) string { return groupedNumber.ReplaceAllString(s, 
 
 const (
 	colourBlack = "000000"
+	colourWhite = "FFFFFF"
+	colourNavy  = "003087"
+	colourEdge  = "768692"
 	leading     = 0.47 // millimetres of line for each point of type
 )
 
@@ -60,23 +54,41 @@ func (p *pdf) handout() {
 		p.CellFormat(0, line, fmt.Sprintf("Created on %s · page %d of %s", longDate(r.Made), p.PageNo(), allPages), "", 0, "L", false, 0, "")
 	})
 	p.AddPage()
-	p.prose(r.Title, "B", size+12, (size+12)*leading, colourBlack)
-	p.prose(r.Subtitle, "", size, line, colourBlack)
-	p.Ln(line / 2)
-	for i, s := range append(r.Sections, Section{Minor: true, Paragraphs: r.Notes}) {
-		p.handoutHeading(s, i == 0)
-		p.picture(s.Picture, i)
-		style := ""
-		if s.Strong {
-			style = "B"
-			p.room(3.5 * line) // a name stays with the lines under it
+	if r.From != "" {
+		p.banner()
+	} else {
+		p.prose(r.Title, "B", size+12, (size+12)*leading, colourBlack)
+		p.prose(r.Subtitle, "", size, line, colourBlack)
+		p.Ln(line / 2)
+	}
+	for i, part := range partsOf(r.Sections) {
+		switch part[0].Layout {
+		case Glance:
+			p.glance(part)
+		case Card:
+			p.card(part)
+		default:
+			for _, s := range part {
+				p.handoutHeading(s, i == 0)
+				p.plain(s)
+			}
 		}
-		for _, text := range s.Paragraphs {
-			p.font(style, size, colourBlack)
-			p.room(line * float64(min(3, len(p.wrap(text, p.width()))))) // an address stays on one page
-			p.linkedProse(text, style, size, line)
-			p.Ln(line / 4)
-		}
+	}
+	p.plain(Section{Paragraphs: r.Notes})
+}
+
+// plain writes what follows the heading of a section that is not in a card.
+func (p *pdf) plain(s Section) {
+	line := p.report.Handout * leading
+	picture, _ := p.picture(s.Picture, p.width())
+	p.flow([]strip{picture})
+	if s.Strong {
+		p.room(3.5 * line) // a name stays with the lines under it
+	}
+	for _, paragraph := range p.paragraphs(s, p.width()) {
+		p.room(heightOf(paragraph[:min(3, len(paragraph))])) // an address stays on one page
+		p.flow(paragraph)
+		p.Ln(line / 4)
 	}
 }
 
@@ -86,6 +98,10 @@ const partNeeds = 90
 func (p *pdf) handoutHeading(s Section, first bool) {
 	size := p.report.Handout
 	line := size * leading
+	colour := colourBlack
+	if p.report.From != "" {
+		colour = colourNavy
+	}
 	switch {
 	case !s.Minor:
 		if !first && p.PageNo() == 1 {
@@ -93,7 +109,8 @@ func (p *pdf) handoutHeading(s Section, first bool) {
 		} else if !first && !p.room(partNeeds) {
 			p.Ln(line)
 		}
-		p.prose(s.Heading, "B", size+7, (size+7)*leading, colourBlack)
+		p.prose(s.Heading, "B", size+7, (size+7)*leading, colour)
+		p.draw(colour)
 		p.SetLineWidth(0.6)
 		p.Line(pageMargin, p.GetY()+1, pageMargin+p.width(), p.GetY()+1)
 		p.Ln(3)
@@ -101,6 +118,6 @@ func (p *pdf) handoutHeading(s Section, first bool) {
 		_, picture := s.Picture.size()
 		p.Ln(line / 2)
 		p.room(4.5*line + picture)
-		p.prose(s.Heading, "B", size+2, (size+2)*leading, colourBlack)
+		p.prose(s.Heading, "B", size+2, (size+2)*leading, colour)
 	}
 }

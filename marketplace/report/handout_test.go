@@ -67,6 +67,7 @@ func FuzzHandout(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text string) {
 		expect.NoError(t, report.WriteHTML(io.Discard, handout("ar", text)))
 		expect.NoError(t, report.WritePDF(io.Discard, handout("", text)))
+		expect.NoError(t, report.WritePDF(io.Discard, cards(text)))
 	})
 }
 

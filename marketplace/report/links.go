@@ -75,31 +75,46 @@ func linkTo(text string) string {
 	return u.String()
 }
 
-// linkedProse writes a paragraph of a handout. Every line of a long link opens the whole address.
-func (p *pdf) linkedProse(s, style string, size, height float64) {
+// face is a style ("" or "B"), a size in points and a colour.
+type face struct {
+	style  string
+	size   float64
+	colour string
+}
+
+// lines lays out a paragraph of a handout. Every line of a long link opens the whole address.
+func (p *pdf) lines(s string, f face, width float64) (all []strip) {
 	s = strings.Join(strings.Fields(s), " ") // as wrap joins words
-	p.font(style, size, colourBlack)
-	parts, from := runs(s), 0
+	if s == "" {
+		return nil
+	}
+	p.font(f.style, f.size, f.colour)
+	parts, done := runs(s), 0
 	// A phone number is wrapped as one word. "!" is as wide as a space.
 	joined := groupedNumber.ReplaceAllStringFunc(s, func(number string) string { return strings.ReplaceAll(number, " ", "!") })
-	for _, l := range p.wrap(joined, p.width()) {
-		if p.room(height) {
-			p.font(style, size, colourBlack)
-		}
-		from += strings.Index(joined[from:], l)
-		l = s[from : from+len(l)]
-		start, top := 0, p.GetY()
-		for _, part := range parts {
-			if lo, hi := max(start-from, 0), min(start+len(part.Text)-from, len(l)); part.Link != "" && lo < hi {
-				x, width := pageMargin+p.GetStringWidth(l[:lo]), p.GetStringWidth(l[lo:hi])
-				p.LinkString(x, top, width, height, part.Link)
-				p.SetLineWidth(0.15)
-				p.Line(x, top+height*0.84, x+width, top+height*0.84)
-			}
-			start += len(part.Text)
-		}
-		from += len(l)
-		p.SetX(pageMargin)
-		p.CellFormat(p.width(), height, l, "", 1, "L", false, 0, "")
+	for _, l := range p.wrap(joined, width) {
+		from := done + strings.Index(joined[done:], l)
+		done = from + len(l)
+		text := s[from:done]
+		all = append(all, strip{f.size * leading, func(x, y float64) { p.linkedLine(text, parts, from, f, x, y) }})
 	}
+	return all
+}
+
+// linkedLine draws a line that starts at byte from of a paragraph's parts.
+func (p *pdf) linkedLine(text string, parts []run, from int, f face, x, y float64) {
+	p.font(f.style, f.size, f.colour)
+	height, start := f.size*leading, -from
+	for _, part := range parts {
+		if lo, hi := max(start, 0), min(start+len(part.Text), len(text)); part.Link != "" && lo < hi {
+			left, width := x+p.GetStringWidth(text[:lo]), p.GetStringWidth(text[lo:hi])
+			p.LinkString(left, y, width, height, part.Link)
+			p.draw(f.colour)
+			p.SetLineWidth(0.15)
+			p.Line(left, y+height*0.84, left+width, y+height*0.84)
+		}
+		start += len(part.Text)
+	}
+	p.SetXY(x, y)
+	p.CellFormat(0, height, text, "", 0, "L", false, 0, "")
 }

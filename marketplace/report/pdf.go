@@ -69,6 +69,8 @@ type pdf struct {
 	report Report
 	again  func()  // repeats the table's headings after a page break
 	scale  float64 // above 0 while a front page is fitted to one page
+
+	pictures int // so far
 }
 
 // newPDF returns an empty document, portrait (P) or landscape (L).

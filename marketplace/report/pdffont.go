@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"unicode"
@@ -118,8 +119,8 @@ func (p *pdf) fill(colour string) { p.SetFillColor(rgb(colour)) }
 
 // rgb splits a colour of this package.
 func rgb(colour string) (r, g, b int) {
-	_, _ = fmt.Sscanf(colour, "%02x%02x%02x", &r, &g, &b)
-	return r, g, b
+	n, _ := strconv.ParseUint(colour, 16, 24)
+	return int(n >> 16), int(n >> 8 & 0xff), int(n & 0xff)
 }
 
 // wrap breaks a text into lines no wider than width in the present font, at

@@ -32,22 +32,25 @@ func (pic *Picture) size() (width, height float64) {
 	return float64(c.Width) * scale, float64(c.Height) * scale
 }
 
-// pictureSource puts the picture inside a web page, so that the page needs no network.
-func pictureSource(pic *Picture) template.URL {
+// pictureSource puts the picture inside a web page, so that the page needs no network. It returns the whole
+// attribute, because a template would make the page larger by escaping each plus sign.
+func pictureSource(pic *Picture) template.HTMLAttr {
 	if width, _ := pic.size(); width == 0 {
 		return ""
 	}
-	return template.URL("data:image/jpeg;base64," + base64.StdEncoding.EncodeToString(pic.JPEG))
+	return template.HTMLAttr(`src="data:image/jpeg;base64,` + base64.StdEncoding.EncodeToString(pic.JPEG) + `"`)
 }
 
-func (p *pdf) picture(pic *Picture, number int) {
+// picture lays out a picture that is no wider than widest. Its width is zero if there is nothing to show.
+func (p *pdf) picture(pic *Picture, widest float64) (_ strip, width float64) {
 	width, height := pic.size()
 	if width == 0 {
-		return
+		return strip{}, 0
 	}
-	name, options := fmt.Sprint("picture", number), fpdf.ImageOptions{ImageType: "JPG"}
-	p.room(height + 3)
+	scale := min(1, widest/pictureWidth)
+	width, height = width*scale, height*scale
+	p.pictures++
+	name, options := fmt.Sprint("picture", p.pictures), fpdf.ImageOptions{ImageType: "JPG"}
 	p.RegisterImageOptionsReader(name, options, bytes.NewReader(pic.JPEG))
-	p.ImageOptions(name, pageMargin, p.GetY()+1, width, height, false, options, 0, "")
-	p.Ln(height + 3)
+	return strip{height + 2, func(x, y float64) { p.ImageOptions(name, x, y+1, width, height, false, options, 0, "") }}, width
 }

@@ -39,11 +39,13 @@ type Report struct {
 	Internal bool     // small numbers are not suppressed: every page is marked
 	Notes    []string // sources and how to read the figures, a paragraph each
 	Sections []Section
-	// Handout, when above 0, is the type size in points of a document for one reader. It is black on white, and its
+	// Handout, when above 0, is the type size in points of a document for one reader. Its
 	// phone numbers, web addresses and email addresses are links.
 	Handout float64
 	// Front is how many of the first sections make up a summary of the rest, on a page or sheet of its own.
 	Front int
+	// From names the sender of a handout, and gives it a banner and colour. Other handouts are black on white.
+	From string
 }
 
 // Section is one part of a report. A part may be missing.
@@ -60,8 +62,17 @@ type Section struct {
 
 	Picture *Picture // in a handout: shown before the paragraphs
 
-	Listed  bool     // in a handout's web page: a minor section that is linked from the start of its part
+	Listed  bool     // has no effect
 	Buttons []Button // in a handout's web page: shown after the paragraphs
+
+	// The rest are for handouts.
+	Layout  Layout // of a section that is not minor
+	Summary string // says what is inside a [Folded] section
+	Tone    Tone   // of a card or panel: Red for safety, Amber for something to do, Green for the main button
+	Lead    bool   // the first paragraph is large
+	Beside  bool   // in a [Glance]: this panel is next to the one before
+	Rows    []Row  // shown after the paragraphs
+	Calls   []Call // shown after the rows
 }
 
 // Button is a link that starts an email.
@@ -139,6 +150,7 @@ const maxText = 8000
 // that turn the direction of writing.
 func (r Report) ready() (Report, error) {
 	r.Title, r.Subtitle, r.System = line(r.Title), line(r.Subtitle), line(r.System)
+	r.From = line(r.From)
 	if r.Title == "" {
 		return r, errors.New("the report needs a title")
 	}
@@ -160,7 +172,7 @@ func (r Report) ready() (Report, error) {
 			}
 			s.Chart = &c
 		}
-		sections[i] = s
+		sections[i] = s.withCardTexts(line)
 	}
 	r.Sections = sections
 	return r, nil
@@ -222,7 +234,7 @@ func lines(list []string) []string {
 
 // line makes one safe line of a text; see Report.ready.
 func line(s string) string {
-	if isTidy(s) {
+	if s == "" || isTidy(s) {
 		return s
 	}
 	s = strings.Map(func(c rune) rune {
@@ -273,10 +285,12 @@ func (r Report) withTexts(text func(string) string) Report {
 		}
 	}
 	r.Title, r.Subtitle, r.System = text(r.Title), text(r.Subtitle), text(r.System)
+	r.From = text(r.From)
 	for i := range r.Notes {
 		r.Notes[i] = text(r.Notes[i])
 	}
 	for i, s := range r.Sections {
+		r.Sections[i] = s.withCardTexts(text)
 		r.Sections[i].Heading = text(s.Heading)
 		for j := range s.Paragraphs {
 			s.Paragraphs[j] = text(s.Paragraphs[j])

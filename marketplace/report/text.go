@@ -29,7 +29,7 @@ func WriteTable(w io.Writer, r Report) error {
 			t.line("")
 			t.underlined(s.Heading, "-")
 		}
-		for _, p := range s.Paragraphs {
+		for _, p := range s.Lines() {
 			if s.Bullets {
 				t.prose(p, "- ", "  ")
 				continue
@@ -79,7 +79,7 @@ func (t textWriter) title(r Report) {
 		t.line("")
 	}
 	t.underlined(r.Title, "=")
-	for _, s := range []string{r.Subtitle, r.byline()} {
+	for _, s := range []string{r.From, r.Subtitle, r.byline()} {
 		if s != "" {
 			t.line(s)
 		}

@@ -39,7 +39,7 @@ func TestBuiltinTablesHoldWhatTheyShould(t *testing.T) {
 		want int
 	}{
 		{"organisations", len(r.Organisations()), 277},
-		{"sites", len(r.Sites()), 886},
+		{"sites", len(r.Sites()), 888},
 		{"airports", len(r.Airports()), 30},
 		{"areas", len(r.Areas()), 152},
 		{"rents", len(r.AreaRents()), 496},

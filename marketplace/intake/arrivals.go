@@ -212,7 +212,7 @@ func (r *arrivalReader) terminal() string {
 func (r *arrivalReader) personal(ref string) marketplace.Personal {
 	p := marketplace.Personal{
 		Email: r.email(),
-		Phone: r.phone(), Flight: r.text("flight"), Terminal: r.terminal(), Reference: ref,
+		Phone: r.phone(), Flight: r.flight(), Terminal: r.terminal(), Reference: ref,
 	}
 	r.details(&p)
 	p.Given, p.Family = r.names()

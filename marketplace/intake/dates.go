@@ -16,14 +16,16 @@ import (
 
 // timeText is a cell with a date or a time, and what tickets add to them.
 type timeText struct {
-	text  string
-	zone  *time.Location
-	later int // days, as in 06:25+1
+	text   string
+	zone   *time.Location
+	later  int // days, as in 06:25+1
+	flight string
 }
 
 var daysLater = regexp.MustCompile(`(?i)[ ,]*\(?(?:\+ ?([12]) ?(?:days?|d)?|⁺¹|(?:the )?(?:next|following) (?:day|morning))\)?$`)
 
 func splitTime(cell string) (t timeText) {
+	cell, t.flight = cutFlight(cell)
 	if t.text, t.zone = cutZone(cell); len(t.text) > maxHeading || !strings.ContainsAny(t.text, "+⁺xXwW") {
 		return t
 	}
@@ -55,7 +57,10 @@ func (r *reader) moment(field string, since time.Time) (m moment, ok bool) {
 	since = time.Date(since.Year(), since.Month(), since.Day(), 0, 0, 0, 0, time.UTC)
 	var err error
 	m.timeText = splitTime(s)
-	if m.at, m.timed, err = written.Moment(m.text, order, since); err == nil && !showsYear(s, m.at) {
+	if m.flight != "" && field != landingDate {
+		m.text = s
+	}
+	if m.at, m.timed, err = written.Moment(m.text, order, since); err == nil && !showsYear(m.text, m.at) {
 		next, _, _ := written.Moment(m.text, order, m.at.AddDate(0, 0, 2))
 		m.yearless = !next.Equal(m.at)
 		if days := next.Sub(m.at).Hours() / 24; days > 0 && days < 7 {

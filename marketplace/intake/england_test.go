@@ -34,6 +34,10 @@ func TestAWorkplaceIsFoundNearItsEmployer(t *testing.T) {
 		{"D7T5G", "RAJ", "St Peter's Hospital", "CM9 6EG"},
 		{"Z9B2Z", "RYJ", "St Mary's", "W2 1NY"},
 		{"QRL", "R1F", "St Mary's", "PO30 5TG"},
+		{"QYG", "RBS", "Alder Hey Children's Hospital", "L12 2AP"},
+		{"QYG", "RBS", "Children's Health Park", "L12 2AP"},
+		{"QUY", "RA7", "Bristol Children's Hospital", "BS2 8BJ"},
+		{"QUA", "RXK", "Midland Metropolitan", "B66 2QT"},
 		{"QRL", "RHM", "St Mary's", ""},
 	} {
 		n := namesOfBoard(t, c.board)
@@ -43,6 +47,16 @@ func TestAWorkplaceIsFoundNearItsEmployer(t *testing.T) {
 			t.Errorf("%q for %s is %v, want the postcode %q", c.text, c.employer, site, c.postcode)
 		}
 	}
+}
+
+func TestPartOfAnotherTrustsHospitalNameIsAGuess(t *testing.T) {
+	n := builtinNames()
+	for text, want := range map[string]bool{
+		"Queen Victoria Hospital": true, "Queen Victoria Memorial, Herne Bay": false, "Queen Victoria, CT6 6EB": false, "RYYC3": false,
+	} {
+		expect.Equal(t, n.isGuess("RWF", text, "RYYC3"), want, text)
+	}
+	expect.Equal(t, n.isGuess("RYY", "Queen Victoria Hospital", "RYYC3"), false, "the employer's own")
 }
 
 func TestEveryOrganisationIsFoundByItsName(t *testing.T) {

@@ -154,6 +154,8 @@ func recordsChange(words []string) bool {
 		len(words) == 2 && last == "date" && (words[0] == "confirmed" || words[0] == "final" || words[0] == "current")
 }
 
+var namesRentalArea = wordSet("rental rentalarea brma lha")
+
 // convincing reports whether a heading and its values are enough to read a column as a key.
 func (v *vocabulary) convincing(key, heading string, m meaning, s *sample) bool {
 	k := kindOfKey[key]
@@ -162,6 +164,10 @@ func (v *vocabulary) convincing(key, heading string, m meaning, s *sample) bool 
 		return true
 	case onlyByHeading[key]:
 		return m.whole
+	case key == "roles" && mayHoldJobTitles(heading):
+		return m.whole && s.share(isRole) > 0
+	case key == "rental_area" && len(s.cells) > 0 && s.share(isRentalArea) < 0.5 && !hasWord(foldedWords(heading), namesRentalArea):
+		return false // "Area" may be a floor area or a neighbourhood
 	case key == "outcode" && s.filled && s.share(k) == 0 && !strings.Contains(strings.ToLower(heading), "code"):
 		return false // "Location" may only name the hall
 	case m.whole && strings.HasSuffix(key, "_name") && len(foldedWords(unbracketed(heading))) > 1 && !strings.Contains(strings.ToLower(heading), "name"):

@@ -46,6 +46,9 @@ const (
 	isUnit      kind = "unit"
 	isTrustName kind = "known trust"
 	isZone      kind = "zone"
+
+	isRole       kind = "role"
+	isRentalArea kind = "rental area"
 )
 
 // kindOfKey maps each key to the kind of its values.
@@ -83,10 +86,12 @@ type sample struct {
 	shares map[kind]float64
 	filled bool       // with anything, even "TBC"
 	order  *dateOrder // once it is known
+
+	withFlights bool // its dates and times may have a flight number beside them
 }
 
 func sampleOf(t *Table, column int, today time.Time, n *names) *sample {
-	s := &sample{today: today, names: n, shares: map[kind]float64{}}
+	s := &sample{today: today, names: n, shares: map[kind]float64{}, withFlights: isAboutLandingTime(t.Header[column])}
 	for i := range t.Rows {
 		c := t.Rows[i].amount(column)
 		if s.filled = s.filled || c != ""; c != "" && len(c) < maxHeading && !isPlaceholder(c) {
@@ -155,6 +160,11 @@ func (s *sample) fits(k kind, cell string) bool {
 		return isUnitWord(cell)
 	case isZone:
 		return zoneNamed(cell) != nil
+	case isRole:
+		roles, _ := rolesIn(cell)
+		return roles != 0
+	case isRentalArea:
+		return s.names.areas[written.Fold(cell)]
 	case isJob:
 		return s.names.job(cell)
 	case isTrust:
@@ -170,7 +180,7 @@ func (s *sample) fits(k kind, cell string) bool {
 		return s.moment(cell)
 	case isClock:
 		m, ok := clockIn(cell)
-		return ok && (!m.timed || m.at.Year() <= 1970)
+		return ok && (!m.timed || m.at.Year() <= 1970) && (m.flight == "" || s.withFlights)
 	case isTimeOfDay:
 		_, err := strconv.ParseFloat(cell, 64)
 		return err != nil && s.fits(isClock, cell)
@@ -191,7 +201,7 @@ func (s *sample) fits(k kind, cell string) bool {
 		_, ok := supplyIn(cell)
 		return ok
 	case isFlight:
-		return len(cell) <= 40 && flightNumber.MatchString(cell) && !isPostcode(cell) && !s.moment(cell)
+		return len(cell) <= 40 && flightNumber.MatchString(cell) && !isPostcode(cell) && !s.moment(cell) && !s.fits(isClock, cell)
 	case isEmail:
 		return strings.Count(cell, "@") == 1 && !strings.Contains(cell, " ")
 	case isPhone:
@@ -229,7 +239,11 @@ func (s *sample) moment(cell string) bool {
 	if len(cell) < 4 || !strings.ContainsAny(cell, "0123456789") {
 		return false
 	}
-	cell = splitTime(cell).text
+	parts := splitTime(cell)
+	if parts.flight != "" && !s.withFlights {
+		return false
+	}
+	cell = parts.text
 	if _, _, clock := written.Clock(cell); clock && len(cell) <= len("06.05") {
 		return false
 	}
@@ -244,7 +258,7 @@ func (s *sample) moment(cell string) bool {
 func (s *sample) ahead() bool {
 	n := 0
 	for _, c := range s.cells {
-		at, _, err := written.Moment(c, written.Open, s.today)
+		at, _, err := written.Moment(splitTime(c).text, written.Open, s.today)
 		if err == nil && at.After(s.today.AddDate(0, -2, 0)) && at.Before(s.today.AddDate(3, 0, 0)) {
 			n++
 		}

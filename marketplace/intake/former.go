@@ -32,7 +32,9 @@ func (r *reader) keyFrom(field, text string, key func(text string) [16]byte) [16
 
 // referenceKey returns the import key of the row's reference.
 func (r *reader) referenceKey(of marketplace.AggregateKind, source, org, ref string) [16]byte {
-	return r.keyFrom("ref", ref, func(ref string) [16]byte { return importKey(of, source, org, ref) })
+	key := r.keyFrom("ref", ref, func(ref string) [16]byte { return importKey(of, source, org, ref) })
+	r.addOldTrustKey(of, source, ref)
+	return key
 }
 
 // useFormerKeys gives a row a former key if only that one has a record. taken has the lines that use each key.

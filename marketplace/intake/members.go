@@ -20,7 +20,7 @@ var PeopleColumns = []Column{
 	{"given_name", "First name", nil, false},
 	{"family_name", "Last name", nil, false},
 	{"trust_ods", "Organisation", nil, false},
-	{"roles", "Roles", []string{"settle roles"}, false},
+	{"roles", "Roles", []string{"settle roles", "settle role", "role"}, false},
 }
 
 // People plans an import of hosts and volunteers with a dry run, and changes nothing. An email address says who is who,
@@ -115,6 +115,7 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	c := marketplace.ImportPerson{
 		Name: r.fullName(), Org: r.org("trust_ods", l.org, l.trust), Email: r.memberEmail(), Roles: r.roles(l.offered(r.row)),
 	}
+	c.Org = l.members.orgOf(r, c.Name, c.Org)
 	c.Phone = r.memberPhone(cmp.Or(l.known[r.row.Line], l.members.withEmail(c.Email)))
 	if c.Name == "" {
 		r.fail("name", "The name is missing. Enter the person’s name.")
@@ -179,7 +180,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 	case m != nil:
 		r.warnOfOtherName(c.Name, nameLike(m, c.Name), "in Settle")
 		c.Email = "" // they may have a newer one
-		if r.text("roles") == "" {
+		if !r.namesRoles() {
 			c.Roles = l.offered(r.row) // the default must not restore a role that was removed
 		}
 	case slices.ContainsFunc(sameName, func(m *marketplace.KnownMember) bool { return !m.Contact.EmailIn.IsZero() && len(m.Emails) == 0 }):
@@ -192,7 +193,7 @@ func (l *peopleList) match(r *reader, c *marketplace.ImportPerson) {
 		if m = l.members.withName(c.Name, c.Org, c.Email); m != nil && c.Email != "" {
 			r.warn("Someone called %s is already in Settle, without an email address. "+
 				"Settle has assumed they are the same person. Check that this is right.", m.Name)
-		} else if m != nil && r.text("roles") == "" && m.Roles&marketplace.ImportedRoles != 0 {
+		} else if m != nil && !r.namesRoles() && m.Roles&marketplace.ImportedRoles != 0 {
 			c.Roles = l.offered(r.row)
 		}
 	}
@@ -221,7 +222,7 @@ func (r *reader) dropRemovedRoles(c *marketplace.ImportPerson, m *marketplace.Kn
 	for _, term := range m.Terms {
 		removed |= term.Roles & c.Roles &^ m.Roles
 	}
-	if c.Roles &^= removed; removed != 0 && r.text("roles") != "" {
+	if c.Roles &^= removed; removed != 0 && r.namesRoles() {
 		r.warn("“%s” is no longer a %s, so Settle has not given them that role again. You can change their roles on the People page.",
 			m.Name, strings.Join(removed.Names(), " or "))
 	}
@@ -245,8 +246,31 @@ func (r *reader) memberEmail() string {
 }
 
 // roles returns the roles that a row names, or else those for what it offers, or else both.
-func (r *reader) roles(offered marketplace.Roles) (roles marketplace.Roles) {
-	for _, part := range listed(r.text("roles")) {
+func (r *reader) roles(offered marketplace.Roles) marketplace.Roles {
+	roles, other := rolesIn(r.text("roles"))
+	switch {
+	case other == "":
+	case r.read.all["roles"] != "" || !mayHoldJobTitles(r.heading("roles")):
+		r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter “host”, “volunteer” or both roles.", short(other))
+	case offered == 0:
+		r.warn("Settle has ignored the role “%s”. A list can only make someone a host or a volunteer. "+
+			"A new person with neither role in the list is given both.", short(other))
+	default:
+		roles |= offered
+	}
+	return cmp.Or(roles, offered, marketplace.ImportedRoles)
+}
+
+func (r *reader) namesRoles() bool {
+	roles, _ := rolesIn(r.text("roles"))
+	return roles != 0
+}
+
+func mayHoldJobTitles(heading string) bool { return slices.Contains(foldedWords(heading), "role") }
+
+// rolesIn returns the roles in a cell that a list may give, and the first of any other parts.
+func rolesIn(cell string) (roles marketplace.Roles, other string) {
+	for _, part := range listed(cell) {
 		switch strings.TrimSuffix(written.Fold(part), "s") {
 		case "host":
 			roles |= marketplace.RoleHost
@@ -255,10 +279,10 @@ func (r *reader) roles(offered marketplace.Roles) (roles marketplace.Roles) {
 		case "both":
 			roles |= marketplace.ImportedRoles
 		default:
-			r.fail("roles", "You cannot give someone the role “%s” by importing a list. Enter “host”, “volunteer” or both roles.", short(part))
+			other = cmp.Or(other, part)
 		}
 	}
-	return cmp.Or(roles, offered, marketplace.ImportedRoles)
+	return roles, other
 }
 
 // memberIndex finds members by the details that this computer can read.

@@ -45,6 +45,23 @@ func TestWhoIsWhoInAListOfPeople(t *testing.T) {
 	}
 }
 
+func TestARoleColumnOnlyMakesHostsAndVolunteers(t *testing.T) {
+	const host, volunteer = marketplace.RoleHost, marketplace.RoleVolunteer
+	for cells, want := range map[[2]string][2]marketplace.Roles{
+		{"Host", "Volunteer"}:               {host, volunteer},
+		{"Registrar", "Coordinator"}:        {host | volunteer, host | volunteer},
+		{"Lead and volunteer", "Registrar"}: {volunteer, host | volunteer},
+	} {
+		list := read(t, "Name,Email,Role\nAnn Lee,a@example.org,"+cells[0]+"\nBen Cole,b@example.org,"+cells[1]+"\n")
+		p, err := intake.People(t.Context(), store{markettest.NewWorld(t).Founder}, list, nil, intake.Answers{Org: "RA2"})
+		expect.NoError(t, err)
+		expect.Len(t, p.Commands, 2, cells)
+		for i, c := range p.Commands {
+			expect.Equal(t, c.(marketplace.ImportPerson).Roles, want[i], cells)
+		}
+	}
+}
+
 func TestALeadAloneCannotImportPeople(t *testing.T) {
 	lead := markettest.NewWorld(t).Join("Tom Price", "RA2", marketplace.RoleLead)
 	_, err := intake.People(t.Context(), store{lead}, read(t, "Name,Email\nAnn Lee,a@example.org\n"), nil, intake.Answers{Org: "RA2"})

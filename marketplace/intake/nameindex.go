@@ -26,8 +26,11 @@ func (n *nameIndex) distinctive(text string) (words []string) {
 		if n.stopWords[w] || strings.Trim(w, "0123456789") == "" || isTerminal {
 			continue
 		}
-		if w == "saint" {
+		switch w {
+		case "saint":
 			w = "st"
+		case "childrens":
+			w = "children"
 		}
 		if len(words) > 0 && words[len(words)-1] == "st" {
 			w = strings.TrimRight(w, "s")

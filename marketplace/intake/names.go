@@ -15,10 +15,12 @@ import (
 type names struct {
 	ref      *assets.Reference
 	trusts   nameIndex
+	merged   nameIndex // the system's trusts that have joined another
 	boards   nameIndex
 	sites    nameIndex // local ones only: many hospitals share a name, so a distant match would be a guess
 	airports nameIndex
 	towns    map[string][]string // the local sites in each
+	areas    map[string]bool     // folded
 	found    sync.Map            // nameQuery → code, because lists repeat values
 }
 
@@ -60,13 +62,14 @@ func namesIn(ref *assets.Reference) *names {
 var lastNames atomic.Pointer[names]
 
 func indexNames(ref *assets.Reference) *names {
-	n := &names{ref: ref, towns: map[string][]string{}}
+	n := &names{ref: ref, towns: map[string][]string{}, merged: nameIndex{stopWords: trustWords}}
 	n.trusts.stopWords, n.boards.stopWords, n.sites.stopWords, n.airports.stopWords = trustWords, boardWords, siteWords, airportWords
 	for _, o := range n.ref.Organisations() {
 		switch {
 		case !o.Until.IsZero():
 			if n.ref.InSystem(o.Code) && len(o.Successors) == 1 && !strings.Contains(o.Type, "ICB") {
-				n.trusts.add(o.Successors[0].Code, o.Name) // lists keep a merged trust's name for years
+				n.trusts.add(o.Successors[0].Code, o.Name)
+				n.merged.add(o.Code, o.Name)
 			}
 		case strings.Contains(o.Type, "ICB"):
 			n.boards.add(o.Code, o.Name)
@@ -79,6 +82,10 @@ func indexNames(ref *assets.Reference) *names {
 		n.sites.add(s.Code, s.Name)
 		town, _ := n.ref.OutcodeTown(s.Postcode)
 		n.towns[written.Fold(town)] = append(n.towns[written.Fold(town)], s.Code)
+	}
+	n.areas = map[string]bool{}
+	for _, area := range n.ref.Areas() {
+		n.areas[written.Fold(area)] = true
 	}
 	for _, a := range n.ref.Airports() {
 		n.airports.add(a.Code, a.Name)
@@ -169,6 +176,17 @@ func (n *names) siteOf(employer, text string) (string, bool) {
 			codesWhere(partial, isOwn), exact, partial)
 		return n.distinctSites(found, postcode)
 	})
+}
+
+// isGuess reports whether a text gives only part of the name of a site that the employer does not run.
+func (n *names) isGuess(employer, text, code string) bool {
+	site, _ := n.ref.Site(code)
+	postcode, _ := assets.NormalisePostcode(cmp.Or(postcodeWithin.FindString(text), text))
+	if site.Operator == employer || site.Postcode == postcode {
+		return false
+	}
+	said, name := n.sites.distinctive(text), n.sites.distinctive(site.Name)
+	return shared(name, said) < len(name) && !slices.Contains(said, strings.ToLower(code))
 }
 
 // distinctSites keeps one site for each postcode. If a postcode is given, it drops sites in other districts.

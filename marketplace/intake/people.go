@@ -29,8 +29,9 @@ type person struct {
 	reference string // as the list gave it
 	nobody    bool   // there are no identifying values
 
-	line int    // of a row
-	name string // as that row gives it
+	line   int    // of a row
+	name   string // as that row gives it
+	oldOrg string // see reader
 }
 
 func personOf(p *marketplace.Personal, org string, at marketplace.Instant, key [16]byte) person {

@@ -48,8 +48,9 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 				same, err = hadName(v, known[i].Arrival, who)
 				return err
 			}))
-			if !same {
-				p.OtherNames = append(p.OtherNames, OtherName{who.line, short(who.name), short(nameOf(&known[i].Personal))})
+			other := OtherName{who.line, short(who.name), short(nameOf(&known[i].Personal))}
+			if !same && !slices.Contains(p.OtherNames, other) {
+				p.OtherNames = append(p.OtherNames, other)
 			}
 			return same || p.Reading.samePersonAnswer(who.line) == "yes"
 		}
@@ -59,7 +60,7 @@ func (p *Plan) recognise(ctx context.Context, store Doer, rows []row) ([]row, er
 		if err := p.followMergedHosts(ctx, store, rows); err != nil {
 			return nil, err
 		}
-		return rows, recogniseRooms(ctx, here, rows)
+		return rows, p.recogniseRooms(ctx, here, rows)
 	case marketplace.ImportOffer:
 		return rows, recogniseOffers(ctx, here, rows)
 	}
@@ -73,6 +74,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 		c := rows[i].command.(marketplace.ImportArrival)
 		people[i] = personOf(&c.Personal, c.Facts.Org, c.Facts.At, c.Facts.Import)
 		people[i].line, people[i].name = rows[i].source.Line, nameOf(&c.Personal)
+		people[i].oldOrg = p.oldTrustOf(&rows[i], "trust_ods", c.Facts.Org)
 	}
 	dropShared(people)
 	found, record := make([]bool, len(rows)), make([]int, len(rows))
@@ -81,10 +83,17 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 			if found[i] {
 				continue
 			}
-			if k, ok := rule(d, &people[i]); ok && !d.taken[k] {
+			k, ok := rule(d, &people[i])
+			if !ok && people[i].oldOrg != "" {
+				k, ok = rule(d, people[i].beforeMerger())
+			}
+			if ok && !d.taken[k] {
 				d.taken[k], found[i], record[i] = true, true, k
 				c := rows[i].command.(marketplace.ImportArrival)
 				c.Arrival = known[k].Arrival
+				if known[d.keptOf(k)].Org == people[i].oldOrg {
+					c.Facts.Org = people[i].oldOrg
+				}
 				keepBetter(&c, &known[k], &people[i], &d.who[k])
 				rows[i].command = c
 			}
@@ -114,7 +123,7 @@ func (p *Plan) recogniseArrivals(d *arrivalIndex, others *otherTrusts, rows []ro
 				"Settle has used the other row for this person.")
 			continue
 		case found[i]:
-		case d.wasErased(&people[i], &c):
+		case d.wasErased(&people[i], &c), people[i].oldOrg != "" && d.wasErased(people[i].beforeMerger(), &c):
 			p.leaveOutErased(r.source)
 			continue
 		case p.askIfSame(d, r.source, &people[i]):
@@ -218,7 +227,7 @@ func (d *arrivalIndex) alike(p *person) *marketplace.KnownArrival {
 
 // recogniseRooms finds rooms by organisation, outcode and title where their rows have no reference. Of several that are
 // called the same it is the one with the same rent, else the next.
-func recogniseRooms(ctx context.Context, here Lister, rows []row) error {
+func (p *Plan) recogniseRooms(ctx context.Context, here Lister, rows []row) error {
 	type place struct{ org, outcode, title string }
 	var known map[place][]marketplace.RoomRow
 	for i := range rows {
@@ -238,6 +247,9 @@ func recogniseRooms(ctx context.Context, here Lister, rows []row) error {
 			}
 		}
 		at := place{c.Facts.HostOrg, c.Facts.Outcode, written.Fold(c.Title())}
+		if len(known[at]) == 0 {
+			at.org = p.oldTrustOf(&rows[i], "host_org", at.org)
+		}
 		if all := known[at]; len(all) > 0 {
 			n := max(0, slices.IndexFunc(all, func(r marketplace.RoomRow) bool { return r.Week == c.Week }))
 			c.Room, known[at] = all[n].Room, slices.Delete(all, n, n+1)

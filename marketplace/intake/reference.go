@@ -102,6 +102,7 @@ func (r *arrivalReader) site(employer string) string {
 	}
 	if n != nil {
 		if code, ok := n.siteOf(employer, text); ok {
+			r.warnOfGuessedSite(employer, text, code)
 			return code
 		}
 	}
@@ -123,6 +124,14 @@ func (r *arrivalReader) site(employer string) string {
 	r.remarks = append(r.remarks, fmt.Sprintf("Settle does not recognise the workplace “%s” and has added it to the notes. "+
 		"Add the workplace’s postcode to your list, or ask your coordinator to add the workplace.", short(text)))
 	return ""
+}
+
+func (r *arrivalReader) warnOfGuessedSite(employer, text, code string) {
+	if n := r.o.names; n.isGuess(employer, text, code) {
+		site, _ := n.ref.Site(code)
+		r.warn("Settle has assumed that the workplace “%s” is %s, %s. If that is wrong, add the workplace’s postcode to your list.",
+			short(text), site.Name, site.Postcode)
+	}
 }
 
 // siteNamedAsEmployer reads a hospital in the employer's column as the workplace too.

@@ -89,6 +89,9 @@ func (l *stayList) match(ctx context.Context, store Doer) error {
 		}
 		rows := slices.DeleteFunc(slices.Clone(l.rows), func(r *stayRow) bool { return r.reason != "" })
 		l.weekly = weeklyAmounts(rows)
+		for _, r := range slices.Concat(l.cancelled, rows) {
+			l.useOldTrust(r)
+		}
 		l.findEarlier(rows)
 		l.continued = l.plan.memory.Seen() || slices.ContainsFunc(rows, func(r *stayRow) bool { return r.was != nil })
 		for _, r := range slices.Concat(l.cancelled, rows) {

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
@@ -35,6 +36,7 @@ type reader struct {
 	about       marketplace.ID // the member who gave that answer
 
 	formerKeys [][16]byte // under which earlier versions may have imported the row
+	oldOrg     string     // the merged trust whose name the row uses
 
 	followUps []followUp
 	cautions  []string // for the top of the preview, each with a place for the lines
@@ -152,6 +154,7 @@ func (r *reader) org(field, fallback string, trust func(string) (string, bool)) 
 	s := r.needed(field)
 	if trust != nil && s != "" {
 		if code, ok := trust(s); ok {
+			r.oldOrg = cmp.Or(r.oldOrg, namesIn(r.read.reference).oldTrust(s, code))
 			return code
 		}
 	}

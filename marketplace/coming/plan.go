@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Source is the store.
@@ -39,6 +40,7 @@ type Plan struct {
 	LeadName, LeadOrgName string
 	LeadPhone             Detail
 	Pays                  []string
+	Stay                  *payment.Stay // nil for help
 }
 
 // State is how firm a plan is.

@@ -24,6 +24,9 @@ func (n *Notice) advice() (all []string) {
 	if asks && n.Tenancy != "" {
 		all = append(all, n.Tenancy)
 	}
+	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
+		all = append(all, giveBankDetails)
+	}
 	if expects && !n.checkFrom.IsZero() {
 		all = append(all, "By law, you must check every adult’s right to rent before they move in. Do this on or after "+
 			n.checkFrom.Long()+", and keep a dated copy. The recruitment lead can help. Do not email any documents. "+howToCheck)

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/unreadable"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Source is the store.
@@ -135,6 +136,10 @@ type Details struct {
 	Pays                                            string // who pays the rent; the store adds it
 	Going                                           string // the town and first part of the postcode that a driver goes to; the store adds it
 
+	// The store adds these for a host's email.
+	Stay     *payment.Stay
+	OnlyRoom bool // the host has no other, so it needs no name
+
 	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
@@ -146,10 +151,12 @@ type Details struct {
 	checkFrom        marketplace.Date // when the host can check the right to rent; zero if there is no need
 	lacksSafetyDates bool
 	needsElectrical  bool
+	takesLodgers     bool
 
 	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
 
-	jobs       string // of the guests, where an email may give them
+	booking    *marketplace.Booking
+	jobs, aJob string // see [jobsOf]
 	arrived    marketplace.Date
 	counted    marketplace.Range
 	total      marketplace.Pence // of those nights
@@ -207,7 +214,8 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	}
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
-		a.arrived, a.jobs = b.ArrivedOn, jobsOf(b)
+		a.booking, a.arrived = b, b.ArrivedOn
+		a.jobs, a.aJob = jobsOf(b)
 		if len(b.Earlier) > 0 {
 			a.rents = b.Rents()
 		}
@@ -216,6 +224,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 			a.checkFrom = check.From
 		}
 	}
+	a.takesLodgers = room.TakesLodgers()
 	a.lacksSafetyDates = room.Facts.Lacks().SafetyDates
 	a.needsElectrical = room.Facts.NeedsElectricalReport(room.Declared().Premises)
 	if len(room.Sealed) > 0 {

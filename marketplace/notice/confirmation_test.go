@@ -15,7 +15,7 @@ func TestOnlyAConfirmationSaysHowToReachTheLead(t *testing.T) {
 	first := edited(a, stage(notice.Confirmed))
 	second := edited(first, func(a *notice.Agreement) { a.ID = m.ID{8} })
 	body := func(all ...notice.Agreement) string { return n.emails(asked, all)[0].Body }
-	expect.Contains(t, body(first), "To contact Maya Okafor, reply to this email.")
+	expect.Contains(t, body(first), "Recruitment lead: Maya Okafor")
 	expect.Lacks(t, body(first), "urgent")
 
 	n.w.Founder.Do(m.SetContact{Email: new("maya@example.org"), Phone: new("07700 900900")})
@@ -45,8 +45,8 @@ func TestARequestGivesOneWayToAnswer(t *testing.T) {
 	_, a := n.host("Sam")
 	email := n.emails(asked, []notice.Agreement{a})[0]
 	text, page := email.WithLinks("team@example.org")
-	expect.Contains(t, email.Body, "Reply with")
-	expect.Lacks(t, text+page, "Reply with")
+	expect.Contains(t, email.Body, "Please reply")
+	expect.Lacks(t, text+page, "Please reply")
 	expect.Equal(t, strings.Count(text, "Accept or Decline"), 1)
 }
 

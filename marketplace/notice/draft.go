@@ -89,11 +89,26 @@ const pasteHere = "[This message is too long for a link. Paste the text from Set
 // text does not fit, the link has none of it, and asks for it to be pasted.
 func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
 	d := n.Draft(now)
-	link = mailto.Link(d.To, mailto.Plain(d.Subject), mailto.Plain(d.Body)+"\n")
+	return d.Link(), d.Body
+}
+
+// Link opens the draft, as in [Notice.Mailto].
+func (d Draft) Link() string {
+	link := mailto.Link(d.To, mailto.Plain(d.Subject), mailto.Plain(d.Body)+"\n")
 	if len(link) >= maxLink {
-		link = mailto.Link(d.To, mailto.Plain(d.Subject), pasteHere)
+		return mailto.Link(d.To, mailto.Plain(d.Subject), pasteHere)
 	}
-	return link, d.Body
+	return link
+}
+
+// Letter addresses some text to the host or volunteer, from the lead. It is not a notice, so it has nothing to record.
+// It has no reference, so that a reply is never read as an answer.
+func (a *Agreement) Letter(subject, text string) Draft {
+	d := Draft{Who: a.Who()}
+	d.To, _ = marketplace.CheckEmail(a.Email) // empty if it is not one address
+	body := joinBlocks(block{greeting(a.Name)}, block{text}, block{typed(a.LeadName), typed(a.LeadOrgName)})
+	d.Subject, d.Body = practice(a.practice, subject, body)
+	return d
 }
 
 // NeedsPasting reports whether a link from [Notice.Mailto] is without its text.

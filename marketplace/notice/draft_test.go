@@ -52,7 +52,7 @@ func TestWhoGetsADraft(t *testing.T) {
 func TestACallAndADraftHaveTheSameFacts(t *testing.T) {
 	for want, change := range map[string]edit{
 		"lead: Her toddler joins her": withNote,
-		"Guest’s name: Ada Guest":     expectsAda,
+		"Ada Guest":                   expectsAda,
 		"Flight lands: 7 July 2027":   expectsAda,
 		"Who pays: The trust.":        func(a *notice.Agreement) { a.Pays = "The trust." },
 	} {
@@ -98,8 +98,8 @@ func TestALinkHasAllOfItsTextOrSaysSo(t *testing.T) {
 		a.Note = strings.Repeat("word ", words)
 		link, text := newest(a).Mailto(asked)
 		expect.AtMost(t, len(link), 1999)
-		expect.Contains(t, text, "confirmed the booking")
-		expect.Equal(t, notice.NeedsPasting(link), !strings.Contains(link, "confirmed%20the%20booking"), words)
+		expect.Contains(t, text, "Reference")
+		expect.Equal(t, notice.NeedsPasting(link), !strings.Contains(link, "Reference"), words)
 	}
 }
 
@@ -107,7 +107,7 @@ func TestADraftSaysOnceWhatAVolunteerDoes(t *testing.T) {
 	a := edited(request(), help(m.OfferPickup), noRelay, expectsAda)
 	a.ByThem = true
 	body := draftsOf(a)[0].Body
-	for _, words := range []string{"now confirmed", "latest details", "Greet the guest"} {
+	for _, words := range []string{"now confirmed", "Greet the guest"} {
 		expect.Equal(t, strings.Count(body, words), 1, words)
 	}
 }

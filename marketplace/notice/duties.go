@@ -13,15 +13,14 @@ func (n *Notice) duties() (text string) {
 	switch {
 	case n.Help == marketplace.OfferBuddy && (asks || confirms):
 		text = fmt.Sprintf(" A buddy helps a new colleague settle in, by getting in touch once a week for %d weeks.", marketplace.BuddyDays/7)
+	case n.isOpenPickup() && asks:
+		text = " You would take them to where they are staying."
 	case n.Help == marketplace.OfferPickup && asks:
 		text = " You would meet them at the airport and take them to where they are staying."
 	}
 	switch named := len(n.Introduction.Guests) > 0; {
-	case !confirms:
+	case !confirms, named && n.Help == marketplace.OfferPickup:
 		return text
-	case named && n.Help == marketplace.OfferPickup:
-		return text + " Greet the guest by name, because we tell them not to go with a driver who does not know it. " +
-			"Before the day, agree the meeting point with the recruitment lead."
 	case named && n.Room.IsZero() && !n.Help.OneOff():
 		return text + " We do not email contact details, so the recruitment lead will phone to put you in touch."
 	case named && n.Room.IsZero():
@@ -31,8 +30,7 @@ func (n *Notice) duties() (text string) {
 	case n.UsesSettle && n.Introduction.Version == "":
 		return text + " Open Settle to see who your guest is."
 	case n.Help == marketplace.OfferPickup:
-		return text + " We will give you your colleague’s name and flight number separately. " +
-			"Before the day, agree the meeting point with the recruitment lead."
+		return text + " We will give you your colleague’s name and flight number separately."
 	case n.Room.IsZero():
 		return text + " We will tell you separately who you will be helping."
 	}

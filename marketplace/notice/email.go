@@ -170,10 +170,16 @@ func (n *Notice) addTo(paragraphs []string, now marketplace.Instant) []string {
 	}
 	opening, terms, duties := n.wording().opening, n.terms(now), n.duties()
 	if i := slices.Index(paragraphs, terms); i >= 0 {
+		if n.Key.Kind == kindIntroduction && n.introductions() == 0 { // there are no earlier details to replace
+			opening = duties
+		}
 		if slices.ContainsFunc(paragraphs[:i], func(p string) bool { return strings.HasSuffix(p, duties) }) {
 			opening = strings.TrimSuffix(opening, duties)
 		}
-		return slices.Insert(paragraphs, i, opening)
+		if opening == "" {
+			return paragraphs
+		}
+		return slices.Insert(paragraphs, i, strings.TrimSpace(opening))
 	}
 	return append(paragraphs, opening, terms)
 }

@@ -117,7 +117,7 @@ func TestAnEmailHasTheTermsAndNothingThatIsEncrypted(t *testing.T) {
 	a.Guest, a.Needs, a.Pays = "Adaeze Nwosu", m.NeedStepFree, "The trust pays."
 	email := n.emails(asked, []notice.Agreement{a})[0]
 	text, page := email.WithLinks("team@example.org")
-	for _, want := range []string{"Sam", "Loft", "7 July 2027 to 4 August 2027", "£95.00", "The trust pays.", "Maya Okafor", "mailto:team@example.org"} {
+	for _, want := range []string{"Sam", "Loft", "7 July 2027", "4 August 2027", "£95 a week", "The trust pays.", "Maya Okafor", "mailto:team@example.org"} {
 		expect.Contains(t, text, want)
 		expect.Contains(t, page, want)
 	}

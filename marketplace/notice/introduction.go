@@ -128,6 +128,8 @@ func (g Given) IsBounce() bool {
 	return isNeededToTravel(g.Key) && g.Outcome == marketplace.NoticeRefused
 }
 
+const guestsName = "Guest’s name"
+
 // guestLines returns the details, a line each. It is empty unless the store has added them.
 func (a *Agreement) guestLines(byPhone bool) (all []string) {
 	add := func(label, value string) {
@@ -136,7 +138,7 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 		}
 	}
 	for _, g := range a.Introduction.Guests {
-		if add("Guest’s name", g.Name); a.isOpenPickup() {
+		if add(guestsName, g.Name); a.isOpenPickup() {
 			g.Flight = cmp.Or(g.Flight, "not known yet")
 		}
 		if g.People > 1 {
@@ -152,7 +154,9 @@ func (a *Agreement) guestLines(byPhone bool) (all []string) {
 			}
 		}
 	}
-	add("Lead’s phone", a.Introduction.Lead)
+	if byPhone {
+		add("Lead’s phone", a.Introduction.Lead)
+	}
 	return all
 }
 
@@ -184,6 +188,13 @@ func (n *Notice) ToPassOn() string {
 	}
 	if n.Pays != "" && n.change == (Change{}) {
 		lines = append(lines, "Who pays: "+n.Pays)
+	}
+	if n.Stay != nil && n.change != (Change{}) {
+		rows := n.rows()
+		lines = slices.Concat(lines, []string{rows.Total.String()}, n.payers(rows))
+	}
+	if _, steps := n.steps(); slices.Contains(steps, giveBankDetails) {
+		lines = append(lines, giveBankDetails)
 	}
 	if lines = append(lines, n.advice()...); len(lines) == 0 {
 		return ""

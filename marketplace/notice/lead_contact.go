@@ -3,6 +3,7 @@ package notice
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/outofhours"
@@ -35,17 +36,18 @@ func (r *Recipient) leadContacts(v marketplace.View) (all []string, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if !slices.Contains(all, text) {
+		if text != "" && !slices.Contains(all, text) {
 			all = append(all, text)
 		}
 	}
 	return all, nil
 }
 
+// howToReach is empty if there is no number to give.
 func (l leadAt) howToReach(v marketplace.View, workPhone string) (string, error) {
 	names := nameReader{View: v}
 	name := typed(cmp.Or(names.ofPerson(l.person), "the recruitment lead"))
-	text := "To contact " + name + ", reply to this email."
+	text := ""
 	if workPhone != "" {
 		text = "You can phone " + name + " on " + typed(workPhone) + "."
 	}
@@ -53,5 +55,5 @@ func (l leadAt) howToReach(v marketplace.View, workPhone string) (string, error)
 	if urgent != "" {
 		text += " If it is urgent, or outside working hours, call:\n" + typed(urgent)
 	}
-	return text, cmp.Or(err, names.err)
+	return strings.TrimSpace(text), cmp.Or(err, names.err)
 }

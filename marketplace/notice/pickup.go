@@ -25,6 +25,14 @@ func (a *Agreement) isOpenPickup() bool {
 	return a.Help == marketplace.OfferPickup && (a.Stage == Asked || a.Stage == Confirmed) && !a.Lands.IsZero()
 }
 
+// pickupDay follows the flight, if that has changed.
+func (a *Agreement) pickupDay() marketplace.Date {
+	if a.flightChanged() || a.Meeting.IsZero() {
+		return a.Lands.Date()
+	}
+	return a.Meeting.Date()
+}
+
 // StillGo returns the command that records that a driver can meet a changed landing. It is nil for other notices.
 func (n *Notice) StillGo() marketplace.Command {
 	if !n.Current || n.Key.Kind != kindMoved || !n.isOpenPickup() {
@@ -32,6 +40,8 @@ func (n *Notice) StillGo() marketplace.Command {
 	}
 	return marketplace.StillGo{Pairing: n.ID, Lands: n.Lands, Airport: n.Airport}
 }
+
+const checkFlightNumber = " Check the flight number with the recruitment lead, because it may be different too."
 
 // flightWording says what has changed since the driver was asked. That may be nothing, if the flight changed back.
 func (a *Agreement) flightWording() wording {
@@ -52,7 +62,7 @@ func (a *Agreement) flightWording() wording {
 	const who = "The person you are picking up is now landing "
 	ask := " Please use the new details, and reply to tell us whether you can still meet them."
 	if len(a.Introduction.Guests) == 0 {
-		ask += " Check the flight number with the recruitment lead, because it may be different too."
+		ask += checkFlightNumber
 	}
 	elsewhere := a.flightChanged() && a.WasAirport != a.Airport && a.WasAirport != "" && a.Airport != ""
 	switch {

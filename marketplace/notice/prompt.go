@@ -44,35 +44,37 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	key, _ := ReminderKey(p, now)
 	when := p.When(now.Date())
 	subject, opening := "Reminder: your airport pickup is "+when, "You are meeting a colleague at the airport "+when+"."
-	var lines []string
-	add := func(label, value string) { lines = append(lines, label+": "+value) }
+	var landings, stay, payers block
 	if p.IsStay() {
 		who := "your guest is"
 		if len(p.Guests) > 1 {
 			who = "your guests are"
 		}
 		subject, opening = "Reminder: "+who+" coming "+when, "This is a reminder that "+who+" coming to stay "+when+"."
-		add("Room", typed(p.RoomTitle))
-		add("Dates", withNights(p.Dates))
-		add("Who pays", typed(strings.Join(p.Pays, " ")))
+		stay, payers = planBlocks(p)
 	} else if !p.Guests[0].Moved.IsZero() {
 		opening = "The colleague you agreed to meet now lands " + when + ". Please tell us if you can still meet them."
 	}
 	for _, g := range p.Guests {
 		trip := Agreement{Room: p.Room, Lands: g.Lands, Airport: g.Airport}
-		if line := trip.landingLabel() + ": " + trip.landing(); !g.Lands.IsZero() && !slices.Contains(lines, line) {
-			lines = append(lines, line)
+		if line := trip.landingLine(); !g.Lands.IsZero() && !slices.Contains(landings, line) {
+			landings = append(landings, line)
 		}
 	}
-	add("Recruitment lead", strings.TrimPrefix(typed(p.LeadName)+", "+typed(p.LeadOrgName), ", "))
-	add("Reference", reference(p.ID))
 	return Prompt{
 		Key: key, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
-		paragraph: opening + "\n\n" + strings.Join(lines, "\n") + withoutDetails,
+		paragraph: joinBlocks(block{opening}, append(landings, withoutDetails), stay, payers, signOff(p.LeadName, p.LeadOrgName, p.ID)),
 	}
 }
 
-const withoutDetails = "\n\nThis email does not include the guest’s name, flight number or phone number. " +
+func planBlocks(p *coming.Plan) (stay, payers block) {
+	details := Details{RoomTitle: p.RoomTitle, OnlyRoom: p.RoomTitle == "", Stay: p.Stay, Pays: strings.Join(p.Pays, " ")}
+	n := Notice{Agreement: &Agreement{Room: p.Room, Dates: p.Dates, Week: p.Week, Details: details}}
+	blocks := n.stayBlocks()
+	return blocks[0], blocks[1]
+}
+
+const withoutDetails = "This email does not include the guest’s name, flight number or phone number. " +
 	"Open Settle to see them, or reply to ask the recruitment lead to phone you."
 
 // Introducing returns a reminder with the agreement's [Introduction], if the store has added its details.
@@ -81,7 +83,8 @@ func (p Prompt) Introducing(a *Agreement) Prompt {
 		if a.Going != "" {
 			lines = append(lines, "Going to: "+typed(a.Going)+". "+a.whereTheAddressIs())
 		}
-		p.namesGuest, p.paragraph = true, strings.TrimSuffix(p.paragraph, withoutDetails)+"\n\n"+strings.Join(lines, "\n")
+		details := joinBlocks(append(lines, a.whoToCall()...))
+		p.namesGuest, p.paragraph = true, strings.Replace(p.paragraph, withoutDetails, details, 1)
 	}
 	return p
 }

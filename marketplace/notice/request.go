@@ -1,11 +1,6 @@
 package notice
 
-import (
-	"cmp"
-	"strings"
-
-	"settle.example/settle/marketplace"
-)
+import "settle.example/settle/marketplace"
 
 // Request returns the question that began the agreement, whatever has become of it. It is never current.
 func (a Agreement) Request() Notice {
@@ -15,16 +10,6 @@ func (a Agreement) Request() Notice {
 		key.Kind = marketplace.TaskAnswerPairing
 	}
 	return Notice{Agreement: &a, Key: key, Due: a.Deadline}
-}
-
-// Wordings returns every way in which an email may have put the notice, so that a quotation of it can be recognised.
-func (n Notice) Wordings() string {
-	n.Key.Reminder = true
-	return strings.Join([]string{
-		practiceLine, greeting(n.Name), n.paragraph(n.Since), n.paragraphWith(linksAdvice, n.Due+1), "Accept Decline",
-		askForSafetyDates, askForElectrical, keepPrivate, n.howToReach,
-		stillGoAdvice, "I can still go", "To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.", closing,
-	}, "\n")
 }
 
 // MailToHost returns the request among a booking's notices, for the lead's own email program. If the user cannot see

@@ -37,7 +37,7 @@ func TestAHostIsEmailedHowManyGuestsAreStillComing(t *testing.T) {
 			subject, text := lastEmail(t, a)
 			expect.Contains(t, subject, "The number of guests has changed")
 			expect.Contains(t, text, c.want)
-			expect.Contains(t, text, "Dates: 7 July 2027 to 4 August 2027 (28 nights)")
+			expect.Contains(t, text, "Total: £380 for 28 nights")
 			expect.Lacks(t, text, "cancelled")
 			expect.Lacks(t, text, "Ada", "an email is not encrypted")
 		})

@@ -3,14 +3,15 @@ package notice
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // An email is not sealed, so this file uses only what every member's computer can read, and an
@@ -24,7 +25,19 @@ func typed(text string) string {
 	return webLink.ReplaceAllString(strings.Join(words, " "), "[link removed]")
 }
 
-func greeting(name string) string { return strings.TrimSpace("Hello "+typed(name)) + "," }
+var (
+	twoNames = regexp.MustCompile(`^(\p{Lu}\p{Ll}[\p{L}'’-]*) \S+$`)
+	titled   = regexp.MustCompile(`^(Dr|Doctor|Mr|Mrs|Ms|Mx|Miss|Prof|Professor|Rev|Revd|Sister|Sr|Nurse) `)
+)
+
+// greeting uses the whole name unless it is plainly a given name and a family name.
+func greeting(name string) string {
+	name = typed(name)
+	if parts := twoNames.FindStringSubmatch(name); parts != nil && !titled.MatchString(name) {
+		name = parts[1]
+	}
+	return strings.TrimSpace("Hello "+name) + ","
+}
 
 func reference(id marketplace.ID) string { return id.String()[:10] }
 
@@ -48,8 +61,7 @@ func practice(isPractice bool, subject, body string) (labelledSubject, labelledB
 }
 
 var forHosts = map[marketplace.TaskKind]wording{
-	marketplace.TaskAnswerRequest: {"Can you host a guest?", "Can a new colleague stay in your room?"},
-	marketplace.TaskAnswerChange:  {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
+	marketplace.TaskAnswerChange: {"Can we change your booking?", "We would like to change a booking for your room. Do you agree?"},
 
 	kindLeadNumber:   newLeadNumber,
 	kindIntroduction: {"Who is coming to stay", latestDetails},
@@ -57,7 +69,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindName: {"We have corrected your guest's name", "We have corrected your guest's name in our records. " +
 		"Please check the name on your agreement and on any right to rent check."},
 
-	kindConfirmed: {"Your booking is confirmed", "This booking is confirmed. Thank you for hosting."},
+	kindConfirmed: {"Your booking is confirmed", "Thank you. Your booking is confirmed."},
 	kindCancelled: {"Your booking has been cancelled", "This booking has been cancelled. The guest will not be staying with you."},
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
 	kindCorrected: {"We have corrected a stay", "We have corrected our record of this stay. If it is wrong, please tell us."},
@@ -83,6 +95,12 @@ func (n *Notice) wording() wording {
 	w := forHosts[n.Key.Kind]
 	if n.Room.IsZero() {
 		w = forVolunteers[n.Key.Kind]
+	}
+	if n.Key.Kind == marketplace.TaskAnswerRequest {
+		w = wording{"Can you host a guest?", n.couldTheyStay()}
+	}
+	if n.AsksDriver() && n.isOpenPickup() {
+		w.opening = "Could you meet a new colleague at the airport on " + weekday(n.pickupDay()) + "?"
 	}
 	if n.Key.Kind == kindMoved && !n.flies() {
 		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time. " +
@@ -120,79 +138,54 @@ func (n *Notice) wording() wording {
 	return w
 }
 
+func (a *Agreement) couldTheyStay() string {
+	who, where := cmp.Or(a.aJob, "a new colleague"), "with you"
+	if a.People > 1 {
+		who = plural.Of(a.People, "new colleague")
+	}
+	if !a.takesLodgers {
+		where = "in your room"
+	}
+	return fmt.Sprintf("Could %s stay %s for %s?", who, where, plural.Of(a.stay().Rows(payment.ToHost).Nights.Nights(), "night"))
+}
+
 func (n *Notice) subject() string { return n.tag().Subject(n.wording().subject) }
 
 // paragraph is the notice as it reads without links.
 func (n *Notice) paragraph(now marketplace.Instant) string {
-	how := "Reply with “yes” or “no”, and a recruitment lead will record your answer."
 	if n.UsesSettle && !n.Contact.LeadsAnswer {
-		how = "Open Settle and select Accept or Decline."
+		return n.paragraphWith("Open Settle and select Accept or Decline.", now)
 	}
-	return n.paragraphWith(how, now)
+	return n.paragraphWith("", now)
 }
 
-// paragraphWith gives one way to answer, if the notice is a question.
+// paragraphWith gives one way to answer, if the notice is a question. The default is to reply.
 func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
-	text := n.wording().opening + "\n\n" + n.terms(now)
+	text := n.wording().opening
 	if n.NeedsAnswer() {
-		text += "\n\n" + n.howToAnswer(how, now)
+		text += "\n" + n.howToAnswer(how, now)
 	}
-	return text
+	return text + "\n\n" + n.terms(now)
 }
 
-func (n *Notice) terms(now marketplace.Instant) string {
-	var lines []string
-	if !n.NeedsAnswer() || n.Call != "" { // a lead's own email has to cover everything
-		lines = n.guestLines(false)
-	}
-	add := func(label, value string) { lines = append(lines, label+": "+value) }
-	switch {
-	case n.Room.IsZero():
-		add("Type of help", n.Help.Label())
-	case n.Key.Kind == kindCorrected: // the booked dates would contradict it
-		add("Room", typed(n.RoomTitle))
-		add("Correction", n.corrected())
-	default:
-		add("Room", typed(n.RoomTitle))
-		add("Dates", n.stayDates())
-		add("Rent", cmp.Or(n.rents, n.Week.Week()))
-		if n.Pays != "" && n.change == (Change{}) {
-			add("Who pays", typed(n.Pays))
-		}
-	}
-	if n.People > 1 || n.Key.Kind == kindGuests {
-		add("Guests", fmt.Sprint(n.People))
-	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.jobs != "" {
-		add("Guest’s job", n.jobs)
-	}
-	if cmp.Or(n.change.Dates, n.Dates) != n.Dates {
-		add("New dates", n.wholeStay(n.change.Dates))
-	}
-	if cmp.Or(n.change.Week, n.Week) != n.Week || !n.change.RentFrom.IsZero() {
-		add("New rent", marketplace.RentFromNight(n.change.Week, n.change.RentFrom))
-	}
-	n.addTimes(add, now)
-	if start := n.start(now); start != "" {
-		add("Starts", start)
-	}
-	add("Recruitment lead", strings.TrimPrefix(typed(n.LeadName)+", "+typed(n.LeadOrgName), ", "))
-	add("Reference", reference(n.ID))
-	return strings.Join(append([]string{strings.Join(lines, "\n")}, n.advice()...), "\n\n")
-}
-
-func jobsOf(b *marketplace.Booking) string {
+// jobsOf lists the guests' jobs, where an email may give them. It also words one of them for a sentence: "a nurse".
+func jobsOf(b *marketplace.Booking) (all, one string) {
 	ref, err := assets.Builtin()
 	if err != nil {
-		return ""
+		return "", ""
 	}
 	var labels []string
+	var guest marketplace.BookingDetail
 	for _, group := range ref.StaffGroups() {
 		if slices.Contains(b.Facts.Groups, group.Code) && marketplace.GroupInMail(group.Code) {
-			labels = append(labels, group.Label)
+			labels, guest.Group = append(labels, group.Label), group.Code
 		}
 	}
-	return strings.Join(labels, ", ")
+	isDepartment := guest.Group == "admin" || guest.Group == "estates"
+	if len(b.Facts.People) == 1 && !isDepartment {
+		one = guest.MailToHost(marketplace.Me{}, ref, 0).Group
+	}
+	return strings.Join(labels, ", "), one
 }
 
 // isAboutRentDue reports whether the notice concerns the nights that rent is due for, which may not be those booked.
@@ -212,33 +205,6 @@ func (n *Notice) corrected() string {
 		return "The stay booked from " + n.wholeStay(n.Dates) + " has been removed, so no rent is due."
 	}
 	return "The stay is now from " + withNights(n.counted) + ", and its total rent is " + n.total.String() + "."
-}
-
-// addTimes never gives a time that a flight change has replaced without saying so.
-func (n *Notice) addTimes(add func(label, value string), now marketplace.Instant) {
-	lands := marketplace.LandedBy(n.Lands) > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
-	switch {
-	case n.flightChanged():
-		add("Flight now lands", n.newFlight())
-		add("Old details for this person (do not use)", n.oldPickup())
-		lands = false
-	case n.Meeting.IsZero() || n.Meeting == n.Lands && lands:
-	case n.Replaced:
-		add("Old date and time (now replaced)", n.Help.When(n.Meeting))
-	default:
-		add("Date and time", n.Help.When(n.Meeting))
-	}
-	if lands && n.isOpenPickup() {
-		add("Flight lands", n.newFlight())
-	} else if lands {
-		add(n.landingLabel(), n.landing())
-	}
-	if n.isOpenPickup() {
-		add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
-	}
-	if n.isOpenPickup() && n.Stage == Confirmed {
-		add("Address", n.whereTheAddressIs())
-	}
 }
 
 // start says when ongoing help begins. It is empty for other help, and for help that is not going ahead.
@@ -277,19 +243,16 @@ func (a *Agreement) landing() string {
 	return when
 }
 
+// howToAnswer has a deadline that cannot be worked out later, so package reply recognises it by its pattern.
 func (n *Notice) howToAnswer(how string, now marketplace.Instant) string {
-	when := fmt.Sprintf("Please answer by %s.", n.Due)
+	when := "by " + n.Due.Time().In(marketplace.London).Format("Monday 2 January, 15:04.")
 	if n.Due < now {
-		when = "Please answer as soon as you can. We may also have asked someone else."
+		when = "as soon as you can. We may also have asked someone else."
 	}
-	if n.Key.Kind == marketplace.TaskAnswerRequest && n.arrived.IsZero() && !n.reinstates { // else the guest may have the address
-		how += " We will only give the guest your address once you have accepted and we have confirmed the booking."
+	if how == "" {
+		return "Please reply “yes” or “no” " + when
 	}
-	if n.AsksDriver() && !n.InPerson {
-		how += " If you accept by email, we will give the person you are meeting the phone number that we have for you. " +
-			"If you do not want that, reply and tell us."
-	}
-	return when + " " + how
+	return "Please answer " + when + " " + how
 }
 
 func (c *Chore) paragraph() string {

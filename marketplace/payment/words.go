@@ -42,6 +42,14 @@ var (
 	aboutGuest = voice{"The guest pays", "the host", "The guest does not pay any rent.", "The guest pays a deposit of "}
 )
 
+// whenSent follows rent that reaches the host from the trust.
+func (v voice) whenSent() string {
+	if v != toHost {
+		return ""
+	}
+	return " " + afterEachMonth
+}
+
 // ForGuest says who pays what, addressed to the guest. It is empty if that is not recorded.
 func (s Stay) ForGuest() []string { return s.sentences(toGuest) }
 
@@ -98,13 +106,14 @@ func (s Stay) deposit(v voice) string {
 	return v.deposit + s.Deposit.String() + "."
 }
 
+// sentences must not be reworded for a host: replies to earlier versions' emails quote them.
 func (s Stay) sentences(v voice) (all []string) {
 	trust, guest := s.Parts()
 	if s.Shared() && s.only.IsZero() && s.Recorded() {
 		all = append(all, dividedEqually+" These amounts are for the whole room.")
 	}
 	if trust != (Part{}) {
-		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights)))
+		all = append(all, fmt.Sprintf("%s pays %s %s for %s.", s.Trust, v.host, trust.Rent, describe(trust.Nights))+v.whenSent())
 		if guest == (Part{}) {
 			all = append(all, v.nothing)
 		}
@@ -119,7 +128,7 @@ func (s Stay) sentences(v voice) (all []string) {
 	text := fmt.Sprintf("%s %s %s for %s.", v.pays, payee, guest.Rent, describe(guest.Nights))
 	text += timing(s.Terms.When, guest.Nights)
 	if s.Terms.ViaTrust {
-		text += " The trust then pays " + v.host + "."
+		text += " The trust then pays " + v.host + "." + v.whenSent()
 	}
 	return append(all, text)
 }

@@ -20,8 +20,8 @@ var (
 	quoteMarks  = regexp.MustCompile(`^[>\s]*`)
 	// ownLink is an Accept or Decline link, which a mail program may have wrapped or repeated.
 	ownLink = regexp.MustCompile(`<[^ <>]*\?subject=[^ <>]*>|[^\s<>]*\?subject=[^\s<>]*`)
-	// answerBy matches the letters of the one sentence whose date cannot be worked out later.
-	answerBy    = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}`)
+	// answerBy matches the letters of the one sentence whose date cannot be worked out later. Its first form is 0.6.0's.
+	answerBy    = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}|please(answer|replyyesorno)by[a-z]{3,6}day\d\d?[a-z]{3,9}\d{4}`)
 	sentenceEnd = strings.NewReplacer(". ", ".\n", "? ", "?\n")
 )
 

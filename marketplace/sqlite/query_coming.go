@@ -348,7 +348,13 @@ func (a *asking) reminders(ctx context.Context, orgs []string) (all []notice.Pro
 }
 
 func (a *asking) reminder(ctx context.Context, p *coming.Plan) (notice.Prompt, error) {
-	err := a.describeOpenly(ctx, p, true)
+	if err := a.describeOpenly(ctx, p, true); err != nil {
+		return notice.Prompt{}, err
+	}
+	only, err := a.isOnlyRoom(ctx, p.Room, p.Person)
+	if only {
+		p.RoomTitle = ""
+	}
 	reminder := notice.Reminder(p, a.now)
 	if err != nil || a.overTLS == nil {
 		return reminder, err

@@ -43,6 +43,7 @@ func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan, toHost bool
 	if p.IsStay() {
 		pay, err := a.whoPays(ctx, p.ID)
 		p.RoomTitle, p.Pays = src.RoomTitle(p.Room), pay.ForReader(toHost)
+		p.Stay = &pay
 		src.keep(err)
 	}
 	return src.err
@@ -211,10 +212,28 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 
 // fillWhoPays lets a host know who pays before they accept.
 func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
-	if g.Room.IsZero() || g.Stage != notice.Asked && g.Stage != notice.Confirmed && g.PayerAt.IsZero() {
+	if g.Room.IsZero() {
 		return nil
 	}
 	pay, err := a.whoPays(ctx, g.ID)
-	g.Pays = strings.Join(pay.ForReader(true), " ")
+	if err != nil {
+		return err
+	}
+	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || !g.PayerAt.IsZero() {
+		g.Pays = strings.Join(pay.ForReader(true), " ")
+	}
+	if !pay.Booking.IsZero() {
+		g.Stay = &pay
+	}
+	g.OnlyRoom, err = a.isOnlyRoom(ctx, g.Room, g.Person)
 	return err
+}
+
+// isOnlyRoom is false for a host who is not a member, because their other rooms are not known.
+func (a *asking) isOnlyRoom(ctx context.Context, room, host marketplace.ID) (bool, error) {
+	if host.IsZero() {
+		return false, nil
+	}
+	others, err := a.ids(ctx, "SELECT id FROM room WHERE (host = ?1 OR owner = ?1) AND id <> ?2 LIMIT 1", host, room)
+	return len(others) == 0, err
 }

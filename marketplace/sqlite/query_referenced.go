@@ -43,6 +43,9 @@ func (s *Store) Requests(ctx context.Context, ids []marketplace.ID) (map[marketp
 			src.keep(cmp.Or(err, request.Describe(src.View()), a.fillEmailTerms(ctx, request.Agreement)))
 			request.Guest, request.Needs = src.GuestName(id, request.Arrival), src.BookingRow(id).Needs
 			rows[0].Details, all[id] = request.Details, append(notices, request)
+			if g := &rows[0]; g.Stage == notice.Confirmed && (!g.Moved.IsZero() || len(g.Changes) > 0) { // a reply may quote names and numbers
+				src.keep(cmp.Or(g.Describe(src.View()), a.introduceByLead(ctx, g)))
+			}
 		}
 		return src.err
 	})

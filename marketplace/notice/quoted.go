@@ -1,0 +1,66 @@
+package notice
+
+import (
+	"cmp"
+
+	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace"
+)
+
+// stepNumber must not count as a sentence, or a reply could add those digits unnoticed.
+var stepNumber = regexp.MustCompile(`(?m)^(\d)\. `)
+
+// Wordings returns every way in which an email may have put the notice, so that a quotation of it can be recognised.
+func (n Notice) Wordings() string {
+	n.Key.Reminder = true
+	text := joinBlocks(block{
+		practiceLine, greeting(n.Name), n.paragraph(n.Since), n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
+		"Accept Decline", askForSafetyDates, askForElectrical, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
+		checkFlightNumber,
+	}, n.guestLines(false), n.whoToCall(), n.earlierWordings())
+	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left
+		rows := n.rows()
+		text += "\n" + joinBlocks(block{"Arrives: " + rows.Arrives.Value, "Leaves: " + rows.Leaves.Value}, numbered(n.stepsForHost()))
+	}
+	return stepNumber.ReplaceAllString(text, "$1 ") + "\n"
+}
+
+// earlierWordings has the sentences that versions up to 0.6.0 send, and this one may not. Never reword them.
+func (n *Notice) earlierWordings() block {
+	b := block{
+		"Hello " + typed(n.Name) + ",", "Can a new colleague stay in your room?", "Can you help a colleague?",
+		"This booking is confirmed. Thank you for hosting.", agreeMeetingPoint, greetByName,
+		"You would meet them at the airport and take them to where they are staying.",
+		"Reply with “yes” or “no”, and a recruitment lead will record your answer.",
+		"We will only give the guest your address once you have accepted and we have confirmed the booking.",
+		"To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.",
+	}
+	if n.Introduction.Lead != "" {
+		b.add("Lead’s phone", typed(n.Introduction.Lead))
+	}
+	if !n.Lands.IsZero() {
+		b.add(n.landingLabel(), n.landing())
+	}
+	if n.Room.IsZero() {
+		b.add("Type of help", n.Help.Label())
+		b.add("Address", n.whereTheAddressIs())
+		return b
+	}
+	b.add("Room", typed(n.RoomTitle))
+	b.add("Dates", n.stayDates())
+	b.add("Rent", cmp.Or(n.rents, n.Week.Week()))
+	if n.Pays != "" {
+		b.add("Who pays", typed(n.Pays))
+	}
+	if n.jobs != "" {
+		b.add("Guest’s job", n.jobs)
+	}
+	if n.Key.Kind == kindCorrected {
+		b.add("Correction", n.corrected())
+	}
+	if n.change != (Change{}) {
+		b.add("New dates", n.wholeStay(cmp.Or(n.change.Dates, n.Dates)))
+		b.add("New rent", marketplace.RentFromNight(n.change.Week, n.change.RentFrom))
+	}
+	return b
+}

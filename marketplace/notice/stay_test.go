@@ -1,0 +1,66 @@
+package notice_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+)
+
+func paidBy(payer m.Payer, nights int) edit {
+	return func(a *notice.Agreement) {
+		terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: payer, Nights: nights, When: m.WeeklyInAdvance}}}
+		booking := &m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: a.Week}}
+		a.Stay = new(payment.Of(m.PaymentFacts{Entries: []*m.Entry{terms}}, booking, nil))
+		a.OnlyRoom = true
+	}
+}
+
+func TestARequestOpensWithTheQuestionAndTheFigures(t *testing.T) {
+	expect.Contains(t, emailText(newest(edited(request(), paidBy(m.PayerTrust, 14)))), `for 28 nights?
+Please reply “yes” or “no” by Tuesday 8 June, 10:02.
+
+Arrives: Wednesday 7 July 2027
+Leaves: Wednesday 4 August 2027
+Rent: £95 a week
+Total: £380 for 28 nights
+
+Trust pays: £190 for 14 nights from 7 July
+We send this to finance after each month ends.
+Guest pays: £190 for 14 nights from 21 July, at £95 a week in advance
+`)
+}
+
+func TestAChangeGivesTheNewTotalAndWhoPaysIt(t *testing.T) {
+	longer := request().Dates
+	longer.To += 7
+	n := newest(edited(request(), noRelay, paidBy(m.PayerTrust, 28), proposal(notice.Change{Dates: longer, Week: 9500, Asked: asked})))
+	for _, text := range []string{emailText(n), n.ToPassOn()} {
+		expect.Contains(t, text, "New total: £475 for 35 nights (instead of £380)")
+		expect.Contains(t, text, "Guest pays: £95 for 7 nights from 4 August")
+		expect.Lacks(t, text, "New rent")
+	}
+}
+
+func TestAConfirmationSaysWhoIsComingAndWhatToDo(t *testing.T) {
+	tenant := func(a *notice.Agreement) { a.Tenancy = "Get advice." }
+	phrases{
+		"a host":         {[]edit{expectsAda}, "Ada Guest is coming on Wednesday 7 July."},
+		"a later flight": {[]edit{expectsAda, landsIn(800)}, "Guest’s name: Ada Guest"},
+		"the trust pays": {[]edit{expectsAda, paidBy(m.PayerTrust, 0)}, "1. Ask us how to give finance your bank details"},
+		"a tenant":       {[]edit{expectsAda, tenant}, "Take no rent until you have both signed"},
+		"a driver":       {[]edit{expectsAda, pickup}, "You are meeting Ada Guest on Thursday 17 June."},
+	}.check(t, emailText)
+	expect.Lacks(t, emailText(newest(edited(request(), expectsAda, paidBy(m.PayerGuest, 0)))), "finance")
+	expect.Lacks(t, emailText(newest(edited(request(), stage(notice.Cancelled), paidBy(m.PayerTrust, 0)))), "£")
+}
+
+func TestAGreetingOnlyShortensAPlainName(t *testing.T) {
+	for name, want := range map[string]string{
+		"Siân Rees": "Siân", "Dr Rees": "Dr Rees", "REES Siân": "REES Siân", "Rees, Siân": "Rees, Siân", "Mary Jane Cruz": "Mary Jane Cruz",
+	} {
+		expect.Contains(t, emailText(newest(edited(request(), func(a *notice.Agreement) { a.Name = name }))), "Hello "+want+",\n")
+	}
+}

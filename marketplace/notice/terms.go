@@ -1,0 +1,155 @@
+package notice
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// block is the lines of one paragraph.
+type block []string
+
+func (b *block) add(label, value string) { *b = append(*b, label+": "+value) }
+
+func (b *block) addRows(rows ...payment.Row) {
+	for _, row := range rows {
+		*b = append(*b, row.String())
+		if row.Note != "" {
+			*b = append(*b, row.Note)
+		}
+	}
+}
+
+// joinBlocks leaves out the empty ones.
+func joinBlocks(blocks ...block) string {
+	var paragraphs []string
+	for _, b := range blocks {
+		if len(b) > 0 {
+			paragraphs = append(paragraphs, strings.Join(b, "\n"))
+		}
+	}
+	return strings.Join(paragraphs, "\n\n")
+}
+
+func signOff(lead, org string, about marketplace.ID) (b block) {
+	b.add("Recruitment lead", strings.TrimPrefix(typed(lead)+", "+typed(org), ", "))
+	b.add("Reference", reference(about))
+	return b
+}
+
+func weekday(d marketplace.Date) string { return d.Time().Format("Monday 2 January") }
+
+// terms is all that follows a notice's opening. What a reader needs first is at the top, for a phone's screen.
+func (n *Notice) terms(now marketplace.Instant) string {
+	blocks := slices.Concat([]block{n.whoAndWhen(now), numbered(n.steps())}, n.stayBlocks())
+	if n.NeedsAnswer() { // the answer depends on the dates and the rent
+		blocks = append(n.stayBlocks(), n.whoAndWhen(now))
+	}
+	for _, paragraph := range append(n.advice(), n.whatAcceptingShares()...) {
+		blocks = append(blocks, block{paragraph})
+	}
+	return joinBlocks(append(blocks, signOff(n.LeadName, n.LeadOrgName, n.ID))...)
+}
+
+func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
+	introduces := !n.NeedsAnswer() || n.Call != "" // a lead's own email has to cover everything
+	var guests block
+	if introduces {
+		guests = n.guestLines(false)
+	}
+	if headline := n.headline(); headline != "" {
+		b = block{headline}
+		guests = slices.DeleteFunc(guests, func(line string) bool { return line == guestsName+": "+n.onlyGuest() })
+	}
+	if n.Room.IsZero() && !n.isOpenPickup() {
+		b.add("Type of help", n.Help.Label())
+	}
+	if n.People > 1 || n.Key.Kind == kindGuests {
+		b.add("Guests", fmt.Sprint(n.People))
+	}
+	if n.Key.Kind == marketplace.TaskAnswerRequest && n.aJob == "" && n.jobs != "" {
+		b.add("Guest’s job", n.jobs)
+	}
+	n.addTimes(&b, now)
+	b = append(b, guests...)
+	if n.isOpenPickup() {
+		b.add("Going to", cmp.Or(typed(n.Going), "Ask the recruitment lead"))
+	}
+	if start := n.start(now); start != "" {
+		b.add("Starts", start)
+	}
+	if introduces {
+		b = append(b, n.whoToCall()...)
+	}
+	return b
+}
+
+func (a *Agreement) whoToCall() block {
+	if a.Introduction.Lead == "" {
+		return nil
+	}
+	return block{"Questions? Call " + typed(a.Introduction.Lead) + "."}
+}
+
+// onlyGuest is empty unless the introduction names exactly one person.
+func (a *Agreement) onlyGuest() string {
+	if len(a.Introduction.Guests) != 1 {
+		return ""
+	}
+	return typed(a.Introduction.Guests[0].Name)
+}
+
+// headline says who is coming and when. It is empty if the landing puts the day in doubt.
+func (n *Notice) headline() string {
+	switch {
+	case n.Stage != Confirmed || n.NeedsAnswer() || !n.Moved.IsZero() || n.flightChanged():
+	case n.isOpenPickup():
+		return "You are meeting " + cmp.Or(n.onlyGuest(), "a new colleague") + " on " + weekday(n.pickupDay()) + "."
+	case n.Room.IsZero() || n.People > 1:
+	case n.Lands.IsZero() || n.Lands.Date() == n.Dates.From:
+		return cmp.Or(n.onlyGuest(), "Your guest") + " is coming on " + weekday(n.Dates.From) + "."
+	}
+	return ""
+}
+
+// addTimes never gives a time that a flight change has replaced without saying so.
+func (n *Notice) addTimes(b *block, now marketplace.Instant) {
+	lands := marketplace.LandedBy(n.Lands) > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
+	switch {
+	case n.flightChanged():
+		b.add("Flight now lands", n.newFlight())
+		b.add("Old details for this person (do not use)", n.oldPickup())
+		lands = false
+	case n.Meeting.IsZero() || n.Meeting == n.Lands && lands:
+	case n.Replaced:
+		b.add("Old date and time (now replaced)", n.Help.When(n.Meeting))
+	default:
+		b.add("Date and time", n.Help.When(n.Meeting))
+	}
+	if lands {
+		*b = append(*b, n.landingLine())
+	}
+}
+
+func (a *Agreement) landingLine() string {
+	if a.flies() {
+		return "Flight lands: " + a.newFlight()
+	}
+	return "Expected: " + a.landing()
+}
+
+// whatAcceptingShares says who will get their address or phone number.
+func (n *Notice) whatAcceptingShares() []string {
+	switch {
+	case n.Key.Kind == marketplace.TaskAnswerRequest && n.arrived.IsZero() && !n.reinstates: // else the guest may have the address
+		return []string{"Your guest only gets your address once you accept and we confirm."}
+	case n.AsksDriver() && !n.InPerson:
+		return []string{"If you accept by email, we will give the person you are meeting the phone number that we have for you. " +
+			"If you do not want that, reply and tell us."}
+	}
+	return nil
+}

@@ -1,0 +1,49 @@
+package reply_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+)
+
+// earlierRequest is worded as version 0.6.0 sends it.
+const earlierRequest = `Hello Nora Field,
+
+Can a new colleague stay in your room?
+
+Room: Room, GU2
+Dates: 25 January 2037 to 22 March 2037 (56 nights)
+Rent: £120.00 a week
+Who pays: Royal Surrey pays you £480.00 for 28 nights, from 25 January 2037 up to and including 21 February 2037. The guest
+pays you £480.00 for 28 nights, from 22 February 2037 up to and including 21 March 2037. This is one payment, made in advance.
+Flight lands: 25 January 2037, 07:30 (LHR)
+Recruitment lead: Bea Moss, Royal Surrey
+Reference: REF
+
+Before the guest moves in, please give us the dates of your gas safety check and alarm tests.
+
+Please answer by 7 January 2037, 09:00. Reply with “yes” or “no”, and a recruitment lead will record your answer. We will
+only give the guest your address once you have accepted and we have confirmed the booking.`
+
+func TestAYesMayQuoteTheRequestOfThisVersionOrAnEarlierOne(t *testing.T) {
+	o := newOffice(t)
+	a := o.asked[0]
+	a.Dates, a.Week = m.Range{From: m.NewDate(2037, 1, 25), To: m.NewDate(2037, 3, 22)}, 12000
+	a.Lands, a.Airport = m.InstantOf(time.Date(2037, 1, 25, 7, 30, 0, 0, time.UTC)), "LHR"
+	a.RoomTitle, a.OnlyRoom, a.LeadName, a.LeadOrgName = "Room, GU2", true, "Bea Moss", "Royal Surrey"
+	terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28, When: m.MonthlyInAdvance}}}
+	booking := &m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: a.Week}}
+	a.Stay = new(payment.Of(m.PaymentFacts{OrgName: "Royal Surrey", Entries: []*m.Entry{terms}}, booking, nil))
+	a.Pays = strings.Join(a.Stay.ForReader(true), " ")
+	present := notice.Of([]notice.Agreement{*a}, a.Since)[0].Draft(a.Since).Body
+	a.AnswerBy += 7200 // their turn has been extended since
+	for _, request := range []string{earlierRequest, present} {
+		body := "Yes\n\n-----Original Message-----\nFrom: Settle\n\n" + request
+		starts(t, o.preview(o.email(asked, body)), accepts, body)
+		starts(t, o.preview(o.email(asked, strings.Replace(body, "£120", "£130", 1))), "For you to decide", body)
+	}
+}

@@ -211,10 +211,10 @@ func (c AcceptBooking) Decide(v View) ([]Draft, error) {
 	d := Draft{Subject: r.ID, Private: private, DeleteAfter: min(b.Facts.Dates.To+BookingKept, MaxDate)}
 	if !r.keptBy(actor.Device) {
 		d.Fact = &BookingConsented{Booking: b.ID, Via: c.Via}
-		return []Draft{d}, nil
+		return r.keptAlive(v, []Draft{d}), nil
 	}
 	d.Fact = &KeeperAccepted{Booking: b.ID, By: by, Via: c.Via, Deadline: answerBy(now, b.Facts.Dates.From), Dates: b.Facts.Dates}
-	return append(r.releaseLost(lost, []Range{b.Facts.Dates}), d), nil
+	return r.keptAlive(v, append(r.releaseLost(lost, []Range{b.Facts.Dates}), d)), nil
 }
 
 // ConfirmBooking is the lead's confirmation of an accepted booking, after which the address is shown. It works offline.

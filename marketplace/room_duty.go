@@ -21,7 +21,8 @@ func (r *Room) Duties(v View) ([]Draft, error) {
 		if err := r.holdAgreed(v, due); err != nil {
 			return nil, err
 		}
-		return r.sparingTwins(v, due)
+		due, err := r.sparingTwins(v, due)
+		return r.keptAlive(v, due), err
 	}
 	if device == r.Keeper {
 		if due, err := r.instantDue(v); err != nil || len(due) > 0 {

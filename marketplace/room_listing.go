@@ -1,6 +1,9 @@
 package marketplace
 
-import "cmp"
+import (
+	"cmp"
+	"slices"
+)
 
 // MoveRoom makes a listing live, paused or retired. A coordinator can also suspend it with a reason, and lifts a
 // suspension by choosing another state.
@@ -75,6 +78,25 @@ func (c ReconfirmRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	return []Draft{{Subject: r.ID, Fact: &RoomReconfirmed{On: DateOf(v.Now())}}}, nil
+}
+
+// keptAlive adds a reconfirmation to drafts that accept a guest who is still to come, if the actor may give one.
+func (r *Room) keptAlive(v View, drafts []Draft) []Draft {
+	today := DateOf(v.Now())
+	accepts := func(d Draft) bool {
+		switch f := d.Fact.(type) {
+		case *KeeperAccepted:
+			return f.Dates.From >= today
+		case *BookingConsented:
+			b, ok := r.BookingByID(f.Booking)
+			return ok && b.Dates.From >= today
+		}
+		return false
+	}
+	if r.ConfirmedOn >= today || !slices.ContainsFunc(drafts, accepts) || !r.MayChange(v.System(), v.Actor(), today) {
+		return drafts
+	}
+	return append(drafts, Draft{Subject: r.ID, Fact: &RoomReconfirmed{On: today}})
 }
 
 // ClaimRoom makes the person the host of a room that an import brought.

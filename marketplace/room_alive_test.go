@@ -1,0 +1,22 @@
+package marketplace_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+func TestAcceptingAGuestConfirmsTheListing(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lead, host := w.Join("Bea Moss", "RA2", m.RoleLead), w.Join("Nora Field", "RA2", m.RoleHost)
+	room := host.Room()
+	for _, by := range []*markettest.Device{host, lead} { // the host's computer confirms it for the lead
+		w.AdvanceTo(w.Today() + 60)
+		booking := lead.Request(room, lead.Arrival(), w.Stay(30, 14))
+		expect.Equal(t, w.Room(room).ConfirmedOn, w.Today()-60)
+		by.Do(m.AcceptBooking{Booking: booking})
+		expect.Equal(t, w.Room(room).ConfirmedOn, w.Today())
+	}
+}

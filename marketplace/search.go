@@ -348,12 +348,22 @@ func (r Range) Without(others ...Range) []Range {
 	return subtractRanges([]Range{r}, joinRanges(others))
 }
 
-// HiddenRooms explains the lapsed listings that a search leaves out. It is empty if there are none.
+// HiddenRooms explains the lapsed and paused listings that a search leaves out. It is empty if there are none.
 func HiddenRooms(ctx context.Context, list func(context.Context, RoomFilter) ([]RoomRow, error)) (string, error) {
 	lapsed, err := list(ctx, RoomFilter{State: new(RoomLapsed), Limit: 1})
-	if len(lapsed) == 0 {
+	if err != nil {
 		return "", err
 	}
-	return "Some rooms are hidden because nobody has confirmed them for 6 months, or their safety checks have expired. " +
-		"Their host or a lead can update them on the My rooms page.", err
+	paused, err := list(ctx, RoomFilter{State: new(RoomPaused), Limit: 1})
+	var why string
+	if len(lapsed) > 0 {
+		why = "Some rooms are hidden because nobody has confirmed them for 6 months, or their safety checks have expired. "
+	}
+	if len(paused) > 0 {
+		why += "Some rooms are paused, and may be available again. "
+	}
+	if why == "" {
+		return "", err
+	}
+	return why + "Their host or a lead can update them on the My rooms page.", err
 }

@@ -37,6 +37,8 @@ type placeOut struct {
 	Placed    []placedOut `json:"placed"`
 	Unplaced  []placedOut `json:"unplaced"`
 	WouldHelp []helpOut   `json:"would_help"`
+
+	Dormant []marketplace.ID `json:"paused_or_lapsed_rooms,omitempty"`
 }
 
 type placedOut struct {
@@ -282,8 +284,8 @@ func (e *env) staffGroup(typed string) (string, error) {
 }
 
 func (e *env) showProposal(p *cohort.Proposal) error {
-	out := placeOut{[]placedOut{}, []placedOut{}, []helpOut{}}
-	var placed, unplaced, helps [][]string
+	out := placeOut{[]placedOut{}, []placedOut{}, []helpOut{}, nil}
+	var placed, unplaced, helps, dormant [][]string
 	for _, l := range p.Lines {
 		var stays []proposedOut
 		who := []string{short(l.People[0].Arrival), l.Name()}
@@ -306,6 +308,10 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 		changes = p.WouldHelp(e.ctx)
 		progress.erase()
 	}
+	for _, r := range p.WorthAsking() {
+		out.Dormant = append(out.Dormant, r.ID)
+		dormant = append(dormant, []string{short(r.ID), r.Title, r.StateAt(marketplace.InstantOf(e.time())).Label()})
+	}
 	for _, h := range changes {
 		help, how := helpOf(h)
 		out.WouldHelp, helps = append(out.WouldHelp, help), append(helps, []string{h.Change, fmt.Sprint(h.More), how})
@@ -320,6 +326,10 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 		section("ARRIVAL|NAME|"+stayHeadings+"|WHY|CHECK", placed)
 		section("ARRIVAL|WITHOUT A BED|WHY", unplaced)
 		section("SUGGESTED CHANGE|EXTRA PEOPLE PLACED|HOW", helps)
+		section("ROOM|ASK IF IT IS AVAILABLE AGAIN|STATUS", dormant)
+		if len(unplaced) > 0 {
+			p.f("\nTo ask staff for more rooms, run settlectl appeal --out appeal.pdf.\n")
+		}
 	})
 }
 

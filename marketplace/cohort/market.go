@@ -21,6 +21,7 @@ type Market struct {
 	People     []Person // in the order of their landings
 	Rooms      []Room
 	Unapproved []Room                         // left out of Rooms, because approval is required
+	Dormant    []Room                         // left out of Rooms, because they are paused or have lapsed
 	Homes      map[marketplace.ID]assign.Home // without their Rooms
 }
 

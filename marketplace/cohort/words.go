@@ -263,7 +263,7 @@ func (l *layout) whyNone(i int) string {
 		wrongLength: "No host accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is available for their dates",
 		noObstacle:  neededByOthers(rooms[last], "available room"),
-	}[last] + l.awaitingApproval(p) + l.ifWomen(i)
+	}[last] + l.awaitingApproval(p) + l.ifDormant(p) + l.ifWomen(i)
 	var sought []string
 	if p.heads() > 1 {
 		sought = append(sought, fmt.Sprintf("for %d people", p.heads()))

@@ -19,8 +19,10 @@ const maxRoomsASite = 2000
 // Market returns who lacks a bed and which rooms can be requested. Rooms are folded, as they are for a request.
 func (s *Store) Market(ctx context.Context) (m *cohort.Market, err error) {
 	err = s.askAbout(ctx, visibility.Planning, func(a *asking) error {
-		m, err = a.market(ctx)
-		return err
+		if m, err = a.market(ctx); err != nil {
+			return err
+		}
+		return a.fillDormant(ctx, m)
 	})
 	return m, err
 }
@@ -134,7 +136,7 @@ func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]mark
 }
 
 func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
-	near, err := a.roomsNear(ctx, m.People)
+	near, err := a.roomsNear(ctx, m.People, isLive, maxRoomsASite)
 	if err != nil {
 		return err
 	}
@@ -232,15 +234,15 @@ func (a *asking) hostsAway(ctx context.Context, only *marketplace.Room) (map[mar
 	return away, nil
 }
 
-// roomsNear returns the live rooms in the order of their ids, leaving out those that are far from everybody's work.
-func (a *asking) roomsNear(ctx context.Context, people []cohort.Person) (ids []marketplace.ID, err error) {
+// roomsNear returns the rooms in a state in the order of their ids, leaving out those that are far from everybody's work.
+func (a *asking) roomsNear(ctx context.Context, people []cohort.Person, state string, most int) (ids []marketplace.ID, err error) {
 	type spot struct {
 		id   marketplace.ID
 		cell marketplace.Cell
 		km   float64
 	}
 	var all []spot
-	err = a.each(ctx, "SELECT id, lat, lon FROM room WHERE state = {room: live} AND lapses > ?", []any{a.today}, func(scan scanner) error {
+	err = a.each(ctx, "SELECT id, lat, lon FROM room WHERE "+state, []any{a.today}, func(scan scanner) error {
 		var s spot
 		err := scan(&s.id, &s.cell.Lat, &s.cell.Lon)
 		all = append(all, s)
@@ -256,7 +258,7 @@ func (a *asking) roomsNear(ctx context.Context, people []cohort.Person) (ids []m
 			all[i].km = all[i].cell.DistanceKM(p.Work.Lat, p.Work.Lon)
 		}
 		slices.SortFunc(all, func(x, y spot) int { return cmp.Compare(x.km, y.km) })
-		for _, s := range all[:min(len(all), maxRoomsASite)] {
+		for _, s := range all[:min(len(all), most)] {
 			ids = append(ids, s.id)
 		}
 	}

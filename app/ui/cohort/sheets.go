@@ -146,12 +146,26 @@ func (s *screen) wouldHelp() {
 		for _, h := range all {
 			rows = append(rows, s.helpRow(h))
 		}
+		if rooms := p.WorthAsking(); len(rooms) > 0 {
+			rows = slices.Insert(rows, 0, s.dormantRow(rooms))
+		}
 		if len(rows) == 0 {
 			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle has no suggestions for placing more people. "+
 				"Check the list to see why each person has no bed."))
 		}
 		fill(content, xwidget.Ruled(rows...))
 	})
+}
+
+// dormantRow lists the paused and lapsed rooms that would suit.
+func (s *screen) dormantRow(rooms []*cohort.Room) fyne.CanvasObject {
+	row := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, "Ask whether these rooms are available again"))
+	for _, r := range rooms {
+		name := r.Title + " · " + r.StateAt(marketplace.InstantOf(s.desk.Now())).Label()
+		row.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Body, name)),
+			s.closing("View room", func() { s.desk.Go(ui.ToID(ui.PageRoom, r.ID)) })))
+	}
+	return row
 }
 
 // helpRow is a suggestion with the way to follow it.

@@ -1,0 +1,57 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/safety"
+)
+
+const (
+	isLive    = "state = {room: live} AND lapses > ?"
+	isDormant = "(state = {room: paused} OR state = {room: live} AND lapses <= ?) AND NOT host_left"
+
+	maxDormantASite = 50 // more hosts than a lead would phone
+)
+
+// fillDormant adds the nearest paused and lapsed rooms, with the nights that they would have if they were live.
+func (a *asking) fillDormant(ctx context.Context, m *cohort.Market) error {
+	near, err := a.roomsNear(ctx, m.People, isDormant, maxDormantASite)
+	if err != nil || len(near) == 0 {
+		return err
+	}
+	v := trialView{ctx, a}
+	avoided, err := safety.Guards{}.Avoided(v)
+	if err != nil {
+		return err
+	}
+	away, err := a.hostsAway(ctx, nil)
+	if err != nil {
+		return err
+	}
+	for _, id := range near {
+		r, err := v.Room(id)
+		if err != nil {
+			return err
+		}
+		clearance, err := r.Clearance(v)
+		if err != nil {
+			return err
+		}
+		if clearance.Stopped {
+			continue
+		}
+		live := *r
+		live.State, live.ConfirmedOn, live.CheckedUntil = marketplace.RoomLive, a.today, 0
+		room := cohort.Room{
+			Room: r, Free: live.Vacancies(a.sys, a.now), AwayUntil: away[id], Avoided: slices.Concat(avoided[r.HostPerson()], avoided[id]),
+		}
+		if err := a.fillMarketWords(ctx, &room); err != nil {
+			return err
+		}
+		m.Dormant = append(m.Dormant, room)
+	}
+	return nil
+}

@@ -70,6 +70,10 @@ func (x helpIndex) Cache() (*sync.Map, error) {
 	return x.r.safetyCaches[key], nil
 }
 
+func (x helpIndex) ListedSince(list safetyrows.List, since marketplace.Instant) ([]*marketplace.Entry, error) {
+	return slices.DeleteFunc(slices.Clone(x.r.safety[list]), func(e *marketplace.Entry) bool { return e.Clock.Instant() < since }), nil
+}
+
 func (x helpIndex) Listed(wanted safetyrows.Key) ([]*marketplace.Entry, error) {
 	return slices.DeleteFunc(slices.Clone(x.r.safety[wanted.List]), func(e *marketplace.Entry) bool {
 		key, _ := safetyrows.KeyOf(e)

@@ -162,6 +162,9 @@ type Feedback struct {
 	Chosen marketplace.Instant
 
 	ForGuest, ForHost bool // whose answers the actor may record
+
+	complaint  marketplace.ID // the event of the host's last unhappy answers
+	followedUp []marketplace.ID
 }
 
 // FeedbackOn returns what has been said about a booking.
@@ -206,7 +209,12 @@ func (d *desk) feedback(r *marketplace.Room, b *marketplace.Booking) (f Feedback
 			switch e.fields[fieldAct] {
 			case actChoice:
 				f.Choice, f.Chosen = marketplace.Wish(e.number(fieldAgain)), e.clock.Instant()
+			case actFollowUp:
+				f.followedUp = append(f.followedUp, e.fields.id(fieldText))
 			case actAnswers:
+				if answersIn(b.ID, e).needFollowingUp() {
+					f.complaint = e.id
+				}
 				f.Given = append(f.Given, GivenAnswers{answersIn(b.ID, e), e.clock.Instant(), d.personName(e.by)})
 			}
 		}

@@ -70,8 +70,9 @@ const (
 	actOrder  = "order"
 	actResume = "resume"
 
-	actAnswers = "answers"
-	actChoice  = "choice"
+	actAnswers  = "answers"
+	actChoice   = "choice"
+	actFollowUp = "follow-up" // of a host's answers
 )
 
 func (f fields) lines(field marketplace.Field) []string {

@@ -110,6 +110,12 @@ func (x helpIndex) Cache() (*sync.Map, error) {
 // Safeguards is how commands find the rules of package safety.
 func (helpIndex) Safeguards() marketplace.Safeguards { return safety.Guards{} }
 
+// ListedSince implements safetyrows.Index.
+func (x helpIndex) ListedSince(list safetyrows.List, since marketplace.Instant) ([]*marketplace.Entry, error) {
+	entries, err := entriesWhere(x.ctx, x.a.querier, "id IN (SELECT entry FROM safety WHERE list = ?) AND (clock >> 16) / 1000 >= ?", int(list), since)
+	return foldable(entries), err
+}
+
 // Listed implements safetyrows.Index.
 func (x helpIndex) Listed(key safetyrows.Key) ([]*marketplace.Entry, error) {
 	query, args := "id IN (SELECT entry FROM safety WHERE list = ?)", []any{int(key.List)}

@@ -66,6 +66,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "View new booking", view)}
 	}
 	all = s.withLinks(append(all, s.sharedButtons()...))
+	all = s.withThanks(all)
 	if len(s.slips()) > 0 {
 		all = append(all, xwidget.NewButton(xwidget.Secondary, correctLabel, s.correct))
 	}

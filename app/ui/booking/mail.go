@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -9,6 +10,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/thanks"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -20,6 +23,21 @@ func (s *screen) mail() {
 	}
 	link, text := notice.MailToHost(s.b.notices, letter, s.now())
 	standing.WriteEmail(s.desk, "Email the host", link, text)
+}
+
+// withThanks adds the button that thanks the host. It is the next action, unless something else needs the lead.
+func (s *screen) withThanks(all []fyne.CanvasObject) []fyne.CanvasObject {
+	src, ok := s.data.(thanks.Source)
+	isLead := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	if !ok || !isLead || s.isOwnRoom() || s.isOnlooker() || !thanks.Hosted(&s.b.room.Room, &s.b.BookingDetail) {
+		return all
+	}
+	thank := standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) { return thanks.Host(ctx, src, s.id) })
+	kind := xwidget.Secondary
+	if len(all) == 0 && !s.mustAnswer() && !s.b.room.Clearance.Stopped {
+		kind = xwidget.Primary
+	}
+	return append(all, xwidget.NewButton(kind, "Thank the host", thank))
 }
 
 // noticesCard shows leads what the host has been told.

@@ -70,7 +70,11 @@ func EmailNotice(desk ui.Desk, n *notice.Notice, sent func(marketplace.Receipt))
 func WriteEmail(desk ui.Desk, title, link, text string) {
 	caution := xwidget.NewText(xwidget.Body, "Other people may be able to read this email. "+
 		"If it has details about the guest and you use NHSmail, add [secure] to the subject.")
-	desk.Dialog(title, xwidget.VBox(look.Space16, caution, xwidget.NewInsetText(text)),
+	showEmail(desk, title, caution, link, text)
+}
+
+func showEmail(desk ui.Desk, title string, above fyne.CanvasObject, link, text string) {
+	desk.Dialog(title, xwidget.VBox(look.Space16, above, xwidget.NewInsetText(text)),
 		ui.Verb{Text: "Copy text", Kind: xwidget.Secondary, Do: func() bool {
 			copyText(desk, text, "The text has been copied.")
 			return true

@@ -1,11 +1,16 @@
 package welcome
 
 import (
+	"context"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/thanks"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
 )
 
 var contactLabels = [...]string{
@@ -110,6 +115,11 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 // leadButtons returns what a lead can do with arranged help.
 func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
 	row = s.coverButton(p)
+	if src, ok := s.data.(safety.Source); ok && thanks.Helped(p.State) && isLead(s.desk.Me()) && !isOwn(s.desk.Me(), p) {
+		row.add(xwidget.Primary, "Thank the volunteer", standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) {
+			return thanks.Volunteer(ctx, src, p.Pairing)
+		}))
+	}
 	switch {
 	case p.Side != marketplace.SideGuest || !isOpen(p):
 	case p.State == marketplace.PairingAsked:

@@ -13,6 +13,8 @@ import (
 type Index interface {
 	// Listed returns the statements in effect under a key, oldest first. A zero About returns the whole list.
 	Listed(Key) ([]*marketplace.Entry, error)
+	// ListedSince returns those of a list that were written at or after a time.
+	ListedSince(List, marketplace.Instant) ([]*marketplace.Entry, error)
 	// Statements is as in [marketplace.StatementView].
 	Statements(kind string) ([]marketplace.Statement, error)
 	// Rooms returns rooms, each host's in the order in which they were listed.

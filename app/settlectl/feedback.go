@@ -16,6 +16,8 @@ type feedbackCmd struct {
 	Going safety.Going `enum:",well,ok,badly" default:"" placeholder:"well|ok|badly" help:"How is the stay going?"`
 	Again string       `enum:",yes,no" default:"" placeholder:"yes|no" help:"Would they do it again?"`
 	Guest string       `placeholder:"ARRIVAL" help:"The ID of the guest who answered, if the room is shared. Default: the first guest."`
+
+	FollowedUp bool `help:"Record that you have spoken to a host who said that the stay is going badly, or that they would not host again."`
 }
 
 var (
@@ -28,6 +30,14 @@ var (
 func (c *feedbackCmd) Run(e *env) error {
 	if *c == (feedbackCmd{bookingArg: c.bookingArg}) {
 		return c.showFeedbackAfter(e, nil)
+	}
+	if *c == (feedbackCmd{bookingArg: c.bookingArg, FollowedUp: true}) {
+		return c.showFeedbackAfter(e, func(_ *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
+			return safety.FollowUpHost{Booking: id}, nil
+		})
+	}
+	if c.FollowedUp {
+		return usageError{errors.New("record the answers first, then use --followed-up on its own")}
 	}
 	if c.From == "" || c.Safe == "" {
 		return usageError{errors.New("to record answers, enter both --from and --safe")}

@@ -219,6 +219,8 @@ func commandLine(c marketplace.Command) string {
 		if !slices.Contains(lines, "") {
 			return strings.Join(lines, " && ")
 		}
+	case safety.FollowUpHost:
+		return words("feedback", short(c.Booking), "--followed-up")
 	case safety.TakeIncident:
 		return words("incident take", short(c.Incident))
 	case marketplace.ChangeRoom:

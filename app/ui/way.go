@@ -243,6 +243,8 @@ func doneToast(c marketplace.Command) string {
 		return "The volunteer has been added with their offers. A lead can now record their checks."
 	case marketplace.AddAwaitedHost:
 		return "The host has been added. A lead can now record their checks."
+	case safety.FollowUpHost:
+		return "You have marked the host’s answers as followed up."
 	case marketplace.FollowUpMessage:
 		return "You have marked the email as followed up."
 	case marketplace.RecordNoAnswer:

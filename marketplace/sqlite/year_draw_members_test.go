@@ -196,8 +196,12 @@ var safetyDraws = []commandDraw{
 	}).repeated(2),
 	draw(func(s *scene) safety.Answers {
 		b := s.stayWithHost()
+		if anyOf(s.week, true, false, false) {
+			return safety.Answers{Booking: b.ID, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingBadly}
+		}
 		return safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: anyOf(s.week, m.WishYes, m.WishNo)}
 	}),
+	draw(func(s *scene) safety.FollowUpHost { return safety.FollowUpHost{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.RecordChoice {
 		return safety.RecordChoice{Booking: s.stayIn(m.StateRequested, m.StateAccepted).ID, Agreed: true}
 	}),

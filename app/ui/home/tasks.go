@@ -111,7 +111,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 			return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))
 		}
 	case kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(marketplace.RoleRegistrar|marketplace.RoleCoordinator),
-		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops: // to read before deciding
+		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops, t.Kind == today.TaskUnhappyHost: // to read before deciding
 		return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
 	return buttons

@@ -1,0 +1,50 @@
+package today
+
+import (
+	"cmp"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// TaskUnhappyHost is about a booking whose host said that it is going badly, or that they would not host again.
+const TaskUnhappyHost marketplace.TaskKind = "unhappy_host"
+
+func (r *reader) findUnhappyHosts() {
+	for _, a := range r.rows.Safety.UnhappyHosts {
+		r.add(task{kind: TaskUnhappyHost, about: a.Booking}, func() text { return r.unhappyHostText(&a) })
+	}
+}
+
+func (r *reader) unhappyHostText(a *safety.GivenAnswers) text {
+	room, _ := r.Booking(a.Booking)
+	if room == nil {
+		return text{}
+	}
+	host := cmp.Or(r.PersonName(room.HostPerson()), "the host of "+quoted(r.RoomTitle(room.ID)))
+	t := text{
+		title: "Talk to " + host + " about hosting " + r.GuestName(a.Booking, a.Guest),
+		ways:  []marketplace.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
+	}
+	var said []string
+	if a.Going == safety.GoingBadly {
+		said = append(said, "that the stay was going badly")
+	}
+	if a.Again == marketplace.WishNo {
+		said = append(said, "that they would not host again")
+	}
+	t.detail = "On " + a.At.Date().Long() + ", the host said " + plural.And(said) + "."
+	pause := marketplace.MoveRoom{Room: room.ID, To: marketplace.RoomPaused}
+	switch clearance, err := room.Clearance(r.View()); {
+	case err != nil || clearance.Stopped:
+		t.also = "Ask " + r.overseer() + " before you contact the host."
+	case a.Again != marketplace.WishNo || room.State != marketplace.RoomLive:
+	case r.wouldAccept(pause):
+		t.also = "Their room can still be requested."
+		t.ways = append(t.ways, marketplace.Way{Label: "Pause listing", Do: pause})
+	default:
+		t.also = "Their room can still be requested, so ask whether they want to pause it."
+	}
+	return t
+}

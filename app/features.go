@@ -3,6 +3,7 @@ package app
 import (
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/guarantees"
+	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/app/internal/statement"
@@ -85,6 +86,7 @@ var (
 	_ records.Store     = (*sqlite.Store)(nil)
 	_ held.MemberSource = peopleData{}
 	_ hostpage.Source   = peoplePage{}
+	_ offerphotos.Store = peopleData{}
 	_ importer.Inviter  = peopleData{}
 	_ optional.AlwaysOn = peoplePage{}
 	_ optional.Listener = peopleData{}

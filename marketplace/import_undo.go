@@ -103,7 +103,7 @@ func copiesOfName(v View, arrival ID) (refs []Ref, _ error) {
 func importKind(f Fact) bool {
 	switch f.(type) {
 	case *ArrivalRecorded, *ArrivalChanged, *ArrivalReopened, *RoomListed, *RoomChanged, *RoomPriced, *KeeperBlocked, *RoomBlockAsked, *OfferMade, *OfferChanged,
-		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *CommuteStated, *TeamNamed, *AnswersGiven, *StepTicked:
+		*OfferMadeV2, *OfferMoved, *RoomOwner, *RoomDeclared, *CommuteStated, *TeamNamed, *AnswersGiven, *StepTicked, *RoomPhotoAdded:
 		return true
 	}
 	return false
@@ -169,13 +169,23 @@ func (u *undoing) drafts(v PastView, needs *dependants) ([]Draft, error) {
 		if err == nil { // a new import restores only rooms retired for this reason
 			drafts[0].Fact.(*RoomMoved).Reason = ReasonAddedByMistake
 		}
-		return drafts, err
+		return append(u.removePhotos(), drafts...), err
 	case *OfferMade, *OfferMadeV2:
 		return MoveOffer{Offer: u.id, To: OfferClosed}.Decide(v)
 	case *OfferChanged, *OfferMoved:
 		return u.offer(v)
 	}
 	return u.room(v)
+}
+
+// removePhotos removes those that the import added, because one may not be of the room.
+func (u *undoing) removePhotos() (drafts []Draft) {
+	for _, e := range u.imported {
+		if added, ok := e.Fact.(*RoomPhotoAdded); ok {
+			drafts = append(drafts, Draft{Subject: u.id, Fact: &RoomPhotoRemoved{Photo: added.Photo}})
+		}
+	}
+	return drafts
 }
 
 // retractOwnHome lets a corrected list ask for a bed.
@@ -266,6 +276,9 @@ func (u *undoing) room(v View) ([]Draft, error) {
 	if was.Facts.Pending && !is.Facts.Pending {
 		return nil, Errorf(Changed, "The import completed this room’s listing. Edit the listing to correct any wrong answers.")
 	}
+	if was.Week == 0 && is.Week > 0 {
+		return nil, Errorf(Changed, "The import gave this room its first rent. Change the rent, or pause the listing.")
+	}
 	before, errBefore := was.safetyAnswers(v)
 	after, errAfter := is.safetyAnswers(v)
 	if err := cmp.Or(errBefore, errAfter); err != nil {
@@ -291,7 +304,7 @@ func (u *undoing) room(v View) ([]Draft, error) {
 		}
 		drafts = append(drafts, next...)
 	}
-	drafts = append(drafts, is.restoreCommutes(was)...)
+	drafts = slices.Concat(drafts, is.restoreCommutes(was), u.removePhotos())
 	if was.Owner != is.Owner {
 		drafts = append(drafts, Draft{Fact: &RoomOwner{Of: u.id, Person: was.Owner}})
 	}

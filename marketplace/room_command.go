@@ -327,6 +327,7 @@ func blank(fields map[Field]string, names ...Field) {
 }
 
 // PriceRoom sets the rent, under the cap in force today. Bookings already agreed keep theirs.
+// It also publishes a room that [Room.AwaitsRent].
 type PriceRoom struct {
 	Room ID
 	Week Pence
@@ -345,7 +346,11 @@ func (c PriceRoom) Decide(v View) ([]Draft, error) {
 	if r.Week == c.Week && r.Cap == policy {
 		return nil, nil
 	}
-	return []Draft{{Subject: r.ID, Fact: &RoomPriced{Week: c.Week, Cap: policy}}}, nil
+	drafts := []Draft{{Subject: r.ID, Fact: &RoomPriced{Week: c.Week, Cap: policy}}}
+	if r.AwaitsRent() {
+		drafts = append(drafts, Draft{Subject: r.ID, Fact: &RoomMoved{To: RoomLive}})
+	}
+	return drafts, nil
 }
 
 // roomToChange returns the room, where the actor may change its listing and calendar.

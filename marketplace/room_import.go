@@ -42,6 +42,11 @@ type ImportRoom struct {
 	Renew    bool // except that later dates in Checks do
 
 	Commutes []Commute // the answers for other workplaces stay
+
+	// RentToAgree allows a Week of zero. A new room is then a draft until it has a rent, and a listed room keeps its rent.
+	RentToAgree bool
+	// Photos are added to the room, except those that it already has or has no space for.
+	Photos []RoomPhotoAdded
 }
 
 // Title returns the title from the list, or else a generated one.
@@ -49,11 +54,11 @@ func (c ImportRoom) Title() string { return cmp.Or(c.Words.Title, c.Facts.title(
 
 // Decide implements [Command].
 func (c ImportRoom) Decide(v View) ([]Draft, error) {
-	if c.Week <= 0 {
+	if c.Week < 0 || c.Week == 0 && !c.RentToAgree {
 		return nil, Errorf(Invalid, "Enter the weekly rent for this room, like £110.00.").On("rent")
 	}
 	id, err := importedAs(v, c.Room, c.Facts.Import)
-	for c.New && !id.IsZero() && err == nil {
+	for !id.IsZero() && err == nil && (c.New || isUndoneDraft(v, id)) {
 		c.Facts.Import = ImportKey(AggregateRoom, "", string(c.Facts.Import[:]))
 		id, err = v.Imported(c.Facts.Import)
 	}
@@ -74,6 +79,27 @@ func (c ImportRoom) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	return append(b.drafts, drafts...), nil
+}
+
+// isUndoneDraft reports whether a room's import was undone before it had a rent. No entry can make it a draft again.
+func isUndoneDraft(v View, id ID) bool {
+	r, err := v.Room(id)
+	return err == nil && r.Week == 0 && r.State == RoomRetired && r.Reason == ReasonAddedByMistake
+}
+
+// AwaitsRent reports whether a room was imported without a rent. Setting the rent publishes it, as its import would have.
+func (r *Room) AwaitsRent() bool {
+	return r.State == RoomDraft && r.Week == 0 && r.Facts.Host.IsZero() && r.Facts.Import != [16]byte{} && r.Facts.ready()
+}
+
+// photoDrafts adds the photos that are new to the room, while it has space.
+func (c ImportRoom) photoDrafts(r *Room) (drafts []Draft) {
+	for _, photo := range c.Photos {
+		if photo.valid() && r.photo(photo.Photo) < 0 && len(r.Photos)+len(drafts) < MaxPhotos {
+			drafts = append(drafts, Draft{Subject: r.ID, Fact: &photo})
+		}
+	}
+	return drafts
 }
 
 // refuseUncappedHome stops a home from avoiding the cap as an organisation's room. id is zero for a new room.
@@ -114,7 +140,7 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 		}
 	}
 	drafts, err = ListRoom{
-		Facts: c.Facts, Words: c.Words, Week: c.Week, Live: true, For: c.Owner, Safety: c.Checks, Declared: c.Declared,
+		Facts: c.Facts, Words: c.Words, Week: c.Week, Live: c.Week > 0, For: c.Owner, Safety: c.Checks, Declared: c.Declared,
 		Contact: RoomContact{Reference: c.Reference, Email: c.Email, Phone: c.Phone, HostName: c.HostName},
 	}.Decide(v)
 	if err != nil {
@@ -134,7 +160,7 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 	}
 	room := &Room{ID: SubjectOf(v.Next(0)), Keeper: v.Actor().Device}
 	awaited, err := c.awaitHost(v, room.ID)
-	return slices.Concat(drafts, c.blocks(v, room), awaited, room.commuteDrafts(c.Facts.Outcode, c.Commutes...)), err
+	return slices.Concat(drafts, c.blocks(v, room), awaited, room.commuteDrafts(c.Facts.Outcode, c.Commutes...), c.photoDrafts(room)), err
 }
 
 func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
@@ -169,8 +195,9 @@ func (c ImportRoom) update(v *batchView, id ID) ([]Draft, error) {
 			drafts = append(drafts, firstOwnerDrafts(v, id, change.Facts.Home, c.Owner)...)
 		}
 	}
-	drafts = slices.Concat(drafts, c.blocks(v, r), r.commuteDrafts(c.Facts.Outcode, c.Commutes...))
-	if r.State == RoomRetired && r.Reason == ReasonAddedByMistake { // its import was undone
+	drafts = slices.Concat(drafts, c.blocks(v, r), r.commuteDrafts(c.Facts.Outcode, c.Commutes...), c.photoDrafts(r))
+	undone := r.State == RoomRetired && r.Reason == ReasonAddedByMistake
+	if undone || r.AwaitsRent() && c.Week > 0 {
 		drafts = append(drafts, Draft{Subject: id, Fact: &RoomMoved{To: RoomLive}})
 	}
 	return drafts, nil

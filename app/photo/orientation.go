@@ -7,9 +7,12 @@ import (
 )
 
 // orientation returns a JPEG's Orientation tag (EXIF 2.3, 0x0112), from 1 (upright) to 8. Malformed data gives 1.
-func orientation(file []byte) int {
+func orientation(file []byte) int { return tiffOrientation(findSegment(file, 0xe1, "Exif\x00\x00")) }
+
+// findSegment returns the rest of a JPEG's first segment with a marker and prefix, or nil.
+func findSegment(file []byte, wanted byte, prefix string) []byte {
 	if !bytes.HasPrefix(file, []byte{0xff, 0xd8}) {
-		return 1
+		return nil
 	}
 	for rest := file[2:]; len(rest) >= 4 && rest[0] == 0xff; {
 		marker, size := rest[1], int(binary.BigEndian.Uint16(rest[2:]))
@@ -20,12 +23,12 @@ func orientation(file []byte) int {
 		if marker == 0xda || size < 2 || len(rest) < 2+size {
 			break // start of the image data, or truncated
 		}
-		if segment := rest[4 : 2+size]; marker == 0xe1 && bytes.HasPrefix(segment, []byte("Exif\x00\x00")) {
-			return tiffOrientation(segment[6:])
+		if segment := rest[4 : 2+size]; marker == wanted && bytes.HasPrefix(segment, []byte(prefix)) {
+			return segment[len(prefix):]
 		}
 		rest = rest[2+size:]
 	}
-	return 1
+	return nil
 }
 
 // tiffOrientation reads the tag from the first directory of a TIFF header.

@@ -7,6 +7,7 @@ import (
 	"image/jpeg"
 	_ "image/png" // a format that people choose
 	"io"
+	"runtime/debug"
 
 	"golang.org/x/image/draw"
 	_ "golang.org/x/image/webp" // likewise
@@ -17,7 +18,10 @@ import (
 // Input limits.
 const (
 	MaxBytes  = 40 << 20   // 40 MB of a file
-	MaxPixels = 40_000_000 // 40 megapixels
+	MaxPixels = 40_000_000 // 40 megapixels, in any format
+
+	maxCameraPixels = 52_000_000 // phones take JPEGs of 48 or 50 megapixels
+	largePixels     = 16_000_000
 )
 
 // qualities are tried in turn until the photo is small enough to be stored.
@@ -37,6 +41,9 @@ func Prepare(r io.Reader) (stored []byte, width, height int, err error) {
 	img, _, err := image.Decode(bytes.NewReader(file))
 	if err != nil {
 		return nil, 0, 0, refuse(err, "This photo is damaged or incomplete. Choose another one.")
+	}
+	if size := img.Bounds().Size(); size.X*size.Y > largePixels {
+		defer debug.FreeOSMemory() // or the next photo would be decoded beside this one
 	}
 	upright := upright(fit(img), orientation(file))
 	for _, q := range qualities {
@@ -63,15 +70,28 @@ func check(file []byte) error {
 			"Save or send the photo as a JPEG, then choose the new file.")
 	}
 	c, _, err := image.DecodeConfig(bytes.NewReader(file))
+	pixels := int64(c.Width) * int64(c.Height)
 	switch {
 	case err != nil:
 		return refuse(err, "Settle cannot open this type of file. Choose a JPEG, PNG or WebP photo.")
 	case c.Width < 1 || c.Height < 1:
 		return refuse(nil, "This photo is empty. Choose another one.")
-	case int64(c.Width)*int64(c.Height) > MaxPixels:
-		return refuse(nil, "This photo has more than 40 megapixels. Choose a smaller one.")
+	case pixels > maxCameraPixels:
+		return refuse(nil, "This photo has more than 50 megapixels. Choose a smaller one.")
+	case pixels > MaxPixels && (c.ColorModel != color.YCbCrModel || !isCameraJPEG(file)):
+		return refuse(nil, "This photo has more than 40 megapixels, which is too many for its format. Choose a smaller one.")
 	}
 	return nil
+}
+
+// isCameraJPEG reports whether decoding takes under 8 bytes a pixel. A progressive JPEG takes 5 times as much as a
+// baseline one, so its colour must be at quarter resolution (4:2:0).
+func isCameraJPEG(file []byte) bool {
+	const baseline, progressive = 0xc0, 0xc2
+	if frame := findSegment(file, progressive, ""); frame != nil {
+		return len(frame) == 15 && frame[7] == 0x22 && frame[10] == 0x11
+	}
+	return findSegment(file, baseline, "") != nil
 }
 
 // isHEIF detects the container of HEIC and AVIF pictures (ISO/IEC 23008-12), which Go cannot decode.

@@ -4,6 +4,7 @@ import (
 	"io"
 	"os"
 
+	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
@@ -12,6 +13,7 @@ import (
 // table reads the file, or standard input for "-".
 func (c *importFlags) table(e *env, columns []intake.Column) (*intake.Table, error) {
 	if c.File != "-" {
+		c.paths = []string{c.File}
 		return intake.ReadListFile(c.File, c.Sheet, columns)
 	}
 	if atTerminal() {
@@ -21,6 +23,7 @@ func (c *importFlags) table(e *env, columns []intake.Column) (*intake.Table, err
 	if err != nil {
 		return nil, err
 	}
+	c.pasted = data
 	return intake.ReadList("Standard input", data, c.Sheet, columns)
 }
 
@@ -46,6 +49,9 @@ type emailsAnswer struct {
 	importAnswer
 	Rooms  *importAnswer `json:"rooms,omitempty"`
 	Offers *importAnswer `json:"offers,omitempty"`
+
+	Photos      []photoOut `json:"photos,omitempty"`
+	Attachments []string   `json:"attachment_notes,omitempty"`
 }
 
 // importEmails imports the people in offer emails together with their rooms and offers, as the window does.
@@ -57,12 +63,17 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 	if err == nil && c.Rejects != "" {
 		err = marketplace.Errorf(marketplace.Invalid, "You cannot use --rejects with emails. Correct the email’s text and import it again.")
 	}
-	if err == nil && !c.DryRun {
-		_, err = all.Apply(e.ctx, s, nil)
-	}
 	if err != nil {
 		return err
 	}
+	photos, notes, err := c.applyWithPhotos(e, s, t, all)
+	if err != nil {
+		return err
+	}
+	for _, note := range notes {
+		e.say("%s", line(note))
+	}
+	all.People.Asks = nil // they are printed with the rooms
 	var said string
 	rejected := 0
 	report := func(what string, p *intake.Plan) *importAnswer {
@@ -73,7 +84,7 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 		said, rejected = said+what+": "+p.Result().String()+"\n", rejected+p.Result().Rejected
 		return new(c.answerFor(t, p, p.Result()))
 	}
-	answer := emailsAnswer{*report("People", all.People), report("Rooms", all.Rooms), report("Offers", all.Offers)}
+	answer := emailsAnswer{*report("People", all.People), report("Rooms", all.Rooms), report("Offers", all.Offers), photos, notes}
 	if c.afterwards != nil {
 		if err := c.afterwards(s, all.People, &answer.importAnswer); err != nil {
 			return err
@@ -83,4 +94,18 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 		return err
 	}
 	return errPartial
+}
+
+// applyWithPhotos saves the offers, unless this is a dry run. Its notes say what has become of their attachments.
+func (c *importPeopleCmd) applyWithPhotos(e *env, s *sqlite.Store, t *intake.Table, all *intake.SignUps) (_ []photoOut, notes []string, _ error) {
+	set, err := offerphotos.Read(e.ctx, t, c.paths, c.pasted)
+	if err != nil {
+		return nil, nil, err
+	}
+	photos, err := c.choose(e, set)
+	if err != nil || c.DryRun {
+		return photos, set.Unusable, err
+	}
+	_, err = set.Import(e.ctx, s, s, all, nil)
+	return photos, set.Outcome(), err
 }

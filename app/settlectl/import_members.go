@@ -18,6 +18,7 @@ import (
 // importPeopleCmd imports hosts and volunteers.
 type importPeopleCmd struct {
 	importFlags
+	photoFlags
 	Invite string `placeholder:"FOLDER" type:"path" help:"Also invite people who do not use Settle yet, and save invitations.csv in this folder for a mail merge. Keep the file private."`
 }
 

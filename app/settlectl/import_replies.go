@@ -1,7 +1,10 @@
 package main
 
 import (
+	"bytes"
+	"errors"
 	"fmt"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -11,6 +14,7 @@ import (
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/reply"
+	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/sqlite"
 )
 
@@ -31,6 +35,10 @@ type importRepliesCmd struct {
 	Offers     bool     `help:"Import the offers of rooms or help among the emails, instead of the replies."`
 
 	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for from, address, subject or body, such as subject=Title. Repeat this option for each field."`
+	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"With --offers, give one answer for every offer. For example, draft=yes saves a room as a draft if its rent is unclear or over the cap."`
+	photoFlags
+
+	pasted bytes.Buffer // standard input
 }
 
 type repliesAnswer struct {
@@ -65,7 +73,7 @@ func (c *importRepliesCmd) read() (reply.Mail, error) {
 	}
 	for _, path := range c.Files {
 		if path == "-" {
-			mail.Add("Standard input", os.Stdin)
+			mail.Add("Standard input", io.TeeReader(os.Stdin, &c.pasted))
 		} else {
 			mail.AddFile(path)
 		}
@@ -84,6 +92,9 @@ func (c *importRepliesCmd) Run(e *env) error {
 	}
 	if c.Offers {
 		return c.importOffers(e, mail)
+	}
+	if len(c.Photos)+len(c.All) > 0 {
+		return usageError{errors.New("use --photos and --all with --offers")}
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		plan, err := reply.Preview(e.ctx, s, mail)
@@ -152,16 +163,32 @@ func (c *importRepliesCmd) importOffers(e *env, mail reply.Mail) error {
 	})
 	if err != nil {
 		return err
-	} else if plan.Offers() == "" {
+	}
+	sayUnreadOffers(e, plan)
+	if plan.Offers() == "" {
 		return marketplace.Errorf(marketplace.Invalid, "Settle cannot read an offer in these emails. Leave out --offers to list them.")
 	}
 	t, err := intake.ReadList("The emails", []byte(plan.Offers()), "", imports.People.Columns)
 	if err != nil {
 		return err
 	}
-	people := importPeopleCmd{importFlags: importFlags{DryRun: c.DryRun, Rejects: c.Rejects}}
+	people := importPeopleCmd{photoFlags: c.photoFlags, importFlags: importFlags{
+		DryRun: c.DryRun, Rejects: c.Rejects, All: c.All, paths: plan.OfferFiles(), pasted: c.pasted.Bytes(),
+	}}
 	people.emails = people.importEmails
 	return people.importTable(e, imports.People, t)
+}
+
+// sayUnreadOffers names the files and offers that an import of offers leaves out.
+func sayUnreadOffers(e *env, plan *reply.Plan) {
+	for _, problem := range plan.Problems() {
+		e.say("%s", problem)
+	}
+	for _, it := range plan.Items {
+		if _, err := signup.Read(it.Body); err != nil && signup.IsEmail(it.Body) {
+			e.say("%s has been left out. %s", it.Source, line(marketplace.Sentence(err)))
+		}
+	}
 }
 
 func (c *importRepliesCmd) answerFor(plan *reply.Plan) repliesAnswer {

@@ -23,6 +23,9 @@ type importFlags struct {
 	Column map[string]string `mapsep:"none" placeholder:"FIELD=HEADING" help:"Choose which column to use for a field, such as arrival_local='Landing date'. Repeat this option for each field."`
 	All    map[string]string `mapsep:"none" placeholder:"FIELD=VALUE" help:"Use the same value for every row, such as outcode=LS2, profession=Nurse, dates='month first', rent_per=month or marked=skip. Repeat this option for each field."`
 
+	paths  []string // the files that were read
+	pasted []byte   // standard input, if it was read
+
 	prepare    func(*imports.List) error                                      // adds what the command's other flags say
 	afterwards func(*sqlite.Store, *intake.Plan, *importAnswer) error         // runs once the rows are stored
 	emails     func(*env, *sqlite.Store, *intake.Table, intake.Answers) error // imports offer emails instead, if it is set
@@ -213,6 +216,7 @@ func (c *importFlags) printProblems(e *env, p *intake.Plan) {
 var howToAnswer = map[string]string{
 	intake.AskAgreed:     "If the hosts have agreed to all these stays, add --all agreed=yes.",
 	intake.AskReplace:    "To replace or cancel the earlier stays, add --all replace=yes. To keep them, add --all replace=no.",
+	intake.AskDraft:      "To save a host’s room as a draft until you agree its rent, add --all draft=yes.",
 	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
 	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",

@@ -135,7 +135,7 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 			return err
 		}
 	}
-	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod,
+	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskDraft,
 		intake.AskAgreed, intake.AskReplace, intake.AskRenew, intake.AskChecked, intake.AskRename, intake.AskSamePerson)
 	for field := range c.All {
 		if !slices.Contains(fields, intake.WithoutLine(field)) {

@@ -92,6 +92,9 @@ func (p *Plan) inOrderOfAnswers(rows []*Row) map[int]marketplace.Instant {
 // asksForAllHelp reports whether each row has all the help that a person offers, as in a form with tick boxes. In other
 // lists a volunteer has one row for each offer.
 func asksForAllHelp(t *Table, column int) bool {
+	if t.hasShortOffer() {
+		return false
+	}
 	heading := t.Header[column]
 	return t.stampColumn(false) >= 0 || strings.Contains(heading, "?") || hasWord(foldedWords(heading), wordSet("you your i tick")) ||
 		slices.ContainsFunc(t.Rows, func(r Row) bool { return len(ticked(r.Cells[column])) > 1 })

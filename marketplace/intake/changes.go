@@ -31,6 +31,10 @@ type watched struct {
 
 // Decide implements marketplace.Command.
 func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	if c, room := w.Command.(marketplace.ImportRoom); room && c.RentToAgree {
+		w.Command = w.row.withUsableRent(v, c)
+		w.row.command = w.Command
+	}
 	drafts, err := w.Command.Decide(v)
 	if c, stay := w.Command.(marketplace.ImportStay); stay { // its change is already known
 		if err == nil {
@@ -144,7 +148,18 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		c.add("The rent has changed from %s to %s a week.", r.Week, fact.Week)
+		if r.Week == 0 {
+			c.add("The rent is now %s.", fact.Week.Week())
+		} else {
+			c.add("The rent has changed from %s to %s a week.", r.Week, fact.Week)
+		}
+		return c.room(v, r)
+	case *marketplace.RoomPhotoAdded:
+		r, err := v.Room(d.Subject)
+		if err != nil {
+			return err
+		}
+		c.What = appendOnce(c.What, "The photos that you chose have been added.")
 		return c.room(v, r)
 	case *marketplace.RoomChanged:
 		r, err := v.Room(d.Subject)

@@ -27,9 +27,38 @@ func (t *Table) readEmails(text string, columns []Column) error {
 		}
 		t.Rows = append(t.Rows, row)
 	}
+	t.addRoomColumns()
 	for _, l := range answers.Ignored {
 		t.warnings = append(t.warnings, fmt.Sprintf("Settle has ignored “%s” on line %d, because it does not seem to be part of an answer.",
 			short(l.Text), l.Number))
 	}
 	return nil
+}
+
+// addRoomColumns makes sure that a room is read even if nobody has given a rent or postcode.
+func (t *Table) addRoomColumns() {
+	if !slices.ContainsFunc(t.Rows, t.OffersRoom) {
+		return
+	}
+	for _, heading := range []string{"Postcode", "Weekly rent"} {
+		if slices.Contains(t.Header, heading) || heading == "Postcode" && slices.Contains(t.Header, "Address") {
+			continue
+		}
+		t.Header = append(t.Header, heading)
+		for i := range t.Rows {
+			t.Rows[i].Cells = append(t.Rows[i].Cells, "")
+		}
+	}
+}
+
+// OffersRoom reports whether a row is an emailed offer of a room.
+func (t *Table) OffersRoom(r Row) bool {
+	help := slices.IndexFunc(t.Header, signup.IsHelpQuestion)
+	return t.emailed && help >= 0 && hasWord(foldedWords(r.Cells[help]), roomWords)
+}
+
+// hasShortOffer reports whether an email answers an appeal. It offers one thing, so it withdraws nothing else.
+func (t *Table) hasShortOffer() bool {
+	stamp := t.stampColumn(false)
+	return t.emailed && (stamp < 0 || slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Cells[stamp] == "" }))
 }

@@ -97,7 +97,8 @@ func listsOffers(offers *Reading) bool {
 func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, offered marketplace.Range) (byHost bool) {
 	name, email := r.hostName(), r.memberEmail()
 	host, who := l.hostOf(name, c.Facts.HostOrg, email, r.text("phone"))
-	if r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {
+	awaitsRent := c.RentToAgree && l.offered(r.row).Has(marketplace.RoleHost)
+	if !awaitsRent && r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {
 		r.leftOut = "does not describe a room"
 		l.noteNoRoom(r, host, who, name)
 		return false

@@ -116,7 +116,7 @@ func checkAnswers(all map[string]string) error {
 	choices := map[string][]string{
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
 		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"},
-		AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
+		AskDraft: {"yes", "no"}, AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
 	}
 	for question, said := range all {
 		if allowed := choices[WithoutLine(question)]; allowed != nil && said != "" && !slices.Contains(allowed, said) {

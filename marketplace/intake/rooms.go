@@ -40,6 +40,7 @@ type RoomOptions struct {
 	expected  map[string]marketplace.ImportPerson                           // set by SignUps
 	hosts     *Plan                                                         // set by RoomsAndHosts
 	onePass   bool                                                          // the same pass imports the people
+	photos    map[int][]marketplace.RoomPhotoAdded                          // set by SignUps
 }
 
 // unlimitedNights is the maximum stay from which a listing counts as having no maximum.
@@ -48,7 +49,7 @@ const unlimitedNights = 1200
 const howToNameList = "If this is a different building, enter a list name, like “Oak House”. In settlectl, use --source."
 
 // Rooms plans an import of rooms with a dry run, and changes nothing. A room goes live with its guards pending, and
-// the leads manage it. A room over its area's cap, or without a rent, is rejected.
+// the leads manage it. A room over its area's cap, or without a rent, is rejected, but see [AskDraft].
 func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, error) {
 	read, err := readingFor(t, RoomColumns, o.Mapping, o.Answers)
 	if err != nil {
@@ -82,10 +83,14 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		}
 	}
 	var takeWomen []int
+	hostNames := map[int]string{}
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
 	err = p.gather(ctx, store, "room", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := newReader(t, read, RoomColumns, source)
 		c := r.room(o)
+		if c.InHome {
+			hostNames[source.Line] = r.hostName()
+		}
 		if len(postcodes) < 2 {
 			postcodes[strings.ToUpper(strings.ReplaceAll(r.text("outcode"), " ", ""))] = true
 		}
@@ -156,6 +161,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	}
 	blocked.remarks(p)
 	p.askMonthly()
+	p.noteDrafts(hostNames)
 	if len(takeWomen) > 0 {
 		p.caution("Your list says that some rooms are for women (%s), so their listings will say “Women guests only”. "+
 			"If that is wrong, or if only women live there, change the listing’s features.", linesNamed(takeWomen))
@@ -168,13 +174,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 
 func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	ref, org, outcode := r.text("ref"), r.org("host_org", o.Org, o.Trust), r.outcode()
-	week, ok := r.money("rent_week")
-	if i, mapped := r.column("rent_week"); mapped && r.row.Cells[i] != "" {
-		r.needed("rent_week") // it may be crossed out
-	}
-	if !ok || week == 0 {
-		r.fail("rent_week", "The rent is missing. Enter the weekly rent in pounds.")
-	}
+	week := r.weeklyRent()
 	c := marketplace.ImportRoom{
 		Facts: marketplace.RoomFacts{
 			HostOrg: org, Supply: r.supply(), Outcode: outcode, Area: r.area(outcode, &o), Bed: r.bed(),
@@ -183,6 +183,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 			Import: r.referenceKey(marketplace.AggregateRoom, o.Source, org, ref),
 		},
 		Reference: ref, Number: r.roomNumber(ref), Week: week, AreaSuggested: r.text("rental_area") == "",
+		RentToAgree: r.mayBeDraft(), Photos: o.photos[r.row.Line],
 	}
 	if f := &c.Facts; f.MaxNights > 0 && f.MinNights > f.MaxNights {
 		r.fail("min_nights", "The minimum stay (%d nights) is longer than the maximum stay (%d). Correct one of them.", f.MinNights, f.MaxNights)
@@ -405,9 +406,14 @@ var (
 	withoutBills = regexp.MustCompile(`\b(no|non|not|excl?|excluding|plus|extra)\b`)
 )
 
+var billsExtra = regexp.MustCompile(`(?i)(\+|\b(plus|no|not|without|excl?|excluding)\b).*\bbills\b|\bbills (are )?(extra|not|on top)\b`)
+
 // included returns what the rent includes, and the services for which the row has any value. A yes or no means bills.
 func (r *reader) included() (in, known marketplace.Included) {
 	said := r.text("rent_includes")
+	if r.t.emailed && billsExtra.MatchString(r.text("rent_week")) { // a blank offer already says "Bills"
+		said = "no bills"
+	}
 	if yes, ok := written.YesNo(said); ok && said != "" || strings.EqualFold(said, "no bills") {
 		if yes {
 			in = marketplace.IncludesBills

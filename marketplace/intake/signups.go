@@ -17,6 +17,8 @@ type SignUps struct {
 	Rooms, Offers *Plan
 	// RoomsProblem says why a list that seems to describe rooms cannot be read as rooms.
 	RoomsProblem error
+	// Photos are added to the room on each line. Set them before Apply, once the store has their bytes.
+	Photos map[int][]marketplace.RoomPhotoAdded
 
 	store   Doer // that made the previews. The one that applies them may be a wrapper that lists no records
 	table   *Table
@@ -31,7 +33,8 @@ func PlanSignUps(ctx context.Context, store Doer, t *Table, m Mapping, a Answers
 		return nil, err
 	}
 	s.answers.Reference = s.People.Reading.reference
-	if rooms := Understand(t, RoomColumns, s.answersFor("host_org", "host")); rooms.says("rent_week") || rooms.says("address") {
+	if rooms := Understand(t, RoomColumns, s.answersFor("host_org", "host")); rooms.says("rent_week") || rooms.says("address") ||
+		slices.ContainsFunc(t.Rows, t.OffersRoom) {
 		s.Rooms, err = s.planRooms(ctx, store, s.People.people)
 		if code := marketplace.CodeOf(err); err != nil && code != marketplace.Invalid && code != marketplace.Refused {
 			return nil, err
@@ -74,7 +77,7 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	for from, to := range map[string]string{"trust_ods": org, "name": name, "email": "email", AskMarked: AskMarked} {
 		a.All[to], a.Columns[to] = s.answers.All[from], s.answers.Columns[from]
 	}
-	for _, field := range []string{AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
+	for _, field := range []string{AskDraft, AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
 		a.All[field] = s.answers.All[field]
 	}
 	for _, chosen := range []map[string]string{a.All, a.Columns} {
@@ -86,6 +89,7 @@ func (s *SignUps) answersFor(org, name string) Answers {
 func (s *SignUps) planRooms(ctx context.Context, store Doer, expected map[string]marketplace.ImportPerson) (*Plan, error) {
 	o := RoomsBy(s.answers.Reference)
 	o.Answers, o.expected, o.onePass = s.answersFor("host_org", "host"), expected, true
+	o.photos = s.Photos
 	return Rooms(ctx, store, s.table, o)
 }
 

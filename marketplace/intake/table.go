@@ -79,16 +79,17 @@ func Read(name string, data []byte, sheet string) (*Table, error) {
 func ReadList(name string, data []byte, sheet string, columns []Column) (*Table, error) {
 	name = filepath.Base(name)
 	f := finder{name: name, lists: listsOf(columns), rents: isRentList(columns), figures: isFigureList(columns)}
+	isEmail := strings.EqualFold(filepath.Ext(name), ".msg") || strings.EqualFold(filepath.Ext(name), ".eml")
 	switch {
-	case len(data) > MaxBytes:
+	case len(data) > MaxBytes && !isEmail:
 		return nil, tooLarge(name)
 	case len(bytes.TrimSpace(data)) == 0:
 		return nil, invalid("%s is empty. Choose a file with headings and at least one row.", name)
-	case strings.EqualFold(filepath.Ext(name), ".msg"), strings.EqualFold(filepath.Ext(name), ".eml"):
+	case isEmail:
 		text, err := mailfile.Text(data)
 		if err == nil {
 			data = []byte(text + "\n")
-		} else if mailfile.IsOutlook(data) || !signup.IsEmail(string(data)) { // plain text can be saved under either name
+		} else if len(data) > mailfile.MaxBytes || mailfile.IsOutlook(data) || !signup.IsEmail(string(data)) { // plain text can have either name
 			return nil, invalid("%s %v", name, err)
 		}
 		if !signup.IsEmail(string(data)) {

@@ -34,6 +34,7 @@ type Message struct {
 	Subject, Body string
 
 	sent      time.Time // zero if it is not known
+	path      string    // of the file that an offer came from
 	automatic bool
 	bounced   bool
 	failed    string // a bounce's recipients
@@ -91,7 +92,13 @@ func (m *Mail) addFile(path string) {
 		return
 	}
 	defer func() { _ = f.Close() }() // it was only read
+	before := len(m.Messages)
 	m.Add(filepath.Base(path), f)
+	for i := before; i < len(m.Messages); i++ {
+		if signup.IsEmail(m.Messages[i].Body) { // a reply that is saved in 2 folders must still count once
+			m.Messages[i].path = path
+		}
+	}
 }
 
 // Add reads a saved message, a CSV export or copied rows. The content shows which it is.

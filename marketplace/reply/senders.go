@@ -222,6 +222,16 @@ func offer(m Message) Item {
 	return it
 }
 
+// OfferFiles returns the paths of the files that [Plan.Offers] came from, which may have photos.
+func (p *Plan) OfferFiles() (paths []string) {
+	for i := range p.Items {
+		if it := &p.Items[i]; it.isOffer && it.path != "" {
+			paths = append(paths, it.path)
+		}
+	}
+	return slices.Compact(paths)
+}
+
 // Offers returns the text of the emails that offer a room or help, for package intake. It is empty if there are none.
 func (p *Plan) Offers() string {
 	var texts []string

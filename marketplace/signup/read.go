@@ -129,9 +129,12 @@ func Read(text string) (a Answers, _ error) {
 		if err != nil {
 			return a, err
 		}
-		if key := strings.Join(cells, "\n"); !seen[key] {
+		if key := strings.Join(cells, "\n"); !seen[key] && !isBlank(cells) {
 			seen[key], a.Rows = true, append(a.Rows, Row{line, cells})
 		}
+	}
+	if len(a.Rows) == 0 && len(markers) > 0 {
+		return a, invalid("The offer in this email has not been filled in. Read the email, and ask the sender for any missing details.")
 	}
 	if len(a.Rows) == 0 {
 		return a, invalid("Settle cannot find an offer in this text. Copy the whole email, including the lines “%s” and “%s”.", firstLine, lastLine)
@@ -152,6 +155,7 @@ func (a *Answers) dropCorrected(lines []string) error {
 		switch i, seen := index[key]; {
 		case !seen || key[0] == "":
 			index[key], kept = len(kept), append(kept, r)
+		case key[1] == "" && depth(r) == depth(kept[i]) && kept[i].combine(r):
 		case depth(r) < depth(kept[i]):
 			kept[i] = r
 		case depth(r) == depth(kept[i]):
@@ -179,7 +183,7 @@ func (a *Answers) readOffer(text string, first int) ([]string, error) {
 		cells[column] = a.readAnswer(text[at[1]:end], line, width-utf8.RuneCountInString(before))
 	}
 	for _, needed := range []string{askName, askHelp} {
-		if cells[slices.Index(questions, needed)] == "" {
+		if cells[slices.Index(questions, needed)] == "" && !isBlank(cells) {
 			return nil, invalid("The offer that starts on line %d has no answer to “%s”. Ask the sender to send it again.", first, needed)
 		}
 	}

@@ -46,5 +46,12 @@ func (a *asking) readOfferedRooms(ctx context.Context, rows *taskrows.Rows) (err
 		AND state IN ({room: draft, live}) AND host_left = 0 AND host <> ? AND host_org IN (SELECT value FROM json_each(?)))`,
 		a.now-offeredDays*day, a.me.Person, list(orgs))
 	rows.Offered, err = a.rooms(ctx, w, mostOffered, 0)
+	if err != nil {
+		return err
+	}
+	var drafts where
+	drafts.and(`r.room IN (SELECT room FROM room INDEXED BY room_lapses WHERE state = {room: draft} AND host IS NULL
+		AND import_key IS NOT NULL AND host_left = 0 AND host_org IN (SELECT value FROM json_each(?)))`, list(orgs))
+	rows.ImportedDrafts, err = a.rooms(ctx, drafts, mostOffered, 0)
 	return err
 }

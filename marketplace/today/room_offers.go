@@ -12,6 +12,7 @@ const (
 	taskFinishOffer    marketplace.TaskKind = "finish_offer"
 	taskClaimToAnswer  marketplace.TaskKind = "claim_to_answer"
 	taskSeeOfferedRoom marketplace.TaskKind = "see_offered_room"
+	taskAgreeRent      marketplace.TaskKind = "agree_rent"
 )
 
 func (r *reader) findUnfinishedOffers() {
@@ -77,6 +78,29 @@ func (r *reader) findOfferedRooms() {
 			}
 			if room, err := r.View().Room(row.Room); err == nil { // the Source keeps the error
 				t.detail = sentences(t.detail, roomoffer.Availability(room, r.today))
+			}
+			return t
+		})
+	}
+}
+
+// findRentsToAgree reminds leads of each room that was imported without a rent, until it is published or retired.
+func (r *reader) findRentsToAgree() {
+	for _, row := range r.rows.ImportedDrafts {
+		if row.Clearance.Stopped {
+			continue
+		}
+		r.add(task{kind: taskAgreeRent, about: row.Room}, func() text {
+			host := cmp.Or(row.HostName, row.ListedHost, "the host")
+			if row.Week > 0 { // it was saved with the draft, or by an earlier version
+				return text{title: "Publish the room that " + host + " has offered", detail: "The rent is " + row.Week.Week() + "."}
+			}
+			t := text{
+				title:  fmt.Sprintf("Agree a rent with %s for their room in %s", host, row.Outcode),
+				detail: "The room cannot be booked yet. Entering the rent publishes it.",
+			}
+			if row.CapWeek > 0 {
+				t.also = "The rent cap is " + row.CapWeek.Week() + "."
 			}
 			return t
 		})

@@ -96,7 +96,7 @@ var finders = []func(*reader){
 	(*reader).findMoveTasks, (*reader).findArrivalEmails, (*reader).findComing, (*reader).findMessages,
 	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks,
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes, (*reader).findSharingTasks,
-	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms,
+	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms, (*reader).findRentsToAgree,
 	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers, (*reader).findAgeingFacts, (*reader).findNewNumbers,
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,

@@ -82,7 +82,7 @@ var kinds = []kind{
 				return cmp.Or(c.(marketplace.ImportRoom).Address, "None")
 			}},
 			{"Postcode", []string{"outcode"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Facts.Outcode }},
-			{"Rent", []string{"rent_week"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Week.Week() }},
+			{"Rent", []string{"rent_week"}, 1, rentOf},
 			{"Rental area", []string{"rental_area"}, 1, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Facts.Area }},
 			{"Trust", []string{"host_org"}, 1.4, func(s *screen, c marketplace.Command) string {
 				return s.desk.Reference().OrganisationName(c.(marketplace.ImportRoom).Facts.HostOrg)
@@ -126,4 +126,11 @@ func kindOf(r ui.Route) kind {
 		}
 	}
 	return kinds[0]
+}
+
+func rentOf(_ *screen, c marketplace.Command) string {
+	if week := c.(marketplace.ImportRoom).Week; week > 0 {
+		return week.Week()
+	}
+	return "To be agreed"
 }

@@ -78,6 +78,9 @@ func (s *screen) show(err error) {
 		parts = append(parts, s.summary())
 	}
 	if s.plan != nil {
+		if photos := s.photoCard(); photos != nil {
+			parts = append(parts, photos)
+		}
 		if invite := s.inviteCard(); invite != nil {
 			parts = append(parts, invite)
 		}
@@ -176,7 +179,7 @@ func (s *screen) summary() fyne.CanvasObject {
 		row.Add(s.datesButton())
 	}
 	for _, other := range t.Others {
-		row.Add(xwidget.NewButton(xwidget.Secondary, "Use sheet “"+other+"” instead", func() { s.read(other, s.open) }))
+		row.Add(xwidget.NewButton(xwidget.Secondary, "Use sheet “"+other+"” instead", func() { s.read(other, origin{}, s.open) }))
 	}
 	if s.recalled {
 		row.Add(xwidget.NewText(xwidget.Muted, "Settle has used your choices from last time."))
@@ -347,6 +350,10 @@ func (s *screen) forAll() fyne.CanvasObject {
 	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskRenew) {
 		ask("Newer safety check dates", "For rooms that are already listed", intake.AskRenew, "no",
 			[]xwidget.Option{{Value: "no", Label: "Leave them out"}, {Value: "yes", Label: "Use them"}})
+	}
+	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskDraft) {
+		ask("Rent missing, unclear or over the cap", "", intake.AskDraft, "no",
+			[]xwidget.Option{{Value: "yes", Label: "Save the room as a draft"}, {Value: "no", Label: "Reject the room"}})
 	}
 	if s.b.answers.All[intake.AskChecked] != "" {
 		ask("Hosts’ checks", "For the dates in your list", intake.AskChecked, "no",

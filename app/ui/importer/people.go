@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/internal/imports"
+	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -70,7 +71,10 @@ func (p planned) accepted() int {
 	return p.plan.Accepted()
 }
 
-func (p planned) apply(ctx context.Context, store intake.Doer, progress func(int, int)) (intake.Result, error) {
+func (p planned) apply(ctx context.Context, store *recordingStore, photos offerphotos.Set, progress func(int, int)) (intake.Result, error) {
+	if keeper, ok := store.Store.(offerphotos.Store); ok && p.signUps != nil {
+		return photos.Import(ctx, keeper, store, p.signUps, progress)
+	}
 	if p.signUps != nil {
 		return p.signUps.Apply(ctx, store, progress)
 	}

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/internal/imports"
+	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -36,6 +37,7 @@ type screen struct {
 	b        input
 	recalled bool // the mapping of the last list with this layout is in use
 	planned
+	photos offerphotos.Set
 	unsure map[int]bool // the columns that were detected with a doubt
 
 	typedName, typedAddress string // in their fields; the plan may not have used them yet
@@ -66,6 +68,7 @@ var (
 )
 
 // New makes the page for a route. Its route parameters are what (see kinds), org, from=clipboard, text, and file, a path.
+// With text, emails has the paths of the files that it came from, one on each line.
 func New(desk ui.Desk, store Store, r ui.Route) ui.Screen {
 	return &screen{desk: desk, store: store, route: r, kind: kindOf(r)}
 }
@@ -78,7 +81,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	case s.route.Get("from") == "clipboard":
 		s.Pasted(fyne.CurrentApp().Clipboard().Content())
 	case s.route.Get("text") != "":
-		s.Pasted(s.route.Get("text"))
+		s.readText(s.route.Get("text"), strings.FieldsFunc(s.route.Get("emails"), func(c rune) bool { return c == '\n' }))
 	case s.route.Get("file") != "":
 		s.file(s.route.Get("file"))
 	default:
@@ -95,15 +98,24 @@ func (s *screen) Leave() string {
 	return ""
 }
 
-// Dropped reads a file that was dropped on the window.
+// Dropped reads a file that was dropped on the window, or several emails.
 func (s *screen) Dropped(files []fyne.URI) {
-	if len(files) > 0 {
-		s.file(files[0].Path())
+	var paths []string
+	for _, f := range files {
+		paths = append(paths, f.Path())
+	}
+	if len(paths) > 1 && isSavedEmail(paths[0]) {
+		s.readEmails(paths)
+	} else if len(paths) > 0 {
+		s.file(paths[0])
 	}
 }
 
 // Pasted reads rows from the clipboard.
-func (s *screen) Pasted(text string) {
+func (s *screen) Pasted(text string) { s.readText(text, nil) }
+
+// readText reads rows or offers. paths are the files that the offers came from, if any.
+func (s *screen) readText(text string, paths []string) {
 	if strings.TrimSpace(text) == "" {
 		s.desk.Toast("There is nothing to paste. First copy an offer email, or some spreadsheet rows with their headings.", nil)
 		return
@@ -111,13 +123,19 @@ func (s *screen) Pasted(text string) {
 	if !s.importing && signup.IsEmail(text) {
 		s.kind = peopleKind // whichever import is open
 	}
-	s.read("", func(sheet string) (*intake.Table, error) {
-		return intake.ReadList("Clipboard", []byte(text), sheet, s.kind.Columns)
+	from := origin{paths: paths, pasted: []byte(text)}
+	s.read("", from, func(sheet string) (*intake.Table, error) {
+		return intake.ReadList(from.name(), from.pasted, sheet, s.kind.Columns)
 	})
 }
 
 func (s *screen) file(path string) {
-	s.read("", func(sheet string) (*intake.Table, error) { return intake.ReadListFile(path, sheet, s.kind.Columns) })
+	if !s.importing && isSavedEmail(path) {
+		s.kind = peopleKind
+	}
+	s.read("", origin{paths: []string{path}}, func(sheet string) (*intake.Table, error) {
+		return intake.ReadListFile(path, sheet, s.kind.Columns)
+	})
 }
 
 func (s *screen) pick() {
@@ -125,19 +143,26 @@ func (s *screen) pick() {
 }
 
 // read reads a table and plans its import.
-func (s *screen) read(sheet string, open func(sheet string) (*intake.Table, error)) {
+func (s *screen) read(sheet string, from origin, open func(sheet string) (*intake.Table, error)) {
 	if s.importing {
 		s.desk.Toast("An import is in progress. Wait for it to finish before you choose another file.", nil)
 		return
 	}
 	s.b.table, s.planned, s.result = nil, planned{}, nil
 	s.wait("Reading the file…")
-	ui.Load(s.desk.Work(), &s.reading, func(context.Context) (*intake.Table, error) { return open(sheet) }, func(t *intake.Table, err error) {
+	var photos offerphotos.Set
+	ui.Load(s.desk.Work(), &s.reading, func(ctx context.Context) (*intake.Table, error) {
+		t, err := open(sheet)
+		if err == nil {
+			photos, err = offerphotos.Read(ctx, t, from.paths, from.pasted)
+		}
+		return t, err
+	}, func(t *intake.Table, err error) {
 		if err != nil {
 			s.trouble(err)
 			return
 		}
-		s.open, s.unsure = open, map[int]bool{}
+		s.open, s.photos, s.unsure = open, photos, map[int]bool{}
 		s.typedName, s.typedAddress = "", "" // this may be another building
 		s.recall(t)
 	})
@@ -192,6 +217,9 @@ func (s *screen) makePlan() {
 	s.wait("Checking the rows…")
 	if s.b.listName = s.typedName; s.kind.Name == imports.Rooms.Name {
 		s.b.answers.All["address"] = s.typedAddress
+	}
+	if s.b.table.FromEmail() && s.b.answers.All[intake.AskDraft] == "" {
+		s.b.answers.All[intake.AskDraft] = "yes" // so that an offer is only rejected by choice
 	}
 	b := s.b
 	ui.Load(s.desk.Work(), &s.reading, func(ctx context.Context) (planned, error) { return s.planFor(ctx, b) }, func(p planned, err error) {
@@ -251,6 +279,7 @@ func (s *screen) do() {
 	plan, b, store := s.planned, s.b, &recordingStore{Store: s.store, changed: s.changed}
 	s.importing = true
 	s.wait("Importing the list. You can use other pages while you wait.")
+	photos := s.photos
 	var came intake.Result
 	var last *intake.Last
 	continues := s.result != nil && s.last != nil
@@ -259,7 +288,7 @@ func (s *screen) do() {
 		if err != nil {
 			return err
 		}
-		came, err = plan.apply(ctx, store, progress)
+		came, err = plan.apply(ctx, store, photos, progress)
 		ctx = context.WithoutCancel(ctx) // a cancelled import must be undoable too
 		if l, ok, wrong := intake.LastImport(ctx, s.store); wrong == nil && ok && (continues || l.Number != before.Number) {
 			last = &l // or Undo would reverse an earlier import
@@ -344,7 +373,7 @@ func (s *screen) action() []fyne.CanvasObject {
 		return nil
 	case s.result != nil && s.ended == nil:
 		return s.next()
-	case s.result == nil && len(s.parts()) > 0 && s.accepted() > 0:
+	case s.result == nil && len(s.parts()) > 0 && s.accepted()+len(s.photos.Photos) > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import all", s.do)}
 	case s.result == nil && s.accepted() > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+s.kind.count(s.plan.Accepted()), s.do)}
@@ -391,7 +420,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"It uses email addresses to identify people. If the room details look wrong, select “Leave out the rooms”. " +
 			"Then import the file again from the My rooms page."},
 		{Heading: "Offers that come by email", Body: "Copy the whole email and press Ctrl+V. You can paste several emails at once. " +
-			"You do not need to remove greetings, signatures or replies."},
+			"You do not need to remove greetings, signatures or replies. To keep its photos, save the email and choose the file instead."},
 		{Heading: "Addresses", Body: "Addresses, email addresses and phone numbers are encrypted. " +
 			"If an address changes, you only need to update it once for all the rooms at that address."},
 		{Heading: "Team and questionnaire answers", Body: "A list of arrivals can include each person’s lead, pastoral support, manager, supervisor, first working day and questionnaire answers. An empty cell does not change anything."},

@@ -19,7 +19,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var photoExtensions = []string{".jpg", ".jpeg", ".png", ".webp", ".heic"}
+var photoExtensions = []string{".jpg", ".jpeg", ".jfif", ".png", ".webp", ".heic"}
 
 // photosStep takes up to eight photos, from a file dialog or dropped on the window, and puts them in order.
 type photosStep struct {

@@ -48,6 +48,10 @@ func (p *price) show(d *marketplace.RoomDetail) {
 		p.field.SetError("")
 	}
 	p.was = d.Week
+	p.set.Text = "Save rent"
+	if d.AwaitsRent() {
+		p.set.Text = "Save rent and publish"
+	}
 	p.meter.Area, p.meter.Cap, p.meter.Average = d.Facts.Area, int64(d.CapWeek), int64(d.AvgWeek)
 	p.meter.Hidden, p.field.Hint = d.NotCapped, ""
 	if d.NotCapped {

@@ -203,6 +203,9 @@ func (s *roomPage) explain() string {
 	d := &s.d
 	switch d.StateNow {
 	case marketplace.RoomDraft:
+		if d.AwaitsRent() {
+			return "This room cannot be booked until it has a rent. Agree the rent with the host, then enter it on this page."
+		}
 		if !d.OfferedAt.IsZero() {
 			return "Your trust has received your offer. The room will appear in searches when you finish the listing and publish it."
 		}

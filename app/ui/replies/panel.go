@@ -209,7 +209,8 @@ func (p *Panel) show() {
 					p.desk.Toast("Save the replies first, then select “Check offers”.", nil)
 					return
 				}
-				p.desk.Go(ui.To(ui.PageImport).Set("what", "people").Set("text", offers))
+				files := strings.Join(p.plan.OfferFiles(), "\n")
+				p.desk.Go(ui.To(ui.PageImport).Set("what", "people").Set("text", offers).Set("emails", files))
 			})))
 		}
 		p.saver = xwidget.NewButton(xwidget.Primary, "", p.save)

@@ -54,11 +54,26 @@ type Email struct {
 func IsOutlook(data []byte) bool { return bytes.HasPrefix(data, []byte("\xd0\xcf\x11\xe0")) }
 
 // Read returns an email, followed by any that are attached to it. Its errors are of type [Refusal].
-func Read(data []byte) ([]*Email, error) {
+func Read(data []byte) ([]*Email, error) { return new(reader).read(data) }
+
+// Attachment is a file in an email, including a picture inside its text.
+type Attachment struct {
+	Of   *Email
+	Name string // as the sender gave it; may be empty
+	Data []byte // empty if it is damaged
+}
+
+// ReadAttachments is [Read], and also returns the attachments that are not emails.
+func ReadAttachments(data []byte) ([]*Email, []Attachment, error) {
+	r := reader{keepsAttachments: true}
+	emails, err := r.read(data)
+	return emails, r.attachments, err
+}
+
+func (r *reader) read(data []byte) ([]*Email, error) {
 	if len(data) > MaxBytes {
 		return nil, tooLarge
 	}
-	var r reader
 	if err := r.file(data, 0); err != nil {
 		return nil, err
 	}
@@ -74,6 +89,9 @@ func Read(data []byte) ([]*Email, error) {
 type reader struct {
 	emails                           []*Email
 	parts, headers, markup, unpacked int
+
+	keepsAttachments bool
+	attachments      []Attachment
 }
 
 func (r *reader) file(data []byte, depth int) error {

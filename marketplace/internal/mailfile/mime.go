@@ -117,10 +117,12 @@ var (
 func (r *reader) leaf(e *Email, entity *message.Entity, depth int) (string, error) {
 	kind, params, _ := entity.Header.ContentType()
 	how, file, _ := entity.Header.ContentDisposition()
+	name := cmp.Or(file["filename"], params["name"])
 	isStatus := strings.HasSuffix(kind, "delivery-status")
-	isEmail := !e.Bounced && (kind == "message/rfc822" || savedEmail.MatchString(cmp.Or(file["filename"], params["name"])))
+	isEmail := !e.Bounced && (kind == "message/rfc822" || savedEmail.MatchString(name))
 	if !isStatus && !isEmail && (how == "attachment" || kind != "text/plain" && kind != "text/html") {
 		e.Partial = e.Partial || !strings.HasPrefix(kind, "image/") // it may hold a condition; pictures are mostly logos
+		r.keep(e, name, entity.Body)
 		return "", nil
 	}
 	data, err := io.ReadAll(entity.Body)
@@ -138,6 +140,18 @@ func (r *reader) leaf(e *Email, entity *message.Entity, depth int) (string, erro
 		text = textOfHTML(text)
 	}
 	return text, nil
+}
+
+// keep decodes an attachment, if they are wanted.
+func (r *reader) keep(e *Email, name string, content io.Reader) {
+	if !r.keepsAttachments {
+		return
+	}
+	data, err := io.ReadAll(content)
+	if err != nil {
+		data = nil
+	}
+	r.attachments = append(r.attachments, Attachment{e, name, data})
 }
 
 // limited returns as much of a text as the file has room left for.

@@ -125,7 +125,7 @@ func (c *compound) text(folder string, id int, page uint32) string {
 	return strings.TrimRight(UTF8(data), "\x00")
 }
 
-var picture = regexp.MustCompile(`(?i)^image/|\.(png|jpe?g|gif|bmp)$`)
+var picture = regexp.MustCompile(`(?i)^image/|\.(png|jpe?g|jfif|gif|bmp)$`)
 
 func (r *reader) outlookEmail(c *compound, folder string, depth int) error {
 	numbers, e := c.numbers(folder), &Email{}
@@ -176,6 +176,8 @@ func (r *reader) outlookAttachment(c *compound, e *Email, folder string, depth i
 		return r.outlookEmail(c, inner, depth)
 	case savedEmail.MatchString(name):
 		return r.file(c.stream(property(folder, propAttachment, typeBinary)), depth)
+	case r.keepsAttachments:
+		r.attachments = append(r.attachments, Attachment{e, name, c.stream(property(folder, propAttachment, typeBinary))})
 	}
 	return nil
 }

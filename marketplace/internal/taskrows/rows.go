@@ -49,6 +49,8 @@ type Rows struct {
 	Unclaimed  []marketplace.ID      // unanswered requests for rooms that were listed for the person, who has not claimed them
 	Offered    []marketplace.RoomRow // that hosts have lately sent to the person's trusts
 
+	ImportedDrafts []marketplace.RoomRow // that those trusts saved without a rent
+
 	Gaps     []Gap     // that need attention now, grouped by arrival
 	Landings []Landing // today and tonight
 	Unled    []Unled

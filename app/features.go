@@ -1,6 +1,7 @@
 package app
 
 import (
+	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/internal/offerphotos"
@@ -73,6 +74,7 @@ var (
 	_ notice.Source             = data{}
 	_ pack.LetterSource         = data{}
 	_ pack.RoomPageSource       = data{}
+	_ appeal.Source             = data{}
 	_ payment.Source            = data{}
 	_ rentpaid.Source           = data{}
 	_ reply.Store               = data{}

@@ -40,6 +40,7 @@ type cli struct {
 		List      importListCmd      `cmd:"" help:"List the imports that you can undo on this computer."`
 		Withdraw  importWithdrawCmd  `cmd:"" help:"Stop searching for beds and volunteers for the people that one import added, and withdraw the unanswered requests."`
 	} `cmd:"" group:"work" help:"Import people, rooms, arrivals, stays, offers or the directory from CSV or XLSX, or replies to emails."`
+	Appeal   appealCmd   `cmd:"" group:"work" help:"Save a poster, web page or email that asks your staff for rooms and help."`
 	Rooms    roomsCmd    `cmd:"" group:"work" help:"List rooms."`
 	Room     roomCmd     `cmd:"" group:"work" help:"Show a room."`
 	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`

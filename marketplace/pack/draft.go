@@ -2,14 +2,11 @@ package pack
 
 import (
 	"bytes"
-	"encoding/base64"
-	"fmt"
 	"io"
-	"mime"
 	"path/filepath"
 	"slices"
-	"strings"
 
+	"settle.example/settle/internal/eml"
 	"settle.example/settle/internal/webmail"
 	"settle.example/settle/marketplace"
 )
@@ -52,29 +49,16 @@ var mediaTypes = map[string]string{
 	".ics": "application/octet-stream", // mail programs turn text/calendar into a meeting request
 }
 
-// writeDraft writes an unsent email. It has no sender, date or ID, so that the lead's program adds its own.
+// writeDraft writes an unsent email.
 func (p *Pack) writeDraft(w io.Writer, files ...*attachment) error {
-	const boundary, lineBytes = "settle-pack", 57 // base64 has no hyphen, and 57 bytes fill a line
-	var out strings.Builder
-	part := func(headers string, content []byte) {
-		fmt.Fprintf(&out, "\n--%s\nContent-Type: %s\nContent-Transfer-Encoding: base64\n\n", boundary, headers)
-		for line := range slices.Chunk(content, lineBytes) {
-			out.WriteString(base64.StdEncoding.EncodeToString(line) + "\n")
-		}
-	}
-	out.WriteString("X-Unsent: 1\n")
-	if to, _ := marketplace.CheckEmail(p.Arrival.Email); to != "" { // empty unless it is one address
-		out.WriteString("To: " + to + "\n")
-	}
-	subject, body := p.coveringNote()
-	fmt.Fprintf(&out, "Subject: %s\nMIME-Version: 1.0\nContent-Type: multipart/mixed; boundary=%s\n", mime.QEncoding.Encode("utf-8", subject), boundary)
-	part("text/plain; charset=utf-8", []byte(strings.ReplaceAll(body, "\n", "\r\n")))
+	var draft eml.Draft
+	draft.To, _ = marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	draft.Subject, draft.Body = p.coveringNote()
 	for _, f := range files {
 		ext := filepath.Ext(f.name)
-		part(mediaTypes[ext]+"\nContent-Disposition: attachment; filename="+p.FileName()+ext, f.content.Bytes())
+		draft.Files = append(draft.Files, eml.File{Name: p.FileName() + ext, MediaType: mediaTypes[ext], Content: f.content.Bytes()})
 	}
-	_, err := io.WriteString(w, strings.ReplaceAll(out.String()+"\n--"+boundary+"--\n", "\n", "\r\n"))
-	return err
+	return draft.Write(w)
 }
 
 func (p *Pack) coveringNote() (subject, body string) {

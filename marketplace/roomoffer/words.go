@@ -3,6 +3,7 @@ package roomoffer
 import (
 	"cmp"
 	"fmt"
+	"slices"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -11,13 +12,18 @@ import (
 
 // Needed lists what a host will need before their first guest, so that they know before they start.
 func Needed() []string {
+	all := NeededInAnyScheme()
+	return slices.Insert(all, len(all)-1, "Your trust’s checks, such as a reference and a home visit")
+}
+
+// NeededInAnyScheme is [Needed] without the checks that each scheme chooses.
+func NeededInAnyScheme() []string {
 	return []string{
 		"A furnished room, and a smoke alarm that you have tested",
 		"The date of a gas check in the last 12 months, if you have gas",
 		"A carbon monoxide alarm, if you have a boiler, stove or fire",
 		"An electrician’s report, if the guest will have a separate flat or share no space with you",
 		"Any permission you need from your lender or landlord, and to tell your insurer",
-		"Your trust’s checks, such as a reference and a home visit",
 		"To check each adult guest’s right to rent before they move in",
 	}
 }

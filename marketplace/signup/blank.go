@@ -60,3 +60,9 @@ func (r *Row) combine(other Row) bool {
 	r.Cells = cells
 	return true
 }
+
+// Mailbox returns the address that a trust has entered for offers, or nothing.
+func Mailbox(words marketplace.Words, org string) string {
+	address, _ := marketplace.CheckEmail(mailto.Address(words.Current(org, "mailbox", marketplace.English).Text))
+	return address
+}

@@ -6,14 +6,13 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"io"
-	"mime"
-	"mime/quotedprintable"
 	"os"
 	"path/filepath"
 	"strings"
 	"unicode"
 
 	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/internal/eml"
 	"settle.example/settle/internal/webmail"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
@@ -45,7 +44,8 @@ func Save(ctx context.Context, folder string, all []notice.Draft) error {
 	var emails []webmail.Email
 	for _, d := range all {
 		emails = append(emails, webmail.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()})
-		err := wholefile.Write(ctx, filepath.Join(folder, FileName(d)), "The email", func(w io.Writer) error { return write(w, d) })
+		email := eml.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n"}
+		err := wholefile.Write(ctx, filepath.Join(folder, FileName(d)), "The email", email.Write)
 		if err != nil {
 			return err
 		}
@@ -71,19 +71,4 @@ func Sent(all []notice.Draft) (c marketplace.RecordNotices) {
 		c = append(c, d.Sent...)
 	}
 	return c
-}
-
-// write gives no sender, date or ID, so that the lead's program adds its own.
-func write(w io.Writer, d notice.Draft) error {
-	_, err := fmt.Fprintf(w, "X-Unsent: 1\r\nTo: %s\r\nSubject: %s\r\nMIME-Version: 1.0\r\n"+
-		"Content-Type: text/plain; charset=utf-8\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n",
-		d.To, mime.QEncoding.Encode("utf-8", d.Subject))
-	if err != nil {
-		return err
-	}
-	body := quotedprintable.NewWriter(w)
-	if _, err := io.WriteString(body, d.Body+"\n"); err != nil {
-		return err
-	}
-	return body.Close()
 }

@@ -7,6 +7,8 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/appeal"
+	"settle.example/settle/app/internal/appealform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -79,7 +81,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.filters = newFilters(s)
 	s.header = xwidget.NewPageHeader("Bookings", "", actions...)
 	if s.c.view == viewForecast {
-		s.header = xwidget.NewPageHeader("Beds needed", "")
+		s.header = xwidget.NewPageHeader("Beds needed", "", s.appealButton()...)
 	}
 	s.board, s.list, s.weeks = newBoard(s), newList(s), newTimeline(s)
 	s.alarm = xwidget.VBox(0)
@@ -88,6 +90,14 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.loadNames()
 	s.load()
 	return s.root
+}
+
+func (s *screen) appealButton() []fyne.CanvasObject {
+	source, ok := s.data.(appeal.Source)
+	if !ok {
+		return nil
+	}
+	return []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, appealform.Label, func() { appealform.Open(s.desk, source) })}
 }
 
 // FocusSearch focuses the search field.

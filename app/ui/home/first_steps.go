@@ -3,6 +3,8 @@ package home
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/appeal"
+	"settle.example/settle/app/internal/appealform"
 	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -73,6 +75,10 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 		buttons := []fyne.CanvasObject{start, skip}
 		if form, ok := byHand[t.Kind]; ok {
 			buttons = []fyne.CanvasObject{compactButton(xwidget.Secondary, form.label, func() { s.desk.Go(form.to) }), start, skip}
+		}
+		if source, ok := s.data.(appeal.Source); ok && t.Kind == today.StepRooms {
+			ask := compactButton(xwidget.Secondary, appealform.Label, func() { appealform.Open(s.desk, source) })
+			buttons = append([]fyne.CanvasObject{ask}, buttons...)
 		}
 		rows = append(rows, taskRow(t, xwidget.Row(look.Space8, buttons...)))
 	}

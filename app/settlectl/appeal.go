@@ -1,0 +1,50 @@
+package main
+
+import (
+	"cmp"
+
+	"settle.example/settle/app/internal/appeal"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// appealCmd saves an appeal to staff.
+type appealCmd struct {
+	Out   string `required:"" placeholder:"FILE" type:"path" help:"The file to save: .pdf for a poster, .html for a web page or .eml for an email."`
+	Area  string `placeholder:"AREA" help:"The rental area whose cap to show. Default: the area of your trust’s headquarters."`
+	Phone string `placeholder:"NUMBER" help:"A phone number for questions. Anyone who sees the appeal can read it."`
+}
+
+// Run saves it.
+func (c *appealCmd) Run(e *env) error {
+	ref, err := e.reference()
+	if err != nil {
+		return err
+	}
+	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
+		a, err := appeal.Read(e.ctx, s, ref, me)
+		if err != nil {
+			return err
+		}
+		a.Area, a.Phone = cmp.Or(c.Area, a.Area), c.Phone
+		if a.Mailbox == "" {
+			return marketplace.Errorf(marketplace.Refused, "The appeal needs a mailbox for offers. Run settlectl words mailbox --set ADDRESS first.")
+		}
+		write, err := a.Writer(c.Out)
+		if err != nil {
+			return err
+		}
+		if err := e.writeFile(c.Out, write); err != nil {
+			return err
+		}
+		if advice := a.Advice(); advice != "" {
+			e.say("%s", advice)
+		}
+		return e.answer(struct {
+			File    string `json:"file"`
+			Mailbox string `json:"mailbox"`
+		}{c.Out, a.Mailbox}, func(p *paper) {
+			p.f("The appeal has been saved in %s. Offers will go to %s.\n", line(c.Out), a.Mailbox)
+		})
+	})
+}

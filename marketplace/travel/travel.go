@@ -40,7 +40,7 @@ type Missing struct {
 	Want   marketplace.Want // bed, pickup or pack
 	Code   string           // for programs; it never changes
 	Label  string           // "No address"
-	Detail string           // what an incomplete pack lacks, other than the bed and pickup
+	Detail string           // what an incomplete pack lacks, or which later nights have no bed
 }
 
 // IsReady reports whether the person is ready to travel.
@@ -158,6 +158,7 @@ func Read(ctx context.Context, from Source, arrival marketplace.ID, now time.Tim
 		return Check{}, nil
 	}
 	c.addPack(p)
+	c.dateLateGap(p)
 	if err := cmp.Or(c.addReported(ctx, from, p, now), c.addUntold(ctx, from, arrival)); err != nil {
 		return Check{}, err
 	}
@@ -219,5 +220,19 @@ func (c *Check) addPack(p pack.Member) {
 	}
 	if len(p.Gaps) > 0 {
 		c.add(Missing{Want: marketplace.WantPack, Code: codeIncomplete, Label: "Pack incomplete", Detail: strings.Join(lacking, ", ")})
+	}
+}
+
+// dateLateGap says which nights have no bed if the first ones do, because Home may not mention them for weeks.
+func (c *Check) dateLateGap(p pack.Member) {
+	missing, runs := slices.Index(c.Missing, noBed), p.Journey.Plan().Runs()
+	for i, run := range runs {
+		if run.HasBed() && (run.Bed == nil || run.Bed.State != marketplace.StateAccepted) {
+			continue
+		}
+		if i > 0 && missing >= 0 {
+			c.Missing[missing].Detail = run.Nights.String()
+		}
+		return
 	}
 }

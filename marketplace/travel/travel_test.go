@@ -141,3 +141,10 @@ func TestAfterANewFlightTheHostDriverAndGuestMustAllHear(t *testing.T) {
 	w.makeCalls()
 	expect.Equal(t, w.check().Sentence(), "Ready to travel.")
 }
+
+func TestALateGapGivesItsDates(t *testing.T) {
+	w := readyWorld(t)
+	w.change(func(f *m.ArrivalFacts) { f.Nights = 35 })
+	gap := m.Range{From: w.facts.At.Date() + 28, To: w.facts.At.Date() + 35}
+	expect.Contains(t, w.check().Summary(), "No confirmed bed ("+gap.String()+")")
+}

@@ -270,6 +270,8 @@ func TestACopyOfAHostsDataDoesNotShowAStoppedLeadTheNextRoom(t *testing.T) {
 	}
 	before := sections(k.hana)
 	k.changeEverything()
+	confirmed := m.NoticeKey{Person: k.person(k.newHost), Kind: "confirmed", About: k.newBooking}
+	k.do(k.lead, m.RecordNotices{{Key: confirmed, Outcome: m.NoticePhoned}})
 	expect.Equal(t, sections(k.hana), before)
 	expect.AtLeast(t, sections(k.lead), before+1)
 }

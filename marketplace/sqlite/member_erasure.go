@@ -34,7 +34,12 @@ func (x helpIndex) NoticesTo(person marketplace.ID) ([]*marketplace.Entry, error
 	if err != nil {
 		return nil, err
 	}
-	return x.entries("aggregate IN (SELECT statement FROM notice WHERE person IN "+myPeople+")", records)
+	var hidden []marketplace.ID // their dates would show where a guest went
+	if m := x.a.mask; m != nil {
+		hidden = slices.Concat(m.agreements, m.frozen)
+	}
+	return x.entries("aggregate IN (SELECT statement FROM notice WHERE person IN "+myPeople+
+		" AND ifnull(about, '') NOT IN (SELECT unhex(value) FROM json_each(?2)))", records, list(hidden))
 }
 
 func (x helpIndex) entries(where string, args ...any) ([]*marketplace.Entry, error) {

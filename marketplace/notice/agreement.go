@@ -55,7 +55,8 @@ type Agreement struct {
 	People  int
 	Changes []Change
 
-	CorrectedAt marketplace.Instant // when a lead corrected the nights slept, if that was recently
+	HeardCancelled marketplace.Instant // when they were told of a cancellation that had already been undone
+	CorrectedAt    marketplace.Instant // when a lead corrected the nights slept, if that was recently
 
 	ImportUndone bool // that is why it was cancelled, which says nothing about the real stay
 	Clashed      bool // it counts as cancelled, because the host had agreed; see [marketplace.Booking.Clashed]

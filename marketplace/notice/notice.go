@@ -101,7 +101,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
 		lasts := kind == kindMoved && (a.Crossed || a.needsIntroduction(now)) || a.Delivery[at].IsAwaited() // they have no other way to find out
-		lasts = lasts || kind == kindCancelled && a.stillExpects()
+		lasts = lasts || kind == kindCancelled && a.stillExpects() || kind == kindConfirmed && a.thinksCancelled()
 		switch {
 		case a.OfTrust || !lasts && at <= now-NewsDays*day:
 		case a.Staying:
@@ -127,6 +127,8 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(marketplace.TaskAnswerPairing, 0, request)
 	case a.Stage == Asked:
 		add(marketplace.TaskAnswerRequest, 0, request)
+	case a.Stage == Confirmed && a.thinksCancelled():
+		news(kindConfirmed, int64(a.HeardCancelled), a.HeardCancelled)
 	case a.Stage == Confirmed:
 		news(kindConfirmed, 0, a.Since)
 	case a.Stage == Cancelled && (!a.ImportUndone || a.wasTold()):
@@ -178,6 +180,12 @@ func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 func (a *Agreement) stillExpects() bool {
 	knows := func(g Given) bool { return g.Key.Kind == kindCancelled && g.Outcome != marketplace.NoticeRefused }
 	return !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && (a.wasTold() || a.Clashed) && !slices.ContainsFunc(a.Given, knows)
+}
+
+// thinksCancelled reports whether news of an undone cancellation came after the first confirmation.
+func (a *Agreement) thinksCancelled() bool {
+	confirmedSince := func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Key.Cause == 0 && g.At > a.HeardCancelled }
+	return !a.HeardCancelled.IsZero() && !slices.ContainsFunc(a.Given, confirmedSince)
 }
 
 func (a *Agreement) wasTold() bool {
@@ -304,6 +312,8 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return ""
 	case newDetails[n.Key.Kind] != "" && n.State != Mailed: // only a lead's own email has them
 		return newDetails[n.Key.Kind]
+	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.byLead:
+		return "They were told that this booking was cancelled, but it is going ahead."
 	case n.missesNote():
 		return "The note to the host has not been emailed."
 	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:

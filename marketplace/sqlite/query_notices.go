@@ -133,8 +133,13 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 			return nil, err
 		}
 	}
+	misled, err := a.lateCancellations(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
 	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
+		all[i].HeardCancelled = misled[all[i].ID]
 		all[i].Given, all[i].Unanswered = given[all[i].ID], tries[all[i].ID]
 	}
 	return all, err

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
 )
 
@@ -180,4 +181,37 @@ func (b *Booking) PendingDates() PendingDates {
 		}
 	}
 	return b.notChanged
+}
+
+// Unreleased returns the nights that the booking has given up, and that the calendar still holds. They may be zero.
+func (b *Booking) Unreleased() Range {
+	if _, due := b.releaseDue(); !due {
+		return Range{}
+	}
+	from, _ := b.ended()
+	return Range{max(from, b.Held.From), b.Held.To}
+}
+
+// refuseUnreleased explains a room that only seems to be taken, because its keeper has not heard that a booking ended.
+// It is nil if the nights would still be unavailable.
+func (p *Placement) refuseUnreleased(v View) error {
+	room, freed := *p.Room, *p
+	room.Bookings = slices.Clone(room.Bookings)
+	for i, b := range room.Bookings {
+		if nights := b.Unreleased(); nights.Nights() > 0 {
+			shortened := *b
+			shortened.Held = some(Range{b.Held.From, nights.From})
+			room.Bookings[i] = &shortened
+		}
+	}
+	freed.Room = &room
+	if freed.Check(fit.Calendar) != 0 {
+		return nil
+	}
+	ways := []Way{{Say: "Try again when the computer that manages it has connected.", Open: true}}
+	if cover := p.Room.CoverWay(v); cover.Say != "" {
+		ways = slices.Insert(ways, 0, cover)
+	}
+	return Errorf(NotFree, "The booking for these nights has ended, but the room’s calendar has not been updated yet.").
+		On("dates").Instead(v, ways...)
 }

@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/fit"
@@ -47,7 +48,11 @@ func (p *Placement) refuse(v View, asked fit.Findings) error {
 	if err := p.read(v, asked); err != nil {
 		return err
 	}
-	return p.Refusal(p.Check(asked))
+	found := p.Check(asked)
+	if found.First().Has(fit.Calendar) {
+		return cmp.Or(p.refuseUnreleased(v), p.Refusal(found))
+	}
+	return p.Refusal(found)
 }
 
 // read adds what the asked findings depend on, apart from the room, party and nights.

@@ -40,6 +40,8 @@ func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err err
 			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: expired, cancelled, no_show}) AND arrived_on > 0 AND left_on = 0
 			UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?5
 			UNION ALL SELECT booking FROM booking WHERE calendar_at > 0 AND ends > ?7
+			UNION ALL SELECT booking FROM booking WHERE state IN ({booking: cancelled, withdrawn, no_show, ended_early, moved})
+				AND starts > ?7 AND held_to > max(left_on, ?3 / 86400)
 			UNION ALL SELECT booking FROM booking WHERE disputed AND arrived_on > ?7
 			UNION ALL SELECT booking FROM change WHERE state = {change: open} AND deadline >= ?3
 			UNION ALL SELECT booking FROM room x CROSS JOIN booking y ON y.room = x.room WHERE x.host = ?6

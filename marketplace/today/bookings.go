@@ -24,6 +24,7 @@ func (r *reader) findBookingTasks() {
 		b := booking{Booking: &r.rows.Bookings[i]}
 		b.forHost, b.forGuest = r.sidesOf(b.Host, b.HostOrg, b.GuestOrg)
 		r.findPendingDates(b)
+		r.findUnreleased(b)
 		if !b.forHost && !b.forGuest {
 			continue
 		}

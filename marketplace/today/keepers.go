@@ -12,6 +12,7 @@ import (
 const (
 	taskMatchWaits marketplace.TaskKind = "match_awaits_keeper"
 	taskNotChanged marketplace.TaskKind = "change_not_made"
+	taskNotFreed   marketplace.TaskKind = "nights_not_released"
 )
 
 // findPendingDates finds an acceptance or agreed change that the room's calendar does not hold.
@@ -37,6 +38,24 @@ func (r *reader) findPendingDates(b booking) {
 	case b.forHost || registrar:
 		r.findSilentKeeper(b, room)
 	}
+}
+
+// findUnreleased finds nights that no search offers, because a colleague's computer has not released them for a day.
+func (r *reader) findUnreleased(b booking) {
+	if !b.Held || b.State.Open() || b.Dates.To <= r.today || b.Suspended || b.HostLeft {
+		return
+	}
+	room, whole := r.Booking(b.ID)
+	if room == nil || whole.Unreleased().To <= r.today || r.now < whole.EndedAt+day {
+		return
+	}
+	cover, nights := room.CoverWay(r.View()), whole.Unreleased()
+	if cover.Do == nil || slices.Contains(r.rows.Stopped, b.ID) {
+		return
+	}
+	r.addForBooking(b, taskNotFreed, startOf(max(nights.From, r.today+1)), func(row marketplace.BookingRow) text {
+		return coverText("The calendar for "+row.RoomTitle, "The room is no longer booked from "+nights.String()+", but nobody can request it yet.", cover)
+	})
 }
 
 // timeToCover tells a lead who can cover at once. One who can only ask waits a day, so that the others have time to act.

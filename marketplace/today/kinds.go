@@ -359,6 +359,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is waiting for another computer to connect", "bookings are waiting for another computer to connect"),
 	taskMatchWaits: kind(deadline, TopicHelp, "View details",
 		"match is waiting for another computer to connect", "matches are waiting for another computer to connect"),
+	taskNotFreed: kind(deadline, TopicBooking, "View booking",
+		"empty room is waiting for another computer to connect", "empty rooms are waiting for another computer to connect"),
 	taskNotChanged: kind(setback, TopicBooking, "View booking",
 		"booking could not be changed", "bookings could not be changed"),
 	taskOlderSettle: kind(setback, TopicPeople, "View people",

@@ -285,8 +285,28 @@ func (a *asking) fillGuest(ctx context.Context, r *marketplace.BookingRow, began
 	if err != nil || r.People < 2 {
 		return err
 	}
+	if len(names) == 0 {
+		return a.fillRemainingGuests(ctx, r)
+	}
 	sharers, err := a.presentGuests(ctx, r.Booking, names)
 	r.Sharers = plural.And(sharers)
+	return err
+}
+
+// fillRemainingGuests names a shared booking from its guests' own records. Erasing one guest erases all the request's names.
+func (a *asking) fillRemainingGuests(ctx context.Context, r *marketplace.BookingRow) error {
+	if r.Guest != someone {
+		return nil
+	}
+	guests, err := a.ids(ctx, `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE b.id = ? AND p.left_on IS NULL ORDER BY p.place`, r.Booking)
+	if err != nil {
+		return err
+	}
+	names, err := a.partyNames(ctx, guests)
+	if len(names) > 0 {
+		r.Guest = names[0]
+	}
 	return err
 }
 

@@ -60,8 +60,15 @@ type RequestBooking struct {
 }
 
 // Decide implements [Command].
-func (c RequestBooking) Decide(v View) ([]Draft, error) { return c.decide(v, 0) }
+func (c RequestBooking) Decide(v View) ([]Draft, error) {
+	drafts, err := c.decide(v, 0)
+	if err != nil {
+		return nil, err
+	}
+	return withTerms(v, drafts, c.Instead)
+}
 
+// decide leaves it to the caller to add the guests' terms.
 func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 	r, err := c.fill(v)
 	if err != nil {
@@ -69,7 +76,7 @@ func (c RequestBooking) decide(v View, waived fit.Findings) ([]Draft, error) {
 	}
 	over, ahead := c.split(DateOf(v.Now()))
 	if over.Nights() > 0 && ahead.Nights() <= 0 {
-		return NoteStay{Room: r.ID, Arrivals: c.Arrivals, Nights: over, Note: c.Note, Week: c.PastWeek}.Decide(v)
+		return NoteStay{Room: r.ID, Arrivals: c.Arrivals, Nights: over, Note: c.Note, Week: c.PastWeek}.decide(v)
 	}
 	p, err := newParty(v, c.Arrivals)
 	if err != nil {

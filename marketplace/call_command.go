@@ -434,10 +434,11 @@ func (s *CallStatus) ask(v View, room ID, asked fit.Findings, drafts []Draft) ([
 	if unsaid := p.Needs.Unsaid(&r.Facts); unsaid != 0 {
 		note += " Please only accept if your home meets these needs: " + strings.ToLower(strings.Join(unsaid.Labels(), ", ")) + "."
 	}
-	request, err := RequestBooking{Room: room, Arrivals: s.People(), Dates: s.Nights, Note: note}.Decide(dryRun{v})
+	request, err := RequestBooking{Room: room, Arrivals: s.People(), Dates: s.Nights, Note: note}.decide(dryRun{v}, 0)
 	if err != nil {
 		return nil, err
 	}
 	request[0].Fact.(*BookingRequested).Facts.Deadline = answerBy(max(now, startOf(s.Nights.From-callUrgent)), s.Nights.From)
-	return slices.Concat(drafts, request, []Draft{s.turn(TurnAsked, SubjectOf(v.Next(len(drafts))))}), nil
+	turn := s.turn(TurnAsked, SubjectOf(v.Next(len(drafts))))
+	return withTerms(v, slices.Concat(drafts, request, []Draft{turn}), ID{})
 }

@@ -441,6 +441,7 @@ var kinds = func() map[string]kind {
 	add(of[StayImported](AggregateStatement, true))
 	add(of[PaymentDefaultSet](AggregateStatement, true))
 	add(of[PaymentSet](AggregateStatement, true))
+	add(of[TermsCarried](AggregateStatement, true))
 	add(of[GuestPayerSet](AggregateStatement, true))
 	add(of[RentExported](AggregateStatement, true))
 	add(of[RentPaid](AggregateStatement, true))

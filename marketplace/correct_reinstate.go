@@ -50,12 +50,12 @@ func (x *correcting) bookAgain(r *Room, old *Booking) error {
 	if begun { // the arrival adds the past nights to the request, so they need no stay of their own
 		drafts = drafts[:len(drafts)-1]
 	}
-	terms, err := old.carryTerms(x.batch, request, old.movesIn())
+	drafts = append(drafts, Draft{Fact: &BookingReinstated{Room: r.ID, Booking: old.ID, As: request}})
+	drafts, err = withTerms(x.batch, drafts, old.ID)
 	if err != nil {
 		return err
 	}
-	drafts = append(drafts, Draft{Fact: &BookingReinstated{Room: r.ID, Booking: old.ID, As: request}})
-	x.batch.take(append(drafts, terms...))
+	x.batch.take(drafts)
 	switch {
 	case asks && x.Agreed:
 		return x.agreeAgain(v, request, nights)

@@ -238,27 +238,6 @@ type InvitationTry struct {
 	At     Instant
 }
 
-// PaymentFacts is what one organisation has stated about who pays.
-type PaymentFacts struct {
-	Org       string // its code today, after any merger
-	OrgName   string
-	MayChange bool     // the reader is one of its leads, or a coordinator
-	Entries   []*Entry // oldest first
-
-	ImportedNights map[ID][]Range // of each guest's finished stays from lists; must not be changed
-}
-
-// PaymentFactsOf picks out an organisation's statements, and those of its predecessors. It leaves OrgName empty.
-func PaymentFactsOf(sys *System, reader Actor, all []*Entry, org string, today Date) PaymentFacts {
-	f := PaymentFacts{Org: sys.OrgOn(org, today), MayChange: sys.actsFor(reader, org, today)}
-	for _, e := range all {
-		if s, ok := e.Fact.(statementFact); ok && sys.OrgOn(s.owner(), today) == f.Org {
-			f.Entries = append(f.Entries, e)
-		}
-	}
-	return f
-}
-
 // ReferenceSource hands out the reference data with a system's corrections. The store is one.
 type ReferenceSource interface {
 	Reference(ctx context.Context) (*assets.Reference, error)

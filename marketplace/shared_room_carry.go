@@ -23,33 +23,6 @@ func (r *Room) StaysOn(b *Booking) bool {
 	})
 }
 
-// carryTerms drafts the booking's own payment terms for its continuation, less the nights that it has used.
-func (b *Booking) carryTerms(v View, next ID, from Date) ([]Draft, error) {
-	source, ok := ViewAs[StatementView](v)
-	if !ok {
-		return nil, nil
-	}
-	all, err := source.Statements(PaymentSet{}.Kind())
-	sys, today := v.System(), DateOf(v.Now())
-	for _, s := range slices.Backward(all) {
-		set, ok := s.Fact.(*PaymentSet)
-		if !ok || set.Booking != b.ID || sys.OrgOn(set.Org, today) != sys.OrgOn(b.Facts.GuestOrg, today) {
-			continue
-		}
-		t, deposit, used := set.Terms, set.Deposit, max(0, int(from-b.movesIn()))
-		if t.Nights > used {
-			t.Nights -= used
-		} else if t.Nights > 0 || !t.Until.IsZero() && t.Until < from {
-			t.Payer, t.Nights, t.Until = PayerGuest, 0, 0
-		}
-		if used > 0 { // or the guest would be asked for it twice
-			deposit = 0
-		}
-		return []Draft{{Fact: &PaymentSet{Org: b.Facts.GuestOrg, Booking: next, Terms: t, Deposit: deposit}}}, err
-	}
-	return nil, err
-}
-
 // carryChecks drafts the right to rent checks that a booking lacks, and that its guests had before someone joined them.
 func (r *Room) carryChecks(v View, next *Booking) (drafts []Draft, _ error) {
 	old, err := r.takenOver(v, next)

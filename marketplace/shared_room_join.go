@@ -34,12 +34,7 @@ func (c AddGuest) Decide(v View) ([]Draft, error) {
 		return nil, Errorf(Invalid, "Choose a first night during this booking (%s). It cannot be in the past.", b.Dates).On("from")
 	}
 	everyone := append(slices.Clone(b.Guests()), c.Arrival)
-	drafts, err := RequestBooking{Room: r.ID, Arrivals: everyone, Dates: nights, Instead: b.ID}.Decide(v)
-	if err != nil {
-		return nil, err
-	}
-	terms, err := b.carryTerms(v, SubjectOf(v.Next(0)), nights.From)
-	return append(drafts, terms...), err
+	return RequestBooking{Room: r.ID, Arrivals: everyone, Dates: nights, Instead: b.ID}.Decide(v)
 }
 
 // Undo implements [Undoable].

@@ -219,6 +219,14 @@ type NoteStay struct {
 
 // Decide implements [Command].
 func (c NoteStay) Decide(v View) ([]Draft, error) {
+	drafts, err := c.decide(v)
+	if err != nil {
+		return nil, err
+	}
+	return withTerms(v, drafts, ID{})
+}
+
+func (c NoteStay) decide(v View) ([]Draft, error) {
 	r, err := v.Room(c.Room)
 	if err != nil {
 		return nil, err

@@ -18,6 +18,7 @@ type ImportStay struct {
 	Unconfirmed bool        // the list does not say that the host has agreed, so a future stay is only requested
 	Booking     ID          // from an earlier import, which the row corrects
 	Pays        *PaymentSet // for the bookings that the row makes, or else for the one that it names; nil for no change
+	Payer       Payer       // if the list names one; a guest only keeps terms that agree with it
 }
 
 // StayGuest is a guest of an [ImportStay]. A name is only ever stored in an arrival's record, where it can be erased.
@@ -32,8 +33,11 @@ type StayGuest struct {
 // Decide implements [Command].
 func (c ImportStay) Decide(v View) ([]Draft, error) {
 	drafts, err := c.stayDrafts(v)
-	if err != nil || c.Pays == nil {
+	if err != nil {
 		return drafts, err
+	}
+	if c.Pays == nil {
+		return c.keepTerms(v, drafts)
 	}
 	var bookings []ID
 	for i, d := range drafts {
@@ -51,6 +55,18 @@ func (c ImportStay) Decide(v View) ([]Draft, error) {
 		drafts = append(drafts, Draft{Fact: &pays})
 	}
 	return drafts, nil
+}
+
+func (c ImportStay) keepTerms(v View, drafts []Draft) ([]Draft, error) {
+	all, err := withTerms(v, drafts, c.Booking)
+	contradicts := func(d Draft) bool {
+		set, ok := d.Fact.(*PaymentSet)
+		return ok && c.Payer != PayerUnset && set.Terms.Payer != c.Payer
+	}
+	if slices.ContainsFunc(all, contradicts) {
+		return drafts, err
+	}
+	return all, err
 }
 
 func (c ImportStay) stayDrafts(v View) ([]Draft, error) {

@@ -199,7 +199,7 @@ func (r *Room) sleptDue(v View) ([]Draft, error) {
 		if past.Nights() <= 0 || slices.ContainsFunc(r.Bookings, isNoted) { // even if somebody has taken them back since
 			continue
 		}
-		due, err := NoteStay{Room: r.ID, Arrivals: b.Facts.People, Nights: past}.Decide(v)
+		due, err := NoteStay{Room: r.ID, Arrivals: b.Facts.People, Nights: past}.decide(v)
 		if err == nil {
 			due[0].Fact.(*StayNoted).Facts.Week = b.Facts.Week
 		}
@@ -232,8 +232,9 @@ func (c ImportStay) correct(v View) ([]Draft, error) {
 		}
 		batch.take(ended)
 		batch.cancelled = b.ID
-		c.Booking, c.Pays = ID{}, nil
-		err = batch.decide(c)
+		c.Booking = ID{}
+		again, err := c.stayDrafts(batch)
+		return append(batch.drafts, again...), err
 	case b.State == StateArrived && f.Nights.From == b.ArrivedOn && f.Nights.To <= DateOf(v.Now()):
 		return MarkLeft{Booking: b.ID, On: f.Nights.To}.Decide(v)
 	case c.Unconfirmed:

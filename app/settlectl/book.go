@@ -165,7 +165,7 @@ func (c *bookRequestCmd) Run(e *env) error {
 			return e.printOwnBooking(s, receipt.Began[0])
 		}
 		if isPast {
-			if err := e.sayPastRent(s, receipt.Began[len(receipt.Began)-1]); err != nil {
+			if err := e.sayPastRent(s, receipt, room); err != nil {
 				return err
 			}
 		}

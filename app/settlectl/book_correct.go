@@ -68,7 +68,7 @@ func (c *bookCorrectCmd) command(id marketplace.ID, pay payment.Stay) (command m
 	switch {
 	case err != nil:
 	case c.Rent != nil && *c.Rent == 0:
-		err = usageError{errors.New("--rent must be more than 0")}
+		err = usageError{errors.New("--rent must be more than 0. If the host has waived the rent, enter £0.01")}
 	case command == marketplace.CorrectBooking{Booking: id, Agreed: c.Agreed}:
 		err = usageError{errors.New("enter what to correct, such as --rent, --arrive, --leave, --payer, --reinstate or --mistake")}
 	}
@@ -129,7 +129,13 @@ func correctionLine(c marketplace.CorrectBooking) string {
 }
 
 // sayPastRent says which rent a request used for nights that have passed.
-func (e *env) sayPastRent(s *sqlite.Store, stay marketplace.ID) error {
+func (e *env) sayPastRent(s *sqlite.Store, receipt marketplace.Receipt, room marketplace.ID) error {
+	var stay marketplace.ID // the last entry about the room; any after it say who pays
+	for i, subject := range receipt.Subjects {
+		if subject == room {
+			stay = receipt.Began[i]
+		}
+	}
 	d, err := s.BookingDetail(e.ctx, stay)
 	if err != nil {
 		return err

@@ -136,10 +136,7 @@ func (f stayTermsFlags) change(stay payment.Stay) (marketplace.Command, error) {
 	if err != nil || !given && f.Deposit == nil {
 		return nil, err
 	}
-	if !given && !stay.Own {
-		terms = marketplace.PaymentTerms{} // a deposit alone does not end the default
-	}
-	return payment.Set{Booking: stay.Booking, Terms: terms, Deposit: *cmp.Or(f.Deposit, &stay.Deposit)}, nil
+	return payment.Set{Booking: stay.Booking, Terms: terms, Deposit: *cmp.Or(f.Deposit, &stay.Deposit), DepositOnly: !given}, nil
 }
 
 // Run changes what the flags say, and shows the result.

@@ -22,6 +22,7 @@ const (
 	Renames
 	Notes
 	PayeePayments
+	OwnTerms
 )
 
 // features has a row for each Feature. All of them concern every lead and coordinator.
@@ -64,6 +65,10 @@ var features = [...]struct {
 	CorrectedRent: {
 		level: release6, use: repriced,
 		harm: "cannot show or accept a corrected rent. If rent owed is exported there, that list will reverse the correction.",
+	},
+	OwnTerms: { // not only once someone has moved, because a stopped lead would learn of the move
+		level: release7, use: stated(marketplace.PaymentSet{}),
+		harm: "forgets who pays for a guest with their own terms if it books their next room, and can miscount their paid nights.",
 	},
 	PayeePayments: {
 		level: release7, use: paidSeparately,

@@ -65,7 +65,8 @@ func (l *stayList) choosePayer(r *stayRow) {
 		r.warn(unknownPayer, short(said))
 		return
 	}
-	booking := marketplace.BookingRow{Dates: f.Nights}
+	r.Payer = payer
+	booking := marketplace.BookingRow{GuestOrg: f.Org, Dates: f.Nights}
 	if b := r.ownBooking(); b != nil {
 		booking.Booking = b.ID
 	}
@@ -75,15 +76,13 @@ func (l *stayList) choosePayer(r *stayRow) {
 		set, ok := e.Fact.(*marketplace.PaymentSet)
 		return ok && set.Booking == booking.Booking && !l.wrote(e.Ref)
 	})
-	switch same := was.Terms.Payer == payer; {
-	case same && was.Own && !r.Booking.IsZero(): // for a booking that takes this one's place
-		r.Pays = &marketplace.PaymentSet{Org: f.Org, Terms: was.Terms, Deposit: was.Deposit}
-	case same:
+	switch {
+	case was.Terms.Payer == payer:
 	case byHand:
 		r.warn("Settle has kept a different record of who pays for this stay. Check it on the Bookings page.")
 	default:
 		r.Pays = &marketplace.PaymentSet{Org: f.Org, Booking: booking.Booking, Terms: marketplace.PaymentTerms{Payer: payer}}
-		usual := payment.Of(facts, &marketplace.BookingDetail{BookingRow: marketplace.BookingRow{Dates: f.Nights}}, nil)
+		usual := payment.Of(facts, &marketplace.BookingDetail{BookingRow: marketplace.BookingRow{GuestOrg: f.Org, Dates: f.Nights}}, nil)
 		if usual.Terms.Payer == payer {
 			r.Pays.Terms = marketplace.PaymentTerms{}
 		}

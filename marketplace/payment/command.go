@@ -30,7 +30,7 @@ func (c SetDefault) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			"Enter the number of nights that the trust pays for instead.").On("until")
 	case !fact.From.Valid():
 		return nil, marketplace.Errorf(marketplace.Invalid, "Enter a date between 2000 and 2199.").On("from")
-	case latest.From <= fact.From && latest.Terms == c.Terms:
+	case latest.From <= fact.From && latest.Terms == c.Terms && cmp.Or(latest.Org, c.Org) == c.Org:
 		return nil, nil
 	}
 	return []marketplace.Draft{{Fact: &fact}}, nil
@@ -43,6 +43,14 @@ type Set struct {
 	Deposit marketplace.Pence
 	// Arrival, in place of Booking, sets only the payer, for all the stays of someone who has no booking yet.
 	Arrival marketplace.ID
+	// DepositOnly leaves each guest's terms as they are, including those from another booking.
+	DepositOnly bool
+}
+
+// Change returns the command for a form that showed this stay. Saving it unchanged keeps any terms from another booking.
+func (s Stay) Change(terms marketplace.PaymentTerms, deposit marketplace.Pence) Set {
+	unchanged := s.Own && terms == s.Terms || !s.Own && terms.Payer == marketplace.PayerUnset
+	return Set{Booking: s.Booking, Terms: terms, Deposit: deposit, DepositOnly: unchanged && s.isCarried()}
 }
 
 // Decide implements [marketplace.Command].
@@ -61,17 +69,27 @@ func (c Set) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	b := room.Bookings[i]
 	fact := marketplace.PaymentSet{Org: b.Facts.GuestOrg, Booking: b.ID, Terms: c.Terms, Deposit: c.Deposit}
-	facts, err := factsToChange(v, fact.Org, fact.Kind())
-	if err = cmp.Or(err, check(c.Terms)); err != nil {
+	facts, err := marketplace.AgreedTerms(v, fact.Org)
+	if err = cmp.Or(err, checkMayChange(facts, fact.Org), check(c.Terms)); err != nil {
 		return nil, err
 	}
-	was, first := ownTerms(facts.Entries, b.ID), cmp.Or(b.ArrivedOn, b.Dates.From)
+	was, first := facts.SetFor(b.ID), cmp.Or(b.ArrivedOn, b.Dates.From)
+	var carried []marketplace.Draft // a new statement ends these, unless it repeats them
+	for _, guest := range b.Facts.People {
+		if agreed := facts.Agreed(b.ID, guest); agreed.First != b.ID {
+			carried = append(carried, marketplace.Draft{Fact: &agreed})
+		}
+	}
+	sameTerms := c.DepositOnly || was.Terms == c.Terms && len(carried) == 0
 	limit := marketplace.RuleOn("deposit_cap", marketplace.DateOf(v.Now()))
 	switch most := b.Week * marketplace.Pence(limit.Number); {
-	case was.Terms == c.Terms && was.Deposit == c.Deposit:
+	case sameTerms && was.Deposit == c.Deposit:
 		return nil, nil
 	case c.Deposit < 0 || c.Deposit > most && c.Deposit != was.Deposit:
 		return nil, marketplace.Errorf(marketplace.Invalid, "The deposit must be between £0 and %s (the rent for %s).", most, limit).On("deposit")
+	case c.DepositOnly:
+		fact.Terms = was.Terms
+		return append([]marketplace.Draft{{Fact: &fact}}, carried...), nil
 	case !c.Terms.Until.IsZero() && c.Terms.Until < first:
 		return nil, marketplace.Errorf(marketplace.Invalid, "The trust cannot stop paying before the stay starts. "+
 			"Enter a last night on or after %s.", first.Long()).On("until")
@@ -93,7 +111,7 @@ func (c Set) forGuest(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	case fact.Payer != marketplace.PayerGuest && fact.Payer != marketplace.PayerTrust:
 		return nil, marketplace.Errorf(marketplace.Invalid, "Select whether the guest or the trust pays.").On("payer")
-	case fact.Payer == cmp.Or(ownPayer(own.Entries, a.ID), DefaultOn(usual, a.Facts.At.Date()).Terms.Payer):
+	case fact.Payer == cmp.Or(ownPayer(own.Entries, a.ID), defaultFor(usual, a.Facts.Org, a.Facts.At.Date()).Terms.Payer):
 		return nil, nil
 	case slices.ContainsFunc(parts, isRequest): // a host may have been told, and rent may have been paid
 		return nil, marketplace.Errorf(marketplace.Refused, "Settle has not changed who pays, because a room has already "+
@@ -130,9 +148,13 @@ func factsToChange(v marketplace.View, org, kind string) (marketplace.PaymentFac
 		}
 	}
 	facts := marketplace.PaymentFactsOf(v.System(), v.Actor(), entries, org, marketplace.DateOf(v.Now()))
+	return facts, checkMayChange(facts, org)
+}
+
+func checkMayChange(facts marketplace.PaymentFacts, org string) error {
 	if !facts.MayChange {
-		return facts, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change who pays. "+
+		return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can change who pays. "+
 			"Ask one of them.", marketplace.OrgLabel(org))
 	}
-	return facts, nil
+	return nil
 }

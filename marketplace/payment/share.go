@@ -16,34 +16,36 @@ type sharer struct {
 	terms  marketplace.PaymentTerms
 
 	exception bool // a list of arrivals gave them another payer than the default's
+	carried   bool // their terms were agreed for another booking
 
-	// A default counts a person's nights over all their rooms, so that moving does not start it again.
-	firstEver    marketplace.Date
-	nightsBefore int
+	// Paid nights are counted over all a person's rooms, so that moving does not start them again.
+	elsewhere []otherStay
+}
+
+// otherStay is a guest's nights on another booking with the same trust. An imported stay has no booking.
+type otherStay struct {
+	booking marketplace.ID
+	org     string
+	nights  marketplace.Range
 }
 
 var allNights = marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}
 
 // seat adds the booking's guests. bookingsOf returns at least the bookings that a person is on.
-func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking, imported map[marketplace.ID][]marketplace.Range) {
+func (s *Stay) seat(b *Booking, bookingsOf func(marketplace.ID) []*Booking) {
 	for _, id := range b.people() {
-		g := sharer{id: id, leaves: marketplace.OwnNights(allNights, id, b.Left).To, firstEver: s.nights.From}
+		g := sharer{id: id, leaves: marketplace.OwnNights(allNights, id, b.Left).To}
 		for _, other := range bookingsOf(id) {
-			if other.Booking == b.Booking || other.GuestOrg != b.GuestOrg || !slices.Contains(other.people(), id) {
+			if other.Booking == b.Booking || !other.usesNights() || !slices.Contains(other.people(), id) {
 				continue
 			}
-			before := marketplace.OwnNights(nightsOf(&other.BookingRow), id, other.Left)
-			if before.To = min(before.To, s.nights.From); goesAhead(other.State) && before.Nights() > 0 {
-				g.firstEver, g.nightsBefore = min(g.firstEver, before.From), g.nightsBefore+before.Nights()
+			if s.facts.OrgOn(other.GuestOrg, s.nights.From) == s.facts.OrgOn(s.org, s.nights.From) {
+				nights := marketplace.OwnNights(nightsOf(&other.BookingRow), id, other.Left)
+				g.elsewhere = append(g.elsewhere, otherStay{other.Booking, other.GuestOrg, nights})
 			}
 		}
-		for _, before := range imported[id] {
-			before.To = min(before.To, s.nights.From)
-			g.nightsBefore += max(0, before.Nights())
-			// A list can go back to before the trust's first default, which must not leave the guest without a payer.
-			if defaultOn(s.entries, before.From).Terms.Payer != marketplace.PayerUnset {
-				g.firstEver = min(g.firstEver, before.From)
-			}
+		for _, nights := range s.facts.ImportedNights[id] {
+			g.elsewhere = append(g.elsewhere, otherStay{org: s.org, nights: nights})
 		}
 		if g.leaves > s.nights.From {
 			s.guests = append(s.guests, g)
@@ -58,20 +60,54 @@ func (b *Booking) people() []marketplace.ID {
 	return b.Everyone
 }
 
-// usualTerms returns the trust's default, less the nights that the guest has already had, unless they have another payer.
-func (g *sharer) usualTerms(entries []*marketplace.Entry) marketplace.PaymentTerms {
-	t := defaultOn(entries, g.firstEver).Terms
-	own := ownPayer(entries, g.id)
-	g.exception = own != marketplace.PayerUnset && own != t.Payer
-	if g.exception {
-		return marketplace.PaymentTerms{Payer: own, When: t.When, ViaTrust: t.ViaTrust && own == marketplace.PayerGuest}
+// usesNights is false for a booking that its guest was moved from before they came.
+func (b *Booking) usesNights() bool {
+	return !b.ArrivedOn.IsZero() || goesAhead(b.State) && b.State != marketplace.StateMoved
+}
+
+// findTerms gives a guest the terms that were agreed for them, or else the usual ones.
+func (s *Stay) findTerms(g *sharer) {
+	agreed := s.facts.Agreed(s.Booking, g.id)
+	g.carried = agreed.First != s.Booking && agreed.Terms.Payer != marketplace.PayerUnset
+	switch {
+	case g.carried:
+		var used []marketplace.Range
+		for _, other := range g.elsewhere {
+			if s.facts.Agreed(other.booking, g.id).First == agreed.First {
+				used = append(used, other.nights)
+			}
+		}
+		g.terms = agreed.Terms.After(used, s.nights.From)
+	case agreed.Terms.Payer != marketplace.PayerUnset:
+		g.terms = agreed.Terms
+	default:
+		g.terms, g.exception = s.usualTerms(g)
 	}
-	if t.Nights > 0 {
-		if t.Nights = max(0, t.Nights-g.nightsBefore); t.Nights == 0 {
-			t.Payer = marketplace.PayerGuest
+}
+
+func (s Stay) isCarried() bool {
+	return slices.ContainsFunc(s.guests, func(g sharer) bool { return g.carried })
+}
+
+// usualTerms returns the trust's default, less the nights that the guest has already had, unless they have another payer.
+func (s *Stay) usualTerms(g *sharer) (_ marketplace.PaymentTerms, isException bool) {
+	first, t := s.nights.From, defaultFor(s.facts, s.org, s.nights.From).Terms
+	var used []marketplace.Range
+	for _, other := range g.elsewhere {
+		used = append(used, other.nights)
+		if other.nights.Nights() <= 0 || other.nights.From >= first {
+			continue
+		}
+		// A list can go back to before the trust's first default, which must not leave the guest without a payer.
+		then := defaultFor(s.facts, other.org, other.nights.From).Terms
+		if !other.booking.IsZero() || then.Payer != marketplace.PayerUnset {
+			first, t = other.nights.From, then
 		}
 	}
-	return t
+	if own := ownPayer(s.facts.Entries, g.id); own != marketplace.PayerUnset && own != t.Payer {
+		return marketplace.PaymentTerms{Payer: own, When: t.When, ViaTrust: t.ViaTrust && own == marketplace.PayerGuest}, true
+	}
+	return t.After(used, s.nights.From), false
 }
 
 func (g *sharer) paysFrom(firstNight marketplace.Date) marketplace.Date {

@@ -24,11 +24,12 @@ type Stay struct {
 	Deposit   marketplace.Pence
 	MayChange bool
 
-	nights  marketplace.Range
-	priced  marketplace.Stay
-	entries []*marketplace.Entry
-	guests  []sharer
-	only    marketplace.ID // see [Stay.For]
+	nights marketplace.Range
+	priced marketplace.Stay
+	facts  marketplace.PaymentFacts
+	org    string // the guests', as it was when they booked
+	guests []sharer
+	only   marketplace.ID // see [Stay.For]
 
 	included      marketplace.Included
 	arrived, left bool
@@ -60,7 +61,8 @@ func readWith(ctx context.Context, from Source, facts marketplace.PaymentFacts, 
 		return Stay{}, err
 	}
 	s := Of(facts, b, others)
-	if store, ok := from.(HostSource); ok && (s.Shared() || len(others) > 1) { // rows do not say who shared or left early
+	if store, ok := from.(HostSource); ok && (s.Shared() || len(others) > 1 || s.isCarried() || b.GuestOrg != facts.Org) {
+		// Rows do not say who shared or left early.
 		known, err := store.WhoPays(ctx, b.Booking)
 		if err != nil {
 			return Stay{}, err
@@ -97,9 +99,9 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 func newStay(facts marketplace.PaymentFacts, b *Booking, bookingsOf func(marketplace.ID) []*Booking) Stay {
 	s := Stay{
 		Booking: b.Booking, Trust: facts.OrgName, MayChange: facts.MayChange,
-		entries: facts.Entries, nights: nightsOf(&b.BookingRow),
+		facts: facts, org: b.GuestOrg, nights: nightsOf(&b.BookingRow),
 	}
-	s.seat(b, bookingsOf, facts.ImportedNights)
+	s.seat(b, bookingsOf)
 	s.resolve()
 	return s
 }
@@ -114,14 +116,15 @@ func goesAhead(state marketplace.BookingState) bool {
 }
 
 func (s *Stay) resolve() {
-	own := ownTerms(s.entries, s.Booking)
+	own := s.facts.SetFor(s.Booking)
 	s.Terms, s.Deposit, s.Own = own.Terms, own.Deposit, own.Terms.Payer != marketplace.PayerUnset
+	if len(s.guests) > 0 {
+		s.Terms = marketplace.PaymentTerms{}
+	}
 	s.guests = slices.Clone(s.guests) // copies of a Stay share them
 	for i := range s.guests {
 		g := &s.guests[i]
-		if g.terms = own.Terms; !s.Own {
-			g.terms = g.usualTerms(s.entries)
-		}
+		s.findTerms(g)
 		if g.id == s.only || s.only.IsZero() && !s.Recorded() {
 			s.Terms = g.terms
 		}
@@ -130,28 +133,21 @@ func (s *Stay) resolve() {
 
 // PayerChanged returns when it last changed who pays a booking's host, or zero. Naming the first payer is not a change.
 func PayerChanged(facts marketplace.PaymentFacts, b *marketplace.BookingRow) (at marketplace.Instant) {
-	s := Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: *b}, nil)
+	none := facts
+	none.Entries = nil
+	s := Of(none, &marketplace.BookingDetail{BookingRow: *b}, nil)
 	for _, e := range facts.Entries {
 		if own, ok := e.Fact.(*marketplace.PaymentSet); ok && own.Booking != b.Booking {
 			continue
 		}
 		was := s.Terms
-		s.entries = append(s.entries, e)
+		s.facts.Entries = append(s.facts.Entries, e)
 		s.resolve()
 		if was.When = s.Terms.When; was != s.Terms && was.Payer != marketplace.PayerUnset {
 			at = e.Clock.Instant()
 		}
 	}
 	return at
-}
-
-func ownTerms(entries []*marketplace.Entry, booking marketplace.ID) marketplace.PaymentSet {
-	for _, e := range slices.Backward(entries) {
-		if f, ok := e.Fact.(*marketplace.PaymentSet); ok && f.Booking == booking {
-			return *f
-		}
-	}
-	return marketplace.PaymentSet{}
 }
 
 func ownPayer(entries []*marketplace.Entry, guest marketplace.ID) marketplace.Payer {
@@ -163,53 +159,13 @@ func ownPayer(entries []*marketplace.Entry, guest marketplace.ID) marketplace.Pa
 	return marketplace.PayerUnset
 }
 
-func defaultOn(entries []*marketplace.Entry, firstNight marketplace.Date) marketplace.PaymentDefaultSet {
-	for _, e := range slices.Backward(entries) {
-		if f, ok := e.Fact.(*marketplace.PaymentDefaultSet); ok && f.From <= firstNight {
-			return *f
-		}
-	}
-	return marketplace.PaymentDefaultSet{}
-}
-
-// Defaults returns the defaults that still apply to somebody, in the order of their dates. A newer one replaces all that
-// start on or after its date.
-func Defaults(facts marketplace.PaymentFacts) (all []marketplace.PaymentDefaultSet) {
-	for _, e := range facts.Entries {
-		if f, ok := e.Fact.(*marketplace.PaymentDefaultSet); ok {
-			all = append(slices.DeleteFunc(all, func(old marketplace.PaymentDefaultSet) bool { return old.From >= f.From }), *f)
-		}
-	}
-	return all
-}
-
-// Replaced returns the start dates of the later defaults that a new one from this date would replace.
-func Replaced(facts marketplace.PaymentFacts, from marketplace.Date) (dates []marketplace.Date) {
-	for _, d := range Defaults(facts) {
-		if d.From > from {
-			dates = append(dates, d.From)
-		}
-	}
-	return dates
-}
-
-// DefaultOn returns the default for somebody whose first night is this one, or zero.
-func DefaultOn(facts marketplace.PaymentFacts, night marketplace.Date) marketplace.PaymentDefaultSet {
-	return defaultOn(facts.Entries, night)
-}
-
-// LatestDefault returns the default that was set last, or zero.
-func LatestDefault(facts marketplace.PaymentFacts) marketplace.PaymentDefaultSet {
-	return defaultOn(facts.Entries, marketplace.MaxDate)
-}
-
 // Recorded reports whether anybody has said who pays.
 func (s Stay) Recorded() bool { return s.Terms.Payer != marketplace.PayerUnset }
 
 // ChangedSince reports whether the terms or the deposit were different at an earlier time.
 func (s Stay) ChangedSince(then marketplace.Clock) bool {
 	was := s
-	was.entries = slices.DeleteFunc(slices.Clone(s.entries), func(e *marketplace.Entry) bool { return e.Clock > then })
+	was.facts.Entries = slices.DeleteFunc(slices.Clone(s.facts.Entries), func(e *marketplace.Entry) bool { return e.Clock > then })
 	was.resolve()
 	return !s.Same(was)
 }

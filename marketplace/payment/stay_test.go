@@ -31,7 +31,11 @@ func (s source) Bookings(context.Context, m.BookingFilter) ([]m.BookingRow, erro
 var first = m.NewDate(2027, 1, 14)
 
 func booking(id byte, state m.BookingState, from m.Date, nights m.Date) m.BookingRow {
-	return m.BookingRow{Booking: m.ID{id}, Arrival: m.ID{9}, State: state, Week: 7000, Dates: m.Range{From: from, To: from + nights}}
+	row := m.BookingRow{Booking: m.ID{id}, Arrival: m.ID{9}, State: state, Week: 7000, Dates: m.Range{From: from, To: from + nights}}
+	if state == m.StateMoved {
+		row.ArrivedOn = from
+	}
+	return row
 }
 
 func trustPays(nights int) m.PaymentTerms { return m.PaymentTerms{Payer: m.PayerTrust, Nights: nights} }

@@ -85,6 +85,8 @@ func (s Stay) summary(v voice) []string {
 	all := s.sentences(v)
 	if !s.Recorded() {
 		all = append(all, "Nobody has recorded who pays the rent.")
+	} else if !s.Own && s.isCarried() {
+		all = append(all, "Each guest has their own arrangement.")
 	} else if !s.Own && slices.ContainsFunc(s.guests, func(g sharer) bool { return g.exception }) {
 		all = append(all, "The trust’s list of arrivals says who pays.")
 	} else if !s.Own {

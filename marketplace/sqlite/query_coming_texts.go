@@ -184,6 +184,16 @@ func (s *Store) WhoPays(ctx context.Context, booking marketplace.ID) (stay payme
 	return stay, err
 }
 
+// termsAround returns the statements that decide who pays for a booking. Other bookings' only matter if its guests have some.
+func (a *asking) termsAround(ctx context.Context, booking marketplace.ID, hasOthers bool) ([]storedEntry, error) {
+	kinds := []string{marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind()}
+	if hasOthers {
+		kinds = append(kinds, marketplace.PaymentSet{}.Kind(), marketplace.TermsCarried{}.Kind())
+	}
+	return entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN (SELECT value FROM json_each(?))
+		UNION ALL `+statementsNaming+`)`, list(kinds), marketplace.PaymentSet{}.Kind(), booking)
+}
+
 // whoPays also counts the guest's nights in rooms that the user may not see.
 func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error) {
 	rows, err := a.paidBookings(ctx, ` WHERE b.booking IN (SELECT other.booking FROM booking this
@@ -193,8 +203,7 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 	if err != nil || own < 0 {
 		return payment.Stay{}, err
 	}
-	entries, err := entriesWhere(ctx, a.querier, `id IN (SELECT entry FROM statement WHERE kind IN (?, ?) UNION ALL `+statementsNaming+`)`,
-		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind(), booking)
+	entries, err := a.termsAround(ctx, booking, len(rows) > 1)
 	if err != nil {
 		return payment.Stay{}, err
 	}

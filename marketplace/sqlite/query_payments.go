@@ -26,7 +26,7 @@ func (s *Store) PaymentFacts(ctx context.Context, org string) (f marketplace.Pay
 }
 
 func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.PaymentFacts, _ error) {
-	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?))",
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?, ?))", marketplace.TermsCarried{}.Kind(),
 		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind())
 	if err != nil {
 		return f, err

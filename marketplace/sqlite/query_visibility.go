@@ -89,6 +89,8 @@ func (a *asking) onlyOwnPayments(ctx context.Context, entries []*marketplace.Ent
 		switch set := e.Fact.(type) {
 		case *marketplace.PaymentSet:
 			return !slices.Contains(own, set.Booking)
+		case *marketplace.TermsCarried:
+			return !slices.Contains(own, set.Booking)
 		case *marketplace.GuestPayerSet:
 			return !slices.Contains(guests, set.Arrival)
 		}

@@ -48,6 +48,7 @@ func TestBusyWeeks(t *testing.T) {
 			w.begin()
 			w.play()
 			w.checkSealedKinds()
+			checkMovesCostNothing(t, w.Rand, w.coordinator.store, w.clock, anyOf(w, weekTrusts...))
 		})
 	}
 	t.Log(saved)

@@ -90,6 +90,10 @@ func (w *week) noteMoves(fresh []*m.Entry) {
 		switch f := e.Fact.(type) {
 		case *m.BookingReinstated:
 			w.payers[f.As] = w.payers[f.Booking]
+		case *m.TermsCarried:
+			if w.payers[f.Booking] != m.PayerGuest { // one sharer who pays is enough to lower the trust's part
+				w.payers[f.Booking] = f.Terms.Payer
+			}
 		case *m.BookingMovedTo:
 			w.realStay(f.Booking).seen.To = f.On
 		case *m.BookingArrivedOn:

@@ -97,6 +97,9 @@ func (f *correctionForm) rent() slipPart {
 		content: xwidget.Columns(2, 200, look.Space16, rent, from), fields: []field{{"rent", rent}, {"from", from}}, needsHost: true,
 		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
 			pence, badRent := amount.Pence()
+			if badRent == nil && pence == 0 {
+				badRent = marketplace.Errorf(marketplace.Invalid, "The rent cannot be £0. If the host has waived it, enter £0.01.")
+			}
 			night, badDay := day.Value()
 			if mark {
 				rent.Check(badRent)

@@ -155,7 +155,7 @@ func WhoPaysQuestions(stay payment.Stay, changed func()) (questions fyne.CanvasO
 	return f.box, func(mark bool) marketplace.Command {
 		terms, ok := f.terms()
 		if ok {
-			return payment.Set{Booking: stay.Booking, Terms: terms, Deposit: stay.Deposit}
+			return stay.Change(terms, stay.Deposit)
 		}
 		if !mark {
 			f.clearErrors()
@@ -182,7 +182,7 @@ func EditWhoPays(desk ui.Desk, stay payment.Stay) {
 			field.Check(err)
 			return nil
 		}
-		return payment.Set{Booking: stay.Booking, Terms: t, Deposit: ui.PenceIn(deposit)}
+		return stay.Change(t, ui.PenceIn(deposit))
 	})
 }
 

@@ -1,0 +1,84 @@
+package marketplace
+
+import "slices"
+
+// PaymentFacts is what one organisation has stated about who pays.
+type PaymentFacts struct {
+	Org       string // its code today, after any merger
+	OrgName   string
+	MayChange bool     // the reader is one of its leads, or a coordinator
+	Entries   []*Entry // oldest first
+
+	ImportedNights map[ID][]Range // of each guest's finished stays from lists; must not be changed
+
+	orgOn func(code string, on Date) string
+}
+
+// PaymentFactsOf picks out an organisation's statements, and those of its predecessors. It leaves OrgName empty.
+// It adds the defaults of a trust that this one is due to join, so that a pack stays true on the day of the merger.
+func PaymentFactsOf(sys *System, reader Actor, all []*Entry, org string, today Date) PaymentFacts {
+	f := PaymentFacts{Org: sys.OrgOn(org, today), MayChange: sys.actsFor(reader, org, today), orgOn: sys.OrgOn}
+	successor := sys.OrgOn(org, MaxDate)
+	for _, e := range all {
+		s, ok := e.Fact.(statementFact)
+		_, isDefault := e.Fact.(*PaymentDefaultSet)
+		if ok && (sys.OrgOn(s.owner(), today) == f.Org || isDefault && s.owner() == successor) {
+			f.Entries = append(f.Entries, e)
+		}
+	}
+	return f
+}
+
+// OrgOn is [System.OrgOn]. Facts that do not come from [PaymentFactsOf] know of no mergers.
+func (f PaymentFacts) OrgOn(code string, on Date) string {
+	if f.orgOn == nil {
+		return code
+	}
+	return f.orgOn(code, on)
+}
+
+// SetFor returns the latest statement about a whole booking, or zero.
+func (f PaymentFacts) SetFor(booking ID) PaymentSet {
+	for _, e := range slices.Backward(f.Entries) {
+		if set, ok := e.Fact.(*PaymentSet); ok && set.Booking == booking {
+			return *set
+		}
+	}
+	return PaymentSet{}
+}
+
+// Agreed returns the terms that a guest has on a booking in place of the default. First is the booking itself unless they
+// came from another.
+func (f PaymentFacts) Agreed(booking, guest ID) TermsCarried {
+	own := TermsCarried{Booking: booking, Arrival: guest, First: booking}
+	for _, e := range slices.Backward(f.Entries) {
+		switch fact := e.Fact.(type) {
+		case *TermsCarried:
+			if fact.Booking == booking && fact.Arrival == guest {
+				return *fact
+			}
+		case *PaymentSet:
+			if fact.Booking == booking {
+				own.Terms = fact.Terms
+				return own
+			}
+		}
+	}
+	return own
+}
+
+// After returns the terms that are left for a stay that begins on a night. Only earlier nights count as used, and each
+// counts once, because bookings overlap until a move is recorded.
+func (t PaymentTerms) After(used []Range, from Date) PaymentTerms {
+	left := t.Nights
+	for _, nights := range joinRanges(used) {
+		left -= max(0, int(min(nights.To, from)-nights.From))
+	}
+	switch {
+	case left > 0:
+		t.Nights = left
+	case t.Nights > 0 || !t.Until.IsZero() && t.Until < from:
+		t.Payer, t.Nights, t.Until = PayerGuest, 0, 0
+	}
+	return t
+}

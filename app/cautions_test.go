@@ -17,8 +17,10 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -27,6 +29,7 @@ type placing struct {
 	*desktop
 	program                       string
 	guest, first, second, booking m.ID
+	offer                         m.ID
 }
 
 var (
@@ -98,6 +101,12 @@ func (p *placing) secondAccepts() m.Command {
 	return m.ConfirmBooking{Booking: p.booking}
 }
 
+func (p *placing) noteOnBuddy() {
+	buddy := m.PersonOf(p.do(m.InvitePerson{Name: "Dario Vale", Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
+	p.offer = p.do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: buddy, Capacity: 1}}).Began[0]
+	p.do(diary.Add{About: buddy, Text: "On leave until May"})
+}
+
 func (p *placing) reportGuest() {
 	p.do(safety.Report{Person: p.guest, Kind: safety.KindSafety, Text: "Threats"})
 }
@@ -162,6 +171,17 @@ var (
 			return p.clicks(ui.ToID(ui.PageArrival, p.guest), "Propose new dates", "Send to host", "Continue anyway")
 		},
 	}
+	toAsk = routes{
+		"pair ask": func(p *placing) string {
+			return p.settlectl("pair", "ask", p.guest.String(), "--offer", p.offer.String())
+		},
+		"offer page": func(p *placing) string {
+			return p.clicks(ui.ToID(ui.PageOffer, p.offer).SetID("arrival", p.guest), "Request help for Ada Guest", "Send request")
+		},
+	}
+	toAskInTurn = routes{
+		"pair ask": func(p *placing) string { return p.settlectl("pair", "ask", p.guest.String(), "--kind=buddy") },
+	}
 	toAgree = routes{
 		"book change": func(p *placing) string { return p.settlectl("book", "change", p.booking.String(), "--agree") },
 		"booking page": func(p *placing) string {
@@ -212,6 +232,20 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 		}},
 		"request for a reported guest": {toRequest, "Speak to a coordinator", func(p *placing) m.Command {
 			p.reportGuest()
+			return p.request(p.second)
+		}},
+		"ask a volunteer with a note": {toAsk, "On leave", func(p *placing) m.Command {
+			p.noteOnBuddy()
+			return m.AskVolunteer{Offer: p.offer, Arrival: p.guest}
+		}},
+		"ask volunteers in turn": {toAskInTurn, "On leave", func(p *placing) m.Command {
+			p.noteOnBuddy()
+			return match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: p.guest, Kind: m.OfferBuddy}}}}
+		}},
+		"replace a room with its own terms": {toRequest, "keeps the terms", func(p *placing) m.Command {
+			p.bookFirst()
+			p.settlectl("book", "pays", p.booking.String(), "--payer=trust")
+			p.do(m.CancelBooking{Booking: p.booking, Side: m.SideGuest})
 			return p.request(p.second)
 		}},
 		"propose dates after the gas check": {toPropose, "gas check", func(p *placing) m.Command {

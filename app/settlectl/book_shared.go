@@ -25,15 +25,6 @@ func (c *bookAddCmd) Run(e *env) error {
 		if add.Arrival, err = e.arrival(s, c.Arrival); err != nil {
 			return err
 		}
-		b, err := s.BookingDetail(e.ctx, add.Booking)
-		if err != nil {
-			return err
-		}
-		room, err := s.RoomDetail(e.ctx, b.Room)
-		if err != nil {
-			return err
-		}
-		e.warn(room.SharingRentWarning(&b.Fold))
 		receipt, err := e.do(s, add)
 		if err != nil {
 			return err

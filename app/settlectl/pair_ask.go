@@ -62,7 +62,6 @@ func (c *pairAskCmd) Run(e *env) error {
 	})
 }
 
-// askOne only warns of what asking in turn would refuse, because released scripts rely on it.
 func (c *pairAskCmd) askOne(e *env, s *sqlite.Store, arrival marketplace.ID) (err error) {
 	ask := marketplace.AskVolunteer{Arrival: arrival, Note: c.Note, At: instantOrZero(c.At)}
 	if c.Offer != "" {
@@ -75,16 +74,9 @@ func (c *pairAskCmd) askOne(e *env, s *sqlite.Store, arrival marketplace.ID) (er
 			return err
 		}
 	}
-	caution, err := match.Read(e.ctx, s, match.CautionFor, ask)
-	if err != nil {
-		return err
-	}
 	receipt, err := e.do(s, ask)
 	if err != nil {
 		return err
 	}
-	if caution.Words != "" {
-		e.say("Warning: %s", line(caution.Words))
-	}
-	return e.printPairingState(s, receipt.Began[len(receipt.Began)-1], caution.Words != "")
+	return e.printPairingState(s, receipt.Began[len(receipt.Began)-1], true)
 }

@@ -3,6 +3,7 @@ package caution
 import (
 	"errors"
 
+	"settle.example/settle/internal/diary"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
@@ -32,7 +33,7 @@ func drafted[F marketplace.Fact](drafts []marketplace.Draft) (none F, _ marketpl
 func (c *checker) requesting(drafts []marketplace.Draft) error {
 	request, d := drafted[*marketplace.BookingRequested](drafts)
 	if request == nil {
-		return nil
+		return c.requestTerms(drafts)
 	}
 	r, err := c.Room(d.Subject)
 	if err != nil {
@@ -41,7 +42,28 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 	unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
 	doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
 	c.add(Read, doubts...)
-	return errors.Join(err, c.openNotes(request.Facts.People, r.HostPerson()), c.letting(r, false))
+	return errors.Join(err, c.requestTerms(drafts), c.openNotes(request.Facts.People, r.HostPerson()), c.letting(r, false))
+}
+
+func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft) error {
+	r, b, err := c.booking(booking)
+	if err != nil {
+		return err
+	}
+	c.add(Read, r.SharingRentWarning(b))
+	return c.requesting(drafts)
+}
+
+// accepting shows the notes on a host to the lead who answers for them. The lead who asked may not be able to read those.
+func (c *checker) accepting(booking marketplace.ID) error {
+	if exist, err := diary.HasNotes(c); !exist {
+		return err
+	}
+	r, b, err := c.booking(booking)
+	if err != nil || r.HostPerson() == c.Actor().Person || b.Facts.Lead == c.Actor().Person {
+		return err
+	}
+	return c.openNotes(nil, r.HostPerson())
 }
 
 // letting adds the host's approval and the kind of tenancy. A host who is also a lead is not told about their own

@@ -11,6 +11,8 @@ import (
 
 	"settle.example/settle/internal/diary"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rents"
 )
 
@@ -22,8 +24,18 @@ func ruleFor(command marketplace.Command) rule {
 	switch command := command.(type) {
 	case marketplace.ConfirmBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.confirming(command.Booking, drafts) }
-	case marketplace.RequestBooking, marketplace.AddGuest:
+	case marketplace.RequestBooking, marketplace.NoteStay:
 		return (*checker).requesting
+	case marketplace.AddGuest:
+		return func(c *checker, drafts []marketplace.Draft) error { return c.addingGuest(command.Booking, drafts) }
+	case marketplace.AcceptBooking:
+		return func(c *checker, _ []marketplace.Draft) error { return c.accepting(command.Booking) }
+	case payment.Set:
+		return func(c *checker, drafts []marketplace.Draft) error { return c.changingPayer(command, drafts) }
+	case marketplace.AskVolunteer:
+		return func(c *checker, drafts []marketplace.Draft) error { return c.askingVolunteer(command, drafts) }
+	case match.AskInTurn:
+		return func(c *checker, _ []marketplace.Draft) error { return c.askingInTurn(command) }
 	case marketplace.CallHosts:
 		return func(c *checker, _ []marketplace.Draft) error { return c.callingHosts(command) }
 	case diary.Add:
@@ -94,9 +106,10 @@ func Before(v marketplace.View, command marketplace.Command) (_ List, refusal er
 	return c.found, refusal
 }
 
-// draftsOf does not decide a search for beds. Its rule needs no drafts, and a cohort's would take twice as long.
+// draftsOf does not decide a search or an acceptance. Their rules need no drafts, and a cohort's would take twice as long.
 func draftsOf(v marketplace.View, command marketplace.Command) ([]marketplace.Draft, error) {
-	if _, isSearch := command.(marketplace.CallHosts); isSearch {
+	switch command.(type) {
+	case marketplace.CallHosts, match.AskInTurn, marketplace.AcceptBooking:
 		return nil, nil
 	}
 	return command.Decide(v)

@@ -14,10 +14,14 @@ type checker struct {
 
 	arrivals map[marketplace.ID]*marketplace.Arrival
 	rooms    map[marketplace.ID]*marketplace.Room // by booking
+	offers   map[marketplace.ID]*marketplace.Offer
 }
 
 func newChecker(v marketplace.View) *checker {
-	return &checker{View: v, arrivals: map[marketplace.ID]*marketplace.Arrival{}, rooms: map[marketplace.ID]*marketplace.Room{}}
+	return &checker{
+		View: v, arrivals: map[marketplace.ID]*marketplace.Arrival{}, rooms: map[marketplace.ID]*marketplace.Room{},
+		offers: map[marketplace.ID]*marketplace.Offer{},
+	}
 }
 
 func (c *checker) add(level Level, sentences ...string) {
@@ -45,4 +49,11 @@ func (c *checker) RoomOfBooking(id marketplace.ID) (_ *marketplace.Room, err err
 		c.rooms[id], err = c.View.RoomOfBooking(id)
 	}
 	return c.rooms[id], err
+}
+
+func (c *checker) Offer(id marketplace.ID) (_ *marketplace.Offer, err error) {
+	if c.offers[id] == nil {
+		c.offers[id], err = c.View.Offer(id)
+	}
+	return c.offers[id], err
 }

@@ -42,7 +42,7 @@ func (c *checker) bookingOwnRoom(drafts []marketplace.Draft) error {
 	}
 	doubts, err := r.CautionsAbout(c, b, fit.NeverSuggest&^(fit.Cautioning|fit.Clearance))
 	c.add(Read, doubts...)
-	return err
+	return errors.Join(err, c.requestTerms(drafts))
 }
 
 // unsaved is the id of a booking that the command itself would begin.

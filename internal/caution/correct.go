@@ -37,7 +37,8 @@ func (c *checker) correcting(command marketplace.CorrectBooking, drafts []market
 		c.add(Read, "This guest is recorded as staying now. Their room will become available for other guests.")
 	}
 	if b.ID == was.ID || !b.State.Open() {
-		return c.proposing(drafts)
+		onlyRent := command.Week != 0 && command.Dates == marketplace.Range{} && command.Pays == nil
+		return errors.Join(c.otherParts(r, was, onlyRent), c.proposing(drafts))
 	}
 	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.
 	doubts, err := r.CautionsAbout(c.View, b, (fit.NeverSuggest|fit.Warn)&^(fit.Refusals|fit.Clearance))

@@ -1,6 +1,7 @@
 package caution
 
 import (
+	"errors"
 	"slices"
 
 	"settle.example/settle/internal/diary"
@@ -36,7 +37,8 @@ func (c *checker) callingHosts(call marketplace.CallHosts) error {
 	if err != nil {
 		return err
 	}
-	return c.openNotes(call.Arrivals, hosts...)
+	request := marketplace.BookingFacts{People: call.Arrivals, Dates: call.Nights}
+	return errors.Join(c.keptTerms(&request, marketplace.ID{}), c.openNotes(call.Arrivals, hosts...))
 }
 
 // assigning warns before a reminder is given to a colleague who may not see it.

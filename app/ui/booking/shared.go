@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 )
 
@@ -133,12 +134,12 @@ func (s *screen) addGuest(people []marketplace.ArrivalRow) {
 	choose := xwidget.NewSelect("Select a guest", options, nil)
 	choose.OnChanged = func(xwidget.Option) { day.SetValue(max(first, marketplace.NightOf(people[choose.Selected].At)).Time()) }
 	who := xwidget.NewField("Who will share the room?", "Only people at the same trust who need a bed are listed.", choose)
+	newRent := s.b.room.SharingRentWarning(&s.b.Fold)
 	s.ask(question{
 		title: "Add a guest", verb: "Ask the host", kind: xwidget.Primary, keep: "Go back",
 		toast: "Your request has been saved and is waiting for the host’s reply.",
 		body: []fyne.CanvasObject{paragraph("Check that the guests agree to share a bedroom first. If the host accepts, " +
-			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". Any special payment terms will apply to all the guests. " +
-			s.b.room.SharingRentWarning(&s.b.Fold)), who, from},
+			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". " + newRent), who, from},
 		fields: []field{{"arrivals", who}, {"from", from}},
 		command: func() (marketplace.Command, bool) {
 			id, err := marketplace.ParseID(choose.Value())
@@ -146,7 +147,7 @@ func (s *screen) addGuest(people []marketplace.ArrivalRow) {
 				who.SetError("Select a guest.")
 			}
 			night, ok := dayIn(day, from)
-			return marketplace.AddGuest{Booking: s.b.Booking, Arrival: id, From: night}, ok && err == nil
+			return caution.Shown(marketplace.AddGuest{Booking: s.b.Booking, Arrival: id, From: night}, newRent), ok && err == nil
 		},
 	})
 }

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -140,7 +141,7 @@ func (a *requestDialog) chosen() {
 			a.at.SetText(r.At.Time().In(marketplace.London).Format("15:04"))
 		}
 	}
-	a.check(marketplace.AskVolunteer{Offer: a.s.detail.Offer, Arrival: r.Arrival}, func(match.Caution, bool) {})
+	a.check(marketplace.AskVolunteer{Offer: a.s.detail.Offer, Arrival: r.Arrival}, func(advice, bool) {})
 }
 
 // send asks, or says in the dialog what is wrong.
@@ -159,12 +160,13 @@ func (a *requestDialog) send() {
 		return
 	}
 	request := marketplace.AskVolunteer{Offer: s.detail.Offer, Arrival: r.Arrival, At: at, Note: a.note.Text()}
-	a.check(request, func(caution match.Caution, seen bool) {
+	a.check(request, func(found advice, seen bool) {
 		switch {
-		case caution.AskedEnough:
+		case found.askedEnough:
 			a.summary.Update("You cannot ask this volunteer at the moment. Choose someone else, or try again later.")
-		case caution.Words == "" || seen:
-			s.desk.Try(request, "You have asked "+cmp.Or(s.detail.Volunteer, "the volunteer")+" to help "+name(r)+".", func(marketplace.Receipt) {
+		case len(found.cautions) == 0 || seen:
+			shown := caution.Shown(request, found.cautions...)
+			s.desk.Try(shown, "You have asked "+cmp.Or(s.detail.Volunteer, "the volunteer")+" to help "+name(r)+".", func(marketplace.Receipt) {
 				a.close()
 				s.load()
 			}, func(err error) { a.summary.Update(marketplace.Sentence(err)) })
@@ -172,23 +174,37 @@ func (a *requestDialog) send() {
 	})
 }
 
-// check shows what the lead should know about a request. seen reports whether that was already on the screen.
-func (a *requestDialog) check(request marketplace.AskVolunteer, then func(caution match.Caution, seen bool)) {
-	ui.Load(a.s.desk.Work(), &a.checking, func(ctx context.Context) (match.Caution, error) {
+// advice is what a lead should know about a request.
+type advice struct {
+	cautions    []string
+	askedEnough bool
+}
+
+// adviceFor ignores a refusal, because the form may not be complete yet.
+func adviceFor(v marketplace.View, request marketplace.AskVolunteer) (advice, error) {
+	all, _ := caution.Before(v, request)
+	limit, err := match.CautionFor(v, request)
+	return advice{all.Sentences(caution.Read), limit.AskedEnough}, err
+}
+
+// check shows the advice. seen reports whether it was already on the screen.
+func (a *requestDialog) check(request marketplace.AskVolunteer, then func(found advice, seen bool)) {
+	ui.Load(a.s.desk.Work(), &a.checking, func(ctx context.Context) (advice, error) {
 		if source, ok := a.s.data.(match.Source); ok { // Data is released, so it cannot require this
-			return match.Read(ctx, source, match.CautionFor, request)
+			return match.Read(ctx, source, adviceFor, request)
 		}
-		return match.Caution{}, nil
-	}, func(caution match.Caution, err error) {
+		return advice{}, nil
+	}, func(found advice, err error) {
 		if err != nil {
 			a.summary.Update(marketplace.Sentence(err))
 			return
 		}
-		seen := caution.Words == a.warned
-		a.warned, a.warning.Hidden = caution.Words, caution.Words == ""
-		a.warning.Set(xwidget.BannerWarning, "Before you send this request", caution.Words)
+		words := strings.Join(found.cautions, "\n")
+		seen := words == a.warned
+		a.warned, a.warning.Hidden = words, words == ""
+		a.warning.Set(xwidget.BannerWarning, "Before you send this request", words)
 		a.content.Refresh()
-		then(caution, seen)
+		then(found, seen)
 	})
 }
 

@@ -1,0 +1,126 @@
+package caution
+
+import (
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+const checkPayer = " If that is wrong, select “Change who pays” on the new booking."
+
+// requestTerms says who pays for the request among some drafts, unless it is the trust's default as usual.
+func (c *checker) requestTerms(drafts []marketplace.Draft) error {
+	var instead marketplace.ID
+	if move, _ := drafted[*marketplace.MovePlanned](drafts); move != nil {
+		instead = move.Instead
+	}
+	if request, _ := drafted[*marketplace.BookingRequested](drafts); request != nil {
+		return c.keptTerms(&request.Facts, instead)
+	}
+	if past, _ := drafted[*marketplace.StayNoted](drafts); past != nil && c.Actor().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		return c.keptTerms(&past.Facts, instead)
+	}
+	return nil
+}
+
+// keptTerms says nothing about the terms of a booking that the lead chose to replace, because those are not in doubt.
+func (c *checker) keptTerms(request *marketplace.BookingFacts, instead marketplace.ID) error {
+	var ofRoom marketplace.PaymentTerms
+	for i, guest := range request.People {
+		next, err := marketplace.ContinuationOf(c, request, guest, instead)
+		if err != nil {
+			return err
+		}
+		if i == 0 && next.Keeps {
+			ofRoom = next.Left
+		}
+		var words string
+		switch hadOwn := next.Agreed.Terms.Payer != marketplace.PayerUnset; {
+		case hadOwn && !next.Keeps:
+			words = " has another booking on which " + payerWords(next.Agreed.Terms) + ". That will not apply to this one."
+		case hadOwn && next.Agreed.Booking != instead:
+			words = " keeps the terms of their other booking, so " + payerWords(next.Left) + " here."
+		case next.Agreed.Booking.IsZero() && ofRoom.Payer != marketplace.PayerUnset:
+			words = " will have the same terms as the first guest, so " + payerWords(ofRoom) + "."
+		default:
+			continue
+		}
+		name, err := c.nameOf(guest)
+		if err != nil {
+			return err
+		}
+		c.add(Read, name+words+checkPayer)
+	}
+	return nil
+}
+
+func (c *checker) nameOf(guest marketplace.ID) (string, error) {
+	a, err := c.Arrival(guest)
+	if err != nil {
+		return "", err
+	}
+	opened, err := a.Opened(c.Opened)
+	if name := strings.TrimSpace(opened[marketplace.FieldGivenName] + " " + opened[marketplace.FieldFamilyName]); name != "" {
+		return name, err
+	}
+	return "This guest", err
+}
+
+func payerWords(t marketplace.PaymentTerms) string {
+	switch {
+	case t.Payer != marketplace.PayerTrust:
+		return "the guest pays"
+	case t.Nights > 0:
+		return "the trust pays for up to " + plural.Of(t.Nights, "night")
+	case !t.Until.IsZero():
+		return "the trust pays up to and including " + t.Until.Long()
+	}
+	return "the trust pays for every night"
+}
+
+// changingPayer names the other parts of the stay, unless only the deposit changes.
+func (c *checker) changingPayer(set payment.Set, drafts []marketplace.Draft) error {
+	if len(drafts) == 0 || set.Booking.IsZero() || set.DepositOnly {
+		return nil
+	}
+	r, b, err := c.booking(set.Booking)
+	if err != nil {
+		return err
+	}
+	return c.otherParts(r, b, false)
+}
+
+// nearby is how many nights a wrongly dated move can leave between two parts of a stay.
+const nearby = 14
+
+// otherParts names the bookings that continue a stay or lead up to it. A host only hears of those in the same room.
+func (c *checker) otherParts(r *marketplace.Room, b *marketplace.Booking, sameRoom bool) error {
+	_, leads := r.Sides(c.System(), b, c.Actor(), c.today())
+	around, _ := b.Counted(c.now())
+	around.From, around.To = around.From-nearby, around.To+nearby
+	var others []marketplace.ID
+	err := c.eachPlan(b, func(_ *marketplace.Arrival, beds []marketplace.PlannedBed) {
+		for _, bed := range beds {
+			if bed.Booking != b.ID && (bed.Room == r.ID || leads && !sameRoom) {
+				others = append(others, bed.Booking)
+			}
+		}
+	})
+	for _, id := range others {
+		room, other, err := c.booking(id)
+		if err != nil {
+			return err
+		}
+		where := "another room"
+		if room.ID == r.ID {
+			where = "this room"
+		}
+		if nights, _ := other.Counted(c.now()); nights.Overlaps(around) {
+			c.add(Read, "This stay has another booking in "+where+", from "+nights.String()+", at "+other.Week.Week()+". "+
+				"Check whether it needs correcting too.")
+		}
+	}
+	return err
+}

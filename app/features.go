@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/internal/caution"
 	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/assess"
@@ -69,6 +70,7 @@ var (
 	_ intake.Lister             = data{}
 	_ intake.Settings           = data{}
 	_ marketplace.Queries       = data{}
+	_ thanks.Source             = data{}
 	_ match.Source              = data{}
 	_ notice.ConversationSource = data{}
 	_ notice.Source             = data{}

@@ -63,6 +63,7 @@ type cli struct {
 	Owed     owedCmd     `cmd:"" group:"work" help:"List or export what your trust owes each host for a month."`
 	Notices  noticesCmd  `cmd:"" group:"work" help:"Show which hosts and volunteers have been notified, and which of them you need to phone."`
 	Told     toldCmd     `cmd:"" group:"work" help:"Record that you have phoned a host or volunteer."`
+	Thank    thankCmd    `cmd:"" group:"work" help:"Draft an email to thank a host or volunteer."`
 	Note     noteCmd     `cmd:"" group:"work" help:"Add a note or reminder about a guest or member, or change one."`
 	Notes    notesCmd    `cmd:"" group:"work" help:"List notes and reminders, starting with the newest."`
 	Today    todayCmd    `cmd:"" group:"work" help:"Show your tasks, starting with today's."`

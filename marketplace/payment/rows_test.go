@@ -41,6 +41,16 @@ func TestRowsSayWhoPaysAndWhen(t *testing.T) {
 	}
 }
 
+func TestAPostponedStayHasTheDefaultOfItsNewFirstNight(t *testing.T) {
+	b := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28), Fold: m.Booking{Week: 7000}}
+	facts := m.PaymentFacts{Entries: []*m.Entry{
+		{Fact: &m.PaymentDefaultSet{From: first, Terms: trustPays(28)}},
+		{Fact: &m.PaymentDefaultSet{From: first + 7, Terms: trustPays(7)}},
+	}}
+	later := payment.Of(facts, b, nil).Corrected(&b.Fold, m.Range{From: first + 7, To: first + 35}, nil)
+	expect.Equal(t, later.Rows(payment.ToHost).Trust.Value, "£70")
+}
+
 func TestRowsFollowALateArrivalANewRentAndASharerWhoLeaves(t *testing.T) {
 	b := &m.BookingDetail{BookingRow: booking(1, m.StateArrived, first-1, 29)}
 	b.ArrivedOn, b.Fold.Included = first, m.IncludesBills

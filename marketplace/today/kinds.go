@@ -162,6 +162,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"computer is waiting for your guests’ details", "computers are waiting for your guests’ details"),
 	taskColleagueLeft: kind(followUp, TopicPeople, "View people",
 		"colleague has left", "colleagues have left"),
+	TaskUnhappyHost: kind(warning, TopicBooking, "View booking",
+		"host is unhappy with hosting", "hosts are unhappy with hosting"),
 	taskReportCorrected: kind(news, TopicIncident, "View report",
 		"report has been corrected", "reports have been corrected"),
 	taskReviewStop: kind(followUp, TopicStops, "View stopped placements",

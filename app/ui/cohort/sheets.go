@@ -8,6 +8,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/appeal"
+	"settle.example/settle/app/internal/appealform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -150,8 +152,12 @@ func (s *screen) wouldHelp() {
 			rows = slices.Insert(rows, 0, s.dormantRow(rooms))
 		}
 		if len(rows) == 0 {
-			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle has no suggestions for placing more people. "+
+			rows = append(rows, xwidget.NewText(xwidget.Body, "Settle has no suggestions for the rooms that are listed. "+
 				"Check the list to see why each person has no bed."))
+		}
+		if source, ok := s.data.(appeal.Source); ok {
+			rows = append(rows, xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, "Ask staff for more rooms")),
+				s.closing(appealform.Label, func() { appealform.Open(s.desk, source) })))
 		}
 		fill(content, xwidget.Ruled(rows...))
 	})

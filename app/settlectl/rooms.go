@@ -82,6 +82,9 @@ func (c *roomsCmd) Run(e *env) error {
 				}
 				name := marketplace.RoomName(r.Title, r.HostName)
 				rent := r.Week.String() + known(r.NotCapped, " (not capped)")
+				if r.Week == 0 {
+					rent = "Not set"
+				}
 				cells = append(cells, []string{short(r.Room), r.Outcode, rent, status, r.HostOrg, r.HostName, next, name})
 			}
 			table(p, "ROOM|POSTCODE|WEEKLY RENT|STATUS|ORGANISATION|HOST|NEXT STAY|TITLE", cells)

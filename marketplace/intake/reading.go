@@ -123,7 +123,8 @@ func Understand(t *Table, columns []Column, a Answers) *Reading {
 	m.addHostColumns(v.list, t, samples, points)
 	r := describe(t, m, samples, a)
 	for i := range r.Columns {
-		r.Columns[i].Sure = points[i] >= sure || isOwnHeading(t.Header, i, r.Columns[i].Field) ||
+		r.Columns[i].Sure = points[i] >= sure || t.emailed && r.Columns[i].Field == "rent_week" || // even if the answer is "not sure"
+			isOwnHeading(t.Header, i, r.Columns[i].Field) ||
 			r.Columns[i].Field == "" && points[i] > enough
 	}
 	return r.chosen(t, samples, a)

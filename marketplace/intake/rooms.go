@@ -406,14 +406,9 @@ var (
 	withoutBills = regexp.MustCompile(`\b(no|non|not|excl?|excluding|plus|extra)\b`)
 )
 
-var billsExtra = regexp.MustCompile(`(?i)(\+|\b(plus|no|not|without|excl?|excluding)\b).*\bbills\b|\bbills (are )?(extra|not|on top)\b`)
-
 // included returns what the rent includes, and the services for which the row has any value. A yes or no means bills.
 func (r *reader) included() (in, known marketplace.Included) {
 	said := r.text("rent_includes")
-	if r.t.emailed && billsExtra.MatchString(r.text("rent_week")) { // a blank offer already says "Bills"
-		said = "no bills"
-	}
 	if yes, ok := written.YesNo(said); ok && said != "" || strings.EqualFold(said, "no bills") {
 		if yes {
 			in = marketplace.IncludesBills

@@ -27,12 +27,12 @@ func BlankHelp(to, trust string, kind marketplace.OfferKind) Email {
 }
 
 func blankForm(asked []string, trust string, answered ...string) string {
-	lines := []string{firstLine}
+	lines := []string{firstLine, askTrust + ": " + plain(mailto.Plain(trust))}
 	for _, q := range asked {
 		lines = append(lines, q+": ")
 	}
 	lines = append(lines, answered...)
-	lines = append(lines, askTrust+": "+plain(mailto.Plain(trust)), lastLine, "")
+	lines = append(lines, lastLine, "")
 	return strings.Join(lines, "\n")
 }
 

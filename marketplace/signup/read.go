@@ -192,6 +192,9 @@ func (a *Answers) readOffer(text string, first int) ([]string, error) {
 
 // wrapWidth returns the length of the longest line that could have been wrapped.
 func wrapWidth(text string) (width int) {
+	if !strings.Contains(text, askSubmitted) {
+		width = 60 // all the lines of a blank offer are shorter than mail programs allow
+	}
 	for line := range strings.Lines(text) {
 		if line = strings.TrimSpace(line); strings.Contains(line, " ") {
 			width = max(width, utf8.RuneCountInString(line))

@@ -70,7 +70,7 @@ func (p *poster) banner() {
 	p.column(textLeft, 15, textWidth)
 	p.SetFont("sans", "B", 1)
 	p.write(min(12, (textWidth-1)/p.GetStringWidth(printable(p.says.From))), paleYellow, bold(p.says.From))
-	p.column(textLeft, 21, 98)
+	p.column(textLeft, 23, 98)
 	p.write(36, white, bold(strings.Replace(p.says.Title, " a ", " a\u00a0", 1)))
 	p.write(13, white, plain(p.says.Why))
 }
@@ -78,7 +78,7 @@ func (p *poster) banner() {
 func (p *poster) earnings() {
 	p.panel(rule, cardLeft-0.3, cardTop-0.3, cardWidth+0.6, cardHeight+0.6, "1234")
 	p.panel(white, cardLeft, cardTop, cardWidth, cardHeight, "1234")
-	p.column(textLeft, cardTop+4, 75)
+	p.column(textLeft, cardTop+7, 75)
 	p.write(12, ink, bold(p.says.Earn))
 	baseline := p.GetY() + 12
 	p.SetTextColor(rgb(darkBlue))
@@ -89,7 +89,7 @@ func (p *poster) earnings() {
 	p.Text(afterSum, baseline, " a week")
 	p.SetY(baseline + 3.5)
 	p.write(11, ink, p.says.Example...)
-	p.write(10, grey, plain(p.says.Basis))
+	p.write(10.5, grey, plain(p.says.Basis))
 }
 
 func (p *poster) invitation() {
@@ -131,7 +131,7 @@ func (p *poster) steps(top float64) (bottom float64) {
 }
 
 func (p *poster) needsAndTax(top float64) (bottom float64) {
-	const needsWidth, gap, indent = 99.0, 6.0, 4.5
+	const needsWidth, gap, indent = 106.0, 5.0, 4.5
 	p.column(textLeft, top, needsWidth)
 	p.heading(p.says.Needs.Heading)
 	p.left += indent

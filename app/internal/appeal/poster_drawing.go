@@ -39,8 +39,8 @@ func (p *poster) heading(text string) { p.write(p.body+4, darkBlue, bold(text)) 
 
 // write wraps a paragraph at its spaces, and moves below it.
 func (p *poster) write(size float64, colour int, spans ...span) {
-	const gapAfter = 1.2
-	line := size * linePerPoint
+	const gapAfter, tallestLine = 1.2, 14
+	line := min(size*linePerPoint, tallestLine)
 	p.SetX(p.left)
 	for _, s := range spans {
 		p.style(s, size, colour)
@@ -61,9 +61,8 @@ func (p *poster) style(s span, size float64, colour int) {
 	style := ""
 	if s.Bold {
 		style = "B"
-	}
-	if s.Link != "" {
-		style, colour = style+"U", blue
+	} else if s.Link != "" {
+		style, colour = "U", blue
 	}
 	p.SetFont("sans", style, size)
 	p.SetTextColor(rgb(colour))

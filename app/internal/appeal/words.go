@@ -165,7 +165,7 @@ func (a Appeal) otherHelp() paragraph {
 
 // helpWithoutLinks is for readers of paper or plain text, who only have the offer of a room.
 func helpWithoutLinks() string {
-	return fmt.Sprintf("In the email, change “%s” to “%s” or “%s”.", signup.SpareRoom, marketplace.OfferPickup.Label(), marketplace.OfferBuddy.Label())
+	return fmt.Sprintf("In the offer email, change “%s” to “%s” or “%s”.", signup.SpareRoom, marketplace.OfferPickup.Label(), marketplace.OfferBuddy.Label())
 }
 
 func (a Appeal) questions() paragraph {

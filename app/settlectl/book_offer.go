@@ -41,6 +41,9 @@ func (c *bookOfferCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if err := showDescription(e, s, id); err != nil {
+			return err
+		}
 		if err := e.exportFile(accesslog.Export{File: accesslog.RoomPage}, c.Out, func(w io.Writer) error { return report.WriteHTML(w, page) }); err != nil {
 			return err
 		}
@@ -48,11 +51,30 @@ func (c *bookOfferCmd) Run(e *env) error {
 			Booking string `json:"booking"`
 			File    string `json:"file"`
 		}{id.String(), c.Out}, func(p *paper) {
-			p.f("The page has been saved as %s. Check that the photo and house rules do not reveal the address. "+
+			p.f("The page has been saved as %s. Check that the photos, description and house rules do not reveal the address. "+
 				"Only send the page to the guest.\n", line(c.Out))
 			p.f("To record their answer, run %s with --agreed or --another-room.\n", words("book choice", short(id)))
 		})
 	})
+}
+
+// showDescription prints an imported description, for the lead to check.
+func showDescription(e *env, s *sqlite.Store, booking marketplace.ID) error {
+	b, err := s.BookingDetail(e.ctx, booking)
+	if err != nil {
+		return err
+	}
+	room, err := s.RoomDetail(e.ctx, b.Room)
+	if err != nil {
+		return err
+	}
+	if warning := pack.DescriptionWarning(&room); warning != "" {
+		e.warn(warning, "“"+room.Description+"”")
+		if room.Mine {
+			e.warn("To change it, select “Edit listing” in the Settle app, or import the room again with a new description.")
+		}
+	}
+	return nil
 }
 
 func (c *bookOfferCmd) reader(e *env, s *sqlite.Store, booking marketplace.ID) (marketplace.ID, error) {

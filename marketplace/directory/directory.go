@@ -77,13 +77,16 @@ func (d *Directory) nextLayer(all []marketplace.Statement, owned func(org string
 func nationalItems() map[marketplace.ID]Item {
 	items := map[marketplace.ID]Item{}
 	for _, s := range assets.NationalServices() {
-		id := idFor("national", s.Key)
+		id := NationalID(s.Key)
 		items[id] = Item{ID: id, Source: s.Source, Details: Details{
 			Category: Category(s.Category), Name: s.Name, Description: s.Description, Phone: s.Phone, Website: s.Website,
 		}}
 	}
 	return items
 }
+
+// NationalID returns the ID of the item that has this key in the list of national services.
+func NationalID(key string) marketplace.ID { return idFor("national", key) }
 
 func idFor(owner, key string) marketplace.ID {
 	return marketplace.ImportKey(marketplace.AggregateStatement, owner, key)

@@ -49,17 +49,13 @@ func (p *Pack) directoryEvents() (all []event) {
 func (d *document) usefulContacts() {
 	for i, it := range d.contacts {
 		if i == 0 {
-			d.page(pageContacts)
+			d.fold(pageContacts, "Counselling, helplines, unions")
 		}
-		start := len(d.sections)
-		begins := i == 0 || it.Category != d.contacts[i-1].Category
-		if begins {
+		if i == 0 || it.Category != d.contacts[i-1].Category {
 			d.heading = it.Category.Label()
 			d.say(it.Category.Advice())
 		}
-		if d.stress(it.Name); begins && len(d.sections) > start {
-			d.sections[start].Listed = true
-		}
+		d.stress(it.Name)
 		d.say(it.Description, strings.Join(it.Contacts(), " · "))
 	}
 }

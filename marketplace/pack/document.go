@@ -27,27 +27,24 @@ const (
 
 // Document returns the pack's pages. They leave out family names of hosts and volunteers, needs, private steps and other
 // arrivals.
-func (p *Pack) Document() report.Report {
-	d := document{Pack: p}
+func (p *Pack) Document() report.Report { return p.compose(false) }
+
+// compose returns the pack for paper, or with the parts that only work on a screen.
+func (p *Pack) compose(onScreen bool) report.Report {
+	d := document{Pack: p, onScreen: onScreen}
 	if p.Arrival.Closed {
-		d.page("These plans no longer apply", "Do not use any pack that we sent you before. If you have any questions, ask your recruitment lead.")
+		d.card("These plans no longer apply", report.Amber)
+		d.say("Do not use any pack that we sent you before. If you have any questions, ask your recruitment lead.")
 		d.ifUnsafe()
 	} else {
-		d.firstDay()
-		d.travel()
-		d.firstWeek()
-		d.people()
-		d.wrong()
-		d.around()
-		d.rights()
-		d.usefulContacts()
+		beds, current := p.beds()
+		d.openParts(beds, current)
+		d.otherBeds(beds, current)
+		d.foldedParts()
 	}
-	r := report.Report{Title: greeting, Subtitle: p.subtitle("Your arrival pack from " + p.Facts.OrgName), System: p.me.System, Made: p.made, Sections: d.sections, Handout: normalType}
+	r := d.handout(greeting, p.opening())
 	if name := p.greetedAs(); name != "" {
 		r.Title += ", " + name
-	}
-	if on, changed := p.Sent(); changed != "" || !on.IsZero() && p.leftOut() > 0 {
-		r.Subtitle += ". This replaces the pack sent on " + on.Long() + "."
 	}
 	if p.Large {
 		r.Handout = largeType
@@ -55,21 +52,84 @@ func (p *Pack) Document() report.Report {
 	return r
 }
 
-func (p *Pack) subtitle(text string) string {
-	if p.me.Rehearsal {
-		return practiceWarning + " " + text
+// opening returns the line under the greeting.
+func (p *Pack) opening() string {
+	switch on, changed := p.Sent(); {
+	case changed != "" || !on.IsZero() && p.leftOut() > 0:
+		return "This replaces the pack sent on " + on.Long() + "."
+	case p.Arrival.Closed || p.me.Rehearsal:
+		return ""
+	case p.hasArrived():
+		return "We are glad you are here."
 	}
-	return text
+	return "We are glad you are coming."
+}
+
+func (d *document) handout(title, subtitle string) report.Report {
+	if d.me.Rehearsal {
+		subtitle = join(" ", practiceWarning, subtitle)
+	}
+	return report.Report{
+		Title: title, Subtitle: subtitle, From: cmp.Or(d.Facts.OrgName, d.me.System),
+		System: d.me.System, Made: d.made, Sections: d.sections, Handout: normalType,
+	}
+}
+
+// openParts adds what the reader must see without looking for it.
+func (d *document) openParts(beds []bed, current int) {
+	d.glance(beds, current)
+	if !d.onScreen {
+		d.ifUnsafe() // the first page can be carried on its own
+	}
+	if d.isToFly() {
+		if d.onScreen {
+			d.beforeYouFly()
+		}
+		d.atTheAirport()
+	}
+	if d.onScreen {
+		d.ifUnsafe()
+	}
+	d.helplines()
+	if current >= 0 && beds[current].stay != nil {
+		d.card("Your home and rent", "")
+		d.homeAndRent(beds[current].stay)
+		d.say("If anyone asks you for other money, speak to your recruitment lead before you pay.")
+	}
+}
+
+func (d *document) foldedParts() {
+	if d.written("welcome") != nil {
+		d.fold("A message from your trust", "")
+		d.topicText("welcome")
+	}
+	d.travel()
+	d.firstWeek()
+	d.rights()
+	d.people()
+	d.wrong()
+	if d.onScreen {
+		d.askUs()
+	}
+	d.around()
+	d.usefulContacts()
 }
 
 type document struct {
 	*Pack
 	sections []report.Section
 	heading  string // for the next paragraphs; dropped if none come
+	onScreen bool
 }
 
-func (d *document) page(title string, paragraphs ...string) {
-	d.sections, d.heading = append(d.sections, report.Section{Heading: title, Paragraphs: paragraphs}), ""
+func (d *document) part(s report.Section) { d.sections, d.heading = append(d.sections, s), "" }
+
+func (d *document) card(title string, tone report.Tone) {
+	d.part(report.Section{Heading: title, Layout: report.Card, Tone: tone})
+}
+
+func (d *document) fold(title, summary string) {
+	d.part(report.Section{Heading: title, Layout: report.Folded, Summary: summary})
 }
 
 // add appends the lines of texts that are not empty, in the style of s.
@@ -79,7 +139,7 @@ func (d *document) add(s report.Section, texts ...string) {
 			s.Paragraphs = append(s.Paragraphs, line)
 		}
 	}
-	if len(s.Paragraphs) > 0 {
+	if len(s.Paragraphs)+len(s.Rows)+len(s.Calls)+len(s.Buttons) > 0 {
 		s.Heading, s.Minor, d.heading = d.heading, true, ""
 		d.sections = append(d.sections, s)
 	}
@@ -91,12 +151,21 @@ func (d *document) stress(texts ...string) { d.add(report.Section{Strong: true},
 // topic adds a topic's heading, any facts in bold, and its paragraph.
 func (d *document) topic(key string, facts ...string) {
 	t, _ := TopicOf(key)
-	t.text = d.ifHosted(t.text, cmp.Or(t.atHome, t.text))
 	d.heading = t.Heading
 	d.stress(facts...)
+	d.topicText(key)
+}
+
+// topicText adds what the trust has written, or else the default.
+func (d *document) topicText(key string) {
+	t, _ := TopicOf(key)
+	if t.atHome != "" {
+		t.text = d.ifHosted(t.text, t.atHome)
+	}
 	paragraphs := d.written(key)
 	if paragraphs == nil {
-		d.say(t.Default(d.Journey.Today))
+		d.say(t.advice(d.Journey.Today))
+		d.stress(t.caution)
 	}
 	for _, p := range paragraphs {
 		d.paragraph(p, false)
@@ -112,7 +181,7 @@ func (d *document) paragraph(p marketplace.Paragraph, strong bool) {
 }
 
 func (d *document) firstWeek() {
-	d.page(pageWeek)
+	d.fold(pageWeek, "What to do each day")
 	d.say("Activities marked “suggested” are not appointments, so you can do them on another day.")
 	events, first := d.agenda(), d.Arrival.At.Date()
 	last := first + 7
@@ -156,7 +225,8 @@ var askAbout = [...]string{
 }
 
 func (d *document) people() {
-	d.page(pagePeople)
+	d.fold(pagePeople, "Who to ask about what")
+	d.topic("phone", d.numbers()...)
 	for i, m := range d.Journey.Team {
 		role := marketplace.TeamRole(i)
 		d.heading = role.Label()
@@ -173,7 +243,7 @@ func (d *document) people() {
 		}
 	}
 	for _, h := range d.helpers() {
-		if h.Kind == marketplace.OfferPickup && d.flies() {
+		if h.Kind == marketplace.OfferPickup && d.isToFly() {
 			continue // on the first page
 		}
 		d.heading = h.Kind.Label()
@@ -189,9 +259,8 @@ func (d *document) people() {
 }
 
 func (d *document) wrong() {
-	d.page(pageWrong)
+	d.fold(pageWrong, d.ifHosted("Your room, work, bullying, speaking up", "Work, bullying, speaking up"))
 	d.stress(marketplace.RuleOn("urgent_help", d.Journey.Today).String())
-	d.ifUnsafe()
 	if !d.hasNoHost() {
 		d.topic("wrong_room")
 	}
@@ -201,7 +270,7 @@ func (d *document) wrong() {
 }
 
 func (d *document) around() {
-	d.page(pageAround)
+	d.fold(pageAround, "Shops, travel, worship, local words")
 	for _, t := range Topics {
 		if t.Page == pageAround {
 			d.topic(t.Key)
@@ -222,11 +291,11 @@ func mayPayRent(s stay) bool {
 }
 
 func (d *document) rights() {
-	d.page(d.rightsPage())
+	d.fold(d.rightsPage(), d.ifHosted("House rules, notice, your information", "Renting and your information"))
 	today := d.Journey.Today
 	var before string
 	for _, s := range d.stays {
-		d.sections = append(d.sections, report.Section{Heading: s.RoomTitle + ", " + s.Dates.String(), Minor: true, Picture: s.picture})
+		d.heading = s.RoomTitle + ", " + s.Dates.String()
 		d.say(labelled("Room features: ", strings.Join(s.room.Facts.Features.Labels(), " · ")), labelled("House rules: ", s.room.Rules))
 		if tenure := s.housingRights(today); tenure != before {
 			before = tenure

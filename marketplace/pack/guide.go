@@ -1,11 +1,9 @@
 package pack
 
 import (
-	"regexp"
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/report"
@@ -15,8 +13,6 @@ const (
 	pageAsk      = "Ask us for something"
 	topicMailbox = "mailbox"
 )
-
-var emailAddress = regexp.MustCompile(`(?i)[a-z0-9][a-z0-9._%+'-]*@(?:[a-z0-9-]+\.)+[a-z]{2,}`)
 
 // addressIn returns nothing for an invalid address, because part of it could be somebody else's.
 func addressIn(text string) string {
@@ -46,20 +42,10 @@ func (p *Pack) LinksWarning() string {
 	return "Arrivals cannot email you from the web page yet. Add your team’s mailbox to the pack text."
 }
 
-// guide returns the document with a part for asking for things, which only works on a screen.
-func (p *Pack) guide() report.Report {
-	doc := p.Document()
-	if at := slices.IndexFunc(doc.Sections[1:], func(s report.Section) bool { return !s.Minor }); at >= 0 {
-		d := document{Pack: p}
-		d.askUs()
-		doc.Sections = slices.Insert(doc.Sections, at+1, d.sections...)
-	}
-	return doc
-}
-
 func (d *document) askUs() {
-	d.page(pageAsk)
-	d.phoneInstead()
+	d.fold(pageAsk, d.ifHosted("A buddy, a mentor, another room", "A buddy, a mentor, a coach"))
+	d.stress("If you do not feel safe, would like counselling or have a concern about work, phone instead of emailing.")
+	d.say("The numbers are above, and under “" + pageWrong + "” and “" + pageContacts + "”.")
 	if d.mailbox() == "" {
 		d.heading = "Anything else"
 		d.say("To report a changed flight, or to ask for a buddy, mentor or coach, contact your recruitment lead.")
@@ -96,44 +82,16 @@ func (d *document) askUs() {
 	d.links(tag, marketplace.MessageWell, marketplace.MessageTalk, marketplace.MessageCall)
 }
 
-// phoneInstead covers the matters that must never wait in a shared mailbox. It gives only phone numbers.
-func (d *document) phoneInstead() {
-	d.heading = "I do not feel safe"
-	d.stress("If you are in danger, call 999 and ask for the police.")
-	d.say(join(" ", "Otherwise, call your recruitment lead or pastoral support contact.", d.freeToLeave()))
-	if number := d.outOfHours(); number.Text != "" {
-		d.say("At night, at weekends or if you cannot talk to them, call:")
-		number.Text = emailAddress.ReplaceAllString(number.Text, "")
-		d.paragraph(number, true)
-	}
-	d.heading = "I would like counselling"
-	d.say("You do not need to tell us. For urgent help with your mental health, call 111.")
-	for _, it := range d.contacts {
-		if it.Category == directory.Wellbeing && it.Phone != "" {
-			d.stress(it.Name)
-			d.say(emailAddress.ReplaceAllString(it.Description, ""), "Phone: "+it.Phone)
-		}
-	}
-	d.heading = "I have a concern about work"
-	d.say("You can talk to the Freedom to Speak Up guardian in confidence.")
-	for _, g := range d.Facts.SpeakUp {
-		d.stress(g.Label() + ". " + g.Contact() + ".")
-	}
-	if len(d.Facts.SpeakUp) == 0 {
-		d.say("Ask your hospital’s switchboard for their phone number.")
-	}
-}
-
 func (d *document) roomLinks(s *stay) {
 	d.links(replylink.OfRoom(s.Booking, s.booked, s.Week), marketplace.MessageAgreed, marketplace.MessageMove)
 }
 
 func (d *document) links(tag replylink.Tag, topics ...marketplace.MessageTopic) {
-	s := report.Section{Minor: true}
+	s := report.Section{}
 	for _, link := range replylink.GuestLinks {
 		if slices.Contains(topics, link.Topic) {
 			s.Buttons = append(s.Buttons, report.Button{Text: link.Subject, Mailto: mailto.Link(d.mailbox(), tag.Subject(link.Subject), link.Prompts)})
 		}
 	}
-	d.sections = append(d.sections, s)
+	d.add(s)
 }

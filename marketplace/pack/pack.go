@@ -181,8 +181,10 @@ func readStay(ctx context.Context, from Source, b marketplace.BookingRow, guest 
 	}
 	if source, ok := from.(payment.Source); ok {
 		s.pay, err = payment.Read(ctx, source, &s.BookingDetail)
-		s.pay = s.pay.For(guest)
+	} else {
+		s.pay = payment.Of(marketplace.PaymentFacts{}, &s.BookingDetail, nil)
 	}
+	s.pay = s.pay.For(guest)
 	s.Dates = s.WholeStay()
 	return s, err
 }
@@ -244,7 +246,7 @@ func (p *Pack) unprintableName() string {
 }
 
 // WriteHTML writes the document as a guide for a phone. It needs no network, and has buttons that email the team.
-func (p *Pack) WriteHTML(w io.Writer) error { return report.WriteHTML(w, p.guide()) }
+func (p *Pack) WriteHTML(w io.Writer) error { return report.WriteHTML(w, p.compose(true)) }
 
 func (p *Pack) language() string { return cmp.Or(p.Language, marketplace.English) }
 
@@ -359,19 +361,41 @@ func (p *Pack) SavedPhone() string {
 
 func (p *Pack) hasNumber() bool { return p.numbers() != nil || p.written("phone") != nil }
 
+var teamRoles = [...]string{marketplace.TeamLead: "recruitment lead", marketplace.TeamPastoral: "pastoral support contact"}
+
+// contact is someone to call for help. The person who made the pack may have no role.
+type contact struct {
+	report.Call
+	role string
+}
+
+func (c contact) hasPhone() bool { return phoneNumber.MatchString(c.Contact) }
+
 // numbers returns who to call, a line each.
 func (p *Pack) numbers() (all []string) {
+	for _, c := range p.team() {
+		line := c.Who + ": " + c.Contact
+		if c.role != "" {
+			line += " (" + c.role + ")"
+		}
+		all = append(all, line)
+	}
+	return all
+}
+
+// team returns who to call, with the recruitment lead first.
+func (p *Pack) team() (all []contact) {
 	for role, m := range p.Journey.Team[:marketplace.TeamManager] {
-		typedOwn := m.Person == p.me.Person && p.typedPhone() != ""
-		if marketplace.TeamRole(role) == marketplace.TeamLead && !typedOwn {
-			m.Contact = cmp.Or(m.Contact, p.leadPhone)
+		if marketplace.TeamRole(role) == marketplace.TeamLead {
+			m.Contact = p.leadContact()
 		}
 		if m.Contact != "" && p.canContact(m) {
-			all = append(all, m.Name+": "+m.Contact+" ("+strings.ToLower(marketplace.TeamRole(role).Label())+")")
+			all = append(all, contact{report.Call{Who: m.Name, Contact: m.Contact}, teamRoles[role]})
 		}
 	}
-	if phone := p.typedPhone(); phone != "" && !strings.Contains(strings.Join(all, "\n"), phone) {
-		all = append(all, p.me.Name+": "+phone)
+	phone := p.typedPhone()
+	if phone != "" && !slices.ContainsFunc(all, func(c contact) bool { return strings.Contains(c.Contact, phone) }) {
+		all = append(all, contact{Call: report.Call{Who: p.me.Name, Contact: phone}})
 	}
 	return all
 }

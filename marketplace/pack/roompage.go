@@ -40,17 +40,59 @@ func RoomPageFor(
 	}
 	p.Phone = strings.TrimSpace(phone)
 	d, s := document{Pack: p}, &p.stays[0]
-	d.sections = []report.Section{{Heading: s.RoomTitle, Minor: true, Picture: s.picture}}
-	d.stress(s.Dates.String()+" ("+plural.Of(s.Dates.Nights(), "night")+")", s.sharing())
-	d.say(s.certainty())
-	d.whereItIs(s)
+	photos, err := p.everyPhoto(ctx, s)
+	if err != nil {
+		return report.Report{}, err
+	}
+	if len(photos) > 0 {
+		s.picture, photos = photos[0], photos[1:]
+	}
+	d.roomAtAGlance(s)
 	d.aboutTheHome(s)
-	d.whatYouPay()
+	if len(photos) > 0 {
+		d.card("More photos", "")
+	}
+	for _, photo := range photos {
+		d.sections = append(d.sections, report.Section{Minor: true, Picture: photo})
+	}
+	d.card("The rent", "")
+	d.stress(s.Dates.String() + " (" + plural.Of(s.Dates.Nights(), "night") + ")")
+	d.rent(s)
 	d.youCanSayNo(s)
-	return report.Report{
-		Title: "A room for you", Subtitle: p.subtitle(p.Facts.OrgName + " has found this room for you. You can say no."),
-		System: p.me.System, Made: p.made, Sections: d.sections, Handout: normalType,
-	}, nil
+	return d.handout("A room for you", "You can say no."), nil
+}
+
+// DescriptionWarning asks a lead to read a room's description before [RoomPage] is sent. Early versions imported private
+// notes as descriptions. It is empty unless the room was imported and has one.
+func DescriptionWarning(room *marketplace.RoomDetail) string {
+	if room.Facts.Import == [16]byte{} || room.Description == "" {
+		return ""
+	}
+	warning := "The guest will read this imported description. Check it for private notes and door codes before you send the page."
+	if !room.Mine {
+		warning += " To change it, ask the host or a lead at " + room.HostOrgName + "."
+	}
+	return warning
+}
+
+func (d *document) roomAtAGlance(s *stay) {
+	d.part(report.Section{Heading: s.RoomTitle, Layout: report.Glance, Picture: s.picture})
+	cost := d.cost()
+	if !s.pay.Recorded() {
+		cost[1] = "The rent is " + s.pay.Rows(payment.ToGuest).Rent.Value + "."
+	}
+	d.answer(report.Section{}, "You pay", cost...)
+	d.answer(report.Section{Beside: true}, "Your stay", plural.Of(s.Dates.Nights(), "night"), "from "+d.shortDay(s.Dates.From))
+	d.heading = cmp.Or(s.host(), "Who you will live with")
+	d.say(cmp.Or(join(" ", d.household(s), s.sharing()), "Ask your recruitment lead who lives there."))
+	d.heading = "Getting to work"
+	d.say(d.gettingToWork(s))
+	d.heading = "Read about the room below, then answer"
+	if d.mailbox() == "" {
+		d.stress("Reply to the person who sent you this page.")
+		return
+	}
+	d.roomLinks(s)
 }
 
 // readForRoomPage returns the guest's pack with this booking as its only stay.
@@ -80,10 +122,11 @@ func readForRoomPage(ctx context.Context, from RoomPageSource, booking, guest ma
 		return nil, err
 	}
 	s.RoomTitle, s.room.Rules = s.withoutContacts(s.RoomTitle), s.withoutContacts(s.room.Rules)
+	s.room.Description = s.withoutContacts(s.room.Description)
 	notes := &s.room.Household
 	notes.Pets, notes.Residents = s.withoutContacts(notes.Pets), s.withoutContacts(notes.Residents)
 	p.stays = []stay{s}
-	return p.withPhotos(ctx)
+	return p, nil
 }
 
 func (s *stay) certainty() string {
@@ -104,7 +147,6 @@ func (d *document) whereItIs(s *stay) {
 	if town, ok := d.ref.OutcodeTown(s.Outcode); ok {
 		d.say("The room is in the " + town + " area.")
 	}
-	d.say(d.gettingToWork(s))
 	d.say("Your recruitment lead can give you the address once the room is confirmed.")
 }
 
@@ -121,11 +163,9 @@ func (p *Pack) gettingToWork(s *stay) string {
 
 func (d *document) aboutTheHome(s *stay) {
 	facts := s.room.Facts
-	d.heading = "Who you will live with"
-	if !s.inHome() {
-		d.heading = "Who provides the room"
-	}
-	d.say(s.host(), d.household(s))
+	d.card(s.RoomTitle, "")
+	d.stress(s.certainty())
+	d.say(s.room.Description)
 	var features []string
 	if facts.Bed != marketplace.BedUnknown {
 		features = append(features, facts.Bed.Label())
@@ -136,11 +176,12 @@ func (d *document) aboutTheHome(s *stay) {
 	d.heading = "Room features"
 	d.say(strings.Join(append(features, facts.Features.Labels()...), " · "))
 	d.heading = "House rules"
-	d.say(cmp.Or(s.room.Rules, "The listing does not give any house rules."))
+	d.say(cmp.Or(s.room.Rules, "Ask your recruitment lead whether the host has any rules that are not on this page."))
+	d.whereItIs(s)
 }
 
 func (d *document) youCanSayNo(s *stay) {
-	d.heading = "You can say no"
+	d.card("You can say no", report.Amber)
 	d.stress("You do not have to take this room, and you do not have to give a reason.")
 	d.say("Tell your recruitment lead as soon as you can whether you agree or would like another room. " +
 		"You do not need to speak to the host.")

@@ -29,7 +29,8 @@ type Topic struct {
 	text string // what the pack says while nobody has written it
 	rule string // and before it, the key of a text in assets/reference/uk_rules.csv
 
-	atHome string // replaces text for someone who has no host
+	atHome  string // replaces text for someone who has no host
+	caution string // follows text, in bold
 }
 
 const ifHarassed = "Write down what happened, when it happened and who saw it. " +
@@ -60,7 +61,8 @@ var Topics = []Topic{
 	{
 		Key: "nobody_there", Page: pageTravel, Heading: "If you are delayed or nobody meets you", Hint: "Explain how long to " +
 			"wait, which taxi to take and who will pay.",
-		text: "Stay in the terminal and call us. If your phone does not work, use the airport’s Wi-Fi or ask at the information desk. Do not go with a driver who does not know your name.",
+		text:    "Stay in the terminal and call us. If your phone does not work, use the airport’s Wi-Fi or ask at the information desk.",
+		caution: "Do not go with a driver who does not know your name.",
 	},
 	{Key: "way", Page: pageTravel, Heading: "How to get to your room", Hint: "List the coaches, trains and taxis from each " +
 		"airport, and what they cost."},
@@ -170,7 +172,9 @@ func TopicOf(key string) (Topic, bool) {
 }
 
 // Default returns what the pack says while nobody has written the paragraph. It may be empty.
-func (t Topic) Default(today marketplace.Date) string {
+func (t Topic) Default(today marketplace.Date) string { return join(" ", t.advice(today), t.caution) }
+
+func (t Topic) advice(today marketplace.Date) string {
 	if t.rule != "" {
 		return join(" ", marketplace.RuleText(today, t.rule), t.text)
 	}

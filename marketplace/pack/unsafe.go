@@ -1,10 +1,13 @@
 package pack
 
 import (
-	"strings"
+	"cmp"
+	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/outofhours"
+	"settle.example/settle/marketplace/report"
 )
 
 const topicOutOfHours = outofhours.Topic
@@ -38,10 +41,23 @@ func (p *Pack) outOfHours() marketplace.Paragraph {
 
 // ifUnsafe says what to do. A trust supplies only the number, so its own text cannot replace the advice.
 func (d *document) ifUnsafe() {
-	d.heading = "If you do not feel safe"
+	d.card("If you do not feel safe", report.Red)
 	d.stress("If you are in danger, call 999 and ask for the police.")
 	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.",
 		"Then call your recruitment lead or pastoral support contact.")) // the lead may be the host
+	others := slices.DeleteFunc(d.team(), func(c contact) bool { return !c.hasPhone() })
+	if len(others) > 1 && !d.Arrival.Closed {
+		for _, c := range others[1:] { // the first is at the top of the pack
+			d.add(report.Section{Calls: []report.Call{c.Call}})
+		}
+	}
+	d.atNight()
+	if d.hasUKOnlyNumber() {
+		d.say("On a non-UK phone, replace the first 0 with +44.")
+	}
+}
+
+func (d *document) atNight() {
 	number := d.outOfHours()
 	if number.Text == "" {
 		d.say("Ask your recruitment lead now for a number that you can call at night and at weekends.")
@@ -51,8 +67,37 @@ func (d *document) ifUnsafe() {
 	d.paragraph(number, true)
 }
 
+// helplines takes its numbers from the directory, where a trust can correct or remove them.
+func (d *document) helplines() {
+	number := func(key, note string) string {
+		id := directory.NationalID(key)
+		for _, it := range d.contacts {
+			if it.ID == id && it.Phone != "" {
+				return it.Phone + " (" + cmp.Or(note, it.Name) + ")"
+			}
+		}
+		return ""
+	}
+	advise := func(when string, numbers ...string) {
+		if all := join(" or ", numbers...); all != "" {
+			d.say(when + ", call " + all + ".")
+		}
+	}
+	d.card("Confidential helplines", "")
+	d.say("For urgent mental health help, call 111. You can ask for an interpreter.")
+	advise("To talk about anything", number("samaritans", ""))
+	advise("If someone is forcing you to work", number("modern_slavery", ""))
+	advise("If a partner or relative makes you feel unsafe", number("domestic_abuse", "for women"), number("mens_advice_line", "for men"))
+}
+
 // hasUKOnlyNumber reports whether the first page has a number without its country code.
 func (p *Pack) hasUKOnlyNumber() bool {
-	number := phoneNumber.FindString(p.outOfHours().Text)
-	return number != "" && number[0] != '+' || strings.Contains(join("\n", append(p.numbers(), p.driverNumber())...), ": 0")
+	all := append(p.numbers(), p.outOfHours().Text, p.driverNumber(), p.Arrival.Personal.TaxiPhone)
+	for _, s := range p.stays {
+		all = append(all, s.Phone)
+	}
+	return slices.ContainsFunc(all, func(text string) bool {
+		number := phoneNumber.FindString(text)
+		return number != "" && number[0] != '+'
+	})
 }

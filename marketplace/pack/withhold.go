@@ -15,6 +15,9 @@ var contactDetail = regexp.MustCompile(`\S+@\S+\.\w+|(?i:\bhttps?://|\bwww\.)\S+
 	`\b\d+[A-Za-z]?,? (?:\p{Lu}[\p{L}'’.-]* ){1,3}(?i:road|rd|street|st|avenue|ave|lane|close|drive|way|crescent|gardens|` +
 	`grove|place|terrace|court|row|hill|square|mews|walk|rise|green|park)\b`)
 
+// entryCode finds the digits in "door code 4821" or "the key safe is C1234X".
+var entryCode = regexp.MustCompile(`(?i)(\b(?:(?:pass)?code|pin|combination|key ?(?:safe|box|pad)|lock ?box)\b[^.\d\n£]{0,24}?)\b[a-z]?\d(?:[ -]?\d){2,}[a-z]?\b`)
+
 // withoutContacts removes what a host may have typed into a listing that would lead a reader to them or their home. A
 // lead's computer seldom has the address before the booking is confirmed, so it also goes by what such details look like.
 func (s *stay) withoutContacts(text string) string {
@@ -24,6 +27,7 @@ func (s *stay) withoutContacts(text string) string {
 		}
 	}
 	text = phoneNumber.ReplaceAllLiteralString(contactDetail.ReplaceAllLiteralString(text, removed), removed)
+	text = entryCode.ReplaceAllString(text, "${1}"+removed)
 	given, family := written.Person(s.HostName)
 	if given == "" || family == "" {
 		return text

@@ -67,7 +67,7 @@ func (w *world) pack() *pack.Pack {
 func text(p *pack.Pack) string {
 	var lines []string
 	for _, s := range p.Document().Sections {
-		lines = append(append(lines, s.Heading), s.Paragraphs...)
+		lines = append(append(lines, s.Heading), s.Lines()...)
 	}
 	return strings.Join(lines, "\n")
 }

@@ -62,13 +62,24 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 }
 
 func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
-	s.desk.Ask(ui.Question{
-		Title: "Save a page for the guest?", Verb: "Choose where to save", Keep: "Cancel",
-		Body: "The page shows the photo, household, house rules, distance and cost, but not the address. " +
-			"Check the page and its photo before you send it, in case they show where the host lives.",
-	}, func() {
+	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body,
+		"The page shows the photos, description, household, house rules, journey and cost, but not the address. "+
+			"Check the page before you send it, in case it shows where the host lives."))
+	verbs := []ui.Verb{{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 		s.desk.Save("Save the page", "room-"+s.b.Dates.From.String()+".html", func(path string) { s.savePage(source, guest, path) })
-	})
+		return true
+	}}}
+	if warning := pack.DescriptionWarning(&s.b.room); warning != "" {
+		content.Add(xwidget.NewText(xwidget.Strong, warning))
+		content.Add(xwidget.NewText(xwidget.Body, "“"+s.b.room.Description+"”"))
+		if s.b.room.Mine {
+			verbs = append(verbs, ui.Verb{Text: "Edit listing", Kind: xwidget.Secondary, Do: func() bool {
+				s.desk.Go(ui.ToID(ui.PageListRoom, s.b.Room))
+				return true
+			}})
+		}
+	}
+	s.desk.Dialog("Save a page for the guest?", content, append(verbs, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})...)
 }
 
 func (s *screen) savePage(source pack.RoomPageSource, guest marketplace.ID, path string) {
@@ -89,6 +100,6 @@ func (s *screen) savePage(source pack.RoomPageSource, guest marketplace.ID, path
 			return
 		}
 		ui.Saved(s.desk, "The page has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+
-			". Check it and its photo before you send it.", path)
+			". Check it and its photos before you send it.", path)
 	})
 }

@@ -195,8 +195,8 @@ func pages(p *pack.Pack) (cards []fyne.CanvasObject) {
 		if s.Picture != nil {
 			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Muted, "A photo of the room will appear here in the saved pack."))
 		}
-		if len(s.Paragraphs) > 0 {
-			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Body, strings.Join(s.Paragraphs, "\n")))
+		if lines := s.Lines(); len(lines) > 0 {
+			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Body, strings.Join(lines, "\n")))
 		}
 	}
 	return cards

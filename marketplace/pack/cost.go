@@ -1,0 +1,115 @@
+package pack
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/report"
+)
+
+// yourCost says what the guest pays for all of the pack's rooms, beside the previous answer.
+func (d *document) yourCost() {
+	const heading = "You pay"
+	panel := report.Section{Beside: true}
+	if len(d.stays) == 0 {
+		if d.mayRentElsewhere() {
+			d.answer(panel, heading, "Not confirmed yet", "Ask us what the rent will be and who pays.")
+		}
+		return
+	}
+	d.answer(panel, heading, d.cost()...)
+	if len(d.elsewhere()) > 0 || len(d.bedless()) > 0 {
+		d.say("Ask us about your other nights.")
+	}
+}
+
+// cost returns the guest's own rent, followed by what it covers and anything that adds to it.
+func (p *Pack) cost() []string {
+	var rent, deposit marketplace.Pence
+	var paid, all int // nights
+	for _, s := range p.stays {
+		if !s.pay.Recorded() {
+			return []string{"Not confirmed yet", "Ask us before you pay anything."}
+		}
+		_, guest := s.pay.Parts()
+		rent += guest.Rent
+		deposit += s.pay.Deposit
+		paid += guest.Nights.Nights()
+		all += s.pay.Rows(payment.ToGuest).Nights.Nights()
+	}
+	lines := []string{payment.Pounds(rent) + " in total", "for " + plural.Of(paid, "night")}
+	switch {
+	case rent == 0:
+		lines = []string{"No rent", "for " + plural.Of(all, "night")}
+	case paid < all:
+		lines[1] = "Your trust pays for " + plural.Of(all-paid, "night") + "."
+	}
+	if deposit > 0 {
+		lines[0] += ", plus a " + payment.Pounds(deposit) + " deposit"
+	}
+	if slices.ContainsFunc(p.stays, func(s stay) bool { return s.People > 1 && rent > 0 || s.room.ProbablyTenancy() }) {
+		lines = append(lines, "This could go up.")
+	}
+	return lines
+}
+
+// rent gives one room's rent, and who pays which part.
+func (d *document) rent(s *stay) {
+	rows := s.pay.Rows(payment.ToGuest)
+	total := "The total for your stay is " + rows.Total.Value + "."
+	if s.pay.Shared() {
+		total = join(" ", rows.Total.Note, "Your part is "+rows.Total.Value+" in total.")
+	}
+	if s.People > 1 {
+		total += " Your part may go up if another guest leaves."
+	}
+	d.say(join(" ", "The rent is "+join(", ", rows.Rent.Value, rows.Rent.Detail)+".", s.included(), total))
+	var table report.Section
+	var notes []string
+	for _, row := range rows.Payers() {
+		if row != rows.NoPayer {
+			table.Rows = append(table.Rows, report.Row{Label: row.Label, Detail: row.Detail, Value: row.Value})
+			notes = append(notes, row.Note)
+		}
+	}
+	d.add(table)
+	if s.pay.Recorded() && !mayPayRent(*s) {
+		d.stress("You do not pay any rent for this room.")
+	}
+	d.say(join(" ", append(notes, s.openPayment())...), s.tenantMayOweMore(d.Journey.Today))
+}
+
+// tenantMayOweMore qualifies the dates and the total, which do not bind an assured tenancy.
+func (s *stay) tenantMayOweMore(today marketplace.Date) string {
+	if !s.room.ProbablyTenancy() {
+		return ""
+	}
+	return "You will probably be a tenant, so your stay will not end automatically. You may have to give " +
+		marketplace.RuleOn("tenant_gives_notice", today).String() + " of notice and pay more than this total. " +
+		"Ask for your leaving date to be agreed in writing."
+}
+
+// included adds to the services that the rent's row names.
+func (s *stay) included() string {
+	text := labelled("It includes ", plural.And((s.Fold.Included &^ marketplace.PricedServices).Names()))
+	if text != "" {
+		text += "."
+	}
+	if s.Fold.Included&marketplace.IncludesBills == 0 {
+		return join(" ", text, "Ask whether the rent includes bills, such as heating.")
+	}
+	return text
+}
+
+// openPayment says what has not been agreed yet.
+func (s *stay) openPayment() string {
+	switch {
+	case !s.pay.Recorded():
+		return "We have not yet confirmed who will pay the rent. Ask your recruitment lead before you pay anything."
+	case s.pay.WhenIsOpen():
+		return "Ask your recruitment lead when to pay."
+	}
+	return ""
+}

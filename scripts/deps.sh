@@ -48,7 +48,8 @@ packages() {
     mail) echo postfix openssl iproute2 ;;
     folder) echo syncthing iproute2 ;;
     browser) # Debian's npm conflicts with other builds of Node.js, which include their own
-      if command -v npm >/dev/null; then echo chromium iproute2; else echo chromium nodejs npm iproute2; fi
+      if command -v npm >/dev/null; then echo chromium; else echo chromium nodejs npm; fi
+      echo iproute2 poppler-utils fonts-roboto-unhinted # Roboto is the typeface of Android phones
       ;;
     data) echo jq python3 ;;
     *)
@@ -104,7 +105,7 @@ present() {
     reader) command -v orca >/dev/null && command -v dbus-daemon >/dev/null && command -v ip >/dev/null ;;
     mail) command -v postfix >/dev/null && command -v openssl >/dev/null && command -v ip >/dev/null ;;
     folder) command -v syncthing >/dev/null && command -v ip >/dev/null ;;
-    browser) command -v chromium >/dev/null && command -v npm >/dev/null && command -v ip >/dev/null ;;
+    browser) command -v chromium >/dev/null && command -v npm >/dev/null && command -v ip >/dev/null && command -v pdftotext >/dev/null ;;
     data) command -v jq >/dev/null && command -v python3 >/dev/null ;;
   esac
 }
@@ -128,7 +129,7 @@ advice() {
     reader:*) echo "Install Orca, a D-Bus daemon and iproute2 on Linux." ;;
     mail:*) echo "Install Postfix, OpenSSL and iproute2 on Linux." ;;
     folder:*) echo "Install Syncthing and iproute2 on Linux." ;;
-    browser:*) echo "Install Chromium, Node.js, npm and iproute2 on Linux." ;;
+    browser:*) echo "Install Chromium, Node.js, npm, iproute2, pdftotext and the Roboto font on Linux." ;;
     data:*) echo "Install jq and Python 3." ;;
   esac
 }

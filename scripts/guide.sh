@@ -38,13 +38,13 @@ guide() {
 begin() {
   rm -rf data
   cat >arrivals.csv <<CSV
-ref,name,arrival_local,nights_wanted,profession,site,arrival_airport,flight,Lead,Lead phone,Pastoral contact,Pastoral phone,Start date,Needs
+ref,name,arrival_local,nights_wanted,profession,site,arrival_airport,flight,Lead,Lead phone,Pastoral support,Pastoral phone,Start date,Needs
 A1,$1,2027-01-25 07:30,56,Registered nurse,RA201,LHR T2,ZQ417,Bea Moss,07700 900100,Grace Obi,07700 900103,2027-02-01,${4:-}
 CSV
   cat >form.csv <<CSV
-Your name,Work email,Mobile,Address,Postcode,Weekly rent,Rent includes,Adults in the home,Sleeps,Children welcome,Description
-$2,host@example.org,07700 900101,"$3",GU2 7XH,120,Bills,2,${4:+4},yes,Up a steep stair. Two big dogs. No meat.
-Nora Field,nora@example.org,07700 900123,1 Invented Lane,GU1 1AA,90,Bills,1,,,
+Your name,Work email,Mobile,Address,Postcode,Weekly rent,Rent includes,Adults in the home,Children in the home,Sleeps,Children welcome,Description
+$2,host@example.org,07700 900101,"$3",GU2 7XH,120,Bills,2,0,${4:+4},yes,Up a steep stair. Two big dogs. No meat.
+Nora Field,nora@example.org,07700 900123,1 Invented Lane,GU1 1AA,90,Bills,1,0,,,
 CSV
   printf '%s\n' 'Your name,Work email,Mobile,How can you help?,Seats' 'Tobias Reed,tobias@example.org,07700 900102,Airport pickup,4' >driver.csv
   act found --system Trial --org RA2 --person 'Bea Moss' --rehearsal
@@ -107,7 +107,7 @@ guide hotel-first "${always[@]}" 'Tobias will meet you' 'Invented Hotel' '£428.
 begin "${usual[@]}"
 driver
 book GU2 2027-01-25 2027-02-22
-guide part-booked '07700 900100' 'No room is confirmed' 'Tobias will meet you' '4 Invented Road'
+guide part-booked "${always[@]}" 'No room is confirmed' 'Tobias will meet you' '4 Invented Road'
 book GU1 2027-02-22 2027-03-22
 guide two-rooms "${always[@]}" 'Tobias will meet you' '4 Invented Road' '£360'
 

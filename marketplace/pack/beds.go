@@ -38,6 +38,11 @@ func (p *Pack) beds() (all []bed, current int) {
 	if current < 0 {
 		current = slices.IndexFunc(all, func(b bed) bool { return b.nights.To == p.Journey.Today })
 	}
+	for i := current + 1; i < len(all); i++ { // she may have moved early, or stayed late
+		if s := all[i].stay; s != nil && s.State == marketplace.StateArrived && all[i].nights.From <= p.Journey.Today {
+			current = i
+		}
+	}
 	return all, current
 }
 
@@ -53,13 +58,14 @@ func (d *document) whereYouStay(b bed) {
 	heading := "Your room, " + d.shortDates(b.nights)
 	address := join(", ", strings.Split(b.address, "\n")...)
 	var panel report.Section
-	if address == "" {
-		address, panel.Tone = "Ask your recruitment lead for the address", report.Amber
-	}
 	s := b.stay
 	if s == nil {
-		d.answer(panel, "Where you stay, "+d.shortDates(b.nights), address, "You agreed this with your recruitment lead.")
+		d.answer(panel, "Where you stay, "+d.shortDates(b.nights), cmp.Or(address, "The place you agreed with us"),
+			"Keep the address with you when you travel.")
 		return
+	}
+	if address == "" {
+		address, panel.Tone = "Ask your recruitment lead for the address", report.Amber
 	}
 	if b.nights.From <= max(d.Arrival.At.Date(), d.Journey.Today) {
 		heading = "Your room until " + d.shortDay(b.nights.To)
@@ -84,7 +90,7 @@ func (d *document) otherBeds(beds []bed, current int) {
 		switch {
 		case i == current:
 			continue
-		case b.nights.To <= d.Journey.Today:
+		case i < current || b.nights.To <= d.Journey.Today:
 			d.fold("Where you stayed before", d.shortDates(b.nights))
 		default:
 			d.fold("You move on "+d.shortDay(b.nights.From), "Your next address")

@@ -99,5 +99,5 @@ func TestNoonIsShownOnlyOnceItIsConfirmed(t *testing.T) {
 	p := w.pack()
 	expect.Lacks(t, text(p), "12:00")
 	p.Noon = true
-	expect.Contains(t, text(p), "at 12:00 UK time")
+	expect.Contains(t, text(p), ", 12:00 UK time")
 }

@@ -1,6 +1,7 @@
 package pack
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/plural"
@@ -19,32 +20,35 @@ func (d *document) yourCost() {
 		}
 		return
 	}
-	d.answer(panel, heading, d.cost()...)
-	if len(d.elsewhere()) > 0 || len(d.bedless()) > 0 {
+	everyNight := len(d.elsewhere()) == 0 && len(d.bedless()) == 0
+	d.answer(panel, heading, d.cost(everyNight)...)
+	if !everyNight {
 		d.say("Ask us about your other nights.")
 	}
 }
 
 // cost returns the guest's own rent, followed by what it covers and anything that adds to it.
-func (p *Pack) cost() []string {
+func (p *Pack) cost(isTotal bool) []string {
 	var rent, deposit marketplace.Pence
 	var paid, all int // nights
+	var from marketplace.Date
 	for _, s := range p.stays {
 		if !s.pay.Recorded() {
 			return []string{"Not confirmed yet", "Ask us before you pay anything."}
 		}
 		_, guest := s.pay.Parts()
+		from = cmp.Or(from, guest.Nights.From)
 		rent += guest.Rent
 		deposit += s.pay.Deposit
 		paid += guest.Nights.Nights()
 		all += s.pay.Rows(payment.ToGuest).Nights.Nights()
 	}
-	lines := []string{payment.Pounds(rent) + " in total", "for " + plural.Of(paid, "night")}
+	lines := []string{payment.Pounds(rent), "for " + plural.Of(paid, "night") + " from " + p.shortDay(from)}
 	switch {
 	case rent == 0:
 		lines = []string{"No rent", "for " + plural.Of(all, "night")}
-	case paid < all:
-		lines[1] = "Your trust pays for " + plural.Of(all-paid, "night") + "."
+	case isTotal:
+		lines[0] += " in total"
 	}
 	if deposit > 0 {
 		lines[0] += ", plus a " + payment.Pounds(deposit) + " deposit"
@@ -93,7 +97,11 @@ func (s *stay) tenantMayOweMore(today marketplace.Date) string {
 
 // included adds to the services that the rent's row names.
 func (s *stay) included() string {
-	text := labelled("It includes ", plural.And((s.Fold.Included &^ marketplace.PricedServices).Names()))
+	label := "It includes "
+	if s.Fold.Included&marketplace.PricedServices != 0 {
+		label = "It also includes "
+	}
+	text := labelled(label, plural.And((s.Fold.Included &^ marketplace.PricedServices).Names()))
 	if text != "" {
 		text += "."
 	}

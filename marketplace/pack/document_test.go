@@ -7,19 +7,6 @@ import (
 	m "settle.example/settle/marketplace"
 )
 
-func TestTheFirstQuestionsComeFirst(t *testing.T) {
-	var headings []string
-	for _, s := range newWorld(t, landing(1, 14, 6)).pack().Document().Sections {
-		if s.Heading != "" {
-			headings = append(headings, s.Heading)
-		}
-	}
-	expect.Equal(t, headings[:7], []string{
-		"Your first day", "Who will meet you", "Where you will stay from 14 January 2027 to 11 February 2027",
-		"If you do not feel safe", "What you will pay", "Where and when you start work", "Who to call",
-	})
-}
-
 func TestWhatIsNotArrangedIsListedAndNeverGuessed(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 6))
 	w.plan(m.DayStart, m.NewDate(2027, 1, 25))

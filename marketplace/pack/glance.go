@@ -31,6 +31,9 @@ func (d *document) glance(beds []bed, current int) {
 	}
 	if current >= 0 {
 		d.whereYouStay(beds[current])
+		if current < len(beds)-1 {
+			d.say("Your next address is further down.")
+		}
 	}
 	if !missing {
 		d.whoToCall("")

@@ -135,15 +135,15 @@ func TestTheGuestAnswersAboutARoom(t *testing.T) {
 	expect.Equal(t, choice().Choice, m.WishNo)
 }
 
-func TestPrivateMattersHaveOnlyPhoneNumbers(t *testing.T) {
+func TestSafetyAdviceIsNeverFoldedAndGivesPhoneNumbers(t *testing.T) {
 	w := newGuide(t)
-	w.do(m.SetWords{Topic: "out_of_hours", Text: "01632 960150 or site@example.org"})
-	_, part, _ := strings.Cut(w.webPage(), ">I do not feel safe<")
-	part, _, _ = strings.Cut(part, ">Ask by email<")
-	for _, want := range []string{"tel:999", "441632960150", "counselling", "concern"} {
-		expect.Contains(t, part, want)
+	w.do(m.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+	open, folded, _ := strings.Cut(w.webPage(), "<details>")
+	for _, want := range []string{"tel:999", "441632960150", "tel:116123", "tel:08000121700", "tel:08082000247", "Do not go with a driver"} {
+		expect.Contains(t, open, want)
 	}
-	expect.Lacks(t, part, "mailto:")
+	expect.Lacks(t, open, "mailto:")
+	expect.Contains(t, folded, "phone instead of emailing")
 	expect.Lacks(t, w.webPage(), "<script")
 
 	plain := newWorld(t, landing(1, 11, 9))

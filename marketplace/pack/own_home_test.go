@@ -18,7 +18,7 @@ func TestSomeoneWithTheirOwnHomeHasNoHost(t *testing.T) {
 	expect.Equal(t, bed, m.Provided{State: m.ProvisionNotNeeded, Label: "Not needed", Note: "Own home"})
 	var guide strings.Builder
 	expect.NoError(t, p.WriteHTML(&guide))
-	hosted := regexp.MustCompile(`(?i).{0,40}(\bhosts?\b|your room|where you will stay)`)
+	hosted := regexp.MustCompile(`(?i).{0,40}(\bhosts?\b|your room|where you stay|no room)`)
 	expect.Equal(t, hosted.FindString(guide.String()), "")
 	expect.Contains(t, text(p), "Go somewhere with other people")
 }

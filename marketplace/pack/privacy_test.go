@@ -36,7 +36,7 @@ func TestTheAddressIsOnlyInThePackOfAConfirmedBooking(t *testing.T) {
 		expect.Equal(t, slices.Contains(w.gaps(), "bed"), !step.confirmed)
 		page, err := w.roomPage(booking)
 		expect.NoError(t, err)
-		expect.Contains(t, page, "£90.00")
+		expect.Contains(t, page, "£90 a week")
 		expect.Lacks(t, page, "Elm Road")
 		expect.Lacks(t, page, "900321")
 	}
@@ -111,7 +111,7 @@ func TestAChangeToWhoPaysOutdatesAPackThatWasSent(t *testing.T) {
 
 	w.do(payment.Set{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 7}, Deposit: 4500})
 	expect.Equal(t, []bool{outdated(), slices.Contains(w.gaps(), "payer"), slices.Contains(w.gaps(), "payment_time")}, []bool{true, false, true})
-	for _, amount := range []string{"£360.00", "£270.00", "£45.00"} { // the total, the guest's part and the deposit
+	for _, amount := range []string{"is £360.", "£270 in total", "£45 deposit"} { // the total, the guest's part and the deposit
 		expect.Contains(t, text(w.pack()), amount)
 	}
 	w.do(w.pack().MarkSent())

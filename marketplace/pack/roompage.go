@@ -77,7 +77,7 @@ func DescriptionWarning(room *marketplace.RoomDetail) string {
 
 func (d *document) roomAtAGlance(s *stay) {
 	d.part(report.Section{Heading: s.RoomTitle, Layout: report.Glance, Picture: s.picture})
-	cost := d.cost()
+	cost := d.cost(true)
 	if !s.pay.Recorded() {
 		cost[1] = "The rent is " + s.pay.Rows(payment.ToGuest).Rent.Value + "."
 	}

@@ -76,8 +76,8 @@ func TestAPackSendsNobodyToAStoppedRoomOrPerson(t *testing.T) {
 		expect.Contains(t, text(before), detail)
 		expect.Lacks(t, text(after), detail)
 	}
-	expect.Contains(t, text(after), "We have not yet confirmed a room for you.")
-	expect.Contains(t, text(after), "We have not yet arranged for anyone to meet you.")
+	expect.Contains(t, text(after), "No room is confirmed yet")
+	expect.Contains(t, text(after), "No driver is arranged yet")
 	expect.Contains(t, after.Document().Subtitle, "This replaces the pack sent on")
 	expect.Equal(t, after.SamePlans(before), false)
 	for _, code := range []string{"bed", "pickup", "volunteer", "contact"} {

@@ -91,11 +91,15 @@ func (p *Pack) airportName() string {
 
 // atTheAirport is safety advice, so it is never folded.
 func (d *document) atTheAirport() {
-	d.card("At the airport", "")
 	if d.acceptedPickup() != nil {
+		d.card("At the airport", "")
 		d.topicText("meeting")
+		d.topic("nobody_there")
+	} else {
+		t, _ := TopicOf("nobody_there")
+		d.card(t.Heading, "")
+		d.topicText(t.Key)
 	}
-	d.topic("nobody_there")
 	if slices.ContainsFunc(d.team(), contact.hasPhone) { // otherwise this is on the first screen
 		d.topicText("phone")
 	}

@@ -218,7 +218,7 @@ func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
 	expect.Equal(t, strings.Join(marks, ""), "Move planned"+"Two rooms", "scripts read the label")
 	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).BedGap.Words(), "Move planned")
 	page, twice := p.pack()
-	expect.Contains(t, page, "Where you will stay from "+shorter.Dates.String())
+	expect.Contains(t, page, "Your room until "+shorter.Dates.To.Time().Format("2 January"))
 	expect.Equal(t, twice, false)
 	lacks := sure(p.lead.Gaps(t.Context(), m.GapFilter{})).Rows[0].Lacks
 	expect.Equal(t, slices.ContainsFunc(lacks, func(l m.Lack) bool { return l.Label == "move planned" }), true, lacks)
@@ -244,8 +244,9 @@ func TestAGuestWhoHasMovedIsListedInTheirNewRoom(t *testing.T) {
 	p.day(p.dates.Nights())
 	p.do(p.founder, m.MarkArrived{Booking: next, On: p.dates.To - 1})
 	expect.Equal(t, sure(p.lead.ArrivalDetail(t.Context(), p.guest)).Booking, next, "the first host has not recorded her departure")
-	_, twice := p.pack()
+	page, twice := p.pack()
 	expect.Equal(t, twice, true, "she came a night early")
+	expect.Contains(t, page, "Where you stayed before")
 }
 
 func TestANewNumberReachesAnotherTrustsLead(t *testing.T) {

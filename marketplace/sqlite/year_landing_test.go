@@ -3,6 +3,7 @@
 package sqlite_test
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -112,10 +113,9 @@ func (w *week) checkLanding(desk *leadDesk, g *weekGuest, pack string) {
 	beds := where(w.staysOf(g), func(b weekStay) bool { return !outside && w.isUsable(b) && b.Dates.Overlaps(night) })
 	hasHome := !g.Housing.From.IsZero() && g.Housing.From <= night.From
 	outside = outside || hasHome && len(beds) == 0 && !slices.ContainsFunc(w.bedless(g), night.Overlaps)
-	_, first, _ := strings.Cut(pack, "Where you will stay from")
-	first, _, _ = strings.Cut(first, "Where you will stay from")
-	if has := !strings.Contains(first, "not yet confirmed a room"); has != (outside || slices.ContainsFunc(beds, isFirm)) {
-		w.breaks("agree", "the pack has a bed for the first night of %s: %t. It says %.200q", w.nameOf(g.ID), has, first)
+	noRoom := regexp.MustCompile("From " + night.From.Time().Format("2 January") + ".*\nNo room is confirmed")
+	if has := !noRoom.MatchString(pack); has != (outside || slices.ContainsFunc(beds, isFirm)) {
+		w.breaks("agree", "the pack has a bed for the first night of %s: %t. It says %.600q", w.nameOf(g.ID), has, pack)
 	}
 	drivers, known := w.checkWhoHasADriver(desk, g, pack)
 	for _, p := range drivers {
@@ -146,7 +146,7 @@ func (w *week) checkWhoHasADriver(desk *leadDesk, g *weekGuest, pack string) (dr
 		return nil, false
 	}
 	drivers = where(asked, func(p weekMatch) bool { return p.Facts.At == g.Facts.At && w.canDrive(p) })
-	if met := strings.Contains(pack, "will meet you at the airport"); met != (len(drivers) > 0) {
+	if met := strings.Contains(pack, "will meet you"); met != (len(drivers) > 0) {
 		w.breaks("agree", "the pack says that %s has a driver: %t", w.nameOf(g.ID), met)
 	}
 	row := firstWhere(desk.gaps.Rows, func(r m.GapRow) bool { return r.Arrival == g.ID })

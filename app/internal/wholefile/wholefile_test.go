@@ -1,11 +1,13 @@
 package wholefile_test
 
 import (
+	"context"
 	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
 	"testing"
+	"time"
 
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/expect"
@@ -31,4 +33,46 @@ func TestAFailureNamesItsCauseAndLeavesNothingBehind(t *testing.T) {
 		left, _ := os.ReadDir(dir)
 		expect.Equal(t, len(left), 1)
 	}
+}
+
+func writing(text string) func(io.Writer) error {
+	return func(w io.Writer) error {
+		_, err := io.WriteString(w, text)
+		return err
+	}
+}
+
+func TestAFileAndItsRecordAreKeptTogether(t *testing.T) {
+	dir := t.TempDir()
+	path := filepath.Join(dir, "list.csv")
+	read := func() string {
+		text, _ := os.ReadFile(path)
+		return string(text)
+	}
+	var recorded []string
+	save := func(path, text string, refusal error) bool {
+		return wholefile.WriteThen(t.Context(), path, "The list", writing(text), func(context.Context) error {
+			recorded = append(recorded, read())
+			return refusal
+		}) == nil
+	}
+	expect.Equal(t, save(dir, "unsaved", nil), false)
+	expect.Equal(t, save(path, "refused", io.EOF), false)
+	expect.Equal(t, read(), "")
+	expect.Equal(t, save(path, "first", nil), true)
+	expect.Equal(t, save(path, "second", io.EOF), false)
+	expect.Equal(t, read(), "first")
+	expect.Equal(t, recorded, []string{"refused", "first", "second"})
+}
+
+func TestOnlyAbandonedTemporaryFilesAreRemoved(t *testing.T) {
+	dir := t.TempDir()
+	for name, age := range map[string]time.Duration{".settle-part-1": time.Hour, ".settle-part-2": 0, ".settle-part-notes": time.Hour} {
+		path := filepath.Join(dir, name)
+		expect.NoError(t, os.WriteFile(path, nil, 0o600))
+		expect.NoError(t, os.Chtimes(path, time.Time{}, time.Now().Add(-age)))
+	}
+	expect.NoError(t, wholefile.Write(t.Context(), filepath.Join(dir, "list.csv"), "The list", writing("")))
+	left, _ := fs.Glob(os.DirFS(dir), "*")
+	expect.Equal(t, left, []string{".settle-part-2", ".settle-part-notes", "list.csv"})
 }

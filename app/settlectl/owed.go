@@ -2,11 +2,12 @@ package main
 
 import (
 	"cmp"
+	"context"
 	"errors"
-	"io"
 	"strconv"
 	"time"
 
+	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
@@ -28,6 +29,9 @@ type owedCmd struct {
 	PaidOutside bool             `xor:"action" help:"Record that the month was paid without a list from Settle."`
 	AndEarlier  bool             `help:"With --paid, also mark all earlier exported months as paid, without a date. With --paid-outside, include all earlier months that have not been exported."`
 	Unpaid      bool             `xor:"action" help:"Undo --paid or --paid-outside for the month."`
+
+	Except []string `xor:"who" sep:"none" placeholder:"HOST" help:"With --paid, leave this host unpaid. Enter a name, payee reference or ID. You can repeat this flag."`
+	Host   *string  `xor:"who" placeholder:"HOST" help:"With --paid or --unpaid, only change this host’s payment. For money to recover, --paid records when it was recovered."`
 }
 
 type amountsOut struct {
@@ -55,11 +59,8 @@ type owedHostOut struct {
 // Run prints it, and saves it if asked.
 func (c *owedCmd) Run(e *env) error {
 	collectLessOften()
-	if c.Copy && c.Out == "" {
-		return usageError{errors.New("--copy needs --out FILE")}
-	}
-	if c.AndEarlier && !c.PaidOutside && c.Paid.IsZero() {
-		return usageError{errors.New("--and-earlier needs --paid or --paid-outside")}
+	if err := c.checkFlags(); err != nil {
+		return usageError{err}
 	}
 	today := marketplace.DateOf(e.time())
 	day := today - marketplace.Date(today.Time().Day())
@@ -74,14 +75,8 @@ func (c *owedCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if command := c.payment(m); command != nil {
-			if _, err := e.do(s, command); err != nil {
-				return err
-			}
-			if m, err = payment.ReadMonth(e.ctx, s, m.Org, day, today); err != nil {
-				return err
-			}
-			return printMonths(e, m)
+		if c.Unpaid || c.PaidOutside || !c.Paid.IsZero() {
+			return c.mark(e, s, m)
 		}
 		if c.Months {
 			return printMonths(e, m)
@@ -90,7 +85,8 @@ func (c *owedCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		e.warn(unbooked)
+		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the list
+		e.warn(unbooked, standing.BeforeExport())
 		if c.Copy {
 			return c.saveCopy(e, s, me, m)
 		}
@@ -105,11 +101,23 @@ func (c *owedCmd) Run(e *env) error {
 		if c.Out == "" && m.MayBePaidOutside() {
 			e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
 		}
-		for _, warning := range append(m.Warnings(), m.ListNotes()...) {
-			e.say("%s", warning)
-		}
+		e.warn(append(m.Warnings(), m.ListNotes()...)...)
 		return printOwed(e, m)
 	})
+}
+
+func (c *owedCmd) checkFlags() error {
+	switch {
+	case c.Copy && c.Out == "":
+		return errors.New("--copy needs --out FILE")
+	case c.AndEarlier && !c.PaidOutside && c.Paid.IsZero():
+		return errors.New("--and-earlier needs --paid or --paid-outside")
+	case len(c.Except) > 0 && c.Paid.IsZero():
+		return errors.New("--except needs --paid DATE")
+	case c.Host != nil && (c.AndEarlier || !c.Unpaid && c.Paid.IsZero()):
+		return errors.New("--host needs --paid DATE or --unpaid, and only applies to one month")
+	}
+	return nil
 }
 
 func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) error {
@@ -120,8 +128,12 @@ func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *paymen
 	if err := c.export(e, s, me, recorded); err != nil {
 		return err
 	}
-	return e.answer(map[string]marketplace.Pence{"list_total_pence": recorded.List.Total()}, func(p *paper) {
-		p.f("Saved a copy of the list for %s, which comes to %s.\n", m.Name(), recorded.List.Total())
+	sum := recorded.Balances().Total()
+	return e.answer(struct {
+		ListTotal marketplace.Pence `json:"list_total_pence"`
+		toPayOut
+	}{sum.Owed, toPayOf(sum)}, func(p *paper) {
+		p.f("Saved a copy of the list for %s. %s\n", m.Name(), sum.Headline())
 	})
 }
 
@@ -138,11 +150,8 @@ func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.
 		return err
 	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
-	return e.writeFile(c.Out, func(w io.Writer) error {
-		if err := logged(w); err != nil {
-			return err
-		}
-		_, err := s.Do(e.ctx, m.List)
+	return wholefile.WriteThen(e.ctx, c.Out, c.Out, logged, func(ctx context.Context) error {
+		_, err := s.Do(ctx, m.List)
 		return err
 	})
 }
@@ -170,7 +179,6 @@ func printAdjustments(p *paper, m *payment.Month) {
 	if rows != nil && m.List.Refusal() == nil {
 		p.f("\n")
 		table(p, "ADJUSTMENT FOR|HOST|GUEST|CALCULATION|AMOUNT", rows)
-		p.f("With adjustments, the exported list comes to %s.\n", m.List.Total())
 	}
 }
 
@@ -191,6 +199,7 @@ func printOwed(e *env, m *payment.Month) error {
 		row(h.Name, h.Amounts)
 	}
 	row("Total", m.Amounts)
+	balances := m.Balances()
 	return e.answer(struct {
 		Org   string `json:"org"`
 		Month string `json:"month"`
@@ -203,11 +212,17 @@ func printOwed(e *env, m *payment.Month) error {
 		ListTotal   marketplace.Pence `json:"list_total_pence"`
 		Checks      []string          `json:"check_before_paying,omitempty"`
 		Incomplete  bool              `json:"may_be_incomplete,omitempty"`
+
+		toPayOut
+		Payees []payeeOut `json:"payees"`
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
-		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil,
+		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil, toPayOf(balances.Total()), payeesOf(balances),
 	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
+		if len(balances) > 0 && m.List.Refusal() == nil {
+			printToPay(p, balances)
+		}
 		table(p, "HOST|NIGHTS|OWED|TO COLLECT FROM GUESTS|BOOKED, NOT OWED YET", rows)
 		printAdjustments(p, m)
 		for _, l := range m.Unrecorded {

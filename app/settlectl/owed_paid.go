@@ -4,21 +4,77 @@ import (
 	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/sqlite"
 )
 
-// payment returns the command that the flags ask for, or nil.
-func (c *owedCmd) payment(m *payment.Month) marketplace.Command {
-	switch {
-	case c.AndEarlier && !c.PaidOutside:
-		return m.MarkPaidWithEarlier(c.Paid)
-	case c.AndEarlier:
-		return m.PaidOutside(marketplace.MinDate, m.Days.From)
-	case c.PaidOutside:
-		return m.PaidOutside(m.Days.From, m.Days.From)
-	case c.Unpaid || !c.Paid.IsZero():
-		return m.MarkPaid(c.Paid)
+// mark records or undoes a payment, and prints the months.
+func (c *owedCmd) mark(e *env, s *sqlite.Store, m *payment.Month) error {
+	command, err := c.payment(m)
+	if err != nil {
+		return err
 	}
-	return nil
+	if _, err := e.do(s, command); err != nil {
+		return err
+	}
+	if m, err = payment.ReadMonth(e.ctx, s, m.Org, m.Days.From, marketplace.DateOf(e.time())); err != nil {
+		return err
+	}
+	return printMonths(e, m)
+}
+
+// payment returns the command that the flags ask for.
+func (c *owedCmd) payment(m *payment.Month) (marketplace.Command, error) {
+	var earlier rentpaid.Months
+	switch {
+	case c.PaidOutside && c.AndEarlier:
+		return m.PaidOutside(marketplace.MinDate, m.Days.From), nil
+	case c.PaidOutside:
+		return m.PaidOutside(m.Days.From, m.Days.From), nil
+	case c.Host != nil:
+		host, err := m.FindPayee(*c.Host)
+		return m.MarkPayee(host, c.Paid), err
+	case c.AndEarlier:
+		earlier = m.EarlierUnpaid()
+	}
+	var except []rentpaid.Payee
+	for _, typed := range c.Except {
+		host, err := m.FindPayee(typed)
+		if err != nil {
+			return nil, err
+		}
+		except = append(except, host.Payee)
+	}
+	return m.MarkPaidExcept(c.Paid, earlier, except...), nil
+}
+
+type toPayOut struct {
+	Paid      marketplace.Pence `json:"paid_pence"`
+	ToPay     marketplace.Pence `json:"to_pay_pence"`
+	ToRecover marketplace.Pence `json:"to_recover_pence"`
+}
+
+func toPayOf(s rentpaid.Sums) toPayOut { return toPayOut{s.Paid, s.ToPay, s.ToRecover} }
+
+type payeeOut struct {
+	Host      string `json:"host"`
+	Reference string `json:"payee_reference"`
+	toPayOut
+}
+
+func payeesOf(balances rentpaid.Balances) (all []payeeOut) {
+	for _, b := range balances {
+		all = append(all, payeeOut{b.Name, b.Reference(), toPayOf(b.Sums)})
+	}
+	return list(all)
+}
+
+func printToPay(p *paper, balances rentpaid.Balances) {
+	var rows [][]string
+	for _, b := range append(balances, rentpaid.Balance{Name: "All hosts", Sums: balances.Total()}) {
+		rows = append(rows, []string{b.Name, b.Reference(), b.ToPay.String(), b.Paid.String(), b.ToRecover.String()})
+	}
+	table(p, "HOST|PAYEE REFERENCE|TO PAY|ALREADY PAID|TO RECOVER", rows)
+	p.f("\n")
 }
 
 type owedMonthOut struct {
@@ -27,8 +83,10 @@ type owedMonthOut struct {
 	On      marketplace.Date  `json:"on,omitzero"`
 	NotSent marketplace.Pence `json:"not_sent_pence"`
 	Sent    marketplace.Pence `json:"sent_pence"`
-	Paid    marketplace.Pence `json:"paid_pence"`
-	Twice   bool              `json:"exported_twice,omitempty"`
+	toPayOut
+	Twice   bool   `json:"exported_twice,omitempty"`
+	NoPayer int    `json:"stays_without_payer,omitempty"`
+	Year    string `json:"financial_year"`
 }
 
 func printMonths(e *env, m *payment.Month) error {
@@ -38,8 +96,12 @@ func printMonths(e *env, m *payment.Month) error {
 	var months []owedMonthOut
 	var rows [][]string
 	for _, each := range m.Months {
-		months = append(months, owedMonthOut{each.First.Time().Format("2006-01"), each.State, each.On, each.NotSent, each.Sent, each.Paid, each.Twice})
-		rows = append(rows, []string{each.Name(), each.Status(), each.NotSent.String(), each.Sent.String(), each.Paid.String()})
+		sum := each.Balances.Total()
+		months = append(months, owedMonthOut{
+			each.First.Time().Format("2006-01"), each.State, each.On, each.NotSent, each.Sent, toPayOf(sum),
+			each.Twice, each.NoPayer, each.FinancialYear(),
+		})
+		rows = append(rows, []string{each.Name(), each.Status(), each.NotSent.String(), sum.ToPay.String(), each.Paid.String()})
 	}
 	return e.answer(list(months), func(p *paper) {
 		if len(rows) == 0 {
@@ -47,5 +109,8 @@ func printMonths(e *env, m *payment.Month) error {
 			return
 		}
 		table(p, "MONTH|STATUS|NOT SENT|SENT, NOT PAID|PAID", rows)
+		for _, total := range m.Months.YearTotals() {
+			p.f("%s\n", total)
+		}
 	})
 }

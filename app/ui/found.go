@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/hostpage"
 	"settle.example/settle/internal/lookup"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
@@ -64,7 +65,7 @@ func findAll(ctx context.Context, in Finder, text string, roles marketplace.Role
 	rooms, err := in.Rooms(ctx, marketplace.RoomFilter{Text: text, Limit: maxResults})
 	for _, r := range rooms {
 		title := strings.TrimPrefix(r.Ref+" · "+r.Title, " · ")
-		byHost := written.Holds(written.Fold(r.ListedHost), text) || !lookup.Parse(text).IsZero()
+		byHost := written.Holds(written.Fold(r.ListedHost), text) || !lookup.Parse(text).IsZero() || rentpaid.ParseReference(text) != ""
 		if byHost && r.Supply == marketplace.SupplyHome && cmp.Or(r.Host, r.Owner).IsZero() {
 			all = append(all, searchResult{cmp.Or(r.ListedHost, "Host") + " · " + title, "Host", look.IconPeople, ToID(PagePeople, r.Room)})
 		}

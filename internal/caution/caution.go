@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/payment"
@@ -62,6 +63,8 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).olderVersions
 	case marketplace.ErasePerson:
 		return func(c *checker, _ []marketplace.Draft) error { return c.erasing(command) }
+	case rentpaid.Marking:
+		return func(c *checker, drafts []marketplace.Draft) error { return c.markingPaid(command, drafts) }
 	case rents.CapHomesOnly:
 		return (*checker).cappingHomesOnly
 	case *rents.Proposal:

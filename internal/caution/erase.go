@@ -26,7 +26,7 @@ func (c *checker) erasing(command marketplace.ErasePerson) error {
 	}
 	host := merges.Kept(cmp.Or(command.Person, c.Actor().Person))
 	rent, err := view.HostRent(host)
-	unpaid := rent.Total(rentpaid.NotSent) + rent.Total(rentpaid.Sent)
+	unpaid := rent.Total(rentpaid.NotSent) + rent.Total(rentpaid.Sent) + rent.ToRecover()
 	person := c.System().Persons[host]
 	if err != nil || unpaid <= 0 || person == nil {
 		return err

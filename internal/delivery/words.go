@@ -97,6 +97,18 @@ func (s Standing) Warning() string {
 	return ""
 }
 
+// BeforeExport is [Standing.Warning] for someone about to export rent owed.
+func (s Standing) BeforeExport() string {
+	const risk = ". A colleague may have changed, exported or paid this rent. "
+	switch {
+	case s.IsBehind():
+		return Behind + risk + s.Route.FillGap("your colleagues")
+	case s.IsStale(s.Now):
+		return s.NoNews() + risk + s.Route.CatchUp()
+	}
+	return ""
+}
+
 // Advice says what may be wrong in either direction, and what to do. It is empty if all is well.
 func (s Standing) Advice() string {
 	var said []string

@@ -3,6 +3,7 @@ package lookup
 import (
 	"context"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -17,16 +18,25 @@ type Index interface {
 	EverReachedBy(Contact) ([]marketplace.ID, error)
 }
 
-// Members returns the members whose present phone number or email address matches a search.
+// Members returns the members whose payee reference, or present phone number or email address, matches a search.
 func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]bool, error) {
 	contact, found := Parse(text), map[marketplace.ID]bool{}
-	if contact.IsZero() {
+	payee := rentpaid.ParseReference(text)
+	if contact.IsZero() && payee == "" {
 		return found, nil
 	}
 	return found, src.WithView(ctx, func(v marketplace.View) error {
 		merges, err := marketplace.MergesOf(v)
 		if err != nil {
 			return err
+		}
+		if payee != "" {
+			for person := range v.System().Persons { // finance may still have a merged duplicate's
+				if rentpaid.Reference(person) == payee {
+					found[merges.Kept(person)] = true
+				}
+			}
+			return nil
 		}
 		people, err := marketplace.HelpIndexOf(v).(Index).EverReachedBy(contact)
 		for _, person := range people {

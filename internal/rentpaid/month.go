@@ -1,7 +1,9 @@
 package rentpaid
 
 import (
+	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -18,11 +20,16 @@ type Month struct {
 	Ended   bool
 	Due     bool // it has ended, and some of its nights have never been sent
 	Twice   bool // 2 computers exported the same total, and nobody has marked it as paid since seeing both lists
+
+	Balances  Balances // of its recorded list
+	Unmarked  bool     // that list has rows about whose payment nothing is recorded
+	Staggered bool     // a payee was settled separately, so On is only the last date
+	NoPayer   int      // how many stays no list can include, because nobody has recorded who pays
 }
 
 // Label returns the words for a state.
 func (s State) Label() string {
-	return map[State]string{NotSent: "Not sent", Sent: "Sent", Changed: "Changed", Paid: "Paid"}[s]
+	return map[State]string{NotSent: "Not sent", Sent: "Sent", Changed: "Changed", Paid: "Paid", NoPayer: "No payer"}[s]
 }
 
 // Name returns the month as "January 2027".
@@ -31,8 +38,38 @@ func (m Month) Name() string { return m.First.Time().Format("January 2006") }
 // NeverSent reports whether the month has ended, and has no list.
 func (m Month) NeverSent() bool { return m.Ended && m.State == NotSent }
 
-// Status explains the month's state.
+// Missed returns the payees whose payment was returned or left out.
+func (m Month) Missed() Balances {
+	return m.Balances.Where(func(b Balance) bool { return b.Missed > 0 })
+}
+
+// Waiting returns what finance has been asked to pay, apart from missed payments.
+func (m Month) Waiting() (sum marketplace.Pence) {
+	for _, b := range m.Balances {
+		sum += b.ToPay - b.Missed
+	}
+	return sum
+}
+
+// Status explains the month's state, and names anything that is left over.
 func (m Month) Status() string {
+	var parts []string
+	if stage := m.stage(); stage != "" {
+		parts = append(parts, stage)
+	}
+	if n := len(m.Missed()); n > 0 {
+		parts = append(parts, plural.Of(n, "host")+" not paid")
+	}
+	if debt := m.Balances.Total().ToRecover; debt > 0 {
+		parts = append(parts, debt.String()+" to recover")
+	}
+	if m.NoPayer > 0 {
+		parts = append(parts, plural.Of(m.NoPayer, "stay")+" with no payer")
+	}
+	return strings.Join(parts, ", ")
+}
+
+func (m Month) stage() string {
 	switch {
 	case m.State == NotSent && !m.Ended:
 		return "The month has not ended"
@@ -42,10 +79,14 @@ func (m Month) Status() string {
 		return "Changed since it was sent"
 	case m.Twice:
 		return "Exported on 2 computers"
+	case m.State == NoPayer, m.State == Sent && !m.Unmarked:
+		return ""
 	case m.State == Sent:
 		return "Sent to finance on " + m.On.Long()
 	case m.On.IsZero():
 		return "Paid (date not recorded)"
+	case m.Staggered:
+		return "Paid, most recently on " + m.On.Long()
 	}
 	return "Paid on " + m.On.Long()
 }
@@ -72,10 +113,10 @@ func (all Months) NotSent() (sum marketplace.Pence) {
 	return sum
 }
 
-// Sent adds up what finance has been sent, and is not marked as paid.
+// Sent adds up what each month has [Month.Waiting].
 func (all Months) Sent() (sum marketplace.Pence) {
 	for _, m := range all {
-		sum += m.Sent
+		sum += m.Waiting()
 	}
 	return sum
 }
@@ -94,4 +135,26 @@ func (all Months) Names() string {
 		names[i] = m.Name()
 	}
 	return plural.And(names)
+}
+
+// FinancialYear returns the month's year from April to March, as "2026/27".
+func (m Month) FinancialYear() string {
+	year := m.First.Time().AddDate(0, -3, 0).Year()
+	return fmt.Sprintf("%d/%02d", year, (year+1)%100)
+}
+
+// YearTotals has a sentence for the months of each financial year, newest first.
+func (all Months) YearTotals() (sentences []string) {
+	for len(all) > 0 {
+		name := all[len(all)-1].FinancialYear()
+		year := all.Where(func(m Month) bool { return m.FinancialYear() == name })
+		var sum Sums
+		for _, m := range year {
+			sum.Add(m.Balances.Total())
+		}
+		sentences = append(sentences, fmt.Sprintf("Financial year %s (April to March): %s in total, and %s paid.",
+			name, sum.Owed+year.NotSent(), sum.Paid))
+		all = all[:len(all)-len(year)]
+	}
+	return sentences
 }

@@ -14,12 +14,13 @@ import (
 // State is how far some rent has got. Scripts read these codes.
 type State string
 
-// The states. Only a month can have changed.
+// The states. Only a month can have changed, or lack a payer.
 const (
 	NotSent State = "not_sent"
 	Sent    State = "sent"
 	Changed State = "changed"
 	Paid    State = "paid"
+	NoPayer State = "no_payer"
 )
 
 // Amount is rent for one stay in one month. It is negative if it corrects an amount that was too high.
@@ -29,6 +30,9 @@ type Amount struct {
 	Pence   marketplace.Pence
 	State   State
 	On      marketplace.Date // when it was sent or paid; zero if that is not recorded
+
+	Missed   bool // it was sent, but its payment was returned or left out
+	Recovery bool // its payee's total is negative, so the money goes back to the trust
 
 	Exported, Marked Step // who sent it to finance, and who marked it as paid; either may be zero
 }
@@ -44,6 +48,14 @@ func (a Amount) Status() string {
 	switch {
 	case a.State == NotSent:
 		return "not sent to finance yet"
+	case a.State == Sent && a.Recovery:
+		return "not recorded as repaid to the trust"
+	case a.Recovery:
+		return "repaid to the trust on " + a.On.Long()
+	case a.Missed && a.Pence < 0:
+		return "not deducted yet"
+	case a.Missed:
+		return "not paid yet"
 	case a.State == Sent:
 		return "sent to finance on " + a.On.Long()
 	case a.On.IsZero():
@@ -87,13 +99,27 @@ func (all Amounts) Total(state State) (sum marketplace.Pence) {
 	return sum
 }
 
+// ToRecover returns what the host has to give back. The total that is [Sent] has it taken off.
+func (all Amounts) ToRecover() (sum marketplace.Pence) {
+	for _, a := range all {
+		if a.State == Sent && a.Recovery {
+			sum -= a.Pence
+		}
+	}
+	return sum
+}
+
 // ByMonth joins the amounts that have the same month, state and date, whatever their stay.
 func (all Amounts) ByMonth() (joined Amounts) {
 	for _, a := range all {
-		i := slices.IndexFunc(joined, func(b Amount) bool { return a.Month == b.Month && a.State == b.State && a.On == b.On })
+		like := Amount{Month: a.Month, State: a.State, On: a.On, Missed: a.Missed, Recovery: a.Recovery}
+		i := slices.IndexFunc(joined, func(b Amount) bool {
+			b.Pence = 0
+			return b == like
+		})
 		if i < 0 {
 			i = len(joined)
-			joined = append(joined, Amount{Month: a.Month, State: a.State, On: a.On})
+			joined = append(joined, like)
 		}
 		joined[i].Pence += a.Pence
 	}
@@ -116,21 +142,19 @@ func (all Amounts) Lines() (lines []string) {
 // Summary gives the total in each state. It is empty if there is no rent.
 func (all Amounts) Summary() string {
 	var sentences []string
-	add := func(state State, words string) {
-		if sum := all.Total(state); sum > 0 {
+	add := func(sum marketplace.Pence, words string) {
+		if sum > 0 {
 			sentences = append(sentences, sum.String()+words)
 		} else if sum < 0 {
 			sentences = append(sentences, "A reduction of "+(-sum).String()+words)
 		}
 	}
-	add(NotSent, " has not been sent to finance.")
-	add(Sent, " has been sent to finance, but is not marked as paid.")
-	add(Paid, " has been paid.")
+	add(all.Total(NotSent), " has not been sent to finance.")
+	add(all.Total(Sent)+all.ToRecover(), " has been sent to finance, but is not marked as paid.")
+	add(all.Total(Paid), " has been paid.")
+	add(all.ToRecover(), " is to be repaid to the trust, unless that has already been done.")
 	return strings.Join(sentences, " ")
 }
-
-// Reference returns what identifies a host in the lists for finance. The letter stops a spreadsheet reading it as a number.
-func Reference(host marketplace.ID) string { return "H-" + host.String()[:10] }
 
 // Check is a reason to look at a stay before paying its rent.
 type Check struct {

@@ -5,6 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -163,9 +164,25 @@ func (y *year) markPaid(c *colleague, org string, day marketplace.Date) {
 	}
 	y.count("months marked as paid")
 	after := y.rentMonth(c, org, day)
-	if after.Progress().Sent != 0 || len(after.EarlierUnpaid()) > 0 || after.List.Total() != before.List.Total() {
+	if after.Progress().Waiting() != 0 || len(after.EarlierUnpaid()) > 0 || after.List.Total() != before.List.Total() {
 		y.breaks("money", "marking %s as paid left some of %s’s rent unpaid, or changed its list", after.Name(), org)
 	}
+	y.returnPayment(c, after)
+}
+
+// returnPayment has a bank return one host's payment, which finance then makes again.
+func (y *year) returnPayment(c *colleague, month *payment.Month) {
+	paid := month.Progress().Balances.Where(func(b rentpaid.Balance) bool { return len(b.Payments) == 1 && b.Paid > 0 && b.Paid == b.Owed })
+	if len(paid) == 0 || !y.try(c, month.MarkPayee(paid[0], 0)) {
+		return
+	}
+	month = y.rentMonth(c, month.Org, month.Days.From)
+	missed := month.Progress().Missed().Where(func(b rentpaid.Balance) bool { return b.Payee == paid[0].Payee })
+	if missed.Total().ToPay != paid[0].Paid {
+		y.breaks("money", "a returned payment of %s for %s is not left to pay", paid[0].Paid, month.Name())
+		return
+	}
+	y.try(c, month.MarkPayee(missed[0], y.Today()))
 }
 
 // exportAtLast makes sure that corrections after the last monthly export are checked too.

@@ -25,8 +25,13 @@ type Books struct {
 	Today    marketplace.Date
 	Exports  []*marketplace.Entry // its statements of kind payment.exported, oldest first
 	Paid     []*marketplace.Entry // and of kind payment.paid
+	Payees   []*marketplace.Entry // and of kind payment.payee
 	Bookings []Booking
 	Stays    []marketplace.Stay // whole, as the ledger has them
+
+	// Rooms says, by booking, who is paid. Only each room's ID, home, supply, organisation and hosts are needed.
+	Rooms  map[marketplace.ID]*marketplace.Room
+	Merges marketplace.Merges
 
 	// Hidden holds the bookings that the reader may not see as they are now, with the first night slept, if there is one.
 	// They are left out of Stays, and are never adjusted.
@@ -63,13 +68,16 @@ type exported struct {
 	parts  int  // that have arrived
 	counts bool // it is the latest of its month
 
+	books    *Books
 	clock    marketplace.Clock
+	number   int         // its place in versions
 	versions []*exported // all the lists of its month, including itself, oldest first
 
 	paid, outside bool // see [marketplace.RentPaid]
 	paidOn        marketplace.Date
 	marked        rentpaid.Step
 	markers       []marketplace.DeviceID // every computer that has marked it, because their clocks may disagree
+	exceptions    []exception
 }
 
 // unreplaced returns the lists that no later one has replaced knowingly, oldest first.
@@ -84,7 +92,7 @@ func (b *Books) unreplaced() (all []*exported) {
 		first := marketplace.Ref{Device: e.Ref.Device, Seq: e.Ref.Seq - uint64(f.Part)}
 		list := begun[first]
 		if list == nil {
-			list = &exported{RentExported: *f, ref: first, on: e.Clock.Instant().Date(), clock: e.Clock}
+			list = &exported{RentExported: *f, ref: first, on: e.Clock.Instant().Date(), clock: e.Clock, books: b}
 			begun[first] = list
 		} else {
 			list.Rows = append(slices.Clip(list.Rows), f.Rows...)
@@ -96,16 +104,22 @@ func (b *Books) unreplaced() (all []*exported) {
 		for _, old := range all {
 			old.counts = old.counts && (old.Month != list.Month || old.Org != list.Org)
 		}
-		list.counts = true
+		list.counts, list.number = true, len(byMonth[list.Month])
 		all = append(all, list)
 		byMonth[list.Month] = append(byMonth[list.Month], list)
 	}
-	for _, list := range all {
+	for _, list := range begun {
 		list.versions = byMonth[list.Month]
 	}
 	for _, e := range b.Paid {
 		if f, ok := e.Fact.(*marketplace.RentPaid); ok && begun[f.List] != nil {
 			begun[f.List].mark(f, rentpaid.Step{Ref: e.Ref, Clock: e.Clock})
+		}
+	}
+	for order, e := range b.Payees {
+		if f, ok := e.Fact.(*marketplace.PayeePaid); ok && begun[f.List] != nil {
+			list := begun[f.List]
+			list.exceptions = append(list.exceptions, exception{f, list, order, rentpaid.Step{Ref: e.Ref, Clock: e.Clock}})
 		}
 	}
 	return all
@@ -131,8 +145,8 @@ type trustMonth struct {
 const everyMonth marketplace.Date = -1
 
 // unexported returns the rows that would make the lists agree with the stays. It looks at the months that have been
-// exported and at the one that is being exported, which may be everyMonth.
-func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows []marketplace.RentRow) {
+// exported and at the one that is being exported, which may be everyMonth. noPayer is as in [Books.owed].
+func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows []marketplace.RentRow, noPayer map[account]bool) {
 	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
 	for _, list := range lists {
 		if !list.counts {
@@ -149,7 +163,7 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 	for i := range b.Bookings {
 		orgOf[b.Bookings[i].Booking] = b.Bookings[i].GuestOrg
 	}
-	owed := b.owed(func(m trustMonth) bool {
+	owed, noPayer := b.owed(func(m trustMonth) bool {
 		return exporting == everyMonth || m.month == exporting || !through[m].IsZero()
 	})
 	for a := range told {
@@ -166,16 +180,16 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 		rows = append(rows, now...)
 	}
 	if exporting == everyMonth { // these are only added up
-		return rows
+		return rows, noPayer
 	}
 	slices.SortStableFunc(rows, func(x, y marketplace.RentRow) int {
 		return cmp.Or(cmp.Compare(x.From, y.From), slices.Compare(x.Booking[:], y.Booking[:]), cmp.Compare(x.Owed, y.Owed))
 	})
-	return rows
+	return rows, noPayer
 }
 
-// owed returns the rows of the wanted months, as the stays are now.
-func (b *Books) owed(wanted func(trustMonth) bool) map[account][]marketplace.RentRow {
+// owed returns the rows of the wanted months, as the stays are now, and the accounts that have rent but no payer.
+func (b *Books) owed(wanted func(trustMonth) bool) (all map[account][]marketplace.RentRow, noPayer map[account]bool) {
 	byID, byPerson := map[marketplace.ID]*Booking{}, map[marketplace.ID][]*Booking{}
 	for i := range b.Bookings {
 		row := &b.Bookings[i]
@@ -184,7 +198,7 @@ func (b *Books) owed(wanted func(trustMonth) bool) map[account][]marketplace.Ren
 			byPerson[person] = append(byPerson[person], row)
 		}
 	}
-	all := map[account][]marketplace.RentRow{}
+	all, noPayer = map[account][]marketplace.RentRow{}, map[account]bool{}
 	for _, s := range b.Stays {
 		row := byID[s.Booking]
 		if row == nil || row.State == marketplace.StateAccepted || s.Slept.Nights() <= 0 {
@@ -193,14 +207,18 @@ func (b *Books) owed(wanted func(trustMonth) bool) map[account][]marketplace.Ren
 		stay := newStay(b.Facts, row, func(person marketplace.ID) []*Booking { return byPerson[person] })
 		s.Began = s.Slept.From
 		for month := monthOf(s.Slept.From); month.From < s.Slept.To; month = monthOf(month.To) {
-			if wanted(trustMonth{month.From, row.GuestOrg}) {
-				for _, r := range stay.rows(s, s.Slept.Clip(month)) {
-					all[accountOf(r)] = append(all[accountOf(r)], r)
-				}
+			if !wanted(trustMonth{month.From, row.GuestOrg}) {
+				continue
+			}
+			if !stay.Recorded() && s.Rent() > 0 {
+				noPayer[account{month: month.From, booking: s.Booking}] = true
+			}
+			for _, r := range stay.rows(s, s.Slept.Clip(month)) {
+				all[accountOf(r)] = append(all[accountOf(r)], r)
 			}
 		}
 	}
-	return all
+	return all, noPayer
 }
 
 // difference returns the rows that turn told into owed. Nights before through are adjustments. Nights that only moved

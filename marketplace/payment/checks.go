@@ -46,7 +46,7 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 		}
 	}
 	for id, who := range m.names {
-		a.selfArranged[id] = !who.host.key.id.IsZero() && arrangedBy(sys, who.host.key.id, who.booking, m.books.Facts.Entries)
+		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
 	return m.readImports(v)
 }
@@ -82,7 +82,7 @@ func member(v marketplace.View, id marketplace.ID) Host {
 	if p := v.System().Persons[id]; p != nil {
 		text, _ = v.Text(p.Name) // the reference still identifies them
 	}
-	return Host{Name: cmp.Or(text[marketplace.FieldName], "Member "+rentpaid.Reference(id)), key: hostKey{id: id}}
+	return Host{Name: cmp.Or(text[marketplace.FieldName], "Member "+rentpaid.Reference(id)), key: rentpaid.Payee{ID: id}}
 }
 
 // arrangedBy reports whether someone requested or confirmed a booking, or set who pays for it.
@@ -142,21 +142,17 @@ func (m *Month) preparedBy() Host {
 func (m *Month) payee(r sentRow) Host {
 	who := m.names[r.Booking]
 	for _, former := range m.audit.formerHosts[r.Booking] {
-		if former.key.id == r.formerHost(who.listing, m.audit.merges) {
+		if former.key.ID == r.formerHost(who.listing, m.audit.merges) {
 			former.Org = who.host.Org
 			return former
 		}
 	}
+	who.host.key.ID = m.audit.merges.Kept(who.host.key.ID)
 	return who.host
 }
 
 // Reference identifies the host to finance. An organisation's is its code.
-func (h Host) Reference() string {
-	if h.key.id.IsZero() {
-		return h.key.org
-	}
-	return rentpaid.Reference(h.key.id)
-}
+func (h Host) Reference() string { return h.key.Reference() }
 
 // Checks returns the reasons to check some rows of the list before paying them.
 func (m *Month) Checks() (all []rentpaid.Check) {
@@ -196,7 +192,7 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	}
 	if m.audit.selfArranged[r.Booking] {
 		add("Arranged by its host", host.Name+" arranged "+booking+" in their own room. Someone else should approve this rent.")
-	} else if !host.key.id.IsZero() && host.key == m.preparedBy().key {
+	} else if !host.key.ID.IsZero() && host.key == m.preparedBy().key {
 		add("Your own room", host.Name+" prepared this list, and is the host of "+booking+". Someone else should approve this rent.")
 	}
 	return all

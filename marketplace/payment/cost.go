@@ -5,7 +5,8 @@ import "settle.example/settle/marketplace"
 // Cost returns the rent that the trust pays with its own money, by booking, for the nights slept in some whole months.
 func (b *Books) Cost(months marketplace.Range) map[marketplace.ID]marketplace.Pence {
 	cost := map[marketplace.ID]marketplace.Pence{}
-	for a, rows := range b.owed(func(m trustMonth) bool { return months.From <= m.month && m.month < months.To }) {
+	owed, _ := b.owed(func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
+	for a, rows := range owed {
 		if !a.fromGuest {
 			cost[a.booking] += total(rows).Owed
 		}

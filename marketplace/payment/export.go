@@ -33,24 +33,28 @@ func disputeWarning(h Host) string {
 }
 
 func (m *Month) copyNote() string {
-	return "This is a copy of the list from " + m.List.Before.Long() + ". Only pay that list once."
+	return "This is a copy of the list from " + m.List.Before.Long() + ", with the payments recorded so far. Only pay each amount once."
 }
 
-// paidOutsideNotes is needed because finance has no earlier list that shows which rows were paid outside Settle.
-func paidOutsideNotes(rows []sentRow) []string {
-	var paid marketplace.Pence
-	for _, r := range rows {
-		if r.paid != nil && r.paid.outside {
-			paid += r.Owed
+// replacementNote is needed while finance has an earlier list that asks for some of the same money.
+func (m *Month) replacementNote() string {
+	var earlier *exported
+	for _, r := range m.List.history() {
+		isRepeated := r.sent != nil && (!m.isCopy || !r.sent.counts)
+		if isRepeated && r.paid == nil && r.marked == nil && r.own == nil {
+			earlier = r.sent
 		}
 	}
-	if paid <= 0 {
-		return nil
+	if earlier == nil {
+		return ""
 	}
-	return []string{paid.String() + " has already been paid outside Settle. Do not pay that rent again."}
+	return "This list replaces the one from " + earlier.on.Long() + ", which is not marked as paid. Only pay one of them. " +
+		"If that list has been paid, the recruitment lead must record this and send a new copy."
 }
 
-func (r sentRow) reachedFinance() bool { return r.sent != nil && (r.paid == nil || !r.paid.outside) }
+func recoveryNote(host string, debt marketplace.Pence) string {
+	return "Recover " + debt.String() + " from " + host + ", unless you already have. Then tell the recruitment lead."
+}
 
 // Warnings says why the total may be wrong.
 func (m *Month) Warnings() (all []string) {
@@ -109,28 +113,14 @@ func (m *Month) ListNotes() (all []string) {
 	if m.List.incomplete { // its amounts must not be paid
 		return nil
 	}
-	all = paidOutsideNotes(m.List.history())
 	if m.isCopy {
-		return append(all, m.copyNote())
+		return []string{m.copyNote()}
 	}
-	earlier := "This month was exported on " + m.List.Before.Long() + ". This list replaces that one. If it has been paid, "
-	if len(all) > 0 && !slices.ContainsFunc(m.List.history(), sentRow.reachedFinance) {
-		earlier = "This month has changed since it was paid, so "
-	}
-	switch l := m.List; {
-	case l.Before.IsZero():
-	case l.New == 0 && m.Progress().State == rentpaid.Paid:
-		all = []string{m.Progress().Status() + ". Do not pay this list again."}
-	case l.New == 0:
-		all = append(all, "This month was exported on "+l.Before.Long()+". The exported list still has the same rows, so they "+
+	if m.List.New == 0 && m.Progress().Unmarked {
+		all = append(all, "This month was exported on "+m.List.Before.Long()+". The exported list still has the same rows, so they "+
 			"must only be paid once.")
-	default:
-		difference := total(l.Rows[len(l.Rows)-l.New:]).Owed
-		advice := "only pay the difference, which is " + difference.String() + "."
-		if difference < 0 {
-			advice = "the trust has paid " + (-difference).String() + " too much in total. Only use the new rows."
-		}
-		all = append(all, earlier+advice)
+	} else if note := m.replacementNote(); note != "" {
+		all = append(all, note)
 	}
 	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.From < m.Days.From })
 	if later := m.Owed - total(own).Owed; later != 0 && !m.List.Before.IsZero() {
@@ -163,6 +153,7 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), Made: made,
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
 		Notes: []string{
+			"Only pay the amounts under “To pay”. They allow for adjustments, and for payments that are recorded in Settle.",
 			"“Owed” is the rent for nights that guests have already stayed. It includes any rent that guests pay through the trust.",
 			"“Booked” is the rent for future nights, and for stays where the guest’s arrival has not been recorded. " +
 				"It is not included in “Owed”.",
@@ -178,7 +169,9 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 	if m.isCopy {
 		r.Title += " (copy)"
 	}
-	write := map[string]func(io.Writer, report.Report) error{"xlsx": report.WriteXLSX, "pdf": report.WritePDF, "html": report.WriteHTML}[format]
+	toPay := m.toPaySection()
+	workbook := func(w io.Writer, r report.Report) error { return report.WriteXLSXOpenAt(w, r, toPay.Heading) }
+	write := map[string]func(io.Writer, report.Report) error{"xlsx": workbook, "pdf": report.WritePDF, "html": report.WriteHTML}[format]
 	if format == "pdf" {
 		fitToPage(r.Sections[1].Table)
 	}
@@ -190,7 +183,10 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		if first := m.beforePaying(); len(first) > 0 {
 			r.Sections = slices.Insert(r.Sections, 0, report.Section{Heading: "Check before paying", Paragraphs: first})
 		}
+		keepColumns(toPay.Table, len(toPay.Table.Columns)-1) // the checks follow it
+		r.Sections = slices.Insert(r.Sections, 0, toPay)
 	} else { // a workbook's sheets keep their order
+		r.Sections = append(r.Sections, toPay)
 		r.Notes = append(m.beforePaying(), r.Notes...)
 	}
 	if format == "csv" {
@@ -212,6 +208,14 @@ func (m *Month) beforePaying() (all []string) {
 		all = append(all, practiceNote)
 	}
 	all = append(all, m.ListNotes()...)
+	if note := m.replacementNote(); note != "" {
+		all = appendNew(all, note)
+	}
+	for _, b := range m.Balances() {
+		if b.ToRecover > 0 {
+			all = append(all, recoveryNote(b.Name, b.ToRecover))
+		}
+	}
 	for _, c := range m.Checks() {
 		all = append(all, c.Text)
 	}

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/rentpaid"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -31,10 +32,40 @@ func TestALongerStayIsOnlyPaidForOnce(t *testing.T) {
 	o.stay(0, nights(january, 9), 7000)
 	expect.Contains(t, o.Changes()[0].Detail, "owes £20.00 more")
 	month := payment.Month{List: o.List(january)}
-	expect.Contains(t, month.ListNotes()[0], "only pay the difference, which is £20.00")
+	expect.Contains(t, month.ListNotes()[0], "This list replaces the one from 10 April 2027")
+	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, ToPay: 9000})
+
+	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
+	month.List = o.List(january)
+	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 9000, Paid: 7000, ToPay: 2000})
 	o.stay(0, nights(january, 5), 7000)
 	month.List = o.List(january)
-	expect.Contains(t, month.ListNotes()[0], "paid £20.00 too much")
+	expect.Equal(t, month.Balances().Total(), rentpaid.Sums{Owed: 5000, Paid: 7000, ToRecover: 2000})
+}
+
+func TestAMonthWithoutEveryPayerIsNeverPaid(t *testing.T) {
+	o := newOffice(t, trustPays(0))
+	o.stay(0, nights(january, 7), 7000)
+	o.stay(1, nights(january-101, 105), 7000) // it began before the trust's default
+	o.export(january)
+	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
+	o.Payees = []*m.Entry{{Fact: &m.PayeePaid{List: o.Exports[0].Ref, Rows: []uint{1}}}} // there is no such row
+	months, _ := o.Review()
+	expect.Len(t, months, 5)
+	expect.Equal(t, months[4].Status(), "1 stay with no payer")
+	expect.Equal(t, months[4].Paid, 7000)
+}
+
+func TestAFinancialYearEndsWithMarch(t *testing.T) {
+	o := newOffice(t, trustPays(0))
+	o.stay(0, nights(march-1, 35), 7000)
+	o.export(march)
+	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
+	months, _ := o.Review()
+	expect.Equal(t, months.YearTotals(), []string{
+		"Financial year 2027/28 (April to March): £30.00 in total, and £0.00 paid.",
+		"Financial year 2026/27 (April to March): £320.00 in total, and £310.00 paid.",
+	})
 }
 
 func TestNothingIsOwedWithoutAConfirmedBooking(t *testing.T) {

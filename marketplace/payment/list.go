@@ -53,13 +53,14 @@ func (b *Books) List(day marketplace.Date) List {
 		l.incomplete = l.incomplete || b.hides(r.Booking)
 		return b.hides(r.Booking)
 	})
-	for _, r := range b.unexported(lists, month.From) {
+	unexported, _ := b.unexported(lists, month.From)
+	for _, r := range unexported {
 		if r.From < month.To {
 			r.Adjusts, r.Exported = r.Adjusts || r.From < month.From, b.Today
 			l.Rows, l.New = append(l.Rows, r), l.New+1
 		}
 	}
-	if !same || l.New > 0 {
+	if !same || l.New > 0 || len(b.Payees) > 0 && l.hasNewlyMissed() {
 		l.record = record
 	}
 	return l
@@ -77,7 +78,7 @@ func (l List) Refusal() error {
 	return marketplace.Errorf(marketplace.Changed, "%s", incompleteList)
 }
 
-// Total returns what the list asks finance to pay, adjustments included.
+// Total adds up the rows, including adjustments and any that are paid. [Month.Balances] says what is left to pay.
 func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
 
 // history returns the rows, each with any list that has already had it.
@@ -111,7 +112,21 @@ func (l List) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 		part.Part, part.Parts, part.Rows = i, parts, rest[:min(len(rest), marketplace.MaxRentRows)]
 		drafts = append(drafts, marketplace.Draft{Fact: &part})
 	}
-	return drafts, nil
+	return append(drafts, l.askAgain(v.Next(0))...), nil
+}
+
+// askAgain records that the new list's To pay includes missed payments. An older version's list would not include them.
+func (l List) askAgain(ref marketplace.Ref) []marketplace.Draft {
+	again := marketplace.PayeePaid{Org: l.record.Org, List: ref, Again: true}
+	return aboutRows(again, l.history(), sentRow.newlyMissed)
+}
+
+func (r sentRow) newlyMissed() bool { return r.missed() && !r.own.Again }
+
+func (l List) hasNewlyMissed() bool {
+	rows := l.history()
+	balance(rows)
+	return slices.ContainsFunc(rows, func(r sentRow) bool { return r.newlyMissed() && r.sums.ToPay > 0 })
 }
 
 // Change is something that a trust's leads must know about a month that has been exported.

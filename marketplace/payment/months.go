@@ -14,9 +14,9 @@ func (b *Books) Review() (rentpaid.Months, []Change) {
 		return nil, nil
 	}
 	lists := b.unreplaced()
-	unexported := b.unexported(lists, everyMonth)
+	unexported, noPayer := b.unexported(lists, everyMonth)
 	changes := changesIn(lists, unexported)
-	months := b.monthsOf(lists, unexported)
+	months := b.monthsOf(lists, unexported, noPayer)
 	for i, m := range months {
 		if m.State != rentpaid.NotSent && slices.ContainsFunc(changes, func(c Change) bool { return c.Month == m.First }) {
 			months[i].State = rentpaid.Changed
@@ -25,8 +25,8 @@ func (b *Books) Review() (rentpaid.Months, []Change) {
 	return months, changes
 }
 
-func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow) (all rentpaid.Months) {
-	months, wasSent := map[marketplace.Date]*rentpaid.Month{}, map[marketplace.Date]bool{}
+func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, noPayer map[account]bool) (all rentpaid.Months) {
+	months, sent := map[marketplace.Date]*rentpaid.Month{}, map[marketplace.Date][]*exported{}
 	monthFor := func(day marketplace.Date) *rentpaid.Month {
 		days := monthOf(day)
 		if months[days.From] == nil {
@@ -40,13 +40,15 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow) (a
 		case list.withdrawn():
 			unexported = append(slices.Clip(unexported), list.Rows...)
 		default:
-			wasSent[list.Month] = true
+			sent[list.Month] = append(sent[list.Month], list)
 			if len(list.twins(lists)) > 0 {
 				monthFor(list.Month).Twice = true
 			}
-			for _, r := range list.history() {
-				r.addTo(monthFor(list.Month))
-			}
+		}
+	}
+	for first, own := range sent {
+		if rows := sentRows(own); len(rows) > 0 {
+			setProgress(monthFor(first), rows)
 		}
 	}
 	for _, r := range unexported {
@@ -54,8 +56,15 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow) (a
 		m.NotSent += r.Owed
 		m.Due = m.Due || m.Ended && !r.Adjusts
 		m.State = rentpaid.NotSent
-		if wasSent[m.First] {
+		if sent[m.First] != nil {
 			m.State = rentpaid.Changed
+		}
+	}
+	for a := range noPayer {
+		m := monthFor(a.month)
+		m.NoPayer++
+		if m.State == rentpaid.Paid {
+			m.State = rentpaid.NoPayer
 		}
 	}
 	for _, first := range slices.Sorted(maps.Keys(months)) {
@@ -64,16 +73,26 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow) (a
 	return all
 }
 
-// addTo leaves a month paid only if all its rows are.
-func (r sentRow) addTo(m *rentpaid.Month) {
-	if r.paid == nil {
-		m.Sent += r.Owed
-		m.State, m.On = rentpaid.Sent, r.sent.on
-		return
+// setProgress leaves a month paid only if every payee is settled.
+func setProgress(m *rentpaid.Month, rows []sentRow) {
+	m.Balances = balance(rows)
+	sum := m.Balances.Total()
+	m.Sent, m.Paid = sum.Owed-sum.Paid, sum.Paid
+	var sentOn, lastPaid marketplace.Date
+	for _, r := range rows {
+		if r.paid != nil {
+			m.On, lastPaid = r.paid.on, max(lastPaid, r.paid.on)
+			m.Staggered = m.Staggered || r.own != nil
+			continue
+		}
+		sentOn = r.sent.on
+		m.Unmarked = m.Unmarked || r.marked == nil && r.own == nil
 	}
-	m.Paid += r.Owed
-	if m.State == rentpaid.Paid {
-		m.On = r.paid.paidOn
+	switch {
+	case m.Unmarked || sum.ToPay > 0 || sum.ToRecover > 0:
+		m.State, m.On = rentpaid.Sent, sentOn
+	case m.Staggered:
+		m.On = lastPaid
 	}
 }
 

@@ -46,13 +46,7 @@ type Host struct {
 	Name, Org string
 	Lines     []Line
 
-	key hostKey
-}
-
-// hostKey tells hosts apart, even if they have the same name or none.
-type hostKey struct {
-	id  marketplace.ID
-	org string
+	key rentpaid.Payee
 }
 
 // Month is what one trust owes its hosts for the nights of a calendar month.
@@ -284,11 +278,11 @@ func (m *Month) mayNotBeLandlord(room *marketplace.Room) bool {
 }
 
 func hostOf(room *marketplace.RoomDetail, name string) Host {
+	key := sentRow{}.payeeIn(&room.Room, marketplace.Merges{})
 	if room.Facts.Supply != marketplace.SupplyHome {
-		return Host{Name: room.HostOrgName, Org: room.HostOrgName, key: hostKey{org: room.Facts.HostOrg}}
+		return Host{Name: room.HostOrgName, Org: room.HostOrgName, key: key}
 	}
-	id := cmp.Or(room.HostPerson(), room.Facts.Home, room.ID)
-	return Host{Name: cmp.Or(room.HostName, "Host of "+name), Org: room.HostOrgName, key: hostKey{id: id}}
+	return Host{Name: cmp.Or(room.HostName, "Host of "+name), Org: room.HostOrgName, key: key}
 }
 
 func roomName(title, reference string) string {

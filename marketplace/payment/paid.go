@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/rentpaid"
@@ -12,78 +13,180 @@ type markPaid struct {
 	month   *Month
 	on      marketplace.Date // zero undoes
 	earlier rentpaid.Months
+	except  []rentpaid.Payee
 }
 
 // MarkPaid returns the command that records when finance paid the month's list, or corrects that date. A zero date undoes
 // the month's latest payment.
-func (m *Month) MarkPaid(on marketplace.Date) marketplace.Command { return markPaid{m, on, nil} }
+func (m *Month) MarkPaid(on marketplace.Date) marketplace.Command { return markPaid{month: m, on: on} }
 
 // EarlierUnpaid returns the earlier months that were sent, and are not marked as paid.
 func (m *Month) EarlierUnpaid() rentpaid.Months {
-	return m.Months.Where(func(each rentpaid.Month) bool { return each.First < m.Days.From && each.Sent != 0 })
+	return m.Months.Where(func(each rentpaid.Month) bool { return each.First < m.Days.From && each.Unmarked })
 }
 
 // MarkPaidWithEarlier also marks [Month.EarlierUnpaid]. They get no date, because hosts use the dates for tax.
 func (m *Month) MarkPaidWithEarlier(on marketplace.Date) marketplace.Command {
-	return markPaid{m, on, m.EarlierUnpaid()}
+	return m.MarkPaidExcept(on, m.EarlierUnpaid())
+}
+
+// MarkPaidExcept marks the month and any earlier ones, and records that some payees were not paid.
+func (m *Month) MarkPaidExcept(on marketplace.Date, earlier rentpaid.Months, except ...rentpaid.Payee) marketplace.Command {
+	return markPaid{m, on, earlier, except}
 }
 
 // Decide implements [marketplace.Command].
 func (c markPaid) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	m := c.month
-	if _, err := factsToChange(v, m.Org, marketplace.RentPaid{}.Kind()); err != nil {
+	if err := m.refuseMarking(v); err != nil {
 		return nil, err
 	}
-	lists := m.List.unpaid()
-	if c.on.IsZero() || len(lists) == 0 {
-		lists = m.List.lastPaid()
-	}
+	lists, corrects := c.lists()
 	switch {
-	case m.List.incomplete:
-		return nil, m.List.Refusal()
 	case c.on.IsZero() && len(lists) == 0:
 		return nil, marketplace.Errorf(marketplace.Refused, "%s is not marked as paid. Check the month.", m.Name())
+	case len(lists) == 0 && len(m.Progress().Balances) > 0:
+		return nil, marketplace.Errorf(marketplace.Refused, "Each host’s payment for %s has been recorded separately. "+
+			"Choose the host whose payment you want to change.", m.Name())
 	case len(lists) == 0:
-		return nil, marketplace.Errorf(marketplace.Refused, "No rent has been exported for %s. "+
-			"Export the month first, or record that it was paid outside Settle.", m.Name())
-	case !c.on.IsZero() && (c.on < m.Days.From || c.on > marketplace.DateOf(v.Now())):
-		return nil, marketplace.Errorf(marketplace.Invalid, "Enter a date between %s and today.", m.Days.From.Long()).On("paid")
+		return nil, m.notExported()
+	case corrects && c.on != lists[0].paidOn && c.mayMeanOneHost():
+		return nil, marketplace.Errorf(marketplace.Refused, "This would change the date for the hosts who have already been paid. "+
+			"To record a late payment, choose that host. To correct the date, leave out the hosts who have not been paid.")
+	}
+	if err := m.refuseDate(v, c.on); err != nil {
+		return nil, err
 	}
 	for _, list := range lists {
-		drafts = append(drafts, marketplace.Draft{Fact: &marketplace.RentPaid{Org: m.Org, List: list.ref, On: c.on}})
+		drafts = append(drafts, c.mark(list, marketplace.RentPaid{On: c.on})...)
 	}
 	for _, month := range c.earlier {
-		for _, list := range m.books.List(month.First).unpaid() {
-			drafts = append(drafts, marketplace.Draft{Fact: &marketplace.RentPaid{Org: m.Org, List: list.ref, Undated: true}})
+		for _, list := range m.books.List(month.First).unpaid(c.on) {
+			drafts = append(drafts, c.mark(list, marketplace.RentPaid{Undated: true})...)
 		}
 	}
 	return drafts, nil
 }
 
-// unpaid returns the recorded lists that have a row to pay, or a twin. There can be several after trusts have merged.
-func (l List) unpaid() (lists []*exported) {
-	for _, list := range l.sent {
-		if slices.ContainsFunc(list.history(), func(r sentRow) bool { return r.paid == nil }) {
+// lists returns the lists to mark, and whether that only corrects their date.
+func (c markPaid) lists() (_ []*exported, corrects bool) {
+	l := c.month.List
+	if c.on.IsZero() {
+		return l.lastPaid(marketplace.MaxDate), false
+	}
+	if unpaid := l.unpaid(c.on); len(unpaid) > 0 {
+		return unpaid, false
+	}
+	return l.lastPaid(c.on), true
+}
+
+func (c markPaid) mayMeanOneHost() bool {
+	return len(c.except) == 0 && len(c.month.Progress().Missed()) > 0
+}
+
+// mark leaves alone what an excepted payee had received before this list.
+func (c markPaid) mark(list *exported, paid marketplace.RentPaid) []marketplace.Draft {
+	paid.Org, paid.List = c.month.Org, list.ref
+	rows, except := list.history(), slices.Clip(c.except)
+	for _, b := range balance(rows) {
+		if b.ToRecover > 0 && list.counts && !c.on.IsZero() { // or a later merge of hosts would make it look deducted
+			except = append(except, b.Payee)
+		}
+	}
+	missed := aboutRows(marketplace.PayeePaid{Org: paid.Org, List: list.ref}, rows, func(r sentRow) bool {
+		covered := r.paid == nil || r.paid.step == list.marked || r.awaits(list)
+		return slices.Contains(except, r.payee) && r.follows(list) && covered
+	})
+	return append(missed, marketplace.Draft{Fact: &paid}) // in this order, no computer shows them as paid meanwhile
+}
+
+// Surprises implements [rentpaid.Marking].
+func (c markPaid) Surprises() (all []string) {
+	lists, corrects := c.lists()
+	if c.on.IsZero() || len(lists) == 0 {
+		return nil
+	}
+	for _, latest := range c.month.List.sent {
+		if len(latest.sentBy(c.on).Rows) < len(latest.Rows) {
+			all = append(all, notCovered(c.on, latest))
+		}
+	}
+	rows := lists[0].history()
+	balance(rows)
+	for _, r := range rows {
+		if r.missed() && r.sums.ToPay > 0 && !r.follows(lists[0]) && !slices.Contains(c.except, r.payee) {
+			all = appendNew(all, c.month.payee(r).Name+" has rent that is marked as not paid. You must mark that as paid separately.")
+		}
+	}
+	if was := lists[0].paidOn; corrects && !was.IsZero() && was != c.on {
+		all = append(all, "This changes the date of the payment that was recorded for "+was.Long()+".")
+	}
+	return all
+}
+
+func (m *Month) refuseMarking(v marketplace.View) error {
+	_, err := factsToChange(v, m.Org, marketplace.RentPaid{}.Kind())
+	return cmp.Or(err, m.List.Refusal())
+}
+
+func (m *Month) refuseDate(v marketplace.View, on marketplace.Date) error {
+	if !on.IsZero() && (on < m.Days.From || on > marketplace.DateOf(v.Now())) {
+		return marketplace.Errorf(marketplace.Invalid, "Enter a date between %s and today.", m.Days.From.Long()).On("paid")
+	}
+	return nil
+}
+
+func (m *Month) notExported() error {
+	return marketplace.Errorf(marketplace.Refused, "No rent has been exported for %s. "+
+		"Export the month first, or record that it was paid outside Settle.", m.Name())
+}
+
+// sentBy returns the version of a list that finance had on a day, or the first if they had none.
+func (l *exported) sentBy(day marketplace.Date) *exported {
+	found := l
+	for _, version := range slices.Backward(l.versions[:l.number]) {
+		isEarlier := version.Org == found.Org || slices.Contains(found.Replaces, version.ref)
+		if found.on > day && version.on < found.on && isEarlier && len(version.Rows) > 0 && !version.withdrawn() {
+			found = version
+		}
+	}
+	return found
+}
+
+// unpaid returns the lists that had a row to pay on a day, or have a twin. There can be several after trusts have merged.
+func (l List) unpaid(day marketplace.Date) (lists []*exported) {
+	for _, latest := range l.sent {
+		list := latest.sentBy(day)
+		if slices.ContainsFunc(list.history(), func(r sentRow) bool { return r.awaits(list) }) {
 			lists = append(lists, list)
 		}
 	}
 	return appendNew(lists, l.twice...)
 }
 
-// lastPaid returns the lists that were marked with the month's latest payment. Colleagues may each have marked their own.
-func (l List) lastPaid() (lists []*exported) {
+// lastPaid returns the last lists to be paid, of those sent by a day. Colleagues may each have marked their own.
+func (l List) lastPaid(day marketplace.Date) (lists []*exported) {
 	if len(l.sent) == 0 {
 		return nil
 	}
-	for _, version := range slices.Backward(l.sent[0].versions) {
+	last := 0
+	for _, latest := range l.sent {
+		last = max(last, latest.sentBy(day).number)
+	}
+	for _, version := range slices.Backward(l.sent[0].versions[:last+1]) {
 		if !version.paid {
 			continue
 		}
-		if len(lists) == 0 || version.Org != lists[0].Org || total(version.Rows) == total(lists[0].Rows) {
+		if len(lists) == 0 || version.Org != lists[0].Org || total(version.Rows) == total(lists[0].Rows) && !lists[0].asksAgain() {
 			lists = append(lists, version)
 		}
 	}
 	return lists
+}
+
+// asksAgain reports whether a list has a payment of its own, even if its rows are those of the one before.
+func (l *exported) asksAgain() bool {
+	return slices.ContainsFunc(l.exceptions, func(x exception) bool { return x.Again })
 }
 
 type paidOutside struct {

@@ -1,10 +1,13 @@
 package payment
 
-import "settle.example/settle/marketplace"
+import (
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+)
 
 // People counts the hosts in a month's list, and one guest for each stay.
 func (m *Month) People() int {
-	hosts, stays := map[hostKey]bool{}, map[marketplace.ID]bool{}
+	hosts, stays := map[rentpaid.Payee]bool{}, map[marketplace.ID]bool{}
 	for _, r := range m.tableRows() {
 		hosts[r.host.key], stays[r.Booking] = true, true
 	}

@@ -34,42 +34,6 @@ func (l *exported) twins(unreplaced []*exported) (all []*exported) {
 	return all
 }
 
-// sentRow is a row with the first list that gave it to finance, and the first that paid it. Either may be nil.
-type sentRow struct {
-	marketplace.RentRow
-	sent, paid *exported
-}
-
-// history follows a list's rows through all the lists of its month, so that exporting again undoes no payment.
-func (l *exported) history() []sentRow {
-	rows := make([]sentRow, len(l.Rows))
-	for i, r := range l.Rows {
-		rows[i].RentRow = r
-	}
-	for _, version := range slices.Backward(l.versions) {
-		if version.withdrawn() {
-			continue
-		}
-		unmatched := make(map[marketplace.RentRow]int, len(version.Rows))
-		for _, r := range version.Rows {
-			r.Exported = 0 // 2 computers may export the same row on different days
-			unmatched[r]++
-		}
-		for i, r := range l.Rows {
-			r.Exported = 0
-			if unmatched[r] == 0 {
-				continue
-			}
-			unmatched[r]--
-			rows[i].sent = version
-			if version.paid {
-				rows[i].paid = version
-			}
-		}
-	}
-	return rows
-}
-
 // sentRows returns the rows of all the lists that count.
 func sentRows(lists []*exported) (rows []sentRow) {
 	for _, list := range lists {
@@ -85,9 +49,13 @@ func (r sentRow) amount() rentpaid.Amount {
 	if r.sent != nil && !r.sent.outside {
 		a.Exported = rentpaid.Step{Ref: r.sent.ref, Clock: r.sent.clock}
 	}
-	if r.paid != nil {
-		a.State, a.On, a.Marked = rentpaid.Paid, r.paid.paidOn, r.paid.marked
-	} else if r.sent != nil {
+	switch {
+	case r.paid != nil:
+		a.State, a.On, a.Marked = rentpaid.Paid, r.paid.on, r.paid.step
+		a.Recovery = r.paid.pence < 0
+	case r.missed():
+		a.State, a.Missed, a.Marked = rentpaid.Sent, true, r.own.step
+	case r.sent != nil:
 		a.State, a.On = rentpaid.Sent, r.sent.on
 	}
 	return a
@@ -115,19 +83,46 @@ func (b *Books) HostRent(host marketplace.ID, rooms []*marketplace.Room, merges 
 		}
 	}
 	lists := b.unreplaced()
-	rows := sentRows(lists)
-	for _, r := range b.unexported(lists, everyMonth) {
-		rows = append(rows, sentRow{RentRow: r})
-	}
-	for _, r := range rows {
+	isTheirs := func(r sentRow) bool {
 		room := roomOf[r.Booking]
 		if room == nil || b.hides(r.Booking) {
-			continue
+			return false
 		}
 		hostsNow := host == room.ID || host == merges.Kept(room.HostPerson())
-		if former := r.formerHost(room, merges); former == host || former.IsZero() && hostsNow {
+		former := r.formerHost(room, merges)
+		return former == host || former.IsZero() && hostsNow
+	}
+	for _, list := range lists {
+		if list.counts {
+			all = append(all, list.amounts(isTheirs)...)
+		}
+	}
+	unexported, _ := b.unexported(lists, everyMonth)
+	for _, row := range unexported {
+		r := sentRow{RentRow: row}
+		if isTheirs(r) {
 			all = append(all, r.amount())
 		}
+	}
+	return all
+}
+
+// amounts returns some of a list's rows as their host sees them.
+func (l *exported) amounts(wanted func(sentRow) bool) (all rentpaid.Amounts) {
+	rows, owesTrust := l.history(), map[rentpaid.Payee]bool{}
+	for _, b := range balance(rows) {
+		owesTrust[b.Payee] = b.ToRecover > 0
+	}
+	for _, r := range rows {
+		if !wanted(r) {
+			continue
+		}
+		a := r.amount()
+		if a.State == rentpaid.Sent && owesTrust[r.payee] {
+			a.Recovery, a.Missed = true, false
+			a.On, a.Marked = 0, rentpaid.Step{}
+		}
+		all = append(all, a)
 	}
 	return all
 }

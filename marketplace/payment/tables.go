@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -44,7 +45,8 @@ func (r tableRow) label() string {
 
 // tableRows returns the rows by host, with each host's adjustments last.
 func (m *Month) tableRows() (rows []tableRow) {
-	for _, r := range m.List.history() {
+	listed, _ := m.balanced()
+	for _, r := range listed {
 		rows = append(rows, m.tableRow(r, false))
 	}
 	for _, r := range m.booked {
@@ -57,8 +59,8 @@ func (m *Month) tableRows() (rows []tableRow) {
 		return 0
 	}
 	slices.SortStableFunc(rows, func(a, b tableRow) int {
-		return cmp.Or(cmp.Compare(a.host.Name, b.host.Name), slices.Compare(a.host.key.id[:], b.host.key.id[:]),
-			cmp.Compare(a.host.key.org, b.host.key.org), cmp.Compare(adjusted(a), adjusted(b)))
+		return cmp.Or(cmp.Compare(a.host.Name, b.host.Name), slices.Compare(a.host.key.ID[:], b.host.key.ID[:]),
+			cmp.Compare(a.host.key.Org, b.host.key.Org), cmp.Compare(adjusted(a), adjusted(b)))
 	})
 	return rows
 }
@@ -66,7 +68,7 @@ func (m *Month) tableRows() (rows []tableRow) {
 // hostTable joins a host's rows of one type that were first exported together.
 func (m *Month) hostTable() *report.Table {
 	t := m.newTable([]string{"Host", "Host’s organisation", "Rooms"}, report.Column{Title: "Calculation"})
-	addColumns(t, financeColumns...)
+	notes := m.addFinanceColumns(t)
 	for rows := m.tableRows(); len(rows) > 0; {
 		first := rows[0]
 		var joined []tableRow
@@ -89,7 +91,7 @@ func (m *Month) hostTable() *report.Table {
 		}
 		cells := host.cells(report.Text(host.Name), report.Text(host.Org), report.Text(host.Rooms()))
 		cells = append(cells, report.Text(owed+booked), report.Text(first.label()), dateCell(first.Exported))
-		t.Rows = append(t.Rows, append(cells, m.financeCells(joined...)...))
+		t.Rows = append(t.Rows, append(cells, m.financeCells(notes, joined...)...))
 	}
 	return t
 }
@@ -98,7 +100,7 @@ func (m *Month) stayTable() *report.Table {
 	t := m.newTable([]string{"Host", "Room", "Guest", "Booking", "First night", "Last night", "Weekly rent"},
 		report.Column{Title: "Booked nights", Align: report.AlignRight}, report.Column{Title: "Rounding", Align: report.AlignRight, Unit: "£"})
 	addColumns(t, "Each sharer’s part")
-	addColumns(t, financeColumns...)
+	notes := m.addFinanceColumns(t)
 	for _, r := range m.tableRows() {
 		var first, last marketplace.Date
 		booked := 0
@@ -112,13 +114,69 @@ func (m *Month) stayTable() *report.Table {
 		cells = append(cells,
 			report.Int(int64(booked)), report.Pence(int64(r.Owed-multiplied(r.RentRow))),
 			report.Text(r.label()), dateCell(r.Exported), report.Text(r.parts))
-		t.Rows = append(t.Rows, append(cells, m.financeCells(r)...))
+		t.Rows = append(t.Rows, append(cells, m.financeCells(notes, r)...))
 	}
 	return t
 }
 
 // financeColumns end every row, because a CSV file has no heading or notes.
 var financeColumns = []string{"Payee reference", "Month", "Paying trust", "Prepared by", "Check before paying", "Note"}
+
+// sumColumns follow financeColumns.
+var sumColumns = []report.Column{pounds("Already paid"), pounds("To recover"), pounds("To pay")}
+
+func pounds(title string) report.Column {
+	return report.Column{Title: title, Align: report.AlignRight, Unit: "£"}
+}
+
+func penceCells(amounts ...marketplace.Pence) (cells []report.Cell) {
+	for _, amount := range amounts {
+		cells = append(cells, report.Pence(int64(amount)))
+	}
+	return cells
+}
+
+// addFinanceColumns returns the note that every row has.
+func (m *Month) addFinanceColumns(t *report.Table) string {
+	addColumns(t, financeColumns...)
+	sum := m.Balances().Total()
+	t.Columns = append(t.Columns, sumColumns...)
+	t.Total = append(t.Total, penceCells(sum.Paid, sum.ToRecover, sum.ToPay)...)
+	return m.rowNote()
+}
+
+func (m *Month) rowNote() string {
+	var notes []string
+	if m.audit.practice {
+		notes = append(notes, practiceNote)
+	}
+	if m.isCopy {
+		notes = append(notes, m.copyNote())
+	}
+	return strings.TrimSpace(strings.Join(append(notes, m.replacementNote()), " "))
+}
+
+// toPaySection has one row for each payee.
+func (m *Month) toPaySection() report.Section {
+	t := &report.Table{Columns: []report.Column{
+		{Title: "Host"}, {Title: "Payee reference"}, pounds("To pay"), pounds("Already paid"), pounds("To recover"), {Title: "Check before paying"},
+	}}
+	row := func(name, reference string, s rentpaid.Sums, checks string) []report.Cell {
+		who := []report.Cell{report.Text(name), report.Text(reference)}
+		return append(append(who, penceCells(s.ToPay, s.Paid, s.ToRecover)...), report.Text(checks))
+	}
+	rowsOf := map[rentpaid.Payee][]tableRow{}
+	for _, r := range m.tableRows() {
+		rowsOf[r.host.key] = append(rowsOf[r.host.key], r)
+	}
+	balances, note := m.Balances(), m.rowNote()
+	for _, b := range balances {
+		checks := strings.TrimSpace(m.rowChecks(rowsOf[b.Payee]) + " " + note)
+		t.Rows = append(t.Rows, row(b.Name, b.Reference(), b.Sums, checks))
+	}
+	t.Total = row("Total", "", balances.Total(), "")
+	return report.Section{Heading: "To pay", Table: t}
+}
 
 func addColumns(t *report.Table, titles ...string) {
 	for _, title := range titles {
@@ -127,16 +185,29 @@ func addColumns(t *report.Table, titles ...string) {
 	}
 }
 
-// financeCells fills financeColumns for some rows of one host.
-func (m *Month) financeCells(rows ...tableRow) []report.Cell {
-	var checks, notes []string
-	var repeated marketplace.Pence
-	var sent []sentRow
+// financeCells fills financeColumns and sumColumns for some rows of one host.
+func (m *Month) financeCells(notes string, rows ...tableRow) []report.Cell {
+	sum := sumOf(rows)
+	return append([]report.Cell{
+		report.Text(rows[0].host.Reference()), report.Text(m.Name()), report.Text(m.Trust), report.Text(m.preparedBy().Name),
+		report.Text(m.rowChecks(rows)), report.Text(notes),
+	}, penceCells(sum.Paid, sum.ToRecover, sum.ToPay)...)
+}
+
+func sumOf(rows []tableRow) (sum rentpaid.Sums) {
 	for _, r := range rows {
-		if r.sent != nil {
-			repeated += r.Owed
-			sent = append(sent, r.sentRow)
-		}
+		sum.Add(r.sums)
+	}
+	return sum
+}
+
+// rowChecks says what to check before paying some rows of one host.
+func (m *Month) rowChecks(rows []tableRow) string {
+	var checks []string
+	if debt := sumOf(rows).ToRecover; debt > 0 {
+		checks = append(checks, recoveryNote(rows[0].host.Name, debt))
+	}
+	for _, r := range rows {
 		if r.booked || r.booking == nil {
 			continue
 		}
@@ -150,24 +221,15 @@ func (m *Month) financeCells(rows ...tableRow) []report.Cell {
 			checks = appendNew(checks, residenceWarning)
 		}
 	}
-	checks = append(checks, paidOutsideNotes(sent)...)
-	if m.audit.practice {
-		notes = append(notes, practiceNote)
-	}
-	if m.isCopy {
-		notes = append(notes, m.copyNote())
-	} else if repeated != 0 {
-		checks = append(checks, repeated.String()+" of this row has already been sent or paid. Only pay it once.")
-	}
-	return []report.Cell{
-		report.Text(rows[0].host.Reference()), report.Text(m.Name()), report.Text(m.Trust), report.Text(m.preparedBy().Name),
-		report.Text(strings.Join(checks, " ")), report.Text(strings.Join(notes, " ")),
-	}
+	return strings.Join(checks, " ")
 }
 
-// keepOnlyReference drops the other financeColumns, which a page gives once, at the top.
+// keepOnlyReference drops the other financeColumns and the sumColumns, which a page gives once, at the top.
 func keepOnlyReference(t *report.Table) {
-	n := len(t.Columns) - len(financeColumns) + 1
+	keepColumns(t, len(t.Columns)-len(sumColumns)-len(financeColumns)+1)
+}
+
+func keepColumns(t *report.Table, n int) {
 	t.Columns, t.Total = t.Columns[:n], t.Total[:n]
 	for i, row := range t.Rows {
 		t.Rows[i] = row[:n]
@@ -176,15 +238,13 @@ func keepOnlyReference(t *report.Table) {
 
 // fitToPage makes the table of stays narrow enough to print. The table of hosts still has the date of export.
 func fitToPage(t *report.Table) {
-	const n = 14 // up to the type
-	t.Columns, t.Total = t.Columns[:n], t.Total[:n]
-	const guest = 2
-	for i, row := range t.Rows {
-		if parts := row[len(row)-len(financeColumns)-1].String(); parts != "" {
+	const guest, upToType = 2, 14
+	for _, row := range t.Rows {
+		if parts := row[len(row)-len(sumColumns)-len(financeColumns)-1].String(); parts != "" {
 			row[guest] = report.Text(row[guest].String() + " (" + parts + ")")
 		}
-		t.Rows[i] = row[:n]
 	}
+	keepColumns(t, upToType)
 }
 
 // newTable returns a table with the list's total. Its columns are those named, the amounts, the checks, and each row's
@@ -195,9 +255,7 @@ func (m *Month) newTable(titles []string, checks ...report.Column) *report.Table
 		t.Columns = append(t.Columns, report.Column{Title: title})
 	}
 	t.Columns = append(t.Columns, report.Column{Title: "Nights", Align: report.AlignRight})
-	for _, title := range []string{"Owed", "To collect from guests", "Booked"} {
-		t.Columns = append(t.Columns, report.Column{Title: title, Align: report.AlignRight, Unit: "£"})
-	}
+	t.Columns = append(t.Columns, pounds("Owed"), pounds("To collect from guests"), pounds("Booked"))
 	t.Columns = append(append(t.Columns, checks...), report.Column{Title: "Type"}, report.Column{Title: "First exported"})
 	sum := total(m.List.Rows)
 	sum.Booked = m.Booked

@@ -3,6 +3,7 @@ package report
 import (
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"github.com/xuri/excelize/v2"
@@ -25,7 +26,10 @@ const maxSheetRows = 1_000_000
 // numbers, days and amounts of pounds, headings that stay in sight and print on
 // every page, a sheet a chart, and a last sheet that says what the report is.
 // In an internal report every sheet carries the mark, on paper too.
-func WriteXLSX(w io.Writer, r Report) error {
+func WriteXLSX(w io.Writer, r Report) error { return WriteXLSXOpenAt(w, r, "") }
+
+// WriteXLSXOpenAt is [WriteXLSX] for a workbook that opens at a named sheet, if it has one.
+func WriteXLSXOpenAt(w io.Writer, r Report, sheet string) error {
 	r, err := r.ready()
 	if err != nil {
 		return err
@@ -36,6 +40,7 @@ func WriteXLSX(w io.Writer, r Report) error {
 	if err := b.write(); err != nil {
 		return fmt.Errorf("could not create the Excel file: %w", err)
 	}
+	f.SetActiveSheet(max(0, slices.Index(f.GetSheetList(), sheet)))
 	return f.Write(w)
 }
 
@@ -73,7 +78,6 @@ func (b *workbook) write() error {
 	}
 	b.aboutSheet(styles)
 	b.do(b.file.DeleteSheet("Sheet1"))
-	b.file.SetActiveSheet(0)
 	b.do(b.file.SetDocProps(&excelize.DocProperties{
 		Title: b.report.Title, Subject: b.report.Subtitle, Creator: b.report.System, Language: "en-GB",
 	}))

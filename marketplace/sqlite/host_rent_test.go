@@ -44,6 +44,27 @@ func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
 	expect.Equal(t, k.rentMonth(k.lead).Progress().State, rentpaid.Sent)
 }
 
+func TestAReturnedPaymentSurvivesOfflineWork(t *testing.T) {
+	k := newPaidStay(t)
+	host, now := k.person(k.hana), m.DateOf(k.c.now)
+	markHost := func(on m.Date) {
+		month := k.rentMonth(k.lead)
+		do(t, k.lead, month.MarkPayee(sure(month.FindPayee(host.String())), on))
+		k.c.now = k.c.now.Add(time.Minute)
+	}
+	k.do(k.lead, k.rentMonth(k.lead).List)
+	markHost(k.dates.From)
+	markHost(0)
+	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(now))
+	expect.Equal(t, sure(k.hana.HostRent(t.Context(), host))[0].Status(), "not paid yet")
+	expect.Equal(t, k.hasTask(k.lead, "host_not_paid"), true)
+
+	markHost(now)
+	k.do(k.coordinator, k.rentMonth(k.coordinator).List)
+	expect.Equal(t, sure(k.hana.HostRent(t.Context(), host))[0].Status(), "paid on "+now.Long())
+	expect.Equal(t, k.hasTask(k.lead, "host_not_paid"), false)
+}
+
 func TestBothLeadsHearOfRentExportedTwice(t *testing.T) {
 	k := newPaidStay(t)
 	both := []*sqlite.Store{k.lead, k.coordinator}

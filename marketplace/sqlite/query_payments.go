@@ -69,6 +69,7 @@ type keptRentChanges struct {
 	revision int64 // of the last snapshot in which they were right
 	changes  []payment.Change
 	months   rentpaid.Months
+	noTerms  bool
 }
 
 // RentChanges implements [today.BooksSource].
@@ -76,6 +77,9 @@ func (s *taskSource) RentChanges(org string) []payment.Change { return s.reviewR
 
 // RentMonths gives Home the months that have not been sent.
 func (s *taskSource) RentMonths(org string) rentpaid.Months { return s.reviewRent(org).months }
+
+// LacksPayers reports whether guests stayed before this month, in a system where nobody has ever recorded who pays.
+func (s *taskSource) LacksPayers(org string) bool { return s.reviewRent(org).noTerms }
 
 func (s *taskSource) reviewRent(org string) keptRentChanges {
 	a, key := s.a, rentChangesKey{s.a.me, org, s.a.today}
@@ -118,7 +122,12 @@ func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptR
 		marketplace.RentExported{}.Kind(), marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(),
 		marketplace.PaymentSet{}.Kind(), lastMonthEnd,
 	}, new(int))
-	if err != nil || !needed {
+	if err != nil {
+		return kept, err
+	}
+	if !needed {
+		kept.noTerms, err = one(ctx, a, `SELECT 1 FROM booking WHERE guest_org IN (SELECT value FROM json_each(?))
+			AND arrived_on BETWEEN 1 AND ? AND left_on <> arrived_on AND week > 0 LIMIT 1`, []any{list(a.orgCodes(org)), lastMonthEnd}, new(int))
 		return kept, err
 	}
 	books, err := a.books(ctx, org)
@@ -152,6 +161,9 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 		return nil, err
 	}
 	if b.Paid, err = a.rentStatements(ctx, org, marketplace.RentPaid{}); err != nil {
+		return nil, err
+	}
+	if err = a.readPayees(ctx, b); err != nil {
 		return nil, err
 	}
 	ofTrust, args := " WHERE b.guest_org IN (SELECT value FROM json_each(?))", []any{list(b.Orgs)}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/lookup"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/written"
@@ -115,20 +116,23 @@ const maxReferencesRead = 5000
 // Decrypting takes time, so a search of all rooms for plain words only opens homes whose host is not a member.
 func (a *asking) roomsWithReference(ctx context.Context, f marketplace.RoomFilter) (string, error) {
 	found, contact, text := []int64{}, lookup.Parse(f.Text), strings.ToLower(strings.TrimSpace(f.Text))
+	payee := rentpaid.ParseReference(text)
 	opensAll := f.Mine || !contact.IsZero() || strings.ContainsAny(text, "0123456789")
 	args := []any{marketplace.SupplyHome, opensAll, list(a.myOrgs()), a.me.Roles.Has(marketplace.RoleCoordinator), maxReferencesRead}
-	err := a.each(ctx, `SELECT room, sealed, owner IS NULL AND supply = ? AS unlinked FROM room
+	err := a.each(ctx, `SELECT room, ifnull(home, id), sealed, owner IS NULL AND supply = ? AS unlinked FROM room
 		WHERE host IS NULL AND (unlinked OR ? AND import_key IS NOT NULL)
 		AND (host_org IN (SELECT value FROM json_each(?)) OR ?) LIMIT ?`, args, func(scan scanner) error {
 		var room int64
 		var sealed string
+		var home marketplace.ID
 		var unlinked bool
-		if err := scan(&room, &sealed, &unlinked); err != nil {
+		if err := scan(&room, &home, &sealed, &unlinked); err != nil {
 			return err
 		}
 		fields, err := a.listingFields(ctx, sealed)
 		if opensAll && strings.Contains(strings.ToLower(fields[marketplace.FieldReference]), text) ||
 			unlinked && written.Holds(written.Fold(fields[marketplace.FieldName]), text) ||
+			payee != "" && payee == rentpaid.Reference(home) ||
 			contact.Matches(fields[marketplace.FieldPhone], fields[marketplace.FieldEmail]) {
 			found = append(found, room)
 		}

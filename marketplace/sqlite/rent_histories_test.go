@@ -47,6 +47,7 @@ type rentStay struct {
 	id        m.ID
 	nights    m.Range
 	guestPays bool
+	host      m.ID
 }
 
 type rentHistory struct {
@@ -91,13 +92,15 @@ func (h *rentHistory) wait() {
 	}
 }
 
-func (h *rentHistory) book() {
+func (h *rentHistory) book() { h.bookWith(personAt(h.t, h.store)) }
+
+func (h *rentHistory) bookWith(host m.ID) {
 	nights := m.Range{From: h.today(), To: h.today() + m.Date(14+h.random.IntN(50))}
 	room := do(h.t, h.store, m.ListRoom{Words: m.RoomWords{Title: "Attic"}, Week: 7 * nightly, Live: true, Facts: m.RoomFacts{
 		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: 1,
 		Pending: true, Import: [16]byte{1, byte(len(h.stays))},
 	}}).Subjects[0]
-	do(h.t, h.store, m.NameOwner{Room: room, Person: personAt(h.t, h.store)})
+	do(h.t, h.store, m.NameOwner{Room: room, Person: host})
 	guest := do(h.t, h.store, nurse(nights.From, "Ada", fmt.Sprint("Guest", len(h.stays)), func(c *m.RecordArrival) {
 		c.Personal.Email, c.Personal.Reference = "", ""
 	})).Began[0]
@@ -105,7 +108,7 @@ func (h *rentHistory) book() {
 	do(h.t, h.store, m.AcceptBooking{Booking: id})
 	do(h.t, h.store, m.ConfirmBooking{Booking: id})
 	do(h.t, h.store, m.MarkArrived{Booking: id, On: nights.From})
-	h.stays = append(h.stays, &rentStay{id: id, nights: nights})
+	h.stays = append(h.stays, &rentStay{id: id, nights: nights, host: host})
 }
 
 func (h *rentHistory) changePayer() {
@@ -176,7 +179,7 @@ func (h *rentHistory) pay() {
 	month := h.anyMonth()
 	_, err := h.store.Do(h.t.Context(), month.MarkPaid(h.today()))
 	expect.Equal(h.t, err == nil, len(h.lists[month.Days.From]) > 0, err)
-	h.paid[month.Days.From] = h.listed(month.Days.From)
+	h.paid[month.Days.From] = max(h.paid[month.Days.From], h.listed(month.Days.From)) // finance cannot pay a negative total
 }
 
 func (h *rentHistory) payOutside() {
@@ -199,7 +202,7 @@ func (h *rentHistory) payOutside() {
 func (h *rentHistory) check() {
 	tasks := ""
 	for _, task := range sure(h.store.Agenda(h.t.Context(), today.Query{Every: true, Limit: 500})).Tasks {
-		if today.KindOf(task.Kind).Topic == today.TopicPayments && task.Kind != "rent_not_paid" {
+		if task.Kind == "rent_not_sent" || task.Kind == "exported_rent_changed" {
 			tasks += task.Title + task.Detail
 		}
 	}

@@ -1,6 +1,8 @@
 package today
 
 import (
+	"cmp"
+
 	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -11,6 +13,9 @@ const (
 	taskRentNotSent   marketplace.TaskKind = "rent_not_sent"
 	taskRentNotPaid   marketplace.TaskKind = "rent_not_paid"
 	taskRentSentTwice marketplace.TaskKind = "rent_sent_twice"
+	taskHostNotPaid   marketplace.TaskKind = "host_not_paid"
+	taskRentToRecover marketplace.TaskKind = "rent_to_recover"
+	taskRentNoPayer   marketplace.TaskKind = "rent_has_no_payer"
 )
 
 // daysToPay allows for a monthly payment run.
@@ -24,6 +29,8 @@ type BooksSource interface {
 
 type monthsSource interface {
 	RentMonths(org string) rentpaid.Months
+	LacksPayers(org string) bool
+	PayeeName(rentpaid.Payee) string
 }
 
 // findRentChanges finds the months that a trust's finance team has not been sent, or that have changed since.
@@ -37,6 +44,8 @@ func (r *reader) findRentChanges() {
 			months := books.RentMonths(org)
 			r.findUnsentRent(org, months.Due())
 			r.findSentRent(org, months)
+			r.findUnsettledHosts(org, months, books)
+			r.findMissingPayers(org, months, books)
 		}
 		for _, c := range source.RentChanges(org) {
 			r.addRentTask(taskRentChanged, org, c.Title, c.Detail)
@@ -49,7 +58,7 @@ func (r *reader) findSentRent(org string, months rentpaid.Months) {
 	if twice := months.Where(func(m rentpaid.Month) bool { return m.Twice }); len(twice) > 0 {
 		r.addRentTask(taskRentSentTwice, org, "Rent owed for "+twice.Names()+" was exported on 2 computers", rentpaid.TwiceAdvice)
 	}
-	late := months.Where(func(m rentpaid.Month) bool { return m.Sent > 0 && m.On+daysToPay <= r.today })
+	late := months.Where(func(m rentpaid.Month) bool { return m.Waiting() > 0 && m.On+daysToPay <= r.today })
 	if len(late) == 0 {
 		return
 	}
@@ -59,6 +68,37 @@ func (r *reader) findSentRent(org string, months rentpaid.Months) {
 	}
 	r.addRentTask(taskRentNotPaid, org, late.Sent().String()+" of hosts’ rent was sent to finance, but is not marked as paid",
 		sentences("Check that your finance team has paid the rent for "+late.Names()+".", next))
+}
+
+func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books monthsSource) {
+	for _, m := range months {
+		for _, b := range m.Balances {
+			if b.Missed == 0 && b.ToRecover == 0 {
+				continue
+			}
+			name := cmp.Or(books.PayeeName(b.Payee), "Host "+b.Reference())
+			reference := "The payee reference is " + b.Reference() + "."
+			if b.Missed > 0 {
+				r.addRentTask(taskHostNotPaid, org, name+" has not been paid "+b.Missed.String()+" for "+m.Name(),
+					sentences("Ask your finance team to pay this, then mark it as paid. It will not be on another month’s list.", reference))
+				continue
+			}
+			r.addRentTask(taskRentToRecover, org, "Check that "+b.ToRecover.String()+" has been recovered from "+name,
+				sentences("The list for "+m.Name()+" reduced this host’s rent, and had too little to deduct it from.",
+					"Ask your finance team whether they have the money back, then mark it as recovered.", reference))
+		}
+	}
+}
+
+func (r *reader) findMissingPayers(org string, months rentpaid.Months, books monthsSource) {
+	stays := "past stays"
+	if ended := months.Where(func(m rentpaid.Month) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
+		stays = "stays in " + ended.Names()
+	} else if !books.LacksPayers(org) {
+		return
+	}
+	r.addRentTask(taskRentNoPayer, org, "Record who pays for "+stays, "A stay with no payer is not on any list for finance, "+
+		"so its host may not be paid. Record the payer on the booking, or set who usually pays from an earlier date.")
 }
 
 func (r *reader) findUnsentRent(org string, due rentpaid.Months) {

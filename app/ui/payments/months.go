@@ -17,7 +17,9 @@ var monthColumns = []xwidget.Column[rentpaid.Month]{
 	{Title: "Status", Width: 130, Cell: func(m rentpaid.Month) xwidget.Cell { return xwidget.TagCell(standing.Tag(m.State)) }},
 	{Title: "Details", Flex: 4, HideBelow: 800, Text: rentpaid.Month.Status},
 	{Title: "Not sent", Width: 110, Right: true, Bold: true, Text: func(m rentpaid.Month) string { return unlessZero(m.NotSent) }},
-	{Title: "Sent, not paid", Width: 130, Right: true, HideBelow: 500, Text: func(m rentpaid.Month) string { return unlessZero(m.Sent) }},
+	{Title: "Sent, not paid", Width: 130, Right: true, HideBelow: 500, Text: func(m rentpaid.Month) string {
+		return unlessZero(m.Balances.Total().ToPay)
+	}},
 	{Title: "Paid", Width: 110, Right: true, HideBelow: 620, Text: func(m rentpaid.Month) string { return unlessZero(m.Paid) }},
 }
 
@@ -44,6 +46,11 @@ func (s *screen) showMonths() (actions []fyne.CanvasObject) {
 	slices.Reverse(paid)
 	s.months = append(all.Where(func(m rentpaid.Month) bool { return m.State != rentpaid.Paid }), paid...)
 	s.above.Objects, s.body.Objects = []fyne.CanvasObject{s.choices()}, []fyne.CanvasObject{s.monthCard}
+	const yearsShown = 2 // last year's is needed to close its accounts
+	years := all.YearTotals()
+	for _, total := range years[:min(len(years), yearsShown)] {
+		s.above.Add(xwidget.NewText(xwidget.Body, total))
+	}
 	s.monthGrid.Reload()
 
 	s.header.SetTitle("Rent owed", "Select a month to export it, save a copy or mark it as paid.")

@@ -2,6 +2,7 @@ package payments
 
 import (
 	"slices"
+	"strconv"
 
 	"fyne.io/fyne/v2"
 
@@ -16,64 +17,152 @@ import (
 // exported again, so that saving it for the files changes nothing.
 func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 	m, progress := s.got.month, s.got.month.Progress()
+	offer := func(isNext bool, label string, pressed func()) {
+		kind := xwidget.Secondary
+		if isNext {
+			kind = xwidget.Primary
+		}
+		actions = append(actions, xwidget.NewButton(kind, label, pressed))
+	}
+	var hosts rentpaid.Balances
 	if recorded, err := m.Copy(); err == nil {
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Save a copy", func() { s.export(recorded, true) }))
+		hosts = recorded.Balances()
+		offer(false, "Save a copy", func() { s.export(recorded, true) })
 	}
-	if progress.Paid != 0 || progress.State == rentpaid.Paid {
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Mark as not paid", s.markUnpaid))
+	sum := hosts.Total()
+	allSent := len(hosts) > 0 && progress.State != rentpaid.Changed
+	if slices.ContainsFunc(hosts, func(b rentpaid.Balance) bool { return len(b.Payments) > 0 }) {
+		offer(false, "Mark as not paid", func() { s.askUnpaid(hosts) })
 	}
-	switch {
-	case progress.State == rentpaid.Paid && !progress.Twice:
-		return actions
-	case progress.State == rentpaid.Sent, progress.State == rentpaid.Paid:
-		return append(actions, xwidget.NewButton(xwidget.Primary, "Mark as paid", s.askPaid))
-	case m.MayBePaidOutside():
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Paid outside Settle", s.askPaidOutside))
-	case progress.Sent != 0, progress.Twice:
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Mark as paid", s.askPaid))
+	if sum.ToRecover > 0 {
+		offer(allSent && sum.ToPay == 0, "Mark as recovered", func() { s.askRecovered(hosts) })
 	}
-	return append(actions, xwidget.NewButton(xwidget.Primary, "Export "+m.Name(), func() { s.export(m, false) }))
+	if sum.ToPay > 0 || progress.Twice || progress.Unmarked && sum.ToRecover == 0 {
+		offer(allSent, "Mark as paid", func() { s.askPaid(hosts) })
+	}
+	if m.MayBePaidOutside() {
+		offer(false, "Paid outside Settle", s.askPaidOutside)
+	}
+	if changeCanWait(progress) {
+		offer(false, "Export the change now", func() { s.export(m, false) })
+	} else if !allSent {
+		offer(true, "Export "+m.Name(), func() { s.export(m, false) })
+	}
+	return actions
 }
 
-func (s *screen) markUnpaid() {
+// changeCanWait reports whether a paid month only has a difference, which the next list will include.
+func changeCanWait(m rentpaid.Month) bool {
+	return m.State == rentpaid.Changed && m.Ended && !m.Due && !m.Unmarked && m.Paid != 0 && m.NotSent != 0
+}
+
+// answers is the options of a question, each with its command.
+type answers struct {
+	options  []xwidget.Option
+	commands map[string]func(on marketplace.Date) marketplace.Command
+}
+
+func (a *answers) add(label string, command func(on marketplace.Date) marketplace.Command) {
+	if a.commands == nil {
+		a.commands = map[string]func(marketplace.Date) marketplace.Command{}
+	}
+	value := strconv.Itoa(len(a.options))
+	a.options = append(a.options, xwidget.Option{Value: value, Label: label})
+	a.commands[value] = command
+}
+
+// nameOf adds the reference if 2 hosts have the same name.
+func nameOf(host rentpaid.Balance, all rentpaid.Balances) string {
+	if slices.ContainsFunc(all, func(b rentpaid.Balance) bool { return b.Name == host.Name && b.Payee != host.Payee }) {
+		return host.Name + ", " + host.Reference()
+	}
+	return host.Name
+}
+
+func (s *screen) askUnpaid(hosts rentpaid.Balances) {
 	m := s.got.month
-	s.desk.Ask(ui.Question{
-		Title: "Mark " + m.Name() + " as not paid?", Verb: "Mark as not paid",
-		Body: "This removes the latest payment that was recorded for this month. Hosts will no longer see that rent as paid.",
-	}, func() { s.desk.Act(m.MarkPaid(0), "The payment for "+m.Name()+" has been removed.", nil) })
+	var whose answers
+	for _, host := range hosts {
+		for _, paid := range host.Payments {
+			only := host
+			only.Payments = rentpaid.Amounts{paid}
+			label := nameOf(host, hosts) + ": " + max(paid.Pence, -paid.Pence).String() + " " + paid.Status()
+			whose.add(label, func(on marketplace.Date) marketplace.Command { return m.MarkPayee(only, on) })
+		}
+	}
+	whose.add("The latest payment of the whole list", m.MarkPaid)
+	s.askToMark(marking{
+		title: "Undo a payment for " + m.Name(), as: "not paid", question: "Which payment?", answers: whose,
+		about: "Use this if a bank returned a payment, or it was recorded by mistake. The host will no longer see it as paid.",
+	})
 }
 
-func (s *screen) askPaid() {
-	m, date := s.got.month, xwidget.NewDateField(nil)
-	date.Max = ui.DayOf(marketplace.DateOf(s.desk.Now()))
-	date.SetValue(date.Max)
-	field := xwidget.NewField("When were the hosts paid?", "Hosts will see this date.", date)
-	about := "This covers the " + m.Progress().Sent.String() + " that was sent to finance on " + m.Progress().On.Long() + "."
-	if m.Progress().Twice {
+func (s *screen) askRecovered(hosts rentpaid.Balances) {
+	m := s.got.month
+	var who answers
+	for _, host := range hosts.Where(func(b rentpaid.Balance) bool { return b.ToRecover > 0 }) {
+		label := nameOf(host, hosts) + " (" + host.ToRecover.String() + ")"
+		who.add(label, func(on marketplace.Date) marketplace.Command { return m.MarkPayee(host, on) })
+	}
+	s.askToMark(marking{
+		title: "Mark rent as recovered", as: "recovered", question: "Which host?", when: "When was it recovered?",
+		about:   "Use this once the host has repaid the money, or your finance team has taken it off another payment.",
+		answers: who, suggestFirst: len(who.options) == 1,
+	})
+}
+
+func (s *screen) askPaid(hosts rentpaid.Balances) {
+	m, progress, months := s.got.month, s.got.month.Progress(), s.got.month.EarlierUnpaid()
+	wholeList := progress.Unmarked || progress.Twice
+	earlier := xwidget.NewCheckBox("Also mark "+months.Names()+" as paid ("+months.Sent().String()+"), without a date", nil)
+	earlier.Hidden = len(months) == 0 || !wholeList
+	allExcept := func(except ...rentpaid.Payee) func(marketplace.Date) marketplace.Command {
+		return func(on marketplace.Date) marketplace.Command {
+			if earlier.Checked {
+				return m.MarkPaidExcept(on, months, except...)
+			}
+			return m.MarkPaidExcept(on, nil, except...)
+		}
+	}
+	var who answers
+	unpaid := hosts.Where(func(b rentpaid.Balance) bool { return b.ToPay > 0 })
+	if wholeList {
+		who.add("Every host", allExcept())
+	}
+	if wholeList && len(unpaid) > 1 {
+		for _, host := range unpaid {
+			who.add("Every host except "+nameOf(host, hosts), allExcept(host.Payee))
+		}
+	}
+	forWholeList := len(who.options)
+	for _, host := range unpaid {
+		label := "Only " + nameOf(host, hosts) + " (" + host.ToPay.String() + ")"
+		who.add(label, func(on marketplace.Date) marketplace.Command { return m.MarkPayee(host, on) })
+	}
+	about := "The list from " + m.List.Before.Long() + " has " + hosts.Total().ToPay.String() + " to pay."
+	if progress.Twice {
 		about = "This month was exported on 2 computers. Check that your finance team has only paid one list."
 	}
-	months := m.EarlierUnpaid()
-	earlier := xwidget.NewCheckBox("Also mark "+months.Names()+" as paid ("+months.Sent().String()+"), without a date", nil)
-	earlier.Hidden = len(months) == 0
-	s.askToMark("Mark "+m.Name()+" as paid", about, field, func() marketplace.Command {
-		on := ui.DateIn(date)
-		switch {
-		case on.IsZero():
-			field.SetError("Enter today’s date or an earlier one.")
-			return nil
-		case earlier.Checked:
-			return m.MarkPaidWithEarlier(on)
-		}
-		return m.MarkPaid(on)
+	s.askToMark(marking{
+		title: "Mark " + m.Name() + " as paid", about: about, as: "paid", question: "Who was paid?", when: "When were they paid?",
+		answers: who, suggestFirst: wholeList || len(unpaid) == 1,
+		chosen: func(o xwidget.Option) {
+			if len(months) > 0 && slices.ContainsFunc(who.options[:forWholeList], func(p xwidget.Option) bool { return p.Value == o.Value }) {
+				earlier.Show()
+			} else {
+				earlier.Hide()
+			}
+		},
 	}, earlier)
 }
 
 func (s *screen) askPaidOutside() {
-	m, commands := s.got.month, map[string]marketplace.Command{}
-	var options []xwidget.Option
+	m := s.got.month
+	var which answers
 	offer := func(label string, months rentpaid.Months) {
-		options = append(options, xwidget.Option{Value: label, Label: label + " (" + months.NotSent().String() + ")"})
-		commands[label] = m.PaidOutside(months[0].First, months[len(months)-1].First)
+		which.add(label+" ("+months.NotSent().String()+")", func(marketplace.Date) marketplace.Command {
+			return m.PaidOutside(months[0].First, months[len(months)-1].First)
+		})
 	}
 	months := m.Months.NeverSent()
 	for i, month := range slices.Backward(months) {
@@ -82,28 +171,52 @@ func (s *screen) askPaidOutside() {
 		}
 		offer(month.Name()+" only", months[i:i+1])
 	}
-	choice := xwidget.NewSelect("", options, nil)
-	field := xwidget.NewField("Which months have been paid?", "This does not affect months that you have exported.", choice)
-	const about = "Use this if hosts have already been paid without a list from Settle. Hosts will see this rent as paid."
-	s.askToMark("Paid outside Settle", about, field, func() marketplace.Command {
-		if choice.Value() == "" {
-			field.SetError("Select the months that have been paid.")
-		}
-		return commands[choice.Value()]
+	s.askToMark(marking{
+		title: "Paid outside Settle", as: "paid", question: "Which months have been paid?", answers: which,
+		about: "Use this if hosts have already been paid without a list from Settle. Hosts will see this rent as paid. " +
+			"It does not affect months that you have exported.",
 	})
 }
 
-// askToMark shows a form with one field. command returns nil after marking that field.
-func (s *screen) askToMark(title, about string, field *xwidget.Field, command func() marketplace.Command, more ...fyne.CanvasObject) {
+// marking is a form that records or undoes a payment.
+type marking struct {
+	answers
+	title, about string
+	as           string // follows "Mark as"
+	question     string
+	when         string // the question about the date, if there is one
+	suggestFirst bool
+	chosen       func(xwidget.Option)
+}
+
+func (s *screen) askToMark(m marking, more ...fyne.CanvasObject) {
+	choice, date := xwidget.NewSelect("", m.options, m.chosen), xwidget.NewDateField(nil)
+	if m.suggestFirst {
+		choice.SetValue(m.options[0].Value)
+	}
+	question := xwidget.NewField(m.question, "", choice)
+	form, last := []fyne.CanvasObject{xwidget.NewText(xwidget.Body, m.about), question}, question
+	if m.when != "" {
+		date.Max = ui.DayOf(marketplace.DateOf(s.desk.Now()))
+		date.SetValue(date.Max)
+		last = xwidget.NewField(m.when, "Hosts will see this date.", date)
+		form = append(form, last)
+	}
 	var dismiss func()
 	save := func() bool {
-		if c := command(); c != nil {
-			s.desk.Try(c, "The rent has been marked as paid.", func(marketplace.Receipt) { dismiss() },
-				func(err error) { field.SetError(marketplace.Sentence(err)) })
+		command, on := m.commands[choice.Value()], ui.DateIn(date)
+		question.SetError("")
+		switch {
+		case command == nil:
+			question.SetError("Select an answer from the list.")
+		case m.when != "" && on.IsZero():
+			last.SetError("Enter today’s date or an earlier one.")
+		default:
+			s.desk.Try(command(on), "The rent has been marked as "+m.as+".", func(marketplace.Receipt) { dismiss() },
+				func(err error) { last.SetError(marketplace.Sentence(err)) })
 		}
 		return false
 	}
-	form := append([]fyne.CanvasObject{xwidget.NewText(xwidget.Body, about), field}, more...)
-	dismiss = s.desk.Dialog(title, xwidget.VBox(look.Space16, form...),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Mark as paid", Kind: xwidget.Primary, Do: save})
+	dismiss = s.desk.Dialog(m.title, xwidget.VBox(look.Space16, append(form, more...)...),
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Mark as " + m.as, Kind: xwidget.Primary, Do: save})
 }

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -17,17 +18,18 @@ import (
 type row struct {
 	booking             marketplace.ID
 	host, stay, details xwidget.Cell
-	owed                string
+	rentpaid.Sums
 }
 
 var columns = []xwidget.Column[row]{
 	{Title: "Host", Flex: 2, Cell: func(r row) xwidget.Cell { return r.host }},
 	{Title: "Guest and room", Flex: 3, Cell: func(r row) xwidget.Cell { return r.stay }},
 	{Title: "Details", Flex: 3, HideBelow: 560, Cell: func(r row) xwidget.Cell { return r.details }},
-	{Title: "Owed", Width: 96, Right: true, Bold: true, Text: func(r row) string { return r.owed }},
+	{Title: "Already paid", Width: 116, Right: true, HideBelow: 700, Text: func(r row) string { return unlessZero(r.Paid) }},
+	{Title: "To pay", Width: 96, Right: true, Bold: true, Text: func(r row) string { return r.ToPay.String() }},
 }
 
-// rowsOf lists the stays that need a payer, then the adjustments, then each host's stays.
+// rowsOf lists the stays that need a payer, then each host's stays and adjustments.
 func rowsOf(m *payment.Month) (rows []row) {
 	for _, l := range m.Unrecorded {
 		rows = append(rows, row{
@@ -35,26 +37,33 @@ func rowsOf(m *payment.Month) (rows []row) {
 			xwidget.Cell{Text: "Not included", Warning: "No payer recorded"},
 			xwidget.Cell{Text: l.Guest, Secondary: l.Room},
 			xwidget.Cell{Text: l.Week.Week()},
-			"",
+			rentpaid.Sums{},
 		})
 	}
-	for _, a := range m.Adjustments() {
-		rows = append(rows, row{
-			a.Booking,
-			xwidget.Cell{Text: a.Host, Bold: true, Secondary: "Adjustment for " + a.Month.Time().Format("January 2006")},
-			xwidget.Cell{Text: a.Guest, Secondary: a.Room},
-			xwidget.Cell{Text: a.Calculation},
-			a.Owed.String(),
-		})
-	}
+	lines, toPay := map[marketplace.ID]payment.Line{}, map[rentpaid.Payee]marketplace.Pence{}
 	for _, h := range m.Hosts {
-		host := xwidget.Cell{Text: h.Name, Bold: true, Secondary: h.Reference()}
-		if len(h.Lines) > 1 {
-			host.Secondary = h.Owed.String() + " in total for " + plural.Of(len(h.Lines), "stay")
-		}
 		for _, l := range h.Lines {
-			rows = append(rows, row{l.Booking, host, xwidget.Cell{Text: l.Guest, Secondary: l.Room}, describe(l), l.Owed.String()})
+			lines[l.Booking] = l
 		}
+	}
+	for _, b := range m.Balances() {
+		toPay[b.Payee] = b.ToPay
+	}
+	for _, s := range m.Stays() {
+		host := xwidget.Cell{Text: s.Host, Bold: true, Secondary: s.Reference()}
+		switch {
+		case s.ToRecover > 0:
+			host.Warning = s.ToRecover.String() + " to recover"
+		case s.Missed && s.ToPay > 0:
+			host.Warning = "Not paid"
+		case toPay[s.Payee] != s.ToPay:
+			host.Secondary = toPay[s.Payee].String() + " to pay in total"
+		}
+		details := describe(s, lines[s.Booking])
+		if s.Month != m.Days.From {
+			details = xwidget.Cell{Text: s.Owed.String() + " adjustment for " + s.Month.Time().Format("January 2006"), Secondary: s.Calculation}
+		}
+		rows = append(rows, row{s.Booking, host, xwidget.Cell{Text: s.Guest, Secondary: s.Room}, details, s.Sums})
 	}
 	for _, c := range m.Checks() {
 		for i := range rows {
@@ -66,14 +75,14 @@ func rowsOf(m *payment.Month) (rows []row) {
 	return rows
 }
 
-func describe(l payment.Line) xwidget.Cell {
-	stayed, ahead := fmt.Sprintf("%s for %s", l.Owed, plural.Of(l.Nights, "night")), l.Booked.String()+" for future nights"
+func describe(s rentpaid.Stay, l payment.Line) xwidget.Cell {
+	stayed, ahead := fmt.Sprintf("%s for %s", s.Owed, plural.Of(s.Nights, "night")), l.Booked.String()+" for future nights"
 	switch {
 	case l.Disputed:
 		return xwidget.Cell{Text: stayed, Warning: "Records of this stay disagree"}
 	case l.ArrivalUnchecked:
 		return xwidget.Cell{Text: l.Booked.String() + " not owed yet", Warning: "Guest’s arrival not recorded"}
-	case l.Nights == 0:
+	case s.Nights == 0 && l.Booked > 0:
 		return xwidget.Cell{Text: ahead}
 	case l.Booked > 0:
 		return xwidget.Cell{Text: stayed, Secondary: ahead}
@@ -82,17 +91,14 @@ func describe(l payment.Line) xwidget.Cell {
 }
 
 func totals(m *payment.Month) string {
-	words := fmt.Sprintf("%s is owed to hosts for %s", m.Owed, plural.Of(m.Nights, "night"))
-	if m.Progress().Paid != 0 || m.List.Total() != m.Owed { // a different amount is left to pay
-		words = fmt.Sprintf("The rent for %s is %s", plural.Of(m.Nights, "night"), m.Owed)
-	}
+	words := m.Balances().Total().Headline()
 	if m.FromGuest != 0 {
-		words += fmt.Sprintf(", including %s to collect from guests", m.FromGuest)
+		words += fmt.Sprintf(" To collect from guests: %s.", m.FromGuest)
 	}
 	if m.Booked != 0 {
-		words += fmt.Sprintf(". Another %s is booked but not owed yet", m.Booked)
+		words += fmt.Sprintf(" Another %s is booked but not owed yet.", m.Booked)
 	}
-	return words + "."
+	return words
 }
 
 // notices returns one banner with all that the reader must know before paying, or none.
@@ -118,8 +124,8 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 	if m.Warnings() != nil || unbooked != "" || checks != nil {
 		kind = xwidget.BannerWarning
 	}
-	if m.Adjustments() != nil && m.List.Refusal() == nil {
-		all = append(all, "With adjustments, the exported list comes to "+m.List.Total().String()+".")
+	if changeCanWait(m.Progress()) {
+		all = append(all, "This month has changed since it was paid. The difference will be on the next month’s list that you export.")
 	}
 	if len(all) == 0 {
 		return nil

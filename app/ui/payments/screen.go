@@ -10,10 +10,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -33,7 +35,13 @@ type Recorder interface {
 	accesslog.Recorder
 }
 
+// sharer is [Data] that knows whether this computer is up to date.
+type sharer interface {
+	Delivery(ctx context.Context) (delivery.Standing, error)
+}
+
 type pageData struct {
+	behind   string // a warning
 	unbooked string // a warning
 	facts    marketplace.PaymentFacts
 	month    *payment.Month
@@ -109,6 +117,10 @@ func (s *screen) load() {
 		if d.month, err = payment.ReadMonth(ctx, s.data, org, cmp.Or(day, today), today); err != nil {
 			return d, err
 		}
+		if store, ok := s.data.(sharer); ok {
+			standing, _ := store.Delivery(ctx) // advice must not get in the way of the list
+			d.behind = standing.BeforeExport()
+		}
 		d.unbooked, err = safetyforms.Read(ctx, s.data, safety.UnbookedWarning(d.month.Org, d.month.Days))
 		return d, err
 	}, func(d pageData, err error) {
@@ -158,10 +170,18 @@ func (s *screen) export(m *payment.Month, isCopy bool) {
 		title, effect = "Save a copy of the list for ", "The file will be marked as a copy. Saving it does not change any list."
 		name += "-copy"
 	}
-	s.desk.Dialog(title+m.Name(), xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Strong, "The exported list comes to "+m.List.Total().String()+"."),
-		xwidget.NewText(xwidget.Body, effect),
-		xwidget.NewField("Format", "The file includes people’s names, so only share it with your finance team.", format)),
+	form := xwidget.VBox(look.Space16)
+	if s.got.behind != "" {
+		form.Add(xwidget.NewBanner(xwidget.BannerWarning, "", s.got.behind))
+	}
+	if !isCopy && m.Progress().Waiting() > 0 {
+		form.Add(xwidget.NewBanner(xwidget.BannerWarning, "", "If your finance team has paid the list from "+m.List.Before.Long()+
+			", mark it as paid first. Otherwise this list will ask for that rent again."))
+	}
+	form.Add(xwidget.NewText(xwidget.Strong, m.Balances().Total().Headline()))
+	form.Add(xwidget.NewText(xwidget.Body, effect))
+	form.Add(xwidget.NewField("Format", "The file includes people’s names, so only share it with your finance team.", format))
+	s.desk.Dialog(title+m.Name(), form,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			if format.Value() == byStay {
@@ -177,12 +197,13 @@ func (s *screen) save(m *payment.Month, name, format string, byStay bool) {
 	write := m.Writer(format, byStay, s.desk.Me().System, s.desk.Now())
 	s.desk.Save("Save the list of rent owed", name+"."+format, func(path string) {
 		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteWhole(ctx, path, "The list", func(w io.Writer) error {
+			logged := func(w io.Writer) error {
 				if err := write(w); err != nil {
 					return err
 				}
-				return s.record(ctx, m)
-			})
+				return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
+			}
+			return wholefile.WriteThen(ctx, path, "The list", logged, func(ctx context.Context) error { return s.record(ctx, m) })
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
@@ -193,10 +214,9 @@ func (s *screen) save(m *payment.Month, name, format string, byStay bool) {
 	})
 }
 
-// record adds the file to the access log, and records its rows so that later changes become adjustments.
-func (s *screen) record(ctx context.Context, m *payment.Month) error {
-	err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
-	if store, ok := s.data.(Recorder); ok && err == nil {
+// record saves the list's rows, so that later changes become adjustments.
+func (s *screen) record(ctx context.Context, m *payment.Month) (err error) {
+	if store, ok := s.data.(Recorder); ok {
 		_, err = store.Do(ctx, m.List)
 	}
 	return err
@@ -208,12 +228,12 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Who usually pays", Body: "The “Who usually pays” setting applies to every booking for your trust’s new " +
 			"colleagues. If someone moves to another room, the nights that the trust has already paid for still count " +
 			"towards their total. To change who pays for one stay, open the booking."},
-		{Heading: "Owed", Body: "This is the rent for nights that guests have already stayed. " +
+		{Heading: "To pay", Body: "This is the rent for nights that guests have already stayed, less any that is marked as paid. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
 			"arrived. Cancelled bookings are not counted. Select a row to open its booking."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments or store bank details. Export each month for your " +
 			"finance team. When they have paid, select “Mark as paid”, so that hosts can see the date. To keep a list for your " +
-			"own records, select “Save a copy”."},
+			"own records, select “Save a copy”. If a bank returns one host’s payment, select “Mark as not paid”."},
 		{Heading: "Adjustments", Body: "If a month’s figures change after you export them, your trust’s leads get a task on " +
 			"the Home page. " +
 			"The next export shows the difference in separate rows, so send every export to your finance team. " +

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/delivery"
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -68,7 +69,7 @@ func TestAMonthIsExported(t *testing.T) {
 	d.Put(payments.New(d, fake{[]*m.Entry{{Fact: usual}}}, ui.To(ui.PagePayments).Set("month", "2026-11")))
 	uitest.Wants(t, d.Page(), "Joan Whitfield", "£114.29 for 8 nights")
 	uitest.Press(t, d, "Export November 2026")
-	uitest.Wants(t, d.Dialogs[0].Content, "The exported list comes to £114.29.")
+	uitest.Wants(t, d.Dialogs[0].Content, "To pay: £114.29.")
 	uitest.All[*xwidget.RadioGroup](d.Dialogs[0].Content)[0].SetValue("csv")
 	d.Dialogs[0].Verbs[1].Do()
 	got, err := os.ReadFile(d.Pick)
@@ -91,14 +92,14 @@ func TestADepositThatCannotBeReadIsNotSaved(t *testing.T) {
 // booked is a fake that also has the books, in which the trust pays for every night.
 type booked struct {
 	fake
-	exports []*m.Entry
+	exports, paid []*m.Entry
 }
 
 func (b booked) PaymentBooks(ctx context.Context, org string) (*payment.Books, error) {
 	stays, err := b.Stays(ctx, m.NightsFilter{})
 	usual := &m.PaymentDefaultSet{From: nights.From, Terms: m.PaymentTerms{Payer: m.PayerTrust}}
 	return &payment.Books{
-		Facts: m.PaymentFacts{Org: org, Entries: []*m.Entry{{Fact: usual}}}, Today: m.NewDate(2026, 12, 1), Stays: stays, Exports: b.exports,
+		Facts: m.PaymentFacts{Org: org, Entries: []*m.Entry{{Fact: usual}}}, Today: m.NewDate(2026, 12, 1), Stays: stays, Exports: b.exports, Paid: b.paid,
 		Bookings: []payment.Booking{{BookingRow: m.BookingRow{Booking: m.ID{1}, GuestOrg: org, State: m.StateCompleted, Dates: nights}}},
 	}, err
 }
@@ -127,4 +128,27 @@ func TestASentMonthIsCopiedOrMarkedAsPaid(t *testing.T) {
 	uitest.Press(t, d, "Save a copy")
 	d.Dialogs[1].Verbs[1].Do()
 	expect.Equal(t, d.Offered, []string{"rent-owed-RA2-2026-11-copy.xlsx"})
+}
+
+// behind is a computer that lacks a colleague's changes.
+type behind struct{ booked }
+
+func (behind) Delivery(context.Context) (delivery.Standing, error) {
+	return delivery.Standing{Others: []delivery.Computer{{Ahead: true}}}, nil
+}
+
+func TestAPaidMonthOnlyAsksForItsDifference(t *testing.T) {
+	d := uitest.New(t)
+	sent := &m.RentExported{
+		Org: "RA2", Month: m.NewDate(2026, 11, 1), Through: m.NewDate(2026, 12, 1), Covers: []string{"RA2"}, Parts: 1,
+		Rows: []m.RentRow{{Booking: m.ID{1}, From: nights.From, Nights: 10, Week: 7000, Owed: 10000}},
+	}
+	books := booked{exports: []*m.Entry{{Fact: sent}}, paid: []*m.Entry{{Fact: &m.RentPaid{On: sent.Through}}}}
+	d.Put(payments.New(d, behind{books}, ui.To(ui.PagePayments).Set("month", "2026-11")))
+	uitest.Wants(t, d.Page(), "To pay: £42.86. Already paid: £100.00.", "next month’s list")
+	uitest.Press(t, d, "Export the change now")
+	uitest.Wants(t, d.Dialogs[0].Content, "To pay: £42.86.", delivery.Behind)
+	uitest.Press(t, d, "Mark as not paid")
+	d.Dialogs[1].Verbs[1].Do()
+	expect.Len(t, d.Done, 0, "no payment is chosen by default")
 }

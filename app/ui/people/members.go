@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/lookup"
+	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -54,10 +55,11 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 			return all.copies[r.Person.ID] == copies.Held{}
 		})
 	}
-	contact := lookup.Parse(text)
+	contact, payee := lookup.Parse(text), rentpaid.ParseReference(text)
 	for _, r := range listed {
 		d := all.contacts[r.Person.ID]
-		found := contact.Matches(d.Phone, d.Email) || matches(text, r.Name, m.s.all.orgs.Name(r.Person.Org), d.Email)
+		found := contact.Matches(d.Phone, d.Email) || matches(text, r.Name, m.s.all.orgs.Name(r.Person.Org), d.Email) ||
+			payee != "" && payee == rentpaid.Reference(r.Person.ID)
 		if found && (held == 0 || r.Person.Roles.Has(held)) {
 			m.rows = append(m.rows, r)
 		}

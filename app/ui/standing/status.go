@@ -73,6 +73,7 @@ var statuses = map[State]status{
 	rentpaid.NotSent: {"Not sent", look.Warning},
 	rentpaid.Sent:    {"With finance", look.Info},
 	rentpaid.Changed: {"Changed", look.Warning},
+	rentpaid.NoPayer: {"No payer", look.Warning},
 	rentpaid.Paid:    {"Paid", look.Success},
 
 	RequestNeedsRoom:      {"Needs a room", look.Danger},

@@ -32,7 +32,7 @@ func TestEveryStateHasARow(t *testing.T) {
 	for _, states := range [][]State{
 		statesOf[marketplace.BookingState](), statesOf[marketplace.RoomState](), statesOf[marketplace.OfferState](),
 		statesOf[marketplace.PairingState](), requests,
-		{rentpaid.NotSent, rentpaid.Sent, rentpaid.Changed, rentpaid.Paid},
+		{rentpaid.NotSent, rentpaid.Sent, rentpaid.Changed, rentpaid.NoPayer, rentpaid.Paid},
 	} {
 		for _, s := range states {
 			if rows++; statuses[s].word == "" {

@@ -1,0 +1,104 @@
+package rentpaid
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// Payee is who receives some rent. It tells hosts apart, even if they have the same name or none.
+type Payee struct {
+	ID  marketplace.ID // a member, or else the home or room of a host who is not one
+	Org string         // instead, for an organisation's room
+}
+
+// Reference identifies the payee to finance. An organisation's is its code.
+func (p Payee) Reference() string {
+	if p.ID.IsZero() {
+		return p.Org
+	}
+	return Reference(p.ID)
+}
+
+const referencePrefix, referenceDigits = "H-", 10
+
+// Reference returns what identifies a host in the lists for finance. The letter stops a spreadsheet reading it as a number.
+func Reference(host marketplace.ID) string { return referencePrefix + host.String()[:referenceDigits] }
+
+// ParseReference returns a typed payee reference as [Reference] writes it, or "" for any other text.
+func ParseReference(text string) string {
+	digits, found := strings.CutPrefix(strings.ToUpper(strings.TrimSpace(text)), referencePrefix)
+	if !found || len(digits) != referenceDigits || strings.Trim(digits, "0123456789ABCDEF") != "" {
+		return ""
+	}
+	return referencePrefix + strings.ToLower(digits)
+}
+
+// Sums says what is left of some rent. Owed less Paid always equals ToPay less ToRecover, and those are never negative.
+type Sums struct {
+	Owed, Paid, ToPay, ToRecover marketplace.Pence
+}
+
+// Add adds other sums to these.
+func (s *Sums) Add(other Sums) {
+	s.Owed += other.Owed
+	s.Paid += other.Paid
+	s.ToPay += other.ToPay
+	s.ToRecover += other.ToRecover
+}
+
+// Headline returns words such as "To pay: £14.00. Already paid: £308.00."
+func (s Sums) Headline() string {
+	words := "To pay: " + s.ToPay.String() + "."
+	if s.Paid > 0 {
+		words += " Already paid: " + s.Paid.String() + "."
+	}
+	if s.ToRecover > 0 {
+		words += " To recover: " + s.ToRecover.String() + "."
+	}
+	return words
+}
+
+// Balance is one payee's part of a month's list.
+type Balance struct {
+	Payee
+	Sums
+	Name     string            // empty in a [Month]
+	Missed   marketplace.Pence // the part of ToPay that was returned, or left out of a payment
+	Payments Amounts           // oldest first
+}
+
+// Balances has each payee of a list once.
+type Balances []Balance
+
+// Total adds up the balances. One payee's debt never lowers what the others are paid.
+func (all Balances) Total() (sum Sums) {
+	for _, b := range all {
+		sum.Add(b.Sums)
+	}
+	return sum
+}
+
+// Where returns the balances that pass a test.
+func (all Balances) Where(wanted func(Balance) bool) Balances {
+	return slices.DeleteFunc(slices.Clone(all), func(b Balance) bool { return !wanted(b) })
+}
+
+// Stay is what a list has for one booking's nights in one month.
+type Stay struct {
+	Payee
+	Sums
+	Booking           marketplace.ID
+	Month             marketplace.Date
+	Nights            int
+	Host, Guest, Room string
+	Calculation       string
+	Missed            bool // as in [Amount]
+}
+
+// Marking is a command that records a payment. Package caution asks what it leaves out.
+type Marking interface {
+	marketplace.Command
+	Surprises() []string
+}

@@ -1,0 +1,119 @@
+package payment
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// markPayee records or undoes one payee's payment.
+type markPayee struct {
+	month  *Month
+	payee  rentpaid.Balance
+	on     marketplace.Date // zero undoes
+	latest rentpaid.Step    // the payment to undo, or whose date to correct
+}
+
+// MarkPayee returns the command that records when one payee of the exported list was paid, or repaid the trust. If they are
+// settled, it corrects the date of the last of their Payments. A zero date undoes that payment.
+func (m *Month) MarkPayee(payee rentpaid.Balance, on marketplace.Date) marketplace.Command {
+	c := markPayee{month: m, payee: payee, on: on}
+	if n := len(payee.Payments); n > 0 {
+		c.latest = payee.Payments[n-1].Marked
+	}
+	return c
+}
+
+// Decide implements [marketplace.Command].
+func (c markPayee) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
+	m := c.month
+	if err := cmp.Or(m.refuseMarking(v), m.refuseDate(v, c.on)); err != nil {
+		return nil, err
+	}
+	for _, list := range m.List.sent {
+		fact := marketplace.PayeePaid{Org: m.Org, List: list.ref, On: c.on}
+		drafts = append(drafts, aboutRows(fact, list.history(), func(r sentRow) bool { return c.covers(list, r) })...)
+	}
+	switch {
+	case len(drafts) > 0:
+		return drafts, nil
+	case c.on.IsZero():
+		return nil, marketplace.Errorf(marketplace.Refused, "%s is not marked as paid for %s. Check the month.", c.payee.Name, m.Name())
+	}
+	return nil, marketplace.Errorf(marketplace.Invalid, "The amount for %s was sent to finance after %s. Check the date.",
+		c.payee.Name, c.on.Long()).On("paid")
+}
+
+func (c markPayee) covers(list *exported, r sentRow) bool {
+	settled := c.payee.Owed == c.payee.Paid && len(c.payee.Payments) > 0
+	switch {
+	case r.payee != c.payee.Payee:
+		return false
+	case c.on.IsZero() || settled:
+		return r.paid != nil && r.paid.step == c.latest
+	}
+	return r.paid == nil && r.sent.number <= list.sentBy(c.on).number
+}
+
+// Surprises implements [rentpaid.Marking].
+func (c markPayee) Surprises() (all []string) {
+	for _, list := range c.month.List.sent {
+		for _, r := range list.history() {
+			if !c.on.IsZero() && r.payee == c.payee.Payee && r.paid == nil && !c.covers(list, r) {
+				all = appendNew(all, notCovered(c.on, r.sent))
+			}
+		}
+	}
+	return all
+}
+
+func notCovered(paid marketplace.Date, list *exported) string {
+	return "A payment on " + paid.Long() + " does not cover the changes that were exported on " + list.on.Long() + "."
+}
+
+// aboutRows returns a statement like the given one for each payee among the wanted rows of a list.
+func aboutRows(like marketplace.PayeePaid, rows []sentRow, wanted func(sentRow) bool) (drafts []marketplace.Draft) {
+	facts := map[rentpaid.Payee]*marketplace.PayeePaid{}
+	for i, r := range rows {
+		if !wanted(r) {
+			continue
+		}
+		if facts[r.payee] == nil {
+			fact := like
+			fact.Host = r.payee.ID
+			facts[r.payee] = &fact
+			drafts = append(drafts, marketplace.Draft{Fact: &fact})
+		}
+		facts[r.payee].Rows = append(facts[r.payee].Rows, uint(i))
+	}
+	return drafts
+}
+
+// FindPayee returns the payee of the exported list who has a name, payee reference or ID.
+func (m *Month) FindPayee(typed string) (none rentpaid.Balance, _ error) {
+	recorded, err := m.Copy()
+	if err != nil {
+		return none, cmp.Or(m.List.Refusal(), m.notExported())
+	}
+	const fewestDigits = 6
+	typed = strings.TrimSpace(typed)
+	digits := strings.TrimPrefix(strings.ToLower(typed), "h-")
+	isTyped := func(id marketplace.ID) bool {
+		return len(digits) >= fewestDigits && strings.HasPrefix(id.String(), digits)
+	}
+	found := recorded.Balances().Where(func(b rentpaid.Balance) bool {
+		return strings.EqualFold(b.Name, typed) || strings.EqualFold(b.Reference(), typed) ||
+			slices.ContainsFunc(m.audit.merges.Records(b.ID), isTyped)
+	})
+	switch len(found) {
+	case 0:
+		return none, marketplace.Errorf(marketplace.NotFound, "The list for %s has no host called %q. "+
+			"Check the month, and enter the host’s full name or payee reference.", m.Name(), typed)
+	case 1:
+		return found[0], nil
+	}
+	return none, marketplace.Errorf(marketplace.Invalid, "More than one host matches %q. Enter the payee reference instead.", typed)
+}

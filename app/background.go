@@ -119,6 +119,7 @@ func (a *App) closeWindow() {
 	a.shell.Conceal()
 	a.window.Hide()
 	b.hidden, b.inFront = true, false
+	a.backUpUnseen()
 }
 
 // quit ends Settle, or shows the window with a question if work would be lost.

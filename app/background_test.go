@@ -118,3 +118,19 @@ func TestClosingSaysThatTheBackupFailed(t *testing.T) {
 	expect.Equal(t, closed, false)
 	uitest.Wants(t, d.window.Canvas().Overlays().Top(), "cannot save a backup", "Close anyway")
 }
+
+func TestHidingTheWindowMakesABackup(t *testing.T) {
+	d := newDesktop(t)
+	d.background = background{icon: &fakeTray{}}
+	d.open(ui.To(ui.PageHome), fyne.NewSize(1280, 800))
+	d.setBackground(true, true)
+	expect.NoError(t, autobackup.Use(t.Context(), d.store, t.TempDir(), d.now()))
+	d.expect("Nwosu", 5)
+	d.closeWindow()
+	d.until("the window is idle", func() bool { return !d.work.Busy() })
+	plan, err := autobackup.Plan(t.Context(), d.store)
+	expect.NoError(t, err)
+	digest, err := d.store.Digest(t.Context())
+	expect.NoError(t, err)
+	expect.Equal(t, plan.Digest, digest)
+}

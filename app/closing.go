@@ -30,3 +30,9 @@ func (a *App) backUpThen(end func()) {
 		}
 	})
 }
+
+// backUpUnseen makes a backup after the window has been hidden. Any problem becomes a task on Home.
+func (a *App) backUpUnseen() {
+	store := a.store
+	a.work.Start(func(ctx context.Context) { autobackup.MakeIfDue(ctx, store, backupplan.OpenOrClose, time.Now()) })
+}

@@ -89,6 +89,6 @@ func (e *env) backUpIfDue() {
 	if e.ctx.Err() != nil { // a running node or sync has been stopped
 		e.warn(autobackup.BeforeClosing(e.store, e.time()))
 	} else {
-		e.warn(autobackup.MakeIfDue(e.ctx, e.store, backupplan.AfterCommand, e.time()))
+		e.warn(autobackup.MakeIfDue(e.ctx, e.store, backupplan.Routine, e.time()))
 	}
 }

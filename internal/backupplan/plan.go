@@ -30,7 +30,7 @@ const Every = 5 * time.Minute
 const (
 	changedAfter = time.Hour - Every
 	idleAfter    = 7 * 24 * time.Hour // so that erased and expired details leave an idle computer's backups too
-	maxQuick     = 32 << 20           // the bytes that are worth copying after each command
+	maxQuick     = 32 << 20           // the bytes that are worth copying after each change
 )
 
 // Occasion is why a program asks whether a backup is due.
@@ -38,9 +38,8 @@ type Occasion uint8
 
 // The occasions.
 const (
-	Routine      Occasion = iota
-	AfterCommand          // of settlectl, which may be the day's last or one of thousands
-	OpenOrClose
+	Routine     Occasion = iota // a regular check, or the end of a settlectl command
+	OpenOrClose                 // hiding the window counts, because logging off Windows ends Settle without a signal
 )
 
 // Plan is where automatic backups go, and how they have gone so far.
@@ -71,7 +70,7 @@ func (p Plan) MayBeDue(on Occasion, now time.Time, entries uint64) bool {
 	switch waited := now.Sub(p.Checked).Abs(); {
 	case p.Folder == "":
 		return false
-	case on == OpenOrClose, on == AfterCommand && entries != p.Entries && p.Size <= maxQuick:
+	case on == OpenOrClose, entries != p.Entries && p.Size <= maxQuick:
 		return true
 	case p.Problem != "":
 		return waited >= Every
@@ -90,6 +89,10 @@ func (p Plan) Sentence() string {
 	if p.Folder == "" {
 		return ""
 	}
-	return fmt.Sprintf("Settle saves a backup in %s every hour while your records change, and when it closes. "+
-		"It keeps one a day, up to %d. The last one was made on %s.", p.Folder, Keep, marketplace.InstantOf(p.Made))
+	often := "every 5 minutes"
+	if p.Size > maxQuick {
+		often = "every hour"
+	}
+	return fmt.Sprintf("Settle saves a backup in %s %s while your records change, and when it closes. "+
+		"It keeps one a day, up to %d. The last one was made on %s.", p.Folder, often, Keep, marketplace.InstantOf(p.Made))
 }

@@ -95,15 +95,13 @@ func (l *laptop) isBackedUp() bool {
 	return l.plan().Digest == digest
 }
 
-func TestTheDaysBackupIsReplacedHourlyAndOnClosing(t *testing.T) {
+func TestTheDaysBackupIsReplacedAtEachCheckAndOnClosing(t *testing.T) {
 	l := newLaptop(t)
 	l.use()
 	l.after(0)
 	l.work()
 	l.after(backupplan.Every)
-	expect.Equal(t, l.isBackedUp(), false)
-	l.after(time.Hour - 2*backupplan.Every)
-	expect.Equal(t, l.isBackedUp(), true, "within an hour")
+	expect.Equal(t, l.isBackedUp(), true, "within 5 minutes")
 	l.work()
 	expect.Equal(t, BeforeClosing(l.Store, l.Now), "")
 	expect.Equal(t, l.isBackedUp(), true, "on closing")
@@ -132,8 +130,8 @@ func TestAFailedBackupReplacesNothing(t *testing.T) {
 
 func TestALargeSystemIsNotCopiedAfterEveryCommand(t *testing.T) {
 	p := backupplan.Plan{Folder: "H:", Checked: markettest.Start, Size: 1 << 30}
-	expect.Equal(t, p.MayBeDue(backupplan.AfterCommand, p.Checked, 1), false)
-	expect.Equal(t, p.MayBeDue(backupplan.AfterCommand, p.Checked.Add(time.Hour), 1), true)
+	expect.Equal(t, p.MayBeDue(backupplan.Routine, p.Checked, 1), false)
+	expect.Equal(t, p.MayBeDue(backupplan.Routine, p.Checked.Add(time.Hour), 1), true)
 }
 
 func TestOnlyItsOwnOldBackupsAreDeleted(t *testing.T) {

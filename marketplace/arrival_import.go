@@ -58,7 +58,11 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 		c.Facts.At = a.Facts.At
 	}
 	facts, personal := c.Facts.over(a.Facts.Unsealed(opened)), c.Personal.over(PersonalOf(opened))
-	personal.Note = notelines.Add(opened[FieldNote], c.Personal.Note)
+	note := opened[FieldNote]
+	if facts.Site != a.Facts.Site {
+		note = notelines.WithoutWorkplace(note)
+	}
+	personal.Note = notelines.Add(note, c.Personal.Note)
 	if facts.Org != a.Facts.Org && c.Facts.Site == "" {
 		facts.Site = "" // it was the old organisation's
 	}

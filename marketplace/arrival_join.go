@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -68,10 +69,11 @@ func (o *Offer) handOver(p *Pairing, to ID) Draft {
 
 // SamePerson merges two arrivals that are one person. It keeps the one with a bed, then an open one, then one for which
 // a room or else a volunteer was asked, then the lower id, so that two offline leads choose alike. That one keeps its
-// name and takes the other's values; where both have one, the later wins. It also takes the other's volunteers and
-// journey. The other arrival is closed and linked to it, and its requests for rooms are withdrawn.
+// name and takes the other's values, volunteers and journey. Where both know a value, the later wins unless the user
+// chose otherwise. The other arrival is closed and linked to it, and its requests for rooms are withdrawn.
 type SamePerson struct {
 	Arrival, Other ID
+	Choices        *differ.Choices // optional
 }
 
 // Decide implements [Command].
@@ -93,7 +95,11 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if gone.bed {
 		return nil, Errorf(Refused, "Both records have a booking. Cancel the booking that is not needed, then merge the records.")
 	}
-	drafts, err := kept.mergedWith(gone).Decide(v)
+	ref, err := referenceOf(v)
+	if err != nil {
+		return nil, err
+	}
+	drafts, err := kept.mergedWith(gone, ref, c.Choices).Decide(v)
 	if err != nil {
 		return nil, err
 	}
@@ -102,11 +108,11 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	if gone.Closed {
 		return drafts, nil
 	}
-	plan, err := kept.adoptPlan(v, gone)
+	plan, err := kept.adoptPlan(v, gone, c.Choices)
 	if err != nil {
 		return nil, err
 	}
-	payer, err := kept.adoptPayer(v, gone)
+	payer, err := kept.adoptPayer(v, gone, c.Choices)
 	if err != nil {
 		return nil, err
 	}
@@ -115,43 +121,33 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 }
 
 // adoptPayer keeps what a list said of the other record, unless a host may already have been told who pays.
-func (t twin) adoptPayer(v View, gone twin) (drafts []Draft, _ error) {
-	if t.bookings != nil || t.Facts.Org != gone.Facts.Org {
+func (t twin) adoptPayer(v View, gone twin, choices *differ.Choices) ([]Draft, error) {
+	if t.Facts.Org != gone.Facts.Org {
 		return nil, nil
 	}
 	all, err := statementsFor(v, &GuestPayerSet{Org: t.Facts.Org})
+	var own, other, last, first Payer
 	for _, s := range all {
 		switch f, ok := s.Fact.(*GuestPayerSet); {
 		case ok && f.Arrival == gone.ID:
-			drafts = []Draft{{Fact: &GuestPayerSet{Org: f.Org, Arrival: t.ID, Payer: f.Payer}}}
-		case ok && f.Arrival == t.ID: // the later one wins
-			drafts = nil
+			other, last, first = f.Payer, f.Payer, own
+		case ok && f.Arrival == t.ID:
+			own, last, first = f.Payer, f.Payer, other
 		}
 	}
-	return drafts, err
-}
-
-// mergedWith returns the change that gives t the values of both records.
-func (t twin) mergedWith(gone twin) ChangeArrival {
-	last, first := t, gone
-	if first.written > last.written {
-		last, first = first, last
-	}
-	facts := last.whole.over(first.whole)
-	facts.Org, facts.Needs = t.Facts.Org, t.whole.Needs|gone.whole.Needs
-	p, own, other := last.personal.over(first.personal), t.personal, gone.personal
-	p.Reference = cmp.Or(own.Reference, other.Reference)
-	if a, b := first.personal.Note, last.personal.Note; a != "" && b != "" && a != b {
-		p.Note = a + "\n" + b
-	}
-	// Each record keeps the name that its list uses, so that a later import recognises both.
-	if !other.includesName(own) {
-		p.Given, p.Family = own.Given, own.Family
-		if !own.includesName(other) {
-			p.Note = strings.TrimSpace(p.Note + "\nAlso recorded as: " + strings.TrimSpace(other.Given+" "+other.Family))
+	const label = "Who pays the rent"
+	words := func(p Payer) string { return map[Payer]string{PayerGuest: "The guest", PayerTrust: "The trust"}[p] }
+	if t.bookings != nil {
+		if other != own {
+			choices.Drop(label, "As shown in the booking", words(other))
 		}
+		return nil, err
 	}
-	return ChangeArrival{Arrival: t.ID, Facts: facts, Alias: last.alias, Personal: &p}
+	payer := differ.Pick(choices, label, last, first, words)
+	if payer == own {
+		return nil, err
+	}
+	return []Draft{{Fact: &GuestPayerSet{Org: t.Facts.Org, Arrival: t.ID, Payer: payer}}}, err
 }
 
 // nameWords returns the words of the name, without case and accents.
@@ -163,13 +159,13 @@ func (p Personal) includesName(of Personal) bool {
 }
 
 // adoptPlan moves the other record's journey, outside arrangements and volunteers to this one.
-func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
+func (t twin) adoptPlan(v View, gone twin, choices *differ.Choices) ([]Draft, error) {
 	if hidden, err := gone.journey.hidesConfidences(v); err != nil || hidden {
 		return nil, cmp.Or(err, error(Errorf(Refused,
 			"You cannot merge these records, because one has private answers or steps that you cannot see. "+
 				"Ask a lead at %s to merge them.", OrgLabel(gone.Facts.Org))))
 	}
-	drafts, err := t.adoptJourney(v, &gone.journey)
+	drafts, err := t.adoptJourney(v, &gone.journey, choices)
 	if err != nil {
 		return nil, err
 	}
@@ -200,13 +196,14 @@ func (t twin) adoptPlan(v View, gone twin) ([]Draft, error) {
 // twin is one of two arrivals that are one person.
 type twin struct {
 	*Arrival
-	whole    ArrivalFacts // with the sealed ones
-	personal Personal
-	alias    string
-	written  Clock // when it was last changed
-	bed      bool  // has an active booking
-	bookings []ID
-	offers   []*Offer // that were asked for it
+	whole      ArrivalFacts // with the sealed ones
+	personal   Personal
+	alias      string
+	written    Clock // when it was last changed
+	landingSet Clock // when its landing was
+	bed        bool  // has an active booking
+	bookings   []ID
+	offers     []*Offer // that were asked for it
 }
 
 func twinOf(v View, id ID) (twin, error) {
@@ -248,6 +245,7 @@ func (t *twin) readEntries(v View) error {
 	if err != nil {
 		return err
 	}
+	t.findLandingSet(entries)
 	seen := map[ID]bool{t.ID: true}
 	for _, e := range entries {
 		if e.Ref == t.Last {
@@ -275,6 +273,23 @@ func (t *twin) readEntries(v View) error {
 		}
 	}
 	return nil
+}
+
+func (t *twin) findLandingSet(entries []*Entry) {
+	var was ArrivalFacts
+	for _, e := range slices.SortedFunc(slices.Values(entries), func(a, b *Entry) int { return cmp.Compare(a.Clock, b.Clock) }) {
+		is := was
+		switch f := e.Fact.(type) {
+		case *ArrivalRecorded:
+			is = f.Facts
+		case *ArrivalChanged:
+			is = f.Facts
+		}
+		if is.At != was.At || is.Airport != was.Airport {
+			was, t.landingSet = is, e.Clock
+		}
+	}
+	t.landingSet = max(t.landingSet, t.journey.edited.flight)
 }
 
 // before reports whether t is kept rather than o.

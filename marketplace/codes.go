@@ -177,3 +177,8 @@ func (v PairingState) MarshalText() ([]byte, error) { return []byte(v.String()),
 
 func (v ContactKind) Label() string                { return contactSet.label(uint8(v)) }
 func (v ContactKind) MarshalText() ([]byte, error) { return []byte(v.String()), nil }
+
+var includedLabels = []string{"Bills", "Council tax", "Internet", "Bed linen", "Cleaning", "Breakfast", "Meals", "Laundry"}
+
+// Labels lists what the rent includes, in everyday form.
+func (i Included) Labels() []string { return bitNames(uint64(i), includedLabels) }

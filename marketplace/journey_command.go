@@ -319,42 +319,6 @@ func (c PlanNextHome) Decide(v View) ([]Draft, error) {
 	return append(drafts, kept...), err
 }
 
-// adoptJourney writes the journey of a second record of the same person again for this one. What this one has said stays.
-func (a *Arrival) adoptJourney(v View, other *journeyLog) (drafts []Draft, err error) {
-	sys, today := v.System(), DateOf(v.Now())
-	own, err := a.journey.readAnswers(v.Opened)
-	again := func(o origin, fact Fact) {
-		fields, failed := other.read(v.Opened, o.ref)
-		fields, err = maps.Clone(fields), cmp.Or(err, failed)
-		maps.DeleteFunc(fields, func(f Field, _ string) bool { return own.Texts[f] != "" })
-		have, failed := other.confidedTo(v, o.ref, a.Facts.Org)
-		err = cmp.Or(err, failed)
-		drafts = append(drafts, a.journeyDraftFor(sys, fact, fields, func() []ID { return a.copyReaders(sys, today, have) }))
-	}
-	for role, m := range other.team {
-		if TeamRole(role) == TeamPastoral && other.selfNamed(sys, today) {
-			continue // written again, it would look like the choice of whoever merges
-		}
-		if m.fact.Arrival = a.ID; !m.ref.IsZero() && a.journey.team[role].ref.IsZero() {
-			again(m.origin, &m.fact)
-		}
-	}
-	for _, o := range other.answers {
-		again(o, &AnswersGiven{Arrival: a.ID, Buddy: cmp.Or(own.Buddy, other.buddy)})
-	}
-	for _, t := range other.ticks {
-		if strings.HasPrefix(t.fact.Step, editionKey) { // it describes the other record's entries
-			continue
-		}
-		t.fact.Arrival, t.fact.Undoes = a.ID, nil
-		again(t.origin, &t.fact)
-	}
-	if home := cmp.Or(a.journey.home, other.home); home != a.journey.home {
-		drafts = append(drafts, Draft{Fact: &NextHomePlanned{Arrival: a.ID, Home: home}})
-	}
-	return drafts, err
-}
-
 // PassOnJourney seals answers and private steps for the leads of the trust to which a newcomer has moved. It is no duty,
 // because the newcomer has to agree.
 type PassOnJourney struct{ Arrival ID }

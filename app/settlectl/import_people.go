@@ -1,6 +1,7 @@
 package main
 
 import (
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/sqlite"
@@ -12,11 +13,20 @@ func (e *env) join(s *sqlite.Store, id marketplace.ID, other string) (marketplac
 	if err != nil {
 		return id, err
 	}
-	r, err := s.Do(e.ctx, marketplace.SamePerson{Arrival: id, Other: twin})
+	var choices differ.Choices
+	r, err := s.Do(e.ctx, marketplace.SamePerson{Arrival: id, Other: twin, Choices: &choices})
 	if err != nil {
 		return id, err
 	}
+	e.nameDropped(&choices)
 	return r.Subjects[0], nil // the remaining arrival is changed first
+}
+
+// nameDropped reports the values that a merge has not kept.
+func (e *env) nameDropped(choices *differ.Choices) {
+	for _, d := range choices.Found {
+		e.warn(d.Sentence())
+	}
 }
 
 // printChanges prints an import's changes and possible duplicates.

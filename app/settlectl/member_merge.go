@@ -1,6 +1,7 @@
 package main
 
 import (
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/safety"
@@ -24,9 +25,11 @@ func (c *memberMergeCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, membermerge.Merge{Keep: keep, Duplicate: duplicate}); err != nil {
+		var choices differ.Choices
+		if _, err := e.do(s, membermerge.Merge{Keep: keep, Duplicate: duplicate, Choices: &choices}); err != nil {
 			return err
 		}
+		e.nameDropped(&choices)
 		return e.showSameBeds(s, keep, func(p *paper) {
 			p.f("The records have been merged. To undo this: settlectl member separate %s\n", short(duplicate))
 		})
@@ -120,9 +123,11 @@ func (c *memberSameBedCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if _, err := e.do(s, membermerge.KeepListing{Keep: keep, Other: other}); err != nil {
+		var choices differ.Choices
+		if _, err := e.do(s, membermerge.KeepListing{Keep: keep, Other: other, Choices: &choices}); err != nil {
 			return err
 		}
+		e.nameDropped(&choices)
 		d, err := s.RoomDetail(e.ctx, keep)
 		if err != nil {
 			return err

@@ -23,6 +23,10 @@ func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.R
 	plain := caution.Plain(c)
 	run := func() { s.try(plain, toast, done, failed) }
 	source, ok := s.o.Store.(caution.Source)
+	if ok && withChoices(plain, nil) != nil {
+		merge := func(chosen marketplace.Command) { s.try(chosen, toast, done, failed) }
+		run = func() { merging{s, source, plain, merge, failed}.compare(nil, nil) }
+	}
 	if !ok || !caution.Covers(c) {
 		s.askFirst(plain, nil, run, failed)
 		return

@@ -50,7 +50,7 @@ var rules = []rule{
 		from: []string{"~/marketplace"},
 		only: []string{
 			"std", written, plural, measure, fit, helpfit, mailto, "~/assets",
-			"~/internal/reach", "~/marketplace/internal/house", "~/internal/commute", "~/internal/household", "~/marketplace/internal/notelines",
+			"~/internal/differ", "~/internal/reach", "~/marketplace/internal/house", "~/internal/commute", "~/internal/household", "~/marketplace/internal/notelines",
 		},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},

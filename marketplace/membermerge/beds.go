@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/written"
@@ -95,8 +96,11 @@ func heldNights(v marketplace.View, r *marketplace.Room) []marketplace.Range {
 }
 
 // KeepListing leaves one of two listings for the same bed on offer. The other is retired or, while it has bookings,
-// paused. From then on they share one calendar, home and home visit.
-type KeepListing struct{ Keep, Other marketplace.ID }
+// paused. From then on they share one calendar, home and home visit. The kept listing gains the details that it lacks.
+type KeepListing struct {
+	Keep, Other marketplace.ID
+	Choices     *differ.Choices // optional
+}
 
 // Decide implements [marketplace.Command].
 func (c KeepListing) Decide(v marketplace.View) ([]marketplace.Draft, error) {
@@ -129,7 +133,14 @@ func (c KeepListing) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				"blocked on some of those nights. Check with the host. Then move the guest or unblock the nights, and try again.", booked)
 		}
 	}
-	commands := []marketplace.Command{safety.CarryVisit{From: c.Other, To: c.Keep}}
+	details, err := keep.TakeDetails(v, other, c.Choices)
+	if err != nil {
+		return nil, err
+	}
+	if err := compareAddresses(v, keep, other, c.Choices); err != nil {
+		return nil, err
+	}
+	commands := []marketplace.Command{decided(details), safety.CarryVisit{From: c.Other, To: c.Keep}}
 	if !keep.Facts.Home.IsZero() && keep.Facts.Home != other.Facts.Home && keep.Facts.Outcode == other.Facts.Outcode {
 		commands = append(commands, intoHome(c.Other, keep.Facts.Home))
 	}

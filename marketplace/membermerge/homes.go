@@ -1,8 +1,10 @@
 package membermerge
 
 import (
+	"cmp"
 	"strings"
 
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -36,8 +38,18 @@ func oneHome(v marketplace.View, keep, duplicate *marketplace.MemberRecords) (co
 	return commands, nil
 }
 
-// addressOf is empty if the room has no address that this computer can read.
-func addressOf(v marketplace.View, r *marketplace.Room) (string, error) {
+// compareAddresses records that joining two listings drops an address.
+func compareAddresses(v marketplace.View, keep, other *marketplace.Room, choices *differ.Choices) error {
+	own, ownErr := writtenAddress(v, keep)
+	theirs, err := writtenAddress(v, other)
+	if own != "" && written.Fold(own) != written.Fold(theirs) {
+		choices.Drop("Address", own, theirs)
+	}
+	return cmp.Or(ownErr, err)
+}
+
+// writtenAddress is empty if the room has no address that this computer can read.
+func writtenAddress(v marketplace.View, r *marketplace.Room) (string, error) {
 	h, err := v.Home(r.Facts.Home)
 	if marketplace.CodeOf(err) == marketplace.NotFound {
 		return "", nil
@@ -45,7 +57,13 @@ func addressOf(v marketplace.View, r *marketplace.Room) (string, error) {
 		return "", err
 	}
 	fields, err := v.Opened(h.Last)
-	words := strings.Fields(strings.ReplaceAll(written.Fold(fields[marketplace.FieldAddress]), ",", " "))
+	return fields[marketplace.FieldAddress], err
+}
+
+// addressOf is writtenAddress in a form that can be compared.
+func addressOf(v marketplace.View, r *marketplace.Room) (string, error) {
+	address, err := writtenAddress(v, r)
+	words := strings.Fields(strings.ReplaceAll(written.Fold(address), ",", " "))
 	if len(words) == 0 {
 		return "", err
 	}

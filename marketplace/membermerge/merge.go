@@ -12,12 +12,16 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/differ"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Merge makes Duplicate part of Keep. A lead at their organisation or a coordinator may do it.
-type Merge struct{ Keep, Duplicate marketplace.ID }
+type Merge struct {
+	Keep, Duplicate marketplace.ID
+	Choices         *differ.Choices // optional
+}
 
 // Decide implements [marketplace.Command].
 func (c Merge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
@@ -33,7 +37,10 @@ func (c Merge) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			drafts = append(drafts, nameOwner(r.ID, c.Keep))
 		}
 	}
-	contact, err := c.missingContact(v)
+	if err := c.compareNames(v, keep.Person, duplicate.Person); err != nil {
+		return nil, err
+	}
+	contact, err := c.mergedContact(v)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +92,7 @@ func Possible(v marketplace.View, person marketplace.ID) (map[marketplace.ID]Mer
 		if own == nil || !other.Roles.Has(marketplace.ImportedRoles) || sys.OrgOn(own.Org, today) != sys.OrgOn(other.Org, today) {
 			continue
 		}
-		for _, c := range []Merge{{person, id}, {id, person}} {
+		for _, c := range []Merge{{Keep: person, Duplicate: id}, {Keep: id, Duplicate: person}} {
 			if refuseAccess(v, sys.Persons[c.Keep], sys.Persons[c.Duplicate]) != nil { // before reading their rooms
 				continue
 			}
@@ -164,25 +171,43 @@ func hasJoined(sys *marketplace.System, person marketplace.ID) bool {
 	return false
 }
 
-// missingContact copies the details that the kept record lacks, and a wish for no emails. A member with a computer
-// looks after their own.
-func (c Merge) missingContact(v marketplace.View) ([]marketplace.Command, error) {
-	if hasJoined(v.System(), c.Keep) {
-		return nil, nil
-	}
+// compareNames offers no choice, because the user has already chosen the record to keep by its name.
+func (c Merge) compareNames(v marketplace.View, keep, duplicate *marketplace.Person) error {
+	own, ownErr := v.Text(keep.Name)
+	other, err := v.Text(duplicate.Name)
+	c.Choices.Drop("Name", own[marketplace.FieldName], other[marketplace.FieldName])
+	return cmp.Or(ownErr, err)
+}
+
+// mergedContact copies the details that the kept record lacks or the user chose, and a wish for no emails. A member
+// with a computer looks after their own.
+func (c Merge) mergedContact(v marketplace.View) ([]marketplace.Command, error) {
 	own, err := marketplace.ContactOf(v, c.Keep)
 	if err != nil {
 		return nil, err
 	}
 	other, err := marketplace.ContactOf(v, c.Duplicate)
-	set := marketplace.SetContact{Person: c.Keep}
-	if own.EmailIn.IsZero() && other.Email != "" {
-		set.Email = &other.Email
+	pick := func(label, ours, theirs string, in marketplace.Ref, fixed bool) *string {
+		switch {
+		case ours == "" && !in.IsZero():
+			c.Choices.Drop(label, "Not available on this computer", theirs)
+		case fixed:
+			c.Choices.Drop(label, ours, theirs)
+		case c.Choices.Text(label, ours, theirs) != ours:
+			return &theirs
+		}
+		return nil
 	}
+	joined := hasJoined(v.System(), c.Keep)
 	// A duplicate is only ever a host or volunteer, and a lead's number goes to more people than theirs.
 	isLead := v.System().Persons[c.Keep].Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	if own.PhoneIn.IsZero() && other.Phone != "" && !isLead {
-		set.Phone = &other.Phone
+	set := marketplace.SetContact{
+		Person: c.Keep,
+		Email:  pick("Email", own.Email, other.Email, own.EmailIn, joined),
+		Phone:  pick("Phone", own.Phone, other.Phone, own.PhoneIn, joined || isLead),
+	}
+	if joined {
+		return nil, err
 	}
 	if other.MailOff {
 		set.Mail = marketplace.SwitchOff

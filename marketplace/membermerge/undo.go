@@ -91,7 +91,7 @@ func (c Undo) handedOver(past marketplace.PastView, kept *marketplace.MemberReco
 	return all, nil
 }
 
-// copiedContact removes the details that the kept record has had from the duplicate since the merge.
+// copiedContact undoes the details that the kept record has had from the duplicate since the merge.
 func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marketplace.Clock) (marketplace.SetContact, error) {
 	set := marketplace.SetContact{Person: kept}
 	index, ok := marketplace.HelpIndexOf(v).(marketplace.PeopleIndex)
@@ -104,11 +104,32 @@ func (c Undo) copiedContact(v marketplace.View, kept marketplace.ID, since marke
 	isNew := func(in marketplace.Ref) bool {
 		return slices.ContainsFunc(statements, func(e *marketplace.Entry) bool { return e.Ref == in && e.Clock > since })
 	}
+	email, phone, earlierErr := contactBefore(v, statements, since)
 	if own.Email != "" && own.Email == other.Email && isNew(own.EmailIn) {
-		set.Email = new("")
+		set.Email = &email
 	}
 	if own.Phone != "" && own.Phone == other.Phone && isNew(own.PhoneIn) {
-		set.Phone = new("")
+		set.Phone = &phone
 	}
-	return set, errors.Join(err, ownErr, otherErr)
+	return set, errors.Join(err, ownErr, otherErr, earlierErr)
+}
+
+func contactBefore(v marketplace.View, statements []*marketplace.Entry, merged marketplace.Clock) (email, phone string, _ error) {
+	for _, e := range statements {
+		f, ok := e.Fact.(*marketplace.MemberContact)
+		if !ok || e.Clock > merged {
+			continue
+		}
+		fields, err := v.Opened(e.Ref)
+		if err != nil {
+			return "", "", err
+		}
+		if f.Email != marketplace.SwitchKept {
+			email = fields[marketplace.FieldEmail]
+		}
+		if f.Phone != marketplace.SwitchKept {
+			phone = fields[marketplace.FieldPhone]
+		}
+	}
+	return email, phone, nil
 }

@@ -91,7 +91,7 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 	about := xwidget.NewText(xwidget.Body, "Settle will keep one record. "+
 		"If one of them has a bed booked, Settle will keep that one. "+
 		"The other record will be closed, and its details, volunteers and steps will be moved to the kept record. "+
-		"If a detail such as the landing date is different, Settle will take it from the most recently updated record. "+
+		"If a detail such as the landing date is different, you will be asked which to keep. "+
 		"You cannot undo this.")
 	var dismiss func()
 	join := func() bool {

@@ -26,18 +26,8 @@ func FeatureIcon(f marketplace.Features) look.Icon {
 // FeatureLabel returns a single feature in everyday form.
 func FeatureLabel(f marketplace.Features) string { return strings.Join(f.Labels(), ", ") }
 
-var includedLabels = []string{"Bills", "Council tax", "Internet", "Bed linen", "Cleaning", "Breakfast", "Meals", "Laundry"}
-
 // IncludedLabels lists what the rent includes, in everyday form.
-func IncludedLabels(v marketplace.Included) []string {
-	var all []string
-	for i, label := range includedLabels {
-		if v&(1<<i) != 0 {
-			all = append(all, label)
-		}
-	}
-	return all
-}
+func IncludedLabels(v marketplace.Included) []string { return v.Labels() }
 
 // Wanted returns the features and the bathroom that meet an arrival's needs.
 //

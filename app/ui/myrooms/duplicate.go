@@ -37,7 +37,7 @@ func (s *roomPage) join(others []xwidget.Option) {
 	field := xwidget.NewField("Which listing is for the same bed?", "", choice)
 	ui.ActForm{
 		Title: "Join this room with a duplicate", Verb: "Join listings", Toast: "The other listing is no longer offered.",
-		Body: "This listing is kept. The duplicate is retired, or paused if it has bookings. " +
+		Body: "This listing is kept, and gains any details it is missing. The duplicate is retired, or paused if it has bookings. " +
 			"Its bookings continue, and Settle blocks those nights here.",
 		Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {

@@ -82,7 +82,7 @@ func (m *members) offerDuplicates(r marketplace.MemberRow, possible map[marketpl
 }
 
 func (m *members) confirmMerge(keep, duplicate marketplace.MemberRow) {
-	contact := "Settle will use the contact details in the record you keep, and add any missing ones from the duplicate."
+	contact := "Settle will add any missing contact details from the duplicate, and show you any that are different."
 	if len(keep.Devices) > 0 {
 		contact = "This person uses Settle, so their contact details will not change. They will see the duplicate’s rooms and " +
 			"bookings. Leads will still answer requests for the duplicate’s offers of help."

@@ -44,3 +44,9 @@ func continues(line, earlier string) bool {
 	rest, found := strings.CutPrefix(plain(line), plain(earlier))
 	return found && strings.IndexAny(rest, ".,;") == 0
 }
+
+// WithoutWorkplace removes the line in which an import kept a workplace that it did not recognise.
+func WithoutWorkplace(note string) string {
+	isWorkplace := func(line string) bool { return strings.HasPrefix(line, "Postcode of the place of work: ") }
+	return strings.Join(slices.DeleteFunc(strings.Split(note, "\n"), isWorkplace), "\n")
+}

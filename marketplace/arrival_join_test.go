@@ -1,0 +1,96 @@
+package marketplace_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/differ"
+	"settle.example/settle/internal/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+func TestAMergeKeepsOneWholeLanding(t *testing.T) {
+	day := m.DateOf(markettest.Start) + 30
+	morning := m.LandingAt(day.Time().Add(6 * time.Hour))
+	type landing struct {
+		at              m.Instant
+		airport, flight string
+	}
+	first := landing{morning, "LHR", "BA118"}
+	for name, c := range map[string]struct {
+		second, want landing
+		differences  int
+	}{
+		"only the day":    {landing{at: m.LandingOn(day)}, first, 0},
+		"another day":     {landing{at: m.LandingOn(day + 2)}, landing{m.LandingOn(day + 2), "LHR", ""}, 1},
+		"another airport": {landing{morning, "LGW", ""}, landing{morning, "LGW", ""}, 1},
+		"a delay":         {landing{at: morning + 600}, landing{morning + 600, "LHR", "BA118"}, 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := markettest.NewWorld(t)
+			add := func(l landing, group string) m.ID {
+				defer w.Later()
+				return w.Founder.Arrival(func(r *m.RecordArrival) {
+					r.Facts.At, r.Facts.Airport, r.Facts.Group = l.at, l.airport, group
+					r.Personal = m.Personal{Given: "Bea", Family: "Cruz", Flight: l.flight}
+				})
+			}
+			merge := m.SamePerson{Arrival: add(first, "other"), Other: add(c.second, "nurse"), Choices: &differ.Choices{}}
+			w.Founder.Do(m.EditPersonal{Arrival: merge.Arrival, Edit: func(p *m.Personal) { p.Phone = "07700 900303" }})
+			kept := w.Arrival(w.Founder.Do(merge).Subjects[0])
+			opened, err := kept.Opened(w.Founder.View().Opened)
+			expect.NoError(t, err)
+			expect.Equal(t, landing{kept.Facts.At, kept.Facts.Airport, opened[m.FieldFlight]} == c.want, true, kept.Facts, opened)
+			expect.Equal(t, kept.Facts.Group, "nurse")
+			expect.Len(t, merge.Choices.Found, c.differences)
+		})
+	}
+}
+
+func TestEitherValueCanBeChosenInAMerge(t *testing.T) {
+	for _, chosen := range []int{0, 1} {
+		w := markettest.NewWorld(t)
+		lead := w.Founder
+		add := func(n int) m.ID {
+			defer w.Later()
+			text := []string{"Ash", "Birch"}[n]
+			day := m.DateOf(markettest.Start) + m.Date(30+n)
+			id := lead.Arrival(func(r *m.RecordArrival) {
+				r.Facts.At, r.Facts.Nights = m.LandingOn(day), 20+n
+				r.Personal = m.Personal{Given: "Bea", Family: text, Email: text + "@example.org", Taxi: text + " Cars"}
+			})
+			lead.Do(m.NameTeam{Arrival: id, Role: m.TeamPastoral, Name: "Pat " + text})
+			lead.Do(m.RecordAnswers{Arrival: id, Texts: map[m.Field]string{m.FieldWorries: text + " pollen"}})
+			lead.Do(m.TickStep{Arrival: id, Step: m.DayStart, State: m.StepPlanned, On: day + 5})
+			lead.Do(m.TickStep{Arrival: id, Step: m.DayChildren, State: m.StepPlanned, On: day + 9})
+			return id
+		}
+		compare := func(a, b m.ID) []differ.Difference {
+			var trial differ.Choices
+			_, err := m.SamePerson{Arrival: a, Other: b, Choices: &trial}.Decide(lead.View())
+			expect.NoError(t, err)
+			return trial.Found
+		}
+		first, second, keep := add(0), add(1), map[string]string{}
+		for _, d := range compare(first, second) {
+			keep[d.Label] = []string{min(d.Kept, d.Dropped), max(d.Kept, d.Dropped)}[chosen] // the first record's values sort first
+		}
+		expect.Equal(t, len(keep), 9, keep)
+		kept := lead.Do(m.SamePerson{Arrival: first, Other: second, Choices: &differ.Choices{Keep: keep}}).Subjects[0]
+		expect.Len(t, compare(kept, add(chosen)), 0, "it now equals the chosen record")
+	}
+}
+
+func TestANewWorkplaceReplacesTheUnrecognisedOne(t *testing.T) {
+	w := markettest.NewWorld(t)
+	id := w.Founder.Arrival(func(r *m.RecordArrival) {
+		r.Facts.Site, r.Personal.Note = "", "Postcode of the place of work: The County\nVegetarian"
+	})
+	row := m.ImportArrival{Arrival: id, Facts: w.Arrival(id).Facts}
+	row.Facts.Site = "RA201"
+	w.Founder.Do(row)
+	opened, err := w.Arrival(id).Opened(w.Founder.View().Opened)
+	expect.NoError(t, err)
+	expect.Equal(t, opened[m.FieldNote], "Vegetarian")
+}

@@ -1,0 +1,156 @@
+package marketplace
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/differ"
+	"settle.example/settle/marketplace/internal/notelines"
+)
+
+// mergedWith returns the change that gives t the values of both records.
+func (t twin) mergedWith(gone twin, ref *assets.Reference, choices *differ.Choices) ChangeArrival {
+	last, first := t, gone
+	if first.written > last.written {
+		last, first = first, last
+	}
+	name, otherName := t.personal.nameWith(gone.personal, choices)
+	if last.personal.includesName(name) && otherName == "" {
+		name = last.personal // its capitals or accents may be a correction
+	}
+	landing := t.landingWith(gone, choices)
+	facts := last.whole.mergedWith(first.whole, ref, choices)
+	facts.Org, facts.At, facts.Airport = t.Facts.Org, landing.at, landing.airport
+	choices.Drop("Trust", ref.OrganisationName(t.Facts.Org), ref.OrganisationName(gone.Facts.Org))
+
+	p := last.personal.mergedWith(first.personal, choices)
+	p.Given, p.Family, p.Flight, p.Terminal = name.Given, name.Family, landing.flight, landing.terminal
+	if otherName != "" {
+		p.Note = notelines.Add(p.Note, "Also recorded as: "+otherName)
+	}
+	p.Reference = cmp.Or(t.personal.Reference, gone.personal.Reference) // it belongs with the record's import key
+	choices.Drop("Reference", p.Reference, gone.personal.Reference)
+	return ChangeArrival{Arrival: t.ID, Facts: facts, Alias: aliasAfterMerge(facts, last, first), Personal: &p}
+}
+
+// aliasAfterMerge only keeps an alias whose staff group, day and airport are still right.
+func aliasAfterMerge(facts ArrivalFacts, records ...twin) string {
+	facts.Group = PlainGroup(facts.Group)
+	for _, t := range records {
+		if t.alias != "" && t.Facts.Alias() == facts.Alias() {
+			return t.alias
+		}
+	}
+	return facts.Alias()
+}
+
+func (f ArrivalFacts) mergedWith(other ArrivalFacts, ref *assets.Reference, choices *differ.Choices) ArrivalFacts {
+	f.Group = differ.Pick(choices, "Staff group", f.Group, other.Group, func(group string) string {
+		if group == groupOther { // which is what a list without professions gives
+			return ""
+		}
+		return ref.StaffGroupLabel(group)
+	})
+	f.Site = differ.Pick(choices, "Workplace", f.Site, other.Site, func(code string) string {
+		site, _ := ref.Workplace(code)
+		return joinKnown(cmp.Or(site.Name, code), site.Postcode)
+	})
+	f.Route = differ.Pick(choices, "Recruitment route", f.Route, other.Route, Route.Label)
+	f.Nights = differ.Pick(choices, "Nights needed", f.Nights, other.Nights, strconv.Itoa)
+	f.Budget = differ.Pick(choices, "Budget", f.Budget, other.Budget, Pence.Week)
+	f.Needs |= other.Needs
+	f.Languages = joinLanguages(f.Languages, other.Languages, choices)
+	return f
+}
+
+func joinLanguages(own, other []string, choices *differ.Choices) []string {
+	all := slices.Clone(own)
+	for _, language := range other {
+		if !slices.Contains(all, language) {
+			all = append(all, language)
+		}
+	}
+	n := min(len(all), maxLanguages)
+	choices.Drop("Languages", joinKnown(all[:n]...), joinKnown(all[n:]...))
+	return all[:n]
+}
+
+func (p Personal) mergedWith(other Personal, choices *differ.Choices) Personal {
+	p.Email = choices.Text("Email", p.Email, other.Email)
+	p.Phone = choices.Text("Phone", p.Phone, other.Phone)
+	if conflict(p.Taxi, other.Taxi) { // one firm must not get the other's number
+		taxi := differ.Pick(choices, "Taxi", &p, &other, (*Personal).TaxiWords)
+		p.Taxi, p.TaxiPhone = taxi.Taxi, taxi.TaxiPhone
+	} else {
+		p.Taxi = cmp.Or(p.Taxi, other.Taxi)
+		p.TaxiPhone = choices.Text("Taxi phone number", p.TaxiPhone, other.TaxiPhone)
+	}
+	p.TaxiFare = choices.Text("Who pays for the taxi", p.TaxiFare, other.TaxiFare)
+	p.Wish = choices.Text("Wish about a volunteer", p.Wish, other.Wish)
+	p.WomensRoom = choices.Text("Can have a room for women", p.WomensRoom, other.WomensRoom)
+	p.Note = notelines.Add(other.Note, p.Note)
+	return p
+}
+
+// nameWith returns the record whose name stays, and the other name unless it is only a shorter form. A record usually
+// keeps the name that its list uses, so that a later import recognises both.
+func (p Personal) nameWith(other Personal, choices *differ.Choices) (kept Personal, dropped string) {
+	whole := func(p Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
+	switch {
+	case p.includesName(other):
+		return p, ""
+	case other.includesName(p):
+		return other, ""
+	case differ.Pick(choices, "Name", p, other, whole) == other:
+		return other, whole(p)
+	}
+	return p, whole(other)
+}
+
+// flightPlan is chosen as a whole, so that a merge never puts one flight's number with another's day or airport.
+type flightPlan struct {
+	at                        Instant
+	airport, terminal, flight string
+}
+
+// landingWith prefers the landing that was recorded last, whatever else has been saved since.
+func (t twin) landingWith(gone twin, choices *differ.Choices) flightPlan {
+	newer := flightPlan{t.Facts.At, t.Facts.Airport, t.personal.Terminal, t.personal.Flight}
+	older := flightPlan{gone.Facts.At, gone.Facts.Airport, gone.personal.Terminal, gone.personal.Flight}
+	if gone.landingSet > t.landingSet {
+		newer, older = older, newer
+	}
+	return differ.Pick(choices, "Landing", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
+}
+
+func (p flightPlan) filledFrom(other flightPlan) flightPlan {
+	if conflict(p.airport, other.airport) {
+		return p
+	}
+	p.airport = cmp.Or(p.airport, other.airport)
+	if conflict(p.flight, other.flight) || p.at.Date() != other.at.Date() {
+		return p
+	}
+	p.terminal, p.flight = cmp.Or(p.terminal, other.terminal), cmp.Or(p.flight, other.flight)
+	if MayLackTime(p.at) {
+		p.at = other.at
+	}
+	return p
+}
+
+func (p flightPlan) words() string {
+	if p.terminal != "" {
+		p.terminal = "terminal " + p.terminal
+	}
+	return joinKnown(LandingInFull(p.at), p.airport, p.terminal, p.flight)
+}
+
+// conflict reports whether two texts are both known and differ.
+func conflict(a, b string) bool { return a != "" && b != "" && !differ.Same(a, b) }
+
+func joinKnown(parts ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(parts), func(s string) bool { return s == "" }), ", ")
+}

@@ -96,6 +96,7 @@ func listsOffers(offers *Reading) bool {
 // link adds the host to a row's room. It reports whether the room is known by its host, rather than by a reference.
 func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, offered marketplace.Range) (byHost bool) {
 	name, email := r.hostName(), r.memberEmail()
+	c.Facts.HostOrg = l.members.orgOf(r, name, c.Facts.HostOrg)
 	host, who := l.hostOf(name, c.Facts.HostOrg, email, r.text("phone"))
 	awaitsRent := c.RentToAgree && l.offered(r.row).Has(marketplace.RoleHost)
 	if !awaitsRent && r.filledIn("rent_week") == "" && c.Address == "" && (l.signUps || r.filledIn("outcode") == "") {

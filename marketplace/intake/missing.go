@@ -1,9 +1,12 @@
 package intake
 
 import (
+	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
+	"time"
 )
 
 // required describes the fields without which a list cannot be imported: a heading that always works, and a value.
@@ -53,8 +56,30 @@ func (m Mapping) check(t *Table, columns []Column, all map[string]string) error 
 			return invalidError("Settle cannot find a column for the rent in %s. Select the right column, or change its heading "+
 				"to “Weekly rent” or “Total rent”. The file has these columns: %s.", t.Name, found(t.Header)).On(c.Field)
 		default:
-			return missingColumn(t, c.Field)
+			return cmp.Or(m.unreadableColumn(t, listsOf(columns)[0], c.Field), missingColumn(t, c.Field))
 		}
+	}
+	return nil
+}
+
+// unreadableColumn returns an error if a column has the heading of a missing field, but values of another kind.
+func (m Mapping) unreadableColumn(t *Table, v *vocabulary, field string) error {
+	r, used := required[field], slices.Collect(maps.Values(m))
+	for i, heading := range t.Header {
+		if meant := v.meanings(heading)[field]; !meant.whole || meant.maybe || isSecondary(heading) || slices.Contains(used, i) {
+			continue
+		}
+		s := sampleOf(t, i, dayOf(time.Time{}), builtinNames())
+		wrong := slices.IndexFunc(s.cells, func(cell string) bool { return !s.fits(kindOfKey[field], cell) })
+		if wrong < 0 || s.share(isAnswer) >= 0.8 {
+			continue
+		}
+		advice := "Correct that column"
+		if r.example != "" {
+			advice = fmt.Sprintf("Enter values like “%s”", r.example)
+		}
+		return invalidError("Settle cannot read “%s” as %s, in the “%s” column of %s. %s, or select another column.",
+			short(s.cells[wrong]), r.what, short(heading), t.Name, advice).On(field)
 	}
 	return nil
 }

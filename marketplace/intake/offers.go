@@ -110,7 +110,7 @@ type offerReader struct {
 
 func (r *offerReader) offer() marketplace.ImportOffer {
 	org := r.org("trust_ods", r.o.Org, r.o.Trust)
-	volunteer, theirOrg := r.volunteer(org)
+	volunteer, theirOrg := r.volunteer(r.o.members.orgOf(&r.reader, r.volunteerName(), org))
 	if r.person = r.volunteerName(); r.o.fromForm && r.reason == "" && r.leftOut == "" {
 		r.noteAnswerer(volunteer, theirOrg)
 	}

@@ -18,6 +18,8 @@ func TestAMergedTrustsNameFindsItsRecords(t *testing.T) {
 		{"arrivals", "Name,Arrival date,Trust\nMina Rao,18/04/2027,RVJ"},
 		{"arrivals", "Ref,Name,Arrival date,Trust\nA7,Tayo Oni,19/04/2027,RVJ"},
 		{"rooms", "Ref,Postcode,Weekly rent,Trust\nQ1,GU2,90,RVJ"},
+		{"rooms", "Title,Postcode,Weekly rent,Trust\nLoft,GU1,90,RVJ"},
+		{"hosts", "Host,Phone,Postcode,Weekly rent,Trust\nNora Field,07700 900001,GU3,90,RVJ"},
 		{"stays", "Guest,From,To,Postcode,Weekly rent,Trust\nAda Obi,14/01/2027,28/01/2027,GU2,90,RVJ"},
 	}
 	for _, list := range lists {

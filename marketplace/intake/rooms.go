@@ -120,9 +120,11 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			// A room without a host needs a key. It is made of what everybody may know of the room.
 			name := func(title string) string { return "\x00" + c.Facts.Outcode + "\x00" + written.Fold(title) }
 			alike[name(c.Words.Title)]++
+			refOf := func(title string) string { return fmt.Sprint(name(title), "\x00", alike[name(c.Words.Title)]) }
 			c.Facts.Import = r.keyFrom("title", c.Words.Title, func(title string) [16]byte {
-				return importKey(marketplace.AggregateRoom, o.Source, c.Facts.HostOrg, fmt.Sprint(name(title), "\x00", alike[name(c.Words.Title)]))
+				return importKey(marketplace.AggregateRoom, o.Source, c.Facts.HostOrg, refOf(title))
 			})
+			r.addOldTrustKey(marketplace.AggregateRoom, o.Source, refOf(c.Words.Title))
 		}
 		if r.leftOut == "" && slices.ContainsFunc(append(r.formerKeys, c.Facts.Import), func(key [16]byte) bool { return erased.rooms[key] }) {
 			r.leftOut = aboutErasedRoom

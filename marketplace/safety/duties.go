@@ -41,8 +41,8 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 	})
 }
 
-// announceUpdate waits until it matters or a lead saves something, so that merely opening Settle or importing a
-// transfer file leaves nothing to share.
+// announceUpdate waits until it matters, or a lead joins or saves something, so that merely opening Settle or importing
+// a transfer file leaves nothing to share.
 func (d *desk) announceUpdate(changes *safetyrows.Changes) {
 	due := d.level(d.me.Device).Announcement()
 	if len(due) > 0 && d.levelMatters(changes) {
@@ -51,7 +51,7 @@ func (d *desk) announceUpdate(changes *safetyrows.Changes) {
 }
 
 func (d *desk) levelMatters(changes *safetyrows.Changes) bool {
-	if isStaff(d.me) && (changes.Acted || d.mustShowItSeesStops(changes)) {
+	if isStaff(d.me) && (changes.Acted || changes.NewRoles || d.mustShowItSeesStops(changes)) {
 		return true
 	}
 	matters, err := older.Matters(d.View)

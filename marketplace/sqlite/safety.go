@@ -58,6 +58,8 @@ func (w *logWriter) safetyDuties(ctx context.Context) ([]sealedDraft, error) {
 		return nil, nil
 	}
 	w.t.safety, changes.Acted = safetyrows.Changes{}, w.acted
+	before, _ := w.t.sysBefore.ActorOf(w.actor.Device)
+	changes.NewRoles = w.actor.Roles != before.Roles
 	v := &view{ctx: ctx, t: w.t, w: w}
 	drafts, err := safety.Guards{}.Duties(v, &changes)
 	if err = errors.Join(err, v.err); err != nil {

@@ -29,6 +29,8 @@ type tx struct {
 	sys    *marketplace.System // as folded within the transaction; never nil
 	system *foldedSystem       // of sys
 
+	sysBefore *marketplace.System // at the start of the transaction
+
 	dates       clockjump.Dates // as of now
 	datesBefore clockjump.Dates // by which the private parts have been expired
 	redating    bool            // future-dated entries are reissued with the present time
@@ -206,7 +208,7 @@ func (t *tx) begin(ctx context.Context) error {
 	if t.system, err = t.s.foldedAt(ctx, t); err != nil {
 		return err
 	}
-	t.sys = t.system.System
+	t.sys, t.sysBefore = t.system.System, t.system.System
 	return nil
 }
 

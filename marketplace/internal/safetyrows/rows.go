@@ -104,6 +104,7 @@ type Offer struct {
 // Changes is what has changed since the duties were last done.
 type Changes struct {
 	Acted        bool // the user has saved something
+	NewRoles     bool // this computer has just joined, or its user's roles have changed
 	Members      bool
 	Lists        []Key
 	Rooms, Homes []marketplace.ID

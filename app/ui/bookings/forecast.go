@@ -37,7 +37,7 @@ func (s *screen) hardestNights(ctx context.Context) (nights []forecast.Night, _ 
 
 func monthName(n forecast.Night) string { return n.Date.Time().Format("January 2006") }
 
-func forecastView(nights []forecast.Night) fyne.CanvasObject {
+func forecastView(nights []forecast.Night, hiddenRooms string) fyne.CanvasObject {
 	var months []string
 	needed, free := xwidget.Series{Name: "People who need a bed"}, xwidget.Series{Name: "Rooms available"}
 	headline := "There are enough rooms for everyone who is expected in the next " + xwidget.CountOf(len(nights), "month", "months")
@@ -63,8 +63,13 @@ func forecastView(nights []forecast.Night) fyne.CanvasObject {
 	note := xwidget.NewText(xwidget.Caption, "These figures cover all organisations. They show the night in each month "+
 		"when it is hardest to find a room. Some available rooms may be too far away, or not available for a whole stay. "+
 		"Use “Place a cohort” to check.")
-	return xwidget.VBox(look.Space16,
-		xwidget.NewTitledCard(headline, xwidget.VBox(look.Space8, xwidget.NewBarChart(months, "", needed, free), note)), xwidget.NewPlainCard(table.Whole()))
+	chart := xwidget.VBox(look.Space8)
+	if short && hiddenRooms != "" {
+		chart.Add(xwidget.NewText(xwidget.Body, hiddenRooms))
+	}
+	chart.Add(xwidget.NewBarChart(months, "", needed, free))
+	chart.Add(note)
+	return xwidget.VBox(look.Space16, xwidget.NewTitledCard(headline, chart), xwidget.NewPlainCard(table.Whole()))
 }
 
 func balanceCell(n forecast.Night) xwidget.Cell {

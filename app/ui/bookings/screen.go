@@ -133,6 +133,7 @@ type pageData struct {
 	conflicts     int
 	stays         stays
 	nights        []forecast.Night
+	hiddenRooms   string
 	stopped       map[marketplace.ID]bool
 }
 
@@ -152,7 +153,7 @@ func (s *screen) load() {
 		}
 		switch {
 		case c.view == viewForecast:
-			s.put(forecastView(got.nights))
+			s.put(forecastView(got.nights, got.hiddenRooms))
 		case c.view == viewTimeline:
 			s.weeks.show(got.stays)
 			s.put(s.weeks.root)
@@ -195,6 +196,9 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 		return got, err
 	case viewForecast:
 		got.nights, err = s.hardestNights(ctx)
+		if err == nil {
+			got.hiddenRooms, err = marketplace.HiddenRooms(ctx, s.data.Rooms)
+		}
 		return got, err
 	}
 	got.columns, err = s.fill(ctx, c)

@@ -105,7 +105,7 @@ func TestAHostHearsOfNoFlightForSomeoneWhoLivesHere(t *testing.T) {
 	a.Airport = ""
 	for _, n := range []*notice.Notice{newest(a), newest(edited(a, moved))} {
 		_, text := n.Mailto(asked)
-		expect.Contains(t, text, "Arrives: 17 June")
+		expect.Contains(t, text, "Expected: 17 June")
 		for _, word := range []string{"light", "land"} {
 			expect.Lacks(t, text+n.Summary()+n.GuestWords()+n.ToPassOn(), word)
 		}

@@ -48,7 +48,7 @@ func TestAConfirmationSaysWhoIsComingAndWhatToDo(t *testing.T) {
 	tenant := func(a *notice.Agreement) { a.Tenancy = "Get advice." }
 	phrases{
 		"a host":         {[]edit{expectsAda}, "Ada Guest is coming on Wednesday 7 July."},
-		"a later flight": {[]edit{expectsAda, landsIn(800)}, "Guest’s name: Ada Guest"},
+		"a later flight": {[]edit{expectsAda, func(a *notice.Agreement) { a.Lands += 48 * hour }}, "Guest’s name: Ada Guest"},
 		"the trust pays": {[]edit{expectsAda, paidBy(m.PayerTrust, 0)}, "1. Ask us how to give finance your bank details"},
 		"a tenant":       {[]edit{expectsAda, tenant}, "Take no rent until you have both signed"},
 		"a driver":       {[]edit{expectsAda, pickup}, "You are meeting Ada Guest on Thursday 17 June."},

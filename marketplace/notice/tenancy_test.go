@@ -15,5 +15,6 @@ func TestAHostIsWarnedOfAProbableTenancy(t *testing.T) {
 	expect.Contains(t, n.Explanation(asked), "ask the host to get advice", "on the call sheet")
 	link, text := n.Mailto(asked)
 	expect.Contains(t, text, "get advice before the booking is confirmed")
-	expect.Contains(t, link, "Please%20answer%20by", "the link still has room for the last paragraph")
+	expect.Contains(t, text, "one month’s rent in advance")
+	expect.Contains(t, link, "Reference", "the link still has room for the last paragraph")
 }

@@ -203,15 +203,15 @@ func TestCorrectedStayIsExplainedByEmail(t *testing.T) {
 	p.do(p.founder, m.CorrectBooking{Booking: p.booking, Reinstate: true})
 	p.booking = p.stay(p.founder).Fold.Corrected.ReinstatedAs
 	expect.Contains(t, email(), "restore it for the same guest")
-	expect.Contains(t, email(), dates.String())
+	expect.Contains(t, email(), dates.From.Long()+"\nLeaves: Monday "+dates.To.Long())
 	tasks := sure(p.founder.Agenda(t.Context(), today.Query{Every: true, Limit: 100})).Tasks
 	expect.Contains(t, fmt.Sprint(tasks), "the remaining nights are not booked yet")
 
 	p.do(p.founder, m.AcceptBooking{Booking: p.booking})
 	p.do(p.founder, m.ConfirmBooking{Booking: p.booking})
 	p.do(p.founder, m.CorrectBooking{Booking: p.booking, Dates: m.Range{To: dates.From + 2}})
-	expect.Contains(t, email(), "(2 nights)")
-	expect.Equal(t, strings.Contains(email(), dates.String()), false)
+	expect.Contains(t, email(), "for 2 nights")
+	expect.Equal(t, strings.Contains(email(), dates.To.Long()), false)
 }
 
 func TestCorrectedNameNeedsNoCallOnceItIsEmailed(t *testing.T) {

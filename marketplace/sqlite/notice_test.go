@@ -144,7 +144,7 @@ var mailings = map[string]func(*mailing){
 		p.do(p.lead, m.CancelBooking{Booking: p.booking})
 		p.sends("sian@example.org", "Your booking has been cancelled")
 		p.do(p.lead, m.CorrectBooking{Booking: p.booking, Reinstate: true})
-		expect.Lacks(p.t, p.due()[0].Body, "only give the guest your address")
+		expect.Lacks(p.t, p.due()[0].Body, "gets your address")
 		p.sends("sian@example.org", "Can we restore a booking?")
 		stay := p.stay(p.lead).Fold.Corrected.ReinstatedAs
 		p.do(p.lead, payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
@@ -157,7 +157,7 @@ var mailings = map[string]func(*mailing){
 		expect.Len(p.t, p.due(), 0)
 		slept := m.Range{From: p.dates.From + 1, To: p.dates.From + 15}
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Dates: slept})
-		p.sends("sian@example.org", "We have corrected a stay", slept.String()+" (14 nights)", (2 * p.stay(p.lead).Week).String())
+		p.sends("sian@example.org", "We have corrected a stay", slept.From.Long(), slept.To.Long(), "£220 for 14 nights")
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Pays: payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerTrust}}})
 		p.sends("sian@example.org", "Who pays your rent has changed", slept.From.Long(), slept.To.Long())
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Week: 5000})
@@ -205,7 +205,7 @@ var mailings = map[string]func(*mailing){
 	"declined help is listed until its deadline": func(p *mailing) {
 		guest := sure(p.lead.BookingDetail(p.t.Context(), p.request())).Arrival
 		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: guest})
-		p.sends("Can you help", "stay in your room")
+		p.sends("Can you help", "stay with you")
 		asked := sure(p.lead.Pairings(p.t.Context(), m.PairingFilter{Arrival: guest}))[0]
 		declined := func(after m.Instant) int {
 			return len(sure(p.founder.Pairings(p.t.Context(), m.PairingFilter{Declined: true, DueAfter: after})))
@@ -219,7 +219,7 @@ var mailings = map[string]func(*mailing){
 		id := p.request()
 		guest := sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival
 		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: guest})
-		p.sends("Can you help", "stay in your room")
+		p.sends("Can you help", "stay with you")
 		for _, n := range notice.CallSheet(sure(p.founder.Notices(p.t.Context(), m.ID{}))) {
 			do(p.t, p.founder, n.Answer(true))
 		}

@@ -40,7 +40,7 @@ func TestOnlySettlesWordsAreDroppedFromAQuotation(t *testing.T) {
 		it := sure(reply.Preview(t.Context(), p.founder, mailOf(header+shape))).Items[0]
 		expect.Equal(t, it.Outcome, reply.Ready, it.Text())
 		for _, added := range []string{"not the first week", "?", "❌", "Decline"} {
-			edited := header + strings.Replace(shape, "nights)", "nights) "+added, 1)
+			edited := header + strings.Replace(shape, "a week", "a week "+added, 1)
 			it := sure(reply.Preview(t.Context(), p.founder, mailOf(edited))).Items[0]
 			expect.Equal(t, it.Outcome == reply.ToDecide && it.Rank() == 0, true, added)
 			expect.Contains(t, it.Doubtful(), added)

@@ -60,13 +60,14 @@ func TestTermsOnlyFollowIntoTheSameStay(t *testing.T) {
 
 func TestAnotherHostAsksForNoDeposit(t *testing.T) {
 	o := newOwnTerms(t, paidNights(21))
-	next := o.pay(o.book(o.ada, o.nights, o.first))
+	next := o.pay(o.do(o.request(o.ada, o.nights, o.first)).Began[0])
 	expect.Equal(t, next.Terms, paidNights(21))
 	expect.Equal(t, next.Deposit, 0)
 }
 
 func TestCarriedTermsCanBeChanged(t *testing.T) {
 	o := newOwnTerms(t, paidNights(21))
+	o.do(m.MarkArrived{Booking: o.first})
 	next := o.book(o.ada, o.after(4), o.first)
 	older := sure(o.store.PaymentFacts(t.Context(), o.org)).SetFor(next)
 	expect.Equal(t, older.Terms, paidNights(17), "what an older version reads")

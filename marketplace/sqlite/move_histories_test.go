@@ -125,8 +125,10 @@ func checkMovesCostNothing(t *testing.T, random *rand.Rand, store *sqlite.Store,
 // replace changes a guest's booking before she arrives.
 func (o *mover) replace(random *rand.Rand, guest, old m.ID, nights m.Range) m.ID {
 	if random.IntN(3) == 0 {
-		next := o.book(guest, nights, old)
+		next := o.do(o.request(guest, nights, old)).Began[0]
+		o.do(m.AcceptBooking{Booking: next})
 		o.do(m.MoveBooking{Booking: old, To: next})
+		o.do(m.ConfirmBooking{Booking: next})
 		return next
 	}
 	o.do(m.CancelBooking{Booking: old, Side: m.SideGuest})

@@ -243,12 +243,10 @@ func bookedElsewhere(ctx context.Context, q querier, now marketplace.Instant, ar
 	return id, err
 }
 
-// BedsOf implements caution.Index.
+// BedsOf implements caution.Index. Commands also ask it, to find the stay that a booking continues.
 func (x helpIndex) BedsOf(guest marketplace.ID) (all []marketplace.PlannedBed, _ error) {
-	beds, err := x.a.journeyBeds(x.ctx, guest)
-	for _, b := range beds[guest] {
-		all = append(all, b.PlannedBed)
-	}
+	query := "SELECT 0, " + plannedBedColumns + " FROM booking_person p " + plannedBedJoins + " WHERE p.arrival = ? ORDER BY b.id"
+	err := eachPlannedBed(x.ctx, x.a, query, []any{guest}, func(_ int, bed marketplace.PlannedBed) { all = append(all, bed) })
 	return all, err
 }
 

@@ -94,7 +94,6 @@ type Stay struct {
 	Nights            int
 	Host, Guest, Room string
 	Calculation       string
-	Missed            bool // as in [Amount]
 }
 
 // Marking is a command that records a payment. Package caution asks what it leaves out.

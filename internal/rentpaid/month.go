@@ -152,8 +152,11 @@ func (all Months) YearTotals() (sentences []string) {
 		for _, m := range year {
 			sum.Add(m.Balances.Total())
 		}
-		sentences = append(sentences, fmt.Sprintf("Financial year %s (April to March): %s in total, and %s paid.",
-			name, sum.Owed+year.NotSent(), sum.Paid))
+		figures := []string{(sum.Owed + year.NotSent()).String() + " of rent", sum.Paid.String() + " paid"}
+		if sum.ToRecover > 0 {
+			figures = append(figures, sum.ToRecover.String()+" to recover")
+		}
+		sentences = append(sentences, "Financial year "+name+" (April to March): "+strings.Join(figures, ", ")+".")
 		all = all[:len(all)-len(year)]
 	}
 	return sentences

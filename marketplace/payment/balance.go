@@ -112,7 +112,6 @@ func (m *Month) Stays() (all []rentpaid.Stay) {
 		if !r.booked {
 			s.Add(r.sums)
 			s.Nights += r.Nights
-			s.Missed = s.Missed || r.missed()
 			s.Calculation = marketplace.Calculation(s.Calculation, r.Nights, r.Week, r.Owed)
 		}
 	}

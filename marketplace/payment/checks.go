@@ -156,7 +156,8 @@ func (h Host) Reference() string { return h.key.Reference() }
 
 // Checks returns the reasons to check some rows of the list before paying them.
 func (m *Month) Checks() (all []rentpaid.Check) {
-	for _, r := range m.List.history() {
+	rows, _ := m.balanced()
+	for _, r := range rows {
 		all = appendNew(all, m.checksOf(r)...)
 	}
 	return all
@@ -176,6 +177,10 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	host, booking := m.names[r.Booking].host, "booking "+r.Booking.String()[:10]
 	add := func(label, text string) {
 		all = appendNew(all, rentpaid.Check{Booking: r.Booking, Label: label, Text: text})
+	}
+	if r.missed() && r.sums.ToPay > 0 {
+		add("Not paid", "An earlier payment to "+m.payee(r).Name+" was returned or left out, so “To pay” includes it. "+
+			"Check that it has not been paid since.")
 	}
 	nights := marketplace.Range{From: r.From, To: r.From + marketplace.Date(r.Nights)}
 	if r.Nights > 0 && slices.ContainsFunc(m.audit.elsewhere[r.Booking], nights.Overlaps) {

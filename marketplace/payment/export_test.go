@@ -63,8 +63,8 @@ func TestAFinancialYearEndsWithMarch(t *testing.T) {
 	o.Paid = []*m.Entry{{Fact: &m.RentPaid{List: o.Exports[0].Ref, On: o.Today}}}
 	months, _ := o.Review()
 	expect.Equal(t, months.YearTotals(), []string{
-		"Financial year 2027/28 (April to March): £30.00 in total, and £0.00 paid.",
-		"Financial year 2026/27 (April to March): £320.00 in total, and £310.00 paid.",
+		"Financial year 2027/28 (April to March): £30.00 of rent, £0.00 paid.",
+		"Financial year 2026/27 (April to March): £320.00 of rent, £310.00 paid.",
 	})
 }
 

@@ -84,7 +84,7 @@ func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books mo
 				continue
 			}
 			r.addRentTask(taskRentToRecover, org, "Check that "+b.ToRecover.String()+" has been recovered from "+name,
-				sentences("The list for "+m.Name()+" reduced this host’s rent, and had too little to deduct it from.",
+				sentences("The list for "+m.Name()+" shows an overpayment that could not be deducted from this host’s rent.",
 					"Ask your finance team whether they have the money back, then mark it as recovered.", reference))
 		}
 	}

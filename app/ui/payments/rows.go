@@ -54,8 +54,6 @@ func rowsOf(m *payment.Month) (rows []row) {
 		switch {
 		case s.ToRecover > 0:
 			host.Warning = s.ToRecover.String() + " to recover"
-		case s.Missed && s.ToPay > 0:
-			host.Warning = "Not paid"
 		case toPay[s.Payee] != s.ToPay:
 			host.Secondary = toPay[s.Payee].String() + " to pay in total"
 		}

@@ -40,7 +40,7 @@ type Plan struct {
 	LeadName, LeadOrgName string
 	LeadPhone             Detail
 	Pays                  []string
-	Stay                  *payment.Stay // nil for help
+	Stay                  *payment.Stay // only for an emailed reminder
 }
 
 // State is how firm a plan is.

@@ -351,8 +351,10 @@ func (a *asking) reminder(ctx context.Context, p *coming.Plan) (notice.Prompt, e
 	if err := a.describeOpenly(ctx, p, true); err != nil {
 		return notice.Prompt{}, err
 	}
-	only, err := a.isOnlyRoom(ctx, p.Room, p.Person)
-	if only {
+	stay := notice.Agreement{ID: p.ID, Room: p.Room, Person: p.Person}
+	err := a.fillWhoPays(ctx, &stay)
+	p.Stay = stay.Stay
+	if stay.OnlyRoom {
 		p.RoomTitle = ""
 	}
 	reminder := notice.Reminder(p, a.now)

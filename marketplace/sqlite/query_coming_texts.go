@@ -43,7 +43,6 @@ func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan, toHost bool
 	if p.IsStay() {
 		pay, err := a.whoPays(ctx, p.ID)
 		p.RoomTitle, p.Pays = src.RoomTitle(p.Room), pay.ForReader(toHost)
-		p.Stay = &pay
 		src.keep(err)
 	}
 	return src.err

@@ -16,6 +16,17 @@ const (
 	maxDormantASite = 50 // more hosts than a lead would phone
 )
 
+// saidNotAgain reports whether the user can read that the host's last stay put them off hosting.
+func saidNotAgain(v marketplace.View, r *marketplace.Room) (bool, error) {
+	for _, b := range slices.Backward(r.Bookings) {
+		if !b.ArrivedOn.IsZero() && !b.Facts.People[0].IsZero() { // zero if the user is kept from the guest
+			said, err := safety.FeedbackOn(v, b.ID)
+			return said.HostsLatest().Again == marketplace.WishNo, err
+		}
+	}
+	return false, nil
+}
+
 // fillDormant adds the nearest paused and lapsed rooms, with the nights that they would have if they were live.
 func (a *asking) fillDormant(ctx context.Context, m *cohort.Market) error {
 	near, err := a.roomsNear(ctx, m.People, isDormant, maxDormantASite)
@@ -40,7 +51,11 @@ func (a *asking) fillDormant(ctx context.Context, m *cohort.Market) error {
 		if err != nil {
 			return err
 		}
-		if clearance.Stopped {
+		declined, err := saidNotAgain(v, r)
+		if err != nil {
+			return err
+		}
+		if clearance.Stopped || declined {
 			continue
 		}
 		live := *r

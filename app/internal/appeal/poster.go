@@ -34,14 +34,14 @@ type poster struct {
 
 // writePoster uses the largest text that fits on one page.
 func writePoster(c *content, w io.Writer) error {
-	for size := 11.0; size >= 7; size -= 0.25 {
+	for size := 10.25; size >= 7; size -= 0.25 {
 		p := newPoster(c, size)
 		p.banner()
 		p.earnings()
 		p.invitation()
-		y := p.steps(cardTop + cardHeight + 5)
-		y = p.needsAndTax(y + 2)
-		if p.ending(y+2) <= pageBottom {
+		y := p.steps(cardTop + cardHeight + 7)
+		y = p.needsAndTax(y + 4)
+		if p.ending(y+4) <= pageBottom {
 			return p.Output(w)
 		}
 	}

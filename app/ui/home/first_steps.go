@@ -76,11 +76,12 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 		if form, ok := byHand[t.Kind]; ok {
 			buttons = []fyne.CanvasObject{compactButton(xwidget.Secondary, form.label, func() { s.desk.Go(form.to) }), start, skip}
 		}
+		buttons = []fyne.CanvasObject{xwidget.Row(look.Space8, buttons...)}
 		if source, ok := s.data.(appeal.Source); ok && t.Kind == today.StepRooms {
 			ask := compactButton(xwidget.Secondary, appealform.Label, func() { appealform.Open(s.desk, source) })
-			buttons = append([]fyne.CanvasObject{ask}, buttons...)
+			buttons = append([]fyne.CanvasObject{ask}, buttons...) // outside the row, so that a narrow window can wrap it
 		}
-		rows = append(rows, taskRow(t, xwidget.Row(look.Space8, buttons...)))
+		rows = append(rows, taskRow(t, buttons...))
 	}
 	if len(rows) > stepsShown+1 && !s.allSteps {
 		return append(rows[:stepsShown], xwidget.Row(0, xwidget.NewLink("Show later steps, such as working with colleagues", func() {

@@ -71,7 +71,8 @@ func (s *screen) photoCard() fyne.CanvasObject {
 	} else if len(s.photos.Photos) > 0 {
 		title = "Choose the photos to keep"
 		content.Add(xwidget.NewText(xwidget.Body, offerphotos.Warning))
-		content.Add(xwidget.Columns(5, 170, look.Space16, s.photoTiles()...))
+		tiles := s.photoTiles()
+		content.Add(xwidget.FormColumn(float32(len(tiles))*220, xwidget.Columns(5, 170, look.Space16, tiles...)))
 	}
 	for _, note := range notes {
 		content.Add(xwidget.NewText(xwidget.Body, note))

@@ -327,10 +327,11 @@ func blank(fields map[Field]string, names ...Field) {
 }
 
 // PriceRoom sets the rent, under the cap in force today. Bookings already agreed keep theirs.
-// It also publishes a room that [Room.AwaitsRent].
 type PriceRoom struct {
 	Room ID
 	Week Pence
+	// Publish also publishes a room that [Room.AwaitsRent]. It has no effect on any other.
+	Publish bool
 }
 
 // Decide implements [Command].
@@ -347,7 +348,7 @@ func (c PriceRoom) Decide(v View) ([]Draft, error) {
 		return nil, nil
 	}
 	drafts := []Draft{{Subject: r.ID, Fact: &RoomPriced{Week: c.Week, Cap: policy}}}
-	if r.AwaitsRent() {
+	if c.Publish && r.AwaitsRent() {
 		drafts = append(drafts, Draft{Subject: r.ID, Fact: &RoomMoved{To: RoomLive}})
 	}
 	return drafts, nil

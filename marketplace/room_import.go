@@ -87,7 +87,7 @@ func isUndoneDraft(v View, id ID) bool {
 	return err == nil && r.Week == 0 && r.State == RoomRetired && r.Reason == ReasonAddedByMistake
 }
 
-// AwaitsRent reports whether a room was imported without a rent. Setting the rent publishes it, as its import would have.
+// AwaitsRent reports whether a room was imported without a rent, and needs nothing else to be published.
 func (r *Room) AwaitsRent() bool {
 	return r.State == RoomDraft && r.Week == 0 && r.Facts.Host.IsZero() && r.Facts.Import != [16]byte{} && r.Facts.ready()
 }

@@ -17,11 +17,16 @@ func TestARoomWithoutARentIsADraftUntilOneIsAgreed(t *testing.T) {
 	room := w.RoomIDs()[0]
 	_, err := lead.Try(m.RequestBooking{Room: room, Arrivals: []m.ID{lead.Arrival()}, Dates: w.Stay(35, 28)})
 	expect.Equal(t, m.CodeOf(err), m.Refused)
-	_, err = lead.Try(m.PriceRoom{Room: room, Week: 400_00})
+	_, err = lead.Try(m.PriceRoom{Room: room, Week: 400_00, Publish: true})
 	expect.Equal(t, m.CodeOf(err), m.OverCap)
 	expect.Equal(t, w.Room(room).State, m.RoomDraft)
-	lead.Do(m.PriceRoom{Room: room, Week: 100_00})
+	lead.Do(m.PriceRoom{Room: room, Week: 100_00, Publish: true})
 	expect.Equal(t, w.Room(room).State, m.RoomLive)
+
+	row.Facts.Import[0]++
+	other := lead.Do(row).Subjects[0]
+	lead.Do(m.PriceRoom{Room: other, Week: 100_00})
+	expect.Equal(t, w.Room(other).State, m.RoomDraft, "the listing form publishes separately")
 }
 
 func TestAnImportAddsThePhotosThatFitAndItsUndoRemovesThem(t *testing.T) {

@@ -82,7 +82,7 @@ var menu = []menuItem{
 	{label: "Reports", icon: look.IconReports, route: To(PageNights), roles: visibility.Planning.Roles(), parts: []menuItem{
 		{label: "Nights", keywords: "report export figures numbers statistics", icon: look.IconNights, route: To(PageNights), also: []Route{importOf("stays")}},
 		{label: "Progress", keywords: "board paper assessment", icon: look.IconReports, route: To(PageProgress)},
-		{label: "Beds needed", short: "Beds", keywords: "forecast shortage", icon: look.IconBed, route: To(PageBookings).Set("view", "forecast")},
+		{label: "Beds needed", short: "Beds", keywords: "forecast shortage appeal to staff poster", icon: look.IconBed, route: To(PageBookings).Set("view", "forecast")},
 		{label: "Rent owed", short: "Owed", keywords: "who pays hosts finance payments export", icon: look.IconPound, route: To(PagePayments)},
 	}},
 

@@ -80,7 +80,8 @@ func (p *price) save() {
 		return
 	}
 	week := ui.PenceIn(p.week)
-	p.s.desk.Try(marketplace.PriceRoom{Room: p.s.d.ID, Week: week}, "The rent is now "+week.Week()+".", func(marketplace.Receipt) {
+	set := marketplace.PriceRoom{Room: p.s.d.ID, Week: week, Publish: p.s.d.AwaitsRent()}
+	p.s.desk.Try(set, "The rent is now "+week.Week()+".", func(marketplace.Receipt) {
 		p.field.SetError("")
 		p.was = week
 		p.s.load()

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"reflect"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -134,6 +135,9 @@ func (s *roomPage) show() {
 		main.Add(xwidget.NewTitledCard("Legal information about this room", listing.Dated(listing.Notes(notes...), marketplace.DateOf(s.desk.Now()))))
 	}
 	aside := xwidget.VBox(look.PageGap, s.state(), s.price.card, s.instant(), s.keeper(), s.personal())
+	if s.d.AwaitsRent() {
+		slices.Reverse(aside.Objects[:2]) // the rent comes first
+	}
 	s.body.Objects = []fyne.CanvasObject{xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.MainAside(460, 320, look.PageGap, main, aside)}
 	s.page.Refresh()
 }

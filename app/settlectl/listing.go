@@ -274,7 +274,7 @@ func (c *listingPriceCmd) Run(e *env) error {
 	}
 	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command {
 		if c.Includes == "" || c.Rent == 0 {
-			return marketplace.PriceRoom{Room: d.ID, Week: c.Rent}
+			return marketplace.PriceRoom{Room: d.ID, Week: c.Rent, Publish: true}
 		}
 		d.Facts.Included = in
 		return marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Week: c.Rent}

@@ -29,6 +29,17 @@ var columns = []xwidget.Column[row]{
 	{Title: "To pay", Width: 96, Right: true, Bold: true, Text: func(r row) string { return r.ToPay.String() }},
 }
 
+// asShown keeps other months' later changes out of a list that has been sent, because they wait for the next export.
+func asShown(m *payment.Month) *payment.Month {
+	recorded, err := m.Copy()
+	if err != nil || len(recorded.List.Rows) == 0 || m.Progress().State == rentpaid.Changed {
+		return m
+	}
+	shown := *m
+	shown.List = recorded.List
+	return &shown
+}
+
 // rowsOf lists the stays that need a payer, then each host's stays and adjustments.
 func rowsOf(m *payment.Month) (rows []row) {
 	for _, l := range m.Unrecorded {
@@ -51,15 +62,15 @@ func rowsOf(m *payment.Month) (rows []row) {
 	}
 	for _, s := range m.Stays() {
 		host := xwidget.Cell{Text: s.Host, Bold: true, Secondary: s.Reference()}
-		switch {
-		case s.ToRecover > 0:
-			host.Warning = s.ToRecover.String() + " to recover"
-		case toPay[s.Payee] != s.ToPay:
-			host.Secondary = toPay[s.Payee].String() + " to pay in total"
+		if toPay[s.Payee] != s.ToPay {
+			host.Secondary = toPay[s.Payee].String() + " in total"
 		}
 		details := describe(s, lines[s.Booking])
 		if s.Month != m.Days.From {
-			details = xwidget.Cell{Text: s.Owed.String() + " adjustment for " + s.Month.Time().Format("January 2006"), Secondary: s.Calculation}
+			details = xwidget.Cell{Text: s.Owed.String() + " for " + s.Month.Time().Format("January 2006"), Secondary: s.Calculation}
+		}
+		if s.ToRecover > 0 {
+			details.Secondary, details.Warning = "", s.ToRecover.String()+" to recover"
 		}
 		rows = append(rows, row{s.Booking, host, xwidget.Cell{Text: s.Guest, Secondary: s.Room}, details, s.Sums})
 	}

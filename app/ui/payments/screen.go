@@ -142,10 +142,11 @@ func (s *screen) load() {
 			s.header.SetActions(append(actions, s.showMonths()...)...)
 			return
 		}
-		s.header.SetTitle("Rent owed", totals(d.month))
+		shown := asShown(d.month)
+		s.header.SetTitle("Rent owed", totals(shown))
 		s.header.SetActions(append(actions, s.monthActions()...)...)
-		s.rows = rowsOf(d.month)
-		s.above.Objects = append([]fyne.CanvasObject{s.choices()}, notices(d.month, d.unbooked)...)
+		s.rows = rowsOf(shown)
+		s.above.Objects = append([]fyne.CanvasObject{s.choices()}, notices(shown, d.unbooked)...)
 		s.body.Objects = []fyne.CanvasObject{s.card}
 		s.grid.Reload()
 	})

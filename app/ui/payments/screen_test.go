@@ -152,3 +152,16 @@ func TestAPaidMonthOnlyAsksForItsDifference(t *testing.T) {
 	d.Dialogs[1].Verbs[1].Do()
 	expect.Len(t, d.Done, 0, "no payment is chosen by default")
 }
+
+func TestASentListIsShownWithoutAnEarlierMonthsLaterChange(t *testing.T) {
+	d := uitest.New(t)
+	var books booked
+	for _, month := range []m.Date{m.NewDate(2026, 11, 1), m.NewDate(2026, 12, 1)} {
+		books.exports = append(books.exports, &m.Entry{Ref: m.Ref{Seq: uint64(month)}, Fact: &m.RentExported{
+			Org: "RA2", Month: month, Through: m.NewDate(2026, 12, 1), Covers: []string{"RA2"}, Parts: 1,
+			Rows: []m.RentRow{{Booking: m.ID{1}, From: nights.From, Nights: 1, Week: 7000, Owed: 1000}},
+		}})
+	}
+	d.Put(payments.New(d, books, ui.To(ui.PagePayments).Set("month", "2026-12")))
+	uitest.Wants(t, d.Page(), "To pay: £10.00.")
+}

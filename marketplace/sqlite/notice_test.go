@@ -226,7 +226,7 @@ var mailings = map[string]func(*mailing){
 		evenAll(p.t, p.node, p.founder, p.lead)
 		p.equal(sure(p.lead.Pairings(p.t.Context(), m.PairingFilter{Arrival: guest}))[0].State, m.PairingAccepted)
 		p.do(p.lead, m.ConfirmBooking{Booking: id})
-		p.sends("Thank you for hosting", "Thank you for volunteering")
+		p.sends("Your booking is confirmed", "Thank you for volunteering")
 		p.do(p.node, m.HandKeeper{Room: p.room, To: p.host.Device()})
 		p.equal(detail(p.t, p.lead, p.room).Keeper, p.host.Device())
 	},

@@ -34,7 +34,7 @@ func (d *document) whoMeetsYou() {
 		if a.Personal.TaxiPhone != "" {
 			panel.Calls, firm = callTo(cmp.Or(a.Personal.Taxi, "the taxi"), a.Personal.TaxiPhone), ""
 		}
-		fare := cmp.Or(labelled("Who pays: ", a.Personal.TaxiFare), "Before you fly, ask us who pays for the taxi.")
+		fare := cmp.Or(labelled("Who pays for the taxi: ", a.Personal.TaxiFare), "Before you fly, ask us who pays for the taxi.")
 		d.landing(panel, "A taxi is arranged for you", firm, fare)
 	default:
 		d.landing(panel, "Your travel is arranged", "From the airport, follow the plan you agreed with your recruitment lead.", d.taxi())
@@ -103,6 +103,10 @@ func (d *document) atTheAirport() {
 	if slices.ContainsFunc(d.team(), contact.hasPhone) { // otherwise this is on the first screen
 		d.topicText("phone")
 	}
+	if number := d.outOfHours(); number.Text != "" { // many flights land while the lead's office is closed
+		d.say("At night or at weekends, call:")
+		d.paragraph(number, true)
+	}
 }
 
 // beforeYouFly points to the steps that cannot wait, because they are folded.
@@ -113,6 +117,14 @@ func (d *document) beforeYouFly() {
 	}
 	d.card("Before you fly", report.Amber)
 	d.say(steps + ". “" + pageTravel + "”, below, explains how.")
+	d.whereToMeetTaxi()
+}
+
+// whereToMeetTaxi tells the reader to ask, because the trust's meeting point is written for volunteers.
+func (d *document) whereToMeetTaxi() {
+	if d.isToFly() && d.acceptedPickup() == nil && d.Arrival.PickupArranged && d.Arrival.Personal.TaxiWords() != "" {
+		d.say("Ask your recruitment lead where to meet your taxi driver at the airport.")
+	}
 }
 
 // travel says how to prepare.
@@ -125,6 +137,7 @@ func (d *document) travel() {
 	if d.flies() {
 		d.heading = "Your flight"
 		d.say(join(", ", fullDay(d.Arrival.At.Date()), d.flight()))
+		d.whereToMeetTaxi()
 		if d.hasArrived() {
 			d.say(d.taxi())
 		}

@@ -64,6 +64,12 @@ func TestThePackHasTheNearestNumberThatIsUpToDate(t *testing.T) {
 	expect.Lacks(t, inFrench(), "960151")
 }
 
+func TestSomeoneWhoIsNotMetHasANumberToCallAtNight(t *testing.T) {
+	w := newWorld(t, landing(1, 14, 6))
+	w.do(m.SetWords{Topic: "out_of_hours", Text: "01632 960150"})
+	expect.Contains(t, text(w.pack()), "At night or at weekends, call:\n\n01632 960150")
+}
+
 func TestAPackWithoutTheNumberIsIncomplete(t *testing.T) {
 	w := newWorld(t, landing(1, 14, 6))
 	c, err := pack.ReadCohort(t.Context(), w.store, []m.ID{w.arrival}, pack.Choices{}, now)

@@ -66,7 +66,8 @@ func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 		"The page shows the photos, description, household, house rules, journey and cost, but not the address. "+
 			"Check the page before you send it, in case it shows where the host lives."))
 	verbs := []ui.Verb{{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-		s.desk.Save("Save the page", "room-"+s.b.Dates.From.String()+".html", func(path string) { s.savePage(source, guest, path) })
+		name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date
+		s.desk.Save("Save the page", name, func(path string) { s.savePage(source, guest, path) })
 		return true
 	}}}
 	if warning := pack.DescriptionWarning(&s.b.room); warning != "" {
@@ -74,7 +75,7 @@ func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 		content.Add(xwidget.NewText(xwidget.Body, "“"+s.b.room.Description+"”"))
 		if s.b.room.Mine {
 			verbs = append(verbs, ui.Verb{Text: "Edit listing", Kind: xwidget.Secondary, Do: func() bool {
-				s.desk.Go(ui.ToID(ui.PageListRoom, s.b.Room))
+				s.desk.Go(ui.ToID(ui.PageListRoom, s.b.Room).Set("step", "room"))
 				return true
 			}})
 		}

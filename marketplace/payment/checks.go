@@ -3,6 +3,7 @@ package payment
 import (
 	"cmp"
 	"context"
+	"maps"
 	"slices"
 
 	"settle.example/settle/internal/rentpaid"
@@ -23,6 +24,8 @@ type audit struct {
 	selfArranged       map[marketplace.ID]bool   // by booking
 	elsewhere          map[marketplace.ID][]marketplace.Range
 	importedOn         map[marketplace.ID]marketplace.Date
+	paidOnOtherList    map[marketplace.ID]marketplace.Pence
+	months             rentpaid.Months // a copy has none of its own
 }
 
 func (m *Month) readAudit(v marketplace.View) (err error) {
@@ -32,6 +35,7 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	if a.merges, err = marketplace.MergesOf(v); err != nil {
 		return err
 	}
+	a.paidOnOtherList, a.months = m.List.paidOnOtherList(), m.Months
 	a.preparer = member(v, v.Actor().Person)
 	for _, list := range m.List.sent {
 		a.exporter = member(v, authorOf(sys, list.ref))
@@ -49,6 +53,36 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
 	return m.readImports(v)
+}
+
+// paidOnOtherList returns, by booking, what was paid for rows that this list lacks. That happens when 2 offline computers
+// export different rows, and finance pays the list that does not count.
+func (l List) paidOnOtherList() map[marketplace.ID]marketplace.Pence {
+	if len(l.sent) == 0 {
+		return nil
+	}
+	all, rows := map[marketplace.ID]marketplace.Pence{}, l.history()
+	for _, other := range l.sent[0].versions {
+		kept := other.claim(rows)
+		if !slices.Contains(kept, nil) {
+			continue
+		}
+		paid := map[marketplace.ID]marketplace.Pence{}
+		for i, r := range other.history() {
+			if kept[i] == nil && r.paid != nil {
+				paid[r.Booking] += r.Owed
+			}
+		}
+		maps.Copy(all, paid) // a later list repeats the rows of the one that it replaces
+	}
+	return all
+}
+
+// missedMonths returns the months in which a payee's payment was returned or left out.
+func (a *audit) missedMonths(payee rentpaid.Payee) rentpaid.Months {
+	return a.months.Where(func(month rentpaid.Month) bool {
+		return slices.ContainsFunc(month.Missed(), func(b rentpaid.Balance) bool { return b.Payee == payee })
+	})
 }
 
 // readImports finds the bookings that came from a list. Settle cannot know what was paid for them before that.
@@ -181,6 +215,16 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	if r.missed() && r.sums.ToPay > 0 {
 		add("Not paid", "An earlier payment to "+m.payee(r).Name+" was returned or left out, so “To pay” includes it. "+
 			"Check that it has not been paid since.")
+	}
+	if paid := m.audit.paidOnOtherList[r.Booking]; paid > 0 && r.sums.ToPay > 0 {
+		add("Paid on another list", m.payee(r).Name+" was paid "+paid.String()+" for "+booking+" on another list for this month. "+
+			"“To pay” does not allow for that payment. Only pay or recover the difference.")
+	}
+	if r.sums.ToRecover > 0 {
+		if missed := m.audit.missedMonths(m.payee(r).key); len(missed) > 0 {
+			add("Still owed rent", m.payee(r).Name+" is still owed rent for "+missed.Names()+". "+
+				"Deduct the amount to recover from that rent before you ask for any money back.")
+		}
 	}
 	nights := marketplace.Range{From: r.From, To: r.From + marketplace.Date(r.Nights)}
 	if r.Nights > 0 && slices.ContainsFunc(m.audit.elsewhere[r.Booking], nights.Overlaps) {

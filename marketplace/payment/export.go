@@ -48,8 +48,8 @@ func (m *Month) replacementNote() string {
 	if earlier == nil {
 		return ""
 	}
-	return "This list replaces the one from " + earlier.on.Long() + ", which is not marked as paid. Only pay one of them. " +
-		"If that list has been paid, the recruitment lead must record this and send a new copy."
+	return "This list replaces the one from " + earlier.on.Long() + ", which is not marked as paid. Only pay this list. " +
+		"If the earlier list has been paid, do not pay this one. Ask the recruitment lead to record the payment and send a new copy."
 }
 
 func recoveryNote(host string, debt marketplace.Pence) string {

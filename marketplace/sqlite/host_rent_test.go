@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -42,6 +43,28 @@ func TestAPaymentSurvivesAColleaguesOfflineExport(t *testing.T) {
 	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
 	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(0))
 	expect.Equal(t, k.rentMonth(k.lead).Progress().State, rentpaid.Sent)
+}
+
+func TestFinanceIsToldOfAPaymentOnAListThatDoesNotCount(t *testing.T) {
+	k := newPaidStay(t)
+	paid := k.rentMonth(k.lead).List
+	do(t, k.lead, paid)
+	do(t, k.lead, k.rentMonth(k.lead).MarkPaid(k.dates.From))
+	k.c.now = k.c.now.Add(time.Hour)
+	do(t, k.coordinator, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 1}})
+	do(t, k.coordinator, k.rentMonth(k.coordinator).List)
+	k.share()
+	want := "was paid " + paid.Total().String()
+	expect.Contains(t, rentFile(t, k.rentMonth(k.lead)), want)
+	k.do(k.lead, k.rentMonth(k.lead).List)
+	expect.Contains(t, rentFile(t, sure(k.rentMonth(k.lead).Copy())), want)
+}
+
+func rentFile(t *testing.T, month *payment.Month) string {
+	t.Helper()
+	var file strings.Builder
+	expect.NoError(t, month.Writer("csv", false, "Trial", month.Days.To.Time())(&file))
+	return file.String()
 }
 
 func TestAReturnedPaymentSurvivesOfflineWork(t *testing.T) {

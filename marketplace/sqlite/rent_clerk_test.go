@@ -58,6 +58,21 @@ func TestMergingHostsDoesNotDeductADebt(t *testing.T) {
 	expect.Equal(t, c.month(c.today()).Balances().Total().ToRecover, c.bank[rentpaid.Reference(c.hosts[0])])
 }
 
+func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
+	c := newClerk(t, 1)
+	c.clock.runOn(t, 3, c.store)
+	c.send(c.month(c.began))
+	do(t, c.store, c.month(c.began).MarkPaidExcept(c.today(), nil, rentpaid.Payee{ID: c.hosts[0]}))
+	c.clock.runOn(t, 9, c.store)
+	for _, stay := range c.stays[:2] {
+		do(t, c.store, payment.Set{Booking: stay.id, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
+	}
+	c.send(c.month(c.today()))
+	file := rentFile(t, sure(c.month(c.today()).Copy()))
+	expect.Contains(t, file, "Nora Field is still owed rent for "+c.month(c.began).Name())
+	expect.Equal(t, strings.Contains(file, "Omar Hill is still owed"), false)
+}
+
 // byReference is an amount for each payee reference.
 type byReference map[string]m.Pence
 

@@ -16,6 +16,13 @@ func (s *refusal) changesTrust() *markettest.Device {
 }
 
 var moveRefusals = refusals{
+	"calendar has not been updated yet": func(s *refusal) {
+		s.host.Offline()
+		s.do(s.lead, m.CancelBooking{Booking: s.booking, Side: m.SideGuest})
+		s.no(s.lead, m.RequestBooking{Room: s.room, Arrivals: []m.ID{s.other}, Dates: s.dates})
+		s.host.Online()
+		s.again()
+	},
 	"made this booking": func(s *refusal) {
 		s.no(s.changesTrust(), m.ProposeChange{Booking: s.booking, Week: 9000}).by(s.lead)
 	},

@@ -210,7 +210,7 @@ func (b *Books) owed(wanted func(trustMonth) bool) (all map[account][]marketplac
 			if !wanted(trustMonth{month.From, row.GuestOrg}) {
 				continue
 			}
-			if !stay.Recorded() && s.Rent() > 0 {
+			if stay.lacksPayer() && s.Rent() > 0 {
 				noPayer[account{month: month.From, booking: s.Booking}] = true
 			}
 			for _, r := range stay.rows(s, s.Slept.Clip(month)) {

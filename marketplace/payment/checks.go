@@ -3,7 +3,6 @@ package payment
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"settle.example/settle/internal/rentpaid"
@@ -35,7 +34,10 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	if a.merges, err = marketplace.MergesOf(v); err != nil {
 		return err
 	}
-	a.paidOnOtherList, a.months = m.List.paidOnOtherList(), m.Months
+	a.paidOnOtherList, a.months = map[marketplace.ID]marketplace.Pence{}, m.Months
+	for _, r := range m.List.rivals {
+		a.paidOnOtherList[r.Booking] += r.Owed
+	}
 	a.preparer = member(v, v.Actor().Person)
 	for _, list := range m.List.sent {
 		a.exporter = member(v, authorOf(sys, list.ref))
@@ -53,29 +55,6 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
 	return m.readImports(v)
-}
-
-// paidOnOtherList returns, by booking, what was paid for rows that this list lacks. That happens when 2 offline computers
-// export different rows, and finance pays the list that does not count.
-func (l List) paidOnOtherList() map[marketplace.ID]marketplace.Pence {
-	if len(l.sent) == 0 {
-		return nil
-	}
-	all, rows := map[marketplace.ID]marketplace.Pence{}, l.history()
-	for _, other := range l.sent[0].versions {
-		kept := other.claim(rows)
-		if !slices.Contains(kept, nil) {
-			continue
-		}
-		paid := map[marketplace.ID]marketplace.Pence{}
-		for i, r := range other.history() {
-			if kept[i] == nil && r.paid != nil {
-				paid[r.Booking] += r.Owed
-			}
-		}
-		maps.Copy(all, paid) // a later list repeats the rows of the one that it replaces
-	}
-	return all
 }
 
 // missedMonths returns the months in which a payee's payment was returned or left out.
@@ -216,9 +195,9 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 		add("Not paid", "An earlier payment to "+m.payee(r).Name+" was returned or left out, so “To pay” includes it. "+
 			"Check that it has not been paid since.")
 	}
-	if paid := m.audit.paidOnOtherList[r.Booking]; paid > 0 && r.sums.ToPay > 0 {
+	if paid := m.audit.paidOnOtherList[r.Booking]; paid > 0 && m.isCopy && r.sums.ToPay > 0 {
 		add("Paid on another list", m.payee(r).Name+" was paid "+paid.String()+" for "+booking+" on another list for this month. "+
-			"“To pay” does not allow for that payment. Only pay or recover the difference.")
+			"Do not pay from this copy. Ask the recruitment lead to export the month again.")
 	}
 	if r.sums.ToRecover > 0 {
 		if missed := m.audit.missedMonths(m.payee(r).key); len(missed) > 0 {

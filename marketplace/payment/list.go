@@ -20,6 +20,7 @@ type List struct {
 	known  int                      // how many statements it was worked out from
 	sent   []*exported              // the recorded lists that finance has had, and that still count
 	twice  []*exported              // those of them that have twins, and the twins
+	rivals []sentRow                // see addRivals
 
 	incomplete bool // it may lack the rows of a hidden booking
 }
@@ -53,6 +54,7 @@ func (b *Books) List(day marketplace.Date) List {
 		l.incomplete = l.incomplete || b.hides(r.Booking)
 		return b.hides(r.Booking)
 	})
+	l.addRivals(b)
 	unexported, _ := b.unexported(lists, month.From)
 	for _, r := range unexported {
 		if r.From < month.To {
@@ -64,6 +66,34 @@ func (b *Books) List(day marketplace.Date) List {
 		l.record = record
 	}
 	return l
+}
+
+// addRivals allows for what finance paid from a list that does not count, because a colleague exported another offline.
+// Each such row is repeated and reversed, so what is owed stays the same and what is left to pay goes down.
+func (l *List) addRivals(b *Books) {
+	for _, latest := range l.sent {
+		for _, other := range slices.Backward(latest.versions) {
+			if other.counts || other.Org != latest.Org {
+				continue
+			}
+			rows := l.history()
+			kept := other.claim(rows)
+			for i, r := range other.history() {
+				// If both lists are marked, finance has already worked out the difference.
+				paidSince := func(own sentRow) bool {
+					return own.Booking == r.Booking && own.paid != nil && own.sent.number > other.number
+				}
+				if kept[i] != nil || r.paid == nil || latest.paid || b.hides(r.Booking) || slices.ContainsFunc(rows, paidSince) {
+					continue
+				}
+				reversal := r.RentRow
+				reversal.Nights, reversal.Owed = -r.Nights, -r.Owed
+				reversal.Adjusts, reversal.Exported = true, b.Today
+				l.rivals = append(l.rivals, r)
+				l.Rows, l.New = append(l.Rows, r.RentRow, reversal), l.New+2
+			}
+		}
+	}
 }
 
 // incompleteList gives no reason, because its reader must not be told that they are stopped.
@@ -83,7 +113,7 @@ func (l List) Total() marketplace.Pence { return total(l.Rows).Owed }
 
 // history returns the rows, each with any list that has already had it.
 func (l List) history() []sentRow {
-	recorded, rows := sentRows(l.sent), make([]sentRow, len(l.Rows))
+	recorded, rows := append(sentRows(l.sent), l.rivals...), make([]sentRow, len(l.Rows))
 	for i, r := range l.Rows {
 		rows[i].RentRow = r
 		if len(recorded) > 0 && recorded[0].RentRow == r {

@@ -218,8 +218,10 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 	who := namesOf(stay, b, room)
 	m.names[b.Booking] = who
 	line := Line{Booking: b.Booking, Guest: cmp.Or(who.sharers.during(m.Days), who.guest), Room: who.room, Week: b.Week}
-	if !stay.Recorded() {
+	if stay.lacksPayer() {
 		m.Unrecorded = append(m.Unrecorded, line)
+	}
+	if !stay.Recorded() {
 		return
 	}
 	for _, s := range slept {

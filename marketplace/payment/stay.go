@@ -162,6 +162,11 @@ func ownPayer(entries []*marketplace.Entry, guest marketplace.ID) marketplace.Pa
 // Recorded reports whether anybody has said who pays.
 func (s Stay) Recorded() bool { return s.Terms.Payer != marketplace.PayerUnset }
 
+// lacksPayer is also true if only some of the sharers have a payer.
+func (s Stay) lacksPayer() bool {
+	return !s.Recorded() || slices.ContainsFunc(s.guests, func(g sharer) bool { return g.terms.Payer == marketplace.PayerUnset })
+}
+
 // ChangedSince reports whether the terms or the deposit were different at an earlier time.
 func (s Stay) ChangedSince(then marketplace.Clock) bool {
 	was := s

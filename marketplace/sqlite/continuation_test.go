@@ -115,3 +115,13 @@ func TestErasingOneSharerLeavesTheOthersName(t *testing.T) {
 	month := sure(payment.ReadMonth(t.Context(), o.store, o.org, o.nights.From, o.today()))
 	expect.Contains(t, month.Hosts[0].Lines[0].Guest, "Bea Mover")
 }
+
+func TestASharerWithNoPayerIsChased(t *testing.T) {
+	o := newOwnTerms(t, paidNights(0))
+	o.do(payment.SetDefault{Org: o.org})
+	o.do(m.CancelBooking{Booking: o.first, Side: m.SideGuest})
+	o.agree(o.do(m.RequestBooking{Room: o.room(), Arrivals: []m.ID{o.guest("Bea", o.nights), o.ada}, Dates: o.nights}).Began[0])
+	month := sure(payment.ReadMonth(t.Context(), o.store, o.org, o.nights.From, o.today()))
+	expect.Len(t, month.Unrecorded, 1)
+	expect.Equal(t, month.Booked, 14*nightly, "Ada's half")
+}

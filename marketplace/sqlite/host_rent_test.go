@@ -54,10 +54,13 @@ func TestFinanceIsToldOfAPaymentOnAListThatDoesNotCount(t *testing.T) {
 	do(t, k.coordinator, payment.Set{Booking: k.own, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 1}})
 	do(t, k.coordinator, k.rentMonth(k.coordinator).List)
 	k.share()
-	want := "was paid " + paid.Total().String()
-	expect.Contains(t, rentFile(t, k.rentMonth(k.lead)), want)
-	k.do(k.lead, k.rentMonth(k.lead).List)
-	expect.Contains(t, rentFile(t, sure(k.rentMonth(k.lead).Copy())), want)
+	expect.Contains(t, rentFile(t, sure(k.rentMonth(k.lead).Copy())), "was paid "+paid.Total().String())
+	for range 2 { // before and after exporting again
+		month := k.rentMonth(k.lead)
+		owed := month.List.Total()
+		expect.Equal(t, month.Balances()[0].Sums, rentpaid.Sums{Owed: owed, Paid: paid.Total(), ToRecover: paid.Total() - owed})
+		do(t, k.lead, month.List)
+	}
 }
 
 func rentFile(t *testing.T, month *payment.Month) string {

@@ -88,6 +88,9 @@ func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Roo
 	if room.State == marketplace.RoomSuspended {
 		all = append(all, "Their room has been suspended, so this email does not ask them to host again.")
 	}
+	if room.State == marketplace.RoomRetired {
+		all = append(all, "Their room is no longer offered, so this email does not ask them to host again.")
+	}
 	said, err := safety.FeedbackOn(v, a.ID)
 	if said.HostsLatest().Again == marketplace.WishNo {
 		all = append(all, "They said that they would not host again, so this email does not ask them to.")

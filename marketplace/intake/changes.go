@@ -63,6 +63,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		facts := factsAfter(v, w.row.record, drafts)
 		w.row.lacks = append(w.row.lacks, packLacks(facts, &c)...)
 		w.row.unanswered = unanswered(facts, &c)
+		w.row.hidden = staysHidden(v, w.row.record, len(drafts) > 0)
 		if r, err := v.Room(w.row.record); err == nil && c.Checks != (marketplace.RoomSafety{}) {
 			w.row.compareChecks(v, r, &c)
 		}
@@ -293,4 +294,25 @@ func landing(was, is marketplace.Instant) string {
 		return fmt.Sprintf("date has changed from %s to %s", old.Format("2 January 2006"), next.Format("2 January 2006"))
 	}
 	return fmt.Sprintf("date has changed from %s to %s", old.Format("2 January"), next.Format("2 January"))
+}
+
+// staysHidden says why an import leaves a listed room out of searches, and how to bring it back.
+func staysHidden(v marketplace.View, room marketplace.ID, changed bool) string {
+	if room.IsZero() {
+		return ""
+	}
+	r, err := v.Room(room)
+	if err != nil {
+		return ""
+	}
+	const advice = ", so it is still hidden from searches. If it is available, open it in My rooms and select "
+	switch state := r.StateAt(marketplace.InstantOf(v.Now())); {
+	case state == marketplace.RoomPaused:
+		return "This host’s room has been paused" + advice + "“Publish listing”."
+	case state == marketplace.RoomRetired && r.Reason != marketplace.ReasonAddedByMistake:
+		return "This host’s room has been retired" + advice + "“Offer room again”."
+	case state == marketplace.RoomLapsed && !changed: // an edit reconfirms it
+		return "This host’s room needs reconfirming" + advice + "“Confirm it is available”."
+	}
+	return ""
 }

@@ -54,7 +54,7 @@ func (t *Table) addRoomColumns() {
 // OffersRoom reports whether a row is an emailed offer of a room.
 func (t *Table) OffersRoom(r Row) bool {
 	help := slices.IndexFunc(t.Header, signup.IsHelpQuestion)
-	return t.emailed && help >= 0 && hasWord(foldedWords(r.Cells[help]), roomWords)
+	return t.emailed && help >= 0 && namesRoom(r.Cells[help])
 }
 
 // hasShortOffer reports whether an email answers an appeal. It offers one thing, so it withdraws nothing else.

@@ -207,7 +207,7 @@ func (l *hostList) noteNoRoom(r *reader, host *marketplace.KnownMember, who, nam
 	if host != nil {
 		owner = nameLike(host, name)
 	}
-	if l.help < 0 || hasWord(foldedWords(r.row.Cells[l.help]), roomWords) || !mayBeOnePerson(owner, name) {
+	if l.help < 0 || namesRoom(r.row.Cells[l.help]) || !mayBeOnePerson(owner, name) {
 		return
 	}
 	if r.answerer, r.wholeAnswer = who, true; host != nil {

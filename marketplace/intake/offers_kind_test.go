@@ -16,3 +16,20 @@ func TestHelpFindingAHomeIsNotTheOfferOfARoom(t *testing.T) {
 		expect.Equal(t, kind == marketplace.OfferHousing, want, said)
 	}
 }
+
+func TestNoSpareRoomIsNotTheOfferOfARoom(t *testing.T) {
+	for said, want := range map[string]struct {
+		room bool
+		help int
+	}{
+		"No spare room sorry but can do airport pickups": {false, 1},
+		"Sorry, I don’t have a room, but can be a buddy": {false, 1},
+		"No room. Buddy":            {false, 1},
+		"No spare room":             {false, 0},
+		"No room until March":       {true, 0},
+		"A spare room but no lifts": {true, 0},
+	} {
+		expect.Equal(t, namesRoom(said), want.room, said)
+		expect.Equal(t, len(ticked(said)), want.help, said)
+	}
+}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -30,6 +31,7 @@ func oneOfferARow(t *Table, column int) *Table {
 // ticked returns one answer for each kind of help in a cell, and any answer that names neither help nor a room.
 func ticked(cell string) (answers []string) {
 	seen := map[marketplace.OfferKind]bool{}
+	cell = noRoomBut.ReplaceAllString(cell, "")
 	for answer := range strings.FieldsFuncSeq(cell, func(c rune) bool { return strings.ContainsRune(";,\n", c) }) {
 		if _, ok := offerKind(answer); !ok && !offersNoHelp(answer) {
 			answers = append(answers, strings.TrimSpace(answer))
@@ -49,6 +51,14 @@ func offersNoHelp(answer string) bool {
 }
 
 var roomWords = wordSet("room bedroom host hosting accommodation")
+
+// noRoomBut matches the start of an answer such as "No spare room, sorry, but I can be a buddy".
+var noRoomBut = regexp.MustCompile(`(?i)^(sorry\W+)?(i )?((have )?no|(do not|don.?t) have a) (spare )?room(\W+sorry)?(\W+but\b|\s*[,.;]|$)`)
+
+// namesRoom reports whether an answer to "How can you help?" offers a room.
+func namesRoom(answer string) bool {
+	return hasWord(foldedWords(noRoomBut.ReplaceAllString(answer, "")), roomWords)
+}
 
 // who tells volunteers apart, including those who are not members yet.
 func (r *offerReader) who(volunteer marketplace.ID, org string) string {

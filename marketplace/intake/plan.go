@@ -136,6 +136,7 @@ type row struct {
 	lacks   []string       // see packLacks
 	advice  string         // added to the reason if the row is refused
 	remark  string         // from the dry run
+	hidden  string         // see staysHidden
 	record  marketplace.ID // that the row updates
 
 	same      string // see reader
@@ -359,6 +360,9 @@ func (p *Plan) sort(r *row, result outcome) {
 		p.lacking[what] = append(p.lacking[what], r.source.Line)
 	}
 	_, stay := r.command.(marketplace.ImportStay)
+	if r.hidden != "" && p.table.emailed { // unlike a row in a list, an email is a new offer
+		p.remark(r.source, r.hidden)
+	}
 	if r.remark != "" {
 		p.remark(r.source, r.remark)
 	}

@@ -19,7 +19,7 @@ func offeredRoles(t *Table, a Answers) func(*Row) marketplace.Roles {
 	rooms := Understand(t, RoomColumns, a)
 	return func(row *Row) (roles marketplace.Roles) {
 		room := newReader(t, rooms, RoomColumns, row)
-		if hasWord(foldedWords(row.Cells[help]), roomWords) || room.filledIn("rent_week") != "" {
+		if namesRoom(row.Cells[help]) || room.filledIn("rent_week") != "" {
 			roles |= marketplace.RoleHost
 		}
 		if len(ticked(row.Cells[help])) > 0 {

@@ -47,6 +47,14 @@ func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	}
 }
 
+// A route without a step opens every step that lacks an answer. An emailed offer also lacks its address.
+func TestCompletingAListingIsNotLimitedToSafetyChecks(t *testing.T) {
+	room := marketplace.RoomRow{Room: marketplace.ID{100}, Title: "Room", Outcode: "GU1", State: marketplace.RoomLive, Pending: true}
+	d := start(t, &fake{rooms: []marketplace.RoomRow{room}}, all)
+	uitest.Press(t, d, "Complete listing")
+	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageListRoom, room.Room))
+}
+
 func TestARequestIsAccepted(t *testing.T) {
 	for name, r := range map[string]ui.Route{"among all rooms": all, "in its room": single} {
 		t.Run(name, func(t *testing.T) {

@@ -308,7 +308,7 @@ func (s *list) verb(r marketplace.RoomRow) (string, func()) {
 	case s.isOwn(r) && (r.State == marketplace.RoomDraft || r.Pending && r.State == marketplace.RoomLive):
 		return "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
 	case r.Pending:
-		return "Complete listing", to("safety")
+		return "Complete listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
 	case r.State == marketplace.RoomDraft:
 		return "Finish listing", to("check")
 	}

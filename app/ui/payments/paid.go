@@ -199,7 +199,7 @@ func (s *screen) askToMark(m marking, more ...fyne.CanvasObject) {
 	if m.when != "" {
 		date.Max = ui.DayOf(marketplace.DateOf(s.desk.Now()))
 		date.SetValue(date.Max)
-		last = xwidget.NewField(m.when, "Hosts will see this date.", date)
+		last = xwidget.NewField(m.when, "Hosts who use Settle will see this date.", date)
 		form = append(form, last)
 	}
 	var dismiss func()

@@ -1,6 +1,7 @@
 package signup
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -91,7 +92,7 @@ func IsEmail(text string) bool {
 type Answers struct {
 	Questions []string // those that anyone has answered
 	Rows      []Row
-	Ignored   []Line // lines inside an offer that belong to no answer
+	Ignored   []Line // lines in or just after an offer that belong to no answer
 }
 
 // Row is one offer.
@@ -131,6 +132,10 @@ func Read(text string) (a Answers, _ error) {
 		}
 		if key := strings.Join(cells, "\n"); !seen[key] && !isBlank(cells) {
 			seen[key], a.Rows = true, append(a.Rows, Row{line, cells})
+			if cells[slices.Index(questions, askSubmitted)] == "" { // she typed it herself
+				end := markers[i+1][1]
+				a.notePostscript(lines, line+strings.Count(text[start[1]:end], "\n"))
+			}
 		}
 	}
 	if len(a.Rows) == 0 && len(markers) > 0 {
@@ -143,6 +148,29 @@ func Read(text string) (a Answers, _ error) {
 	a.dropUnanswered()
 	return a, err
 }
+
+// notePostscript reports the paragraph after an offer's last line, where a host adds conditions such as "women only".
+func (a *Answers) notePostscript(lines []string, last int) {
+	var added Line
+	for i := last; i < len(lines); i++ {
+		text := strings.TrimSpace(unquoted(lines[i]))
+		if text == "" && added.Number > 0 || notHerWords.MatchString(text) || marker.MatchString(text) {
+			break
+		}
+		if text != "" {
+			added = Line{cmp.Or(added.Number, i+1), strings.TrimSpace(added.Text + " " + text)}
+		}
+		if len(added.Text) > maxOfferText {
+			break
+		}
+	}
+	if added.Number > 0 {
+		a.Ignored = append(a.Ignored, added)
+	}
+}
+
+// notHerWords starts a signature or a quoted email.
+var notHerWords = regexp.MustCompile(`(?i)^(sent from |get outlook |from:|on .* wrote:|--|__)`)
 
 // dropCorrected deals with an offer that was edited by hand, and so has the time of the original. The original is the
 // one that is quoted more deeply.

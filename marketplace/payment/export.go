@@ -149,6 +149,19 @@ func (h Host) Rooms() string {
 // no total, so that a finance system can import it: rows by host, or else by stay. Once the file is
 // written, [Month.List] must be done as a command, or the next list will not show what has changed.
 func (m *Month) Writer(format string, byStay bool, system string, made time.Time) func(io.Writer) error {
+	return m.writer(format, byStay, system, made, report.WriteXLSX)
+}
+
+// ClerksWriter is [Month.Writer], except that a workbook opens at To pay. Scripts may read whichever sheet is open.
+func (m *Month) ClerksWriter(format string, byStay bool, system string, made time.Time) func(io.Writer) error {
+	return m.writer(format, byStay, system, made, func(w io.Writer, r report.Report) error {
+		return report.WriteXLSXOpenAt(w, r, r.Sections[len(r.Sections)-1].Heading)
+	})
+}
+
+func (m *Month) writer(
+	format string, byStay bool, system string, made time.Time, workbook func(io.Writer, report.Report) error,
+) func(io.Writer) error {
 	r := report.Report{
 		Title: "Rent owed to hosts", Subtitle: m.Trust + ", " + m.Name(), Made: made,
 		Sections: []report.Section{{Heading: "By host", Table: m.hostTable()}, {Heading: "By stay", Table: m.stayTable()}},
@@ -170,7 +183,6 @@ func (m *Month) Writer(format string, byStay bool, system string, made time.Time
 		r.Title += " (copy)"
 	}
 	toPay := m.toPaySection()
-	workbook := func(w io.Writer, r report.Report) error { return report.WriteXLSXOpenAt(w, r, toPay.Heading) }
 	write := map[string]func(io.Writer, report.Report) error{"xlsx": workbook, "pdf": report.WritePDF, "html": report.WriteHTML}[format]
 	if format == "pdf" {
 		fitToPage(r.Sections[1].Table)

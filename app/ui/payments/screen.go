@@ -195,7 +195,7 @@ func (s *screen) export(m *payment.Month, isCopy bool) {
 }
 
 func (s *screen) save(m *payment.Month, name, format string, byStay bool) {
-	write := m.Writer(format, byStay, s.desk.Me().System, s.desk.Now())
+	write := m.ClerksWriter(format, byStay, s.desk.Me().System, s.desk.Now())
 	s.desk.Save("Save the list of rent owed", name+"."+format, func(path string) {
 		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			logged := func(w io.Writer) error {

@@ -45,6 +45,7 @@ func TestSearchesDecryptNoAnswers(t *testing.T) {
 	expect.Equal(t, sure(reader.Decrypted(ctx, stop)), 1)
 	expect.Equal(t, sure(reader.Decrypted(ctx, answers, incident)), 0)
 	expect.Len(t, sure(reader.Market(ctx)).People, 1)
+	c.runOn(t, 61, reader) // until then, Home reads them to find unhappy hosts
 	sure(reader.Today(ctx))
 	expect.Equal(t, sure(reader.Decrypted(ctx, answers)), 0)
 }

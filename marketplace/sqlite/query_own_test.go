@@ -31,7 +31,7 @@ func TestEverybodySeesTheirOwn(t *testing.T) {
 	kinds := map[marketplace.TaskKind]int{}
 	for _, d := range w.Devices {
 		me := at(t, s, d)
-		for _, now := range []time.Time{markettest.Start, markettest.Start.AddDate(0, 0, -30), markettest.Start.AddDate(0, 0, 5), markettest.Start.AddDate(0, 3, 0)} {
+		for _, now := range []time.Time{markettest.Start, markettest.Start.AddDate(0, 0, -30), markettest.Start.AddDate(0, 0, 5), markettest.Start.AddDate(0, 6, 0)} {
 			w.SetNow(now)
 			checkMine(t, w, s, me)
 			for kind, n := range checkTasks(t, w, s, me) {

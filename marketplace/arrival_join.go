@@ -105,6 +105,9 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	}
 	drafts = append(drafts,
 		Draft{Fact: &ArrivalJoined{Arrival: kept.ID, Other: gone.ID, Kept: true}}, Draft{Fact: &ArrivalJoined{Arrival: gone.ID, Other: kept.ID}})
+	if err := kept.compareTerms(v, gone, c.Choices); err != nil {
+		return nil, err
+	}
 	if gone.Closed {
 		return drafts, nil
 	}
@@ -118,6 +121,29 @@ func (c SamePerson) Decide(v View) ([]Draft, error) {
 	}
 	closed, err := CloseArrival{Arrival: gone.ID, Reason: ReasonReplaced, Open: &Agreed{Bookings: gone.bookings}}.Decide(v)
 	return slices.Concat(drafts, plan, payer, closed), err
+}
+
+// compareTerms names payment terms that stay behind with the other record's bookings.
+func (t twin) compareTerms(v View, gone twin, choices *differ.Choices) error {
+	if gone.bookings == nil {
+		return nil
+	}
+	facts, err := AgreedTerms(v, gone.Facts.Org)
+	if err != nil {
+		return err
+	}
+	choices.Drop("Payment terms", cmp.Or(t.ownTerms(facts), "the usual terms"), gone.ownTerms(facts))
+	return nil
+}
+
+// ownTerms describes the terms that a lead agreed for the record's bookings, if any.
+func (t twin) ownTerms(facts PaymentFacts) string {
+	for _, booking := range slices.Backward(t.bookings) {
+		if terms := facts.Agreed(booking, t.ID).Terms; terms.Payer != PayerUnset {
+			return terms.PayerWords()
+		}
+	}
+	return ""
 }
 
 // adoptPayer keeps what a list said of the other record, unless a host may already have been told who pays.

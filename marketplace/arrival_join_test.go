@@ -1,6 +1,7 @@
 package marketplace_test
 
 import (
+	"slices"
 	"testing"
 	"time"
 
@@ -8,6 +9,7 @@ import (
 	"settle.example/settle/internal/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/payment"
 )
 
 func TestAMergeKeepsOneWholeLanding(t *testing.T) {
@@ -80,6 +82,21 @@ func TestEitherValueCanBeChosenInAMerge(t *testing.T) {
 		kept := lead.Do(m.SamePerson{Arrival: first, Other: second, Choices: &differ.Choices{Keep: keep}}).Subjects[0]
 		expect.Len(t, compare(kept, add(chosen)), 0, "it now equals the chosen record")
 	}
+}
+
+func TestAMergeNamesPaymentTermsThatItDrops(t *testing.T) {
+	w := markettest.NewWorld(t)
+	lead := w.Founder
+	room, first, second := lead.Room(), lead.Arrival(), lead.Arrival()
+	cancelled := lead.Booked(lead, room, first, w.Stay(30, 28))
+	lead.Do(payment.Set{Booking: cancelled, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 20}})
+	lead.Do(m.CancelBooking{Booking: cancelled, Side: m.SideGuest})
+	lead.Booked(lead, room, second, w.Stay(60, 28))
+
+	var choices differ.Choices
+	lead.Do(m.SamePerson{Arrival: first, Other: second, Choices: &choices})
+	want := differ.Difference{Label: "Payment terms", Kept: "the usual terms", Dropped: "the trust pays for up to 20 nights", Fixed: true}
+	expect.Equal(t, slices.Contains(choices.Found, want), true, choices.Found)
 }
 
 func TestANewWorkplaceReplacesTheUnrecognisedOne(t *testing.T) {

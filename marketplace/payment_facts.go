@@ -1,6 +1,10 @@
 package marketplace
 
-import "slices"
+import (
+	"slices"
+
+	"settle.example/settle/internal/plural"
+)
 
 // PaymentFacts is what one organisation has stated about who pays.
 type PaymentFacts struct {
@@ -65,6 +69,19 @@ func (f PaymentFacts) Agreed(booking, guest ID) TermsCarried {
 		}
 	}
 	return own
+}
+
+// PayerWords says who pays, as part of a sentence.
+func (t PaymentTerms) PayerWords() string {
+	switch {
+	case t.Payer != PayerTrust:
+		return "the guest pays"
+	case t.Nights > 0:
+		return "the trust pays for up to " + plural.Of(t.Nights, "night")
+	case !t.Until.IsZero():
+		return "the trust pays up to and including " + t.Until.Long()
+	}
+	return "the trust pays for every night"
 }
 
 // After returns the terms that are left for a stay that begins on a night. Only earlier nights count as used, and each

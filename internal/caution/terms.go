@@ -3,7 +3,6 @@ package caution
 import (
 	"strings"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -39,11 +38,11 @@ func (c *checker) keptTerms(request *marketplace.BookingFacts, instead marketpla
 		var words string
 		switch hadOwn := next.Agreed.Terms.Payer != marketplace.PayerUnset; {
 		case hadOwn && !next.Keeps:
-			words = " has another booking on which " + payerWords(next.Agreed.Terms) + ". That will not apply to this one."
+			words = " has another booking on which " + next.Agreed.Terms.PayerWords() + ". That will not apply to this one."
 		case hadOwn && next.Agreed.Booking != instead:
-			words = " keeps the terms of their other booking, so " + payerWords(next.Left) + " here."
+			words = " keeps the terms of their other booking, so " + next.Left.PayerWords() + " here."
 		case next.Agreed.Booking.IsZero() && ofRoom.Payer != marketplace.PayerUnset:
-			words = " will have the same terms as the first guest, so " + payerWords(ofRoom) + "."
+			words = " will have the same terms as the first guest, so " + ofRoom.PayerWords() + "."
 		default:
 			continue
 		}
@@ -66,18 +65,6 @@ func (c *checker) nameOf(guest marketplace.ID) (string, error) {
 		return name, err
 	}
 	return "This guest", err
-}
-
-func payerWords(t marketplace.PaymentTerms) string {
-	switch {
-	case t.Payer != marketplace.PayerTrust:
-		return "the guest pays"
-	case t.Nights > 0:
-		return "the trust pays for up to " + plural.Of(t.Nights, "night")
-	case !t.Until.IsZero():
-		return "the trust pays up to and including " + t.Until.Long()
-	}
-	return "the trust pays for every night"
 }
 
 // changingPayer names the other parts of the stay, unless only the deposit changes.

@@ -53,7 +53,7 @@ func (s *screen) buttons() []fyne.CanvasObject {
 		if name == marketplace.ActPropose && s.changesAlone() {
 			a.label = "Change booking"
 		}
-		if name == marketplace.ActMove && len(s.b.MovedGuests) > 0 && !s.mayRehouse() {
+		if name == marketplace.ActMove && s.b.moveAgreed {
 			a.label = "Record move"
 		}
 		if name == marketplace.ActArrived && s.today() < s.b.Dates.From {

@@ -126,8 +126,13 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	uitest.Wants(t, d.Sheets[0].Content, "When the host accepts, move the guest to that room.")
 
 	f.rows = []marketplace.BookingRow{{Booking: id(9)}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
+	f.rows[1].Dates.From = f.detail.Dates.From - 1
 	d, _ = open(t, f)
-	uitest.Press(t, d, "Move to another room")
+	uitest.Lacks(t, d.Page(), "Record move") // that is the room they came from
+
+	f.rows[1].Dates.From = f.detail.Dates.From + 1
+	d, _ = open(t, f)
+	uitest.Press(t, d, "Record move")
 	dialog(t, d, "Move to another room")
 	say(t, d, "Move guest")
 	expect.Equal[any](t, last(t, d), marketplace.MoveBooking{Booking: id(9), To: id(10), On: date(2026, 11, 21)})

@@ -12,13 +12,18 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// readMoved leaves a guest's former trust with a move to record only once the new trust has another room for them.
+// readMoved finds out whether there is a move to record. A guest's former trust cannot arrange one itself.
 func (s *screen) readMoved(ctx context.Context, b *pageData) error {
-	if len(b.MovedGuests) == 0 || !slices.Contains(b.Actions, marketplace.ActMove) || standing.MayRehouse(&b.BookingDetail, s.desk.Me()) {
+	if !slices.Contains(b.Actions, marketplace.ActMove) {
 		return nil
 	}
+	formerTrust := len(b.MovedGuests) > 0 && !standing.MayRehouse(&b.BookingDetail, s.desk.Me())
 	rows, err := s.agreedBookings(ctx, &b.BookingDetail)
-	if !slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking != b.Booking && !b.stopped[r.Booking] }) {
+	b.moveAgreed = slices.ContainsFunc(rows, func(r marketplace.BookingRow) bool {
+		cutsShort := b.Dates.From < r.Dates.From && r.Dates.From < b.Dates.To
+		return r.Booking != b.Booking && !b.stopped[r.Booking] && (formerTrust || cutsShort)
+	})
+	if formerTrust && !b.moveAgreed {
 		b.Actions = slices.DeleteFunc(b.Actions, func(a marketplace.BookingAction) bool { return a == marketplace.ActMove })
 	}
 	return err

@@ -58,6 +58,7 @@ type pageData struct {
 	stopped     map[marketplace.ID]bool // bookings in stopped rooms
 	nextStep    *marketplace.Task       // from Home, if the way out of a stopped room is not to request another
 	counterpart marketplace.BookingRow  // the booking that the guest is moving to from a stopped room, or from
+	moveAgreed  bool                    // the next room is arranged, so the move only needs recording
 }
 
 type screen struct {

@@ -56,7 +56,7 @@ func FuzzBundle(f *testing.F) {
 // TestEveryByteOfABundleCounts changes each in turn: nothing that is changed gets in unnoticed.
 func TestEveryByteOfABundleCounts(t *testing.T) {
 	first := found(t)
-	second := join(t, invited(t, first, lead))
+	second := join(t, invited(t, first, host))
 	take(t, first, must(bundle(t, second, replication.Exporting{})))
 	take(t, second, must(bundle(t, first, replication.Exporting{})))
 	_, self, err := first.Identity(t.Context())

@@ -148,6 +148,7 @@ func TestAJoinersFirstBundleIsForTheInviter(t *testing.T) {
 	take(t, first, file)
 	file, _ = bundle(t, first, replication.Exporting{}) // now it knows whom it is for
 	take(t, second, file)
+	take(t, first, must(bundle(t, second, replication.Exporting{}))) // a new lead announces her version
 	if digest(t, first) != digest(t, second) {
 		t.Error("they differ")
 	}

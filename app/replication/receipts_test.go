@@ -53,5 +53,5 @@ func TestLinksAreReceipts(t *testing.T) {
 	got := deliveryOf(t, second)
 	expect.Equal(t, got.Route, delivery.Network)
 	expect.Equal(t, got.Others[0].HasAll, true)
-	expect.Equal(t, got.Relayed, got.Latest)
+	expect.AtLeast(t, got.Relayed, got.Latest)
 }

@@ -23,7 +23,10 @@ type fake struct {
 
 var tamil = m.Words{{WordsSet: m.WordsSet{Org: "RA2", Topic: "welcome", Language: "ta"}, Text: "வணக்கம்"}}
 
-func (fake) Me(context.Context) (m.Me, error)                            { return m.Me{Name: "Ada Price"}, nil }
+func (fake) Me(context.Context) (m.Me, error) {
+	return m.Me{Name: "Ada Price", Actor: m.Actor{Person: m.ID{1}}}, nil
+}
+
 func (fake) Offers(context.Context, m.OfferFilter) ([]m.OfferRow, error) { return nil, nil }
 func (fake) Organisations(context.Context) ([]m.OrgRow, error)           { return nil, nil }
 func (fake) Words(context.Context, string) (m.Words, error)              { return tamil, nil }

@@ -140,8 +140,10 @@ func (d *document) travel() {
 		d.whereToMeetTaxi()
 		if d.hasArrived() {
 			d.say(d.taxi())
+			d.heading = "Your eVisa"
+		} else {
+			d.heading = "Check your eVisa before you fly"
 		}
-		d.heading = "Check your eVisa before you fly"
 		d.say(marketplace.RuleText(d.Journey.Today, "evisa"))
 	}
 	if d.needsRentCheck() {

@@ -88,6 +88,11 @@ func (p *placing) request(room m.ID) m.Command {
 	return m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: placingNights}
 }
 
+func (p *placing) requestForm() ui.Route {
+	form := ui.ToID(ui.PageRoom, p.second).Set("do", "request").SetID("arrival", p.guest)
+	return form.Set("arrive", placingNights.From.String()).Set("leave", placingNights.To.String())
+}
+
 func (p *placing) bookFirst() {
 	p.booking = p.do(p.request(p.first)).Began[0]
 	p.do(m.AcceptBooking{Booking: p.booking, Via: m.ViaPhone})
@@ -118,8 +123,11 @@ func (p *placing) clicks(route ui.Route, buttons ...string) (said string) {
 	overlays := p.window.Canvas().Overlays()
 	for _, button := range buttons {
 		said = textsIn(p.window.Content())
-		if dialog := overlays.Top(); dialog != nil {
-			said = textsIn(dialog)
+		if overlays.Top() != nil {
+			said = ""
+			for _, dialog := range overlays.List() { // a question can open over a form
+				said += textsIn(dialog)
+			}
 		}
 		p.press(button)
 		p.until("the window is idle", func() bool { return !p.work.Busy() })
@@ -158,10 +166,11 @@ var (
 			return p.settlectl("book", "request", "--room", p.second.String(), "--arrival", p.guest.String(),
 				"--arrive", placingNights.From.String(), "--leave", placingNights.To.String())
 		},
-		"room page": func(p *placing) string {
-			form := ui.ToID(ui.PageRoom, p.second).Set("do", "request").SetID("arrival", p.guest)
-			return p.clicks(form.Set("arrive", placingNights.From.String()).Set("leave", placingNights.To.String()), "Send request")
-		},
+		"room page": func(p *placing) string { return p.clicks(p.requestForm(), "Send request") },
+	}
+	toReplace = routes{
+		"book request": toRequest["book request"],
+		"room page":    func(p *placing) string { return p.clicks(p.requestForm(), "Send request", "Continue anyway") },
 	}
 	toPropose = routes{
 		"book change": func(p *placing) string {
@@ -242,7 +251,7 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			p.noteOnBuddy()
 			return match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: p.guest, Kind: m.OfferBuddy}}}}
 		}},
-		"replace a room with its own terms": {toRequest, "keeps the terms", func(p *placing) m.Command {
+		"replace a room with its own terms": {toReplace, "keeps the terms", func(p *placing) m.Command {
 			p.bookFirst()
 			p.settlectl("book", "pays", p.booking.String(), "--payer=trust")
 			p.do(m.CancelBooking{Booking: p.booking, Side: m.SideGuest})

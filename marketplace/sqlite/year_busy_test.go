@@ -48,7 +48,7 @@ func TestBusyWeeks(t *testing.T) {
 			w.begin()
 			w.play()
 			w.checkSealedKinds()
-			checkMovesCostNothing(t, w.Rand, w.coordinator.store, w.clock, anyOf(w, weekTrusts...))
+			checkMovesCostNothing(t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 		})
 	}
 	t.Log(saved)

@@ -266,7 +266,7 @@ var expiries = []row{
 		checks.NoGas, checks.Gas = false, s.today()-365
 		return m.ChangeRoom{Room: s.listing, Facts: s.roomFacts(), Safety: &checks}
 	})).overnight(),
-	change("the listing lapses, but recent answers keep an offer open", "lHt Ht Ht Ht | lt t | lt t t").in(lapsing).overnight(),
+	change("the listing lapses, but recent answers keep a room or offer open", "lHt t t t | lt t | lt t t").in(lapsing).overnight(),
 	change("permission ends, but no new check is due for a year", "- - - lh | - - | - - -", eachGuest(host, func(s scene) m.RecordRightToRent {
 		return m.RecordRightToRent{Booking: s.agreement, ByHost: true, Adult: 1, Until: s.today()}
 	})).overnight(),

@@ -15,10 +15,12 @@ var (
 	aboutHost   = []string{askName, askEmail, askPhone, askPostcode, askRent}
 )
 
+const blankAdvice = "Rent and photos are optional."
+
 // BlankRoom returns an offer of a room for someone to fill in. It is short, so that its link fits in a QR code.
 func BlankRoom(to, trust string) Email {
 	form := blankForm(aboutHost, trust, askIncludes+": Bills", askHelp+" "+SpareRoom)
-	return Email{To: to, Subject: "Offer of a room", Body: form + "\nRent and photos are optional.\n"}
+	return Email{To: to, Subject: "Offer of a room", Body: form + "\n" + blankAdvice + "\n"}
 }
 
 // BlankHelp returns an offer of help for someone to fill in.

@@ -153,7 +153,7 @@ func Read(text string) (a Answers, _ error) {
 func (a *Answers) notePostscript(lines []string, last int) {
 	var added Line
 	for i := last; i < len(lines); i++ {
-		text := strings.TrimSpace(unquoted(lines[i]))
+		text := strings.TrimSpace(strings.Replace(unquoted(lines[i]), blankAdvice, "", 1))
 		if text == "" && added.Number > 0 || notHerWords.MatchString(text) || marker.MatchString(text) {
 			break
 		}

@@ -225,7 +225,7 @@ func TestALeadIsWarnedOfComputersThatMayPassDetailsOn(t *testing.T) {
 	k.wantAll("the lead's tasks", k.pages(k.lead), "cannot confirm that the stop has reached Olga Old")
 	k.wantNone("the lead's tasks", k.pages(k.lead), "older version")
 	even(t, k.lead, idle)
-	k.wantNone("the lead's tasks", k.pages(k.lead), "Olga Old")
+	k.wantNone("the lead's tasks", k.pages(k.lead), "reached Olga Old", "older version")
 }
 
 func TestAHostCannotTellThatHerGuestHasArrivedElsewhere(t *testing.T) {

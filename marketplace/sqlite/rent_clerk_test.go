@@ -63,7 +63,7 @@ func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
 	c.clock.runOn(t, 3, c.store)
 	c.send(c.month(c.began))
 	do(t, c.store, c.month(c.began).MarkPaidExcept(c.today(), nil, rentpaid.Payee{ID: c.hosts[0]}))
-	c.clock.runOn(t, 9, c.store)
+	c.clock.runOn(t, 30, c.store) // in the same month, the 2 amounts would cancel out
 	for _, stay := range c.stays[:2] {
 		do(t, c.store, payment.Set{Booking: stay.id, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
 	}

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 )
 
 // backUpThen makes the day's last backup while the window can still say that it failed.

@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/sharing"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"

@@ -5,7 +5,7 @@ import (
 
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestARemovedComputerIsKnownAsOne(t *testing.T) {

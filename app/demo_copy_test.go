@@ -10,7 +10,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // demoFiles is the demo, which takes several seconds to build. The first test that needs it does so.

@@ -10,7 +10,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/internal/logfile"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/settings"
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )

@@ -4,7 +4,7 @@ import (
 	"os"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestABuildWithoutTagsDeclaresFyneDo(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"

@@ -24,7 +24,7 @@ import (
 	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

@@ -21,7 +21,7 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // randomApp is Fyne's test app, which opens no links, with the parts of a desktop that it lacks.

@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestTheFirstWindowFitsAtEveryScale(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/sharing"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestWhatBundlesAndKeysCameTo(t *testing.T) {

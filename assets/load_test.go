@@ -8,7 +8,7 @@ import (
 	"testing/fstest"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // folder makes a folder of files from name and content pairs.

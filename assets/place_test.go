@@ -7,7 +7,7 @@ import (
 	"testing/quick"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestFindPlace(t *testing.T) {

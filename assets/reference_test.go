@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // builtin returns the embedded reference data.

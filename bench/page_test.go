@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestThePageMarksMissesAndLeavesOutWhatWasNotRun(t *testing.T) {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/payment"

@@ -14,7 +14,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // TestCoreStandsAlone keeps what all computers must agree on for ever apart from commands and queries, so that a

@@ -9,7 +9,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // In these plans Ada lands at 15:00 on day 0, and wants 10 nights.

@@ -4,8 +4,8 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestPlacementFindings(t *testing.T) {

@@ -3,7 +3,7 @@ package marketplace
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // completeView has every optional method. Safeguards, merges and the other indexes are all methods of its one index.

@@ -13,7 +13,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/notice"
 )
 

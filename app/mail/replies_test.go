@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestRepliesAreClassified(t *testing.T) {

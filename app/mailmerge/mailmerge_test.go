@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/mailmerge"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"

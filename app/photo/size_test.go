@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // jpegHeader is enough of a colour JPEG, 8,000 pixels wide, for its size to be read.

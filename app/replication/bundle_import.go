@@ -9,7 +9,7 @@ import (
 	"os"
 
 	"settle.example/settle/app/internal/invitefile"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/filekind"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"

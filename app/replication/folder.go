@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/folder"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
 )

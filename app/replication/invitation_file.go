@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/app/internal/invitefile"
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"
 )

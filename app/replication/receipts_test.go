@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // TestAnInvitationIsTriedAgain by a second computer: it is told what to do, whoever looks at the invitations where it

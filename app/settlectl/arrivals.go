@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/listfile"
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/travel"

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

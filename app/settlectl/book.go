@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/sqlite"

@@ -3,7 +3,7 @@ package main
 import (
 	"errors"
 
-	"settle.example/settle/internal/correction"
+	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"

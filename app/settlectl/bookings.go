@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"

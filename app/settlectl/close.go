@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/correction"
+	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"

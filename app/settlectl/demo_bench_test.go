@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // BenchmarkDemo runs the whole command: a year's work, then sharing it between 3 computers.

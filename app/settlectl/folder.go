@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"

@@ -1,7 +1,7 @@
 package main
 
 import (
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

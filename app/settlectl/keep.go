@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/mail"
 	"settle.example/settle/app/replication"
 	"settle.example/settle/app/setup"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/safety"

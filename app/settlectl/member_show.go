@@ -3,8 +3,8 @@ package main
 import (
 	"strings"
 
-	"settle.example/settle/internal/hostpage"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/hostpage"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

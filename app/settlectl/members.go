@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/copies"
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/lookup"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/written"

@@ -9,7 +9,7 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // interrupt is a context that is cancelled once it has been checked a number of times.

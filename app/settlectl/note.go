@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

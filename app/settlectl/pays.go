@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/sqlite"

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // TestReleasedAnswers opens the data that a release saved, and wants every value that the release printed about it.

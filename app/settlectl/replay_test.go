@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // eachRelease runs a test in an empty folder, for each release that has the named recording.

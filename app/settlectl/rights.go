@@ -3,7 +3,7 @@ package main
 import (
 	"cmp"
 
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"

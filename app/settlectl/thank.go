@@ -1,7 +1,7 @@
 package main
 
 import (
-	"settle.example/settle/internal/thanks"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

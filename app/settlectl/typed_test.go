@@ -3,7 +3,7 @@ package main
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestTextFromWindowsIsReadAsCleanText(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"testing/synctest"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

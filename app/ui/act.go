@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

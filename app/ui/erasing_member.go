@@ -1,7 +1,7 @@
 package ui
 
 import (
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 )
 

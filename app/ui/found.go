@@ -8,9 +8,9 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/hostpage"
-	"settle.example/settle/internal/lookup"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/hostpage"
+	"settle.example/settle/internal/feature/lookup"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

@@ -3,7 +3,7 @@ package ui
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestConcernsAndIncidentsCannotBeCopied(t *testing.T) {

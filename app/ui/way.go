@@ -6,8 +6,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"

@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 )
 

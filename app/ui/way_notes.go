@@ -2,7 +2,7 @@ package ui
 
 import (
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"settle.example/settle/app/internal/access"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func readerOf(w fyne.Window) *access.Source {

@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // Fyne cannot locate the parts of a page until it has painted them.

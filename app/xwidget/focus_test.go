@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func followed(t *testing.T, content fyne.CanvasObject, height float32) fyne.Canvas {

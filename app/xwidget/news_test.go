@@ -10,7 +10,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func body(text string) *xwidget.Text { return xwidget.NewText(xwidget.Body, text) }

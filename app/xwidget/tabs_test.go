@@ -8,7 +8,7 @@ import (
 	"fyne.io/fyne/v2/test"
 
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func threeTabs(chosen *[]string) *xwidget.Tabs {

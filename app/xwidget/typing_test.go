@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestEveryWayOutAsksAboutEveryTypeOfField(t *testing.T) {

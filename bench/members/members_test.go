@@ -19,7 +19,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/storetest/largesystem"
+	"settle.example/settle/internal/test/storetest/largesystem"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/oplog"

@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/storetest/largesystem"
+	"settle.example/settle/internal/test/storetest/largesystem"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/gossip"

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestParse(t *testing.T) {

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/differ"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestWhichValueStays(t *testing.T) {

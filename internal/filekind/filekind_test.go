@@ -4,8 +4,8 @@ import (
 	"io/fs"
 	"testing"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/filekind"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestAPlaceholderIsAFile(t *testing.T) {

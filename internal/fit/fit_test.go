@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestEachCodeHasOneLevel(t *testing.T) {

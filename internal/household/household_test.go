@@ -3,8 +3,8 @@ package household_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/household"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestEachNoteKeepsItsPlace(t *testing.T) {

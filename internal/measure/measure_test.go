@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestAMonthLaterStaysInThatMonth(t *testing.T) {

@@ -3,8 +3,8 @@ package plural_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestANumberGetsItsNoun(t *testing.T) {

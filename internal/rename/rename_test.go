@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestOnlyAHeldFileIsWaitedFor(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // A wrapper hides every method that View lacks, so a command would silently lose its safeguards, merges or statements.

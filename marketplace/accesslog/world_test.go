@@ -7,8 +7,8 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
-	"settle.example/settle/internal/storetest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/today"

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // Tries every small workforce, so it also covers a reader who knows why further stars are added.

@@ -5,7 +5,7 @@ import (
 	"runtime"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/cohort"
 )
 

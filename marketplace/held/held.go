@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"

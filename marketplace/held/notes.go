@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 )
 

@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/setup"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/intake"

@@ -3,7 +3,7 @@ package intake
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 var flightsInCells = map[string]string{

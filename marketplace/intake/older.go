@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )

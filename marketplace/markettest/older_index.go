@@ -1,7 +1,7 @@
 package markettest
 
 import (
-	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )

@@ -5,7 +5,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )

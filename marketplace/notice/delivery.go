@@ -1,7 +1,7 @@
 package notice
 
 import (
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

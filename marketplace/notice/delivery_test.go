@@ -3,8 +3,8 @@ package notice_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )

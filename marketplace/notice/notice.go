@@ -6,7 +6,7 @@ import (
 	"hash/fnv"
 	"slices"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )

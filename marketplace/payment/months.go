@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

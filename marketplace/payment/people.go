@@ -1,7 +1,7 @@
 package payment
 
 import (
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

@@ -3,7 +3,7 @@ package payment
 import (
 	"slices"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/internal/test/expect"
 )
 
 // The slow patterns are replaced by one that matches anything, so each match is a text that they would have searched.

@@ -3,7 +3,7 @@ package safety
 import (
 	"slices"
 
-	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/keptaway"
 	"settle.example/settle/marketplace/safety"

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestSameAddress(t *testing.T) {

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/notice"

@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/correction"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )

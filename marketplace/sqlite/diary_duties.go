@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/sync/oplog"
 )

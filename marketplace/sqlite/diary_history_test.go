@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"

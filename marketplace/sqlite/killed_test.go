@@ -15,7 +15,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/sqlite"
 )
 

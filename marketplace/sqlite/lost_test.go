@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/speakup"
 	"settle.example/settle/marketplace/sqlite"

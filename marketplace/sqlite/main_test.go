@@ -8,7 +8,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // TestMain lets the test binary act as other processes on the same folder (see child_test.go), and checks that no

@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/lookup"
+	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 )

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/internal/keptaway"

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	recordhistory "settle.example/settle/internal/history"
-	"settle.example/settle/internal/rentpaid"
+	recordhistory "settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )

@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

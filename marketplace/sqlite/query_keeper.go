@@ -5,7 +5,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )

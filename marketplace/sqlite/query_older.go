@@ -3,7 +3,7 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"

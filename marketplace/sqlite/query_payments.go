@@ -4,7 +4,7 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"settle.example/settle/internal/lookup"
+	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"

@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/region"

@@ -7,8 +7,8 @@ import (
 	"maps"
 	"strings"
 
-	"settle.example/settle/internal/lookup"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/lookup"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/written"

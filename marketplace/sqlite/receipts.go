@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/sync/oplog"

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"maps"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/sync/oplog"
 )

@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"settle.example/settle/internal/expect"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/sqlite"

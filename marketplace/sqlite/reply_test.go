@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/reply"

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/leaver"

@@ -12,7 +12,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/identity"

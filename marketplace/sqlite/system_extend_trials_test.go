@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestTakingInMembersEqualsAFullFold(t *testing.T) {

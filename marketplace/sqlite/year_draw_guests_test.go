@@ -5,7 +5,7 @@ package sqlite_test
 import (
 	"slices"
 
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/payment"

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"

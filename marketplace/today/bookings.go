@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )

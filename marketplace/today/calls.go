@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )

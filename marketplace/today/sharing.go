@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )

@@ -3,7 +3,7 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 )
 

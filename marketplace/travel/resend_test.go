@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/today"

@@ -11,7 +11,7 @@ import (
 
 	"github.com/hashicorp/mdns"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/gossip"
 )
 

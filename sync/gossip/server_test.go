@@ -22,7 +22,7 @@ import (
 
 	"go.uber.org/goleak"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/gossip"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"

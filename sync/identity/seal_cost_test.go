@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
 )

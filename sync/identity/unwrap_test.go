@@ -8,7 +8,7 @@ import (
 
 	"filippo.io/age"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestStanzasOpenExactlyAsInTheAgeLibrary(t *testing.T) {

@@ -12,7 +12,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/oplog"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 	"settle.example/settle/sync/replica/replicatest"

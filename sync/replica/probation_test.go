@@ -3,7 +3,7 @@ package replica_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/sync/oplog"
 	"settle.example/settle/sync/replica"
 	"settle.example/settle/sync/replica/replicatest"

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // window shows the nodes that a test gives it, and holds actions until the test runs them.

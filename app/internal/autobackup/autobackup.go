@@ -14,7 +14,7 @@ import (
 
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/internal/wholefile"
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/sqlite"

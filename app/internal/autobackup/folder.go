@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
 )

@@ -3,7 +3,7 @@ package autostart
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestOnAndOff(t *testing.T) {

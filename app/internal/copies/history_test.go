@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/expect"
-	"settle.example/settle/internal/storetest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/safety"

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/internal/drafts"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )

@@ -7,8 +7,8 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestTheGravestTagComesFirst(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/autobackup"
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

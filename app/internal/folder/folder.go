@@ -9,7 +9,7 @@ import (
 	"io"
 	"time"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/sync/identity"

@@ -14,7 +14,7 @@ import (
 
 	"settle.example/settle/app/internal/folder"
 	"settle.example/settle/app/replication"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"

@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/app/internal/folderform"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/test/expect"
 )
 
 // unfamiliar doubts every folder.

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/internal/guarantees"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 )

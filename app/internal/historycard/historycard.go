@@ -9,7 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/plural"
 )
 

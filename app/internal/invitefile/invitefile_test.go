@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/internal/invitefile"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func FuzzRecords(f *testing.F) {

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

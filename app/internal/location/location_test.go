@@ -7,8 +7,8 @@ import (
 	"testing"
 
 	"settle.example/settle/app/internal/location"
-	"settle.example/settle/internal/backupplan"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"settle.example/settle/app/internal/wholefile"
-	"settle.example/settle/internal/backupplan"
+	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/marketplace"
 )
 

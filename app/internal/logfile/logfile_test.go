@@ -15,7 +15,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/internal/fault"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

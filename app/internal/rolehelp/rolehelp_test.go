@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 )
 

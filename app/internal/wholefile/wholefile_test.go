@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/internal/wholefile"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

@@ -15,8 +15,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/correction"
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/travel"
 )

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 )
 

@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/booking"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )

@@ -12,8 +12,8 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 )
 

@@ -8,8 +8,8 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/correction"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/marketplace"
 )
 

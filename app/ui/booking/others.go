@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/measure"
 	"settle.example/settle/marketplace"

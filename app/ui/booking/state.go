@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/history"
+	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace"
 )
 

@@ -14,7 +14,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 )

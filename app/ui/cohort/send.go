@@ -7,8 +7,8 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/caution"
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 )

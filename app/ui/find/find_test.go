@@ -15,8 +15,8 @@ import (
 	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 

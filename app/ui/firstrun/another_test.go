@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestAMemberAsksForAnotherComputer(t *testing.T) {

@@ -7,9 +7,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/expect"
-	"settle.example/settle/internal/storetest"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )
 

@@ -8,7 +8,7 @@ import (
 
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

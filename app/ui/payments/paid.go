@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

@@ -8,8 +8,8 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
-	"settle.example/settle/internal/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )

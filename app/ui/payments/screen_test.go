@@ -11,8 +11,8 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )

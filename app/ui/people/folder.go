@@ -9,7 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 )
 
 // adviseOnFolder adds to an invitation's dialog. It offers a shared folder, or says to give the person access to it.

@@ -8,10 +8,10 @@ import (
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/expect"
-	"settle.example/settle/internal/hostpage"
-	"settle.example/settle/internal/storetest"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/hostpage"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
 )
 

@@ -9,8 +9,8 @@ import (
 	"settle.example/settle/app/internal/copies"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/lookup"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/lookup"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/hostpage"
+	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/marketplace"
 )
 

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
-	"settle.example/settle/internal/hostpage"
+	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )

@@ -12,9 +12,9 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/caution"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/internal/fit"
-	"settle.example/settle/internal/ownroom"
 	"settle.example/settle/marketplace"
 )
 

@@ -13,7 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/ownroom"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"

@@ -6,8 +6,8 @@ import (
 
 	"settle.example/settle/app/ui/settings"
 	"settle.example/settle/app/ui/uitest"
-	"settle.example/settle/internal/backupplan"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/internal/test/expect"
 )
 
 type backingUp struct {

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/ui"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 )
 

@@ -12,7 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/delivery"
+	"settle.example/settle/internal/feature/delivery"
 )
 
 // maxMachines is how many computers are shown on the page; those that are connected or were seen last come first.

@@ -2,7 +2,7 @@ package standing
 
 import (
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 

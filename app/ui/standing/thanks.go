@@ -6,7 +6,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/thanks"
+	"settle.example/settle/internal/feature/thanks"
 )
 
 // Thank returns the action of a button that drafts an email of thanks and shows it.

@@ -3,7 +3,7 @@ package regexp
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestOnlyTestsCompileAPatternBeforeItIsUsed(t *testing.T) {

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"settle.example/settle/internal/storetest"
+	"settle.example/settle/internal/test/storetest"
 )
 
 // TestEveryChangeThatCrosses expects the same people to hear of a change if it was made first, but shared last.

@@ -5,7 +5,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/internal/clockjump"
 )
 

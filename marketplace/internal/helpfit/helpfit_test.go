@@ -3,7 +3,7 @@ package helpfit
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestTheGravestFindingComesFirst(t *testing.T) {

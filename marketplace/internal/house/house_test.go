@@ -3,7 +3,7 @@ package house
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 func TestSame(t *testing.T) {

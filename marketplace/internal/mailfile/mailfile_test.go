@@ -10,7 +10,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/internal/mailfile"
 )
 

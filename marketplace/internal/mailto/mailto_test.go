@@ -3,7 +3,7 @@ package mailto_test
 import (
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/internal/mailto"
 )
 

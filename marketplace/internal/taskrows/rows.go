@@ -3,9 +3,9 @@
 package taskrows
 
 import (
-	"settle.example/settle/internal/delivery"
-	"settle.example/settle/internal/diary"
-	"settle.example/settle/internal/older"
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/coming"

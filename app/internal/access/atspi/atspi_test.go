@@ -8,7 +8,7 @@ import (
 	"github.com/godbus/dbus/v5"
 
 	"settle.example/settle/app/internal/access"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // focusedOn returns an adapter, without a bus, for a window with one control.

@@ -10,7 +10,7 @@ import (
 	"golang.org/x/sys/windows"
 
 	"settle.example/settle/app/internal/access"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 )
 
 // Wine cannot pass patterns between processes, so testdata/patterns.c calls them directly. scripts/reader_wine.sh

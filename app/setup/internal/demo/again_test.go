@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/setup/internal/demo"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )

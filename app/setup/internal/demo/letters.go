@@ -1,7 +1,7 @@
 package demo
 
 import (
-	"settle.example/settle/internal/diary"
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 )
 

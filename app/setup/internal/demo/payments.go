@@ -1,7 +1,7 @@
 package demo
 
 import (
-	"settle.example/settle/internal/rentpaid"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )

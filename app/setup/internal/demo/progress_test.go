@@ -7,7 +7,7 @@ import (
 	"slices"
 	"testing"
 
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"

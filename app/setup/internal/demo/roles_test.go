@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"settle.example/settle/app/setup"
-	"settle.example/settle/internal/expect"
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/pack"

@@ -1,0 +1,61 @@
+package caution
+
+import (
+	"errors"
+
+	"settle.example/settle/internal/feature/older"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace"
+)
+
+func (c *checker) correcting(command marketplace.CorrectBooking, drafts []marketplace.Draft) error {
+	if len(drafts) == 0 {
+		return nil
+	}
+	r, was, err := c.booking(command.Booking)
+	if err != nil {
+		return err
+	}
+	b, _, err := command.Preview(c.View)
+	if err != nil {
+		return err
+	}
+	_, leads := r.Sides(c.System(), was, c.Actor(), c.today())
+	newRent, _ := drafted[*marketplace.BookingRepriced](drafts)
+	if reinstated := b.ID != was.ID; leads && b.Corrected.Repriced && (reinstated || newRent != nil) {
+		// A host's computer only gives its version once it has the correction, so Home names them later.
+		warning, err := older.Before(c.View, older.CorrectedRent)
+		if err != nil {
+			return err
+		}
+		c.add(Read, warning.String())
+	}
+	if command.Mistake && len(was.Guests()) > 1 {
+		c.add(Read, "This removes the stay for everyone who shares it. To take off only one person, remove that guest instead.")
+	}
+	if command.Mistake && was.State == marketplace.StateArrived {
+		c.add(Read, "This guest is recorded as staying now. Their room will become available for other guests.")
+	}
+	if b.ID == was.ID || !b.State.Open() {
+		onlyRent := command.Week != 0 && command.Dates == marketplace.Range{} && command.Pays == nil
+		return errors.Join(c.otherParts(r, was, onlyRent), c.proposing(drafts))
+	}
+	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.
+	doubts, err := r.CautionsAbout(c.View, b, (fit.NeverSuggest|fit.Warn)&^(fit.Refusals|fit.Clearance))
+	c.add(Read, doubts...)
+	return errors.Join(err, c.openNotes(b.Guests(), r.HostPerson()), c.letting(r, false))
+}
+
+func (c *checker) editingGuest(drafts []marketplace.Draft) error {
+	if len(drafts) == 0 || len(drafts[0].Private.Seal) == 0 {
+		return nil
+	}
+	guest, err := c.Arrival(drafts[0].Subject)
+	if err != nil {
+		return err
+	}
+	is := drafts[0].Private.Seal[0].Fields
+	was, err := guest.Opened(c.Opened)
+	c.add(Read, guest.PackWarning(was[marketplace.FieldEmail], is[marketplace.FieldEmail], c.today()))
+	return err
+}

@@ -1,0 +1,43 @@
+package caution
+
+import (
+	"cmp"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// rentView is the store's view.
+type rentView interface {
+	marketplace.View
+	HostRent(host marketplace.ID) (rentpaid.Amounts, error)
+}
+
+// erasing warns that finance would be left with rent to pay, and no name. settlectl erases without asking, so the warning
+// may be the last place that links the name to the reference.
+func (c *checker) erasing(command marketplace.ErasePerson) error {
+	view, ok := marketplace.ViewAs[rentView](c)
+	if !ok {
+		return nil
+	}
+	merges, err := marketplace.MergesOf(view)
+	if err != nil {
+		return err
+	}
+	host := merges.Kept(cmp.Or(command.Person, c.Actor().Person))
+	rent, err := view.HostRent(host)
+	unpaid := rent.Total(rentpaid.NotSent) + rent.Total(rentpaid.Sent) + rent.ToRecover()
+	person := c.System().Persons[host]
+	if err != nil || unpaid <= 0 || person == nil {
+		return err
+	}
+	text, err := c.Text(person.Name)
+	whose, their := cmp.Or(text[marketplace.FieldName], "this host")+"’s", "their"
+	if host == c.Actor().Person {
+		whose, their = "your", "your"
+	}
+	c.add(CheckFirst, unpaid.String()+" of "+whose+" rent is not marked as paid. Erasing removes "+their+
+		" name and contact details, but any unpaid rent is still owed. Make sure that the finance team has "+their+
+		" details for payee reference "+rentpaid.Reference(host)+".")
+	return err
+}

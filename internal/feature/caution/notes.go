@@ -1,0 +1,55 @@
+package caution
+
+import (
+	"errors"
+	"slices"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/older"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// notesQuoted is how many of a person's notes fit in a question.
+const notesQuoted = 5
+
+// openNotes quotes the notes that are not done, because any of them may say "do not book yet".
+func (c *checker) openNotes(guests []marketplace.ID, hosts ...marketplace.ID) error {
+	for _, person := range slices.Concat(guests, hosts) {
+		all, err := diary.About(c, person)
+		if err != nil {
+			return err
+		}
+		open := diary.Open(all)
+		for _, n := range open[:min(len(open), notesQuoted)] {
+			c.add(Read, "Note about "+n.AboutName+": “"+n.Excerpt()+"” "+n.Signature())
+		}
+		if more := len(open) - notesQuoted; more > 0 {
+			c.add(Read, open[0].AboutName+" also has "+plural.Of(more, "earlier note")+". Read their notes before you continue.")
+		}
+	}
+	return nil
+}
+
+// callingHosts includes the hosts in reserve, because the search will ask them automatically.
+func (c *checker) callingHosts(call marketplace.CallHosts) error {
+	hosts, err := diary.HostsToCheck(c, call.Rooms)
+	if err != nil {
+		return err
+	}
+	request := marketplace.BookingFacts{People: call.Arrivals, Dates: call.Nights}
+	return errors.Join(c.keptTerms(&request, marketplace.ID{}), c.openNotes(call.Arrivals, hosts...))
+}
+
+// assigning warns before a reminder is given to a colleague who may not see it.
+func (c *checker) assigning(owner marketplace.ID) error {
+	if owner.IsZero() || owner == c.Actor().Person {
+		return nil
+	}
+	warning, err := older.For(c.View, older.Notes, owner)
+	if warning.Title != "" { // a colleague who has just joined has not announced their version
+		c.add(Read, "Settle cannot tell yet whether your colleague’s computer shows reminders. They may have just joined, or need to update Settle. "+
+			"For now, this reminder will also appear on your Home page when it is due.")
+	}
+	return err
+}

@@ -1,0 +1,53 @@
+package caution
+
+import (
+	"errors"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+)
+
+// askingVolunteer only warns of what asking in turn would refuse, because released scripts rely on it.
+func (c *checker) askingVolunteer(ask marketplace.AskVolunteer, drafts []marketplace.Draft) error {
+	if request, d := drafted[*marketplace.PairingAskedFor](drafts); request != nil { // asking again names no offer
+		ask.Offer = d.Subject
+	}
+	if ask.Offer.IsZero() {
+		return nil
+	}
+	doubts, err := match.CautionFor(c.View, ask)
+	c.add(Read, doubts.Words)
+	return errors.Join(err, c.notesForHelp(ask.Arrival, ask.Offer))
+}
+
+// askingInTurn includes the volunteers in reserve, because the search will ask them automatically.
+func (c *checker) askingInTurn(search match.AskInTurn) error {
+	for _, request := range search.Requests {
+		if len(request.Offers) == 0 { // the command chooses them, and reports its own refusal
+			drafts, _ := match.AskInTurn{Requests: []match.Request{request}}.Decide(c.View)
+			if call, _ := drafted[*marketplace.ArrivalCall](drafts); call != nil {
+				request.Offers = call.List
+			}
+		}
+		if err := c.notesForHelp(request.Arrival, request.Offers...); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (c *checker) notesForHelp(guest marketplace.ID, offers ...marketplace.ID) error {
+	if exist, err := diary.HasNotes(c); !exist {
+		return err
+	}
+	var volunteers []marketplace.ID
+	for _, id := range offers {
+		offer, err := c.Offer(id)
+		if err != nil {
+			return err
+		}
+		volunteers = append(volunteers, offer.Facts.Volunteer)
+	}
+	return c.openNotes([]marketplace.ID{guest}, volunteers...)
+}

@@ -1,0 +1,141 @@
+// Package correction says what a correction to a booking will do, in the same words for both programs.
+package correction
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// Totals are a booking's nights and money.
+type Totals struct {
+	Nights int               `json:"nights"`
+	Rent   marketplace.Pence `json:"rent_pence"`
+	Trust  marketplace.Pence `json:"trust_pence"` // this and Guest are zero if nobody has said who pays
+	Guest  marketplace.Pence `json:"guest_pence"`
+
+	dates   marketplace.Range
+	weekly  string
+	deposit marketplace.Pence
+}
+
+// Preview is what a correction would do.
+type Preview struct {
+	Before, After Totals
+	Changes       bool     // it would save something
+	Waits         bool     // After depends on the other side's answer
+	Notes         []string // what happens next
+	Cautions      []string
+}
+
+// Load previews a correction, or returns its refusal. pay is who pays for the booking now.
+func Load(ctx context.Context, source caution.Source, c marketplace.CorrectBooking, pay payment.Stay) (p Preview, err error) {
+	err = source.WithView(ctx, func(v marketplace.View) error {
+		p, err = preview(v, c, pay)
+		return err
+	})
+	return p, err
+}
+
+func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay) (Preview, error) {
+	after, drafts, err := c.Preview(v)
+	if err != nil {
+		return Preview{}, err
+	}
+	r, err := v.RoomOfBooking(c.Booking)
+	if err != nil {
+		return Preview{}, err
+	}
+	b, _ := r.BookingByID(c.Booking)
+	now := marketplace.InstantOf(v.Now())
+	p := Preview{Before: totals(b, pay, nil, now), After: totals(after, pay, drafts, now), Changes: len(drafts) > 0}
+	if !p.Changes {
+		return p, nil
+	}
+	cautions, _ := caution.Before(v, c)
+	p.Cautions = cautions.Sentences(caution.Read)
+	byLead := r.SideOf(v.System(), b, v.Actor(), now.Date()) == marketplace.SideGuest
+	p.Waits = slices.ContainsFunc(drafts, asks) && (!c.Agreed || !byLead)
+	p.whoAnswers(c.Agreed, byLead, after, now)
+	if b.IsCalledOff() && c.Reinstate && p.After.dates.From < now.Date() {
+		p.note("This records that the guest arrived on " + p.After.dates.From.Long() + ". If they did not, change the first night.")
+	}
+	if byLead && p.Before.Guest != p.After.Guest && p.Before.Nights > 0 && p.After.Nights > 0 {
+		p.note("This changes what the guest pays. Tell them, because Settle does not.")
+	}
+	if c.Week != 0 && c.Week != r.Week {
+		p.note("The room’s listing still shows " + r.Week.Week() + ".")
+	}
+	if slept, _ := b.SleptBy(now.Date()); byLead && slept > 0 && p.Before.Trust != p.After.Trust {
+		p.note("If these nights have been sent to finance, the next list of rent owed will include the difference.")
+	}
+	return p, nil
+}
+
+func asks(d marketplace.Draft) bool {
+	switch d.Fact.(type) {
+	case *marketplace.BookingRequested, *marketplace.ChangeProposed, *marketplace.BookingRepriced:
+		return true
+	}
+	return false
+}
+
+func (p *Preview) note(sentence string) { p.Notes = append(p.Notes, sentence) }
+
+func (p *Preview) whoAnswers(agreed, byLead bool, after *marketplace.Booking, now marketplace.Instant) {
+	switch {
+	case p.Waits && byLead:
+		p.note("The host needs to agree before this takes effect.")
+	case p.Waits:
+		p.note("The guest’s lead needs to agree before this takes effect.")
+	case agreed && after.State == marketplace.StateRequested:
+		p.note("The nights will be held when the computer that manages this room’s calendar connects.")
+	case byLead && after.State == marketplace.StateAccepted:
+		p.note("You will still need to confirm the booking.")
+	case !agreed && after.Corrected.NightsAt == now:
+		p.note("Settle will tell the host, or give you a task to contact them.")
+	}
+}
+
+func totals(b *marketplace.Booking, pay payment.Stay, drafts []marketplace.Draft, now marketplace.Instant) (t Totals) {
+	t.dates, t.Rent = b.Counted(now)
+	t.Nights = t.dates.Nights()
+	if t.Nights == 0 {
+		return Totals{weekly: "None"}
+	}
+	pay = pay.Corrected(b, t.dates, drafts)
+	trust, guest := pay.Parts()
+	t.Trust, t.Guest, t.deposit, t.weekly = trust.Rent, guest.Rent, pay.Deposit, b.Rents()
+	return t
+}
+
+// Row is one line of a preview.
+type Row struct{ Label, Before, After string }
+
+// Rows leaves out what stays the same, except the nights and their total.
+func (p Preview) Rows() []Row {
+	var rows []Row
+	add := func(always bool, label, before, after string) {
+		if always || before != after {
+			rows = append(rows, Row{label, before, after})
+		}
+	}
+	add(true, "Nights", p.Before.nights(), p.After.nights())
+	add(true, "Total rent", p.Before.Rent.String(), p.After.Rent.String())
+	add(false, "Weekly rent", p.Before.weekly, p.After.weekly)
+	add(false, "Trust pays", p.Before.Trust.String(), p.After.Trust.String())
+	add(false, "Guest pays", p.Before.Guest.String(), p.After.Guest.String())
+	add(false, "Deposit", p.Before.deposit.String(), p.After.deposit.String())
+	return rows
+}
+
+func (t Totals) nights() string {
+	if t.Nights == 0 {
+		return "None"
+	}
+	return strconv.Itoa(t.Nights) + ", from " + t.dates.From.Short()
+}

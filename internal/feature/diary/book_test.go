@@ -1,0 +1,34 @@
+package diary
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestChangesMadeOfflineAllCount(t *testing.T) {
+	note, owner := marketplace.ID{1}, marketplace.ID{9}
+	line := func(n byte, org string, content fields) *Line {
+		return &Line{Entry: &marketplace.Entry{Subject: marketplace.ID{n}, Clock: marketplace.Clock(n)}, Org: org, Fields: content}
+	}
+	book := NewBook([]*Line{
+		line(4, "RTK", fields{fieldNote: note.String(), fieldDone: "true"}),
+		line(3, "RA2", fields{fieldNote: note.String(), fieldOwner: owner.String()}),
+		line(2, "RA2", fields{fieldNote: note.String(), fieldDue: "2037-03-07", fieldTurn: "1"}),
+		line(0, "RA2", fields{fieldNote: note.String(), fieldDue: "2037-03-09", fieldTurn: "2"}), // by a slow clock
+		line(1, "RA2", fields{fieldText: "Phone her", fieldDue: "2037-03-05"}),
+		line(5, "RA2", fields{fieldNote: "damaged", fieldDue: "soon"}),
+	})
+	expect.Len(t, book.reminders, 1, "another trust cannot mark it as done")
+	expect.Equal(t, book.reminders[0].owner, owner)
+	expect.Equal(t, book.reminders[0].due.String(), "2037-03-09")
+}
+
+func TestTextIsBounded(t *testing.T) {
+	for _, text := range []string{"", strings.Repeat("é", MaxText+1), "a\x1b[2J", "\xff"} {
+		expect.Equal(t, marketplace.CodeOf(checkText(text)), marketplace.Invalid)
+	}
+	expect.NoError(t, checkText(strings.Repeat("é\n", MaxText/2)))
+}

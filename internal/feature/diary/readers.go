@@ -1,0 +1,110 @@
+package diary
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/feature/older"
+	"settle.example/settle/marketplace"
+)
+
+// Exclusion is who must not read the notes about one person, as far as this computer knows.
+type Exclusion struct {
+	Barred    []marketplace.ID       // the member or the guest's hosts, with their households
+	Stopped   []marketplace.ID       // they must not learn that they are left out
+	Computers []marketplace.DeviceID // that someone else may be using
+	Stops     []marketplace.ID
+	Ended     map[marketplace.ID]bool // the stops that have been resumed
+}
+
+func (d *desk) exclusion(s *subject) *Exclusion {
+	if s.exclusion == nil {
+		x, err := d.index.KeptFromNotes(s.records)
+		d.err = cmp.Or(d.err, err)
+		s.exclusion = &x
+	}
+	return s.exclusion
+}
+
+func (d *desk) actsFor(a marketplace.Actor, org string) bool {
+	return a.Speaks(org) || d.sys.IsLeadAt(a, org, d.today)
+}
+
+// mayRead decides who may read a trust's notes about a person today.
+func (d *desk) mayRead(a marketplace.Actor, s *subject, org string) bool {
+	if !d.actsFor(a, org) || len(s.records) == 0 || s.erased {
+		return false
+	}
+	x := d.exclusion(s)
+	return !slices.Contains(x.Barred, a.Person) && !slices.Contains(x.Stopped, a.Person) && !slices.Contains(x.Computers, a.Device)
+}
+
+func (d *desk) shows(t *thread) bool {
+	return t.Until >= d.today && d.mayRead(d.me, d.subject(t.about), t.Org)
+}
+
+// staffAt returns the computers of a trust's leads and of the coordinators.
+func (d *desk) staffAt(org string) []marketplace.Actor {
+	all, known := d.staff[org]
+	if known {
+		return all
+	}
+	for id, device := range d.sys.Devices {
+		if a, member := d.sys.ActorOf(id); member && !device.Revoked && d.actsFor(a, org) {
+			all = append(all, a)
+		}
+	}
+	slices.SortFunc(all, func(x, y marketplace.Actor) int { return slices.Compare(x.Device[:], y.Device[:]) })
+	d.staff[org] = all
+	return all
+}
+
+// readers returns the computers that a new note is for.
+func (d *desk) readers(s *subject, org string) []marketplace.Actor {
+	return slices.DeleteFunc(slices.Clone(d.staffAt(org)), func(a marketplace.Actor) bool { return !d.mayRead(a, s, org) })
+}
+
+// isFor reports whether a computer should be able to read a line that is already written. Appointing yourself opens no
+// earlier notes.
+func (d *desk) isFor(a marketplace.Actor, l *Line) bool {
+	theirs := func(id marketplace.DeviceID) bool {
+		return d.sys.Devices[id] != nil && d.sys.Devices[id].Person == a.Person
+	}
+	hasAccess := func(then marketplace.Actor) bool { return d.actsFor(then, l.Org) }
+	if !slices.ContainsFunc(l.SealedTo, theirs) && d.sys.AppointedThemselves(a.Person, hasAccess) {
+		return false
+	}
+	return !slices.Contains(l.ids(fieldBarred), a.Person) && d.mayRead(a, d.subject(l.id(fieldAbout)), l.Org)
+}
+
+func (d *desk) readersOf(t *thread) []marketplace.Actor {
+	return slices.DeleteFunc(slices.Clone(d.staffAt(t.Org)), func(a marketplace.Actor) bool { return !d.isFor(a, t.Line) })
+}
+
+// reachesOwner reports whether a reminder's owner may read it, on a computer that is known to show notes.
+func (d *desk) reachesOwner(t *thread) bool {
+	return slices.ContainsFunc(d.staffAt(t.Org), func(a marketplace.Actor) bool {
+		if a.Person != t.owner || !d.isFor(a, t.Line) {
+			return false
+		}
+		shows, err := older.Has(d.view, a.Device, older.Notes)
+		return d.found(err) && shows
+	})
+}
+
+// Reader is someone who can be given a reminder.
+type Reader struct {
+	Person marketplace.ID
+	Name   string
+}
+
+func (d *desk) peopleAt(computers []marketplace.Actor) (all []Reader) {
+	for _, a := range computers {
+		if r := (Reader{a.Person, d.memberName(a.Person)}); !slices.Contains(all, r) {
+			all = append(all, r)
+		}
+	}
+	slices.SortStableFunc(all, func(x, y Reader) int { return strings.Compare(x.Name, y.Name) })
+	return all
+}

@@ -1,0 +1,123 @@
+package history
+
+import (
+	"cmp"
+	"context"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// OfBooking returns a booking's steps, changes of payer and deposit, and payments, oldest first.
+func OfBooking(ctx context.Context, src Source, booking marketplace.ID) ([]Line, error) {
+	return read(ctx, src, func(r *reader) {
+		r.addBookings(booking, func(*marketplace.BookingDetail) string { return "" })
+	})
+}
+
+// Steps words a booking's steps. An answer by phone names the host and whoever took it, which the fold's step does not.
+func Steps(d *marketplace.BookingDetail) (lines []Line) {
+	b, answered := &d.Fold, false
+	for i, step := range d.Steps {
+		line := Line{At: step.At, Who: step.Who, What: marketplace.StepWords(step.What)}
+		if b.Via == marketplace.ViaPhone && i < len(b.Trail) && (b.Trail[i].Ref == b.Consent || b.Trail[i].Ref == b.Accepted) {
+			if answered { // the calendar's computer only carried it out
+				continue
+			}
+			answered = true
+			line.Who, line.What = cmp.Or(d.RecordedBy, "Someone"), "accepted by phone or email"
+			if line.Who != d.HostName {
+				line.What = "recorded that " + cmp.Or(d.HostName, "the host") + " " + line.What
+			}
+		}
+		lines = append(lines, line)
+	}
+	return lines
+}
+
+func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDetail) string) {
+	for _, d := range ask(r, r.index.ShownBookings, of) {
+		about := name(&d)
+		for _, line := range Steps(&d) {
+			line.About = about
+			r.lines = append(r.lines, line)
+		}
+		r.addTerms(&d, about)
+		if !d.ArrivedOn.IsZero() || d.Agreed() && !d.State.Open() {
+			r.addRent(&d, about)
+		}
+	}
+}
+
+// addRent has a line for each month in each list. It leaves out a payment that was undone.
+func (r *reader) addRent(d *marketplace.BookingDetail, about string) {
+	if _, known := r.rent[d.Room]; !known {
+		r.rent[d.Room] = ask(r, r.index.ShownRent, d.Room)
+	}
+	said := map[string]rentpaid.Step{}
+	say := func(step rentpaid.Step, what string) {
+		if !step.Ref.IsZero() && said[what] != step {
+			said[what] = step
+			r.add(&marketplace.Entry{Ref: step.Ref, Clock: step.Clock}, what, about)
+		}
+	}
+	for _, a := range r.rent[d.Room].Of(d.Booking) {
+		rent := "rent for " + a.Month.Time().Format("January 2006")
+		if a.Pence < 0 {
+			rent = "a reduction in " + rent
+		}
+		say(a.Exported, "sent "+rent+" to finance")
+		say(a.Marked, "marked "+rent+" as "+a.Status())
+	}
+}
+
+func (r *reader) termsOf(org string) []*marketplace.Entry {
+	if _, known := r.terms[org]; !known {
+		r.terms[org] = ask(r, r.index.ShownTerms, org)
+	}
+	return r.terms[org]
+}
+
+func (r *reader) addTerms(d *marketplace.BookingDetail, about string) {
+	var was marketplace.PaymentSet
+	for _, e := range r.termsOf(d.GuestOrg) {
+		switch f := e.Fact.(type) {
+		case *marketplace.PaymentSet:
+			if f.Booking != d.Booking {
+				continue
+			}
+			if f.Terms != was.Terms {
+				r.add(e, payerWords(f.Terms), about)
+			}
+			r.add(e, changed("deposit", pounds(was.Deposit), pounds(f.Deposit)), about)
+			was = *f
+		case *marketplace.PaymentDefaultSet:
+			if d.Agreed() && was.Terms.Payer == marketplace.PayerUnset && f.From <= d.WholeStay().From && e.Clock.Instant() > d.Fold.RequestedAt {
+				r.add(e, "changed the trust’s default for who pays. "+payment.DescribeDefault(*f), about)
+			}
+		}
+	}
+}
+
+func payerWords(t marketplace.PaymentTerms) string {
+	guest := "the guest pays the host"
+	if t.ViaTrust {
+		guest = "the guest pays the trust"
+	}
+	if when := payment.Frequencies[t.When].Words; when != "" {
+		guest += " " + when
+	}
+	switch {
+	case t.Payer == marketplace.PayerUnset:
+		return "changed who pays back to the trust’s default"
+	case t.Payer == marketplace.PayerGuest:
+		return "recorded that " + guest
+	case t.Nights > 0:
+		return "recorded that the trust pays for " + plural.Of(t.Nights, "night") + ", then " + guest
+	case !t.Until.IsZero():
+		return "recorded that the trust pays up to and including " + t.Until.Long() + ", then " + guest
+	}
+	return "recorded that the trust pays for the whole stay"
+}

@@ -1,0 +1,129 @@
+// Package history says who changed what about a guest, booking, host or volunteer, and when.
+//
+// It stores nothing. It words the entries that the store lets the user see, so a line never says more than their pages
+// could. It reads no incident, stop, concern, message or private step, and takes reasons only from a booking's steps.
+package history
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// Line is one change.
+type Line struct {
+	At    marketplace.Instant
+	Who   string
+	What  string // the rest of a sentence that begins with Who
+	About string // the booking, room or match, in a person's history
+}
+
+// Source is the store.
+type Source interface {
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+}
+
+// Index finds what the user may see. A store's [marketplace.HelpIndex] implements it.
+type Index interface {
+	// ShownBookings returns a booking, or those of a guest or host, by first night, with their folds and steps.
+	ShownBookings(of marketplace.ID) ([]marketplace.BookingDetail, error)
+	// ShownPairings returns those of a guest or volunteer.
+	ShownPairings(of marketplace.ID) ([]marketplace.PairingRow, error)
+	ShownRooms(host marketplace.ID) ([]marketplace.RoomRow, error)
+	// ShownEntries returns those in effect of an arrival, room or offer, oldest first. It refuses a hidden arrival.
+	ShownEntries(record marketplace.ID) ([]*marketplace.Entry, error)
+	// ShownTerms returns what an organisation has stated about who pays, oldest first.
+	ShownTerms(org string) ([]*marketplace.Entry, error)
+	// ShownRent is [rentpaid.Source.HostRent].
+	ShownRent(host marketplace.ID) (rentpaid.Amounts, error)
+	Contacts(person marketplace.ID) ([]*marketplace.Entry, error)
+	MemberName(person marketplace.ID) (string, error)
+}
+
+// reader gathers lines. It keeps its first failure in err.
+type reader struct {
+	view  marketplace.View
+	index Index
+	terms map[string][]*marketplace.Entry     // by organisation
+	rent  map[marketplace.ID]rentpaid.Amounts // by room
+	lines []Line
+	err   error
+}
+
+// read returns the gathered lines, oldest first.
+func read(ctx context.Context, src Source, gather func(*reader)) ([]Line, error) {
+	r := reader{terms: map[string][]*marketplace.Entry{}, rent: map[marketplace.ID]rentpaid.Amounts{}}
+	err := src.WithView(ctx, func(v marketplace.View) error {
+		if index, ok := marketplace.HelpIndexOf(v).(Index); ok {
+			r.view, r.index = v, index
+			gather(&r)
+		}
+		return r.err
+	})
+	if err != nil {
+		return nil, err
+	}
+	slices.SortStableFunc(r.lines, func(a, b Line) int { return cmp.Compare(a.At, b.At) })
+	return r.lines, nil
+}
+
+func ask[K, V any](r *reader, query func(K) (V, error), key K) V {
+	value, err := query(key)
+	r.err = cmp.Or(r.err, err)
+	return value
+}
+
+// add credits an entry's author, unless there is nothing to say.
+func (r *reader) add(e *marketplace.Entry, what, about string) {
+	if what != "" {
+		r.lines = append(r.lines, Line{e.Clock.Instant(), r.name(r.author(e.Ref)), what, about})
+	}
+}
+
+func (r *reader) addNotes(person marketplace.ID) {
+	notes, err := diary.About(r.view, person)
+	r.err = cmp.Or(r.err, err)
+	for _, n := range slices.Backward(notes) {
+		r.lines = append(r.lines, Line{At: n.At, Who: n.WriterName, What: "wrote a note: “" + n.Excerpt() + "”"})
+		for _, c := range n.Changes {
+			r.lines = append(r.lines, Line{c.At, c.ByName, c.Words, "“" + n.Excerpt() + "”"})
+		}
+	}
+}
+
+func (r *reader) author(ref marketplace.Ref) marketplace.ID {
+	_, author := r.view.System().StandingOf(ref)
+	return author.Person
+}
+
+func (r *reader) name(person marketplace.ID) string {
+	name := ask(r, r.index.MemberName, person)
+	if r.view.System().IsAlwaysOn(person, name) {
+		return "Settle"
+	}
+	return cmp.Or(name, "Someone")
+}
+
+// changed words a new value. It is empty if the value is the same.
+func changed(thing, was, is string) string {
+	switch {
+	case was == is:
+		return ""
+	case was == "":
+		return "set the " + thing + " to " + is
+	case is == "":
+		return "removed the " + thing + " (" + was + ")"
+	}
+	return "changed the " + thing + " from " + was + " to " + is
+}
+
+func pounds(p marketplace.Pence) string {
+	if p == 0 {
+		return ""
+	}
+	return p.String()
+}

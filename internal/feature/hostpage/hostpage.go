@@ -1,0 +1,137 @@
+// Package hostpage gathers what a lead needs when a host or volunteer phones.
+package hostpage
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// Source is the store.
+type Source interface {
+	history.Source
+	rentpaid.Source
+}
+
+// Item is a booking or room in words.
+type Item struct {
+	ID            marketplace.ID
+	Title, Detail string
+	Brief         string // fits beside the title
+}
+
+// Page is about one host or volunteer.
+type Page struct {
+	marketplace.ContactDetails
+	Name, Org string
+	Payee     string // their reference in the lists for finance
+	Hosts     bool
+	Stopped   bool // they must not be told
+	NotMember bool // Person is then their room
+
+	Guests, Rooms []Item // present and next guests, by their first night
+	Rent          rentpaid.Amounts
+	History       []history.Line
+}
+
+// RentCovers says what [Page.Rent] leaves out.
+const RentCovers = "This leaves out rent that guests pay directly. Leads only see their own trust’s rent."
+
+// Has reports whether a member's name leads someone with these roles to this page. Someone who has left may still be owed rent.
+func Has(m *marketplace.MemberRow, reader marketplace.Roles) bool {
+	helps := m.Person.Roles == 0 || m.Person.Roles.Has(marketplace.RoleHost|marketplace.RoleVolunteer)
+	return helps && !m.This && !m.AlwaysOn && visibility.Planning.OpenTo(reader)
+}
+
+// Read returns the page of a member, or of a room's host. Only leads and coordinators may ask.
+func Read(ctx context.Context, src Source, person marketplace.ID) (p Page, err error) {
+	if err = src.WithView(ctx, func(v marketplace.View) error { return p.read(v, person) }); err != nil {
+		return p, err
+	}
+	if p.Rent, err = src.HostRent(ctx, p.Person); err != nil {
+		return p, err
+	}
+	historyOf := history.OfMember
+	if p.NotMember {
+		historyOf = history.OfRoom
+	}
+	p.History, err = historyOf(ctx, src, p.Person)
+	return p, err
+}
+
+func (p *Page) read(v marketplace.View, person marketplace.ID) error {
+	if !visibility.Planning.OpenTo(v.Actor().Roles) {
+		return visibility.Planning.Refusal()
+	}
+	index := marketplace.HelpIndexOf(v).(history.Index)
+	if room, err := v.Room(person); err == nil && !room.Facts.OfOrganisation() {
+		if person = room.HostPerson(); person.IsZero() {
+			return cmp.Or(p.readListed(v, room), p.readHosting(v, index))
+		}
+	}
+	merges, err := marketplace.MergesOf(v)
+	member := v.System().Persons[merges.Kept(person)]
+	if member == nil || err != nil {
+		return cmp.Or[error](err, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this person. Check the list of members."))
+	}
+	if p.ContactDetails, err = marketplace.ContactOf(v, member.ID); err != nil {
+		return err
+	}
+	name, nameErr := index.MemberName(member.ID)
+	stops, stopsErr := safety.Stops(v)
+	p.Name, p.Org = cmp.Or(name, "Someone"), member.Org
+	p.Stopped = slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == member.ID })
+	p.Payee = rentpaid.Reference(member.ID)
+	p.Hosts = member.Roles.Has(marketplace.RoleHost)
+	return cmp.Or(nameErr, stopsErr, p.readHosting(v, index))
+}
+
+// readListed takes the details that were imported with a room.
+func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
+	listed, err := room.Opened(v.Opened)
+	p.Person, p.NotMember, p.Org = room.ID, true, room.Facts.HostOrg
+	p.Name = cmp.Or(listed[marketplace.FieldName], "Host")
+	p.Phone, p.Email = listed[marketplace.FieldPhone], listed[marketplace.FieldEmail]
+	p.Payee = rentpaid.Reference(cmp.Or(room.Facts.Home, room.ID))
+	clearance, clearanceErr := room.Clearance(v)
+	p.Stopped = clearance.Stopped
+	return cmp.Or(err, clearanceErr)
+}
+
+func (p *Page) readHosting(v marketplace.View, index history.Index) error {
+	rooms, roomsErr := index.ShownRooms(p.Person)
+	for _, r := range rooms {
+		p.Hosts = true
+		if r.State != marketplace.RoomRetired {
+			p.Rooms = append(p.Rooms, Item{r.Room, r.Title, r.Clearance.Warning(), r.State.Label() + " · " + r.Week.Week()})
+		}
+	}
+	bookings, err := index.ShownBookings(p.Person)
+	for _, b := range bookings {
+		if !b.State.Open() || b.State == marketplace.StateDraft {
+			continue
+		}
+		detail := cmp.Or(b.Gap.Words(), b.State.Label()) + " · " + b.WholeStay().String() + landing(v, &b.BookingRow)
+		guest := Item{ID: b.Booking, Title: b.AllGuests(), Detail: detail}
+		if i := slices.IndexFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(rooms) > 1 {
+			guest.Brief = rooms[i].Title
+		}
+		p.Guests = append(p.Guests, guest)
+	}
+	return cmp.Or(roomsErr, err)
+}
+
+// landing says when a guest lands, if that is still to come and they have the room to themselves.
+func landing(v marketplace.View, b *marketplace.BookingRow) string {
+	guest, err := v.Arrival(b.Arrival)
+	if err != nil || b.People > 1 || !b.ArrivedOn.IsZero() || guest.Facts.At.Date() < marketplace.DateOf(v.Now()) {
+		return ""
+	}
+	return " · Lands " + marketplace.LandingWords(guest.Facts.At, "2 January")
+}

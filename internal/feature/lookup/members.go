@@ -1,0 +1,53 @@
+package lookup
+
+import (
+	"context"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+)
+
+// Source is the store.
+type Source interface {
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+}
+
+// Index narrows the members. A store's [marketplace.HelpIndex] implements it.
+type Index interface {
+	// EverReachedBy returns the members with a matching detail that the user can read, even if it has been replaced.
+	EverReachedBy(Contact) ([]marketplace.ID, error)
+}
+
+// Members returns the members whose payee reference, or present phone number or email address, matches a search.
+func Members(ctx context.Context, src Source, text string) (map[marketplace.ID]bool, error) {
+	contact, found := Parse(text), map[marketplace.ID]bool{}
+	payee := rentpaid.ParseReference(text)
+	if contact.IsZero() && payee == "" {
+		return found, nil
+	}
+	return found, src.WithView(ctx, func(v marketplace.View) error {
+		merges, err := marketplace.MergesOf(v)
+		if err != nil {
+			return err
+		}
+		if payee != "" {
+			for person := range v.System().Persons { // finance may still have a merged duplicate's
+				if rentpaid.Reference(person) == payee {
+					found[merges.Kept(person)] = true
+				}
+			}
+			return nil
+		}
+		people, err := marketplace.HelpIndexOf(v).(Index).EverReachedBy(contact)
+		for _, person := range people {
+			now, err := marketplace.ContactOf(v, person)
+			if err != nil {
+				return err
+			}
+			if contact.Matches(now.Phone, now.Email) {
+				found[merges.Kept(person)] = true
+			}
+		}
+		return err
+	})
+}

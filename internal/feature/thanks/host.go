@@ -1,0 +1,145 @@
+package thanks
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Source is the store.
+type Source interface {
+	safety.Source
+	payment.HostSource
+	rentpaid.Source
+	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+}
+
+// Hosted reports whether a guest has stayed in someone's room and left.
+func Hosted(room *marketplace.Room, b *marketplace.BookingDetail) bool {
+	return !room.Facts.OfOrganisation() && !b.ArrivedOn.IsZero() && b.LeftOn > b.ArrivedOn && !b.StaysOn
+}
+
+// Host drafts the thanks for a finished stay.
+func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err error) {
+	b, err := src.BookingDetail(ctx, booking)
+	if err != nil {
+		return e, err
+	}
+	stay, err := src.WhoPays(ctx, booking)
+	if err != nil {
+		return e, err
+	}
+	rent, err := rentpaid.OfStay(ctx, src, &b.BookingRow)
+	if err != nil {
+		return e, err
+	}
+	err = src.WithView(ctx, func(v marketplace.View) (err error) {
+		e, err = forHost(v, &b, rentWords(stay, rent))
+		return err
+	})
+	return e, err
+}
+
+func forHost(v marketplace.View, b *marketplace.BookingDetail, rent string) (Email, error) {
+	room, err := v.Room(b.Room)
+	if err != nil {
+		return Email{}, err
+	}
+	a := &notice.Agreement{ID: b.Booking, Room: room.ID, Person: room.HostPerson(), Org: b.HostOrg, GuestOrg: b.GuestOrg}
+	if err := address(v, a); err != nil {
+		return Email{}, err
+	}
+	if room.Facts.OfOrganisation() {
+		return Email{}, marketplace.Errorf(marketplace.Refused, "This room belongs to an organisation, so there is no host to thank.")
+	}
+	if !Hosted(room, b) {
+		return Email{}, marketplace.Errorf(marketplace.Refused, "You can thank the host once the guest has stayed and their departure is recorded.")
+	}
+	warnings, err := hostConcerns(v, a, room)
+	if err != nil {
+		return Email{}, err
+	}
+	nights := int(b.LeftOn - b.ArrivedOn)
+	text := "Thank you for hosting for " + plural.Of(nights, "night") + "."
+	total, err := nightsHosted(v, cmp.Or(a.Person, room.ID))
+	if total > nights {
+		text += " That makes " + plural.Number(total) + " since you joined."
+	}
+	return write(v, a, "Thank you for hosting", text+"\n\n"+rent, "Would you like to host again?", warnings), err
+}
+
+func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Room) ([]string, error) {
+	clearance, err := room.Clearance(v)
+	if err != nil {
+		return nil, err
+	}
+	all, err := concerns(v, a, clearance)
+	if err != nil {
+		return nil, err
+	}
+	if room.State == marketplace.RoomSuspended {
+		all = append(all, "Their room has been suspended, so this email does not ask them to host again.")
+	}
+	if room.State == marketplace.RoomRetired {
+		all = append(all, "Their room is no longer offered, so this email does not ask them to host again.")
+	}
+	said, err := safety.FeedbackOn(v, a.ID)
+	if said.HostsLatest().Again == marketplace.WishNo {
+		all = append(all, "They said that they would not host again, so this email does not ask them to.")
+	}
+	return all, err
+}
+
+// nightsHosted counts the nights slept with a host, or in a room whose host is not a member. It includes imported stays.
+func nightsHosted(v marketplace.View, host marketplace.ID) (total int, _ error) {
+	index := marketplace.HelpIndexOf(v).(history.Index)
+	bookings, bookingsErr := index.ShownBookings(host)
+	for i := range bookings {
+		nights, _ := bookings[i].Fold.SleptBy(marketplace.DateOf(v.Now()))
+		total += nights
+	}
+	rooms, roomsErr := index.ShownRooms(host)
+	statements, ok := marketplace.ViewAs[marketplace.StatementView](v)
+	if !ok { // no total is better than a wrong one
+		return 0, nil
+	}
+	imported, err := statements.Statements(marketplace.StayImported{}.Kind())
+	for _, s := range marketplace.CountedStays(v.System(), imported) {
+		inTheirRoom := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == s.Room })
+		if s.HostID == host || s.HostID.IsZero() && inTheirRoom {
+			total += s.Slept.Nights()
+		}
+	}
+	return total, cmp.Or(bookingsErr, roomsErr, err)
+}
+
+// rentWords only calls rent paid once it is marked as paid. Settle never knows whether a guest has paid.
+func rentWords(stay payment.Stay, rent rentpaid.Amounts) string {
+	rows := stay.Rows(payment.ToHost)
+	text := "The rent is " + rows.Total.Value
+	guest := "your guest"
+	if stay.Terms.ViaTrust {
+		guest += " through the trust"
+	}
+	switch byTrust, byGuest := rows.Trust.Value, rows.Guest.Value; {
+	case byTrust != "" && byGuest != "":
+		text += ": " + byTrust + " from the trust and " + byGuest + " from " + guest
+	case byTrust != "":
+		text += ", from the trust"
+	case byGuest != "":
+		text += ", from " + guest
+	}
+	text += "."
+	if paid := rent.Total(rentpaid.Paid); paid > 0 {
+		text += " The trust has paid you " + payment.Pounds(paid) + "."
+	}
+	return text
+}

@@ -41,6 +41,8 @@ type Button struct {
 	Hint string
 	// Compact makes the button lower, for rows and cards.
 	Compact bool
+
+	menu *menu // nil unless it is from [NewMoreButton]
 }
 
 // NewButton returns a button with a label.

@@ -30,7 +30,10 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 		n.Press = func() { t.Tapped(&fyne.PointEvent{}) }
 	}
 	switch v := o.(type) {
-	case *Button, *photoTile:
+	case *photoTile:
+	case *Button:
+		n.Set(access.Expandable, v.menu != nil)
+		n.Set(access.Expanded, v.menu != nil && v.menu.open != nil)
 	case *Link, *NavItem, *StatusLine:
 		n.Role = access.Link
 	case *StatTile:

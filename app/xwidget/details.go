@@ -16,7 +16,9 @@ type Details struct {
 	composite
 	link    *Link
 	arrow   *Glyph
-	content fyne.CanvasObject
+	content *fyne.Container
+	// OnToggled is called just before the content is shown or hidden.
+	OnToggled func(open bool)
 }
 
 // NewDetails returns content that is hidden behind a summary.
@@ -33,6 +35,9 @@ func (d *Details) IsOpen() bool { return d.content.Visible() }
 
 // SetOpen shows or hides the content.
 func (d *Details) SetOpen(open bool) {
+	if d.OnToggled != nil {
+		d.OnToggled(open)
+	}
 	if open {
 		d.arrow.Icon = look.IconChevronDown
 		d.content.Show()
@@ -54,3 +59,18 @@ func (d *Details) AccessibilityLabel() string {
 
 // AccessibilityRole says that this is a container.
 func (d *Details) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleContainer }
+
+// unfoldErrors opens every fold in o that hides a field's error, and reports whether o has such a field.
+func unfoldErrors(o fyne.CanvasObject) (found bool) {
+	eachShown(o, func(o fyne.CanvasObject) {
+		switch o := o.(type) {
+		case interface{ asField() *Field }:
+			found = found || o.asField().Error != ""
+		case *Details:
+			if !o.IsOpen() && unfoldErrors(o.content.Objects[0]) {
+				o.SetOpen(true)
+			}
+		}
+	})
+	return found
+}

@@ -83,6 +83,9 @@ func (f *Field) Check(err error) bool {
 
 // Focus focuses the control and scrolls the whole field into view.
 func (f *Field) Focus() {
+	if c := canvasOf(f); c != nil && f.Error != "" {
+		unfoldErrors(frontOf(c))
+	}
 	focusOn(f.Control.FocusTarget())
 	if o, ok := f.Control.FocusTarget().(fyne.CanvasObject); ok {
 		reveal(o) // even if it had the focus

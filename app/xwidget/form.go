@@ -76,6 +76,7 @@ func focusFirstError(c fyne.Canvas) {
 	if c == nil {
 		return
 	}
+	unfoldErrors(frontOf(c))
 	var first *Field
 	var at fyne.Position
 	eachShown(frontOf(c), func(o fyne.CanvasObject) {

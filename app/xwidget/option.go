@@ -62,13 +62,14 @@ type optionList struct {
 	options []Option
 	shown   []int
 	chosen  int
+	most    int // rows shown at once
 	list    *listView
 	none    *Text
 	root    *fyne.Container
 }
 
 func newOptionList(options []Option, chosen int, choose func(i int)) *optionList {
-	o := &optionList{options: options, chosen: chosen, shown: matching(options, "")}
+	o := &optionList{options: options, chosen: chosen, most: optionsSeen, shown: matching(options, "")}
 	o.list = newListView(func() int { return len(o.shown) }, func(l *listView) listRow { return newOptionRow(l, o) })
 	o.list.activate = func(i int) { choose(o.shown[i]) }
 	o.none = NewText(Muted, "No results found. Try fewer letters or a different word.")
@@ -132,7 +133,7 @@ const (
 type rowsHigh struct{ o *optionList }
 
 func (l *rowsHigh) height() float32 {
-	return float32(min(optionsSeen, max(1, len(l.o.options)))) * optionHeight
+	return float32(min(l.o.most, max(1, len(l.o.options)))) * optionHeight
 }
 
 func (l *rowsHigh) MinSize([]fyne.CanvasObject) fyne.Size { return fyne.NewSize(160, l.height()) }

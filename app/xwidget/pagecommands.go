@@ -13,16 +13,33 @@ import (
 func ButtonCommands(page fyne.CanvasObject) (all []Command) {
 	for _, stop := range tabStops(page) {
 		b, ok := stop.control.(*Button)
-		if !ok || b.Text == "" || slices.ContainsFunc(all, func(c Command) bool { return c.Title == b.Text }) {
+		if !ok {
 			continue
 		}
-		all = append(all, Command{Title: b.Text, Hint: "Go to button", Icon: look.IconArrowRight, Run: func() {
-			now := tabStops(page) // which may have been built again
-			if i := slices.IndexFunc(now, func(s tabStop) bool { return s.purpose == stop.purpose }); i >= 0 {
-				useKeyboard(true)
-				focusOn(now[i].control)
+		for _, action := range append([]*Button{b}, b.Menu()...) {
+			title := action.Text
+			if title == "" || slices.ContainsFunc(all, func(c Command) bool { return c.Title == title }) {
+				continue
 			}
-		}})
+			run := func() { goToButton(page, stop.purpose, title) }
+			all = append(all, Command{Title: title, Hint: "Go to button", Icon: look.IconArrowRight, Run: run})
+		}
 	}
 	return all
+}
+
+// goToButton focuses a button, and opens its menu if the action is there. The page may have been built again.
+func goToButton(page fyne.CanvasObject, wanted purpose, action string) {
+	for _, stop := range tabStops(page) {
+		if stop.purpose != wanted {
+			continue
+		}
+		b := stop.control.(*Button)
+		useKeyboard(true)
+		focusOn(b)
+		if i := slices.IndexFunc(b.Menu(), func(item *Button) bool { return item.Text == action }); i >= 0 {
+			b.menu.show(i)
+		}
+		return
+	}
 }

@@ -32,7 +32,7 @@ func NewPageHeader(title, subtitle string, actions ...fyne.CanvasObject) *PageHe
 		h.title.Content, h.subtitle.Content = h.Title, h.Subtitle
 		h.subtitle.Hidden = h.Subtitle == ""
 	}
-	h.compose(h, container.New(&headerLayout{}, words, h.actions))
+	h.compose(h, container.New(&headerLayout{least: headerWords, gap: look.Space16}, words, h.actions))
 	return h
 }
 
@@ -49,6 +49,15 @@ func (h *PageHeader) SetTitle(title, subtitle string) {
 func (h *PageHeader) SetActions(actions ...fyne.CanvasObject) {
 	h.actions.Objects = actions
 	h.Refresh()
+}
+
+// WithActions puts actions at the right of content, or below it where the content would be narrower than least.
+func WithActions(least float32, content fyne.CanvasObject, actions ...fyne.CanvasObject) fyne.CanvasObject {
+	if len(visible(actions)) == 0 {
+		return content
+	}
+	line := container.New(&lines{row{gap: look.Space8}, flow{gap: look.Space8}}, actions...)
+	return container.New(&headerLayout{least: least, gap: look.Space8, centred: true}, content, line)
 }
 
 // lines is a row where there is space for one, and a flow where there is not.
@@ -91,13 +100,16 @@ const (
 
 // headerLayout puts the title left and the actions right, or below if the title would get too narrow.
 type headerLayout struct {
-	width float32
+	width   float32
+	least   float32 // width of the title
+	gap     float32 // above actions that go below
+	centred bool    // a short title is level with its actions
 }
 
 const headerWords float32 = 320
 
 func (l *headerLayout) below(objs []fyne.CanvasObject, width float32) bool {
-	return width-preferredWidth(objs[1])-look.Space16 < min(headerWords, preferredWidth(objs[0]))
+	return width-preferredWidth(objs[1])-look.Space16 < min(l.least, preferredWidth(objs[0]))
 }
 
 func (l *headerLayout) wordsWidth(objs []fyne.CanvasObject, width float32) float32 {
@@ -118,7 +130,7 @@ func (l *headerLayout) heightFor(objs []fyne.CanvasObject, width float32) float3
 	case actions == 0:
 		return max(words, titleLine)
 	case l.below(objs, width):
-		return words + look.Space16 + HeightFor(objs[1], width)
+		return words + l.gap + HeightFor(objs[1], width)
 	}
 	return max(words, HeightFor(objs[1], actions))
 }
@@ -129,9 +141,12 @@ func (l *headerLayout) Layout(objs []fyne.CanvasObject, size fyne.Size) {
 	words, actions := HeightFor(objs[0], w), preferredWidth(objs[1])
 	setBounds(objs[0], 0, 0, w, words)
 	if l.below(objs, size.Width) {
-		setBounds(objs[1], 0, words+look.Space16, size.Width, HeightFor(objs[1], size.Width))
+		setBounds(objs[1], 0, words+l.gap, size.Width, HeightFor(objs[1], size.Width))
 		return
 	}
 	height := HeightFor(objs[1], actions)
+	if l.centred {
+		setBounds(objs[0], 0, max(0, (height-words)/2), w, words)
+	}
 	setBounds(objs[1], size.Width-actions, max(0, (words-height)/2), actions, height)
 }

@@ -179,14 +179,16 @@ func (s *Select) show(query string) {
 }
 
 // listWidth returns the select's width, or more if options and notes need it.
-func (s *Select) listWidth() float32 {
+func (s *Select) listWidth() float32 { return max(s.Size().Width, optionsWidth(s.Options)) }
+
+func optionsWidth(options []Option) float32 {
 	const sides, most = 14 + 8 + 40 + 2*look.Space4, 440
 	label, note := font{look.TextBody, false}, font{look.TextCaption, false}
 	w := float32(220)
-	for _, o := range s.Options[:min(len(s.Options), 200)] {
+	for _, o := range options[:min(len(options), 200)] {
 		w = max(w, sides+ceil(label.advance(o.Label))+ceil(note.advance(o.Note)))
 	}
-	return max(s.Size().Width, min(w, most))
+	return min(w, most)
 }
 
 // jump selects the next option with a prefix. The current one stays while it matches a growing prefix.

@@ -48,10 +48,34 @@ func Find[W fyne.CanvasObject](o fyne.CanvasObject, ok func(W) bool) (found W) {
 	return found
 }
 
-// Press presses the first shown button with a text.
+// Button returns the first button with a text that is shown or in a More menu, or nil.
+func Button(o fyne.CanvasObject, text string) *xwidget.Button {
+	all := All[*xwidget.Button](o)
+	for _, b := range all {
+		all = append(all, b.Menu()...)
+	}
+	for _, b := range all {
+		if b.Text == text {
+			return b
+		}
+	}
+	return nil
+}
+
+// Unfold opens every fold inside o, and returns o.
+func Unfold(o fyne.CanvasObject) fyne.CanvasObject {
+	Walk(o, func(o fyne.CanvasObject) {
+		if fold, ok := o.(*xwidget.Details); ok && !fold.IsOpen() {
+			fold.SetOpen(true)
+		}
+	})
+	return o
+}
+
+// Press presses the [Button] with a text.
 func Press(t *testing.T, d *Desk, text string) {
 	t.Helper()
-	b := Find(d.window.Content(), func(b *xwidget.Button) bool { return b.Text == text })
+	b := Button(d.window.Content(), text)
 	if b == nil {
 		t.Fatalf("there is no button %q", text)
 	}

@@ -30,6 +30,9 @@ func Said(o fyne.CanvasObject) string {
 			all = append(all, v.Content)
 		case *xwidget.Button:
 			all = append(all, v.Text)
+			for _, item := range v.Menu() {
+				all = append(all, item.Text)
+			}
 		case *xwidget.Link:
 			all = append(all, v.Text)
 		case *xwidget.Tag:

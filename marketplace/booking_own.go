@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // BelongsTo reports whether an organisation answers for the room itself, so that it has nobody to ask.
@@ -18,7 +19,7 @@ type BookOwnRoom struct {
 
 // Decide implements [Command].
 func (c BookOwnRoom) Decide(v View) ([]Draft, error) {
-	if preview, ok := ViewAs[interface{ WithPast() PastView }](v); ok {
+	if preview, ok := ViewAs[storeparts.Preview[PastView]](v); ok {
 		v = preview.WithPast()
 	}
 	drafts, err := c.Request.Decide(v)

@@ -3,6 +3,8 @@ package marketplace
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // A move, a replacement, a new sharer and reinstating all make a second booking for one stay. This file decides which
@@ -65,9 +67,7 @@ func ContinuationOf(v View, request *BookingFacts, guest, instead ID) (c Continu
 
 // stayParts returns a guest's bookings with their present trust.
 func stayParts(v View, guest ID) (all []stayPart, _ error) {
-	index, ok := HelpIndexOf(v).(interface {
-		BedsOf(guest ID) ([]PlannedBed, error)
-	})
+	index, ok := HelpIndexOf(v).(storeparts.Beds[ID, PlannedBed])
 	if !ok {
 		return nil, nil
 	}

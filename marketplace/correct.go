@@ -3,6 +3,8 @@ package marketplace
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // CorrectBooking puts a slip right, all at once or not at all. Zero values stay as they are. It is made of the ordinary
@@ -54,7 +56,7 @@ type correcting struct {
 }
 
 func (c CorrectBooking) run(v View) (*correcting, error) {
-	if reader, ok := ViewAs[interface{ WithPast() PastView }](v); ok { // a query's view, for a preview
+	if reader, ok := ViewAs[storeparts.Preview[PastView]](v); ok { // a query's view, for a preview
 		_, isDry := ViewAs[dryRun](v)
 		v = reader.WithPast()
 		if isDry {

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // Covered reports whether anyone has covered the room or offer, even without effect. Versions before 0.6.0 cannot
@@ -95,9 +96,7 @@ func (k keeping) way(v View) Way {
 // explain says whose computer keeps it, and what covering will do.
 func (k keeping) explain(v View) string {
 	where := "a colleague’s computer"
-	if index, ok := HelpIndexOf(v).(interface {
-		Keeper(DeviceID) (KeeperRow, error)
-	}); ok {
+	if index, ok := HelpIndexOf(v).(storeparts.Keepers[DeviceID, KeeperRow]); ok {
 		if row, err := index.Keeper(k.Keeper); err == nil { // advice must not fail a command
 			where = row.whereabouts(InstantOf(v.Now()))
 		}

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/internal/house"
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // followAddress drafts what a host's new address means: another house needs its own visit, and its rooms are in its town.
@@ -20,7 +21,7 @@ func (b *batchView) followAddress(h *Home, address string) error {
 	if unchecked || !house.Same(was, address) {
 		b.take([]Draft{{Fact: &HomeMoved{Home: h.ID}}})
 	}
-	index, ok := HelpIndexOf(b).(interface{ RoomsOf(person ID) ([]ID, error) })
+	index, ok := HelpIndexOf(b).(storeparts.Rooms[ID])
 	moved := was != "" && !house.Same(was, address)
 	if !ok || !moved && house.Outcode(was) == house.Outcode(address) {
 		return nil

@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace/internal/mailto"
+	"settle.example/settle/marketplace/internal/storeparts"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -183,9 +184,7 @@ func (b *Booking) NamesIn() Ref { return cmp.Or(b.brief.entry, b.Began) }
 
 // CurrentNames returns the names in the request, with any corrections that this computer can read.
 func (b *Booking) CurrentNames(v View) ([]string, error) {
-	if index, ok := HelpIndexOf(v).(interface {
-		GuestNames(*Booking) ([]string, error)
-	}); ok {
+	if index, ok := HelpIndexOf(v).(storeparts.Names[Booking]); ok {
 		return index.GuestNames(b)
 	}
 	fields, err := v.Opened(b.NamesIn())

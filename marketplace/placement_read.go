@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // ReadParty returns the party of some arrivals, with their needs as far as this computer can read them.
@@ -141,16 +142,14 @@ func (r *Room) avoidedBy(v View) ([]ID, error) {
 }
 
 func (r *Room) awayUntil(v View) (Date, error) {
-	if index, ok := HelpIndexOf(v).(interface{ HostAwayUntil(r *Room) (Date, error) }); ok {
+	if index, ok := HelpIndexOf(v).(storeparts.Absences[Room, Date]); ok {
 		return index.HostAwayUntil(r)
 	}
 	return r.HostAwayUntil(), nil
 }
 
 func (r *Room) maybeTaken(v View) ([]Range, error) {
-	if index, ok := HelpIndexOf(v).(interface {
-		MaybeTaken(room, host ID) ([]Range, error)
-	}); ok {
+	if index, ok := HelpIndexOf(v).(storeparts.Doubts[ID, Range]); ok {
 		return index.MaybeTaken(r.ID, r.HostPerson())
 	}
 	return nil, nil

@@ -3,6 +3,8 @@ package marketplace
 import (
 	"cmp"
 	"slices"
+
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // Two listings of one bed keep their own bookings, because a booking cannot change rooms. They act as one calendar: each
@@ -10,9 +12,7 @@ import (
 
 // linksTo returns the statements of a kind that name a record, oldest first.
 func linksTo(v View, kind string, record ID) ([]*Entry, error) {
-	if index, ok := HelpIndexOf(v).(interface {
-		Links(kind string, record ID) ([]*Entry, error)
-	}); ok {
+	if index, ok := HelpIndexOf(v).(storeparts.Links[ID, Entry]); ok {
 		return index.Links(kind, record)
 	}
 	return nil, nil

@@ -1,5 +1,7 @@
 package marketplace
 
+import "settle.example/settle/marketplace/internal/storeparts"
+
 // ViewAs returns the outermost layer of a view that is a T, such as a [PastView] or a [StatementView]. Use it instead of a
 // type assertion, which sees only the wrapper. A view that wraps another must have the method Unwrap() View.
 func ViewAs[T any](v View) (found T, ok bool) {
@@ -17,7 +19,7 @@ func ViewAs[T any](v View) (found T, ok bool) {
 
 // HelpIndexOf returns the index behind a view, or nil if it has none.
 func HelpIndexOf(v View) HelpIndex {
-	if holder, ok := ViewAs[interface{ HelpIndex() HelpIndex }](v); ok {
+	if holder, ok := ViewAs[storeparts.Indexed[HelpIndex]](v); ok {
 		return holder.HelpIndex()
 	}
 	index, _ := ViewAs[HelpIndex](v)

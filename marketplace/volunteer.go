@@ -23,7 +23,10 @@ type VolunteerProfile struct {
 // AwayOn reports whether the volunteer is away on a day.
 func (p *VolunteerProfile) AwayOn(day Date) bool { return overlapsAny(p.Away, Range{day, day + 1}) }
 
-// HelpIndex finds the records that matching needs. See [HelpIndexOf].
+// HelpIndex finds the records that matching needs. It is also the way to every other lookup that [View] lacks, because a
+// released interface cannot grow: a rule asserts that the result of [HelpIndexOf] has the methods that it wants, and does
+// without them if not. sqlite/features.go makes the compiler check that the real store has them all. Package markettest
+// has only some, so tests of notes, merges and keeping people away need a real store or their own stand-in.
 type HelpIndex interface {
 	// OffersBy returns a person's offers, with those of records merged into theirs. OffersOfKind returns the offers that
 	// are not paused or closed, and OffersAskedFor the offers with a pairing for an arrival. All are in the order of their ids.

@@ -51,6 +51,7 @@ var rules = []rule{
 		only: []string{
 			"std", written, plural, measure, fit, helpfit, mailto, "~/assets",
 			"~/internal/differ", "~/internal/reach", "~/marketplace/internal/house", "~/internal/commute", "~/internal/household", "~/marketplace/internal/notelines",
+			"~/marketplace/internal/storeparts",
 		},
 		why: "the rules of the market need nothing but the standard library and the reference data: what they decide must not hang on a library's version",
 	},
@@ -64,7 +65,7 @@ var rules = []rule{
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/commute", "~/internal/household", "~/internal/feature/backupplan", "~/internal/feature/delivery", "~/internal/feature/diary", "~/internal/filekind", "~/internal/feature/history", "~/internal/feature/lookup", "~/internal/feature/older", "~/internal/rename", "~/internal/feature/rentpaid", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
+		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/commute", "~/internal/household", "~/internal/feature/backupplan", "~/internal/feature/caution", "~/internal/feature/delivery", "~/internal/feature/diary", "~/internal/filekind", "~/internal/feature/history", "~/internal/feature/lookup", "~/internal/feature/older", "~/internal/rename", "~/internal/feature/rentpaid", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{
@@ -126,6 +127,11 @@ var rules = []rule{
 	{
 		from: []string{"~/marketplace/notice", "~/app/mail"}, never: []string{speakup, letterrows},
 		why: "an email leaves the system, so nothing that writes or sends one may reach a concern",
+	},
+	{
+		from: []string{"~/internal/..."}, except: []string{"~/internal/feature/...", "~/internal/test/..."},
+		never: []string{"~/marketplace/...", "~/app/..."}, but: written,
+		why: "small helpers lie under the rules, so anything may use them; what needs the rules goes in internal/feature",
 	},
 	{
 		from: []string{"~/assets/..."}, only: []string{"std", "~/assets/...", written, plural, measure},
@@ -233,6 +239,7 @@ func TestArrowsAreSeen(t *testing.T) {
 		{"the theme knows a widget", map[string][]string{"~/app/look": {"~/app/xwidget"}}, "app/look → app/xwidget"},
 		{"a report counts concerns", map[string][]string{"~/marketplace/report": {speakup}}, "marketplace/report → marketplace/speakup"},
 		{"a concern becomes a notice", map[string][]string{speakup: {"~/marketplace/notice"}}, "marketplace/speakup → marketplace/notice"},
+		{"a helper knows the market", map[string][]string{"~/internal/rename": {"~/marketplace"}}, "internal/rename → marketplace"},
 		{"keys know the engine", map[string][]string{"~/sync/identity": {"~/sync/replica"}}, "sync/identity → sync/replica"},
 	}
 	for _, c := range cases {

@@ -10,8 +10,6 @@ import (
 	"settle.example/settle/marketplace/written"
 )
 
-var _ moverows.Index = helpIndex{}
-
 func hasMoved(a *marketplace.Arrival) bool {
 	return a != nil && (len(a.Former) > 0 || a.MovingTo != "")
 }

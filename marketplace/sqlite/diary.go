@@ -11,8 +11,6 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-var _ diary.Index = helpIndex{}
-
 // settingDiary is the revision at which a note last arrived or went.
 const settingDiary = "diary.revision"
 

@@ -9,15 +9,6 @@ import (
 	"settle.example/settle/marketplace/match"
 )
 
-var (
-	_ match.Source               = (*Store)(nil)
-	_ marketplace.MergeIndex     = helpIndex{}
-	_ marketplace.SafeguardIndex = helpIndex{}
-	_ marketplace.SealedIndex    = helpIndex{}
-
-	_ interface{ HelpIndex() marketplace.HelpIndex } = (*view)(nil)
-)
-
 // WithView calls read with a snapshot, which it must not keep. Commands can be tried on it but are not written.
 func (s *Store) WithView(ctx context.Context, read func(marketplace.View) error) error {
 	return s.ask(ctx, func(a *asking) error { return read(trialView{ctx, a}) })

@@ -10,8 +10,6 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-var _ keptaway.Index = helpIndex{}
-
 // openRequests selects guests with the leads who made their open requests. It keeps the rows with a column in myPeople.
 func openRequests(column string) string {
 	return `(SELECT p.arrival, b.lead FROM booking_person p JOIN booking b ON b.booking = p.booking

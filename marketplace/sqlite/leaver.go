@@ -11,8 +11,6 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-var _ leaverrows.Index = helpIndex{}
-
 func (x helpIndex) Left(person marketplace.ID, since marketplace.Instant) ([]*marketplace.Entry, error) {
 	return x.entries("id IN (SELECT entry FROM statement WHERE kind = ?1) AND (?2 OR instr(body, ?3)) AND (clock >> 16) / 1000 >= ?4",
 		marketplace.MemberLeft{}.Kind(), person.IsZero(), person[:], since)

@@ -8,11 +8,6 @@ import (
 	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
-var (
-	_ marketplace.PeopleIndex = helpIndex{}
-	_ lookup.Index            = helpIndex{}
-)
-
 // projectContact lists a statement under the member whose contact details it holds; nil removes it.
 func projectContact(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
 	if e == nil {

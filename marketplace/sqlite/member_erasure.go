@@ -7,8 +7,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var _ marketplace.MemberIndex = helpIndex{}
-
 // projectErased lists a statement that a member is erased; nil removes it.
 func projectErased(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) error {
 	if e == nil {

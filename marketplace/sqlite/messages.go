@@ -12,11 +12,6 @@ import (
 	"settle.example/settle/sync/oplog"
 )
 
-var (
-	_ marketplace.MessageIndex  = helpIndex{}
-	_ notice.ConversationSource = (*Store)(nil)
-)
-
 // projectMessage writes the rows of the statements about messages; nil removes them. own is as in projectNotice.
 func projectMessage(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
 	if e == nil {

@@ -14,11 +14,6 @@ import (
 	"settle.example/settle/marketplace/sqlite/db"
 )
 
-var (
-	_ accesslog.Source = (*Store)(nil)
-	_ accessrows.Index = helpIndex{}
-)
-
 // settingUpgraded holds the clock for [helpIndex.Upgraded].
 const settingUpgraded = "access.upgraded"
 

@@ -12,8 +12,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-var _ coming.Source = (*Store)(nil)
-
 // namedLead selects the lead of arrival v, unless they have moved to another trust than that of booking b.
 const namedLead = "iif(v.org = b.guest_org, v.lead, NULL)"
 

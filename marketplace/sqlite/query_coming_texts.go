@@ -10,12 +10,6 @@ import (
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/today"
-)
-
-var (
-	_ today.PlanSource   = (*taskSource)(nil)
-	_ payment.HostSource = (*Store)(nil)
 )
 
 // DescribePlan implements [today.PlanSource].

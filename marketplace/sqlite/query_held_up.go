@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/safetyrows"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
@@ -22,8 +21,6 @@ func (a *asking) unrepaired(ctx context.Context, numbers string) ([]marketplace.
 		return !member || len(a.sys.SuccessorsOf(id)) > 0
 	}), err
 }
-
-var _ safetyrows.Ahead = helpIndex{}
 
 // StopsMayBeAhead implements [safetyrows.Ahead].
 func (x helpIndex) StopsMayBeAhead() (bool, error) {

@@ -4,13 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	recordhistory "settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )
-
-var _ recordhistory.Index = helpIndex{}
 
 // roomsOfHost selects one room, and the rooms of a list of records, which it takes twice.
 const roomsOfHost = `(SELECT room FROM room WHERE room = ` + numberOf + ` OR host IN (SELECT unhex(value) FROM json_each(?))

@@ -14,8 +14,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-var _ notice.Source = (*Store)(nil)
-
 // Notices implements [notice.Source]. Only the person, the leads of either side and the node see them.
 func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice.Notice, err error) {
 	err = s.ask(ctx, func(a *asking) error {

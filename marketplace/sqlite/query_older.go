@@ -9,8 +9,6 @@ import (
 	"settle.example/settle/marketplace/internal/taskrows"
 )
 
-var _ older.Index = helpIndex{}
-
 // Announcements implements [older.Index].
 func (x helpIndex) Announcements(device marketplace.DeviceID) ([]*marketplace.Entry, error) {
 	return x.Listed(safetyrows.Key{List: safetyrows.Updates, About: marketplace.ID(device[:])})

@@ -7,13 +7,7 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
-	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
-)
-
-var (
-	_ payment.BooksSource = (*Store)(nil)
-	_ today.BooksSource   = (*taskSource)(nil)
 )
 
 // PaymentFacts returns what an organisation has stated about who pays.

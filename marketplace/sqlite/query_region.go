@@ -14,8 +14,6 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-var _ marketplace.ReferenceSource = (*Store)(nil)
-
 // localView keeps a view, and so its indexes, for as long as the system records the same things.
 type localView struct {
 	local assets.Local

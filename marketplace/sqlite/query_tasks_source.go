@@ -6,7 +6,6 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
-	"settle.example/settle/marketplace/today"
 )
 
 // taskSource implements today.Source on one query's snapshot. Check err after using it.
@@ -15,8 +14,6 @@ type taskSource struct {
 	a   *asking
 	err error // the first failure
 }
-
-var _ today.Source = (*taskSource)(nil)
 
 func (a *asking) taskSource(ctx context.Context) *taskSource { return &taskSource{ctx: ctx, a: a} }
 

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/sync/identity"
 	"settle.example/settle/sync/oplog"
@@ -162,11 +161,6 @@ func (a *asking) countUnreadable(ctx context.Context, booking, host marketplace.
 	}
 	return count, err
 }
-
-var (
-	_ taskrows.Unreadable = (*taskSource)(nil)
-	_ unreadable.Index    = helpIndex{}
-)
 
 // WhyUnreadable implements [unreadable.Index].
 func (x helpIndex) WhyUnreadable(entry marketplace.Ref) (unreadable.Cause, error) {

@@ -11,13 +11,6 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-var (
-	_ safety.Source    = (*Store)(nil)
-	_ safetyrows.Index = helpIndex{}
-
-	_ interface{ Safeguards() marketplace.Safeguards } = helpIndex{}
-)
-
 // projectSafety lists a statement of package safety; nil removes it. It reports whether the statement is one.
 func projectSafety(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entry) (own bool, err error) {
 	if e == nil {

@@ -6,11 +6,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-var (
-	_ marketplace.StatementView = (*view)(nil)
-	_ marketplace.StatementView = trialView{}
-)
-
 // Statements implements marketplace.StatementView.
 func (v trialView) Statements(kind string) ([]marketplace.Statement, error) {
 	return helpIndex(v).Statements(kind)

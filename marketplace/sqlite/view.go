@@ -20,8 +20,6 @@ type view struct {
 	err    error // of a method that cannot return one
 }
 
-var _ marketplace.PastView = (*view)(nil)
-
 func (v *view) Now() time.Time              { return v.t.now }
 func (v *view) Actor() marketplace.Actor    { return v.w.actor }
 func (v *view) System() *marketplace.System { return v.t.sys }
@@ -282,8 +280,6 @@ type trialView struct {
 	ctx context.Context // of the query
 	a   *asking
 }
-
-var _ marketplace.View = trialView{}
 
 func (v trialView) Now() time.Time              { return v.a.now.Time() }
 func (v trialView) Actor() marketplace.Actor    { return v.a.me }

@@ -50,7 +50,7 @@ func (r *reader) phoneText(n notice.Notice) text {
 	if n.Describe(r.View()) != nil { // the call sheet reports the error
 		return t
 	}
-	if src, ok := r.Source.(interface{ Introduce(*notice.Agreement) }); ok {
+	if src, ok := r.Source.(taskrows.Introducer); ok {
 		src.Introduce(n.Agreement)
 	}
 	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now), n.ToPassOn())

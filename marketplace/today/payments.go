@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -27,12 +28,6 @@ type BooksSource interface {
 	RentChanges(org string) []payment.Change
 }
 
-type monthsSource interface {
-	RentMonths(org string) rentpaid.Months
-	LacksPayers(org string) bool
-	PayeeName(rentpaid.Payee) string
-}
-
 // findRentChanges finds the months that a trust's finance team has not been sent, or that have changed since.
 func (r *reader) findRentChanges() {
 	source, ok := r.Source.(BooksSource)
@@ -40,7 +35,7 @@ func (r *reader) findRentChanges() {
 		return
 	}
 	for _, org := range r.affairs.Orgs {
-		if books, ok := r.Source.(monthsSource); ok {
+		if books, ok := r.Source.(taskrows.Months); ok {
 			months := books.RentMonths(org)
 			r.findUnsentRent(org, months.Due())
 			r.findSentRent(org, months)
@@ -70,7 +65,7 @@ func (r *reader) findSentRent(org string, months rentpaid.Months) {
 		sentences("Check that your finance team has paid the rent for "+late.Names()+".", next))
 }
 
-func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books monthsSource) {
+func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books taskrows.Months) {
 	for _, m := range months {
 		for _, b := range m.Balances {
 			if b.Missed == 0 && b.ToRecover == 0 {
@@ -90,7 +85,7 @@ func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books mo
 	}
 }
 
-func (r *reader) findMissingPayers(org string, months rentpaid.Months, books monthsSource) {
+func (r *reader) findMissingPayers(org string, months rentpaid.Months, books taskrows.Months) {
 	stays := "past stays"
 	if ended := months.Where(func(m rentpaid.Month) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
 		stays = "stays in " + ended.Names()

@@ -10,7 +10,6 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -170,14 +169,11 @@ type reader struct {
 	olderNews bool // see Summary.OlderNews
 }
 
-// routeSource is a [Source] that knows how its computer shares.
-type routeSource interface{ SharingRoute() delivery.Route }
-
 // newReader takes nil rows for wording a single task.
 func newReader(src Source, rows *taskrows.Rows) *reader {
 	if rows == nil {
 		rows = &taskrows.Rows{}
-		if s, ok := src.(routeSource); ok {
+		if s, ok := src.(taskrows.Route); ok {
 			rows.Delivery.Route = s.SharingRoute()
 		}
 	}

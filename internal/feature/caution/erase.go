@@ -7,8 +7,8 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// rentView is the store's view.
-type rentView interface {
+// RentView is the store's view.
+type RentView interface {
 	marketplace.View
 	HostRent(host marketplace.ID) (rentpaid.Amounts, error)
 }
@@ -16,7 +16,7 @@ type rentView interface {
 // erasing warns that finance would be left with rent to pay, and no name. settlectl erases without asking, so the warning
 // may be the last place that links the name to the reference.
 func (c *checker) erasing(command marketplace.ErasePerson) error {
-	view, ok := marketplace.ViewAs[rentView](c)
+	view, ok := marketplace.ViewAs[RentView](c)
 	if !ok {
 		return nil
 	}

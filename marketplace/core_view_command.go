@@ -1,0 +1,60 @@
+package marketplace
+
+import "time"
+
+// View is the state that a command reads while it decides: a consistent snapshot inside the transaction that will write
+// its entries.
+type View interface {
+	// Now returns the transaction's fixed time.
+	Now() time.Time
+	// Actor returns the person at this device.
+	Actor() Actor
+	// System is never nil.
+	System() *System
+	// Home, Room, Arrival and Offer return ErrNotFound for an unknown id.
+	Home(ID) (*Home, error)
+	Room(ID) (*Room, error)
+	Arrival(ID) (*Arrival, error)
+	Offer(ID) (*Offer, error)
+	// RoomOfBooking and OfferOfPairing find the aggregate that a booking or pairing belongs to.
+	RoomOfBooking(ID) (*Room, error)
+	OfferOfPairing(ID) (*Offer, error)
+	// LodgersIn returns the largest number of guests that the home has at one time within dates, leaving one booking out.
+	LodgersIn(home ID, dates Range, except ID) (int, error)
+	// BookedElsewhere returns a booking of the arrival that overlaps dates and is accepted (and not lapsed), confirmed or
+	// staying, leaving one booking out; zero when there is none.
+	BookedElsewhere(arrival ID, dates Range, except ID) (ID, error)
+	// Imported returns the subject that an import key made before, or zero.
+	Imported(key [16]byte) (ID, error)
+	// Next returns the reference that the n-th draft of this command (from 0) will get, so that drafts can name each other.
+	Next(n int) Ref
+	// Head returns the last stored seq of a device's log. For this device, that excludes the command's entries.
+	Head(DeviceID) uint64
+	// Complete reports whether the log of ref's device is here up to ref, or up to the proven fork at which it ends.
+	Complete(ref Ref) bool
+	// Lost returns the bookings whose first entry lies after a proven fork point and so will never arrive. A booking that
+	// is merely late is not lost.
+	Lost(bookings []ID) []ID
+	// Opened returns the fields of a sealed part that this device may open, merged; empty where there are none.
+	Opened(ref Ref) (map[Field]string, error)
+	// Parts returns the entries about a subject whose private parts are not erased. For a person, these include the entry
+	// with their name and their homes, rooms, offers and letters. For an arrival, they include the rooms and offers in
+	// which it has a booking or pairing.
+	Parts(about ID) ([]*Entry, error)
+	// Text returns the class A text of the entry at ref.
+	Text(ref Ref) (map[Field]string, error)
+}
+
+// Command is a user's action. Decide checks it against the view and returns the entries to write, or an [Error] that
+// explains the refusal. It has no side effects.
+type Command interface {
+	Decide(v View) ([]Draft, error)
+}
+
+// Actor is the person using a device, according to the membership entries.
+type Actor struct {
+	Device DeviceID
+	Person ID
+	Org    string
+	Roles  Roles
+}

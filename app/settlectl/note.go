@@ -140,15 +140,20 @@ func (c *noteRemindCmd) add(e *env, person *string) error {
 		if err != nil {
 			return err
 		}
+		var added []diary.Note
 		err = s.WithView(e.ctx, func(v marketplace.View) error {
 			form, err := diary.FormFor(v, add.About)
+			if err != nil {
+				return err
+			}
 			e.say("%s", form.Advice)
+			added, err = diary.JustAdded(v, receipt.Began[0])
 			return err
 		})
 		if err != nil {
 			return err
 		}
-		return e.answerNote(s, receipt.Began[0])
+		return e.answerFound(receipt.Began[0], added)
 	})
 }
 
@@ -166,6 +171,10 @@ func (e *env) answerNote(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
+	return e.answerFound(id, found)
+}
+
+func (e *env) answerFound(id marketplace.ID, found []diary.Note) error {
 	if len(found) > 0 {
 		return e.answer(noteOutOf(&found[0]), func(p *paper) { showNote(p, &found[0]) })
 	}

@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/series"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/safety"
 )
@@ -54,7 +55,7 @@ func ReadMember(ctx context.Context, src MemberSource, ref *assets.Reference, pe
 	if err != nil {
 		return nil, err
 	}
-	g := &memberGatherer{ctx: ctx, src: src}
+	g := &memberGatherer{ctx: series.Begin(ctx), src: src} // each stay needs its room
 	g.gatherer = gatherer{Record: &Record{system: report.SystemOf(me), Member: person}, ref: ref, members: members, listed: map[Item]bool{}}
 	inView := func(read func(marketplace.View) error) func() error {
 		return func() error { return src.WithView(ctx, read) }

@@ -58,6 +58,21 @@ func (x helpIndex) Diary() (*diary.Book, error) {
 	return x.a.keepDiary(lines, stamp), nil
 }
 
+// DiaryFrom implements [diary.Index].
+func (x helpIndex) DiaryFrom(note marketplace.ID) (*diary.Book, error) {
+	var since int64
+	found, err := one(x.ctx, x.a, "SELECT revision FROM aggregate WHERE subject = ?", []any{note}, &since)
+	if err != nil || !found {
+		return &diary.Book{}, err
+	}
+	lines, err := x.a.diaryLines(x.ctx, since)
+	var all []*diary.Line
+	for _, l := range lines {
+		all = append(all, l.Line)
+	}
+	return diary.NewBook(all), err
+}
+
 // keepDiary saves later queries from decrypting the lines again. A rollback would let a transaction's own revision be
 // used again, so nothing with that revision is kept.
 func (a *asking) keepDiary(lines map[noteRow]openLine, stamp diaryStamp) *diary.Book {

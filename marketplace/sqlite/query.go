@@ -90,6 +90,9 @@ func (s *Store) ask(ctx context.Context, f func(a *asking) error) error {
 		if err != nil {
 			return err
 		}
+		if m == nil { // a mask changes what a fold shows
+			a.joinSeries(ctx)
+		}
 		return f(a.behind(m))
 	})
 }

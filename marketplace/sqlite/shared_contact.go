@@ -77,6 +77,13 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 	if err != nil {
 		return nil, err
 	}
+	none, err := d.leavesAllToOthers(me.Person)
+	if err != nil {
+		return nil, err
+	}
+	if none {
+		return d.releases(a, v, touched)
+	}
 	bookings := "SELECT booking FROM booking_person WHERE arrival IN " + myPeople
 	pairings := "p.arrival IN " + myPeople
 	if d.everyone {
@@ -132,6 +139,16 @@ func (d *shareDuties) Duties(v marketplace.View) (due []marketplace.Draft, _ err
 // date have looked at them already, and each look decrypts the guest's details.
 func (d *shareDuties) leavesToOthers(s sharing, me marketplace.ID) bool {
 	return d.t.catchingUp && s.named != me && s.asked != me && !slices.Contains(d.joined, s.reader)
+}
+
+// leavesAllToOthers reports whether leavesToOthers holds for every guest, as for a new lead, so that none need be read.
+func (d *shareDuties) leavesAllToOthers(me marketplace.ID) (bool, error) {
+	if !d.t.catchingUp || len(d.joined) > 0 {
+		return false, nil
+	}
+	leads, err := one(d.ctx, d.t, `SELECT 1 FROM arrival WHERE lead = ?1 UNION ALL SELECT 1 FROM booking WHERE lead = ?1
+		UNION ALL SELECT 1 FROM pairing WHERE lead = ?1 LIMIT 1`, []any{me}, nil)
+	return !leads, err
 }
 
 func (d *shareDuties) touchedArrivals(a *asking) ([]marketplace.ID, error) {

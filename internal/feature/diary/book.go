@@ -32,6 +32,8 @@ type fields = map[marketplace.Field]string
 type Index interface {
 	// Diary returns the lines that this computer can decrypt, whether or not its user may still read them.
 	Diary() (*Book, error)
+	// DiaryFrom is Diary without the lines that were stored before a note.
+	DiaryFrom(note marketplace.ID) (*Book, error)
 	// KeptFromNotes returns who must not read the notes on a person's records.
 	KeptFromNotes(records []marketplace.ID) (Exclusion, error)
 	// ArrivalName returns the alias if the name cannot be read.

@@ -52,6 +52,21 @@ func WithID(v marketplace.View, prefix string) ([]Note, error) {
 	return newest(v, 0, func(t *thread) bool { return strings.HasPrefix(t.Subject.String(), prefix) })
 }
 
+// JustAdded is [WithID] for a note that this computer has just written. It does not decrypt the earlier ones.
+func JustAdded(v marketplace.View, id marketplace.ID) ([]Note, error) {
+	return withDesk(v, func(d *desk) []Note {
+		book, err := d.index.DiaryFrom(id)
+		if !d.found(err) {
+			return nil
+		}
+		t := book.byID[id]
+		if t == nil || !d.shows(t) {
+			return nil
+		}
+		return []Note{d.note(t)}
+	})
+}
+
 func newest(v marketplace.View, limit int, wanted func(*thread) bool) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		book := d.book()

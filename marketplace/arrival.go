@@ -163,6 +163,10 @@ type ArrivalFilter struct {
 	Limit      int
 	Sort       string // "at" (default), "name", "bed", "group"
 	Desc       bool
+
+	Lead      ID     // see [Arrival.Lead]
+	Manager   string // words in their manager's name
+	OrManager bool   // Text also finds people by their manager's name
 }
 
 // ArrivalRow is an arrival in the cohort grid.

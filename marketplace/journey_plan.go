@@ -544,10 +544,7 @@ func (p *planner) lastUseful(s *PlannedStep) Date {
 
 // start returns the first working day. It is zero where none is recorded, or the flight has moved past it.
 func (p *planner) start() Date {
-	if p.Days[DayStart] < p.landing && p.facts.Airport != "" {
-		return 0
-	}
-	return p.Days[DayStart]
+	return p.facts.firstWorkingDay(p.Days[DayStart])
 }
 
 func (p *planner) due(s *PlannedStep, depth int) (due Date, about bool) {

@@ -13,6 +13,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/report"
@@ -65,7 +66,7 @@ func (p *Progress) Leads(org string) bool { return leads(p.System, p.me.Actor, o
 // Name returns an organisation's name, short enough to head a column.
 func (p *Progress) Name(org string) string {
 	names := marketplace.OrgNames{Recorded: p.Orgs}
-	return strings.TrimSuffix(strings.TrimSuffix(names.Name(org), " NHS Foundation Trust"), " NHS Trust")
+	return orgname.Short(names.Name(org))
 }
 
 func orgsByName[V any](p *Progress, orgs map[string]V) []string {

@@ -78,10 +78,20 @@ func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 			return w, err
 		}
 	}
+	if err := a.onlyWithTeam(ctx, &w, f); err != nil {
+		return w, err
+	}
 	if strings.TrimSpace(f.Text) != "" {
 		named, err := a.arrivalsNamed(ctx, f.Text)
 		if err != nil {
 			return w, err
+		}
+		if f.OrManager {
+			managed, err := a.managedBy(ctx, w, f.Text)
+			if err != nil {
+				return w, err
+			}
+			named = append(named, managed...)
 		}
 		w.and(`(a.id IN (SELECT unhex(value) FROM json_each(?))
 			OR holds(concat_ws(' ', a.site, a.airport, a.staff_group, (SELECT t.value FROM text t WHERE t.entry = a.alias_entry AND t.field = {field: alias})), ?))`,

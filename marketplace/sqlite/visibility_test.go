@@ -101,6 +101,8 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Requests":     {{[]marketplace.ID{w.booking}}},
 		"RoomDetail":   {{w.room}, {w.draft}, {w.paused}},
 		"Rooms":        {{marketplace.RoomFilter{}}, {marketplace.RoomFilter{Text: "Attic"}}},
+		"Starters":     {{[]marketplace.ID{w.arrival}}},
+		"ArrivalLeads": {{""}},
 		"Stays":        {{marketplace.NightsFilter{}}},
 		"Steps":        {{"RA2"}},
 		"Thread":       {{w.booking}},

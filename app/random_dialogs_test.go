@@ -200,17 +200,46 @@ func (u *randomUser) takeStep(step string, row int) bool {
 		u.paste(filepath.Join(u.home, rest))
 		u.key(fyne.KeyReturn)
 	default:
-		start, shortened := strings.CutSuffix(step, "*")
-		for _, o := range u.controls() {
-			if control, ok := o.(fyne.Tappable); ok && (labelOf(o) == step || shortened && strings.HasPrefix(labelOf(o), start)) {
-				if f, ok := o.(fyne.Focusable); ok {
-					u.canvas.Focus(f)
-				}
-				u.event(func() { control.Tapped(&fyne.PointEvent{}) })
+		if u.press(step) {
+			return true
+		}
+		uitest.Unfold(u.front())
+		u.settle()
+		return u.press(step)
+	}
+	return true
+}
+
+// press uses the control with a label, or chooses it from a More menu.
+func (u *randomUser) press(label string) bool {
+	start, shortened := strings.CutSuffix(label, "*")
+	named := func(o any) bool { return labelOf(o) == label || shortened && strings.HasPrefix(labelOf(o), start) }
+	for _, o := range u.controls() {
+		if control, ok := o.(fyne.Tappable); ok && named(o) {
+			if f, ok := o.(fyne.Focusable); ok {
+				u.canvas.Focus(f)
+			}
+			u.event(func() { control.Tapped(&fyne.PointEvent{}) })
+			return true
+		}
+	}
+	for _, more := range uitest.All[*xwidget.Button](u.front()) {
+		for i, action := range more.Menu() {
+			if named(action) {
+				u.choose(more, i)
 				return true
 			}
 		}
-		return false
 	}
-	return true
+	return false
+}
+
+// choose opens a More menu, and runs one of its actions by keyboard.
+func (u *randomUser) choose(more *xwidget.Button, action int) {
+	u.trail.add("choose %q", more.Menu()[action].Text)
+	u.event(func() { more.Tapped(&fyne.PointEvent{}) })
+	for range action {
+		u.key(fyne.KeyDown)
+	}
+	u.key(fyne.KeyReturn)
 }

@@ -63,7 +63,28 @@ func (u *randomUser) tryNewControl() bool {
 		u.settle()
 		return true
 	}
-	return false
+	return u.tryWhatIsPutAway()
+}
+
+// tryWhatIsPutAway runs a new action from a More menu, or else opens the folds. It reports whether there was either.
+func (u *randomUser) tryWhatIsPutAway() bool {
+	defer u.settle()
+	for _, more := range uitest.All[*xwidget.Button](u.front()) {
+		for i, action := range more.Menu() {
+			if kind := u.kindOf(action); !u.tried[kind] {
+				u.tried[kind] = true
+				u.choose(more, i)
+				return true
+			}
+		}
+	}
+	closed := uitest.Find(u.front(), func(d *xwidget.Details) bool { return !d.IsOpen() })
+	if closed == nil {
+		return false
+	}
+	u.trail.add("open the folds")
+	u.event(func() { uitest.Unfold(u.front()) })
+	return true
 }
 
 // turnOf puts last the controls that may take others away: a main button after other buttons, and filters after rows.

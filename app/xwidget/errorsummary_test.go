@@ -29,3 +29,13 @@ func TestDetailsAreFoldedUntilWanted(t *testing.T) {
 	details.SetOpen(true)
 	expect.AtLeast(t, details.HeightFor(400), folded+text.HeightFor(400))
 }
+
+func TestAnErrorOpensOnlyTheFoldsAroundIt(t *testing.T) {
+	field := xwidget.NewField("Email", "", xwidget.NewTextField(""))
+	inner := xwidget.NewDetails("Manager", field)
+	outer := xwidget.NewDetails("Work", inner)
+	other := xwidget.NewDetails("Flight", xwidget.NewField("Terminal", "", xwidget.NewTextField("")))
+	show(t, xwidget.VBox(0, other, outer), 600, 400)
+	field.SetError("Enter an email address")
+	expect.Equal(t, [3]bool{inner.IsOpen(), outer.IsOpen(), other.IsOpen()}, [3]bool{true, true, false})
+}

@@ -3,7 +3,7 @@
 SHELL := /bin/bash
 .SHELLFLAGS := -euo pipefail -c
 .DEFAULT_GOAL := help
-.PHONY: future race soak wine wine-tests keyring mail folder guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test test-all lint fmt sim bench shots smoke trial cohort match clean
+.PHONY: vulnerabilities future race soak wine wine-tests keyring mail folder guide netns crowd fuzz help run settlectl windows install uninstall packages debian quick test test-all lint fmt sim bench shots smoke trial cohort match clean
 
 help:
 	@printf '%s\n' \
@@ -13,6 +13,7 @@ help:
 		'make race       test the concurrent code with the race detector' \
 		'make future     run the tests with the clock set 3 years ahead' \
 		'make lint       check the code and the scripts' \
+		'make vulnerabilities  look for known vulnerabilities in the dependencies (needs the internet)' \
 		'make fmt        format the code' \
 		'make sim        run 10,000 simulations of the whole system with faults, and 500 recovery histories (SEEDS=N sets how many, SEED=N repeats one)' \
 		'make soak       simulate 1,000 years of use in memory and 50 on real databases, and 200 busy weeks (YEARS=N, STORES=N and HISTORIES=N set how many, YEAR=N repeats one year)' \
@@ -90,6 +91,10 @@ lint:
 	tool=$$(scripts/tools.sh); "$$tool" run ./...
 	scripts/deadcode.sh
 	scripts/apidiff.sh
+
+vulnerabilities:
+	@scripts/deps.sh window
+	go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
 
 fmt:
 	tool=$$(scripts/tools.sh); "$$tool" fmt

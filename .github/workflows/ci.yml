@@ -18,3 +18,4 @@ jobs:
         with:
           go-version: 1.26.x # go.mod would give 1.26.0, without later fixes
       - run: .ci/run
+      - run: make vulnerabilities

@@ -356,7 +356,7 @@ var (
 	bookingSet = enumeration{
 		{"draft", "Draft"},
 		{"requested", "Requested"},
-		{"accepted", "Accepted"},
+		{"accepted", "Lead to confirm"},
 		{"confirmed", "Confirmed"},
 		{"arrived", "Staying"},
 		{"completed", "Completed"},

@@ -14,6 +14,17 @@ func (g Gap) Words() string {
 	return cmp.Or(words, label)
 }
 
+// Words is what every list and page calls a booking: its problem, or else its status.
+func (b BookingRow) Words() string { return cmp.Or(b.Problem(), b.Status()) }
+
+// Problem says why the guest cannot rely on a booking. It is empty if they can.
+func (b BookingRow) Problem() string {
+	if b.Gap.Cause == CauseStaying && b.State == StateRequested { // this request is the rebooking
+		return "Not booked yet"
+	}
+	return b.Gap.Words()
+}
+
 // names returns empty words where the label reads well.
 func (g Gap) names() (label, words string) {
 	switch {

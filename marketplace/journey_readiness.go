@@ -23,7 +23,7 @@ const (
 // Provided is the state of one need, with the words for a table.
 type Provided struct {
 	State Provision
-	Label string // a word or two: "To confirm"
+	Label string // a word or two: "No bed"
 	Note  string // "Host cancelled"
 }
 
@@ -120,7 +120,7 @@ func (j *Journey) bedProvided(gaps []Gap) Provided {
 	case other >= 0:
 		return gaps[other].Provided()
 	case j.hasBedToConfirm():
-		return Provided{ProvisionToCheck, "To confirm", ""}
+		return Provided{ProvisionToCheck, StateAccepted.Label(), ""}
 	case len(gaps) > 0:
 		return providedAsked
 	case slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.State == StateArrived }):

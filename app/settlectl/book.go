@@ -93,7 +93,7 @@ func (e *env) printBooking(d *marketplace.BookingDetail, mailto string) error {
 		Cautions []string `json:"cautions,omitempty"`
 		clearanceOut
 	}{d.Booking.String(), d.State.String(), mailto, d.Cautions, clearanceOf(d.Clearance)}, func(p *paper) {
-		p.f("%s  %s: %s, from %s\n", short(d.Booking), cmp.Or(d.Gap.Words(), d.Status()), line(d.RoomTitle), d.WholeStay())
+		p.f("%s  %s: %s, from %s\n", short(d.Booking), d.Words(), line(d.RoomTitle), d.WholeStay())
 		if n := len(d.Steps); n > 0 && d.State != marketplace.StateDraft {
 			p.f("%s %s.\n", line(d.Steps[n-1].Who), marketplace.StepWords(d.Steps[n-1].What))
 		}

@@ -101,7 +101,7 @@ func (c *bookCorrectCmd) print(e *env, d *marketplace.BookingDetail, preview cor
 		Before  correction.Totals `json:"before"`
 		After   correction.Totals `json:"after"`
 	}{d.Booking.String(), d.State.String(), saved, preview.Waits, preview.Before, preview.After}, func(p *paper) {
-		p.f("%s  %s: %s\n", short(d.Booking), d.Status(), line(d.RoomTitle))
+		p.f("%s  %s: %s\n", short(d.Booking), d.Words(), line(d.RoomTitle))
 		for _, row := range preview.Rows() {
 			if row.Before == row.After {
 				p.f("%s: %s\n", row.Label, row.After)

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"cmp"
 	"fmt"
 	"strings"
 
@@ -107,7 +106,7 @@ func showBookings(p *paper, rows []marketplace.BookingRow) {
 
 func bookingCells(rows []marketplace.BookingRow) (cells [][]string) {
 	for _, r := range rows {
-		cells = append(cells, []string{short(r.Booking), cmp.Or(r.Gap.Words(), r.Status()), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
+		cells = append(cells, []string{short(r.Booking), r.Words(), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	return cells
 }
@@ -228,7 +227,7 @@ func showBooking(p *paper, ref *assets.Reference, d *marketplace.BookingDetail, 
 		moved = append(moved, ref.OrganisationName(g.Org))
 	}
 	lines(p, "Booking", d.Booking.String(), "Status", d.Status(), "Warning", d.Clearance.Warning(),
-		"Problem", d.Gap.Words(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
+		"Problem", d.Problem(), "Deadline", deadline, "Next step", waiting, "Waiting", awaitedIn(d),
 		"Room", marketplace.RoomWithOutcode(d.RoomTitle, d.Outcode),
 		"Guest", strings.Join(d.GuestNames(), ", "), "No longer a guest", strings.Join(d.GuestsLeft(), " "),
 		"Needs", strings.Join(d.Needs.Labels(), ", "), "Guest's organisation", ref.OrganisationName(d.GuestOrg),

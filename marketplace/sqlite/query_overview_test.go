@@ -39,7 +39,7 @@ func TestTheOverviewFollowsThePlan(t *testing.T) {
 	booking := p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: again})
 	shows("Requested", "Check", "No buddy", "Named", "Resend")
 	p.do(p.host, m.AcceptBooking{Booking: booking})
-	shows("To confirm", "Check", "No buddy", "Named", "Resend")
+	shows("Lead to confirm", "Check", "No buddy", "Named", "Resend")
 }
 
 func TestTheOverviewShowsThatAStayHasEnded(t *testing.T) {

@@ -18,7 +18,7 @@ import (
 func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
 	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed",
-		"Requested or draft", "To confirm", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
+		"Requested or draft", "Lead to confirm", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
 	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
 }
 

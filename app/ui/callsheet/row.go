@@ -62,7 +62,7 @@ var statusOptions = []xwidget.Option{
 	{Value: "phone", Label: "To phone"},
 	{Value: "waiting", Label: "Not answered"},
 	{Value: "answer", Label: "Answers you can record"},
-	{Value: "confirm", Label: "To confirm"},
+	{Value: "confirm", Label: standing.Word(standing.RequestReady)},
 	{Value: "problem", Label: "Problems"},
 	{Value: "follow-up", Label: "To follow up"},
 	{Value: "accepted", Label: "Accepted or confirmed"},

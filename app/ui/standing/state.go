@@ -85,19 +85,13 @@ func dateTone(days marketplace.Date) look.Tone {
 
 // Mark returns a booking's tag: its state, or why the guest cannot count on it.
 func Mark(b marketplace.BookingRow) (look.Tone, string) {
-	if b.Gap.Moving {
-		return look.Warning, b.Gap.Words()
+	switch {
+	case b.Gap.Moving:
+		return look.Warning, b.Words()
+	case b.Problem() != "":
+		return look.Danger, b.Words()
 	}
-	if b.Gap.Cause == marketplace.CauseStaying && b.State == marketplace.StateRequested { // it has been rebooked already
-		return look.Danger, "Not booked yet"
-	}
-	if b.Gap.Kind != 0 {
-		return look.Danger, b.Gap.Words()
-	}
-	if b.Clashed {
-		return look.Neutral, b.Status()
-	}
-	return Tag(b.State)
+	return Tone(b.State), b.Words()
 }
 
 // Guest names a booking's guest, if the name can be read here, and counts their companions.

@@ -19,14 +19,14 @@ type status struct {
 
 // The statuses that several types of record share.
 var (
-	draft       = status{"Draft", look.Neutral}
-	requested   = status{"Requested", look.Warning}
-	toConfirm   = status{"To confirm", look.Purple} // not "Accepted", which is final for a volunteer
-	confirmed   = status{"Confirmed", look.Success}
+	draft       = status{marketplace.StateDraft.Label(), look.Neutral}
+	requested   = status{marketplace.StateRequested.Label(), look.Warning}
+	toConfirm   = status{marketplace.StateAccepted.Label(), look.Purple}
+	confirmed   = status{marketplace.StateConfirmed.Label(), look.Success}
 	accepted    = status{"Accepted", look.Success}
-	declined    = status{"Declined", look.Neutral}
-	withdrawn   = status{"Withdrawn", look.Neutral}
-	expired     = status{"Expired", look.Neutral}
+	declined    = status{marketplace.StateDeclined.Label(), look.Neutral}
+	withdrawn   = status{marketplace.StateWithdrawn.Label(), look.Neutral}
+	expired     = status{marketplace.StateExpired.Label(), look.Neutral}
 	paused      = status{"Paused", look.Neutral}
 	toReconfirm = status{"Needs reconfirming", look.Warning}
 )
@@ -37,16 +37,16 @@ var statuses = map[State]status{
 	marketplace.StateRequested:  requested,
 	marketplace.StateAccepted:   toConfirm,
 	marketplace.StateConfirmed:  confirmed,
-	marketplace.StateArrived:    {"Staying", look.Info},
-	marketplace.StateCompleted:  {"Completed", look.Neutral},
+	marketplace.StateArrived:    {marketplace.StateArrived.Label(), look.Info},
+	marketplace.StateCompleted:  {marketplace.StateCompleted.Label(), look.Neutral},
 	marketplace.StateWithdrawn:  withdrawn,
 	marketplace.StateDeclined:   declined,
 	marketplace.StateExpired:    expired,
-	marketplace.StateCancelled:  {"Cancelled", look.Neutral},
-	marketplace.StateNoShow:     {"Did not arrive", look.Danger},
-	marketplace.StateEndedEarly: {"Left early", look.Neutral},
-	marketplace.StateMoved:      {"Moved", look.Neutral},
-	marketplace.StateConflict:   {"Double booked", look.Danger},
+	marketplace.StateCancelled:  {marketplace.StateCancelled.Label(), look.Neutral},
+	marketplace.StateNoShow:     {marketplace.StateNoShow.Label(), look.Danger},
+	marketplace.StateEndedEarly: {marketplace.StateEndedEarly.Label(), look.Neutral},
+	marketplace.StateMoved:      {marketplace.StateMoved.Label(), look.Neutral},
+	marketplace.StateConflict:   {marketplace.StateConflict.Label(), look.Danger},
 
 	marketplace.RoomDraft:     draft,
 	marketplace.RoomLive:      {"Live", look.Success},
@@ -102,7 +102,7 @@ var statuses = map[State]status{
 // Tone returns the colour of a state.
 func Tone(s State) look.Tone { return statuses[s].tone }
 
-// Word returns the window's word for a state. Use it instead of the state's Label, which follows settlectl's codes.
+// Word returns the window's word for a state. A booking's is its Label, which settlectl prints too.
 func Word(s State) string {
 	if row, ok := statuses[s]; ok {
 		return row.word

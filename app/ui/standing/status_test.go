@@ -71,7 +71,7 @@ func TestANeedHasTheColourOfItsWord(t *testing.T) {
 	}{
 		{marketplace.WantBed, marketplace.ProvisionMissing, "No bed", look.Danger},
 		{marketplace.WantBed, marketplace.ProvisionAsked, "Requested", Tone(marketplace.StateRequested)},
-		{marketplace.WantBed, marketplace.ProvisionToCheck, "To confirm", Tone(marketplace.StateAccepted)},
+		{marketplace.WantBed, marketplace.ProvisionToCheck, "Lead to confirm", Tone(marketplace.StateAccepted)},
 		{marketplace.WantBed, marketplace.ProvisionDone, "Staying", Tone(marketplace.StateArrived)},
 		{marketplace.WantPickup, marketplace.ProvisionMissing, "No pickup", look.Danger},
 		{marketplace.WantBuddy, marketplace.ProvisionMissing, "No buddy", look.Warning},

@@ -117,7 +117,7 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 		if !b.State.Open() || b.State == marketplace.StateDraft {
 			continue
 		}
-		detail := cmp.Or(b.Gap.Words(), b.State.Label()) + " · " + b.WholeStay().String() + landing(v, &b.BookingRow)
+		detail := b.Words() + " · " + b.WholeStay().String() + landing(v, &b.BookingRow)
 		guest := Item{ID: b.Booking, Title: b.AllGuests(), Detail: detail}
 		if i := slices.IndexFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(rooms) > 1 {
 			guest.Brief = rooms[i].Title

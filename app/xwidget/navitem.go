@@ -128,9 +128,9 @@ func (r *navRenderer) MinSize() fyne.Size {
 		return fyne.NewSize(56, 56)
 	}
 	if r.n.style == navPart {
-		return fyne.NewSize(160, 30)
+		return fyne.NewSize(160, 27)
 	}
-	return fyne.NewSize(160, 38) // a lead's whole menu fits a screen 768 high
+	return fyne.NewSize(160, 34) // a lead's whole menu fits a screen 768 high
 }
 
 func (r *navRenderer) Layout(size fyne.Size) {

@@ -2,7 +2,6 @@ package xwidget
 
 import (
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/container"
 	"fyne.io/fyne/v2/widget"
 )
 
@@ -13,7 +12,7 @@ var _ fyne.Widget = (*Scroll)(nil)
 type Scroll struct {
 	widget.BaseWidget
 	content fyne.CanvasObject
-	scroll  *container.Scroll
+	scroll  *scroller
 
 	focused fyne.CanvasObject // the part that had the focus last
 	at      float32           // how far below the top of the content it was
@@ -21,7 +20,7 @@ type Scroll struct {
 
 // NewScroll returns a vertical scroll around content.
 func NewScroll(content fyne.CanvasObject) *Scroll {
-	s := &Scroll{content: content, scroll: container.NewVScroll(content)}
+	s := &Scroll{content: content, scroll: newScroller(content)}
 	s.ExtendBaseWidget(s)
 	return s
 }

@@ -21,7 +21,7 @@ func (c StateCommute) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	if !r.MayStateCommute(v.Actor()) {
-		return nil, Errorf(NotAllowed, "Only the host, a lead or a coordinator can record a room’s journey to work. Ask one of them.")
+		return nil, Errorf(NotAllowed, "Only the host, a lead or a coordinator can record a room’s travel time to work. Ask one of them.")
 	}
 	ref, err := referenceOf(v)
 	if err != nil {
@@ -30,7 +30,7 @@ func (c StateCommute) Decide(v View) ([]Draft, error) {
 	site, known := ref.Workplace(c.Site)
 	switch {
 	case !known:
-		return nil, Errorf(Invalid, "Choose the hospital or other workplace that this journey goes to.").On("workplace")
+		return nil, Errorf(Invalid, "Choose the hospital or other workplace that this travel time is for.").On("workplace")
 	case c.By == "", c.By == commute.NoWay:
 	case commute.WayOf(c.By).Code == "", c.Minutes < 1, c.Minutes > commute.MaxMinutes:
 		return nil, Errorf(Invalid, "Enter how they would travel and how many minutes it takes, from 1 to %d.", commute.MaxMinutes).On("minutes")

@@ -86,7 +86,7 @@ func (r *Room) pastRent(v View, week Pence, first Date) (Pence, error) {
 		return 0, err
 	}
 	if most := slices.Max(r.Prices); week > most {
-		return 0, Errorf(Invalid, "This room has never been listed at more than %s. "+
+		return 0, Errorf(Invalid, "This room has never been offered at more than %s. "+
 			"Record the stay at that rent, then correct the booking.", most.Week()).On("rent")
 	}
 	return week, nil

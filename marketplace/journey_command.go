@@ -221,7 +221,7 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	case a.Closed:
 		return nil, a.refuseClosed(v)
 	case !fact.valid() || day && c.State == StepNotNeeded:
-		return nil, Errorf(Invalid, "Choose a step in this journey, and a date from 2000 to 2199.").On("step")
+		return nil, Errorf(Invalid, "Choose one of this arrival's steps, and a date from 2000 to 2199.").On("step")
 	case c.State == StepPlanned && c.On.IsZero():
 		return nil, Errorf(Invalid, "Enter the date this step is planned for.").On("on")
 	case fact.On > today && (fact.State != StepPlanned || c.Step == DayHeard):

@@ -396,7 +396,7 @@ func (j *Journey) Overdue() (late, notNeeded int) {
 
 // SeeJourney leads to an arrival's steps, one of which the person has yet to choose.
 func SeeJourney(arrival ID) Way {
-	return Way{Label: "View journey", Do: TickStep{Arrival: arrival}, Open: true}
+	return Way{Label: "View arrival", Do: TickStep{Arrival: arrival}, Open: true}
 }
 
 // WayTo returns the act that gets a step done. It has no command where that is not the reader's to do.

@@ -77,10 +77,10 @@ var roomRefusals = refusals{
 		c.Words = &m.RoomWords{Title: "Garden room"}
 		s.may(s.host, c)
 	},
-	"can record a room’s journey to work": func(s *refusal) {
+	"can record a room’s travel time to work": func(s *refusal) {
 		s.no(s.host, m.StateCommute{Room: s.unclaimed(), Commute: m.Commute{Site: "RA201", By: "none"}}).by(s.lead)
 	},
-	"workplace that this journey goes to": func(s *refusal) {
+	"workplace that this travel time is for": func(s *refusal) {
 		s.no(s.host, m.StateCommute{Room: s.room, Commute: m.Commute{Site: "LHR", By: "none"}}).
 			may(s.host, m.StateCommute{Room: s.room, Commute: m.Commute{Site: "RA201", By: "none"}})
 	},
@@ -96,7 +96,7 @@ var roomRefusals = refusals{
 		away := m.BlockDates{Room: s.room, Ranges: []m.Range{s.Stay(200, 7)}}
 		s.no(s.Founder, away).may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.host)
 	},
-	"can list the room again for them": func(s *refusal) {
+	"can offer the room again for them": func(s *refusal) {
 		s.do(s.Founder, m.RevokeDevice{Device: s.host.ID})
 		s.no(s.lead, m.ReconfirmRoom{Room: s.room})
 		s.may(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended})

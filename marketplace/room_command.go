@@ -116,11 +116,11 @@ func (f *RoomFacts) notAllowedToList(a Actor) error {
 	case f.Host.IsZero():
 		return Errorf(NotAllowed, "Only a lead at %s or a coordinator can list that organisation’s rooms. Ask one of them.", OrgLabel(f.HostOrg))
 	case f.Host != a.Person:
-		return Errorf(NotAllowed, "Only the host can list a room in their home. Ask them to list it.")
+		return Errorf(NotAllowed, "Only the host can offer a room in their home. Ask them to offer it.")
 	case !a.Roles.Has(RoleHost):
 		return Errorf(NotAllowed, "You do not have the host role yet. Ask your Settle registrar (who manages access) to add it.")
 	}
-	return Errorf(NotAllowed, "You must list your room under your own organisation, %s.", OrgLabel(a.Org))
+	return Errorf(NotAllowed, "You must offer your room under your own organisation, %s.", OrgLabel(a.Org))
 }
 
 // check validates the user's input.
@@ -367,7 +367,7 @@ func roomToChange(v View, id ID) (*Room, error) {
 		}
 		if sys := v.System(); !sys.Reachable(r.Facts.Host) && !sys.HasLeft(r.Facts.Host, RoleHost) {
 			return nil, Errorf(NotAllowed, "Only its host can change this listing, and they no longer have Settle on a computer. "+
-				"A lead can list the room again for them. Ask a coordinator to suspend this listing once its stays have ended.")
+				"A lead can offer the room again for them. Ask a coordinator to suspend this listing once its stays have ended.")
 		}
 		return nil, Errorf(NotAllowed, "Only the host can change this room. If you cannot reach them, ask a coordinator to "+
 			"suspend the listing.")

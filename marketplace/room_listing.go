@@ -122,7 +122,7 @@ func (c ClaimRoom) Decide(v View) ([]Draft, error) {
 		return ChangeRoom{Room: r.ID, Facts: moved}.Decide(v)
 	case !r.Facts.Host.IsZero():
 		return nil, Errorf(Refused, "This room already has a host. If the room is yours, ask your coordinator to suspend "+
-			"this listing. Then list the room yourself.")
+			"this listing. Then offer the room yourself.")
 	case !r.Owner.IsZero() && r.Owner != actor.Person:
 		return nil, Errorf(NotAllowed, "This room is listed for another host, so you cannot claim it. If it is yours, tell your recruitment lead.")
 	case r.Facts.Supply != SupplyHome:

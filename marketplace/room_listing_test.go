@@ -117,7 +117,7 @@ func TestListRoomIsRefused(t *testing.T) {
 		{"no home", host, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.Refused, "Add the home first."},
 		{"somebody else's home", host, func(c *marketplace.ListRoom) { c.Facts.Home = theirs }, marketplace.NotAllowed, "belongs to someone else"},
 		{"a home that is not here", host, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{1} }, marketplace.NotFound, "not here"},
-		{"for somebody else", host, func(c *marketplace.ListRoom) { c.Facts.Host, c.Facts.Home = other.Person, theirs }, marketplace.NotAllowed, "Ask them to list it"},
+		{"for somebody else", host, func(c *marketplace.ListRoom) { c.Facts.Host, c.Facts.Home = other.Person, theirs }, marketplace.NotAllowed, "Ask them to offer it"},
 		{"not a host", lead, func(c *marketplace.ListRoom) { c.Facts.Home = marketplace.ID{} }, marketplace.NotAllowed, "do not have the host role"},
 		{"under another organisation", host, func(c *marketplace.ListRoom) { c.Facts.HostOrg = "RA2" }, marketplace.NotAllowed, "your own organisation, Surrey and Borders Partnership NHS Foundation Trust"},
 		{"another organisation's room", lead, func(c *marketplace.ListRoom) {

@@ -200,7 +200,7 @@ func (s Steps) Revised(edited Template) (Template, error) {
 			return nil, Errorf(Invalid, "“%s” is a required step. You cannot change who it applies to.", step.Title).On("if")
 		}
 		if next.Put(kept); len(next) > maxTemplateSteps {
-			return nil, Errorf(Invalid, "A journey can have up to %d steps, including steps you have turned off. Remove some steps.", maxTemplateSteps)
+			return nil, Errorf(Invalid, "You can have up to %d steps, including steps you have turned off. Remove some steps.", maxTemplateSteps)
 		}
 	}
 	return next, next.checkAnchors()
@@ -213,7 +213,7 @@ func (t Template) checkAnchors() error {
 			anchor := t.Step(from)
 			switch {
 			case anchor.Key == "" || anchor.Off:
-				return Errorf(Invalid, "The due date for “%s” is based on %s, which is not in the journey. "+
+				return Errorf(Invalid, "The due date for “%s” is based on %s, which is not one of your steps. "+
 					"Choose another step or date to base it on.", s.Title, t.AnchorLabel(from)).On("from")
 			case hops > len(t):
 				return Errorf(Invalid, "Settle cannot work out when “%s” is due, because some steps depend on each other. "+

@@ -68,7 +68,7 @@ func (f *StayImported) listRent(v View, r *Room) ([]Draft, error) {
 	case err != nil && !isRefusal(err):
 		return nil, err
 	case err != nil, f.Week > r.Week, restorable != Applied:
-		return nil, Errorf(Invalid, "This room is listed at %s. Ask whoever manages the listing to change its rent to %s, "+
+		return nil, Errorf(Invalid, "This room is offered at %s. Ask whoever manages the listing to change its rent to %s, "+
 			"then import this stay again.", r.Week.Week(), f.Week.Week()).On("rent")
 	}
 	return append(price, Draft{Subject: r.ID, Fact: &RoomPriced{Week: r.Week, Cap: r.Cap}}), nil

@@ -38,7 +38,7 @@ expect 'founded a system' 1 'length' members
 see 'Who guests can call'
 
 # Offer a room: where it is and what it costs.
-go_to 'List a room'
+go_to 'Offer a room for a host'
 press Tab # it is her own
 type_text '07700 900101'
 press Tab Tab

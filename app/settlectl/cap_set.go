@@ -28,7 +28,7 @@ type capSetCmd struct {
 	BuiltIn        bool              `help:"Go back to Settle's built-in estimates. This replaces any averages that have been entered."`
 	Newer          bool              `help:"Replace older estimates with Settle's newer ones. This keeps any averages that have been entered."`
 	Bills          string            `placeholder:"AMOUNT" help:"The weekly amount added to the average for a rent that includes bills, such as £17. Default: unchanged."`
-	HomesOnly      *bool             `negatable:"" help:"Cap only the rooms in people's homes, so that university and trust rooms can be listed at any rent. Default: unchanged."`
+	HomesOnly      *bool             `negatable:"" help:"Cap only the rooms in people's homes, so that university and trust rooms can be offered at any rent. Default: unchanged."`
 	Source         string            `help:"Where the new figures come from. Required when you enter, import or raise your own averages."`
 	DryRun         bool              `help:"Show the old and new caps without saving anything."`
 }

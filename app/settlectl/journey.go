@@ -83,7 +83,7 @@ func (c *gapsCmd) Run(e *env) error {
 
 // journeyCmd shows and ticks the steps of an arrival.
 type journeyCmd struct {
-	Show       journeyShowCmd `cmd:"" default:"withargs" help:"Show the steps in an arrival's journey. This is the default."`
+	Show       journeyShowCmd `cmd:"" default:"withargs" help:"Show an arrival's steps. This is the default."`
 	Done       doneCmd        `cmd:"" help:"Mark a step as done."`
 	NotNeeded  notNeededCmd   `cmd:"" help:"Mark a step as not needed."`
 	Plan       planCmd        `cmd:"" help:"Set the planned date for a step. You can also set these dates: start (first working day), registration (professional registration), children (when their children arrive), heard (when you last heard from them) or away (the date they are away until)."`
@@ -94,7 +94,7 @@ type journeyCmd struct {
 	Letter     agentLetterCmd `cmd:"" help:"Save a letter for a letting agent or bank, for you to sign."`
 	Stage      stageCmd       `cmd:"" help:"Show or record how far someone has got towards professional registration."`
 	Guarantees guaranteesCmd  `cmd:"" help:"List the people for whom your trust is, or has been asked to be, a guarantor."`
-	Template   templateCmd    `cmd:"" help:"Show the journey steps that a trust uses, or edit them in a spreadsheet."`
+	Template   templateCmd    `cmd:"" help:"Show the steps that a trust uses, or edit them in a spreadsheet."`
 }
 
 // arrivalArg is the arrival that a command is about.
@@ -194,7 +194,7 @@ func (e *env) showJourney(j *marketplace.Journey, key string) error {
 			p.f("%s\n", line(j.LeavingWords()))
 		}
 		if j.Stopped {
-			p.f("This journey has ended, so you will not get any more reminders about its steps.\n")
+			p.f("This person's support has ended, so you will not get any more reminders about their steps.\n")
 		}
 		if j.Tries.Count > 0 {
 			p.f("Phone calls: %s\n", j.Tries.Words(j.Today))
@@ -249,7 +249,7 @@ func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
 		switch s := j.Step(c.Step); {
 		case !j.MayTick: // the command says who may
 		case s == nil && !slices.Contains(marketplace.JourneyDays, c.Step):
-			return nil, marketplace.Errorf(marketplace.Invalid, "This journey has no step called %q. To see its steps, run: %s", clip(c.Step), words("journey", short(j.Arrival)))
+			return nil, marketplace.Errorf(marketplace.Invalid, "This arrival has no step called %q. To see their steps, run: %s", clip(c.Step), words("journey", short(j.Arrival)))
 		case s != nil && s.Known && s.Status == marketplace.StatusDone:
 			e.say("You cannot change this step, because Settle marked it as done automatically.")
 			return nil, nil

@@ -18,7 +18,7 @@ type listingCmd struct {
 	Checklist listingChecklistCmd `cmd:"" help:"Show what is left to do before your room's first guest."`
 	Home      homeAddCmd          `cmd:"" help:"Add a home. Settle encrypts the address."`
 	Address   listingAddressCmd   `cmd:"" help:"Add or change the address for a home, or for the rooms you choose."`
-	Add       listingAddCmd       `cmd:"" help:"List a room in your own home, for your trust, or on behalf of a host who does not use Settle."`
+	Add       listingAddCmd       `cmd:"" help:"Offer a room in your own home, for your trust, or on behalf of a host who does not use Settle."`
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
 	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home a room is in, who lives there, permission to rent it out and the dates of safety checks."`
@@ -59,7 +59,7 @@ func (c *homeAddCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		e.say("Before you list a room, check who can see it.\n%s", listingPrivacy)
+		e.say("Before you offer a room, check who can see it.\n%s", listingPrivacy)
 		today := marketplace.DateOf(e.time())
 		e.say("%s", marketplace.RuleText(today, "council_tax", "benefits", "capital_gains"))
 		if marketplace.IsHMO(c.Lodgers, today) {

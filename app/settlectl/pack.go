@@ -208,7 +208,7 @@ type templateCmd struct {
 	ownerFlag
 	List   string           `placeholder:"short|full" enum:",short,full" default:"" help:"Track the short or the full list of steps, for everyone at every trust. Only a coordinator can choose this."`
 	Export string           `placeholder:"FILE" type:"path" help:"Save the steps as a CSV file, or as a workbook if the name ends in .xlsx."`
-	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the journey steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
+	Import string           `placeholder:"FILE" type:"path" and:"import" help:"Replace the steps with the ones in this spreadsheet. Any step that is not in the spreadsheet is removed."`
 	From   marketplace.Date `placeholder:"DATE" and:"import" help:"Apply the steps to people who land on or after this date. The date must be tomorrow or later."`
 }
 

@@ -320,7 +320,7 @@ func answerLines(kind marketplace.TaskKind, id string) []string {
 	case topic == today.TopicRoom, topic == today.TopicListing, topic == today.TopicMyRooms:
 		return []string{"View room: " + words("room", id)}
 	case topic == today.TopicArrival:
-		return []string{"View journey: " + words("journey", id)}
+		return []string{"View arrival: " + words("journey", id)}
 	}
 	return []string{"ID: " + id}
 }

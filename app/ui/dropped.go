@@ -35,5 +35,5 @@ func (s *Shell) forwardFiles(files []fyne.URI) {
 	}
 	s.Fail(marketplace.Errorf(marketplace.Invalid, "You cannot drag files onto this page. "+
 		"Drag a spreadsheet onto the Arrivals page, saved emails onto the Requests page, or a transfer file onto the Sharing page. "+
-		"To add photos, drag them onto the form when you list a room."))
+		"To add photos, drag them onto the form when you offer a room."))
 }

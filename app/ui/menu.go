@@ -8,7 +8,7 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// menuItem is one item of the menu at the left. The search box offers the same items.
+// menuItem is one item of the menu at the left. The search box offers them all, including those that the menu leaves out.
 type menuItem struct {
 	label    string
 	short    string // of a label that is too long for a narrow window
@@ -21,6 +21,9 @@ type menuItem struct {
 	roles  marketplace.Roles // any of these sees it; zero means everyone
 	except marketplace.Roles // unless they have one of these
 	foot   bool              // it never scrolls away
+
+	onHome     bool // Home has the same content, so only a registrar also has it in the menu
+	afterOffer bool // it is in the menu once the user has offered help
 }
 
 const leads = marketplace.RoleLead | marketplace.RoleCoordinator
@@ -32,14 +35,14 @@ var menu = []menuItem{
 	{label: "Home", keywords: "start today tasks", icon: look.IconHome, route: To(PageHome)},
 	{
 		label: "My rooms", keywords: "host home calendar list income tax requests rent price earnings dates address photos", icon: look.IconRooms, route: To(PageMyRooms),
-		also: []Route{To(PageListRoom), To(PageRoom)}, roles: marketplace.RoleHost, except: leads,
+		also: []Route{To(PageListRoom), To(PageRoom)}, roles: marketplace.RoleHost, except: leads, onHome: true,
 		parts: []menuItem{
 			{label: "Bookings", keywords: "guests requests stays who pays rent payments messages cancel agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
 		},
 	},
 	{
 		label: "My volunteering", short: "Helping", keywords: "buddy pickup volunteer offer help", icon: look.IconWelcome,
-		route: To(PageWelcome), also: []Route{To(PageOffer)}, roles: marketplace.RoleVolunteer, except: leads,
+		route: To(PageWelcome), also: []Route{To(PageOffer)}, roles: marketplace.RoleVolunteer, except: leads, onHome: true, afterOffer: true,
 	},
 	{
 		label: "Arrivals", keywords: "cohort nurses flights people coming gaps", icon: look.IconArrivals, route: To(PageArrivals),
@@ -48,6 +51,10 @@ var menu = []menuItem{
 	{
 		label: "Requests", keywords: "call sheet phone hosts volunteers answers replies confirm arranged help", icon: look.IconPhone,
 		route: To(PageCallSheet), roles: leads,
+	},
+	{
+		label: "Bookings", keywords: "requests stays confirm cancel extend change dates messages agreement", icon: look.IconBookings,
+		route: To(PageBookings), also: []Route{To(PageBooking)}, roles: visibility.Stays.Roles(),
 	},
 	{label: "Rooms", icon: look.IconRooms, route: To(PageFind), roles: visibility.Stays.Roles(), parts: []menuItem{
 		{
@@ -58,7 +65,6 @@ var menu = []menuItem{
 			label: "My rooms", keywords: "listings host home calendar list income tax rent price", icon: look.IconRooms,
 			route: To(PageMyRooms), also: []Route{To(PageListRoom), importOf("rooms")},
 		},
-		{label: "Bookings", keywords: "requests stays confirm cancel extend change dates messages agreement", icon: look.IconBookings, route: To(PageBookings), also: []Route{To(PageBooking)}},
 	}},
 	{
 		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet", icon: look.IconWelcome, route: To(PageWelcome),
@@ -79,11 +85,14 @@ var menu = []menuItem{
 		label: "Directory", keywords: "services networks unions landlords events counselling wellbeing worship contacts", icon: look.IconPin,
 		route: To(PageDirectory), also: []Route{importOf("directory")},
 	},
+	{
+		label: "Rent owed", short: "Owed", keywords: "who pays hosts finance payments export", icon: look.IconPound,
+		route: To(PagePayments), roles: visibility.Planning.Roles(),
+	},
 	{label: "Reports", icon: look.IconReports, route: To(PageNights), roles: visibility.Planning.Roles(), parts: []menuItem{
 		{label: "Nights", keywords: "report export figures numbers statistics", icon: look.IconNights, route: To(PageNights), also: []Route{importOf("stays")}},
 		{label: "Progress", keywords: "board paper assessment", icon: look.IconReports, route: To(PageProgress)},
 		{label: "Beds needed", short: "Beds", keywords: "forecast shortage appeal to staff poster", icon: look.IconBed, route: To(PageBookings).Set("view", "forecast")},
-		{label: "Rent owed", short: "Owed", keywords: "who pays hosts finance payments export", icon: look.IconPound, route: To(PagePayments)},
 	}},
 
 	{label: "Speak up", keywords: "guardian raise a concern complaint whistleblowing bullying worried", icon: look.IconMessage, route: To(PageSpeakUp), foot: true},
@@ -99,7 +108,7 @@ var menu = []menuItem{
 			icon: look.IconSynced, route: To(PageSharing), also: []Route{AlwaysOnComputer()},
 		},
 		{label: "Rent cap", keywords: "policy price area average postcode rates", icon: look.IconPound, route: To(PageCap), roles: leads},
-		{label: "Journey steps", short: "Steps", keywords: "template checklist onboarding", icon: look.IconEdit, route: To(PageSteps), roles: leads},
+		{label: "Arrival steps", short: "Steps", keywords: "journey template checklist onboarding", icon: look.IconEdit, route: To(PageSteps), roles: leads},
 		{label: "Pack text", keywords: "paragraphs words welcome arrival language translate", icon: look.IconEdit, route: To(PageWords), roles: leads},
 		{
 			label: "Scheme details", short: "Scheme", keywords: "who usually pays rent default out of hours mailbox email domains", icon: look.IconPound,
@@ -118,6 +127,11 @@ func menuFor(me marketplace.Me, items []menuItem) (allowed []menuItem) {
 		}
 	}
 	return allowed
+}
+
+// isListed reports whether the menu shows an item that the user may open.
+func (m *menuItem) isListed(roles marketplace.Roles, offersHelp bool) bool {
+	return (!m.onHome || roles.Has(marketplace.RoleRegistrar)) && (!m.afterOffer || offersHelp)
 }
 
 // fit says how closely a route belongs to the item: 0 for not at all, and more for each parameter that they share.

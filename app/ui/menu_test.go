@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -27,11 +29,11 @@ func (b *bench) menu() string {
 }
 
 func TestEachRoleHasItsOwnMenu(t *testing.T) {
-	const leads = "[Home], Arrivals, Requests, Rooms, Volunteers, People, Directory, Reports"
+	const leads = "[Home], Arrivals, Requests, Bookings, Rooms, Volunteers, People, Directory, Rent owed, Reports"
 	for roles, want := range map[marketplace.Roles]string{
-		marketplace.RoleVolunteer:                        "[Home], My volunteering, Directory",
-		marketplace.RoleHost:                             "[Home], My rooms, Directory",
-		marketplace.RoleHost | marketplace.RoleVolunteer: "[Home], My rooms, My volunteering, Directory",
+		marketplace.RoleVolunteer:                        "[Home], Directory",
+		marketplace.RoleHost:                             "[Home], Directory",
+		marketplace.RoleHost | marketplace.RoleVolunteer: "[Home], Directory",
 		marketplace.RoleRegistrar:                        "[Home], People, Directory",
 		marketplace.RoleGuardian:                         "[Home], Directory",
 		marketplace.RoleLead:                             leads,
@@ -47,20 +49,22 @@ func TestTheMenuOpensAtThePage(t *testing.T) {
 		roles       marketplace.Roles
 		route, want string
 	}{
-		{marketplace.RoleHost, "my-rooms", "Home, [My rooms], Bookings, Directory"},
-		{marketplace.RoleHost, "booking", "Home, My rooms, [Bookings], Directory"},
+		{marketplace.RoleHost, "my-rooms", "[Home], Directory"},
+		{marketplace.RoleHost, "booking", "[Home], Directory"},
+		{marketplace.RoleHost | marketplace.RoleRegistrar, "booking", "Home, My rooms, [Bookings], People"},
 		{marketplace.RoleHost, "settings", "Settings, [This computer], Sharing"},
-		{marketplace.RoleHost, "nights", "Home, My rooms, Directory, Speak up, Settings"},
-		{marketplace.RoleLead, "bookings?view=list", "Rooms, Find a room, My rooms, [Bookings], Volunteers"},
-		{marketplace.RoleLead, "bookings?view=forecast", "Reports, Nights, Progress, [Beds needed], Rent owed"},
+		{marketplace.RoleHost, "nights", "Home, Directory, Speak up, Settings"},
+		{marketplace.RoleLead, "bookings?view=list", "[Bookings], Rooms, Volunteers"},
+		{marketplace.RoleLead, "who-pays", "[Rent owed], Reports, Speak up"},
+		{marketplace.RoleLead, "bookings?view=forecast", "Reports, Nights, Progress, [Beds needed]"},
 		{marketplace.RoleLead, "who-pays?show=default", "Pack text, [Scheme details]"},
 		{marketplace.RoleLead, "people?view=stops", "People, [Incidents]"},
 		{marketplace.RoleRegistrar, "people?view=workplaces", "People, [Organisations]"},
 		{marketplace.RoleLead, "cohort", "[Arrivals]"},
-		{marketplace.RoleLead, "cohort?show=answers", "[Requests], Rooms"},
+		{marketplace.RoleLead, "cohort?show=answers", "[Requests]"},
 		{marketplace.RoleLead, "match?view=searches", "[Requests]"},
 		{marketplace.RoleLead, "welcome?view=asked", "[Requests]"},
-		{marketplace.RoleVolunteer, "welcome?view=asked", "[My volunteering]"},
+		{marketplace.RoleVolunteer, "welcome?view=asked", "[Home]"},
 		{marketplace.RoleLead, "import?what=arrivals", "[Arrivals]"},
 		{marketplace.RoleLead, "import?what=people", "[People]"},
 	} {
@@ -70,4 +74,23 @@ func TestTheMenuOpensAtThePage(t *testing.T) {
 		b.Go(route)
 		expect.Contains(t, b.menu(), c.want)
 	}
+}
+
+func TestMyVolunteeringIsListedOnlyAfterAnOffer(t *testing.T) {
+	b := newBench(t, marketplace.RoleVolunteer|marketplace.RoleRegistrar, ui.InlineWork())
+	expect.Lacks(t, b.menu(), "My volunteering")
+	b.ctrl(fyne.KeyK)
+	expect.Contains(t, b.titles(), "My volunteering")
+	b.store.offers = make([]marketplace.OfferRow, 1)
+	b.store.changed(marketplace.Change{Kinds: []marketplace.AggregateKind{marketplace.AggregateOffer}})
+	expect.Contains(t, b.menu(), "My volunteering")
+}
+
+func TestTheLongestMenuFitsALaptop(t *testing.T) {
+	b := newBench(t, everything, ui.InlineWork())
+	b.w.Resize(fyne.NewSize(1366, 768))
+	b.Go(ui.To(ui.PageSettings))
+	menu := uitest.All[*xwidget.Scroll](b.w.Content())[0]
+	menu.ScrollToBottom()
+	expect.Equal(t, menu.Offset(), 0)
 }

@@ -15,7 +15,8 @@ import (
 // nav is the sidebar: the name, the search box, the menu for the user's roles, and the sync status.
 type nav struct {
 	open        func(Route)
-	menu        []menuItem
+	menu        []menuItem // what the user may open
+	listed      []menuItem // those that are shown, starting with Home
 	here        Route
 	home        *xwidget.NavItem // shows the number of tasks
 	speakUp     *xwidget.NavItem // may show a guardian's mark
@@ -68,7 +69,7 @@ func newNav(s *Shell) *nav {
 	n.scroll = xwidget.NewScroll(xwidget.VBox(0, top, layout.NewSpacer(), bottom))
 	body := xwidget.Frame(xwidget.Edges{Top: n.name, Bottom: n.status}, n.scroll)
 	n.root = xwidget.Stack(xwidget.NewSurface(look.ColorSidebar), xwidget.Inset(look.Space16, look.Space8, look.Space8, look.Space8, body))
-	n.allow(s.o.Me)
+	n.allow(s.o.Me, false)
 	return n
 }
 
@@ -86,16 +87,23 @@ func (n *nav) widget(item *menuItem, part bool) *xwidget.NavItem {
 	return n.widgets[key]
 }
 
-// allow shows the user's items.
-func (n *nav) allow(me marketplace.Me) {
+// allow shows the user's items. Offering help needs no role.
+func (n *nav) allow(me marketplace.Me, offersHelp bool) {
+	if offersHelp {
+		me.Roles |= marketplace.RoleVolunteer
+	}
 	n.menu = menuFor(me, menu)
+	n.listed = slices.DeleteFunc(slices.Clone(n.menu), func(item menuItem) bool { return !item.isListed(me.Roles, offersHelp) })
 	n.mark(n.here)
 }
 
 // mark selects the item that a route belongs to, and shows the parts of that item only.
 func (n *nav) mark(r Route) {
 	n.here = r
-	open, selected := placeIn(n.menu, r)
+	open, selected := placeIn(n.listed, r)
+	if unlisted, _ := placeIn(n.menu, r); open == nil && unlisted != nil {
+		open, selected = &n.listed[0], &n.listed[0]
+	}
 	shown := map[*fyne.Container][]fyne.CanvasObject{}
 	add := func(to *fyne.Container, item *menuItem, part bool) {
 		w := n.widget(item, part)
@@ -104,8 +112,8 @@ func (n *nav) mark(r Route) {
 		}
 		shown[to] = append(shown[to], w)
 	}
-	for i := range n.menu {
-		item, to := &n.menu[i], n.list
+	for i := range n.listed {
+		item, to := &n.listed[i], n.list
 		if item.foot {
 			to = n.foot
 		}

@@ -76,7 +76,7 @@ type Shell struct {
 	guardianLoad Latest
 	markLoad     Latest
 
-	offersHelp bool // without being a volunteer
+	offersHelp bool
 	offersLoad Latest
 }
 
@@ -256,28 +256,22 @@ type OfferSource interface {
 	Offers(ctx context.Context, f marketplace.OfferFilter) ([]marketplace.OfferRow, error)
 }
 
-// reloadOffers adds My volunteering to the menu of a member who offers help, which needs no role.
+// reloadOffers shows My volunteering once the user has offered help.
 func (s *Shell) reloadOffers() {
 	source, ok := s.o.Store.(OfferSource)
 	own := marketplace.OfferFilter{Volunteer: s.o.Me.Person, Limit: 1}
-	if !ok || s.offersHelp || own.Volunteer.IsZero() || s.o.Me.Roles.Has(marketplace.RoleVolunteer|leads) {
+	if !ok || s.offersHelp || own.Volunteer.IsZero() {
 		return
 	}
 	Load(s.o.Work, &s.offersLoad, func(ctx context.Context) ([]marketplace.OfferRow, error) { return source.Offers(ctx, own) },
 		func(offers []marketplace.OfferRow, _ error) { // the page reports a store that cannot be read
 			s.offersHelp = len(offers) > 0
-			s.nav.allow(s.menuUser())
+			s.nav.allow(s.o.Me, s.offersHelp)
 		})
 }
 
-// menuUser is the user with the roles that decide their menu.
-func (s *Shell) menuUser() marketplace.Me {
-	me := s.o.Me
-	if s.offersHelp {
-		me.Roles |= marketplace.RoleVolunteer
-	}
-	return me
-}
+// OffersHelp reports whether the user has made an offer of help.
+func (s *Shell) OffersHelp() bool { return s.offersHelp }
 
 // reloadReference picks up employers, workplaces and rental areas that a coordinator has changed.
 func (s *Shell) reloadReference() {
@@ -306,7 +300,7 @@ func (s *Shell) reloadUser() {
 		s.changing.Lock()
 		s.o.Me = me
 		s.changing.Unlock()
-		s.nav.allow(s.menuUser())
+		s.nav.allow(s.o.Me, s.offersHelp)
 		s.markConcerns()
 		if lost := was.Roles&^me.Roles != 0; lost || me.Removed != was.Removed {
 			s.forgetPages()

@@ -29,7 +29,7 @@ func (b *bench) item(label string) *xwidget.NavItem {
 
 func TestNavigationGoesToItsPlaces(t *testing.T) {
 	b := newBench(t, everything, ui.InlineWork())
-	expect.Lacks(t, b.all(), "Bookings")
+	expect.Lacks(t, b.all(), "Find a room")
 	test.Tap(b.item("Rooms"))
 	b.at(ui.To(ui.PageFind))
 	if !b.item("Find a room").Selected || b.item("Home").Selected || b.item("Bookings").Selected {

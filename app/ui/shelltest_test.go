@@ -27,6 +27,11 @@ type store struct {
 	changed func(marketplace.Change)
 	tasks   int
 	me      marketplace.Me
+	offers  []marketplace.OfferRow
+}
+
+func (s *store) Offers(context.Context, marketplace.OfferFilter) ([]marketplace.OfferRow, error) {
+	return s.offers, nil
 }
 
 func (s *store) Do(_ context.Context, c marketplace.Command) (marketplace.Receipt, error) {

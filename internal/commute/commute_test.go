@@ -67,7 +67,7 @@ func TestADistanceSaysWhatItIsMeasuredFrom(t *testing.T) {
 	lat, lon, _ := ref.OutcodePosition("EX31")
 	middle := commute.Origin{Outcode: "EX31", Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
 	trip := commute.Trip{From: middle, To: "the hospital", KM: 0.64}
-	expect.Equal(t, trip.Sentence(), "Journey not checked. The middle of the EX31 postcode district is about 1 mile from the hospital "+
+	expect.Equal(t, trip.Sentence(), "Travel time not checked. The middle of the EX31 postcode district is about 1 mile from the hospital "+
 		"in a straight line. The room may be much further away.")
 	trip.From.Lat += 3
 	expect.Equal(t, trip.Distance(), "The room is about 1 mile from the hospital in a straight line.")

@@ -9,7 +9,7 @@ import (
 
 const (
 	// NotChecked stands wherever an answer would.
-	NotChecked = "Journey not checked"
+	NotChecked = "Travel time not checked"
 	// Basis explains a list of distances.
 	Basis = "Distances are straight lines, usually from the middle of the room’s postcode district. " +
 		"The room itself may be several miles from there."
@@ -84,7 +84,7 @@ func (t Trip) Warning() string {
 	case t.By == NoWay:
 		return t.Sentence() + " Check how the guest would get to work."
 	case t.IsLong():
-		return "The journey to " + t.To + " takes over an hour (" + t.Label() + "). Check that the guest can manage this."
+		return "Travel to " + t.To + " takes over an hour (" + t.Label() + "). Check that the guest can manage this."
 	case t.NeedsChecking():
 		return t.Sentence() + " Ask the host how to get there without a car for 7am on a Sunday."
 	}

@@ -33,8 +33,8 @@ func TestAProposalUsesWhatTheLeadKnows(t *testing.T) {
 		room, why string
 		others    int
 	}{
-		"across the river":    {func(s scene) { s.near.Commutes = byBus("H", 120) }, "Far", "Check the journey", 1},
-		"a quick bus":         {func(s scene) { s.far.Commutes = byBus("H", 20) }, "Far", "easiest journey", 1},
+		"across the river":    {func(s scene) { s.near.Commutes = byBus("H", 120) }, "Far", "Check the travel time", 1},
+		"a quick bus":         {func(s scene) { s.far.Commutes = byBus("H", 20) }, "Far", "easiest travel to work", 1},
 		"to another hospital": {func(s scene) { s.far.Commutes = byBus("X", 20) }, "Near", "Nearest area", 1},
 		"any note":            {func(s scene) { s.guest.Personal.Note = "Would prefer female host" }, "Near", "prefer female host", 1},
 		"a dog":               {func(s scene) { s.near.Household.Pets = "Dog" }, "Near", "Pets: Dog", 1},

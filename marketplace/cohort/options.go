@@ -156,7 +156,7 @@ func (m *Market) cautionIn(p *party, r *Room) string {
 	found := placement.Check(fit.WomenOnly | fit.Refusals | fit.Journey | fit.SometimesFree)
 	says := placement.Cautions(found &^ fit.UncheckedJourney)
 	if found.Has(fit.UncheckedJourney) { // in short, because the distance is beside it
-		says = append(says, "Check the journey to work for 7am on a Sunday.")
+		says = append(says, "Check the travel time to work for 7am on a Sunday.")
 	}
 	if p.wary && r.Household.Pets == "" && !r.Facts.Features.Has(marketplace.NoPets) {
 		says = append(says, "The listing does not say whether there are pets.")

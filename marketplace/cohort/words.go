@@ -35,7 +35,7 @@ func (s Stay) Distance() string {
 // String is where, how far and how much.
 func (s Stay) String() string {
 	if s.Commute.By == "" && s.DistanceKM >= 0 {
-		return fmt.Sprintf("%s, %s (%s is %s from work, journey not checked)", s.Room.Title, s.Room.Week.Week(), s.Room.Facts.Outcode, s.Distance())
+		return fmt.Sprintf("%s, %s (%s is %s from work, travel time not checked)", s.Room.Title, s.Room.Week.Week(), s.Room.Facts.Outcode, s.Distance())
 	}
 	return fmt.Sprintf("%s, %s (%s)", s.Room.Title, s.Room.Week.Week(), strings.ToLower(s.Commute.Label()))
 }
@@ -92,7 +92,7 @@ func (p *Proposal) Summary() string {
 		s += " This includes the rooms you chose."
 	}
 	if unchecked > 0 {
-		s += " " + plural.Count(unchecked, "journey to work has", "journeys to work have") + " not been checked. " + commute.Basis
+		s += " " + plural.Count(unchecked, "travel time to work has", "travel times to work have") + " not been checked. " + commute.Basis
 	}
 	return s
 }
@@ -200,7 +200,7 @@ func (l *layout) whyThis(i int) string {
 	nearer := func(s Stay) bool { return s.Commute.Effort(s.DistanceKM) < own.Commute.Effort(own.DistanceKM) }
 	nearest, closeness := own.DistanceKM >= 0 && !beaten(nearer), "Nearest area"
 	if beaten(func(s Stay) bool { return s.Commute.By != "" }) {
-		closeness = "Probably the easiest journey"
+		closeness = "Probably the easiest travel to work"
 	}
 	cheapest := !beaten(func(s Stay) bool { return s.Room.Week < own.Room.Week })
 	of := " of " + plural.Of(len(options), "available room")

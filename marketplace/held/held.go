@@ -227,7 +227,7 @@ func (g *gatherer) addJourney(j *marketplace.Journey) {
 			steps = append(steps, s.Title, s.Note(j.Today))
 		}
 	}
-	g.add("Steps in your journey", append(steps, "Left the trust", day(j.Left))...)
+	g.add("Your steps", append(steps, "Left the trust", day(j.Left))...)
 	if h := j.Home; h != (marketplace.NextHome{}) {
 		g.add("Your next home", "Search", h.State.Label(), "From", day(h.From),
 			"Guarantor", strings.TrimSpace(h.Guarantor.Label()+" "+g.ref.OrganisationName(h.Org)))
@@ -337,8 +337,8 @@ func (r *Record) report() report.Report {
 		"Your employer uses Settle to arrange your first room and help you settle in. " +
 			"Your details come from you, your employer or your recruitment agency.",
 		"Your recruitment leads and the coordinators can see your details. " +
-			"Only your leads and the person who gives you pastoral support can see your personal answers and the private " +
-			"steps in your journey. Hosts and volunteers can see the details in the request sent to them.",
+			"Only your leads and the person who gives you pastoral support can see your personal answers and your private " +
+			"steps. Hosts and volunteers can see the details in the request sent to them.",
 		"You can ask your recruitment lead to correct or erase your details. " +
 			"This file does not include anything you sent to a Freedom to Speak Up guardian.",
 		"This file does not include reports of incidents, or what hosts say about a stay. Your employer reviews these separately.",

@@ -96,7 +96,7 @@ func (g *memberGatherer) addRoom(v marketplace.View, r *marketplace.Room) (title
 		}
 	}
 	for _, c := range r.Commutes {
-		pairs = append(pairs, "Journey to "+g.ref.SiteName(c.Site), commute.Answer(c).Label())
+		pairs = append(pairs, "Travel to "+g.ref.SiteName(c.Site), commute.Answer(c).Label())
 	}
 	for _, d := range r.Declarations {
 		pairs = append(pairs, "The room is part of", d.Premises.Label(), "You have permission to let it", yesNo(d.Consents))

@@ -317,7 +317,7 @@ func TestAHostsLaterAnswerReplacesTheirOldHome(t *testing.T) {
 	const hal = "Hal Mover,hal@example.org,07700 900108,A spare room;Buddy,"
 	w := newTrust(t)
 	said := w.bring("form", "a", hosts+hal+"1 Old Road,GU1 3XX,80\n"+hal+"9 New Close,GU4 8XX,85")
-	expect.Contains(t, said, "To list a second room, give each room its own title")
+	expect.Contains(t, said, "To offer a second room, give each room its own title")
 	expect.Lacks(t, said, "also has a room")
 	expect.Len(t, w.rooms(), 1)
 	expect.Equal(t, w.rooms()[0].Outcode, "GU4")

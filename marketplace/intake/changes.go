@@ -179,7 +179,7 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		if err != nil {
 			return err
 		}
-		c.add("The journey to %s is now “%s”.", ref.SiteName(fact.Commute.Site), commute.Answer(fact.Commute).Label())
+		c.add("Travel to %s is now “%s”.", ref.SiteName(fact.Commute.Site), commute.Answer(fact.Commute).Label())
 		return c.room(v, r)
 	case *marketplace.RoomDeclared:
 		c.add("The type of home or permission to let is now recorded.")

@@ -82,17 +82,17 @@ func (r *reader) commute(key, said, employer string) (marketplace.Commute, bool)
 	}
 	if !ok {
 		if said != "" {
-			r.warn("Settle has left out the journey “%s”. Enter the time without a car, like “25 minutes by bus”, "+
+			r.warn("Settle has left out the travel time “%s”. Enter the time without a car, like “25 minutes by bus”, "+
 				"or enter “Car or taxi only”.", short(said))
 		}
 		return marketplace.Commute{}, false
 	}
 	if answer.Site = r.workplaceCalled(destination, employer); answer.Site == "" {
-		r.cautions = appendOnce(r.cautions, "Settle has left out some journeys, because it cannot tell which hospital they go to (%s). "+
+		r.cautions = appendOnce(r.cautions, "Settle has left out some travel times, because it cannot tell which hospital they are for (%s). "+
 			"Put the hospital’s name in the heading after “Minutes to”, or in a column called “Journey to”.")
 		return marketplace.Commute{}, false
 	}
-	r.cautions = appendOnce(r.cautions, "Settle will show the journeys as possible without a car for 7am, including on Sundays (%s). "+
+	r.cautions = appendOnce(r.cautions, "Settle will show the travel times as possible without a car for 7am, including on Sundays (%s). "+
 		"Leave out any that are not.")
 	return marketplace.Commute(answer.Rounded()), true
 }

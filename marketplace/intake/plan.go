@@ -251,7 +251,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 var repeatedRow = map[string]string{
 	"person":  "has been replaced by a later answer from the same person",
 	"arrival": "has been replaced by a later answer from the same person",
-	"room":    "has been replaced by a later line for the same host. To list a second room, give each room its own title",
+	"room":    "has been replaced by a later line for the same host. To offer a second room, give each room its own title",
 	"offer":   "has been replaced by a later line for the same volunteer and type of help",
 }
 

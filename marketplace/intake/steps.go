@@ -193,7 +193,7 @@ func (r *stepReader) step() (s marketplace.JourneyStep, err error) {
 	default:
 		on, ok := written.YesNo(word)
 		if !ok {
-			return s, invalid("Settle cannot tell from “%s” whether to include the step in the journey. Enter “on” or “off”.", short(word))
+			return s, invalid("Settle cannot tell from “%s” whether to include the step. Enter “on” or “off”.", short(word))
 		}
 		s.Off = !on
 	}

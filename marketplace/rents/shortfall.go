@@ -56,7 +56,7 @@ func (s Shortfall) Words() (title, detail, action string) {
 	if s.Lost {
 		return "Some rental areas are missing from the rent cap that starts on " + s.From.Long(),
 			"This can happen if someone sets the cap using an older version of Settle. " +
-				"Restore the areas and their average rents so that hosts can list rooms there.",
+				"Restore the areas and their average rents so that hosts can offer rooms there.",
 			"Restore the missing areas"
 	}
 	return "The rent cap does not cover all of England yet",

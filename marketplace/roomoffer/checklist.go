@@ -75,7 +75,7 @@ func ChecklistOf(r *marketplace.Room, overCap bool, today marketplace.Date) Chec
 	})
 	if r.State == marketplace.RoomLive && (unclaimed || r.Facts.Pending) { // nothing is left to publish
 		return slices.Insert(list, 0, Item{
-			Step: StepPublish, Title: "Your trust has listed your room", Done: true,
+			Step: StepPublish, Title: "Your trust has added your room", Done: true,
 			Detail: "Recruitment leads can already find and request it. Finish the other steps before your first guest arrives.",
 		})
 	}

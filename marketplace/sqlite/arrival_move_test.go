@@ -65,7 +65,7 @@ var moves = map[string]func(*move){
 		p.to(p.founder, "RTP")
 		d := p.page(p.next)
 		p.equal(fmt.Sprint(d.Org, d.Given, d.BedState, d.HasPickup, len(d.Tasks)), fmt.Sprint("RTP", name, m.StateConfirmed, true, 1))
-		expect.Contains(p.t, d.Tasks[0].Detail, "Journey not checked") // her new trust is far from the room
+		expect.Contains(p.t, d.Tasks[0].Detail, "Travel time not checked") // her new trust is far from the room
 		p.equal(p.page(p.lead).Given, "")
 		p.equal([2]int{p.tasksOf(p.next, "moved_to_your_trust"), p.tasksOf(p.lead, "moved_to_your_trust")}, [2]int{1, 0})
 		do(p.t, p.next, m.NameTeam{Arrival: p.guest, Role: m.TeamLead, Person: p.person(p.next)})

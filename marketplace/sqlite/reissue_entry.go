@@ -411,7 +411,7 @@ func (r *reissue) messageHeading(v marketplace.View, about marketplace.ID) (head
 var topics = map[string]string{
 	"room": "rooms", "home": "homes", "booking": "bookings", "change": "bookings", "keeper": "calendar dates", "arrival": "arrivals",
 	"offer": "offers", "pairing": "matches", "letter": "messages", "member": "members",
-	"words": "pack text", "journey": "journey steps",
+	"words": "pack text", "journey": "arrival steps",
 }
 
 // withTopic adds what an entry of a kind is about, once.

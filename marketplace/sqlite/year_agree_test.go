@@ -196,7 +196,7 @@ func (w *week) checkWhoHasABed(desk *leadDesk, g *weekGuest) {
 		"Gaps": slices.ContainsFunc(row.Lacks, func(l m.Lack) bool {
 			return l.Want == m.WantBed && (len(missing) > 0 || l.Gap != nil && l.Gap.Kind != m.GapMisfit && l.Gap.Nights.Overlaps(wanted))
 		}),
-		"Place a cohort": slices.ContainsFunc(desk.market.People, func(p cohort.Person) bool {
+		"Find beds": slices.ContainsFunc(desk.market.People, func(p cohort.Person) bool {
 			return p.Arrival == g.ID && slices.ContainsFunc(p.Missing, wanted.Overlaps)
 		}),
 		"Home": slices.ContainsFunc(desk.tasks, func(t m.Task) bool {

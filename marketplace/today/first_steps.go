@@ -78,9 +78,9 @@ func (r *reader) firstSteps() (all []marketplace.Task) {
 		"Enter your phone number, and choose whether to read concerns in Settle.")
 	// Whoever sets up a system often takes every role, without having a room or time to offer.
 	offer(!leads && has(marketplace.RoleHost) && done.RoomToClaim && len(r.rows.Unfinished) == 0, StepClaim,
-		"Check your room", "Your trust has already listed your room. Check that the details are right.")
+		"Check your room", "Your trust has already added your room. Check that the details are right.")
 	offer(!leads && has(marketplace.RoleHost) && !done.OwnRooms && !done.RoomToClaim, StepListRoom,
-		"List your room", "Describe the room and set the rent, so that recruitment leads can find it.")
+		"Offer your room", "Describe the room and set the rent, so that recruitment leads can find it.")
 	offer(!leads && has(marketplace.RoleVolunteer) && !done.OwnOffers, StepOffer,
 		"Offer to help a new colleague", "You could meet someone at the airport or be their buddy.")
 	return all

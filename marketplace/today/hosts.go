@@ -67,7 +67,7 @@ func (r *reader) findWrongClaims() {
 			return text{
 				title: fmt.Sprintf("%s has claimed %s, which was listed for %s", host, quoted(r.RoomTitle(c.Room)), owner),
 				detail: "Check with both people. If the claim is a mistake, ask a coordinator to suspend the room. " +
-					"Then list the room again.",
+					"Then offer the room again.",
 				ways: []marketplace.Way{{Label: "Confirm new host", Do: marketplace.NameOwner{Room: c.Room, Person: c.Host}}},
 			}
 		})

@@ -47,7 +47,7 @@ func (r *reader) findJourneyTasks() {
 		slices.SortStableFunc(due, func(x, y task) int { return cmp.Compare(x.due, y.due) })
 		next := due[fewJourneys]
 		r.addWorded(task{kind: next.kind, arrival: next.arrival, due: next.due + 1, count: more}, text{
-			title: fmt.Sprintf("%s more people have journey steps due", plural.Number(more)), detail: "Open the full list to see them all.",
+			title: fmt.Sprintf("%s more people have steps due", plural.Number(more)), detail: "Open the full list to see them all.",
 		})
 		due = due[:fewJourneys]
 	}
@@ -95,7 +95,7 @@ func alsoDue(steps int) string {
 	if steps == 0 {
 		return ""
 	}
-	return plural.Count(steps, "journey step is", "journey steps are") + " also due."
+	return plural.Count(steps, "step is", "steps are") + " also due."
 }
 
 // findSilence reports whether nobody has heard from someone. On the short list, its task also counts their steps that are due.

@@ -33,7 +33,7 @@ func TestJourneyStepsThatAreDue(t *testing.T) {
 		{"in someone else's care", func(h *home) { h.Journeys[0].InCare = false }, nothing},
 		{"not started", func(*home) { j.Begun = false }, nothing},
 		{"many people", func(h *home) { h.Journeys = slices.Repeat(h.Journeys, 5) }, "2 more people have"},
-		{"silence", func(*home) { j.Short, j.Contact = true, m.Contact{Since: friday - 12, Until: friday + 9} }, "2 journey steps are also due"},
+		{"silence", func(*home) { j.Short, j.Contact = true, m.Contact{Since: friday - 12, Until: friday + 9} }, "2 steps are also due"},
 		{"only a home", func(*home) {
 			j.Short, j.MustMoveOn, j.StayEnds, j.Steps = true, true, friday+2, j.Steps[1:]
 		}, "from 17 January … never also due"},
@@ -107,8 +107,8 @@ func TestWhoIsInTheOverview(t *testing.T) {
 	}
 	noBed := func(h *home) { h.Journeys[0].Gaps = []m.Gap{h.listGap(m.GapBed, m.CauseCancelled).Gap} }
 	checkText(t, grid, start, homeCases{
-		{"the soonest first", asIs, "Bea[View journey]Ada"},
-		{"by landing", func(h *home) { filter.Landing = h.w.Stay(0, 10) }, "Bea[View journey]Ada"},
+		{"the soonest first", asIs, "Bea[View arrival]Ada"},
+		{"by landing", func(h *home) { filter.Landing = h.w.Stay(0, 10) }, "Bea[View arrival]Ada"},
 		{"other days are left out", func(h *home) { filter.Landing = h.w.Stay(0, 9) }, "Bea … never Ada"},
 		{"nobody lacks anything", func(*home) { filter.Lacking = true }, nothing},
 		{"a missing bed, once", func(h *home) {
@@ -119,7 +119,7 @@ func TestWhoIsInTheOverview(t *testing.T) {
 			noBed(h)
 			h.journey, h.Journeys = h.Journeys[0].Journey, nil
 		}, "Ada[Find a room]"},
-		{"hosts are being asked", func(h *home) { h.askHosts() }, "Ada[View journey]"},
+		{"hosts are being asked", func(h *home) { h.askHosts() }, "Ada[View arrival]"},
 		{"no hosts are left", func(h *home) { h.askHosts().State = m.CallRanOut }, "Ada[Find a room]"},
 		{"a stopped room comes first", func(h *home) {
 			lost := h.listGap(m.GapBed, m.CauseUnavailable)

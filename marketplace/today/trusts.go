@@ -14,7 +14,7 @@ import (
 type Trust struct {
 	Org, Name, Detail string
 	Tasks             int  // [Query.Trust] lists them
-	Steps             bool // Detail also counts journey steps or next homes
+	Steps             bool // Detail also counts steps or next homes
 }
 
 // routineKinds can be left to a trust's leads. A kind that is about safety or the law must not be added.

@@ -52,7 +52,7 @@ func New(desk ui.Desk, room *marketplace.Room, site string) *Question {
 			q.minutes.SetText("")
 		}
 	})
-	q.Workplace = xwidget.NewField("Journey to", "", q.site)
+	q.Workplace = xwidget.NewField("Travel to", "", q.site)
 	q.Way = xwidget.NewField("How they would travel", "", q.way)
 	q.Minutes = xwidget.NewField("Minutes from door to door", "Settle rounds this up to the next 5 minutes.", q.minutes)
 	q.Write(marketplace.Commute(room.CommuteTo(site)))
@@ -92,7 +92,7 @@ func (q *Question) Check() {
 	case c.By == "" && q.minutes.Text() != "":
 		q.Way.SetError("Select how they would travel.")
 	case isTimed(c.By) && q.minutes.Text() == "":
-		q.Minutes.SetError("Enter how many minutes the journey takes.")
+		q.Minutes.SetError("Enter the travel time in minutes.")
 	case isTimed(c.By):
 		q.Minutes.Check(err)
 	}
@@ -111,7 +111,7 @@ func Card(desk ui.Desk, room *marketplace.Room, site string) fyne.CanvasObject {
 		}
 	}
 	if room.MayStateCommute(desk.Me().Actor) {
-		content.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Record journey", func() { ask(desk, room, site) })))
+		content.Add(xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Record travel time", func() { ask(desk, room, site) })))
 	}
 	return xwidget.NewTitledCard("Getting to work", content)
 }
@@ -120,7 +120,7 @@ func ask(desk ui.Desk, room *marketplace.Room, site string) {
 	q := New(desk, room, site)
 	ui.ActForm{
 		Title: "Getting to work", Body: commute.Question + " Every member can see your answer.",
-		Verb: "Save journey", Toast: "The journey has been saved.", Fields: q.Fields(),
+		Verb: "Save travel time", Toast: "The travel time has been saved.", Fields: q.Fields(),
 		Command: func() marketplace.Command {
 			q.Check()
 			return marketplace.StateCommute{Room: room.ID, Commute: q.Read()}

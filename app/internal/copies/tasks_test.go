@@ -293,7 +293,7 @@ func TestARoomThatIsListedAgainMayBeTheSameBed(t *testing.T) {
 	expect.Len(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, 0, "while she has a computer")
 	w.disconnect(w.hana.Person)
 	w.Do(w.cora, m.RevokeDevice{Device: w.hana.Store.Device()})
-	w.refused(w.lea, m.ReconfirmRoom{Room: w.hanas}, m.NotAllowed, "list the room again")
+	w.refused(w.lea, m.ReconfirmRoom{Room: w.hanas}, m.NotAllowed, "offer the room again")
 	expect.Equal(t, must(w.lea.RoomDetail(t.Context(), again)).MaybeTaken, []m.Range{w.rest()})
 	w.book(w.lea, again, w.addGuest("Bea"), w.rest())
 	expect.Len(t, w.tasks(w.lea, "maybe_same_bed"), 2)

@@ -62,7 +62,7 @@ func forecastView(nights []forecast.Night, hiddenRooms string) fyne.CanvasObject
 	}, xwidget.RowsOf(&nights))
 	note := xwidget.NewText(xwidget.Caption, "These figures cover all organisations. They show the night in each month "+
 		"when it is hardest to find a room. Some available rooms may be too far away, or not available for a whole stay. "+
-		"Use “Place a cohort” to check.")
+		"Use “Find beds” to check.")
 	chart := xwidget.VBox(look.Space8)
 	if short && hiddenRooms != "" {
 		chart.Add(xwidget.NewText(xwidget.Body, hiddenRooms))

@@ -270,10 +270,10 @@ func (s *screen) history() fyne.CanvasObject {
 func (s *screen) empty() fyne.CanvasObject {
 	if s.mayChange() {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap has been set yet",
-			"Rooms cannot be listed until you set a cap.",
+			"Rooms cannot be offered until you set a cap.",
 			xwidget.NewButton(xwidget.Secondary, "Set the cap", s.change)))
 	}
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap has been set yet", "Rooms cannot be listed until a coordinator sets a cap.", nil))
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No cap has been set yet", "Rooms cannot be offered until a coordinator sets a cap.", nil))
 }
 
 // Help explains the page.

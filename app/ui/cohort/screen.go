@@ -98,11 +98,11 @@ func nights(r marketplace.Range) string {
 // Content builds the page and begins to place.
 func (s *screen) Content() fyne.CanvasObject {
 	s.ask = xwidget.NewButton(xwidget.Primary, "Send requests to hosts", s.askHosts)
-	s.header = xwidget.NewPageHeader("Place a cohort", nothingSent, xwidget.NewButton(xwidget.Secondary, "View requests", s.seeAnswers), s.ask)
+	s.header = xwidget.NewPageHeader("Find beds", nothingSent, xwidget.NewButton(xwidget.Secondary, "View requests", s.seeAnswers), s.ask)
 	s.grid = xwidget.NewTwoLineGrid([]xwidget.Column[*cohort.Line]{
 		{Title: "Name", Flex: 4, Cell: whoCell},
 		{Title: "Room", Flex: 6, Cell: roomCell},
-		{Title: "Journey", Flex: 4, HideBelow: 700, Cell: journeyCell},
+		{Title: "Travel to work", Flex: 4, HideBelow: 700, Cell: journeyCell},
 		{Title: "Reason", Flex: 10, HideBelow: 520, Text: func(l *cohort.Line) string { return strings.TrimSuffix(l.Why, ".") }},
 	}, xwidget.RowsOf(&s.lines))
 	s.grid.OnActivated = func(row int) { s.open(s.lines[row]) }
@@ -312,7 +312,7 @@ func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "The proposal", Body: "Settle finds beds for as many people as possible, then keeps rents and distances " +
 			"as low as it can. When comparing rooms, it treats each mile from work as an extra £6.44 a week in rent. " +
-			"If someone has recorded the journey, its minutes count instead. " + commute.Basis + " " +
+			"If someone has recorded the travel time, that counts instead. " + commute.Basis + " " +
 			"A stay is only split between rooms if the person would otherwise have no bed. " +
 			"If a type of room is in short supply, Settle saves it for later arrivals who need it."},
 		{Heading: "Changing the proposal", Body: "Select a row, or press Enter, to see other rooms for that person. " +

@@ -197,7 +197,7 @@ func (s *screen) helpRow(h cohort.Help) fyne.CanvasObject {
 				s.closing("View room", func() { s.desk.Go(ui.ToID(ui.PageRoom, r.ID)) })))
 		}
 	default:
-		row.Add(s.closing("List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) }))
+		row.Add(s.closing("Offer a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) }))
 	}
 	return row
 }

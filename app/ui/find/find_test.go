@@ -298,7 +298,7 @@ func TestARouteKeepsWhatWasAskedFor(t *testing.T) {
 
 func TestNothingIsListedYet(t *testing.T) {
 	d, page := open(t, &fake{}, ui.To(ui.PageFind))
-	uitest.Wants(t, page, "No rooms have been listed yet", "List a room")
+	uitest.Wants(t, page, "No rooms have been offered yet", "Offer a room")
 	tap(t, page, "Import rooms")
 	if r := d.Routes[0]; r.Page != ui.PageImport || r.Get("what") != "rooms" {
 		t.Errorf("went to %v", r)

@@ -19,9 +19,9 @@ import (
 // showNone says why there is no room, and offers the smallest changes with which there would be some.
 func (s *screen) showNone() {
 	if s.c.unrestricted() {
-		s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms have been listed yet",
+		s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms have been offered yet",
 			"Rooms offered by colleagues, universities and trusts will appear here. "+
-				"You can list a room, or import rooms from a spreadsheet.", s.begin())))
+				"You can offer a room, or import rooms from a spreadsheet.", s.begin())))
 	} else {
 		s.putWays(nil, "")
 	}
@@ -55,7 +55,7 @@ type noRooms struct {
 func (s *screen) begin() fyne.CanvasObject {
 	return xwidget.Row(12,
 		xwidget.NewButton(xwidget.Secondary, "Import rooms", func() { s.desk.Go(ui.To(ui.PageImport).Set("what", "rooms")) }),
-		xwidget.NewButton(xwidget.Primary, "List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) }))
+		xwidget.NewButton(xwidget.Primary, "Offer a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) }))
 }
 
 // unrestricted reports whether the criteria restrict nothing.

@@ -54,7 +54,7 @@ func queryOf(r ui.Route) today.Query {
 func (s *screen) placingButtons(p today.Placing, counted []marketplace.ID) (all []fyne.CanvasObject) {
 	if !p.Before.IsZero() {
 		to := ui.To(ui.PageCohort).Set("to", p.Before.String()).Set("counted", "yes").WithPeople(counted)
-		all = append(all, compactButton(xwidget.Primary, "Place a cohort", func() { s.desk.Go(to) }))
+		all = append(all, compactButton(xwidget.Primary, "Find beds", func() { s.desk.Go(to) }))
 	}
 	if p.Asked {
 		all = append(all, s.buttonTo("View requests", ui.HostsAnswers()))

@@ -48,4 +48,4 @@ func (s *screen) Help() []ui.HelpSection {
 var whoSeesAddress = ui.HelpSection{Heading: "Who can see the address?", Body: "Once a booking is accepted, the address is shared with the guest, " +
 	"their trust’s leads and the coordinators. Your own leads can see it if they manage the room, or if you let " +
 	"them answer for you. Anyone who has your system’s recovery file can also see it. " +
-	"Everyone else only sees the first part of the postcode and any journey times."}
+	"Everyone else only sees the first part of the postcode and any travel times."}

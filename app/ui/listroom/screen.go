@@ -71,7 +71,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.main = xwidget.NewButton(xwidget.Primary, "", func() { s.save(s.publishes()) })
 	s.other = xwidget.NewButton(xwidget.Secondary, "", func() { s.save(false) })
 	s.main.Hidden, s.other.Hidden = true, true
-	s.header = xwidget.NewPageHeader("List a room", "")
+	s.header = xwidget.NewPageHeader("Offer a room", "")
 	if !s.route.ID.IsZero() {
 		s.header.SetTitle("Edit listing", "")
 	}
@@ -180,11 +180,11 @@ func (s *screen) begin(k pageData) {
 		return
 	case s.room == nil && !s.leads() && !s.desk.Me().Roles.Has(marketplace.RoleHost):
 		s.refuse("You do not have the host role yet", "Ask your Settle registrar (who manages access) to give you this "+
-			"role. You can then list a room in your home.")
+			"role. You can then offer a room in your home.")
 		return
 	case s.policy == nil:
 		s.refuse("The rent cap has not been set yet", "The cap makes sure that every room has a fair rent. "+
-			"Ask your coordinator to set it before you list a room.")
+			"Ask your coordinator to set it before you offer a room.")
 		return
 	}
 	s.a = answers{Guests: 1}
@@ -194,7 +194,7 @@ func (s *screen) begin(k pageData) {
 		s.a = s.storedAnswers()
 		s.header.SetTitle(s.title(), s.subtitle())
 	case s.leads():
-		s.header.SetTitle("List a room", "A host does not need a computer. You can add safety checks and other details later.")
+		s.header.SetTitle("Offer a room", "A host does not need a computer. You can add safety checks and other details later.")
 	default:
 		s.header.SetTitle("Offer a room", "You decide which guests to accept. You can add safety checks and other details later.")
 	}
@@ -258,7 +258,7 @@ func (s *screen) subtitle() string {
 	case d.Reprice:
 		return "The rent is over the current cap of " + d.CapWeek.Week() + ". Lower the rent so that leads can request the room again."
 	case s.listedForMe():
-		return "Your trust listed “" + d.Title + "” for you. Once you save, you manage it and answer requests yourself."
+		return "Your trust added “" + d.Title + "” for you. Once you save, you manage it and answer requests yourself."
 	case s.unfinished():
 		return d.Title + ". " + roomoffer.Availability(&d.Room, s.today())
 	case d.Facts.Pending:

@@ -25,7 +25,7 @@ var choices = []choice{
 	{marketplace.OfferKit, "Bring essentials for the first few days, such as bedding and food."},
 	{marketplace.OfferShopping, "Go with someone on their first shopping trip."},
 	{marketplace.OfferTour, "Spend an hour or two showing someone around town."},
-	{marketplace.OfferTransport, "Explain local buses and trains, and practise the journey to work together."},
+	{marketplace.OfferTransport, "Explain local buses and trains, and practise travelling to work together."},
 	{marketplace.OfferSIM, "Help someone choose a UK SIM card and phone plan."},
 	{marketplace.OfferBank, "Help someone gather their documents and open a bank account."},
 	{marketplace.OfferGP, "Help someone register with a GP surgery."},

@@ -68,7 +68,7 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 	button("Edit contact details", func() { ui.EditContact(desk, data, id, nameOf(r)) })
 	if !slices.ContainsFunc(r.Devices, func(d marketplace.Device) bool { return !d.Revoked }) {
 		if r.Person.Roles.Has(marketplace.RoleHost) {
-			button("List their room", func() { desk.Go(ui.To(ui.PageListRoom).Set("for", id.String())) })
+			button("Offer their room", func() { desk.Go(ui.To(ui.PageListRoom).Set("for", id.String())) })
 			button("Save income statement", func() { listing.SaveTaxStatement(desk, data, id) })
 		}
 		if r.Person.Roles.Has(marketplace.RoleVolunteer) {

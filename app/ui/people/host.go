@@ -96,7 +96,7 @@ func (s *hostScreen) show() {
 	}
 	if p.Hosts {
 		main.Add(s.items("Guests", "Nobody is staying or expected.", ui.PageBooking, p.Guests))
-		main.Add(s.items("Rooms", "No rooms are listed.", ui.PageRoom, p.Rooms))
+		main.Add(s.items("Rooms", "No rooms have been offered.", ui.PageRoom, p.Rooms))
 		aside.Add(s.rent())
 	}
 	main.Add(historycard.New(s.desk, p.History))

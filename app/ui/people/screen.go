@@ -394,7 +394,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"If someone does not have a computer, a lead phones them and records their replies."},
 		{Heading: "Hosts and volunteers who do not use Settle", Body: "Select “Import” to add everyone who filled in your " +
 			"sign-up form. Select a person’s name to see their guests, rooms, rent and notes. " +
-			"Then select “Details and checks” to change their details, roles or computers, or to list their room or help."},
+			"Then select “Details and checks” to change their details, roles or computers, or to offer their room or help."},
 		{Heading: "Invitations", Body: "An invitation can only be used once. It works even when your computer is switched " +
 			"off. If 2 computers use the same invitation, neither can join until you select the correct one. " +
 			"Unused invitations expire, and you can withdraw one that was sent by mistake."},

@@ -116,7 +116,7 @@ func (s *screen) closed() string {
 	switch d.StateNow {
 	case marketplace.RoomLive:
 	case marketplace.RoomDraft:
-		return "This room is not listed yet. The host will publish it when the listing is complete."
+		return "This room is not published yet. The host will publish it when the listing is complete."
 	case marketplace.RoomPaused:
 		return "The host has paused this listing. You can request the room once the listing is live again."
 	case marketplace.RoomSuspended:

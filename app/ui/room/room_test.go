@@ -30,7 +30,7 @@ func sent() marketplace.BookingDetail {
 
 func TestThePageSaysWhatTheRoomIs(t *testing.T) {
 	_, _, page := open(t, quietRoom(), route)
-	uitest.Wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. To Royal Surrey County Hospital: journey not checked. GU2, Guildford.",
+	uitest.Wants(t, page, "Quiet double room near the hospital", "£96.00 a week, £192.00 for 14 nights. To Royal Surrey County Hospital: travel time not checked. GU2, Guildford.",
 		"or £13.71 a night", "7 December 2026 to 21 December 2026", "£192.00 for 14 nights", "Available on these nights",
 		"Someone else has requested some of these nights", "£21.71 a week under the cap for Guildford", "The cap is 90 % of an estimated average",
 		"30% of rents in the area were below £115.07 a week", "Lock on the door", "Double bed",

@@ -17,7 +17,7 @@ func ArrivalChoices(desk ui.Desk, current string) fyne.CanvasObject {
 	}
 	return tabRow(desk, current, []tab{
 		{"gaps", "Overview", ui.To(ui.PageArrivals)},
-		{"cohort", "Place a cohort", ui.To(ui.PageCohort)},
+		{"cohort", "Find beds", ui.To(ui.PageCohort)},
 	})
 }
 

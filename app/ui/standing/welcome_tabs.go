@@ -10,10 +10,18 @@ import (
 // view of the route: "cohort", "colleagues", "offers" or "mine".
 func WelcomeTabs(desk ui.Desk, current string) fyne.CanvasObject {
 	view := func(page ui.Page, name, label string) tab { return tab{name, label, ui.To(page).Set("view", name)} }
-	return tabRow(desk, current, []tab{
+	tabs := []tab{
 		view(ui.PageWelcome, "offers", "All offers"),
 		view(ui.PageMatch, "cohort", "Match a cohort"),
 		view(ui.PageMatch, "colleagues", "Colleagues"),
-		view(ui.PageWelcome, "mine", "My volunteering"),
-	})
+	}
+	if user, ok := desk.(offerer); current == "mine" || ok && user.OffersHelp() {
+		tabs = append(tabs, view(ui.PageWelcome, "mine", "My volunteering"))
+	}
+	return tabRow(desk, current, tabs)
 }
+
+// offerer is a Desk that knows whether its user has offered help.
+type offerer interface{ OffersHelp() bool }
+
+var _ offerer = (*ui.Shell)(nil)

@@ -79,7 +79,7 @@ func (s *screen) newForm(step marketplace.JourneyStep) *form {
 		side: choice("", []string{"before", "after"}, side, sideLabel), from: choice("", anchors, step.From, s.draft.AnchorLabel),
 		who: choice("", marketplace.StepOwners, step.Who, label), phase: choice("Based on the due date", marketplace.Phases, step.Phase, label),
 		condition: choice("Always", marketplace.StepConditions, step.If, label), groups: xwidget.NewCheckGroup(groups, true, nil),
-		included: xwidget.NewCheckBox("Include this step in the journey", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
+		included: xwidget.NewCheckBox("Include this step", nil), private: xwidget.NewCheckBox("Private", nil), floor: xwidget.NewCheckBox("Required", nil),
 	}
 	f.optional = xwidget.NewCheckBox("Optional", nil)
 	f.optional.SetChecked(step.Optional)

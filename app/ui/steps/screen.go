@@ -52,7 +52,7 @@ var (
 	_ ui.Dropper  = (*screen)(nil)
 )
 
-const title = "Journey steps"
+const title = "Arrival steps"
 
 // New makes the page. The route's choice is org.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {

@@ -47,7 +47,7 @@ var features = [...]struct {
 	},
 	Journeys: {
 		level: release6, use: journeys,
-		harm: "does not show rooms’ journeys or pets, so it may suggest a room from which the guest cannot get to work.",
+		harm: "does not show rooms’ travel times or pets, so it may suggest a room from which the guest cannot get to work.",
 	},
 	HomesOnlyCap: {
 		level: release6, use: capsHomesOnly,

@@ -221,7 +221,7 @@ func FlightChanged(lands marketplace.Instant, airport string) string {
 // AdviceForDriver tells a driver what to do when the landing is no longer the one that they agreed to.
 func AdviceForDriver(agreed marketplace.Instant) string {
 	return "The landing has changed. You agreed to " + marketplace.LandingInFull(agreed) + ". If you can still go, select " +
-		"“I can still go”. If you cannot go, select “Stop helping” in My volunteering."
+		"“I can still go”. If you cannot go, select “Stop helping”."
 }
 
 func (g Guest) newLanding() string {

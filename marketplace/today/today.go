@@ -85,6 +85,8 @@ type Agenda struct {
 
 	Counted map[marketplace.TaskKind][]marketplace.ID // what all the tasks are about, so that a bulk action covers no more
 	Orgs    []string                                  // the trusts whose guests the person is responsible for
+
+	AskedAgain map[marketplace.ID]string // why a request for help replaces one that was agreed, by pairing
 }
 
 // finders is every source of tasks.
@@ -119,7 +121,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	if q.Trust != "" {
 		r.tasks = r.left[q.Trust]
 	}
-	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs}
+	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
 	for _, t := range r.tasks {
 		a.Counted[t.kind] = append(a.Counted[t.kind], t.about)
 		a.Separate += max(t.count, 1)
@@ -166,7 +168,8 @@ type reader struct {
 	left    map[string][]task // to the leads of each trust
 	sites   map[marketplace.ID]string
 
-	olderNews bool // see Summary.OlderNews
+	olderNews  bool                      // see Summary.OlderNews
+	askedAgain map[marketplace.ID]string // see Agenda.AskedAgain
 }
 
 // newReader takes nil rows for wording a single task.
@@ -180,6 +183,7 @@ func newReader(src Source, rows *taskrows.Rows) *reader {
 	v := src.View()
 	r := &reader{Source: src, rows: rows, sys: v.System(), me: v.Actor(), now: marketplace.InstantOf(v.Now())}
 	r.today, r.sites = r.now.Date(), map[marketplace.ID]string{}
+	r.askedAgain = map[marketplace.ID]string{}
 	r.affairs = marketplace.AffairsOf(v)
 	return r
 }

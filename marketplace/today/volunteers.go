@@ -121,6 +121,7 @@ func (r *reader) question(p taskrows.Pairing) (due marketplace.Instant, title, d
 		}
 		title, change = "Can %s %s instead?", fmt.Sprintf("This is a new time for the %s that was agreed for %s.", what, p.Kind.When(was.At))
 	}
+	r.askedAgain[p.ID] = change
 	return due, title, sentences(change, detail, r.leadOfHelp(p.ID))
 }
 

@@ -23,6 +23,9 @@ const mostResidents = 20
 type Questions struct {
 	Address, Postcode, Rent, Adults, Children, From, Until *xwidget.Field
 
+	// Cap is under the rent. It is hidden until a page knows the rent cap.
+	Cap *xwidget.Text
+
 	street, postcode *xwidget.TextField
 	rent             *xwidget.MoneyField
 	bills            *xwidget.CheckBox
@@ -47,6 +50,8 @@ func New(now func() time.Time, longestStreet int, moved, priced func()) *Questio
 	q.Address = xwidget.NewField("Address", "House number, street and town", q.street)
 	q.Postcode = xwidget.NewField("Postcode", "", q.postcode)
 	q.Rent = xwidget.NewField("Weekly rent", "", q.rent)
+	q.Cap = xwidget.NewText(xwidget.Body, "")
+	q.Cap.Hidden = true
 	q.Adults = xwidget.NewField("Adults in the home", "", q.adults)
 	q.Children = xwidget.NewField("Children in the home", "", q.children)
 	q.From = xwidget.NewField("Room available from (optional)", "", q.from)
@@ -59,10 +64,11 @@ func New(now func() time.Time, longestStreet int, moved, priced func()) *Questio
 // Pair puts 2 fields side by side where they fit.
 func Pair(a, b fyne.CanvasObject) *fyne.Container { return xwidget.Columns(2, 200, look.Space16, a, b) }
 
-// Content lays the questions out, with what the page says about the rent cap.
+// Content lays the questions out, with any that the page asks about the rent cap.
 func (q *Questions) Content(aboutCap ...fyne.CanvasObject) *fyne.Container {
+	rent := xwidget.VBox(look.Space4, q.Rent, q.Cap)
 	return xwidget.VBox(look.Space16, slices.Concat(
-		[]fyne.CanvasObject{q.Address, Pair(q.Postcode, q.Rent), q.bills}, aboutCap, []fyne.CanvasObject{q.household, q.dates})...)
+		[]fyne.CanvasObject{q.Address, Pair(q.Postcode, rent), q.bills}, aboutCap, []fyne.CanvasObject{q.household, q.dates})...)
 }
 
 // Fields returns the fields in their order.

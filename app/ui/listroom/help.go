@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -15,15 +16,17 @@ import (
 // aside says what happens next, and who can see the answers.
 func (s *screen) aside() fyne.CanvasObject {
 	all := xwidget.VBox(look.PageGap)
-	switch {
-	case s.unfinished():
+	if s.unfinished() {
 		p := roomoffer.ProgressOf(s.room, s.approval)
 		all.Add(xwidget.NewTitledCard("What your trust does", xwidget.NewText(xwidget.Body, strings.TrimSpace(p.Sent+" "+p.Next))))
-	case s.room == nil && !s.leads():
-		all.Add(xwidget.NewCard(xwidget.NewDetails("What you will need later", bullets(roomoffer.Needed()))))
 	}
-	all.Add(xwidget.NewTitledCard("Who can see this", xwidget.VBox(look.Space8,
-		xwidget.NewText(xwidget.Caption, marketplace.ListingShown), xwidget.NewText(xwidget.Caption, marketplace.ListingStored))))
+	privacy := xwidget.VBox(look.Space8,
+		xwidget.NewText(xwidget.Caption, marketplace.ListingShown), xwidget.NewText(xwidget.Caption, marketplace.ListingStored))
+	later := xwidget.NewDetails("What you will need later", bullets(roomoffer.Needed()))
+	later.Hidden = s.room != nil || s.leads()
+	all.Add(parts.Card(
+		xwidget.NewText(xwidget.Body, "Everyone in your scheme can see the listing and household details, but not the address."),
+		xwidget.NewDetails("More about privacy", privacy), s.steps[stepHome].(*homeStep).earnings, later))
 	return all
 }
 
@@ -31,7 +34,7 @@ func (s *screen) aside() fyne.CanvasObject {
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Finishing later", Body: "You can save without the safety check dates, and add them later. A guest is not " +
-			"ready to travel until their room has them. To block nights, open the room’s calendar in My rooms."},
+			"ready to travel until their room has them. To block nights, open the room’s calendar."},
 		{Heading: "The rent cap", Body: "The rent cannot be more than the cap for the area. The cap is higher if the rent " +
 			"includes bills or meals. The rent for an agreed booking does not change. " + s.rule("fees")},
 		whoSeesAddress,

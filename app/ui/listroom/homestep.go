@@ -30,12 +30,14 @@ type homeStep struct {
 
 	home, areas  *xwidget.Select
 	fHome, fArea *xwidget.Field
-	limit        *xwidget.Text
-	homesOnly    *xwidget.Button
+	estimate     *xwidget.Text
+	earnings     *xwidget.Details // holds the estimate, beside the form
+	homesOnly    *fyne.Container
 }
 
 func newHomeStep(s *screen) *homeStep {
-	h := &homeStep{s: s, limit: xwidget.NewText(xwidget.Body, "")}
+	h := &homeStep{s: s, estimate: xwidget.NewText(xwidget.Body, "")}
+	h.earnings = xwidget.NewDetails("What you could earn", h.estimate)
 	h.q = roomform.New(s.desk.Now, marketplace.MaxLine, h.suggestArea, s.arrange)
 	h.home = xwidget.NewSelect("Select", nil, func(o xwidget.Option) {
 		id, _ := marketplace.ParseID(o.Value) // zero for another home
@@ -44,15 +46,15 @@ func newHomeStep(s *screen) *homeStep {
 	areas := listing.AreaOptions(s.desk.Reference(), &s.policy.Cap)
 	h.areas = xwidget.NewSelect("Select an area", areas, func(xwidget.Option) { s.arrange() })
 	h.fHome, h.fArea = xwidget.NewField("Where is the room?", "", h.home), xwidget.NewField("Rental area", "", h.areas)
-	h.homesOnly = listing.HomesOnlyButton(s.desk, func() {
+	h.homesOnly = xwidget.Row(0, listing.HomesOnlyButton(s.desk, func() {
 		s.policy.HomesOnly = true // at once, because reloading the cap can take a moment
 		s.arrange()
-	})
+	}))
 	return h
 }
 
 func (h *homeStep) content() fyne.CanvasObject {
-	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(h.fArea, xwidget.VBox(look.Space8, h.limit, xwidget.Row(0, h.homesOnly))))
+	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(h.fArea, h.homesOnly))
 }
 
 func (h *homeStep) fields() []*xwidget.Field { return append(h.q.Fields(), h.fHome, h.fArea) }
@@ -175,16 +177,25 @@ func (h *homeStep) arrange(a *answers) {
 	h.fArea.Hint = cmp.Or(doubt, guessDoubt)
 	h.fArea.Hidden = isNew && (!known || marketplace.CodeOf(err) == marketplace.Refused || h.fArea.Hint == "" && a.Area != "")
 
-	limit, _ := h.s.policy.LimitWith(a.Area, a.Included)
-	h.limit.Content, h.limit.Hidden = roomoffer.CapWords(&h.s.policy.Cap, a.Area, a.Included), limit <= 0
-	if h.s.policy.Exempts(h.capFacts(a)) {
-		h.limit.Content = listing.NotCapped
-	}
-	h.limit.News = h.limit.Content // the earnings change with every digit of the rent
-	if isNew && a.inOwnHome() {
-		h.limit.Content += " " + roomoffer.Earnings(min(cmp.Or(a.Week, limit), limit), h.s.today())
-	}
+	h.showCap(a)
 	h.checkCap(a)
+}
+
+// showCap says the most that the room can cost, and what its host could earn.
+func (h *homeStep) showCap(a *answers) {
+	policy, text := &h.s.policy.Cap, h.q.Cap
+	limit, _ := policy.LimitWith(a.Area, a.Included)
+	text.Content, text.Hidden = "Up to "+limit.Week(), limit <= 0
+	if withBills, _ := policy.LimitWith(a.Area, a.Included|marketplace.IncludesBills); withBills > limit {
+		text.Content += ", or " + withBills.String() + " with bills"
+	}
+	inFull := roomoffer.CapWords(policy, a.Area, a.Included)
+	text.News = inFull // it is heard at the postcode, before the rent has been mentioned
+	if policy.Exempts(h.capFacts(a)) {
+		text.Content, text.News = listing.NotCapped, listing.NotCapped
+	}
+	h.earnings.Hidden = limit <= 0 || h.s.room != nil || !a.inOwnHome()
+	h.estimate.Content = inFull + " " + roomoffer.Earnings(min(cmp.Or(a.Week, limit), limit), h.s.today())
 }
 
 // suggestArea chooses the rental area for the postcode, or none: the area of an earlier postcode must not stay.

@@ -152,11 +152,7 @@ func fillSafety(t *testing.T, d *uitest.Desk) {
 	check(t, d, "Permission to let")
 }
 
-func unfold(d *uitest.Desk) {
-	for _, fold := range uitest.All[*xwidget.Details](d.Page()) {
-		fold.SetOpen(true)
-	}
-}
+func unfold(d *uitest.Desk) { uitest.Unfold(d.Page()) }
 
 func TestOptionalDetailsAreSavedWithTheOffer(t *testing.T) {
 	d, data := liveHost(t)
@@ -194,7 +190,7 @@ func TestASecondRoomNeedsNoAddress(t *testing.T) {
 	d, f := host(t), withRoom()
 	f.homes[0].Outcode, f.homes[0].Area = "GU2", "Guildford"
 	start(t, d, f, ui.To(ui.PageListRoom))
-	uitest.Wants(t, d.Page(), "In the Guildford area")
+	uitest.Wants(t, d.Page(), "Up to £117.71")
 	uitest.Lacks(t, d.Page(), "House number")
 	fill(t, d, "Where is the room", "new")
 	uitest.Wants(t, d.Page(), "House number")

@@ -48,6 +48,7 @@ type screen struct {
 	header      *xwidget.PageHeader
 	body        *fyne.Container
 	folds       []*xwidget.Details // by step; nil for one that is always open
+	optional    *xwidget.Details   // around those folds, or nil
 	scroll      *xwidget.Scroll
 	summary     *xwidget.ErrorSummary
 	main, other *xwidget.Button // the other one saves without publishing

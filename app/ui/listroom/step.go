@@ -56,10 +56,11 @@ type step interface {
 	arrange(*answers)
 }
 
-// layOut folds every step away, except for the first questions about a new room.
+// layOut folds every step away, except for the first questions about a new room. A host is asked the rest later, so
+// their offer has one fold around them all.
 func (s *screen) layOut() {
 	var fields []*xwidget.Field
-	card := xwidget.VBox(look.Space16)
+	card, rest := xwidget.VBox(look.Space16), xwidget.VBox(look.Space16)
 	s.folds = make([]*xwidget.Details, len(s.steps))
 	for i, st := range s.steps {
 		fields = append(fields, st.fields()...)
@@ -68,10 +69,17 @@ func (s *screen) layOut() {
 			continue
 		}
 		if i > 0 {
-			card.Add(xwidget.NewRule())
+			rest.Add(xwidget.NewRule())
 		}
 		s.folds[i] = xwidget.NewDetails(stepNames[i], st.content())
-		card.Add(s.folds[i])
+		rest.Add(s.folds[i])
+	}
+	s.optional = nil
+	if s.room == nil && !s.leads() {
+		s.optional = xwidget.NewDetails("Add photos and more details (optional)", rest)
+		card.Add(s.optional)
+	} else {
+		card.Add(rest)
 	}
 	s.summary = xwidget.NewErrorSummary(fields...)
 	main := xwidget.VBox(look.PageGap, s.summary, xwidget.NewCard(card))
@@ -99,9 +107,13 @@ func (s *screen) stepsToOpen() []int {
 }
 
 func (s *screen) openStep(i int) {
-	if s.folds[i] != nil {
-		s.folds[i].SetOpen(true)
+	if s.folds[i] == nil {
+		return
 	}
+	if s.optional != nil {
+		s.optional.SetOpen(true)
+	}
+	s.folds[i].SetOpen(true)
 }
 
 // Shown focuses the first question to answer.

@@ -17,12 +17,17 @@ type action struct {
 	key   rune // zero for none
 	kind  xwidget.ButtonKind
 	do    func()
+	rare  bool // it goes under More
 }
 
 type actions []action
 
 func (a *actions) add(kind xwidget.ButtonKind, label string, key rune, do func()) {
-	*a = append(*a, action{label, key, kind, do})
+	*a = append(*a, action{label: label, key: key, kind: kind, do: do})
+}
+
+func (a *actions) addRare(label string, key rune, do func()) {
+	*a = append(*a, action{label: label, key: key, kind: xwidget.Quiet, do: do, rare: true})
 }
 
 // typed runs the first action of the current row that has the key.
@@ -97,18 +102,18 @@ func (s *screen) itemActions(r *row, it *item) (all actions) {
 		s.addSearchActions(&all, it.search)
 	}
 	if it.needsCall() && !it.notice.Contact.MailOff {
-		all.add(xwidget.Quiet, "Write email", 'w', func() { standing.EmailNotice(s.desk, it.notice, nil) })
+		all.addRare("Write email", 'w', func() { standing.EmailNotice(s.desk, it.notice, nil) })
 	}
 	if !it.id.IsZero() {
 		all.add(xwidget.Quiet, "View details", 'v', s.goes(it.page()))
 	} else if it.bed != nil && !it.bed.Booking.IsZero() {
 		all.add(xwidget.Quiet, "View booking", 'v', s.goes(ui.ToID(ui.PageBooking, it.bed.Booking)))
 	}
-	if it.bed != nil {
-		all.add(xwidget.Quiet, "View arrival", 'v', s.goes(ui.ToID(ui.PageArrival, it.arrival)))
+	if it.bed != nil || it.guest != "" && !it.arrival.IsZero() {
+		all.addRare("View arrival", 'v', s.goes(ui.ToID(ui.PageArrival, it.arrival)))
 	}
 	if len(stopsOf([]*item{it})) > 0 {
-		all.add(xwidget.Quiet, "Stop looking", 0, func() { s.stop([]*item{it}) })
+		all.addRare("Stop looking", 0, func() { s.stop([]*item{it}) })
 	}
 	return all
 }
@@ -141,7 +146,7 @@ func (s *screen) addSearchActions(all *actions, search *match.Search) {
 	case search.State == marketplace.CallRanOut:
 		all.add(xwidget.Secondary, "Find other volunteers", 'v', s.goes(ui.FindVolunteer(search.Need)))
 	default:
-		all.add(xwidget.Quiet, "View search", 0, s.goes(ui.FindVolunteer(search.Need)))
+		all.addRare("View search", 0, s.goes(ui.FindVolunteer(search.Need)))
 	}
 }
 

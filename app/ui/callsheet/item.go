@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -13,6 +14,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -20,7 +22,8 @@ import (
 type contact struct {
 	key                 contactKey
 	name, number, email string
-	viaLeads            bool // number only says who can phone them
+	viaLeads            bool           // number only says who can phone them
+	person              marketplace.ID // zero unless they are a member
 }
 
 type contactKey struct {
@@ -29,9 +32,9 @@ type contactKey struct {
 }
 
 func contactOf(a *notice.Agreement) contact {
-	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email, a.OthersPhone()}
+	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email, a.OthersPhone(), a.Person}
 	if a.OfTrust {
-		c.key, c.number = contactKey{org: a.Org}, a.Phone
+		c.key, c.number, c.person = contactKey{org: a.Org}, a.Phone, marketplace.ID{}
 	} else if a.Name == "" {
 		c.name = strings.ToUpper(c.name[:1]) + c.name[1:]
 	}
@@ -47,6 +50,7 @@ type item struct {
 	status      standing.Request
 	due         marketplace.Instant
 	lines       []string
+	facts       []parts.Fact // if there are any, the pane shows them instead of the first line
 	warnings    []string
 	unsaved     string // the answer that is waiting to be saved
 	words       string // what a search looks in
@@ -68,6 +72,9 @@ func (it *item) title() string {
 func (it *item) tag() (look.Tone, string) {
 	if it.status == standing.RequestUnsaved {
 		return standing.Tone(it.status), it.unsaved + " (saving)"
+	}
+	if it.status >= standing.RequestWaiting { // the lead has nothing to do
+		return look.Neutral, standing.Word(it.status)
 	}
 	return standing.Tag(it.status)
 }
@@ -141,6 +148,9 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
 	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
+	if isPlainRequest(n) {
+		it.facts = requestFacts(n)
+	}
 	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
 	case it.isOwn:
@@ -215,6 +225,7 @@ func (l *lister) addBed(b *bed) {
 	case it == nil:
 		it = l.add(&item{contact: contactOf(b.host), id: b.Booking, status: standing.RequestOver})
 		it.lines = []string{"“" + b.RoomTitle + "”, " + b.Nights.String() + ", " + b.week.Week() + "."}
+		it.facts = stayFacts(b.RoomTitle, payment.Row{Label: "Rent", Value: b.week.Week()}, b.Nights)
 	}
 	it.bed, it.arrival, it.isRoom, it.guest, it.what = b, b.Arrival, true, b.Name, "Room"
 	it.isAgreed = b.State == marketplace.CallAccepted || b.State == marketplace.CallBooked
@@ -246,7 +257,7 @@ func (l *lister) addBed(b *bed) {
 
 func itemOfPairing(p *marketplace.PairingRow, status standing.Request) *item {
 	return &item{
-		contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer")},
+		contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer"), person: p.VolunteerID},
 		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status,
 	}
 }

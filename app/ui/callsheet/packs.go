@@ -20,6 +20,7 @@ func (s *screen) checkPacks() {
 		if due = due || err != nil; due != s.packsDue && !s.closed { // the packs page reports the error
 			s.packsDue = due
 			s.showNextStep(s.shownItems())
+			s.showPane()
 			s.page.Refresh()
 		}
 	})

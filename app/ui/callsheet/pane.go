@@ -6,7 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 )
 
@@ -30,15 +32,15 @@ type undoBar struct {
 	card         fyne.CanvasObject // the list with the bar
 }
 
-func footer(parts ...fyne.CanvasObject) *fyne.Container {
-	return xwidget.VBox(0, xwidget.NewRule(), xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space8, parts...)))
+func footer(all ...fyne.CanvasObject) *fyne.Container {
+	return xwidget.VBox(0, xwidget.NewRule(), xwidget.Inset(look.Space8, look.Space16, look.Space8, look.Space16, xwidget.VBox(look.Space8, all...)))
 }
 
 func (s *screen) buildPane() {
 	p := &s.pane
 	p.body = xwidget.VBox(look.Space8)
 	p.scroll = xwidget.NewScroll(xwidget.Pad(look.Space16, p.body))
-	keys := xwidget.NewText(xwidget.Caption, "Keys: A accept, D decline, N no answer, C confirm, U undo. Press F1 for more.")
+	keys := xwidget.NewText(xwidget.Caption, "Keys: A accept, D decline, F1 for more")
 	p.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: footer(keys)}, p.scroll))
 }
 
@@ -63,8 +65,23 @@ func (s *screen) button(a action) *xwidget.Button {
 
 func (s *screen) buttons(all actions) fyne.CanvasObject {
 	flow := xwidget.Flow(look.Space8)
+	var shown, rare []*xwidget.Button
 	for _, a := range all {
-		b := s.button(a)
+		if a.kind == xwidget.Primary && !s.nextButton.Hidden { // the page has one green button
+			a.kind = xwidget.Secondary
+		}
+		if a.rare {
+			rare = append(rare, s.button(a))
+		} else {
+			shown = append(shown, s.button(a))
+		}
+	}
+	if len(rare) > 1 {
+		more := xwidget.NewMoreButton(rare...)
+		more.Compact = true
+		rare = []*xwidget.Button{more}
+	}
+	for _, b := range slices.Concat(shown, rare) {
 		flow.Objects, s.pane.buttons = append(flow.Objects, b), append(s.pane.buttons, b)
 	}
 	flow.Hidden = len(all) == 0
@@ -113,42 +130,53 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 	if r.number != "" && (!r.viaLeads || slices.ContainsFunc(r.items, (*item).needsCall)) {
 		who.Add(xwidget.NewText(xwidget.Body, r.number))
 	}
-	parts := []fyne.CanvasObject{who, s.buttons(s.rowActions(r))}
+	acts := s.rowActions(r)
+	if !r.person.IsZero() && r.person != s.desk.Me().Person {
+		acts.add(xwidget.Quiet, "View person", 0, s.goes(ui.ToID(ui.PagePeople, r.person)))
+	}
+	all := []fyne.CanvasObject{who, s.buttons(acts)}
 	if i := slices.IndexFunc(r.items, asksDriver); i >= 0 && r.items[i].notice.Phone != "" {
 		words := "Check that the driver is happy for this number to be printed in the arrival pack."
 		if r.items[i].isOwn {
 			words = "If you accept, this number will be printed in the arrival pack."
 		}
-		parts = append(parts, xwidget.NewText(xwidget.Muted, words))
+		all = append(all, xwidget.NewText(xwidget.Muted, words))
 	}
 	shown := r.items[:min(len(r.items), s.pane.limit)]
 	for _, it := range shown {
-		parts = append(parts, xwidget.NewRule(), s.itemView(r, it))
+		all = append(all, xwidget.NewRule(), s.itemView(r, it))
 	}
 	if more := len(r.items) - len(shown); more > 0 {
-		parts = append(parts, s.buttons(actions{{label: fmt.Sprintf("Show more (%d left)", more), kind: xwidget.Secondary, do: func() {
+		all = append(all, s.buttons(actions{{label: fmt.Sprintf("Show more (%d left)", more), kind: xwidget.Secondary, do: func() {
 			s.pane.limit += paneItems
 			s.showPane()
 		}}}))
 	}
 	if len(r.items) == 0 {
-		parts = append(parts, xwidget.NewText(xwidget.Muted, "There is nothing more to do for this person."))
+		all = append(all, xwidget.NewText(xwidget.Muted, "There is nothing more to do for this person."))
 	}
-	return parts
+	return all
 }
 
 func (s *screen) itemView(r *row, it *item) fyne.CanvasObject {
-	title := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.title())), xwidget.NewTag(it.tag()))
-	parts, style := []fyne.CanvasObject{title}, xwidget.Body
-	for _, line := range it.lines {
-		parts, style = append(parts, xwidget.NewText(style, line)), xwidget.Muted
+	title := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.title())))
+	if len(r.items) > 1 { // or the list has just given its status
+		title.Add(xwidget.NewTag(it.tag()))
+	}
+	all, lines, style := []fyne.CanvasObject{title}, it.lines, xwidget.Body
+	if len(it.facts) > 0 {
+		all = append(all, xwidget.Inset(look.Space4, 0, look.Space4, 0, parts.Facts(it.facts...)))
+		lines, style = lines[1:], xwidget.Muted
+	}
+	for _, line := range lines {
+		all, style = append(all, xwidget.NewText(style, line)), xwidget.Muted
 	}
 	for _, warning := range it.warnings {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
-	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, parts...), s.buttons(s.itemActions(r, it)))
-	if it.needsCall() && it.notice.ToPassOn() != "" { // last, because it could push the buttons out of sight
-		view.Add(xwidget.NewText(xwidget.Body, it.notice.ToPassOn()))
+	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, all...), s.buttons(s.itemActions(r, it)))
+	if words := it.toPassOn(); words != "" { // last, because it could push the buttons out of sight
+		view.Add(xwidget.NewText(xwidget.Body, words))
 	}
 	return view
 }
@@ -164,7 +192,7 @@ func (listAndPane) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	const gap, leastBeside = look.Space16, 710
 	list, at := fyne.NewSize(size.Width, size.Height*0.4), fyne.NewPos(0, size.Height*0.4+gap)
 	if size.Width >= leastBeside {
-		list = fyne.NewSize(size.Width-gap-max(340, size.Width*0.36), size.Height)
+		list = fyne.NewSize(size.Width-gap-max(350, size.Width*0.38), size.Height)
 		at = fyne.NewPos(list.Width+gap, 0)
 	}
 	objects[0].Resize(list)

@@ -6,11 +6,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 // laptop is the page's part of a window of this width.
@@ -142,4 +144,21 @@ func TestAMovedPickupIsDueAtTheEarlierTimeAndHasTheDriversNumber(t *testing.T) {
 		expect.Equal(t, o.grid().Cells(0)[2].Text, min(a.Meeting, a.Lands).Date().Time().Format("2 Jan"))
 		o.wants("07700 900123", "1 to follow up", "The flight now lands on "+m.LandingInFull(a.Lands)+" at LGW")
 	}
+}
+
+func TestARequestGivesItsTermsOnceInRows(t *testing.T) {
+	o := newOffice(t)
+	a := o.request(1, "Hana Host", 5)
+	booking := m.BookingDetail{BookingRow: m.BookingRow{Dates: a.Dates, Week: 120_00}, Fold: m.Booking{Dates: a.Dates, Week: 120_00}}
+	a.Stay, a.Pays = new(payment.Of(m.PaymentFacts{}, &booking, nil)), "The same in a sentence."
+	o.show(ui.To(ui.PageCallSheet))
+	o.wants("Arrives", a.Dates.From.Long(), a.Dates.To.Long(), "£120 a week", "Who pays")
+	uitest.Lacks(t, o.Page(), "Request:", a.Pays)
+	o.press("View person")
+	expect.Equal(t, o.Routes[len(o.Routes)-1], ui.ToID(ui.PagePeople, a.Person))
+
+	a.Lands, a.Moved = m.InstantOf(a.Dates.From.Time())+3600, o.now
+	a.Airport = "LGW"
+	o.reload()
+	o.wants("now lands on", a.Pays)
 }

@@ -78,7 +78,7 @@ func Open(desk ui.Desk, data Data, r ui.Route, after xwidget.After) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.stopButton = xwidget.NewButton(xwidget.Secondary, "Stop searches", func() {
+	s.stopButton = xwidget.NewButton(xwidget.Quiet, "Stop searches", func() {
 		s.focusList()
 		s.stop(s.found())
 	})
@@ -86,14 +86,14 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.focusList()
 		s.takeNextStep()
 	})
-	s.emailsButton = xwidget.NewButton(xwidget.Secondary, "Save emails", s.saveEmails)
+	s.emailsButton = xwidget.NewButton(xwidget.Quiet, "Save emails", s.saveEmails)
 	s.stopButton.Hidden, s.emailsButton.Hidden, s.nextButton.Hidden = true, true, true
 	s.offline = xwidget.VBox(0)
 	actions, parts := []fyne.CanvasObject{xwidget.NewGlyphButton(look.IconArrowLeft, "Back", s.desk.Back), s.stopButton}, []fyne.CanvasObject{s.offline}
 	if store, ok := s.data.(reply.Store); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		s.replies = replies.New(s.desk, store, func() { s.page.Refresh() })
 		parts = append(parts, s.replies.Content())
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Import replies", s.replies.Open))
+		actions = append(actions, xwidget.NewButton(xwidget.Quiet, "Import replies", s.replies.Open))
 	}
 	s.header = xwidget.NewPageHeader(title, "", append(actions, s.emailsButton, s.nextButton)...)
 	s.grid = xwidget.NewGrid(columns(), xwidget.RowsOf(&s.rows))

@@ -19,10 +19,8 @@ import (
 // demoFolder is the demo's folder inside the data folder, which stays free for a real system.
 const demoFolder = "demo"
 
-// demoPages is the page on which each role of the demo opens: that of its main job.
+// demoPages is the page on which each role of the demo opens: that of its main job, if that is not Home.
 var demoPages = map[marketplace.Roles]ui.Page{
-	marketplace.RoleHost:        ui.PageMyRooms,
-	marketplace.RoleVolunteer:   ui.PageWelcome,
 	marketplace.RoleLead:        ui.PageFind,
 	marketplace.RoleCoordinator: ui.PageNights,
 }

@@ -94,6 +94,12 @@ func TestEachRoleOfTheDemoOpensOnItsMainJob(t *testing.T) {
 		d.untilItSays(c.job)
 		expect.Equal(t, d.shell.Me().Roles, c.role)
 		expect.Lacks(t, d.says(), "Safety incident")
+		for address, words := range ownRoutes[c.role] {
+			route, err := ui.ParseRoute(address)
+			expect.NoError(t, err)
+			d.shell.Go(route)
+			d.untilItSays(words)
+		}
 		d.leaveDemo()
 		d.untilItSays("Set up a new system")
 	}
@@ -139,4 +145,13 @@ func TestMovingTheDemoAsideOverwritesNothing(t *testing.T) {
 	d.store, err = sqlite.Open(t.Context(), taken+"-2", sqlite.Options{})
 	expect.NoError(t, err)
 	expect.Equal(t, d.store.Device(), device)
+}
+
+// ownRoutes has words from each page of a host or volunteer. Only Home is in their menu.
+var ownRoutes = map[marketplace.Roles]map[string]string{
+	marketplace.RoleHost: {
+		"home": "Report a problem", "home?tasks=all": "Back to Home", "my-rooms": "My rooms", "my-rooms?view=tax": "Earned so far",
+		"bookings?view=list&state=any": "Lincy Chacko",
+	},
+	marketplace.RoleVolunteer: {"home": "How we contact you", "welcome": "My volunteering", "welcome?view=mine": "1 request to answer"},
 }

@@ -45,7 +45,7 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PageDirectory: func(d ui.Desk, r ui.Route) ui.Screen { return directoryscreen.New(d, seen, r) },
 		ui.PageIncident:  func(d ui.Desk, r ui.Route) ui.Screen { return people.NewIncident(d, seen, r) },
 
-		ui.PageHome:     func(d ui.Desk, r ui.Route) ui.Screen { return home.New(d, seen, r) },
+		ui.PageHome:     func(d ui.Desk, r ui.Route) ui.Screen { return homePage(d, seen, r) },
 		ui.PageFind:     func(d ui.Desk, r ui.Route) ui.Screen { return find.New(d, seen, r) },
 		ui.PageCompare:  func(d ui.Desk, r ui.Route) ui.Screen { return find.NewCompare(d, seen, r) },
 		ui.PageRoom:     func(d ui.Desk, r ui.Route) ui.Screen { return room.New(d, seen, r) },
@@ -85,4 +85,9 @@ func (a *App) listRoom(d ui.Desk, seen data, r ui.Route) ui.Screen {
 		return firstrun.NewMemberOffer(d, seen, &firstRun{a: a})
 	}
 	return listroom.New(d, seen, r)
+}
+
+// homePage gives Home the cards of a host and a volunteer, because screens do not import one another.
+func homePage(d ui.Desk, seen data, r ui.Route) ui.Screen {
+	return home.NewWith(d, seen, r, myrooms.Section(d, seen), welcome.Section(d, seen))
 }

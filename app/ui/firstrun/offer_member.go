@@ -84,7 +84,7 @@ func (s *memberOffer) Reload(marketplace.Change) {
 // nextSteps says what happens once the offer has been sent.
 func (o *offer) nextSteps() string {
 	if o.member {
-		return "A coordinator adds your offer to Settle, and My rooms appears in your menu. Your trust then contacts you about " +
+		return "A coordinator adds your offer to Settle, and your room appears on your Home page. Your trust then contacts you about " +
 			"any checks, such as a reference or a home visit. If you do not hear anything, contact the team that you wrote to."
 	}
 	return signup.NextSteps

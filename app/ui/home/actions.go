@@ -22,12 +22,10 @@ func (s *screen) actions() []fyne.CanvasObject {
 		return []fyne.CanvasObject{offer, to(xwidget.Primary, "Check for concerns", ui.To(ui.PageSpeakUp).Set("show", "concerns"))}
 	case roles.Has(marketplace.RoleCoordinator):
 		return []fyne.CanvasObject{reminders, offer, to(xwidget.Primary, "View approvals", ui.To(ui.PagePeople).Set("view", "approvals"))}
-	case roles.Has(marketplace.RoleHost):
-		return []fyne.CanvasObject{to(xwidget.Secondary, "Offer help", ui.To(ui.PageOffer)), to(xwidget.Primary, "Offer a room", ui.OfferOwnRoom())}
-	case roles.Has(marketplace.RoleRegistrar):
+	case roles.Has(marketplace.RoleRegistrar) && !roles.Has(marketplace.RoleHost):
 		return []fyne.CanvasObject{offer, to(xwidget.Primary, "View people", ui.To(ui.PagePeople))}
 	}
-	return []fyne.CanvasObject{to(xwidget.Secondary, "Offer a room", ui.OfferOwnRoom()), to(xwidget.Primary, "Offer help", ui.To(ui.PageOffer))}
+	return []fyne.CanvasObject{to(xwidget.Quiet, "Offer help", ui.To(ui.PageOffer)), to(xwidget.Quiet, "Offer a room", ui.OfferOwnRoom())}
 }
 
 func (s *screen) chooseOffer() {

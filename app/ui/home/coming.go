@@ -48,6 +48,9 @@ func (s *screen) plan(c today.Coming) fyne.CanvasObject {
 		label := container.NewGridWrap(fyne.NewSize(132, 22), xwidget.NewLine(xwidget.Muted, l.Label))
 		facts.Add(xwidget.TopRow(look.Space8, label, xwidget.Grow(xwidget.NewText(xwidget.Body, l.Value))))
 	}
+	if len(c.Ways()) > 0 { // they replace the button to its page, where a driver can stop
+		facts.Add(s.linkTo("View details or stop helping", taskRoute(c.Task)))
+	}
 	c.Detail = ""
 	return xwidget.VBox(look.Space4, s.task(c.Task), xwidget.Inset(0, 0, 0, look.Space40, facts))
 }

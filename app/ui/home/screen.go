@@ -10,6 +10,7 @@ import (
 
 	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -31,6 +32,7 @@ type Data interface {
 type pageData struct {
 	today.Agenda
 	conflicts map[marketplace.ID]standing.Conflict
+	sections  []func(*ownpage.Page)
 }
 
 type screen struct {
@@ -42,6 +44,8 @@ type screen struct {
 	route  ui.Route
 	query  today.Query
 	latest ui.Latest
+
+	sections []ownpage.Section // see [NewWith]
 
 	header     *xwidget.PageHeader
 	body, page *fyne.Container
@@ -81,8 +85,12 @@ func (s *screen) Reload(marketplace.Change) { s.load() }
 func (s *screen) Confidential() bool { return s.incident }
 
 func (s *screen) load() {
-	now := s.desk.Now()
-	read := func(ctx context.Context) (pageData, error) { return s.read(ctx, now) }
+	now, me := s.desk.Now(), s.desk.Me()
+	read := func(ctx context.Context) (pageData, error) {
+		d, err := s.read(ctx, now)
+		d.sections = s.readSections(ctx, me)
+		return d, err
+	}
 	ui.Load(s.desk.Work(), &s.latest, read, func(d pageData, err error) {
 		s.incident = slices.ContainsFunc(slices.Concat(d.First, d.Tasks), func(t marketplace.Task) bool {
 			return today.KindOf(t.Kind).Topic == today.TopicIncident
@@ -94,6 +102,8 @@ func (s *screen) load() {
 		switch {
 		case err != nil:
 			s.body.Objects[0] = ui.Failure(err, s.load)
+		case len(s.sections) > 0:
+			s.body.Objects[0] = s.ownPage(d)
 		case s.query.Summary:
 			s.body.Objects[0] = s.summary(d)
 		default:
@@ -170,6 +180,9 @@ func firstName(name string) string {
 
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
+	if len(s.sections) > 0 {
+		return s.ownHelp()
+	}
 	const leads = marketplace.RoleLead | marketplace.RoleCoordinator
 	sections := []ui.HelpSection{
 		{Heading: "Today", Body: "These tasks are urgent, or are due by midday on the next weekday. " +
@@ -194,10 +207,10 @@ func (s *screen) Help() []ui.HelpSection {
 		"safety, anything due today and anyone without a bed in the next 7 days.")
 	add(leads, "Figures", "Select a figure to see the details. “Nights this month” only counts nights that guests "+
 		"have already stayed.")
-	return append(sections, ui.HelpSection{
-		Heading: "Keyboard", Body: "Press Ctrl+K to see a list of everything you can do. Press F1 for help.",
-	})
+	return append(sections, keyboardHelp)
 }
+
+var keyboardHelp = ui.HelpSection{Heading: "Keyboard", Body: "Press Ctrl+K to see a list of everything you can do. Press F1 for help."}
 
 const concernsAreElsewhere = "Concerns that colleagues raise never appear on the Home page. " +
 	"Check the Speak up page every working day."

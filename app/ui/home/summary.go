@@ -17,22 +17,8 @@ import (
 
 func (s *screen) summary(d pageData) fyne.CanvasObject {
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
-	var cards []fyne.CanvasObject
-	if s.desk.Me().Person.IsZero() {
-		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "You cannot make changes on this computer",
-			"This can happen after restoring a backup without the recovery file. Ask your Settle registrar (who manages access) "+
-				"for a new invitation."))
-	}
-	for _, t := range d.First {
-		if isIncident(t) {
-			cards = append(cards, s.incidentBanner(t))
-		}
-	}
-	add := func(title string, rows []fyne.CanvasObject) {
-		if len(rows) > 0 {
-			cards = append(cards, xwidget.NewTitledCard(title, xwidget.Ruled(rows...)))
-		}
-	}
+	cards := s.banners(d)
+	add := func(title string, rows []fyne.CanvasObject) { cards = append(cards, taskCard(title, rows)...) }
 	steps := s.firstSteps(d.Summary)
 	add("Today", s.todayRows(d))
 	// A lead's own guest is a small part of their day.
@@ -57,8 +43,8 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		cards = append(cards, s.noTasks())
 	}
 	add("Other leads’ work", s.trustRows(d.Trusts))
-	if !leads { // a pastoral contact has no Arrivals in the menu
-		add("Journeys", s.taskRows(d, d.Journeys))
+	if !leads {
+		cards = append(cards, s.pastoralCard(d)...)
 	}
 	main := xwidget.VBox(look.PageGap, cards...)
 	figures := s.figures(&d.Agenda)
@@ -66,6 +52,33 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 		return main
 	}
 	return xwidget.MainAside(520, 220, look.PageGap, main, figures)
+}
+
+func (s *screen) banners(d pageData) (cards []fyne.CanvasObject) {
+	if s.desk.Me().Person.IsZero() {
+		cards = append(cards, xwidget.NewBanner(xwidget.BannerWarning, "You cannot make changes on this computer",
+			"This can happen after restoring a backup without the recovery file. Ask your Settle registrar (who manages access) "+
+				"for a new invitation."))
+	}
+	for _, t := range d.First {
+		if isIncident(t) {
+			cards = append(cards, s.incidentBanner(t))
+		}
+	}
+	return cards
+}
+
+// taskCard returns one card, or none if there are no rows.
+func taskCard(title string, rows []fyne.CanvasObject) []fyne.CanvasObject {
+	if len(rows) == 0 {
+		return nil
+	}
+	return []fyne.CanvasObject{xwidget.NewTitledCard(title, xwidget.Ruled(rows...))}
+}
+
+// pastoralCard is for a pastoral contact, who has no Arrivals in the menu.
+func (s *screen) pastoralCard(d pageData) []fyne.CanvasObject {
+	return taskCard("Arrivals", s.taskRows(d, d.Journeys))
 }
 
 // inUse reports whether any of the figures is above zero.

@@ -4,15 +4,23 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
+	"time"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
 )
 
 // How many of a host's bookings are shown. The page Bookings has them all.
@@ -28,46 +36,164 @@ var (
 	pastStates = []marketplace.BookingState{marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateMoved}
 )
 
-// ownGuests returns the bookings in the user's own rooms: those to come with the soonest first, then the latest past ones.
-func (s *list) ownGuests(ctx context.Context, rooms []marketplace.RoomRow) ([]marketplace.BookingRow, error) {
-	var coming, past []marketplace.BookingRow
+// stay is a guest who is coming or staying.
+type stay struct {
+	marketplace.BookingRow
+	plan   coming.Plan
+	payers []payment.Row
+}
+
+// ownRooms returns filters for the bookings in the user's own rooms. A lead's "mine" would include their guests'.
+func ownRooms(me marketplace.Me, rooms []marketplace.RoomRow) (all []marketplace.BookingFilter) {
+	if ownpage.IsHome(me) {
+		return []marketplace.BookingFilter{{Mine: true}}
+	}
 	for _, r := range rooms {
-		if !s.isOwn(r) {
+		if !r.Host.IsZero() && r.Host == me.Person {
+			all = append(all, marketplace.BookingFilter{Room: r.Room})
+		}
+	}
+	return all
+}
+
+// readGuests reads the stays to come with the soonest first, and the latest past ones.
+func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me) error {
+	var open, past []marketplace.BookingRow
+	for _, f := range ownRooms(me, m.rooms) {
+		elsewhere := func(b marketplace.BookingRow) bool { return f.Mine && b.Side != marketplace.SideHost }
+		f.States, f.Limit = pastStates, pastShown
+		before, err := data.Bookings(ctx, f)
+		if err != nil {
+			return err
+		}
+		f.States, f.Sort, f.Limit = comingStates, "dates", comingShown
+		next, err := data.Bookings(ctx, f)
+		if err != nil {
+			return err
+		}
+		open = append(open, slices.DeleteFunc(next, elsewhere)...)
+		past = append(past, slices.DeleteFunc(before, elsewhere)...)
+	}
+	slices.SortStableFunc(open, func(a, b marketplace.BookingRow) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
+	slices.SortStableFunc(past, func(a, b marketplace.BookingRow) int { return cmp.Compare(b.Dates.From, a.Dates.From) })
+	m.past = past[:min(len(past), pastShown)]
+	for _, b := range open[:min(len(open), comingShown)] {
+		one, err := readStay(ctx, data, b)
+		if err != nil {
+			return err
+		}
+		m.stays = append(m.stays, one)
+	}
+	return nil
+}
+
+func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay, err error) {
+	s.BookingRow = b
+	if source, ok := data.(coming.Source); ok {
+		if s.plan, err = source.Plan(ctx, b.Booking); err != nil {
+			return s, err
+		}
+	}
+	if source, ok := data.(payment.HostSource); ok {
+		pay, err := source.WhoPays(ctx, b.Booking)
+		if err != nil {
+			return s, err
+		}
+		s.payers = pay.Rows(payment.ToHost).Payers()
+	}
+	return s, nil
+}
+
+func (s *hosting) addStays(p *ownpage.Page, m listData) {
+	for _, b := range m.stays {
+		if p.HasTask(b.Booking, marketplace.TaskConflict) {
 			continue
 		}
-		next, err := s.data.Bookings(ctx, marketplace.BookingFilter{Room: r.Room, States: comingStates, Sort: "dates", Limit: comingShown})
-		if err != nil {
-			return nil, err
+		p.Cover(ownpage.Plan, b.Booking)
+		switch card, now := s.stayCard(p, b, m.rooms), marketplace.InstantOf(s.desk.Now()); {
+		case b.plan.IsClose(now):
+			p.Soon = append(p.Soon, card)
+		case len(b.plan.Changes()) > 0:
+			p.Tasks = append(p.Tasks, card)
+		default:
+			p.People = append(p.People, card)
 		}
-		before, err := s.data.Bookings(ctx, marketplace.BookingFilter{Room: r.Room, States: pastStates, Limit: pastShown})
-		if err != nil {
-			return nil, err
-		}
-		coming, past = append(coming, next...), append(past, before...)
 	}
-	slices.SortStableFunc(coming, func(a, b marketplace.BookingRow) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
-	slices.SortStableFunc(past, func(a, b marketplace.BookingRow) int { return cmp.Compare(b.Dates.From, a.Dates.From) })
-	return slices.Concat(coming[:min(len(coming), comingShown)], past[:min(len(past), pastShown)]), nil
 }
 
-func (s *list) isOwn(r marketplace.RoomRow) bool {
-	return !r.Host.IsZero() && r.Host == s.desk.Me().Person
+func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow) fyne.CanvasObject {
+	var report fyne.CanvasObject
+	if source, ok := s.data.(safety.Source); ok {
+		report = xwidget.NewButton(xwidget.Quiet, "Report a problem", func() {
+			safetyforms.Report(s.desk, source, safety.Report{Booking: b.Booking}, nil)
+		})
+	}
+	var notes []string
+	if len(rooms) > 1 {
+		notes = append(notes, b.RoomTitle)
+	}
+	if b.State == marketplace.StateAccepted {
+		notes = append(notes, "Waiting for the lead to confirm")
+	}
+	if b.HasChange && !p.HasTask(b.Booking, marketplace.TaskAnswerChange) {
+		notes = append(notes, "A change has been proposed")
+	}
+	suspended := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room && r.State == marketplace.RoomSuspended })
+	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
+	facts := b.facts(s.desk.Now())
+	for _, row := range b.payers {
+		facts = append(facts, parts.Fact{Label: row.Label, Value: row.Value, Detail: row.Detail})
+	}
+	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
+		ownpage.Warning(b.plan.Changes()...), parts.Facts(facts...))
 }
 
-func (s *list) viewBookings() {
-	s.desk.Go(ui.To(ui.PageBookings).Set("view", "list").Set("state", "any"))
+// title only says that someone is coming or staying while nothing puts that in doubt.
+func (b *stay) title(now time.Time, suspended bool) string {
+	who, is, day := cmp.Or(b.Sharers, standing.Guest(b.BookingRow)), " is", marketplace.DateOf(now)
+	if b.People > 1 {
+		is = " are"
+	}
+	switch {
+	case b.State == marketplace.StateConflict:
+		return "Double booking for " + who
+	case b.State == marketplace.StateArrived && b.Dates.To >= day:
+		return who + is + " staying"
+	case b.State != marketplace.StateConfirmed || suspended || b.plan.InDoubt():
+	case b.plan.IsClose(marketplace.InstantOf(now)):
+		return who + is + " coming " + b.plan.When(day)
+	case b.plan.Day() >= day:
+		return who + is + " coming to stay"
+	}
+	return "Booking for " + who
 }
 
-func (s *list) guestsCard(bookings []marketplace.BookingRow) fyne.CanvasObject {
-	rows := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Each booking shows who pays you, how much and when."))
+func (b *stay) facts(now time.Time) []parts.Fact {
+	dates := []parts.Fact{{Label: "Leaves", Value: ownpage.Day(now, b.Dates.To)}}
+	if b.Dates.To < marketplace.DateOf(now) {
+		dates[0].Label = "Was due to leave"
+	}
+	if b.ArrivedOn.IsZero() {
+		dates = slices.Insert(dates, 0, parts.Fact{Label: "First night", Value: ownpage.Day(now, b.Dates.From)})
+	}
+	if b.plan.ID.IsZero() {
+		return dates
+	}
+	return slices.Concat(dates, ownpage.Facts(b.plan.Travel()...), ownpage.Facts(b.plan.Contacts()...))
+}
+
+func (s *hosting) pastGuests(bookings []marketplace.BookingRow) fyne.CanvasObject {
+	rows := xwidget.VBox(look.Space8)
 	for _, b := range bookings {
-		view := xwidget.NewButton(xwidget.Quiet, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
-		view.Compact = true
+		name := xwidget.NewLink(standing.Guest(b), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
 		nights := marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
-		words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, cmp.Or(b.Guest, "A colleague")),
-			xwidget.NewText(xwidget.Muted, listing.Dates(nights)+" · "+b.Week.Week()+" · "+b.RoomTitle))
-		rows.Add(xwidget.NewRule())
-		rows.Add(xwidget.Row(look.Space16, xwidget.Grow(words), xwidget.NewTag(standing.Tag(b.State)), view))
+		rows.Add(xwidget.VBox(0, name, xwidget.NewText(xwidget.Caption, listing.Dates(nights))))
 	}
-	return xwidget.NewTitledCard("Your guests and payments", rows)
+	if len(bookings) == 0 {
+		rows.Add(xwidget.NewText(xwidget.Muted, "You have no past guests."))
+	}
+	all := buttonTo(s.desk, xwidget.Secondary, "View all bookings", ui.To(ui.PageBookings).Set("view", "list").Set("state", "any"))
+	all.Compact = true
+	rows.Add(xwidget.Row(0, all))
+	return rows
 }

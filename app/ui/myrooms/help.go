@@ -1,24 +1,31 @@
 package myrooms
 
 import (
+	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace"
 )
 
 // Help says what the page is for.
-func (s *list) Help() []ui.HelpSection {
+func (s *hosting) Help() []ui.HelpSection {
+	if s.onHome && !s.desk.Me().Roles.Has(marketplace.RoleHost) {
+		return nil
+	}
 	today := marketplace.DateOf(s.desk.Now())
 	return []ui.HelpSection{
-		{Heading: "Requests", Body: "A recruitment lead can request your room for a colleague who is arriving soon. " +
-			"If you accept, the nights are held while the lead confirms the booking. " +
+		{Heading: "Requests for your room", Body: "A recruitment lead can request your room for a colleague who is arriving soon. " +
+			"If you accept, the nights are held while the lead confirms the booking. They have up to 3 working days to do this. " +
 			"If you do not answer by the deadline, the request expires."},
-		{Heading: "Your rooms", Body: "Open a room to see its calendar, guests and any missing details. If you manage many rooms, you can search by reference, host, title or postcode."},
+		{Heading: "Your rooms", Body: "Select “View room and calendar” to block nights, change the rent or pause the listing."},
+		{Heading: "Your guests and money", Body: "Select “View booking” to send a message, change the dates or see each payment from a trust. " +
+			"For earlier bookings, open “Past guests”. Settle does not record payments that a guest makes directly to you."},
+		{Heading: "Double bookings", Body: rolehelp.DoubleBookings},
 		{Heading: "Being approved", Body: "A recruitment lead checks each host and sees their home. This page shows which " +
 			"checks you are waiting for. Approval lasts 2 years, and a new home needs its own visit."},
 		{Heading: "Rooms over the rent cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +
 			"searches until you lower the rent. Agreed bookings are not affected."},
 		{Heading: "Imported rooms", Body: "If someone listed your room before you joined Settle, it appears on " +
-			"this page. Open it to see what is left to do."},
+			"this page. If you cannot see it, search for it under “Is a room missing?”."},
 		{Heading: "Who to tell about a lodger", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
 		{Heading: "More than one lodger", Body: marketplace.RuleText(today, "hmo", "capital_gains")},
 		{Heading: "Deposit and fees", Body: marketplace.RuleText(today, "fees")},

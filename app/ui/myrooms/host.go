@@ -86,32 +86,34 @@ func (s *roomPage) nameHost() {
 	})
 }
 
-// contactCard lets a host give their own details, and asks whether their leads may answer for them.
-func (s *list) contactCard(d marketplace.ContactDetails) fyne.CanvasObject {
+// contactDetails lets the user give their own details. It asks a host whether their leads may answer for them.
+func (s *hosting) contactDetails(d marketplace.ContactDetails, hosts bool) fyne.CanvasObject {
 	source, _ := s.data.(ui.ContactSource) // d came from it
-	change := xwidget.NewButton(xwidget.Secondary, "Edit details", func() { ui.EditContact(s.desk, source, d.Person, "") })
+	change := xwidget.NewButton(xwidget.Secondary, "Edit contact details", func() { ui.EditContact(s.desk, source, d.Person, "") })
+	change.Compact = true
 	text := "Add your email address or phone number so that we can tell you about requests when you are not using Settle."
 	if contact := cmp.Or(d.Email, d.Phone); contact != "" {
 		text = "Your recruitment leads can use " + contact + " to contact you."
 	} else if !d.EmailIn.IsZero() || !d.PhoneIn.IsZero() {
 		text = "Your recruitment leads have your contact details."
 	}
-	parts := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, text))
+	lines := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, text), xwidget.Row(0, change))
 	switch {
+	case !hosts:
 	case d.OwnChoice && d.LeadsAnswer:
-		parts.Add(xwidget.NewText(xwidget.Body, "Your recruitment leads can answer requests for you."))
+		lines.Add(xwidget.NewText(xwidget.Body, "Your recruitment leads can answer requests for you."))
 	case d.OwnChoice:
-		parts.Add(xwidget.NewText(xwidget.Body, "Only you can answer your requests and share your address."))
+		lines.Add(xwidget.NewText(xwidget.Body, "Only you can answer your requests and share your address."))
 	default:
 		answer := func(label string, to marketplace.Switch) fyne.CanvasObject {
 			return xwidget.NewButton(xwidget.Secondary, label, func() {
 				s.desk.Act(marketplace.SetContact{LeadsAnswer: to}, "Your choice has been saved.", nil)
 			})
 		}
-		parts.Add(xwidget.NewText(xwidget.Strong, "Do you want your recruitment leads to answer requests for you?"))
-		parts.Add(xwidget.NewText(xwidget.Body, "If you do, you can give them your answer by email or phone. "+
+		lines.Add(xwidget.NewText(xwidget.Strong, "Do you want your recruitment leads to answer requests for you?"))
+		lines.Add(xwidget.NewText(xwidget.Body, "If you do, you can give them your answer by email or phone. "+
 			"They will be able to see your address. If you do not, only you can accept a request and share your address."))
-		parts.Add(xwidget.Flow(look.Space8, answer("Yes, let them answer", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
+		lines.Add(xwidget.Flow(look.Space8, answer("Yes, let them answer", marketplace.SwitchOn), answer("No, I will answer in Settle", marketplace.SwitchOff)))
 	}
-	return xwidget.NewTitledCard("How we contact you", parts, change)
+	return lines
 }

@@ -22,7 +22,8 @@ func TestAHostWithoutARoomOpensTheirContactDetails(t *testing.T) {
 	host := uitest.New(t)
 	host.Person.Roles = marketplace.RoleHost
 	host.Put(myrooms.New(host, withContact{&fake{}}, ui.To(ui.PageMyRooms)))
-	uitest.Press(t, host, "Your contact details")
+	uitest.Unfold(host.Page())
+	uitest.Press(t, host, "Edit contact details")
 	expect.Equal(t, inDialog(host, func(*xwidget.TextField) bool { return true }).Text(), "nora@example.org")
 }
 
@@ -31,7 +32,8 @@ func TestSavingContactDetailsChoosesWhoAnswersOnlyIfAsked(t *testing.T) {
 		host := uitest.New(t)
 		host.Person.Roles = marketplace.RoleHost
 		host.Put(myrooms.New(host, withContact{&fake{}}, ui.To(ui.PageMyRooms)))
-		uitest.Press(t, host, "Your contact details")
+		uitest.Unfold(host.Page())
+		uitest.Press(t, host, "Edit contact details")
 		inDialog(host, func(*xwidget.RadioGroup) bool { return true }).SetValue(value)
 		host.Dialogs[len(host.Dialogs)-1].Verbs[1].Do()
 		expect.Equal(t, host.Done[0].(marketplace.SetContact).LeadsAnswer, want, value)
@@ -43,8 +45,8 @@ func TestAHostIsNotAskedToListTheirRoomAgain(t *testing.T) {
 	host.Person.Roles, host.Person.Person = marketplace.RoleHost, marketplace.ID{9}
 	listed := marketplace.RoomRow{Room: marketplace.ID{21}, Title: "Loft", Owner: host.Person.Person}
 	host.Put(myrooms.New(host, &fake{unclaimed: []marketplace.RoomRow{listed}}, all))
-	uitest.Wants(t, host.Page(), "A recruitment lead has already listed your room.", "Check listing")
-	uitest.Lacks(t, host.Page(), "You have not listed a room yet")
+	uitest.Wants(t, host.Page(), "Your trust listed this room", "Check listing")
+	uitest.Lacks(t, host.Page(), "You have not offered a room yet")
 }
 
 func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
@@ -58,8 +60,8 @@ func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
 	past.ArrivedOn, past.LeftOn = past.Dates.From+1, past.Dates.From+34
 	f.bookings = []marketplace.BookingRow{past, coming}
 	uitest.Shot(t, host, "myrooms-guests", myrooms.New(host, f, all))
-	uitest.Wants(t, host.Page(), "Jaya Menon", "Ravi Nair", "33 nights")
-	for _, button := range []string{"View booking", "Bookings", "Income and tax"} {
+	uitest.Wants(t, uitest.Unfold(host.Page()), "Jaya Menon", "Ravi Nair", "33 nights")
+	for _, button := range []string{"View booking", "View all bookings", "Income and tax"} {
 		uitest.Press(t, host, button)
 	}
 	expect.Equal(t, host.Routes, []ui.Route{

@@ -140,8 +140,8 @@ func TestARequestThatTheHostAnsweredWaitsForTheCalendar(t *testing.T) {
 	f := kept()
 	f.turns = map[marketplace.ID]marketplace.Turn{{50}: {For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{AlwaysOn: true, OrgName: "Royal Surrey", Seen: hour(7)}}}
 	d := start(t, f, all)
-	uitest.Wants(t, d.Page(), "Requests that do not need an answer", "Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago. You do not need to do anything else.")
-	uitest.Lacks(t, d.Page(), "1 request is waiting for your answer.", "Decline")
+	uitest.Wants(t, d.Page(), "Waiting for Royal Surrey’s always-on computer, last connected 2 hours ago. You do not need to do anything else.")
+	uitest.Lacks(t, d.Page(), "Answer by", "Decline")
 	uitest.Press(t, d, "View booking")
 	if d.Routes[0].ID != (marketplace.ID{50}) {
 		t.Errorf("went to %v", d.Routes)

@@ -33,7 +33,7 @@ func start(t *testing.T, f *fake, r ui.Route) *uitest.Desk {
 
 func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	d := start(t, busy(), all)
-	uitest.Wants(t, d.Page(), "1 request is waiting for your answer.", "£110.00 a week · GU1, Guildford", "The next guest arrives on 7 December 2026.", "Over the cap",
+	uitest.Wants(t, d.Page(), "£110.00 a week", "GU1, Guildford", "The next guest arrives on 7 December 2026.", "Over the cap",
 		"The rent cap is now £117.71 a week.", "nobody has confirmed it is available in the last 6 months", "Rent not set")
 	uitest.Press(t, d, "Change rent")
 	if want := ui.ToID(ui.PageListRoom, marketplace.ID{8}).Set("step", "price"); d.Routes[0] != want {
@@ -41,7 +41,7 @@ func TestAHostSeesRoomsAndWhatTheyLack(t *testing.T) {
 	}
 	uitest.Press(t, d, "Confirm it is available")
 	expect.Equal[any](t, d.Done[0], marketplace.ReconfirmRoom{Room: marketplace.ID{9}})
-	uitest.Press(t, d, "View calendar and guests")
+	uitest.Press(t, d, "View room and calendar")
 	if d.Routes[1] != single {
 		t.Errorf("went to %v", d.Routes)
 	}
@@ -55,47 +55,28 @@ func TestCompletingAListingIsNotLimitedToSafetyChecks(t *testing.T) {
 	expect.Equal(t, d.Routes[0], ui.ToID(ui.PageListRoom, room.Room))
 }
 
-func TestARequestIsAccepted(t *testing.T) {
+func TestARequestOpensTheDialogsOfItsBooking(t *testing.T) {
 	for name, r := range map[string]ui.Route{"among all rooms": all, "in its room": single} {
 		t.Run(name, func(t *testing.T) {
 			d := start(t, busy(), r)
-			uitest.Wants(t, d.Page(), "Request for Amara Osei", "7 December 2026 to 4 January 2027, 28 nights", "£440.00 in total", "Ashford and St Peter’s")
+			uitest.Wants(t, d.Page(), "Amara Osei would like to stay", "Arrives\n7 December", "Rent for 28 nights\n£440", "Ashford and St Peter’s", "Answer by")
 			uitest.Press(t, d, "Accept")
-			expect.Len(t, d.Asked, 1)
-			expect.Len(t, d.Done, 1)
-			expect.Equal[any](t, d.Done[0], marketplace.AcceptBooking{Booking: marketplace.ID{50}, OnlyIfRead: true})
+			uitest.Press(t, d, "Decline")
+			page := ui.ToID(ui.PageBooking, marketplace.ID{50})
+			expect.Equal(t, d.Routes, []ui.Route{page.Set("do", "accept"), page.Set("do", "decline")})
 		})
 	}
-}
-
-func TestARequestIsDeclinedWithAReason(t *testing.T) {
-	d := start(t, busy(), all)
-	uitest.Press(t, d, "Decline")
-	if len(d.Dialogs) != 1 {
-		t.Fatal("there is no dialog")
-	}
-	dialog := &d.Dialogs[0]
-	verb := dialog.Verbs[1]
-	expect.Equal(t, verb.Text, "Decline") // not without a reason
-	expect.Equal(t, verb.Do(), false)
-	expect.Len(t, d.Done, 0)
-	reasons := uitest.Find(dialog.Content, func(*xwidget.Select) bool { return true })
-	reasons.SetValue(marketplace.ReasonHomeRepairs.String())
-	verb.Do()
-	expect.Len(t, d.Done, 1)
-	expect.Equal[any](t, d.Done[0], marketplace.DeclineBooking{Booking: marketplace.ID{50}, Reason: marketplace.ReasonHomeRepairs})
-	expect.Equal(t, dialog.Closed, true)
 }
 
 func TestRequestsOfTheOtherSideAreNotAnsweredHere(t *testing.T) {
 	f := busy()
 	f.bookings[0].Side = marketplace.SideGuest
-	uitest.Lacks(t, start(t, f, all).Page(), "Waiting for your answer")
+	uitest.Lacks(t, start(t, f, all).Page(), "would like to stay")
 }
 
 func TestARoomOfTheOrganisationIsClaimed(t *testing.T) {
 	d := start(t, busy(), all)
-	uitest.Wants(t, d.Page(), "Is one of these rooms yours?", "Double room, Stoughton")
+	uitest.Wants(t, uitest.Unfold(d.Page()), "Is a room missing?", "Double room, Stoughton")
 	uitest.Lacks(t, d.Page(), "Somebody else’s")
 	search := uitest.Find(d.Window().Content(), func(f *xwidget.TextField) bool { return strings.HasPrefix(f.Placeholder, "Title or postcode") })
 	search.OnChanged("GU7")
@@ -129,8 +110,8 @@ func TestManyRoomsAreOneSearchableTableWithTrueCounts(t *testing.T) {
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	d := start(t, &fake{}, all)
-	uitest.Wants(t, d.Page(), "You have not listed a room yet")
-	uitest.Press(t, d, "List a room")
+	uitest.Wants(t, d.Page(), "You have not offered a room yet")
+	uitest.Press(t, d, "Offer a room")
 	if d.Routes[0] != ui.To(ui.PageListRoom) {
 		t.Errorf("went to %v", d.Routes)
 	}

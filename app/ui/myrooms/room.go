@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/commuteform"
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -70,9 +71,7 @@ func (s *roomPage) Leave() string {
 // roomData is all that the page shows.
 type roomData struct {
 	d         marketplace.RoomDetail
-	requests  []marketplace.BookingRow
-	turns     map[marketplace.ID]marketplace.Turn
-	toRead    map[marketplace.ID][]string
+	requests  []request
 	orgs      marketplace.OrgNames
 	computers []marketplace.ComputerRow
 	owners    map[marketplace.ID]marketplace.Person
@@ -83,10 +82,7 @@ func (s *roomPage) load() {
 		if k.d, err = s.data.RoomDetail(ctx, s.route.ID); err != nil {
 			return k, err
 		}
-		if k.requests, k.turns, err = requests(ctx, s.data, s.route.ID); err != nil {
-			return k, err
-		}
-		if k.toRead, err = beforeAccepting(ctx, s.data, k.requests, marketplace.DateOf(s.desk.Now())); err != nil {
+		if k.requests, err = readRequests(ctx, s.data, s.route.ID, marketplace.DateOf(s.desk.Now())); err != nil {
 			return k, err
 		}
 		if k.computers, err = s.data.Computers(ctx); err != nil {
@@ -121,10 +117,9 @@ func (s *roomPage) show() {
 	s.header.SetActions(change)
 	s.calendar.show(&s.d)
 	s.price.show(&s.d)
-	main := xwidget.VBox(look.PageGap)
-	if len(s.requests) > 0 {
-		main.Add(requestsCard(s.desk, s.requests, s.turns, s.toRead, s.orgs, false))
-	}
+	var cards ownpage.Page
+	addRequests(s.desk, &cards, s.requests, s.orgs, false)
+	main := xwidget.VBox(look.PageGap, slices.Concat(cards.Requests, cards.People)...)
 	main.Add(s.calendar.card)
 	main.Add(s.hostCard())
 	main.Add(commuteform.Card(s.desk, &s.d.Room, ""))
@@ -138,7 +133,7 @@ func (s *roomPage) show() {
 	if s.d.AwaitsRent() {
 		slices.Reverse(aside.Objects[:2]) // the rent comes first
 	}
-	s.body.Objects = []fyne.CanvasObject{xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.MainAside(460, 320, look.PageGap, main, aside)}
+	s.body.Objects = []fyne.CanvasObject{backLink(s.desk), xwidget.MainAside(460, 320, look.PageGap, main, aside)}
 	s.page.Refresh()
 }
 
@@ -146,8 +141,8 @@ func (s *roomPage) show() {
 func (s *roomPage) subtitle() string {
 	d := &s.d
 	switch {
-	case waiting(s.requests, s.turns) > 0:
-		return xwidget.CountOf(waiting(s.requests, s.turns), "request is", "requests are") + " waiting for your answer."
+	case waiting(s.requests) > 0:
+		return xwidget.CountOf(waiting(s.requests), "request is", "requests are") + " waiting for your answer."
 	case d.Reprice:
 		return "This room is over the rent cap. It is hidden from searches until you lower the rent."
 	case d.StateNow == marketplace.RoomLapsed:

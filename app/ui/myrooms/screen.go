@@ -3,19 +3,15 @@ package myrooms
 import (
 	"context"
 	"reflect"
-	"slices"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/safetyforms"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/safety"
 )
 
 // Data is what the pages read.
@@ -41,7 +37,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	case !r.ID.IsZero():
 		return &roomPage{desk: desk, data: data, route: r}
 	}
-	return &list{desk: desk, data: data, route: r}
+	return &list{hosting: newHosting(desk, data), route: r}
 }
 
 // mostCards is the most rooms that have a card each. More go into a table.
@@ -52,23 +48,16 @@ const unclaimedShown = 6
 
 // list is the page of all rooms.
 type list struct {
-	desk     ui.Desk
-	data     Data
+	*hosting
 	route    ui.Route
-	text     string    // finds among rooms that nobody has claimed
 	rendered *listData // what the page shows; nil before it shows anything
+	latest   ui.Latest
 
-	read, find ui.Latest
-
-	root      *fyne.Container // holds page or table
-	table     *table          // nil until there are many rooms
-	page      *fyne.Container
-	header    *xwidget.PageHeader
-	add       *xwidget.Button
-	body      *fyne.Container
-	photos    *xwidget.Photos
-	unclaimed *fyne.Container // the rooms found, under the field
-	claim     *xwidget.Card
+	root   *fyne.Container // holds page or table
+	table  *table          // nil until there are many rooms
+	page   *fyne.Container
+	header *xwidget.PageHeader
+	body   *fyne.Container
 }
 
 var (
@@ -79,21 +68,16 @@ var (
 
 // Content builds the page and begins to load it.
 func (s *list) Content() fyne.CanvasObject {
-	s.photos = listing.Photos(s.desk.Work(), 64, s.data.Photo)
-	s.add = xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })
-	actions := []fyne.CanvasObject{}
+	var actions []fyne.CanvasObject
 	if s.desk.Me().Roles.Has(marketplace.RoleHost) {
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Bookings", s.viewBookings),
-			xwidget.NewButton(xwidget.Secondary, "Income and tax", func() { s.desk.Go(ui.To(ui.PageMyRooms).Set("view", "tax")) }))
+		actions = append(actions, buttonTo(s.desk, xwidget.Secondary, "Income and tax", taxRoute))
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !ownpage.IsHome(s.desk.Me()) {
 		actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import rooms", func() { s.desk.Go(ui.To(ui.PageImport).Set("what", "rooms")) }))
-	} else if source, ok := s.data.(ui.ContactSource); ok { // leads find theirs under People
-		actions = append(actions, ui.OwnContactButton(s.desk, source))
 	}
-	s.header = xwidget.NewPageHeader("My rooms", "", append(actions, s.add)...)
+	offer := xwidget.NewIconButton(xwidget.Secondary, look.IconPlus, "Offer a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })
+	s.header = xwidget.NewPageHeader("My rooms", "", append(actions, offer)...)
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading your rooms…")))
-	s.claim, s.unclaimed = s.claimCard()
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.root = container.NewStack(s.page)
 	s.load()
@@ -113,22 +97,10 @@ func (s *list) Reload(marketplace.Change) {
 	s.load()
 }
 
-// listData is all that the page shows.
-type listData struct {
-	rooms     []marketplace.RoomRow
-	counts    [len(subsets)]int
-	contact   marketplace.ContactDetails // a host's own
-	approval  safety.Approval            // likewise
-	requests  []marketplace.BookingRow
-	guests    []marketplace.BookingRow // in the user's own rooms
-	turns     map[marketplace.ID]marketplace.Turn
-	toRead    map[marketplace.ID][]string
-	orgs      marketplace.OrgNames
-	unclaimed []marketplace.RoomRow
-}
-
 func (s *list) load() {
-	ui.Load(s.desk.Work(), &s.read, s.get, func(m listData, err error) {
+	me := s.desk.Me()
+	read := func(ctx context.Context) (listData, error) { return s.get(ctx, me) }
+	ui.Load(s.desk.Work(), &s.latest, read, func(m listData, err error) {
 		if err != nil {
 			s.rendered = nil
 			s.header.SetTitle("My rooms", "")
@@ -146,210 +118,42 @@ func (s *list) load() {
 	})
 }
 
-func (s *list) get(ctx context.Context) (m listData, err error) {
-	if m.rooms, err = s.data.Rooms(ctx, marketplace.RoomFilter{Mine: true, Limit: mostCards}); err != nil {
-		return m, err
-	}
-	for i, subset := range subsets {
-		if m.counts[i], err = s.data.CountRooms(ctx, subset.filter); err != nil {
-			return m, err
-		}
-	}
-	me := s.desk.Me()
-	if source, ok := s.data.(ui.ContactSource); ok && slices.ContainsFunc(m.rooms, func(r marketplace.RoomRow) bool { return r.Host == me.Person }) {
-		if m.contact, err = source.Contact(ctx, me.Person); err != nil {
-			return m, err
-		}
-	}
-	if m.approval, err = safetyforms.Read(ctx, s.data, safetyforms.OwnApproval); err != nil {
-		return m, err
-	}
-	if m.requests, m.turns, err = requests(ctx, s.data, marketplace.ID{}); err != nil {
-		return m, err
-	}
-	if m.guests, err = s.ownGuests(ctx, m.rooms); err != nil {
-		return m, err
-	}
-	if m.toRead, err = beforeAccepting(ctx, s.data, m.requests, marketplace.DateOf(s.desk.Now())); err != nil {
-		return m, err
-	}
-	if m.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
-		return m, err
-	}
-	m.unclaimed, err = s.findUnclaimed(ctx)
-	return m, err
-}
-
 // show lays out what was read.
 func (s *list) show(m listData) {
 	s.rendered = &m
-	s.header.SetTitle("My rooms", subtitle(m))
 	if s.table == nil && m.counts[allRooms] > mostCards {
 		s.table = newTable(s)
 		s.root.Objects = []fyne.CanvasObject{s.table.root}
 		defer s.root.Refresh()
 	}
 	if s.table != nil {
+		s.header.SetTitle("My rooms", "You manage "+xwidget.CountOf(m.counts[allRooms], "room", "rooms")+".")
 		s.table.show(m)
 		return
 	}
-	s.body.Objects = nil
-	if m.approval.Host {
-		s.body.Add(safetyforms.Progress(m.approval))
+	p := &ownpage.Page{}
+	s.addTo(p, m)
+	if len(m.rooms) == 0 && p.IsIdle() {
+		p.Tasks = append(p.Tasks, s.emptyState())
 	}
-	if len(m.requests) > 0 {
-		s.body.Add(requestsCard(s.desk, m.requests, m.turns, m.toRead, m.orgs, true))
-	}
-	if len(m.guests) > 0 {
-		s.body.Add(s.guestsCard(m.guests))
-	}
-	for _, r := range m.unclaimed {
-		if !r.Owner.IsZero() && !slices.ContainsFunc(m.rooms, func(managed marketplace.RoomRow) bool { return managed.Room == r.Room }) {
-			s.body.Add(s.listedForMe(r))
-		}
-	}
-	for _, r := range m.rooms {
-		s.body.Add(s.card(r))
-	}
-	if len(m.rooms) == 0 && !m.hasRoomToClaim() {
-		s.body.Add(s.emptyState())
-	}
-	if !m.contact.Person.IsZero() {
-		s.body.Add(s.contactCard(m.contact))
-	}
-	if s.text != "" || slices.ContainsFunc(m.unclaimed, func(r marketplace.RoomRow) bool { return r.Owner.IsZero() || len(m.rooms) > 0 }) {
-		s.showUnclaimed(m.unclaimed)
-		s.body.Add(s.claim)
-	}
+	s.body.Objects = []fyne.CanvasObject{p.Content()}
 	s.page.Refresh()
-}
-
-// subtitle summarises the day in one line.
-func subtitle(m listData) string {
-	switch {
-	case m.counts[allRooms] > mostCards:
-		return "You manage " + xwidget.CountOf(m.counts[allRooms], "room", "rooms") + "."
-	case waiting(m.requests, m.turns) > 0:
-		return xwidget.CountOf(waiting(m.requests, m.turns), "request is", "requests are") + " waiting for your answer."
-	case m.counts[overCap] > 0:
-		return xwidget.CountOf(m.counts[overCap], "room is", "rooms are") + " over the rent cap and hidden from searches."
-	case m.counts[incomplete] > 0:
-		return xwidget.CountOf(m.counts[incomplete], "listing is", "listings are") + " incomplete."
-	case m.hasRoomToClaim():
-		return "A recruitment lead has already listed your room."
-	case m.counts[allRooms] == 0:
-		return "Offer a spare room at a fair rent to a colleague who has just arrived."
-	}
-	return "You have no requests to answer."
 }
 
 // emptyState returns what a person without a room sees.
 func (s *list) emptyState() fyne.CanvasObject {
-	return xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "You have not listed a room yet",
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconRooms, "You have not offered a room yet",
 		"Colleagues from overseas need somewhere to stay for their first few weeks. "+
 			"Offering a spare room takes about 3 minutes, and you decide which requests to accept.",
-		xwidget.NewButton(xwidget.Secondary, "List a room", func() { s.desk.Go(ui.To(ui.PageListRoom)) })))
+		buttonTo(s.desk, xwidget.Primary, "Offer a room", ui.To(ui.PageListRoom))))
 }
 
-// card shows one room: photo, state, next guest and missing details.
-func (s *list) card(r marketplace.RoomRow) fyne.CanvasObject {
-	picture := xwidget.NewPicture(s.photos, listing.PhotoKey(r.Photo), r.Title)
-	tags := []fyne.CanvasObject{xwidget.NewTag(standing.Tag(r.State))}
-	if r.Reprice {
-		tags = append(tags, xwidget.NewTag(look.Danger, "Over the cap"))
-	}
-	if r.Pending {
-		tags = append(tags, xwidget.NewTag(look.Warning, "Incomplete"))
-	}
-	if r.Host.IsZero() && r.Lacks.Address {
-		tags = append(tags, xwidget.NewTag(look.Warning, "No address"))
-	}
-	price := "Rent not set"
-	if r.Week > 0 {
-		price = r.Week.Week()
-	}
-	where := r.Outcode
-	if town, ok := s.desk.Reference().OutcodeTown(r.Outcode); ok {
-		where += ", " + town
-	}
-	if r.Host.IsZero() && r.HostName != "" {
-		where += " · " + r.HostName
-	}
-	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Heading, r.Title), xwidget.NewText(xwidget.Body, price+" · "+where), xwidget.NewText(xwidget.Muted, next(r)),
-		xwidget.Inset(look.Space4, 0, 0, 0, xwidget.Flow(look.Space8, tags...)))
-	if lack := lacks(r); lack != "" {
-		words.Add(xwidget.NewText(xwidget.Body, lack))
-	}
-	open := xwidget.NewButton(xwidget.Secondary, "View calendar and guests", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
-	open.Compact = true
-	buttons := []fyne.CanvasObject{open}
-	if verb, act := s.verb(r); verb != "" {
-		b := xwidget.NewButton(xwidget.Secondary, verb, act)
-		b.Compact = true
-		buttons = append(buttons, b)
-	}
-	words.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, buttons...)))
-	return xwidget.NewCard(xwidget.TopRow(look.Space24, thumb(picture), xwidget.Grow(words)))
+func buttonTo(desk ui.Desk, kind xwidget.ButtonKind, label string, to ui.Route) *xwidget.Button {
+	return xwidget.NewButton(kind, label, func() { desk.Go(to) })
 }
 
-// verb returns what this room most needs its host to do.
-func (s *list) verb(r marketplace.RoomRow) (string, func()) {
-	to := func(step string) func() {
-		return func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room).Set("step", step)) }
-	}
-	switch {
-	case r.State == marketplace.RoomRetired:
-	case r.Reprice:
-		return "Change rent", to("price")
-	case r.State == marketplace.RoomLapsed:
-		return "Confirm it is available", func() {
-			s.desk.Act(marketplace.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” will appear in searches for the next 6 months.", nil)
-		}
-	case s.isOwn(r) && (r.State == marketplace.RoomDraft || r.Pending && r.State == marketplace.RoomLive):
-		return "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
-	case r.Pending:
-		return "Complete listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
-	case r.State == marketplace.RoomDraft:
-		return "Finish listing", to("check")
-	}
-	return "", nil
-}
-
-// next says who comes next.
-func next(r marketplace.RoomRow) string {
-	switch {
-	case !r.NextFrom.IsZero():
-		return "The next guest arrives on " + r.NextFrom.Long() + "."
-	case r.Open > 0:
-		return xwidget.CountOf(r.Open, "active booking or request", "active bookings or requests") + "."
-	}
-	return "No upcoming guests."
-}
-
-// lacks says why a room cannot be asked for, or what it should still say.
-func lacks(r marketplace.RoomRow) string {
-	switch {
-	case r.State == marketplace.RoomRetired:
-	case r.Reprice && r.State != marketplace.RoomLive:
-		return "The rent is over the current cap of " + r.CapWeek.Week() + "."
-	case r.Reprice:
-		return "The rent cap is now " + r.CapWeek.Week() + ". Lower the rent so that the room appears in searches again. " +
-			"Agreed bookings are not affected."
-	case r.State == marketplace.RoomLapsed:
-		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
-	case r.State == marketplace.RoomDraft:
-		return "This room will not appear in searches until you publish it."
-	case r.Pending && r.State != marketplace.RoomLive:
-		return "This listing is incomplete."
-	case r.Pending:
-		return "Recruitment leads can request this room, but its listing is incomplete."
-	}
-	return ""
-}
-
-// thumb keeps a picture at the size of a thumbnail. It is hidden for a room without a photo.
-func thumb(p *xwidget.Picture) fyne.CanvasObject {
-	box := container.NewGridWrap(fyne.NewSize(176, 132), p)
-	box.Hidden = p.Key == ""
-	return box
+// backLink leads to the page that has all the user's rooms.
+func backLink(desk ui.Desk) fyne.CanvasObject {
+	label, to := ownpage.Back(desk.Me(), "All my rooms", ui.To(ui.PageMyRooms))
+	return xwidget.NewLink(label, func() { desk.Go(to) })
 }

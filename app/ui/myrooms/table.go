@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -59,7 +60,8 @@ func newTable(s *list) *table {
 		t.chips[i] = xwidget.NewChip(look.Icon{}, subset.label, func(bool) { t.choose(s.route.Set("show", subset.value)) })
 		filters.Add(t.chips[i])
 	}
-	t.requests = xwidget.NewButton(xwidget.Secondary, "", func() { s.desk.Go(ui.To(ui.PageCallSheet)) })
+	_, requests := ownpage.Back(s.desk.Me(), "", ui.To(ui.PageCallSheet))
+	t.requests = buttonTo(s.desk, xwidget.Secondary, "", requests)
 	filters.Add(t.requests)
 	t.grid = xwidget.NewTwoLineGrid(columns, t)
 	t.grid.OnActivated = func(i int) {
@@ -136,8 +138,8 @@ func (t *table) show(m listData) {
 		chip.Text = subsets[i].label + " " + xwidget.FormatCount(m.counts[i])
 		chip.Refresh()
 	}
-	t.notices.Objects = nil
-	n := waiting(m.requests, m.turns)
+	t.notices.Objects = m.money.warnings(t.s.desk)
+	n := waiting(m.requests)
 	t.requests.Text, t.requests.Hidden = xwidget.CountOf(n, "request", "requests")+" to answer", n == 0
 	if m.approval.Host {
 		t.notices.Add(safetyforms.Progress(m.approval))

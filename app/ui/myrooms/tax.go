@@ -98,13 +98,13 @@ func (s *tax) show() {
 		s.body.Objects = []fyne.CanvasObject{xwidget.NewCard(xwidget.NewEmptyState(look.IconPound, "No income yet",
 			"When one of your rooms is booked, this page will show your income. "+
 				"It will also show when you are close to the tax-free limit.",
-			xwidget.NewButton(xwidget.Secondary, "View my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))), s.rules()}
+			backLink(s.desk))), s.rules()}
 		s.page.Refresh()
 		return
 	}
 	y := s.years[s.at]
 	s.body.Objects = []fyne.CanvasObject{
-		xwidget.Row(look.Space16, xwidget.NewLink("All my rooms", func() { s.desk.Go(ui.To(ui.PageMyRooms)) }), xwidget.Grow(xwidget.NewText(xwidget.Body, "")), s.year),
+		xwidget.Row(look.Space16, backLink(s.desk), xwidget.Grow(xwidget.NewText(xwidget.Body, "")), s.year),
 		s.tiles(y), s.limit(y), s.table(y), s.rules(),
 	}
 	s.page.Refresh()

@@ -6,19 +6,21 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 // findUnclaimed returns the rooms of the person's organisation that an import brought and that nobody has claimed.
-func (s *list) findUnclaimed(ctx context.Context) ([]marketplace.RoomRow, error) {
-	me := s.desk.Me()
+func findUnclaimed(ctx context.Context, data Data, me marketplace.Me, text string) ([]marketplace.RoomRow, error) {
 	if !me.Roles.Has(marketplace.RoleHost) {
 		return nil, nil
 	}
-	rows, err := s.data.Rooms(ctx, marketplace.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Text: s.text, Limit: unclaimedRead})
+	rows, err := data.Rooms(ctx, marketplace.RoomFilter{HostOrg: me.Org, ClaimableBy: me.Person, Text: text, Limit: unclaimedRead})
 	rank := func(r marketplace.RoomRow) int { // a room that is listed for this person comes first
 		if r.Owner == me.Person {
 			return 0
@@ -31,52 +33,70 @@ func (s *list) findUnclaimed(ctx context.Context) ([]marketplace.RoomRow, error)
 
 const unclaimedRead = 500
 
-// claimCard builds the card of rooms that wait for their host, with a field that finds one.
-func (s *list) claimCard() (*xwidget.Card, *fyne.Container) {
-	search := xwidget.NewSearchField("Title or postcode, such as GU2")
-	search.OnChanged = func(text string) {
-		s.text = text
-		ui.Load(s.desk.Work(), &s.find, s.findUnclaimed, func(rows []marketplace.RoomRow, err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			s.showUnclaimed(rows)
-			s.page.Refresh()
-		})
+// addUnclaimed adds a card for each room that is listed in the user's name, and a fold for the others.
+func (s *hosting) addUnclaimed(p *ownpage.Page, m listData) {
+	for _, r := range m.unclaimed {
+		managed := slices.ContainsFunc(m.rooms, func(room marketplace.RoomRow) bool { return room.Room == r.Room })
+		if !r.Owner.IsZero() && !managed && !p.HasTask(r.Room, listingTasks...) {
+			p.People = append(p.People, s.listedForMe(r))
+			p.Cover(today.StepClaim, marketplace.ID{})
+		}
 	}
-	found := xwidget.VBox(look.Space16)
-	return xwidget.NewTitledCard("Is one of these rooms yours?", xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Muted, "Your recruitment leads manage these rooms. "+
-			"If one is yours, select “Claim this room” so that you can answer requests yourself."),
-		xwidget.FormColumn(360, search), found)), found
+	if slices.ContainsFunc(m.unclaimed, func(r marketplace.RoomRow) bool { return r.Owner.IsZero() || len(m.rooms) > 0 }) {
+		p.Folds = append(p.Folds, s.folds.New("claim", "Is a room missing?", s.claimFold))
+	}
 }
 
-func (s *list) showUnclaimed(rows []marketplace.RoomRow) {
-	s.unclaimed.Objects = nil
-	if len(rows) == 0 {
-		s.unclaimed.Add(xwidget.NewText(xwidget.Muted, "No unclaimed rooms match your search."))
+// claimSearch finds a room that waits for its host. It outlives a reload, so that typed text stays.
+type claimSearch struct {
+	field  *xwidget.TextField
+	found  *fyne.Container
+	latest ui.Latest
+}
+
+func (s *hosting) claimFold() fyne.CanvasObject {
+	if s.claim == nil {
+		s.claim = &claimSearch{field: xwidget.NewSearchField("Title or postcode"), found: xwidget.VBox(look.Space16)}
+		s.claim.field.OnChanged = s.searchUnclaimed
 	}
-	for i, r := range rows {
-		if i > 0 {
-			s.unclaimed.Add(xwidget.NewRule())
+	s.searchUnclaimed(s.claim.field.Text())
+	return xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Your recruitment leads manage these rooms. "+
+		"If one is yours, claim it so that you can answer requests yourself."), s.claim.field, s.claim.found)
+}
+
+func (s *hosting) searchUnclaimed(text string) {
+	me, found := s.desk.Me(), s.claim.found
+	read := func(ctx context.Context) ([]marketplace.RoomRow, error) { return findUnclaimed(ctx, s.data, me, text) }
+	ui.Load(s.desk.Work(), &s.claim.latest, read, func(rows []marketplace.RoomRow, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
 		}
-		price := "rent not set"
-		if r.Week > 0 {
-			price = r.Week.Week()
+		found.Objects = nil
+		if len(rows) == 0 {
+			found.Add(xwidget.NewText(xwidget.Muted, "No unclaimed rooms match your search."))
 		}
-		if !r.Owner.IsZero() {
-			price += ", listed in your name"
+		for _, r := range rows {
+			found.Add(s.unclaimedRow(r))
 		}
-		b := xwidget.NewButton(xwidget.Secondary, "Claim this room", func() { s.askClaim(r) })
-		b.Compact = true
-		s.unclaimed.Add(xwidget.Row(look.Space16, xwidget.Grow(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Title), xwidget.NewText(xwidget.Muted, r.Outcode+", "+price))), b))
+		s.desk.Window().Content().Refresh() // the page's height has changed
+	})
+}
+
+func (s *hosting) unclaimedRow(r marketplace.RoomRow) fyne.CanvasObject {
+	price := "rent not set"
+	if r.Week > 0 {
+		price = r.Week.Week()
 	}
-	s.unclaimed.Refresh()
+	if !r.Owner.IsZero() {
+		price += ", listed in your name"
+	}
+	return parts.Line(xwidget.VBox(2, xwidget.NewText(xwidget.Strong, r.Title), xwidget.NewText(xwidget.Muted, r.Outcode+", "+price)),
+		xwidget.NewButton(xwidget.Secondary, "Claim this room", func() { s.askClaim(r) }))
 }
 
 // listedForMe shows a room that leads listed in the user's name.
-func (s *list) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
+func (s *hosting) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
 	return xwidget.NewTitledCard(r.Title, xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Your trust listed this room using the details that you gave. "+
 			"Once you change it or answer a request, you manage it yourself."),
@@ -84,7 +104,7 @@ func (s *list) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
 }
 
 // askClaim makes the person the host of a room, after a question. A room in their name needs none.
-func (s *list) askClaim(r marketplace.RoomRow) {
+func (s *hosting) askClaim(r marketplace.RoomRow) {
 	if !r.Owner.IsZero() {
 		s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))
 		return
@@ -98,9 +118,4 @@ func (s *list) askClaim(r marketplace.RoomRow) {
 			s.desk.Go(ui.ToID(ui.PageListRoom, r.Room))
 		})
 	})
-}
-
-// hasRoomToClaim reports whether a room is listed for the user, who should not list it again.
-func (m listData) hasRoomToClaim() bool {
-	return len(m.unclaimed) > 0 && !m.unclaimed[0].Owner.IsZero()
 }

@@ -49,5 +49,5 @@ func TestSeveralKindsOfHelpAreOfferedInOneForm(t *testing.T) {
 	saved, err := m.ContactOf(anju.View(), anju.Person)
 	expect.NoError(t, err)
 	expect.Equal(t, saved.Phone+" "+saved.Email, "07700 900123 anju@example.org")
-	expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageWelcome).Set("view", "mine")})
+	expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageHome)})
 }

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -116,7 +117,7 @@ func (s *screen) details(d marketplace.OfferDetail) fyne.CanvasObject {
 	parts := []fyne.CanvasObject{xwidget.Row(0, state)}
 	if d.Mine {
 		page := ui.To(ui.PageWelcome).Set("view", "mine").Set("volunteer", choose(s.isMine(d), "", f.Volunteer.String()))
-		label := choose(s.isMine(d), "View my volunteering", "Act on their behalf")
+		label, page := ownpage.Back(s.desk.Me(), choose(s.isMine(d), "View my volunteering", "Act on their behalf"), page)
 		parts = append(parts, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, label, func() { s.desk.Go(page) })))
 	}
 	for _, fact := range facts {

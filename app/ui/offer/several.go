@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/marketplace"
@@ -107,7 +108,7 @@ func (f *form) showSaved(r marketplace.Receipt) {
 	s := f.s
 	s.form = nil
 	if len(r.Began) == 0 || len(f.picked) > 1 {
-		to := ui.To(ui.PageWelcome).Set("view", "mine")
+		_, to := ownpage.Back(s.desk.Me(), "", ui.To(ui.PageWelcome).Set("view", "mine"))
 		if !f.volunteer.chosen.IsZero() {
 			to = to.Set("volunteer", f.volunteer.chosen.String())
 		}

@@ -29,7 +29,7 @@ func (r *buttonRow) add(kind xwidget.ButtonKind, label string, pressed func()) {
 }
 
 // volunteerButtons returns what a volunteer can do, or a lead on their behalf.
-func (s *screen) volunteerButtons(g group) (row buttonRow) {
+func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row buttonRow) {
 	for _, p := range g {
 		if p.State != marketplace.PairingAccepted || p.Lands.IsZero() || marketplace.LandedBy(p.Lands) <= marketplace.InstantOf(s.desk.Now()) {
 			continue
@@ -50,18 +50,18 @@ func (s *screen) volunteerButtons(g group) (row buttonRow) {
 	case !isOpen(p):
 		row.add(xwidget.Secondary, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) })
 	case needsAnswer(p):
-		row.add(xwidget.Secondary, "Accept", func() { s.accept(g) })
-		row.add(xwidget.Quiet, "Decline", func() { s.decline(g) })
+		row.add(accept, "Accept", func() { s.accept(g) })
+		row.add(xwidget.Secondary, "Decline", func() { s.decline(g) })
 	case s.isPast(p):
 		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(g) })
+	case p.Kind != marketplace.OfferPickup && !p.Consented:
+		row = s.supportButtons(p)
 	default:
 		switch {
 		case p.Kind == marketplace.OfferPickup && g.driverPhone() == "":
 			row.add(xwidget.Secondary, "Add phone number", func() { s.givePhone(g) })
 		case p.Kind == marketplace.OfferPickup:
-			row.add(xwidget.Secondary, "Change phone number", func() { s.givePhone(g) })
-		case !p.Consented:
-			row = s.supportButtons(p)
+			row.add(xwidget.Quiet, "Change phone number", func() { s.givePhone(g) })
 		}
 		row.add(xwidget.Quiet, "Stop helping", func() { s.stop(g) })
 	}
@@ -70,7 +70,7 @@ func (s *screen) volunteerButtons(g group) (row buttonRow) {
 			for _, p := range g {
 				s.separate[p.Pairing] = true
 			}
-			s.show()
+			s.reload()
 		})
 	}
 	return row
@@ -85,6 +85,7 @@ func (s *screen) coverButton(p marketplace.PairingRow) buttonRow {
 }
 
 func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
+	var other *xwidget.Button
 	if !p.Kind.OneOff() {
 		// The button names the way they were last in touch, so that one press records nothing unseen.
 		last, _ := lastContact(p)
@@ -96,20 +97,23 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
 			})
 		}
-		row.add(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
+		other = xwidget.NewButton(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
 	}
-	if p.WantsToMove.IsZero() {
-		row.add(xwidget.Quiet, "Request a room move", func() { s.noteWishToMove(p) })
-	} else {
-		row.add(xwidget.Quiet, "Withdraw move request", func() {
+	move := xwidget.NewButton(xwidget.Quiet, "Request a room move", func() { s.noteWishToMove(p) })
+	if !p.WantsToMove.IsZero() {
+		move = xwidget.NewButton(xwidget.Quiet, "Withdraw move request", func() {
 			s.act(marketplace.NoteWishToMove{Pairing: p.Pairing, Settled: true}, "You have recorded that they no longer want to move.")
 		})
 	}
+	var finish *xwidget.Button
 	// A buddy who ends early is replaced, which is what Stop says.
 	if n := p.Week(s.today()); n > buddyWeeks || n > 0 && p.Kind != marketplace.OfferBuddy {
-		row.add(xwidget.Quiet, "Mark as finished", func() { s.finish(p) })
+		finish = xwidget.NewButton(xwidget.Quiet, "Mark as finished", func() { s.finish(p) })
 	}
-	return row
+	row.add(xwidget.Quiet, "Stop helping", func() { s.stop(group{p}) })
+	more := xwidget.NewMoreButton(other, move, finish)
+	more.Compact = true
+	return append(row, more)
 }
 
 // leadButtons returns what a lead can do with arranged help.
@@ -244,5 +248,5 @@ func radioButtons(labels ...string) *xwidget.RadioGroup {
 
 // act runs a command and reloads.
 func (s *screen) act(c marketplace.Command, toast string) {
-	s.desk.Act(c, toast, func(marketplace.Receipt) { s.load() })
+	s.desk.Act(c, toast, func(marketplace.Receipt) { s.reload() })
 }

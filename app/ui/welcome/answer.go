@@ -3,6 +3,7 @@ package welcome
 import (
 	"cmp"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -17,8 +18,8 @@ func (s *screen) accept(g group) {
 	}
 	phone, field := s.phoneField(g)
 	problem, busy := xwidget.NewErrorSummary(), false
-	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+" on "+s.timing(g[0])+"."),
-		xwidget.NewText(xwidget.Body, s.flight(g)), field)
+	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+"."),
+		parts.Facts(append([]parts.Fact{s.timing(g[0])}, s.flight(g)...)...), field)
 	var dismiss func()
 	dismiss = s.desk.Dialog("Accept this pickup?", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Accept pickup", Kind: xwidget.Primary, Do: func() bool {
@@ -39,7 +40,7 @@ func (s *screen) acceptEach(g group, next int, phone string, saved func(), refus
 	if next == len(g) {
 		saved()
 		s.desk.Toast("Thank you. The request has been accepted.", nil)
-		s.load()
+		s.reload()
 		return
 	}
 	leftOut := phone == "" && g[next].Kind == marketplace.OfferPickup
@@ -57,7 +58,7 @@ func (s *screen) acceptEach(g group, next int, phone string, saved func(), refus
 			saved()
 			s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "You have accepted the request for %s, but not for %s. %s",
 				g[:next].names(), g[next:].names(), marketplace.Sentence(err)))
-			s.load()
+			s.reload()
 		})
 }
 

@@ -11,9 +11,9 @@ import (
 func (s *screen) showArranged(p marketplace.PairingRow) {
 	s.header.SetTitle("Arranged help", "Volunteer: "+p.Volunteer)
 	s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "View all requests", func() { s.desk.Go(ui.VolunteerRequests()) }))
-	view := xwidget.VBox(look.Space16, s.groupView(group{p}, s.leadButtons(p)))
+	view := xwidget.VBox(look.Space16, s.groupCard(group{p}, news{}, s.leadButtons(p)))
 	if p.InPerson && !p.MayAnswer && !p.Consented {
 		view.Add(xwidget.NewInsetText(p.Volunteer + " has chosen to answer requests themselves, so ask them to open Settle."))
 	}
-	s.put(xwidget.NewCard(view))
+	s.put(view)
 }

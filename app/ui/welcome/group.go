@@ -52,19 +52,23 @@ func (g group) leads() string {
 			names = append(names, p.Lead)
 		}
 	}
-	if len(names) > 1 {
-		return "Their recruitment leads are " + listing.And(names) + "."
-	}
-	if len(names) == 1 {
-		return "Their recruitment lead is " + names[0] + "."
-	}
-	return ""
+	return listing.And(names)
 }
 
 func (g group) title() string { return g[0].Kind.Label() + " for " + g.names() }
 
 func (g group) has(pairing marketplace.ID) bool {
 	return slices.ContainsFunc(g, func(p marketplace.PairingRow) bool { return p.Pairing == pairing })
+}
+
+// deadlines returns when others may be asked too, and when the request expires.
+func (g group) deadlines() (answerBy, expires marketplace.Instant) {
+	answerBy, expires = g[0].Deadline, g[0].Deadline
+	for _, p := range g {
+		expires = min(expires, p.Deadline)
+		answerBy = min(answerBy, expires, cmp.Or(p.AnswerBy, expires))
+	}
+	return answerBy, expires
 }
 
 // driverPhone returns the number that is in everyone's pack, if there is one.

@@ -1,26 +1,83 @@
 package welcome
 
 import (
+	"context"
 	"fmt"
-	"slices"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/today"
 )
 
-// volunteerPage shows one volunteer's requests, the people they support, their offers and their profile.
-func (s *screen) volunteerPage() fyne.CanvasObject {
-	cards := xwidget.VBox(look.PageGap, append(s.pairingCards(), s.offersCard())...)
-	if w := s.got.workload; w != nil {
-		cards = xwidget.MainAside(600, 270, look.PageGap, cards, xwidget.VBox(0, s.profileCard(w)))
+// The codes of tasks that a card can cover.
+const (
+	taskAway      marketplace.TaskKind = "away_for_help"
+	taskGivePhone marketplace.TaskKind = "give_phone"
+	taskOverLimit marketplace.TaskKind = "over_limit"
+)
+
+// Section returns the cards of My volunteering, for Home.
+func Section(desk ui.Desk, data Data) ownpage.Section {
+	return section{&screen{desk: desk, data: data, view: viewMine, separate: map[marketplace.ID]bool{}}}
+}
+
+type section struct{ s *screen }
+
+// Read implements [ownpage.Section].
+func (c section) Read(ctx context.Context, me marketplace.Me) (func(*ownpage.Page), error) {
+	got, err := readWithSafety(ctx, c.s.data, me, ui.Route{})
+	return func(p *ownpage.Page) {
+		c.s.got, c.s.reload = got, p.Reload
+		if c.volunteers() {
+			c.s.addTo(p)
+		}
+	}, err
+}
+
+// Help implements [ownpage.Section].
+func (c section) Help() []ui.HelpSection {
+	if !c.volunteers() {
+		return nil
 	}
-	return xwidget.VBox(look.PageGap, append(s.banners(), cards)...)
+	return c.s.Help()
+}
+
+// volunteers includes any member who has offered help, which needs no role.
+func (c section) volunteers() bool {
+	return len(c.s.got.offers) > 0 || c.s.desk.Me().Roles.Has(marketplace.RoleVolunteer)
+}
+
+func (s *screen) volunteerPage() fyne.CanvasObject {
+	p := &ownpage.Page{}
+	s.addTo(p)
+	if len(p.Offers) == 0 {
+		p.Rest = append(p.Rest, xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "Help a new colleague settle in",
+			"You could offer an airport pickup, be a buddy or show someone around town. You can decline any request.",
+			xwidget.NewButton(xwidget.Primary, "Offer help", s.offer))))
+	}
+	return p.Content()
+}
+
+// addTo adds one volunteer's requests, the people they support, their offers and their profile.
+func (s *screen) addTo(p *ownpage.Page) {
+	if a := s.got.approval; (a.Volunteer || a.Driver) && !s.actsForOther() {
+		p.SetApproval(a)
+	}
+	p.Warnings = append(p.Warnings, s.banners()...)
+	s.addPairings(p)
+	if w := s.got.workload; w != nil {
+		p.Cover(taskOverLimit, marketplace.ID{})
+		p.Folds = append(p.Folds, s.profileFolds(w)...)
+	}
+	s.addOffers(p)
 }
 
 func (s *screen) banners() (all []fyne.CanvasObject) {
@@ -31,9 +88,6 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 	if s.actsForOther() {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", "You are acting on behalf of "+s.got.name+
 			". Check with them before you answer a request or change anything."))
-	}
-	if a := s.got.approval; (a.Volunteer || a.Driver) && !s.actsForOther() {
-		all = append(all, safetyforms.Progress(a))
 	}
 	if n := s.got.forOthers; n > 0 {
 		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "",
@@ -46,52 +100,102 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", fmt.Sprintf(
 			"%s agreed to support %d people at a time, but %s limit is %d. "+
 				"Increase the limit, or select “Stop helping” for one of these people.",
-			s.youOr("You have", w.Name+" has"), w.Supporting, s.youOr("your", "their"), w.Limit)))
+			s.youOr("You have", w.Name+" has"), w.Supporting, s.youOr("your", "their"), w.Limit),
+			xwidget.NewButton(xwidget.Secondary, "Change limit", func() { s.changeLimit(w) })))
 	}
 	return all
 }
 
-// pairingCards puts the pairing that the route names first.
-func (s *screen) pairingCards() (cards []fyne.CanvasObject) {
+// addPairings puts the pairing that the route names first.
+func (s *screen) addPairings(p *ownpage.Page) {
 	groups := groupByCar(s.got.pairings, s.separate)
-	if p := s.got.focus; p != nil && !isOpen(*p) {
-		groups = append(groups, group{*p})
+	if focus := s.got.focus; focus != nil && !isOpen(*focus) {
+		groups = append(groups, group{*focus})
 	}
-	var requests, accepted []fyne.CanvasObject
 	for _, g := range groups {
-		switch view := s.groupView(g, s.volunteerButtons(g)); {
-		case g.has(s.route.ID):
-			cards = append(cards, xwidget.NewCard(view))
+		latest := newsOf(&p.Agenda, g)
+		switch card := s.groupCard(g, latest, s.volunteerButtons(g, p.AcceptKind())); {
+		case g.has(s.route.ID), latest.close:
+			p.Soon = append(p.Soon, card)
 		case needsAnswer(g[0]):
-			requests = append(requests, view)
+			p.Requests = append(p.Requests, card)
+		case len(latest.changes) > 0, s.isPast(g[0]), s.isContactDue(g[0]), s.awayWarning(g[0]) != "":
+			p.Tasks = append(p.Tasks, card)
 		default:
-			accepted = append(accepted, view)
+			p.People = append(p.People, card)
+		}
+		for _, row := range g {
+			s.coverTasks(p, row)
 		}
 	}
-	if len(requests) > 0 {
-		cards = append(cards, xwidget.NewTitledCard(s.youOr("Can you help?", "Can they help?"), xwidget.Ruled(requests...)))
-	}
-	if len(accepted) > 0 {
-		cards = append(cards, xwidget.NewTitledCard(s.youOr("People you support", "People they support"), xwidget.Ruled(accepted...)))
-	}
-	return cards
 }
 
-func (s *screen) offersCard() fyne.CanvasObject {
-	if len(s.got.offers) == 0 {
-		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "Help a new colleague settle in",
-			"You could offer an airport pickup, be a buddy or show someone around town. You can decline any request.",
-			xwidget.NewButton(xwidget.Secondary, "Offer help", s.offer)))
-	}
-	var current, closed []fyne.CanvasObject
-	for _, o := range s.got.offers {
-		if o.State == marketplace.OfferClosed {
-			closed = append(closed, s.offerRow(o))
-		} else {
-			current = append(current, s.offerRow(o))
+// coverTasks names the tasks that a pairing's card shows in full.
+func (s *screen) coverTasks(p *ownpage.Page, row marketplace.PairingRow) {
+	for kind, shown := range map[marketplace.TaskKind]bool{
+		ownpage.Plan:                  true,
+		marketplace.TaskAnswerPairing: needsAnswer(row),
+		marketplace.TaskFinishPairing: s.isPast(row),
+		marketplace.TaskKeepInTouch:   s.isContactDue(row),
+		taskGivePhone:                 !s.isPast(row),
+		taskAway:                      s.awayWarning(row) != "",
+	} {
+		if shown {
+			p.Cover(kind, row.Pairing)
 		}
 	}
-	return xwidget.NewTitledCard(s.youOr("Your offers", "Their offers"), xwidget.Ruled(slices.Concat(current, closed)...))
+}
+
+// news is what Home's tasks add to a group's card.
+type news struct {
+	close   bool // today or tomorrow
+	changes []string
+	lines   []coming.Line // for a buddy whose guest has yet to arrive
+}
+
+func newsOf(agenda *today.Agenda, g group) (n news) {
+	for _, p := range g {
+		if why, ok := agenda.AskedAgain[p.Pairing]; ok {
+			n.changes = append(n.changes, why)
+		}
+	}
+	for _, plan := range agenda.Coming {
+		if !g.has(plan.About) {
+			continue
+		}
+		n.changes = append(n.changes, plan.Changes...)
+		if g[0].Kind.OneOff() {
+			n.close = n.close || plan.Close
+		} else {
+			n.lines = plan.Lines
+		}
+	}
+	return n
+}
+
+func (s *screen) addOffers(p *ownpage.Page) {
+	var current, closed []marketplace.OfferRow
+	for _, o := range s.got.offers {
+		if o.State == marketplace.OfferClosed {
+			closed = append(closed, o)
+		} else {
+			current = append(current, o)
+		}
+	}
+	if len(current) > 0 {
+		p.Offers = append(p.Offers, parts.Card(parts.Head(s.youOr("Your offers", "Their offers"), ""), s.offerRows(current)))
+	}
+	if len(closed) > 0 {
+		p.Folds = append(p.Folds, s.folds.New("closed", "Past offers", func() fyne.CanvasObject { return s.offerRows(closed) }))
+	}
+}
+
+func (s *screen) offerRows(offers []marketplace.OfferRow) fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, o := range offers {
+		rows = append(rows, s.offerRow(o))
+	}
+	return xwidget.Ruled(rows...)
 }
 
 func (s *screen) offerRow(o marketplace.OfferRow) fyne.CanvasObject {
@@ -110,8 +214,8 @@ func (s *screen) offerRow(o marketplace.OfferRow) fyne.CanvasObject {
 	case marketplace.OfferClosed:
 	}
 	buttons.add(xwidget.Quiet, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, o.Offer)) })
-	title := xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Strong, o.Title)), xwidget.NewTag(standing.Tag(o.State)))
-	return xwidget.VBox(look.Space8, xwidget.VBox(2, title, xwidget.NewText(xwidget.Muted, facts)), xwidget.Flow(look.Space8, buttons...))
+	title := xwidget.TopRow(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, o.Title)), xwidget.NewTag(standing.Tag(o.State)))
+	return xwidget.VBox(look.Space4, title, xwidget.NewText(xwidget.Caption, facts), xwidget.Flow(look.Space8, buttons...))
 }
 
 // move opens or pauses an offer; what was open can be opened again from the toast.
@@ -124,7 +228,7 @@ func (s *screen) move(o marketplace.OfferRow, to marketplace.OfferState, said st
 			}
 		}
 		s.desk.Toast(said, undo)
-		s.load()
+		s.reload()
 	})
 }
 

@@ -2,16 +2,16 @@ package welcome
 
 import (
 	"cmp"
-	"fmt"
-	"strings"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 )
@@ -21,94 +21,33 @@ const (
 	buddyWeeks = marketplace.BuddyDays / week
 )
 
-// groupView shows a request or arranged help, with buttons below it.
-func (s *screen) groupView(g group, buttons []fyne.CanvasObject) fyne.CanvasObject {
-	p := g[0]
-	lines := xwidget.VBox(2, xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Strong, g.title())), xwidget.NewTag(s.tag(p))))
-	add := func(style xwidget.TextStyle, line string) {
-		if line != "" {
-			lines.Add(xwidget.NewText(style, line))
-		}
+// groupCard shows a request or arranged help, with buttons below it.
+func (s *screen) groupCard(g group, latest news, buttons []fyne.CanvasObject) fyne.CanvasObject {
+	p, job := g[0], ""
+	if len(g) == 1 {
+		job = p.Job
 	}
-	add(xwidget.Body, joinFacts(s.timing(p), s.flight(g), s.contactSummary(p)))
-	for _, person := range g {
-		if len(g) > 1 {
-			add(xwidget.Body, joinFacts(person.Guest, personDetails(person)))
-		} else {
-			add(xwidget.Body, personDetails(person))
-		}
-	}
-	add(xwidget.Muted, g.leads())
-	add(xwidget.Muted, s.nextStep(g))
-	box := xwidget.VBox(look.Space8, lines)
+	contents := []fyne.CanvasObject{parts.Head(g.title(), job, xwidget.NewTag(s.tag(g)))}
 	if p.Clearance.Warning() != "" {
-		box.Add(safetyforms.Warning(p.Clearance))
+		contents = append(contents, safetyforms.Warning(p.Clearance))
 	}
-	for _, warning := range s.warnings(p) {
-		box.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+	var warnings []string
+	for _, w := range slices.Concat(latest.changes, []string{s.flightWarning(p), s.awayWarning(p)}) {
+		if w != "" && !slices.Contains(warnings, w) {
+			warnings = append(warnings, w)
+		}
 	}
-	box.Objects = append(box.Objects, s.incidentRows(g)...)
-	box.Add(xwidget.Flow(look.Space8, append(buttons, s.reportButton(g)...)...))
-	return box
+	contents = append(contents, ownpage.Warning(warnings...))
+	contents = append(contents, s.groupFacts(g, latest.lines)...)
+	contents = append(contents, ownpage.Text(xwidget.Muted, s.nextStep(g)))
+	contents = append(contents, s.incidentRows(g)...)
+	return parts.Card(append(contents, xwidget.Flow(look.Space8, append(buttons, s.reportButton(g)...)...))...)
 }
 
 // isPast reports whether the time of accepted one-off help has passed.
 func (s *screen) isPast(p marketplace.PairingRow) bool {
 	p.At = max(p.At, p.Lands) // a delayed flight is still to come
 	return standing.HelpIsPast(&p, s.desk.Now())
-}
-
-// timing returns the time of one-off help, or the week of ongoing help. A pickup follows the landing, as its flight does.
-func (s *screen) timing(p marketplace.PairingRow) string {
-	switch n := p.Week(s.today()); {
-	case p.Kind.OneOff():
-		return p.Kind.When(cmp.Or(p.Lands, p.At))
-	case p.Begins > s.today():
-		return "Starts on " + p.Begins.Long()
-	case n == 0:
-		return ""
-	case p.Kind == marketplace.OfferBuddy && n <= buddyWeeks:
-		return fmt.Sprintf("Week %d of %d", n, buddyWeeks)
-	default:
-		return fmt.Sprintf("Week %d", n)
-	}
-}
-
-func (s *screen) flight(g group) string {
-	p := g[0]
-	if p.Kind != marketplace.OfferPickup || !isOpen(p) {
-		return ""
-	}
-	if airport, ok := s.desk.Reference().Airport(p.Airport); ok {
-		p.Airport = airport.Name
-	}
-	seats := 0
-	for _, person := range g {
-		seats, p.Terminal = seats+max(person.Party, 1), cmp.Or(p.Terminal, person.Terminal)
-	}
-	passengers := xwidget.CountOf(seats, "passenger", "passengers")
-	if seats > len(g) { // the number of children is not recorded
-		passengers = "At least " + passengers
-	}
-	if len(g) > 1 {
-		passengers += " in one car"
-	}
-	return joinFacts("Flight "+cmp.Or(p.Flight, "not known yet"), p.Airport, "Terminal "+cmp.Or(p.Terminal, "not known yet"), passengers)
-}
-
-func personDetails(p marketplace.PairingRow) string {
-	place, family := labelled("Staying in ", p.Destination), ""
-	if p.Kind == marketplace.OfferPickup && isOpen(p) {
-		place = cmp.Or(labelled("Going to ", p.Destination), "Ask their lead where they are staying")
-	}
-	if p.Party > 1 {
-		family = "Travelling with family"
-	}
-	facts := []string{p.Job, place, family}
-	for _, l := range reach.Lines(p.Phone, p.Email, p.ContactBy) {
-		facts = append(facts, l.String())
-	}
-	return joinFacts(append(facts, labelled("Note from their lead: ", p.Note))...)
 }
 
 // nextStep says what a request is waiting for, or what is in the guest's pack.
@@ -121,31 +60,22 @@ func (s *screen) nextStep(g group) string {
 		return "This request has been accepted but is not confirmed yet. " +
 			"If there is still a place, it will be confirmed automatically when the computer that manages this offer connects."
 	case p.State == marketplace.PairingAsked:
-		for _, person := range g {
-			p.Deadline = min(p.Deadline, person.Deadline)
-			p.AnswerBy = min(cmp.Or(p.AnswerBy, p.Deadline), cmp.Or(person.AnswerBy, p.Deadline))
+		by, deadline := g.deadlines()
+		if by == deadline || !p.At.IsZero() && by >= p.At {
+			return ""
 		}
-		answer := "Answer by " + standing.By(now, p.AnswerBy) + "."
-		if !p.At.IsZero() && p.AnswerBy >= p.At {
-			return "Answer as soon as you can."
+		others := "If you have not answered in time, others may be asked too."
+		if by < marketplace.InstantOf(now) {
+			others = "Other volunteers may also have been asked."
 		}
-		if p.AnswerBy == p.Deadline {
-			return answer
-		}
-		if p.AnswerBy < marketplace.InstantOf(now) {
-			answer = "Other volunteers may also have been asked."
-		} else {
-			answer += " After that, other volunteers may be asked too."
-		}
-		return answer + " You can still answer until " + standing.By(now, p.Deadline) + ", unless someone else accepts first."
+		return others + " You can still answer until " + standing.By(now, deadline) + ", unless someone else accepts first."
 	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:
 		return "Reason: " + lower(p.Reason.Label())
 	case p.State == marketplace.PairingAccepted && p.Kind == marketplace.OfferPickup && !s.isPast(p):
-		phone := "Driver’s phone number for the arrival pack: " + cmp.Or(g.driverPhone(), "not given yet") + "."
-		if p.Destination != "" {
-			return "The full address will be in their arrival pack. " + phone
+		if g.driverPhone() == "" {
+			return s.askForPhone(p)
 		}
-		return phone
+		return "Driver’s number in the arrival pack: " + g.driverPhone()
 	case !p.WantsToMove.IsZero():
 		return "This person wants to move. This was reported to their recruitment lead in Settle on " + p.WantsToMove.Long() +
 			". Their host will not be told."
@@ -153,43 +83,35 @@ func (s *screen) nextStep(g group) string {
 	return ""
 }
 
-func (s *screen) warnings(p marketplace.PairingRow) (all []string) {
-	if !isOpen(p) {
-		return nil
+func (s *screen) askForPhone(p marketplace.PairingRow) string {
+	if isOwn(s.desk.Me(), p) {
+		return "Add your phone number to their arrival pack, so that they can find you at the airport."
 	}
-	switch {
-	case p.Lands.IsZero():
-	case p.State == marketplace.PairingAccepted && isOwn(s.desk.Me(), p):
-		all = append(all, coming.AdviceForDriver(p.At))
-	case isOwn(s.desk.Me(), p):
-		all = append(all, coming.FlightChanged(p.Lands, p.Airport))
-	default:
-		all = append(all, "The flight now lands on "+marketplace.LandingInFull(p.Lands)+". This pickup was requested for "+
-			p.Kind.When(p.At)+", so the recruitment lead needs to rearrange it.")
-	}
-	day := p.Begins
-	if p.Kind.OneOff() {
-		day = p.At.Date()
-	}
-	if w := s.got.workload; w != nil && day >= s.today() && w.AwayOn(day) {
-		all = append(all, s.youOr("You are", s.got.name+" is")+" away on "+day.Long()+".")
-	}
-	return all
+	return "The driver has not given a phone number for the arrival pack."
 }
 
-func (s *screen) contactSummary(p marketplace.PairingRow) string {
-	if p.Kind.OneOff() || p.State != marketplace.PairingAccepted && p.State != marketplace.PairingEnded {
+func (s *screen) flightWarning(p marketplace.PairingRow) string {
+	switch {
+	case p.Lands.IsZero() || !isOpen(p):
+		return ""
+	case p.State == marketplace.PairingAccepted && isOwn(s.desk.Me(), p):
+		return coming.AdviceForDriver(p.At)
+	case isOwn(s.desk.Me(), p):
+		return coming.FlightChanged(p.Lands, p.Airport)
+	}
+	return "The flight now lands on " + marketplace.LandingInFull(p.Lands) + ". This pickup was requested for " +
+		p.Kind.When(p.At) + ", so the recruitment lead needs to rearrange it."
+}
+
+func (s *screen) awayWarning(p marketplace.PairingRow) string {
+	day := p.Begins
+	if p.Kind.OneOff() {
+		day = cmp.Or(p.Lands, p.At).Date()
+	}
+	if w := s.got.workload; w == nil || !isOpen(p) || day < s.today() || !w.AwayOn(day) {
 		return ""
 	}
-	last, tried := lastContact(p)
-	summary := "No contact recorded yet"
-	if !last.On.IsZero() {
-		summary = "Last in touch " + standing.Day(s.today(), last.On) + " (" + strings.ToLower(last.How.Label()) + ")"
-	}
-	if tried > last.On {
-		summary += " · Last attempt " + standing.Day(s.today(), tried)
-	}
-	return summary
+	return s.youOr("You are", s.got.name+" is") + " away on " + day.Long() + "."
 }
 
 // lastContact returns the latest contact, and the day of the latest attempt that had no reply.
@@ -210,12 +132,18 @@ func (s *screen) isContactDue(p marketplace.PairingRow) bool {
 }
 
 // tag returns the pairing's state, or the action that it needs.
-func (s *screen) tag(p marketplace.PairingRow) (look.Tone, string) {
+func (s *screen) tag(g group) (look.Tone, string) {
+	p, now := g[0], s.desk.Now()
+	by, _ := g.deadlines()
 	switch {
 	case p.Clearance.Stopped:
 		return look.Danger, "Not available"
 	case p.Consented:
 		return look.Neutral, "Not confirmed yet"
+	case needsAnswer(p) && (by < marketplace.InstantOf(now) || !p.At.IsZero() && by >= p.At):
+		return look.Warning, "Answer as soon as you can"
+	case needsAnswer(p):
+		return look.Warning, "Answer by " + standing.By(now, by)
 	case s.isPast(p):
 		return look.Warning, "Did it take place?"
 	case s.isContactDue(p):

@@ -13,11 +13,13 @@ import (
 	"settle.example/settle/marketplace/match"
 )
 
-func (s *screen) profileCard(w *match.Workload) fyne.CanvasObject {
-	section := func(heading, label string, open func(*match.Workload), lines ...fyne.CanvasObject) fyne.CanvasObject {
-		var button buttonRow
-		button.add(xwidget.Secondary, label, func() { open(w) })
-		return xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Strong, heading), xwidget.VBox(2, lines...), xwidget.Row(0, button...))
+func (s *screen) profileFolds(w *match.Workload) []fyne.CanvasObject {
+	fold := func(heading, label string, open func(*match.Workload), lines ...fyne.CanvasObject) fyne.CanvasObject {
+		return s.folds.New(label, heading, func() fyne.CanvasObject {
+			var button buttonRow
+			button.add(xwidget.Secondary, label, func() { open(w) })
+			return xwidget.VBox(look.Space8, xwidget.VBox(2, lines...), xwidget.Row(0, button...))
+		})
 	}
 	limit := "There is no overall limit. Each offer has its own limit."
 	if w.Limit > 0 {
@@ -27,10 +29,11 @@ func (s *screen) profileCard(w *match.Workload) fyne.CanvasObject {
 		limit += " Settle has paused automatic requests for now, because there have been " +
 			xwidget.CountOf(w.Asked, "request", "requests") + " in the last 14 days."
 	}
-	return xwidget.NewCard(xwidget.Ruled(
-		section(s.youOr("Your limit", "Their limit"), "Change limit", s.changeLimit, xwidget.NewText(xwidget.Body, limit)),
-		section("Days away", "Add days away", s.addDaysAway, s.daysAway(w)...),
-		section(s.youOr("About you", "About them"), "Edit details", s.changeDetails, xwidget.NewText(xwidget.Body, s.background(w)))))
+	return []fyne.CanvasObject{
+		fold("Days away", "Add days away", s.addDaysAway, s.daysAway(w)...),
+		fold(s.youOr("How many people you help", "How many people they help"), "Change limit", s.changeLimit, xwidget.NewText(xwidget.Body, limit)),
+		fold(s.youOr("About you", "About them"), "Edit details", s.changeDetails, xwidget.NewText(xwidget.Body, s.background(w))),
+	}
 }
 
 func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {

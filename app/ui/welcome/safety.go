@@ -12,12 +12,15 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-func (d *pageData) readSafety(ctx context.Context, data Data) (err error) {
+func readWithSafety(ctx context.Context, data Data, me marketplace.Me, r ui.Route) (d pageData, err error) {
+	if d, err = readPage(ctx, data, me, r); err != nil {
+		return d, err
+	}
 	if d.incidents, err = safetyforms.Read(ctx, data, safety.Incidents); err != nil {
-		return err
+		return d, err
 	}
 	d.approval, err = safetyforms.Read(ctx, data, safety.OwnHelpApproval)
-	return err
+	return d, err
 }
 
 func (s *screen) incidentRows(g group) (rows []fyne.CanvasObject) {

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -40,6 +41,8 @@ type screen struct {
 	got      pageData
 	separate map[marketplace.ID]bool // pairings that the user has taken out of their car's group
 	finder   *finder
+	folds    parts.Folds
+	reload   func() // of the page that shows the cards
 
 	header    *xwidget.PageHeader
 	tabs      *fyne.Container
@@ -57,7 +60,7 @@ var (
 // and arrival, kind, language, on, near and full, which filter offers.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{desk: desk, data: data, route: r, view: viewOf(desk.Me(), r), separate: map[marketplace.ID]bool{}}
-	s.finder = newFinder(s)
+	s.finder, s.reload = newFinder(s), s.load
 	return s
 }
 
@@ -104,6 +107,9 @@ func (s *screen) Content() fyne.CanvasObject {
 	if arrival := s.route.GetID("arrival"); !arrival.IsZero() && s.view == viewFind {
 		action = xwidget.NewIconButton(xwidget.Secondary, look.IconArrivals, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, arrival)) })
 	}
+	if s.view == viewMine { // the main action is on a card
+		action.Kind = xwidget.Secondary
+	}
 	actions := []fyne.CanvasObject{action}
 	if source, ok := s.data.(ui.ContactSource); ok && !isLead(s.desk.Me()) { // leads find theirs under People
 		actions = []fyne.CanvasObject{ui.OwnContactButton(s.desk, source), action}
@@ -135,13 +141,7 @@ func (s *screen) load() {
 		return
 	}
 	me, route := s.desk.Me(), s.route
-	read := func(ctx context.Context) (pageData, error) {
-		got, err := readPage(ctx, s.data, me, route)
-		if err == nil {
-			err = got.readSafety(ctx, s.data)
-		}
-		return got, err
-	}
+	read := func(ctx context.Context) (pageData, error) { return readWithSafety(ctx, s.data, me, route) }
 	ui.Load(s.desk.Work(), &s.latest, read, func(got pageData, err error) {
 		if err != nil {
 			s.put(ui.Failure(err, s.load))

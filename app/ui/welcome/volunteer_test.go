@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/ui/welcome"
@@ -16,6 +17,7 @@ import (
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/today"
 )
 
 var minePage = ui.To(ui.PageWelcome).Set("view", "mine")
@@ -46,7 +48,7 @@ func ongoing(kind m.OfferKind, daysAgo m.Date, contacts ...m.ContactLogged) m.Pa
 func TestAVolunteerSeesOnlyTheirOwnHelp(t *testing.T) {
 	desk := volunteer(t)
 	uitest.Shot(t, desk, "welcome-mine", welcome.New(desk, busy(), ui.To(ui.PageWelcome)))
-	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch 8 days ago (call) · Last attempt yesterday", "2 passenger seats · Weekends")
+	uitest.Wants(t, desk.Page(), "2 requests to answer", "Last in touch\n8 days ago (call)\nLast attempt yesterday", "2 passenger seats · Weekends")
 	uitest.Lacks(t, desk.Page(), "Leila", "Arranged help")
 }
 
@@ -55,21 +57,22 @@ func TestWhatAPairingShows(t *testing.T) {
 		row          m.PairingRow
 		wants, lacks string
 	}{
-		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30. After that, other volunteers may be asked too. You can still answer until Thursday", "Stop helping"},
+		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "Answer by Monday, 09:30", "Stop helping"},
+		{m.PairingRow{AnswerBy: at(23, 9), Deadline: at(26, 9)}, "others may be asked too. You can still answer until Thursday", "as soon as"},
 		{m.PairingRow{AnswerBy: at(20, 9), Deadline: at(26, 9)}, "Other volunteers may also have been asked", "Answer by"},
 		{m.PairingRow{Consented: true}, "has been accepted but is not confirmed yet", "Decline"},
-		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now arrives on 30 November", "Going to"},
+		{m.PairingRow{Kind: m.OfferPickup, At: at(29, 6), Lands: at(30, 6)}, "now arrives on 30 November", "arrival pack"},
 		{m.PairingRow{Kind: m.OfferPickup, PairingDetails: m.PairingDetails{Party: 3}}, "At least 3 passengers", "one car"},
-		{m.PairingRow{Kind: m.OfferPickup, Terminal: "5", Destination: "Leeds LS2"}, "Terminal 5 · 1 passenger\nGoing to Leeds LS2", "family"},
-		{m.PairingRow{State: m.PairingAccepted, PairingDetails: m.PairingDetails{ContactBy: "Text"}}, "Preferred contact: Text", "Week"},
-		{m.PairingRow{Job: "Nurse at Leeds General Infirmary"}, "Nurse at Leeds General Infirmary", "recruitment lead is"},
-		{m.PairingRow{Lead: "Megan Price"}, "Their recruitment lead is Megan Price.", "leads are"},
-		{ongoing(m.OfferBuddy, -3), "Starts on 24 November 2026", "Time to get in touch"},
-		{ongoing(m.OfferBuddy, 6), "Week 1 of 12", "Time to get in touch"},
+		{m.PairingRow{Kind: m.OfferPickup, Terminal: "5", Destination: "Leeds LS2"}, "Terminal 5\nFlight\nNot known yet\n1 passenger\nGoing to\nLeeds LS2", "family"},
+		{m.PairingRow{State: m.PairingAccepted, PairingDetails: m.PairingDetails{ContactBy: "Text"}}, "Preferred contact\nText", "Week"},
+		{m.PairingRow{Job: "Nurse at Leeds General Infirmary"}, "Nurse at Leeds General Infirmary", "Lead\n"},
+		{m.PairingRow{Lead: "Megan Price"}, "Lead\nMegan Price", "Lead’s note"},
+		{ongoing(m.OfferBuddy, -3), "Starts\n24 November 2026", "Time to get in touch"},
+		{ongoing(m.OfferBuddy, 6), "Week\n1 of 12", "Time to get in touch"},
 		{ongoing(m.OfferBuddy, 83), "Time to get in touch", "Mark as finished"},
 		{ongoing(m.OfferBuddy, 84), "Mark as finished", "of 12"},
-		{ongoing(m.OfferMentor, 30), "Week 5 ·", "Time to get in touch"},
-		{ongoing(m.OfferBuddy, 30, m.ContactLogged{On: date(21)}), "Last in touch today", "We met today"},
+		{ongoing(m.OfferMentor, 30), "Week\n5\n", "Time to get in touch"},
+		{ongoing(m.OfferBuddy, 30, m.ContactLogged{On: date(21)}), "Last in touch\ntoday", "We met today"},
 	} {
 		desk := pageWith(t, c.row)
 		uitest.Wants(t, desk.Page(), c.wants)
@@ -89,7 +92,7 @@ func TestADriverKnowsWhatToDoAboutANewLanding(t *testing.T) {
 	}
 	desk := volunteer(t)
 	desk.Put(welcome.New(desk, withPlan{&data{pairings: []m.PairingRow{p}}}, minePage))
-	uitest.Wants(t, desk.Page(), p.Lands.String()+" · Flight VS412", coming.AdviceForDriver(p.At), "lead is Megan Price, 01632 960111.")
+	uitest.Wants(t, desk.Page(), p.Lands.String(), "VS412", coming.AdviceForDriver(p.At), "Megan Price, 01632 960111")
 	uitest.Lacks(t, desk.Page(), "needs to rearrange", "Record what happened")
 	uitest.Press(t, desk, "I can still go")
 	expect.Equal(t, desk.Done, []m.Command{m.StillGo{Pairing: p.Pairing, Lands: p.Lands}})
@@ -215,6 +218,7 @@ func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 	submit(desk)
 	theirPage := minePage.Set("volunteer", c.driver.Person.String())
 	c.open(c.world.Founder, theirPage)
+	uitest.Unfold(desk.Page())
 	uitest.Press(t, desk, "Change limit")
 	input[*xwidget.NumberField](desk, 0).SetValue(2)
 	submit(desk)
@@ -232,6 +236,7 @@ func TestALeadSetsAVolunteersLimitDaysAwayAndDetails(t *testing.T) {
 
 	c.open(c.world.Founder, theirPage)
 	uitest.Wants(t, desk.Page(), "You are acting on behalf of Tomasz Nowak", "3 people at a time, but their limit is 2", "Tomasz Nowak is away on")
+	uitest.Unfold(desk.Page())
 	uitest.Press(t, desk, "Remove")
 	uitest.Lacks(t, desk.Page(), "is away on")
 }
@@ -279,4 +284,31 @@ func TestAVolunteerEntersTheirEmailAddressAndStopsEmails(t *testing.T) {
 	expect.Equal(t, *saved.Email, "tomasz@example.org")
 	expect.Equal(t, saved.Mail, m.SwitchOff)
 	expect.Equal(t, saved.Phone, nil)
+}
+
+func TestACardOnHomeKeepsTheWarningsOfTheTasksThatItCovers(t *testing.T) {
+	agreed := m.PairingRow{Pairing: id(1), Side: m.SideHost, Kind: m.OfferPickup, State: m.PairingAccepted, At: at(29, 6), Lands: at(30, 9)}
+	asked := m.PairingRow{Pairing: id(2), Side: m.SideHost, Kind: m.OfferPickup, At: at(28, 6)}
+	plan := today.Coming{Task: m.Task{Kind: "help_due", About: id(1)}, Changes: []string{"A different airport.", coming.AdviceForDriver(agreed.At)}}
+	page := &ownpage.Page{}
+	page.Agenda.Coming, page.Agenda.AskedAgain = []today.Coming{plan}, map[m.ID]string{id(2): "This is a new time."}
+	desk := volunteer(t)
+	add, err := welcome.Section(desk, &data{pairings: []m.PairingRow{agreed, asked}}).Read(t.Context(), desk.Me())
+	expect.NoError(t, err)
+	add(page)
+	uitest.Wants(t, page.Tasks[0], "A different airport.", "Stop helping")
+	uitest.Lacks(t, page.Tasks[0], "”. The landing has changed") // a second time
+	uitest.Wants(t, page.Requests[0], "This is a new time.")
+	expect.Equal(t, page.Covers(plan.Task), true)
+	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskAnswerPairing, About: id(2)}), true)
+	expect.Equal(t, page.Covers(m.Task{Kind: m.TaskSeePairing, About: id(1)}), false)
+}
+
+func TestDaysAwayAreComparedWithTheNewLanding(t *testing.T) {
+	c := newCar(t, 3)
+	c.pairings[0].Lands = c.pairings[0].At + 48*3600
+	day := c.pairings[0].Lands.Date()
+	c.driver.Do(match.EditProfile{Person: c.driver.Person, Edit: func(p *m.VolunteerProfile) { p.Away = []m.Range{{From: day, To: day + 1}} }})
+	c.open(c.driver, minePage)
+	uitest.Wants(t, c.desk.Page(), "You are away on "+day.Long())
 }

@@ -14,13 +14,6 @@ func joinFacts(facts ...string) string {
 	return strings.Join(slices.DeleteFunc(facts, func(fact string) bool { return fact == "" }), " · ")
 }
 
-func labelled(label, value string) string {
-	if value == "" {
-		return ""
-	}
-	return label + value
-}
-
 // when says on which days and until when.
 func when(f marketplace.OfferFacts) string {
 	words := listing.Days(f.Days)

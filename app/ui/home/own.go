@@ -1,0 +1,122 @@
+package home
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// NewWith is [New], but shows the sections to anyone who has no pages of their own for hosting and volunteering.
+func NewWith(desk ui.Desk, data Data, r ui.Route, sections ...ownpage.Section) ui.Screen {
+	made := New(desk, data, r)
+	if s, ok := made.(*screen); ok && s.query.Summary && ownpage.IsHome(desk.Me()) && !desk.Me().Person.IsZero() {
+		s.sections = sections
+		s.query.Every, s.query.Limit = true, tasksAPage
+	}
+	return made
+}
+
+// readSections shows a section's failure on the page, so that it hides no task.
+func (s *screen) readSections(ctx context.Context, me marketplace.Me) (all []func(*ownpage.Page)) {
+	for _, section := range s.sections {
+		add, err := section.Read(ctx, me)
+		if err != nil {
+			add = func(p *ownpage.Page) { p.Warnings = append(p.Warnings, ui.Failure(err, s.load)) }
+		}
+		all = append(all, add)
+	}
+	return all
+}
+
+// ownPage shows the cards of the sections, and the tasks that no card covers.
+func (s *screen) ownPage(d pageData) fyne.CanvasObject {
+	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
+	p := &ownpage.Page{Agenda: d.Agenda, Reload: s.load}
+	for _, add := range d.sections {
+		add(p)
+	}
+	d.leaveOut(p.Covers)
+	p.Warnings = append(s.banners(d), p.Warnings...)
+	p.Urgent = taskCard("Today", s.todayRows(d))
+	p.Tasks = slices.Concat(taskCard("Your tasks", s.ownRows(d, p.Covers)), p.Tasks, taskCard("Coming up", s.comingRows(d)))
+	p.People = append(p.People, taskCard("Get started", s.firstSteps(d.Summary))...)
+	if p.IsIdle() {
+		p.Tasks = append(p.Tasks, s.noRequests(len(p.Offers) > 0))
+	}
+	p.Rest = append(p.Rest, s.pastoralCard(d)...)
+	if d.StayingNow > 0 && !s.desk.Me().Roles.Has(marketplace.RoleHost) || visibility.Figures.OpenTo(s.desk.Me().Roles) {
+		p.Offers = append(p.Offers, s.figures(&d.Agenda))
+	}
+	return p.Content()
+}
+
+func (d *pageData) leaveOut(covered func(marketplace.Task) bool) {
+	all := len(d.First)
+	d.First = slices.DeleteFunc(slices.Clone(d.First), covered)
+	if len(d.First) < all { // the rest of today's tasks have a card or a row too
+		d.Urgent = len(d.First)
+	}
+	d.BelowBeds = 0
+	d.FirstSteps = slices.DeleteFunc(slices.Clone(d.FirstSteps), covered)
+	d.Coming = slices.DeleteFunc(slices.Clone(d.Coming), func(c today.Coming) bool { return covered(c.Task) })
+}
+
+// mostOfAKind is how many tasks of one kind are written out. More share a line.
+const mostOfAKind = 3
+
+// ownRows returns the tasks that are neither on a card nor under Today.
+func (s *screen) ownRows(d pageData, covered func(marketplace.Task) bool) (rows []fyne.CanvasObject) {
+	for _, l := range d.Lines {
+		if !slices.ContainsFunc(d.Counted[l.Kind], func(id marketplace.ID) bool { return !covered(marketplace.Task{Kind: l.Kind, About: id}) }) {
+			continue
+		}
+		tasks := slices.DeleteFunc(slices.Clone(d.Tasks), func(t marketplace.Task) bool { return t.Kind != l.Kind })
+		allWorded := len(tasks) == len(d.Counted[l.Kind])
+		tasks = slices.DeleteFunc(tasks, func(t marketplace.Task) bool { return covered(t) || d.isFirst(t) })
+		if allWorded && len(tasks) <= mostOfAKind {
+			rows = append(rows, s.taskRows(d, tasks)...)
+		} else {
+			rows = append(rows, s.lineRow(d, l))
+		}
+	}
+	return rows
+}
+
+func (d *pageData) isFirst(t marketplace.Task) bool {
+	return slices.ContainsFunc(d.First, func(f marketplace.Task) bool { return f.Kind == t.Kind && f.About == t.About && f.Title == t.Title })
+}
+
+// noRequests invites someone who has offered nothing to do so.
+func (s *screen) noRequests(hasOffered bool) fyne.CanvasObject {
+	switch {
+	case s.desk.Me().Roles.Has(marketplace.RoleGuardian | marketplace.RoleRegistrar):
+		return s.noTasks()
+	case hasOffered:
+		return parts.Card(parts.Head("You have no tasks today", "New requests will appear here."))
+	}
+	return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "You have no tasks today",
+		"You could offer a new colleague a spare room, meet them at the airport or be their buddy. You can decline any request.",
+		xwidget.NewButton(xwidget.Primary, "Offer a room or help", s.chooseOffer)))
+}
+
+func (s *screen) ownHelp() []ui.HelpSection {
+	all := []ui.HelpSection{{Heading: "Your Home page", Body: "Your tasks, requests, guests and offers are all on this page. " +
+		"The number beside Home in the menu counts what is urgent, or due by midday on the next weekday."}}
+	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
+		all = append(all, ui.HelpSection{Heading: "Concerns", Body: concernsAreElsewhere})
+	}
+	for _, section := range s.sections {
+		all = append(all, section.Help()...)
+	}
+	return append(all, keyboardHelp)
+}

@@ -1,0 +1,142 @@
+package myrooms
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// listingTasks say what a room lacks, so that its card need not.
+var listingTasks = []marketplace.TaskKind{marketplace.TaskCompleteRoom, marketplace.TaskReprice, marketplace.TaskReconfirm, "finish_offer"}
+
+// roomCard shows a room's photo, rent and state, and what it lacks.
+func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, only bool) fyne.CanvasObject {
+	price := "Rent not set"
+	if r.Week > 0 {
+		price = r.Week.Week()
+	}
+	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.Title),
+		xwidget.Flow(look.Space8, append([]fyne.CanvasObject{xwidget.NewText(xwidget.Body, price)}, tags(r)...)...))
+	if !s.isOwn(r) {
+		words.Add(xwidget.NewText(xwidget.Muted, s.whereAndWhose(r)+"\n"+next(r)))
+	}
+	buttons := xwidget.VBox(look.Space8)
+	add := func(label string, act func()) {
+		b := xwidget.NewButton(xwidget.Secondary, label, act)
+		b.Compact = true
+		buttons.Add(b)
+	}
+	lack := ""
+	if !p.HasTask(r.Room, listingTasks...) {
+		lack = lacks(r)
+		if verb, act := s.verb(r); verb != "" {
+			add(verb, act)
+		}
+	}
+	add("View room and calendar", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
+	return parts.Card(s.picture(r, only), words, ownpage.Text(xwidget.Body, lack), buttons)
+}
+
+// picture is nil for a room without a photo, and lower for one of several rooms.
+func (s *hosting) picture(r marketplace.RoomRow, only bool) fyne.CanvasObject {
+	key := listing.PhotoKey(r.Photo)
+	if key == "" {
+		return nil
+	}
+	if s.pictures[r.Room] == nil {
+		s.pictures[r.Room] = xwidget.NewPicture(s.photos, key, r.Title)
+	}
+	picture := s.pictures[r.Room]
+	picture.Key, picture.Label, picture.Proportion = key, r.Title, 0
+	if !only {
+		picture.Proportion = 2.5
+	}
+	return picture
+}
+
+func tags(r marketplace.RoomRow) []fyne.CanvasObject {
+	all := []fyne.CanvasObject{xwidget.NewTag(standing.Tag(r.State))}
+	if r.Reprice {
+		all = append(all, xwidget.NewTag(look.Danger, "Over the cap"))
+	}
+	if r.Pending {
+		all = append(all, xwidget.NewTag(look.Warning, "Incomplete"))
+	}
+	if r.Host.IsZero() && r.Lacks.Address {
+		all = append(all, xwidget.NewTag(look.Warning, "No address"))
+	}
+	return all
+}
+
+func (s *hosting) whereAndWhose(r marketplace.RoomRow) string {
+	where := r.Outcode
+	if town, ok := s.desk.Reference().OutcodeTown(r.Outcode); ok {
+		where += ", " + town
+	}
+	if r.Host.IsZero() && r.HostName != "" {
+		where += " · " + r.HostName
+	}
+	return where
+}
+
+// verb returns what this room most needs its host to do.
+func (s *hosting) verb(r marketplace.RoomRow) (string, func()) {
+	to := func(step string) func() {
+		return func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room).Set("step", step)) }
+	}
+	switch {
+	case r.State == marketplace.RoomRetired:
+	case r.Reprice:
+		return "Change rent", to("price")
+	case r.State == marketplace.RoomLapsed:
+		return "Confirm it is available", func() {
+			s.desk.Act(marketplace.ReconfirmRoom{Room: r.Room}, "“"+r.Title+"” will appear in searches for the next 6 months.", nil)
+		}
+	case s.isOwn(r) && (r.State == marketplace.RoomDraft || r.Pending && r.State == marketplace.RoomLive):
+		return "Finish listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
+	case r.Pending:
+		return "Complete listing", func() { s.desk.Go(ui.ToID(ui.PageListRoom, r.Room)) }
+	case r.State == marketplace.RoomDraft:
+		return "Finish listing", to("check")
+	}
+	return "", nil
+}
+
+// next says who comes next.
+func next(r marketplace.RoomRow) string {
+	switch {
+	case !r.NextFrom.IsZero():
+		return "The next guest arrives on " + r.NextFrom.Long() + "."
+	case r.Open > 0:
+		return xwidget.CountOf(r.Open, "active booking or request", "active bookings or requests") + "."
+	}
+	return "No upcoming guests."
+}
+
+// lacks says why a room cannot be asked for, or what it should still say.
+func lacks(r marketplace.RoomRow) string {
+	switch {
+	case r.State == marketplace.RoomRetired:
+	case r.Reprice && r.State != marketplace.RoomLive:
+		return "The rent is over the current cap of " + r.CapWeek.Week() + "."
+	case r.Reprice:
+		return "The rent cap is now " + r.CapWeek.Week() + ". Lower the rent so that the room appears in searches again. " +
+			"Agreed bookings are not affected."
+	case r.State == marketplace.RoomLapsed:
+		return "This room is hidden from searches because nobody has confirmed it is available in the last 6 months."
+	case r.State == marketplace.RoomDraft:
+		return "This room will not appear in searches until you publish it."
+	case r.Pending && r.State != marketplace.RoomLive:
+		return "This listing is incomplete."
+	case r.Pending:
+		return "Recruitment leads can request this room, but its listing is incomplete."
+	}
+	return ""
+}

@@ -1,0 +1,129 @@
+package myrooms
+
+import (
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// hosting reads and builds a host's cards, for My rooms or for Home.
+type hosting struct {
+	desk   ui.Desk
+	data   Data
+	onHome bool
+
+	folds    parts.Folds
+	photos   *xwidget.Photos
+	pictures map[marketplace.ID]*xwidget.Picture // by room; photos keeps every picture that is made
+	claim    *claimSearch                        // nil until its fold is opened
+}
+
+func newHosting(desk ui.Desk, data Data) *hosting {
+	return &hosting{desk: desk, data: data, photos: listing.Photos(desk.Work(), 64, data.Photo), pictures: map[marketplace.ID]*xwidget.Picture{}}
+}
+
+// Section returns the cards of My rooms, for Home.
+func Section(desk ui.Desk, data Data) ownpage.Section {
+	s := newHosting(desk, data)
+	s.onHome = true
+	return s
+}
+
+// Read implements [ownpage.Section].
+func (s *hosting) Read(ctx context.Context, me marketplace.Me) (func(*ownpage.Page), error) {
+	m, err := s.get(ctx, me)
+	return func(p *ownpage.Page) {
+		s.photos.Again()
+		s.addTo(p, m)
+	}, err
+}
+
+// listData is all that the cards show.
+type listData struct {
+	rooms, unclaimed []marketplace.RoomRow
+	counts           [len(subsets)]int
+	orgs             marketplace.OrgNames
+	requests         []request
+
+	// The rest is the user's own.
+	contact  marketplace.ContactDetails
+	approval safety.Approval
+	stays    []stay
+	past     []marketplace.BookingRow
+	money    money
+}
+
+func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err error) {
+	hosts := me.Roles.Has(marketplace.RoleHost)
+	if source, ok := s.data.(ui.ContactSource); ok && (hosts || s.onHome) {
+		if m.contact, err = source.Contact(ctx, me.Person); err != nil {
+			return m, err
+		}
+	}
+	if m.rooms, err = s.data.Rooms(ctx, marketplace.RoomFilter{Mine: true, Limit: mostCards}); err != nil || !hosts && len(m.rooms) == 0 {
+		return m, err
+	}
+	for i, subset := range subsets {
+		if m.counts[i], err = s.data.CountRooms(ctx, subset.filter); err != nil {
+			return m, err
+		}
+	}
+	if m.approval, err = safetyforms.Read(ctx, s.data, safetyforms.OwnApproval); err != nil {
+		return m, err
+	}
+	if m.requests, err = readRequests(ctx, s.data, marketplace.ID{}, marketplace.DateOf(s.desk.Now())); err != nil {
+		return m, err
+	}
+	if m.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
+		return m, err
+	}
+	if err = m.readGuests(ctx, s.data, me); err != nil || !hosts && !ownpage.IsHome(me) {
+		return m, err
+	}
+	if m.money, err = readMoney(ctx, s.data, me.Person, marketplace.DateOf(s.desk.Now())); err != nil {
+		return m, err
+	}
+	m.unclaimed, err = findUnclaimed(ctx, s.data, me, "")
+	return m, err
+}
+
+func (s *hosting) addTo(p *ownpage.Page, m listData) {
+	if m.approval.Host {
+		p.SetApproval(m.approval)
+	}
+	p.Warnings = append(p.Warnings, m.money.warnings(s.desk)...)
+	addRequests(s.desk, p, m.requests, m.orgs, len(m.rooms) > 1)
+	s.addStays(p, m)
+	if m.money.year.Earned+m.money.year.OtherEarned > 0 || len(m.money.rent) > 0 || s.onHome && len(m.rooms) > 0 {
+		p.Rest = append(p.Rest, s.moneyCard(m.money))
+	}
+	for _, r := range m.rooms {
+		p.Offers = append(p.Offers, s.roomCard(p, r, len(m.rooms) == 1))
+	}
+	if n := m.counts[allRooms]; n > len(m.rooms) {
+		p.Folds = append(p.Folds, xwidget.NewLink("View all "+xwidget.CountOf(n, "room", "rooms"), func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))
+	}
+	if len(m.past) > 0 || len(m.rooms) > 0 && ownpage.IsHome(s.desk.Me()) {
+		p.Folds = append(p.Folds, s.folds.New("past", "Past guests", func() fyne.CanvasObject { return s.pastGuests(m.past) }))
+	}
+	if !m.contact.Person.IsZero() {
+		p.Folds = append(p.Folds, s.folds.New("contact", "How we contact you", func() fyne.CanvasObject {
+			return s.contactDetails(m.contact, slices.ContainsFunc(m.rooms, s.isOwn))
+		}))
+	}
+	s.addUnclaimed(p, m)
+}
+
+func (s *hosting) isOwn(r marketplace.RoomRow) bool {
+	return !r.Host.IsZero() && r.Host == s.desk.Me().Person
+}

@@ -1,0 +1,75 @@
+package myrooms_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/ui/myrooms"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/today"
+)
+
+// paid adds a guest's plan and the rent from trusts.
+type paid struct {
+	*fake
+	plan coming.Plan
+	rent rentpaid.Amounts
+}
+
+func (p paid) HostRent(context.Context, m.ID) (rentpaid.Amounts, error) { return p.rent, nil }
+
+func (p paid) Plan(context.Context, m.ID) (coming.Plan, error) { return p.plan, nil }
+
+// onHome returns a host's cards beside some tasks.
+func onHome(t *testing.T, data myrooms.Data, tasks map[m.TaskKind][]m.ID) *ownpage.Page {
+	t.Helper()
+	desk := uitest.New(t)
+	desk.Person.Roles = m.RoleHost
+	add, err := myrooms.Section(desk, data).Read(t.Context(), desk.Me())
+	expect.NoError(t, err)
+	page := &ownpage.Page{Agenda: today.Agenda{Counted: tasks}}
+	add(page)
+	return page
+}
+
+func TestMoneyToRepayComesFirst(t *testing.T) {
+	for want, amount := range map[string]rentpaid.Amount{
+		"You have £70 to repay":     {Pence: -70_00, State: rentpaid.Sent, Recovery: true},
+		"You may need to repay £70": {Pence: -70_00, State: rentpaid.NotSent},
+	} {
+		page := onHome(t, paid{fake: busy(), rent: rentpaid.Amounts{amount}}, nil)
+		above, _, _ := strings.Cut(uitest.Said(page.Content()), "would like to stay")
+		expect.Contains(t, above, want)
+	}
+	repaid := rentpaid.Amounts{
+		{Pence: 400_00, State: rentpaid.Paid, On: on(10, 5)}, {Pence: -70_00, State: rentpaid.Paid, On: on(11, 5), Recovery: true},
+	}
+	page := onHome(t, paid{fake: busy(), rent: repaid}, nil).Content()
+	uitest.Wants(t, page, "Paid on 5 October\n£400")
+	uitest.Lacks(t, page, "repay")
+}
+
+func TestACardLeavesToATaskWhatTheTaskSays(t *testing.T) {
+	said := []string{"would like to stay", "The rent cap is now"}
+	uitest.Wants(t, onHome(t, busy(), nil).Content(), said...)
+	uitest.Lacks(t, onHome(t, busy(), map[m.TaskKind][]m.ID{"request_overtaken": {{50}}, m.TaskReprice: {{8}}}).Content(), said...)
+}
+
+func TestAGuestIsOnlyComingWhileNothingPutsThatInDoubt(t *testing.T) {
+	data := paid{fake: busy()}
+	b := &data.bookings[0]
+	b.State = m.StateConfirmed
+	data.plan = coming.Plan{
+		ID: b.Booking, Room: b.Room, State: coming.Confirmed, Dates: b.Dates, AgreedDates: b.Dates,
+		Guests: []coming.Guest{{Name: b.Guest, Phone: coming.Detail{Text: "07700 900123"}}},
+	}
+	uitest.Wants(t, onHome(t, data, nil).Content(), "Amara Osei is coming to stay", "07700 900123")
+	data.plan.Guests[0].Closed = true
+	uitest.Wants(t, onHome(t, data, nil).Content(), "Booking for Amara Osei", "may no longer be coming")
+}

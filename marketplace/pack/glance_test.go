@@ -57,3 +57,13 @@ func TestAHotelLeadsUntilTheMoveAndItsCostIsNotGuessed(t *testing.T) {
 	w.now = landing(1, 17, 9).Time()
 	expect.Lacks(t, w.firstCard("14 Elm Road"), "Invented Hotel")
 }
+
+func TestNoPickupIsMissedOnceTheGuestHasMovedIn(t *testing.T) {
+	lands := landing(1, 14, 9)
+	w := newWorld(t, lands)
+	_, booking := w.confirmedBed(lands.Date())
+	w.now = landing(1, 14, 15).Time()
+	expect.Contains(t, strings.Join(w.pack().Lacks(), " "), "Nobody has agreed to meet them")
+	w.do(m.MarkArrived{Booking: booking, On: lands.Date()})
+	expect.Lacks(t, strings.Join(w.pack().Lacks(), " "), "Nobody has agreed to meet them")
+}

@@ -62,7 +62,7 @@ func (l *missingList) addShared(missing bool, code, label, text string) {
 }
 
 func (p *Pack) missingTravel() (all missingList) {
-	if p.flies() {
+	if p.flies() && !p.hasArrived() {
 		driver := p.acceptedPickup()
 		all.add(!p.timed(), "landing_time", "Landing time",
 			"The landing time is not known, so the pack shows only the date. Enter the landing time from their ticket.")

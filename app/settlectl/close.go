@@ -3,7 +3,6 @@ package main
 import (
 	"errors"
 	"slices"
-	"strings"
 
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/plural"
@@ -19,7 +18,7 @@ type closeCmd struct {
 	Why     string             `placeholder:"TEXT" help:"With --reason left, why they left. This is encrypted."`
 }
 
-// Run cancels their bookings and pairings, and prints who is told.
+// Run cancels their bookings and pairings, and prints who needs to know.
 func (c *closeCmd) Run(e *env) error {
 	if c.Reason != marketplace.ReasonLeft && (!c.On.IsZero() || c.Why != "") {
 		return usageError{errors.New("--on and --why can only be used with --reason left")}
@@ -73,13 +72,16 @@ func (c *closeCmd) Run(e *env) error {
 			for _, sentence := range continuing {
 				p.f("%s\n", line(sentence))
 			}
-			if len(told) > 0 && len(shared) > 0 {
-				p.f("Settle will notify %s.\n", line(strings.Join(told, ", ")))
-			} else if len(told) > 0 && len(continuing) > 0 {
-				p.f("Their other arrangements have been cancelled. Settle will notify %s.\n", line(strings.Join(told, ", ")))
-			} else if len(told) > 0 {
-				p.f("Their requests, bookings and volunteer support have been cancelled. Settle will notify %s.\n", line(strings.Join(told, ", ")))
+			switch {
+			case len(told) == 0:
+				return
+			case len(shared) > 0:
+			case len(continuing) > 0:
+				p.f("Their other arrangements have been cancelled.\n")
+			default:
+				p.f("Their requests, bookings and volunteer support have been cancelled.\n")
 			}
+			p.f("To see if you need to contact %s, run: settlectl today\n", line(plural.And(told)))
 		})
 	})
 }

@@ -152,10 +152,10 @@ func TestANewArrivalCanHaveATaxiAndAFirstWorkingDay(t *testing.T) {
 	control("Taxi phone").(*xwidget.TextField).SetText("01632 960160")
 	uitest.Press(t, d, "Add arrival")
 	d.Put(arrival.New(d, source, d.Routes[0]))
-	uitest.Wants(t, d.Page(), (lands + 3).Long())
+	uitest.Wants(t, uitest.Unfold(d.Page()), (lands + 3).Long())
 	uitest.Lacks(t, d.Page(), "No pickup")
 }
 
 func controlOf(d *uitest.Desk, label string) xwidget.Input {
-	return uitest.Find(d.Page(), func(f *xwidget.Field) bool { return strings.HasPrefix(f.Label, label) }).Control
+	return uitest.Find(uitest.Unfold(d.Page()), func(f *xwidget.Field) bool { return strings.HasPrefix(f.Label, label) }).Control
 }

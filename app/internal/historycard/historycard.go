@@ -18,6 +18,11 @@ const latest = 6
 
 // New returns the card, with the newest line first.
 func New(desk ui.Desk, lines []history.Line) fyne.CanvasObject {
+	return xwidget.NewTitledCard("History", Body(desk, lines))
+}
+
+// Body is the card's content, for a fold.
+func Body(desk ui.Desk, lines []history.Line) fyne.CanvasObject {
 	body := list(desk, lines[max(0, len(lines)-latest):])
 	switch {
 	case len(lines) == 0:
@@ -27,7 +32,7 @@ func New(desk ui.Desk, lines []history.Line) fyne.CanvasObject {
 			desk.Sheet("History", list(desk, lines))
 		})))
 	}
-	return xwidget.NewTitledCard("History", body)
+	return body
 }
 
 func list(desk ui.Desk, lines []history.Line) *fyne.Container {

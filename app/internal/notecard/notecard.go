@@ -51,19 +51,44 @@ func New(desk ui.Desk, n Notes) fyne.CanvasObject {
 	if len(buttons) == 0 {
 		return &fyne.Container{Hidden: true}
 	}
-	rows := xwidget.VBox(look.Space8)
-	for _, note := range n.latest() {
-		rows.Add(signed(&note, xwidget.NewText(xwidget.Strong, note.Excerpt())))
-	}
+	rows := n.excerpts()
 	if len(n.all) == 0 {
 		rows.Add(xwidget.NewText(xwidget.Muted, "No notes or reminders"))
 	}
 	return xwidget.NewCard(xwidget.Row(look.Space16, xwidget.Grow(rows), xwidget.VBox(2, buttons...)))
 }
 
+// Latest shows the latest notes, for a page that has [Notes.AddButton] in its header. It is nil if there are none.
+func (n Notes) Latest(desk ui.Desk) fyne.CanvasObject {
+	if len(n.all) == 0 {
+		return nil
+	}
+	return xwidget.Row(look.Space16, xwidget.Grow(n.excerpts()), n.allButton(desk, "All notes"))
+}
+
+// AddButton is nil for someone who cannot add a note.
+func (n Notes) AddButton(desk ui.Desk) fyne.CanvasObject {
+	if len(n.form.Readers) == 0 {
+		return nil
+	}
+	return xwidget.NewIconButton(xwidget.Quiet, look.IconPlus, "Add a note", func() { n.add(desk) })
+}
+
+func (n Notes) excerpts() *fyne.Container {
+	rows := xwidget.VBox(look.Space8)
+	for _, note := range n.latest() {
+		rows.Add(signed(&note, xwidget.NewText(xwidget.Strong, note.Excerpt())))
+	}
+	return rows
+}
+
+func (n Notes) allButton(desk ui.Desk, label string) fyne.CanvasObject {
+	return button(xwidget.Quiet, label+" ("+strconv.Itoa(len(n.all))+")", func() { n.showAll(desk) })
+}
+
 func (n Notes) buttons(desk ui.Desk, allLabel, addLabel string) (buttons []fyne.CanvasObject) {
 	if len(n.all) > 0 {
-		buttons = append(buttons, button(xwidget.Quiet, allLabel+" ("+strconv.Itoa(len(n.all))+")", func() { n.showAll(desk) }))
+		buttons = append(buttons, n.allButton(desk, allLabel))
 	}
 	if len(n.form.Readers) > 0 {
 		buttons = append(buttons, button(xwidget.Secondary, addLabel, func() { n.add(desk) }))

@@ -41,7 +41,7 @@ func someone() *data {
 
 func field(t *testing.T, desk *uitest.Desk, label string) *xwidget.Field {
 	t.Helper()
-	f := uitest.Find(desk.Window().Content(), func(f *xwidget.Field) bool { return f.Label == label })
+	f := uitest.Find(uitest.Unfold(desk.Window().Content()), func(f *xwidget.Field) bool { return f.Label == label })
 	if f == nil {
 		t.Fatalf("there is no field %q", label)
 	}
@@ -151,6 +151,7 @@ func TestClosingAsksWhy(t *testing.T) {
 	got, ok := desk.Done[0].(marketplace.CloseArrival)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, got.Reason, marketplace.ReasonArrivalCancelled)
+	expect.Contains(t, desk.Toasts[0], "if you need to contact Tom Bright")
 }
 
 func TestAStayThatIsOverNeedsNoWelcome(t *testing.T) {
@@ -164,8 +165,9 @@ func TestAStayThatIsOverNeedsNoWelcome(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			desk, d := uitest.New(t), someone()
 			d.d.Booking, d.d.BedState = marketplace.ID{9}, test.bed
+			d.d.HasPickup, d.d.Pickup = true, marketplace.PairingAccepted
 			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
-			if got := uitest.Find(desk.Window().Content(), func(b *xwidget.Button) bool { return b.Text == "Find a volunteer" && b.Kind == xwidget.Primary }) != nil; got != test.welcome {
+			if got := uitest.Find(desk.Window().Content(), func(b *xwidget.Button) bool { return b.Text == "Find a buddy" && b.Kind == xwidget.Primary }) != nil; got != test.welcome {
 				t.Errorf("a welcome is to be found: %v", got)
 			}
 		})
@@ -191,8 +193,7 @@ func TestErasing(t *testing.T) {
 			desk, d := uitest.New(t), someone()
 			desk.Person.Roles, d.d.Mine = test.roles, test.mine
 			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
-			button := func(b *xwidget.Button) bool { return b.Text == "Erase personal details" }
-			if got := uitest.Find(desk.Window().Content(), button) != nil; got != test.offered {
+			if got := uitest.Button(desk.Page(), "Erase personal details") != nil; got != test.offered {
 				t.Fatalf("erasing is offered: %v", got)
 			}
 			if !test.offered {
@@ -260,4 +261,35 @@ func TestAnotherAirportClearsTheRecordedTerminal(t *testing.T) {
 		uitest.Press(t, desk, "Save changes")
 		expect.Equal(t, desk.Done[0].(marketplace.ChangeArrival).Personal.Terminal, want)
 	}
+}
+
+func TestAClosedFoldIsGuardedCheckedAndSaved(t *testing.T) {
+	desk := uitest.New(t)
+	desk.SayYes = false
+	s := arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1}))
+	desk.Put(s)
+	uitest.Press(t, desk, "Edit details")
+	expect.Equal(t, s.(ui.Leaver).Leave(), "")
+	enterAndFold := func(rent string) {
+		field(t, desk, "Maximum rent").Control.(*xwidget.MoneyField).SetText(rent)
+		for _, fold := range uitest.All[*xwidget.Details](desk.Page()) {
+			fold.SetOpen(false)
+		}
+		uitest.Lacks(t, desk.Page(), "Maximum rent")
+	}
+	enterAndFold("plenty")
+	expect.Contains(t, s.(ui.Leaver).Leave(), "not saved")
+	uitest.Press(t, desk, "Cancel")
+	expect.Len(t, desk.Asked, 1)
+	uitest.Press(t, desk, "Save changes")
+	uitest.Wants(t, desk.Page(), "Error: Enter an amount")
+	uitest.Lacks(t, desk.Page(), "Taxi firm")
+
+	enterAndFold("9000")
+	desk.Do = func(marketplace.Command) (marketplace.Receipt, error) {
+		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Invalid, "That is too much.").On("budget")
+	}
+	uitest.Press(t, desk, "Save changes")
+	expect.Equal(t, desk.Done[0].(marketplace.ChangeArrival).Facts.Budget, 900000)
+	uitest.Wants(t, desk.Page(), "Error: That is too much.")
 }

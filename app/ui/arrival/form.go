@@ -2,6 +2,7 @@ package arrival
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -9,11 +10,13 @@ import (
 	"unicode/utf8"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/layout"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -36,6 +39,10 @@ type form struct {
 	checked []*xwidget.Field
 	first   *xwidget.Field
 	summary *xwidget.ErrorSummary
+
+	refusable  map[string]*xwidget.Field     // by the name that a command's error gives
+	typed      map[*xwidget.TextField]string // what each input held at first
+	flightFold *xwidget.Details
 }
 
 // edit shows the form.
@@ -50,13 +57,14 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 	}
 	f := &form{s: s, id: d.Arrival, was: d.Seen(), reported: reported}
 	f.facts, f.personal, f.spoken = f.was.Facts, f.was.Personal, f.was.Facts.Languages
-	cards := f.cards()
+	f.typed = map[*xwidget.TextField]string{}
+	fields := f.fields()
 	f.summary, f.touched = xwidget.NewErrorSummary(f.checked...), false
 	s.form = f
-	buttons := xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))
-	s.put(xwidget.NewPage(
-		xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details."),
-		xwidget.NewForm(f.save, xwidget.FormColumn(720, xwidget.VBox(look.PageGap, f.summary, cards, buttons)))))
+	header := xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details.",
+		xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel), xwidget.NewButton(xwidget.Primary, verb, f.save))
+	body := xwidget.VBox(look.PageGap, f.summary, fields)
+	s.put(xwidget.NewForm(f.save, xwidget.NewPage(xwidget.FormColumn(formWidth, header), xwidget.FormColumn(formWidth, body))))
 	s.Shown()
 }
 
@@ -64,14 +72,71 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 func (s *screen) Shown() {
 	if s.form != nil {
 		s.form.first.Focus()
-	} else if target := s.targets[mainAction]; target != nil && s.questions == nil {
-		s.desk.Window().Canvas().Focus(target)
+	} else if s.questions == nil {
+		s.focusOn(mainAction)
 	}
 }
 
-// cards lists the fields, each bound to the value that it edits.
-func (f *form) cards() fyne.CanvasObject {
-	ref, facts, p := f.s.desk.Reference(), &f.facts, &f.personal
+const formWidth = 800
+
+// fields lists the fields, each bound to the value that it edits. Those in a fold are built at once, so that they are
+// checked and saved whether or not it is open.
+func (f *form) fields() fyne.CanvasObject {
+	p := &f.personal
+	f.first = f.require(f.text("Given name", "", 80, &p.Given), "Enter a name", func() bool { return p.Given+p.Family != "" })
+	family := f.text("Family name", "", 80, &p.Family)
+	group, workplace := f.job()
+	day, clock := f.landing()
+	phone, email := f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)
+	f.refusable = map[string]*xwidget.Field{"group": group, "site": workplace, "at": day}
+	f.flightFold = f.flight()
+	card := xwidget.NewCard(xwidget.VBox(look.Space16,
+		pair(f.first, family), pair(group, workplace), pair(day, clock), pair(phone, email),
+		xwidget.NewRule(), f.flightFold, f.room(), f.background()))
+	if f.reported == nil {
+		return card
+	}
+	f.first = day
+	f.flightFold.SetOpen(true)
+	return xwidget.VBox(look.PageGap, reportedFlight(*f.reported), card)
+}
+
+// pair keeps 2 inputs level, even if only one of them has an error or a long hint.
+func pair(left, right fyne.CanvasObject) fyne.CanvasObject {
+	return xwidget.Columns(2, 260, look.Space16, xwidget.VBox(0, layout.NewSpacer(), left), xwidget.VBox(0, layout.NewSpacer(), right))
+}
+
+func fold(title string, rows ...fyne.CanvasObject) *xwidget.Details {
+	return xwidget.NewDetails(title, xwidget.VBox(look.Space16, rows...))
+}
+
+func (f *form) room() fyne.CanvasObject {
+	title := "Room needs"
+	if f.id.IsZero() {
+		title += " (" + plural.Of(f.facts.Nights, "night") + " unless you change this)"
+	}
+	nights, budget := f.nights(), f.budget()
+	f.refusable["nights"], f.refusable["budget"] = nights, budget
+	return fold(title, pair(nights, budget), f.needs(), pair(f.family(), f.womensRoom()),
+		xwidget.NewField("Other needs", "Settle shows these to leads when they choose "+
+			"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &f.personal.Note)))
+}
+
+func (f *form) background() fyne.CanvasObject {
+	title := "Recruitment route, languages and wishes"
+	var work fyne.CanvasObject = f.route()
+	if f.id.IsZero() {
+		title = "First working day, recruitment route, languages and wishes"
+		work = pair(f.firstDay(), work)
+	}
+	return fold(title, work,
+		listing.LanguagesField(f.s.desk.Reference(), "Languages they speak", &f.spoken),
+		f.text("Wish about a volunteer", "For example “a woman, please”. "+
+			"If you enter a wish, you will need to choose their volunteers yourself. Volunteers cannot see this", 200, &f.personal.Wish))
+}
+
+func (f *form) job() (group, workplace *xwidget.Field) {
+	ref, facts := f.s.desk.Reference(), &f.facts
 	var groups, sites []xwidget.Option
 	offered := ref.StaffGroupsByLabel()
 	if current, ok := ref.StaffGroup(facts.Group); ok && !slices.Contains(offered, current) {
@@ -87,42 +152,15 @@ func (f *form) cards() fyne.CanvasObject {
 	for _, site := range workplaces {
 		sites = append(sites, xwidget.Option{Value: site.Code, Label: site.Name, Note: site.Postcode})
 	}
-	airport, terminal := f.airport()
-	pair := func(fields ...fyne.CanvasObject) fyne.CanvasObject {
-		return xwidget.Columns(2, 280, look.Space16, fields...)
-	}
-	card := func(title string, rows ...fyne.CanvasObject) fyne.CanvasObject {
-		return xwidget.NewTitledCard(title, xwidget.VBox(look.Space24, rows...))
-	}
-	f.first = f.require(f.text("Given name", "", 80, &p.Given), "Enter a name", func() bool { return p.Given+p.Family != "" })
-	personal := card("Personal details",
-		pair(f.first, f.text("Family name", "", 80, &p.Family)),
-		pair(f.require(f.choice("Staff group", "", "Select a staff group", groups, &facts.Group),
-			"Select a staff group", func() bool { return facts.Group != "" }), f.route()))
-	day, clock := f.landing()
-	travel := card("Travel and workplace",
-		pair(day, clock),
-		pair(airport, f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight)),
-		pair(terminal,
-			f.require(f.choice("Workplace", "If the workplace is not listed, ask your coordinator to add it", "Select a workplace", sites, &facts.Site),
-				"Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() })),
-		pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
-			f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)),
-		f.askFirstPlans())
-	top := xwidget.VBox(look.PageGap, personal, travel)
-	if f.reported != nil {
-		f.first, top = day, xwidget.VBox(look.PageGap, reportedFlight(*f.reported), travel, personal)
-	}
-	return xwidget.VBox(look.PageGap, top,
-		card("Accommodation", pair(f.nights(), f.budget()), f.needs(), pair(f.family(), f.womensRoom())),
-		card("Contact details",
-			pair(f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)),
-			listing.LanguagesField(ref, "Languages they speak", &f.spoken),
-			f.text("Wish about a volunteer", "For example “a woman, please”. "+
-				"If you enter a wish, you will need to choose their volunteers yourself. Volunteers cannot see this", 200, &p.Wish),
-			xwidget.NewField("Other needs", "Settle shows these to leads when they choose "+
-				"a room. Do not include health, faith or immigration details", f.bind(xwidget.NewTextArea(3, 1000), &p.Note))))
+	group = f.choice("Staff group", "Select the closest match", "Select a staff group", groups, &facts.Group)
+	workplace = f.choice("Workplace", "If it is not listed, ask your coordinator", "Select a workplace", sites, &facts.Site)
+	f.require(group, "Select a staff group", func() bool { return facts.Group != "" })
+	f.require(workplace, "Select where they will work", func() bool { return facts.Site != "" || !f.id.IsZero() })
+	return group, workplace
 }
+
+// guard makes the page warn before it discards what is typed into an input, even half a date.
+func (f *form) guard(input *xwidget.TextField) { f.typed[input] = input.Text() }
 
 // require makes saving fail with a message at the field unless valid returns true.
 func (f *form) require(field *xwidget.Field, message string, valid func() bool) *xwidget.Field {
@@ -146,7 +184,7 @@ func (f *form) text(label, hint string, maxLength int, value *string) *xwidget.F
 func (f *form) bind(input *xwidget.TextField, value *string) *xwidget.TextField {
 	input.MaxLength = max(input.MaxLength, utf8.RuneCountInString(*value)) // an import allows longer texts
 	input.SetText(*value)
-	input.OnChanged = func(string) { f.touched = true }
+	f.guard(input)
 	f.readers = append(f.readers, func() { *value = strings.TrimSpace(input.Text()) })
 	return input
 }
@@ -181,8 +219,8 @@ func (f *form) route() *xwidget.Field {
 }
 
 func (f *form) landing() (day, clock *xwidget.Field) {
-	on, at := xwidget.NewDateField(func(time.Time) { f.touched = true }), xwidget.NewClockField()
-	at.OnChanged = func(string) { f.touched = true }
+	on, at := xwidget.NewDateField(nil), xwidget.NewClockField()
+	on.Now = f.s.desk.Now
 	stored := f.facts.At.Time().In(marketplace.London)
 	if !f.id.IsZero() {
 		on.SetValue(f.facts.At.Date().Time())
@@ -191,6 +229,8 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 	if timed {
 		at.SetText(stored.Format("15:04"))
 	}
+	f.guard(&on.TextField)
+	f.guard(&at.TextField)
 	var clockErr error
 	f.readers = append(f.readers, func() {
 		var hour, minute int
@@ -211,7 +251,7 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 }
 
 func (f *form) nights() *xwidget.Field {
-	least, hint := 1, ""
+	least, hint := 1, "For example 28"
 	if f.id.IsZero() {
 		least, hint = 0, "Enter 0 if they have their own home"
 	}
@@ -219,6 +259,7 @@ func (f *form) nights() *xwidget.Field {
 	if f.facts.Nights > 0 {
 		input.SetValue(f.facts.Nights)
 	}
+	f.guard(&input.TextField)
 	var err error
 	f.readers = append(f.readers, func() { f.facts.Nights, err = input.Value() })
 	return f.require(xwidget.NewField("Nights needed", hint, input), "Enter how many nights they need, from 1 to 1,200", func() bool {
@@ -231,6 +272,7 @@ func (f *form) budget() *xwidget.Field {
 	if f.facts.Budget > 0 {
 		input.SetPence(int64(f.facts.Budget))
 	}
+	f.guard(&input.TextField)
 	var valid bool
 	f.readers = append(f.readers, func() {
 		pence, err := input.Pence()
@@ -289,9 +331,38 @@ func (f *form) womensRoom() *xwidget.Field {
 		"those rooms. This answer is optional and encrypted", "Not recorded", options, &f.personal.WomensRoom)
 }
 
-func (f *form) changed() bool { return f.touched || !slices.Equal(f.spoken, f.was.Facts.Languages) }
+func (f *form) changed() bool {
+	for input, was := range f.typed {
+		if input.Text() != was {
+			return true
+		}
+	}
+	return f.touched || !slices.Equal(f.spoken, f.was.Facts.Languages)
+}
 
+// refused shows a command's error at its field if it has one, which opens the field's fold.
+func (f *form) refused(err error) {
+	var refusal *marketplace.Error
+	if errors.As(err, &refusal) && f.refusable[refusal.Field] != nil {
+		f.refusable[refusal.Field].SetError(marketplace.Sentence(err))
+		f.summary.Update()
+	} else if err != nil {
+		f.summary.Update(marketplace.Sentence(err))
+	}
+}
+
+// cancel asks first, because what was typed may be out of sight in a fold.
 func (f *form) cancel() {
+	if !f.changed() {
+		f.discard()
+		return
+	}
+	f.s.desk.Ask(ui.Question{
+		Title: "Discard your changes?", Body: f.s.Leave(), Verb: "Discard changes", Keep: "Keep editing", Destructive: true,
+	}, f.discard)
+}
+
+func (f *form) discard() {
 	f.s.form = nil
 	if f.id.IsZero() {
 		f.s.desk.Back()
@@ -311,11 +382,6 @@ func (f *form) save() {
 		return
 	}
 	s, facts, personal := f.s, f.facts, f.personal
-	failed := func(err error) {
-		if err != nil {
-			f.summary.Update(marketplace.Sentence(err))
-		}
-	}
 	if f.id.IsZero() {
 		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "This person has been added to Arrivals.", func(r marketplace.Receipt) {
 			s.form = nil
@@ -325,12 +391,12 @@ func (f *form) save() {
 			}
 			f.plans.ownHome = facts.Nights == 0
 			f.plans.saveAndOpen(s.desk, r.Began[len(r.Began)-1])
-		}, failed)
+		}, f.refused)
 		return
 	}
 	change, saved := f.withFollowUp(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was})
 	s.desk.Try(change, saved, func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
-	}, failed)
+	}, f.refused)
 }

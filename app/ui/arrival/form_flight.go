@@ -7,6 +7,21 @@ import (
 	"settle.example/settle/marketplace"
 )
 
+func (f *form) flight() *xwidget.Details {
+	p := &f.personal
+	airport, terminal := f.airport()
+	rows := []fyne.CanvasObject{
+		airport,
+		pair(f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight), terminal),
+		pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
+			f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)),
+	}
+	if f.id.IsZero() {
+		rows = append(rows, f.taxiBooked())
+	}
+	return fold("Airport, flight and taxi", rows...)
+}
+
 // airport clears the recorded terminal when another airport is chosen, so that a driver is not sent to the wrong one.
 func (f *form) airport() (airport, terminal *xwidget.Field) {
 	options := []xwidget.Option{{Label: "Not flying, or not known yet"}}
@@ -16,7 +31,7 @@ func (f *form) airport() (airport, terminal *xwidget.Field) {
 	}
 	input := xwidget.NewTextField("")
 	input.MaxLength = 20
-	terminal = xwidget.NewField("Terminal", "This helps the person who is meeting them at the airport", f.bind(input, &f.personal.Terminal))
+	terminal = xwidget.NewField("Terminal", "This helps the person who is meeting them", f.bind(input, &f.personal.Terminal))
 	choice := f.selection("Select an airport", options, &f.facts.Airport)
 	choice.OnChanged = func(o xwidget.Option) {
 		f.touched = true

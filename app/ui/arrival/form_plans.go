@@ -1,43 +1,37 @@
 package arrival
 
 import (
-	"time"
-
-	"fyne.io/fyne/v2"
-
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
 
-// firstPlans is what a complete pack needs besides a bed. Once an arrival exists, these are changed on their journey.
+// firstPlans is what a complete pack needs besides a bed. Once an arrival exists, these are changed on their page.
 type firstPlans struct {
 	start      marketplace.Date
 	taxiBooked bool
 	ownHome    bool
 }
 
-func (f *form) askFirstPlans() fyne.CanvasObject {
-	box := xwidget.VBox(look.Space24)
-	if box.Hidden = !f.id.IsZero(); box.Hidden {
-		return box
-	}
+func (f *form) taxiBooked() *xwidget.Field {
 	taxi := xwidget.NewCheckGroup([]xwidget.Option{{Value: "taxi", Label: "This taxi has been booked"}}, false,
 		func([]string) { f.touched = true })
-	start := xwidget.NewDateField(func(time.Time) { f.touched = true })
+	f.readers = append(f.readers, func() { f.plans.taxiBooked = len(taxi.Values()) > 0 })
+	return f.require(xwidget.NewField("Airport pickup", "Leave this blank to find a volunteer later", taxi),
+		"Enter the taxi firm and its phone number",
+		func() bool { return !f.plans.taxiBooked || f.personal.Taxi != "" && f.personal.TaxiPhone != "" })
+}
+
+func (f *form) firstDay() *xwidget.Field {
+	start := xwidget.NewDateField(nil)
 	start.Now = f.s.desk.Now
-	f.readers = append(f.readers, func() { f.plans = firstPlans{start: ui.DateIn(start), taxiBooked: len(taxi.Values()) > 0} })
-	box.Add(xwidget.Columns(2, 280, look.Space16,
-		f.require(xwidget.NewField("Airport pickup", "Leave this blank to find a volunteer later", taxi),
-			"Enter the taxi firm and its phone number",
-			func() bool { return !f.plans.taxiBooked || f.personal.Taxi != "" && f.personal.TaxiPhone != "" }),
-		f.require(xwidget.NewField("First working day", "Leave this blank if you do not know it", start),
-			"Enter a first working day on or after the landing date", func() bool {
-				_, err := start.Value()
-				return err == nil && (f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
-			})))
-	return box
+	f.guard(&start.TextField)
+	f.readers = append(f.readers, func() { f.plans.start = ui.DateIn(start) })
+	return f.require(xwidget.NewField("First working day", "Leave this blank if you do not know it", start),
+		"Enter a first working day on or after the landing date", func() bool {
+			_, err := start.Value()
+			return err == nil && (f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
+		})
 }
 
 // saveAndOpen opens the new arrival even if the plans fail, so that nobody adds the person twice.

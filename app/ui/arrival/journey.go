@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/match"
-	"settle.example/settle/marketplace/pack"
 )
 
 // strip returns the four phases. Choosing one opens it.
@@ -39,53 +39,79 @@ func (s *screen) strip() fyne.CanvasObject {
 	strip := xwidget.NewJourneyStrip()
 	strip.Chosen = slices.Index(marketplace.Phases[:], s.phase)
 	strip.OnChosen = func(i int) {
-		s.phase, s.focus = marketplace.Phases[i], toggleKey
+		s.phase, s.focus = marketplace.Phases[i], firstInPhase
 		s.show()
 	}
 	strip.SetSteps(steps...)
-	return xwidget.NewCard(strip)
+	return strip
 }
 
-const toggleKey = "toggle"
+// The focus targets inside "All steps", which may repeat a step from above it.
+const (
+	inAllSteps   = "all steps: "
+	firstInPhase = "first in phase"
+)
 
-// steps returns the open phase. A step that was ticked on this visit keeps its row, so that the next does not slip
-// under the pointer.
+// steps shows every step that is late, and the next few of the current phase. A step that was ticked on this visit keeps
+// its row, so that the next does not slip under the pointer.
 func (s *screen) steps() fyne.CanvasObject {
-	var rows, waived []fyne.CanvasObject
-	for _, step := range s.journey.Steps {
-		switch {
-		case step.Phase != s.phase, step.Untracked && !s.showAll:
-		case !step.Answered() || s.seenOpen[step.Key]:
+	const mostAhead = 4
+	j, phase := &s.journey, s.journey.Pressing()
+	homeIsATask := slices.ContainsFunc(s.stayLacks(), func(l marketplace.Lack) bool { return l.Want == marketplace.WantNextHome })
+	var rows []fyne.CanvasObject
+	ahead := 0
+	for _, step := range j.Steps {
+		if hasRow(step.Key) || step.Key == "next_home" && homeIsATask || j.Stopped {
+			continue
+		}
+		open := step.Phase == phase && !step.Answered() && !step.Untracked
+		if open && !step.Pressing() && (step.Due.IsZero() || step.Due >= j.Today) {
+			ahead++
+		}
+		if step.Pressing() || open && ahead <= mostAhead || s.seenOpen[step.Key] {
 			s.seenOpen[step.Key] = true
-			rows = append(rows, s.step(step))
-		case step.Status == marketplace.StatusNotNeeded:
-			waived = append(waived, s.step(step))
-		case s.showAll:
-			rows = append(rows, s.step(step))
+			rows = append(rows, s.step(step, step.Key))
 		}
 	}
-	if len(rows) == 0 {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "There are no steps left in this phase."))
+	if len(rows) > 0 {
+		rows = slices.Insert(rows, 0, parts.Head("Next steps", ""))
 	}
-	toggle := xwidget.NewChip(look.Icon{}, "Show all steps", func(on bool) {
-		s.showAll, s.focus = on, toggleKey
-		s.show()
-	})
-	toggle.On, s.targets[toggleKey] = s.showAll, toggle
-	rows = append(rows, waived...)
+	return parts.Card(append(rows, s.folds.New("steps", "All steps: "+s.progress(), s.allSteps))...)
+}
+
+func (s *screen) progress() string {
+	var done, needed int
+	for _, phase := range marketplace.Phases {
+		p := s.journey.Progress(phase)
+		done += p.Done
+		needed += p.All - p.NotNeeded
+	}
+	return fmt.Sprintf("%d of %d done", done, needed)
+}
+
+func (s *screen) allSteps() fyne.CanvasObject {
+	rows := []fyne.CanvasObject{s.strip(), xwidget.NewRule()}
+	for _, step := range s.journey.Steps {
+		if step.Phase != s.phase {
+			continue
+		}
+		if step.Floor && !s.journey.Short {
+			step.Title += "\u00a0*"
+		}
+		rows = append(rows, s.step(step, inAllSteps+step.Key))
+		s.targets[firstInPhase] = cmp.Or(s.targets[firstInPhase], s.targets[inAllSteps+step.Key])
+	}
 	if !s.journey.Short {
 		rows = append(rows, xwidget.NewText(xwidget.Caption, "* This step is required at every trust."))
 	}
-	return xwidget.NewTitledCard(s.phase.Label(), xwidget.Ruled(rows...), toggle)
+	return xwidget.VBox(12, rows...)
 }
 
 var ownerWords = map[string]string{"hr": "HR", "arrival": "the new colleague", "pastoral": "pastoral support"}
 
-func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
-	j, title := &s.journey, step.Title
-	if step.Floor && !j.Short {
-		title += "\u00a0*"
-	}
+// step shows one step. Its last button becomes the focus target with that key.
+func (s *screen) step(step marketplace.PlannedStep, target string) fyne.CanvasObject {
+	j := &s.journey
 	said := step.Note(j.Today)
 	if !step.Answered() {
 		said += " · " + cmp.Or(ownerWords[step.Who], step.Who)
@@ -102,24 +128,23 @@ func (s *screen) step(step marketplace.PlannedStep) fyne.CanvasObject {
 	case step.Pressing():
 		note.Color, mark = look.Danger.Figure(), xwidget.NewGlyph(look.IconWarning, look.ColorError, 20)
 	}
-	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, title), note)
+	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, step.Title), note)
 	row := xwidget.Row(look.Space8, mark, xwidget.Grow(words))
 	if !j.MayTick || s.detail.Closed || step.Known {
 		return row
 	}
-	if way := j.WayTo(step.Key); way.Do != nil && !step.Answered() && !s.repeatsMainButton(way) {
-		row.Add(s.act(step, way))
+	if way := j.WayTo(step.Key); way.Do != nil && !step.Answered() {
+		row.Add(s.act(step, way, target))
 	}
-	if kind, ok := optionalHelp(step); ok && j.Leads && !step.Answered() {
-		find := ui.FindVolunteer(match.Need{Arrival: j.Arrival, Kind: kind})
-		words.Add(xwidget.Row(0, xwidget.NewLink("Find a volunteer", func() { s.desk.Go(find) })))
+	offersHelp := strings.HasPrefix(target, inAllSteps) || step.Who == "volunteer" || slices.Contains(j.Answers.Help(), step.Helper)
+	if kind, ok := optionalHelp(step); ok && offersHelp && j.Leads && !step.Answered() {
+		words.Add(xwidget.NewLink("Find a volunteer", func() { s.find(kind) }))
 	}
 	if step.IsCheckIn() && step.Key == nextCheckIn(j) {
 		words.Add(s.unansweredCalls())
 	}
-	more := compact(xwidget.Quiet, "More", func() { s.askStep(step) })
-	s.targets[step.Key] = more
-	row.Add(more)
+	s.targets[target] = compact(xwidget.Quiet, "Update", func() { s.askStep(step) })
+	row.Add(s.targets[target])
 	return row
 }
 
@@ -143,7 +168,7 @@ func (s *screen) unansweredCalls() fyne.CanvasObject {
 }
 
 // act returns the button that gets a step done.
-func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way) fyne.CanvasObject {
+func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way, target string) fyne.CanvasObject {
 	var do func()
 	switch c := way.Do.(type) {
 	case marketplace.NameTeam:
@@ -154,118 +179,18 @@ func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way) fyne.Can
 		do = s.askHome
 	case marketplace.TickStep:
 		do = func() {
-			s.focus = step.Key
+			s.focus = target
 			s.desk.Act(c, "The step has been marked as done.", nil)
 		}
 	}
 	if do == nil || step.Key == "pack_sent" || step.Key == "pickup_arranged" {
-		return ui.WayButtons(s.desk, []marketplace.Way{way})[0]
+		do = s.follow(way)
 	}
-	return compact(xwidget.Secondary, way.Label, do)
+	return compact(xwidget.Quiet, way.Label, do)
 }
 
 func compact(kind xwidget.ButtonKind, text string, do func()) *xwidget.Button {
 	b := xwidget.NewButton(kind, text, do)
 	b.Compact = true
 	return b
-}
-
-func labelled(label, value string) fyne.CanvasObject {
-	return xwidget.VBox(0, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Body, value))
-}
-
-// team returns who answers for them.
-func (s *screen) team() fyne.CanvasObject {
-	rows := xwidget.VBox(look.Space16)
-	for i, m := range s.journey.Team {
-		role, verb := marketplace.TeamRole(i), "Add"
-		if m.Named {
-			verb = "Edit"
-		}
-		row := xwidget.Row(look.Space8, xwidget.Grow(labelled(role.Label(), m.Label())))
-		if s.journey.Leads || s.journey.MayTick && role > marketplace.TeamPastoral {
-			row.Add(compact(xwidget.Quiet, verb, func() { s.askTeam(role) }))
-		}
-		rows.Add(row)
-	}
-	if s.journey.PassOn {
-		rows.Add(compact(xwidget.Secondary, "Share with new trust", func() {
-			s.desk.Ask(ui.Question{
-				Title: "Has this person agreed to share their information with their new trust?", Body: "The leads at their new trust will be " +
-					"able to see this person’s questionnaire answers and private steps.", Verb: "Share information", Keep: "Not now",
-			}, func() {
-				s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival},
-					s.desk.Sharing().WithDelay("You have given their new trust access to the information."), nil)
-			})
-		}))
-	}
-	for _, m := range s.journey.NotShared {
-		rows.Add(xwidget.NewText(xwidget.Muted, marketplace.NotSharedWords(m, s.desk.Me().Person)))
-		if s.journey.MayShareWith(m, s.desk.Me().Actor) {
-			rows.Add(compact(xwidget.Secondary, "Share private answers", func() { s.askToShare(m) }))
-		}
-	}
-	return xwidget.NewTitledCard("Their team", rows)
-}
-
-func (s *screen) askToShare(m marketplace.TeamMember) {
-	s.desk.Ask(ui.Question{
-		Title: "Share private answers with " + m.Name + "?", Verb: "Share answers", Keep: "Not now",
-		Body: "They will be able to see this person’s worries and private steps. You cannot undo this.",
-	}, func() {
-		s.desk.Act(marketplace.ShareConfidences{Arrival: s.journey.Arrival, With: m.Person},
-			s.desk.Sharing().WithDelay("You have given "+m.Name+" access to the private answers and steps."), nil)
-	})
-}
-
-// asides returns the cards beside the steps. Answers, days and next home are for those who look after the newcomer.
-func (s *screen) asides() []fyne.CanvasObject {
-	j, cards := &s.journey, []fyne.CanvasObject{s.team()}
-	card := func(title, verb string, edit func(), pairs ...string) *fyne.Container {
-		rows := xwidget.VBox(look.Space16)
-		for pair := range slices.Chunk(pairs, 2) {
-			if pair[1] != "" {
-				rows.Add(labelled(pair[0], pair[1]))
-			}
-		}
-		cards = append(cards, xwidget.NewTitledCard(title, rows, compact(xwidget.Quiet, verb, edit)))
-		return rows
-	}
-	if !j.MayTick {
-		return cards
-	}
-	card("Questionnaire", "Edit answers", s.askQuestions, j.Answers.Pairs()...)
-	var days []string
-	for _, key := range marketplace.JourneyDays {
-		days = append(days, marketplace.DayLabel(key), long(j.Days[key]))
-	}
-	days[1] = cmp.Or(days[1], "Not recorded (assumed to be a week after landing)")
-	card("Key dates", "Edit dates", s.askDays, days...)
-	if j.HasStages() {
-		card("Registration", "Edit stage", s.askStage, "Stage", j.Stage.Label())
-	}
-	stayEnds := long(j.StayEnds)
-	if j.Home.State == marketplace.HomeNotNeeded && len(s.detail.Bookings) == 0 { // their own home has no last day
-		stayEnds = ""
-	}
-	home := card("Next home", "Edit plan", s.askHome, "Current stay ends", stayEnds, "Status", j.Home.State.Label(), "Moving date", long(j.Home.From),
-		"Guarantor", j.Home.Guarantor.Label(), "Organisation", s.desk.Reference().OrganisationName(j.Home.Org))
-	if !j.Leads || s.detail.Closed {
-		return cards
-	}
-	if j.Home.State < marketplace.HomeFound || s.needsRoom() {
-		home.Add(compact(xwidget.Secondary, "Has their own home", s.askOwnHome))
-	}
-	if src, ok := s.data.(pack.LetterSource); ok {
-		home.Add(compact(xwidget.Secondary, "Save letter for an agent or bank", func() { s.createLetter(src) }))
-	}
-	return cards
-}
-
-// long returns a date in words; empty for none.
-func long(d marketplace.Date) string {
-	if d.IsZero() {
-		return ""
-	}
-	return d.Long()
 }

@@ -15,7 +15,7 @@ import (
 func (d *data) Journey(_ context.Context, id marketplace.ID) (marketplace.Journey, error) {
 	due := d.d.At.Date() + 5
 	return marketplace.Journey{
-		Arrival: id, MayTick: d.d.Mine, Leads: d.d.Mine, Today: due + 2,
+		Arrival: id, Lands: d.d.At, MayTick: d.d.Mine, Leads: d.d.Mine, Today: due + 2,
 		Answers: marketplace.Answers{Texts: map[marketplace.Field]string{marketplace.FieldMotives: "To learn"}},
 		Steps: []marketplace.PlannedStep{{
 			JourneyStep: marketplace.JourneyStep{Key: "bank", Title: "Open a bank account", Phase: "first week"}, Status: marketplace.StatusLate, Due: due, Chased: due,
@@ -29,7 +29,7 @@ func (*data) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace
 func (*data) Members(context.Context) ([]marketplace.MemberRow, error)    { return nil, nil }
 func (*data) Organisations(context.Context) ([]marketplace.OrgRow, error) { return nil, nil }
 
-func TestThePhaseWithALateStepIsOpen(t *testing.T) {
+func TestALateStepIsNotFolded(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
 	uitest.Wants(t, desk.Page(), "Open a bank account", "2 days late")

@@ -49,7 +49,7 @@ func TestSomeoneWhoLivesHereHasNoLandingOrStay(t *testing.T) {
 	desk, d := uitest.New(t), someone()
 	d.d.Airport, d.d.Flight, d.d.Route, d.d.Pairings = "", "", m.RouteRefugee, nil
 	desk.Put(arrival.New(desk, housed{d}, ui.ToID(ui.PageArrival, m.ID{1})))
-	uitest.Wants(t, desk.Page(), "Next home", "Not needed")
+	uitest.Wants(t, uitest.Unfold(desk.Page()), "Next home", "Not needed")
 	uitest.Lacks(t, desk.Page(), "Landed", "Current stay ends")
 }
 
@@ -73,7 +73,7 @@ func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {
 func TestAStageOfRegistrationIsSavedPrivately(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, registering{someone()}, ui.ToID(ui.PageArrival, m.ID{1})))
-	uitest.Wants(t, desk.Page(), "Preparing for the English test")
+	uitest.Wants(t, uitest.Unfold(desk.Page()), "Preparing for the English test")
 	uitest.Press(t, desk, "Edit stage")
 	uitest.All[*xwidget.Select](desk.Dialogs[0].Content)[0].Selected = 2
 	desk.Dialogs[0].Verbs[1].Do()

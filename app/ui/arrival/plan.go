@@ -2,10 +2,10 @@ package arrival
 
 import (
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/internal/taxiform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -13,50 +13,118 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// plan shows the arrival's gaps with their ways, then its steps, then arrangements made outside Settle.
-func (s *screen) plan(d marketplace.ArrivalDetail) (cards []fyne.CanvasObject) {
-	var missing, arranged []fyne.CanvasObject
-	for _, t := range d.Tasks {
-		buttons := ui.WayButtons(s.desk, t.Ways()) // all of them, so that a lesser way is not shown as the best
-		if i := slices.IndexFunc(t.Ways(), s.repeatsMainButton); i >= 0 {
-			buttons = slices.Delete(buttons, i, i+1)
+// tasksInRows says which row shows a kind of task. The others have a card of their own.
+var tasksInRows = map[marketplace.TaskKind]marketplace.Want{
+	marketplace.TaskPlaceArrival: marketplace.WantBed,
+	marketplace.TaskTwoBeds:      marketplace.WantBed,
+	marketplace.TaskCorrectStay:  marketplace.WantBed,
+	marketplace.TaskMeetArrival:  marketplace.WantPickup,
+}
+
+// addTasks adds a row's tasks. If nothing was ever arranged, the tag says it all and only the buttons are needed.
+func (s *screen) addTasks(n *need, neverArranged bool) {
+	for _, t := range s.detail.Tasks {
+		if tasksInRows[t.Kind] != n.want {
+			continue
 		}
-		missing = append(missing, xwidget.VBox(look.Space8,
-			xwidget.VBox(2, xwidget.NewText(xwidget.Strong, t.Title), xwidget.NewText(xwidget.Muted, t.Detail), ui.TaskWhy(t)),
-			xwidget.Flow(look.Space8, buttons...)))
+		ways := t.Ways()
+		if neverArranged && len(ways) > 0 && isSearch(ways[0]) {
+			for _, w := range ways[1:] {
+				n.offer(w.Label, s.follow(w))
+			}
+			continue
+		}
+		if t.Kind == marketplace.TaskPlaceArrival && s.awaitsFirstHost() {
+			t.Title = "" // it would only repeat the landing and the tag
+		}
+		buttons := ui.WayButtons(s.desk, ways)
+		// The main action has the focus, so it must not be one that a stray Enter would carry out.
+		if n.next == nil && len(ways) > 0 && ways[0].Open && n.status.State != marketplace.ProvisionAsked {
+			n.next, _ = buttons[0].(*xwidget.Button)
+		}
+		n.searches = n.searches || slices.ContainsFunc(ways, isSearch)
+		n.tasks = append(n.tasks, task(t, buttons))
 	}
-	for _, l := range s.journey.StayLacks() {
-		if s.journey.MayTick && l.Want == marketplace.WantContact {
-			ways := append([]marketplace.Way{l.Way}, s.journey.NoAnswerWays()...)
-			missing = append(missing, xwidget.VBox(look.Space8,
-				xwidget.NewText(xwidget.Strong, strings.TrimSpace(l.Title()+". "+s.journey.Tries.Words(s.journey.Today))),
-				xwidget.Flow(look.Space8, ui.WayButtons(s.desk, ways)...)))
-		} else if s.journey.MayTick {
-			missing = append(missing, xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(xwidget.Strong, l.Title())), ui.WayButtons(s.desk, []marketplace.Way{l.Way})[0]))
+}
+
+func (s *screen) awaitsFirstHost() bool {
+	d := &s.detail
+	return len(d.Bookings) == 1 && d.BedState == marketplace.StateRequested && d.BedGap.All && d.BedGap.Cause == marketplace.CauseNone
+}
+
+// isSearch reports whether a way only opens the search for a room or a volunteer.
+func isSearch(w marketplace.Way) bool {
+	switch c := w.Do.(type) {
+	case marketplace.RequestBooking:
+		return c.Room.IsZero() && c.Booking.IsZero() && c.Instead.IsZero()
+	case marketplace.AskVolunteer:
+		return c.Offer.IsZero() && c.Instead.IsZero()
+	}
+	return false
+}
+
+func task(t marketplace.Task, buttons []fyne.CanvasObject) fyne.CanvasObject {
+	title := xwidget.NewText(xwidget.Strong, t.Title)
+	title.Hidden = t.Title == ""
+	return xwidget.VBox(look.Space4,
+		title,
+		xwidget.NewText(xwidget.Muted, t.Detail),
+		ui.TaskWhy(t),
+		xwidget.Flow(look.Space8, buttons...))
+}
+
+// otherTasks shows what is wrong and belongs to no row.
+func (s *screen) otherTasks() fyne.CanvasObject {
+	var rows []fyne.CanvasObject
+	for _, t := range s.detail.Tasks {
+		if tasksInRows[t.Kind] == "" {
+			rows = append(rows, task(t, ui.WayButtons(s.desk, t.Ways())))
 		}
 	}
-	if len(missing) > 0 {
-		cards = append(cards, xwidget.NewTitledCard("Your tasks", xwidget.Ruled(missing...)))
+	for _, lack := range s.stayLacks() {
+		title, ways := lack.Title(), []marketplace.Way{lack.Way}
+		if lack.Want == marketplace.WantContact {
+			title = joined(". ", []string{title, s.journey.Tries.Words(s.journey.Today)})
+			ways = append(ways, s.journey.NoAnswerWays()...)
+		}
+		rows = append(rows, parts.Line(xwidget.NewText(xwidget.Strong, title), ui.WayButtons(s.desk, ways)...))
 	}
-	cards = append(append(cards, s.stayQuestions()...), s.steps())
+	for i, row := range rows {
+		rows[i] = xwidget.Row(look.Space8, xwidget.NewGlyph(look.IconWarning, look.ColorError, 24), xwidget.Grow(row))
+	}
+	return parts.Card(rows...)
+}
+
+func (s *screen) stayLacks() []marketplace.Lack {
+	if !s.journey.MayTick {
+		return nil
+	}
+	return s.journey.StayLacks()
+}
+
+// addArranged adds the bed or pickup that was arranged outside Settle.
+func (s *screen) addArranged(n *need) {
+	d := s.detail
 	for _, a := range d.Arranged {
-		row := []fyne.CanvasObject{xwidget.Grow(xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))}
-		if d.Mine {
-			back := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
-			if a.Gap == marketplace.GapPickup {
-				row = append(row, compact(xwidget.Secondary, "Edit taxi details", func() { s.askTaxi(d) }))
-			}
-			if a.Gap == marketplace.GapPickup && a.Days.From == d.At.Date() && d.Personal.TaxiWords() != "" {
-				back.Do = marketplace.Batch{Commands: []marketplace.Command{back.Do, marketplace.RemoveTaxi(d.Arrival)}}
-			}
-			row = append(row, ui.WayButtons(s.desk, []marketplace.Way{back})...)
+		isPickup := a.Gap == marketplace.GapPickup
+		if isPickup != (n.want == marketplace.WantPickup) {
+			continue
 		}
-		arranged = append(arranged, xwidget.Row(look.Space16, row...))
+		words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))
+		remove := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
+		if isPickup && a.Days.From == d.At.Date() && d.Personal.TaxiWords() != "" {
+			words.Add(xwidget.NewText(xwidget.Body, d.Personal.TaxiWords()))
+			remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
+		}
+		var buttons []fyne.CanvasObject
+		if d.Mine && isPickup {
+			buttons = append(buttons, compact(xwidget.Quiet, "Edit taxi details", func() { s.askTaxi(d) }))
+		}
+		if d.Mine {
+			buttons = append(buttons, compact(xwidget.Quiet, remove.Label, s.follow(remove)))
+		}
+		n.tasks = append(n.tasks, parts.Line(words, buttons...))
 	}
-	if len(arranged) > 0 {
-		cards = append(cards, xwidget.NewTitledCard("Arranged outside Settle", xwidget.Ruled(arranged...)))
-	}
-	return cards
 }
 
 func (s *screen) askTaxi(d marketplace.ArrivalDetail) {

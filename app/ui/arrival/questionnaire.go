@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -106,7 +107,7 @@ func (s *screen) askQuestions() {
 		practical.Add(listing.LanguagesField(s.desk.Reference(), "Which languages do you speak?", &q.languages))
 	} else {
 		spoken := cmp.Or(s.desk.Reference().LanguageNames(q.languages...), "None recorded")
-		practical.Add(labelled("Languages (their recruitment lead can change these)", spoken))
+		practical.Add(parts.List(parts.Fact{Label: "Languages (their recruitment lead can change these)", Value: spoken}))
 	}
 	personal := xwidget.VBox(look.Space16,
 		q.text(marketplace.FieldCompanions, "Is anyone coming with you, now or later?", xwidget.NewTextField("")),

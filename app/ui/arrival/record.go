@@ -4,32 +4,37 @@ import (
 	"context"
 	"strings"
 
-	"fyne.io/fyne/v2"
-
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/pack"
 )
 
-// recordActions returns the buttons that act on the record as a whole.
-func (s *screen) recordActions(d marketplace.ArrivalDetail) fyne.CanvasObject {
-	box := xwidget.VBox(look.Space4)
-	add := func(text string, do func()) { box.Add(xwidget.Row(0, xwidget.NewButton(xwidget.Quiet, text, do))) }
-	if !d.JoinedTo.IsZero() {
-		add("View the main record", func() { s.desk.Go(ui.ToID(ui.PageArrival, d.JoinedTo)) })
-	} else if !d.Closed {
+// recordActions returns what the More menu offers.
+func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Button) {
+	add := func(text string, do func()) { all = append(all, xwidget.NewButton(xwidget.Quiet, text, do)) }
+	if !d.Closed {
+		add("Find a volunteer", s.findVolunteer)
+		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {
+			add("Has their own home", s.askOwnHome)
+		}
+		if src, ok := s.data.(pack.LetterSource); ok {
+			add("Save letter for an agent or bank", func() { s.createLetter(src) })
+		}
 		add("Merge with a duplicate record", s.chooseDuplicate)
 		add("Move to another trust", s.chooseTrust)
 		add("Close arrival", s.closeArrival)
+	} else if !d.JoinedTo.IsZero() {
+		add("Reopen", s.reopen)
 	}
 	if src, ok := s.data.(held.Source); ok {
 		add("Save a copy of their data", func() { ui.SaveHeld(s.desk, src, d.Arrival) })
 	}
 	add("Erase personal details", s.erase)
-	return box
+	return all
 }
 
 // erase confirms the erasure of an arrival's name and contacts.
@@ -44,7 +49,7 @@ func (s *screen) erase() {
 		Title: "Erase the personal details of " + name(d) + "?", Verb: "Erase their details",
 		Goes: []string{
 			"their name, contact details, flight, notes, reminders and reference, including in merged records",
-			"their accommodation needs, languages, recruitment route, questionnaire answers, private journey steps and " +
+			"their accommodation needs, languages, recruitment route, questionnaire answers, private steps and " +
 				"team contacts",
 			"their details and messages in any bookings or volunteer requests",
 			"what they and their hosts said about each stay",
@@ -132,7 +137,7 @@ func (s *screen) askLeaving() {
 func (s *screen) askOwnHome() {
 	s.desk.Ask(ui.Question{
 		Title: "Does " + name(s.detail) + " have their own home?", Verb: "Record own home", Keep: "Not now",
-		Body: "Settle will stop asking for a bed or a next home. Any confirmed bookings, volunteers and journey steps will continue.",
+		Body: "Settle will stop asking for a bed or a next home. Any confirmed bookings, volunteers and steps will continue.",
 	}, func() {
 		s.desk.Act(marketplace.RecordOwnHome{Arrival: s.detail.Arrival}, "Their own home has been recorded.", nil)
 	})

@@ -6,7 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
@@ -60,7 +60,7 @@ func (s *screen) safetyAction() []fyne.CanvasObject {
 }
 
 // stayQuestions offers the three questions once a stay has begun, with the guest's last answers.
-func (s *screen) stayQuestions() []fyne.CanvasObject {
+func (s *screen) stayQuestions() fyne.CanvasObject {
 	src, ok := s.data.(safety.Source)
 	if !ok || !s.stay.feedback.ForGuest {
 		return nil
@@ -75,7 +75,7 @@ func (s *screen) stayQuestions() []fyne.CanvasObject {
 	}
 	answers := safety.Answers{Booking: s.stay.latest, From: marketplace.SideGuest, Guest: s.detail.Arrival}
 	ask := compact(xwidget.Secondary, "Record guest’s answers", func() { safetyforms.Ask(s.desk, src, answers, nil) })
-	return []fyne.CanvasObject{xwidget.NewTitledCard("3 questions about their stay", words, ask)}
+	return parts.Card(parts.Head("3 questions about their stay", "", ask), words)
 }
 
 func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.CanvasObject) {
@@ -89,16 +89,17 @@ func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.Canvas
 	return banners
 }
 
-func (s *screen) bedTag(b marketplace.BookingRow) *xwidget.Tag {
+func (s *screen) bookingWord(b marketplace.BookingRow) string {
 	if s.stay.stopped[b.Booking] {
-		return xwidget.NewTag(look.Danger, "Not available")
+		return unavailable.Label
 	}
-	return xwidget.NewTag(standing.Mark(b))
+	_, word := standing.Mark(b)
+	return word
 }
 
-func pairingTag(p marketplace.PairingRow) *xwidget.Tag {
+func pairingWord(p marketplace.PairingRow) string {
 	if p.Clearance.Stopped {
-		return xwidget.NewTag(look.Danger, "Not available")
+		return unavailable.Label
 	}
-	return xwidget.NewTag(standing.Tag(p.State))
+	return standing.Word(p.State)
 }

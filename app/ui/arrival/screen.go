@@ -4,19 +4,18 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/internal/historycard"
 	"settle.example/settle/app/internal/notecard"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/correction"
-	"settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/travel"
 )
@@ -37,7 +36,6 @@ type record struct {
 	stay    stayRecord
 	travel  travel.Check
 	notes   notecard.Notes
-	history []history.Line
 }
 
 type screen struct {
@@ -45,19 +43,20 @@ type screen struct {
 	data  Data
 	route ui.Route
 
-	latest, asking ui.Latest
+	latest, asking, readingHistory ui.Latest
 	record
 	questions *questionnaire // while it is filled in
 	form      *form          // while the arrival is being recorded or changed
 
-	phase    marketplace.Phase // the open one
-	showAll  bool
-	seenOpen map[string]bool           // steps, during this visit
-	targets  map[string]fyne.Focusable // by step
-	focus    string                    // the target that gets the keyboard when the page is built again
+	folds    parts.Folds
+	phase    marketplace.Phase          // the one that "All steps" shows
+	seenOpen map[string]bool            // steps, during this visit
+	targets  map[string]*xwidget.Button // by step
+	focus    string                     // the target that gets the keyboard when the page is built again
 
 	header           *xwidget.PageHeader
 	root, page, body *fyne.Container
+	changes          *fyne.Container // the History, once it has been opened
 }
 
 var (
@@ -100,7 +99,7 @@ func (s *screen) Leave() string {
 }
 
 func (s *screen) load() {
-	id, now, ref := s.route.ID, s.desk.Now(), s.desk.Reference()
+	id, now := s.route.ID, s.desk.Now()
 	ui.Load(s.desk.Work(), &s.latest, func(ctx context.Context) (r record, err error) {
 		if r.detail, err = s.data.ArrivalDetail(ctx, id); err == nil {
 			r.journey, err = s.data.Journey(ctx, id)
@@ -114,9 +113,6 @@ func (s *screen) load() {
 		if err == nil {
 			r.notes, err = notecard.Read(ctx, s.data, id)
 		}
-		if source, ok := s.data.(history.Source); ok && err == nil {
-			r.history, err = history.OfGuest(ctx, source, ref, id)
-		}
 		return r, err
 	},
 		func(r record, err error) {
@@ -125,10 +121,13 @@ func (s *screen) load() {
 			}
 			if err != nil {
 				s.put(xwidget.NewPage(xwidget.NewPageHeader("Arrival", ""),
-					ui.Failure(err, s.load)))
+					xwidget.VBox(0, ui.Failure(err, s.load))))
 				return
 			}
 			s.record, s.phase = r, cmp.Or(s.phase, r.journey.Pressing())
+			if s.landed() {
+				s.travel = travel.Check{}
+			}
 			s.show()
 			s.begin()
 		})
@@ -147,33 +146,57 @@ func (s *screen) show() {
 		s.page, s.focus = xwidget.NewPage(s.header, s.body), mainAction
 	}
 	s.header.SetTitle(name(d), s.job(d))
-	s.targets = map[string]fyne.Focusable{}
-	actions := s.actions(d)
-	if s.header.SetActions(actions...); d.Mine && !d.Closed {
-		s.targets[mainAction], _ = actions[len(actions)-1].(fyne.Focusable)
-	}
-	parts := append(s.stoppedBeds(d), s.wishesToMove(d)...)
-	parts = append(parts, s.moveBanners(d)...)
-	if !d.JoinedTo.IsZero() {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", "This is a duplicate record. "+
-			"It has been merged with another record for the same person."))
-	} else if d.Closed {
-		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", cmp.Or(s.journey.LeavingWords(),
-			"This arrival has been closed. You can reopen it if the person’s plans change.")))
-	}
-	parts = append(parts, notecard.New(s.desk, s.notes))
-	cards := s.plan(d)
-	if len(d.Bookings) > 0 {
-		cards = append(cards, s.beds(d))
-	}
-	main := xwidget.VBox(look.PageGap, append(cards, s.volunteers(d), historycard.New(s.desk, s.history))...)
-	s.body.Objects = append(parts, s.summary(d), s.strip(), xwidget.MainAside(480, 340, look.PageGap, main, xwidget.VBox(look.PageGap, append(s.asides(), s.known(d))...)))
+	s.targets = map[string]*xwidget.Button{}
+	s.header.SetActions(s.actions(d)...)
+	main := []fyne.CanvasObject{s.remarks(), s.otherTasks(), s.summary(), s.stayQuestions(), s.steps()}
+	aside := []fyne.CanvasObject{s.contact(), s.team(), s.folded()}
+	banners := slices.Concat(s.stoppedBeds(d), s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d))
+	s.body.Objects = append(banners, parts.Page(main, aside))
 	s.put(s.page)
-	if target := s.targets[s.focus]; target != nil {
-		s.desk.Window().Canvas().Focus(target)
-	}
+	s.focusOn(s.focus)
 	s.focus = ""
 }
+
+// focusOn does not scroll to the main action, because that could hide a warning above it.
+func (s *screen) focusOn(key string) {
+	target, canvas := s.targets[key], s.desk.Window().Canvas()
+	if target == nil {
+		return
+	}
+	bottom := fyne.CurrentApp().Driver().AbsolutePositionForObject(target).Y + target.Size().Height
+	if key != mainAction || bottom+look.PageMargin < canvas.Size().Height {
+		canvas.Focus(target)
+	}
+}
+
+func (s *screen) closedBanner(d marketplace.ArrivalDetail) []fyne.CanvasObject {
+	var actions []fyne.CanvasObject
+	words := cmp.Or(s.journey.LeavingWords(), "This arrival has been closed.")
+	switch {
+	case !d.JoinedTo.IsZero():
+		words = "This is a duplicate record. It has been merged with another record for the same person."
+		if d.Mine {
+			view := func() { s.desk.Go(ui.ToID(ui.PageArrival, d.JoinedTo)) }
+			actions = append(actions, compact(xwidget.Primary, "View the main record", view))
+		}
+	case !d.Closed:
+		return nil
+	case d.Mine:
+		actions = append(actions, compact(xwidget.Primary, "Reopen", s.reopen))
+	}
+	return []fyne.CanvasObject{xwidget.NewBanner(xwidget.BannerInfo, "", words, actions...)}
+}
+
+func (s *screen) reopen() {
+	s.desk.Act(marketplace.ReopenArrival{Arrival: s.detail.Arrival}, "The arrival has been reopened.", nil)
+}
+
+// remarks come first, because one may say "do not book yet".
+func (s *screen) remarks() fyne.CanvasObject {
+	return parts.Card(s.notes.Latest(s.desk), parts.List(parts.Fact{Label: "Other needs", Value: s.detail.Note}))
+}
+
+func (s *screen) mayArrange() bool { return s.detail.Mine && !s.detail.Closed }
 
 func name(d marketplace.ArrivalDetail) string {
 	if d.Name != "" {
@@ -182,73 +205,35 @@ func name(d marketplace.ArrivalDetail) string {
 	return d.Alias
 }
 
-// mainAction is the key of the header's last button among the focus targets.
+// mainAction is the key of the green button among the focus targets.
 const mainAction = "main action"
 
-// job says what they will do, and where.
+// job says what they will do, where and from when.
 func (s *screen) job(d marketplace.ArrivalDetail) string {
 	ref := s.desk.Reference()
 	place := ref.OrganisationName(d.Org)
 	if site, ok := ref.Workplace(d.Site); ok {
 		place = site.Name
 	}
-	return commas(ref.StaffGroupLabel(d.Group), place)
+	job := commas(ref.StaffGroupLabel(d.Group), place)
+	if start := s.journey.Days[marketplace.DayStart]; start >= max(s.journey.Today, d.At.Date()) && !d.Closed {
+		return dotted(job, "starts work on "+s.day(start))
+	}
+	return job
 }
 
-// actions returns the header's buttons. The primary one is the next step.
-func (s *screen) actions(d marketplace.ArrivalDetail) []fyne.CanvasObject {
+// actions returns the header's buttons.
+func (s *screen) actions(d marketplace.ArrivalDetail) (all []fyne.CanvasObject) {
+	if add := s.notes.AddButton(s.desk); add != nil {
+		all = append(all, add)
+	}
 	if !d.Mine {
-		return s.safetyAction()
+		return append(all, s.safetyAction()...)
 	}
-	if d.Closed {
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Reopen", func() {
-			s.desk.Act(marketplace.ReopenArrival{Arrival: d.Arrival}, "The arrival has been reopened.", nil)
-		})}
+	if !d.Closed {
+		all = append(all, xwidget.NewIconButton(xwidget.Quiet, look.IconEdit, "Edit details", func() { s.edit(d) }))
 	}
-	out := []fyne.CanvasObject{
-		xwidget.NewIconButton(xwidget.Secondary, look.IconEdit, "Edit details", func() { s.edit(d) }),
-		xwidget.NewButton(xwidget.Secondary, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, d.Arrival)) }),
-	}
-	switch {
-	case s.needsRoom():
-		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconFind, "Find a room", s.findRoom))
-	case (!d.HasPickup || !d.HasBuddy && s.journey.Answers.Buddy != marketplace.WishNo) && !over(d.BedState):
-		out = append(out, xwidget.NewIconButton(xwidget.Primary, look.IconWelcome, "Find a volunteer", s.findVolunteer))
-	}
-	return out
-}
-
-// needsRoom reports whether the page's main button is "Find a room".
-func (s *screen) needsRoom() bool {
-	d := &s.detail
-	return d.Mine && !d.Closed &&
-		(d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0) || d.BedGap.Cause == marketplace.CauseUnavailable)
-}
-
-// repeatsMainButton reports whether a way is a plain search for the nights that the main button searches for.
-func (s *screen) repeatsMainButton(w marketplace.Way) bool {
-	c, ok := w.Do.(marketplace.RequestBooking)
-	return ok && s.needsRoom() && c.Room.IsZero() && c.Booking.IsZero() && c.Instead.IsZero() && c.Dates.Overlaps(s.nightsToFind())
-}
-
-// over reports whether the stay has ended.
-func over(bed marketplace.BookingState) bool {
-	return bed.In(marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateNoShow)
-}
-
-func (s *screen) nightsToFind() marketplace.Range {
-	d := &s.detail
-	nights := marketplace.NightsToSearch(d.At, cmp.Or(d.Nights, marketplace.UsualNights))
-	if d.BedGap.Kind == marketplace.GapBed && !d.BedGap.All {
-		nights = d.BedGap.Nights
-	}
-	return (&marketplace.Gap{Nights: nights}).Ahead(marketplace.DateOf(s.desk.Now()))
-}
-
-func (s *screen) findRoom() {
-	d, nights := &s.detail, s.nightsToFind()
-	s.desk.Go(ui.To(ui.PageFind).Set("arrival", d.Arrival.String()).Set("arrive", nights.From.String()).
-		Set("leave", nights.To.String()).Set("near", d.Site))
+	return append(all, xwidget.NewMoreButton(s.recordActions(d)...))
 }
 
 // closeArrival asks why. Someone who has moved in cannot be "no longer coming", and would not be counted as a leaver.
@@ -260,13 +245,13 @@ func (s *screen) closeArrival() {
 		{Value: marketplace.ReasonOther.String(), Label: marketplace.ReasonOther.Label()},
 	}, nil)
 	likeliest := marketplace.ReasonArrivalCancelled
-	if slices.ContainsFunc(s.detail.Bookings, func(b marketplace.BookingRow) bool { return !b.ArrivedOn.IsZero() }) {
+	if s.movedIn() {
 		likeliest = marketplace.ReasonLeft
 	}
 	reason.SetValue(likeliest.String())
 	var dismiss func()
 	effect := xwidget.NewText(xwidget.Body, "Their requests and future bookings will be cancelled, and their volunteer matches will end. "+
-		"Hosts and volunteers who still expect to help will be told. "+
+		"Home will show any hosts or volunteers you need to contact. "+
 		"Do not close the record of someone who has found a home, because their support would end.")
 	dismiss = s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "", reason), effect),
 		ui.Verb{Text: "Close arrival", Kind: xwidget.Primary, Do: func() bool {
@@ -282,7 +267,7 @@ func (s *screen) closeArrival() {
 			close, told := s.detail.Closing(why)
 			done := "The arrival has been closed."
 			if len(told) > 0 {
-				done += " Settle will notify " + strings.Join(told, ", ") + "."
+				done += " Check Home to see if you need to contact " + plural.And(told) + "."
 			}
 			if stays := correction.StaysOf(&s.detail); why == marketplace.ReasonAddedByMistake && len(stays) > 0 {
 				dismiss()
@@ -310,11 +295,11 @@ func (s *screen) closeWithStays(closing marketplace.CloseArrival, stays []correc
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	everyone := []ui.HelpSection{
-		{Heading: "The journey", Body: "The journey has 4 phases, from the job offer to 6 months after landing. " +
-			"The phase that needs attention is shown first. Settle automatically marks some steps as done, such as " +
+		{Heading: "Steps", Body: "Steps run from the job offer to 6 months after landing. " +
+			"Open “All steps” to see those that are finished, optional or due later. Settle automatically marks some steps as done, such as " +
 			"arranging a bed, pickup or buddy. Leads and the person giving pastoral support mark the other steps as done. " +
 			"If the flight changes, the due dates change too."},
-		{Heading: "Updating a step", Body: "Select “More” to record that a step was done on an earlier date, or to plan it " +
+		{Heading: "Updating a step", Body: "Select “Update” to record that a step was done on an earlier date, or to plan it " +
 			"for later. You can also mark it as “Not needed”, or reopen it. " +
 			"You can apply the same change to other people who are arriving at about the same time."},
 		{Heading: "Catching up with a guest", Body: "Once a stay has begun, ask the “3 questions about their stay” at each " +
@@ -336,7 +321,7 @@ func (s *screen) Help() []ui.HelpSection {
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "When plans change", Body: "The flight, bed or pickup may change after you have sent the pack or briefed " +
 			"the manager. If so, that step reopens and shows what has changed."},
-		{Heading: "If someone asks about their data", Body: "Select “Save a copy of their data” to create a file of the details " +
+		{Heading: "If someone asks about their data", Body: "Select “More”, then “Save a copy of their data” to create a file of the details " +
 			"Settle holds about the person. It leaves out incidents, concerns and other people’s details. " +
 			"Select “Erase personal details” to remove their details from every computer. " +
 			"The person will not be added again if someone imports an old list. " +

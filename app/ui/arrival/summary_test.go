@@ -1,6 +1,7 @@
 package arrival_test
 
 import (
+	"strings"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -18,7 +19,8 @@ func TestThePageStartsWithFlightBedAndPhone(t *testing.T) {
 	d.d.BedState = m.StateConfirmed
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
 	first := uitest.All[*xwidget.Card](desk.Page())[0]
-	uitest.Wants(t, first, "8 December 2026, 06:05", "BA 74", "London Heathrow, terminal 5", "Loft room", "Confirmed", "Tom Bright", "07700 900456")
+	uitest.Wants(t, first, "Lands on 8 December at 06:05", "BA 74", "London Heathrow, terminal 5", "Loft room", "Confirmed", "Tom Bright")
+	uitest.Wants(t, desk.Page(), "07700 900456")
 	expect.Equal(t, desk.Window().Canvas().Focused().(*xwidget.Button).Kind, xwidget.Primary)
 }
 
@@ -28,4 +30,38 @@ func TestARoomIsSoughtFromTodayForTheUsualStay(t *testing.T) {
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
 	uitest.Press(t, desk, "Find a room")
 	expect.Equal(t, desk.Routes[0].Get("arrive")+" "+desk.Routes[0].Get("leave"), "2026-12-13 2027-01-05")
+}
+
+func TestARowReplacesOnlyATaskThatRepeatsIt(t *testing.T) {
+	search := m.Way{Label: "Find a room", Do: m.RequestBooking{Arrivals: []m.ID{{1}}}, Open: true}
+	arrange := m.Way{Label: "Mark as arranged", Do: m.Arrange{Arrival: m.ID{1}, Gap: m.GapBed}}
+	for name, test := range map[string]struct {
+		cause            m.GapCause
+		traceable, shown bool
+	}{
+		"never sought":    {},
+		"cancelled":       {cause: m.CauseCancelled, shown: true},
+		"could be traced": {traceable: true, shown: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			desk, d := uitest.New(t), someone()
+			d.d.BedGap, d.d.Traceable = m.Gap{Kind: m.GapBed, All: true, Cause: test.cause}, test.traceable
+			d.d.Tasks = []m.Task{{Kind: m.TaskPlaceArrival, Title: "About the bed"}, {Kind: m.TaskGiveBack, Title: "A second driver"}}
+			d.d.Tasks[0].MendedBy([]m.Way{search, arrange})
+			desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+			uitest.Wants(t, desk.Page(), "No bed", "Mark as arranged", "A second driver")
+			expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "About the bed"), test.shown)
+			expect.Equal(t, uitest.Button(desk.Page(), "Find a room").Kind, xwidget.Primary)
+		})
+	}
+}
+
+func TestAGuestWhoHasMovedInNeedsNoDriver(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	today := m.DateOf(desk.Now())
+	d.d.At, d.d.Pairings, d.d.PickupGap = m.LandingOn(today), nil, m.Gap{Kind: m.GapPickup}
+	d.d.Bookings = []m.BookingRow{{Booking: m.ID{7}, State: m.StateArrived, ArrivedOn: today}}
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Wants(t, desk.Page(), "Landed on")
+	uitest.Lacks(t, desk.Page(), "No pickup", "Find a driver")
 }

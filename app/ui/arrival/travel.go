@@ -7,9 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/travel"
@@ -23,26 +21,29 @@ func readTravel(ctx context.Context, data Data, d *marketplace.ArrivalDetail, no
 	return travel.Read(ctx, source, d.Arrival, now)
 }
 
-// withTravel adds below the summary whether the person is ready to travel, and what is missing.
-func (s *screen) withTravel(summary fyne.CanvasObject) fyne.CanvasObject {
+func (s *screen) emailsToFollowUp() []marketplace.ArrivalMessage {
 	if !s.travel.Applies {
-		return summary
+		return nil
 	}
-	missing := xwidget.NewText(xwidget.Body, s.travel.Summary())
-	box := xwidget.VBox(look.Space8, summary, xwidget.NewRule(),
-		xwidget.Row(look.Space8, xwidget.NewTag(standing.TravelTag(s.travel)), xwidget.Grow(missing)))
-	refusedByPhone := s.travel.RefusesRoom()
-	for _, m := range s.journey.Reported(marketplace.InstantOf(s.desk.Now())) {
-		box.Add(s.reported(m))
-		refusedByPhone = refusedByPhone && m.Topic != marketplace.MessageMove
+	return s.journey.Reported(marketplace.InstantOf(s.desk.Now()))
+}
+
+func (s *screen) reportedEmails() (banners []fyne.CanvasObject) {
+	for _, m := range s.emailsToFollowUp() {
+		banners = append(banners, s.reported(m))
 	}
-	if refusedByPhone {
-		box.Add(xwidget.NewText(xwidget.Body, "Find another room. If they now agree to this one, record that on the booking."))
+	return banners
+}
+
+// addBedAdvice says what to do about the checks that have no task or banner.
+func (s *screen) addBedAdvice(n *need) {
+	refuses := func(m marketplace.ArrivalMessage) bool { return m.Topic == marketplace.MessageMove }
+	if s.travel.RefusesRoom() && !slices.ContainsFunc(s.emailsToFollowUp(), refuses) {
+		n.say(xwidget.Caption, "Find another room. If they now agree to this one, record that on the booking.")
 	}
 	if s.travel.Note != "" {
-		box.Add(xwidget.NewText(xwidget.Muted, s.travel.Note+"."))
+		n.say(xwidget.Caption, s.travel.Note+".")
 	}
-	return box
 }
 
 // reported shows an email that stops someone from being ready to travel.

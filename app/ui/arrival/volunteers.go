@@ -4,11 +4,13 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -23,44 +25,156 @@ func (s *screen) findVolunteer() {
 	case !d.HasBuddy && s.journey.Answers.Buddy != marketplace.WishNo:
 		kind = marketplace.OfferBuddy
 	}
-	s.desk.Go(ui.FindVolunteer(match.Need{Arrival: d.Arrival, Kind: kind}))
+	s.find(kind)
 }
 
-// volunteers lists everyone who has been asked to help.
-func (s *screen) volunteers(d marketplace.ArrivalDetail) fyne.CanvasObject {
-	var rows, actions []fyne.CanvasObject
-	for _, p := range d.Pairings {
-		rows = append(rows, s.pairingRow(p))
-	}
-	if len(rows) == 0 {
-		rows = append(rows, xwidget.NewText(xwidget.Muted, "No volunteers have been asked yet."))
-	}
-	if d.Mine && !d.Closed {
-		actions = append(actions, compact(xwidget.Secondary, "Find a volunteer", s.findVolunteer))
-	}
-	return xwidget.NewTitledCard("Volunteers", xwidget.Ruled(rows...), actions...)
+func (s *screen) find(kind marketplace.OfferKind) {
+	s.desk.Go(ui.FindVolunteer(match.Need{Arrival: s.detail.Arrival, Kind: kind}))
 }
 
-// rolesInPack names the volunteers whom a guest needs to be able to phone.
-var rolesInPack = map[marketplace.OfferKind]string{marketplace.OfferPickup: "driver", marketplace.OfferBuddy: "buddy"}
+func (s *screen) pickup() *need {
+	d := &s.detail
+	n := &need{icon: look.IconPlane, label: "Pickup", want: marketplace.WantPickup, status: standing.PickupOf(&d.ArrivalRow, s.desk.Now())}
+	s.addVolunteers(n, marketplace.OfferPickup)
+	if s.landed() && n.isBlank() && !d.PickupArranged && d.Airport != "" { // it is too late to warn anyone
+		n.status = notRecorded
+		s.addArranged(n)
+		return n
+	}
+	s.addTasks(n, d.PickupGap.Kind == marketplace.GapPickup && d.PickupGap.Cause == marketplace.CauseNone)
+	s.addArranged(n)
+	missing := n.status.State == marketplace.ProvisionMissing
+	if missing && len(n.lines)+len(n.tasks) == 0 {
+		n.say(xwidget.Body, "No driver or taxi yet")
+	} else if len(n.tasks) == 0 {
+		n.say(xwidget.Caption, n.status.Note)
+	}
+	s.addChecks(n)
+	s.addDue(n)
+	switch {
+	case !s.mayArrange() || n.searches:
+	case missing:
+		n.urge("Find a driver", func() { s.find(marketplace.OfferPickup) })
+	case s.journey.LacksAirport():
+		n.offer("Add flight", func() {
+			s.edit(*d)
+			s.form.flightFold.SetOpen(true)
+		})
+	}
+	return n
+}
 
-func (s *screen) pairingRow(p marketplace.PairingRow) fyne.CanvasObject {
-	who := p.Volunteer
-	if !p.At.IsZero() {
-		who += " · " + p.Kind.When(p.At)
+func (s *screen) buddy() *need {
+	n := &need{icon: look.IconWelcome, label: "Buddy", want: marketplace.WantBuddy, status: s.readiness(marketplace.WantBuddy)}
+	s.addVolunteers(n, marketplace.OfferBuddy)
+	missing := n.status.State == marketplace.ProvisionMissing && !s.detail.Closed
+	if missing && s.journey.MayTick {
+		n.say(xwidget.Body, s.buddyWanted())
 	}
-	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, p.Kind.Label()), xwidget.NewText(xwidget.Muted, who))
-	role := rolesInPack[p.Kind]
-	verb := "Add the " + role + "’s number"
-	if p.VolunteerPhone != "" {
-		verb = "Change the " + role + "’s number"
-		words.Add(xwidget.NewText(xwidget.Body, "Phone: "+p.VolunteerPhone))
+	s.addDue(n)
+	find := func() { s.find(marketplace.OfferBuddy) }
+	switch {
+	case !missing || !s.mayArrange():
+	case over(s.detail.BedState):
+		n.offer("Find a buddy", find)
+	default:
+		n.urge("Find a buddy", find)
 	}
-	if s.detail.Mine && role != "" && p.State == marketplace.PairingAccepted {
-		words.Add(xwidget.Row(0, xwidget.NewLink(verb, func() { s.askDriversPhone(p) })))
+	return n
+}
+
+func (s *screen) buddyWanted() string {
+	answers := s.journey.Answers
+	switch wish := s.detail.Personal.VolunteerWish(); {
+	case wish != "":
+		return "Their wish: “" + wish + "”"
+	case answers.Buddy != marketplace.WishYes:
+		return "Ask if they would like one"
+	case strings.Contains(answers.Texts[marketplace.FieldMatchBy], marketplace.MatchByLanguage):
+		return "Would like one who speaks their language"
 	}
-	return xwidget.Row(look.Space16, xwidget.Grow(words), pairingTag(p),
-		compact(xwidget.Secondary, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) }))
+	return "Would like one"
+}
+
+// otherHelp gives a row to each mentor or other volunteer who has been asked or is helping.
+func (s *screen) otherHelp() (all []*need) {
+	for _, p := range s.detail.Pairings {
+		if p.Kind == marketplace.OfferPickup || p.Kind == marketplace.OfferBuddy || !isOpen(p) {
+			continue
+		}
+		n := &need{icon: look.IconPeople, label: "Help", status: marketplace.Provided{Label: pairingWord(p)}}
+		n.lines = append(n.lines, s.pairingLink(p))
+		n.say(xwidget.Caption, dotted(helpWords(p), p.VolunteerPhone))
+		all = append(all, n)
+	}
+	return all
+}
+
+func isOpen(p marketplace.PairingRow) bool {
+	return p.State == marketplace.PairingAsked || p.State == marketplace.PairingAccepted
+}
+
+func helpWords(p marketplace.PairingRow) string {
+	if p.At.IsZero() {
+		return p.Kind.Label()
+	}
+	return dotted(p.Kind.Label(), p.Kind.When(p.At))
+}
+
+// addVolunteers names the drivers or buddies, apart from those who never agreed or have withdrawn.
+func (s *screen) addVolunteers(n *need, kind marketplace.OfferKind) {
+	shown := slices.DeleteFunc(slices.Clone(s.detail.Pairings), func(p marketplace.PairingRow) bool {
+		finished := []marketplace.PairingState{marketplace.PairingDone, marketplace.PairingNotDone, marketplace.PairingEnded}
+		return p.Kind != kind || !isOpen(p) && !slices.Contains(finished, p.State)
+	})
+	for _, p := range shown {
+		if p.Clearance.Stopped && len(shown) == 1 {
+			n.status = unavailable
+		}
+		n.lines = append(n.lines, s.pairingLink(p))
+		n.say(xwidget.Body, p.VolunteerPhone)
+		if kind == marketplace.OfferPickup && isOpen(p) && !p.At.IsZero() && p.At != s.detail.At {
+			n.say(xwidget.Caption, kind.When(p.At))
+		}
+		if word := pairingWord(p); word != n.status.Label {
+			n.say(xwidget.Caption, word)
+		}
+		if !s.detail.Mine || p.State != marketplace.PairingAccepted || p.Clearance.Stopped {
+			continue
+		}
+		verb, whose := "Edit", ""
+		if p.VolunteerPhone == "" {
+			verb = "Add"
+		}
+		if len(shown) > 1 {
+			whose = " " + cmp.Or(p.Volunteer, "the volunteer") + "’s"
+		}
+		n.offer(verb+whose+" number", func() { s.askDriversPhone(p) })
+		if kind == marketplace.OfferPickup && len(shown) == 1 && s.mayArrange() && !s.landed() {
+			n.offer("Change driver", func() { s.changeDriver(p) })
+		}
+	}
+}
+
+// pairingLink opens the request for those who manage it, and the volunteer's offer for anyone else.
+func (s *screen) pairingLink(p marketplace.PairingRow) fyne.CanvasObject {
+	to := ui.ToID(ui.PageOffer, p.Offer)
+	if s.detail.Mine && p.Side == marketplace.SideGuest {
+		to = ui.ToID(ui.PageWelcome, p.Pairing)
+	}
+	return xwidget.NewLink(cmp.Or(p.Volunteer, "A volunteer"), func() { s.desk.Go(to) })
+}
+
+func (s *screen) changeDriver(p marketplace.PairingRow) {
+	driver := cmp.Or(p.Volunteer, "The driver")
+	s.desk.Ask(ui.Question{
+		Title: "Change the driver for " + name(s.detail) + "?", Verb: "Cancel pickup and find a driver", Keep: "Go back", Destructive: true,
+		Body: driver + " will no longer be expected at the airport, so make sure that they know. " +
+			"There will be no pickup until another driver accepts, or you arrange a taxi.",
+	}, func() {
+		cancel := marketplace.TakeBackPairing{Pairing: p.Pairing, Reason: marketplace.ReasonPlansChanged}
+		s.desk.Act(cancel, "The pickup has been cancelled.", func(marketplace.Receipt) { s.find(marketplace.OfferPickup) })
+	})
 }
 
 func (s *screen) askDriversPhone(p marketplace.PairingRow) {

@@ -36,3 +36,12 @@ func TestTheQuestionnaireRecordsALanguageAndTheWishForIt(t *testing.T) {
 	expect.Equal(t, saved[0].(marketplace.RecordAnswers).Texts[marketplace.FieldMatchBy], marketplace.MatchByLanguage)
 	expect.Equal(t, saved[1].(marketplace.ChangeArrival).Facts.Languages, []string{"en", "ml"})
 }
+
+func TestChangingADriverCancelsThePickupAndFindsAnother(t *testing.T) {
+	desk := uitest.New(t)
+	desk.SayYes = true
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	uitest.Press(t, desk, "Change driver")
+	expect.Equal[any](t, desk.Done[0], marketplace.TakeBackPairing{Pairing: marketplace.ID{5}, Reason: marketplace.ReasonPlansChanged})
+	expect.Equal(t, desk.Routes[0].Get("kind"), "pickup")
+}

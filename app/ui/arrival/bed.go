@@ -1,0 +1,117 @@
+package arrival
+
+import (
+	"cmp"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+func (s *screen) bed() *need {
+	d := &s.detail
+	n := &need{icon: look.IconBed, label: "Bed", want: marketplace.WantBed, status: standing.BedOf(&d.ArrivalRow, s.desk.Now())}
+	if s.stay.stopped[d.Booking] && d.BedGap.Cause != marketplace.CauseUnavailable {
+		n.status = unavailable
+	}
+	for _, b := range d.Bookings {
+		if b.Booking == d.Booking || b.State.Open() {
+			s.addBooking(n, b)
+		}
+	}
+	if n.isBlank() && !n.isMet() && !d.BedArranged {
+		n.say(xwidget.Body, s.roomWanted())
+	}
+	neverSought := len(d.Bookings) == 0 && d.BedGap.All && d.BedGap.Cause == marketplace.CauseNone
+	s.addTasks(n, neverSought && !d.Traceable)
+	s.addArranged(n)
+	if len(n.tasks) == 0 && !s.stay.stopped[d.Booking] {
+		n.say(xwidget.Body, n.status.Note)
+	}
+	s.addChecks(n)
+	s.addBedAdvice(n)
+	s.addDue(n)
+	way := s.journey.WayTo("bed_confirmed")
+	if _, noAddress := way.Do.(marketplace.GiveAddress); noAddress && s.mayArrange() {
+		n.urge(way.Label, s.follow(way))
+	}
+	switch {
+	case !s.needsRoom() || n.searches:
+	case n.isMet() || d.Traceable:
+		n.offer("Find a room", s.findRoom)
+	case n.status.State == marketplace.ProvisionMissing && d.BedGap.Kind == 0: // too far off to have a task
+		arrange := marketplace.Arrange{Arrival: d.Arrival, Gap: marketplace.GapBed, Nights: d.Seen().Facts.Wanted()}
+		n.offer("Mark as arranged", s.follow(marketplace.Way{Do: arrange}))
+		n.urge("Find a room", s.findRoom)
+	default:
+		n.urge("Find a room", s.findRoom)
+	}
+	return n
+}
+
+func (s *screen) addBooking(n *need, b marketplace.BookingRow) {
+	state := s.bookingWord(b)
+	if state == n.status.Label {
+		state = ""
+	}
+	if !s.detail.Mine {
+		b.HostName = ""
+	}
+	n.lines = append(n.lines, s.bookingLink(b))
+	n.say(xwidget.Caption, dotted(stayWords(b), b.HostName, state))
+	if b.State == marketplace.StateAccepted && !s.stay.stopped[b.Booking] && s.mayArrange() {
+		n.urge("Confirm booking", s.follow(marketplace.Way{Do: marketplace.ConfirmBooking{Booking: b.Booking}}))
+	}
+}
+
+func (s *screen) bookingLink(b marketplace.BookingRow) fyne.CanvasObject {
+	return xwidget.NewLink(cmp.Or(b.RoomTitle, "View booking"), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
+}
+
+func stayWords(b marketplace.BookingRow) string {
+	return b.WholeStay().From.Short() + " to " + cmp.Or(b.LeftOn, b.Dates.To).Short()
+}
+
+func (s *screen) roomWanted() string {
+	var nights, budget string
+	if s.detail.Nights > 0 {
+		nights = plural.Of(s.detail.Nights, "night")
+	}
+	if s.detail.Budget > 0 {
+		budget = "up to " + payment.Pounds(s.detail.Budget) + " a week"
+	}
+	return plural.Capital(commas(nights, budget))
+}
+
+// needsRoom reports whether the user should be offered a search for a room.
+func (s *screen) needsRoom() bool {
+	d := &s.detail
+	return s.mayArrange() &&
+		(d.Booking.IsZero() && (!d.BedArranged || d.BedGap.Kind != 0) || d.BedGap.Cause == marketplace.CauseUnavailable)
+}
+
+// over reports whether the stay has ended.
+func over(bed marketplace.BookingState) bool {
+	return bed.In(marketplace.StateCompleted, marketplace.StateEndedEarly, marketplace.StateNoShow)
+}
+
+func (s *screen) nightsToFind() marketplace.Range {
+	d := &s.detail
+	nights := marketplace.NightsToSearch(d.At, cmp.Or(d.Nights, marketplace.UsualNights))
+	if d.BedGap.Kind == marketplace.GapBed && !d.BedGap.All {
+		nights = d.BedGap.Nights
+	}
+	return (&marketplace.Gap{Nights: nights}).Ahead(marketplace.DateOf(s.desk.Now()))
+}
+
+func (s *screen) findRoom() {
+	d, nights := &s.detail, s.nightsToFind()
+	s.desk.Go(ui.To(ui.PageFind).Set("arrival", d.Arrival.String()).Set("arrive", nights.From.String()).
+		Set("leave", nights.To.String()).Set("near", d.Site))
+}

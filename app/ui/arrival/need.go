@@ -1,0 +1,168 @@
+package arrival
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// need is a row of the summary. It takes in the tasks, steps and travel checks that are about the same thing.
+type need struct {
+	icon   look.Icon
+	label  string
+	want   marketplace.Want
+	status marketplace.Provided
+
+	lines   []fyne.CanvasObject
+	buttons []fyne.CanvasObject // beside the lines
+	tasks   []fyne.CanvasObject // under them, each with its own buttons
+	next    *xwidget.Button     // what to press if this is the first row that needs work
+
+	searches bool // one of the tasks has a button that finds a room or a driver
+}
+
+// stepsInRows are the steps that a row stands for, in the order in which they are done.
+var stepsInRows = map[marketplace.Want][]string{
+	marketplace.WantBed:    {"bed_booked", "bed_confirmed"},
+	marketplace.WantPickup: {"pickup_arranged"},
+	marketplace.WantBuddy:  {"buddy_named"},
+	marketplace.WantPack:   {marketplace.StepPack},
+}
+
+func hasRow(step string) bool {
+	for _, keys := range stepsInRows {
+		if slices.Contains(keys, step) {
+			return true
+		}
+	}
+	return false
+}
+
+func (n *need) isBlank() bool { return len(n.lines)+len(n.buttons)+len(n.tasks) == 0 }
+
+func (n *need) isMet() bool { return n.status.State >= marketplace.ProvisionDone }
+
+func (n *need) say(style xwidget.TextStyle, words string) {
+	if words != "" {
+		n.lines = append(n.lines, xwidget.NewText(style, words))
+	}
+}
+
+func (n *need) warn(words string) {
+	text := xwidget.NewText(xwidget.Caption, words)
+	text.Color = look.Danger.Figure()
+	n.lines = append(n.lines, text)
+}
+
+// offer adds something that the user may want to do.
+func (n *need) offer(label string, do func()) {
+	n.buttons = append(n.buttons, compact(xwidget.Quiet, label, do))
+}
+
+// urge adds what has to be done next.
+func (n *need) urge(label string, do func()) {
+	button := compact(xwidget.Secondary, label, do)
+	n.buttons = append(n.buttons, button)
+	n.next = cmp.Or(n.next, button)
+}
+
+func (n *need) tag() *xwidget.Tag { return xwidget.NewTag(standing.NeedTag(n.want, n.status)) }
+
+func (n *need) row(tagWidth float32) fyne.CanvasObject {
+	const labelWidth, wordsLeast = 56, 170
+	body := xwidget.WithActions(wordsLeast, xwidget.VBox(0, n.lines...), n.buttons...)
+	switch {
+	case len(n.tasks) == 0:
+	case len(n.lines)+len(n.buttons) == 0:
+		body = xwidget.VBox(look.Space8, n.tasks...)
+	default:
+		body = xwidget.VBox(look.Space8, slices.Insert(n.tasks, 0, body)...)
+	}
+	return xwidget.Row(look.Space8,
+		xwidget.NewGlyph(n.icon, look.ColorLink, 24),
+		xwidget.Sized(labelWidth, xwidget.NewText(xwidget.Strong, n.label)),
+		xwidget.Sized(tagWidth, xwidget.Row(0, n.tag())),
+		xwidget.Grow(body))
+}
+
+// addChecks adds what stops the person from being ready to travel, unless the row already says so.
+func (s *screen) addChecks(n *need) {
+	for _, m := range s.travel.Missing {
+		inTag := slices.Contains([]string{"bed", "pickup", "plans", "pack_not_sent", "pack_out_of_date"}, m.Code)
+		switch {
+		case m.Want != n.want:
+		case m.Code == "pack_incomplete" && !n.isMet(): // usual while a bed is being found
+			n.say(xwidget.Body, joined(": ", []string{"Incomplete", m.Detail}))
+		case m.Detail != "":
+			n.warn(m.Label + " (" + m.Detail + ")")
+		case m.Code == "pack_incomplete": // the tag will say so, and another row says why
+		case !inTag || n.isMet():
+			n.warn(m.Label)
+		}
+	}
+	n.status = s.travel.Need(n.want, n.status)
+}
+
+// addDue says when the row's next step is due.
+func (s *screen) addDue(n *need) {
+	for _, key := range stepsInRows[n.want] {
+		step := s.journey.Step(key)
+		if step == nil || step.Answered() || step.Untracked || s.journey.Stopped {
+			continue
+		}
+		due := step.Note(s.journey.Today)
+		if n.status.State != marketplace.ProvisionMissing && step.Changed == "" { // or the host or volunteer would seem late
+			due = "This step is " + strings.ToLower(due)
+		}
+		if step.Pressing() {
+			n.warn(due)
+		} else if n.status.State == marketplace.ProvisionMissing {
+			n.say(xwidget.Caption, due)
+		}
+		return
+	}
+}
+
+func (s *screen) follow(w marketplace.Way) func() { return ui.WayButton(s.desk, w).OnTapped }
+
+// readiness is the state of a need that has no gaps.
+func (s *screen) readiness(want marketplace.Want) marketplace.Provided {
+	return s.journey.Readiness(nil, marketplace.InstantOf(s.desk.Now()))[want]
+}
+
+func (s *screen) pack() *need {
+	n := &need{icon: look.IconMail, label: "Pack", want: marketplace.WantPack, status: s.readiness(marketplace.WantPack)}
+	step := s.journey.Step(marketplace.StepPack)
+	switch {
+	case step == nil: // the trust does not use this step
+		n.status = notRecorded
+	case step.Status == marketplace.StatusDone:
+		n.say(xwidget.Body, joined(" by ", []string{"Sent on " + s.day(step.On), step.ByName}))
+	case !step.Answered() && step.Changed == "" && s.landed():
+		n.status = notRecorded
+	}
+	s.addChecks(n)
+	s.addDue(n)
+	create := func() { s.desk.Go(ui.ToID(ui.PagePack, s.detail.Arrival)) }
+	switch {
+	case !s.mayArrange():
+	case n.isMet():
+		n.offer("Create pack", create)
+	default:
+		n.urge("Create pack", create)
+	}
+	return n
+}
+
+var (
+	notRecorded = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
+	unavailable = marketplace.Provided{State: marketplace.ProvisionMissing, Label: standing.Word(standing.RequestUnavailable)}
+)

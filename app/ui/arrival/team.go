@@ -1,0 +1,55 @@
+package arrival
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// team shows who is responsible for them.
+func (s *screen) team() fyne.CanvasObject {
+	var members []parts.Fact
+	var editors []*xwidget.Button
+	for i, m := range s.journey.Team {
+		role := marketplace.TeamRole(i)
+		members = append(members, parts.Fact{Label: role.Label(), Value: m.Label()})
+		if s.journey.Leads || s.journey.MayTick && role > marketplace.TeamPastoral {
+			editors = append(editors, xwidget.NewButton(xwidget.Quiet, role.Label(), func() { s.askTeam(role) }))
+		}
+	}
+	edit := xwidget.NewMoreButton(editors...)
+	edit.Text = "Edit"
+	rows := xwidget.VBox(look.Space8, parts.Head("Their team", "", edit), parts.List(members...))
+	if s.journey.PassOn {
+		rows.Add(compact(xwidget.Secondary, "Share with new trust", func() {
+			s.desk.Ask(ui.Question{
+				Title: "Has this person agreed to share their information with their new trust?", Body: "The leads at their new trust will be " +
+					"able to see this person’s questionnaire answers and private steps.", Verb: "Share information", Keep: "Not now",
+			}, func() {
+				s.desk.Act(marketplace.PassOnJourney{Arrival: s.journey.Arrival},
+					s.desk.Sharing().WithDelay("You have given their new trust access to the information."), nil)
+			})
+		}))
+	}
+	for _, m := range s.journey.NotShared {
+		rows.Add(xwidget.NewText(xwidget.Muted, marketplace.NotSharedWords(m, s.desk.Me().Person)))
+		if s.journey.MayShareWith(m, s.desk.Me().Actor) {
+			rows.Add(compact(xwidget.Secondary, "Share private answers", func() { s.askToShare(m) }))
+		}
+	}
+	return xwidget.NewCard(rows)
+}
+
+func (s *screen) askToShare(m marketplace.TeamMember) {
+	s.desk.Ask(ui.Question{
+		Title: "Share private answers with " + m.Name + "?", Verb: "Share answers", Keep: "Not now",
+		Body: "They will be able to see this person’s worries and private steps. You cannot undo this.",
+	}, func() {
+		s.desk.Act(marketplace.ShareConfidences{Arrival: s.journey.Arrival, With: m.Person},
+			s.desk.Sharing().WithDelay("You have given "+m.Name+" access to the private answers and steps."), nil)
+	})
+}

@@ -41,6 +41,7 @@ type stay struct {
 	marketplace.BookingRow
 	plan   coming.Plan
 	payers []payment.Row
+	fold   marketplace.Booking // only read while a change is proposed
 }
 
 // ownRooms returns filters for the bookings in the user's own rooms. A lead's "mine" would include their guests'.
@@ -101,6 +102,11 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 		}
 		s.payers = pay.Rows(payment.ToHost).Payers()
 	}
+	if source, ok := data.(bookingSource); ok && b.HasChange {
+		detail, err := source.BookingDetail(ctx, b.Booking)
+		s.fold = detail.Fold
+		return s, err
+	}
 	return s, nil
 }
 
@@ -110,6 +116,7 @@ func (s *hosting) addStays(p *ownpage.Page, m listData) {
 			continue
 		}
 		p.Cover(ownpage.Plan, b.Booking)
+		s.addNewDates(p, b)
 		switch card, now := s.stayCard(p, b, m.rooms), marketplace.InstantOf(s.desk.Now()); {
 		case b.plan.IsClose(now):
 			p.Soon = append(p.Soon, card)

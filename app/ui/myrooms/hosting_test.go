@@ -73,3 +73,25 @@ func TestAGuestIsOnlyComingWhileNothingPutsThatInDoubt(t *testing.T) {
 	data.plan.Guests[0].Closed = true
 	uitest.Wants(t, onHome(t, data, nil).Content(), "Booking for Amara Osei", "may no longer be coming")
 }
+
+type proposed struct {
+	*fake
+	change m.BookingChange
+}
+
+func (p proposed) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) {
+	return m.BookingDetail{Fold: m.Booking{Changes: []m.BookingChange{p.change}}}, nil
+}
+
+func TestNewDatesHaveACardButANewRentKeepsItsTask(t *testing.T) {
+	data := proposed{fake: busy()}
+	b, change := &data.bookings[0], &data.change.Facts
+	b.State, b.HasChange = m.StateConfirmed, true
+	change.Dates, change.Week, change.Deadline = m.Range{From: b.Dates.From, To: on(1, 11)}, b.Week, b.Deadline
+	task, tasks := m.Task{Kind: m.TaskAnswerChange, About: b.Booking}, map[m.TaskKind][]m.ID{m.TaskAnswerChange: {b.Booking}}
+	page := onHome(t, data, tasks)
+	uitest.Wants(t, page.Content(), "Would leave\n11 January\ninstead of 4 January")
+	expect.Equal(t, page.Covers(task), true)
+	change.Week--
+	expect.Equal(t, onHome(t, data, tasks).Covers(task), false)
+}

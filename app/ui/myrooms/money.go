@@ -45,7 +45,7 @@ func (m money) warnings(desk ui.Desk) (all []fyne.CanvasObject) {
 	}
 	if owed := m.rent.ToRecover(); owed > 0 {
 		warn("You have "+payment.Pounds(owed)+" to repay to the trust",
-			"Ask the recruitment lead how to repay it, or tell them if you already have.",
+			"The rent for a stay was reduced after it went to finance. Ask the recruitment lead how to repay it, or tell them if you already have.",
 			func(a rentpaid.Amount) bool { return a.State == rentpaid.Sent && a.Recovery })
 	}
 	if unsent := m.rent.Total(rentpaid.NotSent); unsent < 0 {

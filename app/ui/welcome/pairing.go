@@ -41,7 +41,17 @@ func (s *screen) groupCard(g group, latest news, buttons []fyne.CanvasObject) fy
 	contents = append(contents, s.groupFacts(g, latest.lines)...)
 	contents = append(contents, ownpage.Text(xwidget.Muted, s.nextStep(g)))
 	contents = append(contents, s.incidentRows(g)...)
-	return parts.Card(append(contents, xwidget.Flow(look.Space8, append(buttons, s.reportButton(g)...)...))...)
+	end := slices.IndexFunc(buttons, isMenu)
+	if end < 0 {
+		end = len(buttons)
+	}
+	buttons = slices.Insert(buttons, end, s.reportButton(g)...)
+	return parts.Card(append(contents, xwidget.Flow(look.Space8, buttons...))...)
+}
+
+func isMenu(o fyne.CanvasObject) bool {
+	b, ok := o.(*xwidget.Button)
+	return ok && len(b.Menu()) > 0
 }
 
 // isPast reports whether the time of accepted one-off help has passed.

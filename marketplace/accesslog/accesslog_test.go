@@ -92,6 +92,15 @@ func TestARegistrarCannotInferAWithdrawal(t *testing.T) {
 	contains(t, w.log(w.ann, everything), "Bob Okafor|Val Osei|Ended approval as")
 }
 
+func TestAnApprovalNamesOnlySomeonesOwnRoles(t *testing.T) {
+	w := newWorld(t)
+	hana := w.join("Hana Host", "RTP", m.RoleHost)
+	w.Do(w.bob, safety.Approve{People: []m.ID{hana.Person}, Checks: safety.AllChecks &^ safety.CheckHome})
+	expect.Equal(t, w.log(w.ann, accesslog.Filter{Kind: "approval"}), "Bob Okafor|Hana Host|Updated the record of checks\n")
+	w.Do(hana, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+	contains(t, w.log(w.ann, everything), "Hana Host|Approved as a volunteer")
+}
+
 func TestRecording(t *testing.T) {
 	w := newWorld(t)
 	save := func(x accesslog.Export, result error) error {

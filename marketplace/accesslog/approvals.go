@@ -1,10 +1,20 @@
 package accesslog
 
 import (
+	"cmp"
+	"slices"
+
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
-var approvedAs = [...]string{"a host", "a volunteer", "a driver"}
+const (
+	asHost = iota
+	asVolunteer
+	asDriver
+)
+
+var approvedAs = [...]string{asHost: "a host", asVolunteer: "a volunteer", asDriver: "a driver"}
 
 // approval is until when somebody is approved as each of approvedAs.
 type approval [len(approvedAs)]marketplace.Date
@@ -12,9 +22,30 @@ type approval [len(approvedAs)]marketplace.Date
 func approvalIn(f *marketplace.MemberChecked) approval {
 	a := approval{f.AnyHome, f.Volunteer, f.Driver}
 	for _, home := range f.Homes {
-		a[0] = max(a[0], home.Until)
+		a[asHost] = max(a[asHost], home.Until)
 	}
 	return a
+}
+
+// actsAs reports whether one of approvedAs applies to someone, because some of a host's checks are enough for a
+// volunteer. Former roles count, so that the log does not change when they leave.
+func (w *logWriter) actsAs(person marketplace.ID, as int) bool {
+	role := marketplace.RoleVolunteer
+	if as == asHost {
+		role = marketplace.RoleHost
+	}
+	if slices.ContainsFunc(w.posts[person], func(p post) bool { return p.roles.Has(role) }) {
+		return true
+	}
+	index := marketplace.HelpIndexOf(w.view).(safetyrows.Index) // offering something needs no role
+	if as == asHost {
+		rooms, err := index.Rooms(safetyrows.RoomFilter{Hosts: []marketplace.ID{person}})
+		w.err = cmp.Or(w.err, err)
+		return len(rooms) > 0
+	}
+	offers, err := index.Offers([]marketplace.ID{person})
+	w.err = cmp.Or(w.err, err)
+	return slices.ContainsFunc(offers, func(o safetyrows.Offer) bool { return as == asVolunteer || o.Kind == marketplace.OfferPickup })
 }
 
 // addApprovals lists approvals. A withdrawal suggests that something is wrong, so it is only for leads and coordinators, who
@@ -35,7 +66,7 @@ func (w *logWriter) addApprovals() {
 			switch {
 			case now[i] <= was[i] && !seesAll:
 				now[i] = was[i]
-			case now[i] == was[i]:
+			case now[i] == was[i], !w.actsAs(f.Person, i):
 			case now[i].IsZero():
 				ended = append(ended, as)
 			default:

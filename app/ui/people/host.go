@@ -11,12 +11,15 @@ import (
 
 	"settle.example/settle/app/internal/historycard"
 	"settle.example/settle/app/internal/notecard"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
 )
 
 // hostRecord is what the page of a host or volunteer shows.
@@ -110,9 +113,16 @@ func (s *hostScreen) items(title, none string, opens ui.Page, items []hostpage.I
 	var rows []fyne.CanvasObject
 	for _, item := range items {
 		link := xwidget.NewLink(item.Title, func() { s.desk.Go(ui.ToID(opens, item.ID)) })
-		row := xwidget.VBox(0, xwidget.Row(look.Space8, link, xwidget.Grow(xwidget.NewLine(xwidget.Muted, item.Brief))))
+		row := xwidget.VBox(0, xwidget.Row(0, link))
+		if item.Brief != "" {
+			row.Add(xwidget.NewText(xwidget.Muted, item.Brief))
+		}
 		if item.Detail != "" {
 			row.Add(xwidget.NewText(xwidget.Body, item.Detail))
+		}
+		if item.Managed {
+			block := xwidget.NewButton(xwidget.Secondary, "Block nights", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, item.ID)) })
+			row = xwidget.Stack(parts.Line(row, block))
 		}
 		rows = append(rows, row)
 	}
@@ -124,7 +134,12 @@ func (s *hostScreen) rent() fyne.CanvasObject {
 	for _, line := range slices.Backward(s.shown.Rent.Lines()) {
 		months = append(months, xwidget.NewText(xwidget.Body, line))
 	}
-	return xwidget.NewTitledCard("Rent", xwidget.VBox(look.Space8,
+	var actions []fyne.CanvasObject
+	if source, ok := s.data.(report.TaxSource); ok && s.shown.Statement {
+		save := func() { listing.SaveTaxStatement(s.desk, source, s.shown.Person) }
+		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Save income statement", save))
+	}
+	return parts.Card(parts.Head("Rent", "", actions...), xwidget.VBox(look.Space8,
 		xwidget.NewText(xwidget.Strong, cmp.Or(s.shown.Rent.Summary(), "There is no rent to show.")), firstFew(months, 4),
 		xwidget.NewText(xwidget.Caption, hostpage.RentCovers+" Payee reference: "+s.shown.Payee)))
 }

@@ -1,6 +1,8 @@
 package people_test
 
 import (
+	"context"
+	"slices"
 	"testing"
 
 	"settle.example/settle/app/setup"
@@ -15,6 +17,11 @@ import (
 	m "settle.example/settle/marketplace"
 )
 
+type incomes interface {
+	HostYears(context.Context, m.ID) ([]m.HostYear, error)
+	Homes(context.Context) ([]m.HomeRow, error)
+}
+
 func TestAHostsNameOpensTheirPage(t *testing.T) {
 	d := uitest.New(t)
 	w := storetest.World{T: t, Now: d.Now()}
@@ -27,7 +34,8 @@ func TestAHostsNameOpensTheirPage(t *testing.T) {
 	data := struct {
 		*fake
 		hostpage.Source
-	}{&fake{members: members}, ann}
+		incomes
+	}{&fake{members: members}, ann, ann}
 	d.Person.Roles = founding.Roles
 
 	d.Put(people.New(d, data, ui.To(ui.PagePeople).Set("text", "Hana")))
@@ -39,4 +47,16 @@ func TestAHostsNameOpensTheirPage(t *testing.T) {
 	uitest.Press(t, d, "Details and checks")
 	expect.Len(t, d.Sheets, 1)
 	uitest.Wants(t, d.Sheets[0].Content, "Change roles")
+	uitest.Lacks(t, d.Page(), "Save income statement") // she uses Settle, so only she may see her income
+
+	w.Do(ann, m.ImportPerson{Name: "Nora Host", Org: "RA2", Roles: m.RoleHost})
+	members, err = ann.Members(t.Context())
+	expect.NoError(t, err)
+	nora := members[slices.IndexFunc(members, func(r m.MemberRow) bool { return r.Name == "Nora Host" })].Person.ID
+	facts := m.RoomFacts{Outcode: "GU2", Area: "Guildford"}
+	room := w.Do(ann, m.ListRoom{Facts: facts, Words: m.RoomWords{Title: "Loft"}, For: nora}).Began[0]
+	d.Put(people.New(d, data, ui.ToID(ui.PagePeople, nora)))
+	uitest.Wants(t, d.Page(), "Save income statement")
+	uitest.Press(t, d, "Block nights")
+	expect.Equal(t, d.Routes[1], ui.ToID(ui.PageMyRooms, room))
 }

@@ -23,7 +23,8 @@ type Source interface {
 type Item struct {
 	ID            marketplace.ID
 	Title, Detail string
-	Brief         string // fits beside the title
+	Brief         string // a few words
+	Managed       bool   // the reader can change this room and block its nights
 }
 
 // Page is about one host or volunteer.
@@ -34,6 +35,7 @@ type Page struct {
 	Hosts     bool
 	Stopped   bool // they must not be told
 	NotMember bool // Person is then their room
+	Statement bool // the reader can save their income statement
 
 	Guests, Rooms []Item // present and next guests, by their first night
 	Rent          rentpaid.Amounts
@@ -89,6 +91,8 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	p.Stopped = slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == member.ID })
 	p.Payee = rentpaid.Reference(member.ID)
 	p.Hosts = member.Roles.Has(marketplace.RoleHost)
+	leads := v.Actor().Speaks(member.Org) || v.System().IsLeadAt(v.Actor(), member.Org, marketplace.DateOf(v.Now()))
+	p.Statement = leads && !v.System().Reachable(member.ID)
 	return cmp.Or(nameErr, stopsErr, p.readHosting(v, index))
 }
 
@@ -109,7 +113,14 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 	for _, r := range rooms {
 		p.Hosts = true
 		if r.State != marketplace.RoomRetired {
-			p.Rooms = append(p.Rooms, Item{r.Room, r.Title, r.Clearance.Warning(), r.State.Label() + " · " + r.Week.Week()})
+			room, err := v.Room(r.Room)
+			if err != nil {
+				return err
+			}
+			p.Rooms = append(p.Rooms, Item{
+				ID: r.Room, Title: r.Title, Detail: r.Clearance.Warning(), Brief: r.State.Label() + " · " + r.Week.Week(),
+				Managed: room.MayChange(v.System(), v.Actor(), marketplace.DateOf(v.Now())),
+			})
 		}
 	}
 	bookings, err := index.ShownBookings(p.Person)

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/marketplace"
@@ -22,6 +21,8 @@ type arrivalsCmd struct {
 	WithoutBed bool             `help:"Only show people who do not have a bed."`
 	Closed     bool             `help:"Include closed arrivals."`
 	Text       string           `placeholder:"WORDS" help:"Only show people whose name or alias (the label shown instead of their name) contains these words, or who have this phone number or email address."`
+	Lead       string           `placeholder:"PERSON" help:"Only show people who have this recruitment lead. Use an ID from settlectl members."`
+	Manager    string           `placeholder:"WORDS" help:"Only show people whose manager's name contains these words."`
 	paging
 	listFlag
 }
@@ -102,10 +103,19 @@ func bedWords(r *marketplace.ArrivalRow) string {
 	return r.BedState.Label()
 }
 
+const arrivalHeadings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL"
+
 // Run lists them.
 func (c *arrivalsCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
-		f := marketplace.ArrivalFilter{Org: string(c.Org), From: c.From, To: c.To, WithoutBed: c.WithoutBed, Closed: c.Closed, Text: c.Text}
+		f := marketplace.ArrivalFilter{Org: string(c.Org), From: c.From, To: c.To, WithoutBed: c.WithoutBed, Closed: c.Closed, Text: c.Text, Manager: c.Manager}
+		if c.Lead != "" {
+			lead, err := e.person(s, c.Lead)
+			if err != nil {
+				return err
+			}
+			f.Lead = lead
+		}
 		rows, err := pages(c.Limit, c.Offset, func(limit, offset int) ([]marketplace.ArrivalRow, error) {
 			f.Limit, f.Offset = limit, offset
 			return s.Arrivals(e.ctx, f)
@@ -129,16 +139,15 @@ func (c *arrivalsCmd) Run(e *env) error {
 				ready[i] = check.Missing[0].Label
 			}
 		}
-		const headings = "ARRIVAL|NAME|ORGANISATION|GROUP|LANDS|AIRPORT|NIGHTS|BED|ROOM|TRAVEL"
 		var cells [][]string
 		for i := range rows {
 			r := &rows[i]
 			cells = append(cells, []string{short(r.Arrival), r.Name, r.Org, r.Group, marketplace.LandingWords(r.At, "2 January 2006"), r.Airport, fmt.Sprint(r.Nights), bedWords(r), r.BedTitle, ready[i]})
 		}
-		if err := c.saveList(e, listfile.Arrivals, headings, cells); err != nil {
+		if err := c.saveArrivals(e, rows, cells); err != nil {
 			return err
 		}
-		return e.answer(out, func(p *paper) { table(p, headings, cells) })
+		return e.answer(out, func(p *paper) { table(p, arrivalHeadings, cells) })
 	})
 }
 

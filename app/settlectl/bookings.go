@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"strings"
 
-	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/plural"
@@ -87,7 +86,7 @@ func (c *bookingsCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if err := c.saveList(e, listfile.Bookings, bookingHeadings, bookingCells(rows)); err != nil {
+		if err := c.saveBookings(e, rows); err != nil {
 			return err
 		}
 		out := make([]bookingOut, len(rows))

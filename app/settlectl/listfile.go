@@ -14,8 +14,8 @@ type listFlag struct {
 	Out string `placeholder:"FILE" type:"path" help:"Also save the list to this file. The file name must end in .xlsx or .pdf."`
 }
 
-// saveList takes headings and rows as [table] does. It does nothing without the flag.
-func (f listFlag) saveList(e *env, kind listfile.Kind, headings string, rows [][]string) error {
+// saveList takes headings as [table] does. It does nothing without the flag.
+func (f listFlag) saveList(e *env, kind listfile.Kind, headings string, rows [][]report.Cell) error {
 	if f.Out == "" {
 		return nil
 	}
@@ -23,10 +23,7 @@ func (f listFlag) saveList(e *env, kind listfile.Kind, headings string, rows [][
 	if err != nil {
 		return err
 	}
-	file := listfile.List{Kind: kind, Headings: strings.Split(headings, "|")}
-	for _, row := range rows {
-		file.Rows = append(file.Rows, listfile.Texts(row...))
-	}
+	file := listfile.List{Kind: kind, Headings: strings.Split(headings, "|"), Rows: rows}
 	write := file.Writer(report.FormatOf(f.Out), me, e.time())
 	if write == nil {
 		return usageError{errors.New("the file name for --out must end in .xlsx or .pdf")}
@@ -42,10 +39,54 @@ func (f listFlag) saveMembers(e *env, members []marketplace.MemberRow) error {
 	if err != nil {
 		return err
 	}
-	var rows [][]string
+	var rows [][]report.Cell
 	for _, m := range members {
 		contact := contacts[m.Person.ID]
-		rows = append(rows, []string{m.Name, m.Person.Org, contact.Email, contact.Phone, strings.Join(m.Person.Roles.Names(), ", ")})
+		rows = append(rows, listfile.Texts(m.Name, m.Person.Org, contact.Email, contact.Phone, strings.Join(m.Person.Roles.Names(), ", ")))
 	}
 	return f.saveList(e, listfile.People, "NAME|ORGANISATION|EMAIL|PHONE|ROLES", rows)
+}
+
+func (f listFlag) saveBookings(e *env, bookings []marketplace.BookingRow) error {
+	if f.Out == "" {
+		return nil
+	}
+	const firstNight, leaves, rent = 2, 3, 7 // in bookingHeadings
+	var rows [][]report.Cell
+	for i, printed := range bookingCells(bookings) {
+		b, row := &bookings[i], listfile.Texts(printed...)
+		row[firstNight] = listfile.Day(b.WholeStay().From)
+		row[leaves] = listfile.Day(b.Dates.To)
+		row[rent] = report.Pence(int64(b.Week))
+		rows = append(rows, row)
+	}
+	return f.saveList(e, listfile.Bookings, bookingHeadings, rows)
+}
+
+// saveArrivals adds columns that would not fit in a terminal.
+func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printed [][]string) error {
+	if f.Out == "" {
+		return nil
+	}
+	people := make([]marketplace.ID, len(arrivals))
+	for i := range arrivals {
+		people[i] = arrivals[i].Arrival
+	}
+	starters, err := e.store.Starters(e.ctx, people)
+	if err != nil {
+		return err
+	}
+	const lands, nights = 4, 6 // in arrivalHeadings
+	var rows [][]report.Cell
+	for i := range arrivals {
+		a, row := &arrivals[i], listfile.Texts(printed[i]...)
+		row[lands] = listfile.Day(a.At.Date())
+		if !marketplace.MayLackTime(a.At) { // so that a day's landings sort by time
+			row[lands] = report.Date(a.At.Time().In(marketplace.London))
+		}
+		row[nights] = report.Int(int64(a.Nights))
+		row = append(row, listfile.LandingTime(a.At))
+		rows = append(rows, append(row, listfile.StarterCells(starters[a.Arrival])...))
+	}
+	return f.saveList(e, listfile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY", rows)
 }

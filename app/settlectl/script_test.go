@@ -27,7 +27,7 @@ func scriptCommands() map[string]scriptCommand {
 		"ends": ends, "says": says, "json": jsonIs, "keep": keep, "latin": latin, "spoil": spoil, "cut": cutFile,
 		"ahead": ahead, "starts": starts, "snake": snake, "joins": joins, "meet": meet, "copies": copyFolder,
 		"await": await, "repeat": repeat, "fill": fill, "remember": remember, "replace": replaceText, "locate": locateFile,
-		"settlectl": settlectl,
+		"settlectl": settlectl, "cells": workbookCells,
 	}
 }
 

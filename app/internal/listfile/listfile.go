@@ -41,6 +41,27 @@ func Texts(texts ...string) (cells []report.Cell) {
 	return cells
 }
 
+// LandingTime has its own column, so that a spreadsheet can sort by the date.
+func LandingTime(lands marketplace.Instant) report.Cell {
+	if marketplace.MayLackTime(lands) {
+		return report.Text(report.NotKnown)
+	}
+	return report.Text(lands.Time().In(marketplace.London).Format("15:04"))
+}
+
+// Day returns a real date, or an empty cell for zero.
+func Day(day marketplace.Date) report.Cell {
+	if day.IsZero() {
+		return report.Cell{}
+	}
+	return report.Date(day.Time())
+}
+
+// StarterCells returns someone's lead, manager and first working day.
+func StarterCells(s marketplace.Starter) []report.Cell {
+	return append(Texts(s.Lead.Name, s.Manager.Name), Day(s.FirstDay))
+}
+
 // Export returns the list's entry in the access log.
 func (l List) Export() accesslog.Export {
 	export := accesslog.Of(l.file, len(l.Rows))

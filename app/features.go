@@ -48,6 +48,7 @@ var (
 	_ optional.FollowUps      = data{}
 	_ optional.Guardians      = data{}
 	_ optional.Journey        = data{}
+	_ optional.Starters       = data{}
 	_ optional.Overview       = data{}
 
 	_ callsheet.Data     = data{}

@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2/canvas"
 	"fyne.io/fyne/v2/test"
 
+	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
@@ -38,7 +39,7 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 	t.Run("a flight is listed whole, with or without beds", func(t *testing.T) {
 		listed := needsIn(desk, ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", "RTK"), 1)
 		for _, name := range []string{"Emily Reyes", "Patience Moyo", "Sindhu Nair"} {
-			expect.NotEqual(t, listed[name].bed.Tag, "", name)
+			expect.NotEqual(t, listed[name].bed, xwidget.Cell{}, name)
 		}
 	})
 	t.Run("someone who lands this week without a bed is under Today", func(t *testing.T) {
@@ -78,10 +79,11 @@ func checkNeeds(t *testing.T, desk tour, org string) {
 		compared++
 		tags := uitest.All[*xwidget.Tag](desk.open(gaps.page))
 		for _, pair := range [][2]xwidget.Cell{{gaps.bed, all[name].bed}, {gaps.pickup, all[name].pickup}} {
-			want := xwidget.TagCell(pair[0].Tone, pair[0].Tag)
-			expect.Equal(t, xwidget.TagCell(pair[1].Tone, pair[1].Tag), want, name)
-			if !slices.ContainsFunc(tags, func(tag *xwidget.Tag) bool { return tag.Text == want.Tag && tag.Tone == want.Tone }) {
-				t.Errorf("Gaps says %q of %s, and their page does not", want.Tag, name)
+			want, listed := pair[0], pair[1]
+			want.Secondary, listed.Secondary = "", ""
+			expect.Equal(t, listed, want, name)
+			if !slices.ContainsFunc(tags, func(tag *xwidget.Tag) bool { return quiet.Cell(xwidget.TagCell(tag.Tone, tag.Text)) == want }) {
+				t.Errorf("Gaps says %v of %s, and their page does not", want, name)
 			}
 		}
 	}

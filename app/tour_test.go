@@ -41,7 +41,7 @@ func whoIsReady(t *testing.T, desk tour) map[string]bool {
 		routes := map[string]ui.Route{}
 		for i := range grid.Len() {
 			cells := grid.Cells(i)
-			name, ready := cells[0].Text, cells[len(cells)-1].Tag == travel.Ready
+			name, ready := cells[0].Text, cells[len(cells)-1].Text == travel.Ready
 			if show == "all" {
 				isReady[name] = ready
 			}

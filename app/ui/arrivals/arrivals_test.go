@@ -54,11 +54,12 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 	desk, d := uitest.New(t), cohort()
 	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, d, ui.To(ui.PageArrivals)))
 	g := grid(desk)
-	for i, want := range []string{"No bed", "Confirmed", "No bed", "Requested"} {
+	for i, want := range []string{"No bed", "", "No bed", "Requested"} {
 		if cells := g.Cells(i); cells[6].Tag != want {
 			t.Errorf("row %d says %q of the bed, want %q", i, cells[6].Tag, want)
 		}
 	}
+	expect.Equal(t, g.Cells(1)[6].Text, "Confirmed", "what is settled has no colour")
 	if soon, later := g.Cells(0)[6].Tone, g.Cells(2)[6].Tone; soon != look.Danger || later != look.Danger {
 		t.Errorf("no bed is %v in 4 days and %v in 44, but always red on Gaps", soon, later)
 	}

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
-	"strings"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
 
@@ -34,8 +34,8 @@ func (s *screen) columns() []column {
 		{gridColumn{Title: "Name", Flex: 2, Sort: "name", Bold: true, Text: func(r row) string { return cmp.Or(r.Name, r.Alias) }}, nil},
 		{gridColumn{Title: "Staff group", HideBelow: 1240, Sort: "group", Text: func(r row) string { return ref.StaffGroupLabel(r.Group) }}, nil},
 		{gridColumn{Title: "Landing", Width: 176, Sort: defaultSort, Text: lands}, []filter{
-			{key: "month", position: 3, question: "Landing month", label: "Any month", options: s.months, apply: inMonth},
-			{key: "within7", position: 4, label: "Within 7 days", icon: look.IconArrivals, apply: func(q *query, _ string) { q.Within7 = true }},
+			{key: "month", position: 3, ahead: true, question: "Landing month", label: "Any month", options: s.months, apply: inMonth},
+			{key: "within7", position: 4, ahead: true, label: "Within 7 days", icon: look.IconArrivals, apply: func(q *query, _ string) { q.Within7 = true }},
 		}},
 		{gridColumn{Title: "Trust", Flex: 1.5, HideBelow: 960, Text: func(r row) string { return s.trustName(r.Org) }}, []filter{
 			{key: "org", position: 2, question: "Trust", label: "All trusts", options: func() []xwidget.Option { return s.trusts(s.f.Load().Org) }, width: 188, apply: func(q *query, code string) { q.Org = code }},
@@ -68,7 +68,7 @@ func lands(r row) string {
 
 // trustName returns an organisation's name without the suffix that all trusts share.
 func (s entrance) trustName(code string) string {
-	return strings.TrimSuffix(strings.TrimSuffix(s.desk.Reference().OrganisationName(code), " NHS Foundation Trust"), " NHS Trust")
+	return orgname.Short(s.desk.Reference().OrganisationName(code))
 }
 
 func (s *screen) bed(r row) xwidget.Cell {

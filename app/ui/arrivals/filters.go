@@ -22,6 +22,7 @@ type filter struct {
 	icon     look.Icon
 	options  func() []xwidget.Option
 	width    float32                      // of the select; 0 fits its options
+	ahead    bool                         // it chooses dates to come, so a past period does not have it
 	widens   bool                         // it adds rows, where the others remove some
 	apply    func(q *query, value string) // called only if the filter is set
 }
@@ -42,6 +43,12 @@ func (s *screen) readRoute() {
 	if r.Get("past") == "yes" {
 		q.From = 0
 	}
+	q.Lead, q.OrManager = r.GetID("lead"), true
+	landed, isPast := parseMonths(r.Get("landed"))
+	if isPast {
+		q.From, q.To = landed.From, landed.To
+	}
+	s.narrowed = s.narrowed || isPast || !q.Lead.IsZero()
 	for _, f := range s.filters() {
 		if value := r.Get(f.key); value == "yes" || value != "" && f.options != nil {
 			f.apply(&q, value)
@@ -68,16 +75,17 @@ func (s *screen) filters() (all []filter) {
 	for _, c := range s.columns() {
 		all = append(all, c.filters...)
 	}
-	return all
+	return slices.DeleteFunc(all, func(f filter) bool { return f.ahead && looksBack(s.route) })
 }
 
 // filterBar builds the search field and the filters' controls.
 func (s *screen) filterBar() fyne.CanvasObject {
-	s.search = xwidget.NewSearchField("Name or alias")
+	s.search = xwidget.NewSearchField("Name, alias or manager")
 	s.search.SetText(s.f.Load().Text)
 	s.search.OnChanged = func(text string) { s.choose(s.route.Set("text", text)) }
 	s.period = s.newPeriod(&s.route, s.choose)
 	line := []fyne.CanvasObject{xwidget.Sized(periodWidth, s.period), xwidget.Sized(searchWidth, s.search)}
+	line = append(line, s.lead.build(func(lead string) { s.choose(s.route.Set("lead", lead)) }))
 	filters := s.filters()
 	slices.SortStableFunc(filters, func(a, b filter) int { return a.position - b.position })
 	for _, f := range filters {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"slices"
 	"strconv"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -18,7 +17,6 @@ import (
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/travel"
 	"settle.example/settle/marketplace/visibility"
-	"settle.example/settle/marketplace/written"
 )
 
 // GapData is what the gaps and the list read. The grid shows each need if the data also has the store's Overview
@@ -29,7 +27,7 @@ type GapData interface {
 	Members(ctx context.Context) ([]marketplace.MemberRow, error)
 }
 
-// Open makes the grid of people and needs. With show=gaps its choices are days or month, org, text and people.
+// Open makes the grid of people and needs. With show=gaps its choices are days or month, org, lead, text and people.
 // Otherwise any choice but days is for the list.
 func Open(desk ui.Desk, data GapData, r ui.Route) ui.Screen {
 	seesAll := visibility.Arrivals.OpenTo(desk.Me().Roles) // others get the page of the people whom they support
@@ -52,6 +50,8 @@ type gaps struct {
 	notesLoad       ui.Latest
 
 	all, shown []today.Person // shown is searched and sorted
+	teams      starters       // nil until a search or filter needs them
+	allDates   *screen        // see searchAllDates
 	loaded     bool
 	ticked     map[marketplace.ID]bool   // only those who are shown count as selected
 	openNotes  map[marketplace.ID]string // see diary.Latest
@@ -61,6 +61,8 @@ type gaps struct {
 	header *xwidget.PageHeader
 	period *xwidget.Select
 	search *xwidget.TextField
+	lead   leadFilter
+	more   *xwidget.Button // to the matches outside the period
 	bar    selectionBar
 	next   followUps
 	grid   *xwidget.Grid
@@ -73,7 +75,8 @@ type gaps struct {
 // Content builds the page and begins to load it.
 func (s *gaps) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Arrivals", "")
-	s.search = xwidget.NewSearchField("Name, flight or airport")
+	s.search = xwidget.NewSearchField("Name, flight or manager")
+	s.more = xwidget.NewButton(xwidget.Quiet, "", s.FocusSearch)
 	s.grid = xwidget.NewTwoLineGrid(s.columns(), xwidget.RowsOf(&s.shown))
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PageArrival, s.shown[row].Arrival)) }
 	s.grid.OnSort = func(string, bool) { s.show() }
@@ -85,14 +88,14 @@ func (s *gaps) Content() fyne.CanvasObject {
 		s.header.SetActions(s.actions(s.capture)...)
 		tabs, filters = standing.ArrivalChoices(s.desk, "gaps"), append(filters, s.filters())
 		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
-		s.grid.Empty = xwidget.NewEmptyState(look.IconArrivals, "Nobody in this period matches your search",
-			"They may have landed already, or be arriving later.", xwidget.NewButton(xwidget.Secondary, "Search everyone", s.FocusSearch))
-		edges.Top = s.buildBar()
+		s.grid.Empty = xwidget.NewEmptyState(look.IconArrivals, "Nobody in this period matches",
+			"Check the spelling, or remove a filter.", xwidget.NewButton(xwidget.Secondary, "Search everyone", s.FocusSearch))
+		edges.Top, edges.Bottom = s.buildBar(), xwidget.Row(0, s.more)
 	}
 	s.card = xwidget.NewPlainCard(xwidget.Frame(edges, s.grid))
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.root = xwidget.NewTablePage(s.header, tabs, s.body, filters...)
-	s.load()
+	s.Reload(marketplace.Change{})
 	return s.root
 }
 
@@ -106,11 +109,7 @@ func (s *gaps) filters() fyne.CanvasObject {
 		s.chooseOthers()
 	})
 	s.search.SetText(s.route.Get("text"))
-	s.search.OnChanged = func(text string) {
-		s.route = s.route.Set("text", text)
-		s.show()
-		s.remember()
-	}
+	s.search.OnChanged = func(text string) { s.narrow(s.route.Set("text", text)) }
 	row := []fyne.CanvasObject{xwidget.Sized(periodWidth, s.period), xwidget.Sized(searchWidth, s.search)}
 	if org := s.route.Get("org"); seesAllTrusts(s.desk) {
 		trust := xwidget.Named("Trust", xwidget.NewSelect("", append([]xwidget.Option{{Label: "Everyone you support"}}, s.trusts(org)...), func(o xwidget.Option) {
@@ -120,6 +119,7 @@ func (s *gaps) filters() fyne.CanvasObject {
 		trust.SetValue(org)
 		row = append(row, xwidget.Sized(210, trust))
 	}
+	row = append(row, s.lead.build(func(lead string) { s.narrow(s.route.Set("lead", lead)) }))
 	s.buildFollowUps()
 	bar := xwidget.NewFilterBar(append(row, s.next.calls, s.next.confirm)...)
 	bar.Always = 2
@@ -139,7 +139,10 @@ func (s *gaps) chooseOthers() {
 func (s *gaps) remember() { s.desk.Replace(s.route.WithPeople(idsOf(s.selected()))) }
 
 // Reload reads again. The selection stays.
-func (s *gaps) Reload(marketplace.Change) { s.load() }
+func (s *gaps) Reload(marketplace.Change) {
+	s.load()
+	s.lead.load(s.desk, s.data, &s.route, s.root)
+}
 
 // Shown implements [ui.Shower].
 func (s *gaps) Shown() { s.keepFocus(s.route, s.period) }
@@ -156,15 +159,27 @@ func (s *gaps) load() {
 	if month, err := marketplace.ParseDate(s.route.Get("month")); err == nil {
 		f.Landing.From, f.Landing.To = monthOf(month)
 	}
-	read := func(ctx context.Context) ([]today.Person, error) { return s.read(ctx, f) }
+	var teams starters
+	needsTeams := s.searching() || s.route.Get("lead") != ""
+	read := func(ctx context.Context) ([]today.Person, error) {
+		all, err := s.read(ctx, f)
+		if err == nil && needsTeams {
+			teams, err = readStarters(ctx, s.data, idsOf(all))
+		}
+		return all, err
+	}
+	if !needsTeams {
+		s.teams = nil // so that a search during this load starts another
+	}
 	ui.Load(s.desk.Work(), &s.latest, read, func(all []today.Person, err error) {
 		if s.all, s.loaded = all, err == nil; err != nil {
 			s.put(ui.Failure(err, s.load))
 			return
 		}
-		s.later = nil
+		s.later, s.teams = nil, teams
 		s.travel.expire()
 		s.show()
+		s.searchAllDates()
 		s.loadNotes()
 		if s.loadFollowUps(); len(all) == 0 && s.leads() && !f.Lacking {
 			s.offerLater()
@@ -187,25 +202,23 @@ func (s *gaps) show() {
 	if !s.loaded {
 		return
 	}
-	people := s.checked()
-	s.header.SetTitle("Arrivals", headline(people, s.countReady()))
-	s.shown = matching(people, s.search.Text())
+	s.shown = matching(s.checked(), s.teams, s.route)
 	sortPeople(s.shown, s.grid.Sort, s.grid.SortDescending)
 	s.grid.Reload()
 	s.showBar()
-	if len(s.all) == 0 {
-		s.put(s.nobodyDue())
-		return
+	found := s.foundOnAllDates()
+	s.more.Text = "Show " + xwidget.CountOf(found, "result", "results") + " for all landing dates"
+	s.more.Hidden = found <= len(s.shown)
+	summary, body := headline(s.shown, s.countReady()), s.card
+	switch {
+	case s.showsAllDates():
+		summary, body = countPeople(found)+" listed.", s.allDates.card
+		s.allDates.grid.Reload()
+	case len(s.all) == 0:
+		body = s.nobodyDue()
 	}
-	s.put(s.card)
-}
-
-func matching(people []today.Person, search string) []today.Person {
-	words := strings.Fields(written.Fold(search))
-	return slices.DeleteFunc(people, func(p today.Person) bool {
-		text := written.Fold(strings.Join([]string{p.Name, p.Airport, p.Flight, strings.ReplaceAll(p.Flight, " ", "")}, " "))
-		return slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) })
-	})
+	s.header.SetTitle("Arrivals", summary)
+	s.put(body) // last, because the header's height may have changed
 }
 
 func (s *gaps) put(o fyne.CanvasObject) {

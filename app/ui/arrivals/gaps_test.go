@@ -46,7 +46,7 @@ func (d *overview) Overview(_ context.Context, f today.OverviewFilter) (all []to
 }
 
 func openGrid(t *testing.T, r ui.Route) (*uitest.Desk, *overview) {
-	desk, d := uitest.New(t), &overview{}
+	desk, d := uitest.New(t), &overview{gapData: gapData{GapData: &listed{data: &data{}}}}
 	desk.Put(arrivals.Open(desk, d, r))
 	return desk, d
 }

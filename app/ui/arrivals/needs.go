@@ -29,14 +29,14 @@ var needs = []struct {
 }
 
 func (s *gaps) columns() []xwidget.Column[today.Person] {
-	all := []xwidget.Column[today.Person]{{Title: "Name and landing date", Flex: 2.1, Sort: "lands", Cell: s.whoCell}}
+	all := []xwidget.Column[today.Person]{{Title: "Name and landing date", Flex: 1, Sort: "lands", Cell: s.whoCell}}
 	for _, n := range needs {
 		all = append(all, xwidget.Column[today.Person]{
 			Title: n.title, Width: n.width, HideBelow: n.hideBelow, Sort: string(n.want),
 			Cell: func(p today.Person) xwidget.Cell { return s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want]) },
 		})
 	}
-	return append(all, xwidget.Column[today.Person]{Title: "Notes", Flex: 1.6, HideBelow: 950, Cell: s.notesCell})
+	return append(all, xwidget.Column[today.Person]{Title: "Notes", Flex: 1.15, HideBelow: 950, Cell: s.notesCell})
 }
 
 func (s *gaps) whoCell(p today.Person) xwidget.Cell {
@@ -61,10 +61,10 @@ func otherLacks(p today.Person) (labels []string) {
 func dotted(labels []string) string { return strings.Join(labels, " · ") }
 
 func listCell(labels []string) xwidget.Cell {
-	if len(labels) == 0 {
-		return xwidget.Cell{}
+	if len(labels) <= 1 {
+		return xwidget.Cell{Text: dotted(labels)}
 	}
-	const lineLength = 20 // about what fits on a laptop
+	const lineLength = 28 // about what fits on a laptop
 	if first := labels[0]; len(first) > lineLength {
 		if space := strings.LastIndex(first[:lineLength], " "); space > 0 {
 			labels = append([]string{first[:space], first[space+1:]}, labels[1:]...)
@@ -99,7 +99,7 @@ func having(people []today.Person, want marketplace.Want, states ...marketplace.
 // headline counts the people, and the first need that is still to arrange or check.
 func headline(people []today.Person, ready int) string {
 	if len(people) == 0 {
-		return ""
+		return "Nobody is listed."
 	}
 	line := countPeople(len(people)) + " listed"
 	if ready > 0 {

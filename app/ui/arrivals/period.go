@@ -1,11 +1,13 @@
 package arrivals
 
 import (
+	"slices"
 	"strconv"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
 )
 
 const (
@@ -15,12 +17,13 @@ const (
 	// These two can be thousands of people, so they are read a page at a time, without their journeys.
 	everyone, everyoneExpected = "everyone", "expected"
 
-	periodWidth, searchWidth = 272, 220
+	periodWidth, searchWidth = 272, 236
 )
 
-// newPeriod returns the control that chooses who is listed. It calls reload unless the choice needs other columns.
+// newPeriod returns the control that chooses who is listed. It calls reload unless the choice needs other columns or filters.
 func (s entrance) newPeriod(route *ui.Route, reload func(ui.Route)) *xwidget.Select {
-	options := append([]xwidget.Option{
+	quarters, months := pastPeriods(marketplace.DateOf(s.desk.Now()))
+	options := slices.Concat([]xwidget.Option{
 		{Value: "7", Label: "Next 7 days" + andProblems},
 		{Label: "Next 5 weeks" + andProblems},
 		{Value: "56", Label: "Next 8 weeks" + andProblems},
@@ -28,9 +31,10 @@ func (s entrance) newPeriod(route *ui.Route, reload func(ui.Route)) *xwidget.Sel
 		{Value: standing.InNeed, Label: "Needs something"},
 		{Value: everyoneExpected, Label: "Everyone expected"},
 		{Value: everyone, Label: "Everyone, past and future"},
-	}, s.months()...)
+	}, quarters[:2], s.months(), months, quarters[2:])
 	period := xwidget.Named("Landing dates", xwidget.NewSelect("Other dates", options, func(o xwidget.Option) {
-		if to := withPeriod(*route, o.Value); listsEveryone(to) == listsEveryone(*route) {
+		to := withPeriod(*route, o.Value)
+		if listsEveryone(to) == listsEveryone(*route) && looksBack(to) == looksBack(*route) {
 			reload(to)
 		} else {
 			s.desk.Go(to.Set("focus", "period"))
@@ -42,24 +46,32 @@ func (s entrance) newPeriod(route *ui.Route, reload func(ui.Route)) *xwidget.Sel
 
 func listsEveryone(r ui.Route) bool { return r.Get("show") != "gaps" }
 
+func looksBack(r ui.Route) bool { return r.Get("landed") != "" }
+
 func periodOf(r ui.Route) string {
 	switch {
 	case !listsEveryone(r):
 		return r.Get("days") + r.Get("month")
+	case looksBack(r):
+		return r.Get("landed")
 	case r.Get("past") == "yes":
 		return everyone
 	}
 	return everyoneExpected
 }
 
-// withPeriod keeps the search and the trust, and any other filters that the period has too.
+// withPeriod keeps the search, trust and lead, and any other filters that the period has too.
 func withPeriod(r ui.Route, period string) ui.Route {
-	kept := ui.To(ui.PageArrivals).Set("text", r.Get("text")).Set("org", r.Get("org"))
-	if period == everyone || period == everyoneExpected {
+	kept := ui.To(ui.PageArrivals).Set("text", r.Get("text")).Set("org", r.Get("org")).Set("lead", r.Get("lead"))
+	_, isPast := parseMonths(period)
+	if isPast || period == everyone || period == everyoneExpected {
 		if !listsEveryone(r) {
 			r = kept.Set("show", "all").SetFlag("down", period == everyone)
 		}
-		return r.SetFlag("past", period == everyone)
+		if isPast {
+			return r.Set("landed", period).Set("month", "").Set("within7", "")
+		}
+		return r.Set("landed", "").SetFlag("past", period == everyone)
 	}
 	key := "month"
 	if _, err := strconv.Atoi(period); err == nil || period == standing.InNeed {

@@ -13,30 +13,42 @@ import (
 
 var landingHeadings = []string{"Name", "Landing date", "Time", "Airport"}
 
-// landingCells gives the date its own column, so that a spreadsheet can sort by it.
 func landingCells(name string, lands marketplace.Instant, airport string) []report.Cell {
-	clock := report.NotKnown
-	if !marketplace.MayLackTime(lands) {
-		clock = lands.Time().In(marketplace.London).Format("15:04")
-	}
-	return []report.Cell{report.Text(name), report.Date(lands.Date().Time()), report.Text(clock), report.Text(airport)}
+	return []report.Cell{report.Text(name), listfile.Day(lands.Date()), listfile.LandingTime(lands), report.Text(airport)}
 }
 
 // capture is for [savelist.Button].
 func (s *screen) capture() savelist.Reader {
+	return s.reader(slices.Concat(savelist.Filters(s.f.Load().Text, s.period), s.lead.words()))
+}
+
+func (s *screen) reader(chosen []string) savelist.Reader {
 	saved := &screen{entrance: s.entrance}
 	saved.f.Store(s.f.Load())
-	filters := append(savelist.Filters(s.f.Load().Text, s.period), s.filterLabels()...)
+	filters := slices.Concat(chosen, s.filterLabels())
 	return func(ctx context.Context) (listfile.List, error) {
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
 		list := listfile.List{Filters: filters}
 		list.Headings = slices.Concat(landingHeadings, []string{"Staff group", "Trust", "Workplace", "Nights", "Bed", "Pickup", "Travel"})
 		rows, err := s.data.Arrivals(ctx, *saved.f.Load())
+		var people []marketplace.ID
 		for _, r := range rows {
+			people = append(people, r.Arrival)
 			list.Rows = append(list.Rows, saved.savedRow(r))
 		}
-		return list, cmp.Or(err, saved.travel.failed)
+		list, teamsErr := withStarters(ctx, s.data, list, people)
+		return list, cmp.Or(err, teamsErr, saved.travel.failed)
 	}
+}
+
+// withStarters adds the last columns to a list that has a row for each of the people.
+func withStarters(ctx context.Context, data Data, list listfile.List, people []marketplace.ID) (listfile.List, error) {
+	teams, err := readStarters(ctx, data, people)
+	list.Headings = append(list.Headings, "Lead", "Manager", "First working day")
+	for i, id := range people {
+		list.Rows[i] = append(list.Rows[i], listfile.StarterCells(teams[id])...)
+	}
+	return list, err
 }
 
 func (s *screen) savedRow(r row) []report.Cell {
@@ -70,9 +82,12 @@ func (s *screen) filterLabels() (labels []string) {
 
 // capture is for [savelist.Button].
 func (s *gaps) capture() savelist.Reader {
-	saved := &gaps{entrance: s.entrance, all: s.all}
+	if s.showsAllDates() {
+		return s.allDates.reader(append(savelist.Filters(s.search.Text()), s.lead.words()...))
+	}
+	saved := &gaps{entrance: s.entrance, all: s.all, teams: s.teams, route: s.route}
 	search, sort, descending := s.search.Text(), s.grid.Sort, s.grid.SortDescending
-	filters := savelist.Filters(search, s.period)
+	filters := append(savelist.Filters(search, s.period), s.lead.words()...)
 	if org := s.route.Get("org"); org != "" {
 		filters = append(filters, s.trustName(org))
 	}
@@ -81,7 +96,7 @@ func (s *gaps) capture() savelist.Reader {
 	}
 	return func(ctx context.Context) (listfile.List, error) {
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
-		people := matching(saved.checked(), search)
+		people := matching(saved.checked(), saved.teams, saved.route)
 		sortPeople(people, sort, descending)
 		list := listfile.List{Filters: filters, Headings: slices.Concat(landingHeadings, []string{"Flight"})}
 		for _, n := range needs {
@@ -100,6 +115,7 @@ func (s *gaps) capture() savelist.Reader {
 			texts = append(texts, notes)
 			list.Rows = append(list.Rows, append(landingCells(p.Name, p.Lands, p.Airport), listfile.Texts(texts...)...))
 		}
-		return list, saved.travel.failed
+		list, err := withStarters(ctx, s.data, list, idsOf(people))
+		return list, cmp.Or(err, saved.travel.failed)
 	}
 }

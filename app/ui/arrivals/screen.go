@@ -47,6 +47,8 @@ type screen struct {
 	header *xwidget.PageHeader
 	period *xwidget.Select
 	search *xwidget.TextField
+	lead   leadFilter
+	root   fyne.CanvasObject
 	grid   *xwidget.Grid
 	find   *xwidget.Button
 	body   *fyne.Container
@@ -60,8 +62,10 @@ var (
 	_ ui.Paster   = (*screen)(nil)
 )
 
-// New makes the page for a route. Its route parameters are text, sort, down and the keys of the filters.
-func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+// New makes the page for a route. Its route parameters are text, lead, landed, sort, down and the keys of the filters.
+func New(desk ui.Desk, data Data, r ui.Route) ui.Screen { return newList(desk, data, r) }
+
+func newList(desk ui.Desk, data Data, r ui.Route) *screen {
 	s := &screen{entrance: entrance{desk}, data: data, route: r}
 	s.readRoute()
 	s.travel = newChecker(desk, data, func() { s.grid.Reload() })
@@ -83,13 +87,22 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.find = xwidget.NewIconButton(xwidget.Secondary, look.IconFind, "Find a room", s.findRoom)
 	s.find.Compact = true
 	s.find.Disable()
+	s.grid.OnMoved = func(i int) {
+		if row, ok := s.rows.At(i); ok && canPlace(row) {
+			s.find.Enable()
+			return
+		}
+		s.find.Disable()
+	}
 	keys := xwidget.NewText(xwidget.Caption, "Press Enter to open an arrival. Press Ctrl and V to paste rows from a spreadsheet.\n"+
 		s.grid.TakeNote())
 	s.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: xwidget.VBox(0, xwidget.NewRule(),
 		xwidget.Inset(1, look.Space8, 1, look.Space16, xwidget.Row(look.Space16, xwidget.Grow(keys), s.find)))}, s.grid))
 	s.body = container.NewStack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.rows.Reset()
-	return xwidget.NewTablePage(s.header, standing.ArrivalChoices(s.desk, "all"), s.body, s.filterBar())
+	s.root = xwidget.NewTablePage(s.header, standing.ArrivalChoices(s.desk, "all"), s.body, s.filterBar())
+	s.lead.load(s.desk, s.data, &s.route, s.root)
+	return s.root
 }
 
 func (s *screen) build() {
@@ -108,13 +121,6 @@ func (s *screen) build() {
 			s.desk.Go(ui.ToID(ui.PageArrival, row.Arrival))
 		}
 	}
-	s.grid.OnMoved = func(i int) {
-		if row, ok := s.rows.At(i); ok && canPlace(row) {
-			s.find.Enable()
-			return
-		}
-		s.find.Disable()
-	}
 	s.grid.OnSort = func(key string, down bool) { s.choose(s.route.Set("sort", key).SetFlag("down", down)) }
 }
 
@@ -131,6 +137,7 @@ func (s *screen) FocusSearch() { s.desk.Window().Canvas().Focus(s.search.FocusTa
 
 // Reload reloads the rows and keeps the selection and scroll position.
 func (s *screen) Reload(marketplace.Change) {
+	s.lead.load(s.desk, s.data, &s.route, s.root)
 	s.travel.expire()
 	s.rows.Reset()
 }
@@ -163,12 +170,29 @@ func (s *screen) count() {
 		s.countHidden()
 		return
 	}
+	if looksBack(s.route) {
+		s.countClosed()
+		return
+	}
 	f := *s.f.Load()
 	f.WithoutBed = true
 	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
 		line := countPeople(s.rows.Len()) + " listed"
 		if err == nil && n > 0 && !s.f.Load().WithoutBed {
 			line += ", " + xwidget.FormatCount(n) + " without a bed"
+		}
+		s.header.SetTitle("Arrivals", line)
+	})
+}
+
+// countClosed says who the count for a past period leaves out. Some of them never came, and some came and have left.
+func (s *screen) countClosed() {
+	f := *s.f.Load()
+	f.Closed = true
+	ui.Load(s.desk.Work(), &s.bedless, func(ctx context.Context) (int, error) { return s.data.CountArrivals(ctx, f) }, func(n int, err error) {
+		line := countPeople(s.rows.Len()) + " listed"
+		if closed := n - s.rows.Len(); err == nil && closed > 0 {
+			line += ", not including " + xwidget.CountOf(closed, "closed record", "closed records")
 		}
 		s.header.SetTitle("Arrivals", line)
 	})

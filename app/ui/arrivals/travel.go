@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -104,7 +105,7 @@ func (s *screen) travelCell(r row) xwidget.Cell {
 	check, isFinal := travel.Glance(&r, s.desk.Now())
 	switch {
 	case isFinal && check.Applies:
-		return xwidget.TagCell(standing.TravelTag(check))
+		return quiet.Cell(xwidget.TagCell(standing.TravelTag(check)))
 	case isFinal:
 		return xwidget.Cell{}
 	}
@@ -118,10 +119,10 @@ func (s *screen) travelCell(r row) xwidget.Cell {
 	case !check.IsReady():
 		tag = check.Missing[0].Label
 	}
-	return xwidget.TagCell(tone, tag)
+	return quiet.Cell(xwidget.TagCell(tone, tag))
 }
 
-// cell shows one need of someone who is on the screen. A bed or pickup is not green if their pack shows a problem with it.
+// cell shows one need of someone who is on the screen. A bed or pickup is not settled if their pack shows a problem with it.
 func (c *checker) cell(id marketplace.ID, lands marketplace.Instant, want marketplace.Want, need marketplace.Provided) xwidget.Cell {
 	inPack := want == marketplace.WantBed || want == marketplace.WantPickup
 	if inPack && need.State == marketplace.ProvisionDone && marketplace.LandedBy(lands) >= marketplace.InstantOf(c.desk.Now()) {
@@ -129,7 +130,7 @@ func (c *checker) cell(id marketplace.ID, lands marketplace.Instant, want market
 		need = check.Need(want, need)
 	}
 	tone, word := standing.NeedTag(want, need)
-	return xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone}
+	return quiet.Cell(xwidget.Cell{Tag: word, Secondary: need.Note, Tone: tone})
 }
 
 // mayBeReady reports whether only the pack's contents can tell if someone is ready to travel.
@@ -142,7 +143,7 @@ func isMet(p *today.Person, want marketplace.Want) bool {
 	return state == marketplace.ProvisionDone || state == marketplace.ProvisionNotNeeded
 }
 
-// checked returns the people with their packs checked, and notes the results. A pack is only green once it is known to be
+// checked returns the people with their packs checked, and notes the results. A pack is only “Sent” once it is known to be
 // complete.
 func (s *gaps) checked() []today.Person {
 	people := slices.Clone(s.all)
@@ -181,8 +182,8 @@ func moveUp(people []today.Person) {
 }
 
 func (s *gaps) countReady() (n int) {
-	for _, check := range s.checks {
-		if check.IsReady() {
+	for _, p := range s.shown {
+		if s.checks[p.Arrival].IsReady() {
 			n++
 		}
 	}
@@ -192,8 +193,7 @@ func (s *gaps) countReady() (n int) {
 // notesCell says that someone is ready to travel, or lists what is missing but has no column.
 func (s *gaps) notesCell(p today.Person) xwidget.Cell {
 	if check := s.checks[p.Arrival]; check.IsReady() {
-		tone, tag := standing.TravelTag(check)
-		return xwidget.Cell{Tag: tag, Tone: tone, Secondary: dotted(s.notes(p))}
+		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: dotted(s.notes(p))}
 	}
 	return listCell(s.notes(p))
 }

@@ -57,9 +57,9 @@ func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
 			f.turns[r.Booking] = marketplace.Turn{For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{Hosts: true, Seen: seen}}
 		}
 	}
-	d, _ := open(t, f, ui.To(ui.PageBookings))
+	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
 	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last connected 2 hours ago.", "Waiting for another computer")
 	uitest.Picture(t, d, "bookings-waits")
 	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Wants(t, d.Page(), "from the host’s computer", "Waiting for another computer")
+	uitest.Wants(t, d.Page(), "Waiting for the host’s computer")
 }

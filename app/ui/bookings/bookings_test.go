@@ -16,14 +16,14 @@ import (
 )
 
 func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings))
+	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
 	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed",
 		"Requested or draft", "Lead to confirm", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
 	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
 }
 
 func TestWhatPressesStandsFirstInItsColumn(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings))
+	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
 	var titles []string
 	uitest.Walk(d.Window().Content(), func(o fyne.CanvasObject) {
 		if x, ok := o.(*xwidget.Text); ok && x.Style == xwidget.Strong {
@@ -39,7 +39,7 @@ func TestWhatPressesStandsFirstInItsColumn(t *testing.T) {
 
 func TestAFullColumnLeadsToTheList(t *testing.T) {
 	f := crowd(312)
-	d, _ := open(t, f, ui.To(ui.PageBookings))
+	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
 	uitest.Wants(t, d.Page(), "312", "Guest 0000", "Guest 0009")
 	uitest.Lacks(t, d.Page(), "Guest 0010")
 	uitest.Press(t, d, "Show all 312")
@@ -51,15 +51,12 @@ func TestAFullColumnLeadsToTheList(t *testing.T) {
 
 func TestTheViewIsKeptOnThisMachine(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	if tabs := uitest.OpenTab(t, d, "List"); d.Prefs[ui.SettingBookingsView] != "list" || tabs.Current != "list" {
+	uitest.Wants(t, d.Page(), "11 bookings", "Next step", "Update needed")
+	if tabs := uitest.OpenTab(t, d, "Board"); d.Prefs[ui.SettingBookingsView] != "board" || tabs.Current != "board" {
 		t.Fatalf("kept %v, on the tab %q", d.Prefs, tabs.Current)
 	}
-	uitest.Wants(t, d.Page(), "11 bookings", "Next step")
-
-	again := uitest.New(t)
-	again.Prefs[ui.SettingBookingsView] = "list"
-	again.Put(bookings.New(again, market(), ui.To(ui.PageBookings)))
-	uitest.Wants(t, again.Page(), "11 bookings")
+	d.Put(bookings.New(d, market(), ui.To(ui.PageBookings)))
+	uitest.Wants(t, d.Page(), "Requested or draft")
 }
 
 func TestARouteWithAStateShowsTheList(t *testing.T) {
@@ -174,7 +171,7 @@ func TestThousandsAreReadAPageAtATime(t *testing.T) {
 }
 
 func TestCardsAndRowsOpenTheBooking(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings))
+	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
 	find[*xwidget.Board](t, d).OnOpen(id(4).String())
 	find[*xwidget.Board](t, d).OnOpen("no id")
 	list, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "list"))
@@ -204,7 +201,7 @@ func TestReloadKeepsTheCardTheRowAndWhatIsTyped(t *testing.T) {
 		t.Errorf("the text is %q", got)
 	}
 
-	d, s = open(t, f, ui.To(ui.PageBookings))
+	d, s = open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
 	board := find[*xwidget.Board](t, d)
 	at := board.Current()
 	s.(ui.Reloader).Reload(marketplace.Change{})
@@ -253,14 +250,12 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 		row(2, "Kofi Mensah", "Loft room", marketplace.StateAccepted, 20, 7, via(marketplace.ViaRules)),
 		row(3, "Arjun Nair", "Loft room", marketplace.StateArrived, -3, 7, via(marketplace.ViaApp)),
 	}}
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Wants(t, d.Page(), "accepted by phone", "auto-accepted", "accepted in Settle")
-	d, _ = open(t, f, ui.To(ui.PageBookings))
+	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
 	uitest.Wants(t, d.Page(), "Accepted by phone", "Auto-accepted")
 	uitest.Lacks(t, d.Page(), "in Settle")
 	f.rows = []marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateRequested, 3, 7, by(1, 0))}
-	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
-	uitest.Lacks(t, d.Page(), "accepted")
+	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
+	uitest.Lacks(t, d.Page(), "Accepted by")
 }
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {

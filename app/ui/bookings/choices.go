@@ -82,8 +82,8 @@ func choicesOf(r ui.Route, view string) choices {
 			c.view = viewList
 		}
 	}
-	if !slices.Contains([]string{viewList, viewTimeline, viewForecast}, c.view) {
-		c.view = viewBoard
+	if !slices.Contains([]string{viewBoard, viewTimeline, viewForecast}, c.view) {
+		c.view = viewList
 	}
 	c.week, _ = marketplace.ParseDate(r.Get("week")) // zero if malformed
 	if c.whose == "" {
@@ -107,11 +107,6 @@ func (c choices) on(r ui.Route) ui.Route {
 	}
 	return r.Set("view", c.view).Set("whose", c.whose).Set("state", c.state).Set("month", c.month).Set("text", c.text).Set("sort", c.sort).Set("desc", desc).
 		Set("week", c.week.String())
-}
-
-// restricts reports whether any filter other than whose is set.
-func (c choices) restricts() bool {
-	return c.state != stateAny && c.view == viewList || c.month != "" || c.text != ""
 }
 
 // filter converts the choices to a query.

@@ -47,7 +47,7 @@ func newFilters(s *screen) *filters {
 		c.month = o.Value
 		s.changed(c)
 	}))
-	views := []xwidget.Option{{Value: viewBoard, Label: "Board"}, {Value: viewList, Label: "List"}, {Value: viewTimeline, Label: "Timeline"}}
+	views := []xwidget.Option{{Value: viewList, Label: "List"}, {Value: viewBoard, Label: "Board"}, {Value: viewTimeline, Label: "Timeline"}}
 	f.tabs = xwidget.NewTabs(views, s.c.view, func(view string) {
 		c := s.c
 		c.view = view

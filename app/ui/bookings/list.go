@@ -4,19 +4,20 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 	"time"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/internal/savelist"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
 
@@ -146,19 +147,38 @@ const defaultSort = "dates"
 func (l *list) columns() []xwidget.Column[row] {
 	s := l.s
 	return []xwidget.Column[row]{
-		{Title: "Guest", Flex: 2, Sort: "guest", Cell: l.guestCell},
-		{Title: "Room", Flex: 2.4, Sort: "room", Cell: func(r row) xwidget.Cell {
-			return xwidget.Cell{Text: r.RoomTitle, Secondary: r.Outcode + ", " + cmp.Or(r.HostName, s.orgs.Name(r.HostOrg))}
+		{Title: "Guest", Flex: 1.7, Sort: "guest", Cell: l.guestCell},
+		{Title: "Room", Flex: 3.1, Sort: "room", Cell: func(r row) xwidget.Cell {
+			return xwidget.Cell{Text: cmp.Or(r.HostName, s.trust(r.HostOrg)) + ", " + r.Outcode, Secondary: r.RoomTitle}
 		}},
-		{Title: "Nights", Width: 164, Sort: defaultSort, Cell: func(r row) xwidget.Cell {
+		{Title: "Nights", Width: 152, Sort: defaultSort, Cell: func(r row) xwidget.Cell {
 			return xwidget.Cell{Text: nights(r.WholeStay(), s.desk.Now()), Secondary: xwidget.CountOf(r.WholeStay().Nights(), "night", "nights")}
 		}},
-		{Title: "Weekly rent", Width: 108, HideBelow: 860, Right: true, Sort: "rent", Text: func(r row) string { return r.Week.String() }},
-		{Title: "Status", Width: 132, Sort: "state", Cell: s.statusCell},
-		{Title: "Next step", Flex: 2.2, HideBelow: 760, Sort: "next", Cell: s.nextCell},
+		{Title: "Rent", Width: 64, HideBelow: 960, Right: true, Sort: "rent", Cell: func(r row) xwidget.Cell {
+			return xwidget.Cell{Text: r.Week.String(), Secondary: "a week"}
+		}},
+		{Title: "Status", Width: 132, Sort: "state", Cell: s.briefStatus},
+		{Title: "Next step", Width: 148, HideBelow: 860, Sort: "next", Cell: s.nextCell},
 	}
 }
 
+func (s *screen) trust(code string) string { return orgname.Short(s.orgs.Name(code)) }
+
+// briefStatus also marks a change, or an overdue arrival or departure, because a narrow list hides the next step.
+func (s *screen) briefStatus(r row) xwidget.Cell {
+	cell := quiet.Cell(xwidget.TagCell(s.mark(r.BookingRow)))
+	_, urgency := standing.Next(r.BookingRow, s.desk.Now())
+	switch {
+	case cell.Tag != "":
+	case r.HasChange:
+		cell.Warning = "Change waiting"
+	case urgency == look.Danger:
+		cell.Warning = "Update needed"
+	}
+	return cell
+}
+
+// statusCell is for a saved list, which has room to say how a booking was accepted.
 func (s *screen) statusCell(r row) xwidget.Cell {
 	tone, tag := s.mark(r.BookingRow)
 	return xwidget.Cell{Tag: tag, Tone: tone, Secondary: listing.Lower(standing.How(r.BookingRow))}
@@ -180,14 +200,11 @@ func routeSort(key string) string {
 }
 
 func (l *list) guestCell(r row) xwidget.Cell {
-	var who []string
-	if g, ok := l.s.desk.Reference().StaffGroup(r.Group); ok {
-		who = append(who, g.Label)
-	}
+	cell := xwidget.Cell{Text: standing.Guest(r.BookingRow), Bold: true}
 	if r.GuestOrg != l.s.desk.Me().Org {
-		who = append(who, l.s.orgs.Name(r.GuestOrg))
+		cell.Secondary = l.s.trust(r.GuestOrg)
 	}
-	return xwidget.Cell{Text: standing.Guest(r.BookingRow), Secondary: strings.Join(who, ", "), Bold: true}
+	return cell
 }
 
 // next returns what happens next with a booking, and by when.
@@ -198,9 +215,12 @@ func next(r row, now time.Time) xwidget.Cell {
 	case text == "":
 		c.Text = outcome(r.BookingRow)
 	case r.turn.For == marketplace.WaitsForKeeper && !r.turn.Keeper.Here:
-		c.Text, c.Secondary = calendarAnswers, "from "+r.turn.Keeper.Label()
+		c.Text = "Waiting for " + r.turn.Keeper.Label()
 	case waits && !r.Deadline.IsZero():
 		c.Secondary = "by " + standing.By(now, r.AnswerBy(marketplace.InstantOf(now)))
+		if r.HasChange {
+			c.Text = "Change to answer"
+		}
 	}
 	return c
 }

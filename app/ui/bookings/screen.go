@@ -64,7 +64,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{desk: desk, data: data, route: r, orgs: marketplace.OrgNames{Reference: desk.Reference()}}
 	s.c = choicesOf(r, desk.Setting(ui.SettingBookingsView))
 	if s.c.view == viewForecast && s.forecastSource() == nil {
-		s.c.view = viewBoard
+		s.c.view = viewList
 	}
 	return s
 }
@@ -127,6 +127,7 @@ func (s *screen) loadNames() {
 type pageData struct {
 	subtitle      string
 	total         int
+	unfiltered    int // only counted for an empty list
 	columns       []filled
 	turns         map[marketplace.ID]marketplace.Turn // of what the board shows
 	firstConflict *standing.Conflict                  // the one that comes first
@@ -158,7 +159,7 @@ func (s *screen) load() {
 			s.weeks.show(got.stays)
 			s.put(s.weeks.root)
 		case got.total == 0:
-			s.put(xwidget.Middle(s.empty()))
+			s.put(xwidget.Middle(s.empty(got)))
 		case c.view == viewList:
 			s.list.show(got.total)
 			s.put(s.list.root)
@@ -190,6 +191,9 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 	switch c.view {
 	case viewList:
 		got.total, err = s.data.CountBookings(ctx, c.filter(s.desk))
+		if err == nil && got.total == 0 {
+			got.unfiltered, err = s.data.CountBookings(ctx, choices{whose: c.whose}.filter(s.desk))
+		}
 		return got, err
 	case viewTimeline:
 		got.stays, err = s.weeks.read(ctx, c)
@@ -287,8 +291,8 @@ func (s *screen) changed(c choices) {
 }
 
 // empty says why there is nothing, and what to do first.
-func (s *screen) empty() fyne.CanvasObject {
-	if s.c.restricts() {
+func (s *screen) empty(got pageData) fyne.CanvasObject {
+	if got.unfiltered > 0 || s.c.month != "" || s.c.text != "" {
 		return xwidget.NewEmptyState(look.IconBookings, "No matching bookings", "Select a different status or month, or try "+
 			"a different search.",
 			xwidget.NewButton(xwidget.Secondary, "Show all bookings", func() { s.changed(choices{view: s.c.view, whose: s.c.whose, state: stateAny}) }))

@@ -143,7 +143,7 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 		if lane < 0 {
 			row := xwidget.TimelineRow{Title: b.RoomTitle, Note: "Same room, overlapping dates"}
 			if len(room) == 0 {
-				row.Note, order = b.Outcode+", "+cmp.Or(b.HostName, t.s.orgs.Name(b.HostOrg)), append(order, b.Room)
+				row.Note, order = b.Outcode+", "+cmp.Or(b.HostName, t.s.trust(b.HostOrg)), append(order, b.Room)
 			}
 			lane, room = len(room), append(room, row)
 		}
@@ -154,7 +154,7 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 	for _, r := range got.rooms {
 		if lanes[r.Room] == nil {
 			order = append(order, r.Room)
-			lanes[r.Room] = []xwidget.TimelineRow{{Title: r.Title, Note: r.Outcode + ", " + cmp.Or(r.HostName, t.s.orgs.Name(r.HostOrg))}}
+			lanes[r.Room] = []xwidget.TimelineRow{{Title: r.Title, Note: r.Outcode + ", " + cmp.Or(r.HostName, t.s.trust(r.HostOrg))}}
 		}
 		if why := unavailable(r); why != "" {
 			lanes[r.Room][0].Note = why + " · " + lanes[r.Room][0].Note

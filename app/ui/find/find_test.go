@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/ui/find"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
@@ -95,6 +96,23 @@ func TestARowDoesNotRepeatItsTitle(t *testing.T) {
 	_, page := open(t, m, stay)
 	uitest.Wants(t, page, "Siân Rees’s room, GU2", "About 1 mile away in GU2 · Guildford")
 	uitest.Lacks(t, page, "· Siân Rees")
+}
+
+func TestUncheckedTravelIsSaidOnce(t *testing.T) {
+	m := market()
+	for i := range m.rooms {
+		m.rooms[i].Trip.To = "Royal Surrey County Hospital"
+	}
+	_, page := open(t, m, stay)
+	uitest.Wants(t, page, "Check travel to work if no time is shown", "About 1 mile away")
+	uitest.Lacks(t, page, commute.NotChecked)
+
+	for i := range m.rooms {
+		m.rooms[i].Trip.By, m.rooms[i].Trip.Minutes = commute.Bus, 20
+	}
+	_, page = open(t, m, stay)
+	uitest.Wants(t, page, "20 minutes by bus")
+	uitest.Lacks(t, page, "Check travel to work")
 }
 
 func TestBeforeAnyDates(t *testing.T) {

@@ -25,7 +25,7 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 
 // fitTags returns the warnings about a room for the person that the search is for.
 func (s *screen) fitTags(h *marketplace.RoomHit) []xwidget.ItemTag {
-	tags := fittags.Of(h.Findings &^ fit.Noted) // the heading quotes the note
+	tags := fittags.Of(h.Findings &^ (fit.Noted | fit.UncheckedJourney)) // both are said once, above the list
 	if s.arrival == nil && h.Features.Has(marketplace.WomenOnly) {
 		tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
 	} else if s.arrival == nil && h.Features.ExcludesMen() {

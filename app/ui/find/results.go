@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
 )
@@ -100,6 +101,7 @@ func (s *screen) put(o fyne.CanvasObject) {
 func (s *screen) showFailure(err error) {
 	s.hits, s.loaded = nil, true
 	s.count.Content, s.hint.Hidden = "", true
+	s.warnAboutTravel()
 	s.showMap()
 	s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", marketplace.Sentence(err),
 		xwidget.NewButton(xwidget.Secondary, "Try again", s.search))))
@@ -141,6 +143,7 @@ func (s *screen) showCount() {
 	}
 	s.count.Content, s.hint.Content = words, hint
 	s.hint.Hidden = hint == ""
+	s.warnAboutTravel()
 	s.line.Refresh()
 }
 
@@ -160,14 +163,18 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	h := &s.hits[i]
 	item.Title = h.Title
 	item.Subtitle = s.where(h)
-	item.Detail = s.what(h)
+	tags := append(s.fitTags(h), tagsOf(h)...)
+	item.Detail = s.what(h, len(tags))
 	item.Figure = h.Week.Week()
 	item.FigureNote, item.FigureTone = listing.PriceNoteIn(s.desk.Reference(), h.Outcode, h.Area, h.Week, h.AvgWeek)
 	if h.NotCapped {
 		item.FigureNote, item.FigureTone = listing.NotCappedNote()
 	}
+	if item.FigureTone == look.Success { // as nearly every room is
+		item.FigureTone = look.Neutral
+	}
 	item.Photo = listing.PhotoKey(h.Photo)
-	copy(item.Tags[:], append(s.fitTags(h), tagsOf(h)...))
+	copy(item.Tags[:], tags)
 	for _, id := range s.picked {
 		item.Ticked = item.Ticked || id == h.Room
 	}
@@ -177,30 +184,56 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 // where says how far the room is.
 func (s *screen) where(h *marketplace.RoomHit) string {
 	town, _ := s.desk.Reference().OutcodeTown(h.Outcode)
-	return joined(listing.Whereabouts(h), town)
+	room := *h
+	if travelUnchecked(h) {
+		room.Trip.To = "" // which leaves only the distance
+	}
+	return joined(listing.Whereabouts(&room), town)
 }
 
-// what describes the room's bed, host and features.
-func (s *screen) what(h *marketplace.RoomHit) string {
-	bed, whose := "", h.HostName
-	if h.Bed != marketplace.BedUnknown {
+func travelUnchecked(h *marketplace.RoomHit) bool { return h.Trip.To != "" && h.Trip.By == "" }
+
+// warnAboutTravel says once what would otherwise be on most rows.
+func (s *screen) warnAboutTravel() {
+	s.unchecked.Hidden = !slices.ContainsFunc(s.hits, func(h marketplace.RoomHit) bool { return travelUnchecked(&h) })
+}
+
+// what describes the room's bed, host and features. Warnings share the line, so each replaces a feature.
+func (s *screen) what(h *marketplace.RoomHit, warnings int) string {
+	bed, whose := "Sleeps "+strconv.Itoa(max(h.Sleeps, 1)), h.HostName
+	if h.Sleeps <= 1 && h.Bed != marketplace.BedUnknown {
 		bed = h.Bed.Label()
 	}
 	if whose == "" {
-		whose = s.orgs.Lookup(h.HostOrg)
+		whose = orgname.Short(s.orgs.Lookup(h.HostOrg))
 	} else if strings.HasPrefix(h.Title, whose) {
 		whose = ""
 	}
+	features := mostFeatures - warnings
 	if h.Supply != marketplace.SupplyHome {
 		whose = strings.TrimSuffix(h.Supply.Label()+", "+whose, ", ")
+		features -= 2 // for the length of that
 	}
-	has := h.Features.Labels()
+	return joined(bed, strings.TrimSuffix(h.Household.Company(), "."), whose, highlights(h, features))
+}
+
+const mostFeatures = 3
+
+// highlights names a few features, starting with those that not every room has.
+func highlights(h *marketplace.RoomHit, most int) string {
+	const usual = marketplace.Lock | marketplace.Wifi | marketplace.Kitchen | marketplace.Washer | marketplace.Linen
+	var has []string
+	if h.Bathroom == marketplace.BathroomPrivate {
+		has = append(has, "Own bathroom")
+	}
+	has = slices.Concat(has, (h.Features &^ usual).Labels(), (h.Features & usual).Labels())
+	has = has[:min(len(has), max(most, 0))]
 	for i := range has {
 		if i > 0 {
 			has[i] = listing.Lower(has[i])
 		}
 	}
-	return joined("Sleeps "+strconv.Itoa(max(h.Sleeps, 1)), strings.TrimSuffix(h.Household.Company(), "."), bed, whose, strings.Join(has, ", "))
+	return strings.Join(has, ", ")
 }
 
 // joined joins the non-empty parts with a dot.
@@ -214,9 +247,6 @@ func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
 	var all []xwidget.ItemTag
 	if h.Asked > 0 {
 		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waiting", "requests waiting"), Tone: look.Warning})
-	}
-	if h.Bathroom == marketplace.BathroomPrivate {
-		all = append(all, xwidget.ItemTag{Text: "Own bathroom", Tone: look.Info})
 	}
 	if h.Pending {
 		all = append(all, xwidget.ItemTag{Text: "Incomplete", Tone: look.Warning})

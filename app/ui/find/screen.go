@@ -56,6 +56,7 @@ type screen struct {
 	card          *xwidget.Card
 	count         *xwidget.Text
 	hint          *xwidget.Text
+	unchecked     *xwidget.Tag
 	fold          *xwidget.Button
 	compareButton *xwidget.Button // compares the ticked rooms
 	line          *fyne.Container
@@ -88,7 +89,10 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.fold = xwidget.NewGlyphButton(look.IconFilter, "", func() { s.toggleFilters(s.filters.bar.Visible()) })
 	s.compareButton = xwidget.NewButton(xwidget.Primary, "", s.compare)
 	s.compareButton.Compact = true
-	s.line = xwidget.Row(look.Space8, xwidget.Grow(s.count), s.hint, xwidget.Flow(look.Space8, s.compareButton, s.area.toggle), s.fold)
+	s.unchecked = xwidget.NewTag(look.Warning, "Check travel to work if no time is shown")
+	s.unchecked.Hidden = true
+	summary := xwidget.Flow(look.Space8, s.count, s.unchecked)
+	s.line = xwidget.Row(look.Space8, xwidget.Grow(summary), s.hint, xwidget.Flow(look.Space8, s.compareButton, s.area.toggle), s.fold)
 	s.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(s.line)}, container.New(besideLayout{}, s.body, s.area.panel)))
 	s.root = xwidget.NewTablePage(s.header, nil, s.card, s.filters.bar)
 	s.showHeader()

@@ -1,13 +1,14 @@
 package nights
 
 import (
+	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
 
@@ -61,6 +62,7 @@ func filterOf(r ui.Route) (marketplace.NightsFilter, marketplace.NightsBy) {
 // filters is the row of choices at the top.
 type filters struct {
 	s           *screen
+	periods     *xwidget.Select
 	from, to    *xwidget.DateField
 	host, guest *xwidget.Select
 	follow      *xwidget.CheckBox
@@ -79,30 +81,75 @@ func newFilters(s *screen) *filters {
 	if !s.f.To.IsZero() {
 		f.to.SetValue((s.f.To - 1).Time())
 	}
-	hosts, all := "Host’s organisation", "All nights"
-	if s.showsHelp() {
-		hosts, all = "Volunteer’s organisation", "All help"
+	var options []xwidget.Option
+	for _, p := range periodsOn(s.today()) {
+		options = append(options, xwidget.Option{Value: p.label, Label: p.label})
 	}
-	f.root = xwidget.NewCard(xwidget.VBox(look.Space16,
-		xwidget.Columns(4, 200, look.Space16, xwidget.NewField("From", "", f.from), xwidget.NewField("Up to and including", "", f.to),
-			xwidget.NewField(hosts, "", f.host), xwidget.NewField("Guest’s organisation", "", f.guest)),
-		xwidget.Flow(look.Space16, f.follow, xwidget.NewButton(xwidget.Quiet, "Last quarter", func() { f.period(lastQuarter(s.today())) }),
-			xwidget.NewButton(xwidget.Quiet, "This financial year", func() { f.period(s.today().FinancialYear()) }),
-			xwidget.NewButton(xwidget.Quiet, "Last financial year", func() { f.period((s.today().FinancialYear().From - 1).FinancialYear()) }),
-			xwidget.NewButton(xwidget.Quiet, "Last 12 months", func() { f.period(lastYear(s.today())) }),
-			xwidget.NewButton(xwidget.Quiet, all, f.clear))))
+	f.periods = xwidget.NewSelect("Other dates", options, func(xwidget.Option) { f.period(periodsOn(s.today())[f.periods.Selected].days) })
+	f.showPeriod()
+	f.setOrgs(nil)
+	bar := xwidget.NewFilterBar(
+		xwidget.Sized(200, xwidget.Named("Period", f.periods)),
+		xwidget.Prefixed(260, "From", &f.from.TextField),
+		xwidget.Prefixed(360, "Up to and including", &f.to.TextField),
+		xwidget.Sized(320, xwidget.Named(f.provider()+"’s organisation", f.host)),
+		xwidget.Sized(320, xwidget.Named("Guest’s organisation", f.guest)),
+		f.follow)
+	bar.Always = 3
+	f.root = bar
 	return f
 }
 
-func (f *filters) setOrgs(orgs []marketplace.OrgRow) {
-	options := []xwidget.Option{{Value: "", Label: "All organisations"}}
-	for _, o := range orgs {
-		options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText, Note: o.Code})
+func (f *filters) provider() string {
+	if f.s.showsHelp() {
+		return "Volunteer"
 	}
-	f.host.SetOptions(options)
-	f.guest.SetOptions(options)
-	f.host.SetValue(f.s.f.HostOrg)
-	f.guest.SetValue(f.s.f.GuestOrg)
+	return "Host"
+}
+
+// namedPeriod is a quick way to fill in both dates.
+type namedPeriod struct {
+	label string
+	days  marketplace.Range
+}
+
+func periodsOn(today marketplace.Date) []namedPeriod {
+	year := today.FinancialYear()
+	return []namedPeriod{
+		{"All dates", marketplace.Range{}},
+		{"Last quarter", lastQuarter(today)},
+		{"This financial year", year},
+		{"Last financial year", (year.From - 1).FinancialYear()},
+		{"Last 12 months", lastYear(today)},
+	}
+}
+
+// showPeriod names the dates, if they have a name. In March, 2 names fit the same dates.
+func (f *filters) showPeriod() {
+	all := periodsOn(f.s.today())
+	fits := func(p namedPeriod) bool { return p.days.From == f.s.f.From && p.days.To == f.s.f.To }
+	if chosen := f.periods.Selected; chosen < 0 || !fits(all[chosen]) {
+		f.periods.Selected = slices.IndexFunc(all, fits)
+		f.periods.Refresh()
+	}
+}
+
+func (f *filters) setOrgs(orgs []marketplace.OrgRow) {
+	fillOrgs(f.host, f.provider()+"s from ", orgs, f.s.f.HostOrg)
+	fillOrgs(f.guest, "Guests from ", orgs, f.s.f.GuestOrg)
+}
+
+// fillOrgs always includes the chosen organisation, because the bar would hide a filter that looks empty.
+func fillOrgs(choice *xwidget.Select, prefix string, orgs []marketplace.OrgRow, chosen string) {
+	options := []xwidget.Option{{Label: prefix + "all organisations"}}
+	if chosen != "" && !slices.ContainsFunc(orgs, func(o marketplace.OrgRow) bool { return o.Code == chosen }) {
+		options = append(options, xwidget.Option{Value: chosen, Label: prefix + chosen})
+	}
+	for _, o := range orgs {
+		options = append(options, xwidget.Option{Value: o.Code, Label: prefix + orgname.Short(o.NameText), Note: o.Code})
+	}
+	choice.SetOptions(options)
+	choice.SetValue(chosen)
 }
 
 // any reports whether any filter is set.
@@ -135,6 +182,7 @@ func (f *filters) changed() {
 		s.f.To++
 	}
 	s.f.HostOrg, s.f.GuestOrg, s.f.Follow = f.host.Value(), f.guest.Value(), f.follow.Checked
+	f.showPeriod()
 	s.saveRoute()
 	s.load()
 }

@@ -135,10 +135,16 @@ func TestAFigureOpensToItsStaysAndAStayToItsBooking(t *testing.T) {
 	}
 }
 
+func choosePeriod(desk *uitest.Desk, name string) {
+	periods := uitest.All[*xwidget.Select](desk.Page())[0]
+	periods.SetValue(name)
+	periods.OnChanged(periods.Options[periods.Selected])
+}
+
 func TestTheChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
 	d := &data{}
 	desk := put(t, d, ui.To(ui.PageNights))
-	uitest.Press(t, desk, "This financial year")
+	choosePeriod(desk, "This financial year")
 	last := d.asked[len(d.asked)-1]
 	if last.From.String() != "2026-04-01" || last.To.String() != "2027-04-01" {
 		t.Fatalf("asked from %s to %s", last.From, last.To)
@@ -173,15 +179,15 @@ func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
 }
 
 func TestAnExportSaysWhatItCovers(t *testing.T) {
-	for button, period := range map[string]string{"Last quarter": "1 July 2026 to 30 September 2026", "Last 12 months": "1 December 2025 to 30 November 2026"} {
+	for name, period := range map[string]string{"Last quarter": "1 July 2026 to 30 September 2026", "Last 12 months": "1 December 2025 to 30 November 2026"} {
 		desk := put(t, &data{}, ui.To(ui.PageNights).Set("host", "RA2"))
 		desk.Pick = filepath.Join(t.TempDir(), "board.html") // a workbook was chosen, and the name decides
-		uitest.Press(t, desk, button)
+		choosePeriod(desk, name)
 		uitest.Press(t, desk, "Export")
 		desk.Dialogs[0].Verbs[0].Do()
 		got, err := os.ReadFile(desk.Pick)
 		if want := period + ", hosts from Royal Surrey"; !strings.Contains(string(got), want) {
-			t.Errorf("%s: the report does not say %q (%v)", button, want, err)
+			t.Errorf("%s: the report does not say %q (%v)", name, want, err)
 		}
 	}
 }

@@ -166,8 +166,7 @@ func (s *screen) show(got figures) {
 	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
 	about := xwidget.NewText(xwidget.Muted, strings.TrimSpace(strings.Join(notes, " ")))
 	about.Hidden = about.Content == ""
-	s.put(xwidget.VBox(look.PageGap, s.tiles.root, about,
-		xwidget.NewTitledCard("By month", s.chart), s.table.root))
+	s.put(xwidget.VBox(look.PageGap, s.tiles.root, xwidget.NewTitledCard("By month", s.chart), about, s.table.root))
 }
 
 func (s *screen) put(o fyne.CanvasObject) {
@@ -225,7 +224,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"one room or volunteer, are replaced with a star. Some other figures are also hidden, to make them harder to " +
 			"work out. Comparing exports whose dates or groups overlap can still reveal them, so check each export " +
 			"against those already shared. A coordinator can export an internal report that shows every figure."},
-		{Heading: "Organisations that have merged or closed", Body: "Select “Combine merged organisations” to count a " +
+		{Heading: "Organisations that have merged or closed", Body: "Under “More filters”, select “Combine merged organisations” to count a " +
 			"closed organisation’s nights under the organisation that replaced it. This lets you compare figures over time."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{

@@ -7,11 +7,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
 
@@ -83,34 +85,34 @@ func (f *finder) offerRoute(o marketplace.OfferRow) ui.Route {
 func (f *finder) columns() []xwidget.Column[marketplace.OfferRow] {
 	type row = marketplace.OfferRow
 	return []xwidget.Column[row]{
-		{Title: "Offer", Flex: 2.4, Cell: func(o row) xwidget.Cell {
-			c := xwidget.Cell{Text: o.Title, Bold: true}
-			if o.Title != o.Facts.Kind.Label() {
-				c.Secondary = o.Facts.Kind.Label()
+		{Title: "Offer", Flex: 2.9, Cell: func(o row) xwidget.Cell {
+			c := xwidget.Cell{Text: o.Facts.Kind.Label(), Bold: true}
+			if o.Title != c.Text {
+				c.Secondary = o.Title
 			}
 			return c
 		}},
-		{Title: "Volunteer", Flex: 1.7, Cell: func(o row) xwidget.Cell {
+		{Title: "Volunteer", Flex: 2.05, Cell: func(o row) xwidget.Cell {
 			if o.Clearance.Unapproved != "" {
-				return xwidget.Cell{Text: o.Volunteer, Warning: "Not approved", Secondary: o.OrgName}
+				return xwidget.Cell{Text: o.Volunteer, Warning: "Not approved", Secondary: orgname.Short(o.OrgName)}
 			}
-			return xwidget.Cell{Text: o.Volunteer, Secondary: o.OrgName}
+			return xwidget.Cell{Text: o.Volunteer, Secondary: orgname.Short(o.OrgName)}
 		}},
-		{Title: "Languages", Flex: 1.2, HideBelow: 900, Text: func(o row) string { return f.s.desk.Reference().LanguageNames(o.Facts.Languages...) }},
-		{Title: "Where", Flex: 1.1, HideBelow: 700, Text: func(o row) string { return cmp.Or(where(o.Facts), "Anywhere") }},
-		{Title: "When", Flex: 1.2, HideBelow: 640, Cell: func(o row) xwidget.Cell {
+		{Title: "Languages", Flex: 1.3, HideBelow: 900, Text: func(o row) string { return f.s.desk.Reference().LanguageNames(o.Facts.Languages...) }},
+		{Title: "Where", Width: 80, HideBelow: 700, Text: func(o row) string { return cmp.Or(where(o.Facts), "Anywhere") }},
+		{Title: "When", Width: 116, HideBelow: 800, Cell: func(o row) xwidget.Cell {
 			c := xwidget.Cell{Text: listing.Days(o.Facts.Days)}
 			if !o.Facts.Until.IsZero() {
 				c.Secondary = "until " + o.Facts.Until.Short()
 			}
 			return c
 		}},
-		{Title: "Places left", Width: 156, Cell: func(o row) xwidget.Cell {
+		{Title: "Places left", Width: 148, Cell: func(o row) xwidget.Cell {
 			if o.Clearance.Stopped {
 				return xwidget.TagCell(look.Danger, "Not available")
 			}
 			if o.State != marketplace.OfferOpen {
-				return xwidget.TagCell(standing.Tag(o.State))
+				return quiet.Cell(xwidget.TagCell(standing.Tag(o.State)))
 			}
 			if o.Facts.Kind.OneOff() { // Taken adds up all their trips, and each trip has its own places
 				return xwidget.Cell{Text: strconv.Itoa(o.Facts.Capacity), Secondary: "at a time", Bold: true}

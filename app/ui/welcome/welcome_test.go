@@ -127,7 +127,7 @@ func TestALeadLooksForAWelcomeForAnArrival(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "Offers of help for Amara Osei", "Lands 29 November 2026, 06:30 LHR · 3 offers found", "Airport pickup: no volunteer yet", "Buddy: accepted, Grace Hill")
 	grid := uitest.Find(desk.Window().Content(), func(*xwidget.Grid) bool { return true })
 	cells := grid.Cells(0)
-	expect.Equal(t, cells[0].Text, "A lift from Heathrow")
+	expect.Equal(t, cells[0].Secondary, "A lift from Heathrow")
 	expect.Equal(t, cells[3].Text, "LHR")
 	expect.Equal(t, cells[5].Text, "2") // a pickup on another day takes no seat
 	grid.OnActivated(1)

@@ -61,7 +61,7 @@ func Rows(facts ...Fact) fyne.CanvasObject {
 		}
 		value := f.value(xwidget.Strong)
 		if f.Detail != "" {
-			value = xwidget.Flow(look.Space8, value, xwidget.NewText(xwidget.Muted, f.Detail))
+			value = xwidget.TopRow(look.Space8, value, xwidget.Grow(xwidget.NewText(xwidget.Muted, f.Detail)))
 		}
 		label := xwidget.Sized(labelWidth, xwidget.NewText(xwidget.Body, f.Label))
 		rows = append(rows, xwidget.TopRow(look.Space8, label, xwidget.Grow(Line(value, f.Extra))))

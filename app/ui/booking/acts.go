@@ -1,13 +1,12 @@
 package booking
 
 import (
-	"errors"
 	"slices"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -34,105 +33,146 @@ var acts = map[marketplace.BookingAction]act{
 	marketplace.ActPropose:  {"Propose a change", false, (*screen).propose},
 }
 
-// buttons returns the allowed actions, the likeliest first and primary. Changes and right to rent checks have separate
-// cards.
-func (s *screen) buttons() []fyne.CanvasObject {
-	var all []fyne.CanvasObject
-	for i, name := range s.inOrder() {
-		a, ok := acts[name]
-		if !ok || s.repeats(name) {
-			continue
-		}
-		kind := xwidget.Secondary
-		if i == 0 && s.primary(name) && !s.mustAnswer() && !s.b.Clearance.Stopped {
-			kind = xwidget.Primary
-		}
-		if name == marketplace.ActAccept && !s.isHost() && s.hasHost() {
-			a.label = "Record acceptance"
-		}
-		if name == marketplace.ActPropose && s.changesAlone() {
-			a.label = "Change booking"
-		}
-		if name == marketplace.ActMove && s.b.moveAgreed {
-			a.label = "Record move"
-		}
-		if name == marketplace.ActArrived && s.today() < s.b.Dates.From {
-			a.label = "Record early arrival"
-		}
-		all = append(all, xwidget.NewButton(kind, a.label, func() { a.do(s) }))
+// toolbar sorts the actions into those that the booking's state calls for, and those under More.
+type toolbar struct{ shown, more []*xwidget.Button }
+
+// main adds the next step. Only the first is green.
+func (t *toolbar) main(label string, do func()) {
+	if len(t.shown) > 0 && t.shown[0].Kind == xwidget.Primary {
+		t.add(true, label, do)
+		return
 	}
-	if s.b.reinstated {
-		view := func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.Corrected.ReinstatedAs)) }
-		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "View new booking", view)}
-	}
-	all = s.withLinks(append(all, s.sharedButtons()...))
-	all = s.withThanks(all)
-	if len(s.slips()) > 0 {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, correctLabel, s.correct))
-	}
-	return all
+	t.shown = slices.Insert(t.shown, 0, xwidget.NewButton(xwidget.Primary, label, do))
 }
 
-// withLinks adds the buttons that lead to other pages.
-func (s *screen) withLinks(all []fyne.CanvasObject) []fyne.CanvasObject {
-	own := s.ownGuest()
-	if _, guest := s.sides(); guest && !s.b.TurnEnds.IsZero() && !s.b.State.Open() {
-		all = append(all, xwidget.NewButton(xwidget.Primary, "View requests", func() { s.desk.Go(ui.HostsAnswers()) }))
-	} else if s.mayRehouse() && !s.b.State.Open() && s.b.State != marketplace.StateCompleted && s.b.State != marketplace.StateMoved {
-		kind := xwidget.Secondary
-		if len(all) == 0 {
-			kind = xwidget.Primary
+func (t *toolbar) add(shown bool, label string, do func()) {
+	b := xwidget.NewButton(xwidget.Secondary, label, do)
+	if shown {
+		t.shown = append(t.shown, b)
+	} else {
+		t.more = append(t.more, b)
+	}
+}
+
+// buttons returns the allowed actions, the likeliest first. A proposed change and each section have their own.
+func (s *screen) buttons() (all []fyne.CanvasObject) {
+	if s.b.reinstated {
+		view := s.opens(ui.PageBooking, s.b.Fold.Corrected.ReinstatedAs)
+		return append(s.manageHere(), xwidget.NewButton(xwidget.Primary, "View new booking", view))
+	}
+	var t toolbar
+	for _, name := range s.b.Actions {
+		if name != marketplace.ActCancel {
+			s.addAct(&t, name)
 		}
-		all = append(all, xwidget.NewButton(kind, "Find another room", s.find))
+	}
+	s.addSharing(&t)
+	s.addLinks(&t)
+	s.addEmails(&t)
+	if s.b.pay.MayChange && s.goesAhead() {
+		t.add(false, "Change who pays", func() { standing.EditWhoPays(s.desk, s.b.pay) })
+	}
+	if s.hasWayIn() && s.b.Side != marketplace.SideHost {
+		t.add(false, "Copy address and phone", s.copyAddress)
+	}
+	if s.can(marketplace.ActCancel) {
+		s.addAct(&t, marketplace.ActCancel)
+	}
+	all = s.manageHere()
+	for _, b := range t.shown {
+		all = append(all, b)
+	}
+	if len(s.slips()) > 0 {
+		all = append(all, xwidget.NewButton(xwidget.Quiet, correctLabel, s.correct))
+	}
+	return append(all, xwidget.NewMoreButton(t.more...))
+}
+
+func (s *screen) addAct(t *toolbar, name marketplace.BookingAction) {
+	a, ok := acts[name]
+	do := func() { a.do(s) }
+	switch {
+	case !ok || s.repeats(name):
+	case s.primary(name) && !s.mustAnswer() && !s.b.Clearance.Stopped:
+		t.main(s.label(name), do)
+	default:
+		t.add(s.isLikely(name), s.label(name), do)
+	}
+}
+
+func (s *screen) label(a marketplace.BookingAction) string {
+	switch {
+	case a == marketplace.ActAccept && !s.isHost() && s.hasHost():
+		return "Record acceptance"
+	case a == marketplace.ActPropose && s.changesAlone():
+		return "Change booking"
+	case a == marketplace.ActMove && s.b.moveAgreed:
+		return "Record move"
+	case a == marketplace.ActArrived && s.today() < s.b.Dates.From:
+		return "Record early arrival"
+	}
+	return acts[a].label
+}
+
+// isLikely reports whether an action is needed often enough in this state to stay in view.
+func (s *screen) isLikely(a marketplace.BookingAction) bool {
+	switch a {
+	case marketplace.ActDecline, marketplace.ActLeft:
+		return true
+	case marketplace.ActWithdraw:
+		return s.b.State == marketplace.StateDraft || s.b.Clearance.Stopped
+	case marketplace.ActNoShow:
+		return s.b.Dates.From < s.today()
+	case marketplace.ActMove:
+		return s.b.moveAgreed && !s.b.Clearance.Stopped || s.b.Gap.Kind == marketplace.GapMisfit
+	case marketplace.ActCancel:
+		return s.awaitsOwnAnswer() || s.b.Clearance.Stopped || s.b.Gap.Kind == marketplace.GapClosed
+	default:
+		return s.primary(a)
+	}
+}
+
+// addLinks adds the buttons that lead to other pages.
+func (s *screen) addLinks(t *toolbar) {
+	own, ended := s.ownGuest(), !s.b.State.Open()
+	_, guest := s.sides()
+	switch {
+	case guest && ended && !s.b.TurnEnds.IsZero():
+		t.main("View requests", func() { s.desk.Go(ui.HostsAnswers()) })
+	case !s.mayRehouse():
+	case ended && !s.b.State.In(marketplace.StateCompleted, marketplace.StateMoved):
+		if s.today() < s.b.Dates.To {
+			t.main("Find another room", s.find)
+		} else {
+			t.add(false, "Find another room", s.find)
+		}
+	case !guest && s.b.State.In(agreed...): // the guest has moved to the user's trust
+		t.add(true, "Find another room", s.offerRooms)
 	}
 	if !own.IsZero() && s.b.Gap.Kind != 0 && s.b.Gap.Kind != marketplace.GapMisfit { // its buttons are on this page
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "View tasks", func() { s.desk.Go(ui.ToID(ui.PageArrival, own)) }))
+		t.add(true, "View tasks", s.opens(ui.PageArrival, own))
 	}
-	if _, guest := s.sides(); guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "View new booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.b.Fold.MovedTo)) }))
+	if guest && !s.isOwnRoom() && !s.b.Fold.MovedTo.IsZero() { // a host is not shown where a guest went
+		t.add(true, "View new booking", s.opens(ui.PageBooking, s.b.Fold.MovedTo))
 	}
-	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.isOnlooker() && !s.b.Clearance.Stopped {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Email the host", s.mail))
+	switch {
+	case own.IsZero() || !s.b.State.In(agreed...) || s.b.Clearance.Stopped:
+	case s.packIsNext():
+		t.main("Create pack", s.opens(ui.PagePack, own))
+	default:
+		t.add(false, "Create pack", s.opens(ui.PagePack, own))
 	}
-	if _, guest := s.sides(); !guest && s.mayRehouse() && s.b.State.In(agreed...) { // the guest has moved to the user's trust
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
-	}
-	if !own.IsZero() && s.b.State.In(agreed...) && !s.b.Clearance.Stopped {
-		kind, place := xwidget.Secondary, len(all)
-		if s.packIsNext() {
-			kind, place = xwidget.Primary, 0
-		}
-		pack := xwidget.NewButton(kind, "Create pack", func() { s.desk.Go(ui.ToID(ui.PagePack, own)) })
-		all = slices.Insert(all, place, fyne.CanvasObject(pack))
-	}
-	return all
 }
 
 // packIsNext reports whether a confirmed booking needs nothing else before its guest travels.
 func (s *screen) packIsNext() bool {
-	return s.b.State == marketplace.StateConfirmed && s.b.Gap.Kind == 0 && !s.mustAnswer() && !slices.ContainsFunc(s.inOrder(), s.primary)
+	return s.b.State == marketplace.StateConfirmed && s.b.Gap.Kind == 0 && !s.mustAnswer() && !slices.ContainsFunc(s.b.Actions, s.primary)
 }
 
 // repeats reports whether an action would record a date again. The correction form does that.
 func (s *screen) repeats(a marketplace.BookingAction) bool {
 	return a == marketplace.ActArrived && (s.b.State == marketplace.StateArrived || !s.b.ArrivedOn.IsZero()) ||
 		a == marketplace.ActLeft && !s.b.LeftOn.IsZero()
-}
-
-// inOrder sorts the primary action first, and those that end a booking early last.
-func (s *screen) inOrder() []marketplace.BookingAction {
-	rank := func(a marketplace.BookingAction) int {
-		switch {
-		case s.primary(a):
-			return 0
-		case a == marketplace.ActCancel:
-			return 2
-		}
-		return 1
-	}
-	can := slices.Clone(s.b.Actions)
-	slices.SortStableFunc(can, func(a, b marketplace.BookingAction) int { return rank(a) - rank(b) })
-	return can
 }
 
 // primary reports whether an action is the expected one now. Leaving is always allowed, but primary only once it is due.
@@ -145,84 +185,3 @@ func (s *screen) primary(a marketplace.BookingAction) bool {
 
 // mustAnswer reports whether a change awaits this user's answer, which is then the primary button.
 func (s *screen) mustAnswer() bool { return s.can(marketplace.ActAgree) }
-
-// question is a dialog that ends in a command: what it says, the fields that it asks for, and its verb.
-type question struct {
-	title  string
-	body   []fyne.CanvasObject
-	fields []field
-	verb   string
-	kind   xwidget.ButtonKind
-	keep   string
-	toast  string
-	// command builds the command. It returns false after setting an error on a field.
-	command func() (marketplace.Command, bool)
-	// other is a further verb, which closes the dialog; may be empty.
-	other string
-	then  func()
-	// done, if set, is called once the command has succeeded.
-	done func()
-}
-
-// field pairs a field with the name that errors use for it.
-type field struct {
-	name string
-	*xwidget.Field
-}
-
-// ask opens the dialog. It shows errors at their fields and closes when the command succeeds.
-func (s *screen) ask(q question) {
-	var all []*xwidget.Field
-	for _, f := range q.fields {
-		all = append(all, f.Field)
-	}
-	wrong := xwidget.NewErrorSummary(all...)
-	content := xwidget.VBox(look.Space16, wrong)
-	for _, o := range q.body {
-		content.Add(o)
-	}
-	busy := false
-	var dismiss func()
-	verbs := []ui.Verb{{Text: q.keep, Kind: xwidget.Secondary}}
-	if q.other != "" {
-		verbs = append(verbs, ui.Verb{Text: q.other, Kind: xwidget.Secondary, Do: func() bool { q.then(); return true }})
-	}
-	verbs = append(verbs, ui.Verb{Text: q.verb, Kind: q.kind, Do: func() bool {
-		if busy {
-			return false
-		}
-		for _, f := range all {
-			f.SetError("")
-		}
-		c, ok := q.command()
-		if !ok {
-			wrong.Update()
-			return false
-		}
-		busy = true
-		s.desk.Try(c, q.toast, func(marketplace.Receipt) {
-			if dismiss(); q.done != nil {
-				q.done()
-			}
-		}, func(err error) {
-			busy = false
-			refused(err, q.fields, wrong)
-		})
-		return false
-	}})
-	dismiss = s.desk.Dialog(q.title, content, verbs...)
-}
-
-// refused shows a refusal at the field that it names, or else above all fields.
-func refused(err error, fields []field, wrong *xwidget.ErrorSummary) {
-	if named, ok := errors.AsType[*marketplace.Error](err); ok {
-		for _, f := range fields {
-			if f.name == named.Field {
-				f.SetError(named.Message)
-				wrong.Update()
-				return
-			}
-		}
-	}
-	wrong.Update(marketplace.Sentence(err))
-}

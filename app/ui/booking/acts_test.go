@@ -251,7 +251,7 @@ func TestWhoActsForBothSidesSeesTheThingToDoFirst(t *testing.T) {
 		}
 		labels = append(labels, label)
 	})
-	want := []string{"Back", "Confirm booking (green)", "Propose a change", "Cancel booking"}
+	want := []string{"Back", "Confirm booking (green)", "Correct this booking", "More"}
 	if len(labels) < len(want) || !slices.Equal(labels[:len(want)], want) {
 		t.Fatalf("the buttons are %q, want %q first", labels, want)
 	}
@@ -269,6 +269,6 @@ func TestAHostReadsTheNoteAndNoAdviceForLeads(t *testing.T) {
 		d := uitest.New(t)
 		d.Person.Roles = marketplace.RoleHost
 		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
-		expect.Lacks(t, uitest.Said(d.Window().Content()), "another room")
+		expect.Lacks(t, uitest.Said(uitest.Unfold(d.Page())), "another room")
 	}
 }

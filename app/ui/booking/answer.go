@@ -2,7 +2,6 @@ package booking
 
 import (
 	"fmt"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -42,43 +41,6 @@ func (s *screen) withdraw() {
 	}, func() {
 		s.desk.Act(marketplace.WithdrawBooking{Booking: s.b.Booking}, "The request has been withdrawn.", nil)
 	})
-}
-
-// accept records the host's acceptance, which a lead may have received by telephone.
-func (s *screen) accept() {
-	about := fmt.Sprintf("%s would stay from %s. The rent is %s, or %s in total.", s.guest(), withNights(s.b.WholeStay()), s.b.Week.Week(), s.b.Total)
-	about += s.whoPays()
-	if s.b.Needs != 0 {
-		about += " The guest’s needs are: " + strings.ToLower(strings.Join(s.b.Needs.Labels(), ", ")) + "."
-	}
-	q := question{
-		title: "Accept this guest?", verb: "Accept", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted the " +
-			"request. Next, " + s.lead() + " needs to confirm the booking.",
-		body: []fyne.CanvasObject{
-			paragraph(about),
-			xwidget.NewInsetText("The nights will be held for this guest straight away. Your address, phone number and " +
-				"instructions for getting in will be shared with the guest’s recruitment leads and the coordinators. " +
-				"The booking will show these details once " + s.lead() + " confirms it. " + standing.PhoneAlreadyShown),
-		},
-		command: always(marketplace.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
-	}
-	if s.awaitsOwnAnswer() {
-		q.toast = "You have accepted the booking."
-		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("Your address, phone number and instructions " +
-			"for getting in will be shared with the guest’s recruitment leads and the coordinators.")}
-	}
-	if !s.isHost() && s.hasHost() {
-		q.title, q.verb, q.toast = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance", "You have recorded that "+
-			s.hostPerson()+" accepted by phone."
-		q.body = []fyne.CanvasObject{paragraph(about), xwidget.NewInsetText("Before you record this, read out the dates, " +
-			"the rent and the guest’s needs to the host. The booking history will show that the host accepted by phone.")}
-		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
-	}
-	s.explainLaterComputer(&q)
-	if s.b.Tenancy != "" {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
-	}
-	s.ask(q)
 }
 
 // awaitsOwnAnswer reports whether a lead accepted for this host, who has chosen to answer in person.

@@ -46,21 +46,21 @@ func TestThePageSaysWhereTheBookingStandsAndWhatHappensNext(t *testing.T) {
 		want []string
 	}{
 		{"a draft", draft(), []string{"This request has not been sent", "the nights are not being held."}},
-		{"the lead waits", requested(guest), []string{"Waiting for the host’s answer", "Amara Obi has until Tuesday, 04:12 (2 days left) to answer.", "You requested the room"}},
-		{"the host is asked", requested(host), []string{"Answer by Tuesday, 04:12 (2 days left), or the request will expire.", "Jane Mercer requested the room"}},
+		{"the lead waits", requested(guest), []string{"Waiting for the host’s answer", "Amara Obi has until Tuesday, 04:12 (2 days left) to answer."}},
+		{"the host is asked", requested(host), []string{"Answer by Tuesday, 04:12 (2 days left), or the request will expire.", "Waiting for your answer", "£384 for 28 nights"}},
 		{"asked in turn", inTurn(requested(host), at(23, 10, 0)), []string{"The host’s answer is due by Monday, 10:00"}},
 		{"the turn is over", inTurn(requested(host), at(20, 10, 0)), []string{"This host can accept until Tuesday, 04:12", "as long as the guest still needs a bed"}},
 		{"declined in turn", inTurn(ended(marketplace.StateDeclined, marketplace.SideHost, 0), at(23, 10, 0)), []string{"If there are any reserve rooms left, Settle will automatically request the next one"}},
 		{"the host said yes elsewhere", consented, []string{"The host has accepted. The nights will be held automatically once their answer reaches Amara Obi’s computer, which manages the room’s calendar."}},
-		{"accepted, for the lead", accepted(guest), []string{"Confirm by Tuesday, 08:30 (2 days left)", "Amara Obi accepted by phone"}},
+		{"accepted, for the lead", accepted(guest), []string{"Confirm by Tuesday, 08:30 (2 days left)", "Waiting for you to confirm", "Amara Obi accepted by phone"}},
 		{"accepted, for the host", accepted(host), []string{"The nights are being held. Next, Jane Mercer needs to confirm the booking by Tuesday, 08:30"}},
-		{"booked", confirmed(guest, december.From), []string{"The guest is due to arrive on 7 December 2026 (in 16 days)."}},
-		{"nobody said that they came", confirmed(guest, date(2026, 11, 19)), []string{"The guest was due to arrive on 19 November 2026. Record whether they arrived."}},
-		{"staying", staying(host), []string{"The guest arrived on 11 November 2026 and is due to leave on 9 December 2026 (in 18 days)."}},
+		{"booked", confirmed(guest, december.From), []string{"Confirmed, guest arrives in 16 days", "Arrives 7 December"}},
+		{"nobody said that they came", confirmed(guest, date(2026, 11, 19)), []string{"Did they arrive?", "Record whether the guest arrived."}},
+		{"staying", staying(host), []string{"Staying for 18 more nights", "Arrived 11 November", "Leaves 9 December"}},
 		{"nobody answered", lapsed, []string{"This request expired because there was no answer by 20 November 2026, 18:00."}},
 		{"not confirmed in time", held, []string{"Jane Mercer did not confirm it by 20 November 2026, 18:00. The nights are still being held", "Release nights"}},
-		{"left early", ended(marketplace.StateEndedEarly, 0, marketplace.ReasonFoundOwnHome), []string{"The guest left on 20 November 2026 (found a home of their own). They stayed for 9 nights."}},
-		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"The guest stayed for 9 nights. Their stay is included in Settle’s figures."}},
+		{"left early", ended(marketplace.StateEndedEarly, 0, marketplace.ReasonFoundOwnHome), []string{"(found a home of their own)", "Left 20 November planned for 9 December"}},
+		{"completed", ended(marketplace.StateCompleted, 0, 0), []string{"for 9 nights", "This stay is included in Settle’s figures."}},
 		{"declined", ended(marketplace.StateDeclined, host, marketplace.ReasonHomeRepairs), []string{"The host declined (repairs in the home).", "Find another room"}},
 		{"withdrawn", ended(marketplace.StateWithdrawn, guest, 0), []string{"The request was withdrawn."}},
 		{"cancelled", ended(marketplace.StateCancelled, host, marketplace.ReasonHostUnwell), []string{"The host cancelled the booking (the host is unwell)."}},
@@ -77,10 +77,10 @@ func TestThePageSaysWhereTheBookingStandsAndWhatHappensNext(t *testing.T) {
 
 func TestTheWayInIsShownOnceItIsConfirmed(t *testing.T) {
 	_, page := open(t, accepted(marketplace.SideGuest))
-	uitest.Wants(t, page, "will appear here once the booking is confirmed")
+	uitest.Wants(t, page, "will appear once the booking is confirmed")
 	d, page := open(t, confirmed(marketplace.SideGuest, december.From))
 	uitest.Wants(t, page, "14 Elm Road, Guildford GU2 7XX", "The blue door; ring twice.")
-	uitest.Press(t, d, "Copy")
+	uitest.Press(t, d, "Copy address and phone")
 	if got := fyne.CurrentApp().Clipboard().Content(); !strings.Contains(got, "How to get in: The blue door; ring twice.") {
 		t.Errorf("copied %q", got)
 	}
@@ -89,23 +89,23 @@ func TestTheWayInIsShownOnceItIsConfirmed(t *testing.T) {
 	_, page = open(t, none)
 	uitest.Wants(t, page, "This computer has not received the address yet")
 	_, page = open(t, requested(marketplace.SideHost))
-	uitest.Wants(t, page, "will show these details to Jane Mercer once it is confirmed.", "can already see the phone number")
+	uitest.Wants(t, page, "Accepting shares these details", "can already see the phone number")
 }
 
 func TestWhatALodgersStayAsks(t *testing.T) {
 	_, page := open(t, accepted(marketplace.SideGuest))
-	uitest.Wants(t, page, "Excluded occupier", "reasonable notice", "£480.00 at most")
+	uitest.Wants(t, uitest.Unfold(page), "Excluded occupier", "reasonable notice", "£480.00 at most")
 	residence := accepted(marketplace.SideGuest)
 	residence.room.Facts.Supply = marketplace.SupplyUniversity
 	_, page = open(t, residence)
-	uitest.Lacks(t, page, "Excluded occupier")
+	uitest.Lacks(t, uitest.Unfold(page), "Excluded occupier")
 	uitest.Wants(t, page, "student accommodation is exempt")
 }
 
 func TestAConflictIsExplainedAndOtherRoomsAreListed(t *testing.T) {
 	f := conflict()
 	d, page := open(t, f)
-	uitest.Wants(t, page, "Double booking", "Nobody is at fault", "The room is reserved for Farah Khan", "Other rooms for the same nights",
+	uitest.Wants(t, page, "Double booked", "Nobody is at fault", "The room is reserved for Farah Khan", "Other rooms for the same nights",
 		"Garden room with its own bathroom", "Closest match", "£115.00 a week, £460.00 in total. This room costs £19.00 a week more.")
 	uitest.Press(t, d, "Request room")
 	want := marketplace.RequestBooking{Room: id(51), Arrivals: []marketplace.ID{id(101)}, Dates: december, Instead: id(9)}
@@ -147,6 +147,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	uitest.Wants(t, page, "Does she need a parking space?", "You, 21 November 2026, 08:52")
 	box := uitest.Find(page, func(f *xwidget.TextField) bool { return f.Placeholder != "" })
 	box.SetText("Welcome from all of us")
+	uitest.Unfold(page)
 	if s.(ui.Leaver).Leave() == "" {
 		t.Error("a message may be lost without a question")
 	}
@@ -156,12 +157,12 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 	if got := uitest.Find(page, func(f *xwidget.TextField) bool { return f.Placeholder != "" }); got != box || box.Text() != "Welcome from all of us" {
 		t.Error("what was typed is gone")
 	}
-	uitest.Press(t, d, "Send message")
+	uitest.Press(t, d, "Send")
 	expect.Equal[any](t, last(t, d), marketplace.WriteLetter{About: id(9), Text: "Welcome from all of us"})
 	if box.Text() != "" || s.(ui.Leaver).Leave() != "" {
 		t.Error("the message is still in its box")
 	}
-	uitest.Press(t, d, "Send message")
+	uitest.Press(t, d, "Send")
 	if len(d.Done) != 1 {
 		t.Error("an empty message was sent")
 	}
@@ -169,7 +170,7 @@ func TestMessagesAreReadWrittenAndNotLost(t *testing.T) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.Unavailable, "The disk is full.")
 	}
 	box.SetText("once more")
-	uitest.Press(t, d, "Send message")
+	uitest.Press(t, d, "Send")
 	if len(d.Failed) != 1 || box.Text() != "once more" {
 		t.Errorf("failed %v, the box holds %q", d.Failed, box.Text())
 	}
@@ -208,6 +209,7 @@ func TestAConfirmedBookingLeadsToThePackAndTheAgreement(t *testing.T) {
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PagePack, f.detail.Arrival)})
 
 	d.Pick = filepath.Join(t.TempDir(), "page")
+	uitest.Unfold(d.Page())
 	uitest.Press(t, d, "Save agreement to sign")
 	in[*xwidget.RadioGroup](t, dialog(t, d, "Save an agreement to sign").Content).SetValue("html")
 	say(t, d, "Choose where to save")

@@ -17,16 +17,16 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// change builds the card of a proposed change that waits for an answer: what was and what would be, side by side.
-func (s *screen) change() (fyne.CanvasObject, bool) {
+// changeCard shows a proposed change beside the current booking. It is nil if none is waiting for an answer.
+func (s *screen) changeCard() fyne.CanvasObject {
 	c, open := s.b.Fold.OpenChange(s.now())
 	if !open {
-		return nil, false
+		return nil
 	}
 	if request := s.b.room.RequestBehind(c); request != nil && request.State == marketplace.StateRequested {
 		view := xwidget.NewButton(xwidget.Secondary, "View request", func() { s.desk.Go(ui.ToID(ui.PageBooking, request.ID)) })
 		words := "There is a request for another guest to share this room from " + request.Dates.From.Long() + "."
-		return xwidget.NewTitledCard("Another guest", xwidget.VBox(look.Space8, paragraph(words), xwidget.Row(0, view))), true
+		return xwidget.NewTitledCard("Another guest", xwidget.VBox(look.Space8, paragraph(words), xwidget.Row(0, view)))
 	}
 	mine := c.Facts.Side == s.b.Side
 	line := func(label, is, would string) fyne.CanvasObject {
@@ -75,7 +75,7 @@ func (s *screen) change() (fyne.CanvasObject, bool) {
 	}
 	parts.Add(buttons)
 	news := who + ": " + listing.Dates(s.stayIf(c.Facts.Dates)) + ", " + c.Facts.Week.Week()
-	return xwidget.NewTitledCard("Proposed change", xwidget.Announced(news, parts), xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline))), true
+	return xwidget.NewTitledCard("Proposed change", xwidget.Announced(news, parts), xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline)))
 }
 
 // rentFrom says when another rent begins, once nights of the stay are over.

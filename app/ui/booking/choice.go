@@ -18,18 +18,27 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// choiceCard lets a lead show the guest the room before confirming it, and record what they said.
-func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
+// choice lets a lead show the guest the room before confirming it, and record what they said.
+func (s *screen) choice() section {
 	f := s.b.feedback
 	if !f.ForGuest || s.b.Clearance.Stopped || !s.b.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
-		return nil, false
+		return section{}
 	}
+	x := section{title: "Ask the guest", status: " (optional)", urgent: f.Choice == marketplace.WishNo, build: s.guestsChoice}
+	if f.Choice == marketplace.WishYes {
+		x.status = ": agreed"
+	}
+	return x
+}
+
+func (s *screen) guestsChoice() fyne.CanvasObject {
+	f := s.b.feedback
 	words := xwidget.NewText(xwidget.Muted, "You can send the guest a page about the room before you confirm the "+
 		"booking. The host never sees the guest’s answer.")
 	buttons := xwidget.Flow(look.Space8)
 	if source, ok := s.data.(pack.RoomPageSource); ok && (len(s.b.MovedGuests) == 0 || s.ownGuest() == s.b.Arrival) {
 		offer := func(name string, guest marketplace.ID) {
-			buttons.Add(xwidget.NewButton(xwidget.Secondary, "Save page for "+name, func() { s.offerPage(source, guest) }))
+			buttons.Add(compact("Save page for "+name, func() { s.offerPage(source, guest) }))
 		}
 		if s.b.People < 2 {
 			offer("guest", s.b.Arrival)
@@ -41,7 +50,7 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 		}
 	}
 	record := func(label string, agreed bool) {
-		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() {
+		buttons.Add(compact(label, func() {
 			s.desk.Act(safety.RecordChoice{Booking: s.id, Agreed: agreed}, "The guest’s answer has been saved.", nil)
 		}))
 	}
@@ -55,10 +64,10 @@ func (s *screen) choiceCard() (fyne.CanvasObject, bool) {
 	} else {
 		words = xwidget.NewText(xwidget.Strong, "The guest asked for another room on "+f.Chosen.Date().Long()+".")
 		if len(s.b.MovedGuests) == 0 || s.mayRehouse() {
-			buttons.Add(xwidget.NewButton(xwidget.Secondary, "Find another room", s.offerRooms))
+			buttons.Add(compact("Find another room", s.offerRooms))
 		}
 	}
-	return xwidget.NewTitledCard("Ask the guest (optional)", xwidget.VBox(12, words, buttons)), true
+	return xwidget.VBox(12, words, buttons)
 }
 
 func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {

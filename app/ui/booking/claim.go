@@ -5,7 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -24,14 +24,14 @@ func (s *screen) mustClaim() bool {
 		s.desk.Me().Roles.Has(marketplace.RoleHost)
 }
 
-// claimCard replaces the card of the booking's state, for a room that did not become the user's when they joined.
-func (s *screen) claimCard() fyne.CanvasObject {
+// claim replaces the booking's state, for a room that did not become the user's when they joined.
+func (s *screen) claim() []fyne.CanvasObject {
 	now, by := s.desk.Now(), s.b.Fold.Facts.Deadline
 	next := fmt.Sprintf("Accept or decline by %s (%s).", standing.By(now, by), standing.Left(now, by))
 	claim := func() { s.desk.Act(roomoffer.Claim{Room: s.b.Room}, "You now manage this room.", nil) }
-	return xwidget.NewTitledCard("Waiting for your answer", xwidget.VBox(look.Space16,
-		xwidget.NewJourneyStrip(s.journey()...), xwidget.NewText(xwidget.Strong, next),
-		xwidget.NewText(xwidget.Body, "Your trust has put this room in your name. Confirm that it is yours to get the guest’s "+
+	return []fyne.CanvasObject{
+		parts.Head("Waiting for your answer", next, xwidget.NewButton(xwidget.Primary, "This is my room", claim)),
+		paragraph("Your trust has put this room in your name. Confirm that it is yours to get the guest’s " +
 			"name, their needs and any note. Tell a recruitment lead if it is not yours."),
-		xwidget.Flow(look.Space16, xwidget.NewButton(xwidget.Primary, "This is my room", claim))))
+	}
 }

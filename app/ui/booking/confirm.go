@@ -1,7 +1,6 @@
 package booking
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -23,6 +22,10 @@ func (s *screen) openIfAsked() {
 	switch _, guest := s.sides(); {
 	case first == "correct" && len(s.slips()) > 0:
 		s.correct()
+	case first == "accept" && s.can(marketplace.ActAccept) && !s.b.AwaitsGuest:
+		s.accept()
+	case first == "decline" && s.can(marketplace.ActDecline):
+		s.decline()
 	case !guest:
 	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()
@@ -38,15 +41,14 @@ func (s *screen) confirm() {
 	confirm := caution.Shown(marketplace.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
 	q := question{
 		title: "Confirm this booking?", verb: "Confirm", kind: xwidget.Primary, keep: "Not yet",
-		toast: "The booking for " + s.guest() + " is confirmed.",
-		body: []fyne.CanvasObject{
-			paragraph(fmt.Sprintf("You are booking “%s” from %s. The rent is %s, or %s in total.", s.b.RoomTitle, withNights(s.b.WholeStay()), s.b.Week.Week(), s.b.Total)),
-		},
+		toast:   "The booking for " + s.guest() + " is confirmed.",
+		body:    []fyne.CanvasObject{paragraph("You are booking “" + s.b.RoomTitle + "”.")},
 		command: always(confirm),
 	}
 	for _, warning := range s.b.beforeConfirming {
 		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
+	q.body = append(q.body, s.toAgree())
 	switch {
 	case !s.lacks().Address:
 		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you will be able to see the address and create "+
@@ -77,24 +79,4 @@ func (s *screen) lacks() marketplace.RoomLacks {
 		return marketplace.RoomLacks{}
 	}
 	return s.b.room.Facts.Lacks()
-}
-
-// missingAddress says why an open booking has no address, and what to do.
-func (s *screen) missingAddress(confirmed bool) []fyne.CanvasObject {
-	switch {
-	case s.b.UnreadableAddress != "":
-		return []fyne.CanvasObject{xwidget.NewInsetText(s.b.UnreadableAddress)}
-	case s.b.Address != "" || !s.b.State.Open():
-	case s.lacks().Address && s.b.room.Mine:
-		enter := ui.WayButtons(s.desk, []marketplace.Way{marketplace.AddressWay(s.b.Room)})
-		return []fyne.CanvasObject{paragraph("This room has no address yet."), xwidget.Row(0, enter...)}
-	case s.lacks().Address && s.isListedForMe():
-		return []fyne.CanvasObject{paragraph("You can enter your address once you have confirmed that this is your room.")}
-	case s.lacks().Address:
-		return []fyne.CanvasObject{paragraph("This room has no address yet. Ask the host, or a lead at their trust, to enter it.")}
-	case confirmed && !s.isHost():
-		return []fyne.CanvasObject{paragraph("This computer has not received the address yet. " +
-			"If it is urgent, phone the host or a lead at their trust.")}
-	}
-	return nil
 }

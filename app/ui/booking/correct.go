@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -173,4 +174,9 @@ func (s *screen) readCorrections(ctx context.Context, b *pageData) error {
 		b.mayAgree = forHost && !inPerson
 		return err
 	})
+}
+
+// rowLabel returns a fixed-width label, so that the values align.
+func rowLabel(text string) fyne.CanvasObject {
+	return container.NewGridWrap(fyne.NewSize(124, 22), xwidget.NewLine(xwidget.Muted, text))
 }

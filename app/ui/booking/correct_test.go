@@ -39,6 +39,6 @@ func TestAReinstatedStayWaitsForItsHost(t *testing.T) {
 	uitest.Lacks(t, page, "rebooking")
 	for i, button := range []string{"Record acceptance", "Confirm booking"} { // their totals include the past nights
 		uitest.Press(t, d, button)
-		uitest.Wants(t, d.Dialogs[i].Content, "from "+f.detail.ArrivedOn.Long())
+		uitest.Wants(t, d.Dialogs[i].Content, f.detail.ArrivedOn.Long()+" to ")
 	}
 }

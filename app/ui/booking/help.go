@@ -15,7 +15,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Who can see the address", Body: "A host’s address, phone number and instructions for getting " +
 			"in are encrypted. Accepting a request shares them with all leads at the guest’s trust and the coordinators. " +
 			"They appear on the booking once it is confirmed."},
-		{Heading: "Changing dates or rent", Body: "Select “Propose a change”. The host and the lead must both agree before " +
+		{Heading: "Changing dates or rent", Body: "Select “More”, then “Propose a change”. The host and the lead must both agree before " +
 			"the booking changes. You can lower the rent. You can also change to a rent that was previously shown on the " +
 			"listing, if it was within the rent cap."},
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
@@ -30,7 +30,7 @@ func (s *screen) Help() []ui.HelpSection {
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record the host’s answer. " +
 			"To record several answers, select Requests in the menu."},
-		{Heading: "Asking the guest first", Body: "Before confirming, a lead can select “Save page for guest” and send the " +
+		{Heading: "Asking the guest first", Body: "Open “Ask the guest”, select “Save page for guest” and send the " +
 			"page to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
 		{Heading: "Double bookings", Body: "A double booking can only happen if 2 computers have not shared changes for a " +
 			"while. Settle tells the host and the lead as soon as it finds a double booking. " +

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -25,31 +26,46 @@ func (s *screen) mail() {
 	standing.WriteEmail(s.desk, "Email the host", link, text)
 }
 
-// withThanks adds the button that thanks the host. It is the next action, unless something else needs the lead.
-func (s *screen) withThanks(all []fyne.CanvasObject) []fyne.CanvasObject {
+// addEmails adds the request or the thanks. Thanking is the next action, unless something else needs the lead.
+func (s *screen) addEmails(t *toolbar) {
+	if s.b.State == marketplace.StateRequested && s.b.Fold.Consent.IsZero() && !s.isHost() && !s.isOnlooker() && !s.b.Clearance.Stopped {
+		t.add(len(t.shown) == 0, "Email the host", s.mail)
+	}
 	src, ok := s.data.(thanks.Source)
 	isLead := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 	if !ok || !isLead || s.isOwnRoom() || s.isOnlooker() || !thanks.Hosted(&s.b.room.Room, &s.b.BookingDetail) {
-		return all
+		return
 	}
 	thank := standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) { return thanks.Host(ctx, src, s.id) })
-	kind := xwidget.Secondary
-	if len(all) == 0 && !s.mustAnswer() && !s.b.room.Clearance.Stopped {
-		kind = xwidget.Primary
+	if len(t.shown) == 0 && !s.mustAnswer() && !s.b.room.Clearance.Stopped {
+		t.main("Thank the host", thank)
+	} else {
+		t.add(false, "Thank the host", thank)
 	}
-	return append(all, xwidget.NewButton(kind, "Thank the host", thank))
 }
 
-// noticesCard shows leads what the host has been told.
-func (s *screen) noticesCard() (fyne.CanvasObject, bool) {
-	if len(s.b.notices) == 0 || s.b.notices[0].OfTrust || s.isHost() || s.isListedForMe() {
-		return nil, false
+const noticesTitle = "Has the host been told?"
+
+// hasNotices reports whether the user is a lead who can see what the host has been told.
+func (s *screen) hasNotices() bool {
+	return len(s.b.notices) > 0 && !s.b.notices[0].OfTrust && !s.isHost() && !s.isListedForMe()
+}
+
+// notices are a card while the host needs a call or has to answer. Once the guest has arrived, they are history.
+func (s *screen) notices() section {
+	urgent := s.b.State == marketplace.StateRequested || s.b.HasChange ||
+		slices.ContainsFunc(s.b.notices, func(n notice.Notice) bool { return n.Call != "" })
+	if !s.hasNotices() || !urgent && !s.b.ArrivedOn.IsZero() {
+		return section{}
 	}
+	return section{title: noticesTitle, urgent: urgent, build: s.noticeRows}
+}
+
+func (s *screen) noticeRows() fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	var calls []notice.Notice
 	for _, n := range s.b.notices {
-		label := xwidget.Grow(xwidget.NewText(xwidget.Body, n.Label()))
-		row := xwidget.VBox(look.Space4, xwidget.Row(look.Space8, label, standing.NoticeTag(&n, s.now())))
+		row := xwidget.VBox(look.Space4, parts.Line(paragraph(n.Label()), standing.NoticeTag(&n, s.now())))
 		if why := n.Explanation(s.now()); why != "" {
 			row.Add(xwidget.NewText(xwidget.Muted, why))
 		}
@@ -61,7 +77,7 @@ func (s *screen) noticesCard() (fyne.CanvasObject, bool) {
 	if len(calls) > 0 {
 		rows = append(rows, s.callRow(calls))
 	}
-	return xwidget.NewTitledCard("Has the host been told?", xwidget.Ruled(rows...)), true
+	return xwidget.Ruled(rows...)
 }
 
 // callRow is the one call that covers all the notices. Their scripts repeat each other, so it shows the fullest.

@@ -33,14 +33,22 @@ func (s *screen) mayRehouse() bool { return standing.MayRehouse(&s.b.BookingDeta
 
 // ownGuest returns the first guest whose record the user manages, or zero.
 func (s *screen) ownGuest() marketplace.ID {
-	_, guestSide := s.sides()
 	for _, id := range s.b.Fold.Guests() {
-		i := slices.IndexFunc(s.b.MovedGuests, func(g marketplace.MovedGuest) bool { return g.Arrival == id })
-		if i < 0 && guestSide || i >= 0 && s.b.MovedGuests[i].Mine {
+		if s.manages(id) {
 			return id
 		}
 	}
 	return marketplace.ID{}
+}
+
+func (s *screen) manages(guest marketplace.ID) bool {
+	for _, moved := range s.b.MovedGuests {
+		if moved.Arrival == guest {
+			return moved.Mine
+		}
+	}
+	_, guestSide := s.sides()
+	return guestSide
 }
 
 // guestOrgs names the trusts where the guests are now.
@@ -89,12 +97,12 @@ func (s *screen) whoDoesWhat() string {
 	return manages + "The new trust sends the arrival pack, and finds another room if one is needed."
 }
 
-// prompt returns words that ask for something to be recorded, unless another trust manages the booking.
+// prompt returns words that ask for something to be recorded, if the user can record it.
 func (s *screen) prompt(words string) string {
-	if host, guest := s.sides(); len(s.b.MovedGuests) > 0 && !host && !guest {
+	if host, guest := s.sides(); !host && !guest {
 		return ""
 	}
-	return " " + words
+	return words
 }
 
 // afterRequest says who records the move to another room.

@@ -26,15 +26,15 @@ func movedAway(t *testing.T, org string, others ...marketplace.BookingRow) *uite
 
 func TestAGuestsFormerTrustOnlyManagesTheBooking(t *testing.T) {
 	page := movedAway(t, "RA2").Page()
-	uitest.Wants(t, page, guest+" has moved to Surrey and Sussex", "nurse, Surrey and Sussex", "still manages this booking", "Cancel booking")
-	uitest.Lacks(t, page, "Create pack", "Move to another room", "Record move", "Workplace")
+	uitest.Wants(t, page, guest+" has moved to Surrey and Sussex", "Nurse, Surrey and Sussex", "still manages this booking", "Cancel booking")
+	uitest.Lacks(t, page, "Create pack", "Move to another room", "Record move", "Royal Surrey County")
 	uitest.Wants(t, movedAway(t, "RA2", marketplace.BookingRow{Booking: id(10), Dates: december}).Page(), "Record move")
 }
 
 func TestAGuestsNewTrustSendsThePack(t *testing.T) {
 	d := movedAway(t, "RTP")
 	uitest.Wants(t, d.Page(), "Your trust sends the arrival pack", "Find another room")
-	uitest.Lacks(t, d.Page(), "Record their arrival")
+	uitest.Lacks(t, d.Page(), "Record early arrival")
 	uitest.Press(t, d, "Create pack")
 	expect.Equal(t, d.Routes[0] == ui.ToID(ui.PagePack, id(101)), true)
 	uitest.Press(t, d, "Find another room")

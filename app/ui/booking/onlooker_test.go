@@ -16,8 +16,8 @@ func TestALeadAtAThirdTrustIsNotToldToAct(t *testing.T) {
 		d := uitest.New(t)
 		d.Person.Roles, d.Person.Org = marketplace.RoleLead, "RTP"
 		d.Put(booking.New(d, f, ui.ToID(ui.PageBooking, id(9))))
-		uitest.Wants(t, d.Page(), "You cannot see these details", "The host is responsible for this check")
-		uitest.Lacks(t, d.Page(), "will appear here", "has not received the address", "Do the right to rent check", "You can record")
+		uitest.Wants(t, uitest.Unfold(d.Page()), "You cannot see the address", "The host is responsible for this check")
+		uitest.Lacks(t, d.Page(), "will appear", "has not received the address", "Do the right to rent check", "You can record")
 	}
 }
 
@@ -25,7 +25,7 @@ func TestALeadWhoRecordsAnAnswerDidNotAccept(t *testing.T) {
 	f := accepted(marketplace.SideGuest)
 	f.detail.Steps[1].Who, f.detail.RecordedBy = lead, lead
 	_, page := open(t, f)
-	uitest.Wants(t, page, "You recorded that the host accepted by phone or email (saved on")
+	uitest.Wants(t, uitest.Unfold(page), "You recorded that the host accepted by phone or email")
 	uitest.Lacks(t, page, "You accepted")
 
 	f.detail.Fold.Via = marketplace.ViaApp

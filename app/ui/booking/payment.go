@@ -2,11 +2,12 @@ package booking
 
 import (
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
@@ -23,28 +24,76 @@ func (s *screen) readPayment(ctx context.Context, b *pageData) (err error) {
 	return err
 }
 
-// addPayment adds the card that says who pays, unless the stay will not happen.
-func (s *screen) addPayment(to *fyne.Container) {
+// rows returns the dates, rent and payers, addressed to the user.
+func (s *screen) rows() payment.Rows {
 	pay := s.b.pay
-	if pay.Booking.IsZero() || !s.b.State.Open() && !s.b.Agreed() || s.b.State == marketplace.StateNoShow {
-		return
+	if pay.Booking.IsZero() {
+		pay = payment.Of(marketplace.PaymentFacts{}, &s.b.BookingDetail, nil)
 	}
-	lines, summary := xwidget.VBox(look.Space4), pay.Summary()
 	if s.isHost() {
-		summary = pay.SummaryForHost()
+		return pay.Rows(payment.ToHost)
 	}
-	for _, text := range summary {
-		lines.Add(paragraph(text))
+	return pay.Rows(payment.ToStaff)
+}
+
+func factOf(r payment.Row) parts.Fact {
+	return parts.Fact{Label: r.Label, Value: r.Value, Detail: r.Detail}
+}
+
+// payers says who pays and what has been paid, unless the stay will not happen.
+func (s *screen) payers(rows payment.Rows) []fyne.CanvasObject {
+	var payers []payment.Row
+	if s.goesAhead() && s.b.State != marketplace.StateConflict {
+		payers = rows.Payers()
 	}
-	if payments := s.b.rent.Lines(); len(payments) > 0 {
-		lines.Add(xwidget.NewText(xwidget.Strong, "Rent from the trust so far"))
-		for _, text := range payments {
-			lines.Add(paragraph(text))
+	rent := s.b.rent
+	noneSent := !slices.ContainsFunc(rent, func(a rentpaid.Amount) bool { return a.State != rentpaid.NotSent })
+	var facts []parts.Fact
+	for _, row := range payers {
+		f := factOf(row)
+		if row.Note != "" {
+			f.Detail += ". " + row.Note
+		}
+		if row == rows.Trust && len(rent) > 0 && noneSent {
+			f.Extra = xwidget.NewTag(look.Neutral, "Not sent to finance yet")
+			rent = nil // the tag says it all
+		}
+		facts = append(facts, f)
+	}
+	if facts = append(facts, payments(rent)...); len(facts) == 0 {
+		return nil
+	}
+	return []fyne.CanvasObject{xwidget.NewRule(), parts.Rows(facts...)}
+}
+
+// payments adds up what the trust has paid, and gives every other amount a row.
+func payments(rent rentpaid.Amounts) (facts []parts.Fact) {
+	if paid := rent.Total(rentpaid.Paid); paid != 0 {
+		facts = append(facts, parts.Fact{Label: "Trust has paid", Value: payment.Pounds(paid), Detail: lastPaid(rent)})
+	}
+	for _, a := range rent.ByMonth() {
+		if a.State == rentpaid.Paid {
+			continue
+		}
+		f := parts.Fact{Label: a.Month.Time().Format("Jan 2006"), Value: payment.Pounds(a.Pence), Detail: a.Status()}
+		if a.Pence < 0 {
+			f.Value = "A reduction of " + payment.Pounds(-a.Pence)
+		}
+		facts = append(facts, f)
+	}
+	return facts
+}
+
+// lastPaid is empty unless every payment has a date.
+func lastPaid(rent rentpaid.Amounts) string {
+	var days []marketplace.Date
+	for _, a := range rent {
+		if a.State == rentpaid.Paid && a.Pence > 0 {
+			days = append(days, a.On)
 		}
 	}
-	var actions []fyne.CanvasObject
-	if pay.MayChange {
-		actions = append(actions, compact("Change who pays", func() { standing.EditWhoPays(s.desk, pay) }))
+	if len(days) == 0 || slices.Contains(days, 0) {
+		return ""
 	}
-	to.Add(xwidget.NewTitledCard("Who pays", lines, actions...))
+	return "last payment on " + slices.Max(days).Long()
 }

@@ -2,12 +2,7 @@ package booking
 
 import (
 	"context"
-	"strings"
 
-	"fyne.io/fyne/v2"
-
-	"settle.example/settle/app/look"
-	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
@@ -27,37 +22,15 @@ func (s *screen) readPlan(ctx context.Context, b *pageData) (err error) {
 	return err
 }
 
-// addPlan adds the card of the landing, the driver and the numbers to phone.
-func (s *screen) addPlan(to *fyne.Container) {
-	p := &s.b.plan
-	if p.State == coming.Over || p.State == coming.Cancelled {
-		return
-	}
-	rows := xwidget.VBox(look.Space8)
-	if changes := p.Changes(); len(changes) > 0 && s.isHost() {
-		rows.Add(xwidget.NewBanner(xwidget.BannerWarning, "", strings.Join(changes, " ")))
-	}
-	for _, l := range append(p.Travel(), p.Contacts()...) {
-		rows.Add(xwidget.TopRow(look.Space16, rowLabel(l.Label), xwidget.Grow(paragraph(l.Value))))
-	}
-	if p.Lead == s.desk.Me().Person && p.LeadPhone.Text == "" && !s.isHost() {
-		rows.Add(xwidget.NewText(xwidget.Muted, "Hosts and drivers cannot phone you until you add a number to your contact details."))
-	}
-	to.Add(xwidget.NewTitledCard("Arrival and phone numbers", rows))
+// hasPlan reports whether there are travel details and phone numbers to show.
+func (s *screen) hasPlan() bool {
+	return s.b.plan.State != coming.Over && s.b.plan.State != coming.Cancelled
 }
 
 // markRead records that the messages have been seen, when the page is opened. One that arrives later stays unread,
 // because nobody may be looking. So does one whose reading cannot be saved.
 func (s *screen) markRead() {
 	s.desk.Try(marketplace.ReadMessages{Booking: s.id}, "", func(marketplace.Receipt) {}, func(error) {})
-}
-
-// whoPays is shown before a host accepts.
-func (s *screen) whoPays() string {
-	if s.b.pay.Booking.IsZero() {
-		return ""
-	}
-	return " " + strings.Join(s.b.pay.ForReader(s.isHost()), " ")
 }
 
 // phoneToo asks for a phone call only if there is a number.

@@ -1,6 +1,7 @@
 package booking
 
 import (
+	"slices"
 	"strconv"
 
 	"fyne.io/fyne/v2"
@@ -12,14 +13,35 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// rightToRent builds the card of the checks. After the stay it says until when the copies are kept.
-func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
+// rightToRent is a card while a check is due. After the stay it says until when the copies are kept.
+func (s *screen) rightToRent() section {
 	st, b := s.b.State, &s.b.Fold
 	agreed := st == marketplace.StateAccepted || st == marketplace.StateConfirmed || st == marketplace.StateArrived
 	check := s.b.room.RightToRent(b, s.now())
 	if s.b.room.ID.IsZero() || !agreed && (!check.Seen || b.ArrivedOn.IsZero()) {
-		return nil, false
+		return section{}
 	}
+	x := section{title: "Right to rent", urgent: check.Due, build: func() fyne.CanvasObject { return s.checks(check) }}
+	switch {
+	case isCheckLate(check, s.today(), st == marketplace.StateArrived):
+		x.tag = xwidget.NewTag(look.Danger, "Late")
+	case check.Due:
+		x.tag = xwidget.NewTag(look.Warning, "Due")
+	case check.Seen:
+		x.status = ": checked"
+	case check.Needed:
+		x.status = ": not due yet"
+		x.urgent = slices.ContainsFunc(b.AdultChecks(s.today()), func(c marketplace.AdultCheck) bool {
+			return !c.On.IsZero() && !c.Counts // the host may think that it is done
+		})
+	default:
+		x.status = ": no check needed"
+	}
+	return x
+}
+
+func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
+	st, b := s.b.State, &s.b.Fold
 	words := s.b.room.RightToRentNote(b, s.now())
 	if check.Due && !check.Seen && s.isOnlooker() {
 		words = "The host is responsible for this check, which is needed before the first night (" + check.By.Long() + ")."
@@ -41,18 +63,11 @@ func (s *screen) rightToRent() (fyne.CanvasObject, bool) {
 		parts.Add(paragraph("You can record the check here once the booking is confirmed."))
 	}
 	if check.Needed && !check.Seen {
-		parts.Add(xwidget.NewText(xwidget.Caption, marketplace.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how")))
+		parts.Add(s.folds.New("how to check", "How to do the check", func() fyne.CanvasObject {
+			return paragraph(marketplace.RuleText(s.today(), "right_to_rent_who", "right_to_rent_how"))
+		}))
 	}
-	var tags []fyne.CanvasObject
-	switch {
-	case isCheckLate(check, s.today(), st == marketplace.StateArrived):
-		tags = append(tags, xwidget.NewTag(look.Danger, "Late"))
-	case check.Due:
-		tags = append(tags, xwidget.NewTag(look.Warning, "Due"))
-	case check.Seen:
-		tags = append(tags, xwidget.NewTag(look.Success, "Checked"))
-	}
-	return xwidget.NewTitledCard("Right to rent", parts, tags...), true
+	return parts
 }
 
 // isCheckLate allows the first check on the day of arrival, until the guest moves in. A follow-up is due before its day.

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -42,48 +43,70 @@ func (s *screen) safetyAction() []fyne.CanvasObject {
 	if !ok || s.b.State == marketplace.StateDraft {
 		return nil
 	}
-	return []fyne.CanvasObject{safetyforms.ReportButton(s.desk, src, safety.Report{Booking: s.id}, s.isOwnRoom())}
+	report := safetyforms.ReportButton(s.desk, src, safety.Report{Booking: s.id}, s.isOwnRoom())
+	if b, ok := report.(*xwidget.Button); ok {
+		b.Kind = xwidget.Quiet
+	}
+	return []fyne.CanvasObject{report}
 }
 
-// safetyCard has the three questions and the incidents. A host's depends only on what they entered.
-func (s *screen) safetyCard() (fyne.CanvasObject, bool) {
+// isToDealWith reports whether an incident is a warning at the top of the page.
+func isToDealWith(x safety.Incident) bool { return x.Open && !x.ReporterOnly }
+
+// feedback has the 3 questions and the other incidents. A host's depends only on what they entered.
+func (s *screen) feedback() section {
 	src, ok := s.data.(safety.Source)
-	own, f := s.isOwnRoom(), s.b.feedback
 	if !ok || s.b.State == marketplace.StateDraft {
-		return nil, false
+		return section{}
 	}
-	buttons := xwidget.Flow(look.Space8)
-	ask := func(label string, from marketplace.Side) {
-		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() {
-			safetyforms.Ask(s.desk, src, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
-		}))
+	given, buttons := s.b.feedback.Given, s.questionButtons(src)
+	incidents := slices.DeleteFunc(slices.Clone(s.b.incidents), isToDealWith)
+	if len(buttons)+len(incidents)+len(given) == 0 {
+		return section{}
 	}
+	x := section{title: "Feedback", build: func() fyne.CanvasObject { return s.answers(incidents, buttons) }}
+	switch {
+	case slices.ContainsFunc(incidents, func(x safety.Incident) bool { return x.Open }):
+		x.title, x.urgent = "Safety and feedback", true
+	case len(incidents) > 0:
+		x.status = " and " + plural.Of(len(incidents), "closed incident")
+	case len(given) > 0:
+		x.status = " from " + s.day(given[len(given)-1].At.Date())
+	default:
+		x.status, x.urgent = ": none yet", s.isOwnRoom() // a host is asked for it
+	}
+	return x
+}
+
+func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {
 	stayed := !s.b.ArrivedOn.IsZero() || s.b.State == marketplace.StateConfirmed && s.b.Dates.From <= s.today()
-	if stayed && own {
-		ask("Answer 3 questions", marketplace.SideHost)
+	offer := func(possible bool, label string, from marketplace.Side) {
+		if stayed && possible {
+			all = append(all, compact(label, func() {
+				safetyforms.Ask(s.desk, src, safety.Answers{Booking: s.id, From: from}, s.guestOptions())
+			}))
+		}
 	}
-	if stayed && f.ForGuest {
-		ask("Record guest’s answers", marketplace.SideGuest)
-	}
-	if stayed && f.ForHost && !own && s.hasHost() {
-		ask("Record host’s answers", marketplace.SideHost)
-	}
-	if len(buttons.Objects)+len(s.b.incidents)+len(f.Given) == 0 {
-		return nil, false
-	}
+	offer(s.isOwnRoom(), "Answer 3 questions", marketplace.SideHost)
+	offer(s.b.feedback.ForGuest, "Record guest’s answers", marketplace.SideGuest)
+	offer(s.b.feedback.ForHost && !s.isOwnRoom() && s.hasHost(), "Record host’s answers", marketplace.SideHost)
+	return all
+}
+
+func (s *screen) answers(incidents []safety.Incident, buttons []fyne.CanvasObject) fyne.CanvasObject {
 	private := "The host and the guest never see each other’s answers or reports."
-	if own {
+	if s.isOwnRoom() {
 		private = "Your guest never sees your answers or reports."
 	}
-	parts := xwidget.VBox(12, xwidget.NewText(xwidget.Muted, private))
-	for _, x := range s.b.incidents {
-		parts.Add(safetyforms.IncidentRow(s.desk, x))
+	rows := xwidget.VBox(12, xwidget.NewText(xwidget.Muted, private))
+	for _, x := range incidents {
+		rows.Add(safetyforms.IncidentRow(s.desk, x))
 	}
-	for _, a := range slices.Backward(f.Given) {
-		parts.Add(safetyforms.AnswersRow(s.answeredBy(a), a))
+	for _, a := range slices.Backward(s.b.feedback.Given) {
+		rows.Add(safetyforms.AnswersRow(s.answeredBy(a), a))
 	}
-	parts.Add(buttons)
-	return xwidget.NewTitledCard("Safety and feedback", parts), true
+	rows.Add(xwidget.Flow(look.Space8, buttons...))
+	return rows
 }
 
 // guestOptions returns nothing if this computer cannot read every guest's name.

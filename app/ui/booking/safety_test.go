@@ -38,6 +38,7 @@ func (h *hosted) open(t *testing.T, user *markettest.Device, do string) *uitest.
 	d := uitest.New(t)
 	h.Source, d.Person.Actor, d.Do = user, user.View().Actor(), user.Try
 	d.Put(booking.New(d, h, ui.ToID(ui.PageBooking, h.detail.Booking).Set("do", do)))
+	uitest.Unfold(d.Page())
 	return d
 }
 

@@ -4,17 +4,15 @@ import (
 	"context"
 	"reflect"
 	"slices"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/historycard"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
@@ -40,7 +38,6 @@ type pageData struct {
 	marketplace.BookingDetail
 	room    marketplace.RoomDetail
 	letters []marketplace.Letter
-	history []history.Line
 	notices []notice.Notice
 	pay     payment.Stay
 	rent    rentpaid.Amounts
@@ -67,21 +64,24 @@ type screen struct {
 	id     marketplace.ID
 	b      pageData
 	loaded bool
+	failed bool // an error has replaced the cards
 	orgs   marketplace.OrgNames
 	photos *xwidget.Photos
 
-	latest, names, others, moves ui.Latest
+	latest, names, others, moves, steps ui.Latest
 
 	header  *xwidget.PageHeader
 	body    *fyne.Container
 	page    *fyne.Container
 	rooms   *fyne.Container // other rooms, where the booking is in conflict
+	history *fyne.Container // nil until its fold has been opened
+	folds   parts.Folds
 	message *xwidget.TextField
 	sending bool
 	known   []marketplace.Letter // others' messages that had been read before the page opened
-	news    bool                 // the page was opened with unread messages, so they are at the top
+	news    bool                 // the page was opened with unread messages, so they come before the tasks
 
-	first      string // what the route asks to open once the booking has loaded: confirm, rehouse or arrived
+	first      string // what the route asks to open once the booking has loaded; see openIfAsked
 	closeRooms func() // closes the sheet of other rooms
 }
 
@@ -99,14 +99,14 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Booking", "", xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))
-	s.message = xwidget.Named("Write a message", xwidget.NewTextArea(3, marketplace.MaxLetter))
+	s.header = xwidget.NewPageHeader("Booking", "", s.back())
+	s.message = xwidget.Named("Write a message", xwidget.NewTextArea(2, 0))
+	s.message.OnChanged = s.showLimit
 	s.message.Placeholder = "Write a message"
 	s.rooms = xwidget.VBox(look.PageGap)
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the booking…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.loadNames()
-	s.load()
 	return s.page
 }
 
@@ -114,6 +114,9 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) Reload(marketplace.Change) {
 	s.photos.Again()
 	s.load()
+	if s.history != nil {
+		s.loadHistory()
+	}
 }
 
 // Shared reloads, because a computer that the booking waits for may have connected or disconnected.
@@ -127,27 +130,29 @@ func (s *screen) Leave() string {
 	return "Your message has not been sent yet. You will lose it if you leave this page."
 }
 
+// loadNames loads the booking after the organisations' names, so that the page is only built once.
 func (s *screen) loadNames() {
-	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
-		if err != nil {
-			return // codes replace names; loading the booking reports the error
-		}
-		s.orgs.Recorded = orgs
+	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, _ error) {
+		s.orgs.Recorded = orgs // after an error, codes replace names and loading the booking reports it
 		if s.loaded {
 			s.show()
+		} else {
+			s.load()
 		}
 	})
 }
 
 func (s *screen) load() {
 	ui.Load(s.desk.Work(), &s.latest, s.read, func(b pageData, err error) {
+		unchanged := s.loaded && !s.failed && reflect.DeepEqual(b, s.b)
+		s.failed = err != nil
 		switch {
 		case marketplace.CodeOf(err) == marketplace.NotFound && err != nil:
 			s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconBookings, "Booking not found", marketplace.Sentence(err),
 				xwidget.NewButton(xwidget.Secondary, "View bookings", func() { s.desk.Go(ui.To(ui.PageBookings)) }))))
 		case err != nil:
 			s.put(ui.Failure(err, s.load))
-		case s.loaded && reflect.DeepEqual(b, s.b):
+		case unchanged:
 		default:
 			if !s.loaded {
 				s.known = slices.DeleteFunc(slices.Clone(b.letters), func(l marketplace.Letter) bool { return l.Mine })
@@ -185,12 +190,6 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if source, ok := s.data.(caution.Source); ok && slices.Contains(b.Actions, marketplace.ActAgree) {
 		b.beforeAgreeing = caution.Load(ctx, source, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)
 	}
-	b.history = history.Steps(&b.BookingDetail)
-	if source, ok := s.data.(history.Source); ok {
-		if b.history, err = history.OfBooking(ctx, source, s.id); err != nil {
-			return b, err
-		}
-	}
 	if err = s.readPayment(ctx, &b); err != nil {
 		return b, err
 	}
@@ -217,66 +216,6 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 func (s *screen) put(cards ...fyne.CanvasObject) {
 	s.body.Objects = cards
 	s.page.Refresh()
-}
-
-// show rebuilds the cards. It reuses the message box, so typed text stays.
-func (s *screen) show() {
-	s.header.Title, s.header.Subtitle = s.guest(), marketplace.RoomWithOutcode(s.b.RoomTitle, s.b.Outcode)+" · "+listing.Dates(s.b.WholeStay())
-	s.header.SetActions(append(s.safetyAction(), xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))...)
-	main := xwidget.VBox(look.PageGap)
-	if warning, ok := s.clearanceBanner(); ok {
-		main.Add(warning)
-	}
-	main.Objects = append(main.Objects, s.movedBanners()...)
-	if s.b.AwaitsGuest && s.b.State == marketplace.StateRequested {
-		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "Wait for the guest’s details before you accept",
-			"Their name, their needs and any note will appear after their lead’s computer has connected."))
-	}
-	if s.mustClaim() {
-		main.Add(s.claimCard())
-	} else {
-		main.Add(s.state())
-	}
-	if s.news {
-		main.Add(s.thread())
-	}
-	if d := s.b.Fold.Dispute(); d != nil && s.b.Side == marketplace.SideGuest {
-		ways := xwidget.VBox(2, ui.WayButtons(s.desk, d.Ways)...)
-		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "The records of this stay disagree", d.Words("Someone"), ways))
-	}
-	if len(s.b.Cautions) > 0 { // needs can change after a booking is confirmed
-		main.Add(xwidget.NewBanner(xwidget.BannerWarning, "This room may not suit the guest", strings.Join(s.b.Cautions, " ")))
-	}
-	if c, ok := s.change(); ok {
-		main.Add(c)
-	}
-	if s.b.State == marketplace.StateConflict {
-		main.Add(s.rooms)
-	}
-	if choice, ok := s.choiceCard(); ok {
-		main.Add(choice)
-	}
-	if card, ok := s.safetyCard(); ok {
-		main.Add(card)
-	}
-	if told, ok := s.noticesCard(); ok {
-		main.Add(told)
-	}
-	s.addPlan(main)
-	main.Add(s.stay())
-	s.addPayment(main)
-	if !s.news {
-		main.Add(s.thread())
-	}
-	main.Add(historycard.New(s.desk, s.b.history))
-	aside := xwidget.VBox(look.PageGap, s.room(), s.addressCard())
-	if check, ok := s.rightToRent(); ok {
-		aside.Add(check)
-	}
-	if note, ok := s.lodger(); ok {
-		main.Add(note)
-	}
-	s.put(xwidget.MainAside(480, 320, look.PageGap, main, aside))
 }
 
 // can reports whether the user may do something now.

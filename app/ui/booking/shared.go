@@ -13,28 +13,27 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// sharedButtons returns the actions for one guest of a shared booking, and for a room that no longer fits.
-func (s *screen) sharedButtons() (all []fyne.CanvasObject) {
+// addSharing adds the actions for one guest of a shared booking, and for a room that no longer fits.
+func (s *screen) addSharing(t *toolbar) {
 	b := &s.b.Fold
 	host, guest := s.sides()
 	begun := s.today() >= b.Dates.From || !b.ArrivedOn.IsZero()
 	if !s.b.State.Open() || s.b.State == marketplace.StateDraft || !guest && (!host || !begun) {
-		return nil
+		return
 	}
 	if s.b.Gap.Kind == marketplace.GapMisfit && s.b.State != marketplace.StateRequested {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Keep this room", s.keepRoom))
+		t.add(true, "Keep this room", s.keepRoom)
 	}
 	if len(b.Guests()) > 1 {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Remove one guest", s.removeGuest))
+		t.add(false, "Remove one guest", s.removeGuest)
 	}
 	booked := s.b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && s.today() < b.Dates.To && !s.b.Clearance.Stopped
 	if source, ok := s.data.(marketplace.Queries); ok && guest && booked && len(b.Guests()) < s.b.room.Facts.Guests {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Add a guest", func() { s.findSharers(source) }))
+		t.add(false, "Add a guest", func() { s.findSharers(source) })
 	}
 	if len(b.GuestsLeft) > 0 && guest {
-		all = append(all, xwidget.NewButton(xwidget.Secondary, "Put a guest back", s.restoreGuest))
+		t.add(false, "Put a guest back", s.restoreGuest)
 	}
-	return all
 }
 
 // chooseGuest offers the guests who are on the booking, or those who were taken off it.
@@ -64,7 +63,7 @@ func (s *screen) removeGuest() {
 	d, on := s.dayField("When did they leave?", "", s.b.ArrivedOn, s.today(), s.today())
 	arrived := !s.b.ArrivedOn.IsZero()
 	content := xwidget.VBox(look.Space16, paragraph("The booking will continue for the other guests, with the same dates and rent. "+
-		"Their part of the rent will go up. To change the rent, select “Propose a change” afterwards."), who)
+		"Their part of the rent will go up. To change the rent, select “More” and “Propose a change” afterwards."), who)
 	never := xwidget.NewCheckBox("They never stayed here", func(checked bool) {
 		on.Hidden = checked
 		content.Refresh()

@@ -34,7 +34,7 @@ func TestARoomThatNoLongerFitsCanBeKeptOrLeft(t *testing.T) {
 	h.detail.Gap = marketplace.Gap{Kind: marketplace.GapMisfit, Cause: marketplace.CauseTooSmall, Nights: h.detail.Dates}
 	d := h.open(t, h.lead, "")
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) { return marketplace.Receipt{}, nil }
-	uitest.Wants(t, d.Page(), "room too small")
+	uitest.Wants(t, d.Page(), "Room too small")
 	uitest.Press(t, d, "Keep this room")
 	say(t, d, "Keep this room")
 	expect.Equal[any](t, last(t, d), marketplace.KeepRoom{Booking: h.detail.Booking})

@@ -5,63 +5,68 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/access"
-	"settle.example/settle/app/look"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
-// state builds the card with the booking's state, last step, next step and actions.
-func (s *screen) state() fyne.CanvasObject {
-	did, next := s.lastStep(), s.next()
-	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, next))
-	if did != "" {
-		words.Add(xwidget.NewText(xwidget.Muted, did))
+// state returns the top of the booking's card: whose turn it is, the actions, and what happens next.
+func (s *screen) state() []fyne.CanvasObject {
+	if s.mustClaim() {
+		return s.claim()
 	}
-	for _, line := range s.syncNotes() {
-		words.Add(xwidget.TopRow(look.Space8, xwidget.NewGlyph(line.icon, look.ColorSecondary, 20), xwidget.Grow(xwidget.NewText(xwidget.Body, line.words))))
+	all := []fyne.CanvasObject{parts.Head(s.heading(), "", s.buttons()...), s.nextStep(), s.waitsFor()}
+	if s.b.State.In(marketplace.StateRequested, marketplace.StateAccepted) {
+		if how := s.howAccepted(); how != "" {
+			all = append(all, xwidget.NewText(xwidget.Muted, how))
+		}
+		all = append(all, s.progress(), xwidget.NewRule())
 	}
-	parts := xwidget.VBox(look.Space16,
-		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Heading, s.heading())), xwidget.NewTag(standing.Mark(s.b.BookingRow))),
-		xwidget.NewJourneyStrip(s.journey()...), words)
-	if s.b.Note != "" && s.can(marketplace.ActAccept) {
-		parts.Add(xwidget.NewInsetText(standing.LeadsNote + s.b.Note))
-	}
-	if buttons := append(s.manageHere(), s.buttons()...); len(buttons) > 0 {
-		parts.Add(xwidget.Flow(look.Space8, buttons...))
-	}
-	return xwidget.Announced(access.Sentences(s.heading(), did), xwidget.NewCard(parts))
+	return all
 }
 
-// note is a line with an icon.
-type note struct {
-	icon  look.Icon
-	words string
+// nextStep is a warning if the guest cannot rely on the booking. It is nil if there is nothing to do.
+func (s *screen) nextStep() fyne.CanvasObject {
+	switch next := s.next(); {
+	case s.b.Gap.Moving:
+		return xwidget.NewBanner(xwidget.BannerWarning, s.b.Problem(), next)
+	case s.b.Problem() != "" || s.b.State == marketplace.StateConflict:
+		return xwidget.NewBanner(xwidget.BannerError, s.b.Problem(), next)
+	case next != "":
+		return paragraph(next)
+	}
+	return nil
 }
 
-// syncNotes describes which computer the booking waits for, and how the host accepted if not in person.
-func (s *screen) syncNotes() []note {
-	var all []note
-	if waits := s.b.Turn.Sentence(s.now()); waits != "" {
-		all = append(all, note{look.IconClock, waits})
+// waitsFor names the computer or person that holds the booking up. It is nil if it would only repeat the heading.
+func (s *screen) waitsFor() fyne.CanvasObject {
+	plain := marketplace.Turn{For: marketplace.WaitsForHost, HostName: s.b.Turn.HostName}
+	switch words := s.b.Turn.Sentence(s.now()); {
+	case words == "" || words == plain.Sentence(s.now()):
+		return nil
+	case s.b.Turn.Overtaken:
+		return xwidget.NewBanner(xwidget.BannerWarning, "", words)
+	default:
+		return xwidget.NewText(xwidget.Muted, words)
 	}
-	if why := s.b.Fold.NotReopened(s.now()); why != "" {
-		all = append(all, note{look.IconWarning, why})
-	}
+}
+
+// howAccepted is empty until the host has accepted, and for a host who did it themselves.
+func (s *screen) howAccepted() string {
 	switch f := &s.b.Fold; {
 	case f.AcceptedAt.IsZero() && f.Consent.IsZero():
 	case f.Via == marketplace.ViaPhone:
-		all = append(all, note{look.IconPhone, s.recorder() + " recorded that " + s.hostPerson() + " accepted by phone or email."})
+		return s.recorder() + " recorded that " + s.hostPerson() + " accepted by phone or email."
 	case f.Via == marketplace.ViaRules && !f.AcceptedAt.IsZero():
-		all = append(all, note{look.IconCheck, "This request was accepted automatically because it met the host’s rules " +
-			"for this room."})
+		return "This request was accepted automatically because it met the host’s rules for this room."
 	case !f.AcceptedAt.IsZero() && !s.isHost():
-		all = append(all, note{look.IconCheck, s.recorder() + " accepted" + s.speaksFor() + " in Settle."})
+		return s.recorder() + " accepted" + s.speaksFor() + " in Settle."
 	}
-	return all
+	return ""
 }
 
 // recorder names who recorded the host's acceptance.
@@ -83,7 +88,7 @@ func (s *screen) speaksFor() string {
 	return ""
 }
 
-// heading says the state in a few words.
+// heading says the state, and whose turn it is.
 func (s *screen) heading() string {
 	if s.awaitsOwnAnswer() {
 		return "Waiting for your answer"
@@ -100,19 +105,39 @@ func (s *screen) heading() string {
 		}
 		return "Waiting for the host’s answer"
 	case marketplace.StateAccepted:
-		return "Accepted and waiting to be confirmed"
+		if s.b.Clearance.Barred() {
+			return "Accepted, but cannot be confirmed"
+		}
+		if s.can(marketplace.ActConfirm) {
+			return "Waiting for you to confirm"
+		}
+		return "Waiting for the lead to confirm"
 	case marketplace.StateConfirmed:
-		return "Confirmed"
+		switch {
+		case s.b.Clearance.Stopped || s.b.Problem() != "":
+		case s.b.Dates.From < s.today():
+			return marketplace.DidTheyArrive
+		default:
+			return s.b.Status() + ", guest arrives " + standing.Day(s.today(), s.b.Dates.From)
+		}
 	case marketplace.StateArrived:
-		return "Staying now"
-	case marketplace.StateCompleted:
-		return "The stay has ended"
-	case marketplace.StateConflict:
-		return "Double booking"
-	case marketplace.StateWithdrawn, marketplace.StateDeclined, marketplace.StateExpired, marketplace.StateCancelled,
-		marketplace.StateNoShow, marketplace.StateEndedEarly, marketplace.StateMoved:
+		return s.nightsLeft()
+	default:
 	}
 	return s.b.Status()
+}
+
+func (s *screen) nightsLeft() string {
+	switch nights := int(s.b.Dates.To - s.today()); {
+	case nights < 0:
+		return "Did they leave?"
+	case nights == 0:
+		return "Leaving today"
+	case s.b.Clearance.Stopped:
+		return s.b.Status()
+	default:
+		return s.b.Status() + " for " + plural.Of(nights, "more night")
+	}
 }
 
 // lastStep returns who did what last, and when.
@@ -145,7 +170,7 @@ func (s *screen) next() string {
 	case !s.b.LeftOn.IsZero() && s.b.LeftOn == s.b.ArrivedOn && s.b.State != marketplace.StateMoved:
 		return "No nights or rent are counted for this stay."
 	case s.b.Clearance.Stopped && s.b.State == marketplace.StateConfirmed:
-		return "The guest is due to arrive on " + s.b.Dates.From.Long() + ". Do not send them to this room."
+		return "Do not send the guest to this room."
 	case s.b.Clearance.Stopped && s.b.State < marketplace.StateConfirmed:
 		return "This booking cannot be confirmed."
 	case s.awaitsOwnAnswer():
@@ -155,8 +180,7 @@ func (s *screen) next() string {
 		return "The host must be approved before you can confirm. The nights are being held until " + deadline(s.b.Fold.ConfirmBy) + "."
 	case s.b.Gap.Cause == marketplace.CauseStaying && s.b.State == marketplace.StateRequested: // this request is the remedy
 	case s.b.Gap.Kind != 0 && !s.b.HasChange:
-		return "This booking needs attention (" + listing.Lower(s.b.Gap.Words()) + "). The guest’s lead has been given a " +
-			"task to deal with it."
+		return "The guest’s lead has been given a task to deal with this."
 	}
 	switch s.b.State {
 	case marketplace.StateDraft:
@@ -179,7 +203,7 @@ func (s *screen) next() string {
 			return "Other hosts may be asked too. This host can accept until " + deadline(by) + ", as long as the guest still " +
 				"needs a bed."
 		case mine == marketplace.SideHost:
-			return "Answer by " + deadline(by) + ", or the request will expire. The nights will not be held until you accept."
+			return "Answer by " + deadline(by) + ", or the request will expire. The nights are not being held yet."
 		}
 		return fmt.Sprintf("%s has until %s to answer. After that, the request will expire. The nights are not being held yet.", s.host(), deadline(by))
 	case marketplace.StateAccepted:
@@ -197,20 +221,15 @@ func (s *screen) next() string {
 	}
 }
 
-// nextOfStay returns what happens next with a stay that is agreed.
+// nextOfStay asks for an arrival or departure that is overdue.
 func (s *screen) nextOfStay() string {
-	today, d := s.today(), s.b.Dates
-	if s.b.State == marketplace.StateArrived {
-		if d.To < today {
-			return fmt.Sprintf("The guest was due to leave on %s.", d.To.Long()) + s.prompt("Record when they left, so that their stay is counted correctly.")
-		}
-		return fmt.Sprintf("The guest arrived on %s and is due to leave on %s (%s).", s.b.ArrivedOn.Long(), d.To.Long(), standing.Day(today, d.To))
+	switch {
+	case s.b.State == marketplace.StateConfirmed && s.b.Dates.From < s.today():
+		return s.prompt("Record whether the guest arrived. Their stay will not be counted until you do.")
+	case s.b.Dates.To < s.today():
+		return s.prompt("Record when the guest left, so that their stay is counted correctly.")
 	}
-	if d.From < today {
-		return fmt.Sprintf("The guest was due to arrive on %s.", d.From.Long()) +
-			s.prompt("Record whether they arrived. Their stay will not be counted until you do.")
-	}
-	return fmt.Sprintf("The guest is due to arrive on %s (%s).", d.From.Long(), standing.Day(today, d.From)) + s.prompt("Record their arrival on the day.")
+	return ""
 }
 
 // ended describes how a booking ended, and what is left to do.
@@ -219,12 +238,11 @@ func (s *screen) ended() string {
 	if f.Reason != marketplace.ReasonOther {
 		why = " (" + listing.Lower(f.Reason.Label()) + ")"
 	}
-	slept := xwidget.CountOf(max(0, int(s.b.LeftOn-s.b.ArrivedOn)), "night", "nights")
 	switch s.b.State {
 	case marketplace.StateCompleted:
-		return "The guest stayed for " + slept + ". Their stay is included in Settle’s figures."
+		return "This stay is included in Settle’s figures."
 	case marketplace.StateEndedEarly:
-		return fmt.Sprintf("The guest left on %s%s. They stayed for %s. The remaining nights are no longer held.", s.b.LeftOn.Long(), why, slept)
+		return "The guest left early" + why + ". The remaining nights are no longer held."
 	case marketplace.StateDeclined:
 		return s.declined(why)
 	case marketplace.StateWithdrawn:
@@ -293,40 +311,18 @@ func keeperWords(name string) string {
 	return name + "’s computer, which manages the room’s calendar"
 }
 
-// journey returns the steps of a booking with when each was taken.
-func (s *screen) journey() []xwidget.JourneyStep {
-	f := &s.b.Fold
-	all := []xwidget.JourneyStep{
-		{Title: "Requested", Note: shortDay(f.RequestedAt)}, {Title: "Accepted", Note: shortDay(f.AcceptedAt)}, {Title: "Confirmed", Note: shortDay(f.ConfirmedAt)},
+// progress shows the steps to a confirmed booking, and who takes each.
+func (s *screen) progress() fyne.CanvasObject {
+	steps := []xwidget.JourneyStep{
+		{Title: "Requested", State: xwidget.StepDone},
+		{Title: "Host to answer", State: xwidget.StepNow},
+		{Title: standing.Word(marketplace.StateAccepted)},
 	}
-	at := 0
-	for i := range all {
-		if all[i].Note != "" && at == i {
-			all[i].State = xwidget.StepDone
-			at++
-		}
+	if s.b.State == marketplace.StateAccepted {
+		steps[1] = xwidget.JourneyStep{Title: "Host accepted", State: xwidget.StepDone}
+		steps[2].State = xwidget.StepNow
+	} else if s.b.Turn.For == marketplace.WaitsForKeeper || !s.b.Fold.Consent.IsZero() {
+		steps[1].Title = "Calendar to update"
 	}
-	stay := xwidget.JourneyStep{Title: "Stay", Note: "from " + s.b.WholeStay().From.Short()}
-	switch {
-	case !s.b.ArrivedOn.IsZero() && !s.b.LeftOn.IsZero():
-		stay.State, stay.Note = xwidget.StepDone, "until "+s.b.LeftOn.Short()
-	case !s.b.ArrivedOn.IsZero():
-		stay.State, stay.Note = xwidget.StepNow, "since "+s.b.ArrivedOn.Short()
-	case s.b.State == marketplace.StateConfirmed:
-		stay.State = xwidget.StepNow
-	}
-	switch over := !s.b.State.Open() || s.b.State == marketplace.StateConflict; {
-	case over && stay.State != xwidget.StepDone: // later steps will not happen
-		return append(all[:at:at], xwidget.JourneyStep{Title: s.b.Status(), State: xwidget.StepProblem, Note: shortDay(f.EndedAt)})
-	case at < len(all) && !over:
-		all[at].State = xwidget.StepNow
-	}
-	return append(all, stay)
-}
-
-func shortDay(at marketplace.Instant) string {
-	if at.IsZero() {
-		return ""
-	}
-	return at.Date().Short()
+	return xwidget.NewJourneyStrip(steps...)
 }

@@ -5,68 +5,58 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/internal/access"
+	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
-// stay builds the card of the nights and the rent, with who comes.
-func (s *screen) stay() fyne.CanvasObject {
-	d := s.b.WholeStay()
-	figure := func(label, value, note string) fyne.CanvasObject {
-		return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, label), xwidget.NewText(xwidget.Heading, value), xwidget.NewText(xwidget.Caption, note))
+// stayCard has the booking's state and actions, its dates and people, and who pays.
+func (s *screen) stayCard() fyne.CanvasObject {
+	rows := s.rows()
+	if !s.goesAhead() && s.b.ArrivedOn.IsZero() {
+		rows.Arrives.Label, rows.Leaves.Label = "Was due to arrive", "Was due to leave"
 	}
-	day := func(planned, past string, booked, actual marketplace.Date) fyne.CanvasObject {
-		switch {
-		case actual.IsZero():
-			return figure(planned, booked.Short(), booked.Time().Format("Monday"))
-		case actual != booked:
-			return figure(past, actual.Short(), "planned: "+booked.Short())
-		}
-		return figure(past, actual.Short(), actual.Time().Format("Monday"))
+	card := append(s.state(),
+		parts.Figures(
+			s.dayFact(rows.Arrives.Label, rows.Nights.From, s.b.WholeStay().From),
+			s.dayFact(rows.Leaves.Label, rows.Nights.To, s.b.Dates.To),
+			factOf(rows.Rent)),
+		parts.Facts(s.people(rows.Total)...))
+	card = append(card, s.payers(rows)...)
+	if about := s.aboutGuest(); about != nil {
+		card = append(card, xwidget.NewRule(), about)
 	}
-	figures := xwidget.Columns(4, 130, look.Space16,
-		day("Arrives", "First night", d.From, s.b.ArrivedOn),
-		day("Leaves", "Left", d.To, s.b.LeftOn),
-		figure("Rent", s.b.Week.String(), "a week"),
-		figure("Total booked", s.b.Total.String(), "for "+xwidget.CountOf(d.Nights(), "night", "nights")))
-	rows := xwidget.VBox(look.Space8)
-	add := func(label, value string) {
-		if value != "" {
-			rows.Add(xwidget.TopRow(look.Space16, rowLabel(label), xwidget.Grow(paragraph(value))))
-		}
+	if s.b.Note != "" && s.can(marketplace.ActAccept) {
+		card = append(card, xwidget.NewInsetText(standing.LeadsNote+s.b.Note))
 	}
-	if rents := s.b.Fold.Rents(); rents != s.b.Fold.Week.Week() {
-		add("Rent", rents)
-	}
-	if nights, rent := s.b.Fold.SleptBy(s.today()); nights > 0 {
-		add("Nights stayed", xwidget.CountOf(nights, "night", "nights")+" ("+rent.String()+" in rent)")
-	}
-	add("Guest", s.guest()+", "+listing.Lower(s.groupName(s.b.Group))+", "+listing.And(s.guestOrgs()))
-	add("Removed", strings.Join(s.b.GuestsLeft(), " "))
-	if site, ok := s.desk.Reference().Workplace(s.b.Fold.Facts.Site); ok && len(s.b.MovedGuests) == 0 {
-		add("Workplace", site.Name)
-	}
-	add("Needs", strings.Join(s.b.Needs.Labels(), ", "))
-	add("Requested by", s.lead())
-	if len(s.b.MovedGuests) > 0 {
-		add("Managed by", s.orgs.Name(s.b.GuestOrg))
-	}
-	add("Host", s.host()+hostOrg(s.b.HostName, s.orgs.Name(s.b.HostOrg)))
-	if note, _ := listing.PriceNote(s.b.Week, s.b.AvgWeek); note != "" {
-		add("Price check", s.b.Week.Week()+" is "+note+" of "+s.b.AvgWeek.String())
-		add("Average from", s.b.AvgFrom)
-	}
-	if !s.can(marketplace.ActAccept) { // or else it is above that button
-		add("Note to the host", s.b.Note)
-	}
-	return xwidget.NewTitledCard("Stay details", xwidget.VBox(look.Space16, figures, xwidget.NewRule(), rows))
+	card = append(card, s.ownPhoneHint())
+	return xwidget.Announced(access.Sentences(s.heading(), s.lastStep()), parts.Card(card...))
 }
 
-func hostOrg(host, org string) string {
-	if host == "" {
-		return ""
+// goesAhead reports whether the stay has happened, or still can.
+func (s *screen) goesAhead() bool { return s.b.State.Open() || s.b.Agreed() && !s.b.ArrivedOn.IsZero() }
+
+func (s *screen) dayFact(label string, day, booked marketplace.Date) parts.Fact {
+	f := parts.Fact{Label: label, Value: s.day(day), Detail: day.Time().Format("Monday")}
+	if day != booked {
+		f.Detail = "planned for " + s.day(booked)
 	}
-	return ", " + org
+	return f
+}
+
+// aboutGuest returns what the guests need and how they arrive, or nil.
+func (s *screen) aboutGuest() fyne.CanvasObject {
+	facts := []parts.Fact{
+		{Label: "Needs", Value: strings.Join(s.b.Needs.Labels(), ", ")},
+		{Label: "Removed", Value: strings.Join(s.b.GuestsLeft(), " ")},
+	}
+	if s.hasPlan() {
+		for _, l := range s.b.plan.Travel() {
+			facts = append(facts, parts.Fact{Label: l.Label, Value: plural.Capital(l.Value)})
+		}
+	}
+	return parts.Facts(facts...)
 }

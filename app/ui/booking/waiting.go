@@ -8,23 +8,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// explainLaterComputer says what an acceptance on a host's second computer will wait for.
-func (s *screen) explainLaterComputer(q *question) {
-	if !s.isHost() {
-		return
-	}
-	if keeper := s.b.Turn.Keeper; keeper.Hosts && !keeper.Here && !s.awaitsOwnAnswer() {
-		q.toast = "Your answer has been saved. It will take effect when your other computer connects."
-		q.body = []fyne.CanvasObject{q.body[0], xwidget.NewInsetText("Your other computer manages this room’s calendar, so the " +
-			"nights will be held when it next connects. If you cannot use it, select “Manage on this computer” on this page " +
-			"after you accept. Your address and phone number will be shared with the guest’s leads and the coordinators.")}
-	}
-	if s.b.AwaitsAddress {
-		q.body = append(q.body, xwidget.NewInsetText("This computer has not received your address yet, so it cannot share "+
-			"it. Your address will be shared as soon as it arrives. You can also enter it again on the Home page."))
-	}
-}
-
 // waitsForOwnComputer reports whether the booking waits for another computer of the user, who is its host.
 func (s *screen) waitsForOwnComputer() bool {
 	turn := &s.b.Turn

@@ -1,0 +1,78 @@
+package booking
+
+import (
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// accept shows the terms, and then records the host's acceptance. A lead may have received it by phone.
+func (s *screen) accept() {
+	q := question{
+		title: "Accept this guest?", verb: "Accept", kind: xwidget.Primary, keep: "Not yet",
+		toast:   "You have accepted the request. Next, " + s.lead() + " needs to confirm the booking.",
+		command: always(marketplace.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
+	}
+	if s.b.Tenancy != "" {
+		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
+	}
+	q.body = append(q.body, s.toAgree())
+	if s.b.Note != "" {
+		q.body = append(q.body, xwidget.NewInsetText(standing.LeadsNote+s.b.Note))
+	}
+	switch {
+	case s.isHost():
+		s.explainToHost(&q)
+	case s.hasHost():
+		q.title, q.verb = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance"
+		q.toast = "You have recorded that " + s.hostPerson() + " accepted by phone."
+		q.body = append(q.body, paragraph("Read these details to the host first. "+whoGetsAddress("the host’s")))
+		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
+	default:
+		q.body = append(q.body, paragraph(whoGetsAddress("the room’s")))
+	}
+	s.ask(q)
+}
+
+// toAgree shows what accepting or confirming agrees to.
+func (s *screen) toAgree() fyne.CanvasObject {
+	rows := s.rows()
+	facts := []parts.Fact{
+		{Label: "Guest", Value: s.guest()},
+		{Label: "Needs", Value: strings.Join(s.b.Needs.Labels(), ", ")},
+		{Label: "Dates", Value: rows.Nights.String()},
+		factOf(rows.Rent),
+	}
+	if rows.Trust.Value != rows.Total.Value && rows.Guest.Value != rows.Total.Value { // or else the payer's row gives it
+		facts = append(facts, factOf(rows.Total))
+	}
+	for _, row := range rows.Payers() {
+		facts = append(facts, factOf(row))
+	}
+	return parts.Rows(facts...)
+}
+
+// explainToHost says who gets the address, and what an acceptance on a second computer will wait for.
+func (s *screen) explainToHost(q *question) {
+	q.body = append(q.body, paragraph(whoGetsAddress("your")))
+	if s.awaitsOwnAnswer() {
+		q.toast = "You have accepted the booking."
+	} else if keeper := s.b.Turn.Keeper; keeper.Hosts && !keeper.Here {
+		q.toast = "Your answer has been saved. It will take effect when your other computer connects."
+		q.body = append(q.body, paragraph("The nights will be held when your other computer connects. "+
+			"If you cannot use that computer, accept and then select “Manage on this computer”."))
+	}
+	if s.b.AwaitsAddress {
+		q.body = append(q.body, paragraph("This computer has not received your address yet, and will share it when it arrives. "+
+			"You can also enter it again on the Home page."))
+	}
+}
+
+func whoGetsAddress(whose string) string {
+	return "The guest’s leads and the coordinators will get " + whose + " address, phone number and instructions for getting in."
+}

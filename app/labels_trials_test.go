@@ -11,11 +11,10 @@ import (
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/safety"
 )
 
 func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
-	d, ctx := newDesktop(t), t.Context()
+	d := newDesktop(t)
 	invitation, _ := d.inviteByFile()
 	first := d.emptyFolder()
 	for _, button := range []string{"Join with an invitation", "Set up a new system", "Restore a backup"} {
@@ -34,12 +33,7 @@ func TestEveryControlOnEveryScreenHasALabel(t *testing.T) {
 	d.putDemo()
 	first.Open()
 	d.wantLabels("the demo")
-	ids := strings.NewReplacer(
-		"{room}", firstOf[marketplace.RoomRow](t)(d.store.Rooms(ctx, marketplace.RoomFilter{})).Room.String(),
-		"{booking}", firstOf[marketplace.BookingRow](t)(d.store.Bookings(ctx, marketplace.BookingFilter{})).Booking.String(),
-		"{arrival}", firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(ctx, marketplace.ArrivalFilter{})).Arrival.String(),
-		"{incident}", firstOf[safety.Incident](t)(safety.ReadAll(ctx, d.store, safety.Incidents)).ID.String(),
-		"{offer}", firstOf[marketplace.OfferRow](t)(d.store.Offers(ctx, marketplace.OfferFilter{})).Offer.String())
+	ids := d.firstRecords()
 	screens, err := os.ReadFile("../scripts/screens.txt")
 	expect.NoError(t, err)
 	unvisited := d.screens()

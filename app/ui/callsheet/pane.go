@@ -130,11 +130,13 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 	if r.number != "" && (!r.viaLeads || slices.ContainsFunc(r.items, (*item).needsCall)) {
 		who.Add(xwidget.NewText(xwidget.Body, r.number))
 	}
-	acts := s.rowActions(r)
+	head := xwidget.TopRow(look.Space8, xwidget.Grow(who))
 	if !r.person.IsZero() && r.person != s.desk.Me().Person {
-		acts.add(xwidget.Quiet, "View person", 0, s.goes(ui.ToID(ui.PagePeople, r.person)))
+		view := s.button(action{label: "View person", kind: xwidget.Quiet, do: s.goes(ui.ToID(ui.PagePeople, r.person))})
+		head.Add(view)
+		s.pane.buttons = append(s.pane.buttons, view)
 	}
-	all := []fyne.CanvasObject{who, s.buttons(acts)}
+	all := []fyne.CanvasObject{head, s.buttons(s.rowActions(r))}
 	if i := slices.IndexFunc(r.items, asksDriver); i >= 0 && r.items[i].notice.Phone != "" {
 		words := "Check that the driver is happy for this number to be printed in the arrival pack."
 		if r.items[i].isOwn {

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -138,7 +139,7 @@ func arrange(pinned, all []*row) (rows []*row) {
 
 func columns() []xwidget.Column[*row] {
 	return []xwidget.Column[*row]{
-		{Title: "Name", Flex: 5, Bold: true, Text: func(r *row) string { return r.name }},
+		{Title: "Name", Flex: 5, Bold: true, Text: func(r *row) string { return orgname.Short(r.name) }},
 		{Title: "Requests", Flex: 5, HideBelow: 560, Text: (*row).summary},
 		{Title: "Due", Width: 56, HideBelow: 340, Text: func(r *row) string {
 			if it := r.first(); it.status <= standing.RequestWaiting && !it.due.IsZero() {

@@ -10,22 +10,37 @@ import (
 
 // actions returns the header's buttons: the main job of the user's role last, and a way for anyone to offer.
 func (s *screen) actions() []fyne.CanvasObject {
-	to := func(kind xwidget.ButtonKind, label string, r ui.Route) fyne.CanvasObject {
-		return xwidget.NewButton(kind, label, func() { s.desk.Go(r) })
+	to := func(label string, r ui.Route) fyne.CanvasObject {
+		return xwidget.NewButton(xwidget.Quiet, label, func() { s.desk.Go(r) })
 	}
-	offer := xwidget.NewButton(xwidget.Secondary, "Offer a room or help", s.chooseOffer)
-	reminders := to(xwidget.Secondary, "Reminders", ui.Reminders())
+	mainJob := func(label string, r ui.Route) fyne.CanvasObject {
+		s.mainJob = xwidget.NewButton(xwidget.Primary, label, func() { s.desk.Go(r) })
+		return s.mainJob
+	}
+	offer := xwidget.NewButton(xwidget.Quiet, "Offer a room or help", s.chooseOffer)
+	reminders := to("Reminders", ui.Reminders())
 	switch roles := s.desk.Me().Roles; {
 	case roles.Has(marketplace.RoleLead):
-		return []fyne.CanvasObject{reminders, offer, to(xwidget.Primary, "Find a room", ui.To(ui.PageFind))}
+		return []fyne.CanvasObject{reminders, offer, mainJob("Find a room", ui.To(ui.PageFind))}
 	case roles.Has(marketplace.RoleGuardian): // the same whether or not there are any
-		return []fyne.CanvasObject{offer, to(xwidget.Primary, "Check for concerns", ui.To(ui.PageSpeakUp).Set("show", "concerns"))}
+		return []fyne.CanvasObject{offer, mainJob("Check for concerns", ui.To(ui.PageSpeakUp).Set("show", "concerns"))}
 	case roles.Has(marketplace.RoleCoordinator):
-		return []fyne.CanvasObject{reminders, offer, to(xwidget.Primary, "View approvals", ui.To(ui.PagePeople).Set("view", "approvals"))}
+		return []fyne.CanvasObject{reminders, offer, mainJob("View approvals", ui.To(ui.PagePeople).Set("view", "approvals"))}
 	case roles.Has(marketplace.RoleRegistrar) && !roles.Has(marketplace.RoleHost):
-		return []fyne.CanvasObject{offer, to(xwidget.Primary, "View people", ui.To(ui.PagePeople))}
+		return []fyne.CanvasObject{offer, mainJob("View people", ui.To(ui.PagePeople))}
 	}
-	return []fyne.CanvasObject{to(xwidget.Quiet, "Offer help", ui.To(ui.PageOffer)), to(xwidget.Quiet, "Offer a room", ui.OfferOwnRoom())}
+	return []fyne.CanvasObject{to("Offer help", ui.To(ui.PageOffer)), to("Offer a room", ui.OfferOwnRoom())}
+}
+
+// stressMainJob makes the header's main button green, or quiet while something on the page comes first.
+func (s *screen) stressMainJob(green bool) {
+	if s.mainJob == nil {
+		return
+	}
+	s.mainJob.Kind = xwidget.Quiet
+	if green {
+		s.mainJob.Kind = xwidget.Primary
+	}
 }
 
 func (s *screen) chooseOffer() {

@@ -50,13 +50,14 @@ func (s *screen) hideButton(label string, kind marketplace.TaskKind) fyne.Canvas
 	})
 }
 
-func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
+// firstSteps gives the next step the green button, if nothing else on the page comes first.
+func (s *screen) firstSteps(summary today.Summary, comeFirst bool) (rows []fyne.CanvasObject) {
 	for _, t := range summary.FirstSteps {
 		setting := today.HideSetting(t.Kind)
 		if s.desk.Setting(setting) != "" { // the store may not have saved it yet
 			continue
 		}
-		start := compactButton(xwidget.Secondary, today.KindOf(t.Kind).Button, func() {
+		start := func() {
 			switch t.Kind {
 			case today.StepRecovery:
 				ui.ShowRecoveryFile(s.desk, t.Title, summary.RecoveryFile, s.load)
@@ -70,17 +71,22 @@ func (s *screen) firstSteps(summary today.Summary) (rows []fyne.CanvasObject) {
 				s.desk.SetSetting(setting, "seen")
 			}
 			s.desk.Go(stepRoutes[t.Kind])
-		})
-		skip := s.hideButton("Skip", t.Kind)
-		buttons := []fyne.CanvasObject{start, skip}
+		}
+		kind, row := xwidget.Secondary, xwidget.Row(look.Space8)
+		if comeFirst && len(rows) == 0 {
+			kind = xwidget.Primary
+		}
 		if form, ok := byHand[t.Kind]; ok {
-			buttons = []fyne.CanvasObject{compactButton(xwidget.Secondary, form.label, func() { s.desk.Go(form.to) }), start, skip}
+			row.Add(compactButton(kind, form.label, func() { s.desk.Go(form.to) }))
+			kind = xwidget.Quiet
 		}
-		buttons = []fyne.CanvasObject{xwidget.Row(look.Space8, buttons...)}
+		row.Add(compactButton(kind, today.KindOf(t.Kind).Button, start))
+		buttons := []fyne.CanvasObject{row}
 		if source, ok := s.data.(appeal.Source); ok && t.Kind == today.StepRooms {
-			ask := compactButton(xwidget.Secondary, appealform.Label, func() { appealform.Open(s.desk, source) })
-			buttons = append([]fyne.CanvasObject{ask}, buttons...) // outside the row, so that a narrow window can wrap it
+			row = xwidget.Row(look.Space8, compactButton(xwidget.Quiet, appealform.Label, func() { appealform.Open(s.desk, source) }))
+			buttons = append(buttons, row) // a second row, so that a narrow window can wrap it
 		}
+		row.Add(s.hideButton("Skip", t.Kind))
 		rows = append(rows, taskRow(t, buttons...))
 	}
 	if len(rows) > stepsShown+1 && !s.allSteps {

@@ -49,7 +49,7 @@ func (s *screen) ownPage(d pageData) fyne.CanvasObject {
 	p.Warnings = append(s.banners(d), p.Warnings...)
 	p.Urgent = taskCard("Today", s.todayRows(d))
 	p.Tasks = slices.Concat(taskCard("Your tasks", s.ownRows(d, p.Covers)), p.Tasks, taskCard("Coming up", s.comingRows(d)))
-	p.People = append(p.People, taskCard("Get started", s.firstSteps(d.Summary))...)
+	p.People = append(p.People, taskCard("Get started", s.firstSteps(d.Summary, p.IsIdle() && s.mainJob == nil))...)
 	if p.IsIdle() {
 		p.Tasks = append(p.Tasks, s.noRequests(len(p.Offers) > 0))
 	}

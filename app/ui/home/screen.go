@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/ownpage"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -44,10 +45,12 @@ type screen struct {
 	route  ui.Route
 	query  today.Query
 	latest ui.Latest
+	folds  parts.Folds
 
 	sections []ownpage.Section // see [NewWith]
 
 	header     *xwidget.PageHeader
+	mainJob    *xwidget.Button // in the header; nil if the user's role has none
 	body, page *fyne.Container
 }
 

@@ -19,7 +19,10 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
 	cards := s.banners(d)
 	add := func(title string, rows []fyne.CanvasObject) { cards = append(cards, taskCard(title, rows)...) }
-	steps := s.firstSteps(d.Summary)
+	starting := d.isStarting()
+	setUpNext := starting && len(d.First) == 0
+	steps := s.firstSteps(d.Summary, setUpNext)
+	s.stressMainJob(len(cards) == 0 && (!setUpNext || len(steps) == 0))
 	add("Today", s.todayRows(d))
 	// A lead's own guest is a small part of their day.
 	leads := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
@@ -27,8 +30,6 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if comingFirst {
 		add("Coming up", s.comingRows(d))
 	}
-	starting := !d.inUse() || slices.ContainsFunc(d.FirstSteps, func(t marketplace.Task) bool { return t.Kind == today.StepBook })
-	starting = starting && !slices.ContainsFunc(d.Lines, func(l today.Line) bool { return l.NoBed })
 	if starting {
 		add("Get started", steps)
 	}
@@ -42,7 +43,10 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if len(cards) == 0 {
 		cards = append(cards, s.noTasks())
 	}
-	add("Other leads’ work", s.trustRows(d.Trusts))
+	if len(d.Trusts) > 0 { // anything urgent is among the coordinator's own tasks
+		rows := func() fyne.CanvasObject { return xwidget.Ruled(s.trustRows(d.Trusts)...) }
+		cards = append(cards, xwidget.NewCard(s.folds.New("trusts", "Other leads’ work at "+plural.Of(len(d.Trusts), "trust"), rows)))
+	}
 	if !leads {
 		cards = append(cards, s.pastoralCard(d)...)
 	}
@@ -79,6 +83,12 @@ func taskCard(title string, rows []fyne.CanvasObject) []fyne.CanvasObject {
 // pastoralCard is for a pastoral contact, who has no Arrivals in the menu.
 func (s *screen) pastoralCard(d pageData) []fyne.CanvasObject {
 	return taskCard("Arrivals", s.taskRows(d, d.Journeys))
+}
+
+// isStarting reports whether setting up comes before the everyday tasks.
+func (d *pageData) isStarting() bool {
+	toBook := slices.ContainsFunc(d.FirstSteps, func(t marketplace.Task) bool { return t.Kind == today.StepBook })
+	return (!d.inUse() || toBook) && !slices.ContainsFunc(d.Lines, func(l today.Line) bool { return l.NoBed })
 }
 
 // inUse reports whether any of the figures is above zero.
@@ -126,7 +136,7 @@ func isRaised(summary today.Summary, l today.Line) bool { return l.NoBed && summ
 
 func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 	if l.Only != nil {
-		return s.task(*l.Only)
+		return s.task(inBrief(*l.Only))
 	}
 	if record := s.recordButton(l.Kind, d.Counted[l.Kind]...); record != nil {
 		return taskRow(marketplace.Task{Kind: l.Kind, Title: l.Title}, record)
@@ -206,8 +216,8 @@ func (s *screen) noTasks() fyne.CanvasObject {
 
 // figures returns the tiles at the side. Each opens the records behind it.
 func (s *screen) figures(t *today.Agenda) *fyne.Container {
-	tile := func(tone look.Tone, label string, n int, note string, to ui.Route) fyne.CanvasObject {
-		return xwidget.NewStatTile(tone, label, plural.Number(n), note, func() { s.desk.Go(to) })
+	tile := func(label string, n int, note string, to ui.Route) fyne.CanvasObject {
+		return xwidget.NewStatTile(look.Neutral, label, plural.Number(n), note, func() { s.desk.Go(to) })
 	}
 	tonight := marketplace.DateOf(s.desk.Now())
 	year, month, _ := tonight.Time().Date()
@@ -218,7 +228,7 @@ func (s *screen) figures(t *today.Agenda) *fyne.Container {
 		if t.StayingNow == 1 {
 			note = "guest in your bookings"
 		}
-		tiles = append(tiles, tile(look.Info, "Staying now", t.StayingNow, note, ui.To(ui.PageBookings).Set("state", "arrived")))
+		tiles = append(tiles, tile("Staying now", t.StayingNow, note, ui.To(ui.PageBookings).Set("state", "arrived")))
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
 		where := "at your organisation"
@@ -231,12 +241,12 @@ func (s *screen) figures(t *today.Agenda) *fyne.Container {
 			stay = nights.From.Time().Format("or more, from 2 Jan")
 		}
 		tiles = append(tiles,
-			tile(look.Info, "Arriving within 7 days", t.ArrivingSoon, where, ui.To(ui.PageArrivals).Set("within7", "yes")),
-			tile(look.Success, "Rooms available", t.RoomsToBook, stay,
+			tile("Arriving within 7 days", t.ArrivingSoon, where, ui.To(ui.PageArrivals).Set("within7", "yes")),
+			tile("Rooms available", t.RoomsToBook, stay,
 				ui.To(ui.PageFind).Set("arrive", nights.From.String()).Set("leave", nights.To.String())))
 	}
 	if visibility.Figures.OpenTo(s.desk.Me().Roles) {
-		tiles = append(tiles, tile(look.Info, "Nights this month", t.NightsMonth, "for all guests",
+		tiles = append(tiles, tile("Nights this month", t.NightsMonth, "for all guests",
 			ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
 	}
 	return xwidget.VBox(look.Space16, tiles...)

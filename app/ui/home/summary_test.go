@@ -182,6 +182,8 @@ func TestATrustsLineOpensWhatItCounts(t *testing.T) {
 		summary: today.Summary{Lines: []today.Line{{Kind: marketplace.TaskPlaceArrival, Button: "Find beds"}}},
 		trusts:  []today.Trust{{Org: "RXX", Tasks: 2, Steps: true}},
 	}, ui.To(ui.PageHome)))
+	uitest.Lacks(t, desk.Page(), "View tasks")
+	uitest.Unfold(desk.Page())
 	for i, x := range [][3]string{{"Find beds", "own", "yes"}, {"View tasks", "trust", "RXX"}, {"View arrivals", "show", "gaps"}} {
 		uitest.Press(t, desk, x[0])
 		expect.Equal(t, desk.Routes[i].Get(x[1]), x[2])

@@ -105,7 +105,7 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
 	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder || t.Kind == today.TaskGeneralReminder:
 		view := compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) })
-		return []fyne.CanvasObject{xwidget.Row(look.Space8, buttons[0], view), xwidget.Row(look.Space8, buttons[1:]...)}
+		return []fyne.CanvasObject{xwidget.Row(look.Space8, buttons[0], more(slices.Insert(buttons[1:], 0, view)))}
 	case kind.Topic == today.TopicContact:
 		if source, ok := s.data.(ui.ContactSource); ok {
 			return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))
@@ -115,6 +115,29 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return append(buttons, compactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
 	return buttons
+}
+
+func more(buttons []fyne.CanvasObject) fyne.CanvasObject {
+	var items []*xwidget.Button
+	for _, b := range buttons {
+		items = append(items, b.(*xwidget.Button))
+	}
+	menu := xwidget.NewMoreButton(items...)
+	menu.Compact = true
+	return menu
+}
+
+// inBrief leaves out a detail that the task's own page repeats, and keeps the deadline.
+func inBrief(t marketplace.Task) marketplace.Task {
+	onlyOpens := len(t.Ways()) == 0 && t.Kind == marketplace.TaskAnswerChange
+	if !onlyOpens && today.KindOf(t.Kind).Topic != today.TopicCalls {
+		return t
+	}
+	t.Detail = ""
+	if !t.Due.IsZero() {
+		t.Detail = "Due " + t.Due.String() + "."
+	}
+	return t
 }
 
 var plannedKinds = map[marketplace.TaskKind]asplanned.Kind{
@@ -143,7 +166,7 @@ func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject
 		words = append(words, xwidget.NewText(xwidget.Muted, strings.TrimSpace(t.Detail+" "+t.Also)))
 	}
 	words = append(words, ui.TaskWhy(t))
-	color := look.ColorLink
+	color := look.ColorSecondary
 	if t.Overdue || t.Kind == marketplace.TaskConflict || isIncident(t) {
 		color = look.ColorError
 	}

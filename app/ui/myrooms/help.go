@@ -24,7 +24,7 @@ func (s *hosting) Help() []ui.HelpSection {
 			"checks you are waiting for. Approval lasts 2 years, and a new home needs its own visit."},
 		{Heading: "Rooms over the rent cap", Body: "If your rent is higher than the rent cap for your area, your room is hidden from " +
 			"searches until you lower the rent. Agreed bookings are not affected."},
-		{Heading: "Imported rooms", Body: "If someone listed your room before you joined Settle, it appears on " +
+		{Heading: "Imported rooms", Body: "If someone added your room before you joined Settle, it appears on " +
 			"this page. If you cannot see it, search for it under “Is a room missing?”."},
 		{Heading: "Who to tell about a lodger", Body: marketplace.RuleText(today, "consents", "council_tax", "benefits")},
 		{Heading: "More than one lodger", Body: marketplace.RuleText(today, "hmo", "capital_gains")},

@@ -45,7 +45,7 @@ func TestAHostIsNotAskedToListTheirRoomAgain(t *testing.T) {
 	host.Person.Roles, host.Person.Person = marketplace.RoleHost, marketplace.ID{9}
 	listed := marketplace.RoomRow{Room: marketplace.ID{21}, Title: "Loft", Owner: host.Person.Person}
 	host.Put(myrooms.New(host, &fake{unclaimed: []marketplace.RoomRow{listed}}, all))
-	uitest.Wants(t, host.Page(), "Your trust listed this room", "Check listing")
+	uitest.Wants(t, host.Page(), "Your trust added this room", "Check listing")
 	uitest.Lacks(t, host.Page(), "You have not offered a room yet")
 }
 

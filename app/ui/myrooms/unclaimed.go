@@ -98,7 +98,7 @@ func (s *hosting) unclaimedRow(r marketplace.RoomRow) fyne.CanvasObject {
 // listedForMe shows a room that leads listed in the user's name.
 func (s *hosting) listedForMe(r marketplace.RoomRow) fyne.CanvasObject {
 	return xwidget.NewTitledCard(r.Title, xwidget.VBox(look.Space16,
-		xwidget.NewText(xwidget.Body, "Your trust listed this room using the details that you gave. "+
+		xwidget.NewText(xwidget.Body, "Your trust added this room using the details that you gave. "+
 			"Once you change it or answer a request, you manage it yourself."),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Check listing", func() { s.askClaim(r) }))))
 }

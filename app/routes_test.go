@@ -1,0 +1,124 @@
+//go:build trials
+
+package app
+
+import (
+	"strings"
+	"testing"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// releasedRoutes has words that each route must show in the demo. People keep routes in shortcuts, so remove none.
+var releasedRoutes = map[marketplace.Roles]map[string]string{
+	marketplace.RoleHost: {
+		"my-rooms":          "Room by the river",
+		"my-rooms?view=tax": "Rent a Room",
+		"list-room":         "Weekly rent",
+		"bookings":          "Bookings",
+	},
+	marketplace.RoleVolunteer: {
+		"welcome":            "Airport pickup",
+		"welcome?view=mine":  "Airport pickup",
+		"welcome?view=asked": "Airport pickup",
+	},
+	marketplace.RoleCoordinator: {
+		"home":                   "Your tasks",
+		"home?tasks=all":         "Back to Home",
+		"home?view=reminders":    "Open reminders",
+		"find":                   "Find a room",
+		"compare":                "Compare",
+		"room/{room}":            "a week",
+		"my-rooms":               "Import rooms",
+		"my-rooms?view=tax":      "Rent a Room",
+		"list-room":              "Whose room is it?",
+		"bookings":               "Timeline",
+		"bookings?view=list":     "Timeline",
+		"bookings?view=timeline": "Timeline",
+		"bookings?view=forecast": "Beds needed",
+		"booking/{booking}":      "History",
+		"call-sheet":             "Import replies",
+		"who-pays":               "Rent owed",
+		"who-pays?show=default":  "Who usually pays",
+		"arrivals":               "need a bed",
+		"arrivals?show=all":      "Overview",
+		"arrival":                "Given name",
+		"arrival/{arrival}":      "Add a note",
+		"cohort":                 "Find beds",
+		"cohort?show=answers":    "Import replies",
+		"pack/{arrival}":         "pack",
+		"packs":                  "packs",
+		"paragraphs":             "Pack text",
+		"scheme":                 "Scheme details",
+		"steps":                  "Arrival steps",
+		"import?what=arrivals":   "Import arrivals",
+		"import?what=rooms":      "Import rooms",
+		"welcome":                "All offers",
+		"welcome?view=mine":      "My volunteering",
+		"welcome?view=asked":     "Import replies",
+		"match":                  "Match a cohort",
+		"match?view=colleagues":  "Colleagues",
+		"match?view=searches":    "Import replies",
+		"offer":                  "Offer help",
+		"directory":              "Directory",
+		"nights":                 "Nights",
+		"progress":               "Progress",
+		"people":                 "People",
+		"people?view=incidents":  "Incidents",
+		"incident/{incident}":    "incident",
+		"cap":                    "Rent cap",
+		"settings":               "This computer",
+		"sharing":                "Sharing",
+		"speak-up":               "Speak up",
+	},
+}
+
+func TestEveryReleasedRouteOpensItsContent(t *testing.T) {
+	for role, routes := range releasedRoutes {
+		t.Run(role.String(), func(t *testing.T) {
+			d := newDesktop(t)
+			first := d.emptyFolder()
+			d.putDemo()
+			d.dir = setup.DemoFolder(d.dir, role)
+			first.Open()
+			d.untilItSays("Directory")
+			ids := strings.NewReplacer()
+			if role == marketplace.RoleCoordinator {
+				ids = d.firstRecords()
+			}
+			for address, words := range routes {
+				route, err := ui.ParseRoute(ids.Replace(address))
+				expect.NoError(t, err)
+				d.shell.Go(route)
+				d.until(address+" has loaded", func() bool { return !d.work.Busy() })
+				if said := uitest.Said(d.page()); !strings.Contains(said, words) {
+					t.Errorf("%s lacks %q: %.300s", address, words, said)
+				}
+			}
+		})
+	}
+}
+
+// page leaves out the menu, which also names pages.
+func (d *desktop) page() fyne.CanvasObject {
+	frame := d.window.Content().(*fyne.Container).Objects[0]
+	return frame.(*fyne.Container).Objects[0]
+}
+
+// firstRecords replaces {room} and the like with the ID of the first one.
+func (d *desktop) firstRecords() *strings.Replacer {
+	t, ctx := d.t, d.t.Context()
+	return strings.NewReplacer(
+		"{room}", firstOf[marketplace.RoomRow](t)(d.store.Rooms(ctx, marketplace.RoomFilter{})).Room.String(),
+		"{booking}", firstOf[marketplace.BookingRow](t)(d.store.Bookings(ctx, marketplace.BookingFilter{})).Booking.String(),
+		"{arrival}", firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(ctx, marketplace.ArrivalFilter{})).Arrival.String(),
+		"{incident}", firstOf[safety.Incident](t)(safety.ReadAll(ctx, d.store, safety.Incidents)).ID.String(),
+		"{offer}", firstOf[marketplace.OfferRow](t)(d.store.Offers(ctx, marketplace.OfferFilter{})).Offer.String())
+}

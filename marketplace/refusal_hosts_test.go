@@ -122,7 +122,7 @@ var roomRefusals = refusals{
 	"can list that organisation’s rooms": func(s *refusal) {
 		s.no(s.driver, s.listing(func(f *m.RoomFacts) { f.Supply = m.SupplyTrust })).by(s.lead, s.Founder)
 	},
-	"Only the host can list": func(s *refusal) { s.no(s.lead, s.listing(func(f *m.RoomFacts) { f.Host = s.host.Person })).by(s.host) },
+	"Only the host can offer": func(s *refusal) { s.no(s.lead, s.listing(func(f *m.RoomFacts) { f.Host = s.host.Person })).by(s.host) },
 	"do not have the host role yet": func(s *refusal) {
 		s.no(s.driver, s.listing(func(*m.RoomFacts) {})).do(s.Founder, m.ChangeRoles{Person: s.driver.Person, Org: "RXX", Roles: m.RoleHost}).again()
 	},

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/orgname"
@@ -157,7 +158,7 @@ func (r *row) statusCell() xwidget.Cell {
 	if !r.first().needsCall() && slices.ContainsFunc(r.items, (*item).needsCall) {
 		cell.Secondary = "Also needs a call"
 	}
-	return cell
+	return quiet.Cell(cell)
 }
 
 func (r *row) summary() string {

@@ -112,7 +112,7 @@ func (o *office) wants(texts ...string) {
 func (o *office) rows() (all []string) {
 	for i := range o.grid().Len() {
 		cells := o.grid().Cells(i)
-		all = append(all, cells[0].Text+": "+cells[3].Tag)
+		all = append(all, cells[0].Text+": "+cells[3].Tag+cells[3].Text)
 	}
 	return all
 }

@@ -38,7 +38,7 @@ func newHostStep(s *screen) *hostStep {
 		h.fWhose.Hint = "If a host is not listed, ask a coordinator to add them."
 	}
 	h.fName = xwidget.NewField("Host’s full name", "", h.name)
-	h.fPhone, h.fEmail = xwidget.NewField("Phone", "Guests get this with the address", h.phone), xwidget.NewField("Email", "Guests cannot see this", h.email)
+	h.fPhone, h.fEmail = xwidget.NewField("Phone", "Booked guests get this", h.phone), xwidget.NewField("Email", "Guests cannot see this", h.email)
 	h.fChecked = xwidget.NewField("Approve this host", "Settle only proposes the room after their "+s.checks.Words()+
 		". You can also record these later, under People.", h.checked)
 	h.who, h.contact = roomform.Pair(h.fWhose, h.fOrg), roomform.Pair(h.fPhone, h.fEmail)

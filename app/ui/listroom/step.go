@@ -83,7 +83,7 @@ func (s *screen) layOut() {
 	}
 	s.summary = xwidget.NewErrorSummary(fields...)
 	main := xwidget.VBox(look.PageGap, s.summary, xwidget.NewCard(card))
-	s.body.Objects = []fyne.CanvasObject{xwidget.MainAside(440, 280, look.PageGap, main, s.aside())}
+	s.body.Objects = []fyne.CanvasObject{xwidget.MainAside(440, 260, look.PageGap, main, s.aside())}
 }
 
 // stepsToOpen returns the step of the route, or else those that lack an answer. The first gets the focus.

@@ -101,5 +101,8 @@ func pairingWord(p marketplace.PairingRow) string {
 	if p.Clearance.Stopped {
 		return unavailable.Label
 	}
+	if p.Consented {
+		return standing.Word(standing.RequestUnsettled)
+	}
 	return standing.Word(p.State)
 }

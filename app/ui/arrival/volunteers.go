@@ -136,7 +136,9 @@ func (s *screen) addVolunteers(n *need, kind marketplace.OfferKind) {
 		if kind == marketplace.OfferPickup && isOpen(p) && !p.At.IsZero() && p.At != s.detail.At {
 			n.say(xwidget.Caption, kind.When(p.At))
 		}
-		if word := pairingWord(p); word != n.status.Label {
+		if p.Consented && !p.Clearance.Stopped {
+			n.say(xwidget.Caption, "Accepted, but not confirmed yet")
+		} else if word := pairingWord(p); word != n.status.Label {
 			n.say(xwidget.Caption, word)
 		}
 		if !s.detail.Mine || p.State != marketplace.PairingAccepted || p.Clearance.Stopped {

@@ -24,7 +24,10 @@ type Details struct {
 // NewDetails returns content that is hidden behind a summary.
 func NewDetails(summary string, content fyne.CanvasObject) *Details {
 	d := &Details{arrow: NewGlyph(look.IconChevronRight, look.ColorLink, 20), content: Inset(0, 0, 0, look.Space24, content)}
-	d.link = NewLink(summary, func() { d.SetOpen(!d.IsOpen()) })
+	d.link = NewLink(summary, func() {
+		focusClicked(d.link) // so that Tab continues into the content
+		d.SetOpen(!d.IsOpen())
+	})
 	d.content.Hide()
 	d.compose(d, VBox(look.Space8, TopRow(look.Space4, Inset(2, 0, 0, 0, d.arrow), Grow(d.link)), d.content))
 	return d

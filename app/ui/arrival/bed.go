@@ -28,9 +28,9 @@ func (s *screen) bed() *need {
 	if n.isBlank() && !n.isMet() && !d.BedArranged {
 		n.say(xwidget.Body, s.roomWanted())
 	}
+	s.addArranged(n)
 	neverSought := len(d.Bookings) == 0 && d.BedGap.All && d.BedGap.Cause == marketplace.CauseNone
 	s.addTasks(n, neverSought && !d.Traceable)
-	s.addArranged(n)
 	if len(n.tasks) == 0 && !s.stay.stopped[d.Booking] {
 		n.say(xwidget.Body, n.status.Note)
 	}

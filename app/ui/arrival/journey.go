@@ -131,7 +131,7 @@ func (s *screen) step(step marketplace.PlannedStep, target string) fyne.CanvasOb
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, step.Title), note)
 	row := xwidget.Row(look.Space8, mark, xwidget.Grow(words))
 	if !j.MayTick || s.detail.Closed || step.Known {
-		return row
+		return xwidget.Static(row)
 	}
 	if way := j.WayTo(step.Key); way.Do != nil && !step.Answered() {
 		row.Add(s.act(step, way, target))
@@ -145,7 +145,7 @@ func (s *screen) step(step marketplace.PlannedStep, target string) fyne.CanvasOb
 	}
 	s.targets[target] = compact(xwidget.Quiet, "Update", func() { s.askStep(step) })
 	row.Add(s.targets[target])
-	return row
+	return xwidget.Static(row)
 }
 
 // nextCheckIn returns the key of the first check-in that is still to do, once the person may have landed.

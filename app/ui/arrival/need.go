@@ -27,6 +27,7 @@ type need struct {
 	next    *xwidget.Button     // what to press if this is the first row that needs work
 
 	searches bool // one of the tasks has a button that finds a room or a driver
+	hasFold  bool
 }
 
 // stepsInRows are the steps that a row stands for, in the order in which they are done.
@@ -86,11 +87,15 @@ func (n *need) row(tagWidth float32) fyne.CanvasObject {
 	default:
 		body = xwidget.VBox(look.Space8, slices.Insert(n.tasks, 0, body)...)
 	}
-	return xwidget.Row(look.Space8,
+	row := xwidget.Row(look.Space8,
 		xwidget.NewGlyph(n.icon, look.ColorLink, 24),
 		xwidget.Sized(labelWidth, xwidget.NewText(xwidget.Strong, n.label)),
 		xwidget.Sized(tagWidth, xwidget.Row(0, n.tag())),
 		xwidget.Grow(body))
+	if n.hasFold {
+		return row
+	}
+	return xwidget.Static(row)
 }
 
 // addChecks adds what stops the person from being ready to travel, unless the row already says so.
@@ -99,6 +104,7 @@ func (s *screen) addChecks(n *need) {
 		inTag := slices.Contains([]string{"bed", "pickup", "plans", "pack_not_sent", "pack_out_of_date"}, m.Code)
 		switch {
 		case m.Want != n.want:
+		case m.Code == "bed" && n.searches: // its task gives the nights
 		case m.Code == "pack_incomplete" && !n.isMet(): // usual while a bed is being found
 			n.say(xwidget.Body, joined(": ", []string{"Incomplete", m.Detail}))
 		case m.Detail != "":

@@ -42,6 +42,7 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 		if n.next == nil && len(ways) > 0 && ways[0].Open && n.status.State != marketplace.ProvisionAsked {
 			n.next, _ = buttons[0].(*xwidget.Button)
 		}
+		n.hasFold = n.hasFold || t.Why != ""
 		n.searches = n.searches || slices.ContainsFunc(ways, isSearch)
 		n.tasks = append(n.tasks, task(t, buttons))
 	}

@@ -75,7 +75,7 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 	}
 	answers := safety.Answers{Booking: s.stay.latest, From: marketplace.SideGuest, Guest: s.detail.Arrival}
 	ask := compact(xwidget.Secondary, "Record guest’s answers", func() { safetyforms.Ask(s.desk, src, answers, nil) })
-	return parts.Card(parts.Head("3 questions about their stay", "", ask), words)
+	return xwidget.Static(parts.Card(parts.Head("3 questions about their stay", "", ask), words))
 }
 
 func (s *screen) stoppedBeds(d marketplace.ArrivalDetail) (banners []fyne.CanvasObject) {

@@ -149,7 +149,7 @@ func (s *screen) show() {
 	s.targets = map[string]*xwidget.Button{}
 	s.header.SetActions(s.actions(d)...)
 	main := []fyne.CanvasObject{s.remarks(), s.otherTasks(), s.summary(), s.stayQuestions(), s.steps()}
-	aside := []fyne.CanvasObject{s.contact(), s.team(), s.folded()}
+	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.folded()}
 	banners := slices.Concat(s.stoppedBeds(d), s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d))
 	s.body.Objects = append(banners, parts.Page(main, aside))
 	s.put(s.page)

@@ -19,7 +19,7 @@ func (s *screen) summary() fyne.CanvasObject {
 	if s.travel.Applies {
 		ready = xwidget.NewTag(standing.TravelTag(s.travel))
 	}
-	rows := []fyne.CanvasObject{parts.Head(s.landing(), s.flight(), ready)}
+	rows := []fyne.CanvasObject{xwidget.Static(parts.Head(s.landing(), s.flight(), ready))}
 	needs := slices.Concat([]*need{s.bed(), s.pickup(), s.buddy(), s.pack()}, s.otherHelp())
 	if s.detail.Closed {
 		needs = slices.DeleteFunc(needs, (*need).isBlank)

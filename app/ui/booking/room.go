@@ -16,16 +16,20 @@ import (
 
 // roomCard has the room's photo and address. The guest's side sees the address once the booking is confirmed.
 func (s *screen) roomCard() fyne.CanvasObject {
-	var card []fyne.CanvasObject
-	if !s.b.Photo.IsZero() {
-		picture := xwidget.NewPicture(s.photos, listing.PhotoKey(s.b.Photo), s.b.RoomTitle)
-		picture.Proportion = 1.5
-		card = append(card, picture)
+	details := s.address()
+	if s.b.Photo.IsZero() {
+		return parts.Card(details)
 	}
+	picture := xwidget.NewPicture(s.photos, listing.PhotoKey(s.b.Photo), s.b.RoomTitle)
+	picture.Proportion = 1.5
+	return parts.Card(xwidget.Columns(2, 260, 12, xwidget.VBox(0, picture), details)) // side by side when the card is wide
+}
+
+func (s *screen) address() fyne.CanvasObject {
 	where := parts.Fact{Label: "Address", Value: s.b.Address}
 	if where.Value == "" {
 		town, _ := s.desk.Reference().OutcodeTown(s.b.Outcode)
-		where = parts.Fact{Label: "Area", Value: strings.TrimSuffix(s.b.Outcode+", "+town, ", ")}
+		where = parts.Fact{Label: "Area", Value: cmp.Or(strings.TrimSuffix(s.b.Outcode+", "+town, ", "), "Not known")}
 	} else if !strings.Contains(strings.ToUpper(where.Value), s.b.Outcode) {
 		where.Detail = s.b.Outcode
 	}
@@ -33,11 +37,12 @@ func (s *screen) roomCard() fyne.CanvasObject {
 	if s.isHost() { // others have it beside the host's name
 		facts = append(facts, parts.Fact{Label: "Your phone", Value: s.b.Phone})
 	}
-	card = append(card, xwidget.NewLink(cmp.Or(s.b.RoomTitle, "View room"), s.opens(ui.PageRoom, s.b.Room)), parts.List(facts...))
+	rows := xwidget.VBox(12, xwidget.NewLink(cmp.Or(s.b.RoomTitle, "View room"), s.opens(ui.PageRoom, s.b.Room)), parts.List(facts...))
 	if note := s.addressNote(); note != "" {
-		card = append(card, xwidget.NewText(xwidget.Caption, note))
+		rows.Add(xwidget.NewText(xwidget.Caption, note))
 	}
-	return parts.Card(append(card, s.missingAddress()...)...)
+	rows.Objects = append(rows.Objects, s.missingAddress()...)
+	return rows
 }
 
 // hasWayIn reports whether the user can see any of the address, phone number and instructions for getting in.

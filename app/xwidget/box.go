@@ -102,19 +102,21 @@ type row struct {
 }
 
 func (r *row) MinSize(objs []fyne.CanvasObject) fyne.Size {
-	shown := visible(objs)
-	var w, h float32
-	for i, o := range shown {
-		m := o.MinSize()
-		w, h = w+m.Width, max(h, m.Height)
+	if r.width > 0 {
+		return fyne.NewSize(r.leastWidth(objs), r.heightFor(objs, r.width))
+	}
+	return fyne.NewSize(r.leastWidth(objs), (&grow{}).MinSize(objs).Height)
+}
+
+func (r *row) leastWidth(objs []fyne.CanvasObject) float32 {
+	var w float32
+	for i, o := range visible(objs) {
+		w += leastWidth(o)
 		if i > 0 {
 			w += r.gap
 		}
 	}
-	if r.width > 0 {
-		h = r.heightFor(objs, r.width)
-	}
-	return fyne.NewSize(w, h)
+	return w
 }
 
 func (r *row) preferredWidth(objs []fyne.CanvasObject) float32 {
@@ -146,10 +148,10 @@ func (r *row) widths(shown []fyne.CanvasObject, width float32) []float32 {
 	for i, o := range shown {
 		if grows(o) {
 			growing++
-			w[i] = o.MinSize().Width
+			w[i] = leastWidth(o)
 		} else {
 			w[i] = preferredWidth(o)
-			slack += w[i] - o.MinSize().Width
+			slack += w[i] - leastWidth(o)
 		}
 		left -= w[i]
 	}
@@ -158,7 +160,7 @@ func (r *row) widths(shown []fyne.CanvasObject, width float32) []float32 {
 		case left > 0 && grows(o):
 			w[i] += left / float32(growing)
 		case left < 0 && slack > 0 && !grows(o):
-			w[i] -= min(1, -left/slack) * (w[i] - o.MinSize().Width)
+			w[i] -= min(1, -left/slack) * (w[i] - leastWidth(o))
 		}
 	}
 	return w

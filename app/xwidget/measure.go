@@ -39,10 +39,26 @@ func minWidth(objs []fyne.CanvasObject) float32 {
 	var w float32
 	for _, o := range objs {
 		if o.Visible() {
-			w = max(w, o.MinSize().Width)
+			w = max(w, leastWidth(o))
 		}
 	}
 	return w
+}
+
+// leastWidth is the width of o's MinSize. It skips the heights, which nested boxes would work out again at every level.
+func leastWidth(o fyne.CanvasObject) float32 {
+	switch v := o.(type) {
+	case *Text:
+		return v.leastWidth()
+	case *fyne.Container:
+		switch l := v.Layout.(type) {
+		case *vbox, *grow:
+			return minWidth(v.Objects)
+		case *row:
+			return l.leastWidth(v.Objects)
+		}
+	}
+	return o.MinSize().Width
 }
 
 func snap(v float32) float32 { return float32(math.Round(float64(v))) }

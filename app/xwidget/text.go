@@ -71,6 +71,7 @@ type Text struct {
 	live    bool
 	echo    *Dialog // repeats live text above its buttons
 	wrapped wrapping
+	whole   wrapping // only its content, style and width without wrapping
 
 	column    string // what readers get before the content
 	described string // the content that readers last got
@@ -163,22 +164,29 @@ type textRenderer struct {
 }
 
 func (r *textRenderer) MinSize() fyne.Size {
-	t := r.t
+	return fyne.NewSize(r.t.leastWidth(), r.t.HeightFor(r.t.Size().Width))
+}
+
+func (t *Text) leastWidth() float32 {
 	// A paragraph may be squeezed to a few words; a single line to an ellipsis.
 	least := float32(120)
 	if t.MaxLines == 1 {
 		least = 40
 	}
-	return fyne.NewSize(min(t.preferredWidth(), least), t.HeightFor(t.Size().Width))
+	return min(t.preferredWidth(), least)
 }
 
 // preferredWidth returns the width of the text without wrapping.
 func (t *Text) preferredWidth() float32 {
+	if t.whole.content == t.Content && t.whole.style == t.Style {
+		return t.whole.width
+	}
 	p := t.Style.look().font
 	var w float32
 	for line := range strings.SplitSeq(t.Content, "\n") {
 		w = max(w, ceil(p.advance(line)))
 	}
+	t.whole = wrapping{content: t.Content, style: t.Style, width: w}
 	return w
 }
 

@@ -48,7 +48,7 @@ func TestRoomsThatCannotBeAskedFor(t *testing.T) {
 	}{
 		{"paused", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomPaused }, "The host has paused this listing."},
 		{"lapsed", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomLapsed }, "more than 6 months since the host confirmed that this room is available"},
-		{"draft", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomDraft }, "not listed yet"},
+		{"draft", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomDraft }, "not published yet"},
 		{"retired", func(d *marketplace.RoomDetail) { d.StateNow = marketplace.RoomRetired }, "no longer offered"},
 		{"suspended", func(d *marketplace.RoomDetail) {
 			d.StateNow, d.Reason = marketplace.RoomSuspended, marketplace.ReasonSafety

@@ -72,7 +72,7 @@ func (s *screen) guestsChoice() fyne.CanvasObject {
 
 func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body,
-		"The page shows the photos, description, household, house rules, journey and cost, but not the address. "+
+		"The page shows the photos, description, household, house rules, travel to work and cost, but not the address. "+
 			"Check the page before you send it, in case it shows where the host lives."))
 	verbs := []ui.Verb{{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 		name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date

@@ -78,7 +78,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.edit(marketplace.ArrivalDetail{})
 		return s.root
 	}
-	s.put(xwidget.NewPage(xwidget.NewPageHeader("Arrival", ""), xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…"))))
+	s.put(xwidget.NewPage(xwidget.NewPageHeader("Arrival", ""), xwidget.VBox(0, xwidget.NewText(xwidget.Muted, "Loading…"))))
 	s.load()
 	return s.root
 }

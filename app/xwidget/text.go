@@ -23,6 +23,7 @@ const (
 	Heading                  // the heading of a card, 19 bold
 	Title                    // the title of a page, 28 bold
 	Figure                   // a large number, 34 bold
+	Value                    // a key fact: it looks like a Heading, but screen readers get it as text
 )
 
 type textLook struct {
@@ -37,6 +38,7 @@ var textLooks = [...]textLook{
 	Muted:   {font{look.TextBody, false}, 22, look.ColorSecondary},
 	Caption: {font{look.TextCaption, false}, 19, look.ColorSecondary},
 	Heading: {font{look.TextHeading, true}, 28, look.ColorText},
+	Value:   {font{look.TextHeading, true}, 28, look.ColorText},
 	Title:   {font{look.TextTitle, true}, 39, look.ColorText},
 	Figure:  {font{look.TextFigure, true}, 47, look.ColorText},
 }

@@ -22,7 +22,7 @@ const (
 )
 
 // Figures shows the facts that a page is about, large and side by side.
-func Figures(facts ...Fact) fyne.CanvasObject { return columns(across, xwidget.Heading, facts) }
+func Figures(facts ...Fact) fyne.CanvasObject { return columns(across, xwidget.Value, facts) }
 
 // Facts shows facts side by side.
 func Facts(facts ...Fact) fyne.CanvasObject { return columns(across, xwidget.Body, facts) }

@@ -19,7 +19,7 @@ func (s *screen) show() {
 	s.header.Title, s.header.Subtitle = s.guest(), s.job()
 	s.header.SetActions(append(s.safetyAction(), s.back())...)
 
-	main := append(s.warnings(), s.changeCard(), s.stayCard())
+	main := append(s.warnings(), s.changeCard(), xwidget.Static(s.stayCard()))
 	if s.b.State == marketplace.StateConflict {
 		main = append(main, s.rooms)
 	}

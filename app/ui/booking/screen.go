@@ -104,7 +104,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.message.OnChanged = s.showLimit
 	s.message.Placeholder = "Write a message"
 	s.rooms = xwidget.VBox(look.PageGap)
-	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the booking…")))
+	s.body = xwidget.VBox(look.PageGap, xwidget.NewText(xwidget.Muted, "Loading the booking…"))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.loadNames()
 	return s.page

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"errors"
 	"strings"
 
@@ -51,10 +52,11 @@ func (f listFlag) saveBookings(e *env, bookings []marketplace.BookingRow) error 
 	if f.Out == "" {
 		return nil
 	}
-	const firstNight, leaves, rent = 2, 3, 7 // in bookingHeadings
+	const status, firstNight, leaves, rent = 1, 2, 3, 7 // in bookingHeadings
 	var rows [][]report.Cell
 	for i, printed := range bookingCells(bookings) {
 		b, row := &bookings[i], listfile.Texts(printed...)
+		row[status] = savedStatus(cmp.Or(b.Gap.Words(), b.Status()))
 		row[firstNight] = listfile.Day(b.WholeStay().From)
 		row[leaves] = listfile.Day(b.Dates.To)
 		row[rent] = report.Pence(int64(b.Week))
@@ -76,7 +78,7 @@ func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printe
 	if err != nil {
 		return err
 	}
-	const lands, nights = 4, 6 // in arrivalHeadings
+	const lands, nights, bed = 4, 6, 7 // in arrivalHeadings
 	var rows [][]report.Cell
 	for i := range arrivals {
 		a, row := &arrivals[i], listfile.Texts(printed[i]...)
@@ -84,9 +86,18 @@ func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printe
 		if !marketplace.MayLackTime(a.At) { // so that a day's landings sort by time
 			row[lands] = report.Date(a.At.Time().In(marketplace.London))
 		}
+		row[bed] = savedStatus(printed[i][bed])
 		row[nights] = report.Int(int64(a.Nights))
 		row = append(row, listfile.LandingTime(a.At))
 		rows = append(rows, append(row, listfile.StarterCells(starters[a.Arrival])...))
 	}
 	return f.saveList(e, listfile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY", rows)
+}
+
+// savedStatus keeps the released word, which people's spreadsheets filter by.
+func savedStatus(words string) report.Cell {
+	if words == marketplace.StateAccepted.Label() {
+		words = "Accepted"
+	}
+	return report.Text(words)
 }

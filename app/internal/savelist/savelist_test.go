@@ -1,0 +1,14 @@
+package savelist_test
+
+import (
+	"testing"
+
+	"settle.example/settle/app/internal/savelist"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
+)
+
+func TestASavedStatusKeepsItsReleasedWords(t *testing.T) {
+	expect.Equal(t, savelist.Words(xwidget.Cell{Tag: marketplace.StateAccepted.Label()}), "To confirm")
+}

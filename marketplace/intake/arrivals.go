@@ -337,7 +337,7 @@ func (r *arrivalReader) stay(at marketplace.Instant) int {
 			if n == 0 {
 				r.noBed = true
 				r.warn("The length of stay is 0, so a new arrival is recorded as having their own home. Settle will not ask for a bed. " +
-					"For someone who is already in Settle, select “Has their own home” on their page.")
+					"For someone who is already in Settle, select “More”, then “Has their own home” on their page.")
 			} else if unit == written.Unsaid && strings.Trim(s, "0123456789") == "" {
 				r.warn("Settle has assumed that the length of stay “%s” is a number of nights.", s)
 			}

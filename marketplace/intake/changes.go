@@ -42,7 +42,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		if err == nil && len(drafts) == 0 && c.Stay.Stay.IsZero() && w.row.about.IsZero() {
 			w.row.remark = "This guest is already booked with another room or leaving date. " +
-				"If the list is right, open the booking and select “Move to another room” or “Propose a change”."
+				"If the list is right, open the booking and select “More”, then “Move to another room” or “Propose a change”."
 		}
 		return drafts, err
 	}

@@ -71,7 +71,7 @@ func (p *Plan) askAboutColumns(list string) {
 				"Add the dates, or select “Record checks” under People, then Approvals.", name)
 		case (list == "rooms" || list == "arrivals") && aboutPayer.MatchString(heading):
 			p.caution("Settle has left out %s. Record who usually pays the rent in Settings, under “Scheme details”. "+
-				"For an exception, select “Change who pays” on the booking.", name)
+				"For an exception, select “More”, then “Change who pays” on the booking.", name)
 		}
 	}
 }

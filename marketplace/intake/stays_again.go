@@ -82,7 +82,7 @@ func (l *stayList) correctBooking(r *stayRow) {
 	b := l.bookingOf(r)
 	if b == nil {
 		if own := r.ownBooking(); own != nil && r.Stay.Week != 0 && r.Stay.Week != own.Week {
-			r.warn("Settle has kept this booking’s rent of %s. To change it, open the booking and select “Propose a change”.", own.Week.Week())
+			r.warn("Settle has kept this booking’s rent of %s. To change it, open the booking and select “More”, then “Propose a change”.", own.Week.Week())
 		}
 		return
 	}
@@ -189,7 +189,7 @@ func (l *stayList) correctRoom(r *stayRow) error {
 			r.change.add("None of its nights will count, and undoing the import will not restore it.")
 		} else {
 			r.fail("room", "This guest is booked in another room. If that was a mistake, choose to replace the earlier stay. "+
-				"If they have moved, open the booking and select “Move to another room”.")
+				"If they have moved, open the booking and select “More”, then “Move to another room”.")
 		}
 	}
 	return err

@@ -115,7 +115,7 @@ func (c Set) forGuest(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, nil
 	case slices.ContainsFunc(parts, isRequest): // a host may have been told, and rent may have been paid
 		return nil, marketplace.Errorf(marketplace.Refused, "Settle has not changed who pays, because a room has already "+
-			"been requested for this person. Check their booking, and select “Change who pays” if it is wrong.")
+			"been requested for this person. Check their booking, and select “More”, then “Change who pays” if it is wrong.")
 	}
 	return []marketplace.Draft{{Fact: &fact}}, nil
 }

@@ -103,6 +103,9 @@ func (s *screen) otherHelp() (all []*need) {
 			continue
 		}
 		n := &need{icon: look.IconPeople, label: "Help", status: marketplace.Provided{Label: pairingWord(p)}}
+		if p.Clearance.Stopped {
+			n.status = unavailable
+		}
 		n.lines = append(n.lines, s.pairingLink(p))
 		n.say(xwidget.Caption, dotted(helpWords(p), p.VolunteerPhone))
 		all = append(all, n)
@@ -128,7 +131,7 @@ func (s *screen) addVolunteers(n *need, kind marketplace.OfferKind) {
 		return p.Kind != kind || !isOpen(p) && !slices.Contains(finished, p.State)
 	})
 	for _, p := range shown {
-		if p.Clearance.Stopped && len(shown) == 1 {
+		if p.Clearance.Stopped && (isOpen(p) || len(shown) == 1) {
 			n.status = unavailable
 		}
 		n.lines = append(n.lines, s.pairingLink(p))
@@ -138,7 +141,7 @@ func (s *screen) addVolunteers(n *need, kind marketplace.OfferKind) {
 		}
 		if p.Consented && !p.Clearance.Stopped {
 			n.say(xwidget.Caption, "Accepted, but not confirmed yet")
-		} else if word := pairingWord(p); word != n.status.Label {
+		} else if word := pairingWord(p); word != n.status.Label || len(shown) > 1 {
 			n.say(xwidget.Caption, word)
 		}
 		if !s.detail.Mine || p.State != marketplace.PairingAccepted || p.Clearance.Stopped {

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
@@ -44,4 +45,15 @@ func TestChangingADriverCancelsThePickupAndFindsAnother(t *testing.T) {
 	uitest.Press(t, desk, "Change driver")
 	expect.Equal[any](t, desk.Done[0], marketplace.TakeBackPairing{Pairing: marketplace.ID{5}, Reason: marketplace.ReasonPlansChanged})
 	expect.Equal(t, desk.Routes[0].Get("kind"), "pickup")
+}
+
+func TestAStoppedVolunteerIsRedBesideAFormerOne(t *testing.T) {
+	for _, kind := range []marketplace.OfferKind{marketplace.OfferBuddy, marketplace.OfferMentor} {
+		desk, d := uitest.New(t), someone()
+		d.d.Pairings = []marketplace.PairingRow{{Kind: kind, State: marketplace.PairingEnded}, {Kind: kind, State: marketplace.PairingAccepted}}
+		d.d.Pairings[1].Clearance.Stopped = true
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+		tag := uitest.Find(desk.Page(), func(tag *xwidget.Tag) bool { return tag.Text == "Not available" })
+		expect.Equal(t, tag != nil && tag.Tone == look.Danger, true, kind.Label())
+	}
 }

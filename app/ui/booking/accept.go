@@ -52,7 +52,7 @@ func (s *screen) toAgree() fyne.CanvasObject {
 		facts = append(facts, factOf(rows.Total))
 	}
 	for _, row := range rows.Payers() {
-		facts = append(facts, factOf(row))
+		facts = append(facts, s.payerFact(rows, row))
 	}
 	return parts.Rows(facts...)
 }

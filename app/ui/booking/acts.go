@@ -70,7 +70,7 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 	s.addLinks(&t)
 	s.addEmails(&t)
 	if s.b.pay.MayChange && s.goesAhead() {
-		t.add(false, "Change who pays", func() { standing.EditWhoPays(s.desk, s.b.pay) })
+		t.add(!s.b.pay.Recorded(), "Change who pays", func() { standing.EditWhoPays(s.desk, s.b.pay) })
 	}
 	if s.hasWayIn() && s.b.Side != marketplace.SideHost {
 		t.add(false, "Copy address and phone", s.copyAddress)

@@ -81,7 +81,7 @@ func (s *screen) isNew(l marketplace.Letter) bool { return !l.Mine && !slices.Co
 
 func (s *screen) letters(some []marketplace.Letter) (all []fyne.CanvasObject) {
 	for _, l := range some {
-		all = append(all, s.letter(l))
+		all = append(all, xwidget.Static(s.letter(l)))
 	}
 	return all
 }

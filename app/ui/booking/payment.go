@@ -40,6 +40,18 @@ func factOf(r payment.Row) parts.Fact {
 	return parts.Fact{Label: r.Label, Value: r.Value, Detail: r.Detail}
 }
 
+// payerFact names the trust if it is not the host's, because a host would assume that their own pays.
+func (s *screen) payerFact(rows payment.Rows, row payment.Row) parts.Fact {
+	f := factOf(row)
+	if row == rows.Trust && s.b.GuestOrg != s.b.HostOrg {
+		f.Detail += ", paid by " + s.b.pay.Trust
+	}
+	if row.Note != "" {
+		f.Detail += ". " + row.Note
+	}
+	return f
+}
+
 // payers says who pays and what has been paid, unless the stay will not happen.
 func (s *screen) payers(rows payment.Rows) []fyne.CanvasObject {
 	var payers []payment.Row
@@ -50,10 +62,7 @@ func (s *screen) payers(rows payment.Rows) []fyne.CanvasObject {
 	noneSent := !slices.ContainsFunc(rent, func(a rentpaid.Amount) bool { return a.State != rentpaid.NotSent })
 	var facts []parts.Fact
 	for _, row := range payers {
-		f := factOf(row)
-		if row.Note != "" {
-			f.Detail += ". " + row.Note
-		}
+		f := s.payerFact(rows, row)
 		if row == rows.Trust && len(rent) > 0 && noneSent {
 			f.Extra = xwidget.NewTag(look.Neutral, "Not sent to finance yet")
 			rent = nil // the tag says it all

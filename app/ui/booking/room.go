@@ -16,7 +16,7 @@ import (
 
 // roomCard has the room's photo and address. The guest's side sees the address once the booking is confirmed.
 func (s *screen) roomCard() fyne.CanvasObject {
-	details := s.address()
+	details := xwidget.Static(s.address())
 	if s.b.Photo.IsZero() {
 		return parts.Card(details)
 	}

@@ -68,6 +68,8 @@ func (s *screen) feedback() section {
 	switch {
 	case slices.ContainsFunc(incidents, func(x safety.Incident) bool { return x.Open }):
 		x.title, x.urgent = "Safety and feedback", true
+	case isUnhappy(given):
+		x.urgent = true
 	case len(incidents) > 0:
 		x.status = " and " + plural.Of(len(incidents), "closed incident")
 	case len(given) > 0:
@@ -76,6 +78,15 @@ func (s *screen) feedback() section {
 		x.status, x.urgent = ": none yet", s.isOwnRoom() // a host is asked for it
 	}
 	return x
+}
+
+// isUnhappy reports whether either side's latest answers are a warning.
+func isUnhappy(given []safety.GivenAnswers) bool {
+	unhappy := map[marketplace.Side]bool{}
+	for _, a := range given {
+		unhappy[a.From] = a.Going == safety.GoingBadly || a.Again == marketplace.WishNo
+	}
+	return unhappy[marketplace.SideHost] || unhappy[marketplace.SideGuest]
 }
 
 func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {

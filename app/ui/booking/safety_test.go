@@ -138,3 +138,11 @@ func TestOneSafetyActionIsAtTheTop(t *testing.T) {
 		uitest.Wants(t, dialog(t, d, label).Content, "call 999")
 	}
 }
+
+func TestAnUnhappyHostsAnswersAreNotFolded(t *testing.T) {
+	h := newHosted(t, staying(m.SideGuest))
+	h.host.Do(safety.Answers{Booking: h.detail.Booking, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingBadly})
+	d := h.open(t, h.lead, "")
+	d.Put(booking.New(d, h, ui.ToID(ui.PageBooking, h.detail.Booking)))
+	uitest.Wants(t, d.Page(), "Going badly.")
+}

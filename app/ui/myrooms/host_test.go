@@ -78,3 +78,19 @@ func TestALeadIsToldWhoseRoomTheyHaveChanged(t *testing.T) {
 		expect.Contains(t, d.Toasts[0], "“Nora Field’s room, GU2”")
 	}
 }
+
+// answeredFor is a host whose lead chose to answer for them.
+type answeredFor struct{ withContact }
+
+func (answeredFor) Contact(context.Context, marketplace.ID) (marketplace.ContactDetails, error) {
+	return marketplace.ContactDetails{Person: marketplace.ID{9}, LeadsAnswer: true}, nil
+}
+
+func TestAHostIsAskedAboutAChoiceThatWasMadeForThem(t *testing.T) {
+	host, f := uitest.New(t), busy()
+	host.Person.Roles = marketplace.RoleHost
+	f.rooms = f.rooms[:1]
+	f.rooms[0].Host = host.Person.Person
+	host.Put(myrooms.New(host, answeredFor{withContact{f}}, all))
+	uitest.Wants(t, host.Page(), "They will be able to see your address", "No, I will answer in Settle")
+}

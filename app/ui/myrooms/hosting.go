@@ -116,12 +116,23 @@ func (s *hosting) addTo(p *ownpage.Page, m listData) {
 	if len(m.past) > 0 || len(m.rooms) > 0 && ownpage.IsHome(s.desk.Me()) {
 		p.Folds = append(p.Folds, s.folds.New("past", "Past guests", func() fyne.CanvasObject { return s.pastGuests(m.past) }))
 	}
-	if !m.contact.Person.IsZero() {
-		p.Folds = append(p.Folds, s.folds.New("contact", "How we contact you", func() fyne.CanvasObject {
-			return s.contactDetails(m.contact, slices.ContainsFunc(m.rooms, s.isOwn))
-		}))
-	}
+	s.addContact(p, m.contact, slices.ContainsFunc(m.rooms, s.isOwn))
 	s.addUnclaimed(p, m)
+}
+
+// addContact is a fold, unless someone else has chosen that leads may answer for this host and see their address.
+func (s *hosting) addContact(p *ownpage.Page, d marketplace.ContactDetails, hosts bool) {
+	const title = "How we contact you"
+	details := func() fyne.CanvasObject { return s.contactDetails(d, hosts) }
+	switch {
+	case d.Person.IsZero():
+	case hosts && d.LeadsAnswer && !d.OwnChoice:
+		p.Tasks = append(p.Tasks, parts.Card(parts.Head(title, ""), details()))
+	case d.EmailIn.IsZero() && d.PhoneIn.IsZero():
+		p.Folds = append(p.Folds, s.folds.New("contact", "Add your contact details", details))
+	default:
+		p.Folds = append(p.Folds, s.folds.New("contact", title, details))
+	}
 }
 
 func (s *hosting) isOwn(r marketplace.RoomRow) bool {

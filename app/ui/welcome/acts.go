@@ -97,6 +97,11 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 				s.act(marketplace.LogContact{Pairing: p.Pairing, How: last.How}, "The contact has been recorded.")
 			})
 		}
+		if s.isContactDue(p) {
+			row.add(xwidget.Quiet, "I had no reply", func() {
+				s.act(marketplace.LogContact{Pairing: p.Pairing, How: marketplace.ContactMissed}, "You have recorded that you had no reply.")
+			})
+		}
 		other = xwidget.NewButton(xwidget.Quiet, "Record other contact", func() { s.logContact(p) })
 	}
 	move := xwidget.NewButton(xwidget.Quiet, "Request a room move", func() { s.noteWishToMove(p) })

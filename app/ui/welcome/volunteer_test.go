@@ -312,3 +312,9 @@ func TestDaysAwayAreComparedWithTheNewLanding(t *testing.T) {
 	c.open(c.driver, minePage)
 	uitest.Wants(t, c.desk.Page(), "You are away on "+day.Long())
 }
+
+func TestABuddyRecordsNoReplyInOneClick(t *testing.T) {
+	desk := pageWith(t, ongoing(m.OfferBuddy, 30))
+	uitest.Press(t, desk, "I had no reply")
+	expect.Equal(t, desk.Done, []m.Command{m.LogContact{Pairing: id(1), How: m.ContactMissed}})
+}

@@ -7,7 +7,7 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
-const checkPayer = " If that is wrong, select “Change who pays” on the new booking."
+const checkPayer = " If that is wrong, select “More”, then “Change who pays” on the new booking."
 
 // requestTerms says who pays for the request among some drafts, unless it is the trust's default as usual.
 func (c *checker) requestTerms(drafts []marketplace.Draft) error {

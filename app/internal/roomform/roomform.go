@@ -52,8 +52,8 @@ func New(now func() time.Time, longestStreet int, moved, priced func()) *Questio
 	q.Rent = xwidget.NewField("Weekly rent", "", q.rent)
 	q.Cap = xwidget.NewText(xwidget.Body, "")
 	q.Cap.Hidden = true
-	q.Adults = xwidget.NewField("Adults in the home", "", q.adults)
-	q.Children = xwidget.NewField("Children in the home", "", q.children)
+	q.Adults = xwidget.NewField("Adults in the home", "Including the host", q.adults)
+	q.Children = xwidget.NewField("Children in the home", "Under 18", q.children)
 	q.From = xwidget.NewField("Room available from (optional)", "", q.from)
 	q.Until = xwidget.NewField("Room available until (optional)", "", q.until)
 	q.household = Pair(q.Adults, q.Children)

@@ -61,7 +61,8 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 	fields := f.fields()
 	f.summary, f.touched = xwidget.NewErrorSummary(f.checked...), false
 	s.form = f
-	header := xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details.",
+	header := xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details. "+
+		"Hosts and volunteers get some of them.",
 		xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel), xwidget.NewButton(xwidget.Primary, verb, f.save))
 	body := xwidget.VBox(look.PageGap, f.summary, fields)
 	s.put(xwidget.NewForm(f.save, xwidget.NewPage(xwidget.FormColumn(formWidth, header), xwidget.FormColumn(formWidth, body))))

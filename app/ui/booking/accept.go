@@ -74,5 +74,6 @@ func (s *screen) explainToHost(q *question) {
 }
 
 func whoGetsAddress(whose string) string {
-	return "The guest’s leads and the coordinators will get " + whose + " address, phone number and instructions for getting in."
+	return "The guest’s leads and the coordinators will get " + whose + " address, phone number and instructions for getting in, " +
+		"to give to the guest."
 }

@@ -56,7 +56,7 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 	for _, x := range s.b.incidents {
 		if isToDealWith(x) {
 			view := xwidget.NewLink("View incident", s.opens(ui.PageIncident, x.ID))
-			warn("", x.Title+". Reported on "+s.day(x.Reported.Date())+" and still open.", view)
+			warn("", x.Title+". Reported on "+s.day(x.Reported.Date())+" and still open. Read it before you mention it to anyone.", view)
 		}
 	}
 	if s.b.AwaitsGuest && s.b.State == marketplace.StateRequested {

@@ -106,7 +106,7 @@ func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
 	o := newOffice(t)
 	o.Desk.Person.Person = o.request(1, "Tom Price", 24).Person
 	o.show(page)
-	expect.Equal(t, o.rows(), []string{"Tom Price: Needs an answer"})
+	expect.Equal(t, o.rows(), []string{"Tom Price: Please answer"})
 	o.wants("This request is for you.", "1 for you to answer")
 	o.request(2, "Ann Lee", 72)
 	o.show(page.Set("status", "waiting"))

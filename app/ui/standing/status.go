@@ -84,7 +84,7 @@ var statuses = map[State]status{
 	RequestToCheck:        {"Check first", look.Warning},
 	RequestReady:          toConfirm,
 	RequestToPhone:        {"Please phone", look.Warning},
-	RequestToAnswer:       {"Needs an answer", look.Warning},
+	RequestToAnswer:       {"Please answer", look.Warning},
 	RequestToFollowUp:     {"Follow up", look.Warning},
 	RequestWaiting:        requested,
 	RequestUnsettled:      {"Not confirmed yet", look.Neutral},

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/driver/desktop"
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
@@ -38,4 +39,15 @@ func TestAnErrorOpensOnlyTheFoldsAroundIt(t *testing.T) {
 	show(t, xwidget.VBox(0, other, outer), 600, 400)
 	field.SetError("Enter an email address")
 	expect.Equal(t, [3]bool{inner.IsOpen(), outer.IsOpen(), other.IsOpen()}, [3]bool{true, true, false})
+}
+
+func TestClickingAPartlyHiddenFieldDoesNotMoveIt(t *testing.T) {
+	input, space := xwidget.NewTextField(""), xwidget.NewSurface("")
+	space.Least = fyne.NewSize(1, 2000)
+	scroll := xwidget.NewScroll(xwidget.VBox(0, xwidget.NewField("Phone", "", input), space))
+	w := show(t, scroll, 600, 400)
+	scroll.ScrollToOffset(30)
+	input.FocusTarget().(desktop.Mouseable).MouseDown(&desktop.MouseEvent{Button: desktop.MouseButtonPrimary})
+	expect.Equal(t, w.Canvas().Focused() == input.FocusTarget(), true)
+	expect.Equal(t, scroll.Offset(), 30)
 }

@@ -112,5 +112,8 @@ func (e *entry) KeyUp(ev *fyne.KeyEvent) {
 // MouseDown hides the focus mark.
 func (e *entry) MouseDown(ev *desktop.MouseEvent) {
 	useKeyboard(false)
+	if !e.Disabled() {
+		focusClicked(e) // if the page scrolled now, releasing the button would take the focus away
+	}
 	e.Entry.MouseDown(ev)
 }

@@ -32,6 +32,13 @@ func (s *screen) find(kind marketplace.OfferKind) {
 	s.desk.Go(ui.FindVolunteer(match.Need{Arrival: s.detail.Arrival, Kind: kind}))
 }
 
+func noPickupWords(taxi string) string {
+	if taxi != "" {
+		return "The taxi with " + taxi + " is not marked as arranged"
+	}
+	return "No driver or taxi yet"
+}
+
 func (s *screen) pickup() *need {
 	d := &s.detail
 	n := &need{icon: look.IconPlane, label: "Pickup", want: marketplace.WantPickup, status: standing.PickupOf(&d.ArrivalRow, s.desk.Now())}
@@ -45,7 +52,7 @@ func (s *screen) pickup() *need {
 	s.addArranged(n)
 	missing := n.status.State == marketplace.ProvisionMissing
 	if missing && len(n.lines)+len(n.tasks) == 0 {
-		n.say(xwidget.Body, "No driver or taxi yet")
+		n.say(xwidget.Body, noPickupWords(d.Personal.Taxi))
 	} else if len(n.tasks) == 0 {
 		n.say(xwidget.Caption, n.status.Note)
 	}

@@ -57,3 +57,11 @@ func TestAStoppedVolunteerIsRedBesideAFormerOne(t *testing.T) {
 		expect.Equal(t, tag != nil && tag.Tone == look.Danger, true, kind.Label())
 	}
 }
+
+func TestATaxiThatIsNotArrangedIsNamed(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	d.d.Pairings, d.d.Personal.Taxi = nil, "Ace Cars"
+	d.d.PickupGap = marketplace.Gap{Kind: marketplace.GapPickup}
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	uitest.Wants(t, desk.Page(), "The taxi with Ace Cars is not marked as arranged")
+}

@@ -166,7 +166,8 @@ func (s *screen) addLinks(t *toolbar) {
 
 // packIsNext reports whether a confirmed booking needs nothing else before its guest travels.
 func (s *screen) packIsNext() bool {
-	return s.b.State == marketplace.StateConfirmed && s.b.Gap.Kind == 0 && !s.mustAnswer() && !slices.ContainsFunc(s.b.Actions, s.primary)
+	return s.b.State == marketplace.StateConfirmed && !s.b.packSent && s.b.Gap.Kind == 0 &&
+		!s.mustAnswer() && !slices.ContainsFunc(s.b.Actions, s.primary)
 }
 
 // repeats reports whether an action would record a date again. The correction form does that.

@@ -227,7 +227,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 
 func TestARightToRentCheckIsRecordedWithoutADocument(t *testing.T) {
 	d, page := open(t, confirmed(marketplace.SideGuest, december.From))
-	uitest.Wants(t, page, "Do the right to rent check now", "Due")
+	uitest.Wants(t, page, "Ask them to do it now. A check by a lead does not count.", "Due")
 	uitest.Press(t, d, "Record a check")
 	shown := dialog(t, d, "Right to rent check")
 	in[*xwidget.RadioGroup](t, shown.Content).SetValue("host")

@@ -1,6 +1,7 @@
 package booking_test
 
 import (
+	"context"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -343,4 +344,17 @@ func TestTheStatusAndNewMessagesAreSpoken(t *testing.T) {
 	expect.Contains(t, news, "Confirmed")
 	expect.Contains(t, news, "New message from Amara Obi: There are 3 steps.")
 	expect.Lacks(t, news, "parking")
+}
+
+type packSent struct{ *fake }
+
+func (packSent) Journey(context.Context, marketplace.ID) (marketplace.Journey, error) {
+	sent := marketplace.PlannedStep{JourneyStep: marketplace.JourneyStep{Key: marketplace.StepPack}, Status: marketplace.StatusDone}
+	return marketplace.Journey{Steps: []marketplace.PlannedStep{sent}}, nil
+}
+
+func TestASentPackIsNotAskedForAgain(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(booking.New(d, packSent{confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
+	expect.Equal(t, uitest.Button(d.Page(), "Create pack").Kind == xwidget.Primary, false)
 }

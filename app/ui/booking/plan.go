@@ -3,6 +3,7 @@ package booking
 import (
 	"context"
 
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
@@ -20,6 +21,17 @@ func (s *screen) readPlan(ctx context.Context, b *pageData) (err error) {
 		b.conversation, err = source.Conversation(ctx, s.id)
 	}
 	return err
+}
+
+// isPackSent only decides a button's colour, so it is false if the guest's steps cannot be read.
+func (s *screen) isPackSent(ctx context.Context, b *pageData) bool {
+	source, ok := s.data.(optional.Journey)
+	if !ok || b.State != marketplace.StateConfirmed {
+		return false
+	}
+	journey, err := source.Journey(ctx, b.Arrival)
+	step := journey.Step(marketplace.StepPack)
+	return err == nil && step != nil && step.Answered()
 }
 
 // hasPlan reports whether there are travel details and phone numbers to show.

@@ -43,8 +43,11 @@ func (s *screen) rightToRent() section {
 func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
 	st, b := s.b.State, &s.b.Fold
 	words := s.b.room.RightToRentNote(b, s.now())
-	if check.Due && !check.Seen && s.isOnlooker() {
+	if check.Due && !check.Seen && (s.isOnlooker() || s.hasHost() && !s.isOwnRoom()) {
 		words = "The host is responsible for this check, which is needed before the first night (" + check.By.Long() + ")."
+		if !s.isOnlooker() {
+			words += " Ask them to do it now. A check by a lead does not count."
+		}
 	}
 	parts := xwidget.VBox(12, paragraph(words))
 	if check.Needed {

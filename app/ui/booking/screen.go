@@ -43,6 +43,7 @@ type pageData struct {
 	rent    rentpaid.Amounts
 
 	mayAgree   bool // the user can record the host's agreement
+	packSent   bool // and still up to date
 	reinstated bool // another booking has taken its place
 
 	plan             coming.Plan
@@ -209,6 +210,7 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 	if err = s.readPlan(ctx, &b); err != nil {
 		return b, err
 	}
+	b.packSent = s.isPackSent(ctx, &b)
 	b.letters, err = s.data.Thread(ctx, s.id)
 	return b, err
 }

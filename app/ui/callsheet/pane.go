@@ -3,6 +3,7 @@ package callsheet
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -178,9 +179,22 @@ func (s *screen) itemView(r *row, it *item) fyne.CanvasObject {
 	}
 	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, all...), s.buttons(s.itemActions(r, it)))
 	if words := it.toPassOn(); words != "" { // last, because it could push the buttons out of sight
-		view.Add(xwidget.NewText(xwidget.Body, words))
+		view.Add(toReadOut(words))
 	}
 	return view
+}
+
+// toReadOut gives each sentence of a long script its own paragraph, so that a lead on the phone can keep their place.
+func toReadOut(words string) fyne.CanvasObject {
+	const longest = 300
+	if len(words) <= longest {
+		return xwidget.NewText(xwidget.Body, words)
+	}
+	sentences := xwidget.VBox(look.Space8)
+	for sentence := range strings.SplitAfterSeq(words, ". ") {
+		sentences.Add(xwidget.NewText(xwidget.Body, strings.TrimSpace(sentence)))
+	}
+	return sentences
 }
 
 // listAndPane puts the pane at the right of the list, or below it in a narrow window.

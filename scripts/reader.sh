@@ -104,6 +104,15 @@ push 'Confirm[^.]*'
 hear dialog
 push 'Confirm[^.]*'
 check 'the booking is confirmed' until_true 10 booking_is confirmed
+seek 'History.*collapsed'
+keys space
+hear expanded
+seek 'More.*collapsed' shift+Tab
+keys space
+seek 'Cancel booking' Down
+keys Return
+hear 'Cancel.*dialog'
+keys Escape
 close_window
 
 say 'A coordinator reads Nights'

@@ -50,7 +50,7 @@ func TestKeysAreWhatAgeMakesOfThem(t *testing.T) {
 		if got := strings.ToUpper(identity.Bech32("age-secret-key-", key.Raw())); got != secret {
 			t.Fatal("secret keys differ")
 		}
-		if _, err := age.ParseX25519Recipient(public); err != nil {
+		if _, err := age.ParseX25519Recipient(public); err != nil { //nolint:staticcheck // the released type of key
 			t.Fatal(err)
 		}
 	})

@@ -44,7 +44,7 @@ func WithPassphrase(passphrase string) Lock {
 
 // NewSecret makes a random secret for WithSecret: age's text for an X25519 key.
 func NewSecret() (string, error) {
-	k, err := age.GenerateX25519Identity()
+	k, err := age.GenerateX25519Identity() //nolint:staticcheck // every released version must be able to use the key
 	if err != nil {
 		return "", err
 	}

@@ -32,6 +32,8 @@ fi
 # These constants may change their value, but not their name or type: the version, and sentences that people read.
 may_change='Version|UsedBefore|StepFreeCaution|AllWithheld|SuppressionNote|HelpSuppressed|HiddenText|ListingShown|NextSteps|DraftAdvice|MailDomainsAdvice'
 broken=$("$tool" -m -incompatible "$released" "$module")
+# No other program can name an internal package, so a type that has only moved into internal/feature is the same to it.
+broken=$(sed -E 's|/internal/feature/|/internal/|g; /: changed from (.*) to \1$/d' <<<"$broken")
 if grep '^- ' <<<"$broken" | grep -Evw "($may_change): value changed"; then
   echo "These changes break programs written against $release. Keep the old names and add new ones." >&2
   exit 1

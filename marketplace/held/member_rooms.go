@@ -134,7 +134,7 @@ func (g *memberGatherer) addPhoto(heading, caption string, id marketplace.BlobID
 
 // addStay lists a booking without its guests.
 func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
-	if b.RequestedAt.IsZero() && b.AcceptedAt.IsZero() { // a lead's draft, which was never sent
+	if b.RequestedAt.IsZero() && b.AcceptedAt.IsZero() && b.ArrivedOn.IsZero() { // a lead's draft, which was never sent
 		return nil
 	}
 	if b.Facts.People[0].IsZero() { // the user is kept from its guest

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
+	"settle.example/settle/marketplace/internal/series"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -89,4 +90,26 @@ func TestALeadsCopyOfAMember(t *testing.T) {
 
 	_, err := held.ReadMember(t.Context(), w.join("Vic Stone", m.RoleVolunteer), w.ref, record.Member)
 	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+}
+
+func TestAHostsCopyHasAStayThatWasRecordedAfterwards(t *testing.T) {
+	w := newWorld(t)
+	host, today := w.hostWithHistory(), m.DateOf(w.Now)
+	b, err := w.lead.BookingDetail(t.Context(), w.booking)
+	expect.NoError(t, err)
+	nights := m.Range{From: today - 9, To: today - 2}
+	w.do(w.lead, m.NoteStay{Room: b.Room, Arrivals: []m.ID{b.Arrival}, Nights: nights})
+	_, file := w.readMember(w.host, host, "copy.txt")
+	expect.Contains(t, file, nights.String())
+}
+
+func TestASeriesOfQueriesSeesALaterChange(t *testing.T) {
+	w, ctx := newWorld(t), series.Begin(t.Context())
+	b, err := w.host.BookingDetail(ctx, w.booking)
+	expect.NoError(t, err)
+	blocked := m.Range{From: b.Dates.To + 10, To: b.Dates.To + 12}
+	w.do(w.host, m.BlockDates{Room: b.Room, Ranges: []m.Range{blocked}})
+	room, err := w.host.RoomDetail(ctx, b.Room)
+	expect.NoError(t, err)
+	expect.Len(t, room.Blocks, 1)
 }

@@ -82,6 +82,9 @@ func stayParts(v View, guest ID) (all []stayPart, _ error) {
 	sys, now := v.System(), InstantOf(v.Now())
 	for _, bed := range beds {
 		r, b, err := bookingOf(v, bed.Booking)
+		if CodeOf(err) == NotFound { // hidden from a stopped lead, who must not learn from an error that it exists
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}

@@ -55,10 +55,6 @@ func (w *logWriter) sealCommand(ctx context.Context, drafts []marketplace.Draft)
 	return w.sealer.private(ctx, drafts, limits)
 }
 
-var _ interface {
-	RefusalOf(batch marketplace.View, drafts []marketplace.Draft) error
-} = (*view)(nil)
-
 // RefusalOf lets a batch skip a command that sealCommand would refuse, and save the others.
 func (v *view) RefusalOf(batch marketplace.View, drafts []marketplace.Draft) error {
 	rule, err := safety.Guards{}.OrdersReceived(v)

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -43,7 +44,6 @@ var (
 	_ optional.Agenda         = data{}
 	_ optional.AreaMismatches = data{}
 	_ optional.RoomsOver      = data{}
-	_ optional.BedForecast    = data{}
 	_ optional.ClosedNights   = data{}
 	_ optional.FollowUps      = data{}
 	_ optional.Guardians      = data{}
@@ -82,6 +82,7 @@ var (
 	_ rentpaid.Source           = data{}
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
+	_ shortage.Source           = data{}
 	_ safety.Source             = data{}
 	_ statement.Payments        = data{}
 	_ travel.UntoldSource       = data{}

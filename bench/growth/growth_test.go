@@ -57,6 +57,7 @@ func measureSearches(b *testing.B, program string) {
 	compare(b, "place", usual, large, "place", "--dry-run")
 	compare(b, "match-buddy", usual, large, "match", "--dry-run", "--kind=buddy")
 	compare(b, "match-pickup", usual, large, "match", "--dry-run", "--kind=pickup")
+	b.Run("beds-needed", func(b *testing.B) { measureBedsNeeded(b, usual, large) })
 	b.Run("stop", func(b *testing.B) {
 		var longest time.Duration
 		for after := 500 * time.Millisecond; b.Loop(); after += 400 * time.Millisecond {
@@ -65,6 +66,24 @@ func measureSearches(b *testing.B, program string) {
 		}
 		b.ReportMetric(longest.Seconds(), "s")
 	})
+}
+
+// measureBedsNeeded asks the stores, because the page has no command. It reports the quickest of each.
+func measureBedsNeeded(b *testing.B, usual, large computer) {
+	var seconds [2][]float64
+	for b.Loop() {
+		for i, c := range []computer{usual, large} {
+			c.withStore(func(s *sqlite.Store) {
+				start := time.Now()
+				must(s.BedShortages(b.Context()))
+				seconds[i] = append(seconds[i], time.Since(start).Seconds())
+			})
+		}
+	}
+	before, after := slices.Min(seconds[0]), slices.Min(seconds[1])
+	b.ReportMetric(before, "base-s")
+	b.ReportMetric(after, "s")
+	b.ReportMetric(after/before, "times")
 }
 
 // measureBooked gives both versions the same entries. The older one cannot open the newer one's folder.

@@ -135,6 +135,7 @@ func (k *keeping) pages(s *sqlite.Store) string {
 	show(s.Gaps(ctx, m.GapFilter{}))
 	show(s.Overview(ctx, today.OverviewFilter{}))
 	show(s.BedForecast(ctx))
+	show(s.BedShortages(ctx))
 	show(s.Calls(ctx))
 	show(s.BookingDetail(ctx, k.newBooking))
 	show(s.Thread(ctx, k.newBooking))

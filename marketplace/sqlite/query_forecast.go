@@ -11,6 +11,7 @@ import (
 )
 
 // BedForecast returns the rooms on offer, and the nights from today on that are taken, booked or still needed.
+// It ignores where they are: see [Store.BedShortages].
 func (s *Store) BedForecast(ctx context.Context) (beds forecast.Beds, err error) {
 	err = s.askAbout(ctx, visibility.Planning, func(a *asking) error {
 		anyRoom, err := newFinder(ctx, a, marketplace.RoomSearch{})
@@ -40,8 +41,7 @@ func runFields(r *forecast.Run) []any { return []any{&r.Nights.From, &r.Nights.T
 
 // forecastGuests counts the nights of guests' plans that are booked, and those that still need a bed.
 func (a *asking) forecastGuests(ctx context.Context, beds *forecast.Beds) error {
-	plans, err := a.recheckAll(ctx)
-	if err != nil {
+	if _, err := a.recheckAll(ctx); err != nil {
 		return err
 	}
 	guests, err := a.ids(ctx, `SELECT DISTINCT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
@@ -64,21 +64,9 @@ func (a *asking) forecastGuests(ctx context.Context, beds *forecast.Beds) error 
 			}
 		}
 	}
-	// The nights are those of [marketplace.Gap.ToBook].
-	beds.Needed, err = collect(ctx, a, `SELECT g.starts, iif(g.every AND a.nights = 0 AND g.ends = g.starts + 1, g.starts + ?2, g.ends), count(*)
-		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
-		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND a.closed = 0
-			AND a.arrival NOT IN (SELECT value FROM json_each(?3)) GROUP BY 1, 2`,
-		[]any{a.now, marketplace.UsualNights, planRows(plans, nil)}, runFields)
-	for _, p := range plans {
-		for _, run := range p.Runs() {
-			if run.Nights == p.arrival.Facts.Wanted() {
-				run.Nights = p.arrival.Facts.Stay()
-			}
-			if !run.HasBed() && !p.arrival.Closed {
-				beds.Needed = append(beds.Needed, forecast.Run{Nights: run.Nights, Count: 1})
-			}
-		}
+	needs, err := a.bedNeeds(ctx, marketplace.MaxDate)
+	for _, need := range needs {
+		beds.Needed = append(beds.Needed, forecast.Run{Nights: need.Nights, Count: 1})
 	}
 	return err
 }

@@ -6,7 +6,6 @@ import (
 	"context"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/forecast"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/today"
 )
@@ -30,11 +29,6 @@ type Journey interface {
 type FollowUps interface {
 	CallsToMake(ctx context.Context) (int, error)
 	Bookings(ctx context.Context, f marketplace.BookingFilter) ([]marketplace.BookingRow, error)
-}
-
-// BedForecast compares the beds that are needed with the rooms that are free.
-type BedForecast interface {
-	BedForecast(ctx context.Context) (forecast.Beds, error)
 }
 
 // ClosedNights gives the nights that hosts do not offer.

@@ -1,80 +1,115 @@
 package bookings
 
 import (
-	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/measure"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/forecast"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/visibility"
 )
 
-const forecastMonths = 6
-
 // forecastSource returns nil unless the user plans beds for others.
-func (s *screen) forecastSource() optional.BedForecast {
-	data, _ := s.data.(optional.BedForecast)
-	if !s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+func (s *screen) forecastSource() shortage.Source {
+	data, _ := s.data.(shortage.Source)
+	if !visibility.Planning.OpenTo(s.desk.Me().Roles) {
 		return nil
 	}
 	return data
 }
 
-// hardestNights returns the hardest night of this month, from today on, and of each of the next.
-func (s *screen) hardestNights(ctx context.Context) (nights []forecast.Night, _ error) {
-	beds, err := s.forecastSource().BedForecast(ctx)
-	from := marketplace.DateOf(s.desk.Now())
-	for range forecastMonths {
-		year, month, _ := from.Time().Date()
-		to := marketplace.NewDate(year, month+1, 1)
-		nights, from = append(nights, beds.Hardest(marketplace.Range{From: from, To: to})), to
+func (s *screen) forecastView(outlook shortage.Outlook, hiddenRooms string) fyne.CanvasObject {
+	page, answer := xwidget.VBox(look.Space16), xwidget.VBox(look.Space16)
+	headline := "No shortage found in the next " + plural.Of(len(outlook.Months), "month")
+	if unchecked := outlook.Unlocated.Arrivals; len(unchecked) > 0 {
+		headline = "No shortage found for people whose workplace is known"
+		page.Add(xwidget.NewBanner(xwidget.BannerWarning, "", "Settle does not know the workplace of "+people(len(unchecked))+
+			" without a bed, so it cannot check that any room is near enough.", s.peopleButton(unchecked, "with no known workplace")))
 	}
-	return nights, err
-}
-
-func monthName(n forecast.Night) string { return n.Date.Time().Format("January 2006") }
-
-func forecastView(nights []forecast.Night, hiddenRooms string) fyne.CanvasObject {
-	var months []string
-	needed, free := xwidget.Series{Name: "People who need a bed"}, xwidget.Series{Name: "Rooms available"}
-	headline := "There are enough rooms for everyone who is expected in the next " + xwidget.CountOf(len(nights), "month", "months")
-	short := false
-	for _, n := range nights {
-		months = append(months, n.Date.Time().Format("Jan"))
-		needed.Values, free.Values = append(needed.Values, float64(n.Needed)), append(free.Values, float64(n.Free))
-		if n.Short() > 0 && !short {
-			short, headline = true, "There is a shortage of "+xwidget.CountOf(n.Short(), "room", "rooms")+" in "+monthName(n)
+	if places := shortPlaces(outlook); len(places) > 0 {
+		headline = "There are too few rooms in " + monthName(places[0][0].Worst)
+		for _, months := range places {
+			answer.Add(s.shortPlace(months))
+		}
+		if hiddenRooms != "" {
+			answer.Add(xwidget.NewText(xwidget.Body, hiddenRooms))
 		}
 	}
-	figure := func(title string, of func(forecast.Night) int) xwidget.Column[forecast.Night] {
-		return xwidget.Column[forecast.Night]{Title: title, Right: true, Text: func(n forecast.Night) string { return xwidget.FormatCount(of(n)) }}
-	}
-	booked := figure("People with a bed", func(n forecast.Night) int { return n.Booked })
-	booked.HideBelow = 700
-	table := xwidget.NewGrid([]xwidget.Column[forecast.Night]{
-		{Title: "Month", Flex: 1.4, Bold: true, Text: monthName},
-		{Title: "Busiest night", HideBelow: 600, Text: func(n forecast.Night) string { return n.Date.Time().Format("2 January") }},
-		booked, figure("People needing a bed", func(n forecast.Night) int { return n.Needed }), figure("Rooms available", func(n forecast.Night) int { return n.Free }),
-		{Title: "Balance", Right: true, Cell: balanceCell},
-	}, xwidget.RowsOf(&nights))
-	note := xwidget.NewText(xwidget.Caption, "These figures cover all organisations. They show the night in each month "+
-		"when it is hardest to find a room. Some available rooms may be too far away, or not available for a whole stay. "+
-		"Use “Find beds” to check.")
-	chart := xwidget.VBox(look.Space8)
-	if short && hiddenRooms != "" {
-		chart.Add(xwidget.NewText(xwidget.Body, hiddenRooms))
-	}
-	chart.Add(xwidget.NewBarChart(months, "", needed, free))
-	chart.Add(note)
-	return xwidget.VBox(look.Space16, xwidget.NewTitledCard(headline, chart), xwidget.NewPlainCard(table.Whole()))
+	answer.Add(xwidget.NewText(xwidget.Caption, "Settle counts one room for each person, within "+measure.Miles(cohort.UsualKM)+
+		" of their workplace. A room may not suit them, or may not be available for their whole stay. Use “Find beds” to check."))
+	page.Add(xwidget.NewTitledCard(headline, answer))
+	page.Add(xwidget.NewPlainCard(monthsTable(outlook.Months)))
+	return page
 }
 
-func balanceCell(n forecast.Night) xwidget.Cell {
-	if n.Short() > 0 {
-		return xwidget.TagCell(look.Danger, xwidget.FormatCount(n.Short())+" short")
+// shortPlaces gathers the months of each group of hospitals, with the earliest shortage first.
+func shortPlaces(outlook shortage.Outlook) (places [][]shortage.Group) {
+	for _, month := range outlook.Months {
+		for _, g := range month.Groups {
+			i := slices.IndexFunc(places, func(months []shortage.Group) bool { return slices.Equal(months[0].Hospitals, g.Hospitals) })
+			if i < 0 {
+				i, places = len(places), append(places, nil)
+			}
+			places[i] = append(places[i], g)
+		}
 	}
-	return xwidget.TagCell(look.Success, xwidget.FormatCount(n.Free-n.Needed)+" spare")
+	return places
 }
+
+// shortPlace describes the worst night that some hospitals have.
+func (s *screen) shortPlace(months []shortage.Group) fyne.CanvasObject {
+	worst := slices.MaxFunc(months, func(a, b shortage.Group) int { return a.Short - b.Short })
+	rooms := "no rooms"
+	if n := len(worst.Arrivals) - worst.Short; n > 0 {
+		rooms = plural.Of(n, "room")
+	}
+	detail := plural.Capital(rooms) + " for " + people(len(worst.Arrivals)) + " on " + dayName(worst.Worst) + "."
+	var others []string
+	for _, g := range months {
+		if g.Worst != worst.Worst {
+			others = append(others, g.Worst.Time().Month().String())
+		}
+	}
+	if len(others) > 0 {
+		detail += " Also short in " + plural.And(others) + "."
+	}
+	words := xwidget.VBox(0, xwidget.NewText(xwidget.Strong, worst.Name()+": "+shortBy(worst.Short)), xwidget.NewText(xwidget.Body, detail))
+	return xwidget.Row(look.Space16, xwidget.Grow(words), s.peopleButton(worst.Arrivals, "at "+worst.Name()))
+}
+
+// peopleButton opens a list of exactly these arrivals. which tells the buttons apart for a screen reader.
+func (s *screen) peopleButton(arrivals []marketplace.ID, which string) fyne.CanvasObject {
+	button := ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() { s.desk.Go(ui.GapsOf(arrivals, nil)) })
+	button.Hint = button.Text + " " + which
+	return button
+}
+
+func monthsTable(months []shortage.Month) fyne.CanvasObject {
+	type month = shortage.Month
+	return xwidget.NewGrid([]xwidget.Column[month]{
+		{Title: "Month", Bold: true, Text: func(m month) string { return monthName(m.Nights.From) }},
+		{Title: "Hardest night", HideBelow: 600, Text: func(m month) string { return dayName(m.Hardest.Date) }},
+		{Title: "People needing a bed", Right: true, Text: func(m month) string { return plural.Number(m.Hardest.Needed) }},
+		{Title: "Rooms at any distance", Right: true, HideBelow: 800, Text: func(m month) string { return plural.Number(m.Hardest.Free) }},
+		{Title: "Shortage", Right: true, Cell: shortageCell},
+	}, xwidget.RowsOf(&months)).Whole()
+}
+
+func shortageCell(m shortage.Month) xwidget.Cell {
+	if m.Hardest.Short > 0 {
+		return xwidget.TagCell(look.Danger, shortBy(m.Hardest.Short))
+	}
+	return xwidget.Cell{Text: "None found"}
+}
+
+func shortBy(rooms int) string              { return plural.Number(rooms) + " short" }
+func people(n int) string                   { return plural.Count(n, "person", "people") }
+func monthName(day marketplace.Date) string { return day.Time().Format("January 2006") }
+func dayName(day marketplace.Date) string   { return day.Time().Format("2 January") }

@@ -28,7 +28,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"you are responsible for. You can only see a guest’s name if you manage their booking. Otherwise you see an alias."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
-		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It compares the number of " +
-			"people who need a bed with the number of rooms available, for the next 6 months."},
+		{Heading: "Beds needed", Body: "Leads and coordinators can find this page under Reports. It names the hospitals that " +
+			"will have too few rooms nearby in the next 6 months. Hospitals are named together if they compete for the same rooms. " +
+			"A person needs a bed until a host accepts. A room only counts on nights when it could be booked."},
 	})
 }

@@ -14,8 +14,8 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/forecast"
 )
 
 // Data is what the page reads.
@@ -81,7 +81,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.filters = newFilters(s)
 	s.header = xwidget.NewPageHeader("Bookings", "", actions...)
 	if s.c.view == viewForecast {
-		s.header = xwidget.NewPageHeader("Beds needed", "", s.appealButton()...)
+		s.header = xwidget.NewPageHeader("Beds needed", "All trusts", s.appealButton()...)
 	}
 	s.board, s.list, s.weeks = newBoard(s), newList(s), newTimeline(s)
 	s.alarm = xwidget.VBox(0)
@@ -133,7 +133,7 @@ type pageData struct {
 	firstConflict *standing.Conflict                  // the one that comes first
 	conflicts     int
 	stays         stays
-	nights        []forecast.Night
+	outlook       shortage.Outlook
 	hiddenRooms   string
 	stopped       map[marketplace.ID]bool
 }
@@ -154,7 +154,7 @@ func (s *screen) load() {
 		}
 		switch {
 		case c.view == viewForecast:
-			s.put(forecastView(got.nights, got.hiddenRooms))
+			s.put(s.forecastView(got.outlook, got.hiddenRooms))
 		case c.view == viewTimeline:
 			s.weeks.show(got.stays)
 			s.put(s.weeks.root)
@@ -179,6 +179,12 @@ func (s *screen) mark(r marketplace.BookingRow) (look.Tone, string) {
 }
 
 func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) {
+	if c.view == viewForecast {
+		if got.outlook, err = s.forecastSource().BedShortages(ctx); err == nil {
+			got.hiddenRooms, err = marketplace.HiddenRooms(ctx, s.data.Rooms)
+		}
+		return got, err
+	}
 	if got.subtitle, err = s.subtitle(ctx, c); err != nil {
 		return got, err
 	}
@@ -197,12 +203,6 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 		return got, err
 	case viewTimeline:
 		got.stays, err = s.weeks.read(ctx, c)
-		return got, err
-	case viewForecast:
-		got.nights, err = s.hardestNights(ctx)
-		if err == nil {
-			got.hiddenRooms, err = marketplace.HiddenRooms(ctx, s.data.Rooms)
-		}
 		return got, err
 	}
 	got.columns, err = s.fill(ctx, c)

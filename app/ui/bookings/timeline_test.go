@@ -12,7 +12,6 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/forecast"
 )
 
 func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
@@ -68,22 +67,4 @@ func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
 	expect.Equal(t, rows[1].Closed, []xwidget.TimelineBar{{From: 7, To: 14}})
 	expect.Contains(t, rows[2].Note, "Paused")
 	expect.Len(t, rows[3].Closed, 1)
-}
-
-type planning struct{ fake }
-
-func (*planning) BedForecast(context.Context) (forecast.Beds, error) {
-	return forecast.Beds{Rooms: 4, Needed: []forecast.Run{{Nights: m.Range{From: m.NewDate(2027, 1, 14), To: m.NewDate(2027, 1, 20)}, Count: 7}}}, nil
-}
-
-func TestOnlyThoseWhoPlanSeeTheBedsNeeded(t *testing.T) {
-	d, route := uitest.New(t), ui.To(ui.PageBookings).Set("view", "forecast")
-	d.Put(bookings.New(d, &planning{}, route))
-	uitest.Wants(t, d.Page(), "There is a shortage of 3 rooms in January 2027", "14 January", "4 spare")
-	d.Prefs[ui.SettingBookingsView] = "forecast"
-	d.Put(bookings.New(d, &planning{}, ui.To(ui.PageBookings)))
-	uitest.Wants(t, d.Page(), "Timeline")
-	d.Person.Roles = m.RoleHost
-	d.Put(bookings.New(d, &planning{}, route))
-	uitest.Lacks(t, d.Page(), "Beds needed", "short")
 }

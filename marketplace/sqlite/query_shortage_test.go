@@ -1,0 +1,98 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// shortages returns the most that each group of hospitals is ever short by.
+func shortages(t *testing.T, s *sqlite.Store) map[string]int {
+	t.Helper()
+	worst := map[string]int{}
+	for _, month := range sure(s.BedShortages(t.Context())).Months {
+		for _, g := range month.Groups {
+			worst[g.Name()] = max(worst[g.Name()], g.Short)
+		}
+	}
+	return worst
+}
+
+const farnhamRoad = "Farnham Road Hospital" // in Guildford, as the rooms are
+
+func TestShortageOfRoomsWithinReach(t *testing.T) {
+	h := newPlacement(t, m.RoleHost)
+	arrival(t, h.other, h.c, "RTP")
+	h.share()
+	expect.Equal(t, shortages(t, h.coordinator), map[string]int{"East Surrey Hospital": 1})
+	expect.Equal(t, shortages(t, h.lead), map[string]int{"East Surrey Hospital": 1}, "another trust's lead")
+	whole := sure(h.lead.BedShortages(t.Context()))
+	expect.Equal(t, sure(h.host.BedShortages(t.Context())), whole.Public())
+}
+
+func TestShortageAfterAStopIsKeptFromTheHost(t *testing.T) {
+	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	live(t, h.host, h.c, 1)
+	h.share()
+	before := sure(h.host.BedShortages(t.Context()))
+	h.feelsUnsafe()
+	expect.Equal(t, shortages(t, h.lead), map[string]int{farnhamRoad: 1})
+	expect.Equal(t, sure(h.host.BedShortages(t.Context())), before)
+}
+
+func TestShortageOnlyCountsRoomsThatCanBeBooked(t *testing.T) {
+	relist := func(p *plan, room m.ID, edit func(*m.RoomFacts)) {
+		facts, today := sure(p.host.RoomDetail(p.t.Context(), room)).Facts, m.DateOf(p.c.now)
+		edit(&facts)
+		p.do(p.host, m.BlockDates{Room: room, Ranges: []m.Range{p.dates}})
+		other := p.do(p.host, m.ListRoom{
+			Facts: facts, Words: m.RoomWords{Title: "Attic"}, Week: 11000, Live: true,
+			Safety: m.RoomSafety{VouchedBy: "Ann", NoGas: true, SmokeAlarm: today, COAlarm: today, Electrical: today},
+		})
+		p.do(p.host, m.BlockDates{Room: other, Ranges: []m.Range{{From: p.dates.To, To: p.dates.To + 1}}})
+	}
+	for name, c := range map[string]struct {
+		change func(p *plan, room, guest m.ID)
+		short  int
+	}{
+		"another free room": {func(p *plan, room, _ m.ID) { relist(p, room, func(*m.RoomFacts) {}) }, 0},
+		"too little notice": {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.NoticeDays = 40 }) }, 1},
+		"too few nights":    {func(p *plan, room, _ m.ID) { relist(p, room, func(f *m.RoomFacts) { f.MinNights = 70 }) }, 1},
+		"a request is neither a bed nor a room taken": {func(p *plan, room, guest m.ID) {
+			p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: p.dates})
+			arrival(p.t, p.lead, p.c, "RXX")
+		}, 1},
+		"a home with 3 rooms takes 2 lodgers": {func(p *plan, room, _ m.ID) {
+			home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
+			relist(p, room, func(f *m.RoomFacts) { f.Home = home })
+			relist(p, live(p.t, p.host, p.c, 2), func(f *m.RoomFacts) { f.Home = home })
+			arrival(p.t, p.lead, p.c, "RXX")
+		}, 1},
+		"a required approval also affects the guest who is booked": {func(p *plan, _, _ m.ID) {
+			policy := safety.UsualPolicy()
+			policy.Required = true
+			p.do(p.founder, policy)
+		}, 2},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPlan(t)
+			room, guest := live(t, p.host, p.c, 1), arrival(t, p.lead, p.c, "RXX")
+			p.meet()
+			expect.Equal(t, shortages(t, p.lead)[farnhamRoad], 0)
+			c.change(p, room, guest)
+			expect.Equal(t, shortages(t, p.lead)[farnhamRoad], c.short)
+		})
+	}
+}
+
+func TestShortageCountsABedThatMayBeListedTwiceOnce(t *testing.T) {
+	p := newTwice(t)
+	free := func() int { return sure(p.lead.BedShortages(t.Context())).Months[shortage.Months-1].Hardest.Free }
+	before := free()
+	p.merge()
+	expect.Equal(t, free(), before-1)
+}

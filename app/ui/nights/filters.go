@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/period"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
@@ -82,10 +83,10 @@ func newFilters(s *screen) *filters {
 		f.to.SetValue((s.f.To - 1).Time())
 	}
 	var options []xwidget.Option
-	for _, p := range periodsOn(s.today()) {
-		options = append(options, xwidget.Option{Value: p.label, Label: p.label})
+	for _, p := range period.On(s.today()) {
+		options = append(options, xwidget.Option{Value: p.Label, Label: p.Label})
 	}
-	f.periods = xwidget.NewSelect("Other dates", options, func(xwidget.Option) { f.period(periodsOn(s.today())[f.periods.Selected].days) })
+	f.periods = xwidget.NewSelect("Other dates", options, func(xwidget.Option) { f.period(period.On(s.today())[f.periods.Selected].Days) })
 	f.showPeriod()
 	f.setOrgs(nil)
 	bar := xwidget.NewFilterBar(
@@ -107,27 +108,10 @@ func (f *filters) provider() string {
 	return "Host"
 }
 
-// namedPeriod is a quick way to fill in both dates.
-type namedPeriod struct {
-	label string
-	days  marketplace.Range
-}
-
-func periodsOn(today marketplace.Date) []namedPeriod {
-	year := today.FinancialYear()
-	return []namedPeriod{
-		{"All dates", marketplace.Range{}},
-		{"Last quarter", lastQuarter(today)},
-		{"This financial year", year},
-		{"Last financial year", (year.From - 1).FinancialYear()},
-		{"Last 12 months", lastYear(today)},
-	}
-}
-
 // showPeriod names the dates, if they have a name. In March, 2 names fit the same dates.
 func (f *filters) showPeriod() {
-	all := periodsOn(f.s.today())
-	fits := func(p namedPeriod) bool { return p.days.From == f.s.f.From && p.days.To == f.s.f.To }
+	all := period.On(f.s.today())
+	fits := func(p period.Named) bool { return p.Days.From == f.s.f.From && p.Days.To == f.s.f.To }
 	if chosen := f.periods.Selected; chosen < 0 || !fits(all[chosen]) {
 		f.periods.Selected = slices.IndexFunc(all, fits)
 		f.periods.Refresh()
@@ -199,16 +183,3 @@ func (s *screen) saveRoute() {
 }
 
 func (s *screen) today() marketplace.Date { return marketplace.DateOf(s.desk.Now()) }
-
-// lastQuarter returns the last quarter that is over.
-func lastQuarter(d marketplace.Date) marketplace.Range {
-	y, m, _ := d.Time().Date()
-	m -= (m - 1) % 3
-	return marketplace.Range{From: marketplace.NewDate(y, m-3, 1), To: marketplace.NewDate(y, m, 1)}
-}
-
-// lastYear returns the current month and the eleven before it.
-func lastYear(d marketplace.Date) marketplace.Range {
-	y, m, _ := d.Time().Date()
-	return marketplace.Range{From: marketplace.NewDate(y-1, m+1, 1), To: marketplace.NewDate(y, m+1, 1)}
-}

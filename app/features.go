@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -85,6 +86,7 @@ var (
 	_ shortage.Source           = data{}
 	_ safety.Source             = data{}
 	_ statement.Payments        = data{}
+	_ support.Source            = data{}
 	_ travel.UntoldSource       = data{}
 	_ travel.Source             = data{}
 

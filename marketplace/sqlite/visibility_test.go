@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/letterrows"
@@ -85,6 +86,12 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Caveats":       {{marketplace.NightsFilter{}}},
 
 		"BookedUnchecked": {{marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}}},
+
+		"Arrived": {
+			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}}},
+			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Steps}},
+			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Private}},
+		},
 
 		"Nights":       {{marketplace.NightsFilter{}}},
 		"Notices":      {{marketplace.ID{}}, {w.booking}},

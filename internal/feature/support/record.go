@@ -1,0 +1,97 @@
+package support
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Record is an arrival as the store holds it.
+type Record struct {
+	marketplace.JourneyInput
+
+	// The rest is only for a closed record.
+	AddedOn, ClosedOn marketplace.Date
+	CalledOff         map[marketplace.ID]marketplace.Date // when each accepted pairing was withdrawn
+}
+
+// Came reports whether the person counts in reports. Closing a record must not take away someone who was let down.
+func (r *Record) Came() bool {
+	a := r.Arrival
+	switch {
+	case !a.Closed:
+		return true
+	case !a.JoinedTo.IsZero(), a.Reason == marketplace.ReasonAddedByMistake:
+		return false
+	case slices.ContainsFunc(r.Beds, func(b marketplace.JourneyBed) bool { return !b.ArrivedOn.IsZero() && !b.Shared }):
+		return true
+	case r.ClosedOn < a.Facts.At.Date():
+		return false
+	case a.Reason == marketplace.ReasonOther: // a list of past stays closes each record at once, and says nothing of support
+		return a.JourneyBegun() || r.AddedOn < r.ClosedOn
+	}
+	return a.Reason == marketplace.ReasonLeft || r.foundHome()
+}
+
+func (r *Record) foundHome() bool {
+	return r.Arrival.Reason == marketplace.ReasonFoundOwnHome || r.Arrival.Reason == marketplace.ReasonAlreadyPlaced
+}
+
+// until returns the day on which their support ended, or today.
+func (r *Record) until() marketplace.Date {
+	return cmp.Or(r.Arrival.LeftOn(), r.ClosedOn, r.Now.Date())
+}
+
+// Person works out how someone who came counts.
+func (r *Record) Person(detail Detail) (p Person, err error) {
+	a := r.Arrival
+	switch detail {
+	case Steps:
+		p, err = r.steps()
+	case Private:
+		p, err = r.private()
+	case DatesOnly:
+	}
+	p.Arrival, p.Closed = a.ID, a.Closed
+	p.Org, p.Landed = r.System.OrgOn(a.Facts.Org, r.Now.Date()), a.Facts.At.Date()
+	if a.Closed && a.Reason == marketplace.ReasonLeft {
+		p.Left = r.until()
+	}
+	return p, err
+}
+
+// steps opens nothing encrypted, so that every computer counts the same.
+func (r *Record) steps() (Person, error) {
+	in := r.beforeClosing()
+	in.Open = nil
+	j, err := marketplace.JourneyOf(in)
+	if err != nil {
+		return Person{}, err
+	}
+	p := Of(&j, r.until())
+	if r.Arrival.Closed && (r.foundHome() || p.Unhoused == r.until()) {
+		p.Unhoused = 0
+	}
+	return p, nil
+}
+
+// beforeClosing restores the beds and help that were only cancelled because the person had gone.
+func (r *Record) beforeClosing() marketplace.JourneyInput {
+	in := r.JourneyInput
+	if !r.Arrival.Closed {
+		return in
+	}
+	in.Beds, in.Pairings = slices.Clone(in.Beds), slices.Clone(in.Pairings)
+	for i, b := range in.Beds {
+		if b.State == marketplace.StateCancelled && b.By == marketplace.SideGuest && b.Ended.Date() >= r.until() {
+			in.Beds[i].State = marketplace.StateConfirmed
+		}
+	}
+	for i, h := range in.Pairings {
+		if r.CalledOff[h.Pairing] >= r.until() {
+			in.Pairings[i].State, in.Pairings[i].Gone = marketplace.PairingAccepted, false
+		}
+	}
+	return in
+}

@@ -1,0 +1,126 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/support"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// landing is an arrival as its row gives it.
+type landing struct {
+	traveller
+	org    string
+	at     marketplace.Instant
+	closed bool
+}
+
+// Arrived returns the people who came in a period, for reports. Someone who may not see arrivals is not told who they are.
+func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.People, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		landings, err := a.landings(ctx, f)
+		if err != nil {
+			return err
+		}
+		var toFold []traveller
+		for _, l := range landings {
+			l.inCare = f.Detail == support.Private
+			switch {
+			case l.inCare && (!a.sys.IsLeadAt(a.me, l.org, a.today) || a.mask.hides(l.id)):
+			case f.Detail == support.DatesOnly && !l.closed:
+				all = append(all, &support.Person{Arrival: l.id, Org: a.sys.OrgOn(l.org, a.today), Landed: l.at.Date()})
+			default:
+				toFold = append(toFold, l.traveller)
+			}
+		}
+		others, err := a.thoseWhoCame(ctx, toFold, f.Detail)
+		all = append(all, others...)
+		if !a.seesAll(visibility.Arrivals) {
+			for _, p := range all {
+				p.Arrival = marketplace.ID{}
+			}
+		}
+		return err
+	})
+	slices.SortStableFunc(all, func(x, y *support.Person) int { return int(x.Landed) - int(y.Landed) })
+	return all, err
+}
+
+func (a *asking) landings(ctx context.Context, f support.Filter) ([]landing, error) {
+	const stayEnded = `SELECT p.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE b.state IN ({booking: confirmed, arrived, completed, ended_early})
+			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) BETWEEN ?4 AND ?5`
+	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), a.org, a.at, a.closed,
+			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
+		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
+		WHERE a.at < ?2 AND (a.at >= ?1 OR ?3 AND a.id IN (`+stayEnded+`))`,
+		[]any{startOf(f.Landed.From), startOf(f.Landed.To), f.Detail == support.Steps, f.Landed.From, f.Landed.To - 1},
+		func(l *landing) []any {
+			return []any{&l.row, &l.id, &l.revision, &l.state, &l.org, &l.at, &l.closed, &l.booked, &l.paired}
+		})
+}
+
+func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail support.Detail) (all support.People, err error) {
+	if err := a.prepareJourneys(ctx, people); err != nil {
+		return nil, err
+	}
+	for _, t := range people {
+		if a.folded[t.id] == nil {
+			continue
+		}
+		var record support.Record
+		if record.JourneyInput, err = a.journeyInput(ctx, t); err != nil {
+			return nil, err
+		}
+		if err := a.readClosing(ctx, t, &record); err != nil {
+			return nil, err
+		}
+		if !record.Came() {
+			continue
+		}
+		person, err := record.Person(detail)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, &person)
+	}
+	return all, nil
+}
+
+// readClosing adds the dates that the fold of a closed record does not keep.
+func (a *asking) readClosing(ctx context.Context, t traveller, r *support.Record) error {
+	if !r.Arrival.Closed {
+		return nil
+	}
+	err := a.each(ctx, "SELECT id, hash, body, outcome, why FROM entry WHERE aggregate = ? AND outcome = {outcome: applied}",
+		[]any{t.row}, func(scan scanner) error {
+			stored, err := scanEntry(ctx, a.querier, scan)
+			if err != nil {
+				return err
+			}
+			for _, e := range foldable([]storedEntry{stored}) {
+				switch e.Fact.(type) {
+				case *marketplace.ArrivalRecorded:
+					r.AddedOn = e.Clock.Instant().Date()
+				case *marketplace.ArrivalClosed:
+					r.ClosedOn = max(r.ClosedOn, e.Clock.Instant().Date())
+				}
+			}
+			return nil
+		})
+	if err != nil || !t.paired {
+		return err
+	}
+	// If the lead who closed the record was also the volunteer, the pairing says that they stopped.
+	r.CalledOff = map[marketplace.ID]marketplace.Date{}
+	return a.each(ctx, `SELECT id, max(called_off, iif(stopped_at <= ?, stopped_at, 0)) FROM pairing
+		WHERE arrival = ? AND state = {pairing: withdrawn}`, []any{a.now, t.id}, func(scan scanner) error {
+		var pairing marketplace.ID
+		var at marketplace.Instant
+		err := scan(&pairing, &at)
+		r.CalledOff[pairing] = at.Date()
+		return err
+	})
+}

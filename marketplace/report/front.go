@@ -13,31 +13,6 @@ func (r Report) front() []Section { return r.Sections[:r.Front] }
 // rest returns the sections after the front page.
 func (r Report) rest() []Section { return r.Sections[r.Front:] }
 
-// leastPercent is how far a front page may shrink and still be easy to read.
-const leastPercent = 80
-
-// frontPage writes the title and the front sections on one page, in smaller type if they need it. If even that is not
-// enough, they continue on the next page. It measures them in trial, an empty document.
-func (p *pdf) frontPage(trial *pdf) {
-	_, page := p.GetPageSize()
-	trial.AddPage()
-	for percent := 100.0; percent >= leastPercent; percent -= 2 {
-		trial.scale = percent / 100
-		trial.SetY(pageMargin)
-		trial.opening()
-		if top := p.GetY(); top+(trial.GetY()-pageMargin)*trial.scale <= page-footHeight {
-			p.TransformBegin()
-			p.TransformScaleXY(percent, pageMargin, top)
-			p.scale = trial.scale
-			p.opening()
-			p.scale = 0
-			p.TransformEnd()
-			return
-		}
-	}
-	p.opening()
-}
-
 // bullets writes paragraphs as a list.
 func (p *pdf) bullets(items []string) {
 	const indent = 5.0
@@ -102,7 +77,11 @@ const (
 
 // frontSheet writes all the front sections on one sheet, which prints on one page.
 func (b *workbook) frontSheet(styles xlsxStyles) {
-	sheet, across := b.sheet(b.report.Sections[0].Heading), 1
+	name := b.report.Sections[0].Heading
+	if b.report.Sections[0].Lead { // its heading only introduces the list
+		name = "Summary"
+	}
+	sheet, across := b.sheet(name), 1
 	for _, s := range b.report.front() {
 		if s.Table != nil {
 			across = max(across, len(s.Table.Columns))
@@ -115,6 +94,9 @@ func (b *workbook) frontSheet(styles xlsxStyles) {
 	b.sheetHead(sheet, b.report.Title, "", styles)
 	row := headingRow
 	for _, s := range b.report.front() {
+		if s.Beside && s.Chart != nil { // a later sheet has the whole chart
+			continue
+		}
 		b.text(sheet, 1, row, s.Heading, styles.bold)
 		row++
 		for _, text := range s.Paragraphs {

@@ -61,3 +61,13 @@ func TestTheFrontPageInTextHTMLAndCSV(t *testing.T) {
 	expect.NoError(t, report.WriteCSV(&csv, withFront(1), report.CSV{}))
 	expect.Equal(t, csv.String(), "Details,\r\nPledge,Owner\r\nAsk,'=Ada\r\n")
 }
+
+func TestTheLastSectionsOfAFullFrontPageOpenTheNext(t *testing.T) {
+	r := withFront(46)
+	r.Sections[0].Lead = true
+	_, drawn := pages(t, r)
+	expect.Len(t, drawn, 2)
+	for page, text := range []string{"Note <this>.", "Meet every flight"} {
+		expect.Equal(t, bytes.Contains(drawn[page], drawnText(text)), true, text)
+	}
+}

@@ -69,6 +69,7 @@ type pdf struct {
 	report Report
 	again  func()  // repeats the table's headings after a page break
 	scale  float64 // above 0 while a front page is fitted to one page
+	column float64 // above 0 while only this part of the width is used
 
 	pictures int // so far
 }
@@ -100,11 +101,7 @@ func (p *pdf) opening() {
 	p.prose(p.report.Title, "B", 20, 9, colourText)
 	p.prose(p.report.Subtitle, "", 12, 6, colourText)
 	p.prose(p.report.byline(), "", bodySize, lineHeight, colourQuiet)
-	for _, s := range p.report.front() {
-		p.SetY(p.GetY() - 1.5) // closer together than later sections
-		p.heading(s.Heading, 0)
-		p.section(s)
-	}
+	p.frontSections(p.report.front())
 }
 
 // section writes what follows a section's heading.
@@ -120,7 +117,9 @@ func (p *pdf) section(s Section) {
 	if s.Table != nil {
 		p.table(s.Table)
 	}
-	if s.Chart != nil {
+	if s.Chart != nil && p.column > 0 {
+		p.uprightChart(*s.Chart)
+	} else if s.Chart != nil {
 		p.chart(*s.Chart)
 	}
 }
@@ -221,5 +220,5 @@ func (p *pdf) room(height float64) bool {
 // width returns the page width between the margins.
 func (p *pdf) width() float64 {
 	w, _ := p.GetPageSize()
-	return (w - 2*pageMargin) / cmp.Or(p.scale, 1)
+	return (w - 2*pageMargin) * cmp.Or(p.column, 1) / cmp.Or(p.scale, 1)
 }

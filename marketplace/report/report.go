@@ -65,7 +65,7 @@ type Section struct {
 	Listed  bool     // has no effect
 	Buttons []Button // in a handout's web page: shown after the paragraphs
 
-	// The rest are for handouts.
+	// The rest are for handouts. On a front page, Lead puts a list in a panel, and Beside makes a narrow second column.
 	Layout  Layout // of a section that is not minor
 	Summary string // says what is inside a [Folded] section
 	Tone    Tone   // of a card or panel: Red for safety, Amber for something to do, Green for the main button

@@ -30,7 +30,7 @@ if [ ! -s "$released" ]; then
 fi
 
 # These constants may change their value, but not their name or type: the version, and sentences that people read.
-may_change='Version|UsedBefore|StepFreeCaution|AllWithheld|SuppressionNote|HelpSuppressed|HiddenText|ListingShown|NextSteps|DraftAdvice|MailDomainsAdvice'
+may_change='Version|CoverNote|UsedBefore|StepFreeCaution|AllWithheld|SuppressionNote|HelpSuppressed|HiddenText|ListingShown|NextSteps|DraftAdvice|MailDomainsAdvice'
 broken=$("$tool" -m -incompatible "$released" "$module")
 # No other program can name an internal package, so a type that has only moved into internal/feature is the same to it.
 broken=$(sed -E 's|/internal/feature/|/internal/|g; /: changed from (.*) to \1$/d' <<<"$broken")

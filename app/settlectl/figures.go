@@ -120,6 +120,7 @@ type figuresSetCmd struct {
 	Harassment     string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced harassment or bullying."`
 	Discrimination string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced discrimination."`
 	Progression    string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who think career progression is fair."`
+	SpeakUp        string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who feel safe to speak up."`
 	Source         string      `help:"The name of the survey, and which staff the percentages cover."`
 	ownOrgFlag
 }
@@ -131,7 +132,7 @@ func (c *figuresSetCmd) Run(e *env) error {
 	group, err := assess.ParseGroup(c.Group)
 	if err := cmp.Or(err, y.SetCount(group, assess.Headcount, c.Headcount), y.SetCount(group, assess.Leavers, c.Leavers),
 		y.SetCount(group, assess.Promoted, c.Promoted), y.SetReason(group, c.Reason), y.SetSurvey("harassment", c.Harassment),
-		y.SetSurvey("discrimination", c.Discrimination), y.SetSurvey("progression", c.Progression)); err != nil {
+		y.SetSurvey("discrimination", c.Discrimination), y.SetSurvey("progression", c.Progression), y.SetSurvey("speak_up", c.SpeakUp)); err != nil {
 		return usageError{err}
 	}
 	if y.Empty() && y.Source == "" {

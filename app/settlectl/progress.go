@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"settle.example/settle/internal/feature/period"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/report"
@@ -75,6 +76,8 @@ type shareOut struct {
 	Percent *int   `json:"percent"`
 	OrMore  bool   `json:"or_more,omitempty"`
 	Text    string `json:"text"`
+
+	DueAbout int `json:"due_about,omitempty"` // if fewer than 8 of them received it
 }
 
 // Run compares the organisations.
@@ -101,7 +104,7 @@ func orgCoverOf(cover *assess.Cover, org, name string) orgCoverOut {
 	}
 	for _, step := range assess.CoverSteps {
 		share := cover.Share(org, step.Key)
-		o := shareOut{Text: share.Cell().String()}
+		o := shareOut{Text: share.Cell().String(), DueAbout: share.FewOf()}
 		if percent, orMore, shown := share.Percent(); shown {
 			o.Percent, o.OrMore = &percent, orMore
 		}
@@ -120,7 +123,8 @@ type boardCmd struct {
 	Months int              `xor:"months" help:"The number of months to cover. Default: the shortest period (3, 6, 12 or 24 months) with enough data to show figures."`
 	To     marketplace.Date `year:"nearest" xor:"to" placeholder:"DATE" help:"Include only complete months before this date. Default: today."`
 
-	SinceStart bool `xor:"months" help:"Cover every complete month since the first stay."`
+	SinceStart  bool `xor:"months" help:"Cover every complete month since the first stay."`
+	LastQuarter bool `xor:"months,to" help:"Cover the last quarter that has ended, such as July to September."`
 	documentFlags
 }
 
@@ -142,12 +146,18 @@ type boardSectionOut struct {
 // Run writes the board paper.
 func (c *boardCmd) Run(e *env) error {
 	return e.withProgress("", func(_ *sqlite.Store, p *assess.Progress, _ string) error {
+		if c.LastQuarter {
+			c.Months, c.To = 3, period.Days(period.LastQuarter, p.Today).To
+		}
 		r, err := p.BoardPaper(e.ctx, assess.PaperPeriod{Months: c.Months, Before: c.To, Year: c.Year.days.From, SinceStart: c.SinceStart})
 		if err != nil {
 			return err
 		}
 		out := boardOut{Title: r.Title, Period: r.Subtitle, Notes: r.Notes}
 		for _, s := range r.Sections {
+			if s.Chart != nil && s.Table == nil { // JSON has no charts
+				continue
+			}
 			rows := printedRows(cmp.Or(s.Table, &report.Table{}))
 			out.Sections = append(out.Sections, boardSectionOut{s.Heading, s.Paragraphs, rows[0], rows[1:]})
 		}

@@ -1,5 +1,6 @@
 // Package assess shows how trusts are doing: their support side by side, self-assessments, action plans, workforce
-// figures and the board paper. Every count of people that it returns is already rounded or withheld.
+// figures and the board paper. Every count of people that it returns is already rounded or withheld, apart from
+// [Cover.People].
 package assess
 
 import (

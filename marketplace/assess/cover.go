@@ -3,12 +3,14 @@ package assess
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
+	"strings"
 
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // CoverMonths is the usual period of a [Cover].
@@ -38,8 +40,8 @@ func stepLabel(key string) string {
 
 // CoverNote explains the shares.
 const CoverNote = "Percentages are based on the support recorded in Settle and are rounded to the nearest 10%. " +
-	"They do not include people who did not need the support or are not due to get it yet. " +
-	"Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed or received the support."
+	"They include people who have since left, but not those who did not need the support or are not due to get it yet. " +
+	"Numbers of arrivals are rounded to the nearest 5. A star (*) means that fewer than 8 people needed the support."
 
 // Cells without a figure.
 var (
@@ -47,45 +49,6 @@ var (
 	notTracked = report.Text("Not tracked")
 	notOffered = report.Text("–")
 )
-
-// Share is how many of the people who were due some support received it.
-type Share struct {
-	due, received int
-	optional      bool // for somebody, who is not counted
-}
-
-// Percent returns the share to the nearest 10%. It is not shown if nobody was due, or either count is small.
-//
-// Dividing rounded counts would turn 8 of 12 into 100%, so the share itself is rounded. Among about 10 people, 90% would
-// reveal that exactly one missed out, so the top is given as "85% or more".
-func (s Share) Percent() (percent int, orMore, shown bool) {
-	if s.due == 0 || isSmall(s.due) || isSmall(s.received) {
-		return 0, false, false
-	}
-	percent = (20*s.received + s.due) / (2 * s.due) * 10
-	if percent >= 90 && publishCount(s.due) == 10 {
-		return 85, true, true
-	}
-	return percent, false, true
-}
-
-// Cell returns the share as people read it.
-func (s Share) Cell() report.Cell {
-	percent, orMore, shown := s.Percent()
-	switch {
-	case s.due == 0 && s.optional:
-		return notTracked
-	case s.due == 0:
-		return notDue
-	case !shown:
-		return report.Suppressed()
-	case orMore:
-		return report.Text(fmt.Sprintf("%d%% or more", percent))
-	case percent == 0 && s.received > 0:
-		return report.Text("Under 5%")
-	}
-	return report.Percent(percent)
-}
 
 // Cover compares the organisations that have arrivals or volunteers.
 type Cover struct {
@@ -95,8 +58,10 @@ type Cover struct {
 
 	p        *Progress
 	arrivals map[string]int
-	unhoused int                            // people whose stay has ended with no next home recorded
-	leavers  map[string][]marketplace.Range // from landing to leaving
+	people   support.People
+	earlier  int // people who landed before the period, and ended a stay in it
+	noBed    int
+	unhoused int // people whose stay has ended with no next home recorded
 	shares   map[orgStep]Share
 	places   map[orgKind]int
 }
@@ -113,16 +78,19 @@ func (p *Progress) Cover(ctx context.Context, months int) (*Cover, error) {
 	if err := checkMonths(months); err != nil {
 		return nil, err
 	}
-	return p.coverOf(ctx, monthsBefore(p.Today+1, months))
+	return p.CoverOf(ctx, monthsBefore(p.Today+1, months))
 }
 
-func (p *Progress) coverOf(ctx context.Context, landed marketplace.Range) (*Cover, error) {
+// CoverOf compares support for the people who have landed in a period. Either end of it can be left open.
+func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cover, error) {
+	landed.To = min(cmp.Or(landed.To, marketplace.MaxDate), p.Today+1)
 	c := &Cover{Landed: landed, p: p, arrivals: map[string]int{}, shares: map[orgStep]Share{}, places: map[orgKind]int{}}
-	if err := p.src.EachJourney(ctx, landed, c.countJourney); err != nil {
+	people, err := p.arrived(ctx, support.Filter{Landed: landed, Detail: support.Steps})
+	if err != nil {
 		return nil, err
 	}
-	if err := c.countLeavers(ctx); err != nil {
-		return nil, err
+	for _, person := range people {
+		c.count(person)
 	}
 	offers, err := p.src.Offers(ctx, marketplace.OfferFilter{})
 	for i := range offers {
@@ -133,28 +101,43 @@ func (p *Progress) coverOf(ctx context.Context, landed marketplace.Range) (*Cove
 	return c, err
 }
 
-func (c *Cover) countJourney(j *marketplace.Journey) {
-	org := c.p.System.OrgOn(j.Org, c.p.Today)
-	c.arrivals[org]++
-	if home := j.Step("next_home"); home != nil && !home.Answered() && !j.StayEnds.IsZero() && j.StayEnds <= c.p.Today {
+func (c *Cover) count(person *support.Person) {
+	if person.Landed < c.Landed.From {
+		c.earlier++
+		if c.Landed.From <= person.Unhoused && person.Unhoused < c.Landed.To {
+			c.unhoused++
+		}
+		return
+	}
+	c.people = append(c.people, person)
+	c.arrivals[person.Org]++
+	if person.NoBed {
+		c.noBed++
+	}
+	if !person.Unhoused.IsZero() {
 		c.unhoused++
 	}
-	for i := range j.Steps {
-		step := &j.Steps[i]
-		share := c.shares[orgStep{org, step.Key}]
-		switch {
-		case step.Optional && step.Key != "bed_booked": // nobody was asked to record it, but Settle sees bookings
-			share.optional = true
-			c.shares[orgStep{org, step.Key}] = share
-			continue
-		case step.Status == marketplace.StatusDone:
+	for _, step := range person.Steps {
+		share := c.shares[orgStep{person.Org, step.Key}]
+		switch step.Outcome {
+		case support.Received:
+			share.due++
 			share.received++
-		case step.Answered(), step.Due.IsZero(), step.Due >= c.p.Today:
-			continue
+		case support.Missed:
+			share.due++
+		default:
+			share.optional = true
 		}
-		share.due++
-		c.shares[orgStep{org, step.Key}] = share
+		c.shares[orgStep{person.Org, step.Key}] = share
 	}
+}
+
+// People returns the people behind the figures, for the screen only. It is empty unless the reader may see small numbers.
+func (c *Cover) People() support.People {
+	if !visibility.Figures.OpenTo(c.p.me.Roles) {
+		return nil
+	}
+	return c.people
 }
 
 func (c *Cover) countOffer(o *marketplace.OfferRow) {
@@ -218,54 +201,47 @@ func (c *Cover) Loans() (all []Loan) {
 // Report returns the comparison. It has no total across organisations, so nothing can be subtracted to find a star.
 func (c *Cover) Report() report.Report {
 	r := c.p.titled("Support comparison", "Support in each organisation")
-	r.Sections = slices.Concat(c.supportSections(), c.offerSections(c.Orgs, c.Kinds), c.loanSections(c.Kinds), c.leaverSections())
+	r.Sections = slices.Concat(c.supportSections(), c.HelpSections(), c.leaverSections())
 	r.Notes = []string{CoverNote, report.CompareNote}
 	return r
 }
 
+const supportHeading = "Support arranged"
+
 func (c *Cover) supportSections() []report.Section {
-	const heading = "Support arranged"
 	orgs := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool { return c.arrivals[org] == 0 })
 	if len(orgs) == 0 {
-		return proseSection(heading, "No arrivals have been recorded for the period "+periodWords(c.Landed)+".")
+		return proseSection(supportHeading, "No arrivals have been recorded for the period "+periodWords(c.Landed)+".")
 	}
 	rows := []comparison{{"Arrivals", c.Arrivals}}
 	for _, step := range CoverSteps {
 		rows = append(rows, comparison{step.Label, func(org string) report.Cell { return c.Share(org, step.Key).Cell() }})
 	}
-	intro := proseSection(heading, append([]string{"These figures are for people who arrived in the period " +
-		periodWords(c.Landed) + ". A bed, pickup or buddy counts here once it is arranged, even if it was not received."}, c.widestGap()...)...)
+	intro := proseSection(supportHeading, append([]string{"These figures are for people who arrived in the period " +
+		periodWords(c.Landed) + ". A bed, pickup or buddy counts here once it is arranged, even if it was not received."}, c.ranking()...)...)
 	return c.p.sideBySide(intro[0], "Support", orgs, rows)
 }
 
-// widestGap names the support on which organisations differ most, using only shares that are shown. A difference of 10
-// points is left out, because rounding alone can cause it.
-func (c *Cover) widestGap() []string {
-	widest, opening, gapWords := 15, "", ""
-	for _, step := range CoverSteps {
-		percents := map[string]int{}
-		shown := slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool {
-			percent, _, ok := c.Share(org, step.Key).Percent()
-			percents[org] = percent
-			return !ok
-		})
-		if len(shown) < 2 {
-			continue
+// ranking names every organisation that must be behind another. Their ranges can overlap, so none is called the worst.
+func (c *Cover) ranking() (sentences []string) {
+	for _, org := range c.Orgs {
+		var labels []string
+		for _, step := range CoverSteps {
+			isAhead := func(other string) bool { return c.Share(org, step.Key).isBehind(c.Share(other, step.Key)) }
+			if slices.ContainsFunc(c.Orgs, isAhead) {
+				labels = append(labels, step.Label)
+			}
 		}
-		byShare := func(a, b string) int { return percents[a] - percents[b] }
-		low, high := slices.MinFunc(shown, byShare), slices.MaxFunc(shown, byShare)
-		if gap := byShare(high, low); gap == widest {
-			opening = "One of the biggest differences"
-		} else if gap > widest {
-			widest, opening, gapWords = gap, "The biggest difference", fmt.Sprintf("“%s”. This support was recorded for %s of "+
-				"arrivals at %s, compared with %s at %s.",
-				step.Label, c.Share(low, step.Key).Cell(), c.p.Name(low), c.Share(high, step.Key).Cell(), c.p.Name(high))
+		if len(labels) > 0 {
+			sentences = append(sentences, c.p.Name(org)+" is behind at least one other organisation on: "+strings.Join(labels, ", ")+".")
 		}
 	}
-	if gapWords == "" {
-		return nil
-	}
-	return []string{opening + " between organisations is in the figures for " + gapWords}
+	return sentences
+}
+
+// HelpSections returns the part of the report about the help that volunteers offer, and could share.
+func (c *Cover) HelpSections() []report.Section {
+	return slices.Concat(c.offerSections(c.Orgs, c.Kinds), c.loanSections(c.Kinds))
 }
 
 const offersHeading = "Help available from volunteers"

@@ -19,7 +19,7 @@ func TestShareCountsOnlyPeopleWhoWereDue(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, c.Arrivals("A").String(), "20")
 	expect.Equal(t, c.Share("A", "pickup_arranged").Cell().String(), "70%")
-	for share, want := range map[Share]string{{}: "Not due for anyone", {due: 7, received: 0}: "*", {due: 40, received: 7}: "*", {due: 40, received: 0}: "0%", {due: 300, received: 8}: "Under 5%", {due: 10, received: 9}: "85% or more"} {
+	for share, want := range map[Share]string{{}: "Not due for anyone", {due: 7, received: 0}: "*", {due: 40, received: 7}: "Fewer than 8 of about 40", {due: 40, received: 0}: "0%", {due: 300, received: 8}: "Under 5%", {due: 10, received: 9}: "85% or more"} {
 		expect.Equal(t, share.Cell().String(), want, share)
 	}
 }
@@ -74,21 +74,14 @@ func TestManyOrganisationsContinueInFurtherTables(t *testing.T) {
 	expect.Equal(t, fmt.Sprint(second.Rows[0]), "[Arrivals 10 10]")
 }
 
-func TestTheWidestGapUsesOnlySharesThatAreShown(t *testing.T) {
+func TestATrustIsOnlyBehindIfItsWholeRangeIs(t *testing.T) {
 	var s source
-	gap := func() []string {
-		c, err := s.read(t).Cover(t.Context(), 12)
-		expect.NoError(t, err)
-		return c.widestGap()
-	}
-	s.add(20, "A", 1, 1, met)
-	s.add(18, "B", 1, 1, met)
-	s.add(2, "B", 1, 1, missed)
-	s.add(3, "C", 1, 1, met)
-	s.add(30, "C", 1, 1, missed)
-	expect.Len(t, gap(), 0, "B is within rounding, and C is a star")
-	s.add(10, "B", 1, 1, missed)
-	expect.Equal(t, gap(), []string{"The biggest difference between organisations is in the figures for “Airport pickup”. This support was recorded for 60% of arrivals at B, compared with 100% at A."})
-	expect.Contains(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Support arranged").Paragraphs), "1 October 2026 to 31 December 2026. "+
-		"A bed, pickup or buddy counts here once it is arranged, even if it was not received. The biggest")
+	ranking := func() []string { return sectionOf(s.paper(t, 3), supportHeading).Paragraphs[1:] }
+	s.supported("A", 18, 20)
+	s.supported("B", 16, 20)
+	s.supported("C", 1, 8)
+	s.supported("D", 0, 7)
+	expect.Len(t, ranking(), 0, "B is within rounding, C could be 7 of 8, and D is a star")
+	s.supported("C", 2, 16)
+	expect.Equal(t, ranking(), []string{"C is behind at least one other organisation on: Airport pickup."})
 }

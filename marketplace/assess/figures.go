@@ -45,6 +45,7 @@ var (
 		{"harassment", "Experienced harassment"},
 		{"discrimination", "Experienced discrimination"},
 		{"progression", "Think progression is fair"},
+		{"speak_up", "Feel safe to speak up"},
 	}
 
 	rateLabels = map[string]string{Leavers: "Turnover", Promoted: "Progression"}
@@ -90,6 +91,16 @@ func (p *Progress) Years(org string) []Year {
 func (p *Progress) latestYear(org string) Year {
 	if years := p.Years(org); len(years) > 0 {
 		return years[len(years)-1]
+	}
+	return Year{}
+}
+
+// turnoverYear returns the latest year with leavers who trained overseas, so that a newer survey cannot hide them.
+func (p *Progress) turnoverYear(org string) Year {
+	for _, y := range slices.Backward(p.Years(org)) {
+		if y.rateCell(TrainedOverseas, Leavers) != (report.Cell{}) {
+			return y
+		}
 	}
 	return Year{}
 }

@@ -2,7 +2,9 @@ package assess
 
 import (
 	"context"
+	"fmt"
 
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -12,24 +14,29 @@ type LeaverSource interface {
 	EachLeaver(ctx context.Context, landed marketplace.Range, visit func(org string, stayed marketplace.Range)) error
 }
 
-func (c *Cover) countLeavers(ctx context.Context) error {
-	src, ok := c.p.src.(LeaverSource)
-	if !ok {
-		return nil
+// arrived makes do without leavers' steps if the source was written for an earlier version.
+func (p *Progress) arrived(ctx context.Context, f support.Filter) (all support.People, err error) {
+	if src, ok := p.src.(support.Source); ok {
+		return src.Arrived(ctx, f)
 	}
-	c.leavers = map[string][]marketplace.Range{}
-	return src.EachLeaver(ctx, c.Landed, func(org string, stayed marketplace.Range) {
-		org = c.p.System.OrgOn(org, c.p.Today)
-		c.leavers[org] = append(c.leavers[org], stayed)
-		c.arrivals[org]++
+	err = p.src.EachJourney(ctx, f.Landed, func(j *marketplace.Journey) {
+		person := support.Of(j, p.Today)
+		person.Org, person.Landed = p.System.OrgOn(j.Org, p.Today), max(j.Lands.Date(), f.Landed.From)
+		all = append(all, &person)
 	})
+	if src, ok := p.src.(LeaverSource); ok && err == nil {
+		err = src.EachLeaver(ctx, f.Landed, func(org string, stayed marketplace.Range) {
+			all = append(all, &support.Person{Org: p.System.OrgOn(org, p.Today), Landed: stayed.From, Left: stayed.To})
+		})
+	}
+	return all, err
 }
 
 // LeftWithin returns how many of an organisation's arrivals are recorded as having left within some months of arriving.
 func (c *Cover) LeftWithin(org string, months int) report.Cell {
 	n := 0
-	for _, stayed := range c.leavers[org] {
-		if monthsBefore(stayed.To, months).From <= stayed.From {
+	for _, person := range c.people.At(org).Leavers() {
+		if monthsBefore(person.Left, months).From <= person.Landed {
 			n++
 		}
 	}
@@ -38,7 +45,7 @@ func (c *Cover) LeftWithin(org string, months int) report.Cell {
 
 func (c *Cover) leaverSections() []report.Section {
 	const heading = "People who have left"
-	if len(c.leavers) == 0 {
+	if len(c.people.Leavers()) == 0 {
 		return proseSection(heading, "Nobody who arrived in this period is recorded as having left their trust.")
 	}
 	intro := proseSection(heading, "These figures only count leavers whom a lead has recorded, among people who arrived in this period. "+
@@ -46,5 +53,40 @@ func (c *Cover) leaverSections() []report.Section {
 	return c.p.sideBySide(intro[0], "Left the trust", c.Orgs, []comparison{
 		{"Within 6 months", func(org string) report.Cell { return c.LeftWithin(org, 6) }},
 		{"Within 12 months", func(org string) report.Cell { return c.LeftWithin(org, 12) }},
+		{"At any time", func(org string) report.Cell { return report.PublishPeople(len(c.people.At(org).Leavers())) }},
 	})
+}
+
+// retentionMonths is how far back the board paper looks for leavers. Few leave in the quarter that they arrive.
+const retentionMonths = 24
+
+// leaversSentence never says that the others are still in post, because only recorded leavers are known.
+func (b *paper) leaversSentence() string {
+	if isSmall(len(b.recent)) {
+		return fmt.Sprintf("Too few people arrived in the last %d months to say whether any have left.", retentionMonths)
+	}
+	arrived, left := "those", "none"
+	if total := b.besideArrivals(report.PublishPeople(len(b.recent))); total != report.Suppressed() {
+		arrived = "about " + total.String()
+	}
+	if n := len(b.recent.Leavers()); isSmall(n) {
+		left = "fewer than 8"
+	} else if n > 0 {
+		left = "about " + report.PublishPeople(n).String()
+	}
+	return fmt.Sprintf("Of %s who arrived in the last %d months, %s are recorded as having left.", arrived, retentionMonths, left)
+}
+
+func (b *paper) leaversRisk() risk {
+	left := len(b.recent.Leavers())
+	if left == 0 || isSmall(len(b.recent)) {
+		return risk{}
+	}
+	r := risk{topic: "Leavers", major: true}
+	fact := "About " + report.PublishPeople(left).String() + " recent arrivals have left their trust."
+	if isSmall(left) {
+		fact = "At least one recent arrival has left their trust."
+	}
+	r.add(fact, "leavers are asked why they left")
+	return r
 }

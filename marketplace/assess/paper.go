@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -29,7 +31,9 @@ type paper struct {
 	periods periods
 	cover   *Cover
 	caveats report.Caveats
-	cost    []report.Cell // a row of the key figures; nil if the author may not know it
+	recent  support.People // who arrived in the last retentionMonths
+	outlook shortage.Outlook
+	cost    *costs // nil if the author may not know it
 
 	uncheckedRooms bool
 	safety         *guestSafety // nil if the source has no safety records
@@ -61,7 +65,10 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	if b.periods, err = p.choosePeriods(ctx, wanted); err != nil {
 		return r, err
 	}
-	if b.cover, err = p.coverOf(ctx, b.periods.now.Range); err != nil {
+	if err := b.readPeople(ctx, wanted.SinceStart); err != nil {
+		return r, err
+	}
+	if err := b.readShortages(ctx); err != nil {
 		return r, err
 	}
 	days := marketplace.NightsFilter{From: b.periods.now.From, To: b.periods.now.To}
@@ -86,7 +93,7 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	topics := slices.Concat([]topic{b.nightsTopic(chart)}, b.safetyTopics(),
 		[]topic{b.periods.helpTopic(), b.supportTopic(), b.offersTopic(), b.workforceTopic(), b.assessmentTopic(), b.planTopic()})
 	r = p.titled("Board paper: support for international staff", periodWords(b.periods.now.Range))
-	r.Sections = b.frontPage(topics)
+	r.Sections = b.frontPage(topics, chart)
 	r.Front = len(r.Sections)
 	for _, t := range topics {
 		r.Sections = append(r.Sections, t.sections...)
@@ -99,6 +106,18 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 	r.Notes = append(r.Notes, report.CompareNote,
 		"This paper shows each organisation’s latest self-assessment, pledges and workforce figures, as of "+p.Today.Long()+".")
 	return r, nil
+}
+
+func (b *paper) readPeople(ctx context.Context, sinceStart bool) (err error) {
+	landed := b.periods.now.Range
+	if sinceStart { // or those who came before anyone had a bed would be left out
+		landed.From = 0
+	}
+	if b.cover, err = b.CoverOf(ctx, landed); err != nil {
+		return err
+	}
+	b.recent, err = b.arrived(ctx, support.Filter{Landed: monthsBefore(b.Today+1, retentionMonths)})
+	return err
 }
 
 // currentOrgs returns the organisations that have not ended and pass a test, by name.
@@ -279,12 +298,12 @@ func (b *paper) workforceTopic() topic {
 func (p *Progress) turnoverBars() (bars []report.Bar) {
 	rates := map[string]int{}
 	orgs := p.currentOrgs(func(org string) (shown bool) {
-		rates[org], shown = p.latestYear(org).Rate(TrainedOverseas, Leavers)
+		rates[org], shown = p.turnoverYear(org).Rate(TrainedOverseas, Leavers)
 		return shown
 	})
 	slices.SortStableFunc(orgs, func(a, b string) int { return rates[a] - rates[b] })
 	for _, org := range orgs {
-		label := fmt.Sprintf("%s, %d", p.Name(org), p.latestYear(org).Year)
+		label := fmt.Sprintf("%s, %d", p.Name(org), p.turnoverYear(org).Year)
 		bars = append(bars, report.Bar{Label: label, Value: report.Int(int64(rates[org]))})
 	}
 	return bars

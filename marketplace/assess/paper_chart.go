@@ -13,7 +13,7 @@ const monthsInQuarter = 3
 func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, error) {
 	all := []period{c.previous, c.now}
 	for c.months == monthsInQuarter && len(all) < 4 {
-		earlier, err := p.readPeriod(ctx, monthsBefore(all[0].From, monthsInQuarter), false)
+		earlier, err := p.readNights(ctx, monthsBefore(all[0].From, monthsInQuarter), false)
 		if err != nil {
 			return nil, err
 		}
@@ -29,8 +29,7 @@ func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, 
 			chart.Title = "Total by period"
 		}
 		for _, part := range parts {
-			label := part.From.Time().Format("Jan 2006") + " to " + (part.To - 1).Time().Format("Jan 2006")
-			chart.Bars = append(chart.Bars, report.Bar{Label: label, Value: part.total.Nights})
+			chart.Bars = append(chart.Bars, part.bar())
 		}
 	}
 	return chart, nil
@@ -42,11 +41,28 @@ func (p *Progress) quartersOf(ctx context.Context, whole period, months int) (qu
 		return []period{whole}, nil
 	}
 	for end := whole.To; end > whole.From; end = quarters[0].From {
-		quarter, err := p.readPeriod(ctx, monthsBefore(end, monthsInQuarter), false)
+		quarter, err := p.readNights(ctx, monthsBefore(end, monthsInQuarter), false)
 		if _, shown := quarter.total.Nights.Number(); err != nil || !shown {
 			return []period{whole}, err
 		}
 		quarters = slices.Insert(quarters, 0, quarter)
 	}
 	return quarters, nil
+}
+
+func (p period) bar() report.Bar {
+	return report.Bar{Label: p.From.Time().Format("Jan 2006") + " to " + (p.To - 1).Time().Format("Jan 2006"), Value: p.total.Nights}
+}
+
+// trendSections repeats the last year of the chart on the front page. Its bars must cover equal times to show a trend.
+func (c periods) trendSections(chart *report.Chart) []report.Section {
+	const quarters = 4
+	if _, shown := omissionOf(c.now.total.Nights); !shown {
+		return nil
+	}
+	heading, bars := "Nights by period", []report.Bar{c.previous.bar(), c.now.bar()}
+	if len(chart.Bars) >= quarters && len(chart.Bars)*monthsInQuarter >= 2*c.months {
+		heading, bars = "Nights by quarter", chart.Bars[len(chart.Bars)-quarters:]
+	}
+	return []report.Section{{Heading: heading, Chart: &report.Chart{Title: "Nights that guests stayed", Bars: bars}, Beside: true}}
 }

@@ -12,6 +12,7 @@ import (
 
 const costNote = "The cost is the part of the rent that trusts are recorded as paying, whether or not they have paid it yet. " +
 	"It leaves out rent that guests pay, stays with no recorded payer, imported past stays and staff time. " +
+	"The cost for each night divides it by all the nights that guests stayed, whoever paid. " +
 	"It is hidden if either the cost or the remaining rent covers fewer than 8 guests or only one room."
 
 type costSource interface {
@@ -19,61 +20,91 @@ type costSource interface {
 	Stays(context.Context, marketplace.NightsFilter) ([]marketplace.Stay, error)
 }
 
-// readCost returns the key figure of what trusts spent. A lead can only include their own trust, and other members none.
-func (b *paper) readCost(ctx context.Context) (row []report.Cell, _ error) {
+// costs is what trusts spent in both periods.
+type costs struct {
+	org           string // empty for every trust
+	now, previous cost
+}
+
+// cost is an amount as it may be published, with the same trusts' published nights.
+type cost struct {
+	amount, nights report.Cell
+	atLeast        bool // a trust may also have paid for other stays
+}
+
+func (c cost) whole() report.Cell {
+	if c.atLeast {
+		return report.Text("At least " + c.amount.String())
+	}
+	return c.amount
+}
+
+// aNight divides one published figure by another, so it reveals nothing more.
+func (c cost) aNight() report.Cell {
+	pence, shown := c.amount.Number()
+	nights, _ := c.nights.Number()
+	switch {
+	case !shown:
+		return c.amount
+	case nights == 0:
+		return report.Text("No nights")
+	}
+	return cost{amount: report.Pence((pence + nights/2) / nights), atLeast: c.atLeast}.whole()
+}
+
+// readCost returns what trusts spent. A lead can only include their own trust, and other members none.
+func (b *paper) readCost(ctx context.Context) (c *costs, err error) {
 	src, ok := b.src.(costSource)
 	if !ok || !b.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		return nil, nil
 	}
-	only, label := "", "Cost to trusts"
+	c = &costs{}
 	if !b.me.Roles.Has(marketplace.RoleCoordinator) {
-		only = b.System.OrgOn(b.me.Org, b.Today)
-		label += " (" + b.Name(only) + " only)"
+		c.org = b.System.OrgOn(b.me.Org, b.Today)
 	}
-	row = textCells(label)
-	for _, in := range []period{b.periods.now, b.periods.previous} {
-		cell, err := b.costIn(ctx, src, in, only)
-		if err != nil {
-			return nil, err
-		}
-		row = append(row, cell)
+	if c.now, err = costIn(ctx, src, b.periods.now, c.org); err != nil {
+		return nil, err
 	}
-	return row, nil
+	c.previous, err = costIn(ctx, src, b.periods.previous, c.org)
+	return c, err
 }
 
-func (b *paper) costIn(ctx context.Context, src costSource, in period, only string) (report.Cell, error) {
+func costIn(ctx context.Context, src costSource, in period, only string) (cost, error) {
 	whole := in.total
 	if only != "" {
 		whole = in.of(only)
 	}
 	if rent, _ := whole.Rent.Number(); rent == 0 { // the cost is hidden or zero if the rent is
-		return whole.Rent, nil
+		return cost{amount: whole.Rent, nights: whole.Nights}, nil
 	}
 	stays, err := src.Stays(ctx, marketplace.NightsFilter{From: in.From, To: in.To, GuestOrg: only, Follow: true})
 	if err != nil {
-		return report.Cell{}, err
+		return cost{}, err
 	}
-	cost := map[marketplace.ID]marketplace.Pence{}
+	spent, lacksPayer := map[marketplace.ID]marketplace.Pence{}, false
 	for org := range in.byOrg {
 		if only != "" && org != only {
 			continue
 		}
 		books, err := src.PaymentBooks(ctx, org)
 		if err != nil {
-			return report.Cell{}, err
+			return cost{}, err
 		}
-		maps.Copy(cost, books.Cost(in.Range))
+		maps.Copy(spent, books.Cost(in.Range))
+		lacksPayer = lacksPayer || books.LacksPayer(in.Range)
 	}
-	return publishCost(stays, cost), nil
+	c := publishCost(stays, spent, lacksPayer)
+	c.nights = whole.Nights
+	return c, nil
 }
 
 // publishCost also protects the remaining rent, which a reader can work out from the total.
-func publishCost(stays []marketplace.Stay, cost map[marketplace.ID]marketplace.Pence) report.Cell {
+func publishCost(stays []marketplace.Stay, spent map[marketplace.ID]marketplace.Pence, lacksPayer bool) cost {
 	var paid, remaining []marketplace.Stay
 	var sum marketplace.Pence
 	for _, s := range stays {
-		share := min(cost[s.Booking], s.Rent())
-		cost[s.Booking] -= share
+		share := min(spent[s.Booking], s.Rent())
+		spent[s.Booking] -= share
 		sum += share
 		if share > 0 {
 			paid = append(paid, s)
@@ -84,13 +115,12 @@ func publishCost(stays []marketplace.Stay, cost map[marketplace.ID]marketplace.P
 	}
 	switch {
 	case sum == 0:
-		return report.Text("None recorded")
+		return cost{amount: report.Text("None recorded")}
 	case couldIdentify(paid) || couldIdentify(remaining):
-		return report.Suppressed()
-	case slices.ContainsFunc(remaining, func(s marketplace.Stay) bool { return s.Imported != nil }): // a trust may have paid
-		return report.Text("At least " + report.Estimate(int64(sum)).String())
+		return cost{amount: report.Suppressed()}
 	}
-	return report.Estimate(int64(sum))
+	imported := slices.ContainsFunc(remaining, func(s marketplace.Stay) bool { return s.Imported != nil })
+	return cost{amount: report.Estimate(int64(sum)), atLeast: imported || lacksPayer}
 }
 
 // couldIdentify counts one guest for each stay, because those who share a room may have different payers.

@@ -1,10 +1,12 @@
 package assess
 
 import (
+	"maps"
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
 )
 
 func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
@@ -38,6 +40,22 @@ func TestCostFollowsTheRulesForSmallNumbers(t *testing.T) {
 				cost[id] = c.each
 			}
 		}
-		expect.Equal(t, publishCost(stays, cost).String(), c.want, name)
+		expect.Equal(t, publishCost(stays, maps.Clone(cost), false).whole().String(), c.want, name)
+		if c.want == "£800" {
+			expect.Equal(t, publishCost(stays, cost, true).whole().String(), "At least £800", "a stay has no payer")
+		}
+	}
+}
+
+func TestTheCostOfANightComesFromWhatIsPublished(t *testing.T) {
+	nights := report.Int(1270)
+	for want, c := range map[string]cost{
+		"£14.28":          {report.Estimate(18_144_99), nights, false},
+		"At least £14.28": {report.Estimate(18_140_00), nights, true},
+		"*":               {report.Suppressed(), nights, false},
+		"None recorded":   {report.Text("None recorded"), nights, false},
+		"No nights":       {report.Estimate(0), report.Int(0), false},
+	} {
+		expect.Equal(t, c.aNight().String(), want)
 	}
 }

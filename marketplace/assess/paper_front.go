@@ -7,26 +7,43 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/report"
 )
 
 // Limits that keep the front page to one page.
 const (
-	maxSteps       = 5
-	maxSuggestions = 2   // of the steps, unless there are too few pledges to fill them
+	maxRows        = 4 // of weak support, and of hospitals that are short
+	maxSteps       = 3
+	maxSuggestions = 1   // of the steps, unless there are too few pledges to fill them
 	maxStepLength  = 150 // characters; the action plan has the whole pledge
 	maxNames       = 2   // organisations in a sentence
 )
 
-// frontPage returns what a board needs in order to act. It uses only cells that the topics could show.
-func (b *paper) frontPage(topics []topic) []report.Section {
-	risks, steps := b.risks(), b.nextSteps()
-	nights := strings.TrimSpace(nightsSentence(b.periods.now.total) + " " + b.caveats.Uncounted(false))
-	all := slices.Concat(
-		proseSection("Summary", fmt.Sprintf("This paper reports on the accommodation and support given to colleagues from "+
-			"overseas. It covers %s. %s", plural.Of(b.periods.months, "month"), nights)),
-		[]report.Section{requests(topics, risks, steps)}, b.keyFigures(), b.riskSections(topics, risks), b.stepSections(steps))
+// frontPage returns what a board needs in order to act, with the bad news first.
+func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section {
+	risks := b.risks()
+	opening := report.Section{Heading: "The board is asked to note", Bullets: true, Lead: true}
+	others := report.Section{Heading: "Other risks", Bullets: true}
+	for _, r := range risks {
+		if r.major {
+			opening.Paragraphs = append(opening.Paragraphs, r.text())
+		} else {
+			others.Paragraphs = append(others.Paragraphs, r.text())
+		}
+	}
+	if opening.Paragraphs == nil { // the paper must not open with only good news while there is a risk
+		opening.Paragraphs, others.Paragraphs = others.Paragraphs, nil
+	}
+	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace("Nights: "+b.periods.nightsSentence()+" "+b.caveats.Uncounted(false)))
+	if len(risks) == 0 && anyShown(topics) {
+		opening.Paragraphs = append(opening.Paragraphs, "Risks: Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded.")
+	}
+	weakest := b.weakestSections()
+	all := slices.Concat([]report.Section{opening}, b.keyFigures(), b.periods.trendSections(chart), weakest, b.shortageSections(weakest != nil))
+	if others.Paragraphs != nil {
+		all = append(all, others)
+	}
+	all = append(all, b.stepSections(requests(risks), b.nextSteps())...)
 	if left := leftOut(topics); len(left) > 0 {
 		all = append(all, proseSection("Not in this paper", strings.Join(left, " "))...)
 	}
@@ -37,92 +54,28 @@ func anyShown(topics []topic) bool {
 	return slices.ContainsFunc(topics, func(t topic) bool { return len(t.sections) > 0 })
 }
 
-func requests(topics []topic, risks []risk, steps []step) report.Section {
-	asks := []string{"Note the figures in this paper."}
-	if len(risks) > 0 {
-		asks[0] = "Note the figures and the main risks."
-	} else if !anyShown(topics) {
-		asks[0] = "Note that there are no figures to report yet."
-	}
-	var groups []string
-	subjects := map[string][]string{}
+// requests returns what the board is asked to do about the risks.
+func requests(risks []risk) (asks []string) {
+	var assured, subjects []string
 	for _, r := range risks {
+		for _, assurance := range r.assured {
+			if !slices.Contains(assured, assurance) {
+				assured = append(assured, assurance)
+			}
+		}
 		if r.ask != "" {
 			asks = append(asks, r.ask)
 		} else if r.subject != "" {
-			groups = append(groups, r.orgs)
-			subjects[r.orgs] = append(subjects[r.orgs], r.subject)
+			subjects = append(subjects, r.subject)
 		}
 	}
-	for _, orgs := range slices.Compact(groups) {
-		asks = append(asks, "Ask "+orgs+" to report back on "+plural.And(subjects[orgs])+".")
+	if subjects != nil {
+		asks = append(asks, "Ask for a report on "+plural.And(subjects)+" from each organisation concerned.")
 	}
-	if slices.ContainsFunc(steps, step.suggested) {
-		asks = append(asks, "Decide whether to take each suggested step, and agree its owner and date.")
+	if assured != nil {
+		asks = slices.Insert(asks, 0, "Seek assurance that "+plural.And(assured)+".")
 	}
-	return report.Section{Heading: "The board is asked to", Paragraphs: asks, Bullets: true}
-}
-
-func (b *paper) keyFigures() []report.Section {
-	t := tableOf(report.AlignRight, "Figure", "This period", "Previous period")
-	t.Shares[0] = 2.6
-	now, previous := b.periods.now, b.periods.previous
-	row := func(label string, cells ...report.Cell) { t.Rows = append(t.Rows, append(textCells(label), cells...)) }
-	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
-		row("Guests who stayed (to the nearest 5)", now.guests(), previous.guests())
-		row("Nights that guests stayed", now.total.Nights, previous.total.Nights)
-		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent)
-		if b.cost != nil {
-			t.Rows = append(t.Rows, b.cost)
-		}
-		row("Estimated savings on rent", now.total.Saving, previous.total.Saving)
-	}
-	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
-		row("Guests who felt safe"+b.safetyScope(), feltSafe(s.now), feltSafe(s.previous))
-	}
-	if s := b.safety; s != nil && s.now.Opened+s.previous.Opened > 0 {
-		row("Incidents opened"+b.safetyScope(), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened))
-	}
-	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {
-		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
-			row(kind.Label()+" (to the nearest 5)", now.help[kind], previous.help[kind])
-		}
-	}
-	if len(t.Rows) == 0 {
-		return nil
-	}
-	intro := "The previous period is " + periodWords(previous.Range) + "."
-	if slices.Contains(slices.Concat(t.Rows...), report.Suppressed()) {
-		intro += " A star (*) hides a figure that could identify someone."
-	}
-	intro = strings.TrimSpace(intro + " " + b.periods.withoutSaving())
-	return []report.Section{{Heading: "Key figures", Paragraphs: []string{intro}, Table: t}}
-}
-
-// safetyScope marks a figure that covers only the author's trust.
-func (b *paper) safetyScope() string {
-	if b.safety.org == "" {
-		return ""
-	}
-	return " (" + b.Name(b.safety.org) + " only)"
-}
-
-func (b *paper) riskSections(topics []topic, risks []risk) []report.Section {
-	s := report.Section{Heading: "Main risks", Bullets: len(risks) > 0}
-	for _, r := range risks {
-		s.Paragraphs = append(s.Paragraphs, r.text)
-	}
-	if len(risks) == 0 {
-		if !anyShown(topics) {
-			return nil
-		}
-		s.Paragraphs = []string{"Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded."}
-	}
-	if isSmall(b.arrivals()) { // whether or not there is such a risk
-		s.Paragraphs = append(s.Paragraphs, "So few people arrived that some risks cannot be shown without identifying someone. "+
-			"Ask the scheme’s lead about beds, right to rent checks and support.")
-	}
-	return []report.Section{s}
+	return asks
 }
 
 // step is a pledge, or something that Settle suggests and nobody has agreed to do yet.
@@ -176,12 +129,12 @@ func (b *paper) nextSteps() []step {
 	return append(pledged, suggested[:min(len(suggested), maxSteps-len(pledged))]...)
 }
 
-func (b *paper) stepSections(steps []step) []report.Section {
-	if len(steps) == 0 {
+func (b *paper) stepSections(asks []string, steps []step) []report.Section {
+	if len(asks)+len(steps) == 0 {
 		return nil
 	}
 	t := tableOf(report.AlignLeft, "Action", "Owner", "Due")
-	t.Shares = []float64{11, 6, 3.6}
+	t.Shares = []float64{11, 6.4, 4.8}
 	unlisted := 0
 	for _, x := range b.Pledges {
 		if x.State == marketplace.PledgeOpen {
@@ -197,9 +150,15 @@ func (b *paper) stepSections(steps []step) []report.Section {
 		}
 		t.Rows = append(t.Rows, append(textCells(s.action, s.owner), due))
 	}
-	section := report.Section{Heading: "Next steps", Table: t}
 	if unlisted > 0 {
-		section.Paragraphs = []string{"The action plan, later in this paper, has " + plural.Of(unlisted, "more open pledge") + "."}
+		asks = append(asks, "The action plan, later in this paper, has "+plural.Of(unlisted, "more open pledge")+".")
+	}
+	section := report.Section{Heading: "Next steps"}
+	if asks != nil {
+		section.Paragraphs = []string{strings.Join(asks, " ")}
+	}
+	if len(steps) > 0 {
+		section.Table = t
 	}
 	return []report.Section{section}
 }
@@ -227,7 +186,7 @@ func leftOut(topics []topic) (all []string) {
 // someNames names organisations, or counts them if there are many.
 func (p *Progress) someNames(orgs []string) string {
 	if len(orgs) <= maxNames {
-		return p.nameList(orgs)
+		return p.allNames(orgs)
 	}
 	return plural.Of(len(orgs), "organisation")
 }

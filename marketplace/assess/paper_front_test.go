@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/internal/feature/shortage"
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -31,14 +33,14 @@ var missed = marketplace.PlannedStep{Due: today - 1}
 
 func TestANewSystemsPaperIsOnlyAFrontPage(t *testing.T) {
 	r := (&source{}).paper(t, 0)
-	expect.Equal(t, headingsOf(r.Sections), []string{"Summary", "The board is asked to", "Next steps", "Not in this paper"})
+	expect.Equal(t, headingsOf(r.Sections), []string{"The board is asked to note", "Next steps", "Not in this paper"})
 	expect.Equal(t, r.Front, len(r.Sections))
-	expect.Equal(t, r.Sections[1].Paragraphs[0], "Note that there are no figures to report yet.")
+	expect.Equal(t, opening(r), "Nights: No nights were recorded in this period.")
 	expect.Equal(t, rowsOf(r, "Next steps"), []string{
 		"[Suggested: Answer the 5 self-assessment questions in Settle. Not agreed Not agreed]",
 		"[Suggested: Enter the latest workforce figures in Settle. Not agreed Not agreed]",
 	})
-	expect.Equal(t, r.Sections[3].Paragraphs, []string{"Not yet recorded for these dates: nights, help given by volunteers, " +
+	expect.Equal(t, r.Sections[2].Paragraphs, []string{"Not yet recorded for these dates: nights, help given by volunteers, " +
 		"support arranged, offers of help, workforce figures, self-assessments, pledges."})
 }
 
@@ -48,7 +50,7 @@ func TestHiddenFiguresAreNotCalledUnrecorded(t *testing.T) {
 	r := s.paper(t, 3)
 	expect.Equal(t, r.Front, len(r.Sections))
 	expect.Contains(t, sectionOf(r, "Not in this paper").Paragraphs[0], "Too few people to show: nights, help given by volunteers, support arranged.")
-	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs[0], "Note that there are no figures to report yet.")
+	expect.Lacks(t, opening(r), "no risks")
 }
 
 func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
@@ -67,22 +69,22 @@ func TestTheFrontPageLeadsFromRisksToOwnersAndDates(t *testing.T) {
 	s.pledge("B", "", "We will write a guide.", today).State = marketplace.PledgeDone
 	r := s.paper(t, 3)
 	expect.Equal(t, rowsOf(r, "Key figures"), []string{
-		"[Guests who stayed (to the nearest 5) 40 0]", "[Nights that guests stayed 400 0]", "[Total rent, whoever pays it £4,000 £0]",
-		"[Estimated savings on rent £2,000 £0]", "[Airport pickups (to the nearest 5) 30 0]",
+		"[Guests who stayed (to the nearest 5) 40 0 Up 40]", "[Nights that guests stayed 400 0 Up 400]", "[Total rent, whoever pays it £4,000 £0 Up £4,000]",
+		"[Estimated savings on rent £2,000 £0 Up £2,000]", "[Airport pickups (to the nearest 5) 30 0 Up 30]",
 	})
-	expect.Equal(t, sectionOf(r, "Main risks").Paragraphs, []string{
-		"Support: “Airport pickup” was recorded for 50% of people who arrived at B. " +
-			"Some support may have been given but not recorded.",
+	expect.Equal(t, r.Sections[0].Paragraphs, []string{
+		"Support: Recorded support is low at B.",
 		"Retention: Turnover of staff trained overseas at B was 20% in the year ending in 2026, compared with 15% the year " +
 			"before and 10% for staff trained in the UK.",
+		"Nights: In 3 months, guests stayed for 400 nights across the whole scheme. The rent was an estimated £2,000 below the local average.",
+	})
+	expect.Equal(t, sectionOf(r, "Other risks").Paragraphs, []string{
 		"Self-assessment: A rates itself red for knowing why staff leave. B rates itself red for welcoming new staff.",
 		"Action plan: 1 pledge is overdue. 1 pledge belongs to someone who has left.",
 	})
-	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs, []string{
-		"Note the figures and the main risks.",
-		"Agree a new date for each overdue pledge, and a new owner for each pledge whose owner has left.",
-		"Ask B to report back on support for arrivals and staff turnover.",
-		"Decide whether to take each suggested step, and agree its owner and date.",
+	expect.Equal(t, sectionOf(r, "Next steps").Paragraphs, []string{
+		"Agree a new date for each overdue pledge, and a new owner for each pledge whose owner has left. " +
+			"Ask for a report on support for arrivals and staff turnover from each organisation concerned.",
 	})
 	expect.Equal(t, rowsOf(r, "Next steps"), []string{
 		"[We will ask leavers why. Ada Price, A 14 January 2027 (overdue)]",
@@ -103,41 +105,43 @@ func TestGoodFiguresAskForNoDecision(t *testing.T) {
 	s.leavers("A", 2026, 10, 10)
 	s.answer("A", "data", marketplace.RatingGreen)
 	r := s.paper(t, 3)
-	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs, []string{"Note the figures in this paper."})
-	expect.Contains(t, sectionOf(r, "Main risks").Paragraphs[0], "found no risks")
+	expect.Len(t, sectionOf(r, "Next steps").Paragraphs, 0)
+	expect.Contains(t, opening(r), "found no risks")
 	expect.Len(t, rowsOf(r, "Next steps"), 0)
 }
 
 func TestNoRiskIsMadeFromAHiddenFigure(t *testing.T) {
 	var s source
-	s.add(3, "A", 1, 10, met)
-	s.add(30, "A", 1, 10, missed)
+	s.supported("A", 30, 30)
 	s.leavers("A", 2026, 7, 0)
-	expect.Contains(t, sectionOf(s.paper(t, 3), "Main risks").Paragraphs[0], "found no risks")
+	expect.Contains(t, opening(s.paper(t, 3)), "found no risks")
 
 	p := s.read(t)
 	b := &paper{Progress: p}
-	riskOf := func(f safety.Figures) risk {
+	riskOf := func(f safety.Figures) string {
 		b.safety = &guestSafety{now: f}
-		return b.safetyRisk()
+		return strings.Join(b.safetyRisk().facts, " ")
 	}
 	b.periods.now.total.Nights = report.Int(0)
-	expect.Equal(t, riskOf(safety.Figures{Hosts: 1}), risk{}, "nobody has stayed")
+	expect.Equal(t, riskOf(safety.Figures{Hosts: 1}), "", "nobody has stayed")
 	b.periods.now.total.Nights = report.Suppressed()
 	for guests := 1; guests < 18; guests++ {
-		expect.Equal(t, riskOf(safety.Figures{Guests: guests, FeltSafe: guests - 1}), risk{}, guests)
+		expect.Equal(t, riskOf(safety.Figures{Guests: guests, FeltSafe: guests - 1}), "", guests)
 	}
 	for n := 1; n <= 7; n++ {
-		expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40 - n, Opened: n, Hosts: n}).text,
-			"Guest safety: Not every guest felt safe. At least one incident was opened. No host is recorded as approved.", n)
+		expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40 - n, Opened: n, Hosts: n}),
+			"Not every guest felt safe. At least one incident was opened. No host is recorded as approved.", n)
 	}
-	expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40, Opened: 12, Hosts: 9, ApprovedHosts: 1}).text, "Guest safety: About 10 incidents were opened.")
+	expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40, Opened: 12, Hosts: 9, ApprovedHosts: 1}), "About 10 incidents were opened.")
+	mostUnsafe := safety.Figures{Guests: 20, FeltSafe: 3}
+	expect.Equal(t, feltSafe(mostUnsafe), report.Suppressed())
+	expect.Equal(t, riskOf(mostUnsafe), "Not every guest felt safe.")
 }
 
 func TestALeadsSafetyFiguresNameTheirTrust(t *testing.T) {
 	b := &paper{Progress: (&source{}).read(t), safety: &guestSafety{allowed: true, org: "A", now: safety.Figures{Opened: 2}}}
-	expect.Contains(t, b.safetyRisk().text, "Guest safety (A only):")
-	expect.Equal(t, fmt.Sprint(b.keyFigures()[0].Table.Rows), "[[Incidents opened (A only) * 0]]")
+	expect.Contains(t, b.safetyRisk().topic, "Guest safety (A only)")
+	expect.Equal(t, fmt.Sprint(b.keyFigures()[0].Table.Rows), "[[Incidents opened (A only) * 0 ]]")
 	b.safety = &guestSafety{}
 	expect.Equal(t, leftOut(b.safetyTopics()), []string{"Only a coordinator or a recruitment lead can include figures on guest safety."})
 }
@@ -187,8 +191,8 @@ func TestTheBusiestFrontPageIsStillOnePage(t *testing.T) {
 	r := s.paper(t, 3)
 	expect.Len(t, rowsOf(r, "Next steps"), maxSteps)
 	expect.Contains(t, rowsOf(r, "Next steps")[maxSteps-1], "Not agreed (7 organisations)")
-	expect.Contains(t, sectionOf(r, "Next steps").Paragraphs[0], "has 4 more open pledges.")
-	expect.Contains(t, fmt.Sprint(sectionOf(r, "Main risks")), "no bed recorded. At least one person ended a stay with no next home recorded. At")
+	expect.Contains(t, sectionOf(r, "Next steps").Paragraphs[0], "has 5 more open pledges.")
+	expect.Contains(t, fmt.Sprint(sectionOf(r, "Other risks")), "At least one person ended a stay with no next home recorded. At")
 	r.Sections, r.Notes = r.Sections[:r.Front], nil
 	var pdf bytes.Buffer
 	expect.NoError(t, report.WritePDF(&pdf, r))
@@ -212,15 +216,17 @@ func TestAPaperCoversOnlyMonthsThatHaveEnded(t *testing.T) {
 func TestMissingChecksAndHomesAreRisksUnlessFewPeopleArrived(t *testing.T) {
 	for people, want := range map[int]string{
 		7: "",
-		9: "Beds: At least one person ended a stay with no next home recorded. About 10 people had no right to rent check recorded.",
+		9: "At least one person ended a stay with no next home recorded. About 10 people had no right to rent check recorded.",
 	} {
 		b := paper{cover: &Cover{p: (&source{}).read(t), Orgs: []string{"A"}, arrivals: map[string]int{}, shares: map[orgStep]Share{}}}
 		check, home := missed, missed
 		check.Key, home.Key = "right_to_rent", "next_home"
 		for days := range marketplace.Date(people) {
-			b.cover.countJourney(&marketplace.Journey{Org: "A", StayEnds: today + days, Steps: []marketplace.PlannedStep{check, home}})
+			person := support.Of(&marketplace.Journey{StayEnds: today + days, Steps: []marketplace.PlannedStep{check, home}}, today)
+			person.Org = "A"
+			b.cover.count(&person)
 		}
-		expect.Equal(t, b.bedRisk().text, want)
+		expect.Equal(t, strings.Join(b.stayRisk().facts, " "), want)
 	}
 }
 
@@ -230,24 +236,24 @@ func TestASmallSchemesBoardGetsOnlyTheTotalOfNights(t *testing.T) {
 	s.add(3, "B", 5, 7, met)
 	for _, months := range []int{0, 6, 12} {
 		r := s.paper(t, months)
-		expect.Contains(t, r.Sections[0].Paragraphs[0], "guests stayed for 51 nights.")
+		expect.Contains(t, opening(r), "guests stayed for 51 nights")
 		nights := sectionOf(r, "Nights and savings")
 		expect.Len(t, nights.Table.Rows, 0)
 		expect.Equal(t, fmt.Sprint(nights.Table.Total), "[Total 51 0 51 * £0 *]")
 		expect.Lacks(t, fmt.Sprint(nights.Chart.Bars), " 21}", "the first quarter")
 	}
-	expect.Contains(t, s.paper(t, 3).Sections[0].Paragraphs[0], "is not shown")
+	expect.Contains(t, opening(s.paper(t, 3)), "is not shown")
 
 	s.add(10, "A", 14, 10, met)
 	expect.Contains(t, rowsOf(s.paper(t, 12), "Nights and savings")[0], "[A * 100 *", "a hidden figure is not zero")
 }
 
 func TestASmallSchemeIsToldThatRisksMayBeHidden(t *testing.T) {
-	for people, paragraphs := range map[int]int{7: 2, 8: 1} {
+	for people, told := range map[int]bool{7: true, 8: false} {
 		var s source
 		s.add(people, "A", 1, 10, met)
 		s.answer("A", "data", marketplace.RatingRed)
-		expect.Len(t, sectionOf(s.paper(t, 3), "Main risks").Paragraphs, paragraphs, people)
+		expect.Equal(t, strings.Contains(opening(s.paper(t, 3)), "So few people arrived"), told, people)
 	}
 }
 
@@ -262,4 +268,30 @@ func TestThePaperSaysWhichNightsHaveNoSaving(t *testing.T) {
 	expect.Contains(t, intro(10, 6), "Savings for the previous period leave out")
 	expect.Lacks(t, intro(10, 20), "leave out")
 	expect.Lacks(t, intro(3, 1), "leave out", "the savings are hidden")
+}
+
+func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
+	b := &paper{cover: &Cover{}}
+	b.periods.now.guests = report.Int(40)
+	for f, want := range map[safety.Figures]string{
+		{}:                                    "[No guest’s answer is recorded.]",
+		{Guests: 5, FeltSafe: 5}:              "[Too few guests answered",
+		{Guests: 12, FeltSafe: 11}:            "[Too few guests answered",
+		{Guests: 12, FeltSafe: 12}:            "[Most guests have no answer",
+		{Guests: 30, FeltSafe: 30, Unread: 1}: "[Some answers are not counted",
+		{Guests: 30, FeltSafe: 30}:            "[]",
+	} {
+		b.safety = &guestSafety{allowed: true, now: f}
+		expect.Contains(t, fmt.Sprint(b.answersRisk().facts), want, f)
+	}
+}
+
+func TestThePaperNamesShortHospitalsWithoutCounts(t *testing.T) {
+	short := []shortage.Group{{Hospitals: []string{"Crawley", "Redhill"}, Short: 3}}
+	month := func(days marketplace.Date, groups []shortage.Group) shortage.Month {
+		return shortage.Month{Nights: marketplace.Range{From: today + days}, Groups: groups}
+	}
+	b := &paper{cover: &Cover{}, outlook: shortage.Outlook{Months: []shortage.Month{month(0, nil), month(30, short), month(60, short)}}}
+	expect.Equal(t, fmt.Sprint(b.shortHospitals()), "[[Crawley and Redhill Feb and Mar]]")
+	expect.Equal(t, b.bedRisk().facts, []string{"There are too few rooms for the people who need one in February 2027."})
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
 	"settle.example/settle/marketplace/report"
@@ -16,9 +17,10 @@ import (
 // period is the nights and help of some months, as they may be published.
 type period struct {
 	marketplace.Range
-	byOrg map[string]report.Published // of the guest
-	total report.Published
-	help  report.HelpCells
+	byOrg  map[string]report.Published // of the guest
+	total  report.Published
+	guests report.Cell
+	help   report.HelpCells
 
 	lacksAverage bool // for some nights, and the saving is not hidden
 	savingNotes  []string
@@ -104,7 +106,17 @@ func (p *Progress) monthsSinceStart(ctx context.Context, end marketplace.Date) (
 	return months, err
 }
 
-func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, sinceStart bool) (out period, err error) {
+func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, sinceStart bool) (period, error) {
+	out, err := p.readNights(ctx, days, sinceStart)
+	if err != nil {
+		return out, err
+	}
+	help, err := helpcount.Read(ctx, p.src, marketplace.NightsFilter{From: days.From, To: days.To, Follow: true})
+	_, out.help, _ = report.Help{Counts: help}.Published()
+	return out, err
+}
+
+func (p *Progress) readNights(ctx context.Context, days marketplace.Range, sinceStart bool) (out period, err error) {
 	filter := marketplace.NightsFilter{From: days.From, To: days.To, Follow: true}
 	ledger := report.Ledger{By: marketplace.ByGuestOrg, From: days.From, To: days.To, Made: p.Today.Time()}
 	if sinceStart {
@@ -117,10 +129,6 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, since
 	if len(whole) > 0 {
 		ledger.Whole = whole[0]
 	}
-	help, err := helpcount.Read(ctx, p.src, filter)
-	if err != nil {
-		return out, err
-	}
 	filter.By = marketplace.ByGuestOrg
 	if ledger.Rows, err = p.src.Nights(ctx, filter); err != nil {
 		return out, err
@@ -132,7 +140,10 @@ func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, since
 	for _, row := range rows {
 		out.byOrg[row.GuestOrg] = roundMoney(row.Published)
 	}
-	_, out.help, _ = report.Help{Counts: help}.Published()
+	out.guests = report.PublishPeople(ledger.Whole.People)
+	if total.Nights == report.Suppressed() || out.isTotalAlone() {
+		out.guests = report.Suppressed()
+	}
 	return out, nil
 }
 
@@ -144,16 +155,6 @@ func roundMoney(p report.Published) report.Published {
 		p.Rent = report.Estimate(pence)
 	}
 	return p
-}
-
-// guests is hidden if any organisation's are, because the paper's numbers of arrivals could be subtracted from it.
-func (p period) guests() report.Cell {
-	for _, row := range p.byOrg {
-		if row.People == report.Suppressed() {
-			return row.People
-		}
-	}
-	return p.total.People
 }
 
 // isTotalAlone reports whether there were too few guests to show anything but their nights.
@@ -201,7 +202,8 @@ func withChange(now, previous report.Cell, cell func(int64) report.Cell) []repor
 	return []report.Cell{now, previous, cell(a - b)}
 }
 
-func nightsSentence(total report.Published) string {
+func (c periods) nightsSentence() string {
+	total := c.now.total
 	nights, shown := total.Nights.Number()
 	saving, _ := total.Saving.Number()
 	switch {
@@ -210,11 +212,12 @@ func nightsSentence(total report.Published) string {
 			"A paper that covers all dates since the start shows the total for 3 or more guests."
 	case nights == 0:
 		return "No nights were recorded in this period."
-	case saving > 0:
-		return fmt.Sprintf("In this period, guests stayed for %s nights. The rent was an estimated %s below the local average.",
-			total.Nights, total.Saving)
 	}
-	return fmt.Sprintf("In this period, guests stayed for %s nights.", total.Nights)
+	text := fmt.Sprintf("In %s, guests stayed for %s nights across the whole scheme.", plural.Of(c.months, "month"), total.Nights)
+	if saving > 0 {
+		text += fmt.Sprintf(" The rent was an estimated %s below the local average.", total.Saving)
+	}
+	return text
 }
 
 // withoutSaving says which nights have no saving. It gives no number, which could be that of one guest.

@@ -98,7 +98,7 @@ func feltSafe(f safety.Figures) report.Cell {
 	switch unsafe := f.Guests - f.FeltSafe; {
 	case f.Guests == 0:
 		return report.Text("No answers")
-	case isSmall(f.Guests):
+	case isSmall(f.Guests), isSmall(f.FeltSafe):
 		return report.Suppressed()
 	case unsafe == 0:
 		return report.Percent(100)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -79,8 +80,11 @@ func hasTwin(t *testing.T, s source, changed int, paper report.Report) bool {
 func TestSmallCountsOfPeopleAllGiveTheSamePaper(t *testing.T) {
 	paperWith := func(people int) report.Report {
 		var s source
-		s.add(20, "A", 1, 10, missed)
-		s.add(30, "B", 1, 10, missed)
+		// The rounded totals are the same, because A and B make up the difference within their own rounding.
+		for org, n := range map[string]int{"A": 22 - people/2, "B": 32 - (people+1)/2} {
+			s.add(n-1, org, 1, 1, missed)
+			s.add(1, org, 1, 8*publishCount(n)-n, missed)
+		}
 		s.add(20, "A", 4, 10, met)
 		s.add(people-1, "C", 1, 1, met)
 		s.add(1, "C", 1, 15-people, met)
@@ -105,9 +109,9 @@ func TestTheChartSplitsAPeriodOnlyIfEveryQuarterCanBeShown(t *testing.T) {
 func TestAnOldPilotIsReportedUntilThereAreNewerFigures(t *testing.T) {
 	var s source
 	s.add(5, "A", 36, 10, met)
-	expect.Contains(t, sectionOf(s.paper(t, 0), "Summary").Paragraphs[0], "36 months. In this period, guests stayed for 50 nights.")
+	expect.Contains(t, opening(s.paper(t, 0)), "In 36 months, guests stayed for 50 nights")
 	s.add(3, "A", 1, 10, met)
-	expect.Contains(t, sectionOf(s.paper(t, 0), "Summary").Paragraphs[0], "30 nights")
+	expect.Contains(t, opening(s.paper(t, 0)), "30 nights")
 }
 
 func TestTiedTrustsAreTreatedAlike(t *testing.T) {
@@ -120,7 +124,30 @@ func TestTiedTrustsAreTreatedAlike(t *testing.T) {
 	s.leavers("B", 2026, 20, 10)
 	s.leavers("C", 2026, 20, 10)
 	r := s.paper(t, 3)
-	expect.Equal(t, sectionOf(r, "The board is asked to").Paragraphs[1], "Ask B and C to report back on support for arrivals and staff turnover.")
-	expect.Contains(t, sectionOf(r, "Main risks").Paragraphs[0], "at B and C.")
+	for _, want := range []string{"low at A, B and C.", "at B was 20%", "at C was 20%", "at 1 other organisation."} {
+		expect.Contains(t, opening(r), want)
+	}
 	expect.Contains(t, sectionOf(r, "Workforce").Paragraphs[0], "20% (B, 2026; C, 2026)")
+}
+
+func TestTotalsOfPeopleAreOnlyHiddenIfTheyWouldRevealAStar(t *testing.T) {
+	for each, want := range map[int][2]string{8: {"*", "Of those who"}, 10: {"20", "Of about 20 who"}} {
+		var s source
+		s.supported("A", each, each)
+		s.supported("B", each, each)
+		s.supported("C", 1, 1)
+		figures := sectionOf(s.paper(t, 3), "Key figures")
+		expect.Equal(t, figures.Table.Rows[0][1].String(), want[0])
+		expect.Contains(t, figures.Paragraphs[1], want[1])
+	}
+}
+
+func TestANewerSurveyDoesNotHideTurnover(t *testing.T) {
+	var s source
+	s.leavers("A", 2026, 30, 10)
+	survey := marketplace.FiguresGiven{Org: "A", Year: 2027, Survey: map[string]int{"speak_up": 615}}
+	s.facts.Figures = append(s.facts.Figures, statementOf(&survey))
+	r := s.paper(t, 3)
+	expect.Contains(t, opening(r), "at A was 30% in the year ending in 2026")
+	expect.Contains(t, fmt.Sprint(rowsOf(r, "Workforce")), "[Feel safe to speak up 61.5%]")
 }

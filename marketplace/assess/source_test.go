@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -152,3 +153,12 @@ func (s *source) paper(t *testing.T, months int) report.Report {
 	expect.NoError(t, err)
 	return r
 }
+
+// supported adds last month's arrivals, of whom some had a pickup.
+func (s *source) supported(org string, received, due int) {
+	s.add(received, org, 1, 10, met)
+	s.add(due-received, org, 1, 10, missed)
+}
+
+// opening returns what the board is asked to note.
+func opening(r report.Report) string { return strings.Join(r.Sections[0].Paragraphs, "\n") }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	named "settle.example/settle/internal/feature/period"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -91,7 +92,7 @@ func monthsBefore(end marketplace.Date, months int) marketplace.Range {
 	return marketplace.Range{From: marketplace.NewDate(end.Time().AddDate(0, -months, 0).Date()), To: end}
 }
 
-func periodWords(r marketplace.Range) string { return r.From.Long() + " to " + (r.To - 1).Long() }
+func periodWords(r marketplace.Range) string { return named.Words(r) }
 
 const maxMonths = 36
 

@@ -39,6 +39,7 @@ var figureHeadings = map[string]string{
 	"harassment":     `(experienced )?(bullying (and |or )?)?harassment`,
 	"discrimination": `(experienced )?discrimination`,
 	"progression":    `fair (career )?progression|think progression is fair`,
+	"speak_up":       `((feel|felt|feeling) )?(safe (to )?)?speak(ing)? up`,
 	"source":         `(survey )?source`,
 }
 
@@ -276,7 +277,7 @@ func (r *figureReader) addGroup(key figureRowKey, read assess.Year, line int) er
 func FiguresTemplate(name string, year int) func(io.Writer) error {
 	header := []string{
 		"Year ending", "Group", "Headcount", "Leavers", "Main reason", "Promoted",
-		"Harassment %", "Discrimination %", "Fair progression %", "Survey source",
+		"Harassment %", "Discrimination %", "Fair progression %", "Survey source", "Feel safe to speak up %",
 	}
 	each := func(row func([]string)) {
 		row(header)

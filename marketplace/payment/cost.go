@@ -13,3 +13,9 @@ func (b *Books) Cost(months marketplace.Range) map[marketplace.ID]marketplace.Pe
 	}
 	return cost
 }
+
+// LacksPayer reports whether nobody is recorded as paying for a stay in some whole months, so that the cost may be higher.
+func (b *Books) LacksPayer(months marketplace.Range) bool {
+	_, noPayer := b.owed(func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
+	return len(noPayer) > 0
+}

@@ -1,0 +1,150 @@
+package support_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/feature/support"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// scheme has a coordinator with no other job.
+type scheme struct {
+	*storetest.World
+	coordinator *storetest.Computer
+}
+
+func newScheme(t *testing.T) scheme {
+	w := &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}
+	founding := markettest.Founding(m.DateOf(w.Now))
+	return scheme{w, w.Add(sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
+		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap, Roles: m.RoleCoordinator | m.RoleRegistrar,
+	}, w.Options()))}
+}
+
+func (s scheme) wait(days int) { s.Now = s.Now.AddDate(0, 0, days) }
+
+// add records someone who lands in 10 days.
+func (s scheme) add(by *storetest.Computer, facts m.ArrivalFacts) m.ID {
+	facts.At, facts.Airport, facts.Nights = m.InstantOf(s.Now.AddDate(0, 0, 10)), "LHR", 28
+	return s.Do(by, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
+}
+
+func (s scheme) people(on *storetest.Computer, detail support.Detail) support.People {
+	all, err := on.Arrived(s.T.Context(), support.Filter{Landed: m.Range{To: m.DateOf(s.Now) + 1}, Detail: detail})
+	expect.NoError(s.T, err)
+	return all
+}
+
+// named reports whether the board paper's risk about support names a trust.
+func (s scheme) named(org string) bool {
+	p, err := assess.Read(s.T.Context(), s.coordinator, s.Now)
+	expect.NoError(s.T, err)
+	paper, err := p.BoardPaper(s.T.Context(), assess.PaperPeriod{Months: 12})
+	expect.NoError(s.T, err)
+	return slices.ContainsFunc(paper.Sections[0].Paragraphs, func(risk string) bool {
+		return strings.HasPrefix(risk, "Support:") && strings.Contains(risk, p.Name(org))
+	})
+}
+
+var nurse = m.ArrivalFacts{Org: "RA2", Group: "nurse"}
+
+func TestWhoCountsOnceTheirRecordIsClosed(t *testing.T) {
+	for name, c := range map[string]struct {
+		day                         int // from the landing
+		why                         m.Reason
+		arrived, left, missedAGPToo int
+	}{
+		"left":                        {30, m.ReasonLeft, 1, 1, 1},
+		"left before a step was due":  {3, m.ReasonLeft, 1, 1, 0},
+		"resigned before the flight":  {-3, m.ReasonLeft, 0, 0, 0},
+		"found a home":                {30, m.ReasonFoundOwnHome, 1, 0, 1},
+		"tidied away":                 {30, m.ReasonOther, 1, 0, 1},
+		"never came, and closed late": {30, m.ReasonArrivalCancelled, 0, 0, 0},
+		"a mistake":                   {30, m.ReasonAddedByMistake, 0, 0, 0},
+	} {
+		s := newScheme(t)
+		id := s.add(s.coordinator, nurse)
+		s.wait(10 + c.day)
+		s.Do(s.coordinator, m.CloseArrival{Arrival: id, Reason: c.why})
+		s.wait(60)
+		all := s.people(s.coordinator, support.Steps)
+		expect.Equal(t, all.Count("welcome_call"), support.Count{Due: c.arrived}, name)
+		expect.Equal(t, all.Count("gp"), support.Count{Due: c.missedAGPToo}, name)
+		dates := s.people(s.coordinator, support.DatesOnly)
+		expect.Len(t, dates, c.arrived, name)
+		expect.Len(t, dates.Leavers(), c.left, name)
+	}
+}
+
+func TestBadNewsNeverImprovesSupport(t *testing.T) {
+	orgs := []string{"RA2", "RXX"}
+	for seed := range expect.Rounds(uint64(100)) {
+		t.Run("", func(t *testing.T) {
+			s, random := newScheme(t), rand.New(rand.NewPCG(seed, 0))
+			for _, org := range orgs {
+				care := 0.6 + random.Float64()/2
+				for range 7 + random.IntN(10) {
+					id, ticks := s.add(s.coordinator, m.ArrivalFacts{Org: org, Group: "nurse"}), m.Batch{}
+					for _, step := range assess.CoverSteps {
+						if random.Float64() < care {
+							ticks.Commands = append(ticks.Commands, m.TickStep{Arrival: id, Step: step.Key, State: m.StepDone})
+						}
+					}
+					s.Do(s.coordinator, ticks)
+				}
+			}
+			s.wait(70)
+			for range 12 {
+				s.wait(random.IntN(10))
+				before := s.people(s.coordinator, support.Steps)
+				who, step := before[random.IntN(len(before))], assess.CoverSteps[random.IntN(len(assess.CoverSteps))].Key
+				wasNamed, want := s.named(who.Org), before.At(who.Org).Count(step)
+				switch {
+				case who.Closed:
+					s.Do(s.coordinator, m.ReopenArrival{Arrival: who.Arrival})
+				case who.Outcome(step) == support.Received && random.IntN(3) > 0:
+					s.Do(s.coordinator, m.TickStep{Arrival: who.Arrival, Step: step, State: m.StepOpen})
+					want.Received--
+				default:
+					s.Do(s.coordinator, m.RecordLeaving{Arrival: who.Arrival, On: m.DateOf(s.Now) - m.Date(random.IntN(30))})
+				}
+				expect.Equal(t, s.people(s.coordinator, support.Steps).At(who.Org).Count(step), want, step)
+				if wasNamed || want.Due >= 8 && want.Low() {
+					expect.Equal(t, s.named(who.Org), true, step)
+				}
+			}
+		})
+	}
+}
+
+func TestOnlyATrustsLeadsCountWishesAndRegistration(t *testing.T) {
+	s := newScheme(t)
+	lead := s.Invite(s.coordinator, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead})
+	other := s.Invite(s.coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: m.RoleLead})
+	worker := m.ArrivalFacts{Org: "RA2", Group: "msw"}
+	s.add(lead, worker)
+	s.Do(lead, m.EraseSubject{Subject: s.add(lead, worker)})
+	j, err := lead.Journey(t.Context(), s.add(lead, m.ArrivalFacts{Org: "RA2", Group: "doctor", Route: m.RouteMSW}))
+	expect.NoError(t, err)
+	s.Do(lead, j.SetStage(m.StageRegistered))
+	s.Do(lead, m.RecordAnswers{Arrival: s.add(lead, nurse), Texts: map[m.Field]string{m.FieldHelp: "worship,mentor"}})
+	s.wait(38)
+	expect.Equal(t, s.people(lead, support.Private).Count(support.Mentor), support.Count{})
+	s.wait(1)
+	own := s.people(lead, support.Private)
+	expect.Equal(t, own.Count(support.Mentor), support.Count{Due: 1})
+	expect.Len(t, own.Where(func(p *support.Person) bool { return p.SupportWorker }), 2)
+	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Stage == m.StageRegistered }), 1)
+	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Unreadable }), 1)
+	expect.Len(t, s.people(other, support.Private), 0)
+	expect.Len(t, s.people(s.coordinator, support.Private), 0)
+}

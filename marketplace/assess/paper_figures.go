@@ -1,0 +1,94 @@
+package assess
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace/helpcount"
+	"settle.example/settle/marketplace/report"
+)
+
+func (b *paper) keyFigures() []report.Section {
+	t := tableOf(report.AlignRight, "Figure", "This period", "Previous period", "Change")
+	t.Shares = []float64{2.5, 1, 1.2, 1.05}
+	now, previous := b.periods.now, b.periods.previous
+	row := func(label string, now, previous report.Cell, unit func(int64) report.Cell) {
+		t.Rows = append(t.Rows, []report.Cell{report.Text(label), now, previous, changeWords(now, previous, unit)})
+	}
+	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
+		row("Guests who stayed (to the nearest 5)", b.besideArrivals(now.guests), previous.guests, report.Int)
+		row("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
+		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent, report.Estimate)
+		if c := b.cost; c != nil {
+			row("Cost to trusts"+b.only(c.org), c.now.whole(), c.previous.whole(), report.Estimate)
+			row("Cost to trusts for each night"+b.only(c.org), c.now.aNight(), c.previous.aNight(), report.Pence)
+		}
+		row("Estimated savings on rent", now.total.Saving, previous.total.Saving, report.Estimate)
+	}
+	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
+		row("Guests who felt safe"+b.only(s.org), feltSafe(s.now), feltSafe(s.previous), report.Int)
+	}
+	if s := b.safety; s != nil && s.now.Opened+s.previous.Opened > 0 {
+		row("Incidents opened"+b.only(s.org), report.PublishPeople(s.now.Opened), report.PublishPeople(s.previous.Opened), report.Int)
+	}
+	for _, kind := range []helpcount.Kind{helpcount.Pickups, helpcount.Buddies} {
+		if _, shown := omissionOf(now.help[kind], previous.help[kind]); shown {
+			row(kind.Label()+" (to the nearest 5)", now.help[kind], previous.help[kind], report.Int)
+		}
+	}
+	section := report.Section{Heading: "Key figures"}
+	if len(t.Rows) > 0 {
+		intro := "The previous period is " + periodWords(previous.Range) + "."
+		if slices.Contains(slices.Concat(t.Rows...), report.Suppressed()) {
+			intro += " A star (*) protects someone’s privacy."
+		}
+		section.Paragraphs, section.Table = []string{strings.TrimSpace(intro + " " + b.periods.withoutSaving())}, t
+	}
+	if len(b.recent) > 0 {
+		section.Paragraphs = append(section.Paragraphs, b.leaversSentence())
+	}
+	if section.Paragraphs == nil {
+		return nil
+	}
+	return []report.Section{section}
+}
+
+// changeWords is empty unless both figures are plain numbers or amounts.
+func changeWords(now, previous report.Cell, unit func(int64) report.Cell) report.Cell {
+	a, shown := now.Number()
+	b, shownBefore := previous.Number()
+	switch {
+	case !shown || !shownBefore:
+		return report.Cell{}
+	case a > b:
+		return report.Text("Up " + unit(a-b).String())
+	case a < b:
+		return report.Text("Down " + unit(b-a).String())
+	}
+	return report.Text("Same")
+}
+
+// only marks a figure that covers only the author's trust.
+func (b *paper) only(org string) string {
+	if org == "" {
+		return ""
+	}
+	return " (" + b.Name(org) + " only)"
+}
+
+// besideArrivals hides a total of people if taking away the paper's numbers of arrivals would reveal a star: if 10, 10
+// and a star add up to 15, they must be 8, 8 and 1.
+func (b *paper) besideArrivals(total report.Cell) report.Cell {
+	var sum span
+	hasStar := false
+	for _, n := range b.cover.arrivals {
+		part := spanOf(publishCount(n))
+		sum.low, sum.high = sum.low+part.low, sum.high+part.high
+		hasStar = hasStar || isSmall(n)
+	}
+	n, _ := total.Number()
+	if whole := spanOf(int(n)); hasStar && (whole.high == sum.low || whole.low == sum.high) {
+		return report.Suppressed()
+	}
+	return total
+}

@@ -1,0 +1,107 @@
+package assess
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace/report"
+)
+
+// weakness is the kinds of support at one organisation that have the same low figure.
+type weakness struct {
+	org    string
+	labels []string
+	share  Share
+}
+
+// weaknesses returns the lowest first, going only by what is printed.
+func (c *Cover) weaknesses() (all []weakness) {
+	for _, org := range c.Orgs {
+		for _, step := range CoverSteps {
+			share := c.Share(org, step.Key)
+			same := slices.IndexFunc(all, func(w weakness) bool { return w.org == org && w.share.Cell() == share.Cell() })
+			if same >= 0 {
+				all[same].labels = append(all[same].labels, step.Label)
+			} else if share.isRisk() {
+				all = append(all, weakness{org, []string{step.Label}, share})
+			}
+		}
+	}
+	slices.SortStableFunc(all, lowerFirst)
+	return all
+}
+
+func lowerFirst(x, y weakness) int { return cmp.Compare(x.share.atMost(), y.share.atMost()) }
+
+// orgsWith returns the organisations that have any such share, by name.
+func (c *Cover) orgsWith(is func(Share) bool) []string {
+	return slices.DeleteFunc(slices.Clone(c.Orgs), func(org string) bool {
+		return !slices.ContainsFunc(CoverSteps, func(step Choice) bool { return is(c.Share(org, step.Key)) })
+	})
+}
+
+// supportRisk names every organisation whose support is low, or may be.
+func (b *paper) supportRisk() risk {
+	all, low := b.cover.orgsWith(Share.isRisk), b.cover.orgsWith(Share.isLow)
+	unsure := slices.DeleteFunc(slices.Clone(all), func(org string) bool { return slices.Contains(low, org) })
+	r := risk{topic: "Support", major: true, subject: "support for arrivals"}
+	if len(low) > 0 {
+		r.facts = append(r.facts, "Recorded support is low at "+b.allNames(low)+".")
+	}
+	if len(unsure) > 0 {
+		r.facts = append(r.facts, "Recorded support may be low at "+b.allNames(unsure)+".")
+	}
+	return r
+}
+
+// hiddenSupportRisk stops a star being read as good news. It does not depend on what the star hides.
+func (b *paper) hiddenSupportRisk() risk {
+	if isSmall(b.arrivals()) {
+		return risk{topic: "Not known", facts: []string{"So few people arrived that some risks cannot be shown without " +
+			"identifying someone. Ask the scheme’s lead about beds, right to rent checks and support."}}
+	}
+	orgs := b.cover.orgsWith(func(s Share) bool { return isSmall(s.due) })
+	if len(orgs) == 0 {
+		return risk{}
+	}
+	return risk{topic: "Not known", facts: []string{"There are too few people to show some support at " + b.someNames(orgs) +
+		", so it could be low."}}
+}
+
+// weakestSections gives each organisation's weakest support before any organisation's second weakest.
+func (b *paper) weakestSections() []report.Section {
+	var first, further []weakness
+	for _, w := range b.cover.weaknesses() {
+		if slices.ContainsFunc(first, func(other weakness) bool { return other.org == w.org }) {
+			further = append(further, w)
+		} else {
+			first = append(first, w)
+		}
+	}
+	all := slices.Concat(first, further)
+	if len(all) == 0 {
+		return nil
+	}
+	shown := all[:min(len(all), maxRows)]
+	slices.SortStableFunc(shown, lowerFirst)
+	t := tableOf(report.AlignLeft, "Support", "Where", "Arranged for")
+	t.Shares = []float64{1.1, 1.2, 1}
+	for _, w := range shown {
+		t.Rows = append(t.Rows, append(textCells(firstFew(w.labels), b.Name(w.org)), report.Rated(w.share.Cell().String(), report.Amber)))
+	}
+	intro := "Some support may have been given but not recorded."
+	if len(shown) < len(all) {
+		intro += " More low figures are under “" + supportHeading + "”."
+	}
+	return []report.Section{{Heading: "Where support is weakest", Paragraphs: []string{intro}, Table: t}}
+}
+
+// firstFew keeps a list short enough for a cell of the front page.
+func firstFew(names []string) string {
+	if len(names) <= maxNames+1 {
+		return strings.Join(names, ", ")
+	}
+	return strings.Join(names[:maxNames], ", ") + " and " + plural.Number(len(names)-maxNames) + " more"
+}

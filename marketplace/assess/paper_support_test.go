@@ -1,0 +1,72 @@
+package assess
+
+import (
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+
+	"settle.example/settle/internal/feature/support"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/marketplace/report"
+)
+
+const weakestHeading = "Where support is weakest"
+
+func TestRisksNameEveryTrustWithPoorSupport(t *testing.T) {
+	var s source
+	s.supported("A", 1, 8)
+	s.supported("B", 30, 60)
+	s.supported("C", 3, 24)
+	s.supported("D", 16, 20)
+	s.supported("E", 0, 7)
+	r := s.paper(t, 3)
+	expect.Contains(t, opening(r), "Recorded support is low at B and C. Recorded support may be low at A.")
+	expect.Equal(t, rowsOf(r, weakestHeading), []string{
+		"[Airport pickup C Fewer than 8 of about 25]", "[Airport pickup B 50%]", "[Airport pickup A Fewer than 8 of about 10]",
+	})
+	expect.Contains(t, sectionOf(r, "Other risks").Paragraphs[0], "at E, so it could be low")
+}
+
+func TestTheScreenAndThePaperAgreeOnWhatIsLow(t *testing.T) {
+	for due := 8; due <= 200; due++ {
+		for received := range due + 1 {
+			share, low := Share{due: due, received: received}, support.Count{Due: due, Received: received}.Low()
+			least, most := share.bounds()
+			exact := 100 * float64(received) / float64(due)
+			expect.Equal(t, least <= exact && exact <= most, true, share)
+			expect.Equal(t, low, exact < 75, share)
+			expect.Equal(t, low && !share.isRisk() || !low && share.isLow(), false, share)
+		}
+	}
+}
+
+func TestEverySmallCountOfSupportGivesTheSamePaper(t *testing.T) {
+	for seed := range expect.Rounds(uint64(100)) {
+		exported := func(small func() int) []report.Section {
+			var s source
+			random := rand.New(rand.NewPCG(seed, 0))
+			for _, org := range "ABCDEFG"[:1+random.IntN(7)] {
+				for _, step := range CoverSteps[:3] {
+					due := 1 + random.IntN(40)
+					received := random.IntN(due + 1)
+					if isSmall(received) {
+						received = min(small(), due)
+					}
+					done, undone := met, missed
+					done.Key, undone.Key = step.Key, step.Key
+					s.add(received, string(org), 1, 10, done)
+					s.add(due-received, string(org), 1, 10, undone)
+				}
+			}
+			// This source counts each step that is done as a pickup, which the help given adds up.
+			return slices.DeleteFunc(s.paper(t, 3).Sections, func(s report.Section) bool {
+				return slices.Contains([]string{"Key figures", "Help given by volunteers", "Not in this paper"}, s.Heading)
+			})
+		}
+		want, other := exported(func() int { return 1 }), rand.New(rand.NewPCG(seed, 1))
+		for range 6 {
+			expect.Equal(t, reflect.DeepEqual(exported(func() int { return 1 + other.IntN(7) }), want), true, seed)
+		}
+	}
+}

@@ -1,0 +1,93 @@
+package assess
+
+import (
+	"fmt"
+
+	"settle.example/settle/internal/feature/support"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+)
+
+// Share is how many of the people who were due some support received it.
+type Share struct {
+	due, received int
+	optional      bool // for somebody, who is not counted
+}
+
+// Percent returns the share to the nearest 10%. It is not shown if nobody was due, or either count is small.
+//
+// Dividing rounded counts would turn 8 of 12 into 100%, so the share itself is rounded. Among about 10 people, 90% would
+// reveal that exactly one missed out, so the top is given as "85% or more".
+func (s Share) Percent() (percent int, orMore, shown bool) {
+	if s.due == 0 || isSmall(s.due) || isSmall(s.received) {
+		return 0, false, false
+	}
+	percent = support.Count{Due: s.due, Received: s.received}.Percent()
+	if percent >= 90 && publishCount(s.due) == 10 {
+		return 85, true, true
+	}
+	return percent, false, true
+}
+
+// FewOf returns the number due, to the nearest 5, if it is 8 or more and only 1 to 7 people received the support.
+// Otherwise it returns zero. Any percentage, even a ceiling, would narrow down those counts.
+func (s Share) FewOf() int {
+	if isSmall(s.due) || !isSmall(s.received) {
+		return 0
+	}
+	return publishCount(s.due)
+}
+
+// Cell returns the share as people read it.
+func (s Share) Cell() report.Cell {
+	percent, orMore, shown := s.Percent()
+	switch {
+	case s.due == 0 && s.optional:
+		return notTracked
+	case s.due == 0:
+		return notDue
+	case s.FewOf() > 0:
+		return report.Text("Fewer than 8 of about " + plural.Number(s.FewOf()))
+	case !shown:
+		return report.Suppressed()
+	case orMore:
+		return report.Text(fmt.Sprintf("%d%% or more", percent))
+	case percent == 0 && s.received > 0:
+		return report.Text("Under 5%")
+	}
+	return report.Percent(percent)
+}
+
+// bounds returns the percentages that the cell could mean. Rankings and risks use only these, so they reveal nothing more.
+func (s Share) bounds() (least, most float64) {
+	percent, orMore, shown := s.Percent()
+	switch {
+	case s.FewOf() > 0:
+		return 0, 100 * float64(spanOf(marketplace.FigureWithheld).high) / float64(spanOf(s.FewOf()).low)
+	case !shown:
+		return 0, 100
+	case orMore:
+		return float64(percent), 100
+	case s.received == 0:
+		return 0, 0
+	}
+	return float64(max(0, percent-5)), float64(min(100, percent+5))
+}
+
+func (s Share) atMost() float64 {
+	_, most := s.bounds()
+	return most
+}
+
+// isBehind reports whether the share must be lower than another.
+func (s Share) isBehind(other Share) bool {
+	least, _ := other.bounds()
+	return s.atMost() < least
+}
+
+// isLow reports whether every share that the cell could mean is low.
+func (s Share) isLow() bool { return s.atMost() <= support.LowPercent+5 }
+
+// isRisk also includes "Fewer than 8 of about 10", which could be 1 of 12 or 7 of 8.
+func (s Share) isRisk() bool { return s.isLow() || s.FewOf() > 0 }

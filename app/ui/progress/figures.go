@@ -58,6 +58,7 @@ var (
 	}
 	surveyLines = []assess.Choice{
 		{Key: "harassment", Label: "Harassment"}, {Key: "discrimination", Label: "Discrimination"}, {Key: "progression", Label: "Fair career progression"},
+		{Key: "speak_up", Label: "Safe to speak up"},
 	}
 	groupBars = []assess.Choice{
 		{Key: "nursing", Label: "Nursing"},

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"io"
 	"path/filepath"
-	"slices"
 	"strconv"
 
 	"fyne.io/fyne/v2"
@@ -13,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/period"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
 	"settle.example/settle/marketplace/intake"
@@ -30,28 +30,38 @@ func (s *screen) askForPaper() {
 		{Value: "xlsx", Label: "Excel workbook", Note: "one sheet for each table"},
 	}, nil)
 	format.SetValue("pdf")
-	thisYear := marketplace.DateOf(s.desk.Now()).FinancialYear().From
-	years := map[string]marketplace.Date{"this": thisYear, "last": thisYear - 1}
-	period := selectOf("Let Settle choose", slices.Concat(monthChoices, []assess.Choice{
-		{Key: "this", Label: "This financial year so far"},
-		{Key: "last", Label: "Last financial year"},
-		{Key: "start", Label: "Since the start"},
-	}), "")
+	today := marketplace.DateOf(s.desk.Now())
+	dates := selectOf("Let Settle choose", periodChoices(today), s.route.Get("period"))
 	content := xwidget.VBox(look.Space16,
 		muted("The board paper covers every organisation in your system. "+
 			"Its safety figures only cover your own trust, unless you are a coordinator. "+
 			"Small numbers are hidden, but comparing papers whose dates overlap can reveal them. "+
 			"Before you share the paper, check it against earlier ones and read the evidence and pledges."),
 		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months, up to the end "+
-			"of last month.", period))
+			"of last month.", dates))
 	s.desk.Dialog("Create board paper", content, cancel, ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-		months, _ := strconv.Atoi(period.Value()) // zero lets the paper choose
-		s.savePaper(format.Value(), assess.PaperPeriod{Months: months, Year: years[period.Value()], SinceStart: period.Value() == "start"})
+		s.savePaper(format.Value(), paperPeriod(dates.Value(), today))
 		return true
 	}})
 }
 
-func (s *screen) savePaper(format string, period assess.PaperPeriod) {
+// paperPeriod returns the whole months for one of [periodChoices].
+func paperPeriod(key string, today marketplace.Date) assess.PaperPeriod {
+	switch days := period.Days(key, today); key {
+	case period.All:
+		return assess.PaperPeriod{SinceStart: true}
+	case period.LastQuarter:
+		return assess.PaperPeriod{Months: 3, Before: days.To}
+	case period.ThisYear, period.LastYear:
+		return assess.PaperPeriod{Year: days.From}
+	case period.Recent:
+		return assess.PaperPeriod{Months: 12}
+	}
+	months, _ := strconv.Atoi(key) // zero lets the paper choose
+	return assess.PaperPeriod{Months: months}
+}
+
+func (s *screen) savePaper(format string, months assess.PaperPeriod) {
 	now := s.desk.Now()
 	s.desk.Save("Save the board paper", "board-paper-"+marketplace.DateOf(now).String()+"."+format, func(path string) {
 		if paperWriters[report.FormatOf(path)] == nil {
@@ -62,7 +72,7 @@ func (s *screen) savePaper(format string, period assess.PaperPeriod) {
 			if err != nil {
 				return nil, err
 			}
-			paper, err := p.BoardPaper(ctx, period)
+			paper, err := p.BoardPaper(ctx, months)
 			return func(w io.Writer) error { return paperWriters[report.FormatOf(path)](w, paper) }, err
 		})
 	})

@@ -13,12 +13,7 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
-var (
-	cancel       = ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}
-	monthChoices = []assess.Choice{
-		{Key: "3", Label: "3 months"}, {Key: "6", Label: "6 months"}, {Key: "12", Label: "12 months"}, {Key: "24", Label: "24 months"},
-	}
-)
+var cancel = ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}
 
 func muted(text string) fyne.CanvasObject { return xwidget.NewText(xwidget.Muted, text) }
 
@@ -55,6 +50,13 @@ func (s *screen) sectionCard(section report.Section, actions ...fyne.CanvasObjec
 		content.Objects = append(content.Objects, s.tableOrList(section.Table))
 	}
 	return xwidget.NewTitledCard(section.Heading, content, actions...)
+}
+
+func (s *screen) sectionCards(sections []report.Section) (cards []fyne.CanvasObject) {
+	for _, section := range sections {
+		cards = append(cards, s.sectionCard(section))
+	}
+	return cards
 }
 
 // tableOrList lists each row's cells under one another if the window is too narrow for columns.

@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/guarantees"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -45,6 +46,7 @@ type screen struct {
 	route  ui.Route
 	view   string
 	latest ui.Latest
+	folds  parts.Folds
 	loaded
 
 	body, page *fyne.Container
@@ -53,8 +55,8 @@ type screen struct {
 type loaded struct {
 	progress *assess.Progress
 	org      string
-	cover    *assess.Cover
-	members  []marketplace.MemberRow
+	arrived
+	members []marketplace.MemberRow
 
 	guarantees []guarantees.Guarantee
 }
@@ -65,8 +67,12 @@ var (
 	_ ui.Dropper  = (*screen)(nil)
 )
 
-// New makes the page. The route's choices are view, org, list and months. Its ID opens the plan that has that pledge.
+// New makes the page. The route's choices are view, org, list, and period or months. Its ID opens the plan that has that
+// pledge, and who lists the people behind a figure.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	if r.Get("who") != "" {
+		return &peopleList{desk: desk, data: data, route: r}
+	}
 	s := &screen{desk: desk, data: data, route: r, view: viewCover}
 	if !r.ID.IsZero() {
 		s.view = viewPlan
@@ -78,7 +84,7 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
-	header := xwidget.NewPageHeader("Progress", "See how each trust supports its international staff and what it plans to do next.",
+	header := xwidget.NewPageHeader("Progress", "How each trust supports its international staff",
 		xwidget.NewIconButton(xwidget.Primary, look.IconDownload, "Create board paper", s.askForPaper))
 	var options []xwidget.Option
 	for _, v := range views {
@@ -131,6 +137,10 @@ func (s *screen) load() {
 			l.guarantees, err = guarantees.Read(ctx, src)
 			return l, err
 		}
+		if s.view == viewCover {
+			l.arrived, err = readArrived(ctx, s.data, l.progress, s.route)
+			return l, err
+		}
 		if l.members, err = s.data.Members(ctx); err == nil && s.needsCover() {
 			l.cover, err = l.progress.Cover(ctx, s.months())
 		}
@@ -157,17 +167,7 @@ func (s *screen) parts() []fyne.CanvasObject {
 	case viewFigures:
 		return s.figuresParts()
 	}
-	return s.coverParts()
-}
-
-func (s *screen) coverParts() []fyne.CanvasObject {
-	parts := []fyne.CanvasObject{choiceRow(s.routeField("People who arrived in the last", "months", monthChoices, strconv.Itoa(s.months())))}
-	for i, section := range s.cover.Report().Sections {
-		if parts = append(parts, s.sectionCard(section)); i == 0 {
-			parts = append(parts, xwidget.NewText(xwidget.Caption, assess.CoverNote))
-		}
-	}
-	return parts
+	return s.supportParts()
 }
 
 // routeField chooses one of the route's values.
@@ -190,7 +190,10 @@ func (s *screen) orgField() fyne.CanvasObject {
 // Help explains the page.
 func (s *screen) Help() []ui.HelpSection {
 	return []ui.HelpSection{
-		{Heading: "Support", Body: assess.CoverNote + " Choose a longer period to see more figures."},
+		{Heading: "Support", Body: "Each figure counts the people who were due that support, including any who have since left. " +
+			"A bed, pickup or buddy counts once it is arranged. Support that your scheme does not track has no row. " +
+			"Leads and coordinators see exact figures. Other members and the board paper get rounded ones. " +
+			"Only a trust’s own leads can count its wishes for a mentor, and its medical support workers."},
 		{Heading: "Self-assessment", Body: "Leads can enter answers for their own organisation. " +
 			"Coordinators can enter them for any organisation. Settle keeps earlier answers to show what has changed. " +
 			"Figures about arrivals cover the last 12 months."},

@@ -1,0 +1,76 @@
+package progress_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/progress"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/assess"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
+	d, w := uitest.New(t), &storetest.World{T: t, Now: time.Date(2027, time.February, 1, 9, 0, 0, 0, time.UTC), Tick: time.Second}
+	founding := markettest.Founding(m.DateOf(w.Now))
+	coordinator := w.Add(sqlite.Found(t.Context(), t.TempDir(), sqlite.Founding{
+		System: "Trial", Person: "Ada Price", Org: "RA2", Orgs: founding.Orgs, Cap: founding.Cap, Roles: m.RoleCoordinator | m.RoleRegistrar,
+	}, w.Options()))
+	lead := w.Invite(coordinator, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead})
+	host := w.Invite(coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RA2", Roles: m.RoleHost})
+	var last m.ID
+	for i := range 10 {
+		facts := m.ArrivalFacts{Org: "RA2", Group: "msw", At: m.InstantOf(w.Now.AddDate(0, 0, 1+i)), Airport: "LHR"}
+		last = w.Do(lead, m.RecordArrival{Facts: facts, Personal: m.Personal{Given: "Adaeze", Family: "Nwosu"}}).Began[0]
+		for _, step := range assess.CoverSteps {
+			if i < 3 || step.Key != "welcome_call" {
+				w.Do(lead, m.TickStep{Arrival: last, Step: step.Key, State: m.StepDone})
+			}
+		}
+	}
+	w.Do(lead, m.RecordAnswers{Arrival: last, Texts: map[m.Field]string{m.FieldHelp: "mentor"}})
+	w.Now = w.Now.AddDate(0, 3, 0)
+	w.Do(lead, m.RecordLeaving{Arrival: last})
+	open := func(as *storetest.Computer, r ui.Route) {
+		me, err := as.Me(t.Context())
+		expect.NoError(t, err)
+		d.Person, d.Time = me, w.Now
+		d.Put(progress.New(d, as, r))
+	}
+	page := ui.To(ui.PageProgress).Set("period", "quarter")
+
+	open(coordinator, page)
+	uitest.Wants(t, d.Page(), "3 of 10", "Low", "1 of 10", "Do not share", "no welcome call")
+	uitest.Lacks(t, d.Page(), "Mentor", "Medical support", "All trusts")
+	d.Pick = filepath.Join(t.TempDir(), "paper.html")
+	uitest.Press(t, d, "Create board paper")
+	submit(d)
+	paper, err := os.ReadFile(d.Pick)
+	expect.NoError(t, err)
+	for _, want := range []string{"1 January 2027 to 31 March 2027", "may be low", "fewer than 8 are recorded as having left"} {
+		expect.Contains(t, string(paper), want)
+	}
+	uitest.Press(t, d, "View 7 people")
+	list := d.Routes[len(d.Routes)-1]
+	open(coordinator, list)
+	uitest.Wants(t, d.Page(), "7 people who arrived", "Adaeze Nwosu", "Left on 1 May 2027")
+	uitest.All[*xwidget.Grid](d.Page())[0].OnActivated(6)
+	expect.Equal(t, d.Routes[len(d.Routes)-1], ui.ToID(ui.PageArrival, last))
+
+	open(lead, page)
+	uitest.Wants(t, d.Page(), "Mentor, if wanted", "0 of 10 recorded as registered")
+
+	open(host, page)
+	uitest.Wants(t, d.Page(), "Fewer than 8 of about 10")
+	uitest.Lacks(t, d.Page(), "3 of 10", "Medical support")
+	open(host, list)
+	uitest.Wants(t, d.Page(), "You do not have access")
+}

@@ -31,7 +31,7 @@ func (s *screen) forecastView(outlook shortage.Outlook, hiddenRooms string) fyne
 	if unchecked := outlook.Unlocated.Arrivals; len(unchecked) > 0 {
 		headline = "No shortage found for people whose workplace is known"
 		page.Add(xwidget.NewBanner(xwidget.BannerWarning, "", "Settle does not know the workplace of "+people(len(unchecked))+
-			" without a bed, so it cannot check that any room is near enough.", s.peopleButton(unchecked, "with no known workplace")))
+			" without a bed, so it cannot check that any room is near enough.", s.peopleButton(unchecked)))
 	}
 	if places := shortPlaces(outlook); len(places) > 0 {
 		headline = "There are too few rooms in " + monthName(places[0][0].Worst)
@@ -81,14 +81,11 @@ func (s *screen) shortPlace(months []shortage.Group) fyne.CanvasObject {
 		detail += " Also short in " + plural.And(others) + "."
 	}
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Strong, worst.Name()+": "+shortBy(worst.Short)), xwidget.NewText(xwidget.Body, detail))
-	return xwidget.Row(look.Space16, xwidget.Grow(words), s.peopleButton(worst.Arrivals, "at "+worst.Name()))
+	return xwidget.Row(look.Space16, xwidget.Grow(words), s.peopleButton(worst.Arrivals))
 }
 
-// peopleButton opens a list of exactly these arrivals. which tells the buttons apart for a screen reader.
-func (s *screen) peopleButton(arrivals []marketplace.ID, which string) fyne.CanvasObject {
-	button := ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() { s.desk.Go(ui.GapsOf(arrivals, nil)) })
-	button.Hint = button.Text + " " + which
-	return button
+func (s *screen) peopleButton(arrivals []marketplace.ID) fyne.CanvasObject {
+	return ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() { s.desk.Go(ui.GapsOf(arrivals, nil)) })
 }
 
 func monthsTable(months []shortage.Month) fyne.CanvasObject {

@@ -31,6 +31,13 @@ var formats = []format{
 	{"html", "Web page", "designed for screen readers", report.WriteHTML},
 }
 
+// exportChoice is what the dialog asks.
+type exportChoice struct {
+	format
+	internal    bool
+	monthlyHelp bool
+}
+
 // export asks for the format, and a coordinator whether every figure is wanted.
 func (s *screen) export() {
 	options := []xwidget.Option{}
@@ -40,28 +47,36 @@ func (s *screen) export() {
 	choose := xwidget.NewRadioGroup(options, nil)
 	choose.SetValue(formats[0].name)
 	parts := []fyne.CanvasObject{xwidget.NewField("File format", "", choose)}
+	stars := xwidget.NewText(xwidget.Strong, "")
+	countStars := func(monthlyHelp bool) {
+		words := s.stars(monthlyHelp)
+		stars.Hidden = words == ""
+		stars.SetContent(words)
+	}
+	countStars(false)
+	monthly := xwidget.NewCheckBox("Show volunteers’ help for each month, not just totals", countStars)
 	internal := xwidget.NewCheckBox("Internal report with all figures (do not share)", nil)
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		parts = append(parts, internal)
+	}
+	if s.by == marketplace.ByMonth {
+		parts = append(parts, monthly)
 	}
 	title, hidden := "Export nights", "To help protect people’s privacy, figures that cover fewer than 8 people or only one "+
 		"room are replaced with a star (*). All formats except CSV also include figures for help from volunteers."
 	if s.showsHelp() {
 		title, hidden = "Export volunteer figures", report.HelpSuppressed
 	}
-	parts = append(parts, xwidget.NewInsetText(hidden+" "+report.CompareNote))
-	if stars := s.stars(); stars != "" {
-		parts = append(parts, xwidget.NewText(xwidget.Strong, stars))
-		if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-			parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to the Progress page and select "+
-				"“Create board paper”. Settle chooses the dates for the paper so that fewer figures are hidden."))
-		}
+	parts = append(parts, xwidget.NewInsetText(hidden+" "+report.CompareNote), stars)
+	if !stars.Hidden && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to the Progress page and select "+
+			"“Create board paper”. Settle chooses the dates for the paper so that fewer figures are hidden."))
 	}
 	s.desk.Dialog(title, xwidget.VBox(look.Space16, parts...),
 		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
 			for _, f := range formats {
 				if f.name == choose.Value() {
-					s.warn(f, internal.Checked)
+					s.warn(exportChoice{f, internal.Checked, monthly.Checked})
 				}
 			}
 			return true
@@ -70,12 +85,16 @@ func (s *screen) export() {
 }
 
 // stars counts the rows that a shared report would suppress.
-func (s *screen) stars() string {
+func (s *screen) stars(monthlyHelp bool) string {
 	shown, total, n := s.ledger(false).Published()
 	rows := len(s.got.rows)
 	if s.showsHelp() {
-		_, _, n = s.helpReport(false).Published()
-		rows = len(s.help.Rows)
+		help := exportedHelp(s.helpReport(false), monthlyHelp)
+		_, _, n = help.Published()
+		if n > 0 && help.Scope.By == 0 {
+			return "For this period, at least one total will be hidden."
+		}
+		rows = len(help.Rows)
 	} else if len(shown) < rows {
 		return "There are too few guests or rooms for a breakdown, so the report only gives the total of " + total.Nights.String() + " nights."
 	}
@@ -86,22 +105,23 @@ func (s *screen) stars() string {
 }
 
 // warn warns, before the file dialog, if every figure would be suppressed.
-func (s *screen) warn(f format, internal bool) {
-	withheld, words := s.ledger(internal).Withheld(), report.AllWithheld
+func (s *screen) warn(c exportChoice) {
+	withheld, words := s.ledger(c.internal).Withheld(), report.AllWithheld
 	if s.showsHelp() {
-		withheld, words = s.helpReport(internal).Withheld(), report.AllHelpWithheld
+		withheld, words = exportedHelp(s.helpReport(c.internal), c.monthlyHelp).Withheld(), report.AllHelpWithheld
 	}
 	if !withheld {
-		s.save(f, internal)
+		s.save(c)
 		return
 	}
 	save := func(label string, internal bool) ui.Verb {
 		return ui.Verb{Text: label, Kind: xwidget.Secondary, Do: func() bool {
-			s.save(f, internal)
+			c.internal = internal
+			s.save(c)
 			return true
 		}}
 	}
-	verbs := []ui.Verb{{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }}, save("Save anyway", internal)}
+	verbs := []ui.Verb{{Text: "Back", Kind: xwidget.Primary, Do: func() bool { return true }}, save("Save anyway", c.internal)}
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		words += " An internal report has all the figures, but you must not share it."
 		verbs = append(verbs, save("Save internal report", true))
@@ -111,7 +131,8 @@ func (s *screen) warn(f format, internal bool) {
 	s.desk.Dialog("All the figures will be hidden", xwidget.NewText(xwidget.Body, words), verbs...)
 }
 
-func (s *screen) save(f format, internal bool) {
+func (s *screen) save(c exportChoice) {
+	f, internal := c.format, c.internal
 	name, onlyHelp := s.ledger(internal).FileName(), s.showsHelp()
 	if onlyHelp {
 		name = s.helpReport(internal).FileName()
@@ -135,9 +156,12 @@ func (s *screen) save(f format, internal bool) {
 			}
 			progress(1, 2)
 			ledger.Rows, ledger.Whole, ledger.Caveats = got.rows, got.total, got.caveats
-			r, help := report.Nights(ledger), report.Help{Scope: ledger, Counts: counts}
+			r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, Counts: counts}, c.monthlyHelp)
 			if onlyHelp {
 				r = help.Report()
+				if f.name == "csv" && help.Scope.By == 0 {
+					keepMonthColumn(r.Sections[0].Table)
+				}
 			} else if f.name != "csv" {
 				r = help.AddTo(r)
 			}

@@ -2,6 +2,7 @@ package nights
 
 import (
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -39,6 +40,24 @@ func (s *screen) countHelp(ctx context.Context, f marketplace.NightsFilter, by m
 
 func (s *screen) helpReport(internal bool) report.Help {
 	return report.Help{Scope: s.ledger(internal), Counts: s.help}
+}
+
+// exportedHelp gives totals unless months were asked for, because nearly every month's figure would be a star.
+func exportedHelp(h report.Help, monthly bool) report.Help {
+	if monthly || h.Scope.By != marketplace.ByMonth {
+		return h
+	}
+	h.Scope.By = 0
+	if len(h.Rows) > 0 {
+		h.Rows = []helpcount.Row{h.Whole}
+	}
+	return h
+}
+
+// keepMonthColumn gives a table of totals the columns that programs expect of the usual export.
+func keepMonthColumn(t *report.Table) {
+	t.Columns = slices.Insert(t.Columns, 0, report.Column{Title: "Month"})
+	t.Rows[0] = slices.Insert(t.Rows[0], 0, report.Text("Total"))
 }
 
 func (s *screen) loadHelp() {

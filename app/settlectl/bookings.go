@@ -2,10 +2,12 @@ package main
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -86,15 +88,35 @@ func (c *bookingsCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if err := c.saveBookings(e, rows); err != nil {
+		shown, err := asGuestHadThem(e, s, f.Arrival, rows)
+		if err != nil {
+			return err
+		}
+		if err := c.saveBookings(e, shown); err != nil {
 			return err
 		}
 		out := make([]bookingOut, len(rows))
 		for i := range rows {
 			out[i] = bookingRow(&rows[i])
 		}
-		return e.answer(out, func(p *paper) { showBookings(p, rows) })
+		return e.answer(out, func(p *paper) { showBookings(p, shown) })
 	})
+}
+
+// asGuestHadThem gives a guest's own dates for any shared booking that they left. guest may be zero.
+func asGuestHadThem(e *env, s *sqlite.Store, guest marketplace.ID, rows []marketplace.BookingRow) ([]marketplace.BookingRow, error) {
+	if guest.IsZero() {
+		return rows, nil
+	}
+	d, err := s.ArrivalDetail(e.ctx, guest)
+	rows = slices.Clone(rows)
+	for _, own := range d.Bookings {
+		i := slices.IndexFunc(rows, func(r marketplace.BookingRow) bool { return r.Booking == own.Booking })
+		if i >= 0 && rows[i].Arrival != own.Arrival {
+			rows[i] = own
+		}
+	}
+	return rows, err
 }
 
 const bookingHeadings = "BOOKING|STATUS|FIRST NIGHT|LEAVES|GUEST|GUEST ORG|HOST ORG|WEEKLY RENT|ROOM"
@@ -105,7 +127,8 @@ func showBookings(p *paper, rows []marketplace.BookingRow) {
 
 func bookingCells(rows []marketplace.BookingRow) (cells [][]string) {
 	for _, r := range rows {
-		cells = append(cells, []string{short(r.Booking), r.Words(), r.WholeStay().From.Short(), r.Dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
+		dates := stayed.Dates(r)
+		cells = append(cells, []string{short(r.Booking), r.Words(), dates.From.Short(), dates.To.Short(), r.AllGuests(), r.GuestOrg, r.HostOrg, r.Week.String(), r.RoomTitle})
 	}
 	return cells
 }

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -57,8 +58,8 @@ func (f listFlag) saveBookings(e *env, bookings []marketplace.BookingRow) error 
 	for i, printed := range bookingCells(bookings) {
 		b, row := &bookings[i], listfile.Texts(printed...)
 		row[status] = savedStatus(cmp.Or(b.Gap.Words(), b.Status()))
-		row[firstNight] = listfile.Day(b.WholeStay().From)
-		row[leaves] = listfile.Day(b.Dates.To)
+		row[firstNight] = listfile.Day(stayed.Dates(*b).From)
+		row[leaves] = listfile.Day(stayed.Dates(*b).To)
 		row[rent] = report.Pence(int64(b.Week))
 		rows = append(rows, row)
 	}

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/safety"
@@ -134,7 +135,7 @@ func findOwn(ctx context.Context, in Finder, text string) (all []searchResult, e
 		return nil, err
 	}
 	for _, b := range bookings {
-		all = append(all, searchResult{b.Guest, "Booking from " + b.WholeStay().From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
+		all = append(all, searchResult{b.Guest, "Booking from " + stayed.Dates(b).From.Long(), look.IconBookings, ToID(PageBooking, b.Booking)})
 	}
 	pairings, err := guests.Pairings(ctx, marketplace.PairingFilter{Open: true})
 	for _, p := range pairings {

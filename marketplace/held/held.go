@@ -14,6 +14,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -197,7 +198,7 @@ func (g *gatherer) readPlan(ctx context.Context, src Source, a *marketplace.Arri
 		return err
 	}
 	for i := range bookings {
-		if err := g.addBooking(ctx, src, bookings[i].Booking); err != nil {
+		if err := g.addBooking(ctx, src, bookings[i].Booking, a.ID); err != nil {
 			return err
 		}
 	}
@@ -234,7 +235,7 @@ func (g *gatherer) addJourney(j *marketplace.Journey) {
 	}
 }
 
-func (g *gatherer) addBooking(ctx context.Context, src Source, id marketplace.ID) error {
+func (g *gatherer) addBooking(ctx context.Context, src Source, id, guest marketplace.ID) error {
 	b, err := src.BookingDetail(ctx, id)
 	if err != nil {
 		return err
@@ -243,8 +244,14 @@ func (g *gatherer) addBooking(ctx context.Context, src Source, id marketplace.ID
 	if err != nil {
 		return err
 	}
+	for _, left := range b.Fold.GuestsLeft {
+		if left.Arrival == guest { // the booking continued for those who shared it
+			own := marketplace.PlannedBed{ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}.For(&left)
+			b.State, b.ArrivedOn, b.LeftOn = own.State, own.ArrivedOn, own.LeftOn
+		}
+	}
 	pairs := []string{
-		"Area", b.Outcode, "Host", b.HostName, "Nights", b.WholeStay().String(), "Rent", b.Week.Week(), "Status", b.State.Label(),
+		"Area", b.Outcode, "Host", b.HostName, "Nights", stayed.Dates(b.BookingRow).String(), "Rent", b.Week.Week(), "Status", b.State.Label(),
 		"Moved in", day(b.ArrivedOn), "Moved out", day(b.LeftOn),
 	}
 	if pay.Recorded() || pay.Deposit > 0 {

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/household"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -140,8 +141,9 @@ func (g *memberGatherer) addStay(title string, b *marketplace.Booking) error {
 	if b.Facts.People[0].IsZero() { // the user is kept from its guest
 		return nil
 	}
+	nights := stayed.Dates(marketplace.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn})
 	pairs := []string{
-		"Nights", b.WholeStay().String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
+		"Nights", nights.String(), "Guests", number(len(b.Facts.People)), "Rent", b.Week.Week(),
 		"Status", b.StateAt(g.now).ForHost(b.Dates, b.LeftOn).Label(),
 		"Requested by", g.nameOf(b.Facts.Lead) + ", " + g.ref.OrganisationName(b.Facts.GuestOrg),
 		"Moved in", day(b.ArrivedOn), "Moved out", day(b.LeftOn),

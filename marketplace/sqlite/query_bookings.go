@@ -51,6 +51,13 @@ func (s *Store) CountBookings(ctx context.Context, f marketplace.BookingFilter) 
 const shownStateAt = `iif(b.state = {booking: moved} AND ifnull(b.host, b.owner) = ?, CASE WHEN b.left_on = 0 THEN {booking: cancelled}
 	WHEN b.left_on < b.ends THEN {booking: ended_early} ELSE {booking: completed} END, ` + bookingStateAt + `)`
 
+// These mirror stayed.Dates, so that a list is filtered and sorted by the dates that it shows.
+const (
+	stayBegan  = "b.arrived_on > 0 AND (b.left_on = 0 OR b.left_on > b.arrived_on)"
+	stayedFrom = "iif(" + stayBegan + ", b.arrived_on, b.starts)"
+	stayedTo   = "iif(" + stayBegan + ", ifnull(nullif(b.left_on, 0), max(b.ends, b.arrived_on + 1)), b.ends)"
+)
+
 func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter) (where, error) {
 	var w where
 	a.noDraftsOfOthers(&w)
@@ -78,10 +85,10 @@ func (a *asking) whereBookings(ctx context.Context, f marketplace.BookingFilter)
 		w.and("b.host_org = ?", f.HostOrg)
 	}
 	if !f.From.IsZero() {
-		w.and("b.ends > ?", f.From)
+		w.and(stayedTo+" > ?", f.From)
 	}
 	if !f.To.IsZero() {
-		w.and("b.starts < ?", f.To)
+		w.and(stayedFrom+" < ?", f.To)
 	}
 	if f.Starts != (marketplace.Range{}) {
 		w.and("b.starts >= ? AND b.starts < ?", f.Starts.From, f.Starts.To)
@@ -283,6 +290,8 @@ func (a *asking) bookingPage(ctx context.Context, w where, f marketplace.Booking
 	switch f.Sort {
 	case "guest":
 		return a.bookingsByGuest(ctx, w, f.Desc, limit, offset)
+	case "dates":
+		column = stayedFrom
 	case "room":
 		column = byRoom
 	case "rent":

@@ -17,7 +17,7 @@ func (a *asking) ownShares(ctx context.Context, d *marketplace.ArrivalDetail) er
 			if r := &d.Bookings[i]; r.Booking == left.Booking {
 				own := marketplace.PlannedBed{ArrivedOn: r.ArrivedOn, LeftOn: r.LeftOn}.For(&left)
 				r.State, r.ArrivedOn, r.LeftOn, r.Deadline, r.Gap = own.State, own.ArrivedOn, own.LeftOn, 0, marketplace.Gap{}
-				r.Arrival, r.Guest, r.People = d.Arrival, d.Name, 1
+				r.Arrival, r.Guest, r.Sharers, r.People = d.Arrival, d.Name, "", 1
 			}
 		}
 		return err

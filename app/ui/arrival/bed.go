@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -75,7 +76,8 @@ func (s *screen) bookingLink(b marketplace.BookingRow) fyne.CanvasObject {
 }
 
 func stayWords(b marketplace.BookingRow) string {
-	return b.WholeStay().From.Short() + " to " + cmp.Or(b.LeftOn, b.Dates.To).Short()
+	dates := stayed.Dates(b)
+	return dates.From.Short() + " to " + dates.To.Short()
 }
 
 func (s *screen) roomWanted() string {

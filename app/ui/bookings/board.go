@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 )
 
@@ -138,7 +139,7 @@ func (b *board) more(key string) {
 }
 
 func (b *board) card(col column, r marketplace.BookingRow, turn marketplace.Turn) xwidget.BoardCard {
-	c := xwidget.BoardCard{Key: r.Booking.String(), Title: standing.Guest(r), Subtitle: nights(r.WholeStay(), b.s.desk.Now()), Note: r.RoomTitle}
+	c := xwidget.BoardCard{Key: r.Booking.String(), Title: standing.Guest(r), Subtitle: nights(stayed.Dates(r), b.s.desk.Now()), Note: r.RoomTitle}
 	if how := standing.How(r); how != "" && r.Via != marketplace.ViaApp { // accepting in the app is the default
 		c.Note += "\n" + how
 	}

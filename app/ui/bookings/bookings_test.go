@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
@@ -325,4 +326,20 @@ func TestHelpSearchAndDark(t *testing.T) {
 	}
 	fyne.CurrentApp().Settings().SetTheme(look.New(look.Dark))
 	uitest.Wants(t, d.Page(), "Ngozi Adeyemi")
+}
+
+func TestTheListAndBoardGiveTheNightsThatWereStayed(t *testing.T) {
+	data := &fake{rows: []marketplace.BookingRow{
+		row(1, "Ada First", "Attic", marketplace.StateEndedEarly, -20, 28, func(r *marketplace.BookingRow) {
+			r.ArrivedOn, r.LeftOn = r.Dates.From+2, r.Dates.From+15
+		}),
+		row(2, "Bea Second", "Garden", marketplace.StateNoShow, -5, 28, nil),
+	}}
+	for _, view := range []string{"list", "board"} {
+		d := uitest.New(t)
+		d.Put(bookings.New(d, data, ui.To(ui.PageBookings).Set("view", view).Set("state", "any")))
+		painted := uitest.Painted(d.Page())
+		expect.Contains(t, painted, "3 Nov – 16 Nov")
+		expect.Equal(t, strings.Contains(painted, "28 nights"), false)
+	}
 }

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 )
@@ -151,15 +152,18 @@ func (l *list) columns() []xwidget.Column[row] {
 		{Title: "Room", Flex: 3.1, Sort: "room", Cell: func(r row) xwidget.Cell {
 			return xwidget.Cell{Text: cmp.Or(r.HostName, s.trust(r.HostOrg)) + ", " + r.Outcode, Secondary: r.RoomTitle}
 		}},
-		{Title: "Nights", Width: 152, Sort: defaultSort, Cell: func(r row) xwidget.Cell {
-			return xwidget.Cell{Text: nights(r.WholeStay(), s.desk.Now()), Secondary: xwidget.CountOf(r.WholeStay().Nights(), "night", "nights")}
-		}},
+		{Title: "Nights", Width: 152, Sort: defaultSort, Cell: s.nightsCell},
 		{Title: "Rent", Width: 64, HideBelow: 960, Right: true, Sort: "rent", Cell: func(r row) xwidget.Cell {
 			return xwidget.Cell{Text: r.Week.String(), Secondary: "a week"}
 		}},
 		{Title: "Status", Width: 132, Sort: "state", Cell: s.briefStatus},
 		{Title: "Next step", Width: 148, HideBelow: 860, Sort: "next", Cell: s.nextCell},
 	}
+}
+
+func (s *screen) nightsCell(r row) xwidget.Cell {
+	count := xwidget.CountOf(stayed.Nights(r.BookingRow), "night", "nights")
+	return xwidget.Cell{Text: nights(stayed.Dates(r.BookingRow), s.desk.Now()), Secondary: count}
 }
 
 func (s *screen) trust(code string) string { return orgname.Short(s.orgs.Name(code)) }
@@ -227,8 +231,12 @@ func next(r row, now time.Time) xwidget.Cell {
 
 // outcome describes the outcome of an ended booking.
 func outcome(r marketplace.BookingRow) string {
-	if slept := int(r.LeftOn - r.ArrivedOn); !r.LeftOn.IsZero() && !r.ArrivedOn.IsZero() {
+	switch slept := stayed.Nights(r); {
+	case slept == 0:
+		return "Did not stay"
+	case r.LeftOn.IsZero():
+		return "No departure recorded"
+	default:
 		return "Stayed " + xwidget.CountOf(slept, "night", "nights")
 	}
-	return "Did not stay"
 }

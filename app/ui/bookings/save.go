@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/internal/savelist"
 	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace/report"
 )
 
@@ -31,10 +32,11 @@ func (l *list) capture() savelist.Reader {
 }
 
 func (s *screen) savedRow(r row) []report.Cell {
-	stay := r.WholeStay()
+	stay := stayed.Dates(r.BookingRow)
 	return slices.Concat(
 		listfile.Texts(standing.Guest(r.BookingRow), s.desk.Reference().StaffGroupLabel(r.Group), s.orgs.Name(r.GuestOrg)),
 		listfile.Texts(r.RoomTitle+", "+r.Outcode, cmp.Or(r.HostName, s.orgs.Name(r.HostOrg))),
-		[]report.Cell{report.Date(stay.From.Time()), report.Date(stay.To.Time()), report.Int(int64(stay.Nights())), report.Pence(int64(r.Week))},
+		[]report.Cell{report.Date(stay.From.Time()), report.Date(stay.To.Time())},
+		[]report.Cell{report.Int(int64(stayed.Nights(r.BookingRow))), report.Pence(int64(r.Week))},
 		listfile.Texts(savelist.Words(s.statusCell(r)), savelist.Words(s.nextCell(r))))
 }

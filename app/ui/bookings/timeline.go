@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 )
 
@@ -100,10 +101,6 @@ func (t *timeline) read(ctx context.Context, c choices) (got stays, err error) {
 	return got, err
 }
 
-func nightsOf(b marketplace.BookingRow) marketplace.Range {
-	return marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
-}
-
 func (t *timeline) show(got stays) {
 	rows, rooms, count := t.rowsOf(got)
 	title := xwidget.CountOf(count, "stay", "stays") + ", " + xwidget.CountOf(rooms, "room", "rooms")
@@ -123,8 +120,8 @@ func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count i
 	var order []marketplace.ID
 	lanes := map[marketplace.ID][]xwidget.TimelineRow{}
 	for _, b := range got.rows {
-		nights := nightsOf(b)
-		if !nights.Valid() || !nights.Overlaps(got.period) {
+		nights := stayed.Dates(b)
+		if stayed.Nights(b) == 0 || !nights.Overlaps(got.period) {
 			continue
 		}
 		stay, guest := bar(nights), standing.Guest(b)

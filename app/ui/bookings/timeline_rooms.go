@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 )
 
@@ -44,8 +45,8 @@ func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []market
 		}
 	}
 	for _, b := range everyStay {
-		if !shown[b.Booking] && b.State != marketplace.StateRequested && nightsOf(b).Valid() {
-			closed[b.Room] = append(closed[b.Room], nightsOf(b))
+		if !shown[b.Booking] && b.State != marketplace.StateRequested && stayed.Nights(b) > 0 {
+			closed[b.Room] = append(closed[b.Room], stayed.Dates(b))
 		}
 	}
 	data, ok := t.s.data.(optional.ClosedNights)

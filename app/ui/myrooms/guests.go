@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/payment"
@@ -193,8 +194,11 @@ func (s *hosting) pastGuests(bookings []marketplace.BookingRow) fyne.CanvasObjec
 	rows := xwidget.VBox(look.Space8)
 	for _, b := range bookings {
 		name := xwidget.NewLink(standing.Guest(b), func() { s.desk.Go(ui.ToID(ui.PageBooking, b.Booking)) })
-		nights := marketplace.Range{From: cmp.Or(b.ArrivedOn, b.Dates.From), To: cmp.Or(b.LeftOn, b.Dates.To)}
-		rows.Add(xwidget.VBox(0, name, xwidget.NewText(xwidget.Caption, listing.Dates(nights))))
+		nights := listing.Dates(stayed.Dates(b))
+		if stayed.Nights(b) == 0 {
+			nights = "Did not stay"
+		}
+		rows.Add(xwidget.VBox(0, name, xwidget.NewText(xwidget.Caption, nights)))
 	}
 	if len(bookings) == 0 {
 		rows.Add(xwidget.NewText(xwidget.Muted, "You have no past guests."))

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -42,7 +43,7 @@ func readSubjects(ctx context.Context, lists subjectLists) (all subjects, _ erro
 		return all, err
 	}
 	for _, b := range stays {
-		host, from := cmp.Or(b.HostName, b.RoomTitle), " from "+b.Dates.From.Short()
+		host, from := cmp.Or(b.HostName, b.RoomTitle), " from "+stayed.Dates(b).From.Short()
 		all.add(host+", hosting "+b.Guest+from, safety.CorrectIncident{Booking: b.Booking})
 		all.add(b.Guest+", guest of "+host+from, safety.CorrectIncident{Booking: b.Booking, AboutGuest: true})
 	}

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/visibility"
@@ -128,7 +129,7 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 		if !b.State.Open() || b.State == marketplace.StateDraft {
 			continue
 		}
-		detail := b.Words() + " · " + b.WholeStay().String() + landing(v, &b.BookingRow)
+		detail := b.Words() + " · " + stayed.Dates(b.BookingRow).String() + landing(v, &b.BookingRow)
 		guest := Item{ID: b.Booking, Title: b.AllGuests(), Detail: detail}
 		if i := slices.IndexFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(rooms) > 1 {
 			guest.Brief = rooms[i].Title

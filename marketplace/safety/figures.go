@@ -1,9 +1,8 @@
 package safety
 
 import (
-	"slices"
-
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/safetyrows"
 )
 
 // Period selects the records for [FiguresOf].
@@ -14,49 +13,130 @@ type Period struct {
 
 // Figures are exact counts of what the actor can read. Hide small numbers before they leave the computer.
 type Figures struct {
-	Hosts, ApprovedHosts int // today
+	Hosts, ApprovedHosts int // today. A host who is stopped, or is only a name on an imported room, is not approved
 	Opened, Closed       int // incidents
-	Guests, FeltSafe     int // guests who answered, and those of them who never said that they felt unsafe
+	Guests, FeltSafe     int // guests who answered or had a safety incident with a host, and those who only said yes
 	Unread               int // sets of answers from before this computer's owner could read them
+
+	Unanswered      int // other guests who stayed, or were confirmed to, and have no answer in the period that the actor can read
+	StillOpen       int // incidents from before the period that are open today
+	UnreadIncidents int // opened in the period, and not passed on to this computer
 }
 
 // FiguresOf counts approvals, incidents and guests' answers. Only a coordinator or a lead of the trust may ask.
 func FiguresOf(v marketplace.View, p Period) (Figures, error) {
-	return withDesk(v, func(d *desk) (f Figures, _ error) {
+	return withDesk(v, func(d *desk) (Figures, error) {
 		if !d.isCoordinator() && (p.Org == "" || !d.actsFor(d.me, p.Org)) {
-			return f, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead at the trust, can see these figures.")
+			return Figures{}, marketplace.Errorf(marketplace.NotAllowed, "Only a coordinator, or a lead at the trust, can see these figures.")
 		}
-		counts := func(org string) bool { return p.Org == "" || d.sys.OrgOn(org, d.today) == d.sys.OrgOn(p.Org, d.today) }
-		within := func(at marketplace.Instant) bool { return p.Days.From <= at.Date() && at.Date() < p.Days.To }
-		add := func(count *int, applies bool) {
-			if applies {
-				*count++
-			}
-		}
-		for _, a := range d.approvals(func(person *marketplace.Person) bool { return counts(person.Org) }) {
-			add(&f.Hosts, a.Host)
-			add(&f.ApprovedHosts, a.Host && a.State == Approved)
-		}
-		for _, x := range d.incidents() {
-			if counts(x.thread.org) && !x.reporterOnly && x.mistake != originRefiled {
-				add(&f.Opened, within(x.opened()))
-				add(&f.Closed, x.closed != nil && within(x.closed.clock.Instant()))
-			}
-		}
-		unsafe := map[marketplace.ID]bool{}
-		for _, t := range d.threads(marketplace.NoteAnswers, marketplace.ID{}) {
-			for _, e := range slices.DeleteFunc(t.events, func(e *event) bool { return !counts(t.org) || !within(e.entries[0].Clock.Instant()) }) {
-				if !d.openEvent(e) {
-					add(&f.Unread, !e.lists(d.me.Device) && e.until >= d.today)
-				} else if a := answersIn(t.id, e); e.fields[fieldAct] == actAnswers && a.From == marketplace.SideGuest && isStaff(d.authorOf(e.entries[0])) {
-					unsafe[a.Guest] = unsafe[a.Guest] || a.Safe == marketplace.WishNo
-				}
-			}
-		}
-		for _, said := range unsafe {
-			f.Guests++
-			add(&f.FeltSafe, !said)
-		}
-		return f, nil
+		c := counter{desk: d, period: p, unsafe: map[marketplace.ID]bool{}}
+		c.countHosts()
+		c.countIncidents()
+		c.countAnswers()
+		c.countStays()
+		return c.figures, nil
 	})
+}
+
+// counter works out the [Figures] of one period.
+type counter struct {
+	*desk
+	period  Period
+	figures Figures
+	unsafe  map[marketplace.ID]bool // has every guest about whom anything is known
+}
+
+func (c *counter) coversOrg(org string) bool {
+	return c.period.Org == "" || c.sys.OrgOn(org, c.today) == c.sys.OrgOn(c.period.Org, c.today)
+}
+
+func (c *counter) coversTime(at marketplace.Instant) bool {
+	return c.period.Days.From <= at.Date() && at.Date() < c.period.Days.To
+}
+
+func addIf(count *int, applies bool) {
+	if applies {
+		*count++
+	}
+}
+
+// isUnread is false for an event that has expired, or is kept from the actor on purpose.
+func (c *counter) isUnread(e *event) bool {
+	expired := !e.until.IsZero() && e.until < c.today
+	return !expired && !e.lists(c.me.Device) && !c.openEvent(e)
+}
+
+func (c *counter) countHosts() {
+	for _, a := range c.approvals(func(person *marketplace.Person) bool { return c.coversOrg(person.Org) }) {
+		addIf(&c.figures.Hosts, a.Host)
+		addIf(&c.figures.ApprovedHosts, a.Host && a.State == Approved && !c.stops().people[a.Person])
+	}
+}
+
+func (c *counter) countIncidents() {
+	for _, x := range c.incidents() {
+		if !c.coversOrg(x.thread.org) || x.reporterOnly || x.mistake == originRefiled {
+			continue
+		}
+		isNew := c.coversTime(x.opened())
+		addIf(&c.figures.Opened, isNew)
+		addIf(&c.figures.Closed, x.closed != nil && c.coversTime(x.closed.clock.Instant()))
+		addIf(&c.figures.StillOpen, x.closed == nil && x.opened().Date() < c.period.Days.From)
+		if isNew && x.endangeredOneGuest() { // nobody goes back to ask her the questions
+			c.unsafe[x.guests[0]] = true
+		}
+	}
+	for _, t := range c.threads(marketplace.NoteIncident, marketplace.ID{}) {
+		report := t.events[0]
+		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && c.coversTime(report.entries[0].Clock.Instant()) && c.isUnread(report))
+	}
+}
+
+// endangeredOneGuest is false for a shared room, where only the answers say which guest it was.
+func (x *incident) endangeredOneGuest() bool {
+	aboutHost := x.about == marketplace.SideHost && !x.booking.IsZero()
+	return x.kind == KindSafety && aboutHost && x.mistake == "" && len(x.guests) == 1
+}
+
+func (c *counter) countAnswers() {
+	for _, t := range c.threads(marketplace.NoteAnswers, marketplace.ID{}) {
+		for _, e := range t.events {
+			if !c.coversOrg(t.org) || !c.coversTime(e.entries[0].Clock.Instant()) {
+				continue
+			}
+			if !c.openEvent(e) {
+				addIf(&c.figures.Unread, c.isUnread(e))
+				continue
+			}
+			a := answersIn(t.id, e)
+			if e.fields[fieldAct] == actAnswers && a.From == marketplace.SideGuest && isStaff(c.authorOf(e.entries[0])) {
+				c.unsafe[a.Guest] = c.unsafe[a.Guest] || a.Safe == marketplace.WishNo
+			}
+		}
+	}
+	for _, unsafe := range c.unsafe {
+		c.figures.Guests++
+		addIf(&c.figures.FeltSafe, !unsafe)
+	}
+}
+
+// countStays adds the guests and hosts about whom nothing has been recorded.
+func (c *counter) countStays() {
+	index, ok := c.index.(safetyrows.Lodgings)
+	if !ok {
+		return
+	}
+	lodgings, err := index.Lodgings(marketplace.Range{From: c.period.Days.From, To: min(c.period.Days.To, c.today)})
+	c.found(err)
+	unanswered, homes := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	for _, l := range lodgings {
+		if _, known := c.unsafe[l.Guest]; !known && c.coversOrg(l.GuestOrg) {
+			unanswered[l.Guest] = true
+		}
+		if !l.UnclaimedHome.IsZero() && c.coversOrg(l.HostOrg) {
+			homes[l.UnclaimedHome] = true
+		}
+	}
+	c.figures.Unanswered = len(unanswered)
+	c.figures.Hosts += len(homes)
 }

@@ -80,6 +80,7 @@ type wholeIndex interface {
 	recordhistory.Index
 	safetyrows.Ahead
 	safetyrows.Index
+	safetyrows.Lodgings
 	storeparts.Absences[marketplace.Room, marketplace.Date]
 	storeparts.Beds[marketplace.ID, marketplace.PlannedBed]
 	storeparts.Doubts[marketplace.ID, marketplace.Range]

@@ -163,3 +163,14 @@ func (x helpIndex) Offers(volunteers []marketplace.ID) ([]safetyrows.Offer, erro
 func (x helpIndex) EndedForSafety() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM booking WHERE reason = {reason: safety} ORDER BY ended_at, id")
 }
+
+// Lodgings implements [safetyrows.Lodgings].
+func (x helpIndex) Lodgings(nights marketplace.Range) ([]safetyrows.Lodging, error) {
+	return collect(x.ctx, x.a, `SELECT p.arrival, b.guest_org, b.host_org,
+			iif(r.supply = ?3 AND ifnull(r.host, r.owner) IS NULL, ifnull(r.home, r.id), NULL)
+		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE (b.state = {booking: confirmed} OR `+stayBegan+`) AND max(`+stayedFrom+`, ?1) < min(`+stayedTo+`, ?2)
+			AND (p.left_on IS NULL OR p.left_on > ?1)`,
+		[]any{nights.From, nights.To, marketplace.SupplyHome},
+		func(l *safetyrows.Lodging) []any { return []any{&l.Guest, &l.GuestOrg, &l.HostOrg, &l.UnclaimedHome} })
+}

@@ -37,6 +37,19 @@ type Ahead interface {
 	StopsMayBeAhead() (bool, error)
 }
 
+// Lodgings is an [Index] that knows who stayed where.
+type Lodgings interface {
+	// Lodgings returns each guest of each booking that was stayed in, or is still confirmed, for any of the nights.
+	Lodgings(nights marketplace.Range) ([]Lodging, error)
+}
+
+// Lodging is one guest's stay.
+type Lodging struct {
+	Guest             marketplace.ID
+	GuestOrg, HostOrg string
+	UnclaimedHome     marketplace.ID // the private home, or else its room, if no member is its host
+}
+
 // List is a group of statements that are read together.
 type List uint8
 

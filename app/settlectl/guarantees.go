@@ -48,7 +48,7 @@ func (c *guaranteesCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if len(all) == 0 {
-				p.f("No guarantees have been recorded.\n")
+				p.f("No guarantees have been recorded for the people you are responsible for.\n")
 				return
 			}
 			rows := printedRows(r.Sections[0].Table)

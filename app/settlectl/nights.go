@@ -48,6 +48,9 @@ func (c *nightsCmd) Run(e *env) error {
 		if l.Caveats.Unrecorded.Nights > 0 {
 			e.say("To list and record the confirmed stays that are not counted, run %s.", words("arrived"))
 		}
+		if l.Caveats.Unfinished > 0 {
+			e.say("To list and record the departures that are missing, run %s.", words("left"))
+		}
 		return nil
 	})
 }

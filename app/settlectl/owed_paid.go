@@ -93,6 +93,9 @@ func printMonths(e *env, m *payment.Month) error {
 	if len(m.Months) == 0 && m.List.Refusal() != nil {
 		return m.List.Refusal()
 	}
+	if words := m.UncheckedMonths(); words != "" {
+		e.say("%s", words)
+	}
 	var months []owedMonthOut
 	var rows [][]string
 	for _, each := range m.Months {

@@ -139,7 +139,11 @@ func Read(ctx context.Context, src Source, f marketplace.NightsFilter) (Counts, 
 	waiting := map[marketplace.ID]bool{}
 	for _, p := range all {
 		day := cmp.Or(p.At, p.AnsweredAt).Date()
-		if p.State == marketplace.PairingAccepted && earliest[p.occasionOn(day)] == nil && p.matches(f, day) {
+		awaited := day
+		if !p.Kind.OneOff() || p.At.IsZero() { // otherwise those who have waited longest would drop out
+			awaited = max(day, f.From)
+		}
+		if p.State == marketplace.PairingAccepted && earliest[p.occasionOn(day)] == nil && p.matches(f, awaited) {
 			waiting[p.Guest] = true
 		}
 	}

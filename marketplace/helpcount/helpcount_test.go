@@ -53,3 +53,16 @@ func TestWhatCountsInMarch(t *testing.T) {
 		}
 	}
 }
+
+func TestSomeoneStillWaitsInLaterPeriods(t *testing.T) {
+	agreed := m.NewDate(2027, 1, 10)
+	all := pairings{
+		{Kind: m.OfferMentor, State: m.PairingAccepted, AnsweredAt: m.InstantOf(agreed.Time()), Guest: m.ID{1}},
+		{Kind: m.OfferPickup, State: m.PairingAccepted, At: m.InstantOf(agreed.Time()), Guest: m.ID{2}},
+	}
+	for from, want := range map[m.Date]int{agreed - 30: 0, agreed: 2, agreed + 90: 1} {
+		counts, err := helpcount.Read(t.Context(), all, m.NightsFilter{From: from, To: from + 30})
+		expect.NoError(t, err)
+		expect.Equal(t, counts.Waiting, want)
+	}
+}

@@ -116,3 +116,27 @@ func (m *Month) OtherMonths() string {
 	}
 	return "Another " + others.NotSent().String() + " has not been sent to finance, for " + others.Names() + ". Export each month separately."
 }
+
+// UncheckedMonths names the past months that may look settled only because an arrival was never recorded. It may be empty.
+func (m *Month) UncheckedMonths() string {
+	if m.books == nil {
+		return ""
+	}
+	firsts := map[marketplace.Date]bool{}
+	for _, b := range m.books.Bookings {
+		if b.State != marketplace.StateConfirmed || m.books.hides(b.Booking) {
+			continue
+		}
+		for month := monthOf(b.Dates.From); month.From < b.Dates.To && month.To <= m.books.Today; month = monthOf(month.To) {
+			firsts[month.From] = true
+		}
+	}
+	var months rentpaid.Months
+	for _, first := range slices.Sorted(maps.Keys(firsts)) {
+		months = append(months, rentpaid.Month{First: first})
+	}
+	if len(months) == 0 {
+		return ""
+	}
+	return "Rent may be missing for " + months.Names() + ", because nobody has recorded whether every guest arrived."
+}

@@ -10,6 +10,7 @@ import (
 // Caveats is what the nights of a period do not show.
 type Caveats struct {
 	Unrecorded marketplace.NightsRow // past nights of confirmed bookings whose arrival nobody has recorded
+	Unfinished int                   // stays that are counted until their booked end, which has passed with no departure recorded
 }
 
 // CaveatSource is a source of nights that knows their caveats. The store is one.
@@ -46,4 +47,16 @@ func (c Caveats) Uncounted(exact bool) string {
 		return plural.Count(int(n), "night of a confirmed stay is", "nights of confirmed stays are") + why
 	}
 	return ""
+}
+
+// Assumed says that the figures may include nights after a guest had left. It is empty if every departure is recorded.
+func (c Caveats) Assumed(exact bool) string {
+	const many, why = "stays are counted until their bookings ended", ", because nobody has recorded when the guests left."
+	switch {
+	case c.Unfinished == 0:
+		return ""
+	case !exact:
+		return "Some " + many + why
+	}
+	return plural.Count(c.Unfinished, "stay is counted until its booking ended", many) + why
 }

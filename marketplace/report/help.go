@@ -89,7 +89,7 @@ func (h Help) WaitingNote() string {
 	if h.PublishedWaiting() == Suppressed() {
 		return "Some help has been agreed but is not counted yet, because nobody has recorded that it took place."
 	}
-	return "Help that has been agreed is not counted until someone records that it took place. People waiting for help: " +
+	return "Help that has been agreed is not counted until someone records that it took place. People with agreed help still to record: " +
 		h.PublishedWaiting().plain() + "."
 }
 

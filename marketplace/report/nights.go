@@ -173,7 +173,7 @@ func Nights(l Ledger) Report {
 			"No saving is counted for an imported stay if Settle has no average for its place and time.",
 	}
 	r.Sections = []Section{{Table: t, Paragraphs: l.SavingNotes()}}
-	for _, words := range []string{l.Caveats.Uncounted(l.Internal), l.Late()} {
+	for _, words := range []string{l.Caveats.Uncounted(l.Internal), l.Caveats.Assumed(l.Internal), l.Late()} {
 		if words != "" {
 			r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, words)
 		}

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -32,7 +33,14 @@ func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (c repo
 		if rows := marketplace.GroupNights(stays, f, a.sys); len(rows) > 0 {
 			c.Unrecorded = rows[0]
 		}
-		return nil
+		stays, err = collect(ctx, a, `SELECT id, host_org, guest_org, arrived_on, ends FROM booking
+			WHERE state = {booking: arrived} AND ends < ?`, []any{a.today},
+			func(y *marketplace.Stay) []any {
+				return []any{&y.Booking, &y.HostOrg, &y.GuestOrg, &y.Slept.From, &y.Slept.To}
+			})
+		counted := slices.DeleteFunc(stays, func(y marketplace.Stay) bool { return a.mask.alters(y.Booking) })
+		c.Unfinished = len(marketplace.SelectStays(counted, f, a.sys))
+		return err
 	})
 	return c, err
 }

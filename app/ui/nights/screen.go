@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
@@ -170,14 +171,18 @@ func (s *screen) show(got figures) {
 }
 
 func (s *screen) put(o fyne.CanvasObject) {
-	if words := s.got.caveats.Uncounted(s.exact()); words != "" && !s.showsHelp() {
+	warn := func(words, action string, record func()) {
+		if words == "" || s.showsHelp() {
+			return
+		}
 		var actions []fyne.CanvasObject
 		if s.exact() {
-			record := func() { plannedform.OpenUncounted(s.desk, s.data, s.f) }
-			actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", record))
+			actions = append(actions, xwidget.NewButton(xwidget.Secondary, action, record))
 		}
 		o = xwidget.VBox(look.PageGap, xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...), o)
 	}
+	warn(s.got.caveats.Assumed(s.exact()), "Record departures", func() { plannedform.Open(s.desk, s.data, asplanned.Departure) })
+	warn(s.got.caveats.Uncounted(s.exact()), "Record arrivals", func() { plannedform.OpenUncounted(s.desk, s.data, s.f) })
 	s.body.Objects = []fyne.CanvasObject{o}
 	s.body.Refresh()
 }

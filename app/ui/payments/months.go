@@ -6,6 +6,8 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
@@ -46,6 +48,7 @@ func (s *screen) showMonths() (actions []fyne.CanvasObject) {
 	slices.Reverse(paid)
 	s.months = append(all.Where(func(m rentpaid.Month) bool { return m.State != rentpaid.Paid }), paid...)
 	s.above.Objects, s.body.Objects = []fyne.CanvasObject{s.choices()}, []fyne.CanvasObject{s.monthCard}
+	s.warnOfUncheckedMonths()
 	const yearsShown = 2 // last year's is needed to close its accounts
 	years := all.YearTotals()
 	for _, total := range years[:min(len(years), yearsShown)] {
@@ -66,4 +69,11 @@ func (s *screen) showMonths() (actions []fyne.CanvasObject) {
 
 func (s *screen) openMonth(m rentpaid.Month) {
 	s.desk.Go(s.route.Set("month", m.First.Time().Format(monthLayout)))
+}
+
+func (s *screen) warnOfUncheckedMonths() {
+	if words := s.got.month.UncheckedMonths(); words != "" {
+		record := xwidget.NewButton(xwidget.Secondary, "Record arrivals", func() { plannedform.Open(s.desk, s.data, asplanned.Arrival) })
+		s.above.Add(xwidget.NewBanner(xwidget.BannerWarning, "", words, record))
+	}
 }

@@ -147,6 +147,9 @@ func (s *screen) load() {
 		s.header.SetActions(append(actions, s.monthActions()...)...)
 		s.rows = rowsOf(shown)
 		s.above.Objects = append([]fyne.CanvasObject{s.choices()}, notices(shown, d.unbooked)...)
+		if !s.hasEndedMonth() { // so there is no list of months to say it
+			s.warnOfUncheckedMonths()
+		}
 		s.body.Objects = []fyne.CanvasObject{s.card}
 		s.grid.Reload()
 	})

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -64,8 +65,8 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 	desk.Person, desk.Time = d.shell.Me(), d.o.Now
 	t.Run("a count is the number of rows that it opens", func(t *testing.T) { checkCounts(t, desk) })
 	t.Run("Find and Arrivals count the same people with no bed", func(t *testing.T) {
-		uitest.Wants(t, desk.open(ui.To(ui.PageFind)), "3 colleagues need a bed")
-		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "3 need a bed")
+		uitest.Wants(t, desk.open(ui.To(ui.PageFind)), "9 colleagues need a bed")
+		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "9 need a bed")
 	})
 	t.Run("the same people are ready to travel", func(t *testing.T) {
 		meera := firstOf[marketplace.ArrivalRow](t)(d.store.Arrivals(t.Context(), marketplace.ArrivalFilter{Text: "Meera"}))
@@ -78,7 +79,7 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 			expect.NoError(t, err)
 			expect.Equal(t, whoIsReady(t, desk)[meera.Name], false, "after the driver’s number changed to "+phone)
 		}
-		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals)))[0]
+		gaps := uitest.All[*xwidget.Grid](desk.open(ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", roster.Supported)))[0]
 		var nextFlight []string // in any order, because ties go by random IDs
 		for row := range 6 {    // the guest in a stopped room, and 2 with no next home, come first
 			nextFlight = append(nextFlight, gaps.Cells(row)[0].Text)

@@ -17,6 +17,7 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/feature/thanks"
@@ -84,6 +85,7 @@ var (
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ shortage.Source           = data{}
+	_ roster.Source             = data{}
 	_ safety.Source             = data{}
 	_ statement.Payments        = data{}
 	_ support.Source            = data{}

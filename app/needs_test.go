@@ -16,6 +16,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -37,7 +38,7 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 		}
 	})
 	t.Run("a flight is listed whole, with or without beds", func(t *testing.T) {
-		listed := needsIn(desk, ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", "RTK"), 1)
+		listed := needsIn(desk, ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", "RTK"))
 		for _, name := range []string{"Emily Reyes", "Patience Moyo", "Sindhu Nair"} {
 			expect.NotEqual(t, listed[name].bed, xwidget.Cell{}, name)
 		}
@@ -52,7 +53,7 @@ func TestTheDemoSaysTheSameOfEachPersonEverywhere(t *testing.T) {
 	t.Run("Home and Gaps count the same beds", func(t *testing.T) {
 		uitest.Wants(t, desk.open(ui.To(ui.PageHome)), "Miriam Lungu needs to move",
 			"2 people need a bed in the next 3 weeks and 1 person is waiting for a host")
-		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "3 need a bed.")
+		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals).Set("show", "gaps").Set("org", roster.Supported)), "3 need a bed.")
 	})
 }
 
@@ -62,7 +63,8 @@ type shownNeeds struct {
 }
 
 // needsIn reads a list of arrivals in which the pickup follows the bed.
-func needsIn(desk tour, r ui.Route, bedColumn int) map[string]shownNeeds {
+func needsIn(desk tour, r ui.Route) map[string]shownNeeds {
+	const bedColumn = 2
 	grid, all := uitest.All[*xwidget.Grid](desk.open(r))[0], map[string]shownNeeds{}
 	for i := range grid.Len() {
 		grid.OnActivated(i)
@@ -74,8 +76,8 @@ func needsIn(desk tour, r ui.Route, bedColumn int) map[string]shownNeeds {
 
 func checkNeeds(t *testing.T, desk tour, org string) {
 	list := ui.To(ui.PageArrivals).Set("org", org)
-	all, compared := needsIn(desk, list.Set("show", "all").Set("past", "yes"), 6), 0
-	for name, gaps := range needsIn(desk, list.Set("show", "gaps").Set("days", "366"), 1) {
+	all, compared := needsIn(desk, list.Set("show", "all").Set("past", "yes")), 0
+	for name, gaps := range needsIn(desk, list.Set("show", "gaps").Set("days", "366")) {
 		compared++
 		tags := uitest.All[*xwidget.Tag](desk.open(gaps.page))
 		for _, pair := range [][2]xwidget.Cell{{gaps.bed, all[name].bed}, {gaps.pickup, all[name].pickup}} {

@@ -1,6 +1,7 @@
 package app
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -41,7 +42,7 @@ func whoIsReady(t *testing.T, desk tour) map[string]bool {
 		routes := map[string]ui.Route{}
 		for i := range grid.Len() {
 			cells := grid.Cells(i)
-			name, ready := cells[0].Text, cells[len(cells)-1].Text == travel.Ready
+			name, ready := cells[0].Text, slices.ContainsFunc(cells, func(c xwidget.Cell) bool { return c.Text == travel.Ready })
 			if show == "all" {
 				isReady[name] = ready
 			}

@@ -91,7 +91,7 @@ press ctrl+f
 still
 type_text Number007
 still
-click 400 216
+click 400 298
 still
 press Return # each page opens with the focus on its main action, or its first result
 still

@@ -10,12 +10,15 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
 )
 
 // gapsCmd lists what is missing for whom.
 type gapsCmd struct {
 	Within string `placeholder:"21d" help:"Show people who are landing within this number of days or weeks, such as 21d or 6w. The list always includes anyone whose arrangements need to be replaced or changed."`
-	Org    string `placeholder:"ODS" help:"Only show arrivals at this organisation."`
+	Org    string `xor:"scope" placeholder:"ODS" help:"Only show arrivals at this organisation."`
+
+	AllTrusts bool `xor:"scope" help:"For coordinators: show arrivals at every trust. Default: only the people you support."`
 }
 
 type gapOut struct {
@@ -44,6 +47,24 @@ func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
 	return f, err
 }
 
+func (c *gapsCmd) read(e *env, s *sqlite.Store, me marketplace.Me, f marketplace.GapFilter) (gaps marketplace.GapList, _ error) {
+	coordinates := me.Roles.Has(marketplace.RoleCoordinator)
+	if !c.AllTrusts {
+		if coordinates && f.Org == "" && !e.json {
+			e.say("This list covers the people you support. To see every trust, add --all-trusts.")
+		}
+		return s.Gaps(e.ctx, f)
+	}
+	if !coordinates {
+		return gaps, marketplace.Errorf(marketplace.Invalid, "Only coordinators can use --all-trusts. Leave it out to see the people you support.")
+	}
+	people, err := s.Overview(e.ctx, today.OverviewFilter{GapFilter: f, Lacking: true, EveryOrg: true})
+	for _, p := range people {
+		gaps.Rows = append(gaps.Rows, p.GapRow)
+	}
+	return gaps, err
+}
+
 // Run lists it.
 func (c *gapsCmd) Run(e *env) error {
 	f, err := c.filter(e)
@@ -53,7 +74,7 @@ func (c *gapsCmd) Run(e *env) error {
 	collectLessOften()
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		e.sayWhichArrivals(me)
-		gaps, err := s.Gaps(e.ctx, f)
+		gaps, err := c.read(e, s, me, f)
 		if err != nil {
 			return err
 		}

@@ -53,16 +53,10 @@ func (a *asking) countArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 }
 
 func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter) (where, error) {
-	var w where
+	w := landingOn(marketplace.Range{From: f.From, To: f.To})
 	a.onlyOwnArrivals(&w)
 	if f.Org != "" {
 		w.and("a.org = ?", f.Org)
-	}
-	if !f.From.IsZero() {
-		w.and("a.at >= ?", startOf(f.From))
-	}
-	if !f.To.IsZero() {
-		w.and("a.at < ?", startOf(f.To))
 	}
 	if f.Within7 {
 		w.and("a.at >= ? AND a.at < ?", startOf(a.today), a.now+7*day) // Home lists today's arrivals all day
@@ -218,15 +212,20 @@ func (a *asking) arrivals(ctx context.Context, found []int64) ([]marketplace.Arr
 	return rows, nil
 }
 
-// fillArrival adds the values from other tables to a row: name, bed, pickup and buddy.
-func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) (err error) {
-	fields := l.fields
-	if nameIn(fields) == "" { // it may need a key that was passed on later
-		fields, err = a.personal(ctx, l.last)
+// orPassedOn returns an arrival's opened fields or, if they have no name, any that were shared with the user later.
+func (a *asking) orPassedOn(ctx context.Context, fields map[marketplace.Field]string, id marketplace.ID, last int64) (_ map[marketplace.Field]string, err error) {
+	if nameIn(fields) == "" {
+		fields, err = a.personal(ctx, last)
 	}
 	if err == nil && len(fields) == 0 {
-		fields, err = a.pastoralCopy(ctx, r.Arrival)
+		return a.pastoralCopy(ctx, id)
 	}
+	return fields, err
+}
+
+// fillArrival adds the values from other tables to a row: name, bed, pickup and buddy.
+func (a *asking) fillArrival(ctx context.Context, r *marketplace.ArrivalRow, l listedArrival) (err error) {
+	fields, err := a.orPassedOn(ctx, l.fields, r.Arrival, l.last)
 	if err != nil {
 		return err
 	}

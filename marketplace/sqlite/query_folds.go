@@ -17,10 +17,11 @@ type foldKey struct {
 // because its journey may have sealed details. Queries share it and must not change it.
 type keptFold struct {
 	foldKey
-	arrival *marketplace.Arrival
-	brief   *keptJourney // of the arrival
-	room    *marketplace.Room
-	reader  marketplace.Actor // of the room; see hideConcerns
+	arrival  *marketplace.Arrival
+	brief    *keptJourney // of the arrival
+	overseen *keptJourney // the same with nothing unsealed, which a coordinator's Home reads between visits to Arrivals
+	room     *marketplace.Room
+	reader   marketplace.Actor // of the room; see hideConcerns
 }
 
 // foldArrivals fills a.folded, reading only the arrivals that have changed since an earlier query.

@@ -173,15 +173,21 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 }
 
 // readGaps reads the gaps that show now, and the nights for which hosts are being asked.
-func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) (err error) {
+func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) error {
+	return a.readGapsExcept(ctx, rows, nil)
+}
+
+// readGapsExcept saves reading the stored gaps of some arrivals, given by their rows.
+func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known []int64) (err error) {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
 	}
 	rows.Gaps, err = collect(ctx, a, "SELECT "+gapColumns+`, a.id, a.at, a.org, iif(g.about IS NULL, '',
 			coalesce((SELECT guest_org FROM booking WHERE id = g.about), (SELECT guest_org FROM pairing WHERE id = g.about)))
 		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival WHERE g.shown > ?1 AND g.shows <= ?1
+		AND g.arrival NOT IN (SELECT value FROM json_each(?4))
 		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
-		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs)},
+		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)},
 		func(g *taskrows.Gap) []any {
 			return append(gapFields(&g.Gap), &g.Arrival, &g.At, &g.Org, &g.AgreedBy)
 		})

@@ -11,8 +11,9 @@ import (
 // journeyScope chooses among the journeys under way.
 type journeyScope struct {
 	marketplace.GapFilter
-	withGaps bool // also those that nobody has begun, and the gaps of each
-	everyOrg bool // also those that are not in the user's care, begun or not
+	withGaps  bool // also those that nobody has begun, and the gaps of each
+	everyOrg  bool // also those that are not in the user's care, begun or not
+	allInCare bool // count everyone as in the user's care
 }
 
 // traveller is an arrival whose journey is under way.
@@ -30,6 +31,11 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	if err != nil {
 		return nil, err
 	}
+	people = slices.DeleteFunc(people, func(p traveller) bool { return a.mask.hides(p.id) }) // the user could not act on it
+	return a.briefJourneys(ctx, people, scope.withGaps)
+}
+
+func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps bool) ([]taskrows.Journey, error) {
 	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
 	}
@@ -37,34 +43,34 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 	if err != nil {
 		return nil, err
 	}
-	all, rows := make([]taskrows.Journey, 0, len(people)), make([]int64, 0, len(people))
+	all := make([]taskrows.Journey, 0, len(people))
 	var agreed []int64
 	for _, p := range people {
-		if a.folded[p.id] == nil || a.mask.hides(p.id) { // the user could not act on it
+		if a.folded[p.id] == nil {
 			continue
 		}
 		j, err := a.briefJourney(ctx, p, basis)
 		if err != nil {
 			return nil, err
 		}
-		all, rows = append(all, taskrows.Journey{Journey: j, InCare: p.inCare}), append(rows, p.row)
+		all = append(all, taskrows.Journey{Journey: j, Row: p.row, InCare: p.inCare})
 		if p.booked || p.paired {
 			agreed = append(agreed, p.row)
 		}
 	}
-	if !scope.withGaps {
+	if !withGaps {
 		return all, nil
 	}
 	stored, err := storedGaps(ctx, a, agreed)
 	for i := range all {
-		a.fillJourneyGaps(ctx, &all[i], stored, rows[i])
+		a.fillJourneyGaps(ctx, &all[i], stored)
 	}
 	return all, err
 }
 
 // fillJourneyGaps works out the gaps of someone with no booking or volunteer, which is quicker than reading them.
-func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]marketplace.Gap, row int64) {
-	gaps, isRead := stored[row]
+func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]marketplace.Gap) {
+	gaps, isRead := stored[j.Row]
 	if !isRead {
 		gaps = marketplace.GapsOf(a.folded[j.Arrival], nil, nil)
 	}
@@ -87,7 +93,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	near := marketplace.RemindedDays(sets, a.today)
 	near.To = max(near.To, a.today+marketplace.Date(max(scope.Within, marketplace.BedAhead))+2) // an early landing needs the night before
 	const (
-		inCare   = "iif(?3 <> '', a.org = ?3, a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
+		inCare   = "iif(?3 <> '', a.org = ?3, ?15 OR a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
 		hasBuddy = `EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended}) AND o.kind = {help: buddy}
 				AND (p.state = {pairing: accepted} OR max(a.at, p.answered_at) > ?14))`
@@ -101,10 +107,8 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
 	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
-		startOf(a.today-marketplace.BuddyDays))
-	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
-			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
-		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival
+		startOf(a.today-marketplace.BuddyDays), scope.allInCare)
+	return a.travellersWhere(ctx, inCare, `
 		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasBuddy+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
 				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
@@ -112,8 +116,13 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 				OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
 				OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 					WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= ?11)
-			ELSE 1 END) OR `+moving+` OR a.airport = '' AND a.at > ?8 - 86400 AND a.at / 86400 < ?13)
-		ORDER BY a.at, a.id`, args,
+			ELSE 1 END) OR `+moving+` OR a.airport = '' AND a.at > ?8 - 86400 AND a.at / 86400 < ?13)`, args)
+}
+
+func (a *asking) travellersWhere(ctx context.Context, inCare, condition string, args []any) ([]traveller, error) {
+	return collect(ctx, a, `SELECT a.arrival, a.id, g.revision, hex(g.state), `+inCare+`,
+			EXISTS (SELECT 1 FROM booking_person WHERE arrival = a.id), EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id)
+		FROM arrival a CROSS JOIN aggregate g ON g.id = a.arrival`+condition+" ORDER BY a.at, a.id", args,
 		func(t *traveller) []any {
 			return []any{&t.row, &t.id, &t.revision, &t.state, &t.inCare, &t.booked, &t.paired}
 		})

@@ -18,7 +18,6 @@ type journeyBasis struct {
 	reader  marketplace.Actor
 	today   marketplace.Date
 	steps   string // the statements that choose them
-	inCare  bool
 }
 
 // keptJourney is shared by queries, which must not change it.
@@ -57,15 +56,19 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	if err != nil {
 		return nil, err
 	}
-	in.Brief, basis.inCare = true, p.inCare
+	in.Brief = true
 	fold, _ := a.keptFolds().get(p.id)
 	mayExpire := slices.ContainsFunc(p.beds, func(b marketplace.JourneyBed) bool {
 		return b.State.In(marketplace.StateRequested, marketplace.StateAccepted)
 	})
 	standsAlone := !mayExpire && !p.paired && len(in.Misfits)+len(in.Imported)+len(in.KeptAway) == 0
 	keep := standsAlone && a.revision != 0 && fold.foldKey == p.foldKey
-	if keep && fold.brief.holds(basis, &in) {
-		return fold.brief.journey, nil
+	kept := &fold.overseen
+	if p.inCare {
+		kept = &fold.brief
+	}
+	if keep && (*kept).holds(basis, &in) {
+		return (*kept).journey, nil
 	}
 	opened := map[marketplace.Ref]map[marketplace.Field]string{}
 	if open := in.Open; open != nil {
@@ -78,7 +81,7 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	}
 	j, err := marketplace.JourneyOf(in)
 	if err == nil && keep {
-		fold.brief = &keptJourney{basis, p.beds, opened, &j}
+		*kept = &keptJourney{basis, p.beds, opened, &j}
 		a.keptFolds().put(p.id, fold)
 	}
 	return &j, err

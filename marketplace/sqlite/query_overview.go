@@ -1,8 +1,8 @@
 package sqlite
 
 import (
-	"cmp"
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -15,19 +15,39 @@ func (s *Store) Overview(ctx context.Context, f today.OverviewFilter) (all []tod
 		if f.Landing.Valid() {
 			f.Within = max(1, int(f.Landing.To-a.today))
 		}
-		var rows taskrows.Rows
-		if err := a.readGaps(ctx, &rows); err != nil {
+		if all, err = a.overview(ctx, f, new(taskrows.Rows)); err != nil {
 			return err
 		}
-		rows.Safety.Displaced = a.plans.displaced
-		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f.GapFilter, withGaps: true}); err != nil {
-			return err
-		}
-		src := a.taskSource(ctx)
-		all = today.Overview(src, &rows, f)
-		return cmp.Or(src.err, a.fillFlights(ctx, all))
+		return a.fillFlights(ctx, all)
 	})
 	return all, err
+}
+
+// overview leaves what it has read in rows.
+func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *taskrows.Rows) (_ []today.Person, err error) {
+	if _, err := a.recheckAll(ctx); err != nil {
+		return nil, err
+	}
+	rows.Safety.Displaced = a.plans.displaced
+	scope := journeyScope{GapFilter: f.GapFilter, withGaps: true, allInCare: f.EveryOrg && a.coordinates()}
+	if rows.Journeys, err = a.journeysUnderWay(ctx, scope); err != nil {
+		return nil, err
+	}
+	rows.Journeys = slices.DeleteFunc(rows.Journeys, func(j taskrows.Journey) bool { return !j.MayTick })
+	if err := a.readGapsExcept(ctx, rows, rowsOfJourneys(rows.Journeys)); err != nil {
+		return nil, err
+	}
+	src := a.taskSource(ctx)
+	all := today.Overview(src, rows, f)
+	return all, src.err
+}
+
+func rowsOfJourneys(journeys []taskrows.Journey) []int64 {
+	rows := make([]int64, len(journeys))
+	for i, j := range journeys {
+		rows[i] = j.Row
+	}
+	return rows
 }
 
 func (a *asking) fillFlights(ctx context.Context, people []today.Person) (err error) {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
@@ -99,6 +100,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Offers":       {{marketplace.OfferFilter{}}},
 		"OpenLetters":  {{letterrows.Query{}}},
 		"Overview":     {{today.OverviewFilter{}}},
+		"Roster":       {{roster.Filter{First: 9}}, {roster.Filter{Group: roster.Landing, Text: "LHR", First: 9}}},
 		"PackFacts":    {{w.arrival, "RA2"}},
 		"Pairings":     {{marketplace.PairingFilter{}}, {marketplace.PairingFilter{Offer: w.offer}}},
 		"PaymentBooks": {{"RA2"}},

@@ -56,10 +56,10 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 		}
 	}
 	for _, p := range r.plansWithGaps() {
-		if listed[p.Arrival] {
+		if listed[p.Arrival] || f.Org != "" && p.org != f.Org {
 			continue
 		}
-		if j := r.Journey(p.Arrival); j != nil && (f.Org == "" || j.Org == f.Org) {
+		if j := r.Journey(p.Arrival); j != nil {
 			gapsOnly := *r.withRequests(j)
 			gapsOnly.Stopped, gapsOnly.MustMoveOn = true, false // other people are responsible for the steps
 			list(&gapsOnly, p.gaps)

@@ -26,6 +26,7 @@ var gapKinds = map[marketplace.GapKind]marketplace.TaskKind{
 // plan is an arrival's gaps that concern the reader, the worst first.
 type plan struct {
 	taskrows.Landing
+	org  string
 	gaps []marketplace.Gap
 }
 
@@ -36,7 +37,7 @@ func (r *reader) plansWithGaps() (all []plan) {
 			continue
 		}
 		if len(all) == 0 || all[len(all)-1].Arrival != g.Arrival {
-			all = append(all, plan{Landing: g.Landing, gaps: make([]marketplace.Gap, 0, 2)}) // a bed and a pickup
+			all = append(all, plan{Landing: g.Landing, org: g.Org, gaps: make([]marketplace.Gap, 0, 2)}) // a bed and a pickup
 		}
 		last := &all[len(all)-1]
 		last.gaps = append(last.gaps, g.Gap)

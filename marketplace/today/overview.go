@@ -17,6 +17,8 @@ type OverviewFilter struct {
 	Landing marketplace.Range
 	// Lacking leaves out everyone who lacks nothing yet. The rest are the people whom the Home page counts.
 	Lacking bool
+	// EveryOrg gives a coordinator the people at every trust.
+	EveryOrg bool
 }
 
 // Person is one row of an overview. Lacks is empty if nothing needs attention yet.
@@ -31,6 +33,13 @@ type Person struct {
 // the filter asks for days of landing. The store adds the flights.
 func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	r, byLanding := newReader(src, rows), f.Landing.Valid()
+	if f.EveryOrg && r.me.Roles.Has(marketplace.RoleCoordinator) { // closed and old records only have their gaps
+		for i := range rows.Gaps {
+			if org := rows.Gaps[i].Org; !r.responsibleFor(org) {
+				r.affairs.Orgs = append(r.affairs.Orgs, org)
+			}
+		}
+	}
 	var listed []marketplace.GapRow
 	people, neededBy := map[marketplace.ID]Person{}, map[marketplace.ID]marketplace.Date{}
 	r.eachInCare(f.GapFilter, func(j *marketplace.Journey, gaps []marketplace.Gap) {
@@ -40,7 +49,7 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 		}
 		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead))
 		row := j.Lacks(gaps, r.now, f.Within)
-		if len(row.Lacks) == 0 && (f.Lacking || !byLanding && !soon && j.Leads) {
+		if len(row.Lacks) == 0 && !rows.Overview.Everyone && (f.Lacking || !byLanding && !soon && j.Leads) {
 			return
 		}
 		ready := j.Readiness(gaps, r.now)
@@ -58,7 +67,9 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	all := make([]Person, 0, len(people))
 	for _, row := range listed {
 		p := people[row.Arrival]
-		row.Name, row.Act = r.ArrivalName(row.Arrival), r.bestAction(&row)
+		if !rows.Overview.Unworded || row.Arrival == rows.Overview.Except {
+			row.Name, row.Act = r.ArrivalName(row.Arrival), r.bestAction(&row)
+		}
 		p.GapRow = row
 		all = append(all, p)
 	}

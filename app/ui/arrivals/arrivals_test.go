@@ -27,10 +27,7 @@ func (d *data) Arrivals(_ context.Context, f marketplace.ArrivalFilter) ([]marke
 	return d.rows[min(f.Offset, len(d.rows)):min(f.Offset+cmp.Or(f.Limit, len(d.rows)), len(d.rows))], d.err
 }
 
-func (d *data) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (int, error) {
-	if f.WithoutBed {
-		return 2, d.err
-	}
+func (d *data) CountArrivals(context.Context, marketplace.ArrivalFilter) (int, error) {
 	return len(d.rows), d.err
 }
 
@@ -55,16 +52,16 @@ func TestTheGridShowsWhoHasNoBed(t *testing.T) {
 	uitest.Shot(t, desk, "arrivals", arrivals.New(desk, d, ui.To(ui.PageArrivals)))
 	g := grid(desk)
 	for i, want := range []string{"No bed", "", "No bed", "Requested"} {
-		if cells := g.Cells(i); cells[6].Tag != want {
-			t.Errorf("row %d says %q of the bed, want %q", i, cells[6].Tag, want)
+		if cells := g.Cells(i); cells[2].Tag != want {
+			t.Errorf("row %d says %q of the bed, want %q", i, cells[2].Tag, want)
 		}
 	}
-	expect.Equal(t, g.Cells(1)[6].Text, "Confirmed", "what is settled has no colour")
-	if soon, later := g.Cells(0)[6].Tone, g.Cells(2)[6].Tone; soon != look.Danger || later != look.Danger {
+	expect.Equal(t, g.Cells(1)[2].Text, "Confirmed", "what is settled has no colour")
+	if soon, later := g.Cells(0)[2].Tone, g.Cells(2)[2].Tone; soon != look.Danger || later != look.Danger {
 		t.Errorf("no bed is %v in 4 days and %v in 44, but always red on Gaps", soon, later)
 	}
 	header := uitest.Find(desk.Window().Content(), func(*xwidget.PageHeader) bool { return true })
-	if want := "4 people listed, 2 without a bed"; header.Subtitle != want {
+	if want := "4 people at all trusts. 1 needs a bed within 5 weeks, 1 later."; header.Subtitle != want {
 		t.Errorf("it says %q", header.Subtitle)
 	}
 }
@@ -74,38 +71,12 @@ func TestARowLeadsToItsArrivalAndToItsRoom(t *testing.T) {
 	desk.Put(arrivals.New(desk, d, ui.To(ui.PageArrivals)))
 	g := grid(desk)
 	g.OnActivated(1)
-	g.Select(0)
-	uitest.Press(t, desk, "Find a room")
+	g.Tick(0, false)
+	uitest.Press(t, desk, "More")
+	pressIn(desk.Sheets[0].Content, "Find a room")
 	find := ui.To(ui.PageFind).Set("arrival", marketplace.ID{1}.String()).Set("arrive", "2026-11-25").Set("leave", "2026-12-25").Set("near", "RA201")
 	if want := []ui.Route{ui.ToID(ui.PageArrival, marketplace.ID{2}), find}; !slices.Equal(desk.Routes, want) {
 		t.Fatalf("went to %v, want %v", desk.Routes, want)
-	}
-}
-
-func TestChoicesGoIntoTheQuestionAndTheRoute(t *testing.T) {
-	desk, d := uitest.New(t), cohort()
-	desk.Put(arrivals.New(desk, d, ui.To(ui.PageArrivals)))
-	uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Without a bed" }).Tapped(nil)
-	grid(desk).OnSort("name", true)
-	last := d.asked[len(d.asked)-1]
-	expect.Equal(t, last.WithoutBed, true)
-	expect.Equal(t, last.Sort, "name")
-	expect.Equal(t, last.Desc, true)
-	if noted := desk.Noted[len(desk.Noted)-1]; noted.Get("nobed") != "yes" || noted.Get("sort") != "name" {
-		t.Fatalf("noted %v", noted)
-	}
-}
-
-func TestWhatHomeCountedIsShown(t *testing.T) {
-	desk, d := uitest.New(t), cohort()
-	desk.Put(arrivals.New(desk, d, ui.To(ui.PageArrivals).Set("within7", "yes").Set("org", "RTP")))
-	expect.Equal(t, d.asked[0].Within7, true)
-	expect.Equal(t, d.asked[0].EveryOrg, true)
-	expect.Equal(t, d.asked[0].Org, "RTP")
-	on := uitest.Find(desk.Window().Content(), func(c *xwidget.Chip) bool { return c.Text == "Within 7 days" })
-	trust := uitest.Find(desk.Window().Content(), func(s *xwidget.Select) bool { return s.Value() == "RTP" })
-	if !on.On || trust == nil {
-		t.Error("the page does not say what it leaves out")
 	}
 }
 
@@ -130,24 +101,4 @@ func TestPastedRowsGoToTheImport(t *testing.T) {
 	if desk.Routes[1].Page != ui.PageImport {
 		t.Fatalf("went to %v", desk.Routes)
 	}
-}
-
-// landed has 3 arrivals, who all landed long ago.
-type landed struct{ data }
-
-func (*landed) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (int, error) {
-	if f.From.IsZero() {
-		return 3, nil
-	}
-	return 0, nil
-}
-
-func TestAnEmptyListSaysWhoItLeavesOut(t *testing.T) {
-	desk := uitest.New(t)
-	desk.Put(arrivals.New(desk, &data{}, ui.To(ui.PageArrivals)))
-	uitest.Wants(t, desk.Page(), "No arrivals yet")
-	desk.Put(arrivals.New(desk, &landed{}, ui.To(ui.PageArrivals)))
-	uitest.Wants(t, desk.Page(), "3 past or closed arrivals are not shown", "Nobody is expected")
-	uitest.Press(t, desk, "Show past and closed arrivals")
-	expect.Equal(t, desk.Routes[0].Get("past"), "yes")
 }

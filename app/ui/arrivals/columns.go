@@ -1,80 +1,96 @@
 package arrivals
 
 import (
-	"cmp"
 	"slices"
-	"strconv"
+	"strings"
 
-	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/orgname"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 )
 
-type (
-	row        = marketplace.ArrivalRow
-	query      = marketplace.ArrivalFilter
-	gridColumn = xwidget.Column[row]
-)
-
-// column is a column of the grid with the filters on its values.
-type column struct {
-	gridColumn
-	filters []filter
+// needs are the grid's columns, with the noun for a count of what is still to do. A narrow grid hides a column rather
+// than cut its statuses.
+var needs = []struct {
+	want             marketplace.Want
+	title, noun      string
+	width, hideBelow float32
+}{
+	{marketplace.WantBed, "Bed", "bed", 128, 0},
+	{marketplace.WantPickup, "Pickup", "pickup", 98, 0},
+	{marketplace.WantBuddy, "Buddy", "buddy", 96, 800},
+	{marketplace.WantPastoral, "Pastoral", "pastoral contact", 84, 900},
+	{marketplace.WantPack, "Pack", "pack", 96, 690},
 }
 
-// defaultSort is the store's order where a query names none.
-const defaultSort = "at"
-
-// columns defines the grid. The route, the query and the filter bar all follow from this list.
-func (s *screen) columns() []column {
-	ref := s.desk.Reference()
-	all := []column{
-		{gridColumn{Title: "Name", Flex: 2, Sort: "name", Bold: true, Text: func(r row) string { return cmp.Or(r.Name, r.Alias) }}, nil},
-		{gridColumn{Title: "Staff group", HideBelow: 1240, Sort: "group", Text: func(r row) string { return ref.StaffGroupLabel(r.Group) }}, nil},
-		{gridColumn{Title: "Landing", Width: 176, Sort: defaultSort, Text: lands}, []filter{
-			{key: "month", position: 3, ahead: true, question: "Landing month", label: "Any month", options: s.months, apply: inMonth},
-			{key: "within7", position: 4, ahead: true, label: "Within 7 days", icon: look.IconArrivals, apply: func(q *query, _ string) { q.Within7 = true }},
-		}},
-		{gridColumn{Title: "Trust", Flex: 1.5, HideBelow: 960, Text: func(r row) string { return s.trustName(r.Org) }}, []filter{
-			{key: "org", position: 2, question: "Trust", label: "All trusts", options: func() []xwidget.Option { return s.trusts(s.f.Load().Org) }, width: 188, apply: func(q *query, code string) { q.Org = code }},
-		}},
-		{gridColumn{Title: "Workplace", Flex: 1.5, HideBelow: 1400, Text: func(r row) string { return ref.SiteName(r.Site) }}, nil},
-		{gridColumn{Title: "Nights", Width: 52, HideBelow: 1240, Right: true, Text: nights}, nil},
-		{gridColumn{Title: "Bed", Width: bedWidth, Sort: "bed", Cell: s.bed}, []filter{
-			{key: "nobed", position: 1, label: "Without a bed", icon: look.IconBed, apply: func(q *query, _ string) { q.WithoutBed = true }},
-			{key: "closed", position: 5, label: "Include closed", icon: look.IconEye, widens: true, apply: func(q *query, _ string) { q.Closed = true }},
-		}},
-		{gridColumn{Title: "Pickup", Width: pickupWidth, HideBelow: 800, Cell: s.pickup}, nil},
-		{gridColumn{Title: "Travel", Width: 148, Cell: s.travelCell}, nil},
+func (s *screen) columns() []xwidget.Column[*roster.Person] {
+	all := []xwidget.Column[*roster.Person]{
+		{Title: "Name", Flex: 1, Sort: roster.ByName, Cell: s.whoCell},
+		{Title: "Landing", Width: 98, HideBelow: 560, Sort: roster.ByLanding, Cell: s.landingCell},
 	}
-	return slices.DeleteFunc(all, func(c column) bool {
-		return !seesAllTrusts(s.desk) && slices.ContainsFunc(c.filters, func(f filter) bool { return f.key == "org" })
+	for _, n := range needs {
+		all = append(all, xwidget.Column[*roster.Person]{
+			Title: n.title, Width: n.width, HideBelow: n.hideBelow, Sort: string(n.want),
+			Cell: func(p *roster.Person) xwidget.Cell { return s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want]) },
+		})
+	}
+	return append(all, xwidget.Column[*roster.Person]{Title: "Notes", Flex: 1, HideBelow: 1000, Cell: s.notesCell})
+}
+
+// whoCell gives the trust in a list of several, and otherwise the person's work.
+func (s *screen) whoCell(p *roster.Person) xwidget.Cell {
+	if org := s.route.Get("org"); seesAllTrusts(s.desk) && (org == "" || org == roster.Supported) {
+		return xwidget.Cell{Text: p.Name, Bold: true, Secondary: s.trustName(p.Org)}
+	}
+	work := []string{s.desk.Reference().StaffGroupLabel(p.StaffGroup)}
+	if p.Site != "" {
+		work = append(work, s.desk.Reference().SiteName(p.Site))
+	}
+	return xwidget.Cell{Text: p.Name, Bold: true, Secondary: dotted(work)}
+}
+
+func (s *screen) landingCell(p *roster.Person) xwidget.Cell {
+	switch {
+	case p.Closed: // they may never have come
+		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Closed"}
+	case marketplace.LandedBy(p.Lands).Time().Before(s.desk.Now()):
+		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Landed"}
+	case marketplace.MayLackTime(p.Lands):
+		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
+	}
+	return xwidget.Cell{Text: marketplace.LandingWords(p.Lands, "2 Jan"), Secondary: strings.TrimSpace(p.Airport + " " + p.Flight)}
+}
+
+// otherLacks lists what is missing but has no column.
+func otherLacks(p *roster.Person) (labels []string) {
+	for _, l := range p.Lacks {
+		misfit := l.Gap != nil && l.Gap.Kind == marketplace.GapMisfit // it may be about help that has no column
+		if _, inColumn := p.Ready[l.Want]; !inColumn && (l.Want != marketplace.WantTidying || p.Ready == nil || misfit || l.Reported) {
+			labels = append(labels, l.Title())
+		}
+	}
+	return labels
+}
+
+func dotted(labels []string) string { return strings.Join(labels, " · ") }
+
+func listCell(labels []string) xwidget.Cell {
+	if len(labels) <= 1 {
+		return xwidget.Cell{Text: dotted(labels)}
+	}
+	const lineLength = 20 // about what fits on a laptop
+	if first := labels[0]; len(first) > lineLength {
+		if space := strings.LastIndex(first[:lineLength], " "); space > 0 {
+			labels = append([]string{first[:space], first[space+1:]}, labels[1:]...)
+		}
+	}
+	return xwidget.Cell{Text: labels[0], Secondary: dotted(labels[1:])}
+}
+
+// having returns the people whose need is in one of some states.
+func having(people []*roster.Person, want marketplace.Want, states ...marketplace.Provision) []*roster.Person {
+	return slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool {
+		need, known := p.Ready[want]
+		return !known || !slices.Contains(states, need.State)
 	})
-}
-
-func nights(r row) string {
-	if r.Nights == 0 {
-		return ""
-	}
-	return strconv.Itoa(r.Nights)
-}
-
-// lands formats the time and airport: 8 Dec 2026, 06:30 LHR.
-func lands(r row) string {
-	return marketplace.LandingWords(r.At, "2 Jan 2006") + " " + r.Airport
-}
-
-// trustName returns an organisation's name without the suffix that all trusts share.
-func (s entrance) trustName(code string) string {
-	return orgname.Short(s.desk.Reference().OrganisationName(code))
-}
-
-func (s *screen) bed(r row) xwidget.Cell {
-	return s.travel.cell(r.Arrival, r.At, marketplace.WantBed, standing.BedOf(&r, s.desk.Now()))
-}
-
-func (s *screen) pickup(r row) xwidget.Cell {
-	return s.travel.cell(r.Arrival, r.At, marketplace.WantPickup, standing.PickupOf(&r, s.desk.Now()))
 }

@@ -46,7 +46,7 @@ func (d *overview) Overview(_ context.Context, f today.OverviewFilter) (all []to
 }
 
 func openGrid(t *testing.T, r ui.Route) (*uitest.Desk, *overview) {
-	desk, d := uitest.New(t), &overview{gapData: gapData{GapData: &listed{data: &data{}}}}
+	desk, d := uitest.New(t), &overview{}
 	desk.Put(arrivals.Open(desk, d, r))
 	return desk, d
 }
@@ -58,29 +58,15 @@ func pressIn(o fyne.CanvasObject, text string) {
 }
 
 func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
-	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("month", "2027-01-01"))
-	expect.Equal(t, d.asked.Landing, m.Range{From: m.NewDate(2027, 1, 1), To: m.NewDate(2027, 2, 1)})
-	uitest.Wants(t, desk.Page(), "3 people listed. 2 need a bed.", "14 Jan, 06:30 LHR AI 131", "Confirmed")
+	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", "56"))
+	expect.Equal(t, d.asked.Within, 56)
+	uitest.Wants(t, desk.Page(), "3 people at all trusts. 2 need a bed.", "14 Jan, 06:30", "LHR AI 131", "Confirmed")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
 	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{{2}, {3}}))
 
 	back, _ := openGrid(t, desk.Noted[len(desk.Noted)-1])
 	uitest.Wants(t, back.Page(), "3 selected", "Find drivers (3)")
-}
-
-func TestNobodyOutOfSightIsSelected(t *testing.T) {
-	desk, _ := openGrid(t, ui.To(ui.PageArrivals))
-	selectAll(desk)
-	search := uitest.All[*xwidget.TextField](desk.Page())[0]
-	search.SetText("ai131")
-	search.OnChanged("ai131")
-	uitest.Press(t, desk, "More")
-	pressIn(desk.Sheets[0].Content, "Record pickups arranged outside Settle (2)")
-	desk.Dialogs[0].Verbs[1].Do()
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
-		m.Arrange{Arrival: m.ID{1}, Gap: m.GapPickup}, m.Arrange{Arrival: m.ID{2}, Gap: m.GapPickup},
-	})
 }
 
 func TestATaxiIsEnteredOnceForEveryone(t *testing.T) {

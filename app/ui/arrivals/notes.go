@@ -3,16 +3,18 @@ package arrivals
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 )
 
 // loadNotes fills in the Notes column afterwards, so that the grid does not wait for it.
-func (s *gaps) loadNotes() {
-	people := idsOf(s.all)
+func (s *screen) loadNotes() {
+	people := roster.IDs(slices.DeleteFunc(slices.Clone(s.shown), func(p *roster.Person) bool { return !p.Complete }))
 	read := func(ctx context.Context) (map[marketplace.ID]string, error) {
 		return safetyforms.Read(ctx, s.data, func(v marketplace.View) (map[marketplace.ID]string, error) { return diary.Latest(v, people) })
 	}

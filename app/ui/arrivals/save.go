@@ -3,119 +3,97 @@ package arrivals
 import (
 	"cmp"
 	"context"
-	"slices"
+	"math"
 
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/internal/savelist"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
 
-var landingHeadings = []string{"Name", "Landing date", "Time", "Airport"}
-
-func landingCells(name string, lands marketplace.Instant, airport string) []report.Cell {
-	return []report.Cell{report.Text(name), listfile.Day(lands.Date()), listfile.LandingTime(lands), report.Text(airport)}
-}
+// A saved list starts with the columns that it has always had for its period, because people's spreadsheets refer to them.
+// All of them together would not fit across a PDF.
+var (
+	dueHeadings = []string{
+		"Name", "Landing date", "Time", "Airport", "Flight", "Bed", "Pickup", "Buddy", "Pastoral", "Pack", "Notes",
+		"Lead", "Manager", "First working day", "Trust",
+	}
+	everyoneHeadings = []string{
+		"Name", "Landing date", "Time", "Airport", "Staff group", "Trust", "Workplace", "Nights", "Bed", "Pickup", "Travel",
+		"Lead", "Manager", "First working day", "Buddy",
+	}
+)
 
 // capture is for [savelist.Button].
 func (s *screen) capture() savelist.Reader {
-	return s.reader(slices.Concat(savelist.Filters(s.f.Load().Text, s.period), s.lead.words()))
-}
-
-func (s *screen) reader(chosen []string) savelist.Reader {
-	saved := &screen{entrance: s.entrance, route: s.route}
-	saved.readRoute()
-	filters := slices.Concat(chosen, s.filterLabels())
-	return func(ctx context.Context) (listfile.List, error) {
+	saved, f := &screen{desk: s.desk, route: s.route}, s.filter()
+	f.First = math.MaxInt
+	headings, filters := dueHeadings, s.filterLabels()
+	if s.route.Get("show") == "all" || s.list.OtherDates {
+		headings = everyoneHeadings
+	}
+	return func(ctx context.Context) (_ listfile.List, err error) {
+		list := listfile.List{Filters: filters, Headings: headings}
+		if saved.list, err = s.source.Roster(ctx, f); err != nil {
+			return list, err
+		}
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
-		list := listfile.List{Filters: filters}
-		list.Headings = slices.Concat(landingHeadings, []string{"Staff group", "Trust", "Workplace", "Nights", "Bed", "Pickup", "Travel"})
-		rows, err := s.data.Arrivals(ctx, *saved.f.Load())
-		var people []marketplace.ID
-		for _, r := range rows {
-			people = append(people, r.Arrival)
-			list.Rows = append(list.Rows, saved.savedRow(r))
-		}
-		list, teamsErr := withStarters(ctx, s.data, list, people)
-		return list, cmp.Or(err, teamsErr, saved.travel.failed)
-	}
-}
-
-// withStarters adds the last columns to a list that has a row for each of the people.
-func withStarters(ctx context.Context, data Data, list listfile.List, people []marketplace.ID) (listfile.List, error) {
-	teams, err := readStarters(ctx, data, people)
-	list.Headings = append(list.Headings, "Lead", "Manager", "First working day")
-	for i, id := range people {
-		list.Rows[i] = append(list.Rows[i], listfile.StarterCells(teams[id])...)
-	}
-	return list, err
-}
-
-func (s *screen) savedRow(r row) []report.Cell {
-	ref := s.desk.Reference()
-	var nights report.Cell
-	if r.Nights > 0 {
-		nights = report.Int(int64(r.Nights))
-	}
-	return slices.Concat(
-		landingCells(cmp.Or(r.Name, r.Alias), r.At, r.Airport),
-		listfile.Texts(ref.StaffGroupLabel(r.Group), s.trustName(r.Org), ref.SiteName(r.Site)),
-		[]report.Cell{nights},
-		listfile.Texts(savelist.Words(s.bed(r)), savelist.Words(s.pickup(r)), savelist.Words(s.travelCell(r))))
-}
-
-func (s *screen) filterLabels() (labels []string) {
-	for _, f := range s.filters() {
-		value := s.route.Get(f.key)
-		if f.options != nil {
-			for _, o := range f.options() {
-				if o.Value == value {
-					labels = append(labels, o.Label)
-				}
+		teams, err := readStarters(ctx, s.data, roster.IDs(saved.list.People))
+		for _, p := range saved.checked() {
+			cells, row := saved.savedCells(p, teams[p.Arrival]), make([]report.Cell, len(headings))
+			for i, heading := range headings {
+				row[i] = cells[heading]
 			}
-		} else if value == "yes" {
-			labels = append(labels, f.label)
+			list.Rows = append(list.Rows, row)
 		}
-	}
-	return labels
-}
-
-// capture is for [savelist.Button].
-func (s *gaps) capture() savelist.Reader {
-	if s.showsAllDates() {
-		return s.allDates.reader(append(savelist.Filters(s.search.Text()), s.lead.words()...))
-	}
-	saved := &gaps{entrance: s.entrance, all: s.all, teams: s.teams, route: s.route}
-	search, sort, descending := s.search.Text(), s.grid.Sort, s.grid.SortDescending
-	filters := append(savelist.Filters(search, s.period), s.lead.words()...)
-	if org := s.route.Get("org"); org != "" {
-		filters = append(filters, s.trustName(org))
-	}
-	if len(s.openNotes) > 0 { // erasing could not reach them in a file
-		filters = append(filters, "Typed notes and reminders are not included")
-	}
-	return func(ctx context.Context) (listfile.List, error) {
-		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
-		people := matching(saved.checked(), saved.teams, saved.route)
-		sortPeople(people, sort, descending)
-		list := listfile.List{Filters: filters, Headings: slices.Concat(landingHeadings, []string{"Flight"})}
-		for _, n := range needs {
-			list.Headings = append(list.Headings, n.title)
-		}
-		list.Headings = append(list.Headings, "Notes")
-		for _, p := range people {
-			texts := []string{p.Flight}
-			for _, n := range needs {
-				texts = append(texts, savelist.Words(saved.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want])))
-			}
-			notes := dotted(saved.notes(p))
-			if saved.checks[p.Arrival].IsReady() {
-				notes = savelist.Words(saved.notesCell(p))
-			}
-			texts = append(texts, notes)
-			list.Rows = append(list.Rows, append(landingCells(p.Name, p.Lands, p.Airport), listfile.Texts(texts...)...))
-		}
-		list, err := withStarters(ctx, s.data, list, idsOf(people))
 		return list, cmp.Or(err, saved.travel.failed)
 	}
+}
+
+// savedCells returns a row by its headings.
+func (s *screen) savedCells(p *roster.Person, starter marketplace.Starter) map[string]report.Cell {
+	ref, team := s.desk.Reference(), listfile.StarterCells(starter)
+	cells := map[string]report.Cell{
+		"Name":              report.Text(p.Name),
+		"Landing date":      listfile.Day(p.Lands.Date()),
+		"Time":              listfile.LandingTime(p.Lands),
+		"Airport":           report.Text(p.Airport),
+		"Flight":            report.Text(p.Flight),
+		"Staff group":       report.Text(ref.StaffGroupLabel(p.StaffGroup)),
+		"Trust":             report.Text(s.trustName(p.Org)),
+		"Workplace":         report.Text(ref.SiteName(p.Site)),
+		"Travel":            report.Text(s.travelWords(p)),
+		"Lead":              team[0],
+		"Manager":           team[1],
+		"First working day": team[2],
+	}
+	if p.Nights > 0 {
+		cells["Nights"] = report.Int(int64(p.Nights))
+	}
+	for _, n := range needs {
+		cells[n.title] = report.Text(savelist.Words(s.travel.cell(p.Arrival, p.Lands, n.want, p.Ready[n.want])))
+	}
+	cells["Notes"] = report.Text(dotted(s.notes(p)))
+	if s.checks[p.Arrival].IsReady() {
+		cells["Notes"] = report.Text(savelist.Words(s.notesCell(p)))
+	}
+	return cells
+}
+
+func (s *screen) filterLabels() []string {
+	period := s.period
+	if s.list.OtherDates {
+		period = nil
+	}
+	labels := append(savelist.Filters(s.route.Get("text"), period, s.trust), s.lead.words()...)
+	for _, c := range chips {
+		if s.route.Get(c.key) == "yes" {
+			labels = append(labels, c.label)
+		}
+	}
+	if len(s.openNotes) > 0 { // erasing could not reach them in a file
+		labels = append(labels, "Typed notes and reminders are not included")
+	}
+	return labels
 }

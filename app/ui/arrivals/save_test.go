@@ -1,36 +1,46 @@
 package arrivals_test
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
 
-	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 )
 
-func TestASavedListHasEveryRowAndNoFormula(t *testing.T) {
-	desk, d := uitest.New(t), cohort()
-	d.rows = slices.Repeat(d.rows, 51) // more than the page has loaded
-	d.rows[203].Name = "=1+1"
+func savedRows(t *testing.T, desk *uitest.Desk) [][]string {
+	t.Helper()
 	desk.Pick = filepath.Join(t.TempDir(), "list.xlsx")
-	desk.Put(arrivals.New(desk, d, ui.To(ui.PageArrivals).Set("sort", "name").SetFlag("closed", true)))
 	uitest.Press(t, desk, "Save this list")
 	desk.Dialogs[0].Verbs[2].Do()
-	expect.Equal(t, d.asked[len(d.asked)-1].Sort, "name")
-	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 204}})
-
 	book, err := excelize.OpenFile(desk.Pick)
 	expect.NoError(t, err)
-	defer book.Close()
 	rows, err := book.GetRows(book.GetSheetName(0))
-	expect.NoError(t, err)
+	expect.NoError(t, cmp.Or(err, book.Close()))
+	return rows
+}
+
+func TestASavedListHasEveryRowAndNoFormula(t *testing.T) {
+	w := newWorld(t)
+	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 3)}, 60)}) // more than the page has read
+	w.Do(w.office, w.arrival("=1+1", "RA2", 4))
+	desk := w.open(w.office, "closed=yes")
+	rows := savedRows(t, desk)
+	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 61}})
 	expect.Contains(t, rows[0][0], "[Practice] Arrivals")
-	expect.Equal(t, rows[1][0], "204 rows · Everyone expected · Include closed")
-	expect.Equal(t, rows[len(rows)-1][0], "=1+1")
+	expect.Equal(t, rows[1][0], "61 rows · Everyone expected · All trusts · Include closed")
+	expect.Equal(t, rows[len(rows)-1][0], "=1+1 Example")
+	expect.Equal(t, rows[len(rows)-1][7:11], []string{"28", "No bed", "No pickup", "Not ready to travel"})
+}
+
+func TestAWardGetsItsStarters(t *testing.T) {
+	w := newScheme(t)
+	rows := savedRows(t, w.open(w.office, "show=gaps&text=marsh"))
+	expect.Equal(t, rows[len(rows)-1][11:14], []string{"Tom Price", "Cleo Marsh", "1 February 2027"})
 }

@@ -1,6 +1,8 @@
 package arrivals
 
 import (
+	"cmp"
+	"context"
 	"fmt"
 	"slices"
 
@@ -12,10 +14,10 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
-	"settle.example/settle/marketplace/today"
 )
 
 // selectionBar is the line above the grid that acts on the selected people.
@@ -25,17 +27,18 @@ type selectionBar struct {
 	buttons []*xwidget.Button // one for each action
 	more    *xwidget.Button
 	root    fyne.CanvasObject
+	latest  ui.Latest
 }
 
 // bulkAction is something to do for several people.
 type bulkAction struct {
 	label string
 	// concerns picks those of the selected people who need it. Nil means all of them.
-	concerns func([]today.Person) []today.Person
-	do       func([]today.Person)
+	concerns func([]*roster.Person) []*roster.Person
+	do       func([]*roster.Person)
 }
 
-func (a bulkAction) among(selected []today.Person) []today.Person {
+func (a bulkAction) among(selected []*roster.Person) []*roster.Person {
 	if a.concerns == nil {
 		return selected
 	}
@@ -43,7 +46,7 @@ func (a bulkAction) among(selected []today.Person) []today.Person {
 }
 
 // showOn labels a button with how many people the action is for, and turns it off if there are none.
-func (a bulkAction) showOn(b *xwidget.Button, selected []today.Person) {
+func (a bulkAction) showOn(b *xwidget.Button, selected []*roster.Person) {
 	people := a.among(selected)
 	if b.Text = a.label; len(people) == 0 {
 		b.Disable()
@@ -53,23 +56,23 @@ func (a bulkAction) showOn(b *xwidget.Button, selected []today.Person) {
 	b.Enable()
 }
 
-func without(want marketplace.Want, also ...marketplace.Provision) func([]today.Person) []today.Person {
-	return func(people []today.Person) []today.Person {
+func without(want marketplace.Want, also ...marketplace.Provision) func([]*roster.Person) []*roster.Person {
+	return func(people []*roster.Person) []*roster.Person {
 		return having(people, want, append([]marketplace.Provision{marketplace.ProvisionMissing}, also...)...)
 	}
 }
 
-func (s *gaps) buildBar() fyne.CanvasObject {
+func (s *screen) buildBar() fyne.CanvasObject {
 	b := &s.bar
-	open := func(r ui.Route) func([]today.Person) {
-		return func(people []today.Person) { s.desk.Go(r.WithPeople(idsOf(people))) }
+	open := func(r ui.Route) func([]*roster.Person) {
+		return func(people []*roster.Person) { s.desk.Go(r.WithPeople(roster.IDs(people))) }
 	}
 	b.actions = []bulkAction{
 		{"Find beds", without(marketplace.WantBed), open(ui.To(ui.PageCohort))},
 		{"Find drivers", without(marketplace.WantPickup), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferPickup}))},
 		{"Find buddies", without(marketplace.WantBuddy), open(ui.FindVolunteer(match.Need{Kind: marketplace.OfferBuddy}))},
 		{"Assign team", nil, s.nameTeam},
-		{"Create packs", nil, func(people []today.Person) { s.desk.Go(ui.PacksFor(idsOf(people))) }},
+		{"Create packs", nil, func(people []*roster.Person) { s.desk.Go(ui.PacksFor(roster.IDs(people))) }},
 	}
 	b.all = xwidget.NewCheckBox("", func(on bool) {
 		s.tick(0, len(s.shown)-1, on)
@@ -81,37 +84,48 @@ func (s *gaps) buildBar() fyne.CanvasObject {
 		b.buttons = append(b.buttons, button)
 		row.Add(button)
 	}
-	b.more = ui.CompactButton(xwidget.Quiet, "More", s.showMore)
+	b.more = ui.CompactButton(xwidget.Quiet, "More", s.loadMore)
 	row.Add(b.more)
 	all := container.NewGridWrap(fyne.NewSize(140, look.InputHeight), b.all)                           // the buttons stay put when the count changes
 	b.root = xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), xwidget.Grow(row))) // its box is above those of the rows
 	return b.root
 }
 
-func (s *gaps) recordPlanned(kind asplanned.Kind) bulkAction {
-	landed := func(people []today.Person) []today.Person {
+func (s *screen) recordPlanned(kind asplanned.Kind) bulkAction {
+	landed := func(people []*roster.Person) []*roster.Person {
 		day := marketplace.DateOf(s.desk.Now())
-		return slices.DeleteFunc(slices.Clone(people), func(p today.Person) bool { return p.Lands.Date() > day })
+		return slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool { return p.Lands.Date() > day })
 	}
-	open := func(people []today.Person) { plannedform.Open(s.desk, s.data, kind, idsOf(people)...) }
+	open := func(people []*roster.Person) { plannedform.Open(s.desk, s.data, kind, roster.IDs(people)...) }
 	return bulkAction{plannedform.Label(kind), landed, open}
 }
 
 // selected leaves out anyone whom the search hides, so that nothing is done for somebody out of sight.
-func (s *gaps) selected() []today.Person {
-	return slices.DeleteFunc(slices.Clone(s.shown), func(p today.Person) bool { return !s.ticked[p.Arrival] })
+func (s *screen) selected() []*roster.Person {
+	return slices.DeleteFunc(slices.Clone(s.shown), func(p *roster.Person) bool { return !s.ticked[p.Arrival] })
 }
 
-func (s *gaps) tick(first, last int, on bool) {
+func (s *screen) tick(first, last int, on bool) {
 	for _, p := range s.shown[first : last+1] {
-		s.ticked[p.Arrival] = on
+		if on {
+			s.ticked[p.Arrival] = true
+		} else {
+			delete(s.ticked, p.Arrival)
+		}
 	}
 	s.remember()
 	s.showBar()
 	s.card.Refresh()
+	if s.loading || !areComplete(s.selected()) {
+		s.load()
+	}
 }
 
-func (s *gaps) showBar() {
+func areComplete(people []*roster.Person) bool {
+	return !slices.ContainsFunc(people, func(p *roster.Person) bool { return !p.Complete })
+}
+
+func (s *screen) showBar() {
 	b, selected := &s.bar, s.selected()
 	if b.root == nil {
 		return
@@ -121,16 +135,49 @@ func (s *gaps) showBar() {
 		b.all.Label = "Select all"
 		b.more.Disable()
 	}
+	if !areComplete(selected) { // an action would miss those who are still being read
+		selected = nil
+		b.more.Disable()
+	}
 	for i, a := range b.actions {
 		a.showOn(b.buttons[i], selected)
 	}
 	b.root.Refresh()
 }
 
+// loadMore first works out the best action for someone who is selected alone.
+func (s *screen) loadMore() {
+	selected, f := s.selected(), s.filter()
+	if len(selected) > 1 {
+		s.showMore(selected)
+		return
+	}
+	f.Selected = roster.IDs(selected)
+	read := func(ctx context.Context) (roster.List, error) { return s.source.Roster(ctx, f) }
+	ui.Load(s.desk.Work(), &s.bar.latest, read, func(list roster.List, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+		} else if i := slices.Index(roster.IDs(list.People), f.Selected[0]); i >= 0 {
+			selected[0].GapRow = list.People[i].GapRow
+			s.showMore(selected)
+		}
+	})
+}
+
+// findRoom returns the search for someone's room: their remaining nights, near their work.
+func findRoom(p *roster.Person, day marketplace.Date) ui.Route {
+	gap := marketplace.Gap{Nights: marketplace.NightsToSearch(p.Lands, cmp.Or(p.Nights, marketplace.UsualNights))}
+	if p.BedFrom > p.Lands.Date() {
+		gap.Nights = marketplace.Range{From: p.BedFrom, To: max(gap.Nights.To, p.BedFrom+1)}
+	}
+	nights := gap.Ahead(day)
+	return ui.To(ui.PageFind).SetID("arrival", p.Arrival).Set("arrive", nights.From.String()).Set("leave", nights.To.String()).Set("near", p.Site)
+}
+
 // showMore offers the rarer actions and, for one person, the action that helps them most.
-func (s *gaps) showMore() {
+func (s *screen) showMore(selected []*roster.Person) {
 	var dismiss func()
-	selected, rows := s.selected(), xwidget.VBox(look.Space16)
+	rows := xwidget.VBox(look.Space16)
 	title := countPeople(len(selected)) + " selected"
 	if p := selected[0]; len(selected) == 1 && len(p.Lacks) > 0 {
 		title = p.Name
@@ -143,6 +190,13 @@ func (s *gaps) showMore() {
 			}
 		}
 		rows.Objects = append(rows.Objects, xwidget.NewText(xwidget.Body, p.Summary()), xwidget.Row(0, best), xwidget.NewRule())
+	}
+	// A bed that is needed soon is among the lacks, and has the best action.
+	if p := selected[0]; len(selected) == 1 && !p.BedFrom.IsZero() && !slices.Contains(p.Missing(), marketplace.WantBed) {
+		rows.Add(xwidget.Row(0, ui.CompactButton(xwidget.Secondary, "Find a room", func() {
+			dismiss()
+			s.desk.Go(findRoom(p, marketplace.DateOf(s.desk.Now())))
+		})))
 	}
 	for _, a := range []bulkAction{
 		s.recordPlanned(asplanned.Arrival),

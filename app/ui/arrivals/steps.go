@@ -7,9 +7,9 @@ import (
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
 )
 
 const markStepsLabel = "Mark steps as done"
@@ -22,7 +22,7 @@ type sharedStep struct {
 }
 
 // sharedSteps returns the steps that are due and only need a tick. Private and legal steps are recorded one person at a time.
-func sharedSteps(ctx context.Context, data optional.Journey, people []today.Person) (all []sharedStep, _ error) {
+func sharedSteps(ctx context.Context, data optional.Journey, people []*roster.Person) (all []sharedStep, _ error) {
 	for _, p := range people {
 		j, err := data.Journey(ctx, p.Arrival)
 		if err != nil {
@@ -53,7 +53,7 @@ func sharedSteps(ctx context.Context, data optional.Journey, people []today.Pers
 	return all, nil
 }
 
-func (s *gaps) markSteps(people []today.Person) {
+func (s *screen) markSteps(people []*roster.Person) {
 	data, ok := s.data.(optional.Journey)
 	if !ok {
 		s.desk.Go(ui.ToID(ui.PageArrival, people[0].Arrival))
@@ -73,7 +73,7 @@ func (s *gaps) markSteps(people []today.Person) {
 }
 
 // askSteps starts with nothing ticked, because only the lead knows what has happened.
-func (s *gaps) askSteps(steps []sharedStep) {
+func (s *screen) askSteps(steps []sharedStep) {
 	var options []xwidget.Option
 	for _, step := range steps {
 		options = append(options, xwidget.Option{Value: step.key, Label: step.title, Note: plural.And(step.names)})

@@ -12,14 +12,14 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
 )
 
 // namesShown is how many names a dialog lists before it only counts.
 const namesShown = 5
 
-func namesOf(people []today.Person) string {
+func namesOf(people []*roster.Person) string {
 	var names []string
 	for _, p := range people[:min(len(people), namesShown)] {
 		names = append(names, p.Name)
@@ -31,25 +31,25 @@ func namesOf(people []today.Person) string {
 }
 
 // forEach returns one command for all the people. If it is refused for one of them, nothing is saved.
-func forEach(people []today.Person, command func(today.Person) marketplace.Command) (all marketplace.Batch) {
+func forEach(people []*roster.Person, command func(*roster.Person) marketplace.Command) (all marketplace.Batch) {
 	for _, p := range people {
 		all.Commands = append(all.Commands, command(p))
 	}
 	return all
 }
 
-func (s *gaps) markPacksSent(people []today.Person) {
+func (s *screen) markPacksSent(people []*roster.Person) {
 	s.desk.Ask(ui.Question{
 		Title: "Have you sent the arrival pack to " + countPeople(len(people)) + "?", Verb: "Mark as sent", Keep: "Not yet",
 		Body: "You have selected " + namesOf(people) + ". If anyone’s plans have changed since you created their pack, create " +
 			"and send a new one first.",
 	}, func() {
-		s.desk.Act(forEach(people, func(p today.Person) marketplace.Command { return p.PackSent }),
+		s.desk.Act(forEach(people, func(p *roster.Person) marketplace.Command { return p.PackSent }),
 			xwidget.CountOf(len(people), "pack has", "packs have")+" been marked as sent.", nil)
 	})
 }
 
-func (s *gaps) arrangePickups(people []today.Person) {
+func (s *screen) arrangePickups(people []*roster.Person) {
 	fields, answers := taxiform.Fields(marketplace.Personal{})
 	ui.ActForm{
 		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged",
@@ -69,7 +69,7 @@ func (s *gaps) arrangePickups(people []today.Person) {
 	}.Show(s.desk)
 }
 
-func (s *gaps) setFirstDay(people []today.Person) {
+func (s *screen) setFirstDay(people []*roster.Person) {
 	day := xwidget.NewDateField(nil)
 	day.Now = s.desk.Now
 	field := xwidget.NewField("First working day", "", day)
@@ -80,22 +80,27 @@ func (s *gaps) setFirstDay(people []today.Person) {
 			"recorded, and will be printed in the arrival pack.", Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			start := ui.DateIn(day)
-			last := slices.MaxFunc(people, func(a, b today.Person) int { return cmp.Compare(a.Lands, b.Lands) })
+			last := slices.MaxFunc(people, func(a, b *roster.Person) int { return cmp.Compare(a.Lands, b.Lands) })
 			if start.IsZero() {
 				field.SetError("Enter a date, for example 18 1 2027")
 			} else if start < last.Lands.Date() {
 				field.SetError(last.Name + " does not arrive until " + last.Lands.Date().Long() + ". Enter a later date, or " +
 					"remove them from your selection.")
 			}
-			return forEach(people, func(p today.Person) marketplace.Command {
+			return forEach(people, func(p *roster.Person) marketplace.Command {
 				return marketplace.TickStep{Arrival: p.Arrival, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: start}
 			})
 		},
 	}.Show(s.desk)
 }
 
-func (s *gaps) nameTeam(people []today.Person) {
-	ui.Load(s.desk.Work(), &s.members, s.data.Members, func(members []marketplace.MemberRow, err error) {
+func (s *screen) nameTeam(people []*roster.Person) {
+	data, ok := s.data.(GapData)
+	if !ok {
+		teamForm(people, nil).Show(s.desk)
+		return
+	}
+	ui.Load(s.desk.Work(), &s.members, data.Members, func(members []marketplace.MemberRow, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return
@@ -107,7 +112,7 @@ func (s *gaps) nameTeam(people []today.Person) {
 var teamRoles = []marketplace.TeamRole{marketplace.TeamPastoral, marketplace.TeamLead, marketplace.TeamManager, marketplace.TeamSupervisor}
 
 // teamForm names one person in one role for several arrivals. Only a lead has to be a member.
-func teamForm(people []today.Person, members []marketplace.MemberRow) ui.ActForm {
+func teamForm(people []*roster.Person, members []marketplace.MemberRow) ui.ActForm {
 	outsider, contact := xwidget.NewTextField(""), xwidget.NewTextField("")
 	member := xwidget.NewSelect("Select a colleague", nil, func(xwidget.Option) { outsider.SetText("") })
 	outsider.OnChanged = func(name string) {
@@ -145,7 +150,7 @@ func teamForm(people []today.Person, members []marketplace.MemberRow) ui.ActForm
 			case c.Person.IsZero() && c.Name == "":
 				memberField.SetError("Select a colleague, or enter a name")
 			}
-			return forEach(people, func(p today.Person) marketplace.Command {
+			return forEach(people, func(p *roster.Person) marketplace.Command {
 				c.Arrival = p.Arrival
 				return c
 			})

@@ -10,8 +10,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -100,26 +100,21 @@ const (
 	notChecked = "Not checked"
 )
 
-// travelCell shows whether someone is ready to travel, or else the first thing missing that has no other column.
-func (s *screen) travelCell(r row) xwidget.Cell {
-	check, isFinal := travel.Glance(&r, s.desk.Now())
+// travelWords says whether someone is ready to travel, or else the first thing missing beside a bed and a pickup.
+func (s *screen) travelWords(p *roster.Person) string {
 	switch {
-	case isFinal && check.Applies:
-		return quiet.Cell(xwidget.TagCell(standing.TravelTag(check)))
-	case isFinal:
-		return xwidget.Cell{}
+	case p.Closed || marketplace.LandedBy(p.Lands) < marketplace.InstantOf(s.desk.Now()):
+		return ""
+	case !isMet(p, marketplace.WantBed) || !isMet(p, marketplace.WantPickup):
+		return travel.NotReady
 	}
-	check, known := s.travel.of(r.Arrival)
-	tone, tag := standing.TravelTag(check)
-	switch {
-	case !known:
-		tag = checking
+	switch check, _ := s.travel.of(p.Arrival); {
 	case !check.Applies:
-		tag = notChecked
+		return notChecked
 	case !check.IsReady():
-		tag = check.Missing[0].Label
+		return check.Missing[0].Label
 	}
-	return quiet.Cell(xwidget.TagCell(tone, tag))
+	return travel.Ready
 }
 
 // cell shows one need of someone who is on the screen. A bed or pickup is not settled if their pack shows a problem with it.
@@ -134,27 +129,28 @@ func (c *checker) cell(id marketplace.ID, lands marketplace.Instant, want market
 }
 
 // mayBeReady reports whether only the pack's contents can tell if someone is ready to travel.
-func (s *gaps) mayBeReady(p *today.Person) bool {
-	return marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(s.desk.Now()) && isMet(p, marketplace.WantPack)
+func (s *screen) mayBeReady(p *roster.Person) bool {
+	return isMet(p, marketplace.WantPack) && !p.Closed && marketplace.LandedBy(p.Lands) >= marketplace.InstantOf(s.desk.Now())
 }
 
-func isMet(p *today.Person, want marketplace.Want) bool {
+func isMet(p *roster.Person, want marketplace.Want) bool {
 	state := p.Ready[want].State
 	return state == marketplace.ProvisionDone || state == marketplace.ProvisionNotNeeded
 }
 
 // checked returns the people with their packs checked, and notes the results. A pack is only “Sent” once it is known to be
 // complete.
-func (s *gaps) checked() []today.Person {
-	people := slices.Clone(s.all)
+func (s *screen) checked() []*roster.Person {
+	people := slices.Clone(s.list.People)
 	s.checks = map[marketplace.ID]travel.Check{}
-	for i := range people {
-		p := &people[i]
+	order := s.filter()
+	for i, p := range people {
 		if !s.mayBeReady(p) {
 			continue
 		}
 		check, known := s.travel.of(p.Arrival)
-		*p = check.Correct(*p)
+		p = new(*p)
+		p.Person, people[i] = check.Correct(p.Person), p
 		switch pack := p.Ready[marketplace.WantPack]; {
 		case !check.Applies && pack.State == marketplace.ProvisionDone:
 			pack = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: notChecked, Note: "Marked as sent"}
@@ -165,23 +161,26 @@ func (s *gaps) checked() []today.Person {
 		case !check.IsReady() || isMet(p, marketplace.WantBed) && isMet(p, marketplace.WantPickup):
 			s.checks[p.Arrival] = check
 		}
-		if len(check.Missing) > 0 {
+		if len(check.Missing) > 0 && order.Sort == "" {
 			moveUp(people[:i+1])
 		}
+	}
+	if roster.IsByNeed(order.Sort) {
+		roster.Sort(people, order.Sort, order.Descending)
 	}
 	return people
 }
 
 // moveUp puts the last person, who has turned out not to be ready, before those who land later.
-func moveUp(people []today.Person) {
+func moveUp(people []*roster.Person) {
 	last := people[len(people)-1]
-	if at := slices.IndexFunc(people, func(p today.Person) bool { return p.Lands > last.Lands }); at >= 0 {
+	if at := slices.IndexFunc(people, func(p *roster.Person) bool { return p.Lands > last.Lands }); at >= 0 {
 		copy(people[at+1:], people[at:])
 		people[at] = last
 	}
 }
 
-func (s *gaps) countReady() (n int) {
+func (s *screen) countReady() (n int) {
 	for _, p := range s.shown {
 		if s.checks[p.Arrival].IsReady() {
 			n++
@@ -191,14 +190,14 @@ func (s *gaps) countReady() (n int) {
 }
 
 // notesCell says that someone is ready to travel, or lists what is missing but has no column.
-func (s *gaps) notesCell(p today.Person) xwidget.Cell {
+func (s *screen) notesCell(p *roster.Person) xwidget.Cell {
 	if check := s.checks[p.Arrival]; check.IsReady() {
 		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: dotted(s.notes(p))}
 	}
 	return listCell(s.notes(p))
 }
 
-func (s *gaps) notes(p today.Person) []string {
+func (s *screen) notes(p *roster.Person) []string {
 	labels := otherLacks(p)
 	if note := s.openNotes[p.Arrival]; note != "" { // after the warnings, which a long one would hide
 		labels = append(labels, note)

@@ -14,23 +14,29 @@ import (
 type followUps struct {
 	calls, confirm *xwidget.Button
 	latest         ui.Latest
+	shown          counts
 }
 
-func (s *gaps) buildFollowUps() {
+type counts struct{ calls, confirm int }
+
+func (s *screen) buildFollowUps() {
 	f := &s.next
-	f.calls = xwidget.NewIconButton(xwidget.Secondary, look.IconPhone, "", func() { s.desk.Go(ui.To(ui.PageCallSheet).Set("status", "phone")) })
-	f.confirm = xwidget.NewIconButton(xwidget.Secondary, look.IconBed, "", func() { s.desk.Go(ui.HostsAnswers().Set("status", "confirm")) })
+	f.calls = xwidget.NewIconButton(xwidget.Quiet, look.IconPhone, "", func() { s.desk.Go(ui.To(ui.PageCallSheet).Set("status", "phone")) })
+	f.confirm = xwidget.NewIconButton(xwidget.Quiet, look.IconBed, "", func() { s.desk.Go(ui.HostsAnswers().Set("status", "confirm")) })
 	f.calls.Hidden, f.confirm.Hidden = true, true
 	f.calls.Compact, f.confirm.Compact = true, true
 }
 
-func (s *gaps) loadFollowUps() {
+func (s *screen) loadFollowUps() {
 	data, ok := s.data.(optional.FollowUps)
 	if !ok || !s.leads() {
 		return
 	}
-	type counts struct{ calls, confirm int }
+	planning := s.route.Get("show") == "gaps" // the counts are slow, and nothing to do with looking someone up
 	ui.Load(s.desk.Work(), &s.next.latest, func(ctx context.Context) (n counts, err error) {
+		if !planning {
+			return n, nil
+		}
 		if n.calls, err = data.CallsToMake(ctx); err != nil {
 			return n, err
 		}
@@ -43,6 +49,10 @@ func (s *gaps) loadFollowUps() {
 		return n, err
 	}, func(n counts, _ error) { // the grid reports a store that cannot be read
 		f := &s.next
+		if n == f.shown {
+			return
+		}
+		f.shown = n
 		f.calls.Text, f.calls.Hidden = countPeople(n.calls)+" to phone", n.calls == 0
 		f.confirm.Text, f.confirm.Hidden = xwidget.CountOf(n.confirm, "bed", "beds")+" to confirm", n.confirm == 0
 		s.root.Refresh()

@@ -5,12 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/today"
 )
 
 // anyone is the option for a search that is for nobody yet.
@@ -37,20 +36,17 @@ func (s *screen) loadWhom() {
 	s.countBedless()
 }
 
-// countBedless counts from the list that Arrivals opens on, so that the two pages agree.
+// countBedless counts as Home and Arrivals do, so that the pages agree.
 func (s *screen) countBedless() {
-	data, ok := s.data.(optional.Overview)
+	data, ok := s.data.(roster.Source)
 	if !ok {
 		return
 	}
-	read := func(ctx context.Context) ([]today.Person, error) { return data.Overview(ctx, today.OverviewFilter{}) }
-	ui.Load(s.desk.Work(), &s.overview, read, func(people []today.Person, _ error) { // after an error, no count is shown
-		s.bedless = 0
-		for _, p := range people {
-			if bed, known := p.Ready[marketplace.WantBed]; known && bed.State == marketplace.ProvisionMissing {
-				s.bedless++
-			}
-		}
+	read := func(ctx context.Context) (roster.List, error) {
+		return data.Roster(ctx, roster.Filter{Group: roster.NoBed})
+	}
+	ui.Load(s.desk.Work(), &s.overview, read, func(list roster.List, _ error) { // after an error, no count is shown
+		s.bedless = len(list.People)
 		s.showHeader()
 	})
 }

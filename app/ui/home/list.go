@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -94,7 +95,7 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	}
 	aboutSteps := s.query.Kind == marketplace.TaskJourneySteps || s.query.Kind == marketplace.TaskNoContact
 	if aboutSteps && several {
-		rows = slices.Insert(rows, 0, s.linkTo("Update several people in Arrivals", ui.To(ui.PageArrivals).Set("days", standing.InNeed)))
+		rows = slices.Insert(rows, 0, s.linkTo("Update several people in Arrivals", inNeedAt(cmp.Or(s.query.Trust, roster.Supported))))
 	}
 	var pages []fyne.CanvasObject
 	if from > 0 {
@@ -105,4 +106,8 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		pages = append(pages, s.buttonTo("Next page", s.route.Set("from", strconv.Itoa(to))))
 	}
 	return xwidget.VBox(look.Space16, xwidget.NewCard(xwidget.Ruled(rows...)), xwidget.Row(look.Space8, pages...))
+}
+
+func inNeedAt(org string) ui.Route {
+	return ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", standing.InNeed).Set("org", org)
 }

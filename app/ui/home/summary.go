@@ -7,7 +7,6 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -189,8 +188,7 @@ func (s *screen) trustRows(trusts []today.Trust) (rows []fyne.CanvasObject) {
 			buttons = append(buttons, s.buttonTo("View tasks", listRoute(listAll).Set("trust", t.Org)))
 		}
 		if t.Steps {
-			needs := ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", standing.InNeed)
-			buttons = append(buttons, s.buttonTo("View arrivals", needs.Set("org", t.Org)))
+			buttons = append(buttons, s.buttonTo("View arrivals", inNeedAt(t.Org)))
 		}
 		row := marketplace.Task{Kind: marketplace.TaskLateSteps, Title: t.Name, Detail: t.Detail}
 		rows = append(rows, taskRow(row, xwidget.Row(look.Space8, buttons...)))

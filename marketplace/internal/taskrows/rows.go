@@ -55,6 +55,7 @@ type Rows struct {
 	Landings []Landing // today and tonight
 	Unled    []Unled
 	Journeys []Journey // by landing
+	Overview Overview
 
 	Moved         []marketplace.ID    // arrivals who have just changed trust, or are waiting to
 	ExpectedTwice [][2]marketplace.ID // arrivals who may be one person
@@ -287,7 +288,8 @@ type Unled struct {
 // Journey is a brief journey that is under way.
 type Journey struct {
 	*marketplace.Journey
-	InCare bool // of the person, or of the organisation that was asked for
+	Row    int64 // of the arrival, in the store
+	InCare bool  // of the person, or of the organisation that was asked for
 	Gaps   []marketplace.Gap
 }
 
@@ -344,4 +346,11 @@ type NewNumber struct {
 	IsStay                 bool
 	Phone                  string
 	Since                  marketplace.Instant
+}
+
+// Overview adapts an overview to a page that only shows some of it.
+type Overview struct {
+	Everyone bool           // list every journey, because the store has chosen them
+	Unworded bool           // leave out names and actions, which are slow
+	Except   marketplace.ID // who is worded all the same
 }

@@ -1,0 +1,162 @@
+package arrivals_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/arrivals"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+type world struct {
+	storetest.World
+	office, lead *storetest.Computer
+}
+
+func newWorld(t *testing.T) *world {
+	w := &world{World: storetest.World{T: t, Now: time.Date(2026, 11, 21, 9, 0, 0, 0, time.UTC), Tick: time.Second}}
+	f := markettest.Founding(m.DateOf(w.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	w.office = w.Add(sqlite.Found(t.Context(), t.TempDir(), founding, w.Options()))
+	return w
+}
+
+func (w *world) arrival(name, org string, inDays int) m.RecordArrival {
+	return m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: org, Group: "nurse", At: m.InstantOf(w.Now.AddDate(0, 0, inDays)), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: name, Family: "Example"},
+	}
+}
+
+// newScheme has 5 people. Bea is at Tom's trust, Ada has a bed, and Eve's record is closed.
+func newScheme(t *testing.T) *world {
+	w := newWorld(t)
+	w.lead = w.Invite(w.office, m.InvitePerson{Name: "Tom Price", Org: "RTP", Roles: m.RoleLead})
+	ada := w.arrival("Ada", "RA2", 3)
+	w.Do(w.office, m.Arrange{Arrival: w.Do(w.office, ada).Subjects[0], Gap: m.GapBed})
+	flying := w.arrival("Bea", "RTP", 20)
+	flying.Personal.Flight = "AI 131"
+	bea := w.Do(w.lead, flying).Subjects[0]
+	w.Do(w.lead, m.NameTeam{Arrival: bea, Role: m.TeamManager, Name: "Cleo Marsh"})
+	w.Do(w.lead, m.TickStep{Arrival: bea, Step: m.DayStart, State: m.StepPlanned, On: m.NewDate(2027, 2, 1)})
+	w.Do(w.office, w.arrival("Cai", "RA2", 100))
+	w.Do(w.office, w.arrival("Dev", "RA2", -100))
+	w.Do(w.office, m.CloseArrival{Arrival: w.Do(w.office, w.arrival("Eve", "RA2", 25)).Subjects[0], Reason: m.ReasonPlansChanged})
+	return w
+}
+
+func (w *world) open(on *storetest.Computer, choices string) *uitest.Desk {
+	desk := uitest.New(w.T)
+	desk.Person.Actor, desk.Time = on.Actor, w.Now
+	desk.Put(arrivals.Open(desk, on.Store, ui.Route{Page: ui.PageArrivals, With: choices}))
+	return desk
+}
+
+func listed(desk *uitest.Desk) string {
+	var names []string
+	for g := grid(desk); g != nil && len(names) < g.Len(); {
+		names = append(names, strings.TrimSuffix(g.Cells(len(names))[0].Text, " Example"))
+	}
+	return strings.Join(names, " ")
+}
+
+func TestEveryRouteListsItsPeople(t *testing.T) {
+	w := newScheme(t)
+	tom := w.lead.Person.String()
+	for choices, want := range map[string]string{
+		"":                           "Ada Bea",
+		"days=7":                     "Ada",
+		"days=now":                   "Ada Bea",
+		"days=nonsense":              "Ada Bea",
+		"show=gaps&days=366":         "Ada Bea Cai",
+		"show=gaps&month=2027-03-01": "Cai",
+		"show=gaps&org=RTP":          "Bea",
+		"show=gaps&org=mine":         "Ada",
+		"show=gaps&lead=" + tom:      "Bea",
+		"show=gaps&text=ai131":       "Bea",
+		"show=gaps&nobed=yes":        "Bea",
+		"show=gaps&closed=yes":       "Ada Bea Eve",
+		"show=all":                   "Ada Bea Cai",
+		"show=all&past=yes&down=yes": "Cai Bea Ada Dev",
+		"org=RA2":                    "Ada Cai",
+		"lead=" + tom:                "Bea",
+		"text=dev&search=yes":        "Dev",
+		"text=marsh":                 "Bea",
+		"month=2026-12-01":           "Bea",
+		"landed=2026-07..2026-09":    "Dev",
+		"within7=yes":                "Ada",
+		"nobed=yes":                  "Bea Cai",
+		"closed=yes":                 "Ada Bea Eve Cai",
+		"past=yes&sort=name":         "Ada Bea Cai Dev",
+		"sort=bed":                   "Bea Cai Ada",
+		"sort=at&down=yes":           "Cai Bea Ada",
+		"sort=group":                 "Ada Bea Cai",
+		"who=nobed":                  "Bea",
+		"who=waiting&org=RA2":        "Ada",
+		"who=arriving":               "Ada Bea",
+		"who=staying":                "",
+	} {
+		expect.Equal(t, listed(w.open(w.office, choices)), want, choices)
+	}
+	for _, choices := range []string{"", "show=all", "past=yes&org=RA2", "text=example", "who=waiting"} {
+		expect.Equal(t, listed(w.open(w.lead, choices)), "Bea", "for a lead:", choices)
+	}
+}
+
+func TestThePageSaysWhoItCovers(t *testing.T) {
+	w := newScheme(t)
+	for choices, want := range map[string]string{
+		"":                        "2 people at all trusts. 1 needs a bed.",
+		"show=all":                "1 needs a bed within 5 weeks, 1 later.",
+		"org=RTP":                 "1 person at Surrey and Sussex",
+		"landed=2026-10..2026-12": "not including 1 closed record",
+		"show=gaps&text=example":  "Show 4 results for all landing dates",
+		"show=gaps&text=cai":      "Results for all landing dates",
+		"text=dev":                "None recorded",
+		"month=2027-06-01":        "3 people are expected. The next landing is on 24 November 2026.",
+		"org=RTK":                 "No arrivals yet",
+	} {
+		uitest.Wants(t, w.open(w.office, choices).Page(), want)
+	}
+	w.Now = w.Now.AddDate(1, 0, 0)
+	uitest.Wants(t, w.open(w.office, "show=all").Page(), "5 past or closed arrivals are not shown")
+}
+
+func TestFiltersOutlastAChangeOfPeriodAndBack(t *testing.T) {
+	w := newScheme(t)
+	desk := w.open(w.office, "show=gaps&nobed=yes")
+	grid(desk).OnSort("name", true)
+	uitest.All[*xwidget.Select](desk.Page())[0].OnChanged(xwidget.Option{Value: "expected"})
+	expect.Equal(t, listed(desk), "Cai Bea")
+	expect.Equal(t, listed(w.open(w.office, desk.Noted[len(desk.Noted)-1].With)), "Cai Bea")
+}
+
+func TestNobodyOutOfSightIsSelected(t *testing.T) {
+	w := newScheme(t)
+	desk := w.open(w.office, "")
+	selectAll(desk)
+	uitest.Wants(t, desk.Page(), "Find drivers (2)")
+	uitest.All[*xwidget.TextField](desk.Page())[0].OnChanged("marsh")
+	uitest.Wants(t, desk.Page(), "Find drivers (1)")
+	uitest.Press(t, desk, "More")
+	uitest.Wants(t, desk.Sheets[0].Content, "Find a room")
+}
+
+func TestALongListIsReadAsItIsNeeded(t *testing.T) {
+	const people = 410
+	w := newWorld(t)
+	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 50)}, people)})
+	desk := w.open(w.office, "show=all")
+	expect.Equal(t, grid(desk).Cells(people - 1)[2].Tag, "No bed")
+	selectAll(desk)
+	uitest.Wants(t, desk.Page(), "410 need a bed", "Find beds (410)")
+}

@@ -1,0 +1,100 @@
+// Package roster decides who is in each list of arrivals. Home counts people by the same rules, so that a count opens a
+// list of exactly that many.
+package roster
+
+import (
+	"context"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+)
+
+// Source lists arrivals. The store is one.
+type Source interface {
+	Roster(ctx context.Context, f Filter) (List, error)
+}
+
+// Group is a set of people. Routes contain the values.
+type Group string
+
+// The groups.
+const (
+	Due      Group = ""         // those who land within Filter.Days, and anyone else who lacks something
+	InNeed   Group = "now"      // only those who lack something
+	Landing  Group = "landing"  // those who land on Filter.Dates
+	ThisWeek Group = "week"     // see [marketplace.ArrivalFilter.Within7]
+	Arriving Group = "arriving" // those who land on the days of [Soon]
+	Staying  Group = "staying"  // each guest once, whether they share a booking or have 2
+	NoBed    Group = "nobed"    // see [BedNeeded], up to the end of [Soon]
+	Waiting  Group = "waiting"  // see [WaitsForHelp]
+)
+
+// Supported is the Filter.Org of the people whom the user supports. Anyone but a coordinator only gets those.
+const Supported = "mine"
+
+// Filter chooses people, and how much is read about them.
+type Filter struct {
+	Group Group
+	Days  int               // zero is [marketplace.PlannedAhead]
+	Dates marketplace.Range // a zero date leaves that end open
+
+	Org        string // empty for every trust
+	Lead       marketplace.ID
+	Text       string
+	OrManager  bool // Text also finds people by their manager, which is slow
+	WithoutBed bool
+	Closed     bool // also closed records
+
+	Sort       string // see [Sort]
+	Descending bool
+
+	// Details are slow to decrypt, so only the first few people and these others are [Person.Complete].
+	First            int
+	InView, Selected []marketplace.ID
+}
+
+// List is the people whom a filter chooses.
+type List struct {
+	People     []*Person
+	Matches    int  // of the search, in any group
+	OtherDates bool // nobody in the group matches the search, so People is everyone who does
+	Closed     int  // how many closed records were left out
+}
+
+// Person is one row. Until it is Complete, only Arrival, Lands and BedFrom can be relied on. Act is only set for someone
+// who is selected alone.
+type Person struct {
+	today.Person
+	BedFrom marketplace.Date // see [BedNeeded]; zero if they need none
+
+	Complete, Closed bool
+	StaffGroup, Site string
+	Nights           int
+}
+
+// Qualify corrects the needs of a past or closed record, which a journey words as if it were under way.
+func (p *Person) Qualify(day marketplace.Date) {
+	isOver := day > p.Lands.Date()+marketplace.JourneyLasts
+	for want, need := range p.Ready {
+		isBed := want == marketplace.WantBed
+		unexplained := need.State == marketplace.ProvisionNotNeeded && need.Note == ""
+		missing := need.State == marketplace.ProvisionMissing && !isBed
+		switch {
+		case p.Closed && (missing || unexplained):
+			p.Ready[want] = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Closed"}
+		case isBed && unexplained && p.Lands.Date() < day:
+			p.Ready[want] = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
+		case missing && isOver:
+			p.Ready[want] = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: need.Label}
+		}
+	}
+}
+
+// IDs returns the people's arrivals.
+func IDs(people []*Person) []marketplace.ID {
+	ids := make([]marketplace.ID, len(people))
+	for i, p := range people {
+		ids[i] = p.Arrival
+	}
+	return ids
+}

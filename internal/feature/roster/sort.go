@@ -1,0 +1,43 @@
+package roster
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/written"
+)
+
+// The orders, beside those by a [marketplace.Want]. Routes contain the values.
+const (
+	ByLanding    = "at"
+	ByName       = "name"
+	ByStaffGroup = "group"
+)
+
+// IsByNeed reports whether an order depends on everyone's needs.
+func IsByNeed(order string) bool {
+	return order != "" && order != ByLanding && order != ByName && order != ByStaffGroup
+}
+
+// Sort orders people, and then goes by their landing. It does nothing for an empty order.
+func Sort(people []*Person, order string, descending bool) {
+	if order == "" {
+		return
+	}
+	want, texts := marketplace.Want(order), map[*Person]string{}
+	for _, p := range people {
+		switch order {
+		case ByName:
+			texts[p] = written.Fold(p.Name)
+		case ByStaffGroup:
+			texts[p] = p.StaffGroup
+		}
+	}
+	slices.SortStableFunc(people, func(a, b *Person) int {
+		if descending {
+			a, b = b, a
+		}
+		return cmp.Or(cmp.Compare(texts[a], texts[b]), cmp.Compare(a.Ready[want].State, b.Ready[want].State), cmp.Compare(a.Lands, b.Lands))
+	})
+}

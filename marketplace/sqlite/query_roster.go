@@ -1,0 +1,226 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/written"
+)
+
+// Roster returns the people on the Arrivals page.
+func (s *Store) Roster(ctx context.Context, f roster.Filter) (all roster.List, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		q := &rosterQuery{asking: a, filter: f}
+		if all, err = q.choose(ctx); err != nil {
+			return err
+		}
+		return q.complete(ctx, all.People)
+	})
+	return all, err
+}
+
+// rosterQuery first chooses people as cheaply as it can, and then reads the details of those who are in view.
+type rosterQuery struct {
+	*asking
+	filter  roster.Filter
+	bedless map[marketplace.ID]bedNeed
+}
+
+func (q *rosterQuery) choose(ctx context.Context) (all roster.List, err error) {
+	if all.People, err = q.group(ctx); err != nil {
+		return all, err
+	}
+	searches := strings.TrimSpace(q.filter.Text) != ""
+	var found []*roster.Person
+	if searches || !q.filter.Lead.IsZero() {
+		if found, err = q.search(ctx); err != nil {
+			return all, err
+		}
+		isFound := idSet(roster.IDs(found))
+		all.People = slices.DeleteFunc(all.People, func(p *roster.Person) bool { return !isFound[p.Arrival] })
+	}
+	// Closing a record does not take a guest out of their room, or give them another.
+	withClosed := q.filter.Closed || slices.Contains([]roster.Group{roster.Due, roster.InNeed, roster.Staying, roster.NoBed}, q.filter.Group)
+	all.People, all.Closed = q.narrow(all.People, withClosed)
+	if searches {
+		found, _ = q.narrow(found, q.filter.Closed)
+		all.Matches = len(found)
+	}
+	if len(all.People) == 0 && all.Matches > 0 {
+		all.People, all.OtherDates, all.Closed = found, true, 0
+	}
+	return all, nil
+}
+
+// narrow notes who needs a bed, and applies the filters for beds and closed records.
+func (q *rosterQuery) narrow(people []*roster.Person, withClosed bool) (kept []*roster.Person, closed int) {
+	for _, p := range people {
+		p.BedFrom = q.bedless[p.Arrival].from
+		switch {
+		case q.filter.WithoutBed && p.BedFrom.IsZero():
+		case p.Closed && !withClosed:
+			closed++
+		default:
+			kept = append(kept, p)
+		}
+	}
+	return kept, closed
+}
+
+func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error) {
+	if q.filter.Group == roster.Due || q.filter.Group == roster.InNeed {
+		return q.due(ctx)
+	}
+	if q.bedless, err = q.bedsNeeded(ctx, marketplace.MaxDate, nil); err != nil {
+		return nil, err
+	}
+	var w where
+	switch q.filter.Group {
+	case roster.Landing:
+		w = landingOn(q.filter.Dates)
+	case roster.ThisWeek:
+		w, err = q.whereArrivals(ctx, marketplace.ArrivalFilter{Within7: true, EveryOrg: true, Closed: true})
+	case roster.Arriving:
+		w = landingOn(roster.Soon(q.today))
+	case roster.Staying:
+		w = q.staying()
+	case roster.NoBed:
+		w = among(q.bedlessBefore(roster.Soon(q.today).To))
+	case roster.Waiting:
+		var journeys []taskrows.Journey
+		journeys, err = q.journeysUnderWay(ctx, journeyScope{withGaps: true, everyOrg: q.coordinates()})
+		w = among(slices.Collect(maps.Keys(q.waitingForHelp(journeys))))
+	}
+	if err != nil {
+		return nil, err
+	}
+	return q.peopleWhere(ctx, w)
+}
+
+// due returns the overview, and then anyone else who will be without a bed in its period.
+func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
+	f := today.OverviewFilter{GapFilter: marketplace.GapFilter{Within: q.filter.Days}, Lacking: q.filter.Group == roster.InNeed}
+	f.EveryOrg = q.filter.Org != roster.Supported
+	var codes []string // of the chosen trust, and any that merged into it
+	if f.EveryOrg && q.coordinates() {
+		codes = q.orgCodes(q.filter.Org)
+	}
+	if len(codes) == 1 {
+		f.Org = codes[0]
+	}
+	rows := &taskrows.Rows{Overview: q.wording()}
+	overview, err := q.overview(ctx, f, rows)
+	if err != nil {
+		return nil, err
+	}
+	period := marketplace.Range{From: q.today, To: q.today + marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead)) + 1}
+	end := period.To
+	if q.filter.Text != "" { // which may find anyone
+		end = marketplace.MaxDate
+	}
+	if q.bedless, err = q.bedsNeeded(ctx, end, rows.Journeys); err != nil {
+		return nil, err
+	}
+	var people []*roster.Person
+	for _, p := range overview {
+		if codes == nil || slices.Contains(codes, p.Org) {
+			people = append(people, &roster.Person{Person: p})
+		}
+	}
+	if f.Lacking {
+		return people, nil
+	}
+	listed := idSet(roster.IDs(people))
+	var w, closed where
+	if q.filter.Closed {
+		closed = landingOn(period)
+		closed.and("a.closed")
+	}
+	w.either(closed, among(slices.DeleteFunc(q.bedlessBefore(period.To), func(id marketplace.ID) bool { return listed[id] })))
+	others, err := q.peopleWhere(ctx, w)
+	return append(people, slices.DeleteFunc(others, func(p *roster.Person) bool { return listed[p.Arrival] })...), err
+}
+
+func (q *rosterQuery) bedlessBefore(end marketplace.Date) (people []marketplace.ID) {
+	for id, need := range q.bedless {
+		if need.from < end {
+			people = append(people, id)
+		}
+	}
+	return people
+}
+
+// search returns everyone with the filter's lead and text, whenever they land.
+func (q *rosterQuery) search(ctx context.Context) ([]*roster.Person, error) {
+	f := marketplace.ArrivalFilter{Lead: q.filter.Lead, Closed: true}
+	led, err := q.whereArrivals(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	if strings.TrimSpace(q.filter.Text) == "" {
+		return q.peopleWhere(ctx, led)
+	}
+	f.Text, f.OrManager = q.filter.Text, q.filter.OrManager
+	named, err := q.whereArrivals(ctx, f)
+	if err != nil {
+		return nil, err
+	}
+	flying, err := q.onFlight(ctx, led)
+	if err != nil {
+		return nil, err
+	}
+	var w where
+	w.either(named, among(flying))
+	return q.peopleWhere(ctx, w)
+}
+
+// onFlight finds people by their flight, with or without its space, for as long as their journey lasts.
+func (q *rosterQuery) onFlight(ctx context.Context, w where) (found []marketplace.ID, _ error) {
+	w.and("a.at >= ?", startOf(q.today-marketplace.JourneyLasts))
+	q.onlyAt(ctx, &w, q.filter.Org)
+	var people []roster.Person
+	var lasts []int64
+	err := q.each(ctx, "SELECT a.id, a.airport, a.last_entry FROM arrival a"+w.String(), w.args, func(scan scanner) error {
+		last := len(people)
+		people, lasts = append(people, roster.Person{}), append(lasts, 0)
+		return scan(&people[last].Arrival, &people[last].Airport, &lasts[last])
+	})
+	if err != nil {
+		return nil, err
+	}
+	opened, err := q.personalAll(ctx, lasts)
+	for i, fields := range opened {
+		flight := fields[marketplace.FieldFlight]
+		words := []string{nameIn(fields), people[i].Airport, flight, strings.ReplaceAll(flight, " ", "")}
+		if written.Holds(written.Fold(strings.Join(words, " ")), q.filter.Text) {
+			found = append(found, people[i].Arrival)
+		}
+	}
+	return found, err
+}
+
+// peopleWhere returns the matching people at the filter's trusts, by landing.
+func (q *rosterQuery) peopleWhere(ctx context.Context, w where) (people []*roster.Person, _ error) {
+	q.onlyAt(ctx, &w, q.filter.Org)
+	err := q.each(ctx, "SELECT a.id, a.at, a.closed FROM arrival a"+w.String()+" ORDER BY a.at, a.id", w.args, func(scan scanner) error {
+		p := new(roster.Person)
+		people = append(people, p)
+		return scan(&p.Arrival, &p.Lands, &p.Closed)
+	})
+	return people, err
+}
+
+func idSet(ids []marketplace.ID) map[marketplace.ID]bool {
+	set := make(map[marketplace.ID]bool, len(ids))
+	for _, id := range ids {
+		set[id] = true
+	}
+	return set
+}

@@ -1,0 +1,119 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+)
+
+// mostAssessed is the longest list in which everyone's needs are worked out, so that its heading can count them.
+const mostAssessed = 400
+
+// complete sorts the people, and reads the details of those whom the filter asks for.
+func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) error {
+	f := &q.filter
+	if f.Sort == roster.ByName || f.Sort == roster.ByStaffGroup {
+		if err := q.identify(ctx, people); err != nil {
+			return err
+		}
+	}
+	if roster.IsByNeed(f.Sort) || f.Group == roster.Due || len(people) <= mostAssessed {
+		if err := q.assess(ctx, people); err != nil {
+			return err
+		}
+	}
+	roster.Sort(people, f.Sort, f.Descending)
+	var wanted []*roster.Person
+	isWanted := idSet(slices.Concat(f.InView, f.Selected))
+	for i, p := range people {
+		if i < f.First || isWanted[p.Arrival] {
+			wanted = append(wanted, p)
+		}
+	}
+	err := cmp.Or(q.assess(ctx, wanted), q.identify(ctx, wanted))
+	for _, p := range wanted {
+		p.Complete = true
+	}
+	for _, p := range people {
+		p.Qualify(q.today)
+	}
+	return err
+}
+
+func (q *rosterQuery) wording() taskrows.Overview {
+	how := taskrows.Overview{Unworded: true}
+	if len(q.filter.Selected) == 1 {
+		how.Except = q.filter.Selected[0]
+	}
+	return how
+}
+
+// assess fills in the needs of those who do not have them yet.
+func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error {
+	people = slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool { return p.Ready != nil })
+	if len(people) == 0 {
+		return nil
+	}
+	w := among(roster.IDs(people))
+	travellers, err := q.travellersWhere(ctx, "1", w.String(), w.args)
+	if err != nil {
+		return err
+	}
+	rows := taskrows.Rows{Overview: q.wording()}
+	rows.Overview.Everyone, rows.Safety.Displaced = true, q.plans.displaced
+	if rows.Journeys, err = q.briefJourneys(ctx, travellers, true); err != nil {
+		return err
+	}
+	if rows.Requested, err = q.requestedNights(ctx); err != nil {
+		return err
+	}
+	src, assessed := q.taskSource(ctx), map[marketplace.ID]today.Person{}
+	for _, p := range today.Overview(src, &rows, today.OverviewFilter{GapFilter: marketplace.GapFilter{Within: q.filter.Days}}) {
+		assessed[p.Arrival] = p
+	}
+	for _, p := range people {
+		if found, ok := assessed[p.Arrival]; ok {
+			p.Lacks, p.Late, p.Act, p.Ready, p.PackSent = found.Lacks, found.Late, found.Act, found.Ready, found.PackSent
+		}
+	}
+	return src.err
+}
+
+// identify fills in people's names, flights and work.
+func (q *rosterQuery) identify(ctx context.Context, people []*roster.Person) error {
+	lasts := make([]int64, len(people))
+	err := q.each(ctx, `SELECT j.key, a.last_entry, a.org, a.site, a.staff_group, a.airport, a.nights, a.closed, t.value
+		FROM json_each(?) j CROSS JOIN aggregate x ON x.subject = unhex(j.value) CROSS JOIN arrival a ON a.arrival = x.id
+		LEFT JOIN text t ON t.entry = a.alias_entry AND t.field = {field: alias}`, []any{list(roster.IDs(people))}, func(scan scanner) error {
+		var i int
+		var last int64
+		var r marketplace.ArrivalRow
+		err := scan(&i, &last, &r.Org, &r.Site, &r.Group, &r.Airport, &r.Nights, &r.Closed, &r.Alias)
+		p := people[i]
+		p.Org, p.Site, p.StaffGroup, p.Airport = r.Org, r.Site, r.Group, r.Airport
+		lasts[i], p.Nights, p.Closed, p.Name = last, r.Nights, r.Closed, r.Alias
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	opened, err := q.personalAll(ctx, lasts)
+	if err != nil {
+		return err
+	}
+	for i, p := range people {
+		fields, err := q.orPassedOn(ctx, opened[i], p.Arrival, lasts[i])
+		if err != nil {
+			return err
+		}
+		facts := marketplace.ArrivalFacts{Group: p.StaffGroup, At: p.Lands, Airport: p.Airport}
+		p.Name = cmp.Or(nameIn(fields), p.Name, facts.Alias())
+		p.Flight, p.StaffGroup = fields[marketplace.FieldFlight], facts.Unsealed(fields).Group
+	}
+	return nil
+}

@@ -1,0 +1,115 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// These choose the people both for Home's counts and for the lists that they open. Each condition is on the arrival a.
+
+func (a *asking) coordinates() bool { return a.me.Roles.Has(marketplace.RoleCoordinator) }
+
+// onlyAt applies [roster.Filter.Org].
+func (a *asking) onlyAt(ctx context.Context, w *where, org string) {
+	a.onlyOwnArrivals(w)
+	switch {
+	case org == roster.Supported || !a.coordinates():
+		w.and("(a.org IN (SELECT value FROM json_each(?)) OR ? IN (a.pastoral, iif(?, a.lead, NULL)))",
+			list(a.affairs(ctx).Orgs), a.me.Person, a.coordinates())
+	case org != "":
+		w.and("a.org IN (SELECT value FROM json_each(?))", list(a.orgCodes(org)))
+	}
+}
+
+func among(people []marketplace.ID) (w where) {
+	w.and("a.arrival IN (SELECT x.id FROM json_each(?) j CROSS JOIN aggregate x ON x.subject = unhex(j.value))", list(people))
+	return w
+}
+
+func landingOn(days marketplace.Range) (w where) {
+	if !days.From.IsZero() {
+		w.and("a.at >= ?", startOf(days.From))
+	}
+	if !days.To.IsZero() {
+		w.and("a.at < ?", startOf(days.To))
+	}
+	return w
+}
+
+// staying leaves out a sharer who has left, or who lands on a later day.
+func (a *asking) staying() (w where) {
+	w.and(`a.arrival IN (SELECT guest.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN arrival guest ON guest.arrival = x.id
+		WHERE b.state = {booking: arrived} AND p.left_on IS NULL AND (b.people = 1 OR guest.at < ?))`, startOf(a.today+1))
+	return w
+}
+
+type bedNeed struct {
+	org  string
+	from marketplace.Date
+}
+
+// bedsNeeded returns everyone, at any trust, who needs a bed before a date, and some who need one later. It is quicker
+// if given journeys that have their gaps.
+func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []taskrows.Journey) (map[marketplace.ID]bedNeed, error) {
+	plans, err := a.recheckAll(ctx)
+	if err != nil {
+		return nil, err
+	}
+	requested, err := a.requestedNights(ctx)
+	if err != nil {
+		return nil, err
+	}
+	all := map[marketplace.ID]bedNeed{}
+	decide := func(id marketplace.ID, org string, gaps []marketplace.Gap) {
+		if from := roster.BedNeeded(gaps, requested[id], a.now); !from.IsZero() {
+			all[id] = bedNeed{org, from}
+		}
+	}
+	for _, p := range plans {
+		decide(p.arrival.ID, p.arrival.Facts.Org, a.gapsForLeads(p.arrival.Facts.Org, p.gaps))
+	}
+	for _, j := range known {
+		decide(j.Arrival, j.Org, j.Gaps)
+	}
+	stored, err := collect(ctx, a, `SELECT a.id, a.org, g.cause, g.starts, g.ends, g.every
+		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
+		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND (g.starts < ?2 OR g.shows <= ?1)
+		AND g.arrival NOT IN (SELECT value FROM json_each(?3)) ORDER BY g.arrival, g.place`,
+		[]any{a.now, end, list(rowsOfJourneys(known))}, func(g *taskrows.Gap) []any {
+			return []any{&g.Arrival, &g.Org, &g.Cause, &g.Nights.From, &g.Nights.To, &g.All}
+		})
+	var gaps []marketplace.Gap // of one person
+	present := marketplace.Span{From: a.now, Until: a.now + 1}
+	for i, g := range stored {
+		g.Kind, g.Holds, g.Shows = marketplace.GapBed, present, present // as the query has checked
+		gaps = append(gaps, g.Gap)
+		if i+1 < len(stored) && stored[i+1].Arrival == g.Arrival {
+			continue
+		}
+		if a.plans.rechecked[g.Arrival] == nil {
+			decide(g.Arrival, g.Org, gaps)
+		}
+		gaps = gaps[:0]
+	}
+	return all, err
+}
+
+type helpNeed struct {
+	org     string
+	overdue bool
+}
+
+// waitingForHelp takes journeys with their gaps.
+func (a *asking) waitingForHelp(journeys []taskrows.Journey) map[marketplace.ID]helpNeed {
+	all := map[marketplace.ID]helpNeed{}
+	for _, j := range journeys {
+		if waits, overdue := roster.WaitsForHelp(j.Journey, j.Gaps, a.now); waits {
+			all[j.Arrival] = helpNeed{j.Org, overdue}
+		}
+	}
+	return all
+}

@@ -170,7 +170,7 @@ func nights(r marketplace.Range, now time.Time) string {
 		layout = "2 Jan 2006"
 	}
 	first := from.Format("2 Jan")
-	if from.Year() != to.Year() && from.Year() != now.Year() {
+	if !to.Before(from.AddDate(1, 0, 0)) { // otherwise its year is plain, and would push the leaving date out of the column
 		first = from.Format("2 Jan 2006")
 	}
 	return first + " – " + to.Format(layout)

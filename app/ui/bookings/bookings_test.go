@@ -228,8 +228,8 @@ func TestWhoComesTodayPresses(t *testing.T) {
 		"one of the past":   {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -2, 7, nil)}, "1 arrival overdue", []string{today}},
 		"a whole stay past": {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, -20, 7, nil)}, "1 arrival overdue", []string{today}},
 		"a great many":      {late(260), "260 arrivals overdue", nil},
-		"one tomorrow":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 1, 7, nil)}, "Nothing is urgent today", []string{today}},
-		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "Nothing is urgent today", []string{today}},
+		"one tomorrow":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", confirmed, 1, 7, nil)}, "No requests or arrivals are waiting", []string{today}},
+		"one who came":      {[]marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateArrived, 0, 7, nil)}, "No requests or arrivals are waiting", []string{today}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d, _ := open(t, &fake{rows: test.rows}, ui.To(ui.PageBookings))
@@ -277,7 +277,7 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
 	d, _ := open(t, &fake{}, ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "No bookings yet", "Nothing is urgent today")
+	uitest.Wants(t, d.Page(), "No bookings yet", "No requests or arrivals are waiting")
 	uitest.Press(t, d, "Find a room")
 	if !slices.Equal(d.Routes, []ui.Route{ui.To(ui.PageFind)}) {
 		t.Errorf("went to %v", d.Routes)

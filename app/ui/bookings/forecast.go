@@ -6,7 +6,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/measure"
@@ -34,7 +33,7 @@ func (s *screen) forecastView(outlook shortage.Outlook, hiddenRooms string) fyne
 			" without a bed, so it cannot check that any room is near enough.", s.peopleButton(unchecked)))
 	}
 	if places := shortPlaces(outlook); len(places) > 0 {
-		headline = "There are too few rooms in " + monthName(places[0][0].Worst)
+		headline = "There are too few rooms, starting in " + monthName(places[0][0].Worst)
 		for _, months := range places {
 			answer.Add(s.shortPlace(months))
 		}
@@ -43,7 +42,7 @@ func (s *screen) forecastView(outlook shortage.Outlook, hiddenRooms string) fyne
 		}
 	}
 	answer.Add(xwidget.NewText(xwidget.Caption, "Settle counts one room for each person, within "+measure.Miles(cohort.UsualKM)+
-		" of their workplace. A room may not suit them, or may not be available for their whole stay. Use “Find beds” to check."))
+		" of their workplace. A room may not suit them, or cover their whole stay. Use “Find beds” to check."))
 	page.Add(xwidget.NewTitledCard(headline, answer))
 	page.Add(xwidget.NewPlainCard(monthsTable(outlook.Months)))
 	return page
@@ -82,10 +81,6 @@ func (s *screen) shortPlace(months []shortage.Group) fyne.CanvasObject {
 	}
 	words := xwidget.VBox(0, xwidget.NewText(xwidget.Strong, worst.Name()+": "+shortBy(worst.Short)), xwidget.NewText(xwidget.Body, detail))
 	return xwidget.Row(look.Space16, xwidget.Grow(words), s.peopleButton(worst.Arrivals))
-}
-
-func (s *screen) peopleButton(arrivals []marketplace.ID) fyne.CanvasObject {
-	return ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() { s.desk.Go(ui.GapsOf(arrivals, nil)) })
 }
 
 func monthsTable(months []shortage.Month) fyne.CanvasObject {

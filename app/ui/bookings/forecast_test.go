@@ -32,12 +32,18 @@ func (p *planning) BedShortages(context.Context) (shortage.Outlook, error) {
 	return shortage.Find(m.NewDate(2026, 11, 24), needs, homes), nil
 }
 
+func (*planning) Arrivals(context.Context, m.ArrivalFilter) ([]m.ArrivalRow, error) {
+	return []m.ArrivalRow{{Arrival: m.ID{1}}, {Arrival: m.ID{2}}, {Arrival: m.ID{3}}}, nil
+}
+
 func TestBedsNeededNamesTheHospitalThatIsShort(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(bookings.New(d, &planning{work: redhill}, bedsNeeded))
-	uitest.Wants(t, d.Page(), "too few rooms in January 2027", "East Surrey Hospital: 2 short",
+	uitest.Wants(t, d.Page(), "too few rooms, starting in January 2027", "East Surrey Hospital: 2 short",
 		"No rooms for 2 people on 14 January. Also short in February.")
 	uitest.Press(t, d, "View 2 people")
+	expect.Equal(t, d.Sheets[0].Title, "2 people without a bed")
+	uitest.Button(d.Sheets[0].Content, "Find beds").OnTapped()
 	expect.Equal(t, d.Routes[0].People(), []m.ID{{1}, {2}})
 }
 

@@ -40,7 +40,7 @@ type screen struct {
 
 	stopped map[marketplace.ID]bool // bookings in stopped rooms
 
-	names, latest ui.Latest
+	names, latest, listing ui.Latest
 
 	header  *xwidget.PageHeader
 	filters *filters
@@ -241,7 +241,7 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 	}
 	due, err := s.dueToday(ctx, c)
 	if words = append(words, due...); len(words) == 0 {
-		words = []string{"Nothing is urgent today"}
+		words = []string{"No requests or arrivals are waiting"}
 	}
 	return strings.Join(words[:min(len(words), 2)], " · "), err
 }

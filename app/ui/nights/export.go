@@ -67,7 +67,7 @@ func (s *screen) export() {
 	if s.showsHelp() {
 		title, hidden = "Export volunteer figures", report.HelpSuppressed
 	}
-	parts = append(parts, xwidget.NewInsetText(hidden+" "+report.CompareNote), stars)
+	parts = append(parts, stars, xwidget.NewInsetText(hidden+" "+report.CompareNote))
 	if !stars.Hidden && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		parts = append(parts, xwidget.NewText(xwidget.Body, "For a board meeting, go to the Progress page and select "+
 			"“Create board paper”. Settle chooses the dates for the paper so that fewer figures are hidden."))

@@ -1,0 +1,51 @@
+package bookings
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// peopleButton opens a list of exactly these arrivals.
+func (s *screen) peopleButton(arrivals []marketplace.ID) fyne.CanvasObject {
+	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) {
+		rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{})
+		return slices.DeleteFunc(rows, func(r marketplace.ArrivalRow) bool { return !slices.Contains(arrivals, r.Arrival) }), err
+	}
+	return ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() {
+		ui.Load(s.desk.Work(), &s.listing, read, func(rows []marketplace.ArrivalRow, err error) {
+			if err != nil {
+				s.desk.Fail(err)
+				return
+			}
+			s.showPeople(arrivals, rows)
+		})
+	})
+}
+
+func (s *screen) showPeople(arrivals []marketplace.ID, rows []marketplace.ArrivalRow) {
+	type person = marketplace.ArrivalRow
+	grid := xwidget.NewGrid([]xwidget.Column[person]{
+		{Title: "Name", Bold: true, Text: func(p person) string { return p.Name }},
+		{Title: "Works at", Text: func(p person) string { return cmp.Or(s.desk.Reference().SiteName(p.Site), s.trust(p.Org)) }},
+		{Title: "Lands", Width: 120, Text: func(p person) string { return p.At.Date().Short() }},
+	}, xwidget.RowsOf(&rows))
+	var dismiss func()
+	find := xwidget.NewButton(xwidget.Primary, "Find beds", func() {
+		dismiss()
+		s.desk.Go(ui.To(ui.PageCohort).WithPeople(arrivals).Set("counted", "yes"))
+	})
+	top := xwidget.Inset(0, 0, look.Space16, 0, xwidget.Row(0, find))
+	dismiss = s.desk.Sheet(people(len(rows))+" without a bed", xwidget.Wide(xwidget.Frame(xwidget.Edges{Top: top}, grid)))
+	grid.OnActivated = func(i int) {
+		dismiss()
+		s.desk.Go(ui.ToID(ui.PageArrival, rows[i].Arrival))
+	}
+}

@@ -222,13 +222,14 @@ func (c *Cover) supportSections() []report.Section {
 	return c.p.sideBySide(intro[0], "Support", orgs, rows)
 }
 
-// ranking names every organisation that must be behind another. Their ranges can overlap, so none is called the worst.
+// ranking names every organisation whose weak support must be behind another’s. Their ranges can overlap, so none is
+// called the worst.
 func (c *Cover) ranking() (sentences []string) {
 	for _, org := range c.Orgs {
 		var labels []string
 		for _, step := range CoverSteps {
 			isAhead := func(other string) bool { return c.Share(org, step.Key).isBehind(c.Share(other, step.Key)) }
-			if slices.ContainsFunc(c.Orgs, isAhead) {
+			if c.Share(org, step.Key).isRisk() && slices.ContainsFunc(c.Orgs, isAhead) {
 				labels = append(labels, step.Label)
 			}
 		}

@@ -83,5 +83,6 @@ func TestATrustIsOnlyBehindIfItsWholeRangeIs(t *testing.T) {
 	s.supported("D", 0, 7)
 	expect.Len(t, ranking(), 0, "B is within rounding, C could be 7 of 8, and D is a star")
 	s.supported("C", 2, 16)
+	s.supported("E", 20, 20) // B is behind this, but is not weak
 	expect.Equal(t, ranking(), []string{"C is behind at least one other organisation on: Airport pickup."})
 }

@@ -70,9 +70,11 @@ func (a *asking) thoseWhoCame(ctx context.Context, people []traveller, detail su
 		if a.folded[t.id] == nil {
 			continue
 		}
-		var record support.Record
-		if record.JourneyInput, err = a.journeyInput(ctx, t); err != nil {
-			return nil, err
+		record := support.Record{JourneyInput: marketplace.JourneyInput{System: a.sys, Now: a.now, Arrival: a.folded[t.id], Beds: t.beds}}
+		if detail != support.DatesOnly { // the whole input checks every plan again, which is slow
+			if record.JourneyInput, err = a.journeyInput(ctx, t); err != nil {
+				return nil, err
+			}
 		}
 		if err := a.readClosing(ctx, t, &record); err != nil {
 			return nil, err

@@ -34,7 +34,8 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	if opening.Paragraphs == nil { // the paper must not open with only good news while there is a risk
 		opening.Paragraphs, others.Paragraphs = others.Paragraphs, nil
 	}
-	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace("Nights: "+b.periods.nightsSentence()+" "+b.caveats.Uncounted(false)))
+	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.caveats.Uncounted(false))
+	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace(nights+" "+b.caveats.Assumed(false)))
 	if len(risks) == 0 && anyShown(topics) {
 		opening.Paragraphs = append(opening.Paragraphs, "Risks: Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded.")
 	}

@@ -133,6 +133,7 @@ func TestNoRiskIsMadeFromAHiddenFigure(t *testing.T) {
 			"Not every guest felt safe. At least one incident was opened. No host is recorded as approved.", n)
 	}
 	expect.Equal(t, riskOf(safety.Figures{Guests: 40, FeltSafe: 40, Opened: 12, Hosts: 9, ApprovedHosts: 1}), "About 10 incidents were opened.")
+	expect.Contains(t, riskOf(safety.Figures{StillOpen: 1, UnreadIncidents: 1}), "is still open. At least one incident is not counted")
 	mostUnsafe := safety.Figures{Guests: 20, FeltSafe: 3}
 	expect.Equal(t, feltSafe(mostUnsafe), report.Suppressed())
 	expect.Equal(t, riskOf(mostUnsafe), "Not every guest felt safe.")
@@ -272,14 +273,14 @@ func TestThePaperSaysWhichNightsHaveNoSaving(t *testing.T) {
 
 func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 	b := &paper{cover: &Cover{}}
-	b.periods.now.guests = report.Int(40)
 	for f, want := range map[safety.Figures]string{
-		{}:                                    "[No guest’s answer is recorded.]",
-		{Guests: 5, FeltSafe: 5}:              "[Too few guests answered",
-		{Guests: 12, FeltSafe: 11}:            "[Too few guests answered",
-		{Guests: 12, FeltSafe: 12}:            "[Most guests have no answer",
-		{Guests: 30, FeltSafe: 30, Unread: 1}: "[Some answers are not counted",
-		{Guests: 30, FeltSafe: 30}:            "[]",
+		{Guests: 30, FeltSafe: 30, Unanswered: 1}: "[Some guests have no answer",
+		{Unanswered: 2}:                            "[No guest’s answer is recorded.]",
+		{Guests: 5, FeltSafe: 5}:                   "[Too few guests answered",
+		{Guests: 12, FeltSafe: 11}:                 "[Too few guests answered",
+		{Guests: 12, FeltSafe: 12, Unanswered: 28}: "[Most guests have no answer",
+		{Guests: 30, FeltSafe: 30, Unread: 1}:      "[Some answers are not counted",
+		{Guests: 30, FeltSafe: 30}:                 "[]",
 	} {
 		b.safety = &guestSafety{allowed: true, now: f}
 		expect.Contains(t, fmt.Sprint(b.answersRisk().facts), want, f)

@@ -48,12 +48,19 @@ func (b *paper) safetyRisk() risk {
 	if f.FeltSafe < f.Guests && !hidesUnsafe(f) {
 		r.add("Not every guest felt safe.", "every guest who felt unsafe has been supported")
 	}
+	const followedUp = "every incident has been followed up"
 	if f.Opened > 0 {
 		opened := "About " + report.PublishPeople(f.Opened).String() + " incidents were opened."
 		if isSmall(f.Opened) {
 			opened = "At least one incident was opened."
 		}
-		r.add(opened, "every incident has been followed up")
+		r.add(opened, followedUp)
+	}
+	if f.StillOpen > 0 {
+		r.add("At least one incident from before this period is still open.", followedUp)
+	}
+	if f.UnreadIncidents > 0 {
+		r.add("At least one incident is not counted, because this paper’s author cannot read it.", followedUp)
 	}
 	if f.Hosts > 0 && f.ApprovedHosts == 0 && (b.periods.now.total.Nights != report.Int(0) || b.caveats.Unrecorded.Nights > 0) {
 		r.add("No host is recorded as approved.", "hosts are checked before guests stay")
@@ -70,22 +77,20 @@ func (b *paper) answersRisk() risk {
 	if b.safety == nil || !b.safety.allowed {
 		return risk{}
 	}
-	f, guests := b.safety.now, b.besideArrivals(b.periods.now.guests)
-	if b.safety.org != "" {
-		guests = b.periods.now.of(b.safety.org).People
-	}
-	stayed, _ := guests.Number()
+	f := b.safety.now
 	const asked = "guests are asked whether they feel safe"
 	r := risk{topic: "Feeling safe" + b.only(b.safety.org)}
 	switch {
 	case f.Unread > 0:
 		r.facts = []string{"Some answers are not counted, because this paper’s author cannot read them."}
-	case f.Guests == 0 && guests != report.Int(0):
+	case f.Guests == 0 && f.Unanswered > 0:
 		r.add("No guest’s answer is recorded.", asked)
 	case hidesUnsafe(f):
 		r.add("Too few guests answered to show the result.", "any guest who felt unsafe has been supported")
-	case 2*publishCount(f.Guests) < int(stayed):
+	case publishCount(f.Unanswered) > publishCount(f.Guests):
 		r.add("Most guests have no answer recorded, so they are not in that figure.", asked)
+	case f.Unanswered > 0:
+		r.add("Some guests have no answer recorded, so they are not in that figure.", asked)
 	}
 	return r
 }

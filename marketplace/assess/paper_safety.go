@@ -45,7 +45,7 @@ func (p *Progress) readSafety(ctx context.Context, c periods) (s *guestSafety, e
 // safetyTopics returns the topic, unless the source has no safety records.
 func (b *paper) safetyTopics() []topic {
 	s, t := b.safety, topic{name: "guest safety"}
-	recorded := func(f safety.Figures) bool { return f != safety.Figures{Hosts: f.Hosts} }
+	recorded := func(f safety.Figures) bool { return f != safety.Figures{Hosts: f.Hosts, Unanswered: f.Unanswered} }
 	switch {
 	case s == nil:
 		return nil

@@ -15,7 +15,7 @@ type Period struct {
 type Figures struct {
 	Hosts, ApprovedHosts int // today. A host who is stopped, or is only a name on an imported room, is not approved
 	Opened, Closed       int // incidents
-	Guests, FeltSafe     int // guests who answered or had a safety incident with a host, and those who only said yes
+	Guests, FeltSafe     int // guests who answered, and those of them who never said that they felt unsafe
 	Unread               int // sets of answers from before this computer's owner could read them
 
 	Unanswered      int // other guests who stayed, or were confirmed to, and have no answer in the period that the actor can read
@@ -43,7 +43,7 @@ type counter struct {
 	*desk
 	period  Period
 	figures Figures
-	unsafe  map[marketplace.ID]bool // has every guest about whom anything is known
+	unsafe  map[marketplace.ID]bool // has every guest who answered
 }
 
 func (c *counter) coversOrg(org string) bool {
@@ -78,24 +78,14 @@ func (c *counter) countIncidents() {
 		if !c.coversOrg(x.thread.org) || x.reporterOnly || x.mistake == originRefiled {
 			continue
 		}
-		isNew := c.coversTime(x.opened())
-		addIf(&c.figures.Opened, isNew)
+		addIf(&c.figures.Opened, c.coversTime(x.opened()))
 		addIf(&c.figures.Closed, x.closed != nil && c.coversTime(x.closed.clock.Instant()))
 		addIf(&c.figures.StillOpen, x.closed == nil && x.opened().Date() < c.period.Days.From)
-		if isNew && x.endangeredOneGuest() { // nobody goes back to ask her the questions
-			c.unsafe[x.guests[0]] = true
-		}
 	}
 	for _, t := range c.threads(marketplace.NoteIncident, marketplace.ID{}) {
 		report := t.events[0]
 		addIf(&c.figures.UnreadIncidents, c.coversOrg(t.org) && c.coversTime(report.entries[0].Clock.Instant()) && c.isUnread(report))
 	}
-}
-
-// endangeredOneGuest is false for a shared room, where only the answers say which guest it was.
-func (x *incident) endangeredOneGuest() bool {
-	aboutHost := x.about == marketplace.SideHost && !x.booking.IsZero()
-	return x.kind == KindSafety && aboutHost && x.mistake == "" && len(x.guests) == 1
 }
 
 func (c *counter) countAnswers() {

@@ -14,7 +14,7 @@ import (
 
 func (s *screen) guaranteeParts() []fyne.CanvasObject {
 	if len(s.guarantees) == 0 {
-		return []fyne.CanvasObject{muted("No guarantees have been recorded. Add one under “Next home” on the person’s page.")}
+		return []fyne.CanvasObject{muted("No guarantees have been recorded for the people you are responsible for. Add one under “Next home” on the person’s page.")}
 	}
 	list := guarantees.Report(s.guarantees, s.desk.Reference(), s.desk.Now()).MadeBy(s.desk.Me())
 	export := accesslog.Of(accesslog.Guarantees, len(s.guarantees))

@@ -27,7 +27,7 @@ const (
 // supportTables has a column for each trust. If they do not all fit, the worst come first and the rest continue below.
 func (s *screen) supportTables() fyne.CanvasObject {
 	orgs := s.orgs()
-	across := max(1, (int(s.desk.Window().Canvas().Size().Width)-besideTable)/cellLeast-1)
+	across := max(2, (int(s.desk.Window().Canvas().Size().Width)-besideTable)/cellLeast-1)
 	switch {
 	case len(orgs) == 1:
 	case len(orgs) < across:
@@ -98,7 +98,7 @@ func (s *screen) supportCell(step, org string) fyne.CanvasObject {
 
 // fitted takes the bar from the start of a cell if its column's figures need the room.
 func (s *screen) fitted(cell *fyne.Container, org string) fyne.CanvasObject {
-	if len(s.cover.People().At(org)) >= 100 {
+	if len(s.cover.People().At(org)) >= 100 && len(s.orgs()) > 1 {
 		cell.Objects = cell.Objects[1:]
 	}
 	return cell

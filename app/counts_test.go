@@ -32,6 +32,10 @@ func (d tour) counts(r ui.Route) map[string]ui.Route {
 		switch o := o.(type) {
 		case *xwidget.StatTile:
 			follow(o.Figure+" "+o.Label, o.OnTapped)
+		case *xwidget.Link:
+			if o.Hint != "" { // in the table of trusts
+				follow(o.Text+" "+o.Hint, o.OnTapped)
+			}
 		case *xwidget.Text:
 			if o.Style == xwidget.Strong {
 				line = o.Content
@@ -64,6 +68,15 @@ func TestThePagesOfTheDemoAgree(t *testing.T) {
 	desk := tour{uitest.New(t), d.screens()}
 	desk.Person, desk.Time = d.shell.Me(), d.o.Now
 	t.Run("a count is the number of rows that it opens", func(t *testing.T) { checkCounts(t, desk) })
+	t.Run("unpaid rent is on the page that it opens", func(t *testing.T) {
+		links := uitest.All[*xwidget.Link](desk.open(ui.To(ui.PageHome)))
+		links = slices.DeleteFunc(links, func(l *xwidget.Link) bool { return !strings.HasPrefix(l.Text, "£") })
+		expect.Len(t, links, 4)
+		for _, l := range links {
+			l.OnTapped()
+			uitest.Wants(t, desk.open(desk.Routes[len(desk.Routes)-1]), l.Text)
+		}
+	})
 	t.Run("Find and Arrivals count the same people with no bed", func(t *testing.T) {
 		uitest.Wants(t, desk.open(ui.To(ui.PageFind)), "9 colleagues need a bed")
 		uitest.Wants(t, desk.open(ui.To(ui.PageArrivals)), "9 need a bed")
@@ -105,7 +118,7 @@ func checkCounts(t *testing.T, desk tour) {
 			}
 		}
 	}
-	for _, page := range []ui.Page{ui.PageHome, ui.PageArrivals, ui.PageCallSheet, ui.PageBookings, ui.PageFind} {
+	for _, page := range []ui.Page{ui.PageHome, ui.PageArrivals, ui.PageCallSheet, ui.PageFind} {
 		expect.Equal(t, opened[page], true, page)
 	}
 }

@@ -85,6 +85,7 @@ var (
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ shortage.Source           = data{}
+	_ roster.Counter            = data{}
 	_ roster.Source             = data{}
 	_ safety.Source             = data{}
 	_ statement.Payments        = data{}

@@ -1,6 +1,7 @@
 package xwidget
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -34,7 +35,9 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 	case *Button:
 		n.Set(access.Expandable, v.menu != nil)
 		n.Set(access.Expanded, v.menu != nil && v.menu.open != nil)
-	case *Link, *NavItem, *StatusLine:
+	case *Link:
+		n.Role, n.Hint = access.Link, cmp.Or(v.Hint, n.Hint)
+	case *NavItem, *StatusLine:
 		n.Role = access.Link
 	case *StatTile:
 		if v.OnTapped == nil {

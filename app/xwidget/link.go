@@ -21,6 +21,8 @@ var (
 type Link struct {
 	pressable
 	Text string
+	// Hint tells screen readers what a short link is about, such as a figure in a table.
+	Hint string
 	// Color replaces the colour of links.
 	Color fyne.ThemeColorName
 }

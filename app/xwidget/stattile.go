@@ -22,6 +22,8 @@ type StatTile struct {
 	Figure string
 	Note   string
 	Tone   look.Tone
+	// Compact puts the note beside the figure, for a wide and low tile.
+	Compact bool
 }
 
 // NewStatTile returns a tile; tapped may be nil.
@@ -83,6 +85,9 @@ const statSide = look.PageGap
 
 func (r *statRenderer) MinSize() fyne.Size {
 	w := max(90, ceil(r.figure.MinSize().Width))
+	if r.s.Compact {
+		return fyne.NewSize(w+2*statSide, 84)
+	}
 	return fyne.NewSize(w+2*statSide, 124)
 }
 
@@ -96,11 +101,17 @@ func (r *statRenderer) Layout(size fyne.Size) {
 		label -= 20
 	}
 	r.label.Text = font{look.TextBody, false}.display(s.Label, label)
-	r.note.Text = font{look.TextCaption, false}.display(s.Note, inner)
-	setTextBounds(r.label, statSide, 16, inner, 22)
-	setTextBounds(r.figure, statSide, 38, inner, 48)
-	setTextBounds(r.note, statSide, 86, inner, 20)
-	setBounds(r.chevron, size.Width-statSide-12, 19, 16, 16)
+	var top, noteLeft, noteTop float32 = 16, statSide, 86
+	noteWidth := inner
+	if s.Compact {
+		top, noteLeft, noteTop = 10, statSide+ceil(r.figure.MinSize().Width)+look.Space8, 53
+		noteWidth = max(0, size.Width-noteLeft-look.Space8)
+	}
+	r.note.Text = font{look.TextCaption, false}.display(s.Note, noteWidth)
+	setTextBounds(r.label, statSide, top, inner, 22)
+	setTextBounds(r.figure, statSide, top+22, inner, 48)
+	setTextBounds(r.note, noteLeft, noteTop, noteWidth, 20)
+	setBounds(r.chevron, size.Width-statSide-12, top+3, 16, 16)
 }
 
 func (r *statRenderer) Refresh() {

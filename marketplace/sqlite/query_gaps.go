@@ -172,6 +172,11 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 	return all, err
 }
 
+// openGaps is the gaps g that are not over at the time ?1, with their arrivals a. They belong to the newest records, so
+// reading on from the first is quicker than looking up each one and sorting.
+const openGaps = `gap g CROSS JOIN arrival a ON a.arrival = g.arrival
+	WHERE g.arrival >= (SELECT min(+arrival) FROM main.gap WHERE shown > ?1) AND +g.shown > ?1`
+
 // readGaps reads the gaps that show now, and the nights for which hosts are being asked.
 func (a *asking) readGaps(ctx context.Context, rows *taskrows.Rows) error {
 	return a.readGapsExcept(ctx, rows, nil)
@@ -184,7 +189,7 @@ func (a *asking) readGapsExcept(ctx context.Context, rows *taskrows.Rows, known 
 	}
 	rows.Gaps, err = collect(ctx, a, "SELECT "+gapColumns+`, a.id, a.at, a.org, iif(g.about IS NULL, '',
 			coalesce((SELECT guest_org FROM booking WHERE id = g.about), (SELECT guest_org FROM pairing WHERE id = g.about)))
-		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival WHERE g.shown > ?1 AND g.shows <= ?1
+		FROM `+openGaps+` AND g.shows <= ?1
 		AND g.arrival NOT IN (SELECT value FROM json_each(?4))
 		AND (?2 OR g.about IS NOT NULL OR g.org IN (SELECT value FROM json_each(?3))) ORDER BY g.arrival, g.place`,
 		[]any{a.now, a.me.Roles.Has(marketplace.RoleCoordinator), list(a.affairs(ctx).Orgs), list(known)},

@@ -53,9 +53,11 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, taskrows.Journey{Journey: j, Row: p.row, InCare: p.inCare})
+		all = append(all, taskrows.Journey{Journey: j.journey, Row: p.row, InCare: p.inCare})
 		if p.booked || p.paired {
 			agreed = append(agreed, p.row)
+		} else if withGaps { // quicker than reading them
+			all[len(all)-1].Gaps = slices.Clone(j.gaps())
 		}
 	}
 	if !withGaps {
@@ -68,11 +70,11 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 	return all, err
 }
 
-// fillJourneyGaps works out the gaps of someone with no booking or volunteer, which is quicker than reading them.
+// fillJourneyGaps keeps the gaps that apply now, as the user knows them.
 func (a *asking) fillJourneyGaps(ctx context.Context, j *taskrows.Journey, stored map[int64][]marketplace.Gap) {
 	gaps, isRead := stored[j.Row]
 	if !isRead {
-		gaps = marketplace.GapsOf(a.folded[j.Arrival], nil, nil)
+		gaps = j.Gaps
 	}
 	j.Gaps = slices.DeleteFunc(gaps, func(g marketplace.Gap) bool { return g.Shows.Until <= a.now || !g.Holds.Has(a.now) })
 	if p := a.plans.rechecked[j.Arrival]; p != nil {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
 	"settle.example/settle/marketplace"
 )
@@ -26,6 +27,7 @@ type keptJourney struct {
 	beds    []marketplace.JourneyBed
 	opened  map[marketplace.Ref]map[marketplace.Field]string
 	journey *marketplace.Journey
+	gaps    func() []marketplace.Gap // if nothing has been booked or asked for
 }
 
 // holds also opens the sealed details again, because they may have been erased or shared since.
@@ -51,7 +53,7 @@ func (a *asking) journeyBasis(ctx context.Context) (journeyBasis, error) {
 }
 
 // briefJourney works out a journey, or reuses the kept one.
-func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBasis) (*marketplace.Journey, error) {
+func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBasis) (*keptJourney, error) {
 	in, err := a.journeyInput(ctx, p)
 	if err != nil {
 		return nil, err
@@ -68,7 +70,7 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 		kept = &fold.brief
 	}
 	if keep && (*kept).holds(basis, &in) {
-		return (*kept).journey, nil
+		return *kept, nil
 	}
 	opened := map[marketplace.Ref]map[marketplace.Field]string{}
 	if open := in.Open; open != nil {
@@ -80,9 +82,12 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 		}
 	}
 	j, err := marketplace.JourneyOf(in)
+	arrival := in.Arrival
+	gaps := sync.OnceValue(func() []marketplace.Gap { return marketplace.GapsOf(arrival, nil, nil) })
+	made := &keptJourney{basis, p.beds, opened, &j, gaps}
 	if err == nil && keep {
-		*kept = &keptJourney{basis, p.beds, opened, &j}
+		*kept = made
 		a.keptFolds().put(p.id, fold)
 	}
-	return &j, err
+	return made, err
 }

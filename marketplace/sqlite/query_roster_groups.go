@@ -76,8 +76,7 @@ func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []t
 		decide(j.Arrival, j.Org, j.Gaps)
 	}
 	stored, err := collect(ctx, a, `SELECT a.id, a.org, g.cause, g.starts, g.ends, g.every
-		FROM gap g INDEXED BY gap_shown CROSS JOIN arrival a ON a.arrival = g.arrival
-		WHERE g.shown > ?1 AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND (g.starts < ?2 OR g.shows <= ?1)
+		FROM `+openGaps+` AND g.kind = {gap: bed} AND g.holds <= ?1 AND g.held > ?1 AND (g.starts < ?2 OR g.shows <= ?1)
 		AND g.arrival NOT IN (SELECT value FROM json_each(?3)) ORDER BY g.arrival, g.place`,
 		[]any{a.now, end, list(rowsOfJourneys(known))}, func(g *taskrows.Gap) []any {
 			return []any{&g.Arrival, &g.Org, &g.Cause, &g.Nights.From, &g.Nights.To, &g.All}

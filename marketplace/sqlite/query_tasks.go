@@ -44,16 +44,8 @@ func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (ag
 			}
 			a.me = marketplace.Actor{Person: p.ID, Org: p.Org, Roles: p.Roles}
 		}
-		if q.Brief && a.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
-			q.Journeys = false // their tasks and the Arrivals page say the same
-		}
-		rows, err := a.taskRows(ctx, q)
-		if err != nil {
+		if _, err := a.readAgenda(ctx, &agenda, q, false); err != nil || !withFigures {
 			return err
-		}
-		src := a.taskSource(ctx)
-		if agenda = today.AgendaOf(src, rows, q); src.err != nil || !withFigures {
-			return src.err
 		}
 		if err := a.tally(ctx, &agenda.Today); err != nil || !q.Summary {
 			return err
@@ -61,6 +53,22 @@ func (s *Store) agenda(ctx context.Context, q today.Query, withFigures bool) (ag
 		return a.tallyLists(ctx, &agenda)
 	})
 	return agenda, err
+}
+
+// readAgenda returns the rows that it used. With everyJourney, they include every trust's journeys and their gaps.
+func (a *asking) readAgenda(ctx context.Context, agenda *today.Agenda, q today.Query, everyJourney bool) (*taskrows.Rows, error) {
+	if q.Brief && a.me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
+		q.Journeys = false // their tasks and the Arrivals page say the same
+	}
+	toRead := q
+	toRead.Journeys = q.Journeys || everyJourney
+	rows, err := a.taskRows(ctx, toRead)
+	if err != nil {
+		return nil, err
+	}
+	src := a.taskSource(ctx)
+	*agenda = today.AgendaOf(src, rows, q)
+	return rows, src.err
 }
 
 // taskRows reads everything that may give the user a task.

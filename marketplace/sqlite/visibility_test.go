@@ -79,6 +79,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"FindRooms":     {{marketplace.RoomSearch{}}},
 		"Gaps":          {{marketplace.GapFilter{}}},
 		"HelpPairings":  {{false}},
+		"Home":          {{today.Query{Summary: true}}},
 		"HostRent":      {{w.host}},
 		"HostYears":     {{w.host}},
 		"Journey":       {{w.arrival}},

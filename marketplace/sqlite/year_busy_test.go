@@ -384,6 +384,7 @@ func (w *week) check() {
 		}
 	}
 	w.checkTold(desks, emails)
+	checkHomeCounts(w.t, w.coordinator.store)
 }
 
 func anyOf[T any](w *week, from ...T) T { return from[w.IntN(len(from))] }

@@ -41,6 +41,8 @@ type Line struct {
 	People int               // for calls and requests: the hosts or volunteers whom the Requests page lists
 	Named  bool              // Title says that some of the tasks are in First
 	NoBed  bool              // it counts someone who has no bed
+
+	Routine bool // none of its tasks is a warning, so a busy page may fold it
 }
 
 // MostRoomsCounted limits [Summary.RoomsToBook].
@@ -180,6 +182,12 @@ func (t *task) followsBeds() bool {
 	return !t.bedless && (t.kind == taskLanding || t.rank > int(atRisk))
 }
 
+// isRoutine reports whether a kind is work that leads can be left to do, a message, or a coordinator's paperwork.
+func isRoutine(kind marketplace.TaskKind) bool {
+	paperwork := []marketplace.TaskKind{taskSeeOfferedRoom, taskApprove, taskRenewApproval, taskRentNotSent, taskRentNotPaid, TaskNewerRents}
+	return slices.Contains(routineKinds, kind) || kind == taskReadMessage || slices.Contains(paperwork, kind)
+}
+
 func (r *reader) summarise() Summary {
 	urgent := r.urgentTasks()
 	first := firstOf(urgent)
@@ -241,6 +249,7 @@ func (r *reader) summarise() Summary {
 				line.Button = "View list"
 			}
 		}
+		line.Routine = !line.NoBed && t.rank > int(tonight) && isRoutine(t.kind)
 		if t.kind == marketplace.TaskRightToRent {
 			line.Title = r.rightToRentHeadline(r.tasks, n)
 		}

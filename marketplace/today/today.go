@@ -75,7 +75,7 @@ type Agenda struct {
 	marketplace.Today
 	Summary
 	Journeys []marketplace.Task // counts, without names
-	Trusts   []Trust            // for a coordinator's brief summary
+	Trusts   []Trust            // for a coordinator's brief summary, or for Query.Trust
 	GapTally string             // the first count's detail, as scripts read it
 
 	Separate int                       // the number of tasks, counting each room or journey of a shared task
@@ -135,6 +135,7 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	}
 	if q.Trust != "" {
 		a.Title = plural.Of(len(r.tasks), "routine task") + " at " + r.OrgName(q.Trust)
+		a.Trusts = slices.DeleteFunc(r.trustLines(), func(t Trust) bool { return t.Org != q.Trust })
 	}
 	if q.Journeys {
 		gaps := r.listGaps(marketplace.GapFilter{})

@@ -109,7 +109,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		s.grid.AddTicks(func(row int) bool { return s.ticked[s.shown[row].Arrival] }, s.tick)
 		edges.Top, edges.Bottom = xwidget.VBox(0, s.otherDates, s.buildBar()), xwidget.Row(0, s.more)
 	}
-	s.card = xwidget.NewPlainCard(xwidget.Frame(edges, s.grid))
+	s.card = xwidget.NewPlainCard(xwidget.Inset(0, 0, 1, 0, xwidget.Frame(edges, s.grid))) // rows stop above its border
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading the arrivals…")))
 	s.root = xwidget.NewTablePage(s.header, tabs, s.body, filters...)
 	s.Reload(marketplace.Change{})

@@ -2,6 +2,7 @@ package arrivals
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"slices"
 	"strconv"
@@ -95,12 +96,11 @@ func (s *screen) setFirstDay(people []*roster.Person) {
 }
 
 func (s *screen) nameTeam(people []*roster.Person) {
-	data, ok := s.data.(GapData)
-	if !ok {
-		teamForm(people, nil).Show(s.desk)
-		return
+	read := func(context.Context) ([]marketplace.MemberRow, error) { return nil, nil }
+	if data, ok := s.data.(GapData); ok {
+		read = data.Members
 	}
-	ui.Load(s.desk.Work(), &s.members, data.Members, func(members []marketplace.MemberRow, err error) {
+	ui.Load(s.desk.Work(), &s.members, read, func(members []marketplace.MemberRow, err error) {
 		if err != nil {
 			s.desk.Fail(err)
 			return

@@ -73,7 +73,9 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		title = today.ArrivingHeadline(d.TotalTasks)
 	}
 	rows := s.taskRows(d, d.Tasks)
-	if len(rows) == 0 {
+	if d.TotalTasks == 0 && len(d.Trusts) > 0 {
+		title = "Other leads’ work"
+	} else if len(rows) == 0 {
 		rows = append(rows, xwidget.NewText(xwidget.Body, "There are no tasks left on this page."))
 	} else if len(rows) < d.TotalTasks {
 		subtitle = fmt.Sprintf("Showing %s to %s", plural.Number(from+1), plural.Number(to))
@@ -97,6 +99,7 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 	if aboutSteps && several {
 		rows = slices.Insert(rows, 0, s.linkTo("Update several people in Arrivals", inNeedAt(cmp.Or(s.query.Trust, roster.Supported))))
 	}
+	rows = append(s.trustRows(d.Trusts), rows...)
 	var pages []fyne.CanvasObject
 	if from > 0 {
 		previous := max(min(from, d.TotalTasks)-tasksAPage, 0)

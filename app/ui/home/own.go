@@ -72,7 +72,7 @@ func (s *screen) ownPage(d pageData) fyne.CanvasObject {
 	}
 	p.Rest = append(p.Rest, s.pastoralCard(d)...)
 	if d.StayingNow > 0 && !s.desk.Me().Roles.Has(marketplace.RoleHost) || visibility.Figures.OpenTo(s.desk.Me().Roles) {
-		p.Offers = append(p.Offers, s.figures(&d.Agenda))
+		p.Offers = append(p.Offers, s.figures(d))
 	}
 	return p.Content()
 }

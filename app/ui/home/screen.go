@@ -17,9 +17,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/travel"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // Data is what the page reads. It shows a summary if the data also has the store's Agenda method, and otherwise a
@@ -32,14 +34,17 @@ type Data interface {
 
 // pageData is what the page shows.
 type pageData struct {
-	today.Agenda
+	roster.Home
+	counted   bool // Home has more than its Agenda
 	conflicts map[marketplace.ID]standing.Conflict
 	sections  []func(*ownpage.Page)
 }
 
 type screen struct {
-	allSteps bool // the later first steps are shown too
-	incident bool // one is among the tasks
+	allSteps  bool // the later first steps are shown too
+	allTrusts bool // not only the worst
+	wide      bool // no figures are beside the tasks, so their buttons fit on one line
+	incident  bool // one is among the tasks
 
 	desk   ui.Desk
 	data   Data
@@ -95,7 +100,7 @@ func (s *screen) Confidential() bool { return s.incident }
 func (s *screen) load() {
 	now, me := s.desk.Now(), s.desk.Me()
 	read := func(ctx context.Context) (pageData, error) {
-		d, err := s.read(ctx, now)
+		d, err := s.read(ctx, now, me)
 		d.sections = s.readSections(ctx, me)
 		return d, err
 	}
@@ -124,8 +129,15 @@ func (s *screen) load() {
 
 // read loads the tasks and the details of the first conflicts. A conflict whose details fail to load is shown as a
 // plain task.
-func (s *screen) read(ctx context.Context, now time.Time) (d pageData, err error) {
-	if d.Agenda, err = s.agenda(ctx); err != nil {
+func (s *screen) read(ctx context.Context, now time.Time, me marketplace.Me) (d pageData, err error) {
+	counter, counts := s.data.(roster.Counter)
+	d.counted = counts && s.query.Summary && visibility.Arrivals.OpenTo(me.Roles)
+	if d.counted {
+		d.Home, err = counter.Home(ctx, s.query)
+	} else {
+		d.Agenda, err = s.agenda(ctx)
+	}
+	if err != nil {
 		return d, err
 	}
 	if source, ok := s.data.(travel.Source); ok {
@@ -212,7 +224,8 @@ func (s *screen) Help() []ui.HelpSection {
 		"Once the host accepts, the lead has up to 3 working days to confirm. After that, the nights can go to someone else.")
 	add(leads, "Incidents", "A safety incident appears in red at the top of each coordinator’s Home page until "+
 		"someone takes it. It returns after 7 days without a note.")
-	add(marketplace.RoleCoordinator, "Other leads’ work", "Routine work has one row for each trust. Your own tasks still include "+
+	add(marketplace.RoleCoordinator, "Other leads’ work", "If there are several trusts, a table lists them, starting with the one that needs a bed soonest. "+
+		"Select a trust’s name to see its leads’ routine work. Your own tasks still include "+
 		"safety, anything due today and anyone without a bed in the next 7 days.")
 	add(leads, "Figures", "Select a figure to see the details. “Nights this month” only counts nights that guests "+
 		"have already stayed.")

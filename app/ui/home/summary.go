@@ -11,19 +11,21 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
-	"settle.example/settle/marketplace/visibility"
 )
 
 func (s *screen) summary(d pageData) fyne.CanvasObject {
 	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
-	cards := s.banners(d)
-	banners := len(cards)
+	s.wide = len(d.ByTrust) > 0 && (d.inUse() || d.NoBed > 0 || len(d.FirstSteps) == 0)
+	banners := s.banners(d)
+	var cards []fyne.CanvasObject
 	add := func(title string, rows []fyne.CanvasObject) { cards = append(cards, taskCard(title, rows)...) }
 	starting := d.isStarting()
 	setUpNext := starting && len(d.First) == 0
 	steps := s.firstSteps(d.Summary, setUpNext)
-	s.stressMainJob(banners == 0 && (!setUpNext || len(steps) == 0))
-	add("Today", s.todayRows(d))
+	s.stressMainJob(len(banners) == 0 && (!setUpNext || len(steps) == 0))
+	if !s.wide {
+		add("Today", s.todayRows(d))
+	}
 	// A lead's own guest is a small part of their day.
 	leads := s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 	comingFirst := !leads && slices.ContainsFunc(d.Coming, func(c today.Coming) bool { return c.Close }) || len(d.Lines) == 0
@@ -33,26 +35,34 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if starting {
 		add("Get started", steps)
 	}
-	add("Your tasks", s.kindRows(d))
+	hasTable := s.wide && len(d.ByTrust) > 1
+	if hasTable && len(d.First) > 0 && !s.desk.Me().Roles.Has(marketplace.RoleLead) {
+		cards = append(cards, s.otherTasks(d)...)
+	} else {
+		add("Your tasks", s.kindRows(d))
+	}
 	if !comingFirst {
 		add("Coming up", s.comingRows(d))
 	}
 	if !starting {
 		add("Get started", steps)
 	}
-	if len(cards) == 0 {
+	if len(cards)+len(banners)+len(d.First) == 0 {
 		cards = append(cards, s.noTasks())
 	}
-	if len(d.Trusts) > 0 { // anything urgent is among the coordinator's own tasks
+	if len(d.Trusts) > 0 && !hasTable { // anything urgent is among the coordinator's own tasks
 		rows := func() fyne.CanvasObject { return xwidget.Ruled(s.trustRows(d.Trusts)...) }
 		cards = append(cards, xwidget.NewCard(s.folds.New("trusts", "Other leads’ work at "+plural.Of(len(d.Trusts), "trust"), rows)))
 	}
 	if !leads {
 		cards = append(cards, s.pastoralCard(d)...)
 	}
-	cards = slices.Insert(cards, banners, fyne.CanvasObject(s.repay))
+	if s.wide {
+		return s.schemePage(d, banners, cards)
+	}
+	cards = slices.Concat(banners, []fyne.CanvasObject{s.repay}, cards)
 	main := xwidget.VBox(look.PageGap, cards...)
-	figures := s.figures(&d.Agenda)
+	figures := s.figures(d)
 	if len(figures.Objects) == 0 || len(steps) > 0 && !d.inUse() {
 		return main
 	}
@@ -93,9 +103,23 @@ func (d *pageData) isStarting() bool {
 }
 
 // inUse reports whether any of the figures is above zero.
-func (d *pageData) inUse() bool { return d.StayingNow+d.ArrivingSoon+d.FreeTonight+d.NightsMonth > 0 }
+func (d *pageData) inUse() bool {
+	return d.Staying+d.StayingNow+d.ArrivingSoon+d.FreeTonight+d.NightsMonth > 0
+}
 
 func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
+	return append(s.urgentRows(d), s.linkToUrgent(d)...)
+}
+
+// linkToUrgent returns one link, or none if all of today's tasks are shown.
+func (s *screen) linkToUrgent(d pageData) []fyne.CanvasObject {
+	if d.Urgent <= len(d.First) {
+		return nil
+	}
+	return []fyne.CanvasObject{s.linkTo("View all "+plural.Number(d.Urgent)+" tasks for today", listRoute(listToday))}
+}
+
+func (s *screen) urgentRows(d pageData) []fyne.CanvasObject {
 	tasks := func(all []marketplace.Task) []fyne.CanvasObject {
 		return s.taskRows(d, slices.DeleteFunc(slices.Clone(all), isIncident))
 	}
@@ -113,9 +137,6 @@ func (s *screen) todayRows(d pageData) []fyne.CanvasObject {
 	rows = append(rows, tasks(d.First[above:])...)
 	if d.Arriving > d.ArrivingShown || d.Arriving > 0 && len(d.conflicts) > 0 {
 		rows = slices.Insert(rows, landings, s.linkTo(today.ArrivingHeadline(d.Arriving), listRoute(listArriving)))
-	}
-	if d.Urgent > len(d.First) {
-		rows = append(rows, s.linkTo("View all "+plural.Number(d.Urgent)+" tasks for today", listRoute(listToday)))
 	}
 	return rows
 }
@@ -149,7 +170,11 @@ func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 	if l.People > 0 && l.Named { // one person may have several of the tasks
 		title += " (including anyone named above)"
 	}
-	return taskRow(marketplace.Task{Kind: l.Kind, Title: title}, s.buttonTo(l.Button, to))
+	row := marketplace.Task{Kind: l.Kind, Title: title}
+	if l.Kind == marketplace.TaskPlaceArrival && (len(d.ByTrust) > 1 || len(d.Trusts) > 0) {
+		row.Detail = "Other leads’ arrivals are only included from a week before they need a bed."
+	}
+	return taskRow(row, s.buttonTo(l.Button, to))
 }
 
 // listOf returns a line's title and the page that lists what it counts. The Requests page has a row for each person.
@@ -184,7 +209,7 @@ func (s *screen) linkTo(label string, to ui.Route) fyne.CanvasObject {
 func (s *screen) trustRows(trusts []today.Trust) (rows []fyne.CanvasObject) {
 	for _, t := range trusts {
 		var buttons []fyne.CanvasObject
-		if t.Tasks > 0 {
+		if t.Tasks > 0 && s.query.Summary {
 			buttons = append(buttons, s.buttonTo("View tasks", listRoute(listAll).Set("trust", t.Org)))
 		}
 		if t.Steps {
@@ -212,42 +237,4 @@ func (s *screen) noTasks() fyne.CanvasObject {
 		sentence, label, to = concernsAreElsewhere, "Open Speak up", ui.PageSpeakUp
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
-}
-
-// figures returns the tiles at the side. Each opens the records behind it.
-func (s *screen) figures(t *today.Agenda) *fyne.Container {
-	tile := func(label string, n int, note string, to ui.Route) fyne.CanvasObject {
-		return xwidget.NewStatTile(look.Neutral, label, plural.Number(n), note, func() { s.desk.Go(to) })
-	}
-	tonight := marketplace.DateOf(s.desk.Now())
-	year, month, _ := tonight.Time().Date()
-	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
-	var tiles []fyne.CanvasObject
-	if t.StayingNow > 0 || s.desk.Me().Roles.Has(marketplace.RoleHost|marketplace.RoleLead|marketplace.RoleCoordinator) {
-		note := "guests in your bookings"
-		if t.StayingNow == 1 {
-			note = "guest in your bookings"
-		}
-		tiles = append(tiles, tile("Staying now", t.StayingNow, note, ui.To(ui.PageBookings).Set("state", "arrived")))
-	}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		where := "at your organisation"
-		if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
-			where = "at all trusts"
-		}
-		nights := today.NightsCounted(tonight)
-		stay := "for " + plural.Of(nights.Nights(), "night") + nights.From.Time().Format(" from 2 Jan")
-		if t.RoomsToBook >= today.MostRoomsCounted {
-			stay = nights.From.Time().Format("or more, from 2 Jan")
-		}
-		tiles = append(tiles,
-			tile("Arriving within 7 days", t.ArrivingSoon, where, ui.To(ui.PageArrivals).Set("within7", "yes")),
-			tile("Rooms available", t.RoomsToBook, stay,
-				ui.To(ui.PageFind).Set("arrive", nights.From.String()).Set("leave", nights.To.String())))
-	}
-	if visibility.Figures.OpenTo(s.desk.Me().Roles) {
-		tiles = append(tiles, tile("Nights this month", t.NightsMonth, "for all guests",
-			ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String())))
-	}
-	return xwidget.VBox(look.Space16, tiles...)
 }

@@ -25,6 +25,9 @@ const (
 // widestButtonBeside leaves room for a task's text. A wider button, such as one that names a room, goes below it.
 const widestButtonBeside = 280
 
+// taskLeast is the width that a task's text keeps beside a line of buttons.
+const taskLeast = 400
+
 // topics gives each topic its icon and pages.
 var topics = map[today.Topic]struct {
 	icon   look.Icon
@@ -91,7 +94,12 @@ func (s *screen) taskRows(d pageData, tasks []marketplace.Task) (rows []fyne.Can
 }
 
 // task shows a task with its ways, best first, or else a button to its page.
-func (s *screen) task(t marketplace.Task) fyne.CanvasObject { return taskRow(t, s.taskButtons(t)...) }
+func (s *screen) task(t marketplace.Task) fyne.CanvasObject {
+	if s.wide {
+		return xwidget.WithActions(taskLeast, taskRow(t), s.taskButtons(t)...)
+	}
+	return taskRow(t, s.taskButtons(t)...)
+}
 
 func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	if record := s.recordButton(t.Kind, t.About); record != nil {
@@ -157,7 +165,11 @@ func isIncident(t marketplace.Task) bool { return today.KindOf(t.Kind).Topic == 
 
 // incidentBanner shows an urgent incident above every other task.
 func (s *screen) incidentBanner(t marketplace.Task) fyne.CanvasObject {
-	return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also), xwidget.VBox(2, s.taskButtons(t)...))
+	arrange := xwidget.VBox
+	if s.wide {
+		arrange = xwidget.Row
+	}
+	return xwidget.NewBanner(xwidget.BannerError, t.Title, strings.TrimSpace(t.Detail+" "+t.Also), arrange(2, s.taskButtons(t)...))
 }
 
 func taskRow(t marketplace.Task, buttons ...fyne.CanvasObject) fyne.CanvasObject {

@@ -49,6 +49,9 @@ func (s *screen) showMonths() (actions []fyne.CanvasObject) {
 	s.months = append(all.Where(func(m rentpaid.Month) bool { return m.State != rentpaid.Paid }), paid...)
 	s.above.Objects, s.body.Objects = []fyne.CanvasObject{s.choices()}, []fyne.CanvasObject{s.monthCard}
 	s.warnOfUncheckedMonths()
+	if unpaid := all.Unpaid(); unpaid > 0 && unpaid != all.Due().NotSent() { // or the heading gives it
+		s.above.Add(xwidget.NewText(xwidget.Strong, unpaid.String()+" is unpaid for past months."))
+	}
 	const yearsShown = 2 // last year's is needed to close its accounts
 	years := all.YearTotals()
 	for _, total := range years[:min(len(years), yearsShown)] {

@@ -121,6 +121,16 @@ func (all Months) Sent() (sum marketplace.Pence) {
 	return sum
 }
 
+// Unpaid adds up what hosts are still owed for the months that have ended, whether or not finance has been asked.
+func (all Months) Unpaid() (sum marketplace.Pence) {
+	for _, m := range all {
+		if m.Ended {
+			sum += max(0, m.NotSent+m.Balances.Total().ToPay)
+		}
+	}
+	return sum
+}
+
 // TwiceAdvice is for a month that was exported [Month.Twice].
 const TwiceAdvice = "Your finance team may have 2 lists for the same rent. Ask them to pay only one, then mark the month as paid."
 

@@ -1,0 +1,83 @@
+package home
+
+import (
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/visibility"
+)
+
+func groupRoute(group roster.Group) ui.Route { return ui.To(ui.PageArrivals).Set("who", string(group)) }
+
+// tile opens the records behind its figure.
+func (s *screen) tile(label string, n int, note string, to ui.Route) *xwidget.StatTile {
+	return xwidget.NewStatTile(look.Neutral, label, plural.Number(n), note, func() { s.desk.Go(to) })
+}
+
+// schemeTiles all cover every trust.
+func (s *screen) schemeTiles(d pageData) fyne.CanvasObject {
+	const tileLeast = 236
+	tiles := []*xwidget.StatTile{
+		s.tile("Staying now", d.Staying, guests(d.Staying), groupRoute(roster.Staying)),
+		s.nightsTile(d, "so far"),
+		s.tile("No bed", d.NoBed, "now or within 5 weeks", groupRoute(roster.NoBed)),
+		s.roomsTile(d),
+	}
+	row := xwidget.Columns(len(tiles), tileLeast, cardGap)
+	for _, t := range tiles {
+		t.Compact = true
+		row.Add(t)
+	}
+	return row
+}
+
+// figures returns the tiles at the side of anyone else's page.
+func (s *screen) figures(d pageData) *fyne.Container {
+	roles, tiles := s.desk.Me().Roles, xwidget.VBox(look.Space16)
+	leads := roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	where := "at your organisation"
+	if s.coordinates() {
+		where = "at all trusts"
+	}
+	if d.counted {
+		tiles.Add(s.tile("Staying now", d.Staying, guests(d.Staying)+" you support", groupRoute(roster.Staying)))
+	} else if d.StayingNow > 0 || leads || roles.Has(marketplace.RoleHost) {
+		tiles.Add(s.tile("Staying now", d.StayingNow, guests(d.StayingNow)+" in your bookings", ui.To(ui.PageBookings).Set("state", "arrived")))
+	}
+	if leads {
+		tiles.Add(s.tile("Arriving within 7 days", d.ArrivingSoon, where, ui.To(ui.PageArrivals).Set("within7", "yes")))
+		tiles.Add(s.roomsTile(d))
+	}
+	if visibility.Figures.OpenTo(roles) {
+		tiles.Add(s.nightsTile(d, "for all guests"))
+	}
+	return tiles
+}
+
+func guests(n int) string {
+	if n == 1 {
+		return "guest"
+	}
+	return "guests"
+}
+
+func (s *screen) roomsTile(d pageData) *xwidget.StatTile {
+	nights := today.NightsCounted(marketplace.DateOf(s.desk.Now()))
+	stay := "for " + plural.Of(nights.Nights(), "night") + nights.From.Time().Format(" from 2 Jan")
+	if d.RoomsToBook >= today.MostRoomsCounted {
+		stay = nights.From.Time().Format("or more, from 2 Jan")
+	}
+	return s.tile("Rooms available", d.RoomsToBook, stay, ui.To(ui.PageFind).Set("arrive", nights.From.String()).Set("leave", nights.To.String()))
+}
+
+func (s *screen) nightsTile(d pageData, note string) *xwidget.StatTile {
+	year, month, _ := marketplace.DateOf(s.desk.Now()).Time().Date()
+	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
+	return s.tile("Nights this month", d.NightsMonth, note, ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String()))
+}

@@ -1,0 +1,30 @@
+package roster_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+func TestWhenABedIsNeeded(t *testing.T) {
+	now := m.InstantOf(time.Date(2027, 1, 14, 9, 0, 0, 0, time.UTC))
+	day, present := now.Date(), m.Span{From: now, Until: now + 1}
+	for name, c := range map[string]struct {
+		cause     m.GapCause
+		shows     m.Span
+		requested []m.Range
+		want      m.Date
+	}{
+		"landed long ago":           {shows: present, want: day},
+		"the nights are over":       {shows: m.Span{Until: now}},
+		"a host is being asked":     {shows: present, requested: []m.Range{{From: day, To: day + 20}}},
+		"for the first nights only": {shows: present, requested: []m.Range{{From: day, To: day + 5}}, want: day + 5},
+		"did not arrive":            {shows: present, cause: m.CauseNotCome},
+	} {
+		gap := m.Gap{Kind: m.GapBed, Cause: c.cause, Nights: m.Range{From: day - 100, To: day + 20}, Holds: present, Shows: c.shows}
+		expect.Equal(t, roster.BedNeeded([]m.Gap{gap}, c.requested, now), c.want, name)
+	}
+}

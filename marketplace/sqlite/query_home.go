@@ -1,0 +1,132 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/today"
+)
+
+// Home is [Store.Agenda] for the user, with the counts that open lists of arrivals.
+func (s *Store) Home(ctx context.Context, q today.Query) (h roster.Home, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		trusts, err := a.trustsInUse(ctx)
+		if err != nil {
+			return err
+		}
+		compares := len(trusts) > 1
+		rows, err := a.readAgenda(ctx, &h.Agenda, q, compares)
+		if err != nil {
+			return err
+		}
+		if err := a.tally(ctx, &h.Today); err != nil {
+			return err
+		}
+		if err := a.tallyLists(ctx, &h.Agenda); err != nil {
+			return err
+		}
+		if !a.coordinates() {
+			return a.countByTrust(ctx, a.staying(), func(_ string, n int) { h.Staying += n })
+		}
+		var journeys []taskrows.Journey
+		if compares {
+			journeys = rows.Journeys
+			if err := a.fillRent(ctx, trusts); err != nil {
+				return err
+			}
+		}
+		return a.countGroups(ctx, &h, trusts, journeys)
+	})
+	return h, err
+}
+
+// trustsInUse returns, for a coordinator, the trusts that have arrivals or a lead. The keys are their current codes.
+func (a *asking) trustsInUse(ctx context.Context) (map[string]*roster.Trust, error) {
+	trusts := map[string]*roster.Trust{}
+	if !a.coordinates() {
+		return trusts, nil
+	}
+	codes, err := collect(ctx, a, "SELECT DISTINCT org FROM arrival", nil, func(code *string) []any { return []any{code} })
+	if err != nil {
+		return nil, err
+	}
+	for id, p := range a.sys.Persons {
+		if p.Roles.Has(marketplace.RoleLead) && a.sys.Reachable(id) {
+			codes = append(codes, p.Org)
+		}
+	}
+	for _, code := range codes {
+		t := &roster.Trust{Org: a.sys.OrgOn(code, a.today)}
+		if t.Name, err = a.org(ctx, t.Org); err != nil {
+			return nil, err
+		}
+		trusts[t.Org] = t
+	}
+	return trusts, nil
+}
+
+func (a *asking) fillRent(ctx context.Context, trusts map[string]*roster.Trust) error {
+	lastMonthEnd := a.today - marketplace.Date(a.today.Time().Day())
+	unchecked, err := collect(ctx, a, "SELECT DISTINCT guest_org FROM booking WHERE state = {booking: confirmed} AND starts <= ?",
+		[]any{lastMonthEnd}, func(code *string) []any { return []any{code} })
+	if err != nil {
+		return err
+	}
+	src := a.taskSource(ctx)
+	for org, t := range trusts {
+		t.Unchecked = slices.ContainsFunc(unchecked, func(code string) bool { return a.sys.OrgOn(code, a.today) == org })
+		rent := src.reviewRent(org)
+		t.Rent = rent.months.Where(func(m rentpaid.Month) bool { return m.Ended })
+		t.NoPayer = rent.noTerms || slices.ContainsFunc(t.Rent, func(m rentpaid.Month) bool { return m.NoPayer > 0 })
+	}
+	return src.err
+}
+
+func (a *asking) countGroups(ctx context.Context, h *roster.Home, trusts map[string]*roster.Trust, journeys []taskrows.Journey) error {
+	at := func(org string) *roster.Trust { return trusts[a.sys.OrgOn(org, a.today)] }
+	soon := roster.Soon(a.today)
+	arriving := landingOn(soon)
+	arriving.and("NOT a.closed")
+	if err := a.countByTrust(ctx, arriving, func(org string, n int) { at(org).Arriving += n }); err != nil {
+		return err
+	}
+	if err := a.countByTrust(ctx, a.staying(), func(org string, n int) { at(org).Staying += n }); err != nil {
+		return err
+	}
+	bedless, err := a.bedsNeeded(ctx, soon.To, journeys)
+	for _, need := range bedless {
+		if need.from < soon.To {
+			at(need.org).AddNoBed(need.from)
+		}
+	}
+	for _, need := range a.waitingForHelp(journeys) {
+		at(need.org).Waiting++
+		if need.overdue {
+			at(need.org).Overdue++
+		}
+	}
+	for _, t := range trusts {
+		h.ByTrust = append(h.ByTrust, *t)
+		h.Staying += t.Staying
+		h.NoBed += t.NoBed
+	}
+	roster.SortTrusts(h.ByTrust)
+	return err
+}
+
+func (a *asking) countByTrust(ctx context.Context, w where, add func(org string, n int)) error {
+	a.onlyAt(ctx, &w, "")
+	return a.each(ctx, "SELECT a.org, count(*) FROM arrival a"+w.String()+" GROUP BY a.org", w.args, func(scan scanner) error {
+		var org string
+		var n int
+		if err := scan(&org, &n); err != nil {
+			return err
+		}
+		add(org, n)
+		return nil
+	})
+}

@@ -1,0 +1,87 @@
+package sqlite_test
+
+import (
+	"slices"
+	"testing"
+
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+// checkHomeCounts compares each of a coordinator's counts with its list, and the lists with what their rows say.
+func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
+	t.Helper()
+	listed := func(group roster.Group, org string) []*roster.Person {
+		return sure(s.Roster(t.Context(), roster.Filter{Group: group, Org: org})).People
+	}
+	h := sure(s.Home(t.Context(), today.Query{Summary: true, Brief: true}))
+	expect.Len(t, listed(roster.Staying, ""), h.Staying, "staying")
+	expect.Len(t, listed(roster.NoBed, ""), h.NoBed, "no bed")
+	for _, trust := range h.ByTrust {
+		for group, count := range map[roster.Group]int{
+			roster.Staying: trust.Staying, roster.Arriving: trust.Arriving, roster.NoBed: trust.NoBed, roster.Waiting: trust.Waiting,
+		} {
+			expect.Len(t, listed(group, trust.Org), count, group, trust.Org)
+		}
+	}
+	due, waiting := listed(roster.Due, ""), roster.IDs(listed(roster.Waiting, ""))
+	for _, p := range slices.Concat(due, listed(roster.Landing, "")) {
+		expect.Equal(t, p.Ready[m.WantBed].State == m.ProvisionMissing, !p.BedFrom.IsZero(), "the Bed column", p.Ready[m.WantBed])
+		lacksHelp := slices.Contains(p.Missing(), m.WantPickup) || slices.Contains(p.Missing(), m.WantBuddy)
+		expect.Equal(t, slices.Contains(waiting, p.Arrival), lacksHelp, "waiting", p.Summary())
+	}
+	for _, p := range listed(roster.NoBed, "") {
+		expect.Equal(t, slices.Contains(roster.IDs(due), p.Arrival), true, "Arrivals starts with everyone who has no bed")
+	}
+	return h
+}
+
+func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
+	p := newPlan(t)
+	counts := func(want ...int) {
+		t.Helper()
+		p.meet()
+		h := checkHomeCounts(t, p.founder)
+		trust := h.ByTrust[slices.IndexFunc(h.ByTrust, func(t roster.Trust) bool { return t.Org == "RXX" })]
+		expect.Equal(t, []int{h.Staying, trust.Arriving, h.NoBed, trust.Waiting}, want)
+		expect.Equal(t, sure(p.lead.Home(t.Context(), today.Query{Summary: true})).Staying, h.Staying)
+	}
+	counts(0, 1, 0, 0)
+	sharers := []m.ID{arrival(t, p.lead, p.c, "RXX"), arrival(t, p.lead, p.c, "RXX")}
+	p.c.set(p.dates.From - 10)
+	twin := live(t, p.host, p.c, 1)
+	facts := sure(p.host.RoomDetail(t.Context(), twin)).Facts
+	facts.Guests = 2
+	p.do(p.host, m.ChangeRoom{Room: twin, Facts: facts})
+	counts(0, 3, 2, 2)
+	booking := p.do(p.lead, m.RequestBooking{Room: twin, Arrivals: sharers, Dates: p.dates})
+	counts(0, 3, 0, 2)
+	p.do(p.host, m.AcceptBooking{Booking: booking})
+	p.do(p.lead, m.ConfirmBooking{Booking: booking})
+	p.c.set(p.dates.From + 1)
+	p.do(p.lead, m.MarkArrived{Booking: booking, On: p.dates.From})
+	counts(2, 0, 0, 0)
+
+	for _, nights := range []int{28, 120} { // only the second still needs a bed
+		p.do(p.lead, m.RecordArrival{
+			Facts:    m.ArrivalFacts{Org: "RXX", Group: "nurse", At: m.InstantOf(p.c.now.AddDate(0, 0, -100)), Airport: "LHR", Nights: nights},
+			Personal: m.Personal{Given: "Kofi", Family: "Ansah"},
+		})
+	}
+	p.do(p.lead, m.RecordAnswers{Arrival: sharers[0], Buddy: m.WishYes})
+	counts(2, 0, 1, 1)
+}
+
+func TestRentIsInDoubtUntilAnArrivalAndAPayerAreRecorded(t *testing.T) {
+	p := newPlan(t)
+	p.c.set(p.dates.From + 32)
+	anyTrust := func(is func(roster.Trust) bool) bool {
+		return slices.ContainsFunc(checkHomeCounts(t, p.founder).ByTrust, is)
+	}
+	expect.Equal(t, anyTrust(func(t roster.Trust) bool { return t.Unchecked }), true)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	expect.Equal(t, anyTrust(func(t roster.Trust) bool { return t.NoPayer && !t.Unchecked }), true)
+}

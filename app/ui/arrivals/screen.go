@@ -141,13 +141,17 @@ func (s *screen) FocusSearch() {
 // rowsAhead is how many rows are read in full on each side of one that comes into view.
 const rowsAhead = 50
 
+// rowsKept is how many of those stay read. A screen reader asks for the current row too, wherever the list has scrolled to.
+const rowsKept = 1000
+
 // Len implements [xwidget.Rows].
 func (s *screen) Len() int { return len(s.shown) }
 
 // At implements [xwidget.Rows]. It asks for a row's details when it is first drawn.
 func (s *screen) At(i int) (*roster.Person, bool) {
 	if !s.shown[i].Complete && s.loaded && !s.loading {
-		s.inView = roster.IDs(s.shown[max(0, i-rowsAhead):min(i+rowsAhead, len(s.shown))])
+		around := roster.IDs(s.shown[max(0, i-rowsAhead):min(i+rowsAhead, len(s.shown))])
+		s.inView = slices.Concat(around, s.inView[:min(len(s.inView), rowsKept)])
 		s.load()
 	}
 	return s.shown[i], s.shown[i].Complete

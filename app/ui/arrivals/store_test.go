@@ -1,6 +1,7 @@
 package arrivals_test
 
 import (
+	"context"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
@@ -159,4 +161,25 @@ func TestALongListIsReadAsItIsNeeded(t *testing.T) {
 	expect.Equal(t, grid(desk).Cells(people - 1)[2].Tag, "No bed")
 	selectAll(desk)
 	uitest.Wants(t, desk.Page(), "410 need a bed", "Find beds (410)")
+}
+
+type countingStore struct {
+	*sqlite.Store
+	reads int
+}
+
+func (s *countingStore) Roster(ctx context.Context, f roster.Filter) (roster.List, error) {
+	s.reads++
+	return s.Store.Roster(ctx, f)
+}
+
+func TestRowsFarApartAreEachReadOnce(t *testing.T) {
+	w, desk := newWorld(t), uitest.New(t)
+	w.Do(w.office, m.Batch{Commands: slices.Repeat([]m.Command{w.arrival("Ada", "RA2", 3)}, 150)})
+	store := &countingStore{Store: w.office.Store}
+	desk.Put(arrivals.Open(desk, store, ui.To(ui.PageArrivals)))
+	for _, row := range []int{60, 149, 60, 149} {
+		grid(desk).Cells(row)
+	}
+	expect.Equal(t, store.reads, 3)
 }

@@ -91,6 +91,9 @@ func (p *Placement) Check(asked fit.Findings) fit.Findings {
 	if asked.Has(fit.TurnedDown | fit.Refusals | fit.Requests) {
 		found |= p.checkHistory(asked)
 	}
+	if asked.Has(fit.NotLeft) {
+		found |= fit.NotLeft.If(p.mayBeOccupied())
+	}
 	if asked.Has(fit.Journey) {
 		found |= checkJourney(p.Trip())
 	}
@@ -155,6 +158,20 @@ func (p *Placement) reopening() Range {
 		}
 	}
 	return Range{}
+}
+
+// mayBeOccupied reports whether the last guest to move in should have gone, but is not recorded as having left.
+func (p *Placement) mayBeOccupied() bool {
+	var last *Booking
+	for _, b := range p.Room.Bookings {
+		if !b.ArrivedOn.IsZero() && (last == nil || b.ArrivedOn > last.ArrivedOn) {
+			last = b
+		}
+	}
+	if last == nil || p.Party.includesAny(last.Facts.People) {
+		return false
+	}
+	return last.State == StateArrived && last.Dates.To < p.Now.Date() && p.Now.Date() <= p.Nights.From
 }
 
 // refusalRespected is for how many days a host who has declined some nights is not suggested for them.

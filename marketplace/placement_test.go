@@ -27,6 +27,7 @@ func TestPlacementFindings(t *testing.T) {
 		}
 	}
 	later := func(p *Placement) { p.Nights = Range{nights.To + 1, nights.To + 8} }
+	ended := func(p *Placement) { p.Room.Bookings[0].Dates = Range{today - 9, today - 1} }
 	gap := func(days int) edit { return func(p *Placement) { p.Room.Facts.GapDays = days } }
 	held, requested := Booking{State: StateConfirmed, Held: nights}, Booking{State: StateRequested, RequestedAt: now}
 	var undone Booking
@@ -97,6 +98,8 @@ func TestPlacementFindings(t *testing.T) {
 		{"any other note", func(p *Placement) { p.Party = PartyOf(&ArrivalRow{Personal: Personal{Note: "Likes tea"}}) }, fit.Remarked},
 		{"just declined for another guest", booked(bea, Booking{State: StateDeclined, EndedAt: now}), fit.JustDeclined},
 		{"a dog", func(p *Placement) { p.Party.Needs, p.Household.Pets = NeedNoPets, "Dog" }, fit.HasPets},
+		{"no departure recorded", booked(bea, Booking{State: StateArrived, ArrivedOn: today - 9}, ended), fit.NotLeft},
+		{"her own last stay", booked(ada, Booking{State: StateArrived, ArrivedOn: today - 9}, ended), 0},
 		{"term time", func(p *Placement) { p.Household.Availability = "Term time" }, fit.SometimesFree},
 		{"work is close", works(0.04), 0},
 		{"work is far", works(0.05), fit.UncheckedJourney},

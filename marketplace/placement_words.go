@@ -165,6 +165,7 @@ var fixedCautions = map[fit.Findings]string{
 	fit.Avoided:        "Ask a coordinator before you place this guest with this host again.",
 	fit.TurnedDown:     "An earlier request or booking for this guest in this room was declined or ended.",
 	fit.HostAway:       "The host recently said that they are not available.",
+	fit.NotLeft:        "Nobody has recorded that the last guest left. Check that the room is empty.",
 	fit.Declined:       "The host declined another request for some of these nights.",
 	fit.WomenOnly:      "This home is for women only. Check that everyone in the booking is a woman.",
 	fit.SharedBathroom: "The guest needs their own bathroom, but this room’s bathroom is shared.",

@@ -34,7 +34,7 @@ const (
 	// Waiting is asked of a request instead: could its host still accept it?
 	Waiting = Refuse &^ (agreedTerms&^NotLive | Stopped | Calendar&^Taken)
 	// ofChoosing only matter while a room is being chosen.
-	ofChoosing = TurnedDown | Refusals | Requests | Remarked | SometimesFree
+	ofChoosing = TurnedDown | Refusals | Requests | Remarked | SometimesFree | NotLeft
 	// withOwnTask cannot be accepted, so each has a task that lasts until it is put right.
 	withOwnTask = Stopped | HostLeft | Calendar&^Taken | MaybeSameBed | Traceable
 	// ofNeeds are compared need by need, because one code can cover several.

@@ -58,6 +58,7 @@ const (
 	UncheckedJourney // and the workplace is probably too far to walk to
 	Remarked         // a guest has a note that is not Noted
 	SometimesFree    // the listing says in words when the room is free
+	NotLeft          // the last guest’s booking is over, but their departure is not recorded
 
 	All Findings = 1<<iota - 1
 )
@@ -77,7 +78,7 @@ const (
 	Refusals  = JustDeclined | Declined
 	Journey   = LongJourney | UncheckedJourney
 	// ToRead is shown to a lead, but is no reason to hold back a booking.
-	ToRead = UncheckedJourney | Remarked | SometimesFree
+	ToRead = UncheckedJourney | Remarked | SometimesFree | NotLeft
 )
 
 // The levels. Each code has exactly one.

@@ -153,7 +153,7 @@ func (m *Market) placementIn(p *party, r *Room) *marketplace.Placement {
 // cautionIn says what a lead must know before choosing a room. It may be empty.
 func (m *Market) cautionIn(p *party, r *Room) string {
 	placement := m.placementIn(p, r)
-	found := placement.Check(fit.WomenOnly | fit.Refusals | fit.Journey | fit.SometimesFree)
+	found := placement.Check(fit.WomenOnly | fit.Refusals | fit.Journey | fit.SometimesFree | fit.NotLeft)
 	says := placement.Cautions(found &^ fit.UncheckedJourney)
 	if found.Has(fit.UncheckedJourney) { // in short, because the distance is beside it
 		says = append(says, "Check the travel time to work for 7am on a Sunday.")

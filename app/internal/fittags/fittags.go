@@ -30,6 +30,7 @@ var labels = map[fit.Findings]string{
 	fit.LongJourney:      "Hard to get to work",
 	fit.UncheckedJourney: "Check travel time",
 	fit.SometimesFree:    "Check when it is free",
+	fit.NotLeft:          "Check that it is empty",
 	fit.Noted:            "Check other needs",
 	fit.Unapproved:       "Host not approved",
 }

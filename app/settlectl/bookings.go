@@ -17,6 +17,7 @@ import (
 type bookingsCmd struct {
 	State   []marketplace.BookingState `sep:"," placeholder:"STATE" help:"Only show bookings with these statuses, such as requested, accepted, confirmed, arrived or completed. Separate them with commas."`
 	Mine    bool                       `help:"Only show bookings where you are the host or the lead."`
+	Org     organisation               `placeholder:"TRUST" help:"Only show bookings for this organisation’s guests."`
 	Room    string                     `placeholder:"ROOM" help:"Only show bookings for this room."`
 	Arrival string                     `placeholder:"ARRIVAL" help:"Only show bookings for this arrival."`
 	From    marketplace.Date           `placeholder:"DATE" help:"Only show bookings that include a night on or after this date."`
@@ -69,7 +70,7 @@ func bookingRow(r *marketplace.BookingRow) bookingOut {
 // Run lists them.
 func (c *bookingsCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		f := marketplace.BookingFilter{States: c.State, Mine: c.Mine, From: c.From, To: c.To, Sort: c.Sort, Desc: c.Desc}
+		f := marketplace.BookingFilter{States: c.State, Mine: c.Mine, GuestOrg: string(c.Org), From: c.From, To: c.To, Sort: c.Sort, Desc: c.Desc}
 		var err error
 		if c.Room != "" {
 			if f.Room, err = e.room(s, c.Room); err != nil {

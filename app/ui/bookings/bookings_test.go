@@ -343,3 +343,14 @@ func TestTheListAndBoardGiveTheNightsThatWereStayed(t *testing.T) {
 		expect.Equal(t, strings.Contains(painted, "28 nights"), false)
 	}
 }
+
+func TestACoordinatorStartsWithEveryTrustAndCanChooseOne(t *testing.T) {
+	d, _ := open(t, market(), ui.To(ui.PageBookings))
+	d.Person.Roles = marketplace.RoleCoordinator
+	board := ui.To(ui.PageBookings).Set("view", "board")
+	d.Put(bookings.New(d, market(), board))
+	uitest.Wants(t, d.Page(), "Somebody else’s", "Maria Santos")
+	d.Put(bookings.New(d, market(), board.Set("whose", "guests-RTP")))
+	uitest.Lacks(t, d.Page(), "Maria Santos")
+	uitest.Wants(t, d.Page(), "Grace Banda")
+}

@@ -3,6 +3,7 @@ package bookings
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"settle.example/settle/app/ui"
@@ -26,6 +27,7 @@ const (
 	whoseGuests = "guests" // guests of my organisation
 	whoseRooms  = "rooms"  // rooms of my organisation
 	whoseAll    = "all"
+	whoseTrust  = "guests-" // and the code of their organisation
 )
 
 // choices is what the person chose to see.
@@ -119,7 +121,8 @@ func (c choices) filter(desk ui.Desk) marketplace.BookingFilter {
 		f.HostOrg = desk.Me().Org
 	case whoseAll:
 	default:
-		f.Mine = true
+		f.GuestOrg = c.trust()
+		f.Mine = f.GuestOrg == ""
 	}
 	if c.view == viewList {
 		f.States = statesOf(cmp.Or(c.state, stateOpen))
@@ -128,6 +131,14 @@ func (c choices) filter(desk ui.Desk) marketplace.BookingFilter {
 		f.From, f.To = r.From, r.To
 	}
 	return f
+}
+
+// trust returns the organisation whose guests were chosen by name, if any.
+func (c choices) trust() string {
+	if code, chosen := strings.CutPrefix(c.whose, whoseTrust); chosen {
+		return code
+	}
+	return ""
 }
 
 // statesOf returns the states of a choice; nil restricts nothing.

@@ -180,6 +180,7 @@ func crowd(n int) *fake {
 func open(t *testing.T, f *fake, r ui.Route) (*uitest.Desk, ui.Screen) {
 	t.Helper()
 	d := uitest.New(t)
+	d.Person.Roles &^= marketplace.RoleCoordinator
 	s := bookings.New(d, f, r)
 	d.Put(s)
 	return d, s

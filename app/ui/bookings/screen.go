@@ -63,6 +63,9 @@ var (
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{desk: desk, data: data, route: r, orgs: marketplace.OrgNames{Reference: desk.Reference()}}
 	s.c = choicesOf(r, desk.Setting(ui.SettingBookingsView))
+	if r.Get("whose") == "" && desk.Me().Roles.Has(marketplace.RoleCoordinator) { // as on Home and Arrivals
+		s.c.whose = whoseAll
+	}
 	if s.c.view == viewForecast && s.forecastSource() == nil {
 		s.c.view = viewList
 	}
@@ -119,6 +122,14 @@ func (s *screen) loadNames() {
 			return // codes replace names; loading the bookings reports the error
 		}
 		s.orgs.Recorded = orgs
+		options := whoseOptions(s.desk.Me())
+		if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
+			for _, o := range orgs {
+				options = append(options, xwidget.Option{Value: whoseTrust + o.Code, Label: s.trust(o.Code) + " guests"})
+			}
+		}
+		s.filters.whose.SetOptions(options)
+		s.filters.whose.SetValue(s.c.whose)
 		s.list.grid.Reload()
 	})
 }

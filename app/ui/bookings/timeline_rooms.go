@@ -17,7 +17,7 @@ func (t *timeline) readRooms(ctx context.Context, c choices) ([]marketplace.Room
 	me := t.s.desk.Me()
 	f := marketplace.RoomFilter{Text: c.text, Mine: !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)}
 	switch c.whose {
-	case whoseGuests:
+	case whoseGuests, whoseTrust + c.trust():
 		return nil, nil
 	case whoseRooms:
 		f.HostOrg = me.Org

@@ -60,7 +60,7 @@ func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
 		{Room: m.ID{5}, State: m.RoomRetired},
 	}}
 	data.rows = []m.BookingRow{row(1, "Joy Mathew", "Loft room", m.StateConfirmed, 2, 7, func(b *m.BookingRow) { b.Room = m.ID{2} })}
-	d.Put(bookings.New(d, data, ui.To(ui.PageBookings).Set("view", "timeline")))
+	d.Put(bookings.New(d, data, ui.To(ui.PageBookings).Set("view", "timeline").Set("whose", "mine")))
 	rows := find[*xwidget.Timeline](t, d).Rows()
 	expect.Len(t, rows, 4)
 	expect.Len(t, rows[0].Closed, 0)

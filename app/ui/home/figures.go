@@ -48,7 +48,7 @@ func (s *screen) figures(d pageData) *fyne.Container {
 	if d.counted {
 		tiles.Add(s.tile("Staying now", d.Staying, guests(d.Staying)+" you support", groupRoute(roster.Staying)))
 	} else if d.StayingNow > 0 || leads || roles.Has(marketplace.RoleHost) {
-		tiles.Add(s.tile("Staying now", d.StayingNow, guests(d.StayingNow)+" in your bookings", ui.To(ui.PageBookings).Set("state", "arrived")))
+		tiles.Add(s.tile("Staying now", d.StayingNow, guests(d.StayingNow)+" in your bookings", ui.To(ui.PageBookings).Set("state", "arrived").Set("whose", "mine")))
 	}
 	if leads {
 		tiles.Add(s.tile("Arriving within 7 days", d.ArrivingSoon, where, ui.To(ui.PageArrivals).Set("within7", "yes")))

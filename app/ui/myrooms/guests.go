@@ -203,7 +203,7 @@ func (s *hosting) pastGuests(bookings []marketplace.BookingRow) fyne.CanvasObjec
 	if len(bookings) == 0 {
 		rows.Add(xwidget.NewText(xwidget.Muted, "You have no past guests."))
 	}
-	all := buttonTo(s.desk, xwidget.Secondary, "View all bookings", ui.To(ui.PageBookings).Set("view", "list").Set("state", "any"))
+	all := buttonTo(s.desk, xwidget.Secondary, "View all bookings", ui.To(ui.PageBookings).Set("view", "list").Set("state", "any").Set("whose", "mine"))
 	all.Compact = true
 	rows.Add(xwidget.Row(0, all))
 	return rows

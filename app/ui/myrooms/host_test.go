@@ -65,7 +65,7 @@ func TestAHostReachesTheirGuestsAndTaxFromMyRooms(t *testing.T) {
 		uitest.Press(t, host, button)
 	}
 	expect.Equal(t, host.Routes, []ui.Route{
-		ui.ToID(ui.PageBooking, coming.Booking), ui.To(ui.PageBookings).Set("view", "list").Set("state", "any"), all.Set("view", "tax"),
+		ui.ToID(ui.PageBooking, coming.Booking), ui.To(ui.PageBookings).Set("view", "list").Set("state", "any").Set("whose", "mine"), all.Set("view", "tax"),
 	})
 }
 

@@ -27,6 +27,9 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 			return err
 		}
 	}
+	if f.Group == roster.Due && f.Sort == "" {
+		roster.BedsFirst(people, q.today)
+	}
 	roster.Sort(people, f.Sort, f.Descending)
 	var wanted []*roster.Person
 	isWanted := idSet(slices.Concat(f.InView, f.Selected))

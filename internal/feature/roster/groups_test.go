@@ -28,3 +28,10 @@ func TestWhenABedIsNeeded(t *testing.T) {
 		expect.Equal(t, roster.BedNeeded([]m.Gap{gap}, c.requested, now), c.want, name)
 	}
 }
+
+func TestABedThisWeekComesBeforeOlderLooseEnds(t *testing.T) {
+	day := m.NewDate(2027, 1, 14)
+	people := []*roster.Person{{}, {BedFrom: day + 8}, {BedFrom: day + 7}}
+	roster.BedsFirst(people, day)
+	expect.Equal(t, []m.Date{people[0].BedFrom, people[1].BedFrom, people[2].BedFrom}, []m.Date{day + 7, 0, day + 8})
+}

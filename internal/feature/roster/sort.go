@@ -41,3 +41,14 @@ func Sort(people []*Person, order string, descending bool) {
 		return cmp.Or(cmp.Compare(texts[a], texts[b]), cmp.Compare(a.Ready[want].State, b.Ready[want].State), cmp.Compare(a.Lands, b.Lands))
 	})
 }
+
+// BedsFirst moves up the people who need a bed within a week. Otherwise every older loose end would come before them.
+func BedsFirst(people []*Person, day marketplace.Date) {
+	rank := func(p *Person) int {
+		if !p.BedFrom.IsZero() && p.BedFrom <= day+7 {
+			return 0
+		}
+		return 1
+	}
+	slices.SortStableFunc(people, func(a, b *Person) int { return rank(a) - rank(b) })
+}

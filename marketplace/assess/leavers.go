@@ -34,6 +34,9 @@ func (p *Progress) arrived(ctx context.Context, f support.Filter) (all support.P
 
 // LeftWithin returns how many of an organisation's arrivals are recorded as having left within some months of arriving.
 func (c *Cover) LeftWithin(org string, months int) report.Cell {
+	if isSmall(len(c.people)) { // or a star instead of zero would say that one of them has left
+		return c.Arrivals(org)
+	}
 	n := 0
 	for _, person := range c.people.At(org).Leavers() {
 		if monthsBefore(person.Left, months).From <= person.Landed {
@@ -45,6 +48,9 @@ func (c *Cover) LeftWithin(org string, months int) report.Cell {
 
 func (c *Cover) leaverSections() []report.Section {
 	const heading = "People who have left"
+	if isSmall(len(c.people)) {
+		return proseSection(heading, "Too few people arrived in this period to say whether any have left.")
+	}
 	if len(c.people.Leavers()) == 0 {
 		return proseSection(heading, "Nobody who arrived in this period is recorded as having left their trust.")
 	}

@@ -36,3 +36,11 @@ func TestTheBoardHearsOfLeavers(t *testing.T) {
 		expect.Len(t, b.leaversRisk().facts, c.risks, c.want)
 	}
 }
+
+func TestASmallPilotsLeaverChangesNothingThatIsShared(t *testing.T) {
+	for _, left := range []marketplace.Date{0, today} {
+		c := Cover{people: support.People{{Org: "A"}, {Org: "A", Landed: today - 9, Left: left}}, arrivals: map[string]int{"A": 2}}
+		expect.Equal(t, c.LeftWithin("A", 6).String(), "*")
+		expect.Contains(t, c.leaverSections()[0].Paragraphs[0], "Too few")
+	}
+}

@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/people"
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/hostpage"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
@@ -66,6 +67,7 @@ var (
 	_ report.CaveatSource       = data{}
 	_ caution.Source            = data{}
 	_ coming.Source             = data{}
+	_ delivery.SilenceSource    = data{}
 	_ directory.Source          = data{}
 	_ guarantees.Source         = data{}
 	_ held.Source               = data{}

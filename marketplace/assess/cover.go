@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -56,6 +57,8 @@ type Cover struct {
 	Orgs   []string                // by name
 	Kinds  []marketplace.OfferKind // that anyone offers
 
+	Warning string // if some organisations have stopped sharing their records
+
 	p        *Progress
 	arrivals map[string]int
 	people   support.People
@@ -92,6 +95,9 @@ func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cove
 	for _, person := range people {
 		c.count(person)
 	}
+	if err := c.readSilence(ctx); err != nil {
+		return nil, err
+	}
 	offers, err := p.src.Offers(ctx, marketplace.OfferFilter{})
 	for i := range offers {
 		c.countOffer(&offers[i])
@@ -99,6 +105,22 @@ func (p *Progress) CoverOf(ctx context.Context, landed marketplace.Range) (*Cove
 	slices.Sort(c.Kinds)
 	c.Orgs, c.Kinds = orgsByName(p, c.arrivals), slices.Compact(c.Kinds)
 	return c, err
+}
+
+func (c *Cover) readSilence(ctx context.Context) error {
+	src, ok := c.p.src.(delivery.SilenceSource)
+	if !ok {
+		return nil
+	}
+	silent, err := src.SilentTrusts(ctx)
+	byName := map[string]marketplace.Date{}
+	for org, since := range silent {
+		if since < c.Landed.To {
+			byName[c.p.Name(org)] = since
+		}
+	}
+	c.Warning = delivery.SilenceWarning(byName)
+	return err
 }
 
 func (c *Cover) count(person *support.Person) {
@@ -202,6 +224,9 @@ func (c *Cover) Loans() (all []Loan) {
 func (c *Cover) Report() report.Report {
 	r := c.p.titled("Support comparison", "Support in each organisation")
 	r.Sections = slices.Concat(c.supportSections(), c.HelpSections(), c.leaverSections())
+	if c.Warning != "" {
+		r.Sections[0].Paragraphs = append(r.Sections[0].Paragraphs, c.Warning)
+	}
 	r.Notes = []string{CoverNote, report.CompareNote}
 	return r
 }

@@ -31,10 +31,18 @@ func (r *risk) text() string { return r.topic + ": " + strings.Join(r.facts, " "
 // risks returns at most one risk of each kind, with safety and beds first.
 func (b *paper) risks() []risk {
 	all := []risk{
-		b.safetyRisk(), b.bedRisk(), b.supportRisk(), b.leaversRisk(), b.turnoverRisk(),
+		b.safetyRisk(), b.bedRisk(), b.supportRisk(), b.silenceRisk(), b.leaversRisk(), b.turnoverRisk(),
 		b.stayRisk(), b.answersRisk(), b.assessmentRisk(), b.planRisk(), b.hiddenSupportRisk(),
 	}
 	return slices.DeleteFunc(all, func(r risk) bool { return len(r.facts) == 0 })
+}
+
+func (b *paper) silenceRisk() risk {
+	r := risk{topic: "Records", major: true}
+	if b.cover.Warning != "" {
+		r.add(b.cover.Warning, "every trust shares its records")
+	}
+	return r
 }
 
 func (b *paper) arrivals() int { return len(b.cover.people) }

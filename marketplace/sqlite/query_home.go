@@ -59,8 +59,13 @@ func (a *asking) trustsInUse(ctx context.Context) (map[string]*roster.Trust, err
 			codes = append(codes, p.Org)
 		}
 	}
+	silent, err := a.silentTrusts(ctx)
+	if err != nil {
+		return nil, err
+	}
 	for _, code := range codes {
 		t := &roster.Trust{Org: a.sys.OrgOn(code, a.today)}
+		t.SilentSince = silent[t.Org]
 		if t.Name, err = a.org(ctx, t.Org); err != nil {
 			return nil, err
 		}

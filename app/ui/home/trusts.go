@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"
@@ -28,6 +29,9 @@ func (s *screen) trustTable(d pageData) fyne.CanvasObject {
 	if !s.allTrusts {
 		shown, label = shown[:min(len(shown), trustsShown)], "Show all "+plural.Of(len(shown), "trust")
 	}
+	if warning := silenceWarning(d.ByTrust); warning != "" {
+		rows = slices.Insert(rows, 0, fyne.CanvasObject(xwidget.NewBanner(xwidget.BannerWarning, "", warning)))
+	}
 	for _, t := range shown {
 		rows = append(rows, s.trustRow(d, t))
 	}
@@ -38,6 +42,17 @@ func (s *screen) trustTable(d pageData) fyne.CanvasObject {
 		})))
 	}
 	return ruledCard(rows)
+}
+
+// silenceWarning covers every trust, because a silent one may look too untroubled to be among the worst.
+func silenceWarning(trusts []roster.Trust) string {
+	silent := map[string]marketplace.Date{}
+	for _, t := range trusts {
+		if !t.SilentSince.IsZero() {
+			silent[orgname.Short(t.Name)] = t.SilentSince
+		}
+	}
+	return delivery.SilenceWarning(silent)
 }
 
 // tableRow takes 2 lines in a narrow window.

@@ -57,7 +57,9 @@ var (
 		{Key: assess.TrainedOverseas, Label: "Trained overseas"}, {Key: assess.TrainedUK, Label: "Trained in the UK"}, {Key: assess.AllStaff, Label: "All staff"},
 	}
 	surveyLines = []assess.Choice{
-		{Key: "harassment", Label: "Harassment"}, {Key: "discrimination", Label: "Discrimination"}, {Key: "progression", Label: "Fair career progression"},
+		{Key: "harassment", Label: "Harassment"},
+		{Key: "discrimination", Label: "Discrimination"},
+		{Key: "progression", Label: "Fair career progression"},
 		{Key: "speak_up", Label: "Safe to speak up"},
 	}
 	groupBars = []assess.Choice{

@@ -105,6 +105,9 @@ func (s *screen) supportParts() []fyne.CanvasObject {
 		all = slices.Concat(all, s.sectionCards(s.cover.Report().Sections), s.supportWorkerCards())
 		return append(all, xwidget.NewText(xwidget.Caption, assess.CoverNote))
 	}
+	if s.cover.Warning != "" {
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", s.cover.Warning))
+	}
 	top.Add(xwidget.NewTag(look.Neutral, "Do not share"))
 	note := "Figures are exact, and include people who have since left. Low is under 75%. Select a figure to see who missed out."
 	all = append(all, parts.Card(s.supportHead(), s.supportTables(), xwidget.NewText(xwidget.Caption, note)))

@@ -3,6 +3,7 @@ package progress_test
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 
@@ -73,4 +74,15 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	uitest.Lacks(t, d.Page(), "3 of 10", "Medical support")
 	open(host, list)
 	uitest.Wants(t, d.Page(), "You do not have access")
+
+	const silent = "out of date for Royal Surrey. Nothing has been received from the leads there since 1 May 2027."
+	for _, days := range []int{16, 1} {
+		open(coordinator, ui.To(ui.PageProgress))
+		uitest.Lacks(t, d.Page(), silent)
+		w.Now = w.Now.AddDate(0, 0, days)
+	}
+	for as, warned := range map[*storetest.Computer]bool{coordinator: true, lead: false, host: false} {
+		open(as, ui.To(ui.PageProgress))
+		expect.Equal(t, strings.Contains(uitest.Said(d.Page()), silent), warned)
+	}
 }

@@ -31,6 +31,8 @@ type Trust struct {
 	FirstBeds int              // how many have none from that night
 	Overdue   int              // of those who are Waiting
 
+	SilentSince marketplace.Date // the last news from its leads, if that was so long ago that these counts may be wrong
+
 	Rent      rentpaid.Months
 	NoPayer   bool // some past stays are not in Rent, because nobody has recorded who pays
 	Unchecked bool // or whether the guest arrived

@@ -1,0 +1,40 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"maps"
+
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// SilentTrusts returns the trusts whose figures may be out of date here, with the day of the last news from their leads.
+func (s *Store) SilentTrusts(ctx context.Context) (silent map[string]marketplace.Date, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		silent, err = a.silentTrusts(ctx)
+		return err
+	})
+	return silent, err
+}
+
+func (a *asking) silentTrusts(ctx context.Context) (map[string]marketplace.Date, error) {
+	standing, err := a.delivery(ctx)
+	if err != nil || !a.seesAll(visibility.LastSeen) || len(standing.Others) == 0 {
+		return nil, err
+	}
+	activities, err := a.activities(ctx)
+	heard := map[string]marketplace.Date{}
+	for _, c := range standing.Others {
+		if p := a.sys.Persons[c.Person]; p != nil && p.Roles.Has(marketplace.RoleLead) {
+			org, of := a.sys.OrgOn(p.Org, a.today), activities[c.Device]
+			// A computer whose clock is ahead has no last entry yet, and is not silent.
+			heard[org] = max(heard[org], cmp.Or(of.last, a.now).Date())
+		}
+	}
+	maps.DeleteFunc(heard, func(org string, last marketplace.Date) bool {
+		return last+delivery.SilentDays >= a.today || a.sys.IsLeadAt(a.me, org, a.today)
+	})
+	return heard, err
+}

@@ -39,11 +39,15 @@ type candidateOut struct {
 	Points    int      `json:"points"`
 	Reasons   []string `json:"reasons"`
 	Wish      string   `json:"volunteer_wish,omitempty"` // of the person who needs help
+	Title     string   `json:"offer_title,omitempty"`
+	Note      string   `json:"offer_note,omitempty"`
 	clearanceOut
 }
 
 func candidateRow(c match.Candidate, wish string) candidateOut {
-	return candidateOut{c.Offer.String(), c.Person.String(), c.Name, c.Points, list(c.Reasons), wish, clearanceOut{Unapproved: c.Unapproved}}
+	return candidateOut{
+		c.Offer.String(), c.Person.String(), c.Name, c.Points, list(c.Reasons), wish, c.Title, c.Note, clearanceOut{Unapproved: c.Unapproved},
+	}
 }
 
 // Run lists them, the best first.
@@ -65,9 +69,9 @@ func (c *volunteersCmd) Run(e *env) error {
 		out, cells := []candidateOut{}, [][]string{}
 		for _, x := range ranking.Candidates {
 			out = append(out, candidateRow(x, ranking.Wish))
-			cells = append(cells, []string{short(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · "), x.Unapproved})
+			cells = append(cells, []string{short(x.Offer), x.Name, fmt.Sprint(x.Points), strings.Join(x.Reasons, " · "), x.Unapproved, x.Title, x.Note})
 		}
-		return e.answer(out, func(p *paper) { table(p, "OFFER|VOLUNTEER|POINTS|WHY|CHECK", cells) })
+		return e.answer(out, func(p *paper) { table(p, "OFFER|VOLUNTEER|POINTS|WHY|CHECK|TITLE|NOTE", cells) })
 	})
 }
 

@@ -56,3 +56,18 @@ func TestAnApprovedDriverOnTheSameTripComesFirst(t *testing.T) {
 	w.lead.Arrival()
 	expect.Equal(t, loads(w.propose(m.OfferPickup)), []int{1, 1}, "her last seat is used, though Bea has room for both")
 }
+
+func TestApprovedVolunteersComeFirstWithTheirOwnWords(t *testing.T) {
+	w := newWorld(t)
+	ann := w.Join("Ann", "RXX", m.RoleVolunteer)
+	ann.Do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 2}, Title: "A small car", Note: "One suitcase each"})
+	w.Founder.Do(safety.Approve{People: []m.ID{ann.Person}, Checks: safety.AllChecks})
+	w.lead.Do(inTurn(w.lead.Arrival(), m.OfferPickup, w.offers(m.OfferPickup, 6, "Bea")...))
+
+	all := w.rank(w.lead.Arrival(), m.OfferPickup).Candidates
+	expect.Equal(t, []string{all[0].Name, all[0].Title, all[0].Note, all[1].Title}, []string{"Ann", "A small car", "One suitcase each", ""})
+	for range 3 {
+		w.lead.Arrival()
+	}
+	expect.Equal(t, loads(w.propose(m.OfferPickup)), []int{2, 2}, "her car is filled, though Bea has room for everyone")
+}

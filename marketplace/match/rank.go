@@ -16,7 +16,7 @@ import (
 // What counts for and against a volunteer.
 const (
 	pointsSameTrip     = 150 // more than all the rest, so that one flight needs few cars
-	pointsApprovedTrip = 400 // as well, so that however busy they are, nobody who is not approved comes first
+	pointsApprovedTrip = 400 // as well, so that their seats are filled first
 	pointsLanguage     = 40
 	pointsAbroad       = 25
 	pointsSameRole     = 20
@@ -30,6 +30,10 @@ const (
 	pointsUnconfirmed  = -200 // more than any merits make up for, so that they are asked last
 )
 
+// unapprovedHandicap is more than any difference in points, so that approved volunteers come first. It only affects the
+// order, because scripts read the points.
+const unapprovedHandicap = 600
+
 // Candidate is a volunteer who could be asked.
 type Candidate struct {
 	Offer, Person marketplace.ID
@@ -37,6 +41,7 @@ type Candidate struct {
 	Points        int
 	Reasons       []string
 	Unapproved    string // see [marketplace.Clearance]
+	Title, Note   string // of the offer, if the volunteer wrote any
 }
 
 // Ranking is who could help with a need, the best first.
@@ -80,12 +85,18 @@ func (r *roster) rankOptions(s *seeker) []option {
 	for _, o := range offers {
 		if s.obstacleTo(o) == helpfit.None {
 			lot := (binary.BigEndian.Uint64(s.ID[:]) | 1) * binary.BigEndian.Uint64(o.ID[:])
-			all = append(all, option{o, s.meritsOf(o).points(), lot})
+			points := s.meritsOf(o).points()
+			if !o.isApproved() {
+				points -= unapprovedHandicap
+			}
+			all = append(all, option{o, points, lot})
 		}
 	}
 	r.sorter.sort(all)
 	return all
 }
+
+func (o *offer) isApproved() bool { return o.clearance.Unapproved == "" }
 
 // onePerVolunteer returns the first offer of each volunteer, up to most of them, or all for -1.
 func onePerVolunteer(options []option, most int) (kept []option) {
@@ -132,7 +143,7 @@ func (s *seeker) meritsOf(o *offer) merits {
 		}
 	}
 	m.unconfirmed = s.today > o.HeardOn()+marketplace.OfferLasts // its state may be full, from matches that are over
-	m.approvedTrip = m.sameTrip && o.clearance.Unapproved == ""
+	m.approvedTrip = m.sameTrip && o.isApproved()
 	m.supporting = marketplace.MostPeople(counted, s.wanted.Span)
 	return m
 }
@@ -154,6 +165,7 @@ func (m merits) points() int {
 func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	m, pickup := s.meritsOf(o), s.kind == marketplace.OfferPickup
 	c := Candidate{Offer: o.ID, Person: o.by.Person, Name: o.by.name, Points: m.points(), Unapproved: o.clearance.Unapproved}
+	c.Title, c.Note = r.ownWords(o)
 	add := func(applies bool, reason string) {
 		if applies {
 			c.Reasons = append(c.Reasons, reason)
@@ -178,4 +190,17 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	add(m.acceptedLast, "Accepted their last request")
 	add(m.asks > 0, "Received "+plural.Of(m.asks, "request")+" in the last 14 days")
 	return c
+}
+
+// ownWords leaves out the title that Settle gives to an offer without one.
+func (r *roster) ownWords(o *offer) (title, note string) {
+	if o.words == nil {
+		var err error
+		o.words, err = o.Words(r.Text)
+		r.succeeded(err)
+	}
+	if o.words[marketplace.FieldTitle] != o.Facts.Kind.Label() {
+		title = o.words[marketplace.FieldTitle]
+	}
+	return title, o.words[marketplace.FieldOffers]
 }

@@ -128,6 +128,7 @@ type offer struct {
 	by     *volunteer
 	state  marketplace.OfferState
 	places []point
+	words  map[marketplace.Field]string // read when they are first shown
 
 	clearance marketplace.Clearance
 }

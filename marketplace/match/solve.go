@@ -126,15 +126,22 @@ func (p *plan) fillCars() {
 }
 
 // fullestCar returns the option that takes the first of a group and most of the others, or nil if none takes two.
+// It leaves out unapproved drivers while an approved one is free.
 func (p *plan) fullestCar(group []*applicant) (best *option) {
 	most, points := 2, 0
+	approvedIsFree := false
 	for i := range group[0].options {
 		car := &group[0].options[i]
+		if approvedIsFree && !car.isApproved() {
+			break
+		}
 		worth := car.pointsAfter(len(car.by.load))
 		beats := func(people int) bool { return people > most || people == most && (best == nil || worth > points) }
-		if !beats(min(car.Means, len(group))) || !group[0].fits(car) {
+		matters := beats(min(car.Means, len(group))) || len(group) > 1 && car.isApproved() && !approvedIsFree
+		if !matters || !group[0].fits(car) {
 			continue
 		}
+		approvedIsFree = car.isApproved()
 		if people := p.board(group, car); beats(people) {
 			best, most, points = car, people, worth
 		}

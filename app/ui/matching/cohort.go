@@ -97,7 +97,7 @@ func whyCell(l match.Line) xwidget.Cell {
 	if first < len(reasons) && len(dotted(reasons[:first+1]...)) <= 60 { // about what fits on a laptop
 		first++
 	}
-	return xwidget.Cell{Text: dotted(reasons[:first]...), Secondary: dotted(reasons[first:]...)}
+	return xwidget.Cell{Text: dotted(reasons[:first]...), Secondary: dotted(l.Volunteers[0].Title, dotted(reasons[first:]...))}
 }
 
 func (s *cohort) propose() {

@@ -35,11 +35,18 @@ func newShortlist(desk ui.Desk) *shortlist {
 
 const notApproved = "Not approved"
 
-// describe says why a volunteer is suggested, and first whether they are not approved.
+// reasonsShown is how many reasons are given for each volunteer. Warnings and the strongest reasons come first.
+const reasonsShown = 2
+
+// describe says what a volunteer offered and why they are suggested, and whether they are not approved.
 func describe(title string, c match.Candidate) fyne.CanvasObject {
-	words := titled(title, strings.TrimSpace(c.Unapproved+" "+dotted(c.Reasons...)))
+	reasons := c.Reasons[:min(len(c.Reasons), reasonsShown)]
+	words := titled(title, strings.TrimSpace(c.Unapproved+" "+dotted(reasons...)))
 	if c.Unapproved != "" {
 		words.Objects[0] = xwidget.Flow(look.Space8, words.Objects[0], xwidget.NewTag(look.Warning, notApproved))
+	}
+	if offered := strings.TrimSpace(c.Title + "\n" + c.Note); offered != "" {
+		words.Objects = slices.Insert(words.Objects, 1, fyne.CanvasObject(xwidget.NewText(xwidget.Body, offered)))
 	}
 	return words
 }

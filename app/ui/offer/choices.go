@@ -24,7 +24,7 @@ var choices = []choice{
 	{marketplace.OfferKeys, "Meet someone at their new home, hand over the keys and help on their first evening."},
 	{marketplace.OfferKit, "Bring essentials for the first few days, such as bedding and food."},
 	{marketplace.OfferShopping, "Go with someone on their first shopping trip."},
-	{marketplace.OfferTour, "Spend an hour or two showing someone around town."},
+	{marketplace.OfferTour, "Show one person or a group around town, or run a welcome event."},
 	{marketplace.OfferTransport, "Explain local buses and trains, and practise travelling to work together."},
 	{marketplace.OfferSIM, "Help someone choose a UK SIM card and phone plan."},
 	{marketplace.OfferBank, "Help someone gather their documents and open a bank account."},
@@ -55,8 +55,8 @@ var errands = []marketplace.OfferKind{
 
 // kindBoxes returns the kinds to choose from.
 func (f *form) kindBoxes() fyne.CanvasObject {
-	all := xwidget.Columns(3, 224, 0)
-	f.errands = xwidget.Columns(3, 224, 0)
+	all := xwidget.Columns(4, 224, 0)
+	f.errands = xwidget.Columns(4, 224, 0)
 	f.errands.Hide()
 	everyErrand := xwidget.NewCheckBox("First-week errands", func(on bool) {
 		f.touch()
@@ -87,7 +87,7 @@ func titleHint(kind marketplace.OfferKind) string {
 	if kind == marketplace.OfferPickup {
 		return "For example, “A lift from Heathrow, with room for 2 suitcases”"
 	}
-	return "Enter a short description for recruitment leads to see in the list of offers"
+	return "Recruitment leads see this when they choose a volunteer"
 }
 
 // refresh lays the page out again, if it is built.

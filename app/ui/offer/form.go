@@ -54,25 +54,18 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	s.form = f
 	f.build()
 	title, line, verb := "Offer help", "You can pause or close an offer at any time", "Save offer"
-	first := xwidget.NewTitledCard("What would you like to do?", xwidget.VBox(look.Space16, f.volunteer.field, f.kindBoxes(), f.what, xwidget.NewText(xwidget.Muted, directoryNote)))
+	first := xwidget.VBox(look.Space8, f.volunteer.field, xwidget.NewText(xwidget.Strong, "Select every type of help that you would like to offer"), f.kindBoxes(), f.what)
 	if d != nil {
 		title, line, verb = "Edit “"+d.Title+"”", d.Facts.Kind.Label()+" · Your changes will not affect help that has "+
 			"already been agreed", "Save changes"
 		first.Hide()
 	}
 	f.fill()
-	week := []fyne.CanvasObject{}
-	for _, c := range f.days {
-		week = append(week, c)
-	}
-	f.page = xwidget.NewPage(xwidget.NewPageHeader(title, line), xwidget.NewForm(f.save, xwidget.FormColumn(760, xwidget.VBox(look.PageGap,
-		f.summary, first,
-		xwidget.NewTitledCard("When", xwidget.VBox(look.Space24,
-			xwidget.VBox(6, xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Days (optional)"), xwidget.NewText(xwidget.Muted, "If you can help on any day, you do not need to select any")), xwidget.Flow(look.Space16, week...)),
-			xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fCapacity, f.fSeats)),
-		xwidget.NewTitledCard("Where", xwidget.VBox(look.Space24, f.airports.box, f.fPlaces)),
-		xwidget.NewTitledCard("About you", xwidget.VBox(look.Space24, f.contactBox, xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.abroad.field, f.fTitle, f.fNote)),
-		xwidget.Row(look.Space16, xwidget.NewButton(xwidget.Primary, verb, f.save), xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel))))))
+	questions := xwidget.VBox(look.Space16, first, f.airports.box, f.fSeats,
+		xwidget.Columns(2, 280, look.Space16, f.fCapacity, f.fTitle), f.fNote, f.contactBox, f.folds())
+	header := xwidget.NewPageHeader(title, line,
+		xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel), xwidget.NewButton(xwidget.Primary, verb, f.save))
+	f.page = xwidget.NewPage(header, xwidget.NewForm(f.save, xwidget.VBox(look.Space16, f.summary, xwidget.NewCard(questions))))
 	s.put(f.page)
 	s.Shown()
 	if d == nil {
@@ -82,15 +75,33 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 	}
 }
 
+// folds holds the questions that most volunteers can skip. They start open when an offer is edited.
+func (f *form) folds() fyne.CanvasObject {
+	week := xwidget.Flow(look.Space16)
+	for _, c := range f.days {
+		week.Add(c)
+	}
+	days := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, "Days (optional)"),
+		xwidget.NewText(xwidget.Muted, "If you can help on any day, you do not need to select any"), week)
+	more := xwidget.NewDetails("Days, places, languages and background (optional)", xwidget.VBox(look.Space24,
+		days, xwidget.Columns(2, 280, look.Space16, f.fFrom, f.fUntil), f.fPlaces,
+		xwidget.VBox(look.Space8, f.fLanguage, f.spoken), f.abroad.field))
+	if f.was != nil {
+		more.SetOpen(true)
+		return more
+	}
+	return xwidget.VBox(look.Space8, more, xwidget.NewDetails("Offering faith or wellbeing support", xwidget.NewText(xwidget.Muted, directoryNote)))
+}
+
 // Shown focuses the form's first field.
 func (s *screen) Shown() {
 	f := s.form
 	if f == nil {
 		return
 	}
-	begin := f.kinds[0]
+	var begin fyne.Focusable = f.kinds[0]
 	if f.was != nil {
-		begin = f.days[0]
+		begin = f.title.FocusTarget()
 	}
 	s.desk.Window().Canvas().Focus(begin)
 }
@@ -110,7 +121,7 @@ func (f *form) build() {
 	}
 	f.title, f.places = xwidget.NewTextField(""), xwidget.NewTextField("")
 	f.title.MaxLength, f.places.MaxLength = 80, 600
-	f.note = xwidget.NewTextArea(3, 1000)
+	f.note = xwidget.NewTextArea(2, 1000)
 	for _, t := range []*xwidget.TextField{f.title, f.places, f.note} {
 		t.OnChanged = func(string) { f.touch() }
 	}
@@ -132,14 +143,14 @@ func (f *form) build() {
 	f.fTitle = xwidget.NewField("Title (optional)", titleHint(marketplace.OfferOther), f.title)
 	f.fPlaces = xwidget.NewField("Postcode areas (optional)", "Enter the first part of each postcode, for example LS1, LS2. "+
 		"Leave this blank if you can go anywhere.", f.places)
-	f.fCapacity = xwidget.NewField("Maximum number of people at a time", "This limit applies to each type of help. "+
-		"You can also set one limit for all your offers afterwards.", f.capacity)
+	f.fCapacity = xwidget.NewField("Maximum number of people at a time", "This limit applies to each type of help", f.capacity)
 	f.fSeats = xwidget.NewField("Number of passenger seats", "Leave room for luggage. People on the same flight may share the car.", f.seats)
 	f.fFrom = xwidget.NewField("First day (optional)", "For example 7 12 2026", f.from)
 	f.fUntil = xwidget.NewField("Last day (optional)", "For example 31 3 2027", f.until)
 	f.fLanguage = xwidget.NewField("Languages you speak (optional)", "", f.language)
-	f.fNote = xwidget.NewField("Other information (optional)", "All staff who use Settle can read this", f.note)
-	f.summary = xwidget.NewErrorSummary(f.volunteer.field, f.fFrom, f.fUntil, f.fCapacity, f.fSeats, f.fPlaces, f.contact.Email, f.fTitle, f.fNote)
+	f.fNote = xwidget.NewField("Other information (optional)", "All staff who use Settle can read this. "+
+		"For a tour, event or errand, include where to meet. We will pass this on.", f.note)
+	f.summary = xwidget.NewErrorSummary(f.volunteer.field, f.fSeats, f.fCapacity, f.fTitle, f.fNote, f.contact.Email, f.fFrom, f.fUntil, f.fPlaces)
 }
 
 // fill shows the stored values, or the defaults.

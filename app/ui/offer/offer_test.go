@@ -223,6 +223,7 @@ func TestAnOfferIsMadeInAMinute(t *testing.T) {
 		t.Error("the keyboard is not at the first choice")
 	}
 	tick(t, desk, "Airport pickup")
+	uitest.Unfold(desk.Page())
 	tick(t, desk, "Sat")
 	page := desk.Window().Content()
 	field[*xwidget.CheckGroup](t, page, "Airports").SetValues("LHR")
@@ -252,6 +253,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	desk.Put(s)
 	page := desk.Window().Content()
 	field[*xwidget.NumberField](t, page, "Maximum number of people").SetText("0")
+	uitest.Unfold(page)
 	field[*xwidget.DateField](t, page, "Last day").SetValue(marketplace.NewDate(2026, 11, 20).Time())
 	uitest.Press(t, desk, "Save offer")
 	uitest.Wants(t, desk.Page(), "Select the type of help you would like to offer", "Enter how many people you can help, from 1 to 100", "The last day must be today or later, and cannot be before the first day")

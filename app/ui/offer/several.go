@@ -35,9 +35,7 @@ func (f *form) askWhatIsNeeded() {
 			what = append(what, c.kind.Label()+": "+listing.Lower(c.what))
 		}
 	}
-	if len(what) == 0 {
-		what = []string{"Select every type of help that you would like to offer."}
-	}
+	f.what.Hidden = len(what) == 0
 	f.what.SetContent(strings.Join(what, "\n"))
 	pickup := slices.Contains(f.picked, marketplace.OfferPickup)
 	f.airports.box.Hidden, f.fSeats.Hidden, f.fCapacity.Hidden = !pickup, !pickup, pickup && len(f.picked) == 1

@@ -52,7 +52,7 @@ func TestTheFormHasEveryKindButWorship(t *testing.T) {
 		expect.Equal(t, found != nil, kind != m.OfferWorship)
 	}
 	tick(t, desk, "Airport pickup")
-	uitest.Wants(t, desk.Page(), "Number of passenger seats", "are listed in the Directory")
+	uitest.Wants(t, uitest.Unfold(desk.Page()), "Number of passenger seats", "are listed in the Directory")
 	uitest.Lacks(t, desk.Page(), "Who is offering")
 }
 
@@ -74,14 +74,14 @@ func TestABuddyGivesTheirBackgroundAndWholePostcodes(t *testing.T) {
 	desk := formOf(t, anju)
 	tick(t, desk, "Buddy")
 	uitest.Lacks(t, desk.Page(), "A lift from")
-	field[*xwidget.TextField](t, desk.Page(), "Postcode areas").SetText("gu2 7xx, GU12AB GU2 W1A 1AA E1")
+	field[*xwidget.TextField](t, uitest.Unfold(desk.Page()), "Postcode areas").SetText("gu2 7xx, GU12AB GU2 W1A 1AA E1")
 	field[*xwidget.CheckBox](t, desk.Page(), "Background").SetChecked(true)
 	uitest.Press(t, desk, "Save offer")
 	expect.Equal(t, w.Offer(w.OfferIDs()[0]).Facts.Outcodes, []string{"GU2", "GU1", "W1A", "E1"})
 	saved, err := m.VolunteerOf(anju.View(), anju.Person)
 	expect.Equal(t, err, nil)
 	expect.Equal(t, saved.VolunteerProfile, m.VolunteerProfile{Limit: 2, FromAbroad: true})
-	expect.Equal(t, field[*xwidget.CheckBox](t, formOf(t, anju).Page(), "Background").Checked, true)
+	expect.Equal(t, field[*xwidget.CheckBox](t, uitest.Unfold(formOf(t, anju).Page()), "Background").Checked, true)
 }
 
 func TestALeadGoesFromAnOfferToItsVolunteer(t *testing.T) {

@@ -88,6 +88,15 @@ var situations = map[string]func(*randomUser) m.ID{
 		}
 		return pairing
 	},
+	"outing": func(u *randomUser) (pairing m.ID) {
+		offer := u.act(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferTour, Volunteer: u.addMember(m.RoleVolunteer), Org: "RA2", Capacity: 6}})
+		at := m.InstantOf(u.stay().To.Time())
+		for range 2 {
+			pairing = u.act(m.AskVolunteer{Offer: offer, Arrival: u.addArrival(), At: at})
+			u.act(m.AnswerPairing{Pairing: pairing, Accept: true})
+		}
+		return pairing
+	},
 	"duplicate": func(u *randomUser) m.ID {
 		u.addMember(m.RoleHost)
 		return u.addMember(m.RoleHost)

@@ -46,17 +46,25 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	return strings.Join(all, "; ")
 }
 
+// PackSent returns when the pack was last marked as sent. It is zero if it has not been, or if that was undone.
+func (a *Arrival) PackSent() Clock {
+	for _, t := range slices.Backward(a.journey.ticks) {
+		if t.fact.Step != StepPack {
+			continue
+		}
+		if t.fact.State == StepDone {
+			return t.clock
+		}
+		break
+	}
+	return 0
+}
+
 // PackWarning says that a pack may have gone to the wrong email address, if one is replaced before the stay is over.
 // The pack still counts as sent, because a journey cannot tell a corrected address from a first one.
 func (a *Arrival) PackWarning(was, is string, today Date) string {
-	sent := false
-	for _, t := range a.journey.ticks {
-		if t.fact.Step == StepPack {
-			sent = t.fact.State == StepDone
-		}
-	}
 	over := a.Closed || today > a.Facts.At.Date()+Date(a.Facts.Nights)
-	if !sent || over || was == "" || strings.EqualFold(was, is) {
+	if a.PackSent() == 0 || over || was == "" || strings.EqualFold(was, is) {
 		return ""
 	}
 	return "Their arrival pack has already been marked as sent. If it went to " + was + ", they may not have received it. " +

@@ -23,9 +23,12 @@ func (c RecordNotices) Decide(v View) (drafts []Draft, err error) {
 }
 
 // mayPhoneAbout allows either side of a booking or pairing. It also allows the leads of a guest who has since changed
-// trust, because they pass on news to her.
+// trust, because they pass on news to her. A call to a guest can also be recorded against the guest.
 func mayPhoneAbout(v View, agreement ID) error {
 	leads := func(guest ID) bool { _, err := arrivalToChange(v, guest); return err == nil }
+	if _, err := arrivalToChange(v, agreement); CodeOf(err) != NotFound {
+		return err
+	}
 	if _, b, err := bookingOf(v, agreement); CodeOf(err) != NotFound {
 		if err == nil && !slices.ContainsFunc(b.Guests(), leads) {
 			_, _, err = onSide(v, agreement, SideNone)

@@ -54,6 +54,7 @@ type PairingRow struct {
 	// These are filled in while the pairing is open.
 	PairingDetails
 	Destination string  // of one-off help: the town and first part of the postcode, once a bed is booked
+	OfferNote   string  // of a tour or errand, because it says where to meet
 	Begins      Date    // of ongoing help: the landing or the acceptance, whichever is later
 	AnswerBy    Instant // when the next volunteer is asked; an answer counts until Deadline
 	Over        bool    // see [PairingRow.IsOverAt]

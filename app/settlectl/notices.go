@@ -185,6 +185,8 @@ type toldCmd struct {
 	NoAnswer bool   `xor:"who" help:"Record that nobody answered. They stay on the list of people to phone."`
 	Undo     bool   `help:"With --no-answer, undo the latest unanswered call."`
 	Guest    bool   `xor:"who" help:"Record that you have given the guest their host’s or volunteer’s new phone number."`
+
+	Guests []string `xor:"who" name:"outing-guests" placeholder:"ARRIVAL" help:"Record that you have told these guests about an outing. Enter the ID of its offer or event instead of a match."`
 }
 
 // tellGuest ends the task to pass on a new number.
@@ -233,6 +235,9 @@ func (c *toldCmd) Run(e *env) error {
 		return usageError{errors.New("use --undo with --no-answer")}
 	}
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
+		if len(c.Guests) > 0 {
+			return c.tellOfOuting(e, s)
+		}
 		if c.Guest {
 			return c.tellGuest(e, s)
 		}

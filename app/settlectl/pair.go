@@ -1,7 +1,7 @@
 package main
 
 import (
-	"errors"
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -114,7 +114,7 @@ type pairCmd struct {
 	Keep        pairKeepCmd        `cmd:"" help:"Keep a volunteer after you have checked a change to their offer or approval."`
 	Stop        pairStopCmd        `cmd:"" help:"Stop helping someone. You do not need to give a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
-	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help, such as an airport pickup, took place."`
+	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help, such as an airport pickup, took place. Before you use --all, use not-done for anyone who did not come."`
 	NotDone     pairNotDoneCmd     `cmd:"" help:"Record that one-off help, such as an airport pickup, did not take place."`
 	End         pairEndCmd         `cmd:"" help:"Record that ongoing help, such as mentoring, has finished."`
 	Contact     pairContactCmd     `cmd:"" help:"Record that you have been in touch with the person you are helping. Settle does not record what you talked about."`
@@ -124,28 +124,35 @@ type pairCmd struct {
 
 // printPairingState prints a pairing's state. warned is set if the user has already been given any warning.
 func (e *env) printPairingState(s *sqlite.Store, id marketplace.ID, warned bool) error {
-	rows, err := s.Pairings(e.ctx, marketplace.PairingFilter{IDPrefix: id.String()})
+	r, err := e.pairingByID(s, id)
 	if err != nil {
 		return err
 	}
-	for i := range rows {
-		if r := &rows[i]; r.Pairing == id {
-			e.warn(known(!warned, r.Clearance.Warning()))
-			if r.Consented {
-				e.say("This request has been accepted. It will be confirmed automatically when the computer that manages " +
-					"this offer next connects.")
-				e.sayCover(r.Cover)
-			}
-			return e.answer(struct {
-				Pairing string `json:"pairing"`
-				State   string `json:"state"`
-				clearanceOut
-			}{id.String(), r.State.String(), clearanceOf(r.Clearance)}, func(p *paper) {
-				p.f("%s  %s: %s for %s (volunteer: %s)\n", short(id), r.State.Label(), r.Kind.Label(), line(r.Guest), line(r.Volunteer))
-			})
-		}
+	e.warn(known(!warned, r.Clearance.Warning()))
+	e.sayIfUnconfirmed(r)
+	return e.answer(struct {
+		Pairing string `json:"pairing"`
+		State   string `json:"state"`
+		clearanceOut
+	}{id.String(), r.State.String(), clearanceOf(r.Clearance)}, func(p *paper) {
+		p.f("%s  %s: %s for %s (volunteer: %s)\n", short(id), r.State.Label(), r.Kind.Label(), line(r.Guest), line(r.Volunteer))
+	})
+}
+
+func (e *env) sayIfUnconfirmed(r marketplace.PairingRow) {
+	if r.Consented {
+		e.say("This request has been accepted. It will be confirmed automatically when the computer that manages this offer next connects.")
+		e.sayCover(r.Cover)
 	}
-	return errors.New("the match was saved, but Settle cannot find it in the list of matches")
+}
+
+func (e *env) pairingByID(s *sqlite.Store, id marketplace.ID) (marketplace.PairingRow, error) {
+	rows, err := s.Pairings(e.ctx, marketplace.PairingFilter{IDPrefix: id.String()})
+	if len(rows) == 0 {
+		return marketplace.PairingRow{}, cmp.Or(err,
+			error(marketplace.Errorf(marketplace.NotFound, "Settle cannot find this match. To list the matches, run settlectl pairings.")))
+	}
+	return rows[0], err
 }
 
 // pairingArg is the pairing that a command is about.
@@ -168,13 +175,18 @@ func (p *pairingArg) act(e *env, command func(id marketplace.ID) marketplace.Com
 
 // pairAcceptCmd accepts a request.
 type pairAcceptCmd struct {
-	pairingArg
+	outingArg
 	Phone   string `help:"Your phone number, to include in the person's arrival pack. Default for a pickup: the number in the driver's contact details." xor:"phone"`
 	NoPhone bool   `help:"Leave the driver's number out of the arrival pack." xor:"phone"`
 }
 
 // Run accepts it.
 func (c *pairAcceptCmd) Run(e *env) error {
+	if c.All {
+		return c.act(e, func(id marketplace.ID) marketplace.Command {
+			return marketplace.AcceptPairing{Pairing: id, Phone: c.Phone}
+		})
+	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		id, err := e.pairing(s, c.Pairing)
 		if err != nil {
@@ -235,7 +247,7 @@ func (c *pairStillGoCmd) Run(e *env) error {
 
 // pairDeclineCmd declines a request.
 type pairDeclineCmd struct {
-	pairingArg
+	outingArg
 	reasonFlag
 }
 
@@ -248,7 +260,7 @@ func (c *pairDeclineCmd) Run(e *env) error {
 
 // pairTakeBackCmd withdraws a request.
 type pairTakeBackCmd struct {
-	pairingArg
+	outingArg
 	reasonFlag
 }
 
@@ -259,30 +271,32 @@ func (c *pairTakeBackCmd) Run(e *env) error {
 	})
 }
 
-// finish ends a pairing.
-func (p *pairingArg) finish(e *env, to marketplace.PairingState, on marketplace.Date) error {
-	return p.act(e, func(id marketplace.ID) marketplace.Command {
+// finishing returns the command that ends each pairing.
+func finishing(to marketplace.PairingState, on marketplace.Date) func(marketplace.ID) marketplace.Command {
+	return func(id marketplace.ID) marketplace.Command {
 		return marketplace.FinishPairing{Pairing: id, To: to, On: on}
-	})
+	}
 }
 
 // pairDoneCmd records that it took place.
 type pairDoneCmd struct {
-	pairingArg
+	outingArg
 	onFlag
 }
 
 // Run marks it.
-func (c *pairDoneCmd) Run(e *env) error { return c.finish(e, marketplace.PairingDone, c.On) }
+func (c *pairDoneCmd) Run(e *env) error { return c.act(e, finishing(marketplace.PairingDone, c.On)) }
 
 // pairNotDoneCmd records that it did not take place.
 type pairNotDoneCmd struct {
-	pairingArg
+	outingArg
 	onFlag
 }
 
 // Run marks it.
-func (c *pairNotDoneCmd) Run(e *env) error { return c.finish(e, marketplace.PairingNotDone, c.On) }
+func (c *pairNotDoneCmd) Run(e *env) error {
+	return c.act(e, finishing(marketplace.PairingNotDone, c.On))
+}
 
 // pairEndCmd ends an ongoing pairing.
 type pairEndCmd struct {
@@ -291,7 +305,7 @@ type pairEndCmd struct {
 }
 
 // Run ends it.
-func (c *pairEndCmd) Run(e *env) error { return c.finish(e, marketplace.PairingEnded, c.On) }
+func (c *pairEndCmd) Run(e *env) error { return c.act(e, finishing(marketplace.PairingEnded, c.On)) }
 
 // pairContactCmd records a contact.
 type pairContactCmd struct {
@@ -322,7 +336,7 @@ func (c *pairKeepCmd) Run(e *env) error {
 }
 
 // pairStopCmd ends the volunteer's part.
-type pairStopCmd struct{ pairingArg }
+type pairStopCmd struct{ outingArg }
 
 // Run stops it.
 func (c *pairStopCmd) Run(e *env) error {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -253,6 +254,13 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.RecordNotices:
 		if len(c) == 0 {
 			return ""
+		}
+		if id, ok := strings.CutPrefix(string(c[0].Key.Kind), outing.NoticePrefix); ok {
+			var guests []string
+			for _, told := range c {
+				guests = append(guests, short(told.Key.About))
+			}
+			return words("told", id, "--outing-guests", strings.Join(guests, ","))
 		}
 		if c[0].Key.Kind == notice.TaskGiveNumber {
 			return words("told", short(c[0].Key.About), "--guest")

@@ -2,12 +2,14 @@ package ui
 
 import (
 	"fmt"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -141,6 +143,9 @@ const KeepRoomAdvice = "Check that the room is still safe and suitable. " +
 func question(w marketplace.Way) (Question, bool) {
 	q := Question{Title: w.Label + "?", Verb: w.Label, Keep: "Go back", Destructive: true}
 	switch c := w.Do.(type) {
+	case marketplace.RecordNotices:
+		q.Body, q.Destructive = "Only continue if each of these guests has been told. Settle does not contact them.", false
+		return q, len(c) > 1 && strings.HasPrefix(string(c[0].Key.Kind), outing.NoticePrefix)
 	case marketplace.CancelBooking:
 		q.Body = "The booking will be cancelled and the host will be told."
 	case marketplace.AddGuest:

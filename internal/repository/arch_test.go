@@ -65,7 +65,7 @@ var rules = []rule{
 		why:   "the market decides what is true; how that is stored, sent and shown is decided elsewhere",
 	},
 	{
-		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/commute", "~/internal/household", "~/internal/feature/backupplan", "~/internal/feature/caution", "~/internal/feature/delivery", "~/internal/feature/diary", "~/internal/filekind", "~/internal/feature/history", "~/internal/feature/lookup", "~/internal/feature/older", "~/internal/rename", "~/internal/feature/rentpaid", "~/internal/feature/roster", "~/internal/feature/shortage", "~/internal/feature/support", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
+		from: []string{"~/marketplace/sqlite/..."}, only: []string{"std", plural, fit, "~/internal/commute", "~/internal/household", "~/internal/feature/backupplan", "~/internal/feature/caution", "~/internal/feature/delivery", "~/internal/feature/diary", "~/internal/filekind", "~/internal/feature/history", "~/internal/feature/lookup", "~/internal/feature/older", "~/internal/feature/outing", "~/internal/rename", "~/internal/feature/rentpaid", "~/internal/feature/roster", "~/internal/feature/shortage", "~/internal/feature/support", "~/assets", "~/marketplace/...", "~/sync/oplog", "~/sync/identity", sqlite, "golang.org/x/sys/...", "golang.org/x/image/...", "golang.org/x/text/...", "github.com/klauspost/compress/..."},
 		why: "the store keeps the log and its projections, signs and seals what it writes: it knows the market with its reference data, the log's bytes and the keys, no window and no network",
 	},
 	{

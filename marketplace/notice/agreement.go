@@ -73,6 +73,8 @@ type Agreement struct {
 	GuestsAt marketplace.Instant // when someone left or rejoined a shared booking
 	PayerAt  marketplace.Instant // when it changed who pays, if that was recently and after they agreed
 
+	Offer   marketplace.ID
+	joined  []Notice // see [byOuting]
 	Help    marketplace.OfferKind
 	Meeting marketplace.Instant // of one-off help
 	Arrives marketplace.Date    // the day of the landing, for ongoing help

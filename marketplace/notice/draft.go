@@ -22,11 +22,11 @@ const secureMark = "[secure] "
 
 // Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
 func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
-	for _, n := range CallSheet(all) {
+	waiting := slices.DeleteFunc(CallSheet(all), func(n Notice) bool {
 		reachable := !n.Contact.MailOff && !n.Reach.Refused && !n.ForCoordinator && !n.Introduction.Unreadable
-		if n.Call == "" || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail) {
-			continue
-		}
+		return n.Call == "" || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail)
+	})
+	for _, n := range byOuting(waiting) {
 		if d := n.Draft(now); d.To != "" {
 			drafts = append(drafts, d)
 		}
@@ -40,7 +40,10 @@ func (n Notice) awaitsEmail() bool {
 
 // Draft words the notice, after any other news of its agreement that the person has not had.
 func (n *Notice) Draft(now marketplace.Instant) Draft {
-	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != "", Sent: n.Told(now)}
+	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != ""}
+	for _, part := range n.parts() {
+		d.Sent = append(d.Sent, part.Told(now)...)
+	}
 	d.To, _ = marketplace.CheckEmail(n.Email) // empty if it is not one address
 	for i := range d.Sent {
 		d.Sent[i].Address = cmp.Or(n.Contact.EmailIn, n.roomDetailsIn)

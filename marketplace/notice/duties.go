@@ -3,8 +3,11 @@ package notice
 import (
 	"fmt"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 )
+
+const askForContact = " Ask the recruitment lead to put you in touch."
 
 // duties tells someone who may never open Settle what the help involves, and how to get what this email does not contain.
 // It may be empty.
@@ -23,8 +26,10 @@ func (n *Notice) duties() (text string) {
 		return text
 	case named && n.Room.IsZero() && !n.Help.OneOff():
 		return text + " We do not email contact details, so the recruitment lead will phone to put you in touch."
+	case named && n.Room.IsZero() && outing.Is(n.Help):
+		return text + " Please check that the recruitment lead knows where to meet you. They will pass on the time and place."
 	case named && n.Room.IsZero():
-		return text + " Ask the recruitment lead to put you in touch."
+		return text + askForContact
 	case named:
 		return text
 	case n.UsesSettle && n.Introduction.Version == "":

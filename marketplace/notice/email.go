@@ -110,11 +110,15 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	now, names := marketplace.InstantOf(v.Now()), nameReader{View: v}
 	paragraphs := []string{greeting(names.ofPerson(e.Person))}
 	repeats := r.mergeIntroductions(&e)
+	r.Notices = byOuting(r.Notices)
 	for _, n := range r.Notices {
 		if err := n.Describe(v); err != nil {
 			return e, err
 		}
-		e.Subject, e.keys, paragraphs = n.subject(), append(e.keys, n.Key), n.addTo(paragraphs, now)
+		for _, part := range n.parts() {
+			e.keys = append(e.keys, part.Key)
+		}
+		e.Subject, paragraphs = n.subject(), n.addTo(paragraphs, now)
 		e.ask(&n, now)
 		if n.note() != "" {
 			e.keys, e.NamesGuest = append(e.keys, n.noteKey()), true

@@ -164,3 +164,24 @@ func TestAChangeOfContactDetailsIsEmailedToTheOldAddress(t *testing.T) {
 		})
 	}
 }
+
+func TestAnOutingIsOneQuestionWithEveryKey(t *testing.T) {
+	n := newNode(t)
+	_, a := n.host("Nora")
+	a.Room, a.People, a.Lands, a.Help, a.Offer, a.Meeting = m.ID{}, 0, 0, m.OfferTour, m.ID{9}, asked+10*86400
+	var tour []notice.Agreement
+	var keys m.RecordNotices
+	for i := range byte(6) {
+		a.ID = m.ID{1, i}
+		tour = append(tour, a)
+		keys = append(keys, n.emails(asked, []notice.Agreement{a})[0].Record(m.NoticeMailed)...)
+	}
+	email := n.emails(asked, tour)[0]
+	text, _ := email.WithLinks("leads@example.org")
+	expect.Contains(t, text, "Guests: 6")
+	expect.Equal(t, strings.Count(text, "Accept: <"), 1)
+	expect.Equal(t, email.Record(m.NoticeMailed), keys)
+
+	tour[5].Meeting += 86400
+	expect.Contains(t, n.emails(asked, tour)[0].Subject, "2 requests")
+}

@@ -23,6 +23,9 @@ func (n *Notice) tag() replylink.Tag {
 	case marketplace.TaskAnswerRequest:
 		return replylink.TagOf(n.ID, int64(n.Dates.From), int64(n.Dates.To), int64(n.Week), n.People)
 	case marketplace.TaskAnswerPairing:
+		if n.joined != nil {
+			return replylink.OfOuting(n.ID, n.joined[len(n.joined)-1].ID, n.Meeting)
+		}
 		if n.Help == marketplace.OfferPickup {
 			return replylink.TagOf(n.ID, int64(n.Meeting), int64(n.Lands), n.Airport)
 		}

@@ -16,7 +16,7 @@ func (n Notice) Wordings() string {
 	text := joinBlocks(block{
 		practiceLine, greeting(n.Name), n.paragraph(n.Since), n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
 		"Accept Decline", askForSafetyDates, askForElectrical, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
-		checkFlightNumber,
+		checkFlightNumber, askForContact,
 	}, n.guestLines(false), n.whoToCall(), n.earlierWordings())
 	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left
 		rows := n.rows()

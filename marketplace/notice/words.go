@@ -99,6 +99,9 @@ func (n *Notice) wording() wording {
 	if n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can you host a guest?", n.couldTheyStay()}
 	}
+	if n.asksForGroup() {
+		w = wording{"Can you help a group of colleagues?", "Can you help a group of colleagues? One answer covers the whole group."}
+	}
 	if n.AsksDriver() && n.isOpenPickup() {
 		w.opening = "Could you meet a new colleague at the airport on " + weekday(n.pickupDay()) + "?"
 	}

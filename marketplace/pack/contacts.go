@@ -60,25 +60,31 @@ func (d *document) usefulContacts() {
 	}
 }
 
-// forPDF replaces the directory's words that a PDF cannot show. One name in Tamil must not stop every pack.
+// forPDF replaces the directory's and volunteers' words that a PDF cannot show. One name in Tamil must not stop every pack.
 func (p *Pack) forPDF() *Pack {
 	unprintable := func(text string) bool { return report.Unprintable(report.Report{Title: greeting + " " + text}) != "" }
 	plain := *p
 	plain.contacts = slices.Clone(p.contacts)
+	plain.Arrival.Pairings = slices.Clone(p.Arrival.Pairings)
+	var texts []*string
+	for i := range plain.Arrival.Pairings {
+		texts = append(texts, &plain.Arrival.Pairings[i].OfferNote)
+	}
 	for i := range plain.contacts {
 		it := &plain.contacts[i]
-		for _, text := range []*string{&it.Name, &it.Description, &it.Times, &it.Address, &it.Phone, &it.Email, &it.Website} {
-			if !unprintable(*text) {
-				continue
-			}
-			words := strings.Fields(*text)
-			for j := range words {
-				if unprintable(words[j]) {
-					words[j] = "[…]"
-				}
-			}
-			*text = strings.Join(words, " ")
+		texts = append(texts, &it.Name, &it.Description, &it.Times, &it.Address, &it.Phone, &it.Email, &it.Website)
+	}
+	for _, text := range texts {
+		if !unprintable(*text) {
+			continue
 		}
+		words := strings.Fields(*text)
+		for j := range words {
+			if unprintable(words[j]) {
+				words[j] = "[…]"
+			}
+		}
+		*text = strings.Join(words, " ")
 	}
 	return &plain
 }

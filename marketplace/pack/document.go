@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/written"
@@ -250,6 +251,9 @@ func (d *document) people() {
 		d.stress(join(", ", firstName(h.Volunteer, "A colleague"), h.VolunteerPhone))
 		if h.Kind == marketplace.OfferBuddy {
 			d.say("Your buddy is a colleague who will keep in touch during your first weeks. Ask them anything about everyday life.")
+		}
+		if outing.Is(h.Kind) && h.State == marketplace.PairingAccepted {
+			d.say("When: "+outing.Plan{At: h.At}.When(), labelled("Their note: ", h.OfferNote))
 		}
 		if h.VolunteerPhone == "" {
 			d.say("To contact them, ask your recruitment lead" + labelled(": ", d.leadContact()) + ".")

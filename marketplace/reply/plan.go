@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/signup"
 	"settle.example/settle/marketplace/written"
@@ -148,8 +149,9 @@ type planner struct {
 	ctx     context.Context
 	store   Store
 	now     marketplace.Instant
-	known   map[string][]*question // by reference
-	senders map[string]sender      // by address and by name; nil until they are needed
+	known   map[string][]*question     // by reference
+	outings map[replylink.Tag][]string // the references that an outing's tag covers
+	senders map[string]sender          // by address and by name; nil until they are needed
 }
 
 // Preview decides each email, and saves nothing.
@@ -176,6 +178,9 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 	if err := p.readQuestions(slices.Concat(references...)); err != nil {
 		return nil, err
 	}
+	if err := p.readOutings(mail.Messages); err != nil {
+		return nil, err
+	}
 	for i, m := range mail.Messages {
 		items, err := p.itemsOf(m, references[i])
 		if err != nil {
@@ -200,6 +205,9 @@ func (p *planner) itemsOf(m Message, references []string) (items []Item, err err
 	if link, ok := s.guestLink(); ok && !m.bounced {
 		it, err := p.fromArrival(m, s, link)
 		return []Item{it}, err
+	}
+	if group := p.outings[s.tag]; group != nil {
+		items, references = p.decideOuting(m, s, group), nil
 	}
 	for _, reference := range references {
 		if all := p.known[reference]; len(all) > 0 {

@@ -29,13 +29,14 @@ type question struct {
 	summary    string
 	person     marketplace.ID // who was asked
 	name       string
-	open       *notice.Notice // nil unless it is waiting for an answer from someone whom the user deals with
-	recorded   meaning        // the answer, if there is one
-	closed     string         // otherwise, why it cannot be answered
-	expired    bool           // unanswered, and not repeated since; open is then the request as it was
-	newTime    bool           // it asks whether a driver can still go
-	check      string         // of the new time
-	sent, lead string         // what Settle may have written, and who for
+	open       *notice.Notice    // nil unless it is waiting for an answer from someone whom the user deals with
+	request    *notice.Agreement // even if it is closed
+	recorded   meaning           // the answer, if there is one
+	closed     string            // otherwise, why it cannot be answered
+	expired    bool              // unanswered, and not repeated since; open is then the request as it was
+	newTime    bool              // it asks whether a driver can still go
+	check      string            // of the new time
+	sent, lead string            // what Settle may have written, and who for
 }
 
 const (
@@ -85,7 +86,7 @@ func questions(v marketplace.View, id marketplace.ID, notices []notice.Notice) (
 		q.name = text[marketplace.FieldName]
 		for i := range notices {
 			n := &notices[i]
-			q.sent, q.lead = q.sent+n.Wordings(), n.LeadName
+			q.sent, q.lead, q.request = q.sent+n.Wordings(), n.LeadName, n.Agreement
 			asks := n.NeedsAnswer() && q.isAskedBy(n) && q.recorded == saysNothing && (n.Current || q.expired && !n.Due.IsZero())
 			if q.newTime {
 				asks, q.check = n.StillGo() != nil, replylink.TagOf(id, replylink.StillGo, int64(n.Lands), n.Airport).Check

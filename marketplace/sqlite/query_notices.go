@@ -208,7 +208,7 @@ const (
 		p.consent_at > 0, ` + calledOffAt + ` > 0, p.ended_by = {side: guest}, p.reason,
 		max(p.asked_at, p.answered_at, ` + calledOffAt + `), p.asked_at,
 		v.at, v.airport, max(v.lands_since, v.airport_since), ` + turnHours + `,
-		(SELECT clock FROM entry WHERE id = p.asked_entry)
+		(SELECT clock FROM entry WHERE id = p.asked_entry), o.id
 	FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 		LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE p.pairing IN (SELECT pairing FROM pairing WHERE id = ?6
@@ -341,7 +341,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		var hours int
 		var briefed marketplace.Clock
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
-			&consented, &calledOff, &byLead, &reason, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed)
+			&consented, &calledOff, &byLead, &reason, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed, &g.Offer)
 		if err == nil {
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}

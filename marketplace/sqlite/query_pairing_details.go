@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/leaver"
@@ -52,6 +53,13 @@ func (a *asking) fillOpenPairing(ctx context.Context, r *marketplace.PairingRow)
 	}
 	if err = a.fillJobAndLead(ctx, r); err != nil {
 		return err
+	}
+	if outing.Is(r.Kind) {
+		words, err := a.offerWords(ctx, r.Offer)
+		if err != nil {
+			return err
+		}
+		r.OfferNote = words[marketplace.FieldOffers]
 	}
 	switch {
 	case !r.Kind.OneOff():

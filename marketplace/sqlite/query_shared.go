@@ -3,6 +3,7 @@ package sqlite
 import (
 	"context"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
@@ -60,6 +61,9 @@ func (a *asking) fillSameTrip(ctx context.Context, g *notice.Agreement) error {
 		if untimed = marketplace.LandingOn(day); g.Meeting == untimed { // it could be with anyone who lands that day
 			trip = marketplace.Span{From: startOf(day) - 1, Until: startOf(day + 1)}
 		}
+	}
+	if outing.Is(g.Help) { // or one that has moved by an hour would seem to have lost a guest
+		trip = marketplace.Span{From: g.Meeting - 1, Until: g.Meeting + 1}
 	}
 	_, err := one(ctx, a, `SELECT count(DISTINCT n.arrival), max(n.at) FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer
 		WHERE p.id = ? AND n.arrival <> p.arrival AND n.state = {pairing: accepted} AND (n.at > ? AND n.at < ? OR n.at = ?)`,

@@ -82,7 +82,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readCallSheet, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
-		a.readAwaitedHosts, a.readNewNumbers,
+		a.readAwaitedHosts, a.readNewNumbers, a.readOutings,
 		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes
@@ -104,8 +104,10 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		return nil, err
 	}
 	scope := journeyScope{withGaps: q.Journeys, everyOrg: q.Journeys && coordinates || oversees}
-	rows.Journeys, err = a.journeysUnderWay(ctx, scope)
-	return rows, err
+	if rows.Journeys, err = a.journeysUnderWay(ctx, scope); err != nil {
+		return nil, err
+	}
+	return rows, a.readEvents(ctx, rows)
 }
 
 // otherLeads leaves out anyone who is kept from a guest, because they do not get all of their trust's tasks.

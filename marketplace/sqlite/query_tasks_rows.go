@@ -77,13 +77,13 @@ func (a *asking) readPairings(ctx context.Context, rows *taskrows.Rows) (err err
 	rows.Pairings, err = collect(ctx, a, `SELECT p.id, p.arrival, o.volunteer, o.kind, p.state, p.at, p.deadline, `+calledOffAt+`,
 			o.volunteer_left, iif(p.called_off > 0, EXISTS (SELECT 1 FROM pairing n WHERE n.offer = p.offer AND n.arrival = p.arrival
 				AND n.id <> p.id AND n.asked_at >= p.called_off AND n.state IN ({pairing: accepted, done})), 0),
-			p.asked_at, p.reason, p.consent_at > 0, p.noted_at > 0, `+turnHours+`
+			o.id, p.asked_at, p.reason, p.consent_at > 0, p.noted_at > 0, `+turnHours+`
 		FROM offer o JOIN pairing p ON p.offer = o.offer
 		WHERE o.volunteer IN `+myPeople+` AND (p.state = {pairing: accepted} OR max(p.deadline, p.at, p.called_off, p.finished_on * 86400) > ?3)`,
 		a.withAffairs(ctx, a.now-taskrows.NewsDays*day), func(p *taskrows.Pairing) []any {
 			return []any{
 				&p.ID, &p.Arrival, &p.Volunteer, &p.Kind, &p.State, &p.At, &p.Deadline, &p.CalledOff, &p.VolunteerLeft, &p.AcceptedAgain,
-				&p.Asked, &p.Reason, &p.Consented, &p.Noted, &p.TurnHours,
+				&p.Offer, &p.Asked, &p.Reason, &p.Consented, &p.Noted, &p.TurnHours,
 			}
 		})
 	return err

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"slices"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -351,6 +352,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"guest is waiting for an address", "guests are waiting for an address"),
 	taskGiveNumber: kind(setback, TopicArrival, "View arrival",
 		"new phone number needs passing on", "new phone numbers need passing on"),
+	outing.Task: kind(deadline, TopicArrival, "View arrival",
+		"person needs to be told about an outing", "people need to be told about an outing"),
 	taskNoNextHome: kind(deadline, TopicArrival, "View arrival",
 		"person has no next home recorded", "people have no next home recorded"),
 	taskMaybeSameBed: kind(setback, TopicBooking, "View booking",

@@ -10,13 +10,14 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )
 
 func TestEveryKindOfTaskIsInTheTable(t *testing.T) {
 	declaration := regexp.MustCompile(`TaskKind\s+= "(\w+)"`)
-	declared := map[marketplace.TaskKind]bool{}
+	declared := map[marketplace.TaskKind]bool{outing.Task: true}
 	err := filepath.WalkDir("..", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 			return err

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -102,7 +103,7 @@ var finders = []func(*reader){
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
-	(*reader).findUnhappyHosts,
+	(*reader).findUnhappyHosts, (*reader).findOutingNews,
 	(*reader).findOlderVersions, (*reader).findWaitingMatches, (*reader).findReminders,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
@@ -124,6 +125,9 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
 	for _, t := range r.tasks {
 		a.Counted[t.kind] = append(a.Counted[t.kind], t.about)
+		if t.others != nil {
+			a.Counted[t.kind] = append(a.Counted[t.kind], *t.others...)
+		}
 		a.Separate += max(t.count, 1)
 	}
 	if q.Kind == marketplace.TaskPlaceArrival {
@@ -213,6 +217,8 @@ type task struct {
 	apart   bool                  // today's list shows it even if its person has another task there
 	own     bool                  // a request for the reader's own room or help
 	bed     marketplace.Provision // for TaskPlaceArrival: as in the grid's Bed column
+	outing  outing.Key
+	others  *[]marketplace.ID // the outing's other pairings, which are found later
 	rank    int
 	words   func() text
 }

@@ -102,7 +102,7 @@ func (s *screen) itemActions(r *row, it *item) (all actions) {
 		s.addSearchActions(&all, it.search)
 	}
 	if it.needsCall() && !it.notice.Contact.MailOff {
-		all.addRare("Write email", 'w', func() { standing.EmailNotice(s.desk, it.notice, nil) })
+		all.addRare("Write email", 'w', func() { standing.EmailNotice(s.desk, it.notice.WithOuting(callsIn(r.items)), nil) })
 	}
 	if !it.id.IsZero() {
 		all.add(xwidget.Quiet, "View details", 'v', s.goes(it.page()))

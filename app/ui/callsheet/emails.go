@@ -15,13 +15,16 @@ import (
 
 // emails returns the drafts for the people who pass the filter.
 func (s *screen) emails() []notice.Draft {
-	var calls []notice.Notice
-	for _, it := range s.found() {
+	return notice.Drafts(callsIn(s.found()), marketplace.InstantOf(s.desk.Now()))
+}
+
+func callsIn(items []*item) (calls []notice.Notice) {
+	for _, it := range items {
 		if it.needsCall() {
 			calls = append(calls, *it.notice)
 		}
 	}
-	return notice.Drafts(calls, marketplace.InstantOf(s.desk.Now()))
+	return calls
 }
 
 func (s *screen) showEmails() {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -52,7 +53,7 @@ func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row butto
 		row.add(xwidget.Secondary, "Decline", func() { s.decline(g) })
 	case s.isPast(p):
 		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(g) })
-	case p.Kind != marketplace.OfferPickup && !p.Consented:
+	case p.Kind != marketplace.OfferPickup && !p.Consented && len(g) == 1:
 		row = s.supportButtons(p)
 	default:
 		switch {
@@ -63,6 +64,10 @@ func (s *screen) volunteerButtons(g group, accept xwidget.ButtonKind) (row butto
 		}
 		row.add(xwidget.Quiet, "Stop helping", func() { s.stop(g) })
 	}
+	return append(row, s.separateButton(g)...)
+}
+
+func (s *screen) separateButton(g group) (row buttonRow) {
 	if len(g) > 1 {
 		row.add(xwidget.Quiet, "Show separately", func() {
 			for _, p := range g {
@@ -120,7 +125,8 @@ func (s *screen) supportButtons(p marketplace.PairingRow) (row buttonRow) {
 }
 
 // leadButtons returns what a lead can do with arranged help.
-func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
+func (s *screen) leadButtons(g group) (row buttonRow) {
+	p := g[0]
 	row = s.coverButton(p)
 	if src, ok := s.data.(safety.Source); ok && thanks.Helped(p.State) && isLead(s.desk.Me()) && !isOwn(s.desk.Me(), p) {
 		row.add(xwidget.Primary, "Thank the volunteer", standing.Thank(s.desk, func(ctx context.Context) (thanks.Email, error) {
@@ -130,9 +136,9 @@ func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
 	switch {
 	case p.Side != marketplace.SideGuest || !isOpen(p):
 	case p.State == marketplace.PairingAsked:
-		row.add(xwidget.Secondary, "Withdraw request", func() { s.withdraw(p, "Withdraw this request?", "Withdraw request") })
+		row.add(xwidget.Secondary, "Withdraw request", func() { s.withdraw(g, "Withdraw this request?", "Withdraw request") })
 	case s.isPast(p):
-		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(group{p}) })
+		row.add(xwidget.Secondary, "Record what happened", func() { s.recordOutcome(g) })
 	default:
 		if !p.Kind.OneOff() {
 			row.add(xwidget.Secondary, "Record contact", func() { s.logContact(p) })
@@ -140,13 +146,17 @@ func (s *screen) leadButtons(p marketplace.PairingRow) (row buttonRow) {
 		if p.Week(s.today()) > 0 {
 			row.add(xwidget.Secondary, "Mark as finished", func() { s.finish(p) })
 		} else {
-			row.add(xwidget.Secondary, "Cancel help", func() { s.withdraw(p, "Cancel this help?", "Cancel help") })
+			row.add(xwidget.Secondary, "Cancel help", func() { s.withdraw(g, "Cancel this help?", "Cancel help") })
 		}
 	}
+	if p.Side == marketplace.SideGuest && outing.Is(p.Kind) && isOpen(p) && !s.isPast(p) {
+		row.add(xwidget.Secondary, "Change time", func() { s.changeTime(g) })
+	}
+	row = append(row, s.separateButton(g)...)
 	if p.MayAnswer && isOpen(p) {
 		row.add(xwidget.Secondary, "Act on their behalf", func() { s.desk.Go(ui.ToID(ui.PageWelcome, p.Pairing).Set("view", viewMine)) })
 	}
-	if p.Side == marketplace.SideGuest {
+	if p.Side == marketplace.SideGuest && len(g) == 1 {
 		row.add(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, p.Arrival)) })
 	}
 	row.add(xwidget.Quiet, "View offer", func() { s.desk.Go(ui.ToID(ui.PageOffer, p.Offer)) })
@@ -174,7 +184,7 @@ func (s *screen) noteWishToMove(p marketplace.PairingRow) {
 	})
 }
 
-func (s *screen) withdraw(p marketplace.PairingRow, title, verb string) {
+func (s *screen) withdraw(g group, title, verb string) {
 	reasons := []marketplace.Reason{
 		marketplace.ReasonPlansChanged, marketplace.ReasonArrivalDelayed, marketplace.ReasonArrivalCancelled,
 		marketplace.ReasonAddedByMistake, marketplace.ReasonOther,
@@ -184,11 +194,17 @@ func (s *screen) withdraw(p marketplace.PairingRow, title, verb string) {
 		labels = append(labels, r.Label())
 	}
 	reason := radioButtons(labels...)
+	body := g.title() + ". The volunteer will no longer be expected to help."
+	if g.isOuting() {
+		body += " To remove only one person, go back and select “Show separately”."
+	}
 	ui.ActForm{
-		Title: title, Body: group{p}.title() + ". The volunteer will no longer be expected to help.", Verb: verb,
+		Title: title, Body: body, Verb: verb,
 		Toast: "The volunteer will see that their help is no longer needed.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
 		Command: func() marketplace.Command {
-			return marketplace.TakeBackPairing{Pairing: p.Pairing, Reason: reasons[reason.Selected]}
+			return g.command(func(id marketplace.ID) marketplace.Command {
+				return marketplace.TakeBackPairing{Pairing: id, Reason: reasons[reason.Selected]}
+			})
 		},
 	}.Show(s.desk)
 }
@@ -196,11 +212,19 @@ func (s *screen) withdraw(p marketplace.PairingRow, title, verb string) {
 func (s *screen) recordOutcome(g group) {
 	outcomes := []marketplace.PairingState{marketplace.PairingDone, marketplace.PairingNotDone}
 	outcome := radioButtons("Yes", "No")
+	fields := []*xwidget.Field{xwidget.NewField("Did the help take place?", "", outcome)}
+	who, came := g.attendance()
+	if g.isOuting() {
+		fields = append(fields, who)
+	}
 	s.showWithDate(ui.ActForm{
 		Title: "Record what happened", Body: g.title() + ".", Verb: "Save", Toast: "Thank you. This has been saved.",
-		Fields: []*xwidget.Field{xwidget.NewField("Did the help take place?", "", outcome)},
+		Fields: fields,
 	}, g[0].At.Date(), func(on marketplace.Date) marketplace.Command {
 		return g.command(func(id marketplace.ID) marketplace.Command {
+			if !came(id) {
+				return marketplace.FinishPairing{Pairing: id, To: marketplace.PairingNotDone, On: on}
+			}
 			return marketplace.FinishPairing{Pairing: id, To: outcomes[outcome.Selected], On: on}
 		})
 	})

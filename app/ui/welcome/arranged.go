@@ -4,14 +4,18 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 )
 
-// showArranged shows a lead the pairing that the route names.
+// showArranged shows a lead the pairing that the route names, with their other guests on its outing.
 func (s *screen) showArranged(p marketplace.PairingRow) {
 	s.header.SetTitle("Arranged help", "Volunteer: "+p.Volunteer)
 	s.header.SetActions(xwidget.NewButton(xwidget.Secondary, "View all requests", func() { s.desk.Go(ui.VolunteerRequests()) }))
-	view := xwidget.VBox(look.Space16, s.groupCard(group{p}, news{}, s.leadButtons(p)))
+	view := xwidget.VBox(look.Space16)
+	for _, g := range groupsOf(outing.Party(p, s.got.pairings), s.separate) {
+		view.Add(s.groupCard(g, news{}, s.leadButtons(g)))
+	}
 	if p.InPerson && !p.MayAnswer && !p.Consented {
 		view.Add(xwidget.NewInsetText(p.Volunteer + " has chosen to answer requests themselves, so ask them to open Settle."))
 	}

@@ -28,13 +28,20 @@ func (s *screen) groupFacts(g group, plan []coming.Line) []fyne.CanvasObject {
 		return slices.ContainsFunc(plan, func(l coming.Line) bool { return l.Label == f.Label })
 	})
 	all := []fyne.CanvasObject{parts.Facts(append(shared, ownpage.Facts(plan...)...)...)}
+	if note := g[0].OfferNote; note != "" {
+		all = append(all, parts.List(parts.Fact{Label: "Note for guests", Value: note}))
+	}
+	var people []fyne.CanvasObject
 	for _, p := range g {
 		if len(g) > 1 {
-			all = append(all, xwidget.NewText(xwidget.Strong, joinFacts(p.Guest, p.Job)), parts.Facts(personFacts(p)...))
+			people = append(people, xwidget.NewText(xwidget.Strong, joinFacts(p.Guest, p.Job)), parts.Facts(personFacts(p)...))
 		}
-		all = append(all, parts.List(parts.Fact{Label: "Lead’s note", Value: p.Note}))
+		people = append(people, parts.List(parts.Fact{Label: "Lead’s note", Value: p.Note}))
 	}
-	return all
+	if g.isOuting() {
+		people = s.outingFacts(g, people)
+	}
+	return append(all, people...)
 }
 
 // timing returns the time of one-off help, or the week of ongoing help. A pickup follows the landing, as its flight does.

@@ -5,16 +5,20 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
-// group is the pairings that are shown and answered together: the people in one car, or else one person.
+// group is the pairings that are shown and answered together: the people in one car or on one outing, or else one person.
 type group []marketplace.PairingRow
 
-// groupByCar returns the groups, soonest first, with ongoing help last.
-func groupByCar(rows []marketplace.PairingRow, separate map[marketplace.ID]bool) (groups []group) {
+// groupsOf returns the groups, soonest first, with ongoing help last.
+func groupsOf(rows []marketplace.PairingRow, separate map[marketplace.ID]bool) (groups []group) {
 	for _, p := range rows {
-		i := slices.IndexFunc(groups, func(g group) bool { return sharesCar(&g[0], &p) && !separate[g[0].Pairing] })
+		i := slices.IndexFunc(groups, func(g group) bool {
+			return (sharesCar(&g[0], &p) || outing.Together(&g[0], &p)) && !separate[g[0].Pairing]
+		})
 		if i < 0 || separate[p.Pairing] {
 			groups = append(groups, group{p})
 		} else {
@@ -55,7 +59,12 @@ func (g group) leads() string {
 	return listing.And(names)
 }
 
-func (g group) title() string { return g[0].Kind.Label() + " for " + g.names() }
+func (g group) title() string {
+	if g.isOuting() {
+		return g[0].Kind.Label() + " for " + plural.Count(len(g), "person", "people")
+	}
+	return g[0].Kind.Label() + " for " + g.names()
+}
 
 func (g group) has(pairing marketplace.ID) bool {
 	return slices.ContainsFunc(g, func(p marketplace.PairingRow) bool { return p.Pairing == pairing })

@@ -108,7 +108,7 @@ func (s *screen) banners() (all []fyne.CanvasObject) {
 
 // addPairings puts the pairing that the route names first.
 func (s *screen) addPairings(p *ownpage.Page) {
-	groups := groupByCar(s.got.pairings, s.separate)
+	groups := groupsOf(s.got.pairings, s.separate)
 	if focus := s.got.focus; focus != nil && !isOpen(*focus) {
 		groups = append(groups, group{*focus})
 	}
@@ -234,7 +234,7 @@ func (s *screen) move(o marketplace.OfferRow, to marketplace.OfferState, said st
 
 func (s *screen) volunteerSubtitle() string {
 	requests, people := 0, map[marketplace.ID]bool{}
-	for _, g := range groupByCar(s.got.pairings, s.separate) {
+	for _, g := range groupsOf(s.got.pairings, s.separate) {
 		if needsAnswer(g[0]) {
 			requests++
 		}

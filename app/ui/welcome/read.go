@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/match"
@@ -91,6 +92,10 @@ func (d *pageData) readFocus(ctx context.Context, data Data, me marketplace.Me, 
 		d.volunteer = p.VolunteerID
 	default:
 		d.view = viewAsked
+		if outing.Is(p.Kind) {
+			rows, err = data.Pairings(ctx, marketplace.PairingFilter{Offer: p.Offer})
+			d.pairings = slices.DeleteFunc(rows, func(other marketplace.PairingRow) bool { return other.Side != p.Side })
+		}
 	}
 	return err
 }

@@ -44,7 +44,7 @@ func (s *screen) reportButton(g group) (row buttonRow) {
 	return row
 }
 
-// report first asks which passenger is involved, if several share a car.
+// report first asks who is involved, if several people share a car or an outing.
 func (s *screen) report(src safety.Source, g group) {
 	open := func(p marketplace.PairingRow) {
 		safetyforms.Report(s.desk, src, safety.Report{Pairing: p.Pairing}, nil)
@@ -59,7 +59,7 @@ func (s *screen) report(src safety.Source, g group) {
 	}
 	who := radioButtons(names...)
 	var dismiss func()
-	dismiss = s.desk.Dialog("Which passenger is involved?", xwidget.NewField("Passenger", "", who),
+	dismiss = s.desk.Dialog("Who is involved?", xwidget.NewField("Person", "", who),
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Continue", Kind: xwidget.Primary, Do: func() bool {
 			dismiss()

@@ -318,3 +318,27 @@ func TestABuddyRecordsNoReplyInOneClick(t *testing.T) {
 	uitest.Press(t, desk, "I had no reply")
 	expect.Equal(t, desk.Done, []m.Command{m.LogContact{Pairing: id(1), How: m.ContactMissed}})
 }
+
+func TestAnOutingIsAnsweredAndFinishedOnce(t *testing.T) {
+	open := func(state m.PairingState, day int) *uitest.Desk {
+		desk, tour := volunteer(t), &data{}
+		for i, name := range []string{"Amara", "Bindu"} {
+			tour.pairings = append(tour.pairings, m.PairingRow{
+				Pairing: id(byte(i + 1)), Offer: id(9), Kind: m.OfferTour, State: state, At: at(day, 10), Side: m.SideHost, Guest: name,
+			})
+		}
+		desk.Put(welcome.New(desk, tour, minePage))
+		return desk
+	}
+	desk := open(m.PairingAsked, 28)
+	uitest.Press(t, desk, "Accept")
+	expect.Len(t, desk.Done, 2)
+
+	desk = open(m.PairingAccepted, 20)
+	uitest.Press(t, desk, "Record what happened")
+	input[*xwidget.CheckGroup](desk, 0).SetValues(id(1).String())
+	submit(desk)
+	expect.Equal(t, desk.Done, []m.Command{m.Batch{Commands: []m.Command{
+		m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(20)}, m.FinishPairing{Pairing: id(2), To: m.PairingNotDone, On: date(20)},
+	}}})
+}

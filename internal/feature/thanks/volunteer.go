@@ -22,6 +22,7 @@ func Volunteer(ctx context.Context, src safety.Source, pairing marketplace.ID) (
 var deeds = map[marketplace.OfferKind]string{
 	marketplace.OfferPickup: "meeting a new colleague at the airport",
 	marketplace.OfferBuddy:  "being a buddy to a new colleague",
+	marketplace.OfferTour:   "helping us to welcome new colleagues",
 }
 
 func forVolunteer(v marketplace.View, pairing marketplace.ID) (Email, error) {

@@ -35,6 +35,15 @@ func TagOf(id marketplace.ID, terms ...any) Tag {
 // OfChange returns the tag for a proposed change, whose terms are fixed once it is proposed.
 func OfChange(booking, change marketplace.ID) Tag { return TagOf(booking, change.String()) }
 
+// OfOuting returns the tag for the requests from first to last, so that an answer never covers someone who was added later.
+func OfOuting(first, last marketplace.ID, at marketplace.Instant) Tag {
+	tag := TagOf(first, int64(at), last.String())
+	for salt := 0; tag == TagOf(first, int64(at)); salt++ { // that is the tag of the first request alone
+		tag = TagOf(first, int64(at), last.String(), salt)
+	}
+	return tag
+}
+
 // Subject returns the words followed by the tag.
 func (t Tag) Subject(words string) string {
 	if words += " (" + t.Reference + ")"; t.Check != "" {

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/older"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/coming"
@@ -68,6 +69,7 @@ type Rows struct {
 	CallSheet  []notice.Notice
 	Expired    []Expired
 	NewNumbers []NewNumber
+	Outings    []outing.News // that guests have yet to hear
 
 	Plans    []coming.Plan // the person's own, the soonest first
 	Messages []marketplace.UnreadMessage
@@ -149,6 +151,7 @@ type Twin struct {
 
 // Pairing is a request to a volunteer whom the person is, or acts for.
 type Pairing struct {
+	Offer                   marketplace.ID
 	ID, Arrival, Volunteer  marketplace.ID
 	Kind                    marketplace.OfferKind
 	State                   marketplace.PairingState

@@ -1,0 +1,64 @@
+// Package outing decides which requests for help are one outing, such as a tour for 6, and what its guests must be told.
+//
+// An outing is not stored. It is the pairings of one offer for one time, so every version agrees about each guest.
+package outing
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// Is reports whether guests go out to meet the volunteer for this kind of help. Worship is left out, because it is private.
+func Is(kind marketplace.OfferKind) bool {
+	others := []marketplace.OfferKind{marketplace.OfferPickup, marketplace.OfferKeys, marketplace.OfferKit, marketplace.OfferWorship}
+	return kind.OneOff() && !slices.Contains(others, kind)
+}
+
+// Key is the same for all the pairings of an outing.
+type Key struct {
+	offer marketplace.ID
+	at    marketplace.Instant
+}
+
+// KeyOf returns zero for help that is not an outing.
+func KeyOf(kind marketplace.OfferKind, offer marketplace.ID, at marketplace.Instant) Key {
+	if !Is(kind) || offer.IsZero() {
+		return Key{}
+	}
+	return Key{offer, at}
+}
+
+// Same reports whether both keys are of one outing.
+func (k Key) Same(other Key) bool { return k != Key{} && k == other }
+
+// Together reports whether two pairings are at the same stage of one outing, so that one action covers both.
+func Together(a, b *marketplace.PairingRow) bool {
+	return KeyOf(a.Kind, a.Offer, a.At).Same(KeyOf(b.Kind, b.Offer, b.At)) && a.State == b.State && a.Consented == b.Consented
+}
+
+// Party returns a pairing, then those of the rows that are together with it and that the user is a party to.
+func Party(first marketplace.PairingRow, rows []marketplace.PairingRow) []marketplace.PairingRow {
+	party := []marketplace.PairingRow{first}
+	for _, p := range rows {
+		if p.Pairing != first.Pairing && Together(&first, &p) && (p.MayAnswer || p.Side != marketplace.SideNone) {
+			party = append(party, p)
+		}
+	}
+	return party
+}
+
+// AskedFrom returns a request and its lead's later ones for the same outing, in the order in which emails take them.
+func AskedFrom(o *marketplace.Offer, request marketplace.ID) []*marketplace.Pairing {
+	first, ok := o.PairingByID(request)
+	if !ok || !Is(o.Facts.Kind) {
+		return nil
+	}
+	order := func(a, b *marketplace.Pairing) int {
+		return cmp.Or(cmp.Compare(a.AskedAt, b.AskedAt), slices.Compare(a.ID[:], b.ID[:]))
+	}
+	return slices.DeleteFunc(slices.SortedFunc(slices.Values(o.Pairings), order), func(p *marketplace.Pairing) bool {
+		return p.Facts.At != first.Facts.At || p.Facts.Lead != first.Facts.Lead || order(p, first) < 0
+	})
+}

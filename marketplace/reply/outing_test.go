@@ -1,0 +1,34 @@
+package reply_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/reply"
+)
+
+func TestAReplyAboutAnOutingCoversThoseWhoWereInTheEmail(t *testing.T) {
+	for _, people := range []int{1, 2, 6} { // earlier versions ask about one person at a time
+		o := newOffice(t)
+		o.asked = nil
+		tour, at := o.host.Do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferTour, Capacity: 8}}).Began[0], o.world.Instant()+60*86400
+		for range 7 {
+			o.world.Advance(time.Second)
+			id := o.lead.Do(m.AskVolunteer{Offer: tour, Arrival: o.lead.Arrival(), At: at}).Began[0]
+			o.add(notice.Agreement{ID: id, Help: m.OfferTour, Offer: tour, Meeting: at, AskedAt: o.world.Instant()})
+		}
+		all, _ := o.Notices(t.Context(), m.ID{})
+		drafts := notice.Drafts(all[:people], o.world.Instant())
+		expect.Len(t, drafts, 1)
+		expect.Len(t, drafts[0].Sent, people)
+
+		answer := o.email("Re: "+drafts[0].Subject, "Yes\n\n> "+strings.ReplaceAll(drafts[0].Body, "\n", "\n> "))
+		plan := o.save(answer)
+		expect.Equal(t, []int{plan.Count(reply.Saved), len(plan.Items)}, []int{people, people}, statuses(plan))
+		expect.Equal(t, o.save(answer).Count(reply.Unchanged), people)
+	}
+}

@@ -1,0 +1,106 @@
+package sqlite
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"sort"
+
+	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/directory"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// wasAgreed is true of a pairing that is accepted, or was cancelled after that.
+const wasAgreed = "(state = {pairing: accepted} OR state = {pairing: withdrawn} AND answered_at > 0)"
+
+// readOutings reads the last plan that each guest had with each offer, if she has yet to hear it.
+func (a *asking) readOutings(ctx context.Context, rows *taskrows.Rows) error {
+	type agreed struct {
+		outing.News
+		kind  marketplace.OfferKind
+		lands marketplace.Instant
+	}
+	all, err := collect(ctx, a, `SELECT p.id, p.arrival, o.id, o.volunteer, o.kind, p.at, v.at, ifnull(v.org, p.guest_org),
+			p.state <> {pairing: accepted} OR o.volunteer_left
+		FROM pairing p CROSS JOIN offer o ON o.offer = p.offer CROSS JOIN aggregate g ON g.subject = p.arrival
+			LEFT JOIN arrival v ON v.arrival = g.id
+		WHERE p.at > ?1 AND o.kind <> ?3 AND ifnull(v.org, p.guest_org) IN `+myTrusts+`
+			AND (v.closed = 0 OR p.arrival IN (SELECT id FROM colleague))
+			AND p.id = (SELECT id FROM pairing WHERE arrival = p.arrival AND offer = p.offer AND (`+wasAgreed+` OR finished_on > 0)
+				ORDER BY state = {pairing: accepted} DESC, asked_at DESC, id LIMIT 1) AND p.finished_on = 0
+		ORDER BY p.at, p.id`, []any{a.now, list(a.affairs(ctx).Orgs), marketplace.OfferPickup}, func(g *agreed) []any {
+		return []any{&g.Pairing, &g.Arrival, &g.Of, &g.Volunteer, &g.kind, &g.At, &g.lands, &g.Org, &g.Off}
+	})
+	for _, g := range all {
+		if !outing.Is(g.kind) || a.mask.hides(g.Arrival) {
+			continue
+		}
+		words, err := a.offerWords(ctx, g.Of)
+		if err != nil {
+			return err
+		}
+		g.Title, g.Place, g.Lands = cmp.Or(words[marketplace.FieldTitle], g.kind.Label()), words[marketplace.FieldOffers], g.lands.Date()
+		if err := a.addIfUntold(ctx, rows, g.News, 0); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+func (a *asking) offerWords(ctx context.Context, offer marketplace.ID) (map[marketplace.Field]string, error) {
+	v := trialView{ctx, a}
+	o, err := v.Offer(offer)
+	if err != nil {
+		return nil, err
+	}
+	return o.Words(v.Text)
+}
+
+// addIfUntold counts only the last thing that a guest heard, because plans can change back.
+func (a *asking) addIfUntold(ctx context.Context, rows *taskrows.Rows, n outing.News, since marketplace.Clock) error {
+	_, err := one(ctx, a, `SELECT n.cause FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement
+		WHERE n.about = ? AND n.kind = ? AND n.outcome = ? AND e.clock > ? ORDER BY e.clock DESC LIMIT 1`,
+		[]any{n.Arrival, string(n.Told().Key.Kind), marketplace.NoticePhoned, since}, &n.Heard)
+	if n.IsDue(a.today) {
+		rows.Outings = append(rows.Outings, n)
+	}
+	return err
+}
+
+// readEvents compares the directory's events with those in each guest's pack. It needs rows.Journeys.
+func (a *asking) readEvents(ctx context.Context, rows *taskrows.Rows) error {
+	changes, err := a.s.statements(ctx, a.querier, marketplace.DirectorySet{}.Kind())
+	if err != nil || len(changes) == 0 {
+		return err
+	}
+	type edition struct {
+		org     string
+		changes int
+	}
+	read := map[edition][]directory.Item{}
+	eventsIn := func(e edition) []directory.Item {
+		if _, known := read[e]; !known {
+			read[e] = directory.Of(a.sys, changes[:e.changes], e.org, a.today).Find(directory.Filter{Category: directory.Event, All: true})
+		}
+		return read[e]
+	}
+	for _, j := range rows.Journeys {
+		guest := a.folded[j.Arrival]
+		sent := guest.PackSent()
+		if sent == 0 || guest.Closed || !slices.Contains(a.affairs(ctx).Orgs, j.Org) {
+			continue
+		}
+		known := sort.Search(len(changes), func(i int) bool { return changes[i].Clock > sent })
+		if known == len(changes) {
+			continue
+		}
+		for _, n := range outing.Events(guest, eventsIn(edition{j.Org, known}), eventsIn(edition{j.Org, len(changes)}), a.today) {
+			if err := a.addIfUntold(ctx, rows, n, sent); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

@@ -1,0 +1,83 @@
+package today
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// findOutingNews never sends a guest to meet someone who is stopped.
+func (r *reader) findOutingNews() {
+	type audience struct {
+		outing.Plan
+		org string // a coordinator may not be shown other trusts' tasks
+	}
+	everyone := map[audience]marketplace.RecordNotices{}
+	for _, n := range r.rows.Outings {
+		if slices.Contains(r.rows.Stopped, n.Pairing) {
+			continue
+		}
+		with := audience{n.Plan, n.Org}
+		everyone[with] = append(everyone[with], n.Told())
+		due := cmp.Or(n.At, startOf(n.Day))
+		r.add(task{kind: outing.Task, about: n.Arrival, arrival: n.Arrival, due: due, allDay: true}, func() text {
+			t := r.outingText(n)
+			if all := everyone[with]; len(all) > 1 {
+				t.ways = append(t.ways, marketplace.Way{Label: "Mark all " + plural.Number(len(all)) + " as told", Do: all})
+			}
+			return t
+		})
+	}
+}
+
+func (r *reader) outingText(n outing.News) text {
+	news, place := " about "+quoted(n.Title), coming.Line{Label: "Where", Value: cmp.Or(n.Place, "ask the organiser")}
+	if !n.Volunteer.IsZero() && n.Place != "" {
+		place.Label = "Volunteer’s note"
+	} else if !n.Volunteer.IsZero() {
+		place.Value = "ask the volunteer"
+	}
+	when := coming.Line{Label: "When", Value: n.When()}
+	if n.Off {
+		news, when.Label, place.Value = " not to go to "+quoted(n.Title)+" as planned", "Cancelled time", ""
+	} else if n.Heard != 0 {
+		news = " the new details of " + quoted(n.Title)
+	}
+	guest := r.ArrivalRow(n.Arrival).Personal
+	lines := []coming.Line{
+		when, {Label: "Volunteer", Value: r.PersonName(n.Volunteer)}, place,
+		{Label: "Guest’s phone", Value: guest.Phone}, {Label: "Guest’s email", Value: guest.Email},
+	}
+	return text{
+		title:  "Tell " + r.ArrivalName(n.Arrival) + news,
+		detail: inSentences(slices.DeleteFunc(lines, func(l coming.Line) bool { return l.Value == "" })...),
+		ways:   []marketplace.Way{{Label: "Mark as told", Do: marketplace.RecordNotices{n.Told()}}},
+	}
+}
+
+// joinOuting adds a pairing to its outing's task of a kind. It reports whether there was one.
+func (r *reader) joinOuting(p taskrows.Pairing, kind marketplace.TaskKind, due marketplace.Instant) bool {
+	if !outing.Is(p.Kind) || slices.Contains(r.rows.Frozen, p.ID) {
+		return false
+	}
+	key := outing.KeyOf(p.Kind, p.Offer, p.At)
+	for i := range r.tasks {
+		if t := &r.tasks[i]; t.kind == kind && t.outing.Same(key) && !slices.Contains(r.rows.Frozen, t.about) {
+			*t.others, t.due = append(*t.others, p.ID), min(t.due, due)
+			return true
+		}
+	}
+	return false
+}
+
+func andOthers(name string, others int) string {
+	if others == 0 {
+		return name
+	}
+	return name + " and " + plural.Count(others, "other person", "other people")
+}

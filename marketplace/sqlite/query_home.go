@@ -29,6 +29,9 @@ func (s *Store) Home(ctx context.Context, q today.Query) (h roster.Home, err err
 		if err := a.tallyLists(ctx, &h.Agenda); err != nil {
 			return err
 		}
+		if err := a.countByTrust(ctx, a.stayingPast(a.today), func(_ string, n int) { h.MayHaveLeft += n }); err != nil {
+			return err
+		}
 		if !a.coordinates() {
 			return a.countByTrust(ctx, a.staying(), func(_ string, n int) { h.Staying += n })
 		}

@@ -73,6 +73,11 @@ func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
 	}
 	p.do(p.lead, m.RecordAnswers{Arrival: sharers[0], Buddy: m.WishYes})
 	counts(2, 0, 1, 1)
+
+	for late, want := range []int{0, 2} {
+		p.c.set(p.dates.To + m.Date(late))
+		expect.Equal(t, checkHomeCounts(t, p.founder).MayHaveLeft, want)
+	}
 }
 
 func TestRentIsInDoubtUntilAnArrivalAndAPayerAreRecorded(t *testing.T) {

@@ -40,10 +40,13 @@ func landingOn(days marketplace.Range) (w where) {
 }
 
 // staying leaves out a sharer who has left, or who lands on a later day.
-func (a *asking) staying() (w where) {
+func (a *asking) staying() where { return a.stayingPast(marketplace.MaxDate) }
+
+// stayingPast chooses those of them whose booking ends before a day.
+func (a *asking) stayingPast(day marketplace.Date) (w where) {
 	w.and(`a.arrival IN (SELECT guest.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN arrival guest ON guest.arrival = x.id
-		WHERE b.state = {booking: arrived} AND p.left_on IS NULL AND (b.people = 1 OR guest.at < ?))`, startOf(a.today+1))
+		WHERE b.state = {booking: arrived} AND p.left_on IS NULL AND (b.people = 1 OR guest.at < ?) AND b.ends < ?)`, startOf(a.today+1), day)
 	return w
 }
 

@@ -24,7 +24,7 @@ func (s *screen) tile(label string, n int, note string, to ui.Route) *xwidget.St
 func (s *screen) schemeTiles(d pageData) fyne.CanvasObject {
 	const tileLeast = 236
 	tiles := []*xwidget.StatTile{
-		s.tile("Staying now", d.Staying, guests(d.Staying), groupRoute(roster.Staying)),
+		s.stayingTile(d, guests(d.Staying)),
 		s.nightsTile(d, "so far"),
 		s.tile("No bed", d.NoBed, "now or within 5 weeks", groupRoute(roster.NoBed)),
 		s.roomsTile(d),
@@ -46,7 +46,7 @@ func (s *screen) figures(d pageData) *fyne.Container {
 		where = "at all trusts"
 	}
 	if d.counted {
-		tiles.Add(s.tile("Staying now", d.Staying, guests(d.Staying)+" you support", groupRoute(roster.Staying)))
+		tiles.Add(s.stayingTile(d, guests(d.Staying)+" you support"))
 	} else if d.StayingNow > 0 || leads || roles.Has(marketplace.RoleHost) {
 		tiles.Add(s.tile("Staying now", d.StayingNow, guests(d.StayingNow)+" in your bookings", ui.To(ui.PageBookings).Set("state", "arrived").Set("whose", "mine")))
 	}
@@ -58,6 +58,13 @@ func (s *screen) figures(d pageData) *fyne.Container {
 		tiles.Add(s.nightsTile(d, "for all guests"))
 	}
 	return tiles
+}
+
+func (s *screen) stayingTile(d pageData, note string) *xwidget.StatTile {
+	if d.MayHaveLeft > 0 {
+		note = "but " + plural.Number(d.MayHaveLeft) + " may have left"
+	}
+	return s.tile("Staying now", d.Staying, note, groupRoute(roster.Staying))
 }
 
 func guests(n int) string {

@@ -19,6 +19,7 @@ type Counter interface {
 type Home struct {
 	today.Agenda
 	Staying, NoBed int
+	MayHaveLeft    int     // of those Staying: their booking is over, but no departure is recorded
 	ByTrust        []Trust // for a coordinator, the worst first. A single trust has no Waiting or rent
 }
 

@@ -106,7 +106,18 @@ type ticks struct {
 	name      string
 	volunteer marketplace.ID
 	kinds     []marketplace.OfferKind
-	rejected  bool // so the help that they meant is not known
+	titles    []string // one for each of kinds
+	rejected  bool     // so the help that they meant is not known
+}
+
+// includes tells offers of "Something else" apart by their titles, unless the answer has those very words.
+func (t *ticks) includes(kind marketplace.OfferKind, title string) bool {
+	for i := range t.kinds {
+		if t.kinds[i] == kind && (t.titles[i] == "" || strings.EqualFold(t.titles[i], title)) {
+			return true
+		}
+	}
+	return false
 }
 
 // latestTicks holds the answers by volunteer.
@@ -124,6 +135,7 @@ func (all latestTicks) add(r *offerReader, f *marketplace.OfferFacts) {
 	}
 	if r.leftOut == "" {
 		t.kinds, t.rejected = append(t.kinds, f.Kind), t.rejected || r.reason != ""
+		t.titles = append(t.titles, r.title())
 	}
 }
 
@@ -170,7 +182,11 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 		if err != nil {
 			return nil, err
 		}
-		if o.StateAt(marketplace.InstantOf(v.Now())) == marketplace.OfferClosed || slices.Contains(t.kinds, o.Facts.Kind) {
+		words, err := o.Words(v.Text)
+		if err != nil {
+			return nil, err
+		}
+		if o.StateAt(marketplace.InstantOf(v.Now())) == marketplace.OfferClosed || t.includes(o.Facts.Kind, words[marketplace.FieldTitle]) {
 			continue
 		}
 		switch what, err := p.memory.Row(v, t.volunteer, at).Unticked(o); {
@@ -181,6 +197,9 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 				"cannot tell whether this answer is newer. Ask them, and close the offer if they have stopped.", t.name, o.Facts.Kind.Label()))
 		case what == reimport.Close:
 			command := marketplace.ImportOffer{Offer: id, Facts: o.Facts, Close: true}
+			if o.Facts.Kind == marketplace.OfferOther {
+				command.Title = words[marketplace.FieldTitle]
+			}
 			rows = append(rows, row{source: t.source, command: command, name: t.name, about: t.volunteer, answered: at})
 			p.remarkMatches(t, o, marketplace.InstantOf(v.Now()))
 		}

@@ -125,7 +125,7 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 		r.signUp(&f)
 	}
 	note := strings.TrimSpace(r.texts("note"))
-	title := r.text("title")
+	title := r.title()
 	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind + " " + title) {
 		r.warn("This help is confidential, so Settle will not suggest it for anyone. " +
 			"Add it to the Directory so that people can find it.")
@@ -210,6 +210,10 @@ func (r *offerReader) kind() marketplace.OfferKind {
 			}
 		}
 		return kind
+	}
+	if namesOtherHelp(s) {
+		r.warn("Settle has recorded “%s” as “%s”. Every member can read the title of an offer.", s, marketplace.OfferOther.Label())
+		return marketplace.OfferOther
 	}
 	var names []string
 	for _, k := range marketplace.OfferKinds() {

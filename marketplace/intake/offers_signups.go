@@ -90,7 +90,9 @@ func (r *offerReader) signUp(f *marketplace.OfferFacts) {
 	switch ref := r.text("ref"); {
 	case ref == "" || r.read.numbersRows(r.t):
 		f.Import = [16]byte{}
-		r.same = r.who(f.Volunteer, f.Org) + "\x00" + f.Kind.String() + "\x00" + written.Fold(r.text("title"))
+		r.same = r.who(f.Volunteer, f.Org) + "\x00" + f.Kind.String() + "\x00" + written.Fold(r.title())
+	case namesOtherHelp(r.text("kind")):
+		f.Import = importKey(marketplace.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+written.Fold(r.text("kind")))
 	case r.o.primary != nil && r.o.primary[r.row.Line] != f.Kind:
 		f.Import = r.keyFrom("ref", ref, func(ref string) [16]byte {
 			return importKey(marketplace.AggregateOffer, r.o.Source, f.Org, ref+"\x00"+f.Kind.String())

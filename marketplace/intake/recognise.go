@@ -207,7 +207,7 @@ type Alike struct {
 
 // String says it in a sentence.
 func (a Alike) String() string {
-	return fmt.Sprintf("%s may be the same person as %s, whose landing date is %s. If so, merge the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
+	return fmt.Sprintf("%s may be the same person as %s, whose arrival date is %s. If so, merge the 2 records after the import.", a.Name, nameOf(&a.Known.Personal), a.Known.At.Date().Long())
 }
 
 // alike returns a possible duplicate of an unmatched person: one with the same name, or else with the same reference
@@ -265,7 +265,7 @@ func recogniseOffers(ctx context.Context, here Lister, rows []row) error {
 		volunteer marketplace.ID
 		kind      marketplace.OfferKind
 	}
-	var known map[help][]marketplace.ID
+	var known map[help][]*marketplace.OfferRow
 	for i := range rows {
 		c := rows[i].command.(marketplace.ImportOffer)
 		if c.Facts.Import != [16]byte{} {
@@ -276,15 +276,18 @@ func recogniseOffers(ctx context.Context, here Lister, rows []row) error {
 			if err != nil {
 				return err
 			}
-			known = map[help][]marketplace.ID{}
+			known = map[help][]*marketplace.OfferRow{}
 			for i := range all {
 				f := &all[i].Facts
-				known[help{f.Volunteer, f.Kind}] = append(known[help{f.Volunteer, f.Kind}], all[i].Offer)
+				known[help{f.Volunteer, f.Kind}] = append(known[help{f.Volunteer, f.Kind}], &all[i])
 			}
 		}
 		what := help{c.Facts.Volunteer, c.Facts.Kind}
-		if ids := known[what]; len(ids) > 0 {
-			c.Offer, known[what] = ids[0], ids[1:]
+		byTitle := what.kind == marketplace.OfferOther && namesOtherHelp(c.Title)
+		at := slices.IndexFunc(known[what], func(o *marketplace.OfferRow) bool { return !byTitle || strings.EqualFold(o.Title, c.Title) })
+		if at >= 0 {
+			c.Offer = known[what][at].Offer
+			known[what] = slices.Delete(known[what], at, at+1)
 			rows[i].command = c
 		}
 	}

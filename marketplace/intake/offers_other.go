@@ -1,0 +1,28 @@
+package intake
+
+import "strings"
+
+var (
+	otherHelpWords = wordSet("support pastoral help advice guidance event events welcome social socials practice preparation interview " +
+		"interviews cv applications lessons classes teaching tutoring training study conversation befriending translation " +
+		"interpreting cooking meal meals coffee walks trips club group sport sports childcare babysitting counselling")
+	personalWords = wordSet("i im me my we our he she his her no not t cannot cant unable sorry need needs needed having getting " +
+		"only if but until after maybe")
+)
+
+// namesOtherHelp reports whether an answer is the name of help that has no kind of its own, such as "Interview practice".
+// Every member can read it once it is a title, so it must not be a personal remark or contact details.
+func namesOtherHelp(answer string) bool {
+	const mostWords = 5
+	words := foldedWords(answer)
+	_, hasKind := offerKind(answer)
+	isRemark := len(words) > mostWords || hasWord(words, personalWords) || strings.ContainsAny(answer, "0123456789@(")
+	return !hasKind && !isRemark && hasWord(words, otherHelpWords) && !offersNoHelp(answer)
+}
+
+func (r *offerReader) title() string {
+	if r.text("title") == "" && namesOtherHelp(r.text("kind")) {
+		return r.text("kind")
+	}
+	return r.text("title")
+}

@@ -234,7 +234,7 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			p.do(m.AcceptBooking{Booking: rival, Via: m.ViaPhone})
 			return confirm
 		}},
-		"confirm after an earlier flight": {toConfirm, "The guest lands on 7 March", func(p *placing) m.Command {
+		"confirm after an earlier flight": {toConfirm, "The guest arrives on 7 March", func(p *placing) m.Command {
 			confirm := p.secondAccepts()
 			p.lands(placingNights.From - 3)
 			return confirm

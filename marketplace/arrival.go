@@ -64,6 +64,9 @@ func (f *ArrivalFacts) keptUntil(sys *System) Date {
 	return min(f.At.Date()+Date(f.Nights+sys.Retention(f.Org)), MaxDate)
 }
 
+// ExpiredBy reports whether names and contacts that are saved with these facts are no longer kept on a day.
+func (f *ArrivalFacts) ExpiredBy(sys *System, day Date) bool { return f.keptUntil(sys) < day }
+
 const (
 	groupRefugee = "refugee"
 	groupOther   = "other"

@@ -107,6 +107,9 @@ func (d *ArrivalDetail) ArrangedWords(a Arrangement) string {
 	if address := d.Addresses[a.Said]; address != "" {
 		return a.Label() + " (" + address + ")"
 	}
+	if a.Gap == GapAstray && d.Airport == "" {
+		return "The booking dates are correct for their arrival on " + a.Days.From.Long()
+	}
 	if d.OwnHome && a.Gap == GapBed {
 		return "They have somewhere to live, so they do not need a bed from " + a.Days.From.Long()
 	}

@@ -69,6 +69,9 @@ func (c ImportArrival) record(v View, id ID) ([]Draft, error) {
 	if a.Facts.Airport != "" && facts.Airport != a.Facts.Airport {
 		personal.Terminal = c.Personal.Terminal // the recorded one was at the old airport
 	}
+	if c.Journey != nil && c.Journey.InUK {
+		facts.Airport, personal.Flight, personal.Terminal = "", "", ""
+	}
 	change := ChangeArrival{Arrival: id, Facts: facts, Personal: &personal}
 	former, err := a.closedByImport(v)
 	if err != nil {
@@ -149,6 +152,8 @@ type ImportedJourney struct {
 	Answers Answers
 	Start   Date // the first working day
 	OwnHome bool // only for a new record, so that an old list cannot undo a lead's plans
+	InUK    bool // see [Arrival.InUK]
+	Abroad  bool // undoes InUK
 }
 
 // importedView shows an arrival as its row leaves it.
@@ -180,7 +185,7 @@ func (j *ImportedJourney) after(v View, id ID, drafts []Draft) ([]Draft, error) 
 			a.Closed = false
 		}
 	}
-	if a.Closed || a.Facts.keptUntil(v.System()) < DateOf(v.Now()) {
+	if a.Closed || a.Facts.ExpiredBy(v.System(), DateOf(v.Now())) {
 		return drafts, nil
 	}
 	commands, err := j.commands(v, &a)
@@ -211,6 +216,11 @@ func (j *ImportedJourney) commands(v View, a *Arrival) (all []Command, err error
 	texts := maps.Clone(j.Answers.Texts)
 	maps.DeleteFunc(texts, func(_ Field, text string) bool { return text == "" })
 	all = append(all, RecordAnswers{Arrival: a.ID, Buddy: j.Answers.Buddy, Texts: texts})
+	if j.InUK {
+		all = append(all, TickStep{Arrival: a.ID, Step: StepInUK, State: StepDone})
+	} else if j.Abroad {
+		all = append(all, TickStep{Arrival: a.ID, Step: StepInUK})
+	}
 	if !j.Start.IsZero() {
 		all = append(all, TickStep{Arrival: a.ID, Step: DayStart, State: StepPlanned, On: j.Start})
 	}

@@ -281,7 +281,7 @@ func (s *CallStatus) Doubt(x CallRequest, asked Needs) string {
 	case len(s.coming) < len(x.Booking.Facts.People):
 		return "The accepted request includes someone who is no longer coming. Check the booking before you confirm."
 	case s.mateMoved > x.Booking.RequestedAt:
-		return "The landing time has changed for one of the people sharing the room. Check the booking before you confirm."
+		return "The arrival time has changed for one of the people sharing the room. Check the booking before you confirm."
 	case news != 0:
 		return "The request did not mention these needs: " + strings.ToLower(strings.Join(news.Labels(), ", ")) +
 			". Check them with the host before you confirm the booking."

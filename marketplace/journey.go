@@ -303,6 +303,7 @@ type Journey struct {
 	Left       Date // see [Arrival.LeftOn]
 	LeftWhy    string
 	OwnHome    bool // see [Arrival.HasOwnHome]
+	InUK       bool // see [Arrival.InUK]
 
 	plan       GuestPlan
 	packEdited bool  // see [planner.editsSince]

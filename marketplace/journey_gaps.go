@@ -124,6 +124,7 @@ type GapRow struct {
 	Lacks   []Lack
 	Late    []string // keys of steps
 	Act     Way      // the one that helps most
+	InUK    bool     // see [Arrival.InUK]
 }
 
 // Missing returns the row's wants up to [WantContact], each once.
@@ -148,6 +149,8 @@ func (r *GapRow) Summary() string {
 // When says how near the landing is: "Tomorrow", "In 3 days", "Landed".
 func (r *GapRow) When(now Instant) string {
 	switch days := int(r.Lands.Date() - now.Date()); {
+	case LandedBy(r.Lands) < now && r.InUK:
+		return "In the UK"
 	case LandedBy(r.Lands) < now:
 		return "Landed"
 	case days < 2:
@@ -222,7 +225,7 @@ func (g *GapList) tally(as func(Lack) Want, words func(Want, int) string) string
 
 // Lacks returns all that the newcomer lacks now. gaps is [GapsOf] the arrival; within is that of [GapFilter].
 func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
-	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands, Lacks: j.reportedLacks(now)}
+	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands, InUK: j.InUK, Lacks: j.reportedLacks(now)}
 	horizon, landing := j.Today+Date(cmp.Or(within, BedAhead)), j.Lands.Date()
 	near := landing <= horizon || within == 0 && (len(j.Late(leadHears)) > 0 || landing <= j.Today+PlannedAhead && j.hasBedToConfirm())
 	if near {

@@ -130,7 +130,7 @@ func (t Told) by(step string) Told {
 }
 
 // changes says what is different now. A manager knew their own name and the start before these were written down.
-func (t Told) changes(step string, now Told) string {
+func (t Told) changes(step string, now Told, inUK bool) string {
 	if t == now || t.Lands.IsZero() {
 		return ""
 	}
@@ -141,8 +141,9 @@ func (t Told) changes(step string, now Told) string {
 		}
 	}
 	was, is := t.Lands.Date(), now.Lands.Date()
-	add(was != is, "the flight now lands on "+is.Long()+", not "+was.Long())
-	add(was == is && t.Lands != now.Lands, "the flight now lands at a different time")
+	add(was != is && inUK && is != now.Start, "they are now expected on "+is.Long()+", not "+was.Long())
+	add(was != is && !inUK, "the flight now lands on "+is.Long()+", not "+was.Long())
+	add(was == is && !inUK && t.Lands != now.Lands, "the flight now lands at a different time")
 	add(t.Airport != now.Airport, "the airport has changed")
 	add(!t.Start.IsZero() && !now.Start.IsZero() && t.Start != now.Start, "they now start work on "+now.Start.Long()+", not "+t.Start.Long())
 	add(step == "pack_sent" && t.Start.IsZero() && !now.Start.IsZero(), "they now start work on "+now.Start.Long())

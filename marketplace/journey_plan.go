@@ -69,7 +69,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	a, today := in.Arrival, in.Now.Date()
 	p := planner{in: in, log: &a.journey, landing: a.Facts.At.Date(), facts: a.Facts, Journey: Journey{
 		Arrival: a.ID, Org: a.Facts.Org, Lands: a.Facts.At, Today: today, Home: a.journey.home, Days: map[string]Date{}, Begun: a.JourneyBegun(),
-		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, Short: in.Template.IsShort(),
+		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, Short: in.Template.IsShort(), InUK: a.InUK(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.actsFor(in.Reader, a.Facts.Org, today),
 	}}
 	p.Confidant = p.MayTick && (in.System.IsLeadAt(in.Reader, a.Facts.Org, today) || in.Reader.Person == a.Pastoral())
@@ -334,7 +334,7 @@ func (p *planner) applies(s *JourneyStep) bool {
 		return true
 	}
 	housed := f.Route > RouteInternational && p.Home.State == HomeNotNeeded
-	resident := f.Route == RouteDomestic || f.Airport == "" && (member(groupRefugee) || f.Route == RouteReturning || housed)
+	resident := p.InUK || f.Route == RouteDomestic || f.Airport == "" && (member(groupRefugee) || f.Route == RouteReturning || housed)
 	switch s.If {
 	case "lands from abroad":
 		return !resident
@@ -381,7 +381,7 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 		if t.fact.State == StepNotNeeded {
 			s.Status = StatusNotNeeded
 		}
-		s.Changed = t.fact.Told.changes(s.Key, p.told.by(s.Key))
+		s.Changed = t.fact.Told.changes(s.Key, p.told.by(s.Key), p.InUK)
 		if edits := p.editsSince(&t.fact); edits != "" {
 			s.Changed, p.packEdited = strings.TrimPrefix(s.Changed+"; "+edits, "; "), true
 		}

@@ -151,6 +151,8 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.told.OwnWay:
 		return providedElsewhere
+	case j.InUK:
+		return providedNotNeeded
 	case LandedBy(j.Lands) < now:
 		return Provided{ProvisionNotNeeded, "Landed", ""}
 	case j.paired("pickup", PairingAsked) != nil:
@@ -163,7 +165,7 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 
 // LacksAirport reports whether someone may need a pickup, but Settle cannot tell because no airport is recorded.
 func (j *Journey) LacksAirport() bool {
-	if j.told.Airport != "" || j.Stopped || j.Lands.Date() < j.Today {
+	if j.told.Airport != "" || j.InUK || j.Stopped || j.Lands.Date() < j.Today {
 		return false
 	}
 	step := j.Step("pickup_arranged")
@@ -239,7 +241,10 @@ func (j *Journey) packProvided(now Instant) Provided {
 	if s := j.Step(StepPack); s != nil && s.Changed != "" {
 		return Provided{ProvisionToCheck, "Resend", "Plans changed"}
 	}
-	if LandedBy(j.Lands) < now {
+	switch past := LandedBy(j.Lands) < now; {
+	case past && j.InUK:
+		return Provided{ProvisionNotNeeded, "Not sent", ""}
+	case past:
 		return Provided{ProvisionNotNeeded, "Landed", "Not sent"}
 	}
 	return Provided{ProvisionMissing, "Not sent", ""}

@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/history"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/travel"
@@ -147,7 +148,7 @@ func (c *arrivalsCmd) Run(e *env) error {
 		if err := c.saveArrivals(e, rows, cells); err != nil {
 			return err
 		}
-		return e.answer(out, func(p *paper) { table(p, arrivalHeadings, cells) })
+		return e.answer(out, func(p *paper) { table(p, strings.Replace(arrivalHeadings, "LANDS", "ARRIVES", 1), cells) })
 	})
 }
 
@@ -158,6 +159,8 @@ type arrivalCmd struct {
 	Wish    *string `placeholder:"TEXT" help:"Record what they would like in a volunteer, such as 'a woman, please'. You then choose their volunteers yourself. To remove the wish, use --wish \"\"."`
 
 	WomensRoom *string `enum:"yes,no,unknown" placeholder:"ANSWER" help:"Record whether they can have a room for women: yes, no or unknown. The answer is encrypted."`
+
+	AlreadyInUK marketplace.Date `name:"already-in-uk" placeholder:"DATE" help:"Record that they are already in the UK, and start work on this date. This removes any flight."`
 
 	GivenName  *string `placeholder:"NAME" help:"Correct their given name."`
 	FamilyName *string `placeholder:"NAME" help:"Correct their family name."`
@@ -186,6 +189,7 @@ type arrivalDetailOut struct {
 	ToTravel  []string     `json:"needed_to_travel,omitempty"`
 
 	WomensRoom string       `json:"womens_room,omitempty"`
+	InUK       bool         `json:"already_in_uk,omitempty"`
 	History    []historyOut `json:"history"`
 }
 
@@ -208,6 +212,15 @@ func (c *arrivalCmd) Run(e *env) error {
 		}
 		if cmp.Or(c.Wish, c.WomensRoom, c.GivenName, c.FamilyName, c.Email, c.Phone) != nil {
 			if _, err = e.do(s, marketplace.EditPersonal{Arrival: id, Edit: c.edit}); err != nil {
+				return err
+			}
+		}
+		if !c.AlreadyInUK.IsZero() {
+			d, err := s.ArrivalDetail(e.ctx, id)
+			if err != nil {
+				return err
+			}
+			if _, err = e.do(s, marketplace.Batch{Commands: resident.Start(&d, c.AlreadyInUK)}); err != nil {
 				return err
 			}
 		}
@@ -243,12 +256,19 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
-	lands := marketplace.LandingInFull(d.At)
+	starters, err := s.Starters(e.ctx, []marketplace.ID{id})
+	if err != nil {
+		return err
+	}
+	comes, when := "Lands", marketplace.LandingInFull(d.At)
+	if starters[id].InUK {
+		comes, when = resident.Label, "Expected on "+d.At.Date().Long()
+	}
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
 		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, TaxiFare: d.Personal.TaxiFare, Wish: d.Personal.VolunteerWish(),
-		WomensRoom: d.Personal.WomensRoom, History: historyOf(changes),
+		WomensRoom: d.Personal.WomensRoom, History: historyOf(changes), InUK: starters[id].InUK,
 	}
 	check, err := travel.Read(e.ctx, s, id, e.time())
 	if err != nil {
@@ -273,7 +293,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		}
 		lines(p, "Arrival", d.Arrival.String(), "Name", d.Name, "Alias", d.Alias, "Organisation", ref.OrganisationName(d.Org),
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
-			"Route", d.Route.Label(), "Lands", lands, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
+			"Route", d.Route.Label(), comes, when, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
 			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom)
 		for _, said := range out.Arranged {

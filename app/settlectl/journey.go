@@ -89,11 +89,11 @@ func (c *gapsCmd) Run(e *env) error {
 		}
 		return e.answer(out, func(p *paper) {
 			if p.f("%s.\n", gaps.Headline()); len(rows) > 0 {
-				table(p, "ARRIVAL|LANDING|NAME|STILL NEEDED|SUGGESTED ACTION", rows)
+				table(p, "ARRIVAL|ARRIVES|NAME|STILL NEEDED|SUGGESTED ACTION", rows)
 				return
 			}
 			for _, r := range gaps.Next {
-				p.f("%s lands on %s.\n", line(r.Name), marketplace.LandingWords(r.Lands, "2 January 2006"))
+				p.f("%s arrives on %s.\n", line(r.Name), marketplace.LandingWords(r.Lands, "2 January 2006"))
 			}
 			if len(gaps.Next) > 0 {
 				p.f("This list does not check packs. To see who is ready to travel, run %s.\n", words("arrivals"))

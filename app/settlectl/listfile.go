@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -79,7 +80,11 @@ func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printe
 	if err != nil {
 		return err
 	}
-	const lands, nights, bed = 4, 6, 7 // in arrivalHeadings
+	ref, err := e.reference()
+	if err != nil {
+		return err
+	}
+	const lands, airport, nights, bed = 4, 5, 6, 7 // in arrivalHeadings
 	var rows [][]report.Cell
 	for i := range arrivals {
 		a, row := &arrivals[i], listfile.Texts(printed[i]...)
@@ -89,10 +94,14 @@ func (f listFlag) saveArrivals(e *env, arrivals []marketplace.ArrivalRow, printe
 		}
 		row[bed] = savedStatus(printed[i][bed])
 		row[nights] = report.Int(int64(a.Nights))
-		row = append(row, listfile.LandingTime(a.At))
-		rows = append(rows, append(row, listfile.StarterCells(starters[a.Arrival])...))
+		clock := listfile.LandingTime(a.At)
+		if starters[a.Arrival].InUK {
+			clock, row[airport] = report.Text(""), report.Text(resident.Label)
+		}
+		row = append(append(row, clock), listfile.StarterCells(starters[a.Arrival])...)
+		rows = append(rows, append(row, report.Text(ref.StaffGroupLabel(marketplace.PlainGroup(a.Group)))))
 	}
-	return f.saveList(e, listfile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY", rows)
+	return f.saveList(e, listfile.Arrivals, arrivalHeadings+"|LANDING TIME|LEAD|MANAGER|FIRST WORKING DAY|JOB", rows)
 }
 
 // savedStatus keeps the released word, which people's spreadsheets filter by.

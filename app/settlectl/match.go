@@ -202,7 +202,7 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 		out.Recruit, shortages = append(out.Recruit, recruitOut(x)), append(shortages, []string{x.Who, fmt.Sprint(x.People)})
 	}
 	return e.answer(out, func(p *paper) {
-		table(p, "ARRIVAL|NAME|LANDS|VOLUNTEER|WHY|CHECK", cells)
+		table(p, "ARRIVAL|NAME|ARRIVES|VOLUNTEER|WHY|CHECK", cells)
 		if len(shortages) > 0 {
 			p.f("\n")
 			table(p, "VOLUNTEERS TO RECRUIT|PEOPLE WAITING", shortages)

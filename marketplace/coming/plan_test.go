@@ -62,5 +62,5 @@ func TestACoupleShareLinesOnlyIfTheyTravelTogether(t *testing.T) {
 func TestAGuestWhoLandsAfterTheStayIsNotExpected(t *testing.T) {
 	p := stay(coming.Guest{Name: "Ada", Lands: march(25, 9), Moved: 1})
 	expect.Equal(t, p.InDoubt(), true)
-	expect.Contains(t, fmt.Sprint(p.Changes()), "lands after the booking ends")
+	expect.Contains(t, fmt.Sprint(p.Changes()), "arrives after the booking ends")
 }

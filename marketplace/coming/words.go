@@ -192,7 +192,7 @@ func (p *Plan) changesOf(g Guest) (all []string) {
 	case g.Closed:
 		return []string{g.Name + " may no longer be coming. Check with the recruitment lead."}
 	case p.misses(g):
-		return []string{g.Name + " now lands after the booking ends. Check the dates with the recruitment lead."}
+		return []string{g.Name + " now arrives after the booking ends. Check the dates with the recruitment lead."}
 	case g.Moved.IsZero():
 	case !p.IsStay():
 		all = append(all, AdviceForDriver(p.Meeting))

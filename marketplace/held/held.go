@@ -152,7 +152,9 @@ func (g *gatherer) describeFacts(f marketplace.ArrivalFacts, resident bool) []st
 	if f.Route != marketplace.RouteUnknown {
 		pairs = append(pairs, "Route", f.Route.Label())
 	}
-	if !resident {
+	if !resident && f.Airport == "" {
+		pairs = append(pairs, "Expected on", marketplace.LandingInFull(f.At))
+	} else if !resident {
 		airport, _ := g.ref.Airport(f.Airport)
 		pairs = append(pairs, "Landing", marketplace.LandingInFull(f.At), "Airport", cmp.Or(airport.Name, f.Airport))
 	}

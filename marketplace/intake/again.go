@@ -113,7 +113,11 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 			f.Group = known.Group
 			c.Alias = alias(ref.StaffGroupLabel(marketplace.PlainGroup(f.Group)), f)
 		}
-		nowHere := livesHere(said("arrival_airport")) && known.Route <= marketplace.RouteInternational
+		if keepResidence(&c, records[0], said, marketplace.DateOf(v.Now())) {
+			c.Alias = ""
+			p.remark(r.source, "Settle has kept the arrival date that is already recorded. If it is wrong, change it on the person’s page.")
+		}
+		nowHere := livesHere(said("arrival_airport")) && !records[0].InUK() && known.Route <= marketplace.RouteInternational
 		if said("route") == "" && f.Group == known.Group && !nowHere {
 			f.Route = known.Route
 		}

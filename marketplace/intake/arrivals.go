@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -71,6 +72,14 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		}
 		people = members.staff()
 	}
+	err = inspect(ctx, store, func(v marketplace.View) error {
+		sys, today := v.System(), marketplace.DateOf(v.Now())
+		p.hasExpired = func(f *marketplace.ArrivalFacts) bool { return f.ExpiredBy(sys, today) }
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
 	twice := arrivalsTwice{t.stampColumn(true) >= 0, map[string]*listedArrival{}}
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
@@ -98,7 +107,11 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	ref, org := r.text("ref"), r.org("trust_ods", r.o.Org, r.o.Trust)
 	group, label := r.group()
 	who, key := r.personal(ref), r.key(org, ref)
-	at, timed := r.landing(&who, org, key)
+	at, timed := r.startInUK(), false
+	inUK := !at.IsZero()
+	if !inUK {
+		at, timed = r.landing(&who, org, key)
+	}
 	f := marketplace.ArrivalFacts{
 		Org: org, Site: r.site(org), Group: group, Route: r.route(group), At: at, Airport: r.airport(),
 		Nights: r.stay(at), Languages: r.languages(), Import: key,
@@ -120,6 +133,11 @@ func (r *arrivalReader) arrival() marketplace.ImportArrival {
 	if r.noBed {
 		journey = cmp.Or(journey, &marketplace.ImportedJourney{})
 		journey.OwnHome = true
+	}
+	if inUK || saysInUK(r.text) && f.Route != marketplace.RouteDomestic {
+		journey = cmp.Or(journey, &marketplace.ImportedJourney{})
+		journey.InUK = true
+		resident.DropFlight(&f, &who)
 	}
 	who.Note = r.note(who.Given)
 	r.readPayer()

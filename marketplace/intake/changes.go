@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -92,7 +93,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		w.row.change.Name = strings.TrimSuffix(w.row.name+", "+w.row.change.Name, ", ")
 	}
 	if c, ok := w.Command.(marketplace.ImportOffer); ok {
-		w.row.change.Name = strings.TrimPrefix(w.row.name+", "+cmp.Or(w.row.change.Name, c.Facts.Kind.Label()), ", ")
+		w.row.change.Name = strings.TrimPrefix(w.row.name+", "+cmp.Or(w.row.change.Name, c.Title, c.Facts.Kind.Label()), ", ")
 	}
 	return drafts, nil
 }
@@ -230,7 +231,7 @@ func (c *Change) add(format string, args ...any) {
 // arrival notes what changes of the facts, the landing first.
 func (c *Change) arrival(ref *assets.Reference, was, is *marketplace.ArrivalFacts) {
 	if was.At != is.At {
-		c.add("The landing %s.", landing(was.At, is.At))
+		c.add("The %s %s.", resident.Noun(is.Airport), landing(was.At, is.At))
 	}
 	for _, f := range []struct{ what, was, is string }{
 		{"organisation", ref.OrganisationName(was.Org), ref.OrganisationName(is.Org)},

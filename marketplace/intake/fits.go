@@ -94,7 +94,7 @@ func sampleOf(t *Table, column int, today time.Time, n *names) *sample {
 	s := &sample{today: today, names: n, shares: map[kind]float64{}, withFlights: isAboutLandingTime(t.Header[column])}
 	for i := range t.Rows {
 		c := t.Rows[i].amount(column)
-		if s.filled = s.filled || c != ""; c != "" && len(c) < maxHeading && !isPlaceholder(c) {
+		if s.filled = s.filled || c != ""; c != "" && len(c) < maxHeading && !isPlaceholder(c) && !livesHere(c) {
 			if s.cells = append(s.cells, c); len(s.cells) == sampled {
 				break
 			}
@@ -229,7 +229,7 @@ func (s *sample) fits(k kind, cell string) bool {
 		return ok
 	case isOffer:
 		_, ok := offerKind(cell)
-		return ok
+		return ok || namesOtherHelp(cell)
 	}
 	return true
 }

@@ -251,7 +251,14 @@ func (c *Change) journey(v marketplace.View, d *marketplace.Draft) error {
 	case *marketplace.AnswersGiven:
 		c.add("This person has new questionnaire answers.")
 	case *marketplace.StepTicked:
-		c.add("Their first working day is now %s.", f.On.Long())
+		switch {
+		case f.Step != marketplace.StepInUK:
+			c.add("Their first working day is now %s.", f.On.Long())
+		case f.State == marketplace.StepDone:
+			c.add("They are already in the UK, so they need no flight.")
+		default:
+			c.add("They are now coming from abroad.")
+		}
 	default:
 		return nil
 	}

@@ -16,6 +16,10 @@ const landingDate, landingTime = "arrival_local", "arrival_local:time"
 
 // landing returns when somebody lands, and whether the time of day is known.
 func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]byte) (marketplace.Instant, bool) {
+	if livesHere(r.text(landingDate)) || r.text(landingDate) == "" && saysInUK(r.text) {
+		r.fail(landingDate, "This person is already in the UK. Enter a date in a column with the heading “First working day”.")
+		return 0, false
+	}
 	m, ok := r.moment(landingDate, r.recently())
 	if !ok {
 		return 0, false
@@ -27,7 +31,9 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 	r.addTime(&m)
 	year, month, day := m.at.AddDate(0, 0, m.later).Date()
 	if !m.timed {
-		r.warn("There is no landing time. Add the time when you have the flight details.")
+		if !saysInUK(r.text) {
+			r.warn("There is no landing time. Add the time when you have the flight details.")
+		}
 		return marketplace.LandingOn(marketplace.NewDate(year, month, day)), false
 	}
 	at := time.Date(year, month, day, m.at.Hour(), m.at.Minute(), 0, 0, r.zone(m))
@@ -43,11 +49,23 @@ func (p *Plan) checkLandingYear(r *row) {
 	if !ok {
 		return
 	}
+	what := "The landing date"
+	if c.Journey != nil && c.Journey.InUK {
+		what = "The date"
+	}
 	switch day, today := c.Facts.At.Date(), p.Reading.today; {
 	case day < marketplace.DateOf(today.AddDate(0, -2, 0)):
-		p.remark(r.source, "The landing date “"+day.Long()+"” is more than 2 months ago. Check the date and its year.")
+		p.remark(r.source, what+" “"+day.Long()+"” is more than 2 months ago. Check the date and its year.")
 	case day > marketplace.DateOf(today.AddDate(1, 0, 0)):
-		p.remark(r.source, "The landing date “"+day.Long()+"” is more than a year away. Check the date and its year.")
+		p.remark(r.source, what+" “"+day.Long()+"” is more than a year away. Check the date and its year.")
+	}
+}
+
+// checkExpired says when a row is saved without its personal details. Lists of past years are still wanted for reports.
+func (p *Plan) checkExpired(r *row) {
+	if c, ok := r.command.(marketplace.ImportArrival); ok && p.hasExpired(&c.Facts) {
+		p.remark(r.source, "The date is so long ago that this person’s name and contact details are not kept. "+
+			"If they are a new starter who is already in the UK, enter their “First working day”.")
 	}
 }
 

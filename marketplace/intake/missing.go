@@ -35,6 +35,9 @@ var partsFor = map[string][]string{
 // Missing returns the required fields that have no column.
 func (m Mapping) Missing(columns []Column) []Column {
 	return slices.DeleteFunc(slices.Clone(columns), func(c Column) bool {
+		if c.Field == landingDate && m.has("first_day") && !slices.ContainsFunc(travelFields, m.has) {
+			return true // a list of people who are already in the UK
+		}
 		return !c.Required || m.has(c.Field) || slices.ContainsFunc(partsFor[c.Field], m.has)
 	})
 }
@@ -47,6 +50,11 @@ func (m Mapping) check(t *Table, columns []Column, all map[string]string) error 
 	for key, i := range m {
 		if i < 0 || i >= len(t.Header) {
 			return invalid("%s has no column %d, but that column was selected for “%s”. Select the columns again.", t.Name, i+1, labelOf(columns, fieldOf(key)))
+		}
+	}
+	if m.has("first_day") && !m.has(landingDate) && all[landingDate] == "" {
+		if err := m.unreadableColumn(t, listsOf(columns)[0], landingDate); err != nil {
+			return err
 		}
 	}
 	for _, c := range m.Missing(columns) {

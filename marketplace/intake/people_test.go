@@ -192,8 +192,8 @@ func TestThePlanNamesWhatChanges(t *testing.T) {
 		said = append(said, c.String())
 	}
 	if want := []string{
-		"Anju Kurian – The landing date has changed from 14 January to 16 January.",
-		"Ada Okafor – The landing time has changed from 20:35 to 21:05. The email address is now ada@example.org.",
+		"Anju Kurian – The arrival date has changed from 14 January to 16 January.",
+		"Ada Okafor – The arrival time has changed from 20:35 to 21:05. The email address is now ada@example.org.",
 	}; !slices.Equal(said, want) {
 		t.Errorf("it says %q", said)
 	}

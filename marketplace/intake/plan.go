@@ -74,6 +74,8 @@ type Plan struct {
 	buildings   buildings
 	unchanged   shortIDs // see reliesOn
 	remembered  bool     // for an undo
+
+	hasExpired func(*marketplace.ArrivalFacts) bool // set for arrivals
 }
 
 // newPlan returns the plan of a table before its rows are read.
@@ -397,6 +399,7 @@ func (p *Plan) sort(r *row, result outcome) {
 		p.Updated++
 		p.Changes = append(p.Changes, r.change)
 	}
+	p.checkExpired(r)
 	if len(r.followUps) > 0 {
 		p.following[len(p.Commands)] = r
 	}

@@ -123,7 +123,7 @@ func (s *seeker) latest() marketplace.Instant { return s.kind.Latest(s.at) }
 
 // mayBeInTheAir reports whether one-off help is on the day of a landing whose time is not known.
 func (s *seeker) mayBeInTheAir() bool {
-	return !s.at.IsZero() && !s.Resident && marketplace.MayLackTime(s.Facts.At) && s.at.Date() == s.Facts.At.Date()
+	return !s.at.IsZero() && !s.Resident && !s.InUK() && marketplace.MayLackTime(s.Facts.At) && s.at.Date() == s.Facts.At.Date()
 }
 
 // neededBy is the day near which turns get shorter. Ongoing help can start late, so it has none.
@@ -140,12 +140,16 @@ func (s *seeker) whyNotNeeded() string {
 	switch {
 	case s.Closed:
 		return "Their record is closed"
+	case pickup && s.InUK():
+		return "They are already in the UK"
 	case pickup && (s.Resident || s.latest() <= s.now):
 		return "They have already arrived"
 	case pickup && s.ArrangedFor(marketplace.GapPickup):
 		return "Their pickup has been arranged outside Settle"
 	case !s.at.IsZero() && s.latest() <= s.now:
 		return "The time for this help has passed"
+	case s.needsNewTime() && s.InUK():
+		return "They are not expected until " + s.Facts.At.Date().Long()
 	case s.needsNewTime():
 		return "They do not land until " + marketplace.LandingInFull(s.Facts.At)
 	case buddy && s.known.Answers.Buddy == marketplace.WishNo:

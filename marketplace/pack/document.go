@@ -327,7 +327,7 @@ func (d *document) rights() {
 	forGuests := join("\n", gasRules(d.stays, today), marketplace.RuleText(today, "television"))
 	d.say(d.ifHosted(forGuests, ""), marketplace.StaleNote(today))
 	d.heading = "The information we keep about you"
-	d.say(fmt.Sprintf("%s keeps your name, contact details, flight details, needs, answers to our questions and private "+
+	d.say(fmt.Sprintf("%s keeps your name, contact details, "+d.ifFlying("flight details, ")+"needs, answers to our questions and private "+
 		"checklist items. This information is encrypted. We keep it for %d days after the end of the stay you asked for. "+
 		"If our time limit was different when we recorded your information, we use that earlier limit.", d.Facts.OrgName, d.Facts.KeptDays),
 		d.whoSeesDetails(),
@@ -344,11 +344,12 @@ func (d *document) rights() {
 func (p *Pack) whoSeesDetails() string {
 	const volunteers = "Volunteers who agree to help you can see your phone number and email address. "
 	if p.hasNoHost() && len(p.Arrival.Bookings) == 0 {
-		return volunteers + "We may email your name and any flight to volunteers who help you. We keep messages for 1 year."
+		return volunteers + "We may email your name" + p.ifFlying(" and any flight") + " to volunteers who help you. We keep messages for 1 year."
 	}
-	return "Once your room is confirmed, your host can see your phone number and flight. " + volunteers +
-		"We may email your name and flight to your host, your driver and other volunteers who help you. " +
-		"We keep your name, phone number and flight on a booking for 1 year after your stay. " +
+	flight := p.ifFlying(" and flight")
+	return "Once your room is confirmed, your host can see your phone number" + flight + ". " + volunteers +
+		"We may email your name" + flight + " to your host" + p.ifFlying(", your driver") + " and other volunteers who help you. " +
+		"We keep your name" + p.ifFlying(", flight") + " and phone number on a booking for 1 year after your stay. " +
 		"Your host may record the date that your permission to stay in the UK ends. " +
 		"We also keep that date for 1 year after your stay. We keep messages for 1 year."
 }

@@ -69,7 +69,10 @@ func (p *Pack) events() []event {
 			landing.at = p.Arrival.At
 		}
 	}
-	all := []event{landing}
+	var all []event
+	if !p.Journey.InUK || !p.Journey.OwnHome {
+		all = append(all, landing)
+	}
 	if start := p.firstWorkingDay(); p.firstTick(marketplace.DayStart) >= 0 {
 		all = append(all, event{key: marketplace.DayStart, title: "Your first working day", day: cmp.Or(start, lands), cancelled: start.IsZero()})
 	}

@@ -48,7 +48,7 @@ func (d *document) askUs() {
 	d.say("The numbers are above, and under “" + pageWrong + "” and “" + pageContacts + "”.")
 	if d.mailbox() == "" {
 		d.heading = "Anything else"
-		d.say("To report a changed flight, or to ask for a buddy, mentor or coach, contact your recruitment lead.")
+		d.say("To " + d.ifFlying("report a changed flight, or to ") + "ask for a buddy, mentor or coach, contact your recruitment lead.")
 		d.stress(d.numbers()...)
 		return
 	}

@@ -255,7 +255,14 @@ func (p *Pack) written(topic string) []marketplace.Paragraph {
 }
 
 // flies returns false for somebody who lives in the UK already.
-func (p *Pack) flies() bool { return p.Journey.Step("pickup_arranged") != nil }
+func (p *Pack) flies() bool { return !p.Journey.InUK && p.Journey.Step("pickup_arranged") != nil }
+
+func (p *Pack) ifFlying(words string) string {
+	if p.Journey.InUK {
+		return ""
+	}
+	return words
+}
 
 // MayLackTime reports whether the landing time may be one that an import assumed. See [Pack.Noon].
 func (p *Pack) MayLackTime() bool { return p.flies() && marketplace.MayLackTime(p.Arrival.At) }

@@ -154,7 +154,7 @@ func (d *document) travel() {
 	if d.isToFly() {
 		d.topic("packing")
 	}
-	if !d.hasNoHost() {
+	if !d.hasNoHost() && !d.Journey.InUK { // the text describes the way from each airport
 		d.topic("way")
 	}
 	for _, s := range d.stays {

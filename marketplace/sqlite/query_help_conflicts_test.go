@@ -26,7 +26,7 @@ func TestHelpThatNoLongerFitsBecomesATask(t *testing.T) {
 	}{
 		"a partner comes too": {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Needs = m.NeedCouple }), "help_clashes", "including their family members"},
 		"two airports":        {m.OfferPickup, changing(func(f *m.ArrivalFacts) { f.Airport = "LGW" }), "help_clashes", "somewhere else"},
-		"a later flight":      {m.OfferKeys, changing(func(f *m.ArrivalFacts) { f.At += 24 * 3600 }), "cancel_help", "does not land until"},
+		"a later flight":      {m.OfferKeys, changing(func(f *m.ArrivalFacts) { f.At += 24 * 3600 }), "cancel_help", "does not arrive until"},
 		"they will not come": {m.OfferBuddy, func(c m.ChangeArrival, _ m.ID) m.Command {
 			return m.CloseArrival{Arrival: c.Arrival, Reason: m.ReasonArrivalCancelled}
 		}, "cancel_help", "has been closed"},

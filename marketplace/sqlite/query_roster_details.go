@@ -82,6 +82,7 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	for _, p := range people {
 		if found, ok := assessed[p.Arrival]; ok {
 			p.Lacks, p.Late, p.Act, p.Ready, p.PackSent = found.Lacks, found.Late, found.Act, found.Ready, found.PackSent
+			p.InUK = found.InUK
 		}
 	}
 	return src.err

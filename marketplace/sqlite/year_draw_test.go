@@ -52,7 +52,7 @@ var notDrawn = map[string]string{
 		reimport.Undo marketplace.TakeBack marketplace.undoDates reply.saveMessage marketplace.AcceptExpired region.moveToArea
 		listroom.addHost`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
-		markettest.deciding`,
+		markettest.deciding resident.RefuseExpired`,
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
 	"no promise depends on a photo":                             "marketplace.AddPhoto marketplace.RemovePhoto",

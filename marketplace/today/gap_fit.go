@@ -140,7 +140,7 @@ func (r *reader) describeShared(t *text, a *marketplace.ArrivalRow, g marketplac
 		t.detail = fmt.Sprintf("If they are not staying in %s, remove them from that booking.", b.RoomTitle)
 	case g.Kind == marketplace.GapAstray && !b.ArrivedOn.IsZero():
 		t.detail = "The stay began without them, but their nights and rent count from its first night. " +
-			"To correct this, remove them from the booking, then add them again from the day they land."
+			"To correct this, remove them from the booking, then add them again from the day they arrive."
 	case g.Kind == marketplace.GapAstray:
 		t.detail = fmt.Sprintf("Keep the dates if they will move into %s later. Otherwise, remove them from the booking.", b.RoomTitle)
 	}

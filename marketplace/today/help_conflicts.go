@@ -48,7 +48,7 @@ func (r *reader) findOutdatedHelp() {
 		}
 		r.add(task{kind: taskCancelHelp, about: h.Arrival, arrival: h.Arrival, due: h.At}, func() text {
 			volunteer, guest := cmp.Or(r.PersonName(h.Volunteer), "A volunteer"), r.GuestName(h.Pairing, h.Arrival)
-			why := fmt.Sprintf("This help is arranged for %s, but %s does not land until %s. "+
+			why := fmt.Sprintf("This help is arranged for %s, but %s does not arrive until %s. "+
 				"Cancel the help, then request it again for a later date.", h.At, guest, marketplace.LandingInFull(h.Lands))
 			if h.Closed {
 				why = "The record for " + guest + " has been closed, so this help is no longer needed."

@@ -28,7 +28,7 @@ func (r *reader) findMoveTasks() {
 			if one.Org == other.Org {
 				return text{
 					title: one.Name + " may have been added twice",
-					detail: "The 2 records have the same name and landing time. If this is one person, merge them before " +
+					detail: "The 2 records have the same name and arrival time. If this is one person, merge them before " +
 						"you find a bed. Otherwise, give each record its own reference.",
 					ways: []marketplace.Way{
 						{Label: "Merge records", Do: marketplace.SamePerson{Arrival: pair[0], Other: pair[1]}},
@@ -38,7 +38,7 @@ func (r *reader) findMoveTasks() {
 			}
 			return text{
 				title: fmt.Sprintf("%s may be expected at both %s and %s", one.Name, r.OrgName(one.Org), r.OrgName(other.Org)),
-				detail: "The 2 records have the same name and landing time. Check with both trusts. " +
+				detail: "The 2 records have the same name and arrival time. Check with both trusts. " +
 					"If this is one person, merge the records or close the one that is not needed.",
 			}
 		})

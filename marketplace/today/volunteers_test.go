@@ -81,7 +81,7 @@ func TestHelpThatCannotGoAheadAsAgreed(t *testing.T) {
 		{"a volunteer's silent offer", func(h *home) {
 			h.SilentOffers = []taskrows.SilentOffer{{Volunteer: h.maya.Person, Heard: friday - 365}}
 		}, "Ask Maya"},
-		{"before she lands", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX"}} }, "does not land until"},
+		{"before she lands", func(h *home) { h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX"}} }, "does not arrive until"},
 		{"she is not coming", func(h *home) {
 			h.OutdatedHelp = []taskrows.OutdatedHelp{{Org: "RXX", Closed: true}}
 		}, "has been closed"},

@@ -182,11 +182,11 @@ func doubtAbout(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now 
 	case b.State == marketplace.StateArrived:
 		return ""
 	case a.At.IsZero():
-		return "Settle cannot check when they landed."
+		return "Settle cannot check when they arrived."
 	case marketplace.LandsFrom(a.At) > now:
-		return "They are not due to have landed yet."
+		return "They are not due to have arrived yet."
 	case a.At.Date() > b.Dates.From+1: // a room is often booked from the night before
-		return "They were not due to land until " + a.At.Date().Long() + "."
+		return "They were not due to arrive until " + a.At.Date().Long() + "."
 	case slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
 		return x.Gap == marketplace.GapBed && x.Days.From <= b.Dates.From && b.Dates.From < x.Days.To
 	}):

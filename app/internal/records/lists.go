@@ -13,6 +13,7 @@ import (
 
 	"settle.example/settle/app/internal/cell"
 	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/directory"
@@ -193,7 +194,7 @@ func (x *export) readArrivals(ctx context.Context) error {
 			lands += d.At.Time().In(marketplace.London).Format("T15:04")
 		}
 		row := []string{
-			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport, lands,
+			r.Arrival.String(), d.Given, d.Family, groups[d.Group], d.Org, d.Site, d.Airport + cell.If(j.InUK, resident.Label), lands,
 			cell.Number(d.Nights), strings.Join(d.Needs.Labels(), ", "), budget, d.Email, d.Phone, d.Flight, d.Note, d.Terminal,
 		}
 		for _, m := range j.Team {

@@ -293,3 +293,22 @@ func TestAClosedFoldIsGuardedCheckedAndSaved(t *testing.T) {
 	expect.Equal(t, desk.Done[0].(marketplace.ChangeArrival).Facts.Budget, 900000)
 	uitest.Wants(t, desk.Page(), "Error: That is too much.")
 }
+
+func TestSomeoneInTheUKNeedsNoFlight(t *testing.T) {
+	for firstNight, want := range map[string]struct{ day, nights int }{"": {12, 0}, "9 7 2027": {9, 28}} {
+		desk := uitest.New(t)
+		desk.Put(arrival.New(desk, someone(), ui.To(ui.PageArrival)))
+		field(t, desk, "Given name").Control.(*xwidget.TextField).SetText("Su")
+		for label, code := range map[string]string{"Staff group": "doctor", "Workplace": "RA201", "Airport": "LHR"} {
+			field(t, desk, label).Control.(*xwidget.Select).SetValue(code)
+		}
+		uitest.Find(desk.Window().Content(), func(c *xwidget.CheckBox) bool { return c.Label == "Already in the UK" }).Tapped(nil)
+		field(t, desk, "First working day").Control.(*xwidget.DateField).SetText("12 7 2027")
+		field(t, desk, "First night").Control.(*xwidget.DateField).SetText(firstNight)
+		uitest.Press(t, desk, "Add arrival")
+		got := desk.Done[0].(marketplace.RecordArrival).Facts
+		expect.Equal(t, got.At, marketplace.LandingOn(marketplace.NewDate(2027, 7, want.day)))
+		expect.Equal(t, got.Nights, want.nights)
+		expect.Equal(t, got.Airport, "")
+	}
+}

@@ -132,7 +132,7 @@ func (s *screen) keyDates() fyne.CanvasObject {
 	for _, key := range marketplace.JourneyDays {
 		day := long(s.journey.Days[key])
 		if key == marketplace.DayStart {
-			day = cmp.Or(day, "Not recorded (assumed to be a week after landing)")
+			day = cmp.Or(day, "Not recorded (assumed to be a week after they arrive)")
 		}
 		facts = append(facts, parts.Fact{Label: marketplace.DayLabel(key), Value: day})
 	}

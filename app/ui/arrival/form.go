@@ -43,6 +43,7 @@ type form struct {
 	refusable  map[string]*xwidget.Field     // by the name that a command's error gives
 	typed      map[*xwidget.TextField]string // what each input held at first
 	flightFold *xwidget.Details
+	onlyAbroad []fyne.CanvasObject // hidden for someone who is already in the UK
 }
 
 // edit shows the form.
@@ -89,11 +90,14 @@ func (f *form) fields() fyne.CanvasObject {
 	group, workplace := f.job()
 	day, clock := f.landing()
 	phone, email := f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)
-	f.refusable = map[string]*xwidget.Field{"group": group, "site": workplace, "at": day}
+	f.refusable = map[string]*xwidget.Field{"group": group, "site": workplace}
 	f.flightFold = f.flight()
+	f.onlyAbroad = append(f.onlyAbroad, f.flightFold)
+	room, background := f.room(), f.background()
+	dates := f.dates(day, clock) // last, because it overrules the other fields
 	card := xwidget.NewCard(xwidget.VBox(look.Space16,
-		pair(f.first, family), pair(group, workplace), pair(day, clock), pair(phone, email),
-		xwidget.NewRule(), f.flightFold, f.room(), f.background()))
+		pair(f.first, family), pair(group, workplace), dates, pair(phone, email),
+		xwidget.NewRule(), f.flightFold, room, background))
 	if f.reported == nil {
 		return card
 	}
@@ -127,8 +131,10 @@ func (f *form) background() fyne.CanvasObject {
 	title := "Recruitment route, languages and wishes"
 	var work fyne.CanvasObject = f.route()
 	if f.id.IsZero() {
-		title = "First working day, recruitment route, languages and wishes"
-		work = pair(f.firstDay(), work)
+		title = "Starting work, recruitment route, languages and wishes"
+		start := f.firstDay()
+		f.onlyAbroad = append(f.onlyAbroad, start)
+		work = pair(work, start)
 	}
 	return fold(title, work,
 		listing.LanguagesField(f.s.desk.Reference(), "Languages they speak", &f.spoken),
@@ -246,9 +252,9 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 		}
 	})
 	day = f.require(xwidget.NewField("Landing date", "For example 7 12 2026", on),
-		"Enter the landing date, for example 7 12 2026", func() bool { return !ui.DateIn(on).IsZero() })
+		"Enter the landing date, for example 7 12 2026", func() bool { return f.plans.inUK || !ui.DateIn(on).IsZero() })
 	return day, f.require(xwidget.NewField("Landing time", "UK time if you know it, for example 06:05", at),
-		"Enter the landing time, for example 06:05, or leave it blank", func() bool { return clockErr == nil })
+		"Enter the landing time, for example 06:05, or leave it blank", func() bool { return f.plans.inUK || clockErr == nil })
 }
 
 func (f *form) nights() *xwidget.Field {
@@ -384,7 +390,7 @@ func (f *form) save() {
 	}
 	s, facts, personal := f.s, f.facts, f.personal
 	if f.id.IsZero() {
-		s.desk.Try(marketplace.RecordArrival{Facts: facts, Personal: personal}, "This person has been added to Arrivals.", func(r marketplace.Receipt) {
+		s.desk.Try(f.unlessExpired(marketplace.RecordArrival{Facts: facts, Personal: personal}), "This person has been added to Arrivals.", func(r marketplace.Receipt) {
 			s.form = nil
 			if len(r.Began) == 0 {
 				s.desk.Go(ui.To(ui.PageArrivals))
@@ -396,7 +402,7 @@ func (f *form) save() {
 		return
 	}
 	change, saved := f.withFollowUp(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was})
-	s.desk.Try(change, saved, func(marketplace.Receipt) {
+	s.desk.Try(f.unlessExpired(f.withResidence(change)), saved, func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
 	}, f.refused)

@@ -3,6 +3,7 @@ package arrival
 import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace"
 )
 
@@ -11,6 +12,7 @@ type firstPlans struct {
 	start      marketplace.Date
 	taxiBooked bool
 	ownHome    bool
+	inUK       bool
 }
 
 func (f *form) taxiBooked() *xwidget.Field {
@@ -22,22 +24,32 @@ func (f *form) taxiBooked() *xwidget.Field {
 		func() bool { return !f.plans.taxiBooked || f.personal.Taxi != "" && f.personal.TaxiPhone != "" })
 }
 
+func (f *form) date(value marketplace.Date) *xwidget.DateField {
+	input := xwidget.NewDateField(nil)
+	input.Now = f.s.desk.Now
+	if !value.IsZero() {
+		input.SetValue(value.Time())
+	}
+	f.guard(&input.TextField)
+	return input
+}
+
 func (f *form) firstDay() *xwidget.Field {
-	start := xwidget.NewDateField(nil)
-	start.Now = f.s.desk.Now
-	f.guard(&start.TextField)
+	start := f.date(0)
 	f.readers = append(f.readers, func() { f.plans.start = ui.DateIn(start) })
 	return f.require(xwidget.NewField("First working day", "Leave this blank if you do not know it", start),
 		"Enter a first working day on or after the landing date", func() bool {
 			_, err := start.Value()
-			return err == nil && (f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
+			return f.plans.inUK || err == nil && (f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
 		})
 }
 
 // saveAndOpen opens the new arrival even if the plans fail, so that nobody adds the person twice.
 func (p firstPlans) saveAndOpen(desk ui.Desk, id marketplace.ID) {
 	var all []marketplace.Command
-	if !p.start.IsZero() {
+	if p.inUK {
+		all = resident.Mark(id, p.start)
+	} else if !p.start.IsZero() {
 		all = append(all, marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: p.start})
 	}
 	if p.taxiBooked {

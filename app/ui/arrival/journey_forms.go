@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace"
 )
 
@@ -199,6 +200,10 @@ func (s *screen) askDays() {
 			case 0:
 				all.Commands = append(all.Commands, j.Tick(key, marketplace.StepOpen, 0))
 			default:
+				if key == marketplace.DayStart && j.InUK && j.Leads {
+					all.Commands = append(all.Commands, resident.Start(&s.detail, day)...)
+					continue
+				}
 				all.Commands = append(all.Commands, j.Tick(key, marketplace.StepPlanned, day))
 			}
 		}

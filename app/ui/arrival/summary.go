@@ -10,17 +10,21 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/marketplace"
 )
 
 // summary answers what a lead is asked on the phone: when they land, where they sleep and who meets them.
 func (s *screen) summary() fyne.CanvasObject {
 	var ready fyne.CanvasObject
-	if s.travel.Applies {
+	if staysAtHome := s.journey.InUK && s.detail.OwnHome; s.travel.Applies && !staysAtHome {
 		ready = xwidget.NewTag(standing.TravelTag(s.travel))
 	}
 	rows := []fyne.CanvasObject{xwidget.Static(parts.Head(s.landing(), s.flight(), ready))}
 	needs := slices.Concat([]*need{s.bed(), s.pickup(), s.buddy(), s.pack()}, s.otherHelp())
+	if s.journey.InUK {
+		needs = slices.DeleteFunc(needs, func(n *need) bool { return n.want == marketplace.WantPickup && n.isBlank() })
+	}
 	if s.detail.Closed {
 		needs = slices.DeleteFunc(needs, (*need).isBlank)
 	}
@@ -59,6 +63,10 @@ func (s *screen) landing() string {
 	switch {
 	case (notComing || neverCame) && !s.movedIn():
 		return "Was expected on " + when
+	case s.journey.InUK && (d.OwnHome || s.landed()):
+		return resident.Label
+	case s.journey.InUK:
+		return dotted(resident.Label, "first night on "+when)
 	case d.Airport == "" && d.Flight == "":
 		return "Arrival on " + when
 	case !s.landed():

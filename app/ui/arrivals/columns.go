@@ -26,7 +26,7 @@ var needs = []struct {
 func (s *screen) columns() []xwidget.Column[*roster.Person] {
 	all := []xwidget.Column[*roster.Person]{
 		{Title: "Name", Flex: 1, Sort: roster.ByName, Cell: s.whoCell},
-		{Title: "Landing", Width: 98, HideBelow: 560, Sort: roster.ByLanding, Cell: s.landingCell},
+		{Title: "Arrival", Width: 98, HideBelow: 560, Sort: roster.ByLanding, Cell: s.landingCell},
 	}
 	for _, n := range needs {
 		all = append(all, xwidget.Column[*roster.Person]{
@@ -53,6 +53,8 @@ func (s *screen) landingCell(p *roster.Person) xwidget.Cell {
 	switch {
 	case p.Closed: // they may never have come
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Closed"}
+	case p.InUK:
+		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "In the UK"}
 	case marketplace.LandedBy(p.Lands).Time().Before(s.desk.Now()):
 		return xwidget.Cell{Text: p.Lands.Date().Short(), Secondary: "Landed"}
 	case marketplace.MayLackTime(p.Lands):

@@ -53,7 +53,7 @@ func (s *screen) offerOthers(all []*roster.Person) {
 		s.putEmpty(title, xwidget.CountOf(len(all), "past or closed arrival is", "past or closed arrivals are")+" not shown.",
 			s.buttonTo("Show past and closed arrivals", withPeriod(s.route, everyone).SetFlag("closed", true)))
 	default:
-		next := "The next landing is on " + expected[0].Lands.Date().Long() + "."
+		next := "The next arrival is on " + expected[0].Lands.Date().Long() + "."
 		s.putEmpty(title, xwidget.CountOf(len(expected), "person is", "people are")+" expected. "+next,
 			s.buttonTo("Show everyone expected", withPeriod(s.route, everyoneExpected)))
 	}

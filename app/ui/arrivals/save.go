@@ -7,6 +7,7 @@ import (
 
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/internal/savelist"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -17,11 +18,11 @@ import (
 var (
 	dueHeadings = []string{
 		"Name", "Landing date", "Time", "Airport", "Flight", "Bed", "Pickup", "Buddy", "Pastoral", "Pack", "Notes",
-		"Lead", "Manager", "First working day", "Trust",
+		"Lead", "Manager", "First working day", "Trust", "Job",
 	}
 	everyoneHeadings = []string{
 		"Name", "Landing date", "Time", "Airport", "Staff group", "Trust", "Workplace", "Nights", "Bed", "Pickup", "Travel",
-		"Lead", "Manager", "First working day", "Buddy",
+		"Lead", "Manager", "First working day", "Buddy", "Job",
 	}
 )
 
@@ -67,6 +68,10 @@ func (s *screen) savedCells(p *roster.Person, starter marketplace.Starter) map[s
 		"Lead":              team[0],
 		"Manager":           team[1],
 		"First working day": team[2],
+	}
+	cells["Job"] = report.Text(ref.StaffGroupLabel(marketplace.PlainGroup(p.StaffGroup))) // a manager need not know of a refugee
+	if p.InUK {
+		cells["Time"], cells["Airport"] = report.Text(""), report.Text(resident.Label)
 	}
 	if p.Nights > 0 {
 		cells["Nights"] = report.Int(int64(p.Nights))

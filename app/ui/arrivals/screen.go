@@ -94,7 +94,7 @@ var (
 func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Arrivals", "")
 	s.more = xwidget.NewButton(xwidget.Quiet, "", func() { s.desk.Go(withPeriod(s.route, everyone).SetFlag("search", true)) })
-	s.otherDates = xwidget.Stack(xwidget.Bar(xwidget.NewText(xwidget.Strong, "Results for all landing dates")))
+	s.otherDates = xwidget.Stack(xwidget.Bar(xwidget.NewText(xwidget.Strong, "Results for all arrival dates")))
 	s.grid = xwidget.NewTwoLineGrid(s.columns(), s)
 	s.grid.OnActivated = func(row int) { s.desk.Go(ui.ToID(ui.PageArrival, s.shown[row].Arrival)) }
 	s.grid.OnSort = func(key string, down bool) { s.narrow(s.route.Set("sort", key).SetFlag("down", down)) }
@@ -191,7 +191,7 @@ func (s *screen) show() {
 		return
 	}
 	s.drawn = now
-	s.more.Text = "Show " + xwidget.CountOf(now.matches, "result", "results") + " for all landing dates"
+	s.more.Text = "Show " + xwidget.CountOf(now.matches, "result", "results") + " for all arrival dates"
 	s.more.Hidden, s.otherDates.Hidden = now.matches <= now.rows, !now.otherDates
 	s.header.SetTitle("Arrivals", now.headline)
 	if now.rows == 0 && !s.justTyped {

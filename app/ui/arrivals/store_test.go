@@ -121,10 +121,10 @@ func TestThePageSaysWhoItCovers(t *testing.T) {
 		"show=all":                "1 needs a bed within 5 weeks, 1 later.",
 		"org=RTP":                 "1 person at Surrey and Sussex",
 		"landed=2026-10..2026-12": "not including 1 closed record",
-		"show=gaps&text=example":  "Show 4 results for all landing dates",
-		"show=gaps&text=cai":      "Results for all landing dates",
+		"show=gaps&text=example":  "Show 4 results for all arrival dates",
+		"show=gaps&text=cai":      "Results for all arrival dates",
 		"text=dev":                "None recorded",
-		"month=2027-06-01":        "3 people are expected. The next landing is on 24 November 2026.",
+		"month=2027-06-01":        "3 people are expected. The next arrival is on 24 November 2026.",
 		"org=RTK":                 "No arrivals yet",
 	} {
 		uitest.Wants(t, w.open(w.office, choices).Page(), want)

@@ -35,7 +35,7 @@ func (s *screen) showPeople(arrivals []marketplace.ID, rows []marketplace.Arriva
 	grid := xwidget.NewGrid([]xwidget.Column[person]{
 		{Title: "Name", Bold: true, Text: func(p person) string { return p.Name }},
 		{Title: "Works at", Text: func(p person) string { return cmp.Or(s.desk.Reference().SiteName(p.Site), s.trust(p.Org)) }},
-		{Title: "Lands", Width: 120, Text: func(p person) string { return p.At.Date().Short() }},
+		{Title: "Arrives", Width: 120, Text: func(p person) string { return p.At.Date().Short() }},
 	}, xwidget.RowsOf(&rows))
 	var dismiss func()
 	find := xwidget.NewButton(xwidget.Primary, "Find beds", func() {

@@ -51,7 +51,7 @@ var kinds = []kind{
 				p := c.(marketplace.ImportArrival).Personal
 				return strings.TrimSpace(p.Given + " " + p.Family)
 			}},
-			{"Landing", []string{"arrival_local"}, 1.4, func(_ *screen, c marketplace.Command) string {
+			{"Arrival", []string{"arrival_local"}, 1.4, func(_ *screen, c marketplace.Command) string {
 				a := c.(marketplace.ImportArrival)
 				if a.DayOnly {
 					return a.Facts.At.Date().Long()

@@ -40,7 +40,7 @@ func readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
 	if err != nil {
 		return p, err
 	}
-	if !a.Resident {
+	if !a.Resident && !a.InUK() {
 		p.lands, p.airport = a.Facts.At, a.Facts.Airport
 	}
 	all, err := match.Searches(v, []marketplace.ID{n.Arrival})

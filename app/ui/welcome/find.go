@@ -232,7 +232,9 @@ func (f *finder) title() (title, line string) {
 	if a := f.arrival; a != nil {
 		title = "Offers of help for " + a.Name
 		verb := "Lands "
-		if marketplace.LandedBy(a.At).Time().Before(f.s.desk.Now()) {
+		if a.Airport == "" {
+			verb = "Arrival on "
+		} else if marketplace.LandedBy(a.At).Time().Before(f.s.desk.Now()) {
 			verb = "Landed "
 		}
 		line = verb + marketplace.LandingInFull(a.At) + " " + a.Airport + " · " + lower(line)

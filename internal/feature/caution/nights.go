@@ -39,7 +39,7 @@ func (c *checker) gaps(a *marketplace.Arrival, beds []marketplace.PlannedBed) []
 func (c *checker) movedLanding(b *marketplace.Booking, a *marketplace.Arrival, beds []marketplace.PlannedBed) {
 	for _, g := range c.gaps(a, beds) {
 		if g.About == b.ID && g.Cause == marketplace.CauseMoved {
-			c.add(Acknowledge, "The guest lands on "+a.Facts.At.Date().Long()+", and this booking does not match the nights that they need. "+
+			c.add(Acknowledge, "The guest arrives on "+a.Facts.At.Date().Long()+", and this booking does not match the nights that they need. "+
 				"Change its dates, or arrange any other nights separately.")
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -100,7 +101,7 @@ func changedPlans(was, is marketplace.ArrivalFacts, ref *assets.Reference) []str
 		changed("organisation", ref.OrganisationName(was.Org), ref.OrganisationName(is.Org)),
 		changed("workplace", ref.SiteName(was.Site), ref.SiteName(is.Site)),
 		changed("staff group", ref.StaffGroupLabel(was.Group), ref.StaffGroupLabel(is.Group)),
-		changed("landing", marketplace.LandingInFull(was.At), marketplace.LandingInFull(is.At)),
+		changed(resident.Noun(is.Airport), marketplace.LandingInFull(was.At), marketplace.LandingInFull(is.At)),
 		changed("airport", was.Airport, is.Airport),
 		changed("nights needed", strconv.Itoa(was.Nights), strconv.Itoa(is.Nights)),
 		changed("weekly budget", pounds(was.Budget), pounds(is.Budget)),

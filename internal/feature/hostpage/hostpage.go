@@ -145,5 +145,8 @@ func landing(v marketplace.View, b *marketplace.BookingRow) string {
 	if err != nil || b.People > 1 || !b.ArrivedOn.IsZero() || guest.Facts.At.Date() < marketplace.DateOf(v.Now()) {
 		return ""
 	}
+	if guest.InUK() {
+		return ""
+	}
 	return " · Lands " + marketplace.LandingWords(guest.Facts.At, "2 January")
 }

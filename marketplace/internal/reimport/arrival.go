@@ -55,9 +55,14 @@ func (r *Row) Arrival(id marketplace.ID, c *marketplace.ImportArrival) (name str
 	if r.keep(t, &row, current); row.At != current.At {
 		row.At = c.Facts.At
 	}
+	wasCorrected := !a.InUK() && len(t[cellInUK]) > 0
+	keptLanding := row.At != c.Facts.At
 	c.Facts, c.Personal = row.ArrivalFacts, row.Personal
 	if c.Journey != nil {
 		c.Journey = r.journey(t, *c.Journey)
+		if keptLanding || wasCorrected { // the row is out of date about where they live
+			c.Journey.InUK, c.Journey.Abroad = false, false
+		}
 	}
 	return plain(current.Given + " " + current.Family), nil
 }
@@ -94,6 +99,7 @@ func describesArrival(e *marketplace.Entry) bool {
 const (
 	cellBuddy = "buddy"
 	cellStart = "start"
+	cellInUK  = "in the UK"
 )
 
 func teamCell(role marketplace.TeamRole) string { return fmt.Sprint("team ", int(role)) }
@@ -126,6 +132,9 @@ func (r *Row) readArrival(t trail, e *marketplace.Entry) (cells *arrivalCells, _
 			t.set(e.Ref, answerCell(field), answerValue(field, text))
 		}
 	case *marketplace.StepTicked:
+		if f.Step == marketplace.StepInUK {
+			t.set(e.Ref, cellInUK, fmt.Sprint(f.State))
+		}
 		if f.Step == marketplace.DayStart && f.State == marketplace.StepOpen {
 			t.set(e.Ref, cellStart, "")
 		} else if f.Step == marketplace.DayStart {

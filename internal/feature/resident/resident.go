@@ -1,0 +1,68 @@
+// Package resident records a new colleague who is already in the UK. Every version counts steps, nights and erasure from
+// the stored landing, so that holds their first working day, or an earlier first night. See [marketplace.Arrival.InUK].
+package resident
+
+import "settle.example/settle/marketplace"
+
+// Label is what forms, pages and lists call such a person.
+const Label = "Already in the UK"
+
+// longestWait is the most days by which a first night can precede the first working day.
+const longestWait = 90
+
+// Landing returns what to store as the landing. Either day can be zero.
+func Landing(firstDay, firstNight marketplace.Date) marketplace.Instant {
+	if firstDay.IsZero() || firstNight < firstDay && firstNight >= firstDay-longestWait {
+		return marketplace.LandingOn(firstNight)
+	}
+	return marketplace.LandingOn(firstDay)
+}
+
+// DropFlight removes the details of a flight.
+func DropFlight(f *marketplace.ArrivalFacts, p *marketplace.Personal) {
+	f.Airport, p.Flight, p.Terminal = "", "", ""
+}
+
+// Mark records that someone is in the UK, and their first working day if it is known.
+func Mark(id marketplace.ID, firstDay marketplace.Date) []marketplace.Command {
+	all := []marketplace.Command{marketplace.TickStep{Arrival: id, Step: marketplace.StepInUK, State: marketplace.StepDone}}
+	if firstDay.IsZero() {
+		return all
+	}
+	return append(all, marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: firstDay})
+}
+
+// Start sets the first working day of someone in the UK. If they need a bed, they keep an earlier first night.
+func Start(d *marketplace.ArrivalDetail, firstDay marketplace.Date) []marketplace.Command {
+	var firstNight marketplace.Date
+	if !d.OwnHome {
+		firstNight = d.At.Date()
+	}
+	next := d.Seen()
+	next.Facts.At = Landing(firstDay, firstNight)
+	DropFlight(&next.Facts, &next.Personal)
+	change := marketplace.ChangeArrival{Arrival: d.Arrival, Facts: next.Facts, Personal: &next.Personal, Was: d.Seen()}
+	return append([]marketplace.Command{RefuseExpired(next.Facts), change}, Mark(d.Arrival, firstDay)...)
+}
+
+// RefuseExpired stops a batch whose personal details would be erased at once. It writes nothing.
+type RefuseExpired marketplace.ArrivalFacts
+
+// Decide implements [marketplace.Command].
+func (c RefuseExpired) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	facts := marketplace.ArrivalFacts(c)
+	if !facts.ExpiredBy(v.System(), marketplace.DateOf(v.Now())) {
+		return nil, nil
+	}
+	return nil, marketplace.Errorf(marketplace.Invalid, "This date is so long ago that Settle would erase their name straight away. "+
+		"For a new starter who lives here, use “%s” with their first working day. "+
+		"If they already work here, add them under Colleagues.", Label).On("at")
+}
+
+// Noun names the stored landing where only the facts are at hand. Without an airport, there may be no flight.
+func Noun(airport string) string {
+	if airport == "" {
+		return "arrival"
+	}
+	return "landing"
+}

@@ -222,6 +222,9 @@ func (s *Store) KnownArrivals(ctx context.Context) ([]marketplace.KnownArrival, 
 		if err != nil {
 			return err
 		}
+		if err := a.forgetErased(ctx, lasts, opened); err != nil { // or expired details would look sealed for others
+			return err
+		}
 		for i := range known {
 			k := &known[i]
 			_, open := opened[i][marketplace.FieldGivenName] // see marketplace.Personal

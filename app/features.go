@@ -22,6 +22,7 @@ import (
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/assess"
@@ -76,6 +77,7 @@ var (
 	_ intake.Settings           = data{}
 	_ marketplace.Queries       = data{}
 	_ thanks.Source             = data{}
+	_ waiting.Source            = data{}
 	_ match.Source              = data{}
 	_ notice.ConversationSource = data{}
 	_ notice.Source             = data{}

@@ -82,7 +82,7 @@ func TestListsGetMostOfALaptopsScreen(t *testing.T) {
 	expect.Equal(t, full > 0, true, "rooms are found for somebody")
 	for _, page := range []string{
 		"arrivals", "arrivals?show=all", "cohort", "steps", "packs", "call-sheet", "bookings?view=list", "bookings?view=timeline",
-		"my-rooms", "match?kind=pickup", "match?kind=buddy", "match?view=colleagues", "welcome?view=offers", "directory", "who-pays",
+		"my-rooms", "match?kind=pickup", "match?kind=buddy", "match?view=colleagues", "match?view=waiting", "welcome?view=offers", "directory", "who-pays",
 		"people", "people?view=approvals", "people?view=incidents", "people?view=invitations", "people?view=organisations",
 		"people?view=workplaces", "people?view=log",
 	} {

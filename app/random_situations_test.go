@@ -148,6 +148,7 @@ var prompts = map[string]func(*randomUser){
 	},
 	"hotel":     func(u *randomUser) { u.suggest(m.Arrange{Arrival: u.subject, Gap: m.GapBed, Nights: u.stay()}) },
 	"departure": func(u *randomUser) { u.suggest(m.MarkLeft{Booking: u.subject}) },
+	"meeting":   func(u *randomUser) { u.suggest(m.LogContact{Pairing: u.subject}) },
 	"merge":     func(u *randomUser) { u.shell.Act(m.SamePerson{Arrival: u.subject, Other: u.addArrival()}, "", nil) },
 	"new-dates": func(u *randomUser) {
 		u.suggest(m.ProposeChange{Booking: u.subject, Dates: m.Range{From: u.stay().From + 1, To: u.stay().To}})

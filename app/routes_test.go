@@ -64,6 +64,7 @@ var releasedRoutes = map[marketplace.Roles]map[string]string{
 		"welcome?view=mine":      "My volunteering",
 		"welcome?view=asked":     "Import replies",
 		"match":                  "Match a cohort",
+		"match?view=waiting":     "waiting for help",
 		"match?view=colleagues":  "Colleagues",
 		"match?view=searches":    "Import replies",
 		"offer":                  "Offer help",

@@ -305,6 +305,9 @@ type Journey struct {
 	OwnHome    bool // see [Arrival.HasOwnHome]
 	InUK       bool // see [Arrival.InUK]
 
+	Help      []WantedHelp // as far as the reader can open their wishes, even if the journey has stopped
+	Colleague bool         // see [RecordColleague]
+
 	plan       GuestPlan
 	packEdited bool  // see [planner.editsSince]
 	renamed    Clock // see [planner.noteName]

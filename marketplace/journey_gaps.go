@@ -52,7 +52,7 @@ func (c Contact) AsksToGoOn(today Date) bool {
 // Want names something that a newcomer lacks.
 type Want string
 
-// The wants. Those after WantContact are things to see to, with nothing missing.
+// The wants. WantTidying and WantSteps are things to see to, with nothing missing.
 const (
 	WantBed      Want = "bed"
 	WantPickup   Want = "pickup"
@@ -63,14 +63,15 @@ const (
 	WantContact  Want = "contact"
 	WantTidying  Want = "tidying" // a bed to confirm, a bed or a driver too many
 	WantSteps    Want = "steps"   // late ones
+	WantHelp     Want = "help"    // from any volunteer but a driver or buddy
 )
 
 var (
-	wantOrder = []Want{WantBed, wantHost, WantTidying, WantPickup, WantContact, WantLead, WantPastoral, WantBuddy, wantVolunteer, WantNextHome, WantSteps}
+	wantOrder = []Want{WantBed, wantHost, WantTidying, WantPickup, WantContact, WantLead, WantPastoral, WantBuddy, wantVolunteer, WantNextHome, WantSteps, WantHelp}
 	wantWords = map[Want]string{WantTidying: "to put right", WantPastoral: "pastoral support", WantNextHome: "next home", WantSteps: "late steps"}
 	wantNeeds = map[Want]string{
 		WantBed: "a bed", WantPickup: "a pickup", WantContact: "someone to get in touch", WantLead: "a lead",
-		WantPastoral: "pastoral support", WantBuddy: "a buddy", WantNextHome: "their next home",
+		WantPastoral: "pastoral support", WantBuddy: "a buddy", WantNextHome: "their next home", WantHelp: "other help",
 	}
 	wantHas = map[Want]string{WantTidying: "plans to check", WantSteps: "late steps"}
 )
@@ -125,9 +126,11 @@ type GapRow struct {
 	Late    []string // keys of steps
 	Act     Way      // the one that helps most
 	InUK    bool     // see [Arrival.InUK]
+
+	Colleague bool // so Lands is when they were added
 }
 
-// Missing returns the row's wants up to [WantContact], each once.
+// Missing returns the row's wants for which something is missing, each once.
 func (r *GapRow) Missing() (all []Want) {
 	for _, l := range r.Lacks {
 		if l.Want != WantTidying && l.Want != WantSteps && !slices.Contains(all, l.Want) {
@@ -149,6 +152,8 @@ func (r *GapRow) Summary() string {
 // When says how near the landing is: "Tomorrow", "In 3 days", "Landed".
 func (r *GapRow) When(now Instant) string {
 	switch days := int(r.Lands.Date() - now.Date()); {
+	case r.Colleague:
+		return "Colleague"
 	case LandedBy(r.Lands) < now && r.InUK:
 		return "In the UK"
 	case LandedBy(r.Lands) < now:
@@ -225,7 +230,7 @@ func (g *GapList) tally(as func(Lack) Want, words func(Want, int) string) string
 
 // Lacks returns all that the newcomer lacks now. gaps is [GapsOf] the arrival; within is that of [GapFilter].
 func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
-	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands, InUK: j.InUK, Lacks: j.reportedLacks(now)}
+	row := GapRow{Arrival: j.Arrival, Org: j.Org, Lands: j.Lands, InUK: j.InUK, Colleague: j.Colleague, Lacks: j.reportedLacks(now)}
 	horizon, landing := j.Today+Date(cmp.Or(within, BedAhead)), j.Lands.Date()
 	near := landing <= horizon || within == 0 && (len(j.Late(leadHears)) > 0 || landing <= j.Today+PlannedAhead && j.hasBedToConfirm())
 	if near {
@@ -263,7 +268,7 @@ func (j *Journey) Lacks(gaps []Gap, now Instant, within int) GapRow {
 		if h := j.paired("pickup", PairingAsked); h != nil && j.chases("pickup_arranged") {
 			row.Lacks = append(row.Lacks, Lack{Want: WantPickup, Label: "pickup " + h.waiting(now), By: landing, requested: true})
 		}
-		row.Lacks = slices.Concat(row.Lacks, j.peopleLacks(now), j.StayLacks())
+		row.Lacks = slices.Concat(row.Lacks, j.peopleLacks(now), j.helpLacks(WantBuddy, now), j.StayLacks(), j.helpLacks(WantHelp, now))
 	}
 	if len(row.Lacks) > 0 || near && len(j.Late(leadHears)) > 0 {
 		j.addSteps(&row)
@@ -315,23 +320,50 @@ func (j *Journey) chases(key string) bool {
 	return s != nil && !s.Chased.IsZero() && (!s.Planned || s.Due <= j.Today)
 }
 
-func (j *Journey) peopleLacks(now Instant) (all []Lack) {
-	by := j.Lands.Date()
+func (j *Journey) peopleNeededBy(now Instant) Date {
 	if LandedBy(j.Lands) < now { // after those who are about to land
-		by = j.Today + nearLanding
+		return j.Today + nearLanding
 	}
-	for _, x := range [][2]string{{"named_lead", "no lead"}, {"named_pastoral", "no pastoral support"}, {"buddy_named", "no buddy"}} {
-		role, named := stepRoles[x[0]]
-		if left := named && j.Begun && j.Team[role].Gone; !left && !j.chases(x[0]) {
+	return j.Lands.Date()
+}
+
+func (j *Journey) peopleLacks(now Instant) (all []Lack) {
+	for _, x := range [][2]string{{"named_lead", "no lead"}, {"named_pastoral", "no pastoral support"}} {
+		if left := j.Begun && !j.Colleague && j.Team[stepRoles[x[0]]].Gone; !left && !j.chases(x[0]) {
 			continue
 		}
-		l := Lack{Want: stepWants[x[0]], Label: x[1], Way: j.WayTo(x[0]), By: by}
-		if h := j.paired("buddy", PairingAsked); h != nil && l.Want == WantBuddy {
-			l.Label, l.Way, l.requested = "buddy "+h.waiting(now), Way{}, true
-		}
-		all = append(all, l)
+		all = append(all, Lack{Want: stepWants[x[0]], Label: x[1], Way: j.WayTo(x[0]), By: j.peopleNeededBy(now)})
 	}
 	return all
+}
+
+func (j *Journey) helpLacks(want Want, now Instant) (all []Lack) {
+	for _, h := range j.AwaitedHelp() {
+		if (h.Kind == OfferBuddy) == (want == WantBuddy) {
+			all = append(all, j.helpLack(h, want, now))
+		}
+	}
+	return all
+}
+
+func (j *Journey) helpLack(h WantedHelp, want Want, now Instant) Lack {
+	l, who := Lack{Want: want, By: max(j.peopleNeededBy(now), h.Due)}, "volunteer ("+h.Label()+")"
+	if h.Kind == OfferBuddy || h.Kind == OfferMentor || h.Kind == OfferCoach {
+		who = lowerFirst(h.Label())
+	}
+	switch h.State {
+	case HelpRequested:
+		i := slices.IndexFunc(j.pairings, func(x JourneyPairing) bool { return x.Pairing == h.Pairing })
+		l.Label, l.requested = who+" "+j.pairings[i].waiting(now), true
+	case HelpSilent:
+		l.Label, l.Way = "no contact with "+who, Way{Label: "Record contact", Do: LogContact{Pairing: h.Pairing}, Open: true}
+	default:
+		l.Label, l.Way = "no "+who, Way{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: j.Arrival, Wanted: h.Kind}, Open: true}
+	}
+	if !j.Leads {
+		l.Way = Way{}
+	}
+	return l
 }
 
 // StayLacks returns what somebody lacks who has landed: a next home, and contact.
@@ -355,7 +387,7 @@ func (j *Journey) StayLacks() (all []Lack) {
 	if home.Label != "" {
 		all = append(all, home)
 	}
-	if s := j.Step("buddy_contact"); j.Contact.Silent(j.Today) && !j.Stopped && (s == nil || !s.Answered()) {
+	if s := j.Step("buddy_contact"); j.Contact.Silent(j.Today) && !j.Stopped && !j.Colleague && (s == nil || !s.Answered()) {
 		all = append(all, Lack{
 			Want: WantContact, Label: "no contact for " + count(int(j.Today-j.Contact.Since), "day"), By: j.Today + nearLanding,
 			Way: Way{Label: "Record contact", Do: j.Tick(DayHeard, StepDone, 0)},

@@ -41,7 +41,9 @@ type JourneyPairing struct {
 	Tried     int     // missed contacts since then
 	Logged    Date    // the last contact, missed or not
 
-	Stopped bool // so a pack leaves the volunteer out
+	Stopped      bool    // so a pack leaves the volunteer out
+	Dropped      Instant // when the volunteer stopped, or the lead cancelled
+	Confidential bool    // see [IsConfidentialHelp]
 }
 
 // JourneyInput is all that a plan is worked out from.
@@ -72,6 +74,9 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, Short: in.Template.IsShort(), InUK: a.InUK(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.actsFor(in.Reader, a.Facts.Org, today),
 	}}
+	if a.Resident { // they have no first year, so help is followed for as long as their details are kept
+		p.Colleague, p.Stopped = true, a.Closed || a.Erased || today > a.Facts.keptUntil(in.System)
+	}
 	p.Confidant = p.MayTick && (in.System.IsLeadAt(in.Reader, a.Facts.Org, today) || in.Reader.Person == a.Pastoral())
 	if in.Open == nil || !p.MayTick {
 		p.in.Open = openNothing
@@ -98,6 +103,9 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 	}
 	p.readPairings()
 	p.endMatchedRequests()
+	if err := p.readHelp(); err != nil {
+		return Journey{}, err
+	}
 	steps := p.stepsToPlan()
 	if !in.Brief || slices.ContainsFunc(steps, p.needsSealedFacts) {
 		if err := p.unsealFacts(); err != nil {

@@ -206,17 +206,20 @@ func (j *Journey) ticked(key, done string) (Provided, bool) {
 
 func (j *Journey) buddyProvided() Provided {
 	tick, isTicked := j.ticked("buddy_named", "Arranged")
+	wish := slices.IndexFunc(j.Help, func(h WantedHelp) bool { return h.Kind == OfferBuddy })
 	switch {
 	case !j.told.Buddy.IsZero():
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.paired("buddy", PairingAsked) != nil:
 		return providedAsked
+	case wish >= 0 && j.Help[wish].State == HelpNeeded:
+		return Provided{ProvisionMissing, "No buddy", "Wants a buddy"}
 	case isTicked:
 		return tick
+	case wish >= 0:
+		return Provided{ProvisionDone, "Arranged", ""}
 	case j.Answers.Buddy == WishNo || j.Today > j.Lands.Date()+BuddyDays:
 		return providedNotNeeded
-	case j.Answers.Buddy == WishYes:
-		return Provided{ProvisionMissing, "No buddy", "Wants a buddy"}
 	}
 	return Provided{ProvisionMissing, "No buddy", ""}
 }

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/sqlite"
@@ -30,6 +31,8 @@ type gapOut struct {
 	Line    string             `json:"line"`
 	Late    []string           `json:"late_steps"`
 	NoTime  bool               `json:"time_not_known,omitempty"`
+
+	Colleague bool `json:"colleague,omitempty"` // so Lands is when they were added
 }
 
 func (c *gapsCmd) filter(e *env) (f marketplace.GapFilter, err error) {
@@ -78,12 +81,20 @@ func (c *gapsCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
+		if len(gaps.Rows) == 0 { // which must not be a false all-clear
+			wishes, err := s.WaitingForHelp(e.ctx, waiting.Filter{Org: f.Org, Recent: f.Org == "" && !c.AllTrusts})
+			if err != nil {
+				return err
+			}
+			e.warn(wishes.Doubt())
+		}
 		out := []gapOut{}
 		var rows [][]string
 		for _, r := range gaps.Rows {
 			act := cmp.Or(commandLine(r.Act.Do), words("journey", short(r.Arrival)))
 			out = append(out, gapOut{
 				idText(r.Arrival), r.Name, landing(r.Lands), list(r.Missing()), r.Act.Label, act, list(r.Late), marketplace.MayLackTime(r.Lands),
+				r.Colleague,
 			})
 			rows = append(rows, []string{short(r.Arrival), r.When(marketplace.InstantOf(e.time())), r.Name, r.Summary(), act})
 		}

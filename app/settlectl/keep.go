@@ -28,7 +28,7 @@ func (c *digestCmd) Run(e *env) error {
 		if err != nil {
 			return err
 		}
-		if n, err := waiting(e, s); err != nil {
+		if n, err := countWaiting(e, s); err != nil {
 			return err
 		} else if n > 0 {
 			e.say("This computer cannot apply %s until it receives some earlier changes from other computers. "+
@@ -40,8 +40,8 @@ func (c *digestCmd) Run(e *env) error {
 	})
 }
 
-// waiting counts the audited entries that lack a dependency.
-func waiting(e *env, s *sqlite.Store) (int, error) {
+// countWaiting counts the audited entries that lack a dependency.
+func countWaiting(e *env, s *sqlite.Store) (int, error) {
 	rows, err := s.Audit(e.ctx)
 	n := 0
 	for _, r := range rows {

@@ -190,12 +190,12 @@ func (e *env) showMatches(proposal *match.Proposal) error {
 		first := l.Volunteers[0]
 		out.Matched = append(out.Matched, matchedOut{l.Arrival.String(), l.Name, candidateRow(first, l.Wish)})
 		cells = append(cells, []string{
-			short(l.Arrival), l.Name, l.Lands.Date().Short(), first.Name, strings.Join(first.Reasons, " · "), first.Unapproved,
+			short(l.Arrival), l.Name, l.When(), first.Name, strings.Join(first.Reasons, " · "), first.Unapproved,
 		})
 	}
 	for _, l := range proposal.Unmatched {
 		out.Unmatched = append(out.Unmatched, unmatchedOut{l.Arrival.String(), l.Name, l.Why})
-		cells = append(cells, []string{short(l.Arrival), l.Name, l.Lands.Date().Short(), "None", l.Why, ""})
+		cells = append(cells, []string{short(l.Arrival), l.Name, l.When(), "None", l.Why, ""})
 	}
 	var shortages [][]string
 	for _, x := range proposal.Recruit {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/sqlite"
@@ -112,6 +113,7 @@ type pairCmd struct {
 	Decline     pairDeclineCmd     `cmd:"" help:"Decline a request."`
 	StillGo     pairStillGoCmd     `cmd:"" help:"Confirm that the driver can still go after a flight has changed."`
 	Keep        pairKeepCmd        `cmd:"" help:"Keep a volunteer after you have checked a change to their offer or approval."`
+	Replace     pairReplaceCmd     `cmd:"" help:"Cancel a match whose volunteer has not been in touch, and list the person as waiting for help."`
 	Stop        pairStopCmd        `cmd:"" help:"Stop helping someone. You do not need to give a reason. Settle will look for another volunteer."`
 	TakeBack    pairTakeBackCmd    `cmd:"" help:"Withdraw a request, or cancel one that was accepted."`
 	Done        pairDoneCmd        `cmd:"" help:"Record that one-off help, such as an airport pickup, took place. Before you use --all, use not-done for anyone who did not come."`
@@ -341,6 +343,14 @@ type pairStopCmd struct{ outingArg }
 // Run stops it.
 func (c *pairStopCmd) Run(e *env) error {
 	return c.act(e, func(id marketplace.ID) marketplace.Command { return marketplace.StopHelping{Pairing: id} })
+}
+
+// pairReplaceCmd frees a silent volunteer's place.
+type pairReplaceCmd struct{ pairingArg }
+
+// Run frees it.
+func (c *pairReplaceCmd) Run(e *env) error {
+	return c.act(e, func(id marketplace.ID) marketplace.Command { return waiting.Replace{Pairing: id} })
 }
 
 // pairPhoneCmd records the volunteer's number.

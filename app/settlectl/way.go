@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -132,6 +133,8 @@ func commandLine(c marketplace.Command) string {
 			return words("pair keep", short(c.Pairing), "--told")
 		}
 		return words("pair keep", short(c.Pairing))
+	case waiting.Replace:
+		return words("pair replace", short(c.Pairing))
 	case marketplace.StopHelping:
 		return words("pair stop", short(c.Pairing))
 	case marketplace.Unarrange:
@@ -148,7 +151,8 @@ func commandLine(c marketplace.Command) string {
 		if !c.Instead.IsZero() {
 			return words("pair ask --arrival", short(c.Arrival), "--instead "+short(c.Instead))
 		}
-		return words("pair ask --arrival", short(c.Arrival), "--offer", orWord(c.Offer, "OFFER"))
+		needsTime := c.Wanted.OneOff() && c.Wanted != marketplace.OfferPickup
+		return words("pair ask --arrival", short(c.Arrival), "--offer", orWord(c.Offer, "OFFER"), known(needsTime, "--at TIME"))
 	case match.AskInTurn:
 		need := c.Requests[0].Need
 		if need.Kind == marketplace.OfferPickup || need.At.IsZero() {

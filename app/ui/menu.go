@@ -67,8 +67,8 @@ var menu = []menuItem{
 		},
 	}},
 	{
-		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet", icon: look.IconWelcome, route: To(PageWelcome),
-		also: []Route{To(PageMatch), To(PageOffer), importOf("offers")}, roles: leads,
+		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet mentor waiting", icon: look.IconWelcome, route: WaitingForHelp(),
+		also: []Route{To(PageWelcome), To(PageMatch), To(PageOffer), importOf("offers")}, roles: leads,
 	},
 	{
 		label: "People", keywords: "members roles users invite invitation remove lost computer erase approvals access log", icon: look.IconPeople,

@@ -151,6 +151,9 @@ func HostsAnswers() Route { return To(PageCallSheet).Set("who", "hosts") }
 // VolunteerRequests returns the route of the requests to volunteers.
 func VolunteerRequests() Route { return To(PageCallSheet).Set("who", "volunteers") }
 
+// WaitingForHelp returns the route of the people who are waiting for a volunteer.
+func WaitingForHelp() Route { return To(PageMatch).Set("view", "waiting") }
+
 // redirected returns the Requests page for the routes of the lists that it replaced.
 func (r Route) redirected(me marketplace.Me) Route {
 	switch view := r.Get("view"); {

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/match"
@@ -53,6 +54,10 @@ func follow(desk Desk, w marketplace.Way) {
 		departureForm(desk, c).Show(desk)
 		return
 	}
+	if c, ok := w.Do.(marketplace.LogContact); ok && w.Open {
+		meetingForm(desk, c).Show(desk)
+		return
+	}
 	if c, ok := w.Do.(marketplace.RequestBooking); ok && w.Open && !c.Room.IsZero() && len(c.Arrivals) > 0 {
 		openRequest(desk, w.Label, c)
 		return
@@ -69,7 +74,11 @@ func follow(desk Desk, w marketplace.Way) {
 		form.Show(desk)
 		return
 	}
-	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
+	var next func(marketplace.Receipt)
+	if c, ok := w.Do.(waiting.Replace); ok {
+		next = func(marketplace.Receipt) { follow(desk, marketplace.Way{Do: c.Next}) }
+	}
+	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), next) }
 	if q, ok := question(w); ok {
 		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == delivery.Folder {
 			q.Body += " " + advice
@@ -175,7 +184,10 @@ func question(w marketplace.Way) (Question, bool) {
 		q.Body = fmt.Sprintf("The host will see that the room has been suspended, with the reason “%s”. "+
 			"If a guest is staying there, make sure that they are safe first.", c.Reason.Label())
 		return q, c.To == marketplace.RoomSuspended
-	case marketplace.TakeBackPairing:
+	case waiting.Withdraw:
+		q.Title, q.Verb = "Remove this wish?", "Remove wish"
+		q.Body = "“" + c.Kind.Label() + "” will be removed from the help that they asked for."
+	case marketplace.TakeBackPairing, waiting.Replace:
 		q.Body = "The volunteer will be told that they are no longer needed for this person."
 	case marketplace.RequestBooking:
 		q.Body, q.Destructive = "The host will be asked to continue this booking with your trust, at the same rent. Once they agree, "+
@@ -247,6 +259,12 @@ func doneToast(c marketplace.Command) string {
 		return "The volunteer has been added with their offers. A lead can now record their checks."
 	case marketplace.AddAwaitedHost:
 		return "The host has been added. A lead can now record their checks."
+	case waiting.Withdraw:
+		return "The wish has been removed."
+	case waiting.Replace:
+		return "The match has been cancelled."
+	case marketplace.LogContact:
+		return "Your answer has been recorded."
 	case safety.FollowUpHost:
 		return "You have marked the host’s answers as followed up."
 	case marketplace.FollowUpMessage:

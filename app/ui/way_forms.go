@@ -133,29 +133,46 @@ func openRequest(desk Desk, title string, c marketplace.RequestBooking) {
 	}.Show(desk)
 }
 
-// departureForm asks only for the date. It gives no reason, because the host would see it.
-func departureForm(desk Desk, c marketplace.MarkLeft) ActForm {
+// withDay makes a form ask for one date.
+func (f ActForm) withDay(desk Desk, label, hint string, proposed marketplace.Date, command func(marketplace.Date) marketplace.Command) ActForm {
 	day := xwidget.NewDateField(nil)
 	day.Now = desk.Now
-	day.SetValue(cmp.Or(c.On, marketplace.DateOf(desk.Now())).Time())
-	field := xwidget.NewField("When did they leave?", "The night before this date counts as their last night.", day)
+	day.SetValue(cmp.Or(proposed, marketplace.DateOf(desk.Now())).Time())
+	field := xwidget.NewField(label, hint, day)
+	f.Fields = []*xwidget.Field{field}
+	f.Command = func() marketplace.Command {
+		on, err := day.Value()
+		if err == nil && on.IsZero() {
+			err = xwidget.ErrNoDay
+		}
+		if !field.Check(err) {
+			return nil
+		}
+		return command(DateOf(on))
+	}
+	return f
+}
+
+// departureForm asks only for the date. It gives no reason, because the host would see it.
+func departureForm(desk Desk, c marketplace.MarkLeft) ActForm {
 	return ActForm{
 		Title: "Record that the guest has left", Verb: "Record departure", Toast: "The departure has been recorded.",
 		Body: "Only do this once the guest has moved out. The host will see that the booking has ended, but they will not " +
 			"see why.",
-		Fields: []*xwidget.Field{field},
-		Command: func() marketplace.Command {
-			on, err := day.Value()
-			if err == nil && on.IsZero() {
-				err = xwidget.ErrNoDay
-			}
-			if !field.Check(err) {
-				return nil
-			}
-			c.On = DateOf(on)
-			return c
-		},
-	}
+	}.withDay(desk, "When did they leave?", "The night before this date counts as their last night.", c.On, func(on marketplace.Date) marketplace.Command {
+		c.On = on
+		return c
+	})
+}
+
+func meetingForm(desk Desk, c marketplace.LogContact) ActForm {
+	return ActForm{
+		Title: "Record that they have met", Verb: "Record contact", Toast: "The contact has been recorded.",
+		Body: "Settle does not record what they talked about.",
+	}.withDay(desk, "When did they meet?", "", c.On, func(on marketplace.Date) marketplace.Command {
+		c.On = on
+		return c
+	})
 }
 
 // AddressForm asks for the address and access details that a command lacks.

@@ -56,7 +56,8 @@ func checkTime(kind marketplace.OfferKind, at marketplace.Instant) error {
 
 // whyCovered is empty unless a volunteer has accepted or is being asked.
 func (r *roster) whyCovered(s *seeker) string {
-	if accepted := r.inState(s, marketplace.PairingAccepted); len(accepted) > 0 {
+	isConfidential := func(p pairing) bool { return r.isConfidential(p.offer) }
+	if accepted := slices.DeleteFunc(r.inState(s, marketplace.PairingAccepted), isConfidential); len(accepted) > 0 {
 		return r.personName(accepted[0].offer.Facts.Volunteer) + " has already accepted"
 	}
 	asking := slices.ContainsFunc(r.inState(s, marketplace.PairingAsked), func(p pairing) bool { return !s.wasCalled(p) })

@@ -34,8 +34,18 @@ type Line struct {
 	Airport string
 	Wish    string // see [Ranking]
 
+	Colleague bool // so Lands is when they were added
+
 	Volunteers []Candidate // in the order they would be asked
 	Why        string      // if there are none
+}
+
+// When returns the day of the landing, for a list.
+func (l Line) When() string {
+	if l.Colleague {
+		return "Colleague"
+	}
+	return l.Lands.Date().Short()
 }
 
 // Shortage is a sort of volunteer to recruit.
@@ -123,7 +133,7 @@ func propose(v marketplace.View, c Choice, pace *pace) (*Proposal, error) {
 func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error) {
 	ids, seen := c.Arrivals, map[marketplace.ID]bool{}
 	if len(ids) == 0 {
-		ids = r.listed(r.index.LandingSince(r.now - marketplace.BuddyDays*day))
+		ids = r.mayBeWaiting(c)
 	}
 	for id := range upTo(pace, 35, ids) {
 		a, err := r.Arrival(id)
@@ -134,11 +144,17 @@ func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error)
 		if seen[id] || lands < c.From || !c.To.IsZero() && lands >= c.To || c.Org != "" && c.Org != org || len(c.Arrivals) == 0 && !r.mayActFor(org) {
 			continue
 		}
+		seen[id] = true
+		named := len(c.Arrivals) > 0
+		wished, needed := r.wishFor(a, c.Kind)
+		if !named && !needed && (wished || !r.isOfferedToAll(a, c.Kind)) {
+			continue
+		}
 		s, err := r.seekerFor(Need{id, c.Kind, c.At})
 		if err != nil {
 			return nil, err
 		}
-		if seen[id] = true; len(c.Arrivals) > 0 || r.isWaiting(s) {
+		if named || r.isWaiting(s, wished) {
 			people = append(people, &applicant{seeker: s, pace: pace})
 		}
 		if len(people) > maxCohort {
@@ -147,22 +163,6 @@ func (r *roster) cohortFor(c *Choice, pace *pace) (people []*applicant, _ error)
 		}
 	}
 	return people, nil
-}
-
-// isWaiting reports whether someone belongs in a cohort without being named.
-func (r *roster) isWaiting(s *seeker) bool {
-	given := func(p pairing) bool {
-		return p.State == marketplace.PairingDone || p.State == marketplace.PairingEnded && !s.wasCutShort(p)
-	}
-	switch {
-	case s.whyNotNeeded() != "" || r.whyCovered(s) != "" || slices.ContainsFunc(s.pairings, given):
-		return false
-	case s.kind == marketplace.OfferBuddy:
-		return !s.known.HasBuddy
-	case s.kind == marketplace.OfferPickup && s.Facts.Route != marketplace.RouteDomestic:
-		return true
-	}
-	return slices.Contains(s.known.Answers.Help(), s.kind.String())
 }
 
 // proposer turns a plan into a proposal.
@@ -265,7 +265,7 @@ func (p *proposer) describe(people []*applicant) *Proposal {
 	var matched []*applicant
 	var lists [][]option
 	for a := range upTo(p.pace, 100, people) {
-		line := Line{Need: Need{a.ID, a.kind, a.at}, Name: a.name, Lands: a.Facts.At, Airport: a.Facts.Airport, Wish: a.wish, Why: p.held[a]}
+		line := Line{Need: Need{a.ID, a.kind, a.at}, Name: a.name, Lands: a.Facts.At, Airport: a.Facts.Airport, Wish: a.wish, Why: p.held[a], Colleague: a.Resident}
 		switch {
 		case line.Why != "":
 		case a.has != nil:

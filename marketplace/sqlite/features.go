@@ -6,6 +6,7 @@ import (
 	recordhistory "settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/older"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/coming"
@@ -68,6 +69,7 @@ type wholeIndex interface {
 	keptaway.Index
 	leaverrows.Index
 	lookup.Index
+	waiting.Index
 	marketplace.HelpIndex
 	marketplace.MemberIndex
 	marketplace.MergeIndex

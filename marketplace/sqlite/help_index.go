@@ -58,6 +58,10 @@ func (x helpIndex) LandingSince(at marketplace.Instant) ([]marketplace.ID, error
 	return x.a.ids(x.ctx, "SELECT id FROM arrival WHERE at >= ? AND closed = 0 ORDER BY at, id", at)
 }
 
+func (x helpIndex) JourneysBegun(landed marketplace.Span) ([]marketplace.ID, error) {
+	return x.a.ids(x.ctx, "SELECT id FROM arrival WHERE at >= ? AND at < ? AND begun AND closed = 0 ORDER BY at, id", landed.From, landed.Until)
+}
+
 func (x helpIndex) Colleagues() ([]marketplace.ID, error) {
 	return x.a.ids(x.ctx, "SELECT id FROM colleague ORDER BY id")
 }

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -134,6 +135,7 @@ func (k *keeping) pages(s *sqlite.Store) string {
 	show(s.Pairings(ctx, m.PairingFilter{}))
 	show(s.Plan(ctx, k.own))
 	show(s.Gaps(ctx, m.GapFilter{}))
+	show(s.WaitingForHelp(ctx, waiting.Filter{}))
 	show(s.Roster(ctx, roster.Filter{Group: roster.Landing, Closed: true, First: 500}))
 	show(s.Overview(ctx, today.OverviewFilter{}))
 	show(s.BedForecast(ctx))

@@ -24,9 +24,11 @@ type keptFold struct {
 	reader   marketplace.Actor // of the room; see hideConcerns
 }
 
-// foldArrivals fills a.folded, reading only the arrivals that have changed since an earlier query.
+// foldArrivals adds to a.folded, reading only the arrivals that have changed since an earlier query.
 func (a *asking) foldArrivals(ctx context.Context, people []traveller) error {
-	a.folded = make(map[marketplace.ID]*marketplace.Arrival, len(people))
+	if a.folded == nil {
+		a.folded = make(map[marketplace.ID]*marketplace.Arrival, len(people))
+	}
 	var changed []foldKey
 	var rows []int64
 	for _, p := range people {

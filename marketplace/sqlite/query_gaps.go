@@ -162,7 +162,7 @@ func (s *Store) Gaps(ctx context.Context, f marketplace.GapFilter) (all marketpl
 		if err := a.readGaps(ctx, &rows); err != nil {
 			return err
 		}
-		if rows.Journeys, err = a.journeysUnderWay(ctx, journeyScope{GapFilter: f, withGaps: true}); err != nil {
+		if err := a.readJourneys(ctx, &rows, journeyScope{GapFilter: f, withGaps: true}); err != nil {
 			return err
 		}
 		src := a.taskSource(ctx)

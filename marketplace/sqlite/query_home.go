@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
@@ -38,6 +39,9 @@ func (s *Store) Home(ctx context.Context, q today.Query) (h roster.Home, err err
 		var journeys []taskrows.Journey
 		if compares {
 			journeys = rows.Journeys
+			if err := a.countWaiting(ctx, trusts, rows); err != nil {
+				return err
+			}
 			if err := a.fillRent(ctx, trusts); err != nil {
 				return err
 			}
@@ -111,18 +115,28 @@ func (a *asking) countGroups(ctx context.Context, h *roster.Home, trusts map[str
 			at(need.org).AddNoBed(need.from)
 		}
 	}
-	for _, need := range a.waitingForHelp(journeys) {
-		at(need.org).Waiting++
-		if need.overdue {
-			at(need.org).Overdue++
-		}
-	}
 	for _, t := range trusts {
 		h.ByTrust = append(h.ByTrust, *t)
 		h.Staying += t.Staying
 		h.NoBed += t.NoBed
 	}
 	roster.SortTrusts(h.ByTrust)
+	return err
+}
+
+func (a *asking) countWaiting(ctx context.Context, trusts map[string]*roster.Trust, rows *taskrows.Rows) error {
+	all, err := a.waitingForHelp(ctx, rows, waiting.Filter{})
+	for _, p := range all.People {
+		if t := trusts[a.sys.OrgOn(p.Org, a.today)]; t != nil { // a colleague's employer may have no row
+			t.Waiting++
+			if p.Awaited[0].Due < a.today {
+				t.Overdue++
+			}
+		}
+	}
+	for org, t := range trusts {
+		t.Unreadable = all.Unreadable[org]
+	}
 	return err
 }
 

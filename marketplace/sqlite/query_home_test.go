@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
@@ -22,16 +23,19 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 	expect.Len(t, listed(roster.NoBed, ""), h.NoBed, "no bed")
 	for _, trust := range h.ByTrust {
 		for group, count := range map[roster.Group]int{
-			roster.Staying: trust.Staying, roster.Arriving: trust.Arriving, roster.NoBed: trust.NoBed, roster.Waiting: trust.Waiting,
+			roster.Staying: trust.Staying, roster.Arriving: trust.Arriving, roster.NoBed: trust.NoBed,
 		} {
 			expect.Len(t, listed(group, trust.Org), count, group, trust.Org)
 		}
+		expect.Len(t, sure(s.WaitingForHelp(t.Context(), waiting.Filter{Org: trust.Org})).People, trust.Waiting, "waiting", trust.Org)
 	}
-	due, waiting := listed(roster.Due, ""), roster.IDs(listed(roster.Waiting, ""))
+	due, unhelped := listed(roster.Due, ""), sure(s.WaitingForHelp(t.Context(), waiting.Filter{})).People
 	for _, p := range slices.Concat(due, listed(roster.Landing, "")) {
 		expect.Equal(t, p.Ready[m.WantBed].State == m.ProvisionMissing, !p.BedFrom.IsZero(), "the Bed column", p.Ready[m.WantBed])
-		lacksHelp := slices.Contains(p.Missing(), m.WantPickup) || slices.Contains(p.Missing(), m.WantBuddy)
-		expect.Equal(t, slices.Contains(waiting, p.Arrival), lacksHelp, "waiting", p.Summary())
+		lacksHelp := slices.ContainsFunc(p.Missing(), func(w m.Want) bool { return w == m.WantPickup || w == m.WantBuddy || w == m.WantHelp })
+		i := slices.IndexFunc(unhelped, func(x waiting.Person) bool { return x.Arrival == p.Arrival })
+		emailed := i >= 0 && len(unhelped[i].Messages) > 0
+		expect.Equal(t, i >= 0, lacksHelp || emailed, "waiting", p.Summary())
 	}
 	for _, p := range listed(roster.NoBed, "") {
 		expect.Equal(t, slices.Contains(roster.IDs(due), p.Arrival), true, "Arrivals starts with everyone who has no bed")

@@ -114,20 +114,24 @@ func (a *asking) journeyPairings(ctx context.Context, arrivals ...marketplace.ID
 	type row struct {
 		marketplace.JourneyPairing
 		guest int
+		title string
 	}
 	rows, err := collect(ctx, a, `SELECT j.key, p.id, p.state, p.deadline, p.at, p.asked_at, p.answered_at, p.noted_at, p.ended_by,
 			o.volunteer_left, o.volunteer, o.kind, `+heard+`,
-			(SELECT count(DISTINCT happened) `+contacts+` AND happened > `+heard+`), (SELECT ifnull(max(happened), 0) `+contacts+`)
+			(SELECT count(DISTINCT happened) `+contacts+` AND happened > `+heard+`), (SELECT ifnull(max(happened), 0) `+contacts+`),
+			iif(p.state = {pairing: accepted}, 0, max(p.stopped_at, p.called_off)),
+			iif(o.kind IN ({help: mentor, coach}), (SELECT value FROM text WHERE entry = o.text_entry AND field = {field: title}), '')
 		FROM json_each(?1) j CROSS JOIN pairing p ON p.arrival = unhex(j.value) CROSS JOIN offer o ON o.offer = p.offer ORDER BY p.id`,
 		[]any{list(arrivals), marketplace.ContactMissed}, func(p *row) []any {
 			return []any{
 				&p.guest, &p.Pairing, &p.State, &p.Deadline, &p.At, &p.Asked, &p.Answered, &p.Noted, &p.By,
-				&p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged,
+				&p.Gone, &p.Volunteer, &p.Kind, &p.Heard, &p.Tried, &p.Logged, &p.Dropped, &p.title,
 			}
 		})
 	all := map[marketplace.ID][]marketplace.JourneyPairing{}
 	for i := 0; i < len(rows) && err == nil; i++ {
 		p := &rows[i]
+		p.Confidential = marketplace.IsConfidentialHelp(p.title)
 		if p.State == marketplace.PairingAccepted || p.State == marketplace.PairingAsked {
 			p.Stopped, err = safety.Guards{}.IsStopped(trialView{ctx, a}, p.Volunteer)
 		}

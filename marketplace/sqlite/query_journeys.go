@@ -25,6 +25,15 @@ type traveller struct {
 	pairings               []marketplace.JourneyPairing
 }
 
+// readJourneys reads the journeys of arrivals and of colleagues.
+func (a *asking) readJourneys(ctx context.Context, rows *taskrows.Rows, scope journeyScope) (err error) {
+	if rows.Journeys, err = a.journeysUnderWay(ctx, scope); err != nil {
+		return err
+	}
+	rows.Colleagues, err = a.colleagueJourneys(ctx, scope)
+	return err
+}
+
 // journeysUnderWay works out a brief journey for everyone who may need something, by landing.
 func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]taskrows.Journey, error) {
 	people, err := a.travellers(ctx, scope)
@@ -95,10 +104,11 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	near := marketplace.RemindedDays(sets, a.today)
 	near.To = max(near.To, a.today+marketplace.Date(max(scope.Within, marketplace.BedAhead))+2) // an early landing needs the night before
 	const (
-		inCare   = "iif(?3 <> '', a.org = ?3, ?15 OR a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
-		hasBuddy = `EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
-			WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended}) AND o.kind = {help: buddy}
-				AND (p.state = {pairing: accepted} OR max(a.at, p.answered_at) > ?14))`
+		inCare         = "iif(?3 <> '', a.org = ?3, ?15 OR a.org IN " + myTrusts + " OR ?4 IN (a.lead, a.pastoral))"
+		hasOngoingHelp = `EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+			WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended})
+				AND o.kind IN ({help: buddy, mentor, coach, dialect, family, exam, housing})
+				AND (p.state = {pairing: accepted} OR o.kind = {help: buddy} AND max(a.at, p.answered_at) > ?14))`
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
@@ -111,7 +121,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
 		startOf(a.today-marketplace.BuddyDays), scope.allInCare)
 	return a.travellersWhere(ctx, inCare, `
-		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasBuddy+` OR ?7 AND CASE
+		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
 				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
 			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)

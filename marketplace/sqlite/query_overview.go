@@ -30,7 +30,7 @@ func (a *asking) overview(ctx context.Context, f today.OverviewFilter, rows *tas
 	}
 	rows.Safety.Displaced = a.plans.displaced
 	scope := journeyScope{GapFilter: f.GapFilter, withGaps: true, allInCare: f.EveryOrg && a.coordinates()}
-	if rows.Journeys, err = a.journeysUnderWay(ctx, scope); err != nil {
+	if err := a.readJourneys(ctx, rows, scope); err != nil {
 		return nil, err
 	}
 	rows.Journeys = slices.DeleteFunc(rows.Journeys, func(j taskrows.Journey) bool { return !j.MayTick })

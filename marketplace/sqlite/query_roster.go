@@ -3,7 +3,6 @@ package sqlite
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 
@@ -93,10 +92,6 @@ func (q *rosterQuery) group(ctx context.Context) (_ []*roster.Person, err error)
 		w = q.staying()
 	case roster.NoBed:
 		w = among(q.bedlessBefore(roster.Soon(q.today).To))
-	case roster.Waiting:
-		var journeys []taskrows.Journey
-		journeys, err = q.journeysUnderWay(ctx, journeyScope{withGaps: true, everyOrg: q.coordinates()})
-		w = among(slices.Collect(maps.Keys(q.waitingForHelp(journeys))))
 	}
 	if err != nil {
 		return nil, err
@@ -130,7 +125,7 @@ func (q *rosterQuery) due(ctx context.Context) ([]*roster.Person, error) {
 	}
 	var people []*roster.Person
 	for _, p := range overview {
-		if codes == nil || slices.Contains(codes, p.Org) {
+		if !p.Colleague && (codes == nil || slices.Contains(codes, p.Org)) {
 			people = append(people, &roster.Person{Person: p})
 		}
 	}

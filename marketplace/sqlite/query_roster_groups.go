@@ -99,19 +99,3 @@ func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []t
 	}
 	return all, err
 }
-
-type helpNeed struct {
-	org     string
-	overdue bool
-}
-
-// waitingForHelp takes journeys with their gaps.
-func (a *asking) waitingForHelp(journeys []taskrows.Journey) map[marketplace.ID]helpNeed {
-	all := map[marketplace.ID]helpNeed{}
-	for _, j := range journeys {
-		if waits, overdue := roster.WaitsForHelp(j.Journey, j.Gaps, a.now); waits {
-			all[j.Arrival] = helpNeed{j.Org, overdue}
-		}
-	}
-	return all
-}

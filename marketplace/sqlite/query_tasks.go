@@ -104,7 +104,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		return nil, err
 	}
 	scope := journeyScope{withGaps: q.Journeys, everyOrg: q.Journeys && coordinates || oversees}
-	if rows.Journeys, err = a.journeysUnderWay(ctx, scope); err != nil {
+	if err := a.readJourneys(ctx, rows, scope); err != nil {
 		return nil, err
 	}
 	return rows, a.readEvents(ctx, rows)

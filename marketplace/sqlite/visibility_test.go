@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/support"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/letterrows"
@@ -95,12 +96,14 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Private}},
 		},
 
-		"Nights":       {{marketplace.NightsFilter{}}},
-		"Notices":      {{marketplace.ID{}}, {w.booking}},
-		"OfferDetail":  {{w.offer}},
-		"Offers":       {{marketplace.OfferFilter{}}},
-		"OpenLetters":  {{letterrows.Query{}}},
-		"Overview":     {{today.OverviewFilter{}}},
+		"Nights":         {{marketplace.NightsFilter{}}},
+		"Notices":        {{marketplace.ID{}}, {w.booking}},
+		"OfferDetail":    {{w.offer}},
+		"Offers":         {{marketplace.OfferFilter{}}},
+		"OpenLetters":    {{letterrows.Query{}}},
+		"Overview":       {{today.OverviewFilter{}}},
+		"WaitingForHelp": {{waiting.Filter{}}},
+
 		"Roster":       {{roster.Filter{First: 9}}, {roster.Filter{Group: roster.Landing, Text: "LHR", First: 9}}},
 		"PackFacts":    {{w.arrival, "RA2"}},
 		"Pairings":     {{marketplace.PairingFilter{}}, {marketplace.PairingFilter{Offer: w.offer}}},

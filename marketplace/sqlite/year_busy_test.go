@@ -377,6 +377,7 @@ func (w *week) check() {
 	for _, org := range weekTrusts {
 		desks[org] = w.readDesk(w.leads[org])
 		w.checkNights(desks[org])
+		w.checkWishes(w.leads[org], org)
 	}
 	for _, g := range w.guests {
 		if !g.Closed && !g.Erased && !g.Resident {

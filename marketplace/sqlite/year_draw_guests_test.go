@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/waiting"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/payment"
@@ -66,9 +67,12 @@ var guestDraws = []commandDraw{
 	}).repeated(3),
 	draw(func(s *scene) m.RecordAnswers {
 		return m.RecordAnswers{Arrival: s.aGuest().ID, Buddy: m.WishYes, Texts: map[m.Field]string{
-			m.FieldWorries: s.words(), m.FieldContactBy: s.words(),
+			m.FieldWorries: s.words(), m.FieldContactBy: s.words(), m.FieldHelp: anyOf(s.week, "mentor", "worship", "coach,bank,worship"),
 		}}
 	}).repeated(2),
+	draw(func(s *scene) waiting.Withdraw {
+		return waiting.Withdraw{Arrival: s.aGuest().ID, Kind: anyOf(s.week, m.OfferBuddy, m.OfferMentor)}
+	}),
 	draw(func(s *scene) m.TickStep {
 		return m.TickStep{Arrival: s.aGuest().ID, Step: m.DayStart, State: m.StepPlanned, On: s.today() + 14}
 	}),
@@ -266,6 +270,7 @@ var helpDraws = []commandDraw{
 		return m.SetMailDomains{Domains: anyOf(s.week, "example.org", "example.org nhs.net", "")}
 	}).repeated(3),
 	draw(func(s *scene) m.LogContact { return m.LogContact{Pairing: s.aMatch()} }),
+	draw(func(s *scene) waiting.Replace { return waiting.Replace{Pairing: s.aMatch()} }),
 	draw(func(s *scene) m.GivePhone { return m.GivePhone{Pairing: s.aMatch(), Phone: s.phone()} }),
 	draw(func(s *scene) m.StopHelping { return m.StopHelping{Pairing: s.aMatch()} }),
 	draw(func(s *scene) m.NoteWishToMove { return m.NoteWishToMove{Pairing: s.aMatch()} }),

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	packs "settle.example/settle/marketplace/pack"
@@ -188,6 +189,7 @@ func (w *week) pagesOf(c *colleague) map[string]string {
 	show(s.Bookings(ctx, m.BookingFilter{}))
 	show(s.Pairings(ctx, m.PairingFilter{}))
 	show(s.Gaps(ctx, m.GapFilter{}))
+	show(s.WaitingForHelp(ctx, waiting.Filter{}))
 	show(s.Roster(ctx, roster.Filter{Group: roster.Landing, Closed: true, First: 500}))
 	show(s.Overview(ctx, today.OverviewFilter{}))
 	show(s.Calls(ctx))

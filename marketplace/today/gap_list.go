@@ -43,7 +43,7 @@ func (r *reader) withRequests(j *marketplace.Journey) *marketplace.Journey {
 	return j.WithRequests(r.rows.Requested[j.Arrival])
 }
 
-// eachInCare calls list for every journey in the reader's care, and for everyone else who has a gap on Home.
+// eachInCare calls list for every journey in the reader's care, and for everyone else who has a gap.
 func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Journey, []marketplace.Gap)) {
 	listed := make(map[marketplace.ID]bool, len(r.rows.Journeys))
 	for _, j := range r.rows.Journeys {
@@ -53,6 +53,11 @@ func (r *reader) eachInCare(f marketplace.GapFilter, list func(*marketplace.Jour
 				j.Gaps = slices.DeleteFunc(slices.Clone(j.Gaps), func(g marketplace.Gap) bool { return isSameBed(r.rows.Safety.Privacy, g) })
 			}
 			list(r.withRequests(j.Journey), j.Gaps)
+		}
+	}
+	for _, j := range r.rows.Colleagues {
+		if j.InCare && len(j.AwaitedHelp()) > 0 {
+			list(j.Journey, nil)
 		}
 	}
 	for _, p := range r.plansWithGaps() {

@@ -66,6 +66,7 @@ const (
 	TopicSearches  Topic = "searches"
 	TopicSharing   Topic = "sharing"
 	TopicStops     Topic = "stops"
+	TopicWaiting   Topic = "waiting"
 )
 
 // Kind is what all tasks of one kind have in common.
@@ -403,6 +404,10 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"room needs a new safety check", "rooms need a new safety check"),
 	marketplace.TaskNoContact: kind(followUp, TopicArrival, "View arrival",
 		"person has not been in touch recently", "people have not been in touch recently"),
+	taskWaitingForHelp: kind(followUp, TopicWaiting, "View list",
+		"reminder about people who are waiting for help", "reminders about people who are waiting for help"),
+	taskHaveTheyMet: kind(followUp, TopicHelp, "View details",
+		"volunteer has no contact recorded", "volunteers have no contact recorded"),
 	marketplace.TaskKeepInTouch: kind(followUp, TopicHelp, "View details",
 		"person is due to hear from you", "people are due to hear from you"),
 

@@ -44,7 +44,7 @@ func Overview(src Source, rows *taskrows.Rows, f OverviewFilter) []Person {
 	people, neededBy := map[marketplace.ID]Person{}, map[marketplace.ID]marketplace.Date{}
 	r.eachInCare(f.GapFilter, func(j *marketplace.Journey, gaps []marketplace.Gap) {
 		lands := j.Lands.Date()
-		if byLanding && (lands < f.Landing.From || lands >= f.Landing.To) {
+		if byLanding && (lands < f.Landing.From || lands >= f.Landing.To) || j.Colleague && !f.Lacking {
 			return
 		}
 		soon := lands >= j.Today && lands <= j.Today+marketplace.Date(cmp.Or(f.Within, marketplace.PlannedAhead))

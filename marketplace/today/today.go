@@ -96,7 +96,7 @@ var finders = []func(*reader){
 	(*reader).findExpiringChecks, (*reader).findMissingAddresses, (*reader).findReplacedEdits,
 	(*reader).findGapTasks, (*reader).findCallTasks, (*reader).findUnledOrgs, (*reader).findJourneyTasks,
 	(*reader).findMoveTasks, (*reader).findArrivalEmails, (*reader).findComing, (*reader).findMessages,
-	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks,
+	(*reader).findSearchTasks, (*reader).findWishesToMove, (*reader).findWorkloadTasks, (*reader).findAwaitedHelp,
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes, (*reader).findSharingTasks,
 	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms, (*reader).findRentsToAgree,
 	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers, (*reader).findAgeingFacts, (*reader).findNewNumbers,

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -100,8 +101,10 @@ func (s *screen) buddyWanted() string {
 	return "Would like one"
 }
 
-// otherHelp gives a row to each mentor or other volunteer who has been asked or is helping.
+// otherHelp gives a row to each mentor or other volunteer who has been asked or is helping, and to each wish that has none.
 func (s *screen) otherHelp() (all []*need) {
+	awaited := s.journey.AwaitedHelp()
+	slices.SortStableFunc(awaited, func(x, y marketplace.WantedHelp) int { return cmp.Compare(x.Due, y.Due) })
 	for _, p := range s.detail.Pairings {
 		if p.Kind == marketplace.OfferPickup || p.Kind == marketplace.OfferBuddy || !isOpen(p) {
 			continue
@@ -112,9 +115,28 @@ func (s *screen) otherHelp() (all []*need) {
 		}
 		n.lines = append(n.lines, s.pairingLink(p))
 		n.say(xwidget.Caption, dotted(helpWords(p), p.VolunteerPhone))
+		for _, h := range awaited {
+			if h.Pairing == p.Pairing && h.State == marketplace.HelpSilent {
+				s.addAwaited(n, h)
+			}
+		}
 		all = append(all, n)
 	}
+	for _, h := range awaited {
+		if h.State == marketplace.HelpNeeded && h.Kind != marketplace.OfferBuddy {
+			n := &need{icon: look.IconPeople, label: "Help"}
+			n.say(xwidget.Body, h.Label())
+			s.addAwaited(n, h)
+			all = append(all, n)
+		}
+	}
 	return all
+}
+
+func (s *screen) addAwaited(n *need, h marketplace.WantedHelp) {
+	n.want, n.status = marketplace.WantHelp, marketplace.Provided{State: marketplace.ProvisionMissing, Label: waiting.Status(h)}
+	n.say(xwidget.Caption, waiting.Detail(h))
+	n.buttons = ui.WayButtons(s.desk, waiting.Ways(&s.journey, h))
 }
 
 func isOpen(p marketplace.PairingRow) bool {

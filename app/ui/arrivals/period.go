@@ -27,7 +27,6 @@ const (
 // groups are the periods that Home's counts open.
 var groups = []xwidget.Option{
 	{Value: string(roster.NoBed), Label: "No bed now or within 5 weeks"},
-	{Value: string(roster.Waiting), Label: "Waiting for help"},
 	{Value: string(roster.Staying), Label: "Staying now"},
 	{Value: string(roster.ThisWeek), Label: "Arriving within 7 days"},
 	{Value: string(roster.Arriving), Label: "Arriving within 5 weeks"},

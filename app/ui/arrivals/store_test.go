@@ -103,13 +103,12 @@ func TestEveryRouteListsItsPeople(t *testing.T) {
 		"sort=at&down=yes":           "Cai Bea Ada",
 		"sort=group":                 "Ada Bea Cai",
 		"who=nobed":                  "Bea",
-		"who=waiting&org=RA2":        "Ada",
 		"who=arriving":               "Ada Bea",
 		"who=staying":                "",
 	} {
 		expect.Equal(t, listed(w.open(w.office, choices)), want, choices)
 	}
-	for _, choices := range []string{"", "show=all", "past=yes&org=RA2", "text=example", "who=waiting"} {
+	for _, choices := range []string{"", "show=all", "past=yes&org=RA2", "text=example"} {
 		expect.Equal(t, listed(w.open(w.lead, choices)), "Bea", "for a lead:", choices)
 	}
 }

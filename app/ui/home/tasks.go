@@ -59,6 +59,7 @@ var topics = map[today.Topic]struct {
 	today.TopicApprovals: {look.IconPeople, "", ui.To(ui.PagePeople).Set("view", "approvals")},
 	today.TopicIncident:  {look.IconWarning, ui.PageIncident, ui.To(ui.PagePeople).Set("view", "incidents")},
 	today.TopicReminders: {look.IconEdit, "", ui.Reminders()},
+	today.TopicWaiting:   {look.IconWelcome, "", ui.WaitingForHelp().Set("recent", "yes")},
 	today.TopicStops:     {look.IconLock, "", ui.To(ui.PagePeople).Set("view", "stops")},
 }
 

@@ -81,7 +81,15 @@ func (s *screen) trustRow(d pageData, t roster.Trust) fyne.CanvasObject {
 	if slices.ContainsFunc(d.Trusts, func(work today.Trust) bool { return work.Org == t.Org }) {
 		title = link(name, "Other leads’ work", listRoute(listAll).Set("trust", t.Org))
 	}
-	noBed, waiting := count(t.NoBed, "No bed", roster.NoBed), count(t.Waiting, "Waiting for help", roster.Waiting)
+	noBed, waiting := count(t.NoBed, "No bed", roster.NoBed), plainCell("0")
+	switch list := ui.WaitingForHelp().Set("org", t.Org); {
+	case t.Unreadable > 0 && t.Waiting == 0:
+		waiting = link("Not known", "Waiting for help", list)
+	case t.Unreadable > 0:
+		waiting = link("At least "+plural.Number(t.Waiting), "Waiting for help", list)
+	case t.Waiting > 0:
+		waiting = link(plural.Number(t.Waiting), "Waiting for help", list)
+	}
 	if t.NoBed > 0 {
 		noBed.Add(s.firstBedTag(t))
 	}

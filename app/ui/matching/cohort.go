@@ -63,7 +63,7 @@ func (s *cohort) Content() fyne.CanvasObject {
 }
 
 func whoCell(l match.Line) xwidget.Cell {
-	when := l.Lands.Date().Short()
+	when := l.When()
 	if l.Kind == marketplace.OfferPickup {
 		when = marketplace.LandingWords(l.Lands, "2 Jan 2006") + " " + l.Airport
 	}

@@ -11,17 +11,21 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
 
 // New makes the page for a route. With arrival it is about one person, and kind and at say which help they need.
-// Otherwise view is cohort (the default) or colleagues.
+// Otherwise view is cohort (the default), waiting or colleagues.
 func New(desk ui.Desk, data match.Source, r ui.Route) ui.Screen {
 	p := &page{desk: desk, data: data, route: r, body: xwidget.Stack(noteCard("Loading…"))}
+	source, lists := data.(waiting.Source)
 	switch {
 	case !r.GetID("arrival").IsZero():
 		return &person{page: p}
+	case r.Get("view") == "waiting" && lists:
+		return &waitingList{page: p, source: source}
 	case r.Get("view") == "colleagues":
 		return &colleagues{page: p}
 	}
@@ -42,10 +46,13 @@ type page struct {
 
 // read runs a query in the background and shows its answer, or its error with a button to try again.
 func read[Q, A any](p *page, query func(marketplace.View, Q) (A, error), q Q, show func(A)) {
-	get := func(ctx context.Context) (A, error) { return match.Read(ctx, p.data, query, q) }
+	load(p, func(ctx context.Context) (A, error) { return match.Read(ctx, p.data, query, q) }, show)
+}
+
+func load[A any](p *page, get func(context.Context) (A, error), show func(A)) {
 	ui.Load(p.desk.Work(), &p.latest, get, func(answer A, err error) {
 		if err != nil {
-			fill(p.body, xwidget.VBox(0, ui.Failure(err, func() { read(p, query, q, show) })))
+			fill(p.body, xwidget.VBox(0, ui.Failure(err, func() { load(p, get, show) })))
 			return
 		}
 		show(answer)
@@ -112,6 +119,9 @@ const howTurnsWork = "If a volunteer declines or does not answer in time, Settle
 // Help implements [ui.Helper].
 func (*page) Help() []ui.HelpSection {
 	return []ui.HelpSection{
+		{Heading: "Waiting for help", Body: "People are listed until a volunteer accepts, their step is done or they no longer " +
+			"need the help. Select a person to find a volunteer. If a mentor or coach has no contact recorded after 4 weeks, " +
+			"Settle asks whether they have met."},
 		{Heading: "How volunteers are suggested", Body: "Settle suggests volunteers who are available and have time to " +
 			"help another person. It only matches by language or experience of moving to the UK if the person has asked " +
 			"for this. It never suggests the person’s own manager, supervisor or recruitment lead."},

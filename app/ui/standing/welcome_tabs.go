@@ -11,6 +11,7 @@ import (
 func WelcomeTabs(desk ui.Desk, current string) fyne.CanvasObject {
 	view := func(page ui.Page, name, label string) tab { return tab{name, label, ui.To(page).Set("view", name)} }
 	tabs := []tab{
+		view(ui.PageMatch, "waiting", "Waiting for help"),
 		view(ui.PageWelcome, "offers", "All offers"),
 		view(ui.PageMatch, "cohort", "Match a cohort"),
 		view(ui.PageMatch, "colleagues", "Colleagues"),

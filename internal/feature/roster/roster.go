@@ -26,7 +26,6 @@ const (
 	Arriving Group = "arriving" // those who land on the days of [Soon]
 	Staying  Group = "staying"  // each guest once, whether they share a booking or have 2
 	NoBed    Group = "nobed"    // see [BedNeeded], up to the end of [Soon]
-	Waiting  Group = "waiting"  // see [WaitsForHelp]
 )
 
 // Supported is the Filter.Org of the people whom the user supports. Anyone but a coordinator only gets those.

@@ -23,14 +23,15 @@ type Home struct {
 	ByTrust        []Trust // for a coordinator, the worst first. A single trust has no Waiting or rent
 }
 
-// Trust counts the people in each [Group] at a trust that has arrivals or a lead.
+// Trust counts the people in each [Group], and those who are waiting for help, at a trust that has arrivals or a lead.
 type Trust struct {
 	Org, Name                         string
 	Staying, Arriving, NoBed, Waiting int
 
-	FirstBed  marketplace.Date // the first night on which someone has no bed
-	FirstBeds int              // how many have none from that night
-	Overdue   int              // of those who are Waiting
+	FirstBed   marketplace.Date // the first night on which someone has no bed
+	FirstBeds  int              // how many have none from that night
+	Overdue    int              // of those who are Waiting
+	Unreadable int              // people who may be waiting too, because their answers cannot be opened here
 
 	SilentSince marketplace.Date // the last news from its leads, if that was so long ago that these counts may be wrong
 

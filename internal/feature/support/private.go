@@ -9,8 +9,6 @@ import (
 // Mentor is the key of a mentor for those who asked for one. It is not a step of any journey.
 const Mentor = "mentor"
 
-const mentorDays = 28 // from the landing until a mentor is due
-
 // private reads what only the leads of the person's own trust may know.
 func (r *Record) private() (p Person, _ error) {
 	in := r.beforeClosing()
@@ -18,13 +16,14 @@ func (r *Record) private() (p Person, _ error) {
 	if err != nil {
 		return p, err
 	}
+	i := slices.IndexFunc(j.Help, func(h marketplace.WantedHelp) bool {
+		return h.Kind == marketplace.OfferMentor && h.State != marketplace.HelpSilent
+	})
 	switch {
-	case !slices.Contains(j.Answers.Help(), Mentor):
-	case slices.ContainsFunc(in.Pairings, func(h marketplace.JourneyPairing) bool {
-		return h.Kind == marketplace.OfferMentor && j.Plan().Helps(h.Pairing)
-	}):
+	case i < 0:
+	case j.Help[i].State == marketplace.HelpArranged:
 		p.Steps = []Step{{Mentor, Received}}
-	case j.Lands.Date()+mentorDays < r.until():
+	case j.Help[i].Due < r.until():
 		p.Steps = []Step{{Mentor, Missed}}
 	}
 	fields, err := r.Arrival.Opened(r.Open)

@@ -289,10 +289,10 @@ var noRow = map[string]string{
 		marketplace.AcceptExpired marketplace.BookOwnRoom marketplace.CorrectBooking payment.Set safety.RecordChoice`,
 	"it acts on a match itself, which TestBusyWeeks covers": `marketplace.AskVolunteer marketplace.AcceptPairing
 		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
-		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance`,
+		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace`,
 	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers safety.FollowUpHost
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
-		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto
+		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Withdraw
 		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase`,
 	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident
 		safety.CloseIncident safety.ReopenIncident`,

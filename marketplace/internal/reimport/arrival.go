@@ -3,6 +3,7 @@ package reimport
 import (
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -161,12 +162,27 @@ func (r *Row) journey(t trail, j marketplace.ImportedJourney) *marketplace.Impor
 	}
 	texts := map[marketplace.Field]string{}
 	for field, text := range j.Answers.Texts {
-		if !old(answerCell(field), answerValue(field, text), "questionnaire answers") {
-			texts[field] = text
+		if old(answerCell(field), answerValue(field, text), "questionnaire answers") {
+			continue
 		}
+		if field == marketplace.FieldHelp {
+			text = r.withoutRemovedWishes(t[answerCell(field)], text)
+		}
+		texts[field] = text
 	}
 	if j.Answers.Texts = texts; !j.Start.IsZero() && old(cellStart, j.Start.String(), "first working day") {
 		j.Start = 0
 	}
 	return &j
+}
+
+// withoutRemovedWishes treats each kind of help as a cell, so that a row with a new wish does not bring back an old one.
+func (r *Row) withoutRemovedWishes(answers []step, text string) string {
+	return strings.Join(slices.DeleteFunc(strings.Split(text, ","), func(kind string) bool {
+		wish := trail{}
+		for _, s := range answers {
+			wish.set(s.entry, kind, strconv.FormatBool(slices.Contains(strings.Split(s.value, ","), kind)))
+		}
+		return r.keeps(wish[kind], "true", wish.last(kind), "questionnaire answers")
+	}), ",")
 }

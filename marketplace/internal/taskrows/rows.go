@@ -63,6 +63,7 @@ type Rows struct {
 
 	Searches     []match.Search // for volunteers, where a lead may be needed
 	WishesToMove []WishToMove
+	Colleagues   []Journey
 	Workload     match.Workload // the person's own, if they have a profile
 	SilentOffers []SilentOffer
 

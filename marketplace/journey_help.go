@@ -1,0 +1,202 @@
+package marketplace
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+)
+
+// This file alone decides who is waiting for a volunteer. Pickups are gaps in a plan instead: see [GapsOf].
+
+// helpDays is how long after the landing help is due if it has no step, and how long a volunteer has to get in touch.
+const helpDays = 28
+
+// HelpState is how far a wish for help has got.
+type HelpState uint8
+
+// The states, in order.
+const (
+	HelpNeeded    HelpState = iota // nobody is being asked
+	HelpRequested                  // a volunteer has yet to answer
+	HelpSilent                     // a volunteer accepted 4 weeks ago, and no contact is recorded
+	HelpArranged                   // accepted, given or ticked
+)
+
+// WantedHelp is a kind of help that someone has asked for, or whose volunteer is silent.
+type WantedHelp struct {
+	Kind     OfferKind
+	State    HelpState
+	Due      Date // for a silent volunteer, the day on which the lead is asked
+	Reopened Date // when a volunteer last declined or dropped out
+
+	Pairing, Volunteer ID   // if there is one
+	OrCoach            bool // a colleague has not said whether they want a mentor or a coach
+}
+
+// Label names the help.
+func (h WantedHelp) Label() string {
+	if h.OrCoach {
+		return "Mentor or coach"
+	}
+	return h.Kind.Label()
+}
+
+// isFollowedUp leaves out faith, and "Something else", which may be confidential.
+func (k OfferKind) isFollowedUp() bool {
+	return k != OfferPickup && k != OfferWorship && k != OfferOther
+}
+
+// WantedHelp is [Journey.Help] without the rest of the journey. The template only decides when help is due.
+func (p *GuestPlan) WantedHelp(t Template, open func(Ref) (map[Field]string, error)) (_ []WantedHelp, err error) {
+	a := p.arrival
+	brief := planner{in: JourneyInput{Arrival: a, Now: p.now, Template: t, Open: open}, log: &a.journey, landing: a.Facts.At.Date(), facts: a.Facts}
+	brief.plan, brief.Today, brief.Days = *p, p.now.Date(), map[string]Date{}
+	if brief.Answers, err = a.journey.readAnswers(open); err != nil {
+		return nil, err
+	}
+	if brief.ticks, err = a.journey.readTicks(open); err != nil {
+		return nil, err
+	}
+	brief.readDays()
+	err = brief.readHelp()
+	return brief.Help, err
+}
+
+func (p *planner) readHelp() error {
+	wishes, err := p.wishes()
+	for kind, asked := range wishes {
+		h := WantedHelp{Kind: kind}
+		p.applyStep(&h)
+		h.Due = max(h.Due, asked)
+		p.applyPairings(&h)
+		p.Help = append(p.Help, h)
+	}
+	if len(wishes) == 0 && p.in.Arrival.Resident {
+		h := WantedHelp{Kind: OfferMentor, OrCoach: true, Due: p.landing}
+		p.applyPairings(&h)
+		p.Help = append(p.Help, h)
+	}
+	p.noteSilences()
+	slices.SortStableFunc(p.Help, func(x, y WantedHelp) int { return cmp.Compare(x.Kind, y.Kind) })
+	return err
+}
+
+// wishes returns the day since which each kind of help has been wanted.
+func (p *planner) wishes() (map[OfferKind]Date, error) {
+	if p.Answers.Buddy != WishYes && p.Answers.Texts[FieldHelp] == "" {
+		return nil, nil
+	}
+	since, buddySince := map[OfferKind]Date{}, p.log.answers[0].clock.Instant().Date()
+	for _, entry := range p.log.answers {
+		fields, err := p.log.read(p.in.Open, entry.ref)
+		if err != nil {
+			return nil, err
+		}
+		day := entry.clock.Instant().Date()
+		if _, namesHelp := fields[FieldHelp]; !namesHelp {
+			buddySince = day // the fold does not say which of these asked for one
+			continue
+		}
+		before := since
+		since = map[OfferKind]Date{}
+		for name := range strings.SplitSeq(fields[FieldHelp], ",") {
+			if kind, err := ParseOfferKind(name); err == nil && kind.isFollowedUp() {
+				since[kind] = cmp.Or(before[kind], day)
+			}
+		}
+	}
+	if p.Today > max(p.landing, since[OfferKeys])+nearLanding { // their first evening is over
+		delete(since, OfferKeys)
+	}
+	if p.Answers.Buddy == WishYes {
+		since[OfferBuddy] = buddySince
+	}
+	return since, nil
+}
+
+// applyStep passes over steps for certain staff groups. A manager's study plan is no mentor, and its date would show who
+// is a refugee.
+func (p *planner) applyStep(h *WantedHelp) {
+	h.Due = p.landing + helpDays
+	steps, name := builtinSteps(), h.Kind.String()
+	i := slices.IndexFunc(steps, func(s JourneyStep) bool { return s.Helper == name && len(s.Groups) == 0 })
+	if i < 0 {
+		return
+	}
+	tick, step := p.tick(steps[i].Key).fact, p.in.Template.Step(steps[i].Key)
+	switch {
+	case tick.State == StepDone, tick.State == StepNotNeeded:
+		h.State = HelpArranged
+	case tick.State == StepPlanned:
+		h.Due = tick.On
+	case step.Key != "" && !step.Off:
+		due, _ := p.due(&PlannedStep{JourneyStep: step}, 0)
+		h.Due = cmp.Or(due, h.Due)
+	}
+}
+
+func (p *planner) applyPairings(h *WantedHelp) {
+	for i := range p.plan.pairings {
+		x := &p.plan.pairings[i]
+		counts := x.Kind == h.Kind || h.OrCoach && x.Kind.isFollowedUp()
+		if !counts || x.Confidential {
+			continue
+		}
+		switch state := p.stateOf(x); {
+		case state == HelpNeeded:
+			h.Reopened = max(h.Reopened, x.Answered.Date(), x.Dropped.Date())
+		case state > h.State:
+			h.State, h.Pairing, h.Volunteer = state, x.Pairing, x.Volunteer
+		}
+	}
+}
+
+func (p *planner) stateOf(x *JourneyPairing) HelpState {
+	switch {
+	case p.wasGiven(x):
+		return HelpArranged
+	case x.Stopped || !x.expects(Span{From: p.in.Now}):
+		return HelpNeeded
+	case x.State == PairingAsked:
+		return HelpRequested
+	}
+	return HelpArranged
+}
+
+// wasGiven is false if the volunteer stopped while their help was still needed.
+func (p *planner) wasGiven(x *JourneyPairing) bool {
+	if x.Kind != OfferBuddy {
+		return x.State == PairingDone || x.State == PairingEnded && x.Dropped.IsZero()
+	}
+	lastWeek := x.ContactAfter(p.landing).Until - buddyAsked
+	switch {
+	case x.State != PairingEnded:
+		return x.Heard >= lastWeek
+	case x.Dropped.IsZero():
+		return p.Today >= p.landing+BuddyDays-buddyAsked
+	}
+	return x.Dropped.Date() >= lastWeek
+}
+
+// noteSilences also covers help that was arranged without a recorded wish. Buddies have their own reminders.
+func (p *planner) noteSilences() {
+	for _, x := range p.plan.pairings {
+		ongoing := x.Kind.isFollowedUp() && !x.Kind.OneOff() && x.Kind != OfferBuddy && !x.Confidential
+		if !ongoing || x.State != PairingAccepted || x.Gone || x.Stopped || !x.Heard.IsZero() {
+			continue
+		}
+		if due := max(p.landing, x.Answered.Date(), x.Logged) + helpDays; due <= p.Today {
+			p.Help = append(p.Help, WantedHelp{Kind: x.Kind, State: HelpSilent, Due: due, Pairing: x.Pairing, Volunteer: x.Volunteer})
+		}
+	}
+}
+
+// AwaitedHelp returns the help that a lead still has to see to, until the journey stops.
+func (j *Journey) AwaitedHelp() (all []WantedHelp) {
+	for _, h := range j.Help {
+		if h.State != HelpArranged && !j.Stopped {
+			all = append(all, h)
+		}
+	}
+	return all
+}

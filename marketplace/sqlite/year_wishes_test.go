@@ -1,0 +1,35 @@
+package sqlite_test
+
+import (
+	"slices"
+
+	m "settle.example/settle/marketplace"
+)
+
+// checkWishes checks that every wish is arranged, withdrawn or on a lead's list. Faith is on none.
+func (w *week) checkWishes(lead *colleague, org string) {
+	ctx := w.t.Context()
+	rows := sure(lead.store.Gaps(ctx, m.GapFilter{Within: m.JourneyLasts})).Rows
+	for _, g := range where(w.guests, func(g *weekGuest) bool { return g.Facts.Org == org && !g.Closed && !g.Erased }) {
+		answers := sure(lead.store.Journey(ctx, g.ID)).Answers
+		wishes := where(answers.Help(), func(kind string) bool { return kind != "worship" })
+		if answers.Buddy == m.WishYes {
+			wishes = append(wishes, "buddy")
+		}
+		if g.Resident && len(wishes) == 0 {
+			wishes = []string{"any"}
+		}
+		unmet := where(wishes, func(kind string) bool {
+			return !slices.ContainsFunc(w.matches(), func(p weekMatch) bool {
+				volunteer := w.person(p.offer.Facts.Volunteer)
+				helps := p.State == m.PairingAccepted && !volunteer.stopped && !volunteer.left
+				return helps && p.Facts.Arrival == g.ID && (kind == "any" || p.offer.Facts.Kind.String() == kind)
+			})
+		})
+		row := firstWhere(rows, func(r m.GapRow) bool { return r.Arrival == g.ID })
+		listed := where(row.Lacks, func(l m.Lack) bool { return l.Want == m.WantHelp || l.Want == m.WantBuddy })
+		if len(listed) < len(unmet) || len(listed) > len(wishes) {
+			w.breaks("wishes", "%s wants %v and lacks %v, but Gaps says %q", w.nameOf(g.ID), wishes, unmet, row.Summary())
+		}
+	}
+}

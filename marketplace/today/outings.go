@@ -50,8 +50,11 @@ func (r *reader) outingText(n outing.News) text {
 	}
 	guest := r.ArrivalRow(n.Arrival).Personal
 	lines := []coming.Line{
-		when, {Label: "Volunteer", Value: r.PersonName(n.Volunteer)}, place,
-		{Label: "Guest’s phone", Value: guest.Phone}, {Label: "Guest’s email", Value: guest.Email},
+		when,
+		{Label: "Volunteer", Value: r.PersonName(n.Volunteer)},
+		place,
+		{Label: "Guest’s phone", Value: guest.Phone},
+		{Label: "Guest’s email", Value: guest.Email},
 	}
 	return text{
 		title:  "Tell " + r.ArrivalName(n.Arrival) + news,

@@ -12,7 +12,7 @@ import (
 // Task is the kind of a lead's task to tell a guest about an outing.
 const Task marketplace.TaskKind = "tell_outing"
 
-// NoticePrefix, with the start of an offer's or event's ID, is the kind of the notice that records telling a guest.
+// NoticePrefix starts the kind of a notice that records telling a guest. The start of the offer's or event's ID follows.
 const NoticePrefix = "outing_"
 
 // Guests are invited to the events in their first weeks, shortly before each one.

@@ -227,8 +227,11 @@ func (s scheme) randomHistory(r *rand.Rand) (people []m.ID) {
 			s.accept(p)
 			s.wait(r.IntN(30))
 			s.Do(s.lead, []m.Command{
-				m.LogContact{Pairing: p}, m.LogContact{Pairing: p, How: m.ContactMissed}, m.TakeBackPairing{Pairing: p},
-				m.StopHelping{Pairing: p}, m.FinishPairing{Pairing: p, To: m.PairingEnded},
+				m.LogContact{Pairing: p},
+				m.LogContact{Pairing: p, How: m.ContactMissed},
+				m.TakeBackPairing{Pairing: p},
+				m.StopHelping{Pairing: p},
+				m.FinishPairing{Pairing: p, To: m.PairingEnded},
 			}[r.IntN(5)])
 		}
 		s.wait(r.IntN(20))

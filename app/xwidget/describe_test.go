@@ -52,6 +52,7 @@ func TestAReaderGetsNothingHidden(t *testing.T) {
 	w := show(t, xwidget.VBox(0, xwidget.NewField("Passphrase", "", passphrase),
 		xwidget.NewDetails("More", xwidget.NewText(xwidget.Body, "secret note"))), 600, 400)
 	xwidget.ReadPage(w.Canvas(), w.Content(), false)
+	t.Cleanup(func() { xwidget.CloseOverlays(w.Canvas()) })
 	all := everythingIn(readerOf(w).Refresh())
 	expect.Contains(t, all, "Passphrase. ••••")
 	expect.Lacks(t, all, "secret")
@@ -99,6 +100,7 @@ func TestReadThisPageCopiesAllButConfidentialText(t *testing.T) {
 		clipboard := fyne.CurrentApp().Clipboard()
 		clipboard.SetContent("")
 		xwidget.ReadPage(w.Canvas(), w.Content(), confidential)
+		t.Cleanup(func() { xwidget.CloseOverlays(w.Canvas()) })
 		xwidget.ReadPage(w.Canvas(), w.Content(), confidential)
 		expect.Len(t, w.Canvas().Overlays().List(), 1)
 		for i, key := range []fyne.KeyName{fyne.KeyUp, fyne.KeyDown, fyne.KeyDown, fyne.KeyEnd} {

@@ -76,6 +76,7 @@ func TestReadThisPageSpellsSplitsAndForgets(t *testing.T) {
 	w := show(t, xwidget.VBox(0, name, body(strings.Repeat("A long story. ", 200))), 683, 320)
 	defer xwidget.FollowKeyboard(w.Canvas())()
 	xwidget.ReadPage(w.Canvas(), w.Content(), true)
+	t.Cleanup(func() { xwidget.CloseOverlays(w.Canvas()) })
 	reader := readerOf(w)
 	press(w, fyne.KeyRight, fyne.KeyRight)
 	expect.Equal(t, reader.Refresh().Focus.Name, "e")
@@ -128,6 +129,7 @@ func TestALineThatChangesIsSpokenWhole(t *testing.T) {
 	w := show(t, xwidget.VBox(0, name), 683, 320)
 	defer xwidget.FollowKeyboard(w.Canvas())()
 	xwidget.ReadPage(w.Canvas(), w.Content(), true)
+	t.Cleanup(func() { xwidget.CloseOverlays(w.Canvas()) })
 	reader := readerOf(w)
 	before := reader.Refresh().Focus.ID
 	xwidget.Enter(func() { name.SetContent("Erased") })

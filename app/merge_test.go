@@ -19,7 +19,7 @@ func TestAMergeAsksAgainIfARecordChangesMeanwhile(t *testing.T) {
 	d.shell.Act(m.SamePerson{Arrival: first, Other: second}, "", func(m.Receipt) { merged = true })
 	for _, name := range []string{"Adaeze Obi", "Adaeze Eze"} {
 		d.until("the window is idle", func() bool { return !d.work.Busy() })
-		uitest.Wants(t, d.window.Canvas().Overlays().Top(), "Landing", "Adaeze Nwosu", name)
+		uitest.Wants(t, d.window.Canvas().Overlays().Top(), "Arrival", "Adaeze Nwosu", name)
 		expect.Equal(t, merged, false)
 		d.do(m.EditPersonal{Arrival: second, Edit: func(p *m.Personal) { p.Family = "Eze" }})
 		d.press("Merge with these details")

@@ -123,7 +123,7 @@ func (t twin) landingWith(gone twin, choices *differ.Choices) flightPlan {
 	if gone.landingSet > t.landingSet {
 		newer, older = older, newer
 	}
-	return differ.Pick(choices, "Landing", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
+	return differ.Pick(choices, "Arrival", newer.filledFrom(older), older.filledFrom(newer), flightPlan.words)
 }
 
 func (p flightPlan) filledFrom(other flightPlan) flightPlan {

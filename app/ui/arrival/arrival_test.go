@@ -207,7 +207,7 @@ func TestErasing(t *testing.T) {
 			says := func(words string) bool {
 				return uitest.Find(shown.Content, func(x *xwidget.Text) bool { return strings.Contains(x.Content, words) }) != nil
 			}
-			for _, words := range []string{"You cannot undo this", "These details will be erased from each computer", "their accommodation needs, languages, recruitment route", "These details will be kept", "any incidents that involve them", "workplace, staff group, landing and leaving dates, airport, length of stay and budget"} {
+			for _, words := range []string{"You cannot undo this", "These details will be erased from each computer", "their accommodation needs, languages, recruitment route", "These details will be kept", "any incidents that involve them", "workplace, staff group, arrival and leaving dates, airport, length of stay and budget"} {
 				if !says(words) {
 					t.Errorf("it does not say %q", words)
 				}

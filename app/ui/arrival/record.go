@@ -55,7 +55,7 @@ func (s *screen) erase() {
 			"what they and their hosts said about each stay",
 		},
 		Stays: []string{
-			"their trust, workplace, staff group, landing and leaving dates, airport, length of stay and budget, without their name",
+			"their trust, workplace, staff group, arrival and leaving dates, airport, length of stay and budget, without their name",
 			"their bookings and volunteer matches, which are not cancelled unless you close the arrival",
 			"any incidents that involve them, until each incident’s own deletion date",
 			diary.LeftAfterErasing,
@@ -96,7 +96,7 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 	about := xwidget.NewText(xwidget.Body, "Settle will keep one record. "+
 		"If one of them has a bed booked, Settle will keep that one. "+
 		"The other record will be closed, and its details, volunteers and steps will be moved to the kept record. "+
-		"If a detail such as the landing date is different, you will be asked which to keep. "+
+		"If a detail such as the arrival date is different, you will be asked which to keep. "+
 		"You cannot undo this.")
 	var dismiss func()
 	join := func() bool {

@@ -290,7 +290,7 @@ func (s *screen) closeWithStays(closing marketplace.CloseArrival, stays []correc
 // Help says what the page is for.
 func (s *screen) Help() []ui.HelpSection {
 	everyone := []ui.HelpSection{
-		{Heading: "Steps", Body: "Steps run from the job offer to 6 months after landing. " +
+		{Heading: "Steps", Body: "Steps run from the job offer to 6 months after they arrive. " +
 			"Open “All steps” to see those that are finished, optional or due later. Settle automatically marks some steps as done, such as " +
 			"arranging a bed, pickup or buddy. Leads and the person giving pastoral support mark the other steps as done. " +
 			"If the flight changes, the due dates change too."},
@@ -320,6 +320,6 @@ func (s *screen) Help() []ui.HelpSection {
 			"Settle holds about the person. It leaves out incidents, concerns and other people’s details. " +
 			"Select “Erase personal details” to remove their details from every computer. " +
 			"The person will not be added again if someone imports an old list. " +
-			"Their trust, workplace, landing date and bookings are kept, without their name."},
+			"Their trust, workplace, arrival date and bookings are kept, without their name."},
 	})
 }

@@ -99,12 +99,12 @@ func (s *screen) read() {
 		}
 	}
 	from, err := s.from.Value()
-	check("Landing from", s.from, err)
+	check("Arriving from", s.from, err)
 	to, err := s.to.Value()
 	if err == nil && !to.After(from) {
 		err = marketplace.Errorf(marketplace.Invalid, "Enter a date after %s.", xwidget.FormatDay(from))
 	}
-	check("Landing before", s.to, err)
+	check("Arriving before", s.to, err)
 	miles, err := s.miles.Value()
 	check("Within", s.miles, err)
 	pence, err := s.rent.Pence()
@@ -142,7 +142,7 @@ func (s *screen) filters() fyne.CanvasObject {
 	s.from, s.to = s.day(c.From), s.day(c.To)
 	when := []fyne.CanvasObject{
 		standing.SelectedOnly(s.desk, len(c.Arrivals), ui.To(ui.PageCohort)),
-		xwidget.Prefixed(310, "Landing from", &s.from.TextField), xwidget.Prefixed(268, "Before", &s.to.TextField),
+		xwidget.Prefixed(310, "Arriving from", &s.from.TextField), xwidget.Prefixed(268, "Before", &s.to.TextField),
 	}
 	return xwidget.NewFilterBar(slices.Concat(when, who, s.limits())...)
 }

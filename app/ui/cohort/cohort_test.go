@@ -63,7 +63,7 @@ func TestAWrongDateTakesTheProposalAway(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(page.New(d, fake{}, ui.To(ui.PageCohort)))
 	days := uitest.All[*xwidget.DateField](d.Page())
-	for _, c := range [][3]string{{"", "31/4/2027", "Landing before:"}, {"1/5/2027", "1/3/2027", "after 1 May 2027"}, {"", "", "2 matched to a bed"}} {
+	for _, c := range [][3]string{{"", "31/4/2027", "Arriving before:"}, {"1/5/2027", "1/3/2027", "after 1 May 2027"}, {"", "", "2 matched to a bed"}} {
 		for i, day := range days {
 			day.SetText(c[i])
 			day.OnBlur()

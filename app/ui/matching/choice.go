@@ -53,7 +53,7 @@ func (s *cohort) filters() fyne.CanvasObject {
 	row := []fyne.CanvasObject{
 		xwidget.Sized(190, s.help.kinds), s.help.boxes[1], s.help.boxes[2], s.leftOver,
 		standing.SelectedOnly(s.desk, len(s.choice.Arrivals), s.route.WithPeople(nil)),
-		xwidget.Prefixed(300, "Landing from", &s.from.TextField), xwidget.Prefixed(260, "Before", &s.to.TextField),
+		xwidget.Prefixed(300, "Arriving from", &s.from.TextField), xwidget.Prefixed(260, "Before", &s.to.TextField),
 	}
 	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || org != "" {
 		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)
@@ -86,9 +86,9 @@ func (s *cohort) readFields() {
 	s.to.SetInvalid(badTo || backwards)
 	switch {
 	case badFrom || badTo:
-		s.fault = "Enter the landing date as day, month and year, for example 7 12 2026, or leave it blank."
+		s.fault = "Enter the arrival date as day, month and year, for example 7 12 2026, or leave it blank."
 	case backwards:
-		s.fault = "The “Landing before” date must be after " + c.From.Long() + "."
+		s.fault = "The “Arriving before” date must be after " + c.From.Long() + "."
 	case s.help.needsTime() && c.At.IsZero():
 		s.fault = enterTime
 	}

@@ -107,7 +107,7 @@ func (s *cohort) showRecruits() {
 		scope = s.desk.Reference().OrganisationName(cmp.Or(c.Org, me.Org))
 	}
 	if !c.From.IsZero() || !c.To.IsZero() {
-		scope += " for the landing dates you entered"
+		scope += " for the arrival dates you entered"
 	}
 	search(s, "Checking which volunteers you need", s.counting, &s.aside, shortagesUntil, func(all []match.Shortage, err error) {
 		if s.hideCounting(); err != nil {

@@ -109,9 +109,9 @@ func (p *page) landing(at marketplace.Instant) string {
 	case at.IsZero():
 		return ""
 	case marketplace.LandedBy(at).Time().Before(p.desk.Now()):
-		return "Landed " + at.Date().Long()
+		return "Arrived " + at.Date().Long()
 	}
-	return "Lands " + marketplace.LandingInFull(at)
+	return "Arrives " + marketplace.LandingInFull(at)
 }
 
 const howTurnsWork = "If a volunteer declines or does not answer in time, Settle automatically asks the next one."

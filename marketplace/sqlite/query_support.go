@@ -26,9 +26,10 @@ func (s *Store) Arrived(ctx context.Context, f support.Filter) (all support.Peop
 		}
 		var toFold []traveller
 		for _, l := range landings {
-			l.inCare = f.Detail == support.Private
+			l.inCare = f.Detail == support.Wishes || f.Detail == support.Registration
 			switch {
-			case l.inCare && (!a.sys.IsLeadAt(a.me, l.org, a.today) || a.mask.hides(l.id)):
+			case l.inCare && (!a.actsFor(l.org) || a.mask.hides(l.id)):
+			case f.Detail == support.Registration && !a.sys.IsLeadAt(a.me, l.org, a.today):
 			case f.Detail == support.DatesOnly && !l.closed:
 				all = append(all, &support.Person{Arrival: l.id, Org: a.sys.OrgOn(l.org, a.today), Landed: l.at.Date()})
 			default:

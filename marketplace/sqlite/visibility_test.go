@@ -93,7 +93,8 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Arrived": {
 			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}}},
 			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Steps}},
-			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Private}},
+			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Wishes}},
+			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}, Detail: support.Registration}},
 		},
 
 		"Nights":         {{marketplace.NightsFilter{}}},

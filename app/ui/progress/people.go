@@ -163,7 +163,7 @@ func (l *peopleList) show() {
 	default:
 		l.shown = l.dueFor(who).At(org).With(who, support.Missed)
 	}
-	if who == support.Mentor {
+	if who == support.Mentor && !l.progress.Leads(org) {
 		scope += ". You can only see wishes for a mentor at your own trust"
 	}
 	l.header.SetTitle(l.title(), plural.Count(len(l.shown), "person", "people")+scope+". Do not share this list.")

@@ -23,8 +23,9 @@ import (
 
 // arrived is the people behind the Support page. Its counts and its lists both come from here.
 type arrived struct {
-	cover *assess.Cover
-	own   support.People // everyone at the trust where the reader is a lead, with their wishes and registration
+	cover  *assess.Cover
+	wishes support.People // those of its people whose wishes the reader may know
+	own    support.People // everyone at the trust where the reader is a lead, with their registration
 }
 
 // periodOf returns the key of the route's period, or its number of months.
@@ -36,9 +37,14 @@ func readArrived(ctx context.Context, data Data, p *assess.Progress, r ui.Route)
 	} else {
 		a.cover, err = p.CoverOf(ctx, period.Days(periodOf(r), p.Today))
 	}
-	if src, ok := data.(support.Source); ok && err == nil {
-		a.own, err = src.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: p.Today + 1}, Detail: support.Private})
+	src, ok := data.(support.Source)
+	if !ok || err != nil {
+		return a, err
 	}
+	if a.wishes, err = src.Arrived(ctx, support.Filter{Landed: a.cover.Landed, Detail: support.Wishes}); err != nil {
+		return a, err
+	}
+	a.own, err = src.Arrived(ctx, support.Filter{Landed: marketplace.Range{To: p.Today + 1}, Detail: support.Registration})
 	return a, err
 }
 
@@ -47,7 +53,7 @@ func (a arrived) dueFor(step string) support.People {
 	if step != support.Mentor {
 		return a.cover.People()
 	}
-	return a.own.Where(func(p *support.Person) bool { return a.cover.Landed.From <= p.Landed && p.Landed < a.cover.Landed.To })
+	return a.wishes
 }
 
 // steps returns the kinds of support that anyone was due.

@@ -83,8 +83,10 @@ func (s *screen) cellText(style xwidget.TextStyle, org, text string) fyne.Canvas
 func (s *screen) supportCell(step, org string) fyne.CanvasObject {
 	count := s.dueFor(step).At(org).Count(step)
 	switch {
-	case step == support.Mentor && org != s.own[0].Org:
+	case step == support.Mentor && !s.progress.Leads(org):
 		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "Private"))
+	case step == support.Mentor && count.Due == 0: // this computer may lack the key
+		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "None known"))
 	case count.Due == 0:
 		return xwidget.Row(0, s.cellText(xwidget.Muted, org, "Nobody due"))
 	}

@@ -49,8 +49,8 @@ func TestAPilotOfTenAsEachRoleSeesIt(t *testing.T) {
 	page := ui.To(ui.PageProgress).Set("period", "quarter")
 
 	open(coordinator, page)
-	uitest.Wants(t, d.Page(), "3 of 10", "Low", "1 of 10", "Do not share", "no welcome call")
-	uitest.Lacks(t, d.Page(), "Mentor", "Medical support", "All trusts")
+	uitest.Wants(t, d.Page(), "3 of 10", "Low", "1 of 10", "Do not share", "no welcome call", "Mentor, if wanted")
+	uitest.Lacks(t, d.Page(), "Medical support", "All trusts")
 	d.Pick = filepath.Join(t.TempDir(), "paper.html")
 	uitest.Press(t, d, "Create board paper")
 	submit(d)

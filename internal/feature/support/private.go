@@ -9,30 +9,34 @@ import (
 // Mentor is the key of a mentor for those who asked for one. It is not a step of any journey.
 const Mentor = "mentor"
 
-// private reads what only the leads of the person's own trust may know.
-func (r *Record) private() (p Person, _ error) {
-	in := r.beforeClosing()
-	j, err := marketplace.JourneyOf(in)
-	if err != nil {
-		return p, err
-	}
-	i := slices.IndexFunc(j.Help, func(h marketplace.WantedHelp) bool {
+// wishes counts a mentor for someone who asked for one.
+func (r *Record) wishes() (p Person, _ error) {
+	plan := marketplace.PlanOf(r.beforeClosing())
+	help, err := plan.WantedHelp(r.Template, r.Open)
+	i := slices.IndexFunc(help, func(h marketplace.WantedHelp) bool {
 		return h.Kind == marketplace.OfferMentor && h.State != marketplace.HelpSilent
 	})
 	switch {
 	case i < 0:
-	case j.Help[i].State == marketplace.HelpArranged:
+	case help[i].State == marketplace.HelpArranged:
 		p.Steps = []Step{{Mentor, Received}}
-	case j.Help[i].Due < r.until():
+	case help[i].Due < r.until():
 		p.Steps = []Step{{Mentor, Missed}}
 	}
-	fields, err := r.Arrival.Opened(r.Open)
-	facts := r.Arrival.Facts.Unsealed(fields)
-	_, readable := fields[marketplace.FieldGivenName]
-	if facts.Group == "msw" || facts.Route == marketplace.RouteMSW {
-		p.SupportWorker, p.Stage, p.Unreadable = j.HasStages(), j.Stage, !j.HasStages()
-	} else { // a doctor's route is encrypted
-		p.Unreadable = !readable && facts.Group == "doctor"
-	}
 	return p, err
+}
+
+// registration reads what only the leads of the person's own trust may know.
+func (r *Record) registration() (p Person, _ error) {
+	fields, err := r.Arrival.Opened(r.Open)
+	if err != nil {
+		return p, err
+	}
+	facts := r.Arrival.Facts.Unsealed(fields)
+	if facts.Group != "msw" && facts.Route != marketplace.RouteMSW {
+		_, readable := fields[marketplace.FieldGivenName]
+		return Person{Unreadable: !readable && facts.Group == "doctor"}, nil // a doctor's route is encrypted
+	}
+	j, err := marketplace.JourneyOf(r.JourneyInput)
+	return Person{SupportWorker: j.HasStages(), Stage: j.Stage, Unreadable: !j.HasStages()}, err
 }

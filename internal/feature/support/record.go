@@ -49,8 +49,10 @@ func (r *Record) Person(detail Detail) (p Person, err error) {
 	switch detail {
 	case Steps:
 		p, err = r.steps()
-	case Private:
-		p, err = r.private()
+	case Wishes:
+		p, err = r.wishes()
+	case Registration:
+		p, err = r.registration()
 	case DatesOnly:
 	}
 	p.Arrival, p.Closed = a.ID, a.Closed

@@ -26,9 +26,10 @@ type Detail uint8
 
 // The details.
 const (
-	DatesOnly Detail = iota
-	Steps            // and beds. It adds people who landed earlier if a stay of theirs ended in the period
-	Private          // wishes and registration, for only the people at the trust where the reader is a lead
+	DatesOnly    Detail = iota
+	Steps               // and beds. It adds people who landed earlier if a stay of theirs ended in the period
+	Wishes              // for a mentor, of only the people for whom the reader is a lead or coordinator
+	Registration        // of only the people at the trust where the reader is a lead
 )
 
 // Person is someone who arrived.

@@ -126,7 +126,7 @@ func TestBadNewsNeverImprovesSupport(t *testing.T) {
 	}
 }
 
-func TestOnlyATrustsLeadsCountWishesAndRegistration(t *testing.T) {
+func TestWhoCanCountWishesAndRegistration(t *testing.T) {
 	s := newScheme(t)
 	lead := s.Invite(s.coordinator, m.InvitePerson{Name: "Tom Price", Org: "RA2", Roles: m.RoleLead})
 	other := s.Invite(s.coordinator, m.InvitePerson{Name: "Joan Ede", Org: "RXX", Roles: m.RoleLead})
@@ -138,13 +138,15 @@ func TestOnlyATrustsLeadsCountWishesAndRegistration(t *testing.T) {
 	s.Do(lead, j.SetStage(m.StageRegistered))
 	s.Do(lead, m.RecordAnswers{Arrival: s.add(lead, nurse), Texts: map[m.Field]string{m.FieldHelp: "worship,mentor"}})
 	s.wait(38)
-	expect.Equal(t, s.people(lead, support.Private).Count(support.Mentor), support.Count{})
+	expect.Equal(t, s.people(lead, support.Wishes).Count(support.Mentor), support.Count{})
 	s.wait(1)
-	own := s.people(lead, support.Private)
-	expect.Equal(t, own.Count(support.Mentor), support.Count{Due: 1})
+	for reader, due := range map[*storetest.Computer]int{lead: 1, s.coordinator: 1, other: 0} {
+		expect.Equal(t, s.people(reader, support.Wishes).Count(support.Mentor), support.Count{Due: due})
+	}
+	own := s.people(lead, support.Registration)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.SupportWorker }), 2)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Stage == m.StageRegistered }), 1)
 	expect.Len(t, own.Where(func(p *support.Person) bool { return p.Unreadable }), 1)
-	expect.Len(t, s.people(other, support.Private), 0)
-	expect.Len(t, s.people(s.coordinator, support.Private), 0)
+	expect.Len(t, s.people(other, support.Registration), 0)
+	expect.Len(t, s.people(s.coordinator, support.Registration), 0)
 }

@@ -40,7 +40,7 @@ func (r *Reference) LanguageNamed(name string) (Language, bool) {
 		return Language{}, false
 	}
 	for _, l := range r.languages {
-		first, second, _ := strings.Cut(l.Name, "(")
+		first, second, _ := strings.Cut(strings.TrimSuffix(l.Name, " Chinese"), "(") // people say "Mandarin"
 		if want == written.Fold(l.Name) || want == written.Fold(first) || want == written.Fold(second) {
 			return l, true
 		}

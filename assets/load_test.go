@@ -66,7 +66,7 @@ func TestLoadReplacesWhatTheFolderBringsAndKeepsTheRest(t *testing.T) {
 	if g, ok := r.AreaOf("GU2"); ok {
 		t.Errorf("GU2 is guessed to lie in %s, which has no rent", g.Area)
 	}
-	if len(r.Organisations()) != 277 || len(r.Languages()) != 107 {
+	if len(r.Organisations()) != 277 || len(r.Languages()) != 110 {
 		t.Error("what the folder lacks is not built in")
 	}
 }

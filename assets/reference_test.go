@@ -44,7 +44,7 @@ func TestBuiltinTablesHoldWhatTheyShould(t *testing.T) {
 		{"areas", len(r.Areas()), 152},
 		{"rents", len(r.AreaRents()), 496},
 		{"staff groups", len(r.StaffGroups()), 18},
-		{"languages", len(r.Languages()), 107},
+		{"languages", len(r.Languages()), 110},
 	} {
 		if c.got != c.want {
 			t.Errorf("%s: %d rows, want %d", c.name, c.got, c.want)
@@ -269,7 +269,10 @@ func TestLanguages(t *testing.T) {
 			t.Errorf("%s: %q, want %q", code, got.Name, want)
 		}
 	}
-	for name, want := range map[string]string{"malayalam": "ml", "Tagalog": "fil", "twi": "ak", "Klingon": "", "": ""} {
+	for name, want := range map[string]string{
+		"malayalam": "ml", "Tagalog": "fil", "twi": "ak", "Klingon": "", "": "",
+		"Dari": "prs", "Sorani": "ckb", "Sylheti": "syl", "Mandarin": "zh",
+	} {
 		if got, ok := r.LanguageNamed(name); got.Code != want || ok != (want != "") {
 			t.Errorf("%s: %q, want %q", name, got.Code, want)
 		}

@@ -2,8 +2,8 @@ package marketplace
 
 import (
 	"slices"
-	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -75,10 +75,19 @@ func (a *Arrival) Outdates(p *Pairing) bool {
 	return (&plan{arrival: a}).elsewhere(&PlannedPickup{At: p.Facts.At, Asked: p.AskedAt})
 }
 
-// IsConfidentialHelp reports whether an offer's title describes psychological support or wellbeing coaching. Those are
-// never suggested, because every computer can see a pairing.
+// broadTopic is sensitive only as the subject of help. Elsewhere it may be a specialty or a name.
+const broadTopic = `((mental |sexual )?health|cancer|disability|pregnancy|alcohol|drugs?|therapy|faith|religion|religious|spiritual|trans)`
+
+var (
+	sensitiveTopic = regexp.MustCompile(`well ?being|psychological|counsell?(ing|or)|confidential|` +
+		`\b(lgb\w*|gay|lesbian|bisexual|transgender|queer|sexuality|sexual orientation|gender identity|bereave\w+|grief|` +
+		`hiv|menopause|depression|abuse|domestic violence|debts?|addictions?|gambling|chaplain\w*|prayer groups?|asylum)\b|` +
+		`\b` + broadTopic + ` (support|advice|help|group|problem|issue|condition|first aid)|(^|\b(my|her|his|their|help with) )` + broadTopic + `$`)
+	specialistJob = regexp.MustCompile(`\b(health|cancer|disability|therapy|hiv|bereavement|addictions?) (nurs|midwi|support worker)`)
+)
+
+// IsConfidentialHelp reports whether an offer's title or a wish describes sensitive help, such as with health, sexuality
+// or debt. Every computer can see a pairing, so such help belongs in the directory.
 func IsConfidentialHelp(title string) bool {
-	title = written.Fold(title)
-	words := []string{"wellbeing", "well being", "psychological", "counselling", "mental health support", "confidential"}
-	return slices.ContainsFunc(words, func(word string) bool { return strings.Contains(title, word) })
+	return sensitiveTopic.MatchString(specialistJob.ReplaceAllString(written.Fold(title), ""))
 }

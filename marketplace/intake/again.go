@@ -125,7 +125,7 @@ func (p *Plan) dropGuesses(v marketplace.View, r *row) error {
 			f.Org = known.Org
 		}
 		r.command = c
-		return err
+		return cmp.Or(err, p.keepWorries(v, r.source, records[0], c.Journey))
 	case marketplace.ImportRoom:
 		room, err := v.Room(r.record)
 		if err == nil && said("lat") == "" && c.Facts.Outcode == room.Facts.Outcode {

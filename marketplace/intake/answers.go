@@ -113,7 +113,7 @@ type ticks struct {
 // includes tells offers of "Something else" apart by their titles, unless the answer has those very words.
 func (t *ticks) includes(kind marketplace.OfferKind, title string) bool {
 	for i := range t.kinds {
-		if t.kinds[i] == kind && (t.titles[i] == "" || strings.EqualFold(t.titles[i], title)) {
+		if t.kinds[i] == kind && (t.titles[i] == "" && !isWelcomeEvent(title) || strings.EqualFold(t.titles[i], title)) {
 			return true
 		}
 	}
@@ -197,7 +197,7 @@ func (p *Plan) untick(v marketplace.View, t *ticks) (rows []row, _ error) {
 				"cannot tell whether this answer is newer. Ask them, and close the offer if they have stopped.", t.name, o.Facts.Kind.Label()))
 		case what == reimport.Close:
 			command := marketplace.ImportOffer{Offer: id, Facts: o.Facts, Close: true}
-			if o.Facts.Kind == marketplace.OfferOther {
+			if o.Facts.Kind == marketplace.OfferOther || isWelcomeEvent(words[marketplace.FieldTitle]) {
 				command.Title = words[marketplace.FieldTitle]
 			}
 			rows = append(rows, row{source: t.source, command: command, name: t.name, about: t.volunteer, answered: at})

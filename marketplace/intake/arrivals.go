@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	helpers "settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -72,10 +73,18 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 		}
 		people = members.staff()
 	}
+	colleagues := map[string]bool{} // by organisation and name
 	err = inspect(ctx, store, func(v marketplace.View) error {
 		sys, today := v.System(), marketplace.DateOf(v.Now())
 		p.hasExpired = func(f *marketplace.ArrivalFacts) bool { return f.ExpiredBy(sys, today) }
-		return nil
+		if marketplace.HelpIndexOf(v) == nil {
+			return nil
+		}
+		all, err := helpers.Colleagues(v, "")
+		for i := range all {
+			colleagues[identity(all[i].Name, all[i].Org, "")] = true
+		}
+		return err
 	})
 	if err != nil {
 		return nil, err
@@ -84,6 +93,10 @@ func Arrivals(ctx context.Context, store Doer, t *Table, o ArrivalOptions) (*Pla
 	err = p.gather(ctx, store, "arrival", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &arrivalReader{reader: newReader(t, read, ArrivalColumns, source), o: o, staff: people, recorded: recorded, takeOff: takeOff}
 		c := r.arrival()
+		if name := nameOf(&c.Personal); colleagues[identity(name, c.Facts.Org, "")] {
+			r.warn("%s is also under “Colleagues” on the Volunteers page. If this is the same person, remove the colleague. "+
+				"That ends their matches, so ask the same volunteers again for the arrival.", short(name))
+		}
 		twice.add(&r.reader, &c)
 		return &r.reader, c, c.Facts.Import
 	})

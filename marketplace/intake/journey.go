@@ -117,7 +117,7 @@ func (r *arrivalReader) journey(org string, lands marketplace.Date) *marketplace
 	}
 	j.Answers.Texts = map[marketplace.Field]string{
 		marketplace.FieldContactBy: r.answer("contact_by"), marketplace.FieldHelp: r.help(), marketplace.FieldMotives: r.answer("motives"),
-		marketplace.FieldWorries: r.answer("worries"), marketplace.FieldCompanions: r.answer("companions"),
+		marketplace.FieldWorries: r.worries(), marketplace.FieldCompanions: r.answer("companions"),
 		marketplace.FieldMatchBy: r.matchWishes(),
 	}
 	return j
@@ -200,11 +200,39 @@ func (r *arrivalReader) help() string {
 				kinds = append(kinds, kind)
 			}
 		}
-		if len(kinds) == before {
+		if len(kinds) == before && !marketplace.IsConfidentialHelp(item) {
 			r.keep("help", item)
 		}
 	}
 	return strings.Join(kinds, ",")
+}
+
+// worries includes any confidential help that is wanted, because coordinators can read the notes.
+func (r *arrivalReader) worries() string {
+	all := r.answer("worries")
+	for _, item := range listed(r.answer("help")) {
+		if marketplace.IsConfidentialHelp(item) {
+			all += "\nHelp wanted: " + item
+			r.warn("“%s” is confidential, so it goes under “Worries”. Only the trust’s leads and the pastoral contact can read it.", short(item))
+		}
+	}
+	return strings.TrimSpace(all)
+}
+
+// keepWorries stops confidential wishes from replacing recorded worries, which the importer may be unable to read.
+func (p *Plan) keepWorries(v marketplace.View, source *Row, a *marketplace.Arrival, j *marketplace.ImportedJourney) error {
+	if j == nil || !strings.HasPrefix(j.Answers.Texts[marketplace.FieldWorries], "Help wanted: ") {
+		return nil
+	}
+	known, err := a.MatchFacts(v.Opened)
+	stored, wishes := known.Answers.Texts[marketplace.FieldWorries], j.Answers.Texts[marketplace.FieldWorries]
+	if !strings.Contains(wishes, stored) || !v.System().IsLeadAt(v.Actor(), a.Facts.Org, marketplace.DateOf(v.Now())) {
+		delete(j.Answers.Texts, marketplace.FieldWorries)
+		if !strings.Contains(stored, wishes) {
+			p.remark(source, "Settle has not added the confidential wish this time, because it could replace earlier worries. Their lead can add it.")
+		}
+	}
+	return err
 }
 
 // matchPhrases is matched whole, because "a different language" must not be read as a wish for the same one.

@@ -20,6 +20,10 @@ func (r *arrivalReader) landing(who *marketplace.Personal, org string, key [16]b
 		r.fail(landingDate, "This person is already in the UK. Enter a date in a column with the heading “First working day”.")
 		return 0, false
 	}
+	if r.text(landingDate) == "" && r.hasNoTravel() {
+		r.fail(landingDate, "Enter a landing date, or a “First working day” if this person is already in the UK. "+
+			"If they have neither, add them under “Colleagues” on the Volunteers page.")
+	}
 	m, ok := r.moment(landingDate, r.recently())
 	if !ok {
 		return 0, false

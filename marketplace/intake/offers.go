@@ -126,9 +126,11 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	}
 	note := strings.TrimSpace(r.texts("note"))
 	title := r.title()
-	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind + " " + title) {
-		r.warn("This help is confidential, so Settle will not suggest it for anyone. " +
-			"Add it to the Directory so that people can find it.")
+	if kind := r.text("kind"); marketplace.IsConfidentialHelp(kind) || marketplace.IsConfidentialHelp(title) {
+		r.warn(useDirectory, short(cmp.Or(title, kind)))
+		if mayBePersonal(kind) {
+			kind = "Confidential help"
+		}
 		if !marketplace.IsConfidentialHelp(title) {
 			title = strings.TrimSuffix(kind+": "+title, ": ")
 		}
@@ -139,6 +141,9 @@ func (r *offerReader) offer() marketplace.ImportOffer {
 	}
 	return marketplace.ImportOffer{Facts: f, Title: title, Note: note, Awaited: awaited}
 }
+
+const useDirectory = "“%s” is confidential help, but every member can see a match. " +
+	"Add it to the Directory so that people can get in touch themselves."
 
 // kindWords maps keywords to kinds of offer, in addition to the kinds' names and labels.
 var kindWords = []struct {
@@ -196,6 +201,9 @@ func offerKind(s string) (marketplace.OfferKind, bool) {
 			return w.kind, true
 		}
 	}
+	if showsAround.MatchString(said) {
+		return marketplace.OfferTour, true
+	}
 	return marketplace.OfferOther, false
 }
 
@@ -211,6 +219,9 @@ func (r *offerReader) kind() marketplace.OfferKind {
 		}
 		return kind
 	}
+	if isWelcomeEvent(s) {
+		return marketplace.OfferTour
+	}
 	if namesOtherHelp(s) {
 		r.warn("Settle has recorded “%s” as “%s”. Every member can read the title of an offer.", s, marketplace.OfferOther.Label())
 		return marketplace.OfferOther
@@ -219,7 +230,9 @@ func (r *offerReader) kind() marketplace.OfferKind {
 	for _, k := range marketplace.OfferKinds() {
 		names = append(names, k.String())
 	}
-	if s != "" {
+	if marketplace.IsConfidentialHelp(s) {
+		r.fail("kind", useDirectory, short(s))
+	} else if s != "" {
 		r.fail("kind", "%q is not a type of help that Settle recognises. Use one of these: %s.", short(s), strings.Join(names, ", "))
 	}
 	return marketplace.OfferOther

@@ -33,3 +33,14 @@ func TestNoSpareRoomIsNotTheOfferOfARoom(t *testing.T) {
 		expect.Equal(t, len(ticked(said)), want.help, said)
 	}
 }
+
+func TestSensitiveHelpIsConfidentialButASpecialtyIsNot(t *testing.T) {
+	for title, want := range map[string]bool{
+		"LGBTQ+ support": true, "Bereavement support": true, "Mental health": true, "Help with my health": true,
+		"Domestic abuse": true, "Debt advice": true, "Addiction": true, "Faith group": true, "Asylum claims": true,
+		"Mentor for mental health nurses": false, "Mentor for bereavement midwives": false, "Coaching with Faith": false,
+		"Mentor for health support workers": false, "Mentor in public health": false, "Transport advice": false,
+	} {
+		expect.Equal(t, marketplace.IsConfidentialHelp(title), want, title)
+	}
+}

@@ -203,7 +203,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 	namer, sources := newScreener(p.table, p.Reading), p.screen()
 	p.stamps = p.inOrderOfAnswers(sources)
 	sameAt, answers := map[int]string{}, map[string][]int{} // the lines of each person's latest answer, and of any after it
-	for _, source := range sources {
+	for _, source := range p.withConsent(sources) {
 		r, c, key := read(source)
 		if r.wholeAnswer {
 			answers[r.answerer] = nil

@@ -264,6 +264,7 @@ func recogniseOffers(ctx context.Context, here Lister, rows []row) error {
 	type help struct {
 		volunteer marketplace.ID
 		kind      marketplace.OfferKind
+		event     bool
 	}
 	var known map[help][]*marketplace.OfferRow
 	for i := range rows {
@@ -279,10 +280,11 @@ func recogniseOffers(ctx context.Context, here Lister, rows []row) error {
 			known = map[help][]*marketplace.OfferRow{}
 			for i := range all {
 				f := &all[i].Facts
-				known[help{f.Volunteer, f.Kind}] = append(known[help{f.Volunteer, f.Kind}], &all[i])
+				what := help{f.Volunteer, f.Kind, isWelcomeEvent(all[i].Title)}
+				known[what] = append(known[what], &all[i])
 			}
 		}
-		what := help{c.Facts.Volunteer, c.Facts.Kind}
+		what := help{c.Facts.Volunteer, c.Facts.Kind, isWelcomeEvent(c.Title)}
 		byTitle := what.kind == marketplace.OfferOther && namesOtherHelp(c.Title)
 		at := slices.IndexFunc(known[what], func(o *marketplace.OfferRow) bool { return !byTitle || strings.EqualFold(o.Title, c.Title) })
 		if at >= 0 {

@@ -72,6 +72,8 @@ func (h *Helping) refusal(code helpfit.Findings, at Instant) error {
 		return Errorf(Refused, "This volunteer is away on %s. Ask someone else.", h.Day.Long())
 	case h.clash() == ClashLimit || !f.Kind.OneOff():
 		return Errorf(Refused, "This volunteer is already supporting as many people as they can. Ask someone else.")
+	case h.clash() == ClashFull && f.Kind != OfferPickup:
+		return Errorf(Refused, "This offer is full at that time. It has %s. Choose another volunteer or time.", count(h.Offer.Means, "place")).On("at")
 	case f.Kind == OfferPickup && MayLackTime(at):
 		return Errorf(Refused, "This volunteer is already helping someone on that day, and the landing time is not known. "+
 			"Enter the landing time, or choose another volunteer.").On("at")

@@ -64,6 +64,9 @@ func (p *GuestPlan) WantedHelp(t Template, open func(Ref) (map[Field]string, err
 
 func (p *planner) readHelp() error {
 	wishes, err := p.wishes()
+	if lost := p.lostBuddy(); err == nil && !lost.IsZero() {
+		wishes[OfferBuddy] = lost
+	}
 	for kind, asked := range wishes {
 		h := WantedHelp{Kind: kind}
 		p.applyStep(&h)
@@ -84,7 +87,7 @@ func (p *planner) readHelp() error {
 // wishes returns the day since which each kind of help has been wanted.
 func (p *planner) wishes() (map[OfferKind]Date, error) {
 	if p.Answers.Buddy != WishYes && p.Answers.Texts[FieldHelp] == "" {
-		return nil, nil
+		return map[OfferKind]Date{}, nil
 	}
 	since, buddySince := map[OfferKind]Date{}, p.log.answers[0].clock.Instant().Date()
 	for _, entry := range p.log.answers {
@@ -112,6 +115,20 @@ func (p *planner) wishes() (map[OfferKind]Date, error) {
 		since[OfferBuddy] = buddySince
 	}
 	return since, nil
+}
+
+// lostBuddy returns when someone who was never asked about a buddy lost one. It only counts during their first 12 weeks,
+// when everyone is offered a buddy.
+func (p *planner) lostBuddy() (on Date) {
+	if p.Answers.Buddy != WishUnsaid || p.in.Arrival.Resident || p.Today >= p.landing+BuddyDays {
+		return 0
+	}
+	for i := range p.plan.pairings {
+		if x := &p.plan.pairings[i]; x.Kind == OfferBuddy && !x.Dropped.IsZero() {
+			on = max(on, x.Dropped.Date())
+		}
+	}
+	return on
 }
 
 // applyStep passes over steps for certain staff groups. A manager's study plan is no mentor, and its date would show who

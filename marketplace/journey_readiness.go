@@ -212,6 +212,8 @@ func (j *Journey) buddyProvided() Provided {
 		return Provided{ProvisionDone, "Accepted", ""}
 	case j.paired("buddy", PairingAsked) != nil:
 		return providedAsked
+	case wish >= 0 && j.Help[wish].State == HelpNeeded && j.Answers.Buddy == WishUnsaid:
+		return Provided{ProvisionMissing, "No buddy", "Needs another buddy"}
 	case wish >= 0 && j.Help[wish].State == HelpNeeded:
 		return Provided{ProvisionMissing, "No buddy", "Wants a buddy"}
 	case isTicked:

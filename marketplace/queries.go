@@ -106,6 +106,7 @@ type Task struct {
 	Also    string // what else is missing, in a sentence
 	Why     string // the explanation, for a reader who asks for it
 	Overdue bool
+	Outing  bool   `json:"-"` // it also covers other people on the same outing
 	ways    *[]Way // a pointer, so that tasks can be compared
 }
 

@@ -10,6 +10,16 @@ func limitOf(people int) m.DescribeVolunteer {
 }
 
 var volunteerRefusals = refusals{
+	"is full at that time": func(s *refusal) {
+		guide := s.Join("Joan Field", "RA2", m.RoleVolunteer)
+		tour := guide.Do(m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferTour, Capacity: 1}}).Began[0]
+		ask := m.AskVolunteer{Offer: tour, Arrival: s.lead.Arrival(), At: m.InstantOf(s.Now().AddDate(0, 0, 60))}
+		s.do(guide, m.AnswerPairing{Pairing: s.lead.Do(ask).Began[0], Accept: true})
+		ask.Arrival = s.other
+		s.no(s.lead, ask)
+		ask.At = m.InstantOf(s.Now().AddDate(0, 0, 61))
+		s.may(s.lead, ask)
+	},
 	"is away on": func(s *refusal) {
 		away := m.VolunteerProfile{Away: []m.Range{s.Stay(35, 1)}}
 		s.do(s.driver, m.DescribeVolunteer{Profile: away}).no(s.lead, s.question(0)).anotherVolunteer()

@@ -186,6 +186,7 @@ type toldCmd struct {
 	Undo     bool   `help:"With --no-answer, undo the latest unanswered call."`
 	Guest    bool   `xor:"who" help:"Record that you have given the guest their host’s or volunteer’s new phone number."`
 
+	Also   []string `xor:"who" placeholder:"PAIRING" help:"Other matches that the same call covered, such as the rest of an outing."`
 	Guests []string `xor:"who" name:"outing-guests" placeholder:"ARRIVAL" help:"Record that you have told these guests about an outing. Enter the ID of its offer or event instead of a match."`
 }
 
@@ -252,6 +253,15 @@ func (c *toldCmd) Run(e *env) error {
 		command, err := c.command(all, marketplace.InstantOf(e.time()))
 		if err != nil {
 			return err
+		}
+		for _, id := range c.Also {
+			more, err := e.noticesAbout(s, orText(id, "?"))
+			if err != nil {
+				return err
+			}
+			if len(more) > 0 { // --also excludes --no-answer, so this is a call that was answered
+				command = append(command.(marketplace.RecordNotices), more[0].Told(marketplace.InstantOf(e.time()))...)
+			}
 		}
 		if _, err = e.do(s, command); err == nil {
 			all, err = s.Notices(e.ctx, all[0].ID)

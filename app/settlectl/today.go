@@ -271,7 +271,7 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 func otherLines(x marketplace.Task) []string {
 	switch topic := today.KindOf(x.Kind).Topic; {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
-		return answerLines(x.Kind, short(x.About))
+		return answerLines(x.Kind, short(x.About)+known(x.Outing, " --all"))
 	case topic == today.TopicPayments:
 		return []string{"View rent owed: " + words("owed --months")}
 	case topic == today.TopicRents:
@@ -307,6 +307,8 @@ func answerLines(kind marketplace.TaskKind, id string) []string {
 		return []string{"Accept: " + words("book change", id, "--agree"), "Decline: " + words("book change", id, "--refuse")}
 	case kind == marketplace.TaskAnswerPairing:
 		return []string{"Accept: " + words("pair accept", id), "Decline: " + words("pair decline", id)}
+	case kind == marketplace.TaskFinishPairing:
+		return []string{"It took place: " + words("pair done", id), "It did not take place: " + words("pair not-done", id)}
 	case kind == marketplace.TaskConfirmBooking:
 		return []string{"Confirm: " + words("book confirm", id)}
 	case topic == today.TopicBooking:

@@ -259,17 +259,18 @@ func commandLine(c marketplace.Command) string {
 		if len(c) == 0 {
 			return ""
 		}
+		var about []string
+		for _, told := range c {
+			about = append(about, short(told.Key.About))
+		}
+		about = slices.Compact(about)
 		if id, ok := strings.CutPrefix(string(c[0].Key.Kind), outing.NoticePrefix); ok {
-			var guests []string
-			for _, told := range c {
-				guests = append(guests, short(told.Key.About))
-			}
-			return words("told", id, "--outing-guests", strings.Join(guests, ","))
+			return words("told", id, "--outing-guests", strings.Join(about, ","))
 		}
 		if c[0].Key.Kind == notice.TaskGiveNumber {
 			return words("told", short(c[0].Key.About), "--guest")
 		}
-		return words("told", short(c[0].Key.About))
+		return words("told", about[0], known(len(about) > 1, "--also "+strings.Join(about[1:], ",")))
 	case marketplace.RecordUnanswered:
 		return words("told", short(c.Key.About), "--no-answer")
 	case marketplace.RecordNoAnswer:

@@ -189,6 +189,9 @@ func CautionFor(v marketplace.View, c marketplace.AskVolunteer) (Caution, error)
 		if s.wish != "" && r.mayActFor(a.Facts.Org) {
 			words = append(words, WishWords(s.wish)+".")
 		}
+		if slices.Contains(s.unsuited, o.by.Person) && r.mayActFor(a.Facts.Org) {
+			words = append(words, o.by.name+" "+cancelledBefore+".")
+		}
 		if s.answersTo(o.by) {
 			words = append(words, o.by.name+" may be this person’s manager, supervisor or recruitment lead.")
 		}

@@ -14,6 +14,9 @@ import (
 // reachKM is how far from the postcodes they named a volunteer is asked to go.
 const reachKM = 25
 
+// cancelledBefore leaves out the reason, which is private.
+const cancelledBefore = "had an earlier match with this person that was cancelled"
+
 func (s *seeker) helping(o *offer, held []marketplace.Commitment) *marketplace.Helping {
 	var h marketplace.Helping // filled in place, because this is the innermost loop
 	h.Offer, h.State, h.Volunteer, h.Clearance = o.Offer, o.state, o.by.Volunteer, o.clearance
@@ -26,6 +29,8 @@ func (s *seeker) obstacleTo(o *offer) helpfit.Findings {
 	switch found := (s.helping(o, nil).Check(helpfit.Clearance) | s.obstacleInTerms(o)).First(); {
 	case found != helpfit.None:
 		return found
+	case slices.Contains(s.unsuited, o.by.Person):
+		return helpfit.Unsuited
 	case s.hasTried(o):
 		return helpfit.Tried
 	case o.by.AwayOn(s.today): // they could not answer
@@ -188,6 +193,8 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 		return "The volunteers who could help have not been approved yet", recruit
 	case helpfit.OwnTeam:
 		return "The only volunteer who could help is this person’s own manager, supervisor or lead", recruit
+	case helpfit.Unsuited:
+		return "Everyone who could help " + cancelledBefore, recruit
 	case helpfit.Tried:
 		if len(s.pairings) == 0 { // they were asked for someone else
 			return "The volunteers who could help have already said they are not free at that time", recruit
@@ -216,8 +223,8 @@ func (r *roster) explainObstacle(s *seeker, o *offer) string {
 		helpfit.NotOffered: "is not offering this help at the moment", helpfit.WrongAirport: "does not offer pickups from " + r.airportName(s),
 		helpfit.TooFar: "does not cover that area", helpfit.WrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
 		helpfit.OutsideDates: "is not available on " + s.begins.Long(), helpfit.TooFewSeats: "does not have enough seats",
-		helpfit.OwnTeam: "is this person’s manager, supervisor or lead",
-		helpfit.Tried:   "has already been asked", helpfit.Away: "is away", helpfit.Busy: "is fully booked at that time",
+		helpfit.OwnTeam: "is this person’s manager, supervisor or lead", helpfit.Unsuited: cancelledBefore,
+		helpfit.Tried: "has already been asked", helpfit.Away: "is away", helpfit.Busy: "is fully booked at that time",
 		helpfit.AskedEnough: "has already had the maximum of 3 requests in 14 days",
 	}[s.obstacleTo(o)]
 }

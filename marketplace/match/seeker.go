@@ -49,7 +49,8 @@ type seeker struct {
 	wish     string // about a volunteer
 	kind     marketplace.OfferKind
 	at, now  marketplace.Instant
-	pairings []pairing // of this kind
+	pairings []pairing        // of this kind
+	unsuited []marketplace.ID // volunteers who are never suggested to them again
 	wanted   marketplace.Commitment
 	begins   marketplace.Date // zero for one-off help without a time
 	today    marketplace.Date
@@ -85,7 +86,14 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 		Arrival: a, known: known, kind: kind, at: at, now: r.now, today: r.today, wanted: a.CommitmentFor(kind, at, r.now),
 		name: cmp.Or(fullName(known.Personal), a.Facts.Alias()), wish: known.Personal.VolunteerWish(),
 		byLanguage: known.Answers.MatchesBy(marketplace.MatchByLanguage), byOrigin: known.Answers.MatchesBy(marketplace.MatchByOrigin),
-		pairings: slices.DeleteFunc(r.pairingsOf(a.ID), func(p pairing) bool { return p.offer.Facts.Kind != kind }),
+	}
+	for _, p := range r.pairingsOf(a.ID) {
+		if p.offer.Facts.Kind == kind {
+			s.pairings = append(s.pairings, p)
+		}
+		if p.State == marketplace.PairingWithdrawn && p.Reason == marketplace.ReasonNotSuitable {
+			s.unsuited = append(s.unsuited, r.volunteer(p.offer.Facts.Volunteer).Person)
+		}
 	}
 	if !s.wanted.Span.From.IsZero() {
 		s.begins = s.wanted.Span.From.Date()

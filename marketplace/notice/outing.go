@@ -43,6 +43,12 @@ func (n *Notice) repeats(other Notice) bool {
 	return sameOuting && sameNews && sameSender && other.isAboutOuting()
 }
 
+// SharesCall reports whether one phone call about an outing covers both notices.
+func (n *Notice) SharesCall(other *Notice) bool {
+	return n.Room.IsZero() && n.Offer == other.Offer && n.isAboutOuting() && n.repeats(*other) &&
+		n.GuestOrg == other.GuestOrg && n.ForCoordinator == other.ForCoordinator
+}
+
 // jointNotice orders its parts as [outing.AskedFrom] does.
 func jointNotice(parts []Notice) Notice {
 	slices.SortFunc(parts, func(a, b Notice) int {

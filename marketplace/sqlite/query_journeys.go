@@ -109,6 +109,8 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 			WHERE p.arrival = a.id AND p.state IN ({pairing: accepted, ended})
 				AND o.kind IN ({help: buddy, mentor, coach, dialect, family, exam, housing})
 				AND (p.state = {pairing: accepted} OR o.kind = {help: buddy} AND max(a.at, p.answered_at) > ?14))`
+		lostBuddy = `a.at >= ?14 AND EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
+			WHERE p.arrival = a.id AND max(p.stopped_at, p.called_off) > 0 AND o.kind = {help: buddy})`
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
@@ -121,7 +123,7 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
 		startOf(a.today-marketplace.BuddyDays), scope.allInCare)
 	return a.travellersWhere(ctx, inCare, `
-		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR ?7 AND CASE
+		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
 				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
 			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)

@@ -18,13 +18,24 @@ const (
 	taskGiveNumber  marketplace.TaskKind = "give_number"
 )
 
+// findPhoneCalls makes one task of the calls that give a volunteer the same news about an outing.
 func (r *reader) findPhoneCalls() {
+	var calls [][]notice.Notice
 	for _, n := range r.rows.CallSheet {
-		if n.Call != "" {
-			call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due}
-			call.apart = n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
-			r.add(call, func() text { return r.phoneText(n) })
+		if n.Call == "" || slices.Contains(r.rows.Frozen, n.ID) {
+			continue
 		}
+		if i := slices.IndexFunc(calls, func(call []notice.Notice) bool { return n.SharesCall(&call[0]) }); i >= 0 {
+			calls[i] = append(calls[i], n)
+		} else {
+			calls = append(calls, []notice.Notice{n})
+		}
+	}
+	for _, all := range calls {
+		n := all[0]
+		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due}
+		call.apart = len(all) > 1 || n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
+		r.add(call, func() text { return r.phoneText(all) })
 	}
 }
 
@@ -45,16 +56,25 @@ func (r *reader) countContacts(kind marketplace.TaskKind) int {
 	return 0
 }
 
-func (r *reader) phoneText(n notice.Notice) text {
-	t := text{title: "Please phone the host or volunteer", detail: n.Call}
-	if n.Describe(r.View()) != nil { // the call sheet reports the error
-		return t
+func (r *reader) phoneText(all []notice.Notice) text {
+	var told marketplace.RecordNotices
+	var news, details []string
+	for _, n := range all {
+		if n.Describe(r.View()) != nil { // the call sheet reports the error
+			return text{title: "Please phone the host or volunteer", detail: n.Call}
+		}
+		if src, ok := r.Source.(taskrows.Introducer); ok {
+			src.Introduce(n.Agreement)
+		}
+		news, details = append(news, n.Summary()), append(details, n.ToPassOn())
+		told = append(told, n.Told(r.now)...)
 	}
-	if src, ok := r.Source.(taskrows.Introducer); ok {
-		src.Introduce(n.Agreement)
+	if len(all) > 1 {
+		news = append(slices.Compact(news), fmt.Sprintf("This call is about %d people.", len(all)))
 	}
-	t.title, t.detail = "Please phone "+n.Who(), sentences(n.Summary(), n.Explanation(r.now), n.ToPassOn())
-	if told := n.Told(r.now); len(told) > 0 {
+	n := all[0]
+	t := text{title: "Please phone " + n.Who(), detail: sentences(sentences(news...), n.Explanation(r.now), sentences(slices.Compact(details)...))}
+	if len(told) > 0 {
 		t.ways = []marketplace.Way{{Label: n.ContactedLabel(), Do: told}}
 	}
 	if n.ForCoordinator {

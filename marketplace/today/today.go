@@ -251,7 +251,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
-			Why: w.why,
+			Why: w.why, Outing: t.others != nil && len(*t.others) > 0,
 		}
 		all[i].MendedBy(w.ways)
 	}

@@ -15,9 +15,10 @@ const (
 	WrongDay
 	OutsideDates
 	TooFewSeats
-	Barred  // they lack an approval that is required
-	OwnTeam // the guest's manager, supervisor or lead
-	Tried   // they have been asked for this before
+	Barred   // they lack an approval that is required
+	OwnTeam  // the guest's manager, supervisor or lead
+	Unsuited // a match with this guest was cancelled as unsuitable
+	Tried    // they have been asked for this before
 	Away
 	Busy
 	AskedEnough // lately

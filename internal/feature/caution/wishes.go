@@ -1,0 +1,47 @@
+package caution
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// removingWishes warns that a match outlasts the wish for it.
+func (c *checker) removingWishes(change marketplace.RecordAnswers) error {
+	index := marketplace.HelpIndexOf(c.View)
+	removed, err := c.removedWishes(change)
+	if len(removed) == 0 || index == nil {
+		return err
+	}
+	offers, err := index.OffersAskedFor(change.Arrival)
+	for _, id := range offers {
+		o, err := c.Offer(id)
+		if err != nil {
+			return err
+		}
+		for _, p := range o.Pairings {
+			if p.Facts.Arrival == change.Arrival && p.State == marketplace.PairingAccepted && slices.Contains(removed, o.Facts.Kind.String()) {
+				c.add(Read, fmt.Sprintf("A volunteer has already accepted (%s), and this match will continue. "+
+					"To end it, open the match from this person’s page, or run settlectl pair take-back %.10s.", o.Facts.Kind.Label(), p.ID))
+			}
+		}
+	}
+	return err
+}
+
+func (c *checker) removedWishes(change marketplace.RecordAnswers) (removed []string, _ error) {
+	a, err := c.Arrival(change.Arrival)
+	if err != nil {
+		return nil, err
+	}
+	was, err := a.MatchFacts(c.Opened)
+	if help, given := change.Texts[marketplace.FieldHelp]; given {
+		removed = slices.DeleteFunc(was.Answers.Help(), func(kind string) bool { return strings.Contains(strings.ToLower(help), kind) })
+	}
+	if change.Buddy == marketplace.WishNo && was.Answers.Buddy != marketplace.WishNo {
+		removed = append(removed, marketplace.OfferBuddy.String())
+	}
+	return removed, err
+}

@@ -32,6 +32,6 @@ func fourTrustsWithoutStars(t *testing.T, s *sqlite.Store) {
 	}
 	tables := paper.Sections[paper.Front:]
 	guestSafety := tables[slices.IndexFunc(tables, func(s report.Section) bool { return s.Heading == "Guest safety" })]
-	expect.Contains(t, guestSafety.Paragraphs[0], "about 10 approved hosts")
+	expect.Contains(t, guestSafety.Paragraphs[0], "fewer than 8 approved hosts") // a stopped host does not count
 	expect.Equal(t, fmt.Sprint(guestSafety.Table.Rows[2]), "[Guests who felt safe 100% 100%]")
 }

@@ -136,7 +136,11 @@ func (s *screen) otherHelp() (all []*need) {
 func (s *screen) addAwaited(n *need, h marketplace.WantedHelp) {
 	n.want, n.status = marketplace.WantHelp, marketplace.Provided{State: marketplace.ProvisionMissing, Label: waiting.Status(h)}
 	n.say(xwidget.Caption, waiting.Detail(h))
-	n.buttons = ui.WayButtons(s.desk, waiting.Ways(&s.journey, h))
+	ways := waiting.Ways(&s.journey, h)
+	if !s.landed() { // the bed and pickup need the attention, and the questionnaire can still remove a wish
+		ways = ways[:min(len(ways), 1)]
+	}
+	n.buttons = ui.WayButtons(s.desk, ways)
 }
 
 func isOpen(p marketplace.PairingRow) bool {

@@ -1,9 +1,9 @@
 package marketplace
 
 import (
+	"regexp"
 	"slices"
 
-	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace/written"
 )
 

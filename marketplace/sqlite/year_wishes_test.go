@@ -30,7 +30,14 @@ func (w *week) checkWishes(lead *colleague, org string) {
 		})
 		row := firstWhere(rows, func(r m.GapRow) bool { return r.Arrival == g.ID })
 		listed := where(row.Lacks, func(l m.Lack) bool { return l.Want == m.WantHelp || l.Want == m.WantBuddy })
-		if len(listed) < len(unmet) || len(listed) > len(wishes) {
+		most := len(wishes)
+		hadBuddy := slices.ContainsFunc(w.matches(), func(p weekMatch) bool {
+			return p.Facts.Arrival == g.ID && p.offer.Facts.Kind == m.OfferBuddy && !p.AnsweredAt.IsZero() && p.State != m.PairingDeclined
+		})
+		if hadBuddy && answers.Buddy == m.WishUnsaid { // someone who loses a buddy needs another, unless they have said no
+			most++
+		}
+		if len(listed) < len(unmet) || len(listed) > most {
 			w.breaks("wishes", "%s wants %v and lacks %v, but Gaps says %q", w.nameOf(g.ID), wishes, unmet, row.Summary())
 		}
 	}

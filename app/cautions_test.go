@@ -196,7 +196,7 @@ var (
 		"booking page": func(p *placing) string {
 			return p.clicks(ui.ToID(ui.PageBooking, p.booking), "Accept change", "Accept change")
 		},
-		"Requests": func(p *placing) string { return p.clicks(ui.HostsAnswers(), "Accept") },
+		"Requests": func(p *placing) string { return p.clicks(ui.HostsAnswers(), "They said yes") },
 	}
 )
 

@@ -35,8 +35,8 @@ func (s *screen) typed(key rune) {
 	all := actions{{key: 'u', do: s.undo}, {key: 's', do: s.saveAll}}
 	if r := s.current(); r != nil {
 		all = append(all, s.rowActions(r)...)
-		for _, it := range r.items {
-			all = append(all, s.itemActions(r, it)...)
+		for _, t := range s.topics(r) {
+			all = append(all, s.topicActions(r, t)...)
 		}
 	}
 	if i := slices.IndexFunc(all, func(a action) bool { return a.key == unicode.ToLower(key) }); i >= 0 {
@@ -50,18 +50,27 @@ func (s *screen) rowActions(r *row) (all actions) {
 	calls = slices.DeleteFunc(calls, func(it *item) bool {
 		return it.notice.Introduction.Unreadable && len(it.notice.Told(marketplace.InstantOf(s.desk.Now()))) == 0
 	})
-	if len(open) > 1 { // a single request has its buttons under its own title
-		all.add(xwidget.Primary, "Accept all", 'a', func() { s.accept(open) })
-		all.add(xwidget.Quiet, "Decline all", 'd', func() { s.decline(open) })
+	if s.isOnlyFirst(r, (*item).canAnswer) {
+		s.addAnswers(&all, xwidget.Primary, open)
+	} else if len(open) > 1 {
+		all.add(xwidget.Primary, "Yes to all", 'a', func() { s.accept(open) })
+		all.add(xwidget.Secondary, "No to all", 'd', func() { s.decline(open) })
+	}
+	kind := xwidget.Secondary
+	if len(open) > 0 {
+		kind = xwidget.Quiet
 	}
 	if len(calls) > 0 && calls[0].notice.OthersPhone() { // no key, because a slip would end the other trust's task
 		all.add(xwidget.Quiet, calls[0].notice.ContactedLabel(), 0, func() { s.contacted(calls) })
 	} else if len(calls) > 0 {
-		all.add(xwidget.Secondary, "No answer", 'n', func() { s.noAnswer(calls) })
-		all.add(xwidget.Quiet, "Mark as contacted", 'm', func() { s.contacted(calls) })
+		all.add(kind, "Mark as contacted", 'm', func() { s.contacted(calls) })
+		all.add(kind, "No answer", 'n', func() { s.noAnswer(calls) })
 	}
-	if len(open) > 1 && slices.ContainsFunc(open, asksDriver) {
-		all.add(xwidget.Quiet, "Accept with another number", 0, func() { s.acceptWithNumber(open) })
+	if s.isOnlyFirst(r, (*item).canEmail) {
+		all.add(xwidget.Quiet, "Write email", 'w', func() { s.writeEmail(s.topics(r)[0]) })
+	}
+	if slices.ContainsFunc(open, asksDriver) {
+		all.add(xwidget.Quiet, "Yes, with another number", 0, func() { s.acceptWithNumber(open) })
 	}
 	var tries marketplace.Batch
 	for _, it := range calls {
@@ -77,18 +86,43 @@ func (s *screen) rowActions(r *row) (all actions) {
 
 func asksDriver(it *item) bool { return it.canAnswer() && it.notice.AsksDriver() }
 
-func (s *screen) itemActions(r *row, it *item) (all actions) {
-	if it.canAnswer() {
-		kind := xwidget.Primary
-		if len(r.those((*item).canAnswer)) > 1 { // "Accept all" is the main button
-			kind = xwidget.Secondary
-		}
-		all.add(kind, "Accept", 'a', func() { s.accept([]*item{it}) })
-		all.add(xwidget.Quiet, "Decline", 'd', func() { s.decline([]*item{it}) })
+func (it *item) canEmail() bool { return it.needsCall() && !it.notice.Contact.MailOff }
+
+// isOnlyFirst reports whether a test only holds for the first topic. A button at the foot of the pane then clearly means that one.
+func (s *screen) isOnlyFirst(r *row, test func(*item) bool) bool {
+	return test(r.first()) && slices.Equal(r.those(test), s.topics(r)[0])
+}
+
+func (s *screen) addAnswers(all *actions, kind xwidget.ButtonKind, items []*item) {
+	yes, no := "They said yes", "They said no"
+	if items[0].isOwn || items[0].notice.OfTrust {
+		yes, no = "Accept", "Decline"
 	}
-	if asksDriver(it) && len(r.those((*item).canAnswer)) == 1 {
-		all.add(xwidget.Quiet, "Accept with another number", 0, func() { s.acceptWithNumber([]*item{it}) })
+	all.add(kind, yes, 'a', func() { s.accept(items) })
+	all.add(xwidget.Secondary, no, 'd', func() { s.decline(items) })
+}
+
+func (s *screen) writeEmail(t topic) { standing.EmailNotice(s.desk, t.notice(), nil) }
+
+func (s *screen) topicActions(r *row, t topic) (all actions) {
+	it := t[0]
+	if it.canAnswer() && !s.isOnlyFirst(r, (*item).canAnswer) {
+		s.addAnswers(&all, xwidget.Secondary, t)
 	}
+	if it.canEmail() && !s.isOnlyFirst(r, (*item).canEmail) {
+		all.addRare("Write email", 'w', func() { s.writeEmail(t) })
+	}
+	if len(t) == 1 {
+		return append(all, s.itemActions(it)...)
+	}
+	all.add(xwidget.Quiet, "Show each guest", 'v', func() {
+		s.pane.separate = r.key
+		s.showPane()
+	})
+	return all
+}
+
+func (s *screen) itemActions(it *item) (all actions) {
 	if it.cover.Do != nil {
 		all.add(xwidget.Secondary, it.cover.Label, 0, ui.WayButton(s.desk, it.cover).OnTapped)
 	}
@@ -101,11 +135,10 @@ func (s *screen) itemActions(r *row, it *item) (all actions) {
 	if it.search != nil {
 		s.addSearchActions(&all, it.search)
 	}
-	if it.needsCall() && !it.notice.Contact.MailOff {
-		all.addRare("Write email", 'w', func() { standing.EmailNotice(s.desk, it.notice.WithOuting(callsIn(r.items)), nil) })
-	}
-	if !it.id.IsZero() {
+	if it.status == standing.RequestToFollowUp { // that is done on its own page
 		all.add(xwidget.Quiet, "View details", 'v', s.goes(it.page()))
+	} else if !it.id.IsZero() {
+		all.addRare("View details", 'v', s.goes(it.page()))
 	} else if it.bed != nil && !it.bed.Booking.IsZero() {
 		all.add(xwidget.Quiet, "View booking", 'v', s.goes(ui.ToID(ui.PageBooking, it.bed.Booking)))
 	}

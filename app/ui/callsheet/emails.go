@@ -13,9 +13,9 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-// emails returns the drafts for the people who pass the filter.
+// emails returns the drafts for the people who pass the filter, on any tab.
 func (s *screen) emails() []notice.Draft {
-	return notice.Drafts(callsIn(s.found()), marketplace.InstantOf(s.desk.Now()))
+	return notice.Drafts(callsIn(s.matching()), marketplace.InstantOf(s.desk.Now()))
 }
 
 func callsIn(items []*item) (calls []notice.Notice) {

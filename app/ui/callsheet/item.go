@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -23,6 +24,7 @@ type contact struct {
 	key                 contactKey
 	name, number, email string
 	viaLeads            bool           // number only says who can phone them
+	canDial             bool           // number is a number, rather than why there is none
 	person              marketplace.ID // zero unless they are a member
 }
 
@@ -32,7 +34,7 @@ type contactKey struct {
 }
 
 func contactOf(a *notice.Agreement) contact {
-	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email, a.OthersPhone(), a.Person}
+	c := contact{contactKey{id: cmp.Or(a.Person, a.Room, a.ID)}, a.Who(), a.Number(), a.Email, a.OthersPhone(), a.Phone != "", a.Person}
 	if a.OfTrust {
 		c.key, c.number, c.person = contactKey{org: a.Org}, a.Phone, marketplace.ID{}
 	} else if a.Name == "" {
@@ -48,6 +50,8 @@ type item struct {
 	isRoom      bool
 	guest, what string
 	status      standing.Request
+	why         string // the lead has to contact them, in a few words
+	outing      outing.Key
 	due         marketplace.Instant
 	lines       []string
 	facts       []parts.Fact // if there are any, the pane shows them instead of the first line
@@ -124,7 +128,7 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 		it.warnings = append(it.warnings, r.beforeAccepting[it.id].Sentences(caution.Read)...)
 		it.lines = slices.DeleteFunc(it.lines, func(s string) bool { return s == "" })
 		it.warnings = slices.DeleteFunc(it.warnings, func(s string) bool { return s == "" })
-		own := []string{it.name, it.number, it.email, it.title(), it.id.String()[:10]}
+		own := []string{it.name, it.number, it.email, it.role(), it.title(), it.id.String()[:10]}
 		it.words = written.Fold(strings.Join(append(own, it.lines...), " "))
 	}
 	return l.items
@@ -140,7 +144,7 @@ func (l *lister) add(it *item) *item {
 func itemOf(n *notice.Notice, status standing.Request) *item {
 	it := &item{contact: contactOf(n.Agreement), id: n.ID, arrival: n.Arrival, isRoom: !n.Room.IsZero(), guest: n.Guest, what: "Room", status: status}
 	if !it.isRoom {
-		it.what = n.Help.Label()
+		it.what, it.outing = n.Help.Label(), outing.KeyOf(n.Help, n.Offer, n.Meeting)
 	}
 	return it
 }
@@ -149,7 +153,7 @@ func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
 	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
 	if isPlainRequest(n) {
-		it.facts = requestFacts(n)
+		it.facts = requestFacts(n, now)
 	}
 	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
@@ -165,16 +169,21 @@ func (l *lister) addNotice(n *notice.Notice) {
 	case n.OfTrust && n.MayAnswer:
 		it.status = standing.RequestToAnswer
 	}
+	it.why = n.Why()
+	if it.status == standing.RequestToAnswer {
+		it.why = "Needs your answer"
+	}
 }
 
 func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
 	if n.Stage == notice.Cancelled && n.Others > 0 { // the summary has just said that the trip goes ahead
 		text = cmp.Or(n.Guest, "One person") + " no longer needs this help. "
 	}
-	if n.NeedsAnswer() && n.Needs != 0 {
+	asksInWords := n.NeedsAnswer() && !isPlainRequest(n) // or else its facts have these
+	if asksInWords && n.Needs != 0 {
 		text += "Their needs: " + strings.ToLower(strings.Join(n.Needs.Labels(), ", ")) + ". "
 	}
-	if n.NeedsAnswer() && n.Due > now {
+	if asksInWords && n.Due > now {
 		text += "Answer needed by " + n.Due.String() + ". "
 	}
 	if n.NeedsAnswer() && n.InPerson {
@@ -201,7 +210,7 @@ func (l *lister) addNews(n *notice.Notice) {
 		it = l.add(itemOf(n, standing.RequestNews))
 	}
 	if c := contactOf(n.Agreement); it.number == "" { // a pairing does not come with the volunteer's details
-		it.number, it.email, it.viaLeads = c.number, c.email, c.viaLeads
+		it.number, it.email, it.viaLeads, it.canDial = c.number, c.email, c.viaLeads, c.canDial
 	}
 	it.isNews, it.lines = true, append(it.lines, n.Summary(), noticeWords(n, marketplace.InstantOf(l.now)))
 }
@@ -225,7 +234,7 @@ func (l *lister) addBed(b *bed) {
 	case it == nil:
 		it = l.add(&item{contact: contactOf(b.host), id: b.Booking, status: standing.RequestOver})
 		it.lines = []string{"“" + b.RoomTitle + "”, " + b.Nights.String() + ", " + b.week.Week() + "."}
-		it.facts = stayFacts(b.RoomTitle, payment.Row{Label: "Rent", Value: b.week.Week()}, b.Nights)
+		it.facts = stayFacts(b.RoomTitle, payment.Row{Label: "Rent", Value: b.week.Week()}, b.Nights, "")
 	}
 	it.bed, it.arrival, it.isRoom, it.guest, it.what = b, b.Arrival, true, b.Name, "Room"
 	it.isAgreed = b.State == marketplace.CallAccepted || b.State == marketplace.CallBooked
@@ -246,6 +255,7 @@ func (l *lister) addBed(b *bed) {
 		status, it.warnings = standing.RequestUnavailable, []string{marketplace.NotAvailable}
 	case b.State == marketplace.CallBooked && b.Lacks.Address:
 		status, it.warnings = standing.RequestToFollowUp, []string{b.Lacks.Warning()}
+		it.why = cmp.Or(it.why, "Address is missing")
 	}
 	if status < it.status {
 		if it.isUnanswered() && !it.due.IsZero() { // a proposed change has its own deadline
@@ -258,7 +268,7 @@ func (l *lister) addBed(b *bed) {
 func itemOfPairing(p *marketplace.PairingRow, status standing.Request) *item {
 	return &item{
 		contact: contact{key: contactKey{id: cmp.Or(p.VolunteerID, p.Pairing)}, name: cmp.Or(p.Volunteer, "The volunteer"), person: p.VolunteerID},
-		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status,
+		id:      p.Pairing, arrival: p.Arrival, guest: p.Guest, what: p.Kind.Label(), status: status, outing: outing.KeyOf(p.Kind, p.Offer, p.At),
 	}
 }
 
@@ -271,7 +281,11 @@ func (l *lister) addPairing(p *marketplace.PairingRow) {
 	if p.Kind == marketplace.OfferPickup && p.Flight != "" {
 		it.lines = append(it.lines, strings.TrimSpace("Flight "+p.Flight+" "+p.Airport)+".")
 	}
-	status, followUps := standing.RequestAccepted, l.followUps(p)
+	status := standing.RequestAccepted
+	why, followUps := l.followUps(p)
+	if !it.needsCall() {
+		it.why = cmp.Or(why, it.why)
+	}
 	switch {
 	case p.Clearance.Stopped:
 		status = standing.RequestUnavailable
@@ -308,11 +322,14 @@ func (l *lister) timing(p *marketplace.PairingRow) string {
 	return "Started on " + p.Begins.Long() + "."
 }
 
-func (l *lister) followUps(p *marketplace.PairingRow) (all []string) {
+// followUps also names the last of them, which matters most.
+func (l *lister) followUps(p *marketplace.PairingRow) (why string, all []string) {
 	if standing.HelpIsPast(p, l.now) {
+		why = "Did it take place?"
 		all = append(all, "The time for this help has passed. Select “View details” to record whether it took place.")
 	}
 	if standing.ContactIsDue(p, marketplace.DateOf(l.now)) {
+		why = "No recent contact"
 		all = append(all, "No contact with this buddy has been recorded for a week or more.")
 	}
 	if !p.Lands.IsZero() {
@@ -320,12 +337,14 @@ func (l *lister) followUps(p *marketplace.PairingRow) (all []string) {
 		if p.Airport != "" {
 			lands += " at " + p.Airport
 		}
+		why = "Flight change"
 		all = append(all, "The flight now lands on "+lands+". You need to rearrange this pickup.")
 	}
 	if !p.WantsToMove.IsZero() {
+		why = "Guest wants to move"
 		all = append(all, cmp.Or(p.Guest, "The guest")+" wants to move to another room.")
 	}
-	return all
+	return why, all
 }
 
 // addSearch puts a search with the volunteers who are being asked. It only has its own item if it needs the lead.

@@ -7,10 +7,10 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 )
 
 // paneItems is how many of a person's requests are added to the pane at a time.
@@ -18,12 +18,13 @@ const paneItems = 15
 
 // pane shows the current row in full, with its buttons, beside the list.
 type pane struct {
-	key     contactKey
-	limit   int
-	buttons []*xwidget.Button
-	body    *fyne.Container
-	scroll  *xwidget.Scroll
-	card    fyne.CanvasObject
+	key        contactKey
+	separate   contactKey // whose outings are shown a guest at a time
+	limit      int
+	buttons    []*xwidget.Button
+	body, foot *fyne.Container
+	scroll     *xwidget.Scroll
+	card       fyne.CanvasObject
 }
 
 // undoBar offers to undo the latest answer. It is under the list, because messages cover the foot of the pane.
@@ -39,10 +40,9 @@ func footer(all ...fyne.CanvasObject) *fyne.Container {
 
 func (s *screen) buildPane() {
 	p := &s.pane
-	p.body = xwidget.VBox(look.Space8)
+	p.body, p.foot = xwidget.VBox(look.Space8), xwidget.VBox(0)
 	p.scroll = xwidget.NewScroll(xwidget.Pad(look.Space16, p.body))
-	keys := xwidget.NewText(xwidget.Caption, "Keys: A accept, D decline, F1 for more")
-	p.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: footer(keys)}, p.scroll))
+	p.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: p.foot}, p.scroll))
 }
 
 func (s *screen) buildUndoBar() {
@@ -51,7 +51,7 @@ func (s *screen) buildUndoBar() {
 	u.buttons = xwidget.Row(look.Space8, s.button(action{label: "Undo", kind: xwidget.Secondary, do: s.undo}),
 		s.button(action{label: "Save now", kind: xwidget.Quiet, do: s.saveAll}))
 	u.bar = footer(u.status, u.buttons)
-	u.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Bottom: xwidget.VBox(0, u.bar)}, s.grid))
+	u.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Pad(look.Space8, s.filters()), Bottom: xwidget.VBox(0, u.bar)}, s.grid))
 }
 
 // button returns the focus to the list, because the button may be gone once it has acted.
@@ -64,10 +64,13 @@ func (s *screen) button(a action) *xwidget.Button {
 	return b
 }
 
-func (s *screen) buttons(all actions) fyne.CanvasObject {
-	flow := xwidget.Flow(look.Space8)
+// buttons makes the pane's buttons for the actions that are wanted. Several rare ones share a menu.
+func (s *screen) buttons(all actions, wanted func(action) bool) (objects []fyne.CanvasObject) {
 	var shown, rare []*xwidget.Button
 	for _, a := range all {
+		if !wanted(a) {
+			continue
+		}
 		if a.kind == xwidget.Primary && !s.nextButton.Hidden { // the page has one green button
 			a.kind = xwidget.Secondary
 		}
@@ -83,10 +86,28 @@ func (s *screen) buttons(all actions) fyne.CanvasObject {
 		rare = []*xwidget.Button{more}
 	}
 	for _, b := range slices.Concat(shown, rare) {
-		flow.Objects, s.pane.buttons = append(flow.Objects, b), append(s.pane.buttons, b)
+		objects, s.pane.buttons = append(objects, b), append(s.pane.buttons, b)
 	}
-	flow.Hidden = len(all) == 0
-	return flow
+	return objects
+}
+
+func isRare(a action) bool  { return a.rare }
+func isUsual(a action) bool { return !a.rare }
+
+func unlessEmpty(c *fyne.Container) fyne.CanvasObject {
+	c.Hidden = len(c.Objects) == 0
+	return c
+}
+
+// outcomes are the ways that a call can end. They stay in view, however much there is to read out.
+func (s *screen) outcomes(r *row) []fyne.CanvasObject {
+	all := s.rowActions(r)
+	if len(all) == 0 {
+		return nil
+	}
+	main := s.buttons(all, func(a action) bool { return a.kind != xwidget.Quiet })
+	others := s.buttons(all, func(a action) bool { return a.kind == xwidget.Quiet })
+	return []fyne.CanvasObject{footer(unlessEmpty(xwidget.Columns(2, 150, look.Space8, main...)), unlessEmpty(xwidget.Flow(0, others...)))}
 }
 
 // showHeld says which answer Undo would drop.
@@ -108,13 +129,16 @@ func (s *screen) showHeld() {
 func (s *screen) showPane() {
 	p, r, focused := &s.pane, s.current(), s.focused()
 	before := p.buttons
-	p.buttons, p.body.Objects = nil, nil
+	p.buttons, p.body.Objects, p.foot.Objects = nil, nil, nil
 	if r != nil {
 		if r.key != p.key || p.limit == 0 {
 			p.key, p.limit = r.key, paneItems
 			p.scroll.ScrollToTop()
 		}
-		p.body.Objects = s.paneParts(r)
+		p.body.Objects, p.foot.Objects = s.paneParts(r), s.outcomes(r)
+		p.card.Show()
+	} else {
+		p.card.Hide()
 	}
 	p.card.Refresh()
 	switch i := slices.IndexFunc(before, func(b *xwidget.Button) bool { return fyne.Focusable(b) == focused }); {
@@ -128,7 +152,9 @@ func (s *screen) showPane() {
 
 func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 	who := xwidget.VBox(2, xwidget.NewText(xwidget.Heading, r.name))
-	if r.number != "" && (!r.viaLeads || slices.ContainsFunc(r.items, (*item).needsCall)) {
+	if r.canDial {
+		who.Add(xwidget.NewText(xwidget.Value, r.number))
+	} else if r.number != "" && (!r.viaLeads || slices.ContainsFunc(r.items, (*item).needsCall)) {
 		who.Add(xwidget.NewText(xwidget.Body, r.number))
 	}
 	head := xwidget.TopRow(look.Space8, xwidget.Grow(who))
@@ -137,7 +163,7 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 		head.Add(view)
 		s.pane.buttons = append(s.pane.buttons, view)
 	}
-	all := []fyne.CanvasObject{head, s.buttons(s.rowActions(r))}
+	all := []fyne.CanvasObject{head}
 	if i := slices.IndexFunc(r.items, asksDriver); i >= 0 && r.items[i].notice.Phone != "" {
 		words := "Check that the driver is happy for this number to be printed in the arrival pack."
 		if r.items[i].isOwn {
@@ -145,15 +171,17 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 		}
 		all = append(all, xwidget.NewText(xwidget.Muted, words))
 	}
-	shown := r.items[:min(len(r.items), s.pane.limit)]
-	for _, it := range shown {
-		all = append(all, xwidget.NewRule(), s.itemView(r, it))
+	topics := s.topics(r)
+	shown := topics[:min(len(topics), s.pane.limit)]
+	for _, t := range shown {
+		all = append(all, xwidget.NewRule(), s.topicView(r, t))
 	}
-	if more := len(r.items) - len(shown); more > 0 {
-		all = append(all, s.buttons(actions{{label: fmt.Sprintf("Show more (%d left)", more), kind: xwidget.Secondary, do: func() {
+	if left := len(topics) - len(shown); left > 0 {
+		more := action{label: fmt.Sprintf("Show more (%d left)", left), kind: xwidget.Secondary, do: func() {
 			s.pane.limit += paneItems
 			s.showPane()
-		}}}))
+		}}
+		all = append(all, xwidget.Flow(0, s.buttons(actions{more}, isUsual)...))
 	}
 	if len(r.items) == 0 {
 		all = append(all, xwidget.NewText(xwidget.Muted, "There is nothing more to do for this person."))
@@ -161,24 +189,29 @@ func (s *screen) paneParts(r *row) []fyne.CanvasObject {
 	return all
 }
 
-func (s *screen) itemView(r *row, it *item) fyne.CanvasObject {
-	title := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.title())))
-	if len(r.items) > 1 { // or the list has just given its status
+func (s *screen) topicView(r *row, t topic) fyne.CanvasObject {
+	it, offered := t[0], s.topicActions(r, t)
+	title := xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, t.title())))
+	if len(r.items) > len(t) { // or the list has just given its status
 		title.Add(xwidget.NewTag(it.tag()))
 	}
-	all, lines, style := []fyne.CanvasObject{title}, it.lines, xwidget.Body
+	title.Objects = append(title.Objects, s.buttons(offered, isRare)...)
+	all := []fyne.CanvasObject{title}
+	for _, warning := range distinct(t, func(it *item) []string { return it.warnings }) { // first, because the answers are always in view
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+	}
+	if guests := guestsOf(t); len(t) > 1 && len(guests) > 0 {
+		all = append(all, xwidget.NewText(xwidget.Body, plural.And(guests)))
+	}
+	lines, style := distinct(t, func(it *item) []string { return it.lines }), xwidget.Body
 	if len(it.facts) > 0 {
-		all = append(all, xwidget.Inset(look.Space4, 0, look.Space4, 0, parts.Facts(it.facts...)))
-		lines, style = lines[1:], xwidget.Muted
+		all, lines, style = append(all, factRows(it.facts)), lines[1:], xwidget.Muted
 	}
 	for _, line := range lines {
 		all, style = append(all, xwidget.NewText(style, line)), xwidget.Muted
 	}
-	for _, warning := range it.warnings {
-		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
-	}
-	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, all...), s.buttons(s.itemActions(r, it)))
-	if words := it.toPassOn(); words != "" { // last, because it could push the buttons out of sight
+	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, all...), unlessEmpty(xwidget.Flow(look.Space8, s.buttons(offered, isUsual)...)))
+	if words := t.toPassOn(); words != "" { // last, because it could push the buttons out of sight
 		view.Add(toReadOut(words))
 	}
 	return view
@@ -208,7 +241,7 @@ func (listAndPane) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	const gap, leastBeside = look.Space16, 710
 	list, at := fyne.NewSize(size.Width, size.Height*0.4), fyne.NewPos(0, size.Height*0.4+gap)
 	if size.Width >= leastBeside {
-		list = fyne.NewSize(size.Width-gap-max(350, size.Width*0.38), size.Height)
+		list = fyne.NewSize(size.Width-gap-max(350, size.Width*0.41), size.Height)
 		at = fyne.NewPos(list.Width+gap, 0)
 	}
 	objects[0].Resize(list)

@@ -8,11 +8,11 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/quiet"
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/written"
 )
 
 // row is one person to contact.
@@ -30,8 +30,10 @@ func (r *row) first() *item {
 	return &item{status: standing.RequestOver}
 }
 
-func (r *row) those(are func(*item) bool) []*item {
-	return slices.DeleteFunc(slices.Clone(r.items), func(it *item) bool { return !are(it) })
+func (r *row) those(are func(*item) bool) []*item { return those(r.items, are) }
+
+func those(items []*item, are func(*item) bool) []*item {
+	return slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return !are(it) })
 }
 
 // urgency is lowest for anything that is still open, whoever has to act. Deadlines decide between those.
@@ -51,53 +53,9 @@ func compareItems(a, b *item) int {
 		cmp.Compare(a.name, b.name))
 }
 
-// filter is what the user has narrowed the list to.
-type filter struct{ who, status, text string }
-
-const (
-	hosts      = "hosts"
-	volunteers = "volunteers"
-)
-
-var statusOptions = []xwidget.Option{
-	{Label: "Any status"},
-	{Value: "phone", Label: "To phone"},
-	{Value: "waiting", Label: "Not answered"},
-	{Value: "answer", Label: "Answers you can record"},
-	{Value: "confirm", Label: standing.Word(standing.RequestReady)},
-	{Value: "problem", Label: "Problems"},
-	{Value: "follow-up", Label: "To follow up"},
-	{Value: "accepted", Label: "Accepted or confirmed"},
-	{Value: "news", Label: "Recent changes"},
-}
-
-func (f filter) hasStatus(it *item) bool {
-	switch f.status {
-	case "phone":
-		return it.needsCall()
-	case "waiting":
-		return it.isUnanswered() && !it.isOwn // as the Home page counts them
-	case "answer":
-		return it.canAnswer()
-	case "confirm":
-		return it.status == standing.RequestReady || it.status == standing.RequestToCheck
-	case "problem":
-		return it.status <= standing.RequestToCheck
-	case "follow-up":
-		return it.status == standing.RequestToFollowUp || it.status == standing.RequestUnavailable
-	case "accepted":
-		return it.isAgreed
-	case "news":
-		return it.isNews
-	}
-	return it.status != standing.RequestNews
-}
-
-func (it *item) isUnanswered() bool { return it.notice != nil && it.notice.NeedsAnswer() }
-
 // rowsOf groups items by who to contact. The rows include those in which the filter finds nothing.
-func rowsOf(items []*item, f filter) (rows []*row) {
-	typed, byKey := strings.Fields(written.Fold(f.text)), map[contactKey]*row{}
+func rowsOf(items []*item, passes func(*item) bool) (rows []*row) {
+	byKey := map[contactKey]*row{}
 	for _, it := range slices.SortedStableFunc(slices.Values(items), compareItems) {
 		r := byKey[it.key]
 		if r == nil {
@@ -105,10 +63,9 @@ func rowsOf(items []*item, f filter) (rows []*row) {
 			byKey[it.key], rows = r, append(rows, r)
 		}
 		if r.number == "" {
-			r.number, r.viaLeads = it.number, it.viaLeads
+			r.number, r.viaLeads, r.canDial = it.number, it.viaLeads, it.canDial
 		}
-		isOther := f.who == hosts && !it.isRoom || f.who == volunteers && it.isRoom
-		if !isOther && f.hasStatus(it) && !slices.ContainsFunc(typed, func(word string) bool { return !strings.Contains(it.words, word) }) {
+		if passes(it) {
 			r.found = append(r.found, it)
 		} else {
 			r.items = append(r.items, it)
@@ -138,69 +95,87 @@ func arrange(pinned, all []*row) (rows []*row) {
 	return rows
 }
 
-func columns() []xwidget.Column[*row] {
+func (s *screen) columns() []xwidget.Column[*row] {
 	return []xwidget.Column[*row]{
-		{Title: "Name", Flex: 5, Bold: true, Text: func(r *row) string { return orgname.Short(r.name) }},
-		{Title: "Requests", Flex: 5, HideBelow: 560, Text: (*row).summary},
-		{Title: "Due", Width: 56, HideBelow: 340, Text: func(r *row) string {
-			if it := r.first(); it.status <= standing.RequestWaiting && !it.due.IsZero() {
-				return it.due.Date().Time().Format("2 Jan")
-			}
-			return ""
-		}},
-		{Title: "Status", Width: 150, Cell: (*row).statusCell},
+		{Title: "Contact", Flex: 6, Cell: (*row).contactCell},
+		{Title: "About", Flex: 5, HideBelow: 540, Cell: (*row).aboutCell},
+		{Title: "Why", Flex: 7.5, Cell: (*row).whyCell},
+		{Title: "By", Width: 76, HideBelow: 340, Cell: func(r *row) xwidget.Cell { return r.first().dueCell(marketplace.DateOf(s.desk.Now())) }},
 	}
 }
 
-// statusCell also shows a call about one of the person's other requests, so that the rows agree with the count of calls.
-func (r *row) statusCell() xwidget.Cell {
-	cell := xwidget.TagCell(r.first().tag())
-	if !r.first().needsCall() && slices.ContainsFunc(r.items, (*item).needsCall) {
+func (r *row) contactCell() xwidget.Cell {
+	it := r.first()
+	if r.key.id != it.arrival || it.arrival.IsZero() {
+		return xwidget.Cell{Text: orgname.Short(r.name), Bold: true, Secondary: it.role()}
+	}
+	var asked []string // the row is a guest's search
+	if it.search != nil {
+		for _, a := range it.search.Open {
+			asked = append(asked, a.Name)
+		}
+	}
+	return xwidget.Cell{Text: cmp.Or(strings.Join(asked, ", "), "Nobody yet"), Secondary: it.role()}
+}
+
+func (it *item) role() string {
+	switch {
+	case it.key.org != "": // a trust's name needs both lines
+		return ""
+	case it.isRoom:
+		return "Host"
+	}
+	return it.what
+}
+
+func (r *row) aboutCell() xwidget.Cell {
+	cell := xwidget.Cell{Text: r.first().guest}
+	if cell.Text == "" && len(r.items) > 0 {
+		cell.Text = "A new colleague"
+	}
+	if others := len(guestsOf(r.found)) - 1; others > 0 {
+		cell.Secondary = fmt.Sprintf("and %d more", others)
+	}
+	return cell
+}
+
+// whyCell also shows a call about one of the person's other requests.
+func (r *row) whyCell() xwidget.Cell {
+	it := r.first()
+	cell := quiet.Cell(xwidget.TagCell(it.tag()))
+	if it.why != "" && it.is(standing.RequestToPhone, standing.RequestToAnswer, standing.RequestToFollowUp) {
+		cell = xwidget.Cell{Text: it.why}
+	}
+	if !it.needsCall() && slices.ContainsFunc(r.items, (*item).needsCall) {
 		cell.Secondary = "Also needs a call"
 	}
-	return quiet.Cell(cell)
+	return cell
 }
 
-func (r *row) summary() string {
-	switch n := len(r.items); {
-	case n == 0:
-		return ""
-	case n > 1:
-		return fmt.Sprintf("%s and %d more", r.first().what, n-1)
-	case r.first().guest == r.name:
-		return r.first().what
+func (it *item) dueCell(today marketplace.Date) xwidget.Cell {
+	switch day := it.due.Date(); {
+	case it.status > standing.RequestWaiting:
+		return xwidget.Cell{}
+	case it.due.IsZero():
+		return xwidget.Cell{Text: "No date"}
+	case day < today:
+		return xwidget.TagCell(look.Warning, "Overdue")
+	case day == today:
+		return xwidget.TagCell(look.Warning, "Today")
+	case day == today+1:
+		return xwidget.Cell{Text: "Tomorrow"}
 	}
-	return r.first().title()
+	return xwidget.Cell{Text: it.due.Date().Time().Format("2 Jan")}
 }
 
-// counts is the page's summary: the 2 most pressing counts. It counts the same items as the button that confirms.
-func counts(items []*item) string {
-	toPhone, n := map[contactKey]bool{}, map[standing.Request]int{}
-	own, unanswered := 0, 0
-	for _, it := range items {
-		if n[it.status]++; it.needsCall() {
-			toPhone[it.key] = true
-		}
-		if it.isOwn {
-			own++
-		} else if it.isUnanswered() {
-			unanswered++
-		}
+// summary goes under the title. It names a missing room too, because that must not wait behind a tab.
+func summary(items []*item) string {
+	words := "Nobody to contact"
+	if n := toContact.people(items); n > 0 {
+		words = xwidget.CountOf(n, "person", "people") + " to contact"
 	}
-	var parts []string
-	add := func(count int, one, many string) {
-		if count > 0 {
-			parts = append(parts, xwidget.CountOf(count, one, cmp.Or(many, one)))
-		}
+	if n := len(having(items, standing.RequestNeedsRoom)); n > 0 {
+		words += " · " + xwidget.CountOf(n, "guest needs", "guests need") + " a room"
 	}
-	add(n[standing.RequestUnsaved], "answer being saved", "answers being saved")
-	add(n[standing.RequestNeedsRoom], "needs a room", "need a room")
-	add(own, "for you to answer", "")
-	add(len(toPhone), "person to phone", "people to phone")
-	add(n[standing.RequestReady], "ready to confirm", "")
-	add(n[standing.RequestToCheck], "to check first", "")
-	add(n[standing.RequestToFollowUp], "to follow up", "")
-	add(n[standing.RequestNeedsVolunteer], "needs a volunteer", "need a volunteer")
-	add(unanswered, "not answered", "")
-	return cmp.Or(strings.Join(parts[:min(len(parts), 2)], " · "), "You have no calls to make or bookings to confirm.")
+	return words
 }

@@ -1,11 +1,13 @@
 package callsheet_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
@@ -28,12 +30,12 @@ func TestARowHasTheDateAndPlaceOfItsEarliestOpenRequest(t *testing.T) {
 		{Pairing: m.ID{8}, VolunteerID: a.Person, Guest: "Jun", Kind: m.OfferPickup, State: m.PairingAccepted, At: o.now - 3*86400},
 	}
 	o.pairings[0].WantsToMove = o.now.Date()
-	o.show(page)
+	o.show(page.Set("status", "waiting"))
 	o.Window().Resize(laptop(1024))
-	expect.Equal(t, o.rows(), []string{"Emeka Nwosu: Requested", "Ann Lee: Please phone"})
-	expect.Contains(t, uitest.Painted(o.grid()), a.AnswerBy.Date().Time().Format("2 Jan"))
+	expect.Equal(t, o.rows(), []string{"Emeka Nwosu: Requested", "Ann Lee: Has not been emailed"})
+	expect.Contains(t, uitest.Painted(o.grid()), "Tomorrow")
 	rest := uitest.Said(o.Page())
-	for _, next := range []string{"Buddy for Guest 2", "Decline", "Buddy for Ifeoma", "Ifeoma wants to move"} {
+	for _, next := range []string{"Buddy for Guest 2", "Buddy for Ifeoma", "Ifeoma wants to move"} {
 		expect.Contains(t, rest, next)
 		_, rest, _ = strings.Cut(rest, next)
 	}
@@ -56,10 +58,10 @@ func TestSomeoneWhoHasJustDeclinedDoesNotLookAccepted(t *testing.T) {
 		func() { o.declinedHelp, o.declinedRooms = nil, []m.BookingRow{{Booking: booking, Room: room}} },
 	} {
 		decline()
-		for days, want := range []string{"Declined", "Accepted"} {
+		for days, want := range []bool{true, false} {
 			o.Time = o.world.Now().AddDate(0, 0, 2*days)
 			o.show(page)
-			expect.Equal(t, o.rows(), []string{"Abigail Nkosi: " + want})
+			expect.Equal(t, strings.Contains(uitest.Said(o.Page()), "Declined"), want)
 		}
 	}
 }
@@ -83,11 +85,11 @@ func TestARowShowsACallAboutItsOtherRequests(t *testing.T) {
 	emailed := o.request(1, "Ann Lee", 24)
 	emailed.Node.Active, emailed.Contact.EmailIn.Seq = true, 1
 	o.show(page)
-	expect.Equal(t, o.grid().Cells(0)[3].Secondary, "")
+	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "")
 	o.request(1, "Ann Lee", 72)
 	o.reload()
 	expect.Equal(t, o.rows(), []string{"Ann Lee: Requested"})
-	expect.Equal(t, o.grid().Cells(0)[3].Secondary, "Also needs a call")
+	expect.Equal(t, o.grid().Cells(0)[2].Secondary, "Also needs a call")
 }
 
 func TestALeadWithoutTheNumberCannotEndTheCallByASlip(t *testing.T) {
@@ -97,7 +99,7 @@ func TestALeadWithoutTheNumberCannotEndTheCallByASlip(t *testing.T) {
 	o.show(page)
 	o.wants("Ask the leads at Royal Surrey to phone them", "I have spoken to them myself")
 	o.keys("mn")
-	expect.Equal(t, o.rows(), []string{"Rita Royal: Please phone"})
+	expect.Equal(t, o.rows(), []string{"Rita Royal: Has not been emailed"})
 	o.press("I have spoken to them myself")
 	expect.Contains(t, uitest.Said(o.Page()), "Rita Royal has been contacted.")
 }
@@ -106,12 +108,11 @@ func TestALeadIsToldThatARequestIsForThem(t *testing.T) {
 	o := newOffice(t)
 	o.Desk.Person.Person = o.request(1, "Tom Price", 24).Person
 	o.show(page)
-	expect.Equal(t, o.rows(), []string{"Tom Price: Please answer"})
-	o.wants("This request is for you.", "1 for you to answer")
+	expect.Equal(t, o.rows(), []string{"Tom Price: Needs your answer"})
+	o.wants("This request is for you.")
 	o.request(2, "Ann Lee", 72)
 	o.show(page.Set("status", "waiting"))
-	expect.Equal(t, o.rows(), []string{"Ann Lee: Please phone"})
-	o.wants("1 for you to answer · 2 people to phone")
+	expect.Equal(t, o.rows(), []string{"Ann Lee: Has not been emailed"})
 	o.show(page)
 	o.press("Accept")
 	expect.Contains(t, uitest.Said(o.Page()), "You have accepted.")
@@ -126,7 +127,7 @@ func TestAConfirmedBookingStaysListedUntilItHasAnAddress(t *testing.T) {
 		o.confirmed = append(o.confirmed, m.BookingRow{Booking: booking, Room: room, Dates: dates, State: m.StateConfirmed, Side: m.SideGuest})
 	}
 	o.show(page)
-	expect.Equal(t, o.rows(), []string{"The host of “Attic”: Follow up"})
+	expect.Equal(t, o.rows(), []string{"The host of “Attic”: Address is missing"})
 	o.wants("This room has no address", "Enter address")
 }
 
@@ -141,8 +142,8 @@ func TestAMovedPickupIsDueAtTheEarlierTimeAndHasTheDriversNumber(t *testing.T) {
 			Pairing: a.ID, VolunteerID: a.Person, Kind: a.Help, State: m.PairingAccepted, At: a.Meeting, Lands: a.Lands, Airport: a.Airport,
 		}}
 		o.show(page)
-		expect.Equal(t, o.grid().Cells(0)[2].Text, min(a.Meeting, a.Lands).Date().Time().Format("2 Jan"))
-		o.wants("07700 900123", "1 to follow up", "The flight now lands on "+m.LandingInFull(a.Lands)+" at LGW")
+		expect.Equal(t, o.grid().Cells(0)[3].Text, min(a.Meeting, a.Lands).Date().Time().Format("2 Jan"))
+		o.wants("07700 900123", "Flight change", "The flight now lands on "+m.LandingInFull(a.Lands)+" at LGW")
 	}
 }
 
@@ -161,4 +162,47 @@ func TestARequestGivesItsTermsOnceInRows(t *testing.T) {
 	a.Airport = "LGW"
 	o.reload()
 	o.wants("now lands on", a.Pays)
+}
+
+func TestEachTabCountsItsRowsAndASearchLooksOnAllOfThem(t *testing.T) {
+	o := newOffice(t)
+	o.accepting()
+	o.request(1, "Ann Lee", 1)
+	o.request(1, "Ann Lee", 72)
+	emailed := o.request(2, "Nora Field", 72)
+	emailed.Node.Active, emailed.Contact.EmailIn.Seq = true, 1
+	o.calls = []m.CallRow{{State: m.CallRanOut, Arrival: m.ID{7}, Name: "Ben", Nights: o.world.Stay(3, 28)}}
+	o.show(page)
+	expect.Equal(t, o.grid().Cells(0), []xwidget.Cell{
+		{Text: "Ann Lee", Bold: true, Secondary: "Host"},
+		{Text: "Guest 1", Secondary: "and 1 more"},
+		{Text: "Has not been emailed"},
+		xwidget.TagCell(look.Warning, "Today"),
+	})
+	tabs := uitest.All[*xwidget.Tabs](o.Page())[0]
+	for i, want := range []int{1, 3, 1, 1} {
+		tabs.OnChosen(tabs.Options[i].Value)
+		expect.Len(t, o.rows(), want)
+		expect.Contains(t, tabs.Options[i].Label, fmt.Sprintf("(%d)", want))
+	}
+	uitest.All[*xwidget.TextField](o.Page())[0].OnChanged("ben")
+	expect.Equal(t, o.rows(), []string{"Nobody yet: Needs a room"})
+}
+
+func TestAnOutingIsOneQuestion(t *testing.T) {
+	o := newOffice(t)
+	for range 3 {
+		a := o.request(1, "Ann Lee", 24)
+		a.Room, a.Help, a.Offer, a.Meeting = m.ID{}, m.OfferTour, m.ID{5}, o.now+9*86400
+	}
+	o.show(page)
+	o.wants("for 3 guests", "Guest 1, Guest 2 and Guest 3")
+	uitest.Lacks(t, o.Page(), "for Guest 3")
+	o.press("They said yes")
+	o.wait()
+	expect.Len(t, o.Done, 3)
+
+	o.show(page)
+	o.press("Show each guest")
+	o.wants("for Guest 3", "Yes to all")
 }

@@ -41,6 +41,7 @@ type screen struct {
 	header                 *xwidget.PageHeader
 	stopButton, nextButton *xwidget.Button
 	emailsButton           *xwidget.Button
+	tabs                   *xwidget.Tabs
 	search                 *xwidget.TextField
 	grid                   *xwidget.Grid
 	pane                   pane
@@ -89,20 +90,23 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.emailsButton = xwidget.NewButton(xwidget.Quiet, "Save emails", s.saveEmails)
 	s.stopButton.Hidden, s.emailsButton.Hidden, s.nextButton.Hidden = true, true, true
 	s.offline = xwidget.VBox(0)
-	actions, parts := []fyne.CanvasObject{xwidget.NewGlyphButton(look.IconArrowLeft, "Back", s.desk.Back), s.stopButton}, []fyne.CanvasObject{s.offline}
+	actions, parts := []fyne.CanvasObject{s.stopButton}, []fyne.CanvasObject{s.offline}
 	if store, ok := s.data.(reply.Store); ok && s.desk.Me().Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) {
 		s.replies = replies.New(s.desk, store, func() { s.page.Refresh() })
 		parts = append(parts, s.replies.Content())
 		actions = append(actions, xwidget.NewButton(xwidget.Quiet, "Import replies", s.replies.Open))
 	}
 	s.header = xwidget.NewPageHeader(title, "", append(actions, s.emailsButton, s.nextButton)...)
-	s.grid = xwidget.NewGrid(columns(), xwidget.RowsOf(&s.rows))
+	s.tabs = xwidget.NewTabs(nil, "", func(status string) { s.setFilter(filter{s.filter.who, status, s.filter.text}) })
+	s.tabs.Hidden = true
+	s.grid = xwidget.NewTwoLineGrid(s.columns(), xwidget.RowsOf(&s.rows))
+	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "Nobody is on this list", "Try another tab or a different search.", nil)
 	s.grid.OnMoved, s.grid.OnTyped = func(int) { s.showPane() }, s.typed
 	s.buildPane()
 	s.buildUndoBar()
 	s.list = container.New(listAndPane{}, s.undoing.card, s.pane.card)
 	s.body = xwidget.Stack(xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading requests…")))
-	s.page = xwidget.NewTablePage(s.header, nil, s.body, append(parts, s.filters())...)
+	s.page = xwidget.NewTablePage(s.header, nil, s.body, append(parts, s.tabs)...)
 	s.Shared(s.desk.Sharing())
 	s.load()
 	return s.page
@@ -111,25 +115,31 @@ func (s *screen) Content() fyne.CanvasObject {
 func (s *screen) filters() fyne.CanvasObject {
 	s.search = xwidget.NewSearchField("Name, room or reference")
 	s.search.SetText(s.filter.text)
-	s.search.OnChanged = func(text string) { s.setFilter(filter{s.filter.who, s.filter.status, text}) }
+	s.search.OnChanged = s.find
 	s.search.OnSubmitted = func(string) { s.focusList() }
-	status := xwidget.Named("Status", xwidget.NewSelect("Any status", statusOptions, func(o xwidget.Option) { s.setFilter(filter{s.filter.who, o.Value, s.filter.text}) }))
-	status.SetValue(s.filter.status)
-	chips := map[string]*xwidget.Chip{}
-	for who, label := range map[string]string{hosts: "Hosts", volunteers: "Volunteers"} {
-		chips[who] = xwidget.NewChip(look.Icon{}, label, func(on bool) {
-			f := s.filter
-			if f.who = ""; on {
-				f.who = who
-			}
-			chips[hosts].SetOn(f.who == hosts)
-			chips[volunteers].SetOn(f.who == volunteers)
-			s.setFilter(f)
-		})
-		chips[who].On = s.filter.who == who
-	}
-	return xwidget.Row(look.Space8, xwidget.Grow(xwidget.Columns(2, 200, look.Space8, s.search, status)), chips[hosts], chips[volunteers])
+	who := s.filter.who
+	only := xwidget.NewChip(look.Icon{}, "Only "+who, func(on bool) {
+		f := filter{"", s.filter.status, s.filter.text}
+		if on {
+			f.who = who
+		}
+		s.setFilter(f)
+	})
+	only.On, only.Hidden = true, who != hosts && who != volunteers
+	return xwidget.Row(look.Space8, xwidget.Grow(s.search), only)
 }
+
+// find leaves a tab that has no match, because someone who phones back could be on any of them.
+func (s *screen) find(text string) {
+	f := filter{s.filter.who, s.filter.status, text}
+	if found := those(s.shownItems(), f.matcher()); len(found) > 0 && f.tab(found).people(found) == 0 {
+		f.status = ""
+	}
+	s.setFilter(f)
+}
+
+// matching returns the items that pass the filter, on any tab.
+func (s *screen) matching() []*item { return those(s.shownItems(), s.filter.matcher()) }
 
 // setFilter also stores the filter in the route, so that Back returns to it.
 func (s *screen) setFilter(f filter) {
@@ -196,7 +206,11 @@ func (s *screen) Dropped(files []fyne.URI) {
 }
 
 // FocusSearch implements [ui.Searcher].
-func (s *screen) FocusSearch() { s.desk.Window().Canvas().Focus(s.search.FocusTarget()) }
+func (s *screen) FocusSearch() {
+	if s.tabs.Visible() { // or else there is no list to search
+		s.desk.Window().Canvas().Focus(s.search.FocusTarget())
+	}
+}
 
 func (s *screen) focused() fyne.Focusable { return s.desk.Window().Canvas().Focused() }
 
@@ -234,26 +248,31 @@ func (s *screen) current() *row {
 }
 
 func (s *screen) show() {
-	items := s.shownItems()
-	s.rows = arrange(s.rows[:min(s.grid.Current()+1, len(s.rows))], rowsOf(items, s.filter))
+	items, matches := s.shownItems(), s.filter.matcher()
+	matching := those(items, matches)
+	current := s.filter.tab(matching)
+	if len(matching) > 0 { // the tab must not change while the user works through it
+		s.filter.status = current.status
+	}
+	rows := rowsOf(items, func(it *item) bool { return current.has(it) && matches(it) })
+	s.rows = arrange(s.rows[:min(s.grid.Current()+1, len(s.rows))], rows)
+	isEmpty := len(items) == 0 && len(s.rows) == 0
+	s.tabs.Options, s.tabs.Current, s.tabs.Hidden = tabOptions(matching, current.status), current.status, isEmpty
 	s.showNextStep(items)
 	s.showEmails()
 	s.stopButton.Hidden = len(stopsOf(s.found())) == 0
-	s.header.Subtitle = counts(items)
+	s.header.Subtitle = summary(items)
 	if s.grid.Reload(); s.grid.Current() < 0 {
 		s.grid.Select(0)
 	}
 	s.showPane()
 	s.showHeld()
-	switch {
-	case len(s.rows) > 0:
-		s.put(s.list)
-	case s.filter == filter{} || len(items) == 0:
+	if isEmpty {
 		s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no open requests", "Requests to hosts and volunteers will appear here.",
 			xwidget.NewButton(xwidget.Secondary, "Go to Arrivals", s.goes(ui.To(ui.PageArrivals))))))
-	default:
-		s.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconFind, "No requests match your filters", "Check the spelling, or remove a filter.", nil)))
+		return
 	}
+	s.put(s.list)
 }
 
 func (s *screen) put(content fyne.CanvasObject) {
@@ -265,8 +284,8 @@ func (s *screen) put(content fyne.CanvasObject) {
 func (s *screen) Help() []ui.HelpSection {
 	return append([]ui.HelpSection{
 		{Heading: "Recording an answer", Body: "Select a person to see all their requests. Read out the dates, the rent and the guest’s needs. " +
-			"Then select “Accept” or “Decline”. If the person needs time to decide, select “Mark as contacted”."},
-		{Heading: "Keys for the list", Body: "Up and down arrows: select a person\nA: accept all their requests\nD: decline all their requests\n" +
+			"Then select “They said yes” or “They said no”. If the person needs time to decide, select “Mark as contacted”."},
+		{Heading: "Keys for the list", Body: "Up and down arrows: select a person\nA: yes to all their requests\nD: no to all their requests\n" +
 			"N: no answer\nM: mark as contacted\nW: write email\nC: confirm a booking\nE: enter a missing address\nV: view details\n" +
 			"U: undo\nS: save answers now\nTab: go to the person’s buttons"},
 		{Heading: "Undoing an answer", Body: "Settle waits 10 seconds before it saves an answer, so that you can undo it. " +

@@ -112,7 +112,7 @@ func (o *office) wants(texts ...string) {
 func (o *office) rows() (all []string) {
 	for i := range o.grid().Len() {
 		cells := o.grid().Cells(i)
-		all = append(all, cells[0].Text+": "+cells[3].Tag+cells[3].Text)
+		all = append(all, cells[0].Text+": "+cells[2].Tag+cells[2].Text)
 	}
 	return all
 }
@@ -128,16 +128,16 @@ func TestEachPersonIsOneRowAndIsAnsweredByKeyboard(t *testing.T) {
 	o.request(2, "Nora Field", 20)
 	o.request(3, "Cy Other", 30).MayAnswer = false
 	o.show(page)
-	expect.Equal(t, o.rows(), []string{"Nora Field: Please phone", "Ann Lee: Please phone", "Cy Other: Please phone"})
-	o.wants("3 people to phone · 4 not answered", "07700 900123", "Room for Guest 2", "Room for Guest 3", "Accept all")
+	expect.Equal(t, o.rows(), []string{"Nora Field: Has not been emailed", "Ann Lee: Has not been emailed", "Cy Other: Has not been emailed"})
+	o.wants("3 people to contact", "07700 900123", "Room for Guest 2", "Room for Guest 3", "Yes to all")
 	o.keys("a")
 	o.wait()
 	o.keys("d")
 	o.open = o.open[3:]
 	o.wait()
 	expect.Equal(t, o.Done, []m.Command{accept(3), accept(2), m.DeclineBooking{Booking: m.ID{1}}})
-	expect.Equal(t, o.rows(), []string{"Nora Field: Answer saved", "Ann Lee: Declined", "Cy Other: Please phone"})
-	expect.Equal(t, o.grid().Cells(1)[3].Tone, look.Neutral)
+	expect.Equal(t, o.rows(), []string{"Nora Field: Answer saved", "Ann Lee: Declined", "Cy Other: Has not been emailed"})
+	expect.Equal(t, o.grid().Cells(1)[2].Tone, look.Neutral)
 	o.keys("am") // only their own trust's leads can answer for them
 	o.wait()
 	expect.Equal(t, o.Done[3].(m.RecordNotices)[0].Outcome, m.NoticePhoned)
@@ -149,15 +149,15 @@ func TestUndoSavesNothingAndReturnsToTheRow(t *testing.T) {
 	o.request(1, "Ann Lee", 10)
 	o.request(2, "Nora Field", 20)
 	o.show(page)
-	o.Window().Canvas().Focus(uitest.Find(o.Page(), func(b *xwidget.Button) bool { return b.Text == "Decline" }))
-	o.press("Decline")
+	o.Window().Canvas().Focus(uitest.Find(o.Page(), func(b *xwidget.Button) bool { return b.Text == "They said no" }))
+	o.press("They said no")
 	expect.Equal(t, o.rows()[0], "Ann Lee: Declined (saving)")
 	expect.Equal(t, o.grid().Current(), 1)
 	o.keys("u")
 	o.wait()
 	o.Work().Close()
 	expect.Len(t, append(o.Done, o.direct...), 0)
-	expect.Equal(t, o.rows()[o.grid().Current()], "Ann Lee: Please phone")
+	expect.Equal(t, o.rows()[o.grid().Current()], "Ann Lee: Has not been emailed")
 }
 
 func TestAHeldAnswerIsNeverLost(t *testing.T) {
@@ -199,7 +199,7 @@ func TestADriverCanGiveAnotherNumber(t *testing.T) {
 	pickup.Room, pickup.Help, pickup.Airport, pickup.Lands, pickup.Meeting = m.ID{}, m.OfferPickup, "LGW", o.now+30*86400, o.now+30*86400
 	o.show(page)
 	o.wants("(LGW)", "printed in the arrival pack")
-	o.press("Accept with another number")
+	o.press("Yes, with another number")
 	uitest.All[*xwidget.TextField](o.Dialogs[0].Content)[0].SetText("")
 	o.Dialogs[0].Verbs[1].Do()
 	o.wait()
@@ -214,7 +214,7 @@ func TestAnUnansweredCallKeepsTheRowOpen(t *testing.T) {
 	key := o.Done[0].(m.RecordUnanswered).Key
 	o.open[0].Unanswered = []notice.Try{{ID: m.ID{9}, Key: key, At: o.now}}
 	o.reload()
-	o.wants("1 person to phone", "No answer at")
+	o.wants("1 person to contact", "No answer at")
 	o.press("Undo no answer")
 	expect.Equal(t, o.Done[1].(m.Batch).Commands, []m.Command{m.RecordUnanswered{Key: key, Undoes: m.ID{9}}})
 }
@@ -248,7 +248,7 @@ func TestTheCountOfBookingsAgreesAndAWarningIsConfirmedHere(t *testing.T) {
 	b := o.accepted[1] // from a cohort, so that both lists have it
 	o.calls = []m.CallRow{{State: m.CallAccepted, Booking: b.Booking, Room: b.Room, Arrival: b.Arrival, Name: "Ada"}}
 	o.show(ui.HostsAnswers().Set("text", "wendy"))
-	o.wants("2 ready to confirm · 1 to check first", "women")
+	o.wants("Check first", "women")
 	o.press("Confirm 2 bookings")
 	uitest.Wants(t, o.Dialogs[0].Content, "Ada with Hana Host", "This home is for women only")
 	o.Dialogs[0].Verbs[1].Do()
@@ -316,17 +316,21 @@ func TestSearchesThatNeedTheLead(t *testing.T) {
 		}
 	}
 	o.show(page)
+	o.wants("1 guest needs a room")
 	o.press("Stop searches")
-	expect.Equal(t, o.Done[0].(m.Batch).Commands, []m.Command{m.StopCalls{Arrival: m.ID{7}}, match.StopSearch{Arrival: anu, Kind: m.OfferBuddy}})
+	expect.Equal(t, o.Done[0].(m.Batch).Commands, []m.Command{m.StopCalls{Arrival: m.ID{7}}})
 	o.press("Request next best room")
 	expect.Equal(t, o.Done[1], m.Command(next))
+	o.show(ui.VolunteerRequests())
+	o.press("Stop searches")
+	expect.Equal(t, o.Done[2].(m.Batch).Commands, []m.Command{match.StopSearch{Arrival: anu, Kind: m.OfferBuddy}})
 	for _, id := range o.world.OfferIDs() {
 		o.Device.Do(m.AcceptPairing{Pairing: o.world.Offer(id).Pairings[0].ID})
 	}
 	o.world.Later()
 	o.show(ui.VolunteerRequests())
 	o.press("Cancel Al’s help")
-	expect.Equal(t, o.Done[2].(m.TakeBackPairing).Reason, m.ReasonPlansChanged)
+	expect.Equal(t, o.Done[3].(m.TakeBackPairing).Reason, m.ReasonPlansChanged)
 }
 
 func TestOneOf500IsFoundAndTheListHasRoom(t *testing.T) {
@@ -341,7 +345,7 @@ func TestOneOf500IsFoundAndTheListHasRoom(t *testing.T) {
 	o.show(page)
 	o.Window().Resize(fyne.NewSize(1366-220, 768))
 	expect.Equal(t, o.grid().Size().Height >= 40+12*44, true, "12 rows")
-	expect.Equal(t, o.rows()[0], "Helper 77: Follow up")
+	expect.Equal(t, o.rows()[0], "Helper 77: No recent contact")
 	o.show(page.Set("status", "accepted").Set("text", "432 GUEST"))
 	o.keys("v")
 	expect.Equal(t, o.Routes[0].ID, o.pairings[432].Pairing)
@@ -395,7 +399,6 @@ func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 	o.Pick = t.TempDir()
 	o.show(page)
 	o.keys("a")
-	o.wants("1 answer being saved")
 	o.press("Save 2 emails")
 	expect.Len(t, o.Done, 0)
 	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].Checked = false

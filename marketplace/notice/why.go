@@ -1,0 +1,35 @@
+package notice
+
+import "settle.example/settle/marketplace"
+
+// Why says in a few words why a lead has to contact the person, for a list. News is named by its [Notice.Label].
+func (n *Notice) Why() string {
+	switch {
+	case n.ForCoordinator:
+		return "Ask a coordinator"
+	case n.Key.Kind == kindIntroduction, n.Key.Kind == kindConfirmed && len(n.Introduction.Guests) > 0:
+		return "Needs the guest’s details"
+	case !n.NeedsAnswer():
+		return n.Label()
+	case n.State == Refused:
+		return "May not have got the email"
+	case n.missesNote():
+		return "Needs the lead’s note"
+	case n.isTold() || n.isReceived():
+		return "Has not answered"
+	case n.Key.Kind == marketplace.TaskAnswerChange:
+		return n.Label()
+	}
+	return "Has not been emailed"
+}
+
+// Jobs lists the guests' jobs, as far as a request may give them.
+func (d Details) Jobs() string { return d.jobs }
+
+// Landing says when the guest lands. It is empty if that does not affect the host or volunteer.
+func (a *Agreement) Landing() string {
+	if a.Lands.IsZero() {
+		return ""
+	}
+	return a.landingLabel() + " " + a.landing()
+}

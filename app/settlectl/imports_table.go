@@ -91,12 +91,14 @@ type understoodColumn struct {
 	Heading string  `json:"heading"`
 	Field   *string `json:"field"` // null if it is not read
 	Sure    bool    `json:"sure"`
+
+	consent bool
 }
 
 func understood(t *intake.Table, r *intake.Reading) *understoodTable {
 	u := &understoodTable{Sheet: t.Sheet, HeaderLine: t.HeaderLine, Columns: []understoodColumn{}}
-	for _, c := range r.Columns {
-		column := understoodColumn{Heading: c.Heading, Sure: c.Sure}
+	for i, c := range r.Columns {
+		column := understoodColumn{Heading: c.Heading, Sure: c.Sure, consent: r.IsConsent(t, i)}
 		if c.Field != "" {
 			column.Field = &c.Field
 		}
@@ -109,6 +111,8 @@ func (u *understoodTable) print(out *paper) {
 	for i, c := range u.Columns {
 		c.Heading = cmp.Or(c.Heading, fmt.Sprintf("Column %d", i+1))
 		switch {
+		case c.Field == nil && c.consent:
+			out.f("%s: used to leave out anyone who has not agreed\n", line(c.Heading))
 		case c.Field == nil:
 			out.f("%s: not used\n", line(c.Heading))
 		case u.answerIDs && *c.Field == "ref":

@@ -25,6 +25,11 @@ func (t *Table) consentColumn() int {
 	return -1
 }
 
+// IsConsent reports whether a column decides who is left out, although it fills no field.
+func (r *Reading) IsConsent(t *Table, column int) bool {
+	return !r.Mapping.has(landingDate) && column == t.consentColumn()
+}
+
 // withConsent leaves out the sign-ups that refuse consent, and those people's earlier answers. The rows are oldest first.
 func (p *Plan) withConsent(rows []*Row) []*Row {
 	column := p.table.consentColumn()

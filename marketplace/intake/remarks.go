@@ -90,7 +90,7 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 		switch {
 		case slices.ContainsFunc(readings, func(r *Reading) bool { return r.Columns[i].Field != "" }):
 		case i == t.stampColumn(ofArrivals): // it orders the answers
-		case !ofArrivals && i == t.consentColumn(): // it decides who is left out
+		case readings[0].IsConsent(t, i): // it decides who is left out
 		case t.emailed && signup.IsHelpQuestion(heading): // it decides the roles, even if only a room is offered
 		case statusRoleOf(heading, "", ofArrivals) >= rowStatus:
 			unread = append(unread, t.columnName(i)+" (only used to check whether a row has been withdrawn)")

@@ -423,6 +423,8 @@ func (s *screen) columns() fyne.CanvasObject {
 		hint := first(s.b.table, i)
 		if c.Field != "" && s.unsure[i] {
 			hint = "Check this column. " + hint
+		} else if s.b.read.IsConsent(s.b.table, i) {
+			hint = "Anyone who has not agreed is left out."
 		}
 		fields = append(fields, xwidget.NewField(s.columnLabel(i), hint, choose))
 	}

@@ -216,11 +216,7 @@ func (c *arrivalCmd) Run(e *env) error {
 			}
 		}
 		if !c.AlreadyInUK.IsZero() {
-			d, err := s.ArrivalDetail(e.ctx, id)
-			if err != nil {
-				return err
-			}
-			if _, err = e.do(s, marketplace.Batch{Commands: resident.Start(&d, c.AlreadyInUK)}); err != nil {
+			if _, err = e.do(s, resident.Start{Arrival: id, FirstDay: c.AlreadyInUK, InUK: true}); err != nil {
 				return err
 			}
 		}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/pack"
@@ -288,6 +289,9 @@ func (c *tickArgs) tick(e *env, state marketplace.StepState) error {
 		case s != nil && state == marketplace.StepDone && s.Status == marketplace.StatusDone && s.Changed == "" && on > s.On:
 			e.say("This step was already marked as done on an earlier date, and Settle has kept that date. "+
 				"To change the date, first run: %s", words("journey undo", short(j.Arrival), c.Step))
+		}
+		if c.Step == marketplace.DayStart && (state == marketplace.StepDone || state == marketplace.StepPlanned && !on.IsZero()) {
+			return []marketplace.Command{resident.Start{Arrival: j.Arrival, FirstDay: cmp.Or(on, j.Today)}}, nil
 		}
 		tick := j.Tick(c.Step, state, on)
 		if c.Step == marketplace.StepPack && state == marketplace.StepDone && j.Leads {

@@ -93,12 +93,17 @@ func arrangeForm(desk Desk, c marketplace.Arrange) ActForm {
 	field, read := NightsField(desk, c.Nights)
 	address := xwidget.NewTextField("")
 	where := xwidget.NewField("Address and phone number (optional)", "Hosts and volunteers cannot read this. It goes in the arrival pack.", address)
+	ownHome := xwidget.NewCheckBox("They have their own home", nil)
+	instead := xwidget.NewField("Own home", "Settle will ignore the details above, and stop asking for a bed or a next home.", ownHome)
 	return ActForm{
-		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field, where},
+		Title: "Record a bed arranged elsewhere", Verb: "Save", Toast: doneToast(c), Fields: []*xwidget.Field{field, where, instead},
 		Body: "Use this form for a hotel, a stay with family or a room that must be kept private. " +
 			"Settle will not count these nights unless you book them later. " +
 			"You will still be reminded about any other nights without a bed.",
 		Command: func() marketplace.Command {
+			if ownHome.Checked {
+				return marketplace.RecordOwnHome{Arrival: c.Arrival}
+			}
 			var ok bool
 			if c.Nights, ok = read(); !ok {
 				return nil

@@ -200,8 +200,8 @@ func (s *screen) askDays() {
 			case 0:
 				all.Commands = append(all.Commands, j.Tick(key, marketplace.StepOpen, 0))
 			default:
-				if key == marketplace.DayStart && j.InUK && j.Leads {
-					all.Commands = append(all.Commands, resident.Start(&s.detail, day)...)
+				if key == marketplace.DayStart {
+					all.Commands = append(all.Commands, resident.Start{Arrival: j.Arrival, FirstDay: day})
 					continue
 				}
 				all.Commands = append(all.Commands, j.Tick(key, marketplace.StepPlanned, day))

@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -115,7 +116,7 @@ func TestNobodyStartsWorkBeforeTheyLand(t *testing.T) {
 		uitest.All[*xwidget.DateField](form.Content)[0].SetText(day)
 		form.Verbs[1].Do()
 	}
-	expect.Equal(t, desk.Done[0].(m.Batch).Commands[2].(m.TickStep).On, m.NewDate(2027, 1, 18))
+	expect.Equal(t, desk.Done[0].(m.Batch).Commands[2].(resident.Start).FirstDay, m.NewDate(2027, 1, 18))
 }
 
 func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {

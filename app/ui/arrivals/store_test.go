@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/arrivals"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
@@ -181,4 +182,22 @@ func TestRowsFarApartAreEachReadOnce(t *testing.T) {
 		grid(desk).Cells(row)
 	}
 	expect.Equal(t, store.reads, 3)
+}
+
+func TestPeopleInTheUKCanStartEarlier(t *testing.T) {
+	w := newWorld(t)
+	var last m.ID
+	for _, days := range []int{20, 100} {
+		last = w.Do(w.office, w.arrival("Su", "RA2", days)).Subjects[0]
+		w.Do(w.office, resident.Start{Arrival: last, FirstDay: m.DateOf(w.Now) + m.Date(days), InUK: true})
+	}
+	desk := w.open(w.office, "text=Su")
+	selectAll(desk)
+	uitest.Press(t, desk, "More")
+	pressIn(desk.Sheets[0].Content, "Set the first working day (2)")
+	uitest.All[*xwidget.DateField](desk.Dialogs[0].Content)[0].SetText("1 12 2026")
+	desk.Dialogs[0].Verbs[1].Do()
+	w.Do(w.office, desk.Done[0])
+	d, _ := w.office.ArrivalDetail(t.Context(), last)
+	expect.Equal(t, d.At.Date(), m.NewDate(2026, 12, 1))
 }

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/resident"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 )
@@ -81,15 +82,16 @@ func (s *screen) setFirstDay(people []*roster.Person) {
 			"recorded, and will be printed in the arrival pack.", Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
 			start := ui.DateIn(day)
-			last := slices.MaxFunc(people, func(a, b *roster.Person) int { return cmp.Compare(a.Lands, b.Lands) })
+			abroad := slices.DeleteFunc(slices.Clone(people), func(p *roster.Person) bool { return p.InUK || p.Lands.Date() <= start })
 			if start.IsZero() {
 				field.SetError("Enter a date, for example 18 1 2027")
-			} else if start < last.Lands.Date() {
+			} else if len(abroad) > 0 {
+				last := slices.MaxFunc(abroad, func(a, b *roster.Person) int { return cmp.Compare(a.Lands, b.Lands) })
 				field.SetError(last.Name + " does not arrive until " + last.Lands.Date().Long() + ". Enter a later date, or " +
 					"remove them from your selection.")
 			}
 			return forEach(people, func(p *roster.Person) marketplace.Command {
-				return marketplace.TickStep{Arrival: p.Arrival, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: start}
+				return resident.Start{Arrival: p.Arrival, FirstDay: start}
 			})
 		},
 	}.Show(s.desk)

@@ -32,17 +32,44 @@ func Mark(id marketplace.ID, firstDay marketplace.Date) []marketplace.Command {
 	return append(all, marketplace.TickStep{Arrival: id, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: firstDay})
 }
 
-// Start sets the first working day of someone in the UK. If they need a bed, they keep an earlier first night.
-func Start(d *marketplace.ArrivalDetail, firstDay marketplace.Date) []marketplace.Command {
-	var firstNight marketplace.Date
-	if !d.OwnHome {
-		firstNight = d.At.Date()
+// Start sets anyone's first working day. For someone in the UK it also moves the stored landing, but if they need a bed
+// they keep an earlier first night.
+type Start struct {
+	Arrival  marketplace.ID
+	FirstDay marketplace.Date
+	InUK     bool // also record that they are in the UK
+}
+
+// Decide implements [marketplace.Command].
+func (c Start) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	a, err := v.Arrival(c.Arrival)
+	if err != nil {
+		return nil, err
 	}
-	next := d.Seen()
-	next.Facts.At = Landing(firstDay, firstNight)
+	tick := marketplace.TickStep{Arrival: c.Arrival, Step: marketplace.DayStart, State: marketplace.StepPlanned, On: c.FirstDay}
+	if !c.InUK && !a.InUK() {
+		return tick.Decide(v)
+	}
+	ownHome, err := a.HasOwnHome(v.Opened)
+	if err != nil {
+		return nil, err
+	}
+	fields, err := a.Opened(v.Opened)
+	if err != nil {
+		return nil, err
+	}
+	was := marketplace.ArrivalSeen{Facts: a.Facts.Unsealed(fields), Personal: marketplace.PersonalOf(fields)}
+	next := was
+	if next.Facts.At = Landing(c.FirstDay, a.Facts.At.Date()); ownHome {
+		next.Facts.At = Landing(c.FirstDay, 0)
+	}
 	DropFlight(&next.Facts, &next.Personal)
-	change := marketplace.ChangeArrival{Arrival: d.Arrival, Facts: next.Facts, Personal: &next.Personal, Was: d.Seen()}
-	return append([]marketplace.Command{RefuseExpired(next.Facts), change}, Mark(d.Arrival, firstDay)...)
+	change := marketplace.ChangeArrival{Arrival: c.Arrival, Facts: next.Facts, Personal: &next.Personal, Was: &was}
+	drafts, err := marketplace.Batch{Commands: append([]marketplace.Command{RefuseExpired(next.Facts), change}, Mark(c.Arrival, c.FirstDay)...)}.Decide(v)
+	if !c.InUK && (next.Facts.At == was.Facts.At || marketplace.CodeOf(err) == marketplace.NotAllowed) { // a pastoral person can only tick
+		return tick.Decide(v)
+	}
+	return drafts, err
 }
 
 // RefuseExpired stops a batch whose personal details would be erased at once. It writes nothing.

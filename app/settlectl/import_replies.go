@@ -132,7 +132,7 @@ func (c *importRepliesCmd) Run(e *env) error {
 		if plan.HidesText() {
 			e.say("%s", reply.HiddenText)
 		}
-		err = e.answer(c.answerFor(plan), func(p *paper) { printReplies(p, plan) })
+		err = e.answer(c.answerFor(plan), func(p *paper) { printReplies(p, plan.Rows()) })
 		if err == nil && undecided+len(plan.Problems()) > 0 {
 			return errPartial
 		}
@@ -144,13 +144,16 @@ func (c *importRepliesCmd) tick(plan *reply.Plan) error {
 	for i := range plan.Items {
 		plan.Items[i].Ticked = c.Signatures && plan.Items[i].SignatureOnly()
 	}
+	rows := plan.Rows().Items
 	for _, source := range c.Accept {
 		matches := func(it reply.Item) bool { return it.Source == source && it.Choice() == "accept" }
-		i := slices.IndexFunc(plan.Items, matches)
-		if i < 0 || slices.ContainsFunc(plan.Items[i+1:], matches) {
+		i := slices.IndexFunc(rows, matches)
+		if i < 0 || slices.ContainsFunc(rows[i+1:], matches) {
 			return marketplace.Errorf(marketplace.Invalid, "“%s” does not name one reply that you can accept. Use --dry-run to check.", line(source))
 		}
-		plan.Items[i].Ticked = true
+		for i, it := range plan.Items {
+			plan.Items[i].Ticked = it.Ticked || matches(it)
+		}
 	}
 	return nil
 }

@@ -271,7 +271,7 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 func otherLines(x marketplace.Task) []string {
 	switch topic := today.KindOf(x.Kind).Topic; {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
-		return answerLines(x.Kind, short(x.About)+known(x.Outing, " --all"))
+		return answerLines(x.Kind, short(x.About)+known(x.Outing && x.Kind != marketplace.TaskSeePairing, " --all"))
 	case topic == today.TopicPayments:
 		return []string{"View rent owed: " + words("owed --months")}
 	case topic == today.TopicRents:

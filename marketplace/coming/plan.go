@@ -32,6 +32,7 @@ type Plan struct {
 	Dates, AgreedDates    marketplace.Range
 	Week, AgreedWeek      marketplace.Pence
 	Help                  marketplace.OfferKind
+	Offer                 marketplace.ID
 	Meeting               marketplace.Instant // as the volunteer agreed
 	Lead                  marketplace.ID      // zero if they have left
 	LeadChanged           marketplace.Instant // since Agreed
@@ -72,7 +73,8 @@ type Guest struct {
 
 	NameCorrected bool // since the host was asked
 
-	Email, ContactBy string // for a volunteer who has accepted
+	Pairing          marketplace.ID // their own, because one plan covers a whole outing
+	Email, ContactBy string         // for a volunteer who has accepted
 
 	// These are for a driver.
 	People     int // with their family, if there is more than one

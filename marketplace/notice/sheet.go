@@ -118,6 +118,12 @@ func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) 
 // Answer returns the command that records the answer to a question.
 func (n *Notice) Answer(accept bool) marketplace.Command {
 	switch {
+	case n.joined != nil:
+		var all marketplace.Batch
+		for _, part := range n.joined {
+			all.Commands = append(all.Commands, part.Answer(accept))
+		}
+		return all
 	case n.Key.Kind == marketplace.TaskAnswerChange:
 		return marketplace.AnswerChange{Booking: n.ID, Change: n.change.ID, Agree: accept}
 	case n.Room.IsZero() && accept:

@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/replylink"
+	"settle.example/settle/marketplace/notice"
 )
 
 // readOutings finds the requests that each email answers, if it is about a whole outing. It follows readQuestions.
@@ -60,7 +62,9 @@ func (p *planner) decideOuting(m Message, s subject, references []string) (items
 		}
 		own := q.sent
 		q.sent += sent
-		items = append(items, p.decide(m, s, q))
+		it := p.decide(m, s, q)
+		it.First = it.About
+		items = append(items, it)
 		q.sent = own
 	}
 	return items
@@ -75,4 +79,49 @@ func groupWordings(all []*question) (sent string) {
 		sent += group.Wordings()
 	}
 	return sent
+}
+
+// sharesRow reports whether both items are from one email about an outing, with the same result.
+func (it *Item) sharesRow(other Item) bool {
+	sameEmail := it.Source == other.Source && it.Subject == other.Subject && it.Body == other.Body && it.Address == other.Address
+	sameResult := it.Outcome == other.Outcome && it.Reason == other.Reason && it.Choice() == other.Choice() && it.rank == other.rank
+	oneAnswer := it.Request == other.Request || it.Request != nil && other.Request != nil && it.Request.SharesCall(other.Request)
+	return sameEmail && sameResult && oneAnswer
+}
+
+func (p *Plan) groupOutings() {
+	for i := range p.Items {
+		if it := &p.Items[i]; !it.First.IsZero() {
+			it.First = p.Items[slices.IndexFunc(p.Items, it.sharesRow)].About
+		}
+	}
+}
+
+// Rows returns the plan as people read it, with one item for an answer about a whole outing. It is not for saving.
+func (p *Plan) Rows() *Plan {
+	rows := &Plan{mail: p.mail}
+	for _, it := range p.Items {
+		if it.First.IsZero() {
+			rows.Items = append(rows.Items, it)
+		} else if it.First == it.About {
+			rows.Items = append(rows.Items, p.outingRow(it))
+		}
+	}
+	return rows
+}
+
+func (p *Plan) outingRow(first Item) Item {
+	party := slices.DeleteFunc(slices.Clone(p.Items), func(it Item) bool { return !first.sharesRow(it) })
+	if n := first.question.open; n != nil { // its own summary has one guest's landing
+		first.Summary = n.Label() + ": " + n.Help.Label() + ", " + n.Help.When(n.Meeting) + "."
+	}
+	first.Summary += " This is for " + plural.Count(len(party), "person", "people") + "."
+	if first.Request != nil {
+		var requests []notice.Notice
+		for _, it := range party {
+			requests = append(requests, *it.Request)
+		}
+		first.Request = first.Request.WithOuting(requests)
+	}
+	return first
 }

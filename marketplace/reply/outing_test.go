@@ -27,7 +27,13 @@ func TestAReplyAboutAnOutingCoversThoseWhoWereInTheEmail(t *testing.T) {
 		expect.Len(t, drafts[0].Sent, people)
 
 		answer := o.email("Re: "+drafts[0].Subject, "Yes\n\n> "+strings.ReplaceAll(drafts[0].Body, "\n", "\n> "))
+		doubtful := o.save(o.email("Re: "+drafts[0].Subject, "Yes, but only if it is dry")).Rows().Items
+		expect.Len(t, doubtful, 1)
+		if people > 1 {
+			expect.Len(t, doubtful[0].Request.Answer(true).(m.Batch).Commands, people)
+		}
 		plan := o.save(answer)
+		expect.Equal(t, plan.Rows().String(), "1 reply saved.")
 		expect.Equal(t, []int{plan.Count(reply.Saved), len(plan.Items)}, []int{people, people}, statuses(plan))
 		expect.Equal(t, o.save(answer).Count(reply.Unchanged), people)
 	}

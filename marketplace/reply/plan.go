@@ -41,6 +41,8 @@ type Item struct {
 	Request   *notice.Notice // set while the user can record an answer
 	Ticked    bool           // set it to have [Plan.Save] save the [Item.Choice] too
 
+	First marketplace.ID // of an outing: the request whose row also stands for this one. See [Plan.Rows]
+
 	question *question
 	command  marketplace.Command
 	message  marketplace.RecordMessage
@@ -191,6 +193,7 @@ func Preview(ctx context.Context, store Store, mail Mail) (*Plan, error) {
 	reconcile(plan.Items)
 	ignoreAnsweredAbsences(plan.Items)
 	reconcileMessages(plan.Items)
+	defer plan.groupOutings()
 	return plan, store.WithView(ctx, plan.tryCommands)
 }
 
@@ -289,6 +292,7 @@ func (p *Plan) SaveWithProgress(ctx context.Context, store Store, progress func(
 	if err != nil {
 		return p, err
 	}
+	defer fresh.groupOutings()
 	// A command is only saved for the email, and with the doubts, that the lead was shown.
 	key := func(it *Item) string {
 		return fmt.Sprintf("%s %s %s %#v", it.Source, it.Outcome, it.Reason, it.command)

@@ -110,7 +110,7 @@ func (a *asking) readPlans(ctx context.Context, rows *taskrows.Rows) error {
 	}
 	help, err := a.helpPlans(ctx, "p.state = {pairing: accepted} AND o.volunteer = ? AND max(p.at, ifnull(v.at, 0)) > ?",
 		a.me.Person, a.now-day)
-	rows.Plans = coming.Ahead(append(stays, help...), a.now)
+	rows.Plans = coming.Ahead(append(stays, joinOutings(help)...), a.now)
 	return err
 }
 
@@ -268,17 +268,17 @@ func (a *asking) helpPlans(ctx context.Context, condition string, args ...any) (
 	rows, err := collect(ctx, a, `SELECT p.id, o.volunteer, p.guest_org, p.answered_at, o.kind, iif(p.at > 0, p.at, v.at), p.arrival,
 			iif(v.org = p.guest_org, v.lead, NULL), p.lead, ifnull(v.closed, 0) <> 0, ifnull(v.at, p.at), v.airport,
 			max(iif(v.lands_since >= p.asked_at AND v.at <> p.at, v.lands_since, 0), iif(v.airport_since > p.asked_at, v.airport_since, 0)),
-			p.state = {pairing: accepted}, ifnull(v.airport_since > p.asked_at, 0)
+			p.state = {pairing: accepted}, ifnull(v.airport_since > p.asked_at, 0), o.id
 		FROM offer o CROSS JOIN pairing p ON p.offer = o.offer LEFT JOIN aggregate g ON g.subject = p.arrival LEFT JOIN arrival v ON v.arrival = g.id
 		WHERE (p.at > 0 OR o.kind = {help: buddy}) AND o.volunteer_left = 0 AND `+condition, args, func(r *row) []any {
 		return []any{
 			&r.ID, &r.Person, &r.GuestOrg, &r.Agreed, &r.Help, &r.Meeting, &r.arrival,
-			&r.named, &r.asked, &r.guest.Closed, &r.guest.Lands, &r.guest.Airport, &r.guest.Moved, &r.accepted, &r.guest.NewAirport,
+			&r.named, &r.asked, &r.guest.Closed, &r.guest.Lands, &r.guest.Airport, &r.guest.Moved, &r.accepted, &r.guest.NewAirport, &r.Offer,
 		}
 	})
 	for i := 0; i < len(rows) && err == nil; i++ {
 		r := &rows[i]
-		if r.guest.Arrival = r.arrival; r.Help != marketplace.OfferPickup {
+		if r.guest.Arrival, r.guest.Pairing = r.arrival, r.ID; r.Help != marketplace.OfferPickup {
 			r.guest.Lands, r.guest.Moved = 0, 0
 		}
 		if r.accepted && r.Help == marketplace.OfferPickup {

@@ -48,7 +48,12 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 		return err
 	}
 	if !p.IsStay() {
-		return a.describePassenger(ctx, p)
+		for i := range p.Guests {
+			if err := a.describePassenger(ctx, p, &p.Guests[i]); err != nil {
+				return err
+			}
+		}
+		return nil
 	}
 	src := a.taskSource(ctx)
 	_, b := src.Booking(p.ID)
@@ -141,27 +146,24 @@ func (a *asking) describeGuest(ctx context.Context, p *coming.Plan, g *coming.Gu
 	return err
 }
 
-func (a *asking) describePassenger(ctx context.Context, p *coming.Plan) error {
-	g, src := &p.Guests[0], a.taskSource(ctx)
+func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *coming.Guest) error {
+	src := a.taskSource(ctx)
 	var asked int64
-	src.lookUp(requestEntry, p.ID, &asked)
-	row := marketplace.PairingRow{Pairing: p.ID, Arrival: g.Arrival, State: marketplace.PairingAsked}
+	src.lookUp(requestEntry, g.Pairing, &asked)
+	row := marketplace.PairingRow{Pairing: g.Pairing, Arrival: g.Arrival, State: marketplace.PairingAsked}
 	if p.State == coming.Confirmed { // only then may the volunteer have the guest's number
 		row.State = marketplace.PairingAccepted
 	}
 	src.keep(a.fillMeeting(ctx, &row, asked))
 	shared, err := a.opened(ctx, asked)
 	src.keep(err)
-	g.Name, g.Terminal = src.GuestName(p.ID, g.Arrival), row.Terminal
+	g.Name, g.Terminal = src.GuestName(g.Pairing, g.Arrival), row.Terminal
 	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: len(shared) == 0}, coming.Detail{Text: row.Phone, Waiting: len(shared) == 0}
-	if p.State == coming.Confirmed {
-		details, err := a.pairingDetails(ctx, p.ID, g.Arrival)
-		src.keep(err)
+	details, err := a.pairingDetails(ctx, g.Pairing, g.Arrival)
+	src.keep(err)
+	if g.People = details.Party; p.State == coming.Confirmed {
 		g.Email, g.ContactBy = row.Email, details.ContactBy
 	}
-	details, err := a.pairingDetails(ctx, p.ID, g.Arrival)
-	src.keep(err)
-	g.People = details.Party
 	p.Going, err = a.destination(ctx, g.Arrival, p.Time())
 	return cmp.Or(src.err, err)
 }

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/directory"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
@@ -103,4 +104,20 @@ func (a *asking) readEvents(ctx context.Context, rows *taskrows.Rows) error {
 		}
 	}
 	return nil
+}
+
+// joinOutings makes one plan of each outing's guests who have the same lead and are still expected.
+func joinOutings(plans []coming.Plan) (joined []coming.Plan) {
+	for _, p := range plans {
+		i := slices.IndexFunc(joined, func(first coming.Plan) bool {
+			sameOuting := outing.KeyOf(p.Help, p.Offer, p.Meeting).Same(outing.KeyOf(first.Help, first.Offer, first.Meeting))
+			return sameOuting && p.Lead == first.Lead && p.GuestOrg == first.GuestOrg && p.InDoubt() == first.InDoubt()
+		})
+		if i < 0 {
+			joined = append(joined, p)
+		} else {
+			joined[i].Guests, joined[i].LeadChanged = append(joined[i].Guests, p.Guests...), max(joined[i].LeadChanged, p.LeadChanged)
+		}
+	}
+	return joined
 }

@@ -86,7 +86,8 @@ func (r *reader) stillToCome(id marketplace.ID) bool {
 
 // whileUnderWay returns the facts of help that has only just begun, because the volunteer may still be at the airport.
 func (r *reader) whileUnderWay(id marketplace.ID) string {
-	if i := slices.IndexFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == id }); i >= 0 {
+	isTheirs := func(g coming.Guest) bool { return g.Pairing == id }
+	if i := slices.IndexFunc(r.rows.Plans, func(p coming.Plan) bool { return p.ID == id || slices.ContainsFunc(p.Guests, isTheirs) }); i >= 0 {
 		return inSentences(r.wordPlan(r.rows.Plans[i], task{}).Lines...)
 	}
 	return ""

@@ -68,7 +68,7 @@ func (r *reader) joinOuting(p taskrows.Pairing, kind marketplace.TaskKind, due m
 	if !outing.Is(p.Kind) || slices.Contains(r.rows.Frozen, p.ID) {
 		return false
 	}
-	key := outing.KeyOf(p.Kind, p.Offer, p.At)
+	key := outingOf(p)
 	for i := range r.tasks {
 		if t := &r.tasks[i]; t.kind == kind && t.outing.Same(key) && !slices.Contains(r.rows.Frozen, t.about) {
 			*t.others, t.due = append(*t.others, p.ID), min(t.due, due)
@@ -78,9 +78,24 @@ func (r *reader) joinOuting(p taskrows.Pairing, kind marketplace.TaskKind, due m
 	return false
 }
 
-func andOthers(name string, others int) string {
-	if others == 0 {
-		return name
+// outingOf leaves out a guest for whom there was no place, because their task gives another reason.
+func outingOf(p taskrows.Pairing) outing.Key {
+	if p.Reason == marketplace.ReasonTooBusy {
+		return outing.Key{}
 	}
-	return name + " and " + plural.Count(others, "other person", "other people")
+	return outing.KeyOf(p.Kind, p.Offer, p.At)
+}
+
+// partyNames names everyone in a cancellation, because the outing may go ahead for the rest.
+func (r *reader) partyNames(first taskrows.Pairing, kind marketplace.TaskKind, others []marketplace.ID) string {
+	names := []string{r.GuestName(first.ID, first.Arrival)}
+	if kind != marketplace.TaskSeePairing && len(others) > 0 {
+		return names[0] + " and " + plural.Count(len(others), "other person", "other people")
+	}
+	for _, p := range r.rows.Pairings {
+		if slices.Contains(others, p.ID) {
+			names = append(names, r.GuestName(p.ID, p.Arrival))
+		}
+	}
+	return plural.And(names)
 }

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -31,12 +30,12 @@ func (r *reader) findPairingTasks() {
 		// The title is a format: 1 is the volunteer and 2 is what they do.
 		add := func(kind marketplace.TaskKind, due marketplace.Instant, title, detail string) {
 			own := kind == marketplace.TaskAnswerPairing && p.Volunteer == r.me.Person
-			if kind != marketplace.TaskSeePairing && r.joinOuting(p, kind, due) { // a cancellation has to name each person
+			if r.joinOuting(p, kind, due) {
 				return
 			}
-			key, others := outing.KeyOf(p.Kind, p.Offer, p.At), new([]marketplace.ID)
+			key, others := outingOf(p), new([]marketplace.ID)
 			r.add(task{kind: kind, about: p.ID, arrival: p.Arrival, due: due, own: own, outing: key, others: others}, func() text {
-				help := helpPhrase(p.Kind, andOthers(r.GuestName(p.ID, p.Arrival), len(*others)))
+				help := helpPhrase(p.Kind, r.partyNames(p, kind, *others))
 				lands, airport := marketplace.NewLanding(r.View(), p.ID)
 				if !p.At.IsZero() {
 					help += " on " + p.Kind.When(cmp.Or(lands, p.At))

@@ -138,8 +138,9 @@ func (p *Panel) save() {
 	}, func(err error) {
 		p.saving = false
 		clear(p.ticked) // whatever was not saved has to be chosen again
-		for i := range result.Items {
-			if it := &result.Items[i]; it.Outcome == reply.Saved {
+		rows := result.Rows()
+		for i := range rows.Items {
+			if it := &rows.Items[i]; it.Outcome == reply.Saved {
 				status := it.Status()
 				if it.Answer() != "" { // the tag is about the reply, and a host's booking has still to be confirmed
 					status += " by email"
@@ -150,7 +151,7 @@ func (p *Panel) save() {
 		if err != nil {
 			p.desk.Fail(err)
 		}
-		if n := result.Count(reply.Saved); n > 0 {
+		if n := rows.Count(reply.Saved); n > 0 {
 			p.desk.Toast("You have saved "+plural.Count(n, "reply", "replies")+".", nil)
 		}
 		left := len(result.Items) - result.Count(reply.Saved) - result.Count(reply.Unchanged) + len(result.Problems())
@@ -175,6 +176,7 @@ func (p *Panel) countToSave() {
 			counted.Items[i].Outcome = reply.Saved
 		}
 	}
+	counted = *counted.Rows()
 	n := counted.Count(reply.Ready)
 	p.totals.SetContent(counted.String())
 	p.saver.SetText("Save " + plural.Count(n, "reply", "replies"))

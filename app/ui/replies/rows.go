@@ -25,11 +25,13 @@ type rowKey struct {
 	body, reason    string
 }
 
-func keyOf(it *reply.Item) rowKey { return rowKey{it.Source, it.Subject, it.About, it.Body, ""} }
+func keyOf(it *reply.Item) rowKey {
+	return rowKey{it.Source, it.Subject, cmp.Or(it.First, it.About), it.Body, ""}
+}
 
 // tickOf includes the reason, so that a new doubt removes the tick.
 func tickOf(it *reply.Item) rowKey {
-	return rowKey{it.Source, it.Subject, it.About, it.Body, it.Reason}
+	return rowKey{it.Source, it.Subject, cmp.Or(it.First, it.About), it.Body, it.Reason}
 }
 
 // dealt is a reply that was saved or decided here. Its row stays as it was, so that a click never lands on somebody else.
@@ -54,7 +56,7 @@ func toneOf(it *reply.Item) look.Tone {
 }
 
 func (p *Panel) preview() (parts []fyne.CanvasObject) {
-	shown, counted := reply.Plan{Items: slices.Clone(p.plan.Items)}, reply.Plan{Items: slices.Clone(p.plan.Items)}
+	shown, counted := p.plan.Rows(), p.plan.Rows()
 	for i := range shown.Items {
 		if d, ok := p.dealt[keyOf(&shown.Items[i])]; ok {
 			shown.Items[i], counted.Items[i].Outcome = d.Item, reply.Saved
@@ -200,7 +202,7 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 		xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Strong, it.Sender())), tag),
 		xwidget.NewText(xwidget.Body, cmp.Or(it.Summary, it.Subject, it.Source)),
 	}
-	if it.Outcome == reply.ToDecide && it.Request != nil {
+	if it.Outcome == reply.ToDecide && it.Request != nil && it.First.IsZero() {
 		lines = append(lines, xwidget.NewText(xwidget.Body, it.Request.GuestWords()))
 	}
 	if it.Outcome == reply.ToDecide {
@@ -219,10 +221,10 @@ func (p *Panel) rowOf(it *reply.Item) fyne.CanvasObject {
 func (p *Panel) actions(it *reply.Item, decided bool, all ...fyne.CanvasObject) []fyne.CanvasObject {
 	done := func(status string) func(marketplace.Receipt) {
 		return func(marketplace.Receipt) {
-			for i := range p.plan.Items { // the answer settles their other emails about this request too
-				if other := &p.plan.Items[i]; other.About == it.About && other.Outcome == reply.ToDecide {
-					delete(p.ticked, tickOf(other))
-					p.dealt[keyOf(other)] = dealt{*other, status}
+			for _, other := range p.plan.Rows().Items { // the answer settles their other emails about this request too
+				if other.About == it.About && other.Outcome == reply.ToDecide {
+					delete(p.ticked, tickOf(&other))
+					p.dealt[keyOf(&other)] = dealt{other, status}
 				}
 			}
 			p.show()

@@ -52,6 +52,19 @@ type MatchFacts struct {
 
 // MatchFacts opens what can be read of the arrival here.
 func (a *Arrival) MatchFacts(open func(Ref) (map[Field]string, error)) (m MatchFacts, err error) {
+	if m, err = a.BriefMatchFacts(open); err == nil {
+		m.Answers, err = a.Answers(open)
+	}
+	return m, err
+}
+
+// Answers opens what can be read of their questionnaire here.
+func (a *Arrival) Answers(open func(Ref) (map[Field]string, error)) (Answers, error) {
+	return a.journey.readAnswers(open)
+}
+
+// BriefMatchFacts leaves out the encrypted answers, which are a third of the work.
+func (a *Arrival) BriefMatchFacts(open func(Ref) (map[Field]string, error)) (m MatchFacts, err error) {
 	opened, err := a.Opened(open)
 	if err != nil {
 		return m, err
@@ -66,7 +79,7 @@ func (a *Arrival) MatchFacts(open func(Ref) (map[Field]string, error)) (m MatchF
 	m.HasBuddy = slices.ContainsFunc(a.journey.ticks, func(t signed[StepTicked]) bool {
 		return t.fact.Step == "buddy_named" && (t.fact.State == StepDone || t.fact.State == StepNotNeeded)
 	})
-	m.Answers, err = a.journey.readAnswers(open)
+	m.Answers, err = a.journey.readAnswers(openNothing)
 	return m, err
 }
 

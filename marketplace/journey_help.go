@@ -31,6 +31,7 @@ type WantedHelp struct {
 
 	Pairing, Volunteer ID   // if there is one
 	OrCoach            bool // a colleague has not said whether they want a mentor or a coach
+	MayBeTicked        bool // its step is private, and the reader cannot open every private tick
 }
 
 // Label names the help.
@@ -41,8 +42,8 @@ func (h WantedHelp) Label() string {
 	return h.Kind.Label()
 }
 
-// isFollowedUp leaves out faith, and "Something else", which may be confidential.
-func (k OfferKind) isFollowedUp() bool {
+// IsFollowedUp reports whether a wish for this help is listed. Faith is not, nor "Something else", which may be confidential.
+func (k OfferKind) IsFollowedUp() bool {
 	return k != OfferPickup && k != OfferWorship && k != OfferOther
 }
 
@@ -64,13 +65,23 @@ func (p *GuestPlan) WantedHelp(t Template, open func(Ref) (map[Field]string, err
 
 func (p *planner) readHelp() error {
 	wishes, err := p.wishes()
-	if lost := p.lostBuddy(); err == nil && !lost.IsZero() {
+	if err != nil {
+		return err
+	}
+	if lost := p.lostBuddy(); !lost.IsZero() {
 		wishes[OfferBuddy] = lost
+	}
+	for _, x := range p.plan.pairings {
+		if p.in.Arrival.Resident && x.isAbandoned() { // colleagues have no questionnaire
+			wishes[x.Kind] = p.Today
+		}
 	}
 	for kind, asked := range wishes {
 		h := WantedHelp{Kind: kind}
 		p.applyStep(&h)
-		h.Due = max(h.Due, asked)
+		if h.Due = max(h.Due, asked); p.in.Arrival.Resident { // they have no landing to wait for
+			h.Due = asked
+		}
 		p.applyPairings(&h)
 		p.Help = append(p.Help, h)
 	}
@@ -81,7 +92,12 @@ func (p *planner) readHelp() error {
 	}
 	p.noteSilences()
 	slices.SortStableFunc(p.Help, func(x, y WantedHelp) int { return cmp.Compare(x.Kind, y.Kind) })
-	return err
+	return nil
+}
+
+// isAbandoned reports whether ongoing help is still open, although its volunteer has left.
+func (x *JourneyPairing) isAbandoned() bool {
+	return x.Gone && x.State == PairingAccepted && x.Kind.IsFollowedUp() && !x.Kind.OneOff() && !x.Confidential
 }
 
 // wishes returns the day since which each kind of help has been wanted.
@@ -103,7 +119,7 @@ func (p *planner) wishes() (map[OfferKind]Date, error) {
 		before := since
 		since = map[OfferKind]Date{}
 		for name := range strings.SplitSeq(fields[FieldHelp], ",") {
-			if kind, err := ParseOfferKind(name); err == nil && kind.isFollowedUp() {
+			if kind, err := ParseOfferKind(name); err == nil && kind.IsFollowedUp() {
 				since[kind] = cmp.Or(before[kind], day)
 			}
 		}
@@ -141,6 +157,7 @@ func (p *planner) applyStep(h *WantedHelp) {
 		return
 	}
 	tick, step := p.tick(steps[i].Key).fact, p.in.Template.Step(steps[i].Key)
+	h.MayBeTicked = (steps[i].Private || step.Private) && p.log.hidesTicks(p.ticks)
 	switch {
 	case tick.State == StepDone, tick.State == StepNotNeeded:
 		h.State = HelpArranged
@@ -155,11 +172,13 @@ func (p *planner) applyStep(h *WantedHelp) {
 func (p *planner) applyPairings(h *WantedHelp) {
 	for i := range p.plan.pairings {
 		x := &p.plan.pairings[i]
-		counts := x.Kind == h.Kind || h.OrCoach && x.Kind.isFollowedUp()
+		counts := x.Kind == h.Kind || h.OrCoach && x.Kind.IsFollowedUp()
 		if !counts || x.Confidential {
 			continue
 		}
 		switch state := p.stateOf(x); {
+		case state == HelpNeeded && h.State == HelpNeeded && x.isAbandoned():
+			h.Pairing, h.Reopened = x.Pairing, p.Today // the day on which they left is not recorded
 		case state == HelpNeeded:
 			h.Reopened = max(h.Reopened, x.Answered.Date(), x.Dropped.Date())
 		case state > h.State:
@@ -198,7 +217,7 @@ func (p *planner) wasGiven(x *JourneyPairing) bool {
 // noteSilences also covers help that was arranged without a recorded wish. Buddies have their own reminders.
 func (p *planner) noteSilences() {
 	for _, x := range p.plan.pairings {
-		ongoing := x.Kind.isFollowedUp() && !x.Kind.OneOff() && x.Kind != OfferBuddy && !x.Confidential
+		ongoing := x.Kind.IsFollowedUp() && !x.Kind.OneOff() && x.Kind != OfferBuddy && !x.Confidential
 		if !ongoing || x.State != PairingAccepted || x.Gone || x.Stopped || !x.Heard.IsZero() {
 			continue
 		}
@@ -211,9 +230,14 @@ func (p *planner) noteSilences() {
 // AwaitedHelp returns the help that a lead still has to see to, until the journey stops.
 func (j *Journey) AwaitedHelp() (all []WantedHelp) {
 	for _, h := range j.Help {
-		if h.State != HelpArranged && !j.Stopped {
+		if h.State != HelpArranged && !j.Stopped && !j.CannotTell(h) {
 			all = append(all, h)
 		}
 	}
 	return all
+}
+
+// CannotTell reports whether a wish may only seem open to this reader. A lead has to see to it either way.
+func (j *Journey) CannotTell(h WantedHelp) bool {
+	return h.MayBeTicked && h.State == HelpNeeded && !j.Confidant && !j.Stopped
 }

@@ -114,6 +114,7 @@ func (c *matchCmd) Run(e *env) error {
 	if !c.To.IsZero() && c.To <= c.From {
 		return usageError{errors.New("--to must be after --from")}
 	}
+	collectLessOften()
 	return unsentIfStopped(e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		choice, err := c.choice(e, s)
 		if err != nil {

@@ -74,11 +74,7 @@ func follow(desk Desk, w marketplace.Way) {
 		form.Show(desk)
 		return
 	}
-	var next func(marketplace.Receipt)
-	if c, ok := w.Do.(waiting.Replace); ok {
-		next = func(marketplace.Receipt) { follow(desk, marketplace.Way{Do: c.Next}) }
-	}
-	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), next) }
+	act := func() { desk.Act(w.Do, wayToast(w.Do, desk.Me()), nil) }
 	if q, ok := question(w); ok {
 		if advice := folderAdvice(w.Do); advice != "" && desk.Sharing().Route == delivery.Folder {
 			q.Body += " " + advice
@@ -113,6 +109,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		if c.Offer.IsZero() && c.Instead.IsZero() {
 			return FindVolunteer(match.Need{Arrival: c.Arrival, Kind: c.Wanted}), true
 		}
+	case waiting.Replace:
+		return FindVolunteer(match.Need{Arrival: c.Next.Arrival, Kind: c.Next.Wanted}).Set("replace", c.Pairing.String()), !c.Next.Arrival.IsZero()
 	case match.AskInTurn:
 		if len(c.Requests) == 1 {
 			return FindVolunteer(c.Requests[0].Need), true

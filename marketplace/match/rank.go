@@ -124,14 +124,14 @@ type merits struct {
 func (s *seeker) meritsOf(o *offer) merits {
 	w, local := o.by, !s.isCareerHelp()
 	m := merits{
-		abroad: s.byOrigin && w.FromAbroad, sameRole: w.Group == s.Facts.Group && w.Group != assets.OtherStaff,
+		abroad: w.FromAbroad && s.answers().byOrigin, sameRole: w.Group == s.Facts.Group && w.Group != assets.OtherStaff,
 		sameSite: local && w.Site != "" && w.Site == s.site, acceptedLast: w.acceptedLast,
 		km: cmp.Or(s.room, s.work).nearestKM(o.places), places: cmp.Or(w.Limit, o.Means), asks: countAsks(w.asks),
 	}
 	m.sameOrg = local && !m.sameSite && o.Facts.Org == s.Facts.Org
 	for _, code := range s.known.Facts.Languages {
 		speaks := func(x *marketplace.Offer) bool { return slices.Contains(x.Facts.Languages, code) }
-		if s.byLanguage && code != marketplace.English && slices.ContainsFunc(w.Offers, speaks) {
+		if code != marketplace.English && s.answers().byLanguage && slices.ContainsFunc(w.Offers, speaks) {
 			m.language = cmp.Or(m.language, code)
 		}
 	}

@@ -47,6 +47,7 @@ type roster struct {
 	arrivals   map[marketplace.ID]*marketplace.Arrival
 	volunteers map[marketplace.ID]*volunteer
 	byKind     map[marketplace.OfferKind][]*offer
+	workplaces map[[2]string]point // by site and trust
 	ref        *assets.Reference
 	sorter     sorter
 }
@@ -58,7 +59,7 @@ func withRoster[T any](v marketplace.View, f func(*roster) (T, error)) (none T, 
 	r := &roster{
 		View: v, index: marketplace.HelpIndexOf(v), now: marketplace.InstantOf(v.Now()), today: marketplace.DateOf(v.Now()),
 		offers: map[marketplace.ID]*marketplace.Offer{}, arrivals: map[marketplace.ID]*marketplace.Arrival{},
-		volunteers: map[marketplace.ID]*volunteer{}, byKind: map[marketplace.OfferKind][]*offer{},
+		volunteers: map[marketplace.ID]*volunteer{}, byKind: map[marketplace.OfferKind][]*offer{}, workplaces: map[[2]string]point{},
 	}
 	if r.index == nil {
 		return none, marketplace.Errorf(marketplace.Unavailable, "You cannot search for volunteers on this computer.")

@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"sync"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -55,11 +56,23 @@ type seeker struct {
 	begins   marketplace.Date // zero for one-off help without a time
 	today    marketplace.Date
 
-	team                 [][]string // the words of their own name, and of those responsible for them
-	byLanguage, byOrigin bool
-	timeAssumed          bool
-	site                 string
-	work, room           point
+	team        [][]string     // the words of their own name, and of those responsible for them
+	answers     func() answers // decrypted when they first matter
+	timeAssumed bool
+	site        string
+	work, room  point
+}
+
+// answers is what matching uses of someone's questionnaire.
+type answers struct{ byLanguage, byOrigin, wantsPickup bool }
+
+func (r *roster) answersOf(a *marketplace.Arrival) answers {
+	given, err := a.Answers(r.Opened)
+	r.succeeded(err)
+	return answers{
+		byLanguage: given.MatchesBy(marketplace.MatchByLanguage), byOrigin: given.MatchesBy(marketplace.MatchByOrigin),
+		wantsPickup: slices.Contains(given.Help(), marketplace.OfferPickup.String()),
+	}
 }
 
 func (r *roster) seekerFor(n Need) (*seeker, error) {
@@ -75,7 +88,7 @@ func (r *roster) seekerFor(n Need) (*seeker, error) {
 }
 
 func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, at marketplace.Instant) *seeker {
-	known, err := a.MatchFacts(r.Opened)
+	known, err := a.BriefMatchFacts(r.Opened)
 	r.succeeded(err)
 	if kind == marketplace.OfferPickup {
 		at = a.Facts.At
@@ -85,7 +98,7 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 	s := &seeker{
 		Arrival: a, known: known, kind: kind, at: at, now: r.now, today: r.today, wanted: a.CommitmentFor(kind, at, r.now),
 		name: cmp.Or(fullName(known.Personal), a.Facts.Alias()), wish: known.Personal.VolunteerWish(),
-		byLanguage: known.Answers.MatchesBy(marketplace.MatchByLanguage), byOrigin: known.Answers.MatchesBy(marketplace.MatchByOrigin),
+		answers: sync.OnceValue(func() answers { return r.answersOf(a) }),
 	}
 	for _, p := range r.pairingsOf(a.ID) {
 		if p.offer.Facts.Kind == kind {
@@ -117,8 +130,12 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 func fullName(p marketplace.Personal) string { return strings.TrimSpace(p.Given + " " + p.Family) }
 
 func (r *roster) locate(s *seeker) {
-	work := cohort.WorkplaceIn(r.ref, s.Facts.Site, s.Facts.Org)
-	s.site, s.work = s.Facts.Site, point{work.Lat, work.Lon}
+	place := [2]string{s.Facts.Site, s.Facts.Org}
+	if _, known := r.workplaces[place]; !known {
+		work := cohort.WorkplaceIn(r.ref, s.Facts.Site, s.Facts.Org)
+		r.workplaces[place] = point{work.Lat, work.Lon}
+	}
+	s.site, s.work = s.Facts.Site, r.workplaces[place]
 	if room, err := marketplace.RoomOf(r, s.ID, max(s.Facts.Wanted().From, r.today)); r.succeeded(err) && room != nil {
 		s.room.lat, s.room.lon, _ = r.ref.OutcodePosition(room.Facts.Outcode)
 	}

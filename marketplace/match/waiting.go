@@ -30,6 +30,7 @@ func (r *roster) wishFor(a *marketplace.Arrival, kind marketplace.OfferKind) (wi
 	if kind == marketplace.OfferBuddy || kind == marketplace.OfferPickup { // these need nothing that is encrypted
 		open = func(marketplace.Ref) (map[marketplace.Field]string, error) { return nil, nil }
 	}
+	confidant := r.System().IsLeadAt(r.Actor(), a.Facts.Org, r.today) || r.Actor().Person == a.Pastoral()
 	ask := func(pairings []marketplace.JourneyPairing) (wished, needed bool) {
 		plan := marketplace.PlanOf(marketplace.JourneyInput{Arrival: a, Now: r.now, Pairings: pairings})
 		all, err := plan.WantedHelp(nil, open)
@@ -37,9 +38,9 @@ func (r *roster) wishFor(a *marketplace.Arrival, kind marketplace.OfferKind) (wi
 			return h.Kind == kind || h.OrCoach && kind == marketplace.OfferCoach
 		})
 		wished = r.succeeded(err) && i >= 0
-		return wished, wished && all[i].State == marketplace.HelpNeeded
+		return wished, wished && all[i].State == marketplace.HelpNeeded && (confidant || !all[i].MayBeTicked)
 	}
-	if wished, needed = ask(nil); !needed { // saves reading most people's pairings
+	if wished, needed = ask(nil); !needed && !a.Resident { // saves reading most people's pairings
 		return wished, false
 	}
 	return ask(r.journeyPairings(a.ID))
@@ -82,5 +83,5 @@ func (r *roster) isWaiting(s *seeker, wished bool) bool {
 	case s.kind == marketplace.OfferBuddy:
 		return !s.known.HasBuddy
 	}
-	return s.Facts.Route != marketplace.RouteDomestic || slices.Contains(s.known.Answers.Help(), s.kind.String())
+	return s.Facts.Route != marketplace.RouteDomestic || s.answers().wantsPickup
 }

@@ -60,6 +60,8 @@ func (a *asking) waitingForHelp(ctx context.Context, rows *taskrows.Rows, f wait
 		}
 		if len(awaited) > 0 {
 			all.People = append(all.People, waiting.Person{Journey: j.Journey, Awaited: awaited})
+		} else if slices.ContainsFunc(j.Help, j.CannotTell) {
+			all.Unreadable[org]++
 		}
 	}
 	return all, nil

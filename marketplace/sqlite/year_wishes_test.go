@@ -37,6 +37,9 @@ func (w *week) checkWishes(lead *colleague, org string) {
 		if hadBuddy && answers.Buddy == m.WishUnsaid { // someone who loses a buddy needs another, unless they have said no
 			most++
 		}
+		most += len(where(w.matches(), func(p weekMatch) bool { // and so does a colleague whose volunteer leaves
+			return g.Resident && p.Facts.Arrival == g.ID && p.State == m.PairingAccepted && w.person(p.offer.Facts.Volunteer).left
+		}))
 		if len(listed) < len(unmet) || len(listed) > most {
 			w.breaks("wishes", "%s wants %v and lacks %v, but Gaps says %q", w.nameOf(g.ID), wishes, unmet, row.Summary())
 		}

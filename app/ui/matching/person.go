@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -22,18 +23,23 @@ type person struct {
 	wrong *xwidget.ErrorSummary
 	back  *xwidget.Button
 	ask   *xwidget.Button
+
+	toReplace marketplace.ID // the match that the route asks to end
+	replacing bool           // the page says that a request will end it
 }
 
 // prospects is what is known about one need.
 type prospects struct {
 	match.Ranking
-	lands    marketplace.Instant // zero for a colleague
-	airport  string
-	searches []match.Search
+	lands     marketplace.Instant // zero for a colleague
+	airport   string
+	searches  []match.Search
+	replacing bool
 }
 
-func readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
-	if p.Ranking, err = match.Rank(v, n); err != nil {
+func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
+	after := &withoutMatch{View: v, pairing: s.toReplace, kind: n.Kind}
+	if p.Ranking, err = match.Rank(after, n); err != nil {
 		return p, err
 	}
 	a, err := v.Arrival(n.Arrival)
@@ -43,6 +49,7 @@ func readProspects(v marketplace.View, n match.Need) (p prospects, err error) {
 	if !a.Resident && !a.InUK() {
 		p.lands, p.airport = a.Facts.At, a.Facts.Airport
 	}
+	p.replacing = after.found
 	all, err := match.Searches(v, []marketplace.ID{n.Arrival})
 	p.searches = slices.DeleteFunc(all, func(s match.Search) bool { return s.Kind != n.Kind })
 	return p, err
@@ -54,6 +61,7 @@ func (s *person) Content() fyne.CanvasObject {
 	s.back, s.ask = xwidget.NewButton(xwidget.Secondary, "Back", s.desk.Back), xwidget.NewButton(xwidget.Primary, "Send request", s.send)
 	s.header = xwidget.NewPageHeader("Find a volunteer", "", s.back, s.ask)
 	s.root = xwidget.NewPage(s.header, xwidget.VBox(look.Space16, s.wrong, xwidget.Flow(look.Space8, s.help.boxes...), s.body))
+	s.toReplace = s.route.GetID("replace")
 	s.readFields()
 	return s.root
 }
@@ -69,14 +77,14 @@ func (s *person) readFields() {
 	}
 	s.need = need
 	s.wrong.Update()
-	s.remember(ui.FindVolunteer(need))
+	s.remember(ui.FindVolunteer(need).Set("replace", s.route.Get("replace")))
 	s.load()
 }
 
 // Reload implements [ui.Reloader].
 func (s *person) Reload(marketplace.Change) { s.load() }
 
-func (s *person) load() { read(s.page, readProspects, s.need, s.show) }
+func (s *person) load() { read(s.page, s.readProspects, s.need, s.show) }
 
 func (s *person) show(p prospects) {
 	airport, _ := s.desk.Reference().Airport(p.airport)
@@ -86,6 +94,9 @@ func (s *person) show(p prospects) {
 		s.back.SetText("View arrival")
 	}
 	cards, underWay := xwidget.VBox(look.Space16), false
+	if s.replacing = p.replacing; s.replacing {
+		cards.Add(s.replacementBanner())
+	}
 	if p.Wish != "" {
 		cards.Add(wishBanner(p.Wish))
 		s.list.leaveToLead()
@@ -149,6 +160,14 @@ func (s *person) send() {
 		return
 	}
 	s.wrong.Update()
+	if s.replacing {
+		s.desk.Act(waiting.Replace{Pairing: s.toReplace}, "", func(marketplace.Receipt) { s.askInTurn(request) })
+		return
+	}
+	s.askInTurn(request)
+}
+
+func (s *person) askInTurn(request match.Request) {
 	s.ask.Disable()
 	s.desk.Try(match.AskInTurn{Requests: []match.Request{request}}, "Your request has been saved and is waiting for the "+
 		"volunteer’s answer.",

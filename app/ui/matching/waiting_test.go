@@ -37,6 +37,8 @@ func TestReplacingASilentMentorSuggestsSomeoneElse(t *testing.T) {
 	uitest.All[*xwidget.Grid](o.Page())[0].OnActivated(0)
 	o.pressIn(last(o.Sheets).Content, "Find someone else")
 	o.open(last(o.Routes))
+	o.wants("Sending a request ends the current match")
+	expect.Len(t, o.Done, 0)
 	o.press("Send request")
 	expect.Equal(t, o.lastRequests()[0].Offers, []marketplace.ID{o.offers["Bo"]})
 }
@@ -44,6 +46,6 @@ func TestReplacingASilentMentorSuggestsSomeoneElse(t *testing.T) {
 func TestUnreadableWishesAreNoAllClear(t *testing.T) {
 	o := newOffice(t)
 	o.Put(matching.New(o.Desk, fixedList{o.lead, waiting.List{Unreadable: map[string]int{"RA2": 2}}}, ui.WaitingForHelp()))
-	o.wants("cannot read the answers of 2 people")
+	o.wants("cannot read the answers or private steps of 2 people")
 	uitest.Lacks(t, o.Page(), "0 people")
 }

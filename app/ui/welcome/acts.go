@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -145,9 +146,8 @@ func (s *screen) leadButtons(g group) (row buttonRow) {
 		}
 		if p.Week(s.today()) > 0 {
 			row.add(xwidget.Secondary, "Mark as finished", func() { s.finish(p) })
-		} else {
-			row.add(xwidget.Secondary, "Cancel help", func() { s.withdraw(g, "Cancel this help?", "Cancel help") })
 		}
+		row.add(xwidget.Secondary, "Cancel help", func() { s.withdraw(g, "Cancel this help?", "Cancel help") })
 	}
 	if p.Side == marketplace.SideGuest && outing.Is(p.Kind) && isOpen(p) && !s.isPast(p) {
 		row.add(xwidget.Secondary, "Change time", func() { s.changeTime(g) })
@@ -184,14 +184,22 @@ func (s *screen) noteWishToMove(p marketplace.PairingRow) {
 	})
 }
 
+// reasonLabel rewords the reason whose usual label is about a room.
+func reasonLabel(r marketplace.Reason) string {
+	if r == marketplace.ReasonNotSuitable {
+		return "Not the right match, so another volunteer is needed"
+	}
+	return r.Label()
+}
+
 func (s *screen) withdraw(g group, title, verb string) {
 	reasons := []marketplace.Reason{
 		marketplace.ReasonPlansChanged, marketplace.ReasonArrivalDelayed, marketplace.ReasonArrivalCancelled,
-		marketplace.ReasonAddedByMistake, marketplace.ReasonOther,
+		marketplace.ReasonNotSuitable, marketplace.ReasonAddedByMistake, marketplace.ReasonOther,
 	}
 	var labels []string
 	for _, r := range reasons {
-		labels = append(labels, r.Label())
+		labels = append(labels, reasonLabel(r))
 	}
 	reason := radioButtons(labels...)
 	body := g.title() + ". The volunteer will no longer be expected to help."
@@ -203,6 +211,9 @@ func (s *screen) withdraw(g group, title, verb string) {
 		Toast: "The volunteer will see that their help is no longer needed.", Fields: []*xwidget.Field{xwidget.NewField("Reason", "", reason)},
 		Command: func() marketplace.Command {
 			return g.command(func(id marketplace.ID) marketplace.Command {
+				if reasons[reason.Selected] == marketplace.ReasonNotSuitable {
+					return waiting.Replace{Pairing: id, Unsuited: true}
+				}
 				return marketplace.TakeBackPairing{Pairing: id, Reason: reasons[reason.Selected]}
 			})
 		},

@@ -80,7 +80,7 @@ func (s *screen) nextStep(g group) string {
 		}
 		return others + " You can still answer until " + standing.By(now, deadline) + ", unless someone else accepts first."
 	case p.State == marketplace.PairingDeclined && p.Reason != marketplace.ReasonOther:
-		return "Reason: " + lower(p.Reason.Label())
+		return "Reason: " + lower(reasonLabel(p.Reason))
 	case p.State == marketplace.PairingAccepted && p.Kind == marketplace.OfferPickup && !s.isPast(p):
 		if g.driverPhone() == "" {
 			return s.askForPhone(p)

@@ -33,7 +33,7 @@ type Filter struct {
 // List is the people who are waiting, the longest first.
 type List struct {
 	People     []Person
-	Unreadable map[string]int // by trust: people whose answers cannot be opened here, and who may be waiting too
+	Unreadable map[string]int // by trust: people whose answers or ticks cannot be opened here, and who may be waiting too
 }
 
 // Doubt says why the list may be incomplete, or is empty.
@@ -45,7 +45,7 @@ func (l List) Doubt() string {
 	if n == 0 {
 		return ""
 	}
-	return "This computer cannot read the answers of " + plural.Count(n, "person", "people") + ". They may be waiting for help."
+	return "This computer cannot read the answers or private steps of " + plural.Count(n, "person", "people") + ". They may be waiting for help."
 }
 
 // Person is someone who is waiting. Queries share the Journey, so it must not be changed.

@@ -23,7 +23,7 @@ func Ways(j *marketplace.Journey, h marketplace.WantedHelp) []marketplace.Way {
 	case h.State == marketplace.HelpRequested:
 		find.Label = "View request"
 	case !h.OrCoach && slices.Contains(j.Help, h): // the questionnaire has it
-		return []marketplace.Way{find, {Label: "No longer needed", Do: Withdraw{Arrival: j.Arrival, Kind: h.Kind}}}
+		return []marketplace.Way{find, {Label: "No longer needed", Do: Withdraw{Arrival: j.Arrival, Kind: h.Kind, Pairing: h.Pairing}}}
 	}
 	return []marketplace.Way{find}
 }
@@ -32,6 +32,7 @@ func Ways(j *marketplace.Journey, h marketplace.WantedHelp) []marketplace.Way {
 type Withdraw struct {
 	Arrival marketplace.ID
 	Kind    marketplace.OfferKind
+	Pairing marketplace.ID // to end as well, if its volunteer has left
 }
 
 // Decide implements [marketplace.Command].
@@ -40,14 +41,18 @@ func (c Withdraw) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	if err != nil {
 		return nil, err
 	}
+	if !c.Pairing.IsZero() {
+		change = marketplace.Batch{Commands: []marketplace.Command{change, marketplace.FinishPairing{Pairing: c.Pairing, To: marketplace.PairingEnded}}}
+	}
 	return change.Decide(v)
 }
 
-// Replace frees a silent volunteer's place. It also records the wish, so that the person is listed until someone else
+// Replace frees a volunteer's place. It also records the wish, so that the person is listed until someone else
 // accepts.
 type Replace struct {
-	Pairing marketplace.ID
-	Next    marketplace.AskVolunteer // for the window to open afterwards
+	Pairing  marketplace.ID
+	Next     marketplace.AskVolunteer // for the window to open first
+	Unsuited bool                     // so the volunteer is never suggested to this person again
 }
 
 // Decide implements [marketplace.Command].
@@ -57,14 +62,24 @@ func (c Replace) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	}
 	p, found := o.PairingByID(c.Pairing)
-	if !found || o.Facts.Kind.OneOff() || o.Facts.Kind == marketplace.OfferOther {
+	if !found || !c.Unsuited && (o.Facts.Kind.OneOff() || o.Facts.Kind == marketplace.OfferOther) {
 		return nil, marketplace.Errorf(marketplace.Refused, "You can only replace a volunteer for ongoing help, such as mentoring. Cancel this help instead.")
+	}
+	cancel := marketplace.TakeBackPairing{Pairing: c.Pairing, Reason: marketplace.ReasonPlansChanged}
+	if c.Unsuited {
+		cancel.Reason = marketplace.ReasonNotSuitable
+	}
+	words, err := o.Words(v.Text)
+	if err != nil {
+		return nil, err
+	}
+	if !o.Facts.Kind.IsFollowedUp() || marketplace.IsConfidentialHelp(words[marketplace.FieldTitle]) {
+		return cancel.Decide(v)
 	}
 	wish, err := setWish(v, p.Facts.Arrival, o.Facts.Kind, marketplace.WishYes)
 	if err != nil {
 		return nil, err
 	}
-	cancel := marketplace.TakeBackPairing{Pairing: c.Pairing, Reason: marketplace.ReasonPlansChanged}
 	return marketplace.Batch{Commands: []marketplace.Command{cancel, wish}}.Decide(v)
 }
 

@@ -1,0 +1,46 @@
+package matching
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/waiting"
+	"settle.example/settle/marketplace"
+)
+
+// withoutMatch is a view in which a match has been cancelled, so that the lead sees who could take over before ending it.
+type withoutMatch struct {
+	marketplace.View
+	pairing marketplace.ID
+	kind    marketplace.OfferKind
+	found   bool // the match is of that kind, and has not really ended
+}
+
+// Unwrap is for [marketplace.ViewAs].
+func (v *withoutMatch) Unwrap() marketplace.View { return v.View }
+
+// Offer implements [marketplace.View].
+func (v *withoutMatch) Offer(id marketplace.ID) (*marketplace.Offer, error) {
+	o, err := v.View.Offer(id)
+	if err != nil || o.Facts.Kind != v.kind {
+		return o, err
+	}
+	i := slices.IndexFunc(o.Pairings, func(p *marketplace.Pairing) bool { return p.ID == v.pairing && p.State == marketplace.PairingAccepted })
+	if i < 0 {
+		return o, nil
+	}
+	offer, cancelled := *o, *o.Pairings[i]
+	cancelled.State = marketplace.PairingWithdrawn
+	offer.Pairings, v.found = slices.Replace(slices.Clone(o.Pairings), i, i+1, &cancelled), true
+	return &offer, nil
+}
+
+func (s *person) replacementBanner() fyne.CanvasObject {
+	return xwidget.VBox(look.Space8,
+		xwidget.NewBanner(xwidget.BannerWarning, "", "Sending a request ends the current match. That volunteer will be told that they are no longer needed."),
+		xwidget.Row(0, ui.WayButton(s.desk, marketplace.Way{Label: "End the match without asking anyone", Do: waiting.Replace{Pairing: s.toReplace}})))
+}

@@ -3,6 +3,7 @@ package main
 import (
 	"io"
 	"os"
+	"slices"
 
 	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/marketplace"
@@ -73,7 +74,8 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 	for _, note := range notes {
 		e.say("%s", line(note))
 	}
-	all.People.Asks = nil // they are printed with the rooms
+	ofRooms := func(field string) bool { return field != intake.AskSender }
+	all.People.Asks = slices.DeleteFunc(slices.Clone(all.People.Asks), ofRooms) // they are printed with the rooms
 	var said string
 	rejected := 0
 	report := func(what string, p *intake.Plan) *importAnswer {
@@ -85,6 +87,9 @@ func (c *importPeopleCmd) importEmails(e *env, s *sqlite.Store, t *intake.Table,
 		return new(c.answerFor(t, p, p.Result()))
 	}
 	answer := emailsAnswer{*report("People", all.People), report("Rooms", all.Rooms), report("Offers", all.Offers), photos, notes}
+	if !c.DryRun && all.People.New > 0 {
+		said += "To draft a reply, run: settlectl thank NAME --for offer\n"
+	}
 	if c.afterwards != nil {
 		if err := c.afterwards(s, all.People, &answer.importAnswer); err != nil {
 			return err

@@ -217,6 +217,7 @@ var howToAnswer = map[string]string{
 	intake.AskAgreed:     "If the hosts have agreed to all these stays, add --all agreed=yes.",
 	intake.AskReplace:    "To replace or cancel the earlier stays, add --all replace=yes. To keep them, add --all replace=no.",
 	intake.AskDraft:      "To save a host’s room as a draft until you agree its rent, add --all draft=yes.",
+	intake.AskSender:     "To use the sender’s address, add --all sender=yes.",
 	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
 	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",

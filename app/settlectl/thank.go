@@ -7,7 +7,8 @@ import (
 )
 
 type thankCmd struct {
-	About string `arg:"" name:"booking-or-pairing" help:"The ID of a finished booking or match. You can enter just the first 6 characters."`
+	About string `arg:"" name:"booking-or-pairing" help:"The ID of a finished booking or match. You can enter just the first 6 characters. With --for, enter a member's name or ID."`
+	For   string `enum:",offer,approval,rent" default:"" placeholder:"offer|approval|rent" help:"Tell a member that you have their offer, that they are approved, or that their latest rent is paid."`
 }
 
 type thankOut struct {
@@ -21,14 +22,11 @@ type thankOut struct {
 // Run prints an email of thanks. It sends and saves nothing.
 func (c *thankCmd) Run(e *env) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
-		id, err := e.bookingOrPairing(s, c.About)
-		if err != nil {
-			return err
+		draft := c.afterHelp
+		if c.For != "" {
+			draft = c.news
 		}
-		email, err := thanks.Volunteer(e.ctx, s, id)
-		if err != nil && marketplace.CodeOf(err) == marketplace.NotFound {
-			email, err = thanks.Host(e.ctx, s, id)
-		}
+		email, err := draft(e, s)
 		if err != nil {
 			return err
 		}
@@ -40,4 +38,29 @@ func (c *thankCmd) Run(e *env) error {
 			p.f("To: %s\nSubject: %s\n\n%s\n\nOpen it in your email program: %s\n", out.To, out.Subject, out.Body, out.Mailto)
 		})
 	})
+}
+
+func (c *thankCmd) afterHelp(e *env, s *sqlite.Store) (thanks.Email, error) {
+	id, err := e.bookingOrPairing(s, c.About)
+	if err != nil {
+		return thanks.Email{}, err
+	}
+	email, err := thanks.Volunteer(e.ctx, s, id)
+	if err != nil && marketplace.CodeOf(err) == marketplace.NotFound {
+		return thanks.Host(e.ctx, s, id)
+	}
+	return email, err
+}
+
+func (c *thankCmd) news(e *env, s *sqlite.Store) (thanks.Email, error) {
+	id, _, err := e.dataSubject(s, c.About)
+	switch {
+	case err != nil:
+		return thanks.Email{}, err
+	case c.For == "offer":
+		return thanks.Offered(e.ctx, s, id)
+	case c.For == "approval":
+		return thanks.Approved(e.ctx, s, id)
+	}
+	return thanks.Paid(e.ctx, s, id, 0)
 }

@@ -1,12 +1,9 @@
 package intake
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"settle.example/settle/marketplace/signup"
-	"settle.example/settle/marketplace/written"
 )
 
 // FromEmail reports whether the table was read from offer emails. See package signup.
@@ -22,31 +19,24 @@ func (t *Table) readEmails(text string, columns []Column) error {
 		return err
 	}
 	t.emailed, t.Separator, t.Header, t.HeaderLine = true, ',', answers.Questions, answers.Rows[0].Line
+	t.offers = map[int]signup.Row{}
 	for _, offer := range answers.Rows {
 		row := Row{Line: offer.Line, Cells: offer.Cells}
 		if slices.ContainsFunc(row.Cells, func(cell string) bool { return clip(cell, MaxCell) != cell }) {
 			row.Problem = "One of the answers in this offer is too long. Shorten it and try again."
 		}
 		t.Rows = append(t.Rows, row)
-		t.warnOfConditions(row)
-	}
-	t.addRoomColumns()
-	for _, l := range answers.Ignored {
-		t.warnings = append(t.warnings, fmt.Sprintf("Settle has ignored “%s” on line %d, because it does not seem to be part of an answer.",
-			short(l.Text), l.Number))
-	}
-	return nil
-}
-
-// warnOfConditions quotes an answer such as "A spare room from March", because an appeal does not ask for dates.
-func (t *Table) warnOfConditions(r Row) {
-	help := slices.IndexFunc(t.Header, signup.IsHelpQuestion) // every offer answers it
-	for said := range strings.SplitSeq(r.Cells[help], ";") {
-		if namesRoom(said) && written.Fold(said) != written.Fold(signup.SpareRoom) {
-			t.warnings = append(t.warnings, fmt.Sprintf("The offer on line %d says “%s”. Settle does not read dates or conditions "+
-				"in this answer. Add any to the room after the import.", r.Line, clip(strings.TrimSpace(said), signup.MaxAnswer)))
+		t.offers[row.Line] = offer
+		if offer.Words != "" {
+			t.quotes = appendOnce(t.quotes, "Sent with the offer from "+offer.Cells[0]+": “"+offer.Words+"”")
 		}
 	}
+	t.addRoomColumns()
+	for _, words := range answers.Unclaimed {
+		t.quotes = appendOnce(t.quotes, "Settle cannot tell who wrote “"+words+"”. To save it as a note, paste each email separately.")
+	}
+	t.warnings = append(t.warnings, t.quotes...)
+	return nil
 }
 
 // addRoomColumns makes sure that a room is read even if nobody has given a rent or postcode.

@@ -148,7 +148,7 @@ func (r *Reading) hasNames() bool {
 func checkAnswers(all map[string]string) error {
 	choices := map[string][]string{
 		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
-		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"},
+		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"}, AskSender: {"yes", "no"},
 		AskDraft: {"yes", "no"}, AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
 	}
 	for question, said := range all {

@@ -30,5 +30,5 @@ func TestWordsAddedToAnOfferOfARoomAreQuoted(t *testing.T) {
 	expect.NoError(t, err)
 	s, err := intake.PlanSignUps(t.Context(), o.store, table, nil, o.answers)
 	expect.NoError(t, err)
-	expect.Contains(t, fmt.Sprint(s.People.Remarks), "says “A spare room from March”")
+	expect.Contains(t, fmt.Sprint(s.People.Remarks), "A spare room from March”")
 }

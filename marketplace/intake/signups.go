@@ -49,6 +49,9 @@ func PlanSignUps(ctx context.Context, store Doer, t *Table, m Mapping, a Answers
 			return nil, err
 		}
 	}
+	if t.emailed {
+		s.People.quoteEmails()
+	}
 	s.mergeRemarks()
 	return s, nil
 }
@@ -77,7 +80,7 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	for from, to := range map[string]string{"trust_ods": org, "name": name, "email": "email", AskMarked: AskMarked} {
 		a.All[to], a.Columns[to] = s.answers.All[from], s.answers.Columns[from]
 	}
-	for _, field := range []string{AskDraft, AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
+	for _, field := range []string{AskSender, AskDraft, AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
 		a.All[field] = s.answers.All[field]
 	}
 	for _, chosen := range []map[string]string{a.All, a.Columns} {
@@ -138,6 +141,9 @@ func (s *SignUps) Apply(ctx context.Context, store Doer, progress func(done, all
 		if err != nil {
 			return people, err
 		}
+	}
+	if s.table.emailed {
+		return people, s.keepWords(ctx, store)
 	}
 	return people, nil
 }

@@ -43,6 +43,9 @@ type Table struct {
 	emailed   bool
 	hidden    []bool   // by column
 	warnings  []string // about how the file was decoded
+
+	offers map[int]signup.Row // of emails, by line
+	quotes []string           // the warnings that give their other words
 }
 
 // Row is one row beneath the header. It has as many cells as the header.

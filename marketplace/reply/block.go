@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -46,7 +47,7 @@ func (r *reading) sortLines(lines []typedLine, name []string) {
 		named, phoned = named || line.named, phoned || line.detail && phoneNumber.MatchString(line.text)
 		// A caption below the full name is a job, whatever it is called.
 		atWork = atWork || i > top && (line.detail || lines[i-1].nameplate && isCaption(line.text, 0))
-		town := i > top && i < last && site.MatchString(lines[i-1].text) && !strings.Contains(line.text, " ") &&
+		town := i > top && i < last && mailfile.Site.MatchString(lines[i-1].text) && !strings.Contains(line.text, " ") &&
 			isCaption(line.text, 0) && !isClause(line.text) && !weekday.MatchString(line.text) && !hasSymbol(line.text)
 		if line.clear || named && (line.detail || town) {
 			continue

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/internal/replylink"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/signup"
@@ -237,8 +238,11 @@ func (p *Plan) Offers() string {
 	var texts []string
 	for i := range p.Items {
 		if p.Items[i].isOffer {
-			texts = append(texts, p.Items[i].Body)
+			texts = append(texts, p.Items[i].AsOffer())
 		}
 	}
 	return strings.Join(texts, "\n")
 }
+
+// AsOffer returns the text and sender for package intake. Several can be joined with line breaks.
+func (m *Message) AsOffer() string { return mailfile.Closed(m.Body, m.Address) }

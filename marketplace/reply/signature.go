@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -57,8 +58,8 @@ func isSignature(line string) bool {
 	for _, part := range separator.Split(line, -1) {
 		switch words := strings.Fields(part); {
 		case len(words) == 0:
-		case contact.MatchString(part), workDetail.MatchString(part) && strings.ContainsAny(part, "0123456789"),
-			workDetail.MatchString(words[len(words)-1]) && !isClause(part):
+		case contact.MatchString(part), mailfile.WorkDetail.MatchString(part) && strings.ContainsAny(part, "0123456789"),
+			mailfile.WorkDetail.MatchString(words[len(words)-1]) && !isClause(part):
 			found = true
 		case len(words) > 1:
 			return false
@@ -121,16 +122,4 @@ func isNameplate(line string, name []string) bool {
 
 var qualification = regexp.MustCompile(`^\W*[A-Z][a-z]{0,2}[A-Z][A-Za-z]{0,3}\W*$`)
 
-const (
-	sites = `trust|hospital|centre|road|street`
-	jobs  = `nurse|sister|matron|midwife|doctor|consultant|registrar|manager|lead|director|officer|` +
-		`assistant|administrator|secretary|coordinator|practitioner|porter|chaplain|\w+(ist|ician|grapher)`
-)
-
-var (
-	phoneNumber = regexp.MustCompile(`\d{3} ?\d{3}`)
-	site        = regexp.MustCompile(`(?i)\b(` + sites + `)\W*$`)
-	// workDetail matches a phone number, a postcode, or a word that job titles and workplaces have.
-	workDetail = regexp.MustCompile(`(?i)\d{3} ?\d{3}|\b[a-z]{1,2}\d[a-z\d]? \d[a-z]{2}\b|` +
-		`\b(nhs|ward|unit|department|team|services?|ext|extension|bleep|` + sites + `|` + jobs + `)\b`)
-)
+var phoneNumber = regexp.MustCompile(`\d{3} ?\d{3}`)

@@ -7,6 +7,7 @@ import (
 	"unicode"
 
 	"settle.example/settle/internal/lazy/regexp"
+	"settle.example/settle/marketplace/internal/mailfile"
 	"settle.example/settle/marketplace/written"
 )
 
@@ -22,20 +23,7 @@ func oneLine(text string, most int) string {
 	return strings.Join(words, " ")
 }
 
-// spaced compiles a pattern in which a space also matches a line break.
-func spaced(pattern string) *regexp.Regexp {
-	return regexp.MustCompile(`(?im)` + strings.ReplaceAll(pattern, " ", `\s+`))
-}
-
-var (
-	// banner is what a mail system adds above an email from outside.
-	banner = spaced(`((caution|warning|external)\W{1,3})?this (message|e-?mail) (originated|came|was sent) from outside (of )?` +
-		`(nhsmail|nhs\.net( connect)?|[^.]{1,60})\.( (please )?do not (click|open)[^.]{1,150}\.)?|` +
-		`\[?you don.t often get email from \S+ learn why this is important(\s*(at )?<?https:\S+)?\s*\]?`)
-	// disclaimer is what it adds below.
-	disclaimer = spaced(`^[\s*]*(this message may contain confidential|(disclaimer:\s*)?this e-?mail,? (and any (attachments|files)|is confidential))`)
-	appFooter  = spaced(`^\s*(sent from my \w+( \w+)?( (smart)?phone)?|(get|sent from) (outlook|mail|yahoo mail|gmail) for \w+)\.?\s*(<\S+>)?\s*$`)
-)
+var spaced = mailfile.Spaced
 
 var (
 	aboutEmail = regexp.MustCompile(`(?i)mail|message|recipient`)
@@ -67,15 +55,15 @@ func typed(lines []string) (kept []string) {
 const wrapsAt = 60
 
 func layOut(lines []string) (kept []typedLine) {
-	lines = strings.Split(banner.ReplaceAllString(strings.Join(lines, "\n"), ""), "\n")
+	lines = strings.Split(mailfile.Banner.ReplaceAllString(strings.Join(lines, "\n"), ""), "\n")
 	legal, next := false, typedLine{apart: true}
 	for i := 0; i < len(lines); i++ {
 		line := strings.TrimSpace(lines[i])
-		if strings.Trim(line, "_-*=") == "" || appFooter.MatchString(line) {
+		if strings.Trim(line, "_-*=") == "" || mailfile.AppFooter.MatchString(line) {
 			next = typedLine{apart: true}
 			continue
 		}
-		legal = legal || disclaimer.MatchString(line)
+		legal = legal || mailfile.Disclaimer.MatchString(line)
 		for end := min(i+20, len(lines)-1); i < end && lines[i+1] != "" && !strings.HasSuffix(line, "."); i++ {
 			if !legal && (len(lines[i]) < wrapsAt || lowerWords(lines[i]) < 4 || lowerWords(lines[i+1]) == 0) {
 				break

@@ -22,13 +22,6 @@ func TestACommentInAShortOfferIsNoAnswer(t *testing.T) {
 	expect.Lacks(t, strings.Join(a.Rows[0].Cells, " "), "cats")
 }
 
-func TestAConditionBelowAShortOfferIsReported(t *testing.T) {
-	a, err := signup.Read(filledIn("120", "") + "\nWomen only,\nplease\nSent from my phone\n")
-	expect.NoError(t, err)
-	expect.Len(t, a.Ignored, 1)
-	expect.Equal(t, a.Ignored[0].Text, "Women only, please")
-}
-
 func TestShortOffersAreOnlyCombinedIfTheyAgree(t *testing.T) {
 	a, err := signup.Read(filledIn("", "") + filledIn("120", ""))
 	expect.NoError(t, err)

@@ -37,6 +37,8 @@ const (
 
 	firstLine = "Start of offer for Settle"
 	lastLine  = "End of offer for Settle" // shows that nothing was cut off
+
+	leadAdvice = "To add this offer to Settle, a lead copies this email, goes to People, then Approvals, and selects Paste an offer."
 )
 
 // SpareRoom is the answer that offers a room.
@@ -151,7 +153,7 @@ func (o Offer) EmailTo(s Scheme, now time.Time) Email {
 	}
 	lines = slices.Concat(lines, []string{
 		askSubmitted + ": " + now.In(marketplace.London).Format("2 January 2006 15:04:05"), lastLine, "",
-		"To add this offer to Settle, a lead copies this email, goes to People, then Approvals, and selects Paste an offer.", "",
+		leadAdvice, "",
 	})
 	return Email{To: s.Email, Subject: "Offer of " + what + " from " + plain(o.Name), Body: strings.Join(lines, "\n")}
 }

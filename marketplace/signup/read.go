@@ -1,7 +1,6 @@
 package signup
 
 import (
-	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -92,13 +91,17 @@ func IsEmail(text string) bool {
 type Answers struct {
 	Questions []string // those that anyone has answered
 	Rows      []Row
-	Ignored   []Line // lines in or just after an offer that belong to no answer
+	Ignored   []Line   // lines in an offer that belong to no answer. They are also among its Words
+	Unclaimed []string // words that could be from either of 2 people
 }
 
 // Row is one offer.
 type Row struct {
 	Line  int // where it starts
 	Cells []string
+
+	Words  string // whatever else the person wrote, without greetings, signatures or quoted emails
+	Sender string // the address that the offer seems to have come from; may be empty
 }
 
 // Line is a line of the text.
@@ -116,6 +119,7 @@ func Read(text string) (a Answers, _ error) {
 	text = unquoted(text)
 	markers, seen := marker.FindAllStringSubmatchIndex(text, -1), map[string]bool{}
 	line, counted := 1, 0
+	var forms []form
 	for i := 0; i < len(markers); i += 2 {
 		start := markers[i]
 		line, counted = line+strings.Count(text[counted:start[1]], "\n"), start[1]
@@ -126,16 +130,14 @@ func Read(text string) (a Answers, _ error) {
 			return a, invalid("The offer that starts on line %d is missing its last line, “%s”. Copy the whole email and try again. "+
 				"If the email has been cut short, ask the sender to use “Copy email” and send it again.", line, lastLine)
 		}
-		cells, err := a.readOffer(text[start[1]:markers[i+1][0]], line)
+		inside, earlier := text[start[1]:markers[i+1][0]], len(a.Ignored)
+		cells, err := a.readOffer(inside, line)
 		if err != nil {
 			return a, err
 		}
+		forms = append(forms, form{start[0], markers[i+1][1], cells, comments(inside, cells, a.Ignored[earlier:])})
 		if key := strings.Join(cells, "\n"); !seen[key] && !isBlank(cells) {
-			seen[key], a.Rows = true, append(a.Rows, Row{line, cells})
-			if cells[slices.Index(questions, askSubmitted)] == "" { // she typed it herself
-				end := markers[i+1][1]
-				a.notePostscript(lines, line+strings.Count(text[start[1]:end], "\n"))
-			}
+			seen[key], a.Rows = true, append(a.Rows, Row{Line: line, Cells: cells})
 		}
 	}
 	if len(a.Rows) == 0 && len(markers) > 0 {
@@ -145,37 +147,15 @@ func Read(text string) (a Answers, _ error) {
 		return a, invalid("Settle cannot find an offer in this text. Copy the whole email, including the lines “%s” and “%s”.", firstLine, lastLine)
 	}
 	err := a.dropCorrected(lines)
+	a.addWords(emailsIn(text, lines, forms))
 	a.dropUnanswered()
 	return a, err
 }
 
-// notePostscript reports the paragraph after an offer's last line, where a host adds conditions such as "women only".
-func (a *Answers) notePostscript(lines []string, last int) {
-	var added Line
-	for i := last; i < len(lines); i++ {
-		text := strings.TrimSpace(strings.Replace(unquoted(lines[i]), blankAdvice, "", 1))
-		if text == "" && added.Number > 0 || notHerWords.MatchString(text) || marker.MatchString(text) {
-			break
-		}
-		if text != "" {
-			added = Line{cmp.Or(added.Number, i+1), strings.TrimSpace(added.Text + " " + text)}
-		}
-		if len(added.Text) > maxOfferText {
-			break
-		}
-	}
-	if added.Number > 0 {
-		a.Ignored = append(a.Ignored, added)
-	}
-}
-
-// notHerWords starts a signature or a quoted email.
-var notHerWords = regexp.MustCompile(`(?i)^(sent from |get outlook |from:|on .* wrote:|--|__)`)
-
 // dropCorrected deals with an offer that was edited by hand, and so has the time of the original. The original is the
 // one that is quoted more deeply.
 func (a *Answers) dropCorrected(lines []string) error {
-	depth := func(r Row) int { return strings.Count(quoteMarks.FindString(lines[r.Line-1]), ">") }
+	depth := func(r Row) int { return quoteDepth(lines[r.Line-1]) }
 	var kept []Row
 	index := map[[2]string]int{}
 	for _, r := range a.Rows {

@@ -208,9 +208,9 @@ func (x helpIndex) BookedUntil(records []marketplace.ID) (last marketplace.Date,
 
 // HostsOf implements [diary.Index].
 func (x helpIndex) HostsOf(rooms []marketplace.ID) ([]marketplace.ID, error) {
-	return x.a.ids(x.ctx, `SELECT ifnull(r.host, r.owner) AS member FROM json_each(?) j
+	return x.a.ids(x.ctx, `SELECT coalesce(r.host, r.owner, r.id) FROM json_each(?) j
 		CROSS JOIN aggregate g ON g.subject = unhex(j.value) CROSS JOIN room r ON r.room = g.id
-		WHERE member IS NOT NULL ORDER BY j.key`, list(rooms))
+		ORDER BY j.key`, list(rooms))
 }
 
 func (a *asking) readReminders(ctx context.Context, rows *taskrows.Rows) (err error) {

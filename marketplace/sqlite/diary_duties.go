@@ -33,6 +33,9 @@ func (t *tx) watchDiary(ctx context.Context, f *folded) error {
 	if f.arrival != nil && (f.arrival.Erased || !f.arrival.JoinedTo.IsZero()) {
 		t.reviewNotes(ctx, 0)
 	}
+	if f.room != nil && f.room.State == marketplace.RoomRetired && f.room.HostPerson().IsZero() {
+		t.reviewNotes(ctx, 0)
+	}
 	if f.statement == nil {
 		return nil
 	}

@@ -82,3 +82,25 @@ func TestRefusals(t *testing.T) {
 		expect.Contains(t, m.Sentence(err), want)
 	}
 }
+
+func TestAReplyHasTheQuestionsAndOnlyHerWordsAreKept(t *testing.T) {
+	a := example()
+	a.Area = "Guildford"
+	c, err := a.content()
+	expect.NoError(t, err)
+	var page strings.Builder
+	expect.NoError(t, writeHTML("email.html.tmpl", c, &page))
+	const header = "From: priya@example.org\nContent-Type: "
+	const attribution = "On 4 Jan 2027, at 09:00, Ann <ann@example.org> wrote:"
+	for name, reply := range map[string]string{
+		"Outlook":    "text/html\n\n<p>Ladies only</p><hr><b>From:</b> Ann Lee<br><b>Sent:</b> Monday<br>" + page.String(),
+		"Apple Mail": "text/html\n\n<p>Ladies only</p><blockquote>" + attribution + "<br>" + page.String() + "</blockquote>",
+		"inside":     "text/plain\n\n" + attribution + "\n" + strings.Replace(c.plainText(), "optional.", "optional. Ladies only", 1),
+		"below":      "text/plain\n\n" + attribution + strings.ReplaceAll("\n"+c.plainText(), "\n", "\n> ") + "\nLadies only",
+	} {
+		answers, err := signup.Read(header + strings.Replace(reply, "full name: ", "full name: Priya Nair", 1))
+		expect.NoError(t, err, name)
+		expect.Equal(t, answers.Rows[0].Words, "Ladies only", name)
+		expect.Equal(t, answers.Rows[0].Sender, "priya@example.org", name)
+	}
+}

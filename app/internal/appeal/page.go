@@ -17,6 +17,7 @@ var templates embed.FS
 func writeHTML(name string, c *content, w io.Writer) error {
 	t, err := template.New(name).Funcs(template.FuncMap{
 		"street": street,
+		"lines":  strings.Lines,
 		"link":   func(link string) template.URL { return template.URL(link) }, //nolint:gosec // an escaped mailto or a checked number
 	}).ParseFS(templates, "*.tmpl")
 	if err != nil {
@@ -45,7 +46,7 @@ func writeEmail(c *content, w io.Writer) error {
 func (c *content) plainText() string {
 	all := []string{
 		c.Title, c.Why, fmt.Sprintf("%s %s a week. %s %s", c.Earn, c.Sum, c.Example, c.Basis),
-		"To offer a room, fill in these lines and email them to " + c.Offer.To + ". " + c.Assurance, c.Offer.Body, c.Next,
+		"To offer a room, reply with these lines filled in, or email them to " + c.Offer.To + ". " + c.Assurance, c.Offer.Body, c.Next,
 	}
 	for i, s := range c.Steps {
 		all = append(all, fmt.Sprintf("%d. %s. %s", i+1, s.Heading, s.Text))

@@ -7,10 +7,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/goodnews"
 	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/reply"
@@ -53,7 +56,7 @@ func (s *screen) readEmails(paths []string) {
 		}
 		var text []byte
 		for _, m := range mail.Messages {
-			text = append(text, m.Body+"\n"...)
+			text = append(text, m.AsOffer()+"\n"...)
 		}
 		return intake.ReadList(from.name(), text, "", intake.PeopleColumns)
 	})
@@ -96,4 +99,21 @@ func (s *screen) photoTiles() (tiles []fyne.CanvasObject) {
 		tiles = append(tiles, xwidget.VBox(look.Space4, keep, picture))
 	}
 	return tiles
+}
+
+// thank drafts replies to the people whose offers have been imported.
+func (s *screen) thank() {
+	plan := s.plan
+	read := func(ctx context.Context) ([]marketplace.KnownMember, error) { return plan.Members(ctx, s.store) }
+	ui.Load(s.desk.Work(), new(ui.Latest), read, func(people []marketplace.KnownMember, err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		var all []goodnews.Email
+		for _, m := range people {
+			all = append(all, goodnews.Email{To: m.ID, Name: m.Name, Draft: thanks.Offered})
+		}
+		goodnews.Show(s.desk, s.store, all...)
+	})
 }

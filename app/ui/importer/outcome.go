@@ -123,7 +123,9 @@ func (s *screen) ending() fyne.CanvasObject {
 			xwidget.CountOf(n, "stay is only a request", "stays are only requests")+". Check the Bookings page, because requests expire.", back)
 	}
 	if s.ended == nil {
-		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), back)
+		thank := xwidget.NewButton(xwidget.Secondary, "Thank them by email", s.thank)
+		thank.Hidden = s.signUps == nil
+		return xwidget.NewBanner(xwidget.BannerSuccess, "Imported", s.outcome(), thank, back)
 	}
 	sentence := xwidget.FormatCount(s.result.Accepted) + " of " + s.kind.count(s.plan.Accepted()) + " imported so far."
 	return xwidget.NewBanner(xwidget.BannerWarning, "The import stopped", sentence,

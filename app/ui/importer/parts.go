@@ -218,7 +218,9 @@ func (s *screen) otherNames() fyne.CanvasObject {
 func (s *screen) offers() *fyne.Container {
 	row := xwidget.Flow(look.Space16)
 	for _, offer := range []struct{ field, label string }{
-		{intake.AskChecked, "Yes, my trust made these checks"}, {intake.AskRename, "Use the list’s names"},
+		{intake.AskChecked, "Yes, my trust made these checks"},
+		{intake.AskRename, "Use the list’s names"},
+		{intake.AskSender, "Use the sender’s address"},
 	} {
 		if slices.Contains(s.plan.Asks, offer.field) && s.b.answers.All[offer.field] == "" {
 			row.Add(xwidget.NewButton(xwidget.Secondary, offer.label, func() {

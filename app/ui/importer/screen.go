@@ -373,7 +373,8 @@ func (s *screen) action() []fyne.CanvasObject {
 		return nil
 	case s.result != nil && s.ended == nil:
 		return s.next()
-	case s.result == nil && len(s.parts()) > 0 && s.accepted()+len(s.photos.Photos) > 0:
+	case s.result == nil && len(s.parts()) > 0 && s.accepted()+len(s.photos.Photos) > 0,
+		s.result == nil && s.signUps != nil && s.b.table.FromEmail() && len(s.plan.Cautions) > 0: // there may only be a new note
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import all", s.do)}
 	case s.result == nil && s.accepted() > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+s.kind.count(s.plan.Accepted()), s.do)}

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/goodnews"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -29,6 +30,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 		hosts = recorded.Balances()
 		offer(false, "Save a copy", func() { s.export(recorded, true) })
 	}
+	actions = append(actions, goodnews.OfRent(s.desk, s.data, hosts)...)
 	sum := hosts.Total()
 	allSent := len(hosts) > 0 && progress.State != rentpaid.Changed
 	if slices.ContainsFunc(hosts, func(b rentpaid.Balance) bool { return len(b.Payments) > 0 }) {

@@ -7,9 +7,11 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/goodnews"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -42,11 +44,14 @@ type approvals struct {
 	grid   *xwidget.Grid
 	all    *xwidget.CheckBox
 	record *xwidget.Button
+	tell   *xwidget.Button
 	card   *xwidget.Card
+
+	wasWaiting map[marketplace.ID]bool // since the page was opened
 }
 
 func newApprovals(s *screen) *approvals {
-	t := &approvals{s: s, ticked: map[marketplace.ID]bool{}}
+	t := &approvals{s: s, ticked: map[marketplace.ID]bool{}, wasWaiting: map[marketplace.ID]bool{}}
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[safety.Approval]{
 		{Title: "Name", Flex: 2, Cell: t.nameCell},
 		{Title: "Status", Width: 110, Cell: t.statusCell},
@@ -70,8 +75,9 @@ func newApprovals(s *screen) *approvals {
 			s.fill()
 		})
 	})
+	t.tell = ui.CompactButton(xwidget.Secondary, "Email the people just approved", func() { goodnews.Show(s.desk, s.source, t.justApproved()...) })
 	all := container.NewGridWrap(fyne.NewSize(170, look.InputHeight), t.all)
-	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), t.record))}, t.grid)) // its box is above those of the rows
+	t.card = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), t.record, t.tell))}, t.grid)) // its box is above those of the rows
 	return t
 }
 
@@ -130,6 +136,7 @@ func (t *approvals) subtitle() string {
 func (t *approvals) show(text, standing string) fyne.CanvasObject {
 	var own, others []safety.Approval
 	for _, a := range t.s.safety.approvals {
+		t.wasWaiting[a.Person] = t.wasWaiting[a.Person] || a.State != safety.Approved
 		switch {
 		case standing == showWaiting && a.State == safety.Approved, standing == showApproved && a.State != safety.Approved,
 			standing == showExpiring && !t.isExpiring(a),
@@ -179,5 +186,15 @@ func (t *approvals) showBar() {
 		t.record.Text += " for " + xwidget.CountOf(n, "person", "people")
 		t.record.Enable()
 	}
+	t.tell.Hidden = n > 0 || t.justApproved() == nil
 	t.card.Refresh()
+}
+
+func (t *approvals) justApproved() (all []goodnews.Email) {
+	for _, a := range t.s.safety.approvals {
+		if a.State == safety.Approved && a.MayRecord && t.wasWaiting[a.Person] {
+			all = append(all, goodnews.Email{To: a.Person, Name: a.Name, Draft: thanks.Approved})
+		}
+	}
+	return all
 }

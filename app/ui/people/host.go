@@ -95,7 +95,7 @@ func (s *hostScreen) show() {
 		main.Add(xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", notTold(p.Name)))
 	}
 	if p.NotMember {
-		aside.Add(xwidget.NewText(xwidget.Muted, "This host is not a member, so this page covers one room and has no notes. A coordinator can add the host."))
+		aside.Add(xwidget.NewText(xwidget.Muted, "This host is not a member, so this page covers one room and you cannot add notes. A coordinator can add the host."))
 	}
 	if p.Hosts {
 		main.Add(s.items("Guests", "Nobody is staying or expected.", ui.PageBooking, p.Guests))

@@ -7,10 +7,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/goodnews"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -109,6 +111,13 @@ func (s *screen) checksPart(p standing, then func(func()) func()) fyne.CanvasObj
 		xwidget.NewButton(xwidget.Primary, "Record checks", then(func() { s.askChecks([]safety.Approval{a}, p.homes, nil) })))
 	if len(a.Made) > 0 {
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Correct a mistake", then(func() { s.removeChecks(p) })))
+	}
+	label, email := "Thank them for offering", goodnews.Email{To: a.Person, Draft: thanks.Offered}
+	if a.State == safety.Approved {
+		label, email.Draft = "Email their approval", thanks.Approved
+	}
+	if a.State != safety.Expired {
+		acts.Add(xwidget.NewButton(xwidget.Secondary, label, then(func() { goodnews.Show(s.desk, s.source, email) })))
 	}
 	part.Add(acts)
 	return part

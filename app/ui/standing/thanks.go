@@ -23,7 +23,7 @@ func Thank(desk ui.Desk, draft func(context.Context) (thanks.Email, error)) func
 				content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 			}
 			content.Add(xwidget.NewText(xwidget.Body, "You can edit this in your email program before you send it."))
-			showEmail(desk, "Thank "+e.Who, content, e.Link(), e.Body)
+			showEmail(desk, "Email "+e.Who, content, e.Link(), e.Body)
 		})
 	}
 }

@@ -18,6 +18,7 @@ const (
 	fieldAbout                    = marketplace.FieldLetterAbout
 	fieldText                     = marketplace.FieldLetterText
 	fieldTurn                     = marketplace.FieldReference // of a change: one more than any that its writer had seen
+	fieldQuotes                   = marketplace.FieldName      // see Quote
 	fieldNote   marketplace.Field = 228                        // the note that a change is about
 	fieldDue    marketplace.Field = 229
 	fieldOwner  marketplace.Field = 230
@@ -40,8 +41,10 @@ type Index interface {
 	ArrivalName(marketplace.ID) (string, error)
 	// BookedUntil returns the last leaving date of a guest's confirmed bookings, or zero.
 	BookedUntil(records []marketplace.ID) (marketplace.Date, error)
-	// HostsOf returns the members who host some rooms.
+	// HostsOf returns the members who host some rooms. A room stands for a host who is not a member.
 	HostsOf(rooms []marketplace.ID) ([]marketplace.ID, error)
+	// RoomsOf returns a member's rooms.
+	RoomsOf(person marketplace.ID) ([]marketplace.ID, error)
 	// Erasures returns the statements that a member is erased.
 	Erasures(member marketplace.ID) ([]*marketplace.Entry, error)
 }
@@ -118,6 +121,7 @@ type Book struct {
 	byID      map[marketplace.ID]*thread
 	byRecord  map[marketplace.ID][]*thread
 	reminders []*thread // that are not done, by due day
+	hasQuotes bool
 }
 
 // NewBook sorts the lines. It ignores a change whose note is missing or belongs to another trust.
@@ -132,6 +136,7 @@ func NewBook(lines []*Line) *Book {
 			t = &thread{Line: l, about: l.id(fieldAbout)}
 			t.apply(l)
 			b.byID[l.Subject] = t
+			b.hasQuotes = b.hasQuotes || l.Fields[fieldQuotes] != ""
 			b.byRecord[t.about] = append(b.byRecord[t.about], t)
 			b.reminders = append(b.reminders, t)
 		case t != nil && t.Org == l.Org:

@@ -35,12 +35,17 @@ type Add struct {
 	Text  string
 	Due   marketplace.Date
 	Owner marketplace.ID // zero is the writer; a colleague is reminded today, unless there is a due day
+
+	quotes string // see Quote
 }
 
 // Decide implements [marketplace.Command].
 func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	return decide(v, func(d *desk) ([]marketplace.Draft, error) {
 		s := d.subject(c.About)
+		if s.isRoom && c.quotes == "" { // nobody can tell yet who lives there, and must not read it
+			s = &subject{}
+		}
 		org, err := d.trustFor(s)
 		if err != nil {
 			return nil, err
@@ -50,6 +55,9 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 				"If it cannot wait, ask another lead or a coordinator to add it.")
 		}
 		text := strings.TrimSpace(strings.ReplaceAll(c.Text, "\r\n", "\n"))
+		if c.quotes != "" && d.hasNote(s, text) {
+			return nil, nil
+		}
 		owner := cmp.Or(c.Owner, d.me.Person)
 		if owner != d.me.Person || c.About == Nobody {
 			c.Due = cmp.Or(c.Due, d.today)
@@ -59,6 +67,9 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 			return nil, err
 		}
 		content := fields{fieldText: text, fieldOwner: owner.String()}
+		if c.quotes != "" {
+			content[fieldQuotes] = c.quotes
+		}
 		if !c.Due.IsZero() {
 			content[fieldDue] = c.Due.String()
 		}

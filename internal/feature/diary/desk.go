@@ -83,6 +83,7 @@ type subject struct {
 	guest   *marketplace.Arrival // nil for a member
 	org     string
 	erased  bool
+	isRoom  bool // it stands for a host who is waiting to be added
 
 	exclusion *Exclusion // see desk.exclusion
 }
@@ -114,7 +115,7 @@ func (d *desk) member(id marketplace.ID) *subject {
 func (d *desk) guest(id marketplace.ID) *subject {
 	records, err := marketplace.RecordsOf(d.view, id)
 	if !d.found(err) {
-		return &subject{}
+		return d.hostOf(id)
 	}
 	s := &subject{guest: records[0], org: records[0].Facts.Org}
 	for _, a := range records {

@@ -22,7 +22,7 @@ func DutiesFor(v marketplace.View, lines []*Line, wasPassed func(marketplace.Dev
 		keys := map[marketplace.DeviceID][]*Line{}
 		for _, l := range lines {
 			s := d.subject(l.id(fieldAbout))
-			if s.erased {
+			if s.erased || d.isUndone(l, s) {
 				erased = append(erased, l)
 				continue
 			}
@@ -72,6 +72,6 @@ func AwaitingErasure(v marketplace.View, person marketplace.ID) (int, error) {
 		before := *d.subject(person)
 		before.erased = false
 		hidden := func(t *thread) bool { return !d.mayRead(d.me, &before, t.Org) }
-		return len(slices.DeleteFunc(d.book().about(before.records), hidden))
+		return len(slices.DeleteFunc(d.threadsAbout(d.book(), &before), hidden))
 	})
 }

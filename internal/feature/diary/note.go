@@ -25,7 +25,8 @@ type Note struct {
 	Done      bool
 	Changes   []Change // oldest first
 
-	others []Reader // who an open reminder can be handed to
+	others  []Reader // who an open reminder can be handed to
+	isQuote bool
 }
 
 // Change is something that was done to a reminder.
@@ -39,9 +40,13 @@ type Change struct {
 func (d *desk) note(t *thread) Note {
 	s, writer := d.subject(t.about), d.writerOf(t.Line)
 	n := Note{
-		ID: t.Subject, About: s.records[0], AboutName: d.nameOf(s), OnMember: d.sys.Persons[t.about] != nil,
+		ID: t.Subject, About: s.records[0], AboutName: d.nameOf(s), OnMember: s.guest == nil && t.about != Nobody,
 		At: t.Clock.Instant(), Writer: writer, WriterName: d.memberName(writer),
 		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
+	}
+	n.isQuote = t.Fields[fieldQuotes] != ""
+	if s.isRoom {
+		n.AboutName = t.Fields[fieldQuotes]
 	}
 	if !t.due.IsZero() {
 		n.Owner, n.OwnerName = t.owner, d.memberName(t.owner)
@@ -93,8 +98,13 @@ func (n *Note) Status() string {
 	return "Reminder for " + n.OwnerName + " on " + n.Due.Long() + "."
 }
 
-// Excerpt returns the start of the text, on one line.
-func (n *Note) Excerpt() string { return excerpt(n.Text) }
+// Excerpt returns the start of the text, on one line. A host's own words are not cut, because a condition often comes last.
+func (n *Note) Excerpt() string {
+	if n.isQuote {
+		return strings.ReplaceAll(n.Text, "\n", " ")
+	}
+	return excerpt(n.Text)
+}
 
 func excerpt(whole string) string {
 	const most = 240

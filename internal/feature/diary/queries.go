@@ -15,9 +15,9 @@ func About(v marketplace.View, person marketplace.ID) ([]Note, error) {
 		if len(book.Lines) == 0 {
 			return nil
 		}
-		for _, t := range book.about(d.subject(person).records) {
+		for _, t := range d.threadsAbout(book, d.subject(person)) {
 			if d.shows(t) {
-				all = append(all, d.note(t))
+				all = d.appendOnce(all, t)
 			}
 		}
 		return all
@@ -33,12 +33,13 @@ func HasNotes(v marketplace.View) (bool, error) {
 // cohort lists thousands.
 func HostsToCheck(v marketplace.View, rooms []marketplace.ID) ([]marketplace.ID, error) {
 	return withDesk(v, func(d *desk) []marketplace.ID {
-		if len(d.book().Lines) == 0 {
+		book := d.book()
+		if len(book.Lines) == 0 {
 			return nil
 		}
 		hosts, err := d.index.HostsOf(rooms)
 		d.found(err)
-		return hosts
+		return slices.DeleteFunc(hosts, func(id marketplace.ID) bool { return d.sys.Persons[id] == nil && book.byRecord[id] == nil })
 	})
 }
 
@@ -75,7 +76,7 @@ func newest(v marketplace.View, limit int, wanted func(*thread) bool) ([]Note, e
 			if t == nil || !wanted(t) || !d.shows(t) {
 				continue
 			}
-			all = append(all, d.note(t))
+			all = d.appendOnce(all, t)
 			if len(all) == limit {
 				break
 			}
@@ -143,7 +144,7 @@ func FormFor(v marketplace.View, person marketplace.ID) (Form, error) {
 	return withDesk(v, func(d *desk) Form {
 		s := d.subject(person)
 		org, refusal := d.trustFor(s)
-		if refusal != nil {
+		if refusal != nil || s.isRoom {
 			return Form{}
 		}
 		return Form{Name: d.nameOf(s), Readers: d.peopleAt(append(d.readers(s, org), d.me)), Advice: advice(s, org)}

@@ -41,7 +41,8 @@ func (d *desk) mayRead(a marketplace.Actor, s *subject, org string) bool {
 }
 
 func (d *desk) shows(t *thread) bool {
-	return t.Until >= d.today && d.mayRead(d.me, d.subject(t.about), t.Org)
+	s := d.subject(t.about)
+	return t.Until >= d.today && d.mayRead(d.me, s, t.Org) && !d.isUndone(t.Line, s)
 }
 
 // staffAt returns the computers of a trust's leads and of the coordinators.

@@ -10,14 +10,12 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
-	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 )
 
 // Source is the store.
 type Source interface {
 	safety.Source
-	payment.HostSource
 	rentpaid.Source
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 }
@@ -33,22 +31,14 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 	if err != nil {
 		return e, err
 	}
-	stay, err := src.WhoPays(ctx, booking)
-	if err != nil {
-		return e, err
-	}
-	rent, err := rentpaid.OfStay(ctx, src, &b.BookingRow)
-	if err != nil {
-		return e, err
-	}
 	err = src.WithView(ctx, func(v marketplace.View) (err error) {
-		e, err = forHost(v, &b, rentWords(stay, rent))
+		e, err = forHost(v, &b)
 		return err
 	})
 	return e, err
 }
 
-func forHost(v marketplace.View, b *marketplace.BookingDetail, rent string) (Email, error) {
+func forHost(v marketplace.View, b *marketplace.BookingDetail) (Email, error) {
 	room, err := v.Room(b.Room)
 	if err != nil {
 		return Email{}, err
@@ -67,13 +57,12 @@ func forHost(v marketplace.View, b *marketplace.BookingDetail, rent string) (Ema
 	if err != nil {
 		return Email{}, err
 	}
-	nights := int(b.LeftOn - b.ArrivedOn)
-	text := "Thank you for hosting for " + plural.Of(nights, "night") + "."
 	total, err := nightsHosted(v, cmp.Or(a.Person, room.ID))
-	if total > nights {
-		text += " That makes " + plural.Number(total) + " since you joined."
+	text := "Thank you for giving a colleague a home."
+	if total > 0 { // a stay can be several bookings, so one booking's figures would mislead
+		text += " You have now hosted for " + plural.Of(total, "night") + " in total."
 	}
-	return write(v, a, "Thank you for hosting", text+"\n\n"+rent, "Would you like to host again?", warnings), err
+	return write(v, a, "Thank you for hosting", text, "Would you like to host again?", warnings), err
 }
 
 func hostConcerns(v marketplace.View, a *notice.Agreement, room *marketplace.Room) ([]string, error) {
@@ -119,27 +108,4 @@ func nightsHosted(v marketplace.View, host marketplace.ID) (total int, _ error) 
 		}
 	}
 	return total, cmp.Or(bookingsErr, roomsErr, err)
-}
-
-// rentWords only calls rent paid once it is marked as paid. Settle never knows whether a guest has paid.
-func rentWords(stay payment.Stay, rent rentpaid.Amounts) string {
-	rows := stay.Rows(payment.ToHost)
-	text := "The rent is " + rows.Total.Value
-	guest := "your guest"
-	if stay.Terms.ViaTrust {
-		guest += " through the trust"
-	}
-	switch byTrust, byGuest := rows.Trust.Value, rows.Guest.Value; {
-	case byTrust != "" && byGuest != "":
-		text += ": " + byTrust + " from the trust and " + byGuest + " from " + guest
-	case byTrust != "":
-		text += ", from the trust"
-	case byGuest != "":
-		text += ", from " + guest
-	}
-	text += "."
-	if paid := rent.Total(rentpaid.Paid); paid > 0 {
-		text += " The trust has paid you " + payment.Pounds(paid) + "."
-	}
-	return text
 }

@@ -6,18 +6,22 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/payment"
 )
 
-func TestRentIsOnlyCalledPaidOnceItIsMarkedAsPaid(t *testing.T) {
-	from := m.NewDate(2027, 1, 25)
-	booking := &m.BookingDetail{BookingRow: m.BookingRow{Dates: m.Range{From: from, To: from + 56}, Week: 12000}}
-	expect.Equal(t, rentWords(payment.Of(m.PaymentFacts{}, booking, nil), nil), "The rent is £960.")
-
-	terms := &m.Entry{Fact: &m.PaymentSet{Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}}
-	stay := payment.Of(m.PaymentFacts{Entries: []*m.Entry{terms}}, booking, nil)
-	rent := rentpaid.Amounts{{Pence: 12000, State: rentpaid.Sent}, {Pence: 36000, State: rentpaid.NotSent}}
-	expect.Equal(t, rentWords(stay, rent), "The rent is £960: £480 from the trust and £480 from your guest.")
-	rent[0].State = rentpaid.Paid
-	expect.Contains(t, rentWords(stay, rent), "The trust has paid you £120.")
+func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
+	january, february := m.NewDate(2027, 1, 1), m.NewDate(2027, 2, 1)
+	rent := rentpaid.Amounts{
+		{Month: february, Pence: 900_00, State: rentpaid.Sent, On: february + 40},
+		{Month: january, Pence: 120_00, State: rentpaid.Paid, On: february},
+		{Month: january, Pence: -20_00, State: rentpaid.Paid, On: february + 30},
+		{Month: february, Pence: 200_00, State: rentpaid.Paid, On: february + 30},
+		{Month: february, Pence: 220_00, State: rentpaid.Paid, On: february + 30, Booking: m.ID{1}},
+	}
+	for day, want := range map[m.Date]string{0: "paid £400.00", february: "paid £120.00"} {
+		text, err := paidWords(rent, day)
+		expect.NoError(t, err)
+		expect.Contains(t, text, want)
+	}
+	_, err := paidWords(rent[:1], 0)
+	expect.Equal(t, m.CodeOf(err), m.Refused)
 }

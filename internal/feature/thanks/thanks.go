@@ -1,5 +1,5 @@
-// Package thanks drafts the email that a lead sends after a stay or a match. It is never sent automatically, raises no
-// task and stores nothing, so its absence tells a stopped host nothing.
+// Package thanks drafts the email that a lead sends after an offer, an approval, a payment, a stay or a match. It is
+// never sent automatically, raises no task and stores nothing, so its absence tells a stopped host nothing.
 package thanks
 
 import (
@@ -51,7 +51,7 @@ func involves(x *safety.Incident, a *notice.Agreement) bool {
 
 // write only invites someone back if they are still a member, and there is no warning about them.
 func write(v marketplace.View, a *notice.Agreement, subject, text, invitation string, warnings []string) Email {
-	if len(warnings) == 0 && !v.System().HasLeft(a.Person, 0) {
+	if invitation != "" && len(warnings) == 0 && !v.System().HasLeft(a.Person, 0) {
 		text += "\n\n" + invitation + " Just reply and tell us when."
 	}
 	e := Email{a.Letter(subject, text), warnings}

@@ -120,7 +120,7 @@ func Text(data []byte) (string, error) {
 	emails, err := Read(data)
 	var texts []string
 	for _, e := range emails {
-		texts = append(texts, e.Body)
+		texts = append(texts, Closed(e.Body, e.Address))
 	}
 	return strings.Join(texts, "\n"), err
 }
@@ -145,4 +145,12 @@ func SplitSender(text string) (name, address string) {
 		text = strings.TrimRight(text, " <[(")
 	}
 	return strings.Trim(strings.TrimSpace(text), `"'`), address
+}
+
+// EndOfEmail starts the line that [Closed] adds.
+const EndOfEmail = "End of email from:"
+
+// Closed ends an email's text with its sender, so that joined emails can be told apart. A heading would renumber its lines.
+func Closed(body, sender string) string {
+	return strings.TrimSuffix(body, "\n") + "\n" + EndOfEmail + " " + sender
 }

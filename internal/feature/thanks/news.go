@@ -1,0 +1,88 @@
+package thanks
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
+)
+
+const weWillAsk = "We will contact you when a colleague needs you. You can accept or decline each request."
+
+// Offered drafts the reply to a member whose offer has been added.
+func Offered(ctx context.Context, src Source, person marketplace.ID) (Email, error) {
+	return news(ctx, src, person, "Thank you for your offer", func(a safety.Approval) (string, error) {
+		const text = "Thank you for offering to help colleagues from overseas. We have received your offer.\n\n"
+		if a.Missing != 0 {
+			return text + "Next, we will contact you about your " + a.Missing.Words() + ". You can still say no later.", nil
+		}
+		return text + weWillAsk, nil
+	})
+}
+
+// Approved drafts the news that a member's checks are complete.
+func Approved(ctx context.Context, src Source, person marketplace.ID) (Email, error) {
+	return news(ctx, src, person, "Your checks are complete", func(a safety.Approval) (string, error) {
+		if a.State != safety.Approved || a.Until.IsZero() {
+			return "", marketplace.Errorf(marketplace.Refused, "This person is not approved. Record their checks first.")
+		}
+		return "Your checks are complete, and you are approved until " + a.Until.Long() + ". Thank you for your time.\n\n" + weWillAsk, nil
+	})
+}
+
+// Paid drafts the news of all the rent that was paid to a member on one day. A zero day means the latest.
+func Paid(ctx context.Context, src Source, person marketplace.ID, day marketplace.Date) (Email, error) {
+	rent, err := src.HostRent(ctx, person)
+	if err != nil {
+		return Email{}, err
+	}
+	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) { return paidWords(rent, day) })
+}
+
+func paidWords(rent rentpaid.Amounts, day marketplace.Date) (string, error) {
+	rent = slices.DeleteFunc(rent.ByMonth(), func(a rentpaid.Amount) bool { return a.State != rentpaid.Paid || a.Recovery || a.On.IsZero() })
+	var latest marketplace.Date
+	for _, a := range rent {
+		latest = max(latest, a.On)
+	}
+	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On != cmp.Or(day, latest) })
+	total := rent.Total(rentpaid.Paid)
+	if total <= 0 {
+		return "", marketplace.Errorf(marketplace.Refused, "Settle has no dated payment for this host. Mark their rent as paid first.")
+	}
+	return "Thank you for hosting. You have been paid " + total.String() + " in rent.\n\n" + strings.Join(rent.Lines(), "\n") +
+		"\n\nThis does not include any rent that a guest pays you directly. Please reply if the money does not reach you.", nil
+}
+
+func news(ctx context.Context, src Source, person marketplace.ID, subject string, words func(safety.Approval) (string, error)) (Email, error) {
+	return safety.Read(ctx, src, func(v marketplace.View, person marketplace.ID) (Email, error) {
+		member := v.System().Persons[person]
+		if member == nil {
+			return Email{}, marketplace.Errorf(marketplace.NotFound, "Settle can only draft this email to a member. A coordinator can add a host as a member.")
+		}
+		a := &notice.Agreement{ID: person, Person: person, Org: member.Org, GuestOrg: v.Actor().Org}
+		if err := address(v, a); err != nil {
+			return Email{}, err
+		}
+		approval, err := safety.ApprovalOf(v, a.Person)
+		if err != nil {
+			return Email{}, err
+		}
+		text, err := words(approval)
+		if err != nil {
+			return Email{}, err
+		}
+		stops, err := safety.Stops(v)
+		if err != nil {
+			return Email{}, err
+		}
+		stopped := slices.ContainsFunc(stops, func(s safety.Stop) bool { return s.Subject() == a.Person })
+		warnings, err := concerns(v, a, marketplace.Clearance{Stopped: stopped})
+		return write(v, a, subject, text, "", warnings), err
+	}, person)
+}

@@ -149,6 +149,10 @@ func (s Stay) guestRow(p Part, to Reader) Row {
 	case to == ToGuest:
 		row.Label = "You pay your host"
 	}
+	if note := s.advanceNote(p); note != "" {
+		row.Note = strings.TrimSpace(row.Note + " " + note)
+		return row
+	}
 	row.Detail += ", " + s.instalments(p.Nights)
 	return row
 }

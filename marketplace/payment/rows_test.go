@@ -67,3 +67,27 @@ func TestRowsFollowALateArrivalANewRentAndASharerWhoLeaves(t *testing.T) {
 	expect.Equal(t, rows.Leaves.String(), "Leaves: Thursday 21 January 2027")
 	expect.Equal(t, rows.Total.String(), "Your part: £31.75 for 7 nights")
 }
+
+func TestLeavingEarlyNamesWhatWasDueInAdvance(t *testing.T) {
+	for _, c := range []struct {
+		when           m.Frequency
+		booked, stayed m.Date
+		want           string
+	}{
+		{m.WeeklyInAdvance, 42, 4, "£70 was due in advance, which is £30 more"},
+		{m.WeeklyInAdvance, 10, 8, "£100 was due in advance, which is £20 more"},
+		{m.MonthlyInAdvance, 42, 4, "About £310 was due in advance, which is £270 more"},
+		{m.WeeklyInAdvance, 42, 14, ""},
+		{m.WeeklyInAdvance, 10, 10, ""},
+		{m.MonthlyInArrears, 42, 4, ""},
+	} {
+		b := &m.BookingDetail{BookingRow: booking(1, m.StateEndedEarly, first, 1)}
+		b.Dates.To, b.ArrivedOn, b.LeftOn = first+c.booked, first, first+c.stayed
+		row := stayOnTerms(b, m.PaymentTerms{Payer: m.PayerGuest, When: c.when}).Rows(payment.ToHost).Guest
+		due, _, _ := strings.Cut(row.Note, ".")
+		expect.Equal(t, due, c.want)
+		if c.want != "" {
+			expect.Lacks(t, row.Detail, "in advance")
+		}
+	}
+}

@@ -33,6 +33,7 @@ type Stay struct {
 
 	included      marketplace.Included
 	arrived, left bool
+	bookedTo      marketplace.Date
 }
 
 // HostSource is a [Source] that can answer for a host, who cannot list their guest's bookings in other rooms.
@@ -91,7 +92,7 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 	own := &Booking{b.BookingRow, b.Fold.Facts.People, b.Fold.GuestsLeft}
 	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
 	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
-	s.included = b.Fold.Included
+	s.included, s.bookedTo = b.Fold.Included, b.Dates.To
 	s.arrived, s.left = !b.ArrivedOn.IsZero(), !b.LeftOn.IsZero()
 	return s
 }

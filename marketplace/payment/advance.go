@@ -1,0 +1,43 @@
+package payment
+
+import (
+	"fmt"
+	"slices"
+
+	"settle.example/settle/marketplace"
+)
+
+// advanceNote compares the rent of a guest who left early with what had fallen due. It is empty if they are the same.
+// Settle does not know what a guest has paid, or what notice they agreed, so it promises no refund.
+func (s Stay) advanceNote(stayed Part) string {
+	when, booked := s.Terms.When, marketplace.Range{From: stayed.Nights.From, To: s.bookedTo}
+	inAdvance := when == marketplace.WeeklyInAdvance || when == marketplace.MonthlyInAdvance
+	if !s.left || !inAdvance || stayed.Nights.To >= booked.To {
+		return ""
+	}
+	s.nights.To = min(nextPayment(when, stayed.Nights), booked.To)
+	due := s.part(viaTrust | byGuest).Rent
+	if due <= stayed.Rent {
+		return ""
+	}
+	amount := Pounds(due)
+	daysDiffer := slices.ContainsFunc(s.guests, func(g sharer) bool { return g.terms != s.Terms })
+	if daysDiffer || when == marketplace.MonthlyInAdvance && !isOnePayment(when, booked) { // the day of the month is not recorded
+		amount = "About " + amount
+	}
+	return fmt.Sprintf("%s was due in advance, which is %s more. If it was paid, agree what happens to the difference.",
+		amount, Pounds(due-stayed.Rent))
+}
+
+// nextPayment returns the first day after some nights on which rent in advance falls due.
+func nextPayment(when marketplace.Frequency, nights marketplace.Range) marketplace.Date {
+	day := nights.From
+	for months := 1; day < nights.To; months++ {
+		if when == marketplace.WeeklyInAdvance {
+			day += 7
+		} else {
+			day = marketplace.DateOf(nights.From.Time().AddDate(0, months, 0))
+		}
+	}
+	return day
+}

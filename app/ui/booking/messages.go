@@ -66,7 +66,7 @@ func (s *screen) showLimit(string) {
 func (s *screen) conversation() []fyne.CanvasObject {
 	all := s.b.letters
 	first := max(0, len(all)-latestMessages)
-	if i := slices.IndexFunc(all[:first], s.isNew); i >= 0 {
+	if i := slices.IndexFunc(all, s.isNew); i >= 0 && (s.news || i < first) {
 		first = i
 	}
 	latest := s.letters(all[first:])

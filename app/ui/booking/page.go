@@ -1,7 +1,6 @@
 package booking
 
 import (
-	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -19,14 +18,16 @@ func (s *screen) show() {
 	s.header.Title, s.header.Subtitle = s.guest(), s.job()
 	s.header.SetActions(append(s.safetyAction(), s.back())...)
 
-	main := append(s.warnings(), s.changeCard(), xwidget.Static(s.stayCard()))
+	main := s.warnings()
+	if s.news { // opening the page has marked them as read
+		main = append(main, s.thread())
+	}
+	main = append(main, s.changeCard(), xwidget.Static(s.stayCard()))
 	if s.b.State == marketplace.StateConflict {
 		main = append(main, s.rooms)
 	}
 	cards, folds := s.sections()
-	if s.news {
-		cards = slices.Insert(cards, 0, s.thread())
-	} else {
+	if !s.news {
 		cards = append(cards, s.thread())
 	}
 	s.put(parts.Page(append(main, cards...), []fyne.CanvasObject{s.roomCard(), parts.Card(folds...)}))

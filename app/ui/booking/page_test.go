@@ -1,7 +1,9 @@
 package booking_test
 
 import (
+	"context"
 	"fmt"
+	"strings"
 	"testing"
 
 	"settle.example/settle/app/ui"
@@ -10,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -92,4 +95,19 @@ func TestAnOpenIncidentIsNeverFolded(t *testing.T) {
 		fold.SetOpen(false)
 	}
 	uitest.Wants(t, d.Page(), "Money incident", "View incident")
+}
+
+type unread struct{ *fake }
+
+func (unread) Conversation(context.Context, marketplace.ID) (notice.Conversation, error) {
+	return notice.Conversation{Unread: 1}, nil
+}
+
+func TestAnUnreadMessageComesFirst(t *testing.T) {
+	f, d := staying(marketplace.SideGuest), uitest.New(t)
+	f.letters = append(f.letters, marketplace.Letter{From: host, Text: "The boiler has broken"})
+	d.Put(booking.New(d, unread{f}, ui.ToID(ui.PageBooking, id(9))))
+	above, _, _ := strings.Cut(uitest.Said(d.Page()), "£96 a week")
+	expect.Contains(t, above, "The boiler has broken")
+	expect.Lacks(t, above, "parking")
 }

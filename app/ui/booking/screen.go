@@ -81,7 +81,7 @@ type screen struct {
 	message *xwidget.TextField
 	sending bool
 	known   []marketplace.Letter // others' messages that had been read before the page opened
-	news    bool                 // the page was opened with unread messages, so they come before the tasks
+	news    bool                 // the page was opened with unread messages, so they come first
 
 	first      string // what the route asks to open once the booking has loaded; see openIfAsked
 	closeRooms func() // closes the sheet of other rooms

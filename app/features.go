@@ -3,6 +3,7 @@ package app
 import (
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/internal/optional"
@@ -55,6 +56,7 @@ var (
 	_ optional.Starters       = data{}
 	_ optional.Overview       = data{}
 
+	_ drafts.Source      = data{}
 	_ callsheet.Data     = data{}
 	_ listing.HostSource = data{}
 	_ payments.Recorder  = data{}

@@ -59,7 +59,7 @@ func (c *noticesCmd) Run(e *env) error {
 			return err
 		}
 		if c.Drafts+c.Sent != "" {
-			return c.runDrafts(e, s, notice.Drafts(all, marketplace.InstantOf(e.time())))
+			return c.runDrafts(e, s, all)
 		}
 		if c.Phone {
 			all = notice.CallSheet(all)
@@ -76,11 +76,11 @@ type draftOut struct {
 }
 
 // runDrafts saves the waiting emails, or marks those in a folder as sent.
-func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err error) {
+func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice) (err error) {
 	if err := e.checkPrivate(c.Drafts); err != nil {
 		return err
 	}
-	done := "saved"
+	all, done := notice.Drafts(notices, marketplace.InstantOf(e.time())), "saved"
 	if c.Sent != "" {
 		all, done = drafts.In(c.Sent, all), "marked as sent"
 		if len(all) == 0 {
@@ -89,9 +89,7 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err
 		}
 		_, err = e.do(s, drafts.Sent(all))
 	} else if len(all) > 0 {
-		if err = accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err == nil {
-			err = drafts.Save(e.ctx, c.Drafts, all)
-		}
+		err = c.saveDrafts(e, s, notices)
 	}
 	if err != nil {
 		return err
@@ -109,6 +107,17 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, all []notice.Draft) (err
 			p.f("%s\nBefore you delete them, run %s.\n", drafts.Advice, words("notices --sent", `"`+c.Drafts+`"`))
 		}
 	})
+}
+
+func (c *noticesCmd) saveDrafts(e *env, s *sqlite.Store, notices []notice.Notice) error {
+	all, agreements, err := drafts.WithAgreements(e.ctx, s, notices, e.time())
+	if err != nil {
+		return err
+	}
+	if err := accesslog.Of(accesslog.DraftEmails, len(all)).Record(e.ctx, s); err != nil {
+		return err
+	}
+	return drafts.Save(e.ctx, c.Drafts, all, agreements...)
 }
 
 func (e *env) noticesAbout(s *sqlite.Store, typed string) ([]notice.Notice, error) {

@@ -155,6 +155,7 @@ type Details struct {
 	lacksSafetyDates bool
 	needsElectrical  bool
 	takesLodgers     bool
+	hasAgreement     bool // see [Notice.WithAgreement]
 
 	domains *marketplace.MailDomains // that the guest's trust has listed; nil if there are none
 

@@ -35,6 +35,8 @@ func (a *Agreement) stepsForHost() (heading string, steps []string) {
 	}
 	if a.Tenancy != "" {
 		steps = append(steps, "Give your tenant the terms in writing. Take no rent until you have both signed.")
+	} else if a.hasAgreement {
+		steps = append(steps, agreementIsAttached)
 	} else if a.takesLodgers {
 		steps = append(steps, "Ask us for your lodger agreement.")
 	}

@@ -8,6 +8,7 @@ import (
 	"io"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -34,7 +35,7 @@ func FileName(d notice.Draft) string {
 
 // Save writes a file for each draft, and a page with all of them. It refuses a folder that has other files, which could
 // be out-of-date drafts.
-func Save(ctx context.Context, folder string, all []notice.Draft) error {
+func Save(ctx context.Context, folder string, all []notice.Draft, agreements ...Agreement) error {
 	if files, _ := os.ReadDir(folder); len(files) > 0 {
 		return marketplace.Errorf(marketplace.Invalid, "The folder %s is not empty. Choose a new folder.", folder)
 	}
@@ -43,9 +44,22 @@ func Save(ctx context.Context, folder string, all []notice.Draft) error {
 	}
 	var emails []webmail.Email
 	for _, d := range all {
-		emails = append(emails, webmail.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()})
-		email := eml.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n"}
-		err := wholefile.Write(ctx, filepath.Join(folder, FileName(d)), "The email", email.Write)
+		listed := webmail.Email{Who: d.Who, To: d.To, Subject: d.Subject, Body: d.Body, Caution: d.Caution()}
+		email, name := eml.Draft{To: d.To, Subject: d.Subject, Body: d.Body + "\n"}, FileName(d)
+		if i := slices.IndexFunc(agreements, func(a Agreement) bool { return a.draft == name }); i >= 0 {
+			file := agreements[i].file
+			beside := strings.TrimSuffix(name, ".eml") + "-" + file.Name // for webmail; it names the host, to prevent a mix-up
+			email.Files, listed.Files = []eml.File{file}, []string{beside}
+			err := wholefile.Write(ctx, filepath.Join(folder, beside), "The agreement", func(w io.Writer) error {
+				_, err := w.Write(file.Content)
+				return err
+			})
+			if err != nil {
+				return err
+			}
+		}
+		emails = append(emails, listed)
+		err := wholefile.Write(ctx, filepath.Join(folder, name), "The email", email.Write)
 		if err != nil {
 			return err
 		}

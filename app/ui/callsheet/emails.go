@@ -2,6 +2,8 @@ package callsheet
 
 import (
 	"context"
+	"slices"
+	"time"
 
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
@@ -11,6 +13,7 @@ import (
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/pack"
 )
 
 // emails returns the drafts for the people who pass the filter, on any tab.
@@ -28,53 +31,133 @@ func callsIn(items []*item) (calls []notice.Notice) {
 }
 
 func (s *screen) showEmails() {
-	n := len(s.emails())
-	s.emailsButton.Text, s.emailsButton.Hidden = "Save "+plural.Of(n, "email"), n == 0
+	all := s.emails()
+	s.emailsButton.Text, s.emailsButton.Hidden = "Save "+emailsAndPacks(len(all), len(s.packsWith(all))), len(all) == 0
+}
+
+func emailsAndPacks(emails, packs int) string {
+	if packs == 0 {
+		return plural.Of(emails, "email")
+	}
+	return plural.Of(emails, "email") + " and " + plural.Of(packs, "pack")
 }
 
 func (s *screen) saveEmails() {
 	s.focusList()
 	name := "emails-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-150405")
 	s.desk.Save("Save the emails in a new folder", name, func(folder string) {
-		all := s.emails()
-		s.desk.Long("Saving emails", func(ctx context.Context, _ func(int, int)) error {
-			if err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
+		all, calls := s.emails(), callsIn(s.matching())
+		guests, phone, now := s.packsWith(all), s.desk.Setting(ui.SettingPhone), s.desk.Now()
+		var packs []pack.Member
+		s.desk.Long("Saving emails", func(ctx context.Context, progress func(int, int)) (err error) {
+			if err = s.saveDrafts(ctx, folder, calls, now); err != nil {
 				return err
 			}
-			return drafts.Save(ctx, folder, all)
+			if packs, err = s.readyPacks(ctx, guests, phone, now); len(packs) == 0 {
+				return err
+			}
+			if err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(packs))); err != nil {
+				return err
+			}
+			_, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, packs)
+			return err
 		}, func(err error) {
 			if err != nil {
 				s.desk.Fail(err)
 				return
 			}
-			s.askWhichWereSent(folder, all)
+			s.askWhichWereSent(folder, all, packs)
 		})
 	})
 }
 
+func (s *screen) saveDrafts(ctx context.Context, folder string, calls []notice.Notice, now time.Time) (err error) {
+	all := notice.Drafts(calls, marketplace.InstantOf(now))
+	var agreements []drafts.Agreement
+	if source, ok := s.data.(drafts.Source); ok {
+		if all, agreements, err = drafts.WithAgreements(ctx, source, calls, now); err != nil {
+			return err
+		}
+	}
+	if err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
+		return err
+	}
+	return drafts.Save(ctx, folder, all, agreements...)
+}
+
 // askWhichWereSent records the emails as they were saved, so any later news stays on the list.
-func (s *screen) askWhichWereSent(folder string, all []notice.Draft) {
+func (s *screen) askWhichWereSent(folder string, all []notice.Draft, packs []pack.Member) {
 	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, "The emails are in "+folder+". "+drafts.Advice),
 		xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Open folder", func() { ui.OpenSaved(s.desk, folder) })),
 		xwidget.NewText(xwidget.Strong, "Untick any that you did not send."))
-	boxes := make([]*xwidget.CheckBox, len(all))
-	for i, d := range all {
-		boxes[i] = xwidget.NewCheckBox(d.Who+": "+d.Subject, nil)
-		boxes[i].Checked = true
-		content.Objects = append(content.Objects, boxes[i])
+	var boxes []*xwidget.CheckBox
+	addBox := func(label string) {
+		box := xwidget.NewCheckBox(label, nil)
+		box.Checked = true
+		boxes, content.Objects = append(boxes, box), append(content.Objects, box)
+	}
+	for _, d := range all {
+		addBox(d.Who + ": " + d.Subject)
 		if d.Outside {
 			content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", d.Caution()))
 		}
 	}
-	s.desk.Dialog("Send "+plural.Of(len(all), "email")+" from your mailbox", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
+	for _, p := range packs {
+		addBox(p.Arrival.Name + ": Arrival pack")
+	}
+	if len(packs) > 0 {
+		content.Add(xwidget.NewText(xwidget.Muted, packsAdvice))
+	}
+	s.desk.Dialog("Send "+emailsAndPacks(len(all), len(packs))+" from your mailbox", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Mark as sent", Kind: xwidget.Primary, Do: func() bool {
-			var sent []notice.Draft
-			for i, d := range all {
-				if boxes[i].Checked {
-					sent = append(sent, d)
-				}
-			}
-			s.desk.Act(drafts.Sent(sent), plural.Of(len(sent), "email")+" marked as sent.", nil)
+			s.markSent(ticked(all, boxes), ticked(packs, boxes[len(all):]))
 			return true
 		}})
+}
+
+const packsAdvice = "For new Outlook or Outlook on the web, the packs are listed in emails-to-send.html. " +
+	"For large print or another language, create the pack from the guest’s page instead."
+
+func ticked[T any](all []T, boxes []*xwidget.CheckBox) (chosen []T) {
+	for i := range all {
+		if boxes[i].Checked {
+			chosen = append(chosen, all[i])
+		}
+	}
+	return chosen
+}
+
+// markSent leaves out a pack whose plans have changed since it was saved, because the guest still needs the new one.
+func (s *screen) markSent(emails []notice.Draft, packs []pack.Member) {
+	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
+	var latest []pack.Member
+	s.desk.Long("Marking as sent", func(ctx context.Context, _ func(int, int)) (err error) {
+		latest, err = s.readyPacks(ctx, arrivalsOf(packs), phone, now)
+		return err
+	}, func(err error) {
+		if err != nil {
+			s.desk.Fail(err)
+			return
+		}
+		var sent marketplace.Batch
+		var changed []string
+		for _, saved := range packs {
+			if slices.ContainsFunc(latest, func(p pack.Member) bool { return p.Arrival.Arrival == saved.Arrival.Arrival && p.SamePlans(saved.Pack) }) {
+				sent.Commands = append(sent.Commands, saved.MarkSent())
+			} else {
+				changed = append(changed, saved.Arrival.Name)
+			}
+		}
+		done := emailsAndPacks(len(emails), len(sent.Commands)) + " marked as sent."
+		if len(emails) > 0 {
+			sent.Commands = append(sent.Commands, drafts.Sent(emails))
+		}
+		if len(sent.Commands) > 0 {
+			s.desk.Act(sent, done, nil)
+		}
+		if len(changed) > 0 {
+			s.desk.Fail(marketplace.Errorf(marketplace.Refused, "The details for %s have changed since you saved their pack. "+
+				"It has not been marked as sent. Check their page, and send a new pack.", plural.And(changed)))
+		}
+	})
 }

@@ -2,8 +2,14 @@ package callsheet
 
 import (
 	"context"
+	"slices"
+	"time"
 
+	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -24,4 +30,64 @@ func (s *screen) checkPacks() {
 			s.page.Refresh()
 		}
 	})
+}
+
+// lastToConfirm returns the guests for whom nothing is left but confirmations that are among the emails.
+func lastToConfirm(items []*item, emails []notice.Draft) (guests []marketplace.ID) {
+	drafted, unsettled := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
+	for _, given := range drafts.Sent(emails) {
+		drafted[given.Key.About] = true
+	}
+	for _, it := range items {
+		confirms := drafted[it.id] && it.needsCall() && it.notice.Stage == notice.Confirmed && !it.isUnanswered()
+		if !confirms && it.status <= standing.RequestUnsaved {
+			unsettled[it.arrival] = true
+		} else if confirms && !slices.Contains(guests, it.arrival) {
+			guests = append(guests, it.arrival)
+		}
+	}
+	return slices.DeleteFunc(guests, func(guest marketplace.ID) bool { return unsettled[guest] })
+}
+
+// readyPacks returns the complete first packs of guests who are still to arrive. Any other pack needs a look on its own page.
+func (s *screen) readyPacks(ctx context.Context, guests []marketplace.ID, phone string, now time.Time) ([]pack.Member, error) {
+	source, ok := s.data.(pack.Source)
+	if !ok {
+		return nil, nil
+	}
+	cohort, err := pack.ReadCohort(ctx, source, guests, pack.Choices{Language: marketplace.English, Phone: phone}, now)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(cohort.Complete(), func(m pack.Member) bool {
+		sent, _ := m.Sent()
+		step := m.Journey.Step(marketplace.StepPack)
+		isWanted := sent.IsZero() && step != nil && step.Status != marketplace.StatusNotNeeded
+		return !isWanted || m.Arrival.Email == "" || m.Arrival.At.Date() < marketplace.DateOf(now)
+	}), nil
+}
+
+func (s *screen) checkReadyPacks() {
+	items, phone, now := s.shownItems(), s.desk.Setting(ui.SettingPhone), s.desk.Now()
+	guests := lastToConfirm(items, notice.Drafts(callsIn(items), marketplace.InstantOf(now)))
+	read := func(ctx context.Context) ([]pack.Member, error) { return s.readyPacks(ctx, guests, phone, now) }
+	ui.Load(s.desk.Work(), &s.latestReady, read, func(ready []pack.Member, _ error) { // the packs page reports the error
+		if guests := arrivalsOf(ready); !slices.Equal(guests, s.packReady) && !s.closed {
+			s.packReady = guests
+			s.showEmails()
+			s.page.Refresh()
+		}
+	})
+}
+
+func arrivalsOf(packs []pack.Member) (guests []marketplace.ID) {
+	for _, p := range packs {
+		guests = append(guests, p.Arrival.Arrival)
+	}
+	return guests
+}
+
+// packsWith returns the guests whose packs are saved with the emails.
+func (s *screen) packsWith(emails []notice.Draft) []marketplace.ID {
+	return slices.DeleteFunc(lastToConfirm(s.shownItems(), emails), func(guest marketplace.ID) bool { return !slices.Contains(s.packReady, guest) })
 }

@@ -35,8 +35,9 @@ type screen struct {
 	loaded   bool
 	closed   bool
 
-	packsDue    bool // a guest with a confirmed bed needs to be sent a pack
-	latestPacks ui.Latest
+	packsDue                 bool             // a guest with a confirmed bed needs to be sent a pack
+	packReady                []marketplace.ID // the guests whose packs can go with the emails
+	latestPacks, latestReady ui.Latest
 
 	header                 *xwidget.PageHeader
 	stopButton, nextButton *xwidget.Button
@@ -236,6 +237,7 @@ func (s *screen) load() {
 				s.focusList()
 			}
 			s.checkPacks()
+			s.checkReadyPacks()
 		}
 	})
 }

@@ -403,5 +403,5 @@ func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 	expect.Len(t, o.Done, 0)
 	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].Checked = false
 	o.Dialogs[0].Verbs[1].Do()
-	expect.Equal(t, o.Done, []m.Command{o.open[2].Told(o.now)})
+	expect.Equal(t, o.Done[0].(m.Batch).Commands, []m.Command{o.open[2].Told(o.now)})
 }

@@ -1,0 +1,63 @@
+package app
+
+import (
+	"path/filepath"
+	"testing"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
+)
+
+func TestAPackIsSavedAndMarkedWithTheLastConfirmation(t *testing.T) {
+	d := newDesktop(t)
+	first := d.emptyFolder()
+	d.putDemo()
+	first.Open()
+	d.untilItSays("Leave the demo")
+	d.outside = d.store
+	meera := firstOf[m.ArrivalRow](t)(d.store.Arrivals(t.Context(), m.ArrivalFilter{Text: "Meera"})).Arrival
+	read := func() *pack.Pack {
+		p, err := pack.Read(t.Context(), d.store, meera, d.o.Now)
+		expect.NoError(t, err)
+		return p
+	}
+	isSent := func() bool {
+		on, changed := read().Sent()
+		return !on.IsZero() && changed == ""
+	}
+	d.do(read().Journey.Tick(m.StepPack, m.StepOpen, 0))
+
+	desk := tour{uitest.New(t), d.screens()}
+	desk.Person, desk.Time = d.shell.Me(), d.o.Now
+	desk.Do = func(c m.Command) (m.Receipt, error) { return d.store.Do(t.Context(), c) }
+	save := func() {
+		desk.Pick, desk.Dialogs = t.TempDir(), nil
+		desk.open(ui.To(ui.PageCallSheet).Set("text", "meera"))
+		uitest.Press(t, desk.Desk, "Save 1 email and 1 pack")
+		files, _ := filepath.Glob(filepath.Join(desk.Pick, "*.eml"))
+		expect.Len(t, files, 2)
+		expect.Equal(t, isSent(), false, "saving is not sending")
+	}
+
+	save()
+	pairings, err := d.store.Pairings(t.Context(), m.PairingFilter{Arrival: meera, Open: true})
+	expect.NoError(t, err)
+	for _, p := range pairings {
+		if p.Kind == m.OfferPickup {
+			d.do(m.GivePhone{Pairing: p.Pairing, Phone: "07700 900123"})
+		}
+	}
+	uitest.All[*xwidget.CheckBox](desk.Dialogs[0].Content)[0].Checked = false
+	desk.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, isSent(), false, "the saved pack has the driver’s old number")
+	expect.Contains(t, m.Sentence(desk.Failed[0]), "Meera Krishnan")
+
+	save()
+	desk.Dialogs[0].Verbs[1].Do()
+	expect.Equal(t, isSent(), true)
+	uitest.Lacks(t, desk.open(ui.To(ui.PageCallSheet).Set("text", "meera")), "Save 1 email")
+}

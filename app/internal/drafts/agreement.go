@@ -1,0 +1,74 @@
+package drafts
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"time"
+
+	"settle.example/settle/internal/eml"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/report"
+)
+
+// Source is the store.
+type Source interface {
+	payment.Source
+	accesslog.Recorder
+	Me(ctx context.Context) (marketplace.Me, error)
+	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
+	RoomDetail(ctx context.Context, id marketplace.ID) (marketplace.RoomDetail, error)
+}
+
+// Agreement is a lodger agreement, for the email that confirms its booking to the host.
+type Agreement struct {
+	draft string // its [FileName]
+	file  eml.File
+}
+
+// WithAgreements returns the drafts for some notices, and the agreements to [Save] with them. It adds each agreement to the access log.
+func WithAgreements(ctx context.Context, from Source, all []notice.Notice, now time.Time) (_ []notice.Draft, agreements []Agreement, _ error) {
+	sheet, at := notice.CallSheet(all), marketplace.InstantOf(now)
+	for i := range sheet {
+		n, suits := sheet[i].WithAgreement()
+		if !suits || len(notice.Drafts(sheet[i:i+1], at)) == 0 {
+			continue
+		}
+		file, err := readAgreement(ctx, from, n.ID, now)
+		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotAllowed && code != marketplace.NotFound {
+			return nil, nil, err
+		}
+		if file != nil {
+			sheet[i], agreements = n, append(agreements, Agreement{FileName(n.Draft(at)), *file})
+		}
+	}
+	return notice.Drafts(sheet, at), agreements, nil
+}
+
+// readAgreement returns nil unless the user manages the booking and can read its guests' names.
+func readAgreement(ctx context.Context, from Source, booking marketplace.ID, now time.Time) (*eml.File, error) {
+	b, err := from.BookingDetail(ctx, booking)
+	if err != nil || b.Side == marketplace.SideNone || len(b.Names) == 0 {
+		return nil, err
+	}
+	me, meErr := from.Me(ctx)
+	room, roomErr := from.RoomDetail(ctx, b.Room)
+	pay, payErr := payment.Read(ctx, from, &b)
+	if err := cmp.Or(meErr, roomErr, payErr); err != nil {
+		return nil, err
+	}
+	page := report.AgreementWith(&b, &room, pay.ForAgreement(), me.System, now).MadeBy(me)
+	file, write := eml.File{Name: "agreement.pdf", MediaType: "application/pdf"}, report.WritePDF
+	if report.PDFWarning(page) != "" {
+		file, write = eml.File{Name: "agreement.html", MediaType: "text/html; charset=utf-8"}, report.WriteHTML
+	}
+	var content bytes.Buffer
+	if err := cmp.Or(write(&content, page), accesslog.OfAgreement(&b.Fold.Facts).Record(ctx, from)); err != nil {
+		return nil, err
+	}
+	file.Content = content.Bytes()
+	return &file, nil
+}

@@ -83,7 +83,9 @@ func TestLeavingEarlyNamesWhatWasDueInAdvance(t *testing.T) {
 	} {
 		b := &m.BookingDetail{BookingRow: booking(1, m.StateEndedEarly, first, 1)}
 		b.Dates.To, b.ArrivedOn, b.LeftOn = first+c.booked, first, first+c.stayed
-		row := stayOnTerms(b, m.PaymentTerms{Payer: m.PayerGuest, When: c.when}).Rows(payment.ToHost).Guest
+		stay := stayOnTerms(b, m.PaymentTerms{Payer: m.PayerGuest, When: c.when})
+		row := stay.Rows(payment.ToHost).Guest
+		expect.Contains(t, stay.Summary()[0], c.want)
 		due, _, _ := strings.Cut(row.Note, ".")
 		expect.Equal(t, due, c.want)
 		if c.want != "" {

@@ -128,7 +128,11 @@ func (s Stay) sentences(v voice) (all []string) {
 		payee = s.Trust
 	}
 	text := fmt.Sprintf("%s %s %s for %s.", v.pays, payee, guest.Rent, describe(guest.Nights))
-	text += timing(s.Terms.When, guest.Nights)
+	if note := s.advanceNote(guest); note == "" {
+		text += timing(s.Terms.When, guest.Nights)
+	} else if v != toHost || !s.Terms.ViaTrust { // or else it is between the guest and the trust
+		text += " " + note
+	}
 	if s.Terms.ViaTrust {
 		text += " The trust then pays " + v.host + "." + v.whenSent()
 	}

@@ -8,7 +8,8 @@ import (
 )
 
 // advanceNote compares the rent of a guest who left early with what had fallen due. It is empty if they are the same.
-// Settle does not know what a guest has paid, or what notice they agreed, so it promises no refund.
+// Settle does not know what a guest has paid, or what notice they agreed, so it promises no refund. It points to the
+// lead, because the guest may have left for their safety.
 func (s Stay) advanceNote(stayed Part) string {
 	when, booked := s.Terms.When, marketplace.Range{From: stayed.Nights.From, To: s.bookedTo}
 	inAdvance := when == marketplace.WeeklyInAdvance || when == marketplace.MonthlyInAdvance
@@ -25,7 +26,7 @@ func (s Stay) advanceNote(stayed Part) string {
 	if daysDiffer || when == marketplace.MonthlyInAdvance && !isOnePayment(when, booked) { // the day of the month is not recorded
 		amount = "About " + amount
 	}
-	return fmt.Sprintf("%s was due in advance, which is %s more. If it was paid, agree what happens to the difference.",
+	return fmt.Sprintf("%s was due in advance, which is %s more. If it was paid, the recruitment lead can help with the difference.",
 		amount, Pounds(due-stayed.Rent))
 }
 

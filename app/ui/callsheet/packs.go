@@ -33,17 +33,21 @@ func (s *screen) checkPacks() {
 }
 
 // lastToConfirm returns the guests for whom nothing is left but confirmations that are among the emails.
-func lastToConfirm(items []*item, emails []notice.Draft) (guests []marketplace.ID) {
+func lastToConfirm(items []*item, emails []notice.Draft, now marketplace.Instant) (guests []marketplace.ID) {
 	drafted, unsettled := map[marketplace.ID]bool{}, map[marketplace.ID]bool{}
 	for _, given := range drafts.Sent(emails) {
 		drafted[given.Key.About] = true
 	}
 	for _, it := range items {
-		confirms := drafted[it.id] && it.needsCall() && it.notice.Stage == notice.Confirmed && !it.isUnanswered()
-		if !confirms && it.status <= standing.RequestUnsaved {
+		confirms := it.needsCall() && it.notice.Stage == notice.Confirmed && !it.isUnanswered()
+		switch {
+		case confirms && drafted[it.id]:
+			if !slices.Contains(guests, it.arrival) {
+				guests = append(guests, it.arrival)
+			}
+		case confirms && !it.notice.IsUntold(now): // they know who is coming, and only need a phone number
+		case it.status <= standing.RequestUnsaved:
 			unsettled[it.arrival] = true
-		} else if confirms && !slices.Contains(guests, it.arrival) {
-			guests = append(guests, it.arrival)
 		}
 	}
 	return slices.DeleteFunc(guests, func(guest marketplace.ID) bool { return unsettled[guest] })
@@ -69,7 +73,8 @@ func (s *screen) readyPacks(ctx context.Context, guests []marketplace.ID, phone 
 
 func (s *screen) checkReadyPacks() {
 	items, phone, now := s.shownItems(), s.desk.Setting(ui.SettingPhone), s.desk.Now()
-	guests := lastToConfirm(items, notice.Drafts(callsIn(items), marketplace.InstantOf(now)))
+	at := marketplace.InstantOf(now)
+	guests := lastToConfirm(items, notice.Drafts(callsIn(items), at), at)
 	read := func(ctx context.Context) ([]pack.Member, error) { return s.readyPacks(ctx, guests, phone, now) }
 	ui.Load(s.desk.Work(), &s.latestReady, read, func(ready []pack.Member, _ error) { // the packs page reports the error
 		if guests := arrivalsOf(ready); !slices.Equal(guests, s.packReady) && !s.closed {
@@ -89,5 +94,6 @@ func arrivalsOf(packs []pack.Member) (guests []marketplace.ID) {
 
 // packsWith returns the guests whose packs are saved with the emails.
 func (s *screen) packsWith(emails []notice.Draft) []marketplace.ID {
-	return slices.DeleteFunc(lastToConfirm(s.shownItems(), emails), func(guest marketplace.ID) bool { return !slices.Contains(s.packReady, guest) })
+	guests := lastToConfirm(s.shownItems(), emails, marketplace.InstantOf(s.desk.Now()))
+	return slices.DeleteFunc(guests, func(guest marketplace.ID) bool { return !slices.Contains(s.packReady, guest) })
 }

@@ -186,6 +186,7 @@ type TickStep struct {
 	Again   bool // record it even if the step is already in this state
 
 	Edition string // of the pack's details, as the user saw them
+	Payer   Clock  // the last change of who pays that the pack had
 }
 
 // Tick returns the command for a step of this plan, with the details that the user saw.
@@ -198,7 +199,7 @@ func (j *Journey) Tick(key string, state StepState, on Date) TickStep {
 		c.Told, c.Again = j.told.by(key), key == StepPack && j.packEdited
 	}
 	if state == StepDone && key == StepPack {
-		c.Edition = j.edition()
+		c.Edition, c.Payer = j.edition(), j.lastPayerChange().Payer
 	}
 	return c
 }
@@ -250,6 +251,9 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	drafts, err := a.sealAnew(v, fact, fields)
 	if c.Edition != "" {
 		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: editionKey + c.Edition, State: StepDone, On: today}})
+	}
+	if c.Payer != 0 && len(ticks[payerTick(c.Payer)]) == 0 {
+		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: payerTick(c.Payer), State: StepDone, On: today}})
 	}
 	return append(drafts, arranged...), err
 }

@@ -13,12 +13,7 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	if tick.Step != StepPack || tick.State != StepDone || p.Today > p.landing {
 		return ""
 	}
-	var sent Clock
-	for _, t := range p.ticks[StepPack] {
-		if t.fact.State == StepDone {
-			sent = max(sent, t.clock)
-		}
-	}
+	sent := p.lastPack().clock
 	var all []string
 	add := func(changed bool, what string) {
 		if changed {

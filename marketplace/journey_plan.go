@@ -28,6 +28,7 @@ type JourneyBed struct {
 	Outcode     string
 	RentChanged Instant
 	Host        ID
+	News        BedNews
 }
 
 // JourneyPairing is a pairing of any kind as a journey reads it.
@@ -140,6 +141,7 @@ type planner struct {
 	unsealed bool
 	ticks    map[string][]signed[StepTicked]
 
+	mustUpdate  bool // see stayUpdate
 	ticksHidden bool // so the state of private steps is not known
 }
 
@@ -393,6 +395,12 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 		if edits := p.editsSince(&t.fact); edits != "" {
 			s.Changed, p.packEdited = strings.TrimPrefix(s.Changed+"; "+edits, "; "), true
 		}
+		if update := p.stayUpdate(&t.fact); update != "" {
+			if p.Today > p.landing { // the rest was about the journey here
+				s.Changed = ""
+			}
+			s.Changed, p.packEdited, p.mustUpdate = strings.TrimPrefix(s.Changed+"; "+update, "; "), true, true
+		}
 		if s.Changed != "" && p.Today <= p.lastUseful(&s) {
 			s.Status = StatusOpen
 		}
@@ -527,7 +535,11 @@ var anchorWaits = map[string]string{DayRegistration: "due after professional reg
 // lastUseful returns the last day on which doing the step still helps.
 func (p *planner) lastUseful(s *PlannedStep) Date {
 	switch s.Key {
-	case "pack_sent", "pickup_arranged", "met", "peers", "evisa":
+	case StepPack:
+		if !p.mustUpdate {
+			return p.landing
+		}
+	case "pickup_arranged", "met", "peers", "evisa":
 		return p.landing
 	case "welcome_call":
 		if p.Short { // the first day's call takes its place

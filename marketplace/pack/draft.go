@@ -65,10 +65,16 @@ func (p *Pack) coveringNote() (subject, body string) {
 	subject = "Your arrival pack from " + p.Facts.OrgName
 	body = "Your arrival pack is attached. Please save it on your phone before you travel. " +
 		"The web page (.html) is made for your phone. The .ics file adds your key dates to your calendar."
-	if on, _ := p.Sent(); p.Arrival.Closed {
+	if p.hasArrived() {
+		body = "Your pack is attached. The web page (.html) is made for your phone."
+	}
+	if on, changed := p.Sent(); p.Arrival.Closed {
 		body = "Your plans with us no longer apply. Do not use any pack that we sent you before."
 	} else if !on.IsZero() {
 		body += " This pack replaces the one that we sent on " + on.Long() + "."
+		if changed != "" {
+			subject, body = "Your updated arrival pack from "+p.Facts.OrgName, join("\n\n", p.whatChanged(), body)
+		}
 	}
 	body = join(" ", "Hello", p.greetedAs()) + ",\n\n" + body + "\n\n" + join("\n", p.me.Name, p.Facts.OrgName) + "\n"
 	if p.me.Rehearsal {

@@ -15,6 +15,10 @@ func (d *document) glance(beds []bed, current int) {
 	}
 	d.part(report.Section{Heading: title, Layout: report.Glance})
 	bedless := d.bedless()
+	var later []marketplace.Range // gaps that follow the address
+	if i := slices.IndexFunc(bedless, func(r marketplace.Range) bool { return current >= 0 && r.From > beds[current].nights.From }); i >= 0 {
+		bedless, later = bedless[:i], bedless[i:]
+	}
 	unmet := travelling && d.flies() && d.acceptedPickup() == nil && !d.Arrival.PickupArranged
 	missing := unmet || len(bedless) > 0
 	for _, nights := range bedless {
@@ -34,6 +38,9 @@ func (d *document) glance(beds []bed, current int) {
 		if current < len(beds)-1 {
 			d.say("Your next address is further down.")
 		}
+	}
+	for _, nights := range later {
+		d.noBed(nights)
 	}
 	if !missing {
 		d.whoToCall("")

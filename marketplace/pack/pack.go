@@ -305,13 +305,17 @@ func (p *Pack) agreedHelpers() []marketplace.PairingRow {
 	})
 }
 
-func (p *Pack) acceptedPickup() *marketplace.PairingRow {
+// acceptedPickup chooses between 2 drivers as the journey does, so that cancelling the one in the pack puts it out of date.
+func (p *Pack) acceptedPickup() (driver *marketplace.PairingRow) {
 	for _, h := range p.helpers() {
-		if h.Kind == marketplace.OfferPickup {
-			return &h
+		if h.Kind != marketplace.OfferPickup {
+			continue
+		}
+		if driver == nil || h.Pairing == p.Journey.Tick(marketplace.StepPack, marketplace.StepDone, 0).Told.Pickup {
+			driver = &h
 		}
 	}
-	return nil
+	return driver
 }
 
 // bedless returns the nights to come that have neither a confirmed bed nor another arrangement.

@@ -2,6 +2,7 @@ package pack
 
 import (
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace"
 )
@@ -26,7 +27,7 @@ func (p *Pack) otherChanges() string {
 	}
 	var all []string
 	add := func(changed bool, what string) {
-		if changed {
+		if changed && !strings.Contains(step.Changed, what) {
 			all = append(all, what)
 		}
 	}

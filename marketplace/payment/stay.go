@@ -148,18 +148,28 @@ func (s Stay) PayerChanged() marketplace.Instant {
 		was.terms.When = now.terms.When
 		return was.terms == now.terms || was.terms.Payer == marketplace.PayerUnset
 	}
+	if e := s.lastChange(func(was, now Stay) bool { return slices.EqualFunc(was.guests, now.guests, same) }); e != nil {
+		return e.Clock.Instant()
+	}
+	return 0
+}
+
+// LastChange returns the entry that last changed the terms or the deposit, or nil.
+func (s Stay) LastChange() *marketplace.Entry { return s.lastChange(Stay.Same) }
+
+func (s Stay) lastChange(same func(was, now Stay) bool) *marketplace.Entry {
 	for i, e := range slices.Backward(s.facts.Entries) {
 		if !s.mayChangeWith(e.Fact) {
 			continue
 		}
-		after := s.guests
+		after := s
 		s.facts.Entries = s.facts.Entries[:i]
 		s.resolve()
-		if !slices.EqualFunc(s.guests, after, same) {
-			return e.Clock.Instant()
+		if !same(s, after) {
+			return e
 		}
 	}
-	return 0
+	return nil
 }
 
 // mayChangeWith leaves out carried terms, because they only keep what a guest already had.

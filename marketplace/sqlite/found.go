@@ -190,7 +190,7 @@ func (s *Store) writeFirst(ctx context.Context, f marketplace.Founding, act func
 		if err := t.exec(ctx, `INSERT INTO meta (id, system, rehearsal, self, rules) VALUES (1, zeroblob(32), ?, ?, ?)`, f.Rehearsal, f.Device, rules); err != nil {
 			return err
 		}
-		if err := t.begin(ctx); err != nil {
+		if err := t.beginNewFolder(ctx); err != nil {
 			return err
 		}
 		if err := t.rememberMachine(ctx); err != nil {

@@ -306,7 +306,7 @@ func follow(ctx context.Context, dir string, system oplog.Hash, rehearsal bool, 
 		if err := t.exec(ctx, `INSERT INTO meta (id, system, rehearsal, rules) VALUES (1, ?, ?, ?)`, system, rehearsal, rules); err != nil {
 			return err
 		}
-		return t.begin(ctx)
+		return t.beginNewFolder(ctx)
 	}, db.Durable)
 	if err != nil {
 		return nil, errors.Join(err, s.Close())

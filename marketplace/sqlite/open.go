@@ -134,6 +134,9 @@ func (s *Store) start(ctx context.Context, o Options) error {
 		if err := t.advanceTime(ctx); err != nil {
 			return err
 		}
+		if err := t.noteUpgrade(ctx); err != nil {
+			return err
+		}
 		return t.closeWithDuties(ctx)
 	})
 	if db.IsFull(err) { // the data can still be read

@@ -52,6 +52,9 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if in.KeptAway, err = a.keptFrom(ctx, id); err != nil {
 		return j, err
 	}
+	if err = a.fillBedNews(ctx, traveller{foldKey: foldKey{id: id}, beds: in.Beds}); err != nil {
+		return j, err
+	}
 	if j, err = marketplace.JourneyOf(in); err == nil && unseal {
 		j.NotShared, err = in.Arrival.NotSharedWith(trialView{ctx, a})
 	}

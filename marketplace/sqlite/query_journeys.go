@@ -48,6 +48,9 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
 	}
+	if err := a.fillBedNews(ctx, people...); err != nil {
+		return nil, err
+	}
 	basis, err := a.journeyBasis(ctx)
 	if err != nil {
 		return nil, err

@@ -20,7 +20,7 @@ var sets = map[string]map[string]int{
 	"help":    named[marketplace.OfferKind](),
 	"side":    named[marketplace.Side](),
 
-	"change":    {"open": int(marketplace.ChangeOpen)},
+	"change":    {"open": int(marketplace.ChangeOpen), "in_effect": int(marketplace.ChangeInEffect)},
 	"feature":   {"women_guests": int(marketplace.WomenGuests)},
 	"aggregate": {"system": int(marketplace.AggregateSystem), "letter": int(marketplace.AggregateLetter)},
 	"outcome":   {"applied": int(marketplace.Applied), "waiting": int(marketplace.Waiting)},

@@ -1,0 +1,75 @@
+package marketplace
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// BedNews has the changes to a booking that its dates and rent do not show. It leaves out those from before an upgrade.
+type BedNews struct {
+	Rebooked  bool    // so a difference in its dates or rent is new
+	Sharers   Instant // when someone left or rejoined it
+	Corrected Instant // when a lead corrected the nights
+	Payer     Clock   // when it changed who pays, how or the deposit
+	PayerOn   DeviceID
+}
+
+// payerKey starts a tick that says which change of payer a sent pack had. Older versions pass over it.
+const payerKey = "pack_payer_"
+
+func payerTick(changed Clock) string { return payerKey + strconv.FormatUint(uint64(changed), 16) }
+
+func (j *Journey) lastPayerChange() (last BedNews) {
+	for _, b := range j.beds {
+		if b.News.Payer > last.Payer {
+			last = b.News
+		}
+	}
+	return last
+}
+
+// stayUpdate says what a guest has yet to hear about her dates, rent or payer. Unlike the rest of a pack, those matter
+// until she leaves.
+func (p *planner) stayUpdate(tick *StepTicked) string {
+	isLive := func(b JourneyBed) bool {
+		return b.State.In(StateConfirmed, StateArrived) && b.nights().To > p.Today && b.LeftOn.IsZero() && !b.Stopped
+	}
+	if tick.Step != StepPack || tick.State != StepDone || !p.anyBed(isLive) {
+		return ""
+	}
+	var all []string
+	add := func(changed bool, what string) {
+		if changed {
+			all = append(all, what)
+		}
+	}
+	was, is, sent := tick.Told, p.told, p.lastPack()
+	// Until the landing, the rest of the pack's changes include these.
+	if p.Today > p.landing && slices.ContainsFunc(p.in.Beds, func(b JourneyBed) bool { return b.News.Rebooked }) {
+		sameRooms := was.Bed == is.Bed && was.LastBed == is.LastBed
+		add(!sameRooms && !was.Lands.IsZero(), "the bed has changed")
+		add(sameRooms && (was.Nights != is.Nights || was.InAll != is.InAll), "the dates of the stay have changed")
+		add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.clock.Instant() }), "the rent has changed")
+	}
+	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the nights have been corrected")
+	add(p.missedPayer(sent), "who pays has changed")
+	add(p.anyBed(func(b JourneyBed) bool { return b.News.Sharers > sent.clock.Instant() }), "who shares the room and its rent has changed")
+	return strings.Join(all, "; ")
+}
+
+// missedPayer also finds an earlier change that had not reached the computer that sent the pack.
+func (p *planner) missedPayer(sent origin) bool {
+	last := p.lastPayerChange()
+	mayHaveCrossed := last.Payer != 0 && last.PayerOn != sent.ref.Device
+	return last.Payer > sent.clock || mayHaveCrossed && len(p.ticks[payerTick(last.Payer)]) == 0
+}
+
+func (p *planner) lastPack() (last origin) {
+	for _, t := range p.ticks[StepPack] {
+		if t.fact.State == StepDone && t.clock > last.clock {
+			last = t.origin
+		}
+	}
+	return last
+}

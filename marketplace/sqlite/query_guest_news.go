@@ -1,0 +1,100 @@
+package sqlite
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// fillBedNews adds to each guest's beds what a journey needs to tell whether her pack is out of date.
+func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
+	upgraded, err := a.upgraded(ctx)
+	if err != nil {
+		return err
+	}
+	live := map[marketplace.ID]marketplace.Instant{} // with the time from which a change is news
+	for _, p := range people {
+		for _, b := range p.beds {
+			if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > a.today {
+				live[b.Booking] = max(b.Accepted, upgraded)
+			}
+		}
+	}
+	if len(live) == 0 {
+		return nil
+	}
+	changed, err := a.rebookings(ctx, upgraded)
+	if err != nil {
+		return err
+	}
+	stays, err := a.staysWithNewTerms(ctx, live)
+	for _, p := range people {
+		for i := range p.beds {
+			b := &p.beds[i]
+			b.News = changed[b.Booking]
+			b.News.Rebooked = b.News.Rebooked || upgraded.IsZero()
+			if stay, ok := stays[b.Booking]; ok {
+				if e := stay.For(p.id).LastChange(); e != nil && e.Clock.Instant() >= live[b.Booking] {
+					b.News.Payer, b.News.PayerOn = e.Clock, e.Ref.Device
+				}
+			}
+		}
+	}
+	return err
+}
+
+// rebookings returns the stays whose dates, rent or sharers may have changed since a time.
+func (a *asking) rebookings(ctx context.Context, since marketplace.Instant) (map[marketplace.ID]marketplace.BedNews, error) {
+	all := map[marketplace.ID]marketplace.BedNews{}
+	return all, a.each(ctx, `SELECT b.id, iif(b.corrected_at > ?1, b.corrected_at, 0) AS corrected,
+			b.news_at > ?1 AND (SELECT count(*) FROM booking_person WHERE booking = b.booking) > 1 AS shared
+		FROM booking b WHERE b.state IN ({booking: confirmed, arrived, cancelled}) AND b.ends > ?2
+			AND (shared OR corrected OR ?1 > 0 AND (max(b.confirmed_at, b.ended_at, b.rent_at) >= ?1
+				OR EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: in_effect} AND c.deadline >= ?1)
+					AND EXISTS (SELECT 1 FROM entry WHERE aggregate = b.room AND (clock >> 16) / 1000 >= ?1)))`,
+		[]any{since, a.today}, func(scan scanner) error {
+			var id marketplace.ID
+			var shared bool
+			var b *marketplace.Booking
+			changes := marketplace.BedNews{Rebooked: true}
+			err := scan(&id, &changes.Corrected, &shared)
+			if err == nil && shared {
+				_, b, err = a.keptBooking(ctx, id)
+			}
+			if b != nil {
+				changes.Sharers = b.GuestsChanged.At
+			}
+			all[id] = changes
+			return err
+		})
+}
+
+// staysWithNewTerms returns who pays for those of some bookings whose terms may have been set since their times.
+func (a *asking) staysWithNewTerms(ctx context.Context, since map[marketplace.ID]marketplace.Instant) (map[marketplace.ID]payment.Stay, error) {
+	entries, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind IN (?, ?, ?)) AND (clock >> 16) / 1000 >= ?",
+		marketplace.PaymentDefaultSet{}.Kind(), marketplace.GuestPayerSet{}.Kind(), marketplace.PaymentSet{}.Kind(),
+		slices.Min(slices.Collect(maps.Values(since))))
+	var forAny marketplace.Instant
+	own := map[marketplace.ID]marketplace.Instant{}
+	for _, e := range foldable(entries) {
+		if set, ok := e.Fact.(*marketplace.PaymentSet); ok {
+			own[set.Booking] = e.Clock.Instant()
+		} else {
+			forAny = e.Clock.Instant()
+		}
+	}
+	wanted := maps.Clone(since)
+	maps.DeleteFunc(wanted, func(id marketplace.ID, at marketplace.Instant) bool { return max(own[id], forAny) < at })
+	if err != nil || len(wanted) == 0 {
+		return nil, err
+	}
+	stays, err := a.termsOfStays(ctx, wanted)
+	byBooking := map[marketplace.ID]payment.Stay{}
+	for _, s := range stays {
+		byBooking[s.Booking] = s
+	}
+	return byBooking, err
+}

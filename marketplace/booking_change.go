@@ -2,6 +2,7 @@ package marketplace
 
 import (
 	"cmp"
+	"encoding/binary"
 	"slices"
 	"strings"
 
@@ -130,6 +131,13 @@ type AnswerChange struct {
 	Booking ID
 	Change  ID // zero is the one that is open
 	Agree   bool
+	ForHost bool // a lead is recording the host's own refusal, so the host need not be told of it
+}
+
+// HostRefusalKey identifies the record that a host refused a change through a lead. The answer itself looks the same as
+// a withdrawal by that lead.
+func HostRefusalKey(booking, change ID) NoticeKey {
+	return NoticeKey{Kind: "change_refused", About: booking, Cause: int64(binary.BigEndian.Uint32(change[:]))}
 }
 
 // Decide implements [Command].
@@ -158,8 +166,13 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 	}
+	var whose []Draft
+	speaksForHost := (c.ForHost || !guest) && v.Actor().Person != r.HostPerson() && v.Actor().Roles.Has(leadRoles)
+	if speaksForHost && !c.Agree {
+		whose = []Draft{{Fact: &NoticeGiven{Key: HostRefusalKey(b.ID, change.ID), Outcome: NoticePhoned}}}
+	}
 	if !change.RentFrom.IsZero() {
-		return []Draft{{Fact: &RepricingAnswered{Room: r.ID, Booking: b.ID, Change: change.ID, Agree: c.Agree}}}, nil
+		return append([]Draft{{Fact: &RepricingAnswered{Room: r.ID, Booking: b.ID, Change: change.ID, Agree: c.Agree}}}, whose...), nil
 	}
 	if c.Agree {
 		if change.Facts.Dates.To <= b.ArrivedOn { // the arrival was recorded or corrected after the proposal
@@ -170,7 +183,7 @@ func (c AnswerChange) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 	}
-	return []Draft{{Subject: r.ID, Fact: &ChangeAnswered{Change: change.ID, Agree: c.Agree}}}, nil
+	return append([]Draft{{Subject: r.ID, Fact: &ChangeAnswered{Change: change.ID, Agree: c.Agree}}}, whose...), nil
 }
 
 // wholeStay adds the nights since an earlier arrival. A calendar cannot hold nights that were past when it was asked.

@@ -451,7 +451,7 @@ func (c *bookChangeCmd) Run(e *env) error {
 			dates.To = c.Leave
 		}
 		if !proposes {
-			return marketplace.AnswerChange{Booking: id, Agree: c.Agree}, nil
+			return marketplace.AnswerChange{Booking: id, Agree: c.Agree, ForHost: c.side() == marketplace.SideHost}, nil
 		}
 		return marketplace.ProposeChange{Booking: id, Side: c.side(), Dates: dates, Week: c.Rent, OwnRoom: c.OwnRoom}, err
 	})

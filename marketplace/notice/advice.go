@@ -27,9 +27,11 @@ func (n *Notice) advice() (all []string) {
 	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
 		all = append(all, giveBankDetails)
 	}
-	if expects && !n.checkFrom.IsZero() {
-		all = append(all, "By law, you must check every adult’s right to rent before they move in. Do this on or after "+
-			n.checkFrom.Long()+", and keep a dated copy. The recruitment lead can help. Do not email any documents. "+howToCheck)
+	if n.losesRent() {
+		all = append(all, aboutRent)
+	}
+	if expects {
+		all = append(all, n.rightToRent()...)
 	}
 	if (asks || expects) && n.lacksSafetyDates {
 		all = append(all, askForSafetyDates)
@@ -38,6 +40,14 @@ func (n *Notice) advice() (all []string) {
 		}
 	}
 	return all
+}
+
+func (a *Agreement) rightToRent() block {
+	if a.checkFrom.IsZero() {
+		return nil
+	}
+	return block{"By law, you must check every adult’s right to rent before they move in. Do this on or after " +
+		a.checkFrom.Long() + ", and keep a dated copy. The recruitment lead can help. Do not email any documents. " + howToCheck}
 }
 
 // note returns what the lead typed with a request. The opening already has the words that Settle adds.

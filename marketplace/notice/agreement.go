@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/unreadable"
 	"settle.example/settle/marketplace/payment"
@@ -54,6 +55,11 @@ type Agreement struct {
 	Week    marketplace.Pence
 	People  int
 	Changes []Change
+	Closed  []news.Change // oldest first
+
+	Cause     news.Cause          // of an ending that nobody chose
+	GuestCame bool                // an arrival is recorded, whatever the stage
+	Upgraded  marketplace.Instant // when this computer stopped using a version that gave less news
 
 	HeardCancelled marketplace.Instant // when they were told of a cancellation that had already been undone
 	CorrectedAt    marketplace.Instant // when a lead corrected the nights slept, if that was recently
@@ -143,6 +149,8 @@ type Details struct {
 	Stay     *payment.Stay
 	OnlyRoom bool // the host has no other, so it needs no name
 
+	LeadsOwnNumber string // the store adds it for a draft
+
 	// These are sealed. An email only has those in an [Introduction].
 	Phone, Email, Reference, Guest string
 	Needs                          marketplace.Needs
@@ -167,6 +175,7 @@ type Details struct {
 	continues  bool              // see [marketplace.Room.Continues]
 	addsGuest  bool
 	reinstates bool
+	hasAnother bool   // the same guest has another booking of the room
 	rents      string // of a stay that has more than one
 	practice   bool
 
@@ -193,7 +202,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if a.InPerson, err = marketplace.AnswersInPerson(v, a.Person); err != nil {
 		return err
 	}
-	if a.Stage == Confirmed && a.GuestOrg != "" {
+	if (a.Stage == Confirmed || a.Stage == Cancelled) && a.GuestOrg != "" {
 		if a.howToReach, err = (leadAt{a.Lead, a.GuestOrg}).howToReach(v, a.LeadPhone); err != nil {
 			return err
 		}
@@ -220,6 +229,10 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if b, ok := room.BookingByID(a.ID); ok {
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
+		a.hasAnother = slices.ContainsFunc(room.Bookings, func(x *marketplace.Booking) bool {
+			isLive := x.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && x.Dates.To > today
+			return x != b && isLive && slices.Contains(x.Guests(), a.Arrival)
+		})
 		if len(b.Earlier) > 0 {
 			a.rents = b.Rents()
 		}

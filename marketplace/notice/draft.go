@@ -35,10 +35,10 @@ func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
 }
 
 func (n Notice) awaitsEmail() bool {
-	return n.Call != "" && n.State != Refused && (!n.isTold() || n.missesNote())
+	return n.Call != "" && n.Key.Kind != kindNumber && n.State != Refused && (!n.isTold() || n.missesNote())
 }
 
-// Draft words the notice, after any other news of its agreement that the person has not had.
+// Draft words the notice, with any other news of its agreement that the person has not had.
 func (n *Notice) Draft(now marketplace.Instant) Draft {
 	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != ""}
 	for _, part := range n.parts() {
@@ -48,21 +48,25 @@ func (n *Notice) Draft(now marketplace.Instant) Draft {
 	for i := range d.Sent {
 		d.Sent[i].Address = cmp.Or(n.Contact.EmailIn, n.roomDetailsIn)
 	}
-	paragraphs := []string{greeting(n.Name)}
+	all := []Notice{*n}
 	for _, other := range n.currentNotices(now) {
 		covered := other.Key == n.Key || other.Key.Kind == kindIntroduction || other.Key.Reminder
 		if !covered && !other.isTold() {
-			paragraphs = other.addTo(paragraphs, now)
+			all = append(all, other)
 		}
 	}
-	paragraphs = n.addTo(paragraphs, now)
+	paragraphs, sections := []string{greeting(n.Name)}, sectionsOf(all)
+	for _, s := range sections {
+		s.phone = n.LeadsOwnNumber
+		paragraphs = append(paragraphs, s.text(now))
+	}
 	if n.howToReach != "" {
 		paragraphs = append(paragraphs, n.howToReach)
 	}
 	if len(n.Introduction.Guests) > 0 {
 		paragraphs = append(paragraphs, keepPrivate)
 	}
-	d.Subject, d.Body = practice(n.practice, n.subject(), strings.Join(paragraphs, "\n\n"))
+	d.Subject, d.Body = practice(n.practice, sections[0].main.subject(), strings.Join(paragraphs, "\n\n"))
 	d.Outside = d.Private && d.To != "" && n.domains != nil && !n.domains.Allows(d.To)
 	if d.Outside {
 		d.Subject = secureMark + d.Subject

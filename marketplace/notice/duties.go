@@ -9,6 +9,8 @@ import (
 
 const askForContact = " Ask the recruitment lead to put you in touch."
 
+const numberForDriver = " If we have your colleague’s phone number, we will call you with it before the flight."
+
 // duties tells someone who may never open Settle what the help involves, and how to get what this email does not contain.
 // It may be empty.
 func (n *Notice) duties() (text string) {
@@ -22,8 +24,10 @@ func (n *Notice) duties() (text string) {
 		text = " You would meet them at the airport and take them to where they are staying."
 	}
 	switch named := len(n.Introduction.Guests) > 0; {
-	case !confirms, named && n.Help == marketplace.OfferPickup:
+	case !confirms:
 		return text
+	case named && n.Help == marketplace.OfferPickup:
+		return text + numberForDriver
 	case named && n.Room.IsZero() && !n.Help.OneOff():
 		return text + " We do not email contact details, so the recruitment lead will phone to put you in touch."
 	case named && n.Room.IsZero() && outing.Is(n.Help):

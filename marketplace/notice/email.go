@@ -118,8 +118,6 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		for _, part := range n.parts() {
 			e.keys = append(e.keys, part.Key)
 		}
-		e.Subject, paragraphs = n.subject(), n.addTo(paragraphs, now)
-		e.ask(&n, now)
 		if n.note() != "" {
 			e.keys, e.NamesGuest = append(e.keys, n.noteKey()), true
 		}
@@ -129,14 +127,18 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	if err != nil {
 		return e, err
 	}
-	paragraphs = append(r.addPrompts(&e, paragraphs), contacts...)
-	if len(r.Notices)+len(r.Prompts) > 1 {
-		e.Subject = r.subjectOfSeveral()
+	sections := sectionsOf(r.Notices)
+	prompts, chores := r.addPrompts(&e, sections), r.addChores(&e, sections)
+	for _, s := range sections {
+		e.Subject, paragraphs = s.main.subject(), append(paragraphs, s.text(now))
+		e.ask(&s, now)
 	}
-	for _, c := range r.Chores {
-		if paragraphs = append(paragraphs, c.paragraph()); c.Count == 0 {
-			e.keys = append(e.keys, c.Key)
-		}
+	for _, p := range prompts {
+		e.Subject, paragraphs = p.subject, append(paragraphs, p.paragraph)
+	}
+	paragraphs = slices.Concat(paragraphs, contacts, chores)
+	if parts := len(sections) + len(prompts); parts > 1 {
+		e.Subject = r.subjectOfSeveral(parts)
 	}
 	if key, _ := DigestKey(e.Person, now); len(r.Chores) > 0 {
 		e.keys = append(e.keys, key)
@@ -147,6 +149,22 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	e.Subject, e.Body = practice(v.System().Rehearsal, e.Subject, strings.Join(append(paragraphs, closing), "\n\n"))
 	e.ID = fmt.Sprintf("settle.%.16x", sha256.Sum256(fmt.Append(repeats, e.keys, e.address)))
 	return e, names.err
+}
+
+// addChores records the recipient's chores, and words those that are not part of a section.
+func (r *Recipient) addChores(e *Email, sections []section) (paragraphs []string) {
+	for _, c := range r.Chores {
+		if c.Count == 0 {
+			e.keys = append(e.keys, c.Key)
+		}
+		i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == c.Key.About })
+		if i >= 0 && c.Key.Kind == marketplace.TaskRightToRent {
+			sections[i].advice = sections[i].main.rightToRent()
+		} else {
+			paragraphs = append(paragraphs, c.paragraph())
+		}
+	}
+	return paragraphs
 }
 
 // mergeIntroductions drops each introduction whose details are in another of the notices. The result goes into the email's
@@ -167,36 +185,15 @@ func (r *Recipient) mergeIntroductions(e *Email) (repeats []byte) {
 	return repeats
 }
 
-// addTo adds the notice to an email. News that has the same terms as earlier news only adds its opening, above them.
-func (n *Notice) addTo(paragraphs []string, now marketplace.Instant) []string {
-	if n.NeedsAnswer() {
-		return append(paragraphs, n.paragraph(now))
-	}
-	opening, terms, duties := n.wording().opening, n.terms(now), n.duties()
-	if i := slices.Index(paragraphs, terms); i >= 0 {
-		if n.Key.Kind == kindIntroduction && n.introductions() == 0 { // there are no earlier details to replace
-			opening = duties
-		}
-		if slices.ContainsFunc(paragraphs[:i], func(p string) bool { return strings.HasSuffix(p, duties) }) {
-			opening = strings.TrimSuffix(opening, duties)
-		}
-		if opening == "" {
-			return paragraphs
-		}
-		return slices.Insert(paragraphs, i, strings.TrimSpace(opening))
-	}
-	return append(paragraphs, opening, terms)
-}
-
 // subjectOfSeveral has no reference, so that a reply is never taken as the answer to only one of the requests.
-func (r *Recipient) subjectOfSeveral() string {
+func (r *Recipient) subjectOfSeveral(parts int) string {
 	requests, flight := 0, false
 	for _, n := range r.Notices {
 		if flight = flight || n.Key.Kind == kindMoved; n.NeedsAnswer() {
 			requests++
 		}
 	}
-	updates := len(r.Notices) + len(r.Prompts) - requests
+	updates := parts - requests
 	subject := fmt.Sprintf("You have %d updates about new colleagues", updates)
 	switch {
 	case updates == 0:

@@ -74,9 +74,13 @@ func (a *Agreement) introductions() (count int) {
 	return count
 }
 
+func (n *Notice) detailsChanged() bool {
+	return slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Key != n.Key })
+}
+
 func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 	why := "They have not been given the guest’s details. "
-	changed := slices.ContainsFunc(n.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Key != n.Key })
+	changed := n.detailsChanged()
 	if changed {
 		why = "The guest’s details have changed. "
 	}
@@ -85,6 +89,8 @@ func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 		return shortNotice
 	case n.State == Mailed && n.Room.IsZero() && !n.Help.OneOff():
 		return "The email does not say how to contact the guest."
+	case n.OnlyLacksNumber() && n.At >= n.Upgraded && (!n.wasPhonedDetails() || n.Due < now+soon):
+		return "The email does not have the guest’s phone number, which they will need at the airport."
 	case n.isTold() || n.State == Waiting && now < n.arose+patience:
 		return ""
 	case n.State == Waiting:
@@ -97,10 +103,30 @@ func (n *Notice) reasonToIntroduce(now marketplace.Instant) string {
 	return why + "Settle has not been set up to email these."
 }
 
+// OnlyLacksNumber reports whether a driver has been emailed everything but the guest's phone number, in good time.
+func (n *Notice) OnlyLacksNumber() bool {
+	isLateChange := n.detailsChanged() && n.At >= n.Due-nearLanding
+	return n.Key.Kind == kindIntroduction && n.State == Mailed && n.Help == marketplace.OfferPickup && !isLateChange
+}
+
+// wasPhonedDetails lets a second call wait until the last week, so that it covers every change since.
+func (a *Agreement) wasPhonedDetails() bool {
+	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindIntroduction && g.Outcome == marketplace.NoticePhoned })
+}
+
 func (n *Notice) isTold() bool { return n.State == Mailed || n.State == Telephoned }
 
 func isNeededToTravel(k marketplace.NoticeKey) bool {
 	return k.Kind == kindIntroduction || k.Kind == kindMoved
+}
+
+// mustArrive leaves out questions, which are chased until they are answered, and a first confirmation.
+func mustArrive(k marketplace.NoticeKey) bool {
+	switch k.Kind {
+	case kindCancelled, kindWithdrawn, kindPayer, kindCorrected, kindGuests, kindChangeMade, kindChangeOff, kindLead:
+		return true
+	}
+	return isNeededToTravel(k) || k.Kind == kindConfirmed && k.Cause != 0
 }
 
 // IsUntold reports whether the host or volunteer has yet to hear who is coming, or that the landing has changed.
@@ -110,13 +136,13 @@ func (a *Agreement) IsUntold(now marketplace.Instant) bool {
 	})
 }
 
-// Bounced returns the command that records that an email to a person came back at a time. Guests' details and new
-// landings that were emailed in the days before then count as not given. It is empty if there are none.
+// Bounced returns the command that records that an email to a person came back at a time. Guests' details and changes of
+// plan that were emailed in the days before then count as not given. It is empty if there are none.
 func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c marketplace.RecordNotices) {
 	const retriesFor, clockSlack = 7 * day, 10 * 60
 	for _, n := range all {
 		inTime := at.IsZero() || n.At <= at+clockSlack && n.At > at-retriesFor
-		if n.Current && isNeededToTravel(n.Key) && n.Person == person && n.State == Mailed && inTime {
+		if n.Current && mustArrive(n.Key) && n.Person == person && n.State == Mailed && inTime {
 			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticeRefused, Address: n.Contact.EmailIn})
 		}
 	}
@@ -125,7 +151,7 @@ func Bounced(all []Notice, person marketplace.ID, at marketplace.Instant) (c mar
 
 // IsBounce reports whether this could be a record from [Bounced]. It counts from any computer, as it only causes a call.
 func (g Given) IsBounce() bool {
-	return isNeededToTravel(g.Key) && g.Outcome == marketplace.NoticeRefused
+	return mustArrive(g.Key) && g.Outcome == marketplace.NoticeRefused
 }
 
 const guestsName = "Guest’s name"
@@ -177,8 +203,11 @@ func (n *Notice) ToPassOn() string {
 		return ""
 	}
 	var lines []string
+	if words := n.endingNews(); words != "" {
+		lines = append(lines, words)
+	}
 	if len(n.Introduction.Guests) > 0 {
-		lines = n.guestLines(true)
+		lines = append(lines, n.guestLines(true)...)
 		if n.isOpenPickup() {
 			lines = append(lines, "Going to: "+cmp.Or(n.Going, "not booked in Settle"), n.whereTheAddressIs())
 		}

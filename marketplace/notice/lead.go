@@ -19,8 +19,8 @@ func (a *Agreement) newContact() string {
 }
 
 func (a *Agreement) leadWording() wording {
-	return wording{"You have a new contact", "The recruitment lead for these arrangements has left. The arrangements have not " +
-		"changed. If you have a question, please contact " + a.newContact() + "."}
+	return wording{"You have a new contact", "The recruitment lead for these arrangements has left. " +
+		"If you have a question, please contact " + a.newContact() + "."}
 }
 
 const kindLeadNumber = "lead_number_changed"

@@ -15,13 +15,13 @@ type leadAt struct {
 	org    string
 }
 
-// leadContacts says who to contact about the confirmed arrangements in an email, without repeating itself. A lead's
+// leadContacts says who to contact about the confirmed or cancelled arrangements in an email, without repeating itself. A lead's
 // own number is encrypted, so only an [Introduction] gives it.
 func (r *Recipient) leadContacts(v marketplace.View) (all []string, _ error) {
 	var leads []leadAt
 	workPhones := map[marketplace.ID]string{}
 	for _, n := range r.Notices {
-		if n.Stage == Confirmed && n.Key.Kind != kindLead { // that notice names the contact itself
+		if (n.Stage == Confirmed || n.Stage == Cancelled) && n.Key.Kind != kindLead { // that notice names the contact itself
 			leads, workPhones[n.Lead] = append(leads, leadAt{n.Lead, n.GuestOrg}), cmp.Or(workPhones[n.Lead], n.LeadPhone)
 		}
 	}

@@ -47,15 +47,15 @@ type question struct {
 	actions   []string
 }
 
-// ask adds links after the notice's paragraph, if it is a question that a lead may record the answer to.
-func (e *Email) ask(n *Notice, now marketplace.Instant) {
-	switch {
+// ask adds links after a section, if it has a question that a lead may record the answer to.
+func (e *Email) ask(s *section, now marketplace.Instant) {
+	switch n := &s.main; {
 	case n.InPerson:
 	case n.NeedsAnswer():
 		answers := []string{replylink.Accept, replylink.Decline}
-		e.questions = append(e.questions, question{n.paragraph(now), n.paragraphWith(linksAdvice, now), n.tag(), answers})
+		e.questions = append(e.questions, question{s.text(now), s.textWith(linksAdvice, now), n.tag(), answers})
 	case n.StillGo() != nil:
-		e.questions = append(e.questions, question{n.terms(now), n.terms(now) + "\n\n" + stillGoAdvice, n.tag(), []string{replylink.StillGo}})
+		e.questions = append(e.questions, question{s.text(now), s.text(now) + "\n\n" + stillGoAdvice, n.tag(), []string{replylink.StillGo}})
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 )
 
@@ -67,6 +68,10 @@ type Notice struct {
 	byLead  bool // see [Given]
 	arose   marketplace.Instant
 	change  Change
+	closed  news.Change
+	earlier string // other news that the same call has to give
+
+	beforeUpgrade bool // so it is left to a lead
 }
 
 // Of returns the notices of the agreements. Each one's history comes before its current notices.
@@ -79,7 +84,7 @@ func Of(agreements []Agreement, now marketplace.Instant) (all []Notice) {
 			listed[n.Key] = true
 		}
 		for _, g := range a.Given {
-			if !listed[g.Key] && g.Key != a.noteKey() {
+			if !listed[g.Key] && g.Key != a.noteKey() && g.Key.Kind != marketplace.HostRefusalKey(a.ID, a.ID).Kind {
 				past := Notice{Agreement: a, Key: g.Key, State: Refused, At: g.At, history: true}
 				past.applyGiven()
 				all, listed[g.Key] = append(all, past), true
@@ -99,42 +104,43 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		n.Call = n.reasonToCall(now)
 		all = append(append(all, n), n.reminder(now)...)
 	}
-	news := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
+	tell := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
 		lasts := kind == kindMoved && (a.Crossed || a.needsIntroduction(now)) || a.Delivery[at].IsAwaited() // they have no other way to find out
-		lasts = lasts || kind == kindCancelled && a.stillExpects() || kind == kindConfirmed && a.thinksCancelled()
+		restores := kind == kindConfirmed && a.thinksCancelled() && a.Dates.To > now.Date()
+		mayBeStaying := a.Stage == Confirmed && a.isPast(now) && a.Dates.To > now.Date() // nobody has recorded the arrival
 		switch {
-		case a.OfTrust || !lasts && at <= now-NewsDays*day:
-		case a.Staying:
+		case a.OfTrust || !lasts && !restores && at <= now-NewsDays*day:
+		case a.Staying, mayBeStaying && (restores || newDetails[kind] != "" && at >= a.Upgraded):
 			add(kind, cause, Notice{arose: at})
 		case !a.isPast(now):
 			add(kind, cause, Notice{arose: at, Due: a.starts()})
 		}
 	}
 	if a.hasLeadNews() {
-		news(kindLead, fingerprint(a.Lead), a.LeadChanged)
+		tell(kindLead, fingerprint(a.Lead), a.LeadChanged)
 	}
 	if a.hasOldLeadNumber() {
-		news(kindLeadNumber, int64(a.LeadNumberAt), a.LeadNumberAt)
+		tell(kindLeadNumber, int64(a.LeadNumberAt), a.LeadNumberAt)
 	}
 	if a.isNewDetail(a.NameAt) {
-		news(kindName, int64(a.NameAt), a.NameAt)
+		tell(kindName, int64(a.NameAt), a.NameAt)
 	}
 	if a.isNewDetail(a.NumberAt) {
-		news(kindNumber, int64(a.NumberAt), a.NumberAt)
+		tell(kindNumber, int64(a.NumberAt), a.NumberAt)
 	}
 	switch request := (Notice{arose: a.Since, Due: a.AnswerBy}); {
 	case a.Stage == Asked && a.Room.IsZero():
 		add(marketplace.TaskAnswerPairing, 0, request)
 	case a.Stage == Asked:
 		add(marketplace.TaskAnswerRequest, 0, request)
-	case a.Stage == Confirmed && a.thinksCancelled():
-		news(kindConfirmed, int64(a.HeardCancelled), a.HeardCancelled)
+	case a.thinksCancelled():
+		tell(kindConfirmed, int64(a.heardCancelled()), a.heardCancelled())
 	case a.Stage == Confirmed:
-		news(kindConfirmed, 0, a.Since)
-	case a.Stage == Cancelled && (!a.ImportUndone || a.wasTold()):
-		news(kindCancelled, 0, a.Since)
-	case a.Stage == Withdrawn && (a.wasTold() || a.Delivery[a.AskedAt] == delivery.Held && a.Delivery[a.Since].IsAwaited()):
-		news(kindWithdrawn, 0, a.Since)
+		tell(kindConfirmed, 0, a.Since)
+	case a.Stage == Cancelled, a.Stage == Withdrawn:
+		if n, needed := a.ending(now); needed {
+			add(n.Key.Kind, n.Key.Cause, n)
+		}
 	}
 	if a.needsIntroduction(now) {
 		add(kindIntroduction, fingerprint(a.Introduction.Version), Notice{arose: a.Introduction.Since, Due: a.starts()})
@@ -144,7 +150,7 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		if a.Crossed { // they may have heard the new landing first, and then the old one
 			cause = fingerprint(cause)
 		}
-		news(kindMoved, cause, a.Moved)
+		tell(kindMoved, cause, a.Moved)
 	}
 	if a.hasGuestNews(now) {
 		n := Notice{arose: a.GuestsAt}
@@ -158,6 +164,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	}
 	if !a.CorrectedAt.IsZero() && !a.OfTrust {
 		add(kindCorrected, int64(a.CorrectedAt), Notice{arose: a.CorrectedAt})
+	}
+	if n, needed := a.closedChange(now); needed {
+		add(n.Key.Kind, n.Key.Cause, n)
 	}
 	for _, c := range a.Changes {
 		add(marketplace.TaskAnswerChange, fingerprint(c.ID), Notice{arose: c.Asked, Due: c.Deadline, change: c})
@@ -174,18 +183,6 @@ func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 	}
 	sinceAgreed := changed > a.Since && (a.Room.IsZero() || a.Introduction.Version == "")
 	return !changed.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))
-}
-
-// stillExpects reports whether someone without Settle was told of a plan, but not that it was cancelled.
-func (a *Agreement) stillExpects() bool {
-	knows := func(g Given) bool { return g.Key.Kind == kindCancelled && g.Outcome != marketplace.NoticeRefused }
-	return !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && (a.wasTold() || a.Clashed) && !slices.ContainsFunc(a.Given, knows)
-}
-
-// thinksCancelled reports whether news of an undone cancellation came after the first confirmation.
-func (a *Agreement) thinksCancelled() bool {
-	confirmedSince := func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Key.Cause == 0 && g.At > a.HeardCancelled }
-	return !a.HeardCancelled.IsZero() && !slices.ContainsFunc(a.Given, confirmedSince)
 }
 
 func (a *Agreement) wasTold() bool {
@@ -259,10 +256,13 @@ func (n *Notice) stateUntold() State {
 // isBacklog reports whether this is news from before the person could be emailed. An open question never is.
 func (n *Notice) isBacklog() bool {
 	switch n.Key.Kind {
-	case kindMoved, kindGuests, kindLead, kindCorrected, kindPayer:
+	case kindMoved, kindGuests, kindLead, kindCorrected, kindPayer, kindChangeMade, kindChangeOff:
 		return n.arose < n.Node.Since.Instant()
 	}
-	return !n.NeedsAnswer() && n.BeforeNode
+	if n.Key.Cause != 0 && n.Key.Kind == kindConfirmed { // it undoes a cancellation, long after its stage began
+		return n.arose < n.Node.Since.Instant()
+	}
+	return n.beforeUpgrade || !n.NeedsAnswer() && n.BeforeNode
 }
 
 // applyGiven takes the state from the log, where a call counts for more than an email.
@@ -299,7 +299,7 @@ const shortNotice = "The plans changed at short notice."
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer
+		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.closed.Agreed || n.closed.Cause == news.NightsTaken
 	late := n.chaseFrom()
 	switch {
 	case n.OfTrust:
@@ -310,13 +310,14 @@ func (n *Notice) reasonToCall(now marketplace.Instant) string {
 		return "They have not answered yet."
 	case n.State == Telephoned, now < n.leftUntil():
 		return ""
-	case newDetails[n.Key.Kind] != "" && n.State != Mailed: // only a lead's own email has them
+	case n.Key.Kind == kindNumber && n.At >= n.Upgraded, // no email has it
+		newDetails[n.Key.Kind] != "" && n.State != Mailed: // only a lead's own email has them
 		return newDetails[n.Key.Kind]
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.byLead:
 		return "They were told that this booking was cancelled, but it is going ahead."
 	case n.missesNote():
 		return "The note to the host has not been emailed."
-	case upsets && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
+	case upsets && n.Cause != news.NoShow && !n.Due.IsZero() && n.arose >= min(n.Due, cmp.Or(marketplace.LandsFrom(n.Lands), n.Due))-nearLanding:
 		return shortNotice
 	case n.isOverdue(now):
 		return n.reasonNotReceived()
@@ -341,6 +342,8 @@ func (n *Notice) obstacle() string {
 		return ""
 	case n.Contact.MailOff:
 		return "They have asked not to receive emails."
+	case n.beforeUpgrade:
+		return "This happened before Settle was updated, and they may not have been told."
 	case n.Node.Active:
 		return "This happened before emails were set up."
 	}

@@ -45,7 +45,9 @@ func TestWhatTheLeadReads(t *testing.T) {
 		"no node":                   {func(a *notice.Agreement) { a.Node.Active = false }, 0, "Please phone"},
 		"a trust's own room":        {func(a *notice.Agreement) { a.OfTrust = true }, 20, "A lead needs to answer"},
 		"confirmed before the node": {func(a *notice.Agreement) { a.Stage, a.BeforeNode, a.UsesSettle = notice.Confirmed, true, true }, 0, "Not emailed"},
-		"cancelled, and now past":   {func(a *notice.Agreement) { a.Stage, a.Dates.From = notice.Cancelled, asked.Date() }, 24, ""},
+		"cancelled, and now past": {func(a *notice.Agreement) {
+			a.Stage, a.Dates = notice.Cancelled, m.Range{From: asked.Date(), To: asked.Date() + 1}
+		}, 24, ""},
 		"cancelled, and still untold after 20 days": {func(a *notice.Agreement) {
 			given(m.NoticePhoned, 0)(a)
 			a.Stage = notice.Cancelled

@@ -91,8 +91,8 @@ func TestAConfirmationAndAFlightChangeShareTheirDetails(t *testing.T) {
 	a := movedPickup(3, "LHR")
 	a.Person, a.Reach = host.Person, host.Reach
 	email := n.emails(asked, []notice.Agreement{a})[0]
-	expect.Contains(t, email.Body, "flight number separately.\n\nThe person you are picking up is now landing later.")
-	expect.Contains(t, email.Body, "may be different too.\n\nFlight now lands")
+	expect.Contains(t, email.Body, "Hello Sam,\n\nThe person you are picking up is now landing later.")
+	expect.Contains(t, email.Body, "flight number separately.\n\nFlight now lands")
 	expect.Equal(t, strings.Count(email.Body, "Flight now lands"), 1)
 	expect.Len(t, email.Record(m.NoticeMailed), 2)
 }

@@ -20,6 +20,7 @@ type Prompt struct {
 
 	subject, paragraph string
 	due                marketplace.Instant
+	about              marketplace.ID // the plan that it is a reminder of
 	namesGuest         bool
 	lead               leadAt // who to contact about it, if anyone
 }
@@ -62,20 +63,20 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 		}
 	}
 	return Prompt{
-		Key: key, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
-		paragraph: joinBlocks(block{opening}, append(landings, withoutDetails), stay, payers, signOff(p.LeadName, p.LeadOrgName, p.ID)),
+		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
+		paragraph: joinBlocks(block{opening}, append(landings, withoutDetails), stay, payers, signOff(p.ID, p.LeadName, p.LeadOrgName)),
 	}
 }
 
 func planBlocks(p *coming.Plan) (stay, payers block) {
 	details := Details{RoomTitle: p.RoomTitle, OnlyRoom: p.RoomTitle == "", Stay: p.Stay, Pays: strings.Join(p.Pays, " ")}
 	n := Notice{Agreement: &Agreement{Room: p.Room, Dates: p.Dates, Week: p.Week, Details: details}}
-	blocks := n.stayBlocks()
-	return blocks[0], blocks[1]
+	return n.stayBlocks()
 }
 
-const withoutDetails = "This email does not include the guest’s name, flight number or phone number. " +
-	"Open Settle to see them, or reply to ask the recruitment lead to phone you."
+const withoutDetails = "This email does not include the guest’s name, flight number or phone number. " + lookInSettle
+
+const lookInSettle = "Open Settle to see them, or reply to ask the recruitment lead to phone you."
 
 // Introducing returns a reminder with the agreement's [Introduction], if the store has added its details.
 func (p Prompt) Introducing(a *Agreement) Prompt {
@@ -114,11 +115,19 @@ func MessagePrompts(person marketplace.ID, unread []marketplace.UnreadMessage, b
 	return all
 }
 
-// addPrompts adds the recipient's prompts to an email that already has their notices.
-func (r *Recipient) addPrompts(e *Email, paragraphs []string) []string {
+// addPrompts records the recipient's prompts, and returns those that are not part of a section.
+func (r *Recipient) addPrompts(e *Email, sections []section) (alone []Prompt) {
 	for _, p := range r.Prompts {
-		e.Subject, e.keys, paragraphs = p.subject, append(e.keys, p.Key), append(paragraphs, p.paragraph)
-		e.NamesGuest = e.NamesGuest || p.namesGuest
+		e.keys, e.NamesGuest = append(e.keys, p.Key), e.NamesGuest || p.namesGuest
+		if !r.UsesSettle {
+			p.paragraph = strings.Replace(p.paragraph, lookInSettle, "If you need them, reply to ask the recruitment lead to phone you.", 1)
+		}
+		if i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == p.about }); i < 0 {
+			alone = append(alone, p)
+		} else if !sections[i].asks() { // or the day is in doubt
+			opening, _, _ := strings.Cut(p.paragraph, "\n")
+			sections[i].also = block{opening}
+		}
 	}
-	return paragraphs
+	return alone
 }

@@ -2,6 +2,7 @@ package notice
 
 import (
 	"cmp"
+	"strings"
 
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
@@ -13,11 +14,14 @@ var stepNumber = regexp.MustCompile(`(?m)^(\d)\. `)
 // Wordings returns every way in which an email may have put the notice, so that a quotation of it can be recognised.
 func (n Notice) Wordings() string {
 	n.Key.Reminder = true
+	alone := section{main: n, phone: n.LeadsOwnNumber}
+	own := alone.text(n.Since)
 	text := joinBlocks(block{
-		practiceLine, greeting(n.Name), n.paragraph(n.Since), n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
+		practiceLine, greeting(n.Name), own, n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
 		"Accept Decline", askForSafetyDates, askForElectrical, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
-		checkFlightNumber, askForContact,
-	}, n.guestLines(false), n.whoToCall(), n.earlierWordings())
+		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached,
+		strings.ReplaceAll(own, "(was ", "(instead of "), // as 0.7.0 puts it
+	}, signOff(n.ID, n.LeadName, n.LeadOrgName), n.rightToRent(), n.guestLines(false), n.whoToCall(), n.earlierWordings())
 	if !n.Room.IsZero() { // it may have been sent before the guest arrived or left
 		rows := n.rows()
 		text += "\n" + joinBlocks(block{"Arrives: " + rows.Arrives.Value, "Leaves: " + rows.Leaves.Value}, numbered(n.stepsForHost()))
@@ -25,7 +29,7 @@ func (n Notice) Wordings() string {
 	return stepNumber.ReplaceAllString(text, "$1 ") + "\n"
 }
 
-// earlierWordings has the sentences that versions up to 0.6.0 send, and this one may not. Never reword them.
+// earlierWordings has the sentences that versions up to 0.7.0 send, and this one may not. Never reword them.
 func (n *Notice) earlierWordings() block {
 	b := block{
 		"Hello " + typed(n.Name) + ",", "Can a new colleague stay in your room?", "Can you help a colleague?",
@@ -33,8 +37,12 @@ func (n *Notice) earlierWordings() block {
 		"You would meet them at the airport and take them to where they are staying.",
 		"Reply with “yes” or “no”, and a recruitment lead will record your answer.",
 		"We will only give the guest your address once you have accepted and we have confirmed the booking.",
+		willAsk, "The arrangements have not changed.", "Thank you. Your booking is confirmed.",
 		"To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.",
 	}
+	unchanged := *n.Agreement
+	unchanged.Changes = nil
+	b = append(b, (&Notice{Agreement: &unchanged}).headline())
 	if n.Introduction.Lead != "" {
 		b.add("Lead’s phone", typed(n.Introduction.Lead))
 	}

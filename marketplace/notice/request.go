@@ -4,7 +4,7 @@ import "settle.example/settle/marketplace"
 
 // Request returns the question that began the agreement, whatever has become of it. It is never current.
 func (a Agreement) Request() Notice {
-	a.Stage, a.Introduction = Asked, Introduction{}
+	a.Stage, a.Introduction, a.Replaced = Asked, Introduction{}, false
 	key := marketplace.NoticeKey{Person: a.Person, Kind: marketplace.TaskAnswerRequest, About: a.ID}
 	if a.Room.IsZero() {
 		key.Kind = marketplace.TaskAnswerPairing

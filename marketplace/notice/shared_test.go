@@ -34,8 +34,8 @@ func TestAHostIsEmailedHowManyGuestsAreStillComing(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a := request()
 			a.Stage, a.People, a.GuestsAt, a.Guest = c.stage, c.people, asked+hour, "Ada First"
-			subject, text := lastEmail(t, a)
-			expect.Contains(t, subject, "The number of guests has changed")
+			_, text := lastEmail(t, a)
+			expect.Contains(t, text, "The number of guests in this booking has changed")
 			expect.Contains(t, text, c.want)
 			expect.Contains(t, text, "Total: £380 for 28 nights")
 			expect.Lacks(t, text, "cancelled")

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpwords"
 )
@@ -34,6 +35,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 				continue
 			}
 			n.Call = cmp.Or(n.Call, sheet[i].Call)
+			n.earlier = sheet[i].endingNews()
 			sheet[i] = n
 		} else {
 			rows[n.ID], sheet = len(sheet), append(sheet, n)
@@ -125,7 +127,7 @@ func (n *Notice) Answer(accept bool) marketplace.Command {
 		}
 		return all
 	case n.Key.Kind == marketplace.TaskAnswerChange:
-		return marketplace.AnswerChange{Booking: n.ID, Change: n.change.ID, Agree: accept}
+		return marketplace.AnswerChange{Booking: n.ID, Change: n.change.ID, Agree: accept, ForHost: !accept}
 	case n.Room.IsZero() && accept:
 		return marketplace.AcceptPairing{Pairing: n.ID}
 	case n.Room.IsZero():
@@ -201,8 +203,8 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskAnswerRequest: "Request", marketplace.TaskAnswerPairing: "Request", marketplace.TaskAnswerChange: "Proposed change",
 	kindConfirmed: "Confirmation", kindCancelled: "Cancellation", kindWithdrawn: "Withdrawn request", kindMoved: "Flight change",
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
-	kindCorrected: "Corrected stay",
-	kindPayer:     "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
+	kindCorrected: "Corrected stay", kindChangeMade: "Change agreed", kindChangeOff: "Change not going ahead",
+	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
 	kindName: "Guest’s corrected name", kindLeadNumber: "Lead’s new phone number",
 }
 
@@ -213,6 +215,9 @@ func (n *Notice) Label() string {
 	}
 	if n.Key.Kind == kindMoved && !n.flies() {
 		return "New arrival time"
+	}
+	if n.Key.Kind == kindWithdrawn && n.Cause == news.Expired {
+		return "Expired request"
 	}
 	if n.Ended && n.Key.Kind == kindCancelled {
 		return "End of match"
@@ -279,6 +284,8 @@ func (n *Notice) undatedHelp() string {
 		return "The request to " + task + " has been replaced by a new one"
 	case n.Stage == Asked:
 		return "They have been asked to " + task
+	case n.Stage == Withdrawn && n.Cause == news.Expired:
+		return "The request to " + task + " has expired"
 	case n.Stage == Withdrawn:
 		return "The request to " + task + " has been withdrawn"
 	case n.Stage == Cancelled:

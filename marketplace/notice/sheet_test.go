@@ -149,7 +149,7 @@ func TestAnAnswerIsRecordedForTheQuestionThatWasAsked(t *testing.T) {
 		"a change": {
 			func(a *notice.Agreement) { a.Stage, a.Changes = notice.Confirmed, []notice.Change{{ID: change}} },
 			m.AnswerChange{Booking: id, Change: change, Agree: true},
-			m.AnswerChange{Booking: id, Change: change},
+			m.AnswerChange{Booking: id, Change: change, ForHost: true},
 		},
 	} {
 		n := newest(edited(request(), c.edit))

@@ -25,25 +25,24 @@ func (a *Agreement) folded() *marketplace.Booking {
 }
 
 // stayBlocks gives a host the dates and rent, and then who pays.
-func (n *Notice) stayBlocks() []block {
+func (n *Notice) stayBlocks() (stay, payers block) {
 	if n.Room.IsZero() {
-		return nil
+		return nil, nil
 	}
-	var stay block
 	if !n.OnlyRoom {
 		stay.add("Room", typed(n.RoomTitle))
 	}
 	switch {
 	case n.Key.Kind == kindCorrected && n.counted.Nights() <= 0:
 		stay.add("Correction", n.corrected())
-		return []block{stay}
+		return stay, nil
 	case n.Stage == Cancelled || n.Stage == Withdrawn:
 		stay.add("Dates", n.wholeStay(n.Dates))
-		return []block{stay}
+		return stay, nil
 	}
 	rows := n.rows()
 	stay.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total)
-	return []block{stay, n.payers(rows)}
+	return stay, n.payers(rows)
 }
 
 func (n *Notice) payers(rows payment.Rows) (b block) {
@@ -86,5 +85,5 @@ func markNew(row *payment.Row, was payment.Row, label, replaces string) {
 		row.Detail += " "
 	}
 	row.Label = label
-	row.Detail += "(instead of " + replaces + ")"
+	row.Detail += "(was " + replaces + ")"
 }

@@ -38,7 +38,7 @@ func TestAChangeGivesTheNewTotalAndWhoPaysIt(t *testing.T) {
 	longer.To += 7
 	n := newest(edited(request(), noRelay, paidBy(m.PayerTrust, 28), proposal(notice.Change{Dates: longer, Week: 9500, Asked: asked})))
 	for _, text := range []string{emailText(n), n.ToPassOn()} {
-		expect.Contains(t, text, "New total: £475 for 35 nights (instead of £380)")
+		expect.Contains(t, text, "New total: £475 for 35 nights (was £380)")
 		expect.Contains(t, text, "Guest pays: £95 for 7 nights from 4 August")
 		expect.Lacks(t, text, "New rent")
 	}

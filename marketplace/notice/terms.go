@@ -35,25 +35,15 @@ func joinBlocks(blocks ...block) string {
 	return strings.Join(paragraphs, "\n\n")
 }
 
-func signOff(lead, org string, about marketplace.ID) (b block) {
-	b.add("Recruitment lead", strings.TrimPrefix(typed(lead)+", "+typed(org), ", "))
+// signOff takes the lead's name, trust and phone number, any of which may be empty.
+func signOff(about marketplace.ID, lead ...string) (b block) {
+	lead = slices.DeleteFunc(lead, func(part string) bool { return part == "" })
+	b.add("Recruitment lead", typed(strings.Join(lead, ", ")))
 	b.add("Reference", reference(about))
 	return b
 }
 
 func weekday(d marketplace.Date) string { return d.Time().Format("Monday 2 January") }
-
-// terms is all that follows a notice's opening. What a reader needs first is at the top, for a phone's screen.
-func (n *Notice) terms(now marketplace.Instant) string {
-	blocks := slices.Concat([]block{n.whoAndWhen(now), numbered(n.steps())}, n.stayBlocks())
-	if n.NeedsAnswer() { // the answer depends on the dates and the rent
-		blocks = append(n.stayBlocks(), n.whoAndWhen(now))
-	}
-	for _, paragraph := range append(n.advice(), n.whatAcceptingShares()...) {
-		blocks = append(blocks, block{paragraph})
-	}
-	return joinBlocks(append(blocks, signOff(n.LeadName, n.LeadOrgName, n.ID))...)
-}
 
 func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
 	introduces := !n.NeedsAnswer() || n.Call != "" // a lead's own email has to cover everything
@@ -105,8 +95,9 @@ func (a *Agreement) onlyGuest() string {
 
 // headline says who is coming and when. It is empty if the landing puts the day in doubt.
 func (n *Notice) headline() string {
+	dayInDoubt := len(n.Changes) > 0 || !n.Moved.IsZero() || n.flightChanged() || n.thinksCancelled()
 	switch {
-	case n.Stage != Confirmed || n.NeedsAnswer() || !n.Moved.IsZero() || n.flightChanged():
+	case n.Stage != Confirmed || n.NeedsAnswer() || dayInDoubt:
 	case n.isOpenPickup():
 		return "You are meeting " + cmp.Or(n.onlyGuest(), "a new colleague") + " on " + weekday(n.pickupDay()) + "."
 	case n.Room.IsZero() || n.People > 1:
@@ -118,7 +109,8 @@ func (n *Notice) headline() string {
 
 // addTimes never gives a time that a flight change has replaced without saying so.
 func (n *Notice) addTimes(b *block, now marketplace.Instant) {
-	lands := marketplace.LandedBy(n.Lands) > now && n.Stage != Cancelled && n.Stage != Withdrawn || n.Key.Kind == kindMoved
+	isOff := n.Stage == Cancelled || n.Stage == Withdrawn
+	lands := marketplace.LandedBy(n.Lands) > now && !isOff || n.Key.Kind == kindMoved
 	switch {
 	case n.flightChanged():
 		b.add("Flight now lands", n.newFlight())
@@ -152,4 +144,13 @@ func (n *Notice) whatAcceptingShares() []string {
 			"If you do not want that, reply and tell us."}
 	}
 	return nil
+}
+
+const askForNumber = "We do not email your guest’s phone number. If you would like it, ask the recruitment lead to phone you."
+
+func (n *Notice) howToGetNumber() []string {
+	if n.Room.IsZero() || n.Introduction.Version == "" || n.introductions() > 0 || n.NeedsAnswer() {
+		return nil
+	}
+	return []string{askForNumber}
 }

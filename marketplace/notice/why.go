@@ -7,6 +7,10 @@ func (n *Notice) Why() string {
 	switch {
 	case n.ForCoordinator:
 		return "Ask a coordinator"
+	case n.OnlyLacksNumber():
+		return "Needs the guest’s number"
+	case n.Key.Kind == kindConfirmed && n.thinksCancelled():
+		return "Thinks it is cancelled"
 	case n.Key.Kind == kindIntroduction, n.Key.Kind == kindConfirmed && len(n.Introduction.Guests) > 0:
 		return "Needs the guest’s details"
 	case !n.NeedsAnswer():

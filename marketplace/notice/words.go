@@ -46,6 +46,8 @@ type wording struct{ subject, opening string }
 
 const latestDetails = "Here are the latest details. They replace any that we gave you before."
 
+const willAsk = "We will ask you before changing the booked dates."
+
 const numberFollows = "We do not email contact details, so the recruitment lead will phone you with the new number."
 
 const nightsTaken = "Some of the nights were already taken, so this request will not go ahead. Other bookings are not affected."
@@ -74,8 +76,7 @@ var forHosts = map[marketplace.TaskKind]wording{
 	kindWithdrawn: {"We no longer need your room", "We have withdrawn this request. You do not need to answer."},
 	kindCorrected: {"We have corrected a stay", "We have corrected our record of this stay. If it is wrong, please tell us."},
 	kindPayer:     {"Who pays your rent has changed", "We have changed who pays the rent for this booking. If this is a problem, please tell us."},
-	kindMoved: {"Your guest's flight has changed", "Your guest's landing time or airport has changed. " +
-		"We will ask you before changing the booked dates."},
+	kindMoved:     {"Your guest's flight has changed", "Your guest's landing time or airport has changed. " + willAsk},
 }
 
 var forVolunteers = map[marketplace.TaskKind]wording{
@@ -106,8 +107,7 @@ func (n *Notice) wording() wording {
 		w.opening = "Could you meet a new colleague at the airport on " + weekday(n.pickupDay()) + "?"
 	}
 	if n.Key.Kind == kindMoved && !n.flies() {
-		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time. " +
-			"We will ask you before changing the booked dates."}
+		w = wording{"Your guest's arrival has changed", "Your guest now arrives at a different time. " + willAsk}
 	}
 	if n.continues && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can your guest's booking continue?", marketplace.TakeOverWords + " Do you agree?"}
@@ -135,6 +135,11 @@ func (n *Notice) wording() wording {
 	if w = n.sharedWording(w); n.Key.Kind == kindLead {
 		w = n.leadWording()
 	}
+	w = cmp.Or(n.endingWords(), w)
+	w.opening += n.thanks()
+	if len(n.Changes) > 0 { // we have asked
+		w.opening = strings.Replace(w.opening, " "+willAsk, "", 1)
+	}
 	if n.Key.Reminder {
 		return wording{"Reminder: " + w.subject, "We have not recorded your answer yet. " + w.opening}
 	}
@@ -153,23 +158,6 @@ func (a *Agreement) couldTheyStay() string {
 }
 
 func (n *Notice) subject() string { return n.tag().Subject(n.wording().subject) }
-
-// paragraph is the notice as it reads without links.
-func (n *Notice) paragraph(now marketplace.Instant) string {
-	if n.UsesSettle && !n.Contact.LeadsAnswer {
-		return n.paragraphWith("Open Settle and select Accept or Decline.", now)
-	}
-	return n.paragraphWith("", now)
-}
-
-// paragraphWith gives one way to answer, if the notice is a question. The default is to reply.
-func (n *Notice) paragraphWith(how string, now marketplace.Instant) string {
-	text := n.wording().opening
-	if n.NeedsAnswer() {
-		text += "\n" + n.howToAnswer(how, now)
-	}
-	return text + "\n\n" + n.terms(now)
-}
 
 // jobsOf lists the guests' jobs, where an email may give them. It also words one of them for a sentence: "a nurse".
 func jobsOf(b *marketplace.Booking) (all, one string) {

@@ -21,7 +21,9 @@ var (
 	// ownLink is an Accept or Decline link, which a mail program may have wrapped or repeated.
 	ownLink = regexp.MustCompile(`<[^ <>]*\?subject=[^ <>]*>|[^\s<>]*\?subject=[^\s<>]*`)
 	// answerBy matches the letters of the one sentence whose date cannot be worked out later. Its first form is 0.6.0's.
-	answerBy    = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}|please(answer|replyyesorno)by[a-z]{3,6}day\d\d?[a-z]{3,9}\d{4}`)
+	answerBy = regexp.MustCompile(`pleaseanswerby\d\d?[a-z]{3,9}\d{8}|please(answer|replyyesorno)by[a-z]{3,6}day\d\d?[a-z]{3,9}\d{4}`)
+	// leadsNumber is from a colleague's draft, and may only be saved on their computer.
+	leadsNumber = regexp.MustCompile(`\d{10,13}reference`)
 	sentenceEnd = strings.NewReplacer(". ", ".\n", "? ", "?\n")
 )
 
@@ -97,7 +99,7 @@ func notSent(lines []string, sent string) (inside, below []string) {
 	}
 	text := strings.Join(keys, "")
 	left := []byte(text)
-	for _, at := range answerBy.FindAllStringIndex(text, -1) {
+	for _, at := range append(answerBy.FindAllStringIndex(text, -1), leadsNumber.FindAllStringIndex(text, -1)...) {
 		clear(left[at[0]:at[1]])
 	}
 	for sentence := range strings.SplitSeq(sentenceEnd.Replace(sent), "\n") {

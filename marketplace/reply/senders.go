@@ -194,7 +194,7 @@ func (it *Item) nameAgreements(who sender) bool {
 	return len(seen) > 0
 }
 
-// untell makes saving the item record that a guest's details did not reach someone. It is false if none were emailed.
+// untell makes saving the item record that news did not reach someone. It is false if none was emailed.
 func (p *planner) untell(it *Item, who sender) bool {
 	sent := p.now
 	if !it.sent.IsZero() {
@@ -203,7 +203,7 @@ func (p *planner) untell(it *Item, who sender) bool {
 	untold := notice.Bounced(who.notices, who.person, sent)
 	if len(untold) > 0 {
 		it.Outcome, it.command = Ready, untold
-		it.Summary = cmp.Or(it.Summary, who.name+" has not been given their guest’s details.")
+		it.Summary = cmp.Or(it.Summary, who.name+" has not had the latest news.")
 		it.Reason += " Saving this puts them on the Requests page."
 	}
 	return len(untold) > 0

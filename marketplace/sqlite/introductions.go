@@ -288,7 +288,7 @@ func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest e
 // Introduce adds what a lead has to pass on, for a task's text.
 func (s *taskSource) Introduce(g *notice.Agreement) {
 	s.keep(s.a.introduceByLead(s.ctx, g))
-	if g.Room.IsZero() || !g.PayerAt.IsZero() {
+	if g.Room.IsZero() || !g.PayerAt.IsZero() || len(g.Changes) > 0 {
 		s.keep(s.a.fillEmailTerms(s.ctx, g))
 	}
 }

@@ -154,7 +154,7 @@ var introductions = map[string]func(*introducing){
 		for _, detail := range []string{"[Practice]", "Zuri Quill", "417", "960777", "Guildford GU2"} {
 			expect.Contains(p.t, text, detail)
 		}
-		p.wants("[]", 0)
+		p.wants("[]", 1) // the driver still needs her number
 		p.equal(p.send(), "")
 		p.change(p.founder, func(a *m.ArrivalSeen) { a.Personal.Flight = "ZQ555" })
 		expect.Contains(p.t, p.send(), "Flight number: ZQ555")
@@ -181,7 +181,7 @@ var introductions = map[string]func(*introducing){
 		p.wants("[bed pickup]", 2)
 		p.do(p.founder, m.SetContact{Person: p.nora, Email: new("field@example.org")})
 		expect.Contains(p.t, p.send(), "Zuri")
-		p.wants("[]", 0)
+		p.wants("[]", 1)
 		p.do(p.founder, m.SetContact{Person: p.nora, Email: new("nora@home.example")})
 		expect.Lacks(p.t, p.send(), "Zuri")
 		p.wants("[bed pickup]", 2)

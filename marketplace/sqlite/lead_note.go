@@ -5,13 +5,14 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
 
 // fillNote adds the lead's note to a request. One that has expired needs it too, because a reply may quote it.
 func (a *asking) fillNote(ctx context.Context, g *notice.Agreement) error {
-	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && !g.AgreedWithoutLead() {
+	if g.Room.IsZero() || g.OfTrust || g.Stage != notice.Asked && g.Stage != notice.Over && g.Cause != news.Expired && !g.AgreedWithoutLead() {
 		return nil
 	}
 	_, b, err := a.keptBooking(ctx, g.ID)

@@ -257,7 +257,7 @@ var mailings = map[string]func(*mailing){
 		p.equal(p.tasksOf(p.founder, "name_node"), 0)
 		p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: sure(p.lead.BookingDetail(p.t.Context(), id)).Arrival})
 		p.wait(73)
-		expect.Len(p.t, p.due(), 0)
+		p.sends("Our request has closed") // and nothing of the pickup, which she never knew of
 		p.do(p.lead, p.reads(p.lead, "did not answer the request to meet Adaeze Second at the airport")[0].Do)
 		p.sends("Can you help")
 	},

@@ -88,6 +88,9 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 	for _, change := range g.Changes {
 		times = append(times, change.Asked)
 	}
+	for _, change := range g.Closed {
+		times = append(times, change.At)
+	}
 	for _, at := range times {
 		if at.IsZero() || !t.Tracks(at, t.computers[g.Person]) {
 			continue

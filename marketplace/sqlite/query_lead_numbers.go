@@ -1,6 +1,7 @@
 package sqlite
 
 import (
+	"cmp"
 	"context"
 
 	"settle.example/settle/marketplace"
@@ -63,4 +64,14 @@ func (a *asking) relyingOnNumberOf(ctx context.Context, person marketplace.ID) (
 		}
 	}
 	return agreements, err
+}
+
+// fillLeadsNumber adds the lead's work number, if the user can read it, for a draft.
+func (a *asking) fillLeadsNumber(ctx context.Context, g *notice.Agreement) error {
+	contact, err := marketplace.ContactOf(trialView{ctx, a}, g.Lead)
+	g.LeadsOwnNumber = cmp.Or(contact.AsLead().Phone, g.LeadPhone)
+	if err == nil && g.LeadsOwnNumber == "" && g.Lead == a.me.Person {
+		_, err = one(ctx, a, "SELECT value FROM setting WHERE key = ?", []any{marketplace.SettingLeadPhone}, &g.LeadsOwnNumber)
+	}
+	return err
 }

@@ -8,6 +8,7 @@ import (
 	"strconv"
 
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -33,6 +34,7 @@ func (s *Store) Notices(ctx context.Context, about marketplace.ID) (all []notice
 			if i == 0 || n.Agreement != all[i-1].Agreement {
 				src.keep(n.Describe(src.View()))
 				src.keep(a.fillEmailTerms(ctx, n.Agreement))
+				src.keep(a.fillLeadsNumber(ctx, n.Agreement))
 				n.Guest, n.Needs = src.GuestName(n.ID, n.Arrival), src.BookingRow(n.ID).Needs
 			}
 			if n.Call != "" {
@@ -80,6 +82,14 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 	for i := range all {
 		if all[i].Stopped || onHold[all[i].ID] || all[i].Person == a.me.Person {
 			all[i].Call = ""
+		}
+		if n := &all[i]; n.Call != "" && n.OnlyLacksNumber() {
+			if err := a.introduceByLead(ctx, n.Agreement); err != nil {
+				return nil, err
+			}
+			if guests := n.Introduction.Guests; len(guests) == 1 && guests[0].Phone == "" { // adding one briefs the driver again
+				n.Call = ""
+			}
 		}
 	}
 	return all, nil
@@ -135,9 +145,13 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 	if err != nil {
 		return nil, err
 	}
+	upgraded, err := a.upgraded(ctx)
+	if err != nil {
+		return nil, err
+	}
 	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
-		all[i].HeardCancelled = misled[all[i].ID]
+		all[i].HeardCancelled, all[i].Upgraded = misled[all[i].ID], upgraded
 		all[i].Given, all[i].Unanswered = given[all[i].ID], tries[all[i].ID]
 	}
 	return all, err
@@ -164,7 +178,8 @@ func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement
 // The queries of agreements share their arguments: the user, organisations, now, the oldest news, today, one id, and
 // whether any organisation will do. Bookings also take the stays that have a new payer or number, and the supply that has hosts.
 const (
-	hasOpenChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: open} AND c.deadline >= ?3)"
+	changeIsNews = "c.deadline > ?4 AND (c.state <> {change: in_effect} OR c.side = {side: host})"
+	hasNewChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND " + changeIsNews + ")"
 
 	// Only an import requests and confirms a booking at the same moment.
 	importUndone = "ifnull(b.reason = {reason: added_by_mistake} AND b.confirmed_at = b.asked_at, 0)"
@@ -173,25 +188,27 @@ const (
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
 		b.deadline, b.asked_at, b.accepted_at > 0, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
-		v.at, r.state = {room: suspended}, ` + hasOpenChange + `,
+		v.at, r.state = {room: suspended}, ` + hasNewChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
-		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3, ` + bookingClashed + `,
+		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3, ` + bookingClashed + `, b.arrived_on > 0,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
-			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR b.guests_at > ?4 OR ` + hasOpenChange + `
+			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR max(b.guests_at, b.news_at) > ?4 OR ` + hasNewChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
 	FROM booking b CROSS JOIN room r ON r.room = b.room
 		LEFT JOIN aggregate g ON g.subject = b.arrival LEFT JOIN arrival v ON v.arrival = g.id
 	WHERE b.booking IN (SELECT booking FROM booking WHERE id = ?6
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: requested, accepted})
-			AND (deadline >= ?3 OR deadline = 0)
-		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved})
-			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND starts >= ?5)
+			AND (deadline >= ?3 OR deadline = 0 OR ends > ?5 AND (accepted_at > 0
+				OR deadline > ?4 AND EXISTS (SELECT 1 FROM notice WHERE about = booking.id)))
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved, expired, no_show})
+			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND ends > ?5 AND arrived_on = 0)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state = {booking: declined} AND starts >= ?5 - 1 AND consent_at > 0
-		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4 AND max(guests_at, corrected_at) > ?4
+		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4
+			AND (max(guests_at, corrected_at) > ?4 OR state = {booking: arrived} OR arrived_on = 0)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
 			WHERE ?6 IS NULL AND k.state = {booking: arrived} AND k.ends > ?5 AND (instr(x.body, k.lead) OR instr(x.body, k.arrival))
-		UNION ALL SELECT booking FROM change WHERE ?6 IS NULL AND state = {change: open} AND deadline >= ?3)
+		UNION ALL SELECT booking FROM change c WHERE ?6 IS NULL AND ` + changeIsNews + `)
 	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner)))
 	AND (r.host_left = 0 OR b.state = {booking: cancelled})
 	AND (news OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
@@ -239,30 +256,20 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
-		var accepted, reinstated, changing, claimed, news, suspended bool
+		var facts news.Facts
+		var changing, claimed, hasNews, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
-			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &accepted, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
-			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &reinstated, &g.Clashed, &news)
+			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &facts.Agreed, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
+			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &facts.AskedAgain, &g.Clashed, &facts.GuestCame, &hasNews)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
-		switch {
-		case err != nil:
+		if err != nil {
 			return err
-		case reinstated: // the new booking has the news
-			g.CorrectedAt = 0
-		case state == marketplace.StateRequested && g.Deadline >= a.now:
-			g.Stage, err = notice.Asked, a.fillAnswerBy(ctx, &g)
-		case state == marketplace.StateAccepted && g.Deadline >= a.now:
-			g.Stage = notice.Accepted
-		case state == marketplace.StateConfirmed:
-			g.Stage = notice.Confirmed
-		case state.In(marketplace.StateCancelled, marketplace.StateWithdrawn) && accepted:
-			g.Stage = notice.Cancelled
-		case g.Clashed:
-			g.Stage, g.ByThem = notice.Cancelled, false
-		case state == marketplace.StateArrived:
-			g.Staying = g.Dates.To > a.today
-		case state == marketplace.StateWithdrawn:
-			g.Stage = notice.Withdrawn
+		}
+		if err := a.stageBooking(ctx, &g, state, facts); err != nil {
+			return err
+		}
+		if facts.AskedAgain { // it was reinstated, and the new booking has the news
+			g.CorrectedAt, g.Staying = 0, false
 		}
 		seesGuests := a.sys.Reachable(g.Person) && (claimed || a.sys.Persons[g.Person].Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator))
 		if seesGuests {
@@ -270,12 +277,12 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		} else if !suspended {
 			g.NumberAt, g.NameAt = numbers[g.ID].number, numbers[g.ID].name
 		}
-		if !news && err == nil { // it stays news until it has reached them
-			news, err = a.fillDelivery(ctx, &g)
+		if !hasNews { // it stays news until it has reached them
+			hasNews, err = a.fillDelivery(ctx, &g)
 		}
 		if g.Stage == notice.Confirmed && !g.OfTrust && !seesGuests && !suspended {
 			g.Introduction.Version = "stay"
-		} else if !news {
+		} else if !hasNews {
 			return err
 		}
 		if changing {
@@ -315,33 +322,14 @@ func (a *asking) fillAnswerBy(ctx context.Context, g *notice.Agreement) error {
 	return err
 }
 
-func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
-	_, b, err := a.keptBooking(ctx, g.ID)
-	if b == nil {
-		return err
-	}
-	for _, c := range b.Changes {
-		i := slices.IndexFunc(b.Trail, func(s marketplace.Step) bool { return marketplace.SubjectOf(s.Ref) == c.ID })
-		isOpen := c.StateAt(a.now) == marketplace.ChangeOpen && b.CanTake(&c) && b.State != marketplace.StateConflict
-		if f := c.Facts; i >= 0 && f.Side == marketplace.SideGuest && isOpen {
-			g.Changes = append(g.Changes, notice.Change{
-				ID: c.ID, Dates: f.Dates, Week: f.Week, RentFrom: c.RentFrom, Asked: b.Trail[i].At, Deadline: f.Deadline,
-			})
-		}
-	}
-	return nil
-}
-
 func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notice.Agreement, err error) {
 	err = a.each(ctx, agreementPairings, args, func(scan scanner) error {
 		var g notice.Agreement
-		var state marketplace.PairingState
-		var consented, calledOff, byLead bool
-		var reason marketplace.Reason
+		var p pairingState
 		var hours int
 		var briefed marketplace.Clock
-		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &state, &g.Deadline,
-			&consented, &calledOff, &byLead, &reason, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed, &g.Offer)
+		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Help, &g.Meeting, &p.state, &g.Deadline,
+			&p.consented, &p.calledOff, &p.byLead, &p.reason, &g.Since, &g.AskedAt, &g.Lands, &g.Airport, &g.Moved, &hours, &briefed, &g.Offer)
 		if err == nil {
 			g.Person, err = a.toBeTold(ctx, g.Person)
 		}
@@ -354,18 +342,7 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		if g.Help != marketplace.OfferPickup {
 			g.Lands = 0
 		}
-		switch inTime := g.Deadline >= a.now; {
-		case state == marketplace.PairingAsked && inTime && !consented:
-			g.Stage = notice.Asked
-		case state == marketplace.PairingAccepted:
-			g.Stage, g.ByThem = notice.Confirmed, true
-		case calledOff:
-			g.Stage, g.Ended = notice.Cancelled, reason == marketplace.ReasonLeft && !g.Help.OneOff()
-		case state == marketplace.PairingWithdrawn && byLead && inTime && err == nil:
-			var last marketplace.Clock
-			_, last, err = a.clocksOf(ctx, g.ID)
-			g.Stage, g.Since = notice.Withdrawn, last.Instant()
-		}
+		err = cmp.Or(err, a.stagePairing(ctx, &g, p))
 		switch {
 		case a.sys.Reachable(g.Person):
 			g.Delivery = map[marketplace.Instant]delivery.Progress{}

@@ -41,6 +41,7 @@ func (s *Store) Requests(ctx context.Context, ids []marketplace.ID) (map[marketp
 			notices, err := a.noticesForUser(ctx, rows)
 			request := rows[0].Request()
 			src.keep(cmp.Or(err, request.Describe(src.View()), a.fillEmailTerms(ctx, request.Agreement)))
+			src.keep(a.fillLeadsNumber(ctx, request.Agreement))
 			request.Guest, request.Needs = src.GuestName(id, request.Arrival), src.BookingRow(id).Needs
 			rows[0].Details, all[id] = request.Details, append(notices, request)
 			if g := &rows[0]; g.Stage == notice.Confirmed && (!g.Moved.IsZero() || len(g.Changes) > 0) { // a reply may quote names and numbers

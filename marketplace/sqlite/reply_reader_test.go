@@ -107,7 +107,7 @@ func TestADriversEmails(t *testing.T) {
 	}
 	p.allow("example.org")
 	p.send()
-	p.wants("[]", 0)
+	p.wants("[]", 1) // to give the driver her number
 	expect.Contains(t, p.imports("From: post@example.org\nX-Failed-Recipients: "+address+"\n\n"), "has not been delivered")
 	p.wants("[bed pickup]", 2)
 

@@ -1,0 +1,33 @@
+package news
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+// checkStates counts the constants in the source, so that a new state fails here until it has a row.
+func checkStates[S m.BookingState | m.ChangeState | m.PairingState](t *testing.T, file, name string) {
+	t.Helper()
+	source, err := os.ReadFile("../../../marketplace/" + file)
+	expect.NoError(t, err)
+	block := regexp.MustCompile(`(?s)\w+ ` + name + ` = iota\n.*?\n\)`).Find(source)
+	states := strings.Split(strings.TrimSuffix(string(block), "\n)"), "\n")
+	expect.AtLeast(t, len(states), 2, name)
+	for i, state := range states {
+		for _, agreed := range []bool{false, true} {
+			v := Of(S(i), Facts{Agreed: agreed})
+			expect.Equal(t, v.Kind != 0, v.Silence == "", state, "needs either news or a silence")
+		}
+	}
+}
+
+func TestEveryStateHasNewsOrASilence(t *testing.T) {
+	checkStates[m.BookingState](t, "core_codes.go", "BookingState")
+	checkStates[m.ChangeState](t, "core_booking.go", "ChangeState")
+	checkStates[m.PairingState](t, "core_codes.go", "PairingState")
+}

@@ -1,0 +1,168 @@
+package notice
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/marketplace"
+)
+
+// The news of a proposed change that has closed.
+const (
+	kindChangeMade = "change_made"
+	kindChangeOff  = "change_off"
+)
+
+// ending returns the notice that a plan or request is off, if they need one.
+func (a *Agreement) ending(now marketplace.Instant) (n Notice, needed bool) {
+	n = Notice{arose: a.Since, Key: marketplace.NoticeKey{Kind: kindWithdrawn}}
+	awaited := a.Delivery[a.Since].IsAwaited()
+	knew := a.wasTold() || a.Delivery[a.AskedAt] == delivery.Held && awaited
+	if a.Stage == Cancelled {
+		n.Key.Kind, n.Key.Cause, knew = kindCancelled, a.lastRestored(), !a.ImportUndone || a.wasTold()
+	}
+	isPast := a.isPast(now)
+	if !isPast {
+		n.Due = a.starts()
+	}
+	roomIsKept := a.Dates.To > now.Date() && !a.GuestCame
+	isRecent := awaited || a.Since > now-NewsDays*day
+	// Earlier versions said nothing of these, and an upgrade sends no emails.
+	lateRequest := a.Stage == Withdrawn && a.Room.IsZero() && a.Deadline < a.Upgraded
+	n.beforeUpgrade = a.Since < a.Upgraded && (a.Cause != 0 || isPast || lateRequest || !isRecent && !a.wasTold())
+	isNews := isRecent && !n.beforeUpgrade || a.stillExpects(n.Key.Cause)
+	return n, knew && isNews && !a.OfTrust && (!isPast || roomIsKept)
+}
+
+// stillExpects reports whether someone without Settle agreed to a plan, and has not heard that it is off.
+func (a *Agreement) stillExpects(cause int64) bool {
+	knows := false
+	for _, g := range a.Given {
+		if g.Key.Kind == kindCancelled && g.Key.Cause == cause {
+			knows = g.Outcome != marketplace.NoticeRefused
+		}
+	}
+	return a.Stage == Cancelled && !a.UsesSettle && !a.ByThem && !a.starts().IsZero() && !knows
+}
+
+// heardCancelled returns when they were last told that a plan was off, if it is now on.
+func (a *Agreement) heardCancelled() marketplace.Instant {
+	last := a.HeardCancelled
+	for _, g := range a.Given {
+		if g.Key.Kind == kindCancelled && g.Outcome != marketplace.NoticeRefused && g.At >= a.Upgraded {
+			last = max(last, g.At)
+		}
+	}
+	return last
+}
+
+// thinksCancelled reports whether news of an undone ending came after the first confirmation.
+func (a *Agreement) thinksCancelled() bool {
+	heard := a.heardCancelled()
+	confirmedSince := func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Key.Cause == 0 && g.At > heard }
+	return (a.Stage == Confirmed || a.Staying) && !heard.IsZero() && !slices.ContainsFunc(a.Given, confirmedSince)
+}
+
+// lastRestored tells a second cancellation from one that they were told had been undone.
+func (a *Agreement) lastRestored() (cause int64) {
+	for _, g := range a.Given {
+		undone := func(x Given) bool { return x.Key.Kind == kindCancelled && int64(x.At) == g.Key.Cause }
+		if g.Key.Kind == kindConfirmed && slices.ContainsFunc(a.Given, undone) {
+			cause = g.Key.Cause
+		}
+	}
+	return cause
+}
+
+// closedChange returns the notice of the last change that the host knew of, unless she closed it or has a newer question.
+func (a *Agreement) closedChange(now marketplace.Instant) (n Notice, needed bool) {
+	refused := false // that ends earlier questions too, but does not tell her that an earlier change was made
+	for _, c := range slices.Backward(a.Closed) {
+		refusal := marketplace.HostRefusalKey(a.ID, c.ID)
+		refused = refused || c.ByThem || a.wasGiven(refusal.Kind, refusal.Cause)
+		knew := c.Agreed || c.Cause == news.NightsTaken || a.wasGiven(marketplace.TaskAnswerChange, fingerprint(c.ID))
+		if c.ByThem || c.Kind == news.ChangeOff && (refused || !knew) {
+			continue
+		}
+		n = Notice{arose: c.At, closed: c, Key: marketplace.NoticeKey{Kind: kindChangeOff, Cause: fingerprint(c.ID)}}
+		if c.Kind == news.ChangeMade {
+			n.Key.Kind = kindChangeMade
+		}
+		isNews := c.Kind != 0 && c.At >= max(now-NewsDays*day, a.Upgraded)
+		return n, isNews && !a.OfTrust && len(a.Changes) == 0
+	}
+	return n, false
+}
+
+func (a *Agreement) wasGiven(kind marketplace.TaskKind, cause int64) bool {
+	return slices.ContainsFunc(a.Given, func(g Given) bool {
+		return g.Key.Kind == kind && g.Key.Cause == cause && g.Outcome != marketplace.NoticeRefused
+	})
+}
+
+const (
+	bookingStands = " The booking stays as it was."
+	sorry         = " We are sorry for the trouble, and thank you for offering your room."
+	aboutRent     = "We have recorded no rent for this booking. If you have already been paid, or are out of pocket, please tell us."
+)
+
+// endingWords returns the words for an ending that nobody chose, or for a closed change. It is zero for other notices.
+func (n *Notice) endingWords() wording {
+	cancels := n.Key.Kind == kindCancelled
+	switch {
+	case n.Key.Kind == kindChangeMade:
+		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
+	case n.Key.Kind == kindChangeOff:
+		return wording{"Your booking has not changed", n.whyUnchanged() + bookingStands}
+	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():
+		return wording{"Your booking is going ahead", "We told you by mistake that this booking was off. We are sorry. Your booking is confirmed."}
+	case (cancels || n.Key.Kind == kindWithdrawn) && n.hasAnother && !n.Replaced && !n.Clashed:
+		return wording{"One request is not going ahead", "This request will not go ahead. Your other booking for the same guest is not affected."}
+	case n.Key.Kind == kindWithdrawn && n.Cause == news.Expired:
+		return wording{"Our request has closed", "We did not record an answer in time, so this request has closed. " +
+			"If you have already said yes, or can still help, please tell us."}
+	case cancels && n.Replaced && !n.Room.IsZero():
+		return wording{"We have replaced a booking", "A new booking for the same guest replaces this one. Please use the new dates and rent."}
+	case cancels && n.Cause == news.Expired && !n.Room.IsZero():
+		return wording{"Your booking is not going ahead", "We did not confirm this booking in time, so it has been cancelled. " +
+			"The guest will not be staying with you."}
+	case cancels && n.Cause == news.NoShow:
+		return wording{"Your guest is not coming", "The guest did not arrive, so this booking has ended. You do not need to keep the room free."}
+	}
+	return wording{}
+}
+
+func (n *Notice) whyUnchanged() string {
+	switch {
+	case n.closed.Cause == news.NightsTaken:
+		return "We could not change the dates, because some of the nights were already taken."
+	case n.closed.Agreed:
+		return "We are sorry, but we have not agreed to the change that you asked for."
+	case n.closed.Cause == news.Expired:
+		return "We did not record an answer in time, so the change that we proposed has expired."
+	}
+	return "The change that we proposed is not going ahead, so you do not need to answer."
+}
+
+// losesRent reports whether the notice tells a host that nobody is coming.
+func (n *Notice) losesRent() bool {
+	mayHaveGuest := n.Replaced || n.ImportUndone || n.Clashed || n.GuestCame || n.hasAnother
+	return n.Key.Kind == kindCancelled && !n.Room.IsZero() && !mayHaveGuest
+}
+
+func (n *Notice) thanks() string {
+	switch {
+	case !n.losesRent():
+		return ""
+	case n.ByThem:
+		return " Thank you for letting us know, and for offering your room."
+	}
+	return sorry
+}
+
+// endingNews is what a call must say that its summary does not.
+func (n *Notice) endingNews() string {
+	return strings.TrimSpace(n.earlier + " " + n.endingWords().opening)
+}

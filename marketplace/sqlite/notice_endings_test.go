@@ -1,0 +1,137 @@
+package sqlite_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+func (p *mailing) upgrade() {
+	p.wait(1)
+	for _, s := range []*sqlite.Store{p.node, p.lead, p.founder} {
+		expect.NoError(p.t, sqlite.UpgradeNow(p.t.Context(), s))
+	}
+}
+
+// goTo moves to midday, and sends the day's reminders.
+func (p *mailing) goTo(day m.Date) {
+	p.c.now = day.Time().Add(12 * time.Hour)
+	for _, e := range p.due() {
+		p.do(p.node, e.Record(m.NoticeMailed))
+	}
+}
+
+func (p *mailing) saysNothing() {
+	p.t.Helper()
+	expect.Len(p.t, p.due(), 0)
+	p.equal(p.tasksOf(p.lead, "telephone"), 0)
+}
+
+func (p *mailing) extend() {
+	p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
+}
+
+func (p *mailing) sendPack() { p.do(p.lead, p.journey(p.lead).Tick(m.StepPack, m.StepDone, 0)) }
+
+func (p *mailing) moveInWithPack() {
+	p.sendPack()
+	p.goTo(p.dates.From + 3)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+}
+
+func (p *mailing) guestPays() m.Command {
+	return payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}}
+}
+
+func (p *mailing) packStatus() m.StepStatus { return p.journey(p.lead).Step(m.StepPack).Status }
+
+var failedPlans = map[string]func(*mailing){
+	"a no-show is news, and so is each undoing": func(p *mailing) {
+		p.goTo(p.dates.From + 2)
+		for range 2 {
+			p.do(p.lead, m.MarkNoShow{Booking: p.booking})
+			p.sends("did not arrive", "thank you", "no rent", "Tom Price")
+			p.do(p.lead, m.UndoDeparture{Booking: p.booking})
+			p.sends("is going ahead")
+		}
+	},
+	"a withdrawn change says that the booking stands, unless she never knew or refused it": func(p *mailing) {
+		p.extend()
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.saysNothing()
+		p.extend()
+		p.sends("(was ")
+		p.do(p.host, m.AnswerChange{Booking: p.booking})
+		p.saysNothing()
+		p.extend()
+		p.sends("(was ")
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.sends("The booking stays as it was", "28 nights")
+	},
+	"a host is not told that her guest left early": func(p *mailing) {
+		p.moveInWithPack()
+		p.extend()
+		p.sends("(was ")
+		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.wait(24 * 6)
+		p.saysNothing()
+	},
+	"a stopped host hears of no change": func(p *mailing) {
+		p.extend()
+		p.sends("(was ")
+		p.do(p.founder, safety.StopPlacements{Subject: p.person(p.host)})
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.saysNothing()
+	},
+	"upgrading sends nothing": func(p *mailing) {
+		p.request()
+		p.extend()
+		p.sends("2 requests")
+		p.wait(24 * 6)
+		expect.Len(p.t, p.due(), 1)
+		p.upgrade()
+		p.saysNothing()
+	},
+	"a guest hears of a new payer and new dates until she leaves": func(p *mailing) {
+		p.moveInWithPack()
+		p.do(p.lead, p.guestPays())
+		p.reads(p.lead, "Send an update: who pays has changed")
+		p.sendPack()
+		p.equal(p.packStatus(), m.StatusDone)
+		p.extend()
+		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+		p.reads(p.lead, "Send an update: the dates of the stay have changed")
+		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.equal(p.packStatus(), m.StatusDone)
+	},
+	"a pack can miss a payer that was changed offline": func(p *mailing) {
+		do(p.t, p.founder, p.guestPays())
+		p.wait(1)
+		p.sendPack()
+		p.equal(p.packStatus(), m.StatusOpen)
+		p.sendPack()
+		p.equal(p.packStatus(), m.StatusDone)
+	},
+	"upgrading reopens no pack": func(p *mailing) {
+		p.moveInWithPack()
+		p.do(p.lead, p.guestPays())
+		p.extend()
+		p.do(p.host, m.AnswerChange{Booking: p.booking, Agree: true})
+		p.upgrade()
+		p.equal(p.packStatus(), m.StatusDone)
+	},
+}
+
+func TestFailedPlans(t *testing.T) {
+	for name, story := range failedPlans {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			story(newMailing(t))
+		})
+	}
+}

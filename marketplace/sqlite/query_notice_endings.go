@@ -1,0 +1,153 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/safety"
+)
+
+var stageOf = map[news.Kind]notice.Stage{
+	news.Question: notice.Asked, news.Updates: notice.Accepted, news.Confirmation: notice.Confirmed,
+	news.Cancellation: notice.Cancelled, news.Withdrawal: notice.Withdrawn,
+}
+
+// These find whether a later request for the same guest is under way, and whether its host or volunteer knew of one.
+const (
+	laterBookings = `SELECT max(n.state IN ({booking: confirmed, arrived}) OR n.deadline >= ?2),
+			max(n.accepted_at > 0 OR n.state = {booking: declined} OR EXISTS (SELECT 1 FROM notice WHERE about = n.id))
+		FROM booking b CROSS JOIN booking n ON n.room = b.room AND n.starts < b.ends AND n.ends > b.starts
+		WHERE b.id = ?1 AND n.asked_at > b.asked_at AND n.arrival = b.arrival GROUP BY b.id`
+	laterPairings = `SELECT max(n.state = {pairing: asked} AND n.deadline >= ?2),
+			max(n.answered_at > 0 OR EXISTS (SELECT 1 FROM notice WHERE about = n.id))
+		FROM pairing p CROSS JOIN pairing n ON n.arrival = p.arrival AND +n.offer = p.offer
+		WHERE p.id = ?1 AND n.asked_at > p.asked_at GROUP BY p.id`
+)
+
+// stageBooking gathers what package news needs to know about a booking.
+func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state marketplace.BookingState, facts news.Facts) error {
+	if !g.Deadline.IsZero() && g.Deadline < a.now {
+		state, g.Since = marketplace.StateExpired, g.Deadline
+	} else if state.In(marketplace.StateExpired, marketplace.StateNoShow) {
+		_, b, err := a.keptBooking(ctx, g.ID)
+		if b == nil {
+			return err
+		}
+		if state == marketplace.StateExpired { // its nights may have been released much later
+			g.Since = b.ConfirmBy
+		} else {
+			step, _ := b.LastSurprise()
+			g.ByThem = step.By == g.Person
+		}
+	}
+	if state == marketplace.StateDeclined {
+		facts.Agreed, g.ByThem = g.Clashed, !g.Clashed
+	}
+	if v := news.Of(state, facts); v.IsEnding() {
+		var underWay, known bool
+		if _, err := one(ctx, a, laterBookings, []any{g.ID, a.now}, &underWay, &known); err != nil {
+			return err
+		}
+		facts.AskedAgain = v.Cause == news.Expired && (underWay || known)
+		g.Replaced = underWay && !facts.AskedAgain && v.Kind == news.Cancellation
+	}
+	v := news.Of(state, facts)
+	g.Stage, g.Cause, g.GuestCame = stageOf[v.Kind], v.Cause, facts.GuestCame
+	g.Staying = state == marketplace.StateArrived && g.Dates.To > a.today
+	if g.Stage == notice.Asked {
+		return a.fillAnswerBy(ctx, g)
+	}
+	return nil
+}
+
+// pairingState is what a pairing's row says of its state.
+type pairingState struct {
+	state                        marketplace.PairingState
+	reason                       marketplace.Reason
+	consented, calledOff, byLead bool
+}
+
+// stagePairing is stageBooking for a pairing.
+func (a *asking) stagePairing(ctx context.Context, g *notice.Agreement, p pairingState) error {
+	facts := news.Facts{Agreed: p.calledOff || p.consented && p.state == marketplace.PairingAsked}
+	isLate := p.state == marketplace.PairingAsked && g.Deadline < a.now
+	if p.state == marketplace.PairingWithdrawn && !p.calledOff {
+		_, last, err := a.clocksOf(ctx, g.ID)
+		if err != nil {
+			return err
+		}
+		facts.ByThem, g.Since, isLate = !p.byLead, last.Instant(), last.Instant() > g.Deadline
+	}
+	if isLate {
+		var underWay, known bool
+		if _, err := one(ctx, a, laterPairings, []any{g.ID, a.now}, &underWay, &known); err != nil {
+			return err
+		}
+		p.state, g.Since, facts.AskedAgain = marketplace.PairingExpired, g.Deadline, underWay || known
+	}
+	v := news.Of(p.state, facts)
+	g.Stage, g.Cause, g.ByThem = stageOf[v.Kind], v.Cause, v.Kind == news.Confirmation
+	g.Ended = g.Stage == notice.Cancelled && p.reason == marketplace.ReasonLeft && !g.Help.OneOff()
+	return nil
+}
+
+// fillChanges adds the changes that wait for the host, and those that have closed.
+func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
+	room, b, err := a.keptBooking(ctx, g.ID)
+	if b == nil || b.StateAt(a.now).In(marketplace.StateConflict, marketplace.StateExpired) {
+		return err
+	}
+	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a}) // a node has this, but cannot read stops
+	if err != nil {
+		return err
+	}
+	stopped := rule.KeepsFromAnyone(marketplace.Actor{Person: g.Person})
+	for _, c := range b.Changes {
+		i := slices.IndexFunc(b.Trail, func(s marketplace.Step) bool { return marketplace.SubjectOf(s.Ref) == c.ID })
+		if i < 0 || !b.CanTake(&c) || room.RequestBehind(&c) != nil {
+			continue
+		}
+		f, state := c.Facts, c.StateAt(a.now)
+		closed := news.Change{ID: c.ID, At: f.Deadline, Facts: news.Facts{Agreed: f.Side == marketplace.SideHost}}
+		if state != marketplace.ChangeOpen && state != marketplace.ChangeLapsed {
+			if err := a.fillAnswer(ctx, g, &closed, b.Trail[i].At); err != nil {
+				return err
+			}
+		}
+		closed.Verdict = news.Of(state, closed.Facts)
+		if closed.Kind == news.Question {
+			g.Changes = append(g.Changes, notice.Change{
+				ID: c.ID, Dates: f.Dates, Week: f.Week, RentFrom: c.RentFrom, Asked: b.Trail[i].At, Deadline: f.Deadline,
+			})
+		} else if state != marketplace.ChangeOpen && !stopped { // someone who is stopped hears no new plans
+			g.Closed = append(g.Closed, closed)
+		}
+	}
+	slices.SortStableFunc(g.Closed, func(x, y news.Change) int { return int(x.At - y.At) })
+	return nil
+}
+
+// fillAnswer finds when a change was decided, and whether the host refused it in Settle. The fold keeps neither.
+func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Change, proposed marketplace.Instant) error {
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND (clock >> 16) / 1000 >= ?",
+		g.Room, proposed)
+	for _, e := range foldable(entries) {
+		answer := marketplace.ChangeAnswered{Agree: true}
+		switch f := e.Fact.(type) {
+		case *marketplace.ChangeAnswered:
+			answer = *f
+		case *marketplace.RepricingAnswered:
+			answer.Change, answer.Agree = f.Change, f.Agree
+		case *marketplace.KeeperChanged:
+			answer.Change = f.Change
+		}
+		if answer.Change == c.ID {
+			_, author := a.sys.StandingOf(e.Ref)
+			c.At, c.ByThem = e.Clock.Instant(), !answer.Agree && author.Person == g.Person
+		}
+	}
+	return err
+}

@@ -18,11 +18,10 @@ import (
 
 // leadDesk is a lead's pages at one moment.
 type leadDesk struct {
-	lead      *colleague
-	tasks     []m.Task
-	gaps      m.GapList
-	market    *cohort.Market
-	packsSent []m.Command
+	lead   *colleague
+	tasks  []m.Task
+	gaps   m.GapList
+	market *cohort.Market
 }
 
 func (w *week) tasks(c *colleague) []m.Task {
@@ -184,8 +183,8 @@ func (w *week) checkAgreement(desk *leadDesk, g *weekGuest) {
 			w.breaks("agree", "the pack has the address: %t, for %s (%s) at %q", shown, w.nameOf(b.ID), b.State, address)
 		}
 	}
+	w.checkPack(desk, g, p, text)
 	if w.isToLand(g) {
-		w.checkPack(desk, g, p, text)
 		w.checkLanding(desk, g, text)
 	}
 }

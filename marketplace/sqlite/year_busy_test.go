@@ -28,7 +28,24 @@ var (
 // TestBusyWeeks packs a year's events into a few days, so that features meet. Each history draws from every command, in a
 // random order, and compares the stores with the model in year_model_test.go.
 func TestBusyWeeks(t *testing.T) {
-	count := *histories
+	saved := playHistories(t, func(w *week, _ uint64) {
+		w.begin()
+		w.play()
+		w.checkSealedKinds()
+		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
+	})
+	if *histories >= 200 { // enough for the rarest
+		for _, d := range everyDraw() {
+			if !slices.Contains(seldomPossible, d.name) {
+				expect.AtLeast(t, saved[d.name], 1, d.name, "was always refused")
+			}
+		}
+	}
+}
+
+// playHistories returns how often each command was saved.
+func playHistories(t *testing.T, play func(w *week, seed uint64)) map[string]int {
+	count, name := *histories, t.Name()
 	if count == 0 {
 		if count = 8; testing.Short() {
 			count = 2
@@ -41,34 +58,30 @@ func TestBusyWeeks(t *testing.T) {
 			w := &week{t: t, Rand: rand.New(rand.NewPCG(seed, 0)), saved: saved}
 			defer func() {
 				if t.Failed() {
-					t.Logf("%s\nRepeat with: go test -tags trials ./marketplace/sqlite -run TestBusyWeeks -timeout 5m -histories 1 -history %d",
-						strings.Join(w.diary, "\n"), seed)
+					t.Logf("%s\nRepeat with: go test -tags trials ./marketplace/sqlite -run %s -timeout 5m -histories 1 -history %d",
+						strings.Join(w.diary, "\n"), name, seed)
 				}
 			}()
-			w.begin()
-			w.play()
-			w.checkSealedKinds()
-			checkMovesCostNothing(t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
+			play(w, seed)
 		})
 	}
 	t.Log(saved)
-	if count >= 200 { // enough for the rarest
-		for _, d := range everyDraw() {
-			if !slices.Contains(seldomPossible, d.name) {
-				expect.AtLeast(t, saved[d.name], 1, d.name, "was always refused")
-			}
-		}
-	}
+	return saved
 }
 
 // week is one history. Computers share through the coordinator's, and are off unless they are needed.
 type week struct {
 	*rand.Rand
 	weekModel
+	listener
 	t             *testing.T
 	clock         *clock
 	diary, broken []string
 	saved         map[string]int // by command
+
+	noRelay bool
+	telling bool // the clock stands still, so that no deadline passes halfway through
+	bounces int  // in 100 emails
 
 	coordinator, node *colleague
 	serial            int // for values that are used only once
@@ -113,12 +126,15 @@ var weekTrusts = []string{"RXX", "RTP"}
 
 func (w *week) begin() {
 	w.weekModel, w.heads = newWeekModel(), map[m.DeviceID]uint64{}
+	w.listener = listener{map[m.ID]belief{}, map[m.ID]belief{}}
 	store, clock := found(w.t)
 	w.clock, w.coordinator = clock, &colleague{name: "Maya", org: "RA2", roles: m.RoleCoordinator}
 	w.connect(w.coordinator, store)
 	const helps = m.RoleHost | m.RoleVolunteer
 	w.node = w.join("Always-on", "RXX", m.RoleVolunteer)
-	w.must(w.coordinator, m.NameNode{Device: w.node.store.Device()})
+	if !w.noRelay {
+		w.must(w.coordinator, m.NameNode{Device: w.node.store.Device()})
+	}
 	for i, org := range weekTrusts {
 		w.leads[org] = w.join([]string{"Lea", "Ned"}[i], org, m.RoleLead)
 		w.must(w.leads[org], payment.SetDefault{Org: org, From: w.today() - 7, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
@@ -270,7 +286,9 @@ func (w *week) must(by *colleague, command m.Command) (began m.ID) {
 
 // save runs a command without sharing.
 func (w *week) save(by *colleague, command m.Command) (m.Receipt, error) {
-	w.clock.now = w.clock.now.Add(5 * time.Second)
+	if !w.telling {
+		w.clock.now = w.clock.now.Add(5 * time.Second)
+	}
 	r, err := by.store.Do(w.t.Context(), command)
 	if err != nil && m.CodeOf(err) == "internal" {
 		w.t.Fatalf("%s: %s: %v", by.name, w.describe(command), err)
@@ -356,6 +374,7 @@ func (w *week) observe() {
 	w.checkNewTies(stays, matches, fresh)
 	w.noteEntries(fresh)
 	w.noteMoves(fresh)
+	w.noteAnswers(fresh)
 }
 
 func (w *week) reread(v m.View, id m.ID) {
@@ -371,8 +390,8 @@ func (w *week) reread(v m.View, id m.ID) {
 func (w *week) check() {
 	w.shareAll()
 	w.diary = append(w.diary, "All computers share")
-	emails := w.sendEmails()
-	w.checkKeptAway(emails)
+	defer w.holdClock()()
+	w.checkKeptAway(w.sendEmails())
 	desks := map[string]*leadDesk{}
 	for _, org := range weekTrusts {
 		desks[org] = w.readDesk(w.leads[org])
@@ -384,7 +403,7 @@ func (w *week) check() {
 			w.checkAgreement(desks[g.Facts.Org], g)
 		}
 	}
-	w.checkTold(desks, emails)
+	w.checkTold()
 	checkHomeCounts(w.t, w.coordinator.store)
 }
 

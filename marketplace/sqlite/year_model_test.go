@@ -27,10 +27,8 @@ type weekModel struct {
 
 	required  bool          // approval is
 	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
-	joined    map[m.ID]m.ID // the booking that a request adds a guest to
 	payers    map[m.ID]m.Payer
 	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
-	told      map[m.ID]relied // what the host or driver of each agreement last heard
 	written   map[string]bool
 	incidents []m.ID
 	landings  int
@@ -45,9 +43,9 @@ type weekModel struct {
 func newWeekModel() weekModel {
 	return weekModel{
 		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
-		joined: map[m.ID]m.ID{}, mayLackNumber: map[m.ID]bool{}, hostNames: map[[16]byte]string{},
+		mayLackNumber: map[m.ID]bool{}, hostNames: map[[16]byte]string{},
 		slept: map[m.ID]*realStay{}, visits: map[visit]bool{}, kept: map[m.ID]bool{},
-		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, told: map[m.ID]relied{}, written: map[string]bool{},
+		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, written: map[string]bool{},
 	}
 }
 
@@ -77,7 +75,7 @@ type weekGuest struct {
 	team     map[m.TeamRole]m.ID
 	keptFrom map[*colleague]bool
 	reported []m.ID  // the hosts of her safety incidents
-	packed   relied  // what her last pack said
+	pack     string  // what her last pack said
 	listed   m.Range // the nights of her imported stay
 
 	paysHerselfAt string // the trust whose list of arrivals says so
@@ -167,6 +165,7 @@ func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
 	w.noteSafety(by, command, r)
 	w.noteApproval(command)
 	w.noteStay(command, r)
+	w.noteAnswer(command, r)
 	for _, c := range where(w.people, func(c *colleague) bool { return c.stopped }) {
 		c.stoppedOn = cmp.Or(c.stoppedOn, w.today())
 	}
@@ -192,23 +191,13 @@ func (w *week) noteGuest(by *colleague, command m.Command, r m.Receipt) {
 		maps.Copy(one.keptFrom, other.keptFrom)
 		for _, g := range []*weekGuest{one, other} {
 			g.mayPayHerself = one.paysHerselfAt+other.paysHerselfAt != "" || one.mayPayHerself || other.mayPayHerself
-			g.packed = nil // either pack may be the one that she has
+			g.pack = "" // either pack may be the one that she has
 			g.keptFrom, g.personal = one.keptFrom, sure(by.store.ArrivalDetail(w.t.Context(), g.ID)).Personal
 		}
 	case m.ReopenArrival: // after a merge, that says that they are two people after all
 		w.guest(c.Arrival).keptFrom = maps.Clone(w.guest(c.Arrival).keptFrom)
-	case m.AddGuest: // the host is asked about the new dates in that request
-		w.joined[r.Began[0]] = c.Booking
-	case m.AcceptBooking:
-		delete(w.told[w.joined[c.Booking]], "dates")
 	case m.EditPersonal:
 		c.Edit(&w.guest(c.Arrival).personal)
-	case m.AnswerChange: // the host proposed it or agreed to it
-		delete(w.told[c.Booking], "dates")
-	case m.ProposeChange:
-		if c.OwnRoom {
-			delete(w.told[c.Booking], "dates")
-		}
 	case payment.Set:
 		if g := w.guest(c.Arrival); g != nil {
 			g.paysHerselfAt = g.Facts.Org
@@ -286,6 +275,7 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		}
 	case membermerge.KeepListing:
 		w.sameBed[c.Other] = c.Keep
+		w.numbers[c.Keep] = cmp.Or(w.numbers[c.Keep], w.numbers[c.Other]) // it takes the details that it lacks
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -15,47 +16,18 @@ import (
 	packs "settle.example/settle/marketplace/pack"
 )
 
-// The third promise: everyone else who relies on a changed date, flight, number or payer is told, or a lead has a task to
-// tell them. After each check the emails and packs are sent and the calls are made, so old news cannot pass for new.
-
-// relied is the details that someone relies on, by name.
-type relied map[string]string
-
-func (now relied) changedSince(was relied) []string {
-	return where(slices.Sorted(maps.Keys(now)), func(name string) bool { return was[name] != "" && now[name] != "" && was[name] != now[name] })
-}
-
-// sendEmails returns the text by recipient, and by the agreement that it is about.
-func (w *week) sendEmails() map[m.ID]string {
-	texts := map[m.ID]string{}
-	var sent m.RecordNotices
-	for _, e := range sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0)) {
-		texts[e.Person] += e.Subject + e.Body
-		for _, given := range e.Record(m.NoticeMailed) {
-			if sent = append(sent, given); given.Key.Kind != m.TaskRightToRent {
-				texts[given.Key.About] += e.Body
-			}
-		}
-	}
-	w.must(w.node, sent)
-	lead := w.leads["RTP"] // the node does not see this trust's agreements, even with someone who has joined its own
-	w.share(lead)
-	if slices.ContainsFunc(sure(lead.store.Notices(w.t.Context(), m.ID{})), func(n notice.Notice) bool { return n.State == notice.Waiting }) {
-		w.clock.now = w.clock.now.Add(time.Hour) // a lead is then asked to phone
-	}
-	return texts
-}
+// The third promise: once the leads have done their tasks, what each host, volunteer and guest believes is true.
 
 // payerOf is empty if sharers or merged records may have different payers.
 func (w *week) payerOf(b weekStay) string {
 	if payer := w.payers[b.ID]; payer != m.PayerUnset {
-		return fmt.Sprint(payer)
+		return map[m.Payer]string{m.PayerTrust: "trust", m.PayerGuest: "guest"}[payer]
 	}
 	switch least, most := w.trustOwes(b, 1); {
 	case least > 0:
-		return fmt.Sprint(m.PayerTrust)
+		return "trust"
 	case most == 0:
-		return fmt.Sprint(m.PayerGuest)
+		return "guest"
 	}
 	return ""
 }
@@ -69,85 +41,209 @@ func (w *week) pickups() []weekMatch {
 	})
 }
 
-func (w *week) checkTold(desks map[string]*leadDesk, emails map[m.ID]string) {
-	before := w.told
-	w.told = map[m.ID]relied{}
-	check := func(id m.ID, who *colleague, details relied) {
-		w.told[id] = details
-		toPhone := func(t m.Task) bool { return t.About == id && t.Kind == "telephone" }
-		if emails[id] != "" || slices.ContainsFunc(slices.Concat(desks["RXX"].tasks, desks["RTP"].tasks), toPhone) {
-			return
+func (w *week) holdClock() (release func()) {
+	w.clock.now, w.telling = w.clock.now.Add(time.Second), true
+	return func() { w.telling = false }
+}
+
+// sendEmails returns the text by recipient. Some of the emails bounce.
+func (w *week) sendEmails() map[m.ID]string {
+	texts := map[m.ID]string{}
+	w.share(w.node)
+	for _, e := range sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0)) {
+		texts[e.Person] += e.Subject + e.Body
+		w.must(w.node, e.Record(m.NoticeMailed))
+		if !w.chance(w.bounces) {
+			w.readEmail(e.Body)
+			continue
 		}
-		for _, name := range details.changedSince(before[id]) {
-			if !hasComputer(who) || !w.isOnOwnPage(who, id, details[name]) {
-				w.breaks("told", "%s is now %s, and nobody tells %s (%s)", name, details[name], who.name, w.nameOf(id))
-			}
+		w.diary = append(w.diary, "It bounces")
+		for _, given := range e.Record(m.NoticeMailed) {
+			w.learn(given.Key.About, belief{"bounced": "yes"})
 		}
-	}
-	for _, b := range where(w.stays(), w.isUsable) {
-		host, details := w.hostOf(b.room), relied{"dates": b.Dates.String(), "payer": w.payerOf(b)}
-		for _, id := range b.Guests() {
-			g := w.guest(id)
-			isEarlier := func(x weekStay) bool {
-				return x.Dates.To <= b.Dates.From || x.State == m.StateArrived && x.ArrivedOn < b.Dates.From
-			}
-			staysElsewhereFirst := slices.ContainsFunc(w.staysOf(g), isEarlier) ||
-				slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To == b.Dates.From })
-			if w.isToLand(g) && b.State == m.StateConfirmed && !staysElsewhereFirst {
-				details["landing of "+w.nameOf(id)] = g.Facts.At.String()
-			}
-			if isExpected(g) && hasComputer(host) && b.room.Facts.Host == host.id { // other hosts are never given it
-				details["number of "+w.nameOf(id)] = g.personal.Phone
-			}
-		}
-		if isFirm(b) && !host.id.IsZero() {
-			check(b.ID, host, details)
+		for _, org := range weekTrusts {
+			w.attempt(w.leads[org], notice.Bounced(w.notices(w.leads[org]), e.Person, w.now()))
 		}
 	}
-	for _, p := range w.pickups() {
-		g := w.guest(p.Facts.Arrival)
-		check(p.ID, w.person(p.offer.Facts.Volunteer), relied{"landing": g.Facts.At.String(), "flight": g.personal.Flight, "number": g.personal.Phone})
+	// The node does not see this trust's agreements, even with someone who has joined its own.
+	if slices.ContainsFunc(w.notices(w.leads["RTP"]), func(n notice.Notice) bool { return n.State == notice.Waiting }) {
+		w.clock.now = w.clock.now.Add(time.Hour) // a lead is then asked to phone
 	}
-	for _, org := range weekTrusts {
-		w.makeCalls(desks[org])
+	return texts
+}
+
+func (w *week) notices(lead *colleague) []notice.Notice {
+	w.share(lead)
+	return sure(lead.store.Notices(w.t.Context(), m.ID{}))
+}
+
+// sendDrafts leaves some of them unsent.
+func (w *week) sendDrafts(lead *colleague) {
+	for _, d := range notice.Drafts(w.notices(lead), w.now()) {
+		if w.chance(60) {
+			w.readEmail(d.Body)
+			w.must(lead, d.Sent)
+		}
 	}
 }
 
-// isOnOwnPage reports whether a host or driver can read a detail in their plan.
-func (w *week) isOnOwnPage(who *colleague, id m.ID, value string) bool {
-	plan, err := who.store.Plan(w.t.Context(), id)
-	return err == nil && strings.Contains(fmt.Sprintln(textIn(plan), valuesIn[m.Instant](plan), plan.Dates), value)
-}
-
-func (w *week) makeCalls(desk *leadDesk) {
-	var calls m.RecordNotices
-	for _, task := range desk.tasks {
+// makeCalls reads out each task, and returns how many there were.
+func (w *week) makeCalls(lead *colleague) (calls int) {
+	w.share(lead)
+	var made m.RecordNotices
+	for _, task := range w.tasks(lead) {
 		for _, way := range task.Ways() {
-			if told, ok := way.Do.(m.RecordNotices); ok {
-				calls = append(calls, told...)
+			told, isCall := way.Do.(m.RecordNotices)
+			if made = append(made, told...); isCall && task.Kind == notice.TaskTelephone {
+				w.hear(task.About, task.Detail)
+				calls++
 			}
 		}
 	}
-	w.must(desk.lead, m.Batch{Commands: append(desk.packsSent, calls)})
+	w.must(lead, made)
+	return calls
 }
 
-// checkPack checks that a new pack has the present numbers, and that the lead is told if the last one is out of date.
+func (w *week) checkTold() {
+	for _, org := range weekTrusts {
+		w.sendDrafts(w.leads[org])
+		w.makeCalls(w.leads[org])
+	}
+	for _, b := range w.stays() {
+		w.compare(b.ID, w.beliefs[b.ID], w.truthOfStay(b))
+		if c, isOpen := b.OpenChange(w.now()); isOpen && b.LeftOn.IsZero() {
+			w.compare(b.ID, w.proposals[b.ID], termsOf(b.After(c, w.today())))
+		}
+	}
+	clear(w.proposals)
+	for _, p := range w.matches() {
+		w.compare(p.ID, w.beliefs[p.ID], w.truthOfMatch(p))
+	}
+	if w.makeCalls(w.leads[anyOf(w, weekTrusts...)]) > 0 {
+		w.breaks("told", "a second round has more calls")
+	}
+}
+
+func (w *week) compare(id m.ID, heard, truth belief) {
+	who := w.helperOf(id)
+	if who == noHost || who.left || who.stopped && truth["plan"] != planOff { // someone who is stopped hears no new plans
+		return
+	}
+	for _, topic := range slices.Sorted(maps.Keys(truth)) {
+		mustKnow := topic == "number" || topic == "plan" && truth[topic] == planOn
+		isWrong := truth[topic] != "" && heard[topic] != truth[topic] && (heard[topic] != "" || mustKnow)
+		if isWrong && (!hasComputer(who) || !w.isOnOwnPage(who, id, topic, truth[topic])) {
+			w.breaks("told", "the "+topic+" is %s, but %s believes %q (%s)", truth[topic], who.name, heard[topic], w.nameOf(id))
+		}
+	}
+}
+
+// isOnOwnPage reports whether a host or driver can read a detail in Settle. The booking's page always has its terms.
+func (w *week) isOnOwnPage(who *colleague, id m.ID, topic, value string) bool {
+	if topic != "landing" && topic != "flight" && topic != "number" {
+		return true
+	}
+	plan, err := who.store.Plan(w.t.Context(), id)
+	return err == nil && strings.Contains(fmt.Sprintln(textIn(plan), valuesIn[m.Instant](plan)), value)
+}
+
+func (w *week) truthOfStay(b weekStay) belief {
+	// A host who was asked again, or has given the nights to someone else, has moved on.
+	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *m.Booking) bool {
+		again := x.RequestedAt > b.RequestedAt && x.Facts.People[0] == b.Facts.People[0] && w.beliefs[x.ID]["plan"] != ""
+		return x.Dates.Overlaps(b.Dates) && (again || b.AcceptedAt.IsZero() && !x.ConfirmedAt.IsZero())
+	})
+	switch state := b.StateAt(w.now()); {
+	case b.Dates.To <= w.today(), state.In(m.StateDraft, m.StateRequested, m.StateConflict):
+		return nil
+	case w.isPromised(b) && b.LeftOn.IsZero():
+		return w.truthOfLiveStay(b)
+	case !b.ArrivedOn.IsZero(), movedOn, b.By == m.SideHost && !b.Clashed():
+		return nil
+	}
+	return belief{"plan": planOff}
+}
+
+func (w *week) truthOfLiveStay(b weekStay) belief {
+	if !w.isUsable(b) || slices.ContainsFunc(b.Changes, func(c m.BookingChange) bool { return c.State == m.ChangeAgreed }) {
+		return nil // the lead has yet to decide, or the calendar to answer
+	}
+	truth := belief{} // the answer to an open change will decide the terms
+	if _, isOpen := b.OpenChange(w.now()); !isOpen {
+		truth = termsOf(b.Booking)
+		truth["change"] = changeClosed
+	}
+	truth["plan"], truth["payer"] = planOn, w.payerOf(b)
+	g, host := w.guest(b.Guests()[0]), w.hostOf(b.room)
+	isEarlier := func(x weekStay) bool {
+		return x.Dates.To <= b.Dates.From || x.State == m.StateArrived && x.ArrivedOn < b.Dates.From
+	}
+	staysElsewhereFirst := slices.ContainsFunc(w.staysOf(g), isEarlier) ||
+		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To == b.Dates.From })
+	if w.isToLand(g) && b.State == m.StateConfirmed && !staysElsewhereFirst && len(b.Facts.People) == 1 {
+		truth["landing"] = timeOfDay(g.Facts.At)
+	}
+	hasNumber := w.beliefs[b.ID]["number"] != "" && len(b.Facts.People) == 1 || hasComputer(host) && b.room.Facts.Host == host.id
+	if isExpected(g) && isFirm(b) && hasNumber && g.Facts.Org == b.Facts.GuestOrg { // or her new trust has yet to take it over
+		truth["number"] = g.personal.Phone
+	}
+	return truth
+}
+
+func (w *week) truthOfMatch(p weekMatch) belief {
+	askedAgain := slices.ContainsFunc(p.offer.Pairings, func(x *m.Pairing) bool {
+		return x.AskedAt > p.AskedAt && x.Facts.Arrival == p.Facts.Arrival && w.beliefs[x.ID]["plan"] != ""
+	})
+	switch state, g := p.StateAt(w.now()), w.guest(p.Facts.Arrival); {
+	case slices.Contains(w.pickups(), p):
+		truth := belief{"plan": planOn, "landing": timeOfDay(g.Facts.At), "flight": g.personal.Flight}
+		if g.Facts.At.Date() < w.today()+6 {
+			truth["number"] = g.personal.Phone
+		}
+		return truth
+	case askedAgain, !p.Facts.At.IsZero() && p.Facts.At < w.now(), p.TakenBackBy == m.SideHost:
+	case state == m.PairingWithdrawn, state == m.PairingExpired, state == m.PairingDeclined:
+		return belief{"plan": planOff}
+	}
+	return nil
+}
+
+var rentAndDates = regexp.MustCompile(`The rent is .*|You do not pay any rent|Your? (trust pays|pay your \w+)`)
+
+// checkPack sends a guest her first pack, and another whenever someone has a task to. What she then has must be true.
 func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text string) {
-	details := relied{"landing": g.Facts.At.String(), "flight": g.personal.Flight}
 	if strings.Contains(text, misspelt) {
 		w.breaks("told", "a new pack for %s has a name that was corrected", w.nameOf(g.ID))
 	}
-	number := func(id m.ID, phone string) {
-		if details["number for "+id.String()] = phone; !strings.Contains(text, phone) {
-			w.breaks("told", "a new pack lacks the number %s for %s", phone, w.nameOf(id))
+	step := p.Journey.Step(m.StepPack)
+	if g.pack == "" || step.Changed != "" && !step.Chased.IsZero() {
+		g.pack = text
+		w.attempt(desk.lead, p.MarkSent())
+	}
+	stays := where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && w.isUsable(b) && !w.mayBeReplaced(b, g) })
+	var needed []string
+	hasTwoBeds := func(b weekStay) bool { // so the lead has yet to choose
+		return slices.ContainsFunc(w.staysOf(g), func(x weekStay) bool { return x != b && isFirm(x) && x.Dates.Overlaps(b.Dates) })
+	}
+	if len(stays) > 0 && !slices.ContainsFunc(stays, hasTwoBeds) {
+		needed = rentAndDates.FindAllString(text, -1)
+	}
+	hasMovedIn := slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() })
+	if w.isToLand(g) && !hasMovedIn {
+		needed = slices.Concat(needed, []string{timeOfDay(g.Facts.At), g.personal.Flight}, w.numbersFor(g, p, stays))
+	}
+	for _, words := range needed {
+		if !strings.Contains(g.pack, words) {
+			w.breaks("told", "%s's last pack lacks %q. A new one has it: %t", w.nameOf(g.ID), words, strings.Contains(text, words))
 		}
 	}
-	for _, b := range where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && !w.mayBeReplaced(b, g) }) {
-		if details["use of "+b.ID.String()] = fmt.Sprint(w.isUsable(b)); w.isUsable(b) {
-			details["dates of "+b.ID.String()], details["payer of "+b.ID.String()] = b.Dates.String(), w.payerOf(b)
-			if !w.mayLackAddress(b.room) { // the number is sent with it
-				number(b.ID, cmp.Or(w.numbers[b.room.ID], w.hostOf(b.room).phone))
-			}
+}
+
+// numbersFor returns the phone numbers of a guest's hosts and driver.
+func (w *week) numbersFor(g *weekGuest, p *packs.Pack, stays []weekStay) (all []string) {
+	for _, b := range stays {
+		if !w.mayLackAddress(b.room) { // the number is sent with it
+			all = append(all, cmp.Or(w.numbers[b.room.ID], w.hostOf(b.room).phone))
 		}
 	}
 	for _, pickup := range w.pickups() {
@@ -159,18 +255,9 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 		if given, agreed := w.numbers[pickup.ID]; agreed && meetsHer && !others {
 			asked := slices.ContainsFunc(p.Missing(), func(x packs.Missing) bool { return x.Code == "driver_phone" })
 			if given != "" || !w.mayLackNumber[pickup.ID] || !asked {
-				number(pickup.ID, cmp.Or(given, w.person(pickup.offer.Facts.Volunteer).phone))
+				all = append(all, cmp.Or(given, w.person(pickup.offer.Facts.Volunteer).phone))
 			}
 		}
 	}
-	if slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() }) {
-		g.packed = nil // she has no more need of it
-	}
-	on, why := p.Sent()
-	if changed := details.changedSince(g.packed); len(changed) > 0 && !on.IsZero() && why == "" {
-		w.breaks("told", "the pack is not marked for sending again: %s, %s", w.nameOf(g.ID), changed)
-	}
-	if g.packed = details; on.IsZero() || why != "" {
-		desk.packsSent = append(desk.packsSent, p.MarkSent())
-	}
+	return all
 }

@@ -1,0 +1,217 @@
+//go:build trials
+
+package sqlite_test
+
+import (
+	"maps"
+	"regexp"
+	"strings"
+
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// The listener stands for every host and volunteer. It learns from their own answers and the words that they are given,
+// and never forgets. It reads no stage or key of a notice.
+
+// belief is what someone last heard about one booking or match, by topic.
+type belief map[string]string
+
+const (
+	planAsked, planOn, planOff = "waiting for an answer", "on", "off"
+	changeOpen, changeClosed   = "open", "closed"
+)
+
+// phrase gives a topic a meaning, or else the text in its brackets. Later phrases overrule earlier ones.
+type phrase struct {
+	topic, means string
+	pattern      *regexp.Regexp
+}
+
+func says(topic, means, pattern string) phrase {
+	pattern = strings.NewReplacer("DAY", `\d+ \w+ \d{4}`, "POUNDS", `£[\d,]+(?:\.\d\d)?`).Replace(pattern)
+	return phrase{topic, means, regexp.MustCompile("(?m)" + pattern)}
+}
+
+var planPhrases = []phrase{
+	says("plan", planAsked, `Could .* stay |Could you meet|Can you help|^Request: |been asked to|restore it|`+
+		regexp.QuoteMeta(m.JoinWords)+"|"+regexp.QuoteMeta(m.TakeOverWords)),
+	says("plan", planOn, `is confirmed|now confirmed|is going ahead|Confirmation: |^Guest’s details: |have agreed to (be|meet)`),
+	says("plan", planOff, `been cancelled|have cancelled|withdrawn (this|our) request|request will not go ahead|Cancellation: |Withdrawn request: |`+
+		`request to .* has been (withdrawn|replaced)|no longer (expected|needs)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
+		`request has closed|booking has ended|has been removed`),
+	says("change", changeClosed, `booking stays as it was|have agreed to the change`),
+	says("change", changeOpen, `like to change a booking|Proposed change: `),
+	says("landing", "", `(?:lands(?: on|:)|pickup,) [^.\n]*?(\d\d:\d\d)`),
+	says("flight", "", `Flight number: (\w+)`),
+	says("number", "", `(?i)(?:Guest’s phone|\. Phone)(?: number)?: (07700 \d+)`),
+}
+
+var termPhrases = []phrase{
+	says("leaves", "", `(?:Leaves: \w+|New leaving date: \w+|”, DAY to) (DAY)`),
+	says("arrives", "", `(?:Arrive[sd]: \w+|New arrival date: \w+|”,) (DAY)`),
+	says("total", "", `(?:Total:|New total:|total rent is) (POUNDS)`),
+	says("payer", "guest", `Guest pays|The guest pays`),
+	says("payer", "trust", `Trust pays|guest does not pay`),
+}
+
+// understand takes the first figure of each kind, as someone does who reads from the top.
+func understand(words string, phrases []phrase) belief {
+	heard := belief{}
+	for _, p := range phrases {
+		if found := p.pattern.FindStringSubmatch(words); found != nil && p.means != "" {
+			heard[p.topic] = p.means
+		} else if found != nil {
+			heard[p.topic] = strings.TrimSuffix(found[1], ".00")
+		}
+	}
+	return heard
+}
+
+type listener struct {
+	beliefs   map[m.ID]belief
+	proposals map[m.ID]belief // the terms that a yes would agree to
+}
+
+func (l *listener) learn(about m.ID, news belief) {
+	if l.beliefs[about] == nil {
+		l.beliefs[about] = belief{}
+	}
+	if news["leaves"] != "" && news["total"] == "" { // they can work it out
+		delete(l.beliefs[about], "total")
+	}
+	maps.Copy(l.beliefs[about], news)
+}
+
+func (w *week) hear(about m.ID, words string) {
+	w.diary = append(w.diary, "Heard about "+w.nameOf(about)+": "+strings.Join(strings.Fields(words), " "))
+	plan, terms := understand(words, planPhrases), understand(words, termPhrases)
+	if plan["plan"] == planOff && len(w.beliefs[about]) == 0 && !hasComputer(w.helperOf(about)) {
+		w.breaks("told", "%s is called off, but they never knew of it", w.nameOf(about))
+	}
+	if plan["change"] == changeOpen {
+		w.proposals[about], terms = terms, belief{"payer": terms["payer"]}
+	}
+	w.learn(about, plan)
+	w.learn(about, terms)
+}
+
+var emailSection = regexp.MustCompile(`(?s)(.*?)Reference: ([0-9a-f]{10})`)
+
+func (w *week) readEmail(body string) {
+	sections := map[string]string{}
+	for _, found := range emailSection.FindAllStringSubmatch(body, -1) {
+		if sections[found[2]] != "" && !strings.Contains(found[1], "new message") {
+			w.breaks("told", "an email has 2 sections about one plan: %s", body)
+		}
+		sections[found[2]] += found[1]
+	}
+	for _, id := range w.agreements() {
+		if words := sections[id.String()[:10]]; words != "" {
+			w.hear(id, words)
+		}
+	}
+}
+
+func (w *week) agreements() (all []m.ID) {
+	for _, b := range w.stays() {
+		all = append(all, b.ID)
+	}
+	for _, p := range w.matches() {
+		all = append(all, p.ID)
+	}
+	return all
+}
+
+func (w *week) match(id m.ID) weekMatch {
+	return firstWhere(w.matches(), func(p weekMatch) bool { return p.ID == id })
+}
+
+// helperOf returns the host or volunteer.
+func (w *week) helperOf(id m.ID) *colleague {
+	if b := w.stay(id); b.Booking != nil {
+		return w.hostOf(b.room)
+	}
+	return w.person(w.match(id).offer.Facts.Volunteer)
+}
+
+func termsOf(b *m.Booking) belief {
+	terms := belief{"leaves": b.Dates.To.Long()}
+	if b.ArrivedOn.IsZero() {
+		terms["arrives"] = b.Dates.From.Long()
+	}
+	if len(b.Earlier) == 0 && (b.ArrivedOn.IsZero() || b.ArrivedOn == b.Dates.From) {
+		terms["total"] = payment.Pounds((b.Week*m.Pence(b.Dates.Nights())*2 + 7) / 14)
+	}
+	return terms
+}
+
+// noteAnswers takes what hosts and volunteers said or saw for themselves, whoever recorded it.
+func (w *week) noteAnswers(entries []*m.Entry) {
+	for _, e := range entries {
+		switch f := e.Fact.(type) {
+		case *m.BookingConsented:
+			w.agreeTo(f.Booking)
+		case *m.KeeperAccepted:
+			if w.beliefs[f.Booking]["plan"] != planOff {
+				w.agreeTo(f.Booking)
+			}
+		case *m.BookingArrivedOn:
+			w.learn(f.Booking, belief{"total": ""})
+		case *m.ChangeProposed:
+			if f.Side == m.SideHost {
+				w.learn(f.Booking, belief{"change": changeOpen})
+			}
+		case *m.RepricingAnswered:
+			w.answerChange(w.authorOf(e), f.Change, f.Agree)
+		case *m.ChangeAnswered:
+			w.answerChange(w.authorOf(e), f.Change, f.Agree)
+		}
+	}
+}
+
+func (w *week) agreeTo(booking m.ID) {
+	b := w.stay(booking)
+	w.learn(booking, termsOf(b.Booking))
+	w.learn(booking, belief{"plan": planOn})
+}
+
+func (w *week) answerChange(by *colleague, id m.ID, agree bool) {
+	for _, b := range w.stays() {
+		c := firstWhere(b.Changes, func(c m.BookingChange) bool { return c.ID == id })
+		if c.ID == id && !agree && by.org != b.Facts.GuestOrg && by != w.coordinator { // they can only speak for the host
+			w.learn(b.ID, belief{"change": changeClosed})
+		}
+		if agree && c.Facts.Side == m.SideGuest {
+			w.learn(b.ID, termsOf(b.After(&c, w.today())))
+			w.learn(b.ID, belief{"change": changeClosed})
+		}
+	}
+}
+
+// noteAnswer takes the answers that only the command shows to be theirs.
+func (w *week) noteAnswer(command m.Command, r m.Receipt) {
+	on, off := belief{"plan": planOn}, belief{"plan": planOff}
+	switch c := command.(type) {
+	case m.AnswerChange:
+		if c.ForHost && !c.Agree {
+			w.learn(c.Booking, belief{"change": changeClosed})
+		}
+	case m.DeclineBooking:
+		w.learn(c.Booking, off)
+	case m.AcceptPairing:
+		w.learn(c.Pairing, on)
+		if !c.Lands.IsZero() {
+			w.learn(c.Pairing, belief{"landing": timeOfDay(c.Lands)})
+		}
+	case m.AcceptExpired:
+		w.learn(c.Request, off)
+		w.learn(r.Began[0], on)
+	case m.AnswerPairing:
+		w.learn(c.Pairing, map[bool]belief{true: on, false: off}[c.Accept])
+	case m.StillGo:
+		w.learn(c.Pairing, belief{"landing": timeOfDay(c.Lands)})
+	case m.StopHelping:
+		w.learn(c.Pairing, off)
+	}
+}

@@ -1,0 +1,90 @@
+//go:build trials
+
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	m "settle.example/settle/marketplace"
+	packs "settle.example/settle/marketplace/pack"
+)
+
+// TestListener plays a fortnight in which plans keep failing, for people who never open Settle. Every other history has
+// no relay.
+func TestListener(t *testing.T) {
+	playHistories(t, func(w *week, seed uint64) {
+		w.noRelay, w.bounces = seed%2 == 1, 15
+		w.begin()
+		upsets := upsetDraws()
+		for range 12 {
+			w.askSomeoneWithoutSettle()
+			for range 7 {
+				w.try(anyOf(w, upsets...))
+			}
+			if w.chance(75) { // or else the leads are busy
+				w.tellEveryone()
+			}
+			w.passDay()
+		}
+		w.tellEveryone()
+	})
+}
+
+func upsetDraws() []commandDraw {
+	usual := strings.Fields(`ChangeArrival EditPersonal AcceptBooking ConfirmBooking WithdrawBooking DeclineBooking CancelBooking
+		ProposeChange MarkArrived MarkNoShow MarkLeft UndoDeparture CorrectBooking AddGuest RemoveGuest Set AcceptPairing TakeBackPairing`)
+	draws := where(everyDraw(), func(d commandDraw) bool {
+		_, name, _ := strings.Cut(d.name, ".")
+		return slices.Contains(usual, name)
+	})
+	answer := draw(func(s *scene) m.AnswerChange {
+		b := s.stayThat(func(b weekStay) bool { _, isOpen := b.OpenChange(s.now()); return isOpen })
+		return m.AnswerChange{Booking: b.ID, Agree: s.chance(50), ForHost: s.chance(30)}
+	})
+	late := draw(func(s *scene) m.AcceptExpired {
+		return m.AcceptExpired{Request: s.stayThat(func(b weekStay) bool { return b.StateAt(s.now()) == m.StateExpired }).ID}
+	})
+	return append(draws, answer, answer, late, draw((*scene).proposeChange), draw((*scene).proposeChange))
+}
+
+// askSomeoneWithoutSettle often leaves the booking or match half made, so that deadlines pass.
+func (w *week) askSomeoneWithoutSettle() {
+	c := w.newScene().recordArrival()
+	c.Facts.Nights += 7
+	lead, host := w.leads[c.Facts.Org], anyOf(w, w.hosts[3:]...)
+	g, listing := w.guest(w.must(lead, c)), w.importedRoom(host.org, host.id)
+	w.must(w.leads[host.org], listing)
+	room := firstWhere(inOrder(w.rooms), func(r *m.Room) bool { return r.Facts.Import == listing.Facts.Import })
+	stay := w.attempt(lead, m.RequestBooking{Room: room.ID, Arrivals: []m.ID{g.ID}, Dates: w.nightsOf(g)})
+	if w.chance(75) {
+		w.attempt(w.leads[host.org], m.AcceptBooking{Booking: stay})
+		w.shareAll()
+	}
+	if w.chance(70) {
+		w.attempt(lead, m.ConfirmBooking{Booking: stay})
+	}
+	if w.chance(50) {
+		offer := w.attempt(w.leads[host.org], m.MakeOffer{Facts: w.offerOf(host)})
+		match := w.attempt(lead, m.AskVolunteer{Offer: offer, Arrival: g.ID})
+		if w.chance(60) {
+			w.attempt(w.leads[host.org], m.AcceptPairing{Pairing: match})
+		}
+	}
+}
+
+func (w *week) tellEveryone() {
+	w.shareAll()
+	defer w.holdClock()()
+	w.sendEmails()
+	w.checkTold()
+	for _, g := range w.guests {
+		lead := w.leads[g.Facts.Org]
+		p := sure(packs.Read(w.t.Context(), lead.store, g.ID, w.clock.now))
+		w.checkPack(&leadDesk{lead: lead}, g, p, textIn(p.Document()))
+	}
+	if again := w.sendEmails(); len(again) > 0 {
+		w.breaks("told", "a second round has more emails: %s", again)
+	}
+}

@@ -17,7 +17,7 @@ func OfBooking(ctx context.Context, src Source, booking marketplace.ID) ([]Line,
 	})
 }
 
-// Steps words a booking's steps. An answer by phone names the host and whoever took it, which the fold's step does not.
+// Steps words a booking's steps. An answer or cancellation by phone names the host and whoever took it, which the fold's step does not.
 func Steps(d *marketplace.BookingDetail) (lines []Line) {
 	b, answered := &d.Fold, false
 	for i, step := range d.Steps {
@@ -32,9 +32,16 @@ func Steps(d *marketplace.BookingDetail) (lines []Line) {
 				line.What = "recorded that " + cmp.Or(d.HostName, "the host") + " " + line.What
 			}
 		}
+		if i < len(b.Trail) && isHostsCancellation(b, b.Trail[i]) && line.Who != d.HostName {
+			line.What = "recorded that " + cmp.Or(d.HostName, "the host") + " " + line.What
+		}
 		lines = append(lines, line)
 	}
 	return lines
+}
+
+func isHostsCancellation(b *marketplace.Booking, step marketplace.Step) bool {
+	return b.State == marketplace.StateCancelled && b.By == marketplace.SideHost && step.Ref == b.Ending().Ref
 }
 
 func (r *reader) addBookings(of marketplace.ID, name func(*marketplace.BookingDetail) string) {

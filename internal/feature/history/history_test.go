@@ -33,3 +33,18 @@ func TestAnAnswerByPhoneNamesBothPeopleOnce(t *testing.T) {
 		expect.Equal(t, strings.Join(said, "\n"), c.want, c.name)
 	}
 }
+
+func TestACancellationSaysWhoseItWas(t *testing.T) {
+	for _, c := range []struct {
+		side      m.Side
+		who, want string
+	}{
+		{m.SideHost, "Lea", "recorded that Hana cancelled the booking"},
+		{m.SideHost, "Hana", "cancelled the booking"},
+		{m.SideGuest, "Lea", "cancelled the booking"},
+	} {
+		d := m.BookingDetail{Fold: m.Booking{State: m.StateCancelled, By: c.side, Trail: []m.Step{{}}}}
+		d.HostName, d.Steps = "Hana", []m.StepRow{{Who: c.who, What: "cancelled"}}
+		expect.Equal(t, history.Steps(&d)[0].What, c.want)
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
@@ -236,4 +237,18 @@ func TestASuccessorsNumberIsErasedWithThem(t *testing.T) {
 	w.Do(w.reg, leaver.Leave{Person: w.bob.Person, Successor: w.sue.Person, Phone: "01632 960001"})
 	w.Do(w.ann, m.ErasePerson{Person: w.sue.Person})
 	expect.Equal(t, strings.Contains(w.news(w.hana), "960001"), false)
+}
+
+func TestThePlanSaysToMoveAMergedTrustsArrivals(t *testing.T) {
+	w := foundWorld(t, "RA7", time.Date(2026, time.June, 30, 9, 0, 0, 0, time.UTC)) // RVJ joins RA7 the next day
+	leaving, successor := w.join("Ned North", "RVJ", m.RoleLead), w.join("Lea Lead", "RA7", m.RoleLead)
+	w.Do(leaving, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RVJ", Group: "nurse", At: m.InstantOf(w.Now.AddDate(0, 1, 0)), Nights: 28},
+		Personal: m.Personal{Given: "Anju"},
+	})
+	w.Now = w.Now.AddDate(0, 0, 2)
+	for next, warns := range map[m.ID]bool{successor.Person: true, w.ann.Person: false} {
+		plan := w.plan(w.ann, leaver.Leave{Person: leaving.Person, Successor: next})
+		expect.Equal(t, strings.Contains(plan, "Move to another trust"), warns, plan)
+	}
 }

@@ -138,6 +138,14 @@ func (p *planner) addHandover() {
 		"will only get a name.", to)
 	p.warn(led < len(p.led) || supported < len(p.supported), "%s cannot take over the arrivals at other trusts. "+
 		"Those trusts’ leads will be asked to choose someone.", to)
+	p.warn(slices.ContainsFunc(slices.Concat(p.led, p.supported), p.isFromMergedTrust), "%s cannot read the details of arrivals who were "+
+		"entered before the trusts merged. A coordinator must open each arrival and select “Move to another trust”. Notes do not move.", to)
+}
+
+// isFromMergedTrust reports whether the successor takes over an arrival whose details are sealed for another trust.
+func (p *planner) isFromMergedTrust(a leaverrows.Arrival) bool {
+	successor := p.actor(p.Successor)
+	return successor.Org != a.Org && !successor.Roles.Has(marketplace.RoleCoordinator) && p.canLead(p.Successor, a.Org)
 }
 
 func withPhone(name, phone string) string {

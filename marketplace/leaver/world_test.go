@@ -21,12 +21,17 @@ type world struct {
 type computer = storetest.Computer
 
 func newWorld(t *testing.T) *world {
+	w := foundWorld(t, "RA2", time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC))
+	w.bob, w.reg = w.join("Bob Okafor", "RTP", m.RoleLead), w.join("Reg Shaw", "RXX", m.RoleRegistrar)
+	return w
+}
+
+func foundWorld(t *testing.T, org string, now time.Time) *world {
 	ref, err := assets.Builtin()
 	expect.NoError(t, err)
-	w := &world{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}}
-	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: "RA2", Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	w := &world{World: storetest.World{T: t, Now: now, Tick: time.Minute}}
+	founding := setup.Founding{System: "Trial", Person: "Ann Price", Org: org, Roles: m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
 	w.ann = w.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, w.Options()))
-	w.bob, w.reg = w.join("Bob Okafor", "RTP", m.RoleLead), w.join("Reg Shaw", "RXX", m.RoleRegistrar)
 	return w
 }
 

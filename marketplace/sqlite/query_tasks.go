@@ -78,7 +78,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		return rows, nil
 	}
 	readers := []func(context.Context, *taskrows.Rows) error{
-		a.readBookings, a.readTwins, a.readMaybeTwins,
+		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers,
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readCallSheet, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,

@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -185,6 +186,21 @@ func (a *asking) readEdits(ctx context.Context, rows *taskrows.Rows) (err error)
 	for i := range rows.Edits {
 		rows.Edits[i].Fields = marketplace.ReplacedWords(rows.Edits[i].Fields)
 	}
+	return err
+}
+
+// readLodgers reads a coordinator's from every trust, because a trust's only lead may be the host.
+func (a *asking) readLodgers(ctx context.Context, rows *taskrows.Rows) (err error) {
+	if !a.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+		return nil
+	}
+	rows.Lodgers, err = collect(ctx, a, `SELECT DISTINCT n.id, ifnull(b.host, b.owner), n.lead, n.pastoral, n.org
+		FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking CROSS JOIN arrival n ON n.id = p.arrival
+		WHERE b.state IN ({booking: confirmed, arrived}) AND b.ends >= ?3 AND ifnull(b.host, b.owner) IS NOT NULL
+			AND p.left_on IS NULL AND n.closed = 0 AND (?4 OR n.org IN `+myTrusts+`)`,
+		a.withAffairs(ctx, a.today, a.me.Roles.Has(marketplace.RoleCoordinator)),
+		func(l *taskrows.Lodger) []any { return []any{&l.Arrival, &l.Host, &l.Lead, &l.Pastoral, &l.Org} })
+	rows.Lodgers = slices.DeleteFunc(rows.Lodgers, func(l taskrows.Lodger) bool { return a.mask.hides(l.Arrival) })
 	return err
 }
 

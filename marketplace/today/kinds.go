@@ -382,6 +382,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking has no arrival recorded", "bookings have no arrival recorded"),
 	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
 		"booking has no departure recorded", "bookings have no departure recorded"),
+	taskHostInTeam: kind(setback, TopicArrival, "View arrival",
+		"guest needs a contact who is not their host", "guests need a contact who is not their host"),
 	taskRentNotSent: kind(followUp, TopicPayments, "View rent owed",
 		"trust has rent to send to finance", "trusts have rent to send to finance"),
 	taskRentNotPaid: kind(followUp, TopicPayments, "View rent owed",

@@ -106,6 +106,7 @@ var finders = []func(*reader){
 	(*reader).findUnhappyHosts, (*reader).findOutingNews,
 	(*reader).findOlderVersions, (*reader).findWaitingMatches, (*reader).findReminders,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
+	(*reader).findHostsInTeams,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
 }
 

@@ -55,6 +55,7 @@ type Rows struct {
 	Gaps     []Gap     // that need attention now, grouped by arrival
 	Landings []Landing // today and tonight
 	Unled    []Unled
+	Lodgers  []Lodger
 	Journeys []Journey // by landing
 	Overview Overview
 
@@ -280,6 +281,12 @@ type Gap struct {
 	Landing
 	Org      string
 	AgreedBy string // the organisation that made the booking or pairing in About
+}
+
+// Lodger is a guest who is staying with a host, or is going to.
+type Lodger struct {
+	Arrival, Host, Lead, Pastoral marketplace.ID
+	Org                           string
 }
 
 // Unled is an organisation that expects arrivals and has no lead.

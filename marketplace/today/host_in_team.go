@@ -1,0 +1,60 @@
+package today
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+const taskHostInTeam marketplace.TaskKind = "host_in_team"
+
+// findHostsInTeams finds the guests whose pack names their own host as someone to ask for help.
+func (r *reader) findHostsInTeams() {
+	teams := make(map[marketplace.ID][]marketplace.TeamMember, len(r.rows.Journeys))
+	for _, j := range r.rows.Journeys {
+		teams[j.Arrival] = j.Team[:]
+	}
+	for _, l := range r.rows.Lodgers {
+		team := teams[l.Arrival]
+		if team == nil { // their journey is not under way
+			team = []marketplace.TeamMember{marketplace.TeamLead: {Person: l.Lead}, marketplace.TeamPastoral: {Person: l.Pastoral}}
+		}
+		inTeam := slices.ContainsFunc(team, func(m marketplace.TeamMember) bool { return m.Person == l.Host && !m.Gone })
+		if inTeam && r.standsInFor(l.Host, l.Org) {
+			r.add(task{kind: taskHostInTeam, about: l.Arrival, arrival: l.Arrival}, func() text { return r.hostInTeamText(l, team) })
+		}
+	}
+}
+
+// standsInFor reports whether the reader is another lead at a trust, or a coordinator where there is no other.
+func (r *reader) standsInFor(host marketplace.ID, org string) bool {
+	if host == r.me.Person || !r.mayActFor(org) {
+		return false
+	}
+	for id, p := range r.sys.Persons {
+		isLead := r.sys.IsLeadAt(marketplace.Actor{Person: id, Org: p.Org, Roles: p.Roles}, org, r.today)
+		if isLead && id != host && r.sys.Reachable(id) {
+			return r.responsibleFor(org)
+		}
+	}
+	return true
+}
+
+func (r *reader) hostInTeamText(l taskrows.Lodger, team []marketplace.TeamMember) (t text) {
+	var roles []string
+	for i, member := range team {
+		if member.Person != l.Host {
+			continue
+		}
+		change := marketplace.NameTeam{Arrival: l.Arrival, Role: marketplace.TeamRole(i)}
+		role := strings.ToLower(change.Role.Label())
+		roles = append(roles, role)
+		t.ways = append(t.ways, marketplace.Way{Label: "Change " + role, Do: change, Open: true})
+	}
+	t.title = r.PersonName(l.Host) + " is " + r.ArrivalName(l.Arrival) + "’s host, and also their " + plural.And(roles)
+	t.detail = "A guest needs someone else to call if they feel unsafe at home. Choose another person, and tell the guest."
+	return t
+}

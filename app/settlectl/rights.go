@@ -89,7 +89,7 @@ func (c *heldCmd) read(e *env, s *sqlite.Store) (*held.Record, error) {
 
 // eraseCmd erases a person's details.
 type eraseCmd struct {
-	Person string `arg:"" help:"The ID of the arrival, colleague or member, or the full name of an arrival or member. You can enter just the first 6 characters of an ID."`
+	Person string `arg:"" help:"The ID of the arrival, colleague or member, or the full name of an arrival or member. You can enter just the first 6 characters of an ID. To erase a room’s details, enter its full ID."`
 }
 
 type erasedOut struct {
@@ -113,6 +113,12 @@ func (c *eraseCmd) Run(e *env) error {
 			return err
 		}
 		out, err := e.leftAfterErasing(s, id)
+		if marketplace.CodeOf(err) == marketplace.NotFound { // it was a room, home or offer
+			return e.answer(map[string][]string{"records": {id.String()}}, func(p *paper) {
+				p.f("The details in this record that you are allowed to erase have been erased. Its dates and any rents are kept.\n" +
+					"Backups and other saved files still contain the details.\n")
+			})
+		}
 		if err != nil {
 			return err
 		}

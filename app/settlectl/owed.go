@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"runtime/debug"
 	"strconv"
 	"time"
 
@@ -32,6 +33,7 @@ type owedCmd struct {
 
 	Except []string `xor:"who" sep:"none" placeholder:"HOST" help:"With --paid, leave this host unpaid. Enter a name, payee reference or ID. You can repeat this flag."`
 	Host   *string  `xor:"who" placeholder:"HOST" help:"With --paid or --unpaid, only change this host’s payment. For money to recover, --paid records when it was recovered."`
+	Net    bool     `help:"With --paid and --host, record that finance deducted this host’s overpayment from a missed payment. This marks all those months."`
 }
 
 type amountsOut struct {
@@ -58,7 +60,7 @@ type owedHostOut struct {
 
 // Run prints it, and saves it if asked.
 func (c *owedCmd) Run(e *env) error {
-	collectLessOften()
+	debug.SetGCPercent(200) // years of lists make too large a heap for collectLessOften
 	if err := c.checkFlags(); err != nil {
 		return usageError{err}
 	}
@@ -114,6 +116,8 @@ func (c *owedCmd) checkFlags() error {
 		return errors.New("--and-earlier needs --paid or --paid-outside")
 	case len(c.Except) > 0 && c.Paid.IsZero():
 		return errors.New("--except needs --paid DATE")
+	case c.Net && (c.Host == nil || c.Paid.IsZero()):
+		return errors.New("--net needs --paid DATE and --host HOST")
 	case c.Host != nil && (c.AndEarlier || !c.Unpaid && c.Paid.IsZero()):
 		return errors.New("--host needs --paid DATE or --unpaid, and only applies to one month")
 	}

@@ -30,6 +30,9 @@ func (c *owedCmd) payment(m *payment.Month) (marketplace.Command, error) {
 		return m.PaidOutside(marketplace.MinDate, m.Days.From), nil
 	case c.PaidOutside:
 		return m.PaidOutside(m.Days.From, m.Days.From), nil
+	case c.Net:
+		host, err := m.FindPayee(*c.Host)
+		return rentpaid.MarkNet{Account: m.Months.Accounts()[host.Payee], Org: m.Org, Name: host.Name, On: c.Paid}, err
 	case c.Host != nil:
 		host, err := m.FindPayee(*c.Host)
 		return m.MarkPayee(host, c.Paid), err
@@ -100,8 +103,12 @@ func printMonths(e *env, m *payment.Month) error {
 	var rows [][]string
 	for _, each := range m.Months {
 		sum := each.Balances.Total()
+		state, on := each.State, each.On
+		if each.OnlyToRecover() { // or a script would mark it as paid again
+			state, on = rentpaid.Paid, each.PaidOn
+		}
 		months = append(months, owedMonthOut{
-			each.First.Time().Format("2006-01"), each.State, each.On, each.NotSent, each.Sent, toPayOf(sum),
+			each.First.Time().Format("2006-01"), state, on, each.NotSent, sum.ToPay, toPayOf(sum),
 			each.Twice, each.NoPayer, each.FinancialYear(),
 		})
 		rows = append(rows, []string{each.Name(), each.Status(), each.NotSent.String(), sum.ToPay.String(), each.Paid.String()})

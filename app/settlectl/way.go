@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -84,6 +85,8 @@ func commandLine(c marketplace.Command) string {
 	switch c := c.(type) {
 	case marketplace.RequestBooking:
 		return requestLine(c)
+	case rentpaid.MarkNet:
+		return words("owed --org", c.Org, "--month", c.Held[0].First.Time().Format("2006-01"), "--paid DATE --net --host", c.Reference())
 	case rents.Shortfall:
 		return words("cap set --all-areas", flag("from", c.From))
 	case marketplace.CallHosts:

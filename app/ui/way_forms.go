@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
 
@@ -79,6 +80,8 @@ func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
 		if c.Gap == marketplace.GapBed {
 			return arrangeForm(desk, c), true
 		}
+	case rentpaid.MarkNet:
+		return netForm(desk, c), true
 	case diary.PutOff:
 		return putOffForm(desk, c), true
 	case diary.HandOver:
@@ -165,6 +168,16 @@ func departureForm(desk Desk, c marketplace.MarkLeft) ActForm {
 		Body: "Only do this once the guest has moved out. The host will see that the booking has ended, but they will not " +
 			"see why.",
 	}.withDay(desk, "When did they leave?", "The night before this date counts as their last night.", c.On, func(on marketplace.Date) marketplace.Command {
+		c.On = on
+		return c
+	})
+}
+
+func netForm(desk Desk, c rentpaid.MarkNet) ActForm {
+	return ActForm{
+		Title: "Mark " + c.Name + "’s rent as settled", Verb: "Mark as settled", Toast: "The rent has been marked as settled.",
+		Body: "Together, the lists for " + c.Months().Names() + " leave " + c.Net() + ". Only continue once your finance team has dealt with this.",
+	}.withDay(desk, "When was it settled?", "Hosts who use Settle will see this date.", c.On, func(on marketplace.Date) marketplace.Command {
 		c.On = on
 		return c
 	})

@@ -22,7 +22,11 @@ func balance(rows []sentRow) (all rentpaid.Balances) {
 		b, own := &all[i], byPayee[all[i].Payee]
 		setSums(own)
 		for _, r := range own {
+			r.balance = b
 			b.Add(r.sums)
+			if r.paid == nil && r.sent != nil {
+				b.LastSent = max(b.LastSent, r.sent.on)
+			}
 			if r.missed() || r.paid == nil && r.marked != nil {
 				b.Missed += r.Owed
 			}
@@ -84,7 +88,7 @@ func (m *Month) balanced() ([]sentRow, rentpaid.Balances) {
 		host := m.payee(r)
 		rows[i].payee, names[host.key] = host.key, host.Name
 	}
-	all := balance(rows)
+	all := slices.Clone(balance(rows)) // the rows point into the original
 	for i := range all {
 		all[i].Name = names[all[i].Payee]
 	}
@@ -100,7 +104,7 @@ func (m *Month) Balances() rentpaid.Balances {
 
 // Stays divides [Month.Balances] by stay. A correction joins the rent that it corrects, if the list has both.
 func (m *Month) Stays() (all []rentpaid.Stay) {
-	places := map[rentpaid.Stay]int{}
+	places, owed := map[rentpaid.Stay]int{}, map[rentpaid.Stay][]marketplace.RentRow{}
 	for _, r := range m.tableRows() {
 		key := rentpaid.Stay{Payee: r.host.key, Booking: r.Booking, Month: monthOf(r.From).From}
 		if _, known := places[key]; !known {
@@ -111,7 +115,8 @@ func (m *Month) Stays() (all []rentpaid.Stay) {
 		s.Host, s.Guest, s.Room = r.host.Name, cmp.Or(s.Guest, r.guest), r.room
 		if !r.booked {
 			s.Add(r.sums)
-			s.Nights += r.Nights
+			owed[key] = append(owed[key], r.RentRow)
+			s.Nights = roomNights(owed[key])
 			s.Calculation = marketplace.Calculation(s.Calculation, r.Nights, r.Week, r.Owed)
 		}
 	}

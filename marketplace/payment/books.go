@@ -281,6 +281,28 @@ func total(rows []marketplace.RentRow) (sum Amounts) {
 	return sum
 }
 
+// roomNights counts a shared night once, although it has a row for each payer.
+func roomNights(rows []marketplace.RentRow) int {
+	type night struct {
+		booking   marketplace.ID
+		date      marketplace.Date
+		fromGuest bool
+	}
+	times := map[night]int{}
+	for _, r := range rows {
+		for i := range max(r.Nights, -r.Nights) {
+			times[night{r.Booking, r.From + marketplace.Date(i), r.FromGuest}] += cmp.Compare(r.Nights, 0)
+		}
+	}
+	sum := 0
+	for n, count := range times {
+		if !n.fromGuest || times[night{n.booking, n.date, false}] != count {
+			sum += count
+		}
+	}
+	return sum
+}
+
 func monthOf(day marketplace.Date) marketplace.Range {
 	year, month, _ := day.Time().Date()
 	first := marketplace.NewDate(year, month, 1)

@@ -24,7 +24,8 @@ type audit struct {
 	elsewhere          map[marketplace.ID][]marketplace.Range
 	importedOn         map[marketplace.ID]marketplace.Date
 	paidOnOtherList    map[marketplace.ID]marketplace.Pence
-	months             rentpaid.Months // a copy has none of its own
+	recorded           rentpaid.Balances // of the list that finance has
+	otherMonths        map[rentpaid.Payee]rentpaid.Account
 }
 
 func (m *Month) readAudit(v marketplace.View) (err error) {
@@ -34,7 +35,9 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	if a.merges, err = marketplace.MergesOf(v); err != nil {
 		return err
 	}
-	a.paidOnOtherList, a.months = map[marketplace.ID]marketplace.Pence{}, m.Months
+	a.recorded = m.Progress().Balances
+	a.otherMonths = m.Months.Where(func(each rentpaid.Month) bool { return each.First != m.Days.From }).Accounts()
+	a.paidOnOtherList = map[marketplace.ID]marketplace.Pence{}
 	for _, r := range m.List.rivals {
 		a.paidOnOtherList[r.Booking] += r.Owed
 	}
@@ -55,13 +58,6 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
 	return m.readImports(v)
-}
-
-// missedMonths returns the months in which a payee's payment was returned or left out.
-func (a *audit) missedMonths(payee rentpaid.Payee) rentpaid.Months {
-	return a.months.Where(func(month rentpaid.Month) bool {
-		return slices.ContainsFunc(month.Missed(), func(b rentpaid.Balance) bool { return b.Payee == payee })
-	})
 }
 
 // readImports finds the bookings that came from a list. Settle cannot know what was paid for them before that.
@@ -191,19 +187,10 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	add := func(label, text string) {
 		all = appendNew(all, rentpaid.Check{Booking: r.Booking, Label: label, Text: text})
 	}
-	if r.missed() && r.sums.ToPay > 0 {
-		add("Not paid", "An earlier payment to "+m.payee(r).Name+" was returned or left out, so “To pay” includes it. "+
-			"Check that it has not been paid since.")
-	}
+	m.checkAccount(r, add)
 	if paid := m.audit.paidOnOtherList[r.Booking]; paid > 0 && m.isCopy && r.sums.ToPay > 0 {
 		add("Paid on another list", m.payee(r).Name+" was paid "+paid.String()+" for "+booking+" on another list for this month. "+
 			"Do not pay from this copy. Ask the recruitment lead to export the month again.")
-	}
-	if r.sums.ToRecover > 0 {
-		if missed := m.audit.missedMonths(m.payee(r).key); len(missed) > 0 {
-			add("Still owed rent", m.payee(r).Name+" is still owed rent for "+missed.Names()+". "+
-				"Deduct the amount to recover from that rent before you ask for any money back.")
-		}
 	}
 	nights := marketplace.Range{From: r.From, To: r.From + marketplace.Date(r.Nights)}
 	if r.Nights > 0 && slices.ContainsFunc(m.audit.elsewhere[r.Booking], nights.Overlaps) {

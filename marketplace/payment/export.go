@@ -123,7 +123,7 @@ func (m *Month) ListNotes() (all []string) {
 		all = append(all, note)
 	}
 	own := slices.DeleteFunc(slices.Clone(m.List.Rows), func(r marketplace.RentRow) bool { return r.From < m.Days.From })
-	if later := m.Owed - total(own).Owed; later != 0 && !m.List.Before.IsZero() {
+	if later := m.Owed - total(own).Owed - m.List.leftOut; later != 0 && !m.List.Before.IsZero() {
 		note := "The exported list comes to " + m.List.Total().String() + ", but the nights in " + m.Name() + " now cost " + m.Owed.String() +
 			". A later month’s list has already adjusted " + m.Name() + " by " + later.String() + ", so that change is not exported again."
 		if earlier := m.List.Total() - total(own).Owed; earlier != 0 {

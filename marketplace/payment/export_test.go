@@ -160,3 +160,15 @@ func TestARowThatIsOutOfDateIsNotDividedByGuesswork(t *testing.T) {
 	const unknown = "Changed after an export. Ask the recruitment lead."
 	expect.Equal(t, exportedCells(t, month, true, "Each sharer’s part"), []string{unknown, unknown, "Ada £35.01; Bea £35.00"})
 }
+
+func TestASharedNightCountsOnceForItsHost(t *testing.T) {
+	l := &ledger{terms: trustPays(0)}
+	l.book(m.StateCompleted, nights(february, 7))
+	month := readMonth(t, hall{l}, february)
+	month.List.Rows = []m.RentRow{
+		{Booking: m.ID{1}, From: february, Nights: 5, Week: 3500, Owed: 2500},
+		{Booking: m.ID{1}, From: february, Nights: 7, Week: 3500, Owed: 3500, FromGuest: true},
+	}
+	expect.Equal(t, exportedCells(t, month, false, "Nights", "Owed"), []string{"7 | 60.00"})
+	expect.Equal(t, month.Stays()[0].Nights, 7)
+}

@@ -11,8 +11,9 @@ import (
 // sentRow is a row with all that has happened to it.
 type sentRow struct {
 	marketplace.RentRow
-	payee rentpaid.Payee
-	sums  rentpaid.Sums // see [balance]
+	payee   rentpaid.Payee
+	sums    rentpaid.Sums     // see [balance]
+	balance *rentpaid.Balance // its payee's, which is set with sums
 
 	sent   *exported   // the first list that gave it to finance, or nil
 	marked *exported   // the first that covers it and is marked as paid, or nil

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
@@ -22,7 +23,8 @@ type List struct {
 	twice  []*exported              // those of them that have twins, and the twins
 	rivals []sentRow                // see addRivals
 
-	incomplete bool // it may lack the rows of a hidden booking
+	leftOut    marketplace.Pence // changes to its own month that wait for another list
+	incomplete bool              // it may lack the rows of a hidden booking
 }
 
 // List returns the list for the month of a day. It adjusts that month and earlier ones. A future month's is empty.
@@ -56,10 +58,14 @@ func (b *Books) List(day marketplace.Date) List {
 	})
 	l.addRivals(b)
 	unexported, _ := b.unexported(lists, month.From)
+	unexported = slices.DeleteFunc(unexported, func(r marketplace.RentRow) bool { return r.From >= month.To })
+	left := b.leftForHeldLists(l, month.From, lists, unexported)
 	for _, r := range unexported {
-		if r.From < month.To {
+		if !left[stayMonthOf(r)] {
 			r.Adjusts, r.Exported = r.Adjusts || r.From < month.From, b.Today
 			l.Rows, l.New = append(l.Rows, r), l.New+1
+		} else if r.From >= month.From {
+			l.leftOut += r.Owed
 		}
 	}
 	if !same || l.New > 0 || len(b.Payees) > 0 && l.hasNewlyMissed() {
@@ -191,15 +197,16 @@ func changesIn(lists []*exported, unexported []marketplace.RentRow) (all []Chang
 		for ; n < len(rows) && rows[n].From < month.To; n++ {
 			stays[rows[n].Booking] = true
 		}
-		effect := "The total is the same."
+		effect, ifRepaid := "The total is the same.", ""
 		if by := total(rows[:n]).Owed; by > 0 {
 			effect = "The trust owes " + by.String() + " more."
 		} else if by < 0 {
 			effect = "The trust owes " + (-by).String() + " less."
+			ifRepaid = " " + rentpaid.RepaidAdvice
 		}
 		all = append(all, Change{
 			month.From, "Rent owed for " + monthName(month.From) + " has changed since it was exported",
-			plural.Count(len(stays), "stay has", "stays have") + " changed. " + effect + " Your next export will show this as an adjustment.",
+			plural.Count(len(stays), "stay has", "stays have") + " changed. " + effect + " Your next export will show this as an adjustment." + ifRepaid,
 		})
 		rows = rows[n:]
 	}

@@ -1,6 +1,7 @@
 package payment
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -15,9 +16,12 @@ func (b *Books) Review() (rentpaid.Months, []Change) {
 	}
 	lists := b.unreplaced()
 	unexported, noPayer := b.unexported(lists, everyMonth)
-	changes := changesIn(lists, unexported)
+	lowered := b.lowerings(lists, unexported)
+	hasOwnTask := func(r marketplace.RentRow) bool { return lowered[stayMonthOf(r)].by > 0 }
+	changes := changesIn(lists, slices.DeleteFunc(slices.Clone(unexported), hasOwnTask))
 	months := b.monthsOf(lists, unexported, noPayer)
 	for i, m := range months {
+		markLowered(&months[i], lowered)
 		if m.State != rentpaid.NotSent && slices.ContainsFunc(changes, func(c Change) bool { return c.Month == m.First }) {
 			months[i].State = rentpaid.Changed
 		}
@@ -49,6 +53,7 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, no
 	for first, own := range sent {
 		if rows := sentRows(own); len(rows) > 0 {
 			setProgress(monthFor(first), rows)
+			addOpenRows(monthFor(first).Balances, own)
 		}
 	}
 	for _, r := range unexported {
@@ -78,16 +83,17 @@ func setProgress(m *rentpaid.Month, rows []sentRow) {
 	m.Balances = balance(rows)
 	sum := m.Balances.Total()
 	m.Sent, m.Paid = sum.Owed-sum.Paid, sum.Paid
-	var sentOn, lastPaid marketplace.Date
+	var sentOn, lastPaid, listPaid marketplace.Date
 	for _, r := range rows {
 		if r.paid != nil {
 			m.On, lastPaid = r.paid.on, max(lastPaid, r.paid.on)
 			m.Staggered = m.Staggered || r.own != nil
 			continue
 		}
-		sentOn = r.sent.on
+		sentOn, listPaid = r.sent.on, max(listPaid, r.sent.paidOn)
 		m.Unmarked = m.Unmarked || r.marked == nil && r.own == nil
 	}
+	m.PaidOn = cmp.Or(lastPaid, listPaid)
 	switch {
 	case m.Unmarked || sum.ToPay > 0 || sum.ToRecover > 0:
 		m.State, m.On = rentpaid.Sent, sentOn

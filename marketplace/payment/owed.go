@@ -229,7 +229,9 @@ func (m *Month) add(stay Stay, b *marketplace.BookingDetail, room *marketplace.R
 		for _, r := range rows {
 			line.First, line.Last = cmp.Or(line.First, r.From), r.From+marketplace.Date(r.Nights)-1
 		}
-		line.add(total(rows))
+		sum := total(rows)
+		sum.Nights = roomNights(rows)
+		line.add(sum)
 		m.List.Rows = append(m.List.Rows, rows...)
 	}
 	if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {

@@ -112,9 +112,14 @@ func (c markPaid) Surprises() (all []string) {
 		}
 	}
 	rows := lists[0].history()
-	all = append(all, whichList(rows, func(r sentRow) bool { return r.awaits(lists[0]) && !slices.Contains(c.except, r.payee) })...)
+	awaits := func(r sentRow) bool { return r.awaits(lists[0]) }
+	covered := func(r sentRow) bool { return awaits(r) && !slices.Contains(c.except, r.payee) }
+	all = slices.Concat(all, c.month.whichList(rows, covered), c.month.mergedSince(lists[0], awaits))
 	balance(rows)
 	for _, r := range rows {
+		if r.missed() && r.sums.ToPay > 0 && covered(r) {
+			all = appendNew(all, c.month.restOfAccount(r.payee, c.month.payee(r).Name)...)
+		}
 		if r.missed() && r.sums.ToPay > 0 && !r.follows(lists[0]) && !slices.Contains(c.except, r.payee) {
 			all = appendNew(all, c.month.payee(r).Name+" has rent that is marked as not paid. You must mark that as paid separately.")
 		}

@@ -15,22 +15,33 @@ type markPayee struct {
 	payee  rentpaid.Balance
 	on     marketplace.Date // zero undoes
 	latest rentpaid.Step    // the payment to undo, or whose date to correct
+
+	repaidEarly bool // before any list asked for the money
 }
 
 // MarkPayee returns the command that records when one payee of the exported list was paid, or repaid the trust. If they are
 // settled, it corrects the date of the last of their Payments. A zero date undoes that payment.
 func (m *Month) MarkPayee(payee rentpaid.Balance, on marketplace.Date) marketplace.Command {
 	c := markPayee{month: m, payee: payee, on: on}
+	var lastPaid marketplace.Date
 	if n := len(payee.Payments); n > 0 {
-		c.latest = payee.Payments[n-1].Marked
+		c.latest, lastPaid = payee.Payments[n-1].Marked, payee.Payments[n-1].On
 	}
+	open := slices.DeleteFunc(sentRows(m.List.sent), func(r sentRow) bool { return r.payee != payee.Payee || r.paid != nil })
+	asked := slices.ContainsFunc(open, func(r sentRow) bool { return r.sent.on <= on })
+	begun := slices.ContainsFunc(open, func(r sentRow) bool { return monthOf(r.From).From <= on })
+	c.repaidEarly = payee.ToRecover > 0 && on > lastPaid && begun && !asked
 	return c
 }
 
 // Decide implements [marketplace.Command].
 func (c markPayee) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	m := c.month
-	if err := cmp.Or(m.refuseMarking(v), m.refuseDate(v, c.on)); err != nil {
+	on := c.on
+	if c.repaidEarly { // perhaps in an earlier month, which the list corrects
+		on = max(on, m.Days.From)
+	}
+	if err := cmp.Or(m.refuseMarking(v), m.refuseDate(v, on)); err != nil {
 		return nil, err
 	}
 	for _, list := range m.List.sent {
@@ -47,48 +58,18 @@ func (c markPayee) Decide(v marketplace.View) (drafts []marketplace.Draft, _ err
 		c.payee.Name, c.on.Long()).On("paid")
 }
 
+func (c markPayee) correctsDate() bool {
+	return c.payee.Owed == c.payee.Paid && len(c.payee.Payments) > 0
+}
+
 func (c markPayee) covers(list *exported, r sentRow) bool {
-	settled := c.payee.Owed == c.payee.Paid && len(c.payee.Payments) > 0
 	switch {
 	case r.payee != c.payee.Payee:
 		return false
-	case c.on.IsZero() || settled:
+	case c.on.IsZero() || c.correctsDate():
 		return r.paid != nil && r.paid.step == c.latest
 	}
-	return r.paid == nil && r.sent.number <= list.sentBy(c.on).number
-}
-
-// Surprises implements [rentpaid.Marking].
-func (c markPayee) Surprises() (all []string) {
-	for _, list := range c.month.List.sent {
-		rows := list.history()
-		all = append(all, whichList(rows, func(r sentRow) bool { return c.covers(list, r) })...)
-		for _, r := range rows {
-			if !c.on.IsZero() && r.payee == c.payee.Payee && r.paid == nil && !c.covers(list, r) {
-				all = appendNew(all, notCovered(c.on, r.sent))
-			}
-		}
-	}
-	return all
-}
-
-// whichList warns if a payment covers rows from several lists, because finance may have paid one that was replaced.
-func whichList(rows []sentRow, covered func(sentRow) bool) []string {
-	var lists []*exported
-	for _, r := range rows {
-		if r.sent != nil && r.paid == nil && r.marked == nil && r.own == nil && covered(r) {
-			lists = appendNew(lists, r.sent)
-		}
-	}
-	if len(lists) < 2 {
-		return nil
-	}
-	return []string{"This payment includes changes that were not in the earlier list from " + lists[0].on.Long() +
-		". Check which list finance paid. If it was an earlier one, ask them to pay or recover the difference."}
-}
-
-func notCovered(paid marketplace.Date, list *exported) string {
-	return "A payment on " + paid.Long() + " does not cover the changes that were exported on " + list.on.Long() + "."
+	return r.paid == nil && (c.repaidEarly || r.sent.number <= list.sentBy(c.on).number)
 }
 
 // aboutRows returns a statement like the given one for each payee among the wanted rows of a list.

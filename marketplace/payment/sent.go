@@ -118,6 +118,7 @@ func (l *exported) amounts(wanted func(sentRow) bool) (all rentpaid.Amounts) {
 			continue
 		}
 		a := r.amount()
+		a.List = rentpaid.List{Org: l.books.Facts.Org, Month: l.Month}
 		if a.State == rentpaid.Sent && owesTrust[r.payee] {
 			a.Recovery, a.Missed = true, false
 			a.On, a.Marked = 0, rentpaid.Step{}

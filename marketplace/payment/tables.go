@@ -69,9 +69,12 @@ func (m *Month) tableRows() (rows []tableRow) {
 func (m *Month) hostTable() *report.Table {
 	t := m.newTable([]string{"Host", "Host’s organisation", "Rooms"}, report.Column{Title: "Calculation"})
 	notes := m.addFinanceColumns(t)
+	const nightsColumn = 3
+	nights := 0
 	for rows := m.tableRows(); len(rows) > 0; {
 		first := rows[0]
 		var joined []tableRow
+		var slept []marketplace.RentRow
 		host, owed, booked := first.host, "", ""
 		for ; len(rows) > 0 && rows[0].host.key == host.key; rows = rows[1:] {
 			r := rows[0]
@@ -79,6 +82,7 @@ func (m *Month) hostTable() *report.Table {
 				booked = marketplace.Calculation(booked, r.Nights, r.Week, r.Owed)
 			} else if r.label() == first.label() && r.Exported == first.Exported {
 				owed = marketplace.Calculation(owed, r.Nights, r.Week, r.Owed)
+				slept = append(slept, r.RentRow)
 			} else {
 				break
 			}
@@ -89,10 +93,13 @@ func (m *Month) hostTable() *report.Table {
 		if owed != "" && booked != "" {
 			owed += ". Booked: "
 		}
+		host.Nights = roomNights(slept)
+		nights += host.Nights
 		cells := host.cells(report.Text(host.Name), report.Text(host.Org), report.Text(host.Rooms()))
 		cells = append(cells, report.Text(owed+booked), report.Text(first.label()), dateCell(first.Exported))
 		t.Rows = append(t.Rows, append(cells, m.financeCells(notes, joined...)...))
 	}
+	t.Total[nightsColumn] = report.Int(int64(nights))
 	return t
 }
 

@@ -6,6 +6,7 @@ import (
 	"encoding/csv"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,29 +20,31 @@ import (
 	"settle.example/settle/marketplace/today"
 )
 
-// TestRentClerk has a clerk pay the To pay column of each current CSV file once, while stays change and payments bounce.
-// Once the lead has done her tasks, every host has exactly what they are owed, and their statement agrees.
+// TestRentClerk has the clerks of 2 trusts pay the To pay column of each current CSV file once, and read its notes. Stays
+// change, payments are held or bounce, and debts are invoiced or repaid early. No export asks for held rent back. Once the
+// lead has done her tasks, every host has exactly what each trust owes, and their statement agrees.
 func TestRentClerk(t *testing.T) {
 	for seed := range cmp.Or(*rentHistories, expect.Rounds[uint64](20)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			c := newClerk(t, seed)
-			send, pay := func() { c.send(c.anyMonth()) }, func() { c.payFile(c.anyMonth(), c.random.IntN(3) == 0) }
-			steps := []func(){c.wait, c.wait, c.bookAny, c.changePayer, c.shorten, send, send, pay, pay, c.mislay, c.bounce, c.chase}
-			for range 50 {
-				steps[c.random.IntN(len(steps))]()
+			first := newClerk(t, seed)
+			second := first.colleagueAt("RXX")
+			steps := slices.Concat(first.steps(), first.steps(), second.steps())
+			for range 60 {
+				steps[first.random.IntN(len(steps))]()
 			}
-			c.checkStatements()
-			c.finish()
-			c.checkStatements()
-			for _, s := range c.stays {
-				if !s.guestPays {
-					c.bank[rentpaid.Reference(s.host)] -= nightly * m.Pence(s.nights.Nights())
-				}
-			}
-			for host, extra := range c.bank {
-				expect.Equal(t, extra, 0, host)
-			}
+			first.checkStatements(second)
+			first.finish()
+			second.finish()
+			first.checkStatements(second)
 		})
+	}
+}
+
+func (c *clerk) steps() []func() {
+	send, pay := func() { c.send(c.anyMonth()) }, func() { c.payFile(c.anyMonth(), c.random.IntN(2) == 0) }
+	return []func(){
+		c.wait, c.bookAny, c.changePayer, c.changePayer, c.shorten, send, send, c.sendAsVersion7, pay, pay, pay,
+		c.mislay, c.bounce, c.bounce, c.invoice, c.repayEarly, c.query, c.chase,
 	}
 }
 
@@ -67,10 +70,13 @@ func TestAnUnpaidHostIsNotAskedForMoneyBack(t *testing.T) {
 	for _, stay := range c.stays[:2] {
 		do(t, c.store, payment.Set{Booking: stay.id, Terms: m.PaymentTerms{Payer: m.PayerGuest}})
 	}
-	c.send(c.month(c.today()))
-	file := rentFile(t, sure(c.month(c.today()).Copy()))
-	expect.Contains(t, file, "Nora Field is still owed rent for "+c.month(c.began).Name())
-	expect.Equal(t, strings.Contains(file, "Omar Hill is still owed"), false)
+	expect.Equal(t, c.read(c.month(c.today()), "To recover")[rentpaid.Reference(c.hosts[0])], 0)
+	c.sendAsVersion7()
+	for _, day := range []m.Date{c.began, c.today()} {
+		file := rentFile(t, sure(c.month(day).Copy()))
+		expect.Contains(t, file, "Nora Field is still owed rent for "+c.month(c.began).Name())
+		expect.Equal(t, strings.Contains(file, "Omar Hill is still owed"), false)
+	}
 }
 
 // byReference is an amount for each payee reference.
@@ -82,10 +88,32 @@ type clerk struct {
 	tray   map[m.Date]byReference // each month's current file, until it is paid
 	latest map[m.Date]byReference // the payments that can still bounce
 	bank   byReference
+
+	invoiced map[hostMonth]bool // debts that must not be deducted
+}
+
+type hostMonth struct {
+	host  string
+	month m.Date
+}
+
+func clerkOf(h *rentHistory) *clerk {
+	return &clerk{
+		rentHistory: h, tray: map[m.Date]byReference{}, latest: map[m.Date]byReference{}, bank: byReference{}, invoiced: map[hostMonth]bool{},
+	}
+}
+
+// colleagueAt returns the clerk of another trust that uses the same hosts.
+func (c *clerk) colleagueAt(org string) *clerk {
+	other := clerkOf(&rentHistory{t: c.t, random: c.random, store: c.store, clock: c.clock, began: c.began, org: org})
+	other.hosts = c.hosts
+	do(c.t, c.store, payment.SetDefault{Org: org, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+	other.bookAny()
+	return other
 }
 
 func newClerk(t *testing.T, seed uint64) *clerk {
-	c := &clerk{rentHistory: newRentHistory(t, seed), tray: map[m.Date]byReference{}, latest: map[m.Date]byReference{}, bank: byReference{}}
+	c := clerkOf(newRentHistory(t, seed))
 	for _, name := range []string{"Nora Field", "Omar Hill", "Pia Lane"} {
 		host := m.PersonOf(do(t, c.store, m.InvitePerson{Name: name, Org: "RA2", Roles: m.RoleHost}).Refs[0])
 		c.hosts = append(c.hosts, host)
@@ -98,25 +126,139 @@ func (c *clerk) anyHost() m.ID { return c.hosts[c.random.IntN(len(c.hosts))] }
 func (c *clerk) bookAny()      { c.bookWith(c.anyHost()) }
 
 func (c *clerk) month(day m.Date) *payment.Month {
-	return sure(payment.ReadMonth(c.t.Context(), c.store, "RA2", day, c.today()))
+	return sure(payment.ReadMonth(c.t.Context(), c.store, c.org, day, c.today()))
 }
 
-// read adds up a column of either kind of CSV file.
-func (c *clerk) read(month *payment.Month, column string) byReference {
+// column returns each payee's cells in either kind of CSV file.
+func (c *clerk) column(month *payment.Month, title string) map[string][]string {
 	var file bytes.Buffer
 	expect.NoError(c.t, month.Writer("csv", c.random.IntN(2) == 0, "Trial", c.clock.now)(&file))
-	rows, sums := sure(csv.NewReader(&file).ReadAll()), byReference{}
+	rows, cells := sure(csv.NewReader(&file).ReadAll()), map[string][]string{}
 	for _, row := range rows[1:] {
-		pence := strings.Replace(row[slices.Index(rows[0], column+" (£)")], ".", "", 1)
-		sums[row[slices.Index(rows[0], "Payee reference")]] += m.Pence(sure(strconv.ParseUint(pence, 10, 32)))
+		host := row[slices.Index(rows[0], "Payee reference")]
+		cells[host] = append(cells[host], row[slices.Index(rows[0], title)])
+	}
+	return cells
+}
+
+func (c *clerk) notes(month *payment.Month, host string) string {
+	return strings.Join(c.column(month, "Check before paying")[host], " ")
+}
+
+// penceIn returns the first amount in some words, or zero.
+func penceIn(words string) m.Pence {
+	amount := regexp.MustCompile(`-?[\d,]+\.\d\d`).FindString(words)
+	return m.Pence(sure(strconv.ParseUint("0"+strings.NewReplacer(",", "", ".", "").Replace(amount), 10, 32)))
+}
+
+// read adds up a column.
+func (c *clerk) read(month *payment.Month, column string) byReference {
+	sums := byReference{}
+	for host, cells := range c.column(month, column+" (£)") {
+		for _, cell := range cells {
+			sums[host] += penceIn(cell)
+		}
 	}
 	maps.DeleteFunc(sums, func(_ string, sum m.Pence) bool { return sum == 0 })
 	return sums
 }
 
 func (c *clerk) send(month *payment.Month) {
-	c.tray[month.Days.From] = c.read(month, "To pay")
+	first, debts := month.Days.From, c.read(month, "To recover")
+	for _, was := range month.Progress().Balances {
+		if host := was.Reference(); c.invoiced[hostMonth{host, first}] && debts[host] < was.ToRecover {
+			expect.Contains(c.t, c.notes(month, host), "already recovered or invoiced")
+			c.settle(first, host)
+			month = c.month(first)
+		}
+	}
+	c.checkAgainstOtherLists(month)
+	c.tray[first] = c.read(month, "To pay")
 	do(c.t, c.store, month.List)
+}
+
+// lowers reports whether a list's new rows lower any rent that another list has still to pay to a host.
+func lowers(list payment.List, other *payment.Month, host string) bool {
+	return slices.ContainsFunc(sure(other.Copy()).Stays(), func(s rentpaid.Stay) bool {
+		var change m.Pence
+		for _, r := range list.Rows[len(list.Rows)-list.New:] {
+			if r.Booking == s.Booking && startOfMonth(r.From) == s.Month {
+				change += r.Owed
+			}
+		}
+		return s.Reference() == host && s.ToPay > 0 && change < 0
+	})
+}
+
+func (c *clerk) checkAgainstOtherLists(month *payment.Month) {
+	toPay, debts := c.read(month, "To pay"), c.read(month, "To recover")
+	for _, other := range month.Months.Where(func(each rentpaid.Month) bool { return each.First != month.Days.From }) {
+		for _, b := range other.Balances {
+			host := b.Reference()
+			heldHere := slices.ContainsFunc(month.Progress().Missed(), func(own rentpaid.Balance) bool { return own.Payee == b.Payee })
+			if b.Missed > 0 && debts[host] > 0 && !heldHere {
+				expect.Equal(c.t, lowers(month.List, c.month(other.First), host), false, "held rent is to be recovered")
+			}
+			if b.ToRecover > 0 && toPay[host] > 0 {
+				expect.Contains(c.t, c.notes(month, host), other.Name())
+			}
+		}
+	}
+}
+
+// sendAsVersion7 exports this month for the first time as 0.7.0 does, without regard to what other lists have paid.
+func (c *clerk) sendAsVersion7() {
+	books := sure(c.store.PaymentBooks(c.t.Context(), c.org))
+	books.Paid, books.Payees = nil, nil
+	if list := books.List(c.today()); list.Before.IsZero() {
+		do(c.t, c.store, list)
+		c.tray[startOfMonth(c.today())] = c.read(sure(c.month(c.today()).Copy()), "To pay")
+	}
+}
+
+// query holds a host's rent while a stay is checked, until after the next export. Single steps seldom fall in this order.
+func (c *clerk) query() {
+	first := c.anyMonth().Days.From
+	c.send(c.month(first))
+	c.payFile(c.month(first), true)
+	c.changePayer()
+	c.wait()
+	if c.random.IntN(2) == 0 {
+		c.sendAsVersion7()
+	}
+	c.send(c.month(c.today()))
+}
+
+func (c *clerk) invoice() {
+	month := c.anyMonth().Progress()
+	for _, b := range month.Balances {
+		c.invoiced[hostMonth{b.Reference(), month.First}] = b.ToRecover > 0
+	}
+}
+
+// repayEarly has a host return an overpayment the day before any list asks for it. The lead follows the warning.
+func (c *clerk) repayEarly() {
+	month := c.anyMonth()
+	first, debts := month.Days.From, c.read(month, "To recover")
+	for _, b := range month.Progress().Balances {
+		host, repaid := b.Reference(), c.today()+1
+		if debts[host] == 0 || b.Owed != b.Paid || len(b.Payments) == 0 {
+			continue
+		}
+		c.clock.runOn(c.t, 2, c.store)
+		month = c.month(first)
+		debt := c.read(month, "To recover")[host]
+		if debt == 0 {
+			return
+		}
+		expect.Contains(c.t, fmt.Sprint(month.MarkPayee(b, repaid).(rentpaid.Marking).Surprises()), "export "+month.Name()+" again")
+		c.send(month)
+		month = c.month(first)
+		do(c.t, c.store, month.MarkPayee(sure(month.FindPayee(host)), repaid))
+		c.bank[host] -= debt
+		delete(c.latest[first], host)
+		return
+	}
 }
 
 func (c *clerk) mislay() {
@@ -146,7 +288,7 @@ func (c *clerk) payFile(month *payment.Month, holdOne bool) {
 func (c *clerk) bounce() {
 	month, host := c.anyMonth(), rentpaid.Reference(c.anyHost())
 	first := month.Days.From
-	if c.latest[first][host] == 0 {
+	if c.latest[first][host] == 0 || c.invoiced[hostMonth{host, first}] {
 		return
 	}
 	c.bank[host] -= c.latest[first][host]
@@ -159,24 +301,64 @@ func (c *clerk) bounce() {
 
 func (c *clerk) tasks() []m.Task {
 	all := sure(c.store.Agenda(c.t.Context(), today.Query{Every: true, Limit: 500})).Tasks
-	return slices.DeleteFunc(all, func(t m.Task) bool { return today.KindOf(t.Kind).Topic != today.TopicPayments })
+	return slices.DeleteFunc(all, func(t m.Task) bool {
+		return today.KindOf(t.Kind).Topic != today.TopicPayments || strings.HasPrefix(t.Detail, "This is for") == (c.org == "RA2")
+	})
 }
 
-// chase settles the hosts whom Home names, from a copy of the list.
+// chase does the tasks that name a host. Each one may change the others.
 func (c *clerk) chase() {
-	for _, task := range c.tasks() {
-		for first := startOfMonth(c.began); first <= c.today(); first = startOfMonth(first + 31) {
-			words := task.Title + task.Detail
-			i := slices.IndexFunc(c.hosts, func(host m.ID) bool { return strings.Contains(words, rentpaid.Reference(host)) })
-			if i < 0 || len(c.tray[first]) > 0 || !strings.Contains(words, first.Time().Format("January 2006")) {
-				continue
-			}
-			month, host := c.month(first), rentpaid.Reference(c.hosts[i])
-			c.bank[host] += c.read(sure(month.Copy()), "To pay")[host] - c.read(sure(month.Copy()), "To recover")[host]
-			do(c.t, c.store, month.MarkPayee(sure(month.FindPayee(host)), c.today()))
-			delete(c.latest[first], host)
+	for done := 0; slices.ContainsFunc(c.tasks(), c.follow); done++ {
+		if done > 50 {
+			c.t.Fatal("the tasks never end:", c.tasks())
 		}
 	}
+}
+
+// follow reports whether it did a task. It leaves a month whose file is waiting to be paid.
+func (c *clerk) follow(task m.Task) bool {
+	host, invoiced := regexp.MustCompile(`H-\w+`).FindString(task.Detail), false
+	var months []m.Date
+	for first := startOfMonth(c.began); first <= c.today(); first = startOfMonth(first + 31) {
+		if strings.Contains(task.Title+task.Detail, first.Time().Format("January 2006")) {
+			months = append(months, first)
+			invoiced = invoiced || c.invoiced[hostMonth{host, first}]
+		}
+	}
+	switch {
+	case host == "" || slices.ContainsFunc(months, func(first m.Date) bool { return len(c.tray[first]) > 0 }):
+		return false
+	case strings.HasPrefix(task.Title, "Export"):
+		month := c.month(months[0])
+		expect.Contains(c.t, c.notes(sure(month.Copy()), host), "Do not pay this host from this copy")
+		expect.Contains(c.t, c.notes(month, host), "replaces")
+		c.send(month)
+	case len(months) > 1 && !invoiced:
+		net := penceIn(task.Title)
+		if strings.Contains(task.Title, "recovered") {
+			net = -net
+		}
+		c.bank[host] += net
+		do(c.t, c.store, task.Ways()[0].Do)
+		for _, first := range months {
+			delete(c.latest[first], host)
+		}
+	default:
+		for _, first := range months {
+			c.settle(first, host)
+		}
+	}
+	return true
+}
+
+// settle pays or collects one host's amount, from a copy of the list.
+func (c *clerk) settle(first m.Date, host string) {
+	month := c.month(first)
+	expect.Equal(c.t, lowers(month.List, month, host), false, "held rent is paid after it was lowered")
+	c.bank[host] += c.read(sure(month.Copy()), "To pay")[host] - c.read(sure(month.Copy()), "To recover")[host]
+	do(c.t, c.store, month.MarkPayee(sure(month.FindPayee(host)), c.today()))
+	delete(c.latest[first], host)
+	delete(c.invoiced, hostMonth{host, first})
 }
 
 // finish waits for every stay to end, and then only exports the months that need it.
@@ -192,10 +374,20 @@ func (c *clerk) finish() {
 	}
 	c.chase()
 	expect.Len(c.t, c.tasks(), 0)
+	extra := maps.Clone(c.bank)
+	for _, s := range c.stays {
+		if !s.guestPays {
+			extra[rentpaid.Reference(s.host)] -= nightly * m.Pence(s.nights.Nights())
+		}
+	}
+	for host, pence := range extra {
+		expect.Equal(c.t, pence, 0, host)
+	}
 }
 
-func (c *clerk) checkStatements() {
-	for _, host := range c.hosts {
-		expect.Equal(c.t, sure(c.store.HostRent(c.t.Context(), host)).Total(rentpaid.Paid), c.bank[rentpaid.Reference(host)])
+func (c *clerk) checkStatements(other *clerk) {
+	for _, id := range c.hosts {
+		host := rentpaid.Reference(id)
+		expect.Equal(c.t, sure(c.store.HostRent(c.t.Context(), id)).Total(rentpaid.Paid), c.bank[host]+other.bank[host])
 	}
 }

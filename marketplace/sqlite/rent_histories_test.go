@@ -56,6 +56,7 @@ type rentHistory struct {
 	store  *sqlite.Store
 	clock  *clock
 	began  m.Date
+	org    string // that pays
 
 	stays []*rentStay
 	lists map[m.Date][]m.RentRow // the latest of each month
@@ -65,7 +66,7 @@ type rentHistory struct {
 func newRentHistory(t *testing.T, seed uint64) *rentHistory {
 	h := &rentHistory{t: t, random: rand.New(rand.NewPCG(seed, 1)), lists: map[m.Date][]m.RentRow{}, paid: map[m.Date]m.Pence{}}
 	h.store, h.clock = found(t)
-	h.began = h.today()
+	h.began, h.org = h.today(), "RA2"
 	do(t, h.store, payment.SetDefault{Org: "RA2", Terms: m.PaymentTerms{Payer: m.PayerTrust}})
 	return h
 }
@@ -77,7 +78,7 @@ func (h *rentHistory) anyStay() *rentStay { return h.stays[h.random.IntN(len(h.s
 
 func (h *rentHistory) anyMonth() *payment.Month {
 	day := h.began + m.Date(h.random.IntN(int(h.today()-h.began)+1))
-	return sure(payment.ReadMonth(h.t.Context(), h.store, "RA2", day, h.today()))
+	return sure(payment.ReadMonth(h.t.Context(), h.store, h.org, day, h.today()))
 }
 
 // wait stops before there are more months than a task names.
@@ -98,10 +99,11 @@ func (h *rentHistory) bookWith(host m.ID) {
 	nights := m.Range{From: h.today(), To: h.today() + m.Date(14+h.random.IntN(50))}
 	room := do(h.t, h.store, m.ListRoom{Words: m.RoomWords{Title: "Attic"}, Week: 7 * nightly, Live: true, Facts: m.RoomFacts{
 		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: m.Cell{Lat: 5124, Lon: -60}, Guests: 1,
-		Pending: true, Import: [16]byte{1, byte(len(h.stays))},
+		Pending: true, Import: [16]byte{1, byte(len(h.stays)), h.org[2]},
 	}}).Subjects[0]
 	do(h.t, h.store, m.NameOwner{Room: room, Person: host})
-	guest := do(h.t, h.store, nurse(nights.From, "Ada", fmt.Sprint("Guest", len(h.stays)), func(c *m.RecordArrival) {
+	guest := do(h.t, h.store, nurse(nights.From, "Ada", fmt.Sprint("Guest", h.org, len(h.stays)), func(c *m.RecordArrival) {
+		c.Facts.Org = h.org
 		c.Personal.Email, c.Personal.Reference = "", ""
 	})).Began[0]
 	id := do(h.t, h.store, m.RequestBooking{Room: room, Arrivals: []m.ID{guest}, Dates: nights}).Began[0]

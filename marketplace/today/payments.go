@@ -66,23 +66,47 @@ func (r *reader) findSentRent(org string, months rentpaid.Months) {
 }
 
 func (r *reader) findUnsettledHosts(org string, months rentpaid.Months, books taskrows.Months) {
+	accounts := months.Accounts()
 	for _, m := range months {
 		for _, b := range m.Balances {
-			if b.Missed == 0 && b.ToRecover == 0 {
-				continue
+			if b.Unsettled() {
+				b.Name = cmp.Or(books.PayeeName(b.Payee), "Host "+b.Reference())
+				r.addUnsettledHost(org, m, b, accounts[b.Payee])
 			}
-			name := cmp.Or(books.PayeeName(b.Payee), "Host "+b.Reference())
-			reference := "The payee reference is " + b.Reference() + "."
-			if b.Missed > 0 {
-				r.addRentTask(taskHostNotPaid, org, name+" has not been paid "+b.Missed.String()+" for "+m.Name(),
-					sentences("Ask your finance team to pay this, then mark it as paid. It will not be on another month’s list.", reference))
-				continue
-			}
-			r.addRentTask(taskRentToRecover, org, "Check that "+b.ToRecover.String()+" has been recovered from "+name,
-				sentences("The list for "+m.Name()+" shows an overpayment that could not be deducted from this host’s rent.",
-					"Ask your finance team whether they have the money back, then mark it as recovered.", reference))
 		}
 	}
+}
+
+func (r *reader) addUnsettledHost(org string, m rentpaid.Month, b rentpaid.Balance, account rentpaid.Account) {
+	reference := "The payee reference is " + b.Reference() + "."
+	switch {
+	case b.Lowered > 0:
+		r.addRentTask(taskHostNotPaid, org, "Export "+m.Name()+" again, because "+b.Name+"’s unpaid rent has gone down by "+b.Lowered.String(),
+			sentences("Send the new list to finance. If they have already paid the "+b.ToPay.String()+", mark it as paid instead.", reference))
+	case account.Split():
+		if account.Lowered == 0 && m.First == account.Held[0].First { // once, when the net amount is known
+			r.addSplitAccount(rentpaid.MarkNet{Account: account, Org: org, Name: b.Name, On: r.today}, reference)
+		}
+	case b.Missed > 0:
+		r.addRentTask(taskHostNotPaid, org, b.Name+" has not been paid "+b.Missed.String()+" for "+m.Name(),
+			sentences("Ask your finance team to pay this, then mark it as paid. It will not be on another month’s list.", reference))
+	default:
+		r.addRentTask(taskRentToRecover, org, "Check that "+b.ToRecover.String()+" has been recovered from "+b.Name,
+			sentences("The list for "+m.Name()+" shows an overpayment that could not be deducted from this host’s rent.",
+				"Ask your finance team whether they have the money back, then mark it as recovered.", reference))
+	}
+}
+
+func (r *reader) addSplitAccount(c rentpaid.MarkNet, reference string) {
+	kind, title := taskHostNotPaid, c.Name+"’s unpaid rent and overpayment cancel each other out"
+	if net := c.ToPay - c.ToRecover; net > 0 {
+		title = c.Name + " has not been paid " + net.String()
+	} else if net < 0 {
+		kind, title = taskRentToRecover, "Check that "+(-net).String()+" has been recovered from "+c.Name
+	}
+	detail := sentences("There is "+c.ToPay.String()+" to pay for "+c.Held.Names()+", and "+c.ToRecover.String()+" to recover for "+c.Overpaid.Names()+".",
+		"Ask finance to deduct one from the other. If they have already paid or invoiced either, mark each month separately.", reference)
+	r.addRentTask(kind, c.Org, title, detail, marketplace.Way{Label: "Mark as settled", Do: c, Open: true})
 }
 
 func (r *reader) findMissingPayers(org string, months rentpaid.Months, books taskrows.Months) {
@@ -111,9 +135,9 @@ func (r *reader) findUnsentRent(org string, due rentpaid.Months) {
 	r.addRentTask(taskRentNotSent, org, title, detail)
 }
 
-func (r *reader) addRentTask(kind marketplace.TaskKind, org, title, detail string) {
+func (r *reader) addRentTask(kind marketplace.TaskKind, org, title, detail string, ways ...marketplace.Way) {
 	if org != r.sys.OrgOn(r.me.Org, r.today) {
 		detail = sentences("This is for "+r.OrgName(org)+".", detail)
 	}
-	r.addWorded(task{kind: kind}, text{title: title, detail: detail})
+	r.addWorded(task{kind: kind}, text{title: title, detail: detail, ways: ways})
 }

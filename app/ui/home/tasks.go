@@ -119,7 +119,8 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		if source, ok := s.data.(ui.ContactSource); ok {
 			return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))
 		}
-	case kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(marketplace.RoleRegistrar|marketplace.RoleCoordinator),
+	case kind.Topic == today.TopicPayments,
+		kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(marketplace.RoleRegistrar|marketplace.RoleCoordinator),
 		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops, t.Kind == today.TaskUnhappyHost: // to read before deciding
 		return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}

@@ -55,6 +55,9 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 
 // changeCanWait reports whether a paid month only has a difference, which the next list will include.
 func changeCanWait(m rentpaid.Month) bool {
+	if slices.ContainsFunc(m.Balances, func(b rentpaid.Balance) bool { return b.Lowered > 0 }) {
+		return false
+	}
 	return m.State == rentpaid.Changed && m.Ended && !m.Due && !m.Unmarked && m.Paid != 0 && m.NotSent != 0
 }
 

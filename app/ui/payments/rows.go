@@ -135,6 +135,9 @@ func notices(m *payment.Month, unbooked string) []fyne.CanvasObject {
 	}
 	if changeCanWait(m.Progress()) {
 		all = append(all, "This month has changed since it was paid. The difference will be on the next month’s list that you export.")
+		if m.Balances().Total().ToRecover > 0 {
+			all = append(all, rentpaid.RepaidAdvice)
+		}
 	}
 	if len(all) == 0 {
 		return nil

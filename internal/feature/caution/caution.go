@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/membermerge"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/rents"
 )
@@ -65,6 +66,8 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).olderVersions
 	case marketplace.ErasePerson:
 		return func(c *checker, _ []marketplace.Draft) error { return c.erasing(command) }
+	case membermerge.Merge:
+		return func(c *checker, _ []marketplace.Draft) error { return c.mergingHosts(command) }
 	case rentpaid.Marking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.markingPaid(command, drafts) }
 	case rents.CapHomesOnly:

@@ -67,7 +67,15 @@ type Balance struct {
 	Name     string            // empty in a [Month]
 	Missed   marketplace.Pence // the part of ToPay that was returned, or left out of a payment
 	Payments Amounts           // oldest first
+	LastSent marketplace.Date  // when finance got the newest row that is open
+
+	// Only a [Month] has these.
+	Lowered marketplace.Pence       // how much missed rent has gone down since it was exported
+	Open    []marketplace.PayeePaid // the open rows, if it is unsettled
 }
+
+// Unsettled reports whether the payee needs more than the list's own payment.
+func (b Balance) Unsettled() bool { return b.Missed > 0 || b.ToRecover > 0 }
 
 // Balances has each payee of a list once.
 type Balances []Balance
@@ -78,6 +86,16 @@ func (all Balances) Total() (sum Sums) {
 		sum.Add(b.Sums)
 	}
 	return sum
+}
+
+// Of returns one payee's balance, which may be zero.
+func (all Balances) Of(payee Payee) Balance {
+	for i := range all {
+		if all[i].Payee == payee {
+			return all[i]
+		}
+	}
+	return Balance{}
 }
 
 // Where returns the balances that pass a test.

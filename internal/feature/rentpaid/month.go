@@ -17,6 +17,7 @@ type Month struct {
 	NotSent marketplace.Pence // for the month's own nights
 	Sent    marketplace.Pence // in its list, and not marked as paid
 	Paid    marketplace.Pence
+	PaidOn  marketplace.Date // of the latest payment, even if something is left over
 	Ended   bool
 	Due     bool // it has ended, and some of its nights have never been sent
 	Twice   bool // 2 computers exported the same total, and nobody has marked it as paid since seeing both lists
@@ -37,6 +38,11 @@ func (m Month) Name() string { return m.First.Time().Format("January 2006") }
 
 // NeverSent reports whether the month has ended, and has no list.
 func (m Month) NeverSent() bool { return m.Ended && m.State == NotSent }
+
+// OnlyToRecover reports whether the list has been paid, and all that is left is money to recover.
+func (m Month) OnlyToRecover() bool {
+	return m.State == Sent && !m.Unmarked && m.Balances.Total().ToPay == 0
+}
 
 // Missed returns the payees whose payment was returned or left out.
 func (m Month) Missed() Balances {
@@ -133,6 +139,9 @@ func (all Months) Unpaid() (sum marketplace.Pence) {
 
 // TwiceAdvice is for a month that was exported [Month.Twice].
 const TwiceAdvice = "Your finance team may have 2 lists for the same rent. Ask them to pay only one, then mark the month as paid."
+
+// RepaidAdvice is for a month whose rent has gone down.
+const RepaidAdvice = "If a host has already repaid you, export this month again first, then mark the money as recovered."
 
 // Names returns words such as "January 2027 and March 2027". It shortens a long list.
 func (all Months) Names() string {

@@ -35,6 +35,13 @@ type Amount struct {
 	Recovery bool // its payee's total is negative, so the money goes back to the trust
 
 	Exported, Marked Step // who sent it to finance, and who marked it as paid; either may be zero
+	List             List // that has it; zero if it is not sent
+}
+
+// List is a trust's list for a month.
+type List struct {
+	Org   string
+	Month marketplace.Date
 }
 
 // Step is the entry that moved some rent on.

@@ -299,7 +299,7 @@ var noRow = map[string]string{
 	"it closes one incident, and reports another as safety.Report does": "safety.CorrectIncident",
 	"it is about who can read something, or has read it": `marketplace.PassOnJourney marketplace.ShareConfidences
 		marketplace.ReadMessages safety.ShareIncident accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List`,
-	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside",
+	"it records a payment, and changes no stay":        "payment.markPaid payment.markPayee payment.paidOutside rentpaid.MarkNet",
 	"it is refused while a guest relies on the person": "marketplace.ErasePerson",
 	"it is part of a command that has a row": `marketplace.Batch marketplace.ClaimRoom safety.guarded safety.CarryChecks
 		safety.ReturnChecks safety.CarryVisit membermerge.decided leaver.nameSuccessor leaver.passPledge`,

@@ -273,25 +273,26 @@ func (a Answers) Pairs() []string {
 
 // Journey is one person's plan on a day. See [JourneyOf].
 type Journey struct {
-	Arrival  ID
-	Org      string
-	Lands    Instant
-	Today    Date
-	Steps    []PlannedStep // by phase, then by due day
-	Team     [teamRoles]TeamMember
-	Answers  Answers
-	Days     map[string]Date // by JourneyDays
-	Home     NextHome
-	StayEnds Date // zero without a bed
-	Contact  Contact
-	Tries    Tries            // to phone them
-	Messages []ArrivalMessage // that they sent by email, as far as the reader can open them
-	Short    bool             // see [Template.IsShort]
-	Begun    bool             // somebody has written something of it
-	Stopped  bool             // the arrival is closed, or long ago
-	MayTick  bool             // the reader is a lead of theirs, a coordinator or the pastoral person
-	Leads    bool             // and not the pastoral person alone
-	PassOn   bool             // the reader can open what the present leads cannot: see PassOnJourney
+	Arrival    ID
+	Org        string
+	Lands      Instant
+	Today      Date
+	Steps      []PlannedStep // by phase, then by due day
+	Team       [teamRoles]TeamMember
+	Answers    Answers
+	Days       map[string]Date // by JourneyDays
+	Home       NextHome
+	StayEnds   Date // zero without a bed
+	Contact    Contact
+	Tries      Tries            // to phone them
+	Messages   []ArrivalMessage // that they sent by email, as far as the reader can open them
+	Short      bool             // see [Template.IsShort]
+	Begun      bool             // somebody has written something of it
+	Stopped    bool             // the arrival is closed, or long ago
+	MayTick    bool             // the reader is a lead of theirs, a coordinator or the pastoral person
+	Leads      bool             // and not the pastoral person alone
+	StayUpdate string           // what the guest has yet to hear about her dates, rent or payer
+	PassOn     bool             // the reader can open what the present leads cannot: see PassOnJourney
 	// Confidant means that the reader is a lead at their trust or the pastoral person, and so may see personal answers.
 	Confidant bool
 	// NotShared is who appointed themselves and cannot read earlier confidences: see [ShareConfidences].

@@ -141,7 +141,6 @@ type planner struct {
 	unsealed bool
 	ticks    map[string][]signed[StepTicked]
 
-	mustUpdate  bool // see stayUpdate
 	ticksHidden bool // so the state of private steps is not known
 }
 
@@ -399,7 +398,7 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 			if p.Today > p.landing { // the rest was about the journey here
 				s.Changed = ""
 			}
-			s.Changed, p.packEdited, p.mustUpdate = strings.TrimPrefix(s.Changed+"; "+update, "; "), true, true
+			s.Changed, p.packEdited, p.StayUpdate = strings.TrimPrefix(s.Changed+"; "+update, "; "), true, update
 		}
 		if s.Changed != "" && p.Today <= p.lastUseful(&s) {
 			s.Status = StatusOpen
@@ -536,7 +535,7 @@ var anchorWaits = map[string]string{DayRegistration: "due after professional reg
 func (p *planner) lastUseful(s *PlannedStep) Date {
 	switch s.Key {
 	case StepPack:
-		if !p.mustUpdate {
+		if p.StayUpdate == "" {
 			return p.landing
 		}
 	case "pickup_arranged", "met", "peers", "evisa":

@@ -10,7 +10,7 @@ import (
 type BedNews struct {
 	Rebooked  bool    // so a difference in its dates or rent is new
 	Sharers   Instant // when someone left or rejoined it
-	Corrected Instant // when a lead corrected the nights
+	Corrected Instant // when a lead corrected the stay
 	Payer     Clock   // when it changed who pays, how or the deposit
 	PayerOn   DeviceID
 }
@@ -52,7 +52,7 @@ func (p *planner) stayUpdate(tick *StepTicked) string {
 		add(sameRooms && (was.Nights != is.Nights || was.InAll != is.InAll), "the dates of the stay have changed")
 		add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.clock.Instant() }), "the rent has changed")
 	}
-	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the nights have been corrected")
+	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the stay has been corrected")
 	add(p.missedPayer(sent), "who pays has changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Sharers > sent.clock.Instant() }), "who shares the room and its rent has changed")
 	return strings.Join(all, "; ")

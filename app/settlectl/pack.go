@@ -103,6 +103,7 @@ func (c *packCmd) answer(e *env, p *pack.Pack) error {
 		lines(out, "Pack", c.Out, "Phone guide", c.guide(), "Calendar", c.ICS, "Last sent", sent.String())
 		if changed != "" {
 			out.f("The pack has changed since you sent it: %s.\n", changed)
+			out.f("For an email that says so, run:\n    settlectl packs --arrivals %s --drafts --out FOLDER\n", short(id))
 		}
 		for _, lack := range lacks {
 			out.f("%s\n", line(lack))

@@ -123,6 +123,8 @@ func (n *Notice) endingWords() wording {
 	case n.Key.Kind == kindWithdrawn && n.Cause == news.Expired:
 		return wording{"Our request has closed", "We did not record an answer in time, so this request has closed. " +
 			"If you have already said yes, or can still help, please tell us."}
+	case n.Key.Kind == kindWithdrawn && n.Replaced:
+		return wording{"We have replaced a request", "A newer request for the same guest replaces this one. You do not need to answer this one."}
 	case cancels && n.Replaced && !n.Room.IsZero():
 		return wording{"We have replaced a booking", "A new booking for the same guest replaces this one. Please use the new dates and rent."}
 	case cancels && n.Cause == news.Expired && !n.Room.IsZero():
@@ -162,7 +164,16 @@ func (n *Notice) thanks() string {
 	return sorry
 }
 
-// endingNews is what a call must say that its summary does not.
-func (n *Notice) endingNews() string {
-	return strings.TrimSpace(n.earlier + " " + n.endingWords().opening)
+// spokenNews opens what a lead says on the phone. It is empty if the details that follow are the news.
+func (n *Notice) spokenNews() string {
+	words := n.endingWords().opening
+	switch {
+	case n.StillGo() != nil:
+		words = "The flight now lands on " + n.newFlight() + ". Can you still meet them?"
+	case n.Key.Kind == kindMoved:
+		words = "The time of arrival is now " + n.landing() + "."
+	case n.Key.Kind == kindCancelled, n.Key.Kind == kindWithdrawn, n.Key.Kind == kindGuests:
+		words = n.wording().opening
+	}
+	return strings.TrimSpace(n.earlier + " " + words)
 }

@@ -203,7 +203,7 @@ func (n *Notice) ToPassOn() string {
 		return ""
 	}
 	var lines []string
-	if words := n.endingNews(); words != "" {
+	if words := n.spokenNews(); words != "" {
 		lines = append(lines, words)
 	}
 	if len(n.Introduction.Guests) > 0 {

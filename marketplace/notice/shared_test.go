@@ -48,7 +48,7 @@ func TestADriverWhoStillHasPassengersIsNotEmailedACancellation(t *testing.T) {
 	a := request()
 	a.Room, a.Dates, a.Help, a.Stage, a.Meeting = m.ID{}, m.Range{}, m.OfferPickup, notice.Cancelled, asked+240*hour
 	subject, text := lastEmail(t, a)
-	expect.Contains(t, subject, "Your volunteering has been cancelled")
+	expect.Contains(t, subject, "These arrangements have been cancelled")
 	expect.Lacks(t, text, "still goes ahead")
 
 	a.Others, a.OthersAt = 2, a.Meeting

@@ -35,7 +35,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 				continue
 			}
 			n.Call = cmp.Or(n.Call, sheet[i].Call)
-			n.earlier = sheet[i].endingNews()
+			n.earlier = sheet[i].spokenNews()
 			sheet[i] = n
 		} else {
 			rows[n.ID], sheet = len(sheet), append(sheet, n)

@@ -72,6 +72,9 @@ func (n *Notice) whoAndWhen(now marketplace.Instant) (b block) {
 	if start := n.start(now); start != "" {
 		b.add("Starts", start)
 	}
+	if n.Stage == Cancelled && !n.Arrives.IsZero() { // a volunteer may have several, and the email names none
+		b.add("Colleague’s arrival date", n.Arrives.Long())
+	}
 	if introduces {
 		b = append(b, n.whoToCall()...)
 	}

@@ -83,8 +83,8 @@ var forVolunteers = map[marketplace.TaskKind]wording{
 	marketplace.TaskAnswerPairing: {"Can you help a colleague?", "Can you help a colleague?"},
 
 	kindConfirmed: {"Your volunteering is confirmed", "Thank you for volunteering. The arrangements are now confirmed."},
-	kindCancelled: {"Your volunteering has been cancelled", "These arrangements have been cancelled. " +
-		"Thank you for offering to help."},
+	kindCancelled: {"These arrangements have been cancelled", "These arrangements have been cancelled. " +
+		"You do not need to do anything more for them. Thank you for offering to help."},
 	kindNumber:       {"Your colleague has a new phone number", numberFollows},
 	kindName:         {"We have corrected your colleague's name", "We have corrected the name of the colleague you are helping."},
 	kindLeadNumber:   newLeadNumber,
@@ -118,6 +118,9 @@ func (n *Notice) wording() wording {
 	}
 	if n.addsGuest && n.Key.Kind == marketplace.TaskAnswerRequest {
 		w = wording{"Can another guest share the room?", marketplace.JoinWords + " Do you agree?"}
+	}
+	if n.Key.Kind == kindIntroduction && n.detailsChanged() {
+		w.subject = "Some details have changed"
 	}
 	if n.Ended && n.Key.Kind == kindCancelled {
 		w = wording{"Your match has ended", "We have ended this match, so you do not need to do anything more. Thank you for volunteering."}

@@ -5,6 +5,7 @@ import (
 
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/mailto"
 	"settle.example/settle/marketplace/payment"
 )
 
@@ -27,7 +28,8 @@ func (p *Pack) whatChanged() string {
 	add(!sameRooms || was.OwnBed != is.OwnBed, "where you stay")
 	add(sameRooms && (was.Nights != is.Nights || was.InAll != is.InAll), "the dates of your stay")
 	add(slices.ContainsFunc(p.stays, func(s stay) bool {
-		return s.pay.ChangedSince(sent) || max(s.Fold.RentChangedAt, s.Fold.GuestsChanged.At, s.Fold.Corrected.NightsAt) > sent.Instant()
+		corrected, _ := s.Fold.LastSurprise()
+		return s.pay.ChangedSince(sent) || max(s.Fold.RentChangedAt, corrected.At) > sent.Instant()
 	}), "what you pay")
 	if !p.hasArrived() {
 		add(was.Lands != is.Lands || was.Airport != is.Airport, "your arrival")
@@ -39,7 +41,25 @@ func (p *Pack) whatChanged() string {
 	if len(changed) > 0 {
 		opening = "We have updated " + plural.And(changed) + "."
 	}
-	return join("\n\n", opening, p.termsNow())
+	return join("\n\n", opening, p.replacedPlans(was, is), p.termsNow())
+}
+
+// replacedPlans keeps a guest who has yet to travel from going to the old address, or waiting for the old driver.
+func (p *Pack) replacedPlans(was, is marketplace.Told) (text string) {
+	if p.hasArrived() {
+		return ""
+	}
+	if !was.Bed.IsZero() && was.Bed != is.Bed {
+		text = "Do not rely on the address in your last pack."
+	}
+	switch driver := p.acceptedPickup(); {
+	case was.Pickup == is.Pickup:
+	case driver != nil:
+		text = join(" ", text, firstName(driver.Volunteer, "A colleague")+" will now meet you at the airport.")
+	default:
+		text = join(" ", text, "Do not wait for the driver who was named in your last pack.")
+	}
+	return text
 }
 
 func (p *Pack) termsNow() string {
@@ -56,4 +76,11 @@ func (p *Pack) termsNow() string {
 	}
 	lines = append(lines, "You pay: "+join(between, cost[:2]...))
 	return join("\n", append(lines, cost[2:]...)...) + "\n\nIf this is not what you expected, please reply and tell us."
+}
+
+// Mailto returns the email that goes with the pack, as a link and as text. A link cannot attach the files.
+func (p *Pack) Mailto() (link, text string) {
+	to, _ := marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	subject, body := p.coveringNote()
+	return mailto.Link(to, mailto.Plain(subject), mailto.Plain(body)), body
 }

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -101,6 +102,9 @@ var failedPlans = map[string]func(*mailing){
 		p.moveInWithPack()
 		p.do(p.lead, p.guestPays())
 		p.reads(p.lead, "Send an update: who pays has changed")
+		p.equal(p.tasksOf(p.lead, "send_update"), 1)
+		_, email := sure(packs.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
+		expect.Contains(p.t, email, "We have updated what you pay.\n\nYour room: "+p.dates.String()+"\nYou pay: £")
 		p.sendPack()
 		p.equal(p.packStatus(), m.StatusDone)
 		p.extend()
@@ -108,6 +112,15 @@ var failedPlans = map[string]func(*mailing){
 		p.reads(p.lead, "Send an update: the dates of the stay have changed")
 		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		p.equal(p.packStatus(), m.StatusDone)
+	},
+	"a change of driver on the day before is a call to the guest": func(p *mailing) {
+		p.sendPack()
+		p.goTo(p.dates.From - 1)
+		p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing})
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapPickup})
+		p.reads(p.lead, "Phone them too")
+		_, email := sure(packs.Read(p.t.Context(), p.lead, p.guest, p.c.now)).Mailto()
+		expect.Contains(p.t, email, "Do not wait for the driver")
 	},
 	"a pack can miss a payer that was changed offline": func(p *mailing) {
 		do(p.t, p.founder, p.guestPays())

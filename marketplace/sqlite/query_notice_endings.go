@@ -52,7 +52,7 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state ma
 			return err
 		}
 		facts.AskedAgain = v.Cause == news.Expired && (underWay || known)
-		g.Replaced = underWay && !facts.AskedAgain && v.Kind == news.Cancellation
+		g.Replaced = underWay && !facts.AskedAgain
 	}
 	v := news.Of(state, facts)
 	g.Stage, g.Cause, g.GuestCame = stageOf[v.Kind], v.Cause, facts.GuestCame

@@ -158,6 +158,11 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			}
 		case *m.BookingArrivedOn:
 			w.learn(f.Booking, belief{"total": ""})
+		case *m.StayUndone: // both can see that she has not left
+			if b := w.stay(f.Booking); !b.ArrivedOn.IsZero() {
+				w.learn(f.Booking, termsOf(b.Booking))
+				w.guest(b.Guests()[0]).pack = ""
+			}
 		case *m.ChangeProposed:
 			if f.Side == m.SideHost {
 				w.learn(f.Booking, belief{"change": changeOpen})

@@ -24,7 +24,7 @@ func (r *reader) findJourneyTasks() {
 		standsIn := r.responsibleFor(j.Org)
 		var steps []*marketplace.PlannedStep
 		if j.Begun {
-			steps = j.DueFor(r.me.Person, standsIn)
+			steps = r.addStayUpdate(j.Journey, j.DueFor(r.me.Person, standsIn))
 		}
 		isTurnOf := func(owner string) bool {
 			turn := j.TurnOf(owner)
@@ -39,8 +39,13 @@ func (r *reader) findJourneyTasks() {
 		if isTurnOf("pastoral") && r.findSilence(j.Journey, steps) && j.Short {
 			continue // one call covers both
 		}
-		if len(steps) > 0 {
-			due = append(due, r.stepsTask(j.Journey, steps))
+		if len(steps) == 0 {
+			continue
+		}
+		if t := r.stepsTask(j.Journey, steps); t.urgent {
+			r.tasks = append(r.tasks, t)
+		} else {
+			due = append(due, t)
 		}
 	}
 	if more := len(due) - fewJourneys; more > 1 && !r.every && len(r.rows.OtherLeads) == 0 {
@@ -69,6 +74,23 @@ func (r *reader) addMissingAirport(j *marketplace.Journey) {
 			},
 		}
 	})
+}
+
+const taskSendUpdate marketplace.TaskKind = "send_update"
+
+// addStayUpdate keeps a guest's new dates or rent from being counted among routine steps. It returns the other steps.
+func (r *reader) addStayUpdate(j *marketplace.Journey, due []*marketplace.PlannedStep) []*marketplace.PlannedStep {
+	pack := j.Step(marketplace.StepPack)
+	if j.StayUpdate == "" || !slices.Contains(due, pack) {
+		return due
+	}
+	r.add(task{kind: taskSendUpdate, about: j.Arrival, arrival: j.Arrival, urgent: r.mayBeTravelling(j)}, func() text {
+		return text{
+			title: "Tell " + r.ArrivalName(j.Arrival) + " about a change to their stay", detail: pack.Note(j.Today) + ".",
+			ways: []marketplace.Way{j.WayTo(pack.Key), marketplace.SeeJourney(j.Arrival)},
+		}
+	})
+	return slices.DeleteFunc(due, func(s *marketplace.PlannedStep) bool { return s == pack })
 }
 
 const taskNoNextHome marketplace.TaskKind = "no_next_home"
@@ -125,15 +147,27 @@ func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedS
 	return true
 }
 
+func (r *reader) mayBeTravelling(j *marketplace.Journey) bool {
+	return r.today <= j.Lands.Date() && j.Lands.Date() <= r.today+2
+}
+
 // stepsTask names one of the steps that are due: one whose details have changed, else a required one, else the oldest.
 func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedStep) task {
 	i := slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Changed != "" })
 	if i < 0 {
 		i = max(0, slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Floor }))
 	}
+	pack := j.Step(marketplace.StepPack)
+	lastMinute := slices.Contains(steps, pack) && pack.Changed != "" && r.mayBeTravelling(j)
 	s := steps[i]
+	if lastMinute {
+		s = pack
+	}
 	words := func() text {
 		t := text{title: r.ArrivalName(j.Arrival) + ": " + s.Title, detail: s.Note(j.Today) + "."}
+		if lastMinute {
+			t.detail += " Phone them too, because they may be travelling."
+		}
 		if len(steps) > 1 {
 			t.detail += " " + plural.Count(len(steps)-1, "more step is due.", "more steps are due.")
 		}
@@ -148,7 +182,7 @@ func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedS
 		}
 		return t
 	}
-	return task{kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(s.Due+1) - 60, words: words}
+	return task{kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(s.Due+1) - 60, urgent: lastMinute, words: words}
 }
 
 // countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.

@@ -351,6 +351,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking is waiting for your own answer", "bookings are waiting for your own answer"),
 	marketplace.TaskAwaitAddress: kind(deadline, TopicBooking, "View booking",
 		"guest is waiting for an address", "guests are waiting for an address"),
+	taskSendUpdate: kind(setback, TopicArrival, "View arrival",
+		"guest has not been told of a change to their stay", "guests have not been told of a change to their stay"),
 	taskGiveNumber: kind(setback, TopicArrival, "View arrival",
 		"new phone number needs passing on", "new phone numbers need passing on"),
 	outing.Task: kind(deadline, TopicArrival, "View arrival",

@@ -24,7 +24,7 @@ var routineKinds = []marketplace.TaskKind{
 	marketplace.TaskAnswerRequest, marketplace.TaskConfirmBooking, marketplace.TaskAnswerChange, marketplace.TaskReleaseNights,
 	marketplace.TaskMarkArrived, marketplace.TaskMarkLeft, marketplace.TaskJourneySteps, taskTelephone, taskExpired,
 	marketplace.TaskAnswerPairing, marketplace.TaskFinishPairing, taskFindVolunteer, taskTwoVolunteers, taskSeeReplacement, taskHelpExpired,
-	marketplace.TaskCompleteRoom, marketplace.TaskReconfirm, marketplace.TaskReprice, outing.Task,
+	marketplace.TaskCompleteRoom, marketplace.TaskReconfirm, marketplace.TaskReprice, outing.Task, taskSendUpdate,
 }
 
 // leaveToLeads removes other leads' routine work from a coordinator's ranked tasks, and returns it by trust. Today's

@@ -11,6 +11,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -114,7 +115,7 @@ func (s *screen) show() {
 	for booking, input := range s.typed {
 		p.Addresses[booking] = input.Text()
 	}
-	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", who is arriving on "+p.Arrival.At.Date().Long())
+	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", whose arrival date is "+p.Arrival.At.Date().Long())
 	back := xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)
 	kind := saveKind(s.saved != nil && s.saved.SamePlans(p) && !p.Arrival.Closed)
 	label, extension := "Save pack", ".pdf"
@@ -159,12 +160,17 @@ func (s *screen) savedBanner() fyne.CanvasObject {
 	if !s.saved.SamePlans(s.pack) {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved this pack", "Save the pack again and send the new one.")
 	}
-	actions := []fyne.CanvasObject{compact("Open pack", func() { open(s.desk, s.path) })}
+	actions := []fyne.CanvasObject{compact("Open pack", func() { open(s.desk, s.path) }), compact("Write email", s.writeEmail)}
 	if !s.pack.Arrival.Closed {
 		actions = append(actions, s.markSent(xwidget.Primary))
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, "Saved", "The pack’s files, including the phone guide, are in "+filepath.Dir(s.path)+
 		". They are not encrypted, so only send them to the person they are for.", actions...)
+}
+
+func (s *screen) writeEmail() {
+	link, text := s.pack.Mailto()
+	standing.WriteEmail(s.desk, "Attach the pack’s files to this email", link, text)
 }
 
 // sentBanner says whether the newcomer has the pack as it is now.
@@ -260,7 +266,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"It never includes the person’s needs, their answers to questions or any private steps on their checklist."},
 		{Heading: "The phone guide", Body: "Send this web page with the PDF. It is designed for screen readers, and works on a phone with no internet " +
 			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
-		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, pickup or support " +
+		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, rent, pickup or support " +
 			"contacts change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},
 		{Heading: "The calendar file", Body: "The calendar file covers the day the person arrives and their first few " +
 			"weeks. It does not include names, addresses or phone numbers. " +

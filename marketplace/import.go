@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"maps"
 	"slices"
+	"strings"
 
 	"settle.example/settle/marketplace/internal/storeparts"
 )
@@ -287,6 +288,9 @@ func (t Twins) rooms(v View) ([]Draft, error) {
 	if same, err := sameTitle(v, first.Text, other.Text); !same {
 		return nil, err
 	}
+	if same, err := mayHaveOneHost(v, first, other); !same {
+		return nil, err
+	}
 	to, now := RoomRetired, InstantOf(v.Now())
 	var nights []Range
 	for _, b := range other.Bookings {
@@ -305,6 +309,25 @@ func (t Twins) rooms(v View) ([]Draft, error) {
 		nights = subtractRanges(joinRanges(nights), a.Ranges)
 	}
 	return append(due, ImportRoom{Unavailable: nights}.blocks(v, first)...), nil
+}
+
+// mayHaveOneHost tells neighbours apart, whose emailed offers get the same key and title. It compares names, because
+// each computer may have added the host as a member.
+func mayHaveOneHost(v View, rooms ...*Room) (bool, error) {
+	var names []string
+	for _, r := range rooms {
+		fields, err := r.Opened(v.Opened)
+		if host := v.System().Persons[r.HostPerson()]; host != nil {
+			fields, err = v.Text(host.Name)
+		}
+		if err != nil {
+			return false, err
+		}
+		if name := fields[FieldName]; name != "" {
+			names = append(names, name)
+		}
+	}
+	return len(slices.CompactFunc(names, strings.EqualFold)) <= 1, nil
 }
 
 func sameTitle(v View, a, b Ref) (bool, error) {

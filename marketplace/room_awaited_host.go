@@ -3,6 +3,8 @@ package marketplace
 import (
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace/internal/storeparts"
 )
 
 // A lead cannot add members. So the room of an emailed offer keeps its host's details, sealed with its own, and a
@@ -90,7 +92,32 @@ func (c AddAwaitedHost) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.Concat(b.drafts, cleared, firstOwnerDrafts(v, r.ID, r.Facts.Home, person)), nil
+	replaced, err := r.yieldToListed(v, person)
+	return slices.Concat(b.drafts, cleared, firstOwnerDrafts(v, r.ID, r.Facts.Home, person), replaced), err
+}
+
+// yieldToListed ends the room if a colleague imported the same offer under another key. Rooms with one key are left to
+// their creators, or both could be retired at once.
+func (r *Room) yieldToListed(v View, host ID) ([]Draft, error) {
+	index, ok := HelpIndexOf(v).(storeparts.Rooms[ID])
+	if !ok {
+		return nil, nil
+	}
+	rooms, err := index.RoomsOf(host)
+	for _, id := range rooms {
+		listed, err := v.Room(id)
+		if err != nil {
+			return nil, err
+		}
+		if listed.Facts.Import == r.Facts.Import || listed.Reason == ReasonReplaced {
+			continue
+		}
+		drafts, err := Twins{Kind: AggregateRoom, First: id, Other: r.ID}.Duties(v)
+		if err != nil || len(drafts) > 0 {
+			return append(drafts, Draft{Fact: &BedShared{Kept: id, Other: r.ID}}), err
+		}
+	}
+	return nil, err
 }
 
 // firstOwnerDrafts names the owner of a room that had none, and of its home if that has none either.

@@ -262,7 +262,9 @@ func (t *tx) put(ctx context.Context, a *aggregate, f folded) error {
 	}
 	isNew := a.projectedAs == marketplace.AggregateUnknown
 	a.projectedAs = f.kind
-	t.watchTwins(ctx, &f, isNew)
+	if err := t.watchTwins(ctx, a, &f, isNew); err != nil {
+		return err
+	}
 	if f.room != nil {
 		t.dutySources[dutyKey{recordTurn, a.subject}] = f.room
 		t.replanAskers(f.room)

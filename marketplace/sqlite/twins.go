@@ -18,14 +18,20 @@ type twinSearch struct {
 }
 
 // watchTwins schedules the search when another device's imported record arrives or a replaced room changes.
-func (t *tx) watchTwins(ctx context.Context, f *folded, isNew bool) {
-	foreign := func(key [16]byte, by marketplace.Ref) bool {
-		return isNew && key != [16]byte{} && by.Device != t.meta.self
+// Call it before the record is projected.
+func (t *tx) watchTwins(ctx context.Context, a *aggregate, f *folded, isNew bool) (err error) {
+	foreign := func(key [16]byte, by marketplace.Ref) bool { return key != [16]byte{} && by.Device != t.meta.self }
+	arrives := f.arrival != nil && foreign(f.arrival.Facts.Import, f.arrival.Last) || f.offer != nil && foreign(f.offer.Facts.Import, f.offer.Text) ||
+		f.room != nil && foreign(f.room.Facts.Import, f.room.Text)
+	known := false
+	if arrives && !isNew { // a third computer's change can come before the record itself
+		known, err = one(ctx, t, `SELECT 1 FROM room WHERE room = ?1 UNION ALL SELECT 1 FROM arrival WHERE arrival = ?1
+			UNION ALL SELECT 1 FROM offer WHERE offer = ?1`, []any{a.id}, nil)
 	}
-	if f.arrival != nil && foreign(f.arrival.Facts.Import, f.arrival.Last) || f.offer != nil && foreign(f.offer.Facts.Import, f.offer.Text) ||
-		f.room != nil && (foreign(f.room.Facts.Import, f.room.Text) || f.room.Reason == marketplace.ReasonReplaced) {
+	if arrives && !known || f.room != nil && f.room.Reason == marketplace.ReasonReplaced {
 		t.dutySources[dutyKey{turn: twinTurn}] = twinSearch{ctx, t}
 	}
+	return err
 }
 
 // Duties implements kept.
@@ -36,14 +42,16 @@ func (s twinSearch) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 	}
 	var all []marketplace.Twins
 	for _, of := range []struct {
-		kind        marketplace.AggregateKind
-		table, open string
+		kind              marketplace.AggregateKind
+		table, open, each string
 	}{
-		{marketplace.AggregateArrival, "arrival", "o.closed = f.closed"}, {marketplace.AggregateRoom, "room", "1"}, {marketplace.AggregateOffer, "offer", "1"},
+		{marketplace.AggregateArrival, "arrival", "o.closed = f.closed", "o.id"},
+		{marketplace.AggregateRoom, "room", "1", "o.id, f.id"}, // the first may be a neighbour's
+		{marketplace.AggregateOffer, "offer", "1", "o.id"},
 	} {
 		// The search starts from this computer's own log, so that a first catch-up costs nothing.
 		err := s.t.each(s.ctx, fmt.Sprintf(`SELECT min(f.id), o.id, min(e.id) FROM entry e CROSS JOIN %[1]s o ON o.%[1]s = e.aggregate
-			CROSS JOIN %[1]s f ON f.import_key = o.import_key AND f.id < o.id WHERE e.id BETWEEN ? AND ? AND %[2]s GROUP BY o.id`, of.table, of.open),
+			CROSS JOIN %[1]s f ON f.import_key = o.import_key AND f.id < o.id WHERE e.id BETWEEN ? AND ? AND %[2]s GROUP BY %[3]s`, of.table, of.open, of.each),
 			[]any{rowID(device, 1), rowID(device, maxSeq)}, func(scan scanner) error {
 				t := marketplace.Twins{Kind: of.kind}
 				var row int64
@@ -58,12 +66,16 @@ func (s twinSearch) Duties(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 	}
 	var due []marketplace.Draft
+	merged := map[marketplace.ID]bool{}
 	for _, t := range all {
+		if merged[t.Other] {
+			continue
+		}
 		more, err := t.Duties(v)
 		if err != nil {
 			return nil, err
 		}
-		due = append(due, more...)
+		due, merged[t.Other] = append(due, more...), len(more) > 0
 	}
 	return due, nil
 }
@@ -74,7 +86,7 @@ func (a *asking) readTwins(ctx context.Context, rows *taskrows.Rows) (err error)
 		AND b.ends > ?1 AND c.starts < b.ends AND b.starts < c.ends AND b.guest_org IN (SELECT value FROM json_each(?2))`
 	rows.Twins, err = collect(ctx, a, `SELECT b.id, c.id, 0, 0 FROM booking b CROSS JOIN room x ON x.room = b.room
 			CROSS JOIN room y INDEXED BY room_import ON y.import_key = x.import_key CROSS JOIN booking c ON c.room = y.room
-			WHERE y.room <> x.room AND y.outcode = x.outcode AND (x.state <> {room: live} OR y.state <> {room: live})`+overlap+`
+			WHERE y.room <> x.room AND y.outcode = x.outcode AND (x.state <> {room: live} OR y.state <> {room: live} OR x.owner = y.owner)`+overlap+`
 		UNION ALL SELECT b.id, c.id, 0, 1 FROM link l CROSS JOIN aggregate g ON g.subject = l.record CROSS JOIN aggregate h ON h.subject = l.other
 			CROSS JOIN room x ON x.room = g.id CROSS JOIN room y ON y.room = h.id
 			CROSS JOIN booking b ON b.room = x.room CROSS JOIN booking c ON c.room = y.room

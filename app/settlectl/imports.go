@@ -218,6 +218,7 @@ var howToAnswer = map[string]string{
 	intake.AskReplace:    "To replace or cancel the earlier stays, add --all replace=yes. To keep them, add --all replace=no.",
 	intake.AskDraft:      "To save a host’s room as a draft until you agree its rent, add --all draft=yes.",
 	intake.AskSender:     "To use the sender’s address, add --all sender=yes.",
+	intake.AskPrivate:    "If those details in the listings are not private, add --all private=keep.",
 	intake.AskRenew:      "To use the newer safety check dates, add --all renew=yes.",
 	intake.AskChecked:    "If your trust made these checks of hosts, add --all checked=yes.",
 	intake.AskRename:     "To use the names in the list, add --all rename=yes.",

@@ -139,7 +139,7 @@ func (c *importFlags) check(t *intake.Table, columns []intake.Column) error {
 			return err
 		}
 	}
-	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskDraft, intake.AskSender,
+	fields = append(fields, intake.AskDates, intake.AskMarked, intake.AskRentPeriod, intake.AskDraft, intake.AskSender, intake.AskPrivate,
 		intake.AskAgreed, intake.AskReplace, intake.AskRenew, intake.AskChecked, intake.AskRename, intake.AskSamePerson)
 	for field := range c.All {
 		if !slices.Contains(fields, intake.WithoutLine(field)) {

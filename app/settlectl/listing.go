@@ -22,6 +22,7 @@ type listingCmd struct {
 	Price     listingPriceCmd     `cmd:"" help:"Set a room's rent, within the rent cap."`
 	Area      listingAreaCmd      `cmd:"" help:"Change the rental area of a room."`
 	Declare   listingDeclareCmd   `cmd:"" help:"Record the type of home a room is in, who lives there, permission to rent it out and the dates of safety checks."`
+	Redact    listingRedactCmd    `cmd:"" help:"Remove addresses, contact details and door codes from the text of a listing."`
 	Journey   listingJourneyCmd   `cmd:"" help:"Record how someone without a car would get from a room to work."`
 	Block     listingBlockCmd     `cmd:"" help:"Block nights in a room's calendar."`
 	Open      listingOpenCmd      `cmd:"" help:"Make blocked nights available again."`
@@ -95,6 +96,7 @@ type listingAddCmd struct {
 	MaxNights   int                  `help:"The maximum number of nights."`
 	Draft       bool                 `help:"Save the listing as a draft."`
 	livingFlags
+	privateFlag
 	declareFlags
 	safetyFlags
 	forFlag
@@ -126,9 +128,9 @@ func (c *listingAddCmd) Run(e *env) error {
 			}
 		}
 		receipt, err := e.do(s, marketplace.ListRoom{
-			Facts: facts, Words: marketplace.RoomWords{
+			Facts: facts, Words: c.checked(e, marketplace.RoomWords{
 				Title: c.Title, Description: c.Description, HouseRules: c.Rules, Notes: c.livingFlags.over(household.Notes{}),
-			},
+			}, facts.Supply),
 			Contact: marketplace.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
 			Safety:  c.safetyFlags.over(marketplace.RoomSafety{}), Declared: c.declareFlags.over(marketplace.Declaration{}),
 			Week: c.Rent, Live: c.Rent > 0 && !c.Draft, For: owner,

@@ -63,6 +63,7 @@ type listingDeclareCmd struct {
 	Furnished   bool             `help:"Confirm that the room is furnished."`
 	householdFlags
 	livingFlags
+	privateFlag
 	safetyFlags
 }
 
@@ -74,6 +75,7 @@ func (c *listingDeclareCmd) Run(e *env) error {
 		change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
 		change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, marketplace.SharedNo), d.Facts.Shared)
 		if notes := c.livingFlags.over(d.Household); notes != d.Household {
+			notes = c.checked(e, marketplace.RoomWords{Notes: notes}, d.Facts.Supply).Notes
 			change.Words = &marketplace.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
 		}
 		if c.Furnished {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
@@ -238,6 +239,8 @@ func commandLine(c marketplace.Command) string {
 			return words("member add-volunteer EMAIL --discard")
 		}
 		return words("member add-volunteer EMAIL")
+	case giveaway.Remove:
+		return words("listing redact", short(c.Room))
 	case marketplace.AddAwaitedHost:
 		return words("listing add-host", short(c.Room))
 	case marketplace.NameOwner:

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
@@ -255,6 +256,8 @@ func doneToast(c marketplace.Command) string {
 			return "The offer has been discarded."
 		}
 		return "The volunteer has been added with their offers. A lead can now record their checks."
+	case giveaway.Remove:
+		return "The details have been removed from the listing."
 	case marketplace.AddAwaitedHost:
 		return "The host has been added. A lead can now record their checks."
 	case waiting.Withdraw:

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/reimport"
 	"settle.example/settle/marketplace/written"
@@ -295,11 +296,15 @@ func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email str
 		return named || !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
 	}
 	titled := func(r marketplace.RoomRow, title string) bool { return written.Fold(r.Title) == written.Fold(title) }
+	safeTitle, _ := giveaway.Hide(c.Words.Title, true)
 	otherNumber := func(r marketplace.RoomRow) bool {
 		return c.Words.Title == "" && c.Number != "" && r.Ref != "" && r.Ref != c.Reference
 	}
 	for _, is := range []func(marketplace.RoomRow) bool{
 		func(r marketplace.RoomRow) bool { return theirs(r) && titled(r, c.Title()) },
+		func(r marketplace.RoomRow) bool {
+			return safeTitle != c.Words.Title && theirs(r) && l.wasListedAs(r.Room, c.Facts.Outcode, safeTitle)
+		},
 		func(r marketplace.RoomRow) bool {
 			return theirs(r) && r.Outcode == c.Facts.Outcode &&
 				(c.Words.Title == "" && slices.Contains(formerRefs, r.Ref) || slices.Contains(formerTitles, r.Title))

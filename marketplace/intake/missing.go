@@ -147,7 +147,7 @@ func (r *Reading) hasNames() bool {
 // checkAnswers refuses an answer for all rows that Settle would otherwise ignore.
 func checkAnswers(all map[string]string) error {
 	choices := map[string][]string{
-		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip},
+		AskDates: {DatesDayFirst, DatesMonthFirst, DatesSwapped}, AskMarked: {MarkedImport, MarkedSkip}, AskPrivate: {"remove", "keep"},
 		AskAgreed: {"yes", "no"}, AskReplace: {"yes", "no"}, AskRenew: {"yes", "no"}, AskSender: {"yes", "no"},
 		AskDraft: {"yes", "no"}, AskChecked: {"yes", "no"}, AskRename: {"yes", "no"}, AskSamePerson: {"yes", "no"},
 	}

@@ -182,6 +182,7 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	if rows, err = p.recognise(ctx, store, rows); err != nil {
 		return err
 	}
+	p.withholdDetails(rows)
 	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
 		return err
 	}

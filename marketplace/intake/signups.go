@@ -80,7 +80,7 @@ func (s *SignUps) answersFor(org, name string) Answers {
 	for from, to := range map[string]string{"trust_ods": org, "name": name, "email": "email", AskMarked: AskMarked} {
 		a.All[to], a.Columns[to] = s.answers.All[from], s.answers.Columns[from]
 	}
-	for _, field := range []string{AskSender, AskDraft, AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
+	for _, field := range []string{AskSender, AskPrivate, AskDraft, AskRenew, AskChecked, AskSharedSpace, AskFurnished, AskPermission} {
 		a.All[field] = s.answers.All[field]
 	}
 	for _, chosen := range []map[string]string{a.All, a.Columns} {

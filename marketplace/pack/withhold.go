@@ -4,19 +4,14 @@ import (
 	"regexp"
 	"strings"
 
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace/written"
 )
 
-const removed = "[removed]"
+const removed = giveaway.Removed
 
-// contactDetail finds email and web addresses, whole postcodes, coordinates, and a house number with its street.
-var contactDetail = regexp.MustCompile(`\S+@\S+\.\w+|(?i:\bhttps?://|\bwww\.)\S+|` +
-	`(?i:\b[a-z]{1,2}\d[a-z\d]? ?\d[abd-hjlnp-uw-z]{2}\b)|\b\d{2}\.\d{3,}, ?-?\d\.\d{3,}|` +
-	`\b\d+[A-Za-z]?,? (?:\p{Lu}[\p{L}'’.-]* ){1,3}(?i:road|rd|street|st|avenue|ave|lane|close|drive|way|crescent|gardens|` +
-	`grove|place|terrace|court|row|hill|square|mews|walk|rise|green|park)\b`)
-
-// entryCode finds the digits in "door code 4821" or "the key safe is C1234X".
-var entryCode = regexp.MustCompile(`(?i)(\b(?:(?:pass)?code|pin|combination|key ?(?:safe|box|pad)|lock ?box)\b[^.\d\n£]{0,24}?)\b[a-z]?\d(?:[ -]?\d){2,}[a-z]?\b`)
+// webAddress is fine in a listing, but a guest cannot be sent one that nobody has checked.
+var webAddress = regexp.MustCompile(`(?i:\bhttps?://|\bwww\.)\S+`)
 
 // withoutContacts removes what a host may have typed into a listing that would lead a reader to them or their home. A
 // lead's computer seldom has the address before the booking is confirmed, so it also goes by what such details look like.
@@ -26,8 +21,8 @@ func (s *stay) withoutContacts(text string) string {
 			text = regexp.MustCompile(`(?i)`+regexp.QuoteMeta(strings.ToValidUTF8(known, ""))).ReplaceAllLiteralString(text, removed)
 		}
 	}
-	text = phoneNumber.ReplaceAllLiteralString(contactDetail.ReplaceAllLiteralString(text, removed), removed)
-	text = entryCode.ReplaceAllString(text, "${1}"+removed)
+	text = phoneNumber.ReplaceAllLiteralString(webAddress.ReplaceAllLiteralString(text, removed), removed)
+	text, _ = giveaway.Hide(text, true)
 	given, family := written.Person(s.HostName)
 	if given == "" || family == "" {
 		return text

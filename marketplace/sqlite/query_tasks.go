@@ -82,7 +82,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readCallSheet, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
-		a.readAwaitedHosts, a.readNewNumbers, a.readOutings,
+		a.readAwaitedHosts, a.readGiveaways, a.readNewNumbers, a.readOutings,
 		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes

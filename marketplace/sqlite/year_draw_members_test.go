@@ -3,6 +3,7 @@
 package sqlite_test
 
 import (
+	"settle.example/settle/internal/feature/giveaway"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/membermerge"
@@ -40,6 +41,12 @@ var roomDraws = []commandDraw{
 		facts := r.Facts
 		facts.Features ^= m.Kitchen
 		return m.ChangeRoom{Room: r.ID, Facts: facts}
+	}),
+	draw(func(s *scene) giveaway.Remove {
+		r := s.roomThat(func(r *m.Room) bool { return r.Facts.Host.IsZero() })
+		s.must(s.coordinator, m.ChangeRoom{Room: r.ID, Facts: r.Facts, Words: &m.RoomWords{Title: s.unique("Room%d"), Description: "Door code 4821"}})
+		defer s.by(s.coordinator)
+		return giveaway.Remove{Room: r.ID}
 	}),
 	draw(func(s *scene) m.PriceRoom { return m.PriceRoom{Room: s.aRoom().ID, Week: 10000} }),
 	draw(func(s *scene) m.DeclareRoom {

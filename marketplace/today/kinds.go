@@ -172,6 +172,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"stop on placements needs reviewing", "stops on placements need reviewing"),
 	taskSeeOfferedRoom: kind(followUp, TopicApprovals, "View approvals",
 		"room has been offered by a colleague", "rooms have been offered by colleagues").listedBy("View approvals"),
+	taskGiveaway: kind(setback, TopicMyRooms, "View room",
+		"listing may show private details", "listings may show private details"),
 	taskAgreeRent: kind(followUp, TopicMyRooms, "View room",
 		"offered room is waiting for an agreed rent", "offered rooms are waiting for an agreed rent"),
 	taskClaimToAnswer: kind(deadline, TopicBooking, "View request",

@@ -100,7 +100,7 @@ var finders = []func(*reader){
 	(*reader).findPhoneCalls, (*reader).findExpiredRequests, (*reader).findUnnamedNodes, (*reader).findSharingTasks,
 	(*reader).findUnfinishedOffers, (*reader).findRequestsBeforeClaim, (*reader).findOfferedRooms, (*reader).findRentsToAgree,
 	(*reader).findAwaitedHosts, (*reader).findAwaitedVolunteers, (*reader).findAgeingFacts, (*reader).findNewNumbers,
-	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findOverloads, (*reader).findOutdatedHelp,
+	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findGiveaways, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
 	(*reader).findUnhappyHosts, (*reader).findOutingNews,

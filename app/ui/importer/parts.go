@@ -357,6 +357,10 @@ func (s *screen) forAll() fyne.CanvasObject {
 		ask("Rent missing, unclear or over the cap", "", intake.AskDraft, "no",
 			[]xwidget.Option{{Value: "yes", Label: "Save the room as a draft"}, {Value: "no", Label: "Reject the room"}})
 	}
+	if s.plan != nil && slices.Contains(s.plan.Asks, intake.AskPrivate) {
+		ask("Private details in listings", "", intake.AskPrivate, "remove",
+			[]xwidget.Option{{Value: "remove", Label: "Leave them out"}, {Value: "keep", Label: "Show them to everyone"}})
+	}
 	if s.b.answers.All[intake.AskChecked] != "" {
 		ask("Hosts’ checks", "For the dates in your list", intake.AskChecked, "no",
 			[]xwidget.Option{{Value: "no", Label: "Leave them out"}, {Value: "yes", Label: "Record them"}})

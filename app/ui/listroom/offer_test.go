@@ -144,3 +144,18 @@ func requireApproval() m.Command {
 	policy.Required = true
 	return policy
 }
+
+func TestAnAddressIsPointedOutBeforeSaving(t *testing.T) {
+	for button, want := range map[string]string{"Remove and save": "Loft at [removed]", "Save anyway": "Loft at 4 Invented Road"} {
+		d, data := liveHost(t)
+		d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+		room := sendOffer(t, d)
+		d.Put(listroom.New(d, data, ui.ToID(ui.PageListRoom, room).Set("step", "room")))
+		fill(t, d, "Title", "Loft at 4 Invented Road")
+		uitest.Press(t, d, "Save for later")
+		uitest.Press(t, d, button)
+		saved, err := data.RoomDetail(t.Context(), room)
+		expect.NoError(t, err)
+		expect.Equal(t, saved.Title, want)
+	}
+}

@@ -40,8 +40,7 @@ func (s *screen) publishes() bool {
 	return s.room.StateNow != marketplace.RoomLive && s.room.StateNow != marketplace.RoomSuspended
 }
 
-// save stores the listing, live or in its current state. New photos are stored first, which is safe because an
-// unreferenced photo is never shown.
+// save stores the listing, live or in its current state.
 func (s *screen) save(live bool) {
 	if s.saving || !s.ready {
 		return
@@ -54,6 +53,14 @@ func (s *screen) save(live bool) {
 		how = forLive
 	}
 	if !s.passes(how) {
+		return
+	}
+	s.checkPrivacy(func() { s.store(live) })
+}
+
+// store saves new photos first, which is safe because an unreferenced photo is never shown.
+func (s *screen) store(live bool) {
+	if s.saving {
 		return
 	}
 	s.saving = true

@@ -293,7 +293,7 @@ var noRow = map[string]string{
 	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers safety.FollowUpHost
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
 		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Withdraw
-		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase`,
+		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase giveaway.Remove`,
 	"it follows up an incident, and neither stops nor resumes placements": `safety.AddNote safety.TakeIncident
 		safety.CloseIncident safety.ReopenIncident`,
 	"it closes one incident, and reports another as safety.Report does": "safety.CorrectIncident",

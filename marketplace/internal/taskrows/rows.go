@@ -50,6 +50,7 @@ type Rows struct {
 	Unclaimed  []marketplace.ID      // unanswered requests for rooms that were listed for the person, who has not claimed them
 	Offered    []marketplace.RoomRow // that hosts have lately sent to the person's trusts
 
+	Giveaways      []marketplace.ID      // the user's listings whose words have private details
 	ImportedDrafts []marketplace.RoomRow // that those trusts saved without a rent
 
 	Gaps     []Gap     // that need attention now, grouped by arrival

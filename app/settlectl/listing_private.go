@@ -1,0 +1,31 @@
+package main
+
+import (
+	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/marketplace"
+)
+
+type privateFlag struct {
+	KeepPrivate bool `help:"Keep text that looks like an address, contact details or a door code. Every member can read it."`
+}
+
+// checked names any private details in a listing's words, and returns the words to save.
+func (f privateFlag) checked(e *env, words marketplace.RoomWords, supply marketplace.Supply) marketplace.RoomWords {
+	safe, found := giveaway.Check(words, supply)
+	if found == "" {
+		return words
+	}
+	e.warn(found, giveaway.Why)
+	if f.KeepPrivate {
+		return words
+	}
+	e.warn("Settle leaves out these details, unless you add --keep-private.")
+	return safe
+}
+
+type listingRedactCmd struct{ roomArg }
+
+// Run removes private details from a saved listing.
+func (c *listingRedactCmd) Run(e *env) error {
+	return c.change(e, func(d *marketplace.RoomDetail) marketplace.Command { return giveaway.Remove{Room: d.ID} }, e.caution)
+}

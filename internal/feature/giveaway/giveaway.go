@@ -1,0 +1,60 @@
+// Package giveaway finds addresses, contact details and door codes in a listing's words, which every member's computer
+// holds unencrypted. It goes by what such details look like, so it never refuses anything.
+package giveaway
+
+import (
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// Why is the reason to remove them.
+const Why = "Every member can read a listing, so it should not give an address, contact details or a way to get in."
+
+// Check returns the words without such details, and sentences that name each one. They are empty if there is none.
+func Check(w marketplace.RoomWords, supply marketplace.Supply) (safe marketplace.RoomWords, found string) {
+	var sentences []string
+	check := func(text *string, start string) {
+		rest, details := Hide(*text, supply == marketplace.SupplyHome)
+		for i := range details {
+			details[i] = "“" + details[i] + "”"
+		}
+		if details != nil {
+			*text, sentences = rest, append(sentences, start+" "+plural.And(details)+".")
+		}
+	}
+	check(&w.Title, "The title includes")
+	check(&w.Description, "The description includes")
+	check(&w.HouseRules, "The house rules include")
+	for _, note := range []*string{&w.Pets, &w.Residents, &w.Availability} {
+		check(note, "The household details include")
+	}
+	return w, strings.Join(sentences, " ")
+}
+
+// CheckRoom is [Check] for a saved listing.
+func CheckRoom(v marketplace.View, room *marketplace.Room) (safe marketplace.RoomWords, found string, _ error) {
+	text, err := room.Words(v.Text)
+	safe, found = Check(marketplace.RoomWords{
+		Title: text[marketplace.FieldTitle], Description: text[marketplace.FieldDescription], HouseRules: text[marketplace.FieldHouseRules],
+		Notes: marketplace.HouseholdIn(text[marketplace.FieldHousehold], room.Facts.Features),
+	}, room.Facts.Supply)
+	return safe, found, err
+}
+
+// Remove takes the details out of a saved listing. The log keeps its earlier words.
+type Remove struct{ Room marketplace.ID }
+
+// Decide implements [marketplace.Command].
+func (c Remove) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	room, err := v.Room(c.Room)
+	if err != nil {
+		return nil, err
+	}
+	safe, found, err := CheckRoom(v, room)
+	if err != nil || found == "" {
+		return nil, err
+	}
+	return marketplace.ChangeRoom{Room: c.Room, Facts: room.Facts, Words: &safe}.Decide(v)
+}

@@ -1,0 +1,97 @@
+package giveaway
+
+import (
+	"strings"
+	"unicode"
+
+	"settle.example/settle/internal/lazy/regexp"
+)
+
+// Removed replaces each detail.
+const Removed = "[removed]"
+
+const (
+	roads = `road|rd|street|avenue|ave|lane|crescent|mews|grove`
+	// These are also everyday words, so they need a name with a capital, or "at" before the number.
+	otherRoads = `st|close|drive|way|gardens|place|terrace|court|row|hill|square|walk|rise|green|park|view|parade|cottages`
+	house      = `^\d{1,4}[A-Ha-h]?,? `
+	lockWords  = `(pass)?code|pin|combination|key[ -]?(safe|box|pad)|lock ?box|padlock`
+)
+
+// A pattern matches from the start of a word.
+type pattern struct {
+	is        *regexp.Regexp
+	after     *regexp.Regexp // if set, the text before must match
+	isStreet  bool
+	opensDoor bool
+}
+
+var patterns = []pattern{
+	{is: regexp.MustCompile(`^[\w.+'-]+@[\w.-]+\.\w+`)},
+	{is: regexp.MustCompile(`^(\+\d([\p{Zs}().-]{0,2}\d){9,13}|\(?(0044 ?|0)[1-37]\d([\p{Zs}().-]{0,2}\d){8})\b`)},
+	{is: regexp.MustCompile(`(?i)^[a-z]{1,2}\d[a-z\d]? ?\d[abd-hjlnp-uw-z]{2}\b`)},
+	{is: regexp.MustCompile(`^\d{2}\.\d{3,}, ?-?\d\.\d{3,}`)},
+	{is: regexp.MustCompile(`(?i)^(///\w+\.\w+\.\w+|[\w:/.]{0,20}(maps\.\w|(goo\.gl|google[a-z.]+)/maps|w3w\.co|what3words\.com)\S+)`)},
+	{is: regexp.MustCompile(house + `(?i:((st\.|[\pL'’-]+) ){1,3}?(` + roads + `))\b`), isStreet: true},
+	{is: regexp.MustCompile(house + `((St\.|\p{Lu}[\pL'’-]*) ){1,3}(?i:` + otherRoads + `)\b`), isStreet: true},
+	{
+		is:    regexp.MustCompile(house + `(?i:([\pL'’-]+ ){1,2}(` + otherRoads + `))\b`),
+		after: regexp.MustCompile(`(?i)\b(at|address( is)?):? $`), isStreet: true,
+	},
+	{
+		is:    regexp.MustCompile(`(?i)^[a-z]?\d([ -]?\d){2,7}[a-z]?\b`),
+		after: regexp.MustCompile(`(?i)\b(` + lockWords + `)\b( no\.)?[^.\d\n£]{0,30}$`), opensDoor: true,
+	},
+	{is: regexp.MustCompile(`(?i)^keys? ((is|are|will|be|kept|left|hidden) )*(under(neath)?|behind) [^.,;\n]{3,40}`), opensDoor: true},
+}
+
+var (
+	// notAName tells "5 minutes from London Road" from "5 London Road".
+	notAName = regexp.MustCompile(`(?i) (min(ute)?s?|hours?|miles?|km|metres|yards|stops?|bus(es)?|bed(room)?s?|rooms?|cars?|storey|` +
+		`\w+-lined|down|up|across|over|via|serves?|runs?|from|to|on|off|in|at|of|by|near|along|and|or|with|for|per|a|is|no|free|quiet|\w+-free)\b[^\pL]`)
+	// harmless is the start of "A3 2nd exit" or "100 yards".
+	harmless      = regexp.MustCompile(`(?i)^(\w+ (1st|2nd|3rd|\dth) (floor|exit|left|right)|\d+ ?(yards|metres|m)\b)`)
+	harmlessAfter = regexp.MustCompile(`(?i)((not|n.t|never) (leave|hide) (\w+ )?|(fitted|installed) (in )?)$`)
+	notAHouse     = regexp.MustCompile(`(?i)(£|\b(bus|route|sleeps|zone|band) |\d[:.])$`)
+)
+
+// Hide replaces the details that would lead a reader to a home or its host, and returns them. Only ways of getting in are
+// private in an organisation's building.
+func Hide(text string, isHome bool) (rest string, found []string) {
+	var out strings.Builder
+	done, inWord := 0, false
+	for i, c := range text {
+		starts := !inWord && i >= done && c != ' '
+		inWord = unicode.IsLetter(c) || unicode.IsDigit(c)
+		if !starts || !mayStartDetail(text[i:]) {
+			continue
+		}
+		if detail := detailAt(text, i, isHome); detail != "" {
+			out.WriteString(text[done:i] + Removed)
+			done, found = i+len(detail), append(found, detail)
+		}
+	}
+	return out.String() + text[done:], found
+}
+
+// mayStartDetail skips most words cheaply, because Home reads every listing that the user manages.
+func mayStartDetail(text string) bool {
+	word, _, _ := strings.Cut(text, " ")
+	return strings.ContainsAny(word, "0123456789@/") || strings.EqualFold(word, "key") || strings.EqualFold(word, "keys")
+}
+
+func detailAt(text string, at int, isHome bool) string {
+	before := text[max(0, at-60):at]
+	for _, p := range patterns {
+		detail := p.is.FindString(text[at:])
+		switch {
+		case detail == "", !isHome && !p.opensDoor:
+		case harmless.MatchString(text[at:]), harmlessAfter.MatchString(before):
+		case p.after != nil && !p.after.MatchString(before):
+		case p.isStreet && (notAName.MatchString(detail) || notAHouse.MatchString(before)):
+		default:
+			return detail
+		}
+	}
+	return ""
+}

@@ -1,0 +1,25 @@
+package today
+
+import (
+	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/marketplace"
+)
+
+const taskGiveaway marketplace.TaskKind = "private_in_listing"
+
+func (r *reader) findGiveaways() {
+	for _, id := range r.rows.Giveaways {
+		r.add(task{kind: taskGiveaway, about: id}, func() text {
+			t := text{
+				title: "Remove private details from " + quoted(r.RoomTitle(id)),
+				also:  "Earlier text stays in Settle’s files, so any door code should be changed. If nothing is private, reword the listing.",
+				ways:  []marketplace.Way{{Label: "Remove details", Do: giveaway.Remove{Room: id}}},
+			}
+			if room, err := r.View().Room(id); err == nil { // the Source keeps the error
+				_, found, _ := giveaway.CheckRoom(r.View(), room)
+				t.detail = sentences(found, "Every member can read this.")
+			}
+			return t
+		})
+	}
+}

@@ -36,7 +36,7 @@ var (
 	ownSentence = mailfile.Spaced(blankAdvice + `|` + leadAdvice + `|I would like to offer (a room and help|a room|help) to colleagues from overseas\.|\[(cid|image):[^\]]*\]`)
 	attribution = regexp.MustCompile(`(?im)^on (\w+,? )?(\w+ )?\d(.*|.*\d:\d\d.*\n.*)\bwrote: *$`)
 	fromHeader  = regexp.MustCompile(`(?im)^\*?from:(.*@.*|.*\n\s*\*?(sent|date):.*)`)
-	otherHeader = regexp.MustCompile(`(?i)^(sent|date|to|cc|reply-to|importance|subject|attachments):`)
+	otherHeader = regexp.MustCompile(`(?i)^(sent|date|to|cc|reply-to|importance|subject|attachments|mime-version|content-[\w-]+):`)
 )
 
 func quoteDepth(line string) int { return strings.Count(quoteMarks.FindString(line), ">") }

@@ -117,3 +117,8 @@ func (s *screen) thank() {
 		goodnews.Show(s.desk, s.store, all...)
 	})
 }
+
+// mayHaveNote reports whether an email that changes no record may still have words to save.
+func (s *screen) mayHaveNote() bool {
+	return s.signUps != nil && s.b.table.FromEmail() && len(s.plan.Cautions) > 0 && len(s.plan.Rejected) < len(s.b.table.Rows)
+}

@@ -374,7 +374,7 @@ func (s *screen) action() []fyne.CanvasObject {
 	case s.result != nil && s.ended == nil:
 		return s.next()
 	case s.result == nil && len(s.parts()) > 0 && s.accepted()+len(s.photos.Photos) > 0,
-		s.result == nil && s.signUps != nil && s.b.table.FromEmail() && len(s.plan.Cautions) > 0: // there may only be a new note
+		s.result == nil && s.mayHaveNote():
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import all", s.do)}
 	case s.result == nil && s.accepted() > 0:
 		return []fyne.CanvasObject{xwidget.NewButton(xwidget.Primary, "Import "+s.kind.count(s.plan.Accepted()), s.do)}

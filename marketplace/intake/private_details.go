@@ -11,6 +11,8 @@ const AskPrivate = "private"
 
 // withholdDetails follows the matching of rooms, which needs their titles as the list gives them.
 func (p *Plan) withholdDetails(rows []row) {
+	const mostAtTop = 3
+	named := 0
 	for i := range rows {
 		c, ok := rows[i].command.(marketplace.ImportRoom)
 		if !ok {
@@ -27,6 +29,12 @@ func (p *Plan) withholdDetails(rows []row) {
 		rows[i].command = c
 		p.ask(AskPrivate)
 		p.caution("%s %s", giveaway.Why, outcome)
-		p.caution("Line %d: %s", rows[i].source.Line, found)
+		named++
+		if named <= mostAtTop {
+			p.caution("Line %d: %s", rows[i].source.Line, found)
+		} else {
+			p.caution("More lines with such details are listed below.")
+			p.remark(rows[i].source, found)
+		}
 	}
 }

@@ -153,7 +153,11 @@ func TestAnAddressIsPointedOutBeforeSaving(t *testing.T) {
 		d.Put(listroom.New(d, data, ui.ToID(ui.PageListRoom, room).Set("step", "room")))
 		fill(t, d, "Title", "Loft at 4 Invented Road")
 		uitest.Press(t, d, "Save for later")
-		uitest.Press(t, d, button)
+		for _, verb := range d.Dialogs[0].Verbs {
+			if verb.Text == button {
+				verb.Do()
+			}
+		}
 		saved, err := data.RoomDetail(t.Context(), room)
 		expect.NoError(t, err)
 		expect.Equal(t, saved.Title, want)

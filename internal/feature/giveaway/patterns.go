@@ -46,6 +46,7 @@ var patterns = []pattern{
 }
 
 var (
+	spaces = regexp.MustCompile(`[\t\p{Zs}]+`)
 	// notAName tells "5 minutes from London Road" from "5 London Road".
 	notAName = regexp.MustCompile(`(?i) (min(ute)?s?|hours?|miles?|km|metres|yards|stops?|bus(es)?|bed(room)?s?|rooms?|cars?|storey|` +
 		`\w+-lined|down|up|across|over|via|serves?|runs?|from|to|on|off|in|at|of|by|near|along|and|or|with|for|per|a|is|no|free|quiet|\w+-free)\b[^\pL]`)
@@ -58,6 +59,10 @@ var (
 // Hide replaces the details that would lead a reader to a home or its host, and returns them. Only ways of getting in are
 // private in an organisation's building.
 func Hide(text string, isHome bool) (rest string, found []string) {
+	typed := text
+	if strings.Contains(text, "  ") || strings.ContainsAny(text, "\t\u00a0\u202f") {
+		text = spaces.ReplaceAllString(text, " ")
+	}
 	var out strings.Builder
 	done, inWord := 0, false
 	for i, c := range text {
@@ -70,6 +75,9 @@ func Hide(text string, isHome bool) (rest string, found []string) {
 			out.WriteString(text[done:i] + Removed)
 			done, found = i+len(detail), append(found, detail)
 		}
+	}
+	if found == nil {
+		return typed, nil
 	}
 	return out.String() + text[done:], found
 }

@@ -1,7 +1,6 @@
 package thanks
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"strings"
@@ -35,28 +34,37 @@ func Approved(ctx context.Context, src Source, person marketplace.ID) (Email, er
 	})
 }
 
-// Paid drafts the news of all the rent that was paid to a member on one day. A zero day means the latest.
-func Paid(ctx context.Context, src Source, person marketplace.ID, day marketplace.Date) (Email, error) {
+// Paid drafts the news of a member's latest rent, from every trust that the user can see.
+func Paid(ctx context.Context, src Source, person marketplace.ID) (Email, error) {
 	rent, err := src.HostRent(ctx, person)
 	if err != nil {
 		return Email{}, err
 	}
-	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) { return paidWords(rent, day) })
+	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) { return paidWords(rent) })
 }
 
-func paidWords(rent rentpaid.Amounts, day marketplace.Date) (string, error) {
+func paidWords(rent rentpaid.Amounts) (string, error) {
 	rent = slices.DeleteFunc(rent.ByMonth(), func(a rentpaid.Amount) bool { return a.State != rentpaid.Paid || a.Recovery || a.On.IsZero() })
 	var latest marketplace.Date
 	for _, a := range rent {
 		latest = max(latest, a.On)
 	}
-	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On != cmp.Or(day, latest) })
+	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On != latest })
 	total := rent.Total(rentpaid.Paid)
 	if total <= 0 {
 		return "", marketplace.Errorf(marketplace.Refused, "Settle has no dated payment for this host. Mark their rent as paid first.")
 	}
-	return "Thank you for hosting. You have been paid " + total.String() + " in rent.\n\n" + strings.Join(rent.Lines(), "\n") +
-		"\n\nThis does not include any rent that a guest pays you directly. Please reply if the money does not reach you.", nil
+	return "Thank you for hosting. You have been paid " + total.String() + " in total. Each trust pays for its own guests.\n\n" +
+		strings.Join(rent.Lines(), "\n") + afterPayment, nil
+}
+
+const afterPayment = "\n\nThis does not include any rent that a guest pays you directly. Please reply if the money does not reach you."
+
+// Payment drafts the news of one payment on a trust's list.
+func Payment(ctx context.Context, src Source, person marketplace.ID, paid rentpaid.Amount) (Email, error) {
+	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) {
+		return "Thank you for hosting. You were paid " + paid.Pence.String() + " in rent on " + paid.On.Long() + "." + afterPayment, nil
+	})
 }
 
 func news(ctx context.Context, src Source, person marketplace.ID, subject string, words func(safety.Approval) (string, error)) (Email, error) {

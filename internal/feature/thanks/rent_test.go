@@ -17,11 +17,9 @@ func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
 		{Month: february, Pence: 200_00, State: rentpaid.Paid, On: february + 30},
 		{Month: february, Pence: 220_00, State: rentpaid.Paid, On: february + 30, Booking: m.ID{1}},
 	}
-	for day, want := range map[m.Date]string{0: "paid £400.00", february: "paid £120.00"} {
-		text, err := paidWords(rent, day)
-		expect.NoError(t, err)
-		expect.Contains(t, text, want)
-	}
-	_, err := paidWords(rent[:1], 0)
+	text, err := paidWords(rent)
+	expect.NoError(t, err)
+	expect.Contains(t, text, "paid £400.00")
+	_, err = paidWords(rent[:1])
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 }

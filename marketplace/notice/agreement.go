@@ -117,6 +117,7 @@ type Reach struct {
 	Contact    marketplace.ContactDetails
 	Refused    bool // the relay does not know the address
 	UsesSettle bool
+	HasLeft    bool // they may have died, so only a lead can decide to write
 	Node       marketplace.NamedNode
 }
 

@@ -23,7 +23,7 @@ const secureMark = "[secure] "
 // Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
 func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
 	waiting := slices.DeleteFunc(CallSheet(all), func(n Notice) bool {
-		reachable := !n.Contact.MailOff && !n.Reach.Refused && !n.ForCoordinator && !n.Introduction.Unreadable
+		reachable := !n.Contact.MailOff && !n.HasLeft && !n.Reach.Refused && !n.ForCoordinator && !n.Introduction.Unreadable
 		return n.Call == "" || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail)
 	})
 	for _, n := range byOuting(waiting) {

@@ -39,6 +39,7 @@ func TestWhoGetsADraft(t *testing.T) {
 		"2 addresses":         {func(a *notice.Agreement) { a.Email += "\r\nBcc: b@example.org" }, 0},
 		"a wrong address":     {func(a *notice.Agreement) { a.Refused = true }, 0},
 		"wants no emails":     {func(a *notice.Agreement) { a.Contact.MailOff = true }, 0},
+		"has left":            {func(a *notice.Agreement) { a.HasLeft = true }, 0},
 		"stopped":             {func(a *notice.Agreement) { a.Stopped = true }, 0},
 		"for a coordinator":   {func(a *notice.Agreement) { a.Stage, a.ForCoordinator = notice.Cancelled, true }, 0},
 		"unreadable":          {func(a *notice.Agreement) { a.Introduction.Unreadable = true }, 0},

@@ -89,6 +89,7 @@ func TestWhoIsEmailed(t *testing.T) {
 		"a request from before it":   {stage(notice.Asked), asked + 2*hour, 1},
 		"emailed already":            {given(m.NoticeMailed, 0), asked, 0},
 		"phoned already":             {given(m.NoticePhoned, 0), asked, 0},
+		"they have left":             {func(a *notice.Agreement) { a.HasLeft = true }, asked, 0},
 		"they want no emails":        {func(a *notice.Agreement) { a.Contact.MailOff = true }, asked, 0},
 		"the address was refused":    {func(a *notice.Agreement) { a.Refused = true }, asked, 0},
 		"another computer sends":     {func(a *notice.Agreement) { a.Node.Device = m.DeviceID{9} }, asked, 0},

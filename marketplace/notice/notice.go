@@ -227,7 +227,7 @@ func (r *Reach) state() State {
 	switch {
 	case r.Contact.EmailIn.IsZero():
 		return NoAddress
-	case r.Contact.MailOff || !r.Node.Active:
+	case r.Contact.MailOff || r.HasLeft || !r.Node.Active:
 		return Off
 	case r.Refused:
 		return Refused
@@ -340,6 +340,8 @@ func (n *Notice) obstacle() string {
 		return "The email was not delivered, or an automatic reply came back."
 	case n.State != Off:
 		return ""
+	case n.HasLeft:
+		return "Settle does not email former members."
 	case n.Contact.MailOff:
 		return "They have asked not to receive emails."
 	case n.beforeUpgrade:

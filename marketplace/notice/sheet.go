@@ -163,6 +163,9 @@ func (n *Notice) Explanation(now marketplace.Instant) string {
 		return "They need to know that this has ended. Before you contact them, ask a coordinator who is not involved."
 	}
 	progress := strings.TrimSpace(n.progress(now) + " " + n.Tries.Words(now.Date()))
+	if n.Call != "" && n.HasLeft {
+		return "They have left the scheme, so check why before you contact them. " + progress
+	}
 	if n.Key.Kind == marketplace.TaskAnswerRequest && n.Stage == Asked && n.Tenancy != "" && !n.OfTrust {
 		return strings.TrimSpace(progress + " The guest will probably be a tenant, so ask the host to get advice first.")
 	}

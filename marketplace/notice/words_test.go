@@ -113,6 +113,7 @@ func TestALeadReadsWhoToPhoneAndWhy(t *testing.T) {
 		"a trust's room": {[]edit{ofTrust}, "no host to contact"},
 		"a stopped host": {[]edit{noAddress, func(a *notice.Agreement) { a.ForCoordinator = true }}, "Ask a coordinator: They need to know"},
 		"older news":     {[]edit{confirmed, func(a *notice.Agreement) { a.BeforeNode = true }}, "before emails were set up"},
+		"has left":       {[]edit{func(a *notice.Agreement) { a.HasLeft = true }}, "left the scheme, so check"},
 		"no emails":      {[]edit{func(a *notice.Agreement) { a.Contact.MailOff = true }}, "asked not to receive"},
 		"short notice":   {[]edit{stage(notice.Cancelled), landsIn(5), given(m.NoticeMailed, 0)}, "Emailed at 10:02. The plans changed"},
 	}.check(t, func(n *notice.Notice) string { return n.Status(asked) + ": " + n.Explanation(asked) })

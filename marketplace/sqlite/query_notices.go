@@ -439,7 +439,7 @@ func (a *asking) reach(ctx context.Context, person marketplace.ID) (r notice.Rea
 	if p == nil {
 		return r, nil
 	}
-	r.UsesSettle, r.Node = a.sys.Reachable(person), a.sys.NodeOf(p.Org, a.today)
+	r.UsesSettle, r.HasLeft, r.Node = a.sys.Reachable(person), a.sys.HasLeft(person, 0), a.sys.NodeOf(p.Org, a.today)
 	if r.Contact, err = marketplace.ContactChoicesOf(trialView{ctx, a}, person); err != nil || r.Contact.EmailIn.IsZero() {
 		return r, err
 	}

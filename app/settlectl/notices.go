@@ -82,6 +82,11 @@ func (c *noticesCmd) runDrafts(e *env, s *sqlite.Store, notices []notice.Notice)
 	}
 	all, done := notice.Drafts(notices, marketplace.InstantOf(e.time())), "saved"
 	if c.Sent != "" {
+		if c.About == "" { // otherwise the other emails may still be waiting
+			for _, warning := range drafts.Outdated(c.Sent, all) {
+				e.say("%s", line(warning))
+			}
+		}
 		all, done = drafts.In(c.Sent, all), "marked as sent"
 		if len(all) == 0 {
 			return marketplace.Errorf(marketplace.NotFound, "None of the waiting emails is in %s. Check the folder. "+

@@ -2,10 +2,12 @@
 package drafts
 
 import (
+	"bytes"
 	"context"
 	"crypto/sha256"
 	"fmt"
 	"io"
+	"net/mail"
 	"os"
 	"path/filepath"
 	"slices"
@@ -77,6 +79,22 @@ func In(folder string, all []notice.Draft) (saved []notice.Draft) {
 		}
 	}
 	return saved
+}
+
+// Outdated warns of the emails in a folder that are no longer waiting. It is empty if there are none.
+func Outdated(folder string, waiting []notice.Draft) (warnings []string) {
+	files, _ := os.ReadDir(folder) // a missing folder has none
+	for _, f := range files {
+		if filepath.Ext(f.Name()) != ".eml" || slices.ContainsFunc(waiting, func(d notice.Draft) bool { return FileName(d) == f.Name() }) {
+			continue
+		}
+		content, _ := os.ReadFile(filepath.Join(folder, f.Name()))
+		if email, err := mail.ReadMessage(bytes.NewReader(content)); err == nil {
+			warnings = append(warnings, "The email to "+email.Header.Get("To")+" ("+f.Name()+") is out of date, or already marked as sent. "+
+				"If you sent it and the plans have changed, tell them yourself. Settle may not remind you.")
+		}
+	}
+	return warnings
 }
 
 // Sent returns the command that records that the drafts have been sent.

@@ -89,7 +89,7 @@ func (s *screen) saveDrafts(ctx context.Context, folder string, calls []notice.N
 func (s *screen) askWhichWereSent(folder string, all []notice.Draft, packs []pack.Member) {
 	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, "The emails are in "+folder+". "+drafts.Advice),
 		xwidget.Flow(0, xwidget.NewButton(xwidget.Secondary, "Open folder", func() { ui.OpenSaved(s.desk, folder) })),
-		xwidget.NewText(xwidget.Strong, "Untick any that you did not send."))
+		xwidget.NewText(xwidget.Strong, "Untick any that you did not send. Mark the rest as sent, so that Settle knows who to tell if plans change."))
 	var boxes []*xwidget.CheckBox
 	addBox := func(label string) {
 		box := xwidget.NewCheckBox(label, nil)

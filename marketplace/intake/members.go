@@ -148,9 +148,9 @@ func (l *peopleList) person(r *reader) marketplace.ImportPerson {
 	if c.Person.IsZero() && !l.members.mayAdd {
 		switch offered := l.offered(r.row); {
 		case c.Email != "" && offered.Has(marketplace.RoleHost): // their room keeps their details
-			r.leftOut = "is about a new host. A coordinator adds them after you have saved their room"
+			r.leftOut = whyNewHost
 		case c.Email != "" && offered.Has(marketplace.RoleVolunteer):
-			r.leftOut, l.awaited[who] = "is about a new volunteer. A coordinator adds them after you have saved their offers", c
+			r.leftOut, l.awaited[who] = whyNewVolunteer, c
 		default:
 			r.fail("name", "%s is not a member yet, and you cannot add people. Forward their email to a coordinator.", short(c.Name))
 		}

@@ -106,6 +106,12 @@ func unreadColumns(t *Table, readings ...*Reading) []Remark {
 
 var orderWords = map[written.DayOrder]string{written.DayFirst: DatesDayFirst, written.MonthFirst: DatesMonthFirst}
 
+// The room or offer on such a line is still imported.
+const (
+	whyNewHost      = "is about a new host. A coordinator adds them after you have saved their room"
+	whyNewVolunteer = "is about a new volunteer. A coordinator adds them after you have saved their offers"
+)
+
 // describeLines names lines in one sentence for each reason. what is what happened to them, such as "left out".
 func describeLines(lines []LeftOut, what string) (all []Remark) {
 	const most, other = 20, "for other reasons"
@@ -128,6 +134,10 @@ func describeLines(lines []LeftOut, what string) (all []Remark) {
 				break
 			}
 			names = append(names, fmt.Sprintf("%d (“%s”)", l.Line, short(l.Text)))
+		}
+		what := what
+		if why == whyNewHost || why == whyNewVolunteer {
+			what = "kept for a coordinator"
 		}
 		ofOne, ofSeveral := "because it "+why, "because each one "+why
 		if why == other {

@@ -149,7 +149,11 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 				unheard.Leads = append(unheard.Leads, person)
 			}
 		}
-		if len(unheard.Leads) > 0 {
+		slices.SortFunc(unheard.Leads, func(x, y marketplace.ID) int { return slices.Compare(x[:], y[:]) })
+		same := func(s taskrows.UnheardStop) bool {
+			return s.Subject == stop.Subject && slices.Equal(s.Leads, unheard.Leads)
+		}
+		if len(unheard.Leads) > 0 && !slices.ContainsFunc(rows.UnheardStops, same) {
 			rows.UnheardStops = append(rows.UnheardStops, unheard)
 		}
 	}

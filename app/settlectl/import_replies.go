@@ -227,7 +227,7 @@ func printReplies(p *paper, plan *reply.Plan) {
 		} else if words != "" {
 			texts = append(texts, "Check these words: "+words)
 		}
-		for _, text := range texts {
+		for _, text := range append(texts, it.TaskStatus()) {
 			if text != "" {
 				p.f("    %s\n", line(text))
 			}

@@ -55,6 +55,9 @@ func (it *Item) readAnswer(s subject, q *question) reading {
 func (p *planner) decide(m Message, s subject, q *question) Item {
 	it := Item{Message: m, Outcome: ToDecide, About: q.about, IsBooking: q.booking, Summary: q.summary, question: q}
 	n, r, now := q.open, it.readAnswer(s, q), p.now
+	if r.isNews(s, q.recorded, m.unseen) {
+		it.task.sender = q.record
+	}
 	if n == nil {
 		it.Outcome, it.Reason = decideClosed(&it, s, q, r)
 		return it

@@ -40,10 +40,12 @@ type Item struct {
 	Summary   string
 	Request   *notice.Notice // set while the user can record an answer
 	Ticked    bool           // set it to have [Plan.Save] save the [Item.Choice] too
+	Decided   bool           // set it if the lead has dealt with the email, so that saving adds no task
 
 	First marketplace.ID // of an outing: the request whose row also stands for this one. See [Plan.Rows]
 
 	question *question
+	task     task
 	command  marketplace.Command
 	message  marketplace.RecordMessage
 	says     meaning
@@ -257,6 +259,9 @@ func (p *Plan) tryCommands(v marketplace.View) error {
 				return err
 			}
 		}
+		if err := p.Items[i].planTask(v); err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -281,7 +286,7 @@ func (it *Item) refusedBy(err error) bool {
 }
 
 // Save saves the replies that were ready or ticked in this preview and still are. Each is saved separately, because one answer
-// can take the nights or the place that another needs. It returns the result, even after an error.
+// can take the nights or the place that another needs. Undecided news becomes a task. It returns the result, even after an error.
 func (p *Plan) Save(ctx context.Context, store Store) (*Plan, error) {
 	return p.SaveWithProgress(ctx, store, func(int, int) {})
 }
@@ -297,8 +302,9 @@ func (p *Plan) SaveWithProgress(ctx context.Context, store Store, progress func(
 	key := func(it *Item) string {
 		return fmt.Sprintf("%s %s %s %#v", it.Source, it.Outcome, it.Reason, it.command)
 	}
-	wanted := map[string]bool{}
+	wanted, decided := map[string]bool{}, map[Message]bool{}
 	for i := range p.Items {
+		decided[p.Items[i].Message] = p.Items[i].Decided
 		if it := &p.Items[i]; it.Outcome == Ready || it.Ticked && it.Choice() != "" {
 			wanted[key(it)] = true
 		}
@@ -318,7 +324,12 @@ func (p *Plan) SaveWithProgress(ctx context.Context, store Store, progress func(
 			return fresh, err
 		}
 	}
-	return fresh, nil
+	for i := 0; i < len(fresh.Items) && err == nil; i++ {
+		it := &fresh.Items[i]
+		it.Decided = decided[it.Message]
+		err = it.saveTask(ctx, store)
+	}
+	return fresh, err
 }
 
 // SaveAnyway saves the doubtful messages from arrivals that have a source. It fails if there are none.

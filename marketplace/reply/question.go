@@ -29,6 +29,8 @@ type question struct {
 	summary    string
 	person     marketplace.ID // who was asked
 	name       string
+	record     marketplace.ID // where notes go: the person, or the room of a host who is not a member
+	guestOrg   string
 	open       *notice.Notice    // nil unless it is waiting for an answer from someone whom the user deals with
 	request    *notice.Agreement // even if it is closed
 	recorded   meaning           // the answer, if there is one
@@ -83,7 +85,7 @@ func questions(v marketplace.View, id marketplace.ID, notices []notice.Notice) (
 		text, err = v.Text(person.Name)
 	}
 	for _, q := range all {
-		q.name = text[marketplace.FieldName]
+		q.name, q.record, q.guestOrg = text[marketplace.FieldName], cmp.Or(all[0].person, all[0].record), all[0].guestOrg
 		for i := range notices {
 			n := &notices[i]
 			q.sent, q.lead, q.request = q.sent+n.Wordings(), n.LeadName, n.Agreement
@@ -130,6 +132,7 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 	if offer, err := v.OfferOfPairing(id); err == nil {
 		if pairing, ok := offer.PairingByID(id); ok {
 			q := ofPairing(offer, pairing, now)
+			q.guestOrg = pairing.Facts.GuestOrg
 			for _, later := range offer.Pairings {
 				if q.closed == closedExpired && later.AskedAt > pairing.AskedAt && later.Facts.Arrival == pairing.Facts.Arrival {
 					q.repeatedBy(ofPairing(offer, later, now))
@@ -153,7 +156,7 @@ func questionsIn(v marketplace.View, id marketplace.ID) ([]*question, error) {
 		return nil, nil
 	}
 	all := []*question{ofBooking(b, now)}
-	all[0].person = cmp.Or(room.Facts.Host, room.Owner)
+	all[0].person, all[0].record, all[0].guestOrg = cmp.Or(room.Facts.Host, room.Owner), room.ID, b.Facts.GuestOrg
 	for _, later := range room.Bookings {
 		if all[0].closed == closedExpired && later.RequestedAt > b.RequestedAt && slices.Equal(later.Facts.People, b.Facts.People) &&
 			later.Facts.Dates.Overlaps(b.Dates) {

@@ -26,6 +26,7 @@ type Records interface {
 type sender struct {
 	name            string
 	person, arrival marketplace.ID
+	helps           bool            // as a host or volunteer
 	several         bool            // arrivals have this address or name
 	notices         []notice.Notice // the current ones
 }
@@ -41,7 +42,7 @@ func (p *planner) readSenders() error {
 			if was := p.senders[key]; key != "" {
 				p.senders[key] = sender{
 					cmp.Or(was.name, who.name), cmp.Or(was.person, who.person), cmp.Or(was.arrival, who.arrival),
-					was.several || !was.arrival.IsZero() && !who.arrival.IsZero(), append(was.notices, who.notices...),
+					was.helps || who.helps, was.several || !was.arrival.IsZero() && !who.arrival.IsZero(), append(was.notices, who.notices...),
 				}
 			}
 		}
@@ -71,7 +72,7 @@ func (p *planner) readSenders() error {
 			if err := cmp.Or(textErr, err); err != nil {
 				return err
 			}
-			add(contact.Email, sender{name: text[marketplace.FieldName], person: id})
+			add(contact.Email, sender{name: text[marketplace.FieldName], person: id, helps: person.Roles.Has(marketplace.RoleHost | marketplace.RoleVolunteer)})
 		}
 		return nil
 	}))
@@ -111,8 +112,11 @@ func (p *planner) unasked(m Message, s subject, hasReference bool) (Item, error)
 		it.Reason = unknownReference
 	case known:
 		it.Reason = "This email seems to be from " + cmp.Or(who.name, "a host") + ", and does not answer a request. " +
-			"Read it and reply from your mailbox. Settle does not keep it."
+			"Read it and reply from your mailbox."
 		it.nameAgreements(who)
+		if who.helps && read(m.readWriting("").own, "", who.name).isNews(s, saysNothing, m.unseen) {
+			it.task.sender = who.person
+		}
 	case m.unsorted:
 		it.Reason = "Settle cannot tell who sent the first rows. Copy them again with the From and Subject headings."
 	case s.forwarded && p.mentioned(m.Body) != nil:

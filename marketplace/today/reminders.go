@@ -10,6 +10,8 @@ const (
 	TaskGuestReminder   marketplace.TaskKind = "guest_reminder"
 	TaskMemberReminder  marketplace.TaskKind = "member_reminder"
 	TaskGeneralReminder marketplace.TaskKind = "general_reminder"
+	TaskHostEmail       marketplace.TaskKind = "host_email"
+	TaskVolunteerEmail  marketplace.TaskKind = "volunteer_email"
 )
 
 func (r *reader) findReminders() {
@@ -22,10 +24,18 @@ func (r *reader) findReminders() {
 			t.kind, t.about = TaskGeneralReminder, marketplace.ID{}
 		}
 		words := text{title: n.Title(), detail: sentences(quoted(n.Excerpt()), n.Signature()), ways: n.Ways()}
+		if n.Email.Digest != "" {
+			words.detail = sentences(n.Text, n.Signature())
+		}
+		if !n.Email.Booking.IsZero() {
+			t.kind, t.about = TaskHostEmail, n.Email.Booking
+		} else if !n.Email.Pairing.IsZero() {
+			t.kind, t.about = TaskVolunteerEmail, n.Email.Pairing
+		}
 		if n.Due < r.today {
 			words.detail += " It was due on " + n.Due.Long() + "."
 		}
-		if n.Owner != r.me.Person {
+		if n.Owner != r.me.Person && n.Email.Digest == "" {
 			words.detail += " It is for " + n.OwnerName + ", who may not have seen it."
 		}
 		r.addWorded(t, words)

@@ -115,6 +115,8 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder || t.Kind == today.TaskGeneralReminder:
 		view := ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) })
 		return []fyne.CanvasObject{xwidget.Row(look.Space8, buttons[0], more(view, buttons[1:]))}
+	case t.Kind == today.TaskHostEmail || t.Kind == today.TaskVolunteerEmail:
+		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), buttons[0]}
 	case kind.Topic == today.TopicContact:
 		if source, ok := s.data.(ui.ContactSource); ok {
 			return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { ui.EditContact(s.desk, source, s.desk.Me().Person, "") }))

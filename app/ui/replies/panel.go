@@ -173,7 +173,7 @@ func (p *Panel) countToSave() {
 		if it.Ticked = p.ticked[tickOf(it)] && it.Choice() != ""; it.Ticked || it.Outcome == reply.Ready {
 			counted.Items[i].Outcome = reply.Ready
 		} else if _, ok := p.dealt[keyOf(it)]; ok {
-			counted.Items[i].Outcome = reply.Saved
+			counted.Items[i].Outcome, it.Decided = reply.Saved, true
 		}
 	}
 	counted = *counted.Rows()
@@ -181,6 +181,9 @@ func (p *Panel) countToSave() {
 	p.totals.SetContent(counted.String())
 	p.saver.SetText("Save " + plural.Count(n, "reply", "replies"))
 	p.saver.Hidden = n == 0
+	if n == 0 && slices.ContainsFunc(counted.Items, func(it reply.Item) bool { return it.AddsTask() }) {
+		p.saver.Text, p.saver.Hidden = "Save as tasks", false
+	}
 	for _, row := range p.ranked {
 		if p.isIncluded(row.key) {
 			n++
@@ -230,7 +233,7 @@ func Help() []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "Replies to emails", Body: "Replies go to your team’s mailbox, which Settle does not read. " +
 			"Copy the replies from your inbox, then select “Import replies”. Settle only saves a clear answer from the " +
-			"person who was asked. It lists any other replies for you to decide. Emails that arrivals send " +
+			"person who was asked. It lists any other replies for you to decide. When you save, those replies and emails from arrivals " +
 			"become tasks on the Home page."},
 		{Heading: "Saved emails", Body: "Copied rows can hide a condition, so saved emails are safer. In classic Outlook, drag the " +
 			"emails into a folder, then choose that folder. In new Outlook or Gmail, save each email as an .eml file."},

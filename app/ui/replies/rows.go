@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -166,7 +167,7 @@ func (p *Panel) reasonOf(it *reply.Item) string {
 	if _, decided := p.dealt[keyOf(it)]; decided && it.Outcome == reply.ToDecide {
 		return "Your decision about this reply has been recorded."
 	}
-	return it.Reason
+	return strings.TrimSpace(it.Reason + " " + it.TaskStatus())
 }
 
 func wordsOf(it *reply.Item) (lines []fyne.CanvasObject) {

@@ -25,6 +25,8 @@ const (
 	fieldDone   marketplace.Field = 231 // "true" or "false"
 	fieldBarred marketplace.Field = 232 // Exclusion.Barred, as its writer knew it
 	fieldStops  marketplace.Field = 233 // Exclusion.Stops, in the same way
+
+	fieldDigest, fieldBooking, fieldPairing marketplace.Field = 234, 235, 236 // see Email
 )
 
 type fields = map[marketplace.Field]string

@@ -36,7 +36,9 @@ type Add struct {
 	Due   marketplace.Date
 	Owner marketplace.ID // zero is the writer; a colleague is reminded today, unless there is a due day
 
-	quotes string // see Quote
+	quotes   string // see Quote
+	email    Email
+	guestOrg string
 }
 
 // Decide implements [marketplace.Command].
@@ -50,12 +52,15 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		if err != nil {
 			return nil, err
 		}
+		if c.guestOrg != "" && d.actsFor(d.me, c.guestOrg) {
+			org = c.guestOrg
+		}
 		if !d.mayRead(d.me, s, org) {
 			return nil, marketplace.Errorf(marketplace.Changed, "You cannot add this note at the moment. "+
 				"If it cannot wait, ask another lead or a coordinator to add it.")
 		}
 		text := strings.TrimSpace(strings.ReplaceAll(c.Text, "\r\n", "\n"))
-		if c.quotes != "" && d.hasNote(s, text) {
+		if c.quotes != "" && d.hasNote(s, text, c.email) {
 			return nil, nil
 		}
 		owner := cmp.Or(c.Owner, d.me.Person)
@@ -69,6 +74,9 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		content := fields{fieldText: text, fieldOwner: owner.String()}
 		if c.quotes != "" {
 			content[fieldQuotes] = c.quotes
+		}
+		if e := c.email; e.Digest != "" {
+			content[fieldDigest], content[fieldBooking], content[fieldPairing] = e.Digest, e.Booking.String(), e.Pairing.String()
 		}
 		if !c.Due.IsZero() {
 			content[fieldDue] = c.Due.String()

@@ -18,6 +18,7 @@ type Note struct {
 	Text       string
 	KeptUntil  marketplace.Date
 	MayErase   bool
+	Email      Email
 
 	Due       marketplace.Date // zero unless it is a reminder
 	Owner     marketplace.ID
@@ -44,7 +45,7 @@ func (d *desk) note(t *thread) Note {
 		At: t.Clock.Instant(), Writer: writer, WriterName: d.memberName(writer),
 		Text: t.Fields[fieldText], KeptUntil: t.Until, MayErase: d.mayErase(t.Line), Due: t.due, Done: t.done,
 	}
-	n.isQuote = t.Fields[fieldQuotes] != ""
+	n.isQuote, n.Email = t.Fields[fieldQuotes] != "", t.email()
 	if s.isRoom {
 		n.AboutName = t.Fields[fieldQuotes]
 	}
@@ -76,6 +77,8 @@ func (n *Note) Title() string {
 	switch {
 	case n.About == Nobody:
 		return "General reminder"
+	case n.Email.Digest != "":
+		return "Follow up an email about " + n.AboutName
 	case n.Due.IsZero():
 		return "Note about " + n.AboutName
 	}

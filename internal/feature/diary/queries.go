@@ -117,15 +117,16 @@ func Reminders(v marketplace.View, limit int) ([]Note, error) {
 // daysForOwner is how long a reminder waits for an owner who may be away. It allows for a weekend.
 const daysForOwner = 3
 
-// Due returns the reminders for the user's Home: their own, and those that their owner has left or may not see.
+// Due returns the reminders for the user's Home: their own, their trust's emails, and those that their owner has left or may not see.
 func Due(v marketplace.View) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		for _, t := range d.book().reminders {
 			if t.due > d.today {
 				break
 			}
-			if d.shows(t) && (t.owner == d.me.Person || d.today >= t.due+daysForOwner || !d.reachesOwner(t)) {
-				all = append(all, d.note(t))
+			mine := t.owner == d.me.Person || t.Fields[fieldDigest] != "" && d.sys.IsLeadAt(d.me, t.Org, d.today)
+			if d.shows(t) && (mine || d.today >= t.due+daysForOwner || !d.reachesOwner(t)) {
+				all = d.appendOnce(all, t)
 			}
 		}
 		return all

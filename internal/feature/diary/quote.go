@@ -39,9 +39,9 @@ func (d *desk) threadsAbout(book *Book, s *subject) []*thread {
 	return book.about(slices.Concat(s.records, rooms))
 }
 
-func (d *desk) hasNote(s *subject, text string) bool {
+func (d *desk) hasNote(s *subject, text string, email Email) bool {
 	return slices.ContainsFunc(d.threadsAbout(d.book(), s), func(t *thread) bool {
-		return written.Fold(t.Fields[fieldText]) == written.Fold(text) && d.shows(t)
+		return written.Fold(t.Fields[fieldText]) == written.Fold(text) && t.Fields[fieldDigest] == email.Digest && d.shows(t)
 	})
 }
 
@@ -49,7 +49,7 @@ func (d *desk) hasNote(s *subject, text string) bool {
 func (d *desk) appendOnce(all []Note, t *thread) []Note {
 	n := d.note(t)
 	same := func(other Note) bool {
-		return other.About == n.About && written.Fold(other.Text) == written.Fold(n.Text)
+		return other.About == n.About && other.Email == n.Email && written.Fold(other.Text) == written.Fold(n.Text)
 	}
 	if n.isQuote && slices.ContainsFunc(all, same) {
 		return all

@@ -1,0 +1,18 @@
+package diary
+
+import "settle.example/settle/marketplace"
+
+// Email marks a reminder to deal with an email from a host or volunteer. All the trust's leads are reminded at once.
+type Email struct {
+	Digest           string         // the same in every import; empty for any other note
+	Booking, Pairing marketplace.ID // what it is about, if that is known
+}
+
+// Reminder returns the command that adds it. sender is as in [Quote]. It goes to the guest's trust if the user acts for it.
+func (e Email) Reminder(sender marketplace.ID, name, guestOrg, text string, today marketplace.Date) Add {
+	return Add{About: sender, Text: text, Due: today, quotes: name, email: e, guestOrg: guestOrg}
+}
+
+func (l *Line) email() Email {
+	return Email{l.Fields[fieldDigest], l.id(fieldBooking), l.id(fieldPairing)}
+}

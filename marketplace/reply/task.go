@@ -1,0 +1,101 @@
+package reply
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/marketplace"
+)
+
+// taskDays is the age from which an email makes no task, so that importing a whole mailbox does not fill Home.
+const taskDays = 30
+
+const onHome = "This email is a task on Home until someone marks it as done."
+
+// task keeps an undecided email in front of the leads, as a reminder on its sender's record.
+type task struct {
+	sender      marketplace.ID // zero if the email needs no task
+	add, finish marketplace.Command
+	status      string
+}
+
+// isNews is false for thanks, and for the answer that is already recorded.
+func (r reading) isNews(s subject, recorded meaning, unseen bool) bool {
+	if r.proposed == saysNothing || s.tag.Check == "" && r.proposed == recorded { // it answers no question
+		return r.message || unseen || hasAny(strings.Join(r.doubtful, " "), []string{"cancelled", "cancelling"})
+	}
+	return r.proposed != recorded || r.rank > inOwnWords
+}
+
+// AddsTask reports whether saving the plan will put this email on the leads' Home.
+func (it *Item) AddsTask() bool { return it.task.add != nil && it.Outcome == ToDecide && !it.Decided }
+
+// TaskStatus says whether an undecided email is on Home. It is empty if it needs no task.
+func (it *Item) TaskStatus() string {
+	if it.Outcome != ToDecide {
+		return ""
+	}
+	return it.task.status
+}
+
+func (it *Item) planTask(v marketplace.View) error {
+	isOld := !it.sent.IsZero() && it.sent.AddDate(0, 0, taskDays).Before(v.Now())
+	if it.task.sender.IsZero() || it.Outcome != ToDecide || it.bounced || it.SignatureOnly() || isOld {
+		return nil
+	}
+	digest := fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, it.sent.Unix(), it.Subject, oneLine(it.Body, maxDoubtful))))
+	notes, err := diary.About(v, it.task.sender)
+	if i := slices.IndexFunc(notes, func(n diary.Note) bool { return n.Email.Digest == digest }); i >= 0 {
+		it.task.status, it.task.finish = onHome, diary.MarkDone{Note: notes[i].ID}
+		if notes[i].Done {
+			it.task.status = "The task for this email has been marked as done."
+		}
+		return nil
+	}
+	add, contactErr := it.reminder(v, diary.Email{Digest: digest})
+	it.task.status = "You cannot save this email as a task. Deal with it now, or tell another lead."
+	if _, refusal := add.Decide(v); refusal == nil {
+		it.task.status, it.task.add = "If this email is undecided when you save, it becomes a task on Home.", add
+	}
+	return cmp.Or(err, contactErr)
+}
+
+// reminder only quotes the host or volunteer, because they can ask for a copy and someone else may be complaining about them.
+func (it *Item) reminder(v marketplace.View, email diary.Email) (_ diary.Add, err error) {
+	q := cmp.Or(it.question, &question{})
+	if q.booking {
+		email.Booking = q.about
+	} else {
+		email.Pairing = q.about
+	}
+	var contact marketplace.ContactDetails
+	if v.System().Persons[it.task.sender] != nil {
+		contact, err = marketplace.ContactOf(v, it.task.sender)
+	}
+	text := "Settle has not kept the text of this email, so read it in the mailbox."
+	theirs := (it.theirs || it.isFrom(q.name, contact.Email)) && !it.attached && !readSubject(it.Subject).forwarded
+	if theirs && !it.About.IsZero() && it.Excerpt() != "" {
+		text = "They wrote: “" + it.Excerpt() + "” The subject was “" + it.Subject + "”."
+	}
+	if !it.sent.IsZero() {
+		text += " It was sent on " + marketplace.InstantOf(it.sent).String() + "."
+	}
+	return email.Reminder(it.task.sender, cmp.Or(q.name, "a host"), q.guestOrg, text, marketplace.DateOf(v.Now())), err
+}
+
+// saveTask adds the task, or finishes it now that the answer has been saved.
+func (it *Item) saveTask(ctx context.Context, store Store) (err error) {
+	if it.Outcome == Saved && it.task.finish != nil {
+		_, err = store.Do(ctx, it.task.finish)
+	} else if it.AddsTask() {
+		if _, err = store.Do(ctx, it.task.add); err == nil {
+			it.task = task{status: onHome}
+		}
+	}
+	return err
+}

@@ -23,6 +23,7 @@ func BenchmarkGrowth(b *testing.B) {
 		must(exec.Command("go", "build", "-o", program, "../../app/settlectl").Output())
 	}
 	b.Run("letters", func(b *testing.B) { measureLetters(b, program) })
+	b.Run("join", func(b *testing.B) { measureJoin(b, program, 3250) })
 	if os.Getenv("TRIAL") == "" {
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math/rand/v2"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -165,4 +166,20 @@ func TestCatchUpRunsFewStatements(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, done.Entries, l.entries())
 	expect.AtMost(t, 100*(sqlite.WriterStatements(s)-before)/done.Entries, 65, "statements for 100 entries")
+}
+
+// A new lead announces her version, which must not make her store the backlog twice.
+func TestJoiningStoresTheBacklogOnce(t *testing.T) {
+	founder, c := found(t)
+	member := invite(t, founder, c, t.TempDir(), "Tom Price", "RXX", marketplace.RoleLead)
+	even(t, founder, member)
+	do(t, founder, marketplace.Batch{Commands: slices.Repeat([]marketplace.Command{marketplace.AddHome{LodgerLimit: 1, Address: "1 Mill Lane"}}, 200)})
+	joiner := invite(t, founder, c, t.TempDir(), "Lea Lead", "RXX", marketplace.RoleLead)
+	rowsWritten := func(s *sqlite.Store) int {
+		before := sure(sqlite.RowsWritten(s))
+		carry(t, founder, s)
+		return sure(sqlite.RowsWritten(s)) - before
+	}
+	expect.AtMost(t, rowsWritten(joiner), rowsWritten(member)*3/2, "rows written")
+	expect.Equal(t, sure(sqlite.WaitedForDisk(member)), false)
 }

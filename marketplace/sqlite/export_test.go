@@ -67,6 +67,14 @@ func WriterStatements(s *Store) int {
 	return c.Statements
 }
 
+// RowsWritten includes those that were rolled back.
+func RowsWritten(s *Store) (n int, err error) {
+	c := <-s.writer
+	defer s.giveWriter(c)
+	err = c.Row("SELECT total_changes()", &n)
+	return n, err
+}
+
 // MisfitPlan returns the steps by which SQLite finds the bookings of one guest that may no longer fit.
 func MisfitPlan(ctx context.Context, s *Store) (steps []string, err error) {
 	err = s.readers.look(ctx, func(q querier) error {

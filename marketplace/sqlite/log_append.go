@@ -8,6 +8,7 @@ import (
 	"sync"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite/db"
 	"settle.example/settle/sync/oplog"
 )
 
@@ -34,6 +35,9 @@ func (s *Store) Append(ctx context.Context, runs ...*oplog.Run) (Appended, error
 	var done Appended
 	err := s.writeLazy(ctx, func(t *tx) (err error) {
 		t.large, t.catchingUp = entries >= manyEntries, entries >= backlogEntries
+		if t.catchingUp && t.Durability == db.Lazy && t.awaitsAdmission() {
+			return errNeedsDurable // a new member has duties, and finding that out at the end would repeat all the work
+		}
 		done, err = t.appendRuns(ctx, runs)
 		return err
 	})
@@ -48,6 +52,10 @@ const manyEntries = 2048
 
 // backlogEntries is how many entries at once show that this computer has just joined, or has been away.
 const backlogEntries = 200
+
+func (t *tx) awaitsAdmission() bool {
+	return !t.meta.self.IsZero() && t.sys.Devices[t.meta.self] == nil
+}
 
 func (t *tx) appendRuns(ctx context.Context, runs []*oplog.Run) (Appended, error) {
 	var done Appended

@@ -18,15 +18,19 @@ type introducing struct {
 }
 
 func newIntroducing(t *testing.T) *introducing {
-	p := &introducing{mailing: newMailing(t)}
-	p.signUp(signUpForm)
-	room := p.roomAt("4 Invented")
-	p.nora, p.room = room.Owner, room.ID
-	p.do(p.founder, m.SetContact{Phone: new("01632 960777")})
-	p.offer = p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Volunteer: p.nora, Capacity: 3}})
-	p.guest = p.newGuest("Zuri", "RA2")
-	p.booking, p.pickup = p.hosts(p.room, p.guest), p.drives(p.offer)
-	expect.Lacks(t, p.send(), "Zuri")
+	p := &introducing{mailing: &mailing{plan: &plan{t: t}}}
+	setUpOnce(t, "introducing", func() {
+		base := newMailing(t)
+		*p.plan, p.node = *base.plan, base.node
+		p.signUp(signUpForm)
+		room := p.roomAt("4 Invented")
+		p.nora, p.room = room.Owner, room.ID
+		p.do(p.founder, m.SetContact{Phone: new("01632 960777")})
+		p.offer = p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Volunteer: p.nora, Capacity: 3}})
+		p.guest = p.newGuest("Zuri", "RA2")
+		p.booking, p.pickup = p.hosts(p.room, p.guest), p.drives(p.offer)
+		expect.Lacks(t, p.send(), "Zuri")
+	}, &p.c, p.fieldsAnd(&p.node, &p.nora, &p.pickup)...)
 	return p
 }
 

@@ -37,11 +37,14 @@ const (
 func newKeeping(t *testing.T, roles m.Roles) *keeping {
 	t.Helper()
 	k := &keeping{t: t}
-	k.coordinator, k.c = found(t, capForEngland(t))
-	k.lead, k.hana, k.newHost = k.join("Lea Lead", m.RoleLead), k.join("Hana Host", roles), k.join("Nora Field", m.RoleHost)
-	k.newRoom = liveAt(t, k.newHost, k.c, 1, newAddress)
-	k.enter(k.lead)
-	k.dates = m.Range{From: m.DateOf(k.c.now) + 1, To: m.DateOf(k.c.now) + 29}
+	setUpOnce(t, "keeping "+roles.String(), func() {
+		k.coordinator, k.c = found(t, capForEngland(t))
+		k.lead, k.hana, k.newHost = k.join("Lea Lead", m.RoleLead), k.join("Hana Host", roles), k.join("Nora Field", m.RoleHost)
+		k.newRoom = liveAt(t, k.newHost, k.c, 1, newAddress)
+		k.enter(k.lead)
+		k.dates = m.Range{From: m.DateOf(k.c.now) + 1, To: m.DateOf(k.c.now) + 29}
+	}, &k.c, &k.coordinator, &k.lead, &k.hana, &k.newHost, &k.newRoom, &k.guest, &k.dates)
+	k.everyone = []*sqlite.Store{k.lead, k.hana, k.newHost}
 	return k
 }
 

@@ -30,11 +30,14 @@ const (
 )
 
 func newTwice(t *testing.T) *twice {
-	p := &twice{plan: newPlan(t)}
-	p.signUp(firstSignUp)
-	p.signUp(secondSignUp)
-	own, same := p.roomAt("4 Invented"), p.roomAt("Rose Cottage")
-	p.nora, p.again, p.ownRoom, p.sameRoom = own.Owner, same.Owner, own.ID, same.ID
+	p := &twice{plan: &plan{t: t}}
+	setUpOnce(t, "twice", func() {
+		*p.plan = *newPlan(t)
+		p.signUp(firstSignUp)
+		p.signUp(secondSignUp)
+		own, same := p.roomAt("4 Invented"), p.roomAt("Rose Cottage")
+		p.nora, p.again, p.ownRoom, p.sameRoom = own.Owner, same.Owner, own.ID, same.ID
+	}, &p.c, p.fieldsAnd(&p.nora, &p.again, &p.ownRoom, &p.sameRoom)...)
 	return p
 }
 

@@ -20,10 +20,13 @@ type mailing struct {
 }
 
 func newMailing(t *testing.T) *mailing {
-	p := &mailing{plan: newPlan(t)}
-	p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", m.RoleVolunteer)
-	p.do(p.founder, m.SetContact{Person: p.person(p.host), Email: new("sian@example.org"), Phone: new("07700 900321")})
-	p.do(p.founder, m.NameNode{Device: p.node.Device()})
+	p := &mailing{plan: &plan{t: t}}
+	setUpOnce(t, "mailing", func() {
+		*p.plan = *newPlan(t)
+		p.node = invite(t, p.founder, p.c, t.TempDir(), "IT", "RA2", m.RoleVolunteer)
+		p.do(p.founder, m.SetContact{Person: p.person(p.host), Email: new("sian@example.org"), Phone: new("07700 900321")})
+		p.do(p.founder, m.NameNode{Device: p.node.Device()})
+	}, &p.c, p.fieldsAnd(&p.node)...)
 	return p
 }
 

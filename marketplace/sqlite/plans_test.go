@@ -23,16 +23,23 @@ type plan struct {
 
 func newPlan(t *testing.T) *plan {
 	p := &plan{t: t}
-	p.founder, p.c = found(t)
-	p.lead = invite(t, p.founder, p.c, t.TempDir(), "Tom Price", "RXX", m.RoleLead)
-	p.host = invite(t, p.founder, p.c, t.TempDir(), "Siân Rees", "RA2", m.RoleHost|m.RoleVolunteer)
-	p.meet()
-	p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
-	p.offer = p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}})
-	p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
-	p.booking = p.book(p.host, p.room)
-	p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: p.guest, Note: "Two suitcases"}), Accept: true})
+	setUpOnce(t, "plan", func() {
+		p.founder, p.c = found(t)
+		p.lead = invite(t, p.founder, p.c, t.TempDir(), "Tom Price", "RXX", m.RoleLead)
+		p.host = invite(t, p.founder, p.c, t.TempDir(), "Siân Rees", "RA2", m.RoleHost|m.RoleVolunteer)
+		p.meet()
+		p.room, p.guest = live(t, p.host, p.c, 0), arrival(t, p.lead, p.c, "RXX")
+		p.offer = p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferPickup, Capacity: 1}})
+		p.dates = m.Range{From: m.DateOf(p.c.now) + 35, To: m.DateOf(p.c.now) + 63}
+		p.booking = p.book(p.host, p.room)
+		p.do(p.host, m.AnswerPairing{Pairing: p.do(p.lead, m.AskVolunteer{Offer: p.offer, Arrival: p.guest, Note: "Two suitcases"}), Accept: true})
+	}, &p.c, p.fieldsAnd()...)
 	return p
+}
+
+// fieldsAnd lists the results for setUpOnce.
+func (p *plan) fieldsAnd(more ...any) []any {
+	return append(more, &p.founder, &p.lead, &p.host, &p.room, &p.offer, &p.guest, &p.booking, &p.dates)
 }
 
 func (p *plan) meet() {

@@ -27,27 +27,29 @@ type placement struct {
 func newPlacement(t *testing.T, hostRoles marketplace.Roles) *placement {
 	t.Helper()
 	h := &placement{t: t}
-	h.coordinator, h.c = found(t, capForEngland(t))
-	h.lead, h.other = h.join("Lea Lead", "RXX", marketplace.RoleLead), h.join("Otto Other", "RTP", marketplace.RoleLead)
-	h.host = h.join("Hana Host", "RXX", hostRoles)
-	h.share()
-	h.room = live(t, h.host, h.c, 0)
-	h.guest = do(t, h.lead, marketplace.RecordArrival{
-		Facts:    marketplace.ArrivalFacts{Group: "nurse", At: marketplace.InstantOf(h.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
-		Personal: marketplace.Personal{Given: "Ada", Family: "Guest"},
-	}).Began[0]
-	h.share()
-	first := marketplace.DateOf(h.c.now) + 1
-	h.booking = do(t, h.lead, marketplace.RequestBooking{
-		Room: h.room, Arrivals: []marketplace.ID{h.guest}, Dates: marketplace.Range{From: first, To: first + 28},
-	}).Began[0]
-	h.share()
-	do(t, h.host, marketplace.AcceptBooking{Booking: h.booking})
-	h.share()
-	do(t, h.lead, marketplace.ConfirmBooking{Booking: h.booking})
-	h.c.set(first + 2)
-	do(t, h.lead, marketplace.MarkArrived{Booking: h.booking, On: first})
-	h.share()
+	setUpOnce(t, "placement "+hostRoles.String(), func() {
+		h.coordinator, h.c = found(t, capForEngland(t))
+		h.lead, h.other = h.join("Lea Lead", "RXX", marketplace.RoleLead), h.join("Otto Other", "RTP", marketplace.RoleLead)
+		h.host = h.join("Hana Host", "RXX", hostRoles)
+		h.share()
+		h.room = live(t, h.host, h.c, 0)
+		h.guest = do(t, h.lead, marketplace.RecordArrival{
+			Facts:    marketplace.ArrivalFacts{Group: "nurse", At: marketplace.InstantOf(h.c.now.AddDate(0, 0, 1)), Airport: "LHR", Nights: 28},
+			Personal: marketplace.Personal{Given: "Ada", Family: "Guest"},
+		}).Began[0]
+		h.share()
+		first := marketplace.DateOf(h.c.now) + 1
+		h.booking = do(t, h.lead, marketplace.RequestBooking{
+			Room: h.room, Arrivals: []marketplace.ID{h.guest}, Dates: marketplace.Range{From: first, To: first + 28},
+		}).Began[0]
+		h.share()
+		do(t, h.host, marketplace.AcceptBooking{Booking: h.booking})
+		h.share()
+		do(t, h.lead, marketplace.ConfirmBooking{Booking: h.booking})
+		h.c.set(first + 2)
+		do(t, h.lead, marketplace.MarkArrived{Booking: h.booking, On: first})
+		h.share()
+	}, &h.c, &h.coordinator, &h.lead, &h.other, &h.host, &h.room, &h.guest, &h.booking)
 	return h
 }
 

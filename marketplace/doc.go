@@ -1,7 +1,8 @@
 // Package marketplace is Settle's domain: rooms, bookings, arrivals, volunteers' offers, the nights provided, and the
 // rules that every replica agrees on.
 //
-// It is pure and uses only the standard library and the reference data. A user's action is a [Command]; deciding it
+// It is pure. It uses the standard library, the reference data, package written and small internal helpers such as fit
+// and plural. A user's action is a [Command]; deciding it
 // yields [Draft] entries or an [Error]. Stored entries fold into aggregates ([FoldSystem], [FoldHome], [FoldRoom],
 // [FoldArrival], [FoldOffer]). A fold depends only on the entries and their order, never on the current time, so
 // replicas with the same entries have the same aggregates. Values that depend on the time, such as a lapsed deadline or

@@ -54,7 +54,9 @@ func Use(ctx context.Context, s *sqlite.Store, folder string, now time.Time) err
 		if err != nil {
 			return err
 		}
-		if err := backUp(ctx, s, p, folder, now, true); err != nil {
+		wasSynced := p.Synced
+		if err := backUp(ctx, s, p, folder, now, backupplan.Chosen); err != nil {
+			p.Synced = wasSynced // the earlier folder is still in use
 			return err
 		}
 		if p.Folder != folder {
@@ -91,7 +93,7 @@ func Run(ctx context.Context, s *sqlite.Store, now func() time.Time, log *slog.L
 	}
 }
 
-// BeforeClosing backs up any work since the last backup, and returns any problem.
+// BeforeClosing backs up any work since the last backup if the folder has room, and returns any problem.
 func BeforeClosing(s *sqlite.Store, now time.Time) (problem string) {
 	ctx, cancel := context.WithTimeout(context.Background(), closingLimit)
 	defer cancel()
@@ -113,7 +115,7 @@ func MakeIfDue(ctx context.Context, s *sqlite.Store, on backupplan.Occasion, now
 		if !p.MayBeDue(on, now, held.Entries()) {
 			return nil
 		}
-		switch err := backUp(ctx, s, p, p.Folder, now, false); {
+		switch err := backUp(ctx, s, p, p.Folder, now, on); {
 		case errors.Is(ctx.Err(), context.Canceled):
 			return ctx.Err()
 		case err != nil && ctx.Err() != nil:
@@ -163,7 +165,7 @@ func save(ctx context.Context, s *sqlite.Store, p *backupplan.Plan) error {
 
 // backUp brings a folder's backups up to date, and only then deletes older ones. It looks at the folder even if nothing
 // has changed, so that a missing drive is reported before there is work to lose.
-func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder string, now time.Time, always bool) error {
+func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder string, now time.Time, on backupplan.Occasion) error {
 	known := len(p.Files)
 	if err := tidy(ctx, p, folder, nil); err != nil {
 		return err
@@ -175,10 +177,11 @@ func backUp(ctx context.Context, s *sqlite.Store, p *backupplan.Plan, folder str
 	if len(p.Files) < known { // the latest may be among those that have gone
 		p.Digest = ""
 	}
-	if always || p.Outdated(now, digest) {
+	if on == backupplan.Chosen || p.Outdated(now, digest) && p.HasRoom(on, now) {
 		if err := addFile(ctx, s, p, folder, now); err != nil {
 			return err
 		}
+		p.Copies = p.CopiesOn(now) + 1
 		p.Made, p.Digest = now, digest
 	}
 	p.Problem = ""

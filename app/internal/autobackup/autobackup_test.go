@@ -200,3 +200,22 @@ func TestAHangingFolderIsAbandoned(t *testing.T) {
 		expect.Equal(t, errors.Is(watch(closing, "E:", hang), context.Canceled), true)
 	})
 }
+
+func TestAFolderThatBecomesSyncedGetsFewerBackups(t *testing.T) {
+	l := newLaptop(t)
+	l.use()
+	t.Setenv("OneDriveCommercial", l.drive)
+	l.work()
+	l.after(backupplan.Every)
+	expect.Equal(t, l.isBackedUp(), false, "after 5 minutes")
+	expect.Contains(t, l.plan().Sentence(), "recycle bin")
+	l.after(time.Hour)
+	expect.Equal(t, l.isBackedUp(), true, "after an hour")
+	l.work()
+	BeforeClosing(l.Store, l.Now)
+	expect.Equal(t, l.isBackedUp(), true, "on closing")
+	expect.NoError(t, os.Remove(l.files()[0]))
+	l.work()
+	l.after(backupplan.Every)
+	expect.Len(t, l.files(), 1, "a lost backup is replaced at once")
+}

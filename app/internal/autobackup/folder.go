@@ -15,6 +15,7 @@ import (
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/internal/feature/backupplan"
 	"settle.example/settle/internal/rename"
+	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
 )
 
@@ -116,14 +117,17 @@ func fill(out *os.File, from string, alive func() error) (err error) {
 	}
 }
 
-// tidy deletes this computer's unfinished files in a folder, and the surplus ones. It forgets those that have gone.
+// tidy deletes this computer's unfinished files in a folder, and the surplus ones. It forgets those that have gone,
+// and records whether the folder is synced, which can change after it is chosen.
 func tidy(ctx context.Context, p *backupplan.Plan, folder string, surplus []string) error {
 	files := slices.Clone(p.Files) // abandoned work must not touch the plan
 	var undeleted error
+	var isSynced bool
 	err := watch(ctx, folder, func(alive func() error) error {
 		if _, err := os.Stat(folder); err != nil {
 			return err
 		}
+		isSynced = synced.By(folder) != ""
 		for i, file := range slices.Backward(files) {
 			if filepath.Dir(file) != folder || alive() != nil {
 				continue
@@ -147,6 +151,6 @@ func tidy(ctx context.Context, p *backupplan.Plan, folder string, surplus []stri
 	if err != nil {
 		return err
 	}
-	p.Files = files
+	p.Files, p.Synced = files, isSynced
 	return undeleted
 }

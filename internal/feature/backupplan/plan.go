@@ -40,6 +40,7 @@ type Occasion uint8
 const (
 	Routine     Occasion = iota // a regular check, or the end of a settlectl command
 	OpenOrClose                 // hiding the window counts, because logging off Windows ends Settle without a signal
+	Chosen                      // the user has chosen a folder, which always gets a backup
 )
 
 // Plan is where automatic backups go, and how they have gone so far.
@@ -53,6 +54,8 @@ type Plan struct {
 	Checked time.Time
 	Entries uint64 // that this computer held when it checked
 	Problem string // why the latest attempt failed, and what to do
+	Synced  bool   // a program such as OneDrive uploads the folder
+	Copies  int    // how many were made on the day of the latest
 }
 
 // Read returns a data folder's plan. Backups are off if it is missing or damaged, and Home then asks for them.
@@ -88,6 +91,9 @@ func (p Plan) Outdated(now time.Time, digest string) bool {
 func (p Plan) Sentence() string {
 	if p.Folder == "" {
 		return ""
+	}
+	if p.Synced {
+		return p.syncedSentence()
 	}
 	often := "every 5 minutes"
 	if p.Size > maxQuick {

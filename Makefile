@@ -94,7 +94,7 @@ lint:
 
 vulnerabilities:
 	@scripts/deps.sh window
-	go run golang.org/x/vuln/cmd/govulncheck@v1.10.0 ./...
+	scripts/vulnerabilities.sh
 
 fmt:
 	tool=$$(scripts/tools.sh); "$$tool" fmt

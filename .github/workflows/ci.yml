@@ -17,5 +17,6 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version: 1.26.x # go.mod would give 1.26.0, without later fixes
+          check-latest: true # not the runner's cached patch
       - run: .ci/run
       - run: make vulnerabilities

@@ -1,0 +1,8 @@
+#!/usr/bin/env bash
+# Scans Go and the dependencies. Exit code 3 means vulnerabilities, and any other failure that the scan could not run.
+# GOVULNDB can name a copy of the database, such as file:///srv/vulndb.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+
+GOBIN=$PWD/.bin go install golang.org/x/vuln/cmd/govulncheck@v1.10.0 # go run would hide its exit code
+.bin/govulncheck ${GOVULNDB:+-db "$GOVULNDB"} ./...

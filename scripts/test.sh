@@ -64,10 +64,11 @@ case $1 in
   quick | rest)
     skip=
     [ "$1" = quick ] || skip="^($(names_with "$trials"))$"
-    # Results come in the order given. The first are quick to build, and the longest must not start last.
+    # Packages start in the order given. The first are quick to build, and the longest must not start last.
     # Leaving out the packages with no tests saves compiling OpenGL.
     with_tests='{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}'
-    go_test -skip "$skip" $(go list -e -f "$with_tests" ./sync/... ./marketplace/sqlite ./app/settlectl ./...)
+    go_test -json -skip "$skip" $(go list -e -f "$with_tests" ./sync/... ./marketplace/sqlite ./app/settlectl ./...) |
+      go run ./scripts/results
     ;;
   trials) tests_with "$trials" ;;
   fresh) RAPID_SEED=0 tests_with 'rapid[.]' -count="${REPEATS:-10}" -timeout 0 ;;

@@ -49,8 +49,10 @@ func runScripts(t *testing.T, dir string) {
 // inTurn runs scripts one at a time, because their commands change the working directory.
 type inTurn struct{ *testing.T }
 
-func (inTurn) Parallel()     {}
-func (inTurn) Verbose() bool { return testing.Verbose() }
+func (inTurn) Parallel() {}
+
+// Verbose is false for go test -json, so that a failure in make test shows only the part that failed.
+func (inTurn) Verbose() bool { return slices.Contains(os.Args, "-test.v=true") }
 
 func (t inTurn) Run(name string, script func(testscript.T)) {
 	t.T.Run(name, func(t *testing.T) { script(inTurn{t}) })

@@ -164,8 +164,8 @@ type arrivalCmd struct {
 
 	GivenName  *string `placeholder:"NAME" help:"Correct their given name."`
 	FamilyName *string `placeholder:"NAME" help:"Correct their family name."`
-	Email      *string `placeholder:"ADDRESS" help:"Correct their email address. Use '' to remove it."`
-	Phone      *string `placeholder:"NUMBER" help:"Correct their phone number. Use '' to remove it."`
+	Email      *string `placeholder:"ADDRESS" help:"Correct their email address. Use \"\" to remove it."`
+	Phone      *string `placeholder:"NUMBER" help:"Correct their phone number. Use \"\" to remove it."`
 }
 
 // arrivalDetailOut is an arrival's page.

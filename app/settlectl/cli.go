@@ -45,7 +45,7 @@ type cli struct {
 	Room     roomCmd     `cmd:"" group:"work" help:"Show a room."`
 	Search   searchCmd   `cmd:"" group:"work" help:"Find available rooms."`
 	Arrivals arrivalsCmd `cmd:"" group:"work" help:"List arrivals."`
-	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show an arrival."`
+	Arrival  arrivalCmd  `cmd:"" group:"work" help:"Show or correct an arrival’s details, or merge duplicate records."`
 	Arrived  arrivedCmd  `cmd:"" group:"work" help:"Record that people arrived and were met on their planned dates."`
 	Left     leftCmd     `cmd:"" group:"work" help:"Record that people left their rooms on their planned dates."`
 	Close    closeCmd    `cmd:"" group:"work" help:"Record that someone is no longer coming or has left the trust, and cancel their requests, future bookings and volunteer support."`
@@ -151,6 +151,8 @@ type cli struct {
 	Renew      renewCmd      `cmd:"" group:"keep" help:"Give this computer a new security key. You may need one if its clock was set to a future date by mistake."`
 	Keeper     keeperCmd     `cmd:"" group:"keep" help:"Show or change which computer manages a room's calendar or an offer."`
 
+	Help       helpCmd       `cmd:"" group:"shell" help:"Show help for a command, such as settlectl help book request."`
+	Release    versionCmd    `cmd:"" name:"version" group:"shell" help:"Show the version number."`
 	Completion completionCmd `cmd:"" group:"shell" help:"Print a tab completion script for bash, zsh or fish."`
 	Complete   completeCmd   `cmd:"" name:"_complete" group:"shell" hidden:"" passthrough:"" help:"Print the possible completions for a command."`
 	Man        manCmd        `cmd:"" group:"shell" help:"Print the manual page."`
@@ -180,7 +182,7 @@ func parser(c *cli, e *env, args []string) (*kong.Kong, error) {
 		kong.Name("settlectl"), kong.Description(description),
 		kong.Vars{"version": setup.FullVersion(), "reasons": reasons(), "kinds": kinds(), "helps": strings.Join(marketplace.HelpKinds, ", ")},
 		kong.Vars{"checks": strings.Join(safety.AllChecks.Codes(), ", ")},
-		kong.Writers(e.out, e.err),
+		kong.Writers(e.out, e.err), kong.Help(printHelp),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, NoExpandSubcommands: true, WrapUpperBound: 100}), kong.ExplicitGroups(groups), kong.Exit(os.Exit),
 	}, e.mappers()...)
 	return kong.New(c, append(options, kong.IgnoreFields(otherCommands(args)...))...)
@@ -228,8 +230,9 @@ func (e *env) call(args []string) int {
 	e.now = e.nowIn(args)
 	parsed, err := k.Parse(helpWanted(args))
 	if err != nil {
-		return e.fail(usage(err))
+		return e.failToParse(err)
 	}
+	e.command = parsed.Selected()
 	e.json, e.now, e.model = c.JSON, c.Now, k.Model
 	if c.Data != nil {
 		// An empty name comes from an unset variable. It must not mean the working directory.
@@ -244,12 +247,5 @@ func (e *env) call(args []string) int {
 	return e.fail(errors.Join(err, e.closeStore()))
 }
 
-// usage returns a mistake in how settlectl was called.
-func usage(err error) error {
-	if parse := (*kong.ParseError)(nil); errors.As(err, &parse) {
-		return usageError{parse}
-	}
-	return err
-}
-
+// usageError is a mistake in how settlectl was called.
 type usageError struct{ error }

@@ -26,6 +26,7 @@ type env struct {
 	now      time.Time // zero is the clock's
 	dir      string
 	model    *kong.Application
+	command  *kong.Node    // nil until one is recognised
 	store    *sqlite.Store // while it is open
 	openErr  error
 	warned   []string // see warnOnce
@@ -65,7 +66,7 @@ func (e *env) fail(err error) int {
 		if !strings.HasSuffix(problem, "?") {
 			problem += "."
 		}
-		e.say("settlectl: %s See settlectl --help.", problem)
+		e.say("settlectl: %s See %s --help.", problem, fullName(e.command))
 		return exitUsage
 	}
 	if own := (*marketplace.Error)(nil); !errors.As(err, &own) && errors.Is(err, context.Canceled) {

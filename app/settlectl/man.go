@@ -55,14 +55,7 @@ var manSections = [][2]string{
 		"keep the key out of the computer's password store, for example on a server or in a script."},
 	{"FILES", ".IP \"Linux\" 10\n$XDG_DATA_HOME/settle, or ~/.local/share/settle if that variable is not set\n.IP \"macOS\" " +
 		"10\n~/Library/Application Support/Settle\n.IP \"Windows\" 10\n%LocalAppData%\\eSettle"},
-	{"EXAMPLES", `.nf
-settlectl found \-\-system "Surrey Heartlands" \-\-org RA2 \-\-person "Ada Price" \-\-rehearsal
-settlectl import rooms rooms.csv \-\-unavailable busy.csv \-\-rejects rejects.csv
-settlectl search rooms \-\-arrive 2026\-12\-07 \-\-leave 2027\-01\-04 \-\-near "Royal Surrey" \-\-with wifi,desk
-settlectl book request \-\-room 1a2b3c \-\-arrival 4d5e6f \-\-arrive 2026\-12\-07 \-\-leave 2027\-01\-04
-settlectl bundle export /media/stick/here.bundle \-\-since /media/stick/there.bundle
-settlectl report nights \-\-by month,host_org \-\-format pdf \-\-out nights.pdf
-.fi`},
+	{"EXAMPLES", ".nf\n" + roff(strings.Join(examples, "\n")) + "\n.fi"},
 }
 
 func (p *paper) section(name, text string) { p.f(".SH %s\n%s\n", name, text) }

@@ -1,0 +1,86 @@
+package main
+
+import (
+	"errors"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"settle.example/settle/app/setup"
+)
+
+// examples are in the manual page, and in the help of the commands that they start with.
+var examples = []string{
+	`settlectl found --system "Surrey Heartlands" --org RA2 --person "Ada Price" --rehearsal`,
+	`settlectl import rooms rooms.csv --unavailable busy.csv --rejects rejects.csv`,
+	`settlectl import arrivals arrivals.xlsx --dry-run`,
+	`settlectl search rooms --arrive 2027-12-07 --leave 2028-01-04 --near "Royal Surrey" --with wifi,desk`,
+	`settlectl book request --room 1a2b3c --arrival 4d5e6f --arrive 2027-12-07 --leave 2028-01-04`,
+	`settlectl place --within 10 --dry-run`,
+	`settlectl owed --month 2027-01 --out rent.xlsx`,
+	`settlectl bundle export /media/stick/here.bundle --since /media/stick/there.bundle`,
+	`settlectl report nights --by month,host_org --format pdf --out nights.pdf`,
+}
+
+type helpCmd struct {
+	Command []string `arg:"" optional:"" help:"The command to explain. Default: list all commands."`
+}
+
+// Run prints what --help would.
+func (c *helpCmd) Run(parsed *kong.Context, e *env) error {
+	asked, err := kong.Trace(parsed.Kong, append(c.Command, "--help"))
+	if err != nil {
+		return err
+	}
+	e.command = asked.Selected()
+	if asked.Error != nil {
+		return usageError{asked.Error}
+	}
+	return asked.PrintUsage(false)
+}
+
+type versionCmd struct{}
+
+// Run prints the version.
+func (*versionCmd) Run(e *env) error {
+	return e.answer(map[string]string{"version": setup.FullVersion()}, func(p *paper) { p.f("%s\n", setup.FullVersion()) })
+}
+
+// printHelp adds a command's examples, and puts its own flags first.
+func printHelp(options kong.HelpOptions, parsed *kong.Context) error {
+	for _, flag := range parsed.Model.Flags {
+		flag.Group = &kong.Group{Key: "global", Title: "Flags for all commands:"}
+	}
+	command, heading := parsed.Selected(), "\n\nFor example:\n"
+	for _, example := range examples {
+		if command != nil && strings.HasPrefix(example, fullName(command)+" ") {
+			command.Detail += heading + "\n\t" + example
+			heading = ""
+		}
+	}
+	options.FlagsLast = true
+	return kong.DefaultHelpPrinter(options, parsed)
+}
+
+// failToParse reports wrong usage and returns the exit code. If only the command is missing, it lists the choices.
+func (e *env) failToParse(err error) int {
+	wrong, ok := errors.AsType[*kong.ParseError](err)
+	if !ok {
+		return e.fail(err)
+	}
+	parsed := wrong.Context
+	e.command = parsed.Selected()
+	if parsed.Error != nil || e.command != nil && e.command.Leaf() {
+		return e.fail(usageError{wrong})
+	}
+	parsed.Stdout = e.err
+	_ = parsed.PrintUsage(false) // there is nowhere to report this error
+	return exitUsage
+}
+
+func fullName(command *kong.Node) string {
+	if command == nil {
+		return "settlectl"
+	}
+	return "settlectl " + path(command)
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"settle.example/settle/internal/commute"
 	"settle.example/settle/internal/fit"
@@ -348,22 +349,28 @@ func (r Range) Without(others ...Range) []Range {
 	return subtractRanges([]Range{r}, joinRanges(others))
 }
 
-// HiddenRooms explains the lapsed and paused listings that a search leaves out. It is empty if there are none.
+// HiddenRooms explains the lapsed, paused and unpublished listings that a search leaves out. It is empty if there are none.
 func HiddenRooms(ctx context.Context, list func(context.Context, RoomFilter) ([]RoomRow, error)) (string, error) {
-	lapsed, err := list(ctx, RoomFilter{State: new(RoomLapsed), Limit: 1})
-	if err != nil {
-		return "", err
+	has := map[RoomState]bool{}
+	for _, state := range []RoomState{RoomLapsed, RoomPaused, RoomDraft} {
+		rooms, err := list(ctx, RoomFilter{State: &state, Limit: 1})
+		if err != nil {
+			return "", err
+		}
+		has[state] = len(rooms) > 0
 	}
-	paused, err := list(ctx, RoomFilter{State: new(RoomPaused), Limit: 1})
-	var why string
-	if len(lapsed) > 0 {
-		why = "Some rooms are hidden because nobody has confirmed them for 6 months, or their safety checks have expired. "
+	var why []string
+	if has[RoomLapsed] {
+		why = append(why, "Some rooms are hidden because nobody has confirmed them for 6 months, or their safety checks have expired.")
 	}
-	if len(paused) > 0 {
-		why += "Some rooms are paused, and may be available again. "
+	if has[RoomPaused] {
+		why = append(why, "Some rooms are paused, and may be available again.")
 	}
-	if why == "" {
-		return "", err
+	if len(why) > 0 {
+		why = append(why, "Their host or a lead can update them on the My rooms page.")
 	}
-	return why + "Their host or a lead can update them on the My rooms page.", err
+	if has[RoomDraft] {
+		why = append(why, "At least one room has been offered but is not published yet. Contact its host about finishing the listing.")
+	}
+	return strings.Join(why, " "), nil
 }

@@ -15,6 +15,11 @@ const (
 	taskAgreeRent      marketplace.TaskKind = "agree_rent"
 )
 
+// IsRoomOffer reports whether the line is about offered rooms that are not ready to book.
+func (l Line) IsRoomOffer() bool {
+	return l.Kind == taskSeeOfferedRoom || l.Kind == taskAgreeRent || l.Kind == taskFinishOffer
+}
+
 func (r *reader) findUnfinishedOffers() {
 	for _, room := range r.rows.Unfinished {
 		if room.State == marketplace.RoomLive && !room.Facts.Host.IsZero() {

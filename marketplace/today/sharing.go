@@ -111,7 +111,7 @@ func (r *reader) findWhoNeedsFile() {
 	if len(people) == 0 {
 		return
 	}
-	instead := "A shared folder would do all this for you."
+	instead := "To share automatically, enter their computer’s address on the Sharing page, or use a shared folder."
 	if s.Folder != "" {
 		instead = "Or ask them to choose the shared folder on their Sharing page. They may need to update Settle first."
 	}

@@ -34,10 +34,13 @@ func (s *screen) showNone() {
 		return n, err
 	},
 		func(n noRooms, err error) {
-			if err != nil || c != s.c || len(s.hits) > 0 || c.unrestricted() && n.hidden == "" {
-				return // the explanation stays, without suggestions
+			switch {
+			case err != nil || c != s.c || len(s.hits) > 0: // the explanation stays, without suggestions
+			case !c.unrestricted():
+				s.putWays(n.ways, strings.TrimSpace(n.advice()))
+			case n.hidden != "":
+				s.put(xwidget.Middle(xwidget.NewEmptyState(look.IconRooms, "No rooms are available", n.hidden, s.begin())))
 			}
-			s.putWays(n.ways, strings.TrimSpace(n.advice()))
 		})
 }
 

@@ -32,7 +32,8 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if comingFirst {
 		add("Coming up", s.comingRows(d))
 	}
-	if starting {
+	stepsFirst := starting && !slices.ContainsFunc(d.Lines, today.Line.IsRoomOffer)
+	if stepsFirst {
 		add("Get started", steps)
 	}
 	hasTable := s.wide && len(d.ByTrust) > 1
@@ -44,7 +45,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if !comingFirst {
 		add("Coming up", s.comingRows(d))
 	}
-	if !starting {
+	if !stepsFirst {
 		add("Get started", steps)
 	}
 	if len(cards)+len(banners)+len(d.First) == 0 {

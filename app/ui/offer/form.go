@@ -61,8 +61,8 @@ func (s *screen) edit(d *marketplace.OfferDetail) {
 		first.Hide()
 	}
 	f.fill()
-	questions := xwidget.VBox(look.Space16, first, f.airports.box, f.fSeats,
-		xwidget.Columns(2, 280, look.Space16, f.fCapacity, f.fTitle), f.fNote, f.contactBox, f.folds())
+	questions := xwidget.VBox(look.Space16, first, f.airports.box,
+		xwidget.Columns(2, 280, look.Space16, xwidget.VBox(look.Space16, f.fSeats, f.fCapacity, f.fTitle), f.fNote), f.contactBox, f.folds())
 	header := xwidget.NewPageHeader(title, line,
 		xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel), xwidget.NewButton(xwidget.Primary, verb, f.save))
 	f.page = xwidget.NewPage(header, xwidget.NewForm(f.save, xwidget.VBox(look.Space16, f.summary, xwidget.NewCard(questions))))

@@ -40,15 +40,19 @@ func (s *screen) connection() fyne.CanvasObject {
 		s.discover.Hint = s.listen.Hint
 	}
 	s.port = xwidget.NewNumberField(leastPort, mostPort)
-	s.address = xwidget.NewTextField("node.trust.example:7946")
-	s.addressField = xwidget.NewField("Address of another computer", "Enter the computer name or IP address, and the port. "+
-		"Your IT team can give you these", s.address)
-	s.address.MaxLength = 120
-	s.address.OnSubmitted = func(string) { s.add() }
 	s.listenActs = xwidget.VBox(look.Space8, xwidget.NewField("Port", "Use 7946 unless your IT team gives you a different port", s.port),
 		xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Use this port", s.usePort)))
-	return xwidget.NewTitledCard("This computer", xwidget.VBox(look.Space16, s.where, s.listen, s.listenActs, s.discover,
-		s.addressField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add address", s.add))))
+	return xwidget.NewTitledCard("This computer", xwidget.VBox(look.Space16, s.where, s.listen, s.listenActs, s.discover))
+}
+
+// addressForm is for a computer that Settle has not found automatically.
+func (s *screen) addressForm() fyne.CanvasObject {
+	s.address = xwidget.NewTextField("node.trust.example:7946")
+	s.addressField = xwidget.NewField("Address of another computer", "If it allows connections, its address is at the end "+
+		"of its Sharing page. Or ask your IT team", s.address)
+	s.address.MaxLength = 120
+	s.address.OnSubmitted = func(string) { s.add() }
+	return xwidget.VBox(look.Space8, s.addressField, xwidget.Row(0, xwidget.NewButton(xwidget.Secondary, "Add address", s.add)))
 }
 
 // showConnection puts the state on the card. What a person is typing stays.

@@ -67,7 +67,7 @@ func (s *screen) Content() fyne.CanvasObject {
 		manage = append(manage, xwidget.NewLink("Always-on computer", func() { s.desk.Go(ui.AlwaysOnComputer()) }))
 	}
 	main := xwidget.VBox(look.PageGap,
-		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space8, s.machines, s.digits), manage...),
+		xwidget.NewTitledCard("Computers", xwidget.VBox(look.Space16, s.machines, s.digits, s.addressForm()), manage...),
 		xwidget.NewTitledCard("Sharing status", xwidget.VBox(look.Space16, s.share, s.conflicts, s.setAside)))
 	aside := xwidget.VBox(look.PageGap, s.folder.content(s), s.stick(), s.connection())
 	s.load()

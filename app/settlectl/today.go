@@ -21,7 +21,7 @@ type todayCmd struct {
 	Arriving bool                 `xor:"list" help:"List everyone who is arriving today or tonight."`
 	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
 	Org      organisation         `xor:"list" placeholder:"TRUST" help:"For coordinators: list the routine tasks that the summary leaves to this trust's leads."`
-	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap, or the newer_rents task. It is only hidden on this computer."`
+	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap, or the newer_rents task. You can also hide review_rents or review_law for this tax year. They are only hidden on this computer."`
 	Read     string               `placeholder:"ID" help:"Mark a task about a change of access or contact details as read. It is only removed on this computer."`
 }
 
@@ -86,7 +86,7 @@ var firstStepLines = map[marketplace.TaskKind]string{
 
 // Run prints the summary or a list.
 func (c *todayCmd) Run(e *env) error {
-	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, append(today.FirstSteps(), today.TaskNewerRents))); err != nil {
+	if err := cmp.Or(checkKind("--kind", c.Kind, today.Kinds()), checkKind("--skip", c.Skip, append(today.FirstSteps(), today.Dismissible()...))); err != nil {
 		return err
 	}
 	collectLessOften()
@@ -100,7 +100,7 @@ func (c *todayCmd) Run(e *env) error {
 			return marketplace.Errorf(marketplace.Invalid, "Only coordinators can use --org. To list your tasks, use --all.")
 		}
 		if c.Skip != "" {
-			if err := s.SetSetting(e.ctx, today.HideSetting(c.Skip), "skipped"); err != nil {
+			if err := s.SetSetting(e.ctx, today.DismissSetting(c.Skip, marketplace.DateOf(e.time())), "skipped"); err != nil {
 				return err
 			}
 		}

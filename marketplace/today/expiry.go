@@ -1,6 +1,7 @@
 package today
 
 import (
+	"maps"
 	"slices"
 
 	"settle.example/settle/internal/plural"
@@ -39,25 +40,75 @@ func (r *reader) findExpiringInvitations() {
 	}
 }
 
-// findAgeingFacts warns coordinators before the rent cap is another year old, and before packs say that the law is.
+// Dismissible returns the kinds of task that their [DismissSetting] hides.
+func Dismissible() []marketplace.TaskKind {
+	return []marketplace.TaskKind{TaskNewerRents, taskReviewRents, taskReviewLaw}
+}
+
+// DismissSetting is like [HideSetting], but only hides a yearly reminder for the tax year of the date.
+func DismissSetting(kind marketplace.TaskKind, on marketplace.Date) string {
+	if kind == taskReviewRents || kind == taskReviewLaw {
+		return HideSetting(kind) + "." + on.TaxYear().From.String()
+	}
+	return HideSetting(kind)
+}
+
+func (r *reader) isDismissed(kind marketplace.TaskKind) bool {
+	return slices.Contains(r.rows.Setup.Hidden, DismissSetting(kind, r.today))
+}
+
+// findAgeingFacts reminds coordinators of old rents and law, until they are updated or the reminder is dismissed.
 func (r *reader) findAgeingFacts() {
 	if !r.me.Roles.Has(marketplace.RoleCoordinator) {
 		return
 	}
-	const year = 365
-	if newer := r.rows.NewerRents; !newer.From.IsZero() && !slices.Contains(r.rows.Setup.Hidden, HideSetting(TaskNewerRents)) {
+	if newer := r.rows.NewerRents; !newer.From.IsZero() && !r.isDismissed(TaskNewerRents) {
 		title, detail := newer.Words()
 		r.addWorded(task{kind: TaskNewerRents}, text{title: title, detail: detail})
-	} else if latest, ok := r.sys.CapOn(marketplace.MaxDate); ok && (r.today-latest.From)%year >= year-reviewAhead {
+	} else if why := r.whyRentsAreOld(); why != "" && !r.isDismissed(taskReviewRents) {
 		r.addWorded(task{kind: taskReviewRents}, text{
 			title:  "Check the rent cap against this year’s rents",
-			detail: "The cap has not changed since " + latest.From.Long() + ". Import the latest Shadow List of Rents, or raise the averages.",
+			detail: why + " Import the latest Shadow List of Rents, or raise the averages.",
 		})
 	}
-	if marketplace.StaleNote(r.today+reviewAhead) != "" && marketplace.StaleNote(r.today) == "" {
+	switch {
+	case r.isDismissed(taskReviewLaw):
+	case marketplace.StaleNote(r.today) != "":
+		r.addWorded(task{kind: taskReviewLaw}, text{
+			title:  "Ask IT to update Settle",
+			detail: "The legal information in packs and agreements is from an earlier tax year, and may be out of date.",
+		})
+	case marketplace.StaleNote(r.today+reviewAhead) != "":
 		r.addWorded(task{kind: taskReviewLaw}, text{
 			title:  "Ask IT to update Settle in April",
 			detail: "From 6 April, packs and agreements will say that their legal information is from the last tax year.",
 		})
 	}
+}
+
+// whyRentsAreOld is empty while the cap's averages are recent. Changing only its percentage does not make them newer.
+func (r *reader) whyRentsAreOld() string {
+	const year = 365
+	latest, ok := r.sys.CapOn(marketplace.MaxDate)
+	if !ok {
+		return ""
+	}
+	since := latest.From
+	for c := latest; ok && maps.Equal(c.Areas, latest.Areas); c, ok = r.sys.CapOn(since - 1) {
+		since = c.From
+	}
+	if r.today >= since+year-reviewAhead {
+		return "The cap’s average rents have not changed since " + since.Long() + "."
+	}
+	var newest marketplace.Date
+	for _, area := range latest.Areas {
+		if area.RentsTo().IsZero() || area.Frozen() { // entered by hand, or left to TaskNewerRents
+			return ""
+		}
+		newest = max(newest, area.RentsTo())
+	}
+	if newest.IsZero() || r.today < newest+2*year { // a year for the next rents, and another to publish them
+		return ""
+	}
+	return "The cap uses rents up to " + newest.Long() + "."
 }

@@ -30,3 +30,20 @@ func TestNewerRentsCanBeDismissed(t *testing.T) {
 		{"dismissed", func(h *home) { h.Setup.Hidden = []string{"home.hide.newer_rents"} }, nothing},
 	})
 }
+
+func TestTheCapIsDatedByItsAverages(t *testing.T) {
+	version := func(daysAgo m.Date, average m.Pence, rentsTo m.Date) m.Cap {
+		return m.Cap{From: friday - daysAgo, Percent: 90, Areas: map[string]m.CapArea{"Guildford": {Average: average, Effective: rentsTo}}}
+	}
+	caps := func(all ...m.Cap) func(*home) { return func(h *home) { h.w.System().Caps = all } }
+	checkHome(t, func(h *home) { h.reader, h.query.Kind = h.maya, "review_rents" }, homeCases{
+		{"recent", caps(version(334, 100, 0)), nothing},
+		{"nearly due", caps(version(335, 100, 0)), "Check the rent cap"},
+		{"overdue", caps(version(400, 100, 0)), "Check the rent cap"},
+		{"the same averages again", caps(version(400, 100, 0), version(9, 100, 0)), "Check the rent cap"},
+		{"raised", caps(version(400, 100, 0), version(9, 110, 0)), nothing},
+		{"raised from next month", caps(version(400, 100, 0), version(-30, 110, 0)), nothing},
+		{"a new cap with old rents", caps(version(9, 100, m.NewDate(2024, 9, 30))), "Check the rent cap"},
+		{"a new cap with recent rents", caps(version(9, 100, m.NewDate(2025, 9, 30))), nothing},
+	})
+}

@@ -45,7 +45,7 @@ const stepsShown = 4
 // hideButton hides a first step or a suggestion on this computer.
 func (s *screen) hideButton(label string, kind marketplace.TaskKind) fyne.CanvasObject {
 	return ui.CompactButton(xwidget.Quiet, label, func() {
-		s.desk.SetSetting(today.HideSetting(kind), "skipped")
+		s.desk.SetSetting(today.DismissSetting(kind, marketplace.DateOf(s.desk.Now())), "skipped")
 		s.load()
 	})
 }

@@ -108,9 +108,11 @@ func (s *screen) load() {
 		s.incident = slices.ContainsFunc(slices.Concat(d.First, d.Tasks), func(t marketplace.Task) bool {
 			return today.KindOf(t.Kind).Topic == today.TopicIncident
 		})
-		if s.desk.Setting(today.HideSetting(today.TaskNewerRents)) != "" { // the store may not have saved it yet
-			d.Lines = slices.DeleteFunc(d.Lines, func(l today.Line) bool { return l.Kind == today.TaskNewerRents })
-			d.Tasks = slices.DeleteFunc(d.Tasks, func(t marketplace.Task) bool { return t.Kind == today.TaskNewerRents })
+		for _, kind := range today.Dismissible() {
+			if s.desk.Setting(today.DismissSetting(kind, marketplace.DateOf(now))) != "" { // the store may not have saved it yet
+				d.Lines = slices.DeleteFunc(d.Lines, func(l today.Line) bool { return l.Kind == kind })
+				d.Tasks = slices.DeleteFunc(d.Tasks, func(t marketplace.Task) bool { return t.Kind == kind })
+			}
 		}
 		switch {
 		case err != nil:

@@ -197,10 +197,23 @@ func TestATrustsLineOpensWhatItCounts(t *testing.T) {
 	}
 }
 
-func TestNewerRentsGoWhenDismissed(t *testing.T) {
+func TestAnOfferedRoomIsAboveTheFirstSteps(t *testing.T) {
 	desk := uitest.New(t)
-	line := today.Line{Kind: today.TaskNewerRents, Only: &marketplace.Task{Kind: today.TaskNewerRents}}
-	desk.Put(home.New(desk, &agenda{summary: today.Summary{Lines: []today.Line{line}}}, ui.To(ui.PageHome)))
-	uitest.Press(t, desk, "Dismiss")
-	uitest.Wants(t, desk.Page(), "You have no tasks today")
+	desk.Put(home.New(desk, &agenda{summary: today.Summary{
+		Lines:      []today.Line{{Kind: "see_offered_room", Title: "2 rooms have been offered", Button: "View approvals"}},
+		FirstSteps: []marketplace.Task{{Kind: today.StepCap}},
+	}}, ui.To(ui.PageHome)))
+	above, _, hasSteps := strings.Cut(uitest.Said(desk.Page()), "Get started")
+	expect.Equal(t, hasSteps, true)
+	expect.Contains(t, above, "2 rooms have been offered")
+}
+
+func TestRemindersGoWhenDismissed(t *testing.T) {
+	for kind, button := range map[marketplace.TaskKind]string{today.TaskNewerRents: "Dismiss", "review_law": "Hide for this tax year"} {
+		desk := uitest.New(t)
+		line := today.Line{Kind: kind, Only: &marketplace.Task{Kind: kind}}
+		desk.Put(home.New(desk, &agenda{summary: today.Summary{Lines: []today.Line{line}}}, ui.To(ui.PageHome)))
+		uitest.Press(t, desk, button)
+		uitest.Wants(t, desk.Page(), "You have no tasks today")
+	}
 }

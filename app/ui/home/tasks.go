@@ -110,6 +110,8 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	switch kind := today.KindOf(t.Kind); {
 	case t.Kind == today.TaskNewerRents:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Dismiss", t.Kind)}
+	case slices.Contains(today.Dismissible(), t.Kind):
+		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t)), s.hideButton("Hide for this tax year", t.Kind)}
 	case len(buttons) == 0 || kind.Topic == today.TopicCalls:
 		return []fyne.CanvasObject{s.buttonTo(kind.Button, taskRoute(t))}
 	case t.Kind == today.TaskGuestReminder || t.Kind == today.TaskMemberReminder || t.Kind == today.TaskGeneralReminder:

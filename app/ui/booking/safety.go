@@ -75,7 +75,7 @@ func (s *screen) feedback() section {
 	case len(given) > 0:
 		x.status = " from " + s.day(given[len(given)-1].At.Date())
 	default:
-		x.status, x.urgent = ": none yet", s.isOwnRoom() // a host is asked for it
+		x.status, x.urgent = ": none yet", s.isOwnRoom() && !s.b.ArrivedOn.IsZero() // a host is asked once the guest has come
 	}
 	return x
 }

@@ -122,6 +122,15 @@ func TestASafetyReasonSaysWhatItDoes(t *testing.T) {
 	}
 }
 
+func TestAHostIsAskedForFeedbackOnlyOnceTheGuestHasArrived(t *testing.T) {
+	for asked, f := range map[bool]*fake{false: confirmed(m.SideHost, date(2026, 11, 21)), true: staying(m.SideHost)} {
+		h := newHosted(t, f)
+		d := h.open(t, h.host, "")
+		d.Put(booking.New(d, h, ui.ToID(ui.PageBooking, h.detail.Booking)))
+		expect.Equal(t, uitest.Button(d.Page(), "Answer 3 questions") != nil, asked)
+	}
+}
+
 func TestAHostIsNotLedToTheGuestsNewRoom(t *testing.T) {
 	h := newHosted(t, staying(m.SideHost))
 	h.detail.State, h.detail.Fold.MovedTo = m.StateMoved, id(20)

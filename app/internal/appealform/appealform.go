@@ -5,10 +5,10 @@ import (
 	"context"
 	"errors"
 	"io"
-	"path/filepath"
 	"strings"
 
 	"settle.example/settle/app/internal/appeal"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -29,13 +29,9 @@ type form struct {
 // Open reads the scheme's details, then shows the dialog.
 func Open(desk ui.Desk, source appeal.Source) {
 	me, ref := desk.Me(), desk.Reference()
-	ui.Load(desk.Work(), new(ui.Latest), func(ctx context.Context) (appeal.Appeal, error) {
+	deskwork.Load(desk, new(ui.Latest), func(ctx context.Context) (appeal.Appeal, error) {
 		return appeal.Read(ctx, source, ref, me)
-	}, func(a appeal.Appeal, err error) {
-		if err != nil {
-			desk.Fail(err)
-			return
-		}
+	}, func(a appeal.Appeal) {
 		f := &form{desk: desk, stored: a, area: a.Area, mailbox: xwidget.NewTextField(""), phone: xwidget.NewTextField("")}
 		f.show()
 	})
@@ -102,16 +98,11 @@ func (f *form) submit(extension string) bool {
 }
 
 func (f *form) save(name string, write func(io.Writer) error) {
-	f.desk.Save("Save the appeal", name, func(path string) {
-		f.desk.Long("Saving the appeal", func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteWhole(ctx, path, "The appeal", write)
-		}, func(err error) {
-			if err != nil {
-				f.desk.Fail(err)
-				return
-			}
-			ui.Saved(f.desk, "The appeal has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+". "+
-				"When offers arrive, save the emails and drag them onto the Requests page.", path)
-		})
+	file := deskwork.File{
+		Title: "Save the appeal", Name: name, What: "The appeal",
+		Advice: "When offers arrive, save the emails and drag them onto the Requests page.",
+	}
+	file.Save(f.desk, func(ctx context.Context, path string) error {
+		return ui.WriteWhole(ctx, path, file.What, write)
 	})
 }

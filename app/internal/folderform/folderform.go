@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -38,11 +39,7 @@ type form struct {
 
 // Open explains the folder and asks for it. done is called once one is in use.
 func Open(desk ui.Desk, source Source, done func()) {
-	ui.Load(desk.Work(), new(ui.Latest), source.SharedFolder, func(now State, err error) {
-		if err != nil {
-			desk.Fail(err)
-			return
-		}
+	deskwork.Load(desk, new(ui.Latest), source.SharedFolder, func(now State) {
 		form{desk, source, done}.explain(now)
 	})
 }

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -48,10 +49,8 @@ func open(desk ui.Desk, data any, kind asplanned.Kind, due func(context.Context,
 		return
 	}
 	read := func(ctx context.Context) ([]asplanned.Event, error) { return due(ctx, src) }
-	ui.Load(desk.Work(), new(ui.Latest), read, func(events []asplanned.Event, err error) {
+	deskwork.Load(desk, new(ui.Latest), read, func(events []asplanned.Event) {
 		switch {
-		case err != nil:
-			desk.Fail(err)
 		case len(events) == 0 && kind == asplanned.Check:
 			desk.Toast("This list is for single guests whose first check is due. View each booking to record other checks.", nil)
 		case len(events) == 0:

@@ -4,10 +4,10 @@ package savelist
 import (
 	"cmp"
 	"context"
-	"path/filepath"
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -39,24 +39,17 @@ func Button(desk ui.Desk, kind listfile.Kind, capture func() Reader) *xwidget.Bu
 func save(desk ui.Desk, kind listfile.Kind, format string, read Reader) {
 	me, now := desk.Me(), desk.Now()
 	name := strings.ToLower(kind.Title) + "-" + marketplace.DateOf(now).String() + "." + format
-	desk.Save(label, name, func(path string) {
-		desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			list, err := read(ctx)
-			if err != nil {
-				return err
-			}
-			if len(list.Rows) == 0 {
-				return marketplace.Errorf(marketplace.Refused, "The list is empty, so it was not saved. Change your search or filters.")
-			}
-			list.Kind = kind
-			return ui.WriteExport(ctx, desk, list.Export(), path, "The list", list.Writer(format, me, now))
-		}, func(err error) {
-			if err != nil {
-				desk.Fail(err)
-				return
-			}
-			ui.Saved(desk, "The list has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
-		})
+	file := deskwork.File{Title: label, Name: name, What: "The list"}
+	file.Save(desk, func(ctx context.Context, path string) error {
+		list, err := read(ctx)
+		if err != nil {
+			return err
+		}
+		if len(list.Rows) == 0 {
+			return marketplace.Errorf(marketplace.Refused, "The list is empty, so it was not saved. Change your search or filters.")
+		}
+		list.Kind = kind
+		return ui.WriteExport(ctx, desk, list.Export(), path, file.What, list.Writer(format, me, now))
 	})
 }
 

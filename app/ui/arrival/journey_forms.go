@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -78,7 +79,7 @@ type peer struct {
 // askStep says more of a step than "done today", also for peers who have it open.
 func (s *screen) askStep(step marketplace.PlannedStep) {
 	j := s.journey
-	ui.Load(s.desk.Work(), &s.asking, func(ctx context.Context) (peers []peer, err error) {
+	deskwork.Load(s.desk, &s.asking, func(ctx context.Context) (peers []peer, err error) {
 		rows, err := s.data.Arrivals(ctx, marketplace.ArrivalFilter{Org: j.Org, From: j.Lands.Date() - 14, To: j.Lands.Date() + 15})
 		for _, r := range rows {
 			other, err := s.data.Journey(ctx, r.Arrival)
@@ -90,11 +91,7 @@ func (s *screen) askStep(step marketplace.PlannedStep) {
 			}
 		}
 		return peers, err
-	}, func(peers []peer, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(peers []peer) {
 		s.stepForm(&j, step, peers).Show(s.desk)
 	})
 }
@@ -143,11 +140,7 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 	if was.Gone {
 		was = marketplace.TeamMember{}
 	}
-	ui.Load(s.desk.Work(), &s.asking, s.data.Members, func(members []marketplace.MemberRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, &s.asking, s.data.Members, func(members []marketplace.MemberRow) {
 		outside, contact := textOf(was.Name), textOf(was.Contact)
 		options := append([]xwidget.Option{{Label: "None"}}, standing.Candidates(members, role, s.journey.Org)...)
 		who := xwidget.NewSelect("Select a colleague", options, func(xwidget.Option) {
@@ -214,11 +207,7 @@ func (s *screen) askDays() {
 
 // askHome notes the next home and its guarantor.
 func (s *screen) askHome() {
-	ui.Load(s.desk.Work(), &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow) {
 		h, options := s.journey.Home, []xwidget.Option{{Label: "A private individual or company"}}
 		for _, o := range orgs {
 			options = append(options, xwidget.Option{Value: o.Code, Label: o.NameText})

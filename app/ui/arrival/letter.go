@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"path/filepath"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/pack"
@@ -22,31 +22,21 @@ func (s *screen) createLetter(src pack.LetterSource) {
 		}
 		return pack.Letter(ctx, src, id, now)
 	}
-	ui.Load(s.desk.Work(), &s.asking, read, func(letter report.Report, err error) {
-		switch {
-		case err != nil:
-			s.desk.Fail(err)
-		case report.Unprintable(letter) != "":
+	deskwork.Load(s.desk, &s.asking, read, func(letter report.Report) {
+		if report.Unprintable(letter) != "" {
 			s.saveLetter("html", warning, func(w io.Writer) error { return report.WriteHTML(w, letter) })
-		default:
-			s.saveLetter("pdf", warning, func(w io.Writer) error { return report.WritePDF(w, letter) })
+			return
 		}
+		s.saveLetter("pdf", warning, func(w io.Writer) error { return report.WritePDF(w, letter) })
 	})
 }
 
 func (s *screen) saveLetter(format, warning string, write func(io.Writer) error) {
-	s.desk.Save("Save a letter to sign", "letter-"+s.detail.Arrival.String()[:6]+"."+format, func(path string) {
-		if report.FormatOf(path) != format {
-			path += "." + format
-		}
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteExport(ctx, s.desk, accesslog.Of(accesslog.Letter, 1), path, "The letter", write)
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			ui.Saved(s.desk, "The letter has been saved. "+cmp.Or(warning, "Check it, sign it and give it to the person it is about."), path)
-		})
+	file := deskwork.File{
+		Title: "Save a letter to sign", Name: "letter-" + s.detail.Arrival.String()[:6] + "." + format, What: "The letter",
+		Advice: cmp.Or(warning, "Check it, sign it and give it to the person it is about."),
+	}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		return ui.WriteExport(ctx, s.desk, accesslog.Of(accesslog.Letter, 1), path, file.What, write)
 	})
 }

@@ -3,6 +3,7 @@ package arrival
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -11,11 +12,7 @@ import (
 
 // chooseTrust asks which trust the person is moving to.
 func (s *screen) chooseTrust() {
-	ui.Load(s.desk.Work(), &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, &s.asking, s.data.Organisations, func(orgs []marketplace.OrgRow) {
 		var options []xwidget.Option
 		for _, o := range orgs {
 			if o.Code != s.detail.Org && (o.ValidTo.IsZero() || o.ValidTo >= marketplace.DateOf(s.desk.Now())) {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -74,12 +75,8 @@ func (s *screen) chooseDuplicate() {
 	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		filter.Org = "" // two trusts may each have added the person
 	}
-	ui.Load(s.desk.Work(), &s.asking, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
-		func(rows []marketplace.ArrivalRow, err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+	deskwork.Load(s.desk, &s.asking, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, filter) },
+		func(rows []marketplace.ArrivalRow) {
 			var options []xwidget.Option
 			for i := range rows {
 				if r := &rows[i]; r.Arrival != d.Arrival {

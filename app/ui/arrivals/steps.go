@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -60,15 +61,12 @@ func (s *screen) markSteps(people []*roster.Person) {
 		return
 	}
 	read := func(ctx context.Context) ([]sharedStep, error) { return sharedSteps(ctx, data, people) }
-	ui.Load(s.desk.Work(), new(ui.Latest), read, func(steps []sharedStep, err error) {
-		switch {
-		case err != nil:
-			s.desk.Fail(err)
-		case len(steps) == 0:
+	deskwork.Load(s.desk, new(ui.Latest), read, func(steps []sharedStep) {
+		if len(steps) == 0 {
 			s.desk.Toast("No steps can be marked as done together. Select a name to see that person’s steps.", nil)
-		default:
-			s.askSteps(steps)
+			return
 		}
+		s.askSteps(steps)
 	})
 }
 

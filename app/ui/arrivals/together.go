@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/taxiform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -102,11 +103,7 @@ func (s *screen) nameTeam(people []*roster.Person) {
 	if data, ok := s.data.(GapData); ok {
 		read = data.Members
 	}
-	ui.Load(s.desk.Work(), &s.members, read, func(members []marketplace.MemberRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, &s.members, read, func(members []marketplace.MemberRow) {
 		teamForm(people, members).Show(s.desk)
 	})
 }

@@ -3,9 +3,8 @@ package booking
 import (
 	"context"
 	"io"
-	"path/filepath"
-	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -43,18 +42,9 @@ func (s *screen) saveAgreement(page report.Report, format string) {
 	if format == "html" {
 		write = report.WriteHTML
 	}
-	s.desk.Save("Save the agreement", "agreement-"+s.b.Dates.From.String()+"."+format, func(path string) {
-		if !strings.EqualFold(filepath.Ext(path), "."+format) {
-			path += "." + format
-		}
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteExport(ctx, s.desk, export, path, "The agreement", func(w io.Writer) error { return write(w, page) })
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			ui.Saved(s.desk, "The agreement has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
-		})
+	name := "agreement-" + s.b.Dates.From.String() + "." + format
+	file := deskwork.File{Title: "Save the agreement", Name: name, What: "The agreement"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		return ui.WriteExport(ctx, s.desk, export, path, file.What, func(w io.Writer) error { return write(w, page) })
 	})
 }

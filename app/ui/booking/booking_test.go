@@ -209,12 +209,12 @@ func TestAConfirmedBookingLeadsToThePackAndTheAgreement(t *testing.T) {
 	uitest.Press(t, d, "Create pack")
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PagePack, f.detail.Arrival)})
 
-	d.Pick = filepath.Join(t.TempDir(), "page")
+	d.Pick = filepath.Join(t.TempDir(), "page.html")
 	uitest.Unfold(d.Page())
 	uitest.Press(t, d, "Save agreement to sign")
 	in[*xwidget.RadioGroup](t, dialog(t, d, "Save an agreement to sign").Content).SetValue("html")
 	say(t, d, "Choose where to save")
-	got, err := os.ReadFile(d.Pick + ".html")
+	got, err := os.ReadFile(d.Pick)
 	expect.NoError(t, err)
 	expect.Contains(t, string(got), "14 Elm Road")
 }

@@ -3,11 +3,10 @@ package booking
 import (
 	"context"
 	"io"
-	"path/filepath"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -75,8 +74,7 @@ func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 		"The page shows the photos, description, household, house rules, travel to work and cost, but not the address. "+
 			"Check the page before you send it, in case it shows where the host lives."))
 	verbs := []ui.Verb{{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-		name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date
-		s.desk.Save("Save the page", name, func(path string) { s.savePage(source, guest, path) })
+		s.savePage(source, guest)
 		return true
 	}}}
 	if warning := pack.DescriptionWarning(&s.b.room); warning != "" {
@@ -92,24 +90,19 @@ func (s *screen) offerPage(source pack.RoomPageSource, guest marketplace.ID) {
 	s.desk.Dialog("Save a page for the guest?", content, append(verbs, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})...)
 }
 
-func (s *screen) savePage(source pack.RoomPageSource, guest marketplace.ID, path string) {
-	if !strings.EqualFold(filepath.Ext(path), ".html") {
-		path += ".html"
-	}
+func (s *screen) savePage(source pack.RoomPageSource, guest marketplace.ID) {
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
-	s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+	name := "room-" + s.b.Dates.From.String() + "-" + guest.String()[:6] + ".html" // a cohort shares the date
+	file := deskwork.File{
+		Title: "Save the page", Name: name, What: "The page",
+		Advice: "Check it and its photos before you send it.",
+	}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
 		page, err := pack.RoomPageFor(ctx, source, s.id, guest, phone, now)
 		if err != nil {
 			return err
 		}
 		export := accesslog.Export{File: accesslog.RoomPage}
-		return ui.WriteExport(ctx, s.desk, export, path, "The page", func(w io.Writer) error { return report.WriteHTML(w, page) })
-	}, func(err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
-		ui.Saved(s.desk, "The page has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+
-			". Check it and its photos before you send it.", path)
+		return ui.WriteExport(ctx, s.desk, export, path, file.What, func(w io.Writer) error { return report.WriteHTML(w, page) })
 	})
 }

@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -178,13 +179,9 @@ func (s *screen) agreedBookings(ctx context.Context, b *marketplace.BookingDetai
 // moveWithin is move for the bookings that have some of the nights.
 func (s *screen) moveWithin(nights marketplace.Range) {
 	b := s.b.BookingDetail
-	ui.Load(s.desk.Work(), &s.moves, func(ctx context.Context) ([]marketplace.BookingRow, error) {
+	deskwork.Load(s.desk, &s.moves, func(ctx context.Context) ([]marketplace.BookingRow, error) {
 		return s.agreedBookings(ctx, &b)
-	}, func(rows []marketplace.BookingRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(rows []marketplace.BookingRow) {
 		seen := map[marketplace.ID]bool{s.b.Booking: true}
 		rows = slices.DeleteFunc(rows, func(r marketplace.BookingRow) bool {
 			again := seen[r.Booking]

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -20,11 +21,7 @@ func (s *screen) peopleButton(arrivals []marketplace.ID) fyne.CanvasObject {
 		return slices.DeleteFunc(rows, func(r marketplace.ArrivalRow) bool { return !slices.Contains(arrivals, r.Arrival) }), err
 	}
 	return ui.CompactButton(xwidget.Secondary, "View "+people(len(arrivals)), func() {
-		ui.Load(s.desk.Work(), &s.listing, read, func(rows []marketplace.ArrivalRow, err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		deskwork.Load(s.desk, &s.listing, read, func(rows []marketplace.ArrivalRow) {
 			s.showPeople(arrivals, rows)
 		})
 	})

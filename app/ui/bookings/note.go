@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -24,7 +25,7 @@ type stayChoices struct{ rooms, people []xwidget.Option }
 func (s *screen) noteStay() {
 	today := marketplace.DateOf(s.desk.Now())
 	own := !s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
-	ui.Load(s.desk.Work(), &s.noting, func(ctx context.Context) (c stayChoices, err error) {
+	deskwork.Load(s.desk, &s.noting, func(ctx context.Context) (c stayChoices, err error) {
 		rooms, err := s.data.Rooms(ctx, marketplace.RoomFilter{Mine: own, Limit: mostChoices})
 		if err != nil {
 			return c, err
@@ -43,11 +44,7 @@ func (s *screen) noteStay() {
 			c.people = append(c.people, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "arrival date " + a.At.Date().Long()})
 		}
 		return c, err
-	}, func(c stayChoices, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(c stayChoices) {
 		if own && len(c.people) == 0 {
 			s.desk.Toast("You have not had a guest through Settle yet. Ask the guest’s recruitment lead to record the stay.", nil)
 			return

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -49,7 +50,7 @@ func (s *screen) saveEmails() {
 		all, calls := s.emails(), callsIn(s.matching())
 		guests, phone, now := s.packsWith(all), s.desk.Setting(ui.SettingPhone), s.desk.Now()
 		var packs []pack.Member
-		s.desk.Long("Saving emails", func(ctx context.Context, progress func(int, int)) (err error) {
+		deskwork.Long(s.desk, "Saving emails", func(ctx context.Context, progress func(int, int)) (err error) {
 			if err = s.saveDrafts(ctx, folder, calls, now); err != nil {
 				return err
 			}
@@ -61,11 +62,7 @@ func (s *screen) saveEmails() {
 			}
 			_, err = pack.Folder{Path: folder, Drafts: true, Write: ui.WriteWhole, Progress: progress}.Save(ctx, packs)
 			return err
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			s.askWhichWereSent(folder, all, packs)
 		})
 	})
@@ -131,14 +128,10 @@ func ticked[T any](all []T, boxes []*xwidget.CheckBox) (chosen []T) {
 func (s *screen) markSent(emails []notice.Draft, packs []pack.Member) {
 	phone, now := s.desk.Setting(ui.SettingPhone), s.desk.Now()
 	var latest []pack.Member
-	s.desk.Long("Marking as sent", func(ctx context.Context, _ func(int, int)) (err error) {
+	deskwork.Long(s.desk, "Marking as sent", func(ctx context.Context, _ func(int, int)) (err error) {
 		latest, err = s.readyPacks(ctx, arrivalsOf(packs), phone, now)
 		return err
-	}, func(err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func() {
 		var sent marketplace.Batch
 		var changed []string
 		for _, saved := range packs {

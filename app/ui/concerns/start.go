@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -102,13 +103,9 @@ func (s *screen) adviceCard() fyne.CanvasObject {
 }
 
 func (s *screen) editDetails(person marketplace.ID) {
-	ui.Load(s.desk.Work(), new(ui.Latest), func(ctx context.Context) (speakup.Details, error) {
+	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) (speakup.Details, error) {
 		return speakup.DetailsOf(ctx, s.data, person)
-	}, func(d speakup.Details, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(d speakup.Details) {
 		phone, hours := xwidget.NewTextField(""), xwidget.NewTextField("")
 		deputy, reads := xwidget.NewCheckBox("Deputy guardian", nil), xwidget.NewCheckBox("I read concerns on this computer", nil)
 		phone.SetText(d.Phone)

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -92,13 +93,9 @@ func (s *screen) importFile(path string) {
 func (s *screen) export() {
 	own := s.directory.Own()
 	s.desk.Save("Export your own entries", "directory-"+cmp.Or(s.org, "system")+".xlsx", func(path string) {
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		deskwork.Long(s.desk, "Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			return ui.WriteWhole(ctx, path, "The directory", intake.DirectoryAs(path, own))
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			ui.Saved(s.desk, "Saved "+xwidget.CountOf(len(own), "entry", "entries")+" to "+path+".", path)
 		})
 	})

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -47,14 +48,10 @@ func (s *screen) withdraw(l intake.Last) {
 			". It will withdraw their unanswered requests, except any shared with someone from another list.",
 	}, func() {
 		var stopped int
-		s.desk.Long("Withdrawing the requests", func(ctx context.Context, _ func(int, int)) (err error) {
+		deskwork.Long(s.desk, "Withdrawing the requests", func(ctx context.Context, _ func(int, int)) (err error) {
 			stopped, err = l.StopSearches(ctx, s.store)
 			return err
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			s.desk.Toast("Settle has stopped "+xwidget.CountOf(stopped, "search or request", "searches and requests")+".", nil)
 		})
 	})

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/goodnews"
 	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/look"
@@ -105,11 +106,7 @@ func (s *screen) photoTiles() (tiles []fyne.CanvasObject) {
 func (s *screen) thank() {
 	plan := s.plan
 	read := func(ctx context.Context) ([]marketplace.KnownMember, error) { return plan.Members(ctx, s.store) }
-	ui.Load(s.desk.Work(), new(ui.Latest), read, func(people []marketplace.KnownMember, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, new(ui.Latest), read, func(people []marketplace.KnownMember) {
 		var all []goodnews.Email
 		for _, m := range people {
 			all = append(all, goodnews.Email{To: m.ID, Name: m.Name, Draft: thanks.Offered})

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/copies"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/look"
@@ -174,17 +175,13 @@ func (s *screen) inviteCard() fyne.CanvasObject {
 
 func (s *screen) askToInvite(inviter Inviter) {
 	plan := s.plan
-	ui.Load(s.desk.Work(), new(ui.Latest), func(ctx context.Context) (copies.Notice, error) {
+	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) (copies.Notice, error) {
 		people, err := plan.Members(ctx, s.store)
 		if source, ok := s.store.(safety.Source); ok && err == nil {
 			return safety.Read(ctx, source, copies.ForList, people)
 		}
 		return copies.ForEveryone(), err
-	}, func(n copies.Notice, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(n copies.Notice) {
 		s.desk.Ask(ui.Question{
 			Title: n.Question, Verb: "Choose where to save", Keep: "Cancel",
 			Body: n.Text + "\n\nSettle will save a file with an invitation code for each person. " +

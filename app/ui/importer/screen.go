@@ -10,6 +10,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/imports"
 	"settle.example/settle/app/internal/offerphotos"
 	"settle.example/settle/app/look"
@@ -336,17 +337,12 @@ func (s *screen) undo(last intake.Last) {
 func (s *screen) saveRejects() {
 	plan := s.plan
 	name := strings.TrimSuffix(filepath.Base(s.b.table.Name), filepath.Ext(s.b.table.Name)) + "-rejects.csv"
-	s.desk.Save("Save the rejected rows", name, func(path string) {
-		s.desk.Long("Saving the rejected rows", func(ctx context.Context, _ func(int, int)) error {
-			export := accesslog.Of(accesslog.RejectedRows, len(plan.Rejected))
-			return ui.WriteExport(ctx, s.desk, export, path, "The list of rejected rows", plan.RejectsAs(path))
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			ui.Saved(s.desk, "The rejected rows have been saved in "+path+". Correct them in that file, then import it.", path)
-		})
+	file := deskwork.File{
+		Title: "Save the rejected rows", Name: name, What: "The list of rejected rows", Advice: "Correct them in that file, then import it.",
+	}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		export := accesslog.Of(accesslog.RejectedRows, len(plan.Rejected))
+		return ui.WriteExport(ctx, s.desk, export, path, file.What, plan.RejectsAs(path))
 	})
 }
 

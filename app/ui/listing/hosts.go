@@ -3,9 +3,8 @@ package listing
 import (
 	"context"
 	"io"
-	"path/filepath"
-	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/statement"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -58,22 +57,15 @@ func HostOptions(hosts []Host, org string) (options []xwidget.Option) {
 // SaveTaxStatement asks where to save a host's statement of income, and writes it. A zero host is the user.
 func SaveTaxStatement(desk ui.Desk, source report.TaxSource, host marketplace.ID) {
 	me, now, export := desk.Me(), desk.Now(), accesslog.About(accesslog.Income, host, desk.Me().Person)
-	desk.Save("Save the income statement", "income-statement-"+marketplace.DateOf(now).String()+".pdf", func(path string) {
-		if !strings.EqualFold(filepath.Ext(path), ".pdf") {
-			path += ".pdf"
+	file := deskwork.File{
+		Title: "Save the income statement", Name: "income-statement-" + marketplace.DateOf(now).String() + ".pdf",
+		What: "The statement", Advice: "Keep it private.",
+	}
+	file.Save(desk, func(ctx context.Context, path string) error {
+		income, err := statement.Read(ctx, source, host, me, now)
+		if err != nil {
+			return err
 		}
-		desk.Long("Saving the income statement", func(ctx context.Context, _ func(int, int)) error {
-			income, err := statement.Read(ctx, source, host, me, now)
-			if err != nil {
-				return err
-			}
-			return ui.WriteExport(ctx, desk, export, path, "The statement", func(w io.Writer) error { return report.WritePDF(w, income) })
-		}, func(err error) {
-			if err != nil {
-				desk.Fail(err)
-				return
-			}
-			ui.Saved(desk, "The statement has been saved as "+path+". Keep it private.", path)
-		})
+		return ui.WriteExport(ctx, desk, export, path, file.What, func(w io.Writer) error { return report.WritePDF(w, income) })
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -20,11 +21,7 @@ func (s *cohort) open(line match.Line) {
 	rank := func(ctx context.Context) (match.Ranking, error) {
 		return match.Read(ctx, s.data, match.Rank, line.Need)
 	}
-	ui.Load(s.desk.Work(), &s.aside, rank, func(ranking match.Ranking, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, &s.aside, rank, func(ranking match.Ranking) {
 		if s.proposal == nil || line.Kind != s.choice.Kind {
 			return
 		}

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -58,13 +59,9 @@ func (s *roomPage) hostCard() fyne.CanvasObject {
 
 func (s *roomPage) nameHost() {
 	me := s.desk.Me()
-	ui.Load(s.desk.Work(), new(ui.Latest), func(ctx context.Context) ([]listing.Host, error) {
+	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) ([]listing.Host, error) {
 		return listing.ManagedHosts(ctx, s.data, me)
-	}, func(hosts []listing.Host, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(hosts []listing.Host) {
 		choose := xwidget.NewSelect("Select a host", listing.HostOptions(hosts, s.d.Facts.HostOrg), nil)
 		field := xwidget.NewField("Host", "If the host is not listed, ask your Settle registrar (who manages access) to "+
 			"add them on the People page.", choose)

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
@@ -67,11 +68,7 @@ func (s *hosting) claimFold() fyne.CanvasObject {
 func (s *hosting) searchUnclaimed(text string) {
 	me, found := s.desk.Me(), s.claim.found
 	read := func(ctx context.Context) ([]marketplace.RoomRow, error) { return findUnclaimed(ctx, s.data, me, text) }
-	ui.Load(s.desk.Work(), &s.claim.latest, read, func(rows []marketplace.RoomRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	deskwork.Load(s.desk, &s.claim.latest, read, func(rows []marketplace.RoomRow) {
 		found.Objects = nil
 		if len(rows) == 0 {
 			found.Add(xwidget.NewText(xwidget.Muted, "No unclaimed rooms match your search."))

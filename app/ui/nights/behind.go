@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -38,16 +39,12 @@ func (s *screen) openRow(r marketplace.NightsRow) {
 func (s *screen) open(title string, f marketplace.NightsFilter, trim func(*marketplace.Stay)) {
 	f.By = 0
 	var whole []marketplace.NightsRow
-	ui.Load(s.desk.Work(), &s.staysLoad, func(ctx context.Context) (_ []marketplace.Stay, err error) {
+	deskwork.Load(s.desk, &s.staysLoad, func(ctx context.Context) (_ []marketplace.Stay, err error) {
 		if whole, err = s.data.Nights(ctx, f); err != nil {
 			return nil, err
 		}
 		return s.data.Stays(ctx, f)
-	}, func(stays []marketplace.Stay, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(stays []marketplace.Stay) {
 		for i := range stays {
 			trim(&stays[i])
 		}

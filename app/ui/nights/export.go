@@ -4,11 +4,10 @@ import (
 	"context"
 	"fmt"
 	"io"
-	"path/filepath"
-	"slices"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -137,42 +136,28 @@ func (s *screen) save(c exportChoice) {
 	if onlyHelp {
 		name = s.helpReport(internal).FileName()
 	}
-	s.desk.Save("Save the report", name+"."+f.name, func(path string) {
-		if i := slices.IndexFunc(formats, func(o format) bool { return o.name == report.FormatOf(path) }); i >= 0 {
-			f = formats[i] // the name that was typed decides
-		} else {
-			path += "." + f.name
+	ledger, filter, by := s.ledger(internal), s.f, s.by
+	file := deskwork.File{Title: "Save the report", Name: name + "." + f.name, What: "The report"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		got, err := s.addUp(ctx, filter, by)
+		if err != nil {
+			return err
 		}
-		ledger := s.ledger(internal)
-		filter, by := s.f, s.by
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, progress func(done, total int)) error {
-			got, err := s.addUp(ctx, filter, by)
-			if err != nil {
-				return err
+		counts, err := s.countHelp(ctx, filter, by)
+		if err != nil {
+			return err
+		}
+		ledger.Rows, ledger.Whole, ledger.Caveats = got.rows, got.total, got.caveats
+		r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, Counts: counts}, c.monthlyHelp)
+		if onlyHelp {
+			r = help.Report()
+			if f.name == "csv" && help.Scope.By == 0 {
+				keepMonthColumn(r.Sections[0].Table)
 			}
-			counts, err := s.countHelp(ctx, filter, by)
-			if err != nil {
-				return err
-			}
-			progress(1, 2)
-			ledger.Rows, ledger.Whole, ledger.Caveats = got.rows, got.total, got.caveats
-			r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, Counts: counts}, c.monthlyHelp)
-			if onlyHelp {
-				r = help.Report()
-				if f.name == "csv" && help.Scope.By == 0 {
-					keepMonthColumn(r.Sections[0].Table)
-				}
-			} else if f.name != "csv" {
-				r = help.AddTo(r)
-			}
-			return ui.WriteExport(ctx, s.desk, accesslog.OfReport(internal), path, "The report", func(w io.Writer) error { return f.write(w, r) })
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			ui.Saved(s.desk, "The report has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
-		})
+		} else if f.name != "csv" {
+			r = help.AddTo(r)
+		}
+		return ui.WriteExport(ctx, s.desk, accesslog.OfReport(internal), path, file.What, func(w io.Writer) error { return f.write(w, r) })
 	})
 }
 

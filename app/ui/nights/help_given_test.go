@@ -33,6 +33,7 @@ func TestHelpIsExactOnScreenAndRoundedInExports(t *testing.T) {
 	for monthly, want := range map[bool]string{false: "Practical help\r\nTotal,0,10,0,0,0", true: "October 2026,0,*,0,0,0"} {
 		desk.Pick, desk.Dialogs = filepath.Join(t.TempDir(), "help.csv"), nil
 		uitest.Press(t, desk, "Export")
+		uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("csv")
 		boxes := uitest.All[*xwidget.CheckBox](desk.Dialogs[0].Content)
 		boxes[len(boxes)-1].Checked = monthly
 		desk.Dialogs[0].Verbs[0].Do()

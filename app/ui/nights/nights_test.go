@@ -158,7 +158,7 @@ func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
 	for name, internal := range map[string]bool{"shared": false, "internal": true} {
 		t.Run(name, func(t *testing.T) {
 			desk := put(t, &data{}, ui.To(ui.PageNights).Set("by", "host_org"))
-			desk.Pick = filepath.Join(t.TempDir(), "out")
+			desk.Pick = filepath.Join(t.TempDir(), "out.csv")
 			uitest.Press(t, desk, "Export")
 			dialog := desk.Dialogs[0]
 			uitest.Find(dialog.Content, func(*xwidget.RadioGroup) bool { return true }).SetValue("csv")
@@ -167,7 +167,7 @@ func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
 			if len(desk.Failed) > 0 {
 				t.Fatal(desk.Failed[0])
 			}
-			got, err := os.ReadFile(desk.Pick + ".csv")
+			got, err := os.ReadFile(desk.Pick)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -181,9 +181,10 @@ func TestExportsAreSuppressedUnlessInternal(t *testing.T) {
 func TestAnExportSaysWhatItCovers(t *testing.T) {
 	for name, period := range map[string]string{"Last quarter": "1 July 2026 to 30 September 2026", "Last 12 months": "1 December 2025 to 30 November 2026"} {
 		desk := put(t, &data{}, ui.To(ui.PageNights).Set("host", "RA2"))
-		desk.Pick = filepath.Join(t.TempDir(), "board.html") // a workbook was chosen, and the name decides
+		desk.Pick = filepath.Join(t.TempDir(), "board.html")
 		choosePeriod(desk, name)
 		uitest.Press(t, desk, "Export")
+		uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("html")
 		desk.Dialogs[0].Verbs[0].Do()
 		got, err := os.ReadFile(desk.Pick)
 		if want := period + ", hosts from Royal Surrey"; !strings.Contains(string(got), want) {

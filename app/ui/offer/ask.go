@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -49,14 +50,8 @@ func (s *screen) ask() {
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		f.Org = s.desk.Me().Org
 	}
-	ui.Load(s.desk.Work(), &s.coming, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) },
-		func(rows []marketplace.ArrivalRow, err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			s.askAmong(rows)
-		})
+	deskwork.Load(s.desk, &s.coming, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) },
+		s.askAmong)
 }
 
 func (s *screen) askAmong(rows []marketplace.ArrivalRow) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -53,11 +54,7 @@ func (c *volunteerChoice) load(desk ui.Desk, data Data, loaded func()) {
 	read := func(ctx context.Context) ([]marketplace.MemberRow, error) {
 		return membersToOfferFor(ctx, source, chosen)
 	}
-	ui.Load(desk.Work(), &c.latest, read, func(members []marketplace.MemberRow, err error) {
-		if err != nil {
-			desk.Fail(err)
-			return
-		}
+	deskwork.Load(desk, &c.latest, read, func(members []marketplace.MemberRow) {
 		options := []xwidget.Option{{Label: "Me"}}
 		for _, m := range members {
 			options = append(options, xwidget.Option{Value: m.Person.ID.String(), Label: m.Name, Note: m.Person.Org})

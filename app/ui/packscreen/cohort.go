@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -286,7 +287,7 @@ func (s *cohortScreen) save(drafts bool) {
 	s.desk.Save("Save the packs in a new folder", name, func(path string) {
 		var saved []pack.Saved
 		now, chosen := s.desk.Now(), s.choices.chosen()
-		s.desk.Long("Saving packs in "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
+		deskwork.Long(s.desk, "Saving packs in "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
 			if err == nil {
 				err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(c.Members)))
@@ -295,11 +296,7 @@ func (s *cohortScreen) save(drafts bool) {
 				saved, err = pack.Folder{Path: path, Drafts: drafts, Write: ui.WriteWhole, Progress: progress}.Save(ctx, c.Members)
 			}
 			return err
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			s.folder, s.saved = path, saved
 			s.show()
 		})

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -223,7 +224,7 @@ func (s *screen) save(extension string) {
 	}
 	s.desk.Save("Save the pack and its calendar file", p.FileName()+extension, func(path string) {
 		calendar := strings.TrimSuffix(path, filepath.Ext(path)) + ".ics"
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
+		deskwork.Long(s.desk, "Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
 			if foreignFile(calendar) {
 				return marketplace.Errorf(marketplace.Invalid, "This folder already has a different calendar file called "+
 					"“%s”. Enter a different name for the pack.", filepath.Base(calendar))
@@ -237,11 +238,7 @@ func (s *screen) save(extension string) {
 				}
 			}
 			return ui.WriteWhole(ctx, calendar, "The calendar file", p.WriteCalendar)
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			s.saved, s.path = &p, path
 			s.show()
 		})

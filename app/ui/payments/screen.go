@@ -5,11 +5,11 @@ import (
 	"cmp"
 	"context"
 	"io"
-	"path/filepath"
 	"time"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -199,22 +199,15 @@ func (s *screen) export(m *payment.Month, isCopy bool) {
 
 func (s *screen) save(m *payment.Month, name, format string, byStay bool) {
 	write := m.ClerksWriter(format, byStay, s.desk.Me().System, s.desk.Now())
-	s.desk.Save("Save the list of rent owed", name+"."+format, func(path string) {
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			logged := func(w io.Writer) error {
-				if err := write(w); err != nil {
-					return err
-				}
-				return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
+	file := deskwork.File{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		logged := func(w io.Writer) error {
+			if err := write(w); err != nil {
+				return err
 			}
-			return wholefile.WriteThen(ctx, path, "The list", logged, func(ctx context.Context) error { return s.record(ctx, m) })
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			ui.Saved(s.desk, "Saved “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
-		})
+			return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
+		}
+		return wholefile.WriteThen(ctx, path, file.What, logged, func(ctx context.Context) error { return s.record(ctx, m) })
 	})
 }
 

@@ -3,12 +3,12 @@ package people
 import (
 	"cmp"
 	"context"
-	"path/filepath"
 	"slices"
 	"time"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -181,16 +181,9 @@ func (t *accessLog) export() {
 func (t *accessLog) save(log accesslog.Log, format string) {
 	desk := t.s.desk
 	write := log.Writer(format, report.SystemOf(desk.Me()), desk.Now())
-	desk.Save("Save the access log", "access-log-"+t.s.today().String()+"."+format, func(path string) {
-		desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteExport(ctx, desk, log.Export(), path, "The access log", write)
-		}, func(err error) {
-			if err != nil {
-				desk.Fail(err)
-				return
-			}
-			ui.Saved(desk, "The access log has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
-		})
+	file := deskwork.File{Title: "Save the access log", Name: "access-log-" + t.s.today().String() + "." + format, What: "The access log"}
+	file.Save(desk, func(ctx context.Context, path string) error {
+		return ui.WriteExport(ctx, desk, log.Export(), path, file.What, write)
 	})
 }
 

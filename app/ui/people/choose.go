@@ -3,6 +3,7 @@ package people
 import (
 	"context"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -19,13 +20,9 @@ func (s *screen) chooseReported() {
 	if !s.coordinates() {
 		filter.Org = s.desk.Me().Org
 	}
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) ([]marketplace.ArrivalRow, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) ([]marketplace.ArrivalRow, error) {
 		return s.source.Arrivals(ctx, filter)
-	}, func(arrivals []marketplace.ArrivalRow, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(arrivals []marketplace.ArrivalRow) {
 		options := s.otherMembers()
 		for _, a := range arrivals {
 			if a.Name != "" {

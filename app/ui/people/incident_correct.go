@@ -7,7 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/ui"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
@@ -58,13 +58,7 @@ func readSubjects(ctx context.Context, lists subjectLists) (all subjects, _ erro
 
 func (p *incidentPage) loadSubjects(lists subjectLists) {
 	read := func(ctx context.Context) (subjects, error) { return readSubjects(ctx, lists) }
-	ui.Load(p.desk.Work(), &p.asking, read, func(all subjects, err error) {
-		if err != nil {
-			p.desk.Fail(err)
-			return
-		}
-		p.correct(all)
-	})
+	deskwork.Load(p.desk, &p.asking, read, p.correct)
 }
 
 func (p *incidentPage) correct(all subjects) {

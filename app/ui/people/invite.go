@@ -11,6 +11,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/copies"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -111,16 +112,12 @@ func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace
 
 // invite invites another computer of a member.
 func (s *screen) invite(r *marketplace.MemberRow) {
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (copies.Notice, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (copies.Notice, error) {
 		if s.source == nil {
 			return copies.For(r.Name, r.Person.Roles), nil
 		}
 		return safety.Read(ctx, s.source, copies.ForMember, r.Person.ID)
-	}, func(n copies.Notice, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(n copies.Notice) {
 		s.askToInvite(r, n)
 	})
 }

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -25,12 +26,10 @@ func (s *screen) mayRecordLeaving(r marketplace.MemberRow) bool {
 
 // left asks who takes over, if there is anything to take over, and then shows what will happen.
 func (s *screen) left(r marketplace.MemberRow) {
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (leaver.Choices, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (leaver.Choices, error) {
 		return safety.Read(ctx, s.source, leaver.ChoicesFor, r.Person.ID)
-	}, func(c leaver.Choices, err error) {
+	}, func(c leaver.Choices) {
 		switch {
-		case err != nil:
-			s.desk.Fail(err)
 		case c.Obstacle != "":
 			s.desk.Dialog("Before "+nameOf(r)+" can leave", xwidget.NewText(xwidget.Body, c.Obstacle), ui.Verb{Text: "Close", Kind: xwidget.Secondary})
 		case len(c.Successors) > 0:

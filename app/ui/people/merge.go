@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -46,13 +47,9 @@ func (m *members) recordWords(person marketplace.ID, name string) string {
 
 func (m *members) chooseDuplicate(r marketplace.MemberRow) {
 	s := m.s
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (map[marketplace.ID]membermerge.Merge, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (map[marketplace.ID]membermerge.Merge, error) {
 		return safety.Read(ctx, s.source, membermerge.Possible, r.Person.ID)
-	}, func(possible map[marketplace.ID]membermerge.Merge, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func(possible map[marketplace.ID]membermerge.Merge) {
 		m.offerDuplicates(r, possible)
 	})
 }
@@ -118,15 +115,13 @@ func (m *members) separate(duplicate marketplace.ID, name string) {
 // checkBeds shows the listings that may be for the same bed. A user who asked sees every pair, or is told that there is none.
 func (m *members) checkBeds(person marketplace.ID, asked bool) {
 	s := m.s
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) ([]membermerge.Pair, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) ([]membermerge.Pair, error) {
 		if asked {
 			return safety.Read(ctx, s.source, membermerge.AllPairs, person)
 		}
 		return safety.Read(ctx, s.source, membermerge.SameBeds, person)
-	}, func(pairs []membermerge.Pair, err error) {
+	}, func(pairs []membermerge.Pair) {
 		switch {
-		case err != nil:
-			s.desk.Fail(err)
 		case len(pairs) > 0:
 			m.showBeds(person, pairs)
 		case asked:

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/internal/savelist"
 	"settle.example/settle/app/look"
@@ -80,13 +81,9 @@ func whyNotEmailed(r marketplace.MemberRow, contact marketplace.ContactDetails) 
 func (m *members) copyEmails() {
 	desk := m.s.desk
 	addresses, leftOut := recipients(m.rows, m.s.all.contacts)
-	desk.Long("Copying email addresses", func(ctx context.Context, _ func(int, int)) error {
+	deskwork.Long(desk, "Copying email addresses", func(ctx context.Context, _ func(int, int)) error {
 		return ui.RecordExport(ctx, desk, accesslog.Of(accesslog.EmailAddresses, len(addresses)))
-	}, func(err error) {
-		if err != nil {
-			desk.Fail(err)
-			return
-		}
+	}, func() {
 		title, content := "There are no email addresses to copy", xwidget.VBox(look.Space16)
 		if len(addresses) > 0 {
 			fyne.CurrentApp().Clipboard().SetContent(strings.Join(addresses, "; "))

@@ -7,9 +7,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/goodnews"
 	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/thanks"
@@ -26,30 +26,20 @@ type standing struct {
 
 // withStanding loads a member's standing and passes it to show.
 func (s *screen) withStanding(person marketplace.ID, show func(standing)) {
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (standing, error) {
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (standing, error) {
 		return safety.ReadAll(ctx, s.source, func(v marketplace.View) (standing, error) {
 			approval, approvalErr := safety.ApprovalOf(v, person)
 			homes, homesErr := safety.HomesOf(v, person)
 			stops, stopsErr := safety.Stops(v)
 			return standing{approval, homes, stopOn(stops, person)}, errors.Join(approvalErr, homesErr, stopsErr)
 		})
-	}, func(p standing, err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
-		show(p)
-	})
+	}, show)
 }
 
 // openChecks shows one row of the Approvals tab in a sheet.
 func (s *screen) openChecks(a safety.Approval) {
-	ui.Load(s.desk.Work(), &s.opening, func(ctx context.Context) (offered, error) { return s.readOffered(ctx, a.Person, a.Org) },
-		func(o offered, err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+	deskwork.Load(s.desk, &s.opening, func(ctx context.Context) (offered, error) { return s.readOffered(ctx, a.Person, a.Org) },
+		func(o offered) {
 			s.showChecks(a, o)
 		})
 }

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -111,13 +112,9 @@ func (s *screen) stopRow(stop *safety.Stop) fyne.CanvasObject {
 
 // askResume asks a coordinator why placements can resume.
 func askResume(desk ui.Desk, source safety.Source, subject marketplace.ID, name string) {
-	ui.Load(desk.Work(), new(ui.Latest), func(ctx context.Context) (string, error) {
+	deskwork.Load(desk, new(ui.Latest), func(ctx context.Context) (string, error) {
 		return safety.Read(ctx, source, safety.ResumeWarning, subject)
-	}, func(warning string, err error) {
-		if err != nil {
-			desk.Fail(err)
-			return
-		}
+	}, func(warning string) {
 		resumeForm(desk, subject, name, warning)
 	})
 }

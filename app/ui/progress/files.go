@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -63,43 +64,26 @@ func paperPeriod(key string, today marketplace.Date) assess.PaperPeriod {
 
 func (s *screen) savePaper(format string, months assess.PaperPeriod) {
 	now := s.desk.Now()
-	s.desk.Save("Save the board paper", "board-paper-"+marketplace.DateOf(now).String()+"."+format, func(path string) {
-		if paperWriters[report.FormatOf(path)] == nil {
-			path += "." + format
+	name := "board-paper-" + marketplace.DateOf(now).String() + "." + format
+	file := deskwork.File{Title: "Save the board paper", Name: name, What: "The board paper"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		p, err := assess.Read(ctx, s.data, now)
+		if err != nil {
+			return err
 		}
-		s.writeFile(path, "The board paper", func(ctx context.Context) (func(io.Writer) error, error) {
-			p, err := assess.Read(ctx, s.data, now)
-			if err != nil {
-				return nil, err
-			}
-			paper, err := p.BoardPaper(ctx, months)
-			return func(w io.Writer) error { return paperWriters[report.FormatOf(path)](w, paper) }, err
-		})
+		paper, err := p.BoardPaper(ctx, months)
+		if err != nil {
+			return err
+		}
+		return ui.WriteWhole(ctx, path, file.What, func(w io.Writer) error { return paperWriters[format](w, paper) })
 	})
 }
 
 func (s *screen) saveTemplate() {
 	year := s.desk.Now().Year()
-	s.desk.Save("Save a template", "workforce-figures.xlsx", func(path string) {
-		s.writeFile(path, "The template", func(context.Context) (func(io.Writer) error, error) {
-			return intake.FiguresTemplate(path, year), nil
-		})
-	})
-}
-
-func (s *screen) writeFile(path, what string, prepare func(context.Context) (func(io.Writer) error, error)) {
-	s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-		write, err := prepare(ctx)
-		if err != nil {
-			return err
-		}
-		return ui.WriteWhole(ctx, path, what, write)
-	}, func(err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
-		ui.Saved(s.desk, what+" has been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
+	file := deskwork.File{Title: "Save a template", Name: "workforce-figures.xlsx", What: "The template"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		return ui.WriteWhole(ctx, path, file.What, intake.FiguresTemplate(path, year))
 	})
 }
 

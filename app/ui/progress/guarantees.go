@@ -2,10 +2,10 @@ package progress
 
 import (
 	"context"
-	"io"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -19,10 +19,9 @@ func (s *screen) guaranteeParts() []fyne.CanvasObject {
 	list := guarantees.Report(s.guarantees, s.desk.Reference(), s.desk.Now()).MadeBy(s.desk.Me())
 	export := accesslog.Of(accesslog.Guarantees, len(s.guarantees))
 	return []fyne.CanvasObject{s.sectionCard(list.Sections[0], ui.CompactButton(xwidget.Secondary, "Export list", func() {
-		s.desk.Save("Save the list of guarantees", "guarantees.xlsx", func(path string) {
-			s.writeFile(path, "The list", func(ctx context.Context) (func(io.Writer) error, error) {
-				return guarantees.Writer(list, path), ui.RecordExport(ctx, s.desk, export)
-			})
+		file := deskwork.File{Title: "Save the list of guarantees", Name: "guarantees.xlsx", What: "The list"}
+		file.Save(s.desk, func(ctx context.Context, path string) error {
+			return ui.WriteExport(ctx, s.desk, export, path, file.What, guarantees.Writer(list, path))
 		})
 	}))}
 }

@@ -72,6 +72,7 @@ func TestFromARedAnswerToTheBoardPaper(t *testing.T) {
 
 	d.Pick = filepath.Join(t.TempDir(), "paper.html")
 	uitest.Press(t, d, "Create board paper")
+	uitest.All[*xwidget.RadioGroup](d.Dialogs[len(d.Dialogs)-1].Content)[0].SetValue("html")
 	submit(d)
 	paper, err := os.ReadFile(d.Pick)
 	expect.NoError(t, err)

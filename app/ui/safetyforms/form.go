@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -87,11 +88,5 @@ func paragraph(text string) *xwidget.Text { return xwidget.NewText(xwidget.Body,
 // load runs a query in the background, and shows any error instead of calling open.
 func load[A any](desk ui.Desk, src safety.Source, query func(marketplace.View) (A, error), open func(A)) {
 	get := func(ctx context.Context) (A, error) { return safety.ReadAll(ctx, src, query) }
-	ui.Load(desk.Work(), new(ui.Latest), get, func(answer A, err error) {
-		if err != nil {
-			desk.Fail(err)
-			return
-		}
-		open(answer)
-	})
+	deskwork.Load(desk, new(ui.Latest), get, open)
 }

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -82,11 +83,7 @@ func (c *backupCard) use(folder string) {
 }
 
 func (c *backupCard) change(title, done string, do func(context.Context) error, next func()) {
-	c.desk.Long(title, func(ctx context.Context, _ func(int, int)) error { return do(ctx) }, func(err error) {
-		if err != nil {
-			c.desk.Fail(err)
-			return
-		}
+	deskwork.Long(c.desk, title, func(ctx context.Context, _ func(int, int)) error { return do(ctx) }, func() {
 		c.desk.Toast(done, nil)
 		c.load()
 		if next != nil {

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -54,17 +55,8 @@ func (s *screen) logOn(d Desktop) fyne.CanvasObject {
 // problems builds the card for the log.
 func (s *screen) problems(d Desktop) fyne.CanvasObject {
 	save := func() {
-		s.desk.Save("Save the log", "settle-log-"+marketplace.DateOf(s.desk.Now()).String()+".txt", func(path string) {
-			s.desk.Long("Saving the log", func(ctx context.Context, _ func(int, int)) error {
-				return ui.WriteWhole(ctx, path, "The log", d.WriteLog)
-			}, func(err error) {
-				if err != nil {
-					s.desk.Fail(err)
-					return
-				}
-				ui.Saved(s.desk, "The log has been saved to "+path, path)
-			})
-		})
+		file := deskwork.File{Title: "Save the log", Name: "settle-log-" + marketplace.DateOf(s.desk.Now()).String() + ".txt", What: "The log"}
+		file.Save(s.desk, func(ctx context.Context, path string) error { return ui.WriteWhole(ctx, path, file.What, d.WriteLog) })
 	}
 	return xwidget.NewTitledCard("If something goes wrong", xwidget.VBox(look.Space16,
 		xwidget.NewText(xwidget.Body, "Save the log and send it to your coordinator or IT team. "+

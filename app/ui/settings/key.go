@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -130,11 +131,7 @@ func (s *screen) renew() {
 		Body: "The new key will be linked to the old one, so your membership will not change. " +
 			"Check this computer's date first. Settle will try to save any work that has a later date again, with today's date.",
 	}, func() {
-		s.desk.Long("Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		deskwork.Long(s.desk, "Creating a new key", func(ctx context.Context, _ func(int, int)) error { return s.machine.Renew(ctx) }, func() {
 			s.desk.Toast("This computer now has a new key", nil)
 			s.load()
 		})

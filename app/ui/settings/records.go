@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/records"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -23,14 +24,10 @@ func (s *screen) records() fyne.CanvasObject {
 	save := func(folder string) {
 		var saved records.Saved
 		o := records.Options{All: true, Today: marketplace.DateOf(s.desk.Now()), Reference: s.desk.Reference()}
-		s.desk.Long("Exporting the records", func(ctx context.Context, _ func(int, int)) (err error) {
+		deskwork.Long(s.desk, "Exporting the records", func(ctx context.Context, _ func(int, int)) (err error) {
 			saved, err = records.Save(ctx, store, folder, o)
 			return err
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			notes.RemoveAll()
 			for _, note := range saved.Notes {
 				notes.Add(xwidget.NewInsetText(note))

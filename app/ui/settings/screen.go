@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -207,13 +208,9 @@ func (s *screen) about() fyne.CanvasObject {
 func (s *screen) backup() {
 	name := "settle-backup-" + marketplace.DateOf(s.desk.Now()).String() + ".db"
 	s.desk.Save("Save the backup", name, func(path string) {
-		s.desk.Long("Backing up to "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
+		deskwork.Long(s.desk, "Backing up to "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
 			return s.machine.Backup(ctx, path, progress)
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			ui.Saved(s.desk, "The backup has been saved to "+path, filepath.Dir(path))
 		})
 	})
@@ -222,14 +219,10 @@ func (s *screen) backup() {
 func (s *screen) verify() {
 	var entries int
 	var damaged []string
-	s.desk.Long("Checking your data", func(ctx context.Context, progress func(int, int)) (err error) {
+	deskwork.Long(s.desk, "Checking your data", func(ctx context.Context, progress func(int, int)) (err error) {
 		entries, damaged, err = s.machine.Check(ctx, progress)
 		return err
-	}, func(err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func() {
 		s.result.Objects = []fyne.CanvasObject{xwidget.NewBanner(xwidget.BannerSuccess, "", fmt.Sprintf("No problems found. Changes checked: %d.", entries))}
 		if len(damaged) > 0 {
 			s.result.Objects = nil

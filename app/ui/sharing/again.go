@@ -3,6 +3,7 @@ package sharing
 import (
 	"context"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -31,13 +32,9 @@ func (s *screen) joinAgain() {
 }
 
 func (s *screen) rejoin(file, code string) {
-	s.desk.Long("Joining again", func(ctx context.Context, _ func(int, int)) error {
+	deskwork.Long(s.desk, "Joining again", func(ctx context.Context, _ func(int, int)) error {
 		return s.network.JoinAgain(ctx, file, code)
-	}, func(err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func() {
 		s.desk.Toast("The new invitation has been saved. This computer will rejoin when it next connects to another computer.", nil)
 		s.load()
 	})

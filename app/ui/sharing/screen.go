@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -223,14 +224,10 @@ func (s *screen) newKey() {
 		Verb: "Create a new key",
 	}, func() {
 		said := ""
-		s.desk.Long("Creating a new key", func(ctx context.Context, _ func(int, int)) (err error) {
+		deskwork.Long(s.desk, "Creating a new key", func(ctx context.Context, _ func(int, int)) (err error) {
 			said, err = s.network.NewKey(ctx)
 			return err
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
+		}, func() {
 			s.desk.Toast(said, nil)
 			s.load()
 		})

@@ -3,6 +3,7 @@ package standing
 import (
 	"context"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -13,11 +14,7 @@ import (
 func Thank(desk ui.Desk, draft func(context.Context) (thanks.Email, error)) func() {
 	var latest ui.Latest
 	return func() {
-		ui.Load(desk.Work(), &latest, draft, func(e thanks.Email, err error) {
-			if err != nil {
-				desk.Fail(err)
-				return
-			}
+		deskwork.Load(desk, &latest, draft, func(e thanks.Email) {
 			content := xwidget.VBox(look.Space16)
 			for _, warning := range e.Warnings {
 				content.Add(xwidget.NewBanner(xwidget.BannerWarning, "", warning))

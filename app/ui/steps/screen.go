@@ -11,6 +11,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -224,16 +225,9 @@ func (s *screen) save() {
 
 func (s *screen) export() {
 	steps := s.draft
-	s.desk.Save("Export the steps", "steps-"+cmp.Or(s.saved.Org, "system")+".xlsx", func(path string) {
-		s.desk.Long("Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			return ui.WriteWhole(ctx, path, "The steps", intake.StepsAs(path, steps))
-		}, func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-				return
-			}
-			ui.Saved(s.desk, "The steps have been saved as “"+filepath.Base(path)+"” in "+filepath.Dir(path)+".", path)
-		})
+	file := deskwork.File{Title: "Export the steps", Name: "steps-" + cmp.Or(s.saved.Org, "system") + ".xlsx", What: "The list of steps"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		return ui.WriteWhole(ctx, path, file.What, intake.StepsAs(path, steps))
 	})
 }
 
@@ -249,14 +243,10 @@ func (s *screen) read(path string) {
 	var steps marketplace.Template
 	var notes []string
 	saved, ref := s.saved, s.desk.Reference()
-	s.desk.Long("Reading "+filepath.Base(path), func(context.Context, func(int, int)) (err error) {
+	deskwork.Long(s.desk, "Reading "+filepath.Base(path), func(context.Context, func(int, int)) (err error) {
 		steps, notes, err = intake.ReadSteps(path, saved, ref)
 		return err
-	}, func(err error) {
-		if err != nil {
-			s.desk.Fail(err)
-			return
-		}
+	}, func() {
 		s.draft, s.notes = steps, notes
 		if s.show(); s.Leave() == "" {
 			s.desk.Toast(strings.Join(append(notes, "This file does not contain any changes to the steps."), " "), nil)

@@ -1,0 +1,43 @@
+// Package deskwork has the usual ways for a screen to load, run and save in the background.
+package deskwork
+
+import (
+	"context"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/marketplace"
+)
+
+// Load is [ui.Load] for something that the user has just asked for. It shows any error instead of calling show.
+func Load[T any](desk ui.Desk, latest *ui.Latest, get func(context.Context) (T, error), show func(T)) {
+	ui.Load(desk.Work(), latest, get, func(got T, err error) {
+		if err != nil {
+			desk.Fail(err)
+			return
+		}
+		show(got)
+	})
+}
+
+// Long runs a job with a progress panel. It shows any error instead of calling done.
+func Long(desk ui.Desk, title string, run func(ctx context.Context, progress func(done, total int)) error, done func()) {
+	desk.Long(title, run, func(err error) {
+		if err != nil {
+			desk.Fail(err)
+			return
+		}
+		done()
+	})
+}
+
+// Checked returns a [ui.ActForm]'s Run for a command that can be refused while it is built.
+func Checked(desk ui.Desk, toast string, build func() (marketplace.Command, error)) func(func(marketplace.Receipt), func(error)) {
+	return func(done func(marketplace.Receipt), failed func(error)) {
+		c, err := build()
+		if err != nil {
+			failed(err)
+			return
+		}
+		desk.Try(c, toast, done, failed)
+	}
+}

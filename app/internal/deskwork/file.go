@@ -1,0 +1,27 @@
+package deskwork
+
+import (
+	"context"
+	"path/filepath"
+	"strings"
+
+	"settle.example/settle/app/ui"
+)
+
+// File is something that the user can save.
+type File struct {
+	Title, Name string // the dialog's title, and the name that it suggests
+	What        string // starts a sentence: "The report"
+	Advice      string // what to do with the saved file; may be empty
+}
+
+// Save asks where to save, calls write in the background, and then offers to open the file.
+// For personal details, write must use [ui.WriteExport].
+func (f File) Save(desk ui.Desk, write func(ctx context.Context, path string) error) {
+	desk.Save(f.Title, f.Name, func(path string) {
+		name := filepath.Base(path)
+		saved := strings.TrimSpace(f.What + " has been saved as “" + name + "” in " + filepath.Dir(path) + ". " + f.Advice)
+		run := func(ctx context.Context, _ func(int, int)) error { return write(ctx, path) }
+		Long(desk, "Saving "+name, run, func() { ui.Saved(desk, saved, path) })
+	})
+}

@@ -31,14 +31,15 @@ func (s *Shell) folder() string {
 
 // saveDialog is the dialog that asks where to save a file.
 type saveDialog struct {
-	shell  *Shell
-	name   *xwidget.TextField
-	field  *xwidget.Field
-	where  *xwidget.Text
-	folder string
-	suffix string
-	chosen func(path string)
-	close  func()
+	shell    *Shell
+	name     *xwidget.TextField
+	field    *xwidget.Field
+	where    *xwidget.Text
+	folder   string
+	suffix   string
+	chosen   func(path string)
+	close    func()
+	checking bool // so that a second press does not save the file twice
 }
 
 // Save asks for a file name and folder, and confirms before overwriting or using the shared folder. It writes nothing itself.
@@ -68,11 +69,15 @@ func (v *saveDialog) elsewhere() {
 
 // save checks the name in the background, because a network drive can be slow.
 func (v *saveDialog) save() bool {
+	if v.checking {
+		return false
+	}
 	name, problem := fileName(v.name.Text(), v.suffix)
 	if problem != "" {
 		v.field.SetError(problem)
 		return false
 	}
+	v.checking = true
 	s, path := v.shell, filepath.Join(v.folder, name)
 	s.o.Work.Start(func(ctx context.Context) {
 		info, err := os.Stat(path)
@@ -83,6 +88,7 @@ func (v *saveDialog) save() bool {
 			done = func() { v.confirmShared(path) }
 		}
 		s.o.Work.Deliver(func() {
+			v.checking = false
 			switch {
 			case !folder:
 				v.field.SetError("This folder no longer exists. Choose another folder.")

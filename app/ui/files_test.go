@@ -3,6 +3,7 @@ package ui_test
 import (
 	"os"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"testing"
 	"time"
@@ -31,6 +32,26 @@ func filesBench(t *testing.T) (*bench, string) {
 	b := newBench(t, everything, ui.InlineWork())
 	b.SetSetting(ui.SettingFolder, folder)
 	return b, folder
+}
+
+func TestSaveIgnoresASecondPress(t *testing.T) {
+	t.Setenv("HOME", t.TempDir())
+	results := make(chan func(), 100)
+	work := ui.NewWork(t.Context(), func(f func()) { results <- f })
+	b, saves := newBench(t, everything, work), 0
+	b.SetSetting(ui.SettingFolder, t.TempDir())
+	b.Save("Save the nights", "nights.csv", func(string) { saves++ })
+	b.press(fyne.KeyReturn)
+	b.press(fyne.KeyReturn)
+	for work.Busy() {
+		select {
+		case deliver := <-results:
+			deliver()
+		default:
+			runtime.Gosched()
+		}
+	}
+	expect.Equal(t, saves, 1)
 }
 
 func TestSaveAsksForAName(t *testing.T) {

@@ -84,11 +84,12 @@ func TestAFullFormRecordsWhatWasWritten(t *testing.T) {
 	field(t, desk, "Landing date").Control.(*xwidget.DateField).SetValue(time.Date(2027, 7, 7, 0, 0, 0, 0, time.UTC))
 	field(t, desk, "What do they need from a room?").Control.(*xwidget.CheckGroup).SetValues("halal-kitchen")
 	uitest.Press(t, desk, "Add arrival")
+	uitest.Press(t, desk, "Add arrival") // a second press adds nobody
 	if len(desk.Done) != 1 {
 		for _, l := range []string{"Given name", "Staff group", "Landing date", "Landing time", "Workplace", "Nights needed", "Maximum rent"} {
 			t.Logf("%s: %q", l, field(t, desk, l).Error)
 		}
-		t.Fatal("nothing was recorded")
+		t.Fatalf("%d commands ran", len(desk.Done))
 	}
 	got := desk.Done[0].(marketplace.RecordArrival)
 	// Six o'clock in July is five in UTC: the United Kingdom is on summer time.

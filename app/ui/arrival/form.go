@@ -30,6 +30,7 @@ type form struct {
 	personal marketplace.Personal
 	spoken   []string
 	touched  bool
+	saving   bool                        // so that a second press does not add the person twice
 	reported *marketplace.ArrivalMessage // the email about a changed flight that the user is entering
 
 	plans firstPlans // of a new arrival
@@ -349,6 +350,7 @@ func (f *form) changed() bool {
 
 // refused shows a command's error at its field if it has one, which opens the field's fold.
 func (f *form) refused(err error) {
+	f.saving = false
 	var refusal *marketplace.Error
 	if errors.As(err, &refusal) && f.refusable[refusal.Field] != nil {
 		f.refusable[refusal.Field].SetError(marketplace.Sentence(err))
@@ -385,9 +387,10 @@ func (f *form) save() {
 	for _, step := range slices.Concat(f.readers, f.checks) {
 		step()
 	}
-	if !f.summary.Update() {
+	if !f.summary.Update() || f.saving {
 		return
 	}
+	f.saving = true
 	s, facts, personal := f.s, f.facts, f.personal
 	if f.id.IsZero() {
 		s.desk.Try(f.unlessExpired(marketplace.RecordArrival{Facts: facts, Personal: personal}), "This person has been added to Arrivals.", func(r marketplace.Receipt) {

@@ -39,6 +39,7 @@ type requestDialog struct {
 	warning  *xwidget.Banner
 	warned   string
 	checking ui.Latest
+	sending  bool
 }
 
 // ask reads who may be asked for, then opens the dialog.
@@ -50,8 +51,8 @@ func (s *screen) ask() {
 	if !s.desk.Me().Roles.Has(marketplace.RoleCoordinator) {
 		f.Org = s.desk.Me().Org
 	}
-	deskwork.Load(s.desk, &s.coming, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) },
-		s.askAmong)
+	read := func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) }
+	deskwork.Load(s.desk, &s.coming, read, s.askAmong)
 }
 
 func (s *screen) askAmong(rows []marketplace.ArrivalRow) {
@@ -159,12 +160,17 @@ func (a *requestDialog) send() {
 		switch {
 		case found.askedEnough:
 			a.summary.Update("You cannot ask this volunteer at the moment. Choose someone else, or try again later.")
+		case a.sending: // a second press
 		case len(found.cautions) == 0 || seen:
+			a.sending = true
 			shown := caution.Shown(request, found.cautions...)
 			s.desk.Try(shown, "You have asked "+cmp.Or(s.detail.Volunteer, "the volunteer")+" to help "+name(r)+".", func(marketplace.Receipt) {
 				a.close()
 				s.load()
-			}, func(err error) { a.summary.Update(marketplace.Sentence(err)) })
+			}, func(err error) {
+				a.sending = false
+				a.summary.Update(marketplace.Sentence(err))
+			})
 		}
 	})
 }

@@ -33,6 +33,7 @@ func TestADirectRequestWarnsOfAManagerAndStopsAtTheFourth(t *testing.T) {
 	uitest.Wants(t, dialog.Content, "may be this person’s manager")
 	expect.Len(t, desk.Done, 0)
 	dialog.Verbs[0].Do()
+	dialog.Verbs[0].Do() // a second press
 	expect.Len(t, desk.Done, 1)
 
 	for range 3 {

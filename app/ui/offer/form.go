@@ -19,6 +19,7 @@ type form struct {
 	s       *screen
 	was     *marketplace.OfferDetail // nil for a new one
 	touched bool
+	saving  bool                    // so that a second press does not make the offer twice
 	picked  []marketplace.OfferKind // in the order of choices
 
 	volunteer *volunteerChoice
@@ -198,11 +199,15 @@ func (f *form) cancel() {
 // save validates the form and runs its command.
 func (f *form) save() {
 	facts, ok := f.read()
-	if !ok {
+	if !ok || f.saving {
 		return
 	}
+	f.saving = true
 	s := f.s
-	failed := func(err error) { f.summary.Update(marketplace.Sentence(err)) }
+	failed := func(err error) {
+		f.saving = false
+		f.summary.Update(marketplace.Sentence(err))
+	}
 	title, note := strings.TrimSpace(f.title.Text()), strings.TrimSpace(f.note.Text())
 	if f.was == nil {
 		made := f.abroad.before(f.offers(facts, title, note), s.desk.Me().Person)

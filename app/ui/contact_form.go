@@ -4,6 +4,9 @@ import (
 	"context"
 	"slices"
 
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -48,7 +51,7 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 		f.Title, f.Body = "Your contact details", "Only you, your trust’s leads and the coordinators can see your contact "+
 			"details. Any computer that sends your trust’s emails from Settle can read your email address. "+phoneShared(me)
 		options[0].Label = "Email me about requests and changes"
-		name, f.paired = me.Name, true
+		name = me.Name
 		f.Done = func(marketplace.Receipt) { // so that the box on the pack's page shows what the pack will say
 			if was.Phone != "" && desk.Setting(SettingPhone) == was.Phone {
 				desk.SetSetting(SettingPhone, phone.Text())
@@ -71,6 +74,12 @@ func contactForm(desk Desk, was marketplace.ContactDetails, name string) ActForm
 	if own {
 		f.Fields = append(f.Fields, xwidget.NewField("Can your recruitment leads answer requests for you?",
 			"Nobody else can change your choice.", whoAnswers))
+	}
+	if own { // the first 2 fields share a line, so that the longer form fits a small screen
+		f.Content = []fyne.CanvasObject{xwidget.Columns(2, 200, look.Space16, f.Fields[0], f.Fields[1])}
+		for _, field := range f.Fields[2:] {
+			f.Content = append(f.Content, field)
+		}
 	}
 	f.Command = func() marketplace.Command {
 		if _, err := marketplace.CheckEmail(email.Text()); err != nil {

@@ -28,33 +28,23 @@ func OwnWords(me marketplace.Me) string {
 
 // Ask shows the dialog, which stays open on an error. done runs after the erasure and may be nil. There is no undo.
 func (e Erasing) Ask(desk Desk, done func()) {
-	wrong := xwidget.NewErrorSummary()
-	content := xwidget.VBox(look.Space16, wrong,
-		xwidget.NewText(xwidget.Body, "You cannot undo this or get the details back from another computer. "+
-			"The details will still be in any backups and files that have already been saved."),
-		lines("These details will be erased from each computer, unless it has been removed", e.Goes), lines("These details will be kept", e.Stays))
-	if e.Note != "" {
-		content.Add(xwidget.NewText(xwidget.Muted, e.Note))
+	form := ActForm{
+		Title: e.Title, Verb: e.Verb, Cancel: "Cancel", Destructive: true,
+		Toast: "The details have been erased from this computer. Other computers will erase them when they next connect.",
+		Body: "You cannot undo this or get the details back from another computer. " +
+			"The details will still be in any backups and files that have already been saved.",
+		Content: []fyne.CanvasObject{
+			lines("These details will be erased from each computer, unless it has been removed", e.Goes), lines("These details will be kept", e.Stays),
+		},
+		Command: func() marketplace.Command { return e.Command },
 	}
-	busy := false
-	var dismiss func()
-	dismiss = desk.Dialog(e.Title, content, Verb{Text: "Cancel", Kind: xwidget.Secondary}, Verb{Text: e.Verb, Kind: xwidget.Destructive, Do: func() bool {
-		if busy {
-			return false
-		}
-		busy = true
-		desk.Try(e.Command, "The details have been erased from this computer. "+
-			"Other computers will erase them when they next connect.", func(marketplace.Receipt) {
-			dismiss()
-			if done != nil {
-				done()
-			}
-		}, func(err error) {
-			busy = false
-			wrong.Update(marketplace.Sentence(err))
-		})
-		return false
-	}})
+	if e.Note != "" {
+		form.Content = append(form.Content, xwidget.NewText(xwidget.Muted, e.Note))
+	}
+	if done != nil {
+		form.Done = func(marketplace.Receipt) { done() }
+	}
+	form.Show(desk)
 }
 
 // lines returns a heading over short lines, each with a dash.

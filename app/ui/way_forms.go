@@ -2,61 +2,13 @@ package ui
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
-	"fyne.io/fyne/v2"
-
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
-
-// ActForm is a dialog that ends in a command.
-type ActForm struct {
-	Title, Body, Verb, Toast string
-	Fields                   []*xwidget.Field
-	// Command reads the fields. It returns nil after it has set an error on one.
-	Command func() marketplace.Command
-	// Done, if set, is called once the command has succeeded.
-	Done func(marketplace.Receipt)
-
-	paired bool // the first 2 fields share a line, so that a long form fits a small screen
-}
-
-// Show opens the dialog. It stays open, showing any error, until the command succeeds.
-func (f ActForm) Show(desk Desk) {
-	wrong := xwidget.NewErrorSummary(f.Fields...)
-	parts := []fyne.CanvasObject{wrong, xwidget.NewText(xwidget.Body, f.Body)}
-	for _, field := range f.Fields {
-		parts = append(parts, field)
-	}
-	if f.paired {
-		parts = slices.Replace(parts, 2, 4, fyne.CanvasObject(xwidget.Columns(2, 200, look.Space16, parts[2], parts[3])))
-	}
-	var dismiss func()
-	busy := false
-	dismiss = desk.Dialog(f.Title, xwidget.VBox(look.Space16, parts...), Verb{Text: "Not now", Kind: xwidget.Secondary},
-		Verb{Text: f.Verb, Kind: xwidget.Primary, Do: func() bool {
-			for _, field := range f.Fields {
-				field.SetError("")
-			}
-			if c := f.Command(); wrong.Update() && !busy {
-				busy = true
-				desk.Try(c, f.Toast, func(r marketplace.Receipt) {
-					if dismiss(); f.Done != nil {
-						f.Done(r)
-					}
-				}, func(err error) {
-					busy = false
-					wrong.Update(marketplace.Sentence(err))
-				})
-			}
-			return false
-		}})
-}
 
 // NightsField asks for nights. read returns false after it has set an error on the field.
 func NightsField(desk Desk, proposed marketplace.Range) (field *xwidget.Field, read func() (marketplace.Range, bool)) {

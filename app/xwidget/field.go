@@ -22,6 +22,8 @@ type Field struct {
 	Error string
 	// Control is the input.
 	Control Input
+	// Key is the name by which a refusal points at this field. It may be empty.
+	Key string
 
 	label, hint, err *Text
 	bar              *Surface
@@ -69,6 +71,12 @@ func clearError(choice Input) {
 			relayoutAround(outer)
 		}
 	}
+}
+
+// WithKey sets Key and returns f.
+func (f *Field) WithKey(key string) *Field {
+	f.Key = key
+	return f
 }
 
 // Check shows or clears err's message, and reports whether err is nil.

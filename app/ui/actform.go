@@ -1,0 +1,152 @@
+package ui
+
+import (
+	"cmp"
+	"errors"
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
+
+// ActForm is a dialog that ends in a command. A refusal is shown at the field whose Key it names, or else at the top.
+type ActForm struct {
+	Title, Body, Verb, Toast string
+	// Cancel is the label of the other button. The default is "Not now".
+	Cancel      string
+	Destructive bool
+
+	Fields []*xwidget.Field
+	// Content, if set, is shown instead of Fields. Fields then only needs those that are folded away or added later.
+	Content []fyne.CanvasObject
+	// Box, if set, is the container to add everything to. It may be wide, or start with a banner.
+	Box *fyne.Container
+
+	// Command reads the fields. Nothing runs if it sets an error on one, or returns nil.
+	Command func() marketplace.Command
+	// Run replaces Command and Toast where they are not enough. It must end in done or failed. After setting an error on
+	// a field, it passes nil to failed.
+	Run func(done func(marketplace.Receipt), failed func(error))
+	// Done, if set, is called once the command has succeeded.
+	Done func(marketplace.Receipt)
+}
+
+// Show opens the dialog. It stays open, showing any error, until the command succeeds.
+func (f ActForm) Show(desk Desk) { f.ShowClosable(desk) }
+
+// ShowClosable is Show for a dialog with a link or button of its own that closes it.
+func (f ActForm) ShowClosable(desk Desk) (dismiss func()) {
+	d := &actDialog{ActForm: f, desk: desk}
+	d.layOut()
+	verb := Verb{Text: f.Verb, Kind: xwidget.Primary, Do: d.submit}
+	if f.Destructive {
+		verb.Kind = xwidget.Destructive
+	}
+	d.dismiss = desk.Dialog(f.Title, d.Box, Verb{Text: cmp.Or(f.Cancel, "Not now"), Kind: xwidget.Secondary}, verb)
+	return d.dismiss
+}
+
+// actDialog is an ActForm that is open.
+type actDialog struct {
+	ActForm
+	desk    Desk
+	summary *xwidget.ErrorSummary
+	dismiss func()
+	busy    bool // so that a second press runs nothing
+}
+
+func (d *actDialog) layOut() {
+	if d.Content == nil {
+		for _, field := range d.Fields {
+			d.Content = append(d.Content, field)
+		}
+	} else {
+		found := fieldsIn(d.Content, true)
+		others := slices.DeleteFunc(slices.Clone(d.Fields), func(f *xwidget.Field) bool { return slices.Contains(found, f) })
+		d.Fields = append(found, others...)
+	}
+	if d.Box == nil {
+		d.Box = xwidget.VBox(look.Space16)
+	}
+	d.summary = xwidget.NewErrorSummary(d.Fields...)
+	d.Box.Add(d.summary)
+	if d.Body != "" {
+		d.Box.Add(xwidget.NewText(xwidget.Body, d.Body))
+	}
+	d.Box.Objects = append(d.Box.Objects, d.Content...)
+}
+
+func (d *actDialog) submit() (closes bool) {
+	if d.busy {
+		return false
+	}
+	for _, field := range d.Fields {
+		field.SetError("")
+	}
+	if d.Run != nil {
+		d.busy = true
+		d.Run(d.succeeded, d.failed)
+		return false
+	}
+	c := d.Command()
+	if valid := d.summary.Update(); valid && c != nil {
+		d.busy = true
+		d.desk.Try(c, d.Toast, d.succeeded, d.failed)
+	}
+	return false
+}
+
+func (d *actDialog) succeeded(r marketplace.Receipt) {
+	d.dismiss()
+	if d.Done != nil {
+		d.Done(r)
+	}
+}
+
+func (d *actDialog) failed(err error) {
+	d.busy = false
+	switch field := d.fieldNamedBy(err); {
+	case err == nil:
+		d.summary.Update()
+	case field == nil:
+		d.summary.Update(marketplace.Sentence(err))
+	case slices.Contains(fieldsIn(d.Content, false), field):
+		d.summary.Update() // a summary would repeat the only error, and a long form has no room for both
+		field.SetError(marketplace.Sentence(err))
+	default: // the field may be out of sight
+		field.SetError(marketplace.Sentence(err))
+		d.summary.Update()
+	}
+}
+
+func (d *actDialog) fieldNamedBy(err error) *xwidget.Field {
+	refusal, ok := errors.AsType[*marketplace.Error](err)
+	if !ok || refusal.Field == "" {
+		return nil
+	}
+	for _, field := range d.Fields {
+		if field.Key == refusal.Field {
+			return field
+		}
+	}
+	return nil
+}
+
+// fieldsIn looks inside containers, but not inside widgets such as folds and cards.
+func fieldsIn(objects []fyne.CanvasObject, withHidden bool) (fields []*xwidget.Field) {
+	for _, o := range objects {
+		if !o.Visible() && !withHidden {
+			continue
+		}
+		switch o := o.(type) {
+		case *xwidget.Field:
+			fields = append(fields, o)
+		case *fyne.Container:
+			fields = append(fields, fieldsIn(o.Objects, withHidden)...)
+		}
+	}
+	return fields
+}

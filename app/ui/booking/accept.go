@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -13,30 +14,30 @@ import (
 
 // accept shows the terms, and then records the host's acceptance. A lead may have received it by phone.
 func (s *screen) accept() {
-	q := question{
-		title: "Accept this guest?", verb: "Accept", kind: xwidget.Primary, keep: "Not yet",
-		toast:   "You have accepted the request. Next, " + s.lead() + " needs to confirm the booking.",
-		command: always(marketplace.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
+	q := ui.ActForm{
+		Title: "Accept this guest?", Verb: "Accept", Cancel: "Not yet",
+		Toast:   "You have accepted the request. Next, " + s.lead() + " needs to confirm the booking.",
+		Command: always(marketplace.AcceptBooking{Booking: s.b.Booking, OnlyIfRead: true}),
 	}
 	if s.b.Tenancy != "" {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
+		q.Content = append(q.Content, xwidget.NewBanner(xwidget.BannerWarning, "Get advice first", s.b.Tenancy))
 	}
-	q.body = append(q.body, s.toAgree())
+	q.Content = append(q.Content, s.toAgree())
 	if s.b.Note != "" {
-		q.body = append(q.body, xwidget.NewInsetText(standing.LeadsNote+s.b.Note))
+		q.Content = append(q.Content, xwidget.NewInsetText(standing.LeadsNote+s.b.Note))
 	}
 	switch {
 	case s.isHost():
 		s.explainToHost(&q)
 	case s.hasHost():
-		q.title, q.verb = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance"
-		q.toast = "You have recorded that " + s.hostPerson() + " accepted by phone."
-		q.body = append(q.body, paragraph("Read these details to the host first. "+whoGetsAddress("the host’s")))
-		q.command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
+		q.Title, q.Verb = "Did "+s.hostPerson()+" accept by phone?", "Record acceptance"
+		q.Toast = "You have recorded that " + s.hostPerson() + " accepted by phone."
+		q.Content = append(q.Content, paragraph("Read these details to the host first. "+whoGetsAddress("the host’s")))
+		q.Command = always(marketplace.AcceptBooking{Booking: s.b.Booking, Via: marketplace.ViaPhone})
 	default:
-		q.body = append(q.body, paragraph(whoGetsAddress("the room’s")))
+		q.Content = append(q.Content, paragraph(whoGetsAddress("the room’s")))
 	}
-	s.ask(q)
+	q.Show(s.desk)
 }
 
 // toAgree shows what accepting or confirming agrees to.
@@ -58,17 +59,17 @@ func (s *screen) toAgree() fyne.CanvasObject {
 }
 
 // explainToHost says who gets the address, and what an acceptance on a second computer will wait for.
-func (s *screen) explainToHost(q *question) {
-	q.body = append(q.body, paragraph(whoGetsAddress("your")))
+func (s *screen) explainToHost(q *ui.ActForm) {
+	q.Content = append(q.Content, paragraph(whoGetsAddress("your")))
 	if s.awaitsOwnAnswer() {
-		q.toast = "You have accepted the booking."
+		q.Toast = "You have accepted the booking."
 	} else if keeper := s.b.Turn.Keeper; keeper.Hosts && !keeper.Here {
-		q.toast = "Your answer has been saved. It will take effect when your other computer connects."
-		q.body = append(q.body, paragraph("The nights will be held when your other computer connects. "+
+		q.Toast = "Your answer has been saved. It will take effect when your other computer connects."
+		q.Content = append(q.Content, paragraph("The nights will be held when your other computer connects. "+
 			"If you cannot use that computer, accept and then select “Manage on this computer”."))
 	}
 	if s.b.AwaitsAddress {
-		q.body = append(q.body, paragraph("This computer has not received your address yet, and will share it when it arrives. "+
+		q.Content = append(q.Content, paragraph("This computer has not received your address yet, and will share it when it arrives. "+
 			"You can also enter it again on the Home page."))
 	}
 }

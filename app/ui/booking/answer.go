@@ -20,8 +20,8 @@ func withNights(r marketplace.Range) string {
 }
 
 // always wraps a command that needs no input.
-func always(c marketplace.Command) func() (marketplace.Command, bool) {
-	return func() (marketplace.Command, bool) { return c, true }
+func always(c marketplace.Command) func() marketplace.Command {
+	return func() marketplace.Command { return c }
 }
 
 // send sends a draft. It can be undone, so it asks nothing.
@@ -75,7 +75,7 @@ const whoSeesReason = "The host, the leads at both trusts and coordinators will 
 // reasonField returns a field that takes one of several reasons.
 func reasonField(label, hint string, reasons []marketplace.Reason) (*xwidget.Select, *xwidget.Field) {
 	choose := xwidget.NewSelect("Select a reason", reasonOptions(reasons), nil)
-	return choose, xwidget.NewField(label, hint, choose)
+	return choose, xwidget.NewField(label, hint, choose).WithKey("reason")
 }
 
 func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
@@ -87,27 +87,25 @@ func reasonOptions(reasons []marketplace.Reason) []xwidget.Option {
 }
 
 // reasonIn returns the chosen reason, or sets an error on the field.
-func reasonIn(choose *xwidget.Select, f *xwidget.Field) (marketplace.Reason, bool) {
+func reasonIn(choose *xwidget.Select, f *xwidget.Field) marketplace.Reason {
 	r, err := marketplace.ParseReason(choose.Value())
 	if err != nil {
 		f.SetError("Select the reason that fits best.")
-		return 0, false
 	}
-	return r, true
+	return r
 }
 
 func (s *screen) decline() {
 	choose, why := reasonField("Reason", "The leads at both trusts and coordinators will see your reason. It will help them find another room.", declineReasons)
 	s.explainSafety(choose, why, func() marketplace.Side { return marketplace.SideGuest })
-	s.ask(question{
-		title: "Decline this request?", verb: "Decline", kind: xwidget.Destructive, keep: "Go back", toast: "You have declined " +
+	ui.ActForm{
+		Title: "Decline this request?", Verb: "Decline", Destructive: true, Cancel: "Go back", Toast: "You have declined " +
 			"the request, so " + s.lead() + " will look for another room.",
-		body: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why}, fields: []field{{"reason", why}},
-		command: func() (marketplace.Command, bool) {
-			r, ok := reasonIn(choose, why)
-			return marketplace.DeclineBooking{Booking: s.b.Booking, Reason: r}, ok
+		Content: []fyne.CanvasObject{listing.Declining(s.guest(), s.today()), why},
+		Command: func() marketplace.Command {
+			return marketplace.DeclineBooking{Booking: s.b.Booking, Reason: reasonIn(choose, why)}
 		},
-	})
+	}.Show(s.desk)
 }
 
 func (s *screen) release() {
@@ -148,14 +146,13 @@ func (s *screen) cancel() {
 	if host, guest := s.sides(); host && guest {
 		body = append(body, xwidget.NewField("Who is cancelling?", "", who))
 	}
-	s.ask(question{
-		title: "Cancel this booking?", verb: "Cancel booking", kind: xwidget.Destructive, keep: "Go back", toast: "The booking has been cancelled.",
-		body: append(body, why), fields: []field{{"reason", why}},
-		command: func() (marketplace.Command, bool) {
-			r, ok := reasonIn(choose, why)
-			return marketplace.CancelBooking{Booking: s.b.Booking, Side: side, Reason: r}, ok
+	ui.ActForm{
+		Title: "Cancel this booking?", Verb: "Cancel booking", Destructive: true, Cancel: "Go back", Toast: "The booking has been cancelled.",
+		Content: append(body, why),
+		Command: func() marketplace.Command {
+			return marketplace.CancelBooking{Booking: s.b.Booking, Side: side, Reason: reasonIn(choose, why)}
 		},
-	})
+	}.Show(s.desk)
 }
 
 func reasonsOf(side marketplace.Side) []marketplace.Reason {

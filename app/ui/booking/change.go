@@ -96,13 +96,13 @@ func (s *screen) agree(c *marketplace.BookingChange) {
 	for _, warning := range s.b.beforeAgreeing {
 		body = append(body, xwidget.NewText(xwidget.Strong, warning))
 	}
-	s.ask(question{
-		title: "Accept this change?", verb: "Accept change", kind: xwidget.Primary, keep: "Not yet", toast: "You have accepted " +
+	ui.ActForm{
+		Title: "Accept this change?", Verb: "Accept change", Cancel: "Not yet", Toast: "You have accepted " +
 			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
 			"receives your answer.",
-		body:    body,
-		command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, s.b.beforeAgreeing...)),
-	})
+		Content: body,
+		Command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, s.b.beforeAgreeing...)),
+	}.Show(s.desk)
 }
 
 func (s *screen) agreeRent(c *marketplace.BookingChange) {
@@ -150,32 +150,32 @@ func (s *screen) propose() {
 	dates.OnRange = func(time.Time, time.Time) { tell() }
 	rent.OnChanged = func(string) { tell() }
 	tell()
-	q := question{
-		title: "Propose a change", verb: "Propose change", kind: xwidget.Primary, keep: "Not now", toast: "You have proposed " +
+	q := ui.ActForm{
+		Title: "Propose a change", Verb: "Propose change", Toast: "You have proposed " +
 			"the change. You now need to wait for an answer.",
-		body:   []fyne.CanvasObject{paragraph("The booking will stay the same until the change is accepted."), nights, warning, price, sum},
-		fields: []field{{"dates", nights}, {"rent", price}},
-		command: func() (marketplace.Command, bool) {
+		Body:    "The booking will stay the same until the change is accepted.",
+		Content: []fyne.CanvasObject{nights.WithKey("dates"), warning, price.WithKey("rent"), sum},
+		Command: func() marketplace.Command {
 			_, _, err := dates.Value()
 			_, wrong := rent.Pence()
 			fine := nights.Check(err)
 			if !price.Check(wrong) || !fine {
-				return nil, false
+				return nil
 			}
 			r, week, ok := s.proposed(dates, rent)
 			if !ok {
 				nights.Check(errors.New("Enter both dates.")) //nolint:staticcheck // shown as it is
-				return nil, false
+				return nil
 			}
 			change := marketplace.ProposeChange{Booking: s.b.Booking, Dates: r, Week: week, OwnRoom: s.changesAlone()}
-			return caution.Shown(change, warning.Content), true
+			return caution.Shown(change, warning.Content)
 		},
 	}
 	if s.changesAlone() {
-		q.title, q.verb, q.toast = "Change booking", "Save change", "Your change has been saved."
-		q.body[0] = paragraph(ownroom.Changes)
+		q.Title, q.Verb, q.Toast = "Change booking", "Save change", "Your change has been saved."
+		q.Body = ownroom.Changes
 	}
-	s.ask(q)
+	q.Show(s.desk)
 }
 
 // proposed returns the form's values if they are valid.

@@ -39,37 +39,37 @@ func (s *screen) openIfAsked() {
 // confirm first shows the cautions. A lead who manages the room can enter its address in the same step.
 func (s *screen) confirm() {
 	confirm := caution.Shown(marketplace.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
-	q := question{
-		title: "Confirm this booking?", verb: "Confirm", kind: xwidget.Primary, keep: "Not yet",
-		toast:   "The booking for " + s.guest() + " is confirmed.",
-		body:    []fyne.CanvasObject{paragraph("You are booking “" + s.b.RoomTitle + "”.")},
-		command: always(confirm),
+	q := ui.ActForm{
+		Title: "Confirm this booking?", Verb: "Confirm", Cancel: "Not yet",
+		Toast:   "The booking for " + s.guest() + " is confirmed.",
+		Content: []fyne.CanvasObject{paragraph("You are booking “" + s.b.RoomTitle + "”.")},
+		Command: always(confirm),
 	}
 	for _, warning := range s.b.beforeConfirming {
-		q.body = append(q.body, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+		q.Content = append(q.Content, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
-	q.body = append(q.body, s.toAgree())
+	q.Content = append(q.Content, s.toAgree())
 	switch {
 	case !s.lacks().Address:
-		q.body = append(q.body, xwidget.NewInsetText("After you confirm, you will be able to see the address and create "+
+		q.Content = append(q.Content, xwidget.NewInsetText("After you confirm, you will be able to see the address and create "+
 			"the arrival pack."))
 	case s.b.room.Mine:
 		s.askForAddress(&q, confirm)
 	}
-	s.ask(q)
+	q.Show(s.desk)
 }
 
-func (s *screen) askForAddress(q *question, confirm marketplace.Command) {
+func (s *screen) askForAddress(q *ui.ActForm, confirm marketplace.Command) {
 	address := xwidget.NewTextField("")
 	address.MaxLength = marketplace.MaxLine
 	f := xwidget.NewField("Address (optional)", "If you know the address, enter it now, including the postcode", address)
-	q.body, q.fields = append(q.body, f), []field{{"address", f}}
-	q.command = func() (marketplace.Command, bool) {
+	q.Content = append(q.Content, f.WithKey("address"))
+	q.Command = func() marketplace.Command {
 		if text := strings.TrimSpace(address.Text()); text != "" {
 			give := marketplace.GiveAddress{Rooms: []marketplace.ID{s.b.Room}, Address: text}
-			return marketplace.Batch{Commands: []marketplace.Command{give, confirm}}, true
+			return marketplace.Batch{Commands: []marketplace.Command{give, confirm}}
 		}
-		return confirm, true
+		return confirm
 	}
 }
 

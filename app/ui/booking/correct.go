@@ -33,7 +33,7 @@ type correctionForm struct {
 func (s *screen) correct() {
 	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space4)}
 	var options []xwidget.Option
-	var fields []field
+	var fields []*xwidget.Field
 	for _, slip := range s.slips() {
 		f.parts[slip.label] = slip.build(f)
 		options = append(options, xwidget.Option{Value: slip.label, Label: slip.label})
@@ -46,16 +46,16 @@ func (s *screen) correct() {
 		f.choice.SetValue(options[0].Value)
 		f.chosen()
 	}
-	s.ask(question{
-		title: correctLabel, verb: "Save correction", kind: xwidget.Primary, keep: "Cancel",
-		body: []fyne.CanvasObject{f.wrong, f.inputs, f.outcome}, fields: append(fields, field{"slip", f.wrong}),
-		command: f.command,
-		done:    f.saved,
-	})
+	ui.ActForm{
+		Title: correctLabel, Verb: "Save correction", Cancel: "Cancel",
+		Content: []fyne.CanvasObject{f.wrong.WithKey("slip"), f.inputs, f.outcome}, Fields: fields,
+		Command: f.command,
+		Done:    f.saved,
+	}.Show(s.desk)
 }
 
 // saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
-func (f *correctionForm) saved() {
+func (f *correctionForm) saved(marketplace.Receipt) {
 	ui.Load(f.desk.Work(), &f.previews, func(ctx context.Context) (marketplace.BookingDetail, error) {
 		return f.data.BookingDetail(ctx, f.id)
 	}, func(d marketplace.BookingDetail, _ error) {
@@ -90,16 +90,17 @@ func (f *correctionForm) read(mark bool) (marketplace.CorrectBooking, bool) {
 	return c, ready
 }
 
-func (f *correctionForm) command() (marketplace.Command, bool) {
+func (f *correctionForm) command() marketplace.Command {
 	c, ready := f.read(true)
 	switch {
 	case f.choice.Value() == "":
 		f.wrong.SetError("Select what is wrong.")
 	case ready && f.unchanged == c:
 		f.wrong.SetError("You have not changed anything. Enter the correct details.")
-		ready = false
+	case ready:
+		return caution.Shown(c, f.cautions...)
 	}
-	return caution.Shown(c, f.cautions...), ready
+	return nil
 }
 
 func (f *correctionForm) preview() {

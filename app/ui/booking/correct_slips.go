@@ -23,7 +23,7 @@ type slip struct {
 // slipPart is the questions for one slip.
 type slipPart struct {
 	content   fyne.CanvasObject
-	fields    []field
+	fields    []*xwidget.Field
 	needsHost bool // they agree, or are told
 	fill      func(c *marketplace.CorrectBooking, mark bool) (ready bool)
 }
@@ -75,7 +75,7 @@ func (f *correctionForm) dates() slipPart {
 	}
 	why.Hidden = f.b.LeftOn.IsZero() || f.b.LeftOn >= f.b.Dates.To
 	return slipPart{
-		content: xwidget.VBox(look.Space16, nights, why), fields: []field{{"dates", nights}}, needsHost: true,
+		content: xwidget.VBox(look.Space16, nights, why), fields: []*xwidget.Field{nights.WithKey("dates")}, needsHost: true,
 		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
 			if reason, err := marketplace.ParseReason(choose.Value()); err == nil && reason != was && !why.Hidden {
 				c.Reason = &reason
@@ -94,7 +94,7 @@ func (f *correctionForm) rent() slipPart {
 	amount.OnChanged, day.OnDate = func(string) { f.preview() }, func(time.Time) { f.preview() }
 	rent, from := xwidget.NewField("Correct rent", "", amount), xwidget.NewField("From the night of", "", day)
 	return slipPart{
-		content: xwidget.Columns(2, 200, look.Space16, rent, from), fields: []field{{"rent", rent}, {"from", from}}, needsHost: true,
+		content: xwidget.Columns(2, 200, look.Space16, rent, from), fields: []*xwidget.Field{rent.WithKey("rent"), from.WithKey("from")}, needsHost: true,
 		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
 			pence, badRent := amount.Pence()
 			if badRent == nil && pence == 0 {
@@ -141,7 +141,7 @@ func (f *correctionForm) reinstate() slipPart {
 	nights, fill := f.nightsField()
 	text := paragraph("Settle will book the room again, with the same rent, deposit and payment terms.")
 	return slipPart{
-		content: xwidget.VBox(look.Space16, text, nights), fields: []field{{"dates", nights}}, needsHost: true,
+		content: xwidget.VBox(look.Space16, text, nights), fields: []*xwidget.Field{nights.WithKey("dates")}, needsHost: true,
 		fill: func(c *marketplace.CorrectBooking, mark bool) bool {
 			c.Reinstate = true
 			return fill(c, mark)

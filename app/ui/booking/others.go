@@ -232,28 +232,29 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 		who = s.guest()
 		after, toast = "The host will only see that the stay has ended.", " has moved."
 	}
-	body, fields := []fyne.CanvasObject{paragraph(after + " You cannot undo this."), to}, []field{{"to", to}}
+	body := []fyne.CanvasObject{paragraph(after + " You cannot undo this."), to.WithKey("to")}
 	last := min(s.today(), s.b.Dates.To)
 	d, on := s.dayField("When did they move?", "", s.b.ArrivedOn, last, last)
 	staying := s.b.State == marketplace.StateArrived
 	if staying {
-		body, fields = append(body, on), append(fields, field{"on", on})
+		body = append(body, on)
 	}
-	s.ask(question{
-		title: "Move to another room", verb: "Move guest", kind: xwidget.Primary, keep: "Not yet", toast: who + toast,
-		body: body, fields: fields,
-		command: func() (marketplace.Command, bool) {
+	ui.ActForm{
+		Title: "Move to another room", Verb: "Move guest", Cancel: "Not yet", Toast: who + toast,
+		Content: body,
+		Command: func() marketplace.Command {
 			id, err := marketplace.ParseID(choose.Value())
-			c, ok := marketplace.MoveBooking{Booking: s.b.Booking, To: id}, to.Check(err)
-			if staying && ok {
-				c.On, ok = dayIn(d, on)
+			to.Check(err)
+			c := marketplace.MoveBooking{Booking: s.b.Booking, To: id}
+			if staying {
+				c.On = dayIn(d, on)
 			}
-			return c, ok
+			return c
 		},
-		done: func() { // a move does not record the arrival in the new room
+		Done: func(marketplace.Receipt) { // a move does not record the arrival in the new room
 			if id, err := marketplace.ParseID(choose.Value()); staying && err == nil {
 				s.desk.Go(ui.ToID(ui.PageBooking, id).Set("do", "arrived"))
 			}
 		},
-	})
+	}.Show(s.desk)
 }

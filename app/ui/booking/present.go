@@ -21,19 +21,19 @@ func (s *screen) dayField(label, hint string, least, most, suggested marketplace
 	}
 	d.Max = most.Time()
 	d.SetValue(suggested.Time())
-	return d, xwidget.NewField(label, hint, d)
+	return d, xwidget.NewField(label, hint, d).WithKey("on")
 }
 
-// dayIn returns a field's date, or sets an error on the field.
-func dayIn(d *xwidget.DateField, f *xwidget.Field) (marketplace.Date, bool) {
+// dayIn returns a field's date, or zero after setting an error on the field.
+func dayIn(d *xwidget.DateField, f *xwidget.Field) marketplace.Date {
 	t, err := d.Value()
 	if err == nil && t.IsZero() {
 		err = xwidget.ErrNoDay
 	}
 	if !f.Check(err) {
-		return 0, false
+		return 0
 	}
-	return ui.DateOf(t), true
+	return ui.DateOf(t)
 }
 
 // maxCorrectionDays is how many days back a date can be corrected.
@@ -45,16 +45,14 @@ func (s *screen) arrived() {
 	d, on := s.dayField("When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter "+
 		"the day before.", last-maxCorrectionDays, last,
 		min(s.b.Dates.From, marketplace.NightOf(s.now())))
-	s.ask(question{
-		title: "Record that " + s.guest() + " arrived", verb: "Record arrival", kind: xwidget.Primary, keep: "Not yet",
-		toast:  "You have recorded that " + s.guest() + " arrived.",
-		body:   []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter. You can correct the date later."), on},
-		fields: []field{{"on", on}},
-		command: func() (marketplace.Command, bool) {
-			day, ok := dayIn(d, on)
-			return marketplace.MarkArrived{Booking: s.b.Booking, On: day}, ok
+	ui.ActForm{
+		Title: "Record that " + s.guest() + " arrived", Verb: "Record arrival", Cancel: "Not yet",
+		Toast:   "You have recorded that " + s.guest() + " arrived.",
+		Content: []fyne.CanvasObject{paragraph("Their stay will be counted from the date you enter. You can correct the date later."), on},
+		Command: func() marketplace.Command {
+			return marketplace.MarkArrived{Booking: s.b.Booking, On: dayIn(d, on)}
 		},
-	})
+	}.Show(s.desk)
 }
 
 // left asks for the day of leaving, and for a reason if it is early.
@@ -71,19 +69,18 @@ func (s *screen) left() {
 		content.Refresh()
 	}
 	content.Add(paragraph("This ends the booking, and any nights that are left become available again. You can undo this while they are still available."))
-	s.ask(question{
-		title: "Record that " + s.guest() + " left", verb: "Record departure", kind: xwidget.Primary, keep: "Not yet",
-		toast: "You have recorded that " + s.guest() + " left.",
-		body:  []fyne.CanvasObject{content}, fields: []field{{"on", on}, {"reason", why}},
-		command: func() (marketplace.Command, bool) {
-			day, ok := dayIn(d, on)
-			c := marketplace.MarkLeft{Booking: s.b.Booking, On: day}
-			if ok && day < s.b.Dates.To {
-				c.Reason, ok = reasonIn(choose, why)
+	ui.ActForm{
+		Title: "Record that " + s.guest() + " left", Verb: "Record departure", Cancel: "Not yet",
+		Toast:   "You have recorded that " + s.guest() + " left.",
+		Content: []fyne.CanvasObject{content},
+		Command: func() marketplace.Command {
+			c := marketplace.MarkLeft{Booking: s.b.Booking, On: dayIn(d, on)}
+			if !c.On.IsZero() && c.On < s.b.Dates.To {
+				c.Reason = reasonIn(choose, why)
 			}
-			return c, ok
+			return c
 		},
-	})
+	}.Show(s.desk)
 }
 
 func (s *screen) noShow() {

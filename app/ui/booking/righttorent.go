@@ -111,28 +111,27 @@ func (s *screen) recordCheck() {
 	if s.isHost() {
 		keeper = "You"
 	}
-	s.ask(question{
-		title: "Right to rent check", verb: "Record check", kind: xwidget.Primary, keep: "Not yet", toast: "The check has been " +
+	ui.ActForm{
+		Title: "Right to rent check", Verb: "Record check", Cancel: "Not yet", Toast: "The check has been " +
 			"recorded. " + keeper + " must keep a dated copy of the document or online check.",
-		body: []fyne.CanvasObject{
-			whose, by, xwidget.Columns(2, 200, look.Space16, on, until), unlimited, listing.Law("What the host must keep", s.today(), "right_to_rent_copy"),
+		Content: []fyne.CanvasObject{
+			whose.WithKey("adult"), by.WithKey("by"), xwidget.Columns(2, 200, look.Space16, on, until.WithKey("until")), unlimited,
+			listing.Law("What the host must keep", s.today(), "right_to_rent_copy"),
 		},
-		fields: []field{{"adult", whose}, {"by", by}, {"on", on}, {"until", until}},
-		command: func() (marketplace.Command, bool) {
-			day, ok := dayIn(d, on)
+		Command: func() marketplace.Command {
 			last, err := ends.Value()
-			by.SetError("")
+			until.Check(err)
 			if who.Value() == "" {
 				by.SetError("Select who did the check. If someone other than the host or their agent did it, ask the host " +
 					"to do a new check.")
 			}
 			n, _ := strconv.Atoi(adult.Value()) // zero is the next
 			return marketplace.RecordRightToRent{
-				Booking: s.b.Booking, On: day, Adult: n, ByHost: who.Value() == "host", ByAgent: who.Value() == "agent",
+				Booking: s.b.Booking, On: dayIn(d, on), Adult: n, ByHost: who.Value() == "host", ByAgent: who.Value() == "agent",
 				Unlimited: len(unlimited.Values()) > 0, Until: ui.DateOf(last),
-			}, until.Check(err) && ok && who.Value() != ""
+			}
 		},
-	})
+	}.Show(s.desk)
 }
 
 // adults asks how many adults move in.
@@ -141,15 +140,16 @@ func (s *screen) adults() {
 	n.SetValue(s.b.Fold.Adults())
 	f := xwidget.NewField("Number of adults moving in", "Include everyone aged 18 or over, even a partner who is not on "+
 		"the booking. Each adult needs a check.", n)
-	body := []fyne.CanvasObject{f}
+	body := []fyne.CanvasObject{f.WithKey("adults")}
 	if s.b.room.Facts.Supply == marketplace.SupplyHome {
 		body = append(body, listing.Law("The law on having several lodgers", s.today(), "hmo"))
 	}
-	s.ask(question{
-		title: "Add other adults", verb: "Save", kind: xwidget.Primary, keep: "Go back", toast: "Saved.", body: body, fields: []field{{"adults", f}},
-		command: func() (marketplace.Command, bool) {
+	ui.ActForm{
+		Title: "Add other adults", Verb: "Save", Cancel: "Go back", Toast: "Saved.", Content: body,
+		Command: func() marketplace.Command {
 			adults, err := n.Value()
-			return marketplace.CountAdults{Booking: s.b.Booking, Adults: adults}, f.Check(err)
+			f.Check(err)
+			return marketplace.CountAdults{Booking: s.b.Booking, Adults: adults}
 		},
-	})
+	}.Show(s.desk)
 }

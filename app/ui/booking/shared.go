@@ -37,7 +37,7 @@ func (s *screen) addSharing(t *toolbar) {
 }
 
 // chooseGuest offers the guests who are on the booking, or those who were taken off it.
-func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func() (marketplace.ID, bool)) {
+func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func() marketplace.ID) {
 	var options []xwidget.Option
 	for i, id := range s.b.Fold.Facts.People {
 		if s.b.Fold.HasAdult(i+1) == onBooking {
@@ -48,13 +48,13 @@ func (s *screen) chooseGuest(label string, onBooking bool) (*xwidget.Field, func
 	if len(options) == 1 {
 		choose.SetValue(options[0].Value)
 	}
-	who := xwidget.NewField(label, "", choose)
-	return who, func() (marketplace.ID, bool) {
+	who := xwidget.NewField(label, "", choose).WithKey("guest")
+	return who, func() marketplace.ID {
 		id, err := marketplace.ParseID(choose.Value())
 		if err != nil {
 			who.SetError("Select a guest.")
 		}
-		return id, err == nil
+		return id
 	}
 }
 
@@ -74,40 +74,38 @@ func (s *screen) removeGuest() {
 		content.Add(on)
 	}
 	content.Add(ownHome)
-	s.ask(question{
-		title: "Remove one guest", verb: "Remove guest", kind: xwidget.Primary, keep: "Go back",
-		toast: "The guest has been removed. The booking continues for the others.",
-		body:  []fyne.CanvasObject{content}, fields: []field{{"guest", who}, {"on", on}},
-		command: func() (marketplace.Command, bool) {
-			id, ok := chosen()
-			c := marketplace.RemoveGuest{Booking: s.b.Booking, Arrival: id, OwnHome: ownHome.Checked}
-			if ok && arrived && !never.Checked {
-				c.On, ok = dayIn(d, on)
+	ui.ActForm{
+		Title: "Remove one guest", Verb: "Remove guest", Cancel: "Go back",
+		Toast:   "The guest has been removed. The booking continues for the others.",
+		Content: []fyne.CanvasObject{content},
+		Command: func() marketplace.Command {
+			c := marketplace.RemoveGuest{Booking: s.b.Booking, Arrival: chosen(), OwnHome: ownHome.Checked}
+			if arrived && !never.Checked {
+				c.On = dayIn(d, on)
 			}
-			return c, ok
+			return c
 		},
-	})
+	}.Show(s.desk)
 }
 
 func (s *screen) keepRoom() {
-	s.ask(question{
-		title: "Keep this room?", verb: "Keep this room", kind: xwidget.Primary, keep: "Go back",
-		toast:   "You have kept this room.",
-		body:    []fyne.CanvasObject{paragraph(ui.KeepRoomAdvice)},
-		command: func() (marketplace.Command, bool) { return marketplace.KeepRoom{Booking: s.b.Booking}, true },
-	})
+	ui.ActForm{
+		Title: "Keep this room?", Verb: "Keep this room", Cancel: "Go back",
+		Toast:   "You have kept this room.",
+		Body:    ui.KeepRoomAdvice,
+		Command: func() marketplace.Command { return marketplace.KeepRoom{Booking: s.b.Booking} },
+	}.Show(s.desk)
 }
 
 func (s *screen) restoreGuest() {
 	who, chosen := s.chooseGuest("Which guest do you want to put back?", false)
-	s.ask(question{
-		title: "Put a guest back", verb: "Put guest back", kind: xwidget.Primary, keep: "Go back",
-		toast: "The guest is on the booking again.", body: []fyne.CanvasObject{who}, fields: []field{{"guest", who}},
-		command: func() (marketplace.Command, bool) {
-			id, ok := chosen()
-			return marketplace.RestoreGuest{Booking: s.b.Booking, Arrival: id}, ok
+	ui.ActForm{
+		Title: "Put a guest back", Verb: "Put guest back", Cancel: "Go back",
+		Toast: "The guest is on the booking again.", Content: []fyne.CanvasObject{who},
+		Command: func() marketplace.Command {
+			return marketplace.RestoreGuest{Booking: s.b.Booking, Arrival: chosen()}
 		},
-	})
+	}.Show(s.desk)
 }
 
 func (s *screen) findSharers(source marketplace.Queries) {
@@ -134,19 +132,18 @@ func (s *screen) addGuest(people []marketplace.ArrivalRow) {
 	choose.OnChanged = func(xwidget.Option) { day.SetValue(max(first, marketplace.NightOf(people[choose.Selected].At)).Time()) }
 	who := xwidget.NewField("Who will share the room?", "Only people at the same trust who need a bed are listed.", choose)
 	newRent := s.b.room.SharingRentWarning(&s.b.Fold)
-	s.ask(question{
-		title: "Add a guest", verb: "Ask the host", kind: xwidget.Primary, keep: "Go back",
-		toast: "Your request has been saved and is waiting for the host’s reply.",
-		body: []fyne.CanvasObject{paragraph("Check that the guests agree to share a bedroom first. If the host accepts, " +
-			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". " + newRent), who, from},
-		fields: []field{{"arrivals", who}, {"from", from}},
-		command: func() (marketplace.Command, bool) {
+	ui.ActForm{
+		Title: "Add a guest", Verb: "Ask the host", Cancel: "Go back",
+		Toast: "Your request has been saved and is waiting for the host’s reply.",
+		Body: "Check that the guests agree to share a bedroom first. If the host accepts, " +
+			"they will share a new booking and its rent until " + s.b.Dates.To.Long() + ". " + newRent,
+		Fields: []*xwidget.Field{who.WithKey("arrivals"), from.WithKey("from")},
+		Command: func() marketplace.Command {
 			id, err := marketplace.ParseID(choose.Value())
 			if err != nil {
 				who.SetError("Select a guest.")
 			}
-			night, ok := dayIn(day, from)
-			return caution.Shown(marketplace.AddGuest{Booking: s.b.Booking, Arrival: id, From: night}, newRent), ok && err == nil
+			return caution.Shown(marketplace.AddGuest{Booking: s.b.Booking, Arrival: id, From: dayIn(day, from)}, newRent)
 		},
-	})
+	}.Show(s.desk)
 }

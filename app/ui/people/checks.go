@@ -68,14 +68,17 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 	day.Now = s.desk.Now
 	day.SetValue(s.today().Time())
 	dayField := xwidget.NewField("Date of the checks", "Approval lasts for 2 years from the oldest check.", day)
+	which := xwidget.NewField("Which checks were done?", hint, checks).WithKey("checks")
 	room, homeFields := homeChoice("Which home was visited?", homes, checks)
-	f := form{
-		title: "Record checks for " + who, verb: "Save checks", toast: "The checks for " + who + " have been saved.",
-		intro:  onlyThatChecked,
-		fields: slices.Concat([]field{{"checks", xwidget.NewField("Which checks were done?", hint, checks)}}, homeFields, []field{{"on", dayField}}),
-		done:   done,
+	f := ui.ActForm{
+		Title: "Record checks for " + who, Verb: "Save checks", Cancel: "Cancel", Toast: "The checks for " + who + " have been saved.",
+		Body:    onlyThatChecked,
+		Content: slices.Concat([]fyne.CanvasObject{which}, homeFields, []fyne.CanvasObject{dayField.WithKey("on")}),
 	}
-	f.command = func() (marketplace.Command, bool) {
+	if done != nil {
+		f.Done = func(marketplace.Receipt) { done() }
+	}
+	f.Command = func() marketplace.Command {
 		on, err := day.Value()
 		if err == nil && on.IsZero() {
 			err = xwidget.ErrNoDay
@@ -86,9 +89,9 @@ func (s *screen) askChecks(people []safety.Approval, homes []safety.Home, done f
 		if ok && c.Checks != 0 && c.On <= s.today() && len(people) > slowToSave {
 			s.desk.Toast("Saving the checks for "+who+". This may take a few seconds.", nil)
 		}
-		return approveEach(c, people), ok
+		return approveEach(c, people)
 	}
-	s.ask(f)
+	f.Show(s.desk)
 }
 
 // approveEach gives each of several people only the checks that they need. Otherwise a volunteer who was selected
@@ -112,7 +115,7 @@ func approveEach(c safety.Approve, people []safety.Approval) marketplace.Command
 }
 
 // homeChoice asks which of several homes a visit was to. read returns false after it has set an error on the field.
-func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup) (read func() (marketplace.ID, bool), _ []field) {
+func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup) (read func() (marketplace.ID, bool), _ []fyne.CanvasObject) {
 	if len(homes) < 2 {
 		return func() (marketplace.ID, bool) { return marketplace.ID{}, true }, nil
 	}
@@ -132,7 +135,7 @@ func homeChoice(question string, homes []safety.Home, checks *xwidget.CheckGroup
 			room = homes[choice.Selected].Room
 		}
 		return room, true
-	}, []field{{"room", f}}
+	}, []fyne.CanvasObject{f.WithKey("room")}
 }
 
 // removeChecks withdraws checks that were recorded by mistake.
@@ -145,18 +148,19 @@ func (s *screen) removeChecks(p standing) {
 	if made&safety.CheckHome == 0 {
 		homes = nil
 	}
+	which := xwidget.NewField("Which checks were recorded by mistake?", "", checks).WithKey("checks")
+	advice := xwidget.NewText(xwidget.Muted, "If only the date is wrong, record the check again with the right date.")
 	room, homeFields := homeChoice("Which home was not visited?", homes, checks)
-	s.ask(form{
-		title: "Correct the checks for " + p.approval.Name, verb: "Remove checks", destructive: true,
-		toast:  "The checks have been removed.",
-		intro:  "If you remove a check that they need, they will no longer be approved.",
-		fields: append([]field{{"checks", xwidget.NewField("Which checks were recorded by mistake?", "", checks)}}, homeFields...),
-		after:  []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "If only the date is wrong, record the check again with the right date.")},
-		command: func() (marketplace.Command, bool) {
-			id, ok := room()
-			return safety.Approve{People: []marketplace.ID{p.approval.Person}, Checks: checksIn(checks), Room: id, Withdraw: true}, ok
+	ui.ActForm{
+		Title: "Correct the checks for " + p.approval.Name, Verb: "Remove checks", Cancel: "Cancel", Destructive: true,
+		Toast:   "The checks have been removed.",
+		Body:    "If you remove a check that they need, they will no longer be approved.",
+		Content: slices.Concat([]fyne.CanvasObject{which}, homeFields, []fyne.CanvasObject{advice}),
+		Command: func() marketplace.Command {
+			id, _ := room()
+			return safety.Approve{People: []marketplace.ID{p.approval.Person}, Checks: checksIn(checks), Room: id, Withdraw: true}
 		},
-	})
+	}.Show(s.desk)
 }
 
 // whoRecords says why the user cannot record someone's checks.

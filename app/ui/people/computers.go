@@ -23,6 +23,7 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	var kept []marketplace.RoomRow
 	why := xwidget.NewRadioGroup(removals, nil)
 	why.SetValue("gone")
+	reason := xwidget.NewField("Why are you removing this computer?", "", why).WithKey("why")
 	since := xwidget.NewDateField(nil)
 	since.Now = s.desk.Now
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
@@ -34,25 +35,24 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 	over.Checked = true
 	calendars := xwidget.VBox(look.Space8)
 	calendars.Hidden = true
-	fields := xwidget.VBox(look.Space16)
+	box := xwidget.VBox(look.Space16)
 	why.OnChanged = func(o xwidget.Option) {
 		day.Hidden = o.Value != "lost"
-		fields.Refresh()
+		box.Refresh()
 	}
 	means := "The computer will no longer be able to connect or receive changes. It keeps the records that it already has. " +
 		"Bookings that have already been accepted will not be affected. The work that " + nameOf(r) + " has done on the " +
 		"computer will be kept."
-	f := form{
-		title: "Remove " + nameOf(r) + "’s computer?", verb: "Remove computer", destructive: true,
-		toast:  "The computer has been removed. Other computers will block it as soon as they receive this change.",
-		intro:  s.withFolderAccess(means),
-		fields: []field{{"why", xwidget.NewField("Why are you removing this computer?", "", why)}, {"last_good", day}},
-		after:  []fyne.CanvasObject{calendars},
+	f := ui.ActForm{
+		Title: "Remove " + nameOf(r) + "’s computer?", Verb: "Remove computer", Cancel: "Cancel", Destructive: true, Box: box,
+		Toast:   "The computer has been removed. Other computers will block it as soon as they receive this change.",
+		Body:    s.withFolderAccess(means),
+		Content: []fyne.CanvasObject{reason, day.WithKey("last_good"), calendars},
 	}
-	f.command = func() (marketplace.Command, bool) {
+	f.Command = func() marketplace.Command {
 		from, err := since.Value()
 		if !day.Check(err) {
-			return nil, false
+			return nil
 		}
 		revoke := marketplace.RevokeDevice{Device: c.Device}
 		if why.Value() == "lost" {
@@ -62,26 +62,26 @@ func (s *screen) remove(r marketplace.MemberRow, c marketplace.ComputerRow) {
 			last, err := s.lastBefore(c.Device, from)
 			if err != nil {
 				day.SetError(marketplace.Sentence(err))
-				return nil, false
+				return nil
 			}
 			revoke.LastGood, revoke.Since = &last, startOf(from)
 		}
 		if !over.Checked || calendars.Hidden {
-			return revoke, true
+			return revoke
 		}
 		all := []marketplace.Command{revoke}
 		for _, room := range kept {
 			all = append(all, marketplace.TakeKeeper{Room: room.Room})
 		}
-		return marketplace.Batch{Commands: all}, true
+		return marketplace.Batch{Commands: all}
 	}
 	var closing func()
 	if r.AlwaysOn {
-		f.title = "Remove this always-on computer?"
+		f.Title = "Remove this always-on computer?"
 	} else if advice := s.leavingAdvice(r, func() { closing() }); advice != nil {
-		f.box = xwidget.VBox(look.Space16, advice)
+		box.Add(advice)
 	}
-	closing = f.show(s.desk)
+	closing = f.ShowClosable(s.desk)
 	ui.Load(s.desk.Work(), &s.kept, func(ctx context.Context) ([]marketplace.RoomRow, error) { return s.data.KeptRooms(ctx, c.Device) },
 		func(rows []marketplace.RoomRow, err error) {
 			if err != nil || len(rows) == 0 {
@@ -113,9 +113,10 @@ func (s *screen) date(c marketplace.ComputerRow) {
 	since.Min, since.Max = c.Joined.Date().Time(), s.today().Time()
 	day := xwidget.NewField("When was the computer lost?", "Settle will only keep work that the computer shared before "+
 		"this date. If you leave the date empty, Settle uses the time when the computer was removed.", since)
-	s.ask(form{
-		title: "Enter the date the computer was lost", verb: "Save", toast: "The date has been saved.", fields: []field{{"last_good", day}},
-		command: func() (marketplace.Command, bool) {
+	ui.ActForm{
+		Title: "Enter the date the computer was lost", Verb: "Save", Cancel: "Cancel", Toast: "The date has been saved.",
+		Fields: []*xwidget.Field{day.WithKey("last_good")},
+		Command: func() marketplace.Command {
 			revoke := marketplace.RevokeDevice{Device: c.Device, Reason: marketplace.ReasonLost}
 			from, err := since.Value()
 			if err == nil && !from.IsZero() {
@@ -123,9 +124,10 @@ func (s *screen) date(c marketplace.ComputerRow) {
 				last, err = s.lastBefore(c.Device, from)
 				revoke.LastGood, revoke.Since = &last, startOf(from)
 			}
-			return revoke, day.Check(err)
+			day.Check(err)
+			return revoke
 		},
-	})
+	}.Show(s.desk)
 }
 
 // lastBefore returns a computer's last entry received before a day. It is one index lookup.

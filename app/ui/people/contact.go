@@ -81,12 +81,13 @@ func (m *members) contact(r marketplace.MemberRow, then func(func()) func()) fyn
 
 func (m *members) rename(r marketplace.MemberRow) {
 	name, nameField := ui.NameField(r.Name)
-	m.s.ask(form{
-		title: "Edit the name of " + nameOf(r), verb: "Save name", toast: "The name has been saved.", fields: []field{{"name", nameField}},
-		command: func() (marketplace.Command, bool) {
-			return marketplace.RenameMember{Person: r.Person.ID, Name: name.Text()}, true
+	ui.ActForm{
+		Title: "Edit the name of " + nameOf(r), Verb: "Save name", Cancel: "Cancel", Toast: "The name has been saved.",
+		Fields: []*xwidget.Field{nameField.WithKey("name")},
+		Command: func() marketplace.Command {
+			return marketplace.RenameMember{Person: r.Person.ID, Name: name.Text()}
 		},
-	})
+	}.Show(m.s.desk)
 }
 
 // openAsked opens the person whom the route names, once.

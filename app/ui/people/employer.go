@@ -4,7 +4,9 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
@@ -32,23 +34,23 @@ func (s *screen) addEmployer() {
 	kind := xwidget.NewSelect("Select a type", append([]xwidget.Option{{Value: fromList, Label: "NHS trust or board from the national list"}}, typeOptions()...), nil)
 	name, postcode, code := textField("", marketplace.MaxName), textField("", maxPostcode), textField("", 12)
 	listedField := xwidget.NewField("Trust or board", "Start typing to search. The organisation’s hospitals will also be added.", listed)
-	byName := []field{
-		{"name", xwidget.NewField("Name", "", name)},
-		{"postcode", xwidget.NewField("Postcode (optional)", "Enter the postcode where most staff work. "+
-			"Settle uses it to find rooms nearby.", postcode)},
-		{"org", xwidget.NewField("NHS organisation (ODS) code (optional)", "If you leave this empty, Settle will create a code.", code)},
+	byName := []*xwidget.Field{
+		xwidget.NewField("Name", "", name).WithKey("name"),
+		xwidget.NewField("Postcode (optional)", "Enter the postcode where most staff work. "+
+			"Settle uses it to find rooms nearby.", postcode).WithKey("postcode"),
+		xwidget.NewField("NHS organisation (ODS) code (optional)", "If you leave this empty, Settle will create a code.", code).WithKey("org"),
 	}
-	f := form{title: "Add an employer", verb: "Add employer", box: xwidget.VBox(look.Space16)}
-	f.fields = append([]field{{"type", xwidget.NewField("Type of employer", "", kind)}, {fromList, listedField}}, byName...)
+	f := ui.ActForm{Title: "Add an employer", Verb: "Add employer", Cancel: "Cancel", Box: xwidget.VBox(look.Space16)}
+	f.Fields = append([]*xwidget.Field{xwidget.NewField("Type of employer", "", kind).WithKey("type"), listedField.WithKey(fromList)}, byName...)
 	listedField.Hidden = true
 	kind.OnChanged = func(o xwidget.Option) {
 		listedField.Hidden = o.Value != fromList
 		for _, x := range byName {
 			x.Hidden = o.Value == fromList
 		}
-		f.box.Refresh()
+		f.Box.Refresh()
 	}
-	f.do = s.checked("The employer has been added.", func() (marketplace.Command, error) {
+	f.Run = deskwork.Checked(s.desk, "The employer has been added.", func() (marketplace.Command, error) {
 		switch {
 		case kind.Value() == "":
 			return nil, marketplace.Errorf(marketplace.Invalid, "Select the type of employer.").On("type")
@@ -59,5 +61,5 @@ func (s *screen) addEmployer() {
 		}
 		return region.NewEmployer(ref, region.Employer{Name: listed.Value()})
 	})
-	s.ask(f)
+	f.Show(s.desk)
 }

@@ -24,19 +24,19 @@ func (p *incidentPage) otherOwners() (options []xwidget.Option) {
 func (p *incidentPage) pass() {
 	choice := xwidget.NewSelect("Select a person", p.otherOwners(), nil)
 	owner := xwidget.NewField("New owner", "Only people who can read the incident are listed.", choice)
-	form{
-		title: "Pass this incident to someone else", verb: "Pass incident", toast: "The incident has a new owner.",
-		intro:  "They will get a task on their Home page. Phone them too if it is urgent.",
-		fields: []field{{"owner", owner}},
-		command: func() (marketplace.Command, bool) {
+	ui.ActForm{
+		Title: "Pass this incident to someone else", Verb: "Pass incident", Cancel: "Cancel", Toast: "The incident has a new owner.",
+		Body:   "They will get a task on their Home page. Phone them too if it is urgent.",
+		Fields: []*xwidget.Field{owner.WithKey("owner")},
+		Command: func() marketplace.Command {
 			id, err := marketplace.ParseID(choice.Value())
 			if err != nil || id.IsZero() {
 				owner.SetError("Select a person.")
-				return nil, false
+				return nil
 			}
-			return safety.TakeIncident{Incident: p.id, Owner: id}, true
+			return safety.TakeIncident{Incident: p.id, Owner: id}
 		},
-	}.show(p.desk)
+	}.Show(p.desk)
 }
 
 func (p *incidentPage) share(with safety.Reader) {
@@ -70,28 +70,28 @@ func (p *incidentPage) saveNote() {
 
 func (p *incidentPage) close() {
 	outcome := proseField(4)
-	f := form{
-		title: "Close this incident", verb: "Close incident", toast: "The incident has been closed.",
-		fields: []field{{"text", xwidget.NewField("Outcome", "Describe what was found and what was done.", outcome)}},
-		command: func() (marketplace.Command, bool) {
-			return safety.CloseIncident{Incident: p.id, Outcome: outcome.Text()}, true
+	f := ui.ActForm{
+		Title: "Close this incident", Verb: "Close incident", Cancel: "Cancel", Toast: "The incident has been closed.",
+		Fields: []*xwidget.Field{xwidget.NewField("Outcome", "Describe what was found and what was done.", outcome).WithKey("text")},
+		Command: func() marketplace.Command {
+			return safety.CloseIncident{Incident: p.id, Outcome: outcome.Text()}
 		},
 	}
 	if !p.x.Stopped.IsZero() {
-		f.intro = "Closing the incident does not resume placements with " + p.x.About + ". " +
+		f.Body = "Closing the incident does not resume placements with " + p.x.About + ". " +
 			"They stay stopped until a coordinator resumes them."
 	}
-	f.show(p.desk)
+	f.Show(p.desk)
 }
 
 func (p *incidentPage) reopen() {
 	why := proseField(3)
-	form{
-		title: "Reopen this incident", verb: "Reopen incident", toast: "The incident has been reopened.",
-		intro:  "You will become its owner.",
-		fields: []field{{"text", xwidget.NewField("Why are you reopening it?", "", why)}},
-		command: func() (marketplace.Command, bool) {
-			return safety.ReopenIncident{Incident: p.id, Text: why.Text()}, true
+	ui.ActForm{
+		Title: "Reopen this incident", Verb: "Reopen incident", Cancel: "Cancel", Toast: "The incident has been reopened.",
+		Body:   "You will become its owner.",
+		Fields: []*xwidget.Field{xwidget.NewField("Why are you reopening it?", "", why).WithKey("text")},
+		Command: func() marketplace.Command {
+			return safety.ReopenIncident{Incident: p.id, Text: why.Text()}
 		},
-	}.show(p.desk)
+	}.Show(p.desk)
 }

@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
@@ -68,21 +69,23 @@ func (p *incidentPage) correct(all subjects) {
 	}
 	choice, why := xwidget.NewSelect("Select a person", all.options, nil), proseField(2)
 	subject := xwidget.NewField("Who is it really about?", hint, choice)
-	form{
-		title: "Correct who this incident is about", verb: "Save correction", toast: "The incident has been corrected.",
-		intro:  "This report will be kept, and closed as a mistake. Placements that are stopped stay stopped until you resume them.",
-		fields: []field{{"subject", subject}, {"text", xwidget.NewField("Reason for the correction", "", why)}},
-		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Anyone who could read this report may still see it. "+
-			"The person who reported it will see that it is closed, so tell them what happens next.")},
-		command: func() (marketplace.Command, bool) {
+	ui.ActForm{
+		Title: "Correct who this incident is about", Verb: "Save correction", Cancel: "Cancel", Toast: "The incident has been corrected.",
+		Body: "This report will be kept, and closed as a mistake. Placements that are stopped stay stopped until you resume them.",
+		Content: []fyne.CanvasObject{
+			subject.WithKey("subject"), xwidget.NewField("Reason for the correction", "", why).WithKey("text"),
+			xwidget.NewText(xwidget.Muted, "Anyone who could read this report may still see it. "+
+				"The person who reported it will see that it is closed, so tell them what happens next."),
+		},
+		Command: func() marketplace.Command {
 			i, err := strconv.Atoi(choice.Value())
 			if err != nil {
 				subject.SetError("Select who the incident is about.")
-				return nil, false
+				return nil
 			}
 			c := all.corrections[i]
 			c.Incident, c.Text = p.id, why.Text()
-			return c, true
+			return c
 		},
-	}.show(p.desk)
+	}.Show(p.desk)
 }

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -224,16 +225,16 @@ func (v *invitations) withdraw(r marketplace.InvitationRow) {
 	if r.Name != "" {
 		title = "Withdraw the invitation for " + r.Name + "?"
 	}
-	v.s.ask(form{
-		title: title, verb: "Withdraw invitation", destructive: true, toast: "The invitation has been withdrawn.",
-		intro: "Nobody will be able to join with this invitation on any computer. " +
+	ui.ActForm{
+		Title: title, Verb: "Withdraw invitation", Cancel: "Cancel", Destructive: true, Toast: "The invitation has been withdrawn.",
+		Body: "Nobody will be able to join with this invitation on any computer. " +
 			"You cannot undo this, but you can send a new invitation.",
-		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before the other "+
+		Content: []fyne.CanvasObject{xwidget.NewText(xwidget.Muted, "Someone may use the invitation before the other "+
 			"computers know that you have withdrawn "+
 			"it. If so, their computer will appear on the Invitations tab, and you can choose whether "+
 			"it can join.")},
-		command: func() (marketplace.Command, bool) { return marketplace.WithdrawInvitation{Invitation: r.Ref}, true },
-	})
+		Command: func() marketplace.Command { return marketplace.WithdrawInvitation{Invitation: r.Ref} },
+	}.Show(v.s.desk)
 }
 
 // candidates returns the computers that used an invitation.

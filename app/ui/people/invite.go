@@ -63,8 +63,8 @@ func (s *screen) newInvitation() *invitation {
 	return v
 }
 
-func (v *invitation) fields() []field {
-	return []field{{"until", v.untilF}, {"addresses", v.addressF}}
+func (v *invitation) fields() []*xwidget.Field {
+	return []*xwidget.Field{v.untilF.WithKey("until"), v.addressF.WithKey("addresses")}
 }
 
 func (v *invitation) hide(hidden bool) {
@@ -98,14 +98,16 @@ func (v *invitation) read() (until marketplace.Instant, at []string, ok bool) {
 }
 
 // send invites in the background and shows what to hand over.
-func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace.Roles, at []string, done func(), failed func(error)) {
+func (s *screen) send(c marketplace.InvitePerson, name string, roles marketplace.Roles, at []string,
+	done func(marketplace.Receipt), failed func(error),
+) {
 	ui.Load(s.desk.Work(), &s.inviting, func(ctx context.Context) (Invitation, error) { return s.data.Invitation(ctx, c, at) },
 		func(i Invitation, err error) {
 			if err != nil {
 				failed(err)
 				return
 			}
-			done()
+			done(marketplace.Receipt{})
 			s.showInvitation(i, name, c.Until, marketplace.AccessAdvice(s.desk.Me().Roles, roles))
 		})
 }
@@ -137,24 +139,25 @@ func (s *screen) askToInvite(r *marketplace.MemberRow, n copies.Notice) {
 		v.box.Add(s.whoGetsAccess(*r))
 	}
 	found := xwidget.NewCheckBox("The lost computer has been found, and nobody else has had access to it", nil)
-	after := []fyne.CanvasObject{v.warning}
+	content := []fyne.CanvasObject{v.more, v.warning}
 	if slices.ContainsFunc(s.all.computers, func(c marketplace.ComputerRow) bool { return c.Lost && c.Person == r.Person.ID }) {
-		after = append(after, found, xwidget.NewText(xwidget.Caption, "If you select this, the computer’s unshared work "+
+		content = append(content, found, xwidget.NewText(xwidget.Caption, "If you select this, the computer’s unshared work "+
 			"will be accepted when it joins again with this invitation."))
 	}
-	s.ask(form{
-		after: after, box: v.box, more: v.more, folded: v.fields(),
-		title: title, verb: "Invite", intro: "This creates an invitation for " + nameOf(*r) + " to use on the computer. " +
+	ui.ActForm{
+		Content: content, Box: v.box, Fields: v.fields(),
+		Title: title, Verb: "Invite", Cancel: "Cancel", Body: "This creates an invitation for " + nameOf(*r) + " to use on the computer. " +
 			"Their roles will stay the same. The invitation will work even if your computer is switched off.",
-		do: func(done func(), failed func(error)) bool {
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
 			until, at, ok := v.read()
-			if ok {
-				s.send(marketplace.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}, nameOf(*r), r.Person.Roles,
-					at, done, failed)
+			if !ok {
+				failed(nil)
+				return
 			}
-			return ok
+			c := marketplace.InvitePerson{Person: r.Person.ID, Until: until, Found: found.Checked}
+			s.send(c, nameOf(*r), r.Person.Roles, at, done, failed)
 		},
-	})
+	}.Show(s.desk)
 }
 
 // add opens the form for a new person.
@@ -172,19 +175,22 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 	v.box = xwidget.WideBox(look.Space16)
 	how, notice := v.askHow(name, held)
 	way := xwidget.NewField("How will they take part?", "", how)
-	f := form{
-		title: "Add a person", verb: "Add person", box: v.box, after: []fyne.CanvasObject{v.warning}, more: v.more, folded: v.fields(),
-		fields: []field{{"name", named}, {"org", at}, {"roles", as}, {"how", way}}, onLeft: 3, notice: notice,
+	left := xwidget.VBox(look.Space8, named.WithKey("name"), at.WithKey("org"), as.WithKey("roles"))
+	right := xwidget.VBox(look.Space16, way, notice, v.more, v.warning)
+	f := ui.ActForm{
+		Title: "Add a person", Verb: "Add person", Cancel: "Cancel", Box: v.box, Fields: v.fields(),
+		Content: []fyne.CanvasObject{xwidget.Columns(2, 400, look.Space24, left, right)},
 	}
 	var closing func()
 	warned, namesakes := "", xwidget.VBox(look.Space16)
 	namesakes.Hide()
 	v.box.Add(namesakes)
-	f.do = func(done func(), failed func(error)) bool {
+	f.Run = func(done func(marketplace.Receipt), failed func(error)) {
 		if found := m.s.namesakes(name.Text()); len(found) > 0 && warned != name.Text() {
 			warned, namesakes.Objects, namesakes.Hidden = name.Text(), m.s.offerNamesakes(found, closing), false
 			v.box.Refresh()
-			return false
+			failed(nil)
+			return
 		}
 		fine := true
 		require := func(f *xwidget.Field, missing bool, sentence string) {
@@ -198,20 +204,23 @@ func (m *members) addAs(known marketplace.InvitePerson) {
 		require(as, rolesIn(held) == 0, "Select at least one role.")
 		require(way, how.Value() == "" && copies.IsChoice(rolesIn(held)), "Select how they will take part.")
 		c := marketplace.InvitePerson{Name: name.Text(), Org: org.Value(), Roles: rolesIn(held)}
+		if !fine {
+			failed(nil)
+			return
+		}
 		if how.Value() == withoutOne {
-			if fine {
-				m.s.desk.Try(c, "The person has been added. You can now select them from any list of people.", func(marketplace.Receipt) { done() }, failed)
-			}
-			return fine
+			m.s.desk.Try(c, "The person has been added. You can now select them from any list of people.", done, failed)
+			return
 		}
 		until, where, ok := v.read()
-		if fine = fine && ok; fine {
-			c.Until = until
-			m.s.send(c, strings.TrimSpace(c.Name), c.Roles, where, done, failed)
+		if !ok {
+			failed(nil)
+			return
 		}
-		return fine
+		c.Until = until
+		m.s.send(c, strings.TrimSpace(c.Name), c.Roles, where, done, failed)
 	}
-	closing = f.show(m.s.desk)
+	closing = f.ShowClosable(m.s.desk)
 }
 
 // askHow returns the choice of a computer, with what it gives. Only a role that needs one has it preselected.

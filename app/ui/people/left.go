@@ -58,19 +58,19 @@ func (s *screen) askSuccessor(r marketplace.MemberRow, c leaver.Choices) {
 		question = "Who will take over their work? (optional)"
 	}
 	who, phone := xwidget.NewSelect("Select a colleague", append(own, others...), nil), textField("", 40)
-	s.ask(form{
-		title: nameOf(r) + " has left", verb: "Continue", intro: "You will see what will happen before anything changes.",
-		fields: []field{
-			{"successor", xwidget.NewField(question, "The list only shows colleagues who have the roles needed to take over.", who)},
-			{"phone", xwidget.NewField("That colleague’s work phone number (optional)", "All members can see this number, and it goes in "+
-				"emails to hosts and volunteers. If you leave it empty, packs use the number in their contact details.", phone)},
+	ui.ActForm{
+		Title: nameOf(r) + " has left", Verb: "Continue", Cancel: "Cancel", Body: "You will see what will happen before anything changes.",
+		Fields: []*xwidget.Field{
+			xwidget.NewField(question, "The list only shows colleagues who have the roles needed to take over.", who).WithKey("successor"),
+			xwidget.NewField("That colleague’s work phone number (optional)", "All members can see this number, and it goes in "+
+				"emails to hosts and volunteers. If you leave it empty, packs use the number in their contact details.", phone).WithKey("phone"),
 		},
-		do: func(done func(), failed func(error)) bool {
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
 			successor, _ := marketplace.ParseID(who.Value()) // zero if nobody is selected
-			s.planLeaving(leaver.Leave{Person: r.Person.ID, Successor: successor, Phone: strings.TrimSpace(phone.Text())}, done, failed)
-			return true
+			leave := leaver.Leave{Person: r.Person.ID, Successor: successor, Phone: strings.TrimSpace(phone.Text())}
+			s.planLeaving(leave, func() { done(marketplace.Receipt{}) }, failed)
 		},
-	})
+	}.Show(s.desk)
 }
 
 // planLeaving calls planned just before it shows the plan.
@@ -99,12 +99,12 @@ func (s *screen) confirmLeaving(c leaver.Leave, p leaver.Plan) {
 	if s.usesFolder() {
 		p.Warnings = append(p.Warnings, delivery.RemoveFolderAccess)
 	}
-	s.ask(form{
-		title: "Record that " + p.Name + " has left?", verb: "Remove their access", destructive: true,
-		toast:   "Their access has been removed. Other computers will block them as soon as they receive this change.",
-		after:   []fyne.CanvasObject{xwidget.VBox(look.Space8, append(points(look.IconCheck, p.Steps), points(look.IconWarning, p.Warnings)...)...)},
-		command: func() (marketplace.Command, bool) { return c, true },
-	})
+	ui.ActForm{
+		Title: "Record that " + p.Name + " has left?", Verb: "Remove their access", Cancel: "Cancel", Destructive: true,
+		Toast:   "Their access has been removed. Other computers will block them as soon as they receive this change.",
+		Content: []fyne.CanvasObject{xwidget.VBox(look.Space8, append(points(look.IconCheck, p.Steps), points(look.IconWarning, p.Warnings)...)...)},
+		Command: func() marketplace.Command { return c },
+	}.Show(s.desk)
 }
 
 func points(icon look.Icon, sentences []string) (rows []fyne.CanvasObject) {

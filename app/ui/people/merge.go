@@ -83,33 +83,33 @@ func (m *members) confirmMerge(keep, duplicate marketplace.MemberRow) {
 		contact = "This person uses Settle, so their contact details will not change. They will see the duplicate’s rooms and " +
 			"bookings. Leads will still answer requests for the duplicate’s offers of help."
 	}
-	m.s.ask(form{
-		title: "Merge these 2 records?", verb: "Merge records", toast: "The records have been merged.",
-		after: []fyne.CanvasObject{
+	ui.ActForm{
+		Title: "Merge these 2 records?", Verb: "Merge records", Cancel: "Cancel", Toast: "The records have been merged.",
+		Content: []fyne.CanvasObject{
 			labelled("Record to keep", m.recordWords(keep.Person.ID, nameOf(keep))),
 			labelled("Duplicate", m.recordWords(duplicate.Person.ID, nameOf(duplicate))),
 			xwidget.NewText(xwidget.Body, "Rooms, bookings, offers, checks and money owed will belong to one person. "+
 				"So will any incident or stop on placements. You can undo the merge later."),
 			xwidget.NewText(xwidget.Body, contact),
 		},
-		command: func() (marketplace.Command, bool) {
-			return membermerge.Merge{Keep: keep.Person.ID, Duplicate: duplicate.Person.ID}, true
+		Command: func() marketplace.Command {
+			return membermerge.Merge{Keep: keep.Person.ID, Duplicate: duplicate.Person.ID}
 		},
-		done: func() { m.checkBeds(keep.Person.ID, false) },
-	})
+		Done: func(marketplace.Receipt) { m.checkBeds(keep.Person.ID, false) },
+	}.Show(m.s.desk)
 }
 
 func (m *members) separate(duplicate marketplace.ID, name string) {
-	m.s.ask(form{
-		title: "Make " + name + " a separate record again?", verb: "Undo merge", toast: "The records are separate again.",
-		intro: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
+	ui.ActForm{
+		Title: "Make " + name + " a separate record again?", Verb: "Undo merge", Cancel: "Cancel", Toast: "The records are separate again.",
+		Body: "This record will get back the rooms, offers, contact details and checks that it had. Anything added since the merge " +
 			"stays with the other record. If placements are stopped, they stay stopped for both until a coordinator resumes them.",
-		after: []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "If a bed was listed twice and you kept one listing, the "+
+		Content: []fyne.CanvasObject{xwidget.NewText(xwidget.Body, "If a bed was listed twice and you kept one listing, the "+
 			"other will still not be offered. You can offer it again from the My rooms "+
 			"page. Any nights that were blocked in the listing you kept "+
 			"stay blocked.")},
-		command: func() (marketplace.Command, bool) { return membermerge.Undo{Duplicate: duplicate}, true },
-	})
+		Command: func() marketplace.Command { return membermerge.Undo{Duplicate: duplicate} },
+	}.Show(m.s.desk)
 }
 
 // checkBeds shows the listings that may be for the same bed. A user who asked sees every pair, or is told that there is none.
@@ -149,8 +149,7 @@ func (m *members) listingOption(person marketplace.ID, l, other membermerge.List
 func (m *members) showBeds(person marketplace.ID, pairs []membermerge.Pair) {
 	var chosen membermerge.KeepListing
 	var groups []*xwidget.RadioGroup
-	wrong := xwidget.NewErrorSummary()
-	content := xwidget.VBox(look.Space16, wrong, xwidget.NewText(xwidget.Body, "If 2 listings are for one bed, keep only one so that it "+
+	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "If 2 listings are for one bed, keep only one so that it "+
 		"cannot be booked twice. The other is retired, or paused if it has bookings. Its bookings continue, and Settle blocks those "+
 		"nights in the listing that you keep."))
 	for i, p := range pairs {
@@ -168,18 +167,14 @@ func (m *members) showBeds(person marketplace.ID, pairs []membermerge.Pair) {
 			}))
 		content.Add(xwidget.NewField("Which listing in "+p.Own.Outcode+" do you want to keep?", "", groups[i]))
 	}
-	var dismiss func()
-	keep := func() bool {
-		if chosen.Keep.IsZero() {
-			wrong.Update("Select the listing to keep, or select “Keep all listings”.")
-			return false
-		}
-		m.s.desk.Try(chosen, "The other listing is no longer offered.", func(marketplace.Receipt) {
-			dismiss()
-			m.checkBeds(person, false)
-		}, func(err error) { wrong.Update(marketplace.Sentence(err)) })
-		return false
-	}
-	dismiss = m.s.desk.Dialog("Is the same bed listed twice?", content,
-		ui.Verb{Text: "Keep all listings", Kind: xwidget.Secondary}, ui.Verb{Text: "Keep only this one", Kind: xwidget.Primary, Do: keep})
+	ui.ActForm{
+		Title: "Is the same bed listed twice?", Verb: "Keep only this one", Cancel: "Keep all listings", Content: []fyne.CanvasObject{content},
+		Run: deskwork.Checked(m.s.desk, "The other listing is no longer offered.", func() (marketplace.Command, error) {
+			if chosen.Keep.IsZero() {
+				return nil, marketplace.Errorf(marketplace.Invalid, "Select the listing to keep, or select “Keep all listings”.")
+			}
+			return chosen, nil
+		}),
+		Done: func(marketplace.Receipt) { m.checkBeds(person, false) },
+	}.Show(m.s.desk)
 }

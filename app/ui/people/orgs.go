@@ -140,16 +140,16 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 	from.SetValue(ui.DayOf(r.ValidFrom))
 	until.SetValue(ui.DayOf(r.ValidTo))
 	next := textField(strings.Join(r.Successors, ", "), marketplace.MaxLine)
-	f := form{title: nameOfOrg(*r), verb: "Save", toast: "The organisation has been saved."}
+	f := ui.ActForm{Title: nameOfOrg(*r), Verb: "Save", Cancel: "Cancel", Toast: "The organisation has been saved."}
 	fromField, untilField := xwidget.NewField("Opening date", "Leave this empty if you do not know the date.", from), xwidget.NewField("Closing date", "Leave this empty if the organisation is still open.", until)
-	f.fields = []field{
-		{"org", xwidget.NewField("ODS code", "This cannot be changed.", code)},
-		{"name", xwidget.NewField("Name", "", name)},
-		{"type", xwidget.NewField("Type", "", kind)},
-		{"valid_from", fromField},
-		{"valid_to", untilField},
-		{"successors", xwidget.NewField("Replaced by", "If the organisation has closed, enter the codes of the "+
-			"organisations that replaced it. Put the main one first.", next)},
+	f.Fields = []*xwidget.Field{
+		xwidget.NewField("ODS code", "This cannot be changed.", code).WithKey("org"),
+		xwidget.NewField("Name", "", name).WithKey("name"),
+		xwidget.NewField("Type", "", kind).WithKey("type"),
+		fromField.WithKey("valid_from"),
+		untilField.WithKey("valid_to"),
+		xwidget.NewField("Replaced by", "If the organisation has closed, enter the codes of the "+
+			"organisations that replaced it. Put the main one first.", next).WithKey("successors"),
 	}
 	kept := xwidget.NewNumberField(marketplace.MinRetention, marketplace.MaxRetention)
 	keptField := xwidget.NewField("How many days to keep arrivals’ details", "This is counted from the end of the "+
@@ -157,23 +157,24 @@ func (o *orgs) edit(r *marketplace.OrgRow) {
 	keeps := r.KeptDays > 0
 	if keeps {
 		kept.SetValue(r.KeptDays)
-		f.fields = append(f.fields, field{"days", keptField})
+		f.Fields = append(f.Fields, keptField.WithKey("days"))
 	}
-	f.command = func() (marketplace.Command, bool) {
+	f.Command = func() marketplace.Command {
 		first, err := from.Value()
-		fine := fromField.Check(err)
+		fromField.Check(err)
 		last, err := until.Value()
-		fine = untilField.Check(err) && fine
+		untilField.Check(err)
 		c := marketplace.RecordOrganisation{Code: code.Text(), Name: name.Text(), ValidFrom: ui.DateOf(first), ValidTo: ui.DateOf(last), Successors: codes(next.Text())}
 		if c.Type = r.Type; kind.Value() != "" {
 			c.Type = region.TypeNamed(kind.Value())
 		}
 		if days, err := kept.Value(); keeps && days != r.KeptDays {
-			return marketplace.Batch{Commands: []marketplace.Command{c, marketplace.SetRetention{Org: r.Code, Days: days}}}, keptField.Check(err) && fine
+			keptField.Check(err)
+			return marketplace.Batch{Commands: []marketplace.Command{c, marketplace.SetRetention{Org: r.Code, Days: days}}}
 		}
-		return c, fine
+		return c
 	}
-	o.s.ask(f)
+	f.Show(o.s.desk)
 }
 
 // codes reads codes with commas or spaces between.

@@ -135,20 +135,22 @@ func (m *members) change(r marketplace.MemberRow) {
 	org, held := m.orgs(r.Person.Org), newRoleGroup(r.Person.Roles)
 	atOnce := xwidget.NewCheckBox("Apply this change immediately", nil)
 	var change marketplace.ChangeRoles
-	m.s.ask(form{
-		after: []fyne.CanvasObject{atOnce, xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this "+
-			"person. Settle may reject any of their work that has not reached this computer yet.")},
-		title: nameOf(r), verb: "Save", toast: nameOf(r) + "’s roles have been saved.",
-		intro:  "Changing their roles will not affect the work they have already done.",
-		fields: []field{{"org", xwidget.NewField("Organisation", "", org)}, {"roles", xwidget.NewField("Roles", "", held)}},
-		command: func() (marketplace.Command, bool) {
-			change = marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}
-			return change, true
+	ui.ActForm{
+		Title: nameOf(r), Verb: "Save", Cancel: "Cancel", Toast: nameOf(r) + "’s roles have been saved.",
+		Body: "Changing their roles will not affect the work they have already done.",
+		Content: []fyne.CanvasObject{
+			xwidget.NewField("Organisation", "", org).WithKey("org"), xwidget.NewField("Roles", "", held).WithKey("roles"), atOnce,
+			xwidget.NewText(xwidget.Caption, "Select this if you no longer trust this person. "+
+				"Settle may reject any of their work that has not reached this computer yet."),
 		},
-		done: func() {
+		Command: func() marketplace.Command {
+			change = marketplace.ChangeRoles{Person: r.Person.ID, Org: org.Value(), Roles: rolesIn(held), AtOnce: atOnce.Checked}
+			return change
+		},
+		Done: func(marketplace.Receipt) {
 			if advice := change.AccessAdvice(m.s.desk.Me().Roles, r.Person); advice != "" {
 				m.s.desk.Dialog("Access to earlier records", xwidget.NewText(xwidget.Body, advice), ui.Verb{Text: "Done", Kind: xwidget.Secondary})
 			}
 		},
-	})
+	}.Show(m.s.desk)
 }

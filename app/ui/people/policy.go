@@ -55,11 +55,11 @@ func (s *screen) changePolicy() {
 	}
 	columns := xwidget.Columns(3, 150, look.Space8, xwidget.NewField("Hosts need", "", hosts),
 		xwidget.NewField("Volunteers need", "", volunteers), xwidget.NewField("Drivers need", "", drivers))
-	s.ask(form{
-		title: "Approval rules for all trusts", verb: "Save rules", toast: "The approval rules have been saved.",
-		box: box, after: []fyne.CanvasObject{required, columns, effect},
-		command: func() (marketplace.Command, bool) { return chosen(), true },
-	})
+	ui.ActForm{
+		Title: "Approval rules for all trusts", Verb: "Save rules", Cancel: "Cancel", Toast: "The approval rules have been saved.",
+		Box: box, Content: []fyne.CanvasObject{required, columns, effect},
+		Command: func() marketplace.Command { return chosen() },
+	}.Show(s.desk)
 	count()
 }
 

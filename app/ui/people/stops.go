@@ -121,15 +121,15 @@ func askResume(desk ui.Desk, source safety.Source, subject marketplace.ID, name 
 
 func resumeForm(desk ui.Desk, subject marketplace.ID, name, warning string) {
 	note := proseField(3)
-	form{
-		title: "Resume placements with " + name + "?", verb: "Resume placements", toast: "Placements with " + name + " have resumed.",
-		intro: "Leads at every trust will be able to place people with them again. " +
+	ui.ActForm{
+		Title: "Resume placements with " + name + "?", Verb: "Resume placements", Cancel: "Cancel", Toast: "Placements with " + name + " have resumed.",
+		Body: "Leads at every trust will be able to place people with them again. " +
 			"This does not close any incident, or lift a room’s suspension. " + warning,
-		fields: []field{{"text", xwidget.NewField("Why can placements resume?", "Only coordinators can read this note.", note)}},
-		command: func() (marketplace.Command, bool) {
-			return safety.ResumePlacements{Subject: subject, Note: note.Text()}, true
+		Fields: []*xwidget.Field{xwidget.NewField("Why can placements resume?", "Only coordinators can read this note.", note).WithKey("text")},
+		Command: func() marketplace.Command {
+			return safety.ResumePlacements{Subject: subject, Note: note.Text()}
 		},
-	}.show(desk)
+	}.Show(desk)
 }
 
 // proseField keeps text that is too long, so that the writer can shorten it.

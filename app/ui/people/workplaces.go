@@ -5,7 +5,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/assets"
 	"settle.example/settle/marketplace"
@@ -51,15 +53,15 @@ func (w *workplaces) edit(site assets.Site) {
 	name, postcode := textField(site.Name, marketplace.MaxName), textField(site.Postcode, maxPostcode)
 	employer := xwidget.NewSelect("Select an employer", w.s.currentOrgs(""), nil)
 	employer.SetValue(cmp.Or(site.Operator, desk.Me().Org))
-	w.s.ask(form{
-		title: cmp.Or(site.Name, "Add a workplace"), verb: "Save workplace",
-		fields: []field{
-			{"name", xwidget.NewField("Name", "", name)},
-			{"org", xwidget.NewField("Employer", "", employer)},
-			{"postcode", xwidget.NewField("Postcode", "Settle uses the postcode to find rooms nearby", postcode)},
+	ui.ActForm{
+		Title: cmp.Or(site.Name, "Add a workplace"), Verb: "Save workplace", Cancel: "Cancel",
+		Fields: []*xwidget.Field{
+			xwidget.NewField("Name", "", name).WithKey("name"),
+			xwidget.NewField("Employer", "", employer).WithKey("org"),
+			xwidget.NewField("Postcode", "Settle uses the postcode to find rooms nearby", postcode).WithKey("postcode"),
 		},
-		do: w.s.checked("The workplace has been saved.", func() (marketplace.Command, error) {
+		Run: deskwork.Checked(desk, "The workplace has been saved.", func() (marketplace.Command, error) {
 			return region.NewWorkplace(desk.Reference(), assets.Site{Code: site.Code, Name: name.Text(), Operator: employer.Value(), Postcode: postcode.Text()})
 		}),
-	})
+	}.Show(w.s.desk)
 }

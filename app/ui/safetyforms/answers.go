@@ -15,27 +15,27 @@ import (
 func Ask(desk ui.Desk, src safety.Source, c safety.Answers, guests []xwidget.Option) {
 	loadBriefings(desk, src, safety.Report{Booking: c.Booking}, func(b briefings) {
 		f := answersForm(&c, b, guests)
-		f.done = func(marketplace.Receipt) {
+		f.Done = func(marketplace.Receipt) {
 			if c.Safe == marketplace.WishNo {
 				explainUnsafe(desk, src, c, b)
 			} else {
 				desk.Toast("The answers have been saved.", nil)
 			}
 		}
-		f.show(desk)
+		f.Show(desk)
 	})
 }
 
-func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) form {
-	f := form{title: "Record the guest’s answers", verb: "Save answers", kind: xwidget.Primary}
+func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) ui.ActForm {
+	f := ui.ActForm{Title: "Record the guest’s answers", Verb: "Save answers", Cancel: "Cancel"}
 	intro, feelSafe := "Ask the guest in private. The host never sees the answers.", "Do you feel safe there?"
 	unsafe := "“No” opens a safety incident and stops placements with the host."
 	if c.From == marketplace.SideHost {
-		f.title, intro = "Record the host’s answers", "Ask the host in private. The guest never sees the answers."
+		f.Title, intro = "Record the host’s answers", "Ask the host in private. The guest never sees the answers."
 		feelSafe, unsafe = "Do you feel safe with your guest?", "“No” opens a safety incident."
 	}
 	if b.own() {
-		f.title, intro = "Answer 3 questions", "Your guest never sees your answers."
+		f.Title, intro = "Answer 3 questions", "Your guest never sees your answers."
 		unsafe = "“No” is reported to the coordinators as a safety problem."
 	}
 	yesNo := []xwidget.Option{{Value: "yes", Label: "Yes"}, {Value: "no", Label: "No"}}
@@ -46,22 +46,24 @@ func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) form {
 	}
 	safe, going, again := xwidget.NewRadioGroup(yesNo, nil), xwidget.NewRadioGroup(ways, nil), xwidget.NewRadioGroup(yesNo, nil)
 	who := xwidget.NewSelect("Select a guest", guests, nil)
-	f.body = []fyne.CanvasObject{paragraph(intro + " Only the coordinators and the leads at the guest’s trust can read them.")}
+	whoField := xwidget.NewField("Which guest is answering?", "", who).WithKey("guest")
+	f.Content = []fyne.CanvasObject{paragraph(intro + " Only the coordinators and the leads at the guest’s trust can read them.")}
 	chooses := len(guests) > 1 && c.From == marketplace.SideGuest
 	if chooses {
-		f.body = append(f.body, f.field("guest", "Which guest is answering?", "", who))
+		f.Content = append(f.Content, whoField)
 	}
-	f.body = append(f.body, f.field("safe", feelSafe, unsafe, safe), xwidget.Columns(2, 200, look.Space16,
-		f.field("going", "How is it going?", "Optional", going), f.field("again", "Would you do it again?", "Optional", again)))
-	f.command = func() (marketplace.Command, error) {
+	f.Content = append(f.Content, xwidget.NewField(feelSafe, unsafe, safe).WithKey("safe"), xwidget.Columns(2, 200, look.Space16,
+		xwidget.NewField("How is it going?", "Optional", going).WithKey("going"),
+		xwidget.NewField("Would you do it again?", "Optional", again).WithKey("again")))
+	f.Command = func() marketplace.Command {
 		c.Safe, c.Going, c.Again = wishes[safe.Value()], safety.Going(going.Value()), wishes[again.Value()]
 		if chooses {
 			var err error
 			if c.Guest, err = marketplace.ParseID(who.Value()); err != nil {
-				return nil, marketplace.Errorf(marketplace.Invalid, "Select the guest who is answering.").On("guest")
+				whoField.SetError("Select the guest who is answering.")
 			}
 		}
-		return *c, nil
+		return *c
 	}
 	return f
 }

@@ -47,16 +47,16 @@ func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(b
 func Report(desk ui.Desk, src safety.Source, c safety.Report, done func(incident marketplace.ID)) {
 	loadBriefings(desk, src, c, func(b briefings) {
 		f := reportForm(c, b, records(desk))
-		f.done = func(r marketplace.Receipt) {
+		f.Done = func(r marketplace.Receipt) {
 			if done != nil && len(r.Began) > 0 {
 				done(r.Began[0])
 			}
 		}
-		f.show(desk)
+		f.Show(desk)
 	})
 }
 
-func reportForm(c safety.Report, b briefings, isStaff bool) form {
+func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	var kinds []xwidget.Option
 	for _, k := range safety.Kinds() {
 		kinds = append(kinds, xwidget.Option{Value: string(k), Label: k.Label()})
@@ -64,8 +64,8 @@ func reportForm(c safety.Report, b briefings, isStaff bool) form {
 	kind, text := xwidget.NewSelect("Select a type", kinds, nil), prose(4)
 	kind.SetValue(string(c.Kind))
 	text.SetText(c.Text)
-	f := form{title: "Record an incident", verb: "Save incident", toast: "The incident has been saved.", kind: xwidget.Primary, wide: true}
-	kindField, textField := f.field("kind", "Type of problem", "", kind), f.field("text", "What happened?", "", text)
+	f := ui.ActForm{Title: "Record an incident", Verb: "Save incident", Cancel: "Cancel", Toast: "The incident has been saved."}
+	kindField, textField := xwidget.NewField("Type of problem", "", kind).WithKey("kind"), xwidget.NewField("What happened?", "", text).WithKey("text")
 
 	readers, warning := xwidget.NewText(xwidget.Muted, ""), xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	brief := func() {
@@ -80,25 +80,25 @@ func reportForm(c safety.Report, b briefings, isStaff bool) form {
 	}
 	brief()
 	content := xwidget.VBox(look.Space8, xwidget.NewInsetText(b.host.Emergency), readers, warning)
-	f.body = []fyne.CanvasObject{content}
-	f.command = func() (marketplace.Command, error) {
+	f.Content = []fyne.CanvasObject{content}
+	f.Command = func() marketplace.Command {
 		c.Kind, c.Text = safety.Kind(kind.Value()), text.Text()
-		return c, nil
+		return c
 	}
 	if !isStaff || c.Person.IsZero() && b.own() {
-		f.title, f.verb = "Report a problem", "Send report"
-		f.toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
+		f.Title, f.Verb = "Report a problem", "Send report"
+		f.Toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
 	}
 	if !c.Person.IsZero() {
-		f.title += " involving " + b.host.About
+		f.Title += " involving " + b.host.About
 	} else if !b.own() {
-		f.body = append(f.body, aboutField(c, b, func(guest bool) {
+		f.Content = append(f.Content, aboutField(c, b, func(guest bool) {
 			c.AboutGuest = guest
 			brief()
 			content.Refresh()
 		}))
 	}
-	f.body = append(f.body, kindField, textField)
+	f.Content = append(f.Content, kindField, textField)
 	return f
 }
 

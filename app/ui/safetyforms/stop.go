@@ -15,28 +15,28 @@ import (
 // or else the room's. done may be nil.
 func Stop(desk ui.Desk, subject marketplace.ID, name string, done func()) {
 	why := prose(3)
-	f := form{
-		title: "Stop placements with " + name + "?", verb: "Stop placements", kind: xwidget.Destructive,
-		toast: "Placements with " + name + " have been stopped.",
-		command: func() (marketplace.Command, error) {
-			return safety.StopPlacements{Subject: subject, Why: strings.TrimSpace(why.Text())}, nil
+	f := ui.ActForm{
+		Title: "Stop placements with " + name + "?", Verb: "Stop placements", Cancel: "Cancel", Destructive: true,
+		Toast: "Placements with " + name + " have been stopped.",
+		Command: func() marketplace.Command {
+			return safety.StopPlacements{Subject: subject, Why: strings.TrimSpace(why.Text())}
 		},
-		done: func(marketplace.Receipt) {
+		Done: func(marketplace.Receipt) {
 			if done != nil {
 				done()
 			}
 		},
 	}
 	if sharing := desk.Sharing(); sharing.Reached != "" || sharing.Route != "" && sharing.Linked == 0 {
-		f.toast += " Go to Home to see which leads to phone, as they may not have received this."
+		f.Toast += " Go to Home to see which leads to phone, as they may not have received this."
 	}
-	f.body = []fyne.CanvasObject{
+	f.Content = []fyne.CanvasObject{
 		paragraph("No lead at any trust will be able to place anyone with them. For a host or volunteer, this covers " +
 			"all their rooms and offers. Only a coordinator can resume placements."),
 		xwidget.NewInsetText("Nothing is cancelled, and Settle does not tell the host or volunteer. " +
 			"If a guest is staying, booked or matched with them, the guest’s lead gets an urgent task."),
-		f.field("text", "Reason (optional)", "A reason opens a safety incident. "+
-			"Only the coordinators and the leads at your trust can read it.", why),
+		xwidget.NewField("Reason (optional)", "A reason opens a safety incident. "+
+			"Only the coordinators and the leads at your trust can read it.", why).WithKey("text"),
 	}
-	f.show(desk)
+	f.Show(desk)
 }

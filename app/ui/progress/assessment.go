@@ -58,7 +58,6 @@ func (s *screen) figuresBeside(item assess.Item, separator string) string {
 }
 
 func (s *screen) editAnswers(list assess.List) {
-	f := newForm(list.Label, "Save answers", "Your answers have been saved.")
 	var choices []assess.Choice
 	for _, r := range []marketplace.Rating{marketplace.RatingGreen, marketplace.RatingAmber, marketplace.RatingRed, 0} {
 		choices = append(choices, assess.Choice{Key: list.Code(r), Label: list.Word(r)})
@@ -69,7 +68,7 @@ func (s *screen) editAnswers(list assess.List) {
 	for _, a := range s.progress.Assessment(s.org, list) {
 		rating, evidence := selectOf("", choices, list.Code(a.Now.Rating)), textField(a.Now.Evidence)
 		rows = append(rows, xwidget.VBox(look.Space8,
-			xwidget.NewField(a.Question, s.figuresBeside(a.Item, ". "), rating), f.field(a.Key, "Evidence", "", evidence)))
+			xwidget.NewField(a.Question, s.figuresBeside(a.Item, ". "), rating), xwidget.NewField("Evidence", "", evidence).WithKey(a.Key)))
 		readers = append(readers, func() assess.Answer {
 			chosen, _ := list.ParseRating(rating.Value()) // one of the list's own codes
 			if chosen == a.Now.Rating && evidence.Text() == a.Now.Evidence {
@@ -78,11 +77,15 @@ func (s *screen) editAnswers(list assess.List) {
 			return assess.Answer{Item: a.Key, Rating: chosen, Evidence: evidence.Text()}
 		})
 	}
-	f.show(s.desk, xwidget.Ruled(rows...), func() (marketplace.Command, error) {
-		save := assess.SaveAnswers{Org: s.org}
-		for _, read := range readers {
-			save.Answers = append(save.Answers, read())
-		}
-		return save, nil
-	})
+	ui.ActForm{
+		Title: list.Label, Verb: "Save answers", Cancel: "Cancel", Content: []fyne.CanvasObject{xwidget.Ruled(rows...)},
+		Toast: "Your answers have been saved.",
+		Command: func() marketplace.Command {
+			save := assess.SaveAnswers{Org: s.org}
+			for _, read := range readers {
+				save.Answers = append(save.Answers, read())
+			}
+			return save
+		},
+	}.Show(s.desk)
 }

@@ -6,7 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assess"
@@ -16,50 +18,52 @@ const yearHint = "Enter the year in which the 12-month period ended, like 2026 o
 
 // figuresForm edits one year. Each setter copies one input into a year.
 type figuresForm struct {
-	*form
 	was     assess.Year
 	setters []func(*assess.Year) error
 }
 
 // editFigures changes a year, or adds one if it is empty.
 func (s *screen) editFigures(was assess.Year) {
-	f := &figuresForm{form: newForm("Workforce figures", "Save figures", "The figures have been saved."), was: was}
+	f, title := &figuresForm{was: was}, "Workforce figures"
 	rows := []fyne.CanvasObject{muted("Enter the figures you have. Settle rounds the numbers before it saves them, and " +
 		"replaces small numbers with a star (*).")}
 	year := textField("")
 	if was.Empty() {
-		rows = append(rows, f.field("year", "Year", yearHint, year))
+		rows = append(rows, xwidget.NewField("Year", yearHint, year).WithKey("year"))
 	} else {
-		f.title += fmt.Sprint(" for ", was.Year)
+		title += fmt.Sprint(" for ", was.Year)
 		year.SetText(fmt.Sprint(was.Year))
 	}
 	for _, g := range assess.Groups {
 		rows = append(rows, f.groupRow(g))
 	}
-	f.show(s.desk, xwidget.Ruled(append(rows, f.surveyRow())...), func() (marketplace.Command, error) {
-		number, err := assess.ParseYear(year.Text())
-		y := assess.NewYear(number)
-		for i := 0; i < len(f.setters) && err == nil; i++ {
-			err = f.setters[i](&y)
-		}
-		switch {
-		case err != nil:
-			return nil, err
-		case y.Empty():
-			return nil, refusalOn(assess.AllStaff+"."+assess.Headcount, "Enter at least one figure.")
-		case was.Empty() && slices.ContainsFunc(s.progress.Years(s.org), func(other assess.Year) bool { return other.Year == number }):
-			return nil, refusalOn("year", "There are already figures for this year. Enter a different year, or cancel and "+
-				"select “Edit figures”.")
-		}
-		return assess.SaveFigures{Org: s.org, Years: []assess.Year{y}, Replace: true}, nil
-	})
+	ui.ActForm{
+		Title: title, Verb: "Save figures", Cancel: "Cancel", Content: []fyne.CanvasObject{xwidget.Ruled(append(rows, f.surveyRow())...)},
+		Run: deskwork.Checked(s.desk, "The figures have been saved.", func() (marketplace.Command, error) {
+			number, err := assess.ParseYear(year.Text())
+			y := assess.NewYear(number)
+			for i := 0; i < len(f.setters) && err == nil; i++ {
+				err = f.setters[i](&y)
+			}
+			switch {
+			case err != nil:
+				return nil, err
+			case y.Empty():
+				return nil, refusalOn(assess.AllStaff+"."+assess.Headcount, "Enter at least one figure.")
+			case was.Empty() && slices.ContainsFunc(s.progress.Years(s.org), func(other assess.Year) bool { return other.Year == number }):
+				return nil, refusalOn("year", "There are already figures for this year. Enter a different year, or cancel and "+
+					"select “Edit figures”.")
+			}
+			return assess.SaveFigures{Org: s.org, Years: []assess.Year{y}, Replace: true}, nil
+		}),
+	}.Show(s.desk)
 }
 
 func (f *figuresForm) groupRow(g assess.Choice) fyne.CanvasObject {
 	var counts []fyne.CanvasObject
 	for _, m := range assess.Measures {
 		input := textField(f.was.Count(g.Key, m.Key).String())
-		counts = append(counts, f.field(g.Key+"."+m.Key, m.Label, "", input))
+		counts = append(counts, xwidget.NewField(m.Label, "", input).WithKey(g.Key+"."+m.Key))
 		f.setters = append(f.setters, func(y *assess.Year) error { return y.SetCount(g.Key, m.Key, input.Text()) })
 	}
 	reason := selectOf("Not known", assess.Reasons, f.was.Groups[g.Key].Reason)
@@ -75,7 +79,7 @@ func (f *figuresForm) surveyRow() fyne.CanvasObject {
 		if tenths, given := f.was.Survey[q.Key]; given {
 			input.SetText(assess.FormatPercent(tenths))
 		}
-		rows = append(rows, f.field(q.Key, q.Label+" (%)", "", input))
+		rows = append(rows, xwidget.NewField(q.Label+" (%)", "", input).WithKey(q.Key))
 		f.setters = append(f.setters, func(y *assess.Year) error { return y.SetSurvey(q.Key, input.Text()) })
 	}
 	source := textField(f.was.Source)
@@ -84,5 +88,5 @@ func (f *figuresForm) surveyRow() fyne.CanvasObject {
 		return nil
 	})
 	hint := "Enter the name of the survey and which staff it covers. Only use published results."
-	return xwidget.VBox(look.Space8, append(rows, f.field("source", "Source", hint, source))...)
+	return xwidget.VBox(look.Space8, append(rows, xwidget.NewField("Source", hint, source).WithKey("source"))...)
 }

@@ -1,8 +1,6 @@
 package progress
 
 import (
-	"errors"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -111,55 +109,6 @@ func wrappingTable(t *report.Table) fyne.CanvasObject {
 }
 
 var cellTones = map[report.Tone]look.Tone{report.Red: look.Danger, report.Amber: look.Warning, report.Green: look.Success}
-
-// form is a dialog that stays open, with what was typed, until its command is accepted.
-type form struct {
-	title, verb, toast string
-
-	fields map[string]*xwidget.Field // by the field of a refusal
-	first  *xwidget.Field            // shows any other refusal
-}
-
-func newForm(title, verb, toast string) *form {
-	return &form{title: title, verb: verb, toast: toast, fields: map[string]*xwidget.Field{}}
-}
-
-func (f *form) field(key, label, hint string, input xwidget.Input) fyne.CanvasObject {
-	f.fields[key] = xwidget.NewField(label, hint, input)
-	if f.first == nil {
-		f.first = f.fields[key]
-	}
-	return f.fields[key]
-}
-
-func (f *form) showRefusal(err error) {
-	at := f.first
-	if refusal, ok := errors.AsType[*marketplace.Error](err); ok && f.fields[refusal.Field] != nil {
-		at = f.fields[refusal.Field]
-	}
-	at.SetError(marketplace.Sentence(err))
-	at.Focus()
-}
-
-func (f *form) show(desk ui.Desk, content fyne.CanvasObject, read func() (marketplace.Command, error)) {
-	var closeDialog func()
-	saving := false
-	closeDialog = desk.Dialog(f.title, content, cancel, ui.Verb{Text: f.verb, Kind: xwidget.Primary, Do: func() bool {
-		for _, field := range f.fields {
-			field.SetError("")
-		}
-		if command, err := read(); err != nil {
-			f.showRefusal(err)
-		} else if !saving {
-			saving = true
-			desk.Try(command, f.toast, func(marketplace.Receipt) { closeDialog() }, func(err error) {
-				saving = false
-				f.showRefusal(err)
-			})
-		}
-		return false
-	}})
-}
 
 func refusalOn(field, sentence string) error {
 	return marketplace.Errorf(marketplace.Invalid, "%s", sentence).On(field)

@@ -3,6 +3,7 @@ package progress
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -83,21 +84,23 @@ func (s *screen) editPledge(title string, p marketplace.Pledge) {
 	text.SetText(p.Text)
 	due.Now = s.desk.Now
 	due.SetValue(ui.DayOf(p.Due))
-	f := newForm(title, "Save pledge", "The pledge has been saved.")
 	content := xwidget.VBox(look.Space16,
-		f.field("text", "Pledge", "Start with “I will” or “We will”. The pledge and its owner will appear in the board paper.", text),
-		f.field("owner", "Owner", "", owner), f.field("due", "Due date", "", due))
-	f.show(s.desk, content, func() (marketplace.Command, error) {
-		if _, err := due.Value(); err != nil {
-			return nil, refusalOn("due", err.Error())
-		}
-		if text.Text() == "" {
-			return nil, refusalOn("text", "Enter the pledge.")
-		}
-		person, _ := marketplace.ParseID(owner.Value()) // zero keeps the owner
-		if p.ID.IsZero() {
-			return assess.MakePledge{Org: s.org, Item: p.Item, Text: text.Text(), Owner: person, Due: ui.DateIn(due)}, nil
-		}
-		return assess.ChangePledge{Pledge: p.ID, Text: text.Text(), Owner: person, Due: ui.DateIn(due)}, nil
-	})
+		xwidget.NewField("Pledge", "Start with “I will” or “We will”. The pledge and its owner will appear in the board paper.", text).WithKey("text"),
+		xwidget.NewField("Owner", "", owner).WithKey("owner"), xwidget.NewField("Due date", "", due).WithKey("due"))
+	ui.ActForm{
+		Title: title, Verb: "Save pledge", Cancel: "Cancel", Content: []fyne.CanvasObject{content},
+		Run: deskwork.Checked(s.desk, "The pledge has been saved.", func() (marketplace.Command, error) {
+			if _, err := due.Value(); err != nil {
+				return nil, refusalOn("due", err.Error())
+			}
+			if text.Text() == "" {
+				return nil, refusalOn("text", "Enter the pledge.")
+			}
+			person, _ := marketplace.ParseID(owner.Value()) // zero keeps the owner
+			if p.ID.IsZero() {
+				return assess.MakePledge{Org: s.org, Item: p.Item, Text: text.Text(), Owner: person, Due: ui.DateIn(due)}, nil
+			}
+			return assess.ChangePledge{Pledge: p.ID, Text: text.Text(), Owner: person, Due: ui.DateIn(due)}, nil
+		}),
+	}.Show(s.desk)
 }

@@ -65,24 +65,21 @@ type form struct {
 	desk    ui.Desk
 	events  []asplanned.Event
 	boxes   []*xwidget.CheckBox // one for each event
-	wrong   *xwidget.ErrorSummary
 	dismiss func()
-	busy    bool
 }
 
 func (f *form) show(title string) {
-	f.wrong = xwidget.NewErrorSummary()
 	verb, advice := "Record as planned", "Untick anything that did not happen as planned. To record a different date or a no-show, view the booking."
 	if f.events[0].Kind == asplanned.Check {
 		verb, advice = "Record checks", "Only tick a right to rent check if the host has confirmed it and has kept a dated copy. "+
 			"You cannot undo this. For a different date, an agent or more adults, view the booking."
 	}
-	content := xwidget.VBox(look.Space8, f.wrong, xwidget.NewText(xwidget.Body, advice))
+	content := xwidget.VBox(look.Space8, xwidget.NewText(xwidget.Body, advice))
 	for _, e := range f.events {
 		content.Objects = append(content.Objects, f.row(e))
 	}
-	f.dismiss = f.desk.Dialog(title, xwidget.Inset(0, look.Space16, 0, 0, content), ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
-		ui.Verb{Text: verb, Kind: xwidget.Primary, Do: f.save})
+	padded := xwidget.Inset(0, look.Space16, 0, 0, content)
+	f.dismiss = ui.ActForm{Title: title, Verb: verb, Content: []fyne.CanvasObject{padded}, Run: f.save}.ShowClosable(f.desk)
 }
 
 func (f *form) row(e asplanned.Event) fyne.CanvasObject {
@@ -107,7 +104,7 @@ func (f *form) row(e asplanned.Event) fyne.CanvasObject {
 	}))
 }
 
-func (f *form) save() (closes bool) {
+func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
 	var chosen []asplanned.Event
 	for i, e := range f.events {
 		if f.boxes[i].Checked {
@@ -115,21 +112,16 @@ func (f *form) save() (closes bool) {
 		}
 	}
 	if len(chosen) == 0 {
-		f.wrong.Update("Tick what happened, or select “Not now”.")
-	} else if !f.busy {
-		f.busy = true
-		record, undo := asplanned.Commands(chosen)
-		f.desk.Try(record, "", func(marketplace.Receipt) {
-			f.dismiss()
-			var revert func()
-			if len(undo.Commands) > 0 {
-				revert = func() { f.desk.Act(undo, "The change has been undone.", nil) }
-			}
-			f.desk.Toast("You have recorded "+asplanned.Count(chosen)+".", revert)
-		}, func(err error) {
-			f.busy = false
-			f.wrong.Update(marketplace.Sentence(err))
-		})
+		failed(marketplace.Errorf(marketplace.Invalid, "Tick what happened, or select “Not now”."))
+		return
 	}
-	return false
+	record, undo := asplanned.Commands(chosen)
+	f.desk.Try(record, "", func(r marketplace.Receipt) {
+		done(r)
+		var revert func()
+		if len(undo.Commands) > 0 {
+			revert = func() { f.desk.Act(undo, "The change has been undone.", nil) }
+		}
+		f.desk.Toast("You have recorded "+asplanned.Count(chosen)+".", revert)
+	}, failed)
 }

@@ -23,7 +23,7 @@ func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
 	}}
 	f.show("They arrived")
 	test.Tap(f.boxes[2])
-	f.save()
+	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, desk.Toasts, []string{"You have recorded 1 arrival and 1 pickup."})
 	desk.Undos[len(desk.Undos)-1]()
 	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{
@@ -40,6 +40,6 @@ func TestWhatEndsALegalTaskIsNeverTickedInAdvance(t *testing.T) {
 	}}
 	f.show(Label(asplanned.Check))
 	test.Tap(f.boxes[1])
-	f.save()
+	desk.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, desk.Done[0].(m.Batch).Commands, []m.Command{m.RecordRightToRent{Booking: m.ID{2}, ByHost: true}})
 }

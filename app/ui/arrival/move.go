@@ -4,7 +4,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -27,7 +26,7 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 	d := s.detail
 	choice := xwidget.NewSelect("Select an organisation", orgs, nil)
 	field := xwidget.NewField("Which trust are they moving to?", "", choice)
-	content := xwidget.VBox(look.Space16, field)
+	content := []fyne.CanvasObject{field}
 	about := []string{
 		"The leads at the new trust will see this person’s details, including their other needs. They will choose a new workplace and team.",
 		"Notes and reminders stay with their present trust.",
@@ -41,20 +40,17 @@ func (s *screen) askToMove(orgs []xwidget.Option) {
 		toast = name(d) + " will move when a coordinator’s computer receives this change."
 	}
 	for _, words := range about {
-		content.Add(xwidget.NewText(xwidget.Body, words))
+		content = append(content, xwidget.NewText(xwidget.Body, words))
 	}
-	var dismiss func()
-	move := func() bool {
-		if choice.Value() == "" {
-			field.SetError("Select their new trust")
-			return false
-		}
-		s.desk.Try(marketplace.MoveArrival{Arrival: d.Arrival, Org: choice.Value()}, toast, func(marketplace.Receipt) { dismiss() },
-			func(err error) { field.SetError(marketplace.Sentence(err)) })
-		return false
-	}
-	dismiss = s.desk.Dialog("Move "+name(d)+" to another trust", content,
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Move record", Kind: xwidget.Primary, Do: move})
+	ui.ActForm{
+		Title: "Move " + name(d) + " to another trust", Verb: "Move record", Cancel: "Cancel", Toast: toast, Content: content,
+		Command: func() marketplace.Command {
+			if choice.Value() == "" {
+				field.SetError("Select their new trust")
+			}
+			return marketplace.MoveArrival{Arrival: d.Arrival, Org: choice.Value()}
+		},
+	}.Show(s.desk)
 }
 
 // moveBanners explain a move that is waiting, or one that has taken the person from the user's trust.

@@ -4,8 +4,9 @@ import (
 	"context"
 	"strings"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
@@ -95,23 +96,22 @@ func (s *screen) askToJoin(others []xwidget.Option) {
 		"The other record will be closed, and its details, volunteers and steps will be moved to the kept record. "+
 		"If a detail such as the arrival date is different, you will be asked which to keep. "+
 		"You cannot undo this.")
-	var dismiss func()
-	join := func() bool {
-		other, err := marketplace.ParseID(choice.Value())
-		if err != nil {
-			field.SetError("Select the duplicate record")
-			return false
-		}
-		s.desk.Try(marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}, "The records have been merged.", func(r marketplace.Receipt) {
-			dismiss()
+	ui.ActForm{
+		Title: "Merge " + name(s.detail) + " with another record", Verb: "Merge records", Cancel: "Cancel",
+		Toast: "The records have been merged.", Content: []fyne.CanvasObject{about, field},
+		Command: func() marketplace.Command {
+			other, err := marketplace.ParseID(choice.Value())
+			if err != nil {
+				field.SetError("Select the duplicate record")
+			}
+			return marketplace.SamePerson{Arrival: s.detail.Arrival, Other: other}
+		},
+		Done: func(r marketplace.Receipt) {
 			if len(r.Subjects) > 0 && r.Subjects[0] != s.detail.Arrival {
 				s.desk.Go(ui.ToID(ui.PageArrival, r.Subjects[0]))
 			}
-		}, func(err error) { field.SetError(marketplace.Sentence(err)) })
-		return false
-	}
-	dismiss = s.desk.Dialog("Merge "+name(s.detail)+" with another record", xwidget.VBox(look.Space16, about, field),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Merge records", Kind: xwidget.Primary, Do: join})
+		},
+	}.Show(s.desk)
 }
 
 func (s *screen) askLeaving() {

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -38,26 +37,24 @@ func (s *screen) acceptWithNumber(items []*item) {
 	phone := xwidget.NewTextField("")
 	phone.SetText(items[0].notice.Phone)
 	field := xwidget.NewField("Driver’s phone number (optional)", "Leave this empty if the driver does not want a number in the arrival pack.", phone)
-	problem := xwidget.NewErrorSummary(field)
-	var dismiss func()
-	dismiss = s.desk.Dialog("Record that "+items[0].notice.Who()+" has accepted?", xwidget.VBox(look.Space16, problem, field),
-		ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Record as accepted", Kind: xwidget.Primary, Do: func() bool {
+	ui.ActForm{
+		Title: "Record that " + items[0].notice.Who() + " has accepted?", Verb: "Record as accepted", Fields: []*xwidget.Field{field},
+		Command: func() marketplace.Command {
 			var check marketplace.Preview
 			for _, it := range slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return !it.notice.AsksDriver() }) {
 				check.Commands = append(check.Commands, marketplace.GivePhone{Pairing: it.id, Phone: phone.Text()})
 			}
-			s.desk.Try(check, "", func(marketplace.Receipt) {
-				dismiss()
-				s.hold(items, " has accepted", standing.RequestSaved, func(n *notice.Notice) marketplace.Command {
-					if !n.AsksDriver() {
-						return n.Answer(true)
-					}
-					return marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}
-				})
-			}, func(err error) { problem.Update(marketplace.Sentence(err)) })
-			return false
-		}})
+			return check
+		},
+		Done: func(marketplace.Receipt) {
+			s.hold(items, " has accepted", standing.RequestSaved, func(n *notice.Notice) marketplace.Command {
+				if !n.AsksDriver() {
+					return n.Answer(true)
+				}
+				return marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}
+			})
+		},
+	}.Show(s.desk)
 }
 
 func (s *screen) decline(items []*item) {

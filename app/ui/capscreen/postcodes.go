@@ -137,20 +137,16 @@ func (s *screen) correctPostcode() {
 		}
 		postcodeField.Refresh()
 	}
-	wrong := xwidget.NewErrorSummary(postcodeField, areaField)
-	refuse := func(err error) {
-		showRefusal(err, wrong, map[string]*xwidget.Field{"outcode": postcodeField, "area": areaField})
-	}
-	var dismiss func()
-	dismiss = s.desk.Dialog("Correct a postcode’s rental area", xwidget.VBox(look.Space16, wrong, postcodeField, areaField),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
+	ui.ActForm{
+		Title: "Correct a postcode’s rental area", Verb: "Save", Cancel: "Cancel",
+		Fields: []*xwidget.Field{postcodeField.WithKey("outcode"), areaField.WithKey("area")},
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
 			if area.Value() == "" {
-				refuse(incomplete("area", "Select the rental area."))
-				return false
+				failed(incomplete("area", "Select the rental area."))
+				return
 			}
-			s.desk.Try(region.SetArea{Postcode: postcode.Text(), Area: area.Value()}, "The correction has been saved. "+
-				"New rooms with this postcode will use the cap for "+area.Value()+".",
-				func(marketplace.Receipt) { dismiss() }, refuse)
-			return false
-		}})
+			toast := "The correction has been saved. New rooms with this postcode will use the cap for " + area.Value() + "."
+			s.desk.Try(region.SetArea{Postcode: postcode.Text(), Area: area.Value()}, toast, done, failed)
+		},
+	}.Show(s.desk)
 }

@@ -1,8 +1,6 @@
 package directoryscreen
 
 import (
-	"errors"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -24,7 +22,7 @@ type form struct {
 }
 
 func (f *form) field(name, label string, input xwidget.Input) *xwidget.Field {
-	f.fields[name] = xwidget.NewField(label, "", input)
+	f.fields[name] = xwidget.NewField(label, "", input).WithKey(name)
 	return f.fields[name]
 }
 
@@ -74,9 +72,6 @@ func (s *screen) newForm(item directory.Item) *form {
 
 // read fills f.item, and reports whether the dates could be read.
 func (f *form) read() bool {
-	for _, field := range f.fields {
-		field.SetError("")
-	}
 	for detail, input := range f.texts {
 		*detail = input.Text()
 	}
@@ -89,32 +84,24 @@ func (f *form) read() bool {
 	return f.fields["date"].Check(err) && f.fields["last_day"].Check(errLast)
 }
 
-func (f *form) showRefusal(err error) {
-	field := f.fields["name"]
-	if refusal, ok := errors.AsType[*marketplace.Error](err); ok && f.fields[refusal.Field] != nil {
-		field = f.fields[refusal.Field]
-	}
-	field.SetError(marketplace.Sentence(err))
-	field.Focus()
-}
-
 // edit changes an entry, or adds one that has no ID.
 func (s *screen) edit(it directory.Item) {
 	f, title := s.newForm(it), "Edit entry"
 	if it.ID.IsZero() {
 		title = "Add an entry"
 	}
-	var closeDialog func()
-	save := func() bool {
-		if f.read() {
+	ui.ActForm{
+		Title: title, Verb: "Save entry", Cancel: "Cancel", Content: []fyne.CanvasObject{f.content},
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
+			if !f.read() {
+				failed(nil)
+				return
+			}
 			toast := "The entry has been saved."
 			if f.item.Past(s.today()) {
 				toast = "The event has been saved, but it is not shown because its date has passed."
 			}
-			s.desk.Try(s.directory.Save(f.item), toast, func(marketplace.Receipt) { closeDialog() }, f.showRefusal)
-		}
-		return false // it closes once the entry is saved
-	}
-	closeDialog = s.desk.Dialog(title, f.content,
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save entry", Kind: xwidget.Primary, Do: save})
+			s.desk.Try(s.directory.Save(f.item), toast, done, failed)
+		},
+	}.Show(s.desk)
 }

@@ -42,6 +42,7 @@ func NewInstant(changed func()) *Instant {
 	v.when = xwidget.VBox(look.Space16, v.fWho, xwidget.Columns(2, 200, look.Space16, v.fLeast, v.fMost), xwidget.Columns(2, 200, look.Space16, v.fNotice, v.fGap))
 	v.root = xwidget.VBox(look.Space16, v.on, v.when)
 	v.when.Hidden = true
+	v.fWho.Key, v.fMost.Key, v.fNotice.Key, v.fGap.Key = "for", "nights", "notice", "gap"
 	return v
 }
 
@@ -55,7 +56,12 @@ func (v *Instant) Fields() []*xwidget.Field {
 
 // Named returns the field that a refusal is about; nil for a name that is none of theirs.
 func (v *Instant) Named(field string) *xwidget.Field {
-	return map[string]*xwidget.Field{"nights": v.fMost, "notice": v.fNotice, "gap": v.fGap, "for": v.fWho}[field]
+	for _, f := range v.Fields() {
+		if field != "" && f.Key == field {
+			return f
+		}
+	}
+	return nil
 }
 
 // Write fills the fields.

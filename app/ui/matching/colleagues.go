@@ -118,29 +118,18 @@ func (s *colleagues) edit(c match.Colleague) {
 	fields := []fyne.CanvasObject{text("Given name", &record.Personal.Given), text("Family name", &record.Personal.Family)}
 	fields = append(append(fields, s.jobFields(&record)...), text("Their manager (will not be asked to help them)", &record.Manager),
 		text("Phone", &record.Personal.Phone), text("Preferred contact method", &record.ContactBy))
-	wrong := xwidget.NewErrorSummary()
-	content := xwidget.VBox(look.Space16, wrong, xwidget.Columns(2, 240, look.Space16, fields...), xwidget.Columns(2, 240, look.Space16,
-		standing.MatchByField("They would like a volunteer who", &record.MatchBy),
-		listing.LanguagesField(s.desk.Reference(), "Languages they speak", &record.Languages)))
-	var dismiss func()
-	busy := false
-	save := func() bool {
-		if busy {
-			return false
-		}
-		for value, input := range texts {
-			*value = strings.TrimSpace(input.Text())
-		}
-		busy = true
-		s.desk.Try(record, "The colleague’s details have been saved.", func(marketplace.Receipt) { dismiss() }, func(err error) {
-			if busy = false; err != nil {
-				wrong.Update(marketplace.Sentence(err))
+	wishes := xwidget.Columns(2, 240, look.Space16, standing.MatchByField("They would like a volunteer who", &record.MatchBy),
+		listing.LanguagesField(s.desk.Reference(), "Languages they speak", &record.Languages))
+	ui.ActForm{
+		Title: cmp.Or(c.Name, "Add a colleague"), Verb: "Save", Cancel: "Cancel", Toast: "The colleague’s details have been saved.",
+		Content: []fyne.CanvasObject{xwidget.Columns(2, 240, look.Space16, fields...), wishes},
+		Command: func() marketplace.Command {
+			for value, input := range texts {
+				*value = strings.TrimSpace(input.Text())
 			}
-		})
-		return false
-	}
-	dismiss = s.desk.Dialog(cmp.Or(c.Name, "Add a colleague"), xwidget.Wide(content),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: save})
+			return record
+		},
+	}.Show(s.desk)
 }
 
 func (s *colleagues) jobFields(record *marketplace.RecordColleague) (fields []fyne.CanvasObject) {

@@ -1,8 +1,6 @@
 package myrooms
 
 import (
-	"errors"
-
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -29,37 +27,23 @@ func (s *roomPage) askInstant() {
 	content := xwidget.VBox(look.Space16)
 	v := listing.NewInstant(func() { content.Refresh() })
 	v.Write(s.d.Instant.RoomRules)
-	wrong := xwidget.NewErrorSummary(v.Fields()...)
-	content.Add(wrong)
-	content.Add(xwidget.NewText(xwidget.Body, "Settle will accept requests that meet your rules straight away, as long as "+
-		"the computer that manages this room’s calendar is connected. "+
-		"Your address, phone number and instructions for getting in are then shared with the guest’s recruitment "+
-		"leads and the coordinators. These rules also apply to requests that you have not answered yet."))
-	content.Add(v.Content())
-	var closing func()
-	busy := false
-	closing = s.desk.Dialog("Automatic acceptance", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save rules", Kind: xwidget.Primary, Do: func() bool {
-		if busy {
-			return false
-		}
-		if !v.Check() {
-			wrong.Update()
-			return false
-		}
-		rules, toast := v.Read(), "Automatic acceptance is off. You will need to answer each request."
-		if rules.On {
-			toast = "Your rules have been saved. Requests that meet them will be accepted automatically."
-		}
-		busy = true
-		s.desk.Try(marketplace.SetInstantRules{Room: s.d.ID, RoomRules: rules}, toast, func(marketplace.Receipt) { closing() }, func(err error) {
-			busy = false
-			if named, ok := errors.AsType[*marketplace.Error](err); ok && v.Named(named.Field) != nil {
-				v.Named(named.Field).SetError(named.Message)
-				wrong.Update()
+	ui.ActForm{
+		Title: "Automatic acceptance", Verb: "Save rules", Cancel: "Cancel", Box: content,
+		Fields: v.Fields(), Content: []fyne.CanvasObject{v.Content()},
+		Body: "Settle will accept requests that meet your rules straight away, as long as " +
+			"the computer that manages this room’s calendar is connected. " +
+			"Your address, phone number and instructions for getting in are then shared with the guest’s recruitment " +
+			"leads and the coordinators. These rules also apply to requests that you have not answered yet.",
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
+			if !v.Check() {
+				failed(nil)
 				return
 			}
-			wrong.Update(marketplace.Sentence(err))
-		})
-		return false
-	}})
+			rules, toast := v.Read(), "Automatic acceptance is off. You will need to answer each request."
+			if rules.On {
+				toast = "Your rules have been saved. Requests that meet them will be accepted automatically."
+			}
+			s.desk.Try(marketplace.SetInstantRules{Room: s.d.ID, RoomRules: rules}, toast, done, failed)
+		},
+	}.Show(s.desk)
 }

@@ -75,23 +75,21 @@ func (s *roomPage) handOn() {
 	}
 	choose := xwidget.NewRadioGroup(options, nil)
 	to := xwidget.NewField("Which computer should manage the calendar?", "", choose)
-	content := xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, "Select a computer that is usually switched on, "+
-		"because it can only deal with requests while it is on. Existing bookings are not affected. "+
-		"You will still decide which requests to accept."), to)
-	var closing func()
-	closing = s.desk.Dialog("Transfer the calendar", content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Transfer calendar", Kind: xwidget.Primary, Do: func() bool {
-		for _, c := range s.successors() {
-			if c.Device.String() != choose.Value() {
-				continue
+	ui.ActForm{
+		Title: "Transfer the calendar", Verb: "Transfer calendar", Cancel: "Cancel", Fields: []*xwidget.Field{to},
+		Body: "Select a computer that is usually switched on, because it can only deal with requests while it is on. " +
+			"Existing bookings are not affected. You will still decide which requests to accept.",
+		Toast: "The calendar has been transferred. The computer you selected will take over the next time it receives changes.",
+		Command: func() marketplace.Command {
+			for _, c := range s.successors() {
+				if c.Device.String() == choose.Value() {
+					return marketplace.HandKeeper{Room: s.d.ID, To: c.Device}
+				}
 			}
-			s.desk.Try(marketplace.HandKeeper{Room: s.d.ID, To: c.Device}, "The calendar has been transferred. "+
-				"The computer you selected will take over the next time it receives changes.",
-				func(marketplace.Receipt) { closing() }, func(err error) { to.SetError(marketplace.Sentence(err)) })
-			return false
-		}
-		to.SetError("Select a computer.")
-		return false
-	}})
+			to.SetError("Select a computer.")
+			return nil
+		},
+	}.Show(s.desk)
 }
 
 // owners returns the members by id.

@@ -65,9 +65,7 @@ func TestTheCalendarIsHandedOn(t *testing.T) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFound, "That computer does not take part (any more).")
 	}
 	verb(d, 1)
-	if field := inDialog(d, func(*xwidget.Field) bool { return true }); field.Error != "That computer does not take part (any more)." {
-		t.Errorf("a refusal says %q", field.Error)
-	}
+	uitest.Wants(t, d.Dialogs[len(d.Dialogs)-1].Content, "That computer does not take part")
 	d.Do = nil
 	verb(d, 1)
 	expect.Equal[any](t, d.Done[1], marketplace.HandKeeper{Room: marketplace.ID{7}, To: marketplace.DeviceID{3}})

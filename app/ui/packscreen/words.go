@@ -127,7 +127,7 @@ func (s *wordsScreen) edit(t pack.Topic) {
 	current, english := s.words.Current(s.org, t.Key, s.language), s.reads(t, marketplace.English)
 	area := xwidget.NewTextArea(6, marketplace.MaxProse)
 	area.SetText(current.Text)
-	field := xwidget.NewField("In "+s.desk.Reference().LanguageNames(s.language), t.Hint+" All staff can read this text.", area)
+	field := xwidget.NewField("In "+s.desk.Reference().LanguageNames(s.language), t.Hint+" All staff can read this text.", area).WithKey("text")
 	content := xwidget.VBox(look.Space16, field)
 	if s.language == marketplace.English {
 		area.SetText(english)
@@ -143,14 +143,13 @@ func (s *wordsScreen) edit(t pack.Topic) {
 	if earlier != nil {
 		content.Add(xwidget.Named("Earlier versions", xwidget.NewSelect("Restore an earlier version", earlier, func(o xwidget.Option) { area.SetText(o.Value) })))
 	}
-	var done func()
-	done = s.desk.Dialog(t.Heading, content, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Save text", Kind: xwidget.Primary, Do: func() bool {
+	ui.ActForm{
+		Title: t.Heading, Verb: "Save text", Cancel: "Cancel", Content: []fyne.CanvasObject{content},
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
 			saved := cmp.Or(t.Warning(strings.TrimSpace(area.Text())), "Saved. Settle will use this text from now on.")
-			s.desk.Try(marketplace.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved,
-				func(marketplace.Receipt) { done() }, func(err error) { field.SetError(marketplace.Sentence(err)) })
-			return false
-		}})
+			s.desk.Try(marketplace.SetWords{Org: s.org, Topic: t.Key, Language: s.language, Text: area.Text()}, saved, done, failed)
+		},
+	}.Show(s.desk)
 }
 
 // Help explains the page.

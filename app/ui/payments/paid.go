@@ -7,7 +7,6 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/goodnews"
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"
@@ -207,21 +206,20 @@ func (s *screen) askToMark(m marking, more ...fyne.CanvasObject) {
 		last = xwidget.NewField(m.when, "Hosts who use Settle will see this date.", date)
 		form = append(form, last)
 	}
-	var dismiss func()
-	save := func() bool {
-		command, on := m.commands[choice.Value()], ui.DateIn(date)
-		question.SetError("")
-		switch {
-		case command == nil:
-			question.SetError("Select an answer from the list.")
-		case m.when != "" && on.IsZero():
-			last.SetError("Enter today’s date or an earlier one.")
-		default:
-			s.desk.Try(command(on), "The rent has been marked as "+m.as+".", func(marketplace.Receipt) { dismiss() },
-				func(err error) { last.SetError(marketplace.Sentence(err)) })
-		}
-		return false
-	}
-	dismiss = s.desk.Dialog(m.title, xwidget.VBox(look.Space16, append(form, more...)...),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Mark as " + m.as, Kind: xwidget.Primary, Do: save})
+	ui.ActForm{
+		Title: m.title, Verb: "Mark as " + m.as, Cancel: "Cancel", Toast: "The rent has been marked as " + m.as + ".",
+		Content: append(form, more...),
+		Command: func() marketplace.Command {
+			command, on := m.commands[choice.Value()], ui.DateIn(date)
+			switch {
+			case command == nil:
+				question.SetError("Select an answer from the list.")
+			case m.when != "" && on.IsZero():
+				last.SetError("Enter today’s date or an earlier one.")
+			default:
+				return command(on)
+			}
+			return nil
+		},
+	}.Show(s.desk)
 }

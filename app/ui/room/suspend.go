@@ -46,21 +46,19 @@ func (s *screen) openSuspend() {
 	}
 	reason := xwidget.NewRadioGroup(options, nil)
 	field := xwidget.NewField("Reason for suspending", "The host, the leads at their trust and coordinators can see this reason.", reason)
-	content := xwidget.VBox(look.Space16, xwidget.NewInsetText("If you have a safety concern, cancel and select "+
-		"“Stop placements” instead. The host can see if their room is suspended, but is not told if placements are stopped."), field)
-	var shut func()
-	shut = s.desk.Dialog("Suspend “"+s.name()+"”?", content,
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Suspend room", Kind: xwidget.Destructive, Do: func() bool {
+	advice := xwidget.NewInsetText("If you have a safety concern, cancel and select " +
+		"“Stop placements” instead. The host can see if their room is suspended, but is not told if placements are stopped.")
+	ui.ActForm{
+		Title: "Suspend “" + s.name() + "”?", Verb: "Suspend room", Cancel: "Cancel", Destructive: true,
+		Toast: "The room has been suspended.", Content: []fyne.CanvasObject{advice, field},
+		Command: func() marketplace.Command {
 			why, err := marketplace.ParseReason(reason.Value())
 			if err != nil {
 				field.SetError("Select a reason.")
-				return false
 			}
-			s.desk.Try(marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomSuspended, Reason: why}, "The room has been suspended.",
-				func(marketplace.Receipt) { shut() }, func(err error) { field.SetError(marketplace.Sentence(err)) })
-			return false
-		}})
+			return marketplace.MoveRoom{Room: s.d.ID, To: marketplace.RoomSuspended, Reason: why}
+		},
+	}.Show(s.desk)
 }
 
 // liftSuspension offers the room again.

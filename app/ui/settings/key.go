@@ -2,7 +2,6 @@ package settings
 
 import (
 	"context"
-	"errors"
 
 	"fyne.io/fyne/v2"
 
@@ -62,40 +61,23 @@ func (s *screen) setPassphrase() {
 	pass, again := xwidget.NewPasswordField(), xwidget.NewPasswordField()
 	passField := xwidget.NewField("New passphrase", "Use at least 12 characters. For example, choose 4 words that you can remember", pass)
 	againField := xwidget.NewField("Confirm passphrase", "", again)
-	wrong := xwidget.NewErrorSummary(passField, againField)
-	var dismiss func()
-	busy := false
-	set := func() bool {
-		passField.SetError("")
-		againField.SetError("")
-		if pass.Text() == "" {
-			passField.SetError("Enter a passphrase")
-		} else if pass.Text() != again.Text() {
-			againField.SetError("Enter the same passphrase in both boxes")
-		}
-		if !wrong.Update() || busy {
-			return false
-		}
-		busy = true
-		s.protect(pass.Text(), "Settle will ask for the passphrase when it starts", func(err error) {
-			busy = false
-			if err == nil {
-				dismiss()
-				return
+	ui.ActForm{
+		Title: "Lock Settle with a passphrase", Verb: "Set passphrase", Cancel: "Cancel",
+		Body:   "If you forget your passphrase, nobody can reset it. You will need your recovery file and a backup to get your data back.",
+		Fields: []*xwidget.Field{passField.WithKey("passphrase"), againField},
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
+			switch {
+			case pass.Text() == "":
+				passField.SetError("Enter a passphrase")
+				failed(nil)
+			case pass.Text() != again.Text():
+				againField.SetError("Enter the same passphrase in both boxes")
+				failed(nil)
+			default:
+				s.protect(pass.Text(), "Settle will ask for the passphrase when it starts", func() { done(marketplace.Receipt{}) }, failed)
 			}
-			if own, ok := errors.AsType[*marketplace.Error](err); ok && own.Field != "" {
-				passField.SetError(own.Message)
-				wrong.Update()
-				return
-			}
-			wrong.Update(marketplace.Sentence(err))
-		})
-		return false
-	}
-	dismiss = s.desk.Dialog("Lock Settle with a passphrase", xwidget.VBox(look.Space16, wrong,
-		xwidget.NewText(xwidget.Body, "If you forget your passphrase, nobody can reset it. "+
-			"You will need your recovery file and a backup to get your data back."), passField, againField),
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Set passphrase", Kind: xwidget.Primary, Do: set})
+		},
+	}.Show(s.desk)
 }
 
 func (s *screen) removePassphrase() {
@@ -104,24 +86,22 @@ func (s *screen) removePassphrase() {
 		Body: "Settle will start without asking for a passphrase. The key will be kept in your account's password store. " +
 			"If there is no password store, it will be kept in a file that only your account can read.",
 	}, func() {
-		s.protect("", "Settle will start without asking for a passphrase", func(err error) {
-			if err != nil {
-				s.desk.Fail(err)
-			}
-		})
+		s.protect("", "Settle will start without asking for a passphrase", func() {}, s.desk.Fail)
 	})
 }
 
 // protect locks the key in the background, which takes a moment by design.
-func (s *screen) protect(passphrase, toast string, done func(error)) {
+func (s *screen) protect(passphrase, toast string, done func(), failed func(error)) {
 	ui.Load(s.desk.Work(), &s.locking, func(ctx context.Context) (struct{}, error) {
 		return struct{}{}, s.machine.SetPassphrase(ctx, passphrase)
 	}, func(_ struct{}, err error) {
-		if err == nil {
-			s.desk.Toast(toast, nil)
-			s.load()
+		if err != nil {
+			failed(err)
+			return
 		}
-		done(err)
+		s.desk.Toast(toast, nil)
+		s.load()
+		done()
 	})
 }
 

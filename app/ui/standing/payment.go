@@ -1,7 +1,6 @@
 package standing
 
 import (
-	"errors"
 	"time"
 
 	"fyne.io/fyne/v2"
@@ -46,9 +45,9 @@ func newTermsForm(t marketplace.PaymentTerms, unset string, withUntil bool) *ter
 	}
 	f.when = xwidget.NewSelect("", whens, nil)
 	f.fields = map[string]*xwidget.Field{
-		"payer":  xwidget.NewField("Who pays the rent?", "", f.payer),
-		"nights": xwidget.NewField("Number of nights the trust pays for", "", f.nights),
-		"until":  xwidget.NewField("Last night the trust pays for", "", f.until),
+		"payer":  xwidget.NewField("Who pays the rent?", "", f.payer).WithKey("payer"),
+		"nights": xwidget.NewField("Number of nights the trust pays for", "", f.nights).WithKey("nights"),
+		"until":  xwidget.NewField("Last night the trust pays for", "", f.until).WithKey("until"),
 	}
 	f.guestPart = xwidget.Columns(2, 200, look.Space16, xwidget.NewField("Who does the guest pay?", "", f.to), xwidget.NewField("When do they pay?", "", f.when))
 	f.box = xwidget.VBox(look.Space16, f.fields["payer"], f.fields["nights"], f.fields["until"], f.guestPart)
@@ -111,26 +110,18 @@ func (f *termsForm) terms() (t marketplace.PaymentTerms, ok bool) {
 
 // ask shows the form with one more field. command returns nil after marking that field.
 func (f *termsForm) ask(desk ui.Desk, title, name string, field *xwidget.Field, command func(marketplace.PaymentTerms) marketplace.Command) {
-	f.fields[name] = field
-	f.box.Add(field)
-	f.box.Add(xwidget.NewText(xwidget.Muted, "If you have already sent an arrival pack or agreement, send a new one after "+
-		"you save this change."))
-	refused := func(err error) {
-		field := f.fields["payer"]
-		if e, ok := errors.AsType[*marketplace.Error](err); ok && f.fields[e.Field] != nil {
-			field = f.fields[e.Field]
-		}
-		field.SetError(marketplace.Sentence(err))
-	}
-	var done func()
-	done = desk.Dialog(title, f.box, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save", Kind: xwidget.Primary, Do: func() bool {
-		if terms, ok := f.terms(); ok {
-			if c := command(terms); c != nil {
-				desk.Try(c, "Your changes have been saved.", func(marketplace.Receipt) { done() }, refused)
+	advice := xwidget.NewText(xwidget.Muted, "If you have already sent an arrival pack or agreement, send a new one after "+
+		"you save this change.")
+	ui.ActForm{
+		Title: title, Verb: "Save", Cancel: "Cancel", Toast: "Your changes have been saved.",
+		Content: []fyne.CanvasObject{f.box, field.WithKey(name), advice},
+		Command: func() marketplace.Command {
+			if terms, ok := f.terms(); ok {
+				return command(terms)
 			}
-		}
-		return false
-	}})
+			return nil
+		},
+	}.Show(desk)
 }
 
 func newStayForm(stay payment.Stay) *termsForm {

@@ -3,8 +3,9 @@ package welcome
 import (
 	"cmp"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/internal/parts"
-	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -17,21 +18,13 @@ func (s *screen) accept(g group) {
 		return
 	}
 	phone, field := s.phoneField(g)
-	problem, busy := xwidget.NewErrorSummary(), false
-	content := xwidget.VBox(look.Space16, problem, xwidget.NewText(xwidget.Body, g.title()+"."),
-		parts.Facts(append([]parts.Fact{s.timing(g[0])}, s.flight(g)...)...), field)
-	var dismiss func()
-	dismiss = s.desk.Dialog("Accept this pickup?", content, ui.Verb{Text: "Not now", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Accept pickup", Kind: xwidget.Primary, Do: func() bool {
-			if !busy {
-				busy = true
-				s.acceptEach(g, 0, phone.Text(), dismiss, func(err error) {
-					busy = false
-					problem.Update(marketplace.Sentence(err))
-				})
-			}
-			return false
-		}})
+	ui.ActForm{
+		Title: "Accept this pickup?", Verb: "Accept pickup", Body: g.title() + ".",
+		Content: []fyne.CanvasObject{parts.Facts(append([]parts.Fact{s.timing(g[0])}, s.flight(g)...)...), field},
+		Run: func(done func(marketplace.Receipt), failed func(error)) {
+			s.acceptEach(g, 0, phone.Text(), func() { done(marketplace.Receipt{}) }, failed)
+		},
+	}.Show(s.desk)
 }
 
 // acceptEach accepts g[next:] one at a time. In a Batch, each would be checked without the seats that the others take.

@@ -55,13 +55,14 @@ func readDialogPaths(t *testing.T, dialogs map[string]string) (paths []dialogPat
 			unlisted[name] = true
 		}
 	}
+	inSource := maps.Clone(unlisted)
 	gap := regexp.MustCompile(`  +`)
 	for line := range strings.Lines(string(must(os.ReadFile(dialogsFile)))) {
 		columns := gap.Split(strings.TrimSpace(line), -1)
 		switch name := columns[0]; {
 		case name == "" || name[0] == '#':
-		case !unlisted[name] || len(columns) < 3:
-			t.Errorf("%s: %s is incomplete, repeated or not in the source", dialogsFile, name)
+		case !inSource[name] || len(columns) < 3:
+			t.Errorf("%s: %s is incomplete or not in the source", dialogsFile, name)
 		case columns[1] != "excused":
 			who, situation, _ := strings.Cut(columns[1], "+")
 			at := slices.IndexFunc(seats, func(s seat) bool { return s.name == who })

@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -150,6 +151,12 @@ var prompts = map[string]func(*randomUser){
 	"departure": func(u *randomUser) { u.suggest(m.MarkLeft{Booking: u.subject}) },
 	"meeting":   func(u *randomUser) { u.suggest(m.LogContact{Pairing: u.subject}) },
 	"merge":     func(u *randomUser) { u.shell.Act(m.SamePerson{Arrival: u.subject, Other: u.addArrival()}, "", nil) },
+	"put-off":   func(u *randomUser) { u.suggest(diary.PutOff{Note: u.addReminder()}) },
+	"hand-over": func(u *randomUser) {
+		me := u.shell.Me()
+		u.suggest(diary.HandOver{Note: u.addReminder(), Choices: []diary.Reader{{Person: me.Person, Name: me.Name}}})
+	},
+	"settled": func(u *randomUser) { u.suggest(rentpaid.MarkNet{Org: u.shell.Me().Org, Name: "Sam Reed"}) },
 	"new-dates": func(u *randomUser) {
 		u.suggest(m.ProposeChange{Booking: u.subject, Dates: m.Range{From: u.stay().From + 1, To: u.stay().To}})
 	},
@@ -161,6 +168,10 @@ var prompts = map[string]func(*randomUser){
 // suggest presses the button that a task has for a command.
 func (u *randomUser) suggest(c m.Command) {
 	ui.WayButtons(u.shell, []m.Way{{Label: "Continue", Do: c, Open: true}})[0].(*xwidget.Button).OnTapped()
+}
+
+func (u *randomUser) addReminder() m.ID {
+	return u.act(diary.Add{About: u.subject, Text: "Ask about the flight", Due: m.DateOf(u.now())})
 }
 
 // act runs a command on the user's computer, and returns the first record that it creates.

@@ -116,6 +116,10 @@ func (p *placing) reportGuest() {
 	p.do(safety.Report{Person: p.guest, Kind: safety.KindSafety, Text: "Threats"})
 }
 
+func (p *placing) reportHost() {
+	p.do(safety.Report{Person: p.second, Kind: safety.KindBehaviour, Text: "Shouts"})
+}
+
 // clicks presses buttons in turn, and returns the words of the page or dialog that had the last one.
 func (p *placing) clicks(route ui.Route, buttons ...string) (said string) {
 	p.t.Helper()
@@ -201,9 +205,7 @@ var (
 )
 
 func TestEveryRouteGivesTheSameCautions(t *testing.T) {
-	program := filepath.Join(t.TempDir(), "settlectl.exe")
-	built, err := exec.Command("go", "build", "-o", program, "./settlectl").CombinedOutput()
-	expect.NoError(t, err, string(built))
+	program := buildSettlectl(t)
 	for name, c := range map[string]struct {
 		routes  routes
 		caution string
@@ -213,6 +215,14 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			confirm := p.secondAccepts()
 			p.reportGuest()
 			return confirm
+		}},
+		"confirm with a reported host": {toConfirm, "Behaviour incident about Nora", func(p *placing) m.Command {
+			p.reportHost()
+			return p.secondAccepts()
+		}},
+		"request a reported host": {toRequest, "Behaviour incident about Nora", func(p *placing) m.Command {
+			p.reportHost()
+			return p.request(p.second)
 		}},
 		"confirm a traceable room": {toConfirm, m.TraceWarning, func(p *placing) m.Command {
 			p.do(p.request(p.first))

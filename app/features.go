@@ -52,6 +52,7 @@ var (
 	_ optional.ClosedNights   = data{}
 	_ optional.FollowUps      = data{}
 	_ optional.Guardians      = data{}
+	_ optional.Arrival        = data{}
 	_ optional.Journey        = data{}
 	_ optional.Starters       = data{}
 	_ optional.Overview       = data{}
@@ -105,6 +106,7 @@ var (
 	_ hostpage.Source   = peoplePage{}
 	_ offerphotos.Store = peopleData{}
 	_ importer.Inviter  = peopleData{}
+	_ optional.Photos   = peoplePage{}
 	_ optional.AlwaysOn = peoplePage{}
 	_ optional.Listener = peopleData{}
 	_ people.SafetyData = peopleData{}

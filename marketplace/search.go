@@ -63,6 +63,8 @@ type RoomHit struct {
 	Findings   fit.Findings // see [Placement.Check]
 	Trip       commute.Trip
 	Household  household.Notes
+
+	Warning string // in a search for a guest, the open incidents and unhappy answers about its host that the reader may know of
 }
 
 // SearchWay is a modified search that finds rooms.

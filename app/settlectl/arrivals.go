@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/resident"
@@ -170,6 +171,7 @@ type arrivalCmd struct {
 
 // arrivalDetailOut is an arrival's page.
 type arrivalDetailOut struct {
+	warningsOut
 	arrivalOut
 	Given     string       `json:"given_name,omitempty"`
 	Family    string       `json:"family_name,omitempty"`
@@ -270,6 +272,9 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	if err != nil {
 		return err
 	}
+	if out.warningsOut, err = e.warningsAbout(s, caution.OfGuest(&d)); err != nil {
+		return err
+	}
 	out.Ready, out.ToTravel = isReady(check), check.Codes()
 	if d.OwnHome && !d.Home.From.IsZero() {
 		d.Arranged = append(d.Arranged, marketplace.Arrangement{Gap: marketplace.GapBed, Days: marketplace.Range{From: d.Home.From}})
@@ -284,6 +289,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 		out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
 	}
 	return e.answer(out, func(p *paper) {
+		out.showWarnings(p)
 		for _, n := range diary.Open(notes) {
 			showNote(p, &n)
 		}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/internal/plural"
@@ -141,6 +142,7 @@ type bookingCmd struct {
 
 // bookingDetailOut is a booking's page.
 type bookingDetailOut struct {
+	warningsOut
 	bookingOut
 	clearanceOut
 	Total      marketplace.Pence `json:"total_pence"`
@@ -212,6 +214,9 @@ func (c *bookingCmd) Run(e *env) error {
 			Keeper: d.KeeperName, KeptHere: d.KeptHere, Waiting: d.Turn.Sentence(marketplace.InstantOf(e.time())), Steps: []stepOut{}, Messages: []letterOut{},
 			History: historyOf(changes),
 		}
+		if out.warningsOut, err = e.warningsAbout(s, caution.OfBooking(d)); err != nil {
+			return err
+		}
 		out.Slept, out.SleptRent = d.Fold.SleptBy(marketplace.DateOf(e.time()))
 		slept := known(out.Slept > 0, plural.Count(out.Slept, "night", "nights")+", "+out.SleptRent.String())
 		out.clearanceOut, out.Awaited = clearanceOf(d.Clearance), awaitedIn(d)
@@ -226,6 +231,7 @@ func (c *bookingCmd) Run(e *env) error {
 			out.Messages = append(out.Messages, letterOut{instant(l.At), l.From, l.Text})
 		}
 		err = e.answer(out, func(p *paper) {
+			out.showWarnings(p)
 			showBooking(p, ref, d, out.Waiting, slept)
 			showWays(p, []marketplace.Way{d.Turn.Cover})
 			showPlan(p, &plan)

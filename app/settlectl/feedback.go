@@ -17,7 +17,7 @@ type feedbackCmd struct {
 	Again string       `enum:",yes,no" default:"" placeholder:"yes|no" help:"Would they do it again?"`
 	Guest string       `placeholder:"ARRIVAL" help:"The ID of the guest who answered, if the room is shared. Default: the first guest."`
 
-	FollowedUp bool `help:"Record that you have spoken to a host who said that the stay is going badly, or that they would not host again."`
+	FollowedUp bool `help:"Record that you have spoken to a host who gave unhappy answers. For a guest, add --from guest."`
 }
 
 var (
@@ -31,15 +31,10 @@ func (c *feedbackCmd) Run(e *env) error {
 	if *c == (feedbackCmd{bookingArg: c.bookingArg}) {
 		return c.showFeedbackAfter(e, nil)
 	}
-	if *c == (feedbackCmd{bookingArg: c.bookingArg, FollowedUp: true}) {
-		return c.showFeedbackAfter(e, func(_ *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
-			return safety.FollowUpHost{Booking: id}, nil
-		})
-	}
-	if c.FollowedUp {
+	if c.FollowedUp && c.Safe+string(c.Going)+c.Again != "" {
 		return usageError{errors.New("record the answers first, then use --followed-up on its own")}
 	}
-	if c.From == "" || c.Safe == "" {
+	if !c.FollowedUp && (c.From == "" || c.Safe == "") {
 		return usageError{errors.New("to record answers, enter both --from and --safe")}
 	}
 	return c.showFeedbackAfter(e, func(s *sqlite.Store, id marketplace.ID) (_ marketplace.Command, err error) {
@@ -49,7 +44,13 @@ func (c *feedbackCmd) Run(e *env) error {
 		if c.Guest != "" {
 			answers.Guest, err = e.arrival(s, c.Guest)
 		}
-		return answers, err
+		switch {
+		case !c.FollowedUp:
+			return answers, err
+		case answers.From == marketplace.SideGuest, c.From == "" && c.Guest != "":
+			return safety.FollowUpGuest{Booking: id, Guest: answers.Guest}, err
+		}
+		return safety.FollowUpHost{Booking: id}, err
 	})
 }
 
@@ -116,6 +117,7 @@ type feedbackOut struct {
 	Again      string       `json:"again,omitempty"`
 	At         string       `json:"recorded_at"`
 	RecordedBy string       `json:"recorded_by"`
+	Misfiled   bool         `json:"misfiled,omitempty"`
 }
 
 func feedbackRows(given []safety.GivenAnswers) []feedbackOut {
@@ -124,6 +126,7 @@ func feedbackRows(given []safety.GivenAnswers) []feedbackOut {
 		out = append(out, feedbackOut{
 			Booking: a.Booking.String(), From: sideCodes[a.From], Guest: known(a.From == marketplace.SideGuest, idText(a.Guest)),
 			Safe: wishCodes[a.Safe], Going: a.Going, Again: wishCodes[a.Again], At: instant(a.At), RecordedBy: a.RecordedBy,
+			Misfiled: a.Misfiled,
 		})
 	}
 	return out

@@ -25,6 +25,7 @@ type memberPageOut struct {
 	Sent    marketplace.Pence `json:"sent_pence"`
 	Paid    marketplace.Pence `json:"paid_pence"`
 	History []historyOut      `json:"history"`
+	warningsOut
 }
 
 type memberRecordOut struct {
@@ -52,6 +53,7 @@ func (c *memberShowCmd) Run(e *env) error {
 			Person: m.Person.String(), Name: m.Name, Phone: m.Phone, Email: m.Email, Stopped: m.Stopped, Records: []memberRecordOut{},
 			NotSent: m.Rent.Total(rentpaid.NotSent), Sent: m.Rent.Total(rentpaid.Sent), Paid: m.Rent.Total(rentpaid.Paid), History: historyOf(m.History),
 		}
+		out.Warnings = m.Warnings.Sentences()
 		var rows [][]string
 		add := func(kind string, items []hostpage.Item) {
 			for _, item := range items {
@@ -63,7 +65,9 @@ func (c *memberShowCmd) Run(e *env) error {
 		add("booking", m.Guests)
 		add("room", m.Rooms)
 		return e.answer(out, func(p *paper) {
+			out.showWarnings(p)
 			lines(p, "Name", m.Name, "Warning", known(m.Stopped, "Placements are stopped. Settle has not told this person."),
+				"Approval", m.Approval,
 				"Phone", m.Phone, "Email", m.Email, "Payee reference", known(m.Hosts, m.Payee), "Rent", m.Rent.Summary())
 			for _, month := range m.Rent.Lines() {
 				p.f("%s\n", month)

@@ -350,7 +350,7 @@ func (c *placeCmd) showOptions(e *env, s *sqlite.Store, p *cohort.Proposal) erro
 		o.Costs = a.Costs
 		o.Check = known(a.AskFirst != 0, "Ask the host first about: "+strings.ToLower(strings.Join(a.AskFirst.Labels(), ", "))+".")
 		o.Check = strings.TrimSpace(a.Check + " " + o.Check)
-		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs, strings.TrimSpace(o.Check+" "+o.Unapproved)))
+		out, rows = append(out, o), append(rows, append(stayCells(a.Stay), a.Costs, strings.TrimSpace(a.Room.Warning+" "+o.Check+" "+o.Unapproved)))
 	}
 	if len(out) == 0 {
 		e.say("No other rooms are available for %s.", line(l.Name()))

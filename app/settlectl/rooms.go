@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"math"
+	"slices"
 	"strings"
 
 	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
 	units "settle.example/settle/internal/measure"
 	"settle.example/settle/internal/plural"
@@ -99,6 +101,7 @@ type roomCmd struct {
 
 // roomDetailOut is a room's page.
 type roomDetailOut struct {
+	warningsOut
 	Room        string            `json:"room"`
 	Title       string            `json:"title"`
 	Description string            `json:"description,omitempty"`
@@ -182,6 +185,9 @@ func (c *roomCmd) Run(e *env) error {
 			Includes: list(f.Included.Names()), Premises: d.Declared().Premises.String(), Consents: d.Declared().Consents, Uncapped: d.NotCapped,
 			GuestsSaid: feedbackRows(said), Hidden: d.CalendarHidden, Waiting: d.Waiting, clearanceOut: clearanceOf(d.Clearance),
 		}
+		if out.warningsOut, err = e.warningsAbout(s, caution.OfRoom(id)); err != nil {
+			return err
+		}
 		out.livingOut = livingOut(d.Household)
 		for _, journey := range d.Commutes {
 			out.Journeys = append(out.Journeys, commuteOut(journey))
@@ -198,6 +204,7 @@ func (c *roomCmd) Run(e *env) error {
 			out.Busy = append(out.Busy, o)
 		}
 		return e.answer(out, func(p *paper) {
+			out.showWarnings(p)
 			showRoom(p, &d)
 			showCommutes(p, ref, d.Commutes)
 			if len(said) > 0 {
@@ -392,6 +399,9 @@ func hitCautions(h *marketplace.RoomHit, guest *marketplace.ArrivalRow) []string
 		p.Party = marketplace.PartyOf(guest)
 	}
 	all := p.Cautions(h.Findings &^ fit.Journey)
+	if h.Warning != "" {
+		all = slices.Insert(all, 0, h.Warning)
+	}
 	if h.Findings.Has(fit.Journey) {
 		all = append(all, h.Trip.Warning())
 	}

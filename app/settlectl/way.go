@@ -228,6 +228,8 @@ func commandLine(c marketplace.Command) string {
 		if !slices.Contains(lines, "") {
 			return strings.Join(lines, " && ")
 		}
+	case safety.FollowUpGuest:
+		return words("feedback", short(c.Booking), "--followed-up --from guest --guest", short(c.Guest))
 	case safety.FollowUpHost:
 		return words("feedback", short(c.Booking), "--followed-up")
 	case safety.TakeIncident:

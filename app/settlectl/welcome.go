@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -124,11 +125,16 @@ func (e *env) showOffer(s *sqlite.Store, id marketplace.ID) error {
 	out := struct {
 		offerOut
 		Pairings []pairingOut `json:"pairings"`
-	}{offerRow(&d.OfferRow), []pairingOut{}}
+		warningsOut
+	}{offerOut: offerRow(&d.OfferRow), Pairings: []pairingOut{}}
+	if out.warningsOut, err = e.warningsAbout(s, caution.OfVolunteer(d.Facts.Volunteer)); err != nil {
+		return err
+	}
 	for i := range d.Pairings {
 		out.Pairings = append(out.Pairings, pairingRow(&d.Pairings[i]))
 	}
 	return e.answer(out, func(p *paper) {
+		out.showWarnings(p)
 		f := &d.Facts
 		places := fmt.Sprintf("%d of %d", d.Taken, f.Capacity)
 		if f.Kind.OneOff() { // each trip has its own places

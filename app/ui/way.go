@@ -266,8 +266,8 @@ func doneToast(c marketplace.Command) string {
 		return "The match has been cancelled."
 	case marketplace.LogContact:
 		return "Your answer has been recorded."
-	case safety.FollowUpHost:
-		return "You have marked the host’s answers as followed up."
+	case safety.FollowUpHost, safety.FollowUpGuest:
+		return "You have marked the answers as followed up."
 	case marketplace.FollowUpMessage:
 		return "You have marked the email as followed up."
 	case marketplace.RecordNoAnswer:

@@ -46,6 +46,7 @@ type Room struct {
 	OverLocalCap bool
 	AwayUntil    marketplace.Date    // see [marketplace.Room.HostAwayUntil]
 	Unapproved   string              // see [marketplace.Clearance]
+	Warning      string              // see [marketplace.RoomHit]
 	Avoided      []marketplace.ID    // arrivals who had a safety incident with its host
 	MaybeTaken   []marketplace.Range // see [marketplace.Room.MayShareBedWith]
 }

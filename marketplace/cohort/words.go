@@ -142,6 +142,9 @@ func (l *layout) why(line *Line) string {
 	var ask marketplace.Needs
 	for _, s := range line.Stays {
 		ask |= s.AskFirst
+		if s.Room.Warning != "" {
+			says = slices.Insert(says, 0, strings.TrimSuffix(s.Room.Warning, "."))
+		}
 		if s.Room.OverLocalCap {
 			says = slices.Insert(says, 0, "The rent is over the rent cap for "+s.Room.Facts.Outcode+", so check with your "+
 				"coordinator")

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/helpfit"
+	"settle.example/settle/marketplace/safety"
 )
 
 // What counts for and against a volunteer.
@@ -41,6 +42,7 @@ type Candidate struct {
 	Points        int
 	Reasons       []string
 	Unapproved    string // see [marketplace.Clearance]
+	Warned        bool   // the first Reasons are open incidents or unhappy answers
 	Title, Note   string // of the offer, if the volunteer wrote any
 }
 
@@ -166,6 +168,11 @@ func (r *roster) describeCandidate(s *seeker, o *offer) Candidate {
 	m, pickup := s.meritsOf(o), s.kind == marketplace.OfferPickup
 	c := Candidate{Offer: o.ID, Person: o.by.Person, Name: o.by.name, Points: m.points(), Unapproved: o.clearance.Unapproved}
 	c.Title, c.Note = r.ownWords(o)
+	warnings, err := safety.WarningsAbout(r.View, marketplace.ID{}, o.by.Person)
+	c.Warned = r.succeeded(err) && len(warnings) > 0
+	for _, w := range warnings {
+		c.Reasons = append(c.Reasons, w.Title)
+	}
 	add := func(applies bool, reason string) {
 		if applies {
 			c.Reasons = append(c.Reasons, reason)

@@ -146,7 +146,8 @@ type Attention struct {
 	Renewals  []Approval // that expire within 60 days, or expired as recently
 	Unchecked int        // people who are waiting, if approval is required
 
-	UnhappyHosts []GivenAnswers // see [FollowUpHost]
+	UnhappyHosts  []GivenAnswers // see [FollowUpHost]
+	UnhappyGuests []GivenAnswers // see [FollowUpGuest]
 
 	OwnStops  []safetyrows.OwnStop
 	Oversight safetyrows.Oversight
@@ -206,7 +207,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
 		})
 		a.Renewals, a.Unchecked = d.approvalsDue(orgs)
-		a.UnhappyHosts = d.unhappyHosts(orgs)
+		a.UnhappyHosts, a.UnhappyGuests = d.unhappy(orgs)
 		a.OwnStops, a.Oversight = d.ownStops(), d.oversight()
 		return a, nil
 	})

@@ -34,6 +34,13 @@ func (Guards) Duties(v marketplace.View, changes *safetyrows.Changes) ([]marketp
 		if changes.Members || len(changed[safetyrows.Incidents]) > 0 {
 			d.eachUnsharedIncident(d.copyForNewReaders)
 		}
+		answered := changes.Answered
+		if changes.Members {
+			answered = d.complainedOf()
+		}
+		for _, booking := range ids(answered...) {
+			d.passOnComplaints(booking)
+		}
 		if changes.Members || changes.PlainConcern {
 			d.raiseOlderConcerns()
 		}

@@ -143,6 +143,15 @@ type GivenAnswers struct {
 	Answers
 	At         marketplace.Instant
 	RecordedBy string
+	Misfiled   bool // the incident that they opened was filed by mistake, so they do not count
+}
+
+// Words gives the answers in short sentences, after any correction.
+func (a GivenAnswers) Words() string {
+	if a.Misfiled {
+		return "Recorded here by mistake: " + a.Answers.Words()
+	}
+	return a.Answers.Words()
 }
 
 // Words gives the answers in short sentences.
@@ -163,7 +172,7 @@ type Feedback struct {
 
 	ForGuest, ForHost bool // whose answers the actor may record
 
-	complaint  marketplace.ID // the event of the host's last unhappy answers
+	complaints map[marketplace.ID]marketplace.ID // by speaker, the event of their last unhappy answers
 	followedUp []marketplace.ID
 }
 
@@ -188,7 +197,7 @@ func GuestsSaid(v marketplace.View, room marketplace.ID) ([]GivenAnswers, error)
 			return nil, err
 		}
 		for _, b := range r.Bookings {
-			all = append(all, slices.DeleteFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool { return a.From != marketplace.SideGuest })...)
+			all = append(all, slices.DeleteFunc(d.feedback(r, b).Given, func(a GivenAnswers) bool { return a.From != marketplace.SideGuest || a.Misfiled })...)
 		}
 		slices.SortStableFunc(all, func(a, b GivenAnswers) int { return cmp.Compare(b.At, a.At) })
 		return all, nil
@@ -196,6 +205,7 @@ func GuestsSaid(v marketplace.View, room marketplace.ID) ([]GivenAnswers, error)
 }
 
 func (d *desk) feedback(r *marketplace.Room, b *marketplace.Booking) (f Feedback) {
+	f.complaints = map[marketplace.ID]marketplace.ID{}
 	for _, t := range d.threads(marketplace.NoteAnswers, b.ID) {
 		for _, e := range d.opened(t) {
 			from := marketplace.Side(e.number(fieldFrom))
@@ -212,10 +222,11 @@ func (d *desk) feedback(r *marketplace.Room, b *marketplace.Booking) (f Feedback
 			case actFollowUp:
 				f.followedUp = append(f.followedUp, e.fields.id(fieldText))
 			case actAnswers:
-				if answersIn(b.ID, e).needFollowingUp() {
-					f.complaint = e.id
+				said := answersIn(b.ID, e)
+				if said.needFollowingUp() {
+					f.complaints[said.speaker()] = e.id
 				}
-				f.Given = append(f.Given, GivenAnswers{answersIn(b.ID, e), e.clock.Instant(), d.personName(e.by)})
+				f.Given = append(f.Given, GivenAnswers{said, e.clock.Instant(), d.personName(e.by), d.isMisfiled(said, e)})
 			}
 		}
 	}

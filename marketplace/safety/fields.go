@@ -72,7 +72,7 @@ const (
 
 	actAnswers  = "answers"
 	actChoice   = "choice"
-	actFollowUp = "follow-up" // of a host's answers
+	actFollowUp = "follow-up" // of unhappy answers
 )
 
 func (f fields) lines(field marketplace.Field) []string {

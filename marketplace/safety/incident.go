@@ -268,7 +268,7 @@ func (d *desk) describeAct(e *event) string {
 func (Guards) EndedForSafety(v marketplace.View, booking marketplace.ID) (bool, error) {
 	return withDesk(v, func(d *desk) (bool, error) {
 		return slices.ContainsFunc(d.incidents(), func(x *incident) bool {
-			return x.booking == booking && !x.reporterOnly &&
+			return x.booking == booking && !x.reporterOnly && x.mistake == "" &&
 				slices.ContainsFunc(x.read, func(e *event) bool { return e.fields[fieldOrigin] == originReason })
 		}), nil
 	})

@@ -158,3 +158,15 @@ func (d *desk) mistakeIn(events []*event) (origin string) {
 func (e *event) isCorrection() bool {
 	return e.fields[fieldAct] == actClose && (e.fields[fieldOrigin] == originMisfiled || e.fields[fieldOrigin] == originRefiled)
 }
+
+// isMisfiled reports whether answers raised an incident that was filed by mistake. Nothing links the two, except that
+// one command wrote both.
+func (d *desk) isMisfiled(said Answers, answered *event) bool {
+	raised := func(e *event) bool {
+		together := e.by == answered.by && answered.clock <= e.clock && e.clock.Instant() <= answered.clock.Instant()+1
+		return together && (e.fields[fieldAct] == actReport || e.fields[fieldAct] == actNote)
+	}
+	return said.Safe == marketplace.WishNo && slices.ContainsFunc(d.incidents(), func(x *incident) bool {
+		return x.mistake != "" && x.booking == said.Booking && x.about == otherSide(said.From) && slices.ContainsFunc(x.read, raised)
+	})
+}

@@ -6,10 +6,10 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// withholds reports whether a reader appointed themselves after an incident was reported, and nobody has shared it with
+// withholds reports whether a reader appointed themselves after a thread began, and nobody has shared it with
 // them. Stops are never withheld: a lead who could not see one might place a guest with that person.
 func (d *desk) withholds(t *thread, r reader) bool {
-	if t.topic != marketplace.NoteIncident || len(t.events) == 0 ||
+	if t.topic == marketplace.NoteStop || len(t.events) == 0 ||
 		!d.sys.AppointedThemselves(r.Person, func(a marketplace.Actor) bool { return d.actsFor(a, t.org) }) {
 		return false
 	}

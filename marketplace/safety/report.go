@@ -111,19 +111,21 @@ func (d *desk) pairing(id marketplace.ID) (*marketplace.Offer, *marketplace.Pair
 	return o, o.Pairings[i], nil
 }
 
+func (d *desk) whoItIsAbout(m *matter) string {
+	if m.about == marketplace.SideGuest {
+		return cmp.Or(d.namesSentFor(m), "a guest")
+	}
+	return d.keptName(m.place(), m.name)
+}
+
 // describeMatter names whom an incident is about, and says who else is involved.
 func (d *desk) describeMatter(m *matter) (about, involves string) {
 	var others []string
-	guests := d.namesSentFor(m)
-	switch {
-	case m.about == marketplace.SideGuest:
-		about = cmp.Or(guests, "a guest")
-	case guests != "":
-		others = append(others, "Guest: "+guests+".")
-	}
 	switch {
 	case m.about != marketplace.SideGuest:
-		about = d.keptName(m.place(), m.name)
+		if guests := d.namesSentFor(m); guests != "" {
+			others = append(others, "Guest: "+guests+".")
+		}
 	case !m.party.IsZero() && m.pairing.IsZero():
 		others = append(others, "Host: "+d.keptName(m.party, m.name)+".")
 	case !m.party.IsZero():
@@ -132,7 +134,7 @@ func (d *desk) describeMatter(m *matter) (about, involves string) {
 	if !m.room.IsZero() && (m.room != m.place() || m.about == marketplace.SideGuest) {
 		others = append(others, "Room: "+d.roomTitle(m.room)+".")
 	}
-	return about, strings.Join(others, " ")
+	return d.whoItIsAbout(m), strings.Join(others, " ")
 }
 
 // namesSentFor returns the guests' names. A host or volunteer has them from the request.

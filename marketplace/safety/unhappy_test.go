@@ -36,3 +36,29 @@ func TestAnUnhappyHostNeedsALeadUntilFollowedUp(t *testing.T) {
 	s.do(s.hana, s.answers(m.SideHost, m.WishNo))
 	expect.Equal(t, waiting(), 0, "the incident is the task")
 }
+
+func TestANewLeadInheritsUnhappyAnswersUnlessSheIsTheHost(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, s.answers(m.SideGuest, m.WishYes))
+	s.do(s.lea, s.answers(m.SideHost, m.WishYes))
+	s.do(s.lea, safety.FollowUpHost{Booking: s.booking})
+	sue := s.Join("Sue New", "RA2", m.RoleLead)
+	s.do(s.cora, m.ChangeRoles{Person: s.hana.Person, Org: "RA2", Roles: m.RoleHost | m.RoleLead})
+	s.duties()
+	expect.Equal(t, s.decryptsNotes(s.hana), false)
+	expect.Len(t, s.attention(sue).UnhappyHosts, 0, "the follow-up came too")
+	expect.Len(t, s.attention(sue).UnhappyGuests, 1)
+	s.refused(s.hana, safety.FollowUpGuest{Booking: s.booking}, m.NotAllowed)
+	s.do(sue, safety.FollowUpGuest{Booking: s.booking})
+	expect.Len(t, s.attention(s.lea).UnhappyGuests, 0)
+}
+
+func TestOnlyTheAnswersOfAMisfiledIncidentStopCounting(t *testing.T) {
+	s := newScheme(t)
+	s.do(s.lea, s.answers(m.SideGuest, m.WishNo))
+	s.do(s.cora, safety.CorrectIncident{Incident: all(s, s.cora, safety.Incidents)[0].ID, Text: "It was another guest."})
+	expect.Len(t, read(s, s.lea, safety.GuestsSaid, s.room), 0)
+	expect.Contains(t, read(s, s.lea, safety.FeedbackOn, s.booking).Given[0].Words(), "by mistake")
+	s.do(s.lea, s.answers(m.SideGuest, m.WishNo))
+	expect.Len(t, read(s, s.lea, safety.GuestsSaid, s.room), 1)
+}

@@ -83,6 +83,7 @@ type wholeIndex interface {
 	safetyrows.Ahead
 	safetyrows.Index
 	safetyrows.Lodgings
+	safetyrows.Snapshot
 	storeparts.Absences[marketplace.Room, marketplace.Date]
 	storeparts.Beds[marketplace.ID, marketplace.PlannedBed]
 	storeparts.Doubts[marketplace.ID, marketplace.Range]

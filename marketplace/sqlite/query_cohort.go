@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/assign"
 	"settle.example/settle/marketplace/cohort"
@@ -173,6 +174,14 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		}
 		if err := a.fillMarketWords(ctx, &room); err != nil {
 			return err
+		}
+		warnings, err := caution.About(trialView{ctx, a}, caution.InList(id))
+		if err != nil {
+			return err
+		}
+		room.Warning = warnings.Titles()
+		if warnings.WouldNotHostAgain() {
+			room.AwayUntil = marketplace.MaxDate
 		}
 		if room.MaybeTaken, err = a.maybeTakenIn(ctx, m, r); err != nil {
 			return err

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/commute"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
@@ -182,7 +183,12 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 	}
 	h.Findings = p.Check((fit.NeverSuggest | fit.Warn) &^ fit.Requests.If(!f.search.Suggest))
 	h.HostAway, h.Trip = h.Findings.Has(fit.HostAway), p.Trip()
-	return nil
+	if len(f.search.For) == 0 { // browsing decrypts no incidents, and the room's page gives its warnings
+		return nil
+	}
+	warnings, err := caution.About(trialView{ctx, f.asking}, caution.InList(h.Room))
+	h.Warning = warnings.Titles()
+	return err
 }
 
 // HostAwayUntil is [marketplace.Room.HostAwayUntil] for all the rooms of the same home or private host.

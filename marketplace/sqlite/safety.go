@@ -26,6 +26,7 @@ func projectSafety(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 			a.id, int(key.List), key.About[:], entry)
 	}
 	if err != nil || key.List == safetyrows.Answers {
+		t.safety.Answered = append(t.safety.Answered, key.About)
 		return true, err
 	}
 	t.safety.Lists = append(t.safety.Lists, key)
@@ -100,6 +101,14 @@ func (x helpIndex) Cache() (*sync.Map, error) {
 		}
 	}
 	return &(*held).values, nil
+}
+
+// Memo implements [safetyrows.Snapshot].
+func (x helpIndex) Memo() map[any]any {
+	if x.a.memo == nil {
+		x.a.memo = map[any]any{}
+	}
+	return x.a.memo
 }
 
 // Safeguards is how commands find the rules of package safety.

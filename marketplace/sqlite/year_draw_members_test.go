@@ -208,6 +208,7 @@ var safetyDraws = []commandDraw{
 		}
 		return safety.Answers{Booking: b.ID, From: m.SideGuest, Guest: b.Guests()[0], Safe: anyOf(s.week, m.WishYes, m.WishNo)}
 	}),
+	draw(func(s *scene) safety.FollowUpGuest { return safety.FollowUpGuest{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.FollowUpHost { return safety.FollowUpHost{Booking: s.stayWithHost().ID} }),
 	draw(func(s *scene) safety.RecordChoice {
 		return safety.RecordChoice{Booking: s.stayIn(m.StateRequested, m.StateAccepted).ID, Agreed: true}

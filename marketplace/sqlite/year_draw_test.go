@@ -38,7 +38,8 @@ func everyDraw() []commandDraw {
 
 // seldomPossible is the commands that may be refused in every history. They need a rare event before them.
 var seldomPossible = []string{
-	"marketplace.ShareConfidences", "safety.ShareIncident", "safety.FollowUpHost", "marketplace.RestoreGuest", "marketplace.ReadMessages",
+	"marketplace.ShareConfidences", "safety.ShareIncident", "safety.FollowUpHost", "safety.FollowUpGuest",
+	"marketplace.RestoreGuest", "marketplace.ReadMessages",
 	"marketplace.AddGuest", "marketplace.ReopenPairing", "marketplace.StillGo",
 }
 

@@ -168,6 +168,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"computer is waiting for your guests’ details", "computers are waiting for your guests’ details"),
 	taskColleagueLeft: kind(followUp, TopicPeople, "View people",
 		"colleague has left", "colleagues have left"),
+	TaskUnhappyGuest: kind(warning, TopicArrival, "View arrival",
+		"guest is unhappy with their stay", "guests are unhappy with their stays"),
 	TaskUnhappyHost: kind(warning, TopicBooking, "View booking",
 		"host is unhappy with hosting", "hosts are unhappy with hosting"),
 	taskReportCorrected: kind(news, TopicIncident, "View report",

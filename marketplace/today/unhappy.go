@@ -3,7 +3,6 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -11,7 +10,19 @@ import (
 // TaskUnhappyHost is about a booking whose host said that it is going badly, or that they would not host again.
 const TaskUnhappyHost marketplace.TaskKind = "unhappy_host"
 
-func (r *reader) findUnhappyHosts() {
+// TaskUnhappyGuest is about an arrival who said the same of their stay.
+const TaskUnhappyGuest marketplace.TaskKind = "unhappy_guest"
+
+func (r *reader) findUnhappyAnswers() {
+	for _, a := range r.rows.Safety.UnhappyGuests {
+		r.add(task{kind: TaskUnhappyGuest, about: a.Guest}, func() text {
+			return text{
+				title:  "Talk to " + r.GuestName(a.Booking, a.Guest) + " about their stay",
+				detail: a.Complaint() + " Speak to them in private, and do not tell the host.",
+				ways:   []marketplace.Way{{Label: "Mark as followed up", Do: safety.FollowUpGuest{Booking: a.Booking, Guest: a.Guest}}},
+			}
+		})
+	}
 	for _, a := range r.rows.Safety.UnhappyHosts {
 		r.add(task{kind: TaskUnhappyHost, about: a.Booking}, func() text { return r.unhappyHostText(&a) })
 	}
@@ -24,17 +35,10 @@ func (r *reader) unhappyHostText(a *safety.GivenAnswers) text {
 	}
 	host := cmp.Or(r.PersonName(room.HostPerson()), "the host of "+quoted(r.RoomTitle(room.ID)))
 	t := text{
-		title: "Talk to " + host + " about hosting " + r.GuestName(a.Booking, a.Guest),
-		ways:  []marketplace.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
+		title:  "Talk to " + host + " about hosting " + r.GuestName(a.Booking, a.Guest),
+		detail: a.Complaint(),
+		ways:   []marketplace.Way{{Label: "Mark as followed up", Do: safety.FollowUpHost{Booking: a.Booking}}},
 	}
-	var said []string
-	if a.Going == safety.GoingBadly {
-		said = append(said, "that the stay was going badly")
-	}
-	if a.Again == marketplace.WishNo {
-		said = append(said, "that they would not host again")
-	}
-	t.detail = "On " + a.At.Date().Long() + ", the host said " + plural.And(said) + "."
 	pause := marketplace.MoveRoom{Room: room.ID, To: marketplace.RoomPaused}
 	switch clearance, err := room.Clearance(r.View()); {
 	case err != nil || clearance.Stopped:

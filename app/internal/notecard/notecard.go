@@ -45,19 +45,6 @@ func Read(ctx context.Context, data any, person marketplace.ID) (Notes, error) {
 	return n, err
 }
 
-// New returns a card with the latest notes. It is hidden from someone who can neither read nor add one.
-func New(desk ui.Desk, n Notes) fyne.CanvasObject {
-	buttons := n.buttons(desk, "All notes", "Add a note")
-	if len(buttons) == 0 {
-		return &fyne.Container{Hidden: true}
-	}
-	rows := n.excerpts()
-	if len(n.all) == 0 {
-		rows.Add(xwidget.NewText(xwidget.Muted, "No notes or reminders"))
-	}
-	return xwidget.NewCard(xwidget.Row(look.Space16, xwidget.Grow(rows), xwidget.VBox(2, buttons...)))
-}
-
 // Latest shows the latest notes, for a page that has [Notes.AddButton] in its header. It is nil if there are none.
 func (n Notes) Latest(desk ui.Desk) fyne.CanvasObject {
 	if len(n.all) == 0 {

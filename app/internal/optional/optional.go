@@ -20,6 +20,16 @@ type Overview interface {
 	Overview(ctx context.Context, f today.OverviewFilter) ([]today.Person, error)
 }
 
+// Arrival gives one arrival's page.
+type Arrival interface {
+	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
+}
+
+// Photos gives the photos of rooms.
+type Photos interface {
+	Photo(ctx context.Context, id marketplace.BlobID) ([]byte, error)
+}
+
 // Journey gives one arrival's steps.
 type Journey interface {
 	Journey(ctx context.Context, id marketplace.ID) (marketplace.Journey, error)

@@ -43,8 +43,15 @@ func (s *screen) bed() *need {
 		n.urge(way.Label, s.follow(way))
 	}
 	switch {
-	case !s.needsRoom() || n.searches:
-	case n.isMet() || d.Traceable:
+	case !s.needsRoom() || n.searches || d.BedGap.Cause == marketplace.CauseNotCome:
+	case d.Traceable:
+		if len(n.tasks) == 0 {
+			n.say(xwidget.Body, "Arrange a bed by phone, without requesting or blocking the room in Settle.")
+			arrange := marketplace.Arrange{Arrival: d.Arrival, Gap: marketplace.GapBed, Nights: s.nightsToFind()}
+			n.offer("Mark as arranged", s.follow(marketplace.Way{Do: arrange}))
+		}
+		n.urge("Find a host to phone", s.findRoom)
+	case n.isMet():
 		n.offer("Find a room", s.findRoom)
 	case n.status.State == marketplace.ProvisionMissing && d.BedGap.Kind == 0: // too far off to have a task
 		arrange := marketplace.Arrange{Arrival: d.Arrival, Gap: marketplace.GapBed, Nights: d.Seen().Facts.Wanted()}

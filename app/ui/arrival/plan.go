@@ -38,6 +38,11 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 			t.Title = "" // it would only repeat the landing and the tag
 		}
 		buttons := ui.WayButtons(s.desk, ways)
+		for i, w := range ways {
+			if _, opensThisPage := w.Do.(marketplace.ChangeArrival); opensThisPage {
+				buttons[i] = ui.CompactButton(xwidget.Secondary, "Change arrival date", func() { s.edit(s.detail) })
+			}
+		}
 		// The main action has the focus, so it must not be one that a stray Enter would carry out.
 		if n.next == nil && len(ways) > 0 && ways[0].Open && n.status.State != marketplace.ProvisionAsked {
 			n.next, _ = buttons[0].(*xwidget.Button)

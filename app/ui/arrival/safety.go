@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -20,11 +21,15 @@ type stayRecord struct {
 	stopped  map[marketplace.ID]bool // bookings in stopped rooms
 	latest   marketplace.ID          // the booking that the three questions are about
 	feedback safety.Feedback         // on that booking
+	warnings caution.Warnings
 }
 
 func readStay(ctx context.Context, data Data, d *marketplace.ArrivalDetail) (stayRecord, error) {
 	return safetyforms.Read(ctx, data, func(v marketplace.View) (r stayRecord, err error) {
 		if r.stopped, err = safetyforms.StoppedBookings(v); err != nil {
+			return r, err
+		}
+		if r.warnings, err = caution.About(v, caution.OfGuest(d)); err != nil {
 			return r, err
 		}
 		if r.latest = latestStay(d.Bookings, marketplace.DateOf(v.Now())); !r.latest.IsZero() {
@@ -68,7 +73,7 @@ func (s *screen) stayQuestions() fyne.CanvasObject {
 	var words fyne.CanvasObject = xwidget.NewText(xwidget.Muted, "Ask in private whether they feel safe, how it is going and "+
 		"whether they would do it again. The host never sees the answers.")
 	for _, a := range slices.Backward(s.stay.feedback.Given) {
-		if a.From == marketplace.SideGuest && a.Guest == s.detail.Arrival {
+		if a.From == marketplace.SideGuest && a.Guest == s.detail.Arrival && !a.Misfiled {
 			words = safetyforms.AnswersRow("Last answers", a)
 			break
 		}

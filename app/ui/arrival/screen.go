@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/internal/notecard"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/internal/rolehelp"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -150,7 +151,8 @@ func (s *screen) show() {
 	s.header.SetActions(s.actions(d)...)
 	main := []fyne.CanvasObject{s.remarks(), s.otherTasks(), s.summary(), s.stayQuestions(), s.steps()}
 	aside := []fyne.CanvasObject{xwidget.Static(s.contact()), xwidget.Static(s.team()), s.folded()}
-	banners := slices.Concat(s.stoppedBeds(d), s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d))
+	banners := slices.Concat(s.stoppedBeds(d), warnings.Banners(s.desk, s.stay.warnings, d.Arrival),
+		s.wishesToMove(d), s.reportedEmails(), s.moveBanners(d), s.closedBanner(d))
 	s.body.Objects = append(banners, parts.Page(main, aside))
 	s.put(s.page)
 	s.focusOn(s.focus)

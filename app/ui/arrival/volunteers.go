@@ -185,9 +185,12 @@ func (s *screen) addVolunteers(n *need, kind marketplace.OfferKind) {
 			whose = " " + cmp.Or(p.Volunteer, "the volunteer") + "’s"
 		}
 		n.offer(verb+whose+" number", func() { s.askDriversPhone(p) })
-		if kind == marketplace.OfferPickup && len(shown) == 1 && s.mayArrange() && !s.landed() {
-			n.offer("Change driver", func() { s.changeDriver(p) })
-		}
+	}
+	if kind != marketplace.OfferPickup || len(shown) != 1 || !s.mayArrange() || s.landed() {
+		return
+	}
+	if p := shown[0]; isOpen(p) && !p.Clearance.Stopped {
+		n.offer("Change driver", func() { s.changeDriver(p) })
 	}
 }
 
@@ -202,13 +205,17 @@ func (s *screen) pairingLink(p marketplace.PairingRow) fyne.CanvasObject {
 
 func (s *screen) changeDriver(p marketplace.PairingRow) {
 	driver := cmp.Or(p.Volunteer, "The driver")
+	verb, effect, done := "Cancel pickup", " will no longer be expected at the airport", "The pickup has been cancelled."
+	if p.State == marketplace.PairingAsked {
+		verb, effect, done = "Withdraw request", " will no longer be able to accept", "The request has been withdrawn."
+	}
 	s.desk.Ask(ui.Question{
-		Title: "Change the driver for " + name(s.detail) + "?", Verb: "Cancel pickup and find a driver", Keep: "Go back", Destructive: true,
-		Body: driver + " will no longer be expected at the airport, so make sure that they know. " +
+		Title: "Change the driver for " + name(s.detail) + "?", Verb: verb + " and find a driver", Keep: "Go back", Destructive: true,
+		Body: driver + effect + ", so make sure that they know. " +
 			"There will be no pickup until another driver accepts, or you arrange a taxi.",
 	}, func() {
 		cancel := marketplace.TakeBackPairing{Pairing: p.Pairing, Reason: marketplace.ReasonPlansChanged}
-		s.desk.Act(cancel, "The pickup has been cancelled.", func(marketplace.Receipt) { s.find(marketplace.OfferPickup) })
+		s.desk.Act(cancel, done, func(marketplace.Receipt) { s.find(marketplace.OfferPickup) })
 	})
 }
 

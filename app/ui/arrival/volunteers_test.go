@@ -65,3 +65,11 @@ func TestATaxiThatIsNotArrangedIsNamed(t *testing.T) {
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
 	uitest.Wants(t, desk.Page(), "The taxi with Ace Cars is not marked as arranged")
 }
+
+func TestADriverCanBeChangedBeforeAnswering(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	d.d.Pairings[0].State = marketplace.PairingAsked
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, marketplace.ID{1})))
+	uitest.Press(t, desk, "Change driver")
+	expect.Equal(t, desk.Asked[0].Verb, "Withdraw request and find a driver")
+}

@@ -139,7 +139,7 @@ func (s *screen) addLinks(t *toolbar) {
 	switch {
 	case guest && ended && !s.b.TurnEnds.IsZero():
 		t.main("View requests", func() { s.desk.Go(ui.HostsAnswers()) })
-	case !s.mayRehouse():
+	case !s.mayRehouse(), ended && s.b.housed:
 	case ended && !s.b.State.In(marketplace.StateCompleted, marketplace.StateMoved):
 		if s.today() < s.b.Dates.To {
 			t.main("Find another room", s.find)

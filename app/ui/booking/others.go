@@ -133,6 +133,9 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 	words := xwidget.VBox(2, xwidget.Row(0, xwidget.NewLink(h.Title, func() { s.desk.Go(s.remainingStay().On(ui.ToID(ui.PageRoom, h.Room))) })),
 		xwidget.NewText(xwidget.Muted, detail), paragraph(h.Week.Week()+", "+total.String()+" in total"))
 	fittags.AddTo(words, h.Findings)
+	if h.Warning != "" {
+		words.Add(xwidget.NewBanner(xwidget.BannerWarning, "", h.Warning))
+	}
 	if h.Clearance.Unapproved != "" {
 		words.Add(xwidget.NewText(xwidget.Muted, h.Clearance.Warning()))
 	}

@@ -6,6 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -54,12 +55,7 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 	if banner, ok := s.clearanceBanner(); ok {
 		all = append(all, banner)
 	}
-	for _, x := range s.b.incidents {
-		if isToDealWith(x) {
-			view := xwidget.NewLink("View incident", s.opens(ui.PageIncident, x.ID))
-			warn("", x.Title+". Reported on "+s.day(x.Reported.Date())+" and still open. Read it before you mention it to anyone.", view)
-		}
-	}
+	all = append(all, warnings.Banners(s.desk, s.b.warnings, s.id)...)
 	if s.b.AwaitsGuest && s.b.State == marketplace.StateRequested {
 		warn("Wait for the guest’s details before you accept",
 			"Their name, their needs and any note will appear after their lead’s computer has connected.")

@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -27,8 +28,9 @@ func (s *screen) readSafety(ctx context.Context, b *pageData) error {
 		if b.incidents, err = safety.Incidents(v); err != nil {
 			return err
 		}
-		b.incidents = slices.DeleteFunc(b.incidents, func(x safety.Incident) bool { return x.Booking != s.id })
-		return nil
+		b.incidents = slices.DeleteFunc(b.incidents, func(x safety.Incident) bool { return x.Booking != s.id || isToDealWith(x) })
+		b.warnings, err = caution.About(v, caution.OfBooking(&b.BookingDetail))
+		return err
 	})
 }
 
@@ -59,8 +61,7 @@ func (s *screen) feedback() section {
 	if !ok || s.b.State == marketplace.StateDraft {
 		return section{}
 	}
-	given, buttons := s.b.feedback.Given, s.questionButtons(src)
-	incidents := slices.DeleteFunc(slices.Clone(s.b.incidents), isToDealWith)
+	given, incidents, buttons := s.b.feedback.Given, s.b.incidents, s.questionButtons(src)
 	if len(buttons)+len(incidents)+len(given) == 0 {
 		return section{}
 	}
@@ -68,8 +69,6 @@ func (s *screen) feedback() section {
 	switch {
 	case slices.ContainsFunc(incidents, func(x safety.Incident) bool { return x.Open }):
 		x.title, x.urgent = "Safety and feedback", true
-	case isUnhappy(given):
-		x.urgent = true
 	case len(incidents) > 0:
 		x.status = " and " + plural.Of(len(incidents), "closed incident")
 	case len(given) > 0:
@@ -78,17 +77,6 @@ func (s *screen) feedback() section {
 		x.status, x.urgent = ": none yet", s.isOwnRoom() && !s.b.ArrivedOn.IsZero() // a host is asked once the guest has come
 	}
 	return x
-}
-
-// isUnhappy reports whether the latest answers of the host, or of any guest, are a warning.
-func isUnhappy(given []safety.GivenAnswers) bool {
-	for i, a := range given {
-		replaces := func(later safety.GivenAnswers) bool { return later.From == a.From && later.Guest == a.Guest }
-		if (a.Going == safety.GoingBadly || a.Again == marketplace.WishNo) && !slices.ContainsFunc(given[i+1:], replaces) {
-			return true
-		}
-	}
-	return false
 }
 
 func (s *screen) questionButtons(src safety.Source) (all []fyne.CanvasObject) {
@@ -168,3 +156,6 @@ func (s *screen) explainSafety(choose *xwidget.Select, f *xwidget.Field, about f
 	choose.OnChanged = func(xwidget.Option) { update() }
 	return update
 }
+
+// Confidential keeps warnings about people off the clipboard.
+func (s *screen) Confidential() bool { return len(s.b.warnings.Open) > 0 }

@@ -153,5 +153,5 @@ func TestAnUnhappyHostsAnswersAreNotFolded(t *testing.T) {
 	h.host.Do(safety.Answers{Booking: h.detail.Booking, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingBadly})
 	d := h.open(t, h.lead, "")
 	d.Put(booking.New(d, h, ui.ToID(ui.PageBooking, h.detail.Booking)))
-	uitest.Wants(t, d.Page(), "Going badly.")
+	uitest.Wants(t, d.Page(), "the stay was going badly.", "Mark as followed up")
 }

@@ -47,11 +47,15 @@ type pageData struct {
 	packSent   bool // and still up to date
 	reinstated bool // another booking has taken its place
 
+	housed  bool     // no guest needs another room in its place
+	misfits []string // why the room needs checking
+
 	plan             coming.Plan
 	conversation     notice.Conversation
 	beforeConfirming []string
 	beforeAgreeing   []string
 
+	warnings    caution.Warnings
 	feedback    safety.Feedback
 	incidents   []safety.Incident
 	stopped     map[marketplace.ID]bool // bookings in stopped rooms
@@ -206,6 +210,9 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 		return b, err
 	}
 	if err = s.readMoved(ctx, &b); err != nil {
+		return b, err
+	}
+	if err = s.readGuests(ctx, &b); err != nil {
 		return b, err
 	}
 	if err = s.readPlan(ctx, &b); err != nil {

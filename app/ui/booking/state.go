@@ -2,6 +2,7 @@ package booking
 
 import (
 	"fmt"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -180,6 +181,8 @@ func (s *screen) next() string {
 		return "The host must be approved before this booking can be confirmed. The nights are being held until " +
 			deadline(s.b.Fold.ConfirmBy) + "."
 	case s.b.Gap.Cause == marketplace.CauseStaying && s.b.State == marketplace.StateRequested: // this request is the remedy
+	case len(s.b.misfits) > 0:
+		return strings.Join(s.b.misfits, " ")
 	case s.b.Gap.Kind != 0 && !s.b.HasChange:
 		return "The guest’s lead has been given a task to deal with this."
 	}
@@ -280,9 +283,9 @@ func (s *screen) declined(why string) string {
 	return what + s.forLead("Find another room for "+s.guest()+".")
 }
 
-// forLead returns advice that only the guest's side can follow, after a space.
+// forLead returns advice that only the guest's side can follow, after a space. It is all about getting a room.
 func (s *screen) forLead(advice string) string {
-	if _, guest := s.sides(); !guest {
+	if _, guest := s.sides(); !guest || s.b.housed && !s.b.State.Open() {
 		return ""
 	}
 	return " " + advice

@@ -56,8 +56,9 @@ type item struct {
 	lines       []string
 	facts       []parts.Fact // if there are any, the pane shows them instead of the first line
 	warnings    []string
-	unsaved     string // the answer that is waiting to be saved
-	words       string // what a search looks in
+	private     []string // about its people; warnings may repeat them
+	unsaved     string   // the answer that is waiting to be saved
+	words       string   // what a search looks in
 
 	notice   *notice.Notice      // if it needs a call or an answer
 	isOwn    bool                // the user is the host or volunteer who has to answer
@@ -126,6 +127,7 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	l.addDeclined(r.declined)
 	for _, it := range l.items {
 		it.warnings = append(it.warnings, r.beforeAccepting[it.id].Sentences(caution.Read)...)
+		it.private = r.private[it.id]
 		it.lines = slices.DeleteFunc(it.lines, func(s string) bool { return s == "" })
 		it.warnings = slices.DeleteFunc(it.warnings, func(s string) bool { return s == "" })
 		own := []string{it.name, it.number, it.email, it.role(), it.title(), it.id.String()[:10]}

@@ -197,8 +197,14 @@ func (s *screen) topicView(r *row, t topic) fyne.CanvasObject {
 	}
 	title.Objects = append(title.Objects, s.buttons(offered, isRare)...)
 	all := []fyne.CanvasObject{title}
+	private := distinct(t, func(it *item) []string { return it.private })
+	if len(private) > 0 {
+		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "Do not read this out", strings.Join(private, "\n")))
+	}
 	for _, warning := range distinct(t, func(it *item) []string { return it.warnings }) { // first, because the answers are always in view
-		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+		if !slices.Contains(private, warning) {
+			all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
+		}
 	}
 	if guests := guestsOf(t); len(t) > 1 && len(guests) > 0 {
 		all = append(all, xwidget.NewText(xwidget.Body, plural.And(guests)))
@@ -247,4 +253,9 @@ func (listAndPane) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 	objects[0].Resize(list)
 	objects[1].Move(at)
 	objects[1].Resize(size.SubtractWidthHeight(at.X, at.Y))
+}
+
+// Confidential keeps warnings about people off the clipboard.
+func (s *screen) Confidential() bool {
+	return s.current() != nil && len(s.current().those(func(it *item) bool { return len(it.private) > 0 })) > 0
 }

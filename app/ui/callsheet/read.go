@@ -31,6 +31,7 @@ type records struct {
 	heldUp   []*item
 
 	beforeAccepting map[marketplace.ID]caution.List // an answer is saved later, so its row shows these
+	private         map[marketplace.ID][]string     // by booking or pairing, the warnings about its people
 }
 
 // bed is a search for a room, or a booking that was requested singly and needs confirming or an address.
@@ -68,8 +69,38 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 	if r.pairings, err = data.Pairings(ctx, marketplace.PairingFilter{Mine: true, Open: true}); err != nil {
 		return r, err
 	}
+	if err = data.WithView(ctx, r.readPrivate); err != nil {
+		return r, err
+	}
 	r.declined, err = readDeclined(ctx, data, now)
 	return r, err
+}
+
+func (r *records) readPrivate(v marketplace.View) error {
+	var none marketplace.ID
+	subjects := map[marketplace.ID]caution.Subject{}
+	for _, n := range r.notices {
+		if n.Current || n.Call != "" {
+			subjects[n.ID] = caution.OfRequest(n.ID, n.Arrival, n.Room, n.Person, n.NeedsAnswer())
+		}
+	}
+	for _, b := range r.beds {
+		if b.host != nil {
+			subjects[b.Booking] = caution.OfRequest(b.Booking, b.Arrival, b.Room, none, b.State == marketplace.CallAccepted)
+		}
+	}
+	for _, p := range r.pairings {
+		subjects[p.Pairing] = caution.OfRequest(p.Pairing, p.Arrival, none, p.VolunteerID, p.State == marketplace.PairingAsked)
+	}
+	r.private = map[marketplace.ID][]string{}
+	for id, subject := range subjects {
+		w, err := caution.About(v, subject)
+		if err != nil {
+			return err
+		}
+		r.private[id] = w.Sentences()
+	}
+	return nil
 }
 
 func readBeds(ctx context.Context, data Data, today marketplace.Date) (beds []bed, _ error) {

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -166,6 +167,9 @@ func roomCell(l *cohort.Line) xwidget.Cell {
 		}
 		if s.Room.Unapproved != "" {
 			warning = hostNotApproved
+		}
+		if s.Room.Warning != "" {
+			warning = warnings.Tag
 		}
 		rooms = append(rooms, s.Room.Facts.Outcode)
 		terms = append(terms, s.Room.Week.Week())

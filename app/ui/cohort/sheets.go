@@ -81,6 +81,9 @@ func (s *screen) open(l *cohort.Line) {
 func stayRow(stay cohort.Stay, note string, act fyne.CanvasObject) fyne.CanvasObject {
 	terms := journey(stay) + " · " + stay.Room.Week.Week() + " · " + nights(stay.Nights)
 	words := xwidget.VBox(2, xwidget.NewText(xwidget.Strong, stay.Room.Title), xwidget.NewText(xwidget.Caption, terms), xwidget.NewText(xwidget.Muted, note))
+	if stay.Room.Warning != "" {
+		words.Add(xwidget.NewBanner(xwidget.BannerWarning, "", stay.Room.Warning))
+	}
 	if stay.Room.Unapproved != "" {
 		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, hostNotApproved)))
 		words.Add(xwidget.NewText(xwidget.Muted, stay.Room.Unapproved))

@@ -2,9 +2,11 @@ package find
 
 import (
 	"math/bits"
+	"slices"
 	"strconv"
 
 	"settle.example/settle/app/internal/fittags"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
@@ -26,6 +28,9 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 // fitTags returns the warnings about a room for the person that the search is for.
 func (s *screen) fitTags(h *marketplace.RoomHit) []xwidget.ItemTag {
 	tags := fittags.Of(h.Findings &^ (fit.Noted | fit.UncheckedJourney)) // both are said once, above the list
+	if h.Warning != "" {
+		tags = slices.Insert(tags, 0, xwidget.ItemTag{Text: warnings.Tag, Tone: look.Warning})
+	}
 	if s.arrival == nil && h.Features.Has(marketplace.WomenOnly) {
 		tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
 	} else if s.arrival == nil && h.Features.ExcludesMen() {

@@ -125,7 +125,8 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		}
 	case kind.Topic == today.TopicPayments,
 		kind.Topic == today.TopicAccess && s.desk.Me().Roles.Has(marketplace.RoleRegistrar|marketplace.RoleCoordinator),
-		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops, t.Kind == today.TaskUnhappyHost: // to read before deciding
+		kind.Topic == today.TopicIncident, kind.Topic == today.TopicStops,
+		t.Kind == today.TaskUnhappyHost, t.Kind == today.TaskUnhappyGuest: // to read before deciding
 		return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
 	return buttons

@@ -9,6 +9,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -84,6 +85,9 @@ func (s *cohort) volunteerCell(l match.Line) xwidget.Cell {
 	cell := xwidget.Cell{Text: l.Volunteers[0].Name, Secondary: reserves}
 	if l.Volunteers[0].Unapproved != "" {
 		cell.Warning = notApproved
+	}
+	if l.Volunteers[0].Warned {
+		cell.Warning = warnings.Tag
 	}
 	return cell
 }

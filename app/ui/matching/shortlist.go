@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -44,6 +45,9 @@ func describe(title string, c match.Candidate) fyne.CanvasObject {
 	words := titled(title, strings.TrimSpace(c.Unapproved+" "+dotted(reasons...)))
 	if c.Unapproved != "" {
 		words.Objects[0] = xwidget.Flow(look.Space8, words.Objects[0], xwidget.NewTag(look.Warning, notApproved))
+	}
+	if c.Warned {
+		words.Add(xwidget.Row(0, xwidget.NewTag(look.Warning, warnings.Tag)))
 	}
 	if offered := strings.TrimSpace(c.Title + "\n" + c.Note); offered != "" {
 		words.Objects = slices.Insert(words.Objects, 1, fyne.CanvasObject(xwidget.NewText(xwidget.Body, offered)))

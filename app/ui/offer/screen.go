@@ -7,11 +7,13 @@ import (
 	"fyne.io/fyne/v2/container"
 
 	"settle.example/settle/app/internal/rolehelp"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 )
 
@@ -30,15 +32,17 @@ type screen struct {
 	latest, coming ui.Latest
 	detail         marketplace.OfferDetail
 	arrival        *marketplace.ArrivalDetail // for whom the route asks
-	form           *form                      // while the offer is being made or changed
+	warnings       caution.Warnings
+	form           *form // while the offer is being made or changed
 
 	root *fyne.Container
 }
 
 // pageData is what the page reads in one go.
 type pageData struct {
-	offer   marketplace.OfferDetail
-	arrival *marketplace.ArrivalDetail
+	warnings caution.Warnings
+	offer    marketplace.OfferDetail
+	arrival  *marketplace.ArrivalDetail
 }
 
 var (
@@ -88,7 +92,7 @@ func (s *screen) load() {
 				ui.Failure(err, s.load)))
 			return
 		}
-		s.detail, s.arrival = g.offer, g.arrival
+		s.detail, s.arrival, s.warnings = g.offer, g.arrival, g.warnings
 		s.show()
 	})
 }
@@ -97,6 +101,9 @@ func (s *screen) read(ctx context.Context) (pageData, error) {
 	var g pageData
 	var err error
 	if g.offer, err = s.data.OfferDetail(ctx, s.route.ID); err != nil {
+		return g, err
+	}
+	if g.warnings, err = warnings.Read(ctx, s.data, caution.OfVolunteer(g.offer.Facts.Volunteer)); err != nil {
 		return g, err
 	}
 	if id := s.route.GetID("arrival"); !id.IsZero() {
@@ -122,6 +129,7 @@ func (s *screen) show() {
 	if d.Clearance.Warning() != "" && !s.isMine(d) {
 		parts = append(parts, safetyforms.Warning(d.Clearance))
 	}
+	parts = append(parts, warnings.Banners(s.desk, s.warnings, d.Offer)...)
 	if words := s.stateNotice(d); words != "" {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerInfo, "", words))
 	}
@@ -248,3 +256,6 @@ func (s *screen) Help() []ui.HelpSection {
 			"safety concern can select “Stop placements”."},
 	})
 }
+
+// Confidential keeps warnings about people off the clipboard.
+func (s *screen) Confidential() bool { return len(s.warnings.Open) > 0 }

@@ -54,7 +54,7 @@ func newApprovals(s *screen) *approvals {
 	t := &approvals{s: s, ticked: map[marketplace.ID]bool{}, wasWaiting: map[marketplace.ID]bool{}}
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[safety.Approval]{
 		{Title: "Name", Flex: 2, Cell: t.nameCell},
-		{Title: "Status", Width: 110, Cell: t.statusCell},
+		{Title: "Status", Width: 140, Cell: func(a safety.Approval) xwidget.Cell { return statusCells[s.safety.statuses[a.Person]] }},
 		{Title: "Checks", Flex: 5, HideBelow: 520, Cell: func(a safety.Approval) xwidget.Cell {
 			return xwidget.Cell{Text: a.Progress(), Secondary: approvedAs(a)}
 		}},
@@ -89,24 +89,6 @@ func (t *approvals) nameCell(a safety.Approval) xwidget.Cell {
 	return xwidget.Cell{Text: name, Secondary: t.s.all.orgs.Name(a.Org), Bold: true}
 }
 
-func (t *approvals) statusCell(a safety.Approval) xwidget.Cell {
-	switch {
-	case stopOn(t.s.safety.stops, a.Person) != nil:
-		return xwidget.TagCell(look.Danger, "Stopped")
-	case a.State == safety.Expired:
-		return xwidget.TagCell(look.Danger, "Out of date")
-	case a.State == safety.Waiting:
-		return xwidget.TagCell(look.Warning, a.State.Label())
-	case t.isExpiring(a):
-		return xwidget.TagCell(look.Warning, "Expiring")
-	}
-	return xwidget.TagCell(look.Success, a.State.Label())
-}
-
-func (t *approvals) isExpiring(a safety.Approval) bool {
-	return a.State != safety.Waiting && a.Until-t.s.today() <= expiringDays
-}
-
 // approvedAs names what someone needs approval as: "Host and driver".
 func approvedAs(a safety.Approval) string {
 	var as []string
@@ -132,14 +114,14 @@ func (t *approvals) subtitle() string {
 	return plural.Number(approved) + " of " + plural.Number(len(all)) + " approved. " + rule
 }
 
-// show returns the people that match, those of the user's own trust first.
+// show returns the people that match, with problems first and then the user's own trust.
 func (t *approvals) show(text, standing string) fyne.CanvasObject {
 	var own, others []safety.Approval
 	for _, a := range t.s.safety.approvals {
 		t.wasWaiting[a.Person] = t.wasWaiting[a.Person] || a.State != safety.Approved
 		switch {
 		case standing == showWaiting && a.State == safety.Approved, standing == showApproved && a.State != safety.Approved,
-			standing == showExpiring && !t.isExpiring(a),
+			standing == showExpiring && !isExpiring(a, t.s.today()),
 			text != "" && !matches(text, a.Name, t.s.all.orgs.Name(a.Org), approvedAs(a)):
 		case a.Org == t.s.desk.Me().Org:
 			own = append(own, a)
@@ -148,6 +130,8 @@ func (t *approvals) show(text, standing string) fyne.CanvasObject {
 		}
 	}
 	t.rows = slices.Concat(own, others)
+	statuses := t.s.safety.statuses
+	slices.SortStableFunc(t.rows, func(a, b safety.Approval) int { return cmp.Compare(statuses[b.Person], statuses[a.Person]) })
 	t.grid.Reload()
 	t.showBar()
 	switch {

@@ -11,13 +11,14 @@ import (
 
 	"settle.example/settle/app/internal/historycard"
 	"settle.example/settle/app/internal/notecard"
+	"settle.example/settle/app/internal/optional"
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/hostpage"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -37,6 +38,8 @@ type hostScreen struct {
 	shown  hostRecord
 	latest ui.Latest
 
+	photos     *xwidget.Photos // nil if the data has none
+	folds      parts.Folds
 	header     *xwidget.PageHeader
 	page, body *fyne.Container
 }
@@ -45,8 +48,10 @@ var _ ui.Reloader = (*hostScreen)(nil)
 
 // Content builds the page and begins to load it.
 func (s *hostScreen) Content() fyne.CanvasObject {
-	s.header = xwidget.NewPageHeader("Member", "", xwidget.NewButton(xwidget.Secondary, "Details and checks", s.openSheet),
-		xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back))
+	if data, ok := s.data.(optional.Photos); ok {
+		s.photos = listing.Photos(s.desk.Work(), 12, data.Photo)
+	}
+	s.header = xwidget.NewPageHeader("Member", "", s.back())
 	s.body = xwidget.VBox(look.PageGap, xwidget.NewCard(xwidget.NewText(xwidget.Muted, "Loading…")))
 	s.page = xwidget.NewPage(s.header, s.body)
 	s.load()
@@ -54,7 +59,12 @@ func (s *hostScreen) Content() fyne.CanvasObject {
 }
 
 // Reload reads the page again.
-func (s *hostScreen) Reload(marketplace.Change) { s.load() }
+func (s *hostScreen) Reload(marketplace.Change) {
+	if s.photos != nil {
+		s.photos.Again()
+	}
+	s.load()
+}
 
 // Confidential is true because the page can show notes and a stop.
 func (*hostScreen) Confidential() bool { return true }
@@ -90,65 +100,45 @@ func (s *hostScreen) show() {
 	p := &s.shown
 	about := []string{p.Phone, p.Email, s.desk.Reference().OrganisationName(p.Org)}
 	s.header.SetTitle(p.Name, strings.Join(slices.DeleteFunc(about, func(text string) bool { return text == "" }), " · "))
-	main, aside := xwidget.VBox(look.PageGap), xwidget.VBox(look.PageGap, notecard.New(s.desk, p.notes))
+	s.header.SetActions(s.actions()...)
+	var banners []fyne.CanvasObject
 	if p.Stopped {
-		main.Add(xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", notTold(p.Name)))
+		banners = append(banners, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", notTold(p.Name)))
 	}
-	if p.NotMember {
-		aside.Add(xwidget.NewText(xwidget.Muted, "This host is not a member, so this page covers one room and you cannot add notes. A coordinator can add the host."))
+	banners = append(banners, warnings.Banners(s.desk, p.Warnings, p.Person)...)
+	main := []fyne.CanvasObject{s.approval(), parts.Card(p.notes.Latest(s.desk))}
+	if !p.Hosts {
+		s.body.Objects = append(banners, parts.Page(main, []fyne.CanvasObject{historycard.New(s.desk, p.History)}))
+		return
 	}
-	if p.Hosts {
-		main.Add(s.items("Guests", "Nobody is staying or expected.", ui.PageBooking, p.Guests))
-		main.Add(s.items("Rooms", "No rooms have been offered.", ui.PageRoom, p.Rooms))
-		aside.Add(s.rent())
-	}
-	main.Add(historycard.New(s.desk, p.History))
-	s.body.Objects = []fyne.CanvasObject{xwidget.MainAside(440, 440, look.PageGap, main, aside)}
+	history := s.folds.New("history", "History", func() fyne.CanvasObject { return historycard.Body(s.desk, p.History) })
+	aside := append(s.rooms(), parts.Card(s.pastGuests(), history))
+	s.body.Objects = append(banners, parts.Page(append(main, s.guests(), s.rent()), aside))
 }
 
-func (s *hostScreen) items(title, none string, opens ui.Page, items []hostpage.Item) fyne.CanvasObject {
-	if len(items) == 0 {
-		return xwidget.NewTitledCard(title, xwidget.NewText(xwidget.Muted, none))
-	}
-	var rows []fyne.CanvasObject
-	for _, item := range items {
-		link := xwidget.NewLink(item.Title, func() { s.desk.Go(ui.ToID(opens, item.ID)) })
-		row := xwidget.VBox(0, xwidget.Row(0, link))
-		if item.Brief != "" {
-			row.Add(xwidget.NewText(xwidget.Muted, item.Brief))
-		}
-		if item.Detail != "" {
-			row.Add(xwidget.NewText(xwidget.Body, item.Detail))
-		}
-		if item.Managed {
-			block := xwidget.NewButton(xwidget.Secondary, "Block nights", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, item.ID)) })
-			row = xwidget.Stack(parts.Line(row, block))
-		}
-		rows = append(rows, row)
-	}
-	return xwidget.NewTitledCard(title, firstFew(rows, 5))
+func (s *hostScreen) back() fyne.CanvasObject {
+	return xwidget.NewIconButton(xwidget.Quiet, look.IconArrowLeft, "Back", s.desk.Back)
 }
 
-func (s *hostScreen) rent() fyne.CanvasObject {
-	var months []fyne.CanvasObject
-	for _, line := range slices.Backward(s.shown.Rent.Lines()) {
-		months = append(months, xwidget.NewText(xwidget.Body, line))
+func (s *hostScreen) actions() (all []fyne.CanvasObject) {
+	if add := s.shown.notes.AddButton(s.desk); add != nil {
+		all = append(all, add)
 	}
-	var actions []fyne.CanvasObject
-	if source, ok := s.data.(report.TaxSource); ok && s.shown.Statement {
+	if source, ok := s.data.(report.TaxSource); ok && s.shown.Statement && s.shown.Hosts {
 		save := func() { listing.SaveTaxStatement(s.desk, source, s.shown.Person) }
-		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Save income statement", save))
+		all = append(all, xwidget.NewMoreButton(xwidget.NewButton(xwidget.Secondary, "Save income statement", save)))
 	}
-	return parts.Card(parts.Head("Rent", "", actions...), xwidget.VBox(look.Space8,
-		xwidget.NewText(xwidget.Strong, cmp.Or(s.shown.Rent.Summary(), "There is no rent to show.")), firstFew(months, 4),
-		xwidget.NewText(xwidget.Caption, hostpage.RentCovers+" Payee reference: "+s.shown.Payee)))
+	return append(all, s.back())
 }
 
-// firstFew folds the later rows away, so that every card fits on a small screen.
-func firstFew(rows []fyne.CanvasObject, few int) fyne.CanvasObject {
-	if len(rows) <= few+1 {
-		return xwidget.VBox(look.Space8, rows...)
+func (s *hostScreen) approval() fyne.CanvasObject {
+	p, details := &s.shown, ui.CompactButton(xwidget.Secondary, "Details and checks", s.openSheet)
+	switch {
+	case p.NotMember:
+		return xwidget.NewBanner(xwidget.BannerWarning, "Not approved",
+			"This host is not a member, so this page covers one room and you cannot add notes. A coordinator can add the host.", details)
+	case p.Approval != "" && !p.Approved:
+		return xwidget.NewBanner(xwidget.BannerWarning, "Not approved", p.Approval+".", details)
 	}
-	more := xwidget.NewDetails("Show "+plural.Number(len(rows)-few)+" more", xwidget.VBox(look.Space8, rows[few:]...))
-	return xwidget.VBox(look.Space8, append(rows[:few:few], more)...)
+	return parts.Card(parts.Head(cmp.Or(p.Approval, "No checks are due"), "", details))
 }

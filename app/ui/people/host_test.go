@@ -43,7 +43,7 @@ func TestAHostsNameOpensTheirPage(t *testing.T) {
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PagePeople, hana.Person)})
 
 	d.Put(people.New(d, data, d.Routes[0]))
-	uitest.Wants(t, d.Page(), "Nobody is staying or expected.", "Payee reference", "Add a note", "wrote a note: “Phoned about the rent”")
+	uitest.Wants(t, uitest.Unfold(d.Page()), "Not approved", "Nobody is staying or expected.", "Payee reference", "Add a note", "wrote a note: “Phoned about the rent”")
 	uitest.Press(t, d, "Details and checks")
 	expect.Len(t, d.Sheets, 1)
 	uitest.Wants(t, d.Sheets[0].Content, "Change roles")

@@ -24,6 +24,10 @@ type members struct {
 
 func newMembers(s *screen) *members {
 	m := &members{s: s}
+	last := xwidget.Column[marketplace.MemberRow]{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell}
+	if s.safeguards() {
+		last.Title, last.Cell = "Status", m.statusCell
+	}
 	m.grid = xwidget.NewTwoLineGrid([]xwidget.Column[marketplace.MemberRow]{
 		{Title: "Name", Flex: 2, Cell: func(r marketplace.MemberRow) xwidget.Cell {
 			name := nameOf(r)
@@ -34,7 +38,7 @@ func newMembers(s *screen) *members {
 		}},
 		{Title: "Contact", Flex: 2, HideBelow: 820, Cell: m.contactCell},
 		{Title: "Roles", Flex: 2, HideBelow: 520, Text: rolesOrLeft},
-		{Title: "Computers", Width: 190, HideBelow: 640, Cell: m.computersCell},
+		last,
 	}, xwidget.RowsOf(&m.rows))
 	m.grid.OnActivated = m.activate
 	m.card = xwidget.NewPlainCard(m.grid)
@@ -76,6 +80,15 @@ func (m *members) show(all pageData, text, role string) fyne.CanvasObject {
 }
 
 func nameOf(r marketplace.MemberRow) string { return cmp.Or(r.Name, "Someone") }
+
+// statusCell shows computers to someone who has asked who holds a copy, and for members who need no approval and have none.
+func (m *members) statusCell(r marketplace.MemberRow) xwidget.Cell {
+	standing := m.s.safety.statuses[r.Person.ID]
+	if m.s.role.Value() == holdsCopy || standing == 0 && len(r.Devices) == 0 {
+		return m.computersCell(r)
+	}
+	return statusCells[standing]
+}
 
 func (m *members) computersCell(r marketplace.MemberRow) xwidget.Cell {
 	if m.s.role.Value() != holdsCopy {

@@ -27,6 +27,7 @@ type safetyData struct {
 
 	approvals []safety.Approval
 	policy    safety.Policy
+	statuses  map[marketplace.ID]status
 
 	incidents []safety.Incident
 
@@ -48,7 +49,7 @@ func (s *screen) safeguards() bool {
 // loadSafety reads the tab that is shown, and no other.
 func (s *screen) loadSafety() {
 	view := s.view
-	if !isSafetyView(view) {
+	if !isSafetyView(view) && (view != viewPeople || !s.safeguards()) {
 		return
 	}
 	ui.Load(s.desk.Work(), &s.latestSafety, func(ctx context.Context) (safetyData, error) {
@@ -67,7 +68,9 @@ func (s *screen) loadSafety() {
 			s.put(xwidget.VBox(0, ui.Failure(err, s.loadSafety)))
 		default:
 			s.safety = got
-			s.fill()
+			if view != viewPeople || s.all.members != nil {
+				s.fill()
+			}
 		}
 	})
 }
@@ -76,9 +79,10 @@ func readSafety(v marketplace.View, view string) (safetyData, error) {
 	got := safetyData{view: view, roomTitles: map[marketplace.ID]string{}}
 	var errs [5]error
 	got.stops, errs[0] = safety.Stops(v)
-	if view == viewApprovals {
+	if view == viewApprovals || view == viewPeople {
 		got.approvals, errs[1] = safety.Approvals(v)
 		got.policy, errs[2] = safety.PolicyOf(v)
+		got.statuses, errs[3] = readStatuses(v, got.approvals, got.stops)
 	} else {
 		got.incidents, errs[1] = safety.Incidents(v)
 	}

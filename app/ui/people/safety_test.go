@@ -123,13 +123,13 @@ func TestOnlyLeadsAndCoordinatorsHaveTheSafetyTabs(t *testing.T) {
 	uitest.Lacks(t, w.at(t, registrar, tabNamed("incidents")).Page(), "Approvals", "Incidents", "Stopped placements")
 }
 
-func TestApprovalsListOwnTrustFirstAndFilter(t *testing.T) {
+func TestApprovalsListProblemsFirstAndFilter(t *testing.T) {
 	w := newScheme(t)
 	hostChecks := safety.UsualPolicy().Host
 	w.lead.Do(safety.Approve{People: []marketplace.ID{w.host.Person}, Checks: hostChecks, On: w.Today() - 700})
 	w.lead.Do(safety.Approve{People: []marketplace.ID{w.volunteer.Person}, Checks: safety.CheckIdentity})
 	all := column(t, w.at(t, w.lead, tabNamed("approvals")))
-	expect.Equal(t, all[len(all)-1], "Abel Away")
+	expect.Equal(t, all[len(all)-3:], []string{"Abel Away", "Hana Host", "Vik Volunteer"})
 	expect.Equal(t, column(t, w.at(t, w.otherLead, tabNamed("approvals")))[0], "Abel Away")
 	expect.Equal(t, column(t, w.at(t, w.lead, tabNamed("approvals").Set("show", "expiring"))), []string{"Hana Host"})
 	expect.Equal(t, column(t, w.at(t, w.lead, tabNamed("approvals").Set("show", "approved").Set("text", "vik"))), []string{"Vik Volunteer"})

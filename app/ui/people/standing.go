@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/thanks"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -22,6 +23,7 @@ type standing struct {
 	approval safety.Approval // zero if they need none
 	homes    []safety.Home
 	stop     *safety.Stop
+	warnings caution.Warnings
 }
 
 // withStanding loads a member's standing and passes it to show.
@@ -31,7 +33,8 @@ func (s *screen) withStanding(person marketplace.ID, show func(standing)) {
 			approval, approvalErr := safety.ApprovalOf(v, person)
 			homes, homesErr := safety.HomesOf(v, person)
 			stops, stopsErr := safety.Stops(v)
-			return standing{approval, homes, stopOn(stops, person)}, errors.Join(approvalErr, homesErr, stopsErr)
+			warned, warnedErr := caution.About(v, caution.InList(person))
+			return standing{approval, homes, stopOn(stops, person), warned}, errors.Join(approvalErr, homesErr, stopsErr, warnedErr)
 		})
 	}, show)
 }
@@ -65,6 +68,9 @@ func (s *screen) showChecks(a safety.Approval, o offered) {
 func (s *screen) standingParts(person marketplace.ID, name string, p standing, then func(func()) func()) (parts []fyne.CanvasObject) {
 	if p.stop != nil {
 		parts = append(parts, xwidget.NewBanner(xwidget.BannerError, "Placements are stopped", stoppedBy(p.stop)+" "+notTold(name)))
+	}
+	for _, w := range p.warnings.Open {
+		parts = append(parts, xwidget.NewBanner(xwidget.BannerWarning, w.Title, w.Detail))
 	}
 	if !p.approval.Person.IsZero() {
 		parts = append(parts, s.checksPart(p, then))

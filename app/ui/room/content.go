@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/commuteform"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/safetyforms"
@@ -149,6 +150,7 @@ func (s *screen) banners() []fyne.CanvasObject {
 	case why != "":
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, s.d.StateNow.Label(), why))
 	}
+	all = append(all, warnings.Banners(s.desk, s.warnings, s.d.ID)...)
 	if s.d.Facts.Pending {
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, "Incomplete listing", roomoffer.Missing(&s.d.Room)))
 	}

@@ -90,7 +90,7 @@ func newRequest(s *screen) *request {
 	f.problem.Hide()
 	f.caution = xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	f.content = xwidget.VBox(look.Space16, f.problem, f.caution)
-	f.ofRoom = []string{s.d.Clearance.Warning(), s.d.TenancyWarning(s.today())}
+	f.ofRoom = append(s.warnings.Sentences(), s.d.Clearance.Warning(), s.d.TenancyWarning(s.today()))
 	if s.isOwnRoom() {
 		f.ofRoom = append(f.ofRoom, s.d.Facts.Lacks().Warning())
 	}

@@ -67,3 +67,6 @@ func (s *screen) safetyCard() fyne.CanvasObject {
 	}
 	return xwidget.NewTitledCard("Safety and feedback", card)
 }
+
+// Confidential keeps warnings about people off the clipboard.
+func (s *screen) Confidential() bool { return len(s.warnings.Open) > 0 }

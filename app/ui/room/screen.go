@@ -6,10 +6,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/region"
 	"settle.example/settle/marketplace/safety"
@@ -30,13 +32,14 @@ type screen struct {
 	route ui.Route
 	stay  listing.Stay
 
-	d       marketplace.RoomDetail
-	said    []safety.GivenAnswers // by earlier guests
-	loaded  bool
-	waiting []marketplace.ArrivalRow // without a bed, soonest first
-	arrival *marketplace.ArrivalRow  // for whom the page was opened
-	sent    *sentRequest             // the request that was sent from here
-	asking  *request                 // the form that was opened last
+	d        marketplace.RoomDetail
+	said     []safety.GivenAnswers // by earlier guests
+	warnings caution.Warnings
+	loaded   bool
+	waiting  []marketplace.ArrivalRow // without a bed, soonest first
+	arrival  *marketplace.ArrivalRow  // for whom the page was opened
+	sent     *sentRequest             // the request that was sent from here
+	asking   *request                 // the form that was opened last
 
 	room, whom, one, request, answers ui.Latest
 
@@ -90,17 +93,24 @@ func (s *screen) Reload(marketplace.Change) {
 
 func (s *screen) load() {
 	s.loadAnswers()
-	ui.Load(s.desk.Work(), &s.room, func(ctx context.Context) (marketplace.RoomDetail, error) { return s.data.RoomDetail(ctx, s.route.ID) },
+	var warned caution.Warnings
+	read := func(ctx context.Context) (d marketplace.RoomDetail, err error) {
+		if warned, err = warnings.Read(ctx, s.data, caution.OfRoom(s.route.ID)); err != nil {
+			return d, err
+		}
+		return s.data.RoomDetail(ctx, s.route.ID)
+	}
+	ui.Load(s.desk.Work(), &s.room, read,
 		func(d marketplace.RoomDetail, err error) {
 			if err != nil {
 				s.showFailure(err)
 				return
 			}
-			if s.loaded && reflect.DeepEqual(d, s.d) {
+			if s.loaded && reflect.DeepEqual(d, s.d) && reflect.DeepEqual(warned, s.warnings) {
 				return
 			}
 			first := !s.loaded
-			s.d, s.loaded = d, true
+			s.d, s.warnings, s.loaded = d, warned, true
 			s.show()
 			if c := s.desk.Window().Canvas(); first && s.ask.Visible() && xwidget.FocusIsFree(c) {
 				c.Focus(s.ask)

@@ -103,7 +103,7 @@ func reportStart(desk ui.Desk, text string) fyne.CanvasObject {
 // AnswersRow shows one set of answers. who gave them.
 func AnswersRow(who string, a safety.GivenAnswers) fyne.CanvasObject {
 	words := paragraph(a.Words())
-	if a.Safe == marketplace.WishNo {
+	if a.Safe == marketplace.WishNo && !a.Misfiled {
 		words.Style, words.Color = xwidget.Strong, look.Danger.Figure()
 	}
 	return xwidget.VBox(2, xwidget.NewText(xwidget.Caption, who+", "+a.At.Date().Long()), words)

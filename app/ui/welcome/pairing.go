@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/internal/parts"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
@@ -31,13 +32,14 @@ func (s *screen) groupCard(g group, latest news, buttons []fyne.CanvasObject) fy
 	if p.Clearance.Warning() != "" {
 		contents = append(contents, safetyforms.Warning(p.Clearance))
 	}
-	var warnings []string
+	contents = append(contents, warnings.Banners(s.desk, s.got.warnings[p.VolunteerID], p.Pairing)...)
+	var changes []string
 	for _, w := range slices.Concat(latest.changes, []string{s.flightWarning(p), s.awayWarning(p)}) {
-		if w != "" && !slices.Contains(warnings, w) {
-			warnings = append(warnings, w)
+		if w != "" && !slices.Contains(changes, w) {
+			changes = append(changes, w)
 		}
 	}
-	contents = append(contents, ownpage.Warning(warnings...))
+	contents = append(contents, ownpage.Warning(changes...))
 	contents = append(contents, s.groupFacts(g, latest.lines)...)
 	contents = append(contents, ownpage.Text(xwidget.Muted, s.nextStep(g)))
 	contents = append(contents, s.incidentRows(g)...)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
@@ -19,6 +20,7 @@ type pageData struct {
 	pairings []marketplace.PairingRow // the open ones
 	focus    *marketplace.PairingRow  // the one that the route names
 
+	warnings  map[marketplace.ID]caution.Warnings // by volunteer
 	incidents []safety.Incident
 	approval  safety.Approval // the user's own
 

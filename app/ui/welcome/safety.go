@@ -2,12 +2,14 @@ package welcome
 
 import (
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -19,13 +21,31 @@ func readWithSafety(ctx context.Context, data Data, me marketplace.Me, r ui.Rout
 	if d.incidents, err = safetyforms.Read(ctx, data, safety.Incidents); err != nil {
 		return d, err
 	}
+	if d.warnings, err = safetyforms.Read(ctx, data, d.readWarnings); err != nil {
+		return d, err
+	}
 	d.approval, err = safetyforms.Read(ctx, data, safety.OwnHelpApproval)
 	return d, err
 }
 
+func (d *pageData) readWarnings(v marketplace.View) (_ map[marketplace.ID]caution.Warnings, err error) {
+	all := map[marketplace.ID]caution.Warnings{}
+	shown := d.pairings
+	if d.focus != nil {
+		shown = append(slices.Clip(shown), *d.focus)
+	}
+	for _, p := range shown {
+		if all[p.VolunteerID], err = caution.About(v, caution.OfMember(p.VolunteerID)); err != nil {
+			return nil, err
+		}
+	}
+	return all, nil
+}
+
+// incidentRows leaves out those that are warnings.
 func (s *screen) incidentRows(g group) (rows []fyne.CanvasObject) {
 	for _, x := range s.got.incidents {
-		if g.has(x.Pairing) {
+		if g.has(x.Pairing) && (!x.Open || x.ReporterOnly) {
 			rows = append(rows, safetyforms.IncidentRow(s.desk, x))
 		}
 	}

@@ -3,7 +3,6 @@ package caution
 import (
 	"errors"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
@@ -42,7 +41,7 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 	unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
 	doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
 	c.add(Read, doubts...)
-	return errors.Join(err, c.requestTerms(drafts), c.openNotes(request.Facts.People, r.HostPerson()), c.letting(r, false))
+	return errors.Join(err, c.requestTerms(drafts), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
 }
 
 func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft) error {
@@ -54,16 +53,22 @@ func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft
 	return c.requesting(drafts)
 }
 
-// accepting shows the notes on a host to the lead who answers for them. The lead who asked may not be able to read those.
+// accepting shows the warnings about a host to the lead who answers for them. The lead who asked may not be able to read those.
 func (c *checker) accepting(booking marketplace.ID) error {
-	if exist, err := diary.HasNotes(c); !exist {
-		return err
-	}
 	r, b, err := c.booking(booking)
 	if err != nil || r.HostPerson() == c.Actor().Person || b.Facts.Lead == c.Actor().Person {
 		return err
 	}
-	return c.openNotes(nil, r.HostPerson())
+	return c.warnAbout(nil, r.ID)
+}
+
+// moving warns about the next host if the move also confirms their booking.
+func (c *checker) moving(to marketplace.ID) error {
+	r, b, err := c.booking(to)
+	if err != nil || !b.ConfirmedAt.IsZero() {
+		return err
+	}
+	return c.warnAbout(nil, r.ID)
 }
 
 // letting adds the host's approval and the kind of tenancy. A host who is also a lead is not told about their own

@@ -2,6 +2,7 @@
 //
 // Refusals belong in a command's Decide. Warnings belong here, because the window (Shell.Try) and settlectl (env.do) ask
 // about every command that they run. A page that shows cautions itself passes them on with [Shown].
+// Pages ask [About] for the same warnings about people.
 package caution
 
 import (
@@ -32,6 +33,8 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, drafts []marketplace.Draft) error { return c.addingGuest(command.Booking, drafts) }
 	case marketplace.AcceptBooking:
 		return func(c *checker, _ []marketplace.Draft) error { return c.accepting(command.Booking) }
+	case marketplace.MoveBooking:
+		return func(c *checker, _ []marketplace.Draft) error { return c.moving(command.To) }
 	case payment.Set:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.changingPayer(command, drafts) }
 	case marketplace.AskVolunteer:
@@ -51,7 +54,9 @@ func ruleFor(command marketplace.Command) rule {
 	case marketplace.ProposeChange:
 		return (*checker).proposing
 	case marketplace.AcceptPairing:
-		return func(c *checker, drafts []marketplace.Draft) error { return c.acceptingPickup(command.Pairing, drafts) }
+		return func(c *checker, drafts []marketplace.Draft) error {
+			return errors.Join(c.acceptingPickup(command.Pairing, drafts), c.acceptingHelp(command.Pairing))
+		}
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }
 	case marketplace.MarkArrived:

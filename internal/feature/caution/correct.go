@@ -43,7 +43,7 @@ func (c *checker) correcting(command marketplace.CorrectBooking, drafts []market
 	// The booking's own refusal or cancellation is the slip, so it is no reason to doubt the room.
 	doubts, err := r.CautionsAbout(c.View, b, (fit.NeverSuggest|fit.Warn)&^(fit.Refusals|fit.Clearance))
 	c.add(Read, doubts...)
-	return errors.Join(err, c.openNotes(b.Guests(), r.HostPerson()), c.letting(r, false))
+	return errors.Join(err, c.warnAbout(b.Guests(), r.ID), c.letting(r, false))
 }
 
 func (c *checker) editingGuest(drafts []marketplace.Draft) error {

@@ -2,7 +2,6 @@ package caution
 
 import (
 	"errors"
-	"slices"
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/older"
@@ -14,31 +13,27 @@ import (
 const notesQuoted = 5
 
 // openNotes quotes the notes that are not done, because any of them may say "do not book yet".
-func (c *checker) openNotes(guests []marketplace.ID, hosts ...marketplace.ID) error {
-	for _, person := range slices.Concat(guests, hosts) {
-		all, err := diary.About(c, person)
+func openNotes(v marketplace.View, people []marketplace.ID) (quoted []string, _ error) {
+	for _, person := range people {
+		all, err := diary.About(v, person)
 		if err != nil {
-			return err
+			return nil, err
 		}
 		open := diary.Open(all)
 		for _, n := range open[:min(len(open), notesQuoted)] {
-			c.add(Read, "Note about "+n.AboutName+": “"+n.Excerpt()+"” "+n.Signature())
+			quoted = append(quoted, "Note about "+n.AboutName+": “"+n.Excerpt()+"” "+n.Signature())
 		}
 		if more := len(open) - notesQuoted; more > 0 {
-			c.add(Read, open[0].AboutName+" also has "+plural.Of(more, "earlier note")+". Read their notes before you continue.")
+			quoted = append(quoted, open[0].AboutName+" also has "+plural.Of(more, "earlier note")+". Read their notes before you continue.")
 		}
 	}
-	return nil
+	return quoted, nil
 }
 
 // callingHosts includes the hosts in reserve, because the search will ask them automatically.
 func (c *checker) callingHosts(call marketplace.CallHosts) error {
-	hosts, err := diary.HostsToCheck(c, call.Rooms)
-	if err != nil {
-		return err
-	}
 	request := marketplace.BookingFacts{People: call.Arrivals, Dates: call.Nights}
-	return errors.Join(c.keptTerms(&request, marketplace.ID{}), c.openNotes(call.Arrivals, hosts...))
+	return errors.Join(c.keptTerms(&request, marketplace.ID{}), c.warnAbout(call.Arrivals, call.Rooms...))
 }
 
 // assigning warns before a reminder is given to a colleague who may not see it.

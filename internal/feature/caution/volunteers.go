@@ -3,7 +3,6 @@ package caution
 import (
 	"errors"
 
-	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -18,7 +17,7 @@ func (c *checker) askingVolunteer(ask marketplace.AskVolunteer, drafts []marketp
 	}
 	doubts, err := match.CautionFor(c.View, ask)
 	c.add(Read, doubts.Words)
-	return errors.Join(err, c.notesForHelp(ask.Arrival, ask.Offer))
+	return errors.Join(err, c.warnAboutHelp(ask.Arrival, ask.Offer))
 }
 
 // askingInTurn includes the volunteers in reserve, because the search will ask them automatically.
@@ -30,24 +29,32 @@ func (c *checker) askingInTurn(search match.AskInTurn) error {
 				request.Offers = call.List
 			}
 		}
-		if err := c.notesForHelp(request.Arrival, request.Offers...); err != nil {
+		if err := c.warnAboutHelp(request.Arrival, request.Offers...); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (c *checker) notesForHelp(guest marketplace.ID, offers ...marketplace.ID) error {
-	if exist, err := diary.HasNotes(c); !exist {
-		return err
-	}
-	var volunteers []marketplace.ID
+func (c *checker) warnAboutHelp(guest marketplace.ID, offers ...marketplace.ID) error {
+	people := []marketplace.ID{guest}
 	for _, id := range offers {
 		offer, err := c.Offer(id)
 		if err != nil {
 			return err
 		}
-		volunteers = append(volunteers, offer.Facts.Volunteer)
+		people = append(people, offer.Facts.Volunteer)
 	}
-	return c.openNotes([]marketplace.ID{guest}, volunteers...)
+	return c.warnAbout(people)
+}
+
+// acceptingHelp is the last chance to warn a lead, because a match has no confirmation.
+func (c *checker) acceptingHelp(pairing marketplace.ID) error {
+	offer, err := c.OfferOfPairing(pairing)
+	if err != nil {
+		return err
+	}
+	w, err := About(c, InList(offer.Facts.Volunteer))
+	c.add(Read, w.Sentences()...)
+	return err
 }

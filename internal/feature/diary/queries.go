@@ -24,11 +24,6 @@ func About(v marketplace.View, person marketplace.ID) ([]Note, error) {
 	})
 }
 
-// HasNotes reports whether there are any notes to look for, which can save folding many records.
-func HasNotes(v marketplace.View) (bool, error) {
-	return withDesk(v, func(d *desk) bool { return len(d.book().Lines) > 0 })
-}
-
 // HostsToCheck returns the hosts of some rooms, or none if there are no notes to look for. It folds no room, because a
 // cohort lists thousands.
 func HostsToCheck(v marketplace.View, rooms []marketplace.ID) ([]marketplace.ID, error) {

@@ -5,7 +5,9 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/stayed"
@@ -25,7 +27,9 @@ type Item struct {
 	ID            marketplace.ID
 	Title, Detail string
 	Brief         string // a few words
+	Lands         string // also the end of Detail
 	Managed       bool   // the reader can change this room and block its nights
+	Photo         marketplace.BlobID
 }
 
 // Page is about one host or volunteer.
@@ -38,7 +42,12 @@ type Page struct {
 	NotMember bool // Person is then their room
 	Statement bool // the reader can save their income statement
 
-	Guests, Rooms []Item // present and next guests, by their first night
+	Warnings caution.Warnings
+	Approval string // empty if they need none
+	Approved bool
+
+	Bookings      []marketplace.BookingRow // all but drafts, by their first night
+	Guests, Rooms []Item                   // present and next guests, by their first night
 	Rent          rentpaid.Amounts
 	History       []history.Line
 }
@@ -94,7 +103,11 @@ func (p *Page) read(v marketplace.View, person marketplace.ID) error {
 	p.Hosts = member.Roles.Has(marketplace.RoleHost)
 	leads := v.Actor().Speaks(member.Org) || v.System().IsLeadAt(v.Actor(), member.Org, marketplace.DateOf(v.Now()))
 	p.Statement = leads && !v.System().Reachable(member.ID)
-	return cmp.Or(nameErr, stopsErr, p.readHosting(v, index))
+	approval, approvalErr := safety.ApprovalOf(v, member.ID)
+	if !approval.Person.IsZero() {
+		p.Approval, p.Approved = approval.Progress(), approval.State == safety.Approved
+	}
+	return cmp.Or(nameErr, stopsErr, approvalErr, p.readHosting(v, index))
 }
 
 // readListed takes the details that were imported with a room.
@@ -111,7 +124,9 @@ func (p *Page) readListed(v marketplace.View, room *marketplace.Room) error {
 
 func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 	rooms, roomsErr := index.ShownRooms(p.Person)
+	var roomIDs []marketplace.ID
 	for _, r := range rooms {
+		roomIDs = append(roomIDs, r.Room)
 		p.Hosts = true
 		if r.State != marketplace.RoomRetired {
 			room, err := v.Room(r.Room)
@@ -120,23 +135,28 @@ func (p *Page) readHosting(v marketplace.View, index history.Index) error {
 			}
 			p.Rooms = append(p.Rooms, Item{
 				ID: r.Room, Title: r.Title, Detail: r.Clearance.Warning(), Brief: r.State.Label() + " · " + r.Week.Week(),
-				Managed: room.MayChange(v.System(), v.Actor(), marketplace.DateOf(v.Now())),
+				Photo: r.Photo, Managed: room.MayChange(v.System(), v.Actor(), marketplace.DateOf(v.Now())),
 			})
 		}
 	}
 	bookings, err := index.ShownBookings(p.Person)
 	for _, b := range bookings {
+		if b.State != marketplace.StateDraft {
+			p.Bookings = append(p.Bookings, b.BookingRow)
+		}
 		if !b.State.Open() || b.State == marketplace.StateDraft {
 			continue
 		}
-		detail := b.Words() + " · " + stayed.Dates(b.BookingRow).String() + landing(v, &b.BookingRow)
-		guest := Item{ID: b.Booking, Title: b.AllGuests(), Detail: detail}
+		guest := Item{ID: b.Booking, Title: b.AllGuests(), Lands: landing(v, &b.BookingRow)}
+		guest.Detail = strings.TrimSuffix(b.Words()+" · "+stayed.Dates(b.BookingRow).String()+" · "+guest.Lands, " · ")
 		if i := slices.IndexFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room }); i >= 0 && len(rooms) > 1 {
 			guest.Brief = rooms[i].Title
 		}
 		p.Guests = append(p.Guests, guest)
 	}
-	return cmp.Or(roomsErr, err)
+	warnings, warningsErr := caution.About(v, caution.OfMember(p.Person, roomIDs...))
+	p.Warnings = warnings
+	return cmp.Or(roomsErr, err, warningsErr)
 }
 
 // landing says when a guest lands, if that is still to come and they have the room to themselves.
@@ -148,5 +168,5 @@ func landing(v marketplace.View, b *marketplace.BookingRow) string {
 	if guest.InUK() {
 		return ""
 	}
-	return " · Lands " + marketplace.LandingWords(guest.Facts.At, "2 January")
+	return "Lands " + marketplace.LandingWords(guest.Facts.At, "2 January")
 }

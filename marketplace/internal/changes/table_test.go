@@ -290,7 +290,8 @@ var noRow = map[string]string{
 	"it acts on a match itself, which TestBusyWeeks covers": `marketplace.AskVolunteer marketplace.AcceptPairing
 		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
 		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace`,
-	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers safety.FollowUpHost
+	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
+		safety.FollowUpHost safety.FollowUpGuest
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact
 		marketplace.NoteWishToMove marketplace.RecordUnanswered marketplace.RecordNotices marketplace.AddPhoto waiting.Withdraw
 		marketplace.RemovePhoto reply.saveMessage marketplace.EraseLetter diary.Add diary.MarkDone diary.PutOff diary.HandOver diary.Erase giveaway.Remove`,

@@ -31,6 +31,12 @@ type Index interface {
 	Cache() (*sync.Map, error)
 }
 
+// Snapshot is an [Index] that serves one query or command.
+type Snapshot interface {
+	// Memo keeps values until that ends.
+	Memo() map[any]any
+}
+
 // Ahead is an [Index] that holds back future-dated entries.
 type Ahead interface {
 	// StopsMayBeAhead reports whether a lead's or coordinator's computer has such entries.
@@ -120,6 +126,7 @@ type Changes struct {
 	NewRoles     bool // this computer has just joined, or its user's roles have changed
 	Members      bool
 	Lists        []Key
+	Answered     []marketplace.ID // bookings, which Lists leaves out
 	Rooms, Homes []marketplace.ID
 	Labelled     bool // an entry has arrived that a stop kept from a lead
 	PlainConcern bool // a room has a booking whose plain reason is a safety concern

@@ -1,0 +1,44 @@
+package booking
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/marketplace"
+)
+
+// readGuests takes from the guests' own pages why the room needs checking, and whether they need another.
+func (s *screen) readGuests(ctx context.Context, b *pageData) error {
+	source, ok := s.data.(optional.Arrival)
+	matters := !b.State.Open() || b.Gap.Kind == marketplace.GapMisfit
+	if !ok || !matters || !standing.MayRehouse(&b.BookingDetail, s.desk.Me()) {
+		return nil
+	}
+	isAboutRoom := func(w marketplace.Way) bool {
+		return w.Do == marketplace.KeepRoom{Booking: s.id} || w.Do == marketplace.WithdrawBooking{Booking: s.id}
+	}
+	b.housed = true
+	for _, id := range b.Fold.Guests() {
+		guest, err := source.ArrivalDetail(ctx, id)
+		if code := marketplace.CodeOf(err); err != nil && code != marketplace.NotFound && code != marketplace.NotAllowed {
+			return err
+		}
+		b.housed = b.housed && !needsRoom(&guest.ArrivalRow, !b.ArrivedOn.IsZero())
+		for _, t := range guest.Tasks {
+			if slices.ContainsFunc(t.Ways(), isAboutRoom) && !slices.Contains(b.misfits, t.Detail) {
+				b.misfits = append(b.misfits, t.Title+".", t.Detail)
+			}
+		}
+	}
+	return nil
+}
+
+func needsRoom(guest *marketplace.ArrivalRow, movedIn bool) bool {
+	if guest.BedGap.Kind == marketplace.GapBed {
+		return guest.BedGap.Cause != marketplace.CauseNotCome // they need a new date first
+	}
+	hasBed := guest.OwnHome || guest.BedArranged || !guest.Booking.IsZero()
+	return !guest.Closed && !hasBed && !movedIn // an arrival that is far off has no gap yet
+}

@@ -5,6 +5,7 @@ package sqlite_test
 import (
 	"maps"
 	"regexp"
+	"slices"
 	"strings"
 
 	m "settle.example/settle/marketplace"
@@ -34,9 +35,9 @@ func says(topic, means, pattern string) phrase {
 }
 
 var planPhrases = []phrase{
-	says("plan", planAsked, `Could .* stay |Could you meet|Can you help|^Request: |been asked to|restore it|`+
+	says("plan", planAsked, `Could .* stay |Could you meet|Can you help|\bRequest: |been asked to|restore it|`+
 		regexp.QuoteMeta(m.JoinWords)+"|"+regexp.QuoteMeta(m.TakeOverWords)),
-	says("plan", planOn, `is confirmed|now confirmed|is going ahead|Confirmation: |^Guest’s details: |have agreed to (be|meet)`),
+	says("plan", planOn, `is confirmed|now confirmed|is going ahead|Confirmation: |Guest’s details: |have agreed to (be|meet)`),
 	says("plan", planOff, `been cancelled|have cancelled|withdrawn (this|our) request|request will not go ahead|Cancellation: |Withdrawn request: |`+
 		`request to .* has been (withdrawn|replaced)|no longer (expected|needs)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
 		`request has closed|booking has ended|has been removed`),
@@ -158,11 +159,15 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			}
 		case *m.BookingArrivedOn:
 			w.learn(f.Booking, belief{"total": ""})
-		case *m.StayUndone: // both can see that she has not left
-			if b := w.stay(f.Booking); !b.ArrivedOn.IsZero() {
-				w.learn(f.Booking, termsOf(b.Booking))
-				w.guest(b.Guests()[0]).pack = ""
+			if b := w.stay(f.Booking); f.On != b.Dates.From { // she knows which day she came
+				w.letGuestsSee(b)
 			}
+		case *m.StayUndone: // both can see that she has not left
+			b := w.stay(f.Booking)
+			if !b.ArrivedOn.IsZero() {
+				w.agreeTo(b.ID)
+			}
+			w.letGuestsSee(b)
 		case *m.ChangeProposed:
 			if f.Side == m.SideHost {
 				w.learn(f.Booking, belief{"change": changeOpen})
@@ -173,6 +178,19 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			w.answerChange(w.authorOf(e), f.Change, f.Agree)
 		}
 	}
+}
+
+// letGuestsSee brings those who have moved in up to date, because they were there.
+func (w *week) letGuestsSee(b weekStay) {
+	for _, id := range b.Guests() {
+		if g := w.guest(id); w.hasMovedIn(g) {
+			g.pack = ""
+		}
+	}
+}
+
+func (w *week) hasMovedIn(g *weekGuest) bool {
+	return slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() })
 }
 
 func (w *week) agreeTo(booking m.ID) {

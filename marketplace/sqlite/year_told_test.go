@@ -150,7 +150,7 @@ func (w *week) isOnOwnPage(who *colleague, id m.ID, topic, value string) bool {
 func (w *week) truthOfStay(b weekStay) belief {
 	// A host who was asked again, or has given the nights to someone else, has moved on.
 	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *m.Booking) bool {
-		again := x.RequestedAt > b.RequestedAt && x.Facts.People[0] == b.Facts.People[0] && w.beliefs[x.ID]["plan"] != ""
+		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && w.beliefs[x.ID]["plan"] != ""
 		return x.Dates.Overlaps(b.Dates) && (again || b.AcceptedAt.IsZero() && !x.ConfirmedAt.IsZero())
 	})
 	switch state := b.StateAt(w.now()); {
@@ -228,8 +228,7 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 	if len(stays) > 0 && !slices.ContainsFunc(stays, hasTwoBeds) {
 		needed = rentAndDates.FindAllString(text, -1)
 	}
-	hasMovedIn := slices.ContainsFunc(w.staysOf(g), func(b weekStay) bool { return !b.ArrivedOn.IsZero() })
-	if w.isToLand(g) && !hasMovedIn {
+	if w.isToLand(g) && !w.hasMovedIn(g) {
 		needed = slices.Concat(needed, []string{timeOfDay(g.Facts.At), g.personal.Flight}, w.numbersFor(g, p, stays))
 	}
 	for _, words := range needed {

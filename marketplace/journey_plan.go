@@ -212,9 +212,11 @@ func (p *planner) readDays() {
 
 func (p *planner) readBeds() (err error) {
 	p.beds = p.plan.heldBeds()
+	// Stored ticks count a booking that was replaced before it began. On its own, it must not look like a bed.
+	onlyReplaced := !p.anyBed(func(b JourneyBed) bool { return b.State != StateMoved || !b.LeftOn.IsZero() })
 	for _, b := range p.beds {
 		p.StayEnds = max(p.StayEnds, b.nights().To)
-		if b.State == StateAccepted || b.Stopped && b.ArrivedOn.IsZero() {
+		if onlyReplaced || b.State == StateAccepted || b.Stopped && b.ArrivedOn.IsZero() {
 			continue
 		}
 		p.told.LastBed, p.told.InAll = b.Booking, p.told.InAll+b.Dates.Nights()

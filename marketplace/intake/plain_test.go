@@ -27,8 +27,8 @@ func TestOnlyPlainColumnsArePublished(t *testing.T) {
 	expect.Contains(t, w.preview("rooms", noraWith("Notes", "divorcing")).Cautions[0], "left out “Notes”")
 	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(m.ImportRoom).Words.Title, "")
 
-	w.bring("hosts", "a.csv", noraWith("Description", "key safe 4471"))
-	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "key safe 4471")), "Everyone can already read")
+	w.bring("hosts", "a.csv", noraWith("Description", "divorcing"))
+	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "divorcing")), "Everyone can already read")
 }
 
 func TestOnlyPlainAnswersMakeClaimsAboutAHome(t *testing.T) {

@@ -50,7 +50,7 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 func (a *asking) rebookings(ctx context.Context, since marketplace.Instant) (map[marketplace.ID]marketplace.BedNews, error) {
 	all := map[marketplace.ID]marketplace.BedNews{}
 	return all, a.each(ctx, `SELECT b.id,
-			iif(b.corrected_at > ?1 OR b.news_at > ?1 AND b.arrived_on NOT IN (0, b.starts), b.news_at, 0) AS corrected,
+			iif(b.corrected_at > ?1 OR b.news_at > ?1 AND b.arrived_on > 0 AND b.arrived_on <> b.starts, b.news_at, 0) AS corrected,
 			b.news_at > ?1 AND (SELECT count(*) FROM booking_person WHERE booking = b.booking) > 1 AS shared
 		FROM booking b WHERE b.state IN ({booking: confirmed, arrived, cancelled}) AND b.ends > ?2
 			AND (shared OR corrected OR ?1 > 0 AND (max(b.confirmed_at, b.ended_at, b.rent_at) >= ?1

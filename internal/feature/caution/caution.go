@@ -55,7 +55,8 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).proposing
 	case marketplace.AcceptPairing:
 		return func(c *checker, drafts []marketplace.Draft) error {
-			return errors.Join(c.acceptingPickup(command.Pairing, drafts), c.acceptingHelp(command.Pairing))
+			c.acceptingPickup(command.Pairing, drafts)
+			return c.acceptingHelp(command.Pairing)
 		}
 	case marketplace.CorrectBooking:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.correcting(command, drafts) }

@@ -88,6 +88,7 @@ func (h *hosting) everything(user *storetest.Computer) map[string]string {
 	for name, route := range map[string]ui.Route{
 		"choice host": ui.ToID(ui.PagePeople, h.hana.Person), "choice room": ui.ToID(ui.PageRoom, h.first),
 		"choice offer": ui.ToID(ui.PageOffer, h.offer), "choice booking": ui.ToID(ui.PageBooking, h.accepted),
+		"choice Compare":               ui.To(ui.PageCompare).Set("rooms", h.first.String()+","+h.second.String()),
 		"choice Requests of all kinds": ui.To(ui.PageCallSheet).Set("text", "buddy"),
 		"choice Requests":              ui.HostsAnswers().Set("text", "Bea"),
 		"record stay":                  ui.ToID(ui.PageBooking, h.booking), "record match": ui.ToID(ui.PageWelcome, h.paired),
@@ -166,6 +167,11 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 		}
 		id := h.world.Do(h.cora, c.raise).Began[0]
 		check(true)
+		if slices.Contains(c.on, "tag") {
+			out, _ := exec.Command(h.program, "place", "--dry-run", "--data", h.dirs[h.lea], "--now=2037-03-02T09:00:00Z").Output()
+			_, afterWhy, _ := strings.Cut(string(out), "only suitable room")
+			expect.Contains(t, afterWhy, c.words, "under CHECK")
+		}
 		for outsider, was := range before {
 			for place, said := range h.everything(outsider) {
 				expect.Equal(t, said, was[place], c.words+" on "+place)

@@ -290,7 +290,8 @@ func (e *env) showProposal(p *cohort.Proposal) error {
 		var stays []proposedOut
 		who := []string{short(l.People[0].Arrival), l.Name()}
 		for _, s := range l.Stays {
-			stays, placed = append(stays, proposed(s)), append(placed, slices.Concat(who, stayCells(s), []string{l.Why, s.Room.Unapproved}))
+			why, check := strings.TrimSpace(strings.Replace(l.Why, s.Room.Warning, "", 1)), strings.TrimSpace(s.Room.Warning+" "+s.Room.Unapproved)
+			stays, placed = append(stays, proposed(s)), append(placed, slices.Concat(who, stayCells(s), []string{why, check}))
 		}
 		for _, x := range l.People {
 			if len(stays) > 0 {

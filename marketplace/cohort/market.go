@@ -94,6 +94,7 @@ const (
 	penceAKM       = 400
 	penceASecondKM = 200
 	penceUnsaid    = 4000 // for each need that another listing promises to meet and this one does not
+	penceWarned    = 2000 // less than a need, because nobody has looked into the warning yet
 	penceUnready   = 7500 // for having no address, and for having no approved host, if another room has one
 )
 
@@ -209,7 +210,10 @@ func (t *taste) cost(r *Room, km float64) (cost, unsaid int64) {
 			needs++
 		}
 	}
-	return cost, int64(penceUnsaid*(needs+r.doubts(t.wary)) + penceUnready*r.unready())
+	if r.Warning != "" {
+		unsaid = penceWarned
+	}
+	return cost, unsaid + int64(penceUnsaid*(needs+r.doubts(t.wary))+penceUnready*r.unready())
 }
 
 // doubts weighs what the listing says in words, as a number of needs. wary is as in [party].

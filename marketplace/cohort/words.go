@@ -223,6 +223,8 @@ func (l *layout) whyThis(i int) string {
 		return (nearer(s) || s.Room.Week < own.Room.Week) && s.Room.unready() <= own.Room.unready()
 	}) && beaten(func(s Stay) bool { return s.Room.unready() > own.Room.unready() }):
 		return "Nearer or cheaper rooms have no address or no approved host"
+	case own.Room.Warning == "" && beaten(func(s Stay) bool { return s.Room.Warning != "" && (nearer(s) || s.Room.Week < own.Room.Week) }):
+		return "A nearer or cheaper room has a warning"
 	case nearest:
 		return closeness + of
 	case cheapest && beaten(func(s Stay) bool { return s.Room.Week > own.Room.Week }):

@@ -3,9 +3,11 @@ package sqlite_test
 import (
 	"testing"
 
+	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
+	"settle.example/settle/marketplace/safety"
 )
 
 func TestOtherLeadsHearOfAHostInTheGuestsTeam(t *testing.T) {
@@ -22,4 +24,30 @@ func TestOtherLeadsHearOfAHostInTheGuestsTeam(t *testing.T) {
 	k.isNamed(m.TeamLead)
 	k.do(k.coordinator, leaver.Leave{Person: k.person(k.lead), Successor: k.person(k.hana)})
 	expect.Equal(t, k.hasTask(k.coordinator, kind), true, "the host is the only lead")
+}
+
+func TestOtherLeadsWeighWarningsAboutAHostWhoConfirmedTheirOwnGuest(t *testing.T) {
+	const kind = "confirmed_by_host"
+	for _, byHost := range []bool{true, false} {
+		k := newKeeping(t, m.RoleHost|m.RoleLead)
+		booking := k.do(k.hana, m.RequestBooking{Room: live(t, k.hana, k.c, 0), Arrivals: []m.ID{k.guest}, Dates: k.dates})
+		k.do(k.hana, m.AcceptBooking{Booking: booking})
+		confirmer := k.lead
+		if byHost {
+			confirmer = k.hana
+		}
+		k.do(confirmer, m.ConfirmBooking{Booking: booking})
+		expect.Equal(t, k.hasTask(k.lead, kind), false, "without a warning")
+		hers := sure(k.hana.Today(t.Context())).Tasks
+
+		note := k.do(k.coordinator, diary.Add{About: k.person(k.hana), Text: "Ring first"})
+		expect.Equal(t, k.hasTask(k.lead, kind), byHost, "a note")
+		k.do(k.coordinator, diary.Erase{Note: note})
+		expect.Equal(t, k.hasTask(k.lead, kind), false, "once it is erased")
+
+		k.do(k.coordinator, safety.Report{Booking: booking, Kind: safety.KindMoney, Text: "Borrows"})
+		expect.Equal(t, k.hasTask(k.lead, kind), byHost, "an incident")
+		expect.Equal(t, k.hasTask(k.newHost, kind), false)
+		expect.Equal(t, sure(k.hana.Today(t.Context())).Tasks, hers)
+	}
 }

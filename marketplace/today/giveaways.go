@@ -12,7 +12,7 @@ func (r *reader) findGiveaways() {
 		r.add(task{kind: taskGiveaway, about: id}, func() text {
 			t := text{
 				title: "Remove private details from " + quoted(r.RoomTitle(id)),
-				also:  "Earlier text stays in Settle’s files, so any door code should be changed. If nothing is private, reword the listing.",
+				also:  giveaway.CopiesRemain + " If nothing is private, reword the listing.",
 				ways:  []marketplace.Way{{Label: "Remove details", Do: giveaway.Remove{Room: id}}},
 			}
 			if room, err := r.View().Room(id); err == nil { // the Source keeps the error

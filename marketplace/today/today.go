@@ -107,6 +107,7 @@ var finders = []func(*reader){
 	(*reader).findOlderVersions, (*reader).findWaitingMatches, (*reader).findReminders,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findHostsInTeams,
+	(*reader).findOwnGuests,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
 }
 

@@ -4,14 +4,17 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
 )
 
@@ -73,24 +76,37 @@ func (c *comparison) load() {
 	ui.Load(c.desk.Work(), &c.rooms, c.read, c.show)
 }
 
+// candidates is the rooms to compare, with the warnings and notes about those that have any.
+type candidates struct {
+	rooms    []marketplace.RoomDetail
+	warnings map[marketplace.ID]string
+}
+
 // read reads the rooms that are here.
-func (c *comparison) read(ctx context.Context) ([]marketplace.RoomDetail, error) {
-	var all []marketplace.RoomDetail
+func (c *comparison) read(ctx context.Context) (candidates, error) {
+	all := candidates{warnings: map[marketplace.ID]string{}}
 	for _, id := range c.picked {
 		d, err := c.data.RoomDetail(ctx, id)
 		if marketplace.CodeOf(err) == marketplace.NotFound {
 			continue
 		}
 		if err != nil {
-			return nil, err
+			return all, err
 		}
-		all = append(all, d)
+		w, err := warnings.Read(ctx, c.data, caution.OfRoom(id))
+		if err != nil {
+			return all, err
+		}
+		if said := w.Sentences(); len(said) > 0 {
+			all.warnings[id] = strings.Join(said, "\n")
+		}
+		all.rooms = append(all.rooms, d)
 	}
 	return all, nil
 }
 
-func (c *comparison) show(rooms []marketplace.RoomDetail, err error) {
-	switch {
+func (c *comparison) show(all candidates, err error) {
+	switch rooms := all.rooms; {
 	case err != nil:
 		c.put(xwidget.NewCard(xwidget.NewEmptyState(look.IconError, "The rooms could not be loaded", marketplace.Sentence(err),
 			xwidget.NewButton(xwidget.Secondary, "Try again", c.load))))
@@ -99,7 +115,7 @@ func (c *comparison) show(rooms []marketplace.RoomDetail, err error) {
 			"Tick rooms in the search results to see them side by side here. Differences are shown first.",
 			xwidget.NewButton(xwidget.Primary, "Find a room", func() { c.desk.Go(c.stay.On(ui.To(ui.PageFind))) }))))
 	default:
-		differ, same := compared(c.desk, c.stay, rooms)
+		differ, same := compared(c.desk, c.stay, rooms, all.warnings)
 		c.put(c.heads(rooms), xwidget.NewTitledCard("Differences", c.table(differ)), xwidget.NewTitledCard("The same for all rooms", c.common(same)))
 	}
 }

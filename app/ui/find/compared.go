@@ -65,7 +65,7 @@ func (v value) object() fyne.CanvasObject {
 }
 
 // compared returns what differs between rooms, and what is the same in all.
-func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail) (differ, same []line) {
+func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail, warnings map[marketplace.ID]string) (differ, same []line) {
 	var features marketplace.Features
 	for _, d := range rooms {
 		features |= d.Facts.Features
@@ -82,6 +82,9 @@ func compared(desk ui.Desk, stay listing.Stay, rooms []marketplace.RoomDetail) (
 		} else {
 			differ = append(differ, l)
 		}
+	}
+	if len(warnings) > 0 {
+		add("Warnings and notes", func(d *marketplace.RoomDetail) value { return textValue(cmp.Or(warnings[d.ID], "None shown")) })
 	}
 	addStay(add, desk, stay)
 	add("Bed", func(d *marketplace.RoomDetail) value { return textValue(d.Facts.Bed.Label()) })

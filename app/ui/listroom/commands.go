@@ -48,6 +48,9 @@ func (a *answers) newHome() *marketplace.AddHome {
 	}
 }
 
+// Listing lets the shell ask for the room's cautions.
+func (l newRoom) Listing() marketplace.ListRoom { return l.room }
+
 // Decide implements [marketplace.Command].
 func (l newRoom) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	var all []marketplace.Command

@@ -110,7 +110,7 @@ func (s *screen) askRecovered(hosts rentpaid.Balances) {
 	}
 	s.askToMark(marking{
 		title: "Mark rent as recovered", as: "recovered", question: "Which host?", when: "When was it recovered?",
-		about:   "Use this once the host has repaid the money, or your finance team has taken it off another payment.",
+		about:   "Use this once your finance team confirms that the money has been recovered.",
 		answers: who, suggestFirst: len(who.options) == 1,
 	})
 }

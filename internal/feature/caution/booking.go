@@ -41,7 +41,7 @@ func (c *checker) requesting(drafts []marketplace.Draft) error {
 	unsent := &marketplace.Booking{Facts: request.Facts, Dates: request.Facts.Dates}
 	doubts, err := r.CautionsAbout(c, unsent, fit.NeverSuggest|fit.Warn)
 	c.add(Read, doubts...)
-	return errors.Join(err, c.requestTerms(drafts), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
+	return errors.Join(err, c.requestTerms(drafts), c.bookedInLookalike(r, unsent), c.warnAbout(request.Facts.People, r.ID), c.letting(r, false))
 }
 
 func (c *checker) addingGuest(booking marketplace.ID, drafts []marketplace.Draft) error {

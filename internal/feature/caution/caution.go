@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -68,8 +69,18 @@ func ruleFor(command marketplace.Command) rule {
 		return (*checker).editingGuest
 	case marketplace.AnswerChange:
 		return func(c *checker, _ []marketplace.Draft) error { return c.answering(command) }
-	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ListRoom, marketplace.ChangeRoom:
+	case marketplace.TakeKeeper, marketplace.TakeOffer, marketplace.RenameMember, marketplace.ChangeRoom:
 		return (*checker).olderVersions
+	case marketplace.ListRoom:
+		return func(c *checker, drafts []marketplace.Draft) error {
+			return errors.Join(c.listingAgain(command, drafts), c.olderVersions(drafts))
+		}
+	case NewListing:
+		return ruleFor(command.Listing())
+	case giveaway.Remove:
+		return (*checker).redacting
+	case marketplace.MakeOffer, marketplace.ChangeOffer:
+		return (*checker).offering
 	case marketplace.ErasePerson:
 		return func(c *checker, _ []marketplace.Draft) error { return c.erasing(command) }
 	case membermerge.Merge:

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
@@ -137,4 +138,21 @@ func TestAFailureToCheckIsACaution(t *testing.T) {
 func TestASharedCautionIsSaidOnceWithItsGuests(t *testing.T) {
 	all := caution.List{{Text: "No address.", Guests: "Ada"}, {Text: "Gas."}, {Text: "No address.", Guests: "Bea"}}
 	expect.Equal(t, all.WithNames(), []string{"For Ada and Bea: No address.", "Gas."})
+}
+
+func TestAnOfferWithPrivateDetailsIsQuestioned(t *testing.T) {
+	s := newScene(t, m.RoleHost|m.RoleVolunteer)
+	offer := m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}, Title: "Tea", Note: "Meet at the station"}
+	expect.Equal(t, read(s.host.View(), offer, caution.Read), "")
+	change := m.ChangeOffer{Offer: s.host.Do(offer).Began[0], Facts: offer.Facts, Note: new("Ring 07700 900123")}
+	expect.Contains(t, read(s.host.View(), change, caution.Read), "“07700 900123”")
+	offer.Title = "Tea at 4 Invented Road"
+	expect.Contains(t, read(s.host.View(), offer, caution.Read), "“4 Invented Road”")
+}
+
+func TestACoordinatorWhoCannotRedactIsToldWhatTheyCanDo(t *testing.T) {
+	s := newScene(t, m.RoleHost)
+	room := s.host.Room(func(c *m.ListRoom) { c.Words.HouseRules = "The alarm is 4821" })
+	_, refusal := caution.Before(s.Founder.View(), giveaway.Remove{Room: room})
+	expect.Contains(t, m.Sentence(refusal), "you can suspend the listing")
 }

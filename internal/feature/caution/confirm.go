@@ -55,7 +55,8 @@ func (c *checker) sendingGuests(r *marketplace.Room, b *marketplace.Booking, nam
 			c.add(Acknowledge, "A guest on this booking has their own home for all these nights. Check that they still need the room.")
 		}
 	}
-	return errors.Join(c.otherBookings(b, drafts), c.suitability(r, b), c.warnAbout(b.Guests(), r.ID), c.letting(r, len(drafts) == 0))
+	return errors.Join(c.otherBookings(b, drafts), c.bookedInLookalike(r, b), c.suitability(r, b),
+		c.warnAbout(b.Guests(), r.ID), c.letting(r, len(drafts) == 0))
 }
 
 func (c *checker) suitability(r *marketplace.Room, b *marketplace.Booking) error {

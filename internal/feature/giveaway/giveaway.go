@@ -12,6 +12,9 @@ import (
 // Why is the reason to remove them.
 const Why = "Every member can read a listing, so it should not give an address, contact details or a way to get in."
 
+// CopiesRemain is what [Remove] cannot do.
+const CopiesRemain = "Earlier text stays on every member’s computer, so any code or password in it should be changed."
+
 // Check returns the words without such details, and sentences that name each one. They are empty if there is none.
 func Check(w marketplace.RoomWords, supply marketplace.Supply) (safe marketplace.RoomWords, found string) {
 	var sentences []string
@@ -55,6 +58,10 @@ func (c Remove) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 	safe, found, err := CheckRoom(v, room)
 	if err != nil || found == "" {
 		return nil, err
+	}
+	if me := v.Actor(); me.Roles.Has(marketplace.RoleCoordinator) && !room.MayChange(v.System(), me, marketplace.DateOf(v.Now())) {
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the host can remove these details. "+
+			"If you cannot reach them, you can suspend the listing. %s", CopiesRemain)
 	}
 	return marketplace.ChangeRoom{Room: c.Room, Facts: room.Facts, Words: &safe}.Decide(v)
 }

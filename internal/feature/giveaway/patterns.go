@@ -42,6 +42,11 @@ var patterns = []pattern{
 		is:    regexp.MustCompile(`(?i)^[a-z]?\d([ -]?\d){2,7}[a-z]?\b`),
 		after: regexp.MustCompile(`(?i)\b(` + lockWords + `)\b( no\.)?[^.\d\n£]{0,30}$`), opensDoor: true,
 	},
+	{is: regexp.MustCompile(`^\d{4,8}\b`), after: regexp.MustCompile(`(?i)\balarm( number)?( is|:) $`), opensDoor: true},
+	{
+		is:    regexp.MustCompile(`^[^\s\[:=-]\S{2,}[^\s.,;)"”]`),
+		after: regexp.MustCompile(`(?i)\b(password|wi-?fi (code|key))( for (the )?[\w-]+)?( is)? ?[:=-]? ?$`), opensDoor: true,
+	},
 	{is: regexp.MustCompile(`(?i)^keys? ((is|are|will|be|kept|left|hidden) )*(under(neath)?|behind) [^.,;\n]{3,40}`), opensDoor: true},
 }
 
@@ -52,7 +57,7 @@ var (
 		`\w+-lined|down|up|across|over|via|serves?|runs?|from|to|on|off|in|at|of|by|near|along|and|or|with|for|per|a|is|no|free|quiet|\w+-free)\b[^\pL]`)
 	// harmless is the start of "A3 2nd exit" or "100 yards".
 	harmless      = regexp.MustCompile(`(?i)^(\w+ (1st|2nd|3rd|\dth) (floor|exit|left|right)|\d+ ?(yards|metres|m)\b)`)
-	harmlessAfter = regexp.MustCompile(`(?i)((not|n.t|never) (leave|hide) (\w+ )?|(fitted|installed) (in )?)$`)
+	harmlessAfter = regexp.MustCompile(`(?i)((not|n.t|never) (leave|hide) (\w+ )?|(fitted|installed) (in )?|\b(smoke|fire|co|monoxide) alarm( is|:) )$`)
 	notAHouse     = regexp.MustCompile(`(?i)(£|\b(bus|route|sleeps|zone|band) |\d[:.])$`)
 )
 

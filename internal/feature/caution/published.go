@@ -1,0 +1,27 @@
+package caution
+
+import (
+	"strings"
+
+	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/marketplace"
+)
+
+func (c *checker) redacting(drafts []marketplace.Draft) error {
+	if len(drafts) > 0 {
+		c.add(Read, giveaway.CopiesRemain)
+	}
+	return nil
+}
+
+// offering only warns, because an address may be a place to meet.
+func (c *checker) offering(drafts []marketplace.Draft) error {
+	for _, d := range drafts {
+		text := d.Private.Text
+		if _, found := giveaway.Hide(text[marketplace.FieldTitle]+"\n"+text[marketplace.FieldOffers], true); found != nil {
+			c.add(Read, "The offer includes “"+strings.Join(found, "” and “")+"”. Every member can read an offer, "+
+				"so it should not give a home address or contact details. A public meeting place is fine.")
+		}
+	}
+	return nil
+}

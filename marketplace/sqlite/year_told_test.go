@@ -158,6 +158,8 @@ func (w *week) truthOfStay(b weekStay) belief {
 		return nil
 	case w.isPromised(b) && b.LeftOn.IsZero():
 		return w.truthOfLiveStay(b)
+	case b.Reason == m.ReasonAddedByMistake && b.ConfirmedAt == b.RequestedAt: // an import made up her answer
+		return nil
 	case !b.ArrivedOn.IsZero(), movedOn, b.By == m.SideHost && !b.Clashed():
 		return nil
 	}

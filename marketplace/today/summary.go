@@ -213,10 +213,11 @@ func (r *reader) summarise() Summary {
 		return leads && t.own && !slices.ContainsFunc(first, func(f task) bool { return f.own && f.about == t.about })
 	}
 	var leading []task // the first of each kind
-	bedless := map[marketplace.TaskKind]bool{}
+	bedless, own := map[marketplace.TaskKind]bool{}, map[marketplace.TaskKind]int{}
 	for _, t := range r.tasks {
 		if needsOwnLine(t) {
 			leading = append(leading, t)
+			own[t.kind]++
 			continue
 		}
 		if total[t.kind] == 0 {
@@ -243,6 +244,10 @@ func (r *reader) summarise() Summary {
 			continue
 		}
 		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
+		if line.People == 0 && own[t.kind] > 0 { // the list that it opens has those too
+			line.Count += own[t.kind]
+			line.Title = k.Headline(line.Count)
+		}
 		if line.NoBed = bedless[t.kind]; t.kind == marketplace.TaskPlaceArrival {
 			placing := r.placing()
 			if line.Title = placing.Title; placing.Before.IsZero() {

@@ -37,7 +37,7 @@ func (r *reader) standsInFor(host marketplace.ID, org string) bool {
 	for id, p := range r.sys.Persons {
 		isLead := r.sys.IsLeadAt(marketplace.Actor{Person: id, Org: p.Org, Roles: p.Roles}, org, r.today)
 		if isLead && id != host && r.sys.Reachable(id) {
-			return r.responsibleFor(org)
+			return r.sys.IsLeadAt(r.me, org, r.today)
 		}
 	}
 	return true

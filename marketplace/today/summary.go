@@ -184,7 +184,9 @@ func (t *task) followsBeds() bool {
 
 // isRoutine reports whether a kind is work that leads can be left to do, a message, or a coordinator's paperwork.
 func isRoutine(kind marketplace.TaskKind) bool {
-	paperwork := []marketplace.TaskKind{taskSeeOfferedRoom, taskApprove, taskRenewApproval, taskRentNotSent, taskRentNotPaid, TaskNewerRents}
+	paperwork := []marketplace.TaskKind{
+		taskSeeOfferedRoom, taskApprove, taskRenewApproval, taskRentNotSent, taskRentNotPaid, TaskNewerRents, taskReviewRents,
+	}
 	return slices.Contains(routineKinds, kind) || kind == taskReadMessage || slices.Contains(paperwork, kind)
 }
 

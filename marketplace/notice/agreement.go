@@ -59,6 +59,7 @@ type Agreement struct {
 
 	Cause     news.Cause          // of an ending that nobody chose
 	GuestCame bool                // an arrival is recorded, whatever the stage
+	LeftEarly bool                // a guest has gone, perhaps for their safety, and the booked dates have not passed
 	Upgraded  marketplace.Instant // when this computer stopped using a version that gave less news
 
 	HeardCancelled marketplace.Instant // when they were told of a cancellation that had already been undone

@@ -21,10 +21,11 @@ type Draft struct {
 const secureMark = "[secure] "
 
 // Drafts returns an email for each call that one can replace. Nobody is chased by email, or written to after a bounce.
+// News that shows an early departure is left out, because a lead must weigh each one.
 func Drafts(all []Notice, now marketplace.Instant) (drafts []Draft) {
 	waiting := slices.DeleteFunc(CallSheet(all), func(n Notice) bool {
 		reachable := !n.Contact.MailOff && !n.HasLeft && !n.Reach.Refused && !n.ForCoordinator && !n.Introduction.Unreadable
-		return n.Call == "" || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail)
+		return n.Call == "" || n.LeftEarly || !reachable || !slices.ContainsFunc(n.currentNotices(now), Notice.awaitsEmail)
 	})
 	for _, n := range byOuting(waiting) {
 		if d := n.Draft(now); d.To != "" {

@@ -101,7 +101,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		n.Key = marketplace.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: cause}
 		n.State = n.stateUntold()
 		n.applyGiven()
-		n.Call = n.reasonToCall(now)
+		if n.Call = n.reasonToCall(now); n.Call != "" && n.LeftEarly {
+			n.Call = checkSafeToTell
+		}
 		all = append(append(all, n), n.reminder(now)...)
 	}
 	tell := func(kind marketplace.TaskKind, cause int64, at marketplace.Instant) {
@@ -243,7 +245,7 @@ var newDetails = map[marketplace.TaskKind]string{
 }
 
 func (n *Notice) stateUntold() State {
-	emailable := !n.isBacklog() && newDetails[n.Key.Kind] == ""
+	emailable := !n.isBacklog() && !n.LeftEarly && newDetails[n.Key.Kind] == ""
 	if n.Key.Kind == kindIntroduction {
 		emailable = n.Introduction.Released
 	}
@@ -287,7 +289,8 @@ func (n *Notice) applyGiven() {
 // reminder is due halfway to the deadline, unless the first email itself went after that.
 func (n Notice) reminder(now marketplace.Instant) []Notice {
 	halfway := n.arose + (n.Due-n.arose)/2
-	if !n.NeedsAnswer() || n.State != Mailed || n.byLead && n.state() != Waiting || n.At >= halfway || now < halfway || now > n.Due {
+	leftToLead := n.LeftEarly || n.byLead && n.state() != Waiting
+	if !n.NeedsAnswer() || n.State != Mailed || leftToLead || n.At >= halfway || now < halfway || now > n.Due {
 		return nil
 	}
 	n.Key.Reminder, n.State, n.At, n.Call = true, n.state(), halfway, ""
@@ -295,7 +298,10 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 	return []Notice{n}
 }
 
-const shortNotice = "The plans changed at short notice."
+const (
+	shortNotice     = "The plans changed at short notice."
+	checkSafeToTell = "This news shows that a guest left early. Check that it is safe for the host to know."
+)
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
@@ -340,6 +346,8 @@ func (n *Notice) obstacle() string {
 		return "The email was not delivered, or an automatic reply came back."
 	case n.State != Off:
 		return ""
+	case n.LeftEarly:
+		return checkSafeToTell
 	case n.HasLeft:
 		return "Settle does not email former members."
 	case n.Contact.MailOff:

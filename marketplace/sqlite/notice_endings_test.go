@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 	packs "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/safety"
@@ -45,6 +46,19 @@ func (p *mailing) moveInWithPack() {
 	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
 }
 
+// moveTwoIn starts a shared stay with a new host, who is not also a driver.
+func (p *mailing) moveTwoIn() {
+	p.host = invite(p.t, p.founder, p.c, p.t.TempDir(), "Owen Vale", "RA2", m.RoleHost)
+	p.do(p.founder, m.SetContact{Person: p.person(p.host), Email: new("owen@example.org")})
+	home := sure(p.host.RoomDetail(p.t.Context(), liveAt(p.t, p.host, p.c, 1, "9 Ash Road, Guildford"))).Facts.Home
+	p.room = p.do(p.host, room(func(l *m.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 }))
+	p.guest = arrival(p.t, p.lead, p.c, "RXX")
+	p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest, arrival(p.t, p.lead, p.c, "RXX")}, Dates: p.dates})
+	p.do(p.host, m.AcceptBooking{Booking: p.booking})
+	p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+	p.moveInWithPack()
+}
+
 func (p *mailing) guestPays() m.Command {
 	return payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerGuest}}
 }
@@ -80,6 +94,30 @@ var failedPlans = map[string]func(*mailing){
 		p.sends("(was ")
 		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		p.wait(24 * 6)
+		p.saysNothing()
+	},
+	"news that shows an early departure is left to a lead": func(p *mailing) {
+		p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})
+		p.moveInWithPack()
+		do(p.t, p.lead, p.guestPays()) // the host's computer is off
+		do(p.t, p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		evenAll(p.t, p.node, p.lead)
+		expect.Len(p.t, p.due(), 0)
+		p.c.now = p.c.now.AddDate(0, 0, 7)
+		p.reads(p.lead, "Check that it is safe")
+		expect.Len(p.t, notice.Drafts(sure(p.lead.Notices(p.t.Context(), m.ID{})), m.InstantOf(p.c.now)), 0)
+	},
+	"a host is not emailed that one of her guests left early": func(p *mailing) {
+		p.moveTwoIn()
+		p.do(p.lead, m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
+		expect.Len(p.t, p.due(), 0)
+	},
+	"a host who is stopped during the stay hears of no change": func(p *mailing) {
+		p.moveTwoIn()
+		p.do(p.lead, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})
+		p.sends("(was ")
+		p.do(p.founder, safety.StopPlacements{Subject: p.person(p.host)})
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
 		p.saysNothing()
 	},
 	"a stopped host hears of no change": func(p *mailing) {

@@ -154,7 +154,7 @@ var mailings = map[string]func(*mailing){
 		p.do(p.host, m.AcceptBooking{Booking: stay})
 		p.do(p.lead, m.ConfirmBooking{Booking: stay})
 
-		p.day(20)
+		p.day(28) // until the booked dates pass, an early departure is left to a lead
 		p.do(p.lead, m.MarkArrived{Booking: stay, On: p.dates.From})
 		p.do(p.founder, m.CorrectBooking{Booking: stay, Dates: m.Range{From: p.dates.From + 1}, Agreed: true})
 		expect.Len(p.t, p.due(), 0)

@@ -184,6 +184,9 @@ const (
 	// Only an import requests and confirms a booking at the same moment.
 	importUndone = "ifnull(b.reason = {reason: added_by_mistake} AND b.confirmed_at = b.asked_at, 0)"
 
+	guestLeftEarly = `b.ends > ?5 AND (b.left_on BETWEEN 1 AND b.ends - 1
+		OR b.guests_at > ?4 AND EXISTS (SELECT 1 FROM booking_person p WHERE p.booking = b.booking AND p.left_on > 0))`
+
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
 		b.deadline, b.asked_at, b.accepted_at > 0, b.ended_by = {side: host},
@@ -191,6 +194,7 @@ const (
 		v.at, r.state = {room: suspended}, ` + hasNewChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
 		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3, ` + bookingClashed + `, b.arrived_on > 0,
+		` + guestLeftEarly + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
 			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR max(b.guests_at, b.news_at) > ?4 OR ` + hasNewChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
@@ -260,7 +264,8 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		var changing, claimed, hasNews, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &facts.Agreed, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
-			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &facts.AskedAgain, &g.Clashed, &facts.GuestCame, &hasNews)
+			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &facts.AskedAgain, &g.Clashed,
+			&facts.GuestCame, &g.LeftEarly, &hasNews)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		if err != nil {
 			return err

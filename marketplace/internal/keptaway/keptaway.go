@@ -149,6 +149,7 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 			return !sys.HasLeft(id, marketplace.RoleLead|marketplace.RoleCoordinator) && sys.Persons[id] != nil
 		})
 	getsNews := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && !t.MovedIn })
+	getsEmails := getsNews || slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.Open })
 	mayGrow := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.MayGrow })
 	drives := slices.ContainsFunc(ties, func(t Tie) bool { return o.Owns(t) && t.Drives && t.Open })
 	var expecting []marketplace.ID // the helpers whose plans name that driver or lead
@@ -159,7 +160,7 @@ func (o *Order) NeededBy(sys *marketplace.System, today marketplace.Date, ties [
 	}
 	var nodes []marketplace.DeviceID
 	for _, id := range slices.Concat(o.People, expecting) {
-		if p := sys.Persons[id]; p != nil && (getsNews || slices.Contains(expecting, id)) {
+		if p := sys.Persons[id]; p != nil && (getsEmails || slices.Contains(expecting, id)) {
 			nodes = append(nodes, sys.NodeOf(p.Org, today).Device)
 		}
 	}

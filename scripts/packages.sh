@@ -7,7 +7,7 @@ scripts/deps.sh window windows package data
 scripts/sign.sh # reports a wrong certificate or password before the long build
 
 # Go's library is built into the programs. Naming this patch in go.mod would stop every offline build.
-export GOTOOLCHAIN=${PACKAGES_GO:-go1.26.12}
+export GOTOOLCHAIN=${PACKAGES_GO:-go1.27.3}
 go version || {
   echo "Could not get $GOTOOLCHAIN. Check your connection, or set PACKAGES_GO=local to use the installed Go." >&2
   exit 1

@@ -16,8 +16,9 @@ const (
 	release5  Level = 5 // never announced: 0.5.0 says the same as 0.4.0
 	release6  Level = 6
 	release7  Level = 7
+	release8  Level = 8
 
-	current = release7
+	current = release8
 )
 
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.

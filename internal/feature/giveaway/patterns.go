@@ -15,7 +15,7 @@ const (
 	// These are also everyday words, so they need a name with a capital, or "at" before the number.
 	otherRoads = `st|close|drive|way|gardens|place|terrace|court|row|hill|square|walk|rise|green|park|view|parade|cottages`
 	house      = `^\d{1,4}[A-Ha-h]?,? `
-	lockWords  = `(pass)?code|pin|combination|key[ -]?(safe|box|pad)|lock ?box|padlock`
+	lockWords  = `(pass)?codes?|pin|combination|key[ -]?(safe|box|pad)|lock ?box|padlock`
 )
 
 // A pattern matches from the start of a word.
@@ -27,7 +27,7 @@ type pattern struct {
 }
 
 var patterns = []pattern{
-	{is: regexp.MustCompile(`^[\w.+'-]+@[\w.-]+\.\w+`)},
+	{is: regexp.MustCompile(`^[\pL\w.+'’-]+@[\pL\w.-]+\.\w+`)},
 	{is: regexp.MustCompile(`^(\+\d([\p{Zs}().-]{0,2}\d){9,13}|\(?(0044 ?|0)[1-37]\d([\p{Zs}().-]{0,2}\d){8})\b`)},
 	{is: regexp.MustCompile(`(?i)^[a-z]{1,2}\d[a-z\d]? ?\d[abd-hjlnp-uw-z]{2}\b`)},
 	{is: regexp.MustCompile(`^\d{2}\.\d{3,}, ?-?\d\.\d{3,}`)},
@@ -52,12 +52,12 @@ var patterns = []pattern{
 
 var (
 	spaces = regexp.MustCompile(`[\t\p{Zs}]+`)
-	// notAName tells "5 minutes from London Road" from "5 London Road".
-	notAName = regexp.MustCompile(`(?i) (min(ute)?s?|hours?|miles?|km|metres|yards|stops?|bus(es)?|bed(room)?s?|rooms?|cars?|storey|` +
-		`\w+-lined|down|up|across|over|via|serves?|runs?|from|to|on|off|in|at|of|by|near|along|and|or|with|for|per|a|is|no|free|quiet|\w+-free)\b[^\pL]`)
+	// notAName tells "5 minutes from London Road" from "5 London Road". Some words are part of a name if they have a capital.
+	notAName = regexp.MustCompile(`(?i) (min(ute)?s?|hours?|miles|km|metres|yards|stops?|bus(es)?|bed(room)?s?|rooms?|cars?|storey|` +
+		`(?-i:mile|down|up|over|on|of|near|and|free|quiet)|\w+-(lined|free)|across|via|serves?|runs?|from|to|off|in|at|by|along|or|with|for|per|a|is|no)\b[^\pL]`)
 	// harmless is the start of "A3 2nd exit" or "100 yards".
-	harmless      = regexp.MustCompile(`(?i)^(\w+ (1st|2nd|3rd|\dth) (floor|exit|left|right)|\d+ ?(yards|metres|m)\b)`)
-	harmlessAfter = regexp.MustCompile(`(?i)((not|n.t|never) (leave|hide) (\w+ )?|(fitted|installed) (in )?|\b(smoke|fire|co|monoxide) alarm( is|:) )$`)
+	harmless      = regexp.MustCompile(`(?i)^(\w+ (1st|2nd|3rd|\dth) (floor|exit|left|right)|\d+ ?(yards|metres|m|mile (walk|drive))\b)`)
+	harmlessAfter = regexp.MustCompile(`(?i)((not|n.t|never) (leave|hide) (\w+ )?|(fitted|installed) (in )?|new in |\b(smoke|fire|co|monoxide) alarm( is|:) )$`)
 	notAHouse     = regexp.MustCompile(`(?i)(£|\b(bus|route|sleeps|zone|band) |\d[:.])$`)
 )
 
@@ -84,7 +84,8 @@ func Hide(text string, isHome bool) (rest string, found []string) {
 	if found == nil {
 		return typed, nil
 	}
-	return out.String() + text[done:], found
+	rest, more := Hide(out.String()+text[done:], isHome) // as in "code 1111 or 2222"
+	return rest, append(found, more...)
 }
 
 // mayStartDetail skips most words cheaply, because Home reads every listing that the user manages.

@@ -33,7 +33,7 @@ func (t *Table) readEmails(text string, columns []Column) error {
 	}
 	t.addRoomColumns()
 	for _, words := range answers.Unclaimed {
-		t.quotes = appendOnce(t.quotes, "Settle cannot tell who wrote “"+words+"”. To save it as a note, paste each email separately.")
+		t.quotes = appendOnce(t.quotes, "Settle cannot tell who wrote “"+words+"”. If it matters, add it as a note.")
 	}
 	t.warnings = append(t.warnings, t.quotes...)
 	return nil

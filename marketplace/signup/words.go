@@ -61,7 +61,7 @@ func withAppealsAnswered(email []*passage) (all []*passage) {
 }
 
 // share gives a passage's lines to the writers of its offers, and returns the last of them. The passages above
-// count too, unless they are known to be from someone else.
+// count too, if they are from the same person.
 func (a *Answers) share(p *passage, all writers, above []*passage) (last *writer) {
 	var lines []string
 	for _, x := range p.pieces {
@@ -72,7 +72,7 @@ func (a *Answers) share(p *passage, all writers, above []*passage) (last *writer
 		w := all.of(x.form.cells)
 		if last == nil {
 			w.sender = cmp.Or(w.sender, p.sender)
-			w.addFollowUps(above)
+			a.addFollowUps(w, p, above)
 		} else if last != w {
 			lines = a.divide(lines, last)
 		}
@@ -86,13 +86,15 @@ func (a *Answers) share(p *passage, all writers, above []*passage) (last *writer
 	return last
 }
 
-func (w *writer) addFollowUps(above []*passage) {
+func (a *Answers) addFollowUps(w *writer, offer *passage, above []*passage) {
 	for _, p := range above {
 		var lines []string
 		for _, x := range p.pieces {
 			lines = append(lines, x.text)
 		}
-		if p.sender == "" || strings.EqualFold(p.sender, w.email) || strings.EqualFold(p.sender, w.sender) {
+		if p.sender == "" && offer.sender != "" { // a colleague may have forwarded it, and the host can ask to see her notes
+			a.leaveUnclaimed(lines, w)
+		} else if p.sender == "" || strings.EqualFold(p.sender, w.email) || strings.EqualFold(p.sender, w.sender) {
 			w.add(lines...)
 		}
 	}
@@ -104,12 +106,16 @@ func (a *Answers) divide(lines []string, first *writer) []string {
 		first.add(lines[:at]...)
 		return lines[at:]
 	}
-	either := writer{name: first.name, has: map[string]bool{}}
+	a.leaveUnclaimed(lines, first)
+	return nil
+}
+
+func (a *Answers) leaveUnclaimed(lines []string, possible *writer) {
+	either := writer{name: possible.name, has: map[string]bool{}}
 	either.add(lines...)
 	if either.lines != nil {
 		a.Unclaimed = append(a.Unclaimed, either.text())
 	}
-	return nil
 }
 
 const (

@@ -26,7 +26,7 @@ func TestHerWordsAreFoundAnywhere(t *testing.T) {
 		"a long offer":      condition + "\n" + wrapped(body, 50),
 		"under a banner":    "This message originated from outside of NHSmail. Do not click links.\n" + condition + "\n" + offer,
 		"forwarded":         "From: ann@example.org\n\nOne for you\nFrom: Priya <p@example.org>\nSent: Monday\nSubject: Room\n\n" + offer + condition,
-		"an afterthought":   condition + "\nOn 4 Jan 2027, at 09:00, Priya <p@example.org> wrote:\n" + quoted(offer),
+		"an afterthought":   "From: p@example.org\n\n" + condition + "\nOn 4 Jan 2027, at 09:00, Priya <p@example.org> wrote:\n" + quoted(offer),
 		"above a quotation": offer + condition + "\n-----Original Message-----\nFrom: Ann Lee\nSent: Monday\n\nPlease fill this in",
 	} {
 		a, err := signup.Read(text)
@@ -56,4 +56,12 @@ func TestWordsAreNeverGivenToTheWrongHost(t *testing.T) {
 		expect.NoError(t, err)
 		expect.Equal(t, [3]string{a.Rows[0].Words, a.Rows[1].Words, strings.Join(a.Unclaimed, "")}, want)
 	}
+}
+
+func TestWordsPastedAboveAForwardedOfferMayBeAColleagues(t *testing.T) {
+	const comment = "I would not send anyone there"
+	a, err := signup.Read(comment + "\n\nFrom: Priya <p@example.org>\nSent: Monday\nSubject: Room\n\n" + filledIn("120", ""))
+	expect.NoError(t, err)
+	expect.Equal(t, a.Rows[0].Words, "")
+	expect.Equal(t, a.Unclaimed, []string{comment})
 }

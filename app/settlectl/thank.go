@@ -62,5 +62,5 @@ func (c *thankCmd) news(e *env, s *sqlite.Store) (thanks.Email, error) {
 	case c.For == "approval":
 		return thanks.Approved(e.ctx, s, id)
 	}
-	return thanks.Paid(e.ctx, s, id)
+	return thanks.Paid(e.ctx, s, id, marketplace.MaxDate)
 }

@@ -60,7 +60,7 @@ func OfRent(desk ui.Desk, data any, hosts rentpaid.Balances) []fyne.CanvasObject
 		for _, paid := range slices.Backward(host.Payments) {
 			if paid.Pence > 0 && !paid.On.IsZero() && !host.ID.IsZero() {
 				all = append(all, Email{host.ID, host.Name, func(ctx context.Context, src thanks.Source, id marketplace.ID) (thanks.Email, error) {
-					return thanks.Payment(ctx, src, id, paid)
+					return thanks.Paid(ctx, src, id, paid.On)
 				}})
 				break
 			}

@@ -34,20 +34,23 @@ func Approved(ctx context.Context, src Source, person marketplace.ID) (Email, er
 	})
 }
 
-// Paid drafts the news of a member's latest rent, from every trust that the user can see.
-func Paid(ctx context.Context, src Source, person marketplace.ID) (Email, error) {
+// Paid drafts the news of a member's latest rent up to a day, from every trust that the user can see.
+func Paid(ctx context.Context, src Source, person marketplace.ID, by marketplace.Date) (Email, error) {
 	rent, err := src.HostRent(ctx, person)
 	if err != nil {
 		return Email{}, err
 	}
+	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On > by })
 	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) { return paidWords(rent) })
 }
 
 func paidWords(rent rentpaid.Amounts) (string, error) {
-	rent = slices.DeleteFunc(rent.ByMonth(), func(a rentpaid.Amount) bool { return a.State != rentpaid.Paid || a.Recovery || a.On.IsZero() })
+	rent = slices.DeleteFunc(rent.ByMonth(), func(a rentpaid.Amount) bool { return a.State != rentpaid.Paid || a.On.IsZero() })
 	var latest marketplace.Date
 	for _, a := range rent {
-		latest = max(latest, a.On)
+		if !a.Recovery { // one on the day of a payment was deducted from it
+			latest = max(latest, a.On)
+		}
 	}
 	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On != latest })
 	total := rent.Total(rentpaid.Paid)
@@ -59,13 +62,6 @@ func paidWords(rent rentpaid.Amounts) (string, error) {
 }
 
 const afterPayment = "\n\nThis does not include any rent that a guest pays you directly. Please reply if the money does not reach you."
-
-// Payment drafts the news of one payment on a trust's list.
-func Payment(ctx context.Context, src Source, person marketplace.ID, paid rentpaid.Amount) (Email, error) {
-	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) {
-		return "Thank you for hosting. You were paid " + paid.Pence.String() + " in rent on " + paid.On.Long() + "." + afterPayment, nil
-	})
-}
 
 func news(ctx context.Context, src Source, person marketplace.ID, subject string, words func(safety.Approval) (string, error)) (Email, error) {
 	return safety.Read(ctx, src, func(v marketplace.View, person marketplace.ID) (Email, error) {

@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
@@ -160,17 +161,14 @@ func (s *person) send() {
 		return
 	}
 	s.wrong.Update()
-	if s.replacing {
-		s.desk.Act(waiting.Replace{Pairing: s.toReplace}, "", func(marketplace.Receipt) { s.askInTurn(request) })
-		return
+	var ask marketplace.Command = match.AskInTurn{Requests: []match.Request{request}}
+	if s.replacing { // in one step, so that the match only ends if the request is saved
+		ask = caution.Like(ask, marketplace.Batch{Commands: []marketplace.Command{
+			waiting.Replace{Pairing: s.toReplace}, afterMatch{ask, s.toReplace, s.need.Kind},
+		}})
 	}
-	s.askInTurn(request)
-}
-
-func (s *person) askInTurn(request match.Request) {
 	s.ask.Disable()
-	s.desk.Try(match.AskInTurn{Requests: []match.Request{request}}, "Your request has been saved and is waiting for the "+
-		"volunteer’s answer.",
+	s.desk.Try(ask, "Your request has been saved and is waiting for the volunteer’s answer.",
 		func(marketplace.Receipt) {
 			s.list = newShortlist(s.desk)
 			s.note.SetText("")

@@ -39,6 +39,18 @@ func (v *withoutMatch) Offer(id marketplace.ID) (*marketplace.Offer, error) {
 	return &offer, nil
 }
 
+// afterMatch decides a request as if a match had ended, which a batch does not show to its later commands.
+type afterMatch struct {
+	ask     marketplace.Command
+	pairing marketplace.ID
+	kind    marketplace.OfferKind
+}
+
+// Decide implements [marketplace.Command].
+func (c afterMatch) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	return c.ask.Decide(&withoutMatch{View: v, pairing: c.pairing, kind: c.kind})
+}
+
 func (s *person) replacementBanner() fyne.CanvasObject {
 	return xwidget.VBox(look.Space8,
 		xwidget.NewBanner(xwidget.BannerWarning, "", "Sending a request ends the current match. That volunteer will be told that they are no longer needed."),

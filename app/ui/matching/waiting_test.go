@@ -40,7 +40,12 @@ func TestReplacingASilentMentorSuggestsSomeoneElse(t *testing.T) {
 	o.wants("Sending a request ends the current match")
 	expect.Len(t, o.Done, 0)
 	o.press("Send request")
-	expect.Equal(t, o.lastRequests()[0].Offers, []marketplace.ID{o.offers["Bo"]})
+	expect.Len(t, o.Done, 1) // so a refusal, or "Not now" after a warning, keeps the match
+	for name, want := range map[string]marketplace.PairingState{"Al": marketplace.PairingWithdrawn, "Bo": marketplace.PairingAsked} {
+		offer, err := o.lead.View().Offer(o.offers[name])
+		expect.NoError(t, err)
+		expect.Equal(t, offer.Pairings[0].State, want)
+	}
 }
 
 func TestUnreadableWishesAreNoAllClear(t *testing.T) {

@@ -104,7 +104,7 @@ const unchecked = "Settle could not check for warnings, such as whether a room m
 func Before(v marketplace.View, command marketplace.Command) (_ List, refusal error) {
 	switch command := command.(type) {
 	case shown:
-		all, refusal := Before(v, command.Command)
+		all, refusal := Before(v, command.like)
 		return slices.DeleteFunc(all, func(c Caution) bool { return slices.Contains(command.sentences, c.Text) }), refusal
 	case marketplace.Batch:
 		var all List
@@ -164,7 +164,7 @@ func Load(ctx context.Context, source Source, command marketplace.Command) (all 
 func Covers(command marketplace.Command) bool {
 	switch command := command.(type) {
 	case shown:
-		return Covers(command.Command)
+		return Covers(command.like)
 	case marketplace.Batch:
 		return slices.ContainsFunc(command.Commands, Covers)
 	}
@@ -173,13 +173,19 @@ func Covers(command marketplace.Command) bool {
 
 type shown struct {
 	marketplace.Command
+	like      marketplace.Command // whose cautions it has
 	sentences []string
 }
 
 // Shown marks a command with what a page displayed, so that nobody is asked twice. A caution that has arisen or changed
 // since then is still asked about.
 func Shown(command marketplace.Command, sentences ...string) marketplace.Command {
-	return shown{command, sentences}
+	return shown{command, command, sentences}
+}
+
+// Like gives a command the cautions of another that it wraps.
+func Like(wrapped, command marketplace.Command) marketplace.Command {
+	return shown{command, wrapped, nil}
 }
 
 // Plain removes the marks of [Shown], which would hide a command's type from the store and from Undo.

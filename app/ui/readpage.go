@@ -11,7 +11,7 @@ func (s *Shell) ReadPage() {
 // confidential reports whether a page can show a concern, a safeguarding record or a guest's private steps and needs.
 func (r Route) confidential() bool {
 	switch r.Page {
-	case PageSpeakUp, PageIncident, PageArrival:
+	case PageSpeakUp, PageIncident, PageArrival, PageCompare, PageCohort, PageMatch:
 		return true
 	case PagePeople:
 		return r.Get("view") == "incidents" || r.Get("view") == "stops" || r.Get("view") == "approvals"

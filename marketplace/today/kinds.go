@@ -392,7 +392,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking has no arrival recorded", "bookings have no arrival recorded"),
 	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
 		"booking has no departure recorded", "bookings have no departure recorded"),
-	taskOwnGuest: kind(setback, TopicBooking, "View booking",
+	TaskOwnGuest: kind(setback, TopicBooking, "View booking",
 		"booking was confirmed by its own host", "bookings were confirmed by their own hosts"),
 	taskHostInTeam: kind(setback, TopicArrival, "View arrival",
 		"guest needs a contact who is not their host", "guests need a contact who is not their host"),

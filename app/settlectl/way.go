@@ -101,7 +101,7 @@ func commandLine(c marketplace.Command) string {
 		if c.Agree {
 			return words("book change", short(c.Booking), "--agree")
 		}
-		return words("book change", short(c.Booking), "--refuse")
+		return words("book change", short(c.Booking), "--refuse", known(c.ForHost, "--side host"))
 	case marketplace.AcceptBooking:
 		return words("book accept", short(c.Booking))
 	case marketplace.ConfirmBooking:

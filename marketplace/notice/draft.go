@@ -15,6 +15,8 @@ type Draft struct {
 	Private                bool                      // it names a guest, or has the lead's note
 	Sent                   marketplace.RecordNotices // records that it has been sent
 	Outside                bool                      // it is private, and its address is not at a listed work domain
+
+	leftEarly bool
 }
 
 // secureMark in a subject makes NHSmail encrypt the email.
@@ -41,7 +43,7 @@ func (n Notice) awaitsEmail() bool {
 
 // Draft words the notice, with any other news of its agreement that the person has not had.
 func (n *Notice) Draft(now marketplace.Instant) Draft {
-	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != ""}
+	d := Draft{Who: n.Who(), Private: len(n.Introduction.Guests) > 0 || n.note() != "", leftEarly: n.LeftEarly}
 	for _, part := range n.parts() {
 		d.Sent = append(d.Sent, part.Told(now)...)
 	}
@@ -77,6 +79,10 @@ func (n *Notice) Draft(now marketplace.Instant) Draft {
 
 // Caution says what to know before sending the draft.
 func (d Draft) Caution() string {
+	if d.leftEarly {
+		d.leftEarly = false
+		return checkSafeToTell + " " + d.Caution()
+	}
 	if d.Outside {
 		return "The email to " + d.To + " has details about the guest, and that address is not at a listed work domain. " +
 			"Settle has added [secure] to the subject, so that NHSmail encrypts it. " +

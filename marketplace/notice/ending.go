@@ -114,6 +114,8 @@ func (n *Notice) endingWords() wording {
 	switch {
 	case n.Key.Kind == kindChangeMade:
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
+	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):
+		return wording{"The latest change is not going ahead", n.whyUnchanged() + " We did agree to your earlier change."}
 	case n.Key.Kind == kindChangeOff:
 		return wording{"Your booking has not changed", n.whyUnchanged() + bookingStands}
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():
@@ -125,6 +127,9 @@ func (n *Notice) endingWords() wording {
 			"If you have already said yes, or can still help, please tell us."}
 	case n.Key.Kind == kindWithdrawn && n.Replaced:
 		return wording{"We have replaced a request", "A newer request for the same guest replaces this one. You do not need to answer this one."}
+	case cancels && n.Replaced && !n.Room.IsZero() && !n.hasAnother:
+		return wording{"We would like to replace a booking", "This booking has been cancelled. " +
+			"We have made a new request for the same guest, which is not confirmed yet."}
 	case cancels && n.Replaced && !n.Room.IsZero():
 		return wording{"We have replaced a booking", "A new booking for the same guest replaces this one. Please use the new dates and rent."}
 	case cancels && n.Cause == news.Expired && !n.Room.IsZero():

@@ -300,7 +300,7 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 
 const (
 	shortNotice     = "The plans changed at short notice."
-	checkSafeToTell = "This news shows that a guest left early. Check that it is safe for the host to know."
+	checkSafeToTell = "The host will learn that a guest left early. Check that it is safe to tell them."
 )
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {

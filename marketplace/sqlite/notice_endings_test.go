@@ -88,6 +88,18 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, m.AnswerChange{Booking: p.booking})
 		p.sends("The booking stays as it was", "28 nights")
 	},
+	"a refused change does not hide an agreed one": func(p *mailing) {
+		for i, agree := range []bool{true, false} {
+			p.do(p.host, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7 + m.Date(i)}})
+			p.do(p.lead, m.AnswerChange{Booking: p.booking, Agree: agree})
+		}
+		p.sends("your earlier change", "35 nights")
+	},
+	"a request that replaces a booking still needs an answer": func(p *mailing) {
+		p.do(p.lead, m.CancelBooking{Booking: p.booking})
+		p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
+		p.sends("has been cancelled", "not confirmed yet")
+	},
 	"a host is not told that her guest left early": func(p *mailing) {
 		p.moveInWithPack()
 		p.extend()
@@ -105,7 +117,9 @@ var failedPlans = map[string]func(*mailing){
 		expect.Len(p.t, p.due(), 0)
 		p.c.now = p.c.now.AddDate(0, 0, 7)
 		p.reads(p.lead, "Check that it is safe")
-		expect.Len(p.t, notice.Drafts(sure(p.lead.Notices(p.t.Context(), m.ID{})), m.InstantOf(p.c.now)), 0)
+		all, now := sure(p.lead.Notices(p.t.Context(), m.ID{})), m.InstantOf(p.c.now)
+		expect.Len(p.t, notice.Drafts(all, now), 0)
+		expect.Contains(p.t, notice.CallSheet(all)[0].Draft(now).Caution(), "Check that it is safe")
 	},
 	"a host is not emailed that one of her guests left early": func(p *mailing) {
 		p.moveTwoIn()

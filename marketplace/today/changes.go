@@ -19,8 +19,10 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 	if c.By != marketplace.SideGuest || b.Host == r.me.Person || i < 0 || r.rows.CallSheet[i].OfTrust {
 		return text{}, false
 	}
-	asked := "needs to be asked"
+	asked, warning := "needs to be asked", ""
 	switch n := r.rows.CallSheet[i]; {
+	case n.LeftEarly && n.Call != "":
+		warning = n.Call
 	case n.UsesSettle && n.Call == "" && n.State != notice.Waiting:
 		asked = "has been asked in Settle"
 	case n.State == notice.Mailed || n.State == notice.Telephoned:
@@ -30,8 +32,8 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 	}
 	return text{
 		title: fmt.Sprintf("%s %s to change the booking for %s", cmp.Or(row.HostName, "The host"), asked, row.Guest),
-		detail: fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
-			proposed, row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
+		detail: sentences(warning, fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
+			proposed, row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline)),
 	}, true
 }
 

@@ -56,6 +56,12 @@ func (s *screen) warnings() (all []fyne.CanvasObject) {
 		all = append(all, banner)
 	}
 	all = append(all, warnings.Banners(s.desk, s.b.warnings, s.id)...)
+	for _, n := range s.b.notices {
+		if n.LeftEarly && n.Call != "" && s.hasNotices() {
+			warn("Before you contact the host", n.Call)
+			break
+		}
+	}
 	if s.b.AwaitsGuest && s.b.State == marketplace.StateRequested {
 		warn("Wait for the guest’s details before you accept",
 			"Their name, their needs and any note will appear after their lead’s computer has connected.")

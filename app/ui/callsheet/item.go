@@ -128,6 +128,9 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	for _, it := range l.items {
 		it.warnings = append(it.warnings, r.beforeAccepting[it.id].Sentences(caution.Read)...)
 		it.private = r.private[it.id]
+		if it.needsCall() && it.notice.LeftEarly {
+			it.private = append([]string{it.notice.Call}, it.private...)
+		}
 		it.lines = slices.DeleteFunc(it.lines, func(s string) bool { return s == "" })
 		it.warnings = slices.DeleteFunc(it.warnings, func(s string) bool { return s == "" })
 		own := []string{it.name, it.number, it.email, it.role(), it.title(), it.id.String()[:10]}
@@ -199,7 +202,11 @@ func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
 	if n.Call == "" && !n.OfTrust {
 		text += n.Status(now) + ". "
 	}
-	return strings.TrimSpace(text + n.Explanation(now))
+	why := n.Explanation(now)
+	if n.LeftEarly { // the reason for the call has a banner
+		why = strings.Replace(why, n.Call, "", 1)
+	}
+	return strings.TrimSpace(text + why)
 }
 
 // addNews adds whether someone has been told of a confirmation or change that needs no call.

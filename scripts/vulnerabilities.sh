@@ -5,4 +5,5 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 GOBIN=$PWD/.bin go install golang.org/x/vuln/cmd/govulncheck@v1.10.0 # go run would hide its exit code
-.bin/govulncheck ${GOVULNDB:+-db "$GOVULNDB"} ./...
+# It asks for the language version with modules off, and Go then ignores GOTOOLCHAIN.
+PATH=$(go env GOROOT)/bin:$PATH .bin/govulncheck ${GOVULNDB:+-db "$GOVULNDB"} ./...

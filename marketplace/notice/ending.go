@@ -115,7 +115,8 @@ func (n *Notice) endingWords() wording {
 	case n.Key.Kind == kindChangeMade:
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
 	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):
-		return wording{"The latest change is not going ahead", n.whyUnchanged() + " We did agree to your earlier change."}
+		return wording{"The latest change is not going ahead", n.whyUnchanged() +
+			" The booking stays as it was after your earlier change, which we agreed to."}
 	case n.Key.Kind == kindChangeOff:
 		return wording{"Your booking has not changed", n.whyUnchanged() + bookingStands}
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():

@@ -54,6 +54,7 @@ func (c CorrectIncident) Decide(v marketplace.View) ([]marketplace.Draft, error)
 			d.refile(x, right)
 			closing[fieldOrigin], closing[fieldHidden] = originRefiled, idLines(right.hidden...)
 			wrong.hidden = with(x.hidden, right.hidden...)
+			wrong.guests = with(x.guests, right.guests...) // the reason may say where they are
 			accused = right.about == marketplace.SideHost && slices.Contains(right.hidden, x.reporter())
 		}
 		d.addEvent(&wrong, closing)

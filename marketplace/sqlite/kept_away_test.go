@@ -310,3 +310,15 @@ func TestAComputerThatAReportedRegistrarAddsMustBeConfirmed(t *testing.T) {
 	k.wantAll("its pages", k.pages(spare), newPhone, newAddress)
 	k.wantNone("the coordinator's tasks", k.pages(k.coordinator), "really has a new computer")
 }
+
+func TestTheReasonForRefilingAnIncidentIsKeptFromAStoppedLead(t *testing.T) {
+	t.Parallel()
+	k := newKeeping(t, m.RoleHost|m.RoleVolunteer|m.RoleLead)
+	k.helps(m.OfferBuddy)
+	k.stop()
+	stay := k.book(k.newHost, k.newRoom)
+	incident := k.do(k.lead, safety.Report{Person: k.person(k.newHost), Kind: safety.KindMoney, Text: "The rent is too high."})
+	k.do(k.coordinator, safety.CorrectIncident{Incident: incident, Booking: stay, Text: "She now lives with Nora."})
+	k.wantAll("the lead's keys", k.keys(k.lead), "lives with Nora")
+	k.wantNone("Hana's keys", k.keys(k.hana), "lives with Nora")
+}

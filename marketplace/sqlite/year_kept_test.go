@@ -73,6 +73,14 @@ func (w *week) noteSecrets(by *colleague, command m.Command, r m.Receipt) {
 		flight(w.guest(c.Arrival), c.Facts.At, *c.Personal)
 	case m.ImportArrival:
 		flight(w.guest(c.Arrival), c.Facts.At, c.Personal)
+	case safety.CorrectIncident: // the report was about someone else
+		for _, host := range w.hosts {
+			for i, s := range host.secrets {
+				if !c.Booking.IsZero() && s.text == sure(safety.Read(w.t.Context(), by.store, safety.IncidentByID, c.Incident)).Text {
+					host.secrets[i].about = []m.ID{c.Booking}
+				}
+			}
+		}
 	case m.EditPersonal:
 		var p m.Personal
 		c.Edit(&p)

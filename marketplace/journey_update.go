@@ -50,6 +50,7 @@ func (p *planner) stayUpdate(tick *StepTicked) string {
 		sameRooms := was.Bed == is.Bed && was.LastBed == is.LastBed
 		add(!sameRooms && !was.Lands.IsZero(), "the bed has changed")
 		add(sameRooms && (was.Nights != is.Nights || was.InAll != is.InAll), "the dates of the stay have changed")
+		add(was.OwnBed > is.OwnBed, "the nights arranged outside Settle have changed")
 		add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.clock.Instant() }), "the rent has changed")
 	}
 	add(p.anyBed(func(b JourneyBed) bool { return b.News.Corrected > sent.clock.Instant() }), "the stay has been corrected")

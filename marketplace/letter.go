@@ -284,7 +284,8 @@ func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 			return nil, err
 		}
 		a, err := v.Arrival(p.Facts.Arrival)
-		if CodeOf(err) == NotFound || err == nil && a.changes <= p.brief.changes && owed.IsZero() {
+		unchanged := err == nil && a.changes <= p.brief.changes && owed.IsZero()
+		if CodeOf(err) == NotFound || unchanged && p.Facts.Lead == a.By {
 			continue
 		}
 		if err != nil {
@@ -293,6 +294,9 @@ func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 		shared, err := v.Opened(p.NamesIn())
 		if err != nil {
 			return nil, err
+		}
+		if unchanged && shared[FieldGivenName]+shared[FieldFamilyName] != "" { // a new lead can ask before she can read the name
+			continue
 		}
 		fields, readable, err := a.forVolunteer(v, shared[FieldNote])
 		if err == nil {

@@ -128,7 +128,8 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		return e, err
 	}
 	sections := sectionsOf(r.Notices)
-	prompts, chores := r.addPrompts(&e, sections), r.addChores(&e, sections)
+	prompts := r.addPrompts(&e, sections)
+	chores := r.addChores(&e, sections, prompts)
 	for _, s := range sections {
 		e.Subject, paragraphs = s.main.subject(), append(paragraphs, s.text(now))
 		e.ask(&s, now)
@@ -151,16 +152,21 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 	return e, names.err
 }
 
-// addChores records the recipient's chores, and words those that are not part of a section.
-func (r *Recipient) addChores(e *Email, sections []section) (paragraphs []string) {
+// addChores records the recipient's chores, and words those that are not part of a section or reminder.
+func (r *Recipient) addChores(e *Email, sections []section, prompts []Prompt) (paragraphs []string) {
 	for _, c := range r.Chores {
 		if c.Count == 0 {
 			e.keys = append(e.keys, c.Key)
 		}
 		i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == c.Key.About })
-		if i >= 0 && c.Key.Kind == marketplace.TaskRightToRent {
+		j := slices.IndexFunc(prompts, func(p Prompt) bool { return p.about == c.Key.About })
+		switch isCheck := c.Key.Kind == marketplace.TaskRightToRent; {
+		case isCheck && i >= 0:
 			sections[i].advice = sections[i].main.rightToRent()
-		} else {
+		case isCheck && j >= 0: // it follows the reminder's opening, and needs no reference of its own
+			advice, _, _ := strings.Cut(c.paragraph(), "\n")
+			prompts[j].paragraph = strings.Replace(prompts[j].paragraph, "\n\n", "\n\n"+advice+"\n\n", 1)
+		default:
 			paragraphs = append(paragraphs, c.paragraph())
 		}
 	}

@@ -187,8 +187,9 @@ func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 	return !changed.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))
 }
 
+// wasTold leaves out corrections, because one of them may itself say that the stay is off.
 func (a *Agreement) wasTold() bool {
-	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != marketplace.NoticeRefused })
+	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Outcome != marketplace.NoticeRefused && g.Key.Kind != kindCorrected })
 }
 
 func fingerprint(of ...any) int64 {

@@ -165,6 +165,24 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		p.equal(p.packStatus(), m.StatusDone)
 	},
+	"a guest who has landed hears that her hotel is off": func(p *mailing) {
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: p.dates})
+		p.sendPack()
+		p.goTo(p.dates.From + 1)
+		p.do(p.lead, m.Unarrange{Arrival: p.guest, Gap: m.GapBed})
+		p.equal(p.packStatus(), m.StatusOpen)
+	},
+	"a volunteer gets the name that a new lead could not read": func(p *mailing) {
+		buddy := p.do(p.host, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+		newLead := invite(p.t, p.founder, p.c, p.t.TempDir(), "Lea Osei", "RXX", m.RoleVolunteer)
+		registrar := invite(p.t, p.founder, p.c, p.t.TempDir(), "Reg Hale", "RXX", m.RoleRegistrar) // who has no keys to pass on
+		evenAll(p.t, p.founder, registrar, newLead)
+		do(p.t, registrar, m.ChangeRoles{Person: p.person(newLead), Org: "RXX", Roles: m.RoleLead})
+		even(p.t, registrar, newLead)
+		p.do(newLead, m.AskVolunteer{Offer: buddy, Arrival: p.guest})
+		both := sure(p.host.Pairings(p.t.Context(), m.PairingFilter{}))
+		p.equal(both[0].Guest, both[1].Guest)
+	},
 	"a change of driver on the day before is a call to the guest": func(p *mailing) {
 		p.sendPack()
 		p.goTo(p.dates.From - 1)

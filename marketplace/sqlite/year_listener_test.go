@@ -43,7 +43,8 @@ var planPhrases = []phrase{
 		`request has closed|booking has ended|has been removed`),
 	says("change", changeClosed, `booking stays as it was|have agreed to the change`),
 	says("change", changeOpen, `like to change a booking|Proposed change: `),
-	says("landing", "", `(?:lands(?: on|:)|pickup,) [^.\n]*?(\d\d:\d\d)`),
+	says("landing", "", `pickup, [^.\n]*?(\d\d:\d\d)`),
+	says("landing", "", `lands(?: on|:) [^.\n]*?(\d\d:\d\d)`),
 	says("flight", "", `Flight number: (\w+)`),
 	says("number", "", `(?i)(?:Guest’s phone|\. Phone)(?: number)?: (07700 \d+)`),
 }
@@ -87,7 +88,8 @@ func (l *listener) learn(about m.ID, news belief) {
 func (w *week) hear(about m.ID, words string) {
 	w.diary = append(w.diary, "Heard about "+w.nameOf(about)+": "+strings.Join(strings.Fields(words), " "))
 	plan, terms := understand(words, planPhrases), understand(words, termPhrases)
-	if plan["plan"] == planOff && len(w.beliefs[about]) == 0 && !hasComputer(w.helperOf(about)) {
+	wasOwedRent := strings.Contains(words, "has been removed") // even if only an import knew of the stay
+	if plan["plan"] == planOff && len(w.beliefs[about]) == 0 && !wasOwedRent && !hasComputer(w.helperOf(about)) {
 		w.breaks("told", "%s is called off, but they never knew of it", w.nameOf(about))
 	}
 	if plan["change"] == changeOpen {
@@ -159,9 +161,6 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			}
 		case *m.BookingArrivedOn:
 			w.learn(f.Booking, belief{"total": ""})
-			if b := w.stay(f.Booking); f.On != b.Dates.From { // she knows which day she came
-				w.letGuestsSee(b)
-			}
 		case *m.StayUndone: // both can see that she has not left
 			b := w.stay(f.Booking)
 			if !b.ArrivedOn.IsZero() {

@@ -218,8 +218,14 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 		w.breaks("told", "a new pack for %s has a name that was corrected", w.nameOf(g.ID))
 	}
 	step := p.Journey.Step(m.StepPack)
-	if g.pack == "" || step.Changed != "" && !step.Chased.IsZero() {
-		g.pack = text
+	var cameOn []m.Date // she knows which day she came, however often that record changes
+	for _, b := range where(w.staysOf(g), w.isUsable) {
+		if !b.ArrivedOn.IsZero() && b.ArrivedOn != b.Dates.From {
+			cameOn = append(cameOn, b.ArrivedOn)
+		}
+	}
+	if g.pack == "" || !slices.Equal(cameOn, g.cameOn) || step.Changed != "" && !step.Chased.IsZero() {
+		g.pack, g.cameOn = text, cameOn
 		w.attempt(desk.lead, p.MarkSent())
 	}
 	stays := where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && w.isUsable(b) && !w.mayBeReplaced(b, g) })

@@ -126,7 +126,7 @@ var weekTrusts = []string{"RXX", "RTP"}
 
 func (w *week) begin() {
 	w.weekModel, w.heads = newWeekModel(), map[m.DeviceID]uint64{}
-	w.listener = listener{map[m.ID]belief{}, map[m.ID]belief{}}
+	w.listener = listener{beliefs: map[m.ID]belief{}, proposals: map[m.ID]belief{}}
 	store, clock := found(w.t)
 	w.clock, w.coordinator = clock, &colleague{name: "Maya", org: "RA2", roles: m.RoleCoordinator}
 	w.connect(w.coordinator, store)

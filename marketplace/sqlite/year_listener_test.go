@@ -73,6 +73,7 @@ func understand(words string, phrases []phrase) belief {
 type listener struct {
 	beliefs   map[m.ID]belief
 	proposals map[m.ID]belief // the terms that a yes would agree to
+	emailedAt m.Instant       // when the node last sent its emails
 }
 
 func (l *listener) learn(about m.ID, news belief) {

@@ -74,10 +74,10 @@ type weekGuest struct {
 	personal m.Personal
 	team     map[m.TeamRole]m.ID
 	keptFrom map[*colleague]bool
-	reported []m.ID   // the hosts of her safety incidents
-	pack     string   // what her last pack said
-	cameOn   []m.Date // the unplanned days of arrival in that pack
-	listed   m.Range  // the nights of her imported stay
+	reported []m.ID  // the hosts of her safety incidents
+	pack     string  // what her last pack said
+	cameOn   string  // the unplanned days of arrival in that pack
+	listed   m.Range // the nights of her imported stay
 
 	paysHerselfAt string // the trust whose list of arrivals says so
 	mayPayHerself bool   // it said so of one of her 2 records

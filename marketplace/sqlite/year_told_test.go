@@ -50,6 +50,7 @@ func (w *week) holdClock() (release func()) {
 func (w *week) sendEmails() map[m.ID]string {
 	texts := map[m.ID]string{}
 	w.share(w.node)
+	w.emailedAt = w.now()
 	for _, e := range sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0)) {
 		texts[e.Person] += e.Subject + e.Body
 		w.must(w.node, e.Record(m.NoticeMailed))
@@ -132,10 +133,17 @@ func (w *week) compare(id m.ID, heard, truth belief) {
 	for _, topic := range slices.Sorted(maps.Keys(truth)) {
 		mustKnow := topic == "number" || topic == "plan" && truth[topic] == planOn
 		isWrong := truth[topic] != "" && heard[topic] != truth[topic] && (heard[topic] != "" || mustKnow)
-		if isWrong && (!hasComputer(who) || !w.isOnOwnPage(who, id, topic, truth[topic])) {
+		if isWrong && !w.awaitsNextEmail(id) && (!hasComputer(who) || !w.isOnOwnPage(who, id, topic, truth[topic])) {
 			w.breaks("told", "the "+topic+" is %s, but %s believes %q (%s)", truth[topic], who.name, heard[topic], w.nameOf(id))
 		}
 	}
+}
+
+// awaitsNextEmail reports whether news has only arisen since the node's turn.
+func (w *week) awaitsNextEmail(id m.ID) bool {
+	return slices.ContainsFunc(sure(w.coordinator.store.Notices(w.t.Context(), id)), func(n notice.Notice) bool {
+		return n.State == notice.Waiting && n.At >= w.emailedAt
+	})
 }
 
 // isOnOwnPage reports whether a host or driver can read a detail in Settle. The booking's page always has its terms.
@@ -181,7 +189,7 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 		return x.Dates.To <= b.Dates.From || x.State == m.StateArrived && x.ArrivedOn < b.Dates.From
 	}
 	staysElsewhereFirst := slices.ContainsFunc(w.staysOf(g), isEarlier) ||
-		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To == b.Dates.From })
+		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })
 	if w.isToLand(g) && b.State == m.StateConfirmed && !staysElsewhereFirst && len(b.Facts.People) == 1 {
 		truth["landing"] = timeOfDay(g.Facts.At)
 	}
@@ -218,13 +226,13 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 		w.breaks("told", "a new pack for %s has a name that was corrected", w.nameOf(g.ID))
 	}
 	step := p.Journey.Step(m.StepPack)
-	var cameOn []m.Date // she knows which day she came, however often that record changes
-	for _, b := range where(w.staysOf(g), w.isUsable) {
+	var cameOn string // she knows which day she came, however often that record changes
+	for _, b := range w.staysOf(g) {
 		if !b.ArrivedOn.IsZero() && b.ArrivedOn != b.Dates.From {
-			cameOn = append(cameOn, b.ArrivedOn)
+			cameOn += fmt.Sprintln(b.ArrivedOn, w.isUsable(b))
 		}
 	}
-	if g.pack == "" || !slices.Equal(cameOn, g.cameOn) || step.Changed != "" && !step.Chased.IsZero() {
+	if g.pack == "" || cameOn != g.cameOn || step.Changed != "" && !step.Chased.IsZero() {
 		g.pack, g.cameOn = text, cameOn
 		w.attempt(desk.lead, p.MarkSent())
 	}
@@ -250,7 +258,11 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 func (w *week) numbersFor(g *weekGuest, p *packs.Pack, stays []weekStay) (all []string) {
 	for _, b := range stays {
 		if !w.mayLackAddress(b.room) { // the number is sent with it
-			all = append(all, cmp.Or(w.numbers[b.room.ID], w.hostOf(b.room).phone))
+			listed, own := w.numbers[b.room.ID], w.hostOf(b.room).phone
+			if slices.Contains(slices.Collect(maps.Values(w.sameBed)), b.room.ID) && own != "" && strings.Contains(g.pack, own) {
+				listed = "" // either number will do after 2 listings are joined
+			}
+			all = append(all, cmp.Or(listed, own))
 		}
 	}
 	for _, pickup := range w.pickups() {

@@ -20,7 +20,7 @@ import (
 
 // payerOf is empty if sharers or merged records may have different payers.
 func (w *week) payerOf(b weekStay) string {
-	if payer := w.payers[b.ID]; payer != m.PayerUnset {
+	if payer := w.payers[b.ID]; payer != m.PayerUnset && len(b.Facts.People) == 1 {
 		return map[m.Payer]string{m.PayerTrust: "trust", m.PayerGuest: "guest"}[payer]
 	}
 	switch least, most := w.trustOwes(b, 1); {
@@ -158,7 +158,7 @@ func (w *week) isOnOwnPage(who *colleague, id m.ID, topic, value string) bool {
 func (w *week) truthOfStay(b weekStay) belief {
 	// A host who was asked again, or has given the nights to someone else, has moved on.
 	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *m.Booking) bool {
-		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && w.beliefs[x.ID]["plan"] != ""
+		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && len(w.beliefs[x.ID]) > 0
 		return x.Dates.Overlaps(b.Dates) && (again || b.AcceptedAt.IsZero() && !x.ConfirmedAt.IsZero())
 	})
 	switch state := b.StateAt(w.now()); {

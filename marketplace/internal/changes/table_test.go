@@ -289,7 +289,8 @@ var noRow = map[string]string{
 		marketplace.AcceptExpired marketplace.BookOwnRoom marketplace.CorrectBooking payment.Set safety.RecordChoice`,
 	"it acts on a match itself, which TestBusyWeeks covers": `marketplace.AskVolunteer marketplace.AcceptPairing
 		marketplace.AnswerPairing marketplace.TakeBackPairing marketplace.FinishPairing marketplace.ReopenPairing
-		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace`,
+		marketplace.StillGo marketplace.KeepVolunteer marketplace.GivePhone match.AskInTurn match.StopSearch match.Advance waiting.Replace
+		matching.afterMatch`,
 	"it is a message, a note or a photo": `marketplace.RecordMessage marketplace.FollowUpMessage marketplace.RecordAnswers
 		safety.FollowUpHost safety.FollowUpGuest
 		marketplace.TickStep marketplace.RecordNoAnswer marketplace.WriteLetter marketplace.SealLetter marketplace.LogContact

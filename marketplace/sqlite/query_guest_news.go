@@ -16,8 +16,10 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 		return err
 	}
 	live := map[marketplace.ID]marketplace.Instant{} // with the time from which a change is news
+	var beds []marketplace.ID
 	for _, p := range people {
 		for _, b := range p.beds {
+			beds = append(beds, b.Booking)
 			if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > a.today {
 				live[b.Booking] = max(b.Accepted, upgraded)
 			}
@@ -26,7 +28,7 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 	if len(live) == 0 {
 		return nil
 	}
-	changed, err := a.rebookings(ctx, upgraded)
+	changed, err := a.rebookings(ctx, beds, upgraded)
 	if err != nil {
 		return err
 	}
@@ -46,17 +48,18 @@ func (a *asking) fillBedNews(ctx context.Context, people ...traveller) error {
 	return err
 }
 
-// rebookings returns the stays whose dates, rent or sharers may have changed since a time.
-func (a *asking) rebookings(ctx context.Context, since marketplace.Instant) (map[marketplace.ID]marketplace.BedNews, error) {
+// rebookings returns those of some stays whose dates, rent or sharers may have changed since a time.
+func (a *asking) rebookings(ctx context.Context, stays []marketplace.ID, since marketplace.Instant) (map[marketplace.ID]marketplace.BedNews, error) {
 	all := map[marketplace.ID]marketplace.BedNews{}
 	return all, a.each(ctx, `SELECT b.id,
 			iif(b.corrected_at > ?1 OR b.news_at > ?1 AND b.arrived_on > 0 AND b.arrived_on <> b.starts, b.news_at, 0) AS corrected,
 			b.news_at > ?1 AND (SELECT count(*) FROM booking_person WHERE booking = b.booking) > 1 AS shared
-		FROM booking b WHERE b.state IN ({booking: confirmed, arrived, cancelled}) AND b.ends > ?2
+		FROM json_each(?3) j CROSS JOIN booking b ON b.id = unhex(j.value)
+		WHERE b.state IN ({booking: confirmed, arrived, cancelled}) AND b.ends > ?2
 			AND (shared OR corrected OR ?1 > 0 AND (max(b.confirmed_at, b.ended_at, b.rent_at) >= ?1
 				OR EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND c.state = {change: in_effect} AND c.deadline >= ?1)
 					AND EXISTS (SELECT 1 FROM entry WHERE aggregate = b.room AND (clock >> 16) / 1000 >= ?1)))`,
-		[]any{since, a.today}, func(scan scanner) error {
+		[]any{since, a.today, list(stays)}, func(scan scanner) error {
 			var id marketplace.ID
 			var shared bool
 			var b *marketplace.Booking

@@ -181,7 +181,8 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 // one that it gave, so a call from a computer that had an older one leaves this notice open.
 func (a *Agreement) isNewDetail(changed marketplace.Instant) bool {
 	introduced := func(g Given) bool {
-		return g.Key.Kind == kindIntroduction && (g.At <= changed || g.Outcome == marketplace.NoticePhoned)
+		restored := g.Key.Kind == kindConfirmed && g.Key.Cause != 0 && g.At <= changed // that call gives the details too
+		return restored || g.Key.Kind == kindIntroduction && (g.At <= changed || g.Outcome == marketplace.NoticePhoned)
 	}
 	sinceAgreed := changed > a.Since && (a.Room.IsZero() || a.Introduction.Version == "")
 	return !changed.IsZero() && (sinceAgreed || slices.ContainsFunc(a.Given, introduced))

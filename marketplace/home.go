@@ -1,6 +1,10 @@
 package marketplace
 
-import "cmp"
+import (
+	"cmp"
+
+	"settle.example/settle/marketplace/internal/storeparts"
+)
 
 // AddHome records a home: the person's own, or with OfOrganisation one that the organisation offers (a residence, a
 // house that a trust owns). The address is sealed; it is shown to a guest's leads once a booking is confirmed.
@@ -123,8 +127,34 @@ func (h *Home) changeTo(v View, next HomeAdded, address string, toLeads Switch) 
 	if toLeads != SwitchKept {
 		edited.Fields = []Field{FieldAddress} // so that this copy of the address replaces the last
 	}
+	managed, err := h.hasManagedRoom(v, next.Host)
+	if err != nil {
+		return nil, err
+	}
+	if managed { // only the leads' computers can send the address to that room's guests
+		toLeads = SwitchOn
+	}
 	private, err := next.sealed(v, address, toLeads)
 	return []Draft{{Subject: h.ID, Fact: &fact, Private: private}, {Fact: edited}}, err
+}
+
+// hasManagedRoom reports whether the home has a room that its host has not claimed from the leads.
+func (h *Home) hasManagedRoom(v View, host ID) (bool, error) {
+	index, ok := HelpIndexOf(v).(storeparts.Rooms[ID])
+	if !ok || host.IsZero() {
+		return false, nil
+	}
+	rooms, err := index.RoomsOf(host)
+	for _, id := range rooms {
+		r, err := v.Room(id)
+		if err != nil {
+			return false, err
+		}
+		if r.Facts.Home == h.ID && r.Facts.Host.IsZero() && r.State != RoomRetired {
+			return true, nil
+		}
+	}
+	return false, err
 }
 
 // homeDue gives a host the home of the room that they claimed, so that they need not enter its address again. Until

@@ -105,3 +105,22 @@ func TestAnInvitationDoesNotGuessBetweenHostsWithOneName(t *testing.T) {
 	_, err := p.founder.Invite(t.Context(), m.InvitePerson{Name: "Nora Field", Org: "RA2", Roles: m.RoleHost})
 	expect.Equal(t, m.CodeOf(err), m.Invalid)
 }
+
+func TestAHostsNewAddressReachesTheGuestOfARoomThatLeadsManage(t *testing.T) {
+	t.Parallel()
+	p := newPlan(t)
+	p.signUp(signUpForm)
+	room := p.roomAt("4 Invented")
+	p.c.set(m.DateOf(p.c.Now()) + 1)
+	p.do(p.founder, m.NameOwner{Room: room.ID, Person: p.person(p.host)})
+	p.moveTo(room.ID)
+	correct := func(address string) {
+		p.c.set(m.DateOf(p.c.Now()) + 1)
+		p.do(p.host, m.ChangeHome{Home: room.Facts.Home, LodgerLimit: 2, Address: address})
+		p.equal(p.stay(p.lead).Address, address)
+	}
+	correct("14 Invented Road, GU2 7XX")
+	p.do(p.host, m.ClaimRoom{Room: room.ID, Home: room.Facts.Home})
+	correct("41 Invented Road, GU2 7XX")
+	expect.Lacks(t, sure(p.founder.RoomDetail(t.Context(), room.ID)).Address, "41")
+}

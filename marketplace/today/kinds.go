@@ -74,6 +74,8 @@ type Kind struct {
 	Topic  Topic
 	Button string // opens a task that offers no command
 
+	Confidential bool // its words may say who a concern is about
+
 	urgency    urgency
 	one, many  string // follow the number in a headline
 	listButton string
@@ -93,11 +95,16 @@ func (k Kind) Headline(n int) string {
 }
 
 func kind(u urgency, topic Topic, button, one, many string) Kind {
-	return Kind{Topic: topic, Button: button, urgency: u, one: one, many: many}
+	return Kind{Topic: topic, Button: button, Confidential: topic == TopicIncident, urgency: u, one: one, many: many}
 }
 
 func (k Kind) listedBy(button string) Kind {
 	k.listButton = button
+	return k
+}
+
+func (k Kind) inConfidence() Kind {
+	k.Confidential = true
 	return k
 }
 
@@ -169,7 +176,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskColleagueLeft: kind(followUp, TopicPeople, "View people",
 		"colleague has left", "colleagues have left"),
 	TaskUnhappyGuest: kind(warning, TopicArrival, "View arrival",
-		"guest is unhappy with their stay", "guests are unhappy with their stays"),
+		"guest is unhappy with their stay", "guests are unhappy with their stays").inConfidence(),
 	TaskUnhappyHost: kind(warning, TopicBooking, "View booking",
 		"host is unhappy with hosting", "hosts are unhappy with hosting"),
 	taskReportCorrected: kind(news, TopicIncident, "View report",
@@ -392,8 +399,8 @@ var kinds = map[marketplace.TaskKind]Kind{
 		"booking has no arrival recorded", "bookings have no arrival recorded"),
 	marketplace.TaskMarkLeft: kind(followUp, TopicBooking, "Record departure",
 		"booking has no departure recorded", "bookings have no departure recorded"),
-	TaskOwnGuest: kind(setback, TopicBooking, "View booking",
-		"booking was confirmed by its own host", "bookings were confirmed by their own hosts"),
+	taskOwnGuest: kind(setback, TopicBooking, "View booking",
+		"booking was confirmed by its own host", "bookings were confirmed by their own hosts").inConfidence(),
 	taskHostInTeam: kind(setback, TopicArrival, "View arrival",
 		"guest needs a contact who is not their host", "guests need a contact who is not their host"),
 	taskRentNotSent: kind(followUp, TopicPayments, "View rent owed",

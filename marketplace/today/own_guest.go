@@ -7,8 +7,8 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// TaskOwnGuest quotes the warnings about a lead who confirmed a guest into their own home.
-const TaskOwnGuest marketplace.TaskKind = "confirmed_by_host"
+// taskOwnGuest quotes the warnings about a lead who confirmed a guest into their own home.
+const taskOwnGuest marketplace.TaskKind = "confirmed_by_host"
 
 // findOwnGuests finds the bookings that a lead confirmed in their own home, while there is a warning about them. It is
 // hidden from them, so nobody has weighed it.
@@ -40,7 +40,7 @@ func (r *reader) findOwnGuest(booking, guest, host marketplace.ID) {
 	if err == nil && len(w.Sentences()) == 0 {
 		return
 	}
-	r.addWorded(task{kind: TaskOwnGuest, about: booking, arrival: guest}, text{
+	r.addWorded(task{kind: taskOwnGuest, about: booking, arrival: guest}, text{
 		title: "Check " + r.ArrivalName(guest) + "’s booking with " + r.PersonName(host),
 		detail: sentences("The host confirmed this booking, and cannot see warnings or notes about themselves.", w.Titles(),
 			sentences(w.Notes...), "Decide whether the guest should stay there. Do not tell the host about this task."),

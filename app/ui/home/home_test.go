@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 type data struct {
@@ -143,7 +144,9 @@ func TestAConflictIsToldWithOtherRoomsToAskFor(t *testing.T) {
 }
 
 func TestHomeIsConfidentialWhileItShowsAnIncident(t *testing.T) {
-	for kind, want := range map[marketplace.TaskKind]bool{"see_incident": true, marketplace.TaskAnswerRequest: false} {
+	for kind, want := range map[marketplace.TaskKind]bool{
+		"see_incident": true, "confirmed_by_host": true, today.TaskUnhappyGuest: true, marketplace.TaskAnswerRequest: false,
+	} {
 		s := home.New(uitest.New(t), &data{today: marketplace.Today{Tasks: []marketplace.Task{{Kind: kind}}}}, ui.To(ui.PageHome))
 		s.Content()
 		expect.Equal(t, s.(interface{ Confidential() bool }).Confidential(), want, kind)

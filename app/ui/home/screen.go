@@ -106,7 +106,7 @@ func (s *screen) load() {
 	}
 	ui.Load(s.desk.Work(), &s.latest, read, func(d pageData, err error) {
 		s.incident = slices.ContainsFunc(slices.Concat(d.First, d.Tasks), func(t marketplace.Task) bool {
-			return today.KindOf(t.Kind).Topic == today.TopicIncident || t.Kind == today.TaskUnhappyGuest || t.Kind == today.TaskOwnGuest
+			return today.KindOf(t.Kind).Confidential
 		})
 		for _, kind := range today.Dismissible() {
 			if s.desk.Setting(today.DismissSetting(kind, marketplace.DateOf(now))) != "" { // the store may not have saved it yet

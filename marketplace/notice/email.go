@@ -135,7 +135,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		e.ask(&s, now)
 	}
 	for _, p := range prompts {
-		e.Subject, paragraphs = p.subject, append(paragraphs, p.paragraph)
+		e.Subject, paragraphs = p.subject, append(paragraphs, joinBlocks(p.opening, block{p.paragraph}))
 	}
 	paragraphs = slices.Concat(paragraphs, contacts, chores)
 	if parts := len(sections) + len(prompts); parts > 1 {
@@ -163,9 +163,8 @@ func (r *Recipient) addChores(e *Email, sections []section, prompts []Prompt) (p
 		switch isCheck := c.Key.Kind == marketplace.TaskRightToRent; {
 		case isCheck && i >= 0:
 			sections[i].advice = sections[i].main.rightToRent()
-		case isCheck && j >= 0: // it follows the reminder's opening, and needs no reference of its own
-			advice, _, _ := strings.Cut(c.paragraph(), "\n")
-			prompts[j].paragraph = strings.Replace(prompts[j].paragraph, "\n\n", "\n\n"+advice+"\n\n", 1)
+		case isCheck && j >= 0:
+			prompts[j].paragraph = joinBlocks(block{c.rightToRent()}, block{prompts[j].paragraph})
 		default:
 			paragraphs = append(paragraphs, c.paragraph())
 		}

@@ -19,6 +19,7 @@ type Prompt struct {
 	Key marketplace.NoticeKey
 
 	subject, paragraph string
+	opening            block // of a reminder
 	due                marketplace.Instant
 	about              marketplace.ID // the plan that it is a reminder of
 	namesGuest         bool
@@ -64,7 +65,7 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	}
 	return Prompt{
 		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
-		paragraph: joinBlocks(block{opening}, append(landings, withoutDetails), stay, payers, signOff(p.ID, p.LeadName, p.LeadOrgName)),
+		opening: block{opening}, paragraph: joinBlocks(append(landings, withoutDetails), stay, payers, signOff(p.ID, p.LeadName, p.LeadOrgName)),
 	}
 }
 
@@ -125,8 +126,7 @@ func (r *Recipient) addPrompts(e *Email, sections []section) (alone []Prompt) {
 		if i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == p.about }); i < 0 {
 			alone = append(alone, p)
 		} else if !sections[i].asks() { // or the day is in doubt
-			opening, _, _ := strings.Cut(p.paragraph, "\n")
-			sections[i].also = block{opening}
+			sections[i].also = p.opening
 		}
 	}
 	return alone

@@ -249,6 +249,11 @@ func (n *Notice) howToAnswer(how string, now marketplace.Instant) string {
 	return "Please answer " + when + " " + how
 }
 
+func (c *Chore) rightToRent() string {
+	return fmt.Sprintf(`Please check your guest's right to rent before they move into "%s" on %s. `+
+		"The recruitment lead can help. Do not email any documents. %s", typed(c.Title), c.By.Long(), howToCheck)
+}
+
 func (c *Chore) paragraph() string {
 	title, by := `"`+typed(c.Title)+`"`, c.By.Long()
 	switch c.Key.Kind {
@@ -257,8 +262,7 @@ func (c *Chore) paragraph() string {
 	case marketplace.TaskRenewCheck:
 		return fmt.Sprintf("A safety check for your room %s expires on %s. Please tell us the date of the new check.", title, by)
 	case marketplace.TaskRightToRent:
-		return fmt.Sprintf("Please check your guest's right to rent before they move into %s on %s. "+
-			"The recruitment lead can help. Do not email any documents. %s\nReference: %s", title, by, howToCheck, reference(c.Key.About))
+		return c.rightToRent() + "\nReference: " + reference(c.Key.About)
 	case TaskConfirmOffer:
 		return fmt.Sprintf("Are you still available to help with %s? Please confirm before %s.", title, by)
 	case TaskTelephone:

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -140,6 +141,12 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.founder, safety.StopPlacements{Subject: p.person(p.host)})
 		p.do(p.lead, m.AnswerChange{Booking: p.booking})
 		p.saysNothing()
+	},
+	"a reminder and its right to rent check have one reference": func(p *mailing) {
+		p.do(p.host, m.TakeBackPairing{Pairing: p.lift().Pairing})
+		p.c.now = (p.dates.From - 1).Time().Add(12 * time.Hour)
+		p.equal(strings.Count(p.due()[0].Body, "Reference:"), 1)
+		p.sends("coming to stay tomorrow.\n\nPlease check your guest's right to rent")
 	},
 	"upgrading sends nothing": func(p *mailing) {
 		p.request()

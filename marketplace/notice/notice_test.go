@@ -65,6 +65,23 @@ func TestWhatTheLeadReads(t *testing.T) {
 	}
 }
 
+func TestWhatACallHasAlreadyCovered(t *testing.T) {
+	callsAfter := func(a notice.Agreement, kind m.TaskKind) (calls []m.TaskKind) {
+		a.Given = []notice.Given{{Key: m.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: 1}, Outcome: m.NoticePhoned, At: asked}}
+		for _, n := range notice.Of([]notice.Agreement{a}, asked+hour) {
+			if n.Current {
+				calls = append(calls, n.Key.Kind)
+			}
+		}
+		return calls
+	}
+	removed, restored := request(), request()
+	removed.Stage, removed.ImportUndone = notice.Cancelled, true
+	expect.Len(t, callsAfter(removed, "stay_corrected"), 0)
+	restored.Stage, restored.Introduction.Version, restored.NumberAt = notice.Confirmed, "1", asked+hour
+	expect.Equal(t, callsAfter(restored, "confirmed")[0], "number_changed")
+}
+
 func FuzzTypedTextStaysText(f *testing.F) {
 	for _, seed := range []string{"a@example.org?bcc=b@example.org", "x\r\nBcc: b@example.org", "see https://example.org", strings.Repeat("ഒ", 300)} {
 		f.Add(seed)

@@ -13,19 +13,28 @@ import (
 	"settle.example/settle/marketplace/notice"
 )
 
-type phonedHost struct{ *fake }
+type phonedHost struct {
+	*fake
+	leftEarly bool
+}
 
-func (phonedHost) Notices(context.Context, marketplace.ID) ([]notice.Notice, error) {
+func (h phonedHost) Notices(context.Context, marketplace.ID) ([]notice.Notice, error) {
 	now := at(21, 9, 0)
-	a := notice.Agreement{ID: id(9), Room: id(50), Person: id(2), Stage: notice.Confirmed, Since: now, Dates: december}
+	a := notice.Agreement{ID: id(9), Room: id(50), Person: id(2), Stage: notice.Confirmed, Since: now, Dates: december, LeftEarly: h.leftEarly}
 	a.Introduction = notice.Introduction{Version: "1", Since: now, Guests: []notice.Guest{{Name: guest}}}
 	return notice.Of([]notice.Agreement{a}, now), nil
 }
 
 func TestOneCallCoversEveryNotice(t *testing.T) {
 	d := uitest.New(t)
-	d.Put(booking.New(d, phonedHost{confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
+	d.Put(booking.New(d, phonedHost{fake: confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
 	shown := uitest.Painted(d.Window().Content())
 	expect.Equal(t, strings.Count(shown, "Please phone"), 2)
 	expect.Equal(t, strings.Count(shown, "Tell them:"), 1)
+}
+
+func TestNewsOfAnEarlyDepartureHasABanner(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(booking.New(d, phonedHost{confirmed(marketplace.SideGuest, december.From), true}, ui.ToID(ui.PageBooking, id(9))))
+	uitest.Wants(t, d.Page(), "Before you contact the host")
 }

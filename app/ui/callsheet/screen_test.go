@@ -3,6 +3,7 @@ package callsheet_test
 import (
 	"context"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -404,4 +405,12 @@ func TestEmailsAreSavedAndMarkedTogether(t *testing.T) {
 	uitest.All[*xwidget.CheckBox](o.Dialogs[0].Content)[0].Checked = false
 	o.Dialogs[0].Verbs[1].Do()
 	expect.Equal(t, o.Done[0].(m.Batch).Commands, []m.Command{o.open[2].Told(o.now)})
+}
+
+func TestNewsOfAnEarlyDepartureIsWarnedOfOnce(t *testing.T) {
+	o := newOffice(t)
+	o.request(1, "Nora Field", 48).LeftEarly = true
+	o.show(page)
+	expect.Equal(t, strings.Count(uitest.Painted(o.Page()), "a guest left early"), 1)
+	o.wants("Do not read this out")
 }

@@ -165,9 +165,25 @@ func (y *year) checkNeed(n need) {
 		}
 		history += fmt.Sprintf(" %s was asked on %s: %s.", h.by.name, h.AskedAt, h.StateAt(now))
 	}
-	if !y.isLeadTold(n) {
+	if !y.isLeadTold(n) && !y.isProposedAgain(n, all) {
 		y.doubt("stuck", "nobody is being asked for %s, and no lead is told.%s", y.inWords(n), history)
 	}
+}
+
+// isProposedAgain allows for a second search that was ended by a computer that had not heard that a yes was withdrawn. Its
+// entries are those of a lead who stops a search, so there is no task. The person must be in the next proposal.
+func (y *year) isProposedAgain(n need, all []help) bool {
+	a := y.Arrival(n.who)
+	crossed := slices.ContainsFunc(a.HelpCalls, func(c marketplace.Call) bool {
+		return c.Facts.Help == n.kind.String() && c.Ended && slices.ContainsFunc(all, func(h help) bool {
+			return !h.CalledOff.IsZero() && h.CalledOff < c.Began
+		})
+	})
+	if !crossed || n.kind != marketplace.OfferBuddy {
+		return false
+	}
+	p := readAt(y, y.leadOf(a.Facts.Org), match.Propose, match.Choice{Kind: n.kind})
+	return slices.ContainsFunc(slices.Concat(p.Matched, p.Unmatched), func(l match.Line) bool { return l.Arrival == n.who })
 }
 
 func (y *year) isLeadTold(n need) bool {

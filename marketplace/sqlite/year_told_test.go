@@ -91,13 +91,16 @@ func (w *week) sendDrafts(lead *colleague) {
 // makeCalls reads out each task, and returns how many there were.
 func (w *week) makeCalls(lead *colleague) (calls int) {
 	w.share(lead)
+	known := w.agreements() // reading the tasks can ask the next volunteer in turn
 	var made m.RecordNotices
 	for _, task := range w.tasks(lead) {
 		for _, way := range task.Ways() {
 			told, isCall := way.Do.(m.RecordNotices)
 			if made = append(made, told...); isCall && task.Kind == notice.TaskTelephone {
 				w.hear(task.About, task.Detail)
-				calls++
+				if slices.Contains(known, task.About) {
+					calls++
+				}
 			}
 		}
 	}

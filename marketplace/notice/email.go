@@ -135,7 +135,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 		e.ask(&s, now)
 	}
 	for _, p := range prompts {
-		e.Subject, paragraphs = p.subject, append(paragraphs, joinBlocks(p.opening, block{p.paragraph}))
+		e.Subject, paragraphs = p.subject, append(paragraphs, strings.TrimSpace(p.opening+"\n\n"+p.paragraph))
 	}
 	paragraphs = slices.Concat(paragraphs, contacts, chores)
 	if parts := len(sections) + len(prompts); parts > 1 {

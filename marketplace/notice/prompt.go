@@ -19,7 +19,7 @@ type Prompt struct {
 	Key marketplace.NoticeKey
 
 	subject, paragraph string
-	opening            block // of a reminder
+	opening            string // of a reminder
 	due                marketplace.Instant
 	about              marketplace.ID // the plan that it is a reminder of
 	namesGuest         bool
@@ -65,7 +65,7 @@ func Reminder(p *coming.Plan, now marketplace.Instant) Prompt {
 	}
 	return Prompt{
 		Key: key, about: p.ID, due: p.Starts(), lead: leadAt{p.Lead, p.GuestOrg}, subject: subject + " (" + reference(p.ID) + ")",
-		opening: block{opening}, paragraph: joinBlocks(append(landings, withoutDetails), stay, payers, signOff(p.ID, p.LeadName, p.LeadOrgName)),
+		opening: opening, paragraph: joinBlocks(append(landings, withoutDetails), stay, payers, signOff(p.ID, p.LeadName, p.LeadOrgName)),
 	}
 }
 
@@ -126,7 +126,7 @@ func (r *Recipient) addPrompts(e *Email, sections []section) (alone []Prompt) {
 		if i := slices.IndexFunc(sections, func(s section) bool { return s.main.ID == p.about }); i < 0 {
 			alone = append(alone, p)
 		} else if !sections[i].asks() { // or the day is in doubt
-			sections[i].also = p.opening
+			sections[i].also = block{p.opening}
 		}
 	}
 	return alone

@@ -212,11 +212,12 @@ func (p *planner) readDays() {
 
 func (p *planner) readBeds() (err error) {
 	p.beds = p.plan.heldBeds()
+	isFirm := func(b JourneyBed) bool { return b.State != StateAccepted && !(b.Stopped && b.ArrivedOn.IsZero()) }
 	// Stored ticks count a booking that was replaced before it began. On its own, it must not look like a bed.
-	onlyReplaced := !p.anyBed(func(b JourneyBed) bool { return b.State != StateMoved || !b.LeftOn.IsZero() })
+	onlyReplaced := !p.anyBed(func(b JourneyBed) bool { return isFirm(b) && (b.State != StateMoved || !b.LeftOn.IsZero()) })
 	for _, b := range p.beds {
 		p.StayEnds = max(p.StayEnds, b.nights().To)
-		if onlyReplaced || b.State == StateAccepted || b.Stopped && b.ArrivedOn.IsZero() {
+		if onlyReplaced || !isFirm(b) {
 			continue
 		}
 		p.told.LastBed, p.told.InAll = b.Booking, p.told.InAll+b.Dates.Nights()

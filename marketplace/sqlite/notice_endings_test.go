@@ -172,6 +172,20 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		p.equal(p.packStatus(), m.StatusDone)
 	},
+	"a guest whose next room was stopped hears that her first is back": func(p *mailing) {
+		other := invite(p.t, p.founder, p.c, p.t.TempDir(), "Owen Vale", "RA2", m.RoleHost)
+		even(p.t, p.founder, other)
+		room := liveAt(p.t, other, p.c, 1, "9 Ash Road, Guildford")
+		evenAll(p.t, p.founder, other, p.lead)
+		next := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: p.dates, Instead: p.booking})
+		even(p.t, p.lead, other)
+		p.do(other, m.AcceptBooking{Booking: next})
+		p.do(p.lead, m.MoveBooking{Booking: p.booking, To: next})
+		p.do(p.founder, safety.StopPlacements{Subject: room})
+		p.sendPack()
+		p.do(p.lead, m.UndoDeparture{Booking: p.booking})
+		p.equal(p.packStatus(), m.StatusOpen)
+	},
 	"a guest who has landed hears that her hotel is off": func(p *mailing) {
 		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: p.dates})
 		p.sendPack()

@@ -186,6 +186,14 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, m.UndoDeparture{Booking: p.booking})
 		p.equal(p.packStatus(), m.StatusOpen)
 	},
+	"a stopped host hears of a cancellation once it will not be undone": func(p *mailing) {
+		p.do(p.lead, m.CancelBooking{Booking: p.booking})
+		again := p.do(p.lead, m.CorrectBooking{Booking: p.booking, Reinstate: true})
+		p.do(p.founder, safety.StopPlacements{Subject: p.person(p.host)})
+		expect.Lacks(p.t, p.states(p.booking), "Cancellation")
+		p.do(p.lead, m.WithdrawBooking{Booking: again})
+		expect.Contains(p.t, p.states(p.booking), "Cancellation")
+	},
 	"a guest who has landed hears that her hotel is off": func(p *mailing) {
 		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: p.dates})
 		p.sendPack()

@@ -161,7 +161,8 @@ func (w *week) isOnOwnPage(who *colleague, id m.ID, topic, value string) bool {
 func (w *week) truthOfStay(b weekStay) belief {
 	// A host who was asked again, or has given the nights to someone else, has moved on.
 	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *m.Booking) bool {
-		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && len(w.beliefs[x.ID]) > 0
+		undecided := w.hostOf(b.room).stopped && x.StateAt(w.now()) == m.StateRequested // he hears once a lead withdraws it
+		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && (len(w.beliefs[x.ID]) > 0 || undecided)
 		return x.Dates.Overlaps(b.Dates) && (again || b.AcceptedAt.IsZero() && !x.ConfirmedAt.IsZero())
 	})
 	switch state := b.StateAt(w.now()); {

@@ -190,7 +190,7 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	truth["plan"], truth["payer"] = planOn, w.payerOf(b)
 	g, host := w.guest(b.Guests()[0]), w.hostOf(b.room)
 	isEarlier := func(x weekStay) bool {
-		return x.Dates.To <= b.Dates.From || x.State == m.StateArrived && x.ArrivedOn < b.Dates.From
+		return x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
 	}
 	staysElsewhereFirst := slices.ContainsFunc(w.staysOf(g), isEarlier) ||
 		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })

@@ -78,13 +78,14 @@ func (w *week) tellEveryone() {
 	w.shareAll()
 	defer w.holdClock()()
 	w.sendEmails()
+	asked := len(w.matches()) // a lead's computer may ask another volunteer meanwhile
 	w.checkTold()
 	for _, g := range w.guests {
 		lead := w.leads[g.Facts.Org]
 		p := sure(packs.Read(w.t.Context(), lead.store, g.ID, w.clock.now))
 		w.checkPack(&leadDesk{lead: lead}, g, p, textIn(p.Document()))
 	}
-	if again := w.sendEmails(); len(again) > 0 {
+	if again := w.sendEmails(); len(again) > len(w.matches())-asked {
 		w.breaks("told", "a second round has more emails: %s", again)
 	}
 }

@@ -11,14 +11,25 @@ days=${DAYS:-1096}
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
+# replace FILE SED edits a copy of one of Go's files, and adds it to the overlay.
+replaced=
+replace() {
+  local original copy=$work/${1##*/}
+  original=$(go env GOROOT)/src/$1
+  sed "$2" "$original" >"$copy"
+  if cmp -s "$original" "$copy"; then
+    echo "$1 has changed in this version of Go. Update scripts/future.sh." >&2
+    exit 1
+  fi
+  replaced+=", \"$original\": \"$copy\""
+}
+
 # This line of time.Now is not reached under testing/synctest, which keeps its own clock.
-original=$(go env GOROOT)/src/time/time.go
-sed "s/sec += unixToInternal - minWall\$/& + $days*secondsPerDay/" "$original" >"$work/time.go"
-if cmp -s "$original" "$work/time.go"; then
-  echo 'time.Now has changed in this version of Go. Update scripts/future.sh.' >&2
-  exit 1
-fi
-printf '{"Replace": {"%s": "%s"}}\n' "$original" "$work/time.go" >"$work/overlay.json"
+replace time/time.go "s/sec += unixToInternal - minWall\$/& + $days*secondsPerDay/"
+# Files' times move too, or a new file would look years old.
+replace "os/stat_$(go env GOOS).go" "s/fs.modTime = .*/&.Add($days*24*time.Hour)/"
+replace os/file_posix.go "s/(t.UnixNano())/(t.Add(-($days)*24*time.Hour).UnixNano())/"
+echo "{\"Replace\": {${replaced#, }}}" >"$work/overlay.json"
 
 status=0
 LANG=en_GB.UTF-8 go test -tags trials -overlay "$work/overlay.json" -short -vet=off -timeout 60m "$@" || status=1

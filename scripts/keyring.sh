@@ -6,8 +6,7 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if [ "${1:-}" != inside ]; then
-  mkdir -p bin
-  go build -o bin/settlectl ./app/settlectl
+  scripts/build.sh settlectl
   work=$(mktemp -d "${TMPDIR:-/tmp}/settle-keyring.XXXXXX")
   trap 'rm -rf "$work"' EXIT
   mkdir -m 700 "$work/run"

@@ -14,8 +14,8 @@ export SETTLE_KEYRING=off
 
 if [ -z "${BUILT:-}" ]; then
   export BUILT=bin
-  go build -o bin/settlectl ./app/settlectl
-  go build -o bin/settle .
+  scripts/build.sh settlectl
+  scripts/build.sh settle
 fi
 own_network scripts/reader.sh
 trap 'stop_orca; cp "$speech" bin/ || true; clean_up' EXIT

@@ -7,14 +7,12 @@ cd "$(dirname "$0")/.."
 if [ "$(uname -s)" = Linux ] && [ -z "${DISPLAY:-}${WAYLAND_DISPLAY:-}" ]; then
   printf 'Settle cannot open its window because there is no display. Showing a demo in the terminal instead.\n' >&2
   printf 'Building bin/settlectl. This takes a few minutes the first time.\n' >&2
-  make --no-print-directory --silent settlectl
+  scripts/deps.sh cgo
+  scripts/build.sh settlectl
   exec bin/settlectl demo
 fi
 
 scripts/deps.sh window
-mkdir -p bin
-printf 'Building Settle. This takes several minutes the first time, and a few seconds after that.\n' >&2
-# shellcheck source=scripts/version.sh
-. scripts/version.sh
-go build -ldflags "$stamp" -tags "$tags" -o bin/settle .
+printf 'Building Settle. This takes a few minutes the first time, and a few seconds after that.\n' >&2
+scripts/build.sh settle
 exec bin/settle "$@"

@@ -21,7 +21,7 @@ out=${OUT:-shots}
 only=" $* "
 
 found_demo
-go build -tags migrated_fynedo -o bin/settle .
+scripts/build.sh settle
 mkdir -p "$out"
 start_screen "$(awk -v size="$size" -v scale="$FYNE_SCALE" 'BEGIN { split(size, s, "x"); printf "%dx%d", s[1] * scale, s[2] * scale }')"
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tries the real desktop on a virtual screen, built with Fyne's thread check:
+# Tries the real desktop on a virtual screen, as `make run` builds it:
 # opens every screen and pokes it, then does the main job with mouse and
 # keyboard (smoke_job.sh). Fails on a widget touched from the wrong goroutine,
 # on a panic, and on a timeout.
@@ -9,10 +9,10 @@ export SETTLE_KEYRING=off # a person's own keyring is none of its business
 # shellcheck source=scripts/demo.sh
 . scripts/demo.sh
 
-desktop=$PWD/bin/settle-checked
+desktop=$PWD/bin/settle
 
 found_demo
-go build -o "$desktop" . # the tag migrated_fynedo would turn the check off
+scripts/build.sh settle
 start_screen 1280x800
 
 # poke NAME DATA ROUTE KEYS opens a screen, tabs through it and

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Runs the Go tests:
 #
-#   scripts/test.sh quick    what `go test ./...` runs
+#   scripts/test.sh quick    what `go test ./...` runs, reusing passes that still hold unless CI is set
 #   scripts/test.sh trials   the tests that the build tag "trials" adds or enlarges
 #   scripts/test.sh rest     the others, so that with the trials each test runs once
 #   scripts/test.sh race     the concurrent code, with the race detector
@@ -10,26 +10,44 @@
 # shellcheck disable=SC2046 # lists of packages are split into words
 set -euo pipefail
 cd "$(dirname "$0")/.."
-export GOGC=400 GORACE=atexit_sleep_ms=0
+# shellcheck source=scripts/flags.sh
+. scripts/flags.sh
+export GORACE=atexit_sleep_ms=0
 export LANG=en_GB.UTF-8 # Fyne logs a warning if there is no language
 
 # The stores flush at every command, which costs nothing in memory. Tests also run programs from their folders.
-scratch=
-if [ -z "${TMPDIR:-}" ] && findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null |
-  awk '{ usable = $1 > 4e9 && !/noexec/ } END { exit !usable }'; then
-  scratch=$(mktemp -d /dev/shm/settle.XXXXXX)
+# Go only reuses a pass if TMPDIR is the same, so the name is fixed, and someone else could have taken it.
+scratch=/dev/shm/settle-tests-$UID
+claim_scratch() {
+  findmnt -nbo AVAIL,OPTIONS /dev/shm 2>/dev/null | awk '{ usable = $1 > 4e9 && !/noexec/ } END { exit !usable }' || return
+  mkdir -m 700 "$scratch" 2>/dev/null || true
+  [ "$(LC_ALL=C stat -c '%F %u %a' "$scratch")" = "directory $UID 700" ]
+}
+if [ -z "${TMPDIR:-}" ] && claim_scratch; then
   export TMPDIR=$scratch
+  exec 8<"$scratch"
+  flock --shared 8
+else
+  scratch=
 fi
+
+# empty_scratch leaves the folder alone while another run is using it.
+empty_scratch() {
+  if [ -n "$scratch" ] && flock --exclusive --nonblock 8; then
+    find "$scratch" -mindepth 1 -delete
+  fi
+}
 
 # Go prints nothing while it compiles, or until a package has finished.
 while sleep 30 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
   printf '...\tstill compiling or testing after %d seconds\n' "$SECONDS"
-done &
+done 8<&- &
 progress=$!
-trap 'kill "$progress" 2>/dev/null || true; [ -z "$scratch" ] || rm -rf "$scratch"' EXIT
+trap 'kill "$progress" 2>/dev/null || true; empty_scratch' EXIT
 
 # `make lint` runs vet. One package more than there are cores keeps them busy while network tests wait.
-go_test() { go test -p $(($(getconf _NPROCESSORS_ONLN) + 1)) -count=1 -vet=off -timeout 30m "$@"; }
+GOFLAGS="-p=$(($(getconf _NPROCESSORS_ONLN) + 1)) -vet=off -timeout=30m $GOFLAGS"
+go_test() { go test -count=1 "$@"; }
 
 # files_with PATTERN GLOB and packages_with PATTERN GLOB list where the pattern is found.
 files_with() { grep -rlE --include="$2" "$1" app internal marketplace sync; }
@@ -55,21 +73,39 @@ tests_with() {
   go_test -tags trials -run "^($names)$" "${@:2}" $(packages_with "^func ($names)\(" '*_test.go')
 }
 
+# everyday_packages prints each package that has everyday tests, after "reuse" or "rerun". Go cannot see what another
+# program reads, so a pass is not reused if a test starts one. Packages start in the order given: the first are quick to
+# build, and the longest must not start last.
+everyday_packages() {
+  # shellcheck disable=SC2016 # a Go template
+  local files='{{range .TestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}{{range .XTestGoFiles}}{{$.ImportPath}}/{{.}} {{end}}'
+  files=$(go list -e -f "$files" ./sync/... ./marketplace/sqlite ./app/settlectl ./... | sed "s|$(go list -m)|.|g") || return
+  # shellcheck disable=SC2086 # one word for each file
+  awk '
+    FNR == 1 { package = FILENAME; sub("/[^/]*$", "", package) }
+    /^func (Test|Fuzz|Example)/ && !listed[package]++ { order[++count] = package }
+    /exec[.]Command/ && !/os[.]Args[[]0]/ { starts[package] = 1 }
+    END { for (i = 1; i <= count; i++) print (order[i] in starts ? "rerun" : "reuse"), order[i] }
+  ' $files
+}
+
+# everyday [FLAG…] runs those packages.
+everyday() {
+  local packages status=0
+  packages=$(everyday_packages)
+  go test -json "$@" $(sed -n 's/^reuse //p' <<<"$packages") || status=1
+  go_test -json "$@" $(sed -n 's/^rerun //p' <<<"$packages") || status=1
+  return "$status"
+}
+
 trials='^//go:build .*trials|expect[.]Rounds'
 
 # Without no_emoji, Fyne copies a font of 4 MB for each test window, which the race detector makes very slow.
 race() { go_test -short -race -tags trials,no_emoji "$@"; }
 
 case $1 in
-  quick | rest)
-    skip=
-    [ "$1" = quick ] || skip="^($(names_with "$trials"))$"
-    # Packages start in the order given. The first are quick to build, and the longest must not start last.
-    # Leaving out the packages with no tests saves compiling OpenGL.
-    with_tests='{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}}{{end}}'
-    go_test -json -skip "$skip" $(go list -e -f "$with_tests" ./sync/... ./marketplace/sqlite ./app/settlectl ./...) |
-      go run ./scripts/results
-    ;;
+  quick) everyday ${CI:+-count=1} | go run ./scripts/results ;;
+  rest) everyday -count=1 -skip "^($(names_with "$trials"))$" | go run ./scripts/results ;;
   trials) tests_with "$trials" ;;
   fresh) RAPID_SEED=0 tests_with 'rapid[.]' -count="${REPEATS:-10}" -timeout 0 ;;
   race)

@@ -19,8 +19,7 @@ cd "$(dirname "$0")/.."
 
 work=$(mktemp -d "${TMPDIR:-/tmp}/settle-trial.XXXXXX")
 trap 'rm -rf "$work"' EXIT
-mkdir -p bin
-go build -o bin/settlectl ./app/settlectl
+scripts/build.sh settlectl
 
 # The data is about the winter of 2026: its own time keeps the trial the same
 # in any year.

@@ -1,4 +1,4 @@
-package marketplace_test
+package repository_test
 
 import (
 	"fmt"
@@ -21,7 +21,7 @@ import (
 // change to a fold is always a change to a core file.
 func TestCoreStandsAlone(t *testing.T) {
 	positions := token.NewFileSet()
-	names, err := filepath.Glob("core_*.go")
+	names, err := filepath.Glob(filepath.Join(top, "marketplace", "core_*.go"))
 	expect.NoError(t, err)
 	var files []*ast.File
 	for _, name := range names {

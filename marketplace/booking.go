@@ -19,6 +19,12 @@ func (b *Booking) Clashed() bool {
 	return b.State == StateDeclined && b.Reason == ReasonDatesNoLongerFree && !b.Consent.IsZero()
 }
 
+// ArrivalOverdue reports whether the booking is confirmed and its first night has passed, but no arrival is recorded.
+// The guest may be living there, although none of the nights count yet.
+func (b *Booking) ArrivalOverdue(today Date) bool {
+	return b.State == StateConfirmed && b.ArrivedOn.IsZero() && b.Dates.From < today
+}
+
 // Ending returns the step that ended the booking. It may be zero.
 func (b *Booking) Ending() Step {
 	for _, step := range b.Trail {

@@ -3,6 +3,7 @@ package app
 import (
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/guarantees"
 	"settle.example/settle/app/internal/offerphotos"
@@ -69,6 +70,7 @@ var (
 	_ assess.LeaverSource       = data{}
 	_ asplanned.Source          = data{}
 	_ report.CaveatSource       = data{}
+	_ callform.Source           = data{}
 	_ caution.Source            = data{}
 	_ coming.Source             = data{}
 	_ delivery.SilenceSource    = data{}

@@ -333,6 +333,12 @@ func (j *Journey) Step(key string) *PlannedStep {
 // Plan returns the guest's beds and help.
 func (j *Journey) Plan() *GuestPlan { return &j.plan }
 
+// Beds returns the bookings that provide or provided a bed, in the order of their nights. The caller must not change them.
+func (j *Journey) Beds() []JourneyBed { return j.beds }
+
+// Pairings returns the help that is requested, agreed or finished. The caller must not change it.
+func (j *Journey) Pairings() []JourneyPairing { return j.pairings }
+
 // CountsOn reports whether a booking or pairing is part of the plan and still holds.
 func (j *Journey) CountsOn(id ID) bool {
 	return slices.ContainsFunc(j.beds, func(b JourneyBed) bool { return b.Booking == id }) ||

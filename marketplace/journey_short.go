@@ -20,6 +20,12 @@ var shortSteps = sync.OnceValue(func() Template {
 	t := BuiltinTemplate()
 	for i := range t {
 		t[i].Optional = !t[i].Off && !slices.Contains(shortList, t[i].Key)
+		if stepWants[t[i].Key] == WantNextHome { // or they would be late from the first day of most stays
+			t[i].Days = -MoveOnAhead
+		}
+		if t[i].Key == "next_home" {
+			t[i].Title = "Plan their next home 2 weeks before the stay ends"
+		}
 	}
 	return t
 })

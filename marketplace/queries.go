@@ -107,8 +107,19 @@ type Task struct {
 	Why     string // the explanation, for a reader who asks for it
 	Overdue bool
 	Outing  bool   `json:"-"` // it also covers other people on the same outing
+	Quiet   Quiet  `json:",omitempty"`
 	ways    *[]Way // a pointer, so that tasks can be compared
 }
+
+// Quiet is why a task is left off Home and out of its counts. It is empty for a task to do now.
+type Quiet string
+
+// The reasons.
+const (
+	QuietCovered Quiet = "covered" // another task answers it
+	QuietNotYet  Quiet = "not_yet" // it cannot be done yet, or is waiting for someone
+	QuietOld     Quiet = "old"     // it is routine, and long past its day
+)
 
 // Ways returns the commands that resolve the task, the best first.
 func (t *Task) Ways() []Way {

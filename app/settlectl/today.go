@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/sqlite"
 	"settle.example/settle/marketplace/today"
@@ -36,6 +37,8 @@ type taskOut struct {
 	Also    string   `json:"also,omitempty"` // what else is missing
 	Ways    []wayOut `json:"ways,omitempty"` // the commands that resolve it
 	Why     string   `json:"why,omitempty"`
+
+	Quiet marketplace.Quiet `json:"quiet,omitempty"` // why it is left out of the summary
 }
 
 // kindOut is a line of the summary.
@@ -95,6 +98,7 @@ func (c *todayCmd) Run(e *env) error {
 		q.Every, q.Limit, q.Trust = true, math.MaxInt, string(c.Org)
 	}
 	q.Brief = c.Org != "" || !q.Every && !e.json
+	q.Current = q.Brief
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
 		if c.Org != "" && !me.Roles.Has(marketplace.RoleCoordinator) {
 			return marketplace.Errorf(marketplace.Invalid, "Only coordinators can use --org. To list your tasks, use --all.")
@@ -200,6 +204,9 @@ func showSummary(p *paper, a *today.Agenda) {
 	rest := comingBeyond(a, a.First)
 	heading("Coming up", len(rest))
 	showComing(p, rest, a.ComingLater)
+	if a.NotYet+a.Old > 0 {
+		p.f("%sNot shown (%d coming up, %d not recorded): %s\n", gap, a.NotYet, a.Old, words("today --all"))
+	}
 	heading("Get started", len(a.FirstSteps))
 	for _, t := range a.FirstSteps {
 		showTasks(p, []marketplace.Task{t})
@@ -224,7 +231,7 @@ func showSummary(p *paper, a *today.Agenda) {
 func showKind(p *paper, a *today.Agenda, l today.Line) {
 	tasks := slices.DeleteFunc(slices.Clone(a.Tasks), func(t marketplace.Task) bool {
 		return t.Kind != l.Kind || slices.ContainsFunc(a.Lines, func(other today.Line) bool {
-			return other.Only != nil && other.Kind == t.Kind && other.Only.About == t.About
+			return other.Only != nil && other.Kind == t.Kind && other.Only.About == t.About && other.Only.Due == t.Due
 		})
 	})
 	switch {
@@ -246,10 +253,19 @@ func sortedKeys[V any](m map[string]V) []string { return slices.Sorted(maps.Keys
 
 func showTasks(p *paper, tasks []marketplace.Task) { showAgendaTasks(p, nil, tasks) }
 
+var quietWords = map[marketplace.Quiet]string{
+	marketplace.QuietCovered: "Another task covers this.",
+	marketplace.QuietNotYet:  "This is coming up. You do not need to do it yet.",
+	marketplace.QuietOld:     "This was not recorded at the time.",
+}
+
 // showAgendaTasks prints tasks with their commands. A search for a room starts from the arrival's site.
 func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketplace.Task) {
 	for _, x := range tasks {
 		p.f("%s\n    %s\n", line(x.Title), line(strings.TrimSpace(x.Detail+" "+x.Also)))
+		if x.Quiet != "" {
+			p.f("    %s\n", quietWords[x.Quiet])
+		}
 		for _, w := range x.Ways() {
 			if c, ok := w.Do.(marketplace.RequestBooking); ok && c.Room.IsZero() && c.Booking.IsZero() &&
 				c.Instead.IsZero() && sites[x.About] != "" {
@@ -269,6 +285,9 @@ func showAgendaTasks(p *paper, sites map[marketplace.ID]string, tasks []marketpl
 
 // otherLines returns the commands for a task, apart from its ways.
 func otherLines(x marketplace.Task) []string {
+	if _, isCall := catchup.In(&x); isCall {
+		return []string{"When you record the call, leave out or change any command that is not true."}
+	}
 	switch topic := today.KindOf(x.Kind).Topic; {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
 		return answerLines(x.Kind, short(x.About)+known(x.Outing && x.Kind != marketplace.TaskSeePairing, " --all"))
@@ -292,7 +311,7 @@ func tasksOut(tasks []marketplace.Task) []taskOut {
 	out := []taskOut{}
 	for _, x := range tasks {
 		out = append(out, taskOut{
-			string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(x.Ways()), x.Why,
+			string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(x.Ways()), x.Why, x.Quiet,
 		})
 	}
 	return out

@@ -198,7 +198,7 @@ func commandLine(c marketplace.Command) string {
 	case marketplace.FinishPairing:
 		return words("pair", map[marketplace.PairingState]string{
 			marketplace.PairingDone: "done", marketplace.PairingNotDone: "not-done", marketplace.PairingEnded: "end",
-		}[c.To], short(c.Pairing))
+		}[c.To], short(c.Pairing), flag("on", c.On))
 	case marketplace.ReopenArrival:
 		return words("reopen", short(c.Arrival))
 	case marketplace.HandKeeper:
@@ -228,6 +228,10 @@ func commandLine(c marketplace.Command) string {
 		if !slices.Contains(lines, "") {
 			return strings.Join(lines, " && ")
 		}
+	case safety.Answers:
+		return words("feedback", short(c.Booking), "--from guest --guest", short(c.Guest), "--safe YES_OR_NO --going GOING --again YES_OR_NO")
+	case marketplace.RecordRightToRent:
+		return words("book checked", short(c.Booking), known(c.ByHost, "--by-host"), flag("on", c.On))
 	case safety.FollowUpGuest:
 		return words("feedback", short(c.Booking), "--followed-up --from guest --guest", short(c.Guest))
 	case safety.FollowUpHost:

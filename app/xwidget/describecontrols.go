@@ -60,7 +60,8 @@ func (d *describer) control(o fyne.CanvasObject, in surroundings) []*access.Node
 	case *RadioGroup:
 		n.Role, n.Name = access.Group, asked(v.question, "")
 		for i, option := range choices(n, access.Radio, v.Options, v.Selected, max(0, v.Selected), v.choose) {
-			d.place(option, in, fyne.NewPos(0, v.top(i)), fyne.NewSize(v.Size().Width, v.top(i+1)-v.top(i)))
+			corner, size := v.place(i, v.Size().Width)
+			d.place(option, in, corner, size)
 		}
 	case *Tabs:
 		n.Role, n.Name = access.TabList, ""

@@ -39,6 +39,9 @@ func NewField(label, hint string, control Input) *Field {
 	f.err.Color = look.ColorError
 	f.bar.Least = fyne.NewSize(look.ButtonEdge, 1)
 	body := Inset(0, 0, 0, 0, VBox(0, f.label, f.hint, f.err, Inset(6, 0, 0, 0, container.New(&fixedWidth{}, control))))
+	if g, ok := control.(*RadioGroup); ok && g.Inline {
+		body.Objects[0] = container.New(&headerLayout{least: choiceLeast, centred: true}, VBox(0, f.label, f.hint, f.err), g)
+	}
 	f.body = body.Layout.(*inset)
 	if label != "" {
 		ask(control, func() string { return f.Label })

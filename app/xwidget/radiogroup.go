@@ -8,6 +8,7 @@ import (
 	"fyne.io/fyne/v2/driver/desktop"
 
 	"settle.example/settle/app/internal/fault"
+	"settle.example/settle/app/look"
 )
 
 var (
@@ -25,6 +26,8 @@ type RadioGroup struct {
 	Selected int
 	// OnChanged is called after a choice by the user.
 	OnChanged func(Option)
+	// Inline puts short options on one line, beside the label of their [Field]. Set it before making the field.
+	Inline bool
 
 	invalid bool
 	over    int
@@ -67,12 +70,12 @@ func (g *RadioGroup) Tapped(ev *fyne.PointEvent) {
 		return
 	}
 	focusClicked(g)
-	g.choose(g.at(ev.Position.Y))
+	g.choose(g.at(ev.Position))
 }
 
 // MouseMoved shows which option is under the pointer.
 func (g *RadioGroup) MouseMoved(ev *desktop.MouseEvent) {
-	if over := g.at(ev.Position.Y); over != g.over {
+	if over := g.at(ev.Position); over != g.over {
 		g.over = over
 		g.Refresh()
 	}
@@ -124,16 +127,51 @@ func (g *RadioGroup) choose(i int) {
 	if g.OnChanged != nil {
 		g.OnChanged(g.Options[i])
 	}
+	if g.Inline { // the answer may reveal another field
+		relayoutAround(g)
+	}
 }
 
-// at returns the option at a height, or -1.
-func (g *RadioGroup) at(y float32) int {
+// at returns the option at a point, or -1.
+func (g *RadioGroup) at(p fyne.Position) int {
 	for i := range g.Options {
-		if y >= g.top(i) && y < g.top(i+1) {
+		corner, size := g.place(i, g.Size().Width)
+		inColumn := !g.Inline || p.X < corner.X+size.Width
+		if inColumn && p.Y >= corner.Y && p.Y < corner.Y+size.Height {
 			return i
 		}
 	}
 	return -1
+}
+
+// place returns where an option is in a group of some width, including the gap after it.
+func (g *RadioGroup) place(i int, width float32) (fyne.Position, fyne.Size) {
+	if g.onOneLine(width) {
+		return fyne.NewPos(g.left(i), 0), fyne.NewSize(g.left(i+1)-g.left(i), choiceHeight)
+	}
+	top := g.topAt(i, width)
+	return fyne.NewPos(0, top), fyne.NewSize(width, g.topAt(i+1, width)-top)
+}
+
+// onOneLine takes a width of zero to mean as much as is needed.
+func (g *RadioGroup) onOneLine(width float32) bool {
+	return g.Inline && (width == 0 || width >= g.preferredWidth())
+}
+
+// left returns where an option begins on one line.
+func (g *RadioGroup) left(i int) (x float32) {
+	for _, o := range g.Options[:i] {
+		x += ceil(choiceWidth(o.Label, o.Note)) + look.Space16
+	}
+	return x
+}
+
+// typed makes a dialog ask before it discards a list of answers.
+func (g *RadioGroup) typed() string {
+	if !g.Inline || g.disabled {
+		return ""
+	}
+	return g.Value()
 }
 
 const choiceGap float32 = 4
@@ -142,12 +180,18 @@ const choiceGap float32 = 4
 func (g *RadioGroup) top(i int) float32 { return g.topAt(i, g.Size().Width) }
 
 func (g *RadioGroup) cursorBand() band {
+	if g.onOneLine(g.Size().Width) {
+		return band{0, choiceHeight}
+	}
 	i := max(0, min(g.Selected, len(g.Options)))
 	return band{g.top(i), max(0, g.top(min(i+1, len(g.Options)))-g.top(i)-choiceGap)}
 }
 
 // HeightFor returns the height of the options at a width.
 func (g *RadioGroup) HeightFor(width float32) float32 {
+	if g.onOneLine(width) {
+		return choiceHeight
+	}
 	return max(0, g.topAt(len(g.Options), width)-choiceGap)
 }
 
@@ -190,6 +234,9 @@ func (r *radioRenderer) MinSize() fyne.Size {
 }
 
 func (g *RadioGroup) preferredWidth() (w float32) {
+	if g.Inline {
+		return g.left(len(g.Options))
+	}
 	for _, o := range g.Options {
 		w = max(w, choiceWidth(o.Label, o.Note))
 	}
@@ -199,7 +246,11 @@ func (g *RadioGroup) preferredWidth() (w float32) {
 func (r *radioRenderer) Layout(size fyne.Size) {
 	r.objects = nil
 	for i, m := range r.marks {
-		m.layout(r.g.topAt(i, size.Width), size.Width)
+		at, space := r.g.place(i, size.Width)
+		m.layout(at.Y, space.Width)
+		for _, o := range m.objects() {
+			o.Move(o.Position().AddXY(at.X, 0))
+		}
 		r.objects = append(r.objects, m.objects()...)
 	}
 }

@@ -1,8 +1,6 @@
 package today
 
 import (
-	"slices"
-
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
@@ -21,17 +19,6 @@ func (r *reader) awaitedRequests(soon marketplace.Span) map[marketplace.ID]bool 
 		return nil
 	}
 	return all
-}
-
-// areAllCalls reports whether every request of a kind is also listed as a phone call, which is how to get its answer.
-func (r *reader) areAllCalls(kind marketplace.TaskKind) bool {
-	calls := map[marketplace.ID]bool{}
-	for i := range r.tasks {
-		if t := &r.tasks[i]; t.kind == taskTelephone {
-			calls[t.about] = true
-		}
-	}
-	return !slices.ContainsFunc(r.tasks, func(t task) bool { return t.kind == kind && !calls[t.about] })
 }
 
 func (t *task) asksForAnswer() bool {

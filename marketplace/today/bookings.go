@@ -63,7 +63,7 @@ type bookingText func(marketplace.BookingRow) text
 
 func (r *reader) addForBooking(b booking, kind marketplace.TaskKind, due marketplace.Instant, words bookingText) {
 	own := kind == marketplace.TaskAnswerRequest && b.Host == r.me.Person
-	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due, own: own}, func() text {
+	r.add(task{kind: kind, about: b.ID, arrival: b.Arrival, due: due, own: own, booking: b.Booking}, func() text {
 		row := r.BookingRow(b.ID)
 		row.RoomTitle = quoted(row.RoomTitle)
 		return words(row)

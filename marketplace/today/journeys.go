@@ -1,22 +1,29 @@
 package today
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
 
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
-// fewJourneys is how many people with steps due get a task each. The rest share one, unless every task is wanted.
-const fewJourneys = 3
+// journeyOf returns a journey that is under way, or nil.
+func (r *reader) journeyOf(arrival marketplace.ID) *marketplace.Journey {
+	if r.journeys == nil {
+		r.journeys = make(map[marketplace.ID]*marketplace.Journey, len(r.rows.Journeys))
+		for _, j := range r.rows.Journeys {
+			r.journeys[j.Arrival] = j.Journey
+		}
+	}
+	return r.journeys[arrival]
+}
 
 // findJourneyTasks finds the steps that are the reader's turn, and people who have not been heard from. The steps of a
 // journey that no one has started are only counted: an import or an upgrade must not flood Home.
 func (r *reader) findJourneyTasks() {
-	var due []task
 	for _, j := range r.rows.Journeys {
 		if !j.InCare {
 			continue
@@ -33,30 +40,22 @@ func (r *reader) findJourneyTasks() {
 		if standsIn && j.LacksAirport() && j.Lands.Date() < r.today+escalationDays {
 			r.addMissingAirport(j.Journey)
 		}
+		call := r.callDue(j.Journey, steps)
+		laterCall := call
+		if call != nil && call.Step == catchup.First { // no other task may take its place
+			laterCall = nil
+		}
 		if j.MustMoveOn && (isTurnOf("lead") || isTurnOf("pastoral")) {
-			steps = r.addStayEnding(j.Journey, steps)
+			r.addStayEnding(j.Journey, laterCall)
+			steps = slices.DeleteFunc(steps, func(s *marketplace.PlannedStep) bool {
+				return s.Key == stepNextHome || s.Key == stepGuarantor && j.Short
+			})
 		}
-		if isTurnOf("pastoral") && r.findSilence(j.Journey, steps) && j.Short {
-			continue // one call covers both
+		if isTurnOf("pastoral") {
+			r.findSilence(j.Journey, laterCall)
 		}
-		if len(steps) == 0 {
-			continue
-		}
-		if t := r.stepsTask(j.Journey, steps); t.urgent {
-			r.tasks = append(r.tasks, t)
-		} else {
-			due = append(due, t)
-		}
+		r.addSteps(j.Journey, steps, call)
 	}
-	if more := len(due) - fewJourneys; more > 1 && !r.every && len(r.rows.OtherLeads) == 0 {
-		slices.SortStableFunc(due, func(x, y task) int { return cmp.Compare(x.due, y.due) })
-		next := due[fewJourneys]
-		r.addWorded(task{kind: next.kind, arrival: next.arrival, due: next.due + 1, count: more}, text{
-			title: fmt.Sprintf("%s more people have steps due", plural.Number(more)), detail: "Open the full list to see them all.",
-		})
-		due = due[:fewJourneys]
-	}
-	r.tasks = append(r.tasks, due...)
 }
 
 // addMissingAirport waits until the person's other gaps are closed, so that they have one task at a time.
@@ -95,42 +94,41 @@ func (r *reader) addStayUpdate(j *marketplace.Journey, due []*marketplace.Planne
 
 const taskNoNextHome marketplace.TaskKind = "no_next_home"
 
-// addStayEnding gives a stay that ends with no next home its own task. It returns the steps that still need one. On the
-// short list, one call covers them all.
-func (r *reader) addStayEnding(j *marketplace.Journey, due []*marketplace.PlannedStep) []*marketplace.PlannedStep {
-	due = slices.DeleteFunc(due, func(s *marketplace.PlannedStep) bool { return s.Key == "next_home" })
-	also := ""
-	if j.Short {
-		also, due = alsoDue(len(due)), nil
-	}
-	r.add(task{kind: taskNoNextHome, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds)}, func() text {
+// addStayEnding gives a stay that ends with no next home its own task, which offers any call that is due.
+func (r *reader) addStayEnding(j *marketplace.Journey, call *catchup.Call) {
+	r.add(task{kind: taskNoNextHome, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds), call: call}, func() text {
+		known := ""
+		if j.Home.State == marketplace.HomeLooking {
+			known = "They were still looking when last asked."
+		}
+		if j.Home.Guarantor == marketplace.GuarantorRefused {
+			known = "Their guarantor has refused."
+		}
 		return text{
 			title:  fmt.Sprintf("%s has no home recorded from %s", r.ArrivalName(j.Arrival), j.StayEnds.Long()),
-			detail: "Check that they have somewhere to live, or extend their stay.", also: also,
-			ways: []marketplace.Way{j.WayTo("next_home"), marketplace.SeeJourney(j.Arrival)},
+			detail: sentences("Check that they have somewhere to live, or extend their stay.", known, j.Tries.Words(j.Today)),
+			ways:   []marketplace.Way{j.WayTo(stepNextHome), marketplace.SeeJourney(j.Arrival)},
 		}
 	})
-	return due
 }
 
-func alsoDue(steps int) string {
-	if steps == 0 {
-		return ""
-	}
-	return plural.Count(steps, "step is", "steps are") + " also due."
+// silenceIsExpected reports whether a buddy has no computer on which to record contact, and nobody has tried in vain.
+func (r *reader) silenceIsExpected(j *marketplace.Journey) bool {
+	missed := func(p marketplace.JourneyPairing) bool { return p.Pairing == j.Contact.Pairing && p.Tried > 0 }
+	return !j.Contact.Buddy.IsZero() && !r.sys.Reachable(j.Contact.Buddy) && j.Tries.Count == 0 && !slices.ContainsFunc(j.Pairings(), missed)
 }
 
-// findSilence reports whether nobody has heard from someone. On the short list, its task also counts their steps that are due.
-func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedStep) bool {
-	if !j.Contact.Silent(j.Today) { // wording the lacks of everyone else is slow
-		return false
+// findSilence finds someone whom nobody has heard from. Its task offers any call that is due.
+func (r *reader) findSilence(j *marketplace.Journey, call *catchup.Call) {
+	if !j.Contact.Silent(j.Today) || r.silenceIsExpected(j) { // wording the lacks of everyone else is slow
+		return
 	}
 	lacks := j.StayLacks()
 	i := slices.IndexFunc(lacks, func(l marketplace.Lack) bool { return l.Want == marketplace.WantContact })
 	if i < 0 {
-		return false
+		return
 	}
-	r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival}, func() text {
+	r.add(task{kind: marketplace.TaskNoContact, about: j.Arrival, arrival: j.Arrival, call: call}, func() text {
 		t := text{
 			title:  fmt.Sprintf("Nobody has heard from %s since %s", r.ArrivalName(j.Arrival), j.Contact.Since.Long()),
 			detail: sentences("Phone them or check with their buddy.", j.Tries.Words(j.Today)),
@@ -139,50 +137,12 @@ func (r *reader) findSilence(j *marketplace.Journey, due []*marketplace.PlannedS
 		if j.Contact.Buddy.IsZero() {
 			t.detail = sentences("Phone them. They no longer have a buddy.", j.Tries.Words(j.Today))
 		}
-		if j.Short {
-			t.also = alsoDue(len(due))
-		}
 		return t
 	})
-	return true
 }
 
 func (r *reader) mayBeTravelling(j *marketplace.Journey) bool {
 	return r.today <= j.Lands.Date() && j.Lands.Date() <= r.today+2
-}
-
-// stepsTask names one of the steps that are due: one whose details have changed, else a required one, else the oldest.
-func (r *reader) stepsTask(j *marketplace.Journey, steps []*marketplace.PlannedStep) task {
-	i := slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Changed != "" })
-	if i < 0 {
-		i = max(0, slices.IndexFunc(steps, func(s *marketplace.PlannedStep) bool { return s.Floor }))
-	}
-	pack := j.Step(marketplace.StepPack)
-	lastMinute := slices.Contains(steps, pack) && pack.Changed != "" && r.mayBeTravelling(j)
-	s := steps[i]
-	if lastMinute {
-		s = pack
-	}
-	words := func() text {
-		t := text{title: r.ArrivalName(j.Arrival) + ": " + s.Title, detail: s.Note(j.Today) + "."}
-		if lastMinute {
-			t.detail += " Phone them too, because they may be travelling."
-		}
-		if len(steps) > 1 {
-			t.detail += " " + plural.Count(len(steps)-1, "more step is due.", "more steps are due.")
-		}
-		if way := j.WayTo(s.Key); way.Do != nil {
-			t.ways = []marketplace.Way{way, marketplace.SeeJourney(j.Arrival)}
-		}
-		if s.IsCheckIn() && t.ways != nil {
-			t.ways = append(t.ways, j.NoAnswerWays()[0])
-		}
-		if slices.ContainsFunc(steps, (*marketplace.PlannedStep).IsCheckIn) {
-			t.detail = sentences(t.detail, j.Tries.Words(j.Today))
-		}
-		return t
-	}
-	return task{kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(s.Due+1) - 60, urgent: lastMinute, words: words}
 }
 
 // countJourneys says how many people lack something and, for a coordinator, how many steps are very late in each trust.

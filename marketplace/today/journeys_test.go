@@ -33,7 +33,7 @@ func TestJourneyStepsThatAreDue(t *testing.T) {
 		{"in someone else's care", func(h *home) { h.Journeys[0].InCare = false }, nothing},
 		{"not started", func(*home) { j.Begun = false }, nothing},
 		{"many people", func(h *home) { h.Journeys = slices.Repeat(h.Journeys, 5) }, "2 more people have"},
-		{"silence", func(*home) { j.Short, j.Contact = true, m.Contact{Since: friday - 12, Until: friday + 9} }, "2 steps are also due"},
+		{"silence", func(*home) { j.Short, j.Contact = true, m.Contact{Since: friday - 12, Until: friday + 9} }, "Nobody has heard … Ada: Open an account"},
 		{"only a home", func(*home) {
 			j.Short, j.MustMoveOn, j.StayEnds, j.Steps = true, true, friday+2, j.Steps[1:]
 		}, "from 17 January … never also due"},

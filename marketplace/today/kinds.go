@@ -22,6 +22,8 @@ const (
 	noBedSoon                       // not in the table: someone who lands within a week has no bed
 	noBedLong                       // not in the table: someone landed earlier, and may be housed outside Settle
 	tonight                         // not in the table: anything else about someone who lands tonight, or that its finder calls urgent
+	complaint                       // not in the table: an unhappy answer, or an email that nobody has dealt with
+	laterMove                       // not in the table: a stopped room that is not needed for a week or more
 	noHome                          // not in the table: a stay has ended with no next home
 	dueToday                        // not in the table: a setback or deadline whose time has come
 	warning                         // about security, lost work or an unread message; always for today

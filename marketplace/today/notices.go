@@ -35,8 +35,21 @@ func (r *reader) findPhoneCalls() {
 		n := all[0]
 		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due}
 		call.apart = len(all) > 1 || n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
+		if n.NeedsAnswer() && !n.ForCoordinator {
+			call.asks = n.Key.Kind
+		}
 		r.add(call, func() text { return r.phoneText(all) })
 	}
+}
+
+// answerWays records the answer that a host or volunteer gives on the phone.
+func answerWays(call []notice.Notice) []marketplace.Way {
+	var yes, no marketplace.Batch
+	for _, n := range call {
+		yes.Commands = append(yes.Commands, n.Answer(true))
+		no.Commands = append(no.Commands, n.Answer(false))
+	}
+	return []marketplace.Way{{Label: "They said yes", Do: yes, Open: true}, {Label: "They said no", Do: no, Open: true}}
 }
 
 // countContacts counts the people whom a lead has to phone, or whose answers are awaited. It is zero for other kinds.
@@ -76,6 +89,9 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	t := text{title: "Please phone " + n.Who(), detail: sentences(sentences(news...), n.Explanation(r.now), sentences(slices.Compact(details)...))}
 	if len(told) > 0 {
 		t.ways = []marketplace.Way{{Label: n.ContactedLabel(), Do: told}}
+	}
+	if n.NeedsAnswer() {
+		t.answers = answerWays(all)
 	}
 	if n.ForCoordinator {
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()

@@ -27,6 +27,8 @@ type Summary struct {
 	Coming      []Coming // the next guests and help, including any that are in First
 	ComingLater int      // how many more there are
 
+	NotYet, Old int // how many tasks are quiet for each of those reasons
+
 	FirstSteps   []marketplace.Task // for a new system or member
 	RecoveryFile string             // the path for [StepRecovery]
 }
@@ -63,7 +65,10 @@ const firstShown = 4
 // safetyKinds go above a missing bed when they are urgent. An arrival's own words may say that they are not safe.
 var safetyKinds = []marketplace.TaskKind{taskIncident, taskReviewStop, taskWantsToMove, taskArrivalAsks}
 
-// rankTasks marks the tasks for today and puts them first.
+// complaintKinds go above next homes, of which there can be many.
+var complaintKinds = []marketplace.TaskKind{TaskUnhappyGuest, TaskUnhappyHost, TaskHostEmail, TaskVolunteerEmail}
+
+// rankTasks gives each task its urgency, and marks those for today.
 func (r *reader) rankTasks(tasks []task) {
 	// Anything due before noon on the next weekday cannot be left until then.
 	next := r.today + 1
@@ -92,6 +97,14 @@ func (r *reader) rankTasks(tasks []task) {
 			u = noBedSoon
 		case t.urgent, timed && landing[t.arrival]:
 			u = tonight
+		case slices.Contains(complaintKinds, t.kind):
+			u = complaint
+		case t.kind == taskMoveGuest && t.due.Date() >= r.today+escalationDays:
+			u = laterMove
+		case t.step != nil && t.call != nil:
+			u = r.urgencyOfCall(t)
+		case t.kind == taskNoNextHome && r.isOld(t.due.Date()):
+			u = followUp
 		case t.kind == taskNoNextHome && t.due <= r.now:
 			u = noHome
 		case t.kind == taskNoNextHome && t.due.Date() < r.today+escalationDays:
@@ -101,8 +114,8 @@ func (r *reader) rankTasks(tasks []task) {
 			u = dueToday
 		}
 		t.rank, t.urgent, t.landing = int(u), u <= warning, landing[t.arrival]
+		t.found = i
 	}
-	slices.SortStableFunc(tasks, compareTasks)
 }
 
 // afterBeds sorts a missing bed before other tasks that are as urgent.
@@ -114,10 +127,13 @@ func (t *task) afterBeds() int {
 }
 
 func compareTasks(x, y task) int {
+	if (x.quiet == "") != (y.quiet == "") {
+		return len(x.quiet) - len(y.quiet) // quiet tasks come last
+	}
 	if c := cmp.Or(x.rank-y.rank, x.afterBeds()-y.afterBeds(), cmp.Compare(x.due, y.due)); c != 0 {
 		return c
 	}
-	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]))
+	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]), x.found-y.found)
 }
 
 // urgentTasks returns the tasks for today with each person once. Only safety, beds and tonight's problems come before
@@ -190,6 +206,22 @@ func isRoutine(kind marketplace.TaskKind) bool {
 	return slices.Contains(routineKinds, kind) || kind == taskReadMessage || slices.Contains(paperwork, kind)
 }
 
+func (t *task) isAmong(tasks []task) bool {
+	return slices.ContainsFunc(tasks, func(other task) bool { return other.kind == t.kind && other.found == t.found })
+}
+
+// phonesGuest reports whether a task is a conversation that is due. These cannot be done together, so a few are named.
+func (t *task) phonesGuest() bool { return t.call != nil }
+
+func (r *reader) countGuestsToPhone(named []task) (n int) {
+	for i := range r.tasks {
+		if t := &r.tasks[i]; t.phonesGuest() && !t.isAmong(named) {
+			n++
+		}
+	}
+	return n
+}
+
 func (r *reader) summarise() Summary {
 	urgent := r.urgentTasks()
 	first := firstOf(urgent)
@@ -198,6 +230,7 @@ func (r *reader) summarise() Summary {
 		Arriving: len(r.rows.Landings), OlderNews: r.olderNews,
 	}
 	s.Coming, s.ComingLater = r.listComing()
+	s.NotYet, s.Old = countQuiet(r.quiet, marketplace.QuietNotYet), countQuiet(r.quiet, marketplace.QuietOld)
 	shown, total, named := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}, map[marketplace.ID]bool{}
 	for _, t := range first {
 		shown[t.kind]++
@@ -211,8 +244,9 @@ func (r *reader) summarise() Summary {
 	}
 	// A lead's other requests are counted as "3 hosts have not answered yet", which would hide their own.
 	leads := r.me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+	namesGuests := r.brief && r.countGuestsToPhone(first) <= firstShown
 	needsOwnLine := func(t task) bool {
-		return leads && t.own && !slices.ContainsFunc(first, func(f task) bool { return f.own && f.about == t.about })
+		return (leads && t.own || namesGuests && t.phonesGuest()) && !t.isAmong(first)
 	}
 	var leading []task // the first of each kind
 	bedless, own := map[marketplace.TaskKind]bool{}, map[marketplace.TaskKind]int{}
@@ -242,7 +276,7 @@ func (r *reader) summarise() Summary {
 			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: &r.wordTasks(leading[i : i+1])[0]})
 			continue
 		}
-		if n == shown[t.kind] || isComing(t.kind) || r.brief && t.asksForAnswer() && r.areAllCalls(t.kind) {
+		if n == shown[t.kind] || isComing(t.kind) {
 			continue
 		}
 		line := Line{Kind: t.kind, Count: n, Title: k.Headline(n), Button: cmp.Or(k.listButton, "View list"), People: r.countContacts(t.kind)}
@@ -257,6 +291,9 @@ func (r *reader) summarise() Summary {
 			}
 		}
 		line.Routine = !line.NoBed && t.rank > int(tonight) && isRoutine(t.kind)
+		if t.kind == marketplace.TaskJourneySteps {
+			line.Title = k.Headline(peopleWithSteps(r.tasks))
+		}
 		if t.kind == marketplace.TaskRightToRent {
 			line.Title = r.rightToRentHeadline(r.tasks, n)
 		}

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
@@ -69,6 +70,14 @@ type Query struct {
 	Urgent        bool                 // list only what must be done today
 	Arriving      bool                 // list only the people who land today or tonight
 	Offset, Limit int                  // the part of the list to word; a Limit of 0 only counts
+
+	// The summary and today's tasks never include quiet tasks. Other lists do, unless one of these is set.
+	Current bool              // leave them out
+	Quiet   marketplace.Quiet // list only those with this reason
+}
+
+func (q *Query) wants(quiet marketplace.Quiet) bool {
+	return quiet == q.Quiet || q.Quiet == "" && !q.Current
 }
 
 // Agenda is a person's tasks.
@@ -79,7 +88,7 @@ type Agenda struct {
 	Trusts   []Trust            // for a coordinator's brief summary, or for Query.Trust
 	GapTally string             // the first count's detail, as scripts read it
 
-	Separate int                       // the number of tasks, counting each room or journey of a shared task
+	Separate int                       // the number of tasks that are not quiet, counting each room or journey of a shared task
 	Title    string                    // for a list of one kind, if it says more than [Kind.Headline]
 	Placing  Placing                   // for a list of the people who need a bed
 	Sites    map[marketplace.ID]string // the workplace of each arrival whose gap was worded
@@ -121,16 +130,27 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	r.tasks = slices.DeleteFunc(r.tasks, func(t task) bool { return slices.Contains(rows.Frozen, t.about) })
 	r.rankTasks(r.tasks)
 	r.left = r.leaveToLeads()
+	r.quieten()
 	if q.Trust != "" {
 		r.tasks = r.left[q.Trust]
 	}
+	slices.SortFunc(r.tasks, compareTasks)
 	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
-	for _, t := range r.tasks {
+	listed := r.tasks
+	if i := slices.IndexFunc(listed, func(t task) bool { return t.quiet != "" }); i >= 0 {
+		r.tasks, r.quiet = listed[:i], listed[i:]
+	}
+	for _, t := range listed {
+		if t.quiet == "" {
+			a.Separate += max(t.count, 1)
+		}
+		if !q.wants(t.quiet) {
+			continue
+		}
 		a.Counted[t.kind] = append(a.Counted[t.kind], t.about)
 		if t.others != nil {
 			a.Counted[t.kind] = append(a.Counted[t.kind], *t.others...)
 		}
-		a.Separate += max(t.count, 1)
 	}
 	if q.Kind == marketplace.TaskPlaceArrival {
 		a.Placing = r.placing()
@@ -147,11 +167,18 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 		gaps := r.listGaps(marketplace.GapFilter{})
 		a.Journeys, a.GapTally = r.countJourneys(&gaps), gaps.Tally()
 	}
-	listed := r.tasks
 	if q.Urgent || q.Arriving {
 		listed = r.urgentTasks()
 	}
-	listed = slices.DeleteFunc(listed, func(t task) bool { return q.Kind != "" && t.kind != q.Kind || q.Arriving && !t.landing })
+	listed = slices.DeleteFunc(listed, func(t task) bool {
+		return !q.wants(t.quiet) || q.Kind != "" && t.kind != q.Kind || q.Arriving && !t.landing
+	})
+	if q.Kind == marketplace.TaskJourneySteps {
+		a.Title = kinds[q.Kind].Headline(peopleWithSteps(listed))
+	}
+	if !q.Every && !q.Urgent && len(rows.OtherLeads) == 0 {
+		listed = shareSteps(listed)
+	}
 	if a.TotalTasks = len(listed); q.Kind == marketplace.TaskRightToRent {
 		a.Title = r.rightToRentHeadline(listed, len(listed))
 	}
@@ -172,11 +199,13 @@ type reader struct {
 	every   bool // see Query.Every
 	brief   bool // see Query.Brief
 	tasks   []task
+	quiet   []task            // taken out of tasks once they have been found
 	left    map[string][]task // to the leads of each trust
 	sites   map[marketplace.ID]string
 
-	olderNews  bool                      // see Summary.OlderNews
-	askedAgain map[marketplace.ID]string // see Agenda.AskedAgain
+	journeys   map[marketplace.ID]*marketplace.Journey // see journeyOf
+	olderNews  bool                                    // see Summary.OlderNews
+	askedAgain map[marketplace.ID]string               // see Agenda.AskedAgain
 }
 
 // newReader takes nil rows for wording a single task.
@@ -222,7 +251,16 @@ type task struct {
 	outing  outing.Key
 	others  *[]marketplace.ID // the outing's other pairings, which are found later
 	rank    int
+	found   int // its place before ranking, which settles ties
 	words   func() text
+
+	quiet    marketplace.Quiet
+	booking  *taskrows.Booking
+	step     *marketplace.PlannedStep // the one that it names
+	call     *catchup.Call            // that it offers
+	asks     marketplace.TaskKind     // of a phone call: the request that it gets an answer to
+	covering bool                     // it answers a quiet task
+	further  bool                     // its person has a more important step in another task
 }
 
 // text is what a task says and offers.
@@ -230,7 +268,8 @@ type text struct {
 	title, detail, also string
 	why                 string // see [marketplace.Task.Why]
 	ways                []marketplace.Way
-	saysWhen            bool // the title says when the person arrives
+	answers             []marketplace.Way // further ways, for the request that it covers
+	saysWhen            bool              // the title says when the person arrives
 }
 
 // add records a task whose wording needs lookups.
@@ -246,6 +285,12 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 	all := make([]marketplace.Task, len(tasks))
 	for i, t := range tasks {
 		w := t.words()
+		if t.call != nil {
+			r.offerCall(&t, &w)
+		}
+		if t.covering {
+			w.ways = append(w.ways, w.answers...)
+		}
 		w.title = strings.ReplaceAll(w.title, " A colleague", " "+unnamed) // a guest whose name is erased or cannot be read
 		if t.landing && !w.saysWhen {
 			a := r.ArrivalRow(t.arrival)
@@ -253,7 +298,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
-			Why: w.why, Outing: t.others != nil && len(*t.others) > 0,
+			Why: w.why, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
 		}
 		all[i].MendedBy(w.ways)
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/waiting"
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
@@ -37,9 +36,15 @@ func (r *reader) findAwaitedHelp() {
 	}
 	slices.Sort(wanted)
 	r.addWorded(task{kind: taskWaitingForHelp}, text{
-		title:  plural.Count(people, "person is", "people are") + " waiting for help that was due in the last 4 weeks",
+		title:  waiting.RecentHeadline(people),
 		detail: strings.Join(slices.Compact(wanted), " · "),
 	})
+}
+
+// isCountedWish reports whether a step only repeats that someone is waiting for a buddy.
+func isCountedWish(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+	isBuddy := func(h marketplace.WantedHelp) bool { return h.Kind == marketplace.OfferBuddy }
+	return s.Key == stepBuddy && slices.ContainsFunc(waiting.Recent(j, marketplace.HelpNeeded), isBuddy)
 }
 
 func (r *reader) askIfTheyMet(j *marketplace.Journey, h marketplace.WantedHelp) {

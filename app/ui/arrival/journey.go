@@ -8,10 +8,12 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
 )
 
@@ -169,6 +171,13 @@ func (s *screen) unansweredCalls() fyne.CanvasObject {
 
 // act returns the button that gets a step done.
 func (s *screen) act(step marketplace.PlannedStep, way marketplace.Way, target string) fyne.CanvasObject {
+	src, hasForm := s.data.(callform.Source)
+	if hasForm && catchup.IsCall(step.Key) && s.journey.Lands.Date() <= s.journey.Today {
+		return ui.CompactButton(xwidget.Quiet, catchup.Label(step.Key), func() {
+			s.focus = target
+			callform.Open(s.desk, src, s.journey.Arrival, step.Key)
+		})
+	}
 	var do func()
 	switch c := way.Do.(type) {
 	case marketplace.NameTeam:

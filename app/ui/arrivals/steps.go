@@ -49,6 +49,9 @@ func sharedSteps(ctx context.Context, data optional.Journey, people []*roster.Pe
 			if l.Want == marketplace.WantContact {
 				add("Get in touch with them", l.Way)
 			}
+			if l.Want == marketplace.WantNextHome && j.Home.State == marketplace.HomeUnplanned && j.StayEnds <= j.Today {
+				add("Check that they have moved to their next home", marketplace.Way{Do: j.Tick("next_home", marketplace.StepDone, 0)})
+			}
 		}
 	}
 	return all, nil

@@ -36,7 +36,7 @@ var matchDrivers = ui.To(ui.PageMatch).Set("kind", marketplace.OfferPickup.Strin
 
 func queryOf(r ui.Route) today.Query {
 	from, _ := strconv.ParseUint(r.Get("from"), 10, 30)
-	q := today.Query{Every: true, Offset: int(from), Limit: tasksAPage, Trust: r.Get("trust")}
+	q := today.Query{Every: true, Current: true, Offset: int(from), Limit: tasksAPage, Trust: r.Get("trust")}
 	q.Brief = q.Trust != "" || r.Get("own") != ""
 	switch which := r.Get("tasks"); {
 	case which == listToday:
@@ -45,8 +45,10 @@ func queryOf(r ui.Route) today.Query {
 		q.Arriving = true
 	case slices.Contains(today.Kinds(), marketplace.TaskKind(which)):
 		q.Kind = marketplace.TaskKind(which)
+	case quietLists[marketplace.Quiet(which)].title != "":
+		q.Quiet = marketplace.Quiet(which)
 	case which != listAll:
-		return today.Query{Summary: true, Journeys: true, Brief: true}
+		return today.Query{Summary: true, Journeys: true, Brief: true, Current: true}
 	}
 	return q
 }
@@ -79,6 +81,10 @@ func (s *screen) list(d pageData) fyne.CanvasObject {
 		rows = append(rows, xwidget.NewText(xwidget.Body, "There are no tasks left on this page."))
 	} else if len(rows) < d.TotalTasks {
 		subtitle = fmt.Sprintf("Showing %s to %s", plural.Number(from+1), plural.Number(to))
+	}
+	if s.query.Quiet != "" {
+		title = quietTitle(s.query.Quiet, d.TotalTasks)
+		rows = slices.Insert(rows, 0, s.quietHead(d))
 	}
 	s.header.SetTitle(title, subtitle)
 	counted := d.Counted[s.query.Kind]

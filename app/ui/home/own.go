@@ -70,7 +70,7 @@ func (s *screen) ownPage(d pageData) fyne.CanvasObject {
 	if p.IsIdle() {
 		p.Tasks = append(p.Tasks, s.noRequests(len(p.Offers) > 0))
 	}
-	p.Rest = append(p.Rest, s.pastoralCard(d)...)
+	p.Rest = slices.Concat(p.Rest, s.quietCard(d), s.pastoralCard(d))
 	if d.StayingNow > 0 && !s.desk.Me().Roles.Has(marketplace.RoleHost) || visibility.Figures.OpenTo(s.desk.Me().Roles) {
 		p.Offers = append(p.Offers, s.figures(d))
 	}

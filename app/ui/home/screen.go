@@ -67,7 +67,7 @@ var (
 	_ ui.Helper   = (*screen)(nil)
 )
 
-// New makes the summary. With the choice "tasks" it lists those of one kind, or "today" or "all", starting at "from".
+// New makes the summary. With the choice "tasks" it lists those of one kind, or "today", "all", "not_yet" or "old", starting at "from".
 // For a coordinator, "own" leaves out other leads' routine work, and "trust" lists only that.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	if r == ui.Reminders() {
@@ -224,6 +224,8 @@ func (s *screen) Help() []ui.HelpSection {
 	add(leads|marketplace.RoleHost, "Double bookings", rolehelp.DoubleBookings)
 	add(leads|marketplace.RoleHost, "Late answers", "A request expires if nobody answers it. "+
 		"Once the host accepts, the lead has up to 3 working days to confirm. After that, the nights can go to someone else.")
+	add(leads, "Tasks that are not shown", "Select “Coming up” for tasks that you cannot do yet. Select “Not recorded” for "+
+		"routine tasks that are over 2 weeks late. Bad news always stays on this page.")
 	add(leads, "Incidents", "A safety incident appears in red at the top of each coordinator’s Home page until "+
 		"someone takes it. It returns after 7 days without a note.")
 	add(marketplace.RoleCoordinator, "Other leads’ work", "If there are several trusts, a table lists them, starting with the one that needs a bed soonest. "+

@@ -14,7 +14,11 @@ import (
 )
 
 func (s *screen) summary(d pageData) fyne.CanvasObject {
-	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), s.date())
+	subtitle := s.date()
+	if d.Separate > 0 {
+		subtitle += " · " + plural.Of(d.Separate, "thing") + " to do"
+	}
+	s.header.SetTitle(greeting(s.desk.Now(), s.desk.Me().Name), subtitle)
 	s.wide = len(d.ByTrust) > 0 && (d.inUse() || d.NoBed > 0 || len(d.FirstSteps) == 0)
 	banners := s.banners(d)
 	var cards []fyne.CanvasObject
@@ -51,6 +55,7 @@ func (s *screen) summary(d pageData) fyne.CanvasObject {
 	if len(cards)+len(banners)+len(d.First) == 0 {
 		cards = append(cards, s.noTasks())
 	}
+	cards = append(cards, s.quietCard(d)...)
 	if len(d.Trusts) > 0 && !hasTable { // anything urgent is among the coordinator's own tasks
 		rows := func() fyne.CanvasObject { return xwidget.Ruled(s.trustRows(d.Trusts)...) }
 		cards = append(cards, xwidget.NewCard(s.folds.New("trusts", "Other leads’ work at "+plural.Of(len(d.Trusts), "trust"), rows)))

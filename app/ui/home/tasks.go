@@ -7,11 +7,13 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
 )
@@ -106,6 +108,9 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 	if record := s.recordButton(t.Kind, t.About); record != nil {
 		return []fyne.CanvasObject{record}
 	}
+	if call, ok := catchup.In(&t); ok {
+		return []fyne.CanvasObject{s.callButtons(call)}
+	}
 	buttons := ui.WayButtons(s.desk, t.Ways())
 	switch kind := today.KindOf(t.Kind); {
 	case t.Kind == today.TaskNewerRents:
@@ -130,6 +135,17 @@ func (s *screen) taskButtons(t marketplace.Task) []fyne.CanvasObject {
 		return append(buttons, ui.CompactButton(xwidget.Quiet, kind.Button, func() { s.desk.Go(taskRoute(t)) }))
 	}
 	return buttons
+}
+
+// callButtons replaces a task's ways, because the call's form has them all.
+func (s *screen) callButtons(call marketplace.TickStep) fyne.CanvasObject {
+	view := ui.CompactButton(xwidget.Quiet, "View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, call.Arrival)) })
+	src, ok := s.data.(callform.Source)
+	if !ok {
+		return view
+	}
+	open := func() { callform.Open(s.desk, src, call.Arrival, call.Step) }
+	return xwidget.VBox(2, ui.CompactButton(xwidget.Secondary, catchup.Label(call.Step), open), view)
 }
 
 func more(first *xwidget.Button, buttons []fyne.CanvasObject) fyne.CanvasObject {

@@ -62,7 +62,7 @@ func (s *waitingList) show(found waiting.List) {
 	s.list()
 	count := xwidget.CountOf(len(s.all), "person is", "people are") + " waiting for help"
 	if s.filter.Recent {
-		count += " that was due in the last 4 weeks"
+		count = waiting.RecentHeadline(len(s.all))
 	}
 	fill(s.doubt)
 	if doubt := found.Doubt(); doubt != "" {

@@ -68,7 +68,11 @@ func answersForm(c *safety.Answers, b briefings, guests []xwidget.Option) ui.Act
 	return f
 }
 
-// explainUnsafe says what "I do not feel safe" has set in motion, and what is left for the user to do.
+// ExplainUnsafe says what "I do not feel safe" has set in motion, and what is left for the user to do.
+func ExplainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers) {
+	loadBriefings(desk, src, safety.Report{Booking: c.Booking}, func(b briefings) { explainUnsafe(desk, src, c, b) })
+}
+
 func explainUnsafe(desk ui.Desk, src safety.Source, c safety.Answers, b briefings) {
 	title, briefing := "A safety incident has been opened", b.guest
 	happened := "The guest has not been told, and the booking has not been cancelled."

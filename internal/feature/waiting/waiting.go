@@ -90,12 +90,23 @@ func beforeLanding(j *marketplace.Journey, gaps []marketplace.Gap, now marketpla
 	return append(all, pickup)
 }
 
-// Recent returns the help in one state that fell due, or lost its volunteer, in the last 4 weeks.
+// Recent returns the help in one state that fell due, or lost its volunteer, in the last 4 weeks. A buddy counts for as
+// long as the step to find one is due.
 func Recent(j *marketplace.Journey, state marketplace.HelpState) []marketplace.WantedHelp {
 	return slices.DeleteFunc(j.AwaitedHelp(), func(h marketplace.WantedHelp) bool {
 		since := max(h.Due, h.Reopened)
-		return !j.Leads || h.State != state || since > j.Today || since+recentDays <= j.Today
+		if !j.Leads || h.State != state || since > j.Today {
+			return true
+		}
+		step := j.Step("buddy_named")
+		isChased := h.Kind == marketplace.OfferBuddy && step != nil && !step.Chased.IsZero()
+		return since+recentDays <= j.Today && !isChased
 	})
+}
+
+// RecentHeadline counts the people who need help that is [Recent].
+func RecentHeadline(people int) string {
+	return plural.Count(people, "person is", "people are") + " waiting for help that was due recently"
 }
 
 // Status returns the state of some awaited help in a few words.

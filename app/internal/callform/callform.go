@@ -1,0 +1,132 @@
+// Package callform is the one dialog for a call with a guest. It asks whatever package catchup finds still open.
+package callform
+
+import (
+	"cmp"
+	"context"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Source is what the form reads. The store is one.
+type Source interface {
+	safety.Source
+	Journey(context.Context, marketplace.ID) (marketplace.Journey, error)
+	ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error)
+}
+
+type form struct {
+	desk  ui.Desk
+	src   Source
+	call  *catchup.Call
+	guest marketplace.ArrivalDetail
+	notes diary.Form
+
+	rows    []fyne.CanvasObject
+	choices []*xwidget.RadioGroup
+	answers []*answer // in the order in which they are saved
+	dismiss func()
+
+	unsafe      bool // they have said so, and the user has yet to be told what to do
+	stillComing bool // they have not moved in, and the booking needs new dates
+}
+
+// Open reads what is still open for a call, which is one of the guest's steps, and asks about it.
+func Open(desk ui.Desk, src Source, guest marketplace.ID, step string) {
+	read := func(ctx context.Context) (*form, error) {
+		journey, err := src.Journey(ctx, guest)
+		if err != nil {
+			return nil, err
+		}
+		detail, err := src.ArrivalDetail(ctx, guest)
+		if err != nil {
+			return nil, err
+		}
+		f := &form{desk: desk, src: src, guest: detail}
+		return f, src.WithView(ctx, func(v marketplace.View) error {
+			f.notes, err = diary.FormFor(v, guest)
+			if err != nil {
+				return err
+			}
+			f.call = catchup.Of(&journey, step, v.Actor().Person)
+			return f.call.Complete(v)
+		})
+	}
+	deskwork.Load(desk, new(ui.Latest), read, (*form).show)
+}
+
+var titles = map[string]string{catchup.First: "First call", catchup.FourWeeks: "4-week call", catchup.SixMonths: "6-month call"}
+
+func (f *form) show() {
+	f.rows = append(f.rows, f.heading())
+	f.askMovingIn()
+	f.askPickup()
+	f.askFeelings()
+	f.askRightToRent()
+	f.askBuddy()
+	f.askSteps()
+	f.askNextHome()
+	f.askLeaving()
+	f.askNote()
+	f.dismiss = ui.ActForm{
+		Title: titles[f.call.Step] + " with " + f.guest.Name, Verb: "Save", Cancel: "Cancel", Run: f.save,
+		Box:     xwidget.WideBox(look.Space8),
+		Content: []fyne.CanvasObject{xwidget.Inset(0, look.Space16, 0, 0, xwidget.VBox(look.Space4, xwidget.Ruled(f.rows...).Objects...))},
+	}.ShowClosable(f.desk)
+}
+
+func (f *form) heading() fyne.CanvasObject {
+	j := f.call.Journey
+	advice := "Speak to them in private. You can leave any question for later."
+	buttons := []fyne.CanvasObject{
+		ui.CompactButton(xwidget.Quiet, "Clear answers", f.clear), ui.CompactButton(xwidget.Secondary, "No answer", f.noAnswer),
+	}
+	switch {
+	case f.call.OwnGuest:
+		advice = "You are their host, so another lead needs to ask them how the stay is going."
+	case !j.Leads:
+		advice = "Speak to them in private. If you are worried about their stay, report a problem."
+		buttons = append(buttons, safetyforms.ReportButton(f.desk, f.src, safety.Report{Person: j.Arrival}, false))
+	}
+	words := xwidget.VBox(0,
+		xwidget.NewText(xwidget.Strong, cmp.Or(f.guest.Phone, f.guest.Email, "No phone number is recorded")),
+		xwidget.NewText(xwidget.Muted, strings.TrimSpace(advice+" "+j.Tries.Words(j.Today))))
+	const leastWords = 320
+	return xwidget.WithActions(leastWords, words, buttons...)
+}
+
+// clear undoes a slip of the mouse, because a radio button cannot be unselected.
+func (f *form) clear() {
+	for _, choice := range f.choices {
+		if choice.Disabled() {
+			continue
+		}
+		choice.SetValue("")
+		if choice.OnChanged != nil {
+			choice.OnChanged(xwidget.Option{})
+		}
+	}
+}
+
+func (f *form) noAnswer() {
+	record := func() {
+		f.dismiss()
+		ui.WayButton(f.desk, f.call.Journey.NoAnswerWays()[0]).OnTapped()
+	}
+	if canvas := f.desk.Window().Canvas(); xwidget.HasTyping(canvas) {
+		xwidget.AskToDiscard(canvas, record)
+		return
+	}
+	record()
+}

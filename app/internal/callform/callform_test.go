@@ -1,0 +1,195 @@
+package callform_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"fyne.io/fyne/v2"
+	"fyne.io/fyne/v2/test"
+
+	"settle.example/settle/app/internal/callform"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+// stay is Ada's 4 weeks with Beth, who is also a lead. Graham drives her and is her buddy. Nothing is recorded after the booking.
+type stay struct {
+	*storetest.World
+	lead, host, volunteer *storetest.Computer
+	ada, booking          m.ID
+	nights                m.Range
+	desk                  *uitest.Desk
+}
+
+func newStay(t *testing.T, daysAfterLanding int) *stay {
+	test.NewTempApp(t)
+	s := &stay{World: &storetest.World{T: t, Now: markettest.Start, Tick: time.Second}}
+	f := markettest.Founding(m.DateOf(s.Now))
+	founding := sqlite.Founding{System: f.System, Person: f.Person, Org: f.Org, Roles: f.Roles | m.RoleLead, Rehearsal: true, Orgs: f.Orgs, Cap: f.Cap}
+	s.lead = s.Add(sqlite.Found(t.Context(), t.TempDir(), founding, s.Options()))
+	s.host = s.Invite(s.lead, m.InvitePerson{Name: "Beth Carver", Org: f.Org, Roles: m.RoleHost | m.RoleLead})
+	s.volunteer = s.Invite(s.lead, m.InvitePerson{Name: "Graham Tull", Org: f.Org, Roles: m.RoleVolunteer})
+	s.Do(s.lead, m.ChooseSteps{Short: true})
+
+	lands := s.Now.AddDate(0, 0, 20)
+	s.nights = m.Range{From: m.DateOf(lands), To: m.DateOf(lands) + 28}
+	s.ada = s.Do(s.lead, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: f.Org, Group: "nurse", At: m.InstantOf(lands), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: "Ada", Family: "Alder", Phone: "07700 900052"},
+	}).Began[0]
+	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Name: "Pat Example"})
+	s.book()
+	for _, offer := range []m.OfferFacts{{Kind: m.OfferPickup, Airports: []string{"LHR"}, Capacity: 1}, {Kind: m.OfferBuddy, Capacity: 1}} {
+		ask := m.AskVolunteer{Offer: s.Do(s.volunteer, m.MakeOffer{Facts: offer}).Began[0], Arrival: s.ada}
+		s.Do(s.volunteer, m.AcceptPairing{Pairing: s.Do(s.lead, ask).Began[0]})
+	}
+	s.Now = lands.AddDate(0, 0, daysAfterLanding)
+	return s
+}
+
+func (s *stay) book() {
+	home := s.Do(s.host, m.AddHome{LodgerLimit: 2, Address: "1 Mill Lane, Guildford"}).Began[0]
+	checked := m.DateOf(s.Now) - 5
+	room := s.Do(s.host, m.ListRoom{
+		Facts: m.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Shared: m.SharedYes,
+			Included: m.IncludesBills, Guests: 1, Household: m.Household{Adults: 2}, Guards: m.Furnished,
+		},
+		Words: m.RoomWords{Title: "Attic"}, Week: 9800, Live: true,
+		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
+	}).Began[0]
+	s.booking = s.Do(s.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{s.ada}, Dates: s.nights}).Began[0]
+	s.Do(s.host, m.AcceptBooking{Booking: s.booking})
+	s.Do(s.lead, m.ConfirmBooking{Booking: s.booking})
+}
+
+func (s *stay) open(as *storetest.Computer, step string) fyne.CanvasObject {
+	s.desk = uitest.New(s.T)
+	s.desk.Time = s.Now
+	s.desk.Do = func(c m.Command) (m.Receipt, error) { return as.Do(s.T.Context(), c) }
+	callform.Open(s.desk, as, s.ada, step)
+	expect.Len(s.T, s.desk.Failed, 0)
+	return s.desk.Dialogs[0].Content
+}
+
+// answer takes part of each question, followed by its answer.
+func (s *stay) answer(pairs ...string) {
+	for pair := range slices.Chunk(pairs, 2) {
+		field := uitest.Find(s.desk.Dialogs[0].Content, func(f *xwidget.Field) bool { return strings.Contains(f.Label, pair[0]) })
+		switch control := field.Control.(type) {
+		case *xwidget.RadioGroup:
+			for range control.Options {
+				if control.Value() != pair[1] {
+					control.TypedKey(&fyne.KeyEvent{Name: fyne.KeyRight})
+				}
+			}
+			expect.Equal(s.T, control.Value(), pair[1])
+		case *xwidget.DateField:
+			control.SetText(pair[1])
+		}
+	}
+}
+
+func (s *stay) save() (closed bool) {
+	s.desk.Dialogs[0].Verbs[1].Do()
+	return s.desk.Dialogs[0].Closed
+}
+
+func (s *stay) booked() m.BookingDetail {
+	b, err := s.lead.BookingDetail(s.T.Context(), s.booking)
+	expect.NoError(s.T, err)
+	return b
+}
+
+// home returns the titles of the lead's tasks that are not quiet.
+func (s *stay) home() (titles string) {
+	agenda, err := s.lead.Agenda(s.T.Context(), today.Query{Every: true, Current: true, Limit: 50})
+	expect.NoError(s.T, err)
+	for _, task := range agenda.Tasks {
+		titles += task.Title + "\n"
+	}
+	return titles
+}
+
+func TestOnlyWhatIsAnsweredIsSaved(t *testing.T) {
+	s := newStay(t, 2)
+	expect.Contains(t, s.home(), "Check that Ada Alder has arrived safely")
+	expect.Lacks(t, s.home(), "Did Ada Alder arrive")
+	form := s.open(s.lead, catchup.First)
+	uitest.Wants(t, form, "07700 900052", "move in with Beth Carver", "Graham Tull meet", "feel safe", "right to rent")
+	uitest.Lacks(t, form, "induction", "buddy", "move out")
+	s.answer("move in", "Not coming")
+	uitest.Button(form, "Clear answers").OnTapped()
+	s.answer("airport", "Yes", "feel safe", "Yes", "stay going", "Badly")
+	expect.Equal(t, s.save(), true)
+
+	expect.Equal(t, s.booked().State, m.StateConfirmed)
+	expect.Lacks(t, s.home(), "arrived safely")
+	expect.Contains(t, s.home(), "Did Ada Alder arrive")
+	expect.Contains(t, s.home(), "Talk to Ada Alder about their stay")
+	uitest.Lacks(t, s.open(s.lead, catchup.First), "airport", "feel safe")
+}
+
+func TestSafetyIsSavedOnceWhateverElseIsRefused(t *testing.T) {
+	s := newStay(t, 2)
+	s.open(s.lead, catchup.First)
+	s.answer("move in", "Another day", "First night", s.nights.To.Long(), "feel safe", "No", "right to rent", "Another day")
+	expect.Equal(t, s.save(), false)
+	expect.Equal(t, s.desk.Dialogs[1].Title, "A safety incident has been opened")
+	expect.Contains(t, s.home(), "arrived safely")
+
+	s.answer("First night", (s.nights.From + 1).Long(), "right to rent", "Not yet")
+	expect.Equal(t, s.save(), true)
+	expect.Equal(t, s.booked().ArrivedOn, s.nights.From+1)
+	expect.Equal(t, strings.Count(s.home(), "Safety incident"), 1)
+	expect.Len(t, s.desk.Dialogs, 2)
+}
+
+func TestAGuestWhoHasNotMovedInKeepsTheirCall(t *testing.T) {
+	s := newStay(t, 2)
+	s.open(s.lead, catchup.First)
+	s.answer("move in", "Not yet")
+	s.save()
+	expect.Equal(t, s.desk.Routes, []ui.Route{ui.ToID(ui.PageBooking, s.booking)})
+	expect.Contains(t, s.home(), "arrived safely")
+}
+
+func TestOneLateCallRecordsAWholeStay(t *testing.T) {
+	s := newStay(t, 29)
+	s.open(s.lead, catchup.FourWeeks)
+	s.answer("move in", "Yes", "airport", "Yes", "feel safe", "Yes", "right to rent", "Another day", "buddy", "Met", "induction", "Yes",
+		"guardian", "Not yet", "next home", "Found", "Moving date", s.nights.To.Long(), "guarantor", "Not needed", "move out", "Yes")
+	expect.Equal(t, s.save(), false)
+	expect.Equal(t, s.booked().State, m.StateArrived, "the departure waits for the check")
+
+	s.answer("right to rent", "Yes")
+	expect.Equal(t, s.save(), true)
+	expect.Equal(t, s.booked().State, m.StateCompleted)
+	expect.Len(t, s.booked().Fold.Checks, 1)
+	expect.Equal(t, strings.Count(s.home(), "Ada"), 1, s.home())
+	expect.Contains(t, s.home(), "Freedom to Speak Up")
+}
+
+func TestEachCallerOnlyGetsTheirOwnQuestions(t *testing.T) {
+	s := newStay(t, 28)
+	form := s.open(s.host, catchup.FourWeeks)
+	uitest.Wants(t, form, "You are their host", "move in")
+	uitest.Lacks(t, form, "feel safe")
+
+	s.Do(s.lead, m.NameTeam{Arrival: s.ada, Role: m.TeamPastoral, Person: s.volunteer.Person})
+	expect.Contains(t, s.home(), "has no home recorded")
+	form = s.open(s.volunteer, catchup.FourWeeks)
+	uitest.Lacks(t, form, "feel safe", "Beth", "right to rent", "induction")
+	s.answer("guardian", "Yes", "next home", "Looking")
+	expect.Equal(t, s.save(), true)
+}

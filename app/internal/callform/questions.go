@@ -1,0 +1,328 @@
+package callform
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// question is a row of options, each of which stands for a value.
+type question[T comparable] struct {
+	*xwidget.Field
+	group  *xwidget.RadioGroup
+	values []T
+	row    *fyne.Container
+}
+
+type option[T comparable] struct {
+	value T
+	label string
+}
+
+// ask adds a question with nothing selected.
+func ask[T comparable](f *form, label, hint string, options ...option[T]) *question[T] {
+	q := &question[T]{group: xwidget.NewRadioGroup(nil, nil)}
+	q.group.Inline = true
+	for _, o := range options {
+		q.values = append(q.values, o.value)
+		q.group.Options = append(q.group.Options, xwidget.Option{Value: o.label, Label: o.label})
+	}
+	q.Field = xwidget.NewField(label, hint, q.group)
+	q.row = xwidget.VBox(look.Space4, q.Field)
+	f.rows = append(f.rows, q.row)
+	f.choices = append(f.choices, q.group)
+	return q
+}
+
+func labelled[T interface {
+	comparable
+	Label() string
+}](values ...T) (all []option[T]) {
+	for _, value := range values {
+		all = append(all, option[T]{value, value.Label()})
+	}
+	return all
+}
+
+func (q *question[T]) answered() bool { return q.group.Selected >= 0 }
+
+// value is zero while the question is unanswered.
+func (q *question[T]) value() (value T) {
+	if q.answered() {
+		return q.values[q.group.Selected]
+	}
+	return value
+}
+
+// reveal shows something below the question while it has one answer.
+func (q *question[T]) reveal(when T, extra fyne.CanvasObject) {
+	box := xwidget.Inset(0, 0, look.Space4, look.Space24, extra)
+	box.Hide()
+	q.row.Add(box)
+	earlier := q.group.OnChanged
+	q.group.OnChanged = func(o xwidget.Option) {
+		if earlier != nil {
+			earlier(o)
+		}
+		box.Hidden = !q.answered() || q.value() != when
+		q.row.Refresh()
+	}
+}
+
+func (q *question[T]) warn(when T, words string) { q.reveal(when, xwidget.NewInsetText(words)) }
+
+func (f *form) record(command func() marketplace.Command, fields ...*xwidget.Field) {
+	f.answers = append(f.answers, &answer{fields: fields, command: command})
+}
+
+// dateField returns a field, and a function that reads it. That gives zero, and sets the error, if there is no date.
+func (f *form) dateField(label string) (*xwidget.Field, func() marketplace.Date) {
+	input := xwidget.NewDateField(nil)
+	input.Now = f.desk.Now
+	field := xwidget.NewField(label, "", input)
+	return field, func() marketplace.Date {
+		day, err := input.Value()
+		if field.Check(err) && day.IsZero() {
+			field.SetError("Enter the date")
+		}
+		return ui.DateIn(input)
+	}
+}
+
+// outcome is whether something that was planned for a day happened.
+type outcome uint8
+
+const (
+	onTheDay outcome = iota + 1
+	anotherDay
+	notYet
+	never
+)
+
+var whether = []option[outcome]{{onTheDay, "Yes"}, {anotherDay, "Another day"}, {notYet, "Not yet"}}
+
+// dayOf adds the field for another day. Its function gives zero unless the thing happened.
+func (f *form) dayOf(q *question[outcome], label string, planned marketplace.Date) (*xwidget.Field, func() marketplace.Date) {
+	field, typed := f.dateField(label)
+	q.reveal(anotherDay, field)
+	return field, func() marketplace.Date {
+		switch q.value() {
+		case onTheDay:
+			return planned
+		case anotherDay:
+			return typed()
+		}
+		return 0
+	}
+}
+
+func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
+
+func (f *form) booking() marketplace.BookingRow {
+	for _, b := range f.guest.Bookings {
+		if b.Booking == f.call.Stay.Booking {
+			return b
+		}
+	}
+	return marketplace.BookingRow{}
+}
+
+func (f *form) volunteer(p marketplace.JourneyPairing) string {
+	for _, row := range f.guest.Pairings {
+		if row.Pairing == p.Pairing && row.Volunteer != "" {
+			return row.Volunteer
+		}
+	}
+	return "the volunteer"
+}
+
+func (f *form) askMovingIn() {
+	if !f.call.MovingIn {
+		return
+	}
+	stay, options := f.call.Stay, whether
+	if !stay.Shared && !stay.Stopped { // a no-show ends everyone's booking, and the host hears of it
+		options = append(slices.Clip(options), option[outcome]{never, "Not coming"})
+	}
+	where := "into “" + f.booking().RoomTitle + "”"
+	if host := f.booking().HostName; host != "" {
+		where = "in with " + host
+	}
+	q := ask(f, "Did they move "+where+" on "+dayAndMonth(f.call.AtDoor())+"?", "", options...)
+	q.warn(notYet, "Check that they have somewhere to sleep tonight. When you save, the booking will open so that you can change its dates.")
+	q.warn(never, "The booking will end, and the host will be told. Check that they have somewhere to sleep tonight.")
+	field, day := f.dayOf(q, "First night", stay.Dates.From)
+	f.record(func() marketplace.Command {
+		f.stillComing = q.value() == notYet
+		if q.value() == never {
+			return marketplace.MarkNoShow{Booking: stay.Booking}
+		}
+		if on := day(); !on.IsZero() {
+			return marketplace.MarkArrived{Booking: stay.Booking, On: on}
+		}
+		return nil
+	}, q.Field, field)
+}
+
+func (f *form) askPickup() {
+	if f.call.Pickup.Pairing.IsZero() {
+		return
+	}
+	outcomes := []option[marketplace.PairingState]{{marketplace.PairingDone, "Yes"}, {marketplace.PairingNotDone, "No"}}
+	q := ask(f, "Did "+f.volunteer(f.call.Pickup)+" meet them at the airport?", "", outcomes...)
+	f.record(func() marketplace.Command {
+		if !q.answered() {
+			return nil
+		}
+		return f.call.PickupEnded(q.value())
+	}, q.Field)
+}
+
+var yesOrNo = []option[marketplace.Wish]{{marketplace.WishYes, "Yes"}, {marketplace.WishNo, "No"}}
+
+func (f *form) askFeelings() {
+	if !f.call.Feelings {
+		return
+	}
+	feelSafe, how := "Do they feel safe there?", "How is the stay going?"
+	if stay := f.call.Stay; !stay.LeftOn.IsZero() || stay.Dates.To < f.call.Journey.Today {
+		feelSafe, how = "Did they feel safe staying with "+cmp.Or(f.booking().HostName, "their host")+"?", "How did the stay go?"
+	}
+	safe := ask(f, feelSafe, "", yesOrNo...)
+	safe.warn(marketplace.WishNo, "This opens a safety incident and stops placements with the host. The host never sees the answers.")
+	going := ask(f, how, "", labelled(safety.GoingWell, safety.GoingOK, safety.GoingBadly)...)
+	again := ask(f, "Would they do it again?", "", yesOrNo...)
+	command := func() marketplace.Command {
+		said := f.call.BlankAnswers()
+		said.Safe, said.Going, said.Again = safe.value(), going.value(), again.value()
+		if said == f.call.BlankAnswers() {
+			return nil
+		}
+		return said
+	}
+	// These are saved first, whatever else goes wrong.
+	f.answers = slices.Insert(f.answers, 0, &answer{fields: []*xwidget.Field{safe.Field, going.Field, again.Field}, command: command})
+}
+
+func (f *form) askRightToRent() {
+	if len(f.call.Unchecked) == 0 {
+		return
+	}
+	whose := "their"
+	if len(f.call.Unchecked) > 1 || f.call.Unchecked[0] > 1 || f.call.Stay.Shared {
+		whose = "every adult’s"
+	}
+	label := "Did " + cmp.Or(f.booking().HostName, "the host") + " check " + whose + " right to rent on " + dayAndMonth(f.call.AtDoor()) + "?"
+	q := ask(f, label, "The host must have kept a dated copy. You cannot undo this.", whether...)
+	field, day := f.dayOf(q, "Date of the check", f.call.AtDoor())
+	f.record(func() marketplace.Command {
+		if on := day(); !on.IsZero() {
+			return marketplace.Batch{Commands: f.call.Checks(on)}
+		}
+		return nil
+	}, q.Field, field)
+}
+
+func (f *form) askBuddy() {
+	if f.call.Buddy.Pairing.IsZero() {
+		return
+	}
+	buddy := f.volunteer(f.call.Buddy)
+	q := ask(f, "Has their buddy, "+buddy+", been in touch this week?", "", []option[marketplace.ContactKind]{
+		{marketplace.ContactInPerson, "Met"},
+		{marketplace.ContactCall, "Phoned"},
+		{marketplace.ContactMessage, "Messaged"},
+		{marketplace.ContactMissed, "No"},
+	}...)
+	q.warn(marketplace.ContactMissed, "Remind "+buddy+", or ask whether they would like another buddy.")
+	f.record(func() marketplace.Command {
+		if !q.answered() {
+			return nil
+		}
+		return marketplace.LogContact{Pairing: f.call.Buddy.Pairing, How: q.value()}
+	}, q.Field)
+}
+
+func (f *form) askSteps() {
+	j := f.call.Journey
+	for _, step := range f.call.Steps {
+		q := ask(f, catchup.StepQuestion(step), "", option[bool]{true, "Yes"}, option[bool]{false, "Not yet"})
+		f.record(func() marketplace.Command {
+			if !q.value() {
+				return nil
+			}
+			return j.Tick(step, marketplace.StepDone, 0)
+		}, q.Field)
+	}
+}
+
+func (f *form) askNextHome() {
+	if !f.call.NextHome {
+		return
+	}
+	q := ask(f, "Have they found their next home?", "", labelled(marketplace.HomeFound, marketplace.HomeLooking, marketplace.HomeNotNeeded)...)
+	field, day := f.dateField("Moving date")
+	q.reveal(marketplace.HomeFound, field)
+	guarantor := ask(f, "Do they have a guarantor?", "", labelled(
+		marketplace.GuarantorAgreed, marketplace.GuarantorAsked, marketplace.GuarantorRefused, marketplace.GuarantorNotNeeded)...)
+	f.record(func() marketplace.Command {
+		if !q.answered() && !guarantor.answered() {
+			return nil
+		}
+		home := f.call.Journey.Home
+		home.State = cmp.Or(q.value(), home.State)
+		home.Guarantor = cmp.Or(guarantor.value(), home.Guarantor)
+		if q.value() == marketplace.HomeFound {
+			home.From = day()
+		}
+		if field.Error != "" {
+			return nil
+		}
+		return marketplace.PlanNextHome{Arrival: f.call.Journey.Arrival, Home: home}
+	}, q.Field, field, guarantor.Field)
+}
+
+func (f *form) askLeaving() {
+	if !f.call.Leaving {
+		return
+	}
+	stay, hint := f.call.Stay, ""
+	if len(f.call.Unchecked) > 0 {
+		hint = "After this, you cannot add a right to rent check."
+	}
+	q := ask(f, "Did they move out on "+dayAndMonth(stay.Dates.To)+"?", hint, whether...)
+	q.warn(notYet, "If they are staying longer, extend the booking so that the host is paid.")
+	field, day := f.dayOf(q, "Leaving date", stay.Dates.To)
+	f.record(func() marketplace.Command {
+		on := day()
+		if on.IsZero() || f.anyFailed() { // a check that was refused could not be corrected afterwards
+			return nil
+		}
+		return marketplace.MarkLeft{Booking: stay.Booking, On: on}
+	}, q.Field, field)
+}
+
+func (f *form) askNote() {
+	if len(f.notes.Readers) == 0 {
+		return
+	}
+	text := xwidget.NewTextArea(2, diary.MaxText)
+	field := xwidget.NewField("Note (optional)", f.notes.Advice, text)
+	f.rows = append(f.rows, field)
+	f.record(func() marketplace.Command {
+		if strings.TrimSpace(text.Text()) == "" {
+			return nil
+		}
+		return diary.Add{About: f.call.Journey.Arrival, Text: text.Text()}
+	}, field)
+}

@@ -1,0 +1,99 @@
+package callform
+
+import (
+	"slices"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// answer is the fields that one command records. Each is saved separately, so that a refusal loses no other answer.
+type answer struct {
+	fields []*xwidget.Field // the first shows a refusal
+	// command returns nil if the question is unanswered, or after setting an error on a field.
+	command func() marketplace.Command
+	saved   bool
+}
+
+func (a *answer) failed() bool {
+	return slices.ContainsFunc(a.fields, func(f *xwidget.Field) bool { return f.Error != "" })
+}
+
+func (a *answer) markSaved() {
+	a.saved = true
+	for _, field := range a.fields {
+		if control, ok := field.Control.(fyne.Disableable); ok {
+			control.Disable()
+		}
+		field.Hint = "Saved"
+		field.Refresh()
+	}
+}
+
+func (f *form) anyFailed() bool { return slices.ContainsFunc(f.answers, (*answer).failed) }
+
+func (f *form) save(done func(marketplace.Receipt), failed func(error)) {
+	closed := func(r marketplace.Receipt) {
+		done(r)
+		if f.stillComing {
+			f.desk.Go(ui.ToID(ui.PageBooking, f.call.Stay.Booking))
+			f.desk.Toast("Change the dates of this booking. The call will stay on your Home page.", nil)
+		}
+		f.explainIfUnsafe()
+	}
+	refused := func(err error) {
+		failed(err)
+		f.explainIfUnsafe()
+	}
+	f.saveEach(f.answers, func() {
+		switch {
+		case f.anyFailed():
+			refused(nil)
+		case f.stillComing:
+			closed(marketplace.Receipt{})
+		default:
+			// A batch has no Undo, which would leave the answers behind.
+			made := marketplace.Batch{Commands: []marketplace.Command{f.call.Journey.Tick(f.call.Step, marketplace.StepDone, 0)}}
+			f.desk.Try(made, "The call has been recorded.", closed, refused)
+		}
+	})
+}
+
+// saveEach saves one answer after another, because a departure needs the arrival before it.
+func (f *form) saveEach(answers []*answer, finished func()) {
+	if len(answers) == 0 {
+		finished()
+		return
+	}
+	a, next := answers[0], func() { f.saveEach(answers[1:], finished) }
+	var command marketplace.Command
+	if !a.saved {
+		command = a.command()
+	}
+	if command == nil {
+		next()
+		return
+	}
+	f.desk.Try(command, "", func(marketplace.Receipt) {
+		a.markSaved()
+		if said, ok := command.(safety.Answers); ok {
+			f.unsafe = said.Safe == marketplace.WishNo
+		}
+		next()
+	}, func(err error) {
+		a.fields[0].SetError(marketplace.Sentence(err))
+		next()
+	})
+}
+
+func (f *form) explainIfUnsafe() {
+	if f.unsafe {
+		f.unsafe = false
+		safetyforms.ExplainUnsafe(f.desk, f.src, f.call.BlankAnswers())
+	}
+}

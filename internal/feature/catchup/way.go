@@ -1,0 +1,109 @@
+package catchup
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Complete adds what takes the booking's whole history to know.
+func (c *Call) Complete(v marketplace.View) error {
+	if c.Stay.Booking.IsZero() {
+		return nil
+	}
+	room, err := v.RoomOfBooking(c.Stay.Booking)
+	if err != nil {
+		return err
+	}
+	c.OwnGuest = room.HostPerson() == v.Actor().Person
+	c.Unchecked = nil
+	if booking, ok := room.BookingByID(c.Stay.Booking); ok && c.RightToRent {
+		for _, check := range booking.AdultChecks(c.Journey.Today) {
+			if check.On.IsZero() {
+				c.Unchecked = append(c.Unchecked, check.Adult)
+			}
+		}
+	}
+	said, err := safety.FeedbackOn(v, c.Stay.Booking)
+	if err != nil {
+		return err
+	}
+	lastDay := min(c.Journey.Today, cmp.Or(c.Stay.LeftOn, c.Stay.Dates.To))
+	c.Feelings = said.ForGuest && !slices.ContainsFunc(said.Given, func(a safety.GivenAnswers) bool {
+		isTheirs := a.From == marketplace.SideGuest && a.Guest == c.Journey.Arrival && !a.Misfiled
+		return isTheirs && a.At.Date() > max(lastDay-week, c.Stay.Dates.From-1)
+	})
+	return nil
+}
+
+// AtDoor returns the day on which the guest reached the room, or was due to.
+func (c *Call) AtDoor() marketplace.Date {
+	firstNight := cmp.Or(c.Stay.ArrivedOn, c.Stay.Dates.From)
+	return min(marketplace.DayAtDoor(firstNight, c.Journey.Lands), c.Journey.Today)
+}
+
+// BlankAnswers returns the 3 questions, unanswered.
+func (c *Call) BlankAnswers() safety.Answers {
+	return safety.Answers{Booking: c.Stay.Booking, From: marketplace.SideGuest, Guest: c.Journey.Arrival}
+}
+
+// Checks records that the host checked each adult's right to rent.
+func (c *Call) Checks(on marketplace.Date) (all []marketplace.Command) {
+	for _, adult := range c.Unchecked {
+		all = append(all, marketplace.RecordRightToRent{Booking: c.Stay.Booking, On: on, ByHost: true, Adult: adult})
+	}
+	return all
+}
+
+// PickupEnded records whether the driver came.
+func (c *Call) PickupEnded(as marketplace.PairingState) marketplace.FinishPairing {
+	return marketplace.FinishPairing{Pairing: c.Pickup.Pairing, To: as, On: min(c.Journey.Lands.Date(), c.Journey.Today)}
+}
+
+// Label is for the button that opens a call's form.
+func Label(step string) string {
+	if step == First {
+		return "Record first call"
+	}
+	return "Record call"
+}
+
+// Way returns the commands for a completed call in which everything went as planned, and names what they are about.
+// Safety comes first, a check comes before the departure that would refuse it, and the call itself comes last.
+func (c *Call) Way() (way marketplace.Way, topics []string) {
+	var all marketplace.Batch
+	ask := func(open bool, topic string, commands ...marketplace.Command) {
+		if open {
+			topics = append(topics, topic)
+			all.Commands = append(all.Commands, commands...)
+		}
+	}
+	j, stay := c.Journey, c.Stay
+	ask(c.Feelings, "their stay", c.BlankAnswers())
+	ask(c.MovingIn, "moving in", marketplace.MarkArrived{Booking: stay.Booking, On: stay.Dates.From})
+	ask(!c.Pickup.Pairing.IsZero(), "the pickup", c.PickupEnded(marketplace.PairingDone))
+	ask(len(c.Unchecked) > 0, "the right to rent check", c.Checks(c.AtDoor())...)
+	ask(!c.Buddy.Pairing.IsZero(), "their buddy", marketplace.LogContact{Pairing: c.Buddy.Pairing, How: marketplace.ContactCall})
+	for _, step := range c.Steps {
+		ask(true, "starting work", j.Tick(step, marketplace.StepDone, 0))
+	}
+	ask(c.NextHome, "their next home", marketplace.PlanNextHome{Arrival: j.Arrival})
+	ask(c.Leaving, "moving out", marketplace.MarkLeft{Booking: stay.Booking, On: stay.Dates.To})
+	all.Commands = append(all.Commands, j.Tick(c.Step, marketplace.StepDone, 0))
+	return marketplace.Way{Label: Label(c.Step), Do: all, Open: true}, slices.Compact(topics)
+}
+
+// In returns the call that a task offers first, if it offers one.
+func In(t *marketplace.Task) (tick marketplace.TickStep, ok bool) {
+	if len(t.Ways()) == 0 {
+		return tick, false
+	}
+	all, _ := t.Ways()[0].Do.(marketplace.Batch)
+	if len(all.Commands) == 0 {
+		return tick, false
+	}
+	tick, _ = all.Commands[len(all.Commands)-1].(marketplace.TickStep)
+	return tick, IsCall(tick.Step)
+}

@@ -1,0 +1,186 @@
+package today
+
+import (
+	"slices"
+
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// This file alone decides which tasks are quiet. It names those that can be, so any other kind is always shown.
+
+const (
+	oldDays       = 14 // after which routine work that is late goes quiet
+	lookingDays   = 5  // before a stay ends, from which someone who is still looking for a home is shown again
+	worryingTries = 2  // unanswered calls
+)
+
+// lastingSteps never become old, because someone's visa, journey or only contact depends on them.
+var lastingSteps = []string{"osce_sat", "osce_passed", "right_to_work", marketplace.StepPack, "named_lead", "named_pastoral"}
+
+func (r *reader) isOld(day marketplace.Date) bool { return day+oldDays < r.today }
+
+// quietOfRecord is for a task that asks what happened to a booking. Hosts always see their own.
+func (r *reader) quietOfRecord(t *task, b *taskrows.Booking) marketplace.Quiet {
+	if b.Host == r.me.Person {
+		return ""
+	}
+	j := r.journeyOf(b.Arrival)
+	isCheck := t.kind == marketplace.TaskRightToRent
+	switch {
+	case isCheck && b.ArrivedOn.IsZero() && b.Dates.From > r.today && (j == nil || j.Lands.Date() > r.today && !j.InUK):
+		return marketplace.QuietNotYet
+	case j != nil && j.Tries.Count >= worryingTries:
+	case isCheck && r.isOld(b.Dates.To), !isCheck && r.isOld(t.due.Date()):
+		return marketplace.QuietOld
+	}
+	return ""
+}
+
+// quietOfStep is for one step, so that an old step cannot hide a new one in the same task.
+func (r *reader) quietOfStep(j *marketplace.Journey, s *marketplace.PlannedStep) marketplace.Quiet {
+	isWish := s.Key == stepBuddy || s.Helper != "" && slices.Contains(j.Answers.Help(), s.Helper)
+	isAboutHome := s.Key == stepNextHome || s.Key == stepGuarantor
+	switch {
+	case s.Changed != "", isWish, slices.Contains(lastingSteps, s.Key):
+	case s.IsCheckIn() && j.Tries.Count >= worryingTries:
+	case isAboutHome && j.Home.Guarantor == marketplace.GuarantorRefused:
+	case s.Key == stepNextHome && r.isStillLooking(j), r.waitsForCall(j, s):
+		return marketplace.QuietNotYet
+	case r.isOld(lastAsked(j, s)):
+		return marketplace.QuietOld
+	}
+	return ""
+}
+
+// lastAsked counts a step's age from the call that left it open, because it is then known not to have happened.
+func lastAsked(j *marketplace.Journey, s *marketplace.PlannedStep) marketplace.Date {
+	asked := s.Chased
+	if catchup.StepQuestion(s.Key) == "" {
+		return asked
+	}
+	for _, key := range []string{catchup.FourWeeks, catchup.SixMonths} {
+		if call := j.Step(key); call != nil {
+			asked = max(asked, call.On)
+		}
+	}
+	return asked
+}
+
+// waitsForCall reports whether the reader will be asked about a step in a 4-week call that is still to come.
+func (r *reader) waitsForCall(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+	if !j.Short || s.Planned || catchup.StepQuestion(s.Key) == "" {
+		return false
+	}
+	call := j.Step(catchup.FourWeeks)
+	return call != nil && call.Chased > r.today && call.Turn == s.Turn
+}
+
+func (r *reader) isStillLooking(j *marketplace.Journey) bool {
+	return j.Home.State == marketplace.HomeLooking && r.today < j.StayEnds-lookingDays
+}
+
+// quietOfNextHome keeps anyone who is known to have no home. After a while, silence only means that nobody recorded one.
+func (r *reader) quietOfNextHome(j *marketplace.Journey) marketplace.Quiet {
+	isUnhoused := j.Home.State == marketplace.HomeLooking || j.Home.State == marketplace.HomeFound
+	switch {
+	case j.Home.Guarantor == marketplace.GuarantorRefused, j.Tries.Count >= worryingTries:
+	case r.isStillLooking(j):
+		return marketplace.QuietNotYet
+	case !isUnhoused && r.isOld(j.StayEnds):
+		return marketplace.QuietOld
+	}
+	return ""
+}
+
+// quietOf gives a task's own reason, whatever other tasks there are.
+func (r *reader) quietOf(t *task) marketplace.Quiet {
+	switch t.kind {
+	case marketplace.TaskMarkArrived, marketplace.TaskMarkLeft, marketplace.TaskRightToRent:
+		return r.quietOfRecord(t, t.booking)
+	case marketplace.TaskJourneySteps:
+		return r.quietOfStep(r.journeyOf(t.arrival), t.step)
+	case taskNoNextHome:
+		return r.quietOfNextHome(r.journeyOf(t.arrival))
+	case marketplace.TaskFinishPairing:
+		isOwn := func(p taskrows.Pairing) bool { return p.ID == t.about && p.Volunteer == r.me.Person }
+		if r.isOld(t.due.Date()) && !slices.ContainsFunc(r.rows.Pairings, isOwn) {
+			return marketplace.QuietOld
+		}
+	}
+	return ""
+}
+
+// covers is the reader's tasks that can answer others. None of them is old or waiting.
+type covers struct {
+	phone   map[marketplace.ID]*task // by the request that it asks about
+	catchUp map[marketplace.ID]*task // by guest
+	waiting *task
+}
+
+// coverOf returns the task that answers t, or nil.
+func (r *reader) coverOf(t *task, all *covers) *task {
+	if t.asksForAnswer() || t.kind == marketplace.TaskAnswerChange {
+		if phone := all.phone[t.about]; phone != nil && phone.asks == t.kind && !t.own {
+			return phone
+		}
+		return nil
+	}
+	if t.step != nil && isCountedWish(r.journeyOf(t.arrival), t.step) {
+		return all.waiting
+	}
+	cover := all.catchUp[t.arrival]
+	switch {
+	case cover == nil || cover == t:
+	case t.kind == marketplace.TaskRightToRent && t.booking.Dates.To > r.today: // the host is breaking the law
+	case t.step != nil && asksAbout(cover.call, t.step), cover.call.Answers(t.kind, t.about):
+		return cover
+	}
+	return nil
+}
+
+func asksAbout(call *catchup.Call, s *marketplace.PlannedStep) bool {
+	return s.Key == call.Step || slices.Contains(call.Steps, s.Key) || s.Key == stepNextHome && call.NextHome
+}
+
+// quieten marks the quiet tasks. It runs once the tasks are ranked and are certainly the reader's,
+// so that nothing is covered by a task that they cannot see.
+func (r *reader) quieten() {
+	all := covers{phone: map[marketplace.ID]*task{}, catchUp: map[marketplace.ID]*task{}}
+	for i := range r.tasks {
+		t := &r.tasks[i]
+		t.quiet = r.quietOf(t)
+		switch {
+		case t.quiet != "":
+		case t.asks != "":
+			all.phone[t.about] = t
+		case t.kind == taskWaitingForHelp:
+			all.waiting = t
+		case t.call != nil && (all.catchUp[t.arrival] == nil || t.step == nil): // bad news is the better reason to phone
+			all.catchUp[t.arrival] = t
+		}
+	}
+	for i := range r.tasks {
+		t := &r.tasks[i]
+		cover := r.coverOf(t, &all)
+		if cover == nil {
+			continue
+		}
+		if t.quiet == "" {
+			cover.rank = min(cover.rank, t.rank)
+			cover.urgent = cover.urgent || t.urgent
+		}
+		t.quiet = marketplace.QuietCovered
+		cover.covering = true
+	}
+}
+
+func countQuiet(tasks []task, reason marketplace.Quiet) (n int) {
+	for i := range tasks {
+		if tasks[i].quiet == reason {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,183 @@
+package today
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+const (
+	stepBuddy     = "buddy_named"
+	stepNextHome  = "next_home"
+	stepGuarantor = "guarantor"
+)
+
+// callDue returns the call among some steps, or nil if there is none or it is old.
+func (r *reader) callDue(j *marketplace.Journey, steps []*marketplace.PlannedStep) *catchup.Call {
+	s := catchup.Latest(steps)
+	if s == nil || r.quietOfStep(j, s) != "" {
+		return nil
+	}
+	return catchup.Of(j, s.Key, r.me.Person)
+}
+
+// stepGroup is the same for steps that go quiet together, and so can share a task.
+type stepGroup struct {
+	quiet                  marketplace.Quiet
+	isCall, inCall, isWish bool
+}
+
+func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, call *catchup.Call) stepGroup {
+	return stepGroup{
+		quiet:  r.quietOfStep(j, s),
+		isCall: call != nil && s.Key == call.Step,
+		inCall: call != nil && asksAbout(call, s),
+		isWish: isCountedWish(j, s),
+	}
+}
+
+// addSteps gives each group of a person's steps one task.
+func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedStep, call *catchup.Call) {
+	for further := false; len(steps) > 0; further = true {
+		s := r.stepToName(j, steps)
+		group, before := r.groupOf(j, s, call), len(steps)
+		checksIn := false
+		steps = slices.DeleteFunc(steps, func(other *marketplace.PlannedStep) bool {
+			shares := r.groupOf(j, other, call) == group
+			checksIn = checksIn || shares && other.IsCheckIn()
+			return shares
+		})
+		more := before - len(steps) - 1
+		t := task{
+			kind: marketplace.TaskJourneySteps, about: j.Arrival, arrival: j.Arrival, due: startOf(s.Due+1) - 60,
+			urgent: r.isLastMinute(j, s), step: s, further: further,
+		}
+		if group.isCall {
+			t.call = call
+		}
+		r.add(t, func() text { return r.stepText(j, s, more, checksIn) })
+	}
+}
+
+// stepToName prefers a step whose details have changed, then a required one, then the oldest.
+func (r *reader) stepToName(j *marketplace.Journey, steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
+	place := func(s *marketplace.PlannedStep) int {
+		return slices.Index([]bool{r.isLastMinute(j, s), s.Changed != "", s.Floor, true}, true)
+	}
+	return slices.MinFunc(steps, func(x, y *marketplace.PlannedStep) int { return place(x) - place(y) })
+}
+
+func (r *reader) isLastMinute(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+	return s.Key == marketplace.StepPack && s.Changed != "" && r.mayBeTravelling(j)
+}
+
+var callTitles = map[string]string{
+	catchup.First:     "Check that %s has arrived safely",
+	catchup.FourWeeks: "Catch up with %s after 4 weeks",
+	catchup.SixMonths: "Catch up with %s after 6 months",
+}
+
+func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, more int, checksIn bool) text {
+	name := r.ArrivalName(j.Arrival)
+	t := text{title: name + ": " + s.Title, detail: s.Note(j.Today) + "."}
+	if catchup.IsCall(s.Key) {
+		t.title = fmt.Sprintf(callTitles[s.Key], name)
+	}
+	if r.isLastMinute(j, s) {
+		t.detail += " Phone them too, because they may be travelling."
+	}
+	if more > 0 {
+		t.detail += " " + plural.Count(more, "more step is due.", "more steps are due.")
+	}
+	if r.waitsForCall(j, s) {
+		t.detail += " You can ask about this in the 4-week call."
+	}
+	if way := j.WayTo(s.Key); way.Do != nil {
+		t.ways = []marketplace.Way{way, marketplace.SeeJourney(j.Arrival)}
+	}
+	if s.IsCheckIn() && t.ways != nil {
+		t.ways = append(t.ways, j.NoAnswerWays()[0])
+	}
+	if checksIn {
+		t.detail = sentences(t.detail, j.Tries.Words(j.Today))
+	}
+	return t
+}
+
+// offerCall puts a call before a task's other ways, which stay for scripts.
+func (r *reader) offerCall(t *task, w *text) {
+	j := t.call.Journey
+	if !j.MayTick {
+		return
+	}
+	_ = t.call.Complete(r.View()) // one unreadable booking must not hide every task, and the form reports the error
+	way, topics := t.call.Way()
+	w.ways = slices.Insert(w.ways, 0, way)
+	if t.step == nil {
+		w.also = "Their catch-up is also due."
+	} else if len(topics) > 0 {
+		w.also = "Ask about " + plural.And(topics) + "."
+	}
+}
+
+// firstCallDays is how long a first call stays among today's tasks. It covers a lead who works 2 days a week.
+const firstCallDays = 3
+
+// urgencyOfCall puts a call above other steps, because it is how a lead learns that someone is missing.
+func (r *reader) urgencyOfCall(t *task) urgency {
+	justLanded := t.call.Step == catchup.First && r.today <= t.step.Due+firstCallDays
+	if justLanded || t.call.Journey.Tries.Count >= worryingTries {
+		return dueToday
+	}
+	return followUp
+}
+
+func peopleWithSteps(tasks []task) int {
+	people := map[marketplace.ID]bool{}
+	for i := range tasks {
+		if t := &tasks[i]; t.step != nil {
+			people[t.arrival] = true
+		}
+	}
+	return len(people)
+}
+
+// fewJourneys is how many people keep their own tasks for steps in a short list. The rest share one.
+const fewJourneys = 3
+
+// shareSteps stops routine steps from filling a list that is cut short.
+func shareSteps(tasks []task) []task {
+	var people []*task
+	for i := range tasks {
+		if t := &tasks[i]; t.step != nil && !t.further && t.rank > int(tonight) {
+			people = append(people, t)
+		}
+	}
+	more := len(people) - fewJourneys
+	if more < 2 {
+		return tasks
+	}
+	slices.SortFunc(people, func(x, y *task) int { return cmp.Or(cmp.Compare(x.due, y.due), x.found-y.found) })
+	sharing := make(map[marketplace.ID]bool, more)
+	for _, t := range people[fewJourneys:] {
+		sharing[t.arrival] = true
+	}
+	next := people[fewJourneys]
+	shared := task{kind: next.kind, arrival: next.arrival, due: next.due + 1, rank: int(routine), quiet: next.quiet}
+	shared.words = func() text {
+		return text{title: plural.Number(more) + " more people have steps due", detail: "Open the full list to see them all."}
+	}
+	tasks = slices.DeleteFunc(tasks, func(t task) bool {
+		shares := t.step != nil && !t.urgent && sharing[t.arrival]
+		if shares && t.quiet == "" {
+			shared.quiet = ""
+		}
+		return shares
+	})
+	at, _ := slices.BinarySearchFunc(tasks, shared, compareTasks)
+	return slices.Insert(tasks, at, shared)
+}

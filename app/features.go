@@ -1,6 +1,7 @@
 package app
 
 import (
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/callform"
@@ -69,6 +70,7 @@ var (
 	_ accesslog.Recorder        = data{}
 	_ assess.LeaverSource       = data{}
 	_ asplanned.Source          = data{}
+	_ probable.NightsSource = data{}
 	_ report.CaveatSource       = data{}
 	_ callform.Source           = data{}
 	_ caution.Source            = data{}

@@ -54,6 +54,13 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.act(m.ConfirmBooking{Booking: booking})
 		return guest
 	},
+	"unrecorded": func(u *randomUser) m.ID {
+		staying := m.BookingFilter{States: []m.BookingState{m.StateArrived}, GuestOrg: u.shell.Me().Org}
+		for _, b := range must(u.store.Bookings(u.t.Context(), staying)) {
+			u.act(m.UndoArrival{Booking: b.Booking})
+		}
+		return m.ID{}
+	},
 	"two-rooms": func(u *randomUser) m.ID {
 		guest := u.addArrival()
 		first := u.book(guest)

@@ -117,7 +117,7 @@ func TestBothVariantsNameTheSameColours(t *testing.T) {
 	for _, p := range look.Pairs() {
 		names[p.Text], names[p.Ground] = true, true
 	}
-	for _, n := range []fyne.ThemeColorName{look.ColorBorder, look.ColorScrim, look.ColorSkeleton, look.ColorGhost, look.ColorGridLine, look.ColorMark} {
+	for _, n := range []fyne.ThemeColorName{look.ColorBorder, look.ColorScrim, look.ColorSkeleton, look.ColorGhost, look.ColorPending, look.ColorGridLine, look.ColorMark} {
 		names[n] = true
 	}
 	for i := range look.Series {

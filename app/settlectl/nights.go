@@ -4,6 +4,7 @@ import (
 	"io"
 	"strings"
 
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/sqlite"
@@ -29,16 +30,18 @@ func (c *nightsCmd) Run(e *env) error {
 		if len(whole) > 0 {
 			l.Whole = whole[0]
 		}
-		if l.Caveats, err = s.Caveats(e.ctx, f); err != nil {
+		unrecorded, err := s.UnrecordedNights(e.ctx, f)
+		if err != nil {
 			return err
 		}
+		l.Caveats, l.UnrecordedByMonth = unrecorded.Caveats, unrecorded.ByMonth
 		if late := l.Late(); late != "" && c.Format == "csv" { // which holds the table alone
 			e.say("%s", late)
 		}
 		if notes := l.SavingNotes(); len(notes) > 0 && c.Format == "csv" {
 			e.say("%s", strings.Join(notes, " "))
 		}
-		err = c.deliver(e, func(w io.Writer) error { return c.write(w, l, help) })
+		err = c.deliver(e, func(w io.Writer) error { return c.write(w, l, help, unrecorded) })
 		if err != nil || c.Format == "json" && c.Out == "" {
 			return err
 		}
@@ -48,6 +51,9 @@ func (c *nightsCmd) Run(e *env) error {
 		if l.Caveats.Unrecorded.Nights > 0 {
 			e.say("To list and record the confirmed stays that are not counted, run %s.", words("arrived"))
 		}
+		if l.Internal {
+			e.warn(unrecorded.Whose(l.Org))
+		}
 		if l.Caveats.Unfinished > 0 {
 			e.say("To list and record the departures that are missing, run %s.", words("left"))
 		}
@@ -55,10 +61,10 @@ func (c *nightsCmd) Run(e *env) error {
 	})
 }
 
-func (c *nightsCmd) write(w io.Writer, l report.Ledger, help report.Help) error {
+func (c *nightsCmd) write(w io.Writer, l report.Ledger, help report.Help, unrecorded probable.Nights) error {
 	switch c.Format {
 	case "json":
-		return writeNights(w, l, help)
+		return writeNights(w, l, help, unrecorded)
 	case "csv", "table": // scripts expect one table
 		return c.writeReport(w, report.Nights(l))
 	}
@@ -79,6 +85,10 @@ type nightsOut struct {
 
 	SavingNotes []string `json:"saving_notes"`
 	Uncapped    *int     `json:"uncapped_nights"`
+
+	// Only in an internal report.
+	UnrecordedByMonth map[string]int `json:"unrecorded_by_month,omitzero"`
+	UnrecordedByOrg map[string]int `json:"unrecorded_by_guest_org,omitzero"`
 }
 
 type nightsRowOut struct {
@@ -94,7 +104,7 @@ type nightsRowOut struct {
 	Saving   *int64 `json:"saving_pence"`
 }
 
-func writeNights(w io.Writer, l report.Ledger, help report.Help) error {
+func writeNights(w io.Writer, l report.Ledger, help report.Help, unrecorded probable.Nights) error {
 	rows, total, suppressed := l.Published()
 	out := nightsOut{
 		Rows: []nightsRowOut{}, Total: number(total.Nights), Planned: number(total.Planned), Saving: number(total.Saving), Suppressed: suppressed,
@@ -106,6 +116,10 @@ func writeNights(w io.Writer, l report.Ledger, help report.Help) error {
 	out.SavingNotes = list(l.SavingNotes())
 	if l.Internal {
 		out.Uncapped = &l.Whole.Uncapped
+		out.UnrecordedByMonth, out.UnrecordedByOrg = map[string]int{}, unrecorded.ByTrust
+		for first, nights := range unrecorded.ByMonth {
+			out.UnrecordedByMonth[first.Time().Format("2006-01")] = nights
+		}
 	}
 	for _, r := range rows {
 		o := nightsRowOut{

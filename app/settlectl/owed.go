@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -23,6 +24,8 @@ type owedCmd struct {
 	Org   organisation `placeholder:"TRUST" help:"The trust to show. Default: your organisation."`
 	Out   string       `placeholder:"FILE" type:"path" xor:"action" help:"Also export the list to a file. The name must end in .xlsx, .csv, .pdf or .html. Settle records the export, and shows later changes as adjustments in the next one."`
 	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
+
+	AsPlanned bool `help:"With --out, include confirmed stays whose arrival nobody has recorded, and record those arrivals as booked. Any stays that are in doubt are named and left out."`
 
 	Copy        bool             `help:"With --out, save a copy of the list that was exported. This does not change any list."`
 	Months      bool             `xor:"action" help:"Show whether each month has been sent, changed or paid."`
@@ -92,26 +95,39 @@ func (c *owedCmd) Run(e *env) error {
 		if c.Copy {
 			return c.saveCopy(e, s, me, m)
 		}
-		if c.Out != "" {
-			if err := c.export(e, s, me, m); err != nil {
-				return err
-			}
-			if !m.List.Before.IsZero() && m.List.New > 0 {
-				e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
-			}
+		return c.exportAndPrint(e, s, me, m)
+	})
+}
+
+func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (err error) {
+		var planned []plannedRentOut
+		if c.AsPlanned {
+			m, planned, err = c.exportAsPlanned(e, s, me, m)
+		} else if c.Out != "" {
+			err = c.export(e, s, me, m, m.List)
+		}
+		if err != nil {
+			return err
+		}
+		if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
+			e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
 		}
 		if c.Out == "" && m.MayBePaidOutside() {
 			e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
 		}
 		e.warn(append(m.Warnings(), m.ListNotes()...)...)
-		return printOwed(e, m)
-	})
+		if len(m.Additions) > 0 && !c.AsPlanned {
+			e.say("To include the stays that went as booked, run: %s", commandLine(rentpaid.CheckAndExport{Org: m.Org, Month: m.Days.From}))
+		}
+		return printOwed(e, m, planned)
 }
 
 func (c *owedCmd) checkFlags() error {
 	switch {
 	case c.Copy && c.Out == "":
 		return errors.New("--copy needs --out FILE")
+	case c.AsPlanned && (c.Out == "" || c.Copy):
+		return errors.New("--as-planned needs --out FILE, and cannot be used with --copy")
 	case c.AndEarlier && !c.PaidOutside && c.Paid.IsZero():
 		return errors.New("--and-earlier needs --paid or --paid-outside")
 	case len(c.Except) > 0 && c.Paid.IsZero():
@@ -129,7 +145,7 @@ func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *paymen
 	if err != nil {
 		return err
 	}
-	if err := c.export(e, s, me, recorded); err != nil {
+	if err := c.export(e, s, me, recorded, recorded.List); err != nil {
 		return err
 	}
 	sum := recorded.Balances().Total()
@@ -142,7 +158,7 @@ func (c *owedCmd) saveCopy(e *env, s *sqlite.Store, me marketplace.Me, m *paymen
 }
 
 // export keeps the file only if both the access log and the list were recorded.
-func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) error {
+func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month, record marketplace.Command) error {
 	write := m.Writer(report.FormatOf(c.Out), c.By == "stay", me.System, e.time())
 	if write == nil {
 		return usageError{errors.New("the file name for --out must end in .xlsx, .csv, .pdf or .html")}
@@ -155,7 +171,7 @@ func (c *owedCmd) export(e *env, s *sqlite.Store, me marketplace.Me, m *payment.
 	}
 	logged := accesslog.Of(accesslog.RentOwed, m.People()).Recording(e.ctx, s, write)
 	return wholefile.WriteThen(e.ctx, c.Out, c.Out, logged, func(ctx context.Context) error {
-		_, err := s.Do(ctx, m.List)
+		_, err := s.Do(ctx, record)
 		return err
 	})
 }
@@ -186,7 +202,7 @@ func printAdjustments(p *paper, m *payment.Month) {
 	}
 }
 
-func printOwed(e *env, m *payment.Month) error {
+func printOwed(e *env, m *payment.Month, planned []plannedRentOut) error {
 	var checks []string
 	for _, c := range m.Checks() {
 		checks = append(checks, c.Text)
@@ -219,9 +235,13 @@ func printOwed(e *env, m *payment.Month) error {
 
 		toPayOut
 		Payees []payeeOut `json:"payees"`
+
+LeftOut marketplace.Pence `json:"not_recorded_pence"`
+Planned []plannedRentOut `json:"as_planned,omitzero"`
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
 		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil, toPayOf(balances.Total()), payeesOf(balances),
+		rentpaid.Added(m.Additions), planned,
 	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		if len(balances) > 0 && m.List.Refusal() == nil {

@@ -86,6 +86,8 @@ func commandLine(c marketplace.Command) string {
 	switch c := c.(type) {
 	case marketplace.RequestBooking:
 		return requestLine(c)
+	case rentpaid.CheckAndExport:
+		return words("owed --org", c.Org, "--month", c.Month.Time().Format("2006-01"), "--out FILE --as-planned")
 	case rentpaid.MarkNet:
 		return words("owed --org", c.Org, "--month", c.Held[0].First.Time().Format("2006-01"), "--paid DATE --net --host", c.Reference())
 	case rents.Shortfall:

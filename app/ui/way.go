@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
@@ -132,6 +133,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		return ToID(PageBooking, c.Booking).Set("do", "correct"), true
 	case marketplace.MoveBooking:
 		return ToID(PageBooking, c.Booking).Set("do", "rehouse"), true
+	case rentpaid.CheckAndExport:
+		return To(PagePayments).Set("org", c.Org).Set("month", c.Month.Time().Format("2006-01")).Set("do", "export"), true
 	case marketplace.ChangeRoom:
 		return ToID(PageListRoom, c.Room).Set("step", "safety"), true
 	case marketplace.InvitePerson:

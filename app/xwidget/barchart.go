@@ -35,6 +35,12 @@ func (c *BarChart) SetGhost(s Series) {
 	c.Refresh()
 }
 
+// SetPending draws a lighter bar on top of the first series, for figures that are not certain yet.
+func (c *BarChart) SetPending(s Series) {
+	c.pending = s
+	c.Refresh()
+}
+
 // SetData replaces labels and figures.
 func (c *BarChart) SetData(labels []string, series ...Series) {
 	c.Labels, c.Series, c.at = labels, series, -1
@@ -53,6 +59,7 @@ type barRenderer struct {
 	c          *BarChart
 	axes       axes
 	capacities []*canvas.Rectangle
+	pending []*canvas.Rectangle
 	bars       []*canvas.Rectangle
 	tip        tooltip
 }
@@ -74,6 +81,11 @@ func (r *barRenderer) Layout(size fyne.Size) {
 			r.capacities[i].Hidden = h <= 0
 			setStrokedBounds(r.capacities[i], x, base-h, w*float32(bars), h)
 		}
+		if i < len(r.pending) {
+			h := snap(a.h * float32(c.pendingTop(i)/top))
+			r.pending[i].Hidden = h <= 0
+			setStrokedBounds(r.pending[i], x, base-h, w, h)
+		}
 		for n := range c.Series {
 			h := snap(a.h * float32(c.Series[n].value(i)/top))
 			setBounds(r.bars[i*bars+n], x+float32(n)*w, base-h, w-min(2, float32(bars-1)*2), h)
@@ -81,7 +93,7 @@ func (r *barRenderer) Layout(size fyne.Size) {
 	}
 	r.tip.hide()
 	if c.at >= 0 && c.at < len(c.Labels) {
-		most := c.capacity.value(c.at)
+		most := max(c.capacity.value(c.at), c.pendingTop(c.at))
 		for _, s := range c.Series {
 			most = max(most, s.value(c.at))
 		}
@@ -92,17 +104,9 @@ func (r *barRenderer) Layout(size fyne.Size) {
 func (r *barRenderer) Refresh() {
 	c := r.c
 	r.objects = append(r.objects[:0], r.axes.refresh(&c.plot)...)
-	ghosts := 0
-	if c.capacity.Values != nil {
-		ghosts = len(c.Labels)
-	}
-	r.capacities = growRects(r.capacities, ghosts, 0)
+	r.capacities = r.paleBars(r.capacities, c.capacity, look.ColorGhost)
+	r.pending = r.paleBars(r.pending, c.pending, look.ColorPending)
 	r.bars = growRects(r.bars, len(c.Labels)*max(1, len(c.Series)), 0)
-	for _, g := range r.capacities {
-		g.TopLeftCornerRadius, g.TopRightCornerRadius = look.ControlRadius, look.ControlRadius
-		paint(g, c.themeColour(look.ColorGhost), c.themeColour(look.SeriesColor(0)), ghostOutline)
-		r.objects = append(r.objects, g)
-	}
 	for i, b := range r.bars {
 		n := i % max(1, len(c.Series))
 		name := look.SeriesColor(n)
@@ -116,4 +120,18 @@ func (r *barRenderer) Refresh() {
 	r.objects = append(r.objects, r.tip.background, r.tip.text)
 	r.Layout(c.Size())
 	canvas.Refresh(c)
+}
+
+// paleBars adds an outlined bar for each category, if the series has any values.
+func (r *barRenderer) paleBars(bars []*canvas.Rectangle, s Series, fill fyne.ThemeColorName) []*canvas.Rectangle {
+	if s.Values == nil {
+		return nil
+	}
+	bars = growRects(bars, len(r.c.Labels), 0)
+	for _, b := range bars {
+		b.TopLeftCornerRadius, b.TopRightCornerRadius = look.ControlRadius, look.ControlRadius
+		paint(b, r.c.themeColour(fill), r.c.themeColour(look.SeriesColor(0)), ghostOutline)
+		r.objects = append(r.objects, b)
+	}
+	return bars
 }

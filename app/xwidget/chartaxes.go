@@ -24,6 +24,8 @@ type plot struct {
 	OnTapped func(i int)
 	// capacity is the capacity drawn behind the series.
 	capacity Series
+	// pending is drawn on top of the first series.
+	pending Series
 
 	at int
 }
@@ -38,7 +40,7 @@ func (p *plot) format(v float64) string {
 func (p *plot) scale() scale {
 	most := 0.0
 	for i := range p.Labels {
-		most = max(most, p.capacity.value(i))
+		most = max(most, p.capacity.value(i), p.pendingTop(i))
 		for _, s := range p.Series {
 			most = max(most, s.value(i))
 		}
@@ -55,6 +57,9 @@ func (p *plot) Table() Table {
 	for _, s := range p.Series {
 		t.Head = append(t.Head, s.Name)
 	}
+	if p.pending.Values != nil {
+		t.Head = append(t.Head, p.pending.Name)
+	}
 	if p.capacity.Values != nil {
 		t.Head = append(t.Head, p.capacity.Name)
 	}
@@ -62,6 +67,9 @@ func (p *plot) Table() Table {
 		row := []string{l}
 		for _, s := range p.Series {
 			row = append(row, p.format(s.value(i)))
+		}
+		if p.pending.Values != nil {
+			row = append(row, p.format(p.pending.value(i)))
 		}
 		if p.capacity.Values != nil {
 			row = append(row, p.format(p.capacity.value(i)))
@@ -89,7 +97,18 @@ func (p *plot) tip(i int) string {
 	if p.Unit != "" {
 		words += " " + p.Unit
 	}
+	if n := p.pending.value(i); n > 0 {
+		words += ". " + p.pending.Name + ": " + p.format(n)
+	}
 	return words
+}
+
+// pendingTop returns the value at which a category's pending bar ends, or 0 if it has none.
+func (p *plot) pendingTop(i int) float64 {
+	if len(p.Series) == 0 || p.pending.value(i) <= 0 {
+		return 0
+	}
+	return p.Series[0].value(i) + p.pending.value(i)
 }
 
 // AccessibilityLabel describes the highlighted category.
@@ -184,7 +203,7 @@ const (
 	plotLegend float32 = 30
 )
 
-func (p *plot) legend() bool { return len(p.Series) > 1 || p.capacity.Name != "" }
+func (p *plot) legend() bool { return len(p.Series) > 1 || p.capacity.Name != "" || p.pending.Name != "" }
 
 func (p *plot) area(size fyne.Size) area {
 	left := float32(0)
@@ -263,7 +282,7 @@ func (x *axes) refresh(p *plot) []fyne.CanvasObject {
 	}
 	for i, e := range entries {
 		paint(x.keys[i], p.themeColour(e.color), nil, 0)
-		if e.color == look.ColorGhost {
+		if e.color == look.ColorGhost || e.color == look.ColorPending {
 			paint(x.keys[i], p.themeColour(e.color), p.themeColour(look.SeriesColor(0)), ghostOutline)
 		}
 		write(x.names[i], e.name, p.themeColour(look.ColorSecondary))
@@ -285,6 +304,9 @@ func (p *plot) legendEntries() []legendEntry {
 	var all []legendEntry
 	for i, s := range p.Series {
 		all = append(all, legendEntry{s.Name, look.SeriesColor(i)})
+	}
+	if p.pending.Name != "" {
+		all = append(all, legendEntry{p.pending.Name, look.ColorPending})
 	}
 	if p.capacity.Name != "" {
 		all = append(all, legendEntry{p.capacity.Name, look.ColorGhost})

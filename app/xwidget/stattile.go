@@ -24,6 +24,8 @@ type StatTile struct {
 	Tone   look.Tone
 	// Compact puts the note beside the figure, for a wide and low tile.
 	Compact bool
+	// Aside is an extra line at the bottom, for what the figure leaves out.
+	Aside string
 }
 
 // NewStatTile returns a tile; tapped may be nil.
@@ -49,6 +51,9 @@ func (s *StatTile) AccessibilityLabel() string {
 	if s.Note != "" {
 		label += ", " + s.Note
 	}
+	if s.Aside != "" {
+		label += ", " + s.Aside
+	}
 	return label
 }
 
@@ -65,10 +70,11 @@ func (s *StatTile) CreateRenderer() fyne.WidgetRenderer {
 	r := &statRenderer{
 		s: s, background: canvas.NewRectangle(noColour), bar: canvas.NewRectangle(noColour), chevron: newIconImage(),
 		label: newText(look.TextBody, false), figure: newText(look.TextFigure, true), note: newText(look.TextCaption, false),
+		aside: newText(look.TextCaption, false),
 	}
 	r.background.CornerRadius = look.CardRadius
 	r.bar.BottomLeftCornerRadius, r.bar.BottomRightCornerRadius = look.CardRadius, look.CardRadius
-	r.objects = objects{r.background, r.bar, r.label, r.figure, r.note, r.chevron}
+	r.objects = objects{r.background, r.bar, r.label, r.figure, r.note, r.aside, r.chevron}
 	r.Refresh()
 	return r
 }
@@ -78,17 +84,25 @@ type statRenderer struct {
 	s                   *StatTile
 	background, bar     *canvas.Rectangle
 	label, figure, note *canvas.Text
-	chevron             *canvas.Image
+	aside *canvas.Text
+	chevron *canvas.Image
 }
 
-const statSide = look.PageGap
+const (
+statSide = look.PageGap
+statLine = 20
+)
 
 func (r *statRenderer) MinSize() fyne.Size {
 	w := max(90, ceil(r.figure.MinSize().Width))
+	size := fyne.NewSize(w+2*statSide, 124)
 	if r.s.Compact {
-		return fyne.NewSize(w+2*statSide, 84)
+		size.Height = 84
 	}
-	return fyne.NewSize(w+2*statSide, 124)
+	if r.s.Aside != "" {
+		size.Height += statLine
+	}
+	return size
 }
 
 func (r *statRenderer) Layout(size fyne.Size) {
@@ -110,7 +124,10 @@ func (r *statRenderer) Layout(size fyne.Size) {
 	r.note.Text = font{look.TextCaption, false}.display(s.Note, noteWidth)
 	setTextBounds(r.label, statSide, top, inner, 22)
 	setTextBounds(r.figure, statSide, top+22, inner, 48)
-	setTextBounds(r.note, noteLeft, noteTop, noteWidth, 20)
+	setTextBounds(r.note, noteLeft, noteTop, noteWidth, statLine)
+	asideWidth := max(0, size.Width-statSide-look.Space8)
+	r.aside.Text, r.aside.Hidden = font{look.TextCaption, false}.display(s.Aside, asideWidth), s.Aside == ""
+	setTextBounds(r.aside, statSide, noteTop+statLine, asideWidth, statLine)
 	setBounds(r.chevron, size.Width-statSide-12, top+3, 16, 16)
 }
 
@@ -128,6 +145,7 @@ func (r *statRenderer) Refresh() {
 	paint(r.background, background, border, 1)
 	paint(r.bar, bar, nil, 0)
 	r.label.Color, r.note.Color, r.figure.Color = quiet, quiet, figure
+	r.aside.Color = quiet
 	r.figure.Text = s.Figure
 	icon := look.IconChevronRight
 	if s.Disabled() {
@@ -137,6 +155,7 @@ func (r *statRenderer) Refresh() {
 	r.Layout(s.Size())
 	r.label.Refresh()
 	r.note.Refresh()
+	r.aside.Refresh()
 	r.figure.Refresh()
 	canvas.Refresh(s)
 }

@@ -22,7 +22,7 @@ type PaperPeriod struct {
 	// Year is a day in an NHS financial year. If set, the paper covers the months of that year that have ended.
 	Year marketplace.Date
 
-	SinceStart bool // from the month of the first night, instead of Months
+	SinceStart bool // from the month of the first landing or night, instead of Months
 }
 
 // paper is what a board paper is made from.
@@ -30,7 +30,6 @@ type paper struct {
 	*Progress
 	periods periods
 	cover   *Cover
-	caveats report.Caveats
 	recent  support.People // who arrived in the last retentionMonths
 	outlook shortage.Outlook
 	cost    *costs // nil if the author may not know it
@@ -69,10 +68,6 @@ func (p *Progress) BoardPaper(ctx context.Context, wanted PaperPeriod) (r report
 		return r, err
 	}
 	if err := b.readShortages(ctx); err != nil {
-		return r, err
-	}
-	days := marketplace.NightsFilter{From: b.periods.now.From, To: b.periods.now.To}
-	if b.caveats, err = report.ReadCaveats(ctx, p.src, days); err != nil {
 		return r, err
 	}
 	if src, ok := p.src.(report.CaveatSource); ok {

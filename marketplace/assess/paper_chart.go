@@ -28,9 +28,7 @@ func (p *Progress) quarterChart(ctx context.Context, c periods) (*report.Chart, 
 		if len(parts)*monthsInQuarter != c.months {
 			chart.Title = "Total by period"
 		}
-		for _, part := range parts {
-			chart.Bars = append(chart.Bars, part.bar())
-		}
+		chart.Bars = append(chart.Bars, barsOf(parts)...)
 	}
 	return chart, nil
 }
@@ -50,14 +48,29 @@ func (p *Progress) quartersOf(ctx context.Context, whole period, months int) (qu
 	return quarters, nil
 }
 
+// barsOf draws no unrecorded nights if those of any part are hidden, because the others would give that figure away.
+func barsOf(parts []period) (bars []report.Bar) {
+	hidden := slices.ContainsFunc(parts, func(p period) bool { return p.unrecorded() == report.Suppressed() })
+	for _, part := range parts {
+		bar := part.bar()
+		if hidden {
+			bar.Unrecorded = 0
+		}
+		bars = append(bars, bar)
+	}
+	return bars
+}
+
 func (p period) bar() report.Bar {
-	return report.Bar{Label: p.From.Time().Format("Jan 2006") + " to " + (p.To - 1).Time().Format("Jan 2006"), Value: p.total.Nights}
+	label := p.From.Time().Format("Jan 2006") + " to " + (p.To - 1).Time().Format("Jan 2006")
+	unrecorded, _ := p.unrecorded().Number()
+	return report.Bar{Label: label, Value: p.total.Nights, Unrecorded: int(unrecorded)}
 }
 
 // trendSections repeats the last year of the chart on the front page. Its bars must cover equal times to show a trend.
 func (c periods) trendSections(chart *report.Chart) []report.Section {
 	const quarters = 4
-	if _, shown := omissionOf(c.now.total.Nights); !shown {
+	if _, shown := omissionOf(c.now.total.Nights, c.now.unrecorded()); !shown {
 		return nil
 	}
 	heading, bars := "Nights by period", []report.Bar{c.previous.bar(), c.now.bar()}

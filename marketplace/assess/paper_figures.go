@@ -15,15 +15,24 @@ func (b *paper) keyFigures() []report.Section {
 	row := func(label string, now, previous report.Cell, unit func(int64) report.Cell) {
 		t.Rows = append(t.Rows, []report.Cell{report.Text(label), now, previous, changeWords(now, previous, unit)})
 	}
+	_, hasUnrecorded := omissionOf(now.unrecorded(), previous.unrecorded())
+	nights := func() {
+		row("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
+		if hasUnrecorded {
+			row("Nights not recorded yet", now.unrecorded(), previous.unrecorded(), report.Int)
+		}
+	}
 	if _, shown := omissionOf(now.total.Nights, previous.total.Nights); shown {
 		row("Guests who stayed (to the nearest 5)", b.besideArrivals(now.guests), previous.guests, report.Int)
-		row("Nights that guests stayed", now.total.Nights, previous.total.Nights, report.Int)
+		nights()
 		row("Total rent, whoever pays it", now.total.Rent, previous.total.Rent, report.Estimate)
 		if c := b.cost; c != nil {
 			row("Cost to trusts"+b.only(c.org), c.now.whole(), c.previous.whole(), report.Estimate)
 			row("Cost to trusts for each night"+b.only(c.org), c.now.aNight(), c.previous.aNight(), report.Pence)
 		}
 		row("Estimated savings on rent", now.total.Saving, previous.total.Saving, report.Estimate)
+	} else if hasUnrecorded {
+		nights()
 	}
 	if s := b.safety; s != nil && s.now.Guests+s.previous.Guests > 0 {
 		row("Guests who felt safe"+b.only(s.org), feltSafe(s.now), feltSafe(s.previous), report.Int)

@@ -34,8 +34,8 @@ func (b *paper) frontPage(topics []topic, chart *report.Chart) []report.Section 
 	if opening.Paragraphs == nil { // the paper must not open with only good news while there is a risk
 		opening.Paragraphs, others.Paragraphs = others.Paragraphs, nil
 	}
-	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.caveats.Uncounted(false))
-	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace(nights+" "+b.caveats.Assumed(false)))
+	nights := strings.TrimSpace("Nights: " + b.periods.nightsSentence() + " " + b.periods.now.caveats.Uncounted(false))
+	opening.Paragraphs = append(opening.Paragraphs, strings.TrimSpace(nights+" "+b.periods.now.caveats.Assumed(false)))
 	if len(risks) == 0 && anyShown(topics) {
 		opening.Paragraphs = append(opening.Paragraphs, "Risks: Settle has found no risks in the figures shown. It cannot judge figures that are hidden or not recorded.")
 	}
@@ -103,7 +103,7 @@ func (b *paper) nextSteps() []step {
 		}
 		suggested = append(suggested, step{action: "Suggested: " + action, owner: owner})
 	}
-	if b.caveats.Unrecorded.Nights > 0 {
+	if b.periods.now.caveats.Unrecorded.Nights > 0 {
 		suggest("Record who arrived, on the Nights page in Settle, so that their nights are counted.")
 	}
 	for _, list := range Lists {

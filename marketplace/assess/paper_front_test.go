@@ -241,7 +241,7 @@ func TestASmallSchemesBoardGetsOnlyTheTotalOfNights(t *testing.T) {
 		nights := sectionOf(r, "Nights and savings")
 		expect.Len(t, nights.Table.Rows, 0)
 		expect.Equal(t, fmt.Sprint(nights.Table.Total), "[Total 51 0 51 * £0 *]")
-		expect.Lacks(t, fmt.Sprint(nights.Chart.Bars), " 21}", "the first quarter")
+		expect.Lacks(t, fmt.Sprint(nights.Chart.Bars), " 21 0}", "the first quarter")
 	}
 	expect.Contains(t, opening(s.paper(t, 3)), "is not shown")
 

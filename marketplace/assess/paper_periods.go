@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/support"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
@@ -20,6 +21,7 @@ type period struct {
 	byOrg  map[string]report.Published // of the guest
 	total  report.Published
 	guests report.Cell
+	caveats report.Caveats
 	help   report.HelpCells
 
 	lacksAverage bool // for some nights, and the saving is not hidden
@@ -59,7 +61,11 @@ func (p *Progress) choosePeriods(ctx context.Context, wanted PaperPeriod) (best 
 		return best, err
 	}
 	if wanted.SinceStart {
-		lengths = []int{age}
+		landed, err := p.monthsSinceFirstLanding(ctx, end)
+		if err != nil {
+			return best, err
+		}
+		lengths = []int{max(age, landed)}
 	}
 	longestUsual := slices.Max(lengths)
 	if wanted.Months == 0 && age > longestUsual {
@@ -106,6 +112,20 @@ func (p *Progress) monthsSinceStart(ctx context.Context, end marketplace.Date) (
 	return months, err
 }
 
+// monthsSinceFirstLanding returns how many months before end it takes to cover everyone who came.
+func (p *Progress) monthsSinceFirstLanding(ctx context.Context, end marketplace.Date) (months int, _ error) {
+	people, err := p.arrived(ctx, support.Filter{Landed: marketplace.Range{From: marketplace.MinDate, To: end}})
+	if err != nil {
+		return 0, err
+	}
+	for _, person := range people {
+		if person.Landed > marketplace.MinDate { // otherwise it is not known
+			months = max(months, monthsBetween(person.Landed, end))
+		}
+	}
+	return months, nil
+}
+
 func (p *Progress) readPeriod(ctx context.Context, days marketplace.Range, sinceStart bool) (period, error) {
 	out, err := p.readNights(ctx, days, sinceStart)
 	if err != nil {
@@ -144,8 +164,12 @@ func (p *Progress) readNights(ctx context.Context, days marketplace.Range, since
 	if total.Nights == report.Suppressed() || out.isTotalAlone() {
 		out.guests = report.Suppressed()
 	}
-	return out, nil
+	out.caveats, err = report.ReadCaveats(ctx, p.src, filter)
+	return out, err
 }
+
+// unrecorded returns the nights that are not recorded yet, as they may be published.
+func (p period) unrecorded() report.Cell { return p.caveats.UnrecordedNights(false) }
 
 func roundMoney(p report.Published) report.Published {
 	if pence, shown := p.Saving.Number(); shown {

@@ -70,7 +70,7 @@ func (b *paper) safetyRisk() risk {
 	if f.UnreadIncidents > 0 {
 		r.add("At least one incident is not counted, because this paper’s author cannot read it.", followedUp)
 	}
-	if f.Hosts > 0 && f.ApprovedHosts == 0 && (b.periods.now.total.Nights != report.Int(0) || b.caveats.Unrecorded.Nights > 0) {
+	if f.Hosts > 0 && f.ApprovedHosts == 0 && (b.periods.now.total.Nights != report.Int(0) || b.periods.now.caveats.Unrecorded.Nights > 0) {
 		r.add("No host is recorded as approved.", "hosts are checked before guests stay")
 	}
 	return r

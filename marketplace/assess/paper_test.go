@@ -102,8 +102,8 @@ func TestTheChartSplitsAPeriodOnlyIfEveryQuarterCanBeShown(t *testing.T) {
 	s.add(8, "A", 4, 10, met)
 	s.add(9, "A", 7, 10, met)
 	s.add(2, "A", 10, 10, met)
-	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 6), "Nights and savings").Chart.Bars), "[{Jan 2026 to Jun 2026 110} {Jul 2026 to Sep 2026 80} {Oct 2026 to Dec 2026 90}]")
-	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Nights and savings").Chart.Bars[:2]), "[{Jan 2026 to Mar 2026 *} {Apr 2026 to Jun 2026 90}]")
+	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 6), "Nights and savings").Chart.Bars), "[{Jan 2026 to Jun 2026 110 0} {Jul 2026 to Sep 2026 80 0} {Oct 2026 to Dec 2026 90 0}]")
+	expect.Equal(t, fmt.Sprint(sectionOf(s.paper(t, 3), "Nights and savings").Chart.Bars[:2]), "[{Jan 2026 to Mar 2026 * 0} {Apr 2026 to Jun 2026 90 0}]")
 }
 
 func TestAnOldPilotIsReportedUntilThereAreNewerFigures(t *testing.T) {

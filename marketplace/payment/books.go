@@ -36,6 +36,8 @@ type Books struct {
 	// Hidden holds the bookings that the reader may not see as they are now, with the first night slept, if there is one.
 	// They are left out of Stays, and are never adjusted.
 	Hidden map[marketplace.ID]marketplace.Date
+
+	overdue []overdue
 }
 
 // Booking is a booking's row, of which only the IDs, GuestOrg, State and dates are needed.
@@ -43,6 +45,34 @@ type Booking struct {
 	marketplace.BookingRow
 	Everyone []marketplace.ID // whom it was requested for
 	Left     []marketplace.GuestLeft
+}
+
+// bookingIndex finds the bookings of some books.
+type bookingIndex struct {
+	byID    map[marketplace.ID]*Booking
+	byGuest map[marketplace.ID][]*Booking
+}
+
+func (b *Books) index() bookingIndex {
+	n := len(b.Bookings)
+	index := bookingIndex{make(map[marketplace.ID]*Booking, n), make(map[marketplace.ID][]*Booking, n)}
+	for i := range b.Bookings {
+		row := &b.Bookings[i]
+		index.byID[row.Booking] = row
+		for _, guest := range row.Everyone {
+			index.byGuest[guest] = append(index.byGuest[guest], row)
+		}
+	}
+	return index
+}
+
+func (x bookingIndex) bookingsOf(guest marketplace.ID) []*Booking { return x.byGuest[guest] }
+
+func (x bookingIndex) orgOf(booking marketplace.ID) string {
+	if row := x.byID[booking]; row != nil {
+		return row.GuestOrg
+	}
+	return ""
 }
 
 func (b *Books) hides(booking marketplace.ID) bool {
@@ -146,7 +176,7 @@ const everyMonth marketplace.Date = -1
 
 // unexported returns the rows that would make the lists agree with the stays. It looks at the months that have been
 // exported and at the one that is being exported, which may be everyMonth. noPayer is as in [Books.owed].
-func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows []marketplace.RentRow, noPayer map[account]bool) {
+func (b *Books) unexported(lists []*exported, exporting marketplace.Date, index bookingIndex) (rows []marketplace.RentRow, noPayer map[account]bool) {
 	through, told := map[trustMonth]marketplace.Date{}, map[account][]marketplace.RentRow{}
 	for _, list := range lists {
 		if !list.counts {
@@ -159,21 +189,17 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 			told[accountOf(r)] = append(told[accountOf(r)], r)
 		}
 	}
-	orgOf := make(map[marketplace.ID]string, len(b.Bookings))
-	for i := range b.Bookings {
-		orgOf[b.Bookings[i].Booking] = b.Bookings[i].GuestOrg
-	}
-	owed, noPayer := b.owed(func(m trustMonth) bool {
+	owed, noPayer := b.owed(index, func(m trustMonth) bool {
 		return exporting == everyMonth || m.month == exporting || !through[m].IsZero()
 	})
 	for a := range told {
-		known := orgOf[a.booking] != "" && !b.hides(a.booking) // it may not have arrived here yet
+		known := index.orgOf(a.booking) != "" && !b.hides(a.booking) // it may not have arrived here yet
 		if _, ok := owed[a]; !ok && known {
 			owed[a] = nil
 		}
 	}
 	for a, now := range owed {
-		until := through[trustMonth{a.month, orgOf[a.booking]}]
+		until := through[trustMonth{a.month, index.orgOf(a.booking)}]
 		if exporting != everyMonth || !until.IsZero() || told[a] != nil { // otherwise there is nothing to compare or tidy
 			now = a.difference(told[a], now, until)
 		}
@@ -189,22 +215,14 @@ func (b *Books) unexported(lists []*exported, exporting marketplace.Date) (rows 
 }
 
 // owed returns the rows of the wanted months, as the stays are now, and the accounts that have rent but no payer.
-func (b *Books) owed(wanted func(trustMonth) bool) (all map[account][]marketplace.RentRow, noPayer map[account]bool) {
-	byID, byPerson := map[marketplace.ID]*Booking{}, map[marketplace.ID][]*Booking{}
-	for i := range b.Bookings {
-		row := &b.Bookings[i]
-		byID[row.Booking] = row
-		for _, person := range b.Bookings[i].Everyone {
-			byPerson[person] = append(byPerson[person], row)
-		}
-	}
+func (b *Books) owed(index bookingIndex, wanted func(trustMonth) bool) (all map[account][]marketplace.RentRow, noPayer map[account]bool) {
 	all, noPayer = map[account][]marketplace.RentRow{}, map[account]bool{}
 	for _, s := range b.Stays {
-		row := byID[s.Booking]
+		row := index.byID[s.Booking]
 		if row == nil || row.State == marketplace.StateAccepted || s.Slept.Nights() <= 0 {
 			continue
 		}
-		stay := newStay(b.Facts, row, func(person marketplace.ID) []*Booking { return byPerson[person] })
+		stay := newStay(b.Facts, row, index.bookingsOf)
 		s.Began = s.Slept.From
 		for month := monthOf(s.Slept.From); month.From < s.Slept.To; month = monthOf(month.To) {
 			if !wanted(trustMonth{month.From, row.GuestOrg}) {

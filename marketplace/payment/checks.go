@@ -30,13 +30,11 @@ type audit struct {
 
 func (m *Month) readAudit(v marketplace.View) (err error) {
 	a, sys := &m.audit, v.System()
-	a.practice, a.elsewhere = sys.Rehearsal, m.books.nightsInTwoStays()
+	a.practice = sys.Rehearsal
 	a.formerHosts, a.selfArranged = map[marketplace.ID][]Host{}, map[marketplace.ID]bool{}
 	if a.merges, err = marketplace.MergesOf(v); err != nil {
 		return err
 	}
-	a.recorded = m.Progress().Balances
-	a.otherMonths = m.Months.Where(func(each rentpaid.Month) bool { return each.First != m.Days.From }).Accounts()
 	a.paidOnOtherList = map[marketplace.ID]marketplace.Pence{}
 	for _, r := range m.List.rivals {
 		a.paidOnOtherList[r.Booking] += r.Owed

@@ -5,7 +5,7 @@ import "settle.example/settle/marketplace"
 // Cost returns the rent that the trust pays with its own money, by booking, for the nights slept in some whole months.
 func (b *Books) Cost(months marketplace.Range) map[marketplace.ID]marketplace.Pence {
 	cost := map[marketplace.ID]marketplace.Pence{}
-	owed, _ := b.owed(func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
+	owed, _ := b.owed(b.index(), func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
 	for a, rows := range owed {
 		if !a.fromGuest {
 			cost[a.booking] += total(rows).Owed
@@ -16,6 +16,6 @@ func (b *Books) Cost(months marketplace.Range) map[marketplace.ID]marketplace.Pe
 
 // LacksPayer reports whether nobody is recorded as paying for a stay in some whole months, so that the cost may be higher.
 func (b *Books) LacksPayer(months marketplace.Range) bool {
-	_, noPayer := b.owed(func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
+	_, noPayer := b.owed(b.index(), func(m trustMonth) bool { return months.From <= m.month && m.month < months.To })
 	return len(noPayer) > 0
 }

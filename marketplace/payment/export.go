@@ -68,9 +68,8 @@ func (m *Month) Warnings() (all []string) {
 		all = append(all, "This list leaves out "+plural.Of(m.imported, "stay")+" that had already finished when imported. "+
 			"Check your own records for any unpaid rent.")
 	}
-	if n := len(m.Unchecked()); n > 0 {
-		all = append(all, plural.Count(n, "stay is", "stays are")+" not counted yet because nobody has recorded that the "+
-			"guest arrived.")
+	if words := m.uncheckedWarning(); words != "" {
+		all = append(all, words)
 	}
 	if m.Progress().Twice {
 		all = append(all, "This month was exported on 2 computers. "+rentpaid.TwiceAdvice)

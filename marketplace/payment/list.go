@@ -57,7 +57,7 @@ func (b *Books) List(day marketplace.Date) List {
 		return b.hides(r.Booking)
 	})
 	l.addRivals(b)
-	unexported, _ := b.unexported(lists, month.From)
+	unexported, _ := b.unexported(lists, month.From, b.index())
 	unexported = slices.DeleteFunc(unexported, func(r marketplace.RentRow) bool { return r.From >= month.To })
 	left := b.leftForHeldLists(l, month.From, lists, unexported)
 	for _, r := range unexported {

@@ -11,11 +11,17 @@ import (
 
 // Review returns every month that has rent, and the [Books.Changes]. A reader with hidden nights gets neither.
 func (b *Books) Review() (rentpaid.Months, []Change) {
+	months, changes, _ := b.ReviewWithEstimate()
+	return months, changes
+}
+
+// ReviewWithEstimate also allows for the stays whose arrival is overdue.
+func (b *Books) ReviewWithEstimate() (rentpaid.Months, []Change, rentpaid.Estimate) {
 	if b.hidesNightsBefore(marketplace.MaxDate) {
-		return nil, nil
+		return nil, nil, rentpaid.Estimate{}
 	}
-	lists := b.unreplaced()
-	unexported, noPayer := b.unexported(lists, everyMonth)
+	lists, index := b.unreplaced(), b.index()
+	unexported, noPayer := b.unexported(lists, everyMonth, index)
 	lowered := b.lowerings(lists, unexported)
 	hasOwnTask := func(r marketplace.RentRow) bool { return lowered[stayMonthOf(r)].by > 0 }
 	changes := changesIn(lists, slices.DeleteFunc(slices.Clone(unexported), hasOwnTask))
@@ -26,7 +32,7 @@ func (b *Books) Review() (rentpaid.Months, []Change) {
 			months[i].State = rentpaid.Changed
 		}
 	}
-	return months, changes
+	return months, changes, b.estimate(lists, months.Due(), unexported, index)
 }
 
 func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, noPayer map[account]bool) (all rentpaid.Months) {
@@ -144,5 +150,9 @@ func (m *Month) UncheckedMonths() string {
 	if len(months) == 0 {
 		return ""
 	}
-	return "Rent may be missing for " + months.Names() + ", because nobody has recorded whether every guest arrived."
+	words := "Rent may be missing for " + months.Names() + ", because nobody has recorded whether every guest arrived."
+	if sum := m.Estimate.Months.NotSent(); sum > 0 {
+		words += " If they all did, about " + Pounds(sum) + " has not been sent to finance."
+	}
+	return words
 }

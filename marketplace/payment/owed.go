@@ -59,6 +59,10 @@ type Month struct {
 	List       List            // what an export holds, which includes adjustments for earlier months
 	Months     rentpaid.Months // all the trust's, as in [Books.Review]
 
+	Additions []rentpaid.Addition // the stays that List leaves out until their arrivals are recorded, by guest
+	Estimate rentpaid.Estimate // for all the trust's past months
+
+	stays []monthStay
 	books     *Books
 	audit     audit
 	isCopy    bool
@@ -66,6 +70,14 @@ type Month struct {
 	residence bool // see mayNotBeLandlord
 	booked    []marketplace.RentRow
 	names     map[marketplace.ID]names // by booking
+}
+
+// monthStay is what a month's line is made from.
+type monthStay struct {
+	terms Stay
+	booking *marketplace.BookingDetail
+	room *marketplace.RoomDetail
+	slept []marketplace.Stay
 }
 
 // names says whose a booking is.
@@ -105,6 +117,7 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 		return nil, err
 	}
 	rooms := map[marketplace.ID]marketplace.RoomDetail{}
+	stays := make([]monthStay, 0, len(bookings))
 	for _, id := range bookings {
 		b, err := from.BookingDetail(ctx, id)
 		if err != nil {
@@ -121,10 +134,18 @@ func ReadMonth(ctx context.Context, from MonthSource, org string, day, today mar
 			}
 			rooms[b.Room] = room
 		}
-		m.add(stay, &b, &room, slept[id], today)
+		stays = append(stays, monthStay{stay, &b, &room, slept[id]})
+	}
+	m.addAll(stays, today)
+	return m, m.readList(ctx, from, books)
+}
+
+func (m *Month) addAll(stays []monthStay, today marketplace.Date) {
+	m.stays = stays
+	for _, s := range stays {
+		m.add(s.terms, s.booking, s.room, s.slept, today)
 	}
 	slices.SortStableFunc(m.Hosts, func(a, b Host) int { return cmp.Compare(a.Name, b.Name) })
-	return m, m.readList(ctx, from, books)
 }
 
 // readList compares the month with what has been exported, if the source knows that.
@@ -132,9 +153,30 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 	if books == nil {
 		return nil
 	}
+	m.compareWith(books)
+	if err := m.readNames(ctx, from, m.List.Rows); err != nil {
+		return err
+	}
+	if err := m.readAdditions(ctx, from); err != nil {
+		return err
+	}
+	if source, ok := from.(viewSource); ok {
+		return source.WithView(ctx, m.readAudit)
+	}
+	return nil
+}
+
+// compareWith sets everything that comes from the books.
+func (m *Month) compareWith(books *Books) {
 	m.books, m.List = books, books.List(m.Days.From)
-	m.Months, _ = books.Review()
-	for _, r := range m.List.Rows {
+	m.Months, _, m.Estimate = books.ReviewWithEstimate()
+	m.audit.elsewhere, m.audit.recorded = books.nightsInTwoStays(), m.Progress().Balances
+	m.audit.otherMonths = m.Months.Where(func(each rentpaid.Month) bool { return each.First != m.Days.From }).Accounts()
+}
+
+// readNames adds the names for rows that adjust other months.
+func (m *Month) readNames(ctx context.Context, from MonthSource, rows []marketplace.RentRow) error {
+	for _, r := range rows {
 		if _, known := m.names[r.Booking]; known {
 			continue
 		}
@@ -149,14 +191,11 @@ func (m *Month) readList(ctx context.Context, from MonthSource, books *Books) er
 		if err != nil {
 			return err
 		}
-		stay, err := readWith(ctx, from, books.Facts, &b)
+		stay, err := readWith(ctx, from, m.books.Facts, &b)
 		if err != nil {
 			return err
 		}
 		m.names[r.Booking] = namesOf(stay, &b, &room)
-	}
-	if source, ok := from.(viewSource); ok {
-		return source.WithView(ctx, m.readAudit)
 	}
 	return nil
 }

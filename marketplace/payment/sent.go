@@ -97,7 +97,7 @@ func (b *Books) HostRent(host marketplace.ID, rooms []*marketplace.Room, merges 
 			all = append(all, list.amounts(isTheirs)...)
 		}
 	}
-	unexported, _ := b.unexported(lists, everyMonth)
+	unexported, _ := b.unexported(lists, everyMonth, b.index())
 	for _, row := range unexported {
 		r := sentRow{RentRow: row}
 		if isTheirs(r) {

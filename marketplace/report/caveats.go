@@ -37,6 +37,14 @@ func (c Caveats) UnrecordedNights(exact bool) Cell {
 	return Int(int64(c.Unrecorded.Nights))
 }
 
+// NotRecordedYet returns the words that go beside a recorded figure: "and 946 not recorded yet". It is empty for 0.
+func NotRecordedYet(n int) string {
+	if n <= 0 {
+		return ""
+	}
+	return "and " + plural.Number(n) + " not recorded yet"
+}
+
 // Uncounted says that confirmed nights are missing from the figures. It is empty if none are.
 func (c Caveats) Uncounted(exact bool) string {
 	const why = " not counted, because nobody has recorded that the guests arrived."

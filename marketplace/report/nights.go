@@ -1,6 +1,7 @@
 package report
 
 import (
+	"maps"
 	"cmp"
 	"slices"
 	"time"
@@ -24,6 +25,7 @@ type Ledger struct {
 	HostOrg, GuestOrg string // the organisations that it is restricted to, by code
 	Rehearsal         bool
 	Caveats           Caveats
+UnrecordedByMonth map[marketplace.Date]int // only an internal report shows these
 }
 
 // NightsRow is a row of the ledger as it may leave the machine.
@@ -182,16 +184,32 @@ func Nights(l Ledger) Report {
 		r.Notes = append(r.Notes, SuppressionNote, totalNote, CompareNote)
 	}
 	if l.By == marketplace.ByMonth {
-		chart := &Chart{Title: "Nights slept by month", Unit: "nights"}
-		for _, row := range rows {
-			chart.Bars = append(chart.Bars, Bar{Label: row.Month.Time().Format("Jan 2006"), Value: row.Published.Nights})
-		}
-		// A chart of stars and zeros shows nothing.
-		if slices.ContainsFunc(chart.Bars, func(b Bar) bool { return b.length() > 0 }) {
-			r.Sections[0].Chart = chart
-		}
+		r.Sections[0].Chart = l.monthChart(rows)
 	}
 	return r
+}
+
+// monthChart is nil if it would only have stars and zeros.
+func (l Ledger) monthChart(rows []NightsRow) *Chart {
+	bars := map[marketplace.Date]Bar{}
+	if l.Internal {
+		for month, nights := range l.UnrecordedByMonth {
+			bars[month] = Bar{Value: Int(0), Unrecorded: nights}
+		}
+	}
+	for _, row := range rows {
+		bars[row.Month] = Bar{Value: row.Published.Nights, Unrecorded: bars[row.Month].Unrecorded}
+	}
+	chart := &Chart{Title: "Nights slept by month", Unit: "nights"}
+	for _, month := range slices.Sorted(maps.Keys(bars)) {
+		bar := bars[month]
+		bar.Label = month.Time().Format("Jan 2006")
+		chart.Bars = append(chart.Bars, bar)
+	}
+	if !slices.ContainsFunc(chart.Bars, func(b Bar) bool { return b.fullLength() > 0 }) {
+		return nil
+	}
+	return chart
 }
 
 // titled returns an empty report that says whose figures these are.

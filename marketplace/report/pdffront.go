@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"sort"
 	"strings"
 )
@@ -124,15 +125,32 @@ func (p *pdf) leadPanel(s Section) {
 
 // uprightChart draws a few bars side by side, for a narrow column. The section's heading is its title.
 func (p *pdf) uprightChart(c Chart) {
-	const tallest, labelSize, labelHeight = 42.0, 8.0, 3.6
+	const labelSize, labelHeight = 8.0, 3.6
+	tallest := 42.0
+	if slices.ContainsFunc(c.Bars, func(b Bar) bool { return b.Unrecorded > 0 }) { // the key and second figures take 2 lines
+		p.font("", labelSize, colourQuiet)
+		p.CellFormat(p.width(), labelHeight, "Lighter bars are not recorded yet.", "", 1, "L", false, 0, "")
+		p.Ln(labelHeight)
+		tallest -= 2 * labelHeight
+	}
 	step, base := p.width()/float64(max(1, len(c.Bars))), p.GetY()+lineHeight+tallest
 	bottom := base
 	for i, b := range c.Bars {
 		x, height := pageMargin+float64(i)*step, tallest*float64(b.length())/float64(c.longest())
+		top := base - height
+		if b.Unrecorded > 0 {
+			top = base - tallest*float64(b.fullLength())/float64(c.longest())
+			p.fill(colourPale)
+			p.Rect(x+step/6, top, step*2/3, base-top, "F")
+			top -= labelHeight
+			p.font("", labelSize, colourQuiet)
+			p.SetXY(x, top)
+			p.CellFormat(step, labelHeight, "and "+Int(int64(b.Unrecorded)).String(), "", 0, "C", false, 0, "")
+		}
 		p.fill(colourBlue)
 		p.Rect(x+step/6, base-height, step*2/3, height, "F")
 		p.font("B", bodySize, colourText)
-		p.SetXY(x, base-height-lineHeight)
+		p.SetXY(x, top-lineHeight)
 		p.CellFormat(step, lineHeight, b.Value.String(), "", 0, "C", false, 0, "")
 		p.font("", labelSize, colourQuiet)
 		p.SetXY(x, base+1)

@@ -235,13 +235,16 @@ func (p *pdf) chart(c Chart) {
 	p.prose(Column{Title: c.Title, Unit: c.Unit}.heading(), "B", bodySize, lineHeight+0.6, colourText)
 	p.Ln(1)
 	p.font("", bodySize, colourText)
-	label, value := 0.0, 0.0
+	label, value, aside := 0.0, 0.0, 0.0
 	for _, b := range c.Bars {
 		label = max(label, p.GetStringWidth(b.Label))
 		value = max(value, p.GetStringWidth(b.Value.String()))
+		if b.Unrecorded > 0 {
+			aside = max(aside, p.GetStringWidth(NotRecordedYet(b.Unrecorded))+3)
+		}
 	}
 	label, value = min(label, p.width()/3), min(value, p.width()/6)
-	left := pageMargin + label + value + 6
+	left := pageMargin + label + value + aside + 6
 	longest := float64(c.longest())
 	for _, b := range c.Bars {
 		if p.room(barHeight + barGap) {
@@ -252,6 +255,11 @@ func (p *pdf) chart(c Chart) {
 		p.CellFormat(label, barHeight, p.truncate(b.Label, label), "", 0, "L", false, 0, "")
 		p.SetX(pageMargin + label + 3)
 		p.CellFormat(value, barHeight, p.truncate(b.Value.String(), value), "", 0, "R", false, 0, "")
+		if b.Unrecorded > 0 {
+			p.CellFormat(aside, barHeight, " "+NotRecordedYet(b.Unrecorded), "", 0, "L", false, 0, "")
+			p.fill(colourPale)
+			p.Rect(left, y, float64(b.fullLength())/longest*(pageMargin+p.width()-left), barHeight, "F")
+		}
 		if n := float64(b.length()); n > 0 {
 			p.fill(colourBlue)
 			p.Rect(left, y, max(0.3, n/longest*(pageMargin+p.width()-left)), barHeight, "F")

@@ -124,6 +124,8 @@ type Chart struct {
 type Bar struct {
 	Label string
 	Value Cell
+
+	Unrecorded int // drawn as a lighter bar after Value. It must be safe to publish
 }
 
 // length returns the number to draw; below zero nothing is drawn.
@@ -132,11 +134,14 @@ func (b Bar) length() int64 {
 	return max(n, 0)
 }
 
+// fullLength includes the lighter bar.
+func (b Bar) fullLength() int64 { return b.length() + int64(b.Unrecorded) }
+
 // longest returns the greatest length of a chart's bars, at least 1.
 func (c Chart) longest() int64 {
 	most := int64(1)
 	for _, b := range c.Bars {
-		most = max(most, b.length())
+		most = max(most, b.fullLength())
 	}
 	return most
 }
@@ -168,7 +173,7 @@ func (r Report) ready() (Report, error) {
 		if s.Chart != nil {
 			c := Chart{Title: line(s.Chart.Title), Unit: line(s.Chart.Unit)}
 			for _, b := range s.Chart.Bars {
-				c.Bars = append(c.Bars, Bar{Label: line(b.Label), Value: b.Value.ready()})
+				c.Bars = append(c.Bars, Bar{Label: line(b.Label), Value: b.Value.ready(), Unrecorded: max(0, b.Unrecorded)})
 			}
 			s.Chart = &c
 		}

@@ -163,8 +163,11 @@ func (t textWriter) chart(c Chart) {
 	longest := float64(c.longest())
 	for _, b := range c.Bars {
 		s := b.Value.String()
-		t.line(b.Label + strings.Repeat(" ", label-columns(b.Label)+2+value-columns(s)) + s + "  " +
-			blocks(float64(b.length())/longest*barWidth))
+		bar := blocks(float64(b.length()) / longest * barWidth)
+		if b.Unrecorded > 0 {
+			bar += strings.Repeat("░", max(1, int(float64(b.Unrecorded)/longest*barWidth))) + " " + NotRecordedYet(b.Unrecorded)
+		}
+		t.line(b.Label + strings.Repeat(" ", label-columns(b.Label)+2+value-columns(s)) + s + "  " + bar)
 	}
 }
 

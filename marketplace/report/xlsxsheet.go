@@ -100,6 +100,10 @@ func (b *workbook) chartSheet(heading string, c Chart, styles xlsxStyles) {
 	for i, bar := range c.Bars {
 		b.text(sheet, 1, headingRow+1+i, bar.Label, styles.of(KindText, AlignLeft, false))
 		b.set(sheet, 2, headingRow+1+i, bar.Value, styles.of(bar.Value.kind, AlignRight, false))
+		if bar.Unrecorded > 0 {
+			b.text(sheet, 3, headingRow+1+i, NotRecordedYet(bar.Unrecorded), styles.of(KindText, AlignLeft, false))
+			b.do(b.file.SetColWidth(sheet, "C", "C", 30))
+		}
 		label = max(label, columns(bar.Label))
 	}
 	b.do(b.file.SetColWidth(sheet, "A", "A", float64(min(label, maxColumnWidth)+2)))

@@ -4,36 +4,26 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/marketplace/visibility"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
 
 // Caveats implements [report.CaveatSource]. It uses the filter's dates and organisations.
-func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (c report.Caveats, _ error) {
-	err := s.ask(ctx, func(a *asking) error {
+func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (report.Caveats, error) {
+	nights, err := s.UnrecordedNights(ctx, f)
+	return nights.Caveats, err
+}
+
+// UnrecordedNights is [Store.Caveats], with the unrecorded nights by month and by trust for those who may see small figures.
+func (s *Store) UnrecordedNights(ctx context.Context, f marketplace.NightsFilter) (c probable.Nights, _ error) {
+	err := s.ask(ctx, func(a *asking) (err error) {
 		f.By, f.Area, f.Group = 0, "", ""
-		var last marketplace.ID
-		var stays []marketplace.Stay
-		err := a.each(ctx, `SELECT b.id, r.id, b.host_org, b.guest_org, b.starts, min(b.ends, ?1), p.arrival
-			FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
-			WHERE b.state = {booking: confirmed} AND b.starts < ?1 AND p.left_on IS NULL ORDER BY b.starts, b.booking`,
-			[]any{a.today}, func(scan scanner) error {
-				var y marketplace.Stay
-				var guest marketplace.ID
-				err := scan(&y.Booking, &y.Room, &y.HostOrg, &y.GuestOrg, &y.Slept.From, &y.Slept.To, &guest)
-				if y.Booking != last {
-					stays, last = append(stays, y), y.Booking
-				}
-				stays[len(stays)-1].Persons = append(stays[len(stays)-1].Persons, guest)
-				return err
-			})
-		if err != nil {
+		if c, err = a.unrecordedNights(ctx, f); err != nil {
 			return err
 		}
-		if rows := marketplace.GroupNights(stays, f, a.sys); len(rows) > 0 {
-			c.Unrecorded = rows[0]
-		}
-		stays, err = collect(ctx, a, `SELECT id, host_org, guest_org, arrived_on, ends FROM booking
+		stays, err := collect(ctx, a, `SELECT id, host_org, guest_org, arrived_on, ends FROM booking
 			WHERE state = {booking: arrived} AND ends < ?`, []any{a.today},
 			func(y *marketplace.Stay) []any {
 				return []any{&y.Booking, &y.HostOrg, &y.GuestOrg, &y.Slept.From, &y.Slept.To}
@@ -43,6 +33,62 @@ func (s *Store) Caveats(ctx context.Context, f marketplace.NightsFilter) (c repo
 		return err
 	})
 	return c, err
+}
+
+func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilter) (c probable.Nights, _ error) {
+	whole := marketplace.NewNightsReport(f, a.sys)
+	f.By = marketplace.ByMonth | marketplace.ByGuestOrg
+	parts := marketplace.NewNightsReport(f, a.sys)
+	err := a.eachOverdueStay(ctx, f.From, func(y marketplace.Stay) {
+		whole.Add(&y)
+		y.Persons, y.Room = nil, marketplace.ID{} // the parts only need nights
+		parts.Add(&y)
+	})
+	if err != nil {
+		return c, err
+	}
+	if rows := whole.Rows(); len(rows) > 0 {
+		c.Unrecorded = rows[0]
+	}
+	if !a.seesAll(visibility.Figures) {
+		return c, nil
+	}
+	c.ByMonth, c.ByTrust = map[marketplace.Date]int{}, map[string]int{}
+	for _, row := range parts.Rows() {
+		c.ByMonth[row.Month] += row.Nights
+		c.ByTrust[a.sys.OrgOn(row.GuestOrg, a.today)] += row.Nights
+	}
+	return c, nil
+}
+
+// arrivalOverdue is [marketplace.Booking.ArrivalOverdue] for a booking b. Its argument is today.
+const arrivalOverdue = "b.state = {booking: confirmed} AND b.starts < ?"
+
+// eachOverdueStay gives the past nights of bookings whose arrival is overdue, as if they were slept. It reuses Persons.
+func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, take func(marketplace.Stay)) error {
+	var stay, next marketplace.Stay
+	var guest marketplace.ID
+	err := a.each(ctx, `SELECT b.id, r.id, b.host_org, b.guest_org, b.starts, min(b.ends, ?), p.arrival
+		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
+		WHERE `+arrivalOverdue+` AND b.ends > ? AND p.left_on IS NULL ORDER BY b.starts, b.booking`,
+		[]any{a.today, a.today, since}, func(scan scanner) error {
+			err := scan(&next.Booking, &next.Room, &next.HostOrg, &next.GuestOrg, &next.Slept.From, &next.Slept.To, &guest)
+			if err != nil {
+				return err
+			}
+			if next.Booking != stay.Booking {
+				take(stay) // the first has no nights
+				next.Persons = stay.Persons[:0]
+				stay = next
+			}
+			stay.Persons = append(stay.Persons, guest)
+			return nil
+		})
+	if err != nil {
+		return err
+	}
+	take(stay)
+	return nil
 }
 
 // BookedUnchecked implements [report.CaveatSource].

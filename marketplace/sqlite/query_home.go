@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/waiting"
@@ -33,6 +34,9 @@ func (s *Store) Home(ctx context.Context, q today.Query) (h roster.Home, err err
 		if err := a.countByTrust(ctx, a.stayingPast(a.today), func(_ string, n int) { h.MayHaveLeft += n }); err != nil {
 			return err
 		}
+		if err := a.countUnrecorded(ctx, &h); err != nil {
+			return err
+		}
 		if !a.coordinates() {
 			return a.countByTrust(ctx, a.staying(), func(_ string, n int) { h.Staying += n })
 		}
@@ -49,6 +53,29 @@ func (s *Store) Home(ctx context.Context, q today.Query) (h roster.Home, err err
 		return a.countGroups(ctx, &h, trusts, journeys)
 	})
 	return h, err
+}
+
+func (a *asking) countUnrecorded(ctx context.Context, h *roster.Home) error {
+	if err := a.countByTrust(ctx, a.stayingUnrecorded(), func(_ string, n int) { h.UnrecordedGuests += n }); err != nil {
+		return err
+	}
+	if !a.seesAll(visibility.Figures) {
+		return nil
+	}
+	first := a.today + 1 - marketplace.Date(a.today.Time().Day())
+	_, err := one(ctx, a, "SELECT sum(min(b.ends, ?) - max(b.starts, ?)) FROM booking b WHERE "+arrivalOverdue+" AND b.ends > ?",
+		[]any{a.today, first, a.today, first}, &h.UnrecordedNights)
+	return err
+}
+
+// stayingUnrecorded chooses those who should be in a room now, but are not recorded as staying in any.
+func (a *asking) stayingUnrecorded() (w where) {
+	w.and(`a.arrival IN (SELECT x.id FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+		CROSS JOIN aggregate x ON x.subject = p.arrival WHERE `+arrivalOverdue+` AND b.ends >= ? AND p.left_on IS NULL)`, a.today, a.today)
+	w.and("NOT a.closed AND +a.at < ?", startOf(a.today+1))
+	w.and(`NOT EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+		WHERE p.arrival = a.id AND p.left_on IS NULL AND b.state = {booking: arrived})`)
+	return w
 }
 
 // trustsInUse returns, for a coordinator, the trusts that have arrivals or a lead. The keys are their current codes.

@@ -105,7 +105,7 @@ func (a *asking) fillLettings(ctx context.Context, l *marketplace.Lettings, host
 		case f.room != nil:
 			l.Rooms = append(l.Rooms, f.room)
 			for _, b := range f.room.Bookings {
-				if b.State == marketplace.StateConfirmed && b.Dates.From < a.today && !a.mask.alters(b.ID) {
+				if b.ArrivalOverdue(a.today) && !a.mask.alters(b.ID) {
 					l.Unrecorded = append(l.Unrecorded, marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, a.today)})
 				}
 			}
@@ -192,11 +192,12 @@ func (a *asking) eachStay(ctx context.Context, scope stayScope, take func(*marke
 		}
 		take(&imported[i])
 	}
-	return a.eachRealStay(ctx, condition, args, func(s *marketplace.Stay) {
+	takeShown := func(s *marketplace.Stay) {
 		if !a.mask.alters(s.Booking) { // its dates and rent would say where the guest is
 			take(s)
 		}
-	})
+	}
+	return a.eachBookedRoom(ctx, condition, args, func(r *marketplace.Room) { marketplace.EachStay(a.sys, r, a.today, takeShown) })
 }
 
 // setAsideUncapped treats an imported stay in an organisation's listed room like a booked one.
@@ -212,8 +213,8 @@ func (a *asking) setAsideUncapped(ctx context.Context, s *marketplace.Stay) erro
 	return err
 }
 
-// eachRealStay reads the booked stays in the matching rows y, including those that the user's mask hides.
-func (a *asking) eachRealStay(ctx context.Context, condition string, args []any, take func(*marketplace.Stay)) error {
+// eachBookedRoom reads the matching rows y into one reused Room, including the bookings that the user's mask hides.
+func (a *asking) eachBookedRoom(ctx context.Context, condition string, args []any, take func(*marketplace.Room)) error {
 	policies := make(map[int64]marketplace.Ref, len(a.sys.Caps))
 	for i := range a.sys.Caps {
 		entry, err := entryRow(ctx, a.querier, a.sys.Caps[i].Ref)
@@ -235,7 +236,7 @@ func (a *asking) eachRealStay(ctx context.Context, condition string, args []any,
 		for _, b := range room.Bookings {
 			b.State = b.StateAt(a.now) // an acceptance that lapsed earlier today plans no nights
 		}
-		marketplace.EachStay(a.sys, &room, a.today, take)
+		take(&room)
 		return nil
 	})
 }

@@ -69,6 +69,7 @@ type keptRentChanges struct {
 	revision int64 // of the last snapshot in which they were right
 	changes  []payment.Change
 	months   rentpaid.Months
+	estimate rentpaid.Estimate
 	noTerms  bool
 }
 
@@ -77,6 +78,9 @@ func (s *taskSource) RentChanges(org string) []payment.Change { return s.reviewR
 
 // RentMonths gives Home the months that have not been sent.
 func (s *taskSource) RentMonths(org string) rentpaid.Months { return s.reviewRent(org).months }
+
+// RentEstimate gives Home the rent that is waiting for arrivals to be recorded.
+func (s *taskSource) RentEstimate(org string) rentpaid.Estimate { return s.reviewRent(org).estimate }
 
 // LacksPayers reports whether guests stayed before this month, in a system where nobody has ever recorded who pays.
 func (s *taskSource) LacksPayers(org string) bool { return s.reviewRent(org).noTerms }
@@ -126,13 +130,14 @@ func (a *asking) compareRentExports(ctx context.Context, org string) (kept keptR
 		return kept, err
 	}
 	if !needed {
-		kept.noTerms, err = one(ctx, a, `SELECT 1 FROM booking WHERE guest_org IN (SELECT value FROM json_each(?))
-			AND arrived_on BETWEEN 1 AND ? AND left_on <> arrived_on AND week > 0 LIMIT 1`, []any{list(a.orgCodes(org)), lastMonthEnd}, new(int))
+		kept.noTerms, err = one(ctx, a, `SELECT 1 FROM booking WHERE guest_org IN (SELECT value FROM json_each(?1)) AND week > 0
+			AND (arrived_on BETWEEN 1 AND ?2 AND left_on <> arrived_on OR state = {booking: confirmed} AND starts <= ?2) LIMIT 1`,
+			[]any{list(a.orgCodes(org)), lastMonthEnd}, new(int))
 		return kept, err
 	}
 	books, err := a.books(ctx, org)
 	if err == nil {
-		kept.months, kept.changes = books.Review()
+		kept.months, kept.changes, kept.estimate = books.ReviewWithEstimate()
 	}
 	return kept, err
 }
@@ -180,7 +185,7 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 	// The mask is passed over here, so that nobody exports a list without knowing that it is short.
 	b.Stays = make([]marketplace.Stay, 0, len(b.Bookings))
 	b.Hidden = map[marketplace.ID]marketplace.Date{}
-	err = a.eachRealStay(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, func(s *marketplace.Stay) {
+	take := func(s *marketplace.Stay) {
 		switch {
 		case !a.mask.alters(s.Booking):
 			b.Stays = append(b.Stays, *s)
@@ -188,6 +193,14 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 			b.Hidden[s.Booking] = s.Slept.From
 		default:
 			b.Hidden[s.Booking] = 0
+		}
+	}
+	err = a.eachBookedRoom(ctx, " WHERE y.room IN (SELECT b.room FROM main.booking b"+ofTrust+")", args, func(r *marketplace.Room) {
+		marketplace.EachStay(a.sys, r, a.today, take)
+		for _, booking := range r.Bookings {
+			if !a.mask.alters(booking.ID) {
+				b.AddOverdue(r, booking)
+			}
 		}
 	})
 	return b, err

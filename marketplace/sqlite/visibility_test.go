@@ -88,6 +88,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"KeptRooms":     {{hosts}},
 		"Caveats":       {{marketplace.NightsFilter{}}},
 
+		"UnrecordedNights": {{marketplace.NightsFilter{}}},
 		"BookedUnchecked": {{marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}}},
 
 		"Arrived": {

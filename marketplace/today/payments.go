@@ -3,6 +3,7 @@ package today
 import (
 	"cmp"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
@@ -37,7 +38,11 @@ func (r *reader) findRentChanges() {
 	for _, org := range r.affairs.Orgs {
 		if books, ok := r.Source.(taskrows.Months); ok {
 			months := books.RentMonths(org)
-			r.findUnsentRent(org, months.Due())
+			if estimate := books.RentEstimate(org); estimate.Stays > 0 {
+				r.addEstimatedRent(org, estimate)
+			} else {
+				r.findUnsentRent(org, months.Due())
+			}
 			r.findSentRent(org, months)
 			r.findUnsettledHosts(org, months, books)
 			r.findMissingPayers(org, months, books)
@@ -113,7 +118,7 @@ func (r *reader) findMissingPayers(org string, months rentpaid.Months, books tas
 	stays := "past stays"
 	if ended := months.Where(func(m rentpaid.Month) bool { return m.Ended && m.NoPayer > 0 }); len(ended) > 0 {
 		stays = "stays in " + ended.Names()
-	} else if !books.LacksPayers(org) {
+	} else if !books.LacksPayers(org) && !books.RentEstimate(org).NoPayer {
 		return
 	}
 	r.addRentTask(taskRentNoPayer, org, "Record who pays for "+stays, "A stay with no payer is not on any list for finance, "+
@@ -133,6 +138,21 @@ func (r *reader) findUnsentRent(org string, due rentpaid.Months) {
 		title = due.NotSent().String() + " of hosts’ rent has not been sent to finance"
 	}
 	r.addRentTask(taskRentNotSent, org, title, detail)
+}
+
+// addEstimatedRent counts doubtful stays too, because their hosts may also be waiting for money.
+func (r *reader) addEstimatedRent(org string, e rentpaid.Estimate) {
+	title, months := "Send "+e.Next.Time().Format("January")+"’s rent to finance", ""
+	if len(e.Months) > 1 {
+		title, months = "Send "+plural.Of(len(e.Months), "month")+" of rent to finance", "This covers "+e.Months.Names()+"."
+	}
+	amount := ""
+	if pounds := (e.Months.NotSent() + 50) / 100; pounds > 0 { // corrections can outweigh it
+		amount = "About " + payment.Pounds(pounds*100) + " for " + plural.Of(e.Hosts, "host") + "."
+	}
+	detail := sentences(amount, months, "Check that "+plural.Of(e.Stays, "stay")+" went as booked.")
+	export := marketplace.Way{Label: "Check and export", Do: rentpaid.CheckAndExport{Org: org, Month: e.Next}, Open: true}
+	r.addRentTask(taskRentNotSent, org, title, detail, export)
 }
 
 func (r *reader) addRentTask(kind marketplace.TaskKind, org, title, detail string, ways ...marketplace.Way) {

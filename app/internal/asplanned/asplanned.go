@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -14,10 +15,10 @@ import (
 
 // Source is what the package reads. The store is one.
 type Source interface {
+	probable.Source
 	Agenda(context.Context, today.Query) (today.Agenda, error)
 	Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error)
-	ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error)
 	Pairings(context.Context, marketplace.PairingFilter) ([]marketplace.PairingRow, error)
 }
 
@@ -80,7 +81,11 @@ func Uncounted(ctx context.Context, src Source, f marketplace.NightsFilter, now 
 	for _, row := range rows {
 		only = append(only, row.Booking)
 	}
-	return Due(ctx, src, Arrival, only, now)
+	all, err := Due(ctx, src, Arrival, only, now)
+	if err != nil {
+		return nil, err
+	}
+	return all, doubtOtherTrusts(ctx, src, all)
 }
 
 // doubtOtherTrusts marks the events that a coordinator is allowed to record, but has not been asked about.
@@ -106,6 +111,10 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 		due.States = append(due.States, marketplace.StateConfirmed)
 		due.To += marketplace.RightToRentWindow(now.Date())
 	}
+	reader, err := probable.NewReader(ctx, src)
+	if err != nil {
+		return nil, err
+	}
 	rows, err := src.Bookings(ctx, due)
 	for _, row := range rows {
 		e := Event{Kind: kind, ID: row.Booking, On: row.Dates.From, org: row.GuestOrg}
@@ -125,13 +134,13 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 		if kind == Check && !needsOneCheck(&b) {
 			continue
 		}
-		var a marketplace.ArrivalDetail
+		stay := &probable.Stay{Booking: &b}
 		if kind != Departure {
-			if a, err = arrivalIfSeen(ctx, src, b.Arrival); err != nil {
+			if stay, err = reader.Stay(ctx, &b); err != nil {
 				return nil, err
 			}
 		}
-		e.describe(&b, &a, now)
+		e.describe(stay, now)
 		all = append(all, e)
 	}
 	return all, err
@@ -142,57 +151,27 @@ func needsOneCheck(b *marketplace.BookingDetail) bool {
 	return b.RTRNeeded && b.Fold.Adults() == 1 && len(b.Fold.Checks) == 0 && slices.Contains(b.Actions, marketplace.ActRTR)
 }
 
-// arrivalIfSeen returns an empty record if the user cannot see the arrival.
-func arrivalIfSeen(ctx context.Context, src Source, id marketplace.ID) (marketplace.ArrivalDetail, error) {
-	a, err := src.ArrivalDetail(ctx, id)
-	if code := marketplace.CodeOf(err); code == marketplace.NotFound || code == marketplace.NotAllowed {
-		return marketplace.ArrivalDetail{}, nil
-	}
-	return a, err
-}
-
-func (e *Event) describe(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now marketplace.Instant) {
+func (e *Event) describe(stay *probable.Stay, now marketplace.Instant) {
+	b, a := stay.Booking, &stay.Arrival
 	guests := cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	if e.Kind == Check {
 		e.On = min(marketplace.DayAtDoor(cmp.Or(b.ArrivedOn, b.Dates.From), a.At), now.Date())
 		e.Words = guests + " was checked by " + cmp.Or(b.HostName, "the host") + " on " + e.On.Long()
 		return
 	}
-	if e.Doubt = doubtAbout(b, a, now); e.Kind == Departure {
+	if e.Kind == Departure {
+		e.Doubt = probable.BookingDoubt(b)
 		e.Words = guests + " left “" + b.RoomTitle + "” on " + e.On.Long()
 		if b.RTRNeeded && b.Fold.OldestCheck().IsZero() {
 			e.Doubt = strings.TrimSpace(e.Doubt + " A right to rent check is missing. You cannot add one after you record the departure.")
 		}
 		return
 	}
+	_, e.Doubt = probable.Begun(stay, now) // an arrival can be recorded before its first night has passed
 	day := marketplace.DayAtDoor(e.On, a.At)
 	if e.Words = guests + " arrived at “" + b.RoomTitle + "” on " + day.Long(); day != e.On {
 		e.Note = "Their landing is after midnight, so their first night is " + e.On.Long() + "."
 	}
-}
-
-func doubtAbout(b *marketplace.BookingDetail, a *marketplace.ArrivalDetail, now marketplace.Instant) string {
-	switch {
-	case b.Clearance.Stopped || b.Gap.Kind != 0:
-		return cmp.Or(b.Gap.Words(), "There is a problem with this booking") + "."
-	case b.HasChange, b.State == marketplace.StateArrived && !b.Fold.UnansweredExtension().IsZero():
-		return "A change to this booking is waiting for an answer."
-	case b.Side != marketplace.SideGuest:
-		return "Check this with the host or the guest’s lead."
-	case b.State == marketplace.StateArrived:
-		return ""
-	case a.At.IsZero():
-		return "Settle cannot check when they arrived."
-	case marketplace.LandsFrom(a.At) > now:
-		return "They are not due to have arrived yet."
-	case a.At.Date() > b.Dates.From+1: // a room is often booked from the night before
-		return "They were not due to arrive until " + a.At.Date().Long() + "."
-	case slices.ContainsFunc(a.Arranged, func(x marketplace.Arrangement) bool {
-		return x.Gap == marketplace.GapBed && x.Days.From <= b.Dates.From && b.Dates.From < x.Days.To
-	}):
-		return "A bed was also arranged outside Settle."
-	}
-	return ""
 }
 
 func withPickups(ctx context.Context, src Source, all []Event, only []marketplace.ID, now marketplace.Instant) ([]Event, error) {
@@ -208,7 +187,7 @@ func withPickups(ctx context.Context, src Source, all []Event, only []marketplac
 			p.At.IsZero() || marketplace.LandsFrom(p.At) > now || len(only) > 0 && !e.Involves(only) {
 			continue
 		}
-		a, err := arrivalIfSeen(ctx, src, p.Arrival)
+		a, err := probable.IfSeen(src.ArrivalDetail(ctx, p.Arrival))
 		if err != nil {
 			return nil, err
 		}

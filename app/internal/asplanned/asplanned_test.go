@@ -47,6 +47,10 @@ func (g *guest) ArrivalDetail(context.Context, m.ID) (m.ArrivalDetail, error) {
 	return g.arrival, nil
 }
 
+func (*guest) Journey(context.Context, m.ID) (m.Journey, error) { return m.Journey{}, nil }
+
+func (*guest) WithView(context.Context, func(m.View) error) error { return nil }
+
 func (g *guest) Pairings(context.Context, m.PairingFilter) ([]m.PairingRow, error) {
 	return []m.PairingRow{g.pickup}, nil
 }

@@ -3,6 +3,7 @@ package home
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/marketplace/report"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -64,7 +65,9 @@ func (s *screen) stayingTile(d pageData, note string) *xwidget.StatTile {
 	if d.MayHaveLeft > 0 {
 		note = "but " + plural.Number(d.MayHaveLeft) + " may have left"
 	}
-	return s.tile("Staying now", d.Staying, note, groupRoute(roster.Staying))
+	tile := s.tile("Staying now", d.Staying, note, groupRoute(roster.Staying))
+	tile.Aside = report.NotRecordedYet(d.UnrecordedGuests)
+	return tile
 }
 
 func guests(n int) string {
@@ -86,5 +89,7 @@ func (s *screen) roomsTile(d pageData) *xwidget.StatTile {
 func (s *screen) nightsTile(d pageData, note string) *xwidget.StatTile {
 	year, month, _ := marketplace.DateOf(s.desk.Now()).Time().Date()
 	from, to := marketplace.NewDate(year, month, 1), marketplace.NewDate(year, month+1, 1)
-	return s.tile("Nights this month", d.NightsMonth, note, ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String()))
+	tile := s.tile("Nights this month", d.NightsMonth, note, ui.To(ui.PageNights).Set("from", from.String()).Set("to", to.String()))
+	tile.Aside = report.NotRecordedYet(d.UnrecordedNights)
+	return tile
 }

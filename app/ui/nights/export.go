@@ -147,7 +147,8 @@ func (s *screen) save(c exportChoice) {
 		if err != nil {
 			return err
 		}
-		ledger.Rows, ledger.Whole, ledger.Caveats = got.rows, got.total, got.caveats
+		ledger.Rows, ledger.Whole = got.rows, got.total
+		ledger.Caveats, ledger.UnrecordedByMonth = got.caveats.Caveats, got.caveats.ByMonth
 		r, help := report.Nights(ledger), exportedHelp(report.Help{Scope: ledger, Counts: counts}, c.monthlyHelp)
 		if onlyHelp {
 			r = help.Report()

@@ -10,6 +10,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/nights"
 	"settle.example/settle/app/ui/uitest"
@@ -236,4 +237,22 @@ func TestAHostSeesOnlyTheFiguresOfASharedReport(t *testing.T) {
 		expect.Equal(t, strings.Contains(page, "131"), shown, page)
 		expect.Len(t, uitest.All[*xwidget.StatTile](desk.Window().Content()), 0, "a tile opens the stays behind it")
 	}
+}
+
+// unrecorded is a scheme in which nobody has recorded an arrival.
+type unrecorded struct{ data }
+
+func (*unrecorded) UnrecordedNights(context.Context, marketplace.NightsFilter) (n probable.Nights, _ error) {
+	n.Unrecorded.Nights, n.ByTrust = 946, map[string]int{"RA2": 900, "RTK": 46}
+	n.ByMonth = map[marketplace.Date]int{marketplace.NewDate(2026, time.October, 1): 946}
+	return n, nil
+}
+
+func TestUnrecordedNightsAreShownBesideTheFigure(t *testing.T) {
+	d := uitest.New(t)
+	d.Put(nights.New(d, &unrecorded{data{empty: true}}, ui.To(ui.PageNights)))
+	uitest.Wants(t, d.Page(), "The leads at Royal Surrey (900 nights)", "Record arrivals")
+	tile := uitest.All[*xwidget.StatTile](d.Page())[0]
+	expect.Equal(t, tile.Figure+" "+tile.Aside, "0 and 946 not recorded yet")
+	expect.Equal(t, uitest.All[*xwidget.BarChart](d.Page())[0].Table().Rows, [][]string{{"Oct 2026", "0", "946", "946"}})
 }

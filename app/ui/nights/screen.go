@@ -1,12 +1,14 @@
 package nights
 
 import (
+	"slices"
 	"context"
 	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/internal/rolehelp"
@@ -56,7 +58,8 @@ type figures struct {
 	total   marketplace.NightsRow
 	months  []marketplace.NightsRow
 	rows    []marketplace.NightsRow
-	caveats report.Caveats
+	caveats probable.Nights
+	orgs marketplace.OrgNames // for the caveats, which may be shown before the page has its own
 }
 
 // New makes the page for a route. Its route parameters are from, to, by, host, guest, follow and show.
@@ -120,7 +123,7 @@ func (s *screen) load() {
 		case !s.exact():
 			s.got = got
 			s.showShared()
-		case got.total.Nights+got.total.Planned == 0:
+		case got.total.Nights+got.total.Planned+got.caveats.Unrecorded.Nights == 0:
 			s.got = got
 			s.header.SetTitle("Nights", subtitle(got.total))
 			s.put(s.empty())
@@ -140,12 +143,21 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 	if len(whole) > 0 {
 		got.total = whole[0]
 	}
-	if got.caveats, err = report.ReadCaveats(ctx, s.data, f); err != nil {
+	if got.caveats, err = probable.ReadNights(ctx, s.data, f); err != nil {
 		return got, err
+	}
+	if len(got.caveats.ByTrust) > 0 {
+		if got.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
+			return got, err
+		}
 	}
 	f.By = marketplace.ByMonth
 	if got.months, err = s.data.Nights(ctx, f); err != nil {
 		return got, err
+	}
+	if by == marketplace.ByMonth {
+		got.rows = slices.Clone(got.months)
+		return got, nil
 	}
 	f.By = by
 	got.rows, err = s.data.Nights(ctx, f)
@@ -155,19 +167,17 @@ func (s *screen) addUp(ctx context.Context, f marketplace.NightsFilter, by marke
 func (s *screen) show(got figures) {
 	s.got = got
 	s.header.SetTitle("Nights", subtitle(got.total))
-	s.tiles.set(got.total)
-	slept, planned, labels := make([]float64, len(got.months)), make([]float64, len(got.months)), make([]string, len(got.months))
-	for i, m := range got.months {
-		labels[i] = m.Month.Time().Format("Jan 2006")
-		slept[i], planned[i] = float64(m.Nights), float64(m.Nights+m.Planned)
-	}
-	s.chart.SetData(labels, xwidget.Series{Name: "Provided", Values: slept})
-	s.chart.SetGhost(xwidget.Series{Name: "Including planned nights", Values: planned})
+	s.tiles.set(got.total, got.caveats.Unrecorded.Nights)
+	s.drawChart()
 	s.table.reload()
 	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
 	about := xwidget.NewText(xwidget.Muted, strings.TrimSpace(strings.Join(notes, " ")))
 	about.Hidden = about.Content == ""
-	s.put(xwidget.VBox(look.PageGap, s.tiles.root, xwidget.NewTitledCard("By month", s.chart), about, s.table.root))
+	page := xwidget.VBox(look.PageGap, s.tiles.root, xwidget.NewTitledCard("By month", s.chart), about)
+	if len(got.rows) > 0 {
+		page.Add(s.table.root)
+	}
+	s.put(page)
 }
 
 func (s *screen) put(o fyne.CanvasObject) {
@@ -182,9 +192,19 @@ func (s *screen) put(o fyne.CanvasObject) {
 		o = xwidget.VBox(look.PageGap, xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...), o)
 	}
 	warn(s.got.caveats.Assumed(s.exact()), "Record departures", func() { plannedform.Open(s.desk, s.data, asplanned.Departure) })
-	warn(s.got.caveats.Uncounted(s.exact()), "Record arrivals", func() { plannedform.OpenUncounted(s.desk, s.data, s.f) })
+	warn(s.uncounted(), "Record arrivals", func() { plannedform.OpenUncounted(s.desk, s.data, s.f) })
 	s.body.Objects = []fyne.CanvasObject{o}
 	s.body.Refresh()
+}
+
+// uncounted also says whose the nights are, unless they are all the reader's to record.
+func (s *screen) uncounted() string {
+	nights, me := s.got.caveats, s.desk.Me()
+	words := nights.Uncounted(s.exact())
+	if me.Roles.Has(marketplace.RoleLead) && nights.ByTrust[me.Org] == nights.Unrecorded.Nights {
+		return words
+	}
+	return strings.TrimSpace(words + " " + nights.Whose(s.got.orgs.Name))
 }
 
 // subtitle returns the line under the title.
@@ -219,7 +239,8 @@ func (s *screen) Help() []ui.HelpSection {
 	everyone := []ui.HelpSection{
 		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
 			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
-			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights."},
+			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights. " +
+"Past nights of a confirmed booking are shown as “not recorded yet” until someone records that the guest arrived."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
 			"minus the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +

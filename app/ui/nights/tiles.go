@@ -32,7 +32,8 @@ func newTiles(s *screen) *tiles {
 	return t
 }
 
-func (t *tiles) set(whole marketplace.NightsRow) {
+func (t *tiles) set(whole marketplace.NightsRow, unrecorded int) {
+	t.slept.Aside = report.NotRecordedYet(unrecorded)
 	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/ui/standing"
@@ -75,8 +76,16 @@ func (s *screen) openMonth(m rentpaid.Month) {
 }
 
 func (s *screen) warnOfUncheckedMonths() {
-	if words := s.got.month.UncheckedMonths(); words != "" {
-		record := xwidget.NewButton(xwidget.Secondary, "Record arrivals", func() { plannedform.Open(s.desk, s.data, asplanned.Arrival) })
-		s.above.Add(xwidget.NewBanner(xwidget.BannerWarning, "", words, record))
+	m := s.got.month
+	words := m.UncheckedMonths()
+	if words == "" {
+		return
 	}
+	var actions []fyne.CanvasObject
+	if next := m.Estimate.Next; !next.IsZero() && (s.allMonths() || next != m.Days.From) {
+		export := rentpaid.CheckAndExport{Org: m.Org, Month: next}
+		actions = append(actions, ui.WayButton(s.desk, marketplace.Way{Label: "Check and export " + next.Time().Format("January"), Do: export}))
+	}
+	actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record arrivals", func() { plannedform.Open(s.desk, s.data, asplanned.Arrival) }))
+	s.above.Add(xwidget.NewBanner(xwidget.BannerWarning, "", words, actions...))
 }

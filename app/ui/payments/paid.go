@@ -45,9 +45,11 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 		offer(false, "Paid outside Settle", s.askPaidOutside)
 	}
 	if changeCanWait(progress) {
-		offer(false, "Export the change now", func() { s.export(m, false) })
+		offer(false, "Export the change now", s.checkAndExport)
 	} else if !allSent {
-		offer(true, "Export "+m.Name(), func() { s.export(m, false) })
+		offer(true, "Export "+m.Name(), s.checkAndExport)
+	} else if len(m.Additions) > 0 {
+		offer(false, "Check and export", s.checkAndExport)
 	}
 	return actions
 }

@@ -4,13 +4,10 @@ package payments
 import (
 	"cmp"
 	"context"
-	"io"
 	"time"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/safetyforms"
@@ -55,6 +52,8 @@ type screen struct {
 	latest ui.Latest
 	got    pageData
 
+	checking ui.Latest // the stays that an export asks about
+
 	rows   []row
 	months []rentpaid.Month
 
@@ -72,7 +71,7 @@ var (
 const monthLayout = "2006-01"
 
 // New makes the page. The route's choices are org and month, such as 2027-01. With show=default, it shows only who
-// usually pays.
+// usually pays. With do=export, it starts to export the month.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	return &screen{desk: desk, data: data, route: r}
 }
@@ -152,71 +151,18 @@ func (s *screen) load() {
 		}
 		s.body.Objects = []fyne.CanvasObject{s.card}
 		s.grid.Reload()
+		s.exportIfAsked()
 	})
 }
 
-func (s *screen) export(m *payment.Month, isCopy bool) {
-	if err := m.List.Refusal(); err != nil {
-		s.desk.Fail(err)
+// exportIfAsked changes the route, so that reloading or going back does not ask again.
+func (s *screen) exportIfAsked() {
+	if s.route.Get("do") != "export" {
 		return
 	}
-	const byStay = "csv-stay"
-	format := xwidget.NewRadioGroup([]xwidget.Option{
-		{Value: "xlsx", Label: "Excel workbook", Note: "Lists each host and each stay"},
-		{Value: "pdf", Label: "PDF", Note: "To print or sign"},
-		{Value: "csv", Label: "CSV with a row for each host", Note: "For a finance system"},
-		{Value: byStay, Label: "CSV with a row for each stay"},
-	}, nil)
-	format.SetValue("xlsx")
-	title, effect := "Export rent owed for ", "Settle will record this list as sent, so remember to send the file to your finance team."
-	name := "rent-owed-" + m.Org + "-" + m.Days.From.Time().Format(monthLayout)
-	if isCopy {
-		title, effect = "Save a copy of the list for ", "The file will be marked as a copy. Saving it does not change any list."
-		name += "-copy"
-	}
-	form := xwidget.VBox(look.Space16)
-	if s.got.behind != "" {
-		form.Add(xwidget.NewBanner(xwidget.BannerWarning, "", s.got.behind))
-	}
-	if !isCopy && m.Progress().Waiting() > 0 {
-		form.Add(xwidget.NewBanner(xwidget.BannerWarning, "", "If your finance team has paid the list from "+m.List.Before.Long()+
-			", mark it as paid first. Otherwise this list will ask for that rent again."))
-	}
-	form.Add(xwidget.NewText(xwidget.Strong, m.Balances().Total().Headline()))
-	form.Add(xwidget.NewText(xwidget.Body, effect))
-	form.Add(xwidget.NewField("Format", "The file includes people’s names, so only share it with your finance team.", format))
-	s.desk.Dialog(title+m.Name(), form,
-		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
-		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
-			if format.Value() == byStay {
-				s.save(m, name, "csv", true)
-			} else {
-				s.save(m, name, format.Value(), false)
-			}
-			return true
-		}})
-}
-
-func (s *screen) save(m *payment.Month, name, format string, byStay bool) {
-	write := m.ClerksWriter(format, byStay, s.desk.Me().System, s.desk.Now())
-	file := deskwork.File{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
-	file.Save(s.desk, func(ctx context.Context, path string) error {
-		logged := func(w io.Writer) error {
-			if err := write(w); err != nil {
-				return err
-			}
-			return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
-		}
-		return wholefile.WriteThen(ctx, path, file.What, logged, func(ctx context.Context) error { return s.record(ctx, m) })
-	})
-}
-
-// record saves the list's rows, so that later changes become adjustments.
-func (s *screen) record(ctx context.Context, m *payment.Month) (err error) {
-	if store, ok := s.data.(Recorder); ok {
-		_, err = store.Do(ctx, m.List)
-	}
-	return err
+	s.route = s.route.Set("do", "")
+	s.desk.Replace(s.route)
+	s.checkAndExport()
 }
 
 // Help explains the page.
@@ -227,7 +173,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"towards their total. To change who pays for one stay, open the booking."},
 		{Heading: "To pay", Body: "This is the rent for nights that guests have already stayed, less any that is marked as paid. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
-			"arrived. Cancelled bookings are not counted. Select a row to open its booking."},
+			"arrived, and exporting asks about any that are not recorded. Cancelled bookings are not counted. Select a row to open its booking."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments or store bank details. Export each month for your " +
 			"finance team. When they have paid, select “Mark as paid”, so that hosts can see the date. To keep a list for your " +
 			"own records, select “Save a copy”. If a bank returns one host’s payment, select “Mark as not paid”."},

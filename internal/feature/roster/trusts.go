@@ -21,6 +21,9 @@ type Home struct {
 	Staying, NoBed int
 	MayHaveLeft    int     // of those Staying: their booking is over, but no departure is recorded
 	ByTrust        []Trust // for a coordinator, the worst first. A single trust has no Waiting or rent
+
+	// What Staying and NightsMonth leave out, because nobody has recorded the arrival.
+	UnrecordedGuests, UnrecordedNights int
 }
 
 // Trust counts the people in each [Group], and those who are waiting for help, at a trust that has arrivals or a lead.

@@ -308,7 +308,7 @@ var noRow = map[string]string{
 	"it writes what commands with a row write": `demo.changeDays listroom.changeInHome intake.noted intake.watched reimport.Undo
 		marketplace.TakeBack marketplace.undoDates region.moveToArea membermerge.KeepListing match.RemoveColleague resident.Start`,
 	"it writes nothing of its own": `demo.failed marketplace.Preview intake.memberLists intake.inspection markettest.looking
-		markettest.deciding resident.RefuseExpired`,
+		markettest.deciding resident.RefuseExpired rentpaid.CheckAndExport`,
 	"it is about an organisation or a region": `marketplace.SetRetention marketplace.NameGuardian speakup.Details
 		marketplace.RecordOrganisation marketplace.SetWords marketplace.SetJourney marketplace.ChooseSteps
 		marketplace.SetMailDomains payment.SetDefault assess.SaveAnswers assess.SaveFigures assess.MakePledge assess.ChangePledge

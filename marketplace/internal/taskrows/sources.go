@@ -9,6 +9,7 @@ import (
 // Months is a source of tasks that knows what finance has been sent.
 type Months interface {
 	RentMonths(org string) rentpaid.Months
+	RentEstimate(org string) rentpaid.Estimate
 	LacksPayers(org string) bool
 	PayeeName(rentpaid.Payee) string
 }

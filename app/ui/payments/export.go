@@ -1,0 +1,116 @@
+package payments
+
+import (
+	"context"
+	"io"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/payment"
+)
+
+const (
+	byStay     = "csv-stay"
+	formatHint = "The file includes people’s names, so only share it with your finance team."
+)
+
+var formats = []xwidget.Option{
+	{Value: "xlsx", Label: "Excel workbook", Note: "Lists each host and each stay"},
+	{Value: "pdf", Label: "PDF", Note: "To print or sign"},
+	{Value: "csv", Label: "CSV with a row for each host", Note: "For a finance system"},
+	{Value: byStay, Label: "CSV with a row for each stay"},
+}
+
+// checkAndExport asks about any stays that the month leaves out, in the same dialog as the export.
+func (s *screen) checkAndExport() {
+	m, now := s.got.month, marketplace.InstantOf(s.desk.Now())
+	src, ok := s.data.(asplanned.Source)
+	if !ok || len(m.Additions) == 0 {
+		s.export(m, false)
+		return
+	}
+	read := func(ctx context.Context) ([]asplanned.Rent, error) {
+		return asplanned.CheckRent(ctx, src, m.Additions, now)
+	}
+	deskwork.Load(s.desk, &s.checking, read, func(stays []asplanned.Rent) { s.askAboutStays(m, stays) })
+}
+
+func (s *screen) export(m *payment.Month, isCopy bool) {
+	if err := m.List.Refusal(); err != nil {
+		s.desk.Fail(err)
+		return
+	}
+	format := xwidget.NewRadioGroup(formats, nil)
+	format.SetValue("xlsx")
+	title, effect := "Export rent owed for ", "Settle will record this list as sent, so remember to send the file to your finance team."
+	name := fileName(m)
+	if isCopy {
+		title, effect = "Save a copy of the list for ", "The file will be marked as a copy. Saving it does not change any list."
+		name += "-copy"
+	}
+	form := xwidget.VBox(look.Space16, s.exportWarnings(m, isCopy)...)
+	form.Add(xwidget.NewText(xwidget.Strong, m.Balances().Total().Headline()))
+	form.Add(xwidget.NewText(xwidget.Body, effect))
+	form.Add(xwidget.NewField("Format", formatHint, format))
+	s.desk.Dialog(title+m.Name(), form,
+		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
+		ui.Verb{Text: "Choose where to save", Kind: xwidget.Primary, Do: func() bool {
+			s.save(m, m.List, name, format.Value())
+			return true
+		}})
+}
+
+func fileName(m *payment.Month) string {
+	return "rent-owed-" + m.Org + "-" + m.Days.From.Time().Format(monthLayout)
+}
+
+func (s *screen) exportWarnings(m *payment.Month, isCopy bool) (banners []fyne.CanvasObject) {
+	warn := func(words string) {
+		if words != "" {
+			banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, "", words))
+		}
+	}
+	warn(s.got.behind)
+	if isCopy {
+		return banners
+	}
+	if m.Progress().Waiting() > 0 {
+		warn("If your finance team has paid the list from " + m.List.Before.Long() +
+			", mark it as paid first. Otherwise this list will ask for that rent again.")
+	}
+	return banners
+}
+
+// save only does record once the file is on the disk. That saves the list's rows, so that later changes become adjustments.
+func (s *screen) save(m *payment.Month, record marketplace.Command, name, choice string) {
+	format := choice
+	if choice == byStay {
+		format = "csv"
+	}
+	write := m.ClerksWriter(format, choice == byStay, s.desk.Me().System, s.desk.Now())
+	file := deskwork.File{Title: "Save the list of rent owed", Name: name + "." + format, What: "The list"}
+	file.Save(s.desk, func(ctx context.Context, path string) error {
+		logged := func(w io.Writer) error {
+			if err := write(w); err != nil {
+				return err
+			}
+			return ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.RentOwed, m.People()))
+		}
+		return wholefile.WriteThen(ctx, path, file.What, logged, func(ctx context.Context) error { return s.do(ctx, record) })
+	})
+}
+
+func (s *screen) do(ctx context.Context, c marketplace.Command) (err error) {
+	if store, ok := s.data.(Recorder); ok {
+		_, err = store.Do(ctx, c)
+	}
+	return err
+}

@@ -1,0 +1,54 @@
+package probable
+
+import (
+	"slices"
+	"maps"
+	"cmp"
+	"context"
+
+	"settle.example/settle/internal/orgname"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
+)
+
+// Nights says when the nights that are not recorded yet were, and whose they are. It includes doubtful stays, so that
+// the figures reveal no doubt. Small numbers are not hidden.
+type Nights struct {
+	report.Caveats
+	ByMonth map[marketplace.Date]int // by its first day
+	ByTrust map[string]int           // by the present code of the guest's organisation
+}
+
+// Whose names the trusts with the most nights to record. It is empty if there are none.
+func (n Nights) Whose(name func(org string) string) string {
+	const most = 4
+	trusts := slices.SortedFunc(maps.Keys(n.ByTrust), func(a, b string) int {
+		return cmp.Or(cmp.Compare(n.ByTrust[b], n.ByTrust[a]), cmp.Compare(a, b))
+	})
+	if len(trusts) == 0 {
+		return ""
+	}
+	var parts []string
+	for _, org := range trusts[:min(len(trusts), most)] {
+		parts = append(parts, orgname.Short(name(org))+" ("+plural.Of(n.ByTrust[org], "night")+")")
+	}
+	if len(trusts) > most {
+		parts = append(parts, plural.Of(len(trusts)-most, "other trust"))
+	}
+	return "The leads at " + plural.And(parts) + " can record them."
+}
+
+// NightsSource is the store.
+type NightsSource interface {
+	UnrecordedNights(ctx context.Context, f marketplace.NightsFilter) (Nights, error)
+}
+
+// ReadNights only returns the caveats unless the source is a [NightsSource].
+func ReadNights(ctx context.Context, source any, f marketplace.NightsFilter) (Nights, error) {
+	if src, ok := source.(NightsSource); ok {
+		return src.UnrecordedNights(ctx, f)
+	}
+	caveats, err := report.ReadCaveats(ctx, source, f)
+	return Nights{Caveats: caveats}, err
+}

@@ -1,0 +1,41 @@
+package rentpaid
+
+import "settle.example/settle/marketplace"
+
+// Estimate is the rent of past months that finance has not been sent, if every overdue guest arrived as booked. It has
+// no months unless such a stay would add to the rent.
+type Estimate struct {
+	Months  Months // with only First and NotSent
+	Hosts   int
+	Stays   int              // whose arrival is overdue
+	Next    marketplace.Date // the month to export first
+	NoPayer bool             // an overdue stay is left out, because nobody has recorded who pays
+}
+
+// Addition is what a stay would add to a month's list if its arrival were recorded as booked.
+type Addition struct {
+	Booking     marketplace.ID
+	Guest, Host string
+	Dates       marketplace.Range // as booked
+	Owed        marketplace.Pence
+	Earlier     marketplace.Pence // the part of Owed that adjusts earlier months
+}
+
+// Added returns what some stays would add together.
+func Added(all []Addition) (sum marketplace.Pence) {
+	for _, a := range all {
+		sum += a.Owed
+	}
+	return sum
+}
+
+// CheckAndExport is a task's way to a month's list. The user has to choose the stays and a file, so it cannot be run.
+type CheckAndExport struct {
+	Org   string
+	Month marketplace.Date
+}
+
+// Decide implements [marketplace.Command].
+func (CheckAndExport) Decide(marketplace.View) ([]marketplace.Draft, error) {
+	return nil, marketplace.Errorf(marketplace.Invalid, "Choose where to save the list of rent owed.")
+}

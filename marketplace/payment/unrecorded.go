@@ -1,0 +1,199 @@
+package payment
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// A stay whose arrival is overdue owes nothing yet. This file works out what it would owe.
+
+// AddOverdue adds a booking, if its arrival is overdue. It keeps neither argument.
+func (b *Books) AddOverdue(room *marketplace.Room, booking *marketplace.Booking) {
+	if !booking.ArrivalOverdue(b.Today) || !slices.Contains(b.Orgs, booking.Facts.GuestOrg) {
+		return
+	}
+	nights := booking.Dates.Clip(booking.Held)
+	nights.To = min(nights.To, b.Today)
+	b.overdue = append(b.overdue, overdue{booking.ID, sentRow{}.payeeIn(room, b.Merges), nights, booking.Week, booking.Earlier})
+}
+
+// overdue is much smaller than a [marketplace.Stay], because Home may read thousands.
+type overdue struct {
+	booking marketplace.ID
+	payee   rentpaid.Payee
+	nights  marketplace.Range // that would count if the guest arrived as booked
+	week    marketplace.Pence
+	earlier []marketplace.EarlierRent
+}
+
+func (o overdue) stay() marketplace.Stay {
+	return marketplace.Stay{Booking: o.booking, Slept: o.nights, Began: o.nights.From, Week: o.week, Earlier: o.earlier}
+}
+
+// estimate adds the overdue stays to the months that are due. unexported is the rows behind those months.
+func (b *Books) estimate(lists []*exported, due rentpaid.Months, unexported []marketplace.RentRow, index bookingIndex) (e rentpaid.Estimate) {
+	notSent, hosts := map[marketplace.Date]marketplace.Pence{}, map[rentpaid.Payee]bool{}
+	thisMonth := monthOf(b.Today).From
+	for _, o := range b.overdue {
+		row := index.byID[o.booking]
+		if row == nil || o.nights.From >= thisMonth {
+			continue
+		}
+		stay, owes := newStay(b.Facts, row, index.bookingsOf), false
+		e.NoPayer = e.NoPayer || stay.lacksPayer() && o.week > 0
+		for month := monthOf(o.nights.From); month.From < min(o.nights.To, thisMonth); month = monthOf(month.To) {
+			for _, at := range stay.paid(byTrust|viaTrust, o.stay(), o.nights.Clip(month)) {
+				notSent[month.From] += at.Rent
+				owes = true
+			}
+		}
+		if owes {
+			hosts[o.payee] = true
+			e.Stays++
+		}
+	}
+	if e.Stays == 0 {
+		return e
+	}
+	for _, m := range due {
+		notSent[m.First] += m.NotSent
+	}
+	for _, first := range slices.Sorted(maps.Keys(notSent)) {
+		e.Months = append(e.Months, rentpaid.Month{First: first, NotSent: notSent[first]})
+	}
+	b.addUnpaidHosts(hosts, unexported)
+	e.Hosts, e.Next = len(hosts), nextToExport(e.Months, lists)
+	return e
+}
+
+// addUnpaidHosts adds those who have recorded nights in past months that were never exported.
+func (b *Books) addUnpaidHosts(hosts map[rentpaid.Payee]bool, unexported []marketplace.RentRow) {
+	unpaid, thisMonth := map[marketplace.ID]bool{}, monthOf(b.Today).From
+	for _, r := range unexported {
+		if r.From < thisMonth && !r.Adjusts {
+			unpaid[r.Booking] = true
+		}
+	}
+	var room marketplace.Room
+	for i := range b.Stays {
+		if s := &b.Stays[i]; unpaid[s.Booking] {
+			room.ID, room.Facts = s.Room, marketplace.RoomFacts{Host: s.HostID, HostOrg: s.HostOrg, Home: s.Home, Supply: s.Supply}
+			hosts[sentRow{}.payeeIn(&room, b.Merges)] = true
+		}
+	}
+}
+
+// nextToExport returns the first month without a list, or else the last. Its list will adjust the months before it.
+func nextToExport(months rentpaid.Months, lists []*exported) marketplace.Date {
+	for _, m := range months {
+		if !slices.ContainsFunc(lists, func(l *exported) bool { return l.Month == m.First && !l.withdrawn() }) {
+			return m.First
+		}
+	}
+	return months[len(months)-1].First
+}
+
+// assuming returns the books as they would be if the guests of some overdue bookings had arrived as booked.
+func (b *Books) assuming(arrived func(booking marketplace.ID) bool) *Books {
+	then := *b
+	then.Stays, then.overdue = slices.Clip(b.Stays), nil
+	for _, o := range b.overdue {
+		if arrived(o.booking) {
+			then.Stays = append(then.Stays, o.stay())
+		} else {
+			then.overdue = append(then.overdue, o)
+		}
+	}
+	return &then
+}
+
+// readAdditions finds what each overdue stay would add to the list, including adjustments to earlier months.
+func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
+	if len(m.books.overdue) == 0 || m.List.incomplete {
+		return nil
+	}
+	owed, earlier := map[marketplace.ID]marketplace.Pence{}, map[marketplace.ID]marketplace.Pence{}
+	count := func(rows []marketplace.RentRow, sign marketplace.Pence) {
+		for _, r := range rows {
+			owed[r.Booking] += sign * r.Owed
+			if r.From < m.Days.From {
+				earlier[r.Booking] += sign * r.Owed
+			}
+		}
+	}
+	full := m.books.assuming(func(marketplace.ID) bool { return true }).List(m.Days.From)
+	count(full.Rows, 1)
+	count(m.List.Rows, -1)
+	if err := m.readNames(ctx, from, full.Rows); err != nil {
+		return err
+	}
+	for _, o := range m.books.overdue {
+		if who := m.names[o.booking]; owed[o.booking] > 0 && who.booking != nil {
+			m.Additions = append(m.Additions, rentpaid.Addition{
+				Booking: o.booking, Guest: who.guest, Host: who.host.Name, Dates: who.booking.Dates,
+				Owed: owed[o.booking], Earlier: earlier[o.booking],
+			})
+		}
+	}
+	slices.SortFunc(m.Additions, func(x, y rentpaid.Addition) int {
+		return cmp.Or(cmp.Compare(x.Guest, y.Guest), cmp.Compare(x.Dates.From, y.Dates.From))
+	})
+	return nil
+}
+
+// AsPlanned returns the month as it will be once the guests of some of its Additions are recorded as arriving as booked.
+// Once its file is written, do record instead of its List. That saves the arrivals and the list together, or neither.
+func (m *Month) AsPlanned(bookings []marketplace.ID) (then *Month, record marketplace.Command) {
+	var batch marketplace.Batch
+	var rest []rentpaid.Addition
+	arrived := map[marketplace.ID]bool{}
+	for _, a := range m.Additions {
+		if !slices.Contains(bookings, a.Booking) {
+			rest = append(rest, a)
+			continue
+		}
+		arrived[a.Booking] = true
+		batch.Commands = append(batch.Commands, marketplace.MarkArrived{Booking: a.Booking, On: a.Dates.From, AsPlanned: true})
+	}
+	if len(arrived) == 0 {
+		return m, m.List
+	}
+	then = &Month{Org: m.Org, Trust: m.Trust, Days: m.Days, Additions: rest, audit: m.audit, imported: m.imported, names: maps.Clone(m.names)}
+	then.addAll(m.staysAssuming(arrived), m.books.Today)
+	then.compareWith(m.books.assuming(func(id marketplace.ID) bool { return arrived[id] }))
+	batch.Commands = append(batch.Commands, then.List)
+	return then, batch
+}
+
+func (m *Month) staysAssuming(arrived map[marketplace.ID]bool) []monthStay {
+	stays := slices.Clone(m.stays)
+	for i, s := range stays {
+		if !arrived[s.booking.Booking] {
+			continue
+		}
+		n := slices.IndexFunc(m.books.overdue, func(o overdue) bool { return o.booking == s.booking.Booking })
+		booking, slept := *s.booking, m.books.overdue[n].stay()
+		booking.State, slept.Slept = marketplace.StateArrived, slept.Slept.Clip(m.Days)
+		stays[i].booking, stays[i].slept = &booking, []marketplace.Stay{slept}
+	}
+	return stays
+}
+
+// uncheckedWarning gives no reason for any one stay, because finance reads it too.
+func (m *Month) uncheckedWarning() string {
+	stays := max(len(m.Additions), len(m.Unchecked())) // a source without books has no additions
+	if stays == 0 {
+		return ""
+	}
+	words := plural.Count(stays, "stay is", "stays are") + " not counted yet because nobody has recorded that the guest arrived."
+	if sum := rentpaid.Added(m.Additions); sum > 0 {
+		words += " This leaves out up to " + sum.String() + " of rent."
+	}
+	return words
+}

@@ -1,0 +1,103 @@
+package sqlite_test
+
+import (
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/feature/probable"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+// newOverdueStay has a guest who was due at Hana's some nights ago. Hana is also a lead.
+func newOverdueStay(t *testing.T, nights int) *keeping {
+	t.Helper()
+	k := newKeeping(t, m.RoleHost|m.RoleLead)
+	k.do(k.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 2, ViaTrust: true}})
+	k.hosts()
+	k.c.runOn(t, nights+1, append(k.everyone, k.coordinator)...)
+	return k
+}
+
+func (k *keeping) firstMonth(s *sqlite.Store) *payment.Month {
+	return sure(payment.ReadMonth(k.t.Context(), s, "RXX", k.dates.From, m.DateOf(k.c.now)))
+}
+
+func TestAListAsPlannedIsTheOneThatRecordingWouldGive(t *testing.T) {
+	for _, nights := range []int{3, 40} {
+		k := newOverdueStay(t, nights)
+		file := func(month *payment.Month) string {
+			var b strings.Builder
+			expect.NoError(t, month.Writer("html", false, "Trial", k.dates.To.Time())(&b))
+			return b.String()
+		}
+		before := k.firstMonth(k.lead)
+		unchanged := file(before)
+		assumed, _ := before.AsPlanned([]m.ID{k.own})
+		expect.Equal(t, assumed.List.Total(), before.Additions[0].Owed)
+		expect.Equal(t, file(before), unchanged)
+		k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+		expect.Equal(t, file(assumed), file(k.firstMonth(k.lead)))
+	}
+}
+
+func TestTwoLeadsExportTheSameUnrecordedStay(t *testing.T) {
+	k := newOverdueStay(t, 3)
+	for _, s := range []*sqlite.Store{k.lead, k.hana} {
+		_, record := k.firstMonth(s).AsPlanned([]m.ID{k.own})
+		sure(s.Do(t.Context(), record))
+	}
+	k.share()
+	month := k.firstMonth(k.lead)
+	expect.Equal(t, month.Nights, 3)
+	expect.Equal(t, month.List.Total(), month.Owed)
+	expect.Equal(t, month.Hosts[0].Lines[0].Disputed, false)
+	expect.Equal(t, k.hasTask(k.lead, "rent_sent_twice"), true)
+}
+
+func TestAnExportAsPlannedSavesEverythingOrNothing(t *testing.T) {
+	k := newOverdueStay(t, 3)
+	_, record := k.firstMonth(k.lead).AsPlanned([]m.ID{k.own})
+	k.do(k.hana, k.firstMonth(k.hana).List)
+	_, err := k.lead.Do(t.Context(), record)
+	expect.Equal(t, m.CodeOf(err), m.Changed, "a colleague exported first")
+	expect.Len(t, k.firstMonth(k.lead).Additions, 1)
+
+	_, record = k.firstMonth(k.lead).AsPlanned([]m.ID{k.own})
+	k.do(k.hana, m.MarkArrived{Booking: k.own, On: k.dates.From + 1})
+	_, err = k.lead.Do(t.Context(), record)
+	expect.Equal(t, m.CodeOf(err), m.Changed, "the host knew better")
+	expect.Len(t, sure(k.lead.PaymentBooks(t.Context(), "RXX")).Exports, 1)
+}
+
+func TestADoubtTellsAHostNothingOfAnIncident(t *testing.T) {
+	k := newOverdueStay(t, 3)
+	doubt := func(s *sqlite.Store) string {
+		b := sure(s.BookingDetail(t.Context(), k.own))
+		stay := sure(sure(probable.NewReader(t.Context(), s)).Stay(t.Context(), &b))
+		_, words := probable.Begun(stay, m.InstantOf(k.c.now))
+		return words
+	}
+	before := doubt(k.hana)
+	expect.Equal(t, doubt(k.lead), "")
+	k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindMoney, Text: "She was asked for cash."})
+	expect.Contains(t, doubt(k.lead), "incident")
+	expect.Equal(t, doubt(k.hana), before)
+}
+
+func TestHomeCountsUnrecordedStaysSeparately(t *testing.T) {
+	k := newOverdueStay(t, 3)
+	counts := func() []int {
+		h := sure(k.lead.Home(t.Context(), today.Query{}))
+		return []int{h.Staying, h.UnrecordedGuests, h.NightsMonth, h.UnrecordedNights}
+	}
+	expect.Equal(t, counts(), []int{0, 1, 0, 3})
+	expect.Equal(t, sure(k.coordinator.UnrecordedNights(t.Context(), m.NightsFilter{})).ByTrust, map[string]int{"RXX": 3})
+	expect.Equal(t, len(sure(k.newHost.UnrecordedNights(t.Context(), m.NightsFilter{})).ByTrust), 0)
+	k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+	expect.Equal(t, counts(), []int{1, 0, 3, 0})
+}

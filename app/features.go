@@ -1,7 +1,6 @@
 package app
 
 import (
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/callform"
@@ -20,6 +19,7 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/hostpage"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/shortage"
@@ -70,7 +70,7 @@ var (
 	_ accesslog.Recorder        = data{}
 	_ assess.LeaverSource       = data{}
 	_ asplanned.Source          = data{}
-	_ probable.NightsSource = data{}
+	_ probable.NightsSource     = data{}
 	_ report.CaveatSource       = data{}
 	_ callform.Source           = data{}
 	_ caution.Source            = data{}

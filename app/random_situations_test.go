@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
@@ -156,6 +157,8 @@ var prompts = map[string]func(*randomUser){
 	},
 	"hotel":     func(u *randomUser) { u.suggest(m.Arrange{Arrival: u.subject, Gap: m.GapBed, Nights: u.stay()}) },
 	"departure": func(u *randomUser) { u.suggest(m.MarkLeft{Booking: u.subject}) },
+	"moved-in":  func(u *randomUser) { u.suggest(m.MarkArrived{Booking: u.subject}) },
+	"stayed":    func(u *randomUser) { u.suggest(movedin.Stayed{Booking: u.subject, Nights: u.stay()}) },
 	"meeting":   func(u *randomUser) { u.suggest(m.LogContact{Pairing: u.subject}) },
 	"merge":     func(u *randomUser) { u.shell.Act(m.SamePerson{Arrival: u.subject, Other: u.addArrival()}, "", nil) },
 	"put-off":   func(u *randomUser) { u.suggest(diary.PutOff{Note: u.addReminder()}) },

@@ -89,6 +89,9 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 	case state == StateArrived && c.Dates.To <= max(b.ArrivedOn, now.Date()-1):
 		return Errorf(Refused, "The leaving date is in the past. If the guest has already left, record their departure instead.").On("dates").
 			Offering(v, Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
+	case b.ArrivalOverdue(now.Date()) && c.Dates != b.Dates && c.Dates.From == b.Dates.From:
+		return Errorf(Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
+			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates").Offering(v, b.arrivalWay())
 	case state != StateArrived && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	case c.Week <= 0, c.Week > b.Week && !had:

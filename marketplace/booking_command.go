@@ -244,6 +244,11 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		if err != nil {
 			return nil, err
 		}
+		if elsewhere != nil && elsewhere.ArrivalOverdue(now.Date()) {
+			return nil, Errorf(Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
+				"If they moved in, record that arrival first. If not, record their move on that booking.", elsewhere.Dates).
+				Offering(v, elsewhere.arrivalWay())
+		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed && elsewhere.isSharedBy(person) {
 			return nil, Errorf(Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
 				elsewhere.WholeStay()).Offering(v, Way{Label: "Record move", Do: MoveBooking{Booking: elsewhere.ID, To: b.ID}})
@@ -256,8 +261,15 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 			return nil, Errorf(Refused, "This guest already has a confirmed booking for another room from %s. "+
 				"Cancel one of the bookings.", elsewhere.WholeStay())
 		}
-		// Cancel the guest's bookings in unavailable rooms, unless they have moved in.
+		// Cancel the guest's bookings in unavailable rooms, unless they may have moved in.
 		for _, old := range void {
+			occupied, err := old.mayBeOccupiedBy(v, person)
+			if err != nil {
+				return nil, err
+			}
+			if occupied {
+				continue
+			}
 			ended, err := CancelBooking{Booking: old.ID, Side: SideGuest, Reason: ReasonAlreadyPlaced}.Decide(dryRun{v})
 			if err == nil && i == 0 && slices.Equal(old.Guests(), b.Guests()) {
 				drafts = append(drafts, ended...)
@@ -266,6 +278,36 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 	}
 	checks, err := r.carryChecks(v, b)
 	return append(drafts, checks...), err
+}
+
+// mayBeOccupiedBy reports whether cancelling a confirmed booking could lose nights that a guest has slept, or alert a
+// stopped host while the guest is in their home.
+func (b *Booking) mayBeOccupiedBy(v View, guest ID) (bool, error) {
+	now := InstantOf(v.Now())
+	if b.State != StateConfirmed || !b.hasBegun(now.Date()) {
+		return false, nil
+	}
+	a, err := v.Arrival(guest)
+	if err != nil {
+		return true, unlessMissing(err)
+	}
+	if b.ArrivalOverdue(now.Date()) && NightOf(a.Facts.At) < now.Date() {
+		return true, nil
+	}
+	r, err := v.RoomOfBooking(b.ID)
+	if err != nil {
+		return false, err
+	}
+	clearance, err := r.Clearance(v)
+	if err != nil {
+		return false, err
+	}
+	return clearance.Stopped && a.Facts.At.Date() <= now.Date(), nil
+}
+
+// arrivalWay records that the guests came on the first night.
+func (b *Booking) arrivalWay() Way {
+	return Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}}
 }
 
 // checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is

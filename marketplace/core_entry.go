@@ -407,6 +407,7 @@ var kinds = func() map[string]kind {
 	add(of[MemberErased](AggregateStatement, true))
 	add(of[MemberMerged](AggregateStatement, true))
 	add(of[MovePlanned](AggregateStatement, true))
+	add(of[NotMovedIn](AggregateStatement, true))
 	add(of[StayAgreed](AggregateStatement, true))
 	add(of[BedShared](AggregateStatement, true))
 	add(of[RoomOwner](AggregateUnknown, false))

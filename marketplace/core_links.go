@@ -42,6 +42,22 @@ func (f *StayAgreed) valid(Date) bool {
 	return f.Org != "" && !f.Booking.IsZero() && !f.Room.IsZero() && f.From.Valid()
 }
 
+// NotMovedIn says that a booking's guests had not moved in by the day of the entry, so nobody need ask about those nights.
+type NotMovedIn struct {
+	Org     string `cbor:"1,keyasint"`
+	Booking ID     `cbor:"2,keyasint"`
+}
+
+// Kind implements [Fact].
+func (NotMovedIn) Kind() string { return "stay.not_moved_in" }
+
+// Version implements [Fact].
+func (NotMovedIn) Version() uint { return 1 }
+
+func (f *NotMovedIn) owner() string { return f.Org }
+
+func (f *NotMovedIn) valid(Date) bool { return f.Org != "" && !f.Booking.IsZero() }
+
 // maxRanges bounds the ranges of one entry, which holds at most 64 KiB.
 const maxRanges = 2000
 

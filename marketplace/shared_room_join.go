@@ -78,9 +78,9 @@ func (b *Booking) makeWay(v View, r *Room, request *BookingFacts) ([]Draft, erro
 	if request.Dates.From == max(b.Dates.From, b.ArrivedOn) {
 		return nil, nil
 	}
-	if b.ArrivedOn.IsZero() && b.Dates.From < DateOf(v.Now()) {
+	if b.ArrivalOverdue(DateOf(v.Now())) {
 		return nil, Errorf(Invalid, "Record the arrival of the guests who are already booked, then add the new guest.").
-			Offering(v, Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}})
+			Offering(v, b.arrivalWay())
 	}
 	c := ProposeChange{Dates: Range{b.Dates.From, request.Dates.From}, Week: b.Week}
 	fact := &ChangeProposed{Booking: b.ID, Side: SideGuest, Dates: c.Dates, Week: cmp.Or(b.Corrected.plainWeek, b.Week), Deadline: request.Deadline}

@@ -83,7 +83,7 @@ var darkColours = map[fyne.ThemeColorName]color.Color{
 
 	ColorGridLine:    hex(0x34424C),
 	ColorGhost:       hex(0x2B3F52),
-	ColorPending: hex(0x3A6690),
+	ColorPending:     hex(0x3A6690),
 	SeriesColor(0):   hex(0x4C97E0),
 	SeriesHover(0):   hex(0x8CC2F7),
 	SeriesColor(1):   hex(0x2BB8AD),

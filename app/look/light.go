@@ -73,7 +73,7 @@ var lightColours = map[fyne.ThemeColorName]color.Color{
 
 	ColorGridLine:    hex(nhsGrey4),
 	ColorGhost:       hex(0xD9E7F4),
-	ColorPending: hex(0x8FB8E0),
+	ColorPending:     hex(0x8FB8E0),
 	SeriesColor(0):   hex(nhsBlue),
 	SeriesHover(0):   hex(nhsDarkBlue),
 	SeriesColor(1):   hex(nhsAqua),

@@ -93,7 +93,7 @@ const (
 const (
 	ColorGridLine = fyne.ThemeColorName("settle.chart.line")
 	ColorGhost    = fyne.ThemeColorName("settle.chart.ghost")
-	ColorPending = fyne.ThemeColorName("settle.chart.pending")
+	ColorPending  = fyne.ThemeColorName("settle.chart.pending")
 )
 
 // Series is how many colours charts have; further series begin again.

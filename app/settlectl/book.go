@@ -27,6 +27,7 @@ type bookCmd struct {
 	Arrived   bookArrivedCmd   `cmd:"" help:"Record that the guest has arrived."`
 	Left      bookLeftCmd      `cmd:"" help:"Record that the guest has left, either as planned or early."`
 	NoShow    bookNoShowCmd    `cmd:"" help:"Record that the guest did not arrive."`
+	Stayed    bookStayedCmd    `cmd:"" help:"Record whether the guest stayed, if their booking ended or changed before anyone recorded their arrival."`
 	Move      bookMoveCmd      `cmd:"" help:"Record that the guest is moving to another room that has been booked for them."`
 	Add       bookAddCmd       `cmd:"" help:"Ask the host to take another guest in a booked room that has a free bed. Check that the guests agree to share first."`
 	Remove    bookRemoveCmd    `cmd:"" help:"Take one guest off a shared booking, or put them back. The booking continues for the others."`

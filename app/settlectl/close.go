@@ -37,7 +37,7 @@ func (c *closeCmd) Run(e *env) error {
 		if c.Reason == marketplace.ReasonLeft {
 			command = marketplace.RecordLeaving{Arrival: id, On: c.On, Why: c.Why, Open: closing.Open}
 		}
-		if _, err := e.doExplained(s, command); err != nil {
+		if _, err := e.doUnasked(s, command); err != nil {
 			return err
 		}
 		if c.Reason == marketplace.ReasonAddedByMistake {

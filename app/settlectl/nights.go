@@ -88,7 +88,7 @@ type nightsOut struct {
 
 	// Only in an internal report.
 	UnrecordedByMonth map[string]int `json:"unrecorded_by_month,omitzero"`
-	UnrecordedByOrg map[string]int `json:"unrecorded_by_guest_org,omitzero"`
+	UnrecordedByOrg   map[string]int `json:"unrecorded_by_guest_org,omitzero"`
 }
 
 type nightsRowOut struct {

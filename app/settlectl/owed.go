@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"time"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/app/internal/wholefile"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/payment"
@@ -100,26 +100,26 @@ func (c *owedCmd) Run(e *env) error {
 }
 
 func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (err error) {
-		var planned []plannedRentOut
-		if c.AsPlanned {
-			m, planned, err = c.exportAsPlanned(e, s, me, m)
-		} else if c.Out != "" {
-			err = c.export(e, s, me, m, m.List)
-		}
-		if err != nil {
-			return err
-		}
-		if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
-			e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
-		}
-		if c.Out == "" && m.MayBePaidOutside() {
-			e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
-		}
-		e.warn(append(m.Warnings(), m.ListNotes()...)...)
-		if len(m.Additions) > 0 && !c.AsPlanned {
-			e.say("To include the stays that went as booked, run: %s", commandLine(rentpaid.CheckAndExport{Org: m.Org, Month: m.Days.From}))
-		}
-		return printOwed(e, m, planned)
+	var planned []plannedRentOut
+	if c.AsPlanned {
+		m, planned, err = c.exportAsPlanned(e, s, me, m)
+	} else if c.Out != "" {
+		err = c.export(e, s, me, m, m.List)
+	}
+	if err != nil {
+		return err
+	}
+	if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
+		e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
+	}
+	if c.Out == "" && m.MayBePaidOutside() {
+		e.say("If every host has already been paid for this month, add --paid-outside instead of exporting it.")
+	}
+	e.warn(append(m.Warnings(), m.ListNotes()...)...)
+	if len(m.Additions) > 0 && !c.AsPlanned {
+		e.say("To include the stays that went as booked, run: %s", commandLine(rentpaid.CheckAndExport{Org: m.Org, Month: m.Days.From}))
+	}
+	return printOwed(e, m, planned)
 }
 
 func (c *owedCmd) checkFlags() error {
@@ -236,8 +236,8 @@ func printOwed(e *env, m *payment.Month, planned []plannedRentOut) error {
 		toPayOut
 		Payees []payeeOut `json:"payees"`
 
-LeftOut marketplace.Pence `json:"not_recorded_pence"`
-Planned []plannedRentOut `json:"as_planned,omitzero"`
+		LeftOut marketplace.Pence `json:"not_recorded_pence"`
+		Planned []plannedRentOut  `json:"as_planned,omitzero"`
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
 		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil, toPayOf(balances.Total()), payeesOf(balances),

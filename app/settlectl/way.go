@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
@@ -36,14 +37,14 @@ func (e *env) do(s *sqlite.Store, c marketplace.Command) (marketplace.Receipt, e
 func (e *env) doWith(s *sqlite.Store, c marketplace.Command, cautions caution.List) (marketplace.Receipt, error) {
 	if delivery.NeedsWarning(c) {
 		standing, _ := s.Delivery(e.ctx) // advice must not get in the way of the command
-		e.warn(standing.Warning())
+		e.warnOnce(standing.Warning())
 	}
 	if _, many := c.(marketplace.Batch); many {
 		e.warnOnce(cautions.WithNames()...)
 	} else {
 		e.warnOnce(cautions.Sentences(caution.Read)...)
 	}
-	r, err := e.doExplained(s, c)
+	r, err := e.doUnasked(s, c)
 	if off, failed := s.ClockOff(e.ctx); failed == nil && off.Endangers(c) {
 		e.say("%s %s", off.Sentence(), off.Consequence())
 	}
@@ -120,6 +121,10 @@ func commandLine(c marketplace.Command) string {
 		return words("book arrived", short(c.Booking), flag("on", c.On))
 	case marketplace.MarkLeft:
 		return words("book left", short(c.Booking), flag("on", c.On))
+	case movedin.Stayed:
+		return words("book stayed", short(c.Booking), flag("arrive", c.Nights.From), flag("leave", c.Nights.To))
+	case movedin.Never:
+		return words("book stayed", short(c.Booking), "--no", known(c.Cancel, "--cancel"))
 	case marketplace.SamePerson:
 		return words("arrival", short(c.Arrival), "--same-as", short(c.Other))
 	case marketplace.AddGuest:

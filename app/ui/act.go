@@ -9,6 +9,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/marketplace"
 )
 
@@ -17,9 +18,20 @@ func (s *Shell) Act(c marketplace.Command, toast string, done func(marketplace.R
 	s.Try(c, toast, done, s.Fail)
 }
 
-// Try runs a command in the background and passes any error to failed. It first asks about any cautions that the page
-// has not shown. The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
+// Try runs a command in the background and passes any error to failed. It first asks whether a guest moved in, if
+// that matters, and about any cautions that the page has not shown.
+// The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
 func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
+	s.withQuestions(c, func(questions []movedin.Question) {
+		if len(questions) > 0 {
+			s.askIfMovedIn(pendingAct{c, toast, done, failed}, questions)
+			return
+		}
+		s.tryWithCautions(c, toast, done, failed)
+	})
+}
+
+func (s *Shell) tryWithCautions(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
 	plain := caution.Plain(c)
 	run := func() { s.try(plain, toast, done, failed) }
 	source, ok := s.o.Store.(caution.Source)
@@ -41,7 +53,7 @@ func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.R
 func (s *Shell) askFirst(c marketplace.Command, risks []string, run func(), failed func(error)) {
 	title, remedy := "Do you want to continue?", ""
 	if delivery.NeedsWarning(c) && s.sharing.Stale != "" {
-		title, remedy = "Confirm without your colleagues’ latest changes?", s.sharing.Route.CatchUp()
+		title, remedy = "Continue without your colleagues’ latest changes?", s.sharing.Route.CatchUp()
 		risks = slices.Insert(risks, 0, s.sharing.Stale)
 	}
 	if clock := s.sharing.Clock; clock.Endangers(c) {

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/marketplace"
 )
 
@@ -32,6 +33,10 @@ type ActForm struct {
 	Run func(done func(marketplace.Receipt), failed func(error))
 	// Done, if set, is called once the command has succeeded.
 	Done func(marketplace.Receipt)
+
+	// Example, if set, is a command like the one that the form will run. If it matters whether a guest moved in, the form
+	// then asks as it opens, instead of when it is submitted.
+	Example marketplace.Command
 }
 
 // Show opens the dialog. It stays open, showing any error, until the command succeeds.
@@ -46,6 +51,9 @@ func (f ActForm) ShowClosable(desk Desk) (dismiss func()) {
 		verb.Kind = xwidget.Destructive
 	}
 	d.dismiss = desk.Dialog(f.Title, d.Box, Verb{Text: cmp.Or(f.Cancel, "Not now"), Kind: xwidget.Secondary}, verb)
+	if d.movedIn != nil && f.Example != nil {
+		d.movedIn.shell.withQuestions(f.Example, func(questions []movedin.Question) { d.ask(questions) })
+	}
 	return d.dismiss
 }
 
@@ -54,6 +62,7 @@ type actDialog struct {
 	ActForm
 	desk    Desk
 	summary *xwidget.ErrorSummary
+	movedIn *movedInPart // nil unless the desk is the shell
 	dismiss func()
 	busy    bool // so that a second press runs nothing
 }
@@ -73,6 +82,10 @@ func (d *actDialog) layOut() {
 	}
 	d.summary = xwidget.NewErrorSummary(d.Fields...)
 	d.Box.Add(d.summary)
+	if shell, ok := d.desk.(*Shell); ok {
+		d.movedIn = newMovedInPart(shell)
+		d.Box.Add(d.movedIn.box)
+	}
 	if d.Body != "" {
 		d.Box.Add(xwidget.NewText(xwidget.Body, d.Body))
 	}
@@ -94,9 +107,41 @@ func (d *actDialog) submit() (closes bool) {
 	c := d.Command()
 	if valid := d.summary.Update(); valid && c != nil {
 		d.busy = true
-		d.desk.Try(c, d.Toast, d.succeeded, d.failed)
+		d.try(c)
 	}
 	return false
+}
+
+// try is [Desk.Try], but asks in this dialog whether a guest moved in.
+func (d *actDialog) try(c marketplace.Command) {
+	if d.movedIn == nil {
+		d.desk.Try(c, d.Toast, d.succeeded, d.failed)
+		return
+	}
+	shell := d.movedIn.shell
+	shell.withQuestions(c, func(questions []movedin.Question) {
+		if d.ask(questions) {
+			d.busy = false
+			return
+		}
+		plan, ok := d.movedIn.plan(c)
+		if !ok {
+			d.busy = false
+			return
+		}
+		shell.carryOut(pendingAct{c, d.Toast, d.succeeded, d.failed}, plan)
+	})
+}
+
+// ask reports whether it has added a question to the dialog.
+func (d *actDialog) ask(questions []movedin.Question) bool {
+	added := d.movedIn.show(questions)
+	if added == nil {
+		return false
+	}
+	d.Box.Refresh()
+	added.field.Focus()
+	return true
 }
 
 func (d *actDialog) succeeded(r marketplace.Receipt) {

@@ -6,12 +6,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -72,7 +73,7 @@ func follow(desk Desk, w marketplace.Way) {
 		newDatesForm(desk, c, w.Replaces).Show(desk)
 		return
 	}
-	if form, ok := formFor(desk, w.Do); ok {
+	if form, ok := formFor(desk, w); ok {
 		form.Show(desk)
 		return
 	}
@@ -159,6 +160,12 @@ func question(w marketplace.Way) (Question, bool) {
 		return q, len(c) > 1 && strings.HasPrefix(string(c[0].Key.Kind), outing.NoticePrefix)
 	case marketplace.CancelBooking:
 		q.Body = "The booking will be cancelled and the host will be told."
+	case movedin.Never:
+		q.Title, q.Verb = "Record that the guest did not stay?", "They did not stay"
+		q.Body, q.Destructive = "These nights will not count, and no rent will be owed for them.", c.Cancel
+		if c.Cancel {
+			q.Body += " The booking will be cancelled, and the host will see this."
+		}
 	case marketplace.AddGuest:
 		q.Body, q.Destructive = "Check that the guests agree to share a bedroom first. The host will then be asked.", false
 	case marketplace.RemoveGuest:
@@ -267,7 +274,7 @@ func doneToast(c marketplace.Command) string {
 		return "The wish has been removed."
 	case waiting.Replace:
 		return "The match has been cancelled."
-	case marketplace.LogContact:
+	case marketplace.LogContact, movedin.Never:
 		return "Your answer has been recorded."
 	case safety.FollowUpHost, safety.FollowUpGuest:
 		return "You have marked the answers as followed up."

@@ -15,7 +15,7 @@ func newDatesForm(desk Desk, c marketplace.ProposeChange, agreed marketplace.Ran
 	field.Label = "New dates"
 	form := ActForm{
 		Title: "Suggest new dates to the host", Verb: "Send to host", Toast: doneToast(c), Fields: []*xwidget.Field{field},
-		Body: "The booking will not change until the host agrees.",
+		Body: "The booking will not change until the host agrees.", Example: c,
 		Command: func() marketplace.Command {
 			var ok bool
 			if c.Dates, ok = read(); !ok {

@@ -6,6 +6,7 @@ import (
 
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
 )
@@ -26,12 +27,16 @@ func NightsField(desk Desk, proposed marketplace.Range) (field *xwidget.Field, r
 }
 
 // formFor returns the dialog in which a person fills in what a command lacks.
-func formFor(desk Desk, c marketplace.Command) (ActForm, bool) {
-	switch c := c.(type) {
+func formFor(desk Desk, w marketplace.Way) (ActForm, bool) {
+	switch c := w.Do.(type) {
+	case marketplace.MarkArrived:
+		return arrivalForm(desk, c), w.Open
 	case marketplace.Arrange:
 		if c.Gap == marketplace.GapBed {
 			return arrangeForm(desk, c), true
 		}
+	case movedin.Stayed:
+		return stayedForm(desk, c), true
 	case rentpaid.MarkNet:
 		return netForm(desk, c), true
 	case diary.PutOff:

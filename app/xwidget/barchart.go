@@ -59,7 +59,7 @@ type barRenderer struct {
 	c          *BarChart
 	axes       axes
 	capacities []*canvas.Rectangle
-	pending []*canvas.Rectangle
+	pending    []*canvas.Rectangle
 	bars       []*canvas.Rectangle
 	tip        tooltip
 }

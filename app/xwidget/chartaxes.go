@@ -203,7 +203,9 @@ const (
 	plotLegend float32 = 30
 )
 
-func (p *plot) legend() bool { return len(p.Series) > 1 || p.capacity.Name != "" || p.pending.Name != "" }
+func (p *plot) legend() bool {
+	return len(p.Series) > 1 || p.capacity.Name != "" || p.pending.Name != ""
+}
 
 func (p *plot) area(size fyne.Size) area {
 	left := float32(0)

@@ -84,13 +84,13 @@ type statRenderer struct {
 	s                   *StatTile
 	background, bar     *canvas.Rectangle
 	label, figure, note *canvas.Text
-	aside *canvas.Text
-	chevron *canvas.Image
+	aside               *canvas.Text
+	chevron             *canvas.Image
 }
 
 const (
-statSide = look.PageGap
-statLine = 20
+	statSide = look.PageGap
+	statLine = 20
 )
 
 func (r *statRenderer) MinSize() fyne.Size {

@@ -18,11 +18,11 @@ import (
 // period is the nights and help of some months, as they may be published.
 type period struct {
 	marketplace.Range
-	byOrg  map[string]report.Published // of the guest
-	total  report.Published
-	guests report.Cell
+	byOrg   map[string]report.Published // of the guest
+	total   report.Published
+	guests  report.Cell
 	caveats report.Caveats
-	help   report.HelpCells
+	help    report.HelpCells
 
 	lacksAverage bool // for some nights, and the saving is not hidden
 	savingNotes  []string

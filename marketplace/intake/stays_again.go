@@ -110,6 +110,9 @@ func (l *stayList) correctBooking(r *stayRow) {
 		return
 	}
 	r.change.add("Undoing the import will not reverse this.")
+	if b.ArrivalOverdue(l.today) && (r.cancelled || f.Nights.From >= l.today) {
+		r.change.add("Nobody has recorded whether they moved in, so their nights and rent so far will not count. Check your tasks on Home.")
+	}
 	if r.cancelled {
 		l.remove(r, marketplace.ImportStay{Booking: b.ID})
 	}

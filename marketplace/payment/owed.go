@@ -60,9 +60,9 @@ type Month struct {
 	Months     rentpaid.Months // all the trust's, as in [Books.Review]
 
 	Additions []rentpaid.Addition // the stays that List leaves out until their arrivals are recorded, by guest
-	Estimate rentpaid.Estimate // for all the trust's past months
+	Estimate  rentpaid.Estimate   // for all the trust's past months
 
-	stays []monthStay
+	stays     []monthStay
 	books     *Books
 	audit     audit
 	isCopy    bool
@@ -74,10 +74,10 @@ type Month struct {
 
 // monthStay is what a month's line is made from.
 type monthStay struct {
-	terms Stay
+	terms   Stay
 	booking *marketplace.BookingDetail
-	room *marketplace.RoomDetail
-	slept []marketplace.Stay
+	room    *marketplace.RoomDetail
+	slept   []marketplace.Stay
 }
 
 // names says whose a booking is.

@@ -20,7 +20,7 @@ var htmlTemplate = template.Must(template.New("report").Funcs(template.FuncMap{
 	"title":   func(c Chart) string { return Column{Title: c.Title, Unit: c.Unit}.heading() },
 	"share":   func(c Chart, b Bar) float64 { return float64(b.length()) * 100 / float64(c.longest()) },
 	"lighter": func(c Chart, b Bar) float64 { return float64(b.Unrecorded) * 100 / float64(c.longest()) },
-	"aside": NotRecordedYet,
+	"aside":   NotRecordedYet,
 }).Parse(htmlSource))
 
 // WriteHTML writes the report as one HTML file that needs nothing else: no

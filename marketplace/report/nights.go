@@ -1,8 +1,8 @@
 package report
 
 import (
-	"maps"
 	"cmp"
+	"maps"
 	"slices"
 	"time"
 
@@ -25,7 +25,7 @@ type Ledger struct {
 	HostOrg, GuestOrg string // the organisations that it is restricted to, by code
 	Rehearsal         bool
 	Caveats           Caveats
-UnrecordedByMonth map[marketplace.Date]int // only an internal report shows these
+	UnrecordedByMonth map[marketplace.Date]int // only an internal report shows these
 }
 
 // NightsRow is a row of the ledger as it may leave the machine.

@@ -15,7 +15,7 @@ const (
 	colourQuiet = "4C6272"
 	colourLine  = "D8DDE0"
 	colourBlue  = "005EB8"
-	colourPale = "8FB8E0"
+	colourPale  = "8FB8E0"
 	colourRed   = "D5281B"
 	colourPage  = "F0F4F5"
 )

@@ -4,10 +4,10 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // Caveats implements [report.CaveatSource]. It uses the filter's dates and organisations.

@@ -159,3 +159,15 @@ func (a *asking) readDelivery(ctx context.Context, rows *taskrows.Rows) (err err
 	}
 	return nil
 }
+
+// readIdle follows readDelivery. It looks at the whole system, because a guest of any trust may need the user's room or help.
+func (a *asking) readIdle(ctx context.Context, rows *taskrows.Rows) error {
+	if !rows.Delivery.IsStale(a.now) {
+		return nil
+	}
+	_, err := one(ctx, a, `SELECT NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: arrived})
+		AND NOT EXISTS (SELECT 1 FROM booking WHERE state = {booking: confirmed} AND starts <= ?1 + 7 AND ends >= ?1)
+		AND NOT EXISTS (SELECT 1 FROM arrival WHERE at >= ?2 AND at < ?3 AND closed = 0)`,
+		[]any{a.today, startOf(a.today), startOf(a.today + 8)}, &rows.Idle)
+	return err
+}

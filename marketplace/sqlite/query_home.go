@@ -4,13 +4,13 @@ import (
 	"context"
 	"slices"
 
-	"settle.example/settle/marketplace/visibility"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/today"
+	"settle.example/settle/marketplace/visibility"
 )
 
 // Home is [Store.Agenda] for the user, with the counts that open lists of arrivals.

@@ -78,7 +78,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		return rows, nil
 	}
 	readers := []func(context.Context, *taskrows.Rows) error{
-		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers,
+		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readUncounted,
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readCallSheet, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
@@ -87,7 +87,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 	}
 	if a.me.Device == a.self { // these depend on this device's keys and notes
 		readers = append(readers, a.readHomes, a.readComputer, a.readUndone, a.readHeldUp, a.readAccess, a.readHandovers, a.readSafety)
-		readers = append(readers, a.readDelivery, a.readCancellations, a.readReminders)
+		readers = append(readers, a.readDelivery, a.readIdle, a.readCancellations, a.readReminders)
 		readers = append(readers, a.readUncopied, a.readOlder, a.readWaitingMatches)
 	}
 	for _, read := range readers {

@@ -89,7 +89,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Caveats":       {{marketplace.NightsFilter{}}},
 
 		"UnrecordedNights": {{marketplace.NightsFilter{}}},
-		"BookedUnchecked": {{marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}}},
+		"BookedUnchecked":  {{marketplace.Range{From: marketplace.MinDate, To: marketplace.MaxDate}}},
 
 		"Arrived": {
 			{support.Filter{Landed: marketplace.Range{To: marketplace.MaxDate}}},

@@ -28,9 +28,13 @@ var (
 // TestBusyWeeks packs a year's events into a few days, so that features meet. Each history draws from every command, in a
 // random order, and compares the stores with the model in year_model_test.go.
 func TestBusyWeeks(t *testing.T) {
-	saved := playHistories(t, func(w *week, _ uint64) {
+	saved := playHistories(t, func(w *week, seed uint64) {
 		w.begin()
+		if seed%2 == 1 {
+			w.recordsNothing = w.leads[weekTrusts[seed/2%2]]
+		}
 		w.play()
+		w.changeUnrecordedStays()
 		w.checkSealedKinds()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})
@@ -78,6 +82,8 @@ type week struct {
 	clock         *clock
 	diary, broken []string
 	saved         map[string]int // by command
+
+	recordsNothing *colleague // a lead, or nil
 
 	noRelay bool
 	telling bool // the clock stands still, so that no deadline passes halfway through
@@ -253,6 +259,7 @@ func (w *week) followTask() {
 }
 
 func (w *week) passDay() {
+	w.sleep()
 	w.clock.set(w.today() + 1)
 	w.diary = append(w.diary, "It is "+w.today().Long())
 }
@@ -286,6 +293,9 @@ func (w *week) must(by *colleague, command m.Command) (began m.ID) {
 
 // save runs a command without sharing.
 func (w *week) save(by *colleague, command m.Command) (m.Receipt, error) {
+	if w.neglects(by, command) {
+		return m.Receipt{}, nil
+	}
 	if !w.telling {
 		w.clock.now = w.clock.now.Add(5 * time.Second)
 	}
@@ -396,6 +406,7 @@ func (w *week) check() {
 	for _, org := range weekTrusts {
 		desks[org] = w.readDesk(w.leads[org])
 		w.checkNights(desks[org])
+		w.checkUnrecorded(desks[org])
 		w.checkWishes(w.leads[org], org)
 	}
 	for _, g := range w.guests {

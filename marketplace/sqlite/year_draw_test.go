@@ -57,6 +57,7 @@ var notDrawn = map[string]string{
 	"it only records that something was read":                   "accesslog.MarkRead accesslog.Export intake.laterAnswers payment.List",
 	"the simulated year runs it, because it needs whole months": "payment.markPaid payment.markPayee payment.paidOutside",
 	"TestRentClerk runs it, because it needs whole months":      "rentpaid.MarkNet",
+	"changeUnrecordedStays draws it from a task":                "movedin.Stayed movedin.Never",
 	"no promise depends on a photo":                             "marketplace.AddPhoto marketplace.RemovePhoto",
 	"only a guardian can read what it writes":                   "marketplace.SealLetter",
 	"it is about an organisation or a region": `marketplace.SetCap marketplace.SetRetention marketplace.NameGuardian speakup.Details

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/movedin"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/leaver"
 	"settle.example/settle/marketplace/payment"
@@ -19,6 +20,7 @@ import (
 type realStay struct {
 	seen, assumed m.Range // a zero date was not given
 	neverCame     bool
+	unrecorded    []m.Date     // nights slept before anyone said so
 	unshared      []*colleague // who may have recorded something about it offline
 }
 
@@ -40,6 +42,7 @@ func (w *week) nightsSlept(b weekStay) m.Range {
 }
 
 func (w *week) noteStay(command m.Command, r m.Receipt) {
+	w.noteDenial(command)
 	switch c := command.(type) {
 	case m.Batch:
 		for _, each := range c.Commands {
@@ -79,6 +82,9 @@ func (w *week) noteStay(command m.Command, r m.Receipt) {
 		case !c.Dates.From.IsZero():
 			s.seen.From, s.neverCame = c.Dates.From, false
 		}
+	case movedin.Stayed:
+		s := w.realStay(c.Booking)
+		s.seen, s.neverCame = c.Nights, false
 	case m.NoteStay:
 		w.realStay(r.Began[0]).seen = c.Nights
 	}

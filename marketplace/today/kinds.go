@@ -297,7 +297,7 @@ var kinds = map[marketplace.TaskKind]Kind{
 	taskAgreeLeaving: kind(setback, TopicBooking, "View booking",
 		"stay needs a leaving date", "stays need a leaving date"),
 	taskDisputed: kind(setback, TopicBooking, "View booking",
-		"stay has records that disagree", "stays have records that disagree"),
+		"stay has nights to check", "stays have nights to check"),
 	taskOvertaken: kind(setback, TopicBooking, "View booking",
 		"room request is for nights that are taken", "room requests are for nights that are taken"),
 	taskExpired: kind(setback, TopicBooking, "View booking",

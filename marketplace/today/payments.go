@@ -3,8 +3,8 @@ package today
 import (
 	"cmp"
 
-	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/payment"

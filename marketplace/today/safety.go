@@ -107,12 +107,17 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 	}
 	t := text{title: fmt.Sprintf("%s %s another room from %s", guest, needs, x.Nights.From.Long()), also: plan.Warning}
 	end := marketplace.Way{Label: "Cancel booking", Do: marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}}
+	mayBeThere := b.State == marketplace.StateConfirmed && b.Dates.From <= r.today && r.ArrivalRow(x.Guests[0]).At.Date() <= r.today
 	switch {
 	case !b.ArrivedOn.IsZero():
 		t.title = guest + " " + needs + " to move to another room"
 		t.detail = fmt.Sprintf("Speak to %s in private today.", speakTo)
 		t.why = fmt.Sprintf("They are staying in %s, which is no longer available.", room)
 		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
+	case mayBeThere:
+		t.title = guest + " " + needs + " to move to another room"
+		t.detail = fmt.Sprintf("Speak to %s in private today.", speakTo)
+		t.why = fmt.Sprintf("They may be staying in %s, which is no longer available. Their arrival has not been recorded.", room)
 	case b.State == marketplace.StateConfirmed:
 		t.detail = fmt.Sprintf("They are booked into %s, which is no longer available.", room)
 	default:
@@ -127,6 +132,8 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.detail = "End the first booking once they are safe. The host will see that it has ended, but not why."
 		if !b.ArrivedOn.IsZero() {
 			t.detail = "Record the move once they have left. The host will only see that the stay has ended."
+		} else if mayBeThere {
+			t.detail = fmt.Sprintf("Speak to %s in private. Only end the first booking once they are safe, because the host will see that.", speakTo)
 		}
 		return r.endingText(t, x, end)
 	case r.hasAnotherBed(x):
@@ -174,9 +181,9 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 func (r *reader) endingText(t text, x *safety.Displaced, end marketplace.Way) text {
 	if r.mayActFor(x.Booking.Facts.GuestOrg) {
 		t.ways = []marketplace.Way{end}
-	} else {
-		t.detail = r.askToEnd(x.Booking) + " They have this task too."
+		return r.askIfMovedIn(t, x.Booking.ID)
 	}
+	t.detail = r.askToEnd(x.Booking) + " They have this task too."
 	return t
 }
 

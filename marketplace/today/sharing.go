@@ -61,6 +61,7 @@ func (r *reader) findMissingNews() {
 			risk, who = delivery.StopMayBeAmongThem, r.whoIsAhead()
 		}
 		r.addWorded(task{kind: taskBehind}, text{title: delivery.Behind, detail: sentences(risk, s.Route.FillGap(who))})
+	case r.rows.Idle && !s.IsLongSilent(r.now):
 	case s.IsStale(r.now):
 		if places {
 			risk = delivery.StopMayBeMissing

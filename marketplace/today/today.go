@@ -116,7 +116,7 @@ var finders = []func(*reader){
 	(*reader).findOlderVersions, (*reader).findWaitingMatches, (*reader).findReminders,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findHostsInTeams,
-	(*reader).findOwnGuests,
+	(*reader).findOwnGuests, (*reader).findUncountedNights,
 	(*reader).findUndoneBookings, (*reader).findHeldUpBookings, (*reader).findDoubtfulBeds, (*reader).findCopyTasks,
 }
 

@@ -70,21 +70,16 @@ func (r *reader) findPairingTasks() {
 		case p.State == marketplace.PairingAsked && p.Deadline >= r.now && !slices.Contains(r.rows.Stopped, p.ID):
 			due, title, detail := r.question(p)
 			add(marketplace.TaskAnswerPairing, due, title, detail)
+		case !own: // the lead has a call to make instead of the volunteer's news
 		case r.isCancellationNews(p) && p.Reason == marketplace.ReasonLeft && !p.Kind.OneOff():
-			detail := "Their recruitment lead has ended this match."
-			if own {
-				detail = sentences(detail, "Thank you for volunteering.")
-			}
+			const detail = "Their recruitment lead has ended this match. Thank you for volunteering."
 			add(marketplace.TaskSeePairing, 0, "There is no longer any need to %[2]s", detail)
 		case r.isCancellationNews(p):
 			why := "Their recruitment lead says that plans have changed."
 			if p.Reason == marketplace.ReasonTooBusy {
 				why = "You had already accepted other requests, and this one would have put you over your limit."
 			}
-			next := r.stillGoing(p)
-			if own {
-				next = cmp.Or(next, "Thank you for offering to help.")
-			}
+			next := cmp.Or(r.stillGoing(p), "Thank you for offering to help.")
 			add(marketplace.TaskSeePairing, 0, "The request to %[2]s has been cancelled", sentences(why, next))
 		}
 		if accepted && p.Kind == marketplace.OfferBuddy && own && !r.rows.Workload.AwayOn(r.today) {

@@ -118,8 +118,10 @@ func (s *screen) askLeaving() {
 	field, day := s.dateField("Leaving date", "This is counted on the Progress page, and is not encrypted", s.journey.Today)
 	const readers = "Only the trust’s leads can see this, and their pastoral contact if that person is a coordinator"
 	why := textOf("")
+	example, _ := s.detail.Closing(marketplace.ReasonLeft)
 	ui.ActForm{
-		Title: "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
+		Example: example,
+		Title:   "When did " + name(s.detail) + " leave?", Verb: "Save and close arrival", Toast: "The arrival has been closed.",
 		Body: strings.Join(s.detail.ClosingWarnings(), " "),
 		Fields: []*xwidget.Field{
 			field, xwidget.NewField("Why they left (optional)", readers, why),

@@ -250,31 +250,32 @@ func (s *screen) closeArrival() {
 	effect := xwidget.NewText(xwidget.Body, "Their requests and future bookings will be cancelled, and their volunteer matches will end. "+
 		"Home will show any hosts or volunteers you need to contact. "+
 		"Do not close the record of someone who has found a home, because their support would end.")
-	dismiss = s.desk.Dialog("Close this arrival?", xwidget.VBox(look.Space16, xwidget.NewField("Reason", "", reason), effect),
-		ui.Verb{Text: "Close arrival", Kind: xwidget.Primary, Do: func() bool {
+	done := "The arrival has been closed."
+	if _, told := s.detail.Closing(likeliest); len(told) > 0 {
+		done += " Check Home to see if you need to contact " + plural.And(told) + "."
+	}
+	dismiss = ui.ActForm{
+		Title: "Close this arrival?", Verb: "Close arrival", Cancel: "Go back", Toast: done,
+		Content: []fyne.CanvasObject{xwidget.NewField("Reason", "", reason), effect},
+		Command: func() marketplace.Command {
 			why, err := marketplace.ParseReason(reason.Value())
 			if err != nil {
-				return false
+				return nil
 			}
 			if why == marketplace.ReasonLeft {
 				dismiss()
 				s.askLeaving()
-				return false
+				return nil
 			}
-			close, told := s.detail.Closing(why)
-			done := "The arrival has been closed."
-			if len(told) > 0 {
-				done += " Check Home to see if you need to contact " + plural.And(told) + "."
-			}
+			closing, _ := s.detail.Closing(why)
 			if stays := correction.StaysOf(&s.detail); why == marketplace.ReasonAddedByMistake && len(stays) > 0 {
 				dismiss()
-				s.closeWithStays(close, stays, done)
-				return false
+				s.closeWithStays(closing, stays, done)
+				return nil
 			}
-			s.desk.Act(close, done, nil)
-			return true
-		}},
-		ui.Verb{Text: "Go back", Kind: xwidget.Secondary})
+			return closing
+		},
+	}.ShowClosable(s.desk)
 }
 
 // closeWithStays offers to remove the stays of a record that was added by mistake.

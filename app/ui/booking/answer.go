@@ -149,6 +149,7 @@ func (s *screen) cancel() {
 	ui.ActForm{
 		Title: "Cancel this booking?", Verb: "Cancel booking", Destructive: true, Cancel: "Go back", Toast: "The booking has been cancelled.",
 		Content: append(body, why),
+		Example: marketplace.CancelBooking{Booking: s.b.Booking},
 		Command: func() marketplace.Command {
 			return marketplace.CancelBooking{Booking: s.b.Booking, Side: side, Reason: reasonIn(choose, why)}
 		},

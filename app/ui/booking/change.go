@@ -155,6 +155,7 @@ func (s *screen) propose() {
 			"the change. You now need to wait for an answer.",
 		Body:    "The booking will stay the same until the change is accepted.",
 		Content: []fyne.CanvasObject{nights.WithKey("dates"), warning, price.WithKey("rent"), sum},
+		Example: marketplace.ProposeChange{Booking: s.b.Booking, Dates: marketplace.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}},
 		Command: func() marketplace.Command {
 			_, _, err := dates.Value()
 			_, wrong := rent.Pence()

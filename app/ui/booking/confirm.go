@@ -43,7 +43,7 @@ func (s *screen) confirm() {
 		Title: "Confirm this booking?", Verb: "Confirm", Cancel: "Not yet",
 		Toast:   "The booking for " + s.guest() + " is confirmed.",
 		Content: []fyne.CanvasObject{paragraph("You are booking “" + s.b.RoomTitle + "”.")},
-		Command: always(confirm),
+		Command: always(confirm), Example: confirm,
 	}
 	for _, warning := range s.b.beforeConfirming {
 		q.Content = append(q.Content, xwidget.NewBanner(xwidget.BannerWarning, "", warning))

@@ -245,6 +245,7 @@ func (s *screen) moveTo(rows []marketplace.BookingRow) {
 	ui.ActForm{
 		Title: "Move to another room", Verb: "Move guest", Cancel: "Not yet", Toast: who + toast,
 		Content: body,
+		Example: marketplace.MoveBooking{Booking: s.b.Booking, To: rows[0].Booking},
 		Command: func() marketplace.Command {
 			id, err := marketplace.ParseID(choose.Value())
 			to.Check(err)

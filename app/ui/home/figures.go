@@ -3,13 +3,13 @@ package home
 import (
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/marketplace/report"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/report"
 	"settle.example/settle/marketplace/today"
 	"settle.example/settle/marketplace/visibility"
 )

@@ -10,11 +10,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/nights"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 )

@@ -1,20 +1,20 @@
 package nights
 
 import (
-	"slices"
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
 	"settle.example/settle/app/internal/rolehelp"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/helpcount"
@@ -59,7 +59,7 @@ type figures struct {
 	months  []marketplace.NightsRow
 	rows    []marketplace.NightsRow
 	caveats probable.Nights
-	orgs marketplace.OrgNames // for the caveats, which may be shown before the page has its own
+	orgs    marketplace.OrgNames // for the caveats, which may be shown before the page has its own
 }
 
 // New makes the page for a route. Its route parameters are from, to, by, host, guest, follow and show.
@@ -240,7 +240,7 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "How nights are counted", Body: "Nights are counted from the day a guest arrives until the day they " +
 			"leave, using the dates recorded in Settle. If 2 people share a room for a night, this counts as 1 night. " +
 			"Future nights are not included in the total. If they have been agreed, they are shown separately as planned nights. " +
-"Past nights of a confirmed booking are shown as “not recorded yet” until someone records that the guest arrived."},
+			"Past nights of a confirmed booking are shown as “not recorded yet” until someone records that the guest arrived."},
 		{Heading: "How help is counted", Body: report.HelpCounted},
 		{Heading: "How savings are calculated", Body: "The saving is the area’s average rent for a room in a shared home, " +
 			"minus the agreed rent. It does not include planned nights, or imported stays for which Settle has no average. " +

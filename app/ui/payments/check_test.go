@@ -66,7 +66,7 @@ func (*unrecorded) Agenda(context.Context, today.Query) (today.Agenda, error) {
 	return today.Agenda{Orgs: []string{"RA2"}}, nil
 }
 
-func (*unrecorded) Journey(context.Context, m.ID) (m.Journey, error) { return m.Journey{}, nil }
+func (*unrecorded) Journey(context.Context, m.ID) (m.Journey, error)   { return m.Journey{}, nil }
 func (*unrecorded) WithView(context.Context, func(m.View) error) error { return nil }
 
 func (*unrecorded) Pairings(context.Context, m.PairingFilter) ([]m.PairingRow, error) {

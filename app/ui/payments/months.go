@@ -6,9 +6,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/ui"
 	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/plannedform"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/rentpaid"

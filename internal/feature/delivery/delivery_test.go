@@ -81,5 +81,7 @@ func TestTheFolderStatusCountsReceipts(t *testing.T) {
 
 func TestReinstatingForTheHostCountsAsConfirming(t *testing.T) {
 	expect.Equal(t, NeedsWarning(marketplace.CorrectBooking{Reinstate: true, Agreed: true}), true)
-	expect.Equal(t, NeedsWarning(marketplace.CorrectBooking{Reinstate: true}), false)
+	expect.Equal(t, NeedsWarning(marketplace.CorrectBooking{Week: 100}), false)
+	expect.Equal(t, NeedsWarning(marketplace.RequestBooking{}), true)
+	expect.Equal(t, NeedsWarning(marketplace.CallHosts{}), true)
 }

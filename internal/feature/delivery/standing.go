@@ -110,6 +110,9 @@ func (s Standing) IsStale(now marketplace.Instant) bool {
 	return len(s.Others) > 0 && !s.Since.IsZero() && now >= WorkingDayAfter(s.lastNews())
 }
 
+// IsLongSilent reports whether there has been no news for 8 days, which is too long even for colleagues who share weekly.
+func (s Standing) IsLongSilent(now marketplace.Instant) bool { return now >= s.lastNews()+8*day }
+
 // lastNews falls back on the first receipt if every computer that was heard has been removed.
 func (s Standing) lastNews() marketplace.Instant {
 	if s.News.IsZero() {

@@ -85,7 +85,7 @@ func (r Route) FillGap(who string) string {
 	return "Ask " + who + " for a transfer file that includes everything, and import it."
 }
 
-// Warning is for someone about to confirm a booking. It is empty unless this computer is behind, or its news is stale.
+// Warning is for someone about to book a room. It is empty unless this computer is behind, or its news is stale.
 func (s Standing) Warning() string {
 	const phone = " If you cannot wait, check with a colleague by phone."
 	switch {
@@ -135,15 +135,15 @@ func (s Standing) Fault() string {
 	return ""
 }
 
-// NeedsWarning reports whether a command confirms a booking.
+// NeedsWarning reports whether a command requests or confirms a booking.
 func NeedsWarning(c marketplace.Command) bool {
 	switch c := c.(type) {
 	case marketplace.Batch:
 		return slices.ContainsFunc(c.Commands, NeedsWarning)
-	case marketplace.ConfirmBooking, marketplace.BookOwnRoom:
+	case marketplace.ConfirmBooking, marketplace.BookOwnRoom, marketplace.RequestBooking, marketplace.CallHosts, marketplace.AddGuest:
 		return true
 	case marketplace.CorrectBooking:
-		return c.Reinstate && c.Agreed
+		return c.Reinstate
 	}
 	return false
 }

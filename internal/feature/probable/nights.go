@@ -1,10 +1,10 @@
 package probable
 
 import (
-	"slices"
-	"maps"
 	"cmp"
 	"context"
+	"maps"
+	"slices"
 
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/internal/plural"

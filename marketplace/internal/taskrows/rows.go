@@ -5,6 +5,7 @@ package taskrows
 import (
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/older"
 	"settle.example/settle/internal/feature/outing"
 	"settle.example/settle/marketplace"
@@ -45,6 +46,11 @@ type Rows struct {
 	AwaitedHosts []AwaitedHost
 	AwaitedHelp  []marketplace.AwaitedVolunteer
 	Pledges      []marketplace.Pledge
+
+	Uncounted []movedin.Doubt // nights that the person's guests may have slept
+
+	// Idle means that nobody is staying, or lands within a week. It is only read while news from other computers is stale.
+	Idle bool
 
 	Unfinished []*marketplace.Room   // the person's drafts, and their imported rooms that are incomplete
 	Unclaimed  []marketplace.ID      // unanswered requests for rooms that were listed for the person, who has not claimed them

@@ -1,0 +1,165 @@
+package movedin
+
+import (
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Answer is what someone said to a question. With neither Came nor No, they do not know.
+type Answer struct {
+	Question
+	Came marketplace.Date // the first night
+	Left marketplace.Date // see [Question.NeedsLeavingDate]
+	No   bool
+}
+
+// Plan is what to save, in order. Each part has to see the one before, so they cannot share a batch.
+type Plan struct {
+	First   []marketplace.Command // the arrivals, which are true even if the command is then refused
+	Instead marketplace.Command   // replaces the command, if it is not nil
+	Dropped bool                  // the command must not run
+	Last    []marketplace.Command // once the command has succeeded
+}
+
+// PlanFor applies answers to a command. It refuses an answer that contradicts the command.
+func PlanFor(command marketplace.Command, answers []Answer) (Plan, error) {
+	var p Plan
+	_, isBatch := command.(marketplace.Batch) // it reports its own refusals
+	for _, a := range answers {
+		switch {
+		case !a.Came.IsZero():
+			if err := p.movedIn(command, a); err != nil {
+				return Plan{}, err
+			}
+		case a.effect == blocked:
+			if !isBatch {
+				return Plan{}, a.refusal
+			}
+		case !a.No || !a.forLead:
+		case a.isShared && a.effect != cancelling && a.effect != moving && a.effect != postponing: // the others may have come
+		default:
+			p.Last = append(p.Last, Never{Booking: a.Booking, Cancel: a.effect == replacing})
+		}
+	}
+	return p, nil
+}
+
+func (p *Plan) movedIn(command marketplace.Command, a Answer) error {
+	if a.effect == postponing {
+		return marketplace.Errorf(marketplace.Invalid, "You cannot change the first night if the guest has moved in. Only change the leaving date.")
+	}
+	if a.NeedsLeavingDate() && a.Left < a.Came {
+		return marketplace.Errorf(marketplace.Invalid, "The leaving date cannot be before the first night (%s).", a.Came.Long())
+	}
+	p.First = append(p.First, marketplace.MarkArrived{Booking: a.Booking, On: a.Came})
+	switch c := command.(type) {
+	case marketplace.CancelBooking:
+		p.Dropped = true
+		if c.Reason == marketplace.ReasonSafety { // cancelling would have reported it
+			p.First = append(p.First, safety.Report{
+				Booking: c.Booking, AboutGuest: c.Side == marketplace.SideHost, Kind: safety.KindSafety,
+				Text: "A safety concern was given as the reason for ending this stay. The guest may still be living there.",
+			})
+		}
+	case marketplace.CloseArrival:
+		if c.Reason == marketplace.ReasonArrivalCancelled && !a.isShared {
+			return marketplace.Errorf(marketplace.Invalid, "The reason cannot be “%s” if the guest has moved in. Select another reason.", c.Reason.Label())
+		}
+	case marketplace.MoveBooking:
+		c.On = a.Left
+		p.Instead = c
+	case marketplace.RemoveGuest:
+		c.On = a.Left
+		p.Instead = c
+	}
+	return nil
+}
+
+// Stayed records the nights that a guest slept under a booking that has ended without an arrival.
+type Stayed struct {
+	Booking marketplace.ID
+	Nights  marketplace.Range
+}
+
+// Decide implements [marketplace.Command].
+func (c Stayed) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	_, b, err := bookingOf(v, c.Booking)
+	if err != nil {
+		return nil, err
+	}
+	if !c.Nights.Valid() {
+		return nil, marketplace.Errorf(marketplace.Invalid, "Enter the first night, and a leaving date that is after it.").On("on")
+	}
+	arrival, err := marketplace.MarkArrived{Booking: b.ID, On: c.Nights.From}.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case !b.ArrivedOn.IsZero():
+		return nil, errRecorded(b)
+	case b.StateAt(marketplace.InstantOf(v.Now())).Open():
+		return nil, marketplace.Errorf(marketplace.Refused, "This booking has not ended. Record the arrival, then the departure once the guest has left.")
+	}
+	departure, err := marketplace.MarkLeft{Booking: b.ID, On: c.Nights.To}.Decide(arrived{v, c.Nights.From})
+	if err != nil {
+		return nil, err
+	}
+	return append(arrival, departure...), nil
+}
+
+func errRecorded(b *marketplace.Booking) error {
+	return marketplace.Errorf(marketplace.Refused, "The guest is already recorded as arriving on %s. If that is wrong, correct the booking.",
+		b.ArrivedOn.Long())
+}
+
+// arrived shows a booking with an arrival that is not saved yet.
+type arrived struct {
+	marketplace.View
+	on marketplace.Date
+}
+
+func (v arrived) Unwrap() marketplace.View { return v.View }
+
+func (v arrived) RoomOfBooking(id marketplace.ID) (*marketplace.Room, error) {
+	saved, b, err := bookingOf(v.View, id)
+	if err != nil {
+		return nil, err
+	}
+	room, begun := *saved, *b
+	begun.ArrivedOn = v.on
+	room.Bookings = slices.Clone(saved.Bookings)
+	room.Bookings[slices.Index(saved.Bookings, b)] = &begun
+	return &room, nil
+}
+
+// Never records that a guest slept none of a booking's uncounted nights. It changes no figure.
+type Never struct {
+	Booking marketplace.ID
+	Cancel  bool // also cancels the booking, because the guest has another room
+}
+
+// Decide implements [marketplace.Command].
+func (c Never) Decide(v marketplace.View) ([]marketplace.Draft, error) {
+	room, b, err := bookingOf(v, c.Booking)
+	if err != nil {
+		return nil, err
+	}
+	today := marketplace.DateOf(v.Now())
+	if _, leads := room.Sides(v.System(), b, v.Actor(), today); !leads {
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the guest’s lead or a coordinator can record this. Send them a message from the booking.")
+	}
+	if !b.ArrivedOn.IsZero() && postponed(b, 0).Nights() <= 0 {
+		return nil, errRecorded(b)
+	}
+	drafts := []marketplace.Draft{{Fact: &marketplace.NotMovedIn{Org: b.Facts.GuestOrg, Booking: b.ID}}}
+	if !c.Cancel {
+		return drafts, nil
+	}
+	cancellation, err := marketplace.CancelBooking{Booking: b.ID, Side: marketplace.SideGuest}.Decide(v)
+	if err != nil {
+		return nil, err
+	}
+	return append(cancellation, drafts...), nil
+}

@@ -1,0 +1,261 @@
+// Package movedin keeps the nights of a stay whose arrival nobody recorded, when its booking is changed or ended.
+//
+// Before such a command, the window asks the [Questions] and settlectl prints their warnings. If nobody answers, the
+// nights are [Uncounted], and the guest's lead has a task until they record that the guest [Stayed] or [Never] did.
+package movedin
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// effect is what a command does to a stay that may have begun.
+type effect int
+
+const (
+	blocked    effect = iota // the command is refused until the arrival is recorded
+	postponing               // it moves the first night
+	cancelling
+	closing   // the guest's record
+	moving    // it says that the guest has gone to another room
+	removing  // one guest from a shared booking
+	replacing // it confirms another room, and leaves this booking as it is
+)
+
+// Question asks whether the guests of a booking moved in.
+type Question struct {
+	Uncounted
+	Guests, Room string
+
+	effect  effect
+	forLead bool  // a host's "no" is not recorded, so the lead still checks
+	refusal error // of a blocked command
+}
+
+// Covers reports whether a command can raise a question, without reading the store.
+func Covers(command marketplace.Command) bool {
+	switch c := command.(type) {
+	case marketplace.Batch:
+		return slices.ContainsFunc(c.Commands, Covers)
+	case marketplace.CancelBooking, marketplace.MoveBooking, marketplace.ProposeChange, marketplace.CorrectBooking,
+		marketplace.ConfirmBooking, marketplace.BookOwnRoom, marketplace.AddGuest, marketplace.RemoveGuest,
+		marketplace.CloseArrival, marketplace.RecordLeaving:
+		return true
+	}
+	return false
+}
+
+// Source is a store.
+type Source interface {
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+}
+
+// Questions returns what to ask before a command. There is nothing if it would be refused for another reason.
+func Questions(ctx context.Context, source Source, command marketplace.Command) ([]Question, error) {
+	if !Covers(command) {
+		return nil, nil
+	}
+	var f finder
+	err := source.WithView(ctx, func(v marketplace.View) error {
+		f = finder{View: v, today: marketplace.DateOf(v.Now())}
+		return f.examine(command)
+	})
+	return f.found, err
+}
+
+// finder reads what a command would write, so that it need not repeat the command's rules.
+type finder struct {
+	marketplace.View
+	today marketplace.Date
+	found []Question
+}
+
+func (f *finder) examine(command marketplace.Command) error {
+	if !Covers(command) {
+		return nil
+	}
+	if batch, ok := command.(marketplace.Batch); ok {
+		for _, each := range batch.Commands {
+			if err := f.examine(each); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+	drafts, err := command.Decide(f.View)
+	if refusal, refused := errors.AsType[*marketplace.Error](err); refused {
+		return f.examineRefusal(refusal)
+	}
+	if err != nil {
+		return err
+	}
+	for _, d := range drafts {
+		if err := f.examineFact(command, d.Fact); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (f *finder) examineRefusal(refusal *marketplace.Error) error {
+	if refusal.Way == nil {
+		return nil
+	}
+	if arrival, ok := refusal.Way.Do.(marketplace.MarkArrived); ok {
+		return f.ask(arrival.Booking, Question{effect: blocked, refusal: refusal})
+	}
+	return nil
+}
+
+func (f *finder) examineFact(command marketplace.Command, fact marketplace.Fact) error {
+	switch fact := fact.(type) {
+	case *marketplace.BookingCancelled:
+		if fact.Reason != marketplace.ReasonAddedByMistake {
+			return f.ask(fact.Booking, Question{effect: unlessClosing(command, cancelling)})
+		}
+	case *marketplace.BookingMovedTo:
+		return f.ask(fact.Booking, Question{effect: moving})
+	case *marketplace.GuestLeft:
+		return f.ask(fact.Booking, Question{effect: unlessClosing(command, removing)})
+	case *marketplace.ChangeProposed:
+		if fact.Dates.From >= f.today {
+			return f.ask(fact.Booking, Question{effect: postponing})
+		}
+	case *marketplace.BookingRequested:
+		if _, confirms := command.(marketplace.BookOwnRoom); confirms {
+			return f.askAboutOtherRooms(fact.Facts.People, fact.Facts.Dates, marketplace.ID{})
+		}
+	case *marketplace.BookingConfirmed:
+		if _, isSaved := command.(marketplace.ConfirmBooking); isSaved {
+			_, b, err := bookingOf(f.View, fact.Booking)
+			if err != nil {
+				return err
+			}
+			return f.askAboutOtherRooms(b.Guests(), b.Dates, b.ID)
+		}
+	}
+	return nil
+}
+
+func unlessClosing(command marketplace.Command, otherwise effect) effect {
+	switch command.(type) {
+	case marketplace.CloseArrival, marketplace.RecordLeaving:
+		return closing
+	}
+	return otherwise
+}
+
+func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.Range, except marketplace.ID) error {
+	for _, guest := range guests {
+		other, err := f.BookedElsewhere(guest, nights, except)
+		if err != nil {
+			return err
+		}
+		if other.IsZero() {
+			continue
+		}
+		if err := f.ask(other, Question{effect: replacing}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// ask completes a question and adds it, if the booking's arrival is overdue and the actor may record it.
+func (f *finder) ask(booking marketplace.ID, q Question) error {
+	room, b, err := bookingOf(f.View, booking)
+	if err != nil {
+		return err
+	}
+	hosts, leads := room.Sides(f.System(), b, f.Actor(), f.today)
+	asked := slices.ContainsFunc(f.found, func(other Question) bool { return other.Booking == booking })
+	if asked || !b.ArrivalOverdue(f.today) || !hosts && !leads {
+		return nil
+	}
+	past := marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, f.today)}
+	nights := past
+	if room.HostPerson() != f.Actor().Person { // a host may be kept from the guest's new plans
+		nights.From = max(past.From, firstNightHere(f.View, b))
+	}
+	if nights.Nights() <= 0 {
+		if q.effect != blocked {
+			return nil
+		}
+		nights = past
+	}
+	names, err := b.CurrentNames(f.View)
+	if err != nil {
+		return err
+	}
+	words, err := room.Words(f.Text)
+	if err != nil {
+		return err
+	}
+	q.Uncounted, q.forLead = uncounted(b, nights), leads
+	q.Guests, q.Room = cmp.Or(plural.And(names), "the guest"), "this room"
+	if title := words[marketplace.FieldTitle]; title != "" {
+		q.Room = "“" + title + "”"
+	}
+	f.found = append(f.found, q)
+	return nil
+}
+
+func bookingOf(v marketplace.View, id marketplace.ID) (*marketplace.Room, *marketplace.Booking, error) {
+	room, err := v.RoomOfBooking(id)
+	if err != nil {
+		return nil, nil, err
+	}
+	b, ok := room.BookingByID(id)
+	if !ok {
+		return nil, nil, marketplace.Errorf(marketplace.NotFound, "Settle cannot find this booking. Check the list of bookings.")
+	}
+	return room, b, nil
+}
+
+// NeedsLeavingDate reports whether the command itself says that a guest has gone.
+func (q Question) NeedsLeavingDate() bool { return q.effect == moving || q.effect == removing }
+
+// CanWait reports whether the command can go ahead without an answer.
+func (q Question) CanWait() bool { return q.effect != blocked && q.forLead }
+
+// IfYes says what follows from "yes", besides counting the nights. It may be empty.
+func (q Question) IfYes() string {
+	switch q.effect {
+	case cancelling:
+		return "A stay that has begun cannot be cancelled, so Settle will only record the arrival. Record the departure once they have left."
+	case closing:
+		return "The stay and its rent will continue until you record the departure."
+	case replacing:
+		return "That host will not be told about the new room. Record the move once the guest has left safely."
+	}
+	return ""
+}
+
+// IfNo is IfYes for "no".
+func (q Question) IfNo() string {
+	if q.effect == replacing && !q.isShared {
+		return "That booking will be cancelled, and its host will see this."
+	}
+	return ""
+}
+
+// Warning is for someone who has run the command without being asked.
+func (q Question) Warning() string {
+	unknown := "Nobody has recorded whether " + q.Guests + " moved in to " + q.Room + ". "
+	switch {
+	case q.effect == blocked: // its refusal says why
+		return ""
+	case q.effect == replacing:
+		return unknown + q.Stake() + " That booking has not been cancelled, and its host has not been told."
+	case q.effect == removing, q.effect == closing && q.isShared:
+		return unknown + "This guest now counts as never having stayed. If they did stay, record the arrival, then the date they left."
+	case q.effect == postponing:
+		return unknown + q.Stake() + " Their lead will have a task to check once the dates have changed."
+	}
+	return unknown + q.Stake() + " Their lead has a task to check."
+}

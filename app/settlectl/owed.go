@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"time"
 
+	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
@@ -108,6 +109,10 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 	}
 	if err != nil {
 		return err
+	}
+	if c.Out != "" {
+		undecided, _ := asplanned.UndecidedWarning(e.ctx, s) // the list is already saved
+		e.warn(undecided)
 	}
 	if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
 		e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")

@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/feature/movedin"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // The eighth promise: every night that a guest really slept is counted, or is on a list that a lead will be asked about
@@ -57,7 +58,7 @@ func (w *week) checkUnrecorded(desk *leadDesk) {
 		if b.Facts.GuestOrg != desk.lead.org || !b.ArrivedOn.IsZero() || len(nights) == 0 {
 			continue
 		}
-		asked := slices.Concat(w.askedAtExport(desk.lead, b.ID), w.askedOnHome(desk, b.ID))
+		asked := slices.Concat(w.askedAtExport(desk.lead, b.ID, nights[0]), w.askedOnHome(desk, b.ID))
 		for _, night := range nights {
 			if !slices.ContainsFunc(asked, func(r m.Range) bool { return r.From <= night && night < r.To }) {
 				w.breaks("unrecorded", "nobody will be asked about the night of %s for %s", night, w.nameOf(b.ID))
@@ -85,11 +86,15 @@ func (w *week) askedOnHome(desk *leadDesk, booking m.ID) (nights []m.Range) {
 	return nights
 }
 
-func (w *week) askedAtExport(lead *colleague, booking m.ID) (nights []m.Range) {
-	if b := w.stay(booking); b.ArrivalOverdue(w.today()) {
-		nights = append(nights, b.Dates)
+// askedAtExport returns a stay's nights if the rent list of their month names it as not counted.
+func (w *week) askedAtExport(lead *colleague, booking m.ID, night m.Date) []m.Range {
+	month := sure(payment.ReadMonth(ctx, lead.store, lead.org, night, w.today()))
+	for _, added := range month.Additions {
+		if added.Booking == booking {
+			return []m.Range{added.Dates}
+		}
 	}
-	return nights
+	return nil
 }
 
 // changeUnrecordedStays lets guests move in unrecorded, then changes their plans. Chance alone seldom does both in a week.

@@ -116,6 +116,7 @@ func (r *reader) quietOf(t *task) marketplace.Quiet {
 type covers struct {
 	phone   map[marketplace.ID]*task // by the request that it asks about
 	catchUp map[marketplace.ID]*task // by guest
+	nights  map[marketplace.ID]*task // by the booking whose nights are in doubt
 	waiting *task
 }
 
@@ -130,10 +131,13 @@ func (r *reader) coverOf(t *task, all *covers) *task {
 	if t.step != nil && isCountedWish(r.journeyOf(t.arrival), t.step) {
 		return all.waiting
 	}
+	if t.kind == marketplace.TaskMarkArrived && all.nights[t.about] != nil {
+		return all.nights[t.about]
+	}
 	cover := all.catchUp[t.arrival]
 	switch {
 	case cover == nil || cover == t:
-	case t.kind == marketplace.TaskRightToRent && t.booking.Dates.To > r.today: // the host is breaking the law
+	case t.kind == marketplace.TaskRightToRent && t.booking.Dates.To > r.today: // the host could be fined
 	case t.step != nil && asksAbout(cover.call, t.step), cover.call.Answers(t.kind, t.about):
 		return cover
 	}
@@ -147,7 +151,7 @@ func asksAbout(call *catchup.Call, s *marketplace.PlannedStep) bool {
 // quieten marks the quiet tasks. It runs once the tasks are ranked and are certainly the reader's,
 // so that nothing is covered by a task that they cannot see.
 func (r *reader) quieten() {
-	all := covers{phone: map[marketplace.ID]*task{}, catchUp: map[marketplace.ID]*task{}}
+	all := covers{phone: map[marketplace.ID]*task{}, catchUp: map[marketplace.ID]*task{}, nights: map[marketplace.ID]*task{}}
 	for i := range r.tasks {
 		t := &r.tasks[i]
 		t.quiet = r.quietOf(t)
@@ -155,6 +159,8 @@ func (r *reader) quieten() {
 		case t.quiet != "":
 		case t.asks != "":
 			all.phone[t.about] = t
+		case t.kind == taskDisputed:
+			all.nights[t.about] = t
 		case t.kind == taskWaitingForHelp:
 			all.waiting = t
 		case t.call != nil && (all.catchUp[t.arrival] == nil || t.step == nil): // bad news is the better reason to phone

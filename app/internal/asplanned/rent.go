@@ -7,6 +7,7 @@ import (
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/today"
 )
 
 // Rent is a stay that a month's list leaves out until its arrival is recorded.
@@ -17,6 +18,16 @@ type Rent struct {
 
 // Who returns "Ada Alder, with Iris Okafor".
 func (r Rent) Who() string { return r.Guest + ", with " + r.Host }
+
+// UndecidedWarning reminds someone who is exporting rent of the stays that only Home asks about, such as cancelled ones.
+func UndecidedWarning(ctx context.Context, src Source) (string, error) {
+	const kind marketplace.TaskKind = "stay_records_differ"
+	agenda, err := src.Agenda(ctx, today.Query{Kind: kind})
+	if err != nil || agenda.TotalTasks == 0 {
+		return "", err
+	}
+	return today.KindOf(kind).Headline(agenda.TotalTasks) + ", so some rent may be missing from this list. Check your tasks on Home.", nil
+}
 
 // CheckRent finds the doubts about the stays that a month's list leaves out.
 func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition, now marketplace.Instant) ([]Rent, error) {

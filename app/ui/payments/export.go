@@ -33,14 +33,25 @@ var formats = []xwidget.Option{
 func (s *screen) checkAndExport() {
 	m, now := s.got.month, marketplace.InstantOf(s.desk.Now())
 	src, ok := s.data.(asplanned.Source)
-	if !ok || len(m.Additions) == 0 {
+	if !ok {
 		s.export(m, false)
 		return
 	}
-	read := func(ctx context.Context) ([]asplanned.Rent, error) {
+	var undecided string
+	read := func(ctx context.Context) (_ []asplanned.Rent, err error) {
+		if undecided, err = asplanned.UndecidedWarning(ctx, src); err != nil {
+			return nil, err
+		}
 		return asplanned.CheckRent(ctx, src, m.Additions, now)
 	}
-	deskwork.Load(s.desk, &s.checking, read, func(stays []asplanned.Rent) { s.askAboutStays(m, stays) })
+	deskwork.Load(s.desk, &s.checking, read, func(stays []asplanned.Rent) {
+		s.undecided = undecided
+		if len(stays) == 0 {
+			s.export(m, false)
+			return
+		}
+		s.askAboutStays(m, stays)
+	})
 }
 
 func (s *screen) export(m *payment.Month, isCopy bool) {
@@ -82,6 +93,7 @@ func (s *screen) exportWarnings(m *payment.Month, isCopy bool) (banners []fyne.C
 	if isCopy {
 		return banners
 	}
+	warn(s.undecided)
 	if m.Progress().Waiting() > 0 {
 		warn("If your finance team has paid the list from " + m.List.Before.Long() +
 			", mark it as paid first. Otherwise this list will ask for that rent again.")

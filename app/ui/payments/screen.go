@@ -52,7 +52,8 @@ type screen struct {
 	latest ui.Latest
 	got    pageData
 
-	checking ui.Latest // the stays that an export asks about
+	checking  ui.Latest // the stays that an export asks about
+	undecided string    // its warning about other stays
 
 	rows   []row
 	months []rentpaid.Month

@@ -133,3 +133,16 @@ func TestChangingAnUnrecordedStayAsksFirst(t *testing.T) {
 		}
 	}
 }
+
+func TestCancellingAStayThatHasBegunAsksWhenItEnds(t *testing.T) {
+	p := newUnrecordedStay(t, buildSettlectl(t))
+	p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))
+	overlays, idle := p.window.Canvas().Overlays(), func() bool { return !p.work.Busy() }
+	uitest.Button(p.window.Content(), "Cancel booking").OnTapped()
+	p.until("the question is shown", idle)
+	uitest.All[*xwidget.RadioGroup](overlays.Top())[0].SetValue("yes")
+	uitest.All[*xwidget.Select](overlays.Top())[0].SetValue(m.ReasonPlansChanged.String())
+	p.press("End booking")
+	p.until("the arrival is saved", idle)
+	uitest.Wants(t, overlays.Top(), "When does the stay end?", "They have left", "Change leaving date")
+}

@@ -250,6 +250,13 @@ var bookingRefusals = refusals{
 		s.Room(s.room).NeedsNewer = true // until the room is folded by a version that reads all of it
 		s.no(s.host, m.AcceptBooking{Booking: b}).do(s.host, m.ReconfirmRoom{Room: s.room}).again()
 	},
+	"their arrival there has not been recorded": func(s *refusal) {
+		s.AdvanceTo(s.dates.From + 2)
+		nights := m.Range{From: s.dates.From + 3, To: s.dates.To}
+		next := s.lead.Do(m.RequestBooking{Room: s.Founder.Room(), Arrivals: s.Booking(s.booking).Guests(), Dates: nights, Instead: s.booking}).Began[0]
+		s.do(s.Founder, m.AcceptBooking{Booking: next})
+		s.no(s.lead, m.ConfirmBooking{Booking: next}).way().again()
+	},
 	"Cancel one of the bookings": func(s *refusal) {
 		second := s.lead.Request(s.Founder.Room(), s.other, s.Stay(5, 7))
 		first := s.accepted()

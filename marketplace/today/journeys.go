@@ -97,7 +97,10 @@ const taskNoNextHome marketplace.TaskKind = "no_next_home"
 // addStayEnding gives a stay that ends with no next home its own task, which offers any call that is due.
 func (r *reader) addStayEnding(j *marketplace.Journey, call *catchup.Call) {
 	r.add(task{kind: taskNoNextHome, about: j.Arrival, arrival: j.Arrival, due: startOf(j.StayEnds), call: call}, func() text {
-		known := ""
+		advice, known := "Check that they have somewhere to live, or extend their stay.", ""
+		if slices.ContainsFunc(j.Beds(), func(b marketplace.JourneyBed) bool { return b.Stopped }) {
+			advice = "Check that they have somewhere to live. They cannot stay longer in their room."
+		}
 		if j.Home.State == marketplace.HomeLooking {
 			known = "They were still looking when last asked."
 		}
@@ -106,7 +109,7 @@ func (r *reader) addStayEnding(j *marketplace.Journey, call *catchup.Call) {
 		}
 		return text{
 			title:  fmt.Sprintf("%s has no home recorded from %s", r.ArrivalName(j.Arrival), j.StayEnds.Long()),
-			detail: sentences("Check that they have somewhere to live, or extend their stay.", known, j.Tries.Words(j.Today)),
+			detail: sentences(advice, known, j.Tries.Words(j.Today)),
 			ways:   []marketplace.Way{j.WayTo(stepNextHome), marketplace.SeeJourney(j.Arrival)},
 		}
 	})

@@ -43,24 +43,24 @@ func TestAnUnrecordedArrivalAndItsPickupAreOneTask(t *testing.T) {
 	}
 }
 
-func TestOnTheShortListOneCallIsOneTask(t *testing.T) {
+func TestSilenceAndACatchUpAreOneTask(t *testing.T) {
 	for _, c := range []struct {
-		short         bool
+		step          string
 		heard         m.Date
 		silent, steps int
-	}{{true, friday - 12, 1, 0}, {true, friday, 0, 1}, {false, friday - 12, 1, 1}} {
+	}{{"checkin_28", friday - 12, 1, 0}, {"checkin_28", friday, 0, 1}, {"checkin_1", friday - 12, 1, 1}, {"osce_sat", friday - 12, 1, 1}} {
 		l := newLead()
 		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
-			Org: "RXX", Today: friday, Begun: true, Short: c.short, Contact: m.Contact{Since: c.heard, Until: friday + 60},
-			Steps: []m.PlannedStep{{Status: m.StatusLate, Due: friday - 3, Chased: friday - 3}},
+			Org: "RXX", Today: friday, Begun: true, Short: true, Contact: m.Contact{Since: c.heard, Until: friday + 60},
+			Steps: []m.PlannedStep{stepDue(c.step, 3)},
 		}}}
-		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskNoContact}).TotalTasks, c.silent)
-		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps}).TotalTasks, c.steps)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskNoContact, Current: true}).TotalTasks, c.silent)
+		expect.Equal(t, l.agenda(today.Query{Kind: m.TaskJourneySteps, Current: true}).TotalTasks, c.steps)
 	}
 }
 
 func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
-	for ends, urgent := range map[m.Date]int{friday - 60: 1, friday - 8: 1, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
+	for ends, urgent := range map[m.Date]int{friday - 60: 0, friday - 8: 1, friday - 1: 1, friday + 6: 1, friday + 7: 0} {
 		l := newLead()
 		l.rows.Journeys = []taskrows.Journey{{InCare: true, Journey: &m.Journey{
 			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: ends, MustMoveOn: true,
@@ -73,12 +73,12 @@ func TestAStayThatEndsWithinAWeekWithNoNextHomeIsForToday(t *testing.T) {
 
 func TestLateChecksComeAfterHomesAndBeforeJourneySteps(t *testing.T) {
 	l := newLead()
-	for i, days := range []m.Date{-30, -30, -30, -30, -30, 10} {
+	for i, days := range []m.Date{-10, -10, -10, -10, -10, 10} {
 		l.rows.Bookings = append(l.rows.Bookings, taskrows.Booking{
 			Arrival: m.ID{9, byte(i)}, HostOrg: "RXX", State: m.StateArrived, NeedsCheck: true, Dates: m.Range{From: friday + days, To: friday + 28},
 		})
 		l.rows.Journeys = append(l.rows.Journeys, taskrows.Journey{InCare: true, Journey: &m.Journey{
-			Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: friday + days, MustMoveOn: days < 0,
+			Arrival: m.ID{9, byte(i)}, Org: "RXX", Today: friday, Begun: true, Short: true, StayEnds: friday + days, MustMoveOn: days < 0,
 			Steps: []m.PlannedStep{lateStep("next_home", "")},
 		}})
 	}

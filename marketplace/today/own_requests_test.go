@@ -28,6 +28,9 @@ func TestALeadsOwnRequestsAreNotCountedWithOtherPeoples(t *testing.T) {
 			notice.Agreement{ID: help, Help: m.OfferBuddy, Person: person, Stage: notice.Asked, Since: now, AnswerBy: by})
 	}
 	rows.CallSheet = notice.CallSheet(notice.Of(asked, now))
+	for i := range rows.CallSheet {
+		rows.CallSheet[i].Call = "" // a call to make would cover the request
+	}
 	var own []m.ID
 	others := map[m.TaskKind][2]int{}
 	for _, l := range today.AgendaOf(desk{view: lead.View()}, &rows, today.Query{Summary: true}).Lines {

@@ -94,7 +94,7 @@ func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, mo
 		t.detail += " " + plural.Count(more, "more step is due.", "more steps are due.")
 	}
 	if r.waitsForCall(j, s) {
-		t.detail += " You can ask about this in the 4-week call."
+		t.detail = "You can ask about this in the 4-week call."
 	}
 	if way := j.WayTo(s.Key); way.Do != nil {
 		t.ways = []marketplace.Way{way, marketplace.SeeJourney(j.Arrival)}

@@ -72,6 +72,7 @@ func TestARequestToPhoneAboutHasOneLine(t *testing.T) {
 	checkText(t, briefPage, func(h *home) {
 		h.Bookings = []taskrows.Booking{{ID: someID, HostOrg: "RXX", State: m.StateRequested, Dates: fortnight, Deadline: at(5, 9)}}
 		h.CallSheet = []notice.Notice{{Agreement: &notice.Agreement{ID: someID}, Call: "They have no email."}}
+		h.CallSheet[0].Key.Kind = m.TaskAnswerRequest
 	}, homeCases{
 		{"before the call", asIs, "1 phone call … never needs an answer"},
 		{"after it", func(h *home) { h.CallSheet = nil }, "1 room request needs an answer"},

@@ -199,7 +199,8 @@ func (f *form) askFeelings() {
 		feelSafe, how = "Did they feel safe staying with "+cmp.Or(f.booking().HostName, "their host")+"?", "How did the stay go?"
 	}
 	safe := ask(f, feelSafe, "", yesOrNo...)
-	safe.warn(marketplace.WishNo, "This opens a safety incident and stops placements with the host. The host never sees the answers.")
+	safe.warn(marketplace.WishNo, "This opens a safety incident and stops placements with the host. "+
+		"Add any details to the incident, not to the note below.")
 	going := ask(f, how, "", labelled(safety.GoingWell, safety.GoingOK, safety.GoingBadly)...)
 	again := ask(f, "Would they do it again?", "", yesOrNo...)
 	command := func() marketplace.Command {

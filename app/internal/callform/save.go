@@ -31,6 +31,9 @@ func (a *answer) markSaved() {
 			control.Disable()
 		}
 		field.Hint = "Saved"
+		if choice, ok := field.Control.(*xwidget.RadioGroup); ok && choice.Value() == "" {
+			field.Hint = "Not answered"
+		}
 		field.Refresh()
 	}
 }

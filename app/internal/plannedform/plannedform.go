@@ -3,6 +3,7 @@ package plannedform
 
 import (
 	"context"
+	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -90,7 +91,10 @@ func (f *form) row(e asplanned.Event) fyne.CanvasObject {
 			}
 		}
 	})
-	box.Checked, f.boxes = e.Presumed(), append(f.boxes, box)
+	arrivalInDoubt := slices.ContainsFunc(f.events, func(other asplanned.Event) bool {
+		return e.Kind == asplanned.Pickup && other.Kind == asplanned.Arrival && !other.Presumed() && other.Involves(e.People)
+	})
+	box.Checked, f.boxes = e.Presumed() && !arrivalInDoubt, append(f.boxes, box)
 	words := xwidget.VBox(0, box)
 	if note := strings.TrimSpace(e.Doubt + " " + e.Note); note != "" {
 		words.Add(xwidget.Inset(0, 0, 0, look.Space40, xwidget.NewText(xwidget.Muted, note)))

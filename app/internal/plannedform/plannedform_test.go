@@ -20,6 +20,7 @@ func TestOnlyWhatIsTickedIsRecordedAndUndone(t *testing.T) {
 	f := &form{desk: desk, events: []asplanned.Event{
 		event(asplanned.Arrival, 1, 11, ""), event(asplanned.Pickup, 2, 11, ""),
 		event(asplanned.Arrival, 3, 12, ""), event(asplanned.Pickup, 4, 12, ""), event(asplanned.Arrival, 5, 13, "Late"),
+		event(asplanned.Pickup, 6, 13, ""),
 	}}
 	f.show("They arrived")
 	test.Tap(f.boxes[2])

@@ -148,7 +148,7 @@ func TestClosingAsksWhy(t *testing.T) {
 	desk := uitest.New(t)
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, marketplace.ID{1})))
 	uitest.Press(t, desk, "Close arrival")
-	desk.Dialogs[0].Verbs[0].Do()
+	desk.Dialogs[0].Verbs[1].Do()
 	got, ok := desk.Done[0].(marketplace.CloseArrival)
 	expect.Equal(t, ok, true)
 	expect.Equal(t, got.Reason, marketplace.ReasonArrivalCancelled)

@@ -17,7 +17,7 @@ func TestLeavingTheTrustAsksWhenAndWhy(t *testing.T) {
 	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, m.ID{1})))
 	uitest.Press(t, desk, "Close arrival")
 	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("left")
-	desk.Dialogs[0].Verbs[0].Do()
+	desk.Dialogs[0].Verbs[1].Do()
 	expect.Len(t, desk.Done, 0)
 	uitest.Wants(t, desk.Dialogs[1].Content, "their pastoral contact if that person is a coordinator")
 	uitest.All[*xwidget.Field](desk.Dialogs[1].Content)[1].Control.(*xwidget.TextField).SetText("A promotion")

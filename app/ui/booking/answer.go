@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -146,14 +147,41 @@ func (s *screen) cancel() {
 	if host, guest := s.sides(); host && guest {
 		body = append(body, xwidget.NewField("Who is cancelling?", "", who))
 	}
-	ui.ActForm{
+	form := ui.ActForm{
 		Title: "Cancel this booking?", Verb: "Cancel booking", Destructive: true, Cancel: "Go back", Toast: "The booking has been cancelled.",
 		Content: append(body, why),
 		Example: marketplace.CancelBooking{Booking: s.b.Booking},
 		Command: func() marketplace.Command {
 			return marketplace.CancelBooking{Booking: s.b.Booking, Side: side, Reason: reasonIn(choose, why)}
 		},
-	}.Show(s.desk)
+	}
+	if s.b.Fold.ArrivalOverdue(s.today()) {
+		form.Verb = "End booking"
+		form.Content[0] = paragraph("If they never moved in, the booking will be cancelled.")
+		form.Done = func(marketplace.Receipt) { s.askHowItEnds() }
+	}
+	form.Show(s.desk)
+}
+
+// askHowItEnds follows a cancellation that only recorded the arrival, or nobody would know that the guest needs another bed.
+func (s *screen) askHowItEnds() {
+	deskwork.Load(s.desk, new(ui.Latest), s.read, func(b pageData) {
+		if b.State != marketplace.StateArrived || b.Clearance.Stopped { // a stop has its own task, and the host must not hear
+			return
+		}
+		var dismiss func()
+		opens := func(label string, next func()) ui.Verb {
+			return ui.Verb{Text: label, Kind: xwidget.Secondary, Do: func() bool {
+				dismiss()
+				next()
+				return false
+			}}
+		}
+		dismiss = s.desk.Dialog("When does the stay end?",
+			paragraph("The room is still booked until "+b.Dates.To.Long()+". Settle will only show that "+s.guest()+
+				" needs another bed once you record when they leave. The host will see this."),
+			ui.Verb{Text: "Not now", Kind: xwidget.Quiet}, opens("They have left", s.left), opens("Change leaving date", s.propose))
+	})
 }
 
 func reasonsOf(side marketplace.Side) []marketplace.Reason {

@@ -253,6 +253,6 @@ func TestUnrecordedNightsAreShownBesideTheFigure(t *testing.T) {
 	d.Put(nights.New(d, &unrecorded{data{empty: true}}, ui.To(ui.PageNights)))
 	uitest.Wants(t, d.Page(), "The leads at Royal Surrey (900 nights)", "Record arrivals")
 	tile := uitest.All[*xwidget.StatTile](d.Page())[0]
-	expect.Equal(t, tile.Figure+" "+tile.Aside, "0 and 946 not recorded yet")
+	expect.Equal(t, tile.Figure+" "+tile.Note, "0 and 946 not recorded yet")
 	expect.Equal(t, uitest.All[*xwidget.BarChart](d.Page())[0].Table().Rows, [][]string{{"Oct 2026", "0", "946", "946"}})
 }

@@ -1,6 +1,8 @@
 package nights
 
 import (
+	"cmp"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
@@ -33,8 +35,7 @@ func newTiles(s *screen) *tiles {
 }
 
 func (t *tiles) set(whole marketplace.NightsRow, unrecorded int) {
-	t.slept.Aside = report.NotRecordedYet(unrecorded)
-	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), "for "+people(whole.People))
+	t.slept.Set(look.Info, xwidget.FormatCount(whole.Nights), cmp.Or(report.NotRecordedYet(unrecorded), "for "+people(whole.People)))
 	t.planned.Set(look.Purple, xwidget.FormatCount(whole.Planned), "agreed for future dates")
 	t.rent.Set(look.Neutral, whole.Rent.String(), "for guests’ stays so far")
 	if whole.SavingUnknown() {

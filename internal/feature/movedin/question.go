@@ -75,6 +75,8 @@ type finder struct {
 	found []Question
 }
 
+func (f *finder) Unwrap() marketplace.View { return f.View }
+
 func (f *finder) examine(command marketplace.Command) error {
 	if !Covers(command) {
 		return nil
@@ -227,7 +229,7 @@ func (q Question) CanWait() bool { return q.effect != blocked && q.forLead }
 func (q Question) IfYes() string {
 	switch q.effect {
 	case cancelling:
-		return "A stay that has begun cannot be cancelled, so Settle will only record the arrival. Record the departure once they have left."
+		return "A stay that has begun cannot be cancelled, so Settle will record the arrival. You then need to record when they leave."
 	case closing:
 		return "The stay and its rent will continue until you record the departure."
 	case replacing:

@@ -161,7 +161,7 @@ func (g *RadioGroup) onOneLine(width float32) bool {
 // left returns where an option begins on one line.
 func (g *RadioGroup) left(i int) (x float32) {
 	for _, o := range g.Options[:i] {
-		x += ceil(choiceWidth(o.Label, o.Note)) + look.Space16
+		x += ceil(choiceWidth(o.Label, o.Note)) + look.Space24
 	}
 	return x
 }

@@ -132,15 +132,21 @@ func TestOnePersonIsOfferedTheirBestAction(t *testing.T) {
 	expect.Equal(t, desk.Routes[0].Get("do"), "lead")
 }
 
-// Journey has an induction, a private step and a legal check due for everyone but Kofi.
+// Journey has an induction, a private step, a legal check and an unanswered call due for everyone but Kofi.
 func (d *overview) Journey(_ context.Context, id m.ID) (m.Journey, error) {
-	j := m.Journey{Arrival: id, MayTick: true, Today: m.NewDate(2027, 2, 2)}
-	for _, s := range []m.JourneyStep{{Key: "induction"}, {Key: "osce_sat", Private: true}, {Key: "right_to_rent", Who: "host"}} {
+	j := m.Journey{Arrival: id, MayTick: true, Today: m.NewDate(2027, 2, 2), Tries: m.Tries{Count: 1}}
+	for _, s := range []m.JourneyStep{{Key: "induction"}, {Key: "osce_sat", Private: true}, {Key: "right_to_rent", Who: "host"}, {Key: "checkin_1"}} {
 		if id != (m.ID{3}) {
 			j.Steps = append(j.Steps, m.PlannedStep{JourneyStep: s, Chased: j.Today})
 		}
 	}
 	return j, nil
+}
+
+func TestHomeCanOpenTheStepsOfSomePeople(t *testing.T) {
+	desk, _ := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").WithPeople([]m.ID{{1}}).Set("do", "steps"))
+	expect.Len(t, desk.Dialogs, 1)
+	expect.Equal(t, desk.Dialogs[0].Title, "Mark steps as done")
 }
 
 func TestStepsAreMarkedTogetherOnlyForThoseWhoHaveThemDue(t *testing.T) {

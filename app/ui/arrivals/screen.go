@@ -29,7 +29,7 @@ type GapData interface {
 }
 
 // Open makes the page. The route chooses a period with who, days, month, landed, past, within7 or show=all. Its other
-// choices are org, lead, text, nobed, closed, sort, down and people.
+// choices are org, lead, text, nobed, closed, sort, down and people. With do=steps, it asks about those people's steps.
 func Open(desk ui.Desk, data GapData, r ui.Route) ui.Screen { return newScreen(desk, data, r) }
 
 // New is [Open], starting with everyone who is expected.
@@ -39,7 +39,8 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 
 func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
 	s := &screen{desk: desk, data: data, source: sourceOf(desk, data), ticked: map[marketplace.ID]bool{}}
-	s.route = withPeriod(r.WithPeople(nil), periodOf(r))
+	s.route = withPeriod(r.WithPeople(nil).Set("do", ""), periodOf(r))
+	s.asksSteps = r.Get("do") == "steps"
 	if !s.leads() { // they have no filters to undo a choice with
 		s.route = withPeriod(ui.To(ui.PageArrivals), r.Get("days"))
 	}
@@ -57,6 +58,7 @@ type screen struct {
 	route                ui.Route
 	latest, members      ui.Latest
 	notesLoad, emptyLoad ui.Latest
+	asksSteps            bool // once the list has loaded
 
 	list            roster.List
 	shown           []*roster.Person // the list, with packs checked
@@ -172,6 +174,11 @@ func (s *screen) load() {
 		}
 		s.show()
 		s.loadNotes()
+		if s.asksSteps && len(s.selected()) > 0 {
+			s.remember() // so that Back does not ask again
+			s.markSteps(s.selected())
+		}
+		s.asksSteps = false
 		if s.justTyped {
 			s.justTyped = false
 			s.load()

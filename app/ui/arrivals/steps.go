@@ -41,7 +41,8 @@ func sharedSteps(ctx context.Context, data optional.Journey, people []*roster.Pe
 			all[i].names, all[i].ticks = append(all[i].names, p.Name), append(all[i].ticks, tick)
 		}
 		for _, step := range j.Late(0) {
-			if !step.Private && step.Who != "host" {
+			unreached := step.IsCheckIn() && j.Tries.Count > 0 // a tick counts as contact, which would end the warning
+			if !step.Private && step.Who != "host" && !unreached {
 				add(step.Title, j.WayTo(step.Key))
 			}
 		}

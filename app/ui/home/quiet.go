@@ -58,7 +58,7 @@ func (s *screen) quietHead(d pageData) fyne.CanvasObject {
 	record(plannedform.Label(asplanned.Check), asplanned.Check, d.Counted[marketplace.TaskRightToRent])
 	record("Record departures", asplanned.Departure, d.Counted[marketplace.TaskMarkLeft])
 	if people := slices.Concat(d.Counted[marketplace.TaskJourneySteps], d.Counted[taskNoNextHome]); len(people) > 0 {
-		buttons.Add(s.buttonTo("Mark steps as done in Arrivals", inNeedAt(roster.Supported).WithPeople(people)))
+		buttons.Add(s.buttonTo("Mark steps as done", inNeedAt(roster.Supported).WithPeople(people).Set("do", "steps")))
 	}
 	return xwidget.VBox(look.Space8, about, buttons)
 }

@@ -85,6 +85,8 @@ future:
 	@scripts/deps.sh window
 	scripts/future.sh
 
+# These tools hold the whole program in memory, so they must collect as often as usual.
+lint: export GOGC ?= 100
 lint:
 	@scripts/deps.sh window shell
 	shellcheck -x scripts/*.sh .ci/run packaging/debian/*.p*

@@ -13,6 +13,7 @@ cd "$(dirname "$0")/.."
 # shellcheck source=scripts/flags.sh
 . scripts/flags.sh
 export GORACE=atexit_sleep_ms=0
+export GOMEMLIMIT=${GOMEMLIMIT:-8GiB} # with the GOGC of flags.sh, the trials of the window would take over 11 GB
 export LANG=en_GB.UTF-8 # Fyne logs a warning if there is no language
 
 # The stores flush at every command, which costs nothing in memory. Tests also run programs from their folders.

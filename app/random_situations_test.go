@@ -45,14 +45,10 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.addArrival()
 		return booking
 	},
-	"due-today": func(u *randomUser) m.ID {
-		now := m.InstantOf(u.now())
-		guest := u.act(m.RecordArrival{
-			Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: now, Nights: 28}, Personal: m.Personal{Given: "Mira", Family: "Das"},
-		})
-		booking := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: m.Range{From: now.Date(), To: now.Date() + 28}})
-		u.act(m.AcceptBooking{Booking: booking})
-		u.act(m.ConfirmBooking{Booking: booking})
+	"due-today": (*randomUser).addGuestDueToday,
+	"first-call": func(u *randomUser) m.ID {
+		guest := u.addGuestDueToday()
+		u.act(m.TickStep{Arrival: guest, Step: "checkin_1", State: m.StepPlanned, On: m.DateOf(u.now())})
 		return guest
 	},
 	"unrecorded": func(u *randomUser) m.ID {
@@ -239,4 +235,15 @@ func (u *randomUser) addComputer() m.Me {
 	u.exchange(second)
 	u.exchange(u.store)
 	return must(second.Me(ctx))
+}
+
+func (u *randomUser) addGuestDueToday() m.ID {
+	now := m.InstantOf(u.now())
+	guest := u.act(m.RecordArrival{
+		Facts: m.ArrivalFacts{Org: "RA2", Group: "nurse", At: now, Nights: 28}, Personal: m.Personal{Given: "Mira", Family: "Das"},
+	})
+	booking := u.act(m.RequestBooking{Room: u.addRoom(m.ID{}), Arrivals: []m.ID{guest}, Dates: m.Range{From: now.Date(), To: now.Date() + 28}})
+	u.act(m.AcceptBooking{Booking: booking})
+	u.act(m.ConfirmBooking{Booking: booking})
+	return guest
 }

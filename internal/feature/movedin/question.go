@@ -62,7 +62,7 @@ func Questions(ctx context.Context, source Source, command marketplace.Command) 
 	}
 	var f finder
 	err := source.WithView(ctx, func(v marketplace.View) error {
-		f = finder{View: v, today: marketplace.DateOf(v.Now())}
+		f = finder{view: v, today: marketplace.DateOf(v.Now())}
 		return f.examine(command)
 	})
 	return f.found, err
@@ -70,12 +70,10 @@ func Questions(ctx context.Context, source Source, command marketplace.Command) 
 
 // finder reads what a command would write, so that it need not repeat the command's rules.
 type finder struct {
-	marketplace.View
+	view  marketplace.View
 	today marketplace.Date
 	found []Question
 }
-
-func (f *finder) Unwrap() marketplace.View { return f.View }
 
 func (f *finder) examine(command marketplace.Command) error {
 	if !Covers(command) {
@@ -89,7 +87,7 @@ func (f *finder) examine(command marketplace.Command) error {
 		}
 		return nil
 	}
-	drafts, err := command.Decide(f.View)
+	drafts, err := command.Decide(f.view)
 	if refusal, refused := errors.AsType[*marketplace.Error](err); refused {
 		return f.examineRefusal(refusal)
 	}
@@ -134,7 +132,7 @@ func (f *finder) examineFact(command marketplace.Command, fact marketplace.Fact)
 		}
 	case *marketplace.BookingConfirmed:
 		if _, isSaved := command.(marketplace.ConfirmBooking); isSaved {
-			_, b, err := bookingOf(f.View, fact.Booking)
+			_, b, err := bookingOf(f.view, fact.Booking)
 			if err != nil {
 				return err
 			}
@@ -154,7 +152,7 @@ func unlessClosing(command marketplace.Command, otherwise effect) effect {
 
 func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.Range, except marketplace.ID) error {
 	for _, guest := range guests {
-		other, err := f.BookedElsewhere(guest, nights, except)
+		other, err := f.view.BookedElsewhere(guest, nights, except)
 		if err != nil {
 			return err
 		}
@@ -170,19 +168,19 @@ func (f *finder) askAboutOtherRooms(guests []marketplace.ID, nights marketplace.
 
 // ask completes a question and adds it, if the booking's arrival is overdue and the actor may record it.
 func (f *finder) ask(booking marketplace.ID, q Question) error {
-	room, b, err := bookingOf(f.View, booking)
+	room, b, err := bookingOf(f.view, booking)
 	if err != nil {
 		return err
 	}
-	hosts, leads := room.Sides(f.System(), b, f.Actor(), f.today)
+	hosts, leads := room.Sides(f.view.System(), b, f.view.Actor(), f.today)
 	asked := slices.ContainsFunc(f.found, func(other Question) bool { return other.Booking == booking })
 	if asked || !b.ArrivalOverdue(f.today) || !hosts && !leads {
 		return nil
 	}
 	past := marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, f.today)}
 	nights := past
-	if room.HostPerson() != f.Actor().Person { // a host may be kept from the guest's new plans
-		nights.From = max(past.From, firstNightHere(f.View, b))
+	if room.HostPerson() != f.view.Actor().Person { // a host may be kept from the guest's new plans
+		nights.From = max(past.From, firstNightHere(f.view, b))
 	}
 	if nights.Nights() <= 0 {
 		if q.effect != blocked {
@@ -190,11 +188,11 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 		}
 		nights = past
 	}
-	names, err := b.CurrentNames(f.View)
+	names, err := b.CurrentNames(f.view)
 	if err != nil {
 		return err
 	}
-	words, err := room.Words(f.Text)
+	words, err := room.Words(f.view.Text)
 	if err != nil {
 		return err
 	}

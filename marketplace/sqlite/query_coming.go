@@ -158,7 +158,7 @@ func (a *asking) stayPlans(ctx context.Context, condition string, args ...any) (
 func (a *asking) landingFor(ctx context.Context, guest marketplace.ID, lands marketplace.Instant, firstNight marketplace.Date) (
 	marketplace.Instant, error,
 ) {
-	if lands.IsZero() || marketplace.NightOf(lands) == firstNight {
+	if lands.IsZero() || marketplace.NightOf(lands) >= firstNight { // no other bed can come first
 		return lands, nil
 	}
 	plan, err := a.publicPlan(ctx, guest)

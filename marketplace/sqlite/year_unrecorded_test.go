@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/feature/rentpaid"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
 )
@@ -58,7 +59,7 @@ func (w *week) checkUnrecorded(desk *leadDesk) {
 		if b.Facts.GuestOrg != desk.lead.org || !b.ArrivedOn.IsZero() || len(nights) == 0 {
 			continue
 		}
-		asked := slices.Concat(w.askedAtExport(desk.lead, b.ID, nights[0]), w.askedOnHome(desk, b.ID))
+		asked := slices.Concat(w.askedAtExport(desk, b, nights[0]), w.askedOnHome(desk, b.ID))
 		for _, night := range nights {
 			if !slices.ContainsFunc(asked, func(r m.Range) bool { return r.From <= night && night < r.To }) {
 				w.breaks("unrecorded", "nobody will be asked about the night of %s for %s", night, w.nameOf(b.ID))
@@ -86,15 +87,18 @@ func (w *week) askedOnHome(desk *leadDesk, booking m.ID) (nights []m.Range) {
 	return nights
 }
 
-// askedAtExport returns a stay's nights if the rent list of their month names it as not counted.
-func (w *week) askedAtExport(lead *colleague, booking m.ID, night m.Date) []m.Range {
-	month := sure(payment.ReadMonth(ctx, lead.store, lead.org, night, w.today()))
-	for _, added := range month.Additions {
-		if added.Booking == booking {
-			return []m.Range{added.Dates}
-		}
+// askedAtExport returns a stay's nights if exporting their month asks about it. If the trust sends none of its rent, the
+// task to record the arrival has to ask instead.
+func (w *week) askedAtExport(desk *leadDesk, b weekStay, night m.Date) []m.Range {
+	month := sure(payment.ReadMonth(ctx, desk.lead.store, desk.lead.org, night, w.today()))
+	asked := slices.ContainsFunc(month.Additions, func(a rentpaid.Addition) bool { return a.Booking == b.ID })
+	if !slices.ContainsFunc(month.Unchecked(), func(l payment.Line) bool { return l.Booking == b.ID }) {
+		asked = slices.ContainsFunc(desk.tasks, func(t m.Task) bool { return t.Kind == m.TaskMarkArrived && t.About == b.ID })
 	}
-	return nil
+	if !asked {
+		return nil
+	}
+	return []m.Range{b.Dates}
 }
 
 // changeUnrecordedStays lets guests move in unrecorded, then changes their plans. Chance alone seldom does both in a week.

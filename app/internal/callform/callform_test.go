@@ -9,11 +9,13 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/test"
 
+	"settle.example/settle/app/internal/asplanned"
 	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
 	m "settle.example/settle/marketplace"
@@ -162,6 +164,10 @@ func TestAGuestWhoHasNotMovedInKeepsTheirCall(t *testing.T) {
 	s.save()
 	expect.Equal(t, s.desk.Routes, []ui.Route{ui.ToID(ui.PageBooking, s.booking)})
 	expect.Contains(t, s.home(), "arrived safely")
+
+	rent, err := asplanned.CheckRent(t.Context(), s.lead, []rentpaid.Addition{{Booking: s.booking}}, m.InstantOf(s.Now))
+	expect.NoError(t, err)
+	expect.Contains(t, rent[0].Doubt, "They had not moved in by "+(s.nights.From+2).Long())
 }
 
 func TestOneLateCallRecordsAWholeStay(t *testing.T) {

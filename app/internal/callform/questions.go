@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
@@ -164,6 +165,9 @@ func (f *form) askMovingIn() {
 	field, day := f.dayOf(q, "First night", stay.Dates.From)
 	f.record(func() marketplace.Command {
 		f.stillComing = q.value() == notYet
+		if f.stillComing && !stay.Shared { // or the rent would assume that they came as booked
+			return movedin.Never{Booking: stay.Booking}
+		}
 		if q.value() == never {
 			return marketplace.MarkNoShow{Booking: stay.Booking}
 		}

@@ -20,6 +20,7 @@ type Stay struct {
 	Journeys []marketplace.Journey     // of all the guests
 
 	host      marketplace.ID
+	notInBy   marketplace.Date  // when a lead last said that they had not moved in
 	incidents []safety.Incident // the open ones, about anything
 	reminders []diary.Note      // likewise
 }
@@ -53,6 +54,8 @@ func (s *Stay) planDoubt(now marketplace.Instant) string {
 		return "They are not due to have arrived yet."
 	case a.At.Date() > s.Booking.Dates.From+1: // a room is often booked from the night before
 		return "They were not due to arrive until " + a.At.Date().Long() + "."
+	case s.notInBy > s.Booking.Dates.From:
+		return "They had not moved in by " + s.notInBy.Long() + "."
 	case a.Closed:
 		return "Their record has been closed."
 	case slices.ContainsFunc(a.Arranged, s.overlapsArrangedBed):

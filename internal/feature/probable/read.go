@@ -22,6 +22,7 @@ type Reader struct {
 	src       Source
 	incidents []safety.Incident
 	reminders []diary.Note
+	denials   []marketplace.Statement
 }
 
 // NewReader reads what all the stays have in common.
@@ -34,6 +35,12 @@ func NewReader(ctx context.Context, src Source) (*Reader, error) {
 		}
 		r.incidents = slices.DeleteFunc(incidents, func(x safety.Incident) bool { return !x.Open })
 		r.reminders, err = diary.Reminders(v, math.MaxInt)
+		if err != nil {
+			return err
+		}
+		if source, ok := marketplace.ViewAs[marketplace.StatementView](v); ok {
+			r.denials, err = source.Statements(marketplace.NotMovedIn{}.Kind())
+		}
 		return err
 	})
 	return r, err
@@ -46,6 +53,11 @@ func (r *Reader) Stay(ctx context.Context, b *marketplace.BookingDetail) (*Stay,
 		return nil, err
 	}
 	s := &Stay{Booking: b, Arrival: arrival, incidents: r.incidents, reminders: r.reminders}
+	for _, denial := range r.denials {
+		if said, ok := denial.Fact.(*marketplace.NotMovedIn); ok && said.Booking == b.Booking && said.Org == b.GuestOrg {
+			s.notInBy = denial.Clock.Instant().Date()
+		}
+	}
 	for _, guest := range b.Fold.Guests() {
 		j, err := IfSeen(r.src.Journey(ctx, guest))
 		if err != nil {

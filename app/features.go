@@ -3,6 +3,7 @@ package app
 import (
 	"settle.example/settle/app/internal/appeal"
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/callform"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/internal/guarantees"
@@ -59,6 +60,7 @@ var (
 	_ optional.Starters       = data{}
 	_ optional.Overview       = data{}
 
+	_ bookcall.Data      = data{}
 	_ drafts.Source      = data{}
 	_ callsheet.Data     = data{}
 	_ listing.HostSource = data{}

@@ -29,8 +29,8 @@ func (s *screen) show() {
 	s.nights.show(d, s.stay.Dates)
 	s.nights.card.Hidden = d.CalendarHidden
 	s.showPrice()
-	if s.asking != nil {
-		s.asking.showCost()
+	if s.reloadDialog != nil {
+		s.reloadDialog()
 	}
 
 	main := xwidget.VBox(look.PageGap, s.gallery, s.about(), commuteform.Card(s.desk, &d.Room, s.workplace()), s.nights.card, s.home(), s.lodger())

@@ -258,6 +258,7 @@ func TestWhoAsksAndForWhom(t *testing.T) {
 	_, _, page := open(t, m, route, lead)
 	uitest.Wants(t, page, "Request this room")
 	uitest.Lacks(t, page, "For coordinators")
+	tap(t, page, "Request this room")
 	f := m.filters[0]
 	expect.Equal(t, f.Org, "RA2")
 	expect.Equal(t, f.WithoutBed, true)

@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -32,16 +33,15 @@ type screen struct {
 	route ui.Route
 	stay  listing.Stay
 
-	d        marketplace.RoomDetail
-	said     []safety.GivenAnswers // by earlier guests
-	warnings caution.Warnings
-	loaded   bool
-	waiting  []marketplace.ArrivalRow // without a bed, soonest first
-	arrival  *marketplace.ArrivalRow  // for whom the page was opened
-	sent     *sentRequest             // the request that was sent from here
-	asking   *request                 // the form that was opened last
+	d            marketplace.RoomDetail
+	said         []safety.GivenAnswers // by earlier guests
+	warnings     caution.Warnings
+	loaded       bool
+	arrival      *marketplace.ArrivalRow // for whom the page was opened
+	sent         *sentRequest            // the request that was sent from here
+	reloadDialog func()                  // of the dialog that was opened last
 
-	room, whom, one, request, answers ui.Latest
+	room, one, request, answers ui.Latest
 
 	page    *fyne.Container
 	header  *xwidget.PageHeader
@@ -126,21 +126,7 @@ func (s *screen) mayAsk() bool {
 
 // loadWhom reads for whom a room can be asked, where the user may.
 func (s *screen) loadWhom() {
-	if !s.mayAsk() {
-		return
-	}
-	me := s.desk.Me()
-	f := marketplace.ArrivalFilter{WithoutBed: true, From: marketplace.DateOf(s.desk.Now()), Limit: 500}
-	if !me.Roles.Has(marketplace.RoleCoordinator) {
-		f.Org = me.Org
-	}
-	ui.Load(s.desk.Work(), &s.whom, func(ctx context.Context) ([]marketplace.ArrivalRow, error) { return s.data.Arrivals(ctx, f) },
-		func(rows []marketplace.ArrivalRow, err error) {
-			if err == nil {
-				s.waiting = rows
-			}
-		})
-	if s.stay.Arrival.IsZero() {
+	if !s.mayAsk() || s.stay.Arrival.IsZero() {
 		return
 	}
 	ui.Load(s.desk.Work(), &s.one, func(ctx context.Context) (marketplace.ArrivalDetail, error) {
@@ -165,6 +151,19 @@ func (s *screen) openAskedRequest() {
 		s.desk.Replace(s.route)
 		s.openRequest()
 	}
+}
+
+func (s *screen) openRequest() {
+	s.reloadDialog = bookcall.Open(s.desk, s.data, s.d.ID, s.stay, s.loadSent)
+}
+
+// isOwnRoom reports whether the room can be booked in one step. A move cannot, because the first booking has to end.
+func (s *screen) isOwnRoom() bool {
+	org := s.desk.Me().Org
+	if s.arrival != nil {
+		org = s.arrival.Org
+	}
+	return s.d.Facts.BelongsTo(org) && s.stay.Instead.IsZero()
 }
 
 // chooseNights takes over nights that were chosen in the calendar.

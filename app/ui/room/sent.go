@@ -56,6 +56,9 @@ func (s *screen) loadSent(id marketplace.ID) {
 			if err == nil && b.State.Open() {
 				s.sent = &b
 			}
+			if first && s.sent != nil {
+				s.stay.Dates = b.Dates
+			}
 			if s.loaded {
 				s.show()
 			}

@@ -1,4 +1,4 @@
-package room
+package bookcall
 
 import (
 	"errors"
@@ -23,7 +23,7 @@ const maxNote = 600
 
 // request is the form that asks the host for the room.
 type request struct {
-	s       *screen
+	s       *booking
 	people  []*xwidget.Select // the first leads the party
 	fields  []*xwidget.Field
 	dates   *xwidget.DateRangeField
@@ -41,8 +41,8 @@ type request struct {
 }
 
 // openRequest opens the form.
-func (s *screen) openRequest() {
-	if len(s.choices()) == 0 {
+func (s *booking) openRequest() {
+	if len(s.choices) == 0 {
 		s.desk.Ask(ui.Question{
 			Title: "Nobody is waiting for a room", Verb: "Go to Arrivals", Keep: "Cancel",
 			Body: "None of your arrivals need a bed. Add your new colleague on the Arrivals page first, then request this room.",
@@ -50,7 +50,7 @@ func (s *screen) openRequest() {
 		return
 	}
 	f := newRequest(s)
-	s.asking = f
+	s.form = f
 	title, verbs := "Request", []ui.Verb{
 		{Text: "Cancel", Kind: xwidget.Secondary},
 		{Text: "Send request", Kind: xwidget.Primary, Do: func() bool { return f.send(false) }},
@@ -63,7 +63,7 @@ func (s *screen) openRequest() {
 }
 
 // isOwnRoom reports whether the room can be booked in one step. A move cannot, because the first booking has to end.
-func (s *screen) isOwnRoom() bool {
+func (s *booking) isOwnRoom() bool {
 	org := s.desk.Me().Org
 	if s.arrival != nil {
 		org = s.arrival.Org
@@ -71,21 +71,7 @@ func (s *screen) isOwnRoom() bool {
 	return s.d.Facts.BelongsTo(org) && s.stay.Instead.IsZero()
 }
 
-// choices is for whom the room can be asked: those without a bed, and first for whom the page was opened.
-func (s *screen) choices() []marketplace.ArrivalRow {
-	var all []marketplace.ArrivalRow
-	if s.arrival != nil {
-		all = append(all, *s.arrival)
-	}
-	for _, a := range s.waiting {
-		if s.arrival == nil || a.Arrival != s.arrival.Arrival {
-			all = append(all, a)
-		}
-	}
-	return all
-}
-
-func newRequest(s *screen) *request {
+func newRequest(s *booking) *request {
 	f := &request{s: s, problem: xwidget.NewBanner(xwidget.BannerError, "", ""), total: xwidget.NewLiveText(xwidget.Muted, "")}
 	f.problem.Hide()
 	f.caution = xwidget.NewBanner(xwidget.BannerWarning, "", "")
@@ -128,7 +114,7 @@ func (f *request) addPerson(i int) {
 		options = append(options, xwidget.Option{Label: "Nobody else"})
 	}
 	ref := f.s.desk.Reference()
-	for _, a := range f.s.choices() {
+	for _, a := range f.s.choices {
 		note := a.At.Date().Short()
 		if g, ok := ref.StaffGroup(a.Group); ok {
 			note = g.Label + ", " + note
@@ -160,7 +146,7 @@ func (f *request) chosen(o xwidget.Option) {
 	if from, to, err := f.dates.Value(); err != nil || !from.IsZero() || !to.IsZero() {
 		return
 	}
-	for _, a := range f.s.choices() {
+	for _, a := range f.s.choices {
 		if need := listing.For(a); a.Arrival.String() == o.Value && need.Whole() {
 			f.dates.SetValue(need.Dates.From.Time(), need.Dates.To.Time())
 		}
@@ -219,7 +205,7 @@ func (f *request) showCost() {
 
 // guests returns the chosen people.
 func (f *request) guests() (guests []*marketplace.ArrivalRow) {
-	for _, a := range f.s.choices() {
+	for _, a := range f.s.choices {
 		if slices.ContainsFunc(f.people, func(p *xwidget.Select) bool { return p.Value() == a.Arrival.String() }) {
 			guests = append(guests, &a)
 		}
@@ -283,9 +269,9 @@ func (f *request) send(book bool) bool {
 	f.s.desk.Try(shown, toast, func(r marketplace.Receipt) {
 		f.sending = false
 		f.close()
-		f.s.stay.Dates = c.Dates
-		if len(r.Began) > 0 {
-			f.s.loadSent(r.Began[0])
+		f.s.form = nil
+		if len(r.Began) > 0 && f.s.saved != nil {
+			f.s.saved(r.Began[0])
 		}
 	}, func(err error) {
 		f.sending = false

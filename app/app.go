@@ -138,6 +138,7 @@ func (a *App) Run() {
 	defer forget()
 	defer context.AfterFunc(told, leave)()
 	xwidget.FollowKeyboard(a.window.Canvas())
+	xwidget.MergeDoubleClicks(xwidget.RealTime)
 	a.setTheme(a.o.Theme)
 	a.window.SetContent(firstrun.Opening())
 	a.fyne.Lifecycle().SetOnStarted(func() {

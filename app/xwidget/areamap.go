@@ -135,6 +135,9 @@ func (m *AreaMap) choose(pin int) {
 // Tapped chooses the pin under the pointer.
 func (m *AreaMap) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	m.choose(m.pinAt(ev.Position))
 }
 

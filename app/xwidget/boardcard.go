@@ -61,8 +61,11 @@ func newBoardCard(b *Board, card BoardCard) *boardCard {
 func (c *boardCard) Disabled() bool { return c.board.at != c.card.Key }
 
 // Tapped opens the card.
-func (c *boardCard) Tapped(*fyne.PointEvent) {
+func (c *boardCard) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	c.OnTapped()
 }
 

@@ -179,6 +179,9 @@ func (p *plot) MouseOut() {
 // Tapped calls OnTapped with the category under the pointer.
 func (p *plot) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	if i := p.categoryAt(ev.Position); i >= 0 && p.OnTapped != nil {
 		commitFocused(canvasOf(p.self))
 		p.OnTapped(i)

@@ -52,9 +52,9 @@ func (c *CheckBox) SetInvalid(v bool) {
 }
 
 // Tapped toggles the box.
-func (c *CheckBox) Tapped(*fyne.PointEvent) {
+func (c *CheckBox) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if c.disabled {
+	if SecondClick(ev) || c.disabled {
 		return
 	}
 	focusClicked(c)

@@ -44,9 +44,9 @@ func (c *Chip) SetOn(v bool) {
 }
 
 // Tapped toggles the chip.
-func (c *Chip) Tapped(*fyne.PointEvent) {
+func (c *Chip) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if c.disabled {
+	if SecondClick(ev) || c.disabled {
 		return
 	}
 	commitFocused(canvasOf(c))

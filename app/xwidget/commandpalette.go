@@ -133,6 +133,9 @@ func (p *CommandPalette) run(i int) {
 // Tapped closes the palette when the click was outside it.
 func (p *CommandPalette) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	at, size := p.background.Position(), p.background.Size()
 	if ev.Position.X < at.X || ev.Position.Y < at.Y || ev.Position.X > at.X+size.Width || ev.Position.Y > at.Y+size.Height {
 		p.Close()

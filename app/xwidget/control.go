@@ -89,13 +89,18 @@ type pressable struct {
 	control
 	// OnTapped is the action.
 	OnTapped func()
+	// Repeats makes both clicks of a double click count, as for an arrow or zoom.
+	Repeats bool
 }
 
 // Tapped runs the action.
-func (p *pressable) Tapped(*fyne.PointEvent) {
+func (p *pressable) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if p.self.(fyne.Disableable).Disabled() || p.OnTapped == nil {
+	if SecondClick(ev) || p.self.(fyne.Disableable).Disabled() || p.OnTapped == nil {
 		return
+	}
+	if p.Repeats {
+		forgetClick()
 	}
 	commitFocused(canvasOf(p.self))
 	p.OnTapped()

@@ -110,7 +110,7 @@ func (p *DayPicker) cellAt(pos fyne.Position) int {
 // Tapped chooses a day, or turns the page at the arrows.
 func (p *DayPicker) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if p.disabled {
+	if SecondClick(ev) || p.disabled {
 		return
 	}
 	focusClicked(p)
@@ -118,8 +118,10 @@ func (p *DayPicker) Tapped(ev *fyne.PointEvent) {
 	case cell >= 0:
 		p.choose(p.day(cell))
 	case ev.Position.Y < pickHead && ev.Position.X < pickCell:
+		forgetClick()
 		p.moveTo(measure.AddMonths(p.cursor, -1))
 	case ev.Position.Y < pickHead && ev.Position.X >= 6*pickCell:
+		forgetClick()
 		p.moveTo(measure.AddMonths(p.cursor, 1))
 	}
 }

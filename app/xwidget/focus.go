@@ -75,6 +75,7 @@ var lastStops = map[fyne.CanvasObject]tabStop{}
 // focusArrived is called by every control that gains the focus.
 func focusArrived(o fyne.CanvasObject) {
 	reveal(o)
+	noteClickFocus(o)
 	c := keyboard.canvas
 	if c == nil {
 		return
@@ -98,7 +99,7 @@ func keepFocus() {
 	}
 	defer fault.Recover()
 	if keyboard.toasts != nil {
-		defer keyboard.toasts.avoidFocus()
+		defer keyboard.toasts.keepClear()
 	}
 	layer, focused := frontOf(c), c.Focused()
 	if !FocusIsFree(c) && !isDisabled(focused) && pathTo(focused, layer) != nil {

@@ -82,6 +82,9 @@ func (h *gridHeader) at(x float32) int {
 // Tapped sorts by the column under the pointer.
 func (h *gridHeader) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	if i := h.at(ev.Position.X); i >= 0 && h.g.columns[i].sort != "" {
 		commitFocused(canvasOf(h))
 		h.cursor = i

@@ -81,6 +81,9 @@ func (r *gridRow) drawTick() {
 // Tapped ticks the row if the click was on its box, and otherwise opens it.
 func (r *gridRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	if r.tick == nil || ev == nil || ev.Position.X >= gridSide+tickWidth {
 		r.rowBase.Tapped(ev)
 		return

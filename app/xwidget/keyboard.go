@@ -51,6 +51,7 @@ func keyDown(ev *fyne.KeyEvent) {
 		keyboard.onPage = keyboard.canvas != nil
 		keyboard.tabbed = ev.Name == fyne.KeyTab
 		useKeyboard(true)
+		forgetClick()
 	}
 }
 
@@ -111,6 +112,9 @@ func (e *entry) KeyUp(ev *fyne.KeyEvent) {
 
 // MouseDown hides the focus mark.
 func (e *entry) MouseDown(ev *desktop.MouseEvent) {
+	if followsClick(ev.AbsolutePosition) {
+		return
+	}
 	useKeyboard(false)
 	if !e.Disabled() {
 		focusClicked(e) // if the page scrolled now, releasing the button would take the focus away

@@ -268,8 +268,11 @@ type rowBase struct {
 }
 
 // Tapped makes the row current and activates it.
-func (r *rowBase) Tapped(*fyne.PointEvent) {
+func (r *rowBase) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	r.list.tapped(r.index)
 }
 

@@ -79,7 +79,7 @@ func (l *Lookup) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessibl
 // Tapped opens the field for typing, or at the cross empties it.
 func (l *Lookup) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if l.disabled {
+	if SecondClick(ev) || l.disabled {
 		return
 	}
 	focusClicked(l)

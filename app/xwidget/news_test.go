@@ -91,14 +91,16 @@ func TestReadThisPageSpellsSplitsAndForgets(t *testing.T) {
 }
 
 func TestAToastKeepsOffTheFocus(t *testing.T) {
-	top, bottom, toasts := xwidget.NewButton(xwidget.Quiet, "Top", nil), xwidget.NewButton(xwidget.Quiet, "End", nil), xwidget.NewToasts(nil)
+	top, bottom, toasts := xwidget.NewCheckBox("Top", nil), xwidget.NewCheckBox("End", nil), xwidget.NewToasts(nil)
 	w := show(t, xwidget.Stack(xwidget.Frame(xwidget.Edges{Top: top, Bottom: bottom}, xwidget.VBox(0)), toasts), 683, 320)
 	defer xwidget.FollowKeyboard(w.Canvas())()
 	toasts.Add(xwidget.Toast{Message: "Saved", Action: "Undo"})
 	expect.Contains(t, newsIn(w), "Saved. Undo: press Ctrl+Z")
-	for _, button := range []*xwidget.Button{bottom, top} {
-		tabOnto(w, button)
-		expect.Equal(t, readerOf(w).Refresh().Root.Child(2).Bounds.Min.Y < 160, button == bottom)
+	corner := readerOf(w).Refresh().Root.Child(2).Bounds
+	for _, box := range []*xwidget.CheckBox{top, bottom} {
+		tabOnto(w, box)
+		toast := readerOf(w).Refresh().Root.Child(2).Bounds
+		expect.Equal(t, toast.Max.Y < corner.Max.Y, box == bottom)
 	}
 }
 

@@ -144,11 +144,12 @@ func (c *OccupancyCalendar) DragEnd() {
 // the one that a click began.
 func (c *OccupancyCalendar) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if c.disabled {
+	if SecondClick(ev) || c.disabled {
 		return
 	}
 	focusClicked(c)
 	if turn := c.arrowAt(ev.Position); turn != 0 {
+		forgetClick()
 		c.ShowMonth(measure.AddMonths(firstOfMonth(c.Month), turn))
 		return
 	}

@@ -37,6 +37,7 @@ func newPhotoView(photos *Photos, items []GalleryPhoto, at int) *photoView {
 	v.cross = NewGlyphButton(look.IconClose, "Close the photo", v.Close)
 	v.previous = NewGlyphButton(look.IconChevronLeft, "Previous photo", func() { v.show(v.at - 1) })
 	v.after = NewGlyphButton(look.IconChevronRight, "Next photo", func() { v.show(v.at + 1) })
+	v.previous.Repeats, v.after.Repeats = true, true
 	v.extend(v)
 	return v
 }
@@ -77,6 +78,9 @@ func (v *photoView) handleKey(ev *fyne.KeyEvent) {
 // Tapped closes the view when the click was outside the photo.
 func (v *photoView) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	if at, size := v.background.Position(), v.background.Size(); ev.Position.X < at.X || ev.Position.Y < at.Y || ev.Position.X > at.X+size.Width || ev.Position.Y > at.Y+size.Height {
 		v.Close()
 	}

@@ -53,8 +53,11 @@ func (p *popover) close() {
 }
 
 // Tapped closes: the click was outside the panel.
-func (p *popover) Tapped(*fyne.PointEvent) {
+func (p *popover) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	p.close()
 }
 

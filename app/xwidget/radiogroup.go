@@ -66,7 +66,7 @@ func (g *RadioGroup) SetInvalid(v bool) {
 // Tapped chooses what is under the pointer.
 func (g *RadioGroup) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if g.disabled {
+	if SecondClick(ev) || g.disabled {
 		return
 	}
 	focusClicked(g)

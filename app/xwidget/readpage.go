@@ -183,6 +183,9 @@ func (p *pageText) FocusLost() { p.paint("", "") }
 // Tapped goes to the line under the pointer.
 func (p *pageText) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	p.moveTo(slices.IndexFunc(p.rows.Objects, func(row fyne.CanvasObject) bool {
 		return ev.Position.Y <= row.Position().Y+row.Size().Height
 	}))

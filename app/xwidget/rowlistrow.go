@@ -149,6 +149,9 @@ func (r *itemRow) drawBox(words color.Color) {
 // Tapped ticks the row's box where the click was there, else opens the row.
 func (r *itemRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	if r.of.OnTick != nil && ev != nil && ev.Position.X < 1.5*gridSide+choiceMark {
 		focusClicked(r.list)
 		r.list.setCurrent(r.index)

@@ -96,9 +96,9 @@ func (s *Select) answer() string {
 func (s *Select) AccessibilityRole() fyne.AccessibleRole { return fyne.AccessibleRoleButton }
 
 // Tapped opens the list.
-func (s *Select) Tapped(*fyne.PointEvent) {
+func (s *Select) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if s.disabled {
+	if SecondClick(ev) || s.disabled {
 		return
 	}
 	focusClicked(s)

@@ -72,6 +72,9 @@ func (s *Sheet) ShowIn(c fyne.Canvas) {
 // Tapped closes the sheet when the click was outside it.
 func (s *Sheet) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	if ev.Position.X < s.background.Position().X {
 		s.cancel()
 	}

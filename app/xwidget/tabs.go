@@ -58,6 +58,9 @@ func (t *Tabs) FocusGained() {
 // Tapped opens the view under the pointer.
 func (t *Tabs) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	t.choose(t.at(ev.Position))
 }
 

@@ -52,6 +52,9 @@ func (r *timelineRow) barAt(x float32) int {
 // Tapped makes the row current, and opens the bar under the pointer.
 func (r *timelineRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if SecondClick(ev) {
+		return
+	}
 	row, bar := r.index, r.barAt(ev.Position.X)
 	focusClicked(r.list)
 	r.list.setCurrent(row)

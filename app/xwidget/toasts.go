@@ -43,7 +43,7 @@ type Toasts struct {
 	after  After
 	cards  []*toastCard
 	pinned []fyne.CanvasObject
-	raised bool // to the top, away from the focus
+	lift   float32 // above the corner; see keepClear
 }
 
 // NewToasts returns an empty layer. RealTime is the usual clock.
@@ -68,34 +68,9 @@ func (t *Toasts) Add(toast Toast) (dismiss func()) {
 	t.Refresh()
 	if keyboard.canvas != nil {
 		keyboard.toasts = t
+		t.keepClear()
 	}
 	return c.close
-}
-
-// avoidFocus moves the toasts to the top while they would cover the control that the keyboard is on.
-func (t *Toasts) avoidFocus() {
-	if len(t.cards) == 0 || slices.ContainsFunc(t.cards, (*toastCard).held) {
-		return
-	}
-	path, covered := pathTo(keyboard.canvas.Focused(), keyboard.canvas.Content()), false
-	if path != nil && !keyboard.unused {
-		var at fyne.Position
-		for _, o := range path {
-			at = at.Add(o.Position())
-		}
-		part, top := band{0, path[0].Size().Height}, t.Size().Height-look.Space24+toastGap
-		if list, ok := path[0].(tall); ok {
-			part = list.cursorBand()
-		}
-		for _, o := range t.parts() {
-			top -= o.Size().Height + toastGap
-		}
-		covered = at.X+path[0].Size().Width > t.cards[0].Position().X && at.Y+part.top+part.height > max(top, t.Size().Height/2)
-	}
-	if t.raised != covered {
-		t.raised = covered
-		t.Refresh()
-	}
 }
 
 // oldest returns the first toast that can expire, or else the first.
@@ -136,6 +111,9 @@ func (t *Toasts) remove(c *toastCard) {
 		on.Unfocus()
 	}
 	t.cards = slices.Delete(t.cards, i, i+1)
+	if len(t.cards) == 0 {
+		t.lift = 0
+	}
 	t.Refresh()
 }
 
@@ -211,10 +189,7 @@ type toastsRenderer struct {
 func (r *toastsRenderer) MinSize() fyne.Size { return fyne.Size{} }
 
 func (r *toastsRenderer) Layout(size fyne.Size) {
-	edge := look.Space24
-	if size.Width < toastWidth+2*edge {
-		edge = look.Space8
-	}
+	edge := toastEdge(size)
 	w := min(toastWidth, size.Width-2*edge)
 	y := size.Height - edge
 	for _, o := range slices.Backward(r.objects) {
@@ -223,10 +198,9 @@ func (r *toastsRenderer) Layout(size fyne.Size) {
 		setBounds(o, size.Width-edge-w, y, w, h)
 		y -= toastGap
 	}
-	if r.t.raised {
-		for _, o := range r.objects {
-			o.Move(o.Position().SubtractXY(0, y+toastGap-edge))
-		}
+	lift := max(0, min(r.t.lift, y+toastGap)) // the window may have become lower
+	for _, o := range r.objects {
+		o.Move(o.Position().SubtractXY(0, lift))
 	}
 }
 

@@ -197,3 +197,16 @@ func TestProgressSays(t *testing.T) {
 		})
 	}
 }
+
+func TestToastsKeepClearOfThePagesButtons(t *testing.T) {
+	presses := 0
+	foot := xwidget.NewButton(xwidget.Secondary, "They said no", func() { presses++ })
+	toasts := xwidget.NewToasts((&handClock{}).after)
+	page := xwidget.Inset(0, 0, 24, 0, xwidget.Frame(xwidget.Edges{Bottom: foot}, xwidget.Stack()))
+	c := followed(t, container.NewStack(page, toasts), 600)
+	toasts.Add(xwidget.Toast{Message: "2 rooms requested"})
+	test.TapCanvas(c, fyne.NewPos(500, 600-24-20))
+	if presses != 1 {
+		t.Error("the toast covers the button")
+	}
+}

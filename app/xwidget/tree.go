@@ -44,6 +44,20 @@ func eachShown(o fyne.CanvasObject, f func(fyne.CanvasObject)) {
 	}
 }
 
+// eachPlaced is eachShown with positions, given that of o's parent. It looks inside an object only if f returns true.
+func eachPlaced(o fyne.CanvasObject, origin fyne.Position, f func(o fyne.CanvasObject, at fyne.Position) bool) {
+	if o == nil || !o.Visible() {
+		return
+	}
+	at := origin.Add(o.Position())
+	if !f(o, at) {
+		return
+	}
+	for _, part := range partsOf(o) {
+		eachPlaced(part, at, f)
+	}
+}
+
 // pathTo returns o and the objects around it, outwards as far as root. It returns nil if o is hidden or elsewhere.
 func pathTo(o any, root fyne.CanvasObject) []fyne.CanvasObject {
 	if root == nil || !root.Visible() {

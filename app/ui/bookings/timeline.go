@@ -57,7 +57,7 @@ func newTimeline(s *screen) *timeline {
 			}
 			s.changed(c)
 		})
-		b.Compact = true
+		b.Compact, b.Repeats = true, true
 		return b
 	}
 	key := xwidget.Flow(look.Space8, xwidget.Inset(1, look.Space8, 0, 0, t.title))

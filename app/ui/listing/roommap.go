@@ -44,9 +44,10 @@ func NewRoomMap(ref *assets.Reference, chosen func(rooms []int)) *RoomMap {
 		}
 		chosen(rooms)
 	}
-	foot := xwidget.Row(look.Space4, xwidget.Grow(m.key),
-		xwidget.NewGlyphButton(look.IconMinus, "Zoom out", func() { m.area.Zoom(-1) }),
-		xwidget.NewGlyphButton(look.IconPlus, "Zoom in", func() { m.area.Zoom(1) }))
+	zoomOut := xwidget.NewGlyphButton(look.IconMinus, "Zoom out", func() { m.area.Zoom(-1) })
+	zoomIn := xwidget.NewGlyphButton(look.IconPlus, "Zoom in", func() { m.area.Zoom(1) })
+	zoomOut.Repeats, zoomIn.Repeats = true, true
+	foot := xwidget.Row(look.Space4, xwidget.Grow(m.key), zoomOut, zoomIn)
 	m.Content = xwidget.Frame(xwidget.Edges{Bottom: xwidget.Inset(look.Space4, 0, 0, 0, foot)}, m.area)
 	return m
 }

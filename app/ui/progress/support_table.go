@@ -141,8 +141,11 @@ func clickable(cell fyne.CanvasObject, open func()) fyne.CanvasObject {
 }
 
 // Tapped implements [fyne.Tappable].
-func (c *clickArea) Tapped(*fyne.PointEvent) {
+func (c *clickArea) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
+	if xwidget.SecondClick(ev) {
+		return
+	}
 	c.open()
 }
 

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/safety"
 )
 
 // This file alone decides which tasks are quiet. It names those that can be, so any other kind is always shown.
@@ -13,6 +14,7 @@ import (
 const (
 	oldDays       = 14 // after which routine work that is late goes quiet
 	lookingDays   = 5  // before a stay ends, from which someone who is still looking for a home is shown again
+	packDays      = 7  // before a landing, from which an update to the pack no longer waits for a new room
 	worryingTries = 2  // unanswered calls
 )
 
@@ -117,6 +119,7 @@ type covers struct {
 	phone   map[marketplace.ID]*task // by the request that it asks about
 	catchUp map[marketplace.ID]*task // by guest
 	nights  map[marketplace.ID]*task // by the booking whose nights are in doubt
+	newRoom map[marketplace.ID]*task // by the guest who needs it
 	waiting *task
 }
 
@@ -131,6 +134,9 @@ func (r *reader) coverOf(t *task, all *covers) *task {
 	if t.step != nil && isCountedWish(r.journeyOf(t.arrival), t.step) {
 		return all.waiting
 	}
+	if t.step != nil && r.packAwaitsRoom(r.journeyOf(t.arrival), t.step) {
+		return all.newRoom[t.arrival]
+	}
 	if t.kind == marketplace.TaskMarkArrived && all.nights[t.about] != nil {
 		return all.nights[t.about]
 	}
@@ -144,6 +150,15 @@ func (r *reader) coverOf(t *task, all *covers) *task {
 	return nil
 }
 
+// packAwaitsRoom spares a guest whose room is not available 2 updates, of which the first would have no address.
+func (r *reader) packAwaitsRoom(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
+	isUpdate := s.Key == marketplace.StepPack && s.Changed != ""
+	if !isUpdate || j.Lands.Date() <= r.today+packDays {
+		return false
+	}
+	return slices.ContainsFunc(r.rows.Safety.Displaced, func(x safety.Displaced) bool { return x.Booking != nil && x.Guests[0] == j.Arrival })
+}
+
 func asksAbout(call *catchup.Call, s *marketplace.PlannedStep) bool {
 	return s.Key == call.Step || slices.Contains(call.Steps, s.Key) || s.Key == stepNextHome && call.NextHome
 }
@@ -151,7 +166,8 @@ func asksAbout(call *catchup.Call, s *marketplace.PlannedStep) bool {
 // quieten marks the quiet tasks. It runs once the tasks are ranked and are certainly the reader's,
 // so that nothing is covered by a task that they cannot see.
 func (r *reader) quieten() {
-	all := covers{phone: map[marketplace.ID]*task{}, catchUp: map[marketplace.ID]*task{}, nights: map[marketplace.ID]*task{}}
+	type byID = map[marketplace.ID]*task
+	all := covers{phone: byID{}, catchUp: byID{}, nights: byID{}, newRoom: byID{}}
 	for i := range r.tasks {
 		t := &r.tasks[i]
 		t.quiet = r.quietOf(t)
@@ -161,6 +177,8 @@ func (r *reader) quieten() {
 			all.phone[t.about] = t
 		case t.kind == taskDisputed:
 			all.nights[t.about] = t
+		case t.rehousing:
+			all.newRoom[t.arrival] = t
 		case t.kind == taskWaitingForHelp:
 			all.waiting = t
 		case t.call != nil && (all.catchUp[t.arrival] == nil || t.step == nil): // bad news is the better reason to phone

@@ -51,6 +51,25 @@ func TestWhichStepsAreQuiet(t *testing.T) {
 	})
 }
 
+func TestAPackWaitsForANewRoomUntilTheLastWeek(t *testing.T) {
+	var j *m.Journey
+	start := func(h *home) {
+		j = h.listJourney(h.ada, 8)
+		j.Steps = []m.PlannedStep{stepDue(m.StepPack, 0), stepDue("welcome_call", 0)}
+		j.Steps[0].Changed = "the bed has changed"
+		b := &m.Booking{ID: someID, State: m.StateConfirmed, Facts: m.BookingFacts{GuestOrg: "RXX"}}
+		h.Safety.Displaced = []safety.Displaced{{Org: "RXX", Guests: []m.ID{h.ada}, Room: &m.Room{}, Booking: b, Nights: fortnight}}
+		h.Rehousing = map[m.ID]taskrows.Rehousing{someID: {Guests: []m.ID{h.ada}}}
+	}
+	checkText(t, reasons, start, homeCases{
+		{"8 days before", asIs, "/covered: Ada: pack_sent … /: Ada: welcome_call"},
+		{"7 days before", func(*home) { j.Lands = m.LandingOn(friday + 7) }, "/: Ada: pack_sent"},
+		{"another trust finds the room", func(h *home) { h.Safety.Displaced[0].Org = "RTP" }, "/: Ada: pack_sent"},
+		{"a room is confirmed", func(h *home) { h.Rehousing[someID] = taskrows.Rehousing{Confirmed: otherID} }, "/: Ada: pack_sent"},
+	})
+	checkHome(t, start, homeCases{{"the task for the room says so", asIs, "Their pack still gives the old room"}})
+}
+
 func TestWhenANextHomeIsQuiet(t *testing.T) {
 	ends := func(inDays m.Date, next m.NextHome) func(*home) {
 		return func(h *home) {

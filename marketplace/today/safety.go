@@ -77,6 +77,7 @@ func (r *reader) findDisplacedGuests() {
 			continue
 		}
 		t := task{kind: taskMoveGuest, about: x.Booking.ID, arrival: x.Guests[0], due: startOf(x.Nights.From)}
+		t.rehousing = !r.hasAnotherBed(&x)
 		r.add(t, func() text { return r.moveGuestText(&x) })
 	}
 }

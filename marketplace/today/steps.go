@@ -29,14 +29,16 @@ func (r *reader) callDue(j *marketplace.Journey, steps []*marketplace.PlannedSte
 type stepGroup struct {
 	quiet                  marketplace.Quiet
 	isCall, inCall, isWish bool
+	awaitsRoom             bool
 }
 
 func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, call *catchup.Call) stepGroup {
 	return stepGroup{
-		quiet:  r.quietOfStep(j, s),
-		isCall: call != nil && s.Key == call.Step,
-		inCall: call != nil && asksAbout(call, s),
-		isWish: isCountedWish(j, s),
+		quiet:      r.quietOfStep(j, s),
+		isCall:     call != nil && s.Key == call.Step,
+		inCall:     call != nil && asksAbout(call, s),
+		isWish:     isCountedWish(j, s),
+		awaitsRoom: r.packAwaitsRoom(j, s),
 	}
 }
 

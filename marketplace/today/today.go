@@ -254,13 +254,14 @@ type task struct {
 	found   int // its place before ranking, which settles ties
 	words   func() text
 
-	quiet    marketplace.Quiet
-	booking  *taskrows.Booking
-	step     *marketplace.PlannedStep // the one that it names
-	call     *catchup.Call            // that it offers
-	asks     marketplace.TaskKind     // of a phone call: the request that it gets an answer to
-	covering bool                     // it answers a quiet task
-	further  bool                     // its person has a more important step in another task
+	quiet     marketplace.Quiet
+	booking   *taskrows.Booking
+	step      *marketplace.PlannedStep // the one that it names
+	call      *catchup.Call            // that it offers
+	asks      marketplace.TaskKind     // of a phone call: the request that it gets an answer to
+	covering  bool                     // it answers a quiet task
+	rehousing bool                     // its guest's room is not available, and they have no other yet
+	further   bool                     // its person has a more important step in another task
 }
 
 // text is what a task says and offers.
@@ -290,6 +291,9 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 		}
 		if t.covering {
 			w.ways = append(w.ways, w.answers...)
+		}
+		if t.covering && t.rehousing {
+			w.also = sentences(w.also, "Their pack still gives the old room, so send an update once the new one is confirmed.")
 		}
 		w.title = strings.ReplaceAll(w.title, " A colleague", " "+unnamed) // a guest whose name is erased or cannot be read
 		if t.landing && !w.saysWhen {

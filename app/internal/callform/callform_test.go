@@ -1,6 +1,7 @@
 package callform_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -15,6 +16,7 @@ import (
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/feature/movedin"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/internal/test/storetest"
@@ -198,4 +200,20 @@ func TestEachCallerOnlyGetsTheirOwnQuestions(t *testing.T) {
 	uitest.Lacks(t, form, "feel safe", "Beth", "right to rent", "induction")
 	s.answer("guardian", "Yes", "next home", "Looking")
 	expect.Equal(t, s.save(), true)
+}
+
+func TestTheLeadHearsWhenAHostEndsAnUnrecordedStay(t *testing.T) {
+	s := newStay(t, 10)
+	cancel := m.CancelBooking{Booking: s.booking, Side: m.SideHost, Reason: m.ReasonHostUnwell}
+	questions, err := movedin.Questions(t.Context(), s.host, cancel)
+	expect.NoError(t, err)
+	plan, err := movedin.PlanFor(cancel, []movedin.Answer{{Question: questions[0], Came: s.nights.From}})
+	expect.NoError(t, err)
+	s.Do(s.host, m.Batch{Commands: plan.First})
+
+	expect.Equal(t, s.booked().State, m.StateArrived)
+	agenda, err := s.lead.Agenda(t.Context(), today.Query{Every: true, Current: true, Limit: 99})
+	expect.NoError(t, err)
+	expect.Contains(t, fmt.Sprint(agenda.Tasks), "message")
+	expect.Contains(t, fmt.Sprint(s.booked()), "This stay needs to end early. Reason: "+m.ReasonHostUnwell.Label())
 }

@@ -57,12 +57,7 @@ func (p *Plan) movedIn(command marketplace.Command, a Answer) error {
 	switch c := command.(type) {
 	case marketplace.CancelBooking:
 		p.Dropped = true
-		if c.Reason == marketplace.ReasonSafety { // cancelling would have reported it
-			p.First = append(p.First, safety.Report{
-				Booking: c.Booking, AboutGuest: c.Side == marketplace.SideHost, Kind: safety.KindSafety,
-				Text: "A safety concern was given as the reason for ending this stay. The guest may still be living there.",
-			})
-		}
+		p.First = append(p.First, insteadOfCancelling(c, a.forHost)...)
 	case marketplace.CloseArrival:
 		if c.Reason == marketplace.ReasonArrivalCancelled && !a.isShared {
 			return marketplace.Errorf(marketplace.Invalid, "The reason cannot be “%s” if the guest has moved in. Select another reason.", c.Reason.Label())
@@ -75,6 +70,24 @@ func (p *Plan) movedIn(command marketplace.Command, a Answer) error {
 		p.Instead = c
 	}
 	return nil
+}
+
+// insteadOfCancelling passes on the bad news that a cancellation would have carried.
+func insteadOfCancelling(c marketplace.CancelBooking, byHost bool) []marketplace.Command {
+	switch {
+	case c.Reason == marketplace.ReasonSafety:
+		return []marketplace.Command{safety.Report{
+			Booking: c.Booking, AboutGuest: c.Side == marketplace.SideHost, Kind: safety.KindSafety,
+			Text: "A safety concern was given as the reason for ending this stay. The guest may still be living there.",
+		}}
+	case !byHost:
+		return nil
+	}
+	text := "This stay needs to end early."
+	if c.Reason != 0 {
+		text += " Reason: " + c.Reason.Label() + "."
+	}
+	return []marketplace.Command{marketplace.WriteLetter{About: c.Booking, Text: text}}
 }
 
 // Stayed records the nights that a guest slept under a booking that has ended without an arrival.

@@ -34,6 +34,7 @@ type Question struct {
 
 	effect  effect
 	forLead bool  // a host's "no" is not recorded, so the lead still checks
+	forHost bool  // who may also be a lead
 	refusal error // of a blocked command
 }
 
@@ -197,6 +198,7 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 		return err
 	}
 	q.Uncounted, q.forLead = uncounted(b, nights), leads
+	q.forHost = !leads || room.HostPerson() == f.view.Actor().Person
 	q.Guests, q.Room = cmp.Or(plural.And(names), "the guest"), "this room"
 	if title := words[marketplace.FieldTitle]; title != "" {
 		q.Room = "“" + title + "”"
@@ -227,6 +229,9 @@ func (q Question) CanWait() bool { return q.effect != blocked && q.forLead }
 func (q Question) IfYes() string {
 	switch q.effect {
 	case cancelling:
+		if q.forHost {
+			return "A stay that has begun cannot be cancelled. Settle will record the arrival, and tell their lead that it needs to end."
+		}
 		return "A stay that has begun cannot be cancelled, so Settle will record the arrival. You then need to record when they leave."
 	case closing:
 		return "The stay and its rent will continue until you record the departure."

@@ -20,7 +20,7 @@ func (s *screen) showStart() {
 	s.showView(&view{update: func() {
 		var actions []fyne.CanvasObject
 		if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
-			actions = append(actions, xwidget.NewIconButton(xwidget.Secondary, look.IconLock, "View concerns sent to you", s.showList))
+			actions = append(actions, xwidget.NewIconButton(xwidget.Primary, look.IconLock, "View concerns sent to you", s.showList))
 		}
 		header.SetActions(actions...)
 		body.Objects = []fyne.CanvasObject{withAside(s.guardianCards(), s.adviceCard())}
@@ -48,13 +48,17 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 		}
 	}
 	if len(speakup.Reading(s.guardians)) > 0 {
-		actions.Add(xwidget.NewButton(xwidget.Primary, "Write to a guardian", s.showForm))
+		kind := xwidget.Primary
+		if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
+			kind = xwidget.Secondary
+		}
+		actions.Add(xwidget.NewButton(kind, "Write to a guardian", s.showForm))
 	}
 	actions.Add(xwidget.NewButton(xwidget.Secondary, "Enter your code to read replies", func() { s.showCodeEntry("") }))
 	cards := column(xwidget.NewTitledCard("Your Freedom to Speak Up guardian", column(
 		paragraph("A guardian will listen to you and support you. You do not need proof or your manager’s permission."), xwidget.Ruled(local...), actions)))
 	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) {
-		cards.Add(s.markCard())
+		cards.Add(xwidget.NewTitledCard("Your settings as a guardian", s.markBox(s.setMark)))
 	}
 	if others != nil {
 		cards.Add(xwidget.NewTitledCard("Guardians at other organisations", xwidget.Ruled(others...)))
@@ -62,14 +66,16 @@ func (s *screen) guardianCards() fyne.CanvasObject {
 	return cards
 }
 
-// markCard lets a guardian choose a mark in the menu. It is off at first, because anyone who sees the screen sees it too.
-func (s *screen) markCard() fyne.CanvasObject {
-	box := xwidget.NewCheckBox("Show a mark when a concern is waiting", func(on bool) {
-		s.desk.SetSetting(ui.SettingConcernMark, map[bool]string{true: "on"}[on])
-	})
+// markBox lets a guardian choose a mark in the menu. It is off at first, because anyone who sees the screen sees it too.
+func (s *screen) markBox(changed func(bool)) *xwidget.CheckBox {
+	box := xwidget.NewCheckBox("Show a mark when a concern is waiting", changed)
 	box.Checked = s.desk.Setting(ui.SettingConcernMark) != ""
 	box.Hint = "The mark appears beside Speak up in the menu, on this computer only. Anyone who sees your screen will see it."
-	return xwidget.NewTitledCard("Your settings as a guardian", box)
+	return box
+}
+
+func (s *screen) setMark(on bool) {
+	s.desk.SetSetting(ui.SettingConcernMark, map[bool]string{true: "on"}[on])
 }
 
 // labelOf names a guardian, with their organisation unless it is the user's.
@@ -115,16 +121,21 @@ func (s *screen) editDetails(person marketplace.ID) {
 			xwidget.NewField("Work phone number", "", phone), xwidget.NewField("Best times to phone (optional)", "", hours),
 			xwidget.NewField("Role", "", deputy),
 		}
+		mark := s.markBox(nil)
 		if person == s.desk.Me().Person {
 			fields = append(fields, xwidget.NewField("Concerns",
 				"Only select this if nobody else uses this computer. Settle does not send notifications, so check for "+
-					"concerns every working day.", reads))
+					"concerns every working day.", reads), xwidget.NewField("Menu", "", mark))
 		}
 		ui.ActForm{
 			Title: "Guardian’s details", Body: "All staff can see these details. They also appear in arrival packs.",
 			Toast: "The guardian’s details have been saved.", Verb: "Save details", Fields: fields, Command: func() marketplace.Command {
 				d.Phone, d.Hours, d.Deputy, d.ReadsHere = phone.Text(), hours.Text(), deputy.Checked, reads.Checked
 				return d
+			},
+			Done: func(marketplace.Receipt) {
+				s.setMark(mark.Checked)
+				s.Reload(marketplace.Change{})
 			},
 		}.Show(s.desk)
 	})

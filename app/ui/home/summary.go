@@ -240,7 +240,8 @@ func (s *screen) noTasks() fyne.CanvasObject {
 		sentence, label, to = "Requests for your help will appear here.", "View offers", ui.PageWelcome
 	}
 	if s.desk.Me().Roles.Has(marketplace.RoleGuardian) { // or "no tasks" would read as "no concerns"
-		sentence, label, to = concernsAreElsewhere, "Open Speak up", ui.PageSpeakUp
+		open := xwidget.NewButton(xwidget.Primary, "Open Speak up", func() { s.desk.Go(ui.To(ui.PageSpeakUp)) })
+		return xwidget.NewCard(xwidget.NewEmptyState(look.IconLock, "Check Speak up for concerns", concernsAreElsewhere, open))
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconCheck, "You have no tasks today", sentence, s.buttonTo(label, ui.To(to))))
 }

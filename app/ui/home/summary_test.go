@@ -217,3 +217,11 @@ func TestRemindersGoWhenDismissed(t *testing.T) {
 		uitest.Wants(t, desk.Page(), "You have no tasks today")
 	}
 }
+
+func TestAGuardianIsNeverToldThatThereIsNothingToDo(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Person.Roles = marketplace.RoleGuardian
+	desk.Put(home.New(desk, &agenda{}, ui.To(ui.PageHome)))
+	uitest.Wants(t, desk.Page(), "Check Speak up for concerns")
+	expect.Lacks(t, uitest.Said(desk.Page()), "no tasks")
+}

@@ -299,9 +299,6 @@ func (a *App) enter(start opened) {
 	route, err := ui.ParseRoute(a.o.Route)
 	if err != nil || a.o.Route == "" {
 		route = ui.To(ui.PageHome)
-		if page, ok := demoPages[start.me.Roles]; ok && start.demo {
-			route = ui.To(page)
-		}
 	}
 	if a.founded {
 		route, a.founded = ui.To(ui.PageScheme), false

@@ -19,12 +19,6 @@ import (
 // demoFolder is the demo's folder inside the data folder, which stays free for a real system.
 const demoFolder = "demo"
 
-// demoPages is the page on which each role of the demo opens: that of its main job, if that is not Home.
-var demoPages = map[marketplace.Roles]ui.Page{
-	marketplace.RoleLead:        ui.PageFind,
-	marketplace.RoleCoordinator: ui.PageNights,
-}
-
 var _ firstrun.DemoRoles = (*firstRun)(nil)
 
 // Demo opens the demo as its coordinator.
@@ -43,7 +37,7 @@ func (f *firstRun) DemoAs(ctx context.Context, role marketplace.Roles, progress 
 		dir = demo // in an earlier version's demo, the founder is the coordinator
 	}
 	if !sqlite.Exists(dir) {
-		if sqlite.Exists(demo) { // an earlier version made it, with only the coordinator's computer
+		if sqlite.Exists(demo) { // an earlier version made it, without this role's computer
 			if _, err := moveAside(demo, "earlier"); err != nil {
 				return err
 			}

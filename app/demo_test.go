@@ -73,7 +73,7 @@ func TestStartingTheDemoAgainDeletesNoOtherSystem(t *testing.T) {
 	expect.Equal(t, first.HasDemo(), true)
 }
 
-func TestEachRoleOfTheDemoOpensOnItsMainJob(t *testing.T) {
+func TestEachRoleOfTheDemoOpensOnItsOwnHome(t *testing.T) {
 	d := newDesktop(t)
 	first := d.emptyFolder()
 	folder := d.dir
@@ -86,14 +86,17 @@ func TestEachRoleOfTheDemoOpensOnItsMainJob(t *testing.T) {
 	}{
 		{marketplace.RoleHost, "Decline"},
 		{marketplace.RoleVolunteer, "Decline"},
-		{marketplace.RoleLead, "4 colleagues need a bed"},
-		{marketplace.RoleCoordinator, "Nights provided"},
+		{marketplace.RoleLead, "Find beds"},
+		{marketplace.RoleCoordinator, "Take incident"},
+		{marketplace.RoleGuardian, "Check Speak up for concerns"},
 	} {
 		expect.NoError(t, first.DemoAs(t.Context(), c.role, nil))
 		first.Open()
 		d.untilItSays(c.job)
 		expect.Equal(t, d.shell.Me().Roles, c.role)
-		expect.Lacks(t, d.says(), "Safety incident")
+		if c.role != marketplace.RoleCoordinator {
+			expect.Lacks(t, d.says(), "Safety incident")
+		}
 		for address, words := range ownRoutes[c.role] {
 			route, err := ui.ParseRoute(address)
 			expect.NoError(t, err)

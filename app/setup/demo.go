@@ -24,7 +24,7 @@ func IsDemo(ctx context.Context, s *sqlite.Store, me marketplace.Me) (bool, erro
 	return demo.Made(ctx, s, me)
 }
 
-// DemoFolder returns the data folder of the host, volunteer, lead or coordinator of the demo in dir.
+// DemoFolder returns the data folder of the host, volunteer, lead, coordinator or guardian of the demo in dir.
 // For any other role it returns dir.
 func DemoFolder(dir string, role marketplace.Roles) string { return demo.Folder(dir, role) }
 

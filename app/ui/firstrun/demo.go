@@ -10,7 +10,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// DemoRoles is a Backend that can prepare the demo for one role: host, volunteer, lead or coordinator.
+// DemoRoles is a Backend that can prepare the demo for one role: host, volunteer, lead, coordinator or guardian.
 type DemoRoles interface {
 	DemoAs(ctx context.Context, role marketplace.Roles, progress func(done, total int)) error
 }
@@ -50,11 +50,12 @@ func (p *page) chooseDemoRole() {
 		}))
 	}
 	p.put(1040, intro,
-		xwidget.Columns(2, 380, look.PageGap,
+		xwidget.Columns(3, 300, look.PageGap,
 			as(look.IconRooms, marketplace.RoleHost, "Host", "host", "You have a guest in your spare room, and a new request to answer."),
 			as(look.IconWelcome, marketplace.RoleVolunteer, "Volunteer", "volunteer", "You meet new colleagues at Heathrow and drive them to their rooms."),
 			as(look.IconArrivals, marketplace.RoleLead, "Recruitment lead", "lead", "You find rooms and volunteers for your trust’s new nurses."),
 			as(look.IconReports, marketplace.RoleCoordinator, "Coordinator", "coordinator",
-				"You run the scheme for several trusts, and report on the nights provided.")),
+				"You run the scheme for several trusts, and report on the nights provided."),
+			as(look.IconLock, marketplace.RoleGuardian, "Guardian", "guardian", "You reply in confidence to colleagues who speak up.")),
 		xwidget.Row(0, xwidget.NewIconButton(xwidget.Quiet, look.IconArrowLeft, "Back", p.start)))
 }

@@ -32,9 +32,10 @@ var demoRoles = []demoRole{
 	{marketplace.RoleVolunteer, shownVolunteer, "as-volunteer"},
 	{marketplace.RoleLead, shownLead, "as-lead"},
 	{marketplace.RoleCoordinator, shownCoordinator, "as-coordinator"},
+	{marketplace.RoleGuardian, demoGuardian, "as-guardian"},
 }
 
-// Folder returns the data folder of the host, volunteer, lead or coordinator of the demo in dir.
+// Folder returns the data folder of the host, volunteer, lead, coordinator or guardian of the demo in dir.
 // For any other role it returns dir.
 func Folder(dir string, role marketplace.Roles) string {
 	for _, r := range demoRoles {
@@ -81,7 +82,7 @@ func (s *stage) prepareRoles() error {
 	for _, r := range demoRoles {
 		p := s.players[r.name]
 		err = errors.Join(err, s.syncStores(p), p.store.SetSetting(s.ctx, offlineSetting, "yes"))
-		if r.role != marketplace.RoleVolunteer {
+		if !r.role.Has(marketplace.RoleVolunteer | marketplace.RoleGuardian) {
 			err = errors.Join(err, s.copyPhotos(p))
 		}
 	}

@@ -18,8 +18,13 @@ type syncer struct {
 	env     []string // variables that hold the path of its folder
 }
 
+// Library is what [By] calls a team's folder, which everyone in the team can open.
+const Library = "Teams or SharePoint"
+
 var syncers = []syncer{
 	{name: "OneDrive", folders: []string{"onedrive", "skydrive"}, env: []string{"OneDrive", "OneDriveCommercial", "OneDriveConsumer"}},
+	// OneDrive leaves this undocumented marker in all that it syncs. Someone's own OneDrive has matched above.
+	{name: Library, within: []string{".849C9593-D756-4E56-8D6E-42412F2A707B"}},
 	{name: "Dropbox", folders: []string{"dropbox"}, within: []string{".dropbox", ".dropbox.cache"}},
 	{name: "Google Drive", folders: []string{"google drive", "googledrive", "my drive"}, within: []string{".tmp.driveupload", ".tmp.drivedownload"}},
 	{name: "iCloud", folders: []string{"icloud drive", "iclouddrive", "mobile documents"}},
@@ -71,6 +76,9 @@ func By(dir string) string {
 	}
 	return ""
 }
+
+// RecoveryRisk says why the recovery file must not be kept in a [Library].
+const RecoveryRisk = "In a Teams or SharePoint folder, anyone in the team could use the recovery file to read everything."
 
 // has reports whether folder is this program's root folder.
 func (s *syncer) has(folder string) bool {

@@ -48,6 +48,9 @@ func foundIn(ctx context.Context, dir string, f Founding, o Options) (*Store, er
 	if err := facts.Check(); err != nil {
 		return nil, err
 	}
+	if err := refuseSharedRecovery(f.Recovery); err != nil {
+		return nil, err
+	}
 	release, err := claimFolder(dir, o)
 	if err != nil {
 		return nil, err

@@ -26,6 +26,21 @@ func refuseSynced(dir string, o Options) error {
 		"This can damage Settle's data, so your work could be lost. Choose %s.", by, dir, o.suggestedFolder())
 }
 
+// refuseSharedRecovery keeps the recovery file out of a team's folder. An empty path means the data folder.
+func refuseSharedRecovery(path string) error {
+	if path == "" {
+		return nil
+	}
+	path, err := filepath.Abs(path)
+	if err != nil {
+		return err
+	}
+	if synced.By(filepath.Dir(path)) != synced.Library {
+		return nil
+	}
+	return marketplace.Errorf(marketplace.Refused, "%s Choose somewhere else, such as a USB stick.", synced.RecoveryRisk)
+}
+
 // suggestedFolder returns the text that suggests a suitable folder.
 func (o Options) suggestedFolder() string {
 	if o.Folder == "" {
@@ -40,7 +55,11 @@ func (s *Store) Misplaced() string {
 	if by == "" {
 		return ""
 	}
-	return by + " automatically copies Settle's data folder to other computers. " +
+	where := "other computers. "
+	if by == synced.Library {
+		where = "other computers, where everyone in the team can open it. "
+	}
+	return by + " automatically copies Settle's data folder to " + where +
 		"This can damage the data, so your work could be lost. Close Settle and move the whole folder " + s.dir + " to " +
 		s.suggestedFolder + ". Then open Settle from the new folder."
 }

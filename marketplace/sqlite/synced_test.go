@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/markettest"
 	"settle.example/settle/marketplace/sqlite"
@@ -20,13 +21,15 @@ func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
 		within string // a file that the program puts there
 		by     string
 	}{
-		"a trust's OneDrive":          {"OneDrive - Example Trust/Documents/Settle", "", "OneDrive"},
-		"somebody's Dropbox":          {"Dropbox (Personal)/Settle", "", "Dropbox"},
-		"a Dropbox of another name":   {"Shared things/Settle", "Shared things/.dropbox.cache", "Dropbox"},
-		"Google Drive":                {"Google Drive/Settle", "", "Google Drive"},
-		"iCloud":                      {"Library/Mobile Documents/com~apple~CloudDocs/Settle", "", "iCloud"},
-		"a folder named by a setting": {"Ablage/Settle", "", "OneDrive"},
-		"an ordinary folder":          {"Boxes/Settle", "", ""},
+		"a trust's OneDrive":            {"OneDrive - Example Trust/Documents/Settle", "", "OneDrive"},
+		"somebody's Dropbox":            {"Dropbox (Personal)/Settle", "", "Dropbox"},
+		"a Dropbox of another name":     {"Shared things/Settle", "Shared things/.dropbox.cache", "Dropbox"},
+		"Google Drive":                  {"Google Drive/Settle", "", "Google Drive"},
+		"iCloud":                        {"Library/Mobile Documents/com~apple~CloudDocs/Settle", "", "iCloud"},
+		"a folder named by a setting":   {"Ablage/Settle", "", "OneDrive"},
+		"a Teams library":               {"NHS/Team - Documents/Settle", "NHS/Team - Documents/" + oneDriveMarker, "Teams"},
+		"OneDrive with the same marker": {"Ablage/Settle", "Ablage/" + oneDriveMarker, "OneDrive"},
+		"an ordinary folder":            {"Boxes/Settle", "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			root := t.TempDir()
@@ -62,6 +65,17 @@ func TestNoSystemBeginsInASyncedFolder(t *testing.T) {
 			}
 		})
 	}
+}
+
+const oneDriveMarker = ".849C9593-D756-4E56-8D6E-42412F2A707B"
+
+func TestATeamIsNotGivenTheRecoveryFile(t *testing.T) {
+	c, library := &clock{markettest.Start}, t.TempDir()
+	expect.NoError(t, os.WriteFile(filepath.Join(library, oneDriveMarker), nil, 0o600))
+	f := founding(c.now)
+	f.Recovery = filepath.Join(library, "recovery.txt")
+	_, err := sqlite.Found(t.Context(), t.TempDir(), f, sqlite.Options{Now: c.Now})
+	expect.Contains(t, marketplace.Sentence(err), "anyone in the team")
 }
 
 // TestASystemInASyncedFolderGoesOn opens one that has been there for long, and says how to move it.

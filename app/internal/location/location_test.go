@@ -36,9 +36,11 @@ func TestTheRecoveryFileOnlyMovesSomewhereSafe(t *testing.T) {
 	expect.NoError(t, os.WriteFile(file, []byte("ours"), 0o600))
 	expect.NoError(t, os.WriteFile(filepath.Join(used, "recovery.txt"), []byte("theirs"), 0o600))
 	expect.NoError(t, os.Mkdir(backups, 0o700))
+	library := t.TempDir()
+	expect.NoError(t, os.WriteFile(filepath.Join(library, ".849C9593-D756-4E56-8D6E-42412F2A707B"), nil, 0o600))
 	for folder, want := range map[string]string{
 		data: "data folder", shared: "shared folder", drive: "your backups", backups: "your backups", used: "already exists",
-		filepath.Join(stick, "typo"): "does not exist",
+		filepath.Join(stick, "typo"): "does not exist", library: "anyone in the team",
 	} {
 		_, err := location.MoveRecovery(t.Context(), sharing(shared), file, folder)
 		expect.Contains(t, marketplace.Sentence(err), want)

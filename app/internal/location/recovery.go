@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/internal/wholefile"
 	"settle.example/settle/internal/feature/backupplan"
+	"settle.example/settle/internal/synced"
 	"settle.example/settle/marketplace"
 )
 
@@ -23,6 +24,8 @@ func MoveRecovery(ctx context.Context, s Settings, file, folder string) (string,
 		risk = "In Settle’s data folder, the recovery file would be lost with this computer."
 	case IsShared(ctx, s, folder):
 		risk = "In the shared folder, any member could use the recovery file to read everything."
+	case synced.By(folder) == synced.Library:
+		risk = synced.RecoveryRisk
 	case hasBackups(folder):
 		risk = "This folder has your backups. Anyone who found the recovery file with them could read everything."
 	default:

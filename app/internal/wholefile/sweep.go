@@ -6,6 +6,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"settle.example/settle/internal/filekind"
 )
 
 const (
@@ -27,7 +29,7 @@ func sweep(folder string) {
 	files, _ := os.ReadDir(folder)
 	for _, file := range files {
 		number, isPart := strings.CutPrefix(file.Name(), partPrefix)
-		if !isPart || strings.Trim(number, "0123456789") != "" || !file.Type().IsRegular() {
+		if !isPart || strings.Trim(number, "0123456789") != "" || !filekind.IsOrdinary(file.Type()) {
 			continue
 		}
 		if info, err := file.Info(); err == nil && time.Since(info.ModTime()) > abandonedAfter {

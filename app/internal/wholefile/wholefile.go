@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"settle.example/settle/internal/filekind"
 	"settle.example/settle/internal/rename"
 	"settle.example/settle/marketplace"
 )
@@ -42,7 +43,7 @@ func WriteThen(ctx context.Context, path, what string, write func(io.Writer) err
 }
 
 func contents(path string) (_ []byte, found bool) {
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() {
+	if info, err := os.Stat(path); err != nil || !filekind.IsOrdinary(info.Mode()) {
 		return nil, false
 	}
 	all, err := os.ReadFile(path)
@@ -93,6 +94,9 @@ func advice(path string, err error) string {
 			"Close the file or choose another folder."
 	case !isFolder(folder):
 		return "The folder " + folder + " does not exist. Create it or choose another folder."
+	case errors.Is(err, fs.ErrNotExist): // this is how Defender's Controlled Folder Access refuses
+		return "Your computer’s security software may have stopped Settle saving in " + folder + ". " +
+			"Choose another folder, or ask IT to allow Settle."
 	}
 	if _, renaming := errors.AsType[*os.LinkError](err); renaming {
 		return "The file may be open in another program. Close it or choose another name."

@@ -22,6 +22,7 @@ func TestAFailureNamesItsCauseAndLeavesNothingBehind(t *testing.T) {
 		"does not exist":         {"missing/report.csv", nil},
 		"already a folder":       {"folder", nil},
 		"do not have permission": {"report.csv", fs.ErrPermission},
+		"security software":      {"report.csv", fs.ErrNotExist},
 		"disk is not full":       {"report.csv", io.ErrShortWrite},
 	} {
 		dir := t.TempDir()

@@ -40,6 +40,10 @@ hook driver.go 'close(d.done)' 'close(d.done); wakeToQuit()'
 # The text cursor does not blink, which would keep the loop awake for as long as a field has the focus.
 hook ../../../widget/entry.go 'if settings.ShowAnimations() {' 'if false {'
 
+# Fyne only rescales a visible window that moves, so it misses a change in Settings, and docking while in the tray.
+hook window_desktop.go '// other platforms handle this using older APIs' 'w.followScale()'
+hook window.go 'func (w *window) doShowAgain() {' 'func (w *window) doShowAgain() { defer w.followScale()'
+
 # Setting the theme of a window that has never been shown, as with --background, would crash.
 hook window_windows.go '== "windows" {' '== "windows" && w.view() != nil {'
 

@@ -30,3 +30,11 @@ func (d *gLDriver) sleepWhileIdle() {
 }
 
 func wakeToQuit() { settle.Wake() }
+
+// followScale resizes the window if Windows has changed the scale of its screen.
+func (w *window) followScale() {
+	if w.isClosing() || w.canvas.scale == w.calculatedScale() {
+		return
+	}
+	w.canvas.reloadScale()
+}

@@ -7,7 +7,8 @@ scripts/deps.sh window windows package data
 scripts/sign.sh # reports a wrong certificate or password before the long build
 
 # Go's library is built into the programs. Naming this patch in go.mod would stop every offline build.
-export GOTOOLCHAIN=${PACKAGES_GO:-go1.27.3}
+# Use the newest patch of the series in go.mod.
+export GOTOOLCHAIN=${PACKAGES_GO:-go1.26.12}
 go version || {
   echo "Could not get $GOTOOLCHAIN. Check your connection, or set PACKAGES_GO=local to use the installed Go." >&2
   exit 1
@@ -18,6 +19,8 @@ if [ "$scan" -eq 3 ]; then
   echo 'No packages were built. Update the modules listed above, or set PACKAGES_GO to a Go version with the fixes.' >&2
   exit 1
 fi
+
+scripts/test.sh quick # with this Go, which may not be the one that is installed
 
 rm -rf dist
 scripts/windows.sh

@@ -7,20 +7,23 @@ SHELL := /bin/bash
 
 help:
 	@printf '%s\n' \
+		'Every day:' \
 		'make run        build and open Settle (shows a demo in the terminal if there is no display)' \
 		'make test       run the everyday tests: every rule, and the main job from end to end' \
 		'make test-all   run those, then the whole-system trials, such as simulated years and random input' \
+		'make lint       check the code and the scripts' \
+		'make fmt        format the code' \
+		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
+		'make shots      save light and dark screenshots of every screen in shots (docs/screens if a page shows it)' \
+		'make settlectl  build the command-line program, bin/settlectl' \
+		'make clean      remove the built files' \
+		'' 'Longer checks:' \
 		'make race       test the concurrent code with the race detector' \
 		'make future     run the tests with the clock set 3 years ahead' \
-		'make lint       check the code and the scripts' \
-		'make vulnerabilities  look for known vulnerabilities in the dependencies (needs the internet)' \
-		'make fmt        format the code' \
 		'make sim        run 10,000 simulations of the whole system with faults, and 500 recovery histories (SEEDS=N sets how many, SEED=N repeats one)' \
 		'make soak       simulate 1,000 years of use in memory and 50 on real databases, and 200 busy weeks (YEARS=N, STORES=N and HISTORIES=N set how many, YEAR=N repeats one year)' \
 		'make fuzz       run the property tests with new seeds and every fuzz target for 10 minutes (TIME=T sets how long, JOBS=N sets how many run at once), then send 200,000 random events to the window (EVENTS=N, SEED=N)' \
 		'make bench      run the benchmarks and write the medians to docs/bench.md (TRIAL=FOLDER adds rows)' \
-		'make smoke      test the main tasks in the real window, using the mouse and keyboard' \
-		'make shots      save light and dark screenshots of every screen in shots (docs/screens if a page shows it)' \
 		'make trial TRIAL=FOLDER   import rooms.csv, rooms_unavailable.csv and arrivals.csv from FOLDER' \
 		'make cohort TRIAL=FOLDER  follow those arrivals through to their first month on 4 computers (one uses the first data format)' \
 		'make match TRIAL=FOLDER   find buddies and drivers for those arrivals on 3 computers that are not connected' \
@@ -29,17 +32,17 @@ help:
 		'make folder     book a room between 3 computers that only share a folder, through Syncthing on loopback (needs root)' \
 		'make keyring    test the key of a data folder with a real password store' \
 		'make reader     do the main tasks by keyboard, and check what the screen reader Orca says' \
-		'make reader-wine  read the Windows window through UI Automation under Wine 10 (needs root)' \
 		'make netns      test sharing across separate networks, with outages, packet loss, crashes and a hostile computer (needs root)' \
 		'make crowd      connect 200 real settlectl processes to one always-on computer (COMPUTERS=N sets how many)' \
-		'make settlectl  build the command-line program, bin/settlectl' \
+		'' 'Packages:' \
 		'make windows    build both programs for Windows into bin/windows' \
 		'make install    install both programs in /usr/local, or in PREFIX=FOLDER (make uninstall removes them)' \
 		'make packages   build the Windows installers and the .deb files into dist (SIGN_CERT=FILE.p12 signs them)' \
+		'make vulnerabilities  look for known vulnerabilities in the dependencies (needs the internet)' \
 		'make wine       install, use and upgrade the Windows packages under Wine, without OpenGL' \
 		'make wine-tests run the file, lock and network tests under Wine' \
-		'make debian     install, use, upgrade and purge both .deb files on a clean Debian system (needs root)' \
-		'make clean      remove the built files'
+		'make reader-wine  read the Windows window through UI Automation under Wine 10 (needs root)' \
+		'make debian     install, use, upgrade and purge both .deb files on a clean Debian system (needs root)'
 
 run:
 	@scripts/run.sh

@@ -126,10 +126,14 @@ func (m *Mail) refuse(name, why string) {
 // refusal is the rest of a sentence that starts with a file's name.
 func refusal(why string) error { return marketplace.Errorf(marketplace.Invalid, "%s", why) }
 
+// mboxStart comes before each email in a mailbox. Some programs also save a single email with it.
+const mboxStart = `From \S+ +(Mon|Tue|Wed|Thu|Fri|Sat|Sun) `
+
 var (
 	headerLine = regexp.MustCompile(`^[A-Za-z][\w.-]*:`)
 	fromHeader = regexp.MustCompile(`(?im)^from:[^\t]`)
-	mboxLine   = regexp.MustCompile(`^From \S+ +(Mon|Tue|Wed|Thu|Fri|Sat|Sun) `)
+	mboxLine   = regexp.MustCompile(`^` + mboxStart)
+	nextInMbox = regexp.MustCompile(`\n` + mboxStart)
 )
 
 func (m *Mail) parse(name string, data []byte) (found []Message, problems []string, err error) {
@@ -141,14 +145,18 @@ func (m *Mail) parse(name string, data []byte) (found []Message, problems []stri
 		return found, nil, err
 	case bytes.HasPrefix(data, []byte("PK\x03\x04")):
 		return nil, nil, refusal("is a workbook or zip file. Save the workbook as CSV, or extract the emails from the zip file.")
-	case mboxLine.Match(data):
-		return nil, nil, refusal("is a whole mailbox. Save each reply as an .eml file instead.")
 	}
 	if data, err = withoutMark(data); err != nil {
 		return nil, nil, refusal("is damaged, or is not an email or a CSV file. Save it again.")
 	}
 	if data = bytes.TrimLeft(data, "\r\n"); len(bytes.TrimSpace(data)) == 0 {
 		return nil, nil, refusal("is empty. Save or copy the emails again.")
+	}
+	if mboxLine.Match(data) {
+		if nextInMbox.Match(data) {
+			return nil, nil, refusal("is a whole mailbox. Save each reply as an .eml file instead.")
+		}
+		_, data, _ = bytes.Cut(data, []byte("\n"))
 	}
 	if bytes.HasPrefix(data, []byte("From:")) && len(data) < maxPasted {
 		text := mailfile.UTF8(data)

@@ -230,3 +230,10 @@ func TestAnOutOfOfficeReplyIsIgnoredOnceTheyAnswer(t *testing.T) {
 	starts(t, plan, "Ignored")
 	expect.Contains(t, statuses(plan), "Accepts")
 }
+
+func TestOneEmailIsNotAMailbox(t *testing.T) {
+	o := newOffice(t)
+	one := "From nora@example.org  Mon Mar  2 08:30:00 2037\r\n" + o.email("My room", "From Monday we are away.\r\n")
+	expect.Len(t, o.preview(one).Items, 1)
+	expect.Contains(t, statuses(o.preview(one+one)), "is a whole mailbox")
+}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
@@ -48,21 +49,33 @@ func (it *Item) planTask(v marketplace.View) error {
 	if it.task.sender.IsZero() || it.Outcome != ToDecide || it.bounced || it.SignatureOnly() || isOld {
 		return nil
 	}
-	digest := fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, it.sent.Unix(), it.Subject, oneLine(it.Body, maxDoubtful))))
+	email := diary.Email{Digest: it.digest(it.sent), Undated: it.digest(time.Time{})}
 	notes, err := diary.About(v, it.task.sender)
-	if i := slices.IndexFunc(notes, func(n diary.Note) bool { return n.Email.Digest == digest }); i >= 0 {
+	if i := slices.IndexFunc(notes, func(n diary.Note) bool { return it.isKeptIn(&n, email) }); i >= 0 {
 		it.task.status, it.task.finish = onHome, diary.MarkDone{Note: notes[i].ID}
 		if notes[i].Done {
 			it.task.status = "The task for this email has been marked as done."
 		}
 		return nil
 	}
-	add, contactErr := it.reminder(v, diary.Email{Digest: digest})
+	add, contactErr := it.reminder(v, email)
 	it.task.status = "You cannot save this email as a task. Deal with it now, or tell another lead."
 	if _, refusal := add.Decide(v); refusal == nil {
 		it.task.status, it.task.add = "If this email is undecided when you save, it becomes a task on Home.", add
 	}
 	return cmp.Or(err, contactErr)
+}
+
+func (it *Item) digest(sent time.Time) string {
+	return fmt.Sprintf("%.16x", sha256.Sum256(fmt.Append(nil, sent.Unix(), it.Subject, oneLine(it.Body, maxDoubtful))))
+}
+
+// isKeptIn allows for a CSV export, which has no dates. The same words are a new email if they were sent after the note was made.
+func (it *Item) isKeptIn(n *diary.Note, email diary.Email) bool {
+	if n.Email.Digest == email.Digest || n.Email.Undated == email.Digest {
+		return true
+	}
+	return n.Email.Digest == email.Undated && marketplace.InstantOf(it.sent) <= n.At
 }
 
 // reminder only quotes the host or volunteer, because they can ask for a copy and someone else may be complaining about them.

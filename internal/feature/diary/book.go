@@ -15,16 +15,17 @@ import (
 
 // The sealed fields of a [marketplace.RecordNoted].
 const (
-	fieldAbout                    = marketplace.FieldLetterAbout
-	fieldText                     = marketplace.FieldLetterText
-	fieldTurn                     = marketplace.FieldReference // of a change: one more than any that its writer had seen
-	fieldQuotes                   = marketplace.FieldName      // see Quote
-	fieldNote   marketplace.Field = 228                        // the note that a change is about
-	fieldDue    marketplace.Field = 229
-	fieldOwner  marketplace.Field = 230
-	fieldDone   marketplace.Field = 231 // "true" or "false"
-	fieldBarred marketplace.Field = 232 // Exclusion.Barred, as its writer knew it
-	fieldStops  marketplace.Field = 233 // Exclusion.Stops, in the same way
+	fieldAbout                     = marketplace.FieldLetterAbout
+	fieldText                      = marketplace.FieldLetterText
+	fieldTurn                      = marketplace.FieldReference // of a change: one more than any that its writer had seen
+	fieldQuotes                    = marketplace.FieldName      // see Quote
+	fieldUndated                   = marketplace.FieldNote      // see Email
+	fieldNote    marketplace.Field = 228                        // the note that a change is about
+	fieldDue     marketplace.Field = 229
+	fieldOwner   marketplace.Field = 230
+	fieldDone    marketplace.Field = 231 // "true" or "false"
+	fieldBarred  marketplace.Field = 232 // Exclusion.Barred, as its writer knew it
+	fieldStops   marketplace.Field = 233 // Exclusion.Stops, in the same way
 
 	fieldDigest, fieldBooking, fieldPairing marketplace.Field = 234, 235, 236 // see Email
 )
@@ -142,13 +143,26 @@ func NewBook(lines []*Line) *Book {
 			b.byRecord[t.about] = append(b.byRecord[t.about], t)
 			b.reminders = append(b.reminders, t)
 		case t != nil && t.Org == l.Org:
-			t.apply(l)
+			for _, same := range b.copiesOf(t) {
+				same.apply(l)
+			}
 			t.changes = append(t.changes, l)
 		}
 	}
 	b.reminders = slices.DeleteFunc(b.reminders, func(t *thread) bool { return t.done || t.due.IsZero() })
 	slices.SortStableFunc(b.reminders, func(x, y *thread) int { return cmp.Compare(x.due, y.due) })
 	return b
+}
+
+// copiesOf returns a thread with any others for its email, which 2 leads may have imported before they shared.
+func (b *Book) copiesOf(t *thread) []*thread {
+	digest := t.Fields[fieldDigest]
+	if digest == "" {
+		return []*thread{t}
+	}
+	return slices.DeleteFunc(slices.Clone(b.byRecord[t.about]), func(other *thread) bool {
+		return other.Org != t.Org || other.Fields[fieldDigest] != digest
+	})
 }
 
 func oldestFirst(x, y *Line) int {

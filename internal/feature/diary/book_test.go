@@ -32,3 +32,20 @@ func TestTextIsBounded(t *testing.T) {
 	}
 	expect.NoError(t, checkText(strings.Repeat("é\n", MaxText/2)))
 }
+
+func TestCopiesOfAnEmailAreDoneAndReopenedTogether(t *testing.T) {
+	var lines []*Line
+	write := func(content fields) []*thread {
+		n := byte(len(lines) + 1)
+		lines = append(lines, &Line{Entry: &marketplace.Entry{Subject: marketplace.ID{n}, Clock: marketplace.Clock(n)}, Fields: content})
+		return NewBook(lines).reminders
+	}
+	email := func(digest string) fields {
+		return fields{fieldText: "The boiler", fieldDue: "2037-03-05", fieldDigest: digest}
+	}
+	write(email("a"))
+	write(fields{fieldNote: marketplace.ID{1}.String(), fieldDone: "true", fieldTurn: "1"})
+	expect.Len(t, write(email("a")), 0)
+	expect.Len(t, write(email("b")), 1)
+	expect.Len(t, write(fields{fieldNote: marketplace.ID{3}.String(), fieldDone: "false", fieldTurn: "2"}), 3)
+}

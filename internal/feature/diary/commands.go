@@ -77,6 +77,7 @@ func (c Add) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		if e := c.email; e.Digest != "" {
 			content[fieldDigest], content[fieldBooking], content[fieldPairing] = e.Digest, e.Booking.String(), e.Pairing.String()
+			content[fieldUndated] = e.Undated
 		}
 		if !c.Due.IsZero() {
 			content[fieldDue] = c.Due.String()

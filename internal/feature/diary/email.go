@@ -5,6 +5,7 @@ import "settle.example/settle/marketplace"
 // Email marks a reminder to deal with an email from a host or volunteer. All the trust's leads are reminded at once.
 type Email struct {
 	Digest           string         // the same in every import; empty for any other note
+	Undated          string         // the Digest of a copy that has no date
 	Booking, Pairing marketplace.ID // what it is about, if that is known
 }
 
@@ -14,5 +15,5 @@ func (e Email) Reminder(sender marketplace.ID, name, guestOrg, text string, toda
 }
 
 func (l *Line) email() Email {
-	return Email{l.Fields[fieldDigest], l.id(fieldBooking), l.id(fieldPairing)}
+	return Email{l.Fields[fieldDigest], l.Fields[fieldUndated], l.id(fieldBooking), l.id(fieldPairing)}
 }

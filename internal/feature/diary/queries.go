@@ -102,7 +102,7 @@ func Reminders(v marketplace.View, limit int) ([]Note, error) {
 	return withDesk(v, func(d *desk) (all []Note) {
 		for _, t := range d.book().reminders {
 			if len(all) < limit && d.shows(t) {
-				all = append(all, d.note(t))
+				all = d.appendOnce(all, t)
 			}
 		}
 		return all

@@ -49,7 +49,7 @@ func (d *desk) hasNote(s *subject, text string, email Email) bool {
 func (d *desk) appendOnce(all []Note, t *thread) []Note {
 	n := d.note(t)
 	same := func(other Note) bool {
-		return other.About == n.About && other.Email == n.Email && written.Fold(other.Text) == written.Fold(n.Text)
+		return other.About == n.About && other.Email.Digest == n.Email.Digest && written.Fold(other.Text) == written.Fold(n.Text)
 	}
 	if n.isQuote && slices.ContainsFunc(all, same) {
 		return all

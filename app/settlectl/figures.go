@@ -117,7 +117,7 @@ type figuresSetCmd struct {
 	Leavers        string      `placeholder:"N" help:"The number of people who left."`
 	Reason         string      `help:"The main reason for leaving: pay, career, relocation, balance, treatment or other."`
 	Promoted       string      `placeholder:"N" help:"The number of people who moved to a higher band or grade."`
-	Harassment     string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced harassment or bullying."`
+	Harassment     string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced harassment or bullying from colleagues."`
 	Discrimination string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who experienced discrimination."`
 	Progression    string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who think career progression is fair."`
 	SpeakUp        string      `placeholder:"PERCENT" help:"The percentage of staff surveyed who feel safe to speak up."`

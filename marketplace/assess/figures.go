@@ -42,7 +42,7 @@ var (
 		{"other", "Another reason"},
 	}
 	SurveyQuestions = []Choice{
-		{"harassment", "Experienced harassment"},
+		{"harassment", "Experienced harassment from colleagues"},
 		{"discrimination", "Experienced discrimination"},
 		{"progression", "Think progression is fair"},
 		{"speak_up", "Feel safe to speak up"},

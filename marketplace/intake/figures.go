@@ -36,7 +36,7 @@ var figureHeadings = map[string]string{
 	assess.Leavers:   `(number of |no of |total )?leavers( headcount)?|left`,
 	assess.Promoted:  `(number |number of |staff )?(promoted|promotions|progressed)`,
 	"reason":         `(main |top )?(leaving )?reason( for leaving)?`,
-	"harassment":     `(experienced )?(bullying (and |or )?)?harassment`,
+	"harassment":     `(experienced )?(bullying (and |or )?)?harassment( from (other )?colleagues)?`,
 	"discrimination": `(experienced )?discrimination`,
 	"progression":    `fair (career )?progression|think progression is fair`,
 	"speak_up":       `((feel|felt|feeling) )?(safe (to )?)?speak(ing)? up`,
@@ -55,7 +55,9 @@ func figureField(heading string) string {
 	said := strings.ReplaceAll(written.Fold(clip(heading, maxHeading)), " ", "")
 	for field, pattern := range figurePatterns() {
 		isCount := field == assess.Headcount || field == assess.Leavers || field == assess.Promoted
-		if pattern.MatchString(said) && (!isCount || !strings.Contains(heading, "%")) {
+		isPercent := strings.Contains(heading, "%")
+		mayBeScore := field == "speak_up" && !isPercent && !strings.Contains(said, "safe") // the survey also has one out of 10
+		if pattern.MatchString(said) && (!isCount || !isPercent) && !mayBeScore {
 			return field
 		}
 	}
@@ -83,6 +85,8 @@ type figureReader struct {
 	years   map[int]*assess.Year
 	lines   map[figureRowKey]int
 	notes   []string
+
+	surveyed map[surveyKey]string // the group that each result is about
 }
 
 type figureRowKey struct {
@@ -101,6 +105,7 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 		return nil, nil, invalid("%s has more than %d rows. Use totals for each group, not a list of people.", t.Name, maxFigureRows)
 	}
 	r := figureReader{columns: map[string]int{}, year: year, years: map[int]*assess.Year{}, lines: map[figureRowKey]int{}}
+	r.surveyed = map[surveyKey]string{}
 	if err := r.readHeadings(t); err != nil {
 		return nil, nil, err
 	}
@@ -110,6 +115,9 @@ func ReadFigures(path, sheet string, year int) (years []assess.Year, notes []str
 		}
 	}
 	for _, key := range slices.Sorted(maps.Keys(r.years)) {
+		if err := r.nameSurveyedGroup(r.years[key]); err != nil {
+			return nil, nil, err
+		}
 		if y := r.years[key]; !y.Empty() {
 			years = append(years, *y)
 		}
@@ -199,6 +207,7 @@ func (r *figureReader) readRow(row *Row) error {
 	if err := cmp.Or(err, read.SetReason(key.group, r.cell(row, "reason"))); err != nil {
 		return err
 	}
+	r.noteSurveyed(key, read)
 	if r.years[key.year] == nil {
 		r.years[key.year] = &read
 		return nil
@@ -239,7 +248,7 @@ func (r *figureReader) keyOf(row *Row) (key figureRowKey, err error) {
 func addSurvey(y *assess.Year, read assess.Year) error {
 	for question, tenths := range read.Survey {
 		if earlier, given := y.Survey[question]; given && earlier != tenths {
-			return invalid("An earlier row has different survey figures for this year. Enter them on one row only.")
+			return invalid("An earlier row has different survey figures for this year. %s", oneSurvey)
 		}
 		y.Survey[question] = tenths
 	}

@@ -32,7 +32,7 @@ func TestReadFigures(t *testing.T) {
 	years, notes, err := figuresIn(t, workforceReport)
 	expect.NoError(t, err)
 	expect.Equal(t, fmt.Sprint(years), "[{{ 2025 map[overseas:{map[headcount:80 leavers:-1] }] map[]} } {{ 2026 "+
-		"map[ahp:{map[headcount:400 leavers:11] } nursing:{map[headcount:1204 leavers:131] relocation}] map[harassment:235]} Our survey}]")
+		"map[ahp:{map[headcount:400 leavers:11] } nursing:{map[headcount:1204 leavers:131] relocation}] map[harassment:235]} Our survey (Nursing and midwifery only)}]")
 	expect.Len(t, notes, 2)
 	expect.Contains(t, notes[0], "ignored the 5th column, “Leavers %”")
 }
@@ -47,6 +47,9 @@ var wrongFigures = map[string]string{
 	"Year,Group,Where trained,Headcount\n2026,nursing,UK,20":               "Use a separate row for each",
 	"Year,Group,Harassment\n2026,all,0.23":                                 "0.23% or 23%",
 	"Year,Group,Harassment\n2026,uk,20\n2026,overseas,30":                  "different survey",
+	"Year,Group,Harassment,Discrimination\n2026,all,20,\n2026,uk,,9":       "different groups",
+	"Year,Group,Harassment\n2026,overseas,30":                              "only for “Trained overseas”",
+	"Year,Group,Speaking up\n2026,all,6.45":                                "has no figures",
 	"Group,Headcount\nall,20":                                              "no “Year” column",
 	"Year,Group,FTE\n2026,all,20":                                          "has no figures",
 }

@@ -84,3 +84,13 @@ func TestAnotherNameIsAnsweredForEachPerson(t *testing.T) {
 	all := w.preview("arrivals", changed)
 	expect.Equal(t, []int{all.Updated, all.New, len(all.Asks)}, []int{1, 1, 0})
 }
+
+func TestStaffNumbersAreNotFlights(t *testing.T) {
+	w := newTrust(t)
+	for _, c := range []struct{ date, code, flight string }{
+		{"Start date", "E03972", ""}, {"Start date", "AB1234", ""}, {"Landing date", "E03972", ""}, {"Landing date", "BA118", "BA118"},
+	} {
+		p := w.preview("arrivals", "EEID,Full name,"+c.date+"\n"+c.code+",Ada Guest,16/04/2027")
+		expect.Equal(t, p.Commands[0].(m.ImportArrival).Personal.Flight, c.flight)
+	}
+}

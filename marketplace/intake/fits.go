@@ -141,6 +141,7 @@ func (s *sample) share(k kind) float64 {
 }
 
 var (
+	usualFlight  = regexp.MustCompile(`(?i)\b([A-Z]{2} ?-?|\d[A-Z] ?|[A-Z]\d )\d{1,4}\b`) // unlike the staff number E03972
 	flightNumber = regexp.MustCompile(`(?i)\b([A-Z][A-Z0-9]|[0-9][A-Z]) ?-?[0-9]{1,4}[A-Z]?\b`)
 	telephone    = regexp.MustCompile(`^[+(]?[0-9][0-9 ()./+-]{6,24}(\s*(x|ext)\.? ?[0-9]+)?$`)
 )
@@ -271,6 +272,8 @@ func (s *sample) unmistakably(k kind) bool {
 	switch k {
 	case isPerson:
 		return s.holdsFullNames()
+	case isFlight:
+		return slices.ContainsFunc(s.cells, usualFlight.MatchString)
 	case isMoment:
 		return s.ahead()
 	case isAirport:

@@ -48,6 +48,10 @@ func (v *vocabulary) match(t *Table, samples []*sample) (Mapping, []float64) {
 			m[c.key] = c.column
 		}
 	}
+	if i, ok := m["flight"]; ok && !m.has(landingDate) && m.has("first_day") && v.meanings(t.Header[i])["flight"].sure == 0 {
+		delete(m, "flight") // values alone do not show that new starters are flying
+		points[i] = 0
+	}
 	m.addAlternatives(t, all, taken, points)
 	v.addFurther(m, all, taken, points)
 	m.addSeats(t, all, taken, points)

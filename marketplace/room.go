@@ -157,6 +157,7 @@ type RoomRow struct {
 
 	Clearance      Clearance
 	ListedHost     string // the sealed name of a host who is not a member
+	PrivateTitle   string // see [ImportRoom]; empty unless this computer can decrypt it
 	CalendarHidden bool   // the user may not know Open and NextFrom, which are zero
 	NotCapped      bool   // see Cap.Exempts; CapWeek is then the cap for homes
 }

@@ -47,6 +47,10 @@ type ImportRoom struct {
 	RentToAgree bool
 	// Photos are added to the room, except those that it already has or has no space for.
 	Photos []RoomPhotoAdded
+
+	// PrivateTitle is the list's title, if that gives away the home. It is sealed, so that lists can still name the room
+	// by it. It is also the reference of a room that has no other.
+	PrivateTitle string
 }
 
 // Title returns the title from the list, or else a generated one.
@@ -141,7 +145,9 @@ func (c ImportRoom) list(v *batchView) (drafts []Draft, err error) {
 	}
 	drafts, err = ListRoom{
 		Facts: c.Facts, Words: c.Words, Week: c.Week, Live: c.Week > 0, For: c.Owner, Safety: c.Checks, Declared: c.Declared,
-		Contact: RoomContact{Reference: c.Reference, Email: c.Email, Phone: c.Phone, HostName: c.HostName},
+		Contact: RoomContact{
+			Reference: cmp.Or(c.Reference, c.PrivateTitle), PrivateTitle: c.PrivateTitle, Email: c.Email, Phone: c.Phone, HostName: c.HostName,
+		},
 	}.Decide(v)
 	if err != nil {
 		return nil, err
@@ -250,9 +256,9 @@ func (r *Room) safetyAnswers(v View) (RoomSafety, error) {
 	return r.Facts.safetyIn(opened), err
 }
 
-// addHostDetails adds the list's address and contact details to the change of a room.
+// addHostDetails adds the list's address, contact details and private title to the change of a room.
 func (c ImportRoom) addHostDetails(v *batchView, r *Room, change *ChangeRoom) error {
-	if c.Owner.IsZero() && c.Address+c.Email+c.Phone+c.HostName == "" || !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
+	if c.Owner.IsZero() && c.Address+c.Email+c.Phone+c.HostName+c.PrivateTitle == "" || !r.MayChange(v.System(), v.Actor(), DateOf(v.Now())) {
 		return nil // the change says who may
 	}
 	if !c.Owner.IsZero() && c.Owner != r.Owner {
@@ -271,6 +277,12 @@ func (c ImportRoom) addHostDetails(v *batchView, r *Room, change *ChangeRoom) er
 	is := RoomContact{Email: cmp.Or(c.Email, was.Email), Phone: cmp.Or(c.Phone, was.Phone), HostName: cmp.Or(c.HostName, was.HostName)}
 	if !c.Owner.IsZero() && r.Owner.IsZero() {
 		is = RoomContact{} // the member's own details replace those of an earlier import
+	}
+	if c.PrivateTitle != "" {
+		was.PrivateTitle, is.PrivateTitle = stored[FieldPrivateTitle], c.PrivateTitle
+		if ref := stored[FieldReference]; ref == "" || ref == was.PrivateTitle {
+			was.Reference, is.Reference = ref, cmp.Or(c.Reference, c.PrivateTitle)
+		}
 	}
 	change.Contact = is.Changed(was)
 	if c.Address != "" {

@@ -33,6 +33,9 @@ func (w RoomWords) text() (map[Field]string, error) {
 	return text, err
 }
 
+// FieldPrivateTitle is the sealed field for the PrivateTitle of an [ImportRoom].
+const FieldPrivateTitle Field = 253
+
 // RoomContact is what only the host's side reads, and a guest's leads once the host has accepted: class B. The
 // reference and the email go to no guest.
 type RoomContact struct {
@@ -41,19 +44,21 @@ type RoomContact struct {
 	DoorNotes string
 	Reference string // the room's id in an imported spreadsheet
 	HostName  string // of a host who is waiting to be added as a member
+
+	PrivateTitle string // see [ImportRoom]
 }
 
 func (c RoomContact) fields() (map[Field]string, error) {
 	return tidyAll(
 		fieldText{"telephone number", c.Phone, MaxName, FieldPhone}, fieldText{"email", c.Email, MaxName, FieldEmail},
 		fieldText{"door notes", c.DoorNotes, MaxProse, FieldDoorNotes}, fieldText{"reference", c.Reference, MaxName, FieldReference},
-		fieldText{"name", c.HostName, MaxName, FieldName},
+		fieldText{"name", c.HostName, MaxName, FieldName}, fieldText{"title", c.PrivateTitle, MaxName, FieldPrivateTitle},
 	)
 }
 
 // ContactChange updates a RoomContact. A nil field is unchanged, and an empty one is removed.
 type ContactChange struct {
-	Phone, Email, DoorNotes, Reference, HostName *string
+	Phone, Email, DoorNotes, Reference, HostName, PrivateTitle *string
 }
 
 // Changed returns the change that maps was to c, or nil where they are alike.
@@ -69,7 +74,7 @@ func (c RoomContact) Changed(was RoomContact) *ContactChange {
 	}
 	return &ContactChange{
 		differs(c.Phone, was.Phone), differs(c.Email, was.Email), differs(c.DoorNotes, was.DoorNotes),
-		differs(c.Reference, was.Reference), differs(c.HostName, was.HostName),
+		differs(c.Reference, was.Reference), differs(c.HostName, was.HostName), differs(c.PrivateTitle, was.PrivateTitle),
 	}
 }
 
@@ -87,6 +92,7 @@ func (c ContactChange) fields() (map[Field]string, error) {
 		{"door notes", c.DoorNotes, MaxProse, FieldDoorNotes},
 		{"reference", c.Reference, MaxName, FieldReference},
 		{"name", c.HostName, MaxName, FieldName},
+		{"title", c.PrivateTitle, MaxName, FieldPrivateTitle},
 	} {
 		if x.given == nil {
 			continue

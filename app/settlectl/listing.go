@@ -127,10 +127,14 @@ func (c *listingAddCmd) Run(e *env) error {
 				return err
 			}
 		}
+		known, err := c.known(e, s, facts.Home)
+		if err != nil {
+			return err
+		}
 		receipt, err := e.do(s, marketplace.ListRoom{
 			Facts: facts, Words: c.checked(e, marketplace.RoomWords{
 				Title: c.Title, Description: c.Description, HouseRules: c.Rules, Notes: c.livingFlags.over(household.Notes{}),
-			}, facts.Supply),
+			}, facts.Supply, known),
 			Contact: marketplace.RoomContact{Phone: c.Phone, Email: c.Email, DoorNotes: c.DoorNotes},
 			Safety:  c.safetyFlags.over(marketplace.RoomSafety{}), Declared: c.declareFlags.over(marketplace.Declaration{}),
 			Week: c.Rent, Live: c.Rent > 0 && !c.Draft, For: owner,

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"strings"
 
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
 )
 
@@ -75,7 +76,7 @@ func (c *listingDeclareCmd) Run(e *env) error {
 		change := marketplace.ChangeRoom{Room: d.ID, Facts: d.Facts, Declared: &declared}
 		change.Facts.Shared = cmp.Or(enumByName(c.SharedSpace, marketplace.SharedNo), d.Facts.Shared)
 		if notes := c.livingFlags.over(d.Household); notes != d.Household {
-			notes = c.checked(e, marketplace.RoomWords{Notes: notes}, d.Facts.Supply).Notes
+			notes = c.checked(e, marketplace.RoomWords{Notes: notes}, d.Facts.Supply, giveaway.Known{Address: d.Address, DoorNotes: d.DoorNotes}).Notes
 			change.Words = &marketplace.RoomWords{Title: d.Title, Description: d.Description, HouseRules: d.Rules, Notes: notes}
 		}
 		if c.Furnished {

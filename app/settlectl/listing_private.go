@@ -3,6 +3,7 @@ package main
 import (
 	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/sqlite"
 )
 
 type privateFlag struct {
@@ -10,8 +11,8 @@ type privateFlag struct {
 }
 
 // checked names any private details in a listing's words, and returns the words to save.
-func (f privateFlag) checked(e *env, words marketplace.RoomWords, supply marketplace.Supply) marketplace.RoomWords {
-	safe, found := giveaway.Check(words, supply)
+func (f privateFlag) checked(e *env, words marketplace.RoomWords, supply marketplace.Supply, known giveaway.Known) marketplace.RoomWords {
+	safe, found := giveaway.Check(words, supply, known)
 	if found == "" {
 		return words
 	}
@@ -21,6 +22,21 @@ func (f privateFlag) checked(e *env, words marketplace.RoomWords, supply marketp
 	}
 	e.warn("Settle leaves out these details, unless you add --keep-private.")
 	return safe
+}
+
+// known returns the private details of the room that is being added to a home.
+func (c *listingAddCmd) known(e *env, s *sqlite.Store, home marketplace.ID) (giveaway.Known, error) {
+	homes, err := s.Homes(e.ctx)
+	if err != nil {
+		return giveaway.Known{}, err
+	}
+	known := giveaway.Known{DoorNotes: c.DoorNotes}
+	for _, h := range homes {
+		if h.Home == home {
+			known.Address = h.Address
+		}
+	}
+	return known, nil
 }
 
 type listingRedactCmd struct{ roomArg }

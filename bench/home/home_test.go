@@ -25,6 +25,9 @@ const (
 	nights        = 28
 )
 
+// description has numbers, because Home checks each one for an address or a door code.
+const description = "A double room in a 3 bedroom house built in %d, %d minutes from the hospital. Bus %d stops 100 yards away. Quiet after 10pm."
+
 // now is a month into the season, and two weeks after its list was entered.
 var now = time.Date(2037, time.January, 6, 9, 0, 0, 0, time.UTC)
 
@@ -68,7 +71,8 @@ func newSystem(b *testing.B, program string, finishedYears int) *system {
 	s.Store = must(sqlite.Open(b.Context(), s.dir, sqlite.Options{Now: func() time.Time { return s.now }}))
 	b.Cleanup(func() { must(0, s.Close()) })
 	s.rooms = s.doAll(rooms, func(i int) marketplace.Command {
-		return marketplace.ListRoom{Words: marketplace.RoomWords{Title: fmt.Sprint("Room ", i)}, Week: 9000, Live: true, Facts: marketplace.RoomFacts{
+		words := marketplace.RoomWords{Title: fmt.Sprint("Room ", i), Description: fmt.Sprintf(description, 1900+i%120, 5+i%20, 1+i%37)}
+		return marketplace.ListRoom{Words: words, Week: 9000, Live: true, Facts: marketplace.RoomFacts{
 			HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Guests: 1,
 			Pending: true, Import: [16]byte{1, byte(i), byte(i >> 8)},
 		}}

@@ -222,7 +222,7 @@ var memberFieldLabels = map[marketplace.Field]string{
 	marketplace.FieldDoorNotes: "How to get in", marketplace.FieldVouchedBy: "Who vouched for you",
 	marketplace.FieldGasSafety: "Gas safety check", marketplace.FieldSmokeAlarm: "Smoke alarm tested",
 	marketplace.FieldCOAlarm: "Carbon monoxide alarm tested", marketplace.FieldElectrical: "Electrical check",
-	marketplace.FieldHousehold: "About your home",
+	marketplace.FieldHousehold: "About your home", marketplace.FieldPrivateTitle: "Title in the imported list",
 }
 
 func describeMemberFields(fields map[marketplace.Field]string) (pairs []string) {

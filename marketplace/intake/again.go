@@ -152,6 +152,7 @@ func (p *Plan) dropOld(past *reimport.Row, id marketplace.ID, r *row) (err error
 		r.command = c
 	case marketplace.ImportRoom:
 		var stored reimport.StoredRoom
+		past.CorrectsImports = r.titled != nil && r.titled.wasSwapped
 		stored, err = past.Room(id, &c, p.Reading.all["max_nights"]+p.mapping.cell(r.source, "max_nights") != "")
 		r.command, name = c, stored.Title
 		p.buildings.compare(r, stored)

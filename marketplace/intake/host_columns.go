@@ -180,10 +180,15 @@ func (r *reader) address() string {
 		r.warn("The postcode in the address starts with %s, but the one in the postcode column starts with %s. "+
 			"Check which is right.", theirs, ours)
 	}
-	if full := postcodeWithin.FindString(postcode); inAddress == "" && full != "" {
-		return text + ", " + strings.ToUpper(full)
+	return withPostcode(text, postcode)
+}
+
+// withPostcode adds a full postcode to an address that has none.
+func withPostcode(address, postcode string) string {
+	if full := postcodeWithin.FindString(postcode); full != "" && !postcodeWithin.MatchString(address) {
+		return address + ", " + strings.ToUpper(full)
 	}
-	return text
+	return address
 }
 
 var startsWithNumber = regexp.MustCompile(`(?i)^(flat )?\d`)

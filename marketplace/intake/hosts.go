@@ -28,6 +28,7 @@ type hostList struct {
 	hasBlocks   func(room marketplace.ID, nights marketplace.Range) bool
 	err         error // of those two
 
+	addresses map[marketplace.ID]string         // by home
 	hosted    map[string][]*hostedRoom          // by outcode
 	byLine    map[int]*marketplace.KnownMember  // the hosts whose contact details the list may change
 	corrected map[*marketplace.KnownMember]bool // those for whom it has others
@@ -105,15 +106,7 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		l.noteNoRoom(r, host, who, name)
 		return false
 	}
-	if strings.Contains(name, " ") && (strings.Contains(written.Fold(c.Words.Title), written.Fold(name)) || wordsOf(c.Words.Title) == wordsOf(name)) {
-		r.warn("The room’s title contains the host’s name, which everyone in your system would see. " +
-			"Settle has used a general title instead.")
-		c.Words.Title = ""
-	}
-	if c.Facts.Supply == marketplace.SupplyHome && isStreetAddress(c.Words.Title) {
-		r.warn("The room’s title looks like an address, which everyone would see. Settle has used a general title instead.")
-		c.Words.Title = ""
-	}
+	r.setTitleAside(c, name)
 	if m := l.correctedHost(r, c, host); m != nil {
 		host, who = m, m.ID.String()
 	}
@@ -152,11 +145,18 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	default:
 		r.gainsHost = true
 	}
-	if c.Reference != "" && !r.read.numbersRows(r.t) || c.Owner.IsZero() && email == "" && !expected {
+	if c.Reference != "" && !r.read.numbersRows(r.t) {
+		return false
+	}
+	isKnown := !c.Owner.IsZero() || email != "" || expected
+	if isKnown || c.Reference == "" {
+		r.titled = newTitledRow(c, source, name, email)
+	}
+	if !isKnown {
 		return false
 	}
 	row := listedRoom{r.row.Line, who, name, c.Facts.Outcode}
-	replacesAnswer := (l.help >= 0 || l.stamped) && c.Words.Title == "" // even in another district, because they may have moved house
+	replacesAnswer := l.isForm() && c.Words.Title == "" // even in another district, because they may have moved house
 	if c.Words.Title == "" {
 		r.person = name // many rooms get the same general title
 	}
@@ -170,14 +170,14 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	if host != nil && len(host.Duplicates) > 0 { // each of their merged records has its own rooms
 		who = identity(name, c.Facts.HostOrg, email)
 	}
-	r.same = who + "\x00" + c.Facts.Outcode + "\x00" + written.Fold(c.Words.Title)
+	r.same = who + "\x00" + c.Facts.Outcode + "\x00" + written.Fold(cmp.Or(c.PrivateTitle, c.Words.Title))
 	if replacesAnswer {
 		r.same = who + "\x00\x00"
 	}
 	if c.Words.Title == "" {
 		r.same += "\x00" + c.Number // rooms 1 and 2 are not two answers about one room
 	}
-	c.Facts.Import = importKey(marketplace.AggregateRoom, source, c.Facts.HostOrg, "\x00"+c.Owner.String()+c.Facts.Outcode+written.Fold(c.Words.Title))
+	c.Facts.Import = importKey(marketplace.AggregateRoom, source, c.Facts.HostOrg, hostedRef(c.Owner, c.Facts.Outcode, c.Words.Title))
 	formerRefs, formerTitles := r.formerTexts("ref", c.Reference), r.formerTexts("title", c.Words.Title)
 	if c.Reference != "" && l.isAnswerID(r, c) { // earlier versions stored it as the room's reference
 		formerRefs = append(formerRefs, c.Reference)
@@ -189,6 +189,36 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 		return room
 	}
 	return true
+}
+
+// isForm reports whether a host's later row replaces their earlier one.
+func (l *hostList) isForm() bool { return l.help >= 0 || l.stamped }
+
+// hostedRef stands for the reference in the import key of a room that is known by its host.
+func hostedRef(owner marketplace.ID, outcode, title string) string {
+	return "\x00" + owner.String() + outcode + written.Fold(title)
+}
+
+// setTitleAside takes a host's name or bare address out of the title before it goes into an import key, which is not encrypted.
+func (r *reader) setTitleAside(c *marketplace.ImportRoom, host string) {
+	title, isHome := c.Words.Title, c.Facts.Supply == marketplace.SupplyHome
+	namesHost := strings.Contains(host, " ") && (strings.Contains(written.Fold(title), written.Fold(host)) || wordsOf(title) == wordsOf(host))
+	switch {
+	case isHome && (isStreetAddress(title) || namesHost && giveaway.AddressIn(title) != ""):
+		c.PrivateTitle, c.Words.Title = title, ""
+	case namesHost:
+		r.warn("The room’s title contains the host’s name, which everyone in your system would see. " +
+			"Settle has used a general title instead.")
+		c.Words.Title = ""
+	}
+}
+
+// ownedBy returns a test for the rooms of a row's host.
+func ownedBy(c marketplace.ImportRoom, name, email string) func(marketplace.RoomRow) bool {
+	return func(r marketplace.RoomRow) bool {
+		named := name != "" && r.ListedHost == name && r.Email == "" && r.Outcode == c.Facts.Outcode && r.HostOrg == c.Facts.HostOrg
+		return named || !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
+	}
 }
 
 // hostOf returns the member with a row's details, if there is one, and what tells the row's host from the list's others.
@@ -290,21 +320,20 @@ func (r *reader) hostName() string {
 
 // recognise finds the host's stored room: by title, then by postcode, then as it was imported before hosts were read.
 func (l *hostList) recognise(c marketplace.ImportRoom, row listedRoom, email string, formerRefs, formerTitles []string) marketplace.ImportRoom {
+	if !c.Room.IsZero() { // by its private title
+		return c
+	}
 	name := row.name
+	owned := ownedBy(c, name, email)
 	theirs := func(r marketplace.RoomRow) bool {
-		named := name != "" && r.ListedHost == name && r.Email == "" && r.Outcode == c.Facts.Outcode && r.HostOrg == c.Facts.HostOrg
-		return named || !c.Owner.IsZero() && (r.Owner == c.Owner || r.Host == c.Owner) || email != "" && strings.EqualFold(r.Email, email)
+		return owned(r) && (l.isForm() || !namesAnotherHouse(r.PrivateTitle, c.PrivateTitle))
 	}
 	titled := func(r marketplace.RoomRow, title string) bool { return written.Fold(r.Title) == written.Fold(title) }
-	safeTitle, _ := giveaway.Hide(c.Words.Title, true)
 	otherNumber := func(r marketplace.RoomRow) bool {
 		return c.Words.Title == "" && c.Number != "" && r.Ref != "" && r.Ref != c.Reference
 	}
 	for _, is := range []func(marketplace.RoomRow) bool{
 		func(r marketplace.RoomRow) bool { return theirs(r) && titled(r, c.Title()) },
-		func(r marketplace.RoomRow) bool {
-			return safeTitle != c.Words.Title && theirs(r) && l.wasListedAs(r.Room, c.Facts.Outcode, safeTitle)
-		},
 		func(r marketplace.RoomRow) bool {
 			return theirs(r) && r.Outcode == c.Facts.Outcode &&
 				(c.Words.Title == "" && slices.Contains(formerRefs, r.Ref) || slices.Contains(formerTitles, r.Title))

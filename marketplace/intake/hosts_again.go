@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
@@ -32,14 +33,14 @@ func (l *hostList) indexRooms(ctx context.Context, store Doer) error {
 		return nil
 	}
 	homes, err := here.Homes(ctx)
-	addresses := map[marketplace.ID]string{}
+	l.addresses = map[marketplace.ID]string{}
 	for _, h := range homes {
-		addresses[h.Home] = written.Fold(h.Address)
+		l.addresses[h.Home] = h.Address
 	}
 	l.hosted = map[string][]*hostedRoom{}
 	for _, r := range l.rooms {
 		if host := l.members.byID[cmp.Or(r.Host, r.Owner)]; host != nil && r.State != marketplace.RoomRetired {
-			l.hosted[r.Outcode] = append(l.hosted[r.Outcode], &hostedRoom{r, host, addresses[r.Home]})
+			l.hosted[r.Outcode] = append(l.hosted[r.Outcode], &hostedRoom{r, host, written.Fold(l.addresses[r.Home])})
 		}
 	}
 	return err
@@ -71,7 +72,7 @@ func (l *hostList) correctedHost(r *reader, c *marketplace.ImportRoom, known *ma
 		if known == nil && alike && both && oneChange && !l.onePass && !l.stamped { // anyone can answer a form
 			return h.host
 		}
-		otherTitle := c.Words.Title != "" && written.Fold(c.Words.Title) != written.Fold(h.Title)
+		otherTitle := c.Words.Title != "" && !isCalled(&h.RoomRow, c.Words.Title)
 		otherNumber := c.Number != "" && h.Ref != "" && h.Ref != c.Reference
 		if (alike || both) && !otherTitle && !otherNumber {
 			doubted = h
@@ -82,6 +83,12 @@ func (l *hostList) correctedHost(r *reader, c *marketplace.ImportRoom, known *ma
 			"People page, or merge their 2 records. If it is another room, give it its own name in a “Title” column.", doubted.host.Name)
 	}
 	return nil
+}
+
+// isCalled reports whether a list may mean a room by a title.
+func isCalled(r *marketplace.RoomRow, title string) bool {
+	folded := written.Fold(title)
+	return folded == written.Fold(r.Title) || folded == written.Fold(r.PrivateTitle) || giveaway.IsLeftOf(r.Title, title)
 }
 
 // compareDetails notes a row's new contact details for its host, and says what an import cannot change.

@@ -20,6 +20,10 @@ func (p *Plan) followMergedHosts(ctx context.Context, store Doer, rows []row) er
 			if len(merges.Duplicates(c.Owner)) == 0 || c.Room.IsZero() && !c.New { // or its reference decides
 				continue
 			}
+			if t := rows[i].titled; t != nil && (!t.found.IsZero() || c.New && c.PrivateTitle != "") { // or its private title
+				used[c.Room] = true
+				continue
+			}
 			r := newReader(p.table, p.Reading, RoomColumns, rows[i].source)
 			rooms, err := roomsListedUnder(v, merges, &c, r.memberEmail())
 			if err != nil {

@@ -25,7 +25,7 @@ func TestOnlyPlainColumnsArePublished(t *testing.T) {
 		expect.Equal(t, room.Words != m.RoomWords{}, published, heading)
 	}
 	expect.Contains(t, w.preview("rooms", noraWith("Notes", "divorcing")).Cautions[0], "left out “Notes”")
-	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(m.ImportRoom).Words.Title, "")
+	expect.Equal(t, w.preview("rooms", noraWith("Property", "4 Invented Road")).Commands[0].(m.ImportRoom).Title(), "Room, GU2")
 
 	w.bring("hosts", "a.csv", noraWith("Description", "divorcing"))
 	expect.Contains(t, w.bring("hosts", "a.csv", noraWith("Notes", "divorcing")), "Everyone can already read")

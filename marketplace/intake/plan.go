@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/reimport"
 )
@@ -51,6 +52,8 @@ type Plan struct {
 	lacking     map[string][]int                 // the lines for each caution that names them
 	following   map[int]*row                     // the rows that have follow-ups, by their command
 	requests    int                              // in the dry run; see leavesRequest
+	hostList    *hostList                        // nil unless a list of rooms names hosts
+	withheld    map[int]string                   // the private details in each line
 	replan      func(context.Context) (*Plan, error)
 
 	table   *Table
@@ -144,6 +147,8 @@ type row struct {
 	same      string // see reader
 	gainsHost bool   // see reader
 	recognise func(marketplace.Command) marketplace.Command
+	titled    *titledRow     // see reader
+	home      giveaway.Known // of the stored room
 
 	name     string              // of the volunteer
 	answerer string              // see reader
@@ -176,13 +181,23 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 	}
 	rows, repeated := lastOfEach(rows)
 	p.leaveOut(repeated, repeatedRow[one])
+	if rows, err = p.findByTitles(ctx, store, rows); err != nil {
+		return err
+	}
+	for i, r := range rows {
+		if r.recognise != nil {
+			rows[i].command = r.recognise(r.command)
+		}
+	}
 	if err := p.recall(ctx, store); err != nil {
 		return err
 	}
 	if rows, err = p.recognise(ctx, store, rows); err != nil {
 		return err
 	}
-	p.withholdDetails(rows)
+	if err := p.withholdDetails(ctx, store, rows); err != nil {
+		return err
+	}
 	if rows, err = p.dropOldValues(ctx, store, rows); err != nil {
 		return err
 	}
@@ -229,7 +244,7 @@ func (p *Plan) parse(read func(*Row) (*reader, marketplace.Command, [16]byte)) (
 		next := row{
 			source: source, command: c, same: r.same, recognise: r.recognise, gainsHost: r.gainsHost,
 			name: r.person, answerer: r.answerer, answered: p.stamps[source.Line], about: r.about,
-			followUps: r.followUps, lacks: r.cautions,
+			followUps: r.followUps, lacks: r.cautions, titled: r.titled,
 		}
 		if key != [16]byte{} {
 			next.key, next.formerKeys = key, r.formerKeys
@@ -269,9 +284,6 @@ func lastOfEach(rows []row) (kept []row, repeated []*Row) {
 		if r.same != "" && last[r.same] != i {
 			repeated = append(repeated, r.source)
 			continue
-		}
-		if r.recognise != nil {
-			r.command = r.recognise(r.command)
 		}
 		kept = append(kept, r)
 	}

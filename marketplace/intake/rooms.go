@@ -67,6 +67,7 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 	if err != nil {
 		return nil, err
 	}
+	p.hostList, p.withheld = hosts, map[int]string{}
 	var erased erasedMembers
 	if _, err := store.Do(ctx, inspection(erased.read)); ctx.Err() != nil {
 		return nil, stopped(ctx.Err())
@@ -118,9 +119,9 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		}
 		if !hasReference {
 			// A room without a host needs a key. It is made of what everybody may know of the room.
-			name := func(title string) string { return "\x00" + c.Facts.Outcode + "\x00" + written.Fold(title) }
-			alike[name(c.Words.Title)]++
-			refOf := func(title string) string { return fmt.Sprint(name(title), "\x00", alike[name(c.Words.Title)]) }
+			first := unhostedRef(c.Facts.Outcode, c.Words.Title, 1)
+			alike[first]++
+			refOf := func(title string) string { return unhostedRef(c.Facts.Outcode, title, alike[first]) }
 			c.Facts.Import = r.keyFrom("title", c.Words.Title, func(title string) [16]byte {
 				return importKey(marketplace.AggregateRoom, o.Source, c.Facts.HostOrg, refOf(title))
 			})
@@ -168,10 +169,16 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		p.caution("Your list says that some rooms are for women (%s), so their listings will say “Women guests only”. "+
 			"If that is wrong, or if only women live there, change the listing’s features.", linesNamed(takeWomen))
 	}
+	p.cautionWithheld()
 	for _, r := range p.Rejected {
 		delete(p.newHosts, r.Line)
 	}
 	return p, nil
+}
+
+// unhostedRef stands for the reference of the nth room with a title.
+func unhostedRef(outcode, title string, nth int) string {
+	return fmt.Sprint("\x00", outcode, "\x00", written.Fold(title), "\x00", nth)
 }
 
 func (r *reader) room(o RoomOptions) marketplace.ImportRoom {

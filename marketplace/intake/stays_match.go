@@ -32,6 +32,8 @@ type stayList struct {
 	continued bool              // the file is a newer copy of an earlier list, and not just the next month's
 	named     map[string]person // the first guest with each name
 
+	byPrivateTitle map[string][]marketplace.ID // the rooms for which that is also the reference
+
 	view     marketplace.View // while matching
 	payments []*marketplace.Entry
 	members  *memberIndex
@@ -134,6 +136,7 @@ func (l *stayList) matchRow(r *stayRow) error {
 
 func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
 	l.hosts, l.rooms = map[string][]*marketplace.KnownMember{}, map[string][]marketplace.ID{}
+	l.byPrivateTitle = map[string][]marketplace.ID{}
 	l.sealed, l.used, l.arrivals = map[string]bool{}, map[marketplace.ID]bool{}, indexArrivals(nil)
 	if l.members, err = indexMembers(ctx, store); err != nil {
 		return err
@@ -155,8 +158,13 @@ func (l *stayList) readRecords(ctx context.Context, store Doer) (err error) {
 		var rooms []marketplace.RoomRow
 		rooms, err = here.Rooms(ctx, marketplace.RoomFilter{Offset: offset, Limit: batchRows})
 		for _, r := range rooms {
-			host, title := wordsOf(r.HostName), written.Fold(r.Title)
-			for _, key := range slices.Compact([]string{host + "/", host + "/" + title, "/" + title}) {
+			host, title, private := wordsOf(r.HostName), written.Fold(r.Title), written.Fold(r.PrivateTitle)
+			if r.Ref == r.PrivateTitle && private != "" && r.State != marketplace.RoomRetired {
+				l.byPrivateTitle[private] = append(l.byPrivateTitle[private], r.Room)
+			}
+			keys := []string{host + "/", host + "/" + title, "/" + title, host + "/" + private, "/" + private}
+			slices.Sort(keys)
+			for _, key := range slices.Compact(keys) {
 				if key != "/" && r.State != marketplace.RoomRetired {
 					l.rooms[key] = append(l.rooms[key], r.Room)
 				}
@@ -229,7 +237,7 @@ func (l *stayList) findRoom(r *stayRow) error {
 	candidates := l.rooms[host+"/"+written.Fold(r.answer("room"))]
 	if r.answer("room_ref") != "" {
 		id, _ := marketplace.ParseID(ref) // any other reference finds no room
-		candidates = []marketplace.ID{id}
+		candidates = append([]marketplace.ID{id}, l.byPrivateTitle[written.Fold(ref)]...)
 	}
 	if ref != "" {
 		id, err := l.view.Imported(importKey(marketplace.AggregateRoom, l.source, cmp.Or(f.HostOrg, f.Org), ref))

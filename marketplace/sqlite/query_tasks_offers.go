@@ -3,7 +3,6 @@ package sqlite
 import (
 	"context"
 
-	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
@@ -55,21 +54,4 @@ func (a *asking) readOfferedRooms(ctx context.Context, rows *taskrows.Rows) (err
 		AND import_key IS NOT NULL AND host_left = 0 AND host_org IN (SELECT value FROM json_each(?)))`, list(orgs))
 	rows.ImportedDrafts, err = a.rooms(ctx, drafts, mostOffered, 0)
 	return err
-}
-
-// readGiveaways reads the listings that the user can edit, and whose words give away the home.
-func (a *asking) readGiveaways(ctx context.Context, rows *taskrows.Rows) error {
-	return a.each(ctx, `SELECT r.id, r.supply, group_concat(t.value, char(10)) FROM room r CROSS JOIN text t ON t.entry = r.text_entry
-		WHERE r.room IN (SELECT room FROM room WHERE host = ?
-			UNION ALL SELECT room FROM room WHERE host_org IN (SELECT value FROM json_each(?)) AND host IS NULL)
-		AND r.state <> {room: retired} GROUP BY r.room`, []any{a.me.Person, list(a.affairs(ctx).Orgs)}, func(scan scanner) error {
-		var room marketplace.ID
-		var supply int64
-		var text string
-		err := scan(&room, &supply, &text)
-		if _, found := giveaway.Hide(text, marketplace.Supply(supply) == marketplace.SupplyHome); found != nil {
-			rows.Giveaways = append(rows.Giveaways, room)
-		}
-		return err
-	})
 }

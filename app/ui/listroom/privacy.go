@@ -8,7 +8,7 @@ import (
 
 // checkPrivacy asks before saving words that give away the home.
 func (s *screen) checkPrivacy(save func()) {
-	safe, found := giveaway.Check(s.a.words(), s.a.Supply)
+	safe, found := giveaway.Check(s.a.words(), s.a.Supply, giveaway.Known{Address: s.a.Address, DoorNotes: s.a.Door})
 	if found == "" {
 		save()
 		return

@@ -1,5 +1,5 @@
 // Package giveaway finds addresses, contact details and door codes in a listing's words, which every member's computer
-// holds unencrypted. It goes by what such details look like, so it never refuses anything.
+// holds unencrypted. It mostly goes by what such details look like, so it never refuses anything.
 package giveaway
 
 import (
@@ -16,10 +16,10 @@ const Why = "Every member can read a listing, so it should not give an address, 
 const CopiesRemain = "Earlier text stays on every member’s computer, so any code or password in it should be changed."
 
 // Check returns the words without such details, and sentences that name each one. They are empty if there is none.
-func Check(w marketplace.RoomWords, supply marketplace.Supply) (safe marketplace.RoomWords, found string) {
+func Check(w marketplace.RoomWords, supply marketplace.Supply, known ...Known) (safe marketplace.RoomWords, found string) {
 	var sentences []string
 	check := func(text *string, start string) {
-		rest, details := Hide(*text, supply == marketplace.SupplyHome)
+		rest, details := Hide(*text, supply == marketplace.SupplyHome, known...)
 		for i := range details {
 			details[i] = "“" + details[i] + "”"
 		}
@@ -39,11 +39,18 @@ func Check(w marketplace.RoomWords, supply marketplace.Supply) (safe marketplace
 // CheckRoom is [Check] for a saved listing.
 func CheckRoom(v marketplace.View, room *marketplace.Room) (safe marketplace.RoomWords, found string, _ error) {
 	text, err := room.Words(v.Text)
+	if err != nil {
+		return safe, "", err
+	}
+	known, err := KnownOf(v, room)
+	if err != nil {
+		return safe, "", err
+	}
 	safe, found = Check(marketplace.RoomWords{
 		Title: text[marketplace.FieldTitle], Description: text[marketplace.FieldDescription], HouseRules: text[marketplace.FieldHouseRules],
 		Notes: marketplace.HouseholdIn(text[marketplace.FieldHousehold], room.Facts.Features),
-	}, room.Facts.Supply)
-	return safe, found, err
+	}, room.Facts.Supply, known)
+	return safe, found, nil
 }
 
 // Remove takes the details out of a saved listing. The log keeps its earlier words.
@@ -63,5 +70,31 @@ func (c Remove) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only the host can remove these details. "+
 			"If you cannot reach them, you can suspend the listing. %s", CopiesRemain)
 	}
-	return marketplace.ChangeRoom{Room: c.Room, Facts: room.Facts, Words: &safe}.Decide(v)
+	change := marketplace.ChangeRoom{Room: c.Room, Facts: room.Facts, Words: &safe}
+	if err := keepImportedTitle(v, room, &change); err != nil {
+		return nil, err
+	}
+	return change.Decide(v)
+}
+
+// keepImportedTitle encrypts a title that the change would cut, because lists still name the room by it.
+func keepImportedTitle(v marketplace.View, room *marketplace.Room, change *marketplace.ChangeRoom) error {
+	text, err := room.Words(v.Text)
+	if err != nil {
+		return err
+	}
+	title := text[marketplace.FieldTitle]
+	if room.Facts.Import == [16]byte{} || change.Words.Title == title {
+		return nil
+	}
+	opened, err := room.Opened(v.Opened)
+	if err != nil {
+		return err
+	}
+	change.Words.Title = marketplace.ImportRoom{Facts: room.Facts}.Title()
+	change.Contact = &marketplace.ContactChange{PrivateTitle: &title}
+	if opened[marketplace.FieldReference] == "" {
+		change.Contact.Reference = &title
+	}
+	return nil
 }

@@ -27,3 +27,33 @@ func TestATrustsBuildingMayGiveItsAddress(t *testing.T) {
 	_, found := Hide("4 Elm Road, GU2 7XX. Reception 01632 960123. Door code 4821.", false)
 	expect.Equal(t, found, []string{"4821"})
 }
+
+func TestAKnownAddress(t *testing.T) {
+	for _, c := range []struct{ address, text, want string }{
+		{"88 The Meadows, GU2 7XH", "At 88, the meadows by the green", "At [removed] by the green"},
+		{"88, The Meadows Guildford", "88 The Meadows, not 188 The Meadows", "[removed], not 188 The Meadows"},
+		{"Flat 2, 22 Kingsway", "Flat 2 is at 22 Kingsway", "Flat 2 is at [removed]"},
+		{"Dunroamin, Mill Lane", "Dunroamin is off Mill Lane", "[removed] is off Mill Lane"},
+		{"Rose Cottage, Shere", "'Rose Cottage' in Shere", "[removed] in Shere"},
+		{"Guildford, Surrey", "In Guildford. Ring the bell", "In Guildford. Ring the bell"},
+		{"22 Kingsway", "Room 22\nKingsway is near", "Room 22\nKingsway is near"},
+	} {
+		got, _ := Hide(c.text, true, Known{Address: c.address, DoorNotes: "bell"})
+		expect.Equal(t, got, c.want)
+	}
+	expect.Equal(t, MayNumberHouse("We are at 22b Kingsway"), true)
+	expect.Equal(t, MayNumberHouse("Built in 1930. Only 5 Minutes away"), false)
+}
+
+func TestTheAddressInATitle(t *testing.T) {
+	for title, want := range map[string]string{
+		"Loft at 8 Sample Street West": "8 Sample Street West",
+		"Flat 1 Invented Court":        "Flat 1 Invented Court",
+		"Room in Flat 2, 14 Mill Lane": "Flat 2, 14 Mill Lane",
+		"Double room (41 Beech Grove)": "41 Beech Grove",
+		"Room near 10 Sample Street":   "",
+		"Loft, ring 07700 900123":      "",
+	} {
+		expect.Equal(t, AddressIn(title), want)
+	}
+}

@@ -182,6 +182,9 @@ type Row struct {
 
 	answered marketplace.Instant // zero unless the row is a later answer to a form than any that has been imported
 
+	// CorrectsImports lets the row replace what any list of its kind wrote, as if that were its own list.
+	CorrectsImports bool
+
 	// Kept names the details that the row would have changed back, such as "phone number".
 	Kept []string
 	// Unsure means that the list may have changed: nothing shows what it said about one of those details before.
@@ -206,7 +209,7 @@ func (m *Memory) Row(v marketplace.View, about marketplace.ID, answered marketpl
 func (r *Row) Wrote(entry marketplace.Ref) bool {
 	run, list := r.m.runOf(entry), r.m.list
 	return run != nil && run.What == list.What &&
-		(run.Name == list.name || run.Layout == list.layout && (!r.m.seen || !r.answered.IsZero()))
+		(r.CorrectsImports || run.Name == list.name || run.Layout == list.layout && (!r.m.seen || !r.answered.IsZero()))
 }
 
 func (r *Row) history(id marketplace.ID) ([]*marketplace.Entry, error) {

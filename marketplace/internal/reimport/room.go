@@ -292,3 +292,22 @@ func WasListedAs(v marketplace.View, room marketplace.ID, outcode, title string)
 	}
 	return false, err
 }
+
+// Titles returns every title that a room has had.
+func Titles(v marketplace.View, room marketplace.ID) (all []string, _ error) {
+	history, err := (&Row{v: v}).history(room)
+	if err != nil {
+		return nil, err
+	}
+	for _, e := range history {
+		if listedFacts(e) == nil {
+			continue
+		}
+		text, err := v.Text(e.Ref)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, text[marketplace.FieldTitle])
+	}
+	return all, nil
+}

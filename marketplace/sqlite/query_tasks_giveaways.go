@@ -1,0 +1,67 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/internal/feature/giveaway"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/taskrows"
+)
+
+// mostCompared limits the listings that Home always compares with their addresses, because decrypting is slow.
+const mostCompared = 100
+
+// listingWords is a listing's public text, and where its private details are.
+type listingWords struct {
+	room, home   marketplace.ID
+	isHome       bool
+	text, sealed string
+}
+
+// readGiveaways reads the listings that the user can edit, and whose words give away the home.
+func (a *asking) readGiveaways(ctx context.Context, rows *taskrows.Rows) error {
+	listings, err := a.editableListings(ctx)
+	if err != nil {
+		return err
+	}
+	for i, l := range listings {
+		var known giveaway.Known
+		if l.isHome && (i < mostCompared || giveaway.MayNumberHouse(l.text)) {
+			known, err = a.knownOfHome(ctx, l)
+			if err != nil {
+				return err
+			}
+		}
+		if _, found := giveaway.Hide(l.text, l.isHome, known); found != nil {
+			rows.Giveaways = append(rows.Giveaways, l.room)
+		}
+	}
+	return nil
+}
+
+// editableListings puts the user's own rooms first, then other homes. The oldest come first, so that a new room ends no task.
+func (a *asking) editableListings(ctx context.Context) (all []listingWords, _ error) {
+	const query = `SELECT r.id, r.home, r.supply = ?3, group_concat(t.value, char(10)), r.sealed
+		FROM room r CROSS JOIN text t ON t.entry = r.text_entry
+		WHERE r.room IN (SELECT room FROM room WHERE host = ?1
+			UNION ALL SELECT room FROM room WHERE host_org IN (SELECT value FROM json_each(?2)) AND host IS NULL)
+		AND r.state <> {room: retired} GROUP BY r.room ORDER BY r.host IS NULL, r.supply <> ?3, r.room`
+	err := a.each(ctx, query, []any{a.me.Person, list(a.affairs(ctx).Orgs), marketplace.SupplyHome}, func(scan scanner) error {
+		var l listingWords
+		if err := scan(&l.room, &l.home, &l.isHome, &l.text, &l.sealed); err != nil {
+			return err
+		}
+		all = append(all, l)
+		return nil
+	})
+	return all, err
+}
+
+func (a *asking) knownOfHome(ctx context.Context, l listingWords) (giveaway.Known, error) {
+	fields, err := a.listingFields(ctx, l.sealed)
+	if err != nil {
+		return giveaway.Known{}, err
+	}
+	address, err := a.addressOf(ctx, l.home)
+	return giveaway.Known{Address: address, DoorNotes: fields[marketplace.FieldDoorNotes]}, err
+}

@@ -32,9 +32,41 @@ func (c EditPersonal) Decide(v View) ([]Draft, error) {
 	return ChangeArrival{Arrival: a.ID, Facts: a.Facts.Unsealed(opened), Personal: &next}.Decide(v)
 }
 
-// RemoveTaxi returns the command that removes the details of an arrival's taxi.
+// RemoveTaxi returns the command that removes the details of an arrival's taxi, or of whoever else was to meet them.
 func RemoveTaxi(arrival ID) Command {
-	return EditPersonal{arrival, func(p *Personal) { p.Taxi, p.TaxiPhone, p.TaxiFare = "", "", "" }}
+	return EditPersonal{arrival, func(p *Personal) { p.SetPickup(Personal{}) }}
+}
+
+// SetPickup replaces the taxi, and whoever else was to meet them, with those in from.
+func (p *Personal) SetPickup(from Personal) {
+	p.Taxi, p.TaxiPhone, p.TaxiFare = from.Taxi, from.TaxiPhone, from.TaxiFare
+	p.MetBy, p.MetByPhone = from.MetBy, from.MetByPhone
+}
+
+// MetByNobody is the MetBy of someone who makes their own way from the airport.
+const MetByNobody = "nobody"
+
+// Meeter returns the colleague who will meet them, if there is one. A taxi overrules a colleague, because an earlier
+// version can add the taxi but cannot remove the name.
+func (p *Personal) Meeter() (name, phone string) {
+	if p.MetBy == "" || p.TaxiWords() != "" || p.MakesOwnWay() {
+		return "", ""
+	}
+	return p.MetBy, p.MetByPhone
+}
+
+// MakesOwnWay reports whether a lead has recorded that nobody needs to meet them.
+func (p *Personal) MakesOwnWay() bool {
+	return p.TaxiWords() == "" && strings.EqualFold(p.MetBy, MetByNobody)
+}
+
+// MeeterWords returns the name and number of [Personal.Meeter], or says that they make their own way.
+func (p *Personal) MeeterWords() string {
+	if p.MakesOwnWay() {
+		return "Nobody (making their own way)"
+	}
+	name, phone := p.Meeter()
+	return strings.Trim(name+", "+phone, ", ")
 }
 
 // TaxiWords returns the taxi's firm and number, as far as they are known.

@@ -15,8 +15,8 @@ var guestFieldLabels = map[Field]string{
 	FieldHelp: "Help wanted", FieldMotives: "Reasons for coming", FieldWorries: "Worries", FieldCompanions: "Who is coming with you",
 	FieldMatchBy: "What you would like in a volunteer", FieldLetterText: "Text", fieldTick: "Private step", fieldParty: "People travelling",
 	fieldWantsMove: "Asked to move to another room", fieldTaxi: "Taxi firm", fieldTaxiPhone: "Taxi phone number",
-	fieldWomensRoom: "You can have a room for women",
-	fieldTaxiFare:   "Who pays for the taxi", fieldLeavingReason: "Why you left the trust",
+	fieldWomensRoom: "You can have a room for women", fieldMetBy: "Who will meet you", fieldMetByPhone: "Number to call at the airport",
+	fieldTaxiFare: "Who pays for the taxi", fieldLeavingReason: "Why you left the trust",
 	fieldVolunteerWish: "Your wish about a volunteer", fieldMessageWords: "What you wrote in your email", FieldAddress: "Address",
 }
 

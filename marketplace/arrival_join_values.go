@@ -81,6 +81,10 @@ func joinLanguages(own, other []string, choices *differ.Choices) []string {
 func (p Personal) mergedWith(other Personal, choices *differ.Choices) Personal {
 	p.Email = choices.Text("Email", p.Email, other.Email)
 	p.Phone = choices.Text("Phone", p.Phone, other.Phone)
+	if p.MeeterWords()+other.MeeterWords() != "" {
+		p.SetPickup(p.pickupWith(other, choices))
+		other.SetPickup(p)
+	}
 	if conflict(p.Taxi, other.Taxi) { // one firm must not get the other's number
 		taxi := differ.Pick(choices, "Taxi", &p, &other, (*Personal).TaxiWords)
 		p.Taxi, p.TaxiPhone = taxi.Taxi, taxi.TaxiPhone
@@ -92,6 +96,18 @@ func (p Personal) mergedWith(other Personal, choices *differ.Choices) Personal {
 	p.Wish = choices.Text("Wish about a volunteer", p.Wish, other.Wish)
 	p.WomensRoom = choices.Text("Can have a room for women", p.WomensRoom, other.WomensRoom)
 	p.Note = notelines.Add(other.Note, p.Note)
+	return p
+}
+
+// pickupWith returns the record whose pickup stays, so that a colleague never gets someone else's number.
+func (p Personal) pickupWith(other Personal, choices *differ.Choices) Personal {
+	words := func(p *Personal) string { return cmp.Or(p.TaxiWords(), p.MeeterWords()) }
+	switch {
+	case conflict(words(&p), words(&other)):
+		return *differ.Pick(choices, "Who will meet them", &p, &other, words)
+	case words(&p) == "":
+		return other
+	}
 	return p
 }
 

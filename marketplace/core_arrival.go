@@ -104,11 +104,15 @@ type Personal struct {
 	Wish            string // about a volunteer; see [Personal.VolunteerWish]
 	TaxiFare        string // who pays, in words for the pack
 	WomensRoom      string // whether they can have a room for women: "yes", "no" or empty
+
+	MetBy, MetByPhone string // see [Personal.Meeter]
 }
 
 const (
 	fieldTaxiFare   Field = 194
 	fieldWomensRoom Field = 227
+	fieldMetBy      Field = 250
+	fieldMetByPhone Field = 251
 )
 
 // personalField ties one text of [Personal] to the sealed field that stores it.
@@ -136,6 +140,8 @@ func (p *Personal) texts() []personalField {
 		{fieldVolunteerWish, "wish about a volunteer", MaxProse, true, &p.Wish},
 		{fieldTaxiFare, "taxi fare", MaxName, true, &p.TaxiFare},
 		{fieldWomensRoom, "answer about rooms for women", MaxName, true, &p.WomensRoom},
+		{fieldMetBy, "name for the pickup", MaxName, true, &p.MetBy},
+		{fieldMetByPhone, "phone number for the pickup", MaxName, true, &p.MetByPhone},
 	}
 }
 

@@ -205,6 +205,7 @@ type packEdits struct {
 	taxi, flight, workplace, home Clock
 	name                          Clock // the guest's
 	numbers                       [TeamPastoral + 1]Clock
+	meeter                        Clock
 }
 
 // note records a change to the arrival. edit is nil if an older version wrote the change.
@@ -217,6 +218,9 @@ func (p *packEdits) note(at Clock, edit *RecordEdited, newWorkplace bool) {
 	}
 	if slices.ContainsFunc(edit.Fields, func(f Field) bool { return f == fieldTaxi || f == fieldTaxiPhone || f == fieldTaxiFare }) {
 		p.taxi = at
+	}
+	if slices.Contains(edit.Fields, fieldMetBy) || slices.Contains(edit.Fields, fieldMetByPhone) {
+		p.meeter = at
 	}
 	if slices.Contains(edit.Fields, FieldFlight) || slices.Contains(edit.Fields, FieldTerminal) {
 		p.flight = at

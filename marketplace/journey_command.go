@@ -249,8 +249,8 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 		fact = &StepTicked{Arrival: a.ID, Undoes: fact.Undoes}
 	}
 	drafts, err := a.sealAnew(v, fact, fields)
-	if c.Edition != "" {
-		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: editionKey + c.Edition, State: StepDone, On: today}})
+	for part := range strings.FieldsSeq(c.Edition) {
+		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: editionKey + part, State: StepDone, On: today}})
 	}
 	if c.Payer != 0 && len(ticks[payerTick(c.Payer)]) == 0 {
 		drafts = append(drafts, Draft{Fact: &StepTicked{Arrival: a.ID, Step: payerTick(c.Payer), State: StepDone, On: today}})

@@ -29,7 +29,8 @@ func (p *planner) editsSince(tick *StepTicked) string {
 	add(was.Pickup == p.told.Pickup && noted(was.Pickup), "the driver’s phone number has changed")
 	add(was.Buddy == p.told.Buddy && noted(was.Buddy), "the buddy’s details have changed")
 	add(p.anyBed(func(b JourneyBed) bool { return b.RentChanged > sent.Instant() }), "the rent has changed")
-	add(edited.taxi > sent && p.told.Pickup.IsZero(), "the taxi details have changed")
+	add(edited.meeter > sent && p.told.Pickup.IsZero(), "the details of who will meet them have changed")
+	add(edited.taxi > max(sent, edited.meeter) && p.told.Pickup.IsZero(), "the taxi details have changed")
 	add(edited.flight > sent, "the flight number or terminal has changed")
 	add(edited.name > sent, "their name has been corrected")
 	add(p.renamed > sent, "the name of their host, driver or a contact has been corrected")
@@ -83,7 +84,7 @@ func (j *Journey) edition() string {
 	}
 	edited, noted := j.plan.arrival.journey.edited, Instant(0)
 	if !j.told.Pickup.IsZero() {
-		edited.taxi = 0
+		edited.taxi, edited.meeter = 0, 0
 	}
 	for _, h := range j.pairings {
 		if h.Pairing == j.told.Pickup || h.Pairing == j.told.Buddy {
@@ -95,17 +96,26 @@ func (j *Journey) edition() string {
 	}
 	clocks := fmt.Appendf(nil, "%d %d %d %d %d %d", noted, edited.taxi, edited.flight, edited.workplace, edited.home, edited.numbers)
 	clocks = fmt.Appendf(clocks, " %d %d", edited.name, j.renamed)
-	return fmt.Sprintf("%08x", crc32.ChecksumIEEE(clocks))
+	edition := fmt.Sprintf("%08x", crc32.ChecksumIEEE(clocks))
+	if edited.meeter == 0 {
+		return edition
+	}
+	// Each word gets a tick, and 0.8.0 only reads the last.
+	return fmt.Sprintf("%08x %s", crc32.ChecksumIEEE(fmt.Appendf(nil, "%d", edited.meeter)), edition)
 }
 
 // missedEdits reports whether the last pack was sent from a computer that had not heard of an earlier edit.
 func (p *planner) missedEdits() bool {
+	var sent []string
 	for _, t := range slices.Backward(p.log.ticks) {
-		if sent, ok := strings.CutPrefix(t.fact.Step, editionKey); ok || t.fact.Step == StepPack {
-			return ok && sent != p.edition()
+		if t.fact.Step == StepPack {
+			break
+		}
+		if part, ok := strings.CutPrefix(t.fact.Step, editionKey); ok {
+			sent = slices.Insert(sent, 0, part)
 		}
 	}
-	return false
+	return sent != nil && !strings.HasSuffix(strings.Join(sent, " "), p.edition())
 }
 
 // IsDetails reports whether the note changes the pairing's sealed details. For a pickup, they are the driver's number.

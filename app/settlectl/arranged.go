@@ -9,16 +9,18 @@ import (
 
 // arrangedCmd records an arrangement made outside Settle.
 type arrangedCmd struct {
-	Arrival   string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
-	What      string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
-	From      marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
-	To        marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
-	Address   string           `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
-	Taxi      *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
-	TaxiPhone *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
-	TaxiFare  *string          `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
-	Undo      bool             `help:"Remove the record of this arrangement, including any taxi details."`
-	Only      string           `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
+	Arrival    string           `arg:"" help:"The ID of the arrival. You can enter just the first 6 characters."`
+	What       string           `arg:"" enum:"bed,pickup,dates" help:"What has been arranged: bed, pickup or dates. Use dates to confirm that the booking dates are correct, even though they do not match the flight."`
+	From       marketplace.Date `placeholder:"DATE" help:"The first night of the stay. Default: the first night needed."`
+	To         marketplace.Date `placeholder:"DATE" help:"The leaving date. Default: the day after the last night needed."`
+	Address    string           `placeholder:"TEXT" help:"For a bed, its address and any phone number. This is encrypted, and is shown in the arrival pack."`
+	Taxi       *string          `placeholder:"TEXT" help:"For a pickup, the name of the taxi firm. This is encrypted, and is shown in the arrival pack."`
+	TaxiPhone  *string          `placeholder:"TEXT" help:"For a pickup, the taxi's phone number."`
+	TaxiFare   *string          `placeholder:"TEXT" help:"For a pickup, who pays for the taxi, such as 'The trust'."`
+	MetBy      string           `placeholder:"NAME" help:"For a pickup, the colleague who will meet them, or 'nobody' if they will make their own way. This is encrypted, and is shown in the arrival pack."`
+	MetByPhone string           `placeholder:"TEXT" help:"With --met-by, the colleague's phone number."`
+	Undo       bool             `help:"Remove the record of this arrangement, including who was to meet them."`
+	Only       string           `placeholder:"ID" help:"With --undo, remove only the arrangement whose ID a task gives."`
 }
 
 var arrangedWords = map[marketplace.GapKind]string{marketplace.GapBed: "bed", marketplace.GapPickup: "pickup", marketplace.GapAstray: "dates"}
@@ -59,6 +61,12 @@ func (c *arrangedCmd) Run(e *env) error {
 	if taxi && (gap != marketplace.GapPickup || c.Undo) {
 		return usageError{errors.New("use --taxi, --taxi-phone and --taxi-fare only when you record a pickup")}
 	}
+	if c.MetBy != "" && (gap != marketplace.GapPickup || c.Undo || taxi) {
+		return usageError{errors.New("use --met-by only when you record a pickup without a taxi")}
+	}
+	if c.MetByPhone != "" && c.MetBy == "" {
+		return usageError{errors.New("--met-by-phone needs --met-by")}
+	}
 	if c.Address != "" && (gap != marketplace.GapBed || c.Undo) {
 		return usageError{errors.New("use --address only when you record a bed")}
 	}
@@ -75,8 +83,8 @@ func (c *arrangedCmd) Run(e *env) error {
 			}
 			command = marketplace.Unarrange{Arrival: id, Gap: gap, Said: said}
 		}
-		if taxi {
-			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.EditPersonal{Arrival: id, Edit: c.setTaxi}}}
+		if taxi || c.MetBy != "" {
+			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.EditPersonal{Arrival: id, Edit: c.setPickup}}}
 		} else if c.Undo && gap == marketplace.GapPickup {
 			command = marketplace.Batch{Commands: []marketplace.Command{command, marketplace.RemoveTaxi(id)}}
 		}
@@ -90,7 +98,12 @@ func (c *arrangedCmd) Run(e *env) error {
 	})
 }
 
-func (c *arrangedCmd) setTaxi(p *marketplace.Personal) {
+func (c *arrangedCmd) setPickup(p *marketplace.Personal) {
+	if c.MetBy != "" {
+		p.SetPickup(marketplace.Personal{MetBy: c.MetBy, MetByPhone: c.MetByPhone})
+		return
+	}
+	p.MetBy, p.MetByPhone = "", ""
 	if c.Taxi != nil {
 		p.Taxi = *c.Taxi
 	}

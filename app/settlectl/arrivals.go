@@ -190,6 +190,8 @@ type arrivalDetailOut struct {
 	Wish      string       `json:"volunteer_wish,omitempty"`
 	ToTravel  []string     `json:"needed_to_travel,omitempty"`
 
+	MetBy      string       `json:"met_by,omitempty"`
+	MetByPhone string       `json:"met_by_phone,omitempty"`
 	WomensRoom string       `json:"womens_room,omitempty"`
 	InUK       bool         `json:"already_in_uk,omitempty"`
 	History    []historyOut `json:"history"`
@@ -198,6 +200,7 @@ type arrivalDetailOut struct {
 // Run shows it.
 func (c *arrivalCmd) Run(e *env) error {
 	if c.Email != nil {
+		*c.Email = marketplace.BareEmail(*c.Email)
 		if _, err := marketplace.CheckEmail(*c.Email); err != nil {
 			return err
 		}
@@ -265,6 +268,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 	out := arrivalDetailOut{
 		arrivalOut: arrivalRow(&d.ArrivalRow), Given: d.Given, Family: d.Family, Email: d.Email, Phone: d.Phone, Flight: d.Flight, Terminal: d.Terminal, Note: d.Note,
 		Languages: list(d.Languages), Bookings: []bookingOut{}, Pairings: []pairingOut{},
+		MetBy: known(d.Personal.MeeterWords() != "", d.Personal.MetBy), MetByPhone: known(d.Personal.MeeterWords() != "", d.Personal.MetByPhone),
 		Taxi: d.Personal.Taxi, TaxiPhone: d.Personal.TaxiPhone, TaxiFare: d.Personal.TaxiFare, Wish: d.Personal.VolunteerWish(),
 		WomensRoom: d.Personal.WomensRoom, History: historyOf(changes), InUK: starters[id].InUK,
 	}
@@ -297,7 +301,7 @@ func (e *env) showArrival(s *sqlite.Store, id marketplace.ID) error {
 			"Waiting to move to", ref.OrganisationName(d.MovingTo), "Workplace", ref.SiteName(d.Site), "Staff group", ref.StaffGroupLabel(d.Group),
 			"Route", d.Route.Label(), comes, when, "Airport", d.Airport, "Flight", d.Flight, "Terminal", d.Terminal, "Nights needed", nightsNeeded(d.Nights),
 			"Needs", strings.Join(d.Needs.Labels(), ", "), "Bed", bedWords(&d.ArrivalRow), "Email", d.Email, "Phone", d.Phone, "Other needs", d.Note,
-			"Taxi", d.Personal.TaxiWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom)
+			"Taxi", d.Personal.TaxiWords(), "Met by", d.Personal.MeeterWords(), "Wish about a volunteer", out.Wish, "Room for women", out.WomensRoom)
 		for _, said := range out.Arranged {
 			p.f("%s.\n", said)
 		}

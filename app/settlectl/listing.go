@@ -110,6 +110,7 @@ func (*listingAddCmd) Help() string { return listingPrivacy }
 
 // Run lists it.
 func (c *listingAddCmd) Run(e *env) error {
+	c.Email = marketplace.BareEmail(c.Email)
 	if _, err := marketplace.CheckEmail(c.Email); err != nil {
 		return err
 	}

@@ -146,6 +146,7 @@ func (d Details) validate() error {
 func (d Details) endsInTime() bool { return d.LastDay > d.Date && d.LastDay <= d.Date+maxEventDays }
 
 func (it Item) draft(org string) marketplace.Draft {
+	it.Email = marketplace.BareEmail(it.Email)
 	var lines []string
 	for _, f := range it.texts() {
 		lines = append(lines, *f.value)

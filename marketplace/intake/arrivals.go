@@ -255,7 +255,7 @@ func (r *arrivalReader) personal(ref string) marketplace.Personal {
 
 func (r *reader) email() string {
 	if said := r.answer("email"); said != "anonymous" { // which Microsoft Forms writes if nobody is signed in
-		return strings.TrimPrefix(r.orLinkedEmail(said), "mailto:")
+		return strings.TrimPrefix(marketplace.BareEmail(r.orLinkedEmail(said)), "mailto:")
 	}
 	return ""
 }

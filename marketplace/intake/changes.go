@@ -43,7 +43,7 @@ func (w watched) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		}
 		if err == nil && len(drafts) == 0 && c.Stay.Stay.IsZero() && w.row.about.IsZero() {
 			w.row.remark = "This guest is already booked with another room or leaving date. " +
-				"If the list is right, open the booking and select “More”, then “Move to another room” or “Propose a change”."
+				"If the list is right, open the booking and select “Change or extend”, or “More” and then “Move to another room”."
 		}
 		return drafts, err
 	}
@@ -259,6 +259,8 @@ func (c *Change) person(was, is *marketplace.Personal) {
 	c.text("taxi firm", was.Taxi, is.Taxi)
 	c.text("taxi’s phone number", was.TaxiPhone, is.TaxiPhone)
 	c.text("payer of the taxi", was.TaxiFare, is.TaxiFare)
+	c.text("name for the pickup", was.MetBy, is.MetBy)
+	c.text("phone number for the pickup", was.MetByPhone, is.MetByPhone)
 	c.text("wish about a volunteer", was.Wish, is.Wish)
 	c.text("answer about rooms for women", was.WomensRoom, is.WomensRoom)
 	c.text("reference", was.Reference, is.Reference)

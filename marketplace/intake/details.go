@@ -30,6 +30,8 @@ var detailColumns = []Column{
 		"who pays rent", "rent paid by", "accommodation paid by", "who pays for accommodation",
 	}, false},
 	{"womens_room", "Can have a room for women", nil, false},
+	{"meeter", "Colleague who will meet them", nil, false},
+	{"meeter_phone", "Phone of the colleague who will meet them", nil, false},
 }
 
 // firmAndPhone matches "Wey Cars (tel. 01632 960123)". A firm has no long number, so a cell with 2 numbers stays whole.
@@ -60,6 +62,7 @@ func (r *arrivalReader) details(p *marketplace.Personal) {
 	}
 	p.Taxi, p.TaxiPhone, p.Wish = stated("taxi"), written.Telephone(stated("taxi_phone")), cmp.Or(stated("volunteer_wish"), r.wishInPreference())
 	p.TaxiFare = stated("taxi_fare")
+	p.MetBy, p.MetByPhone = stated("meeter"), written.Telephone(stated("meeter_phone"))
 	p.WomensRoom = womensRoomIn(r.answer("womens_room"))
 	if parts := firmAndPhone.FindStringSubmatch(p.Taxi); parts != nil && p.TaxiPhone == "" {
 		p.Taxi, p.TaxiPhone = parts[1], parts[2]

@@ -233,15 +233,11 @@ func (r *reader) fullName() string {
 	return strings.TrimSpace(given + " " + family)
 }
 
-// memberEmail also reads an address as Outlook copies it: "Nora Field <nora@example.org>".
 func (r *reader) memberEmail() string {
 	if sender := r.spareSender(); sender != "" && r.read.all[AskSender] == "yes" {
 		return sender
 	}
 	email := strings.TrimRight(r.email(), "; ")
-	if i := strings.LastIndex(email, "<"); i >= 0 && strings.HasSuffix(email, ">") {
-		return email[i+1 : len(email)-1]
-	}
 	if isPlaceholder(email) || saysNothing(email) {
 		return ""
 	}

@@ -68,11 +68,14 @@ func ReadGaps(ctx context.Context, from Source, arrival marketplace.ID, phone st
 		return Member{}, err
 	}
 	p.Phone = phone
-	return Member{p, p.gaps()}, nil
+	return p.WithGaps(), nil
 }
 
+// WithGaps returns the pack as a [Folder] saves it.
+func (p *Pack) WithGaps() Member { return Member{p, p.gaps()} }
+
 func (c *Cohort) add(p *Pack) {
-	member := Member{p, p.gaps()}
+	member := p.WithGaps()
 	for _, m := range p.Missing() {
 		if m.Shared && !slices.Contains(c.Shared, m) {
 			c.Shared = append(c.Shared, m)

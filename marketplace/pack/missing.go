@@ -71,6 +71,8 @@ func (p *Pack) missingTravel() (all missingList) {
 			"taxi_phone", "Taxi’s phone number", "The taxi firm has no phone number. Add the number to this person’s details.")
 		all.add(driver != nil && driver.State == marketplace.PairingAccepted && driver.VolunteerPhone == "",
 			"driver_phone", "Driver’s phone number", "The driver has not given a phone number yet.")
+		meeter, phone := p.meeter()
+		all.add(meeter != "" && phone == "", "driver_phone", "Driver’s phone number", "There is no phone number for "+meeter+", who will meet them.")
 	}
 	all.add(!p.hasNumber(), "phone", "Contact number for delays", "There is no number for them to call if they are delayed. "+
 		"Enter your phone number, or add a number for your trust to the pack text.")
@@ -84,7 +86,7 @@ func (p *Pack) missingBeds() (all missingList) {
 	for _, s := range p.stays {
 		all.add(p.address(&s) == "", "address", "Address", "The address of “"+s.RoomTitle+"” is not available on this "+
 			"computer. Ask the host for the address and add it to this pack.")
-		all.add(s.inHome() && s.room.Facts.Household.Adults == 0 && s.room.Household.Residents == "", "household", "Household", "The listing for “"+s.RoomTitle+"” does not say who lives there. Ask the host to add this.")
+		all.add(s.lacksHousehold(), "household", "Household", "The listing for “"+s.RoomTitle+"” does not say who lives there. Ask the host to add this.")
 		all.add(!s.pay.Recorded(), "payer", "Who pays", "Nobody has recorded who pays the rent for “"+s.RoomTitle+
 			"”. Record this on the booking, or set who usually pays at your trust.")
 		all.add(s.pay.WhenIsOpen(), "payment_time", "When to pay", "Nobody has recorded when the guest needs to pay the "+
@@ -135,8 +137,7 @@ func (p *Pack) missingRights() (all missingList) {
 
 func (p *Pack) missingText() (all missingList) {
 	all.addShared(!slices.ContainsFunc(p.Facts.SpeakUp, func(g marketplace.Guardian) bool { return g.Phone != "" }), "guardian", "Guardian’s phone number",
-		"There is no phone number for your Freedom to Speak Up guardian. "+
-			"The guardian or your Settle registrar (who manages access) can add it on the Speak up page.")
+		"There is no phone number for your Freedom to Speak Up guardian. "+p.whoAddsGuardian())
 	all.addShared(p.written("visa") == nil, "visa_text", "Text about visas", "The pack does not say whether speaking up "+
 		"affects a visa. Your trust can add this to the pack text.")
 	all.addShared(!slices.Equal(p.contacts, p.forPDF().contacts), "directory_text", "Directory text",
@@ -151,4 +152,11 @@ func (p *Pack) missingText() (all missingList) {
 	all.addShared(!translated && p.language() != marketplace.English, "language", "Translation",
 		"There is no pack text in "+p.ref.LanguageNames(p.Language)+" yet, so the whole pack is in English.")
 	return all
+}
+
+func (p *Pack) whoAddsGuardian() string {
+	if p.me.Roles.Has(marketplace.RoleRegistrar) {
+		return "Add the guardian on the Scheme details page, or their number on the Speak up page."
+	}
+	return "The guardian or your Settle registrar (who manages access) can add it on the Speak up page."
 }

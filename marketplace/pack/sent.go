@@ -128,10 +128,10 @@ func (p *Pack) SamePlans(other *Pack) bool {
 }
 
 // details returns the texts that put a pack out of date if they change.
-func (p *Pack) details() [10]string {
+func (p *Pack) details() [11]string {
 	team := &p.Journey.Team
 	return [...]string{
 		p.driverNumber(), p.taxi(), p.Arrival.Flight, p.Arrival.Terminal, p.Arrival.Site, p.leadPhone, team[marketplace.TeamLead].Contact,
-		team[marketplace.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"),
+		team[marketplace.TeamPastoral].Contact, p.writtenNumbers(topicOutOfHours), p.writtenNumbers("phone"), p.Arrival.Personal.MeeterWords(),
 	}
 }

@@ -20,3 +20,26 @@ func (p *Pack) WithCautions() (all []marketplace.ID) {
 func (p *Pack) LacksSafetyDates() bool {
 	return slices.ContainsFunc(p.stays, func(s stay) bool { return s.room.Facts.Lacks().SafetyDates })
 }
+
+func (s *stay) lacksHousehold() bool {
+	return s.inHome() && s.room.Facts.Household.Adults == 0 && s.room.Household.Residents == ""
+}
+
+// StayLacking returns the first booking that the code of something missing is about, or zero. It also returns the room,
+// if the user can edit its listing.
+func (p *Pack) StayLacking(code string) (booking, ownRoom marketplace.ID) {
+	for _, s := range p.stays {
+		lacks := map[string]bool{
+			"address": p.address(&s) == "", "household": s.lacksHousehold(), "housing_rights": s.rightsUnknown(),
+			"payer": !s.pay.Recorded(), "payment_time": s.pay.WhenIsOpen(), "safety_dates": s.room.Facts.Lacks().SafetyDates,
+		}
+		if !lacks[code] {
+			continue
+		}
+		if s.room.Mine {
+			ownRoom = s.Room
+		}
+		return s.Booking, ownRoom
+	}
+	return booking, ownRoom
+}

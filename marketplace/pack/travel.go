@@ -8,14 +8,25 @@ import (
 	"settle.example/settle/marketplace/report"
 )
 
+const askForNumber = "We do not have their phone number yet. Ask your recruitment lead for it before you fly."
+
+// meeter returns the colleague who is meeting this landing, unless a volunteer is.
+func (p *Pack) meeter() (name, phone string) {
+	if !p.Arrival.PickupArranged || p.acceptedPickup() != nil {
+		return "", ""
+	}
+	return p.Arrival.Personal.Meeter()
+}
+
 func (d *document) whoMeetsYou() {
 	a := &d.Arrival
 	panel := report.Section{Tone: report.Green}
+	meeter, phone := d.meeter()
 	switch driver := d.acceptedPickup(); {
 	case !d.flies():
 		d.answer(panel, "We are expecting you on", d.weekday(a.At.Date()))
 		if a.PickupArranged {
-			d.say(d.taxi())
+			d.say(d.taxi(), labelled("Meeting you: ", join(", ", meeter, phone)))
 		} else {
 			d.unconfirmedTaxi()
 		}
@@ -27,8 +38,16 @@ func (d *document) whoMeetsYou() {
 		panel.Calls = callTo(firstName(driver.Volunteer, "your driver"), driver.VolunteerPhone)
 		d.landing(panel, meets)
 		if driver.VolunteerPhone == "" {
-			d.say("We do not have their phone number yet. Ask your recruitment lead for it before you fly.")
+			d.say(askForNumber)
 		}
+	case meeter != "":
+		panel.Calls = callTo(meeter, phone)
+		d.landing(panel, meeter+" will meet you")
+		if phone == "" {
+			d.say(askForNumber)
+		}
+	case a.Personal.MakesOwnWay():
+		d.landing(panel, "You are making your own way", "We are not sending anyone to meet you. If you need a lift, tell us before you fly.")
 	case a.Personal.TaxiWords() != "":
 		firm := labelled("Taxi firm: ", a.Personal.Taxi)
 		if a.Personal.TaxiPhone != "" {
@@ -81,7 +100,8 @@ func (p *Pack) driverNumber() string {
 	if driver := p.acceptedPickup(); driver != nil {
 		return labelled("Phone: ", driver.VolunteerPhone)
 	}
-	return ""
+	_, phone := p.meeter()
+	return labelled("Phone: ", phone)
 }
 
 func (p *Pack) airportName() string {
@@ -91,7 +111,7 @@ func (p *Pack) airportName() string {
 
 // atTheAirport is safety advice, so it is never folded.
 func (d *document) atTheAirport() {
-	if d.acceptedPickup() != nil {
+	if meeter, _ := d.meeter(); meeter != "" || d.acceptedPickup() != nil {
 		d.card("At the airport", "")
 		d.topicText("meeting")
 		d.topic("nobody_there")

@@ -59,6 +59,9 @@ func (p *Pack) replacedPlans(was, is marketplace.Told) (text string) {
 	default:
 		text = join(" ", text, "Do not wait for the driver who was named in your last pack.")
 	}
+	if meeter, _ := p.meeter(); meeter != "" {
+		text = join(" ", text, meeter+" will meet you at the airport.")
+	}
 	return text
 }
 

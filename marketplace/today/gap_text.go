@@ -331,9 +331,13 @@ func (r *reader) describePickupGap(t *text, a *marketplace.ArrivalRow, g marketp
 }
 
 func phoneTheTaxi(a *marketplace.ArrivalRow) string {
-	firm := cmp.Or(a.Personal.Taxi, "the taxi firm, or whoever is collecting them,")
-	if a.Personal.TaxiPhone != "" {
-		firm += " on " + a.Personal.TaxiPhone
+	if a.Personal.MakesOwnWay() {
+		return "Check that they can still make their own way. Then mark the pickup as arranged."
+	}
+	name, phone := a.Personal.Meeter()
+	firm := cmp.Or(name, a.Personal.Taxi, "the taxi firm, or whoever is collecting them,")
+	if number := cmp.Or(phone, a.Personal.TaxiPhone); number != "" {
+		firm += " on " + number
 	}
 	return "Phone " + firm + " with the new flight. Then mark the pickup as arranged."
 }

@@ -76,6 +76,7 @@ func TestADetailAddedOrChangedAfterSendingPutsThePackOutOfDate(t *testing.T) {
 		"driver’s number in the same second": {nil, func(w *world) {
 			sure(w.store.Do(w.t.Context(), m.GivePhone{Pairing: w.pickup, Phone: "07700 900124"}))
 		}, driver, true},
+		"a colleague meets them": {byTaxi, personal(func(p *m.Personal) { p.SetPickup(m.Personal{MetBy: "Nora Field", MetByPhone: "01632 960100"}) }), "the details of who will meet them have changed", true},
 		"taxi’s number added":    {byTaxi, personal(func(p *m.Personal) { p.TaxiPhone = "01632 960100" }), "the taxi details have changed", true},
 		"name corrected":         {nil, personal(func(p *m.Personal) { p.Family = "Cruze" }), "their name has been corrected", true},
 		"terminal changed":       {nil, personal(func(p *m.Personal) { p.Terminal = "2" }), "the flight number or terminal has changed", true},

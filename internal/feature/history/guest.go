@@ -133,6 +133,9 @@ func changedDetails(was, is map[marketplace.Field]string) []string {
 	if old.TaxiWords() != now.TaxiWords() || old.TaxiFare != now.TaxiFare {
 		names = append(names, "taxi details")
 	}
+	if old.MeeterWords() != now.MeeterWords() {
+		names = append(names, "details of who will meet them")
+	}
 	if old.Wish != now.Wish || old.WomensRoom != now.WomensRoom {
 		names = append(names, "preferences for a room or volunteer")
 	}

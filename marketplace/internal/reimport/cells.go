@@ -19,6 +19,7 @@ var labels = map[string]string{
 	"MinNights": "minimum stay", "MaxNights": "maximum stay", "HouseRules": "house rules", "Outcodes": "areas",
 	"Capacity": "number of people", "From": "first day", "Until": "last day",
 	"Taxi": "taxi firm", "TaxiPhone": "taxi phone number", "Wish": "wish about a volunteer", "LastDay": "last day",
+	"MetBy": "name for the pickup", "MetByPhone": "phone number for the pickup",
 	"TaxiFare": "payer of the taxi", "WomensRoom": "answer about rooms for women", "Residents": "household",
 }
 

@@ -183,6 +183,20 @@ var (
 		"task": func(p *placing) string {
 			return p.clicks(ui.ToID(ui.PageArrival, p.guest), "Propose new dates", "Send to host", "Continue anyway")
 		},
+		"booking page": func(p *placing) string {
+			p.open(ui.ToID(ui.PageBooking, p.booking), fyne.NewSize(1280, 800))
+			p.press("Change or extend")
+			p.until("the window is idle", func() bool { return !p.work.Busy() })
+			form := p.window.Canvas().Overlays().Top()
+			dates := uitest.All[*xwidget.DateRangeField](form)[0]
+			dates.SetValue(laterNights.From.Time(), laterNights.To.Time())
+			dates.OnRange(laterNights.From.Time(), laterNights.To.Time())
+			p.until("the window is idle", func() bool { return !p.work.Busy() })
+			said := textsIn(form)
+			p.press("Save change")
+			p.until("the window is idle", func() bool { return !p.work.Busy() })
+			return said
+		},
 	}
 	toAsk = routes{
 		"pair ask": func(p *placing) string {
@@ -198,7 +212,7 @@ var (
 	toAgree = routes{
 		"book change": func(p *placing) string { return p.settlectl("book", "change", p.booking.String(), "--agree") },
 		"booking page": func(p *placing) string {
-			return p.clicks(ui.ToID(ui.PageBooking, p.booking), "Accept change", "Accept change")
+			return p.clicks(ui.ToID(ui.PageBooking, p.booking), "The host said yes", "The host said yes")
 		},
 		"Requests": func(p *placing) string { return p.clicks(ui.HostsAnswers(), "They said yes") },
 	}

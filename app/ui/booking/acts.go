@@ -30,7 +30,7 @@ var acts = map[marketplace.BookingAction]act{
 	marketplace.ActLeft:     {"Record departure", true, (*screen).left},
 	marketplace.ActNoShow:   {"Record no-show", false, (*screen).noShow},
 	marketplace.ActMove:     {"Move to another room", false, (*screen).move},
-	marketplace.ActPropose:  {"Propose a change", false, (*screen).propose},
+	marketplace.ActPropose:  {changeLabel, false, (*screen).change},
 }
 
 // toolbar sorts the actions into those that the booking's state calls for, and those under More.
@@ -83,7 +83,7 @@ func (s *screen) buttons() (all []fyne.CanvasObject) {
 		all = append(all, b)
 	}
 	if len(s.slips()) > 0 {
-		all = append(all, xwidget.NewButton(xwidget.Quiet, correctLabel, s.correct))
+		all = append(all, xwidget.NewButton(xwidget.Quiet, correctLabel, func() { s.correct(s.otherSlips()) }))
 	}
 	return append(all, xwidget.NewMoreButton(t.more...))
 }
@@ -104,8 +104,6 @@ func (s *screen) label(a marketplace.BookingAction) string {
 	switch {
 	case a == marketplace.ActAccept && !s.isHost() && s.hasHost():
 		return "Record acceptance"
-	case a == marketplace.ActPropose && s.changesAlone():
-		return "Change booking"
 	case a == marketplace.ActMove && s.b.moveAgreed:
 		return "Record move"
 	case a == marketplace.ActArrived && s.today() < s.b.Dates.From:
@@ -119,6 +117,8 @@ func (s *screen) isLikely(a marketplace.BookingAction) bool {
 	switch a {
 	case marketplace.ActDecline, marketplace.ActLeft:
 		return true
+	case marketplace.ActPropose:
+		return s.b.State != marketplace.StateAccepted
 	case marketplace.ActWithdraw:
 		return s.b.State == marketplace.StateDraft || s.b.Clearance.Stopped
 	case marketplace.ActNoShow:

@@ -173,31 +173,37 @@ func TestAChangeIsProposedAndRefusedAtItsField(t *testing.T) {
 	d.Do = func(marketplace.Command) (marketplace.Receipt, error) {
 		return marketplace.Receipt{}, marketplace.Errorf(marketplace.NotFree, "The room is taken on some of these nights.").On("dates")
 	}
-	uitest.Press(t, d, "Propose a change")
-	shown := dialog(t, d, "Propose a change")
+	uitest.Press(t, d, "Change or extend")
+	shown := dialog(t, d, "Change or extend")
 	in[*xwidget.DateRangeField](t, shown.Content).SetValue(december.From.Time(), (december.To + 7).Time())
-	in[*xwidget.MoneyField](t, shown.Content).SetPence(9000)
-	say(t, d, "Propose change")
-	want := marketplace.ProposeChange{Booking: id(9), Dates: marketplace.Range{From: december.From, To: december.To + 7}, Week: 9000}
+	say(t, d, "Save change")
+	want := marketplace.CorrectBooking{Booking: id(9), Dates: marketplace.Range{To: december.To + 7}}
 	expect.Equal[any](t, last(t, d), want)
 	uitest.Wants(t, shown.Content, "The room is taken on some of these nights.")
+	what := in[*xwidget.RadioGroup](t, shown.Content)
+	what.SetValue("The rent")
+	what.OnChanged(xwidget.Option{})
 	in[*xwidget.MoneyField](t, shown.Content).SetText("a lot")
-	say(t, d, "Propose change")
+	say(t, d, "Save change")
 	uitest.Wants(t, shown.Content, "Enter an amount in pounds and pence")
 	expect.Len(t, d.Done, 1)
 }
 
-func TestALongerStayWarnsOfAnExpiredCheck(t *testing.T) {
-	b := confirmed(marketplace.SideGuest, december.From)
-	b.detail.CheckedUntil = december.From - 100
-	d, _ := open(t, b)
-	uitest.Press(t, d, "Propose a change")
-	form := dialog(t, d, "Propose a change").Content
-	expect.Lacks(t, uitest.Said(form), "gas check")
-	dates := in[*xwidget.DateRangeField](t, form)
-	dates.SetValue(december.From.Time(), (december.To + 7).Time())
-	dates.OnRange(december.From.Time(), (december.To + 7).Time())
-	uitest.Wants(t, form, "expired on "+b.detail.CheckedUntil.Long())
+func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
+	f := confirmed(marketplace.SideGuest, december.From)
+	f.detail.Fold.Changes = []marketplace.BookingChange{{ID: id(77), Facts: marketplace.ChangeProposed{
+		Booking: id(9), Side: marketplace.SideGuest, Dates: december, Week: 9000, Deadline: at(24, 9, 0),
+	}}}
+	f.detail.Actions = []marketplace.BookingAction{marketplace.ActAgree, marketplace.ActRefuse}
+	d, page := open(t, f)
+	d.SayYes = true
+	uitest.Lacks(t, page, "Accept change", "Decline change")
+	uitest.Press(t, d, "The host said no")
+	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77), ForHost: true})
+	uitest.Press(t, d, "Withdraw change")
+	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77)})
+	uitest.Press(t, d, "The host said yes")
+	uitest.Wants(t, d.Dialogs[0].Content, "recorded as the host’s answer")
 }
 
 func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {

@@ -180,7 +180,7 @@ func (s *screen) askHowItEnds() {
 		dismiss = s.desk.Dialog("When does the stay end?",
 			paragraph("The room is still booked until "+b.Dates.To.Long()+". Settle will only show that "+s.guest()+
 				" needs another bed once you record when they leave. The host will see this."),
-			ui.Verb{Text: "Not now", Kind: xwidget.Quiet}, opens("They have left", s.left), opens("Change leaving date", s.propose))
+			ui.Verb{Text: "Not now", Kind: xwidget.Quiet}, opens("They have left", s.left), opens("Change leaving date", s.change))
 	})
 }
 

@@ -1,9 +1,7 @@
 package booking
 
 import (
-	"errors"
 	"fmt"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -13,7 +11,6 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
-	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 )
 
@@ -62,20 +59,56 @@ func (s *screen) changeCard() fyne.CanvasObject {
 		text += s.rentFrom(c.Facts.Week)
 	}
 	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
-	buttons := xwidget.Flow(look.Space8)
-	if s.can(marketplace.ActAgree) {
-		buttons.Add(xwidget.NewButton(xwidget.Primary, "Accept change", func() { s.agree(c) }))
-	}
-	if s.can(marketplace.ActRefuse) {
-		label := "Decline change"
-		if mine {
-			label = "Withdraw change"
-		}
-		buttons.Add(xwidget.NewButton(xwidget.Secondary, label, func() { s.refuse(c.ID, mine) }))
-	}
-	parts.Add(buttons)
+	parts.Add(s.changeButtons(c))
 	news := who + ": " + listing.Dates(s.stayIf(c.Facts.Dates)) + ", " + c.Facts.Week.Week()
 	return xwidget.NewTitledCard("Proposed change", xwidget.Announced(news, parts), xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline)))
+}
+
+// The buttons with which a lead records the host's answer.
+const (
+	hostSaidYes = "The host said yes"
+	hostSaidNo  = "The host said no"
+)
+
+// answersForHost reports whether the user's answer to a change would be recorded as someone else's.
+func (s *screen) answersForHost(c *marketplace.BookingChange) bool {
+	mayAnswer := s.can(marketplace.ActAgree) || s.b.Side == marketplace.SideHost
+	return c.Facts.Side == marketplace.SideGuest && mayAnswer && s.hasHost() && !s.isHost() && !s.isListedForMe()
+}
+
+func (s *screen) changeButtons(c *marketplace.BookingChange) fyne.CanvasObject {
+	buttons := xwidget.Flow(look.Space8)
+	add := func(applies bool, kind xwidget.ButtonKind, label string, do func()) {
+		if applies {
+			buttons.Add(xwidget.NewButton(kind, label, do))
+		}
+	}
+	mine, forHost, mayRefuse := c.Facts.Side == s.b.Side, s.answersForHost(c), s.can(marketplace.ActRefuse)
+	add(s.can(marketplace.ActAgree), xwidget.Primary, s.acceptance(c).Verb, func() { s.agree(c) })
+	add(mayRefuse && forHost, xwidget.Secondary, hostSaidNo, func() { s.refuseForHost(c.ID) })
+	add(mayRefuse && !forHost && !mine, xwidget.Secondary, "Decline change", func() { s.refuse(c.ID, false) })
+	add(mayRefuse && mine, xwidget.Secondary, "Withdraw change", func() { s.refuse(c.ID, true) })
+	return buttons
+}
+
+// acceptance words the dialog that accepts a change.
+func (s *screen) acceptance(c *marketplace.BookingChange) ui.ActForm {
+	if s.answersForHost(c) {
+		return ui.ActForm{
+			Title: "Has " + s.hostPerson() + " accepted this change?", Verb: hostSaidYes, Cancel: "Go back",
+			Body: "This is recorded as the host’s answer, so only continue if they have told you.", Toast: "The host’s answer has been recorded.",
+		}
+	}
+	return ui.ActForm{Title: "Accept this change?", Verb: "Accept change", Cancel: "Go back", Toast: "You have accepted the change."}
+}
+
+func (s *screen) refuseForHost(change marketplace.ID) {
+	s.desk.Ask(ui.Question{
+		Title: "Has " + s.hostPerson() + " declined this change?", Verb: hostSaidNo, Keep: "Go back",
+		Body: "This is recorded as the host’s answer, so only continue if they have told you. The booking will stay the same.",
+	}, func() {
+		s.desk.Act(marketplace.AnswerChange{Booking: s.b.Booking, Change: change, ForHost: true}, "The host’s answer has been recorded.", nil)
+	})
 }
 
 // rentFrom says when another rent begins, once nights of the stay are over.
@@ -87,30 +120,25 @@ func (s *screen) rentFrom(week marketplace.Pence) string {
 }
 
 func (s *screen) agree(c *marketplace.BookingChange) {
-	if !c.RentFrom.IsZero() {
-		s.agreeRent(c)
-		return
-	}
-	terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
-	body := []fyne.CanvasObject{paragraph(terms + s.rentFrom(c.Facts.Week))}
+	form := s.acceptance(c)
+	form.Content = []fyne.CanvasObject{paragraph(s.termsAfter(c))}
 	for _, warning := range s.b.beforeAgreeing {
-		body = append(body, xwidget.NewText(xwidget.Strong, warning))
+		form.Content = append(form.Content, xwidget.NewText(xwidget.Strong, warning))
 	}
-	ui.ActForm{
-		Title: "Accept this change?", Verb: "Accept change", Cancel: "Not yet", Toast: "You have accepted " +
-			"the change. The booking will be updated automatically when the computer that manages the room’s calendar " +
-			"receives your answer.",
-		Content: body,
-		Command: always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, s.b.beforeAgreeing...)),
-	}.Show(s.desk)
+	if c.RentFrom.IsZero() {
+		form.Toast += " The booking will be updated automatically when the computer that manages the room’s calendar receives the answer."
+	}
+	form.Command = always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, s.b.beforeAgreeing...))
+	form.Show(s.desk)
 }
 
-func (s *screen) agreeRent(c *marketplace.BookingChange) {
+func (s *screen) termsAfter(c *marketplace.BookingChange) string {
+	if c.RentFrom.IsZero() {
+		terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
+		return terms + s.rentFrom(c.Facts.Week)
+	}
 	_, total := s.b.Fold.After(c, s.today()).Counted(s.now())
-	body := fmt.Sprintf("The rent will be %s. The total will be %s.", marketplace.RentFromNight(c.Facts.Week, c.RentFrom), total)
-	s.desk.Ask(ui.Question{Title: "Accept this rent?", Body: body, Verb: "Accept change", Keep: "Not yet"}, func() {
-		s.desk.Act(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, "The rent has been updated.", nil)
-	})
+	return fmt.Sprintf("The rent will be %s. The total will be %s.", marketplace.RentFromNight(c.Facts.Week, c.RentFrom), total)
 }
 
 func (s *screen) refuse(change marketplace.ID, mine bool) {
@@ -128,63 +156,6 @@ func (s *screen) refuse(change marketplace.ID, mine bool) {
 // changesAlone reports whether a change needs nobody else's agreement.
 func (s *screen) changesAlone() bool {
 	return s.b.room.Facts.BelongsTo(s.b.GuestOrg)
-}
-
-// propose asks for new dates or a new rent.
-func (s *screen) propose() {
-	dates, rent := xwidget.NewDateRangeField(nil), xwidget.NewMoneyField("a week")
-	dates.SetNow(s.desk.Now)
-	dates.SetValue(s.b.Dates.From.Time(), s.b.Dates.To.Time())
-	rent.SetPence(int64(s.b.Week))
-	nights, price := xwidget.NewField("Nights", "", dates), xwidget.NewField("Rent", "You can enter a lower rent, or a "+
-		"rent that was previously shown on this room’s listing.", rent)
-	sum := xwidget.NewLiveText(xwidget.Muted, "")
-	warning := xwidget.NewLiveText(xwidget.Strong, "")
-	tell := func() {
-		r, week, ok := s.proposed(dates, rent)
-		unchecked := s.b.ExtensionWarning(r, s.today())
-		sum.Hidden, warning.Hidden = !ok, unchecked == ""
-		warning.SetContent(unchecked)
-		sum.SetContent(fmt.Sprintf("The new total would be %s. The current total is %s.", s.b.Fold.TotalIf(r, week, s.today()), s.b.Total) + s.rentFrom(week))
-	}
-	dates.OnRange = func(time.Time, time.Time) { tell() }
-	rent.OnChanged = func(string) { tell() }
-	tell()
-	q := ui.ActForm{
-		Title: "Propose a change", Verb: "Propose change", Toast: "You have proposed " +
-			"the change. You now need to wait for an answer.",
-		Body:    "The booking will stay the same until the change is accepted.",
-		Content: []fyne.CanvasObject{nights.WithKey("dates"), warning, price.WithKey("rent"), sum},
-		Example: marketplace.ProposeChange{Booking: s.b.Booking, Dates: marketplace.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}},
-		Command: func() marketplace.Command {
-			_, _, err := dates.Value()
-			_, wrong := rent.Pence()
-			fine := nights.Check(err)
-			if !price.Check(wrong) || !fine {
-				return nil
-			}
-			r, week, ok := s.proposed(dates, rent)
-			if !ok {
-				nights.Check(errors.New("Enter both dates.")) //nolint:staticcheck // shown as it is
-				return nil
-			}
-			change := marketplace.ProposeChange{Booking: s.b.Booking, Dates: r, Week: week, OwnRoom: s.changesAlone()}
-			return caution.Shown(change, warning.Content)
-		},
-	}
-	if s.changesAlone() {
-		q.Title, q.Verb, q.Toast = "Change booking", "Save change", "Your change has been saved."
-		q.Body = ownroom.Changes
-	}
-	q.Show(s.desk)
-}
-
-// proposed returns the form's values if they are valid.
-func (s *screen) proposed(dates *xwidget.DateRangeField, rent *xwidget.MoneyField) (r marketplace.Range, week marketplace.Pence, ok bool) {
-	from, to, err := dates.Value()
-	pence, wrong := rent.Pence()
-	r = marketplace.Range{From: ui.DateOf(from), To: ui.DateOf(to)}
-	return r, marketplace.Pence(pence), err == nil && wrong == nil && r.Valid()
 }
 
 // stayIf returns the whole stay if a change of dates is agreed.

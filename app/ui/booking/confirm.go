@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
@@ -21,7 +22,9 @@ func (s *screen) openIfAsked() {
 	s.desk.Replace(ui.ToID(ui.PageBooking, s.id)) // so that Back does not ask again
 	switch _, guest := s.sides(); {
 	case first == "correct" && len(s.slips()) > 0:
-		s.correct()
+		s.correct(s.slips())
+	case first == "payer" && s.b.pay.MayChange:
+		standing.EditWhoPays(s.desk, s.b.pay)
 	case first == "accept" && s.can(marketplace.ActAccept) && !s.b.AwaitsGuest:
 		s.accept()
 	case first == "decline" && s.can(marketplace.ActDecline):
@@ -40,7 +43,7 @@ func (s *screen) openIfAsked() {
 func (s *screen) confirm() {
 	confirm := caution.Shown(marketplace.ConfirmBooking{Booking: s.b.Booking}, s.b.beforeConfirming...)
 	q := ui.ActForm{
-		Title: "Confirm this booking?", Verb: "Confirm", Cancel: "Not yet",
+		Title: "Confirm this booking?", Verb: "Confirm", Cancel: "Go back",
 		Toast:   "The booking for " + s.guest() + " is confirmed.",
 		Content: []fyne.CanvasObject{paragraph("You are booking “" + s.b.RoomTitle + "”.")},
 		Command: always(confirm), Example: confirm,
@@ -51,8 +54,7 @@ func (s *screen) confirm() {
 	q.Content = append(q.Content, s.toAgree())
 	switch {
 	case !s.lacks().Address:
-		q.Content = append(q.Content, xwidget.NewInsetText("After you confirm, you will be able to see the address and create "+
-			"the arrival pack."))
+		q.Content = append(q.Content, xwidget.NewInsetText("After you confirm, the arrival pack will include the address."))
 	case s.b.room.Mine:
 		s.askForAddress(&q, confirm)
 	}

@@ -2,6 +2,7 @@ package booking
 
 import (
 	"context"
+	"errors"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
@@ -11,18 +12,23 @@ import (
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/feature/ownroom"
 	"settle.example/settle/marketplace"
 )
 
-const correctLabel = "Correct this booking"
+const (
+	changeLabel  = "Change or extend"
+	correctLabel = "Correct this booking"
+)
 
-// correctionForm asks what is wrong, and shows the nights and money before and after.
+// correctionForm asks what is wrong or has changed, and shows the nights and money before and after.
 type correctionForm struct {
 	*screen
 	choice          *xwidget.RadioGroup
 	wrong           *xwidget.Field
 	agreed          *xwidget.CheckBox
 	parts           map[string]slipPart // by the label of their slip
+	fields          []*xwidget.Field    // of all the parts
 	inputs, outcome *fyne.Container
 
 	previews  ui.Latest
@@ -30,28 +36,48 @@ type correctionForm struct {
 	unchanged marketplace.CorrectBooking // the last that would have saved nothing
 }
 
-func (s *screen) correct() {
+// change opens at the dates, which are what usually changes.
+func (s *screen) change() {
+	f := s.newCorrection("What do you want to change?", []slip{{datesSlip, (*correctionForm).dates}, {"The rent", (*correctionForm).newRent}})
+	f.choose(datesSlip)
+	longer := marketplace.ProposeChange{Booking: s.b.Booking, Dates: marketplace.Range{From: s.b.Dates.From, To: s.b.Dates.To + 1}}
+	f.open(ui.ActForm{Title: changeLabel, Verb: "Save change", Example: longer})
+}
+
+func (s *screen) correct(slips []slip) {
+	f := s.newCorrection("What is wrong?", slips)
+	if len(slips) < len(s.slips()) {
+		f.wrong.Hint = "For the dates, use “" + changeLabel + "”."
+	}
+	if len(slips) == 1 {
+		f.choose(slips[0].label)
+	}
+	f.open(ui.ActForm{Title: correctLabel, Verb: "Save correction"})
+}
+
+func (s *screen) newCorrection(question string, slips []slip) *correctionForm {
 	f := &correctionForm{screen: s, parts: map[string]slipPart{}, inputs: xwidget.VBox(look.Space16), outcome: xwidget.VBox(look.Space4)}
 	var options []xwidget.Option
-	var fields []*xwidget.Field
-	for _, slip := range s.slips() {
+	for _, slip := range slips {
 		f.parts[slip.label] = slip.build(f)
 		options = append(options, xwidget.Option{Value: slip.label, Label: slip.label})
-		fields = append(fields, f.parts[slip.label].fields...)
+		f.fields = append(f.fields, f.parts[slip.label].fields...)
 	}
 	f.choice = xwidget.NewRadioGroup(options, func(xwidget.Option) { f.chosen() })
-	f.wrong = xwidget.NewField("What is wrong?", "", f.choice)
+	f.wrong = xwidget.NewField(question, "", f.choice)
 	f.agreed = xwidget.NewCheckBox("The host has already agreed to this", func(bool) { f.preview() })
-	if len(options) == 1 {
-		f.choice.SetValue(options[0].Value)
-		f.chosen()
-	}
-	ui.ActForm{
-		Title: correctLabel, Verb: "Save correction", Cancel: "Cancel",
-		Content: []fyne.CanvasObject{f.wrong.WithKey("slip"), f.inputs, f.outcome}, Fields: fields,
-		Command: f.command,
-		Done:    f.saved,
-	}.Show(s.desk)
+	return f
+}
+
+func (f *correctionForm) choose(label string) {
+	f.choice.SetValue(label)
+	f.chosen()
+}
+
+func (f *correctionForm) open(form ui.ActForm) {
+	form.Content, form.Fields = []fyne.CanvasObject{f.wrong.WithKey("slip"), f.inputs, f.outcome}, f.fields
+	form.Cancel, form.Command, form.Done = "Cancel", f.command, f.saved
+	form.Show(f.desk)
 }
 
 // saved says what is still to happen, and opens the booking that has taken this one's place, if there is one.
@@ -62,7 +88,7 @@ func (f *correctionForm) saved(marketplace.Receipt) {
 		if next := d.Fold.Corrected.ReinstatedAs; !next.IsZero() {
 			f.desk.Go(ui.ToID(ui.PageBooking, next))
 		}
-		toast := "Your correction has been saved."
+		toast := "Your change has been saved."
 		if d.HasChange {
 			toast += " The proposed change is waiting for an answer."
 		} else if d.Fold.AwaitsCalendar() {
@@ -76,7 +102,12 @@ func (f *correctionForm) chosen() {
 	part := f.parts[f.choice.Value()]
 	f.agreed.SetChecked(false) // the host agreed to something else
 	f.inputs.Objects = []fyne.CanvasObject{part.content}
-	if part.needsHost && f.b.mayAgree {
+	switch {
+	case !part.needsHost || !f.b.mayAgree:
+	case f.changesAlone():
+		f.agreed.SetChecked(true)
+		f.inputs.Add(paragraph(ownroom.Changes))
+	default:
 		f.inputs.Add(f.agreed)
 	}
 	f.preview()
@@ -96,7 +127,7 @@ func (f *correctionForm) command() marketplace.Command {
 	case f.choice.Value() == "":
 		f.wrong.SetError("Select what is wrong.")
 	case ready && f.unchanged == c:
-		f.wrong.SetError("You have not changed anything. Enter the correct details.")
+		f.wrong.SetError("You have not changed anything. Enter the new details.")
 	case ready:
 		return caution.Shown(c, f.cautions...)
 	}
@@ -115,15 +146,26 @@ func (f *correctionForm) preview() {
 		return &p, err
 	}, func(p *correction.Preview, err error) {
 		f.outcome.Objects, f.cautions = nil, nil
-		if err != nil {
+		switch {
+		case awaitsArrival(err): // the dialog asks whether they moved in
+		case err != nil:
 			f.outcome.Add(xwidget.NewLiveText(xwidget.Strong, marketplace.Sentence(err)))
-		} else if p != nil {
+		case p != nil:
 			f.showOutcome(c, *p)
 		}
 		if dialog := f.desk.Window().Canvas().Overlays().Top(); dialog != nil {
 			dialog.Refresh()
 		}
 	})
+}
+
+func awaitsArrival(err error) bool {
+	refusal, ok := errors.AsType[*marketplace.Error](err)
+	if !ok || refusal.Way == nil {
+		return false
+	}
+	_, ok = refusal.Way.Do.(marketplace.MarkArrived)
+	return ok
 }
 
 func (f *correctionForm) showOutcome(c marketplace.CorrectBooking, p correction.Preview) {

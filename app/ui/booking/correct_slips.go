@@ -28,6 +28,17 @@ type slipPart struct {
 	fill      func(c *marketplace.CorrectBooking, mark bool) (ready bool)
 }
 
+const datesSlip = "The dates"
+
+// otherSlips leaves the dates, which come first, to "Change or extend" while the page has that button.
+func (s *screen) otherSlips() []slip {
+	all := s.slips()
+	if s.can(marketplace.ActPropose) && len(all) > 1 {
+		return all[1:]
+	}
+	return all
+}
+
 // slips returns what this user can correct.
 func (s *screen) slips() (all []slip) {
 	host, guest := s.sides()
@@ -41,7 +52,7 @@ func (s *screen) slips() (all []slip) {
 		notLeft = "It was removed by mistake"
 	}
 	counts := b.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) || b.ArrivedOn != b.LeftOn
-	offer(counts || !b.ArrivedOn.IsZero(), "The dates", (*correctionForm).dates)
+	offer(counts || !b.ArrivedOn.IsZero(), datesSlip, (*correctionForm).dates)
 	offer(counts, "The rent", (*correctionForm).rent)
 	offer(counts && b.pay.MayChange, "Who pays", (*correctionForm).payer)
 	offer(s.can(marketplace.ActUndoArrived), "The guest has not arrived yet", (*correctionForm).notArrived)
@@ -80,19 +91,30 @@ func (f *correctionForm) dates() slipPart {
 			if reason, err := marketplace.ParseReason(choose.Value()); err == nil && reason != was && !why.Hidden {
 				c.Reason = &reason
 			}
-			return fill(c, mark)
+			ready := fill(c, mark)
+			if f.b.ArrivedOn.IsZero() && c.Dates.From == f.b.Dates.From { // or it would overwrite an arrival that this dialog records
+				c.Dates.From = 0
+			}
+			return ready
 		},
 	}
 }
 
-func (f *correctionForm) rent() slipPart {
+func (f *correctionForm) rent() slipPart { return f.rentQuestions("Correct rent", 0) }
+
+// newRent starts tonight, so that the nights already slept keep their rent.
+func (f *correctionForm) newRent() slipPart {
+	return f.rentQuestions("New rent", min(f.today(), f.b.Dates.To-1))
+}
+
+func (f *correctionForm) rentQuestions(label string, notBefore marketplace.Date) slipPart {
 	amount, day := xwidget.NewMoneyField("a week"), xwidget.NewDateField(nil)
 	amount.SetPence(int64(f.b.Week))
 	day.Now = f.desk.Now
 	day.Min, day.Max = cmp.Or(f.b.ArrivedOn, f.b.Dates.From).Time(), (cmp.Or(f.b.LeftOn, f.b.Dates.To) - 1).Time()
-	day.SetValue(day.Min)
+	day.SetValue(max(ui.DateOf(day.Min), notBefore).Time())
 	amount.OnChanged, day.OnDate = func(string) { f.preview() }, func(time.Time) { f.preview() }
-	rent, from := xwidget.NewField("Correct rent", "", amount), xwidget.NewField("From the night of", "", day)
+	rent, from := xwidget.NewField(label, "", amount), xwidget.NewField("From the night of", "", day)
 	return slipPart{
 		content: xwidget.Columns(2, 200, look.Space16, rent, from), fields: []*xwidget.Field{rent.WithKey("rent"), from.WithKey("from")}, needsHost: true,
 		fill: func(c *marketplace.CorrectBooking, mark bool) bool {

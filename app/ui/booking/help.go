@@ -15,14 +15,13 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "Who can see the address", Body: "A host’s address, phone number and instructions for getting " +
 			"in are encrypted. Accepting a request shares them with all leads at the guest’s trust and the coordinators. " +
 			"They appear on the booking once it is confirmed."},
-		{Heading: "Changing dates or rent", Body: "Select “More”, then “Propose a change”. The host and the lead must both agree before " +
-			"the booking changes. You can lower the rent. You can also change to a rent that was previously shown on the " +
-			"listing, if it was within the rent cap."},
+		{Heading: "Changing dates or rent", Body: "Select “Change or extend”. The host and the lead must both agree before " +
+			"the booking changes. If the host has already agreed by phone, their lead can tick the box to say so."},
 		{Heading: "Right to rent", Body: marketplace.RuleText(s.today(), "right_to_rent_when", "right_to_rent_again", "right_to_rent_copy")},
 		{Heading: "Arriving and leaving", Body: "Record when the guest arrived and when they left. " +
 			"Only the nights between these dates are counted in Settle’s figures. You can correct both dates later."},
 		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Otherwise, select “Report a " +
-			"problem” at the top of this page. For leads, it is “Record an incident”. Nobody can see a report that is about them."},
+			"problem” at the top of this page. Nobody can see a report that is about them."},
 		{Heading: "The 3 questions", Body: "Guests and hosts are asked whether they feel safe, how the stay is going and " +
 			"whether they would do it again. They never see each other’s answers. If someone says that they do not feel safe, " +
 			"Settle opens a safety incident."},

@@ -16,7 +16,7 @@ import (
 
 // show builds the page again. It reuses the message box and remembers the folds, so they stay as the user left them.
 func (s *screen) show() {
-	s.header.Title, s.header.Subtitle = s.guest(), s.job()
+	s.header.Title, s.header.Subtitle = "Booking for "+s.guest(), s.job()
 	s.header.SetActions(append(s.safetyAction(), s.back())...)
 
 	main := s.warnings()

@@ -48,7 +48,7 @@ func TestAHostWhoIsALeadSeesNothingOfAStop(t *testing.T) {
 	h.host.Do(safety.Answers{Booking: h.detail.Booking, From: m.SideHost, Safe: m.WishYes, Going: safety.GoingOK})
 	before := h.open(t, h.host, "").Page()
 	uitest.Wants(t, before, "Report a problem", "Answer 3 questions", "The rent is late.", "Going OK.")
-	uitest.Lacks(t, before, "Record guest’s answers", "Record an incident")
+	uitest.Lacks(t, before, "Record guest’s answers")
 	said := uitest.Said(before)
 
 	h.lead.Do(safety.Answers{Booking: h.detail.Booking, From: m.SideGuest, Safe: m.WishNo})
@@ -140,7 +140,7 @@ func TestAHostIsNotLedToTheGuestsNewRoom(t *testing.T) {
 
 func TestOneSafetyActionIsAtTheTop(t *testing.T) {
 	h := newHosted(t, staying(m.SideGuest))
-	for user, label := range map[*markettest.Device]string{h.host: "Report a problem", h.lead: "Record an incident"} {
+	for user, label := range map[*markettest.Device]string{h.host: "Report a problem", h.lead: "Report a problem"} {
 		d := h.open(t, user, "")
 		uitest.Wants(t, in[*xwidget.PageHeader](t, d.Page()), label)
 		uitest.Press(t, d, label)

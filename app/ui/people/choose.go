@@ -29,7 +29,7 @@ func (s *screen) chooseReported() {
 				options = append(options, xwidget.Option{Value: a.Arrival.String(), Label: a.Name, Note: "Arrival, " + a.At.Date().Long()})
 			}
 		}
-		s.choosePerson("Record an incident", "Who is it about?", "If it happened during a stay or a match, record it from that "+
+		s.choosePerson("Report a problem", "Who is it about?", "If it happened during a stay or a match, record it from that "+
 			"booking or match instead. The guest’s leads can then read it.", options,
 			func(id marketplace.ID, _ string) { s.report(id) })
 	})

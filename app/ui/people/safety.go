@@ -112,7 +112,7 @@ func (s *screen) safetyHead() (subtitle string, actions []fyne.CanvasObject) {
 	case s.safety.view != s.view:
 		return "", nil
 	case s.view == viewIncidents:
-		return s.incidents.subtitle(), append(actions, xwidget.NewButton(xwidget.Primary, "Record an incident", s.chooseReported))
+		return s.incidents.subtitle(), append(actions, xwidget.NewButton(xwidget.Primary, "Report a problem", s.chooseReported))
 	case s.view == viewStops:
 		return "Do not place anyone with these people",
 			append(actions, xwidget.NewButton(xwidget.Secondary, "Stop placements", s.chooseStopped))
@@ -159,7 +159,7 @@ func safetyHelp(view string) []ui.HelpSection {
 	return []ui.HelpSection{
 		{Heading: "In an emergency", Body: "Call 999 if anyone is in danger. Settle keeps a record, but it does not replace your " +
 			"trust’s safeguarding procedure."},
-		{Heading: "Recording an incident", Body: "Select “Record an incident” on the Incidents tab, or record one from a booking " +
+		{Heading: "Recording an incident", Body: "Select “Report a problem” on the Incidents tab, or record one from a booking " +
 			"or a match. A safety incident about a host or volunteer stops placements with them immediately."},
 		{Heading: "Who can read an incident", Body: "Coordinators can read it, and so can the leads at the guest’s trust. If there is " +
 			"no guest, the leads at the reporter’s trust can read it. The person it is about cannot, even if they are a lead or " +

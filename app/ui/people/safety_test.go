@@ -244,7 +244,7 @@ func TestOpenIncidentsComeFirst(t *testing.T) {
 func TestAnIncidentIsRecordedAboutAnArrival(t *testing.T) {
 	w := newScheme(t)
 	d := w.at(t, w.lead, tabNamed("incidents"))
-	uitest.Press(t, d, "Record an incident")
+	uitest.Press(t, d, "Report a problem")
 	say(d)
 	uitest.Wants(t, lastDialog(d).Content, "Select a person.")
 	who := at[*xwidget.Lookup](t, d, "Who is it about?")

@@ -78,7 +78,7 @@ func (s *screen) standingParts(person marketplace.ID, name string, p standing, t
 	if person == s.desk.Me().Person {
 		return parts
 	}
-	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Record an incident", then(func() { s.report(person) })))
+	acts := xwidget.Flow(look.Space8, xwidget.NewButton(xwidget.Secondary, "Report a problem", then(func() { s.report(person) })))
 	switch {
 	case p.stop == nil:
 		acts.Add(xwidget.NewButton(xwidget.Secondary, "Stop placements", then(func() { safetyforms.Stop(s.desk, person, name, nil) })))

@@ -21,13 +21,9 @@ func records(desk ui.Desk) bool {
 	return desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
 }
 
-// ReportButton is the safety action at the top of a page. own is true for the host of the booking.
-func ReportButton(desk ui.Desk, src safety.Source, c safety.Report, own bool) fyne.CanvasObject {
-	label := "Report a problem"
-	if records(desk) && !own {
-		label = "Record an incident"
-	}
-	return xwidget.NewIconButton(xwidget.Secondary, look.IconWarning, label, func() { Report(desk, src, c, nil) })
+// ReportButton is the safety action at the top of a page. It is the same for every role, so the last argument is ignored.
+func ReportButton(desk ui.Desk, src safety.Source, c safety.Report, _ bool) fyne.CanvasObject {
+	return xwidget.NewIconButton(xwidget.Secondary, look.IconWarning, "Report a problem", func() { Report(desk, src, c, nil) })
 }
 
 func loadBriefings(desk ui.Desk, src safety.Source, c safety.Report, open func(briefings)) {
@@ -64,7 +60,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 	kind, text := xwidget.NewSelect("Select a type", kinds, nil), prose(4)
 	kind.SetValue(string(c.Kind))
 	text.SetText(c.Text)
-	f := ui.ActForm{Title: "Record an incident", Verb: "Save incident", Cancel: "Cancel", Toast: "The incident has been saved."}
+	f := ui.ActForm{Title: "Report a problem", Verb: "Save incident", Cancel: "Cancel", Toast: "The incident has been saved."}
 	kindField, textField := xwidget.NewField("Type of problem", "", kind).WithKey("kind"), xwidget.NewField("What happened?", "", text).WithKey("text")
 
 	readers, warning := xwidget.NewText(xwidget.Muted, ""), xwidget.NewBanner(xwidget.BannerWarning, "", "")
@@ -86,7 +82,7 @@ func reportForm(c safety.Report, b briefings, isStaff bool) ui.ActForm {
 		return c
 	}
 	if !isStaff || c.Person.IsZero() && b.own() {
-		f.Title, f.Verb = "Report a problem", "Send report"
+		f.Verb = "Send report"
 		f.Toast = "Your report has been saved. If it is urgent, phone a recruitment lead as well."
 	}
 	if !c.Person.IsZero() {

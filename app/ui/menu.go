@@ -65,6 +65,7 @@ var menu = []menuItem{
 			label: "My rooms", keywords: "listings host home calendar list income tax rent price", icon: look.IconRooms,
 			route: To(PageMyRooms), also: []Route{To(PageListRoom), importOf("rooms")},
 		},
+		{label: "Add a room", keywords: "new host offer list", icon: look.IconPlus, route: To(PageListRoom).Set("whose", "new"), roles: leads},
 	}},
 	{
 		label: "Volunteers", keywords: "welcome buddy pickup volunteer offer meet mentor waiting", icon: look.IconWelcome, route: WaitingForHelp(),

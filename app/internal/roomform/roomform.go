@@ -80,6 +80,7 @@ func (q *Questions) Fields() []*xwidget.Field {
 func (q *Questions) Named(field string) *xwidget.Field {
 	return map[string]*xwidget.Field{
 		"address": q.Address, "outcode": q.Postcode, "postcode": q.Postcode, "rent": q.Rent, "from": q.From, "until": q.Until,
+		"adults": q.Adults,
 	}[field]
 }
 

@@ -98,3 +98,16 @@ func TestAnOrganisationsRoomTakesNoneOfTheUsersOwnDetails(t *testing.T) {
 	expect.Equal(t, facts.Supply, marketplace.SupplyUniversity)
 	expect.Equal(t, facts.Household.Adults, 0)
 }
+
+func TestTheNextHostStartsWithAnEmptyForm(t *testing.T) {
+	d, data := coordinator(t)
+	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom).Set("whose", "new")))
+	fill(t, d, "Host’s full name", "Nora Field")
+	fill(t, d, "Email", "Nora Field <nora@example.org>")
+	check(t, d, "Approve this host")
+	fillOffer(t, d)
+	uitest.Press(t, d, "Save and add another")
+	expect.Len(t, d.Routes, 0)
+	expect.Equal(t, field(t, d, "Host’s full name").Control.(*xwidget.TextField).Text(), "")
+	expect.Equal(t, field(t, d, "Approve this host").Control.(*xwidget.CheckBox).Checked, false)
+}

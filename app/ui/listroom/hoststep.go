@@ -65,7 +65,7 @@ func (h *hostStep) options() (all []xwidget.Option) {
 }
 
 func (h *hostStep) content() fyne.CanvasObject {
-	return xwidget.VBox(look.Space16, h.who, h.fName, h.contact, h.fChecked)
+	return xwidget.VBox(look.Space16, h.who, h.fName, h.contact)
 }
 
 // fields starts with the name, which gets the focus if it is asked for.
@@ -82,7 +82,7 @@ func (h *hostStep) named(field string) *xwidget.Field {
 func (h *hostStep) write(a *answers) {
 	if h.s.room == nil {
 		h.whose.SetValue(cmp.Or(h.s.route.Get("for"), h.whose.Options[0].Value))
-		h.org.SetValue(h.s.desk.Me().Org)
+		h.org.SetValue(cmp.Or(h.s.route.Get("org"), h.s.desk.Me().Org))
 		h.read(a)
 	}
 	h.phone.SetText(a.Phone)
@@ -108,7 +108,7 @@ func (h *hostStep) ownerChanged(was, is *answers) {
 }
 
 func (h *hostStep) read(a *answers) {
-	a.Phone, a.Email = strings.TrimSpace(h.phone.Text()), strings.TrimSpace(h.email.Text())
+	a.Phone, a.Email = strings.TrimSpace(h.phone.Text()), marketplace.BareEmail(h.email.Text())
 	if h.s.room != nil {
 		return
 	}

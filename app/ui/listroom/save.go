@@ -28,6 +28,7 @@ func (s *screen) nameButtons() {
 	s.main.SetText(main)
 	s.other.SetText(other)
 	s.main.Hidden, s.other.Hidden = false, other == ""
+	s.another.Hidden = s.room != nil || s.a.inOwnHome()
 }
 
 func (s *screen) addsHost() bool { return s.a.Managed && s.a.For.IsZero() }
@@ -41,10 +42,19 @@ func (s *screen) publishes() bool {
 }
 
 // save stores the listing, live or in its current state.
-func (s *screen) save(live bool) {
+func (s *screen) save(live bool) { s.saveThen(live, ui.Route{}) }
+
+// saveAndAddAnother keeps the answers to "Whose room is it?" and "Organisation".
+func (s *screen) saveAndAddAnother() {
+	host := s.steps[stepHost].(*hostStep)
+	s.saveThen(true, s.route.Set("for", host.whose.Value()).Set("org", host.org.Value()))
+}
+
+func (s *screen) saveThen(live bool, nextForm ui.Route) {
 	if s.saving || !s.ready {
 		return
 	}
+	s.nextForm = nextForm
 	s.arrange()
 	how := forDraft
 	if s.room == nil && (live || s.a.inOwnHome()) {
@@ -122,11 +132,7 @@ func (s *screen) list(a answers, live bool) {
 	}
 	s.desk.Try(c, toast, func(r marketplace.Receipt) {
 		room := c.roomOf(r)
-		next := ui.ToID(ui.PageMyRooms, room)
-		if s.route.Get("then") == "home" { // Get started has the next step
-			next = ui.To(ui.PageHome)
-		}
-		leave := func(marketplace.Receipt) { s.desk.Go(next) }
+		leave := func(marketplace.Receipt) { s.afterSaving(room) }
 		switch s.saved = true; {
 		case c.send:
 			s.open(room)
@@ -140,6 +146,21 @@ func (s *screen) list(a answers, live bool) {
 			leave(r)
 		}
 	}, s.refused)
+}
+
+// afterSaving shows the page that comes next.
+func (s *screen) afterSaving(room marketplace.ID) {
+	switch {
+	case s.nextForm != ui.Route{}:
+		s.route = s.nextForm
+		s.load()
+	case s.route.Get("then") == "home": // Get started has the next step
+		s.desk.Go(ui.To(ui.PageHome))
+	case s.route.Get("then") == "back": // to the guest who needed these details
+		s.desk.Back()
+	default:
+		s.desk.Go(ui.ToID(ui.PageMyRooms, room))
+	}
 }
 
 // change runs the commands one after another, because each sees what those before it did.
@@ -165,7 +186,7 @@ func (s *screen) change(all []marketplace.Command, a answers, live bool) {
 			return
 		}
 		s.saved = true
-		s.desk.Go(ui.ToID(ui.PageMyRooms, s.room.ID))
+		s.afterSaving(s.room.ID)
 	}, func(err error) { s.reloadAfterFailure(err) })
 }
 

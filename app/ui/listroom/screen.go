@@ -52,6 +52,8 @@ type screen struct {
 	scroll      *xwidget.Scroll
 	summary     *xwidget.ErrorSummary
 	main, other *xwidget.Button // the other one saves without publishing
+	another     *xwidget.Button
+	nextForm    ui.Route // the empty form that follows this save, if any
 }
 
 var (
@@ -71,7 +73,8 @@ func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 func (s *screen) Content() fyne.CanvasObject {
 	s.main = xwidget.NewButton(xwidget.Primary, "", func() { s.save(s.publishes()) })
 	s.other = xwidget.NewButton(xwidget.Secondary, "", func() { s.save(false) })
-	s.main.Hidden, s.other.Hidden = true, true
+	s.another = xwidget.NewButton(xwidget.Secondary, "Save and add another", s.saveAndAddAnother)
+	s.main.Hidden, s.other.Hidden, s.another.Hidden = true, true, true
 	s.header = xwidget.NewPageHeader("Offer a room", "")
 	if !s.route.ID.IsZero() {
 		s.header.SetTitle("Edit listing", "")
@@ -81,7 +84,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	// Enter must not publish a room that was paused.
 	form := xwidget.NewForm(func() { s.save(s.room == nil && s.publishes()) }, xwidget.CentreColumn(look.PageWidest, s.body))
 	s.scroll = xwidget.NewScroll(xwidget.Inset(0, m, look.Space8, m, form))
-	buttons := xwidget.Flow(look.Space16, s.main, s.other)
+	buttons := xwidget.Flow(look.Space16, s.main, s.another, s.other)
 	foot := xwidget.Inset(look.Space8, m, look.Space16, m, xwidget.CentreColumn(look.PageWidest, buttons))
 	s.page = xwidget.Frame(xwidget.Edges{Bottom: foot}, xwidget.NewPageAround(s.header, s.scroll))
 	s.load()

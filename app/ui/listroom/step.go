@@ -74,6 +74,7 @@ func (s *screen) layOut() {
 		s.folds[i] = xwidget.NewDetails(stepNames[i], st.content())
 		rest.Add(s.folds[i])
 	}
+	card.Add(s.steps[stepHost].(*hostStep).fChecked) // it is optional, so it follows all that is required
 	s.optional = nil
 	if s.room == nil && !s.leads() {
 		s.optional = xwidget.NewDetails("Add photos and more details (optional)", rest)
@@ -122,9 +123,27 @@ func (s *screen) Shown() {
 		return
 	}
 	fields := s.steps[s.stepsToOpen()[0]].fields()
+	if asked := s.askedField(); asked != nil && !asked.Hidden {
+		asked.Focus()
+		return
+	}
 	if i := slices.IndexFunc(fields, func(f *xwidget.Field) bool { return !f.Hidden }); i >= 0 {
 		fields[i].Focus()
 	}
+}
+
+// askedField returns the field that the route names, or the safety date that it is about. It may return nil.
+func (s *screen) askedField() *xwidget.Field {
+	i, ok := stepKeys[s.route.Get("step")]
+	switch name := s.route.Get("field"); {
+	case !ok || s.room == nil:
+		return nil
+	case name != "":
+		return s.steps[i].named(name)
+	case s.a.Smoke.IsZero():
+		return s.steps[i].named("smoke alarm test")
+	}
+	return s.steps[i].named(fieldOf(s.a.safety().CheckAge(s.a.needsReport(), s.today())))
 }
 
 // arrange follows an answer that other questions depend on.

@@ -69,7 +69,7 @@ func (a *App) screens() map[ui.Page]ui.Maker {
 		ui.PagePeople: func(d ui.Desk, r ui.Route) ui.Screen {
 			return people.New(d, peoplePage{peopleData{seen}, network{a}}, r)
 		},
-		ui.PageScheme:   func(d ui.Desk, _ ui.Route) ui.Screen { return scheme.New(d, seen) },
+		ui.PageScheme:   func(d ui.Desk, r ui.Route) ui.Screen { return scheme.New(d, seen, r) },
 		ui.PageCap:      func(d ui.Desk, r ui.Route) ui.Screen { return capscreen.New(d, seen, r) },
 		ui.PageSettings: func(d ui.Desk, _ ui.Route) ui.Screen { return settings.New(d, a.store, machine{a}) },
 		ui.PageSpeakUp:  func(d ui.Desk, r ui.Route) ui.Screen { return concerns.New(d, seen, r, xwidget.RealTime) },

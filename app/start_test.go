@@ -54,12 +54,12 @@ func TestOnePageRecordsTheSchemesDetails(t *testing.T) {
 		}
 		uitest.Press(t, d, "Save details")
 	}
-	d.Put(scheme.New(d, source))
+	d.Put(scheme.New(d, source, ui.To(ui.PageScheme)))
 	save(nil)
 	expect.Len(t, d.Routes, 1)
 	expect.Contains(t, firstStepsOf(t, source), string(today.StepScheme))
 
-	d.Put(scheme.New(d, source))
+	d.Put(scheme.New(d, source, ui.To(ui.PageScheme)))
 	save(map[string]string{"Out-of-hours": "ext 4411", "Work email": "gmail.com", "Freedom": "cora vale"})
 	uitest.Wants(t, d.Page(), "with its area code", "Only enter work domains", "is already a member", "guardian’s full phone number")
 	expect.Len(t, d.Routes, 1)
@@ -74,7 +74,7 @@ func TestOnePageRecordsTheSchemesDetails(t *testing.T) {
 	expect.NoError(t, err)
 	expect.Equal(t, guardians[0].Name+", "+guardians[0].Phone, "Gail Rowe, 01632 960151")
 
-	d.Put(scheme.New(d, source))
+	d.Put(scheme.New(d, source, ui.To(ui.PageScheme)))
 	uitest.Lacks(t, d.Page(), "Guardian’s phone number", "Your work phone number")
 	expect.Equal(t, control("Work email").(*xwidget.TextField).Text(), "nhs.net")
 	_, err = d.Do(marketplace.SetWords{Org: "RA2", Topic: "mailbox", Text: "newer@example.org"})

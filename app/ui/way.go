@@ -122,6 +122,8 @@ func completionRoute(c marketplace.Command) (Route, bool) {
 		return ToID(PageArrival, c.Arrival), true
 	case marketplace.TickStep:
 		return ToID(PageArrival, c.Arrival), c.Step == ""
+	case marketplace.Arrange:
+		return ToID(PageArrival, c.Arrival).Set("do", "pickup"), c.Gap == marketplace.GapPickup
 	case marketplace.NameTeam:
 		return ToID(PageArrival, c.Arrival).Set("do", c.Role.String()), true
 	case marketplace.RecordAnswers:
@@ -324,8 +326,8 @@ func doneToast(c marketplace.Command) string {
 	case marketplace.CallHosts, marketplace.AddGuest:
 		return "Your request has been saved and is waiting for the host’s reply."
 	case marketplace.Arrange:
-		if c.Gap == marketplace.GapPickup {
-			return "You have recorded that the pickup was arranged outside Settle."
+		if c.Gap == marketplace.GapAstray {
+			return "You have kept these dates."
 		}
 		return "You have recorded that the bed was arranged outside Settle."
 	case marketplace.ProposeChange:

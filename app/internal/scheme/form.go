@@ -36,9 +36,10 @@ func (q *question) answer() string { return strings.TrimSpace(q.input.Text()) }
 func (q *question) edited() bool   { return q.answer() != q.was }
 
 type form struct {
-	desk   ui.Desk
-	stored details
-	saving bool
+	desk     ui.Desk
+	stored   details
+	saving   bool
+	goesBack bool // after saving, instead of to Home
 
 	questions                   []*question
 	guardianName, guardianPhone *question // nil if not asked
@@ -119,8 +120,8 @@ func (f *form) askWhoToCall() fyne.CanvasObject {
 func (f *form) askAboutEmails() fyne.CanvasObject {
 	mailbox := f.ask("Your team’s mailbox", "For guests’ questions, hosts’ replies and offers of rooms or help.",
 		f.stored.words.Current(f.desk.Me().Org, topicMailbox, marketplace.English).Text, func(text string) (marketplace.Command, error) {
-			_, err := marketplace.CheckEmail(text)
-			return f.packText(topicMailbox, text), err
+			address, err := marketplace.CheckEmail(text)
+			return f.packText(topicMailbox, address), err
 		})
 	domains := f.ask("Work email domains that can receive guests’ details (optional)",
 		"For example, nhs.net. Confirmed hosts and volunteers there can be emailed a guest’s name and flight. "+
@@ -224,6 +225,10 @@ func (f *form) save() {
 	}
 	saved := func(marketplace.Receipt) {
 		f.desk.Toast("Your scheme’s details have been saved.", nil)
+		if f.goesBack {
+			f.desk.Back()
+			return
+		}
 		f.desk.Go(ui.To(ui.PageHome))
 	}
 	if !f.addsGuardian() {

@@ -58,14 +58,17 @@ func read(ctx context.Context, data Data, me marketplace.Me) (d details, _ error
 type screen struct {
 	desk       ui.Desk
 	data       Data
+	route      ui.Route
 	latest     ui.Latest
 	form       *form // nil until the details have been read
 	header     *xwidget.PageHeader
 	body, page *fyne.Container
 }
 
-// New makes the page for the user's own trust.
-func New(desk ui.Desk, data Data) ui.Screen { return &screen{desk: desk, data: data} }
+// New makes the page for the user's own trust. With field=guardian, the cursor starts there.
+func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
+	return &screen{desk: desk, data: data, route: r}
+}
 
 // Content builds the page and begins to load it.
 func (s *screen) Content() fyne.CanvasObject {
@@ -91,6 +94,7 @@ func (s *screen) load() {
 			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
 		case s.form == nil:
 			s.form = newForm(s.desk, d)
+			s.form.goesBack = s.route.Get("then") == "back"
 			s.body.Objects = []fyne.CanvasObject{s.form.content}
 			s.header.SetActions(xwidget.NewButton(xwidget.Primary, "Save details", s.form.save))
 			defer s.Shown()
@@ -104,7 +108,11 @@ func (s *screen) load() {
 
 // Shown implements [ui.Shower].
 func (s *screen) Shown() {
-	if s.form != nil {
+	switch {
+	case s.form == nil:
+	case s.route.Get("field") == "guardian" && s.form.guardianName != nil:
+		s.form.guardianName.Focus()
+	default:
 		s.desk.Window().Canvas().Focus(s.form.questions[0].input.FocusTarget())
 	}
 }

@@ -2,6 +2,7 @@ package arrival
 
 import (
 	"cmp"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -26,6 +27,10 @@ func (s *screen) bed() *need {
 			s.addBooking(n, b)
 		}
 	}
+	isAhead := d.BedFrom.IsZero() || d.BedFrom >= marketplace.DateOf(s.desk.Now())
+	if n.status.State == marketplace.ProvisionDone && d.BedState == marketplace.StateConfirmed && isAhead {
+		n.status = booked
+	}
 	if n.isBlank() && !n.isMet() && !d.BedArranged {
 		n.say(xwidget.Body, s.roomWanted())
 	}
@@ -38,8 +43,7 @@ func (s *screen) bed() *need {
 	s.addChecks(n)
 	s.addBedAdvice(n)
 	s.addDue(n)
-	way := s.journey.WayTo("bed_confirmed")
-	if _, noAddress := way.Do.(marketplace.GiveAddress); noAddress && s.mayArrange() {
+	if way, ok := s.wayToAddress(); ok && s.mayArrange() && !slices.Contains(s.travel.Codes(), "address") {
 		n.urge(way.Label, s.follow(way))
 	}
 	switch {
@@ -119,8 +123,10 @@ func (s *screen) nightsToFind() marketplace.Range {
 	return (&marketplace.Gap{Nights: nights}).Ahead(marketplace.DateOf(s.desk.Now()))
 }
 
-func (s *screen) findRoom() {
-	d, nights := &s.detail, s.nightsToFind()
+func (s *screen) findRoom() { s.findRoomFor(s.nightsToFind()) }
+
+func (s *screen) findRoomFor(nights marketplace.Range) {
+	d := &s.detail
 	s.desk.Go(ui.To(ui.PageFind).Set("arrival", d.Arrival.String()).Set("arrive", nights.From.String()).
 		Set("leave", nights.To.String()).Set("near", d.Site))
 }

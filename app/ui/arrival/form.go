@@ -43,12 +43,26 @@ type form struct {
 
 	refusable  map[string]*xwidget.Field     // by the name that a command's error gives
 	typed      map[*xwidget.TextField]string // what each input held at first
+	named      map[string]*xwidget.Field     // those that a button can open the form at
 	flightFold *xwidget.Details
 	onlyAbroad []fyne.CanvasObject // hidden for someone who is already in the UK
 }
 
 // edit shows the form.
 func (s *screen) edit(d marketplace.ArrivalDetail) { s.editWith(d, nil) }
+
+// editAt shows the form with the cursor in one of its named fields.
+func (s *screen) editAt(name string) {
+	s.edit(s.detail)
+	f := s.form
+	if slices.Contains([]string{"airport", "taxi-phone", "start"}, name) {
+		f.flightFold.SetOpen(true)
+		s.root.Refresh()
+		f.named["taxi-phone"].Focus() // scrolls the whole fold into view
+	}
+	f.first = f.named[name]
+	s.Shown()
+}
 
 // editWith shows the form, with any email that reported a changed flight.
 func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.ArrivalMessage) {
@@ -59,16 +73,24 @@ func (s *screen) editWith(d marketplace.ArrivalDetail, reported *marketplace.Arr
 	}
 	f := &form{s: s, id: d.Arrival, was: d.Seen(), reported: reported}
 	f.facts, f.personal, f.spoken = f.was.Facts, f.was.Personal, f.was.Facts.Languages
+	f.named = map[string]*xwidget.Field{}
 	f.typed = map[*xwidget.TextField]string{}
 	fields := f.fields()
 	f.summary, f.touched = xwidget.NewErrorSummary(f.checked...), false
 	s.form = f
 	header := xwidget.NewPageHeader(title, "Your trust’s leads and the coordinators can see these details. "+
-		"Hosts and volunteers get some of them.",
-		xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel), xwidget.NewButton(xwidget.Primary, verb, f.save))
+		"Hosts and volunteers get some of them.", f.buttons(verb)...)
 	body := xwidget.VBox(look.PageGap, f.summary, fields)
 	s.put(xwidget.NewForm(f.save, xwidget.NewPage(xwidget.FormColumn(formWidth, header), xwidget.FormColumn(formWidth, body))))
 	s.Shown()
+}
+
+func (f *form) buttons(verb string) []fyne.CanvasObject {
+	all := []fyne.CanvasObject{xwidget.NewButton(xwidget.Secondary, "Cancel", f.cancel)}
+	if f.id.IsZero() {
+		all = append(all, xwidget.NewButton(xwidget.Secondary, "Save and add another", func() { f.saveThen(f.addAnother) }))
+	}
+	return append(all, xwidget.NewButton(xwidget.Primary, verb, f.save))
 }
 
 // Shown focuses the form's first field, or the main action if the page has loaded already.
@@ -80,7 +102,7 @@ func (s *screen) Shown() {
 	}
 }
 
-const formWidth = 800
+const formWidth = 900
 
 // fields lists the fields, each bound to the value that it edits. Those in a fold are built at once, so that they are
 // checked and saved whether or not it is open.
@@ -90,7 +112,8 @@ func (f *form) fields() fyne.CanvasObject {
 	family := f.text("Family name", "", 80, &p.Family)
 	group, workplace := f.job()
 	day, clock := f.landing()
-	phone, email := f.text("Phone", "", 40, &p.Phone), f.text("Email", "", 120, &p.Email)
+	phone, email := f.text("Phone", "", 40, &p.Phone), f.email()
+	f.named["workplace"], f.named["date"], f.named["time"], f.named["email"] = workplace, day, clock, email
 	f.refusable = map[string]*xwidget.Field{"group": group, "site": workplace}
 	f.flightFold = f.flight()
 	f.onlyAbroad = append(f.onlyAbroad, f.flightFold)
@@ -105,6 +128,17 @@ func (f *form) fields() fyne.CanvasObject {
 	f.first = day
 	f.flightFold.SetOpen(true)
 	return xwidget.VBox(look.PageGap, reportedFlight(*f.reported), card)
+}
+
+// email leaves an imported text alone until it is edited, so that it cannot hold up another change.
+func (f *form) email() *xwidget.Field {
+	address := &f.personal.Email
+	field := f.text("Email", "", 250, address)
+	f.readers = append(f.readers, func() { *address = marketplace.BareEmail(*address) })
+	return f.require(field, "Enter one email address, like name@example.org", func() bool {
+		_, err := marketplace.CheckEmail(*address)
+		return err == nil || *address == f.was.Personal.Email
+	})
 }
 
 // pair keeps 2 inputs level, even if only one of them has an error or a long hint.
@@ -129,15 +163,7 @@ func (f *form) room() fyne.CanvasObject {
 }
 
 func (f *form) background() fyne.CanvasObject {
-	title := "Recruitment route, languages and wishes"
-	var work fyne.CanvasObject = f.route()
-	if f.id.IsZero() {
-		title = "Starting work, recruitment route, languages and wishes"
-		start := f.firstDay()
-		f.onlyAbroad = append(f.onlyAbroad, start)
-		work = pair(work, start)
-	}
-	return fold(title, work,
+	return fold("Recruitment route, languages and wishes", f.route(),
 		listing.LanguagesField(f.s.desk.Reference(), "Languages they speak", &f.spoken),
 		f.text("Wish about a volunteer", "For example “a woman, please”. "+
 			"If you enter a wish, you will need to choose their volunteers yourself. Volunteers cannot see this", 200, &f.personal.Wish))
@@ -151,7 +177,11 @@ func (f *form) job() (group, workplace *xwidget.Field) {
 		offered = append(offered, current)
 	}
 	for _, g := range offered {
-		groups = append(groups, xwidget.Option{Value: g.Code, Label: g.Label})
+		at := len(groups)
+		if g.Code == "nurse" { // most arrivals are nurses
+			at = 0
+		}
+		groups = slices.Insert(groups, at, xwidget.Option{Value: g.Code, Label: g.Label})
 	}
 	workplaces, _ := ref.SitesLocalFirst(cmp.Or(facts.Org, f.s.desk.Me().Org))
 	if current, ok := ref.Workplace(facts.Site); ok && !slices.Contains(workplaces, current) {
@@ -230,7 +260,7 @@ func (f *form) landing() (day, clock *xwidget.Field) {
 	on, at := xwidget.NewDateField(nil), xwidget.NewClockField()
 	on.Now = f.s.desk.Now
 	stored := f.facts.At.Time().In(marketplace.London)
-	if !f.id.IsZero() {
+	if !f.id.IsZero() || !f.facts.At.IsZero() {
 		on.SetValue(f.facts.At.Date().Time())
 	}
 	timed := !f.id.IsZero() && !marketplace.MayLackTime(f.facts.At)
@@ -360,15 +390,18 @@ func (f *form) refused(err error) {
 	}
 }
 
-// cancel asks first, because what was typed may be out of sight in a fold.
-func (f *form) cancel() {
-	if !f.changed() {
-		f.discard()
+func (f *form) cancel() { f.s.askToDiscard(f.discard) }
+
+// askToDiscard asks first if anything was typed, because it may be out of sight.
+func (s *screen) askToDiscard(discard func()) {
+	unsaved := s.Leave()
+	if unsaved == "" {
+		discard()
 		return
 	}
-	f.s.desk.Ask(ui.Question{
-		Title: "Discard your changes?", Body: f.s.Leave(), Verb: "Discard changes", Keep: "Keep editing", Destructive: true,
-	}, f.discard)
+	s.desk.Ask(ui.Question{
+		Title: "Discard your changes?", Body: unsaved, Verb: "Discard changes", Keep: "Keep editing", Destructive: true,
+	}, discard)
 }
 
 func (f *form) discard() {
@@ -380,8 +413,12 @@ func (f *form) discard() {
 	f.s.load()
 }
 
-// save validates the form and runs its command.
 func (f *form) save() {
+	f.saveThen(func(added marketplace.ID) { f.s.desk.Go(ui.ToID(ui.PageArrival, added)) })
+}
+
+// saveThen validates the form and runs its command. It only calls next for a new arrival.
+func (f *form) saveThen(next func(added marketplace.ID)) {
 	f.facts = f.was.Facts
 	f.facts.Languages = f.spoken
 	for _, step := range slices.Concat(f.readers, f.checks) {
@@ -400,12 +437,14 @@ func (f *form) save() {
 				return
 			}
 			f.plans.ownHome = facts.Nights == 0
-			f.plans.saveAndOpen(s.desk, r.Began[len(r.Began)-1])
+			added := r.Began[len(r.Began)-1]
+			next(added) // even if the plans fail, so that nobody adds the person twice
+			f.plans.save(s.desk, added)
 		}, f.refused)
 		return
 	}
 	change, saved := f.withFollowUp(marketplace.ChangeArrival{Arrival: f.id, Facts: facts, Personal: &personal, Was: f.was})
-	s.desk.Try(f.unlessExpired(f.withResidence(change)), saved, func(marketplace.Receipt) {
+	s.desk.Try(f.unlessExpired(f.withFirstDay(f.withResidence(change))), saved, func(marketplace.Receipt) {
 		s.form = nil
 		s.load()
 	}, f.refused)

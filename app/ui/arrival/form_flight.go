@@ -10,16 +10,18 @@ import (
 func (f *form) flight() *xwidget.Details {
 	p := &f.personal
 	airport, terminal := f.airport()
+	start := f.firstDay()
+	taxiPhone := f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)
+	f.named["airport"], f.named["start"], f.named["taxi-phone"] = airport, start, taxiPhone
 	rows := []fyne.CanvasObject{
-		airport,
+		pair(airport, start),
 		pair(f.text("Flight number", "Leave this blank if you do not know it", 20, &p.Flight), terminal),
-		pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi),
-			f.text("Taxi phone", "The number they can call from the airport", 40, &p.TaxiPhone)),
+		pair(f.text("Taxi firm", "This is shown in their arrival pack", 80, &p.Taxi), taxiPhone),
 	}
 	if f.id.IsZero() {
 		rows = append(rows, f.taxiBooked())
 	}
-	return fold("Airport, flight and taxi", rows...)
+	return fold("Flight, taxi and first working day", rows...)
 }
 
 // airport clears the recorded terminal when another airport is chosen, so that a driver is not sent to the wrong one.

@@ -35,17 +35,44 @@ func (f *form) date(value marketplace.Date) *xwidget.DateField {
 }
 
 func (f *form) firstDay() *xwidget.Field {
-	start := f.date(0)
+	was := f.s.journey.Days[marketplace.DayStart]
+	start := f.date(was)
 	f.readers = append(f.readers, func() { f.plans.start = ui.DateIn(start) })
 	return f.require(xwidget.NewField("First working day", "Leave this blank if you do not know it", start),
 		"Enter a first working day on or after the landing date", func() bool {
 			_, err := start.Value()
-			return f.plans.inUK || err == nil && (f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
+			isKept := !f.id.IsZero() && f.plans.start == was // a delayed flight is saved before the new day is known
+			return f.plans.inUK || err == nil && (isKept || f.plans.start.IsZero() || f.plans.start >= f.facts.At.Date())
 		})
 }
 
-// saveAndOpen opens the new arrival even if the plans fail, so that nobody adds the person twice.
-func (p firstPlans) saveAndOpen(desk ui.Desk, id marketplace.ID) {
+// withFirstDay adds a new first working day to a change.
+func (f *form) withFirstDay(change marketplace.Command) marketplace.Command {
+	j := &f.s.journey
+	if f.plans.inUK || f.plans.start == j.Days[marketplace.DayStart] {
+		return change
+	}
+	state := marketplace.StepPlanned
+	if f.plans.start.IsZero() {
+		state = marketplace.StepOpen
+	}
+	return marketplace.Batch{Commands: []marketplace.Command{change, j.Tick(marketplace.DayStart, state, f.plans.start)}}
+}
+
+// addAnother starts a new form with what a cohort shares. All of that is in view, so that nothing is copied unseen.
+func (f *form) addAnother(marketplace.ID) {
+	s := f.s
+	shared := marketplace.ArrivalRow{Group: f.facts.Group, Site: f.facts.Site}
+	s.journey.Days = nil
+	if !f.plans.inUK {
+		shared.At, shared.Airport = marketplace.LandingOn(f.facts.At.Date()), f.facts.Airport
+		s.journey.Days = map[string]marketplace.Date{marketplace.DayStart: f.plans.start}
+	}
+	s.edit(marketplace.ArrivalDetail{ArrivalRow: shared})
+	s.form.flightFold.SetOpen(shared.Airport != "" || !f.plans.start.IsZero())
+}
+
+func (p firstPlans) save(desk ui.Desk, id marketplace.ID) {
 	var all []marketplace.Command
 	if p.inUK {
 		all = resident.Mark(id, p.start)
@@ -58,7 +85,6 @@ func (p firstPlans) saveAndOpen(desk ui.Desk, id marketplace.ID) {
 	if p.ownHome {
 		all = append(all, marketplace.RecordOwnHome{Arrival: id})
 	}
-	desk.Go(ui.ToID(ui.PageArrival, id))
 	if len(all) > 0 {
 		desk.Act(marketplace.Batch{Commands: all}, "", nil)
 	}

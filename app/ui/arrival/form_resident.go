@@ -15,6 +15,9 @@ import (
 // dates asks for the landing or, for someone who is already in the UK, for when they start.
 func (f *form) dates(day, clock *xwidget.Field) fyne.CanvasObject {
 	start, night := f.startInUK()
+	if f.s.journey.InUK {
+		f.named["start"], f.named["date"] = start, start
+	}
 	shown := xwidget.Stack()
 	abroad, here := pair(day, clock), pair(start, night)
 	show := func(inUK bool) {
@@ -87,7 +90,7 @@ func (f *form) withResidence(change marketplace.Command) marketplace.Command {
 // unlessExpired refuses a new date that would erase the details that are being saved.
 func (f *form) unlessExpired(save marketplace.Command) marketplace.Command {
 	facts := f.facts
-	if facts.At == f.was.Facts.At || facts.Wanted().To >= marketplace.DateOf(f.s.desk.Now()) {
+	if !f.id.IsZero() && facts.At == f.was.Facts.At || facts.Wanted().To >= marketplace.DateOf(f.s.desk.Now()) {
 		return save
 	}
 	facts.Org = cmp.Or(facts.Org, f.s.desk.Me().Org)

@@ -16,11 +16,35 @@ import (
 // begin opens the form that the route's choice "do" names, once.
 func (s *screen) begin() {
 	do := s.route.Get("do")
-	if do == "" || !s.journey.MayTick {
+	if do == "" {
 		return
 	}
 	s.route = s.route.Set("do", "")
 	s.desk.Replace(s.route)
+	s.openForm(do)
+}
+
+func (s *screen) openForm(do string) {
+	if s.mayArrange() {
+		s.openTravelForm(do)
+	}
+	if s.journey.MayTick {
+		s.openJourneyForm(do)
+	}
+}
+
+func (s *screen) openTravelForm(do string) {
+	switch do {
+	case "pickup":
+		s.askPickup()
+	case "driver-phone":
+		s.askPickupPhone()
+	case "time", "workplace", "start", "taxi-phone", "email":
+		s.editAt(do)
+	}
+}
+
+func (s *screen) openJourneyForm(do string) {
 	switch do {
 	case "answers":
 		s.askQuestions()
@@ -165,7 +189,7 @@ func (s *screen) askTeam(role marketplace.TeamRole) {
 			Title: role.Label() + " for " + name(s.detail), Body: roleHints[role], Verb: "Save", Toast: "Saved.",
 			Fields: append(fields, xwidget.NewField("Phone or email", "These contact details will appear in the arrival pack", contact)),
 			Command: func() marketplace.Command {
-				c := marketplace.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: contact.Text()}
+				c := marketplace.NameTeam{Arrival: s.journey.Arrival, Role: role, Name: outside.Text(), Contact: marketplace.BareEmail(contact.Text())}
 				if c.Name == "" {
 					c.Person, _ = marketplace.ParseID(who.Value()) // zero for nobody
 				}

@@ -24,6 +24,7 @@ type need struct {
 	lines   []fyne.CanvasObject
 	buttons []fyne.CanvasObject // beside the lines
 	tasks   []fyne.CanvasObject // under them, each with its own buttons
+	checks  []fyne.CanvasObject // last, each with the button that fixes it
 	next    *xwidget.Button     // what to press if this is the first row that needs work
 
 	searches bool // one of the tasks has a button that finds a room or a driver
@@ -47,7 +48,7 @@ func hasRow(step string) bool {
 	return false
 }
 
-func (n *need) isBlank() bool { return len(n.lines)+len(n.buttons)+len(n.tasks) == 0 }
+func (n *need) isBlank() bool { return len(n.lines)+len(n.buttons)+len(n.tasks)+len(n.checks) == 0 }
 
 func (n *need) isMet() bool { return n.status.State >= marketplace.ProvisionDone }
 
@@ -57,11 +58,14 @@ func (n *need) say(style xwidget.TextStyle, words string) {
 	}
 }
 
-func (n *need) warn(words string) {
+func warning(words string) fyne.CanvasObject {
 	text := xwidget.NewText(xwidget.Caption, words)
 	text.Color = look.Danger.Figure()
-	n.lines = append(n.lines, text)
+	return text
 }
+
+// warn adds a problem that the row's own buttons deal with.
+func (n *need) warn(words string) { n.lines = append(n.lines, warning(words)) }
 
 // offer adds something that the user may want to do.
 func (n *need) offer(label string, do func()) {
@@ -80,12 +84,13 @@ func (n *need) tag() *xwidget.Tag { return xwidget.NewTag(standing.NeedTag(n.wan
 func (n *need) row(tagWidth float32) fyne.CanvasObject {
 	const labelWidth, wordsLeast = 56, 170
 	body := xwidget.WithActions(wordsLeast, xwidget.VBox(0, n.lines...), n.buttons...)
+	under := slices.Concat(n.tasks, n.checks)
 	switch {
-	case len(n.tasks) == 0:
+	case len(under) == 0:
 	case len(n.lines)+len(n.buttons) == 0:
-		body = xwidget.VBox(look.Space8, n.tasks...)
+		body = xwidget.VBox(look.Space8, under...)
 	default:
-		body = xwidget.VBox(look.Space8, slices.Insert(n.tasks, 0, body)...)
+		body = xwidget.VBox(look.Space8, slices.Insert(under, 0, body)...)
 	}
 	row := xwidget.Row(look.Space8,
 		xwidget.NewGlyph(n.icon, look.ColorLink, 24),
@@ -96,25 +101,6 @@ func (n *need) row(tagWidth float32) fyne.CanvasObject {
 		return row
 	}
 	return xwidget.Static(row)
-}
-
-// addChecks adds what stops the person from being ready to travel, unless the row already says so.
-func (s *screen) addChecks(n *need) {
-	for _, m := range s.travel.Missing {
-		inTag := slices.Contains([]string{"bed", "pickup", "plans", "pack_not_sent", "pack_out_of_date"}, m.Code)
-		switch {
-		case m.Want != n.want:
-		case m.Code == "bed" && n.searches: // its task gives the nights
-		case m.Code == "pack_incomplete" && !n.isMet(): // usual while a bed is being found
-			n.say(xwidget.Body, joined(": ", "Incomplete", m.Detail))
-		case m.Detail != "":
-			n.warn(m.Label + " (" + m.Detail + ")")
-		case m.Code == "pack_incomplete": // the tag will say so, and another row says why
-		case !inTag || n.isMet():
-			n.warn(m.Label)
-		}
-	}
-	n.status = s.travel.Need(n.want, n.status)
 }
 
 // addDue says when the row's next step is due.
@@ -128,9 +114,10 @@ func (s *screen) addDue(n *need) {
 		if n.status.State != marketplace.ProvisionMissing && step.Changed == "" { // or the host or volunteer would seem late
 			due = "This step is " + strings.ToLower(due)
 		}
+		dueBeforeAdded := !step.Due.IsZero() && step.Due < s.journey.Today && step.Chased.IsZero()
 		if step.Pressing() {
 			n.warn(due)
-		} else if n.status.State == marketplace.ProvisionMissing {
+		} else if n.status.State == marketplace.ProvisionMissing && !dueBeforeAdded {
 			n.say(xwidget.Caption, due)
 		}
 		return
@@ -169,6 +156,7 @@ func (s *screen) pack() *need {
 }
 
 var (
+	booked      = marketplace.Provided{State: marketplace.ProvisionDone, Label: "Booked"}
 	notRecorded = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
 	unavailable = marketplace.Provided{State: marketplace.ProvisionMissing, Label: standing.Word(standing.RequestUnavailable)}
 )

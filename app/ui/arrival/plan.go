@@ -6,7 +6,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/parts"
-	"settle.example/settle/app/internal/taxiform"
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -30,7 +30,9 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 		ways := t.Ways()
 		if neverArranged && len(ways) > 0 && isSearch(ways[0]) {
 			for _, w := range ways[1:] {
-				n.offer(w.Label, s.follow(w))
+				if !arrangesPickup(w) { // the row asks who will meet them
+					n.offer(w.Label, s.follow(w))
+				}
 			}
 			continue
 		}
@@ -40,7 +42,9 @@ func (s *screen) addTasks(n *need, neverArranged bool) {
 		buttons := ui.WayButtons(s.desk, ways)
 		for i, w := range ways {
 			if _, opensThisPage := w.Do.(marketplace.ChangeArrival); opensThisPage {
-				buttons[i] = ui.CompactButton(xwidget.Secondary, "Change arrival date", func() { s.edit(s.detail) })
+				buttons[i] = ui.CompactButton(xwidget.Secondary, "Change arrival date", func() { s.editAt("date") })
+			} else if arrangesPickup(w) {
+				buttons[i] = ui.CompactButton(xwidget.Secondary, pickupform.Label, s.askPickup)
 			}
 		}
 		// The main action has the focus, so it must not be one that a stray Enter would carry out.
@@ -118,13 +122,13 @@ func (s *screen) addArranged(n *need) {
 		}
 		words := xwidget.VBox(0, xwidget.NewText(xwidget.Body, d.ArrangedWords(a)))
 		remove := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
-		if isPickup && a.Days.From == d.At.Date() && d.Personal.TaxiWords() != "" {
-			words.Add(xwidget.NewText(xwidget.Body, d.Personal.TaxiWords()))
-			remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
-		}
 		var buttons []fyne.CanvasObject
-		if d.Mine && isPickup {
-			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, "Edit taxi details", func() { s.askTaxi(d) }))
+		if isPickup && a.Days.From == d.At.Date() {
+			words.Add(xwidget.NewText(xwidget.Body, whoMeets(&d.Personal)))
+			remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
+			if d.Mine {
+				buttons = append(buttons, ui.CompactButton(xwidget.Quiet, "Edit pickup", s.askPickup))
+			}
 		}
 		if d.Mine {
 			buttons = append(buttons, ui.CompactButton(xwidget.Quiet, remove.Label, s.follow(remove)))
@@ -133,11 +137,27 @@ func (s *screen) addArranged(n *need) {
 	}
 }
 
-func (s *screen) askTaxi(d marketplace.ArrivalDetail) {
-	fields, answers := taxiform.Fields(d.Personal)
-	ui.ActForm{
-		Title: "Taxi for " + name(d), Body: "These details are encrypted, and are shown in their arrival pack.",
-		Verb: "Save", Toast: "The taxi details have been saved.",
-		Fields: fields, Command: func() marketplace.Command { return taxiform.Set(d.Arrival, answers()) },
-	}.Show(s.desk)
+func whoMeets(p *marketplace.Personal) string {
+	switch {
+	case p.TaxiWords() != "":
+		return "Taxi: " + p.TaxiWords()
+	case p.MakesOwnWay():
+		return "Making their own way"
+	case p.MeeterWords() != "":
+		return "Met by " + p.MeeterWords()
+	}
+	return "Their pack does not say who will meet them"
+}
+
+func arrangesPickup(w marketplace.Way) bool {
+	c, ok := w.Do.(marketplace.Arrange)
+	return ok && c.Gap == marketplace.GapPickup
+}
+
+func (s *screen) askPickup() {
+	dialog := pickupform.Dialog{Arrival: s.detail.Arrival}
+	if !s.detail.PickupArranged { // a search finds nobody until that is removed
+		dialog.FindVolunteer = func() { s.find(marketplace.OfferPickup) }
+	}
+	dialog.Open(s.desk, s.data)
 }

@@ -23,6 +23,7 @@ type questionnaire struct {
 	matchBy   string
 	seen      *marketplace.ArrivalSeen // languages are part of the arrival, not of the answers
 	languages []string
+	saving    bool // so that a second press saves nothing
 }
 
 // changes holds only what the person changed, so that a colleague's answers of the meantime stay.
@@ -93,11 +94,18 @@ func (s *screen) askQuestions() {
 		s.load()
 	}
 	save := func() {
+		if q.saving {
+			return
+		}
+		q.saving = true
 		all := marketplace.Batch{Commands: q.commands(j.Arrival)}
 		if called.Checked {
 			all.Commands = append(all.Commands, j.Tick("welcome_call", marketplace.StepDone, 0))
 		}
-		s.desk.Try(all, "The answers have been saved.", func(marketplace.Receipt) { leave() }, func(err error) { wrong.Update(marketplace.Sentence(err)) })
+		s.desk.Try(all, "The answers have been saved.", func(marketplace.Receipt) { leave() }, func(err error) {
+			q.saving = false
+			wrong.Update(marketplace.Sentence(err))
+		})
 	}
 	first := q.text(marketplace.FieldContactBy, "How and when should we contact you?", xwidget.NewTextField("For example, by phone after 6pm"))
 	practical := xwidget.VBox(look.Space16, first, xwidget.NewField("Would you like a buddy?", "A buddy is a colleague who "+
@@ -121,7 +129,7 @@ func (s *screen) askQuestions() {
 				"for coming and who is coming with them are private. Only their trust’s leads and the person giving "+
 				"pastoral support can see these answers. Coordinators can see the other answers. "+
 				"Volunteers can see how and when to contact them.", " · "),
-			xwidget.NewButton(xwidget.Secondary, "Cancel", leave), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
+			xwidget.NewButton(xwidget.Secondary, "Cancel", func() { s.askToDiscard(leave) }), xwidget.NewButton(xwidget.Primary, "Save answers", save)),
 		xwidget.NewForm(save, xwidget.VBox(look.Space16, wrong, xwidget.NewCard(all)))))
 	first.Focus()
 }

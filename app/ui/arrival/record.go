@@ -8,16 +8,21 @@ import (
 
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/held"
 	"settle.example/settle/marketplace/pack"
+	"settle.example/settle/marketplace/safety"
 )
 
 // recordActions returns what the More menu offers.
 func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Button) {
 	add := func(text string, do func()) { all = append(all, xwidget.NewButton(xwidget.Quiet, text, do)) }
+	if src, ok := s.data.(safety.Source); ok {
+		add("Report a problem", func() { safetyforms.Report(s.desk, src, s.problem(), nil) })
+	}
 	if !d.Closed {
 		add("Find a volunteer", s.findVolunteer)
 		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {

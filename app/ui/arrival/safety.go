@@ -1,6 +1,7 @@
 package arrival
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -109,4 +110,15 @@ func pairingWord(p marketplace.PairingRow) string {
 		return standing.Word(standing.RequestUnsettled)
 	}
 	return standing.Word(p.State)
+}
+
+// problem is about their stay if they have one, so that a lead can report the host, who is then kept from reading it.
+func (s *screen) problem() safety.Report {
+	stay := cmp.Or(s.stay.latest, s.detail.Booking)
+	for _, b := range s.detail.Bookings {
+		if b.Booking == stay && s.desk.Me().Speaks(b.GuestOrg) {
+			return safety.Report{Booking: stay}
+		}
+	}
+	return safety.Report{Person: s.detail.Arrival}
 }

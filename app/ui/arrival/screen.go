@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/internal/feature/correction"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -32,11 +33,12 @@ type Data interface {
 
 // record is what the page has read.
 type record struct {
-	detail  marketplace.ArrivalDetail
-	journey marketplace.Journey
-	stay    stayRecord
-	travel  travel.Check
-	notes   notecard.Notes
+	detail   marketplace.ArrivalDetail
+	journey  marketplace.Journey
+	stay     stayRecord
+	travel   travel.Check
+	packGaps pack.Member
+	notes    notecard.Notes
 }
 
 type screen struct {
@@ -110,6 +112,9 @@ func (s *screen) load() {
 		}
 		if err == nil {
 			r.travel, err = readTravel(ctx, s.data, &r.detail, now)
+		}
+		if err == nil {
+			r.packGaps, err = readPackGaps(ctx, s.data, &r, now)
 		}
 		if err == nil {
 			r.notes, err = notecard.Read(ctx, s.data, id)
@@ -255,7 +260,7 @@ func (s *screen) closeArrival() {
 		done += " Check Home to see if you need to contact " + plural.And(told) + "."
 	}
 	dismiss = ui.ActForm{
-		Title: "Close this arrival?", Verb: "Close arrival", Cancel: "Go back", Toast: done,
+		Title: "Close this arrival?", Verb: "Close arrival", Cancel: "Go back", Toast: done, Destructive: true,
 		Content: []fyne.CanvasObject{xwidget.NewField("Reason", "", reason), effect},
 		Command: func() marketplace.Command {
 			why, err := marketplace.ParseReason(reason.Value())

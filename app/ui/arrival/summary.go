@@ -28,18 +28,27 @@ func (s *screen) summary() fyne.CanvasObject {
 	if s.detail.Closed {
 		needs = slices.DeleteFunc(needs, (*need).isBlank)
 	}
+	s.markMainAction(needs)
 	var tagWidth float32
 	for _, n := range needs {
 		tagWidth = max(tagWidth, n.tag().MinSize().Width+look.Space4)
 	}
 	for _, n := range needs {
-		if n.next != nil && s.targets[mainAction] == nil {
-			n.next.Kind = xwidget.Primary
-			s.targets[mainAction] = n.next
-		}
 		rows = append(rows, xwidget.NewRule(), n.row(tagWidth))
 	}
 	return parts.Card(rows...)
+}
+
+// markMainAction makes the first thing to do green. A buddy can wait until they are ready to travel.
+func (s *screen) markMainAction(needs []*need) {
+	for _, n := range needs {
+		canWait := n.want == marketplace.WantBuddy && len(s.travel.Missing) > 0
+		if n.next != nil && !canWait {
+			n.next.Kind = xwidget.Primary
+			s.targets[mainAction] = n.next
+			return
+		}
+	}
 }
 
 func (s *screen) movedIn() bool {

@@ -10,6 +10,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/travel"
 )
 
@@ -42,7 +43,7 @@ func (s *screen) addBedAdvice(n *need) {
 		n.say(xwidget.Caption, "Find another room. If they now agree to this one, record that on the booking.")
 	}
 	if s.travel.Note != "" {
-		n.say(xwidget.Caption, s.travel.Note+".")
+		n.checks = append(n.checks, xwidget.NewText(xwidget.Caption, s.travel.Note+"."))
 	}
 }
 
@@ -62,4 +63,17 @@ func (s *screen) reported(m marketplace.ArrivalMessage) fyne.CanvasObject {
 		words += "Their host has not been told. Speak to the guest in private."
 	}
 	return xwidget.NewBanner(xwidget.BannerWarning, name(s.detail)+" has "+m.Topic.Label(), words, buttons...)
+}
+
+// readPackGaps reads what the buttons beside a failed check need.
+func readPackGaps(ctx context.Context, data Data, r *record, now time.Time) (pack.Member, error) {
+	source, ok := data.(travel.Source)
+	if !ok || len(r.travel.Missing) == 0 {
+		return pack.Member{}, nil
+	}
+	phone, err := source.Setting(ctx, pack.SettingPhone)
+	if err != nil {
+		return pack.Member{}, err
+	}
+	return pack.ReadGaps(ctx, source, r.detail.Arrival, phone, now)
 }

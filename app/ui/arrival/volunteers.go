@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -59,12 +60,9 @@ func (s *screen) pickup() *need {
 	switch {
 	case !s.mayArrange() || n.searches:
 	case missing:
-		n.urge("Find a driver", func() { s.find(marketplace.OfferPickup) })
+		n.urge(pickupform.Label, s.askPickup)
 	case s.journey.LacksAirport():
-		n.offer("Add flight", func() {
-			s.edit(*d)
-			s.form.flightFold.SetOpen(true)
-		})
+		n.urge("Add flight", func() { s.editAt("airport") })
 	}
 	return n
 }
@@ -179,6 +177,9 @@ func (s *screen) addVolunteers(n *need, kind marketplace.OfferKind) {
 		}
 		verb, whose := "Edit", ""
 		if p.VolunteerPhone == "" {
+			if kind == marketplace.OfferPickup && slices.Contains(s.travel.Codes(), "driver_phone") {
+				continue // its warning has the button
+			}
 			verb = "Add"
 		}
 		if len(shown) > 1 {

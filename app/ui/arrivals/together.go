@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"settle.example/settle/app/internal/deskwork"
-	"settle.example/settle/app/internal/taxiform"
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
@@ -53,23 +53,12 @@ func (s *screen) markPacksSent(people []*roster.Person) {
 }
 
 func (s *screen) arrangePickups(people []*roster.Person) {
-	fields, answers := taxiform.Fields(marketplace.Personal{})
-	ui.ActForm{
+	pickupform.ForAll(s.desk, roster.IDs(people), ui.ActForm{
 		Title: "Have you arranged a pickup for " + countPeople(len(people)) + "?", Verb: "Mark as arranged",
 		Body: "You have selected " + namesOf(people) + ". Settle will stop reminding you to find a driver. " +
 			"Leave the firm empty to keep the taxi that each person already has, such as one from your list.",
-		Toast: "A pickup has been recorded for " + countPeople(len(people)) + ".", Fields: fields,
-		Command: func() marketplace.Command {
-			var all marketplace.Batch
-			for _, p := range people {
-				all.Commands = append(all.Commands, marketplace.Arrange{Arrival: p.Arrival, Gap: marketplace.GapPickup})
-				if taxi := answers(); taxi != (marketplace.Personal{}) {
-					all.Commands = append(all.Commands, taxiform.Add(p.Arrival, taxi))
-				}
-			}
-			return all
-		},
-	}.Show(s.desk)
+		Toast: "A pickup has been recorded for " + countPeople(len(people)) + ".",
+	}).Show(s.desk)
 }
 
 func (s *screen) setFirstDay(people []*roster.Person) {
@@ -141,7 +130,7 @@ func teamForm(people []*roster.Person, members []marketplace.MemberRow) ui.ActFo
 			xwidget.NewField("Role", "", role), memberField, outsiderField, xwidget.NewField("Phone or email for the arrival pack (optional)", "", contact),
 		},
 		Command: func() marketplace.Command {
-			c := marketplace.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: contact.Text()}
+			c := marketplace.NameTeam{Role: teamRoles[role.Selected], Name: strings.TrimSpace(outsider.Text()), Contact: marketplace.BareEmail(contact.Text())}
 			c.Person, _ = marketplace.ParseID(member.Value()) // zero for nobody
 			switch {
 			case c.Person.IsZero() && c.Role == marketplace.TeamLead:

@@ -75,6 +75,8 @@ func TestAMissingPickupLeadsToTheReason(t *testing.T) {
 	o.open(last(o.Routes))
 	o.wants("Nobody is offering pickups from Gatwick")
 	o.press("Mark as arranged")
+	uitest.All[*xwidget.RadioGroup](last(o.Dialogs).Content)[0].SetValue("nobody")
+	last(o.Dialogs).Verbs[1].Do()
 	o.wants("arranged outside Settle")
 }
 

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -143,8 +144,7 @@ func (s *person) otherWays(p prospects) []fyne.CanvasObject {
 }
 
 func (p *page) arrangePickup(arrival marketplace.ID, done func()) {
-	p.desk.Act(marketplace.Arrange{Arrival: arrival, Gap: marketplace.GapPickup}, "The pickup has been recorded as arranged outside Settle.",
-		func(marketplace.Receipt) { done() })
+	pickupform.Dialog{Arrival: arrival, Saved: done}.Open(p.desk, p.data)
 }
 
 const addSomeone = "Add at least one volunteer to the list."

@@ -3,19 +3,16 @@ package packscreen
 import (
 	"context"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -155,13 +152,11 @@ func (s *cohortScreen) show() {
 	}
 	s.header.SetTitle("Arrival packs", counts)
 	kind := saveKind(s.saved != nil && s.changedSinceSaved() == nil)
-	save := xwidget.NewButton(kind, "Save "+plural.Of(len(s.toSave()), "pack"), func() { s.save(false) })
-	drafts := xwidget.NewButton(xwidget.Secondary, "Save as draft emails", func() { s.save(true) })
+	save := xwidget.NewButton(kind, "Email "+plural.Of(len(s.toSave()), "pack"), s.save)
 	if len(s.toSave()) == 0 {
 		save.Disable()
-		drafts.Disable()
 	}
-	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back), drafts, save)
+	s.header.SetActions(xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back), save)
 	s.notices.Objects = s.banners()
 	s.notices.Hidden = len(s.notices.Objects) == 0
 	s.rows = slices.SortedStableFunc(slices.Values(c.Members), func(a, b pack.Member) int { // incomplete first
@@ -223,22 +218,13 @@ func (s *cohortScreen) savedBanner() fyne.CanvasObject {
 			"The plans for "+changed.Arrival.Name+" have changed. Save the packs again.")
 	}
 	var sent marketplace.Batch
-	index := "For each person’s email address, open " + pack.IndexName + " in that folder."
-	if warning := s.cohort.EmailWarning(); warning != "" {
-		index = "To see who each pack is for, open " + pack.IndexName + " in that folder. " + warning
-	}
-	message := "The packs are in " + s.folder + ". " + index + " " +
-		"The files are not encrypted, so make sure that each person only gets their own files."
-	if len(s.saved) > 0 && s.saved[0].Draft != "" {
-		message += "\n" + pack.DraftAdvice
-	}
+	message := strings.TrimSpace("The draft emails and their files are in "+s.folder+". "+
+		"They are not encrypted, so make sure that each person only gets their own. "+s.cohort.EmailWarning()) + "\n" + pack.DraftAdvice
 	for _, saved := range s.saved {
 		if !saved.Arrival.Closed {
 			sent.Commands = append(sent.Commands, saved.MarkSent())
 		}
-		if saved.WhyWeb != "" {
-			message += "\nThe pack for " + saved.Arrival.Name + " is a web page, because a PDF cannot show " + saved.WhyWeb + "."
-		}
+		message += whyWeb(saved)
 	}
 	return xwidget.NewBanner(xwidget.BannerSuccess, plural.Of(len(s.saved), "pack")+" saved", message,
 		compact("Open folder", func() { open(s.desk, s.folder) }),
@@ -273,7 +259,7 @@ var memberColumns = []xwidget.Column[pack.Member]{
 }
 
 // save reads the packs again first, to include a phone number that is still being typed.
-func (s *cohortScreen) save(drafts bool) {
+func (s *cohortScreen) save() {
 	if !s.choices.keepPhone() {
 		s.show()
 		s.desk.Window().Canvas().Focus(s.choices.phone.FocusTarget())
@@ -284,22 +270,17 @@ func (s *cohortScreen) save(drafts bool) {
 		arrivals = append(arrivals, m.Arrival.Arrival)
 	}
 	name := "arrival-packs-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-1504")
-	s.desk.Save("Save the packs in a new folder", name, func(path string) {
-		var saved []pack.Saved
-		now, chosen := s.desk.Now(), s.choices.chosen()
-		deskwork.Long(s.desk, "Saving packs in "+filepath.Base(path), func(ctx context.Context, progress func(int, int)) error {
-			c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
-			if err == nil {
-				err = ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.Packs, len(c.Members)))
-			}
-			if err == nil {
-				saved, err = pack.Folder{Path: path, Drafts: drafts, Write: ui.WriteWhole, Progress: progress}.Save(ctx, c.Members)
-			}
-			return err
-		}, func() {
-			s.folder, s.saved = path, saved
-			s.show()
-		})
+	now, chosen := s.desk.Now(), s.choices.chosen()
+	read := func(ctx context.Context) ([]pack.Member, error) {
+		c, err := pack.ReadCohort(ctx, s.data, arrivals, chosen, now)
+		if err != nil {
+			return nil, err
+		}
+		return c.Members, nil
+	}
+	saveDrafts(s.desk, name, read, func(folder string, saved []pack.Saved) {
+		s.folder, s.saved = folder, saved
+		s.show()
 	})
 }
 
@@ -311,7 +292,7 @@ func (s *cohortScreen) Help() []ui.HelpSection {
 		{Heading: "Language and phone number", Body: "The language only applies to your trust’s own text. The rest is in English. " +
 			"Include the country code (+44) in your phone number. Packs show it, and any contact details entered for the " +
 			"arrival’s lead. Without either, they show the lead’s saved number."},
-		{Heading: "The folder", Body: "The folder has a PDF, a phone guide and a calendar file for each person. " +
+		{Heading: "The folder", Body: "The folder has a draft email, a PDF, a phone guide and a calendar file for each person. " +
 			"Each file’s name includes the person’s name. There is also a list of their email addresses. " +
 			"Do not send this list."},
 		{Heading: "Draft emails", Body: "Each draft is addressed to one person and has their files attached. " + pack.DraftAdvice},

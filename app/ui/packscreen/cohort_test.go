@@ -40,11 +40,11 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 	d.Pick = filepath.Join(t.TempDir(), "January")
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.PacksFor([]m.ID{{1}, {2}, {3}, {1}})))
 	uitest.Wants(t, d.Page(), "2 people · 0 complete", "Kofi Ansah", "First working day", "1 pack cannot be created")
-	uitest.Press(t, d, "Save 2 packs")
+	uitest.Press(t, d, "Email 2 packs")
 	uitest.Wants(t, d.Page(), "1 with no email address", "1 person has no email address")
 	files, err := os.ReadDir(d.Pick)
 	expect.NoError(t, err)
-	expect.Len(t, files, 7)
+	expect.Len(t, files, 10)
 	index, err := os.ReadFile(filepath.Join(d.Pick, pack.IndexName))
 	expect.NoError(t, err)
 	expect.Contains(t, string(index), "arrival-pack-2026-12-20-kofi-ansah-020000.ics,Kofi Ansah")
@@ -59,7 +59,7 @@ func TestSelectedPeoplesPacksGoIntoOneFolder(t *testing.T) {
 func TestWithoutASelectionEveryoneDueIsListed(t *testing.T) {
 	d := uitest.New(t)
 	d.Put(packscreen.NewCohort(d, cohort{}, ui.To(ui.PagePacks)))
-	uitest.Wants(t, d.Page(), "Anjali Menon", "Save 1 pack")
+	uitest.Wants(t, d.Page(), "Anjali Menon", "Email 1 pack")
 }
 
 func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
@@ -72,7 +72,7 @@ func TestWhatManyPacksLackIsAddedForThemAll(t *testing.T) {
 }
 
 func TestPacksThatHaveBeenSentAreLeftOutUnlessPlansHaveChanged(t *testing.T) {
-	for changed, want := range map[string]string{"": "have all been sent", "the flight has changed": "Save 1 pack"} {
+	for changed, want := range map[string]string{"": "have all been sent", "the flight has changed": "Email 1 pack"} {
 		d := uitest.New(t)
 		d.Put(packscreen.NewCohort(d, cohort{fake{changed: changed}}, ui.PacksFor([]m.ID{{1}}).SetFlag("unsent", true)))
 		uitest.Wants(t, d.Page(), want)

@@ -5,6 +5,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/packfix"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -18,22 +19,28 @@ func (s *screen) missingCard() fyne.CanvasObject {
 	rows := xwidget.VBox(look.Space4)
 	for _, m := range s.pack.Missing() {
 		row := warningLine(m.Text)
-		if label, to := s.whereToAdd(m); label != "" {
-			row.Add(xwidget.NewLink(label, func() { s.desk.Go(to) }))
+		if fix := packfix.For(s.pack, m.Code, s.desk.Me()); fix.Label != "" {
+			row.Add(xwidget.NewLink(fix.Label, func() { s.desk.Go(fix.To) }))
 		}
+		rows.Add(row)
+	}
+	guest := ui.ToID(ui.PageArrival, s.pack.Arrival.Arrival)
+	if !hasEmail(s.pack) && !s.pack.Arrival.Closed {
+		row := warningLine("There is no email address to send this pack to.")
+		row.Add(xwidget.NewLink("Add email address", func() { s.desk.Go(guest.Set("do", "email")) }))
 		rows.Add(row)
 	}
 	if lacks, own := s.pack.LacksLeadPhone(); own {
 		rows.Add(ownPhoneLine(s.desk, s.data, "This pack does"))
 	} else if lacks {
 		row := warningLine("This pack has no phone number for the recruitment lead. " + addLeadPhone)
-		row.Add(xwidget.NewLink("View arrival", func() { s.desk.Go(ui.ToID(ui.PageArrival, s.pack.Arrival.Arrival)) }))
+		row.Add(xwidget.NewLink("Add number", func() { s.desk.Go(guest.Set("do", marketplace.TeamLead.String())) }))
 		rows.Add(row)
 	}
 	if len(rows.Objects) == 0 {
 		return nil
 	}
-	return xwidget.NewTitledCard("Check before you save", rows)
+	return xwidget.NewTitledCard("Check before you send", rows)
 }
 
 const addLeadPhone = "Add it to the lead’s contact details on the arrival’s page."
@@ -77,23 +84,6 @@ func (s *cohortScreen) notice(text, link string, to ui.Route) fyne.CanvasObject 
 	line := warningLine(text)
 	line.Add(xwidget.NewLink(link, func() { s.desk.Go(to) }))
 	return line
-}
-
-func (s *screen) whereToAdd(m pack.Missing) (label string, to ui.Route) {
-	a := s.pack.Arrival
-	switch m.Code {
-	case "landing_time", "pickup", "driver_phone", "bed", "volunteer", "contact", "workplace", "start", "bank_holiday":
-		return "View arrival", ui.ToID(ui.PageArrival, a.Arrival)
-	case "address", "household", "housing_rights":
-		if !a.Booking.IsZero() {
-			return "View booking", ui.ToID(ui.PageBooking, a.Booking)
-		}
-	case "payer", "payment_time":
-		return "Record who pays", ui.To(ui.PagePayments).Set("org", a.Org)
-	case "phone", "out_of_hours", "visa_text", "language":
-		return "Edit pack text", s.choices.textRoute(a.Org)
-	}
-	return "", to
 }
 
 // sharedFixes offers a way to add a detail for everyone whose pack lacks it.

@@ -3,19 +3,15 @@ package packscreen
 
 import (
 	"context"
-	"os"
 	"path/filepath"
-	"strings"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/accesslog"
 	"settle.example/settle/marketplace/pack"
 )
 
@@ -25,9 +21,10 @@ type screen struct {
 	route  ui.Route
 	latest ui.Latest
 	pack   *pack.Pack
-	saved  *pack.Pack // as it was written to a file
-	path   string     // of that file
+	saved  *pack.Saved
+	folder string // where saved is
 
+	folds   parts.Folds
 	choices *choices
 	typed   map[marketplace.ID]*xwidget.TextField // addresses, by booking
 
@@ -52,7 +49,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Arrival pack", "")
 	s.notices, s.preview = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Muted, "Loading…")), xwidget.VBox(look.PageGap)
 	s.addresses, s.typed = xwidget.VBox(look.Space16), map[marketplace.ID]*xwidget.TextField{}
-	s.page = xwidget.NewPage(s.header, xwidget.VBox(look.PageGap, s.notices, s.addresses, choices, s.preview))
+	s.page = xwidget.NewPage(s.header, xwidget.VBox(look.PageGap, s.notices, s.addresses, xwidget.MainAside(440, 300, look.PageGap, s.preview, xwidget.VBox(0, choices))))
 	s.load()
 	return s.page
 }
@@ -119,11 +116,11 @@ func (s *screen) show() {
 	s.header.SetTitle("Arrival pack", "For "+p.Arrival.Name+", whose arrival date is "+p.Arrival.At.Date().Long())
 	back := xwidget.NewIconButton(xwidget.Secondary, look.IconArrowLeft, "Back", s.desk.Back)
 	kind := saveKind(s.saved != nil && s.saved.SamePlans(p) && !p.Arrival.Closed)
-	label, extension := "Save pack", ".pdf"
-	if what := p.NoPDF(); what != "" {
-		label, extension = "Save as a web page (a PDF cannot show "+what+")", ".html"
+	label := "Email pack"
+	if !hasEmail(p) {
+		label = "Save pack"
 	}
-	s.header.SetActions(back, xwidget.NewButton(kind, label, func() { s.save(extension) }))
+	s.header.SetActions(back, xwidget.NewButton(kind, label, s.save))
 	s.notices.Objects = nil
 	if s.saved != nil {
 		s.notices.Objects = append(s.notices.Objects, s.savedBanner())
@@ -136,7 +133,7 @@ func (s *screen) show() {
 	if warning := p.LinksWarning(); warning != "" {
 		s.notices.Objects = append(s.notices.Objects, xwidget.NewBanner(xwidget.BannerInfo, "", warning))
 	}
-	s.preview.Objects = pages(p)
+	s.preview.Objects = preview(p.Document(), &s.folds)
 	s.page.Refresh()
 }
 
@@ -159,19 +156,15 @@ func (s *screen) markSent(kind xwidget.ButtonKind) fyne.CanvasObject {
 
 func (s *screen) savedBanner() fyne.CanvasObject {
 	if !s.saved.SamePlans(s.pack) {
-		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved this pack", "Save the pack again and send the new one.")
+		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you saved this pack", "Do not send that draft. Create a new one.")
 	}
-	actions := []fyne.CanvasObject{compact("Open pack", func() { open(s.desk, s.path) }), compact("Write email", s.writeEmail)}
+	actions := []fyne.CanvasObject{compact("Open folder", func() { ui.OpenSaved(s.desk, s.folder) })}
 	if !s.pack.Arrival.Closed {
 		actions = append(actions, s.markSent(xwidget.Primary))
 	}
-	return xwidget.NewBanner(xwidget.BannerSuccess, "Saved", "The pack’s files, including the phone guide, are in "+filepath.Dir(s.path)+
-		". They are not encrypted, so only send them to the person they are for.", actions...)
-}
-
-func (s *screen) writeEmail() {
-	link, text := s.pack.Mailto()
-	standing.WriteEmail(s.desk, "Attach the pack’s files to this email", link, text)
+	message := "The draft email and its files are in " + s.folder + ". They are not encrypted, so only send them to " +
+		s.saved.Arrival.Name + ".\n" + pack.DraftAdvice + whyWeb(*s.saved)
+	return xwidget.NewBanner(xwidget.BannerSuccess, "Ready to send", message, actions...)
 }
 
 // sentBanner says whether the newcomer has the pack as it is now.
@@ -181,36 +174,20 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 		return xwidget.NewBanner(xwidget.BannerWarning, "Plans have changed since you sent this pack", "You sent this pack on "+on.Long()+
 			". Send a new one, because "+changed+".", s.markSent(xwidget.Secondary))
 	case on.IsZero():
-		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Save the pack, then send it with its phone guide and calendar file.", s.markSent(xwidget.Secondary))
+		return xwidget.NewBanner(xwidget.BannerInfo, "Not sent yet", "Settle prepares an email with the pack attached, for you to check and send.", s.markSent(xwidget.Secondary))
 	default:
 		return xwidget.NewBanner(xwidget.BannerSuccess, "Sent on "+on.Long(), "Their flight, room, pickup, support "+
 			"contacts and payment arrangements have not changed since then.")
 	}
 }
 
-// pages returns a card for each page of the document.
-func pages(p *pack.Pack) (cards []fyne.CanvasObject) {
-	var box *fyne.Container
-	for _, s := range p.Document().Sections {
-		switch {
-		case !s.Minor:
-			box = xwidget.VBox(look.Space4)
-			cards = append(cards, xwidget.NewTitledCard(s.Heading, box))
-		case s.Heading != "":
-			box.Objects = append(box.Objects, xwidget.Inset(look.Space8, 0, 0, 0, xwidget.NewText(xwidget.Strong, s.Heading)))
-		}
-		if s.Picture != nil {
-			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Muted, "A photo of the room will appear here in the saved pack."))
-		}
-		if lines := s.Lines(); len(lines) > 0 {
-			box.Objects = append(box.Objects, xwidget.NewText(xwidget.Body, strings.Join(lines, "\n")))
-		}
-	}
-	return cards
+func hasEmail(p *pack.Pack) bool {
+	address, _ := marketplace.CheckEmail(p.Arrival.Email) // empty unless it is one address
+	return address != ""
 }
 
-// save writes the document, and the phone guide and calendar beside it.
-func (s *screen) save(extension string) {
+// save writes the draft email with its files, and opens it.
+func (s *screen) save() {
 	ok := s.choices.keepPhone()
 	s.show() // takes an address that is still being typed
 	if !ok {
@@ -218,41 +195,15 @@ func (s *screen) save(extension string) {
 		return
 	}
 	p := *s.pack
-	write := p.WriteHTML
-	if extension == ".pdf" {
-		write = p.WritePDF
-	}
-	s.desk.Save("Save the pack and its calendar file", p.FileName()+extension, func(path string) {
-		calendar := strings.TrimSuffix(path, filepath.Ext(path)) + ".ics"
-		deskwork.Long(s.desk, "Saving "+filepath.Base(path), func(ctx context.Context, _ func(int, int)) error {
-			if foreignFile(calendar) {
-				return marketplace.Errorf(marketplace.Invalid, "This folder already has a different calendar file called "+
-					"“%s”. Enter a different name for the pack.", filepath.Base(calendar))
-			}
-			if err := ui.WriteExport(ctx, s.desk, accesslog.Of(accesslog.Packs, 1), path, "The pack", write); err != nil {
-				return err
-			}
-			if extension == ".pdf" {
-				if err := ui.WriteWhole(ctx, pack.GuideBeside(path), "The phone guide", p.WriteHTML); err != nil {
-					return err
-				}
-			}
-			return ui.WriteWhole(ctx, calendar, "The calendar file", p.WriteCalendar)
-		}, func() {
-			s.saved, s.path = &p, path
-			s.show()
-		})
+	name := p.FileName() + s.desk.Now().In(marketplace.London).Format("-1504")
+	read := func(context.Context) ([]pack.Member, error) { return []pack.Member{p.WithGaps()}, nil }
+	saveDrafts(s.desk, name, read, func(folder string, saved []pack.Saved) {
+		s.folder, s.saved = folder, &saved[0]
+		s.show()
+		if hasEmail(&p) {
+			ui.OpenSaved(s.desk, filepath.Join(folder, saved[0].Draft))
+		}
 	})
-}
-
-// foreignFile reports whether the calendar would replace some other file. The save dialog asks about the document only.
-func foreignFile(path string) bool {
-	f, err := os.Open(path)
-	if err != nil {
-		return false
-	}
-	defer func() { _ = f.Close() }() // it was only read
-	return !pack.IsCalendar(f)
 }
 
 // Help explains the page.
@@ -261,7 +212,8 @@ func (s *screen) Help() []ui.HelpSection {
 		{Heading: "What is in the pack", Body: "The pack only includes what has been arranged. " +
 			"It shows an address once the room is confirmed, and a volunteer’s first name once they have accepted. " +
 			"It never includes the person’s needs, their answers to questions or any private steps on their checklist."},
-		{Heading: "The phone guide", Body: "Send this web page with the PDF. It is designed for screen readers, and works on a phone with no internet " +
+		{Heading: "Sending the pack", Body: pack.DraftAdvice},
+		{Heading: "The phone guide", Body: "This web page is attached with the PDF. It is designed for screen readers, and works on a phone with no internet " +
 			"connection. Unlike the PDF, it can also show emoji and languages such as Malayalam, Tamil and Arabic."},
 		{Heading: "After you send the pack", Body: "Select “Mark as sent”. If the person’s flight, room, rent, pickup or support " +
 			"contacts change, Settle will ask you to send a new pack. Settle does not keep a copy of the pack."},

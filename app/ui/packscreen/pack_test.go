@@ -46,18 +46,18 @@ func (f fake) Journey(context.Context, m.ID) (m.Journey, error) {
 
 func TestOnePressWritesThePageAndTheCalendar(t *testing.T) {
 	d, dir := uitest.New(t), t.TempDir()
-	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", filepath.Join(dir, "p.html")
+	d.Prefs[pack.SettingPhone], d.Pick = "+44 7700 900555", dir
 	d.Put(packscreen.New(d, fake{changed: "the bed has changed"}, ui.To(ui.PagePack)))
 	uitest.Wants(t, d.Page(), "Plans have changed since you sent this pack", "Save pack", "Ada Price: +44 7700 900555")
-	uitest.Lacks(t, d.Page(), "clocks go")
+	uitest.Lacks(t, uitest.Unfold(d.Page()), "clocks go")
 
 	language := uitest.All[*xwidget.Select](d.Page())[0]
 	language.SetValue("ta")
 	language.OnChanged(xwidget.Option{})
-	uitest.Press(t, d, "Save as a web page (a PDF cannot show Tamil)")
-	expect.Equal(t, d.Offered, []string{"arrival-pack-2026-12-20-000000.html"})
-	for name, want := range map[string]string{"p.html": "வணக்கம்", "p.ics": "DTSTART;VALUE=DATE:20261220"} {
-		got, err := os.ReadFile(filepath.Join(dir, name))
+	uitest.Press(t, d, "Save pack")
+	uitest.Wants(t, d.Page(), "a PDF cannot show Tamil")
+	for name, want := range map[string]string{".html": "வணக்கம்", ".ics": "DTSTART;VALUE=DATE:20261220"} {
+		got, err := os.ReadFile(filepath.Join(dir, "arrival-pack-2026-12-20-000000"+name))
 		expect.NoError(t, err)
 		expect.Contains(t, string(got), want)
 	}
@@ -88,21 +88,17 @@ func TestPackTextHasTheSafetyContactsAndMarksOneWithoutANumber(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Out-of-hours number", "No phone number", "Packs will not use this text", "Safeguarding contact")
 }
 
-func TestOnlyAPacksCalendarIsReplaced(t *testing.T) {
-	d, dir := uitest.New(t), t.TempDir()
-	d.Pick = filepath.Join(dir, "rota.pdf")
-	d.Put(packscreen.New(d, fake{}, ui.To(ui.PagePack)))
-	uitest.Press(t, d, "Save pack")
-	uitest.Press(t, d, "Save pack")
-	expect.Len(t, d.Failed, 0)
-
-	rota := filepath.Join(dir, "rota.ics")
-	expect.NoError(t, os.WriteFile(rota, []byte("my shifts"), 0o600))
-	uitest.Press(t, d, "Save pack")
-	expect.Len(t, d.Failed, 1)
-	got, err := os.ReadFile(rota)
+func TestOnePackIsADraftWithItsFilesAttached(t *testing.T) {
+	d := uitest.New(t)
+	d.Pick = t.TempDir()
+	d.Put(packscreen.New(d, cohort{}, ui.ToID(ui.PagePack, m.ID{1})))
+	uitest.Press(t, d, "Email pack")
+	draft, err := os.ReadFile(filepath.Join(d.Pick, "arrival-pack-2026-12-20-anjali-menon-010000.eml"))
 	expect.NoError(t, err)
-	expect.Equal(t, string(got), "my shifts")
+	for _, want := range []string{"anjali@example.org", ".pdf", ".html", ".ics"} {
+		expect.Contains(t, string(draft), want)
+	}
+	uitest.Lacks(t, d.Page(), "Write email")
 }
 
 // ownLead is an arrival whose lead is the user, who has a number in their contact details.

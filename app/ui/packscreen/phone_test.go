@@ -54,8 +54,8 @@ func TestTheSavedNumberIsOnlyShownIfEveryPackGivesIt(t *testing.T) {
 
 func TestTextThatIsNotAPhoneNumberIsNotSavedOrRemembered(t *testing.T) {
 	for save, page := range map[string]func(ui.Desk) ui.Screen{
-		"Save pack":   func(d ui.Desk) ui.Screen { return packscreen.New(d, leading{}, ui.To(ui.PagePack)) },
-		"Save 1 pack": func(d ui.Desk) ui.Screen { return packscreen.NewCohort(d, leading{}, ui.PacksFor([]m.ID{{1}})) },
+		"Save pack":    func(d ui.Desk) ui.Screen { return packscreen.New(d, leading{}, ui.To(ui.PagePack)) },
+		"Email 1 pack": func(d ui.Desk) ui.Screen { return packscreen.NewCohort(d, leading{}, ui.PacksFor([]m.ID{{1}})) },
 	} {
 		const refusal, number = "Enter a full phone number", "+44 1483 571122 ext 4321"
 		d := uitest.New(t)

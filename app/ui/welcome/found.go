@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/internal/quiet"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
@@ -59,7 +60,7 @@ func (f *finder) none() fyne.CanvasObject {
 		return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers found",
 			"Try clearing the date or language filter. If you arrange a taxi or a lift yourself, record it here.",
 			xwidget.NewButton(xwidget.Secondary, "Mark as arranged", func() {
-				f.s.desk.Act(marketplace.Arrange{Arrival: f.arrival.Arrival, Gap: marketplace.GapPickup}, "The pickup has been recorded as arranged outside Settle.", func(marketplace.Receipt) { f.s.desk.Back() })
+				pickupform.Dialog{Arrival: f.arrival.Arrival, Saved: f.s.desk.Back}.Open(f.s.desk, f.s.data)
 			})))
 	}
 	return xwidget.NewCard(xwidget.NewEmptyState(look.IconWelcome, "No volunteers found",

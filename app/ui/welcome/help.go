@@ -25,8 +25,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"Their recruitment lead will see the request, but their host will not."},
 		{Heading: "If you need to stop", Body: "You can select “Stop helping” at any time, and Settle will look for another " +
 			"volunteer. You do not need to give a reason. If mentoring is no longer needed, select “More”, then “Mark as finished”."},
-		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Volunteers can select “Report " +
-			"a problem”, and leads can select “Record an incident”. Nobody can see a report that is about them. " +
+		{Heading: "If something is wrong", Body: "If anyone is in immediate danger, call 999. Otherwise, select “Report " +
+			"a problem”. Nobody can see a report that is about them. " +
 			"For help that has ended, open the offer and select “View details”."},
 	}
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{

@@ -54,12 +54,8 @@ func (s *screen) incidentRows(g group) (rows []fyne.CanvasObject) {
 
 func (s *screen) reportButton(g group) (row buttonRow) {
 	src, ok := s.data.(safety.Source)
-	switch {
-	case !ok:
-	case isOwn(s.desk.Me(), g[0]):
+	if ok && (isOwn(s.desk.Me(), g[0]) || isLead(s.desk.Me())) {
 		row.add(xwidget.Quiet, "Report a problem", func() { s.report(src, g) })
-	case isLead(s.desk.Me()):
-		row.add(xwidget.Quiet, "Record an incident", func() { s.report(src, g) })
 	}
 	return row
 }

@@ -201,5 +201,7 @@ func TestWithoutAVolunteerThePickupIsArranged(t *testing.T) {
 	d.offers = nil
 	desk.Put(welcome.New(desk, d, ui.To(ui.PageWelcome).Set("arrival", id(31).String())))
 	uitest.Press(t, desk, "Mark as arranged")
-	expect.Equal(t, desk.Done, []marketplace.Command{marketplace.Arrange{Arrival: id(31), Gap: marketplace.GapPickup}})
+	uitest.All[*xwidget.RadioGroup](desk.Dialogs[0].Content)[0].SetValue("nobody")
+	desk.Dialogs[0].Verbs[1].Do()
+	expect.Equal[any](t, desk.Done[0].(marketplace.Batch).Commands[0], marketplace.Arrange{Arrival: id(31), Gap: marketplace.GapPickup})
 }

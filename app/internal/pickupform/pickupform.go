@@ -1,0 +1,117 @@
+// Package pickupform asks who will meet someone at the airport. The answer is shown in their arrival pack.
+package pickupform
+
+import (
+	"cmp"
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/marketplace"
+)
+
+// Label is the question, and the button that asks it.
+const Label = "Who will meet them?"
+
+// Data is what the dialog reads. If it is also a [ui.ContactSource], the user's own number is filled in.
+type Data interface {
+	ArrivalDetail(ctx context.Context, id marketplace.ID) (marketplace.ArrivalDetail, error)
+}
+
+var _ Data = marketplace.Queries(nil)
+
+// Dialog records one person's pickup.
+type Dialog struct {
+	Arrival       marketplace.ID
+	FindVolunteer func() // if set, a volunteer is one of the answers
+	Saved         func() // optional
+}
+
+type recorded struct {
+	guest marketplace.ArrivalDetail
+	own   marketplace.ContactDetails
+}
+
+// Open reads what is recorded, and then asks. source is the screen's own data, and need not be a [Data].
+func (d Dialog) Open(desk ui.Desk, source any) {
+	data, ok := source.(Data)
+	if !ok {
+		d.present(desk, recorded{})
+		return
+	}
+	me := desk.Me()
+	read := func(ctx context.Context) (r recorded, err error) {
+		if r.guest, err = data.ArrivalDetail(ctx, d.Arrival); err != nil {
+			return r, err
+		}
+		r.own, err = listing.OwnContact(ctx, data, me)
+		return r, err
+	}
+	deskwork.Load(desk, new(ui.Latest), read, func(r recorded) { d.present(desk, r) })
+}
+
+func (d Dialog) present(desk ui.Desk, r recorded) {
+	myPhone := cmp.Or(r.own.AsLead().Phone, desk.Setting(ui.SettingPhone))
+	q := newQuestions(desk, r.guest.Personal, myPhone, d.FindVolunteer != nil)
+	var dismiss func()
+	dismiss = ui.ActForm{
+		Title: "Pickup for " + cmp.Or(r.guest.Name, r.guest.Alias, "this person"), Verb: "Save", Cancel: "Cancel", Toast: "The pickup has been recorded.",
+		Content: []fyne.CanvasObject{q.content}, Fields: q.fields(),
+		Command: func() marketplace.Command {
+			if q.who.Value() == byVolunteer {
+				dismiss()
+				d.FindVolunteer()
+				return nil
+			}
+			if q.who.Value() == byTaxi {
+				q.firm.required("Enter the taxi firm")
+			}
+			pickup := q.read()
+			return marketplace.Batch{Commands: arrange(d.Arrival, func(p *marketplace.Personal) { p.SetPickup(pickup) })}
+		},
+		Done: func(marketplace.Receipt) {
+			if d.Saved != nil {
+				d.Saved()
+			}
+		},
+	}.ShowClosable(desk)
+	q.focusMissingNumber()
+}
+
+// ForAll completes a form that records the same pickup for several people.
+func ForAll(desk ui.Desk, arrivals []marketplace.ID, form ui.ActForm) ui.ActForm {
+	q := newQuestions(desk, marketplace.Personal{}, desk.Setting(ui.SettingPhone), false)
+	q.who.SetValue(byTaxi)
+	q.showDetails()
+	form.Content, form.Fields = []fyne.CanvasObject{q.content}, q.fields()
+	form.Command = func() marketplace.Command {
+		var all marketplace.Batch
+		edit := adding(q.read())
+		for _, arrival := range arrivals {
+			all.Commands = append(all.Commands, arrange(arrival, edit)...)
+		}
+		return all
+	}
+	return form
+}
+
+// adding replaces a pickup. Without a name or a firm, it only changes the details that were entered.
+func adding(entered marketplace.Personal) func(*marketplace.Personal) {
+	return func(p *marketplace.Personal) {
+		if entered.Taxi != "" || entered.MetBy != "" {
+			p.SetPickup(entered)
+			return
+		}
+		p.SetPickup(marketplace.Personal{Taxi: p.Taxi, TaxiPhone: cmp.Or(entered.TaxiPhone, p.TaxiPhone), TaxiFare: cmp.Or(entered.TaxiFare, p.TaxiFare)})
+	}
+}
+
+func arrange(arrival marketplace.ID, edit func(*marketplace.Personal)) []marketplace.Command {
+	return []marketplace.Command{
+		marketplace.Arrange{Arrival: arrival, Gap: marketplace.GapPickup},
+		marketplace.EditPersonal{Arrival: arrival, Edit: edit},
+	}
+}

@@ -1,0 +1,20 @@
+package pickupform
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+)
+
+func TestOnlyANewFirmOrNameReplacesATaxi(t *testing.T) {
+	for entered, want := range map[m.Personal]m.Personal{
+		{TaxiFare: "Paid"}:   {Taxi: "Wey Cars", TaxiPhone: "01632 960123", TaxiFare: "Paid"},
+		{Taxi: "Ace Cabs"}:   {Taxi: "Ace Cabs"},
+		{MetBy: "Ada Price"}: {MetBy: "Ada Price"},
+	} {
+		p := m.Personal{Taxi: "Wey Cars", TaxiPhone: "01632 960123"}
+		adding(entered)(&p)
+		expect.Equal(t, p, want)
+	}
+}

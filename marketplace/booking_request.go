@@ -57,11 +57,13 @@ type RequestBooking struct {
 	Instead  ID // the booking that this one replaces; they may overlap
 
 	PastWeek Pence // the rent of past nights, as in [NoteStay]
+
+	ShortNotice bool // the host has agreed to less notice than the listing asks for
 }
 
 // Decide implements [Command].
 func (c RequestBooking) Decide(v View) ([]Draft, error) {
-	drafts, err := c.decide(v, 0)
+	drafts, err := c.decide(v, fit.TooSoon.If(c.ShortNotice))
 	if err != nil {
 		return nil, err
 	}

@@ -238,10 +238,18 @@ func (c *bookSendCmd) Run(e *env) error {
 type bookAcceptCmd struct {
 	bookingArg
 	ByPhone bool `help:"Record that the host accepted by phone."`
+	Confirm bool `help:"Confirm the booking too. A move, or a booking that cannot be confirmed yet, stops at accepted."`
+	Told    bool `help:"With --confirm, show what to tell the host and record that you have told them."`
 }
 
 // Run accepts it.
 func (c *bookAcceptCmd) Run(e *env) error {
+	if c.Confirm {
+		return e.with(func(s *sqlite.Store, _ marketplace.Me) error { return c.book(e, s) })
+	}
+	if c.Told {
+		return usageError{errors.New("use --told with --confirm")}
+	}
 	return c.answerAsHost(e, func(id marketplace.ID) marketplace.Command {
 		via := marketplace.ViaApp
 		if c.ByPhone {

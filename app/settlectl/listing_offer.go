@@ -151,17 +151,22 @@ func (e *env) takeOver(s *sqlite.Store, d *marketplace.RoomDetail) error {
 // answerAsHost is simply for accepting or declining a request.
 func (b *bookingArg) answerAsHost(e *env, command func(marketplace.ID) marketplace.Command) error {
 	return b.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
-		if booking, room, err := e.stay(s, id); err == nil && booking.State == marketplace.StateRequested {
-			if err := e.takeOver(s, room); err != nil {
-				return nil, err
-			}
-			if booking, _, err = e.stay(s, id); err == nil && booking.AwaitsGuest {
-				e.say("The guest’s needs and any note from their lead have not reached this computer. " +
-					"Read the booking after the lead’s computer has connected, or phone the lead.")
-			}
-		}
-		return command(id), nil // it says what is wrong
+		return command(id), e.prepareToAnswer(s, id)
 	})
+}
+
+// prepareToAnswer leaves it to the answer to say what is wrong with the booking.
+func (e *env) prepareToAnswer(s *sqlite.Store, id marketplace.ID) error {
+	if booking, room, err := e.stay(s, id); err == nil && booking.State == marketplace.StateRequested {
+		if err := e.takeOver(s, room); err != nil {
+			return err
+		}
+		if booking, _, err = e.stay(s, id); err == nil && booking.AwaitsGuest {
+			e.say("The guest’s needs and any note from their lead have not reached this computer. " +
+				"Read the booking after the lead’s computer has connected, or phone the lead.")
+		}
+	}
+	return nil
 }
 
 // listingAddHostCmd adds the member that a room is waiting for.

@@ -19,11 +19,18 @@ type outingArg struct {
 	All bool `help:"Do this for everyone on the same outing, such as a tour for 6 people. The result is a list."`
 }
 
-// act saves one pairing at a time, so that each is checked with the places that the others have taken.
 func (p *outingArg) act(e *env, command func(id marketplace.ID) marketplace.Command) error {
 	if !p.All {
 		return p.pairingArg.act(e, command)
 	}
+	return p.forEach(e, func(s *sqlite.Store, id marketplace.ID) error {
+		_, err := e.do(s, command(id))
+		return err
+	})
+}
+
+// forEach saves one pairing at a time, so that each is checked with the places that the others have taken.
+func (p *outingArg) forEach(e *env, save func(*sqlite.Store, marketplace.ID) error) error {
 	return e.with(func(s *sqlite.Store, _ marketplace.Me) error {
 		party, err := e.party(s, p.Pairing)
 		if err != nil {
@@ -31,7 +38,7 @@ func (p *outingArg) act(e *env, command func(id marketplace.ID) marketplace.Comm
 		}
 		out := make([]pairingOut, len(party))
 		for i, row := range party {
-			if _, err := e.do(s, command(row.Pairing)); err != nil {
+			if err := save(s, row.Pairing); err != nil {
 				e.say("This was saved for %d of %d people. It stopped at %s.", i, len(party), line(row.Guest))
 				return err
 			}

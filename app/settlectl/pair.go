@@ -180,13 +180,17 @@ type pairAcceptCmd struct {
 	outingArg
 	Phone   string `help:"Your phone number, to include in the person's arrival pack. Default for a pickup: the number in the driver's contact details." xor:"phone"`
 	NoPhone bool   `help:"Leave the driver's number out of the arrival pack." xor:"phone"`
+	Told    bool   `help:"Show what to tell the volunteer and record that you have told them."`
 }
 
 // Run accepts it.
 func (c *pairAcceptCmd) Run(e *env) error {
 	if c.All {
-		return c.act(e, func(id marketplace.ID) marketplace.Command {
-			return marketplace.AcceptPairing{Pairing: id, Phone: c.Phone}
+		return c.forEach(e, func(s *sqlite.Store, id marketplace.ID) error {
+			if _, err := e.do(s, marketplace.AcceptPairing{Pairing: id, Phone: c.Phone}); err != nil {
+				return err
+			}
+			return c.tell(e, s, id)
 		})
 	}
 	return e.with(func(s *sqlite.Store, me marketplace.Me) error {
@@ -209,6 +213,9 @@ func (c *pairAcceptCmd) Run(e *env) error {
 		}
 		if !accept.Lands.IsZero() {
 			e.warn(coming.FlightChanged(accept.Lands, accept.Airport) + " If you cannot go then, run: " + words("pair stop", short(id)))
+		}
+		if err := c.tell(e, s, id); err != nil {
+			return err
 		}
 		return e.printPairingState(s, id, false)
 	})

@@ -193,17 +193,19 @@ func (a *Agreement) whereTheAddressIs() string {
 	return "The guest will show you the full address, which is in their arrival pack."
 }
 
-// ToPassOn tells a lead what to say on the phone, after the [Notice.Summary]. It may be empty.
+const cannotReadGuest = "This computer cannot read the guest’s details yet. Ask another lead or a coordinator to pass them on. " +
+	"The call stays on the list until the details have been given."
+
+// ToPassOn is the [Notice.Script] as one paragraph, to follow the [Notice.Summary]. It may be empty.
 func (n *Notice) ToPassOn() string {
 	if n.Call != "" && n.Introduction.Unreadable {
-		return "This computer cannot read the guest’s details yet. Ask another lead or a coordinator to pass them on. " +
-			"The call stays on the list until the details have been given."
+		return cannotReadGuest
 	}
 	if n.Call == "" {
 		return ""
 	}
 	var lines []string
-	if words := n.spokenNews(); words != "" {
+	if words := n.point(); words != "" {
 		lines = append(lines, words)
 	}
 	if len(n.Introduction.Guests) > 0 {
@@ -222,10 +224,7 @@ func (n *Notice) ToPassOn() string {
 		rows := n.rows()
 		lines = slices.Concat(lines, []string{rows.Total.String()}, n.payers(rows))
 	}
-	if _, steps := n.steps(); slices.Contains(steps, giveBankDetails) {
-		lines = append(lines, giveBankDetails)
-	}
-	if lines = append(lines, n.advice()...); len(lines) == 0 {
+	if lines = append(lines, n.reminders()...); len(lines) == 0 {
 		return ""
 	}
 	for i := range lines {

@@ -71,6 +71,8 @@ type Notice struct {
 	closed  news.Change
 	earlier string // other news that the same call has to give
 
+	withConfirmation bool // the same call has to say that it is confirmed
+
 	beforeUpgrade bool // so it is left to a lead
 }
 

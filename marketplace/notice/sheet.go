@@ -36,6 +36,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 			}
 			n.Call = cmp.Or(n.Call, sheet[i].Call)
 			n.earlier = sheet[i].spokenNews()
+			n.withConfirmation = sheet[i].confirms()
 			sheet[i] = n
 		} else {
 			rows[n.ID], sheet = len(sheet), append(sheet, n)
@@ -213,6 +214,19 @@ var labels = map[marketplace.TaskKind]string{
 
 // Label names the kind of notice.
 func (n *Notice) Label() string {
+	if n.withConfirmation {
+		return "Confirmation and " + strings.ToLower(n.ownLabel())
+	}
+	return n.ownLabel()
+}
+
+// confirms reports whether the call is the first that they hear of the confirmation.
+func (n *Notice) confirms() bool {
+	introduces := n.Key.Kind == kindIntroduction && n.introductions() == 0 && !n.knowsItIsConfirmed()
+	return n.Key.Kind == kindConfirmed || n.withConfirmation || introduces
+}
+
+func (n *Notice) ownLabel() string {
 	if n.Key.Reminder {
 		return "Reminder"
 	}

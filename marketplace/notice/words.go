@@ -30,13 +30,15 @@ var (
 	titled   = regexp.MustCompile(`^(Dr|Doctor|Mr|Mrs|Ms|Mx|Miss|Prof|Professor|Rev|Revd|Sister|Sr|Nurse) `)
 )
 
-// greeting uses the whole name unless it is plainly a given name and a family name.
-func greeting(name string) string {
+func greeting(name string) string { return strings.TrimSpace("Hello "+GivenName(name)) + "," }
+
+// GivenName returns the whole name unless it is plainly a given name and a family name.
+func GivenName(name string) string {
 	name = typed(name)
 	if parts := twoNames.FindStringSubmatch(name); parts != nil && !titled.MatchString(name) {
 		name = parts[1]
 	}
-	return strings.TrimSpace("Hello "+name) + ","
+	return name
 }
 
 func reference(id marketplace.ID) string { return id.String()[:10] }

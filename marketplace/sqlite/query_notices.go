@@ -181,7 +181,7 @@ const (
 	changeIsNews = "c.deadline > ?4 AND (c.state <> {change: in_effect} OR c.side = {side: host})"
 	hasNewChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND " + changeIsNews + ")"
 
-	// Only an import requests and confirms a booking at the same moment.
+	// An import requests and confirms a booking at the same moment. So does a phone call, but its host counts as told.
 	importUndone = "ifnull(b.reason = {reason: added_by_mistake} AND b.confirmed_at = b.asked_at, 0)"
 
 	guestLeftEarly = `b.ends > ?5 AND (b.left_on BETWEEN 1 AND b.ends - 1

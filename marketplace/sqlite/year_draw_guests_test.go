@@ -114,6 +114,12 @@ var stayDraws = []commandDraw{
 		c.Room, c.Instead = s.roomThat(func(r *m.Room) bool { return r.Facts.Import == flat.Facts.Import }).ID, m.ID{}
 		return m.BookOwnRoom{Room: c.Room, Request: c}
 	}).repeated(2),
+	draw(func(s *scene) m.BookByPhone {
+		if s.chance(50) {
+			return m.BookByPhone{Booking: s.stayIn(m.StateRequested).ID}
+		}
+		return m.BookByPhone{Request: new(s.requestBooking()), Answer: anyOf(s.week, m.PhoneBook, m.PhoneBook, m.PhoneHold, m.PhoneDecline)}
+	}).repeated(2),
 	draw(func(s *scene) m.DraftBooking {
 		c := s.requestBooking()
 		return m.DraftBooking{Room: c.Room, Arrivals: c.Arrivals, Dates: c.Dates, Note: c.Note}

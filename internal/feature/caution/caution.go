@@ -51,7 +51,9 @@ func ruleFor(command marketplace.Command) rule {
 	case diary.HandOver:
 		return func(c *checker, _ []marketplace.Draft) error { return c.assigning(command.Owner) }
 	case marketplace.BookOwnRoom:
-		return (*checker).bookingOwnRoom
+		return (*checker).bookingAtOnce
+	case marketplace.BookByPhone:
+		return func(c *checker, drafts []marketplace.Draft) error { return c.bookingByPhone(command, drafts) }
 	case marketplace.ProposeChange:
 		return (*checker).proposing
 	case marketplace.AcceptPairing:

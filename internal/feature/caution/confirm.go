@@ -25,8 +25,18 @@ func (c *checker) confirming(booking marketplace.ID, drafts []marketplace.Draft)
 	return c.sendingGuests(r, b, names, drafts)
 }
 
-// bookingOwnRoom has the cautions of both requesting and confirming.
-func (c *checker) bookingOwnRoom(drafts []marketplace.Draft) error {
+func (c *checker) bookingByPhone(call marketplace.BookByPhone, drafts []marketplace.Draft) error {
+	switch {
+	case call.Answer == marketplace.PhoneDecline:
+		return nil
+	case call.Request != nil:
+		return c.bookingAtOnce(drafts)
+	}
+	return errors.Join(c.confirming(call.Booking, drafts), c.accepting(call.Booking))
+}
+
+// bookingAtOnce has the cautions of both requesting and confirming.
+func (c *checker) bookingAtOnce(drafts []marketplace.Draft) error {
 	request, d := drafted[*marketplace.BookingRequested](drafts)
 	if request == nil {
 		return nil
@@ -42,6 +52,7 @@ func (c *checker) bookingOwnRoom(drafts []marketplace.Draft) error {
 	}
 	doubts, err := r.CautionsAbout(c, b, fit.NeverSuggest&^(fit.Cautioning|fit.Clearance))
 	c.add(Read, doubts...)
+	c.justVacated(r, b.Dates)
 	return errors.Join(err, c.requestTerms(drafts))
 }
 
@@ -96,7 +107,8 @@ func (c *checker) otherBookings(b *marketplace.Booking, drafts []marketplace.Dra
 		if slices.ContainsFunc(beds, isRival) {
 			c.add(Acknowledge, "Another host has also accepted this guest for these nights. Only confirm one of the bookings.")
 		}
-		if b.ID == unsaved {
+		if b.ID == unsaved || b.State == marketplace.StateRequested {
+			beds = slices.DeleteFunc(slices.Clone(beds), func(bed marketplace.PlannedBed) bool { return bed.Booking == b.ID })
 			beds = append(beds, marketplace.PlannedBed{Booking: b.ID, State: marketplace.StateConfirmed, Dates: b.Dates})
 		}
 		c.movedLanding(b, a, beds)

@@ -21,6 +21,7 @@ type Caution struct {
 	Level  Level
 	Text   string
 	Guests string // who it is about, for a command that can be one of many
+	Note   bool   // a colleague wrote it, so it is shown as plain text and asks no question
 }
 
 // List is cautions in the order in which to show them.

@@ -2,6 +2,7 @@ package caution
 
 import (
 	"errors"
+	"slices"
 
 	"settle.example/settle/internal/feature/diary"
 	"settle.example/settle/internal/feature/older"
@@ -28,6 +29,16 @@ func openNotes(v marketplace.View, people []marketplace.ID) (quoted []string, _ 
 		}
 	}
 	return quoted, nil
+}
+
+// Notes returns the colleagues' notes in a list.
+func (l List) Notes() []string {
+	return slices.DeleteFunc(slices.Clone(l), func(c Caution) bool { return !c.Note }).Sentences(Read)
+}
+
+// Warnings returns the rest. Only these are worth a question.
+func (l List) Warnings() List {
+	return slices.DeleteFunc(slices.Clone(l), func(c Caution) bool { return c.Note })
 }
 
 // callingHosts includes the hosts in reserve, because the search will ask them automatically.

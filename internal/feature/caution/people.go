@@ -28,6 +28,11 @@ func OfVolunteer(person marketplace.ID) Subject {
 	return Subject{people: []marketplace.ID{person}, notes: true}
 }
 
+// OfChoice is some people and rooms that a lead may bring together.
+func OfChoice(people []marketplace.ID, rooms ...marketplace.ID) Subject {
+	return Subject{people: people, rooms: rooms, notes: true}
+}
+
 // OfMember is the record of a host or volunteer.
 func OfMember(person marketplace.ID, rooms ...marketplace.ID) Subject {
 	return Subject{record: person, people: []marketplace.ID{person}, rooms: rooms}
@@ -88,6 +93,14 @@ func (w Warnings) Sentences() (all []string) {
 	return append(all, w.Notes...)
 }
 
+// List gives the same sentences, with the notes marked.
+func (w Warnings) List() (all List) {
+	for i, text := range w.Sentences() {
+		all = append(all, Caution{Text: text, Note: i >= len(w.Open)})
+	}
+	return all
+}
+
 // Titles is short enough for a row of a list.
 func (w Warnings) Titles() string {
 	var all []string
@@ -106,8 +119,8 @@ func (w Warnings) WouldNotHostAgain() bool {
 
 // warnAbout adds the warnings about the people and rooms that a command brings together.
 func (c *checker) warnAbout(people []marketplace.ID, rooms ...marketplace.ID) error {
-	w, err := About(c, Subject{people: people, rooms: rooms, notes: true})
+	w, err := About(c, OfChoice(people, rooms...))
 	c.add(Acknowledge, Warnings{Open: w.Open}.Sentences()...)
-	c.add(Read, w.Notes...)
+	c.found = append(c.found, Warnings{Notes: w.Notes}.List()...)
 	return err
 }

@@ -140,7 +140,8 @@ func NeedsWarning(c marketplace.Command) bool {
 	switch c := c.(type) {
 	case marketplace.Batch:
 		return slices.ContainsFunc(c.Commands, NeedsWarning)
-	case marketplace.ConfirmBooking, marketplace.BookOwnRoom, marketplace.RequestBooking, marketplace.CallHosts, marketplace.AddGuest:
+	case marketplace.ConfirmBooking, marketplace.BookOwnRoom, marketplace.RequestBooking, marketplace.CallHosts, marketplace.AddGuest,
+		marketplace.BookByPhone:
 		return true
 	case marketplace.CorrectBooking:
 		return c.Reinstate

@@ -1,0 +1,142 @@
+package phonecall
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+// Question is what a lead needs in order to phone a host or volunteer.
+type Question struct {
+	Notice   notice.Notice
+	Cautions caution.List
+	Stop     string // see [marketplace.PhonePlan]
+}
+
+// Ask tries a request and its host's yes without saving them. It returns any refusal.
+func Ask(ctx context.Context, from Source, request marketplace.RequestBooking) (q Question, err error) {
+	yes := marketplace.BookByPhone{Request: &request}
+	var plan marketplace.PhonePlan
+	err = from.WithView(ctx, func(v marketplace.View) (err error) {
+		if plan, err = yes.Plan(v); err != nil {
+			return err
+		}
+		if q.Cautions, err = caution.Before(v, yes); err != nil {
+			return err
+		}
+		q.Notice, err = unsentRequest(withRoom{v, plan.Room}, plan.Booking)
+		return err
+	})
+	if err != nil {
+		return Question{}, err
+	}
+	q.Stop = plan.Stop
+	q.Notice.Stay, err = whoWouldPay(ctx, from, plan)
+	return q, err
+}
+
+// AskVolunteer returns nil unless a request for help is waiting for its answer.
+func AskVolunteer(ctx context.Context, from Source, pairing marketplace.ID) (*Question, error) {
+	n, err := Open(ctx, from, pairing)
+	if err != nil || n == nil || !n.NeedsAnswer() {
+		return nil, err
+	}
+	q := &Question{Notice: *n, Cautions: caution.Load(ctx, from, n.Answer(true))}
+	rows, err := from.Pairings(ctx, marketplace.PairingFilter{IDPrefix: pairing.String()})
+	if err != nil {
+		return nil, err
+	}
+	if len(rows) > 0 && rows[0].Clearance.Warning() != "" {
+		q.Cautions = append(q.Cautions, caution.Caution{Text: rows[0].Clearance.Warning()})
+	}
+	people, err := safety.Read(ctx, from, caution.About, caution.OfRequest(n.ID, n.Arrival, n.Room, n.Person, true))
+	if err != nil {
+		return nil, err
+	}
+	q.Cautions = append(q.Cautions, people.List()...)
+	return q, nil
+}
+
+// withRoom is a view in which a room has a request that has not been saved.
+type withRoom struct {
+	marketplace.View
+	room *marketplace.Room
+}
+
+func (v withRoom) Unwrap() marketplace.View { return v.View }
+
+func (v withRoom) Room(id marketplace.ID) (*marketplace.Room, error) {
+	if id == v.room.ID {
+		return v.room, nil
+	}
+	return v.View.Room(id)
+}
+
+func unsentRequest(v withRoom, b *marketplace.Booking) (none notice.Notice, _ error) {
+	a, err := Host(v, v.room, b.ID)
+	if err != nil {
+		return none, err
+	}
+	guest, err := v.Arrival(b.Facts.People[0])
+	if err != nil {
+		return none, err
+	}
+	if a.Needs, err = b.NeedsNow(v); err != nil {
+		return none, err
+	}
+	a.Dates, a.Week = b.Dates, b.Week
+	a.GuestOrg, a.People = b.Facts.GuestOrg, len(b.Facts.People)
+	if guest.Facts.At.Date() >= b.Dates.From { // or else they come from another bed
+		a.Lands, a.Airport = guest.Facts.At, guest.Facts.Airport
+	}
+	return a.Request(), nil
+}
+
+// whoWouldPay counts the guests' other stays, and any terms that they would keep from those.
+func whoWouldPay(ctx context.Context, from Source, plan marketplace.PhonePlan) (*payment.Stay, error) {
+	b := plan.Booking
+	facts, err := from.PaymentFacts(ctx, b.Facts.GuestOrg)
+	if err != nil {
+		return nil, err
+	}
+	facts.Entries = slices.Clone(facts.Entries)
+	for _, d := range plan.Drafts {
+		facts.Entries = append(facts.Entries, &marketplace.Entry{Fact: d.Fact})
+	}
+	others, err := staysOf(ctx, from, b.Facts.People)
+	if err != nil {
+		return nil, err
+	}
+	row := marketplace.BookingRow{Booking: b.ID, Arrival: b.Facts.People[0], GuestOrg: b.Facts.GuestOrg, Dates: b.Dates, Week: b.Week}
+	return new(payment.OfGuests(facts, &marketplace.BookingDetail{BookingRow: row, Fold: *b}, others)), nil
+}
+
+func staysOf(ctx context.Context, from Source, guests []marketplace.ID) (all []payment.Booking, err error) {
+	for _, guest := range guests {
+		rows, err := from.Bookings(ctx, marketplace.BookingFilter{Arrival: guest})
+		if err != nil {
+			return nil, err
+		}
+		for _, row := range rows {
+			all = append(all, payment.Booking{BookingRow: row, Everyone: []marketplace.ID{guest}})
+		}
+	}
+	err = from.WithView(ctx, func(v marketplace.View) error {
+		for i := range all {
+			room, err := v.Room(all[i].Room)
+			if err != nil {
+				return err
+			}
+			if b, ok := room.BookingByID(all[i].Booking); ok {
+				all[i].Left = b.GuestsLeft
+			}
+		}
+		return nil
+	})
+	return all, err
+}

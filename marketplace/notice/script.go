@@ -1,0 +1,149 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/helpwords"
+	"settle.example/settle/marketplace/payment"
+)
+
+// Script is a phone call as a lead reads it out: the point, and then a row for each fact.
+type Script struct {
+	Opening string // "Ask: “Could a nurse stay with you for 28 nights?”"
+	Rows    []payment.Row
+	Whole   bool // [Notice.Summary] would add nothing
+}
+
+// Script returns what to say. It names a guest only if the store has added an [Introduction].
+func (n *Notice) Script(now marketplace.Instant) Script { return n.script(now, n.addStay) }
+
+// ScriptAfterYes leaves out the terms of a stay, for a host who has agreed to them in the same call.
+func (n *Notice) ScriptAfterYes(now marketplace.Instant) Script {
+	return n.script(now, func(s *Script) { s.add("Arrives", weekday(n.Dates.From), n.Landing()) })
+}
+
+func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
+	if n.Introduction.Unreadable {
+		return Script{Opening: cannotReadGuest}
+	}
+	verb := "Say"
+	if n.NeedsAnswer() {
+		verb = "Ask"
+	}
+	s := Script{Opening: verb + ": “" + cmp.Or(n.point(), sentence(n.wording().subject)) + "”"}
+	hasNews := !n.Moved.IsZero() || n.hasLeadNews() || n.flightChanged() || n.Others > 0
+	s.Whole = !hasNews && (n.Stage == Asked || n.Key.Kind == kindConfirmed || n.Key.Kind == kindIntroduction)
+	n.addGuests(&s)
+	switch {
+	case n.Stage == Cancelled || n.Stage == Withdrawn:
+	case n.Room.IsZero():
+		n.addHelp(&s, now)
+	case n.NeedsAnswer() || n.Stage == Confirmed || n.Pays != "":
+		addStay(&s)
+	}
+	if n.Stage == Asked {
+		s.add("Needs", strings.Join(n.Needs.Labels(), ", "), "")
+	}
+	for _, reminder := range n.reminders() {
+		first, rest, _ := strings.Cut(reminder, ". ")
+		s.add("Also", sentence(first), rest)
+	}
+	s.add("Contact", typed(n.Introduction.Lead), "")
+	return s
+}
+
+func (s *Script) add(label, value, note string) {
+	if value != "" {
+		s.Rows = append(s.Rows, payment.Row{Label: label, Value: value, Note: note})
+	}
+}
+
+// point is what the call is for. An untold confirmation comes before any later news, and a question comes last.
+func (n *Notice) point() string {
+	var confirmed, question string
+	if n.confirms() {
+		confirmed = "It is confirmed."
+	}
+	switch {
+	case !n.NeedsAnswer():
+	case n.Room.IsZero() && !n.isOpenPickup() && !n.asksForGroup():
+		question = "Could you " + helpwords.Task(n.Help) + "?" + n.duties()
+	default:
+		question = n.wording().opening
+	}
+	return joinKnown(" ", confirmed, n.spokenNews(), question)
+}
+
+func (n *Notice) reminders() []string {
+	if _, steps := n.steps(); slices.Contains(steps, giveBankDetails) {
+		return slices.Insert(n.advice(), 0, giveBankDetails)
+	}
+	return n.advice()
+}
+
+func (n *Notice) addGuests(s *Script) {
+	if n.Stage == Asked && n.aJob == "" {
+		s.add("Job", n.Jobs(), "")
+	}
+	for _, g := range n.Introduction.Guests {
+		s.add("Guest", typed(joinKnown(", ", g.Name, g.Phone, g.Email)), "")
+		s.add("Prefers", typed(g.ContactBy), "")
+		if g.People > 1 {
+			s.add("Travelling", plural.Count(g.People, "person", "people"), "")
+		}
+		if n.isOpenPickup() {
+			g.Flight = cmp.Or(g.Flight, "Not known yet")
+		}
+		if !n.Lands.IsZero() && !n.Staying {
+			s.add("Flight", typed(g.Flight), "")
+			s.add("Terminal", typed(g.Terminal), "")
+		}
+	}
+}
+
+func (n *Notice) addStay(s *Script) {
+	if !n.OnlyRoom {
+		s.add("Room", joinKnown(" ", n.Reference, marketplace.RoomName(n.RoomTitle, n.Name)), "")
+	}
+	rows := n.rows()
+	if n.Stage == Asked || n.Stage == Confirmed {
+		rows.Arrives.Note = n.Landing()
+	}
+	if n.Stage == Asked { // when finance gets it can wait until they have accepted
+		rows.Trust.Note = ""
+	}
+	if rows.Trust.Value != "" && n.GuestOrg != n.Org {
+		rows.Trust.Note = joinKnown(" ", "Paid by "+n.stay().Trust+".", rows.Trust.Note)
+	}
+	s.Rows = append(s.Rows, rows.Arrives, rows.Leaves, rows.Rent)
+	if n.change != (Change{}) {
+		s.Rows = append(s.Rows, rows.Total)
+	}
+	if n.Stay != nil {
+		s.Rows = append(s.Rows, rows.Payers()...)
+	}
+}
+
+func (n *Notice) addHelp(s *Script, now marketplace.Instant) {
+	if !n.Meeting.IsZero() && n.Meeting != n.Lands && !n.flightChanged() {
+		s.add("When", n.Help.When(n.Meeting), "")
+	}
+	s.add("Starts", n.start(now), "")
+	if !n.isOpenPickup() {
+		return
+	}
+	s.add("Lands", n.newFlight(), "")
+	address := ""
+	if n.Stage == Confirmed {
+		address = n.whereTheAddressIs()
+	}
+	s.add("Going to", cmp.Or(n.Going, "Not booked in Settle"), address)
+}
+
+func joinKnown(separator string, parts ...string) string {
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), separator)
+}

@@ -170,11 +170,8 @@ var (
 			return p.settlectl("book", "request", "--room", p.second.String(), "--arrival", p.guest.String(),
 				"--arrive", placingNights.From.String(), "--leave", placingNights.To.String())
 		},
-		"room page": func(p *placing) string { return p.clicks(p.requestForm(), "Send request") },
-	}
-	toReplace = routes{
-		"book request": toRequest["book request"],
-		"room page":    func(p *placing) string { return p.clicks(p.requestForm(), "Send request", "Continue anyway") },
+		"room page": func(p *placing) string { return p.clicks(p.requestForm(), "No answer") },
+		"one call":  func(p *placing) string { return p.clicks(p.requestForm(), "They said yes: book it") },
 	}
 	toPropose = routes{
 		"book change": func(p *placing) string {
@@ -275,7 +272,7 @@ func TestEveryRouteGivesTheSameCautions(t *testing.T) {
 			p.noteOnBuddy()
 			return match.AskInTurn{Requests: []match.Request{{Need: match.Need{Arrival: p.guest, Kind: m.OfferBuddy}}}}
 		}},
-		"replace a room with its own terms": {toReplace, "keeps the terms", func(p *placing) m.Command {
+		"replace a room with its own terms": {toRequest, "keeps the terms", func(p *placing) m.Command {
 			p.bookFirst()
 			p.settlectl("book", "pays", p.booking.String(), "--payer=trust")
 			p.do(m.CancelBooking{Booking: p.booking, Side: m.SideGuest})

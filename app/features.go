@@ -20,6 +20,7 @@ import (
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/internal/feature/delivery"
 	"settle.example/settle/internal/feature/hostpage"
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/feature/roster"
@@ -75,6 +76,7 @@ var (
 	_ probable.NightsSource     = data{}
 	_ report.CaveatSource       = data{}
 	_ callform.Source           = data{}
+	_ phonecall.Source          = data{}
 	_ caution.Source            = data{}
 	_ coming.Source             = data{}
 	_ delivery.SilenceSource    = data{}

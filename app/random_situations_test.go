@@ -80,6 +80,10 @@ var situations = map[string]func(*randomUser) m.ID{
 		u.act(match.AskInTurn{Requests: []match.Request{{Need: need, Offers: []m.ID{u.addDriver()}}}})
 		return need.Arrival
 	},
+	"phone-host": func(u *randomUser) m.ID {
+		u.addArrival()
+		return u.addRoom(u.addMember(m.RoleHost))
+	},
 	"host-asked": func(u *randomUser) m.ID {
 		host := u.addMember(m.RoleHost)
 		u.act(m.SetContact{Person: host, Email: new("sam@example.org")})

@@ -19,7 +19,7 @@ func (s *Shell) Act(c marketplace.Command, toast string, done func(marketplace.R
 }
 
 // Try runs a command in the background and passes any error to failed. It first asks whether a guest moved in, if
-// that matters, and about any cautions that the page has not shown.
+// that matters, and about any warnings that the page has not shown.
 // The toast offers Undo if the command has an inverse. Undo runs a new command; saving is never delayed.
 func (s *Shell) Try(c marketplace.Command, toast string, done func(marketplace.Receipt), failed func(error)) {
 	s.withQuestions(c, func(questions []movedin.Question) {
@@ -44,7 +44,7 @@ func (s *Shell) tryWithCautions(c marketplace.Command, toast string, done func(m
 		return
 	}
 	s.o.Work.Start(func(ctx context.Context) {
-		unread := caution.Load(ctx, source, c).WithNames()
+		unread := caution.Load(ctx, source, c).Warnings().WithNames()
 		s.o.Work.Deliver(func() { s.askFirst(plain, unread, run, failed) })
 	})
 }

@@ -1,4 +1,5 @@
-// Package bookcall is the dialog that books a room, from any page.
+// Package bookcall is the dialog that books a room or a volunteer in one phone call, from any page. A host who uses
+// Settle gets an ordinary request.
 package bookcall
 
 import (
@@ -11,7 +12,11 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
 )
 
 // Data is the least that [Open] reads.
@@ -31,7 +36,7 @@ func Open(desk ui.Desk, data any, room marketplace.ID, stay listing.Stay, saved 
 		return func() {}
 	}
 	s := &booking{desk: desk, data: source, room: room, stay: stay, saved: saved}
-	s.load(s.openRequest)
+	s.load(s.open)
 	return s.reload
 }
 
@@ -44,14 +49,15 @@ type booking struct {
 	saved func(marketplace.ID)
 
 	records
-	latest ui.Latest
-	form   *request
+	latest  ui.Latest
+	changed func() // updates the dialog, until it has saved something
 }
 
 // records is what the dialog reads before it opens.
 type records struct {
 	d        marketplace.RoomDetail
 	warnings caution.Warnings
+	host     *notice.Agreement        // nil unless the data is a store
 	arrival  *marketplace.ArrivalRow  // for whom it was opened
 	choices  []marketplace.ArrivalRow // that person, then everyone without a bed
 }
@@ -71,9 +77,76 @@ func (s *booking) load(then func()) {
 	})
 }
 
+func (s *booking) open() {
+	if len(s.choices) == 0 {
+		s.desk.Ask(ui.Question{
+			Title: "Nobody is waiting for a room", Verb: "Go to Arrivals", Keep: "Cancel",
+			Body: "None of your arrivals need a bed. Add your new colleague on the Arrivals page first, then request this room.",
+		}, func() { s.desk.Go(ui.To(ui.PageArrivals)) })
+		return
+	}
+	if source, ok := s.data.(phonecall.Source); ok && s.isByPhone() {
+		s.openCall(source)
+		return
+	}
+	s.openRequest()
+}
+
+// isByPhone includes a host who uses Settle, if only their yes can waive the room's notice.
+func (s *booking) isByPhone() bool {
+	me := s.desk.Me().Person
+	if s.isOwnRoom() || !phonecall.MayAnswer(s.host, me) {
+		return false
+	}
+	return phonecall.IsUsual(s.host, me) || s.isShortNotice(s.stay.Dates)
+}
+
+// PhonesHost reports whether a room is usually booked in a call. It must not be called on the UI goroutine.
+func PhonesHost(ctx context.Context, data any, room *marketplace.Room, user marketplace.ID) (bool, error) {
+	host, err := readHost(ctx, data, room)
+	if err != nil || host == nil {
+		return false, err
+	}
+	return phonecall.IsUsual(host, user), nil
+}
+
+func readHost(ctx context.Context, data any, room *marketplace.Room) (host *notice.Agreement, err error) {
+	source, ok := data.(phonecall.Source)
+	if !ok {
+		return nil, nil
+	}
+	err = source.WithView(ctx, func(v marketplace.View) (err error) {
+		host, err = phonecall.Host(v, room, marketplace.ID{})
+		return err
+	})
+	return host, err
+}
+
+func (s *booking) isShortNotice(nights marketplace.Range) bool {
+	placement := s.d.Placement(nights, marketplace.InstantOf(s.desk.Now()))
+	return nights.Valid() && placement.Check(fit.TooSoon) != 0
+}
+
+func (s *booking) usualNotice() string {
+	return "The host asks for " + plural.Count(s.d.Facts.NoticeDays, "day’s", "days’") + " notice."
+}
+
 func (s *booking) reload() {
-	if s.form != nil {
-		s.load(s.form.showCost)
+	if s.changed == nil {
+		return
+	}
+	s.load(func() {
+		if s.changed != nil {
+			s.changed()
+		}
+	})
+}
+
+// finish tells the screen of the new booking.
+func (s *booking) finish(r marketplace.Receipt) {
+	s.changed = nil
+	if s.saved != nil && len(r.Began) > 0 {
+		s.saved(r.Began[0])
 	}
 }
 
@@ -82,6 +155,9 @@ func (s *booking) read(ctx context.Context, waiting marketplace.ArrivalFilter) (
 		return r, err
 	}
 	if r.warnings, err = warnings.Read(ctx, s.data, caution.OfRoom(s.room)); err != nil {
+		return r, err
+	}
+	if r.host, err = readHost(ctx, s.data, &r.d.Room); err != nil {
 		return r, err
 	}
 	r.choices, err = s.data.Arrivals(ctx, waiting)

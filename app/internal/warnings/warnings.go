@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
@@ -32,9 +33,27 @@ func Banners(desk ui.Desk, w caution.Warnings, record marketplace.ID) (all []fyn
 		all = append(all, xwidget.NewBanner(xwidget.BannerWarning, x.Title, x.Detail, action(desk, x, record)))
 	}
 	if len(w.Notes) > 0 {
-		all = append(all, xwidget.NewBanner(xwidget.BannerInfo, "", strings.Join(w.Notes, "\n")))
+		all = append(all, Notes(w.Notes))
 	}
 	return all
+}
+
+// Notes shows colleagues' notes as plain text. It is hidden if there are none.
+func Notes(notes []string) fyne.CanvasObject {
+	text := xwidget.NewText(xwidget.Muted, "For you only. "+strings.Join(notes, "\n"))
+	text.Hidden = len(notes) == 0
+	return text
+}
+
+// NotesBefore reads the notes about the people in a command, as paragraphs to add to the question that leads to it.
+func NotesBefore(desk ui.Desk, data any, latest *ui.Latest, command marketplace.Command, ask func(paragraphs string)) {
+	deskwork.Load(desk, latest, func(ctx context.Context) (string, error) {
+		paragraphs := []string{""}
+		if source, ok := data.(caution.Source); ok {
+			paragraphs = append(paragraphs, caution.Load(ctx, source, command).Notes()...)
+		}
+		return strings.Join(paragraphs, "\n\n"), nil
+	}, ask)
 }
 
 // action only offers to follow answers up on a page that is about that stay.

@@ -30,7 +30,7 @@ func TestOneCallCoversEveryNotice(t *testing.T) {
 	d.Put(booking.New(d, phonedHost{fake: confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
 	shown := uitest.Painted(d.Window().Content())
 	expect.Equal(t, strings.Count(shown, "Please phone"), 2)
-	expect.Equal(t, strings.Count(shown, "Tell them:"), 1)
+	expect.Equal(t, strings.Count(shown, "It is confirmed."), 1)
 }
 
 func TestNewsOfAnEarlyDepartureHasABanner(t *testing.T) {

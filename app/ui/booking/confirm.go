@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -51,7 +52,7 @@ func (s *screen) confirm() {
 	for _, warning := range s.b.beforeConfirming {
 		q.Content = append(q.Content, xwidget.NewBanner(xwidget.BannerWarning, "", warning))
 	}
-	q.Content = append(q.Content, s.toAgree())
+	q.Content = append(q.Content, warnings.Notes(s.b.warnings.Notes), s.toAgree())
 	switch {
 	case !s.lacks().Address:
 		q.Content = append(q.Content, xwidget.NewInsetText("After you confirm, the arrival pack will include the address."))

@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui/standing"
@@ -74,19 +75,15 @@ func (s *screen) noticeRows() fyne.CanvasObject {
 		}
 		rows = append(rows, row)
 	}
-	if len(calls) > 0 {
-		rows = append(rows, s.callRow(calls))
+	for _, call := range notice.CallSheet(calls) {
+		rows = append(rows, s.callRow(call))
 	}
 	return xwidget.Ruled(rows...)
 }
 
-// callRow is the one call that covers all the notices. Their scripts repeat each other, so it shows the fullest.
-func (s *screen) callRow(calls []notice.Notice) fyne.CanvasObject {
-	n := slices.MaxFunc(calls, func(a, b notice.Notice) int { return len(a.ToPassOn()) - len(b.ToPassOn()) })
-	row := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, n.Number()))
-	if words := n.ToPassOn(); words != "" {
-		row.Add(paragraph(words))
-	}
+// callRow is the one call that covers all the notices, as on the Requests page.
+func (s *screen) callRow(n notice.Notice) fyne.CanvasObject {
+	row := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, n.Number()), bookcall.Script(n.Script(s.now())))
 	row.Add(xwidget.Flow(look.Space8, standing.CallButtons(s.desk, &n, nil)...))
 	return row
 }

@@ -191,7 +191,7 @@ func (s *screen) read(ctx context.Context) (b pageData, err error) {
 		}
 	}
 	if source, ok := s.data.(caution.Source); ok && b.State == marketplace.StateAccepted {
-		b.beforeConfirming = caution.Load(ctx, source, marketplace.ConfirmBooking{Booking: s.id}).Sentences(caution.Read)
+		b.beforeConfirming = caution.Load(ctx, source, marketplace.ConfirmBooking{Booking: s.id}).Warnings().Sentences(caution.Read)
 	}
 	if source, ok := s.data.(caution.Source); ok && slices.Contains(b.Actions, marketplace.ActAgree) {
 		b.beforeAgreeing = caution.Load(ctx, source, marketplace.AnswerChange{Booking: s.id, Agree: true}).Sentences(caution.Read)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"unicode"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
@@ -34,6 +35,7 @@ func (a *actions) addRare(label string, key rune, do func()) {
 func (s *screen) typed(key rune) {
 	all := actions{{key: 'u', do: s.undo}, {key: 's', do: s.saveAll}}
 	if r := s.current(); r != nil {
+		all = append(all, action{key: 'a', do: func() { s.accept(r.those((*item).canAnswer)) }})
 		all = append(all, s.rowActions(r)...)
 		for _, t := range s.topics(r) {
 			all = append(all, s.topicActions(r, t)...)
@@ -56,18 +58,21 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(xwidget.Primary, "Yes to all", 'a', func() { s.accept(open) })
 		all.add(xwidget.Secondary, "No to all", 'd', func() { s.decline(open) })
 	}
-	kind := xwidget.Secondary
-	if len(open) > 0 {
+	kind, contacted := xwidget.Primary, bookcall.Told
+	if slices.ContainsFunc(r.items, (*item).isUnanswered) {
 		kind = xwidget.Quiet
+	}
+	if slices.ContainsFunc(calls, (*item).isUnanswered) {
+		contacted = "Mark as contacted"
 	}
 	if len(calls) > 0 && calls[0].notice.OthersPhone() { // no key, because a slip would end the other trust's task
 		all.add(xwidget.Quiet, calls[0].notice.ContactedLabel(), 0, func() { s.contacted(calls) })
 	} else if len(calls) > 0 {
-		all.add(kind, "Mark as contacted", 'm', func() { s.contacted(calls) })
-		all.add(kind, "No answer", 'n', func() { s.noAnswer(calls) })
+		all.add(kind, contacted, 'm', func() { s.contacted(calls) })
+		all.add(xwidget.Secondary, bookcall.NoAnswer, 'n', func() { s.noAnswer(calls) })
 	}
 	if s.isOnlyFirst(r, (*item).canEmail) {
-		all.add(xwidget.Quiet, "Write email", 'w', func() { s.writeEmail(s.topics(r)[0]) })
+		all.add(xwidget.Quiet, bookcall.EmailInstead, 'w', func() { s.writeEmail(s.topics(r)[0]) })
 	}
 	if slices.ContainsFunc(open, asksDriver) {
 		all.add(xwidget.Quiet, "Yes, with another number", 0, func() { s.acceptWithNumber(open) })
@@ -94,7 +99,14 @@ func (s *screen) isOnlyFirst(r *row, test func(*item) bool) bool {
 }
 
 func (s *screen) addAnswers(all *actions, kind xwidget.ButtonKind, items []*item) {
-	yes, no := "They said yes", "They said no"
+	if len(items) == 1 && items[0].yes.book != nil {
+		s.addBooking(all, kind, items[0])
+		return
+	}
+	yes, no := "They said yes", bookcall.SaidNo
+	if items[0].yes.stop != "" {
+		yes = bookcall.SaidYesHold
+	}
 	if items[0].isOwn || items[0].notice.OfTrust {
 		yes, no = "Accept", "Decline"
 	}
@@ -110,7 +122,7 @@ func (s *screen) topicActions(r *row, t topic) (all actions) {
 		s.addAnswers(&all, xwidget.Secondary, t)
 	}
 	if it.canEmail() && !s.isOnlyFirst(r, (*item).canEmail) {
-		all.addRare("Write email", 'w', func() { s.writeEmail(t) })
+		all.addRare(bookcall.EmailInstead, 'w', func() { s.writeEmail(t) })
 	}
 	if len(t) == 1 {
 		return append(all, s.itemActions(it)...)

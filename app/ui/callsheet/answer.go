@@ -37,6 +37,12 @@ func (s *screen) acceptWithNumber(items []*item) {
 	phone := xwidget.NewTextField("")
 	phone.SetText(items[0].notice.Phone)
 	field := xwidget.NewField("Driver’s phone number (optional)", "Leave this empty if the driver does not want a number in the arrival pack.", phone)
+	accept := func(n *notice.Notice) marketplace.Command {
+		if !n.AsksDriver() {
+			return n.Answer(true)
+		}
+		return marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}
+	}
 	ui.ActForm{
 		Title: "Record that " + items[0].notice.Who() + " has accepted?", Verb: "Record as accepted", Fields: []*xwidget.Field{field},
 		Command: func() marketplace.Command {
@@ -47,12 +53,11 @@ func (s *screen) acceptWithNumber(items []*item) {
 			return check
 		},
 		Done: func(marketplace.Receipt) {
-			s.hold(items, " has accepted", standing.RequestSaved, func(n *notice.Notice) marketplace.Command {
-				if !n.AsksDriver() {
-					return n.Answer(true)
-				}
-				return marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}
-			})
+			if len(items) == 1 && items[0].yes.book != nil {
+				s.book(items[0], accept(items[0].notice))
+				return
+			}
+			s.hold(items, " has accepted", standing.RequestSaved, accept)
 		},
 	}.Show(s.desk)
 }
@@ -177,8 +182,7 @@ func (s *screen) saveFrom(a *answer, i int) {
 		}
 		s.saveFrom(a, i+1)
 	}, func(err error) {
-		s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "The answer from %s has not been saved (%s). %s",
-			it.notice.Who(), it.title(), marketplace.Sentence(err)))
+		s.notSaved(it, err)
 		s.saveFrom(a, i+1)
 	})
 }

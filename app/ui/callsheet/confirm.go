@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -19,7 +20,7 @@ import (
 func (s *screen) confirm(it *item) {
 	s.desk.Ask(ui.Question{
 		Title: "Confirm the booking for " + it.guest + "?", Verb: "Confirm", Keep: "Not yet",
-		Body: strings.Join(append([]string{it.lines[0]}, it.warnings...), "\n\n"),
+		Body: strings.Join(slices.Concat(it.lines[:1], it.warnings, notesOf([]*item{it})), "\n\n"),
 	}, func() {
 		s.desk.Act(it.confirmation(), "The booking for "+it.guest+" is confirmed.", func(marketplace.Receipt) {
 			if s.closed {
@@ -92,6 +93,7 @@ func (s *screen) confirmTogether(ready, toCheck []*item) {
 	heading, total := s.nextButton.Text+"?", xwidget.NewText(xwidget.Body, totalWords(len(ready)))
 	content := xwidget.VBox(look.Space16, total)
 	content.Objects = append(content.Objects, sharedWarnings(ready)...)
+	content.Add(warnings.Notes(notesOf(slices.Concat(ready, toCheck))))
 	if len(toCheck) > 0 {
 		heading = "Confirm these bookings?" // the number depends on the ticks
 		content.Add(xwidget.NewText(xwidget.Strong, "Check first. These bookings are only confirmed if you tick them."))
@@ -133,17 +135,17 @@ func (it *item) guestAndHost() string { return it.guest + " with " + it.name }
 
 // sharedWarnings shows each warning once, with the guests that it is about.
 func sharedWarnings(items []*item) (banners []fyne.CanvasObject) {
-	var warnings []string
+	var all []string
 	guests := map[string][]string{}
 	for _, it := range items {
 		for _, warning := range it.warnings {
 			if guests[warning] == nil {
-				warnings = append(warnings, warning)
+				all = append(all, warning)
 			}
 			guests[warning] = append(guests[warning], it.guest)
 		}
 	}
-	for _, warning := range warnings {
+	for _, warning := range all {
 		who := "For " + plural.And(guests[warning])
 		if n := len(guests[warning]); n > 1 && n == len(items) {
 			who = "Each of the " + plural.Of(n, "booking") + " listed below has this warning"

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
 )
 
@@ -40,7 +41,7 @@ func heldUpItem(v marketplace.View, b marketplace.BookingRow) (*item, error) {
 	if cover.Do == nil && !cover.Open {
 		return nil, nil
 	}
-	host, err := hostOf(v, room, b.Booking)
+	host, err := phonecall.Host(v, room, b.Booking)
 	it := &item{
 		contact: contactOf(host), id: b.Booking, arrival: b.Arrival, isRoom: true, guest: b.Guest, what: "Room",
 		status: standing.RequestUnsettled,

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
 )
 
@@ -68,7 +69,7 @@ func declinedRoom(v marketplace.View, b *marketplace.BookingRow, since marketpla
 	if booking.Clashed() {
 		lines = append(lines, standing.Clashed)
 	}
-	host, err := hostOf(v, room, b.Booking)
+	host, err := phonecall.Host(v, room, b.Booking)
 	if err != nil {
 		return nil, err
 	}

@@ -3,8 +3,8 @@ package callsheet
 import (
 	"context"
 	"slices"
-	"time"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/drafts"
 	"settle.example/settle/app/look"
@@ -45,13 +45,13 @@ func emailsAndPacks(emails, packs int) string {
 
 func (s *screen) saveEmails() {
 	s.focusList()
-	name := "emails-" + s.desk.Now().In(marketplace.London).Format("2006-01-02-150405")
+	name := bookcall.EmailFolder(s.desk.Now())
 	s.desk.Save("Save the emails in a new folder", name, func(folder string) {
 		all, calls := s.emails(), callsIn(s.matching())
 		guests, phone, now := s.packsWith(all), s.desk.Setting(ui.SettingPhone), s.desk.Now()
 		var packs []pack.Member
 		deskwork.Long(s.desk, "Saving emails", func(ctx context.Context, progress func(int, int)) (err error) {
-			if err = s.saveDrafts(ctx, folder, calls, now); err != nil {
+			if _, err = bookcall.SaveEmails(ctx, s.desk, s.data, folder, calls, now); err != nil {
 				return err
 			}
 			if packs, err = s.readyPacks(ctx, guests, phone, now); len(packs) == 0 {
@@ -66,20 +66,6 @@ func (s *screen) saveEmails() {
 			s.askWhichWereSent(folder, all, packs)
 		})
 	})
-}
-
-func (s *screen) saveDrafts(ctx context.Context, folder string, calls []notice.Notice, now time.Time) (err error) {
-	all := notice.Drafts(calls, marketplace.InstantOf(now))
-	var agreements []drafts.Agreement
-	if source, ok := s.data.(drafts.Source); ok {
-		if all, agreements, err = drafts.WithAgreements(ctx, source, calls, now); err != nil {
-			return err
-		}
-	}
-	if err := ui.RecordExport(ctx, s.desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
-		return err
-	}
-	return drafts.Save(ctx, folder, all, agreements...)
 }
 
 // askWhichWereSent records the emails as they were saved, so any later news stays on the list.

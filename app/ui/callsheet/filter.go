@@ -22,34 +22,45 @@ const (
 type tab struct {
 	status, label string
 	has           func(*item) bool
-	finished      bool // it needs no work, so it has no count
+	under         string // for one of the shortLists, the tab that it appears on
 }
 
-var toContact = tab{status: "contact", label: "To contact", has: func(it *item) bool {
+const (
+	toDoTab    = "todo"
+	waitingTab = "asked"
+	doneTab    = "done"
+)
+
+// tabs have every item between them.
+var tabs = []tab{
+	{status: toDoTab, label: "To do", has: func(it *item) bool { return toContact.has(it) || isToConfirm(it) || hasNobodyToAsk(it) }},
+	{status: waitingTab, label: "Waiting", has: isAny(standing.RequestWaiting, standing.RequestUnsettled, standing.RequestUnsaved)},
+	{status: doneTab, label: "Done", has: func(it *item) bool { return it.status > standing.RequestUnsaved }},
+}
+
+var (
+	isToConfirm    = isAny(standing.RequestReady, standing.RequestToCheck)
+	hasNobodyToAsk = isAny(standing.RequestNeedsRoom, standing.RequestNeedsVolunteer)
+)
+
+var toContact = tab{status: "contact", label: "To contact", under: toDoTab, has: func(it *item) bool {
 	return it.needsCall() || it.is(standing.RequestToAnswer, standing.RequestToFollowUp, standing.RequestUnavailable,
 		standing.RequestAcceptedTwice, standing.RequestDelayed)
 }}
 
-// tabs have every item between them.
-var tabs = []tab{
+// shortLists only appear when a route asks for one, so that a count on another page opens exactly that many people.
+var shortLists = []tab{
 	toContact,
-	{status: "confirm", label: "To confirm", has: isAny(standing.RequestReady, standing.RequestToCheck)},
-	{status: "nobody", label: "Nobody left to ask", has: isAny(standing.RequestNeedsRoom, standing.RequestNeedsVolunteer)},
-	{status: "asked", label: "Waiting", has: isAny(standing.RequestWaiting, standing.RequestUnsettled, standing.RequestUnsaved)},
-	{status: "arranged", label: "Arranged", finished: true, has: (*item).isArranged},
-	{status: "news", label: "Recent changes", finished: true, has: func(it *item) bool {
-		return it.isNews || it.status > standing.RequestUnsaved && !it.isArranged()
-	}},
-}
-
-// linkedTabs only appear when a route asks for one, so that a count on another page opens exactly that many people.
-var linkedTabs = []tab{
-	{status: "phone", label: "To phone", has: (*item).needsCall},
-	{status: "waiting", label: "Not answered", has: func(it *item) bool { return it.isUnanswered() && !it.isOwn }},
-	{status: "answer", label: "Answers you can record", has: (*item).canAnswer},
-	{status: "problem", label: "Problems", has: func(it *item) bool { return it.status <= standing.RequestToCheck }},
-	{status: "follow-up", label: "To follow up", has: isAny(standing.RequestToFollowUp, standing.RequestUnavailable)},
-	{status: "accepted", label: "Accepted or confirmed", has: func(it *item) bool { return it.isAgreed }},
+	{"confirm", "To confirm", isToConfirm, toDoTab},
+	{"nobody", "Nobody left to ask", hasNobodyToAsk, toDoTab},
+	{"phone", "To phone", (*item).needsCall, toDoTab},
+	{"answer", "Answers you can record", (*item).canAnswer, toDoTab},
+	{"problem", "Problems", func(it *item) bool { return it.status <= standing.RequestToCheck }, toDoTab},
+	{"follow-up", "To follow up", isAny(standing.RequestToFollowUp, standing.RequestUnavailable), toDoTab},
+	{"waiting", "Not answered", func(it *item) bool { return it.isUnanswered() && !it.isOwn }, waitingTab},
+	{"accepted", "Accepted or confirmed", func(it *item) bool { return it.isAgreed }, doneTab},
+	{"arranged", "Arranged", (*item).isArranged, doneTab},
+	{"news", "Recent changes", func(it *item) bool { return it.isNews || it.status > standing.RequestUnsaved && !it.isArranged() }, doneTab},
 }
 
 func (it *item) is(statuses ...standing.Request) bool { return slices.Contains(statuses, it.status) }
@@ -82,7 +93,7 @@ func (f filter) matcher() func(*item) bool {
 
 // tab returns the tab that the filter names, or else the first that has any of the items.
 func (f filter) tab(items []*item) tab {
-	all := slices.Concat(tabs, linkedTabs)
+	all := slices.Concat(tabs, shortLists)
 	i := slices.IndexFunc(all, func(t tab) bool { return t.status == f.status })
 	if i < 0 {
 		i = slices.IndexFunc(tabs, func(t tab) bool { return slices.ContainsFunc(items, t.has) })
@@ -90,12 +101,13 @@ func (f filter) tab(items []*item) tab {
 	return all[max(i, 0)]
 }
 
-func tabOptions(items []*item, current string) (options []xwidget.Option) {
-	for i, t := range slices.Concat(tabs, linkedTabs) {
-		if i >= len(tabs) && t.status != current {
-			continue
+// tabOptions counts a short list in place of its tab, so that the number matches the rows.
+func tabOptions(items []*item, current tab) (options []xwidget.Option) {
+	for _, t := range tabs {
+		if t.status == current.under {
+			t.has = current.has
 		}
-		if !t.finished {
+		if t.status != doneTab {
 			t.label += fmt.Sprintf(" (%d)", t.people(items))
 		}
 		options = append(options, xwidget.Option{Value: t.status, Label: t.label})

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
@@ -54,11 +53,13 @@ type item struct {
 	outing      outing.Key
 	due         marketplace.Instant
 	lines       []string
-	facts       []parts.Fact // if there are any, the pane shows them instead of the first line
+	facts       []payment.Row // if there are any, the pane shows them instead of the first line
 	warnings    []string
 	private     []string // about its people; warnings may repeat them
-	unsaved     string   // the answer that is waiting to be saved
-	words       string   // what a search looks in
+	notes       []string // that colleagues wrote about them
+	yes         yes
+	unsaved     string // the answer that is waiting to be saved
+	words       string // what a search looks in
 
 	notice   *notice.Notice      // if it needs a call or an answer
 	isOwn    bool                // the user is the host or volunteer who has to answer
@@ -126,8 +127,11 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	}
 	l.addDeclined(r.declined)
 	for _, it := range l.items {
-		it.warnings = append(it.warnings, r.beforeAccepting[it.id].Sentences(caution.Read)...)
-		it.private = r.private[it.id]
+		it.yes = r.ifYes[it.id]
+		it.lines = append(it.lines, it.yes.stop)
+		it.warnings = append(it.warnings, it.yes.cautions.Warnings().Sentences(caution.Read)...)
+		it.private = r.private[it.id].Warnings().Sentences(caution.Read)
+		it.notes = slices.Concat(it.notes, r.private[it.id].Notes(), it.yes.cautions.Notes())
 		if it.needsCall() && it.notice.LeftEarly {
 			it.private = append([]string{it.notice.Call}, it.private...)
 		}
@@ -157,9 +161,6 @@ func itemOf(n *notice.Notice, status standing.Request) *item {
 func (l *lister) addNotice(n *notice.Notice) {
 	it, now := l.add(itemOf(n, standing.RequestWaiting)), marketplace.InstantOf(l.now)
 	it.notice, it.due, it.lines = n, n.Due, []string{n.Summary(), noticeWords(n, now)}
-	if isPlainRequest(n) {
-		it.facts = requestFacts(n, now)
-	}
 	it.isOwn = n.NeedsAnswer() && !n.Person.IsZero() && n.Person == l.me
 	switch {
 	case it.isOwn:
@@ -184,11 +185,7 @@ func noticeWords(n *notice.Notice, now marketplace.Instant) (text string) {
 	if n.Stage == notice.Cancelled && n.Others > 0 { // the summary has just said that the trip goes ahead
 		text = cmp.Or(n.Guest, "One person") + " no longer needs this help. "
 	}
-	asksInWords := n.NeedsAnswer() && !isPlainRequest(n) // or else its facts have these
-	if asksInWords && n.Needs != 0 {
-		text += "Their needs: " + strings.ToLower(strings.Join(n.Needs.Labels(), ", ")) + ". "
-	}
-	if asksInWords && n.Due > now {
+	if n.NeedsAnswer() && n.Due > now {
 		text += "Answer needed by " + n.Due.String() + ". "
 	}
 	if n.NeedsAnswer() && n.InPerson {
@@ -243,14 +240,15 @@ func (l *lister) addBed(b *bed) {
 	case it == nil:
 		it = l.add(&item{contact: contactOf(b.host), id: b.Booking, status: standing.RequestOver})
 		it.lines = []string{"“" + b.RoomTitle + "”, " + b.Nights.String() + ", " + b.week.Week() + "."}
-		it.facts = stayFacts(b.RoomTitle, payment.Row{Label: "Rent", Value: b.week.Week()}, b.Nights, "")
+		it.facts = []payment.Row{{Label: "Room", Value: b.RoomTitle}, {Label: "Dates", Value: b.Nights.String()}, {Label: "Rent", Value: b.week.Week()}}
 	}
 	it.bed, it.arrival, it.isRoom, it.guest, it.what = b, b.Arrival, true, b.Name, "Room"
 	it.isAgreed = b.State == marketplace.CallAccepted || b.State == marketplace.CallBooked
 	status, due := bedStatuses[b.State], marketplace.InstantOf(b.Nights.From.Time())
 	switch {
 	case b.State == marketplace.CallAccepted:
-		it.warnings, due = b.cautions.Sentences(caution.Read), b.confirmBy
+		it.warnings, due = b.cautions.Warnings().Sentences(caution.Read), b.confirmBy
+		it.notes = b.cautions.Notes()
 		if b.refusal != nil {
 			it.warnings = slices.Insert(it.warnings, 0, marketplace.Sentence(b.refusal))
 		}

@@ -7,10 +7,13 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
 )
 
 // paneItems is how many of a person's requests are added to the pane at a time.
@@ -107,7 +110,7 @@ func (s *screen) outcomes(r *row) []fyne.CanvasObject {
 	}
 	main := s.buttons(all, func(a action) bool { return a.kind != xwidget.Quiet })
 	others := s.buttons(all, func(a action) bool { return a.kind == xwidget.Quiet })
-	return []fyne.CanvasObject{footer(unlessEmpty(xwidget.Columns(2, 150, look.Space8, main...)), unlessEmpty(xwidget.Flow(0, others...)))}
+	return []fyne.CanvasObject{footer(unlessEmpty(xwidget.Flow(look.Space8, main...)), unlessEmpty(xwidget.Flow(0, others...)))}
 }
 
 // showHeld says which answer Undo would drop.
@@ -209,31 +212,29 @@ func (s *screen) topicView(r *row, t topic) fyne.CanvasObject {
 	if guests := guestsOf(t); len(t) > 1 && len(guests) > 0 {
 		all = append(all, xwidget.NewText(xwidget.Body, plural.And(guests)))
 	}
-	lines, style := distinct(t, func(it *item) []string { return it.lines }), xwidget.Body
-	if len(it.facts) > 0 {
-		all, lines, style = append(all, factRows(it.facts)), lines[1:], xwidget.Muted
+	all = append(all, warnings.Notes(notesOf(t)))
+	buttons := unlessEmpty(xwidget.Flow(look.Space8, s.buttons(offered, isUsual)...))
+	head, words := xwidget.VBox(look.Space4, all...), xwidget.VBox(look.Space4, s.words(t)...)
+	if it.needsCall() && !it.isUnanswered() { // a long script could push the buttons out of sight
+		return xwidget.VBox(look.Space8, head, buttons, words)
 	}
-	for _, line := range lines {
-		all, style = append(all, xwidget.NewText(style, line)), xwidget.Muted
-	}
-	view := xwidget.VBox(look.Space8, xwidget.VBox(look.Space4, all...), unlessEmpty(xwidget.Flow(look.Space8, s.buttons(offered, isUsual)...)))
-	if words := t.toPassOn(); words != "" { // last, because it could push the buttons out of sight
-		view.Add(toReadOut(words))
-	}
-	return view
+	return xwidget.VBox(look.Space8, head, words, buttons)
 }
 
-// toReadOut gives each sentence of a long script its own paragraph, so that a lead on the phone can keep their place.
-func toReadOut(words string) fyne.CanvasObject {
-	const longest = 300
-	if len(words) <= longest {
-		return xwidget.NewText(xwidget.Body, words)
+// words is what to read out, and then what only the lead needs to know.
+func (s *screen) words(t topic) (all []fyne.CanvasObject) {
+	lines := distinct(t, func(it *item) []string { return it.lines })
+	script := t.script(marketplace.InstantOf(s.desk.Now()))
+	if len(lines) > 0 && !script.Whole {
+		all = append(all, xwidget.NewText(xwidget.Body, lines[0]))
 	}
-	sentences := xwidget.VBox(look.Space8)
-	for sentence := range strings.SplitAfterSeq(words, ". ") {
-		sentences.Add(xwidget.NewText(xwidget.Body, strings.TrimSpace(sentence)))
+	if script.Opening != "" || len(script.Rows) > 0 {
+		all = append(all, bookcall.Script(script))
 	}
-	return sentences
+	for _, line := range lines[min(1, len(lines)):] {
+		all = append(all, xwidget.NewText(xwidget.Muted, line))
+	}
+	return all
 }
 
 // listAndPane puts the pane at the right of the list, or below it in a narrow window.
@@ -257,5 +258,5 @@ func (listAndPane) Layout(objects []fyne.CanvasObject, size fyne.Size) {
 
 // Confidential keeps warnings about people off the clipboard.
 func (s *screen) Confidential() bool {
-	return s.current() != nil && len(s.current().those(func(it *item) bool { return len(it.private) > 0 })) > 0
+	return s.current() != nil && len(s.current().those(func(it *item) bool { return len(it.private)+len(it.notes) > 0 })) > 0
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 	"settle.example/settle/marketplace/notice"
@@ -30,8 +31,8 @@ type records struct {
 	declined []*item
 	heldUp   []*item
 
-	beforeAccepting map[marketplace.ID]caution.List // an answer is saved later, so its row shows these
-	private         map[marketplace.ID][]string     // by booking or pairing, the warnings about its people
+	ifYes   map[marketplace.ID]yes
+	private map[marketplace.ID]caution.List // by booking or pairing, the warnings about its people
 }
 
 // bed is a search for a room, or a booking that was requested singly and needs confirming or an address.
@@ -51,11 +52,8 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 	if r.notices, err = source.Notices(ctx, marketplace.ID{}); err != nil || !ok {
 		return r, err
 	}
-	r.beforeAccepting = map[marketplace.ID]caution.List{}
-	for i := range r.notices {
-		if n := &r.notices[i]; n.Current && n.NeedsAnswer() {
-			r.beforeAccepting[n.ID] = caution.Load(ctx, data, n.Answer(true))
-		}
+	if err = data.WithView(ctx, r.readAnswers); err != nil {
+		return r, err
 	}
 	if r.beds, err = readBeds(ctx, data, now.Date()); err != nil {
 		return r, err
@@ -76,6 +74,16 @@ func read(ctx context.Context, source notice.Source, now marketplace.Instant) (r
 	return r, err
 }
 
+func (r *records) readAnswers(v marketplace.View) error {
+	r.ifYes = map[marketplace.ID]yes{}
+	for i := range r.notices {
+		if n := &r.notices[i]; n.Current && n.NeedsAnswer() {
+			r.ifYes[n.ID] = readYes(v, n)
+		}
+	}
+	return nil
+}
+
 func (r *records) readPrivate(v marketplace.View) error {
 	var none marketplace.ID
 	subjects := map[marketplace.ID]caution.Subject{}
@@ -92,13 +100,13 @@ func (r *records) readPrivate(v marketplace.View) error {
 	for _, p := range r.pairings {
 		subjects[p.Pairing] = caution.OfRequest(p.Pairing, p.Arrival, none, p.VolunteerID, p.State == marketplace.PairingAsked)
 	}
-	r.private = map[marketplace.ID][]string{}
+	r.private = map[marketplace.ID]caution.List{}
 	for id, subject := range subjects {
 		w, err := caution.About(v, subject)
 		if err != nil {
 			return err
 		}
-		r.private[id] = w.Sentences()
+		r.private[id] = w.List()
 	}
 	return nil
 }
@@ -169,7 +177,7 @@ func (b *bed) readRoom(v marketplace.View) error {
 	if err != nil {
 		return err
 	}
-	host, err := hostOf(v, room, b.Booking)
+	host, err := phonecall.Host(v, room, b.Booking)
 	if err != nil {
 		return err
 	}
@@ -187,10 +195,4 @@ func (b *bed) readRoom(v marketplace.View) error {
 	b.confirmBy = booking.ConfirmBy
 	b.cautions, b.refusal = caution.Before(v, marketplace.ConfirmBooking{Booking: b.Booking})
 	return nil
-}
-
-func hostOf(v marketplace.View, room *marketplace.Room, booking marketplace.ID) (*notice.Agreement, error) {
-	host := &notice.Agreement{ID: booking, Room: room.ID, Person: cmp.Or(room.Facts.Host, room.Owner), Org: room.Facts.HostOrg}
-	host.OfTrust = host.Person.IsZero() && room.Facts.Supply != marketplace.SupplyHome
-	return host, host.Describe(v)
 }

@@ -161,7 +161,7 @@ func TestARequestGivesItsTermsOnceInRows(t *testing.T) {
 	a.Lands, a.Moved = m.InstantOf(a.Dates.From.Time())+3600, o.now
 	a.Airport = "LGW"
 	o.reload()
-	o.wants("now lands on", a.Pays)
+	o.wants("now lands on", "Who pays")
 }
 
 func TestEachTabCountsItsRowsAndASearchLooksOnAllOfThem(t *testing.T) {
@@ -180,13 +180,20 @@ func TestEachTabCountsItsRowsAndASearchLooksOnAllOfThem(t *testing.T) {
 		xwidget.TagCell(look.Warning, "Today"),
 	})
 	tabs := uitest.All[*xwidget.Tabs](o.Page())[0]
-	for i, want := range []int{1, 3, 1, 1} {
+	expect.Len(t, tabs.Options, 3)
+	for i, want := range []int{5, 1} {
 		tabs.OnChosen(tabs.Options[i].Value)
 		expect.Len(t, o.rows(), want)
 		expect.Contains(t, tabs.Options[i].Label, fmt.Sprintf("(%d)", want))
 	}
 	uitest.All[*xwidget.TextField](o.Page())[0].OnChanged("ben")
 	expect.Equal(t, o.rows(), []string{"Nobody yet: Needs a room"})
+
+	for status, want := range map[string]int{"contact": 1, "confirm": 3, "nobody": 1, "asked": 1, "phone": 1, "arranged": 0, "news": 0} {
+		o.show(page.Set("status", status))
+		expect.Len(t, o.rows(), want)
+		expect.Len(t, uitest.All[*xwidget.Tabs](o.Page())[0].Options, 3)
+	}
 }
 
 func TestAnOutingIsOneQuestion(t *testing.T) {

@@ -3,6 +3,7 @@
 package callsheet
 
 import (
+	"cmp"
 	"context"
 
 	"fyne.io/fyne/v2"
@@ -34,6 +35,7 @@ type screen struct {
 	rows     []*row
 	loaded   bool
 	closed   bool
+	booking  bool // so that a second press books nothing
 
 	packsDue                 bool             // a guest with a confirmed bed needs to be sent a pack
 	packReady                []marketplace.ID // the guests whose packs can go with the emails
@@ -43,6 +45,7 @@ type screen struct {
 	stopButton, nextButton *xwidget.Button
 	emailsButton           *xwidget.Button
 	tabs                   *xwidget.Tabs
+	shortList              *xwidget.Chip
 	search                 *xwidget.TextField
 	grid                   *xwidget.Grid
 	pane                   pane
@@ -127,7 +130,11 @@ func (s *screen) filters() fyne.CanvasObject {
 		s.setFilter(f)
 	})
 	only.On, only.Hidden = true, who != hosts && who != volunteers
-	return xwidget.Row(look.Space8, xwidget.Grow(s.search), only)
+	s.shortList = xwidget.NewChip(look.Icon{}, "", func(bool) {
+		s.setFilter(filter{s.filter.who, s.tabs.Current, s.filter.text})
+		s.focusList()
+	})
+	return xwidget.Row(look.Space8, xwidget.Grow(s.search), only, s.shortList)
 }
 
 // find leaves a tab that has no match, because someone who phones back could be on any of them.
@@ -259,7 +266,8 @@ func (s *screen) show() {
 	rows := rowsOf(items, func(it *item) bool { return current.has(it) && matches(it) })
 	s.rows = arrange(s.rows[:min(s.grid.Current()+1, len(s.rows))], rows)
 	isEmpty := len(items) == 0 && len(s.rows) == 0
-	s.tabs.Options, s.tabs.Current, s.tabs.Hidden = tabOptions(matching, current.status), current.status, isEmpty
+	s.tabs.Options, s.tabs.Current, s.tabs.Hidden = tabOptions(matching, current), cmp.Or(current.under, current.status), isEmpty
+	s.shortList.Text, s.shortList.On, s.shortList.Hidden = current.label, true, current.under == ""
 	s.showNextStep(items)
 	s.showEmails()
 	s.stopButton.Hidden = len(stopsOf(s.found())) == 0
@@ -286,18 +294,20 @@ func (s *screen) put(content fyne.CanvasObject) {
 func (s *screen) Help() []ui.HelpSection {
 	return append([]ui.HelpSection{
 		{Heading: "Recording an answer", Body: "Select a person to see all their requests. Read out the dates, the rent and the guest’s needs. " +
-			"Then select “They said yes” or “They said no”. If the person needs time to decide, select “Mark as contacted”."},
-		{Heading: "Keys for the list", Body: "Up and down arrows: select a person\nA: yes to all their requests\nD: no to all their requests\n" +
+			"Then record their answer. “They said yes: book it” is saved straight away, and shows what to tell them. " +
+			"If the person needs time to decide, select “Mark as contacted”."},
+		{Heading: "Keys for the list", Body: "Up and down arrows: select a person\nB: book it\n" +
+			"A: yes to all their requests, without confirming a room\nD: no to all their requests\n" +
 			"N: no answer\nM: mark as contacted\nW: write email\nC: confirm a booking\nE: enter a missing address\nV: view details\n" +
 			"U: undo\nS: save answers now\nTab: go to the person’s buttons"},
-		{Heading: "Undoing an answer", Body: "Settle waits 10 seconds before it saves an answer, so that you can undo it. " +
+		{Heading: "Undoing an answer", Body: "Unless you book, Settle waits 10 seconds before it saves an answer, so that you can undo it. " +
 			"It saves sooner if you leave this page or close Settle. You cannot undo a saved answer, because Settle may " +
 			"already have sent emails or asked someone else."},
 		{Heading: "Confirming bookings", Body: "You have up to 3 working days to confirm after a host accepts. The green button confirms " +
 			"every booking that is ready. If a booking is marked “Check first”, read its warning and tick its box to include it. " +
 			"Then select “Create packs” to see who has not been sent a pack yet."},
 		{Heading: "Giving a guest’s details", Body: "A confirmed host or volunteer who does not use Settle stays here until they know who is coming. " +
-			"Phone them and select “Mark as contacted”, or save the emails and send them yourself. " +
+			"Phone them and select “I have told them”, or save the emails and send them yourself. " +
 			"To send the details automatically, go to Settings, then Scheme details."},
 		{Heading: "What “Emailed” means", Body: "Your trust’s mail server has accepted the email, or a lead has marked it as sent. " +
 			"Settle cannot tell whether it has been read."},

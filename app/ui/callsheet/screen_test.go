@@ -386,7 +386,7 @@ func TestALeadHasTheWordsForADriverAndRecordsThatTheyCanStillGo(t *testing.T) {
 	a.Room, a.Help, a.Stage, a.Meeting, a.Lands, a.Moved = m.ID{}, m.OfferPickup, notice.Confirmed, o.now+9*3600, o.now+14*3600, o.now
 	a.Introduction = notice.Introduction{Version: "1", Guests: []notice.Guest{{Name: "Zuri Quill", Flight: "ZQ417"}}}
 	o.show(ui.To(ui.PageCallSheet))
-	o.wants("Guest’s name: Zuri Quill. Flight number: ZQ417")
+	o.wants("Zuri Quill", "ZQ417")
 	o.press("Driver can still go")
 	expect.Equal(t, o.Done, []m.Command{m.StillGo{Pairing: a.ID, Lands: a.Lands}})
 }

@@ -1,10 +1,10 @@
 package callsheet
 
 import (
-	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/notice"
 )
 
@@ -34,17 +34,7 @@ func (it *item) sharesOuting(other *item) bool {
 	return it.notice == other.notice && it.isAgreed == other.isAgreed && it.outing.Same(other.outing)
 }
 
-func (t topic) title() string {
-	switch it := t[0]; {
-	case len(t) > 1:
-		return it.what + " for " + plural.Of(len(t), "guest")
-	case it.notice != nil && isPlainRequest(it.notice):
-		return "Can " + cmp.Or(it.guest, "a new colleague") + " stay?"
-	}
-	return t[0].title()
-}
-
-// notice covers all the guests. The topic must need a call.
+// notice covers all the guests. The topic must have one.
 func (t topic) notice() *notice.Notice { return t[0].notice.WithOuting(callsIn(t)) }
 
 // distinct returns the texts of all the items, each once.
@@ -61,4 +51,28 @@ func distinct(items []*item, texts func(*item) []string) (all []string) {
 
 func guestsOf(items []*item) []string {
 	return distinct(items, func(it *item) []string { return []string{it.guest} })
+}
+
+func (t topic) title() string {
+	if len(t) > 1 {
+		return t[0].what + " for " + plural.Of(len(t), "guest")
+	}
+	return t[0].title()
+}
+
+// script is empty if there is nothing to read out. If it is whole, it replaces the first line.
+func (t topic) script(now marketplace.Instant) notice.Script {
+	it := t[0]
+	if it.notice == nil {
+		return notice.Script{Rows: it.facts, Whole: len(it.facts) > 0}
+	}
+	script := t.notice().Script(now)
+	if it.isOwn || it.notice.OfTrust { // there is nobody to ask
+		script.Opening = ""
+	}
+	return script
+}
+
+func notesOf(items []*item) []string {
+	return distinct(items, func(it *item) []string { return it.notes })
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
@@ -22,9 +23,17 @@ func (s *screen) askHosts() {
 	if p == nil { // the press itself ended an edit of a limit
 		return
 	}
+	warnings.NotesBefore(s.desk, s.data, &s.aside, marketplace.Batch{Commands: p.Calls()}, func(notes string) {
+		if s.proposal == p {
+			s.planAndAsk(p, notes)
+		}
+	})
+}
+
+func (s *screen) planAndAsk(p *cohort.Proposal, notes string) {
 	source, ok := s.data.(caution.Source)
 	if !ok || len(ownroom.Among(p)) == 0 {
-		s.askToRequest(p, &ownroom.Plan{Commands: p.Calls()})
+		s.askToRequest(p, &ownroom.Plan{Commands: p.Calls()}, notes)
 		return
 	}
 	ui.Load(s.desk.Work(), &s.aside, func(ctx context.Context) (*ownroom.Plan, error) {
@@ -35,23 +44,23 @@ func (s *screen) askHosts() {
 		case err != nil:
 			s.desk.Fail(err)
 		case plan.Own == 0:
-			s.askToRequest(p, plan)
+			s.askToRequest(p, plan, notes)
 		default:
-			s.askToBook(p, plan)
+			s.askToBook(p, plan, notes)
 		}
 	})
 }
 
-func (s *screen) askToRequest(p *cohort.Proposal, plan *ownroom.Plan) {
+func (s *screen) askToRequest(p *cohort.Proposal, plan *ownroom.Plan, notes string) {
 	body := howHostsAreAsked + " Nothing is booked until you confirm."
 	if n := len(plan.Commands); n > countHosts(p) {
 		body = fmt.Sprintf("There are %d requests, so some hosts will get more than one. %s", n, body)
 	}
-	question := ui.Question{Title: s.ask.Text + "?", Body: withWarnings(body, p, plan), Verb: "Send requests", Keep: "Not yet"}
+	question := ui.Question{Title: s.ask.Text + "?", Body: withWarnings(body, p, plan) + notes, Verb: "Send requests", Keep: "Not yet"}
 	s.desk.Ask(question, func() { s.send(p, plan) })
 }
 
-func (s *screen) askToBook(p *cohort.Proposal, plan *ownroom.Plan) {
+func (s *screen) askToBook(p *cohort.Proposal, plan *ownroom.Plan, notes string) {
 	verb := "Book " + xwidget.CountOf(plan.Own, "room", "rooms")
 	body := "You can book the trust’s own rooms without a request. " +
 		"If another computer manages a room’s calendar, that booking will wait until it has checked the nights."
@@ -65,7 +74,7 @@ func (s *screen) askToBook(p *cohort.Proposal, plan *ownroom.Plan) {
 			return true
 		}
 	}
-	s.desk.Dialog(verb+"?", xwidget.NewText(xwidget.Body, withWarnings(body, p, plan)),
+	s.desk.Dialog(verb+"?", xwidget.NewText(xwidget.Body, withWarnings(body, p, plan)+notes),
 		ui.Verb{Text: "Not yet", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Only send requests", Kind: xwidget.Secondary, Do: sending(&ownroom.Plan{Commands: p.Calls()})},
 		ui.Verb{Text: verb, Kind: xwidget.Primary, Do: sending(plan)})

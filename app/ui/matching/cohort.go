@@ -229,7 +229,11 @@ func (s *cohort) confirm() {
 	}
 	body += unapprovedWords(p)
 	title := "Request help for " + people(len(p.Matched)) + "?"
-	s.desk.Ask(ui.Question{Title: title, Body: body, Verb: "Send requests", Keep: "Not yet"}, func() { s.send(p) })
+	warnings.NotesBefore(s.desk, s.data, &s.aside, p.Ask(map[int]error{}), func(notes string) {
+		if s.proposal == p {
+			s.desk.Ask(ui.Question{Title: title, Body: body + notes, Verb: "Send requests", Keep: "Not yet"}, func() { s.send(p) })
+		}
+	})
 }
 
 // unapprovedWords counts reserves too, because Settle asks them automatically.

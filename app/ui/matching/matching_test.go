@@ -132,10 +132,6 @@ func TestAnswersGivenByPhone(t *testing.T) {
 	o.ask(anu, pickup, "Al", "Bo")
 	o.ask(anu, buddy, "Cy")
 	o.open(ui.FindVolunteer(match.Need{Arrival: anu, Kind: pickup}))
-	o.SayYes = false
-	o.press("Record that Al declined")
-	expect.Len(t, o.Done, 0)
-	o.SayYes = true
 	o.press("Record that Al declined")
 	o.reload()
 	o.press("Record that Bo accepted")

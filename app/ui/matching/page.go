@@ -39,6 +39,7 @@ type page struct {
 	route ui.Route
 
 	latest ui.Latest
+	aside  ui.Latest // of anything but the page itself
 	header *xwidget.PageHeader
 	body   *fyne.Container
 	root   fyne.CanvasObject

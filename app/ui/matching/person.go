@@ -22,6 +22,7 @@ type person struct {
 	help  *helpFields
 	list  *shortlist
 	note  *xwidget.TextField
+	notes *fyne.Container // that colleagues wrote
 	wrong *xwidget.ErrorSummary
 	back  *xwidget.Button
 	ask   *xwidget.Button
@@ -36,6 +37,7 @@ type prospects struct {
 	lands     marketplace.Instant // zero for a colleague
 	airport   string
 	searches  []match.Search
+	byPhone   map[marketplace.ID]bool
 	replacing bool
 }
 
@@ -53,16 +55,21 @@ func (s *person) readProspects(v marketplace.View, n match.Need) (p prospects, e
 	}
 	p.replacing = after.found
 	all, err := match.Searches(v, []marketplace.ID{n.Arrival})
+	if err != nil {
+		return p, err
+	}
 	p.searches = slices.DeleteFunc(all, func(s match.Search) bool { return s.Kind != n.Kind })
+	p.byPhone, err = answeredByPhone(v, p.searches)
 	return p, err
 }
 
 // Content implements [ui.Screen].
 func (s *person) Content() fyne.CanvasObject {
 	s.help, s.note, s.wrong = s.newHelpFields(s.readFields), xwidget.NewTextArea(4, marketplace.MaxProse), xwidget.NewErrorSummary()
-	s.back, s.ask = xwidget.NewButton(xwidget.Secondary, "Back", s.desk.Back), xwidget.NewButton(xwidget.Primary, "Send request", s.send)
+	s.back, s.ask = xwidget.NewButton(xwidget.Secondary, "Back", s.desk.Back), xwidget.NewButton(xwidget.Primary, sendRequest, s.send)
 	s.header = xwidget.NewPageHeader("Find a volunteer", "", s.back, s.ask)
-	s.root = xwidget.NewPage(s.header, xwidget.VBox(look.Space16, s.wrong, xwidget.Flow(look.Space8, s.help.boxes...), s.body))
+	s.notes = xwidget.VBox(0)
+	s.root = xwidget.NewPage(s.header, xwidget.VBox(look.Space16, s.wrong, xwidget.Flow(look.Space8, s.help.boxes...), s.notes, s.body))
 	s.toReplace = s.route.GetID("replace")
 	s.readFields()
 	return s.root
@@ -104,7 +111,7 @@ func (s *person) show(p prospects) {
 		s.list.leaveToLead()
 	}
 	for _, search := range p.searches {
-		cards.Add(xwidget.NewCard(s.searchRow(search, xwidget.NewText(xwidget.Strong, helpWords(search.Need)))))
+		cards.Add(xwidget.NewCard(s.searchRow(search, xwidget.NewText(xwidget.Strong, helpWords(search.Need)), p.byPhone)))
 		underWay = search.State == marketplace.CallAsking || search.State == marketplace.CallAccepted && len(search.Open) > 0
 	}
 	if s.list.update(p.Candidates); p.Caution == "" && len(p.Candidates) > 0 {
@@ -124,6 +131,8 @@ func (s *person) show(p prospects) {
 		cards.Add(xwidget.MainAside(480, 320, look.Space16, xwidget.NewTitledCard("Volunteers in the order they will be asked", s.list.box), xwidget.NewCard(aside)))
 	}
 	fill(s.body, cards)
+	s.list.onEdit = s.followList
+	s.followList()
 }
 
 func wishBanner(wish string) fyne.CanvasObject {
@@ -168,8 +177,9 @@ func (s *person) send() {
 		}})
 	}
 	s.ask.Disable()
-	s.desk.Try(ask, "Your request has been saved and is waiting for the volunteer’s answer.",
-		func(marketplace.Receipt) {
+	s.desk.Try(ask, "",
+		func(r marketplace.Receipt) {
+			s.phoneFirst(r)
 			s.list = newShortlist(s.desk)
 			s.note.SetText("")
 			s.load()

@@ -23,15 +23,17 @@ func isRunning(s match.Search) bool {
 }
 
 // searchRow shows how far a search has got, and what the lead can do about it.
-func (p *page) searchRow(s match.Search, title fyne.CanvasObject) fyne.CanvasObject {
+func (p *page) searchRow(s match.Search, title fyne.CanvasObject, byPhone map[marketplace.ID]bool) fyne.CanvasObject {
 	var buttons []fyne.CanvasObject
 	for _, a := range s.Open {
 		switch {
 		case s.AcceptedTwice():
 			buttons = append(buttons, button("Cancel "+a.Name+"’s help", func() { standing.ReleaseVolunteer(p.desk, s, a) }))
+		case isRunning(s) && byPhone[a.Pairing] && !a.Consented:
+			buttons = append(buttons, button("Phone "+a.Name, func() { p.phone(a.Pairing, "This request is no longer waiting for an answer.") }))
 		case isRunning(s) && a.MayAnswer && !a.Consented:
 			buttons = append(buttons, button("Record that "+a.Name+" accepted", func() { p.accept(s, a) }),
-				button("Record that "+a.Name+" declined", func() { p.decline(s, a) }))
+				button("Record that "+a.Name+" declined", func() { p.decline(a) }))
 		}
 	}
 	if isRunning(s) {
@@ -61,15 +63,8 @@ func (p *page) accept(s match.Search, a match.Answer) {
 	}.Show(p.desk)
 }
 
-// decline asks first, because the next volunteer's button takes this one's place and a second click would decline for them.
-func (p *page) decline(s match.Search, a match.Answer) {
-	p.desk.Ask(ui.Question{
-		Title: "Record that " + a.Name + " declined?", Verb: "Record as declined", Keep: "Go back",
-		Body: "This volunteer will not be asked again to give " + s.Name + " this help. Settle will ask the next volunteer on " +
-			"the list, if there is one.",
-	}, func() {
-		p.desk.Act(marketplace.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
-	})
+func (p *page) decline(a match.Answer) {
+	p.desk.Act(marketplace.AnswerPairing{Pairing: a.Pairing}, "You have recorded that "+a.Name+" declined.", nil)
 }
 
 func (p *page) stop(s match.Search) {

@@ -26,12 +26,13 @@ type shortlist struct {
 	all     []match.Candidate // the best first
 	chosen  []match.Candidate
 	edited  bool
+	onEdit  func()
 	others  int // how many of the rest are shown
 	buttons map[string]*xwidget.Button
 }
 
 func newShortlist(desk ui.Desk) *shortlist {
-	return &shortlist{desk: desk, box: xwidget.VBox(look.Space16)}
+	return &shortlist{desk: desk, box: xwidget.VBox(look.Space16), onEdit: func() {}}
 }
 
 const notApproved = "Not approved"
@@ -143,6 +144,7 @@ func (l *shortlist) editing(b *xwidget.Button, key string, change func()) *xwidg
 		change()
 		l.edited = true
 		l.show()
+		l.onEdit()
 		l.desk.Window().Canvas().Unfocus()
 		if next := l.buttons[key]; next != nil && !next.Disabled() {
 			l.desk.Window().Canvas().Focus(next)

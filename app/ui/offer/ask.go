@@ -9,7 +9,9 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -37,6 +39,7 @@ type requestDialog struct {
 
 	content  *fyne.Container
 	warning  *xwidget.Banner
+	notes    *fyne.Container
 	warned   string
 	checking ui.Latest
 	sending  bool
@@ -122,7 +125,9 @@ func (a *requestDialog) build(options []xwidget.Option) {
 	a.summary = xwidget.NewErrorSummary(a.fWho, a.fOn, a.fAt)
 	a.warning = xwidget.NewBanner(xwidget.BannerWarning, "", "")
 	a.warning.Hide()
-	a.content = xwidget.VBox(look.Space16, a.summary, a.warning, a.fWho)
+	a.notes = xwidget.VBox(0)
+	a.notes.Hide()
+	a.content = xwidget.VBox(look.Space16, a.summary, a.warning, a.notes, a.fWho)
 }
 
 // chosen presets the time of a pickup, and shows any warning about this person and this volunteer.
@@ -164,9 +169,12 @@ func (a *requestDialog) send() {
 		case len(found.cautions) == 0 || seen:
 			a.sending = true
 			shown := caution.Shown(request, found.cautions...)
-			s.desk.Try(shown, "You have asked "+cmp.Or(s.detail.Volunteer, "the volunteer")+" to help "+name(r)+".", func(marketplace.Receipt) {
+			s.desk.Try(shown, "You have asked "+cmp.Or(s.detail.Volunteer, "the volunteer")+" to help "+name(r)+".", func(saved marketplace.Receipt) {
 				a.close()
 				s.load()
+				if len(saved.Began) > 0 {
+					bookcall.Volunteer(s.desk, s.data, saved.Began[0], func() {})
+				}
 			}, func(err error) {
 				a.sending = false
 				a.summary.Update(marketplace.Sentence(err))
@@ -178,6 +186,7 @@ func (a *requestDialog) send() {
 // advice is what a lead should know about a request.
 type advice struct {
 	cautions    []string
+	notes       []string
 	askedEnough bool
 }
 
@@ -185,7 +194,7 @@ type advice struct {
 func adviceFor(v marketplace.View, request marketplace.AskVolunteer) (advice, error) {
 	all, _ := caution.Before(v, request)
 	limit, err := match.CautionFor(v, request)
-	return advice{all.Sentences(caution.Read), limit.AskedEnough}, err
+	return advice{all.Warnings().Sentences(caution.Read), all.Notes(), limit.AskedEnough}, err
 }
 
 // check shows the advice. seen reports whether it was already on the screen.
@@ -204,6 +213,7 @@ func (a *requestDialog) check(request marketplace.AskVolunteer, then func(found 
 		seen := words == a.warned
 		a.warned, a.warning.Hidden = words, words == ""
 		a.warning.Set(xwidget.BannerWarning, "Before you send this request", words)
+		a.notes.Objects, a.notes.Hidden = []fyne.CanvasObject{warnings.Notes(found.notes)}, len(found.notes) == 0
 		a.content.Refresh()
 		then(found, seen)
 	})

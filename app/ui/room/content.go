@@ -55,7 +55,7 @@ func (s *screen) showHeader() {
 	}
 	d := &s.d
 	s.ask.Hidden = !s.mayAsk() || s.closed() != ""
-	if s.isOwnRoom() {
+	if s.isOwnRoom() || s.byPhone {
 		s.ask.SetText("Book this room")
 	} else {
 		s.ask.SetText("Request this room")

@@ -72,6 +72,7 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now
 	placement := d.Placement(dates, now)
 	found, trouble := placement.Check(fit.Refuse&^fit.Listing|fit.HostAway), ""
 	found &^= fit.Waivable.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
+	found &^= fit.TooSoon.If(found.Has(fit.Refuse &^ fit.TooSoon)) // a phone call would not help
 	if found.Has(fit.Refuse) {
 		trouble = marketplace.Sentence(placement.Refusal(found))
 	}
@@ -82,6 +83,9 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now
 	case fit.HostAway:
 		p.free.Set(look.Warning, "Host may be unavailable")
 		trouble = "The host recently said that they are not available. Check with them before you send a request."
+	case fit.TooSoon:
+		p.free.Set(look.Warning, "Phone the host first")
+		trouble += " The host can agree to less notice."
 	case fit.Reopening:
 		p.free.Set(look.Warning, "A booking is waiting to reopen")
 	case fit.Taken:

@@ -74,7 +74,7 @@ func TestNightsThatDoNotSuit(t *testing.T) {
 		{"free at first, then taken", "2026-12-10", "2026-12-29", []string{"Some nights are not available", "It is available for the same length of stay from 31 December 2026."}},
 		{"too few", "2026-12-07", "2026-12-10", []string{"You cannot request these nights", "The minimum stay in this room is 7 nights"}},
 		{"too many", "2027-02-01", "2027-06-01", []string{"You cannot request these nights", "The maximum stay in this room is 90 nights"}},
-		{"too soon", "2026-11-22", "2026-12-02", []string{"You cannot request these nights", "at least 3 days before a stay starts. The first night must be 24 November 2026 or later."}},
+		{"too soon", "2026-11-22", "2026-12-02", []string{"Phone the host first", "at least 3 days before a stay starts. The first night must be 24 November 2026 or later."}},
 		{"past", "2026-11-01", "2026-11-12", []string{"The first night (1 November 2026) is in the past."}},
 		{"none chosen", "", "", []string{"Select nights in the calendar", "in the 28 days before the first night"}},
 	} {

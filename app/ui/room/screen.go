@@ -36,6 +36,7 @@ type screen struct {
 	d            marketplace.RoomDetail
 	said         []safety.GivenAnswers // by earlier guests
 	warnings     caution.Warnings
+	byPhone      bool // the user books it in a call to its host
 	loaded       bool
 	arrival      *marketplace.ArrivalRow // for whom the page was opened
 	sent         *sentRequest            // the request that was sent from here
@@ -94,11 +95,17 @@ func (s *screen) Reload(marketplace.Change) {
 func (s *screen) load() {
 	s.loadAnswers()
 	var warned caution.Warnings
+	var byPhone bool
+	me, mayAsk := s.desk.Me().Person, s.mayAsk()
 	read := func(ctx context.Context) (d marketplace.RoomDetail, err error) {
 		if warned, err = warnings.Read(ctx, s.data, caution.OfRoom(s.route.ID)); err != nil {
 			return d, err
 		}
-		return s.data.RoomDetail(ctx, s.route.ID)
+		if d, err = s.data.RoomDetail(ctx, s.route.ID); err != nil || !mayAsk {
+			return d, err
+		}
+		byPhone, err = bookcall.PhonesHost(ctx, s.data, &d.Room, me)
+		return d, err
 	}
 	ui.Load(s.desk.Work(), &s.room, read,
 		func(d marketplace.RoomDetail, err error) {
@@ -110,6 +117,7 @@ func (s *screen) load() {
 				return
 			}
 			first := !s.loaded
+			s.byPhone = byPhone
 			s.d, s.warnings, s.loaded = d, warned, true
 			s.show()
 			if c := s.desk.Window().Canvas(); first && s.ask.Visible() && xwidget.FocusIsFree(c) {
@@ -180,7 +188,7 @@ func (s *screen) showPrice() {
 	s.price.area.Hidden = !known || expected.Area == s.d.Facts.Area
 	s.price.area.Content = region.Mismatch{Outcode: s.d.Facts.Outcode, Area: s.d.Facts.Area, Expected: expected}.Reason()
 	s.price.show(s.d, s.stay.Dates, marketplace.InstantOf(s.desk.Now()), s.closed() == "")
-	if s.sent != nil && s.sent.Dates == s.stay.Dates && s.isOwnRoom() { // it was the user who took these nights
+	if s.sent != nil && s.sent.Dates == s.stay.Dates && s.sent.State != marketplace.StateRequested { // it was the user who took these nights
 		s.price.free.Hidden, s.price.trouble.Hidden = true, true
 		s.price.card.Refresh()
 	}

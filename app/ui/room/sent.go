@@ -78,7 +78,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 	if b.State == marketplace.StateConfirmed {
 		return xwidget.NewBanner(xwidget.BannerSuccess, "This room is booked for "+stay, "")
 	}
-	if b.State == marketplace.StateRequested && !b.Fold.Consent.IsZero() && s.isOwnRoom() {
+	if b.State == marketplace.StateRequested && !b.Fold.Consent.IsZero() {
 		return xwidget.NewBanner(xwidget.BannerWarning, "This room is not booked yet for "+stay, ownroom.Waits)
 	}
 	title := "You have requested this room for " + stay

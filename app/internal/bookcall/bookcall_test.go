@@ -1,0 +1,239 @@
+package bookcall_test
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/callsheet"
+	"settle.example/settle/app/ui/matching"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+func TestOneCallBooksTheRoomAndTellsTheHost(t *testing.T) {
+	o := newOffice(t)
+	o.open()
+	o.wants("Phone Margaret Okafor on 07700 900111", "Could a nurse stay", "£90 a week")
+	uitest.Lacks(t, o.dialog().Content, "900063")
+	o.hasNoBookings()
+	o.press(bookcall.SaidYes)
+	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	o.wants("Tell Margaret who is coming", "Booked", "It is confirmed.", "Ancy Cherian, 07700 900063", "right to rent")
+	o.press(bookcall.Told)
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+	expect.Equal(t, o.dialog().Closed, true)
+}
+
+func TestTheOtherAnswers(t *testing.T) {
+	for label, want := range map[string]m.BookingState{
+		"Yes, but ask Ancy first": m.StateAccepted, bookcall.SaidNo: m.StateDeclined,
+		bookcall.NoAnswer: m.StateRequested, bookcall.EmailInstead: m.StateRequested,
+	} {
+		o := newOffice(t)
+		o.open()
+		o.press(label)
+		expect.Equal(t, o.state(o.booking), want, label)
+		expect.Equal(t, o.callAbout(o.booking) != nil, want == m.StateRequested, label)
+		uitest.Lacks(t, o.dialog().Content, "Booked", "900063")
+	}
+}
+
+func TestEveryWarningComesBeforeThePressAndANoteIsNotOne(t *testing.T) {
+	o := newOffice(t)
+	o.Do(o.helen, diary.Add{About: o.stay.Arrival, Text: "Rang her"})
+	o.Do(o.helen, safety.Report{Person: o.room, Kind: safety.KindBehaviour, Text: "Shouts"})
+	o.Do(o.helen, safety.Report{Person: o.stay.Arrival, Kind: safety.KindSafety, Text: "Threats"})
+	o.open()
+	o.wants("Rang her", "Behaviour incident", "not been approved")
+	for _, banner := range uitest.All[*xwidget.Banner](o.dialog().Content) {
+		expect.Lacks(t, uitest.Said(banner), "Rang her")
+	}
+	o.wants(caution.Load(t.Context(), o.helen, *o.request()).Sentences(caution.Read)...)
+	held := o.Do(o.helen, m.BookByPhone{Request: o.request(), Answer: m.PhoneHold}).Began[0]
+	o.wants(caution.Load(t.Context(), o.helen, m.ConfirmBooking{Booking: held}).Sentences(caution.Read)...)
+}
+
+func TestAYesStopsAtAcceptedIfTheFirstHostWouldSeeIt(t *testing.T) {
+	for _, why := range []string{"This is a move", "has another booking"} {
+		o := newOffice(t)
+		room, first := o.bookElsewhere()
+		request := o.request()
+		if why == "This is a move" {
+			o.stay.Instead, request.Instead = first, first
+		} else {
+			o.Do(o.helen, safety.StopPlacements{Subject: room})
+		}
+		o.open()
+		o.wants(why, bookcall.SaidYesHold)
+		second := o.Do(o.helen, m.BookByPhone{Request: request}).Began[0]
+		expect.Equal(t, o.state(second), m.StateAccepted)
+		expect.Equal(t, o.state(first), m.StateConfirmed)
+	}
+}
+
+func TestAStopDuringTheCallSavesNothing(t *testing.T) {
+	o := newOffice(t)
+	o.open()
+	o.Do(o.helen, safety.StopPlacements{Subject: o.room})
+	o.press(bookcall.SaidYes)
+	o.wants("Nothing from this call has been saved")
+	o.hasNoBookings()
+}
+
+func TestAFullDiskSaysWhatWasSaved(t *testing.T) {
+	o := newOffice(t)
+	o.open()
+	for _, step := range [][2]string{{bookcall.SaidYes, "Nothing from this call"}, {bookcall.Told, "has been saved, and it is confirmed"}} {
+		o.diskFull = true
+		o.press(step[0])
+		o.wants(step[1], "The disk is full.")
+		o.diskFull = false
+		o.press(step[0])
+	}
+	expect.Equal(t, o.callAbout(o.booking) == nil, true)
+}
+
+func TestOnlyTheHostsYesWaivesTheNotice(t *testing.T) {
+	o := newOffice(t)
+	o.stay.Dates.From = m.DateOf(o.Now)
+	o.open()
+	o.wants("2 days’ notice")
+	o.press(bookcall.NoAnswer)
+	o.hasNoBookings()
+	past := o.request()
+	past.Dates.From--
+	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: past, Answer: m.PhoneDecline})
+	expect.Equal(t, m.CodeOf(err), m.Invalid)
+	o.open()
+	o.press(bookcall.SaidYes)
+	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+}
+
+func TestAnotherTrustsCalendarIsWaitedFor(t *testing.T) {
+	o := newOffice(t)
+	otto := o.Invite(o.helen, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	o.room = o.addRoom(otto, o.addMember("Rita Royal", "RTP"))
+	o.open()
+	o.press(bookcall.SaidYes) // nothing is shared, as if Otto's computer were off
+	o.wants("Waiting", "not booked yet")
+	uitest.Lacks(t, o.dialog().Content, "Booked", "900063", bookcall.Told)
+	expect.Equal(t, o.state(o.booking), m.StateRequested)
+	o.Share()
+	expect.Equal(t, o.state(o.booking), m.StateConfirmed)
+	expect.Equal(t, o.callAbout(o.booking).NeedsCall(), true)
+}
+
+func TestALeadOnlyActsForTheirOwnSide(t *testing.T) {
+	o := newOffice(t)
+	otto := o.Invite(o.helen, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	o.room = o.addRoom(otto, o.addMember("Rita Royal", "RTP"))
+	o.helen = o.Invite(o.helen, m.InvitePerson{Name: "Lea Lead", Org: "RA2", Roles: m.RoleLead})
+	o.desk.Person.Actor = o.helen.Actor
+	o.open()
+	o.wants("Request “Double room”")
+	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: o.request()})
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+	o.dialog().Verbs[1].Do()
+	o.Share()
+	o.Do(otto, m.BookByPhone{Booking: o.booking})
+	expect.Equal(t, o.state(o.booking), m.StateAccepted)
+}
+
+func TestAHostWhoUsesSettleGetsARequest(t *testing.T) {
+	o := newOffice(t)
+	o.room = o.addRoom(o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost}), m.ID{})
+	o.open()
+	o.wants("Request “Double room”")
+}
+
+func TestTheTermsReadOutAreThoseThatAreSaved(t *testing.T) {
+	terms := m.PaymentTerms{Payer: m.PayerTrust, Nights: 35}
+	for _, isOwnTerms := range []bool{false, true} {
+		o := newOffice(t)
+		_, first := o.bookElsewhere()
+		if isOwnTerms {
+			o.Do(o.helen, payment.Set{Booking: first, Terms: terms})
+		} else {
+			o.Do(o.helen, payment.SetDefault{Org: "RA2", Terms: terms})
+		}
+		o.stay.Dates = m.Range{From: o.stay.Dates.To, To: o.stay.Dates.To + 14}
+		q, err := phonecall.Ask(t.Context(), o.helen, *o.request())
+		expect.NoError(t, err)
+		saved := o.callAbout(o.Do(o.helen, *o.request()).Began[0])
+		expect.Equal(t, q.Notice.Stay.Rows(payment.ToHost), saved.Stay.Rows(payment.ToHost))
+	}
+}
+
+func TestAHostWhoSaidYesHearsThatItWasAMistake(t *testing.T) {
+	o := newOffice(t)
+	_, booking := o.bookElsewhere()
+	o.Do(o.helen, m.CancelBooking{Booking: booking, Side: m.SideGuest, Reason: m.ReasonAddedByMistake})
+	expect.Equal(t, o.callAbout(booking) != nil, true)
+}
+
+func TestAnUntoldConfirmationHeadsLaterNews(t *testing.T) {
+	o := newOffice(t)
+	_, booking := o.bookElsewhere()
+	a := *o.callAbout(booking).Agreement
+	a.Moved = a.Since + 60
+	call := notice.CallSheet(notice.Of([]notice.Agreement{a}, a.Moved))[0]
+	expect.Equal(t, call.Why(), "Confirmation and flight change")
+	expect.Contains(t, call.Script(a.Moved).Opening, "“It is confirmed. The time of arrival")
+}
+
+func TestTheEmailHasTheAgreementButNotTheGuestsNumber(t *testing.T) {
+	o := newOffice(t)
+	o.desk.Pick = t.TempDir()
+	o.open()
+	o.press(bookcall.SaidYes)
+	o.press("Email the agreement")
+	files, err := filepath.Glob(filepath.Join(o.desk.Pick, "*.eml"))
+	expect.NoError(t, err)
+	expect.Len(t, files, 1)
+	email, err := os.ReadFile(files[0])
+	expect.NoError(t, err)
+	expect.Contains(t, string(email), "agreement.pdf")
+	expect.Lacks(t, string(email), "900063")
+}
+
+func TestDriversAndBuddiesAreBookedInOneCall(t *testing.T) {
+	for kind, airports := range map[m.OfferKind][]string{m.OfferPickup: {"LHR"}, m.OfferBuddy: nil} {
+		o := newOffice(t)
+		o.Do(o.helen, diary.Add{About: o.stay.Arrival, Text: "Rang her"})
+		o.Do(o.helen, m.MakeOffer{Facts: m.OfferFacts{Kind: kind, Volunteer: o.addMember("Sam Reed", "RA2"), Org: "RA2", Airports: airports, Capacity: 3}})
+		o.desk.Put(matching.New(o.desk, o.helen.Store, ui.FindVolunteer(match.Need{Arrival: o.stay.Arrival, Kind: kind})))
+		uitest.Wants(t, o.desk.Page(), "Rang her")
+		uitest.Press(t, o.desk, "Ask by phone")
+		expect.Len(t, caution.Load(t.Context(), o.helen, o.desk.Done[0]).Warnings(), 0)
+		o.wants("Phone Sam Reed on 07700 900111", "Ask: “Could you", "not been approved")
+		o.press(bookcall.SaidYes)
+		o.wants("It is confirmed.", "Ancy Cherian, 07700 900063")
+		o.press(bookcall.Told)
+		expect.Equal(t, o.callAbout(m.ID{}) == nil, true)
+	}
+}
+
+func TestRequestsHasTheSameCall(t *testing.T) {
+	o := newOffice(t)
+	booking := o.Do(o.helen, *o.request()).Began[0]
+	o.desk.Put(callsheet.New(o.desk, o.helen.Store))
+	uitest.Wants(t, o.desk.Page(), "Could a nurse stay", "not been approved", "Yes, but ask Ancy first")
+	uitest.Press(t, o.desk, bookcall.SaidYes)
+	uitest.Wants(t, o.desk.Page(), "It is confirmed.", "07700 900063")
+	uitest.Press(t, o.desk, bookcall.Told)
+	uitest.Press(t, o.desk, "Save now")
+	expect.Equal(t, o.state(booking), m.StateConfirmed)
+	expect.Equal(t, o.callAbout(booking) == nil, true)
+}

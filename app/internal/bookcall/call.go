@@ -1,0 +1,150 @@
+package bookcall
+
+import (
+	"context"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/warnings"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// call is the dialog of one phone call to a host or volunteer. It has the question, and then what to tell them.
+type call struct {
+	desk   ui.Desk
+	source phonecall.Source
+	latest ui.Latest
+
+	who, about string                  // the host or volunteer; the room or help and its guest
+	page       ui.Route                // of the booking or match, once there is one
+	guest      *marketplace.ArrivalRow // only for a room
+	shown      []string                // the cautions
+
+	content, script *fyne.Container
+	problem         *xwidget.Banner
+	close           func()
+	busy            bool // so that a second press saves nothing
+}
+
+func newCall(desk ui.Desk, source phonecall.Source, who string) *call {
+	c := &call{desk: desk, source: source, who: who, close: func() {}}
+	c.content, c.script = xwidget.VBox(0), xwidget.VBox(look.Space8)
+	c.problem = xwidget.NewBanner(xwidget.BannerError, "", "")
+	c.problem.Hide()
+	return c
+}
+
+// present replaces whatever the dialog was showing, so that a screen reader announces the new title.
+func (c *call) present(title string, parts ...fyne.CanvasObject) {
+	c.close()
+	c.busy = false
+	c.content = xwidget.VBox(look.Space8, parts...)
+	c.close = c.desk.Dialog(title, c.content)
+}
+
+func phoneTitle(a *notice.Agreement) string {
+	if a.Phone == "" {
+		return "Ask " + a.Who() + ". " + a.Number()
+	}
+	return "Phone " + a.Who() + " on " + a.Phone
+}
+
+func (c *call) showQuestion(n *notice.Notice, cautions caution.List) {
+	c.shown = cautions.Sentences(caution.Read)
+	c.script.Objects = []fyne.CanvasObject{Script(n.Script(c.now())), warnings.Notes(cautions.Notes())}
+	if all := cautions.Warnings().Sentences(caution.Read); len(all) > 0 {
+		c.script.Add(xwidget.NewBanner(xwidget.BannerWarning, "Do not read this out", strings.Join(all, "\n")))
+	}
+}
+
+// save runs a command. explain adds what is and is not saved to its error.
+func (c *call) save(command marketplace.Command, explain func(error) error, done func(marketplace.Receipt)) {
+	if c.busy {
+		return
+	}
+	c.busy = true
+	c.problem.Hide()
+	c.desk.Try(caution.Shown(command, c.shown...), "", done, func(err error) {
+		c.busy = false
+		c.showProblem(explain(err))
+	})
+}
+
+func notSaved(err error) error {
+	return marketplace.Errorf(marketplace.CodeOf(err), "Nothing from this call has been saved. %s", marketplace.Sentence(err))
+}
+
+func (c *call) showProblem(err error) {
+	c.problem.Set(xwidget.BannerError, "", marketplace.Sentence(err))
+	c.problem.Show()
+	refresh(c.desk, c.content)
+}
+
+// end closes the dialog with a message.
+func (c *call) end(message string) {
+	c.close()
+	c.desk.Toast(message, nil)
+}
+
+func (c *call) declined() { c.end("You have recorded that " + c.who + " declined.") }
+
+const requestWaits = "The request has been saved. You can record their answer on the Requests page."
+
+// withRequest closes the dialog, and passes on the request if a lead still has to deliver it.
+func (c *call) withRequest(id marketplace.ID, then func(*notice.Notice)) {
+	c.end(requestWaits)
+	read := func(ctx context.Context) (*notice.Notice, error) { return phonecall.Open(ctx, c.source, id) }
+	deskwork.Load(c.desk, &c.latest, read, func(n *notice.Notice) {
+		if n != nil && n.NeedsCall() {
+			then(n)
+		}
+	})
+}
+
+func (c *call) noAnswer(id marketplace.ID) {
+	c.withRequest(id, func(n *notice.Notice) { c.desk.Act(n.NoAnswer(), "", nil) })
+}
+
+func (c *call) emailInstead(id marketplace.ID) {
+	c.withRequest(id, func(n *notice.Notice) { standing.EmailNotice(c.desk, n, nil) })
+}
+
+func canEmail(a *notice.Agreement) bool { return a.Email != "" && !a.Contact.MailOff }
+
+func (c *call) now() marketplace.Instant { return marketplace.InstantOf(c.desk.Now()) }
+
+// heading starts with a link, so that a second Enter lands there instead of on an answer.
+func (c *call) heading(before ...fyne.CanvasObject) fyne.CanvasObject {
+	view := xwidget.NewLink("View details", func() { c.desk.Go(c.page) })
+	return xwidget.Row(look.Space8, append(before, xwidget.Grow(xwidget.NewText(xwidget.Muted, c.about)), view)...)
+}
+
+func answers(buttons ...fyne.CanvasObject) fyne.CanvasObject {
+	return xwidget.Inset(look.Space8, 0, 0, 0, xwidget.Flow(look.Space8, buttons...))
+}
+
+// lastRow ends with the button that closes the dialog.
+func (c *call) lastRow(leave string, others ...fyne.CanvasObject) fyne.CanvasObject {
+	return xwidget.Row(look.Space8, xwidget.Grow(xwidget.Flow(look.Space8, others...)), quiet(leave, func() { c.close() }))
+}
+
+func quiet(label string, do func()) *xwidget.Button {
+	return ui.CompactButton(xwidget.Quiet, label, do)
+}
+
+// refresh lays the dialog out again after its content has changed.
+func refresh(desk ui.Desk, content fyne.CanvasObject) {
+	content.Refresh()
+	if top := desk.Window().Canvas().Overlays().Top(); top != nil {
+		top.Refresh()
+	}
+}

@@ -1,0 +1,165 @@
+package bookcall
+
+import (
+	"context"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+)
+
+// hostCall asks a host for a room. Nothing is saved until the call has an outcome.
+type hostCall struct {
+	*call
+	s        *booking
+	form     *stayForm
+	question ui.Latest
+	stop     string // why a yes will not confirm the booking
+
+	subtitle             *xwidget.Text
+	details              *fyne.Container
+	yes, askFirst, email *xwidget.Button
+}
+
+func (s *booking) openCall(source phonecall.Source) {
+	h := &hostCall{call: newCall(s.desk, source, s.host.Who()), s: s, subtitle: xwidget.NewText(xwidget.Muted, "")}
+	h.form = newStayForm(s)
+	h.details = xwidget.VBox(look.Space8, h.form.guestsAndDates, h.form.noted)
+	h.details.Hidden = true
+	h.yes = xwidget.NewButton(xwidget.Primary, SaidYes, func() { h.accept(h.stop == "") })
+	h.askFirst = quiet("", func() { h.accept(false) })
+	h.email = quiet(EmailInstead, func() { h.request(h.emailInstead) })
+	h.readQuestion(h.open)
+}
+
+func (h *hostCall) open() {
+	redraw := func() { refresh(h.desk, h.content) }
+	h.form.changed = func() { h.readQuestion(redraw) }
+	h.s.changed = h.form.changed
+	change := xwidget.NewLink("Change", func() {
+		h.details.Show()
+		redraw()
+		h.form.fields[0].Focus()
+	})
+	no := xwidget.NewButton(xwidget.Secondary, SaidNo, h.decline)
+	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, h.missed)
+	h.present(phoneTitle(h.s.host), xwidget.Row(look.Space8, xwidget.Grow(h.subtitle), change), h.details, h.script, h.problem,
+		answers(h.yes, no, missed), h.lastRow("Cancel", h.askFirst, h.email))
+}
+
+// readQuestion follows the form, which stays out of sight unless something is missing or refused.
+func (h *hostCall) readQuestion(then func()) {
+	request, whole := h.form.value()
+	ui.Load(h.desk.Work(), &h.question, func(ctx context.Context) (phonecall.Question, error) {
+		if !whole {
+			return phonecall.Question{}, nil
+		}
+		return phonecall.Ask(ctx, h.source, request)
+	}, func(q phonecall.Question, err error) {
+		if h.busy || !h.page.ID.IsZero() { // it would find this call's own booking in the way
+			return
+		}
+		h.script.Objects, h.shown = nil, nil
+		h.stop = q.Stop
+		h.problem.Hide()
+		if err != nil {
+			h.showProblem(err)
+		}
+		if whole && err == nil {
+			h.showTerms(q)
+		} else {
+			h.details.Show()
+		}
+		h.label()
+		then()
+	})
+}
+
+func (h *hostCall) showTerms(q phonecall.Question) {
+	q.Notice.OnlyRoom = true // the subtitle names it
+	h.showQuestion(&q.Notice, q.Cautions)
+	if h.form.isShortNotice() {
+		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "", h.s.usualNotice()+" Check that they can be ready sooner."))
+	}
+	if q.Stop != "" {
+		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "This will not confirm the booking", q.Stop))
+	}
+}
+
+func (h *hostCall) label() {
+	var names []string
+	guests := h.form.guests()
+	for _, guest := range guests {
+		names = append(names, guest.Name)
+	}
+	h.about = h.s.name()
+	h.askFirst.SetText(AskFirst(""))
+	if len(guests) > 0 {
+		h.guest = guests[0]
+		h.about += ", for " + plural.And(names)
+		h.askFirst.SetText(AskFirst(h.guest.Name))
+	}
+	h.subtitle.SetContent(h.about)
+	h.yes.SetText(SaidYes)
+	if h.stop != "" {
+		h.yes.SetText(SaidYesHold)
+	}
+	h.askFirst.Hidden = h.stop != ""
+	h.email.Hidden = !canEmail(h.s.host) || h.form.isShortNotice()
+}
+
+// send saves the command that goes with the form's request.
+func (h *hostCall) send(command func(marketplace.RequestBooking) marketplace.Command, then func(marketplace.ID)) {
+	request, ok := h.form.command()
+	if !ok {
+		refresh(h.desk, h.content)
+		return
+	}
+	h.save(command(request), notSaved, func(r marketplace.Receipt) {
+		h.page = ui.ToID(ui.PageBooking, r.Began[0])
+		h.s.finish(r)
+		then(r.Began[0])
+	})
+}
+
+func (h *hostCall) answer(answer marketplace.PhoneAnswer, then func(marketplace.ID)) {
+	h.send(func(r marketplace.RequestBooking) marketplace.Command {
+		return marketplace.BookByPhone{Request: &r, Answer: answer}
+	}, then)
+}
+
+func (h *hostCall) request(then func(marketplace.ID)) {
+	h.send(func(r marketplace.RequestBooking) marketplace.Command { return r }, then)
+}
+
+func (h *hostCall) accept(confirm bool) {
+	answer, stop := marketplace.PhoneHold, h.stop
+	if confirm {
+		answer = marketplace.PhoneBook
+	} else if stop == "" {
+		stop = "When the guest agrees, confirm it on the Requests page."
+	}
+	h.answer(answer, func(id marketplace.ID) {
+		h.showResult(func(ctx context.Context) (phonecall.Result, error) {
+			return phonecall.AfterHost(ctx, h.source, id, stop)
+		})
+	})
+}
+
+func (h *hostCall) decline() {
+	h.answer(marketplace.PhoneDecline, func(marketplace.ID) { h.declined() })
+}
+
+// missed leaves an ordinary request, unless only the host's yes could allow one.
+func (h *hostCall) missed() {
+	if h.form.isShortNotice() {
+		h.end("No request has been saved, because the host has not agreed to less notice. Phone again or choose another room.")
+		return
+	}
+	h.request(h.noAnswer)
+}

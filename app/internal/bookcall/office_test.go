@@ -1,0 +1,123 @@
+package bookcall_test
+
+import (
+	"testing"
+	"time"
+
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/setup"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/internal/test/expect"
+	"settle.example/settle/internal/test/storetest"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// office is a coordinator's window on a real store, with a guest and a host who only has a phone.
+type office struct {
+	storetest.World
+	desk          *uitest.Desk
+	helen         *storetest.Computer
+	room, booking m.ID
+	stay          listing.Stay
+	diskFull      bool
+}
+
+func newOffice(t *testing.T) *office {
+	ref, err := assets.Builtin()
+	expect.NoError(t, err)
+	o := &office{World: storetest.World{T: t, Now: time.Date(2027, time.March, 1, 9, 0, 0, 0, time.UTC), Tick: time.Minute}}
+	founding := setup.Founding{System: "Trial", Person: "Helen Marsh", Org: "RA2", Roles: m.RoleLead | m.RoleCoordinator | m.RoleRegistrar, Rehearsal: true}
+	o.helen = o.Add(setup.Found(t.Context(), t.TempDir(), ref, founding, o.Options()))
+	o.room = o.addRoom(o.helen, o.addMember("Margaret Okafor", "RA2"))
+	o.stay.Dates = m.Range{From: m.DateOf(o.Now) + 10, To: m.DateOf(o.Now) + 38}
+	o.stay.Arrival = o.Do(o.helen, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: "Ancy", Family: "Cherian", Phone: "07700 900063", Flight: "ZZ 313"},
+	}).Began[0]
+	o.desk = uitest.New(t)
+	o.desk.Time, o.desk.Person.Actor = o.Now, o.helen.Actor
+	o.desk.Do = func(c m.Command) (m.Receipt, error) {
+		if o.diskFull {
+			return m.Receipt{}, m.Errorf(m.Unavailable, "The disk is full.")
+		}
+		return o.helen.Do(t.Context(), c)
+	}
+	return o
+}
+
+func (o *office) addMember(name, org string) m.ID {
+	person := m.PersonOf(o.Do(o.helen, m.InvitePerson{Name: name, Org: org, Roles: m.RoleHost | m.RoleVolunteer}).Refs[0])
+	o.Do(o.helen, m.SetContact{Person: person, Phone: new("07700 900111"), Email: new(name[:3] + "@example.org")})
+	return person
+}
+
+func (o *office) addRoom(keeper *storetest.Computer, host m.ID) m.ID {
+	checked := m.DateOf(o.Now) - 5
+	home := o.Do(keeper, m.AddHome{For: host, LodgerLimit: 2, Address: "1 Invented Lane, Guildford"}).Began[0]
+	return o.Do(keeper, m.ListRoom{
+		Facts: m.RoomFacts{
+			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1, NoticeDays: 2, Bed: m.BedDouble,
+			Bathroom: m.BathroomShared, Shared: m.SharedYes, Household: m.Household{Adults: 2}, Guards: m.Furnished,
+		},
+		Safety: m.RoomSafety{VouchedBy: "Ward manager", Gas: checked, SmokeAlarm: checked, COAlarm: checked, Electrical: checked},
+		Words:  m.RoomWords{Title: "Double room"}, Week: 9000, Live: true, For: host,
+	}).Began[0]
+}
+
+func (o *office) request() *m.RequestBooking {
+	return &m.RequestBooking{Room: o.room, Arrivals: []m.ID{o.stay.Arrival}, Dates: o.stay.Dates}
+}
+
+// bookElsewhere gives the guest a confirmed room with another host.
+func (o *office) bookElsewhere() (room, booking m.ID) {
+	request := o.request()
+	request.Room = o.addRoom(o.helen, o.addMember("Nora Field", "RA2"))
+	return request.Room, o.Do(o.helen, m.BookByPhone{Request: request}).Began[0]
+}
+
+func (o *office) open() {
+	bookcall.Open(o.desk, o.helen.Store, o.room, o.stay, func(id m.ID) { o.booking = id })
+	expect.Len(o.T, o.desk.Failed, 0)
+}
+
+func (o *office) dialog() uitest.Shown { return o.desk.Dialogs[len(o.desk.Dialogs)-1] }
+
+func (o *office) press(label string) {
+	o.T.Helper()
+	button := uitest.Button(o.dialog().Content, label)
+	if button == nil {
+		o.T.Fatalf("there is no %q in: %s", label, uitest.Said(o.dialog().Content))
+	}
+	button.OnTapped()
+}
+
+func (o *office) wants(texts ...string) {
+	o.T.Helper()
+	for _, text := range texts {
+		expect.Contains(o.T, o.dialog().Title+uitest.Said(o.dialog().Content), text)
+	}
+}
+
+func (o *office) state(booking m.ID) m.BookingState {
+	o.T.Helper()
+	d, err := o.helen.BookingDetail(o.T.Context(), booking)
+	expect.NoError(o.T, err)
+	return d.State
+}
+
+func (o *office) callAbout(id m.ID) *notice.Notice {
+	n, err := phonecall.Open(o.T.Context(), o.helen, id)
+	expect.NoError(o.T, err)
+	return n
+}
+
+func (o *office) hasNoBookings() {
+	o.T.Helper()
+	all, err := o.helen.Bookings(o.T.Context(), m.BookingFilter{})
+	expect.NoError(o.T, err)
+	expect.Len(o.T, all, 0)
+}

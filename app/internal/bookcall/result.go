@@ -1,0 +1,113 @@
+package bookcall
+
+import (
+	"context"
+	"path/filepath"
+	"time"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/drafts"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/notice"
+)
+
+// showResult reads what was saved, so that it never says "Booked" early.
+func (c *call) showResult(read func(context.Context) (phonecall.Result, error)) {
+	ui.Load(c.desk.Work(), &c.latest, read, func(r phonecall.Result, err error) {
+		switch {
+		case err != nil:
+			c.showOutcome(look.Neutral, "Saved", "Their answer has been saved. Check the Requests page before you give them any details. "+
+				marketplace.Sentence(err))
+		case r.ToTell != nil:
+			c.showDetails(r.ToTell)
+		case r.State == phonecall.Booked:
+			c.showOutcome(look.Success, "Booked", phonecall.NothingToTell)
+		case r.State == phonecall.Waiting:
+			c.showOutcome(look.Warning, "Waiting", r.Words)
+		default:
+			c.showOutcome(look.Warning, "Not confirmed", r.Words)
+		}
+	})
+}
+
+func (c *call) showOutcome(tone look.Tone, tag, words string) {
+	done := xwidget.NewButton(xwidget.Primary, "Done", func() { c.close() })
+	c.present("You have recorded that "+c.who+" said yes", c.heading(xwidget.NewTag(tone, tag)), xwidget.NewText(xwidget.Body, words), answers(done))
+}
+
+// showDetails records only the notices on show, so any later news still needs a call.
+func (c *call) showDetails(n *notice.Notice) {
+	told := xwidget.NewButton(xwidget.Primary, Told, func() {
+		c.save(n.Told(c.now()), phonecall.NotRecorded, func(marketplace.Receipt) { c.end("It is booked, and " + c.who + " has been told.") })
+	})
+	email := xwidget.NewButton(xwidget.Secondary, "Email the details", func() { c.emailDetails(n) })
+	if _, suits := n.WithAgreement(); suits {
+		email.Text = "Email the agreement"
+	}
+	email.Hidden = !canEmail(n.Agreement)
+	c.script = xwidget.VBox(look.Space8, Script(n.ScriptAfterYes(c.now())))
+	c.present("Tell "+givenName(n.Name, c.who)+" who is coming", c.heading(xwidget.NewTag(look.Success, "Booked")), c.script, c.problem,
+		xwidget.Inset(look.Space8, 0, 0, 0, c.lastRow("Later", told, email)), c.nextForGuest())
+}
+
+// nextForGuest leads to the pickup, if that is still to be arranged.
+func (c *call) nextForGuest() fyne.CanvasObject {
+	next, g := xwidget.VBox(look.Space8), c.guest
+	if g == nil || g.Airport == "" || g.At < c.now() || g.HasPickup || g.PickupArranged {
+		next.Hide()
+		return next
+	}
+	name := givenName(g.Name, "the guest")
+	meet := quiet("Who will meet "+name+"?", func() {
+		c.desk.Go(ui.FindVolunteer(match.Need{Arrival: g.Arrival, Kind: marketplace.OfferPickup}))
+	})
+	next.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.NewRule()))
+	next.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Muted, "Next for "+name)), meet))
+	return next
+}
+
+// emailDetails leaves the call open, because no email has the guest's number.
+func (c *call) emailDetails(n *notice.Notice) {
+	now := c.desk.Now()
+	c.desk.Save("Save the email in a new folder", EmailFolder(now), func(folder string) {
+		var saved []notice.Draft
+		deskwork.Long(c.desk, "Saving the email", func(ctx context.Context, _ func(int, int)) (err error) {
+			saved, err = SaveEmails(ctx, c.desk, c.source, folder, []notice.Notice{*n}, now)
+			return err
+		}, func() {
+			for _, d := range saved {
+				c.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "The email is in "+folder, d.Caution()+" "+drafts.Advice))
+				refresh(c.desk, c.content)
+				ui.OpenSaved(c.desk, filepath.Join(folder, drafts.FileName(d)))
+			}
+		})
+	})
+}
+
+// EmailFolder suggests a new folder for [SaveEmails].
+func EmailFolder(now time.Time) string {
+	return "emails-" + now.In(marketplace.London).Format("2006-01-02-150405")
+}
+
+// SaveEmails writes the drafts for some calls, with any lodger agreements. It must not be called on the UI goroutine.
+func SaveEmails(ctx context.Context, desk ui.Desk, data any, folder string, calls []notice.Notice, now time.Time) (all []notice.Draft, err error) {
+	all = notice.Drafts(calls, marketplace.InstantOf(now))
+	var agreements []drafts.Agreement
+	if source, ok := data.(drafts.Source); ok {
+		if all, agreements, err = drafts.WithAgreements(ctx, source, calls, now); err != nil {
+			return nil, err
+		}
+	}
+	if err := ui.RecordExport(ctx, desk, accesslog.Of(accesslog.DraftEmails, len(all))); err != nil {
+		return nil, err
+	}
+	return all, drafts.Save(ctx, folder, all, agreements...)
+}

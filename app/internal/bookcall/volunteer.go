@@ -1,0 +1,63 @@
+package bookcall
+
+import (
+	"cmp"
+	"context"
+
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// Volunteer opens the call about a request for help that has been saved. It calls otherwise instead if the volunteer
+// uses Settle, or the user cannot answer for them.
+func Volunteer(desk ui.Desk, data any, pairing marketplace.ID, otherwise func()) {
+	source, ok := data.(phonecall.Source)
+	if !ok {
+		otherwise()
+		return
+	}
+	read := func(ctx context.Context) (*phonecall.Question, error) {
+		return phonecall.AskVolunteer(ctx, source, pairing)
+	}
+	deskwork.Load(desk, new(ui.Latest), read, func(q *phonecall.Question) {
+		if q == nil || !phonecall.IsUsual(q.Notice.Agreement, desk.Me().Person) {
+			otherwise()
+			return
+		}
+		newCall(desk, source, q.Notice.Who()).askVolunteer(&q.Notice, q.Cautions)
+	})
+}
+
+func (c *call) askVolunteer(n *notice.Notice, cautions caution.List) {
+	c.about = n.Help.Label() + ", for " + cmp.Or(n.Guest, "a new colleague")
+	c.page = ui.ToID(ui.PageWelcome, n.ID).Set("view", "asked")
+	c.showQuestion(n, cautions)
+	phone := xwidget.NewTextField("")
+	if n.AsksDriver() {
+		phone.SetText(n.Phone)
+		c.script.Add(xwidget.NewField("Driver’s phone number (optional)", "Check that they are happy for it to be printed in the arrival pack.", phone))
+	}
+	yes := xwidget.NewButton(xwidget.Primary, SaidYes, func() {
+		c.save(marketplace.AcceptPairing{Pairing: n.ID, Phone: phone.Text(), NoPhone: phone.Text() == ""}, onlyRequested, func(marketplace.Receipt) {
+			c.showResult(func(ctx context.Context) (phonecall.Result, error) {
+				return phonecall.AfterVolunteer(ctx, c.source, n.ID)
+			})
+		})
+	})
+	no := xwidget.NewButton(xwidget.Secondary, SaidNo, func() {
+		c.save(n.Answer(false), onlyRequested, func(marketplace.Receipt) { c.declined() })
+	})
+	missed := xwidget.NewButton(xwidget.Secondary, NoAnswer, func() { c.noAnswer(n.ID) })
+	email := quiet(EmailInstead, func() { c.emailInstead(n.ID) })
+	email.Hidden = !canEmail(n.Agreement)
+	c.present(phoneTitle(n.Agreement), c.heading(), c.script, c.problem, answers(yes, no, missed), c.lastRow("Later", email))
+}
+
+func onlyRequested(err error) error {
+	return marketplace.Errorf(marketplace.CodeOf(err), "The request has been saved, but their answer has not. %s", marketplace.Sentence(err))
+}

@@ -1,0 +1,102 @@
+package callsheet
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+// yes is what accepting a request would mean. Its row shows this beforehand.
+type yes struct {
+	book     marketplace.Command // if one call can both book it and give the details
+	stop     string              // or else why a host's yes only holds the nights
+	cautions caution.List
+}
+
+func readYes(v marketplace.View, n *notice.Notice) (y yes) {
+	command := n.Answer(true)
+	switch {
+	case n.Stage != notice.Asked || !phonecall.IsUsual(n.Agreement, v.Actor().Person):
+	case n.Room.IsZero():
+		y.book = command
+	default:
+		book := marketplace.BookByPhone{Booking: n.ID}
+		plan, refusal := book.Plan(v) // accepting will report it
+		y.stop = plan.Stop
+		if refusal == nil && plan.Stop == "" {
+			y.book, command = book, book
+		}
+	}
+	if cautions, refusal := caution.Before(v, command); refusal == nil {
+		y.cautions = cautions
+	}
+	return y
+}
+
+// addBooking offers the answers of a call that books. A only accepts, as it does for every request, so a slip can be undone.
+func (s *screen) addBooking(all *actions, kind xwidget.ButtonKind, it *item) {
+	items := []*item{it}
+	all.add(kind, bookcall.SaidYes, 'b', func() { s.book(it, it.yes.book) })
+	all.add(xwidget.Secondary, bookcall.SaidNo, 'd', func() { s.decline(items) })
+	if it.isRoom {
+		all.add(xwidget.Quiet, bookcall.AskFirst(it.guest), 'a', func() { s.accept(items) })
+	}
+}
+
+// book saves at once and stays on the row, which then has what to tell them.
+func (s *screen) book(it *item, command marketplace.Command) {
+	if s.booking {
+		return
+	}
+	s.booking = true
+	s.desk.Try(caution.Shown(command, it.warnings...), "", func(marketplace.Receipt) {
+		s.booking = false
+		if !s.closed {
+			s.finish(it, standing.RequestSaved)
+			s.show()
+			s.load()
+			s.readResult(it)
+		}
+	}, func(err error) {
+		s.booking = false
+		s.notSaved(it, err)
+	})
+}
+
+func (s *screen) readResult(it *item) {
+	source, ok := s.data.(phonecall.Source)
+	if !ok {
+		return
+	}
+	deskwork.Load(s.desk, new(ui.Latest), func(ctx context.Context) (phonecall.Result, error) {
+		if it.isRoom {
+			return phonecall.AfterHost(ctx, source, it.id, "")
+		}
+		return phonecall.AfterVolunteer(ctx, source, it.id)
+	}, func(r phonecall.Result) {
+		switch {
+		case r.State != phonecall.Booked:
+			s.desk.Toast(r.Words, nil)
+		case r.ToTell == nil:
+			s.desk.Toast("It is booked. "+phonecall.NothingToTell, nil)
+		}
+		if r.State == phonecall.Booked && it.isRoom && !slices.Contains(s.housed, it.arrival) {
+			s.housed = append(s.housed, it.arrival)
+			s.packsDue = true
+		}
+	})
+}
+
+func (s *screen) notSaved(it *item, err error) {
+	s.desk.Fail(marketplace.Errorf(marketplace.CodeOf(err), "The answer from %s has not been saved (%s). %s",
+		it.notice.Who(), it.title(), marketplace.Sentence(err)))
+}

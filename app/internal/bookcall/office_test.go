@@ -57,7 +57,7 @@ func (o *office) addMember(name, org string) m.ID {
 
 func (o *office) addRoom(keeper *storetest.Computer, host m.ID) m.ID {
 	checked := m.DateOf(o.Now) - 5
-	home := o.Do(keeper, m.AddHome{For: host, LodgerLimit: 2, Address: "1 Invented Lane, Guildford"}).Began[0]
+	home := o.Do(keeper, m.AddHome{For: host, LodgerLimit: 2, Address: o.Now.Format("4") + " Invented Lane, Guildford"}).Began[0]
 	return o.Do(keeper, m.ListRoom{
 		Facts: m.RoomFacts{
 			Home: home, Outcode: "GU2", Cell: m.Cell{Lat: 5124, Lon: -60}, Area: "Guildford", Guests: 1, NoticeDays: 2, Bed: m.BedDouble,

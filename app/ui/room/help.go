@@ -19,9 +19,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"the last. If you use a keyboard, move with the arrow keys and hold Shift to select more nights. " +
 			"Press Enter to confirm your selection, or Escape to clear it. " +
 			"The panel on the right shows the cost and whether the nights are available."},
-		{Heading: "Booking by phone", Body: "If the host does not use Settle and you can answer for them, select “Book this room”. " +
-			"Phone them, read out the question and record their answer."},
-		{Heading: "Requesting the room", Body: "Select the guest, then select “Send request”. " +
+		{Heading: "Requesting the room", Body: "If you answer for a host who does not use Settle, select “Book this room” and phone them. " +
+			"Otherwise, select the guest, then select “Send request”. " +
 			"The host has 3 working days to answer, or less if the stay starts soon. The form shows the deadline. " +
 			"The nights are not held until the host accepts. You then have up to 3 working days to confirm the booking. " +
 			"You can withdraw the request at any time."},

@@ -48,10 +48,7 @@ func (n *Notice) script(now marketplace.Instant, addStay func(*Script)) Script {
 	if n.Stage == Asked {
 		s.add("Needs", strings.Join(n.Needs.Labels(), ", "), "")
 	}
-	for _, reminder := range n.reminders() {
-		first, rest, _ := strings.Cut(reminder, ". ")
-		s.add("Also", sentence(first), rest)
-	}
+	n.addReminders(&s)
 	s.add("Contact", typed(n.Introduction.Lead), "")
 	return s
 }
@@ -83,6 +80,25 @@ func (n *Notice) reminders() []string {
 		return slices.Insert(n.advice(), 0, giveBankDetails)
 	}
 	return n.advice()
+}
+
+// addReminders shortens the usual advice, which is written for an email.
+func (n *Notice) addReminders(s *Script) {
+	for _, reminder := range n.reminders() {
+		switch {
+		case slices.Contains(n.rightToRent(), reminder):
+			s.add("By law", "Check each adult’s right to rent before they move in", "Do this on or after "+n.checkFrom.Long()+
+				", and keep a dated copy. Use gov.uk/view-right-to-rent, or a British or Irish passport. Tell us when you have.")
+		case reminder == giveBankDetails:
+			s.add("Payment", "Ask us how to give finance your bank details", "")
+		case reminder == askForSafetyDates && n.needsElectrical:
+			s.add("Safety", "We need your gas, alarm and electrical check dates", "")
+		case reminder == askForSafetyDates:
+			s.add("Safety", "We need your gas check and alarm test dates", "")
+		case reminder != askForElectrical:
+			s.add("Also", reminder, "")
+		}
+	}
 }
 
 func (n *Notice) addGuests(s *Script) {

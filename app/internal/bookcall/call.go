@@ -62,7 +62,7 @@ func (c *call) showQuestion(n *notice.Notice, cautions caution.List) {
 	c.shown = cautions.Sentences(caution.Read)
 	c.script.Objects = []fyne.CanvasObject{Script(n.Script(c.now())), warnings.Notes(cautions.Notes())}
 	if all := cautions.Warnings().Sentences(caution.Read); len(all) > 0 {
-		c.script.Add(xwidget.NewBanner(xwidget.BannerWarning, "Do not read this out", strings.Join(all, "\n")))
+		c.script.Add(xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(all, "\n")))
 	}
 }
 

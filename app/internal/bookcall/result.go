@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/drafts"
+	"settle.example/settle/app/internal/pickupform"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -66,9 +67,10 @@ func (c *call) nextForGuest() fyne.CanvasObject {
 		return next
 	}
 	name := givenName(g.Name, "the guest")
-	meet := quiet("Who will meet "+name+"?", func() {
+	pickup := pickupform.Dialog{Arrival: g.Arrival, Saved: next.Hide, FindVolunteer: func() {
 		c.desk.Go(ui.FindVolunteer(match.Need{Arrival: g.Arrival, Kind: marketplace.OfferPickup}))
-	})
+	}}
+	meet := quiet(pickupform.Label, func() { pickup.Open(c.desk, c.source) })
 	next.Add(xwidget.Inset(look.Space8, 0, 0, 0, xwidget.NewRule()))
 	next.Add(xwidget.Row(look.Space8, xwidget.Grow(xwidget.NewText(xwidget.Muted, "Next for "+name)), meet))
 	return next

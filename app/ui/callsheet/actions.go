@@ -58,9 +58,9 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(xwidget.Primary, "Yes to all", 'a', func() { s.accept(open) })
 		all.add(xwidget.Secondary, "No to all", 'd', func() { s.decline(open) })
 	}
-	kind, contacted := xwidget.Primary, bookcall.Told
+	kind, second, contacted := xwidget.Primary, xwidget.Secondary, bookcall.Told
 	if slices.ContainsFunc(r.items, (*item).isUnanswered) {
-		kind = xwidget.Quiet
+		kind, second = xwidget.Quiet, xwidget.Quiet
 	}
 	if slices.ContainsFunc(calls, (*item).isUnanswered) {
 		contacted = "Mark as contacted"
@@ -69,7 +69,7 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(xwidget.Quiet, calls[0].notice.ContactedLabel(), 0, func() { s.contacted(calls) })
 	} else if len(calls) > 0 {
 		all.add(kind, contacted, 'm', func() { s.contacted(calls) })
-		all.add(xwidget.Secondary, bookcall.NoAnswer, 'n', func() { s.noAnswer(calls) })
+		all.add(second, bookcall.NoAnswer, 'n', func() { s.noAnswer(calls) })
 	}
 	if s.isOnlyFirst(r, (*item).canEmail) {
 		all.add(xwidget.Quiet, bookcall.EmailInstead, 'w', func() { s.writeEmail(s.topics(r)[0]) })

@@ -57,6 +57,10 @@ func (s *screen) showNextStep(items []*item) {
 	if ready == 0 {
 		b.Text = "Create packs"
 	}
+	b.Kind = xwidget.Primary
+	if ready == 0 && slices.ContainsFunc(items, (*item).needsCall) { // the call comes first
+		b.Kind = xwidget.Secondary
+	}
 }
 
 func (s *screen) takeNextStep() {

@@ -74,7 +74,7 @@ func (s *screen) buttons(all actions, wanted func(action) bool) (objects []fyne.
 		if !wanted(a) {
 			continue
 		}
-		if a.kind == xwidget.Primary && !s.nextButton.Hidden { // the page has one green button
+		if a.kind == xwidget.Primary && !s.nextButton.Hidden && s.nextButton.Kind == xwidget.Primary { // the page has one green button
 			a.kind = xwidget.Secondary
 		}
 		if a.rare {

@@ -276,8 +276,8 @@ func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 	for f, want := range map[safety.Figures]string{
 		{Guests: 30, FeltSafe: 30, Unanswered: 1}: "[Some guests have no answer",
 		{Unanswered: 2}:                            "[No guest’s answer is recorded.]",
-		{Guests: 5, FeltSafe: 5}:                   "[Too few guests answered",
-		{Guests: 12, FeltSafe: 11}:                 "[Too few guests answered",
+		{Guests: 5, FeltSafe: 5}:                   "[The result is hidden",
+		{Guests: 12, FeltSafe: 11}:                 "[The result is hidden",
 		{Guests: 12, FeltSafe: 12, Unanswered: 28}: "[Most guests have no answer",
 		{Guests: 30, FeltSafe: 30, Unread: 1}:      "[Some answers are not counted",
 		{Guests: 30, FeltSafe: 30}:                 "[]",
@@ -285,6 +285,16 @@ func TestSilenceIsNotReadAsFeelingSafe(t *testing.T) {
 		b.safety = &guestSafety{allowed: true, now: f}
 		expect.Contains(t, fmt.Sprint(b.answersRisk().facts), want, f)
 	}
+}
+
+func TestAPaperThatMentionsAnIncidentIsForAPrivateMeeting(t *testing.T) {
+	b := &paper{cover: &Cover{}, Progress: &Progress{}}
+	for f, private := range map[safety.Figures]bool{{Opened: 1}: true, {StillOpen: 1}: true, {Hosts: 1}: false} {
+		b.safety = &guestSafety{allowed: true, now: f}
+		expect.Equal(t, strings.Contains(fmt.Sprint(requests([]risk{b.safetyRisk()})), "private meeting"), private, f)
+	}
+	earlier := b.safetySection("", safety.Figures{}, safety.Figures{Opened: 1})
+	expect.Contains(t, fmt.Sprint(earlier.Paragraphs), "private meeting")
 }
 
 func TestThePaperNamesShortHospitalsWithoutCounts(t *testing.T) {

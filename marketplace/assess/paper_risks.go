@@ -70,6 +70,9 @@ func (b *paper) safetyRisk() risk {
 	if f.UnreadIncidents > 0 {
 		r.add("At least one incident is not counted, because this paper’s author cannot read it.", followedUp)
 	}
+	if len(r.facts) > 0 {
+		r.ask = meetInPrivate
+	}
 	if f.Hosts > 0 && f.ApprovedHosts == 0 && (b.periods.now.total.Nights != report.Int(0) || b.periods.now.caveats.Unrecorded.Nights > 0) {
 		r.add("No host is recorded as approved.", "hosts are checked before guests stay")
 	}
@@ -94,7 +97,7 @@ func (b *paper) answersRisk() risk {
 	case f.Guests == 0 && f.Unanswered > 0:
 		r.add("No guest’s answer is recorded.", asked)
 	case hidesUnsafe(f):
-		r.add("Too few guests answered to show the result.", "any guest who felt unsafe has been supported")
+		r.add("The result is hidden to protect guests. Ask in private whether anyone felt unsafe.", "any guest who felt unsafe has been supported")
 	case publishCount(f.Unanswered) > publishCount(f.Guests):
 		r.add("Most guests have no answer recorded, so they are not in that figure.", asked)
 	case f.Unanswered > 0:

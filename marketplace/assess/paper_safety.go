@@ -15,6 +15,9 @@ const safetyNote = "Numbers of approved hosts and incidents are rounded to the n
 	"A guest counts as feeling safe if they answered in the period and never said in it that they felt unsafe. " +
 	"If 1 to 7 guests felt unsafe, the paper gives only a minimum percentage, or a star."
 
+// meetInPrivate is needed however many guests there were, because papers whose dates overlap can be compared.
+const meetInPrivate = "Keep this paper to a private meeting, because a host could work out who was reported."
+
 // guestSafety is what the paper's author may know: the whole system for a coordinator, and their own trust for a lead.
 type guestSafety struct {
 	allowed       bool
@@ -74,6 +77,9 @@ func (p *Progress) safetySection(scope string, now, previous safety.Figures) rep
 		scope + " " + p.approvedHostsSentence(now.ApprovedHosts),
 		"Incidents of every type are counted, including problems with the home or money. " +
 			"The figures never include incidents about the person who created this paper, or answers from their own guests.",
+	}
+	if now.Opened+now.Closed+previous.Opened+previous.Closed > 0 {
+		paragraphs = append(paragraphs, meetInPrivate)
 	}
 	if now.Unread+previous.Unread > 0 {
 		paragraphs = append(paragraphs, "Some answers could not be read by the person who created this paper, so the "+

@@ -62,7 +62,7 @@ type Placement struct {
 
 	Household   household.Notes
 	Clearance   Clearance
-	Avoided     []ID    // arrivals who had a safety incident with the host
+	Avoided     []ID    // arrivals who reported the host, or had a safety incident with them
 	AwayUntil   Date    // the latest [Room.HostAwayUntil] of the host's rooms
 	MaybeTaken  []Range // see [Room.MayShareBedWith]
 	LodgerLimit int     // of the home; zero for none

@@ -32,7 +32,7 @@ const (
 	Traceable // someone who is kept from a guest could find any booking of hers on their own computer
 	Reported  // a safety incident about a guest is open; only a warning, because the report may be a reprisal
 
-	Avoided        // a guest had a safety incident with this host
+	Avoided        // a guest reported this host, or had a safety incident with them
 	TurnedDown     // the host refused a guest these nights, or a guest gave the room up
 	JustDeclined   // the host has lately refused another guest some of these nights
 	HostAway       // ill, or having repairs

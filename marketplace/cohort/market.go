@@ -47,7 +47,7 @@ type Room struct {
 	AwayUntil    marketplace.Date    // see [marketplace.Room.HostAwayUntil]
 	Unapproved   string              // see [marketplace.Clearance]
 	Warning      string              // see [marketplace.RoomHit]
-	Avoided      []marketplace.ID    // arrivals who had a safety incident with its host
+	Avoided      []marketplace.ID    // see [marketplace.Placement]
 	MaybeTaken   []marketplace.Range // see [marketplace.Room.MayShareBedWith]
 }
 

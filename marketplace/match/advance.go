@@ -77,6 +77,7 @@ func (d duty) advanceCall(call *marketplace.Call) {
 	if !concerned || call.Ended && !slices.ContainsFunc(d.pairingsOf(d.person.ID), unanswered) {
 		return
 	}
+	d.unattended = call.Ref.Device != d.Actor().Device
 	s := d.searchOf(d.person, call)
 	if d.wakeAt(s.turnEnds); s.turnEnds <= d.now {
 		s.since = max(s.since, s.turnEnds)
@@ -125,6 +126,7 @@ func (d duty) replace(gone vacancy) {
 	if gone.wasCalled(gone.left) { // otherwise the note was written for that one volunteer
 		request.Note = d.noteIn(gone.left)
 	}
+	d.unattended = true
 	_, err := d.begin(request, gone.left.ID)
 	d.succeeded(err)
 }

@@ -183,11 +183,20 @@ func CautionFor(v marketplace.View, c marketplace.AskVolunteer) (Caution, error)
 		}
 		var words []string
 		s := r.newSeeker(a, o.Facts.Kind, c.At)
-		if caution.AskedEnough = !allowsAnother(o.by.asks, s.askOf(o)); caution.AskedEnough {
+		isPast := s.kind != marketplace.OfferPickup && !s.at.IsZero() && s.at <= r.now
+		if isPast {
+			words = append(words, "This time has passed, so you are recording help that this person has already had. "+
+				"If the volunteer uses Settle or is at another trust, they may need to confirm it.")
+		}
+		caution.AskedEnough = !isPast && !allowsAnother(o.by.asks, s.askOf(o))
+		if caution.AskedEnough {
 			words = append(words, o.by.name+" has already been asked 3 times in the last 14 days.")
 		}
 		if s.wish != "" && r.mayActFor(a.Facts.Org) {
 			words = append(words, WishWords(s.wish)+".")
+		}
+		if slices.Contains(s.avoided, o.by.Person) {
+			words = append(words, o.by.name+" "+needsCoordinator+".")
 		}
 		if slices.Contains(s.unsuited, o.by.Person) && r.mayActFor(a.Facts.Org) {
 			words = append(words, o.by.name+" "+cancelledBefore+".")

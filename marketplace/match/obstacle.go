@@ -29,6 +29,8 @@ func (s *seeker) obstacleTo(o *offer) helpfit.Findings {
 	switch found := (s.helping(o, nil).Check(helpfit.Clearance) | s.obstacleInTerms(o)).First(); {
 	case found != helpfit.None:
 		return found
+	case slices.Contains(s.avoided, o.by.Person):
+		return helpfit.Avoided
 	case slices.Contains(s.unsuited, o.by.Person):
 		return helpfit.Unsuited
 	case s.hasTried(o):
@@ -193,6 +195,8 @@ func (r *roster) explainShortage(s *seeker) (why, recruit string) {
 		return "The volunteers who could help have not been approved yet", recruit
 	case helpfit.OwnTeam:
 		return "The only volunteer who could help is this person’s own manager, supervisor or lead", recruit
+	case helpfit.Avoided:
+		return "The volunteers who could help " + needsCoordinator, recruit
 	case helpfit.Unsuited:
 		return "Everyone who could help " + cancelledBefore, recruit
 	case helpfit.Tried:
@@ -223,7 +227,7 @@ func (r *roster) explainObstacle(s *seeker, o *offer) string {
 		helpfit.NotOffered: "is not offering this help at the moment", helpfit.WrongAirport: "does not offer pickups from " + r.airportName(s),
 		helpfit.TooFar: "does not cover that area", helpfit.WrongDay: "is not available on " + s.begins.Time().Weekday().String() + "s",
 		helpfit.OutsideDates: "is not available on " + s.begins.Long(), helpfit.TooFewSeats: "does not have enough seats",
-		helpfit.OwnTeam: "is this person’s manager, supervisor or lead", helpfit.Unsuited: cancelledBefore,
+		helpfit.OwnTeam: "is this person’s manager, supervisor or lead", helpfit.Unsuited: cancelledBefore, helpfit.Avoided: needsCoordinator,
 		helpfit.Tried: "has already been asked", helpfit.Away: "is away", helpfit.Busy: "is fully booked at that time",
 		helpfit.AskedEnough: "has already had the maximum of 3 requests in 14 days",
 	}[s.obstacleTo(o)]

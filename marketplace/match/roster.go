@@ -43,6 +43,9 @@ type roster struct {
 	leads []string // the organisations whose arrivals are the user's daily work
 	err   error
 
+	unattended bool                                // a duty is choosing among volunteers that the user has not picked
+	avoided    map[marketplace.ID][]marketplace.ID // by guest
+
 	offers     map[marketplace.ID]*marketplace.Offer
 	arrivals   map[marketplace.ID]*marketplace.Arrival
 	volunteers map[marketplace.ID]*volunteer

@@ -51,7 +51,8 @@ type seeker struct {
 	kind     marketplace.OfferKind
 	at, now  marketplace.Instant
 	pairings []pairing        // of this kind
-	unsuited []marketplace.ID // volunteers who are never suggested to them again
+	avoided  []marketplace.ID // see [roster.avoidedBy]
+	unsuited []marketplace.ID // volunteers whose match was cancelled as unsuitable
 	wanted   marketplace.Commitment
 	begins   marketplace.Date // zero for one-off help without a time
 	today    marketplace.Date
@@ -98,7 +99,7 @@ func (r *roster) newSeeker(a *marketplace.Arrival, kind marketplace.OfferKind, a
 	s := &seeker{
 		Arrival: a, known: known, kind: kind, at: at, now: r.now, today: r.today, wanted: a.CommitmentFor(kind, at, r.now),
 		name: cmp.Or(fullName(known.Personal), a.Facts.Alias()), wish: known.Personal.VolunteerWish(),
-		answers: sync.OnceValue(func() answers { return r.answersOf(a) }),
+		answers: sync.OnceValue(func() answers { return r.answersOf(a) }), avoided: r.avoidedBy(a.ID),
 	}
 	for _, p := range r.pairingsOf(a.ID) {
 		if p.offer.Facts.Kind == kind {

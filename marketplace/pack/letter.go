@@ -79,7 +79,7 @@ func (p *Pack) stayForLetter(ctx context.Context, from LetterSource) (*stay, err
 	if err != nil || !slices.Contains(s.Fold.Guests(), p.Arrival.Arrival) { // a sharer leaves without a reason
 		return nil, err
 	}
-	avoided, err := safety.ReadAll(ctx, from, safety.Guards{}.Avoided)
+	avoided, err := safety.ReadAll(ctx, from, safety.AvoidedForSafety)
 	host := s.room.HostPerson()
 	reported := slices.Contains(slices.Concat(avoided[host], avoided[s.Room]), p.Arrival.Arrival)
 	stopped := slices.Contains(p.stopped, host) || s.room.State == marketplace.RoomSuspended ||

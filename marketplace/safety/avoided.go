@@ -9,18 +9,25 @@ import (
 // An incident stays with the trust that recorded it. If its guest changes trust, her new leads get a note under the same
 // ID that says only whom she must not be placed with. It has no report, so no version lists it as an incident.
 
-// Avoided returns, by host or room, the guests who must not be proposed there again even after a stop has ended.
+// Avoided returns, by member or room, the guests to whom they must never be suggested, for a room or for help. Closing the
+// incident or ending a stop does not change that.
 func (Guards) Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
 	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) {
 		type key struct{ day marketplace.Date } // notes expire
-		return cached(d, key{d.today}, d.avoided), nil
+		return cached(d, key{d.today}, func() map[marketplace.ID][]marketplace.ID { return d.avoided(Kinds()...) }), nil
 	})
 }
 
-func (d *desk) avoided() map[marketplace.ID][]marketplace.ID {
+// AvoidedForSafety is [Guards.Avoided] without the incidents that are known to be of another type.
+func AvoidedForSafety(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
+	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) { return d.avoided(KindSafety), nil })
+}
+
+func (d *desk) avoided(kinds ...Kind) map[marketplace.ID][]marketplace.ID {
 	avoided, read := map[marketplace.ID][]marketplace.ID{}, map[marketplace.ID]bool{}
 	for _, x := range d.incidents() {
-		if read[x.id] = !x.reporterOnly; x.rulesOutPlace() {
+		read[x.id] = !x.reporterOnly
+		if x.rulesOutPlace() && slices.Contains(kinds, x.kind) {
 			avoided[x.place()] = with(avoided[x.place()], x.guests...)
 		}
 	}
@@ -49,8 +56,10 @@ func (d *desk) warningsIn(t *thread) (standing []*event) {
 	return standing
 }
 
+// rulesOutPlace is true of any report about a host or volunteer. One about a guest only counts if it is about safety.
 func (x *incident) rulesOutPlace() bool {
-	return x.kind == KindSafety && !x.reporterOnly && !x.place().IsZero() && x.mistake == ""
+	counts := x.about == marketplace.SideHost || x.kind == KindSafety
+	return counts && !x.reporterOnly && !x.place().IsZero() && x.mistake == ""
 }
 
 // Reported reports whether the actor can read an open safety incident about a guest.

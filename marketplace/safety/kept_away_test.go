@@ -123,17 +123,17 @@ func TestAStoppedPastoralContactMustBeReplaced(t *testing.T) {
 }
 
 func TestAGuestsNewTrustLearnsOnlyWhoToAvoid(t *testing.T) {
-	for kind, avoided := range map[safety.Kind]int{safety.KindSafety: 1, safety.KindMoney: 0} {
+	for _, kind := range safety.Kinds() {
 		t.Run(string(kind), func(t *testing.T) {
 			s := newScheme(t)
 			avoiding := func(d *markettest.Device) []m.ID { return all(s, d, safety.Guards{}.Avoided)[s.hana.Person] }
 			s.report(kind)
-			expect.Len(t, avoiding(s.lea), avoided)
+			expect.Len(t, avoiding(s.lea), 1)
 			expect.Len(t, avoiding(s.otto), 0)
 			s.do(s.leadingCoordinator(), m.MoveArrival{Arrival: s.ada, Org: "RXX"})
 			s.keepAway(s.lea)
 			s.keepAway(s.cora)
-			expect.Len(t, avoiding(s.otto), avoided)
+			expect.Len(t, avoiding(s.otto), 1)
 			expect.Len(t, all(s, s.otto, safety.Incidents), 0)
 		})
 	}

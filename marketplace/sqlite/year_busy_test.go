@@ -407,6 +407,7 @@ func (w *week) check() {
 		desks[org] = w.readDesk(w.leads[org])
 		w.checkNights(desks[org])
 		w.checkUnrecorded(desks[org])
+		w.checkReported(w.leads[org])
 		w.checkWishes(w.leads[org], org)
 	}
 	for _, g := range w.guests {

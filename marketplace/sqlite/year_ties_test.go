@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/safety"
 )
 
 // The first promise: no bed has two guests, and nobody is newly tied to someone who is stopped or lacks a required approval.
@@ -66,6 +68,22 @@ func (w *week) checkNewTies(stays []weekStay, matches []weekMatch, fresh []*m.En
 			for _, was := range stays {
 				change := firstWhere(was.Changes, func(c m.BookingChange) bool { return c.ID == f.Change })
 				judge(f.Agree && change.Facts.Dates.To > was.Dates.To, "extended", was.ID, w.hostOf(was.room), false)
+			}
+		}
+	}
+}
+
+// checkReported checks that no volunteer is suggested to a guest who has reported them.
+func (w *week) checkReported(lead *colleague) {
+	ctx := w.t.Context()
+	for _, x := range sure(safety.ReadAll(ctx, lead.store, safety.Incidents)) {
+		if x.Misfiled || x.ReporterOnly || len(x.Guests) == 0 {
+			continue
+		}
+		for _, kind := range []m.OfferKind{m.OfferBuddy, m.OfferPickup} {
+			ranking, _ := match.Read(ctx, lead.store, match.Rank, match.Need{Arrival: x.Guests[0], Kind: kind}) // the guest may have gone
+			if slices.ContainsFunc(ranking.Candidates, func(c match.Candidate) bool { return c.Person == x.Person }) {
+				w.breaks("no new tie", "%s is suggested to %s, who reported them", x.About, w.nameOf(x.Guests[0]))
 			}
 		}
 	}

@@ -17,6 +17,7 @@ const (
 	TooFewSeats
 	Barred   // they lack an approval that is required
 	OwnTeam  // the guest's manager, supervisor or lead
+	Avoided  // as for a room
 	Unsuited // a match with this guest was cancelled as unsuitable
 	Tried    // they have been asked for this before
 	Away

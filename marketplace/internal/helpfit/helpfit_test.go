@@ -13,5 +13,5 @@ func TestTheGravestFindingComesFirst(t *testing.T) {
 }
 
 func TestWhichFindingsALeadCanOverrule(t *testing.T) {
-	expect.Equal(t, (None-1)&^Refuse, TooFar|TooFewSeats|OwnTeam|Unsuited|Tried|AskedEnough)
+	expect.Equal(t, (None-1)&^Refuse, TooFar|TooFewSeats|OwnTeam|Avoided|Unsuited|Tried|AskedEnough)
 }

@@ -1,0 +1,67 @@
+package match
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/keptaway"
+	"settle.example/settle/marketplace/internal/safetyrows"
+	"settle.example/settle/marketplace/safety"
+)
+
+// needsCoordinator does not mention the incident, because the lead may be on the phone to the volunteer.
+const needsCoordinator = "should not be matched with this person until you have asked a coordinator"
+
+// avoidedBy returns the members who must never be suggested to a guest.
+func (r *roster) avoidedBy(guest marketplace.ID) []marketplace.ID {
+	if r.avoided == nil {
+		r.readAvoided()
+	}
+	if r.unattended && r.couldHaveReportedUser(guest) {
+		return append(slices.Clip(r.avoided[guest]), r.Actor().Person)
+	}
+	return r.avoided[guest]
+}
+
+func (r *roster) readAvoided() {
+	r.avoided = map[marketplace.ID][]marketplace.ID{}
+	if _, ok := r.index.(safetyrows.Index); !ok {
+		return
+	}
+	byPlace, err := safety.Guards{}.Avoided(r.View)
+	r.succeeded(err)
+	for place, guests := range byPlace {
+		member := r.memberFor(place)
+		for _, guest := range guests {
+			r.avoided[guest] = append(r.avoided[guest], member)
+		}
+	}
+}
+
+// memberFor returns a member, or the host of a room, who may only have been named after the report.
+func (r *roster) memberFor(place marketplace.ID) marketplace.ID {
+	if r.System().Persons[place] != nil {
+		return place
+	}
+	room, err := r.Room(place)
+	if !r.succeeded(err) {
+		return place
+	}
+	return cmp.Or(room.HostPerson(), place)
+}
+
+// couldHaveReportedUser reports whether the user has hosted a guest, or used to help them. A lead's computer cannot read
+// a report about that lead, so it has to act in the same way whether or not there is one.
+func (r *roster) couldHaveReportedUser(guest marketplace.ID) bool {
+	index, ok := r.index.(keptaway.Index)
+	if !ok {
+		return false
+	}
+	ties, err := index.Ties([]marketplace.ID{guest})
+	r.succeeded(err)
+	return slices.ContainsFunc(ties, func(t keptaway.Tie) bool {
+		helped := !t.Agreement.IsZero() && t.Room.ID.IsZero() && !t.Open
+		return t.Person == r.Actor().Person && (t.Hosted || helped)
+	})
+}

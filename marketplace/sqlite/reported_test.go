@@ -1,0 +1,112 @@
+package sqlite_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+	"settle.example/settle/marketplace/match"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+// newBuddyHost has a guest who is booked with Hana, who is also a lead and offers to be a buddy.
+func newBuddyHost(t *testing.T) (k *keeping, offer m.ID) {
+	k = newKeeping(t, m.RoleHost|m.RoleLead|m.RoleVolunteer)
+	k.hosts()
+	return k, k.do(k.hana, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 2}})
+}
+
+func (k *keeping) buddiesFor(s *sqlite.Store, guest m.ID) match.Ranking {
+	return sure(match.Read(k.t.Context(), s, match.Rank, match.Need{Arrival: guest, Kind: m.OfferBuddy}))
+}
+
+func (k *keeping) proposedRoom(s *sqlite.Store, guest m.ID) m.ID {
+	proposal := sure(s.Market(k.t.Context())).Propose(k.t.Context(), cohort.Choice{Arrivals: []m.ID{guest}}, nil)
+	if len(proposal.Lines[0].Stays) == 0 {
+		return m.ID{}
+	}
+	return proposal.Lines[0].Stays[0].Room.ID
+}
+
+func cautionsFor(t *testing.T, s *sqlite.Store, c m.Command) string {
+	return strings.Join(caution.Load(t.Context(), s, c).Sentences(caution.Read), " ")
+}
+
+func TestNobodyIsSuggestedToAGuestWhoReportedThem(t *testing.T) {
+	for _, kind := range []safety.Kind{safety.KindSafety, safety.KindBehaviour} {
+		k, offer := newBuddyHost(t)
+		incident := k.do(k.lead, safety.Report{Booking: k.own, Kind: kind, Text: "Reads her post"})
+		k.do(k.lead, m.CancelBooking{Booking: k.own, Reason: m.ReasonPlansChanged})
+		k.do(k.coordinator, safety.CloseIncident{Incident: incident, Outcome: "Spoken to"})
+		if kind == safety.KindSafety {
+			k.do(k.coordinator, safety.ResumePlacements{Subject: k.person(k.hana), Note: "Spoken to"})
+		}
+		expect.Len(t, k.buddiesFor(k.lead, k.guest).Candidates, 0)
+		expect.Len(t, k.buddiesFor(k.lead, arrival(t, k.lead, k.c, "RXX")).Candidates, 1)
+		room := sure(k.lead.BookingDetail(t.Context(), k.own)).Room
+		expect.Equal(t, sure(k.lead.RoomDetail(t.Context(), room)).Avoided, []m.ID{k.guest})
+		unsafe := sure(safety.ReadAll(t.Context(), k.lead, safety.AvoidedForSafety))
+		expect.Equal(t, len(unsafe) > 0, kind == safety.KindSafety)
+
+		ask := m.AskVolunteer{Offer: offer, Arrival: k.guest}
+		expect.Contains(t, cautionsFor(t, k.lead, ask), "until you have asked a coordinator")
+		k.do(k.lead, ask)
+	}
+}
+
+func TestAMisfiledReportOrOneAboutTheGuestRulesNobodyOut(t *testing.T) {
+	k, _ := newBuddyHost(t)
+	k.do(k.lead, safety.Report{Booking: k.own, AboutGuest: true, Kind: safety.KindMoney, Text: "Late rent"})
+	misfiled := k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindBehaviour, Text: "Reads her post"})
+	k.do(k.coordinator, safety.CorrectIncident{Incident: misfiled, Text: "Another host"})
+	expect.Len(t, k.buddiesFor(k.lead, k.guest).Candidates, 1)
+}
+
+func TestALeadLearnsNothingOfAReportFromProposals(t *testing.T) {
+	k, offer := newBuddyHost(t)
+	own := sure(k.lead.BookingDetail(t.Context(), k.own)).Room
+	k.do(k.lead, m.CancelBooking{Booking: k.own, Reason: m.ReasonPlansChanged})
+	other := arrival(t, k.lead, k.c, "RXX")
+	k.do(k.hana, m.PriceRoom{Room: own, Week: 10000})
+	seenByHana := func() []any {
+		return []any{
+			k.proposedRoom(k.hana, k.guest), k.proposedRoom(k.hana, other), k.buddiesFor(k.hana, k.guest), k.buddiesFor(k.hana, other),
+			cautionsFor(t, k.hana, m.AskVolunteer{Offer: offer, Arrival: k.guest}),
+			cautionsFor(t, k.hana, m.RequestBooking{Room: own, Arrivals: []m.ID{k.guest}, Dates: k.dates}),
+			sure(k.hana.RoomDetail(t.Context(), own)).Avoided, sure(k.hana.Today(t.Context())).Tasks,
+		}
+	}
+	before := seenByHana()
+	expect.Equal(t, k.proposedRoom(k.lead, other), own)
+
+	k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindBehaviour, Text: "Reads her post"})
+	expect.Equal(t, k.proposedRoom(k.lead, other), k.newRoom)
+	expect.Equal(t, seenByHana(), before)
+}
+
+func TestNoComputerAsksAReportedLeadToReplaceABuddy(t *testing.T) {
+	for _, reported := range []bool{true, false} {
+		k, offer := newBuddyHost(t)
+		bella := k.join("Bella Friend", m.RoleVolunteer)
+		hers := k.do(bella, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Capacity: 1}})
+		buddy := k.do(k.lead, m.AskVolunteer{Offer: hers, Arrival: k.guest})
+		k.do(bella, m.AcceptPairing{Pairing: buddy})
+		if reported {
+			k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindBehaviour, Text: "Reads her post"})
+		}
+		isAsked := func() bool {
+			return slices.ContainsFunc(sure(k.hana.Pairings(t.Context(), m.PairingFilter{})), func(p m.PairingRow) bool { return p.Offer == offer })
+		}
+		do(t, k.hana, m.StopHelping{Pairing: buddy})
+		expect.Equal(t, isAsked(), false, "her own computer acts in the same way either way")
+		k.share()
+		k.c.runOn(t, 5, k.everyone...)
+		k.share()
+		expect.Equal(t, isAsked(), !reported)
+	}
+}

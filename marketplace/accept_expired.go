@@ -43,6 +43,9 @@ func (c AcceptExpired) Decide(v View) ([]Draft, error) {
 		} else if old.StateAt(now) != PairingExpired {
 			return nil, changed
 		}
+		if o.Facts.Kind.canBeRecordedLate() && old.Facts.At <= now { // an acceptance does not show that it took place
+			return nil, changed
+		}
 		opened, err := v.Opened(old.NamesIn())
 		if err != nil {
 			return nil, err

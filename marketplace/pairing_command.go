@@ -15,7 +15,7 @@ const AnswerWithin = 72 * time.Hour
 const PairingKept = 365
 
 // AskVolunteer asks a volunteer for an arrival. Name, contacts, flight and the note are sealed to the volunteer and to
-// the leads of the arrival's organisation.
+// the leads of the arrival's organisation. With a time in the past, it records one-off help that has been given, except a pickup.
 type AskVolunteer struct {
 	Offer   ID
 	Arrival ID
@@ -28,6 +28,17 @@ type AskVolunteer struct {
 
 // Decide implements [Command].
 func (c AskVolunteer) Decide(v View) ([]Draft, error) {
+	request, err := c.request(v)
+	if err != nil {
+		return nil, err
+	}
+	if c.At.IsZero() || c.At > InstantOf(v.Now()) || !c.Instead.IsZero() {
+		return request, nil
+	}
+	return c.recordAsGiven(v, request)
+}
+
+func (c AskVolunteer) request(v View) ([]Draft, error) {
 	a, err := arrivalToChange(v, c.Arrival)
 	if err != nil {
 		return nil, err
@@ -121,10 +132,10 @@ func (c AskVolunteer) fits(v View, o *Offer, a *Arrival) error {
 	}
 	found := h.Check(helpfit.Refuse)
 	unavailable := found & (helpfit.Clearance | helpfit.Left | helpfit.NotOffered)
-	return cmp.Or(h.refusal(unavailable.First(), c.At), c.checkRequest(v, h.Offer), h.refusal(found.First(), c.At))
+	return cmp.Or(h.refusal(unavailable.First(), c.At), c.checkRequest(v, h.Offer, a), h.refusal(found.First(), c.At))
 }
 
-func (c AskVolunteer) checkRequest(v View, o *Offer) error {
+func (c AskVolunteer) checkRequest(v View, o *Offer, a *Arrival) error {
 	now, kind := InstantOf(v.Now()), o.Facts.Kind
 	for _, p := range o.Pairings {
 		if s := p.StateAt(now); p.Facts.Arrival == c.Arrival && (s == PairingAsked || s == PairingAccepted) {
@@ -135,7 +146,7 @@ func (c AskVolunteer) checkRequest(v View, o *Offer) error {
 	switch {
 	case kind.OneOff() && !c.At.Valid():
 		return Errorf(Invalid, "Enter the date and time.").On("at")
-	case kind.OneOff() && kind.Latest(c.At) <= now:
+	case kind.OneOff() && kind.Latest(c.At) <= now && !c.mayHaveHappened(kind, a):
 		return Errorf(Refused, "%s is in the past. Choose a time in the future.", kind.When(c.At)).On("at")
 	}
 	return nil

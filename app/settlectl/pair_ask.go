@@ -18,7 +18,7 @@ type pairAskCmd struct {
 	Offers  []string               `placeholder:"OFFER" help:"The IDs of up to 8 offers. Settle asks the volunteers in the order you list them. Use this with --kind."`
 	Offer   string                 `placeholder:"OFFER" help:"The ID of an offer. Settle only asks the volunteer who made this offer."`
 	Instead string                 `placeholder:"PAIRING" help:"The match to replace. Settle asks the same volunteer again, unless you choose another with --offer."`
-	At      time.Time              `placeholder:"INSTANT" help:"The date and time the help is needed, such as 2026-12-08T10:00:00Z. For a pickup, the default is the time the flight lands."`
+	At      time.Time              `placeholder:"INSTANT" help:"The date and time the help is needed, such as 2026-12-08T10:00:00Z. For a pickup, the default is the time the flight lands. For other help that has already been given, use a past time with --offer."`
 	Note    string                 `help:"A note for the volunteer."`
 }
 
@@ -78,5 +78,9 @@ func (c *pairAskCmd) askOne(e *env, s *sqlite.Store, arrival marketplace.ID) (er
 	if err != nil {
 		return err
 	}
-	return e.printPairingState(s, receipt.Began[len(receipt.Began)-1], true)
+	pairing := receipt.Began[0]
+	if c.Instead != "" { // the old one may be withdrawn first
+		pairing = receipt.Began[len(receipt.Began)-1]
+	}
+	return e.printPairingState(s, pairing, true)
 }

@@ -112,12 +112,12 @@ func name(r marketplace.ArrivalRow) string {
 func (a *requestDialog) build(options []xwidget.Option) {
 	a.who = xwidget.NewSelect("Select a person", options, func(xwidget.Option) { a.chosen() })
 	a.on = xwidget.NewDateField(nil)
-	a.on.Ahead = true
+	a.on.Ahead = a.s.detail.Facts.Kind == marketplace.OfferPickup
 	a.on.Now = a.s.desk.Now
 	a.at = xwidget.NewClockField()
 	a.note = xwidget.NewTextArea(3, marketplace.MaxProse)
 	a.fWho = xwidget.NewField("Who needs this help?", "", a.who)
-	a.fOn = xwidget.NewField("Date", "For example 7 12 2026", a.on)
+	a.fOn = xwidget.NewField("Date", "Use a past date if they have already had this help", a.on)
 	a.fAt = xwidget.NewField("Time", "Enter the UK time, for example 14:30", a.at)
 	if a.s.detail.Facts.Kind == marketplace.OfferPickup {
 		a.fOn.Hint, a.fAt.Hint = "Enter the date when the flight lands", "UK time. Leave this blank if the landing time is not known"
@@ -169,7 +169,7 @@ func (a *requestDialog) send() {
 		case len(found.cautions) == 0 || seen:
 			a.sending = true
 			shown := caution.Shown(request, found.cautions...)
-			s.desk.Try(shown, "You have asked "+cmp.Or(s.detail.Volunteer, "the volunteer")+" to help "+name(r)+".", func(saved marketplace.Receipt) {
+			s.desk.Try(shown, s.sentWords(name(r), at), func(saved marketplace.Receipt) {
 				a.close()
 				s.load()
 				if len(saved.Began) > 0 {
@@ -181,6 +181,14 @@ func (a *requestDialog) send() {
 			})
 		}
 	})
+}
+
+func (s *screen) sentWords(guest string, at marketplace.Instant) string {
+	isPast := !at.IsZero() && s.detail.Facts.Kind.Latest(at) <= marketplace.InstantOf(s.desk.Now())
+	if isPast {
+		return "You have added " + guest + " to the help on " + at.Date().Long() + "."
+	}
+	return "You have asked " + cmp.Or(s.detail.Volunteer, "the volunteer") + " to help " + guest + "."
 }
 
 // advice is what a lead should know about a request.

@@ -24,6 +24,7 @@ func (n *Notice) advice() (all []string) {
 	if asks && n.Tenancy != "" {
 		all = append(all, n.Tenancy)
 	}
+	all = append(all, n.paidAlready()...)
 	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
 		all = append(all, giveBankDetails)
 	}

@@ -199,6 +199,12 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 		add("May already be paid", host.Name+" may already have been paid for nights before "+imported.Long()+", when "+booking+
 			" was imported. Check your earlier records.")
 	}
+	wasGuests := func(n switchedNight) bool {
+		return n.was != byTrust && n.now != byGuest && nights.From <= n.date && n.date < nights.To
+	}
+	if switched := m.names[r.Booking].switched.where(wasGuests); len(switched) > 0 && r.paid == nil {
+		add("Guest may have paid", switched.warning(host.Name, "Ask the recruitment lead whether "+booking+" needs a refund."))
+	}
 	for _, former := range m.audit.formerHosts[r.Booking] {
 		add("Host has changed", "Rent for "+booking+" was exported for "+former.Name+", but the host is now "+host.Name+". "+
 			"Check who should receive that rent.")

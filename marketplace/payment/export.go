@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
@@ -72,7 +71,7 @@ func (m *Month) Warnings() (all []string) {
 		all = append(all, words)
 	}
 	if m.Progress().Twice {
-		all = append(all, "This month was exported on 2 computers. "+rentpaid.TwiceAdvice)
+		all = append(all, "This month was exported on 2 computers. "+m.Progress().TwiceAdvice())
 	}
 	if m.residence {
 		all = append(all, residenceWarning)

@@ -51,8 +51,8 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, no
 			unexported = append(slices.Clip(unexported), list.Rows...)
 		default:
 			sent[list.Month] = append(sent[list.Month], list)
-			if len(list.twins(lists)) > 0 {
-				monthFor(list.Month).Twice = true
+			if twins := list.twins(lists); len(twins) > 0 {
+				markTwice(monthFor(list.Month), append(twins, list))
 			}
 		}
 	}
@@ -82,6 +82,13 @@ func (b *Books) monthsOf(lists []*exported, unexported []marketplace.RentRow, no
 		all = append(all, *months[first])
 	}
 	return all
+}
+
+// markTwice describes some lists that have the same total.
+func markTwice(m *rentpaid.Month, lists []*exported) {
+	m.Twice, m.Repeated = true, total(lists[0].Rows).Owed
+	paid := slices.DeleteFunc(lists, func(l *exported) bool { return !l.paid })
+	m.PaidTwice = len(paid) > 1 && m.Repeated > 0
 }
 
 // setProgress leaves a month paid only if every payee is settled.

@@ -87,12 +87,13 @@ type names struct {
 	sharers     sharers
 	booking     *marketplace.Booking // this and listing are nil until the booking reaches this computer
 	listing     *marketplace.Room
+	switched    switchedNights
 }
 
 func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
 	name := roomName(cmp.Or(room.Title, b.RoomTitle), room.Reference)
 	all := sharersOf(stay, b)
-	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all, &b.Fold, &room.Room}
+	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all, &b.Fold, &room.Room, stay.switched()}
 }
 
 // ReadMonth works out what an organisation owes for the month of a day. Only its leads and coordinators may ask.

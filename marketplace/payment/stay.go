@@ -34,6 +34,7 @@ type Stay struct {
 	included      marketplace.Included
 	arrived, left bool
 	bookedTo      marketplace.Date
+	enteredOn     marketplace.Date
 }
 
 // HostSource is a [Source] that can answer for a host, who cannot list their guest's bookings in other rooms.
@@ -93,6 +94,7 @@ func OfGuests(facts marketplace.PaymentFacts, b *marketplace.BookingDetail, othe
 	s := newStay(facts, own, func(marketplace.ID) []*Booking { return all })
 	s.priced = marketplace.Stay{Week: b.Week, Earlier: b.Fold.Earlier, Began: s.nights.From}
 	s.included, s.bookedTo = b.Fold.Included, b.Dates.To
+	s.enteredOn = b.Fold.RequestedAt.Date()
 	s.arrived, s.left = !b.ArrivedOn.IsZero(), !b.LeftOn.IsZero()
 	return s
 }

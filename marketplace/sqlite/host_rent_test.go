@@ -100,12 +100,21 @@ func TestBothLeadsHearOfRentExportedTwice(t *testing.T) {
 	}
 	k.share()
 	for _, s := range both {
-		expect.Contains(t, k.rentMonth(s).Warnings()[0], "may have 2 lists")
+		expect.Contains(t, k.rentMonth(s).Warnings()[0], k.rentMonth(s).Owed.String()+" for "+k.rentMonth(s).Name()+" may have been paid twice")
 	}
 	expect.Equal(t, k.hasTask(k.lead, "rent_sent_twice"), true)
 	k.do(k.coordinator, k.rentMonth(k.coordinator).MarkPaid(k.dates.From))
 	expect.Equal(t, k.hasTask(k.lead, "rent_sent_twice"), false)
 	expect.Equal(t, k.rentMonth(k.lead).Progress().Paid, k.rentMonth(k.lead).Owed)
+}
+
+func TestRentIsNotCalledPaidTwiceWhileOneListIsUnpaid(t *testing.T) {
+	k := newPaidStay(t)
+	do(t, k.coordinator, k.rentMonth(k.coordinator).List)
+	do(t, k.lead, k.rentMonth(k.lead).List)
+	k.do(k.lead, k.rentMonth(k.lead).MarkPaid(k.dates.From))
+	month := k.rentMonth(k.lead)
+	expect.Contains(t, month.Warnings()[0], "may have 2 lists for the same rent ("+month.Owed.String())
 }
 
 func TestAStoppedHostSeesNoRentForTheNextRoom(t *testing.T) {

@@ -47,14 +47,19 @@ func (a *asking) paymentFacts(ctx context.Context, org string) (f marketplace.Pa
 // PaymentBooks returns an organisation's stays and exported lists. Only its leads and coordinators may ask.
 func (s *Store) PaymentBooks(ctx context.Context, org string) (books *payment.Books, err error) {
 	err = s.ask(ctx, func(a *asking) error {
-		if !a.actsFor(org) {
-			return marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
-				"trust owes. Ask one of them.", marketplace.OrgLabel(org))
-		}
-		books, err = a.books(ctx, org)
+		books, err = trialView{ctx, a}.PaymentBooks(org)
 		return err
 	})
 	return books, err
+}
+
+// PaymentBooks is [Store.PaymentBooks] for a caution.
+func (v trialView) PaymentBooks(org string) (*payment.Books, error) {
+	if !v.a.actsFor(org) {
+		return nil, marketplace.Errorf(marketplace.NotAllowed, "Only a lead at %s or a coordinator can see how much the "+
+			"trust owes. Ask one of them.", marketplace.OrgLabel(org))
+	}
+	return v.a.books(v.ctx, org)
 }
 
 // rentChangesKey is everything outside the log that [payment.Books.Review] depends on.

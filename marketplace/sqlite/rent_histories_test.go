@@ -24,6 +24,7 @@ const nightly = 1000 // pence, so that the model need not round
 //   - Every owed night of a finished month is in exactly one list, or a task names its month.
 //   - Each export has what version 0.5.0 would put in it, whatever has been copied or marked as paid.
 //   - The host sees exactly what has been sent and paid.
+//   - A lead is warned exactly when a night that has been slept changes payer.
 func TestRentHistories(t *testing.T) {
 	for seed := range cmp.Or(*rentHistories, expect.Rounds[uint64](10)) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
@@ -119,7 +120,11 @@ func (h *rentHistory) changePayer() {
 	if s.guestPays {
 		payer = m.PayerGuest
 	}
-	do(h.t, h.store, payment.Set{Booking: s.id, Terms: m.PaymentTerms{Payer: payer}})
+	change := payment.Set{Booking: s.id, Terms: m.PaymentTerms{Payer: payer}}
+	slept := m.Pence(min(s.nights.To, h.today())-s.nights.From) * nightly
+	warning := cautionsFor(h.t, h.store, change)
+	expect.Equal(h.t, strings.Contains(warning, "may already have paid the host "+slept.String()), slept > 0, warning)
+	do(h.t, h.store, change)
 }
 
 // shorten records an early departure, perhaps long afterwards.

@@ -56,7 +56,11 @@ func (r *reader) findRentChanges() {
 // findSentRent names all the months in one task, because a scheme that has just upgraded has marked none as paid.
 func (r *reader) findSentRent(org string, months rentpaid.Months) {
 	if twice := months.Where(func(m rentpaid.Month) bool { return m.Twice }); len(twice) > 0 {
-		r.addRentTask(taskRentSentTwice, org, "Rent owed for "+twice.Names()+" was exported on 2 computers", rentpaid.TwiceAdvice)
+		var advice string
+		for _, m := range twice {
+			advice = sentences(advice, m.TwiceAdvice())
+		}
+		r.addRentTask(taskRentSentTwice, org, "Rent owed for "+twice.Names()+" was exported on 2 computers", advice)
 	}
 	late := months.Where(func(m rentpaid.Month) bool { return m.Waiting() > 0 && m.On+daysToPay <= r.today })
 	if len(late) == 0 {

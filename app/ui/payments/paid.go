@@ -147,7 +147,7 @@ func (s *screen) askPaid(hosts rentpaid.Balances) {
 	}
 	about := "The list from " + m.List.Before.Long() + " has " + hosts.Total().ToPay.String() + " to pay."
 	if progress.Twice {
-		about = "This month was exported on 2 computers. Check that your finance team has only paid one list."
+		about = progress.TwiceAdvice()
 	}
 	s.askToMark(marking{
 		title: "Mark " + m.Name() + " as paid", about: about, as: "paid", question: "Who was paid?", when: "When were they paid?",

@@ -38,6 +38,8 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, _ []marketplace.Draft) error { return c.moving(command.To) }
 	case payment.Set:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.changingPayer(command, drafts) }
+	case payment.SetDefault:
+		return (*checker).changingDefault
 	case marketplace.AskVolunteer:
 		return func(c *checker, drafts []marketplace.Draft) error { return c.askingVolunteer(command, drafts) }
 	case match.AskInTurn:

@@ -5,12 +5,14 @@ import (
 
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // RentView is the store's view.
 type RentView interface {
 	marketplace.View
 	HostRent(host marketplace.ID) (rentpaid.Amounts, error)
+	PaymentBooks(org string) (*payment.Books, error)
 }
 
 // erasing warns that finance would be left with rent to pay, and no name. settlectl erases without asking, so the warning

@@ -67,7 +67,7 @@ func (c *checker) nameOf(guest marketplace.ID) (string, error) {
 	return "This guest", err
 }
 
-// changingPayer names the other parts of the stay, unless only the deposit changes.
+// changingPayer says who may have paid and names the other parts of the stay, unless only the deposit changes.
 func (c *checker) changingPayer(set payment.Set, drafts []marketplace.Draft) error {
 	if len(drafts) == 0 || set.Booking.IsZero() || set.DepositOnly {
 		return nil
@@ -76,7 +76,33 @@ func (c *checker) changingPayer(set payment.Set, drafts []marketplace.Draft) err
 	if err != nil {
 		return err
 	}
+	if err := c.paidAlready(b.Facts.GuestOrg, b.WholeStay().From, drafts[0].Fact); err != nil {
+		return err
+	}
 	return c.otherParts(r, b, false)
+}
+
+func (c *checker) changingDefault(drafts []marketplace.Draft) error {
+	set, _ := drafted[*marketplace.PaymentDefaultSet](drafts)
+	if set == nil {
+		return nil
+	}
+	return c.paidAlready(set.Org, set.From, set)
+}
+
+// paidAlready warns if terms that apply from a night give past nights another payer.
+func (c *checker) paidAlready(org string, from marketplace.Date, terms marketplace.Fact) error {
+	view, ok := marketplace.ViewAs[RentView](c)
+	if !ok || from >= c.today() {
+		return nil
+	}
+	books, err := view.PaymentBooks(org)
+	if err != nil {
+		return err
+	}
+	now := marketplace.Clock(c.Now().UnixMilli()) << 16
+	c.add(Read, books.PaidAlready(&marketplace.Entry{Clock: now, Fact: terms}))
+	return nil
 }
 
 // nearby is how many nights a wrongly dated move can leave between two parts of a stay.

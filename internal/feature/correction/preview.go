@@ -67,6 +67,9 @@ func preview(v marketplace.View, c marketplace.CorrectBooking, pay payment.Stay)
 	if byLead && p.Before.Guest != p.After.Guest && p.Before.Nights > 0 && p.After.Nights > 0 {
 		p.note("This changes what the guest pays. Tell them, because Settle does not.")
 	}
+	if warning := pay.PaidAlready(pay.Corrected(after, p.After.dates, drafts), now.Date()); byLead && warning != "" {
+		p.note(warning)
+	}
 	if c.Week != 0 && c.Week != r.Week {
 		p.note("The room’s listing still shows " + r.Week.Week() + ".")
 	}

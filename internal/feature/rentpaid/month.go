@@ -22,6 +22,9 @@ type Month struct {
 	Due     bool // it has ended, and some of its nights have never been sent
 	Twice   bool // 2 computers exported the same total, and nobody has marked it as paid since seeing both lists
 
+	Repeated  marketplace.Pence // that total
+	PaidTwice bool              // both lists are marked as paid
+
 	Balances  Balances // of its recorded list
 	Unmarked  bool     // that list has rows about whose payment nothing is recorded
 	Staggered bool     // a payee was settled separately, so On is only the last date
@@ -83,6 +86,8 @@ func (m Month) stage() string {
 		return "Not sent to finance yet"
 	case m.State == Changed:
 		return "Changed since it was sent"
+	case m.PaidTwice:
+		return "May have been paid twice"
 	case m.Twice:
 		return "Exported on 2 computers"
 	case m.State == NoPayer, m.State == Sent && !m.Unmarked:
@@ -138,7 +143,14 @@ func (all Months) Unpaid() (sum marketplace.Pence) {
 }
 
 // TwiceAdvice is for a month that was exported [Month.Twice].
-const TwiceAdvice = "Your finance team may have 2 lists for the same rent. Ask them to pay only one, then mark the month as paid."
+func (m Month) TwiceAdvice() string {
+	rent := m.Repeated.String() + " for " + m.Name()
+	if m.PaidTwice {
+		return rent + " may have been paid twice, because 2 lists are marked as paid. " +
+			"Ask your finance team to check and recover any overpayment. Then mark the month as paid again."
+	}
+	return "Your finance team may have 2 lists for the same rent (" + rent + "). Ask them to pay only one, then mark the month as paid."
+}
 
 // RepaidAdvice is for a month whose rent has gone down.
 const RepaidAdvice = "If a host has already repaid you, export this month again first, then mark the money as recovered."

@@ -1,0 +1,49 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/feature/correction"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
+	trust, guest := m.PaymentTerms{Payer: m.PayerTrust}, m.PaymentTerms{Payer: m.PayerGuest}
+	firstNight, viaTrust := m.PaymentTerms{Payer: m.PayerTrust, Nights: 1}, m.PaymentTerms{Payer: m.PayerGuest, ViaTrust: true}
+	for name, c := range map[string]struct {
+		was, now      m.PaymentTerms
+		lead          string
+		host, finance bool
+	}{
+		"more paid nights":      {firstNight, trust, " for 3 nights from ", true, true},
+		"fewer paid nights":     {trust, firstNight, "The trust may already have paid the host", true, false},
+		"now through the trust": {guest, viaTrust, "The guest may already have paid the host", true, true},
+		"paid to the trust":     {viaTrust, trust, "The guest may already have paid the trust", false, true},
+		"only future nights":    {m.PaymentTerms{Payer: m.PayerTrust, Nights: 4}, trust, "", false, false},
+		"the first payer":       {m.PaymentTerms{}, trust, "", false, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			k := newKeeping(t, m.RoleHost)
+			do(t, k.lead, payment.SetDefault{Org: "RXX", Terms: c.was})
+			k.hosts()
+			k.c.runOn(t, 5, k.everyone...)
+			k.do(k.lead, m.MarkArrived{Booking: k.own, On: k.dates.From})
+
+			change := payment.Set{Booking: k.own, Terms: c.now}
+			warning := cautionsFor(t, k.lead, change)
+			expect.Contains(t, warning, c.lead)
+			expect.Equal(t, warning == "", c.lead == "")
+			expect.Equal(t, cautionsFor(t, k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: c.now}), warning)
+			pay := sure(k.lead.WhoPays(t.Context(), k.own))
+			preview := sure(correction.Load(t.Context(), k.lead, m.CorrectBooking{Booking: k.own, Pays: change}, pay))
+			expect.Contains(t, fmt.Sprint(preview.Notes), warning)
+
+			k.do(k.lead, change)
+			expect.Equal(t, sure(k.hana.WhoPays(t.Context(), k.own)).PaidAlreadyForHost() != "", c.host)
+			expect.Equal(t, len(k.rentMonth(k.lead).Checks()) > 0, c.finance)
+		})
+	}
+}

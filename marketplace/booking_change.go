@@ -13,8 +13,8 @@ import (
 type ProposeChange struct {
 	Booking ID
 	Side    Side  // SideNone means the actor's side
-	Dates   Range // zero keeps the dates
-	Week    Pence // zero keeps the rent
+	Dates   Range // zero keeps the agreed dates
+	Week    Pence // zero keeps the agreed rent
 
 	OwnRoom bool // accept the change too, because the room belongs to the guests' trust
 }
@@ -37,23 +37,24 @@ func (c ProposeChange) Decide(v View) ([]Draft, error) {
 			return nil, err
 		}
 	}
+	dates, week := b.Agreed()
 	if c.Dates == (Range{}) {
-		c.Dates = b.Dates
+		c.Dates = dates
 	}
 	if c.Dates.From == wholeStay(b.Dates, b.ArrivedOn).From { // the first night as it is shown
 		c.Dates.From = b.Dates.From
 	}
 	if c.Week == 0 {
-		c.Week = b.Week
+		c.Week = week
 	}
 	if err := c.check(v, r, b, now); err != nil {
 		return nil, err
 	}
-	switch plain := b.Corrected.plainWeek; {
-	case plain == 0:
-	case c.Week == b.Week:
-		c.Week = plain
-	case c.Dates == b.Dates:
+	switch {
+	case b.Corrected.plainWeek == 0:
+	case c.Week == week:
+		c.Week = b.unchangedWeek()
+	case c.Dates == dates:
 		return r.repricing(v, b, c.Side, c.Week, now.Date())
 	default:
 		return nil, Errorf(Invalid, "This booking’s rent has been corrected, so change the dates and the rent separately.").On("rent")
@@ -378,8 +379,41 @@ func (b *Booking) AgreedDatesSince(person ID, since Instant) bool {
 }
 
 // AwaitsCalendar reports whether both sides have agreed a change that the calendar's keeper has yet to make.
-func (b *Booking) AwaitsCalendar() bool {
-	return slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.State == ChangeAgreed })
+func (b *Booking) AwaitsCalendar() bool { return b.awaitedChange() != nil }
+
+// awaitedChange returns the agreed change that the keeper will make last, or nil.
+func (b *Booking) awaitedChange() *ChangeProposed {
+	for i := range slices.Backward(b.Changes) {
+		if b.Changes[i].State == ChangeAgreed {
+			return &b.Changes[i].Facts
+		}
+	}
+	return nil
+}
+
+// Agreed returns the dates and weekly rent, including a change that is waiting for the calendar. The next change has to
+// start from these, or it would undo that one.
+func (b *Booking) Agreed() (Range, Pence) {
+	change := b.awaitedChange()
+	if change == nil {
+		return b.Dates, b.Week
+	}
+	dates := change.Dates
+	if b.State == StateArrived { // no proposal can move the first night now
+		dates.From = b.Dates.From
+	}
+	if b.Corrected.plainWeek != 0 { // a corrected rent overrides the change's
+		return dates, b.Week
+	}
+	return dates, change.Week
+}
+
+// unchangedWeek returns the rent for a [ChangeProposed] that must leave the agreed rent as it is.
+func (b *Booking) unchangedWeek() Pence {
+	if change := b.awaitedChange(); change != nil {
+		return change.Week
+	}
+	return cmp.Or(b.Corrected.plainWeek, b.Week)
 }
 
 // UnansweredExtension returns the leaving date of the latest proposal, if it was for a longer stay and this computer has

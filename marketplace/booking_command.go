@@ -256,7 +256,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		if elsewhere != nil && elsewhere.State == StateConfirmed {
 			if old, _ := b.replaced(v); old != nil && old.ID == elsewhere.ID {
 				return nil, Errorf(Refused, "The booking that this one replaces is still confirmed from %s. End or shorten it first.",
-					old.Dates).Offering(v, old.waysToMove(b, now.Date())...)
+					old.Dates).Offering(v, old.waysToMove(v, b)...)
 			}
 			return nil, Errorf(Refused, "This guest already has a confirmed booking for another room from %s. "+
 				"Cancel one of the bookings.", elsewhere.WholeStay())

@@ -170,8 +170,9 @@ func (x *correcting) correctNights(_ *Room, b *Booking) error {
 
 // correctTerms proposes the booked dates and the rent. Where it can, it uses an ordinary change, which every version reads.
 func (x *correcting) correctTerms(r *Room, b *Booking) error {
-	dates := Range{cmp.Or(x.Dates.From, b.Dates.From), cmp.Or(x.Dates.To, b.Dates.To)}
-	change := ProposeChange{Booking: b.ID, Side: x.side, Dates: dates, Week: b.Week}
+	agreed, week := b.Agreed()
+	dates := Range{cmp.Or(x.Dates.From, agreed.From), cmp.Or(x.Dates.To, agreed.To)}
+	change := ProposeChange{Booking: b.ID, Side: x.side, Dates: dates, Week: week}
 	from := x.From
 	if from <= cmp.Or(b.ArrivedOn, dates.From) {
 		from = MinDate
@@ -180,7 +181,8 @@ func (x *correcting) correctTerms(r *Room, b *Booking) error {
 		return Errorf(Invalid, "Enter a night before the leaving date (%s).", end.Long()).On("from")
 	}
 	reprices := x.Week != 0 && !b.costs(x.Week, from)
-	if dates == b.Dates && !reprices {
+	moves := dates != agreed && dates != b.Dates
+	if !moves && !reprices {
 		return nil
 	}
 	if err := x.withdrawOwnProposal(b); err != nil {
@@ -189,7 +191,7 @@ func (x *correcting) correctTerms(r *Room, b *Booking) error {
 	if reprices && from == MinDate && dates.From > x.now.Date() && r.canChangeRent(b, x.Week) {
 		change.Week, reprices = x.Week, false
 	}
-	if change.Dates != b.Dates || change.Week != b.Week {
+	if moves || change.Week != week {
 		if err := x.propose(change.Decide(x.batch)); err != nil {
 			return err
 		}

@@ -27,7 +27,7 @@ func (g *Gap) ToBook(f *ArrivalFacts) Range {
 
 func (g *Gap) candidates(v View, a *Arrival) []Way {
 	if from, to := g.PlannedMove(v, a.ID); to != nil {
-		return from.waysToMove(to, DateOf(v.Now()))
+		return from.waysToMove(v, to)
 	}
 	if g.Cause == CauseArranged {
 		if ways := g.startLater(v, a); ways != nil {

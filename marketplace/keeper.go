@@ -134,7 +134,7 @@ type Turn struct {
 	HostLinked  bool       // one of them is connected with this computer now
 
 	HostOnly  bool // the host answers in person: see [AnswersInPerson]
-	Overtaken bool // the nights are confirmed for someone else
+	Overtaken bool // the nights are held or confirmed for someone else
 
 	Cover Way    `json:"-"` // see [Room.CoverWay]
 	Ask   string // who can record the host's answer, if the user is a lead who cannot
@@ -170,7 +170,7 @@ func (t Turn) Sentence(now Instant) string {
 		return "Waiting for " + t.Keeper.Label() + seen(now, t.Keeper.Seen, t.Keeper.Linked) + "."
 	case WaitsForHost:
 		if t.Overtaken {
-			return "This request cannot be accepted, because someone else has booked the room for some or all of these nights."
+			return "This request cannot be accepted, because someone else has booked or reserved the room for some or all of these nights."
 		}
 		host := t.HostName
 		if host == "" {
@@ -229,10 +229,8 @@ func (r *Room) WaitsFor(sys *System, b *Booking, now Instant) WaitsFor {
 	if _, due := b.releaseDue(); due {
 		return WaitsForKeeper
 	}
-	for _, c := range b.Changes {
-		if c.State == ChangeAgreed && b.Held.Nights() > 0 {
-			return WaitsForKeeper
-		}
+	if b.AwaitsCalendar() && b.Held.Nights() > 0 {
+		return WaitsForKeeper
 	}
 	return WaitsForNobody
 }

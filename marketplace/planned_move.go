@@ -1,6 +1,7 @@
 package marketplace
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/internal/fit"
@@ -47,17 +48,39 @@ func (g *Gap) PlannedMove(v View, arrival ID) (from, to *Booking) {
 	return nil, nil
 }
 
-// waysToMove never ends a booking while the guest still needs its nights.
-func (b *Booking) waysToMove(to *Booking, today Date) []Way {
+// waysToMove never ends a booking while the guest still needs its nights, or keeps it for weeks before they land.
+func (b *Booking) waysToMove(v View, to *Booking) []Way {
+	today, lands := DateOf(v.Now()), b.firstLanding(v)
 	confirm := Way{Label: "Confirm new booking", Do: ConfirmBooking{Booking: to.ID}}
 	switch {
 	case to.Dates.From <= max(b.Dates.From, today):
 		return []Way{{Label: "Record move", Do: MoveBooking{Booking: b.ID, To: to.ID}}}
 	case len(b.Guests()) > len(to.Guests()): // the others are staying
 		return []Way{confirm}
+	case lands.Date() >= to.Dates.From:
+		return []Way{{Label: "Cancel booking", Do: CancelBooking{Booking: b.ID, Side: SideGuest, Reason: ReasonPlansChanged}}}
 	}
 	shorten := ProposeChange{Booking: b.ID, Side: SideGuest, Dates: Range{b.Dates.From, to.Dates.From}}
-	return []Way{confirm, {Label: "Propose the leaving date", Do: shorten, Replaces: b.Dates}}
+	label := "Propose the leaving date"
+	if NightOf(lands) > b.Dates.From+1 { // one spare night may be on purpose
+		shorten.Dates.From, label = NightOf(lands), "Propose new dates"
+	}
+	return []Way{confirm, {Label: label, Do: shorten, Replaces: b.Dates}}
+}
+
+// firstLanding returns when the first of the guests lands. It is zero if they have moved in, or if that is not known.
+func (b *Booking) firstLanding(v View) (first Instant) {
+	if !b.ArrivedOn.IsZero() {
+		return 0
+	}
+	for _, guest := range b.Guests() {
+		a, err := v.Arrival(guest)
+		if err != nil {
+			return 0
+		}
+		first = min(cmp.Or(first, a.Facts.At), a.Facts.At)
+	}
+	return first
 }
 
 // TakeOverWay returns how the trust that a booking's guests have moved to can take it over.

@@ -107,6 +107,7 @@ type Task struct {
 	Why     string // the explanation, for a reader who asks for it
 	Overdue bool
 	Outing  bool   `json:"-"` // it also covers other people on the same outing
+	ForHost bool   `json:"-"` // the reader records a host's answer to a change
 	Quiet   Quiet  `json:",omitempty"`
 	ways    *[]Way // a pointer, so that tasks can be compared
 }

@@ -83,7 +83,7 @@ func (b *Booking) makeWay(v View, r *Room, request *BookingFacts) ([]Draft, erro
 			Offering(v, b.arrivalWay())
 	}
 	c := ProposeChange{Dates: Range{b.Dates.From, request.Dates.From}, Week: b.Week}
-	fact := &ChangeProposed{Booking: b.ID, Side: SideGuest, Dates: c.Dates, Week: cmp.Or(b.Corrected.plainWeek, b.Week), Deadline: request.Deadline}
+	fact := &ChangeProposed{Booking: b.ID, Side: SideGuest, Dates: c.Dates, Week: b.unchangedWeek(), Deadline: request.Deadline}
 	return []Draft{{Subject: r.ID, Fact: fact}}, c.check(v, r, b, InstantOf(v.Now()))
 }
 

@@ -452,7 +452,7 @@ func (c *bookChangeCmd) Run(e *env) error {
 	}
 	return c.act(e, func(s *sqlite.Store, id marketplace.ID) (marketplace.Command, error) {
 		d, err := s.BookingDetail(e.ctx, id)
-		dates := d.Dates
+		dates, _ := d.Fold.Agreed()
 		if c.Arrive != 0 {
 			dates.From = c.Arrive
 		}

@@ -290,7 +290,7 @@ func otherLines(x marketplace.Task) []string {
 	}
 	switch topic := today.KindOf(x.Kind).Topic; {
 	case len(x.Ways()) == 0 && !x.About.IsZero():
-		return answerLines(x.Kind, short(x.About)+known(x.Outing && x.Kind != marketplace.TaskSeePairing, " --all"))
+		return answerLines(x)
 	case topic == today.TopicPayments:
 		return []string{"View rent owed: " + words("owed --months")}
 	case topic == today.TopicRents:
@@ -318,12 +318,16 @@ func tasksOut(tasks []marketplace.Task) []taskOut {
 }
 
 // answerLines returns the commands for a task that the window deals with on the record's own page.
-func answerLines(kind marketplace.TaskKind, id string) []string {
+func answerLines(x marketplace.Task) []string {
+	kind, id := x.Kind, short(x.About)+known(x.Outing && x.Kind != marketplace.TaskSeePairing, " --all")
 	switch topic := today.KindOf(kind).Topic; {
 	case kind == marketplace.TaskAnswerRequest:
 		return []string{"Accept: " + words("book accept", id), "Decline: " + words("book decline", id, "--reason REASON")}
 	case kind == marketplace.TaskAnswerChange:
-		return []string{"Accept: " + words("book change", id, "--agree"), "Decline: " + words("book change", id, "--refuse")}
+		return []string{
+			"Accept: " + commandLine(marketplace.AnswerChange{Booking: x.About, Agree: true}),
+			"Decline: " + commandLine(marketplace.AnswerChange{Booking: x.About, ForHost: x.ForHost}),
+		}
 	case kind == marketplace.TaskAnswerPairing:
 		return []string{"Accept: " + words("pair accept", id), "Decline: " + words("pair decline", id)}
 	case kind == marketplace.TaskFinishPairing:

@@ -8,6 +8,7 @@ import (
 )
 
 func TestTasksToAnswerGiveTheirCommand(t *testing.T) {
-	expect.Equal(t, answerLines(marketplace.TaskAnswerRequest, "1a2b")[0], "Accept: settlectl book accept 1a2b")
-	expect.Equal(t, answerLines(marketplace.TaskConfirmBooking, "1a2b"), []string{"Confirm: settlectl book confirm 1a2b"})
+	id := marketplace.ID{0x1a, 0x2b}
+	expect.Equal(t, answerLines(marketplace.Task{Kind: marketplace.TaskAnswerRequest, About: id})[0], "Accept: settlectl book accept "+short(id))
+	expect.Equal(t, answerLines(marketplace.Task{Kind: marketplace.TaskConfirmBooking, About: id}), []string{"Confirm: settlectl book confirm " + short(id)})
 }

@@ -226,6 +226,62 @@ func TestAPlannedMoveIsNeverCalledAMistake(t *testing.T) {
 	p.equal(p.reads(p.lead, "is moving from")[0].Do, m.MoveBooking{Booking: p.booking, To: next})
 }
 
+func TestADelayedGuestDoesNotKeepAnEmptyRoom(t *testing.T) {
+	for _, nightsNeeded := range []m.Date{0, 2} {
+		p := newPlan(t)
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At = m.LandingOn(p.dates.From + 14) })
+		room, rest := live(t, p.founder, p.c, 1), m.Range{From: p.dates.From + 14 + nightsNeeded, To: p.dates.To + 14}
+		p.meet()
+		next := p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{p.guest}, Dates: rest, Instead: p.booking})
+		p.do(p.founder, m.AcceptBooking{Booking: next})
+		way := p.reads(p.lead, "is moving from")[0].Do
+		if nightsNeeded > 0 {
+			p.equal(way, m.ProposeChange{Booking: p.booking, Side: m.SideGuest, Dates: m.Range{From: rest.From - nightsNeeded, To: rest.From}})
+			continue
+		}
+		p.equal(way, m.CancelBooking{Booking: p.booking, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
+		p.reads(p.lead, "so cancel that booking")
+		p.do(p.lead, way)
+		p.do(p.lead, m.ConfirmBooking{Booking: next})
+	}
+}
+
+func TestTheNextChangeKeepsOneThatWaitsForTheCalendar(t *testing.T) {
+	for _, second := range []string{"dates", "rent", "corrected dates"} {
+		p := newPlan(t)
+		longer := m.Range{From: p.dates.From, To: p.dates.To + 7}
+		rent, dates := m.ProposeChange{Booking: p.booking, Week: 7000}, m.ProposeChange{Booking: p.booking, Dates: longer}
+		changes := map[string][2]m.Command{
+			"dates": {rent, dates}, "rent": {dates, rent}, "corrected dates": {rent, m.CorrectBooking{Booking: p.booking, Dates: longer}},
+		}[second]
+		agree := m.AnswerChange{Booking: p.booking, Agree: true}
+		p.do(p.host, changes[0])
+		do(t, p.lead, agree)
+		p.do(p.lead, changes[1])
+		p.do(p.host, agree)
+		expect.Equal(t, p.stay(p.lead).Dates, longer, second)
+		expect.Equal(t, p.stay(p.lead).Week, rent.Week, second)
+	}
+}
+
+func TestPastHelpIsConfirmedOnTheVolunteersComputer(t *testing.T) {
+	for _, mayAnswer := range []bool{true, false} {
+		k := newKeeping(t, m.RoleVolunteer)
+		guide := k.coordinator // at another trust
+		if mayAnswer {
+			guide = k.hana
+		}
+		tour := k.do(guide, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferTour, Capacity: 6}})
+		k.c.runOn(t, 4, k.everyone...)
+		late := k.do(k.lead, m.AskVolunteer{Offer: tour, Arrival: k.guest, At: m.InstantOf(k.c.now.AddDate(0, 0, -1))})
+		if !mayAnswer {
+			expect.Equal(t, k.hasTask(guide, m.TaskAnswerPairing), true)
+			k.do(guide, m.AcceptPairing{Pairing: late})
+		}
+		expect.Equal(t, k.hasTask(guide, m.TaskFinishPairing), true, mayAnswer)
+	}
+}
+
 // pack returns the guest's pack, and whether the lead is warned that it shows 2 rooms at once.
 func (p *plan) pack() (page string, twice bool) {
 	made := sure(arrivalpack.Read(p.t.Context(), p.lead, p.guest, p.c.now))
@@ -333,7 +389,12 @@ func TestNobodyWaitsForNightsThatSomeoneElseHas(t *testing.T) {
 		return p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{arrival(t, p.lead, p.c, "RXX")}, Dates: nights})
 	}
 	first, second := ask(), ask()
+	p.reads(p.host, "clash with another request")
+	longer := m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To + 8}}
+	expect.Contains(t, cautionsFor(t, p.lead, longer), "clash with another guest’s request")
 	p.do(p.host, m.AcceptBooking{Booking: first})
+	p.reads(p.lead, "cannot be accepted")
+	p.reads(p.host, "cannot be accepted")
 	p.do(p.lead, m.ConfirmBooking{Booking: first})
 	expect.Equal(t, p.reads(p.lead, "cannot be accepted")[0].Label, "Find another room")
 	expect.Equal(t, p.reads(p.host, "cannot be accepted")[0].Label, "Decline")

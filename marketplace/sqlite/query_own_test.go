@@ -159,7 +159,7 @@ func checkTasks(t *testing.T, w *markettest.World, s *sqlite.Store, me marketpla
 			guest := me.Roles.Has(marketplace.RoleLead|marketplace.RoleCoordinator) && b.Facts.GuestOrg == me.Org
 			state := b.StateAt(w.Instant())
 			taken := slices.ContainsFunc(r.Bookings, func(other *marketplace.Booking) bool {
-				return other.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && other.Held.Overlaps(b.Dates)
+				return other.State.In(marketplace.StateAccepted, marketplace.StateConfirmed, marketplace.StateArrived) && other.Held.Overlaps(b.Dates)
 			})
 			for kind, due := range map[marketplace.TaskKind]bool{
 				"request_overtaken":            (host || guest) && state == marketplace.StateRequested && taken,

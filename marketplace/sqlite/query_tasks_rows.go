@@ -18,10 +18,10 @@ func (a *asking) withAffairs(ctx context.Context, more ...any) []any {
 	return append([]any{list(a.affairs(ctx).People), list(a.affairs(ctx).Orgs)}, more...)
 }
 
-// overtaken is true if booking b is a request for nights that are confirmed for someone else. It stays open, in case they
+// overtaken is true if booking b is a request for nights that are held or confirmed for someone else. It stays open, in case they
 // cancel, but nobody should rely on it.
 const overtaken = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM booking z INDEXED BY booking_room WHERE z.room = b.room
-	AND z.starts < b.ends AND z.held_to > b.starts AND z.state IN ({booking: confirmed, arrived}) AND NOT EXISTS (
+	AND z.starts < b.ends AND z.held_to > b.starts AND z.state IN ({booking: accepted, confirmed, arrived}) AND NOT EXISTS (
 		SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival)), 0)`
 
 func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err error) {

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 )
@@ -114,7 +115,7 @@ func (r *reader) addOvertaken(b booking) {
 	r.addForBooking(b, taskOvertaken, b.Deadline, func(row marketplace.BookingRow) text {
 		t := text{
 			title:  fmt.Sprintf("The room request for %s cannot be accepted", row.Guest),
-			detail: fmt.Sprintf("Someone else has booked %s for some or all of the nights from %s.", row.RoomTitle, row.Dates),
+			detail: fmt.Sprintf("Someone else has booked or reserved %s for some or all of the nights from %s.", row.RoomTitle, row.Dates),
 		}
 		if !b.forGuest {
 			decline := marketplace.DeclineBooking{Booking: b.ID, Reason: marketplace.ReasonDatesNoLongerFree}
@@ -144,8 +145,21 @@ func (r *reader) requestText(b booking, row marketplace.BookingRow) text {
 	}
 	return text{
 		title:  fmt.Sprintf("%s would like to stay in %s from %s", row.Guest, room, row.Dates),
-		detail: sentences(which, r.whoPays(b.ID), by, standIn),
+		detail: sentences(which, r.whoPays(b.ID), by, standIn, r.rivalNote(b.ID)),
 	}
+}
+
+// rivalNote says if accepting a request would rule out another.
+func (r *reader) rivalNote(request marketplace.ID) string {
+	room, b := r.Booking(request)
+	if b == nil {
+		return ""
+	}
+	placement := marketplace.Placement{Room: room, Party: marketplace.Party{Arrivals: b.Guests()}, Nights: b.Dates, Now: r.now}
+	if placement.Check(fit.AskedByOthers) == 0 {
+		return ""
+	}
+	return "The dates clash with another request for this room."
 }
 
 // leadsNote is empty for a call's request, whose note Settle writes.
@@ -202,7 +216,7 @@ func (r *reader) findChanges(b booking) {
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
 				detail: fmt.Sprintf("%s is currently booked from %s at %s. Accept or decline the change by %s.",
 					row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
-				also: also,
+				also: also, forHost: c.By == marketplace.SideGuest && b.Host != r.me.Person,
 			}
 		})
 	}

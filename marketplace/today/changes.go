@@ -34,6 +34,7 @@ func (r *reader) awaitedChangeText(b booking, c taskrows.Change, row marketplace
 		title: fmt.Sprintf("%s %s to change the booking for %s", cmp.Or(row.HostName, "The host"), asked, row.Guest),
 		detail: sentences(warning, fmt.Sprintf("The proposal is for %s. %s is currently booked from %s at %s. Record the host’s answer by %s.",
 			proposed, row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline)),
+		forHost: true,
 	}, true
 }
 

@@ -79,7 +79,7 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 		t.ways = slices.DeleteFunc(t.ways, asksForRoom)
 	}
 	if from, to := g.PlannedMove(r.View(), arrival); to != nil {
-		t.title, t.detail = r.describeMove(&a, from, to)
+		t.title, t.detail = r.describeMove(&a, from, to, t.ways)
 	} else if len(t.ways) == 0 {
 		t.detail += " You cannot do this yourself. The recruitment leads who made the arrangement have also been asked to " +
 			"deal with it."
@@ -93,12 +93,14 @@ func (r *reader) gapText(arrival marketplace.ID, gaps []marketplace.Gap) text {
 	return t
 }
 
-func (r *reader) describeMove(a *marketplace.ArrivalRow, from, to *marketplace.Booking) (title, detail string) {
+func (r *reader) describeMove(a *marketplace.ArrivalRow, from, to *marketplace.Booking, ways []marketplace.Way) (title, detail string) {
 	old, next := quoted(r.BookingRow(from.ID).RoomTitle), quoted(r.BookingRow(to.ID).RoomTitle)
 	title = fmt.Sprintf("%s is moving from %s to %s on %s", a.Name, old, next, to.Dates.From.Long())
 	switch held := fmt.Sprintf("%s is still booked until %s. ", old, from.Dates.To.Long()); {
 	case !r.mayActFor(from.Facts.GuestOrg):
 		return title, held + r.askToEnd(from)
+	case firstWayIs[marketplace.CancelBooking](ways):
+		return title, held + "They do not arrive until " + a.At.Date().Long() + ", so cancel that booking."
 	case to.Dates.From <= max(from.Dates.From, r.today):
 		return title, held + "Record the move so that the room is no longer held for them."
 	default:

@@ -271,6 +271,7 @@ type text struct {
 	ways                []marketplace.Way
 	answers             []marketplace.Way // further ways, for the request that it covers
 	saysWhen            bool              // the title says when the person arrives
+	forHost             bool              // see [marketplace.Task.ForHost]
 }
 
 // add records a task whose wording needs lookups.
@@ -302,7 +303,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
-			Why: w.why, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
+			Why: w.why, ForHost: w.forHost, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
 		}
 		all[i].MendedBy(w.ways)
 	}

@@ -206,6 +206,16 @@ func TestALeadsAnswerForTheHostSaysWhoseItIs(t *testing.T) {
 	uitest.Wants(t, d.Dialogs[0].Content, "recorded as the host’s answer")
 }
 
+func TestAProposalStartsFromAChangeThatWaitsForTheCalendar(t *testing.T) {
+	f := confirmed(marketplace.SideGuest, december.From)
+	agreed := marketplace.ChangeProposed{Dates: marketplace.Range{From: december.From, To: december.To + 3}, Week: 7000}
+	f.detail.Fold.Changes = []marketplace.BookingChange{{Facts: agreed, State: marketplace.ChangeAgreed}}
+	d, _ := open(t, f)
+	uitest.Press(t, d, "Change or extend")
+	say(t, d, "Save change")
+	expect.Equal[any](t, last(t, d), marketplace.CorrectBooking{Booking: id(9), Dates: marketplace.Range{To: agreed.Dates.To}})
+}
+
 func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	f := confirmed(marketplace.SideHost, december.From)
 	propose := func(side marketplace.Side) {

@@ -66,7 +66,8 @@ func (s *screen) slips() (all []slip) {
 func (f *correctionForm) nightsField() (*xwidget.Field, func(*marketplace.CorrectBooking, bool) bool) {
 	input := xwidget.NewDateRangeField(nil)
 	input.SetNow(f.desk.Now)
-	input.SetValue(cmp.Or(f.b.ArrivedOn, f.b.Dates.From).Time(), cmp.Or(f.b.LeftOn, f.b.Dates.To).Time())
+	agreed, _ := f.b.Fold.Agreed()
+	input.SetValue(cmp.Or(f.b.ArrivedOn, agreed.From).Time(), cmp.Or(f.b.LeftOn, agreed.To).Time())
 	input.OnRange = func(time.Time, time.Time) { f.preview() }
 	nights := xwidget.NewField("Nights", "", input)
 	return nights, func(c *marketplace.CorrectBooking, mark bool) bool {
@@ -92,7 +93,8 @@ func (f *correctionForm) dates() slipPart {
 				c.Reason = &reason
 			}
 			ready := fill(c, mark)
-			if f.b.ArrivedOn.IsZero() && c.Dates.From == f.b.Dates.From { // or it would overwrite an arrival that this dialog records
+			agreed, _ := f.b.Fold.Agreed()
+			if f.b.ArrivedOn.IsZero() && c.Dates.From == agreed.From { // or it would overwrite an arrival that this dialog records
 				c.Dates.From = 0
 			}
 			return ready
@@ -109,7 +111,8 @@ func (f *correctionForm) newRent() slipPart {
 
 func (f *correctionForm) rentQuestions(label string, notBefore marketplace.Date) slipPart {
 	amount, day := xwidget.NewMoneyField("a week"), xwidget.NewDateField(nil)
-	amount.SetPence(int64(f.b.Week))
+	_, week := f.b.Fold.Agreed()
+	amount.SetPence(int64(week))
 	day.Now = f.desk.Now
 	day.Min, day.Max = cmp.Or(f.b.ArrivedOn, f.b.Dates.From).Time(), (cmp.Or(f.b.LeftOn, f.b.Dates.To) - 1).Time()
 	day.SetValue(max(ui.DateOf(day.Min), notBefore).Time())

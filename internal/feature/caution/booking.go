@@ -124,6 +124,12 @@ func (c *checker) answering(answer marketplace.AnswerChange) error {
 func (c *checker) newDates(r *marketplace.Room, b *marketplace.Booking, dates marketplace.Range) error {
 	booked := marketplace.BookingDetail{BookingRow: marketplace.BookingRow{Dates: b.Dates}, CheckedUntil: r.CheckedUntil}
 	c.add(Read, booked.ExtensionWarning(dates, c.today()))
+	for _, added := range dates.Without(b.Dates) {
+		placement := marketplace.Placement{Room: r, Party: marketplace.Party{Arrivals: b.Guests()}, Nights: added, Now: c.now()}
+		if placement.Check(fit.AskedByOthers) != 0 {
+			c.add(Read, "The extra nights clash with another guest’s request for this room, which is waiting for an answer.")
+		}
+	}
 	if _, leads := r.Sides(c.System(), b, c.Actor(), c.today()); !leads {
 		return nil
 	}

@@ -124,7 +124,7 @@ type Booking struct {
 	NewsAt              marketplace.Instant
 	PendingAt           marketplace.Instant // see [marketplace.Booking.PendingDates]
 	Held, InCall        bool
-	Overtaken           bool // it asks for nights that are confirmed for someone else
+	Overtaken           bool // it asks for nights that are held or confirmed for someone else
 	Disputed            bool // see [marketplace.Booking.Dispute]
 	GuestClosed         bool // someone who is staying has a closed record
 	Suspended, HostLeft bool

@@ -37,7 +37,7 @@ func (s *screen) askForPaper() {
 		muted("The board paper covers every organisation in your system. "+
 			"Its safety figures only cover your own trust, unless you are a coordinator. "+
 			"Small numbers are hidden, but comparing papers whose dates overlap can reveal them. "+
-			"If it mentions an incident, keep it to a private meeting. A host could work out who was reported. "+
+			"If the paper mentions an incident, keep it to a private meeting. A host could work out who was reported. "+
 			"Before you share the paper, check it against earlier ones and read the evidence and pledges."),
 		xwidget.NewField("Format", "", format), xwidget.NewField("Period", "The paper covers whole months, up to the end "+
 			"of last month.", dates))

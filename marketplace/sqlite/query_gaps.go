@@ -5,6 +5,7 @@ import (
 	"context"
 	"slices"
 
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/safety"
@@ -12,21 +13,18 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// lacksBed selects arrivals with no bed at all, or with missing nights that need attention by now. Its argument is the
-// time, four times.
+// lacksBed is [roster.WithoutBed] for stored gaps. Its arguments are the time, four times, and the end of [roster.Soon].
 const lacksBed = `EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.kind = {gap: bed} AND g.holds <= ? AND g.held > ?
-	AND (g.every = 1 OR g.shows <= ? AND g.shown > ?))`
+	AND (g.every = 1 OR g.shown > ? AND (g.shows <= ? OR g.starts < ?)))`
 
 // withoutBed is lacksBed for the plans as the user knows them.
 func (a *asking) withoutBed(ctx context.Context, w *where) error {
 	plans, err := a.recheckAll(ctx)
 	bedless := planRows(plans, func(p *recheckedPlan) bool {
-		return slices.ContainsFunc(a.gapsForLeads(p.arrival.Facts.Org, p.gaps), func(g marketplace.Gap) bool {
-			return g.Kind == marketplace.GapBed && g.Holds.Has(a.now) && (g.All || g.Shows.Has(a.now))
-		})
+		return roster.WithoutBed(a.gapsForLeads(p.arrival.Facts.Org, p.gaps), a.now)
 	})
 	w.and("iif(a.arrival IN (SELECT value FROM json_each(?)), a.arrival IN (SELECT value FROM json_each(?)), "+lacksBed+")",
-		planRows(plans, nil), bedless, a.now, a.now, a.now, a.now)
+		planRows(plans, nil), bedless, a.now, a.now, a.now, a.now, roster.Soon(a.today).To)
 	return err
 }
 

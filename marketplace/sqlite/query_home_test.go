@@ -31,7 +31,10 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 	}
 	due, unhelped := listed(roster.Due, ""), sure(s.WaitingForHelp(t.Context(), waiting.Filter{})).People
 	for _, p := range slices.Concat(due, listed(roster.Landing, "")) {
-		expect.Equal(t, p.Ready[m.WantBed].State == m.ProvisionMissing, !p.BedFrom.IsZero(), "the Bed column", p.Ready[m.WantBed])
+		bed := p.Ready[m.WantBed]
+		if bed.State != m.ProvisionToCheck { // which may be about the dates of a missing bed, or about one that they have
+			expect.Equal(t, bed.State == m.ProvisionMissing, !p.BedFrom.IsZero(), "the Bed column", bed)
+		}
 		lacksHelp := slices.ContainsFunc(p.Missing(), func(w m.Want) bool { return w == m.WantPickup || w == m.WantBuddy || w == m.WantHelp })
 		i := slices.IndexFunc(unhelped, func(x waiting.Person) bool { return x.Arrival == p.Arrival })
 		emailed := i >= 0 && len(unhelped[i].Messages) > 0
@@ -40,7 +43,39 @@ func checkHomeCounts(t *testing.T, s *sqlite.Store) roster.Home {
 	for _, p := range listed(roster.NoBed, "") {
 		expect.Equal(t, slices.Contains(roster.IDs(due), p.Arrival), true, "Arrivals starts with everyone who has no bed")
 	}
+	checkWithoutBed(t, s, listed(roster.NoBed, ""))
 	return h
+}
+
+// checkWithoutBed checks that settlectl lists everyone whom Home counts.
+func checkWithoutBed(t *testing.T, s *sqlite.Store, counted []*roster.Person) {
+	t.Helper()
+	rows := sure(s.Arrivals(t.Context(), m.ArrivalFilter{WithoutBed: true, Closed: true}))
+	for _, p := range counted {
+		isListed := slices.ContainsFunc(rows, func(r m.ArrivalRow) bool { return r.Arrival == p.Arrival })
+		expect.Equal(t, isListed, true, "without a bed from", p.BedFrom)
+	}
+}
+
+func TestSomeoneWhoIsPartlyBookedHasNoBed(t *testing.T) {
+	for name, c := range map[string]struct{ booked, missing m.Range }{
+		"the booking starts late":     {m.Range{From: 4, To: 14}, m.Range{To: 4}},
+		"the booking ends in 4 weeks": {m.Range{To: 18}, m.Range{From: 18, To: 28}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPlan(t)
+			lands := p.dates.From
+			p.guest = arrival(t, p.lead, p.c, "RXX")
+			p.dates = m.Range{From: lands + c.booked.From, To: lands + c.booked.To}
+			room := live(t, p.host, p.c, 1)
+			p.meet()
+			p.book(p.host, room)
+			p.c.set(lands - 10)
+			expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, 1)
+			guest := sure(p.lead.Roster(t.Context(), roster.Filter{Group: roster.NoBed, First: 1})).People[0]
+			expect.Equal(t, guest.NightsToBook(lands-10), m.Range{From: lands + c.missing.From, To: lands + c.missing.To})
+		})
+	}
 }
 
 func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {

@@ -61,7 +61,8 @@ func (q *rosterQuery) choose(ctx context.Context) (all roster.List, err error) {
 // narrow notes who needs a bed, and applies the filters for beds and closed records.
 func (q *rosterQuery) narrow(people []*roster.Person, withClosed bool) (kept []*roster.Person, closed int) {
 	for _, p := range people {
-		p.BedFrom = q.bedless[p.Arrival].from
+		need := q.bedless[p.Arrival]
+		p.BedFrom, p.BedUntil = need.from, need.until
 		switch {
 		case q.filter.WithoutBed && p.BedFrom.IsZero():
 		case p.Closed && !withClosed:

@@ -30,6 +30,9 @@ func (q *rosterQuery) complete(ctx context.Context, people []*roster.Person) err
 	if f.Group == roster.Due && f.Sort == "" {
 		roster.BedsFirst(people, q.today)
 	}
+	if f.Group == roster.NoBed && f.Sort == "" {
+		slices.SortStableFunc(people, func(a, b *roster.Person) int { return cmp.Compare(a.BedFrom, b.BedFrom) })
+	}
 	roster.Sort(people, f.Sort, f.Descending)
 	var wanted []*roster.Person
 	isWanted := idSet(slices.Concat(f.InView, f.Selected))

@@ -51,8 +51,8 @@ func (a *asking) stayingPast(day marketplace.Date) (w where) {
 }
 
 type bedNeed struct {
-	org  string
-	from marketplace.Date
+	org         string
+	from, until marketplace.Date // see [roster.Person]
 }
 
 // bedsNeeded returns everyone, at any trust, who needs a bed before a date, and some who need one later. It is quicker
@@ -68,8 +68,11 @@ func (a *asking) bedsNeeded(ctx context.Context, end marketplace.Date, known []t
 	}
 	all := map[marketplace.ID]bedNeed{}
 	decide := func(id marketplace.ID, org string, gaps []marketplace.Gap) {
-		if from := roster.BedNeeded(gaps, requested[id], a.now); !from.IsZero() {
-			all[id] = bedNeed{org, from}
+		switch gap := roster.BedNeeded(gaps, requested[id], a.now); {
+		case gap.All:
+			all[id] = bedNeed{org: org, from: gap.Nights.From}
+		case gap.Kind != 0:
+			all[id] = bedNeed{org, gap.Nights.From, gap.Nights.To}
 		}
 	}
 	for _, p := range plans {

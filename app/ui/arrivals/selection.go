@@ -1,7 +1,6 @@
 package arrivals
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -166,11 +165,7 @@ func (s *screen) loadMore() {
 
 // findRoom returns the search for someone's room: their remaining nights, near their work.
 func findRoom(p *roster.Person, day marketplace.Date) ui.Route {
-	gap := marketplace.Gap{Nights: marketplace.NightsToSearch(p.Lands, cmp.Or(p.Nights, marketplace.UsualNights))}
-	if p.BedFrom > p.Lands.Date() {
-		gap.Nights = marketplace.Range{From: p.BedFrom, To: max(gap.Nights.To, p.BedFrom+1)}
-	}
-	nights := gap.Ahead(day)
+	nights := p.NightsToBook(day)
 	return ui.To(ui.PageFind).SetID("arrival", p.Arrival).Set("arrive", nights.From.String()).Set("leave", nights.To.String()).Set("near", p.Site)
 }
 

@@ -1,6 +1,8 @@
 package roster
 
 import (
+	"slices"
+
 	"settle.example/settle/marketplace"
 )
 
@@ -9,22 +11,41 @@ func Soon(day marketplace.Date) marketplace.Range {
 	return marketplace.Range{From: day, To: day + marketplace.PlannedAhead + 1}
 }
 
-// BedNeeded returns the first night from today for which someone has no bed and no host is being asked, or zero. When they
-// landed does not matter. It agrees with the bed of [marketplace.Journey.Readiness], but needs no journey.
-func BedNeeded(gaps []marketplace.Gap, requested []marketplace.Range, now marketplace.Instant) marketplace.Date {
+// isUnhoused reports whether a gap is nights without a bed that still matter. Why there is no bed makes no difference.
+func isUnhoused(g marketplace.Gap, now marketplace.Instant) bool {
+	return g.Kind == marketplace.GapBed && g.Holds.Has(now) && now < g.Shows.Until
+}
+
+// BedNeeded returns the first gap for which no host is being asked, from today. Its Kind is zero if there is none.
+func BedNeeded(gaps []marketplace.Gap, requested []marketplace.Range, now marketplace.Instant) marketplace.Gap {
 	day := now.Date()
 	for _, g := range gaps {
-		if g.Kind != marketplace.GapBed || !g.Holds.Has(now) || now >= g.Shows.Until {
+		if !isUnhoused(g, now) {
 			continue
 		}
-		rest, open := g.Unrequested(requested, day)
-		if !open {
-			continue
+		if rest, open := g.Unrequested(requested, day); open {
+			rest.Nights = rest.Ahead(day)
+			return rest
 		}
-		if rest.Provided().State != marketplace.ProvisionMissing { // their dates need checking instead
-			return 0
-		}
-		return max(rest.Nights.From, day)
 	}
-	return 0
+	return marketplace.Gap{}
+}
+
+// WithoutBed decides [marketplace.ArrivalFilter.WithoutBed]. That is everyone in [NoBed], whether or not a host is being
+// asked. At other dates, it is anyone who has lost a bed or has none at all.
+func WithoutBed(gaps []marketplace.Gap, now marketplace.Instant) bool {
+	return slices.ContainsFunc(gaps, func(g marketplace.Gap) bool {
+		noneAtAll := g.Kind == marketplace.GapBed && g.All && g.Holds.Has(now)
+		isDue := g.Nights.From < Soon(now.Date()).To || g.Shows.Has(now)
+		return noneAtAll || isDue && isUnhoused(g, now)
+	})
+}
+
+// NightsToBook returns the nights for which to find the person a room.
+func (p *Person) NightsToBook(day marketplace.Date) marketplace.Range {
+	if !p.BedUntil.IsZero() {
+		return marketplace.Range{From: p.BedFrom, To: p.BedUntil}
+	}
+	whole := marketplace.Gap{Nights: marketplace.NightsToSearch(p.Lands, p.Nights)}
+	return whole.Ahead(day)
 }

@@ -22,10 +22,12 @@ func TestWhenABedIsNeeded(t *testing.T) {
 		"the nights are over":       {shows: m.Span{Until: now}},
 		"a host is being asked":     {shows: present, requested: []m.Range{{From: day, To: day + 20}}},
 		"for the first nights only": {shows: present, requested: []m.Range{{From: day, To: day + 5}}, want: day + 5},
-		"did not arrive":            {shows: present, cause: m.CauseNotCome},
+		"did not arrive":            {shows: present, cause: m.CauseNotCome, want: day},
+		"the dates need checking":   {shows: present, cause: m.CauseMoved, want: day},
 	} {
 		gap := m.Gap{Kind: m.GapBed, Cause: c.cause, Nights: m.Range{From: day - 100, To: day + 20}, Holds: present, Shows: c.shows}
-		expect.Equal(t, roster.BedNeeded([]m.Gap{gap}, c.requested, now), c.want, name)
+		expect.Equal(t, roster.BedNeeded([]m.Gap{gap}, c.requested, now).Nights.From, c.want, name)
+		expect.Equal(t, roster.WithoutBed([]m.Gap{gap}, now), c.shows == present, name)
 	}
 }
 

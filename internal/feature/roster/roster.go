@@ -25,7 +25,7 @@ const (
 	ThisWeek Group = "week"     // see [marketplace.ArrivalFilter.Within7]
 	Arriving Group = "arriving" // those who land on the days of [Soon]
 	Staying  Group = "staying"  // each guest once, whether they share a booking or have 2
-	NoBed    Group = "nobed"    // see [BedNeeded], up to the end of [Soon]
+	NoBed    Group = "nobed"    // see [BedNeeded], up to the end of [Soon]; the soonest first
 )
 
 // Supported is the Filter.Org of the people whom the user supports. Anyone but a coordinator only gets those.
@@ -64,7 +64,8 @@ type List struct {
 // who is selected alone.
 type Person struct {
 	today.Person
-	BedFrom marketplace.Date // see [BedNeeded]; zero if they need none
+	BedFrom  marketplace.Date // see [BedNeeded]; zero if they need none
+	BedUntil marketplace.Date // the end of those nights; zero if they are the whole stay
 
 	Complete, Closed bool
 	StaffGroup, Site string

@@ -173,14 +173,15 @@ func (s *screen) show(got figures) {
 	notes := append(report.SavingNotes(got.total, true), marketplace.NotedLaterWords(got.total.NotedLater, s.f.To))
 	about := xwidget.NewText(xwidget.Muted, strings.TrimSpace(strings.Join(notes, " ")))
 	about.Hidden = about.Content == ""
-	page := xwidget.VBox(look.PageGap, s.tiles.root, xwidget.NewTitledCard("By month", s.chart), about)
+	page := xwidget.VBox(look.PageGap, about)
 	if len(got.rows) > 0 {
 		page.Add(s.table.root)
 	}
-	s.put(page)
+	s.put(page, s.tiles.root, xwidget.NewTitledCard("By month", s.chart))
 }
 
-func (s *screen) put(o fyne.CanvasObject) {
+// put shows o under any warnings about the figures. The objects in top come before those warnings.
+func (s *screen) put(o fyne.CanvasObject, top ...fyne.CanvasObject) {
 	warn := func(words, action string, record func()) {
 		if words == "" || s.showsHelp() {
 			return
@@ -193,7 +194,7 @@ func (s *screen) put(o fyne.CanvasObject) {
 	}
 	warn(s.got.caveats.Assumed(s.exact()), "Record departures", func() { plannedform.Open(s.desk, s.data, asplanned.Departure) })
 	warn(s.uncounted(), "Record arrivals", func() { plannedform.OpenUncounted(s.desk, s.data, s.f) })
-	s.body.Objects = []fyne.CanvasObject{o}
+	s.body.Objects = []fyne.CanvasObject{xwidget.VBox(look.PageGap, append(top, o)...)}
 	s.body.Refresh()
 }
 

@@ -23,6 +23,7 @@ import (
 	"settle.example/settle/internal/feature/phonecall"
 	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/internal/feature/support"
@@ -100,6 +101,7 @@ var (
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}
 	_ shortage.Source           = data{}
+	_ roomsearch.Source         = data{}
 	_ roster.Counter            = data{}
 	_ roster.Source             = data{}
 	_ safety.Source             = data{}

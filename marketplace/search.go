@@ -32,6 +32,8 @@ type RoomSearch struct {
 	Suggest bool
 	// Workplace is the code of the site to give journeys to, if the search is not For anyone.
 	Workplace string
+	// ShortNotice adds, after the others, the rooms that only fail on their host's notice period.
+	ShortNotice bool
 }
 
 // RoomHit is a room that a search found.
@@ -63,6 +65,9 @@ type RoomHit struct {
 	Findings   fit.Findings // see [Placement.Check]
 	Trip       commute.Trip
 	Household  household.Notes
+
+	NoticeDays  int  // that the host asks for
+	LeadAnswers bool // the reader answers for the host, and so can book the room instead of only requesting it
 
 	Warning string // in a search for a guest, the open incidents and unhappy answers about its host that the reader may know of
 }

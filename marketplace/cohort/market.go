@@ -41,6 +41,7 @@ type Room struct {
 	*marketplace.Room
 	Title     string
 	Free      []marketplace.Range
+	Empty     []marketplace.Range // what Free would be without a notice period, if the host has one
 	Household household.Notes
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool

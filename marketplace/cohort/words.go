@@ -268,7 +268,7 @@ func (l *layout) whyNone(i int) string {
 		wrongLength: "No host accepts a stay of " + plural.Of(p.nights.Nights(), "night"),
 		notFree:     "No room is available for their dates",
 		noObstacle:  neededByOthers(rooms[last], "available room"),
-	}[last] + l.awaitingApproval(p) + l.ifDormant(p) + l.ifWomen(i)
+	}[last] + l.awaitingApproval(p) + l.ifDormant(p) + l.ifShortNotice(p) + l.ifWomen(i)
 	var sought []string
 	if p.heads() > 1 {
 		sought = append(sought, fmt.Sprintf("for %d people", p.heads()))
@@ -306,6 +306,26 @@ func (l *layout) awaitingApproval(p *party) string {
 		return ""
 	}
 	return ". Approving hosts on the People page would add " + plural.Of(rooms, "suitable room")
+}
+
+// ifShortNotice returns a sentence to append, if some rooms only fail on their hosts' notice periods.
+func (l *layout) ifShortNotice(p *party) string {
+	rooms, ahead := 0, int(p.nights.From-l.Now.Date())
+	for i, km := range l.km[p.people[0].Work] {
+		if l.Rooms[i].Facts.NoticeDays <= ahead {
+			continue
+		}
+		waived := l.Rooms[i]
+		waived.Free = waived.Empty
+		if l.obstacle(p, &waived, km) == noObstacle {
+			rooms++
+		}
+	}
+	if rooms == 0 {
+		return ""
+	}
+	return ". " + plural.Count(rooms, "suitable room is empty, but its host asks", "suitable rooms are empty, but their hosts ask") +
+		" for more notice. Use “Find a room” to choose a host to phone"
 }
 
 func neededByOthers(rooms int, noun string) string {

@@ -172,6 +172,11 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if len(room.Free) == 0 || clearance.Barred() {
 			continue
 		}
+		if r.Facts.NoticeDays > 0 {
+			atOnce := *r
+			atOnce.Facts.NoticeDays = 0
+			room.Empty = atOnce.Vacancies(a.sys, a.now)
+		}
 		if err := a.fillMarketWords(ctx, &room); err != nil {
 			return err
 		}

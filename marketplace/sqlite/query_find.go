@@ -55,6 +55,10 @@ func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) (
 	if err != nil {
 		return nil, err
 	}
+	return f.results(ctx)
+}
+
+func (f *finder) results(ctx context.Context) ([]marketplace.RoomHit, error) {
 	if err := f.readBackground(ctx); err != nil {
 		return nil, err
 	}
@@ -62,15 +66,38 @@ func (a *asking) findRooms(ctx context.Context, search marketplace.RoomSearch) (
 		return nil, err
 	}
 	wanted := f.limit
-	if search.Suggest {
+	if f.search.Suggest {
 		f.limit = max(wanted, suggestFrom)
 	}
 	f.hits = make([]marketplace.RoomHit, 0, f.limit)
 	if err := f.find(ctx); err != nil {
 		return nil, err
 	}
-	f.rank()
+	f.rank(f.hits)
+	if f.search.ShortNotice && len(f.hits) < wanted {
+		if err := f.addShortNotice(ctx); err != nil {
+			return nil, err
+		}
+	}
 	return f.hits[:min(len(f.hits), wanted)], nil
+}
+
+// addShortNotice is a second search, so that its rooms never displace one that can be requested.
+func (f *finder) addShortNotice(ctx context.Context) error {
+	if f.search.Dates.From < f.today { // or there are no dates
+		return nil
+	}
+	inTime := len(f.hits)
+	f.args[noticeArg] = math.MaxInt32
+	if err := f.find(ctx); err != nil {
+		return err
+	}
+	added := f.hits[inTime:]
+	for i := range added {
+		added[i].Findings |= fit.TooSoon
+	}
+	f.rank(added)
+	return nil
 }
 
 type finder struct {
@@ -84,10 +111,11 @@ type finder struct {
 	countOnly bool // no hits are loaded
 	found     int
 	hits      []marketplace.RoomHit
+	checked   map[int64]fit.Findings // the candidates so far, and whether their home is full
 }
 
-// guestsArg is where a finder's args have the number of guests.
-const guestsArg = 2
+// Where a finder's args have the number of guests, and the days until the first night.
+const guestsArg, noticeArg = 2, 8
 
 // spotMatches are the conditions on a row of spot, with the arguments ?2 to ?15 that newFinder gives. Those that need
 // another table come last.
@@ -110,7 +138,7 @@ func newFinder(ctx context.Context, a *asking, search marketplace.RoomSearch) (*
 	if search.Near && (math.Abs(search.Lat) > 90 || math.Abs(search.Lon) > 180 || search.Lat != search.Lat || search.Lon != search.Lon) {
 		return nil, marketplace.Errorf(marketplace.Invalid, "Settle cannot find that place on the map. Choose another place.").On("near")
 	}
-	f := &finder{asking: a, search: search, limit: search.Limit}
+	f := &finder{asking: a, search: search, limit: search.Limit, checked: map[int64]fit.Findings{}}
 	f.party.People = search.Guests
 	if f.limit <= 0 {
 		f.limit = findLimit
@@ -336,7 +364,14 @@ func (f *finder) take(ctx context.Context, batch []candidate) error {
 		if err != nil {
 			return err
 		}
-		open := slices.DeleteFunc(slices.Clone(batch[:n]), func(c candidate) bool { return full[c.room] || stopped[c.room] })
+		var open []candidate
+		for _, c := range batch[:n] {
+			_, seen := f.checked[c.room]
+			f.checked[c.room] = fit.HomeFull.If(full[c.room])
+			if !seen && !full[c.room] && !stopped[c.room] {
+				open = append(open, c)
+			}
+		}
 		if f.countOnly {
 			f.found += len(open)
 		} else if err := f.addHits(ctx, open); err != nil {

@@ -36,10 +36,11 @@ var (
 
 // background is what a search needs, besides a room's row, to check a placement.
 type background struct {
-	party   marketplace.Party
-	away    map[marketplace.ID]marketplace.Date
-	avoided map[marketplace.ID][]marketplace.ID
-	history map[marketplace.ID]bool // the rooms whose bookings matter, which are folded
+	party    marketplace.Party
+	guestOrg string // empty without a guest
+	away     map[marketplace.ID]marketplace.Date
+	avoided  map[marketplace.ID][]marketplace.ID
+	history  map[marketplace.ID]bool // the rooms whose bookings matter, which are folded
 }
 
 // readBackground reads nothing for someone who may not see stays, or the results would show where a guest has been.
@@ -54,6 +55,9 @@ func (f *finder) readBackground(ctx context.Context) (err error) {
 	var rooms, requested, declined []marketplace.ID
 	if len(f.search.For) > 0 {
 		if f.party, err = marketplace.ReadParty(v, f.search.For); err != nil {
+			return err
+		}
+		if _, err = one(ctx, f, "SELECT org FROM arrival WHERE arrival = "+numberOf, []any{f.search.For[0]}, &f.guestOrg); err != nil {
 			return err
 		}
 		if f.avoided, err = (safety.Guards{}).Avoided(v); err != nil {
@@ -95,14 +99,14 @@ func (f *finder) readWorkplaces(ctx context.Context) error {
 }
 
 // rank reorders the nearest rooms, because stated minutes count for more than straight lines.
-func (f *finder) rank() {
-	if f.search.Near && slices.ContainsFunc(f.hits, func(h marketplace.RoomHit) bool { return h.Trip.By != "" }) {
-		slices.SortStableFunc(f.hits, func(x, y marketplace.RoomHit) int {
+func (f *finder) rank(hits []marketplace.RoomHit) {
+	if f.search.Near && slices.ContainsFunc(hits, func(h marketplace.RoomHit) bool { return h.Trip.By != "" }) {
+		slices.SortStableFunc(hits, func(x, y marketplace.RoomHit) int {
 			return cmp.Compare(x.Trip.Effort(x.DistanceKM), y.Trip.Effort(y.DistanceKM))
 		})
 	}
 	if f.search.Suggest {
-		slices.SortStableFunc(f.hits, func(x, y marketplace.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
+		slices.SortStableFunc(hits, func(x, y marketplace.RoomHit) int { return x.Findings.Doubt() - y.Findings.Doubt() })
 	}
 }
 
@@ -116,7 +120,7 @@ func (a *asking) householdOf(host marketplace.ID, text string, has marketplace.F
 }
 
 const findHits = `SELECT r.id, r.outcode, r.area, r.included, r.week, r.features, r.bathroom, r.bed, r.supply, r.host_org, ifnull(r.host, r.owner), r.pending, r.photo,
-	r.home, r.min_nights, r.max_nights, t.value, max(r.guests, 1), r.commutes,
+	r.home, r.min_nights, r.max_nights, r.notice_days, t.value, max(r.guests, 1), r.commutes,
 	(SELECT value FROM text WHERE entry = r.household_entry AND field = {field: household}),
 	(SELECT count(*) FROM booking b WHERE b.room = r.room AND b.starts < ?3 AND b.ends > ?4 AND b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?2) AND b.lead <> ?5)
 	FROM json_each(?1) j CROSS JOIN room r ON r.room = j.value LEFT JOIN text t ON t.entry = r.text_entry AND t.field = {field: title}
@@ -137,7 +141,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		var in marketplace.Included
 		var stated, notes string
 		err := scan(&h.Room, &h.Outcode, &h.Area, &in, &h.Week, &h.Features, &h.Bathroom, &h.Bed, &h.Supply, &h.HostOrg, &host, &h.Pending, &h.Photo,
-			&home, &h.MinNights, &h.MaxNights, &h.Title, &h.Sleeps, &stated, &notes, &h.Asked)
+			&home, &h.MinNights, &h.MaxNights, &h.NoticeDays, &h.Title, &h.Sleeps, &stated, &notes, &h.Asked)
 		if err == nil && stated != "" {
 			err = json.Unmarshal([]byte(stated), &commutes[len(hits)])
 		}
@@ -146,6 +150,7 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		policy := f.capToday()
 		h.CapWeek, h.AvgWeek = policy.LimitWith(h.Area, in)
 		h.NotCapped = policy.Exempts(&marketplace.RoomFacts{Supply: h.Supply, Host: host})
+		h.LeadAnswers = f.leadAnswers(&marketplace.RoomFacts{Supply: h.Supply, Host: host, HostOrg: h.HostOrg})
 		hits = append(hits, h)
 		places = append(places, safetyrows.Room{ID: h.Room, Home: home, Host: host, Outcode: h.Outcode, Supply: h.Supply})
 		return err
@@ -160,6 +165,17 @@ func (f *finder) addHits(ctx context.Context, batch []candidate) error {
 		f.hits, f.found = append(f.hits, *h), f.found+1
 	}
 	return err
+}
+
+// leadAnswers is true for the guest's trust's own rooms, and for the reader's hosts who do not use Settle.
+func (f *finder) leadAnswers(room *marketplace.RoomFacts) bool {
+	if !f.actsFor(room.HostOrg) {
+		return false
+	}
+	if room.OfOrganisation() {
+		return room.BelongsTo(cmp.Or(f.guestOrg, f.me.Org))
+	}
+	return !f.sys.Reachable(room.Host)
 }
 
 // check adds the findings to a room that can be requested.

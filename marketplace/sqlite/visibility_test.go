@@ -114,6 +114,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"Photo":        {{marketplace.BlobID{}}},
 		"Referenced":   {{w.booking.String()[:10]}},
 		"Requests":     {{[]marketplace.ID{w.booking}}},
+		"RoomChoice":   {{marketplace.RoomSearch{Dates: year}}},
 		"RoomDetail":   {{w.room}, {w.draft}, {w.paused}},
 		"Rooms":        {{marketplace.RoomFilter{}}, {marketplace.RoomFilter{Text: "Attic"}}},
 		"Starters":     {{[]marketplace.ID{w.arrival}}},

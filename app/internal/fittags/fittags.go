@@ -4,12 +4,15 @@ package fittags
 import (
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace"
 )
 
 var labels = map[fit.Findings]string{
+	fit.TooSoon:          "Short notice: phone first",
 	fit.Traceable:        "Booking could be traced",
 	fit.Reported:         "Speak to a coordinator",
 	fit.Avoided:          "Ask a coordinator first",
@@ -45,6 +48,24 @@ func Of(found fit.Findings) (tags []xwidget.ItemTag) {
 		if tag.Text != "" {
 			tags = append(tags, tag)
 		}
+	}
+	return tags
+}
+
+// OfHit returns the tags of a search result. It leaves out what would be the same on most rows.
+func OfHit(h *marketplace.RoomHit) (tags []xwidget.ItemTag) {
+	warn := func(text string) { tags = append(tags, xwidget.ItemTag{Text: text, Tone: look.Warning}) }
+	if h.Warning != "" {
+		warn(warnings.Tag)
+	}
+	const serious = fit.Traceable | fit.Reported | fit.NeverSuggest
+	tags = append(tags, Of(h.Findings&serious)...)
+	if h.Findings.Has(fit.TooSoon) {
+		warn("Asks for " + xwidget.CountOf(h.NoticeDays, "day’s", "days’") + " notice: phone first")
+	}
+	tags = append(tags, Of(h.Findings&^(serious|fit.TooSoon|fit.Noted|fit.UncheckedJourney))...)
+	if h.Asked > 0 {
+		warn(xwidget.CountOf(h.Asked, "request waiting", "requests waiting"))
 	}
 	return tags
 }

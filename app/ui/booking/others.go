@@ -8,6 +8,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/internal/fittags"
 	"settle.example/settle/app/look"
@@ -52,9 +53,23 @@ func (s *screen) loadOthers() {
 	}
 	ui.Load(s.desk.Work(), &s.others, func(ctx context.Context) ([]marketplace.RoomHit, error) { return s.data.Alternatives(ctx, s.id) },
 		func(hits []marketplace.RoomHit, err error) {
-			s.rooms.Objects = []fyne.CanvasObject{xwidget.NewTitledCard("Other rooms for the same nights", s.conflictRooms(hits, err))}
-			s.page.Refresh()
+			s.showOthers(s.conflictRooms(hits, err))
+			if err == nil && len(hits) == 0 && s.remainingStay().Whole() {
+				s.seek(s.showShortNotice)
+			}
 		})
+}
+
+// showShortNotice offers rooms whose hosts must be phoned first, if there are no others.
+func (s *screen) showShortNotice(hits []marketplace.RoomHit, err error) {
+	if len(hits) > 0 && hits[0].Findings.Has(fit.TooSoon) {
+		s.showOthers(s.alternatives(hits, err))
+	}
+}
+
+func (s *screen) showOthers(rooms fyne.CanvasObject) {
+	s.rooms.Objects = []fyne.CanvasObject{xwidget.NewTitledCard("Other rooms for the same nights", rooms)}
+	s.page.Refresh()
 }
 
 // conflict returns the details of the booking's conflict.
@@ -90,7 +105,7 @@ func (s *screen) seek(show func([]marketplace.RoomHit, error)) {
 	stay := s.remainingStay()
 	search := marketplace.RoomSearch{
 		Dates: stay.Dates, Guests: s.b.NeedsNow.Heads(s.b.People), For: s.b.Fold.Guests(), Suggest: true,
-		WithinKM: otherWithin, Limit: otherRooms + 1,
+		WithinKM: otherWithin, Limit: otherRooms + 1, ShortNotice: true,
 	}
 	if place, ok := listing.Place(s.desk.Reference(), stay.Near); ok {
 		search.Near, search.Lat, search.Lon = true, place.Lat, place.Lon
@@ -150,6 +165,11 @@ func isTraceable(h marketplace.RoomHit) bool { return h.Findings.Has(fit.Traceab
 
 // askFor requests a replacement room. It can be undone.
 func (s *screen) askFor(h marketplace.RoomHit) {
+	if h.Findings.Has(fit.TooSoon) { // only the host can waive their notice
+		s.closeRooms()
+		bookcall.Open(s.desk, s.data, h.Room, s.remainingStay(), nil)
+		return
+	}
 	request := marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking}
 	s.desk.Act(caution.Shown(request, h.Clearance.Warning()),
 		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(marketplace.Receipt) { s.closeRooms() })

@@ -100,7 +100,7 @@ var (
 
 // New makes the page of the booking that the route names.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
-	return &screen{desk: desk, data: data, id: r.ID, first: r.Get("do"), orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo)}
+	return &screen{closeRooms: func() {}, desk: desk, data: data, id: r.ID, first: r.Get("do"), orgs: marketplace.OrgNames{Reference: desk.Reference()}, photos: listing.Photos(desk.Work(), 12, data.Photo)}
 }
 
 // Content builds the page and begins to load it.

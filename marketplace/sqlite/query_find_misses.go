@@ -1,0 +1,62 @@
+package sqlite
+
+import (
+	"context"
+
+	"settle.example/settle/internal/feature/roomsearch"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/visibility"
+)
+
+// RoomChoice is [Store.FindRooms], with the reason why each other live room was left out.
+func (s *Store) RoomChoice(ctx context.Context, search marketplace.RoomSearch) (choice roomsearch.Choice, err error) {
+	err = s.askAbout(ctx, visibility.Planning, func(a *asking) error {
+		f, err := newFinder(ctx, a, search)
+		if err != nil {
+			return err
+		}
+		if choice.Hits, err = f.results(ctx); err != nil {
+			return err
+		}
+		choice.Misses, err = f.misses(ctx)
+		return err
+	})
+	return choice, err
+}
+
+// findMisses gives each live room's terms, and the last run of taken nights that starts before the stay ends.
+const findMisses = `SELECT s.room, x.subject, s.cell, s.week, s.guests, s.min_nights, s.max_nights, b.starts, b.ends,
+	EXISTS (SELECT 1 FROM reopening u WHERE u.room = s.room AND u.starts < ?2 AND u.ends > ?1 AND u.until >= ?3)
+	FROM spot s CROSS JOIN aggregate x ON x.id = s.room LEFT JOIN busy b ON b.room = s.room
+		AND b.starts = (SELECT max(starts) FROM busy WHERE room = s.room AND starts < ?2)`
+
+// misses follows results.
+func (f *finder) misses(ctx context.Context) (map[marketplace.ID]roomsearch.Miss, error) {
+	all, nights := map[marketplace.ID]roomsearch.Miss{}, f.search.Dates
+	p := marketplace.Placement{Room: &marketplace.Room{}, Party: f.party, Nights: nights}
+	terms := &p.Room.Facts
+	err := f.each(ctx, findMisses, []any{nights.From, nights.To, f.today}, func(scan scanner) error {
+		var row, cell int64
+		var id marketplace.ID
+		var miss roomsearch.Miss
+		var reopening bool
+		err := scan(&row, &id, &cell, &miss.Week, &terms.Guests, &terms.MinNights, &terms.MaxNights, &miss.Taken.From, &miss.Taken.To, &reopening)
+		if err != nil {
+			return err
+		}
+		miss.MinNights, miss.MaxNights = terms.MinNights, terms.MaxNights
+		miss.KM = cellOfSpot(cell).DistanceKM(f.search.Lat, f.search.Lon)
+		miss.Findings = p.Check(fit.FamilyTooLarge|fit.TooShort|fit.TooLong) | f.checked[row]
+		miss.Findings |= fit.Taken.If(miss.Taken.Overlaps(nights)) | fit.Reopening.If(reopening)
+		all[id] = miss
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	for i := range f.hits {
+		delete(all, f.hits[i].Room)
+	}
+	return all, nil
+}

@@ -1,0 +1,63 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/cohort"
+)
+
+// roomWith lists another of the host's rooms.
+func (p *plan) roomWith(cell int32, change func(*m.RoomFacts)) m.ID {
+	room := live(p.t, p.host, p.c, cell)
+	facts := sure(p.host.RoomDetail(p.t.Context(), room)).Facts
+	change(&facts)
+	p.do(p.host, m.ChangeRoom{Room: room, Facts: facts})
+	return room
+}
+
+func TestARoomThatOnlyFailsOnNoticeIsListedLastIfAskedFor(t *testing.T) {
+	p := newPlan(t)
+	wary := p.roomWith(1, func(f *m.RoomFacts) { f.NoticeDays = 2 })
+	p.roomWith(2, func(f *m.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
+	day := m.DateOf(p.c.now)
+	search := m.RoomSearch{Dates: m.Range{From: day, To: day + 14}}
+	found := func() []m.RoomHit { return sure(p.lead.FindRooms(t.Context(), search)) }
+	expect.Len(t, found(), 1)
+
+	search.ShortNotice = true
+	hits := found()
+	expect.Len(t, hits, 2)
+	expect.Equal(t, hits[0].Findings.Has(fit.TooSoon), false)
+	expect.Equal(t, []any{hits[1].Room, hits[1].NoticeDays, hits[1].Findings.Has(fit.TooSoon)}, []any{wary, 2, true})
+	search.Limit = 1
+	expect.Equal(t, found()[0].Room, p.room)
+	search.Dates.From--
+	expect.Len(t, found(), 0, "last night")
+}
+
+func TestAProposalSaysWhenOnlyNoticeIsInTheWay(t *testing.T) {
+	p := newPlan(t)
+	p.roomWith(1, func(f *m.RoomFacts) { f.NoticeDays, f.MinNights = 2, 28 })
+	arrival(t, p.lead, p.c, "RXX")
+	p.c.set(p.dates.From - 1)
+	line := sure(p.lead.Market(t.Context())).Propose(t.Context(), cohort.Choice{}, nil).Lines[0]
+	expect.Len(t, line.Stays, 0)
+	expect.Contains(t, line.Why, "1 suitable room is empty, but its host asks for more notice")
+}
+
+func TestASearchSaysWhyItLeftEachRoomOut(t *testing.T) {
+	p := newPlan(t)
+	brief := p.roomWith(1, func(f *m.RoomFacts) { f.MaxNights = 14 })
+	free := p.roomWith(2, func(f *m.RoomFacts) { f.MaxNights = 28 })
+	search := m.RoomSearch{Dates: p.dates, For: []m.ID{arrival(t, p.lead, p.c, "RXX")}}
+	choice := sure(p.lead.RoomChoice(t.Context(), search))
+	expect.Len(t, choice.Hits, 1)
+	expect.Equal(t, choice.Hits[0].Room, free)
+	expect.Equal(t, choice.WhyNot(brief, &search), "maximum 14 nights")
+	expect.Equal(t, choice.WhyNot(p.room, &search), "taken until "+p.dates.To.Time().Format("2 Jan"))
+	_, err := p.host.RoomChoice(t.Context(), m.RoomSearch{Dates: p.dates})
+	expect.Equal(t, m.CodeOf(err), m.NotAllowed)
+}

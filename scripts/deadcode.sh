@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 
 for_tests='^([^:]*/)?(markettest|storetest|replicatest|uitest|simnet|memnet|expect|largesystem)/|func: (InlineWork|LogOf)$'
 exported='^(app|assets|marketplace|sync)/.* func: [A-Z]\w*(\.[A-Z]\w*)?$'
-behind_exported='^app/(look/pairs|xwidget/(donut|linechart|qrcode|stepper))\.go:'
+behind_exported='^app/(look/pairs|xwidget/(board|boardcard|donut|linechart|qrcode|stepper))\.go:'
 
 found=$(go tool deadcode ./...)
 if grep -Ev -e "$for_tests" -e "$exported" -e "$behind_exported" -e '^internal/painter/' -e '^app/screen.go.* func: within$' -e '^$' <<<"$found"; then

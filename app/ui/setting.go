@@ -5,7 +5,7 @@ const (
 	SettingTheme        = "theme"         // light, dark; empty follows the system
 	SettingContrast     = "contrast"      // high, standard; empty follows the system
 	SettingTextSize     = "text.size"     // in percent; empty is 100
-	SettingBookingsView = "bookings.view" // board or list
+	SettingBookingsView = "bookings.view" // timeline or list
 	SettingFindMap      = "find.map"      // on or off; empty goes by the window's width
 	SettingNightsBy     = "nights.by"
 	SettingFolder       = "files.folder"   // where a file was last read or saved

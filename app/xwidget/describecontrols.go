@@ -223,10 +223,10 @@ func rowWords(row listRow) (name, hint string) {
 	case *commandRow:
 		c, _ := r.command()
 		hint = access.Sentences(c.Hint, c.Keys)
+	case *itemRow:
+		hint = r.buttonHint()
 	case *timelineRow:
-		if bar, ok := r.of.Current(); ok && r.state.current && len(r.shows().Bars) > 1 {
-			hint = "Selected: " + bar.Detail
-		}
+		hint = r.hint()
 	}
 	return labelOf(row), hint
 }

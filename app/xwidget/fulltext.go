@@ -1,6 +1,7 @@
 package xwidget
 
 import (
+	"math"
 	"strings"
 
 	"fyne.io/fyne/v2"
@@ -172,12 +173,15 @@ func (r *itemRow) cutShort(x float32) (texts []string, left float32) {
 // cutShort always describes a bar, which has no room for its dates.
 func (r *timelineRow) cutShort(x float32) (texts []string, left float32) {
 	row, start := r.shows(), r.of.xOf(0, r.Size().Width)
+	if row.Heading {
+		start = r.linkLeft()
+	}
 	if room := start - gridSide - look.Space8; x < start {
-		if left = gridSide; cellFont.advance(row.Title) > room {
+		if left = gridSide; cellBoldFont.advance(row.Title) > room {
 			texts = append(texts, row.Title)
 		}
-		if cellMutedFont.advance(row.Note) > room {
-			texts = append(texts, row.Note)
+		if whole := row.under(math.MaxFloat32); cellMutedFont.advance(whole) > room {
+			texts = append(texts, whole)
 		}
 	}
 	bar := r.of.bar

@@ -14,6 +14,7 @@ type rounded struct {
 	*canvas.Raster
 	radius, width float32 // of the corners and the border, in dp
 	fill, border  color.Color
+	dash          float32 // the length of a dash of the border with its gap, or zero for a solid one
 }
 
 func newRounded(radius float32) *rounded {
@@ -45,6 +46,9 @@ func (r *rounded) draw(w, h int) image.Image {
 		for x := range w {
 			d := depth(float64(x)+0.5, float64(y)+0.5, float64(w), float64(h), radius)
 			outer, inner := covered(d), covered(d-width)
+			if inner < outer && inDashGap(x, y, h, width, float64(r.dash)*scale) {
+				inner = outer
+			}
 			var c [4]uint8
 			for i := range c {
 				c[i] = uint8(math.Round(border[i]*(outer-inner) + fill[i]*inner))
@@ -53,6 +57,15 @@ func (r *rounded) draw(w, h int) image.Image {
 		}
 	}
 	return img
+}
+
+// inDashGap reports whether a pixel of a border lies between 2 dashes.
+func inDashGap(x, y, height int, border, dash float64) bool {
+	along := y
+	if float64(min(y, height-1-y)) < border {
+		along = x
+	}
+	return dash > 0 && math.Mod(float64(along), dash) >= 0.6*dash
 }
 
 // depth returns how far a point is inside a rounded rectangle; less than 0 outside.

@@ -20,6 +20,8 @@ type Item struct {
 	Photo string
 	// Ticked is whether the row's box is ticked, in a list that has OnTick.
 	Ticked bool
+	// Action is the text of the row's button, in a list that has OnAction. If it is empty, there is no button.
+	Action string
 }
 
 // ItemTag is a tag of a row; without words it is not shown.
@@ -53,6 +55,8 @@ type RowList struct {
 	// called when a row's box is clicked, or Space pressed on the row. The owner
 	// keeps what is ticked and calls Reload.
 	OnTick func(row int)
+	// OnAction is called when a row's button is clicked, or reached with the Right arrow key and pressed.
+	OnAction func(row int)
 	// Empty is shown instead of rows when there are none.
 	Empty fyne.CanvasObject
 	// NoPhotos says that no row has a photo, so the text takes their place.
@@ -62,6 +66,8 @@ type RowList struct {
 	list   *listView
 	body   *fyne.Container
 	item   Item
+
+	onButton bool // the keyboard is on the current row's button
 }
 
 // NewRowList returns a list. If photos is nil, rows have no thumbnail.
@@ -69,20 +75,29 @@ func NewRowList(source ItemSource, photos *Photos) *RowList {
 	l := &RowList{Source: source, photos: photos}
 	l.list = newListView(l.Len, func(v *listView) listRow { return newItemRow(l, v) })
 	l.list.activate = func(i int) {
-		if l.OnActivated != nil {
+		switch {
+		case l.isOnButton(i):
+			l.OnAction(i)
+		case l.OnActivated != nil:
 			l.OnActivated(i)
 		}
 	}
+	l.list.sideways = func(by int) {
+		l.onButton = by > 0
+		l.list.refill()
+	}
 	l.list.moved = func(i int) {
+		l.list.sideways(-1)
 		if l.OnMoved != nil {
 			l.OnMoved(i)
 		}
 	}
 	l.list.space = func(i int) bool {
-		if l.OnTick != nil {
+		ticks := l.OnTick != nil && !l.isOnButton(i)
+		if ticks {
 			l.OnTick(i)
 		}
-		return l.OnTick != nil
+		return ticks
 	}
 	photos.reload(l.list)
 	l.body = Stack(l.list.flush())

@@ -29,6 +29,7 @@ type itemRow struct {
 	skeleton                [2]*canvas.Rectangle
 	box                     *canvas.Rectangle
 	tick                    *canvas.Image
+	button                  rowButton
 	shows                   Item
 	loaded, drawn           bool
 }
@@ -57,6 +58,7 @@ func newItemRow(of *RowList, l *listView) *itemRow {
 		title: newText(itemTitlePen.size, true), subtitle: newText(look.TextBody, false), detail: newText(look.TextCaption, false),
 		figure: newText(itemFigurePen.size, true), note: newText(look.TextCaption, false), box: canvas.NewRectangle(noColour), tick: newIconImage(),
 	}
+	r.button = newRowButton()
 	r.box.CornerRadius = look.ControlRadius
 	r.figure.Alignment, r.note.Alignment = fyne.TextAlignTrailing, fyne.TextAlignTrailing
 	if of.photos != nil {
@@ -81,7 +83,9 @@ func (r *itemRow) fill(i int, state rowState) {
 	item := &r.of.item
 	*item = Item{}
 	loaded := r.of.Source.Item(i, item)
-	same := r.drawn && r.state == state && r.loaded == loaded && r.shows == *item && (r.thumb == nil || r.thumb.hidden == r.of.NoPhotos)
+	onButton := state.current && r.of.isOnButton(i)
+	same := r.drawn && r.button.current == onButton && r.state == state && r.loaded == loaded && r.shows == *item && (r.thumb == nil || r.thumb.hidden == r.of.NoPhotos)
+	r.button.current = onButton
 	r.index, r.state, r.loaded, r.shows = i, state, loaded, *item
 	if r.thumb != nil {
 		r.thumb.omit(r.Theme(), loaded && item.Photo == "", r.of.NoPhotos)
@@ -98,7 +102,7 @@ func (r *itemRow) draw() {
 	background, bar, words, quiet := noColour, noColour, r.themeColour(look.ColorText), r.themeColour(look.ColorSecondary)
 	note, line := r.themeColour(r.shows.FigureTone.Figure()), r.themeColour(look.ColorBorder)
 	switch {
-	case r.state.current && r.state.focused:
+	case r.state.current && r.state.focused && !r.button.current:
 		words = r.themeColour(look.ColorFocusText)
 		background, bar, quiet, note = r.themeColour(look.ColorFocus), words, words, words
 	case r.state.current:
@@ -114,6 +118,7 @@ func (r *itemRow) draw() {
 	paint(r.line, line, nil, 0)
 	r.title.Color, r.subtitle.Color, r.detail.Color = words, words, quiet
 	r.drawBox(words)
+	r.drawButton()
 	r.figure.Color, r.note.Color = words, note
 	for _, s := range r.skeleton {
 		s.Hidden = r.loaded
@@ -146,7 +151,7 @@ func (r *itemRow) drawBox(words color.Color) {
 	drawIcon(r.tick, icon, words)
 }
 
-// Tapped ticks the row's box where the click was there, else opens the row.
+// Tapped ticks the box or presses the button under the pointer, or else opens the row.
 func (r *itemRow) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
 	if SecondClick(ev) {
@@ -158,7 +163,10 @@ func (r *itemRow) Tapped(ev *fyne.PointEvent) {
 		r.of.OnTick(r.index)
 		return
 	}
-	r.rowBase.Tapped(ev)
+	row, onButton := r.index, ev != nil && r.button.covers(ev.Position)
+	r.list.setCurrent(row)
+	r.of.onButton = onButton
+	r.list.tapped(row)
 }
 
 // arrange lays the row out.
@@ -177,7 +185,7 @@ func (r *itemRow) arrange(size fyne.Size) {
 		r.thumb.layout(x, itemThumbTop)
 		x += itemThumb + gridSide
 	}
-	room := size.Width - x - gridSide
+	room := r.button.arrange(size) - x - gridSide
 	// atRight draws a text at the end of a line, and returns the width that is left.
 	atRight := func(t *canvas.Text, p font, text string, y, h float32) float32 {
 		w := min(itemFigure, size.Width/3, ceil(p.advance(text)))
@@ -245,6 +253,9 @@ func (r *itemRow) AccessibilityLabel() string {
 	}
 	v := r.shows
 	s := v.Title
+	if r.button.current {
+		s = v.Action + " " + s
+	}
 	if v.Ticked {
 		s += ", ticked"
 	}
@@ -266,7 +277,7 @@ func (r *itemRow) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessib
 
 // CreateRenderer is called by Fyne.
 func (r *itemRow) CreateRenderer() fyne.WidgetRenderer {
-	all := objects{r.background.Raster, r.bar, r.line, r.box, r.tick}
+	all := objects{r.background.Raster, r.bar, r.line, r.box, r.tick, r.button.face.Raster, r.button.text}
 	if r.thumb != nil {
 		all = append(all, r.thumb.objects()...)
 	}

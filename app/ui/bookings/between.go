@@ -11,9 +11,6 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// calendarAnswers is the next step of a booking that waits only for its keeper.
-const calendarAnswers = "Waiting for another computer"
-
 // turns loads the Turn of each booking that waits for another computer.
 func (s *screen) turns(ctx context.Context, rows []marketplace.BookingRow) (map[marketplace.ID]marketplace.Turn, error) {
 	var ids []marketplace.ID
@@ -63,6 +60,9 @@ func (s *screen) warn(c *standing.Conflict, n int) {
 		}
 		if n > 1 {
 			words += " " + xwidget.CountOf(n-1, "more double booking is", "more double bookings are") + " shown below."
+		}
+		if s.c.view == viewTimeline { // which needs the height, and marks the booking too
+			words, acts = "", []fyne.CanvasObject{see}
 		}
 		s.alarm.Add(xwidget.NewBanner(xwidget.BannerError, title, words, acts...))
 	}

@@ -10,10 +10,10 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-func TestAConflictStandsOverTheBoardWithTheBestOtherRoom(t *testing.T) {
+func TestAConflictStandsOverTheListWithTheBestOtherRoom(t *testing.T) {
 	f := market()
 	f.others = []marketplace.RoomHit{{Room: id(51), Title: "Garden room", Outcode: "GU2", Week: 9900, DistanceKM: 1}}
-	d, s := open(t, f, ui.To(ui.PageBookings))
+	d, s := open(t, f, asList)
 	uitest.Wants(t, d.Page(), "Double booking: Maria Santos, Quiet double room near the hospital", "Jane Mercer confirmed the booking in time", "The closest match is “Garden room” in GU2, at £99.00 a week.")
 	uitest.Lacks(t, d.Page(), "shown below")
 	uitest.Press(t, d, "Request that room")
@@ -57,9 +57,6 @@ func TestBookingsSayWhichComputerTheyWaitFor(t *testing.T) {
 			f.turns[r.Booking] = marketplace.Turn{For: marketplace.WaitsForKeeper, Keeper: marketplace.KeeperRow{Hosts: true, Seen: seen}}
 		}
 	}
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
-	uitest.Wants(t, d.Page(), "Waiting for the host’s computer, last connected 2 hours ago.", "Waiting for another computer")
-	uitest.Picture(t, d, "bookings-waits")
-	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "list"))
+	d, _ := open(t, f, asList)
 	uitest.Wants(t, d.Page(), "Waiting for the host’s computer")
 }

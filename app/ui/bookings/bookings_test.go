@@ -21,48 +21,18 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-func TestTheBoardShowsEveryStateAtAGlance(t *testing.T) {
+func TestTheBoardsRouteOpensTheList(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
-	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed",
-		"Requested or draft", "Lead to confirm", "Confirmed", "Staying", "Ended", "7 hours to answer", "Did they arrive?", "Double booked", "Draft", "Grace Banda and 1 other", "7 Dec – 4 Jan 2027")
-	uitest.Lacks(t, d.Page(), "Somebody else’s", "Show all")
-}
-
-func TestWhatPressesStandsFirstInItsColumn(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
-	var titles []string
-	uitest.Walk(d.Window().Content(), func(o fyne.CanvasObject) {
-		if x, ok := o.(*xwidget.Text); ok && x.Style == xwidget.Strong {
-			titles = append(titles, x.Content)
-		}
-	})
-	i := slices.Index(titles, "Confirmed")
-	want := []string{"Maria Santos", "Kofi Mensah", "Reena Thomas", "Samuel Okafor"} // a conflict, then late, then tomorrow, then a change to answer
-	if i < 0 || !slices.Equal(titles[i+1:i+5], want) {
-		t.Fatalf("confirmed: %q, want %q", titles, want)
-	}
-}
-
-func TestAFullColumnLeadsToTheList(t *testing.T) {
-	f := crowd(312)
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
-	uitest.Wants(t, d.Page(), "312", "Guest 0000", "Guest 0009")
-	uitest.Lacks(t, d.Page(), "Guest 0010")
-	uitest.Press(t, d, "Show all 312")
-	uitest.Wants(t, d.Page(), "312 bookings", "Next step", "Guest 0004")
-	if r := d.Noted[len(d.Noted)-1]; r.Get("view") != "list" || r.Get("state") != "booked" {
-		t.Errorf("noted %v", r)
-	}
+	uitest.Wants(t, d.Page(), "1 double booking · 2 to be confirmed", "11 bookings", "Next step", "Update needed")
+	uitest.Lacks(t, d.Page(), "Somebody else’s", "Board")
 }
 
 func TestTheViewIsKeptOnThisMachine(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
-	uitest.Wants(t, d.Page(), "11 bookings", "Next step", "Update needed")
-	if tabs := uitest.OpenTab(t, d, "Board"); d.Prefs[ui.SettingBookingsView] != "board" || tabs.Current != "board" {
-		t.Fatalf("kept %v, on the tab %q", d.Prefs, tabs.Current)
-	}
+	find[*xwidget.Timeline](t, d)
+	uitest.OpenTab(t, d, "List")
 	d.Put(bookings.New(d, market(), ui.To(ui.PageBookings)))
-	uitest.Wants(t, d.Page(), "Requested or draft")
+	uitest.Wants(t, d.Page(), "11 bookings")
 }
 
 func TestARouteWithAStateShowsTheList(t *testing.T) {
@@ -176,23 +146,13 @@ func TestThousandsAreReadAPageAtATime(t *testing.T) {
 	}
 }
 
-func TestCardsAndRowsOpenTheBooking(t *testing.T) {
-	d, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "board"))
-	find[*xwidget.Board](t, d).OnOpen(id(4).String())
-	find[*xwidget.Board](t, d).OnOpen("no id")
-	list, _ := open(t, market(), ui.To(ui.PageBookings).Set("view", "list"))
-	find[*xwidget.Grid](t, list).OnActivated(0)
-	for _, c := range []struct {
-		d    *uitest.Desk
-		want ui.Route
-	}{{d, ui.ToID(ui.PageBooking, id(4))}, {list, ui.ToID(ui.PageBooking, id(11))}} {
-		if !slices.Equal(c.d.Routes, []ui.Route{c.want}) {
-			t.Errorf("went to %v, want %v", c.d.Routes, c.want)
-		}
-	}
+func TestARowOpensItsBooking(t *testing.T) {
+	d, _ := open(t, market(), asList)
+	find[*xwidget.Grid](t, d).OnActivated(0)
+	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, id(11))})
 }
 
-func TestReloadKeepsTheCardTheRowAndWhatIsTyped(t *testing.T) {
+func TestReloadKeepsTheRowAndWhatIsTyped(t *testing.T) {
 	f := market()
 	d, s := open(t, f, ui.To(ui.PageBookings).Set("view", "list").Set("sort", "guest").Set("text", "a"))
 	grid := find[*xwidget.Grid](t, d)
@@ -205,14 +165,6 @@ func TestReloadKeepsTheCardTheRowAndWhatIsTyped(t *testing.T) {
 	}
 	if got := find[*xwidget.TextField](t, d).Text(); got != "a" {
 		t.Errorf("the text is %q", got)
-	}
-
-	d, s = open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
-	board := find[*xwidget.Board](t, d)
-	at := board.Current()
-	s.(ui.Reloader).Reload(marketplace.Change{})
-	if find[*xwidget.Board](t, d) != board || board.Current() != at {
-		t.Error("the card is another one")
 	}
 }
 
@@ -256,10 +208,7 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 		row(2, "Kofi Mensah", "Loft room", marketplace.StateAccepted, 20, 7, via(marketplace.ViaRules)),
 		row(3, "Arjun Nair", "Loft room", marketplace.StateArrived, -3, 7, via(marketplace.ViaApp)),
 	}}
-	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
-	uitest.Wants(t, d.Page(), "Accepted by phone", "Auto-accepted")
-	uitest.Lacks(t, d.Page(), "in Settle")
-	d, _ = open(t, f, ui.To(ui.PageBookings))
+	d, _ := open(t, f, asList)
 	d.Pick = filepath.Join(t.TempDir(), "list.xlsx")
 	uitest.Press(t, d, "Save this list")
 	d.Dialogs[0].Verbs[2].Do()
@@ -270,9 +219,6 @@ func TestTheWayOfTheYesIsSaid(t *testing.T) {
 	for _, words := range []string{"accepted by phone", "To confirm · auto-accepted", "accepted in Settle"} {
 		expect.Contains(t, fmt.Sprint(saved), words)
 	}
-	f.rows = []marketplace.BookingRow{row(1, "Joy Mathew", "Loft room", marketplace.StateRequested, 3, 7, by(1, 0))}
-	d, _ = open(t, f, ui.To(ui.PageBookings).Set("view", "board"))
-	uitest.Lacks(t, d.Page(), "Accepted by")
 }
 
 func TestNothingYetSaysWhatToDoFirst(t *testing.T) {
@@ -328,29 +274,35 @@ func TestHelpSearchAndDark(t *testing.T) {
 	uitest.Wants(t, d.Page(), "Ngozi Adeyemi")
 }
 
-func TestTheListAndBoardGiveTheNightsThatWereStayed(t *testing.T) {
+func TestTheListGivesTheNightsThatWereStayed(t *testing.T) {
 	data := &fake{rows: []marketplace.BookingRow{
 		row(1, "Ada First", "Attic", marketplace.StateEndedEarly, -20, 28, func(r *marketplace.BookingRow) {
 			r.ArrivedOn, r.LeftOn = r.Dates.From+2, r.Dates.From+15
 		}),
 		row(2, "Bea Second", "Garden", marketplace.StateNoShow, -5, 28, nil),
 	}}
-	for _, view := range []string{"list", "board"} {
-		d := uitest.New(t)
-		d.Put(bookings.New(d, data, ui.To(ui.PageBookings).Set("view", view).Set("state", "any")))
-		painted := uitest.Painted(d.Page())
-		expect.Contains(t, painted, "3 Nov – 16 Nov")
-		expect.Equal(t, strings.Contains(painted, "28 nights"), false)
-	}
+	d := uitest.New(t)
+	d.Put(bookings.New(d, data, asList.Set("state", "any")))
+	painted := uitest.Painted(d.Page())
+	expect.Contains(t, painted, "3 Nov – 16 Nov")
+	expect.Equal(t, strings.Contains(painted, "28 nights"), false)
 }
 
 func TestACoordinatorStartsWithEveryTrustAndCanChooseOne(t *testing.T) {
 	d, _ := open(t, market(), ui.To(ui.PageBookings))
 	d.Person.Roles = marketplace.RoleCoordinator
-	board := ui.To(ui.PageBookings).Set("view", "board")
-	d.Put(bookings.New(d, market(), board))
-	uitest.Wants(t, d.Page(), "Somebody else’s", "Maria Santos")
-	d.Put(bookings.New(d, market(), board.Set("whose", "guests-RTP")))
+	d.Put(bookings.New(d, market(), asList))
+	uitest.Wants(t, d.Page(), "12 bookings", "Maria Santos")
+	d.Put(bookings.New(d, market(), asList.Set("whose", "guests-RTP")))
 	uitest.Lacks(t, d.Page(), "Maria Santos")
 	uitest.Wants(t, d.Page(), "Grace Banda")
+}
+
+func TestOneTrustHasNoFilterForTrusts(t *testing.T) {
+	f := crowd(3)
+	d, s := open(t, f, asList)
+	uitest.Lacks(t, d.Page(), "All our bookings")
+	f.rows[0].GuestOrg = "RTP"
+	s.(ui.Reloader).Reload(marketplace.Change{})
+	uitest.Wants(t, d.Page(), "All our bookings")
 }

@@ -14,10 +14,8 @@ import (
 
 // The views.
 const (
-	viewBoard = "board"
-	viewList  = "list"
-
-	viewTimeline = "timeline"
+	viewTimeline = "timeline" // people know it as the chart
+	viewList     = "list"
 	viewForecast = "forecast"
 )
 
@@ -34,9 +32,10 @@ const (
 type choices struct {
 	view, whose, state, month, text string
 
-	sort string // a column's key; "" is by the dates
-	desc bool
-	week marketplace.Date // the first of the timeline; zero is this week
+	sort  string // a column's key; "" is by the dates
+	desc  bool
+	week  marketplace.Date // the first of the timeline; zero is this week
+	guest marketplace.ID   // who is selected on the timeline
 }
 
 // stateGroup is a labelled group of states.
@@ -73,21 +72,35 @@ var everyState = slices.Concat([]marketplace.BookingState{
 	marketplace.StateArrived, marketplace.StateConflict,
 }, ended)
 
-// choicesOf parses a route and ignores unknown values. A state filter implies the list view.
+// usualView is the view that the user last chose. At first, only those who place guests get the timeline.
+func usualView(desk ui.Desk) string {
+	switch last := desk.Setting(ui.SettingBookingsView); {
+	case last == viewList, last == viewTimeline:
+		return last
+	case placesGuests(desk.Me()):
+		return viewTimeline
+	}
+	return viewList
+}
+
+func placesGuests(me marketplace.Me) bool {
+	return me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+}
+
+// choicesOf parses a route and ignores unknown values. A filter or an order implies the list.
 func choicesOf(r ui.Route, view string) choices {
 	c := choices{view: r.Get("view"), whose: r.Get("whose"), state: r.Get("state"), month: r.Get("month"), text: r.Get("text"), sort: r.Get("sort"), desc: r.Get("desc") == "yes"}
 	if c.view == "" {
-		if view != viewForecast { // which older versions remembered as a view of Bookings
-			c.view = view
-		}
-		if c.state != "" {
+		c.view = view
+		if cmp.Or(c.state, c.month, c.text, c.sort) != "" {
 			c.view = viewList
 		}
 	}
-	if !slices.Contains([]string{viewBoard, viewTimeline, viewForecast}, c.view) {
+	if c.view != viewTimeline && c.view != viewForecast { // including the board of earlier versions
 		c.view = viewList
 	}
 	c.week, _ = marketplace.ParseDate(r.Get("week")) // zero if malformed
+	c.guest = r.GetID("arrival")
 	if c.whose == "" {
 		c.whose = whoseMine
 	}
@@ -108,7 +121,7 @@ func (c choices) on(r ui.Route) ui.Route {
 		desc = "yes"
 	}
 	return r.Set("view", c.view).Set("whose", c.whose).Set("state", c.state).Set("month", c.month).Set("text", c.text).Set("sort", c.sort).Set("desc", desc).
-		Set("week", c.week.String())
+		Set("week", c.week.String()).SetID("arrival", c.guest)
 }
 
 // filter converts the choices to a query.

@@ -1,2 +1,2 @@
-// Package bookings shows all bookings, as a board by state with the urgent ones first, or as a sortable list.
+// Package bookings shows bookings as a chart of rooms by week, under the people who need a bed, or as a sortable list.
 package bookings

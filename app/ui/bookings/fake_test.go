@@ -202,3 +202,5 @@ func (f *fake) Rooms(context.Context, marketplace.RoomFilter) ([]marketplace.Roo
 func (f *fake) Arrivals(context.Context, marketplace.ArrivalFilter) ([]marketplace.ArrivalRow, error) {
 	return []marketplace.ArrivalRow{{Arrival: marketplace.ID{2}, Name: "Ada Nwosu"}}, nil
 }
+
+var asList = ui.To(ui.PageBookings).Set("view", "list")

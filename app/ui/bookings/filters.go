@@ -2,10 +2,12 @@ package bookings
 
 import (
 	"cmp"
+	"context"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -17,6 +19,7 @@ type filters struct {
 	text                *xwidget.TextField
 	whose, state, month *xwidget.Select
 	tabs                *xwidget.Tabs
+	whoseBox, weeks     *fyne.Container
 	stateBox, monthBox  *fyne.Container
 	root                *fyne.Container
 }
@@ -47,7 +50,7 @@ func newFilters(s *screen) *filters {
 		c.month = o.Value
 		s.changed(c)
 	}))
-	views := []xwidget.Option{{Value: viewList, Label: "List"}, {Value: viewBoard, Label: "Board"}, {Value: viewTimeline, Label: "Timeline"}}
+	views := []xwidget.Option{{Value: viewTimeline, Label: "Chart"}, {Value: viewList, Label: "List"}}
 	f.tabs = xwidget.NewTabs(views, s.c.view, func(view string) {
 		c := s.c
 		c.view = view
@@ -58,11 +61,9 @@ func newFilters(s *screen) *filters {
 		return container.NewGridWrap(fyne.NewSize(w, look.InputHeight), o)
 	}
 	f.stateBox, f.monthBox = wide(164, f.state), wide(152, f.month)
-	line := []fyne.CanvasObject{wide(220, f.text)}
-	if len(f.whose.Options) > 1 {
-		line = append(line, wide(184, f.whose))
-	}
-	f.root = xwidget.Flow(look.Space8, append(line, f.stateBox, f.monthBox)...)
+	f.whoseBox, f.weeks = wide(184, f.whose), weekButtons(s)
+	f.whoseBox.Hidden = true
+	f.root = xwidget.Flow(look.Space8, wide(220, f.text), f.whoseBox, f.stateBox, f.monthBox, f.weeks)
 	f.text.SetText(s.c.text)
 	f.show(s.c)
 	return f
@@ -79,12 +80,30 @@ func (f *filters) show(c choices) {
 		f.text.SetText("")
 	}
 	f.stateBox.Hidden, f.monthBox.Hidden, f.root.Hidden = c.view != viewList, c.view == viewTimeline, c.view == viewForecast
+	f.weeks.Hidden = c.view != viewTimeline
 	f.root.Refresh()
+}
+
+// weekButtons move the timeline.
+func weekButtons(s *screen) *fyne.Container {
+	button := func(label string, weeks marketplace.Date) fyne.CanvasObject {
+		b := xwidget.NewButton(xwidget.Quiet, label, func() {
+			c := s.c
+			c.week = 0
+			if weeks != 0 {
+				c.week = s.weeks.period(s.c).From + 7*weeks
+			}
+			s.changed(c)
+		})
+		b.Repeats = true
+		return b
+	}
+	return xwidget.Row(0, button("Earlier", -timelineStep), button("Today", 0), button("Later", timelineStep))
 }
 
 // whoseOptions is whose bookings a person may choose from: those who answer for an organisation see more than their own.
 func whoseOptions(me marketplace.Me) []xwidget.Option {
-	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !placesGuests(me) {
 		return []xwidget.Option{{Value: whoseMine, Label: "My bookings"}}
 	}
 	return []xwidget.Option{
@@ -93,4 +112,38 @@ func whoseOptions(me marketplace.Me) []xwidget.Option {
 		{Value: whoseRooms, Label: "Our rooms"},
 		{Value: whoseAll, Label: "All organisations"},
 	}
+}
+
+// hasOtherTrusts reports whether any room or guest is another organisation's. If none is, there is nothing to filter.
+func (s *screen) hasOtherTrusts(ctx context.Context) (bool, error) {
+	ours := s.desk.Me().Org
+	all, err := s.countRoomsAndBookings(ctx, "")
+	if err != nil {
+		return false, err
+	}
+	own, err := s.countRoomsAndBookings(ctx, ours)
+	return own < all, err
+}
+
+func (s *screen) countRoomsAndBookings(ctx context.Context, org string) (int, error) {
+	bookings, err := s.data.CountBookings(ctx, marketplace.BookingFilter{GuestOrg: org, HostOrg: org})
+	store, ok := s.data.(marketplace.Queries)
+	if err != nil || !ok {
+		return bookings, err
+	}
+	rooms, err := store.CountRooms(ctx, marketplace.RoomFilter{HostOrg: org})
+	return bookings + rooms, err
+}
+
+// loadWhose shows the filter for trusts once it is of use, or if the route has set it.
+func (s *screen) loadWhose() {
+	if !placesGuests(s.desk.Me()) || !s.filters.whoseBox.Hidden {
+		return
+	}
+	deskwork.Load(s.desk, &s.trusts, s.hasOtherTrusts, func(others bool) {
+		if others || s.c.trust() != "" || s.c.whose == whoseGuests {
+			s.filters.whoseBox.Show()
+			s.root.Refresh()
+		}
+	})
 }

@@ -59,7 +59,7 @@ func TestOnlyThoseWhoPlanSeeTheBedsNeeded(t *testing.T) {
 	d := uitest.New(t)
 	d.Prefs[ui.SettingBookingsView] = "forecast"
 	d.Put(bookings.New(d, &planning{}, ui.To(ui.PageBookings)))
-	uitest.Wants(t, d.Page(), "Timeline")
+	uitest.Wants(t, d.Page(), "Chart")
 	d.Person.Roles = m.RoleHost
 	d.Put(bookings.New(d, &planning{work: redhill}, bedsNeeded))
 	uitest.Lacks(t, d.Page(), "Beds needed", "short")

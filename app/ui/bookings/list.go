@@ -240,3 +240,17 @@ func outcome(r marketplace.BookingRow) string {
 		return "Stayed " + xwidget.CountOf(slept, "night", "nights")
 	}
 }
+
+// nights formats dates compactly: "7 Dec – 4 Jan 2027". It omits the current year.
+func nights(r marketplace.Range, now time.Time) string {
+	from, to := r.From.Time(), r.To.Time()
+	layout := "2 Jan"
+	if y := now.In(marketplace.London).Year(); to.Year() != y || from.Year() != y {
+		layout = "2 Jan 2006"
+	}
+	first := from.Format("2 Jan")
+	if !to.Before(from.AddDate(1, 0, 0)) { // otherwise its year is plain, and would push the leaving date out of the column
+		first = from.Format("2 Jan 2006")
+	}
+	return first + " – " + to.Format(layout)
+}

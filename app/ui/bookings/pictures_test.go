@@ -24,9 +24,9 @@ func TestPictures(t *testing.T) {
 		f *fake
 		r ui.Route
 	}{
-		"bookings":       {market(), ui.To(ui.PageBookings).Set("view", "board")},
+		"bookings":       {market(), ui.To(ui.PageBookings)},
 		"bookings-list":  {market(), ui.To(ui.PageBookings).Set("view", "list")},
-		"bookings-crowd": {crowd(1312), ui.To(ui.PageBookings).Set("view", "board")},
+		"bookings-crowd": {crowd(1312), ui.To(ui.PageBookings)},
 		"bookings-none":  {&fake{}, ui.To(ui.PageBookings)},
 	} {
 		t.Run(name, func(t *testing.T) {

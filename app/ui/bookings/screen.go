@@ -14,6 +14,7 @@ import (
 	"settle.example/settle/app/ui/safetyforms"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/feature/shortage"
 	"settle.example/settle/marketplace"
 )
@@ -40,14 +41,16 @@ type screen struct {
 
 	stopped map[marketplace.ID]bool // bookings in stopped rooms
 
-	names, latest, listing ui.Latest
+	bedless []*roster.Person // whom Home counts, the soonest first
+
+	names, trusts, latest, listing ui.Latest
 
 	header  *xwidget.PageHeader
 	filters *filters
 	alarm   *fyne.Container // the conflict that comes first, over everything else
 	body    *fyne.Container
 	root    *xwidget.Scroll
-	board   *board
+	find    *xwidget.Button
 	list    *list
 	weeks   *timeline
 }
@@ -59,10 +62,10 @@ var (
 	_ ui.Searcher = (*screen)(nil)
 )
 
-// New makes the page for a route. Its route parameters are view, whose, state, month, week, text, sort and desc.
+// New makes the page for a route. Its route parameters are view, whose, state, month, week, arrival, text, sort and desc.
 func New(desk ui.Desk, data Data, r ui.Route) ui.Screen {
 	s := &screen{desk: desk, data: data, route: r, orgs: marketplace.OrgNames{Reference: desk.Reference()}}
-	s.c = choicesOf(r, desk.Setting(ui.SettingBookingsView))
+	s.c = choicesOf(r, usualView(desk))
 	if r.Get("whose") == "" && desk.Me().Roles.Has(marketplace.RoleCoordinator) { // as on Home and Arrivals
 		s.c.whose = whoseAll
 	}
@@ -78,18 +81,21 @@ func (s *screen) Content() fyne.CanvasObject {
 	if s.desk.Me().Roles.Has(marketplace.RoleHost | marketplace.RoleLead | marketplace.RoleCoordinator) {
 		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "Record a past stay", s.noteStay))
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
-		actions = append(actions, xwidget.NewButton(xwidget.Primary, "Find a room", func() { s.desk.Go(ui.To(ui.PageFind)) }))
+	s.find = xwidget.NewButton(xwidget.Primary, s.findLabel(), s.findBeds)
+	if placesGuests(s.desk.Me()) {
+		actions = append(actions, s.find)
 	}
 	s.filters = newFilters(s)
 	s.header = xwidget.NewPageHeader("Bookings", "", actions...)
 	if s.c.view == viewForecast {
 		s.header = xwidget.NewPageHeader("Beds needed", "All trusts", s.appealButton()...)
 	}
-	s.board, s.list, s.weeks = newBoard(s), newList(s), newTimeline(s)
+	s.list, s.weeks = newList(s), newTimeline(s)
 	s.alarm = xwidget.VBox(0)
 	s.body = container.NewStack(xwidget.Middle(xwidget.NewText(xwidget.Muted, "Loading the bookings…")))
-	s.root = xwidget.NewTablePage(s.header, s.filters.tabs, s.body, s.alarm, s.filters.root)
+	const tabsWidth = 160
+	views := xwidget.WithActions(tabsWidth, s.filters.tabs, s.filters.root)
+	s.root = xwidget.NewTablePage(s.header, xwidget.Inset(look.Space4, 0, 0, 0, views), s.body, s.alarm)
 	s.loadNames()
 	s.load()
 	return s.root
@@ -110,11 +116,18 @@ func (s *screen) FocusSearch() {
 	}
 }
 
-// Reload reads again what is shown. Choices, the current card or row and how far one has scrolled stay.
-func (s *screen) Reload(marketplace.Change) { s.load() }
+// Reload reads again what is shown. Choices, the current row and how far one has scrolled stay.
+func (s *screen) Reload(marketplace.Change) {
+	s.load()
+	s.weeks.reloadDialog()
+}
 
-// Shared reloads, because a computer that a booking waits for may have connected or disconnected.
-func (s *screen) Shared(ui.Sharing) { s.load() }
+// Shared reloads the list, because a computer that a booking waits for may have connected or disconnected.
+func (s *screen) Shared(ui.Sharing) {
+	if s.c.view == viewList {
+		s.load()
+	}
+}
 
 func (s *screen) loadNames() {
 	ui.Load(s.desk.Work(), &s.names, s.data.Organisations, func(orgs []marketplace.OrgRow, err error) {
@@ -139,9 +152,8 @@ type pageData struct {
 	subtitle      string
 	total         int
 	unfiltered    int // only counted for an empty list
-	columns       []filled
-	turns         map[marketplace.ID]marketplace.Turn // of what the board shows
-	firstConflict *standing.Conflict                  // the one that comes first
+	bedless       []*roster.Person
+	firstConflict *standing.Conflict // the one that comes first
 	conflicts     int
 	stays         stays
 	outlook       shortage.Outlook
@@ -158,7 +170,9 @@ func (s *screen) load() {
 				xwidget.NewButton(xwidget.Secondary, "Try again", s.load))))
 			return
 		}
-		s.stopped = got.stopped
+		s.stopped, s.bedless = got.stopped, got.bedless
+		s.loadWhose()
+		s.find.SetText(s.findLabel())
 		if c.view != viewForecast {
 			s.header.SetTitle("Bookings", got.subtitle)
 			s.warn(got.firstConflict, got.conflicts)
@@ -166,17 +180,14 @@ func (s *screen) load() {
 		switch {
 		case c.view == viewForecast:
 			s.put(s.forecastView(got.outlook, got.hiddenRooms))
-		case c.view == viewTimeline:
+		case c.view == viewTimeline && !got.stays.isEmpty():
 			s.weeks.show(got.stays)
 			s.put(s.weeks.root)
 		case got.total == 0:
 			s.put(xwidget.Middle(s.empty(got)))
-		case c.view == viewList:
+		default:
 			s.list.show(got.total)
 			s.put(s.list.root)
-		default:
-			s.board.show(got.columns, got.turns)
-			s.put(s.board.root)
 		}
 	})
 }
@@ -196,7 +207,10 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 		}
 		return got, err
 	}
-	if got.subtitle, err = s.subtitle(ctx, c); err != nil {
+	if got.bedless, err = s.readBedless(ctx, c.guest, ""); err != nil {
+		return got, err
+	}
+	if got.subtitle, err = s.subtitle(ctx, c, len(got.bedless)); err != nil {
 		return got, err
 	}
 	if got.firstConflict, got.conflicts, err = s.firstConflict(ctx, c); err != nil {
@@ -205,33 +219,24 @@ func (s *screen) read(ctx context.Context, c choices) (got pageData, err error) 
 	if got.stopped, err = safetyforms.Read(ctx, s.data, safetyforms.StoppedBookings); err != nil {
 		return got, err
 	}
-	switch c.view {
-	case viewList:
+	if c.view == viewTimeline {
+		got.stays, err = s.weeks.read(ctx, c, got.bedless)
+	} else {
 		got.total, err = s.data.CountBookings(ctx, c.filter(s.desk))
-		if err == nil && got.total == 0 {
-			got.unfiltered, err = s.data.CountBookings(ctx, choices{whose: c.whose}.filter(s.desk))
-		}
-		return got, err
-	case viewTimeline:
-		got.stays, err = s.weeks.read(ctx, c)
-		return got, err
 	}
-	got.columns, err = s.fill(ctx, c)
-	var shown []marketplace.BookingRow
-	for _, col := range got.columns {
-		got.total += col.total
-		shown = append(shown, col.rows...)
+	if err == nil && got.total == 0 && got.stays.isEmpty() {
+		got.unfiltered, err = s.data.CountBookings(ctx, choices{whose: c.whose}.filter(s.desk))
 	}
-	if err != nil {
-		return got, err
-	}
-	got.turns, err = s.turns(ctx, shown)
 	return got, err
 }
 
-// subtitle summarises the user's urgent bookings.
-func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
+// subtitle counts the people who need a bed, and the user's urgent bookings.
+func (s *screen) subtitle(ctx context.Context, c choices, bedless int) (string, error) {
 	var words []string
+	if bedless > 0 {
+		words = append(words, xwidget.CountOf(bedless, "person needs", "people need")+" a bed")
+	}
+	most := len(words) + 2
 	for _, m := range []struct {
 		state     marketplace.BookingState
 		one, many string
@@ -254,7 +259,7 @@ func (s *screen) subtitle(ctx context.Context, c choices) (string, error) {
 	if words = append(words, due...); len(words) == 0 {
 		words = []string{"No requests or arrivals are waiting"}
 	}
-	return strings.Join(words[:min(len(words), 2)], " · "), err
+	return strings.Join(words[:min(len(words), most)], " · "), err
 }
 
 // dueToday finds who arrives today, and whose arrival is overdue.
@@ -289,26 +294,32 @@ func (s *screen) put(o fyne.CanvasObject) {
 	s.root.Refresh() // the views differ in height
 }
 
-// changed stores new choices in the route, so that Back returns to them, and reloads.
+// changed reloads for new choices.
 func (s *screen) changed(c choices) {
 	if c == s.c {
 		return
 	}
+	s.remember(c)
+	s.root.Refresh() // the views have different filters
+	s.load()
+}
+
+// remember stores choices in the route, so that Back returns to them.
+func (s *screen) remember(c choices) {
 	s.c = c
 	s.route = c.on(s.route)
 	s.desk.Replace(s.route)
 	s.filters.show(c)
-	s.load()
 }
 
 // empty says why there is nothing, and what to do first.
 func (s *screen) empty(got pageData) fyne.CanvasObject {
+	showAll := choices{view: viewList, whose: s.c.whose, state: stateAny}
 	if got.unfiltered > 0 || s.c.month != "" || s.c.text != "" {
-		return xwidget.NewEmptyState(look.IconBookings, "No matching bookings", "Select a different status or month, or try "+
-			"a different search.",
-			xwidget.NewButton(xwidget.Secondary, "Show all bookings", func() { s.changed(choices{view: s.c.view, whose: s.c.whose, state: stateAny}) }))
+		return xwidget.NewEmptyState(look.IconBookings, "No matching bookings", "Try a different search, status or date.",
+			xwidget.NewButton(xwidget.Secondary, "Show all bookings", func() { s.changed(showAll) }))
 	}
-	if s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if placesGuests(s.desk.Me()) {
 		return xwidget.NewEmptyState(look.IconBookings, "No bookings yet",
 			"To make a booking, find a room that is available for the guest’s dates and send the host a request.",
 			xwidget.NewButton(xwidget.Secondary, "Find a room", func() { s.desk.Go(ui.To(ui.PageFind)) }))

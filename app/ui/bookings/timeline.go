@@ -3,21 +3,19 @@ package bookings
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
-	"settle.example/settle/app/look"
-	"settle.example/settle/app/ui/listing"
-	"settle.example/settle/app/ui/standing"
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/feature/stayed"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 )
 
-// The timeline shows timelineWeeks, moves by timelineStep and reads up to timelineStays.
+// The timeline shows timelineWeeks, moves by timelineStep and reads up to timelineStays, and as many rooms.
 const timelineWeeks, timelineStep, timelineStays = 10, 4, 10_000
 
 // timelineStates are those of stays that have, or may get, nights in a room.
@@ -31,55 +29,85 @@ type stays struct {
 	period marketplace.Range
 	rows   []marketplace.BookingRow // by first night
 	rooms  []marketplace.RoomRow
+	people []*roster.Person // those without a bed who have a row
+	cut    bool             // there are more stays or rooms than were read
 	closed map[marketplace.ID][]marketplace.Range
 }
 
-// timeline is the view of rooms and their stays by week.
+func (s stays) isEmpty() bool { return len(s.rows)+len(s.rooms)+len(s.people) == 0 }
+
+// bar returns a bar without words.
+func (s stays) bar(nights marketplace.Range) xwidget.TimelineBar {
+	return xwidget.TimelineBar{From: int(nights.From - s.period.From), To: int(nights.To - s.period.From)}
+}
+
+// timeline is the view of people who need a bed, and of rooms and their stays, by week.
 type timeline struct {
 	s     *screen
 	chart *xwidget.Timeline
-	title *xwidget.Text
 	root  fyne.CanvasObject
+
+	got   stays
+	rooms []*roomLanes // in their order when nobody is selected
+	byID  map[marketplace.ID]*roomLanes
+
+	offer        *offer // nil unless someone is selected
+	offering     ui.Latest
+	reloadDialog func()
 }
 
 func newTimeline(s *screen) *timeline {
-	t := &timeline{s: s, chart: xwidget.NewTimeline("Room (grey: unavailable)"), title: xwidget.NewText(xwidget.Strong, "")}
-	t.chart.OnOpened = func(key string) {
-		if id, err := marketplace.ParseID(key); err == nil {
-			s.open(id)
-		}
-	}
-	move := func(label string, weeks int) fyne.CanvasObject {
-		b := xwidget.NewButton(xwidget.Secondary, label, func() {
-			c := s.c
-			if c.week = t.period(c).From + marketplace.Date(7*weeks); weeks == 0 {
-				c.week = 0
-			}
-			s.changed(c)
-		})
-		b.Compact, b.Repeats = true, true
-		return b
-	}
-	key := xwidget.Flow(look.Space8, xwidget.Inset(1, look.Space8, 0, 0, t.title))
-	for _, state := range timelineStates[:4] {
-		key.Add(xwidget.NewTag(standing.Tag(state)))
-	}
-	top := xwidget.Row(look.Space8, xwidget.Grow(key), move("Earlier", -timelineStep), move("This week", 0), move("Later", timelineStep))
-	t.root = xwidget.NewPlainCard(xwidget.Frame(xwidget.Edges{Top: xwidget.Bar(top)}, t.chart))
+	t := &timeline{s: s, chart: xwidget.NewTimeline(""), reloadDialog: func() {}}
+	t.chart.OnOpened = t.open
+	t.root = xwidget.NewPlainCard(t.chart)
 	return t
 }
+
+// The key of a bar or row is one of these, and then any ID.
+const (
+	keyBooking  = "booking"
+	keyRoom     = "room"
+	keyPerson   = "person"
+	keyOffer    = "offer"
+	keyEveryone = "everyone"
+	keyNobody   = "nobody"
+)
+
+func keyOf(kind string, id marketplace.ID) string { return kind + " " + id.String() }
+
+func (t *timeline) open(key string) {
+	kind, rest, _ := strings.Cut(key, " ")
+	id, _ := marketplace.ParseID(rest) // zero if there is none
+	switch desk := t.s.desk; kind {
+	case keyBooking:
+		t.s.open(id)
+	case keyRoom:
+		desk.Go(t.stay().On(ui.ToID(ui.PageRoom, id)))
+	case keyPerson, keyNobody:
+		t.choose(id)
+	case keyOffer:
+		t.reloadDialog = bookcall.Open(desk, t.s.data, id, t.stay(), nil)
+	case keyEveryone:
+		desk.Go(ui.To(ui.PageArrivals).Set("who", string(roster.NoBed)))
+	}
+}
+
+func (t *timeline) today() marketplace.Date { return marketplace.DateOf(t.s.desk.Now()) }
 
 func mondayOf(d marketplace.Date) marketplace.Date {
 	return d - marketplace.Date((d.Time().Weekday()+6)%7)
 }
 
 func (t *timeline) period(c choices) marketplace.Range {
-	from := mondayOf(cmp.Or(c.week, marketplace.DateOf(t.s.desk.Now())))
+	from := mondayOf(cmp.Or(c.week, t.today()))
 	return marketplace.Range{From: from, To: from + 7*timelineWeeks}
 }
 
-func (t *timeline) read(ctx context.Context, c choices) (got stays, err error) {
+func (t *timeline) read(ctx context.Context, c choices, bedless []*roster.Person) (got stays, err error) {
 	got.period = t.period(c)
+	if got.people, err = t.readPeople(ctx, c, bedless); err != nil {
+		return got, err
+	}
 	f := c.filter(t.s.desk)
 	f.States, f.From, f.To, f.Sort, f.Limit = timelineStates, got.period.From, got.period.To, "dates", timelineStays
 	if got.rows, err = t.s.data.Bookings(ctx, f); err != nil {
@@ -97,73 +125,46 @@ func (t *timeline) read(ctx context.Context, c choices) (got stays, err error) {
 			return got, err
 		}
 	}
+	got.cut = max(len(everyStay), len(got.rooms)) == timelineStays
+	got.rooms = slices.DeleteFunc(got.rooms, hasNoRow)
 	got.closed, err = t.readClosed(ctx, got, everyStay)
 	return got, err
 }
 
 func (t *timeline) show(got stays) {
-	rows, rooms, count := t.rowsOf(got)
-	title := xwidget.CountOf(count, "stay", "stays") + ", " + xwidget.CountOf(rooms, "room", "rooms")
-	if len(got.rows) == timelineStays {
-		title = "The first " + title
+	t.got = got
+	t.layOutRooms()
+	if t.selected() == nil { // they may have a bed now
+		t.offer = nil
 	}
-	t.title.SetContent(fmt.Sprintf("%s, %s to %s", title, got.period.From.Short(), (got.period.To - 1).Short()))
-	t.chart.Set(got.period.From.Time(), timelineWeeks, marketplace.DateOf(t.s.desk.Now()).Time(), rows)
+	t.draw()
+	t.loadOffer()
 }
 
-// rowsOf returns the rooms in the order of their first stays, then those with none. Stays that overlap, such as two
-// requests, get a row each.
-func (t *timeline) rowsOf(got stays) (rows []xwidget.TimelineRow, rooms, count int) {
-	bar := func(nights marketplace.Range) xwidget.TimelineBar {
-		return xwidget.TimelineBar{From: int(nights.From - got.period.From), To: int(nights.To - got.period.From)}
+func (t *timeline) draw() {
+	rows := slices.Grow(t.peopleRows(), len(t.rooms))
+	if t.offer == nil {
+		rows = t.appendRooms(rows)
+	} else {
+		rows = t.appendOffer(rows)
 	}
-	var order []marketplace.ID
-	lanes := map[marketplace.ID][]xwidget.TimelineRow{}
-	for _, b := range got.rows {
-		nights := stayed.Dates(b)
-		if stayed.Nights(b) == 0 || !nights.Overlaps(got.period) {
-			continue
-		}
-		stay, guest := bar(nights), standing.Guest(b)
-		_, state := t.s.mark(b)
-		stay.Key, stay.Text, stay.Tone = b.Booking.String(), guest, standing.Tone(b.State)
-		stay.Detail = strings.Join([]string{guest, state, listing.Dates(nights), b.Week.Week()}, " · ")
-		wrong := b.Gap.Kind != 0 || t.s.stopped[b.Booking]
-		if wrong {
-			stay.Tone = look.Danger
-		}
-		if b.State != marketplace.StateConfirmed || wrong { // colour is never the only sign
-			stay.Text += " · " + state
-		}
-		room := lanes[b.Room]
-		lane := slices.IndexFunc(room, func(r xwidget.TimelineRow) bool { return r.Bars[len(r.Bars)-1].To <= stay.From })
-		if lane < 0 {
-			row := xwidget.TimelineRow{Title: b.RoomTitle, Note: "Same room, overlapping dates"}
-			if len(room) == 0 {
-				row.Note, order = b.Outcode+", "+cmp.Or(b.HostName, t.s.trust(b.HostOrg)), append(order, b.Room)
-			}
-			lane, room = len(room), append(room, row)
-		}
-		room[lane].Bars = append(room[lane].Bars, stay)
-		lanes[b.Room] = room
-		count++
+	t.chart.Set(t.got.period.From.Time(), timelineWeeks, t.today().Time(), rows)
+}
+
+func (t *timeline) appendRooms(rows []xwidget.TimelineRow) []xwidget.TimelineRow {
+	if len(rows) > 0 || t.got.cut {
+		rows = append(rows, t.roomsHeading(xwidget.CountOf(len(t.rooms), "room", "rooms")))
 	}
-	for _, r := range got.rooms {
-		if lanes[r.Room] == nil {
-			order = append(order, r.Room)
-			lanes[r.Room] = []xwidget.TimelineRow{{Title: r.Title, Note: r.Outcode + ", " + cmp.Or(r.HostName, t.s.trust(r.HostOrg))}}
-		}
-		if why := unavailable(r); why != "" {
-			lanes[r.Room][0].Note = why + " · " + lanes[r.Room][0].Note
-		}
+	for _, room := range t.rooms {
+		rows = room.appendTo(rows, cmp.Or(room.unavailable, room.outcode))
 	}
-	for _, room := range order {
-		for _, row := range lanes[room] {
-			for _, closed := range got.closed[room] {
-				row.Closed = append(row.Closed, bar(closed))
-			}
-			rows = append(rows, row)
-		}
+	return rows
+}
+
+func (t *timeline) roomsHeading(title string) xwidget.TimelineRow {
+	heading := xwidget.TimelineRow{Heading: true, Title: title}
+	if t.got.cut {
+		heading.Note = "There are too many to show them all. Search for a guest, room or host."
 	}
-	return rows, len(order), count
+	return heading
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"settle.example/settle/app/internal/optional"
+	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
@@ -15,7 +16,7 @@ import (
 // readRooms returns the rooms that have a row even without a stay. Leads book at every trust, so they start with all rooms.
 func (t *timeline) readRooms(ctx context.Context, c choices) ([]marketplace.RoomRow, error) {
 	me := t.s.desk.Me()
-	f := marketplace.RoomFilter{Text: c.text, Mine: !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)}
+	f := marketplace.RoomFilter{Text: c.text, Mine: !placesGuests(me), Limit: timelineStays}
 	switch c.whose {
 	case whoseGuests, whoseTrust + c.trust():
 		return nil, nil
@@ -26,9 +27,11 @@ func (t *timeline) readRooms(ctx context.Context, c choices) ([]marketplace.Room
 	slices.SortStableFunc(rooms, func(a, b marketplace.RoomRow) int {
 		return cmp.Or(cmp.Compare(a.Outcode, b.Outcode), cmp.Compare(a.Title, b.Title))
 	})
-	return slices.DeleteFunc(rooms, func(r marketplace.RoomRow) bool {
-		return r.State == marketplace.RoomDraft || r.State == marketplace.RoomRetired || r.CalendarHidden
-	}), err
+	return rooms, err
+}
+
+func hasNoRow(r marketplace.RoomRow) bool {
+	return r.State == marketplace.RoomDraft || r.State == marketplace.RoomRetired || r.CalendarHidden
 }
 
 // readClosed returns the nights that cannot be booked. They include stays that the filters hide, which must not look available.
@@ -41,7 +44,7 @@ func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []market
 	for _, r := range got.rooms {
 		rooms[r.Room] = true
 		if unavailable(r) != "" {
-			closed[r.Room] = []marketplace.Range{{From: marketplace.DateOf(t.s.desk.Now()), To: marketplace.MaxDate}}
+			closed[r.Room] = []marketplace.Range{{From: t.today(), To: marketplace.MaxDate}}
 		}
 	}
 	for _, b := range everyStay {
@@ -64,11 +67,11 @@ func (t *timeline) readClosed(ctx context.Context, got stays, everyStay []market
 func unavailable(r marketplace.RoomRow) string {
 	switch {
 	case r.State != marketplace.RoomLive:
-		return standing.Word(r.State)
+		return listing.Lower(standing.Word(r.State))
 	case r.Clearance.Stopped, r.Clearance.Barred() && !r.Clearance.MayRequest:
-		return "Not available"
+		return "not available"
 	case r.Reprice:
-		return "Over the cap"
+		return "over the cap"
 	}
 	return ""
 }

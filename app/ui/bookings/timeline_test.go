@@ -23,7 +23,7 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 		row(4, "Ben Okoro", "Loft room", m.StateCancelled, 20, 7, loft),
 	}}
 	d, _ := open(t, f, ui.To(ui.PageBookings).Set("view", "timeline"))
-	uitest.Wants(t, d.Page(), "3 stays, 1 room, 16 Nov 2026 to 24 Jan 2027", "23 Nov")
+	uitest.Wants(t, d.Page(), "16 Nov", "23 Nov")
 	chart := find[*xwidget.Timeline](t, d)
 	rows := chart.Rows()
 	expect.Len(t, rows, 2)
@@ -33,7 +33,9 @@ func TestTheTimelineKeepsOverlappingStaysApart(t *testing.T) {
 	}
 	expect.Equal(t, d.Routes, []ui.Route{ui.ToID(ui.PageBooking, f.rows[2].Booking)})
 	uitest.Press(t, d, "Later")
-	uitest.Wants(t, d.Page(), "0 stays, 0 rooms, 14 Dec 2026")
+	uitest.Wants(t, d.Page(), "No matching bookings")
+	uitest.Press(t, d, "Today")
+	uitest.Wants(t, d.Page(), "Loft room")
 }
 
 // withRooms has only other trusts' bookings.
@@ -53,10 +55,10 @@ func (w *withRooms) Bookings(ctx context.Context, f m.BookingFilter) ([]m.Bookin
 
 func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
 	d, data := uitest.New(t), &withRooms{rooms: []m.RoomRow{
-		{Room: m.ID{1}, State: m.RoomLive},
-		{Room: m.ID{2}, State: m.RoomLive},
-		{Room: m.ID{3}, State: m.RoomPaused},
-		{Room: m.ID{4}, State: m.RoomLive, Clearance: m.Clearance{Stopped: true}},
+		{Room: m.ID{1}, Title: "Attic", State: m.RoomLive},
+		{Room: m.ID{2}, Title: "Box room", State: m.RoomLive},
+		{Room: m.ID{3}, Title: "Cabin", State: m.RoomPaused},
+		{Room: m.ID{4}, Title: "Den", State: m.RoomLive, Clearance: m.Clearance{Stopped: true}},
 		{Room: m.ID{5}, State: m.RoomRetired},
 	}}
 	data.rows = []m.BookingRow{row(1, "Joy Mathew", "Loft room", m.StateConfirmed, 2, 7, func(b *m.BookingRow) { b.Room = m.ID{2} })}
@@ -64,7 +66,7 @@ func TestTheTimelineHasEveryRoomAndShadesWhatCannotBeBooked(t *testing.T) {
 	rows := find[*xwidget.Timeline](t, d).Rows()
 	expect.Len(t, rows, 4)
 	expect.Len(t, rows[0].Closed, 0)
-	expect.Equal(t, rows[1].Closed, []xwidget.TimelineBar{{From: 7, To: 14}})
-	expect.Contains(t, rows[2].Note, "Paused")
+	expect.Equal(t, rows[1].Closed, []xwidget.TimelineBar{{From: 7, To: 14, Text: "Unavailable"}})
+	expect.Contains(t, rows[2].Remark, "paused")
 	expect.Len(t, rows[3].Closed, 1)
 }

@@ -6,6 +6,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/assets"
+	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/marketplace"
 )
 
@@ -19,15 +20,12 @@ type criteria struct {
 	sleeps   int // at least so many; zero for one
 }
 
-// defaultRadius is how far from a place is looked unless the person says otherwise: about half an hour by bus.
-const defaultRadius = 20
-
 // anything marks a filter that the user cleared, so that it is not preset again.
 const anything = "any"
 
 // criteriaOf reads criteria from a route. It ignores malformed values.
 func criteriaOf(r ui.Route) criteria {
-	c := criteria{Stay: listing.StayOf(r), within: defaultRadius}
+	c := criteria{Stay: listing.StayOf(r), within: roomsearch.UsualKM}
 	switch n, err := strconv.Atoi(r.Get("within")); {
 	case r.Get("within") == anything:
 		c.within = 0
@@ -110,7 +108,7 @@ func (c criteria) search(ref *assets.Reference, limit int) marketplace.RoomSearc
 		s.For = []marketplace.ID{c.Arrival}
 	}
 	if c.Whole() {
-		s.Dates = c.Dates
+		s.Dates, s.ShortNotice = c.Dates, true
 	}
 	if place, ok := listing.Place(ref, c.Near); ok {
 		s.Near, s.Lat, s.Lon, s.WithinKM = true, place.Lat, place.Lon, float64(c.within)

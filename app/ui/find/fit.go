@@ -1,15 +1,11 @@
 package find
 
 import (
-	"math/bits"
-	"slices"
 	"strconv"
 
 	"settle.example/settle/app/internal/fittags"
-	"settle.example/settle/app/internal/warnings"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
-	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 )
 
@@ -27,26 +23,22 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 
 // fitTags returns the warnings about a room for the person that the search is for.
 func (s *screen) fitTags(h *marketplace.RoomHit) []xwidget.ItemTag {
-	tags := fittags.Of(h.Findings &^ (fit.Noted | fit.UncheckedJourney)) // both are said once, above the list
-	if h.Warning != "" {
-		tags = slices.Insert(tags, 0, xwidget.ItemTag{Text: warnings.Tag, Tone: look.Warning})
-	}
+	tags := fittags.OfHit(h)
 	if s.arrival == nil && h.Features.Has(marketplace.WomenOnly) {
 		tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
 	} else if s.arrival == nil && h.Features.ExcludesMen() {
 		tags = append(tags, xwidget.ItemTag{Text: "Women guests only", Tone: look.Info})
 	}
+	if h.Pending {
+		tags = append(tags, xwidget.ItemTag{Text: "Incomplete", Tone: look.Warning})
+	}
 	return tags
 }
 
-// compareFit puts the rooms that are most likely to suit the guest first.
-func (s *screen) compareFit(a, b marketplace.RoomHit) int {
-	doubt := func(h *marketplace.RoomHit) int {
-		n := (h.Findings &^ fit.Clearance).Doubt()
-		if s.arrival != nil {
-			n += bits.OnesCount16(uint16(s.arrival.Needs.Unsaid(h.Facts())))
-		}
-		return n
+// needs returns those of the person that the search is for.
+func (s *screen) needs() marketplace.Needs {
+	if s.arrival == nil {
+		return 0
 	}
-	return doubt(&a) - doubt(&b)
+	return s.arrival.Needs
 }

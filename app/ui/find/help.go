@@ -19,7 +19,9 @@ func (s *screen) Help() []ui.HelpSection {
 			"If you use a keyboard, move with the arrow keys and press Enter. Press + or - to zoom."},
 		{Heading: "Rents", Body: "Every rent is at or below the cap that your coordinator set for the area. " +
 			"The green text shows how far the rent is below the estimated average for that area."},
-		{Heading: "Compare rooms", Body: "Tick 2 or 3 rooms using the mouse or the space bar, then select Compare. " +
+		{Heading: "Book or compare rooms", Body: "Select the button beside a room, or press the Right arrow key and then Enter. " +
+			"A room marked “phone first” is empty, but its host asks for more notice. " +
+			"To compare, tick 2 or 3 rooms using the mouse or the space bar, then select Compare. " +
 			"Differences are shown first."},
 		{Heading: "Incomplete listings and approval", Body: "A listing is marked as incomplete if details " +
 			"such as safety checks are not confirmed. You can still request the room. " +

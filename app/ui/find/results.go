@@ -12,6 +12,8 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roomsearch"
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/internal/orgname"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/visibility"
@@ -20,7 +22,7 @@ import (
 // A search first loads a few rooms, so that they appear while the user types, and then the rest.
 const (
 	firstRooms = 50
-	mostRooms  = 500
+	mostRooms  = roomsearch.MostRooms
 )
 
 // search asks for the rooms that suit, and shows the first of them; a newer search drops this one.
@@ -58,8 +60,7 @@ func (s *screen) showHits(hits []marketplace.RoomHit, limit int, fromTop bool) {
 	if s.loaded && top < len(s.hits) {
 		seen = s.hits[top].Room
 	}
-	s.byFit = !slices.IsSortedFunc(hits, s.compareFit)
-	slices.SortStableFunc(hits, s.compareFit)
+	s.byFit = roomsearch.Sort(hits, s.needs())
 	s.hits, s.asked, s.loaded = hits, limit, true
 	s.showCount()
 	if len(hits) == 0 {
@@ -118,7 +119,7 @@ func (s *screen) showCount() {
 		words = "At least " + words
 	}
 	if s.c.Whole() && visibility.Stays.OpenTo(s.desk.Me().Roles) { // for others, the search does not check calendars
-		words += " available for " + xwidget.CountOf(s.c.Dates.Nights(), "night", "nights")
+		words += " available for " + xwidget.CountOf(s.c.Dates.Nights(), "night", "nights") + s.shortNoticeCount()
 	} else {
 		words += " listed"
 	}
@@ -147,6 +148,20 @@ func (s *screen) showCount() {
 	s.line.Refresh()
 }
 
+// shortNoticeCount qualifies the number of available rooms, because Home does not count these.
+func (s *screen) shortNoticeCount() string {
+	n := 0
+	for i := range s.hits {
+		if s.hits[i].Findings.Has(fit.TooSoon) {
+			n++
+		}
+	}
+	if n == 0 {
+		return ""
+	}
+	return " (" + strconv.Itoa(n) + " to phone first)"
+}
+
 // Len implements xwidget.ItemSource: grey rows until the first answer.
 func (s *screen) Len() int {
 	if !s.loaded {
@@ -163,7 +178,7 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	h := &s.hits[i]
 	item.Title = h.Title
 	item.Subtitle = s.where(h)
-	tags := append(s.fitTags(h), tagsOf(h)...)
+	tags := s.fitTags(h)
 	item.Detail = s.what(h, len(tags))
 	item.Figure = h.Week.Week()
 	item.FigureNote, item.FigureTone = listing.PriceNoteIn(s.desk.Reference(), h.Outcode, h.Area, h.Week, h.AvgWeek)
@@ -172,6 +187,9 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	}
 	if item.FigureTone == look.Success { // as nearly every room is
 		item.FigureTone = look.Neutral
+	}
+	if s.mayBook() {
+		item.Action = roomsearch.Verb(h)
 	}
 	item.Photo = listing.PhotoKey(h.Photo)
 	copy(item.Tags[:], tags)
@@ -240,16 +258,4 @@ func highlights(h *marketplace.RoomHit, most int) string {
 func joined(parts ...string) string {
 	said := slices.DeleteFunc(parts, func(s string) bool { return s == "" })
 	return strings.Join(said, " · ")
-}
-
-// tagsOf returns what to know before opening the room, the most important first.
-func tagsOf(h *marketplace.RoomHit) []xwidget.ItemTag {
-	var all []xwidget.ItemTag
-	if h.Asked > 0 {
-		all = append(all, xwidget.ItemTag{Text: xwidget.CountOf(h.Asked, "request waiting", "requests waiting"), Tone: look.Warning})
-	}
-	if h.Pending {
-		all = append(all, xwidget.ItemTag{Text: "Incomplete", Tone: look.Warning})
-	}
-	return all
 }

@@ -7,6 +7,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -39,12 +40,15 @@ type screen struct {
 	hits    []marketplace.RoomHit
 	asked   int // the limit that hits was asked with
 	loaded  bool
-	byFit   bool // compareFit changed the order of hits
+	byFit   bool // sorting changed the order of hits
 	picked  []marketplace.ID
 	orgs    marketplace.OrgNames
 	arrival *marketplace.ArrivalRow
 	waiting []marketplace.ArrivalRow // without a bed, soonest first
 	bedless int                      // how many people Arrivals shows as needing a bed
+
+	saved        marketplace.ID // the last booking that was made here
+	reloadDialog func()         // nil until one has been opened
 
 	rooms, whom, overview, one, names, ways ui.Latest
 	wantsFocus                              bool // see focusResults
@@ -81,7 +85,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.count, s.hint = xwidget.NewText(xwidget.Strong, ""), xwidget.NewText(xwidget.Caption, "")
 	s.photos = listing.Photos(s.desk.Work(), 80, s.data.Photo)
 	s.list = xwidget.NewRowList(s, s.photos)
-	s.list.OnActivated, s.list.OnTick = s.openRoom, s.tick
+	s.list.OnActivated, s.list.OnTick, s.list.OnAction = s.openRoom, s.tick, s.book
 	s.body = container.NewStack(s.list)
 	s.buildMap()
 
@@ -137,6 +141,9 @@ func (s *screen) Reload(marketplace.Change) {
 	s.loadNames()
 	s.loadWhom()
 	s.refreshHits()
+	if s.reloadDialog != nil {
+		s.reloadDialog()
+	}
 }
 
 // load reads the names, the arrivals and the rooms.
@@ -189,6 +196,24 @@ func (s *screen) openRoom(row int) {
 	s.desk.Go(s.c.Stay.On(ui.ToID(ui.PageRoom, id)))
 }
 
+func (s *screen) mayBook() bool {
+	return s.desk.Me().Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator)
+}
+
+// book opens the dialog for a result.
+func (s *screen) book(row int) {
+	if row < 0 || row >= len(s.hits) {
+		return
+	}
+	s.reloadDialog = bookcall.Open(s.desk, s.data, s.hits[row].Room, s.c.Stay, s.showSaved)
+}
+
+// showSaved leads to a new booking, because its room may leave the results.
+func (s *screen) showSaved(booking marketplace.ID) {
+	s.saved = booking
+	s.showHeader()
+}
+
 // toggleFilters collapses or expands the filters.
 func (s *screen) toggleFilters(away bool) {
 	s.fold.Hint = "Hide filters"
@@ -208,6 +233,9 @@ func (s *screen) showHeader() {
 	var actions []fyne.CanvasObject
 	if len(s.forWhom.Options) > 1 {
 		actions = append(actions, container.NewGridWrap(fyne.NewSize(220, look.InputHeight), s.forWhom))
+	}
+	if !s.saved.IsZero() {
+		actions = append(actions, xwidget.NewButton(xwidget.Secondary, "View booking", func() { s.desk.Go(ui.ToID(ui.PageBooking, s.saved)) }))
 	}
 	s.header.Title, s.header.Subtitle = "Find a room", s.subtitle()
 	s.header.SetActions(actions...)

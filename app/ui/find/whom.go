@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roomsearch"
 	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/marketplace"
 )
@@ -18,7 +19,7 @@ var anyone = xwidget.Option{Value: "", Label: "Nobody selected"}
 // loadWhom reads the arrivals that the user may ask for and that have no bed.
 func (s *screen) loadWhom() {
 	me := s.desk.Me()
-	if !me.Roles.Has(marketplace.RoleLead | marketplace.RoleCoordinator) {
+	if !s.mayBook() {
 		return
 	}
 	f := marketplace.ArrivalFilter{WithoutBed: true, From: marketplace.DateOf(s.desk.Now()), Limit: 500}
@@ -78,9 +79,7 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 				s.search()
 				return
 			}
-			if sites := s.desk.Reference().SitesOf(a.Org); a.Site == "" && len(sites) > 0 {
-				a.Site = sites[0].Code // their import named only the trust
-			}
+			a.Site = roomsearch.Site(s.desk.Reference(), &a.ArrivalRow)
 			s.arrival = &a.ArrivalRow
 			s.showWhom()
 			s.apply(s.c.presetFrom(a.ArrivalRow, r))
@@ -89,6 +88,7 @@ func (s *screen) loadArrival(id marketplace.ID, r ui.Route) {
 
 // chooseWhom turns the search to another arrival, or to nobody in particular.
 func (s *screen) chooseWhom(value string) {
+	s.saved = marketplace.ID{}
 	id, err := marketplace.ParseID(value)
 	if err != nil {
 		s.arrival = nil

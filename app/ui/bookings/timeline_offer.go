@@ -1,0 +1,183 @@
+package bookings
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"settle.example/settle/app/internal/bookcall"
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/fittags"
+	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roomsearch"
+	"settle.example/settle/internal/feature/roster"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace"
+)
+
+// placingData is what the timeline needs besides [Data] to take bookings.
+type placingData interface {
+	roster.Source
+	roomsearch.Source
+	bookcall.Data
+}
+
+// offer is the rooms for the selected person.
+type offer struct {
+	roomsearch.Choice
+	guest  marketplace.ArrivalRow
+	search marketplace.RoomSearch
+}
+
+// stay returns the stay that is drawn in the rooms, which is zero if nobody is selected.
+func (t *timeline) stay() listing.Stay {
+	if t.offer == nil {
+		return listing.Stay{}
+	}
+	return listing.Stay{Arrival: t.offer.guest.Arrival, Dates: t.offer.search.Dates, Near: t.offer.search.Workplace}
+}
+
+// choose selects a person, or nobody for the zero ID. It only reads the rooms again if the filters have to change.
+func (t *timeline) choose(guest marketplace.ID) {
+	c := t.s.c
+	c.guest = guest
+	t.s.remember(c)
+	person := t.selected()
+	if person == nil {
+		t.offer = nil
+		t.draw()
+		return
+	}
+	c.text = "" // which found the person, and would hide the rooms
+	if !person.NightsToBook(t.today()).Overlaps(t.got.period) {
+		c.week = 0
+	}
+	if c != t.s.c {
+		t.s.changed(c)
+		return
+	}
+	t.loadOffer()
+}
+
+func (t *timeline) loadOffer() {
+	person := t.selected()
+	data, ok := t.s.data.(placingData)
+	if person == nil || !ok {
+		return
+	}
+	ref, nights := t.s.desk.Reference(), person.NightsToBook(t.today())
+	read := func(ctx context.Context) (*offer, error) {
+		guest, err := data.ArrivalDetail(ctx, person.Arrival)
+		if err != nil {
+			return nil, err
+		}
+		o := &offer{guest: guest.ArrivalRow, search: roomsearch.For(ref, &guest.ArrivalRow, nights)}
+		if o.Choice, err = data.RoomChoice(ctx, o.search); err != nil {
+			return nil, err
+		}
+		roomsearch.Sort(o.Hits, guest.Needs)
+		return o, nil
+	}
+	deskwork.Load(t.s.desk, &t.offering, read, func(o *offer) {
+		if t.selected() == person {
+			t.offer = o
+			t.draw()
+		}
+	})
+}
+
+// appendOffer adds the rooms that suit the selected person, and then the others.
+func (t *timeline) appendOffer(rows []xwidget.TimelineRow) []xwidget.TimelineRow {
+	var suitable, others []xwidget.TimelineRow
+	found := make(map[marketplace.ID]bool, len(t.offer.Hits))
+	for i := range t.offer.Hits {
+		hit := &t.offer.Hits[i]
+		found[hit.Room] = true
+		switch room := t.roomOf(hit); {
+		case room == nil:
+		case hit.Findings.Has(fit.NeverSuggest): // its own page can still request it, after a warning
+			others = room.appendTo(others, objectionTo(hit))
+		default:
+			suitable = room.with(t.offerBar(hit)).appendTo(suitable, remarkOn(*hit))
+		}
+	}
+	others = slices.Grow(others, len(t.rooms))
+	for _, room := range t.rooms {
+		if !found[room.id] {
+			others = room.appendTo(others, cmp.Or(room.unavailable, t.offer.WhyNot(room.id, &t.offer.search)))
+		}
+	}
+	rows = append(rows, t.offerHeading(len(suitable) > 0))
+	rows = append(rows, suitable...)
+	if len(others) > 0 {
+		rows = append(rows, t.roomsHeading("Other rooms"))
+	}
+	return append(rows, others...)
+}
+
+func (t *timeline) filtersRooms() bool { return t.s.c.text != "" || t.s.c.whose == whoseRooms }
+
+// roomOf returns a result's rows, or nil if the filters hide the room.
+func (t *timeline) roomOf(hit *marketplace.RoomHit) *roomLanes {
+	if room := t.byID[hit.Room]; room != nil || t.filtersRooms() {
+		return room
+	}
+	return t.newRoom(&marketplace.RoomRow{Room: hit.Room, Title: hit.Title, HostName: hit.HostName, HostOrg: hit.HostOrg})
+}
+
+func (t *timeline) offerHeading(hasRooms bool) xwidget.TimelineRow {
+	guest := &t.offer.guest
+	name := cmp.Or(guest.Personal.Given, guest.Name)
+	heading := xwidget.TimelineRow{Heading: true, Title: "Suits " + name, Key: keyNobody, Link: "Clear selection"}
+	if !hasRooms {
+		heading.Title = "No room suits " + name
+	}
+	if t.filtersRooms() {
+		heading.Title += " and matches your filters"
+	}
+	if notes := guest.Personal.Notes(); notes != nil {
+		heading.Note = "Their note says: “" + strings.Join(notes, "; ") + "”"
+	}
+	if guest.Traceable {
+		heading.Note = "A booking in Settle could be traced. To keep the address private, arrange a bed by phone instead."
+	}
+	return heading
+}
+
+// offerBar returns the person's nights in a room.
+func (t *timeline) offerBar(hit *marketplace.RoomHit) xwidget.TimelineBar {
+	bar := t.got.bar(t.offer.search.Dates)
+	bar.Key, bar.Dashed, bar.Tone = keyOf(keyOffer, hit.Room), true, look.Success
+	bar.Text = roomsearch.Verb(hit) + " for " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
+	bar.Detail = bar.Text + " · " + listing.Dates(t.offer.search.Dates)
+	for _, tag := range fittags.OfHit(hit) {
+		bar.Tone = look.Warning
+		bar.Detail += " · " + tag.Text
+	}
+	return bar
+}
+
+// remarkOn returns the first things to know about a suitable room.
+func remarkOn(hit marketplace.RoomHit) string {
+	var remarks []string
+	if hit.Findings.Has(fit.TooSoon) {
+		remarks = append(remarks, "phone first")
+	}
+	hit.Findings &^= fit.TooSoon
+	if tags := fittags.OfHit(&hit); len(tags) > 0 {
+		remarks = append(remarks, listing.Lower(tags[0].Text))
+	}
+	return cmp.Or(strings.Join(remarks, ", "), listing.Lower(hit.Trip.Label()))
+}
+
+// objectionTo says why Settle would not suggest a room.
+func objectionTo(hit *marketplace.RoomHit) string {
+	tags := fittags.Of(hit.Findings & (fit.NeverSuggest | fit.Unapproved))
+	if len(tags) == 0 {
+		return "may not be suitable"
+	}
+	return listing.Lower(tags[0].Text)
+}

@@ -95,6 +95,7 @@ measure marketplace/cohort 'BenchmarkPropose$'
 measure marketplace/assign 'BenchmarkAssign$' -count 1 -benchtime 1s
 measure internal/painter 'BenchmarkScroll$' -benchtime 2s
 measure bench/home 'Benchmark(Home|Notes)$' -count 1 -benchtime 9x
+SETTLE_BENCH_CHART=$work/chart measure bench/home 'BenchmarkChart$' -count 1 -benchtime 21x
 measure bench/safety 'BenchmarkSafety$' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/(join|lead|commands)' -count 1 -benchtime 25x
 SETTLE_BENCH_MEMBERS=$work/members measure bench/members 'Members/import' -count 1 -benchtime "${runs}x"
@@ -144,11 +145,11 @@ figure paint-ms "$(median "$work/paints")"
 
 memory() { awk '/^VmRSS/ { printf "%.0f", $2 / 1024 }' "/proc/$app_pid/status"; }
 
-# frames FILE: the wheel turns by 300 notches in about five seconds over the
+# frames FILE [LEFT]: the wheel turns by 300 notches in about five seconds over the
 # list; what is painted a second goes to FILE. Down and up again by turns.
 turn=5
 frames() {
-  "$work/frames" "$work/Xvfb_screen0" 6 500 400 350 >>"$1" &
+  "$work/frames" "$work/Xvfb_screen0" 6 "${2:-500}" 400 350 >>"$1" &
   local counting=$!
   xdotool click --repeat 300 --delay 15 "$turn"
   wait "$counting"
@@ -163,6 +164,14 @@ open_app "$PWD/bin/settle" --data "$data" --now "$now" --route 'bookings?view=li
 move 800 600
 for ((i = 0; i < runs; i++)); do frames "$work/plain"; done
 figure plain-fps "$(median "$work/plain")"
+turn=5
+close_app
+
+open_app "$PWD/bin/settle" --data "$work/chart" --now 2037-01-06T09:00:00Z --route bookings
+click 400 215 # the first person who needs a bed
+move 800 600
+for ((i = 0; i < runs; i++)); do frames "$work/weeks" 290; done
+figure chart-fps "$(median "$work/weeks")"
 turn=5
 close_app
 

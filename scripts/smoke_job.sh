@@ -2,7 +2,7 @@
 # shellcheck disable=SC2154 # $work, $desktop, $job and $now are those of smoke.sh
 # What scripts/smoke.sh does in the window after it has opened every screen,
 # with mouse and keyboard alone, from an empty folder: found a system, record an
-# arrival's cohort from a file, and look at them. Each step is checked with
+# arrival's cohort from a file, and book one a room. Each step is checked with
 # settlectl. Sourced by smoke.sh; uses its $desktop, $job and expect.
 
 # The file of the cohort lies where the file chooser begins.
@@ -84,38 +84,42 @@ still
 press Return
 press_green 'import 240 rows'
 expect 'imported 240 arrivals' 240 'length' arrivals
+close_app
 
-# From a row of the cohort to the rooms that are free for it, and to one of them.
-go_to 'Arrivals'
+# A cheaper room, whose host has a phone but does not use Settle.
+printf 'Title,Host name,Phone,Address,Postcode,Weekly rent\n%s\n' \
+  'Garden room,Nora Field,07700 900102,14 Example Road,GU2 7XX,100' >"$work/rooms.csv"
+told . import rooms "$work/rooms.csv" >/dev/null
+expect 'imported a second room' 2 'length' rooms
+
+# Book it from the chart. Each double click must do what one click does.
+now=2027-01-25T09:00:00Z
+at "$now"
+go_to 'Bookings'
 press ctrl+f
 still
 type_text Number007
 still
-click 400 298
+double_click 400 215
 still
-press Return # each page opens with the focus on its main action, or its first result
+see 'Suits Ada' 'Book for £100 a week'
+double_click 800 480
 still
-press Return
-still
-press Return
-still
-press_green 'send the request'
-expect 'asked for the room' requested "$the_booking" bookings
-still
-press Return # “View booking” has the keyboard, not the button that opens the request
-press_green 'accept'
-press Return
-expect 'accepted' accepted "$the_booking" bookings
-press_green 'confirm'
-press Return
-expect 'confirmed' confirmed "$the_booking" bookings
+until_true 20 green || fail 'the chart did not open the call'
+see 'They said yes: book it'
+expect 'opened the call, and saved nothing' 0 'length' bookings
+# shellcheck disable=SC2086 # two numbers, split on purpose
+double_click $button
+expect 'booked the room' confirmed "$the_booking" bookings
+see 'I have told them'
+press_green 'say that the host has been told'
 close_app
 
 # The day comes, and the day after the last night.
 now=2027-02-08T15:00:00Z
 at "$now"
 go_to 'Bookings'
-click 750 251
+click 700 435 # the stay, under the people who need a bed
 still
 press_green 'say that they arrived'
 press Return
@@ -125,7 +129,9 @@ close_app
 now=2027-03-08T11:00:00Z
 at "$now"
 go_to 'Bookings'
-click 900 251
+click 340 95 # the list
+still
+click 900 215
 still
 press_green 'say that they left'
 press Return

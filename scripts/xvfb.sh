@@ -154,6 +154,7 @@ move() {
   heard
 }
 click() { move "$1" "$2" && xdotool mousedown "${3:-1}" sleep 0.05 mouseup "${3:-1}"; }
+double_click() { move "$1" "$2" && xdotool click --repeat 2 --delay 120 1; }
 scroll_down() { xdotool click --repeat "${1:-5}" --delay 20 5; }
 press() { xdotool key --delay 40 "$@"; }
 type_text() { LC_ALL=C.UTF-8 xdotool type --delay 25 -- "$1"; }

@@ -1,4 +1,4 @@
-// Package home_test measures tasks and gaps with 2,400 arrivals, in settlectl and in the window.
+// Package home_test measures tasks and gaps with 2,400 arrivals, in settlectl and in the window, and the chart of bookings.
 package home_test
 
 import (
@@ -65,17 +65,32 @@ func (s *system) doAll(n int, command func(i int) marketplace.Command) []marketp
 	return slices.Compact(must(s.Do(s.b.Context(), batch)).Subjects)
 }
 
+func (s *system) found() {
+	s.run("found", "--system=Bench", "--org=RA2", "--person=Alex Example", "--roles=coordinator,registrar,lead", "--rehearsal")
+	s.Store = must(sqlite.Open(s.b.Context(), s.dir, sqlite.Options{Now: func() time.Time { return s.now }}))
+	s.b.Cleanup(func() { must(0, s.Close()) })
+}
+
+func listRoom(i int, cell marketplace.Cell) marketplace.Command {
+	words := marketplace.RoomWords{Title: fmt.Sprint("Room ", i), Description: fmt.Sprintf(description, 1900+i%120, 5+i%20, 1+i%37)}
+	return marketplace.ListRoom{Words: words, Week: 9000, Live: true, Facts: marketplace.RoomFacts{
+		HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: cell, Guests: 1,
+		Pending: true, Import: [16]byte{1, byte(i), byte(i >> 8)},
+	}}
+}
+
+func recordArrival(i int, lands time.Time) marketplace.Command {
+	return marketplace.RecordArrival{
+		Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(lands), Airport: "LHR", Nights: nights},
+		Personal: marketplace.Personal{Given: "Nurse", Family: fmt.Sprint("Number", i)},
+	}
+}
+
 func newSystem(b *testing.B, program string, finishedYears int) *system {
 	s := &system{b: b, program: program, dir: b.TempDir(), now: now.AddDate(-finishedYears, -2, 0)}
-	s.run("found", "--system=Bench", "--org=RA2", "--person=Alex Example", "--roles=coordinator,registrar,lead", "--rehearsal")
-	s.Store = must(sqlite.Open(b.Context(), s.dir, sqlite.Options{Now: func() time.Time { return s.now }}))
-	b.Cleanup(func() { must(0, s.Close()) })
+	s.found()
 	s.rooms = s.doAll(rooms, func(i int) marketplace.Command {
-		words := marketplace.RoomWords{Title: fmt.Sprint("Room ", i), Description: fmt.Sprintf(description, 1900+i%120, 5+i%20, 1+i%37)}
-		return marketplace.ListRoom{Words: words, Week: 9000, Live: true, Facts: marketplace.RoomFacts{
-			HostOrg: "RA2", Outcode: "GU2", Area: "Guildford", Cell: marketplace.Cell{Lat: 5124, Lon: -60}, Guests: 1,
-			Pending: true, Import: [16]byte{1, byte(i), byte(i >> 8)},
-		}}
+		return listRoom(i, marketplace.Cell{Lat: 5124, Lon: -60})
 	})
 	for year := -finishedYears; year <= 0; year++ {
 		s.addSeason(now.AddDate(year, 0, -30), year < 0)
@@ -89,10 +104,7 @@ func (s *system) addSeason(start time.Time, finished bool) {
 	lands := func(i int) time.Time { return start.AddDate(0, 0, i*season/arrivalsAYear) }
 	s.now = start.AddDate(0, 0, 16)
 	s.people = s.doAll(arrivalsAYear, func(i int) marketplace.Command {
-		return marketplace.RecordArrival{
-			Facts:    marketplace.ArrivalFacts{Org: "RA2", Group: "nurse", At: marketplace.InstantOf(lands(i)), Airport: "LHR", Nights: nights},
-			Personal: marketplace.Personal{Given: "Nurse", Family: fmt.Sprint("Number", i)},
-		}
+		return recordArrival(i, lands(i))
 	})
 	for first := arrivalsAYear * 2 / 3; finished && first < arrivalsAYear; first += rooms {
 		s.now = lands(first+rooms).AddDate(0, 0, nights)
@@ -111,9 +123,13 @@ func (s *system) fillRooms() {
 		from := next[i].At.Date()
 		return marketplace.RequestBooking{Room: s.rooms[i], Arrivals: []marketplace.ID{next[i].Arrival}, Dates: marketplace.Range{From: from, To: from + nights}}
 	})
-	asked := must(s.Bookings(ctx, marketplace.BookingFilter{}))
-	s.doAll(rooms, func(i int) marketplace.Command { return marketplace.AcceptBooking{Booking: asked[i].Booking} })
-	s.doAll(rooms, func(i int) marketplace.Command { return marketplace.ConfirmBooking{Booking: asked[i].Booking} })
+	s.confirmAll()
+}
+
+func (s *system) confirmAll() {
+	asked := must(s.Bookings(s.b.Context(), marketplace.BookingFilter{}))
+	s.doAll(len(asked), func(i int) marketplace.Command { return marketplace.AcceptBooking{Booking: asked[i].Booking} })
+	s.doAll(len(asked), func(i int) marketplace.Command { return marketplace.ConfirmBooking{Booking: asked[i].Booking} })
 }
 
 func buildProgram(b *testing.B) string {

@@ -163,14 +163,26 @@ func (s *screen) alternative(h marketplace.RoomHit, guest bool) fyne.CanvasObjec
 
 func isTraceable(h marketplace.RoomHit) bool { return h.Findings.Has(fit.Traceable) }
 
-// askFor requests a replacement room. It can be undone.
+// askFor requests a replacement room. Only its host can waive their notice.
 func (s *screen) askFor(h marketplace.RoomHit) {
-	if h.Findings.Has(fit.TooSoon) { // only the host can waive their notice
+	switch {
+	case !h.Findings.Has(fit.TooSoon):
+		s.requestInstead(h)
+	case s.b.People > 1: // the booking dialog would leave the sharers behind
+		s.desk.Ask(ui.Question{
+			Title: "Has the host agreed to less notice?", Verb: "Yes, request room", Keep: "Cancel",
+			Body: "They ask for " + xwidget.CountOf(h.NoticeDays, "day’s", "days’") + " notice. Phone them before you request the room.",
+		}, func() { s.requestInstead(h) })
+	default:
 		s.closeRooms()
 		bookcall.Open(s.desk, s.data, h.Room, s.remainingStay(), nil)
-		return
 	}
+}
+
+// requestInstead can be undone.
+func (s *screen) requestInstead(h marketplace.RoomHit) {
 	request := marketplace.RequestBooking{Room: h.Room, Arrivals: s.b.Fold.Guests(), Dates: s.remainingStay().Dates, Instead: s.b.Booking}
+	request.ShortNotice = h.Findings.Has(fit.TooSoon)
 	s.desk.Act(caution.Shown(request, h.Clearance.Warning()),
 		"You have requested “"+h.Title+"”. "+s.afterRequest(), func(marketplace.Receipt) { s.closeRooms() })
 }

@@ -28,9 +28,7 @@ func (n *Notice) advice() (all []string) {
 	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
 		all = append(all, giveBankDetails)
 	}
-	if n.losesRent() {
-		all = append(all, aboutRent)
-	}
+	all = append(all, n.adviceOnRent()...)
 	if expects {
 		all = append(all, n.rightToRent()...)
 	}
@@ -86,4 +84,15 @@ func (a *Agreement) wasEmailedNote() (emailed bool) {
 		}
 	}
 	return emailed
+}
+
+// adviceOnRent is for a host who will get less than they expected.
+func (n *Notice) adviceOnRent() []string {
+	switch {
+	case n.losesRent():
+		return []string{aboutRent}
+	case n.mayLowerRent():
+		return []string{mayRepay}
+	}
+	return nil
 }

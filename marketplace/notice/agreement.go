@@ -47,6 +47,7 @@ type Agreement struct {
 	AnswerBy          marketplace.Instant // the end of their turn, if that is before the deadline
 	Deadline          marketplace.Instant
 	Stopped           bool // placements with them are, so no lead should chase them
+	Own               bool // the user is the host or volunteer
 	ForCoordinator    bool // it has ended and they are stopped, so the user must leave any call to a coordinator
 
 	Room    marketplace.ID // zero for a pairing
@@ -59,12 +60,14 @@ type Agreement struct {
 
 	Cause     news.Cause          // of an ending that nobody chose
 	GuestCame bool                // an arrival is recorded, whatever the stage
-	LeftEarly bool                // a guest has gone, perhaps for their safety, and the booked dates have not passed
+	LeftEarly bool                // a guest has gone, perhaps for their safety, and no lead has told the host
+	Departure news.Departure      // zero unless it is news to the host
 	Upgraded  marketplace.Instant // when this computer stopped using a version that gave less news
 
 	HeardCancelled marketplace.Instant // when they were told of a cancellation that had already been undone
 	CorrectedAt    marketplace.Instant // when a lead corrected the nights slept, if that was recently
 
+	HasAnother   bool // it is off, but the same guest has another booking with this host
 	ImportUndone bool // that is why it was cancelled, which says nothing about the real stay
 	Clashed      bool // it counts as cancelled, because the host had agreed; see [marketplace.Booking.Clashed]
 
@@ -177,7 +180,6 @@ type Details struct {
 	continues  bool              // see [marketplace.Room.Continues]
 	addsGuest  bool
 	reinstates bool
-	hasAnother bool   // the same guest has another booking of the room
 	rents      string // of a stay that has more than one
 	practice   bool
 
@@ -231,10 +233,6 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	if b, ok := room.BookingByID(a.ID); ok {
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
-		a.hasAnother = slices.ContainsFunc(room.Bookings, func(x *marketplace.Booking) bool {
-			isLive := x.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && x.Dates.To > today
-			return x != b && isLive && slices.Contains(x.Guests(), a.Arrival)
-		})
 		if len(b.Earlier) > 0 {
 			a.rents = b.Rents()
 		}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/mailto"
 )
@@ -81,7 +82,7 @@ func (n *Notice) Draft(now marketplace.Instant) Draft {
 func (d Draft) Caution() string {
 	if d.leftEarly {
 		d.leftEarly = false
-		return checkSafeToTell + " " + d.Caution()
+		return news.CheckSafe + " " + d.Caution()
 	}
 	if d.Outside {
 		return "The email to " + d.To + " has details about the guest, and that address is not at a listed work domain. " +

@@ -19,7 +19,8 @@ const (
 func (a *Agreement) ending(now marketplace.Instant) (n Notice, needed bool) {
 	n = Notice{arose: a.Since, Key: marketplace.NoticeKey{Kind: kindWithdrawn}}
 	awaited := a.Delivery[a.Since].IsAwaited()
-	knew := a.wasTold() || a.Delivery[a.AskedAt] == delivery.Held && awaited
+	missedOnHome := a.Own && a.Cause == news.Expired && !a.Room.IsZero() // they may still want to host
+	knew := a.wasTold() || missedOnHome || a.Delivery[a.AskedAt] == delivery.Held && awaited
 	if a.Stage == Cancelled {
 		n.Key.Kind, n.Key.Cause, knew = kindCancelled, a.lastRestored(), !a.ImportUndone || a.wasTold()
 	}
@@ -32,7 +33,8 @@ func (a *Agreement) ending(now marketplace.Instant) (n Notice, needed bool) {
 	// Earlier versions said nothing of these, and an upgrade sends no emails.
 	lateRequest := a.Stage == Withdrawn && a.Room.IsZero() && a.Deadline < a.Upgraded
 	n.beforeUpgrade = a.Since < a.Upgraded && (a.Cause != 0 || isPast || lateRequest || !isRecent && !a.wasTold())
-	isNews := isRecent && !n.beforeUpgrade || a.stillExpects(n.Key.Cause)
+	mayBeUnread := a.Own && a.Stage == Cancelled && !a.ByThem && !n.Due.IsZero() // so Home keeps it until the day
+	isNews := isRecent && !n.beforeUpgrade || mayBeUnread || a.stillExpects(n.Key.Cause)
 	return n, knew && isNews && !a.OfTrust && (!isPast || roomIsKept)
 }
 
@@ -108,10 +110,12 @@ const (
 	aboutRent     = "We have recorded no rent for this booking. If you have already been paid, or are out of pocket, please tell us."
 )
 
-// endingWords returns the words for an ending that nobody chose, or for a closed change. It is zero for other notices.
+// endingWords returns the words for an ending that nobody chose, an early departure or a closed change. It is zero for other notices.
 func (n *Notice) endingWords() wording {
 	cancels := n.Key.Kind == kindCancelled
 	switch {
+	case n.Key.Kind == kindLeft:
+		return n.departureWords()
 	case n.Key.Kind == kindChangeMade:
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
 	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):
@@ -121,14 +125,14 @@ func (n *Notice) endingWords() wording {
 		return wording{"Your booking has not changed", n.whyUnchanged() + bookingStands}
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():
 		return wording{"Your booking is going ahead", "We told you by mistake that this booking was off. We are sorry. Your booking is confirmed."}
-	case (cancels || n.Key.Kind == kindWithdrawn) && n.hasAnother && !n.Replaced && !n.Clashed:
+	case (cancels || n.Key.Kind == kindWithdrawn) && n.HasAnother && !n.Replaced && !n.Clashed:
 		return wording{"One request is not going ahead", "This request will not go ahead. Your other booking for the same guest is not affected."}
 	case n.Key.Kind == kindWithdrawn && n.Cause == news.Expired:
 		return wording{"Our request has closed", "We did not record an answer in time, so this request has closed. " +
 			"If you have already said yes, or can still help, please tell us."}
 	case n.Key.Kind == kindWithdrawn && n.Replaced:
 		return wording{"We have replaced a request", "A newer request for the same guest replaces this one. You do not need to answer this one."}
-	case cancels && n.Replaced && !n.Room.IsZero() && !n.hasAnother:
+	case cancels && n.Replaced && !n.Room.IsZero() && !n.HasAnother:
 		return wording{"We would like to replace a booking", "This booking has been cancelled. " +
 			"We have made a new request for the same guest, which is not confirmed yet."}
 	case cancels && n.Replaced && !n.Room.IsZero():
@@ -156,7 +160,7 @@ func (n *Notice) whyUnchanged() string {
 
 // losesRent reports whether the notice tells a host that nobody is coming.
 func (n *Notice) losesRent() bool {
-	mayHaveGuest := n.Replaced || n.ImportUndone || n.Clashed || n.GuestCame || n.hasAnother
+	mayHaveGuest := n.Replaced || n.ImportUndone || n.Clashed || n.GuestCame || n.HasAnother
 	return n.Key.Kind == kindCancelled && !n.Room.IsZero() && !mayHaveGuest
 }
 

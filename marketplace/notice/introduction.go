@@ -123,7 +123,7 @@ func isNeededToTravel(k marketplace.NoticeKey) bool {
 // mustArrive leaves out questions, which are chased until they are answered, and a first confirmation.
 func mustArrive(k marketplace.NoticeKey) bool {
 	switch k.Kind {
-	case kindCancelled, kindWithdrawn, kindPayer, kindCorrected, kindGuests, kindChangeMade, kindChangeOff, kindLead:
+	case kindCancelled, kindWithdrawn, kindPayer, kindCorrected, kindGuests, kindChangeMade, kindChangeOff, kindLead, kindLeft:
 		return true
 	}
 	return isNeededToTravel(k) || k.Kind == kindConfirmed && k.Cause != 0

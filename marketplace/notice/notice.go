@@ -103,8 +103,10 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		n.Key = marketplace.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: cause}
 		n.State = n.stateUntold()
 		n.applyGiven()
-		if n.Call = n.reasonToCall(now); n.Call != "" && n.LeftEarly {
-			n.Call = checkSafeToTell
+		if n.LeftEarly {
+			n.Call = n.reasonAfterDeparture(now)
+		} else {
+			n.Call = n.reasonToCall(now)
 		}
 		all = append(append(all, n), n.reminder(now)...)
 	}
@@ -155,6 +157,10 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 			cause = fingerprint(cause)
 		}
 		tell(kindMoved, cause, a.Moved)
+	}
+	if !a.Departure.On.IsZero() {
+		n := a.departure()
+		add(kindLeft, n.Key.Cause, n)
 	}
 	if a.hasGuestNews(now) {
 		n := Notice{arose: a.GuestsAt}
@@ -302,10 +308,7 @@ func (n Notice) reminder(now marketplace.Instant) []Notice {
 	return []Notice{n}
 }
 
-const (
-	shortNotice     = "The plans changed at short notice."
-	checkSafeToTell = "The host will learn that a guest left early. Check that it is safe to tell them."
-)
+const shortNotice = "The plans changed at short notice."
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
@@ -351,7 +354,7 @@ func (n *Notice) obstacle() string {
 	case n.State != Off:
 		return ""
 	case n.LeftEarly:
-		return checkSafeToTell
+		return news.CheckSafe
 	case n.HasLeft:
 		return "Settle does not email former members."
 	case n.Contact.MailOff:

@@ -209,7 +209,7 @@ var labels = map[marketplace.TaskKind]string{
 	marketplace.TaskRightToRent: "Right to rent reminder", kindGuests: "Change of guests", kindLead: "New contact",
 	kindCorrected: "Corrected stay", kindChangeMade: "Change agreed", kindChangeOff: "Change not going ahead",
 	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
-	kindName: "Guest’s corrected name", kindLeadNumber: "Lead’s new phone number",
+	kindName: "Guest’s corrected name", kindLeadNumber: "Lead’s new phone number", kindLeft: "Early departure",
 }
 
 // Label names the kind of notice.

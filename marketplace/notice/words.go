@@ -186,7 +186,7 @@ func jobsOf(b *marketplace.Booking) (all, one string) {
 
 // isAboutRentDue reports whether the notice concerns the nights that rent is due for, which may not be those booked.
 func (n *Notice) isAboutRentDue() bool {
-	return (n.Key.Kind == kindPayer || !n.change.RentFrom.IsZero()) && n.counted.Nights() > 0
+	return (n.Key.Kind == kindPayer || n.Departure.EndsStay() || !n.change.RentFrom.IsZero()) && n.counted.Nights() > 0
 }
 
 func (n *Notice) stayDates() string {

@@ -201,7 +201,7 @@ var comings = map[string]func(*mailing){
 		p.expects(p.host, "The driver has changed", "Driver: not arranged yet", "lead is now Una Vale", "Una Vale, 01632 960222")
 		p.do(p.lead, m.CancelBooking{Booking: p.booking, Side: m.SideGuest, Reason: m.ReasonPlansChanged})
 		p.at(-1, 9)
-		p.expects(p.host, "has been cancelled")
+		p.reads(p.host, "has been cancelled")
 		p.equal(p.tasksOf(p.host, "guest_due"), 0)
 		expect.Lacks(p.t, p.emails(), "tomorrow")
 	},

@@ -44,7 +44,7 @@ func TestAHostIsOnlyToldThatTheStayHasEnded(t *testing.T) {
 		}
 		_, refusal := h.host.Do(ctx, m.CancelBooking{Booking: h.booking})
 		said := strings.ToLower(fmt.Sprint(h.pages(h.host), page.Steps, refusal))
-		expect.Contains(t, said, "see_booking")
+		expect.Equal(t, strings.Contains(said, "see_booking"), shown == m.StateCancelled, "only a lead announces a departure")
 		expect.Equal(t, strings.Contains(said, "moved") || strings.Contains(said, "another room"), false, said)
 		expect.Equal(t, slices.ContainsFunc(sure(h.host.Notices(ctx, h.booking)), func(n notice.Notice) bool {
 			return n.Stage == notice.Cancelled

@@ -50,6 +50,7 @@ func (p *mailing) moveInWithPack() {
 // moveTwoIn starts a shared stay with a new host, who is not also a driver.
 func (p *mailing) moveTwoIn() {
 	p.host = invite(p.t, p.founder, p.c, p.t.TempDir(), "Owen Vale", "RA2", m.RoleHost)
+	even(p.t, p.founder, p.host)
 	p.do(p.founder, m.SetContact{Person: p.person(p.host), Email: new("owen@example.org")})
 	home := sure(p.host.RoomDetail(p.t.Context(), liveAt(p.t, p.host, p.c, 1, "9 Ash Road, Guildford"))).Facts.Home
 	p.room = p.do(p.host, room(func(l *m.ListRoom) { l.Facts.Home, l.Facts.Guests = home, 2 }))
@@ -101,13 +102,14 @@ var failedPlans = map[string]func(*mailing){
 		p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: p.dates.From, To: p.dates.To + 7}})
 		p.sends("has been cancelled", "not confirmed yet")
 	},
-	"a host is not told that her guest left early": func(p *mailing) {
+	"an open change does not show a host that her guest left early": func(p *mailing) {
 		p.moveInWithPack()
 		p.extend()
 		p.sends("(was ")
 		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
 		p.wait(24 * 6)
-		p.saysNothing()
+		expect.Len(p.t, p.due(), 0)
+		p.hostHearsNothing()
 	},
 	"news that shows an early departure is left to a lead": func(p *mailing) {
 		p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}})

@@ -154,13 +154,14 @@ var mailings = map[string]func(*mailing){
 		p.do(p.host, m.AcceptBooking{Booking: stay})
 		p.do(p.lead, m.ConfirmBooking{Booking: stay})
 
-		p.day(28) // until the booked dates pass, an early departure is left to a lead
+		p.day(28)
 		p.do(p.lead, m.MarkArrived{Booking: stay, On: p.dates.From})
 		p.do(p.founder, m.CorrectBooking{Booking: stay, Dates: m.Range{From: p.dates.From + 1}, Agreed: true})
 		expect.Len(p.t, p.due(), 0)
-		slept := m.Range{From: p.dates.From + 1, To: p.dates.From + 15}
+		slept := m.Range{From: p.dates.From + 2, To: p.dates.From + 16}
+		p.do(p.host, m.MarkLeft{Booking: stay, On: slept.To}) // or the news would be left to a lead
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Dates: slept})
-		p.sends("sian@example.org", "We have corrected a stay", slept.From.Long(), slept.To.Long(), "£220 for 14 nights")
+		p.sends("sian@example.org", "We have corrected a stay", slept.From.Long(), slept.To.Long(), "£220 for 14 nights", "may need to repay")
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Pays: payment.Set{Booking: stay, Terms: m.PaymentTerms{Payer: m.PayerTrust}}})
 		p.sends("sian@example.org", "Who pays your rent has changed", slept.From.Long(), slept.To.Long())
 		p.do(p.lead, m.CorrectBooking{Booking: stay, Week: 5000})

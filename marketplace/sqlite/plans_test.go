@@ -281,7 +281,7 @@ var plans = map[string]func(*plan){
 		p.reads(p.host, "is suspended")
 		p.equal(p.stay(p.lead).Gap.Label(), "Room suspended")
 		p.book(p.founder, live(p.t, p.founder, p.c, 1))
-		p.reads(p.host, "Tom Price cancelled")
+		p.reads(p.host, "Your booking has been cancelled")
 	},
 	"a later flight takes bed and driver along": func(p *plan) {
 		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 86400 })

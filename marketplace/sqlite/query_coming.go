@@ -98,13 +98,10 @@ func (a *asking) ownHelp(ctx context.Context, pairing marketplace.ID) (coming.Pl
 	return all[0], err
 }
 
-// readPlans reads what the user has agreed to. A recent cancellation is left to the news about bookings.
+// readPlans reads what the user has agreed to.
 func (a *asking) readPlans(ctx context.Context, rows *taskrows.Rows) error {
 	stays, err := a.stayPlans(ctx, `b.room IN (SELECT room FROM room WHERE host = ?1 UNION ALL SELECT room FROM room WHERE owner = ?1 AND host IS NULL)
-		AND b.ends > ?2 AND (b.state IN ({booking: accepted, confirmed}) AND r.state <> {room: suspended}
-			OR b.state IN ({booking: cancelled, withdrawn}) AND b.ended_by <> {side: host} AND b.accepted_at > 0 AND b.news_at <= ?3
-				AND b.reinstated_until / 86400 <= ?2)`,
-		a.me.Person, a.today, a.now-taskrows.NewsDays*day)
+		AND b.ends > ?2 AND b.state IN ({booking: accepted, confirmed}) AND r.state <> {room: suspended}`, a.me.Person, a.today)
 	if err != nil {
 		return err
 	}

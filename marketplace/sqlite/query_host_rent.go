@@ -14,7 +14,10 @@ import (
 func (s *Store) HostRent(ctx context.Context, host marketplace.ID) (all rentpaid.Amounts, err error) {
 	err = s.ask(ctx, func(a *asking) error {
 		all, err = trialView{ctx, a}.HostRent(host)
-		return err
+		if err != nil {
+			return err
+		}
+		return a.markUntold(ctx, all)
 	})
 	return all, err
 }

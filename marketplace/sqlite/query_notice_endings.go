@@ -27,6 +27,22 @@ const (
 		WHERE p.id = ?1 AND n.asked_at > p.asked_at GROUP BY p.id`
 )
 
+const (
+	// withSameHost joins booking b to each other booking n of its guest with its host.
+	withSameHost = `booking b CROSS JOIN booking_person p ON p.arrival = b.arrival CROSS JOIN booking n ON n.booking = p.booking
+		WHERE b.id = ?1 AND n.id <> b.id AND p.left_on IS NULL AND (n.room = b.room OR ifnull(n.host, n.owner) = ifnull(b.host, b.owner))`
+
+	// sameHostBookings finds whether one of those replaces b, and whether one is confirmed.
+	sameHostBookings = `SELECT max(n.asked_at > b.asked_at AND n.arrival = b.arrival AND n.starts < b.ends AND n.ends > b.starts
+				AND (n.state IN ({booking: confirmed, arrived}) OR n.deadline >= ?2)),
+			max(n.state IN ({booking: confirmed, arrived}) AND n.ends > ?3)
+		FROM ` + withSameHost + ` GROUP BY b.id`
+
+	replacingPairing = `SELECT 1 FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer
+		WHERE p.id = ? AND n.id <> p.id AND n.arrival = p.arrival AND n.asked_at >= max(p.called_off, p.asked_at)
+			AND (n.state IN ({pairing: accepted, done}) OR n.state = {pairing: asked} AND n.deadline >= ?)`
+)
+
 // stageBooking gathers what package news needs to know about a booking.
 func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state marketplace.BookingState, facts news.Facts) error {
 	if !g.Deadline.IsZero() && g.Deadline < a.now {
@@ -46,15 +62,19 @@ func (a *asking) stageBooking(ctx context.Context, g *notice.Agreement, state ma
 	if state == marketplace.StateDeclined {
 		facts.Agreed, g.ByThem = g.Clashed, !g.Clashed
 	}
-	if v := news.Of(state, facts); v.IsEnding() {
+	if news.Of(state, facts).Cause == news.Expired {
 		var underWay, known bool
 		if _, err := one(ctx, a, laterBookings, []any{g.ID, a.now}, &underWay, &known); err != nil {
 			return err
 		}
-		facts.AskedAgain = v.Cause == news.Expired && (underWay || known)
-		g.Replaced = underWay && !facts.AskedAgain
+		facts.AskedAgain = underWay || known
 	}
 	v := news.Of(state, facts)
+	if v.IsEnding() {
+		if _, err := one(ctx, a, sameHostBookings, []any{g.ID, a.now, a.today}, &g.Replaced, &g.HasAnother); err != nil {
+			return err
+		}
+	}
 	g.Stage, g.Cause, g.GuestCame = stageOf[v.Kind], v.Cause, facts.GuestCame
 	g.Staying = state == marketplace.StateArrived && g.Dates.To > a.today
 	if g.Stage == notice.Asked {
@@ -132,9 +152,11 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 
 // fillAnswer finds when a change was decided, and whether the host refused it in Settle. The fold keeps neither.
 func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Change, proposed marketplace.Instant) error {
-	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND (clock >> 16) / 1000 >= ?",
-		g.Room, proposed)
-	for _, e := range foldable(entries) {
+	entries, err := a.appliedSince(ctx, g.Room, proposed)
+	if err != nil {
+		return err
+	}
+	for _, e := range entries {
 		answer := marketplace.ChangeAnswered{Agree: true}
 		switch f := e.Fact.(type) {
 		case *marketplace.ChangeAnswered:
@@ -149,5 +171,15 @@ func (a *asking) fillAnswer(ctx context.Context, g *notice.Agreement, c *news.Ch
 			c.At, c.ByThem = e.Clock.Instant(), !answer.Agree && author.Person == g.Person
 		}
 	}
-	return err
+	return nil
+}
+
+// appliedSince returns the entries of a room that count, from a time on, oldest first.
+func (a *asking) appliedSince(ctx context.Context, room marketplace.ID, since marketplace.Instant) ([]*marketplace.Entry, error) {
+	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND +outcome = {outcome: applied} AND (clock >> 16) / 1000 >= ?",
+		room, since)
+	if err != nil {
+		return nil, err
+	}
+	return foldable(entries), nil
 }

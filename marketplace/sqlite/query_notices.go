@@ -51,11 +51,13 @@ func (a *asking) isNamedNode() bool {
 	return node.Active && node.Device == a.self
 }
 
-// noticesForUser asks nobody to phone themselves, or to chase someone who is stopped.
+// noticesForUser asks nobody to phone themselves, or to chase someone who is stopped. It shows a host no news that
+// is waiting for a lead, even if they are a lead too.
 func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([]notice.Notice, error) {
 	onHold := map[marketplace.ID]bool{} // until the lead has decided whether they go ahead
 	for i := range rows {
 		g := &rows[i]
+		g.Own = !g.Person.IsZero() && g.Person == a.me.Person
 		stopped, err := a.isWithStopped(ctx, g)
 		if err != nil {
 			return nil, err
@@ -63,7 +65,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		if stopped { // their computer may not show what it holds
 			g.Delivery = nil
 		}
-		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn // they must hear of that
+		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Departure.EndsStay() // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
 			g.Lands, g.Moved, g.NumberAt, g.NameAt = 0, 0, 0, 0
@@ -78,7 +80,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 			onHold[g.ID] = plan != nil && plan.IsRuledOut(g.ID)
 		}
 	}
-	all := notice.Of(rows, a.now)
+	all := slices.DeleteFunc(notice.Of(rows, a.now), func(n notice.Notice) bool { return n.Own && n.LeftEarly })
 	for i := range all {
 		if all[i].Stopped || onHold[all[i].ID] || all[i].Person == a.me.Person {
 			all[i].Call = ""
@@ -153,6 +155,7 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 	for i := range all {
 		all[i].HeardCancelled, all[i].Upgraded = misled[all[i].ID], upgraded
 		all[i].Given, all[i].Unanswered = given[all[i].ID], tries[all[i].ID]
+		all[i].LeftEarly = all[i].HasUntoldDeparture()
 	}
 	return all, err
 }
@@ -176,16 +179,14 @@ func (a *asking) replaceStoppedLeads(ctx context.Context, all []notice.Agreement
 }
 
 // The queries of agreements share their arguments: the user, organisations, now, the oldest news, today, one id, and
-// whether any organisation will do. Bookings also take the stays that have a new payer or number, and the supply that has hosts.
+// whether any organisation will do. Bookings also take the stays that have a new payer or number, the supply that has hosts,
+// the oldest day of a departure, and the roles of hosts whose departures concern the user at any trust.
 const (
 	changeIsNews = "c.deadline > ?4 AND (c.state <> {change: in_effect} OR c.side = {side: host})"
 	hasNewChange = "EXISTS (SELECT 1 FROM change c WHERE c.booking = b.booking AND " + changeIsNews + ")"
 
 	// An import requests and confirms a booking at the same moment. So does a phone call, but its host counts as told.
 	importUndone = "ifnull(b.reason = {reason: added_by_mistake} AND b.confirmed_at = b.asked_at, 0)"
-
-	guestLeftEarly = `b.ends > ?5 AND (b.left_on BETWEEN 1 AND b.ends - 1
-		OR b.guests_at > ?4 AND EXISTS (SELECT 1 FROM booking_person p WHERE p.booking = b.booking AND p.left_on > 0))`
 
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
@@ -194,7 +195,7 @@ const (
 		v.at, r.state = {room: suspended}, ` + hasNewChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
 		iif(b.corrected_at > ?4, b.corrected_at, 0), b.reinstated_until >= ?3, ` + bookingClashed + `, b.arrived_on > 0,
-		` + guestLeftEarly + `,
+		` + earlyDeparture + ` AS departure, NOT ` + endedEarly + `,
 		ifnull(b.id = ?6 OR b.state <> {booking: confirmed} OR b.confirmed_at > ?4 OR max(v.lands_since, v.airport_since) > ?4
 			OR b.id IN (SELECT unhex(value) FROM json_each(?8)) OR b.people > 1 OR max(b.guests_at, b.news_at) > ?4 OR ` + hasNewChange + `
 			OR EXISTS (` + recentLeavers + ` AND (instr(e.body, b.lead) OR instr(e.body, b.arrival))), 0) AS news
@@ -203,19 +204,22 @@ const (
 	WHERE b.booking IN (SELECT booking FROM booking WHERE id = ?6
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: requested, accepted})
 			AND (deadline >= ?3 OR deadline = 0 OR ends > ?5 AND (accepted_at > 0
-				OR deadline > ?4 AND EXISTS (SELECT 1 FROM notice WHERE about = booking.id)))
+				OR deadline > ?4 AND (?1 = ifnull(host, owner) OR EXISTS (SELECT 1 FROM notice WHERE about = booking.id))))
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state IN ({booking: confirmed, cancelled, withdrawn, moved, expired, no_show})
 			AND starts >= ?5 - 28 AND (ended_at = 0 OR ended_at > ?4 OR accepted_at > 0 AND ends > ?5 AND arrived_on = 0)
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND state = {booking: declined} AND starts >= ?5 - 1 AND consent_at > 0
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND news_at > 0 AND news_at > ?4
 			AND (max(guests_at, corrected_at) > ?4 OR state = {booking: arrived} OR arrived_on = 0)
+		UNION ALL SELECT booking FROM booking b WHERE ?6 IS NULL AND news_at > 0 AND max(news_at / 86400, ends) >= ?10
+			AND ` + earlyDeparture + ` > 0
 		UNION ALL SELECT booking FROM booking WHERE ?6 IS NULL AND id IN (SELECT unhex(value) FROM json_each(?8))
 		UNION ALL SELECT k.booking FROM (` + recentLeavers + `) x CROSS JOIN booking k
 			WHERE ?6 IS NULL AND k.state = {booking: arrived} AND k.ends > ?5 AND (instr(x.body, k.lead) OR instr(x.body, k.arrival))
 		UNION ALL SELECT booking FROM change c WHERE ?6 IS NULL AND ` + changeIsNews + `)
-	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner)))
+	AND (?7 OR b.guest_org IN ` + myTrusts + ` OR b.host_org IN ` + myTrusts + ` OR ?1 IN (b.lead, ifnull(b.host, b.owner))
+		OR departure > 0 AND EXISTS (SELECT 1 FROM person h WHERE h.id = ifnull(b.host, b.owner) AND h.roles & ?11))
 	AND (r.host_left = 0 OR b.state = {booking: cancelled})
-	AND (news OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
+	AND (news OR departure > 0 OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
 	AND (?6 IS NOT NULL OR NOT ` + overtaken + `) ORDER BY b.asked_at, b.id`
 
 	// calledOffAt also counts help that ended with its colleague's removal. That is not withdrawn, so that reports count it.
@@ -256,7 +260,12 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		return nil, err
 	}
 	changed = slices.AppendSeq(slices.AppendSeq(changed, maps.Keys(payers)), maps.Keys(numbers))
-	err = a.each(ctx, agreementBookings, append(slices.Clip(args), list(changed), marketplace.SupplyHome), func(scan scanner) error {
+	var overseen marketplace.Roles
+	if a.me.Roles.Has(marketplace.RoleCoordinator) { // a trust's only lead may be the host
+		overseen = marketplace.RoleLead | marketplace.RoleCoordinator
+	}
+	args = append(slices.Clip(args), list(changed), marketplace.SupplyHome, a.today-news.DepartureDays, overseen)
+	err = a.each(ctx, agreementBookings, args, func(scan scanner) error {
 		var g notice.Agreement
 		var supply marketplace.Supply
 		var state marketplace.BookingState
@@ -265,7 +274,7 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
 			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &facts.Agreed, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
 			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &facts.AskedAgain, &g.Clashed,
-			&facts.GuestCame, &g.LeftEarly, &hasNews)
+			&facts.GuestCame, &g.Departure.On, &g.Departure.Sharer, &hasNews)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		if err != nil {
 			return err
@@ -273,6 +282,10 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		if err := a.stageBooking(ctx, &g, state, facts); err != nil {
 			return err
 		}
+		if err := a.fillDeparture(ctx, &g); err != nil {
+			return err
+		}
+		hasNews = hasNews || !g.Departure.On.IsZero()
 		if facts.AskedAgain { // it was reinstated, and the new booking has the news
 			g.CorrectedAt, g.Staying = 0, false
 		}
@@ -364,6 +377,9 @@ func (a *asking) pairingAgreements(ctx context.Context, args []any) (all []notic
 		upset := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Stage == notice.Confirmed && g.Moved >= g.Since
 		if err == nil && upset && !g.Meeting.IsZero() {
 			err = a.fillSameTrip(ctx, &g)
+		}
+		if err == nil && g.Stage == notice.Cancelled {
+			g.Replaced, err = one(ctx, a, replacingPairing, []any{g.ID, a.now}, nil)
 		}
 		unseen := !g.Moved.IsZero() && g.Meeting != g.Lands // the lead may have asked before hearing of the change
 		if err == nil && !g.Lands.IsZero() && (g.Moved >= g.AskedAt || unseen) {
@@ -478,6 +494,7 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 		g.Address = call
 		switch id := g.Key.About; {
 		case g.Key.Kind == notice.TaskGiveNumber: // that call was to the guest
+		case g.NeedsAnotherLead() && a.sys.Devices[author] != nil && a.sys.Devices[author].Person == g.Key.Person:
 		case g.Outcome == noticeUnanswered:
 			tries[id] = append(tries[id], notice.Try{ID: call, Key: g.Key, At: g.At})
 		case g.Outcome == noticeUndone:

@@ -68,11 +68,5 @@ func (a *asking) fillSameTrip(ctx context.Context, g *notice.Agreement) error {
 	_, err := one(ctx, a, `SELECT count(DISTINCT n.arrival), max(n.at) FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer
 		WHERE p.id = ? AND n.arrival <> p.arrival AND n.state = {pairing: accepted} AND (n.at > ? AND n.at < ? OR n.at = ?)`,
 		[]any{g.ID, trip.From, trip.Until, untimed}, &g.Others, &g.OthersAt)
-	if err != nil || g.Stage != notice.Cancelled {
-		return err
-	}
-	g.Replaced, err = one(ctx, a, `SELECT 1 FROM pairing p CROSS JOIN pairing n ON n.offer = p.offer
-		WHERE p.id = ? AND n.id <> p.id AND n.arrival = p.arrival AND n.asked_at >= p.called_off
-			AND (n.state = {pairing: accepted} OR n.state = {pairing: asked} AND n.deadline >= ?)`, []any{g.ID, a.now}, nil)
 	return err
 }

@@ -80,7 +80,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 	readers := []func(context.Context, *taskrows.Rows) error{
 		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readUncounted,
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
-		a.readSearches, a.readWishesToMove, a.readWorkload, a.readCallSheet, a.readExpired,
+		a.readSearches, a.readWishesToMove, a.readWorkload, a.readNotices, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
 		a.readAwaitedHosts, a.readGiveaways, a.readNewNumbers, a.readOutings,
 		a.readMembers, a.readSetup, a.readAreas, a.readPledges, a.readMoves, a.readPlans, a.readMessages,

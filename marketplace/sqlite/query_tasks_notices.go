@@ -2,23 +2,47 @@ package sqlite
 
 import (
 	"context"
+	"slices"
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
 )
 
-func (a *asking) readCallSheet(ctx context.Context, rows *taskrows.Rows) error {
-	if len(a.affairs(ctx).Orgs) == 0 {
-		return nil
-	}
-	all, err := a.agreements(ctx, a.affairs(ctx).Orgs, marketplace.ID{})
+// readNotices reads the user's own news, and the calls that a lead has to make. It follows readGaps.
+func (a *asking) readNotices(ctx context.Context, rows *taskrows.Rows) error {
+	orgs := a.affairs(ctx).Orgs
+	all, err := a.agreements(ctx, orgs, marketplace.ID{})
 	if err != nil {
 		return err
 	}
 	notices, err := a.noticesForUser(ctx, all)
-	rows.CallSheet = notice.CallSheet(notices)
-	return err
+	if err != nil {
+		return err
+	}
+	if len(orgs) > 0 {
+		rows.CallSheet = notice.CallSheet(notices)
+	}
+	rows.News = map[marketplace.ID][]notice.Notice{}
+	for _, n := range notices {
+		if n.OnHome(a.now) {
+			rows.News[n.ID] = append(rows.News[n.ID], n)
+		}
+	}
+	for i := range all {
+		if all[i].Own && all[i].LeftEarly {
+			a.withholdDeparture(ctx, &all[i], rows)
+		}
+	}
+	return nil
+}
+
+// withholdDeparture also leaves the guest's next bed to another lead, if their trust has one besides the host.
+func (a *asking) withholdDeparture(ctx context.Context, g *notice.Agreement, rows *taskrows.Rows) {
+	rows.Untold = append(rows.Untold, g.ID)
+	rows.Gaps = slices.DeleteFunc(rows.Gaps, func(gap taskrows.Gap) bool {
+		return gap.About == g.ID && len(a.otherLeads(ctx)[a.sys.OrgOn(gap.Org, a.today)]) > 0
+	})
 }
 
 // readExpired reads the unanswered requests whose need nobody has met or asked about since. Those of an open call are

@@ -6,32 +6,54 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// settingNewsFrom notes when this folder was first used by 0.8.0 or later, and whether an earlier version made it.
-// News that those versions never gave is only given from then on.
-const settingNewsFrom = "news.from"
+// These note when this folder was first used by a version that gives some news, and whether an earlier version made it.
+// That news is only given from then on.
+const (
+	settingNewsFrom       = "news.from"            // 0.8.0
+	settingDeparturesFrom = "news.departures.from" // 0.9.0
+)
+
+var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom}
 
 // beginNewFolder is begin for a folder's first transaction.
 func (t *tx) beginNewFolder(ctx context.Context) error {
 	if err := t.begin(ctx); err != nil {
 		return err
 	}
-	return t.writeNote(ctx, settingNewsFrom, false)
+	for _, setting := range upgradeSettings {
+		if err := t.writeNote(ctx, setting, false); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // noteUpgrade also repairs a note that was made while the clock was ahead.
 func (t *tx) noteUpgrade(ctx context.Context) error {
-	note, err := readNote[bool](ctx, t, settingNewsFrom)
-	if err != nil || note.At != 0 && (!note.What || note.At <= t.now.Unix()) {
-		return err
+	for _, setting := range upgradeSettings {
+		note, err := readNote[bool](ctx, t, setting)
+		if err != nil {
+			return err
+		}
+		if note.At != 0 && (!note.What || note.At <= t.now.Unix()) {
+			continue
+		}
+		if err := t.writeNote(ctx, setting, true); err != nil {
+			return err
+		}
 	}
-	return t.writeNote(ctx, settingNewsFrom, true)
+	return nil
 }
 
 // upgraded is zero in a folder that began with 0.8.0 or later, so that a new lead has the news that others left untold.
 func (a *asking) upgraded(ctx context.Context) (marketplace.Instant, error) {
-	note, err := readNote[bool](ctx, a.querier, settingNewsFrom)
-	if !note.What {
+	return a.upgradedFor(ctx, settingNewsFrom)
+}
+
+func (a *asking) upgradedFor(ctx context.Context, setting string) (marketplace.Instant, error) {
+	note, err := readNote[bool](ctx, a.querier, setting)
+	if err != nil || !note.What {
 		return 0, err
 	}
-	return note.at(), err
+	return note.at(), nil
 }

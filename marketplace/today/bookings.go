@@ -24,6 +24,9 @@ func (r *reader) findBookingTasks() {
 	for i := range r.rows.Bookings {
 		b := booking{Booking: &r.rows.Bookings[i]}
 		b.forHost, b.forGuest = r.sidesOf(b.Host, b.HostOrg, b.GuestOrg)
+		if !b.LeftOn.IsZero() && slices.Contains(r.rows.Untold, b.ID) { // any task would show that the stay has ended
+			continue
+		}
 		r.findPendingDates(b)
 		r.findUnreleased(b)
 		if !b.forHost && !b.forGuest {

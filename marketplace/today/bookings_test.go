@@ -107,15 +107,31 @@ func TestNewsOfABookingGoesToTheOtherSide(t *testing.T) {
 		b.ID, b.NewsAt = h.book(), morning
 		h.ruth.Do(m.CancelBooking{Booking: b.ID, Reason: m.ReasonPlansChanged})
 	}
+	asManager := func(h *home) { h.reader, b.Host = h.w.Join("Hal", "RA2", m.RoleLead), m.ID{} }
 	checkHome(t, cancelled, homeCases{
 		{"the lead who cancelled", asIs, nothing},
-		{"the host", asSam, "Ada: Ruth cancelled"},
-		{"after 14 days", func(h *home) { h.reader, b.NewsAt = h.sam, at(-14, 9) }, nothing},
+		{"a lead who manages the room", asManager, "Ada: Ruth cancelled"},
+		{"the host, without a notice", asSam, nothing},
+		{"the host", func(h *home) {
+			room, _ := h.Booking(b.ID)
+			h.reader, h.News = h.sam, newsOfCancelling(b.ID, room.ID)
+		}, "Your booking has been cancelled (Ada) … will not be staying"},
+		{"after 14 days", func(h *home) {
+			asManager(h)
+			b.NewsAt = at(-14, 9)
+		}, nothing},
 		{"one guest has left", func(h *home) {
-			b.ID, h.reader = h.share(), h.sam
+			b.ID = h.share()
+			asManager(h)
 			h.ruth.Do(m.RemoveGuest{Booking: b.ID, Arrival: h.ada})
 		}, "is now for Bea … dates and rent have not changed"},
 	})
+}
+
+// newsOfCancelling takes a zero room for a pairing.
+func newsOfCancelling(id, room m.ID) map[m.ID][]notice.Notice {
+	cancelled := notice.Agreement{ID: id, Room: room, Own: true, Stage: notice.Cancelled, Since: morning, Dates: fortnight}
+	return map[m.ID][]notice.Notice{id: notice.Of([]notice.Agreement{cancelled}, morning)}
 }
 
 // share books Ada and Bea into one room.

@@ -141,9 +141,6 @@ func (r *reader) wordPlan(p coming.Plan, t task) Coming {
 		verb = "are"
 	}
 	switch {
-	case p.State == coming.Cancelled:
-		c.Title = fmt.Sprintf("The booking for %s from %s has been cancelled", names, p.Dates.From.Long())
-		c.Lines = []coming.Line{p.LeadLine()}
 	case p.InDoubt():
 		c.Title = fmt.Sprintf("The plans for %s have changed", names)
 	case p.Help == marketplace.OfferBuddy:

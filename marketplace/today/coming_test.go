@@ -43,10 +43,6 @@ func TestWhatIsComingUp(t *testing.T) {
 			stay(h)
 			p.State = coming.Accepted
 		}, "Ada may arrive"},
-		{"cancelled", func(h *home) {
-			stay(h)
-			p.State = coming.Cancelled
-		}, "has been cancelled"},
 		{"only 3 are shown", func(h *home) { h.Plans = slices.Repeat(h.Plans, 5) }, "2 later"},
 	})
 }

@@ -193,9 +193,9 @@ func (r *reader) rightToRentText(row marketplace.BookingRow) text {
 }
 
 // findBookingNews finds a booking that the other side ended or recorded nights for. A lead sees a host's cancellation
-// as a gap instead.
+// as a gap instead, and most of a host's own news comes from findHostsNews.
 func (r *reader) findBookingNews(b booking) {
-	if !r.isNews(b.NewsAt) || b.Disputed && b.forGuest {
+	if !r.isNews(b.NewsAt) || b.Disputed && b.forGuest || slices.Contains(r.rows.Untold, b.ID) {
 		return
 	}
 	room, whole := r.Booking(b.ID)
@@ -223,6 +223,9 @@ func (r *reader) findBookingNews(b booking) {
 		r.addLateWithdrawal(b, late)
 	}
 	step, noted := whole.LastSurprise()
+	if room.HostPerson() == r.me.Person && r.isHostsNews(whole, step, noted) {
+		return
+	}
 	asGuest := room.SideOf(r.sys, whole, r.me, r.today) == marketplace.SideGuest
 	if !r.isNews(step.At) || step.By == r.me.Person || asGuest && (!noted || step.By != b.Host) {
 		return

@@ -112,7 +112,7 @@ var finders = []func(*reader){
 	(*reader).findUnreadyRooms, (*reader).findWrongClaims, (*reader).findGiveaways, (*reader).findOverloads, (*reader).findOutdatedHelp,
 	(*reader).findComputerTasks, (*reader).findMemberTasks, (*reader).findAreaTasks, (*reader).findPledgeTasks,
 	(*reader).findIncidentTasks, (*reader).findDisplacedGuests, (*reader).findStopTasks, (*reader).findApprovalTasks,
-	(*reader).findUnhappyAnswers, (*reader).findOutingNews,
+	(*reader).findUnhappyAnswers, (*reader).findOutingNews, (*reader).findHostsNews,
 	(*reader).findOlderVersions, (*reader).findWaitingMatches, (*reader).findReminders,
 	(*reader).findHandoverTasks, (*reader).findAccessTasks, (*reader).findRentChanges, (*reader).findBackupTasks,
 	(*reader).findHostsInTeams,

@@ -93,7 +93,7 @@ func (r *reader) oversee() map[marketplace.ID]overseen {
 		}
 	}
 	for _, n := range r.rows.CallSheet { // only a coordinator tells someone who is stopped that their agreement has ended
-		note(n.ID, n.GuestOrg, n.Lead == me || n.Stage == notice.Cancelled || n.Stage == notice.Withdrawn && n.Cause == 0)
+		note(n.ID, n.GuestOrg, n.Lead == me || n.LeftEarly || n.Stage == notice.Cancelled || n.Stage == notice.Withdrawn && n.Cause == 0)
 	}
 	for _, l := range r.rows.Listings {
 		for _, room := range l.Managed {

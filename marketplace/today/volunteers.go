@@ -54,7 +54,10 @@ func (r *reader) findPairingTasks() {
 			})
 		}
 		accepted, own, latest := p.State == marketplace.PairingAccepted, p.Volunteer == r.me.Person, p.Kind.Latest(p.At)
-		switch {
+		switch end := r.endOfHelp(p.ID); {
+		case end != nil:
+			title, detail := r.endOfHelpWords(p, end)
+			add(marketplace.TaskSeePairing, 0, title, detail)
 		case accepted && !p.At.IsZero() && latest < r.now && r.stillToCome(p.ID):
 		case accepted && !own && p.Kind == marketplace.OfferPickup && unrecorded[p.Arrival]: // "They arrived" records both
 		case accepted && !p.At.IsZero() && latest < r.now:
@@ -70,17 +73,6 @@ func (r *reader) findPairingTasks() {
 		case p.State == marketplace.PairingAsked && p.Deadline >= r.now && !slices.Contains(r.rows.Stopped, p.ID):
 			due, title, detail := r.question(p)
 			add(marketplace.TaskAnswerPairing, due, title, detail)
-		case !own: // the lead has a call to make instead of the volunteer's news
-		case r.isCancellationNews(p) && p.Reason == marketplace.ReasonLeft && !p.Kind.OneOff():
-			const detail = "Their recruitment lead has ended this match. Thank you for volunteering."
-			add(marketplace.TaskSeePairing, 0, "There is no longer any need to %[2]s", detail)
-		case r.isCancellationNews(p):
-			why := "Their recruitment lead says that plans have changed."
-			if p.Reason == marketplace.ReasonTooBusy {
-				why = "You had already accepted other requests, and this one would have put you over your limit."
-			}
-			next := cmp.Or(r.stillGoing(p), "Thank you for offering to help.")
-			add(marketplace.TaskSeePairing, 0, "The request to %[2]s has been cancelled", sentences(why, next))
 		}
 		if accepted && p.Kind == marketplace.OfferBuddy && own && !r.rows.Workload.AwayOn(r.today) {
 			r.findBuddyTask(p)
@@ -98,11 +90,6 @@ func (r *reader) asksAgain(was, next taskrows.Pairing) bool {
 	return !was.CalledOff.IsZero() && !was.AcceptedAgain && !was.At.IsZero() && next.Asked >= was.CalledOff &&
 		next.State == marketplace.PairingAsked && next.Deadline >= r.now &&
 		next.Volunteer == was.Volunteer && next.Arrival == was.Arrival && next.Kind == was.Kind
-}
-
-func (r *reader) isCancellationNews(p taskrows.Pairing) bool {
-	return !p.CalledOff.IsZero() && !p.AcceptedAgain && (r.isNews(p.CalledOff) || p.Kind.Latest(p.At) > r.now) &&
-		!slices.ContainsFunc(r.rows.Pairings, func(next taskrows.Pairing) bool { return r.asksAgain(p, next) })
 }
 
 // question words a request. The title is a format, as in findPairingTasks.

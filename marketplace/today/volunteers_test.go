@@ -20,6 +20,8 @@ func TestWhatAVolunteerIsAsked(t *testing.T) {
 	cancelled := func(h *home, arrival m.ID, when m.Instant) {
 		was := *p
 		was.State, was.CalledOff, was.Arrival, was.At = m.PairingWithdrawn, morning, arrival, when
+		was.ID, h.News = otherID, newsOfCancelling(otherID, m.ID{})
+		h.News[otherID][0].Replaced = arrival == p.Arrival
 		h.Pairings = append(h.Pairings, was)
 	}
 	checkHome(t, start, homeCases{

@@ -159,15 +159,13 @@ func TestADriversTasks(t *testing.T) {
 		away   []m.Range
 		want   m.TaskKind
 	}{
-		"asked":                      {pickup: row{State: m.PairingAsked, At: now + 9*day, Deadline: now + 1}, want: m.TaskAnswerPairing},
-		"the request has expired":    {pickup: row{State: m.PairingAsked, At: now + 9*day, Deadline: now - 1}},
-		"answered, and waiting":      {pickup: row{State: m.PairingAsked, At: now + 9*day, Deadline: now + 1, Consented: true}},
-		"accepted":                   {pickup: row{State: m.PairingAccepted, At: now + 2*day, Noted: true}},
-		"without a phone number":     {pickup: row{State: m.PairingAccepted, At: now + 2*day}, want: "give_phone"},
-		"away on the day":            {row{State: m.PairingAccepted, At: now + 2*day, Noted: true}, []m.Range{c.Stay(2, 1)}, "away_for_help"},
-		"it was yesterday":           {pickup: row{State: m.PairingAccepted, At: now - day}, want: m.TaskFinishPairing},
-		"cancelled, and still ahead": {pickup: row{State: m.PairingWithdrawn, At: now + day, CalledOff: now - 20*day}, want: m.TaskSeePairing},
-		"cancelled, and long past":   {pickup: row{State: m.PairingWithdrawn, At: now - day, CalledOff: now - 20*day}},
+		"asked":                   {pickup: row{State: m.PairingAsked, At: now + 9*day, Deadline: now + 1}, want: m.TaskAnswerPairing},
+		"the request has expired": {pickup: row{State: m.PairingAsked, At: now + 9*day, Deadline: now - 1}},
+		"answered, and waiting":   {pickup: row{State: m.PairingAsked, At: now + 9*day, Deadline: now + 1, Consented: true}},
+		"accepted":                {pickup: row{State: m.PairingAccepted, At: now + 2*day, Noted: true}},
+		"without a phone number":  {pickup: row{State: m.PairingAccepted, At: now + 2*day}, want: "give_phone"},
+		"away on the day":         {row{State: m.PairingAccepted, At: now + 2*day, Noted: true}, []m.Range{c.Stay(2, 1)}, "away_for_help"},
+		"it was yesterday":        {pickup: row{State: m.PairingAccepted, At: now - day}, want: m.TaskFinishPairing},
 	} {
 		t.Run(name, func(t *testing.T) {
 			x.pickup.ID, x.pickup.Volunteer, x.pickup.Kind = m.ID{1}, c.host, m.OfferPickup

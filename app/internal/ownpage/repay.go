@@ -13,6 +13,7 @@ import (
 
 // Repayments warns of what a host has to give back, or may have to once finance is told.
 func Repayments(desk ui.Desk, rent rentpaid.Amounts) (all []fyne.CanvasObject) {
+	rent = rent.Told()
 	warn := func(title, text string, causes func(rentpaid.Amount) bool) {
 		i := slices.IndexFunc(rent, func(a rentpaid.Amount) bool { return a.Pence < 0 && causes(a) })
 		view := xwidget.NewButton(xwidget.Secondary, "View booking", func() { desk.Go(ui.ToID(ui.PageBooking, rent[i].Booking)) })

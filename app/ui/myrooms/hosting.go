@@ -59,7 +59,6 @@ type listData struct {
 	contact  marketplace.ContactDetails
 	approval safety.Approval
 	stays    []stay
-	expired  []marketplace.BookingDetail
 	past     []marketplace.BookingRow
 	money    money
 }
@@ -91,8 +90,8 @@ func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err e
 	if err = m.readGuests(ctx, s.data, me); err != nil {
 		return m, err
 	}
-	if err = m.readExpired(ctx, s.data, me, marketplace.DateOf(s.desk.Now())); err != nil || !hosts && !ownpage.IsHome(me) {
-		return m, err
+	if !hosts && !ownpage.IsHome(me) {
+		return m, nil
 	}
 	if m.money, err = readMoney(ctx, s.data, me.Person, marketplace.DateOf(s.desk.Now())); err != nil {
 		return m, err
@@ -107,7 +106,6 @@ func (s *hosting) addTo(p *ownpage.Page, m listData) {
 	}
 	p.Warnings = append(p.Warnings, ownpage.Repayments(s.desk, m.money.rent)...)
 	addRequests(s.desk, p, m.requests, m.orgs, len(m.rooms) > 1)
-	s.addExpired(p, m.expired)
 	s.addStays(p, m)
 	if m.money.year.Earned+m.money.year.OtherEarned > 0 || len(m.money.rent) > 0 || s.onHome && len(m.rooms) > 0 {
 		p.Rest = append(p.Rest, s.moneyCard(m.money))

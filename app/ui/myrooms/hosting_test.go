@@ -46,6 +46,8 @@ func TestMoneyToRepayComesFirst(t *testing.T) {
 		page := onHome(t, paid{fake: busy(), rent: rentpaid.Amounts{amount}}, nil)
 		above, _, _ := strings.Cut(uitest.Said(page.Content()), "would like to stay")
 		expect.Contains(t, above, want)
+		amount.Untold = true
+		uitest.Lacks(t, onHome(t, paid{fake: busy(), rent: rentpaid.Amounts{amount}}, nil).Content(), want)
 	}
 	repaid := rentpaid.Amounts{
 		{Pence: 400_00, State: rentpaid.Paid, On: on(10, 5)}, {Pence: -70_00, State: rentpaid.Paid, On: on(11, 5), Recovery: true},
@@ -94,32 +96,4 @@ func TestNewDatesHaveACardButANewRentKeepsItsTask(t *testing.T) {
 	expect.Equal(t, page.Covers(task), true)
 	change.Week--
 	expect.Equal(t, onHome(t, data, tasks).Covers(task), false)
-}
-
-type lapsed struct {
-	*fake
-	fold m.Booking
-}
-
-func (l lapsed) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) {
-	return m.BookingDetail{BookingRow: l.bookings[0], Fold: l.fold}, nil
-}
-
-func TestAnExpiredRequestIsShownWhileItMatters(t *testing.T) {
-	const title = "The request for Amara Osei has expired"
-	data := lapsed{fake: busy()}
-	again := data.bookings[0]
-	data.bookings = data.bookings[:1]
-	data.bookings[0].State, data.fold.Facts.Deadline = m.StateExpired, m.InstantOf(on(11, 20).Time())
-	uitest.Wants(t, onHome(t, data, nil).Content(), title, "No answer was recorded in time")
-
-	longAgo := m.InstantOf(on(11, 2).Time())
-	data.fold.Facts.Deadline = longAgo
-	uitest.Lacks(t, onHome(t, data, nil).Content(), title)
-
-	data.fold.AcceptedAt, data.fold.ConfirmBy = longAgo, longAgo
-	uitest.Wants(t, onHome(t, data, nil).Content(), title, "did not confirm in time")
-
-	data.bookings = append(data.bookings, again)
-	uitest.Lacks(t, onHome(t, data, nil).Content(), title)
 }

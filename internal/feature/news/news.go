@@ -16,6 +16,7 @@ const (
 	Withdrawal   // of a question
 	ChangeMade
 	ChangeOff // and the booking stands
+	EarlyEnd  // see [Departure]
 )
 
 // Cause explains an ending that nobody chose. Versions before 0.8.0 told nobody of these.
@@ -36,7 +37,6 @@ const (
 	NeverKnew   Silence = "they never knew of it"
 	TheirOwn    Silence = "it is their own answer"
 	TheySawIt   Silence = "they were there"
-	LeftEarly   Silence = "the guest may have left for her safety"
 	Undecided   Silence = "a lead or the room’s calendar has yet to decide"
 	AskedAgain  Silence = "a newer request has the news"
 	AlreadyOver Silence = "help is marked as finished once it is over"
@@ -67,8 +67,8 @@ var table = map[any]row{
 	m.StateExpired:    {{Kind: Withdrawal, Cause: Expired}, {Kind: Cancellation, Cause: Expired}},
 	m.StateCancelled:  {{Silence: NeverKnew}, {Kind: Cancellation}},
 	m.StateNoShow:     {{Silence: NeverKnew}, {Kind: Cancellation, Cause: NoShow}},
-	m.StateEndedEarly: {{Silence: LeftEarly}, {Silence: LeftEarly}},
-	m.StateMoved:      {{Silence: LeftEarly}, {Silence: LeftEarly}},
+	m.StateEndedEarly: {{Kind: EarlyEnd}, {Kind: EarlyEnd}},
+	m.StateMoved:      {{Kind: EarlyEnd}, {Kind: EarlyEnd}},
 	m.StateConflict:   {{Silence: Undecided}, {Silence: Undecided}},
 
 	m.ChangeOpen:     {{Kind: Question}, {Silence: TheirOwn}},

@@ -33,6 +33,7 @@ type Amount struct {
 
 	Missed   bool // it was sent, but its payment was returned or left out
 	Recovery bool // its payee's total is negative, so the money goes back to the trust
+	Untold   bool `json:"-"` // it would show an early departure, and no lead has told the host
 
 	Exported, Marked Step // who sent it to finance, and who marked it as paid; either may be zero
 	List             List // that has it; zero if it is not sent
@@ -94,6 +95,11 @@ func OfStay(ctx context.Context, from Source, b *marketplace.BookingRow) (Amount
 // Of returns the amounts of one stay.
 func (all Amounts) Of(booking marketplace.ID) Amounts {
 	return slices.DeleteFunc(slices.Clone(all), func(a Amount) bool { return a.Booking != booking })
+}
+
+// Told returns the amounts that may be announced to the host.
+func (all Amounts) Told() Amounts {
+	return slices.DeleteFunc(slices.Clone(all), func(a Amount) bool { return a.Untold })
 }
 
 // Total adds up the amounts in one state.

@@ -17,6 +17,7 @@ import (
 type Source interface {
 	safety.Source
 	rentpaid.Source
+	notice.Source
 	BookingDetail(ctx context.Context, id marketplace.ID) (marketplace.BookingDetail, error)
 }
 
@@ -35,7 +36,17 @@ func Host(ctx context.Context, src Source, booking marketplace.ID) (e Email, err
 		e, err = forHost(v, &b)
 		return err
 	})
-	return e, err
+	if err != nil {
+		return Email{}, err
+	}
+	notices, err := src.Notices(ctx, booking)
+	if err != nil {
+		return Email{}, err
+	}
+	if len(notices) > 0 && notices[0].LeftEarly && notices[0].Departure.IsSinceUpgrade() {
+		e.Warnings = append(e.Warnings, untoldDeparture)
+	}
+	return e, nil
 }
 
 func forHost(v marketplace.View, b *marketplace.BookingDetail) (Email, error) {

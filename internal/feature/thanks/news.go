@@ -40,8 +40,35 @@ func Paid(ctx context.Context, src Source, person marketplace.ID, by marketplace
 	if err != nil {
 		return Email{}, err
 	}
+	owed := toRecoverWords(rent.Told())
+	hasUntold := len(rent.Told()) < len(rent)
 	rent = slices.DeleteFunc(rent, func(a rentpaid.Amount) bool { return a.On > by })
-	return news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) { return paidWords(rent) })
+	e, err := news(ctx, src, person, "Your rent has been paid", func(safety.Approval) (string, error) {
+		paid, err := paidWords(rent)
+		if err != nil {
+			return "", err
+		}
+		return paid + owed, nil
+	})
+	if err != nil {
+		return Email{}, err
+	}
+	if hasUntold {
+		e.Warnings = append(e.Warnings, untoldDeparture)
+	}
+	return e, nil
+}
+
+const untoldDeparture = "A guest left early, and no lead has recorded telling this host. Check that it is safe, and tell them before you send this email."
+
+// toRecoverWords is a paragraph about what the host has been overpaid, or else empty.
+func toRecoverWords(rent rentpaid.Amounts) string {
+	owed := rent.ToRecover() - min(rent.Total(rentpaid.NotSent), 0)
+	if owed <= 0 {
+		return ""
+	}
+	return "\n\nYour rent was reduced after it was sent to finance, so " + owed.String() + " is due back to the trust. " +
+		"We will deduct this from later rent, or ask you to repay it. Please tell us if you have already repaid it."
 }
 
 func paidWords(rent rentpaid.Amounts) (string, error) {

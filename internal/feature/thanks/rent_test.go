@@ -26,3 +26,13 @@ func TestThePaymentIsAllThatWasPaidOnOneDay(t *testing.T) {
 	_, err = paidWords(rent[:1])
 	expect.Equal(t, m.CodeOf(err), m.Refused)
 }
+
+func TestTheDraftSaysWhatIsToRecover(t *testing.T) {
+	rent := rentpaid.Amounts{
+		{Pence: 230_00, State: rentpaid.Paid},
+		{Pence: -140_00, State: rentpaid.Sent, Recovery: true},
+		{Pence: -10_00, State: rentpaid.NotSent},
+	}
+	expect.Equal(t, toRecoverWords(rent[:1]), "")
+	expect.Contains(t, toRecoverWords(rent), "£150.00 is due back")
+}

@@ -75,6 +75,9 @@ type Rows struct {
 	Workload     match.Workload // the person's own, if they have a profile
 	SilentOffers []SilentOffer
 
+	News   map[marketplace.ID][]notice.Notice // by booking or pairing: what the person hears as its host or volunteer
+	Untold []marketplace.ID                   // their bookings with an early departure that no lead has told them of
+
 	CallSheet  []notice.Notice
 	Expired    []Expired
 	NewNumbers []NewNumber

@@ -1,0 +1,52 @@
+package notice
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/marketplace"
+)
+
+// OnHome reports whether the notice is news on the user's own Home. A question has its own task there, and a plan that is
+// going ahead has its own card, with the latest landing and contacts.
+func (n *Notice) OnHome(now marketplace.Instant) bool {
+	if !n.Own || !n.Current || n.LeftEarly || n.Stopped || n.NeedsAnswer() {
+		return false
+	}
+	switch n.Key.Kind {
+	case kindIntroduction, kindMoved, kindLead, kindLeadNumber, kindNumber, kindName:
+		return false
+	case kindConfirmed:
+		return n.thinksCancelled()
+	case kindLeft:
+		return n.At > now-NewsDays*day
+	}
+	return true
+}
+
+// HomeWords gives the subject and text of a host's news about one booking, in the words of its email. There must be at
+// least one notice, with its details.
+func HomeWords(all []Notice) (subject, text string) {
+	s := sectionsOf(all)[0]
+	var openings, terms, advice block
+	for _, n := range s.notices() {
+		openings = addNew(openings, block{n.wording().opening})
+		terms = addNew(terms, n.termsInBrief())
+		advice = addNew(advice, n.adviceOnRent())
+	}
+	return s.main.wording().subject, strings.Join(slices.Concat(openings, terms, advice), " ")
+}
+
+func (n *Notice) termsInBrief() block {
+	switch {
+	case n.Key.Kind == kindCorrected:
+		return block{n.corrected()}
+	case n.Stage == Cancelled, n.Stage == Withdrawn:
+		return block{"This was for “" + n.RoomTitle + "” from " + n.Dates.String() + "."}
+	case n.Key.Kind == kindPayer:
+		return block{n.Pays}
+	case n.Key.Kind == kindLeft, n.Key.Kind == kindGuests:
+		return nil
+	}
+	return block{"The stay is from " + withNights(n.counted) + ", and its total rent is " + n.total.String() + "."}
+}

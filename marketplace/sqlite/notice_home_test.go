@@ -1,0 +1,194 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"testing"
+
+	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+)
+
+const checkSafe = "Check that it is safe to tell them"
+
+func (p *mailing) leaveEarly() {
+	p.moveInWithPack()
+	p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+}
+
+func (p *mailing) trustPays() m.Command {
+	return payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust}}
+}
+
+func (p *mailing) hostHearsNothing() {
+	p.t.Helper()
+	for _, e := range p.due() {
+		expect.Lacks(p.t, e.Body, p.booking.String()[:10])
+	}
+	p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+}
+
+func (p *mailing) tellHost(by *sqlite.Store) {
+	p.t.Helper()
+	p.do(by, p.reads(by, checkSafe)[0].Do)
+}
+
+func (p *mailing) moveToOtherRoom(from m.Date) {
+	home := sure(p.host.RoomDetail(p.t.Context(), p.room)).Facts.Home
+	p.do(p.host, m.ChangeHome{Home: home, LodgerLimit: 4})
+	other := p.do(p.host, room(func(l *m.ListRoom) { l.Facts.Home = home }))
+	next := p.do(p.lead, m.RequestBooking{Room: other, Arrivals: []m.ID{p.guest}, Dates: m.Range{From: from, To: p.dates.To}, Instead: p.booking})
+	p.do(p.host, m.AcceptBooking{Booking: next})
+	p.do(p.lead, m.MoveBooking{Booking: p.booking, To: next})
+	p.do(p.lead, m.ConfirmBooking{Booking: next})
+}
+
+var hostsNews = map[string]func(*mailing){
+	"a declined change is on Home, in the words of its email": func(p *mailing) {
+		p.do(p.host, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.sends("we have not agreed to the change")
+		p.reads(p.host, "we have not agreed to the change")
+		p.wait(24 * 15)
+		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+	},
+	"a new payer is on Home": func(p *mailing) {
+		p.do(p.lead, p.trustPays())
+		p.do(p.lead, p.guestPays())
+		p.reads(p.host, "guest pays")
+	},
+	"an expired request is on Home until the host is asked again": func(p *mailing) {
+		p.request()
+		p.wait(24 * 6)
+		p.reads(p.host, "We did not record an answer in time")
+		p.do(p.lead, p.reads(p.lead, "has expired")[0].Do)
+		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+	},
+	"a cancelled pickup is on Home until its day": func(p *mailing) {
+		p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing})
+		p.day(-1)
+		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 1)
+		p.day(2)
+		p.equal(p.tasksOf(p.host, m.TaskSeePairing), 0)
+	},
+	"a host's own cancellation is not on Home": func(p *mailing) {
+		p.do(p.host, m.CancelBooking{Booking: p.booking})
+		p.equal(p.tasksOf(p.host, m.TaskSeeBooking), 0)
+	},
+	"a landing after the first night is news, although another bed is arranged": func(p *mailing) {
+		p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{From: p.dates.From - 1, To: p.dates.From + 5}})
+		p.change(p.lead, func(a *m.ArrivalSeen) { a.Facts.At += 2 * 24 * 3600 })
+		expect.Contains(p.t, p.states(p.booking), "Flight change")
+		p.expects(p.host, "The room is still booked from")
+	},
+	"a move to the host's other room is not a cancellation": func(p *mailing) {
+		p.moveToOtherRoom(p.dates.From)
+		expect.Lacks(p.t, p.emails(), "will not be staying")
+		p.reads(p.host, "A new booking for the same guest replaces this one")
+	},
+	"nor is it an early departure": func(p *mailing) {
+		p.moveInWithPack()
+		p.moveToOtherRoom(p.dates.From + 3)
+		expect.Lacks(p.t, p.states(p.booking), "Early departure")
+	},
+	"an early departure reaches Home once a lead has told the host": func(p *mailing) {
+		p.leaveEarly()
+		p.hostHearsNothing()
+		p.reads(p.lead, "Its total rent is £")
+		p.reads(p.lead, "you may need to repay")
+		expect.Contains(p.t, fmt.Sprint(sure(thanks.Host(p.t.Context(), p.founder, p.booking)).Warnings), "left early")
+		p.tellHost(p.lead)
+		p.saysNothing()
+		p.reads(p.host, "This stay ended on "+(p.dates.From+3).Long())
+
+		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3, Reason: m.ReasonFoundOwnHome})
+		p.saysNothing()
+		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 2})
+		p.hostHearsNothing()
+		p.reads(p.lead, checkSafe)
+	},
+	"rent to repay waits for the same call": func(p *mailing) {
+		p.do(p.lead, p.trustPays())
+		p.moveInWithPack()
+		p.day(27)
+		p.do(p.lead, sure(p.lead.PaymentBooks(p.t.Context(), "RXX")).List(p.dates.From))
+		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		untold := func() int {
+			rent := sure(p.host.HostRent(p.t.Context(), p.person(p.host)))
+			return len(rent) - len(rent.Told())
+		}
+		p.equal(untold(), 1)
+		p.tellHost(p.lead)
+		p.equal(untold(), 0)
+	},
+	"time does not make it safe": func(p *mailing) {
+		p.leaveEarly()
+		p.day(60)
+		p.reads(p.lead, checkSafe)
+		p.day(90)
+		p.equal(p.tasksOf(p.lead, "telephone"), 0)
+		p.do(p.lead, m.CorrectBooking{Booking: p.booking, Dates: m.Range{From: p.dates.From + 1, To: p.dates.From + 3}})
+		p.hostHearsNothing()
+		p.tellHost(p.lead)
+		p.reads(p.host, "We have corrected our record")
+	},
+	"a host who recorded the departure needs no call": func(p *mailing) {
+		p.moveInWithPack()
+		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+		p.saysNothing()
+	},
+	"a sharer's departure waits too": func(p *mailing) {
+		p.moveTwoIn()
+		p.do(p.lead, m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
+		p.hostHearsNothing()
+		p.tellHost(p.lead)
+		p.reads(p.host, "One of your guests left")
+	},
+	"a stopped host is left to a coordinator": func(p *mailing) {
+		p.leaveEarly()
+		p.do(p.founder, safety.StopPlacements{Subject: p.person(p.host)})
+		p.hostHearsNothing()
+		p.reads(p.lead, "Before you contact them, ask a coordinator")
+		p.reads(p.founder, checkSafe)
+	},
+	"upgrading neither announces a departure nor adds a call": func(p *mailing) {
+		p.leaveEarly()
+		p.upgrade()
+		expect.NoError(p.t, sqlite.UpgradeNow(p.t.Context(), p.host))
+		p.saysNothing()
+		p.hostHearsNothing()
+	},
+}
+
+func TestHostsNews(t *testing.T) {
+	for name, story := range hostsNews {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			story(newMailing(t))
+		})
+	}
+}
+
+func TestAHostWhoIsALeadCannotTellThemselvesOfADeparture(t *testing.T) {
+	h := newPlacement(t, m.RoleHost|m.RoleLead)
+	p := &plan{t: t}
+	do(t, h.lead, m.MarkLeft{Booking: h.booking})
+	h.share()
+	told := p.reads(h.coordinator, checkSafe)[0].Do
+	do(t, h.host, told)
+	h.share()
+	expect.Len(t, sure(h.host.Notices(t.Context(), h.booking)), 0)
+	for _, task := range sure(h.host.Today(t.Context())).Tasks {
+		t.Log(task.Title, task.Detail)
+		expect.NotEqual(t, task.About, h.booking, task.Title)
+		expect.NotEqual(t, task.Kind, m.TaskPlaceArrival, task.Title)
+	}
+	p.equal(p.tasksOf(h.lead, m.TaskPlaceArrival), 1)
+
+	do(t, h.lead, p.reads(h.lead, checkSafe)[0].Do)
+	h.share()
+	p.reads(h.host, "This stay ended on")
+}

@@ -1,0 +1,76 @@
+package sqlite
+
+import (
+	"context"
+	"slices"
+
+	"settle.example/settle/internal/feature/news"
+	"settle.example/settle/internal/feature/rentpaid"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+)
+
+const (
+	// endedEarly is true of booking b unless it was entered, or removed as a mistake, when it was already over.
+	endedEarly = `(b.left_on BETWEEN 1 AND b.ends - 1 AND (b.news_at > b.asked_at OR b.left_on >= b.asked_at / 86400)
+		AND NOT (b.state = {booking: cancelled} AND b.left_on = b.arrived_on AND b.ends <= b.news_at / 86400))`
+
+	// earlyDeparture is the day on which b ended early, or else the last on which a sharer left it early. It may be NULL.
+	earlyDeparture = `iif(` + endedEarly + `, b.left_on, iif(b.guests_at > 0,
+		(SELECT max(p.left_on) FROM booking_person p WHERE p.booking = b.booking AND p.left_on BETWEEN 1 AND b.ends - 1), NULL))`
+
+	staysWithHost = `SELECT 1 FROM ` + withSameHost + ` AND n.starts <= b.left_on AND n.ends > b.left_on
+		AND (n.state = {booking: confirmed} OR n.state = {booking: accepted} AND n.deadline >= ?2
+			OR n.arrived_on > 0 AND (n.left_on = 0 OR n.left_on > b.left_on))`
+)
+
+// fillDeparture finds when an early departure was recorded, or clears one that is no news to the host.
+func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
+	d := g.Departure
+	g.Departure = news.Departure{}
+	if d.On.IsZero() || g.OfTrust {
+		return nil
+	}
+	entries, err := a.appliedSince(ctx, g.Room, startOf(d.On))
+	if err != nil {
+		return err
+	}
+	records := d.Records(g.ID, entries)
+	byHost := slices.ContainsFunc(records, func(e *marketplace.Entry) bool {
+		_, author := a.sys.StandingOf(e.Ref)
+		return !g.Person.IsZero() && author.Person == g.Person
+	})
+	staysOn, err := one(ctx, a, staysWithHost, []any{g.ID, a.now}, nil)
+	if err != nil {
+		return err
+	}
+	if news.Of(marketplace.StateEndedEarly, news.Facts{ByThem: byHost, AskedAgain: staysOn && !d.Sharer}).Kind != news.EarlyEnd {
+		return nil
+	}
+	d.At = g.Since
+	if len(records) > 0 {
+		d.At = records[0].Clock.Instant()
+	}
+	d.Upgraded, err = a.upgradedFor(ctx, settingDeparturesFrom)
+	if err != nil {
+		return err
+	}
+	g.Departure = d
+	return nil
+}
+
+// markUntold marks the reductions of rent that would announce an early departure. Those from before an upgrade have
+// already been shown.
+func (a *asking) markUntold(ctx context.Context, rent rentpaid.Amounts) error {
+	for i, amount := range rent {
+		if amount.Pence >= 0 || amount.Booking.IsZero() {
+			continue
+		}
+		found, err := a.agreements(ctx, a.affairs(ctx).Orgs, amount.Booking)
+		if err != nil {
+			return err
+		}
+		rent[i].Untold = len(found) > 0 && found[0].LeftEarly && found[0].Departure.IsSinceUpgrade()
+	}
+	return nil
+}

@@ -50,8 +50,9 @@ var planPhrases = []phrase{
 }
 
 var termPhrases = []phrase{
-	says("leaves", "", `(?:Leaves: \w+|New leaving date: \w+|”, DAY to) (DAY)`),
-	says("arrives", "", `(?:Arrive[sd]: \w+|New arrival date: \w+|”,) (DAY)`),
+	says("leaves", "", `(?:Leaves: \w+|New leaving date: \w+|(?:”,|stay is(?: now)? from) DAY to) (DAY)`),
+	says("arrives", "", `(?:Arrive[sd]: \w+|New arrival date: \w+|”,|stay is(?: now)? from) (DAY)`),
+	says("departure", "", `stay ended on (DAY)`),
 	says("total", "", `(?:Total:|New total:|total rent is) (POUNDS)`),
 	says("payer", "guest", `Guest pays|The guest pays`),
 	says("payer", "trust", `Trust pays|guest does not pay`),
@@ -73,7 +74,8 @@ func understand(words string, phrases []phrase) belief {
 type listener struct {
 	beliefs   map[m.ID]belief
 	proposals map[m.ID]belief // the terms that a yes would agree to
-	emailedAt m.Instant       // when the node last sent its emails
+
+	helpRequests []m.ID // that are on a volunteer's Home
 }
 
 func (l *listener) learn(about m.ID, news belief) {
@@ -103,6 +105,7 @@ func (w *week) hear(about m.ID, words string) {
 var emailSection = regexp.MustCompile(`(?s)(.*?)Reference: ([0-9a-f]{10})`)
 
 func (w *week) readEmail(body string) {
+	w.checkEmailKeepsDepartures(body)
 	sections := map[string]string{}
 	for _, found := range emailSection.FindAllStringSubmatch(body, -1) {
 		if sections[found[2]] != "" && !strings.Contains(found[1], "new message") {
@@ -162,10 +165,25 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			}
 		case *m.BookingArrivedOn:
 			w.learn(f.Booking, belief{"total": ""})
+		case *m.BookingNoShowed:
+			w.noteEnding(e, f.Booking)
+		case *m.BookingCancelled:
+			w.noteEnding(e, f.Booking)
+		case *m.BookingWithdrawn:
+			w.noteEnding(e, f.Booking)
+		case *m.BookingLeftOn:
+			w.noteDeparture(e, f.Booking, f.On)
+		case *m.BookingMovedTo:
+			w.noteDeparture(e, f.Booking, f.On)
+		case *m.StayNoted:
+			w.noteDeparture(e, f.Booking, f.Left)
 		case *m.StayUndone: // both can see that she has not left
 			b := w.stay(f.Booking)
 			if !b.ArrivedOn.IsZero() {
 				w.agreeTo(b.ID)
+			}
+			if w.authorOf(e) == w.hostOf(b.room) {
+				w.learn(b.ID, belief{"plan": planOn})
 			}
 			w.letGuestsSee(b)
 		case *m.ChangeProposed:
@@ -177,6 +195,13 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 		case *m.ChangeAnswered:
 			w.answerChange(w.authorOf(e), f.Change, f.Agree)
 		}
+	}
+}
+
+// noteEnding takes an ending that the host recorded in person.
+func (w *week) noteEnding(e *m.Entry, booking m.ID) {
+	if w.authorOf(e) == w.helperOf(booking) && !w.stay(booking).State.Open() {
+		w.learn(booking, belief{"plan": planOff})
 	}
 }
 
@@ -202,7 +227,8 @@ func (w *week) agreeTo(booking m.ID) {
 func (w *week) answerChange(by *colleague, id m.ID, agree bool) {
 	for _, b := range w.stays() {
 		c := firstWhere(b.Changes, func(c m.BookingChange) bool { return c.ID == id })
-		if c.ID == id && !agree && by.org != b.Facts.GuestOrg && by != w.coordinator { // they can only speak for the host
+		speaksForHost := by == w.hostOf(b.room) || by.org != b.Facts.GuestOrg && by != w.coordinator
+		if c.ID == id && !agree && speaksForHost {
 			w.learn(b.ID, belief{"change": changeClosed})
 		}
 		if agree && c.Facts.Side == m.SideGuest {

@@ -50,7 +50,6 @@ func (w *week) holdClock() (release func()) {
 func (w *week) sendEmails() map[m.ID]string {
 	texts := map[m.ID]string{}
 	w.share(w.node)
-	w.emailedAt = w.now()
 	for _, e := range sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0)) {
 		texts[e.Person] += e.Subject + e.Body
 		w.must(w.node, e.Record(m.NoticeMailed))
@@ -108,11 +107,21 @@ func (w *week) makeCalls(lead *colleague) (calls int) {
 	return calls
 }
 
-func (w *week) checkTold() {
+func (w *week) doLeadsTasks() {
 	for _, org := range weekTrusts {
 		w.sendDrafts(w.leads[org])
 		w.makeCalls(w.leads[org])
 	}
+}
+
+func (w *week) checkTold() {
+	w.checkHomesKeepDepartures()
+	w.doLeadsTasks()
+	if w.hasNewEmails() {
+		w.sendEmails()
+		w.doLeadsTasks()
+	}
+	w.readHomes()
 	for _, b := range w.stays() {
 		w.compare(b.ID, w.beliefs[b.ID], w.truthOfStay(b))
 		if c, isOpen := b.OpenChange(w.now()); isOpen && b.LeftOn.IsZero() {
@@ -134,38 +143,41 @@ func (w *week) compare(id m.ID, heard, truth belief) {
 		return
 	}
 	for _, topic := range slices.Sorted(maps.Keys(truth)) {
-		mustKnow := topic == "number" || topic == "plan" && truth[topic] == planOn
+		mustKnow := topic == "number" || topic == "departure" || topic == "plan" && truth[topic] == planOn
 		isWrong := truth[topic] != "" && heard[topic] != truth[topic] && (heard[topic] != "" || mustKnow)
-		if isWrong && !w.awaitsNextEmail(id) && (!hasComputer(who) || !w.isOnOwnPage(who, id, topic, truth[topic])) {
+		if isWrong && !w.isOnCard(who, id, topic, truth[topic]) {
 			w.breaks("told", "the "+topic+" is %s, but %s believes %q (%s)", truth[topic], who.name, heard[topic], w.nameOf(id))
 		}
 	}
 }
 
-// awaitsNextEmail reports whether news has only arisen since the node's turn.
-func (w *week) awaitsNextEmail(id m.ID) bool {
-	return slices.ContainsFunc(sure(w.coordinator.store.Notices(w.t.Context(), id)), func(n notice.Notice) bool {
-		return n.State == notice.Waiting && n.At >= w.emailedAt
-	})
+// hasNewEmails reports whether news has arisen since the node's turn, as when a lead's computer asks the next volunteer.
+func (w *week) hasNewEmails() bool {
+	w.share(w.node)
+	return len(sure(w.node.store.DueEmailsOverTLS(w.t.Context(), 0))) > 0
 }
 
-// isOnOwnPage reports whether a host or driver can read a detail in Settle. The booking's page always has its terms.
-func (w *week) isOnOwnPage(who *colleague, id m.ID, topic, value string) bool {
-	if topic != "landing" && topic != "flight" && topic != "number" {
-		return true
+// isOnCard reports whether a guest's card on Home has a detail that is looked up on the day. Anything else must be news.
+func (w *week) isOnCard(who *colleague, id m.ID, topic, value string) bool {
+	if !hasComputer(who) || topic != "landing" && topic != "flight" && topic != "number" {
+		return false
 	}
 	plan, err := who.store.Plan(w.t.Context(), id)
 	return err == nil && strings.Contains(fmt.Sprintln(textIn(plan), valuesIn[m.Instant](plan)), value)
 }
 
 func (w *week) truthOfStay(b weekStay) belief {
-	// A host who was asked again, or has given the nights to someone else, has moved on.
+	// A host who was asked again after an expiry or a mistake, or has given the nights to someone else, has moved on.
+	expired := b.StateAt(w.now()) == m.StateExpired
 	movedOn := slices.ContainsFunc(b.room.Bookings, func(x *m.Booking) bool {
 		undecided := w.hostOf(b.room).stopped && x.StateAt(w.now()) == m.StateRequested // he hears once a lead withdraws it
 		again := x.RequestedAt > b.RequestedAt && slices.Contains(b.Facts.People, x.Facts.People[0]) && (len(w.beliefs[x.ID]) > 0 || undecided)
-		return x.Dates.Overlaps(b.Dates) && (again || b.AcceptedAt.IsZero() && !x.ConfirmedAt.IsZero())
+		gaveNights := b.AcceptedAt.IsZero() && isFirm(weekStay{Booking: x, room: b.room})
+		return x.Dates.Overlaps(b.Dates) && (expired && (again || gaveNights) || again && b.Corrected.ReinstatedAs == x.ID)
 	})
 	switch state := b.StateAt(w.now()); {
+	case w.leftEarly(b):
+		return belief{"departure": b.LeftOn.Long()}
 	case b.Dates.To <= w.today(), state.In(m.StateDraft, m.StateRequested, m.StateConflict):
 		return nil
 	case w.isPromised(b) && b.LeftOn.IsZero():
@@ -206,7 +218,8 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 
 func (w *week) truthOfMatch(p weekMatch) belief {
 	askedAgain := slices.ContainsFunc(p.offer.Pairings, func(x *m.Pairing) bool {
-		return x.AskedAt > p.AskedAt && x.Facts.Arrival == p.Facts.Arrival && w.beliefs[x.ID]["plan"] != ""
+		knows := w.beliefs[x.ID]["plan"] != "" || slices.Contains(w.helpRequests, x.ID)
+		return x.AskedAt > p.AskedAt && x.Facts.Arrival == p.Facts.Arrival && knows
 	})
 	switch state, g := p.StateAt(w.now()), w.guest(p.Facts.Arrival); {
 	case slices.Contains(w.pickups(), p):

@@ -11,7 +11,7 @@ import (
 	packs "settle.example/settle/marketplace/pack"
 )
 
-// TestListener plays a fortnight in which plans keep failing, for people who never open Settle. Every other history has
+// TestListener plays a fortnight in which plans keep failing, for people with and without Settle. Every other history has
 // no relay.
 func TestListener(t *testing.T) {
 	playHistories(t, func(w *week, seed uint64) {
@@ -20,6 +20,7 @@ func TestListener(t *testing.T) {
 		upsets := upsetDraws()
 		for range 12 {
 			w.askSomeoneWithoutSettle()
+			w.askAMember()
 			for range 7 {
 				w.try(anyOf(w, upsets...))
 			}
@@ -71,6 +72,29 @@ func (w *week) askSomeoneWithoutSettle() {
 		if w.chance(60) {
 			w.attempt(w.leads[host.org], m.AcceptPairing{Pairing: match})
 		}
+	}
+}
+
+// askAMember books a host who reads Home, and may then ask for other dates.
+func (w *week) askAMember() {
+	if w.chance(50) {
+		w.findHelp()
+		return
+	}
+	c := w.newScene().recordArrival()
+	c.Facts.Nights += 7
+	lead, host := w.leads[c.Facts.Org], anyOf(w, w.hosts[:3]...)
+	g := w.guest(w.must(lead, c))
+	room := w.must(host, w.listing(w.must(host, m.AddHome{LodgerLimit: 4, Address: w.address()})))
+	nights := w.nightsOf(g)
+	stay := w.attempt(lead, m.RequestBooking{Room: room, Arrivals: []m.ID{g.ID}, Dates: nights})
+	w.attempt(host, m.AcceptBooking{Booking: stay})
+	w.shareAll()
+	if w.chance(80) {
+		w.attempt(lead, m.ConfirmBooking{Booking: stay})
+	}
+	if w.chance(50) {
+		w.attempt(host, m.ProposeChange{Booking: stay, Dates: m.Range{From: nights.From, To: nights.To - 1}})
 	}
 }
 

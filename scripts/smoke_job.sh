@@ -106,12 +106,12 @@ see 'Suits Ada' 'Book for £100 a week'
 double_click 800 480
 still
 until_true 20 green || fail 'the chart did not open the call'
-see 'They said yes: book it'
+see 'Phone Nora Field'
 expect 'opened the call, and saved nothing' 0 'length' bookings
 # shellcheck disable=SC2086 # two numbers, split on purpose
 double_click $button
 expect 'booked the room' confirmed "$the_booking" bookings
-see 'I have told them'
+see 'Booked' # so the second click did not close the dialog
 press_green 'say that the host has been told'
 close_app
 

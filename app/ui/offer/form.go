@@ -9,6 +9,7 @@ import (
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/look"
+	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
@@ -188,6 +189,16 @@ func (f *form) fill() {
 }
 
 func (f *form) cancel() {
+	if !f.touched {
+		f.discard()
+		return
+	}
+	f.s.desk.Ask(ui.Question{
+		Title: "Discard your changes?", Body: f.s.Leave(), Verb: "Discard changes", Keep: "Keep editing", Destructive: true,
+	}, f.discard)
+}
+
+func (f *form) discard() {
 	f.s.form = nil
 	if f.was == nil {
 		f.s.desk.Back()

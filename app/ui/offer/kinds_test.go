@@ -51,3 +51,15 @@ func TestSeveralKindsOfHelpAreOfferedInOneForm(t *testing.T) {
 	expect.Equal(t, saved.Phone+" "+saved.Email, "07700 900123 anju@example.org")
 	expect.Equal(t, desk.Routes, []ui.Route{ui.To(ui.PageHome)})
 }
+
+func TestCancelAsksBeforeItDiscardsAnOffer(t *testing.T) {
+	desk := uitest.New(t)
+	form := offer.New(desk, lift(), ui.To(ui.PageOffer))
+	desk.Put(form)
+	tick(t, desk, "Airport pickup")
+	for _, discards := range []bool{false, true} {
+		desk.SayYes = discards
+		uitest.Press(t, desk, "Cancel")
+		expect.Equal(t, form.(ui.Leaver).Leave() == "", discards)
+	}
+}

@@ -266,6 +266,7 @@ func TestAFormSaysWhatIsMissing(t *testing.T) {
 	if s.(ui.Leaver).Leave() == "" {
 		t.Error("it does not ask before what was written is lost")
 	}
+	desk.SayYes = true
 	uitest.Press(t, desk, "Cancel")
 	if desk.Backs != 1 {
 		t.Error("cancel does not go back")

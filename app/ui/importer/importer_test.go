@@ -358,3 +358,21 @@ func TestRoomsAreAskedAboutOnceForEachList(t *testing.T) {
 	s.(ui.Paster).Pasted(list + "R2\tGU1 3XX\t70")
 	uitest.Wants(t, desk.Page(), "Listings stay incomplete")
 }
+
+func TestRowsWithoutHeadingsWaitForTheirNames(t *testing.T) {
+	const rows = "Amara\tOsei\tNurse\t28/01/2027\t06:30\t07700 900101\nDhruv\tNayar\tNurse\t28/01/2027\t08:35\t07700 900102\n" +
+		"Lovely\tCruz\tMidwife\t29/01/2027\t09:10\t07700 900103\n"
+	desk, _, s := put(t, "arrivals")
+	s.(ui.Paster).Pasted(rows)
+	uitest.Press(t, desk, "This list has no names")
+	uitest.Wants(t, desk.Page(), "Import 3 people")
+
+	s.(ui.Paster).Pasted(rows)
+	uitest.Press(t, desk, "Use these names")
+	uitest.Lacks(t, desk.Page(), "Import 3 people")
+	columns := uitest.All[*xwidget.Select](desk.Page())
+	columns[0].SetValue("0")
+	columns[1].SetValue("1")
+	uitest.Press(t, desk, "Use these names")
+	uitest.Wants(t, desk.Page(), "Import 3 people", "Amara Osei")
+}

@@ -72,6 +72,9 @@ func (s *screen) show(err error) {
 			"Rooms with these numbers are already listed, and the first part of the postcode is the same. "+
 				"If this is a different building, enter its name under “List name”."))
 	}
+	if columns := s.possibleNames(); s.result == nil && len(columns) > 0 {
+		parts = append(parts, s.namesCard(columns))
+	}
 	if s.result != nil {
 		parts = append(parts, s.ending())
 	} else {
@@ -451,8 +454,13 @@ func (s *screen) columnLabel(column int) string {
 	return cmp.Or(s.b.table.Header[column], fmt.Sprintf("Column %d", column+1))
 }
 
-// mapColumn pins a column to a field, so that detection keeps it.
 func (s *screen) mapColumn(column int, field string) {
+	s.pinColumn(column, field)
+	s.makePlan()
+}
+
+// pinColumn ties a column to a field, so that detection keeps it.
+func (s *screen) pinColumn(column int, field string) {
 	s.b.read.Choose(s.b.table, column, field)
 	delete(s.unsure, column)
 	delete(s.b.answers.All, field) // it would override the column
@@ -468,7 +476,6 @@ func (s *screen) mapColumn(column int, field string) {
 	if field != "" && heading != "" {
 		s.b.answers.Columns[field] = heading
 	}
-	s.makePlan()
 }
 
 // first returns the first value of a column, as it is written.

@@ -41,6 +41,8 @@ type screen struct {
 	photos offerphotos.Set
 	unsure map[int]bool // the columns that were detected with a doubt
 
+	nameless *intake.Table // the list that the user has said has no names
+
 	typedName, typedAddress string // in their fields; the plan may not have used them yet
 
 	importing bool             // the plan is being imported
@@ -88,6 +90,8 @@ func (s *screen) Content() fyne.CanvasObject {
 	default:
 		s.loadEarlier()
 	}
+	// Pasting or dropping again must read the new rows, and not return to these.
+	s.desk.Replace(s.route.Set("from", "").Set("file", ""))
 	return s.root
 }
 
@@ -365,7 +369,7 @@ func (s *screen) wait(sentence string) {
 // action returns the import button, once there is something to import.
 func (s *screen) action() []fyne.CanvasObject {
 	switch {
-	case s.importing:
+	case s.importing, s.result == nil && len(s.possibleNames()) > 0:
 		return nil
 	case s.result != nil && s.ended == nil:
 		return s.next()

@@ -28,7 +28,7 @@ func main() {
 		// A window stands open all day beside other programs: memory counts for more than collecting twice as often.
 		debug.SetGCPercent(50)
 	}
-	o := app.Options{Size: app.FirstSize(), Ended: func() { os.Exit(0) }, WatchInput: watchInput}
+	o := app.Options{Size: app.FirstSize(), RememberSize: true, Ended: func() { os.Exit(0) }, WatchInput: watchInput}
 	paint := flag.Bool("exit-after-paint", false, "for tests: print how many milliseconds the first page takes to open, then exit")
 	answer := flag.Bool("answer", false, "for tests: print each line of standard input once the screen has finished updating")
 	flag.BoolVar(&o.Background, "background", false, "start in the system tray, without showing the window")
@@ -41,7 +41,8 @@ func main() {
 		}
 		return err
 	})
-	flag.Func("size", "the window's starting `size` (default: 1280x800, or smaller to fit the screen)", func(s string) error {
+	flag.Func("size", "the window's starting `size` (default: its last size, or 1280x800)", func(s string) error {
+		o.RememberSize = false
 		if _, err := fmt.Sscanf(s, "%fx%f", &o.Size.Width, &o.Size.Height); err != nil || min(o.Size.Width, o.Size.Height) < 320 {
 			return errors.New("enter a width and height, such as 1280x800")
 		}

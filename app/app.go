@@ -39,6 +39,8 @@ type Options struct {
 	Size  fyne.Size // initial window size; see FirstSize
 	Route string    // the page to start at
 	File  string    // an invitation or transfer file to open
+	// RememberSize opens the window at its last size instead of Size, and saves any new one.
+	RememberSize bool
 	// Background starts in the tray, without showing the window.
 	Background bool
 	// Painted is called once, after the first page was painted; may be nil.
@@ -97,6 +99,7 @@ type App struct {
 
 // New makes the window. Nothing is opened before Run.
 func New(f fyne.App, o Options) *App {
+	o.Size = openingSize(o)
 	a := &App{o: o, fyne: f, dir: o.Data}
 	a.background = background{icon: &tray.System{}, hidden: o.Background, noIcon: o.inbox == nil && !o.Background}
 	a.window = f.NewWindow("Settle")

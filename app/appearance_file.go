@@ -47,11 +47,16 @@ func (a *App) restoreAppearance(settings map[string]string) {
 func (a *App) chooseAppearance(theme string) {
 	a.setTheme(theme)
 	chosen := map[string]string{}
+	maps.Copy(chosen, a.appearance.saved)
 	for _, key := range appearanceKeys {
 		if _, saved := a.appearance.saved[key]; saved || a.appearance.settings[key] != "" {
 			chosen[key] = a.appearance.settings[key]
 		}
 	}
+	a.saveAppearance(chosen)
+}
+
+func (a *App) saveAppearance(chosen map[string]string) {
 	if a.dir == "" || maps.Equal(chosen, a.appearance.saved) {
 		return
 	}

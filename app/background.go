@@ -62,7 +62,10 @@ func (a *App) startBackground(ctx context.Context) {
 		a.tryReader()
 		a.counted(a.background.tasks)
 	})
-	a.fyne.Lifecycle().SetOnExitedForeground(func() { a.background.inFront = false })
+	a.fyne.Lifecycle().SetOnExitedForeground(func() {
+		a.background.inFront = false
+		a.rememberSize() // logging off gives no other chance
+	})
 	go func() { // not in Work, which would then always be busy
 		if a.o.Background || autostart.Enabled(a.logOnCommand()) {
 			available := a.awaitTray(ctx)
@@ -111,6 +114,7 @@ func (a *App) setBackground(on, available bool) {
 
 // closeWindow hides the window if the icon can bring it back, and otherwise ends Settle.
 func (a *App) closeWindow() {
+	a.rememberSize()
 	b := &a.background
 	if !b.on || !b.shown || a.shell == nil || !b.icon.Available() {
 		a.quit(a.window.Close)

@@ -11,11 +11,15 @@ import (
 // loses its top.
 func FirstSize() fyne.Size { return firstSize(workArea()) }
 
-// firstSize fits the window into room, which is in pixels at dpi. Without a plausible room there is no limit.
 func firstSize(room image.Point, dpi int) fyne.Size {
-	const smallest = 320
-	size := fyne.NewSize(1280, 800)
-	if min(room.X, room.Y) < smallest {
+	return fitted(fyne.NewSize(1280, 800), room, dpi)
+}
+
+const smallestWindow = 320
+
+// fitted fits the window into room, which is in pixels at dpi. Without a plausible room there is no limit.
+func fitted(size fyne.Size, room image.Point, dpi int) fyne.Size {
+	if min(room.X, room.Y) < smallestWindow {
 		return size
 	}
 	scale := max(1, math.Round(float64(dpi)*10/96)/10) // Fyne rounds 125% up to 130%

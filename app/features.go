@@ -60,6 +60,7 @@ var (
 	_ optional.Arrival        = data{}
 	_ optional.Journey        = data{}
 	_ optional.Starters       = data{}
+	_ optional.PeopleErased   = data{}
 	_ optional.Overview       = data{}
 
 	_ bookcall.Data      = data{}

@@ -193,15 +193,23 @@ func (u *randomUser) returnToStart() {
 func (u *randomUser) goTo(route ui.Route) {
 	u.returnToSystem()
 	u.trail.add("go to %s", route)
+	hasDrafts := u.shell.Quit(func() {})
 	xwidget.CloseOverlays(u.canvas)
 	u.expireCaches()
 	u.subject = route.ID
-	u.shell.Go(route)
-	if question, ok := u.front().(*xwidget.Dialog); ok && question.Title == "Leave this page?" {
-		u.click(uitest.Find(question, func(b *xwidget.Button) bool { return b.Kind == xwidget.Destructive }))
+	u.leaveFor(route)
+	if hasDrafts { // that may have returned to one, and paths begin at a fresh page
+		u.leaveFor(route)
 	}
 	if u.IntN(8) > 0 {
 		u.settle()
+	}
+}
+
+func (u *randomUser) leaveFor(route ui.Route) {
+	u.shell.Go(route)
+	if question, ok := u.front().(*xwidget.Dialog); ok && question.Title == "Leave this page?" {
+		u.click(uitest.Find(question, func(b *xwidget.Button) bool { return b.Kind == xwidget.Destructive }))
 	}
 }
 

@@ -8,9 +8,11 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -102,6 +104,9 @@ func TestEveryReleasedRouteOpensItsContent(t *testing.T) {
 				d.until(address+" has loaded", func() bool { return !d.work.Busy() })
 				if said := uitest.Said(d.page()); !strings.Contains(said, words) {
 					t.Errorf("%s lacks %q: %.300s", address, words, said)
+				}
+				if !route.ID.IsZero() && uitest.Find(d.page(), func(b *xwidget.Button) bool { return b.Icon.Name() == look.IconArrowLeft.Name() }) == nil {
+					t.Errorf("%s has no way back", address)
 				}
 			}
 		})

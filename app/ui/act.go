@@ -82,6 +82,7 @@ func (s *Shell) try(c marketplace.Command, toast string, done func(marketplace.R
 			if done != nil {
 				done(receipt)
 			}
+			s.kept.dropSaved()
 		})
 	})
 }

@@ -32,6 +32,8 @@ func keyHints() []xwidget.KeyHint {
 		{Keys: chord("K"), Does: "Search for a page, person or action"},
 		{Keys: chord("F"), Does: "Search on this page"},
 		{Keys: chord("R"), Does: "Read or copy the text on this page"},
+		{Keys: chord("C"), Does: "Copy a list (right-click to copy other text)"},
+		{Keys: chord("P"), Does: "Save a list to print"},
 		{Keys: chord("Z"), Does: "Undo your last action"},
 		{Keys: backKeys(), Does: "Go back to the previous page"},
 		{Keys: "Tab", Does: "Move to the next button or field (Shift+Tab to go back)"},

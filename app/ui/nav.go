@@ -38,7 +38,7 @@ type navKey struct {
 }
 
 func newNav(s *Shell) *nav {
-	n := &nav{open: s.Go, widgets: map[navKey]*xwidget.NavItem{}, list: xwidget.VBox(0), foot: xwidget.VBox(0)}
+	n := &nav{open: s.goFromMenu, widgets: map[navKey]*xwidget.NavItem{}, list: xwidget.VBox(0), foot: xwidget.VBox(0)}
 	for i := range menu {
 		switch item := &menu[i]; item.route {
 		case To(PageHome):
@@ -160,8 +160,8 @@ type frame struct {
 	narrow bool
 }
 
-// narrowBelow is the window width below which the navigation collapses.
-const narrowBelow = 960
+// narrowBelow is the window width below which the navigation collapses. Half of a common screen is 960.
+const narrowBelow = 1000
 
 var _ fyne.Layout = (*frame)(nil)
 

@@ -68,6 +68,9 @@ func (s *Shell) commands() []xwidget.Command {
 	if c, ok := s.screen.(Commander); ok {
 		all = append(all, c.Commands()...)
 	}
+	for _, page := range s.kept.drafts {
+		all = append(all, xwidget.Command{Title: page.title, Hint: "Unsaved", Words: "unsaved continue", Icon: look.IconEdit, Run: s.goes(page.route)})
+	}
 	for _, item := range s.nav.menu {
 		for _, p := range slices.Concat([]menuItem{item}, item.parts) {
 			all = append(all, xwidget.Command{Title: p.label, Hint: "Go to", Words: p.keywords, Icon: p.icon, Run: s.goes(p.route)})

@@ -1,20 +1,44 @@
 package ui
 
-import "settle.example/settle/app/xwidget"
+import (
+	"net/url"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/marketplace"
+)
 
 // ReadPage lists the page's text, without the menu.
 func (s *Shell) ReadPage() {
-	screen, varies := s.screen.(interface{ Confidential() bool })
-	xwidget.ReadPage(s.over.canvas(), s.page, s.current.confidential() || varies && screen.Confidential())
+	xwidget.ReadPage(s.over.canvas(), s.page, s.copyable() != xwidget.CopyAnything)
 }
 
-// confidential reports whether a page can show a concern, a safeguarding record or a guest's private steps and needs.
-func (r Route) confidential() bool {
-	switch r.Page {
-	case PageSpeakUp, PageIncident, PageArrival, PageCompare, PageCohort, PageMatch:
-		return true
-	case PagePeople:
-		return r.Get("view") == "incidents" || r.Get("view") == "stops" || r.Get("view") == "approvals"
+// copyable decides for both a right click and Read this page.
+func (s *Shell) copyable() xwidget.Copyable {
+	if screen, varies := s.screen.(interface{ Confidential() bool }); varies && screen.Confidential() {
+		return min(s.current.copyable(), xwidget.CopyContacts)
 	}
-	return false
+	return s.current.copyable()
+}
+
+// copyable protects concerns, safeguarding records and a guest's private steps and needs.
+func (r Route) copyable() xwidget.Copyable {
+	switch r.Page {
+	case PageSpeakUp, PageIncident:
+		return xwidget.CopyNothing
+	case PageArrival, PageCompare, PageCohort, PageMatch:
+		return xwidget.CopyContacts
+	case PagePeople:
+		if view := r.Get("view"); view == "incidents" || view == "stops" || view == "approvals" {
+			return xwidget.CopyNothing
+		}
+	}
+	return xwidget.CopyAnything
+}
+
+func (s *Shell) writeEmail(address string) {
+	if fyne.CurrentApp().OpenURL(&url.URL{Scheme: "mailto", Opaque: url.PathEscape(address)}) != nil {
+		s.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the address instead."))
+	}
 }

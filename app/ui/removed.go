@@ -16,6 +16,7 @@ func (s *Shell) forgetPages() {
 	if s.unsaved() == "" || s.o.Me.Removed {
 		s.open(s.current)
 	}
+	s.dropKept("your access has changed")
 	s.history, s.over.recent = nil, nil
 }
 

@@ -12,7 +12,8 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// Screen is one page for one route. The shell makes it when the person goes there and drops it when they leave.
+// Screen is one page for one route. The shell makes it when the person goes there and drops it when they leave,
+// unless it is a list or has unsaved work. Those may be shown again, and are then reloaded.
 type Screen interface {
 	// Content is the whole page, header included. It is called once.
 	Content() fyne.CanvasObject
@@ -22,7 +23,7 @@ type Screen interface {
 // scroll position, the selection and typed text.
 type Reloader interface{ Reload(marketplace.Change) }
 
-// Leaver is a Screen that may hold unsaved work. Leave returns the question to ask before leaving, or "".
+// Leaver is a Screen that may hold unsaved work. Leave returns the warning to give before that is lost, or "".
 type Leaver interface{ Leave() string }
 
 // Closer is a Screen that is told when another replaces it, to drop what must not stay behind.

@@ -58,7 +58,10 @@ type Shell struct {
 	changing   sync.RWMutex // guards o.Me and o.Reference, which pages also read in the background
 	nav        *nav
 	page       *fyne.Container
+	holder     *xwidget.PageHolder // of page
 	current    Route
+	opened     Route // current, before the page replaced it
+	kept       keptPages
 	screen     Screen
 	history    []Route
 	over       overlays
@@ -85,9 +88,10 @@ var _ Desk = (*Shell)(nil)
 // New builds the shell in its window and goes to the first route.
 func New(o Options, first Route) *Shell {
 	s := &Shell{o: o, page: container.NewStack()}
+	s.holder = xwidget.HoldPages(s.page, s.copyable, s.writeEmail)
 	s.nav = newNav(s)
 	s.over = newOverlays(s)
-	s.o.Window.SetContent(container.NewStack(newFrame(s.nav, s.page), s.over.layer()))
+	s.o.Window.SetContent(container.NewStack(newFrame(s.nav, s.holder), s.over.layer()))
 	s.shortcuts()
 	s.o.Window.SetOnDropped(func(_ fyne.Position, files []fyne.URI) { s.dropped(files) })
 	s.unsub = s.o.Store.Subscribe(func(c marketplace.Change) {
@@ -97,6 +101,7 @@ func New(o Options, first Route) *Shell {
 		first = To(PageHome)
 	}
 	s.open(first)
+	s.followErasures(marketplace.Change{})
 	s.reloadGuardians()
 	s.markConcerns()
 	s.reloadOffers()
@@ -107,89 +112,12 @@ func New(o Options, first Route) *Shell {
 // Close ends the subscription. The owner closes Work and the store.
 func (s *Shell) Close() { s.unsub() }
 
-// Go shows another route. It asks first if the current page has unsaved work.
-func (s *Shell) Go(r Route) {
-	s.leave(func() {
-		if r == s.current || s.current.Page == PageSpeakUp { // Back must not show the next person that it was opened
-			s.open(r)
-			return
-		}
-		s.history = append(s.history, s.current)
-		if len(s.history) > 100 {
-			s.history = slices.Delete(s.history, 0, 1)
-		}
-		s.open(r)
-	})
-}
-
-// Back shows the route before; from the first page it goes home.
-func (s *Shell) Back() {
-	s.leave(func() {
-		if len(s.history) == 0 {
-			s.open(To(PageHome))
-			return
-		}
-		r := s.history[len(s.history)-1]
-		s.history = s.history[:len(s.history)-1]
-		s.open(r)
-	})
-}
-
 // Replace updates the current route without rebuilding the page.
 func (s *Shell) Replace(r Route) {
 	if r.Page == s.current.Page {
 		s.current = r
 		s.nav.mark(r)
 	}
-}
-
-// LeaveDemo hands the window back to its owner. It asks first if the page has unsaved work.
-func (s *Shell) LeaveDemo() {
-	s.leave(func() {
-		s.over.clear()
-		s.releaseInput()
-		s.o.LeaveDemo()
-	})
-}
-
-// Quit runs end, but asks first if a dialog or the page has unsaved work. It reports whether it is asking.
-func (s *Shell) Quit(end func()) (asks bool) {
-	unsaved := s.unsaved()
-	if unsaved == "" && xwidget.HasTyping(s.over.canvas()) {
-		unsaved = "What you have typed has not been saved."
-	}
-	if unsaved == "" {
-		end()
-		return false
-	}
-	s.Ask(Question{Title: "Close Settle?", Body: unsaved, Verb: "Close Settle", Keep: "Continue editing", Destructive: true}, end)
-	return true
-}
-
-// unsaved returns the page's warning about unsaved work, or "". A page that panics can still be left.
-func (s *Shell) unsaved() (warning string) {
-	defer fault.Recover()
-	if leaver, ok := s.screen.(Leaver); ok {
-		return leaver.Leave()
-	}
-	return ""
-}
-
-func (s *Shell) leave(then func()) {
-	if c := s.over.canvas(); xwidget.HasUnsentTyping(c) {
-		xwidget.AskToDiscard(c, func() { s.leavePage(then) })
-		return
-	}
-	s.leavePage(then)
-}
-
-func (s *Shell) leavePage(then func()) {
-	unsaved := s.unsaved()
-	if unsaved == "" {
-		then()
-		return
-	}
-	s.Ask(Question{Title: "Leave this page?", Body: unsaved, Verb: "Leave page", Keep: "Stay on page", Destructive: true}, then)
 }
 
 func (s *Shell) open(r Route) {
@@ -209,24 +137,38 @@ func (s *Shell) open(r Route) {
 
 // build replaces the page.
 func (s *Shell) build(r Route, maker Maker) {
-	if closer, ok := s.screen.(Closer); ok {
-		closer.Closed()
-	}
-	s.over.clear()
-	s.current = r
+	s.vacate(r)
+	s.opened = r
 	s.screen = maker(s, r)
-	s.page.Objects = []fyne.CanvasObject{s.screen.Content()}
-	s.page.Refresh()
-	s.nav.mark(r)
-	xwidget.ResetFocus(s.o.Window.Canvas())
+	s.present(s.screen.Content())
 	if shower, ok := s.screen.(Shower); ok {
 		shower.Shown()
 	}
 }
 
+// vacate closes the page and its dialogs, ready for the next route.
+func (s *Shell) vacate(next Route) {
+	if closer, ok := s.screen.(Closer); ok {
+		closer.Closed()
+	}
+	s.over.clear()
+	s.current, s.holder.Back = next, nil
+	if next.isRecord() {
+		s.holder.Back = s.Back
+	}
+}
+
+func (s *Shell) present(content fyne.CanvasObject) {
+	s.page.Objects = []fyne.CanvasObject{content}
+	s.holder.Refresh() // Fyne can only focus inside a widget that has a renderer
+	s.nav.mark(s.current)
+	xwidget.ResetFocus(s.o.Window.Canvas())
+}
+
 // changed reloads the screen and recounts the tasks after the store changed.
 func (s *Shell) changed(c marketplace.Change) {
 	s.reloadPage(c)
+	s.followErasures(c)
 	s.count()
 	if c.Members() {
 		s.reloadUser()
@@ -286,6 +228,7 @@ func (s *Shell) reloadReference() {
 		s.changing.Lock()
 		s.o.Reference = ref
 		s.changing.Unlock()
+		s.kept.lists = nil // their filters list the old places
 		s.reloadPage(marketplace.Change{})
 	})
 }
@@ -302,6 +245,7 @@ func (s *Shell) reloadUser() {
 		s.changing.Unlock()
 		s.nav.allow(s.o.Me, s.offersHelp)
 		s.markConcerns()
+		s.kept.lists = nil // their buttons are for the old roles
 		if lost := was.Roles&^me.Roles != 0; lost || me.Removed != was.Removed {
 			s.forgetPages()
 		}

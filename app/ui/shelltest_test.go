@@ -26,6 +26,7 @@ type store struct {
 	kept    map[string]string
 	changed func(marketplace.Change)
 	tasks   int
+	erased  int
 	me      marketplace.Me
 	offers  []marketplace.OfferRow
 }
@@ -98,6 +99,7 @@ type bench struct {
 	store *store
 	page  *page // the present one
 	taken []fyne.URI
+	keeps bool // new pages can be shown again
 }
 
 // taker is a page that takes files.
@@ -120,7 +122,7 @@ func newBench(t *testing.T, roles marketplace.Roles, work *ui.Work) *bench {
 	b.w.SetPadded(false)
 	b.w.Resize(fyne.NewSize(1280, 800))
 	makers := map[ui.Page]ui.Maker{}
-	for _, p := range []ui.Page{ui.PageHome, ui.PageFind, ui.PageRoom, ui.PageBookings, ui.PageListRoom, ui.PageSharing} {
+	for _, p := range []ui.Page{ui.PageHome, ui.PageFind, ui.PageRoom, ui.PageBookings, ui.PageListRoom, ui.PageSharing, ui.PageSpeakUp} {
 		makers[p] = func(_ ui.Desk, r ui.Route) ui.Screen {
 			b.page = &page{route: r, search: xwidget.NewSearchField("")}
 			if !r.ID.IsZero() {
@@ -128,6 +130,9 @@ func newBench(t *testing.T, roles marketplace.Roles, work *ui.Work) *bench {
 			}
 			if r.Page == ui.PageSharing {
 				return &taker{b.page, &b.taken}
+			}
+			if b.keeps {
+				return keepable{b.page, b}
 			}
 			return b.page
 		}

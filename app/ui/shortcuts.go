@@ -16,6 +16,9 @@ type Searcher interface{ FocusSearch() }
 // Undoer is a Screen that gets Ctrl+Z first. Undo reports whether it had anything to undo.
 type Undoer interface{ Undo() bool }
 
+// PrintKey is Ctrl+P, for [xwidget.Button.OnShortcut].
+var PrintKey = &desktop.CustomShortcut{KeyName: fyne.KeyP, Modifier: fyne.KeyModifierShortcutDefault}
+
 // shortcuts registers the global shortcuts. While an overlay is open, only those that close it work.
 func (s *Shell) shortcuts() {
 	c := s.o.Window.Canvas()
@@ -35,6 +38,8 @@ func (s *Shell) shortcuts() {
 	s.addShortcut(xwidget.SaveKey, func(fyne.Shortcut) { xwidget.Save(c) })
 	s.addShortcut(&fyne.ShortcutUndo{}, func(fyne.Shortcut) { s.onPage(s.undoLast)() })
 	s.addShortcut(&fyne.ShortcutPaste{}, func(fyne.Shortcut) { s.onPage(s.paste)() })
+	s.addButtonShortcut(&fyne.ShortcutCopy{}, "To copy text, right-click it or press "+chord("R")+".")
+	s.addButtonShortcut(PrintKey, "To print, save a PDF and open it. "+chord("P")+" works on pages that have “Save this list”.")
 	s.ownersKeys = c.OnTypedKey()
 	c.SetOnTypedKey(s.typed)
 }
@@ -47,6 +52,15 @@ func (s *Shell) addShortcut(key fyne.Shortcut, do func(fyne.Shortcut)) {
 	})
 }
 
+// addButtonShortcut passes a shortcut to the page's button for it, or gives advice if there is none.
+func (s *Shell) addButtonShortcut(key fyne.Shortcut, advice string) {
+	s.addShortcut(key, func(fyne.Shortcut) {
+		if !s.over.open() && !s.holder.Press(key) && s.current.Page != PageSpeakUp {
+			s.over.toasts.Add(xwidget.Toast{Kind: xwidget.BannerInfo, Message: advice})
+		}
+	})
+}
+
 // releaseInput stops keys and dropped files from reaching the shell.
 func (s *Shell) releaseInput() {
 	c := s.o.Window.Canvas()
@@ -55,6 +69,7 @@ func (s *Shell) releaseInput() {
 	}
 	c.SetOnTypedKey(s.ownersKeys)
 	c.Unfocus()
+	s.holder.Release()
 	s.o.Window.SetOnDropped(func(fyne.Position, []fyne.URI) {})
 }
 

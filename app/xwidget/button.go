@@ -42,7 +42,8 @@ type Button struct {
 	// Compact makes the button lower, for rows and cards.
 	Compact bool
 
-	menu *menu // nil unless it is from [NewMoreButton]
+	menu      *menu // nil unless it is from [NewMoreButton]
+	shortcuts map[string]func()
 }
 
 // NewButton returns a button with a label.
@@ -65,6 +66,14 @@ func NewGlyphButton(icon look.Icon, hint string, tapped func()) *Button {
 	b.Hint = hint
 	b.Compact = true
 	return b
+}
+
+// OnShortcut runs do for a shortcut while the button is on the page. See [PageHolder.Press].
+func (b *Button) OnShortcut(key fyne.Shortcut, do func()) {
+	if b.shortcuts == nil {
+		b.shortcuts = map[string]func(){}
+	}
+	b.shortcuts[key.ShortcutName()] = do
 }
 
 // SetText replaces the text.

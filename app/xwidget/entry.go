@@ -1,6 +1,8 @@
 package xwidget
 
 import (
+	"runtime"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/widget"
@@ -50,9 +52,12 @@ func (e *entry) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessible
 // AcceptsTab reports whether the owner handles Tab. Otherwise it goes to the next field.
 func (e *entry) AcceptsTab() bool { return e.takesTab }
 
-// FocusGained notifies the owner.
+// FocusGained notifies the owner. After Tab, typing replaces a single line.
 func (e *entry) FocusGained() {
 	e.Entry.FocusGained()
+	if keyboard.tabbed && !keyboard.unused && !e.MultiLine && e.Text != "" {
+		e.Entry.TypedShortcut(&fyne.ShortcutSelectAll{})
+	}
 	if e.onFocus != nil {
 		e.onFocus(true)
 	}
@@ -98,7 +103,7 @@ func (e *entry) TypedKey(ev *fyne.KeyEvent) {
 // TypedShortcut handles editing shortcuts and forwards others, such as Ctrl+K, to the canvas.
 func (e *entry) TypedShortcut(s fyne.Shortcut) {
 	defer fault.Recover()
-	if custom, ok := s.(*desktop.CustomShortcut); ok && !edits(custom.KeyName) {
+	if custom, ok := s.(*desktop.CustomShortcut); ok && !edits(custom) {
 		if c, ok := canvasOf(e).(fyne.Shortcutable); ok {
 			c.TypedShortcut(s)
 		}
@@ -108,9 +113,11 @@ func (e *entry) TypedShortcut(s fyne.Shortcut) {
 }
 
 // edits reports whether a key with Ctrl or Alt moves in a text or changes it.
-func edits(k fyne.KeyName) bool {
-	switch k {
-	case fyne.KeyLeft, fyne.KeyRight, fyne.KeyUp, fyne.KeyDown, fyne.KeyHome, fyne.KeyEnd,
+func edits(key *desktop.CustomShortcut) bool {
+	switch key.KeyName {
+	case fyne.KeyLeft: // Alt+Left goes back a page, but on macOS a word
+		return key.Modifier != fyne.KeyModifierAlt || runtime.GOOS == "darwin"
+	case fyne.KeyRight, fyne.KeyUp, fyne.KeyDown, fyne.KeyHome, fyne.KeyEnd,
 		fyne.KeyBackspace, fyne.KeyDelete, fyne.KeyInsert:
 		return true
 	}

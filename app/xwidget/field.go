@@ -4,6 +4,7 @@ import (
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
+	"settle.example/settle/app/internal/fault"
 	"settle.example/settle/app/look"
 )
 
@@ -101,6 +102,22 @@ func (f *Field) Focus() {
 	if o, ok := f.Control.FocusTarget().(fyne.CanvasObject); ok {
 		reveal(o) // even if it had the focus
 	}
+}
+
+// Tapped focuses the control, after a click on its label or hint.
+func (f *Field) Tapped(ev *fyne.PointEvent) {
+	defer fault.Recover()
+	if SecondClick(ev) || isDisabled(f.Control.FocusTarget()) {
+		return
+	}
+	useKeyboard(false)
+	focusClicked(f.Control.FocusTarget())
+}
+
+// TappedSecondary offers to copy the label, hint or error.
+func (f *Field) TappedSecondary(ev *fyne.PointEvent) {
+	defer fault.Recover()
+	offerCopy(f, ev)
 }
 
 func (f *Field) fill() {

@@ -118,12 +118,7 @@ func keepFocus() {
 			return
 		}
 	}
-	var title *heading
-	eachShown(layer, func(o fyne.CanvasObject) {
-		if h, ok := o.(*heading); ok && title == nil {
-			title = h
-		}
-	})
+	title := firstHeading(layer)
 	if title != nil && focused != fyne.Focusable(title) {
 		if title.gone = ""; keyboard.tabbed {
 			title.gone = lastStops[layer].purpose.name
@@ -145,6 +140,9 @@ func ResetFocus(c fyne.Canvas) {
 	c.Unfocus()
 	keyboard.onPage, keyboard.heir, keyboard.ancestor = false, nil, nil
 	delete(lastStops, c.Content())
+	if keyboard.toasts != nil {
+		keyboard.toasts.liftTo(0)
+	}
 	keepFocus()
 }
 

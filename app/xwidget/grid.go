@@ -42,7 +42,8 @@ type Grid struct {
 	cachedWidth float32
 	body        *fyne.Container
 	cells       []Cell
-	ticks       *gridTicks // nil without boxes
+	ticks       *gridTicks        // nil without boxes
+	reorder     func(order []int) // nil unless the grid sorts its rows itself
 }
 
 // NewGrid returns a grid whose cells have one text or tag.
@@ -76,6 +77,9 @@ func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 		}
 		return true
 	}
+	if inMemory, ok := rows.(sliceRows[T]); ok {
+		sortInMemory(g, inMemory.rows)
+	}
 	g.header = newGridHeader(g)
 	g.list = newListView(g.Len, func(l *listView) listRow { return newGridRow(g, l) })
 	g.list.activate = func(i int) {
@@ -101,15 +105,17 @@ func newGrid[T any](columns []Column[T], rows Rows[T], twoLines bool) *Grid {
 	return g
 }
 
-// Whole returns the grid at the height of all its rows, for a short table on a scrolling page.
+// Whole returns the grid at the height of all its rows, for a short table on a scrolling page. It keeps its order.
 func (g *Grid) Whole() fyne.CanvasObject {
+	g.KeepOrder()
 	room := NewSurface("")
 	room.Least = fyne.NewSize(1, gridHead+float32(g.Len())*rowPlain)
 	return Stack(VBox(0, room, container.New(droppedNote{g})), g)
 }
 
-// Tall returns the grid with room for its rows, but for no fewer than least and no more than most.
+// Tall returns the grid with room for its rows, but for no fewer than least and no more than most. It keeps its order.
 func (g *Grid) Tall(least, most int) fyne.CanvasObject {
+	g.KeepOrder()
 	space := NewSurface("")
 	space.Least = fyne.NewSize(1, float32(min(most, max(least, g.Len()))+1)*rowPlain+look.Space8)
 	return Stack(space, g)
@@ -129,6 +135,7 @@ func (g *Grid) Cells(row int) []Cell {
 
 // Reload redraws the rows after they have changed.
 func (g *Grid) Reload() {
+	g.sortRows()
 	if g.list.current >= g.Len() {
 		g.list.current = g.Len() - 1
 	}
@@ -188,6 +195,11 @@ func (g *Grid) sortBy(column int) {
 		g.Sort, g.SortDescending = g.columns[column].sort, false
 	}
 	g.header.Refresh()
+	if g.reorder != nil {
+		g.list.current = -1
+		g.ScrollToTop()
+		g.Reload()
+	}
 	if g.OnSort != nil {
 		g.OnSort(g.Sort, g.SortDescending)
 	}

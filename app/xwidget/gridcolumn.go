@@ -18,7 +18,7 @@ type Column[T any] struct {
 	HideBelow float32
 	// Right aligns title and cells to the trailing edge, for figures.
 	Right bool
-	// Sort is the key that [Grid.OnSort] receives. A column without one cannot be sorted by.
+	// Sort is the key that [Grid.OnSort] receives. If no column has one, a grid of [RowsOf] sorts that slice itself.
 	Sort string
 	// Text returns the content of a plain cell, and Bold sets its weight. Other cells need Cell instead.
 	Text func(T) string
@@ -46,6 +46,8 @@ type Cell struct {
 	Tone look.Tone
 	// Warning is an amber tag before Secondary, in a left-aligned cell without a Tag.
 	Warning string
+	// Order, when set, is sorted by instead of what the cell shows.
+	Order string
 }
 
 func (c Cell) words() string {

@@ -115,3 +115,12 @@ func (h *heading) openAtTop(c fyne.Canvas, s *Scroll) {
 		s.ScrollToTop()
 	}
 }
+
+func firstHeading(layer fyne.CanvasObject) (title *heading) {
+	eachShown(layer, func(o fyne.CanvasObject) {
+		if h, ok := o.(*heading); ok && title == nil {
+			title = h
+		}
+	})
+	return title
+}

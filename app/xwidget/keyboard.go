@@ -34,7 +34,7 @@ func FollowKeyboard(c fyne.Canvas) (stop func()) {
 		}
 	})
 	return func() {
-		keyboard.canvas, keyboard.unused, keyboard.pressing = nil, false, false
+		keyboard.canvas, keyboard.unused, keyboard.pressing, keyboard.tabbed = nil, false, false, false
 		keyboard.onPage, keyboard.heir, keyboard.ancestor = false, nil, nil
 		reading, keyboard.toasts = nil, nil
 		clear(lastStops)

@@ -3,12 +3,14 @@ package xwidget
 import (
 	"slices"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/look"
 )
 
-// menu is the list of actions that a button opens.
+// menu is the list of actions that a button or a right click opens.
 type menu struct {
-	button *Button
+	button *Button // nil for a right click
 	items  []*Button
 	open   *popover
 }
@@ -38,6 +40,11 @@ func (m *menu) show(current int) {
 	if m.open != nil {
 		return
 	}
+	focusClicked(m.button)
+	m.openAt(m.button, current)
+}
+
+func (m *menu) openAt(anchor fyne.CanvasObject, current int) {
 	var options []Option
 	for _, item := range m.items {
 		options = append(options, Option{Label: item.Text})
@@ -46,10 +53,11 @@ func (m *menu) show(current int) {
 	list.most = len(options) // nobody would scroll to look for an action
 	list.list.focused = true
 	list.list.typed = func(r rune) { jump(list, string(r)) }
-	focusClicked(m.button)
-	m.open = newPopover(m.button, Pad(look.Space4, list.root), optionsWidth(options), func() {
+	m.open = newPopover(anchor, Pad(look.Space4, list.root), optionsWidth(options), func() {
 		m.open = nil
-		focusClicked(m.button)
+		if m.button != nil {
+			focusClicked(m.button)
+		}
 	})
 	list.list.tab = m.open.close // Tab must not run an action
 	list.list.setCurrent(current)

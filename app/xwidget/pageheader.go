@@ -1,6 +1,8 @@
 package xwidget
 
 import (
+	"slices"
+
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
@@ -18,22 +20,41 @@ type PageHeader struct {
 
 	title, subtitle *Text
 	actions         *fyne.Container
+	given           []fyne.CanvasObject // the page's actions
+	back            *Button
 }
 
 // NewPageHeader returns a header; the most important action comes last.
 func NewPageHeader(title, subtitle string, actions ...fyne.CanvasObject) *PageHeader {
 	h := &PageHeader{
-		Title: title, Subtitle: subtitle,
+		Title: title, Subtitle: subtitle, given: actions,
 		title: NewText(Title, title), subtitle: NewText(Muted, subtitle),
 	}
-	h.actions = container.New(&lines{row{gap: 12}, flow{gap: 12}}, actions...)
+	h.actions = container.New(&lines{row{gap: 12}, flow{gap: 12}})
 	words := VBox(-look.Space4, newHeading(h.title), h.subtitle) // the title's line has space of its own
 	h.sync = func() {
 		h.title.Content, h.subtitle.Content = h.Title, h.Subtitle
 		h.subtitle.Hidden = h.Subtitle == ""
+		h.actions.Objects = h.withBack()
 	}
 	h.compose(h, container.New(&headerLayout{least: headerWords, gap: look.Space16}, words, h.actions))
 	return h
+}
+
+// withBack returns the actions, starting with Back on a record that has no such button of its own.
+func (h *PageHeader) withBack() []fyne.CanvasObject {
+	if holder == nil || holder.Back == nil || slices.ContainsFunc(h.given, goesBack) {
+		return h.given
+	}
+	if h.back == nil {
+		h.back = NewIconButton(Quiet, look.IconArrowLeft, "Back", holder.Back)
+	}
+	return append([]fyne.CanvasObject{h.back}, h.given...)
+}
+
+func goesBack(action fyne.CanvasObject) bool {
+	b, ok := action.(*Button)
+	return ok && b.Icon.Name() == look.IconArrowLeft.Name()
 }
 
 // SetTitle replaces the title and the line under it.
@@ -47,7 +68,7 @@ func (h *PageHeader) SetTitle(title, subtitle string) {
 
 // SetActions replaces the actions.
 func (h *PageHeader) SetActions(actions ...fyne.CanvasObject) {
-	h.actions.Objects = actions
+	h.given = actions
 	h.Refresh()
 }
 

@@ -20,6 +20,8 @@ type popover struct {
 	onClose func()
 	// over, when above 0, puts the panel over its anchor with this margin, instead of below it.
 	over float32
+	// pointer, if set, takes the place of the anchor.
+	pointer *fyne.Position
 }
 
 var _ keyHandler = (*popover)(nil)
@@ -37,6 +39,11 @@ func newPopover(anchor, content fyne.CanvasObject, width float32, onClose func()
 		p.Resize(p.canvas.Size())
 	}
 	return p
+}
+
+func (p *popover) moveTo(pointer fyne.Position) {
+	p.pointer = &pointer
+	p.Refresh()
 }
 
 func (p *popover) close() {
@@ -91,6 +98,9 @@ const (
 func (r *popoverRenderer) Layout(size fyne.Size) {
 	p := r.p
 	at, anchor := absolute(p.anchor), p.anchor.Size()
+	if p.pointer != nil {
+		at, anchor = *p.pointer, fyne.Size{}
+	}
 	if p.over > 0 {
 		at, anchor = at.SubtractXY(p.over, p.over+popoverGap), fyne.NewSize(anchor.Width, 0)
 	}

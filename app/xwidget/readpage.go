@@ -28,7 +28,7 @@ func ReadPage(c fyne.Canvas, page fyne.CanvasObject, confidential bool) {
 		"Press H for the next heading. "
 	actions := Row(look.Space16, NewButton(Secondary, "Copy all text", func() { p.copy(p.lines) }), Grow(p.status))
 	if actions.Hidden = confidential; confidential {
-		advice += cannotCopy
+		advice += p.copyable().refusal()
 	} else {
 		advice += "Press Ctrl+C to copy a line."
 	}
@@ -88,8 +88,6 @@ func (p *pageText) read() (all []passage) {
 	}
 	return all
 }
-
-const cannotCopy = "This page is confidential, so you cannot copy its text."
 
 func lineFor(n *access.Node) string {
 	name := n.Name
@@ -158,19 +156,35 @@ func (p *pageText) paint(fill, words fyne.ThemeColorName) {
 	p.rows.Objects[p.current].Refresh()
 }
 
-// formula matches typed text that a spreadsheet would run when it is pasted. A phone number is harmless.
-var formula = regexp.MustCompile(`(^|[\t\r\n])([ "]*(?:[=@]|[+-][^\t\r\n]*[A-Za-z][(|]))`)
+func (p *pageText) copyable() Copyable {
+	switch {
+	case !p.confidential:
+		return CopyAnything
+	case holder != nil && holder.copyable() == CopyContacts:
+		return CopyContacts
+	}
+	return CopyNothing
+}
 
 func (p *pageText) copy(lines []pageLine) {
-	if p.confidential {
-		p.news = cannotCopy
-		return
-	}
 	var all []string
 	for _, line := range lines {
-		all = append(all, formula.ReplaceAllString(line.text.Content, "$1'$2"))
+		switch allowed := p.copyable(); {
+		case allowed == CopyNothing:
+		case allowed == CopyAnything, line.words == holder.Title():
+			all = append(all, line.words)
+		default:
+			all = append(all, contactsIn(line.words)...)
+		}
 	}
-	fyne.CurrentApp().Clipboard().SetContent(strings.Join(all, "\n"))
+	if len(all) == 0 {
+		p.news = p.copyable().refusal()
+		return
+	}
+	copyText(strings.Join(all, "\n"))
+	if p.confidential { // the status is hidden
+		p.news = "Copied " + strings.Join(all, ", ")
+	}
 	p.status.SetContent(CountOf(len(lines), "line", "lines") + " copied")
 }
 

@@ -21,15 +21,17 @@ func (t *Toasts) keepClear() {
 	focus := t.focusBeneath()
 	main, others := t.buttonsBeneath()
 	for _, avoid := range [][]band{slices.Concat(focus, main, others), slices.Concat(focus, main), focus} {
-		lift, found := t.liftClearOf(avoid)
-		if !found {
-			continue
+		if lift, found := t.liftClearOf(avoid); found {
+			t.liftTo(lift)
+			return
 		}
-		if lift != t.lift {
-			t.lift = lift
-			t.Refresh()
-		}
-		return
+	}
+}
+
+func (t *Toasts) liftTo(lift float32) {
+	if lift != t.lift {
+		t.lift = lift
+		t.Refresh()
 	}
 }
 

@@ -5,17 +5,18 @@ import (
 	"fmt"
 	"io"
 	"strings"
-	"unicode/utf8"
+
+	"settle.example/settle/internal/ical"
 )
 
 // WriteCalendar writes an iCalendar file (RFC 5545) without people's names, addresses or numbers. The same entries give the same
 // bytes. Times are in UTC, since programs disagree about named zones. UIDs last and SEQUENCE rises, so that a later file
 // updates the events of an earlier one.
 func (p *Pack) WriteCalendar(w io.Writer) error {
-	const instant, day = "20060102T150405Z", "20060102"
+	const instant, day = ical.Instant, ical.Day
 	history := p.Facts.History
 	revised := history[len(history)-1].Clock.Time().Format(instant) // the arrival's birth is always there
-	lines := []string{"BEGIN:VCALENDAR", "VERSION:2.0", productID, "CALSCALE:GREGORIAN"}
+	var lines []string
 	for _, e := range append(p.events(), p.directoryEvents()...) {
 		sequence := len(history)
 		if e.listed {
@@ -44,32 +45,9 @@ func (p *Pack) WriteCalendar(w io.Writer) error {
 		if p.me.Rehearsal {
 			note += " " + practiceWarning
 		}
-		lines = append(lines, "SUMMARY:"+escape(e.title), "DESCRIPTION:"+escape(note), "STATUS:"+status, "END:VEVENT")
+		lines = append(lines, "SUMMARY:"+ical.Escape(e.title), "DESCRIPTION:"+ical.Escape(note), "STATUS:"+status, "END:VEVENT")
 	}
-	var out strings.Builder
-	for _, line := range append(lines, "END:VCALENDAR") {
-		out.WriteString(fold(line))
-	}
-	_, err := io.WriteString(w, out.String())
-	return err
-}
-
-// escape makes a TEXT value of one line.
-func escape(s string) string {
-	s = strings.Map(func(c rune) rune { return max(c, ' ') }, s)
-	return strings.NewReplacer(`\`, `\\`, ";", `\;`, ",", `\,`).Replace(s)
-}
-
-// fold ends a line, and breaks it between characters into parts of at most 75 bytes.
-func fold(line string) string {
-	n := 75
-	if len(line) <= n {
-		return line + "\r\n"
-	}
-	for !utf8.RuneStart(line[n]) {
-		n--
-	}
-	return line[:n] + "\r\n" + fold(" "+line[n:])
+	return ical.Write(w, productID, lines)
 }
 
 const productID = "PRODID:-//Settle//Arrival pack//EN"

@@ -23,6 +23,16 @@ func projectErased(ctx context.Context, t *tx, a *aggregate, e *marketplace.Entr
 	return t.exec(ctx, "INSERT OR REPLACE INTO member_erased (statement, person, entry) VALUES (?, ?, ?)", a.id, f.Person, entry)
 }
 
+// PeopleErased returns a count that rises whenever a member or an arrival is erased.
+func (s *Store) PeopleErased(ctx context.Context) (count int, _ error) {
+	const query = `SELECT (SELECT count(*) FROM member_erased) +
+		(SELECT count(*) FROM arrival_access a CROSS JOIN entry e ON e.id = a.entry WHERE instr(e.body, ?))`
+	err := s.ask(ctx, func(a *asking) error {
+		return a.each(ctx, query, []any{[]byte(marketplace.ArrivalErased{}.Kind())}, func(scan scanner) error { return scan(&count) })
+	})
+	return count, err
+}
+
 func (x helpIndex) Erasures(person marketplace.ID) ([]*marketplace.Entry, error) {
 	return x.entries("id IN (SELECT entry FROM member_erased WHERE person = ? OR ?)", person, person.IsZero())
 }

@@ -31,6 +31,7 @@ type List struct {
 	Filters  []string // that chose the rows, in words
 	Headings []string
 	Rows     [][]report.Cell
+	Landings []Landing // of those arrivals who have yet to land
 }
 
 // Texts returns a cell for each text. A spreadsheet never reads one as a formula or number.

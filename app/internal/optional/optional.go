@@ -71,3 +71,8 @@ type AlwaysOn interface {
 	Words(ctx context.Context, org string) (marketplace.Words, error)
 	AddAddress(ctx context.Context, address string) error
 }
+
+// PeopleErased tells the window when to drop the pages that it has kept.
+type PeopleErased interface {
+	PeopleErased(ctx context.Context) (int, error)
+}

@@ -7,50 +7,104 @@ import (
 	"slices"
 	"strings"
 
-	"settle.example/settle/app/internal/deskwork"
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 )
 
-const label = "Save this list"
+const (
+	label         = "Save this list"
+	calendarLabel = "Save landings for your calendar"
+)
 
 // Reader reads every row of a list. It runs in the background, so it must not use anything that the page changes.
 type Reader func(context.Context) (listfile.List, error)
 
-// Button returns the action. When it is pressed, capture takes a copy of the page's filters and order.
-func Button(desk ui.Desk, kind listfile.Kind, capture func() Reader) *xwidget.Button {
-	return xwidget.NewButton(xwidget.Secondary, label, func() {
-		read := capture()
-		as := func(format string) func() bool {
-			return func() bool {
-				save(desk, kind, format, read)
-				return true
-			}
-		}
-		desk.Dialog(label, xwidget.NewText(xwidget.Body, "The file will contain every row that matches your search and filters. "+
-			"It includes personal details, so keep it private. The access log will show that you saved it."),
-			ui.Verb{Text: "Cancel", Kind: xwidget.Secondary}, ui.Verb{Text: "Save as PDF", Kind: xwidget.Secondary, Do: as("pdf")},
-			ui.Verb{Text: "Save for Excel", Kind: xwidget.Primary, Do: as("xlsx")})
-	})
+// Action saves or copies one page's list.
+type Action struct {
+	Desk ui.Desk
+	Kind listfile.Kind
+	// Capture takes a copy of the page's filters and order.
+	Capture func() Reader
+	// Ticked is Capture for the ticked rows. It may be nil.
+	Ticked func() (rows int, read Reader)
 }
 
-func save(desk ui.Desk, kind listfile.Kind, format string, read Reader) {
-	me, now := desk.Me(), desk.Now()
-	name := strings.ToLower(kind.Title) + "-" + marketplace.DateOf(now).String() + "." + format
-	file := deskwork.File{Title: label, Name: name, What: "The list"}
-	file.Save(desk, func(ctx context.Context, path string) error {
-		list, err := read(ctx)
-		if err != nil {
-			return err
+// Button returns the action for a list without ticks.
+func Button(desk ui.Desk, kind listfile.Kind, capture func() Reader) *xwidget.Button {
+	return Action{Desk: desk, Kind: kind, Capture: capture}.Button()
+}
+
+// output is a verb of the dialog.
+type output int
+
+const (
+	toPDF output = iota
+	toExcel
+	toClipboard
+)
+
+// Button returns the action's button, which also answers Ctrl+P and Ctrl+C.
+func (a Action) Button() *xwidget.Button {
+	b := xwidget.NewButton(xwidget.Secondary, label, func() { a.ask(label, toExcel) })
+	b.OnShortcut(ui.PrintKey, func() { a.ask("Save this list to print it", toPDF) })
+	b.OnShortcut(&fyne.ShortcutCopy{}, func() { a.ask("Copy this list", toClipboard) })
+	return b
+}
+
+func (a Action) ask(title string, usual output) {
+	question, rows := a.whichRows()
+	content := xwidget.VBox(look.Space16, question, xwidget.NewText(xwidget.Body,
+		"The list includes personal details, so keep it private. Saving or copying it is recorded in the access log."))
+	var dismiss func()
+	if a.Kind == listfile.Arrivals && usual == toExcel {
+		calendar := xwidget.NewLink(calendarLabel, func() {
+			dismiss()
+			a.saveCalendar(rows())
+		})
+		calendar.Disable() // while the dialog opens, or it would take the focus and so Enter
+		defer calendar.Enable()
+		content.Add(xwidget.VBox(0, xwidget.Row(0, calendar), xwidget.NewText(xwidget.Muted, listfile.CalendarWarning)))
+	}
+	verbs := []ui.Verb{
+		toPDF:       closing("Save as PDF", func() { a.save("pdf", rows()) }),
+		toExcel:     closing("Save for Excel", func() { a.save("xlsx", rows()) }),
+		toClipboard: closing("Copy", func() { a.copy(rows()) }),
+	}
+	verbs[usual].Kind = xwidget.Primary
+	dismiss = a.Desk.Dialog(title, content, slices.Insert(verbs, 0, ui.Verb{Text: "Cancel", Kind: xwidget.Secondary})...)
+}
+
+func closing(text string, do func()) ui.Verb {
+	return ui.Verb{Text: text, Kind: xwidget.Secondary, Do: func() bool {
+		do()
+		return true
+	}}
+}
+
+// whichRows offers the ticked rows, if there are any, and otherwise says that all are included.
+func (a Action) whichRows() (question fyne.CanvasObject, answer func() Reader) {
+	all := a.Capture()
+	count, ticked := 0, all
+	if a.Ticked != nil {
+		count, ticked = a.Ticked()
+	}
+	if count == 0 {
+		return xwidget.NewText(xwidget.Body, "You will get every row that matches your search and filters."), func() Reader { return all }
+	}
+	only := xwidget.NewCheckBox("Only include the "+plural.Of(count, "selected row"), nil)
+	only.Checked = true
+	return only, func() Reader {
+		if only.Checked {
+			return ticked
 		}
-		if len(list.Rows) == 0 {
-			return marketplace.Errorf(marketplace.Refused, "The list is empty, so it was not saved. Change your search or filters.")
-		}
-		list.Kind = kind
-		return ui.WriteExport(ctx, desk, list.Export(), path, file.What, list.Writer(format, me, now))
-	})
+		return all
+	}
 }
 
 // Filters describes a search and what is selected beside it. A select may be nil.

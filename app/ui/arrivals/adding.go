@@ -12,7 +12,7 @@ import (
 
 func (s *screen) actions() []fyne.CanvasObject {
 	return []fyne.CanvasObject{
-		savelist.Button(s.desk, listfile.Arrivals, s.capture),
+		savelist.Action{Desk: s.desk, Kind: listfile.Arrivals, Capture: s.captureAll, Ticked: s.captureTicked}.Button(),
 		xwidget.NewIconButton(xwidget.Secondary, look.IconUpload, "Import a file", s.importFile),
 		xwidget.NewIconButton(xwidget.Primary, look.IconPlus, "Add an arrival", s.record),
 	}

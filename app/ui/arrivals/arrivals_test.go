@@ -27,8 +27,13 @@ func (d *data) Arrivals(_ context.Context, f marketplace.ArrivalFilter) ([]marke
 	return d.rows[min(f.Offset, len(d.rows)):min(f.Offset+cmp.Or(f.Limit, len(d.rows)), len(d.rows))], d.err
 }
 
-func (d *data) CountArrivals(context.Context, marketplace.ArrivalFilter) (int, error) {
-	return len(d.rows), d.err
+func (d *data) CountArrivals(_ context.Context, f marketplace.ArrivalFilter) (count int, _ error) {
+	for _, r := range d.rows {
+		if f.Org == "" || f.Org == r.Org {
+			count++
+		}
+	}
+	return count, d.err
 }
 
 func cohort() *data {

@@ -17,8 +17,8 @@ var needs = []struct {
 	width, hideBelow float32
 }{
 	{marketplace.WantBed, "Bed", "bed", 128, 0},
-	{marketplace.WantPickup, "Pickup", "pickup", 98, 0},
-	{marketplace.WantBuddy, "Buddy", "buddy", 96, 800},
+	{marketplace.WantPickup, "Pickup", "pickup", 98, 560},
+	{marketplace.WantBuddy, "Buddy", "buddy", 96, 780},
 	{marketplace.WantPastoral, "Pastoral", "pastoral contact", 84, 900},
 	{marketplace.WantPack, "Pack", "pack", 96, 690},
 }
@@ -26,7 +26,7 @@ var needs = []struct {
 func (s *screen) columns() []xwidget.Column[*roster.Person] {
 	all := []xwidget.Column[*roster.Person]{
 		{Title: "Name", Flex: 1, Sort: roster.ByName, Cell: s.whoCell},
-		{Title: "Arrival", Width: 98, HideBelow: 560, Sort: roster.ByLanding, Cell: s.landingCell},
+		{Title: "Arrival", Width: 98, Sort: roster.ByLanding, Cell: s.landingCell},
 	}
 	for _, n := range needs {
 		all = append(all, xwidget.Column[*roster.Person]{
@@ -39,7 +39,7 @@ func (s *screen) columns() []xwidget.Column[*roster.Person] {
 
 // whoCell gives the trust in a list of several, and otherwise the person's work.
 func (s *screen) whoCell(p *roster.Person) xwidget.Cell {
-	if org := s.route.Get("org"); seesAllTrusts(s.desk) && (org == "" || org == roster.Supported) {
+	if org := s.route.Get("org"); s.severalTrusts && (org == "" || org == roster.Supported) {
 		return xwidget.Cell{Text: p.Name, Bold: true, Secondary: s.trustName(p.Org)}
 	}
 	work := []string{s.desk.Reference().StaffGroupLabel(p.StaffGroup)}
@@ -75,19 +75,6 @@ func otherLacks(p *roster.Person) (labels []string) {
 }
 
 func dotted(labels []string) string { return strings.Join(labels, " · ") }
-
-func listCell(labels []string) xwidget.Cell {
-	if len(labels) <= 1 {
-		return xwidget.Cell{Text: dotted(labels)}
-	}
-	const lineLength = 20 // about what fits on a laptop
-	if first := labels[0]; len(first) > lineLength {
-		if space := strings.LastIndex(first[:lineLength], " "); space > 0 {
-			labels = append([]string{first[:space], first[space+1:]}, labels[1:]...)
-		}
-	}
-	return xwidget.Cell{Text: labels[0], Secondary: dotted(labels[1:])}
-}
 
 // having returns the people whose need is in one of some states.
 func having(people []*roster.Person, want marketplace.Want, states ...marketplace.Provision) []*roster.Person {

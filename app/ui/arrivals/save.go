@@ -3,7 +3,9 @@ package arrivals
 import (
 	"cmp"
 	"context"
+	"maps"
 	"math"
+	"strings"
 
 	"settle.example/settle/app/internal/listfile"
 	"settle.example/settle/app/internal/savelist"
@@ -26,13 +28,22 @@ var (
 	}
 )
 
-// capture is for [savelist.Button].
-func (s *screen) capture() savelist.Reader {
+func (s *screen) captureAll() savelist.Reader { return s.capture(nil) }
+
+func (s *screen) captureTicked() (int, savelist.Reader) {
+	return len(s.selected()), s.capture(maps.Clone(s.ticked))
+}
+
+// capture reads everyone who is listed, or only some of them.
+func (s *screen) capture(only map[marketplace.ID]bool) savelist.Reader {
 	saved, f := &screen{desk: s.desk, route: s.route}, s.filter()
 	f.First = math.MaxInt
 	headings, filters := dueHeadings, s.filterLabels()
 	if s.route.Get("show") == "all" || s.list.OtherDates {
 		headings = everyoneHeadings
+	}
+	if only != nil {
+		filters = append(filters, "Selected people only")
 	}
 	return func(ctx context.Context) (_ listfile.List, err error) {
 		list := listfile.List{Filters: filters, Headings: headings}
@@ -42,14 +53,26 @@ func (s *screen) capture() savelist.Reader {
 		saved.travel = newWaitingChecker(ctx, s.desk, s.data)
 		teams, err := readStarters(ctx, s.data, roster.IDs(saved.list.People))
 		for _, p := range saved.checked() {
+			if only != nil && !only[p.Arrival] {
+				continue
+			}
 			cells, row := saved.savedCells(p, teams[p.Arrival]), make([]report.Cell, len(headings))
 			for i, heading := range headings {
 				row[i] = cells[heading]
 			}
 			list.Rows = append(list.Rows, row)
+			list.Landings = s.appendLanding(list.Landings, p)
 		}
 		return list, cmp.Or(err, saved.travel.failed)
 	}
+}
+
+// appendLanding leaves out anyone who is not flying in, today or later.
+func (s *screen) appendLanding(all []listfile.Landing, p *roster.Person) []listfile.Landing {
+	if p.InUK || p.Closed || p.Lands.Date() < marketplace.DateOf(s.desk.Now()) {
+		return all
+	}
+	return append(all, listfile.Landing{Arrival: p.Arrival, Name: p.Name, Where: strings.TrimSpace(p.Airport + " " + p.Flight), At: p.Lands})
 }
 
 // savedCells returns a row by its headings.

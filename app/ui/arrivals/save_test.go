@@ -2,13 +2,17 @@ package arrivals_test
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
 	"github.com/xuri/excelize/v2"
 
 	"settle.example/settle/app/ui/uitest"
+	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -43,4 +47,31 @@ func TestAWardGetsItsStarters(t *testing.T) {
 	w := newScheme(t)
 	rows := savedRows(t, w.open(w.office, "show=gaps&text=marsh"))
 	expect.Equal(t, rows[len(rows)-1][11:14], []string{"Tom Price", "Cleo Marsh", "1 February 2027"})
+}
+
+func TestTickedRowsAreCopiedAndLogged(t *testing.T) {
+	w := newScheme(t)
+	desk := w.open(w.office, "show=all")
+	uitest.All[*xwidget.Grid](desk.Page())[0].Tick(1, false)
+	uitest.Press(t, desk, "Save this list")
+	desk.Dialogs[0].Verbs[3].Do()
+	lines := strings.Split(strings.TrimSpace(fyne.CurrentApp().Clipboard().Content()), "\r\n")
+	expect.Len(t, lines, 2)
+	expect.Contains(t, lines[1], "Bea Example\t11 December 2026\t09:00\tLHR")
+	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 1}})
+}
+
+func TestLandingsGoIntoALeadsCalendar(t *testing.T) {
+	w := newScheme(t)
+	desk := w.open(w.office, "show=all&closed=yes")
+	desk.Pick = filepath.Join(t.TempDir(), "landings.ics")
+	uitest.Press(t, desk, "Save this list")
+	uitest.All[*xwidget.Link](desk.Dialogs[0].Content)[0].OnTapped()
+	calendar, err := os.ReadFile(desk.Pick)
+	expect.NoError(t, err)
+	for _, line := range []string{"DTSTART:20261211T0900", "SUMMARY:[Practice] Bea Example lands", "LOCATION:LHR AI", "CLASS:PRIVATE"} {
+		expect.Contains(t, string(calendar), line)
+	}
+	expect.Lacks(t, string(calendar), "Eve")
+	expect.Equal(t, desk.Exports, []accesslog.Export{{File: accesslog.ArrivalList, People: 3}})
 }

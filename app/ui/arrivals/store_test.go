@@ -201,3 +201,13 @@ func TestPeopleInTheUKCanStartEarlier(t *testing.T) {
 	d, _ := w.office.ArrivalDetail(t.Context(), last)
 	expect.Equal(t, d.At.Date(), m.NewDate(2026, 12, 1))
 }
+
+func TestOneTrustIsNotNamedOrFilteredBy(t *testing.T) {
+	w := newWorld(t)
+	w.Do(w.office, w.arrival("Ada", w.office.Actor.Org, 3))
+	desk := w.open(w.office, "")
+	uitest.Lacks(t, desk.Page(), "All trusts", "all trusts")
+	expect.Equal(t, grid(desk).Cells(0)[0].Secondary, "Nurse")
+	w.Do(w.office, w.arrival("Bea", "RTP", 3))
+	uitest.Wants(t, w.open(w.office, "").Page(), "All trusts", "at all trusts")
+}

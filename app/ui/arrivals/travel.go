@@ -194,7 +194,7 @@ func (s *screen) notesCell(p *roster.Person) xwidget.Cell {
 	if check := s.checks[p.Arrival]; check.IsReady() {
 		return xwidget.Cell{Text: travel.Ready, Bold: true, Secondary: dotted(s.notes(p))}
 	}
-	return listCell(s.notes(p))
+	return xwidget.Cell{Text: dotted(s.notes(p))}
 }
 
 func (s *screen) notes(p *roster.Person) []string {

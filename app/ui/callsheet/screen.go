@@ -105,6 +105,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.tabs.Hidden = true
 	s.grid = xwidget.NewTwoLineGrid(s.columns(), xwidget.RowsOf(&s.rows))
 	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "Nobody is on this list", "Try another tab or a different search.", nil)
+	s.grid.KeepOrder()
 	s.grid.OnMoved, s.grid.OnTyped = func(int) { s.showPane() }, s.typed
 	s.buildPane()
 	s.buildUndoBar()
@@ -176,6 +177,9 @@ func (s *screen) Closed() {
 	s.closed = true
 	s.saveAll()
 }
+
+// Resumed implements [ui.Resumer].
+func (s *screen) Resumed() { s.closed = false }
 
 // Shared implements [ui.Sharer].
 func (s *screen) Shared(now ui.Sharing) {

@@ -71,6 +71,7 @@ func (s *screen) showLines() {
 	grid := xwidget.NewTwoLineGrid([]xwidget.Column[*workplace]{{Title: "Workplace", Cell: func(w *workplace) xwidget.Cell {
 		return xwidget.Cell{Text: listing.PlaceName(w.Place), Secondary: xwidget.CountOf(w.people, "person", "people")}
 	}}}, xwidget.RowsOf(&places))
+	grid.KeepOrder()
 	grid.OnMoved = func(row int) {
 		shown, s.mapped = places[row], places[row].Code
 		area.Show(shown.Place, shown.rooms)

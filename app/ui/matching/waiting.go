@@ -101,7 +101,7 @@ func awaitedWords(p waiting.Person) string {
 func dueCell(p waiting.Person) xwidget.Cell {
 	due := p.Awaited[0].Due
 	if due < p.Today {
-		return xwidget.Cell{Tag: xwidget.CountOf(int(p.Today-due), "day", "days") + " overdue", Tone: look.Warning}
+		return xwidget.Cell{Tag: xwidget.CountOf(int(p.Today-due), "day", "days") + " overdue", Tone: look.Warning, Order: due.Short()}
 	}
 	return xwidget.Cell{Text: due.Short()}
 }

@@ -69,6 +69,7 @@ func (s *screen) Content() fyne.CanvasObject {
 	s.from.Now, s.from.Min = s.desk.Now, ui.DayOf(s.tomorrow())
 	s.fromField = xwidget.NewField("Apply to people arriving on or after", "", s.from)
 	s.grid = xwidget.NewGrid(s.columns(), xwidget.RowsOf(&s.rows))
+	s.grid.KeepOrder()
 	s.grid.OnActivated = func(row int) { s.edit(s.rows[row]) }
 	s.grid.Empty = xwidget.NewEmptyState(look.IconFind, "No steps match your search", "Try different words, or add a step.", nil)
 	s.owner, s.pending = xwidget.Stack(), xwidget.Stack()

@@ -1,0 +1,49 @@
+package listfile
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"io"
+	"time"
+
+	"settle.example/settle/internal/ical"
+	"settle.example/settle/marketplace"
+)
+
+// CalendarWarning is said before a calendar file is saved, and in each of its events.
+const CalendarWarning = "Your calendar will not update if a flight changes."
+
+// Landing is an event for a lead's calendar.
+type Landing struct {
+	Arrival     marketplace.ID
+	Name, Where string
+	At          marketplace.Instant
+}
+
+// WriteCalendar writes the landings as private events, because colleagues often share calendars. UIDs last and SEQUENCE
+// rises, so that a later file can update the events of an earlier one.
+func (l List) WriteCalendar(w io.Writer, me marketplace.Me, now time.Time) error {
+	var lines []string
+	for _, landing := range l.Landings {
+		title := landing.Name + " lands"
+		if me.Rehearsal {
+			title = "[Practice] " + title
+		}
+		uid := sha256.Sum256([]byte(landing.Arrival.String() + "/lead"))
+		lines = append(lines, "BEGIN:VEVENT", fmt.Sprintf("UID:settle-%x", uid[:16]),
+			"DTSTAMP:"+now.UTC().Format(ical.Instant), fmt.Sprint("SEQUENCE:", now.Unix()/60))
+		lines = append(lines, landing.times()...)
+		lines = append(lines, "SUMMARY:"+ical.Escape(title), "LOCATION:"+ical.Escape(landing.Where),
+			"DESCRIPTION:"+CalendarWarning+" Check the time in Settle.", "CLASS:PRIVATE", "TRANSP:TRANSPARENT", "END:VEVENT")
+	}
+	return ical.Write(w, "PRODID:-//Settle//Landings//EN", lines)
+}
+
+// times gives the whole day if the time is not known.
+func (l Landing) times() []string {
+	if day := l.At.Date(); marketplace.MayLackTime(l.At) {
+		return []string{"DTSTART;VALUE=DATE:" + day.Time().Format(ical.Day), "DTEND;VALUE=DATE:" + (day + 1).Time().Format(ical.Day)}
+	}
+	at := l.At.Time().UTC()
+	return []string{"DTSTART:" + at.Format(ical.Instant), "DTEND:" + at.Add(time.Hour).Format(ical.Instant)}
+}

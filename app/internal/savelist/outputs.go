@@ -1,0 +1,90 @@
+package savelist
+
+import (
+	"context"
+	"io"
+	"slices"
+	"strings"
+
+	"fyne.io/fyne/v2"
+
+	"settle.example/settle/app/internal/cliptable"
+	"settle.example/settle/app/internal/deskwork"
+	"settle.example/settle/app/internal/listfile"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/internal/plural"
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/accesslog"
+	"settle.example/settle/marketplace/report"
+)
+
+// read refuses an empty list.
+func (a Action) read(ctx context.Context, rows Reader) (listfile.List, error) {
+	list, err := rows(ctx)
+	if err != nil {
+		return list, err
+	}
+	if len(list.Rows) == 0 {
+		return list, marketplace.Errorf(marketplace.Refused, "The list is empty. Change your search or filters.")
+	}
+	list.Kind = a.Kind
+	return list, nil
+}
+
+func (a Action) fileName(format string) string {
+	return strings.ToLower(a.Kind.Title) + "-" + marketplace.DateOf(a.Desk.Now()).String() + "." + format
+}
+
+func (a Action) save(format string, rows Reader) {
+	me, now := a.Desk.Me(), a.Desk.Now()
+	file := deskwork.File{Title: label, Name: a.fileName(format), What: "The list"}
+	file.Save(a.Desk, func(ctx context.Context, path string) error {
+		list, err := a.read(ctx, rows)
+		if err != nil {
+			return err
+		}
+		return ui.WriteExport(ctx, a.Desk, list.Export(), path, file.What, list.Writer(format, me, now))
+	})
+}
+
+func (a Action) saveCalendar(rows Reader) {
+	me, now := a.Desk.Me(), a.Desk.Now()
+	file := deskwork.File{Title: calendarLabel, Name: a.fileName("ics"), What: "The calendar file", Advice: "Open it to add the landings."}
+	file.Save(a.Desk, func(ctx context.Context, path string) error {
+		list, err := a.read(ctx, rows)
+		if err != nil {
+			return err
+		}
+		if len(list.Landings) == 0 {
+			return marketplace.Errorf(marketplace.Refused, "Nobody in this list is due to land. Change your search or filters.")
+		}
+		write := func(w io.Writer) error { return list.WriteCalendar(w, me, now) }
+		return ui.WriteExport(ctx, a.Desk, accesslog.Of(accesslog.ArrivalList, len(list.Landings)), path, file.What, write)
+	})
+}
+
+// copy fills the clipboard only once the access log has recorded it.
+func (a Action) copy(rows Reader) {
+	var list listfile.List
+	deskwork.Long(a.Desk, "Copying the list", func(ctx context.Context, _ func(int, int)) (err error) {
+		list, err = a.read(ctx, rows)
+		if err != nil {
+			return err
+		}
+		return ui.RecordExport(ctx, a.Desk, list.Export())
+	}, func() {
+		cliptable.Copy(tableOf(list), fyne.CurrentApp().Clipboard().SetContent)
+		a.Desk.Toast(plural.Of(len(list.Rows), "row")+" copied. Press Ctrl+V in Excel or an email.", nil)
+	})
+}
+
+func tableOf(list listfile.List) (table [][]cliptable.Cell) {
+	for _, row := range slices.Concat([][]report.Cell{listfile.Texts(list.Headings...)}, list.Rows) {
+		cells := make([]cliptable.Cell, len(row))
+		for i, cell := range row {
+			cells[i] = cliptable.Cell{Text: cell.String(), Figure: cell.Kind() != report.KindText}
+		}
+		table = append(table, cells)
+	}
+	return table
+}

@@ -117,6 +117,8 @@ func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
 		p.c.set(p.dates.To + m.Date(late))
 		expect.Equal(t, checkHomeCounts(t, p.founder).MayHaveLeft, want)
 	}
+	p.c.set(p.dates.To + 15)
+	expect.Equal(t, checkHomeCounts(t, p.founder).Staying, 0)
 }
 
 func TestRentIsInDoubtUntilAnArrivalAndAPayerAreRecorded(t *testing.T) {

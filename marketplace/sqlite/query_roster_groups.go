@@ -39,6 +39,10 @@ func landingOn(days marketplace.Range) (w where) {
 	return w
 }
 
+// overstayDays is how long after their booking a guest still counts as staying. Without it, the count of a lead who
+// records no departures would only ever rise.
+const overstayDays = 14
+
 // staying leaves out a sharer who has left, or who lands on a later day.
 func (a *asking) staying() where { return a.stayingPast(marketplace.MaxDate) }
 
@@ -46,7 +50,8 @@ func (a *asking) staying() where { return a.stayingPast(marketplace.MaxDate) }
 func (a *asking) stayingPast(day marketplace.Date) (w where) {
 	w.and(`a.arrival IN (SELECT guest.arrival FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 		CROSS JOIN aggregate x ON x.subject = p.arrival CROSS JOIN arrival guest ON guest.arrival = x.id
-		WHERE b.state = {booking: arrived} AND p.left_on IS NULL AND (b.people = 1 OR guest.at < ?) AND b.ends < ?)`, startOf(a.today+1), day)
+		WHERE b.state = {booking: arrived} AND p.left_on IS NULL AND (b.people = 1 OR guest.at < ?) AND b.ends >= ? AND b.ends < ?)`,
+		startOf(a.today+1), a.today-overstayDays, day)
 	return w
 }
 

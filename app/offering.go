@@ -4,6 +4,7 @@ import (
 	"net/url"
 	"time"
 
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/setup"
 	"settle.example/settle/app/ui/firstrun"
 	"settle.example/settle/marketplace/signup"
@@ -18,4 +19,4 @@ func (f *firstRun) Scheme() signup.Scheme { return setup.Scheme() }
 func (f *firstRun) Now() time.Time { return f.a.now() }
 
 // OpenLink opens a web page or a new email.
-func (f *firstRun) OpenLink(link *url.URL) error { return f.a.fyne.OpenURL(link) }
+func (f *firstRun) OpenLink(link *url.URL) error { return launch.Link(link.String()) }

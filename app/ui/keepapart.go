@@ -2,11 +2,10 @@ package ui
 
 import (
 	"context"
-	"net/url"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/storage"
 
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/internal/location"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
@@ -61,7 +60,7 @@ func KeepApart(w fyne.Window, work *Work, file string, moved func(moved string, 
 func recoveryButtons(w fyne.Window, work *Work, s location.Settings, file string, moved func(string, error)) fyne.CanvasObject {
 	return xwidget.Flow(look.Space16,
 		xwidget.NewIconButton(xwidget.Secondary, look.IconPrint, "Open file to print", func() {
-			if err := openFile(file); err != nil {
+			if err := launch.File(file); err != nil {
 				moved("", marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open "+
 					"the file. To print it another way, use the file saved as %s.", file))
 			}
@@ -74,12 +73,4 @@ func recoveryButtons(w fyne.Window, work *Work, s location.Settings, file string
 				})
 			})
 		}))
-}
-
-func openFile(path string) error {
-	u, err := url.Parse(storage.NewFileURI(path).String())
-	if err != nil {
-		return err
-	}
-	return fyne.CurrentApp().OpenURL(u)
 }

@@ -1,6 +1,7 @@
 package ui
 
 import (
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -17,7 +18,7 @@ func Saved(desk Desk, message, path string) {
 
 // OpenSaved opens a file or folder in its usual program.
 func OpenSaved(desk Desk, path string) {
-	if openFile(path) != nil {
+	if launch.File(path) != nil {
 		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "This computer does not have a program that can open the "+
 			"file. You can find it at %s.", path))
 	}

@@ -1,13 +1,12 @@
 package packscreen
 
 import (
-	"net/url"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
-	"fyne.io/fyne/v2/storage"
 
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -129,8 +128,7 @@ func compact(label string, pressed func()) fyne.CanvasObject {
 }
 
 func open(desk ui.Desk, path string) {
-	u, err := url.Parse(storage.NewFileURI(path).String())
-	if err != nil || fyne.CurrentApp().OpenURL(u) != nil {
+	if launch.File(path) != nil {
 		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Settle could not open %s. Find it on your computer and open "+
 			"it from there.", path))
 	}

@@ -2,12 +2,12 @@ package room
 
 import (
 	"context"
-	"net/url"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
@@ -113,11 +113,7 @@ func (s *screen) sentBanner() fyne.CanvasObject {
 
 // write opens the letter in the mail program; where there is none, it is copied.
 func (s *screen) write(link, text string) {
-	u, err := url.Parse(link)
-	if err == nil {
-		err = fyne.CurrentApp().OpenURL(u)
-	}
-	if err != nil {
+	if launch.Link(link) != nil {
 		s.copy(text, "Settle could not open your email program, so it has copied the message instead. "+
 			"Paste it into an email or text message and send it to the host.")
 	} else if notice.NeedsPasting(link) {

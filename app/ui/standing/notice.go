@@ -1,10 +1,9 @@
 package standing
 
 import (
-	"net/url"
-
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -88,8 +87,7 @@ func copyText(desk ui.Desk, text, toast string) {
 }
 
 func openEmail(desk ui.Desk, link, text string) (opened bool) {
-	to, err := url.Parse(link)
-	if err != nil || fyne.CurrentApp().OpenURL(to) != nil {
+	if launch.Link(link) != nil {
 		desk.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the text instead."))
 		return false
 	}

@@ -95,11 +95,6 @@ func (d Draft) Caution() string {
 	return "This email does not name the guest. Other people may be able to read it, so do not add the guest’s name or details."
 }
 
-// maxLink is the longest link that Outlook opens.
-const maxLink = 2000
-
-const pasteHere = "[This message is too long for a link. Paste the text from Settle here.]"
-
 // Mailto returns a link that opens the draft in the lead's own email program, and the same text for copying. If the
 // text does not fit, the link has none of it, and asks for it to be pasted.
 func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
@@ -109,11 +104,7 @@ func (n *Notice) Mailto(now marketplace.Instant) (link, text string) {
 
 // Link opens the draft, as in [Notice.Mailto].
 func (d Draft) Link() string {
-	link := mailto.Link(d.To, mailto.Plain(d.Subject), mailto.Plain(d.Body)+"\n")
-	if len(link) >= maxLink {
-		return mailto.Link(d.To, mailto.Plain(d.Subject), pasteHere)
-	}
-	return link
+	return mailto.Link(d.To, mailto.Plain(d.Subject), mailto.Plain(d.Body)+"\n")
 }
 
 // Letter addresses some text to the host or volunteer, from the lead. It is not a notice, so it has nothing to record.
@@ -127,7 +118,4 @@ func (a *Agreement) Letter(subject, text string) Draft {
 }
 
 // NeedsPasting reports whether a link from [Notice.Mailto] is without its text.
-func NeedsPasting(link string) bool {
-	_, body, _ := strings.Cut(mailto.Link("", "", pasteHere), "&")
-	return strings.HasSuffix(link, body)
-}
+func NeedsPasting(link string) bool { return mailto.NeedsPasting(link) }

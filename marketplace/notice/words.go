@@ -54,7 +54,7 @@ const numberFollows = "We do not email contact details, so the recruitment lead 
 
 const nightsTaken = "Some of the nights were already taken, so this request will not go ahead. Other bookings are not affected."
 
-const practiceLine = "This email is from a practice system, which is used for training. The arrangements are not real."
+const practiceLine = "This is from a practice system, and is not real."
 
 // practice labels an email from a practice system.
 func practice(isPractice bool, subject, body string) (labelledSubject, labelledBody string) {

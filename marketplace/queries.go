@@ -60,7 +60,11 @@ type Me struct {
 	System    string
 	Rehearsal bool
 	Removed   bool // this computer knows that it has been removed, so it has no roles and shows no records
+	OneTrust  bool // every member, room and guest is at their own organisation, so pages need not say whose each is
 }
+
+// SeesSeveralTrusts reports whether their lists of guests need a filter for trusts.
+func (m Me) SeesSeveralTrusts() bool { return m.Roles.Has(RoleCoordinator) && !m.OneTrust }
 
 // The tasks.
 const (

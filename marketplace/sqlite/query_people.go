@@ -24,10 +24,25 @@ func (s *Store) Me(ctx context.Context) (marketplace.Me, error) {
 		if me.Name, err = a.person(ctx, a.me.Person); err != nil {
 			return err
 		}
+		if me.OneTrust, err = a.hasOneTrust(ctx); err != nil {
+			return err
+		}
 		me.OrgName, err = a.org(ctx, a.me.Org)
 		return err
 	})
 	return me, err
+}
+
+func (a *asking) hasOneTrust(ctx context.Context) (bool, error) {
+	for _, person := range a.sys.Persons {
+		if person.Org != a.me.Org {
+			return false, nil
+		}
+	}
+	var others bool
+	_, err := one(ctx, a, `SELECT EXISTS (SELECT 1 FROM room WHERE host_org < ?1) OR EXISTS (SELECT 1 FROM room WHERE host_org > ?1)
+		OR EXISTS (SELECT 1 FROM arrival WHERE org <> ?1)`, []any{a.me.Org}, &others)
+	return !others, err
 }
 
 // Organisations implements marketplace.Queries: by name.

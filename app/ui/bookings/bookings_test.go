@@ -299,10 +299,12 @@ func TestACoordinatorStartsWithEveryTrustAndCanChooseOne(t *testing.T) {
 }
 
 func TestOneTrustHasNoFilterForTrusts(t *testing.T) {
-	f := crowd(3)
-	d, s := open(t, f, asList)
+	d := uitest.New(t)
+	d.Person.Roles, d.Person.OneTrust = marketplace.RoleLead, true
+	s := bookings.New(d, crowd(3), asList)
+	d.Put(s)
 	uitest.Lacks(t, d.Page(), "All our bookings")
-	f.rows[0].GuestOrg = "RTP"
+	d.Person.OneTrust = false
 	s.(ui.Reloader).Reload(marketplace.Change{})
 	uitest.Wants(t, d.Page(), "All our bookings")
 }

@@ -2,12 +2,10 @@ package bookings
 
 import (
 	"cmp"
-	"context"
 
 	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/container"
 
-	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -114,36 +112,12 @@ func whoseOptions(me marketplace.Me) []xwidget.Option {
 	}
 }
 
-// hasOtherTrusts reports whether any room or guest is another organisation's. If none is, there is nothing to filter.
-func (s *screen) hasOtherTrusts(ctx context.Context) (bool, error) {
-	ours := s.desk.Me().Org
-	all, err := s.countRoomsAndBookings(ctx, "")
-	if err != nil {
-		return false, err
+// showWhose shows the filter for trusts once it is of use, or if the route has set it.
+func (s *screen) showWhose() {
+	me := s.desk.Me()
+	isOfUse := !me.OneTrust || s.c.trust() != "" || s.c.whose == whoseGuests
+	if isOfUse && placesGuests(me) && s.filters.whoseBox.Hidden {
+		s.filters.whoseBox.Show()
+		s.root.Refresh()
 	}
-	own, err := s.countRoomsAndBookings(ctx, ours)
-	return own < all, err
-}
-
-func (s *screen) countRoomsAndBookings(ctx context.Context, org string) (int, error) {
-	bookings, err := s.data.CountBookings(ctx, marketplace.BookingFilter{GuestOrg: org, HostOrg: org})
-	store, ok := s.data.(marketplace.Queries)
-	if err != nil || !ok {
-		return bookings, err
-	}
-	rooms, err := store.CountRooms(ctx, marketplace.RoomFilter{HostOrg: org})
-	return bookings + rooms, err
-}
-
-// loadWhose shows the filter for trusts once it is of use, or if the route has set it.
-func (s *screen) loadWhose() {
-	if !placesGuests(s.desk.Me()) || !s.filters.whoseBox.Hidden {
-		return
-	}
-	deskwork.Load(s.desk, &s.trusts, s.hasOtherTrusts, func(others bool) {
-		if others || s.c.trust() != "" || s.c.whose == whoseGuests {
-			s.filters.whoseBox.Show()
-			s.root.Refresh()
-		}
-	})
 }

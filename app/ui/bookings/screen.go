@@ -43,7 +43,7 @@ type screen struct {
 
 	bedless []*roster.Person // whom Home counts, the soonest first
 
-	names, trusts, latest, listing ui.Latest
+	names, latest, listing ui.Latest
 
 	header  *xwidget.PageHeader
 	filters *filters
@@ -171,7 +171,7 @@ func (s *screen) load() {
 			return
 		}
 		s.stopped, s.bedless = got.stopped, got.bedless
-		s.loadWhose()
+		s.showWhose()
 		s.find.SetText(s.findLabel())
 		if c.view != viewForecast {
 			s.header.SetTitle("Bookings", got.subtitle)

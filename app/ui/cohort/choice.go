@@ -136,7 +136,7 @@ func (s *screen) filters() fyne.CanvasObject {
 	}
 	slices.SortFunc(trusts, func(a, b xwidget.Option) int { return cmp.Compare(a.Label, b.Label) })
 	who := []fyne.CanvasObject{s.oneOf(164, "Staff group", "All staff groups", &c.Group, groups)}
-	if s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || c.Org != "" {
+	if s.desk.Me().SeesSeveralTrusts() || c.Org != "" {
 		who = append(who, s.oneOf(204, "Trust", "All trusts", &c.Org, trusts))
 	}
 	s.from, s.to = s.day(c.From), s.day(c.To)

@@ -55,7 +55,7 @@ func (s *cohort) filters() fyne.CanvasObject {
 		standing.SelectedOnly(s.desk, len(s.choice.Arrivals), s.route.WithPeople(nil)),
 		xwidget.Prefixed(300, "Arriving from", &s.from.TextField), xwidget.Prefixed(260, "Before", &s.to.TextField),
 	}
-	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().Roles.Has(marketplace.RoleCoordinator) || org != "" {
+	if ref, org := s.desk.Reference(), s.choice.Org; s.desk.Me().SeesSeveralTrusts() || org != "" {
 		trusts := append([]xwidget.Option{{Label: "All trusts"}}, trustOptions(ref)...)
 		row = append(row, xwidget.Sized(280, selectOf("Trust", trusts, org, ref.OrganisationName(org), func(o xwidget.Option) {
 			s.choice.Org = o.Value

@@ -35,12 +35,16 @@ func (s *waitingList) Content() fyne.CanvasObject {
 	s.header = xwidget.NewPageHeader("Volunteers", "", xwidget.NewButton(xwidget.Primary, "Find volunteers", s.findVolunteers))
 	s.search, s.doubt = xwidget.NewSearchField("Search by name, trust or type of help"), xwidget.VBox(0)
 	s.search.OnChanged = func(string) { s.list() }
-	s.grid = xwidget.NewGrid([]xwidget.Column[waiting.Person]{
+	columns := []xwidget.Column[waiting.Person]{
 		{Title: "Name", Bold: true, Text: func(p waiting.Person) string { return p.Name }},
 		{Title: "Trust", HideBelow: 900, Text: s.trust},
 		{Title: "Waiting for", Flex: 2, Text: awaitedWords},
 		{Title: "Due", Width: 170, HideBelow: 560, Cell: dueCell},
-	}, xwidget.RowsOf(&s.shown))
+	}
+	if s.desk.Me().OneTrust {
+		columns = slices.Delete(columns, 1, 2)
+	}
+	s.grid = xwidget.NewGrid(columns, xwidget.RowsOf(&s.shown))
 	s.grid.OnActivated = func(row int) { s.open(s.shown[row]) }
 	s.grid.Empty = xwidget.NewText(xwidget.Muted, "Nobody matches your search.")
 	filters := []fyne.CanvasObject{xwidget.Sized(350, s.search)}

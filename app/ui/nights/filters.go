@@ -89,13 +89,18 @@ func newFilters(s *screen) *filters {
 	f.periods = xwidget.NewSelect("Other dates", options, func(xwidget.Option) { f.period(period.On(s.today())[f.periods.Selected].Days) })
 	f.showPeriod()
 	f.setOrgs(nil)
-	bar := xwidget.NewFilterBar(
+	fields := []fyne.CanvasObject{
 		xwidget.Sized(200, xwidget.Named("Period", f.periods)),
 		xwidget.Prefixed(260, "From", &f.from.TextField),
 		xwidget.Prefixed(360, "Up to and including", &f.to.TextField),
-		xwidget.Sized(320, xwidget.Named(f.provider()+"’s organisation", f.host)),
-		xwidget.Sized(320, xwidget.Named("Guest’s organisation", f.guest)),
-		f.follow)
+	}
+	if !s.desk.Me().OneTrust || s.f.HostOrg != "" || s.f.GuestOrg != "" {
+		fields = append(fields,
+			xwidget.Sized(320, xwidget.Named(f.provider()+"’s organisation", f.host)),
+			xwidget.Sized(320, xwidget.Named("Guest’s organisation", f.guest)),
+			f.follow)
+	}
+	bar := xwidget.NewFilterBar(fields...)
 	bar.Always = 3
 	f.root = bar
 	return f

@@ -44,8 +44,12 @@ func newAccessLog(s *screen) *accessLog {
 		xwidget.Named("Organisation", xwidget.NewSelect("All organisations", nil, chose))
 	t.from, t.to = xwidget.NewDateField(func(time.Time) { s.chose() }), xwidget.NewDateField(func(time.Time) { s.chose() })
 	t.from.Now, t.to.Now = s.desk.Now, s.desk.Now
-	t.filters = xwidget.Stack(xwidget.NewFilterBar(xwidget.Sized(150, t.kind), xwidget.Sized(180, t.person), xwidget.Sized(200, t.org),
-		xwidget.Prefixed(258, "From", &t.from.TextField), xwidget.Prefixed(240, "To", &t.to.TextField)))
+	fields := []fyne.CanvasObject{xwidget.Sized(150, t.kind), xwidget.Sized(180, t.person)}
+	if !s.desk.Me().OneTrust {
+		fields = append(fields, xwidget.Sized(200, t.org))
+	}
+	fields = append(fields, xwidget.Prefixed(258, "From", &t.from.TextField), xwidget.Prefixed(240, "To", &t.to.TextField))
+	t.filters = xwidget.Stack(xwidget.NewFilterBar(fields...))
 	t.grid = xwidget.NewTwoLineGrid([]xwidget.Column[accesslog.Event]{
 		{Title: "When", Width: 170, Cell: func(e accesslog.Event) xwidget.Cell {
 			return xwidget.Cell{Text: e.At.Date().Long(), Secondary: e.At.Time().In(marketplace.London).Format("15:04")}

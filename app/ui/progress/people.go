@@ -3,6 +3,7 @@ package progress
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"fyne.io/fyne/v2"
 
@@ -61,6 +62,9 @@ func (l *peopleList) Content() fyne.CanvasObject {
 	if l.route.Get("who") == listWorkers {
 		filters = nil
 		columns[1].Title, columns[1].Text = "Registration", func(p *support.Person) string { return p.Stage.Label() }
+	} else if l.desk.Me().OneTrust {
+		filters[0] = xwidget.NewFilterBar(xwidget.Sized(280, l.who))
+		columns = slices.Delete(columns, 1, 2)
 	}
 	l.header = xwidget.NewPageHeader(l.title(), "", back)
 	l.grid = xwidget.NewGrid(columns, xwidget.RowsOf(&l.shown))

@@ -3,8 +3,7 @@ package ui
 import (
 	"net/url"
 
-	"fyne.io/fyne/v2"
-
+	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/marketplace"
 )
@@ -38,7 +37,7 @@ func (r Route) copyable() xwidget.Copyable {
 }
 
 func (s *Shell) writeEmail(address string) {
-	if fyne.CurrentApp().OpenURL(&url.URL{Scheme: "mailto", Opaque: url.PathEscape(address)}) != nil {
+	if launch.Link("mailto:"+url.PathEscape(address)) != nil {
 		s.Fail(marketplace.Errorf(marketplace.Unavailable, "Your email program could not be opened. Copy the address instead."))
 	}
 }

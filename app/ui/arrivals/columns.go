@@ -39,7 +39,7 @@ func (s *screen) columns() []xwidget.Column[*roster.Person] {
 
 // whoCell gives the trust in a list of several, and otherwise the person's work.
 func (s *screen) whoCell(p *roster.Person) xwidget.Cell {
-	if org := s.route.Get("org"); s.severalTrusts && (org == "" || org == roster.Supported) {
+	if org := s.route.Get("org"); s.desk.Me().SeesSeveralTrusts() && (org == "" || org == roster.Supported) {
 		return xwidget.Cell{Text: p.Name, Bold: true, Secondary: s.trustName(p.Org)}
 	}
 	work := []string{s.desk.Reference().StaffGroupLabel(p.StaffGroup)}

@@ -2,7 +2,6 @@ package arrivals
 
 import (
 	"cmp"
-	"context"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -45,9 +44,9 @@ func (s *screen) filterBar() fyne.CanvasObject {
 		options := append([]xwidget.Option{{Label: "All trusts"}, {Value: roster.Supported, Label: "Everyone you support"}}, s.trusts(org)...)
 		s.trust = xwidget.NewSelect(s.trustName(org), options, func(o xwidget.Option) { s.chooseOthers(s.route.Set("org", o.Value)) })
 		s.trust.SetValue(org)
-		s.trustBox = xwidget.Sized(trustWidth, xwidget.Named("Trust", s.trust))
-		s.trustBox.Hidden = org == ""
-		line = append(line, s.trustBox)
+		if org != "" || s.desk.Me().SeesSeveralTrusts() {
+			line = append(line, xwidget.Sized(trustWidth, xwidget.Named("Trust", s.trust)))
+		}
 	}
 	s.search = xwidget.NewSearchField("Name, flight or manager")
 	s.search.SetText(s.route.Get("text"))
@@ -66,29 +65,6 @@ func (s *screen) filterBar() fyne.CanvasObject {
 	bar := xwidget.NewFilterBar(line...)
 	bar.Always = always
 	return bar
-}
-
-// loadTrusts shows the trusts' filter and names once a trust other than the user's has an arrival.
-func (s *screen) loadTrusts() {
-	if s.trustBox == nil || s.severalTrusts {
-		return
-	}
-	org := s.desk.Me().Org
-	read := func(ctx context.Context) (bool, error) {
-		all, err := s.data.CountArrivals(ctx, marketplace.ArrivalFilter{Closed: true})
-		if err != nil {
-			return false, err
-		}
-		own, err := s.data.CountArrivals(ctx, marketplace.ArrivalFilter{Closed: true, Org: org})
-		return own < all, err
-	}
-	ui.Load(s.desk.Work(), &s.trustsLoad, read, func(several bool, _ error) { // the grid reports a store that cannot be read
-		if several {
-			s.severalTrusts, s.trustBox.Hidden = true, false
-			s.root.Refresh()
-			s.show()
-		}
-	})
 }
 
 // narrow applies a search, filter or order, and keeps the selection.

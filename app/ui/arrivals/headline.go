@@ -35,7 +35,7 @@ func (s *screen) headline() string {
 
 func (s *screen) scope() string {
 	switch org := s.route.Get("org"); {
-	case !seesAllTrusts(s.desk), org == "" && !s.severalTrusts:
+	case !seesAllTrusts(s.desk), org == "" && !s.desk.Me().SeesSeveralTrusts():
 		return ""
 	case org == "":
 		return " at all trusts"

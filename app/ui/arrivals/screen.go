@@ -52,14 +52,13 @@ func newScreen(desk ui.Desk, data Data, r ui.Route) *screen {
 }
 
 type screen struct {
-	desk                        ui.Desk
-	data                        Data
-	source                      roster.Source
-	route                       ui.Route
-	latest, members, trustsLoad ui.Latest
-	notesLoad, emptyLoad        ui.Latest
-	severalTrusts               bool // see loadTrusts
-	asksSteps                   bool // once the list has loaded
+	desk                 ui.Desk
+	data                 Data
+	source               roster.Source
+	route                ui.Route
+	latest, members      ui.Latest
+	notesLoad, emptyLoad ui.Latest
+	asksSteps            bool // once the list has loaded
 
 	list            roster.List
 	shown           []*roster.Person // the list, with packs checked
@@ -74,7 +73,6 @@ type screen struct {
 	drawn         outline
 	header        *xwidget.PageHeader
 	period, trust *xwidget.Select
-	trustBox      *fyne.Container
 	search        *xwidget.TextField
 	lead          leadFilter
 	otherDates    *fyne.Container // heads the results when nobody in the period matches
@@ -123,7 +121,6 @@ func (s *screen) Content() fyne.CanvasObject {
 // Reload reads again. The selection stays.
 func (s *screen) Reload(marketplace.Change) {
 	s.travel.expire()
-	s.loadTrusts()
 	s.load()
 	s.loadFollowUps()
 	s.lead.load(s.desk, s.data, &s.route, s.root)

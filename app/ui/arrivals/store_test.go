@@ -59,7 +59,9 @@ func newScheme(t *testing.T) *world {
 
 func (w *world) open(on *storetest.Computer, choices string) *uitest.Desk {
 	desk := uitest.New(w.T)
-	desk.Person.Actor, desk.Time = on.Actor, w.Now
+	me, err := on.Me(w.T.Context())
+	expect.NoError(w.T, err)
+	desk.Person, desk.Time = me, w.Now
 	desk.Put(arrivals.Open(desk, on.Store, ui.Route{Page: ui.PageArrivals, With: choices}))
 	return desk
 }

@@ -17,8 +17,9 @@ const (
 	release6  Level = 6
 	release7  Level = 7
 	release8  Level = 8
+	release9  Level = 9
 
-	current = release8
+	current = release9
 )
 
 // keepsAwayMark is the text of a DeviceUpdated from 0.4.0 or later. Version 0.3.0 writes one, with no text.

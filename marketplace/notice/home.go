@@ -32,7 +32,7 @@ func HomeWords(all []Notice) (subject, text string) {
 	for _, n := range s.notices() {
 		openings = addNew(openings, block{n.wording().opening})
 		terms = addNew(terms, n.termsInBrief())
-		advice = addNew(advice, n.adviceOnRent())
+		advice = addNew(advice, append(n.paidAlready(), n.adviceOnRent()...))
 	}
 	return s.main.wording().subject, strings.Join(slices.Concat(openings, terms, advice), " ")
 }

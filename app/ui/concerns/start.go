@@ -122,6 +122,7 @@ func (s *screen) editDetails(person marketplace.ID) {
 			xwidget.NewField("Role", "", deputy),
 		}
 		mark := s.markBox(nil)
+		hadMark := mark.Checked
 		if person == s.desk.Me().Person {
 			fields = append(fields, xwidget.NewField("Concerns",
 				"Only select this if nobody else uses this computer. Settle does not send notifications, so check for "+
@@ -134,8 +135,10 @@ func (s *screen) editDetails(person marketplace.ID) {
 				return d
 			},
 			Done: func(marketplace.Receipt) {
-				s.setMark(mark.Checked)
-				s.Reload(marketplace.Change{})
+				if mark.Checked != hadMark {
+					s.setMark(mark.Checked)
+					s.Reload(marketplace.Change{})
+				}
 			},
 		}.Show(s.desk)
 	})

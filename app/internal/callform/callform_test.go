@@ -1,7 +1,6 @@
 package callform_test
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -212,8 +211,8 @@ func TestTheLeadHearsWhenAHostEndsAnUnrecordedStay(t *testing.T) {
 	s.Do(s.host, m.Batch{Commands: plan.First})
 
 	expect.Equal(t, s.booked().State, m.StateArrived)
-	agenda, err := s.lead.Agenda(t.Context(), today.Query{Every: true, Current: true, Limit: 99})
+	expect.Contains(t, s.home(), "message")
+	letters, err := s.lead.Thread(t.Context(), s.booking)
 	expect.NoError(t, err)
-	expect.Contains(t, fmt.Sprint(agenda.Tasks), "message")
-	expect.Contains(t, fmt.Sprint(s.booked()), "This stay needs to end early. Reason: "+m.ReasonHostUnwell.Label())
+	expect.Contains(t, letters[0].Text, "This stay needs to end early. Reason: "+m.ReasonHostUnwell.Label())
 }

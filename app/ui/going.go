@@ -119,7 +119,7 @@ func (s *Shell) allUnsaved() string {
 	s.kept.dropSaved()
 	warnings := []string{s.unsaved()}
 	for _, page := range s.kept.drafts {
-		warnings = append(warnings, page.warning())
+		warnings = append(warnings, "You will lose your unsaved work on “"+page.title+"”.")
 	}
 	return strings.TrimSpace(strings.Join(warnings, "\n"))
 }

@@ -87,11 +87,10 @@ func (s *Shell) keep() {
 	}
 	s.kept.drafts = append(s.kept.drafts, page)
 	page.dismiss = s.over.toasts.Add(xwidget.Toast{
-		Kind: xwidget.BannerWarning, Message: page.warning(), Stays: true, Action: "Continue", NoShortcut: true, OnAction: s.goes(page.route),
+		Kind: xwidget.BannerWarning, Message: "You have unsaved work on “" + page.title + "”.",
+		Stays: true, Action: "Continue", NoShortcut: true, OnAction: s.goes(page.route),
 	})
 }
-
-func (p *keptPage) warning() string { return "You have unsaved work on “" + p.title + "”." }
 
 // resume shows a kept page again.
 func (s *Shell) resume(page *keptPage) {

@@ -54,7 +54,8 @@ func (c *CheckBox) SetInvalid(v bool) {
 // Tapped toggles the box.
 func (c *CheckBox) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
-	if SecondClick(ev) || c.disabled {
+	onBlankSpace := ev != nil && ev.Position.X > c.preferredWidth()+look.Space16
+	if SecondClick(ev) || c.disabled || onBlankSpace {
 		return
 	}
 	focusClicked(c)

@@ -52,11 +52,18 @@ func (e *entry) AccessibilityRole() fyne.AccessibleRole { return fyne.Accessible
 // AcceptsTab reports whether the owner handles Tab. Otherwise it goes to the next field.
 func (e *entry) AcceptsTab() bool { return e.takesTab }
 
+// selectLine leaves a longer text alone, because one key would then lose it all.
+func (e *entry) selectLine() {
+	if !e.MultiLine && e.Text != "" {
+		e.Entry.TypedShortcut(&fyne.ShortcutSelectAll{})
+	}
+}
+
 // FocusGained notifies the owner. After Tab, typing replaces a single line.
 func (e *entry) FocusGained() {
 	e.Entry.FocusGained()
-	if keyboard.tabbed && !keyboard.unused && !e.MultiLine && e.Text != "" {
-		e.Entry.TypedShortcut(&fyne.ShortcutSelectAll{})
+	if keyboard.tabbed && !keyboard.unused {
+		e.selectLine()
 	}
 	if e.onFocus != nil {
 		e.onFocus(true)

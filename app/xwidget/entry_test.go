@@ -3,6 +3,7 @@ package xwidget_test
 import (
 	"testing"
 
+	"fyne.io/fyne/v2"
 	"fyne.io/fyne/v2/driver/desktop"
 	"fyne.io/fyne/v2/test"
 
@@ -10,7 +11,16 @@ import (
 	"settle.example/settle/internal/test/expect"
 )
 
-func TestTabSelectsALineButALabelOnlyFocusesIt(t *testing.T) {
+func TestBlankSpaceBesideATickBoxDoesNotTickIt(t *testing.T) {
+	box := xwidget.NewCheckBox("Already in the UK", nil)
+	show(t, xwidget.VBox(0, box), 600, 400)
+	test.TapAt(box, fyne.NewPos(500, 10))
+	expect.Equal(t, box.Checked, false)
+	test.TapAt(box, fyne.NewPos(100, 10))
+	expect.Equal(t, box.Checked, true)
+}
+
+func TestTabOrALabelSelectsALine(t *testing.T) {
 	nights, notes, name := xwidget.NewTextField(""), xwidget.NewTextArea(3, 100), xwidget.NewTextField("")
 	labelled := xwidget.NewField("Name", "", name)
 	w := show(t, xwidget.VBox(0, nights, notes, labelled), 600, 400)
@@ -25,5 +35,5 @@ func TestTabSelectsALineButALabelOnlyFocusesIt(t *testing.T) {
 	name.SetText("Ann")
 	test.TapCanvas(w.Canvas(), position(labelled).AddXY(5, 5))
 	w.Canvas().Focused().TypedRune('a')
-	expect.Equal(t, name.Text(), "Anna")
+	expect.Equal(t, name.Text(), "a")
 }

@@ -104,7 +104,7 @@ func (f *Field) Focus() {
 	}
 }
 
-// Tapped focuses the control, after a click on its label or hint.
+// Tapped focuses the control as Tab does, after a click on its label or hint.
 func (f *Field) Tapped(ev *fyne.PointEvent) {
 	defer fault.Recover()
 	if SecondClick(ev) || isDisabled(f.Control.FocusTarget()) {
@@ -112,6 +112,9 @@ func (f *Field) Tapped(ev *fyne.PointEvent) {
 	}
 	useKeyboard(false)
 	focusClicked(f.Control.FocusTarget())
+	if input, ok := f.Control.FocusTarget().(*entry); ok {
+		input.selectLine()
+	}
 }
 
 // TappedSecondary offers to copy the label, hint or error.

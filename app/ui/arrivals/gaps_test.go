@@ -63,7 +63,7 @@ func pressIn(o fyne.CanvasObject, text string) {
 func TestAnActionIsOnlyForThoseWhoNeedIt(t *testing.T) {
 	desk, d := openGrid(t, ui.To(ui.PageArrivals).Set("show", "gaps").Set("days", "56"))
 	expect.Equal(t, d.asked.Within, 56)
-	uitest.Wants(t, desk.Page(), "3 people listed. 2 need a bed.", "14 Jan, 06:30", "LHR AI 131", "Confirmed")
+	uitest.Wants(t, desk.Page(), "3 people at all trusts. 2 need a bed.", "14 Jan, 06:30", "LHR AI 131", "Confirmed")
 	selectAll(desk)
 	uitest.Press(t, desk, "Find beds (2)")
 	expect.Equal(t, desk.Routes[0], ui.To(ui.PageCohort).WithPeople([]m.ID{{2}, {3}}))

@@ -77,7 +77,8 @@ func (s *screen) buildBar() fyne.CanvasObject {
 		s.tick(0, len(s.shown)-1, on)
 		s.grid.Reload()
 	})
-	row := xwidget.Flow(look.Space8)
+	all := container.NewGridWrap(fyne.NewSize(140, look.InputHeight), b.all) // the buttons stay put when the count changes
+	row := xwidget.Flow(look.Space8, xwidget.Inset(0, 0, 0, -3, all))        // its box is above those of the rows
 	for _, a := range b.actions {
 		button := ui.CompactButton(xwidget.Secondary, a.label, func() { a.do(a.among(s.selected())) })
 		b.buttons = append(b.buttons, button)
@@ -85,8 +86,7 @@ func (s *screen) buildBar() fyne.CanvasObject {
 	}
 	b.more = ui.CompactButton(xwidget.Quiet, "More", s.loadMore)
 	row.Add(b.more)
-	all := container.NewGridWrap(fyne.NewSize(140, look.InputHeight), b.all)                           // the buttons stay put when the count changes
-	b.root = xwidget.Bar(xwidget.Row(look.Space8, xwidget.Inset(0, 0, 0, -3, all), xwidget.Grow(row))) // its box is above those of the rows
+	b.root = xwidget.Bar(row)
 	return b.root
 }
 

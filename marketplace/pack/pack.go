@@ -53,6 +53,7 @@ type Pack struct {
 	made      time.Time
 
 	stopped      []marketplace.ID // people
+	avoided      []marketplace.ID // see [safety.AvoidedMembers]
 	stoppedStays []stay           // left out of stays
 
 	leadPhone      string // from the contact details of the responsible lead
@@ -287,7 +288,7 @@ func (p *Pack) firstWorkingDay() marketplace.Date {
 // helpers returns the volunteers whom the pack names.
 func (p *Pack) helpers() []marketplace.PairingRow {
 	return slices.DeleteFunc(p.agreedHelpers(), func(h marketplace.PairingRow) bool {
-		return p.isStopped(h) || !p.Journey.Plan().Helps(h.Pairing)
+		return p.isStopped(h) || p.isAvoided(h) || !p.Journey.Plan().Helps(h.Pairing)
 	})
 }
 

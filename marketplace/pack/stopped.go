@@ -8,20 +8,30 @@ import (
 	"settle.example/settle/marketplace/safety"
 )
 
-// readStopped finds the people with whom placements are stopped. A row's clearance covers only what is still to come,
-// while a pack also gives the numbers of past helpers and of the team.
+// readStopped finds the people with whom placements are stopped, or whom the guest has reported. A row's clearance covers
+// only what is still to come, while a pack also gives the numbers of past helpers and of the team.
 func (p *Pack) readStopped(ctx context.Context, from Source) error {
 	src, ok := from.(safety.Source)
 	if !ok {
 		return nil
 	}
 	stops, err := safety.ReadAll(ctx, src, safety.Stops)
+	if err != nil {
+		return err
+	}
 	for _, s := range stops {
 		if !s.Person.IsZero() {
 			p.stopped = append(p.stopped, s.Person)
 		}
 	}
+	avoided, err := safety.ReadAll(ctx, src, safety.AvoidedMembers)
+	p.avoided = avoided[p.Arrival.Arrival]
 	return err
+}
+
+// isAvoided spares a driver who is still coming, because the guest has to know who will be at the airport.
+func (p *Pack) isAvoided(h marketplace.PairingRow) bool {
+	return slices.Contains(p.avoided, h.VolunteerID) && (h.Kind != marketplace.OfferPickup || p.hasArrived())
 }
 
 func (p *Pack) isStopped(h marketplace.PairingRow) bool {
@@ -30,7 +40,7 @@ func (p *Pack) isStopped(h marketplace.PairingRow) bool {
 
 // canContact reports whether the pack may name a member of the team.
 func (p *Pack) canContact(m marketplace.TeamMember) bool {
-	return !m.Gone && !slices.Contains(p.stopped, m.Person)
+	return !m.Gone && !slices.Contains(p.stopped, m.Person) && !slices.Contains(p.avoided, m.Person)
 }
 
 const notAvailable = " is not available, and has been left out of the pack. Ask a coordinator."

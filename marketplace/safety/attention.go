@@ -138,6 +138,7 @@ type Attention struct {
 	OlderComputers []string // for a coordinator, while there are stops: the leads who have one, by name
 
 	Vacancies   []marketplace.NameTeam // roles for guests that a stopped person still holds
+	Avoided     []marketplace.NameTeam // other roles, held by one of the guest's [AvoidedMembers]
 	Unconfirmed []marketplace.ID       // see [ConfirmComputers]
 	Invited     []Invited
 	Leaks       []Leak
@@ -203,6 +204,7 @@ func AttentionOf(v marketplace.View, orgs []string) (Attention, error) {
 			a.Stops = d.stopNews(len(a.OlderComputers) > 0)
 		}
 		a.Vacancies, a.Leaks = d.vacancies(orgs), d.leaks(orgs)
+		a.Avoided = d.avoidedContacts(orgs, a.Vacancies)
 		a.Privacy = d.privacy(func(guest *marketplace.Arrival) bool {
 			return d.isCoordinator() || slices.Contains(orgs, guest.Facts.Org)
 		})

@@ -1,6 +1,7 @@
 package safety
 
 import (
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -12,10 +13,52 @@ import (
 // Avoided returns, by member or room, the guests to whom they must never be suggested, for a room or for help. Closing the
 // incident or ending a stop does not change that.
 func (Guards) Avoided(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
-	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) {
-		type key struct{ day marketplace.Date } // notes expire
-		return cached(d, key{d.today}, func() map[marketplace.ID][]marketplace.ID { return d.avoided(Kinds()...) }), nil
-	})
+	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) { return d.allAvoided(), nil })
+}
+
+func (d *desk) allAvoided() map[marketplace.ID][]marketplace.ID {
+	type key struct{ day marketplace.Date } // notes expire
+	return cached(d, key{d.today}, func() map[marketplace.ID][]marketplace.ID { return d.avoided(Kinds()...) })
+}
+
+// AvoidedMembers is [Guards.Avoided] by guest. It never lists the actor.
+func AvoidedMembers(v marketplace.View) (map[marketplace.ID][]marketplace.ID, error) {
+	return withDesk(v, func(d *desk) (map[marketplace.ID][]marketplace.ID, error) { return d.avoidedMembers(), nil })
+}
+
+func (d *desk) avoidedMembers() map[marketplace.ID][]marketplace.ID {
+	byGuest := map[marketplace.ID][]marketplace.ID{}
+	for place, guests := range d.allAvoided() {
+		member := d.memberFor(place)
+		if member == d.me.Person {
+			continue
+		}
+		for _, guest := range guests {
+			byGuest[guest] = with(byGuest[guest], member)
+		}
+	}
+	return byGuest
+}
+
+// memberFor returns a member, or the host of a room, who may only have been named after the report.
+func (d *desk) memberFor(place marketplace.ID) marketplace.ID {
+	if d.sys.Persons[place] != nil {
+		return place
+	}
+	room, err := d.Room(place)
+	if !d.found(err) {
+		return marketplace.ID{}
+	}
+	return room.HostPerson()
+}
+
+// avoidedContacts returns the roles held by someone whom the guest must avoid, apart from those that are already vacant.
+func (d *desk) avoidedContacts(orgs []string, vacant []marketplace.NameTeam) (all []marketplace.NameTeam) {
+	avoided := d.avoidedMembers()
+	for _, a := range d.currentAmong(maps.Keys(avoided), orgs) {
+		all = append(all, rolesHeld(a, avoided[a.ID])...)
+	}
+	return slices.DeleteFunc(all, func(role marketplace.NameTeam) bool { return slices.Contains(vacant, role) })
 }
 
 // AvoidedForSafety is [Guards.Avoided] without the incidents that are known to be of another type.

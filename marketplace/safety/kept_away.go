@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"iter"
 	"maps"
 	"slices"
 	"strings"
@@ -108,8 +109,12 @@ func (Guards) KeptFromGuests(v marketplace.View) []marketplace.ID {
 }
 
 // currentGuests returns a stop's guests at some trusts whose journeys have not ended. A coordinator gets all.
-func (d *desk) currentGuests(s *stop, orgs []string) (all []*marketplace.Arrival) {
-	for _, guest := range slices.SortedFunc(maps.Keys(s.guests), compareIDs) {
+func (d *desk) currentGuests(s *stop, orgs []string) []*marketplace.Arrival {
+	return d.currentAmong(maps.Keys(s.guests), orgs)
+}
+
+func (d *desk) currentAmong(guests iter.Seq[marketplace.ID], orgs []string) (all []*marketplace.Arrival) {
+	for _, guest := range slices.SortedFunc(guests, compareIDs) {
 		a, err := d.Arrival(guest)
 		if d.found(err) && !a.Closed && d.today <= a.Facts.At.Date()+marketplace.JourneyLasts &&
 			(d.isCoordinator() || slices.Contains(orgs, a.Facts.Org)) {
@@ -123,11 +128,17 @@ func (d *desk) currentGuests(s *stop, orgs []string) (all []*marketplace.Arrival
 func (d *desk) vacancies(orgs []string) (all []marketplace.NameTeam) {
 	for _, s := range d.stops().all {
 		for _, a := range d.currentGuests(s, orgs) {
-			for role, holder := range [...]marketplace.ID{marketplace.TeamLead: a.Lead(), marketplace.TeamPastoral: a.Pastoral()} {
-				if slices.Contains(s.hidden, holder) {
-					all = with(all, marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamRole(role)})
-				}
-			}
+			all = with(all, rolesHeld(a, s.hidden)...)
+		}
+	}
+	return all
+}
+
+// rolesHeld returns which of a guest's lead and pastoral contact are among some people.
+func rolesHeld(a *marketplace.Arrival, people []marketplace.ID) (all []marketplace.NameTeam) {
+	for role, holder := range [...]marketplace.ID{marketplace.TeamLead: a.Lead(), marketplace.TeamPastoral: a.Pastoral()} {
+		if slices.Contains(people, holder) {
+			all = append(all, marketplace.NameTeam{Arrival: a.ID, Role: marketplace.TeamRole(role)})
 		}
 	}
 	return all

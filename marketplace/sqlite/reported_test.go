@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -10,6 +11,7 @@ import (
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
 	"settle.example/settle/marketplace/match"
+	arrivalpack "settle.example/settle/marketplace/pack"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
 )
@@ -109,4 +111,28 @@ func TestNoComputerAsksAReportedLeadToReplaceABuddy(t *testing.T) {
 		k.share()
 		expect.Equal(t, isAsked(), !reported)
 	}
+}
+
+func TestAGuestIsNotToldToCallSomeoneTheyReported(t *testing.T) {
+	const replace, phone = "replace_contact", "07700 900456"
+	k, offer := newBuddyHost(t)
+	buddy := k.do(k.lead, m.AskVolunteer{Offer: offer, Arrival: k.guest})
+	k.do(k.hana, m.AcceptPairing{Pairing: buddy, Phone: phone})
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamPastoral, Person: k.person(k.hana), Contact: phone})
+	packBy := func(s *sqlite.Store) string {
+		return fmt.Sprint(sure(arrivalpack.Read(t.Context(), s, k.guest, k.c.now)).Document().Sections)
+	}
+	expect.Contains(t, packBy(k.lead), phone)
+	hers := sure(k.hana.Today(t.Context())).Tasks
+
+	k.do(k.lead, safety.Report{Booking: k.own, Kind: safety.KindBehaviour, Text: "Reads her post"})
+	expect.Equal(t, sure(k.hana.Today(t.Context())).Tasks, hers)
+	expect.Contains(t, packBy(k.hana), phone)
+	expect.Equal(t, k.hasTask(k.lead, "host_in_team"), false, "one task is enough")
+
+	k.do(k.lead, m.CancelBooking{Booking: k.own, Reason: m.ReasonPlansChanged})
+	expect.Lacks(t, packBy(k.lead), phone)
+	expect.Equal(t, k.hasTask(k.lead, replace), true)
+	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamPastoral, Person: k.person(k.lead)})
+	expect.Equal(t, k.hasTask(k.lead, replace), false)
 }

@@ -23,7 +23,10 @@ func (r *reader) findHostsInTeams() {
 			team = []marketplace.TeamMember{marketplace.TeamLead: {Person: l.Lead}, marketplace.TeamPastoral: {Person: l.Pastoral}}
 		}
 		inTeam := slices.ContainsFunc(team, func(m marketplace.TeamMember) bool { return m.Person == l.Host && !m.Gone })
-		if inTeam && r.standsInFor(l.Host, l.Org) {
+		alreadyAsked := slices.ContainsFunc(r.rows.Safety.Avoided, func(held marketplace.NameTeam) bool {
+			return held.Arrival == l.Arrival && team[held.Role].Person == l.Host
+		})
+		if inTeam && !alreadyAsked && r.standsInFor(l.Host, l.Org) {
 			r.add(task{kind: taskHostInTeam, about: l.Arrival, arrival: l.Arrival}, func() text { return r.hostInTeamText(l, team) })
 		}
 	}

@@ -255,17 +255,14 @@ func (r *reader) findStopTasks() {
 			detail += " The contact will not see changes to their plans."
 		}
 		r.add(task{kind: taskReplaceContact, about: vacancy.Arrival}, func() text {
-			t := text{
-				title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(vacancy.Arrival), vacancy.Role.Label()),
-				detail: detail,
-				ways:   []marketplace.Way{{Label: "Choose someone", Do: vacancy, Open: true}},
-			}
+			t := r.replaceContactText(vacancy, detail)
 			if len(attention.Vacancies) > maxNamed && vacancy.Role == marketplace.TeamLead {
 				t.also = "To change many at once, import your arrivals again with a “Recruitment lead” column."
 			}
 			return t
 		})
 	}
+	r.findAvoidedContacts()
 	r.findLeaks()
 	for _, org := range r.affairs.Covered {
 		if r.sys.OrgOn(org, r.today) != org { // its successor has the task
@@ -301,6 +298,23 @@ func (r *reader) findStopTasks() {
 		if len(attention.OlderComputers) > 0 && s.StillOffered && !slices.ContainsFunc(attention.Stops[:i], repeats) {
 			r.add(task{kind: taskOlderComputers, about: s.Subject()}, func() text { return r.olderComputersText(&s) })
 		}
+	}
+}
+
+// findAvoidedContacts promises no privacy, because only a stop hides a guest's plans.
+func (r *reader) findAvoidedContacts() {
+	const detail = "An incident involves this guest and their contact. Choose another person, and tell the guest. " +
+		"Settle will not tell the contact why."
+	for _, role := range r.rows.Safety.Avoided {
+		r.add(task{kind: taskReplaceContact, about: role.Arrival}, func() text { return r.replaceContactText(role, detail) })
+	}
+}
+
+func (r *reader) replaceContactText(role marketplace.NameTeam, detail string) text {
+	return text{
+		title:  fmt.Sprintf("%s needs another contact (%s)", r.ArrivalName(role.Arrival), role.Role.Label()),
+		detail: detail,
+		ways:   []marketplace.Way{{Label: "Choose someone", Do: role, Open: true}},
 	}
 }
 

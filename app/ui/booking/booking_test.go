@@ -124,7 +124,7 @@ func TestMovingTakesABookingThatIsAgreed(t *testing.T) {
 	if len(d.Sheets) != 1 {
 		t.Fatal("without another booking, no rooms to ask for are shown")
 	}
-	uitest.Wants(t, d.Sheets[0].Content, "When the host accepts, move the guest to that room.")
+	uitest.Wants(t, d.Sheets[0].Content, "When the host accepts, move the guest to that room.", "“Report a problem”", "the type “Safety”")
 
 	f.rows = []marketplace.BookingRow{{Booking: id(9)}, {Booking: id(10), RoomTitle: "Loft room with a desk", State: marketplace.StateConfirmed, Dates: december}}
 	f.rows[1].Dates.From = f.detail.Dates.From - 1

@@ -239,7 +239,8 @@ func (s *screen) offerRooms() {
 	s.seek(func(hits []marketplace.RoomHit, err error) {
 		advice := "Request one of the rooms below. " + s.afterRequest() + " The current booking will continue until then."
 		if !s.b.Clearance.Stopped {
-			advice += " If the guest is moving for their safety, record an incident first. Otherwise this host could trace the new room."
+			advice += " If the guest is moving for their safety, first select “Report a problem” about the host. " +
+				"Choose the type “Safety”, or this host could trace the new room."
 		}
 		if slices.ContainsFunc(hits, isTraceable) {
 			advice = marketplace.TraceWarning

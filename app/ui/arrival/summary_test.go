@@ -65,3 +65,13 @@ func TestAGuestWhoHasMovedInNeedsNoDriver(t *testing.T) {
 	uitest.Wants(t, desk.Page(), "Landed on")
 	uitest.Lacks(t, desk.Page(), "No pickup", "Who will meet them?")
 }
+
+func TestAFlightCanBeAddedAfterThePickupIsArranged(t *testing.T) {
+	for _, airport := range []string{"", "LHR"} {
+		desk, d := uitest.New(t), someone()
+		d.d.At, d.d.Airport = m.LandingOn(m.DateOf(desk.Now())+10), airport
+		d.d.Pairings, d.d.PickupArranged = nil, true
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+		expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "Add flight"), airport == "", airport)
+	}
+}

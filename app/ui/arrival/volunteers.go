@@ -62,9 +62,18 @@ func (s *screen) pickup() *need {
 	case missing:
 		n.urge(pickupform.Label, s.askPickup)
 	case s.journey.LacksAirport():
-		n.urge("Add flight", func() { s.editAt("airport") })
+		n.urge("Add flight", s.addFlight)
+	case s.isMetAtUnknownAirport():
+		n.say(xwidget.Body, "No airport is recorded")
+		n.offer("Add flight", s.addFlight)
 	}
 	return n
+}
+
+func (s *screen) addFlight() { s.editAt("airport") }
+
+func (s *screen) isMetAtUnknownAirport() bool {
+	return s.detail.PickupArranged && s.detail.Airport == "" && !s.journey.InUK && !s.landed()
 }
 
 func (s *screen) buddy() *need {

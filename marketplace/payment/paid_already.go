@@ -96,7 +96,11 @@ func (all switchedNights) warning(host, advice string) string {
 	return strings.Join(append(sentences, advice), " ")
 }
 
-const arrangeRefund = "This changes who pays for those nights, so check whether a refund is needed."
+const (
+	checkAdvance  = "If any later nights were paid for in advance, check those too."
+	arrangeRefund = "This changes who pays for those nights, so check whether a refund is needed. " +
+		"The amount only covers past nights. " + checkAdvance
+)
 
 // PaidAlready warns a lead if the stay as [Stay.Corrected] gives past nights another payer. Otherwise it is empty.
 func (s Stay) PaidAlready(corrected Stay, today marketplace.Date) string {
@@ -125,7 +129,7 @@ func (b *Books) PaidAlready(statement *marketplace.Entry) string {
 	}
 	if len(changed) > 1 {
 		return "This changes who pays for past nights of " + plural.Of(len(changed), "stay") + ". " +
-			"The guests or the trust may already have paid for those nights, so check whether any refunds are needed."
+			"The guests or the trust may already have paid for those nights, so check whether any refunds are needed. " + checkAdvance
 	}
 	return slices.Concat(changed...).warning("the host", arrangeRefund)
 }
@@ -133,5 +137,6 @@ func (b *Books) PaidAlready(statement *marketplace.Entry) string {
 // PaidAlreadyForHost warns a host who could be paid twice for past nights. Otherwise it is empty.
 func (s Stay) PaidAlreadyForHost() string {
 	reachesHost := func(n switchedNight) bool { return n.was == byGuest || n.now == byGuest }
-	return s.switched().where(reachesHost).warning("you", "If so, please tell the recruitment lead, so that those nights are not paid twice.")
+	return s.switched().where(reachesHost).warning("you", "If so, please tell the recruitment lead, so that those nights are not paid twice. "+
+		"Also tell them about any later nights that were paid for in advance.")
 }

@@ -2,6 +2,7 @@ package sqlite_test
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"settle.example/settle/internal/feature/correction"
@@ -36,6 +37,7 @@ func TestEveryoneIsWarnedWhenPastNightsChangePayer(t *testing.T) {
 			warning := cautionsFor(t, k.lead, change)
 			expect.Contains(t, warning, c.lead)
 			expect.Equal(t, warning == "", c.lead == "")
+			expect.Equal(t, strings.Contains(warning, "paid for in advance"), c.lead != "")
 			expect.Equal(t, cautionsFor(t, k.lead, payment.SetDefault{Org: "RXX", From: k.dates.From, Terms: c.now}), warning)
 			pay := sure(k.lead.WhoPays(t.Context(), k.own))
 			preview := sure(correction.Load(t.Context(), k.lead, m.CorrectBooking{Booking: k.own, Pays: change}, pay))

@@ -105,7 +105,7 @@ func (a *Agreement) wasGiven(kind marketplace.TaskKind, cause int64) bool {
 }
 
 const (
-	bookingStands = " The booking stays as it was."
+	bookingStands = " The dates and weekly rent stay as they were."
 	sorry         = " We are sorry for the trouble, and thank you for offering your room."
 	aboutRent     = "We have recorded no rent for this booking. If you have already been paid, or are out of pocket, please tell us."
 )
@@ -120,9 +120,9 @@ func (n *Notice) endingWords() wording {
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
 	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):
 		return wording{"The latest change is not going ahead", n.whyUnchanged() +
-			" The booking stays as it was after your earlier change, which we agreed to."}
+			" The dates and weekly rent stay as they were after your earlier change, which we agreed to."}
 	case n.Key.Kind == kindChangeOff:
-		return wording{"Your booking has not changed", n.whyUnchanged() + bookingStands}
+		return wording{"A change is not going ahead", n.whyUnchanged() + bookingStands}
 	case n.Key.Kind == kindConfirmed && n.thinksCancelled() && !n.Room.IsZero():
 		return wording{"Your booking is going ahead", "We told you by mistake that this booking was off. We are sorry. Your booking is confirmed."}
 	case (cancels || n.Key.Kind == kindWithdrawn) && n.HasAnother && !n.Replaced && !n.Clashed:

@@ -88,7 +88,7 @@ var failedPlans = map[string]func(*mailing){
 		p.extend()
 		p.sends("(was ")
 		p.do(p.lead, m.AnswerChange{Booking: p.booking})
-		p.sends("The booking stays as it was", "28 nights")
+		p.sends("The dates and weekly rent stay as they were", "28 nights")
 	},
 	"a refused change does not hide an agreed one": func(p *mailing) {
 		for i, agree := range []bool{true, false} {

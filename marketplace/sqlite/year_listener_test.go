@@ -41,7 +41,7 @@ var planPhrases = []phrase{
 	says("plan", planOff, `been cancelled|have cancelled|withdrawn (this|our) request|request will not go ahead|Cancellation: |Withdrawn request: |`+
 		`request to .* has been (withdrawn|replaced)|no longer (expected|needs)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
 		`request has closed|booking has ended|has been removed`),
-	says("change", changeClosed, `booking stays as it was|have agreed to the change`),
+	says("change", changeClosed, `weekly rent stay as they were|have agreed to the change`),
 	says("change", changeOpen, `like to change a booking|Proposed change: `),
 	says("landing", "", `pickup, [^.\n]*?(\d\d:\d\d)`),
 	says("landing", "", `lands(?: on|:) [^.\n]*?(\d\d:\d\d)`),

@@ -11,6 +11,7 @@ import (
 )
 
 // newPayers returns the stays whose payer has changed recently, and after the host agreed, with the time of the change.
+// A finished stay counts if it was given its own terms after the day on which it was entered.
 func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
 	usual, own, oldest := marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind(), a.now-notice.NewsDays*day
 	agreed := map[marketplace.ID]marketplace.Instant{}
@@ -19,7 +20,11 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 			AND b.booking IN (SELECT booking FROM booking WHERE state IN ({booking: accepted, confirmed, arrived})
 				UNION ALL SELECT booking FROM booking WHERE news_at > 0 AND news_at > ?3 AND left_on > arrived_on)
 			AND (b.left_on = 0 OR b.news_at >= (e.clock >> 16) / 1000) AND b.accepted_at < (e.clock >> 16) / 1000
-			AND (instr(e.body, b.id) OR instr(e.body, CAST(?1 AS BLOB)))`, []any{usual, own, oldest}, func(scan scanner) error {
+			AND (instr(e.body, b.id) OR instr(e.body, CAST(?1 AS BLOB)))
+		UNION SELECT b.id, b.accepted_at
+		FROM entry e CROSS JOIN booking b WHERE e.id IN (SELECT entry FROM statement WHERE kind = ?2) AND (e.clock >> 16) / 1000 > ?3
+			AND b.state IN ({booking: completed, ended_early, moved}) AND instr(e.body, b.id) AND b.left_on > b.arrived_on
+			AND b.asked_at / 86400 < (e.clock >> 16) / 1000 / 86400`, []any{usual, own, oldest}, func(scan scanner) error {
 		var booking marketplace.ID
 		var at marketplace.Instant
 		err := scan(&booking, &at)

@@ -42,6 +42,8 @@ type Plan struct {
 	LeadPhone             Detail
 	Pays                  []string
 	Stay                  *payment.Stay // only for an emailed reminder
+
+	Untold bool `json:"-"` // the reader is the host, and no lead has told them that the stay ended early
 }
 
 // State is how firm a plan is.

@@ -60,6 +60,24 @@ var hostsNews = map[string]func(*mailing){
 		p.do(p.lead, p.guestPays())
 		p.reads(p.host, "guest pays")
 	},
+	"a declined change does not deny a new payer": func(p *mailing) {
+		p.do(p.host, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.do(p.lead, p.trustPays())
+		p.do(p.lead, p.guestPays())
+		p.reads(p.host, "We have changed who pays")
+		p.reads(p.host, "The dates and weekly rent stay as they were.")
+	},
+	"a new payer is news after the stay has finished": func(p *mailing) {
+		p.do(p.lead, p.guestPays())
+		p.moveInWithPack()
+		p.day(28)
+		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.To})
+		p.day(50)
+		p.do(p.lead, p.trustPays())
+		p.reads(p.host, "The guest may already have paid you")
+		expect.Contains(p.t, p.emails(), "We have changed who pays")
+	},
 	"an expired request is on Home until the host is asked again": func(p *mailing) {
 		p.request()
 		p.wait(24 * 6)
@@ -109,6 +127,12 @@ var hostsNews = map[string]func(*mailing){
 		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 2})
 		p.hostHearsNothing()
 		p.reads(p.lead, checkSafe)
+	},
+	"the stay's card waits for the same call": func(p *mailing) {
+		p.leaveEarly()
+		p.equal(sure(p.host.Plan(p.t.Context(), p.booking)).Untold, true)
+		p.tellHost(p.lead)
+		p.equal(sure(p.host.Plan(p.t.Context(), p.booking)).Untold, false)
 	},
 	"rent to repay waits for the same call": func(p *mailing) {
 		p.do(p.lead, p.trustPays())

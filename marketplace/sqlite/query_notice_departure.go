@@ -59,18 +59,26 @@ func (a *asking) fillDeparture(ctx context.Context, g *notice.Agreement) error {
 	return nil
 }
 
-// markUntold marks the reductions of rent that would announce an early departure. Those from before an upgrade have
-// already been shown.
+// markUntold marks the reductions of rent that would announce an early departure.
 func (a *asking) markUntold(ctx context.Context, rent rentpaid.Amounts) error {
 	for i, amount := range rent {
 		if amount.Pence >= 0 || amount.Booking.IsZero() {
 			continue
 		}
-		found, err := a.agreements(ctx, a.affairs(ctx).Orgs, amount.Booking)
+		untold, err := a.hasUntoldDeparture(ctx, amount.Booking)
 		if err != nil {
 			return err
 		}
-		rent[i].Untold = len(found) > 0 && found[0].LeftEarly && found[0].Departure.IsSinceUpgrade()
+		rent[i].Untold = untold
 	}
 	return nil
+}
+
+// hasUntoldDeparture leaves out a departure from before an upgrade, which has already been shown.
+func (a *asking) hasUntoldDeparture(ctx context.Context, booking marketplace.ID) (bool, error) {
+	found, err := a.agreements(ctx, a.affairs(ctx).Orgs, booking)
+	if err != nil {
+		return false, err
+	}
+	return len(found) > 0 && found[0].LeftEarly && found[0].Departure.IsSinceUpgrade(), nil
 }

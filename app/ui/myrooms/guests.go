@@ -59,7 +59,7 @@ func ownRooms(me marketplace.Me, rooms []marketplace.RoomRow) (all []marketplace
 }
 
 // readGuests reads the stays to come with the soonest first, and the latest past ones.
-func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me) error {
+func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me, today marketplace.Date) error {
 	var open, past []marketplace.BookingRow
 	for _, f := range ownRooms(me, m.rooms) {
 		elsewhere := func(b marketplace.BookingRow) bool { return f.Mine && b.Side != marketplace.SideHost }
@@ -76,6 +76,11 @@ func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me)
 		open = append(open, slices.DeleteFunc(next, elsewhere)...)
 		past = append(past, slices.DeleteFunc(before, elsewhere)...)
 	}
+	past, stillBooked, err := withholdDepartures(ctx, data, past, today)
+	if err != nil {
+		return err
+	}
+	open = append(open, stillBooked...)
 	slices.SortStableFunc(open, func(a, b marketplace.BookingRow) int { return cmp.Compare(a.Dates.From, b.Dates.From) })
 	slices.SortStableFunc(past, func(a, b marketplace.BookingRow) int { return cmp.Compare(b.Dates.From, a.Dates.From) })
 	m.past = past[:min(len(past), pastShown)]
@@ -89,6 +94,30 @@ func (m *listData) readGuests(ctx context.Context, data Data, me marketplace.Me)
 	return nil
 }
 
+// withholdDepartures takes out the past stays whose early end no lead has told the host of. Each keeps its card until its
+// booked leaving date.
+func withholdDepartures(ctx context.Context, data Data, ended []marketplace.BookingRow, today marketplace.Date) (
+	past, stillBooked []marketplace.BookingRow, err error,
+) {
+	source, hasPlans := data.(coming.Source)
+	for _, b := range ended {
+		var plan coming.Plan
+		if hasPlans && b.LeftOn < b.Dates.To {
+			if plan, err = source.Plan(ctx, b.Booking); err != nil {
+				return nil, nil, err
+			}
+		}
+		switch {
+		case !plan.Untold:
+			past = append(past, b)
+		case b.Dates.To >= today:
+			b.State, b.LeftOn = marketplace.StateArrived, 0
+			stillBooked = append(stillBooked, b)
+		}
+	}
+	return past, stillBooked, nil
+}
+
 func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay, err error) {
 	s.BookingRow = b
 	if source, ok := data.(coming.Source); ok {
@@ -96,7 +125,7 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 			return s, err
 		}
 	}
-	if source, ok := data.(payment.HostSource); ok {
+	if source, ok := data.(payment.HostSource); ok && !s.plan.Untold { // the amounts would show the day of leaving
 		pay, err := source.WhoPays(ctx, b.Booking)
 		if err != nil {
 			return s, err

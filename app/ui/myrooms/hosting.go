@@ -87,7 +87,7 @@ func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err e
 	if m.orgs.Recorded, err = s.data.Organisations(ctx); err != nil {
 		return m, err
 	}
-	if err = m.readGuests(ctx, s.data, me); err != nil {
+	if err = m.readGuests(ctx, s.data, me, marketplace.DateOf(s.desk.Now())); err != nil {
 		return m, err
 	}
 	if !hosts && !ownpage.IsHome(me) {

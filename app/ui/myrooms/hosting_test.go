@@ -97,3 +97,18 @@ func TestNewDatesHaveACardButANewRentKeepsItsTask(t *testing.T) {
 	change.Week--
 	expect.Equal(t, onHome(t, data, tasks).Covers(task), false)
 }
+
+func TestAnUntoldDepartureKeepsItsCardAndIsNotAPastGuest(t *testing.T) {
+	data := paid{fake: busy(), plan: coming.Plan{Untold: true}}
+	data.rent = rentpaid.Amounts{{Pence: 400_00, State: rentpaid.NotSent}, {Pence: -70_00, State: rentpaid.NotSent, Untold: true}}
+	b := &data.bookings[0]
+	b.State, b.ArrivedOn, b.LeftOn = m.StateEndedEarly, b.Dates.From, b.Dates.From+3
+	page := onHome(t, data, nil).Content()
+	uitest.Unfold(page)
+	uitest.Wants(t, page, "Amara Osei is staying", "4 January", "You have no past guests.", "Not sent to finance yet\n£400")
+
+	data.plan.Untold = false
+	page = onHome(t, data, nil).Content()
+	uitest.Unfold(page)
+	uitest.Lacks(t, page, "is staying", "You have no past guests.")
+}

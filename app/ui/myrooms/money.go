@@ -56,7 +56,7 @@ func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 			facts = append(facts, parts.Fact{Label: label, Value: payment.Pounds(sum)})
 		}
 	}
-	add("Not sent to finance yet", m.rent.Total(rentpaid.NotSent))
+	add("Not sent to finance yet", m.rent.Told().Total(rentpaid.NotSent))
 	add("With finance, not marked as paid", m.rent.Total(rentpaid.Sent)+m.rent.ToRecover())
 	on, sum := m.lastPayment()
 	add("Paid on "+ownpage.Day(s.desk.Now(), on), sum)

@@ -100,6 +100,7 @@ func TestNewDatesHaveACardButANewRentKeepsItsTask(t *testing.T) {
 
 func TestAnUntoldDepartureKeepsItsCardAndIsNotAPastGuest(t *testing.T) {
 	data := paid{fake: busy(), plan: coming.Plan{Untold: true}}
+	data.unclaimed = nil // opening their fold would start a search
 	data.rent = rentpaid.Amounts{{Pence: 400_00, State: rentpaid.NotSent}, {Pence: -70_00, State: rentpaid.NotSent, Untold: true}}
 	b := &data.bookings[0]
 	b.State, b.ArrivedOn, b.LeftOn = m.StateEndedEarly, b.Dates.From, b.Dates.From+3

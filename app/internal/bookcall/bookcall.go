@@ -85,6 +85,14 @@ func (s *booking) open() {
 		}, func() { s.desk.Go(ui.To(ui.PageArrivals)) })
 		return
 	}
+	if source, ok := s.data.(phonecall.Source); ok && s.arrival != nil && s.arrival.Traceable {
+		s.openPrivateCall(source)
+		return
+	}
+	s.openBooking()
+}
+
+func (s *booking) openBooking() {
 	if source, ok := s.data.(phonecall.Source); ok && s.isByPhone() {
 		s.openCall(source)
 		return

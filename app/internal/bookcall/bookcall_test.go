@@ -237,3 +237,51 @@ func TestRequestsHasTheSameCall(t *testing.T) {
 	expect.Equal(t, o.state(booking), m.StateConfirmed)
 	expect.Equal(t, o.callAbout(booking) == nil, true)
 }
+
+func TestAYesThatWaitsIsWarnedOfBeforeTheNext(t *testing.T) {
+	o := newOffice(t)
+	o.open()
+	uitest.Lacks(t, o.dialog().Content, "will wait")
+	otto := o.Invite(o.helen, m.InvitePerson{Name: "Otto Other", Org: "RTP", Roles: m.RoleLead})
+	o.room = o.addRoom(otto, o.addMember("Rita Royal", "RTP"))
+	dev := o.Do(o.helen, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.InstantOf(o.Now.AddDate(0, 0, 10)), Airport: "LHR", Nights: 28},
+		Personal: m.Personal{Given: "Dev", Family: "Shah"},
+	}).Began[0]
+	o.open()
+	o.wants("the booking will wait")
+	uitest.Lacks(t, o.dialog().Content, "already accepted")
+	o.press(bookcall.SaidYes)
+	o.stay.Arrival = dev
+	o.open()
+	o.wants("already accepted another request")
+}
+
+func TestAYesThatWaitsForTheHostsComputerIsUnderWaiting(t *testing.T) {
+	o := newOffice(t)
+	o.room = o.addRoom(o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost}), m.ID{})
+	_, err := o.helen.Do(t.Context(), m.BookByPhone{Request: o.request()})
+	expect.NoError(t, err)
+	o.desk.Put(callsheet.New(o.desk, o.helen.Store))
+	uitest.Wants(t, o.desk.Page(), "Hana Host", "the nights are not held yet")
+	expect.Equal(t, uitest.All[*xwidget.Tabs](o.desk.Page())[0].Options[1].Label, "Waiting (1)")
+}
+
+func TestAGuestWhoCouldBeTracedGetsABedWithoutARequest(t *testing.T) {
+	o := newOffice(t)
+	hana := o.Invite(o.helen, m.InvitePerson{Name: "Hana Host", Org: "RA2", Roles: m.RoleHost})
+	first := o.request()
+	first.Room = o.addRoom(hana, m.ID{})
+	o.Do(o.helen, m.BookByPhone{Request: first})
+	o.Do(o.helen, safety.StopPlacements{Subject: first.Room})
+	o.open()
+	o.wants("07700 900111", m.TraceWarning, "not been approved")
+	uitest.Lacks(t, o.dialog().Content, "They said", bookcall.NoAnswer)
+	o.press("Book in Settle anyway")
+	o.wants(bookcall.SaidNo)
+
+	o.open()
+	o.press("Mark as arranged")
+	o.wants("Record a bed arranged elsewhere")
+	expect.Len(t, o.desk.Done, 0)
+}

@@ -86,6 +86,9 @@ func (h *hostCall) showTerms(q phonecall.Question) {
 	if h.form.isShortNotice() {
 		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "", h.s.usualNotice()+" Check that they can be ready sooner."))
 	}
+	if q.Wait != "" {
+		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "", q.Wait))
+	}
 	if q.Stop != "" {
 		h.script.Add(xwidget.NewBanner(xwidget.BannerInfo, "This will not confirm the booking", q.Stop))
 	}

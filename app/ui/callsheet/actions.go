@@ -8,6 +8,7 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -52,7 +53,7 @@ func (s *screen) rowActions(r *row) (all actions) {
 	calls = slices.DeleteFunc(calls, func(it *item) bool {
 		return it.notice.Introduction.Unreadable && len(it.notice.Told(marketplace.InstantOf(s.desk.Now()))) == 0
 	})
-	if s.isOnlyFirst(r, (*item).canAnswer) {
+	if s.isOnlyTopic(r, (*item).canAnswer) {
 		s.addAnswers(&all, xwidget.Primary, open)
 	} else if len(open) > 1 {
 		all.add(xwidget.Primary, "Yes to all", 'a', func() { s.accept(open) })
@@ -71,7 +72,7 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(kind, contacted, 'm', func() { s.contacted(calls) })
 		all.add(second, bookcall.NoAnswer, 'n', func() { s.noAnswer(calls) })
 	}
-	if s.isOnlyFirst(r, (*item).canEmail) {
+	if s.isOnlyTopic(r, (*item).canEmail) {
 		all.add(xwidget.Quiet, bookcall.EmailInstead, 'w', func() { s.writeEmail(s.topics(r)[0]) })
 	}
 	if slices.ContainsFunc(open, asksDriver) {
@@ -89,13 +90,28 @@ func (s *screen) rowActions(r *row) (all actions) {
 	return all
 }
 
+// answersAbout names the requests that a yes at the foot of the pane would accept, if the pane also shows something else.
+func answersAbout(r *row) string {
+	open := r.those((*item).canAnswer)
+	if len(open) == len(r.items) || len(open) < 2 && !slices.ContainsFunc(open, asksDriver) {
+		return ""
+	}
+	const mostNamed = 3
+	titles := distinct(open, func(it *item) []string { return []string{it.title()} })
+	if more := len(titles) - mostNamed; more > 0 {
+		titles = append(titles[:mostNamed], plural.Of(more, "other request"))
+	}
+	return "Their answer about: " + plural.And(titles)
+}
+
 func asksDriver(it *item) bool { return it.canAnswer() && it.notice.AsksDriver() }
 
 func (it *item) canEmail() bool { return it.needsCall() && !it.notice.Contact.MailOff }
 
-// isOnlyFirst reports whether a test only holds for the first topic. A button at the foot of the pane then clearly means that one.
-func (s *screen) isOnlyFirst(r *row, test func(*item) bool) bool {
-	return test(r.first()) && slices.Equal(r.those(test), s.topics(r)[0])
+// isOnlyTopic reports whether the row has one topic, which passes a test. Otherwise a button at the foot of the pane could
+// appear under the wrong one.
+func (s *screen) isOnlyTopic(r *row, test func(*item) bool) bool {
+	return test(r.first()) && len(s.topics(r)) == 1 && len(r.those(test)) == len(r.items)
 }
 
 func (s *screen) addAnswers(all *actions, kind xwidget.ButtonKind, items []*item) {
@@ -118,10 +134,10 @@ func (s *screen) writeEmail(t topic) { standing.EmailNotice(s.desk, t.notice(), 
 
 func (s *screen) topicActions(r *row, t topic) (all actions) {
 	it := t[0]
-	if it.canAnswer() && !s.isOnlyFirst(r, (*item).canAnswer) {
+	if it.canAnswer() && !s.isOnlyTopic(r, (*item).canAnswer) {
 		s.addAnswers(&all, xwidget.Secondary, t)
 	}
-	if it.canEmail() && !s.isOnlyFirst(r, (*item).canEmail) {
+	if it.canEmail() && !s.isOnlyTopic(r, (*item).canEmail) {
 		all.addRare(bookcall.EmailInstead, 'w', func() { s.writeEmail(t) })
 	}
 	if len(t) == 1 {

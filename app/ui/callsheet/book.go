@@ -19,6 +19,7 @@ import (
 type yes struct {
 	book     marketplace.Command // if one call can both book it and give the details
 	stop     string              // or else why a host's yes only holds the nights
+	wait     string              // see [phonecall.Wait]
 	cautions caution.List
 }
 
@@ -32,6 +33,7 @@ func readYes(v marketplace.View, n *notice.Notice) (y yes) {
 		book := marketplace.BookByPhone{Booking: n.ID}
 		plan, refusal := book.Plan(v) // accepting will report it
 		y.stop = plan.Stop
+		y.wait = phonecall.Wait(plan)
 		if refusal == nil && plan.Stop == "" {
 			y.book, command = book, book
 		}

@@ -1,6 +1,7 @@
 package callsheet
 
 import (
+	"cmp"
 	"context"
 
 	"settle.example/settle/app/ui/standing"
@@ -8,7 +9,7 @@ import (
 	"settle.example/settle/marketplace"
 )
 
-// readHeldUp returns the requests that hosts have accepted, and that are waiting for a colleague's computer.
+// readHeldUp returns the requests that hosts have accepted, and that are waiting for another computer.
 func readHeldUp(ctx context.Context, data Data) (all []*item, _ error) {
 	requested, err := data.Bookings(ctx, marketplace.BookingFilter{Mine: true, States: []marketplace.BookingState{marketplace.StateRequested}})
 	if err != nil {
@@ -38,9 +39,7 @@ func heldUpItem(v marketplace.View, b marketplace.BookingRow) (*item, error) {
 		return nil, err
 	}
 	cover := room.CoverWay(v)
-	if cover.Do == nil && !cover.Open {
-		return nil, nil
-	}
+	cover.Say = cmp.Or(cover.Say, "The computer that manages the calendar must check them first.")
 	host, err := phonecall.Host(v, room, b.Booking)
 	it := &item{
 		contact: contactOf(host), id: b.Booking, arrival: b.Arrival, isRoom: true, guest: b.Guest, what: "Room",

@@ -128,7 +128,7 @@ func itemsOf(r records, me marketplace.ID, now time.Time) []*item {
 	l.addDeclined(r.declined)
 	for _, it := range l.items {
 		it.yes = r.ifYes[it.id]
-		it.lines = append(it.lines, it.yes.stop)
+		it.lines = append(it.lines, it.yes.stop, it.yes.wait)
 		it.warnings = append(it.warnings, it.yes.cautions.Warnings().Sentences(caution.Read)...)
 		it.private = r.private[it.id].Warnings().Sentences(caution.Read)
 		it.notes = slices.Concat(it.notes, r.private[it.id].Notes(), it.yes.cautions.Notes())

@@ -110,7 +110,9 @@ func (s *screen) outcomes(r *row) []fyne.CanvasObject {
 	}
 	main := s.buttons(all, func(a action) bool { return a.kind != xwidget.Quiet })
 	others := s.buttons(all, func(a action) bool { return a.kind == xwidget.Quiet })
-	return []fyne.CanvasObject{footer(unlessEmpty(xwidget.Flow(look.Space8, main...)), unlessEmpty(xwidget.Flow(0, others...)))}
+	about := xwidget.NewText(xwidget.Strong, answersAbout(r))
+	about.Hidden = about.Content == ""
+	return []fyne.CanvasObject{footer(about, unlessEmpty(xwidget.Flow(look.Space8, main...)), unlessEmpty(xwidget.Flow(0, others...)))}
 }
 
 // showHeld says which answer Undo would drop.

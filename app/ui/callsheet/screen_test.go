@@ -3,6 +3,7 @@ package callsheet_test
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -413,4 +414,20 @@ func TestNewsOfAnEarlyDepartureIsWarnedOfOnce(t *testing.T) {
 	o.show(page)
 	expect.Equal(t, strings.Count(uitest.Painted(o.Page()), "a guest left early"), 1)
 	o.wants("Do not read this out")
+}
+
+func TestAnswersStayWithTheirQuestion(t *testing.T) {
+	o := newOffice(t)
+	o.request(1, "Nora Field", 10)
+	o.request(1, "Nora Field", 48).MayAnswer = false
+	o.show(page)
+	scrolls := func(s *xwidget.Scroll) bool {
+		above, below, _ := strings.Cut(uitest.Said(s), "Room for Guest 2")
+		return below != "" && strings.Contains(above, "They said yes") && uitest.Button(s, "No answer") == nil
+	}
+	expect.Equal(t, slices.ContainsFunc(uitest.All[*xwidget.Scroll](o.Page()), scrolls), true)
+
+	o.request(1, "Nora Field", 20)
+	o.show(page)
+	o.wants("Yes to all", "Their answer about: Room for Guest 1 and Room for Guest 3")
 }

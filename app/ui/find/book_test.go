@@ -21,12 +21,13 @@ func TestALeadBooksFromAResult(t *testing.T) {
 		rooms: []room{
 			{RoomHit: m.RoomHit{Room: id(1), Title: "Attic", Findings: fit.TooSoon, NoticeDays: 2}},
 			{RoomHit: m.RoomHit{Room: id(2), Title: "Box room", Findings: fit.Unapproved}},
+			{RoomHit: m.RoomHit{Room: id(4), Title: "Den", Findings: fit.TooSoon | fit.Traceable, NoticeDays: 2}},
 			{RoomHit: m.RoomHit{Room: id(3), Title: "Cabin", LeadAnswers: true}},
 		},
 	}
 	d.Put(find.New(d, data, ui.To(ui.PageFind).SetID("arrival", id(9))))
 	expect.Equal(t, data.searches[0].ShortNotice, true)
-	uitest.Wants(t, d.Page(), "Asks for 2 days’ notice: phone first", "Book", "Request")
+	uitest.Wants(t, d.Page(), "Asks for 2 days’ notice: phone first", "Book", "Request", "Phone")
 
 	list := uitest.All[*xwidget.RowList](d.Page())[0].FocusTarget()
 	for _, key := range []fyne.KeyName{fyne.KeyHome, fyne.KeyRight, fyne.KeyReturn} {

@@ -190,6 +190,9 @@ func (s *screen) Item(i int, item *xwidget.Item) bool {
 	}
 	if s.mayBook() {
 		item.Action = roomsearch.Verb(h)
+		if h.Findings.Has(fit.Traceable) { // no request should be saved
+			item.Action = "Phone"
+		}
 	}
 	item.Photo = listing.PhotoKey(h.Photo)
 	copy(item.Tags[:], tags)

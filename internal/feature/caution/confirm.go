@@ -66,8 +66,23 @@ func (c *checker) sendingGuests(r *marketplace.Room, b *marketplace.Booking, nam
 			c.add(Acknowledge, "A guest on this booking has their own home for all these nights. Check that they still need the room.")
 		}
 	}
+	c.promisedToAnother(r, b)
 	return errors.Join(c.otherBookings(b, drafts), c.bookedInLookalike(r, b), c.suitability(r, b),
 		c.warnAbout(b.Guests(), r.ID), c.letting(r, len(drafts) == 0))
+}
+
+// promisedToAnother warns of a yes that is waiting for the keeper, because the calendar still shows its nights as free.
+func (c *checker) promisedToAnother(r *marketplace.Room, b *marketplace.Booking) {
+	if b.Held.Valid() {
+		return
+	}
+	for _, other := range r.Bookings {
+		waits := other.State == marketplace.StateRequested && !other.Consent.IsZero()
+		if waits && other.ID != b.ID && other.Dates.Overlaps(b.Dates) {
+			c.add(Read, "The host has already accepted another request for this room, from "+other.Dates.String()+". "+
+				"Only one of them can be booked, so choose another room or other dates.")
+		}
+	}
 }
 
 func (c *checker) suitability(r *marketplace.Room, b *marketplace.Booking) error {

@@ -16,6 +16,17 @@ type Question struct {
 	Notice   notice.Notice
 	Cautions caution.List
 	Stop     string // see [marketplace.PhonePlan]
+	Wait     string // see [Wait]
+}
+
+// Wait says that a host's yes will wait for another computer. It is empty if this one holds the nights.
+func Wait(plan marketplace.PhonePlan) string {
+	for _, d := range plan.Drafts {
+		if _, waits := d.Fact.(*marketplace.BookingConsented); waits {
+			return "Another computer manages this room’s calendar. If the host says yes, the booking will wait until that computer has checked the nights."
+		}
+	}
+	return ""
 }
 
 // Ask tries a request and its host's yes without saving them. It returns any refusal.
@@ -36,6 +47,7 @@ func Ask(ctx context.Context, from Source, request marketplace.RequestBooking) (
 		return Question{}, err
 	}
 	q.Stop = plan.Stop
+	q.Wait = Wait(plan)
 	q.Notice.Stay, err = whoWouldPay(ctx, from, plan)
 	return q, err
 }

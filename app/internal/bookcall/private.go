@@ -1,0 +1,54 @@
+package bookcall
+
+import (
+	"slices"
+	"strings"
+
+	"settle.example/settle/app/internal/warnings"
+	"settle.example/settle/app/ui"
+	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/caution"
+	"settle.example/settle/internal/feature/phonecall"
+	"settle.example/settle/internal/fit"
+	"settle.example/settle/marketplace"
+)
+
+// openPrivateCall is for a guest who could be traced. It saves nothing about the room, not even a refusal or a missed call.
+func (s *booking) openPrivateCall(source phonecall.Source) {
+	c := newCall(s.desk, source, s.host.Who())
+	nights := s.stay.Dates
+	if !nights.Valid() {
+		nights = listing.For(*s.arrival).Dates
+		nights.From = max(nights.From, s.today())
+		nights.To = max(nights.To, nights.From+1)
+	}
+	arrange := marketplace.Way{Do: marketplace.Arrange{Arrival: s.arrival.Arrival, Gap: marketplace.GapBed, Nights: nights}}
+	arranged := xwidget.NewButton(xwidget.Primary, "Mark as arranged", func() {
+		c.close()
+		ui.WayButton(s.desk, arrange).OnTapped()
+	})
+	anyway := quiet("Book in Settle anyway", func() {
+		c.close()
+		s.openBooking()
+	})
+	c.present(phoneTitle(s.host),
+		xwidget.NewText(xwidget.Muted, s.name()+", for "+s.arrival.Name),
+		xwidget.NewText(xwidget.Strong, nights.String()+", "+s.d.Week.Week()),
+		xwidget.NewText(xwidget.Body, "Ask the host to keep these nights free, and not to tell anyone where the guest is."),
+		xwidget.NewBanner(xwidget.BannerWarning, "For you only", strings.Join(s.privateCautions(nights), "\n")),
+		warnings.Notes(s.warnings.Notes), answers(arranged), c.lastRow("Cancel", anyway))
+}
+
+// privateCautions includes those about the host, because marking a bed as arranged checks nothing.
+func (s *booking) privateCautions(nights marketplace.Range) []string {
+	placement := s.d.Placement(nights, marketplace.InstantOf(s.desk.Now()), s.arrival)
+	placement.Party.Locate(s.desk.Reference())
+	found := placement.Check(fit.All &^ fit.Listing)
+	all := slices.Concat(placement.Cautions(found), s.warnings.List().Warnings().Sentences(caution.Read))
+	all = append(all, s.d.Clearance.Warning(), s.d.TenancyWarning(s.today()), s.d.Facts.Lacks().Warning())
+	if found.Has(fit.Calendar | fit.HomeFull) {
+		all = append(all, "Some of these nights are not available.")
+	}
+	return slices.DeleteFunc(all, func(text string) bool { return text == "" })
+}

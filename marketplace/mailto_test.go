@@ -32,10 +32,9 @@ func TestMailtoRequest(t *testing.T) {
 	if got := q.Get("subject"); got != "Can you host a guest from 7 December 2026?" {
 		t.Errorf("the subject is %q", got)
 	}
-	want := "Hello Siân,\r\n\r\nCan a nurse stay in your room \"The \\\"blue\\\" room & bath\" from 7 December 2026 to 4 January 2027 (28 nights)? The rent would be GBP 110.00 a week.\r\n\r\n" +
+	want := "Hello Siân,\r\n\r\nCan a nurse stay in your room 'The 'blue' room & bath' from 7 December 2026 to 4 January 2027 (28 nights)? The rent would be GBP 110.00 a week.\r\n\r\n" +
 		"Please answer by 5 November 2026, 00:00. Open Settle and select Accept or Decline. You can also reply to this message or phone me, and I will record your answer.\r\n\r\n" +
 		"The guest will only get your address after you accept and we confirm the booking.\r\n\r\nThank you\r\nTom Price\r\nSurrey & Sussex"
-	want = strings.ReplaceAll(want, `\"`, `"`)
 	if got := q.Get("body"); got != want {
 		t.Errorf("the body is\n%q, want\n%q", got, want)
 	}

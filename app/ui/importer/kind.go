@@ -74,7 +74,7 @@ var kinds = []kind{
 		},
 	},
 	{
-		Kind: imports.Rooms, title: "Import rooms", line: "Use one row for each room. Their hosts are added too, and rooms within the rent cap are listed",
+		Kind: imports.Rooms, title: "Import rooms", line: "Use one row for each room. Rooms within the rent cap are listed",
 		one: "room", many: "rooms", done: ui.PageMyRooms, see: "View rooms",
 		preview: []previewColumn{
 			{"Room", []string{"title"}, 2, func(_ *screen, c marketplace.Command) string { return c.(marketplace.ImportRoom).Title() }},

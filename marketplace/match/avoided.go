@@ -1,7 +1,7 @@
 package match
 
 import (
-	"cmp"
+	"maps"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -29,26 +29,10 @@ func (r *roster) readAvoided() {
 	if _, ok := r.index.(safetyrows.Index); !ok {
 		return
 	}
-	byPlace, err := safety.Guards{}.Avoided(r.View)
-	r.succeeded(err)
-	for place, guests := range byPlace {
-		member := r.memberFor(place)
-		for _, guest := range guests {
-			r.avoided[guest] = append(r.avoided[guest], member)
-		}
+	found, err := safety.AvoidedMembers(r.View)
+	if r.succeeded(err) {
+		maps.Copy(r.avoided, found)
 	}
-}
-
-// memberFor returns a member, or the host of a room, who may only have been named after the report.
-func (r *roster) memberFor(place marketplace.ID) marketplace.ID {
-	if r.System().Persons[place] != nil {
-		return place
-	}
-	room, err := r.Room(place)
-	if !r.succeeded(err) {
-		return place
-	}
-	return cmp.Or(room.HostPerson(), place)
 }
 
 // couldHaveReportedUser reports whether the user has hosted a guest, or used to help them. A lead's computer cannot read

@@ -1,6 +1,7 @@
 package sqlite_test
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 	"time"
@@ -89,6 +90,17 @@ var failedPlans = map[string]func(*mailing){
 		p.sends("(was ")
 		p.do(p.lead, m.AnswerChange{Booking: p.booking})
 		p.sends("The dates and weekly rent stay as they were", "28 nights")
+	},
+	"a request that expires is news, although its nights were held for someone else": func(p *mailing) {
+		later := m.Range{From: p.dates.To + 7, To: p.dates.To + 21}
+		ask := func() m.ID {
+			return p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{arrival(p.t, p.lead, p.c, "RXX")}, Dates: later})
+		}
+		ask()
+		p.sends("14 nights")
+		p.do(p.host, m.AcceptBooking{Booking: ask()})
+		p.wait(24 * 6)
+		expect.Contains(p.t, fmt.Sprint(p.due()), "this request has closed")
 	},
 	"a refused change does not hide an agreed one": func(p *mailing) {
 		for i, agree := range []bool{true, false} {

@@ -220,7 +220,7 @@ const (
 		OR departure > 0 AND EXISTS (SELECT 1 FROM person h WHERE h.id = ifnull(b.host, b.owner) AND h.roles & ?11))
 	AND (r.host_left = 0 OR b.state = {booking: cancelled})
 	AND (news OR departure > 0 OR (b.starts >= ?5 - 1 OR v.at >= ?3 - 86400) AND (r.supply = ?9 OR ifnull(b.host, b.owner) IS NOT NULL))
-	AND (?6 IS NOT NULL OR NOT ` + overtaken + `) ORDER BY b.asked_at, b.id`
+	AND (?6 IS NOT NULL OR NOT iif(b.deadline < ?3, ` + givenAway + `, ` + overtaken + `)) ORDER BY b.asked_at, b.id`
 
 	// calledOffAt also counts help that ended with its colleague's removal. That is not withdrawn, so that reports count it.
 	// A day in summer starts an hour before its UTC date.

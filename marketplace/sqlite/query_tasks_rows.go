@@ -20,9 +20,14 @@ func (a *asking) withAffairs(ctx context.Context, more ...any) []any {
 
 // overtaken is true if booking b is a request for nights that are held or confirmed for someone else. It stays open, in case they
 // cancel, but nobody should rely on it.
-const overtaken = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM booking z INDEXED BY booking_room WHERE z.room = b.room
-	AND z.starts < b.ends AND z.held_to > b.starts AND z.state IN ({booking: accepted, confirmed, arrived}) AND NOT EXISTS (
-		SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival)), 0)`
+const overtaken = nightsAre + `({booking: accepted, confirmed, arrived})), 0)`
+
+// givenAway is overtaken without the nights that are only held, because that booking may never be confirmed.
+const givenAway = nightsAre + `({booking: confirmed, arrived})), 0)`
+
+const nightsAre = `iif(b.state = {booking: requested}, EXISTS (SELECT 1 FROM booking z INDEXED BY booking_room WHERE z.room = b.room
+	AND z.starts < b.ends AND z.held_to > b.starts
+	AND NOT EXISTS (SELECT 1 FROM booking_person zp WHERE zp.booking = z.booking AND zp.arrival = b.arrival) AND z.state IN `
 
 func (a *asking) readBookings(ctx context.Context, rows *taskrows.Rows) (err error) {
 	soon := a.today + max(marketplace.RightToRentWindow(a.today), marketplace.BedAhead)

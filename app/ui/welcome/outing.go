@@ -25,6 +25,7 @@ func (s *screen) outingFacts(g group, people []fyne.CanvasObject) []fyne.CanvasO
 			facts = append(facts, parts.Fact{Label: "Lead’s note", Value: p.Note})
 		}
 	}
+	people = slices.DeleteFunc(people, func(part fyne.CanvasObject) bool { return part == nil }) // a list with no facts
 	details := s.folds.New(g[0].Pairing.String(), "Details of each person", func() fyne.CanvasObject { return xwidget.VBox(look.Space8, people...) })
 	return []fyne.CanvasObject{parts.List(facts...), details}
 }

@@ -335,6 +335,9 @@ func TestAnOutingIsAnsweredAndFinishedOnce(t *testing.T) {
 	expect.Len(t, desk.Done, 2)
 
 	desk = open(m.PairingAccepted, 20)
+	for _, fold := range uitest.All[*xwidget.Details](desk.Page()) {
+		fold.SetOpen(true) // although nobody has any details
+	}
 	uitest.Press(t, desk, "Record what happened")
 	input[*xwidget.CheckGroup](desk, 0).SetValues(id(1).String())
 	submit(desk)

@@ -27,10 +27,6 @@ func (s *screen) bed() *need {
 			s.addBooking(n, b)
 		}
 	}
-	isAhead := d.BedFrom.IsZero() || d.BedFrom >= marketplace.DateOf(s.desk.Now())
-	if n.status.State == marketplace.ProvisionDone && d.BedState == marketplace.StateConfirmed && isAhead {
-		n.status = booked
-	}
 	if n.isBlank() && !n.isMet() && !d.BedArranged {
 		n.say(xwidget.Body, s.roomWanted())
 	}

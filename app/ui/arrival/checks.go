@@ -34,7 +34,8 @@ func (s *screen) addChecks(n *need) {
 			s.addCheck(n, m.Label, s.fixFor(m.Code))
 		}
 	}
-	if n.status != booked || s.doubtsBed() {
+	isBooked := n.want == marketplace.WantBed && n.status.State == marketplace.ProvisionDone && s.detail.BedState == marketplace.StateConfirmed
+	if !isBooked || s.doubtsBed() {
 		n.status = s.travel.Need(n.want, n.status)
 	}
 }

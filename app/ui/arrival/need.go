@@ -156,7 +156,6 @@ func (s *screen) pack() *need {
 }
 
 var (
-	booked      = marketplace.Provided{State: marketplace.ProvisionDone, Label: "Booked"}
 	notRecorded = marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
 	unavailable = marketplace.Provided{State: marketplace.ProvisionMissing, Label: standing.Word(standing.RequestUnavailable)}
 )

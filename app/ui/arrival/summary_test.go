@@ -19,7 +19,7 @@ func TestThePageStartsWithFlightBedAndPhone(t *testing.T) {
 	d.d.BedState = m.StateConfirmed
 	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
 	first := uitest.All[*xwidget.Card](desk.Page())[0]
-	uitest.Wants(t, first, "Lands on 8 December at 06:05", "BA 74", "London Heathrow, terminal 5", "Loft room", "Booked", "Tom Bright")
+	uitest.Wants(t, first, "Lands on 8 December at 06:05", "BA 74", "London Heathrow, terminal 5", "Loft room", "Confirmed", "Tom Bright")
 	uitest.Wants(t, desk.Page(), "07700 900456")
 	expect.Equal(t, desk.Window().Canvas().Focused().(*xwidget.Button).Kind, xwidget.Primary)
 }

@@ -154,7 +154,12 @@ func TestEveryWarningReachesItsReadersAndNobodyElse(t *testing.T) {
 		},
 		{"Ada Guest is unhappy", everywhere, badly(m.SideGuest), func(m.ID) m.Command { return safety.FollowUpGuest{Booking: h.booking} }},
 		{"Hana Host is unhappy", everywhere, badly(m.SideHost), func(m.ID) m.Command { return safety.FollowUpHost{Booking: h.booking} }},
-		{"Ring first", []string{"choice"}, diary.Add{About: h.hana.Person, Text: "Ring first"}, func(id m.ID) m.Command { return diary.Erase{Note: id} }},
+		{
+			"Ring first",
+			[]string{"choice", "tag Find a volunteer"},
+			diary.Add{About: h.hana.Person, Text: "Ring first"},
+			func(id m.ID) m.Command { return diary.Erase{Note: id} },
+		},
 	} {
 		check := func(open bool) {
 			for place, said := range h.everything(h.lea) {

@@ -70,6 +70,19 @@ func TestAPackWaitsForANewRoomUntilTheLastWeek(t *testing.T) {
 	checkHome(t, start, homeCases{{"the task for the room says so", asIs, "Their pack still gives the old room"}})
 }
 
+func TestAGuestWhoIsStillThereIsMovedFirst(t *testing.T) {
+	h := newHome(t)
+	for i, ends := range []m.Date{friday - 20, friday + 5} {
+		b := &m.Booking{ID: m.ID{byte(i + 1)}, State: m.StateArrived, Dates: m.Range{From: ends - 28, To: ends}, ArrivedOn: ends - 28}
+		h.Safety.Displaced = append(h.Safety.Displaced,
+			safety.Displaced{Org: "RXX", Guests: []m.ID{h.ada}, Room: &m.Room{}, Booking: b, Nights: m.Range{From: friday, To: friday + 1}})
+	}
+	h.Rehousing = map[m.ID]taskrows.Rehousing{{1}: {Guests: []m.ID{h.ada}}, {2}: {Guests: []m.ID{h.ada}}}
+	tasks := h.agenda().Tasks
+	expect.Equal(t, tasks[0].About, m.ID{2})
+	expect.Contains(t, tasks[1].Detail, "may have left")
+}
+
 func TestWhenANextHomeIsQuiet(t *testing.T) {
 	ends := func(inDays m.Date, next m.NextHome) func(*home) {
 		return func(h *home) {

@@ -77,9 +77,15 @@ func (r *reader) findDisplacedGuests() {
 			continue
 		}
 		t := task{kind: taskMoveGuest, about: x.Booking.ID, arrival: x.Guests[0], due: startOf(x.Nights.From)}
+		t.mayHaveLeft = r.mayHaveLeft(x.Booking)
 		t.rehousing = !r.hasAnotherBed(&x)
 		r.add(t, func() text { return r.moveGuestText(&x) })
 	}
+}
+
+// mayHaveLeft is usual when a lead records no departures.
+func (r *reader) mayHaveLeft(b *marketplace.Booking) bool {
+	return !b.ArrivedOn.IsZero() && b.Dates.Valid() && b.Dates.To < r.today
 }
 
 // hasAnotherBed reports whether all that is left is to end the booking.
@@ -114,6 +120,10 @@ func (r *reader) moveGuestText(x *safety.Displaced) text {
 		t.title = guest + " " + needs + " to move to another room"
 		t.detail = fmt.Sprintf("Speak to %s in private today.", speakTo)
 		t.why = fmt.Sprintf("They are staying in %s, which is no longer available.", room)
+		if r.mayHaveLeft(b) {
+			t.detail += " They may have left already, because their booking ended on " + b.Dates.To.Long() + "."
+			t.why = fmt.Sprintf("Nobody has recorded that they left %s, which is no longer available.", room)
+		}
 		end = marketplace.Way{Label: "Record move", Do: marketplace.MoveBooking{Booking: b.ID, To: plan.Confirmed}, Open: true}
 	case mayBeThere:
 		t.title = guest + " " + needs + " to move to another room"

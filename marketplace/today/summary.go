@@ -97,7 +97,7 @@ func (r *reader) rankTasks(tasks []task) {
 			u = noBedSoon
 		case t.urgent, timed && landing[t.arrival]:
 			u = tonight
-		case slices.Contains(complaintKinds, t.kind):
+		case slices.Contains(complaintKinds, t.kind), t.mayHaveLeft:
 			u = complaint
 		case t.kind == taskMoveGuest && t.due.Date() >= r.today+escalationDays:
 			u = laterMove

@@ -254,14 +254,15 @@ type task struct {
 	found   int // its place before ranking, which settles ties
 	words   func() text
 
-	quiet     marketplace.Quiet
-	booking   *taskrows.Booking
-	step      *marketplace.PlannedStep // the one that it names
-	call      *catchup.Call            // that it offers
-	asks      marketplace.TaskKind     // of a phone call: the request that it gets an answer to
-	covering  bool                     // it answers a quiet task
-	rehousing bool                     // its guest's room is not available, and they have no other yet
-	further   bool                     // its person has a more important step in another task
+	quiet       marketplace.Quiet
+	booking     *taskrows.Booking
+	step        *marketplace.PlannedStep // the one that it names
+	call        *catchup.Call            // that it offers
+	asks        marketplace.TaskKind     // of a phone call: the request that it gets an answer to
+	covering    bool                     // it answers a quiet task
+	rehousing   bool                     // its guest's room is not available, and they have no other yet
+	mayHaveLeft bool                     // that room, because their booking is over
+	further     bool                     // its person has a more important step in another task
 }
 
 // text is what a task says and offers.

@@ -37,7 +37,7 @@ func TestALeadBooksFromAResult(t *testing.T) {
 	expect.Len(t, d.Dialogs, 1)
 	expect.Len(t, d.Routes, 0)
 
-	d.Person.Roles = m.RoleHost
+	d.Person.Roles, data.rooms[2].Findings = m.RoleHost, 0 // only leads are told that a booking could be traced
 	d.Put(find.New(d, data, ui.To(ui.PageFind)))
 	uitest.Lacks(t, d.Page(), "Book", "Request")
 }

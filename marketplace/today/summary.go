@@ -202,6 +202,7 @@ func (t *task) followsBeds() bool {
 func isRoutine(kind marketplace.TaskKind) bool {
 	paperwork := []marketplace.TaskKind{
 		taskSeeOfferedRoom, taskApprove, taskRenewApproval, taskRentNotSent, taskRentNotPaid, TaskNewerRents, taskReviewRents,
+		taskWaitingForHelp, // the table of trusts counts these people
 	}
 	return slices.Contains(routineKinds, kind) || kind == taskReadMessage || slices.Contains(paperwork, kind)
 }

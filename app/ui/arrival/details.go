@@ -51,8 +51,7 @@ func (s *screen) folded() fyne.CanvasObject {
 	if len(s.detail.Bookings)+len(s.detail.Pairings) > 0 {
 		add("All beds and volunteers", s.everythingAsked)
 	}
-	add("Dates and details", s.details)
-	add("History", s.history)
+	add("Details and history", func() fyne.CanvasObject { return xwidget.Ruled(s.details(), s.history()) })
 	return parts.Card(folds...)
 }
 

@@ -83,6 +83,13 @@ func TestNewsIsToldOnceAndAfterTheFocus(t *testing.T) {
 	expect.Equal(t, w.show(toast, field, list), "value field, caret field, news list")
 }
 
+func TestTextThatTabSelectsIsReadWithItsField(t *testing.T) {
+	field := Node{Key: "field", Value: "28"}
+	w := newWindow(t, field)
+	field.States, field.Caret = Focused, 2
+	expect.Equal(t, w.show(field), "focus field")
+}
+
 func TestAWindowInTheBackgroundIsSilent(t *testing.T) {
 	n, toast := Node{Key: "a", States: Focused}, Node{Key: "toast", News: "Saved"}
 	w := newWindow(t)

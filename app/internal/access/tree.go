@@ -105,6 +105,8 @@ func changes(old, now *Tree) []Event {
 		switch {
 		case was != nil && was == old.Focus && n != now.Focus: // before the focus moves, these would be spoken
 			left = n.changesSince(was)
+		case was != nil && was != old.Focus && n == now.Focus: // Orca would read what Tab selected instead of the label
+			events = append(events, slices.DeleteFunc(n.changesSince(was), func(e Event) bool { return e.Kind == CaretMoved })...)
 		case was != nil:
 			events = append(events, n.changesSince(was)...)
 		case old.Node(n.Parent.ID) != nil:

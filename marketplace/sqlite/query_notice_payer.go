@@ -11,7 +11,8 @@ import (
 )
 
 // newPayers returns the stays whose payer has changed recently, and after the host agreed, with the time of the change.
-// A finished stay counts if it was given its own terms after the day on which it was entered.
+// A finished stay counts if it was given its own terms after the day on which it was entered, or if a backdated default
+// means that its host could be paid twice.
 func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
 	usual, own, oldest := marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind(), a.now-notice.NewsDays*day
 	agreed := map[marketplace.ID]marketplace.Instant{}
@@ -31,17 +32,65 @@ func (a *asking) newPayers(ctx context.Context) (map[marketplace.ID]marketplace.
 		agreed[booking] = at
 		return err
 	})
-	if err != nil || len(agreed) == 0 {
+	if err != nil {
 		return nil, err
 	}
-	stays, err := a.termsOfStays(ctx, agreed)
+	candidates, err := a.pastStaysUnderNewDefaults(ctx, oldest)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(candidates, agreed)
+	if len(candidates) == 0 {
+		return nil, nil
+	}
+	stays, err := a.termsOfStays(ctx, candidates)
 	changed := map[marketplace.ID]marketplace.Instant{}
 	for _, s := range stays {
-		if at := s.PayerChanged(); at > max(agreed[s.Booking], oldest) {
-			changed[s.Booking] = at
+		at := s.PayerChanged()
+		if at <= max(candidates[s.Booking], oldest) {
+			continue
 		}
+		if _, counts := agreed[s.Booking]; !counts {
+			priced, err := a.whoPays(ctx, s.Booking)
+			if err != nil {
+				return nil, err
+			}
+			if priced.PaidAlreadyForHost() == "" {
+				continue
+			}
+		}
+		changed[s.Booking] = at
 	}
 	return changed, err
+}
+
+// pastStaysUnderNewDefaults returns the finished stays that a recent default may reach, with when each was accepted.
+func (a *asking) pastStaysUnderNewDefaults(ctx context.Context, oldest marketplace.Instant) (map[marketplace.ID]marketplace.Instant, error) {
+	defaults, err := entriesWhere(ctx, a.querier, "id IN (SELECT entry FROM statement WHERE kind = ?) AND (clock >> 16) / 1000 > ?",
+		marketplace.PaymentDefaultSet{}.Kind(), oldest)
+	if err != nil {
+		return nil, err
+	}
+	accepted := map[marketplace.ID]marketplace.Instant{}
+	for _, e := range defaults {
+		usual, ok := e.entry.Fact.(*marketplace.PaymentDefaultSet)
+		if !ok {
+			continue
+		}
+		err := a.each(ctx, `SELECT id, accepted_at FROM booking WHERE state IN ({booking: completed, ended_early, moved})
+			AND max(starts, arrived_on) >= ? AND left_on > arrived_on AND asked_at < ?`,
+			[]any{usual.From, startOf(e.entry.Clock.Instant().Date())}, func(scan scanner) error {
+				var booking marketplace.ID
+				var at marketplace.Instant
+				err := scan(&booking, &at)
+				accepted[booking] = at
+				return err
+			})
+		if err != nil {
+			return nil, err
+		}
+	}
+	return accepted, nil
 }
 
 // termsOfStays is whoPays for many bookings, without their prices. A new default makes every open stay a candidate.

@@ -49,7 +49,7 @@ func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedSt
 		group, before := r.groupOf(j, s, call), len(steps)
 		checksIn := false
 		steps = slices.DeleteFunc(steps, func(other *marketplace.PlannedStep) bool {
-			shares := r.groupOf(j, other, call) == group
+			shares := other == s || r.groupOf(j, other, call) == group
 			checksIn = checksIn || shares && other.IsCheckIn()
 			return shares
 		})

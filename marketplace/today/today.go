@@ -124,6 +124,7 @@ var finders = []func(*reader){
 func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	r := newReader(src, rows)
 	r.every, r.brief = q.Every, q.Brief
+	r.tasks = make([]task, 0, len(rows.Gaps)+len(rows.Bookings)+2*len(rows.Journeys)) // growing a long list is slow
 	for _, find := range finders {
 		find(r)
 	}
@@ -134,12 +135,8 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	if q.Trust != "" {
 		r.tasks = r.left[q.Trust]
 	}
-	slices.SortFunc(r.tasks, compareTasks)
+	listed := r.sortTasks(q.Current && q.Quiet == "")
 	a := Agenda{Sites: r.sites, Counted: map[marketplace.TaskKind][]marketplace.ID{}, Orgs: r.affairs.Orgs, AskedAgain: r.askedAgain}
-	listed := r.tasks
-	if i := slices.IndexFunc(listed, func(t task) bool { return t.quiet != "" }); i >= 0 {
-		r.tasks, r.quiet = listed[:i], listed[i:]
-	}
 	for _, t := range listed {
 		if t.quiet == "" {
 			a.Separate += max(t.count, 1)
@@ -185,6 +182,24 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	listed = listed[min(max(q.Offset, 0), len(listed)):]
 	a.Tasks = r.wordTasks(listed[:min(max(q.Limit, 0), len(listed))])
 	return a
+}
+
+// sortTasks sets the quiet tasks apart, and returns the tasks to list, in order.
+func (r *reader) sortTasks(onlyCurrent bool) []task {
+	all, current := r.tasks, 0
+	for i := range all {
+		if all[i].quiet == "" {
+			all[current], all[i] = all[i], all[current]
+			current++
+		}
+	}
+	r.tasks, r.quiet = all[:current], all[current:]
+	slices.SortFunc(r.tasks, compareTasks)
+	if onlyCurrent {
+		return r.tasks
+	}
+	slices.SortFunc(r.quiet, compareTasks)
+	return all
 }
 
 // reader is the person whose tasks are being worked out, with the tasks found so far.

@@ -193,8 +193,16 @@ func (l *layout) contenders(all []party) (kept []party) {
 
 // hasFewRooms reports whether some rooms would take the party, but fewer than it has rivals.
 func (l *layout) hasFewRooms(p *party, rivals int) bool {
-	rooms := 0
+	free, rooms := 0, 0
+	for _, until := range l.freeUntil[p.nights.From] {
+		if until >= p.nights.To {
+			free++
+		}
+	}
 	for range l.suitable(p, noObstacle) {
+		if free < rivals { // there is no need to try the others
+			return true
+		}
 		if rooms++; rooms >= rivals {
 			return false
 		}

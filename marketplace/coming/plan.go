@@ -43,7 +43,13 @@ type Plan struct {
 	Pays                  []string
 	Stay                  *payment.Stay // only for an emailed reminder
 
-	Untold bool `json:"-"` // the reader is the host, and no lead has told them that the stay ended early
+	Untold *AsBooked `json:"-"` // if the reader is the host, and no lead has told them that a guest left early
+}
+
+// AsBooked is a stay as it was before its latest early departure.
+type AsBooked struct {
+	Names  []string
+	Payers []payment.Row
 }
 
 // State is how firm a plan is.

@@ -118,14 +118,22 @@ func (p Pickup) words() string {
 	return cmp.Or(p.Driver, "not arranged yet")
 }
 
+// CorrectedNames returns a line for each name that has changed since the host was asked.
+func (p *Plan) CorrectedNames() []Line { return p.perGuest(Guest.correctedName) }
+
+func (g Guest) correctedName() []Line {
+	if !g.NameCorrected {
+		return nil
+	}
+	return []Line{{"Guest’s name", "corrected to " + g.Name + ". Check any agreement that you have already printed."}}
+}
+
 // Contacts returns who to phone.
 func (p *Plan) Contacts() []Line {
 	all := p.perGuest(func(g Guest) (lines []Line) {
 		switch p.State {
 		case Confirmed, Started:
-			if g.NameCorrected {
-				lines = append(lines, Line{"Guest’s name", "corrected to " + g.Name + ". Check any agreement that you have already printed."})
-			}
+			lines = g.correctedName()
 			for _, l := range reach.Lines(g.Phone.words(), g.Email, g.ContactBy) {
 				lines = append(lines, Line(l))
 			}

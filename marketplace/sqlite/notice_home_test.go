@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"settle.example/settle/internal/feature/thanks"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -34,6 +35,18 @@ func (p *mailing) hostHearsNothing() {
 func (p *mailing) tellHost(by *sqlite.Store) {
 	p.t.Helper()
 	p.do(by, p.reads(by, checkSafe)[0].Do)
+}
+
+func (p *mailing) keepsCardAfter(departure m.Command) {
+	ctx := p.t.Context()
+	p.do(p.lead, p.trustPays())
+	row := sure(p.host.BookingDetail(ctx, p.booking)).BookingRow
+	payers := sure(p.host.WhoPays(ctx, p.booking)).Rows(payment.ToHost).Payers()
+	p.do(p.lead, departure)
+	card := sure(p.host.Plan(ctx, p.booking)).Untold
+	p.equal(fmt.Sprint(plural.And(card.Names), card.Payers), fmt.Sprint(row.AllGuests(), payers))
+	p.tellHost(p.lead)
+	p.equal(sure(p.host.Plan(ctx, p.booking)).Untold == nil, true)
 }
 
 func (p *mailing) moveToOtherRoom(from m.Date) {
@@ -75,6 +88,24 @@ var hostsNews = map[string]func(*mailing){
 		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.To})
 		p.day(50)
 		p.do(p.lead, p.trustPays())
+		p.reads(p.host, "The guest may already have paid you")
+		expect.Contains(p.t, p.emails(), "We have changed who pays")
+	},
+	"so is a backdated default, but not one for later guests": func(p *mailing) {
+		usually := func(payer m.Payer, from m.Date) {
+			p.do(p.lead, payment.SetDefault{Org: "RXX", Terms: m.PaymentTerms{Payer: payer}, From: from})
+		}
+		usually(m.PayerGuest, p.dates.From)
+		p.moveInWithPack()
+		p.day(28)
+		p.do(p.host, m.MarkLeft{Booking: p.booking, On: p.dates.To})
+		p.day(50)
+		usually(m.PayerTrust, p.dates.To)
+		p.hostHearsNothing()
+		usually(m.PayerTrust, p.dates.From)
+		usually(m.PayerGuest, p.dates.From) // it was a slip
+		p.hostHearsNothing()
+		usually(m.PayerTrust, p.dates.From)
 		p.reads(p.host, "The guest may already have paid you")
 		expect.Contains(p.t, p.emails(), "We have changed who pays")
 	},
@@ -129,10 +160,12 @@ var hostsNews = map[string]func(*mailing){
 		p.reads(p.lead, checkSafe)
 	},
 	"the stay's card waits for the same call": func(p *mailing) {
-		p.leaveEarly()
-		p.equal(sure(p.host.Plan(p.t.Context(), p.booking)).Untold, true)
-		p.tellHost(p.lead)
-		p.equal(sure(p.host.Plan(p.t.Context(), p.booking)).Untold, false)
+		p.moveInWithPack()
+		p.keepsCardAfter(m.MarkLeft{Booking: p.booking, On: p.dates.From + 3})
+	},
+	"so does a shared stay's": func(p *mailing) {
+		p.moveTwoIn()
+		p.keepsCardAfter(m.RemoveGuest{Booking: p.booking, Arrival: p.guest, On: p.dates.From + 3})
 	},
 	"rent to repay waits for the same call": func(p *mailing) {
 		p.do(p.lead, p.trustPays())

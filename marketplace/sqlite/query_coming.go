@@ -83,8 +83,8 @@ func (s *Store) Plan(ctx context.Context, id marketplace.ID) (p coming.Plan, err
 			return err
 		}
 		p = all[0]
-		if p.State == coming.Over && p.Person == a.me.Person {
-			if p.Untold, err = a.hasUntoldDeparture(ctx, id); err != nil {
+		if p.Person == a.me.Person {
+			if p.Untold, err = a.beforeUntoldDeparture(ctx, id); err != nil {
 				return err
 			}
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
@@ -191,6 +192,11 @@ func (a *asking) termsAround(ctx context.Context, booking marketplace.ID, hasOth
 
 // whoPays also counts the guest's nights in rooms that the user may not see.
 func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.Stay, error) {
+	return a.whoPaysBefore(ctx, booking, news.Departure{})
+}
+
+// whoPaysBefore takes no account of a departure, if one is given.
+func (a *asking) whoPaysBefore(ctx context.Context, booking marketplace.ID, departure news.Departure) (payment.Stay, error) {
 	rows, err := a.bookingsOfSameGuests(ctx, booking)
 	own := slices.IndexFunc(rows, func(b payment.Booking) bool { return b.Booking == booking })
 	if err != nil || own < 0 {
@@ -208,6 +214,10 @@ func (a *asking) whoPays(ctx context.Context, booking marketplace.ID) (payment.S
 	src.keep(err)
 	if _, b := src.Booking(booking); b != nil {
 		d.Fold = *b
+	}
+	d.Fold.GuestsLeft = departure.Others(d.Fold.GuestsLeft)
+	if departure.EndsStay() {
+		d.State, d.LeftOn = marketplace.StateArrived, 0
 	}
 	return payment.OfGuests(facts, &d, rows), src.err
 }

@@ -7,7 +7,9 @@ import (
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
 )
 
 const (
@@ -65,20 +67,47 @@ func (a *asking) markUntold(ctx context.Context, rent rentpaid.Amounts) error {
 		if amount.Pence >= 0 || amount.Booking.IsZero() {
 			continue
 		}
-		untold, err := a.hasUntoldDeparture(ctx, amount.Booking)
+		untold, err := a.untoldDeparture(ctx, amount.Booking)
 		if err != nil {
 			return err
 		}
-		rent[i].Untold = untold
+		rent[i].Untold = !untold.On.IsZero()
 	}
 	return nil
 }
 
-// hasUntoldDeparture leaves out a departure from before an upgrade, which has already been shown.
-func (a *asking) hasUntoldDeparture(ctx context.Context, booking marketplace.ID) (bool, error) {
+// untoldDeparture is zero if there is none. It leaves out one from before an upgrade, which has already been shown.
+func (a *asking) untoldDeparture(ctx context.Context, booking marketplace.ID) (news.Departure, error) {
 	found, err := a.agreements(ctx, a.affairs(ctx).Orgs, booking)
-	if err != nil {
-		return false, err
+	if err != nil || len(found) == 0 || !found[0].LeftEarly || !found[0].Departure.IsSinceUpgrade() {
+		return news.Departure{}, err
 	}
-	return len(found) > 0 && found[0].LeftEarly && found[0].Departure.IsSinceUpgrade(), nil
+	return found[0].Departure, nil
+}
+
+// beforeUntoldDeparture returns what the host's Home keeps showing. It is nil if there is no such departure.
+func (a *asking) beforeUntoldDeparture(ctx context.Context, booking marketplace.ID) (*coming.AsBooked, error) {
+	departure, err := a.untoldDeparture(ctx, booking)
+	if err != nil || departure.On.IsZero() {
+		return nil, err
+	}
+	_, b, err := a.keptBooking(ctx, booking)
+	if err != nil || b == nil {
+		return nil, err
+	}
+	names, err := a.guestNames(ctx, b)
+	if err != nil {
+		return nil, err
+	}
+	pay, err := a.whoPaysBefore(ctx, booking, departure)
+	if err != nil {
+		return nil, err
+	}
+	was, gone := &coming.AsBooked{Payers: pay.Rows(payment.ToHost).Payers()}, departure.Others(b.GuestsLeft)
+	for i, guest := range b.Facts.People {
+		if i < len(names) && !slices.ContainsFunc(gone, func(g marketplace.GuestLeft) bool { return g.Arrival == guest }) {
+			was.Names = append(was.Names, names[i])
+		}
+	}
+	return was, nil
 }

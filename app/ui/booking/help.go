@@ -29,8 +29,8 @@ func (s *screen) Help() []ui.HelpSection {
 	return rolehelp.For(s.desk, everyone, []ui.HelpSection{
 		{Heading: "When a host answers by phone", Body: "Read out the dates and the rent, then record the host’s answer. " +
 			"To record several answers, select Requests in the menu."},
-		{Heading: "Asking the guest first", Body: "Open “Ask the guest”, select “Save page for guest” and send the " +
-			"page to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
+		{Heading: "Asking the guest first", Body: "Open “Ask the guest”, save the page and send " +
+			"it to the guest’s phone. Then select “Agreed” or “Would like another room”. This is optional."},
 		{Heading: "Double bookings", Body: "A double booking can only happen if 2 computers have not shared changes for a " +
 			"while. Settle tells the host and the lead as soon as it finds a double booking. " +
 			"This page then lists other available rooms, with the nearest first."},

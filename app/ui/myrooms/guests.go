@@ -18,6 +18,7 @@ import (
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/stayed"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/payment"
@@ -108,7 +109,7 @@ func withholdDepartures(ctx context.Context, data Data, ended []marketplace.Book
 			}
 		}
 		switch {
-		case !plan.Untold:
+		case plan.Untold == nil:
 			past = append(past, b)
 		case b.Dates.To >= today:
 			b.State, b.LeftOn = marketplace.StateArrived, 0
@@ -125,7 +126,9 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 			return s, err
 		}
 	}
-	if source, ok := data.(payment.HostSource); ok && !s.plan.Untold { // the amounts would show the day of leaving
+	if was := s.plan.Untold; was != nil {
+		s.payers, s.Sharers, s.People = was.Payers, plural.And(was.Names), len(was.Names)
+	} else if source, ok := data.(payment.HostSource); ok {
 		pay, err := source.WhoPays(ctx, b.Booking)
 		if err != nil {
 			return s, err
@@ -215,6 +218,9 @@ func (b *stay) facts(now time.Time) []parts.Fact {
 	}
 	if b.plan.ID.IsZero() {
 		return dates
+	}
+	if b.State == marketplace.StateArrived { // a guest's number goes when they leave, which would show an untold departure
+		return slices.Concat(dates, ownpage.Facts(b.plan.CorrectedNames()...), ownpage.Facts(b.plan.LeadLine()))
 	}
 	return slices.Concat(dates, ownpage.Facts(b.plan.Travel()...), ownpage.Facts(b.plan.Contacts()...))
 }

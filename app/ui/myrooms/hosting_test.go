@@ -12,6 +12,7 @@ import (
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/payment"
 	"settle.example/settle/marketplace/today"
 )
 
@@ -99,17 +100,19 @@ func TestNewDatesHaveACardButANewRentKeepsItsTask(t *testing.T) {
 }
 
 func TestAnUntoldDepartureKeepsItsCardAndIsNotAPastGuest(t *testing.T) {
-	data := paid{fake: busy(), plan: coming.Plan{Untold: true}}
+	was := coming.AsBooked{Names: []string{"Amara Osei", "Bola Ade"}, Payers: []payment.Row{{Label: "Trust pays", Value: "£280 for 28 nights"}}}
+	data := paid{fake: busy(), plan: coming.Plan{Untold: &was}}
 	data.unclaimed = nil // opening their fold would start a search
 	data.rent = rentpaid.Amounts{{Pence: 400_00, State: rentpaid.NotSent}, {Pence: -70_00, State: rentpaid.NotSent, Untold: true}}
 	b := &data.bookings[0]
 	b.State, b.ArrivedOn, b.LeftOn = m.StateEndedEarly, b.Dates.From, b.Dates.From+3
 	page := onHome(t, data, nil).Content()
 	uitest.Unfold(page)
-	uitest.Wants(t, page, "Amara Osei is staying", "4 January", "You have no past guests.", "Not sent to finance yet\n£400")
+	uitest.Wants(t, page, "Amara Osei and Bola Ade are staying", "4 January", "£280 for 28 nights")
+	uitest.Wants(t, page, "You have no past guests.", "Not sent to finance yet\n£400")
 
-	data.plan.Untold = false
+	data.plan.Untold = nil
 	page = onHome(t, data, nil).Content()
 	uitest.Unfold(page)
-	uitest.Lacks(t, page, "is staying", "You have no past guests.")
+	uitest.Lacks(t, page, " staying", "You have no past guests.")
 }

@@ -1,6 +1,10 @@
 package news
 
-import m "settle.example/settle/marketplace"
+import (
+	"slices"
+
+	m "settle.example/settle/marketplace"
+)
 
 // CheckSafe is what a lead reads before giving any news that shows an early departure.
 const CheckSafe = "The host will learn that a guest left early. Check that it is safe to tell them."
@@ -20,6 +24,11 @@ type Departure struct {
 
 // EndsStay reports whether everyone has left.
 func (d Departure) EndsStay() bool { return !d.On.IsZero() && !d.Sharer }
+
+// Others returns the sharers who were taken off the booking at another time.
+func (d Departure) Others(left []m.GuestLeft) []m.GuestLeft {
+	return slices.DeleteFunc(slices.Clone(left), func(g m.GuestLeft) bool { return d.Sharer && g.On == d.On })
+}
 
 // IsSinceUpgrade reports whether a lead was asked to tell the host.
 func (d Departure) IsSinceUpgrade() bool { return d.At >= d.Upgraded }

@@ -79,6 +79,9 @@ func (s *Shell) keep() {
 		route: s.current, opened: s.opened, screen: s.screen, content: s.page.Objects[0],
 		title: cmp.Or(s.holder.Title(), s.title()), restore: s.holder.Bookmark(s.over.canvas()),
 	}
+	if page.route.copyable() == xwidget.CopyNothing { // the title is shown over other pages
+		page.title = "Confidential page"
+	}
 	if s.unsaved() == "" {
 		lists := slices.DeleteFunc(s.kept.lists, func(old *keptPage) bool { return old.route == page.route })
 		lists = append(lists, page)

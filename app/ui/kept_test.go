@@ -125,3 +125,12 @@ func TestKeptPagesGoWithAnErasedPersonOrALostRole(t *testing.T) {
 		expect.Equal(t, b.page == form, tc.formStays, name)
 	}
 }
+
+func TestAConfidentialDraftIsNotNamed(t *testing.T) {
+	b := keepingBench(t)
+	b.halfFill(ui.ToID(ui.PageIncident, marketplace.ID{1}))
+	b.Go(ui.To(ui.PageFind))
+	expect.Contains(t, b.all(), "unsaved work on “Confidential page”")
+	b.ctrl(fyne.KeyK)
+	expect.Lacks(t, b.all(), "Page "+string(ui.PageIncident))
+}

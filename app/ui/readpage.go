@@ -2,6 +2,9 @@ package ui
 
 import (
 	"net/url"
+	"slices"
+
+	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/launch"
 	"settle.example/settle/app/xwidget"
@@ -15,10 +18,23 @@ func (s *Shell) ReadPage() {
 
 // copyable decides for both a right click and Read this page.
 func (s *Shell) copyable() xwidget.Copyable {
-	if screen, varies := s.screen.(interface{ Confidential() bool }); varies && screen.Confidential() {
+	screen, varies := s.screen.(interface{ Confidential() bool })
+	if varies && screen.Confidential() || s.mayShowCall() {
 		return min(s.current.copyable(), xwidget.CopyContacts)
 	}
 	return s.current.copyable()
+}
+
+// mayShowCall reports whether a dialog is open on a page that makes bookings. Its warnings can mention incidents.
+func (s *Shell) mayShowCall() bool {
+	switch s.current.Page {
+	case PageFind, PageBookings, PageRoom, PageBooking, PageOffer:
+		return slices.ContainsFunc(s.over.canvas().Overlays().List(), func(o fyne.CanvasObject) bool {
+			_, isDialog := o.(*xwidget.Dialog)
+			return isDialog
+		})
+	}
+	return false
 }
 
 // copyable protects concerns, safeguarding records and a guest's private steps and needs.

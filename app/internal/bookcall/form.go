@@ -149,6 +149,10 @@ func (f *stayForm) command() (c marketplace.RequestBooking, ok bool) {
 	return f.value()
 }
 
+func (f *stayForm) isTraceable() bool {
+	return slices.ContainsFunc(f.guests(), func(a *marketplace.ArrivalRow) bool { return a.Traceable })
+}
+
 func (f *stayForm) isShortNotice() bool {
 	c, _ := f.value()
 	return f.s.isShortNotice(c.Dates)

@@ -154,12 +154,22 @@ func (h *hostCall) accept(confirm bool) {
 	})
 }
 
+const leftNoTrace = "Nothing from this call has been saved, because a request could be used to trace the guest."
+
 func (h *hostCall) decline() {
+	if h.form.isTraceable() {
+		h.end(leftNoTrace)
+		return
+	}
 	h.answer(marketplace.PhoneDecline, func(marketplace.ID) { h.declined() })
 }
 
-// missed leaves an ordinary request, unless only the host's yes could allow one.
+// missed leaves an ordinary request, unless it could be traced or only the host's yes could allow one.
 func (h *hostCall) missed() {
+	if h.form.isTraceable() {
+		h.end(leftNoTrace)
+		return
+	}
 	if h.form.isShortNotice() {
 		h.end("No request has been saved, because the host has not agreed to less notice. Phone again or choose another room.")
 		return

@@ -105,7 +105,8 @@ func adding(entered marketplace.Personal) func(*marketplace.Personal) {
 			p.SetPickup(entered)
 			return
 		}
-		p.SetPickup(marketplace.Personal{Taxi: p.Taxi, TaxiPhone: cmp.Or(entered.TaxiPhone, p.TaxiPhone), TaxiFare: cmp.Or(entered.TaxiFare, p.TaxiFare)})
+		p.TaxiPhone = cmp.Or(entered.TaxiPhone, p.TaxiPhone)
+		p.TaxiFare = cmp.Or(entered.TaxiFare, p.TaxiFare)
 	}
 }
 

@@ -18,3 +18,10 @@ func TestOnlyANewFirmOrNameReplacesATaxi(t *testing.T) {
 		expect.Equal(t, p, want)
 	}
 }
+
+func TestEnteringNothingKeepsWhoMeetsThem(t *testing.T) {
+	want := m.Personal{MetBy: "Ada Price", MetByPhone: "07700 900123"}
+	p := want
+	adding(m.Personal{})(&p)
+	expect.Equal(t, p, want)
+}

@@ -124,7 +124,9 @@ func (s *screen) addArranged(n *need) {
 		remove := marketplace.Way{Label: "Remove", Do: marketplace.Unarrange{Arrival: d.Arrival, Gap: a.Gap, Said: a.Said}}
 		var buttons []fyne.CanvasObject
 		if isPickup && a.Days.From == d.At.Date() {
-			words.Add(xwidget.NewText(xwidget.Body, whoMeets(&d.Personal)))
+			if who := s.whoMeets(); who != "" {
+				words.Add(xwidget.NewText(xwidget.Body, who))
+			}
 			remove.Do = marketplace.Batch{Commands: []marketplace.Command{remove.Do, marketplace.RemoveTaxi(d.Arrival)}}
 			if d.Mine {
 				buttons = append(buttons, ui.CompactButton(xwidget.Quiet, "Edit pickup", s.askPickup))
@@ -137,7 +139,8 @@ func (s *screen) addArranged(n *need) {
 	}
 }
 
-func whoMeets(p *marketplace.Personal) string {
+func (s *screen) whoMeets() string {
+	p := &s.detail.Personal
 	switch {
 	case p.TaxiWords() != "":
 		return "Taxi: " + p.TaxiWords()
@@ -145,6 +148,8 @@ func whoMeets(p *marketplace.Personal) string {
 		return "Making their own way"
 	case p.MeeterWords() != "":
 		return "Met by " + p.MeeterWords()
+	case s.detail.At.Date() < marketplace.DateOf(s.desk.Now()):
+		return ""
 	}
 	return "Their pack does not say who will meet them"
 }

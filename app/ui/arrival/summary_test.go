@@ -75,3 +75,15 @@ func TestAFlightCanBeAddedAfterThePickupIsArranged(t *testing.T) {
 		expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "Add flight"), airport == "", airport)
 	}
 }
+
+func TestWhoMeetsThemIsNotMissedAfterTheLandingDay(t *testing.T) {
+	for daysAfter, shown := range []bool{true, false} {
+		desk, d := uitest.New(t), someone()
+		lands := d.d.At.Date()
+		desk.Time = d.d.At.Time().AddDate(0, 0, daysAfter)
+		d.d.Pairings, d.d.PickupArranged = nil, true
+		d.d.Arranged = []m.Arrangement{{Gap: m.GapPickup, Days: m.Range{From: lands, To: lands + 1}}}
+		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+		expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "does not say who will meet"), shown, daysAfter)
+	}
+}

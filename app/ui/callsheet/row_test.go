@@ -7,6 +7,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/bookcall"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/uitest"
@@ -212,4 +213,11 @@ func TestAnOutingIsOneQuestion(t *testing.T) {
 	o.show(page)
 	o.press("Show each guest")
 	o.wants("for Guest 3", "Yes to all")
+}
+
+func TestHelpNamesTheEmailButton(t *testing.T) {
+	o := newOffice(t)
+	o.show(page)
+	help := o.screen.(interface{ Help() []ui.HelpSection }).Help()
+	expect.Contains(t, fmt.Sprint(help), "W: "+strings.ToLower(bookcall.EmailInstead))
 }

@@ -302,7 +302,7 @@ func (s *screen) Help() []ui.HelpSection {
 			"If the person needs time to decide, select “Mark as contacted”."},
 		{Heading: "Keys for the list", Body: "Up and down arrows: select a person\nB: book it\n" +
 			"A: yes to all their requests, without confirming a room\nD: no to all their requests\n" +
-			"N: no answer\nM: mark as contacted\nW: write email\nC: confirm a booking\nE: enter a missing address\nV: view details\n" +
+			"N: no answer\nM: mark as contacted\nW: email instead\nC: confirm a booking\nE: enter a missing address\nV: view details\n" +
 			"U: undo\nS: save answers now\nTab: go to the person’s buttons"},
 		{Heading: "Undoing an answer", Body: "Unless you book, Settle waits 10 seconds before it saves an answer, so that you can undo it. " +
 			"It saves sooner if you leave this page or close Settle. You cannot undo a saved answer, because Settle may " +

@@ -29,7 +29,7 @@ func (n Notice) Wordings() string {
 	return stepNumber.ReplaceAllString(text, "$1 ") + "\n"
 }
 
-// earlierWordings has the sentences that versions up to 0.7.0 send, and this one may not. Never reword them.
+// earlierWordings has the sentences that versions up to 0.8.0 send, and this one may not. Never reword them.
 func (n *Notice) earlierWordings() block {
 	b := block{
 		"Hello " + typed(n.Name) + ",", "Can a new colleague stay in your room?", "Can you help a colleague?",
@@ -39,6 +39,8 @@ func (n *Notice) earlierWordings() block {
 		"We will only give the guest your address once you have accepted and we have confirmed the booking.",
 		willAsk, "The arrangements have not changed.", "Thank you. Your booking is confirmed.",
 		"To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.",
+		"1. By law, you must check each adult’s right to rent. See below.",
+		"We do not email your guest’s phone number. If you would like it, ask the recruitment lead to phone you.",
 	}
 	unchanged := *n.Agreement
 	unchanged.Changes = nil

@@ -28,7 +28,7 @@ func (n *Notice) steps() (heading string, steps []string) {
 
 func (a *Agreement) stepsForHost() (heading string, steps []string) {
 	if !a.checkFrom.IsZero() {
-		steps = append(steps, "By law, you must check each adult’s right to rent. See below.")
+		steps = append(steps, "Check their right to rent. See below.")
 	}
 	if a.lacksSafetyDates {
 		steps = append(steps, "Give us your safety check dates. See below.")

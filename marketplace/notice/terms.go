@@ -149,7 +149,7 @@ func (n *Notice) whatAcceptingShares() []string {
 	return nil
 }
 
-const askForNumber = "We do not email your guest’s phone number. If you would like it, ask the recruitment lead to phone you."
+const askForNumber = "If you would like your guest’s number, ask us to phone you."
 
 func (n *Notice) howToGetNumber() []string {
 	if n.Room.IsZero() || n.Introduction.Version == "" || n.introductions() > 0 || n.NeedsAnswer() {

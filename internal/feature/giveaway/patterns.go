@@ -114,8 +114,11 @@ func hidePatterns(text string, isHome bool) (rest string, found []string) {
 	return rest, append(found, more...)
 }
 
-// numbersRoom tells "Room 1, Mill Lane" from "Double room 14 Mill Lane".
+// numbersRoom tells "Room 1, Mill Lane" from "Double room 14 Mill Lane". Few homes have more than 6 rooms.
 func numbersRoom(before, street string) bool {
+	if street[0] > '6' || isDigit(street[1]) {
+		return false
+	}
 	match := afterRoom.FindStringSubmatch(before)
 	return match != nil && (match[1] == "" || strings.Contains(street, ","))
 }

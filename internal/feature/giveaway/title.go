@@ -8,8 +8,11 @@ import (
 )
 
 var (
-	flatBefore = regexp.MustCompile(`(?i)\b(` + flats + `) ((\w?\d+\w?|\w)\b.*)?$`)
-	nearby     = regexp.MustCompile(`(?i)\b(near|opposite|behind|by|to|from|off) $`)
+	flatBefore    = regexp.MustCompile(`(?i)\b(` + flats + `) ((\w?\d+\w?|\w)\b.*)?$`)
+	nearby        = regexp.MustCompile(`(?i)\b(near|opposite|behind|by|to|from|off) $`)
+	flatAfterDash = regexp.MustCompile(`(?i) [-–—] ((` + flats + `) (\w?\d+\w?|\w)\b)`)
+	remark        = regexp.MustCompile(` [-–—] .*`)
+	addressNumber = regexp.MustCompile(`(?i)\b((` + flats + `) \w+|[a-z]{1,2}\d[a-z\d]?( ?\d[a-z]{2})?)\b`)
 )
 
 // AddressIn returns a title from where its street address starts, or "" if it has none.
@@ -24,9 +27,22 @@ func AddressIn(title string) string {
 		if end := strings.IndexAny(after, "()"); end >= 0 && strings.Contains(before, "(") {
 			after = after[:end]
 		}
-		return flatBefore.FindString(before) + detail + after
+		return flatBefore.FindString(before) + detail + restOfAddress(after)
 	}
 	return ""
+}
+
+// restOfAddress stops at a remark, or at any number that is not a flat's or in a postcode, because that may open the door.
+func restOfAddress(text string) string {
+	text = flatAfterDash.ReplaceAllString(text, ", $1")
+	text = remark.ReplaceAllString(text, "")
+	parts := strings.Split(text, ",")
+	for i, part := range parts {
+		if strings.ContainsAny(addressNumber.ReplaceAllString(part, ""), "0123456789") {
+			return strings.Join(parts[:i], ",")
+		}
+	}
+	return text
 }
 
 // IsLeftOf reports whether removing details from a title could have left the stored one.

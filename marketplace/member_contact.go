@@ -184,7 +184,7 @@ func BareEmail(text string) string {
 	return address
 }
 
-// CheckEmail trims an email address and checks that it is exactly one, without a display name. Empty is allowed.
+// CheckEmail takes spaces and any display name off an email address, and checks that it is exactly one. Empty is allowed.
 func CheckEmail(text string) (string, error) {
 	text = BareEmail(text)
 	if text != "" && (len(text) > MaxName || !emailAddress.MatchString(text)) {

@@ -189,6 +189,7 @@ type RoomDetail struct {
 	DoorNotes   string
 	Email       string // the host's, for those who may change the room
 	Reference   string // of the import, likewise
+	RefIsTitle  bool   // Reference is the PrivateTitle of an [ImportRoom], so it gives away the home
 	Address     string
 	Safety      map[Field]string
 	Busy        []Busy

@@ -255,7 +255,8 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	}
 	sealed, err := room.Opened(v.Opened)
 	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room in "+room.Facts.Outcode), sealed[marketplace.FieldReference]
-	if _, err := marketplace.ParseID(a.Reference); err == nil { // from an export, and no help to a reader
+	// An ID from an export is no help to a reader, and a private title would put the address on a call sheet.
+	if _, err := marketplace.ParseID(a.Reference); err == nil || a.Reference == sealed[marketplace.FieldPrivateTitle] {
 		a.Reference = ""
 	}
 	if err == nil && (a.Phone == "" && sealed[marketplace.FieldPhone] != "" || a.Email == "" && sealed[marketplace.FieldEmail] != "") {

@@ -24,6 +24,7 @@ type audit struct {
 	elsewhere          map[marketplace.ID][]marketplace.Range
 	importedOn         map[marketplace.ID]marketplace.Date
 	paidOnOtherList    map[marketplace.ID]marketplace.Pence
+	paidOutside        []*exported
 	recorded           rentpaid.Balances // of the list that finance has
 	otherMonths        map[rentpaid.Payee]rentpaid.Account
 }
@@ -55,6 +56,7 @@ func (m *Month) readAudit(v marketplace.View) (err error) {
 	for id, who := range m.names {
 		a.selfArranged[id] = !who.host.key.ID.IsZero() && arrangedBy(sys, who.host.key.ID, who.booking, m.books.Facts.Entries)
 	}
+	a.paidOutside = m.books.paidOutside()
 	return m.readImports(v)
 }
 
@@ -179,6 +181,22 @@ func (m *Month) beforeImport(r marketplace.RentRow) bool {
 	return r.Nights > 0 && r.From < m.audit.importedOn[r.Booking]
 }
 
+// missedPaymentOutside reports whether a row's month was paid outside Settle while its stay was not on the list.
+func (m *Month) missedPaymentOutside(r marketplace.RentRow) bool {
+	sameStay := func(listed marketplace.RentRow) bool { return listed.Booking == r.Booking }
+	return r.Nights > 0 && slices.ContainsFunc(m.audit.paidOutside, func(list *exported) bool {
+		return list.Month == monthOf(r.From).From && !slices.ContainsFunc(list.Rows, sameStay)
+	})
+}
+
+// paidOutside returns the lists that are marked as paid outside Settle, even if a month has been exported since.
+func (b *Books) paidOutside() (all []*exported) {
+	for _, list := range b.unreplaced() {
+		all = append(all, list.versions...)
+	}
+	return slices.DeleteFunc(all, func(list *exported) bool { return !list.outside || !list.paid })
+}
+
 // checksOf names no guests, because the list by host has none.
 func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	host, booking := m.names[r.Booking].host, "booking "+r.Booking.String()[:10]
@@ -198,6 +216,10 @@ func (m *Month) checksOf(r sentRow) (all []rentpaid.Check) {
 	if imported := m.audit.importedOn[r.Booking]; m.beforeImport(r.RentRow) && r.paid == nil {
 		add("May already be paid", host.Name+" may already have been paid for nights before "+imported.Long()+", when "+booking+
 			" was imported. Check your earlier records.")
+	}
+	if m.missedPaymentOutside(r.RentRow) && r.paid == nil {
+		add("May already be paid", host.Name+" may already have been paid for "+r.From.Time().Format("January 2006")+
+			". That month was marked as paid outside Settle before "+booking+" was counted. Check your earlier records.")
 	}
 	wasGuests := func(n switchedNight) bool {
 		return n.was != byTrust && n.now != byGuest && nights.From <= n.date && n.date < nights.To

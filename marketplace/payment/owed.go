@@ -91,7 +91,10 @@ type names struct {
 }
 
 func namesOf(stay Stay, b *marketplace.BookingDetail, room *marketplace.RoomDetail) names {
-	name := roomName(cmp.Or(room.Title, b.RoomTitle), room.Reference)
+	name := cmp.Or(room.Title, b.RoomTitle)
+	if !room.RefIsTitle {
+		name = roomName(name, room.Reference)
+	}
 	all := sharersOf(stay, b)
 	return names{hostOf(room, name), cmp.Or(all.during(allNights), b.Guest), name, all, &b.Fold, &room.Room, stay.switched()}
 }

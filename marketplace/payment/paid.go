@@ -211,8 +211,12 @@ func (m *Month) PaidOutside(first, last marketplace.Date) marketplace.Command {
 // Decide implements [marketplace.Command].
 func (c paidOutside) Decide(v marketplace.View) (drafts []marketplace.Draft, _ error) {
 	if len(c.months) == 0 {
+		advice := ""
+		if len(c.books.overdue) > 0 {
+			advice = " No rent is owed for guests who are not recorded as arriving. Record those arrivals first."
+		}
 		return nil, marketplace.Errorf(marketplace.Refused, "Choose a month that has ended, has rent owed and has not been exported. "+
-			"If it has been exported, mark it as paid instead.")
+			"If it has been exported, mark it as paid instead.%s", advice)
 	}
 	for _, month := range c.months {
 		list := c.books.List(month.First)

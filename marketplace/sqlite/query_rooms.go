@@ -343,6 +343,7 @@ func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) erro
 	}
 	d.Phone, d.DoorNotes = history.Current(fields[marketplace.FieldPhone]), fields[marketplace.FieldDoorNotes]
 	d.Email, d.Reference = history.Current(fields[marketplace.FieldEmail]), fields[marketplace.FieldReference]
+	d.RefIsTitle = d.Reference != "" && d.Reference == fields[marketplace.FieldPrivateTitle]
 	for _, f := range safetyFields {
 		if fields[f] != "" {
 			if d.Safety == nil {

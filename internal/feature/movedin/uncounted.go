@@ -62,7 +62,7 @@ func DoubtAbout(v marketplace.View, c Candidate) (*Doubt, error) {
 		nights.To = min(nights.To, b.EndedAt.Date())
 		d.Why, d.Yes = "The booking ended on "+b.EndedAt.Date().Long()+".", Stayed{Booking: b.ID, Nights: nights}
 	case dropped.Nights() > 0:
-		nights = dropped
+		nights = marketplace.Range{From: dropped.From, To: min(b.Dates.From, today)} // an earlier arrival counts them all
 		d.Why = "The first night was changed to " + b.Dates.From.Long() + " after it had passed."
 	case b.ArrivalOverdue(today) && isReplaced:
 		d.Why = "They have another room from " + c.NextRoom.Long() + "."

@@ -122,7 +122,8 @@ func (a *asking) requestedNights(ctx context.Context) (map[marketplace.ID][]mark
 	}
 	err = a.each(ctx, `SELECT p.arrival, b.id, b.room, b.starts, b.ends FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
 			CROSS JOIN room r ON r.room = b.room AND r.state NOT IN ({room: suspended, retired}) AND NOT r.host_left
-		WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?) AND p.left_on IS NULL AND NOT `+isBlocked,
+		WHERE b.state = {booking: requested} AND (b.deadline = 0 OR b.deadline >= ?) AND p.left_on IS NULL AND NOT `+isBlocked+`
+			AND NOT `+givenAway,
 		[]any{a.now}, func(scan scanner) error {
 			var arrival, booking marketplace.ID
 			var room int64

@@ -78,6 +78,17 @@ func TestSomeoneWhoIsPartlyBookedHasNoBed(t *testing.T) {
 	}
 }
 
+func TestSomeoneWhoseRequestedRoomIsGivenAwayHasNoBed(t *testing.T) {
+	p := newPlan(t)
+	first, room := arrival(t, p.lead, p.c, "RXX"), live(t, p.host, p.c, 1)
+	p.guest = arrival(t, p.lead, p.c, "RXX")
+	p.c.set(p.dates.From - 10)
+	p.meet()
+	p.do(p.lead, m.RequestBooking{Room: room, Arrivals: []m.ID{first}, Dates: p.dates})
+	p.book(p.host, room)
+	expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, 1)
+}
+
 func TestHomeCountsGuestsAtEveryTrust(t *testing.T) {
 	p := newPlan(t)
 	counts := func(want ...int) {

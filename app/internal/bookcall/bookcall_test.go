@@ -36,6 +36,18 @@ func TestOneCallBooksTheRoomAndTellsTheHost(t *testing.T) {
 	expect.Equal(t, o.dialog().Closed, true)
 }
 
+func TestACallWarnsOfAnotherGuestsRequest(t *testing.T) {
+	o := newOffice(t)
+	rival := o.request()
+	rival.Arrivals = o.Do(o.helen, m.RecordArrival{
+		Facts:    m.ArrivalFacts{Org: "RA2", Group: "nurse", At: m.LandingOn(o.stay.Dates.From), Nights: 28},
+		Personal: m.Personal{Given: "Fay", Family: "Example"},
+	}).Began
+	o.Do(o.helen, *rival)
+	o.open()
+	o.wants("requested for another guest")
+}
+
 func TestTheOtherAnswers(t *testing.T) {
 	for label, want := range map[string]m.BookingState{
 		"Yes, but ask Ancy first": m.StateAccepted, bookcall.SaidNo: m.StateDeclined,

@@ -120,13 +120,17 @@ func (c *checker) answering(answer marketplace.AnswerChange) error {
 	return nil
 }
 
+func (c *checker) isAskedByOthers(r *marketplace.Room, b *marketplace.Booking, nights marketplace.Range) bool {
+	placement := marketplace.Placement{Room: r, Party: marketplace.Party{Arrivals: b.Guests()}, Nights: nights, Now: c.now()}
+	return placement.Check(fit.AskedByOthers) != 0
+}
+
 // newDates is read by hosts as well as leads.
 func (c *checker) newDates(r *marketplace.Room, b *marketplace.Booking, dates marketplace.Range) error {
 	booked := marketplace.BookingDetail{BookingRow: marketplace.BookingRow{Dates: b.Dates}, CheckedUntil: r.CheckedUntil}
 	c.add(Read, booked.ExtensionWarning(dates, c.today()))
 	for _, added := range dates.Without(b.Dates) {
-		placement := marketplace.Placement{Room: r, Party: marketplace.Party{Arrivals: b.Guests()}, Nights: added, Now: c.now()}
-		if placement.Check(fit.AskedByOthers) != 0 {
+		if c.isAskedByOthers(r, b, added) {
 			c.add(Read, "The extra nights clash with another guest’s request for this room, which is waiting for an answer.")
 		}
 	}

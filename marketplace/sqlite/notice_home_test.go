@@ -203,6 +203,7 @@ var hostsNews = map[string]func(*mailing){
 		p.hostHearsNothing()
 		p.tellHost(p.lead)
 		p.reads(p.host, "One of your guests left")
+		p.reads(p.host, "has left ("+sure(p.host.RoomDetail(p.t.Context(), p.room)).Title+")")
 	},
 	"a stopped host is left to a coordinator": func(p *mailing) {
 		p.leaveEarly()

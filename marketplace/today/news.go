@@ -54,7 +54,11 @@ func (r *reader) newsText(all []notice.Notice) text {
 	if a.LeadName != "" {
 		detail = sentences(detail, "Recruitment lead: "+a.LeadName+".")
 	}
-	return text{title: subject + " (" + row.AllGuests() + ")", detail: detail}
+	about := row.AllGuests()
+	if a.Departure.Sharer { // those names are of the guests who remain
+		about = row.RoomTitle
+	}
+	return text{title: subject + " (" + about + ")", detail: detail}
 }
 
 // isHostsNews reports whether a step is left to the host's notices. Other corrected arrivals and departures have none.

@@ -66,10 +66,13 @@ func (s *screen) rowActions(r *row) (all actions) {
 	if slices.ContainsFunc(calls, (*item).isUnanswered) {
 		contacted = "Mark as contacted"
 	}
-	if len(calls) > 0 && calls[0].notice.OthersPhone() { // no key, because a slip would end the other trust's task
-		all.add(xwidget.Quiet, calls[0].notice.ContactedLabel(), 0, func() { s.contacted(calls) })
-	} else if len(calls) > 0 {
-		all.add(kind, contacted, 'm', func() { s.contacted(calls) })
+	together := slices.DeleteFunc(slices.Clone(calls), r.isToldApart)
+	if len(together) > 0 && together[0].notice.OthersPhone() { // no key, because a slip would end the other trust's task
+		all.add(xwidget.Quiet, together[0].notice.ContactedLabel(), 0, func() { s.contacted(together) })
+	} else if len(together) > 0 {
+		all.add(kind, contacted, 'm', func() { s.contacted(together) })
+	}
+	if len(calls) > 0 && !calls[0].notice.OthersPhone() {
 		all.add(second, bookcall.NoAnswer, 'n', func() { s.noAnswer(calls) })
 	}
 	if s.isOnlyTopic(r, (*item).canEmail) {
@@ -88,6 +91,11 @@ func (s *screen) rowActions(r *row) (all actions) {
 		all.add(xwidget.Quiet, "Undo no answer", 0, func() { s.desk.Act(tries, "The unanswered call has been removed.", nil) })
 	}
 	return all
+}
+
+// isToldApart keeps a call about something else from announcing an early departure on the host's Home.
+func (r *row) isToldApart(it *item) bool {
+	return len(r.items) > 1 && it.needsCall() && it.notice.LeftEarly
 }
 
 // answersAbout names the requests that a yes at the foot of the pane would accept, if the pane also shows something else.
@@ -136,6 +144,9 @@ func (s *screen) topicActions(r *row, t topic) (all actions) {
 	it := t[0]
 	if it.canAnswer() && !s.isOnlyTopic(r, (*item).canAnswer) {
 		s.addAnswers(&all, xwidget.Secondary, t)
+	}
+	if r.isToldApart(it) {
+		all.add(xwidget.Secondary, "I have told them this", 0, func() { s.contacted(t) })
 	}
 	if it.canEmail() && !s.isOnlyTopic(r, (*item).canEmail) {
 		all.addRare(bookcall.EmailInstead, 'w', func() { s.writeEmail(t) })

@@ -416,6 +416,19 @@ func TestNewsOfAnEarlyDepartureIsWarnedOfOnce(t *testing.T) {
 	o.wants("Do not read this out")
 }
 
+func TestAnEarlyDepartureIsNotToldWithOtherNews(t *testing.T) {
+	o := newOffice(t)
+	o.request(1, "Nora Field", 10)
+	o.request(1, "Nora Field", 48).LeftEarly = true
+	o.show(page)
+	for i, label := range []string{"Mark as contacted", "I have told them this"} {
+		told := o.open[i].Told(o.now)
+		uitest.Button(o.Page(), label).OnTapped()
+		uitest.Button(o.Page(), "Save now").OnTapped()
+		expect.Equal(t, o.Done[i:], []m.Command{told})
+	}
+}
+
 func TestAnswersStayWithTheirQuestion(t *testing.T) {
 	o := newOffice(t)
 	o.request(1, "Nora Field", 10)

@@ -126,7 +126,8 @@ func (n *Notice) addStay(s *Script) {
 		s.add("Room", joinKnown(" ", n.Reference, marketplace.RoomName(n.RoomTitle, n.Name)), "")
 	}
 	rows := n.rows()
-	if n.Stage == Asked || n.Stage == Confirmed {
+	comesFromLanding := n.Lands.Date() >= n.Dates.From-1 // an earlier one would read as a second arrival date
+	if (n.Stage == Asked || n.Stage == Confirmed) && (comesFromLanding || !n.Moved.IsZero()) {
 		rows.Arrives.Note = n.Landing()
 	}
 	if n.Stage == Asked { // when finance gets it can wait until they have accepted

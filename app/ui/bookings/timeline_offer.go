@@ -152,6 +152,9 @@ func (t *timeline) offerBar(hit *marketplace.RoomHit) xwidget.TimelineBar {
 	bar := t.got.bar(t.offer.search.Dates)
 	bar.Key, bar.Dashed, bar.Tone = keyOf(keyOffer, hit.Room), true, look.Success
 	bar.Text = roomsearch.Verb(hit) + " for " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
+	if t.offer.guest.Traceable { // it opens a call that saves no booking
+		bar.Text = "Phone the host, " + xwidget.FormatPounds(int64(hit.Week)) + " a week"
+	}
 	bar.Detail = bar.Text + " · " + listing.Dates(t.offer.search.Dates)
 	for _, tag := range fittags.OfHit(hit) {
 		bar.Tone = look.Warning

@@ -78,10 +78,9 @@ func (a *asking) freeTonight(ctx context.Context) (int, error) {
 func (a *asking) nightsThisMonth(ctx context.Context) (int, error) {
 	y, m, _ := a.today.Time().Date()
 	month := marketplace.Range{From: marketplace.NewDate(y, m, 1), To: marketplace.NewDate(y, m+1, 1)}
-	stays, err := a.ledger(ctx, stayScope{since: month.From, held: true})
 	nights := 0
-	for i := range stays {
-		nights += max(0, stays[i].Slept.Clip(month).Nights())
-	}
+	err := a.eachStay(ctx, stayScope{since: month.From, held: true}, func(s *marketplace.Stay) {
+		nights += max(0, s.Slept.Clip(month).Nights())
+	})
 	return nights, err
 }

@@ -50,7 +50,7 @@ func (r *reader) quietOfStep(j *marketplace.Journey, s *marketplace.PlannedStep)
 	case isAboutHome && j.Home.Guarantor == marketplace.GuarantorRefused:
 	case s.Key == stepNextHome && r.isStillLooking(j), r.waitsForCall(j, s):
 		return marketplace.QuietNotYet
-	case r.isOld(lastAsked(j, s)):
+	case r.isOld(s.Chased) && r.isOld(lastAsked(j, s)):
 		return marketplace.QuietOld
 	}
 	return ""

@@ -133,7 +133,10 @@ func compareTasks(x, y task) int {
 	if c := cmp.Or(x.rank-y.rank, x.afterBeds()-y.afterBeds(), cmp.Compare(x.due, y.due)); c != 0 {
 		return c
 	}
-	return cmp.Or(cmp.Compare(x.kind, y.kind), bytes.Compare(x.about[:], y.about[:]), x.found-y.found)
+	if x.kind != y.kind {
+		return cmp.Compare(x.kind, y.kind)
+	}
+	return cmp.Or(bytes.Compare(x.about[:], y.about[:]), x.found-y.found)
 }
 
 // urgentTasks returns the tasks for today with each person once. Only safety, beds and tonight's problems come before

@@ -66,17 +66,12 @@ join_and_book() {
   press Escape
   say '  joined with the invitation'
   go_to 'Anjali Menon'
-  for _ in 'find a room' 'open the first room' 'request it'; do
+  for _ in 'find a room' 'open the first room' 'phone its host'; do
     press Return # each page opens with the focus on its main action, or its first result
     still
   done
-  press_green 'send the request'
-  check 'the request reached the other computer' until_true 60 booking_is requested
-  office book accept "$(office --json bookings | jq -r '.[0].booking')" >>"$work/office.log" 2>&1
-  still
-  press Return # “View booking” has the keyboard
-  see 'Confirm'
-  press_green confirm
-  press Return
+  press_green 'say that the host said yes'
   check 'the bed is booked and confirmed on both computers' until_true 60 booking_is confirmed
+  still
+  press Escape
 }

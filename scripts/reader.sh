@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Does the main jobs by keyboard under real Orca, going only by what Orca says: a host offers a room, a lead books it
-# and a coordinator reads Nights. What Orca said is kept in bin/speech.log.
+# and then another from the chart, and a coordinator reads Nights. What Orca said is kept in bin/speech.log.
 #
 #   READER=off scripts/reader.sh      must fail, because the window then describes nothing
 #   BUILT=FOLDER scripts/reader.sh    tries the programs in that folder instead of building them
@@ -114,9 +114,31 @@ keys Return
 hear 'Cancel.*dialog'
 keys Escape
 close_window
+booking=$(office --json bookings | jq -r '.[0].booking')
+
+say 'A lead books from the chart'
+printf '%s\n' 'Title,Host name,Phone,Address,Postcode,Weekly rent' \
+  'Garden room,Nora Field,07700 900102,14 Sample Lane,GU2 7XX,100' >"$work/rooms.csv"
+sed -i 's/A1,Anjali,Menon/A2,Bola,Ade/; s/2026-12-05/2026-12-20/' "$work/arrivals.csv"
+office import rooms "$work/rooms.csv" >/dev/null
+office import arrivals "$work/arrivals.csv" >/dev/null
+listen_to open_window
+visit Bookings
+seek 'Needs a bed.*Select a person'
+seek 'Bola Ade.*Needs a bed from 20' Down
+keys Return
+hear selected
+seek 'Other rooms' Down
+seek 'taken until 2 Jan' Down
+seek 'Nora Field.*Book for £100 a week' Up
+keys Return
+hear 'Phone Nora Field.*dialog'
+push 'They said yes: book it'
+hear Booked
+check 'both beds are confirmed' test "$(office --json bookings | jq -c 'map(.state)')" = '["confirmed","confirmed"]'
+close_window
 
 say 'A coordinator reads Nights'
-booking=$(office --json bookings | jq -r '.[0].booking')
 now=2026-12-05T15:00:00Z
 office book arrived "$booking" >/dev/null
 now=2026-12-15T09:00:00Z
@@ -144,4 +166,4 @@ listen_to kill -CONT "$orca_pid"
 hear 'Find a room'
 close_window
 check 'Orca met no errors' not grep -aE -A12 'Traceback|dbind-WARNING' "$work/orca.log" "$work/orca-errors.log"
-say 'Orca spoke through all three jobs.'
+say 'Orca spoke through all four jobs.'

@@ -40,7 +40,11 @@ func (p *Pack) isStopped(h marketplace.PairingRow) bool {
 
 // canContact reports whether the pack may name a member of the team.
 func (p *Pack) canContact(m marketplace.TeamMember) bool {
-	return !m.Gone && !slices.Contains(p.stopped, m.Person) && !slices.Contains(p.avoided, m.Person)
+	return !m.Gone && !p.isUnsafe(m)
+}
+
+func (p *Pack) isUnsafe(m marketplace.TeamMember) bool {
+	return !m.Person.IsZero() && (slices.Contains(p.stopped, m.Person) || slices.Contains(p.avoided, m.Person))
 }
 
 const notAvailable = " is not available, and has been left out of the pack. Ask a coordinator."

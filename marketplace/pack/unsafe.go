@@ -43,8 +43,11 @@ func (p *Pack) outOfHours() marketplace.Paragraph {
 func (d *document) ifUnsafe() {
 	d.card("If you do not feel safe", report.Red)
 	d.stress("If you are in danger, call 999 and ask for the police.")
-	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.",
-		"Then call your recruitment lead or pastoral support contact.")) // the lead may be the host
+	next := "Then call your recruitment lead or pastoral support contact." // the lead may be the host
+	if slices.ContainsFunc(d.Journey.Team[:marketplace.TeamManager], d.isUnsafe) {
+		next = "Then call a number in this pack, or ask a manager at your hospital for help."
+	}
+	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.", next))
 	others := slices.DeleteFunc(d.team(), func(c contact) bool { return !c.hasPhone() })
 	if len(others) > 1 && !d.Arrival.Closed {
 		for _, c := range others[1:] { // the first is at the top of the pack

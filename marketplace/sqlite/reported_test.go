@@ -132,6 +132,7 @@ func TestAGuestIsNotToldToCallSomeoneTheyReported(t *testing.T) {
 
 	k.do(k.lead, m.CancelBooking{Booking: k.own, Reason: m.ReasonPlansChanged})
 	expect.Lacks(t, packBy(k.lead), phone)
+	expect.Lacks(t, packBy(k.lead), "Then call your recruitment lead or pastoral")
 	expect.Equal(t, k.hasTask(k.lead, replace), true)
 	k.do(k.lead, m.NameTeam{Arrival: k.guest, Role: m.TeamPastoral, Person: k.person(k.lead)})
 	expect.Equal(t, k.hasTask(k.lead, replace), false)

@@ -44,7 +44,7 @@ var roomDraws = []commandDraw{
 	}),
 	draw(func(s *scene) giveaway.Remove {
 		r := s.roomThat(func(r *m.Room) bool { return r.Facts.Host.IsZero() })
-		s.must(s.coordinator, m.ChangeRoom{Room: r.ID, Facts: r.Facts, Words: &m.RoomWords{Title: s.unique("Room%d"), Description: "Door code 4821"}})
+		s.attempt(s.coordinator, m.ChangeRoom{Room: r.ID, Facts: r.Facts, Words: &m.RoomWords{Title: s.unique("Room%d"), Description: "Door code 4821"}})
 		defer s.by(s.coordinator)
 		return giveaway.Remove{Room: r.ID}
 	}),

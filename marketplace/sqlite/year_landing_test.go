@@ -167,10 +167,10 @@ func (w *week) checkDestination(desk *leadDesk, p weekMatch, outside bool, beds 
 		return
 	}
 	going := sure(driver.store.Plan(w.t.Context(), p.ID)).Going
-	right := going == ""
+	goesHome := !w.guest(p.Facts.Arrival).Housing.From.IsZero() && strings.Contains(going, "their own home (ask the lead")
+	right := going == "" || goesHome
 	if outside {
-		right = strings.Contains(going, "their lead has arranged") ||
-			!w.guest(p.Facts.Arrival).Housing.From.IsZero() && strings.Contains(going, "their own home")
+		right = strings.Contains(going, "their lead has arranged") || goesHome
 	} else if len(beds) > 0 {
 		right = slices.ContainsFunc(beds, func(b weekStay) bool { return strings.HasSuffix(going, b.room.Facts.Outcode) })
 	}

@@ -41,6 +41,7 @@ var planPhrases = []phrase{
 	says("plan", planOff, `been cancelled|have cancelled|withdrawn (this|our) request|request will not go ahead|Cancellation: |Withdrawn request: |`+
 		`request to .* has been (withdrawn|replaced)|no longer (expected|needs)|ended this match|One person fewer|Replaced by|replaces (this|these)|`+
 		`request has closed|booking has ended|has been removed`),
+	says("departure", "", `stay ended on (DAY)`),
 	says("change", changeClosed, `weekly rent stay as they were|have agreed to the change`),
 	says("change", changeOpen, `like to change a booking|Proposed change: `),
 	says("landing", "", `pickup, [^.\n]*?(\d\d:\d\d)`),
@@ -52,7 +53,6 @@ var planPhrases = []phrase{
 var termPhrases = []phrase{
 	says("leaves", "", `(?:Leaves: \w+|New leaving date: \w+|(?:”,|stay is(?: now)? from) DAY to) (DAY)`),
 	says("arrives", "", `(?:Arrive[sd]: \w+|New arrival date: \w+|”,|stay is(?: now)? from) (DAY)`),
-	says("departure", "", `stay ended on (DAY)`),
 	says("total", "", `(?:Total:|New total:|total rent is) (POUNDS)`),
 	says("payer", "guest", `Guest pays|The guest pays`),
 	says("payer", "trust", `Trust pays|guest does not pay`),

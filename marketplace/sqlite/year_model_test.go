@@ -314,6 +314,9 @@ func (w *week) noteSafety(by *colleague, command m.Command, r m.Receipt) {
 		for _, g := range w.guests {
 			delete(g.keptFrom, p)
 		}
+		for _, b := range where(w.stays(), func(b weekStay) bool { return w.hostOf(b.room) == p && b.State == m.StateArrived }) {
+			w.letGuestsSee(b) // the manual has the coordinator tell them
+		}
 	}
 }
 

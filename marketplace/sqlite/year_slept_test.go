@@ -34,7 +34,11 @@ func (w *week) realStay(booking m.ID) *realStay {
 func (w *week) nightsSlept(b weekStay) m.Range {
 	s := w.realStay(b.ID)
 	came := cmp.Or(s.seen.From, s.assumed.From)
-	left := cmp.Or(s.seen.To, s.assumed.To, max(b.Dates.To, came+1)) // even after her booking, she stays the night that she comes
+	booked := max(b.Dates.To, came+1) // even after her booking, she stays the night that she comes
+	if b.room.StaysOn(b.Booking) {
+		booked = b.Dates.To // that night belongs to the next booking
+	}
+	left := cmp.Or(s.seen.To, s.assumed.To, booked)
 	if s.neverCame || came.IsZero() {
 		return m.Range{}
 	}

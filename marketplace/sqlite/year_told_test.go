@@ -194,6 +194,9 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	if !w.isUsable(b) || slices.ContainsFunc(b.Changes, func(c m.BookingChange) bool { return c.State == m.ChangeAgreed }) {
 		return nil // the lead has yet to decide, or the calendar to answer
 	}
+	if w.realStay(b.ID).neverCame && b.Dispute() != nil {
+		return nil // the arrival was only assumed, and checkDifference expects a task
+	}
 	truth := belief{} // the answer to an open change will decide the terms
 	if _, isOpen := b.OpenChange(w.now()); !isOpen {
 		truth = termsOf(b.Booking)

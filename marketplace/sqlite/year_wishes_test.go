@@ -32,7 +32,8 @@ func (w *week) checkWishes(lead *colleague, org string) {
 		listed := where(row.Lacks, func(l m.Lack) bool { return l.Want == m.WantHelp || l.Want == m.WantBuddy })
 		most := len(wishes)
 		hadBuddy := slices.ContainsFunc(w.matches(), func(p weekMatch) bool {
-			return p.Facts.Arrival == g.ID && p.offer.Facts.Kind == m.OfferBuddy && !p.AnsweredAt.IsZero() && p.State != m.PairingDeclined
+			saidYes := !p.AnsweredAt.IsZero() && p.State != m.PairingDeclined || !p.CalledOff.IsZero() // perhaps only to a lead
+			return p.Facts.Arrival == g.ID && p.offer.Facts.Kind == m.OfferBuddy && saidYes
 		})
 		if hadBuddy && answers.Buddy == m.WishUnsaid { // someone who loses a buddy needs another, unless they have said no
 			most++

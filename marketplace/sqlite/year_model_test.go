@@ -243,14 +243,12 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 		w.record(c.Person).phone = *c.Phone
 	case m.ChangeRoles:
 		w.record(c.Person).org, w.record(c.Person).roles = c.Org, c.Roles
-	case leaver.Leave: // with all their records, even if those are separated again
-		for _, record := range where(w.people, func(r *colleague) bool { return w.person(r.id) == w.person(c.Person) }) {
-			record.left = true
-		}
+	case leaver.Leave:
+		w.noteLeaver(c.Person)
 	case m.ErasePerson:
 		w.record(c.Person).left = true
 	case m.RevokeDevice:
-		w.authorOf(&m.Entry{Ref: m.Ref{Device: c.Device}}).left = true
+		w.noteLeaver(w.authorOf(&m.Entry{Ref: m.Ref{Device: c.Device}}).id)
 	case safety.RemoveComputers:
 		for _, row := range sure(w.coordinator.store.Computers(w.t.Context())) { // a stop can cover a household
 			if owner := w.authorOf(&m.Entry{Ref: m.Ref{Device: row.Device}}); row.Revoked {
@@ -277,6 +275,13 @@ func (w *week) noteMember(command m.Command, r m.Receipt) {
 	case membermerge.KeepListing:
 		w.sameBed[c.Other] = c.Keep
 		w.numbers[c.Keep] = cmp.Or(w.numbers[c.Keep], w.numbers[c.Other]) // it takes the details that it lacks
+	}
+}
+
+// noteLeaver marks all of a member's records, even if those are separated again.
+func (w *week) noteLeaver(member m.ID) {
+	for _, record := range where(w.people, func(r *colleague) bool { return w.person(r.id) == w.person(member) }) {
+		record.left = true
 	}
 }
 

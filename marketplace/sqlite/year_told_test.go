@@ -205,7 +205,9 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	truth["plan"], truth["payer"] = planOn, w.payerOf(b)
 	g, host := w.guest(b.Guests()[0]), w.hostOf(b.room)
 	isEarlier := func(x weekStay) bool {
-		return x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
+		lands := m.NightOf(g.Facts.At)
+		isFirstBed := w.isUsable(x) && x.Dates.From <= lands && lands < b.Dates.From // even if the bookings overlap
+		return isFirstBed || x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
 	}
 	staysElsewhereFirst := slices.ContainsFunc(w.staysOf(g), isEarlier) ||
 		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })

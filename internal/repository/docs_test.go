@@ -70,7 +70,7 @@ func TestLinksWorkAndPicturesAreShown(t *testing.T) {
 }
 
 func TestTheDocsStayShort(t *testing.T) {
-	const mostInPage, mostInAll = 2500, 44000
+	const mostInPage, mostInAll = 2500, 40000
 	total := 0
 	for name, text := range markdownPages(t) {
 		if !strings.HasPrefix(name, "docs/") {

@@ -79,8 +79,11 @@ const taskSendUpdate marketplace.TaskKind = "send_update"
 
 // addStayUpdate keeps a guest's new dates or rent from being counted among routine steps. It returns the other steps.
 func (r *reader) addStayUpdate(j *marketplace.Journey, due []*marketplace.PlannedStep) []*marketplace.PlannedStep {
+	if j.StayUpdate == "" {
+		return due
+	}
 	pack := j.Step(marketplace.StepPack)
-	if j.StayUpdate == "" || !slices.Contains(due, pack) {
+	if !slices.Contains(due, pack) {
 		return due
 	}
 	r.add(task{kind: taskSendUpdate, about: j.Arrival, arrival: j.Arrival, urgent: r.mayBeTravelling(j)}, func() text {

@@ -102,7 +102,7 @@ func (r *reader) quietOf(t *task) marketplace.Quiet {
 	case marketplace.TaskMarkArrived, marketplace.TaskMarkLeft, marketplace.TaskRightToRent:
 		return r.quietOfRecord(t, t.booking)
 	case marketplace.TaskJourneySteps:
-		return r.quietOfStep(r.journeyOf(t.arrival), t.step)
+		return t.group.quiet
 	case taskNoNextHome:
 		return r.quietOfNextHome(r.journeyOf(t.arrival))
 	case marketplace.TaskFinishPairing:
@@ -131,10 +131,10 @@ func (r *reader) coverOf(t *task, all *covers) *task {
 		}
 		return nil
 	}
-	if t.step != nil && isCountedWish(r.journeyOf(t.arrival), t.step) {
+	if t.group.isWish {
 		return all.waiting
 	}
-	if t.step != nil && r.packAwaitsRoom(r.journeyOf(t.arrival), t.step) {
+	if t.group.awaitsRoom {
 		return all.newRoom[t.arrival]
 	}
 	if t.kind == marketplace.TaskMarkArrived && all.nights[t.about] != nil {

@@ -272,6 +272,7 @@ type task struct {
 	quiet       marketplace.Quiet
 	booking     *taskrows.Booking
 	step        *marketplace.PlannedStep // the one that it names
+	group       stepGroup                // of that step
 	call        *catchup.Call            // that it offers
 	asks        marketplace.TaskKind     // of a phone call: the request that it gets an answer to
 	covering    bool                     // it answers a quiet task

@@ -185,5 +185,8 @@ func (n *Notice) spokenNews() string {
 	case n.Key.Kind == kindCancelled, n.Key.Kind == kindWithdrawn, n.Key.Kind == kindGuests:
 		words = n.wording().opening
 	}
-	return strings.TrimSpace(n.earlier + " " + words)
+	if n.earlier != nil {
+		words = n.earlier.spokenNews() + " " + words
+	}
+	return strings.TrimSpace(words)
 }

@@ -69,7 +69,7 @@ type Notice struct {
 	arose   marketplace.Instant
 	change  Change
 	closed  news.Change
-	earlier string // other news that the same call has to give
+	earlier *Notice // other news that the same call has to give. It cannot be worded until it has its details
 
 	withConfirmation bool // the same call has to say that it is confirmed
 

@@ -35,7 +35,7 @@ func CallSheet(all []Notice) (sheet []Notice) {
 				continue
 			}
 			n.Call = cmp.Or(n.Call, sheet[i].Call)
-			n.earlier = sheet[i].spokenNews()
+			n.earlier = new(sheet[i])
 			n.withConfirmation = sheet[i].confirms()
 			sheet[i] = n
 		} else {

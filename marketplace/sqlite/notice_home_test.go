@@ -181,6 +181,12 @@ var hostsNews = map[string]func(*mailing){
 		p.tellHost(p.lead)
 		p.equal(untold(), 0)
 	},
+	"a call with later news still gives the rent that is due": func(p *mailing) {
+		p.do(p.lead, p.guestPays())
+		p.leaveEarly()
+		p.do(p.lead, p.trustPays())
+		p.reads(p.lead, "earlier than booked. Its total rent is £")
+	},
 	"time does not make it safe": func(p *mailing) {
 		p.leaveEarly()
 		p.day(60)

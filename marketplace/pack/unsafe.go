@@ -45,7 +45,7 @@ func (d *document) ifUnsafe() {
 	d.stress("If you are in danger, call 999 and ask for the police.")
 	next := "Then call your recruitment lead or pastoral support contact." // the lead may be the host
 	if slices.ContainsFunc(d.Journey.Team[:marketplace.TeamManager], d.isUnsafe) {
-		next = "Then call a number in this pack, or ask a manager at your hospital for help."
+		next = "Then ask a manager at work for help."
 	}
 	d.say(join(" ", d.freeToLeave(), "Go somewhere with other people, such as your hospital.", next))
 	others := slices.DeleteFunc(d.team(), func(c contact) bool { return !c.hasPhone() })

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"settle.example/settle/internal/feature/delivery"
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/news"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/unreadable"
@@ -256,7 +257,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	sealed, err := room.Opened(v.Opened)
 	a.RoomTitle, a.Reference = cmp.Or(words[marketplace.FieldTitle], "Room in "+room.Facts.Outcode), sealed[marketplace.FieldReference]
 	// An ID from an export is no help to a reader, and a private title would put the address on a call sheet.
-	if _, err := marketplace.ParseID(a.Reference); err == nil || a.Reference == sealed[marketplace.FieldPrivateTitle] {
+	if _, err := marketplace.ParseID(a.Reference); err == nil || giveaway.InReference(sealed) {
 		a.Reference = ""
 	}
 	if err == nil && (a.Phone == "" && sealed[marketplace.FieldPhone] != "" || a.Email == "" && sealed[marketplace.FieldEmail] != "") {

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"strings"
 
+	"settle.example/settle/internal/feature/giveaway"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/rentpaid"
 	"settle.example/settle/marketplace"
@@ -343,7 +344,7 @@ func (a *asking) fillSealed(ctx context.Context, d *marketplace.RoomDetail) erro
 	}
 	d.Phone, d.DoorNotes = history.Current(fields[marketplace.FieldPhone]), fields[marketplace.FieldDoorNotes]
 	d.Email, d.Reference = history.Current(fields[marketplace.FieldEmail]), fields[marketplace.FieldReference]
-	d.RefIsTitle = d.Reference != "" && d.Reference == fields[marketplace.FieldPrivateTitle]
+	d.RefIsTitle = giveaway.InReference(fields)
 	for _, f := range safetyFields {
 		if fields[f] != "" {
 			if d.Safety == nil {

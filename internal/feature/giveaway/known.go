@@ -139,3 +139,9 @@ func MayNumberHouse(text string) bool {
 	}
 	return false
 }
+
+// InReference reports whether a room's sealed reference is its private title, and so gives away the home.
+func InReference(sealed map[marketplace.Field]string) bool {
+	reference := sealed[marketplace.FieldReference]
+	return reference != "" && reference == sealed[marketplace.FieldPrivateTitle]
+}

@@ -2,6 +2,7 @@ package xwidget
 
 import (
 	"math"
+	"slices"
 	"strings"
 	"unicode"
 
@@ -202,12 +203,11 @@ func preferredWidth(o fyne.CanvasObject) float32 {
 	return o.MinSize().Width
 }
 
+// visible may return objs itself, so callers must not change the result.
 func visible(objs []fyne.CanvasObject) []fyne.CanvasObject {
-	shown := make([]fyne.CanvasObject, 0, len(objs))
-	for _, o := range objs {
-		if o.Visible() {
-			shown = append(shown, o)
-		}
+	hidden := func(o fyne.CanvasObject) bool { return !o.Visible() }
+	if !slices.ContainsFunc(objs, hidden) {
+		return objs
 	}
-	return shown
+	return slices.DeleteFunc(slices.Clone(objs), hidden)
 }

@@ -213,14 +213,19 @@ func (s *Store) opened(ctx context.Context, q querier, ref marketplace.Ref) (map
 	return s.recall(ctx, q, row, fields)
 }
 
+// cachedFields may return fields that have been erased since.
+func (s *Store) cachedFields(at openedKey) (map[marketplace.Field]string, bool) {
+	if fields, ok := s.fields.get(at); ok {
+		return fields, true
+	}
+	return s.people.get(at)
+}
+
 func (s *Store) unsealRow(ctx context.Context, q querier, row int64, author marketplace.DeviceID, keys []identity.Key, later laterKeys) (
 	map[marketplace.Field]string, error,
 ) {
 	at := openedKey{row, len(keys) + len(later.passed)}
-	fields, ok := s.fields.get(at)
-	if !ok {
-		fields, ok = s.people.get(at)
-	}
+	fields, ok := s.cachedFields(at)
 	t, writing := q.(*tx)
 	if !ok && writing && t.keepsMembers() {
 		fields, ok = t.decrypted[at]

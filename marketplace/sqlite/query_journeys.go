@@ -51,6 +51,9 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 	if err := a.fillBedNews(ctx, people...); err != nil {
 		return nil, err
 	}
+	if err := a.reopen(ctx, a.keptRefs(people)); err != nil {
+		return nil, err
+	}
 	basis, err := a.journeyBasis(ctx)
 	if err != nil {
 		return nil, err

@@ -25,9 +25,14 @@ type journeyBasis struct {
 type keptJourney struct {
 	basis   journeyBasis
 	beds    []marketplace.JourneyBed
-	opened  map[marketplace.Ref]map[marketplace.Field]string
+	opened  []openedEntry
 	journey *marketplace.Journey
 	gaps    func() []marketplace.Gap // if nothing has been booked or asked for
+}
+
+type openedEntry struct {
+	ref    marketplace.Ref
+	fields map[marketplace.Field]string
 }
 
 // holds also opens the sealed details again, because they may have been erased or shared since.
@@ -35,12 +40,24 @@ func (k *keptJourney) holds(basis journeyBasis, in *marketplace.JourneyInput) bo
 	if k == nil || k.basis != basis || !slices.Equal(k.beds, in.Beds) {
 		return false
 	}
-	for ref, before := range k.opened {
-		if fields, err := in.Open(ref); err != nil || !maps.Equal(fields, before) {
+	for _, before := range k.opened {
+		if fields, err := in.Open(before.ref); err != nil || !maps.Equal(fields, before.fields) {
 			return false
 		}
 	}
 	return true
+}
+
+// keptRefs lists the sealed details that holds will open.
+func (a *asking) keptRefs(people []traveller) (refs []marketplace.Ref) {
+	for i := range people {
+		if fold, _ := a.keptFolds().get(people[i].id); fold.brief != nil {
+			for _, e := range fold.brief.opened {
+				refs = append(refs, e.ref)
+			}
+		}
+	}
+	return refs
 }
 
 func (a *asking) journeyBasis(ctx context.Context) (journeyBasis, error) {
@@ -72,12 +89,14 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	if keep && (*kept).holds(basis, &in) {
 		return *kept, nil
 	}
-	opened := map[marketplace.Ref]map[marketplace.Field]string{}
+	var opened []openedEntry
 	if open := in.Open; open != nil {
 		in.Open = func(ref marketplace.Ref) (map[marketplace.Field]string, error) {
 			keep = keep && a.mask == nil // erasure only clears the store's own folds
 			fields, err := open(ref)
-			opened[ref] = fields
+			if !slices.ContainsFunc(opened, func(e openedEntry) bool { return e.ref == ref }) {
+				opened = append(opened, openedEntry{ref, fields})
+			}
 			return fields, err
 		}
 	}

@@ -81,6 +81,41 @@ func (a *asking) open(ctx context.Context) func(marketplace.Ref) (map[marketplac
 	}
 }
 
+// reopen saves open from asking about each cached entry in turn whether it has been erased. It decrypts nothing.
+func (a *asking) reopen(ctx context.Context, refs []marketplace.Ref) error {
+	if len(refs) == 0 || a.openedRefs == nil {
+		return nil
+	}
+	ring, err := a.s.ringKeys(ctx, a.querier)
+	if err != nil || len(ring) == 0 {
+		return err
+	}
+	later, err := a.s.laterKeys(ctx, a.querier)
+	if err != nil || later.lacksRing { // recall may add to the cached fields
+		return err
+	}
+	rows := make([]int64, len(refs))
+	for i, ref := range refs {
+		if rows[i], err = entryRow(ctx, a.querier, ref); err != nil {
+			return err
+		}
+	}
+	const absent = `SELECT j.key FROM json_each(?) j WHERE NOT EXISTS (SELECT 1 FROM part WHERE entry = j.value AND state = {part: present})`
+	unsure, err := collect(ctx, a, absent, []any{list(rows)}, func(i *int) []any { return []any{i} })
+	if err != nil {
+		return err
+	}
+	for _, i := range unsure {
+		rows[i] = 0 // matches nothing, so open decides
+	}
+	for i, row := range rows {
+		if fields, ok := a.s.cachedFields(openedKey{row, len(ring) + len(later.passed)}); ok {
+			a.openedRefs[refs[i]] = fields
+		}
+	}
+	return nil
+}
+
 // fieldCache caches the decrypted fields of arrivals for sorting and searching, in memory only. Decrypting one takes a third
 // of a millisecond, and there are thousands.
 type fieldCache struct {

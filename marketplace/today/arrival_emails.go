@@ -22,7 +22,8 @@ var messageAdvice = map[marketplace.MessageTopic]string{
 
 // findArrivalEmails finds what arrivals have sent from the links in their packs.
 func (r *reader) findArrivalEmails() {
-	for _, j := range r.rows.Journeys {
+	for i := range r.rows.Journeys {
+		j := &r.rows.Journeys[i]
 		for _, m := range j.Messages {
 			_, wantsHelp := m.Topic.Help()
 			// Her own words may say anything, so someone must read them today.

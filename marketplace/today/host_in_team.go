@@ -13,14 +13,10 @@ const taskHostInTeam marketplace.TaskKind = "host_in_team"
 
 // findHostsInTeams finds the guests whose pack names their own host as someone to ask for help.
 func (r *reader) findHostsInTeams() {
-	teams := make(map[marketplace.ID][]marketplace.TeamMember, len(r.rows.Journeys))
-	for _, j := range r.rows.Journeys {
-		teams[j.Arrival] = j.Team[:]
-	}
 	for _, l := range r.rows.Lodgers {
-		team := teams[l.Arrival]
-		if team == nil { // their journey is not under way
-			team = []marketplace.TeamMember{marketplace.TeamLead: {Person: l.Lead}, marketplace.TeamPastoral: {Person: l.Pastoral}}
+		team := []marketplace.TeamMember{marketplace.TeamLead: {Person: l.Lead}, marketplace.TeamPastoral: {Person: l.Pastoral}}
+		if j := r.journeyOf(l.Arrival); j != nil {
+			team = j.Team[:]
 		}
 		inTeam := slices.ContainsFunc(team, func(m marketplace.TeamMember) bool { return m.Person == l.Host && !m.Gone })
 		alreadyAsked := slices.ContainsFunc(r.rows.Safety.Avoided, func(held marketplace.NameTeam) bool {

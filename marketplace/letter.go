@@ -305,7 +305,11 @@ func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 		if err != nil {
 			return nil, err
 		}
-		if readable && len(shared) > 0 && (!owed.IsZero() || o.isNews(v, shared, fields)) {
+		replaceable, err := p.mayReplaceDetails(v, a, shared)
+		if err != nil {
+			return nil, err
+		}
+		if readable && replaceable && (!owed.IsZero() || o.isNews(v, shared, fields)) {
 			due = append(due, Draft{
 				Fact:    &PartyBriefed{Of: o.ID, About: p.ID, People: []ID{a.ID}, For: cmp.Or(owed, replacement), Changes: a.changes},
 				Private: o.sealed(p.Facts.GuestOrg, fields), DeleteAfter: p.AskedAt.Date() + PairingKept,
@@ -313,6 +317,16 @@ func (o *Offer) briefsDue(v View) (due []Draft, err error) {
 		}
 	}
 	return due, nil
+}
+
+// mayReplaceDetails reports whether a new copy would lose nothing, such as the lead's note. Either this computer can read
+// the last one, or that was erased and the guest's details have been entered again.
+func (p *Pairing) mayReplaceDetails(v View, a *Arrival, shared map[Field]string) (bool, error) {
+	index, ok := HelpIndexOf(v).(storeparts.Erasures[Ref])
+	if !ok || len(shared) > 0 || a.Erased || a.changes <= p.brief.changes {
+		return len(shared) > 0, nil
+	}
+	return index.WasErased(p.NamesIn())
 }
 
 // forVolunteer returns what a volunteer reads of the arrival, with the lead's note to them.

@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/coming"
 	"settle.example/settle/marketplace/notice"
 	"settle.example/settle/marketplace/safety"
 	"settle.example/settle/marketplace/sqlite"
@@ -224,4 +225,20 @@ func TestCorrectedNameNeedsNoCallOnceItIsEmailed(t *testing.T) {
 	expect.Contains(t, drafts[0].Body, "Zuri Cruz")
 	p.do(p.founder, drafts[0].Sent)
 	expect.Len(t, notice.CallSheet(p.notices(p.booking)), 0)
+}
+
+func TestADriverGetsDetailsThatAreEnteredAgainAfterAnErasure(t *testing.T) {
+	w := newLaterWorld(t)
+	w.do(w.first, m.AnswerPairing{Pairing: w.pickup, Accept: true})
+	passenger := func() coming.Guest {
+		even(t, w.first, w.lead)
+		return sure(w.first.Plan(t.Context(), w.pickup)).Guests[0]
+	}
+	facts := m.ArrivalFacts{Org: "RA2", Group: "nurse", At: passenger().Lands, Airport: "LHR", Nights: 28}
+	w.do(w.lead, m.EraseSubject{Subject: w.guest})
+	erased := passenger().Phone
+	w.do(w.lead, m.ChangeArrival{Arrival: w.guest, Facts: facts, Personal: &m.Personal{Given: "Ada", Family: "Cruz", Phone: "07700 900321"}})
+	again := passenger()
+	expect.Equal(t, []coming.Detail{erased, again.Phone}, []coming.Detail{{}, {Text: "07700 900321"}})
+	expect.Equal(t, again.Name, "Ada Cruz")
 }

@@ -161,3 +161,13 @@ func (s *Store) keepErased(ctx context.Context) error {
 		return t.fold(ctx)
 	})
 }
+
+// WasErased lets duties tell erased details from ones that this computer cannot read.
+func (x helpIndex) WasErased(ref marketplace.Ref) (bool, error) {
+	row, err := entryRow(x.ctx, x.a.querier, ref)
+	if err != nil {
+		return false, err
+	}
+	state, err := partState(x.ctx, x.a.querier, row)
+	return state == oplog.Erased, err
+}

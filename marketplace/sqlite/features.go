@@ -90,6 +90,7 @@ type wholeIndex interface {
 	storeparts.Keepers[marketplace.DeviceID, marketplace.KeeperRow]
 	storeparts.Links[marketplace.ID, marketplace.Entry]
 	storeparts.Names[marketplace.Booking]
+	storeparts.Erasures[marketplace.Ref]
 	storeparts.Rooms[marketplace.ID]
 	unreadable.Index
 }

@@ -159,7 +159,10 @@ func (a *asking) describePassenger(ctx context.Context, p *coming.Plan, g *comin
 	shared, err := a.opened(ctx, asked)
 	src.keep(err)
 	g.Name, g.Terminal = src.GuestName(g.Pairing, g.Arrival), row.Terminal
-	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: len(shared) == 0}, coming.Detail{Text: row.Phone, Waiting: len(shared) == 0}
+	deleted, err := isDeleted(ctx, a.querier, asked)
+	src.keep(err)
+	waiting := len(shared) == 0 && !deleted
+	g.Flight, g.Phone = coming.Detail{Text: row.Flight, Waiting: waiting}, coming.Detail{Text: row.Phone, Waiting: waiting}
 	details, err := a.pairingDetails(ctx, g.Pairing, g.Arrival)
 	src.keep(err)
 	if g.People = details.Party; p.State == coming.Confirmed {

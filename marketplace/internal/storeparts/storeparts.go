@@ -29,6 +29,8 @@ type (
 	Names[Booking any] interface {
 		GuestNames(*Booking) ([]string, error)
 	}
+	// Erasures says whether someone erased an entry's details. Those that expired do not count.
+	Erasures[Ref any] interface{ WasErased(Ref) (bool, error) }
 	// Absences says when a room's host is back.
 	Absences[Room, Date any] interface{ HostAwayUntil(*Room) (Date, error) }
 	// Doubts finds the nights that may be taken.

@@ -4,7 +4,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-release=f6e8458a
+release=64b746ee
 version=v0.0.0-20261211212107-2c960c75c82f
 
 if ! git cat-file -e "$release^{commit}" 2>/dev/null; then

@@ -85,4 +85,5 @@ func TestAPersonalCopyYieldsUnlessItsDataCouldBeNewer(t *testing.T) {
 	}{{"", false, false}, {"0.9.0", true, true}, {"0.10.0", true, true}, {"0.8.5", true, false}, {"0.8.5", false, true}} {
 		expect.Equal(t, yieldsTo(c.managed, "0.9.0", c.hasData), c.want, c)
 	}
+	expect.Equal(t, yieldsTo("0.9.0", "0.10.0", true), false, "0.9.0 is only the later one as text")
 }

@@ -170,6 +170,8 @@ type ArrivalFilter struct {
 	Lead      ID     // see [Arrival.Lead]
 	Manager   string // words in their manager's name
 	OrManager bool   // Text also finds people by their manager's name
+
+	NeedsBed bool // WithoutBed, but not someone who has landed and whom Home no longer counts
 }
 
 // ArrivalRow is an arrival in the cohort grid.

@@ -219,13 +219,9 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 	if a.Closed {
 		return nil, Errorf(Refused, "This arrival’s record is already closed.")
 	}
-	if today := DateOf(v.Now()); c.Reason == ReasonArrivalCancelled {
-		id, err := v.BookedElsewhere(a.ID, Range{today, today + earlyArrivalDays}, ID{})
-		if err != nil {
+	if c.Reason == ReasonArrivalCancelled {
+		if err := a.refuseIfArrived(v); err != nil {
 			return nil, err
-		}
-		if _, b, err := bookingOf(v, id); err == nil && b.State == StateArrived && len(b.Guests()) == 1 {
-			return nil, b.refuseEnd(v, c.Reason)
 		}
 	}
 	open := Agreed{}
@@ -274,6 +270,21 @@ func (c CloseArrival) Decide(v View) ([]Draft, error) {
 		}
 	}
 	return append(drafts, Draft{Subject: a.ID, Fact: &ArrivalClosed{Reason: c.Reason}}), nil
+}
+
+// refuseIfArrived includes a stay whose nights have passed, because its rent would still be owed.
+func (a *Arrival) refuseIfArrived(v View) error {
+	today := DateOf(v.Now())
+	for _, nights := range []Range{{today, today + earlyArrivalDays}, {today - maxNoteAge, today}} {
+		id, err := v.BookedElsewhere(a.ID, nights, ID{})
+		if err != nil {
+			return err
+		}
+		if _, b, err := bookingOf(v, id); err == nil && b.State == StateArrived && len(b.Guests()) == 1 {
+			return b.refuseEnd(v, ReasonArrivalCancelled)
+		}
+	}
+	return nil
 }
 
 // neverCame reports whether a record closed for this reason had no help, whatever was agreed.

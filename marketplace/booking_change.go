@@ -92,7 +92,7 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 			Offering(v, Way{Label: "Record departure", Do: MarkLeft{Booking: b.ID, On: c.Dates.To}})
 	case b.ArrivalOverdue(now.Date()) && c.Dates != b.Dates && c.Dates.From == b.Dates.From:
 		return Errorf(Invalid, "The guest’s arrival on %s has not been recorded. If they moved in, record their arrival first. "+
-			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates").Offering(v, b.arrivalWay())
+			"If not, change the first night to today or a later date.", b.Dates.From.Long()).On("dates").Offering(v, b.arrivalWay(v))
 	case state != StateArrived && c.Dates != b.Dates && c.Dates.From < now.Date():
 		return Errorf(Invalid, "The first night (%s) is in the past. Choose today or a later date.", c.Dates.From.Long()).On("dates")
 	case c.Week <= 0, c.Week > b.Week && !had:

@@ -87,10 +87,16 @@ func (b *Booking) endings(why Reason) []Way {
 
 // refuseEnd returns a refusal that suggests the allowed way to end the booking.
 func (b *Booking) refuseEnd(v View, why Reason) *Error {
-	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.State != StateConflict {
-		return Errorf(Refused, "The guest has already arrived.").Instead(v, Way{Label: "Record departure", Say: "Record the date they leave instead.", Do: MarkLeft{Booking: b.ID}})
+	if b.ArrivedOn.IsZero() || !b.LeftOn.IsZero() || b.State == StateConflict {
+		return b.stateError(InstantOf(v.Now())).Instead(v, b.endings(why)...)
 	}
-	return b.stateError(InstantOf(v.Now())).Instead(v, b.endings(why)...)
+	// The arrival may only have been assumed, and a departure would keep its rent.
+	refusal := Errorf(Refused, "The guest is recorded as arriving on %s. If they never came, use “Correct this booking” to "+
+		"undo the arrival, then try again.", b.ArrivedOn.Long())
+	if why.neverCame() {
+		return refusal.Offering(v, CorrectionWay(b.ID))
+	}
+	return refusal.Instead(v, Way{Label: "Record departure", Say: "Otherwise, record the date they leave.", Do: MarkLeft{Booking: b.ID}})
 }
 
 // stateError returns the refusal for a command that the booking's state does not allow.
@@ -247,7 +253,7 @@ func (c ConfirmBooking) Decide(v View) ([]Draft, error) {
 		if elsewhere != nil && elsewhere.ArrivalOverdue(now.Date()) {
 			return nil, Errorf(Refused, "This guest has another room from %s, but their arrival there has not been recorded. "+
 				"If they moved in, record that arrival first. If not, record their move on that booking.", elsewhere.Dates).
-				Offering(v, elsewhere.arrivalWay())
+				Offering(v, elsewhere.arrivalWay(v))
 		}
 		if elsewhere != nil && elsewhere.State == StateConfirmed && elsewhere.isSharedBy(person) {
 			return nil, Errorf(Refused, "This guest is still on a shared booking from %s. Record their move on that booking first.",
@@ -305,9 +311,9 @@ func (b *Booking) mayBeOccupiedBy(v View, guest ID) (bool, error) {
 	return clearance.Stopped && a.Facts.At.Date() <= now.Date(), nil
 }
 
-// arrivalWay records that the guests came on the first night.
-func (b *Booking) arrivalWay() Way {
-	return Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}}
+// arrivalWay records that the guests came when they probably did.
+func (b *Booking) arrivalWay(v View) Way {
+	return Way{Label: "Record arrival", Do: MarkArrived{Booking: b.ID, On: b.ProbableFirstNight(v)}}
 }
 
 // checkSendGuests checks the room of a booking that is being confirmed, or that guests are moving to. A booking that is
@@ -391,6 +397,8 @@ func (c MarkNoShow) Decide(v View) ([]Draft, error) {
 	}
 	now := InstantOf(v.Now())
 	switch {
+	case b.StateAt(now) == StateArrived:
+		return nil, b.refuseEnd(v, ReasonArrivalCancelled)
 	case b.StateAt(now) != StateConfirmed:
 		return nil, b.refuse(v, r)
 	case now.Date() < b.Dates.From:

@@ -28,7 +28,7 @@ func TestStay(t *testing.T) {
 	if b := m.Booking(id); b.ArrivedOn != first+1 || b.State != marketplace.StateArrived {
 		t.Errorf("arrived on %s, %v", b.ArrivedOn.Long(), b.State)
 	}
-	try(marketplace.CancelBooking{Booking: id}, marketplace.Refused, "The guest has already arrived.")
+	try(marketplace.CancelBooking{Booking: id}, marketplace.Refused, "The guest is recorded as arriving on")
 	try(marketplace.MarkLeft{Booking: id, On: last}, marketplace.Invalid, "4 January 2027 is in the future.")
 	try(marketplace.MarkLeft{Booking: id, On: first}, marketplace.Invalid, "arrived on 8 December 2026, so they cannot have left")
 	m.AdvanceTo(first + 10)

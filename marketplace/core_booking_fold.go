@@ -34,6 +34,8 @@ func (f *roomFold) applyLifecycle(e *Entry) (outcome Outcome, why string, mine b
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string {
 			return f.orNote(e, b, a, b.arrive(e, a, fact.On), &StayNoted{Came: fact.On})
 		})
+	case *ArrivalAssumed:
+		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, _ Actor) string { return b.assumeArrival(fact.On) })
 	case *BookingLeftOn:
 		outcome, why = f.act(e, fact.Booking, SideNone, func(b *Booking, a Actor) string {
 			return f.orNote(e, b, a, b.leave(e, a, fact), &StayNoted{Left: fact.On})

@@ -376,6 +376,7 @@ var kinds = func() map[string]kind {
 	add(of[StayNoted](AggregateRoom, false))
 	add(of[GuestLeft](AggregateRoom, false))
 	add(of[StayUndone](AggregateRoom, false))
+	add(of[ArrivalAssumed](AggregateRoom, false))
 	add(of[StayCorrected](AggregateRoom, false))
 	add(of[BookingRepriced](AggregateRoom, false))
 	add(of[RepricingAnswered](AggregateRoom, false))

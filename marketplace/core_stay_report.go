@@ -10,9 +10,37 @@ type stayReport struct {
 }
 
 // stayReports are the latest reports that nobody has withdrawn or overruled. They change no nights: see [Booking.Dispute].
-type stayReports struct{ came, left stayReport }
+type stayReports struct {
+	came, left stayReport
+	assumed    Date // see [ArrivalAssumed]
+}
 
-func (b *Booking) dueToCome(on Date) bool  { return on == b.Dates.From || on == b.Facts.Dates.From }
+// ArrivalAssumed says that the arrival which follows was taken from a late guest's landing, and that nobody saw it. So it
+// is no report, and cannot silently replace one. It is attached to its room.
+type ArrivalAssumed struct {
+	Room    ID   `cbor:"1,keyasint"`
+	Booking ID   `cbor:"2,keyasint"`
+	On      Date `cbor:"3,keyasint"`
+}
+
+// Record implements [Attached].
+func (f *ArrivalAssumed) Record() ID { return f.Room }
+
+func (ArrivalAssumed) Kind() string  { return "stay.arrival_assumed" }
+func (ArrivalAssumed) Version() uint { return 1 }
+
+func (b *Booking) assumeArrival(on Date) string {
+	if !on.Valid() {
+		return "invalid"
+	}
+	b.reports.assumed = on
+	return ""
+}
+
+func (b *Booking) dueToCome(on Date) bool {
+	return on == b.Dates.From || on == b.Facts.Dates.From || on == b.reports.assumed && !on.IsZero()
+}
+
 func (b *Booking) dueToLeave(on Date) bool { return on == b.Dates.To || on == b.Facts.Dates.To }
 
 // keepReport sees each entry of either side before it is applied, because an assumed date can make a report void.

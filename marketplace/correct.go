@@ -34,6 +34,11 @@ func (c CorrectBooking) Decide(v View) ([]Draft, error) {
 	return x.batch.drafts, nil
 }
 
+// CorrectionWay leads to where a mistaken arrival is undone or changed.
+func CorrectionWay(booking ID) Way {
+	return Way{Label: "Correct this booking", Do: CorrectBooking{Booking: booking, NotArrived: true}, Open: true}
+}
+
 // Departure returns the part that corrects a departure.
 func (c CorrectBooking) Departure() MarkLeft {
 	left := MarkLeft{Booking: c.Booking, On: c.Dates.To}

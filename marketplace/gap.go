@@ -254,8 +254,12 @@ func (p *plan) bedGaps(s Span) []Gap {
 			}
 			all = append(all, Gap{Kind: GapAstray, Cause: CauseMoved, About: b.Booking, Nights: b.Dates, Shows: Span{math.MinInt64, startOf(until)}})
 		}
-		if p.followsSharers(&b) {
-			shows := Span{math.MinInt64, startOf(p.wanted.From + bedBehind)}
+		if p.followsSharers(&b) || b.beganBeforeLanding(p.arrival) {
+			until := p.wanted.From + bedBehind
+			if !b.Shared { // nobody may have been there, so its rent is in doubt to the end
+				until = max(until, b.Dates.To)
+			}
+			shows := Span{math.MinInt64, startOf(until)}
 			all = append(all, Gap{Kind: GapAstray, Cause: CauseMoved, About: b.Booking, Nights: b.Dates, Shows: shows})
 		}
 	}
@@ -283,6 +287,12 @@ func (p *plan) hasStayed() bool {
 // followsSharers reports whether a shared stay has begun without this guest, who lands later.
 func (p *plan) followsSharers(b *PlannedBed) bool {
 	return b.Shared && b.State == StateArrived && b.ArrivedOn < NightOf(p.arrival.Facts.At) && p.early(b)
+}
+
+// beganBeforeLanding reports whether the landing has moved to after the recorded arrival, which may have been assumed.
+func (b *PlannedBed) beganBeforeLanding(a *Arrival) bool {
+	hasMoved := !a.LandsSince.IsZero() && !a.ArrangedFor(GapAstray)
+	return hasMoved && b.State == StateArrived && landsLate(b.ArrivedOn, a.Facts.At)
 }
 
 // awaited reports whether a host waits for the guest to come.

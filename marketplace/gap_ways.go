@@ -58,6 +58,9 @@ func (g *Gap) candidates(v View, a *Arrival) []Way {
 		return []Way{{Label: "Mark as left on " + g.Nights.From.Long(), Do: MarkLeft{Booking: g.About, On: g.Nights.From}}}
 	case GapAstray:
 		arranged.Label = "Keep these dates"
+		if _, b, err := bookingOf(v, g.About); err == nil && b.State == StateArrived {
+			return []Way{CorrectionWay(b.ID), arranged}
+		}
 		return append(append(g.proposal(v, a), giveBack(ReasonPlansChanged)...), arranged)
 	case GapPickup:
 		ways := []Way{{Label: "Ask a volunteer", Do: AskVolunteer{Arrival: a.ID, Wanted: OfferPickup}, Open: true}, arranged}

@@ -222,6 +222,34 @@ func (p *GuestPlan) OpenBeds() (all []JourneyBed) {
 	return all
 }
 
+// BeganBeforeLanding reports whether the guest's landing has moved to after a booking's recorded arrival.
+func (p *GuestPlan) BeganBeforeLanding(booking ID) bool {
+	return slices.ContainsFunc(p.beds, func(b JourneyBed) bool { return b.Booking == booking && b.beganBeforeLanding(p.arrival) })
+}
+
+// OtherBed returns the last bed outside a room that the guest has for any of some nights. It is zero if there is none.
+func (p *GuestPlan) OtherBed(room ID, nights Range) (last Run) {
+	consider := func(r Run) {
+		if r.Nights.Clip(nights).Nights() > 0 && r.Nights.From >= last.Nights.From {
+			last = r
+		}
+	}
+	for i, b := range p.beds {
+		if isUsed := b.State == StateConfirmed || !b.ArrivedOn.IsZero(); isUsed && b.Room != room {
+			consider(Run{Nights: Range{cmp.Or(b.ArrivedOn, b.Dates.From), cmp.Or(b.LeftOn, b.Dates.To)}, Bed: &p.beds[i]})
+		}
+	}
+	if p.arrival == nil {
+		return last
+	}
+	for i, x := range p.arrival.Arranged {
+		if x.Gap == GapBed {
+			consider(Run{Nights: p.nightsOutside(x), Outside: &p.arrival.Arranged[i]})
+		}
+	}
+	return last
+}
+
 // IsBeingMoved reports whether the guest has a bed in a room that they must not use, and so may need 2 rooms for a while.
 func (p *GuestPlan) IsBeingMoved() bool {
 	return slices.ContainsFunc(p.beds, func(b JourneyBed) bool { return b.Stopped && b.promised(Span{From: p.now}) })

@@ -309,7 +309,13 @@ type Journey struct {
 	Help      []WantedHelp // as far as the reader can open their wishes, even if the journey has stopped
 	Colleague bool         // see [RecordColleague]
 
+	Closed      bool // their record is
+	Followed    bool // their stay did not end before [JourneyInput.Upgraded]
+	HostedUntil Date // the end of their last stay that was confirmed in Settle; zero unless Followed
+	Heard       Date // the last call, contact or email from them since they landed; zero if there is none
+
 	plan       GuestPlan
+	callsAgain bool  // see [planner.isForEarlierLanding]
 	packEdited bool  // see [planner.editsSince]
 	renamed    Clock // see [planner.noteName]
 	told       Told

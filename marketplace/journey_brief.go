@@ -45,7 +45,7 @@ func (p *planner) mattersToday(s *JourneyStep) bool {
 		return true
 	case s.From == fromStayEnd:
 		return !p.StayEnds.IsZero()
-	case !p.Begun && !s.Floor:
+	case !s.Floor && !p.HasStarted(s.Key):
 		return false
 	case s.Key == "checkin_28" && p.Short && p.landing <= p.Today: // earlier steps wait for this call
 		return true
@@ -61,7 +61,7 @@ func (p *planner) mattersToday(s *JourneyStep) bool {
 		return true
 	}
 	due, _ := p.due(&PlannedStep{JourneyStep: *s}, 0)
-	return !due.IsZero() && due <= p.Today && max(due, p.landing) >= cmp.Or(p.log.begun, p.Today)-lookBack
+	return !due.IsZero() && due <= p.Today && p.isRecent(s.Key, due)
 }
 
 // needsSealedFacts reports whether a step depends on the route, the needs or being a refugee. It must agree with applies.
@@ -79,7 +79,7 @@ func (p *planner) needsSealedFacts(s *JourneyStep) bool {
 }
 
 // RemindedDays returns the days on which a landing, or the end of a stay, can give a reminder today in a journey that
-// nobody has begun. sets is every statement of [JourneySet].
+// nobody has begun. A guest's calls can be due after them too. sets is every statement of [JourneySet].
 func RemindedDays(sets []Statement, today Date) Range {
 	var before, after int
 	reach := func(from string, days int) {

@@ -56,7 +56,8 @@ func TestABriefJourneyAsksForTheSameAsAWholeOne(t *testing.T) {
 			asked = append(asked, said)
 			days := RemindedDays(sets, day)
 			distant := j.Lands.Date() >= days.To || max(j.Lands.Date(), j.StayEnds) < days.From
-			if distant && !j.Begun && late+len(row.Lacks) > 0 {
+			isHosted := !j.HostedUntil.IsZero() && j.Lands.Date() < days.To
+			if distant && !j.Begun && !isHosted && late+len(row.Lacks) > 0 {
 				t.Errorf("seed %d: outside the reminded days, but asks for %s", seed, said)
 			}
 		}

@@ -196,7 +196,7 @@ func (j *Journey) Tick(key string, state StepState, on Date) TickStep {
 		c.Private = s.Private
 	}
 	if state == StepDone && !c.Private {
-		c.Told, c.Again = j.told.by(key), key == StepPack && j.packEdited
+		c.Told, c.Again = j.told.by(key), key == StepPack && j.packEdited || key == firstCall && j.callsAgain
 	}
 	if state == StepDone && key == StepPack {
 		c.Edition, c.Payer = j.edition(), j.lastPayerChange().Payer
@@ -218,9 +218,10 @@ func (c TickStep) Decide(v View) ([]Draft, error) {
 	if day && c.State == StepDone {
 		fact.State = StepPlanned
 	}
+	if err := a.refuseIfClosed(v, isCheckIn(c.Step)); err != nil {
+		return nil, err
+	}
 	switch {
-	case a.Closed:
-		return nil, a.refuseClosed(v)
 	case !fact.valid() || day && c.State == StepNotNeeded:
 		return nil, Errorf(Invalid, "Choose one of this arrival's steps, and a date from 2000 to 2199.").On("step")
 	case c.State == StepPlanned && c.On.IsZero():

@@ -64,6 +64,9 @@ type JourneyInput struct {
 
 	Imported []Range // finished stays from lists
 	Misfits  []Gap   // see [Room.MisfitOf] and [Offer.MisfitOf]
+
+	// Upgraded is when this computer began to phone every guest. Stays that had ended by then start nothing.
+	Upgraded Date
 }
 
 // JourneyOf works out one person's plan. No plan is stored, so due days follow the flight. Private steps are left out for a
@@ -74,6 +77,7 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 		Arrival: a.ID, Org: a.Facts.Org, Lands: a.Facts.At, Today: today, Home: a.journey.home, Days: map[string]Date{}, Begun: a.JourneyBegun(),
 		Stopped: a.Closed || today > a.Facts.At.Date()+JourneyLasts, Short: in.Template.IsShort(), InUK: a.InUK(),
 		MayTick: a.LookedAfterBy(in.System, in.Reader, today), Leads: in.System.actsFor(in.Reader, a.Facts.Org, today),
+		Closed: a.Closed,
 	}}
 	if a.Resident { // they have no first year, so help is followed for as long as their details are kept
 		p.Colleague, p.Stopped = true, a.Closed || a.Erased || today > a.Facts.keptUntil(in.System)
@@ -103,6 +107,8 @@ func JourneyOf(in JourneyInput) (Journey, error) {
 		return Journey{}, err
 	}
 	p.readPairings()
+	p.readHosting()
+	p.readWord()
 	p.endMatchedRequests()
 	if err := p.readHelp(); err != nil {
 		return Journey{}, err
@@ -385,6 +391,9 @@ func (p *planner) answer(step *JourneyStep) PlannedStep {
 	if role, ok := stepRoles[s.Key]; ok && p.Team[role].Gone {
 		ticked = false
 	}
+	if p.isForEarlierLanding(&t) {
+		ticked, p.callsAgain = false, true
+	}
 	switch {
 	case t.fact.State == StepPlanned:
 		s.Due, s.Planned = t.fact.On, true
@@ -517,7 +526,7 @@ func (p *planner) schedule(s *PlannedStep) {
 		s.Waits = cmp.Or(anchorWaits[s.From], "due date depends on an earlier step")
 	}
 	s.Turn = p.TurnOf(s.Who)
-	if s.Answered() || s.Untracked || s.Due.IsZero() || p.Stopped || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
+	if s.Answered() || s.Untracked || s.Due.IsZero() || p.isOver(s.Key) || s.Key == "buddy_named" && p.Answers.Buddy != WishYes {
 		return
 	}
 	switch {
@@ -525,7 +534,7 @@ func (p *planner) schedule(s *PlannedStep) {
 	case p.Today > p.lastUseful(s):
 	case s.Changed != "":
 		s.Chased = min(s.Due, p.Today)
-	case s.From == fromStayEnd, (p.Begun || s.Floor) && max(s.Due, p.landing) >= cmp.Or(p.log.begun, p.Today)-lookBack:
+	case s.From == fromStayEnd, (s.Floor || p.HasStarted(s.Key)) && p.isRecent(s.Key, s.Due):
 		if s.Chased = max(s.Due, p.log.recorded); s.Chased < p.Today { // nothing is late before it was entered
 			s.Status = StatusLate
 		}

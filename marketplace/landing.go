@@ -67,3 +67,33 @@ func LandingWords(lands Instant, dateLayout string) string {
 	}
 	return lands.Time().In(London).Format(dateLayout)
 }
+
+// ProbableFirstNight returns the night from which a booking is probably used, given its earliest landing. A room is often
+// booked from the night before, and keeps that night. A landing after the last night changes nothing.
+func ProbableFirstNight(booked Range, lands Instant) Date {
+	if night := NightOf(lands); landsLate(booked.From, lands) && night < booked.To {
+		return night
+	}
+	return booked.From
+}
+
+func landsLate(firstNight Date, lands Instant) bool { return lands.Date() > firstNight+1 }
+
+// FirstLanding returns when the first of the booking's guests lands. It is zero if a record cannot be read.
+func (b *Booking) FirstLanding(v View) (first Instant) {
+	for i, guest := range b.Guests() {
+		a, err := v.Arrival(guest)
+		if err != nil {
+			return 0
+		}
+		if i == 0 || a.Facts.At < first {
+			first = a.Facts.At
+		}
+	}
+	return first
+}
+
+// ProbableFirstNight is the function of that name, for the booking's own guests.
+func (b *Booking) ProbableFirstNight(v View) Date {
+	return ProbableFirstNight(b.Dates, b.FirstLanding(v))
+}

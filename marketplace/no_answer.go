@@ -118,8 +118,8 @@ func (c RecordNoAnswer) Decide(v View) ([]Draft, error) {
 	if err != nil {
 		return nil, err
 	}
-	if a.Closed {
-		return nil, a.refuseClosed(v)
+	if err := a.refuseIfClosed(v, true); err != nil {
+		return nil, err
 	}
 	tick := StepTicked{Step: noAnswerKey + v.Now().In(London).Format(noAnswerClock), State: StepDone, On: DateOf(v.Now())}
 	fact := &StepTicked{Arrival: a.ID}

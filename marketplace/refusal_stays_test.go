@@ -184,7 +184,7 @@ var bookingRefusals = refusals{
 		s.command = s.no(s.lead, m.ConfirmBooking{Booking: b}).err.Way.Do
 		s.anotherRoom()
 	},
-	"The guest has already arrived. Record": func(s *refusal) {
+	"undo the arrival, then try again": func(s *refusal) {
 		s.arrived().no(s.lead, m.CloseArrival{Arrival: s.arrival, Reason: m.ReasonArrivalCancelled}).way().again()
 	},
 	"Only the host, or a lead":        func(s *refusal) { s.no(s.lead, m.AcceptBooking{Booking: s.requested()}).by(s.host, s.hostsLead()) },
@@ -267,7 +267,7 @@ var bookingRefusals = refusals{
 		b := s.accepted()
 		s.no(s.host, m.ReleaseBooking{Booking: b}).may(s.host, m.CancelBooking{Booking: b})
 	},
-	"they leave instead": func(s *refusal) { s.arrived().no(s.lead, m.CancelBooking{Booking: s.booking}).way() },
+	"the date they leave": func(s *refusal) { s.arrived().no(s.lead, m.CancelBooking{Booking: s.booking}).way() },
 	"Record their arrival first": func(s *refusal) {
 		s.AdvanceTo(s.dates.From + 2)
 		s.no(s.lead, m.MarkLeft{Booking: s.booking}).way().again()

@@ -80,7 +80,7 @@ func (b *Booking) makeWay(v View, r *Room, request *BookingFacts) ([]Draft, erro
 	}
 	if b.ArrivalOverdue(DateOf(v.Now())) {
 		return nil, Errorf(Invalid, "Record the arrival of the guests who are already booked, then add the new guest.").
-			Offering(v, b.arrivalWay())
+			Offering(v, b.arrivalWay(v))
 	}
 	c := ProposeChange{Dates: Range{b.Dates.From, request.Dates.From}, Week: b.Week}
 	fact := &ChangeProposed{Booking: b.ID, Side: SideGuest, Dates: c.Dates, Week: b.unchangedWeek(), Deadline: request.Deadline}

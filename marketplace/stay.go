@@ -46,7 +46,7 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 	switch state := b.StateAt(now); {
 	case c.AsPlanned && c.On == b.ArrivedOn:
 		return nil, nil
-	case c.AsPlanned && (state != StateConfirmed || c.On != b.Dates.From):
+	case c.AsPlanned && (state != StateConfirmed || c.On != b.Dates.From && c.On != b.ProbableFirstNight(v)):
 		return nil, errNotAsPlanned()
 	case state == StateDraft, c.On >= today && !b.promised() && m.came.IsZero():
 		return nil, b.refuse(v, r) // a guest for tonight needs held nights
@@ -63,6 +63,9 @@ func (c MarkArrived) Decide(v View) ([]Draft, error) {
 		return nil, err
 	}
 	var drafts []Draft
+	if c.AsPlanned && !b.dueToCome(c.On) {
+		drafts = append(drafts, Draft{Fact: &ArrivalAssumed{Room: r.ID, Booking: b.ID, On: c.On}})
+	}
 	// A note counts as a decision, so an assumed date does without one.
 	if !plain || b.Noted != nil || b.undo.noted && !c.AsPlanned || overrules {
 		note := &StayNoted{Room: r.ID, Booking: b.ID, Came: c.On}
@@ -132,7 +135,7 @@ func (c MarkLeft) Decide(v View) ([]Draft, error) {
 		return nil, errNotAsPlanned()
 	case b.ArrivedOn.IsZero() && (b.State == StateConfirmed || b.State != StateDraft && b.Dates.From <= today):
 		return nil, Errorf(Refused, "The guest’s arrival has not been recorded.").Instead(v,
-			Way{Label: "Record arrival", Say: "Record their arrival first.", Do: MarkArrived{Booking: b.ID, On: b.Dates.From}},
+			Way{Label: "Record arrival", Say: "Record their arrival first.", Do: b.arrivalWay(v).Do},
 			Way{Label: "Cancel booking", Say: "Cancel the booking if they are not coming.", Do: CancelBooking{Booking: b.ID, Reason: c.Reason}})
 	case b.ArrivedOn.IsZero():
 		return nil, b.refuse(v, r)

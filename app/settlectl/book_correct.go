@@ -124,6 +124,8 @@ func correctionLine(c marketplace.CorrectBooking) string {
 		what = "--mistake"
 	} else if c.Reinstate {
 		what = "--reinstate"
+	} else if c.NotArrived {
+		what = "--not-arrived"
 	}
 	return words("book correct", short(c.Booking), what)
 }

@@ -26,7 +26,7 @@ type owedCmd struct {
 	Out   string       `placeholder:"FILE" type:"path" xor:"action" help:"Also export the list to a file. The name must end in .xlsx, .csv, .pdf or .html. Settle records the export, and shows later changes as adjustments in the next one."`
 	By    string       `enum:"host,stay" default:"host" help:"Whether to list hosts or stays in a CSV file. Other formats include both."`
 
-	AsPlanned bool `help:"With --out, include confirmed stays whose arrival nobody has recorded, and record those arrivals as booked. Any stays that are in doubt are named and left out."`
+	AsPlanned bool `help:"With --out, include confirmed stays whose arrival nobody has recorded, and record those arrivals. A late guest counts from their landing. Any stays that are in doubt are named and left out."`
 
 	Copy        bool             `help:"With --out, save a copy of the list that was exported. This does not change any list."`
 	Months      bool             `xor:"action" help:"Show whether each month has been sent, changed or paid."`
@@ -101,9 +101,15 @@ func (c *owedCmd) Run(e *env) error {
 }
 
 func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (err error) {
-	var planned []plannedRentOut
+	var absent []asplanned.Absent
+	if c.Out != "" {
+		if absent, err = asplanned.CheckOngoing(e.ctx, s, m.Ongoing()); err != nil {
+			return err
+		}
+	}
+	var found exportChecks
 	if c.AsPlanned {
-		m, planned, err = c.exportAsPlanned(e, s, me, m)
+		m, found.Planned, err = c.exportAsPlanned(e, s, me, m)
 	} else if c.Out != "" {
 		err = c.export(e, s, me, m, m.List)
 	}
@@ -113,6 +119,7 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 	if c.Out != "" {
 		undecided, _ := asplanned.UndecidedWarning(e.ctx, s) // the list is already saved
 		e.warn(undecided)
+		found.Doubtful = warnOfAbsences(e, absent)
 	}
 	if c.Out != "" && !m.List.Before.IsZero() && m.List.New > 0 {
 		e.say("Send this file to finance, because it has new rows. Next time, add --copy if you only want a copy.")
@@ -124,7 +131,7 @@ func (c *owedCmd) exportAndPrint(e *env, s *sqlite.Store, me marketplace.Me, m *
 	if len(m.Additions) > 0 && !c.AsPlanned {
 		e.say("To include the stays that went as booked, run: %s", commandLine(rentpaid.CheckAndExport{Org: m.Org, Month: m.Days.From}))
 	}
-	return printOwed(e, m, planned)
+	return printOwed(e, m, found)
 }
 
 func (c *owedCmd) checkFlags() error {
@@ -207,7 +214,7 @@ func printAdjustments(p *paper, m *payment.Month) {
 	}
 }
 
-func printOwed(e *env, m *payment.Month, planned []plannedRentOut) error {
+func printOwed(e *env, m *payment.Month, found exportChecks) error {
 	var checks []string
 	for _, c := range m.Checks() {
 		checks = append(checks, c.Text)
@@ -242,11 +249,11 @@ func printOwed(e *env, m *payment.Month, planned []plannedRentOut) error {
 		Payees []payeeOut `json:"payees"`
 
 		LeftOut marketplace.Pence `json:"not_recorded_pence"`
-		Planned []plannedRentOut  `json:"as_planned,omitzero"`
+		exportChecks
 	}{
 		m.Org, m.Days.From.Time().Format("2006-01"), amountsOut(m.Amounts), list(hosts), owedStays(m.Unrecorded), owedStays(m.Unchecked()),
 		adjustmentsOf(m), m.List.Total(), checks, m.List.Refusal() != nil, toPayOf(balances.Total()), payeesOf(balances),
-		rentpaid.Added(m.Additions), planned,
+		rentpaid.Added(m.Additions), found,
 	}, func(p *paper) {
 		p.f("%s, %s\n", line(m.Trust), m.Name())
 		if len(balances) > 0 && m.List.Refusal() == nil {

@@ -15,11 +15,40 @@ type plannedRentOut struct {
 	Owed     marketplace.Pence `json:"owed_pence"`
 	Recorded bool              `json:"recorded"`
 	Doubt    string            `json:"doubt,omitempty"`
+	From     string            `json:"first_night"`
+}
+
+// doubtfulRentOut is a stay that the list pays for, although its guest may not have been there.
+type doubtfulRentOut struct {
+	Booking string            `json:"booking"`
+	Guest   string            `json:"guest"`
+	Host    string            `json:"host"`
+	Owed    marketplace.Pence `json:"owed_pence"`
+	Doubt   string            `json:"doubt"`
+	Ways    []wayOut          `json:"ways"`
+}
+
+// exportChecks is what an export found out about the month's stays.
+type exportChecks struct {
+	Planned  []plannedRentOut  `json:"as_planned,omitzero"`
+	Doubtful []doubtfulRentOut `json:"paid_in_doubt,omitzero"`
+}
+
+func warnOfAbsences(e *env, absent []asplanned.Absent) (out []doubtfulRentOut) {
+	for _, stay := range absent {
+		out = append(out, doubtfulRentOut{
+			stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt, waysOut([]marketplace.Way{stay.Way}),
+		})
+		e.warn("This list pays " + stay.Owed.String() + " for " + line(stay.Who()) + ". " + stay.Doubt +
+			" Check before you send it, and export it again if you correct the stay.")
+		e.say("    %s: %s", stay.Way.Label, commandLine(stay.Way.Do))
+	}
+	return out
 }
 
 // exportAsPlanned exports the list with the stays that have probably begun, and returns the month as it then is.
 func (c *owedCmd) exportAsPlanned(e *env, s *sqlite.Store, me marketplace.Me, m *payment.Month) (*payment.Month, []plannedRentOut, error) {
-	stays, err := asplanned.CheckRent(e.ctx, s, m.Additions, marketplace.InstantOf(e.time()))
+	stays, err := asplanned.CheckRent(e.ctx, s, m.Additions)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -35,9 +64,11 @@ func (c *owedCmd) exportAsPlanned(e *env, s *sqlite.Store, me marketplace.Me, m 
 	}
 	out := []plannedRentOut{}
 	for _, stay := range stays {
-		out = append(out, plannedRentOut{stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt == "", stay.Doubt})
+		out = append(out, plannedRentOut{
+			stay.Booking.String(), stay.Guest, stay.Host, stay.Owed, stay.Doubt == "", stay.Doubt, stay.FirstNight.String(),
+		})
 		if stay.Doubt == "" {
-			e.say("%s  Arrival recorded: %s, from %s (%s).", short(stay.Booking), line(stay.Who()), stay.Dates.From.Long(), stay.Owed)
+			e.say("%s  Arrival recorded: %s, from %s (%s).", short(stay.Booking), line(stay.Who()), stay.FirstNight.Long(), stay.Owed)
 		} else {
 			e.say("%s  Left out: %s (%s). %s", short(stay.Booking), line(stay.Who()), stay.Owed, stay.Doubt)
 		}

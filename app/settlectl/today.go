@@ -20,6 +20,7 @@ type todayCmd struct {
 	All      bool                 `xor:"list" help:"List every task. Default: a summary, or the first 50 tasks with --json."`
 	Urgent   bool                 `xor:"list" help:"List everything that needs doing today. Each person appears once."`
 	Arriving bool                 `xor:"list" help:"List everyone who is arriving today or tonight."`
+	Unheard  bool                 `xor:"list" help:"List the guests whom nobody has heard from, over 2 weeks after they were due."`
 	Kind     marketplace.TaskKind `xor:"list" placeholder:"KIND" help:"List all tasks of one type, such as place_arrival."`
 	Org      organisation         `xor:"list" placeholder:"TRUST" help:"For coordinators: list the routine tasks that the summary leaves to this trust's leads."`
 	Skip     marketplace.TaskKind `xor:"list" placeholder:"STEP" help:"Hide one of the “Get started” steps, such as view_rent_cap, or the newer_rents task. You can also hide review_rents or review_law for this tax year. They are only hidden on this computer."`
@@ -61,7 +62,8 @@ type todayOut struct {
 	Kinds       []kindOut `json:"kinds"`
 	FirstSteps  []taskOut `json:"first_steps"`
 
-	Plans []comingOut `json:"coming"`
+	Plans   []comingOut `json:"coming"`
+	Unheard *kindOut    `json:"unheard,omitempty"` // Kinds counts these too
 }
 
 const (
@@ -93,8 +95,8 @@ func (c *todayCmd) Run(e *env) error {
 		return err
 	}
 	collectLessOften()
-	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Arriving: c.Arriving, Limit: defaultTasks}
-	if c.All || c.Urgent || c.Arriving || c.Kind != "" || c.Org != "" {
+	q := today.Query{Summary: true, Journeys: true, Kind: c.Kind, Urgent: c.Urgent, Arriving: c.Arriving, Unheard: c.Unheard, Limit: defaultTasks}
+	if c.All || c.Urgent || c.Arriving || c.Unheard || c.Kind != "" || c.Org != "" {
 		q.Every, q.Limit, q.Trust = true, math.MaxInt, string(c.Org)
 	}
 	q.Brief = c.Org != "" || !q.Every && !e.json
@@ -158,6 +160,9 @@ func agendaOut(a *today.Agenda) todayOut {
 		Plans: comingsOut(a.Coming),
 	}
 	for _, l := range a.Lines {
+		if l.Unheard {
+			out.Unheard = &kindOut{l.Kind, l.Count, l.Title}
+		}
 		// A lead's own requests have separate lines, but scripts get each kind once.
 		if i := slices.IndexFunc(out.Kinds, func(k kindOut) bool { return k.Kind == l.Kind }); i >= 0 {
 			n := out.Kinds[i].Count + l.Count
@@ -237,6 +242,8 @@ func showKind(p *paper, a *today.Agenda, l today.Line) {
 	switch {
 	case l.Only != nil:
 		showAgendaTasks(p, a.Sites, []marketplace.Task{*l.Only})
+	case l.Unheard:
+		p.f("%s: %s\n", l.Title, words("today --unheard"))
 	case a.TotalTasks <= fewTasks && len(tasks) == l.Count:
 		showAgendaTasks(p, a.Sites, slices.DeleteFunc(tasks, func(t marketplace.Task) bool {
 			return slices.ContainsFunc(a.First, func(shown marketplace.Task) bool {
@@ -311,10 +318,19 @@ func tasksOut(tasks []marketplace.Task) []taskOut {
 	out := []taskOut{}
 	for _, x := range tasks {
 		out = append(out, taskOut{
-			string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(x.Ways()), x.Why, x.Quiet,
+			string(x.Kind), idText(x.About), instant(x.Due), x.Overdue, x.Title, x.Detail, x.Also, waysOut(scriptWays(x)), x.Why, x.Quiet,
 		})
 	}
 	return out
+}
+
+// scriptWays puts a call last. A script may run the first way unread, and a call's commands record more than one thing.
+func scriptWays(x marketplace.Task) []marketplace.Way {
+	ways := x.Ways()
+	if _, isCall := catchup.In(&x); isCall {
+		return slices.Concat(ways[1:], ways[:1])
+	}
+	return ways
 }
 
 // answerLines returns the commands for a task that the window deals with on the record's own page.

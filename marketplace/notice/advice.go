@@ -9,9 +9,10 @@ import (
 
 const (
 	askForSafetyDates = "Before the guest moves in, please give us the dates of your gas safety check and alarm tests."
+	sayIfAbsent       = "Tell us if the guest does not come or leaves early."
 	askForElectrical  = "We also need the date of your last electrical check, if you have had one."
 	howToCheck        = "Enter the guest’s share code and date of birth at https://www.gov.uk/view-right-to-rent and check their photo. " +
-		"British and Irish citizens can show a passport instead. Please tell us when you have done the check."
+		"British and Irish citizens can show a passport instead. Tell us when it is done."
 )
 
 // advice is what a host has to hear beside the terms, in the same words by phone and by email.
@@ -32,6 +33,9 @@ func (n *Notice) advice() (all []string) {
 	if expects {
 		all = append(all, n.rightToRent()...)
 	}
+	if expects && !n.Room.IsZero() && !n.knowsItIsConfirmed() { // Settle has no other way to find out
+		all = append(all, sayIfAbsent)
+	}
 	if (asks || expects) && n.lacksSafetyDates {
 		all = append(all, askForSafetyDates)
 		if n.needsElectrical {
@@ -46,7 +50,7 @@ func (a *Agreement) rightToRent() block {
 		return nil
 	}
 	return block{"By law, you must check every adult’s right to rent before they move in. Do this on or after " +
-		a.checkFrom.Long() + ", and keep a dated copy. The recruitment lead can help. Do not email any documents. " + howToCheck}
+		a.checkFrom.Long() + ", and keep a dated copy. Do not email any documents. " + howToCheck}
 }
 
 // note returns what the lead typed with a request. The opening already has the words that Settle adds.

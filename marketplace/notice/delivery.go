@@ -38,6 +38,11 @@ func (n *Notice) holdsUpTravel(now marketplace.Instant) bool {
 	return needed && n.delivery().IsMissing(n.arose, n.Due, now)
 }
 
+// IsAwaited reports whether the notice is a question whose answer is not late yet.
+func (n *Notice) IsAwaited(now marketplace.Instant) bool {
+	return n.NeedsAnswer() && now < n.chaseFrom()
+}
+
 // chaseFrom returns when an unanswered question needs a call, however it was asked.
 func (n *Notice) chaseFrom() marketplace.Instant {
 	wait := (n.Due - n.arose) * 2 / 3

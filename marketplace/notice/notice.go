@@ -63,6 +63,8 @@ type Notice struct {
 	Due     marketplace.Instant // for the answer, or for the call
 	Tries   marketplace.Tries
 
+	LeftToOthers bool // the user cannot record the answer, and it is not late. The person's own trust has the call
+
 	lastTry Try
 	history bool // the log records that it was given, but not the terms at the time
 	byLead  bool // see [Given]

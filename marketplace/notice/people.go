@@ -26,4 +26,4 @@ func CountPeople(sheet []Notice, passes func(*Notice) bool) int {
 }
 
 // NeedsCall reports whether a lead has to phone.
-func (n *Notice) NeedsCall() bool { return n.Call != "" }
+func (n *Notice) NeedsCall() bool { return n.Call != "" && !n.LeftToOthers }

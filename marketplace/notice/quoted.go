@@ -18,7 +18,7 @@ func (n Notice) Wordings() string {
 	own := alone.text(n.Since)
 	text := joinBlocks(block{
 		practiceLine, greeting(n.Name), own, n.howToAnswer("", n.Due+1), n.howToAnswer(linksAdvice, n.Due+1),
-		"Accept Decline", askForSafetyDates, askForElectrical, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
+		"Accept Decline", askForSafetyDates, askForElectrical, sayIfAbsent, keepPrivate, n.howToReach, stillGoAdvice, "I can still go", closing,
 		checkFlightNumber, askForContact, askForNumber, numberForDriver, latestDetails, agreementIsAttached,
 		strings.ReplaceAll(own, "(was ", "(instead of "), // as 0.7.0 puts it
 	}, signOff(n.ID, n.LeadName, n.LeadOrgName), n.rightToRent(), n.guestLines(false), n.whoToCall(), n.earlierWordings())
@@ -29,7 +29,7 @@ func (n Notice) Wordings() string {
 	return stepNumber.ReplaceAllString(text, "$1 ") + "\n"
 }
 
-// earlierWordings has the sentences that versions up to 0.8.0 send, and this one may not. Never reword them.
+// earlierWordings has the sentences that versions up to 0.9.0 send, and this one may not. Never reword them.
 func (n *Notice) earlierWordings() block {
 	b := block{
 		"Hello " + typed(n.Name) + ",", "Can a new colleague stay in your room?", "Can you help a colleague?",
@@ -40,6 +40,7 @@ func (n *Notice) earlierWordings() block {
 		willAsk, "The arrangements have not changed.", "Thank you. Your booking is confirmed.",
 		"To contact " + typed(cmp.Or(n.LeadName, "the recruitment lead")) + ", reply to this email.",
 		"1. By law, you must check each adult’s right to rent. See below.",
+		"The recruitment lead can help.", "Please tell us when you have done the check.",
 		"We do not email your guest’s phone number. If you would like it, ask the recruitment lead to phone you.",
 	}
 	unchanged := *n.Agreement

@@ -146,6 +146,8 @@ func (n *Notice) Status(now marketplace.Instant) string {
 	switch {
 	case n.Call != "" && n.ForCoordinator:
 		return "Ask a coordinator"
+	case n.LeftToOthers:
+		return "Their trust will phone"
 	case n.Call != "":
 		return "Please phone"
 	case n.OfTrust:

@@ -37,6 +37,9 @@ type Books struct {
 	// They are left out of Stays, and are never adjusted.
 	Hidden map[marketplace.ID]marketplace.Date
 
+	// Landings has the earliest landing of each booking whose arrival is overdue, if it may be after the first night.
+	Landings map[marketplace.ID]marketplace.Instant
+
 	overdue []overdue
 }
 

@@ -19,6 +19,9 @@ func (b *Books) AddOverdue(room *marketplace.Room, booking *marketplace.Booking)
 		return
 	}
 	nights := booking.Dates.Clip(booking.Held)
+	if first := marketplace.ProbableFirstNight(booking.Dates, b.Landings[booking.ID]); first <= b.Today {
+		nights.From = max(nights.From, first)
+	}
 	nights.To = min(nights.To, b.Today)
 	b.overdue = append(b.overdue, overdue{booking.ID, sentRow{}.payeeIn(room, b.Merges), nights, booking.Week, booking.Earlier})
 }
@@ -27,7 +30,7 @@ func (b *Books) AddOverdue(room *marketplace.Room, booking *marketplace.Booking)
 type overdue struct {
 	booking marketplace.ID
 	payee   rentpaid.Payee
-	nights  marketplace.Range // that would count if the guest arrived as booked
+	nights  marketplace.Range // that would count if the guest arrived on the probable first night
 	week    marketplace.Pence
 	earlier []marketplace.EarlierRent
 }
@@ -136,7 +139,7 @@ func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
 	for _, o := range m.books.overdue {
 		if who := m.names[o.booking]; owed[o.booking] > 0 && who.booking != nil {
 			m.Additions = append(m.Additions, rentpaid.Addition{
-				Booking: o.booking, Guest: who.guest, Host: who.host.Name, Dates: who.booking.Dates,
+				Lodging: who.lodging(), Dates: who.booking.Dates, FirstNight: o.nights.From,
 				Owed: owed[o.booking], Earlier: earlier[o.booking],
 			})
 		}
@@ -145,6 +148,35 @@ func (m *Month) readAdditions(ctx context.Context, from MonthSource) error {
 		return cmp.Or(cmp.Compare(x.Guest, y.Guest), cmp.Compare(x.Dates.From, y.Dates.From))
 	})
 	return nil
+}
+
+func (n names) lodging() rentpaid.Lodging {
+	return rentpaid.Lodging{Booking: n.booking.ID, Guest: n.guest, Host: n.host.Name}
+}
+
+// Ongoing returns the stays that the list pays for, and that have no departure, by guest.
+func (m *Month) Ongoing() (all []rentpaid.Ongoing) {
+	places := map[marketplace.ID]int{}
+	for _, r := range m.List.Rows {
+		who := m.names[r.Booking]
+		if who.booking == nil || !who.booking.LeftOn.IsZero() || r.Nights <= 0 {
+			continue
+		}
+		if _, known := places[r.Booking]; !known {
+			places[r.Booking] = len(all)
+			all = append(all, rentpaid.Ongoing{Lodging: who.lodging(), Nights: marketplace.Range{From: r.From}})
+		}
+		s := &all[places[r.Booking]]
+		s.Nights = marketplace.Range{From: min(s.Nights.From, r.From), To: max(s.Nights.To, r.From+marketplace.Date(r.Nights))}
+	}
+	for _, s := range m.Stays() {
+		if i, known := places[s.Booking]; known {
+			all[i].Owed += s.ToPay
+		}
+	}
+	all = slices.DeleteFunc(all, func(s rentpaid.Ongoing) bool { return s.Owed <= 0 })
+	slices.SortStableFunc(all, func(x, y rentpaid.Ongoing) int { return cmp.Compare(x.Guest, y.Guest) })
+	return all
 }
 
 // AsPlanned returns the month as it will be once the guests of some of its Additions are recorded as arriving as booked.
@@ -159,7 +191,7 @@ func (m *Month) AsPlanned(bookings []marketplace.ID) (then *Month, record market
 			continue
 		}
 		arrived[a.Booking] = true
-		batch.Commands = append(batch.Commands, marketplace.MarkArrived{Booking: a.Booking, On: a.Dates.From, AsPlanned: true})
+		batch.Commands = append(batch.Commands, marketplace.MarkArrived{Booking: a.Booking, On: a.FirstNight, AsPlanned: true})
 	}
 	if len(arrived) == 0 {
 		return m, m.List

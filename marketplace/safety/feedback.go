@@ -189,6 +189,25 @@ func FeedbackOn(v marketplace.View, booking marketplace.ID) (Feedback, error) {
 	})
 }
 
+// LastAnswered returns when each guest of some bookings last answered the 3 questions, as far as the actor may read.
+func LastAnswered(v marketplace.View, bookings []marketplace.ID) (map[marketplace.ID]marketplace.Instant, error) {
+	return withDesk(v, func(d *desk) (map[marketplace.ID]marketplace.Instant, error) {
+		last := map[marketplace.ID]marketplace.Instant{}
+		for _, booking := range bookings {
+			r, b, err := d.booking(booking)
+			if !d.found(err) {
+				continue
+			}
+			for _, a := range d.feedback(r, b).Given {
+				if a.From == marketplace.SideGuest && !a.Misfiled {
+					last[a.Guest] = max(last[a.Guest], a.At)
+				}
+			}
+		}
+		return last, nil
+	})
+}
+
 // GuestsSaid returns what earlier guests said about a room, the latest first.
 func GuestsSaid(v marketplace.View, room marketplace.ID) ([]GivenAnswers, error) {
 	return withDesk(v, func(d *desk) (all []GivenAnswers, _ error) {

@@ -6,6 +6,7 @@ import (
 	recordhistory "settle.example/settle/internal/feature/history"
 	"settle.example/settle/internal/feature/lookup"
 	"settle.example/settle/internal/feature/older"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/feature/waiting"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/accesslog"
@@ -58,6 +59,7 @@ var (
 	_ notice.Source               = (*Store)(nil)
 	_ payment.BooksSource         = (*Store)(nil)
 	_ payment.HostSource          = (*Store)(nil)
+	_ probable.Source             = (*Store)(nil)
 	_ safety.Source               = (*Store)(nil)
 )
 

@@ -187,6 +187,7 @@ var journeys = map[string]func(*plan){
 		p.equal(hear(), [3]int{})
 	},
 	"many newcomers share a task, and who landed long ago is left alone": func(p *plan) {
+		p.do(p.lead, m.CancelBooking{Booking: p.booking}) // a bed would start their calls
 		p.day(100)
 		p.equal(p.tasksOf(p.lead, m.TaskSeeGaps)+p.tasksOf(p.founder, m.TaskLateSteps), 0)
 		for range 8 {

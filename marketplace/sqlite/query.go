@@ -62,8 +62,9 @@ type asking struct {
 	cachedAffairs *marketplace.Affairs
 	cachedFormer  map[marketplace.ID]bool // see formerUsers
 
-	cachedDelivery *delivery.Standing
-	cachedTracker  *tracker
+	cachedDelivery  *delivery.Standing
+	cachedTracker   *tracker
+	cachedCallsFrom *marketplace.Date
 
 	journeys  []marketplace.Statement // see journeySets
 	templates map[templateKey]marketplace.Template

@@ -67,8 +67,8 @@ func (a *asking) whereArrivals(ctx context.Context, f marketplace.ArrivalFilter)
 	if !f.Closed {
 		w.and("a.closed = 0")
 	}
-	if f.WithoutBed {
-		if err := a.withoutBed(ctx, &w); err != nil {
+	if f.WithoutBed || f.NeedsBed {
+		if err := a.withoutBed(ctx, &w, f.NeedsBed); err != nil {
 			return w, err
 		}
 	}

@@ -64,20 +64,44 @@ func (a *asking) unrecordedNights(ctx context.Context, f marketplace.NightsFilte
 // arrivalOverdue is [marketplace.Booking.ArrivalOverdue] for a booking b. Its argument is today.
 const arrivalOverdue = "b.state = {booking: confirmed} AND b.starts < ?"
 
+// lateLandings returns the earliest landing of each such booking, if that is after its first night. Someone who is kept
+// from a guest does not learn of theirs.
+func (a *asking) lateLandings(ctx context.Context) (map[marketplace.ID]marketplace.Instant, error) {
+	all := map[marketplace.ID]marketplace.Instant{}
+	return all, a.each(ctx, `SELECT b.id, min(v.at) AS lands FROM booking b CROSS JOIN booking_person p ON p.booking = b.booking
+			CROSS JOIN aggregate g ON g.subject = p.arrival CROSS JOIN arrival v ON v.arrival = g.id
+		WHERE `+arrivalOverdue+` AND p.left_on IS NULL GROUP BY b.starts, b.booking HAVING lands / 86400 > b.starts`,
+		[]any{a.today}, func(scan scanner) error {
+			var booking marketplace.ID
+			var lands marketplace.Instant
+			err := scan(&booking, &lands)
+			if !a.mask.alters(booking) {
+				all[booking] = lands
+			}
+			return err
+		})
+}
+
 // eachOverdueStay gives the past nights of bookings whose arrival is overdue, as if they were slept. It reuses Persons.
 func (a *asking) eachOverdueStay(ctx context.Context, since marketplace.Date, take func(marketplace.Stay)) error {
+	landings, err := a.lateLandings(ctx)
+	if err != nil {
+		return err
+	}
 	var stay, next marketplace.Stay
 	var guest marketplace.ID
-	err := a.each(ctx, `SELECT b.id, r.id, b.host_org, b.guest_org, b.starts, min(b.ends, ?), p.arrival
+	err = a.each(ctx, `SELECT b.id, r.id, b.host_org, b.guest_org, b.starts, b.ends, p.arrival
 		FROM booking b CROSS JOIN room r ON r.room = b.room CROSS JOIN booking_person p ON p.booking = b.booking
 		WHERE `+arrivalOverdue+` AND b.ends > ? AND p.left_on IS NULL ORDER BY b.starts, b.booking`,
-		[]any{a.today, a.today, since}, func(scan scanner) error {
+		[]any{a.today, since}, func(scan scanner) error {
 			err := scan(&next.Booking, &next.Room, &next.HostOrg, &next.GuestOrg, &next.Slept.From, &next.Slept.To, &guest)
 			if err != nil {
 				return err
 			}
 			if next.Booking != stay.Booking {
 				take(stay) // the first has no nights
+				first := marketplace.ProbableFirstNight(next.Slept, landings[next.Booking])
+				next.Slept = marketplace.Range{From: min(first, a.today), To: min(next.Slept.To, a.today)}
 				next.Persons = stay.Persons[:0]
 				stay = next
 			}

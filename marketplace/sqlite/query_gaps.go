@@ -13,18 +13,24 @@ import (
 	"settle.example/settle/marketplace/visibility"
 )
 
-// lacksBed is [roster.WithoutBed] for stored gaps. Its arguments are the time, four times, and the end of [roster.Soon].
+// lacksBed is [roster.WithoutBed] for stored gaps. Its arguments are the time twice, the time since which a gap must have
+// been shown, the time twice more, and the end of [roster.Soon].
 const lacksBed = `EXISTS (SELECT 1 FROM gap g WHERE g.arrival = a.arrival AND g.kind = {gap: bed} AND g.holds <= ? AND g.held > ?
-	AND (g.every = 1 OR g.shown > ? AND (g.shows <= ? OR g.starts < ?)))`
+	AND g.shown > ? AND (g.every = 1 OR g.shown > ? AND (g.shows <= ? OR g.starts < ?)))`
 
-// withoutBed is lacksBed for the plans as the user knows them.
-func (a *asking) withoutBed(ctx context.Context, w *where) error {
+// withoutBed is lacksBed for the plans as the user knows them. With stillNeeded, it leaves out gaps that have passed.
+func (a *asking) withoutBed(ctx context.Context, w *where, stillNeeded bool) error {
+	var since marketplace.Instant
+	if stillNeeded {
+		since = a.now
+	}
 	plans, err := a.recheckAll(ctx)
 	bedless := planRows(plans, func(p *recheckedPlan) bool {
-		return roster.WithoutBed(a.gapsForLeads(p.arrival.Facts.Org, p.gaps), a.now)
+		gaps := slices.Clone(a.gapsForLeads(p.arrival.Facts.Org, p.gaps))
+		return roster.WithoutBed(slices.DeleteFunc(gaps, func(g marketplace.Gap) bool { return g.Shows.Until <= since }), a.now)
 	})
 	w.and("iif(a.arrival IN (SELECT value FROM json_each(?)), a.arrival IN (SELECT value FROM json_each(?)), "+lacksBed+")",
-		planRows(plans, nil), bedless, a.now, a.now, a.now, a.now, roster.Soon(a.today).To)
+		planRows(plans, nil), bedless, a.now, a.now, since, a.now, a.now, roster.Soon(a.today).To)
 	return err
 }
 

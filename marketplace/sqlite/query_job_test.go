@@ -136,14 +136,14 @@ func TestMainJobIsSeenInEveryQuery(t *testing.T) {
 
 	c.set(date(2026, 12, 8))
 	kinds := taskKinds(t, s)
-	if !slices.Equal(kinds, []marketplace.TaskKind{marketplace.TaskRightToRent, "back_up_work", marketplace.TaskMarkArrived}) {
+	if !slices.Equal(kinds, []marketplace.TaskKind{marketplace.TaskJourneySteps, marketplace.TaskRightToRent, "back_up_work", marketplace.TaskMarkArrived}) {
 		t.Fatalf("on the day after the first night the tasks are %v", kinds)
 	}
 	do(t, s, marketplace.MarkArrived{Booking: b, On: date(2026, 12, 7)})
 	do(t, s, seen{r, b, date(2026, 12, 8)})
 	c.set(date(2026, 12, 20))
 	today = must[marketplace.Today](t)(s.Today(ctx))
-	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{"back_up_work"}) // nothing about the stay
+	expect.Equal(t, taskKinds(t, s), []marketplace.TaskKind{"back_up_work", marketplace.TaskJourneySteps}) // only her call
 	expect.NoError(t, s.NoteBackup(ctx, marketplace.Ref{Device: s.Device(), Seq: sure(s.Length(ctx))}))
 	expect.Equal(t, today.StayingNow, 1)
 	expect.Equal(t, today.FreeTonight, 0)

@@ -46,6 +46,9 @@ func (a *asking) journey(ctx context.Context, id marketplace.ID, unseal bool) (j
 	if in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date()); err != nil {
 		return j, err
 	}
+	if in.Upgraded, err = a.callsFrom(ctx); err != nil {
+		return j, err
+	}
 	if in.Misfits, err = a.misfitsOf(ctx, id); err != nil {
 		return j, err
 	}

@@ -75,6 +75,9 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 			all[len(all)-1].Gaps = slices.Clone(j.gaps())
 		}
 	}
+	if err := a.hearAnswers(ctx, all); err != nil {
+		return nil, err
+	}
 	if !withGaps {
 		return all, nil
 	}
@@ -107,6 +110,10 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 	if err != nil {
 		return nil, err
 	}
+	callsFrom, err := a.callsFrom(ctx)
+	if err != nil {
+		return nil, err
+	}
 	near := marketplace.RemindedDays(sets, a.today)
 	near.To = max(near.To, a.today+marketplace.Date(max(scope.Within, marketplace.BedAhead))+2) // an early landing needs the night before
 	const (
@@ -117,6 +124,8 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 				AND (p.state = {pairing: accepted} OR o.kind = {help: buddy} AND max(a.at, p.answered_at) > ?14))`
 		lostBuddy = `a.at >= ?14 AND EXISTS (SELECT 1 FROM pairing p CROSS JOIN offer o ON o.offer = p.offer
 			WHERE p.arrival = a.id AND max(p.stopped_at, p.called_off) > 0 AND o.kind = {help: buddy})`
+		hosted = `a.at < ?10 AND EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
+			WHERE p.arrival = a.id AND (b.state = {booking: confirmed} OR b.arrived_on > 0) AND iif(b.left_on > 0, b.left_on, b.ends) > ?16)`
 		gap    = "SELECT 1 FROM gap WHERE arrival = a.arrival AND shown > ?8"
 		broken = "EXISTS (" + gap + " AND (cause <> {cause: none} OR kind NOT IN ({gap: bed, pickup})))"
 	)
@@ -127,9 +136,9 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 			AND coalesce(p.left_on, nullif(b.left_on, 0), b.ends) <= ?13))`
 	args := a.withAffairs(ctx, scope.Org, a.me.Person, startOf(a.today-marketplace.JourneyLasts), scope.everyOrg, scope.withGaps || scope.everyOrg,
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
-		startOf(a.today-marketplace.BuddyDays), scope.allInCare)
+		startOf(a.today-marketplace.BuddyDays), scope.allInCare, callsFrom)
 	return a.travellersWhere(ctx, inCare, `
-		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
+		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR `+hosted+` OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
 				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
 			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)
@@ -180,6 +189,9 @@ func (a *asking) journeyInput(ctx context.Context, p traveller) (in marketplace.
 		in.Open = a.open(ctx)
 	}
 	in.Template, err = a.template(ctx, in.Arrival.Facts.Org, in.Arrival.Facts.At.Date())
+	if err == nil {
+		in.Upgraded, err = a.callsFrom(ctx)
+	}
 	if err == nil {
 		in.Misfits, err = a.misfitsOf(ctx, p.id)
 	}

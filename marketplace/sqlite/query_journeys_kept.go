@@ -18,7 +18,8 @@ type journeyBasis struct {
 	members int64 // the revision of the system
 	reader  marketplace.Actor
 	today   marketplace.Date
-	steps   string // the statements that choose them
+	calls   marketplace.Date // see callsFrom
+	steps   string           // the statements that choose them
 }
 
 // keptJourney is shared by queries, which must not change it.
@@ -61,7 +62,11 @@ func (a *asking) keptRefs(people []traveller) (refs []marketplace.Ref) {
 }
 
 func (a *asking) journeyBasis(ctx context.Context) (journeyBasis, error) {
-	basis := journeyBasis{members: a.members, reader: a.me, today: a.today}
+	calls, err := a.callsFrom(ctx)
+	if err != nil {
+		return journeyBasis{}, err
+	}
+	basis := journeyBasis{members: a.members, reader: a.me, today: a.today, calls: calls}
 	sets, err := a.journeySets(ctx)
 	for _, s := range sets {
 		basis.steps += fmt.Sprintf("%v %q ", s.Ref, s.Text)

@@ -85,6 +85,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		if all[i].Stopped || onHold[all[i].ID] || all[i].Person == a.me.Person {
 			all[i].Call = ""
 		}
+		all[i].LeftToOthers = all[i].Call != "" && all[i].IsAwaited(a.now) && !a.actsFor(all[i].Org)
 		if n := &all[i]; n.Call != "" && n.OnlyLacksNumber() {
 			if err := a.introduceByLead(ctx, n.Agreement); err != nil {
 				return nil, err

@@ -187,6 +187,9 @@ func (a *asking) booksFor(ctx context.Context, org string, host marketplace.ID) 
 	if b.Bookings, err = a.paidBookings(ctx, ofTrust, args...); err != nil {
 		return nil, err
 	}
+	if b.Landings, err = a.lateLandings(ctx); err != nil {
+		return nil, err
+	}
 	// The mask is passed over here, so that nobody exports a list without knowing that it is short.
 	b.Stays = make([]marketplace.Stay, 0, len(b.Bookings))
 	b.Hidden = map[marketplace.ID]marketplace.Date{}

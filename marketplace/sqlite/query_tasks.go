@@ -78,7 +78,7 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 		return rows, nil
 	}
 	readers := []func(context.Context, *taskrows.Rows) error{
-		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readUncounted,
+		a.readBookings, a.readTwins, a.readMaybeTwins, a.readLodgers, a.readDenials, a.readUncounted,
 		a.readPairings, a.readChecks, a.readEdits, a.readGaps, a.readLandings, a.readUnled,
 		a.readSearches, a.readWishesToMove, a.readWorkload, a.readNotices, a.readExpired,
 		a.readBusyVolunteers, a.readOutdatedHelp, a.readUnreadyRooms, a.readWrongClaims, a.readUnfinishedRooms, a.readOfferedRooms,
@@ -105,6 +105,9 @@ func (a *asking) taskRows(ctx context.Context, q today.Query) (rows *taskrows.Ro
 	}
 	scope := journeyScope{withGaps: q.Journeys, everyOrg: q.Journeys && coordinates || oversees}
 	if err := a.readJourneys(ctx, rows, scope); err != nil {
+		return nil, err
+	}
+	if err := a.readClosedGuests(ctx, rows); err != nil {
 		return nil, err
 	}
 	return rows, a.readEvents(ctx, rows)

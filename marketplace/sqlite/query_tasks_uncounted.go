@@ -22,7 +22,8 @@ const mayBeUncounted = `SELECT booking FROM booking WHERE state IN ({booking: ca
 		WHERE c.state = {change: in_effect} AND c.starts > ?4 AND c.deadline < (c.starts + 9) * 86400
 			AND g.at < min(c.starts * 86400 + 6 * 3600, c.deadline)`
 
-// readUncounted reads the nights of the last year that the user's guests may have slept under such bookings.
+// readUncounted reads the nights of the last year that the user's guests may have slept under such bookings. It follows
+// readDenials.
 func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 	if len(a.affairs(ctx).Orgs) == 0 {
 		return nil
@@ -41,19 +42,11 @@ func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 				AND iif(n.left_on > 0, n.left_on, n.ends) >= min(b.ends, iif(b.ended_at > 0, b.ended_at / 86400, b.ends)))
 		ORDER BY b.starts, b.id`, a.withAffairs(ctx, a.today, a.today-365),
 		func(r *row) []any { return []any{&r.Booking, &r.guest, &r.org, &r.ended, &r.NextRoom} })
-	if err != nil || len(found) == 0 {
-		return err
-	}
-	denials, err := a.s.statements(ctx, a.querier, marketplace.NotMovedIn{}.Kind())
 	if err != nil {
 		return err
 	}
-	denied := map[marketplace.NotMovedIn]marketplace.Date{}
-	for _, s := range denials {
-		denied[*s.Fact.(*marketplace.NotMovedIn)] = s.Clock.Instant().Date()
-	}
 	for _, r := range found {
-		r.Denied = denied[marketplace.NotMovedIn{Org: r.org, Booking: r.Booking}]
+		r.Denied = rows.NotMovedIn[marketplace.NotMovedIn{Org: r.org, Booking: r.Booking}]
 		isAnswered := !r.ended.IsZero() && r.Denied >= r.ended.Date() // so its room need not be folded
 		if isAnswered || a.mask.hides(r.guest) {
 			continue
@@ -67,4 +60,21 @@ func (a *asking) readUncounted(ctx context.Context, rows *taskrows.Rows) error {
 		}
 	}
 	return nil
+}
+
+// MayHaveUndecidedStays is a quick test of whether the user could have a task about uncounted or disputed nights.
+func (s *Store) MayHaveUndecidedStays(ctx context.Context) (found bool, _ error) {
+	err := s.ask(ctx, func(a *asking) error {
+		var rows taskrows.Rows
+		if err := a.readDenials(ctx, &rows); err != nil {
+			return err
+		}
+		if err := a.readUncounted(ctx, &rows); err != nil {
+			return err
+		}
+		disputed, err := one(ctx, a, "SELECT 1 FROM booking WHERE disputed AND guest_org IN "+myTrusts, a.withAffairs(ctx), nil)
+		found = disputed || len(rows.Uncounted) > 0
+		return err
+	})
+	return found, err
 }

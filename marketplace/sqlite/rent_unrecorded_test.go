@@ -78,8 +78,7 @@ func TestADoubtTellsAHostNothingOfAnIncident(t *testing.T) {
 	k := newOverdueStay(t, 3)
 	doubt := func(s *sqlite.Store) string {
 		b := sure(s.BookingDetail(t.Context(), k.own))
-		stay := sure(sure(probable.NewReader(t.Context(), s)).Stay(t.Context(), &b))
-		_, words := probable.Begun(stay, m.InstantOf(k.c.now))
+		_, words := probable.Begun(sure(s.KnownStays(t.Context(), []m.ID{k.own}))[k.own], &b)
 		return words
 	}
 	before := doubt(k.hana)

@@ -11,9 +11,10 @@ import (
 const (
 	settingNewsFrom       = "news.from"            // 0.8.0
 	settingDeparturesFrom = "news.departures.from" // 0.9.0
+	settingCallsFrom      = "calls.from"           // 0.10.0
 )
 
-var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom}
+var upgradeSettings = []string{settingNewsFrom, settingDeparturesFrom, settingCallsFrom}
 
 // beginNewFolder is begin for a folder's first transaction.
 func (t *tx) beginNewFolder(ctx context.Context) error {
@@ -56,4 +57,16 @@ func (a *asking) upgradedFor(ctx context.Context, setting string) (marketplace.I
 		return 0, err
 	}
 	return note.at(), nil
+}
+
+// callsFrom is [marketplace.JourneyInput.Upgraded].
+func (a *asking) callsFrom(ctx context.Context) (marketplace.Date, error) {
+	if a.cachedCallsFrom == nil {
+		at, err := a.upgradedFor(ctx, settingCallsFrom)
+		if err != nil {
+			return 0, err
+		}
+		a.cachedCallsFrom = new(at.Date())
+	}
+	return *a.cachedCallsFrom, nil
 }

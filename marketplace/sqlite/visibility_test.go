@@ -84,6 +84,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"HostRent":      {{w.host}},
 		"HostYears":     {{w.host}},
 		"Journey":       {{w.arrival}},
+		"KnownStays":    {{[]marketplace.ID{w.booking}}},
 		"KeptBy":        {{hosts}},
 		"KeptRooms":     {{hosts}},
 		"Caveats":       {{marketplace.NightsFilter{}}},

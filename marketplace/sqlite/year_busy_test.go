@@ -36,6 +36,7 @@ func TestBusyWeeks(t *testing.T) {
 		w.play()
 		w.changeUnrecordedStays()
 		w.checkSealedKinds()
+		w.forgetGuests()
 		checkMovesCostNothing(w.t, w.Rand, w.coordinator.store, w.clock, "RTP") // no always-on computer takes its calendars
 	})
 	if *histories >= 200 { // enough for the rarest
@@ -415,6 +416,7 @@ func (w *week) check() {
 			w.checkAgreement(desks[g.Facts.Org], g)
 		}
 	}
+	w.checkHeard()
 	w.checkTold()
 	checkHomeCounts(w.t, w.coordinator.store)
 }

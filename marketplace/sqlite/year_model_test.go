@@ -78,6 +78,7 @@ type weekGuest struct {
 	pack     string  // what her last pack said
 	cameOn   string  // the unplanned days of arrival in that pack
 	listed   m.Range // the nights of her imported stay
+	heard    m.Date  // when someone last recorded her own words
 
 	paysHerselfAt string // the trust whose list of arrivals says so
 	mayPayHerself bool   // it said so of one of her 2 records
@@ -167,6 +168,7 @@ func (w *week) note(by *colleague, command m.Command, r m.Receipt) {
 	w.noteApproval(command)
 	w.noteStay(command, r)
 	w.noteAnswer(command, r)
+	w.noteWord(command)
 	for _, c := range where(w.people, func(c *colleague) bool { return c.stopped }) {
 		c.stoppedOn = cmp.Or(c.stoppedOn, w.today())
 	}

@@ -120,6 +120,11 @@ func (r *reader) mentionGap(t *text, a *marketplace.ArrivalRow, g marketplace.Ga
 	case g.Kind == marketplace.GapMisfit:
 		title, _ := r.describeMisfit(a, g)
 		t.detail = sentences(t.detail, title+".")
+	case g.Kind == marketplace.GapAstray:
+		if b := r.BookingRow(g.About); !b.ArrivedOn.IsZero() && b.People < 2 {
+			t.also = sentences(t.also, "Their stay is recorded from "+b.ArrivedOn.Long()+", so rent is being counted.")
+			t.ways = append(t.ways, marketplace.CorrectionWay(g.About))
+		}
 	case g.Kind != marketplace.GapPickup:
 	case g.Cause == marketplace.CauseNone:
 		t.also = sentences(t.also, noPickup)
@@ -225,6 +230,9 @@ func (r *reader) describeBedGap(t *text, a *marketplace.ArrivalRow, g marketplac
 			title = fmt.Sprintf("%s lands%s on %s, so they need a bed for the night before", a.Name, atTime(a.At), a.At.Date().Long())
 		}
 		switch listing, whole := r.Booking(b.Booking); {
+		case g.Kind == marketplace.GapAstray && !b.ArrivedOn.IsZero():
+			title = fmt.Sprintf("%s, but their stay is recorded from %s", r.sayWhen(t, a), b.ArrivedOn.Long())
+			return title, fmt.Sprintf("Rent is being counted for %s. If they had not moved in by then, correct the booking.", room)
 		case whole != nil && whole.AwaitsCalendar():
 			return title, "New dates have been agreed, but the nights are not held yet. " + r.reachKeeper(t, listing)
 		case b.HasChange:

@@ -14,25 +14,26 @@ import (
 func (r *reader) journeyOf(arrival marketplace.ID) *marketplace.Journey {
 	if r.journeys == nil {
 		r.journeys = make(map[marketplace.ID]*marketplace.Journey, len(r.rows.Journeys))
-		for _, j := range r.rows.Journeys {
+		for _, j := range slices.Concat(r.rows.Journeys, r.rows.ClosedGuests) {
 			r.journeys[j.Arrival] = j.Journey
 		}
 	}
 	return r.journeys[arrival]
 }
 
-// findJourneyTasks finds the steps that are the reader's turn, and people who have not been heard from. The steps of a
-// journey that no one has started are only counted: an import or an upgrade must not flood Home.
+// findJourneyTasks finds the steps that are the reader's turn, and people who have not been heard from. Steps that have
+// not started are only counted: an import or an upgrade must not flood Home.
 func (r *reader) findJourneyTasks() {
+	for _, j := range r.rows.ClosedGuests {
+		steps := r.stepsDue(j.Journey)
+		r.addSteps(j.Journey, steps, r.callDue(j.Journey, steps))
+	}
 	for _, j := range r.rows.Journeys {
 		if !j.InCare {
 			continue
 		}
 		standsIn := r.responsibleFor(j.Org)
-		var steps []*marketplace.PlannedStep
-		if j.Begun {
-			steps = r.addStayUpdate(j.Journey, j.DueFor(r.me.Person, standsIn))
-		}
+		steps := r.addStayUpdate(j.Journey, r.stepsDue(j.Journey))
 		isTurnOf := func(owner string) bool {
 			turn := j.TurnOf(owner)
 			return turn == r.me.Person || turn.IsZero() && standsIn
@@ -42,7 +43,7 @@ func (r *reader) findJourneyTasks() {
 		}
 		call := r.callDue(j.Journey, steps)
 		laterCall := call
-		if call != nil && call.Step == catchup.First { // no other task may take its place
+		if call != nil && call.Step == catchup.First && !call.NextHome {
 			laterCall = nil
 		}
 		if j.MustMoveOn && (isTurnOf("lead") || isTurnOf("pastoral")) {
@@ -56,6 +57,17 @@ func (r *reader) findJourneyTasks() {
 		}
 		r.addSteps(j.Journey, steps, call)
 	}
+}
+
+func (r *reader) stepsDue(j *marketplace.Journey) []*marketplace.PlannedStep {
+	if !j.HasStarted(catchup.First) { // then nothing has
+		return nil
+	}
+	steps := slices.DeleteFunc(j.DueFor(r.me.Person, r.responsibleFor(j.Org)), func(s *marketplace.PlannedStep) bool { return !j.HasStarted(s.Key) })
+	if call := r.awaitedCall(j); call != nil && !slices.Contains(steps, call) && r.backsUp(j, call) {
+		steps = append(steps, call)
+	}
+	return steps
 }
 
 // addMissingAirport waits until the person's other gaps are closed, so that they have one task at a time.

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/internal/taskrows"
 	"settle.example/settle/marketplace/notice"
@@ -33,7 +34,7 @@ func (r *reader) findPhoneCalls() {
 	}
 	for _, all := range calls {
 		n := all[0]
-		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due}
+		call := task{kind: taskTelephone, about: n.ID, arrival: n.Arrival, due: n.Due, leftToOthers: n.LeftToOthers}
 		call.apart = len(all) > 1 || n.Stage == notice.Cancelled || n.UsesSettle && n.IsUntold(r.now)
 		if n.NeedsAnswer() && !n.ForCoordinator {
 			call.asks = n.Key.Kind
@@ -93,11 +94,18 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	if n.NeedsAnswer() {
 		t.answers = answerWays(all)
 	}
-	if n.ForCoordinator {
+	switch {
+	case n.ForCoordinator:
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
-	} else if n.Phone != "" {
+	case !n.MayAnswer && n.Phone == "":
+		leads := marketplace.LeadsToAsk(r.View(), n.Org)
+		t.title = "Ask " + leads + " to phone " + n.Who()
+		if n.LeftToOthers {
+			t.title = plural.Capital(leads) + " has a task to phone " + n.Who()
+		}
+	case n.Phone != "":
 		t.title += " on " + n.Phone
-	} else {
+	default:
 		t.detail = sentences(t.detail, n.Number()+".")
 	}
 	return t

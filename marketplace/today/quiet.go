@@ -34,7 +34,7 @@ func (r *reader) quietOfRecord(t *task, b *taskrows.Booking) marketplace.Quiet {
 	case isCheck && b.ArrivedOn.IsZero() && b.Dates.From > r.today && (j == nil || j.Lands.Date() > r.today && !j.InUK):
 		return marketplace.QuietNotYet
 	case j != nil && j.Tries.Count >= worryingTries:
-	case isCheck && r.isOld(b.Dates.To), !isCheck && r.isOld(t.due.Date()):
+	case isCheck && r.isOld(b.Dates.To), !isCheck && r.isOld(t.due.Date()) && r.doubtAbout(b) == "":
 		return marketplace.QuietOld
 	}
 	return ""
@@ -46,7 +46,7 @@ func (r *reader) quietOfStep(j *marketplace.Journey, s *marketplace.PlannedStep)
 	isAboutHome := s.Key == stepNextHome || s.Key == stepGuarantor
 	switch {
 	case s.Changed != "", isWish, slices.Contains(lastingSteps, s.Key):
-	case s.IsCheckIn() && j.Tries.Count >= worryingTries:
+	case s.IsCheckIn() && j.Tries.Count >= worryingTries, s.Key == catchup.First && r.awaitedCall(j) != nil:
 	case isAboutHome && j.Home.Guarantor == marketplace.GuarantorRefused:
 	case s.Key == stepNextHome && r.isStillLooking(j), r.waitsForCall(j, s):
 		return marketplace.QuietNotYet
@@ -103,6 +103,10 @@ func (r *reader) quietOf(t *task) marketplace.Quiet {
 		return r.quietOfRecord(t, t.booking)
 	case marketplace.TaskJourneySteps:
 		return t.group.quiet
+	case taskTelephone:
+		if t.leftToOthers {
+			return marketplace.QuietNotYet
+		}
 	case taskNoNextHome:
 		return r.quietOfNextHome(r.journeyOf(t.arrival))
 	case marketplace.TaskFinishPairing:
@@ -143,6 +147,7 @@ func (r *reader) coverOf(t *task, all *covers) *task {
 	cover := all.catchUp[t.arrival]
 	switch {
 	case cover == nil || cover == t:
+	case t.call != nil && t.step != nil && t.step.Key == catchup.First: // no other task may take its place
 	case t.kind == marketplace.TaskRightToRent && t.booking.Dates.To > r.today: // the host could be fined
 	case t.step != nil && asksAbout(cover.call, t.step), cover.call.Answers(t.kind, t.about):
 		return cover

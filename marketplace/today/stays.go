@@ -15,23 +15,14 @@ func (r *reader) findStayTasks(b booking) {
 	r.findStayToEnd(b)
 	confirmed, from := b.State == marketplace.StateConfirmed, b.Dates.From
 	if confirmed && from < r.today && !r.stillToCome(b.ID) && !isBookedLate(r.rows.Safety.Privacy, b.ID) {
-		r.addForBooking(b, marketplace.TaskMarkArrived, startOf(from), func(row marketplace.BookingRow) text {
-			on := from
-			if b.forGuest {
-				on = marketplace.DayAtDoor(from, r.ArrivalRow(b.Arrival).At)
-			}
-			return text{
-				title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), on.Long()),
-				detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
-			}
-		})
+		r.addArrival(b)
 	}
 	if !b.ArrivedOn.IsZero() && b.LeftOn.IsZero() && b.Dates.To <= r.today && b.State != marketplace.StateConflict && !r.staysOn(b) {
 		r.addForBooking(b, marketplace.TaskMarkLeft, startOf(b.Dates.To), func(row marketplace.BookingRow) text {
 			return text{
 				title:  fmt.Sprintf("Did %s leave on %s?", row.AllGuests(), row.Dates.To.Long()),
 				detail: fmt.Sprintf("Record when they left %s, so that their nights are counted correctly.", row.RoomTitle),
-				also:   r.mayHaveStayedOn(b.ID),
+				also:   sentences(r.doubtAbout(b.Booking), r.mayHaveStayedOn(b.ID)),
 			}
 		})
 	}
@@ -54,6 +45,26 @@ func (r *reader) findStayTasks(b booking) {
 			return text{title: title, detail: detail}
 		})
 	}
+}
+
+// addArrival asks about the night on which the guests probably came. Its age counts from then.
+func (r *reader) addArrival(b booking) {
+	stay := r.stayOf(b.Booking)
+	night := stay.FirstNight()
+	if night > r.today {
+		night = b.Dates.From
+	}
+	r.addForBooking(b, marketplace.TaskMarkArrived, startOf(night), func(row marketplace.BookingRow) text {
+		on := night
+		if b.forGuest {
+			on = marketplace.DayAtDoor(night, r.ArrivalRow(b.Arrival).At)
+		}
+		return text{
+			title:  fmt.Sprintf("Did %s arrive on %s?", row.AllGuests(), on.Long()),
+			detail: fmt.Sprintf("Record whether they arrived at %s. Their nights will not be counted until you do.", row.RoomTitle),
+			also:   r.doubtAbout(b.Booking),
+		}
+	})
 }
 
 const taskAgreeLeaving marketplace.TaskKind = "agree_leaving"

@@ -16,13 +16,24 @@ const (
 	stepGuarantor = "guarantor"
 )
 
-// callDue returns the call among some steps, or nil if there is none or it is old.
+// callDue returns the latest call among some steps that is not old, or nil.
 func (r *reader) callDue(j *marketplace.Journey, steps []*marketplace.PlannedStep) *catchup.Call {
 	s := catchup.Latest(steps)
-	if s == nil || r.quietOfStep(j, s) != "" {
+	if s != nil && r.quietOfStep(j, s) != "" {
+		s = r.awaitedCall(j)
+	}
+	if s == nil || !slices.Contains(steps, s) {
 		return nil
 	}
 	return catchup.Of(j, s.Key, r.me.Person)
+}
+
+// stepFor returns the step whose task offers a call. While nobody has heard from the guest, that is the first call's.
+func (r *reader) stepFor(call *catchup.Call) string {
+	if first := r.awaitedCall(call.Journey); first != nil && slices.Contains(r.stepsDue(call.Journey), first) {
+		return catchup.First
+	}
+	return call.Step
 }
 
 // stepGroup is the same for steps that go quiet together, and so can share a task.
@@ -35,7 +46,7 @@ type stepGroup struct {
 func (r *reader) groupOf(j *marketplace.Journey, s *marketplace.PlannedStep, call *catchup.Call) stepGroup {
 	return stepGroup{
 		quiet:      r.quietOfStep(j, s),
-		isCall:     call != nil && s.Key == call.Step,
+		isCall:     call != nil && catchup.IsCall(s.Key) && s.Key == r.stepFor(call),
 		inCall:     call != nil && asksAbout(call, s),
 		isWish:     isCountedWish(j, s),
 		awaitsRoom: r.packAwaitsRoom(j, s),
@@ -59,7 +70,7 @@ func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedSt
 			urgent: r.isLastMinute(j, s), step: s, group: group, further: further,
 		}
 		if group.isCall {
-			t.call = call
+			t.call, t.unheard = call, r.isLongUnheard(j, s)
 		}
 		r.add(t, func() text { return r.stepText(j, s, more, checksIn) })
 	}
@@ -88,6 +99,12 @@ func (r *reader) stepText(j *marketplace.Journey, s *marketplace.PlannedStep, mo
 	t := text{title: name + ": " + s.Title, detail: s.Note(j.Today) + "."}
 	if catchup.IsCall(s.Key) {
 		t.title = fmt.Sprintf(callTitles[s.Key], name)
+	}
+	if r.isLongUnheard(j, s) {
+		t.title, t.detail = "Nobody has heard from "+name, "They were due to arrive on "+j.Lands.Date().Long()+"."
+	}
+	if s.Key == catchup.First {
+		t.detail = sentences(t.detail, r.whyMissing(j))
 	}
 	if r.isLastMinute(j, s) {
 		t.detail += " Phone them too, because they may be travelling."
@@ -131,17 +148,19 @@ const firstCallDays = 3
 
 // urgencyOfCall puts a call above other steps, because it is how a lead learns that someone is missing.
 func (r *reader) urgencyOfCall(t *task) urgency {
+	j := t.call.Journey
 	justLanded := t.call.Step == catchup.First && r.today <= t.step.Due+firstCallDays
-	if justLanded || t.call.Journey.Tries.Count >= worryingTries {
+	mayBeMissing := t.step == r.awaitedCall(j) && r.hasBadNews(j, t.step)
+	if justLanded || mayBeMissing || j.Tries.Count >= worryingTries {
 		return dueToday
 	}
 	return followUp
 }
 
-func peopleWithSteps(tasks []task) int {
+func peopleWithSteps(tasks []task, withUnheard bool) int {
 	people := map[marketplace.ID]bool{}
 	for i := range tasks {
-		if t := &tasks[i]; t.step != nil {
+		if t := &tasks[i]; t.step != nil && (withUnheard || !t.unheard) {
 			people[t.arrival] = true
 		}
 	}

@@ -45,6 +45,12 @@ type Line struct {
 	NoBed  bool              // it counts someone who has no bed
 
 	Routine bool // none of its tasks is a warning, so a busy page may fold it
+	Unheard bool // it opens the list of [Query.Unheard], whose tasks no other line counts
+}
+
+func (l *Line) sayNamed(n int) {
+	l.Title += " (including " + plural.Number(n) + " named above)"
+	l.Named = true
 }
 
 // MostRoomsCounted limits [Summary.RoomsToBook].
@@ -215,7 +221,7 @@ func (t *task) isAmong(tasks []task) bool {
 }
 
 // phonesGuest reports whether a task is a conversation that is due. These cannot be done together, so a few are named.
-func (t *task) phonesGuest() bool { return t.call != nil }
+func (t *task) phonesGuest() bool { return t.call != nil && !t.unheard }
 
 func (r *reader) countGuestsToPhone(named []task) (n int) {
 	for i := range r.tasks {
@@ -237,7 +243,9 @@ func (r *reader) summarise() Summary {
 	s.NotYet, s.Old = countQuiet(r.quiet, marketplace.QuietNotYet), countQuiet(r.quiet, marketplace.QuietOld)
 	shown, total, named := map[marketplace.TaskKind]int{}, map[marketplace.TaskKind]int{}, map[marketplace.ID]bool{}
 	for _, t := range first {
-		shown[t.kind]++
+		if !t.unheard {
+			shown[t.kind]++
+		}
 		if t.landing {
 			s.ArrivingShown++
 		}
@@ -254,7 +262,14 @@ func (r *reader) summarise() Summary {
 	}
 	var leading []task // the first of each kind
 	bedless, own := map[marketplace.TaskKind]bool{}, map[marketplace.TaskKind]int{}
-	for _, t := range r.tasks {
+	firstUnheard := slices.IndexFunc(r.tasks, func(t task) bool { return t.unheard })
+	for i, t := range r.tasks {
+		if i == firstUnheard {
+			leading = append(leading, t)
+		}
+		if t.unheard {
+			continue
+		}
 		if needsOwnLine(t) {
 			leading = append(leading, t)
 			own[t.kind]++
@@ -276,6 +291,10 @@ func (r *reader) summarise() Summary {
 	slices.SortStableFunc(leading, func(x, y task) int { return place(x) - place(y) })
 	for i, t := range leading {
 		n, k := total[t.kind], kinds[t.kind]
+		if t.unheard {
+			s.Lines = append(s.Lines, r.unheardLines(t, first)...)
+			continue
+		}
 		if needsOwnLine(t) {
 			s.Lines = append(s.Lines, Line{Kind: t.kind, Count: 1, Title: k.Headline(1), Only: &r.wordTasks(leading[i : i+1])[0]})
 			continue
@@ -296,14 +315,13 @@ func (r *reader) summarise() Summary {
 		}
 		line.Routine = !line.NoBed && t.rank > int(tonight) && isRoutine(t.kind)
 		if t.kind == marketplace.TaskJourneySteps {
-			line.Title = k.Headline(peopleWithSteps(r.tasks))
+			line.Title = k.Headline(peopleWithSteps(r.tasks, false))
 		}
 		if t.kind == marketplace.TaskRightToRent {
 			line.Title = r.rightToRentHeadline(r.tasks, n)
 		}
 		if shown[t.kind] > 0 && (r.brief || t.kind == marketplace.TaskPlaceArrival) {
-			line.Title += " (including " + plural.Number(shown[t.kind]) + " named above)"
-			line.Named = true
+			line.sayNamed(shown[t.kind])
 		}
 		if n == 1 && (!named[t.arrival] || r.warnsOfDriver(t)) {
 			line.Only, named[t.arrival] = &r.wordTasks(leading[i : i+1])[0], !t.arrival.IsZero()

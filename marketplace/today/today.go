@@ -12,6 +12,7 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/outing"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/cohort"
@@ -69,11 +70,23 @@ type Query struct {
 	Kind          marketplace.TaskKind // list only this kind
 	Urgent        bool                 // list only what must be done today
 	Arriving      bool                 // list only the people who land today or tonight
+	Unheard       bool                 // list only the guests whose first call is over 2 weeks late
 	Offset, Limit int                  // the part of the list to word; a Limit of 0 only counts
 
 	// The summary and today's tasks never include quiet tasks. Other lists do, unless one of these is set.
 	Current bool              // leave them out
 	Quiet   marketplace.Quiet // list only those with this reason
+}
+
+// lists reports whether a task belongs in the list. For people, the guests whom nobody has heard from have their own.
+func (q *Query) lists(t *task) bool {
+	switch {
+	case !q.wants(t.quiet), q.Arriving && !t.landing:
+		return false
+	case q.Unheard:
+		return t.unheard
+	}
+	return q.Kind == "" || t.kind == q.Kind && !(t.unheard && q.Current)
 }
 
 func (q *Query) wants(quiet marketplace.Quiet) bool {
@@ -167,11 +180,12 @@ func AgendaOf(src Source, rows *taskrows.Rows, q Query) Agenda {
 	if q.Urgent || q.Arriving {
 		listed = r.urgentTasks()
 	}
-	listed = slices.DeleteFunc(listed, func(t task) bool {
-		return !q.wants(t.quiet) || q.Kind != "" && t.kind != q.Kind || q.Arriving && !t.landing
-	})
+	listed = slices.DeleteFunc(listed, func(t task) bool { return !q.lists(&t) })
 	if q.Kind == marketplace.TaskJourneySteps {
-		a.Title = kinds[q.Kind].Headline(peopleWithSteps(listed))
+		a.Title = kinds[q.Kind].Headline(peopleWithSteps(listed, true))
+	}
+	if q.Unheard {
+		a.Title = UnheardHeadline(len(listed))
 	}
 	if !q.Every && !q.Urgent && len(rows.OtherLeads) == 0 {
 		listed = shareSteps(listed)
@@ -219,6 +233,7 @@ type reader struct {
 	sites   map[marketplace.ID]string
 
 	journeys   map[marketplace.ID]*marketplace.Journey // see journeyOf
+	news       *probable.News                          // see stayNews
 	olderNews  bool                                    // see Summary.OlderNews
 	askedAgain map[marketplace.ID]string               // see Agenda.AskedAgain
 }
@@ -269,16 +284,18 @@ type task struct {
 	found   int // its place before ranking, which settles ties
 	words   func() text
 
-	quiet       marketplace.Quiet
-	booking     *taskrows.Booking
-	step        *marketplace.PlannedStep // the one that it names
-	group       stepGroup                // of that step
-	call        *catchup.Call            // that it offers
-	asks        marketplace.TaskKind     // of a phone call: the request that it gets an answer to
-	covering    bool                     // it answers a quiet task
-	rehousing   bool                     // its guest's room is not available, and they have no other yet
-	mayHaveLeft bool                     // that room, because their booking is over
-	further     bool                     // its person has a more important step in another task
+	quiet        marketplace.Quiet
+	booking      *taskrows.Booking
+	step         *marketplace.PlannedStep // the one that it names
+	group        stepGroup                // of that step
+	call         *catchup.Call            // that it offers
+	unheard      bool                     // see isLongUnheard
+	asks         marketplace.TaskKind     // of a phone call: the request that it gets an answer to
+	covering     bool                     // it answers a quiet task
+	rehousing    bool                     // its guest's room is not available, and they have no other yet
+	mayHaveLeft  bool                     // that room, because their booking is over
+	leftToOthers bool                     // see [notice.Notice]
+	further      bool                     // its person has a more important step in another task
 }
 
 // text is what a task says and offers.

@@ -16,6 +16,9 @@ import (
 // Source is what the package reads. The store is one.
 type Source interface {
 	probable.Source
+	WithView(ctx context.Context, read func(marketplace.View) error) error
+	MayHaveUndecidedStays(context.Context) (bool, error)
+	ArrivalDetail(context.Context, marketplace.ID) (marketplace.ArrivalDetail, error)
 	Agenda(context.Context, today.Query) (today.Agenda, error)
 	Bookings(context.Context, marketplace.BookingFilter) ([]marketplace.BookingRow, error)
 	BookingDetail(context.Context, marketplace.ID) (marketplace.BookingDetail, error)
@@ -90,6 +93,14 @@ func Uncounted(ctx context.Context, src Source, f marketplace.NightsFilter, now 
 
 // doubtOtherTrusts marks the events that a coordinator is allowed to record, but has not been asked about.
 func doubtOtherTrusts(ctx context.Context, src Source, all []Event) error {
+	var orgs []string
+	err := src.WithView(ctx, func(v marketplace.View) error {
+		orgs = marketplace.AffairsOf(v).Orgs
+		return nil
+	})
+	if err != nil || !slices.ContainsFunc(all, func(e Event) bool { return !slices.Contains(orgs, e.org) }) { // Home is slow to work out
+		return err
+	}
 	mine, err := src.Agenda(ctx, today.Query{})
 	asked := slices.Concat(mine.Counted[marketplace.TaskMarkArrived], mine.Counted[marketplace.TaskMarkLeft],
 		mine.Counted[marketplace.TaskFinishPairing])
@@ -111,11 +122,12 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 		due.States = append(due.States, marketplace.StateConfirmed)
 		due.To += marketplace.RightToRentWindow(now.Date())
 	}
-	reader, err := probable.NewReader(ctx, src)
+	rows, err := src.Bookings(ctx, due)
 	if err != nil {
 		return nil, err
 	}
-	rows, err := src.Bookings(ctx, due)
+	var details []*marketplace.BookingDetail
+	var ids []marketplace.ID
 	for _, row := range rows {
 		e := Event{Kind: kind, ID: row.Booking, On: row.Dates.From, org: row.GuestOrg}
 		if kind == Departure {
@@ -134,16 +146,16 @@ func stays(ctx context.Context, src Source, kind Kind, only []marketplace.ID, no
 		if kind == Check && !needsOneCheck(&b) {
 			continue
 		}
-		stay := &probable.Stay{Booking: &b}
-		if kind != Departure {
-			if stay, err = reader.Stay(ctx, &b); err != nil {
-				return nil, err
-			}
-		}
-		e.describe(stay, now)
-		all = append(all, e)
+		all, details, ids = append(all, e), append(details, &b), append(ids, e.ID)
 	}
-	return all, err
+	known, err := knownStays(ctx, src, ids)
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		all[i].describe(known[i], details[i], now)
+	}
+	return all, nil
 }
 
 // needsOneCheck leaves several adults and repeated checks to the booking's own page.
@@ -151,11 +163,13 @@ func needsOneCheck(b *marketplace.BookingDetail) bool {
 	return b.RTRNeeded && b.Fold.Adults() == 1 && len(b.Fold.Checks) == 0 && slices.Contains(b.Actions, marketplace.ActRTR)
 }
 
-func (e *Event) describe(stay *probable.Stay, now marketplace.Instant) {
-	b, a := stay.Booking, &stay.Arrival
+func (e *Event) describe(stay *probable.Stay, b *marketplace.BookingDetail, now marketplace.Instant) {
+	if first := stay.FirstNight(); e.Kind != Departure && first <= now.Date() {
+		e.On = max(e.On, first)
+	}
 	guests := cmp.Or(plural.And(b.GuestNames()), b.Guest)
 	if e.Kind == Check {
-		e.On = min(marketplace.DayAtDoor(cmp.Or(b.ArrivedOn, b.Dates.From), a.At), now.Date())
+		e.On = min(marketplace.DayAtDoor(cmp.Or(b.ArrivedOn, e.On), stay.Lands()), now.Date())
 		e.Words = guests + " was checked by " + cmp.Or(b.HostName, "the host") + " on " + e.On.Long()
 		return
 	}
@@ -167,8 +181,9 @@ func (e *Event) describe(stay *probable.Stay, now marketplace.Instant) {
 		}
 		return
 	}
-	_, e.Doubt = probable.Begun(stay, now) // an arrival can be recorded before its first night has passed
-	day := marketplace.DayAtDoor(e.On, a.At)
+	_, doubt := probable.Begun(stay, b) // an arrival can be recorded before its first night has passed
+	e.Doubt = cmp.Or(doubt, stay.LateLanding())
+	day := marketplace.DayAtDoor(e.On, stay.Lands())
 	if e.Words = guests + " arrived at “" + b.RoomTitle + "” on " + day.Long(); day != e.On {
 		e.Note = "Their landing is after midnight, so their first night is " + e.On.Long() + "."
 	}
@@ -187,8 +202,10 @@ func withPickups(ctx context.Context, src Source, all []Event, only []marketplac
 			p.At.IsZero() || marketplace.LandsFrom(p.At) > now || len(only) > 0 && !e.Involves(only) {
 			continue
 		}
-		a, err := probable.IfSeen(src.ArrivalDetail(ctx, p.Arrival))
-		if err != nil {
+		a, err := src.ArrivalDetail(ctx, p.Arrival)
+		if code := marketplace.CodeOf(err); code == marketplace.NotFound || code == marketplace.NotAllowed {
+			a = marketplace.ArrivalDetail{}
+		} else if err != nil {
 			return nil, err
 		}
 		otherDriver := slices.ContainsFunc(a.Pairings, func(o marketplace.PairingRow) bool {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -19,6 +20,7 @@ type guest struct {
 	bed     m.BookingDetail
 	pickup  m.PairingRow
 	asked   []m.ID
+	now     m.Instant
 }
 
 func newGuest() *guest {
@@ -47,7 +49,12 @@ func (g *guest) ArrivalDetail(context.Context, m.ID) (m.ArrivalDetail, error) {
 	return g.arrival, nil
 }
 
-func (*guest) Journey(context.Context, m.ID) (m.Journey, error) { return m.Journey{}, nil }
+func (g *guest) KnownStays(context.Context, []m.ID) (map[m.ID]*probable.Stay, error) {
+	stay := &probable.Stay{News: &probable.News{Now: g.now}, Dates: g.bed.Dates, Journeys: []*m.Journey{{Lands: g.arrival.At}}}
+	return map[m.ID]*probable.Stay{g.bed.Booking: stay}, nil
+}
+
+func (*guest) MayHaveUndecidedStays(context.Context) (bool, error) { return false, nil }
 
 func (*guest) WithView(context.Context, func(m.View) error) error { return nil }
 
@@ -60,7 +67,8 @@ func (g *guest) Agenda(context.Context, today.Query) (today.Agenda, error) {
 }
 
 func (g *guest) due(t *testing.T, kind Kind, daysLater m.Instant, only ...m.ID) []Event {
-	all, err := Due(t.Context(), g, kind, only, landing+daysLater*24*3600)
+	g.now = landing + daysLater*24*3600
+	all, err := Due(t.Context(), g, kind, only, g.now)
 	expect.NoError(t, err)
 	return all
 }
@@ -89,6 +97,7 @@ func TestWhatIsLeftUnticked(t *testing.T) {
 		"asked for her host": {func(g *guest) { g.bed.GuestOrg, g.asked = "RTK", []m.ID{g.bed.Booking} }, "nothing"},
 		"a taxi":             {func(g *guest) { g.arrival.PickupArranged = true }, "1 pickup"},
 		"a stopped host":     {func(g *guest) { g.bed.Clearance.Stopped = true }, "1 arrival"},
+		"a later landing":    {func(g *guest) { g.bed.Dates.From -= 3 }, "1 arrival"},
 		"a proposed change":  {func(g *guest) { g.bed.HasChange = true }, "1 arrival"},
 	} {
 		g := newGuest()

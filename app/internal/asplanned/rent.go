@@ -16,12 +16,18 @@ type Rent struct {
 	Doubt string // empty if it has probably begun. It is for the user, and must not go into the file
 }
 
-// Who returns "Ada Alder, with Iris Okafor".
-func (r Rent) Who() string { return r.Guest + ", with " + r.Host }
+// Absent is a stay that the list pays for, although its guest may not have been there.
+type Absent struct {
+	rentpaid.Ongoing
+	probable.Absence
+}
 
 // UndecidedWarning reminds someone who is exporting rent of the stays that only Home asks about, such as cancelled ones.
 func UndecidedWarning(ctx context.Context, src Source) (string, error) {
 	const kind marketplace.TaskKind = "stay_records_differ"
+	if mayHave, err := src.MayHaveUndecidedStays(ctx); err != nil || !mayHave { // Home is slow to work out
+		return "", err
+	}
 	agenda, err := src.Agenda(ctx, today.Query{Kind: kind})
 	if err != nil || agenda.TotalTasks == 0 {
 		return "", err
@@ -30,11 +36,12 @@ func UndecidedWarning(ctx context.Context, src Source) (string, error) {
 }
 
 // CheckRent finds the doubts about the stays that a month's list leaves out.
-func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition, now marketplace.Instant) ([]Rent, error) {
-	if len(additions) == 0 {
-		return nil, nil
+func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition) ([]Rent, error) {
+	var bookings []marketplace.ID
+	for _, a := range additions {
+		bookings = append(bookings, a.Booking)
 	}
-	reader, err := probable.NewReader(ctx, src)
+	known, err := knownStays(ctx, src, bookings)
 	if err != nil {
 		return nil, err
 	}
@@ -44,12 +51,8 @@ func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition, n
 		if err != nil {
 			return nil, err
 		}
-		stay, err := reader.Stay(ctx, &b)
-		if err != nil {
-			return nil, err
-		}
 		events[i] = Event{Kind: Arrival, ID: a.Booking, People: b.Fold.Guests(), org: b.GuestOrg}
-		if begun, doubt := probable.Begun(stay, now); !begun {
+		if begun, doubt := probable.Begun(known[i], &b); !begun {
 			events[i].Doubt = cmp.Or(doubt, "Someone has just changed this booking.")
 		}
 	}
@@ -61,4 +64,34 @@ func CheckRent(ctx context.Context, src Source, additions []rentpaid.Addition, n
 		all[i] = Rent{a, events[i].Doubt}
 	}
 	return all, nil
+}
+
+// CheckOngoing returns those of the stays on a month's list whose guests may not have been there.
+func CheckOngoing(ctx context.Context, src Source, stays []rentpaid.Ongoing) (all []Absent, _ error) {
+	var bookings []marketplace.ID
+	for _, s := range stays {
+		bookings = append(bookings, s.Booking)
+	}
+	known, err := knownStays(ctx, src, bookings)
+	if err != nil {
+		return nil, err
+	}
+	for i, s := range stays {
+		if absence := known[i].Absence(s.Nights); absence.Doubt != "" {
+			all = append(all, Absent{s, absence})
+		}
+	}
+	return all, nil
+}
+
+// knownStays returns a stay for each booking, which is blank if the user cannot see it.
+func knownStays(ctx context.Context, src Source, bookings []marketplace.ID) (all []*probable.Stay, _ error) {
+	if len(bookings) == 0 {
+		return nil, nil
+	}
+	known, err := src.KnownStays(ctx, bookings)
+	for _, id := range bookings {
+		all = append(all, cmp.Or(known[id], &probable.Stay{News: &probable.News{}}))
+	}
+	return all, err
 }

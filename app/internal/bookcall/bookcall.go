@@ -66,7 +66,7 @@ type records struct {
 const mostChoices = 500
 
 func (s *booking) load(then func()) {
-	waiting := marketplace.ArrivalFilter{WithoutBed: true, From: s.today(), Limit: mostChoices}
+	waiting := marketplace.ArrivalFilter{NeedsBed: true, Limit: mostChoices}
 	if me := s.desk.Me(); !me.Roles.Has(marketplace.RoleCoordinator) {
 		waiting.Org = me.Org
 	}

@@ -80,7 +80,7 @@ func (f *form) show() {
 	f.askLeaving()
 	f.askNote()
 	f.dismiss = ui.ActForm{
-		Title: titles[f.call.Step] + " with " + f.guest.Name, Verb: "Save", Cancel: "Cancel", Run: f.save,
+		Title: cmp.Or(titles[f.call.Step], "Call") + " with " + f.guest.Name, Verb: "Save", Cancel: "Cancel", Run: f.save,
 		Box:     xwidget.WideBox(look.Space8),
 		Content: []fyne.CanvasObject{xwidget.Inset(0, look.Space16, 0, 0, xwidget.VBox(look.Space4, xwidget.Ruled(f.rows...).Objects...))},
 	}.ShowClosable(f.desk)

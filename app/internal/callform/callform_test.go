@@ -166,7 +166,7 @@ func TestAGuestWhoHasNotMovedInKeepsTheirCall(t *testing.T) {
 	expect.Equal(t, s.desk.Routes, []ui.Route{ui.ToID(ui.PageBooking, s.booking)})
 	expect.Contains(t, s.home(), "arrived safely")
 
-	rent, err := asplanned.CheckRent(t.Context(), s.lead, []rentpaid.Addition{{Booking: s.booking}}, m.InstantOf(s.Now))
+	rent, err := asplanned.CheckRent(t.Context(), s.lead, []rentpaid.Addition{{Lodging: rentpaid.Lodging{Booking: s.booking}}})
 	expect.NoError(t, err)
 	expect.Contains(t, rent[0].Doubt, "They had not moved in by "+(s.nights.From+2).Long())
 }

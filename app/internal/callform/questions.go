@@ -162,7 +162,7 @@ func (f *form) askMovingIn() {
 	q := ask(f, "Did they move "+where+" on "+dayAndMonth(f.call.AtDoor())+"?", "", options...)
 	q.warn(notYet, "Check that they have somewhere to sleep tonight. When you save, the booking will open so that you can change its dates.")
 	q.warn(never, "The booking will end, and the host will be told. Check that they have somewhere to sleep tonight.")
-	field, day := f.dayOf(q, "First night", stay.Dates.From)
+	field, day := f.dayOf(q, "First night", f.call.FirstNight)
 	f.record(func() marketplace.Command {
 		f.stillComing = q.value() == notYet
 		if f.stillComing && !stay.Shared { // or the rent would assume that they came as booked

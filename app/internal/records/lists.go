@@ -145,7 +145,7 @@ func degrees(hundredths int32) string {
 // readArrivals only includes those who have a bed if their stays are exported too.
 func (x *export) readArrivals(ctx context.Context) error {
 	rows, err := pages(func(limit, offset int) ([]marketplace.ArrivalRow, error) {
-		return x.store.Arrivals(ctx, marketplace.ArrivalFilter{WithoutBed: true, From: x.Today, Limit: limit, Offset: offset})
+		return x.store.Arrivals(ctx, marketplace.ArrivalFilter{NeedsBed: true, Limit: limit, Offset: offset})
 	})
 	if err != nil {
 		return err

@@ -39,12 +39,12 @@ func dayIn(d *xwidget.DateField, f *xwidget.Field) marketplace.Date {
 // maxCorrectionDays is how many days back a date can be corrected.
 const maxCorrectionDays = 731
 
-// arrived asks for the day of arrival, preset to the booked one.
+// arrived asks for the day of arrival, preset to the probable one.
 func (s *screen) arrived() {
 	last := s.today()
 	d, on := s.dayField("When did they arrive?", "Enter the date of their first night. If they arrived after midnight, enter "+
 		"the day before.", last-maxCorrectionDays, last,
-		min(s.b.Dates.From, marketplace.NightOf(s.now())))
+		min(max(s.b.Dates.From, s.b.firstNight), marketplace.NightOf(s.now())))
 	ui.ActForm{
 		Title: "Record that " + s.guest() + " arrived", Verb: "Record arrival", Cancel: "Not yet",
 		Toast:   "You have recorded that " + s.guest() + " arrived.",

@@ -170,7 +170,7 @@ func (l *lister) addNotice(n *notice.Notice) {
 		}
 	case n.Call != "" && n.ForCoordinator:
 		it.status = standing.RequestToFollowUp
-	case n.Call != "":
+	case n.NeedsCall():
 		it.status = standing.RequestToPhone
 	case n.OfTrust && n.MayAnswer:
 		it.status = standing.RequestToAnswer

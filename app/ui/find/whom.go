@@ -22,7 +22,7 @@ func (s *screen) loadWhom() {
 	if !s.mayBook() {
 		return
 	}
-	f := marketplace.ArrivalFilter{WithoutBed: true, From: marketplace.DateOf(s.desk.Now()), Limit: 500}
+	f := marketplace.ArrivalFilter{NeedsBed: true, Limit: 500}
 	if !me.Roles.Has(marketplace.RoleCoordinator) {
 		f.Org = me.Org
 	}

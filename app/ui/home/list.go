@@ -24,6 +24,7 @@ import (
 const (
 	listToday    = "today"
 	listArriving = "arriving"
+	listUnheard  = "unheard"
 	listAll      = "all"
 )
 
@@ -43,6 +44,8 @@ func queryOf(r ui.Route) today.Query {
 		q.Urgent = true
 	case which == listArriving:
 		q.Arriving = true
+	case which == listUnheard:
+		q.Unheard = true
 	case slices.Contains(today.Kinds(), marketplace.TaskKind(which)):
 		q.Kind = marketplace.TaskKind(which)
 	case quietLists[marketplace.Quiet(which)].title != "":

@@ -186,6 +186,8 @@ func (s *screen) lineRow(d pageData, l today.Line) fyne.CanvasObject {
 // listOf returns a line's title and the page that lists what it counts. The Requests page has a row for each person.
 func (s *screen) listOf(l today.Line) (title string, to ui.Route) {
 	switch {
+	case l.Unheard:
+		return l.Title, listRoute(listUnheard)
 	case l.People == 0:
 		return l.Title, s.routeOfKind(l.Kind)
 	case l.Kind == marketplace.TaskAnswerRequest:

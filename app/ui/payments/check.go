@@ -1,12 +1,15 @@
 package payments
 
 import (
+	"context"
 	"slices"
 	"strings"
 
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/asplanned"
+	"settle.example/settle/app/internal/callform"
+	"settle.example/settle/app/internal/deskwork"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/xwidget"
@@ -15,55 +18,92 @@ import (
 	"settle.example/settle/marketplace/payment"
 )
 
+// questions is what an export asks about a month.
+type questions struct {
+	month      *payment.Month
+	absent     []asplanned.Absent
+	unrecorded []asplanned.Rent
+	undecided  string // a warning about other stays
+}
+
+func (s *screen) readQuestions(src asplanned.Source, then func(questions)) {
+	q := questions{month: s.got.month}
+	read := func(ctx context.Context) (_ questions, err error) {
+		if q.undecided, err = asplanned.UndecidedWarning(ctx, src); err != nil {
+			return q, err
+		}
+		if q.absent, err = asplanned.CheckOngoing(ctx, src, q.month.Ongoing()); err != nil {
+			return q, err
+		}
+		q.unrecorded, err = asplanned.CheckRent(ctx, src, q.month.Additions)
+		return q, err
+	}
+	deskwork.Load(s.desk, &s.checking, read, then)
+}
+
 // stayCheck is the list of stays that an export asks about, with its total.
 type stayCheck struct {
-	month *payment.Month
-	stays []asplanned.Rent
-	boxes []*xwidget.CheckBox // one for each stay
+	*screen
+	questions
+	chosen  map[marketplace.ID]bool // the ticks that the user has changed
+	dismiss func()
 
 	total, deducted *xwidget.Text
 	deduction, list *fyne.Container
 }
 
-func (s *screen) askAboutStays(m *payment.Month, stays []asplanned.Rent) {
-	check := newStayCheck(m, stays)
+func (s *screen) askAboutStays(src asplanned.Source, q questions) {
+	c := &stayCheck{screen: s, chosen: map[marketplace.ID]bool{}, list: xwidget.VBox(0)}
+	c.show(q)
+	s.recheck = func() { s.readQuestions(src, c.show) }
 	format := xwidget.NewSelect("", formats, nil)
 	format.SetValue("xlsx")
 	form := xwidget.WideBox(look.Space8)
-	form.Objects = append(s.exportWarnings(m, false),
-		xwidget.NewText(xwidget.Muted, "Untick any that did not. They stay off this list until you check them. "+
-			"Exporting records that the ticked guests arrived, and that the list has been sent."),
-		xwidget.Inset(0, look.Space16, look.Space8, 0, check.list),
+	form.Objects = append(s.exportWarnings(q.month, false, q.undecided),
+		xwidget.NewText(xwidget.Muted, "Settle will ask finance to pay for these nights, and record the list as sent."),
+		xwidget.Inset(0, look.Space16, look.Space8, 0, c.list),
 		xwidget.NewField("Format", formatHint, format))
-	s.desk.Dialog("Did these stays go as booked?", form,
+	c.dismiss = s.desk.Dialog("Check "+q.month.Days.From.Time().Format("January")+"’s stays", form,
 		ui.Verb{Text: "Cancel", Kind: xwidget.Secondary},
 		ui.Verb{Text: "Export for finance", Kind: xwidget.Primary, Do: func() bool {
-			bookings, _ := check.ticked()
-			then, record := m.AsPlanned(bookings)
-			s.save(then, record, fileName(m), format.Value())
+			bookings, _ := c.ticked()
+			then, record := c.month.AsPlanned(bookings)
+			s.recheck = nil
+			s.save(then, record, fileName(c.month), format.Value())
 			return true
 		}})
 }
 
-func newStayCheck(m *payment.Month, stays []asplanned.Rent) *stayCheck {
-	c := &stayCheck{month: m, list: xwidget.VBox(0)}
+// show runs again after each change, because a stay can be corrected without closing the dialog.
+func (c *stayCheck) show(q questions) {
+	c.questions, c.list.Objects = q, nil
+	others := c.month.Balances().Total().ToPay
+	for _, stay := range c.absent {
+		c.addAbsent(stay)
+		others -= stay.Owed
+	}
+	if len(c.unrecorded) > 0 {
+		c.addRow(xwidget.VBox(0, xwidget.NewText(xwidget.Strong, "Did these guests move in?"),
+			xwidget.NewText(xwidget.Muted, "Exporting records that the ticked guests arrived. The others stay off this list.")))
+	}
 	// The doubtful ones come first, so that a long list cannot hide them.
 	for _, doubtful := range []bool{true, false} {
-		for _, stay := range stays {
+		for _, stay := range c.unrecorded {
 			if doubtful == (stay.Doubt != "") {
-				c.addStay(stay)
+				c.addUnrecorded(stay)
 			}
 		}
 	}
-	if recorded := staysToPay(m); recorded > 0 {
-		label := plural.Count(recorded, "stay that is", "stays that are") + " already recorded"
-		c.addSum(xwidget.Body, label, xwidget.NewLine(xwidget.Body, m.Balances().Total().ToPay.String()))
+	if n := staysToPay(c.month) - len(c.absent); n > 0 || others != 0 {
+		c.addSum(xwidget.Body, plural.Of(n, "other stay"), xwidget.NewLine(xwidget.Body, others.String()))
 	}
 	c.deducted, c.total = xwidget.NewLine(xwidget.Body, ""), xwidget.NewLine(xwidget.Strong, "")
 	c.deduction = c.addSum(xwidget.Body, "Less rent that these hosts have already had", c.deducted)
-	c.addSum(xwidget.Strong, "To pay for "+m.Name(), c.total)
+	c.addSum(xwidget.Strong, "To pay for "+c.month.Name(), c.total)
 	c.addUp()
-	return c
+	if dialog := c.desk.Window().Canvas().Overlays().Top(); dialog != nil {
+		dialog.Refresh()
+	}
 }
 
 func staysToPay(m *payment.Month) int {
@@ -76,33 +116,72 @@ func staysToPay(m *payment.Month) int {
 	return len(bookings)
 }
 
-func (c *stayCheck) addStay(stay asplanned.Rent) {
-	box := xwidget.NewCheckBox(stay.Who(), func(bool) { c.addUp() })
-	box.Checked = stay.Doubt == ""
-	box.Hint = "Booked from " + stay.Dates.From.Time().Format("2 January") + " to " + stay.Dates.To.Time().Format("2 January")
+func dayAndMonth(d marketplace.Date) string { return d.Time().Format("2 January") }
+
+func doubtTag(doubt string) fyne.CanvasObject {
+	return xwidget.NewTag(look.Warning, strings.TrimSuffix(doubt, "."))
+}
+
+func (c *stayCheck) addAbsent(stay asplanned.Absent) {
+	nights := xwidget.NewLine(xwidget.Muted, dayAndMonth(stay.Nights.From)+" to "+dayAndMonth(stay.Nights.To-1))
+	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, stay.Who()), xwidget.Flow(look.Space8, nights, doubtTag(stay.Doubt)))
+	button := ui.CompactButton(xwidget.Quiet, stay.Way.Label, func() { c.follow(stay.Way) })
+	c.addRow(xwidget.Row(look.Space16, xwidget.Grow(words), button, xwidget.NewLine(xwidget.Body, stay.Owed.String())))
+}
+
+func (c *stayCheck) follow(way marketplace.Way) {
+	switch command := way.Do.(type) {
+	case marketplace.TickStep:
+		if src, ok := c.data.(callform.Source); ok {
+			callform.Open(c.desk, src, command.Arrival, command.Step)
+		}
+		return
+	case marketplace.CorrectBooking: // its dialog is on the booking's page
+		c.dismiss()
+	}
+	ui.WayButton(c.desk, way).OnTapped()
+}
+
+func (c *stayCheck) addUnrecorded(stay asplanned.Rent) {
+	box := xwidget.NewCheckBox(stay.Who(), func(ticked bool) {
+		c.chosen[stay.Booking] = ticked
+		c.addUp()
+	})
+	box.Checked, box.Hint = c.isTicked(stay), "From "+dayAndMonth(stay.FirstNight)
+	if stay.FirstNight > stay.Dates.From {
+		box.Hint += ", when they were due to arrive. Booked from " + dayAndMonth(stay.Dates.From)
+	}
 	if stay.Earlier > 0 {
 		box.Hint += ". Includes " + stay.Earlier.String() + " missing from earlier lists"
 	}
-	c.stays, c.boxes = append(c.stays, stay), append(c.boxes, box)
 	words := xwidget.VBox(0, box)
 	if stay.Doubt != "" {
-		tag := xwidget.NewTag(look.Warning, strings.TrimSuffix(stay.Doubt, "."))
-		words.Add(xwidget.Inset(0, 0, look.Space8, look.Space40, xwidget.Flow(0, tag)))
+		words.Add(xwidget.Inset(0, 0, look.Space8, look.Space40, xwidget.Flow(0, doubtTag(stay.Doubt))))
 	}
 	c.list.Objects = append(c.list.Objects, xwidget.NewRule(),
 		xwidget.Row(look.Space16, xwidget.Grow(words), xwidget.NewLine(xwidget.Body, stay.Owed.String())))
 }
 
-func (c *stayCheck) addSum(style xwidget.TextStyle, label string, amount *xwidget.Text) *fyne.Container {
-	line := xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(style, label)), amount)
+func (c *stayCheck) addRow(line fyne.CanvasObject) *fyne.Container {
 	row := xwidget.VBox(0, xwidget.NewRule(), xwidget.Inset(look.Space8, 0, look.Space8, 0, line))
-	c.list.Add(row)
+	c.list.Objects = append(c.list.Objects, row)
 	return row
 }
 
+func (c *stayCheck) addSum(style xwidget.TextStyle, label string, amount *xwidget.Text) *fyne.Container {
+	return c.addRow(xwidget.Row(look.Space16, xwidget.Grow(xwidget.NewText(style, label)), amount))
+}
+
+func (c *stayCheck) isTicked(stay asplanned.Rent) bool {
+	if ticked, changed := c.chosen[stay.Booking]; changed {
+		return ticked
+	}
+	return stay.Doubt == ""
+}
+
 func (c *stayCheck) ticked() (bookings []marketplace.ID, owed marketplace.Pence) {
-	for i, stay := range c.stays {
-		if c.boxes[i].Checked {
+	for _, stay := range c.unrecorded {
+		if c.isTicked(stay) {
 			bookings = append(bookings, stay.Booking)
 			owed += stay.Owed
 		}

@@ -11,6 +11,7 @@ import (
 	"settle.example/settle/app/ui/payments"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/payment"
@@ -20,7 +21,8 @@ import (
 // unrecorded adds 2 confirmed stays at £10 a night. The second has a change that is waiting.
 type unrecorded struct {
 	behind
-	done []m.Command
+	done     []m.Command
+	nextHome m.NextHome // of the guest whose arrival is recorded
 }
 
 var (
@@ -57,16 +59,26 @@ func (u *unrecorded) BookingDetail(ctx context.Context, id m.ID) (m.BookingDetai
 	return u.behind.BookingDetail(ctx, id)
 }
 
-func (*unrecorded) ArrivalDetail(context.Context, m.ID) (a m.ArrivalDetail, _ error) {
-	a.At = m.InstantOf(nights.From.Time())
-	return a, nil
+func (*unrecorded) ArrivalDetail(context.Context, m.ID) (a m.ArrivalDetail, _ error) { return a, nil }
+
+func (u *unrecorded) KnownStays(_ context.Context, bookings []m.ID) (map[m.ID]*probable.Stay, error) {
+	all := map[m.ID]*probable.Stay{}
+	for _, id := range bookings {
+		j := &m.Journey{Lands: m.InstantOf(nights.From.Time())}
+		if id != likely && id != doubtful {
+			j.Home = u.nextHome
+		}
+		all[id] = &probable.Stay{News: &probable.News{Now: m.LandingOn(nights.To + 30)}, Booking: id, Dates: nights, Journeys: []*m.Journey{j}}
+	}
+	return all, nil
 }
+
+func (*unrecorded) MayHaveUndecidedStays(context.Context) (bool, error) { return true, nil }
 
 func (*unrecorded) Agenda(context.Context, today.Query) (today.Agenda, error) {
 	return today.Agenda{Orgs: []string{"RA2"}}, nil
 }
 
-func (*unrecorded) Journey(context.Context, m.ID) (m.Journey, error)   { return m.Journey{}, nil }
 func (*unrecorded) WithView(context.Context, func(m.View) error) error { return nil }
 
 func (*unrecorded) Pairings(context.Context, m.PairingFilter) ([]m.PairingRow, error) {
@@ -85,7 +97,7 @@ func TestExportingAsksOnceAboutUnrecordedStays(t *testing.T) {
 	page.(ui.Reloader).Reload(m.Change{})
 	expect.Len(t, d.Dialogs, 1)
 	form, export := d.Dialogs[0].Content, d.Dialogs[0].Verbs[1].Do
-	uitest.Wants(t, form, "A colleague may have changed", "waiting for an answer", "1 stay that is already recorded", "£242.86")
+	uitest.Wants(t, form, "A colleague may have changed", "waiting for an answer", "1 other stay", "£242.86")
 	first := uitest.All[*xwidget.CheckBox](form)[0]
 	first.Tapped(nil)
 	uitest.Wants(t, form, "£342.86")
@@ -105,4 +117,22 @@ func TestExportingAsksOnceAboutUnrecordedStays(t *testing.T) {
 	expect.Len(t, saved, 2)
 	expect.Equal[m.Command](t, saved[0], m.MarkArrived{Booking: likely, On: nights.From, AsPlanned: true})
 	expect.Equal(t, saved[1].(payment.List).Total(), 24286)
+}
+
+func TestExportingAsksAboutARecordedStayUntilItIsCorrected(t *testing.T) {
+	d, data := uitest.New(t), &unrecorded{nextHome: m.NextHome{State: m.HomeFound, From: nights.From + 3}}
+	page := payments.New(d, data, ui.To(ui.PagePayments).Set("month", "2026-11").Set("do", "export"))
+	d.Put(page)
+	page.(ui.Reloader).Reload(m.Change{})
+	form := d.Dialogs[0].Content
+	uitest.Wants(t, form, "Their next home is from", "£242.86")
+	uitest.All[*xwidget.CheckBox](form)[0].Tapped(nil)
+	uitest.Button(form, "They have left").OnTapped()
+	expect.Equal(t, d.Dialogs[1].Title, "Record that the guest has left")
+	expect.Len(t, d.Done, 0, "nothing is recorded as a side effect")
+
+	data.nextHome = m.NextHome{}
+	page.(ui.Reloader).Reload(m.Change{})
+	expect.Len(t, uitest.All[*xwidget.Button](form), 0)
+	uitest.Wants(t, form, "1 other stay", "£342.86") // the tick is kept
 }

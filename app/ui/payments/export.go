@@ -29,32 +29,24 @@ var formats = []xwidget.Option{
 	{Value: byStay, Label: "CSV with a row for each stay"},
 }
 
-// checkAndExport asks about any stays that the month leaves out, in the same dialog as the export.
+// checkAndExport asks about any stays that the month leaves out or that are in doubt, in the same dialog as the export.
 func (s *screen) checkAndExport() {
-	m, now := s.got.month, marketplace.InstantOf(s.desk.Now())
 	src, ok := s.data.(asplanned.Source)
 	if !ok {
-		s.export(m, false)
+		s.export(s.got.month, false, "")
 		return
 	}
-	var undecided string
-	read := func(ctx context.Context) (_ []asplanned.Rent, err error) {
-		if undecided, err = asplanned.UndecidedWarning(ctx, src); err != nil {
-			return nil, err
-		}
-		return asplanned.CheckRent(ctx, src, m.Additions, now)
-	}
-	deskwork.Load(s.desk, &s.checking, read, func(stays []asplanned.Rent) {
-		s.undecided = undecided
-		if len(stays) == 0 {
-			s.export(m, false)
+	s.recheck = nil
+	s.readQuestions(src, func(q questions) {
+		if len(q.absent)+len(q.unrecorded) == 0 {
+			s.export(q.month, false, q.undecided)
 			return
 		}
-		s.askAboutStays(m, stays)
+		s.askAboutStays(src, q)
 	})
 }
 
-func (s *screen) export(m *payment.Month, isCopy bool) {
+func (s *screen) export(m *payment.Month, isCopy bool, undecided string) {
 	if err := m.List.Refusal(); err != nil {
 		s.desk.Fail(err)
 		return
@@ -67,7 +59,7 @@ func (s *screen) export(m *payment.Month, isCopy bool) {
 		title, effect = "Save a copy of the list for ", "The file will be marked as a copy. Saving it does not change any list."
 		name += "-copy"
 	}
-	form := xwidget.VBox(look.Space16, s.exportWarnings(m, isCopy)...)
+	form := xwidget.VBox(look.Space16, s.exportWarnings(m, isCopy, undecided)...)
 	form.Add(xwidget.NewText(xwidget.Strong, m.Balances().Total().Headline()))
 	form.Add(xwidget.NewText(xwidget.Body, effect))
 	form.Add(xwidget.NewField("Format", formatHint, format))
@@ -83,7 +75,7 @@ func fileName(m *payment.Month) string {
 	return "rent-owed-" + m.Org + "-" + m.Days.From.Time().Format(monthLayout)
 }
 
-func (s *screen) exportWarnings(m *payment.Month, isCopy bool) (banners []fyne.CanvasObject) {
+func (s *screen) exportWarnings(m *payment.Month, isCopy bool, undecided string) (banners []fyne.CanvasObject) {
 	warn := func(words string) {
 		if words != "" {
 			banners = append(banners, xwidget.NewBanner(xwidget.BannerWarning, "", words))
@@ -93,7 +85,7 @@ func (s *screen) exportWarnings(m *payment.Month, isCopy bool) (banners []fyne.C
 	if isCopy {
 		return banners
 	}
-	warn(s.undecided)
+	warn(undecided)
 	if m.Progress().Waiting() > 0 {
 		warn("If your finance team has paid the list from " + m.List.Before.Long() +
 			", mark it as paid first. Otherwise this list will ask for that rent again.")

@@ -27,7 +27,7 @@ func (s *screen) monthActions() (actions []fyne.CanvasObject) {
 	var hosts rentpaid.Balances
 	if recorded, err := m.Copy(); err == nil {
 		hosts = recorded.Balances()
-		offer(false, "Save a copy", func() { s.export(recorded, true) })
+		offer(false, "Save a copy", func() { s.export(recorded, true, "") })
 	}
 	actions = append(actions, goodnews.OfRent(s.desk, s.data, hosts)...)
 	sum := hosts.Total()

@@ -52,8 +52,8 @@ type screen struct {
 	latest ui.Latest
 	got    pageData
 
-	checking  ui.Latest // the stays that an export asks about
-	undecided string    // its warning about other stays
+	checking ui.Latest // the stays that an export asks about
+	recheck  func()    // brings that dialog up to date; nil if it has not been opened
 
 	rows   []row
 	months []rentpaid.Month
@@ -152,6 +152,9 @@ func (s *screen) load() {
 		}
 		s.body.Objects = []fyne.CanvasObject{s.card}
 		s.grid.Reload()
+		if s.recheck != nil {
+			s.recheck()
+		}
 		s.exportIfAsked()
 	})
 }
@@ -174,7 +177,8 @@ func (s *screen) Help() []ui.HelpSection {
 			"towards their total. To change who pays for one stay, open the booking."},
 		{Heading: "To pay", Body: "This is the rent for nights that guests have already stayed, less any that is marked as paid. " +
 			"It includes rent that guests pay through the trust. A stay is counted once you record that the guest has " +
-			"arrived, and exporting asks about any that are not recorded. Cancelled bookings are not counted. Select a row to open its booking."},
+			"arrived, and exporting asks about any that are not recorded or are in doubt. " +
+			"Cancelled bookings are not counted. Select a row to open its booking."},
 		{Heading: "Paying hosts", Body: "Settle does not make payments or store bank details. Export each month for your " +
 			"finance team. When they have paid, select “Mark as paid”, so that hosts can see the date. To keep a list for your " +
 			"own records, select “Save a copy”. If a bank returns one host’s payment, select “Mark as not paid”."},

@@ -261,7 +261,7 @@ func TestWhoAsksAndForWhom(t *testing.T) {
 	tap(t, page, "Request this room")
 	f := m.filters[0]
 	expect.Equal(t, f.Org, "RA2")
-	expect.Equal(t, f.WithoutBed, true)
+	expect.Equal(t, f.NeedsBed, true)
 	_, _, page = open(t, m, route, func(d *uitest.Desk) { d.Person.Roles = marketplace.RoleHost })
 	uitest.Lacks(t, page, "Request this room", "For coordinators")
 }

@@ -14,7 +14,7 @@ import (
 // NoticeTag shows whether somebody has been told.
 func NoticeTag(n *notice.Notice, now marketplace.Instant) fyne.CanvasObject {
 	tone := look.Neutral
-	if n.Call != "" {
+	if n.NeedsCall() {
 		tone = look.Warning
 	} else if n.State == notice.Mailed || n.State == notice.Telephoned {
 		tone = look.Info

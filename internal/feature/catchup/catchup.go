@@ -3,6 +3,7 @@
 package catchup
 
 import (
+	"cmp"
 	"slices"
 
 	"settle.example/settle/marketplace"
@@ -41,12 +42,21 @@ func Latest(steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
 	return nil
 }
 
+// Next returns the step that a call would record now. If no call is due, it records contact.
+func Next(j *marketplace.Journey) string {
+	if s := Latest(j.Late(0)); s != nil {
+		return s.Key
+	}
+	return marketplace.DayHeard
+}
+
 // Call is what is still open for a guest, and that the caller may record.
 type Call struct {
 	Journey *marketplace.Journey
 	Step    string
 
 	Stay          marketplace.JourneyBed // the latest to begin, if any
+	FirstNight    marketplace.Date       // the recorded one, or else the probable one
 	MovingIn      bool
 	RightToRent   bool
 	Leaving       bool
@@ -67,7 +77,8 @@ func Of(j *marketplace.Journey, step string, caller marketplace.ID) *Call {
 		c.findStay()
 		c.findHelp()
 	}
-	if step == First {
+	if step == First { // one that is made late may be the only call before the stay ends
+		c.NextHome = j.MustMoveOn && j.Today > j.Lands.Date()+week
 		return c
 	}
 	for i := range j.Steps {
@@ -88,10 +99,12 @@ func (c *Call) findStay() {
 	today := c.Journey.Today
 	for _, b := range c.Journey.Beds() {
 		isDue := b.State == marketplace.StateConfirmed && b.Dates.From <= today
-		if isDue || !b.ArrivedOn.IsZero() {
+		endedBeforeLanding := b.Dates.To <= marketplace.NightOf(c.Journey.Lands)
+		if isDue && !endedBeforeLanding || !b.ArrivedOn.IsZero() {
 			c.Stay = b
 		}
 	}
+	c.FirstNight = cmp.Or(c.Stay.ArrivedOn, marketplace.ProbableFirstNight(c.Stay.Dates, c.Journey.Lands))
 	if !c.Stay.State.In(marketplace.StateConfirmed, marketplace.StateArrived) {
 		return
 	}

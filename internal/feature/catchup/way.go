@@ -19,7 +19,11 @@ func (c *Call) Complete(v marketplace.View) error {
 	}
 	c.OwnGuest = room.HostPerson() == v.Actor().Person
 	c.Unchecked = nil
-	if booking, ok := room.BookingByID(c.Stay.Booking); ok && c.RightToRent {
+	booking, ok := room.BookingByID(c.Stay.Booking)
+	if ok && c.MovingIn && c.Stay.Shared { // a sharer may have landed first
+		c.FirstNight = booking.ProbableFirstNight(v)
+	}
+	if ok && c.RightToRent {
 		for _, check := range booking.AdultChecks(c.Journey.Today) {
 			if check.On.IsZero() {
 				c.Unchecked = append(c.Unchecked, check.Adult)
@@ -40,8 +44,7 @@ func (c *Call) Complete(v marketplace.View) error {
 
 // AtDoor returns the day on which the guest reached the room, or was due to.
 func (c *Call) AtDoor() marketplace.Date {
-	firstNight := cmp.Or(c.Stay.ArrivedOn, c.Stay.Dates.From)
-	return min(marketplace.DayAtDoor(firstNight, c.Journey.Lands), c.Journey.Today)
+	return min(marketplace.DayAtDoor(c.FirstNight, c.Journey.Lands), c.Journey.Today)
 }
 
 // BlankAnswers returns the 3 questions, unanswered.
@@ -82,7 +85,7 @@ func (c *Call) Way() (way marketplace.Way, topics []string) {
 	}
 	j, stay := c.Journey, c.Stay
 	ask(c.Feelings, "their stay", c.BlankAnswers())
-	ask(c.MovingIn, "moving in", marketplace.MarkArrived{Booking: stay.Booking, On: stay.Dates.From})
+	ask(c.MovingIn, "moving in", marketplace.MarkArrived{Booking: stay.Booking, On: c.FirstNight})
 	ask(!c.Pickup.Pairing.IsZero(), "the pickup", c.PickupEnded(marketplace.PairingDone))
 	ask(len(c.Unchecked) > 0, "the right to rent check", c.Checks(c.AtDoor())...)
 	ask(!c.Buddy.Pairing.IsZero(), "their buddy", marketplace.LogContact{Pairing: c.Buddy.Pairing, How: marketplace.ContactCall})

@@ -181,7 +181,7 @@ func (f *finder) ask(booking marketplace.ID, q Question) error {
 	past := marketplace.Range{From: b.Dates.From, To: min(b.Dates.To, f.today)}
 	nights := past
 	if room.HostPerson() != f.view.Actor().Person { // a host may be kept from the guest's new plans
-		nights.From = max(past.From, firstNightHere(f.view, b))
+		nights.From = max(past.From, marketplace.NightOf(b.FirstLanding(f.view)))
 	}
 	if nights.Nights() <= 0 {
 		if q.effect != blocked {

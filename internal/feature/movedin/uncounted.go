@@ -49,7 +49,7 @@ func DoubtAbout(v marketplace.View, c Candidate) (*Doubt, error) {
 		return nil, err
 	}
 	today := marketplace.DateOf(v.Now())
-	earliest := max(firstNightHere(v, b), c.Denied)
+	earliest := max(marketplace.NightOf(b.FirstLanding(v)), c.Denied)
 	dropped := postponed(b, earliest)
 	nights := marketplace.Range{From: cmp.Or(dropped.From, max(b.Dates.From, earliest)), To: min(b.Dates.To, today)}
 	isReplaced := !c.NextRoom.IsZero() && c.NextRoom < b.Dates.To
@@ -93,18 +93,4 @@ func postponed(b *marketplace.Booking, earliest marketplace.Date) marketplace.Ra
 		}
 	}
 	return marketplace.Range{}
-}
-
-// firstNightHere returns the night on which the first of a booking's guests lands. It is zero if a record cannot be read,
-// so that no night is ruled out.
-func firstNightHere(v marketplace.View, b *marketplace.Booking) marketplace.Date {
-	first := marketplace.MaxDate
-	for _, guest := range b.Guests() {
-		a, err := v.Arrival(guest)
-		if err != nil {
-			return 0
-		}
-		first = min(first, marketplace.NightOf(a.Facts.At))
-	}
-	return first
 }

@@ -1,112 +1,204 @@
-// Package probable decides whether a stay has probably begun, although nobody has recorded the arrival.
+// Package probable decides whether a stay is probably going as booked, and owns every reason to doubt it.
 //
 // It records nothing. A computer that was off may not know of a cancellation, so a person has to agree first.
 package probable
 
 import (
 	"cmp"
+	"context"
 	"slices"
 
 	"settle.example/settle/internal/feature/diary"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
 )
 
-// Stay is what one person can see of a confirmed booking. Nothing that is kept from them may be added, because even a
-// doubt without a reason would tell a host that their guest has reported something.
-type Stay struct {
-	Booking  *marketplace.BookingDetail
-	Arrival  marketplace.ArrivalDetail // of the first guest; zero if the reader cannot see it
-	Journeys []marketplace.Journey     // of all the guests
-
-	host      marketplace.ID
-	notInBy   marketplace.Date  // when a lead last said that they had not moved in
-	incidents []safety.Incident // the open ones, about anything
-	reminders []diary.Note      // likewise
+// Source is the store.
+type Source interface {
+	// KnownStays leaves out any booking that the user may not see.
+	KnownStays(ctx context.Context, bookings []marketplace.ID) (map[marketplace.ID]*Stay, error)
 }
 
-// Begun reports whether the stay has probably begun as booked. If not, it gives the doubt as a sentence. There is no
-// doubt if all that is missing is for the first night to pass.
-func Begun(s *Stay, now marketplace.Instant) (begun bool, doubt string) {
-	doubt = cmp.Or(BookingDoubt(s.Booking), s.planDoubt(now), s.newsDoubt())
-	return doubt == "" && s.Booking.Fold.ArrivalOverdue(now.Date()), doubt
+// News is what one person can see that may bear on any stay. Nothing that is kept from them may be added, because even a
+// doubt without a reason would tell a host that their guest has reported something.
+type News struct {
+	Reader marketplace.ID
+	Now    marketplace.Instant
+
+	Incidents  []safety.Incident
+	Reminders  []diary.Note                                // the open ones
+	Messages   []marketplace.UnreadMessage                 // on bookings
+	NotMovedIn map[marketplace.NotMovedIn]marketplace.Date // when a lead last said so
+}
+
+// Stay is what that person can see of a booking that is confirmed or under way.
+type Stay struct {
+	*News
+	Booking, Room, Host marketplace.ID
+	Org                 string // the guests'
+	Dates               marketplace.Range
+	Journeys            []*marketplace.Journey // of the guests whom the reader can see
+}
+
+// Lands returns the earliest landing. It is zero if the reader cannot see one.
+func (s *Stay) Lands() (first marketplace.Instant) {
+	for _, j := range s.Journeys {
+		first = min(cmp.Or(first, j.Lands), j.Lands)
+	}
+	return first
+}
+
+// FirstNight returns the night on which the stay probably began.
+func (s *Stay) FirstNight() marketplace.Date {
+	return marketplace.ProbableFirstNight(s.Dates, s.Lands())
+}
+
+// isOwn reports whether the reader is the host. No doubt may show them that their guest is unhappy or means to leave.
+func (s *Stay) isOwn() bool { return !s.Host.IsZero() && s.Host == s.Reader }
+
+// Begun reports whether the stay has probably begun on its [Stay.FirstNight]. If not, it gives the doubt as a sentence.
+// There is no doubt if all that is missing is for the first night to pass.
+func Begun(s *Stay, b *marketplace.BookingDetail) (begun bool, doubt string) {
+	shown := *b
+	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && s.FirstNight() > s.Dates.From { // that night allows for the delay
+		shown.Gap = marketplace.Gap{}
+	}
+	doubt = cmp.Or(BookingDoubt(&shown), s.Doubt())
+	return doubt == "" && b.State == marketplace.StateConfirmed && s.FirstNight() < s.Now.Date(), doubt
 }
 
 // BookingDoubt gives any doubt that the booking itself shows. These also apply to its departure.
 func BookingDoubt(b *marketplace.BookingDetail) string {
 	switch {
+	case b.Side != marketplace.SideGuest:
+		return "Check this with the host or the guest’s lead."
 	case b.Clearance.Stopped || b.Gap.Kind != 0:
 		return cmp.Or(b.Gap.Words(), "There is a problem with this booking") + "."
 	case b.HasChange, b.State == marketplace.StateArrived && !b.Fold.UnansweredExtension().IsZero():
 		return "A change to this booking is waiting for an answer."
-	case b.Side != marketplace.SideGuest:
-		return "Check this with the host or the guest’s lead."
 	}
 	return ""
 }
 
-// planDoubt repeats some gaps, because a gap ends when its nights have passed, and rent is paid after that.
-func (s *Stay) planDoubt(now marketplace.Instant) string {
-	switch a := &s.Arrival; {
-	case a.At.IsZero():
+// Doubt gives any other reason to think that the guests did not move in. That nobody has phoned them is not one.
+func (s *Stay) Doubt() string {
+	if s.isOwn() {
+		return cmp.Or(s.landingDoubt(), s.silenceDoubt())
+	}
+	return cmp.Or(s.landingDoubt(), s.planDoubt(), s.newsDoubt(), s.silenceDoubt())
+}
+
+// NotMet is the doubt after a missed pickup.
+const NotMet = "They were not met at the airport."
+
+// NotMovedIn is the doubt after a lead has recorded that answer.
+func NotMovedIn(by marketplace.Date) string { return "They had not moved in by " + by.Long() + "." }
+
+// LateLanding says when the guests were due, if that is over a day after the booking's first night.
+func (s *Stay) LateLanding() string {
+	if day := s.Lands().Date(); day > s.Dates.From+1 {
+		return "They were not due to arrive until " + day.Long() + "."
+	}
+	return ""
+}
+
+// landingDoubt repeats some gaps, because a gap ends when its nights have passed, and rent is paid after that.
+func (s *Stay) landingDoubt() string {
+	notInBy := s.NotMovedIn[marketplace.NotMovedIn{Org: s.Org, Booking: s.Booking}]
+	switch lands := s.Lands(); {
+	case lands.IsZero():
 		return "Settle cannot check when they arrived."
-	case marketplace.LandsFrom(a.At) > now:
+	case marketplace.LandsFrom(lands) > s.Now:
 		return "They are not due to have arrived yet."
-	case a.At.Date() > s.Booking.Dates.From+1: // a room is often booked from the night before
-		return "They were not due to arrive until " + a.At.Date().Long() + "."
-	case s.notInBy > s.Booking.Dates.From:
-		return "They had not moved in by " + s.notInBy.Long() + "."
-	case a.Closed:
-		return "Their record has been closed."
-	case slices.ContainsFunc(a.Arranged, s.overlapsArrangedBed):
-		return "A bed was also arranged outside Settle."
-	case slices.ContainsFunc(a.Bookings, s.overlapsBooking):
-		return "They have another room for some of these nights."
+	case s.LateLanding() != "" && s.FirstNight() == s.Dates.From: // they landed after the last night
+		return s.LateLanding()
+	case notInBy > s.FirstNight():
+		return NotMovedIn(notInBy)
 	}
 	return ""
 }
 
-func (s *Stay) overlapsArrangedBed(x marketplace.Arrangement) bool {
-	return x.Gap == marketplace.GapBed && x.Days.Overlaps(s.Booking.Dates)
-}
-
-func (s *Stay) overlapsBooking(other marketplace.BookingRow) bool {
-	used := other.State == marketplace.StateConfirmed || !other.ArrivedOn.IsZero()
-	nights := marketplace.Range{From: cmp.Or(other.ArrivedOn, other.Dates.From), To: cmp.Or(other.LeftOn, other.Dates.To)}
-	return used && other.Room != s.Booking.Room && nights.Clip(s.Booking.Dates).Nights() > 0
-}
-
-func (s *Stay) newsDoubt() string {
-	if slices.ContainsFunc(s.incidents, s.involvedIn) {
-		return "An open incident may affect this stay."
-	}
-	if slices.ContainsFunc(s.reminders, func(n diary.Note) bool { return n.Email.Booking == s.Booking.Booking }) {
-		return "An email about this booking needs following up."
-	}
-	for i := range s.Journeys {
-		j := &s.Journeys[i]
-		hasHome := j.Home.State == marketplace.HomeFound && !j.Home.From.IsZero()
-		switch {
-		case slices.ContainsFunc(j.Messages, mayChangeStay):
-			return "An email from the guest needs following up."
-		case j.Tries.Count > 0:
-			return "The guest did not answer the last phone call."
-		case hasHome && j.Home.From < s.Booking.Dates.To:
-			return "Their next home is from " + j.Home.From.Long() + "."
+func (s *Stay) planDoubt() string {
+	for _, j := range s.Journeys {
+		if doubt, _ := s.elsewhere(j, marketplace.Range{From: s.FirstNight(), To: s.Dates.To}); doubt != "" {
+			return doubt
 		}
 	}
 	return ""
 }
 
+// elsewhere says why a guest may not need the room for some nights, and from when if that is known.
+func (s *Stay) elsewhere(j *marketplace.Journey, nights marketplace.Range) (doubt string, from marketplace.Date) {
+	hasHome := j.Home.State == marketplace.HomeFound && !j.Home.From.IsZero()
+	switch other := j.Plan().OtherBed(s.Room, nights); {
+	case hasHome && j.Home.From < nights.To:
+		return "Their next home is from " + j.Home.From.Long() + ".", j.Home.From
+	case other.Outside != nil:
+		return "A bed was also arranged outside Settle.", other.Nights.From
+	case other.Bed != nil:
+		return "They have another room for some of these nights.", other.Nights.From
+	case j.Closed:
+		return "Their record has been closed.", j.Left
+	}
+	return "", 0
+}
+
+func (s *Stay) silenceDoubt() string {
+	for _, j := range s.Journeys {
+		if doubt := silence(j); doubt != "" {
+			return doubt
+		}
+	}
+	return ""
+}
+
+func silence(j *marketplace.Journey) string {
+	switch {
+	case j.MissedPickup():
+		return NotMet
+	case j.Tries.Count == 1:
+		return "The last phone call was not answered."
+	case j.Tries.Count > 1:
+		return plural.Number(j.Tries.Count) + " phone calls were not answered."
+	}
+	return ""
+}
+
+func (s *Stay) newsDoubt() string {
+	isEmail := func(n diary.Note) bool { return n.Email.Booking == s.Booking }
+	isDue := func(n diary.Note) bool { return n.Due <= s.Now.Date() && s.hasGuest(n.About) }
+	isForLead := func(m marketplace.UnreadMessage) bool { return m.Booking == s.Booking && m.To == marketplace.SideGuest }
+	hasWritten := func(j *marketplace.Journey) bool { return slices.ContainsFunc(j.Messages, mayChangeStay) }
+	switch {
+	case slices.ContainsFunc(s.Incidents, s.involvedIn):
+		return "An open incident may affect this stay."
+	case slices.ContainsFunc(s.Reminders, isEmail):
+		return "An email about this booking needs following up."
+	case slices.ContainsFunc(s.Messages, isForLead):
+		return "A message about this booking has not been read."
+	case slices.ContainsFunc(s.Journeys, hasWritten):
+		return "An email from the guest needs following up."
+	case slices.ContainsFunc(s.Reminders, isDue):
+		return "A reminder about the guest is due."
+	}
+	return ""
+}
+
+func (s *Stay) hasGuest(id marketplace.ID) bool {
+	return slices.ContainsFunc(s.Journeys, func(j *marketplace.Journey) bool { return j.Arrival == id })
+}
+
 // involvedIn passes over an incident about another booking, so that a guest's next host is still paid.
 func (s *Stay) involvedIn(x safety.Incident) bool {
-	b := s.Booking
-	if !x.Booking.IsZero() {
-		return x.Booking == b.Booking
+	if !x.Open {
+		return false
 	}
-	aboutHost := !s.host.IsZero() && x.Person == s.host
-	aboutGuest := slices.ContainsFunc(b.Fold.Guests(), func(id marketplace.ID) bool { return slices.Contains(x.Guests, id) })
-	return x.Room == b.Room || aboutHost || aboutGuest
+	if !x.Booking.IsZero() {
+		return x.Booking == s.Booking
+	}
+	aboutHost := !s.Host.IsZero() && x.Person == s.Host
+	return x.Room == s.Room || aboutHost || slices.ContainsFunc(x.Guests, s.hasGuest)
 }
 
 // mayChangeStay is true of any unread words of the guest's own, because they may be about anything.

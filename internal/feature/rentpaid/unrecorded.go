@@ -12,13 +12,29 @@ type Estimate struct {
 	NoPayer bool             // an overdue stay is left out, because nobody has recorded who pays
 }
 
-// Addition is what a stay would add to a month's list if its arrival were recorded as booked.
-type Addition struct {
+// Lodging names a stay.
+type Lodging struct {
 	Booking     marketplace.ID
 	Guest, Host string
-	Dates       marketplace.Range // as booked
-	Owed        marketplace.Pence
-	Earlier     marketplace.Pence // the part of Owed that adjusts earlier months
+}
+
+// Who returns "Ada Alder, with Iris Okafor".
+func (l Lodging) Who() string { return l.Guest + ", with " + l.Host }
+
+// Addition is what a stay would add to a month's list if its arrival were recorded on its probable first night.
+type Addition struct {
+	Lodging
+	Dates      marketplace.Range // as booked
+	FirstNight marketplace.Date
+	Owed       marketplace.Pence
+	Earlier    marketplace.Pence // the part of Owed that adjusts earlier months
+}
+
+// Ongoing is a stay on a month's list that has no departure.
+type Ongoing struct {
+	Lodging
+	Nights marketplace.Range // that the list pays for
+	Owed   marketplace.Pence
 }
 
 // Added returns what some stays would add together.

@@ -47,7 +47,11 @@ type Rows struct {
 	AwaitedHelp  []marketplace.AwaitedVolunteer
 	Pledges      []marketplace.Pledge
 
-	Uncounted []movedin.Doubt // nights that the person's guests may have slept
+	Uncounted  []movedin.Doubt                             // nights that the person's guests may have slept
+	NotMovedIn map[marketplace.NotMovedIn]marketplace.Date // when a lead last said so
+
+	ClosedGuests []Journey        // of people whose record is closed, but who still have a booking
+	CallsFrom    marketplace.Date // see [marketplace.JourneyInput.Upgraded]
 
 	// Idle means that nobody is staying, or lands within a week. It is only read while news from other computers is stale.
 	Idle bool
@@ -119,6 +123,7 @@ type Rows struct {
 // Booking is a booking that is open, about to start or recently changed.
 type Booking struct {
 	ID, Arrival, Host   marketplace.ID
+	Room, Owner         marketplace.ID
 	HostOrg, GuestOrg   string
 	State               marketplace.BookingState // as stored, never expired
 	Dates               marketplace.Range
@@ -127,6 +132,7 @@ type Booking struct {
 	NewsAt              marketplace.Instant
 	PendingAt           marketplace.Instant // see [marketplace.Booking.PendingDates]
 	Held, InCall        bool
+	Shared              bool
 	Overtaken           bool // it asks for nights that are held or confirmed for someone else
 	Disputed            bool // see [marketplace.Booking.Dispute]
 	GuestClosed         bool // someone who is staying has a closed record

@@ -1,0 +1,237 @@
+package sqlite_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/feature/catchup"
+	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/sqlite"
+	"settle.example/settle/marketplace/today"
+)
+
+// onDay lets time pass until some days after the booking's first night.
+func (p *plan) onDay(day m.Date) {
+	p.c.runOn(p.t, int(p.dates.From+day-m.DateOf(p.c.now)), p.founder, p.lead, p.host)
+}
+
+func (p *plan) landsOn(day m.Date) {
+	p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Facts.At = m.LandingOn(p.dates.From + day) })
+}
+
+func (p *plan) firstCall() m.TickStep {
+	return new(sure(p.lead.Journey(p.t.Context(), p.guest))).Tick(catchup.First, m.StepDone, 0)
+}
+
+// shown writes out someone's tasks as "quiet: title. detail".
+func shown(t *testing.T, s *sqlite.Store, q today.Query) string {
+	q.Every, q.Limit = true, 100
+	var all strings.Builder
+	for _, task := range sure(s.Agenda(t.Context(), q)).Tasks {
+		fmt.Fprintf(&all, "[%s] %s. %s %s\n", task.Quiet, task.Title, task.Detail, task.Also)
+	}
+	return all.String()
+}
+
+const (
+	asksForCall = "[] Check that Adaeze Nwosu has arrived safely"
+	saysUnheard = "[] Nobody has heard from Adaeze Nwosu"
+	callIsOld   = "[old] Check that Adaeze Nwosu has arrived safely"
+)
+
+func TestABedAloneStartsThePackAndTheCalls(t *testing.T) {
+	p := newPlan(t)
+	steps := func(day m.Date) string {
+		p.onDay(day)
+		return shown(t, p.lead, today.Query{Kind: m.TaskJourneySteps})
+	}
+	expect.Equal(t, steps(-15), "")
+	expect.Equal(t, steps(-14), "[] Adaeze Nwosu: Send the arrival pack. Due "+(p.dates.From-14).Long()+". \n")
+	expect.Contains(t, steps(1), asksForCall)
+	expect.Contains(t, steps(15), asksForCall)
+	expect.Contains(t, steps(16), saysUnheard)
+	expect.Contains(t, steps(28), "[covered] Catch up with Adaeze Nwosu after 4 weeks")
+	expect.Contains(t, steps(42), saysUnheard)
+	expect.Contains(t, steps(43), callIsOld)
+	expect.Contains(t, steps(182), "[] Catch up with Adaeze Nwosu after 6 months")
+	expect.Equal(t, sure(p.lead.Journey(t.Context(), p.guest)).Begun, false)
+}
+
+func TestWhatEndsTheFirstCall(t *testing.T) {
+	by := func(command func(*plan) m.Command) func(*plan) { return func(p *plan) { p.do(p.lead, command(p)) } }
+	email := func(topic m.MessageTopic) func(*plan) {
+		return by(func(p *plan) m.Command { return m.RecordMessage{Arrival: p.guest, Topic: topic} })
+	}
+	const isOld = "[old] Adaeze Nwosu: " // an email begins her journey, so the call shares a task with other steps
+	answers := func(p *plan, from m.Side) m.Command {
+		return safety.Answers{Booking: p.booking, From: from, Safe: m.WishYes}
+	}
+	for name, c := range map[string]struct {
+		happens       func(*plan)
+		later, latest string // 3 weeks and 3 months after the landing
+	}{
+		"her answers":        {by(func(p *plan) m.Command { return answers(p, m.SideGuest) }), callIsOld, callIsOld},
+		"her email":          {email(m.MessageWell), isOld, isOld},
+		"a new flight":       {email(m.MessageFlight), saysUnheard, isOld},
+		"her host's answers": {func(p *plan) { p.do(p.host, answers(p, m.SideHost)) }, saysUnheard, callIsOld},
+		"her arrival":        {by(func(p *plan) m.Command { return m.MarkArrived{Booking: p.booking, On: p.dates.From} }), saysUnheard, callIsOld},
+		"no answer":          {by(func(p *plan) m.Command { return m.RecordNoAnswer{Arrival: p.guest} }), saysUnheard, saysUnheard},
+		"a missed pickup": {
+			by(func(p *plan) m.Command { return m.FinishPairing{Pairing: p.lift().Pairing, To: m.PairingNotDone} }), saysUnheard, saysUnheard,
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			p := newPlan(t)
+			p.onDay(2)
+			c.happens(p)
+			p.onDay(21)
+			expectCall := func(want string) {
+				tasks := shown(t, p.lead, today.Query{})
+				expect.Contains(t, tasks, want)
+				expect.Equal(t, strings.Contains(tasks, saysUnheard), want == saysUnheard, tasks)
+			}
+			expectCall(c.later)
+			isBadNews := c.latest == saysUnheard
+			expect.Equal(t, strings.Contains(shown(t, p.lead, today.Query{Urgent: true}), saysUnheard), isBadNews, "urgent")
+			p.onDay(90)
+			expectCall(c.latest)
+			expect.Lacks(t, shown(t, p.lead, today.Query{Urgent: true}), saysUnheard)
+			p.do(p.lead, p.firstCall())
+			expect.Lacks(t, shown(t, p.lead, today.Query{}), "arrived safely")
+			expect.Lacks(t, shown(t, p.lead, today.Query{}), saysUnheard)
+		})
+	}
+}
+
+func TestACallBeforeALaterLandingIsMadeAgain(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(1)
+	p.do(p.lead, p.firstCall())
+	p.landsOn(6)
+	p.onDay(7)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), asksForCall)
+	p.do(p.lead, p.firstCall())
+	expect.Lacks(t, shown(t, p.lead, today.Query{}), asksForCall)
+}
+
+func TestAGuestWhoHasResignedIsPhonedWhileSheStays(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(3)
+	p.do(p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	p.do(p.lead, m.RecordLeaving{Arrival: p.guest})
+	expect.Equal(t, strings.Count(shown(t, p.lead, today.Query{Kind: m.TaskJourneySteps}), "\n"), 1, "no other step")
+	p.do(p.lead, m.RecordNoAnswer{Arrival: p.guest})
+	expect.Contains(t, shown(t, p.lead, today.Query{}), asksForCall)
+	p.do(p.lead, p.firstCall())
+	expect.Lacks(t, shown(t, p.lead, today.Query{}), asksForCall)
+	p.onDay(30)
+	expect.Equal(t, shown(t, p.lead, today.Query{Kind: m.TaskJourneySteps}), "")
+}
+
+func TestALeadHearsWhenThePastoralContactHasNotPhoned(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.NameTeam{Arrival: p.guest, Role: m.TeamPastoral, Person: sure(p.founder.Me(t.Context())).Person})
+	p.onDay(1)
+	expect.Contains(t, shown(t, p.founder, today.Query{}), asksForCall)
+	expect.Lacks(t, shown(t, p.lead, today.Query{}), asksForCall)
+	p.onDay(2)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), asksForCall)
+}
+
+func TestNightsThatAreEnteredLaterStartNothing(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking})
+	p.onDay(10)
+	p.do(p.lead, m.NoteStay{Room: p.room, Arrivals: []m.ID{p.guest}, Nights: m.Range{From: p.dates.From, To: p.dates.From + 9}})
+	expect.Equal(t, shown(t, p.lead, today.Query{Kind: m.TaskJourneySteps}), "")
+}
+
+func TestAnUpgradeRevivesNoStayThatHasEnded(t *testing.T) {
+	for day, revived := range map[m.Date]bool{27: true, 28: false} {
+		p := newPlan(t)
+		p.onDay(2)
+		p.do(p.lead, m.RecordNoAnswer{Arrival: p.guest})
+		p.onDay(day)
+		expect.NoError(t, sqlite.UpgradeNow(t.Context(), p.lead))
+		p.onDay(50)
+		tasks := shown(t, p.lead, today.Query{})
+		expect.Equal(t, strings.Contains(tasks, saysUnheard), revived, tasks)
+		expect.Equal(t, strings.Contains(tasks, "[old] Did Adaeze Nwosu arrive"), !revived, tasks)
+	}
+}
+
+func TestAQuestionAboutAStayInDoubtNeverBecomesOld(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(2)
+	p.do(p.lead, p.firstCall())
+	p.onDay(60)
+	arrival := func() string { return shown(t, p.lead, today.Query{Kind: m.TaskMarkArrived}) }
+	expect.Contains(t, arrival(), "[old]")
+	p.do(p.lead, movedin.Never{Booking: p.booking})
+	expect.Contains(t, arrival(), "[] Did Adaeze Nwosu arrive")
+	expect.Contains(t, arrival(), "They had not moved in by")
+
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+	departure := func() string { return shown(t, p.lead, today.Query{Kind: m.TaskMarkLeft}) }
+	expect.Contains(t, departure(), "[old]")
+	p.do(p.lead, m.PlanNextHome{Arrival: p.guest, Home: m.NextHome{State: m.HomeFound, From: p.dates.To - 5}})
+	expect.Contains(t, departure(), "[] Did Adaeze Nwosu leave")
+}
+
+func TestALandingAfterTheRecordedArrivalIsAGap(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(5)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From, AsPlanned: true})
+	p.landsOn(9) // which also leaves her without a driver, and without a bed for her last nights
+	expect.Contains(t, shown(t, p.lead, today.Query{}), "Their stay is recorded from "+p.dates.From.Long())
+	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapBed, Nights: m.Range{From: p.dates.To, To: p.dates.To + 9}})
+	p.do(p.lead, m.TakeBackPairing{Pairing: p.lift().Pairing})
+	p.do(p.lead, m.Arrange{Arrival: p.guest, Gap: m.GapPickup})
+	ways := p.reads(p.lead, "but their stay is recorded from "+p.dates.From.Long())
+	expect.Equal(t, ways[0], m.CorrectionWay(p.booking))
+	p.do(p.lead, m.CorrectBooking{Booking: p.booking, NotArrived: true})
+	expect.Lacks(t, shown(t, p.lead, today.Query{}), "stay is recorded")
+}
+
+func TestAnAssumedLateArrivalDoesNotHideWhatTheHostSaw(t *testing.T) {
+	p := newPlan(t)
+	p.landsOn(4)
+	p.onDay(9)
+	do(t, p.host, m.MarkArrived{Booking: p.booking, On: p.dates.From + 6})
+	p.onDay(10)
+	_, err := p.lead.Do(t.Context(), m.MarkArrived{Booking: p.booking, On: p.dates.From + 3, AsPlanned: true})
+	expect.Equal(t, m.CodeOf(err), m.Changed, "it is neither the booked night nor the landing's")
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From + 4, AsPlanned: true})
+	ways := p.reads(p.lead, "recorded that the guest arrived on "+(p.dates.From+6).Long())
+	p.do(p.lead, ways[1].Do)
+	expect.Equal(t, shown(t, p.lead, today.Query{Kind: "stay_records_differ"}), "")
+}
+
+func TestSomeoneWhoHasLandedStillNeedsABed(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking})
+	for _, c := range [][2]int{{-1, 1}, {3, 1}, {28, 0}} {
+		day, listed := m.Date(c[0]), c[1]
+		p.onDay(day)
+		expect.Len(t, sure(p.lead.Arrivals(t.Context(), m.ArrivalFilter{NeedsBed: true})), listed, day)
+		expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, listed, day)
+	}
+}
+
+func TestAnotherTrustsHostIsLeftToItsLeadUntilTheAnswerIsLate(t *testing.T) {
+	p := newPlan(t)
+	nora := m.PersonOf(do(t, p.founder, m.ImportPerson{Name: "Nora Field", Org: "RA2", Roles: m.RoleVolunteer}).Refs[0])
+	offer := p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: nora, Org: "RA2", Capacity: 1}})
+	asked := p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest})
+	calls := today.Query{Kind: "telephone"}
+	expect.Contains(t, shown(t, p.founder, calls), "[] Please phone Nora Field")
+	expect.Contains(t, shown(t, p.lead, calls), "[not_yet] Maya Okafor has a task to phone Nora Field")
+	due := sure(p.lead.Notices(t.Context(), asked))[0].Due
+	p.c.now = due.Time().Add(-time.Hour)
+	expect.Contains(t, shown(t, p.lead, calls), "[] Ask Maya Okafor to phone Nora Field")
+}

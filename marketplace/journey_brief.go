@@ -39,7 +39,7 @@ func (t Template) anchorOf(i int) int {
 // mattersToday is false for a step that cannot be chased or counted today. It must agree with schedule.
 func (p *planner) mattersToday(s *JourneyStep) bool {
 	switch {
-	case s.Off:
+	case s.Off, p.in.OnlyStarted && !p.HasStarted(s.Key):
 		return false
 	case len(p.ticks[s.Key]) > 0, s.Key == "buddy_contact" && len(p.pairings) > 0:
 		return true

@@ -61,6 +61,8 @@ type JourneyInput struct {
 	// Brief works out only what tasks, gaps and counts need today. It leaves out other steps and the team's sealed
 	// details, so it often has nothing to decrypt.
 	Brief bool
+	// OnlyStarted also leaves out the steps that are counted but are nobody's task. See [Journey.HasStarted].
+	OnlyStarted bool
 
 	Imported []Range // finished stays from lists
 	Misfits  []Gap   // see [Room.MisfitOf] and [Offer.MisfitOf]

@@ -70,7 +70,7 @@ func (a *asking) journeysWhere(ctx context.Context, w where) ([]taskrows.Journey
 	if err != nil || len(people) == 0 {
 		return nil, err
 	}
-	return a.briefJourneys(ctx, slices.DeleteFunc(people, func(p traveller) bool { return a.mask.hides(p.id) }), false)
+	return a.briefJourneys(ctx, slices.DeleteFunc(people, func(p traveller) bool { return a.mask.hides(p.id) }), journeyScope{})
 }
 
 // stayNews reads what raises Home's tasks, whichever lead they are for.
@@ -117,23 +117,22 @@ func (a *asking) readClosedGuests(ctx context.Context, rows *taskrows.Rows) (err
 
 // hearAnswers counts a guest's answers about their stay as word from them. It only decrypts those that could matter.
 func (a *asking) hearAnswers(ctx context.Context, journeys []taskrows.Journey) error {
-	var bookings []marketplace.ID
+	unheard := map[marketplace.ID]bool{}
 	for _, j := range journeys {
-		if !j.InCare || !j.Heard.IsZero() || j.Lands.Date() > a.today {
-			continue
-		}
-		for _, b := range j.Beds() {
-			bookings = append(bookings, b.Booking)
+		if j.InCare && j.Heard.IsZero() && j.Lands.Date() <= a.today {
+			for _, b := range j.Beds() {
+				unheard[b.Booking] = true
+			}
 		}
 	}
-	if len(bookings) == 0 {
+	if len(unheard) == 0 {
 		return nil
 	}
-	answered, err := a.ids(ctx, "SELECT DISTINCT about FROM safety WHERE list = ? AND about IN (SELECT unhex(value) FROM json_each(?))",
-		int(safetyrows.Answers), list(bookings))
-	if err != nil || len(answered) == 0 {
+	answered, err := a.ids(ctx, "SELECT DISTINCT about FROM safety WHERE list = ?", int(safetyrows.Answers))
+	if err != nil {
 		return err
 	}
+	answered = slices.DeleteFunc(answered, func(booking marketplace.ID) bool { return !unheard[booking] })
 	last, err := safety.LastAnswered(trialView{ctx, a}, answered)
 	for i, j := range journeys {
 		if at := last[j.Arrival]; j.Heard.IsZero() && at >= marketplace.LandsFrom(j.Lands) {

@@ -41,10 +41,10 @@ func (a *asking) journeysUnderWay(ctx context.Context, scope journeyScope) ([]ta
 		return nil, err
 	}
 	people = slices.DeleteFunc(people, func(p traveller) bool { return a.mask.hides(p.id) }) // the user could not act on it
-	return a.briefJourneys(ctx, people, scope.withGaps)
+	return a.briefJourneys(ctx, people, scope)
 }
 
-func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps bool) ([]taskrows.Journey, error) {
+func (a *asking) briefJourneys(ctx context.Context, people []traveller, scope journeyScope) ([]taskrows.Journey, error) {
 	if err := a.prepareJourneys(ctx, people); err != nil {
 		return nil, err
 	}
@@ -58,6 +58,7 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 	if err != nil {
 		return nil, err
 	}
+	basis.onlyStarted = !scope.withGaps && !scope.everyOrg
 	all := make([]taskrows.Journey, 0, len(people))
 	var agreed []int64
 	for _, p := range people {
@@ -71,14 +72,14 @@ func (a *asking) briefJourneys(ctx context.Context, people []traveller, withGaps
 		all = append(all, taskrows.Journey{Journey: j.journey, Row: p.row, InCare: p.inCare})
 		if p.booked || p.paired {
 			agreed = append(agreed, p.row)
-		} else if withGaps { // quicker than reading them
+		} else if scope.withGaps { // quicker than reading them
 			all[len(all)-1].Gaps = slices.Clone(j.gaps())
 		}
 	}
 	if err := a.hearAnswers(ctx, all); err != nil {
 		return nil, err
 	}
-	if !withGaps {
+	if !scope.withGaps {
 		return all, nil
 	}
 	stored, err := storedGaps(ctx, a, agreed)
@@ -138,14 +139,14 @@ func (a *asking) travellers(ctx context.Context, scope journeyScope) ([]travelle
 		a.now, startOf(near.From), startOf(near.To), near.From, taskrows.NextShown, a.today+marketplace.MoveOnAhead,
 		startOf(a.today-marketplace.BuddyDays), scope.allInCare, callsFrom)
 	return a.travellersWhere(ctx, inCare, `
-		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR `+hosted+` OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
+		WHERE a.closed = 0 AND (?6 OR `+inCare+`) AND (a.at >= ?5 AND (a.begun OR a.at < ?8 AND `+hasOngoingHelp+` OR `+lostBuddy+` OR ?7 AND CASE
 			WHEN a.at >= ?10 THEN `+broken+` OR a.arrival IN (SELECT a.arrival FROM arrival a
 				WHERE a.at >= ?10 AND a.closed = 0 AND NOT a.begun AND `+inCare+` AND NOT `+broken+` ORDER BY a.at, a.id LIMIT ?12)
 			WHEN a.at < ?9 THEN a.arranged <> '' OR EXISTS (`+gap+`)
 				OR EXISTS (SELECT 1 FROM pairing WHERE arrival = a.id AND state = {pairing: accepted})
 				OR EXISTS (SELECT 1 FROM booking_person p CROSS JOIN booking b ON b.booking = p.booking
 					WHERE p.arrival = a.id AND max(b.ends, b.left_on) >= ?11)
-			ELSE 1 END) OR `+moving+` OR a.airport = '' AND a.at > ?8 - 86400 AND a.at / 86400 < ?13)`, args)
+			ELSE 1 END OR `+hosted+`) OR `+moving+` OR a.airport = '' AND a.at > ?8 - 86400 AND a.at / 86400 < ?13)`, args)
 }
 
 func (a *asking) travellersWhere(ctx context.Context, inCare, condition string, args []any) ([]traveller, error) {

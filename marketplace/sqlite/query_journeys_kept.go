@@ -20,6 +20,8 @@ type journeyBasis struct {
 	today   marketplace.Date
 	calls   marketplace.Date // see callsFrom
 	steps   string           // the statements that choose them
+
+	onlyStarted bool // see [marketplace.JourneyInput]
 }
 
 // keptJourney is shared by queries, which must not change it.
@@ -80,7 +82,8 @@ func (a *asking) briefJourney(ctx context.Context, p traveller, basis journeyBas
 	if err != nil {
 		return nil, err
 	}
-	in.Brief = true
+	basis.onlyStarted = basis.onlyStarted && !in.Arrival.JourneyBegun() // or it makes no difference
+	in.Brief, in.OnlyStarted = true, basis.onlyStarted
 	fold, _ := a.keptFolds().get(p.id)
 	mayExpire := slices.ContainsFunc(p.beds, func(b marketplace.JourneyBed) bool {
 		return b.State.In(marketplace.StateRequested, marketplace.StateAccepted)

@@ -110,7 +110,8 @@ func (a *asking) rentMayDifferFrom(ctx context.Context, revision int64) (bool, e
 	if revision == 0 || revision > a.revision {
 		return true, nil
 	}
-	return one(ctx, a, `SELECT 1 FROM aggregate g INDEXED BY aggregate_revision WHERE revision > ? AND kind IN (?, ?, ?)
+	return one(ctx, a, `SELECT 1 FROM aggregate g INDEXED BY aggregate_revision WHERE revision > ?
+		AND (kind IN (?, ?, ?) OR EXISTS (SELECT 1 FROM main.arrival v WHERE v.arrival = g.id AND v.lands_since > 0))
 		AND NOT EXISTS (SELECT 1 FROM main.statement s WHERE s.statement = g.id AND s.kind IN (?, ?)) LIMIT 1`,
 		[]any{
 			revision, marketplace.AggregateSystem, marketplace.AggregateRoom, marketplace.AggregateStatement,

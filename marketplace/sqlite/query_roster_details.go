@@ -72,7 +72,7 @@ func (q *rosterQuery) assess(ctx context.Context, people []*roster.Person) error
 	}
 	rows := taskrows.Rows{Overview: q.wording()}
 	rows.Overview.Everyone, rows.Safety.Displaced = true, q.plans.displaced
-	if rows.Journeys, err = q.briefJourneys(ctx, travellers, true); err != nil {
+	if rows.Journeys, err = q.briefJourneys(ctx, travellers, journeyScope{withGaps: true}); err != nil {
 		return err
 	}
 	if rows.Requested, err = q.requestedNights(ctx); err != nil {

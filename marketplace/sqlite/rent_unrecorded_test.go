@@ -74,6 +74,21 @@ func TestAnExportAsPlannedSavesEverythingOrNothing(t *testing.T) {
 	expect.Len(t, sure(k.lead.PaymentBooks(t.Context(), "RXX")).Exports, 1)
 }
 
+func TestHomesEstimateFollowsALaterLanding(t *testing.T) {
+	k := newOverdueStay(t, 40)
+	estimate := func() string { return shown(t, k.lead, today.Query{Kind: "rent_not_sent"}) }
+	before := estimate()
+	d := sure(k.lead.ArrivalDetail(t.Context(), k.guest))
+	seen := d.Seen()
+	seen.Facts.At = m.LandingOn(k.dates.From + 5)
+	k.do(k.lead, m.ChangeArrival{Arrival: k.guest, Facts: seen.Facts, Personal: &seen.Personal})
+	addition := k.firstMonth(k.lead).Additions[0]
+	expect.Equal(t, addition.FirstNight, k.dates.From+5)
+	about := "About " + payment.Pounds((addition.Owed+50)/100*100) + " "
+	expect.Lacks(t, before, about)
+	expect.Contains(t, estimate(), about)
+}
+
 func TestADoubtTellsAHostNothingOfAnIncident(t *testing.T) {
 	k := newOverdueStay(t, 3)
 	doubt := func(s *sqlite.Store) string {

@@ -154,7 +154,7 @@ func (j *Journey) pickupProvided(gaps []Gap, now Instant) Provided {
 	case j.InUK:
 		return providedNotNeeded
 	case LandedBy(j.Lands) < now:
-		return Provided{ProvisionNotNeeded, "Landed", ""}
+		return Provided{ProvisionNotNeeded, "None recorded", ""}
 	case j.paired("pickup", PairingAsked) != nil:
 		return providedAsked
 	case j.LacksAirport():

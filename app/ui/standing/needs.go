@@ -49,7 +49,7 @@ func PickupOf(r *marketplace.ArrivalRow, now time.Time) marketplace.Provided {
 	case r.PickupArranged:
 		return arrangedOutside
 	case marketplace.LandedBy(r.At) < marketplace.InstantOf(now) && !livesHere:
-		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "Landed"}
+		return marketplace.Provided{State: marketplace.ProvisionNotNeeded, Label: "None recorded"}
 	case r.HasPickup:
 		return marketplace.Provided{State: marketplace.ProvisionAsked, Label: Word(r.Pickup)}
 	case livesHere:

@@ -62,6 +62,14 @@ func TestABedAloneStartsThePackAndTheCalls(t *testing.T) {
 	expect.Equal(t, sure(p.lead.Journey(t.Context(), p.guest)).Begun, false)
 }
 
+func TestAGuestWhomNobodyHasHeardFromComesBeforePaperwork(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(21)
+	agenda := sure(p.lead.Agenda(t.Context(), today.Query{Summary: true}))
+	expect.AtLeast(t, len(agenda.Lines), 2)
+	expect.Equal(t, agenda.Lines[0].Title, "Nobody has heard from 1 guest")
+}
+
 func TestWhatEndsTheFirstCall(t *testing.T) {
 	by := func(command func(*plan) m.Command) func(*plan) { return func(p *plan) { p.do(p.lead, command(p)) } }
 	email := func(topic m.MessageTopic) func(*plan) {

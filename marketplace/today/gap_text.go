@@ -172,7 +172,7 @@ func atTime(at marketplace.Instant) string {
 func (r *reader) whoArrivesWhen(a *marketplace.ArrivalRow) string {
 	switch on := a.At.Date(); {
 	case on < r.today:
-		return a.Name + " arrived on " + on.Long()
+		return a.Name + " was due to arrive on " + on.Long()
 	case on == r.today:
 		return a.Name + " arrives today" + atTime(a.At)
 	case marketplace.NightOf(a.At) == r.today:

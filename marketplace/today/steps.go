@@ -154,6 +154,9 @@ func (r *reader) urgencyOfCall(t *task) urgency {
 	if justLanded || mayBeMissing || j.Tries.Count >= worryingTries {
 		return dueToday
 	}
+	if t.unheard { // it is not urgent, but paperwork must not push it off the screen
+		return setback
+	}
 	return followUp
 }
 

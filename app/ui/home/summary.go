@@ -110,7 +110,7 @@ func (d *pageData) isStarting() bool {
 
 // inUse reports whether any of the figures is above zero.
 func (d *pageData) inUse() bool {
-	return d.Staying+d.StayingNow+d.ArrivingSoon+d.FreeTonight+d.NightsMonth > 0
+	return d.Staying+d.StayingNow+d.UnrecordedGuests+d.ArrivingSoon+d.FreeTonight+d.NightsMonth > 0
 }
 
 func (s *screen) todayRows(d pageData) []fyne.CanvasObject {

@@ -13,6 +13,7 @@ import (
 	"settle.example/settle/app/ui/home"
 	"settle.example/settle/app/ui/uitest"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/roster"
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/today"
@@ -206,6 +207,19 @@ func TestAnOfferedRoomIsAboveTheFirstSteps(t *testing.T) {
 	above, _, hasSteps := strings.Cut(uitest.Said(desk.Page()), "Get started")
 	expect.Equal(t, hasSteps, true)
 	expect.Contains(t, above, "2 rooms have been offered")
+}
+
+func TestGuestsWhoseArrivalIsNotRecordedAreAboveTheFirstSteps(t *testing.T) {
+	desk := uitest.New(t)
+	d := &scheme{home: roster.Home{UnrecordedGuests: 3}}
+	d.home.Summary = today.Summary{
+		Lines:      []today.Line{{Kind: marketplace.TaskJourneySteps, Title: today.UnheardHeadline(3), Button: "View list", Unheard: true}},
+		FirstSteps: []marketplace.Task{{Kind: today.StepCap}},
+	}
+	desk.Put(home.New(desk, d, ui.To(ui.PageHome)))
+	above, _, hasSteps := strings.Cut(uitest.Said(desk.Page()), "Get started")
+	expect.Equal(t, hasSteps, true)
+	expect.Contains(t, above, "Nobody has heard from 3 guests")
 }
 
 func TestRemindersGoWhenDismissed(t *testing.T) {

@@ -243,6 +243,9 @@ func (p *plan) bedGaps(s Span) []Gap {
 		}
 		if g.All && !overlapsAny(held, Range{missing.To, missing.To + bedBehind}) {
 			g.Shows.Until = max(g.Shows.Until, p.arrival.Facts.At+bedBehind*24*60*60)
+			if p.arrival.Facts.Nights == 0 && !p.hasSettled() { // nobody has said how long they need
+				g.Shows.Until = p.arrival.Facts.At + UsualNights*24*60*60
+			}
 		}
 		all = append(all, g)
 	}

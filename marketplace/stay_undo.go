@@ -183,3 +183,9 @@ func (b *Booking) NotReopened(now Instant) string {
 
 // EndedIn returns the entry that ended the booking, which holds a private reason. It is zero for an open booking.
 func (b *Booking) EndedIn() Ref { return b.ending }
+
+// ArrivalWasUndone reports whether an arrival was recorded and then taken back, even if it has been recorded again.
+func (b *Booking) ArrivalWasUndone() bool { return !b.undo.came.IsZero() }
+
+// EndWasUndone reports whether a departure, move or no-show was recorded and then taken back.
+func (b *Booking) EndWasUndone() bool { return !b.undo.step.At.IsZero() && !b.ArrivalWasUndone() }

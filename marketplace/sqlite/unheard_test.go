@@ -8,6 +8,7 @@ import (
 
 	"settle.example/settle/internal/feature/catchup"
 	"settle.example/settle/internal/feature/movedin"
+	"settle.example/settle/internal/feature/probable"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/safety"
@@ -229,6 +230,38 @@ func TestSomeoneWhoHasLandedStillNeedsABed(t *testing.T) {
 		expect.Len(t, sure(p.lead.Arrivals(t.Context(), m.ArrivalFilter{NeedsBed: true})), listed, day)
 		expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, listed, day)
 	}
+}
+
+func TestSomeoneWhoHasNotSaidHowLongNeedsABedForTheUsualNights(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.CancelBooking{Booking: p.booking})
+	p.change(p.lead, func(seen *m.ArrivalSeen) { seen.Facts.Nights = 0 })
+	for _, c := range [][2]int{{12, 1}, {m.UsualNights + 1, 0}} {
+		p.onDay(m.Date(c[0]))
+		expect.Equal(t, checkHomeCounts(t, p.founder).NoBed, c[1], c[0])
+	}
+}
+
+func TestAnUnsentPackLeadsHerStepsAndIsUrgentBeforeSheFlies(t *testing.T) {
+	p := newPlan(t)
+	p.do(p.lead, m.NameTeam{Arrival: p.guest, Role: m.TeamPastoral, Person: sure(p.lead.Me(t.Context())).Person})
+	const sendPack = "Adaeze Nwosu: Send the arrival pack"
+	p.onDay(-5)
+	expect.Contains(t, shown(t, p.lead, today.Query{}), sendPack)
+	expect.Lacks(t, shown(t, p.lead, today.Query{Urgent: true}), sendPack)
+	p.onDay(-2)
+	expect.Contains(t, shown(t, p.lead, today.Query{Urgent: true}), sendPack)
+}
+
+func TestAnArrivalThatWasUndoneIsNotAssumedAgain(t *testing.T) {
+	p := newPlan(t)
+	p.onDay(5)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From, AsPlanned: true})
+	p.do(p.lead, m.CorrectBooking{Booking: p.booking, NotArrived: true})
+	detail := sure(p.lead.BookingDetail(t.Context(), p.booking))
+	begun, doubt := probable.Begun(sure(p.lead.KnownStays(t.Context(), []m.ID{p.booking}))[p.booking], &detail)
+	expect.Equal(t, begun, false)
+	expect.Equal(t, doubt, "Their arrival was recorded by mistake.")
 }
 
 func TestAnotherTrustsHostIsLeftToItsLeadUntilTheAnswerIsLate(t *testing.T) {

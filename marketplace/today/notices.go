@@ -97,7 +97,7 @@ func (r *reader) phoneText(all []notice.Notice) text {
 	switch {
 	case n.ForCoordinator:
 		t.title = "Ask " + r.overseer() + " to contact " + n.Who()
-	case !n.MayAnswer && n.Phone == "":
+	case !n.MayAnswer && (n.Phone == "" || n.NeedsAnswer()):
 		leads := marketplace.LeadsToAsk(r.View(), n.Org)
 		t.title = "Ask " + leads + " to phone " + n.Who()
 		if n.LeftToOthers {

@@ -76,16 +76,16 @@ func (r *reader) addSteps(j *marketplace.Journey, steps []*marketplace.PlannedSt
 	}
 }
 
-// stepToName prefers a step whose details have changed, then a required one, then the oldest.
+// stepToName prefers a step whose details have changed, then the pack, then a required step, then the oldest.
 func (r *reader) stepToName(j *marketplace.Journey, steps []*marketplace.PlannedStep) *marketplace.PlannedStep {
 	place := func(s *marketplace.PlannedStep) int {
-		return slices.Index([]bool{r.isLastMinute(j, s), s.Changed != "", s.Floor, true}, true)
+		return slices.Index([]bool{r.isLastMinute(j, s), s.Changed != "", s.Key == marketplace.StepPack, s.Floor, true}, true)
 	}
 	return slices.MinFunc(steps, func(x, y *marketplace.PlannedStep) int { return place(x) - place(y) })
 }
 
 func (r *reader) isLastMinute(j *marketplace.Journey, s *marketplace.PlannedStep) bool {
-	return s.Key == marketplace.StepPack && s.Changed != "" && r.mayBeTravelling(j)
+	return s.Key == marketplace.StepPack && (s.Changed != "" || !j.HostedUntil.IsZero()) && r.mayBeTravelling(j)
 }
 
 var callTitles = map[string]string{

@@ -184,6 +184,7 @@ func TestADriversTasks(t *testing.T) {
 func TestOnlyACallThatIsNeededIsATask(t *testing.T) {
 	c := newColleagues(t)
 	unreachable := notice.Agreement{ID: m.ID{1}, Person: c.host, Stage: notice.Asked, Since: c.Instant(), AnswerBy: c.Instant() + 3600}
+	unreachable.Org = "RA2"
 	emailed := unreachable
 	emailed.ID, emailed.Node.Active, emailed.Contact.EmailIn.Seq = m.ID{2}, true, 1
 	c.all["host"].Do(m.SetContact{Phone: new("07700 900321")})

@@ -62,6 +62,14 @@ func TestAnOwnHomeIsNotAnArrangedBed(t *testing.T) {
 	uitest.Lacks(t, desk.Page(), "Outside Settle")
 }
 
+func TestAnOwnHomeSaysThatABookingsRentContinues(t *testing.T) {
+	desk, d := uitest.New(t), someone()
+	d.d.Bookings = []m.BookingRow{{Booking: m.ID{7}, State: m.StateArrived, Dates: m.Range{To: m.NewDate(2027, 3, 1)}}}
+	desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Press(t, desk, "Has their own home")
+	expect.Contains(t, desk.Asked[0].Body, "until 1 March 2027, and so will its rent")
+}
+
 type registering struct{ *data }
 
 func (d registering) Journey(ctx context.Context, id m.ID) (m.Journey, error) {

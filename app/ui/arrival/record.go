@@ -139,9 +139,16 @@ func (s *screen) askLeaving() {
 }
 
 func (s *screen) askOwnHome() {
+	body := "Settle will stop asking for a bed or a next home. Any volunteers and steps will continue."
+	for _, b := range s.detail.Bookings {
+		if b.State.In(marketplace.StateConfirmed, marketplace.StateArrived) && b.Dates.To > marketplace.DateOf(s.desk.Now()) {
+			body = "Their booking will continue until " + b.Dates.To.Long() + ", and so will its rent. " +
+				"If they are moving out sooner, open the booking and change or end it.\n\n" + body
+			break
+		}
+	}
 	s.desk.Ask(ui.Question{
-		Title: "Does " + name(s.detail) + " have their own home?", Verb: "Record own home", Keep: "Not now",
-		Body: "Settle will stop asking for a bed or a next home. Any confirmed bookings, volunteers and steps will continue.",
+		Title: "Does " + name(s.detail) + " have their own home?", Verb: "Record own home", Keep: "Not now", Body: body,
 	}, func() {
 		s.desk.Act(marketplace.RecordOwnHome{Arrival: s.detail.Arrival}, "Their own home has been recorded.", nil)
 	})

@@ -408,6 +408,43 @@ func (b *Booking) Agreed() (Range, Pence) {
 	return dates, change.Week
 }
 
+// AsAgreed returns the booking as it will be once the calendar has made any change that both sides have agreed.
+func (b *Booking) AsAgreed() *Booking {
+	for _, c := range slices.Backward(b.Changes) {
+		if c.State == ChangeAgreed {
+			c.Facts.Dates, c.Facts.Week = b.Agreed()
+			return b.After(&c, c.AgreedOn)
+		}
+	}
+	return b
+}
+
+// ShowsHostTerms reports whether an entry is the host's agreement to this booking's terms, or their own record of its nights.
+func (b *Booking) ShowsHostTerms(e *Entry, byHost bool) bool {
+	wasAskedOfHost := func(id ID) bool {
+		return slices.ContainsFunc(b.Changes, func(c BookingChange) bool { return c.ID == id && c.Facts.Side == SideGuest })
+	}
+	switch f := e.Fact.(type) {
+	case *ChangeAnswered:
+		return f.Agree && wasAskedOfHost(f.Change)
+	case *RepricingAnswered:
+		return f.Agree && wasAskedOfHost(f.Change)
+	case *StayCorrected:
+		return f.Booking == b.ID && (byHost || f.Agreed)
+	case *BookingArrivedOn:
+		return f.Booking == b.ID && byHost
+	case *BookingLeftOn:
+		return f.Booking == b.ID && byHost
+	case *StayNoted:
+		return f.Booking == b.ID && byHost
+	case *StayUndone:
+		return f.Booking == b.ID && byHost
+	case *GuestLeft:
+		return f.Booking == b.ID && byHost
+	}
+	return false
+}
+
 // unchangedWeek returns the rent for a [ChangeProposed] that must leave the agreed rent as it is.
 func (b *Booking) unchangedWeek() Pence {
 	if change := b.awaitedChange(); change != nil {

@@ -14,6 +14,9 @@ type Clock uint64
 // Instant returns the wall time within the clock, in whole seconds.
 func (c Clock) Instant() Instant { return Instant(c >> 16 / 1000) }
 
+// LastClockOf returns the latest clock within a second.
+func LastClockOf(at Instant) Clock { return Clock(at+1)*1000<<16 - 1 }
+
 // Fact is an entry's permanent content: ids, dates, states and pence, never free text or personal data. Each kind is a
 // struct whose fields carry the integer keys of its canonical CBOR encoding.
 type Fact interface {

@@ -172,6 +172,8 @@ type NoticeGiven struct {
 	Key     NoticeKey     `cbor:"1,keyasint"`
 	Outcome NoticeOutcome `cbor:"2,keyasint"`
 	Address Ref           `cbor:"3,keyasint,omitzero"` // the entry that holds the email address
+
+	Terms string `cbor:"-"` // that they were given. [RecordNotices] saves them as the entry's text
 }
 
 // Kind implements [Fact].

@@ -2,6 +2,9 @@ package marketplace
 
 import "slices"
 
+// FieldTerms is the text of a [NoticeGiven], with the terms as the teller's computer had them. Package notice writes and reads it.
+const FieldTerms Field = 239
+
 // RecordNotices records emails that this node has sent, or phone calls by a lead of either side.
 type RecordNotices []NoticeGiven
 
@@ -17,7 +20,11 @@ func (c RecordNotices) Decide(v View) (drafts []Draft, err error) {
 		if err != nil {
 			return nil, err
 		}
-		drafts = append(drafts, Draft{Fact: &given})
+		draft := Draft{Fact: &given}
+		if given.Terms != "" {
+			draft.Private.Text, draft.DeleteAfter = map[Field]string{FieldTerms: given.Terms}, min(DateOf(v.Now())+BookingKept, MaxDate)
+		}
+		given.Terms, drafts = "", append(drafts, draft)
 	}
 	return drafts, nil
 }

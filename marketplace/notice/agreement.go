@@ -100,12 +100,18 @@ type Agreement struct {
 	Moved   marketplace.Instant // when the landing last changed, if that was after Since or Crossed is set
 	Crossed bool                // the lead who confirmed the room or asked the driver had not heard of that change
 
+	Sharers []Landing // every guest of a shared booking
+
+	Heard        Heard               // zero unless something may have changed the terms
+	TermsAt      marketplace.Instant // when that last happened
+	ComparedFrom marketplace.Instant // when this computer stopped using a version that compared no terms
+
 	Introduction Introduction
 
 	WasLanding marketplace.Instant // when the driver was asked; zero if not known, or if no edit to the flight can affect them
 	WasAirport string
 
-	AskedAt marketplace.Instant
+	AskedAt, AcceptedAt marketplace.Instant
 	// Delivery is how far the change at each of these times has got. It is nil if they cannot read about it in Settle.
 	Delivery map[marketplace.Instant]delivery.Progress
 
@@ -142,6 +148,8 @@ type Given struct {
 	At      marketplace.Instant
 	Address marketplace.ID // of the entry that held the email address
 	ByLead  bool           // it was emailed from a lead's own mailbox
+	Clock   marketplace.Clock
+	Terms   string // see [Given.Recorded]
 }
 
 // Details are the texts of an agreement. They take time to read, so [Agreement.Describe] adds them when needed.
@@ -232,6 +240,7 @@ func (a *Agreement) Describe(v marketplace.View) (err error) {
 	}
 	a.Tenancy, a.continues = room.TenancyWarning(today), room.Continues(a.ID)
 	if b, ok := room.BookingByID(a.ID); ok {
+		b = b.AsAgreed()
 		a.booking, a.arrived = b, b.ArrivedOn
 		a.jobs, a.aJob = jobsOf(b)
 		if len(b.Earlier) > 0 {

@@ -37,7 +37,7 @@ func TestABuddyIsToldWhenButOnlyTheLeadReadsWho(t *testing.T) {
 	expect.Contains(t, body, "Starts: 9 July 2027")
 	expect.Lacks(t, body, "Adaeze")
 	a.Introduction = notice.Introduction{Version: "1", Guests: []notice.Guest{{Name: a.Guest, Flight: "ZQ417"}}}
-	expect.Equal(t, newest(a).ToPassOn(), "Tell them: “It is confirmed. Guest’s name: Adaeze Nwosu.”")
+	expect.Equal(t, newest(a).ToPassOn(), "Tell them: “It is confirmed. Guest’s name: Adaeze Nwosu. Your colleague’s arrival date is 9 July 2027.”")
 }
 
 func TestARequestGivesOneWayToAnswer(t *testing.T) {

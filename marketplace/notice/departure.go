@@ -61,5 +61,6 @@ func (a *Agreement) departureWords() wording {
 
 // mayLowerRent reports whether the host is hearing of a total that could be less than they were paid.
 func (n *Notice) mayLowerRent() bool {
-	return n.Key.Kind == kindCorrected || n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
+	isLess := n.Key.Kind == kindTerms && n.GuestCame && n.Terms().Total < n.Heard.Total
+	return n.Key.Kind == kindCorrected || isLess || n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
 }

@@ -19,6 +19,7 @@ type Email struct {
 	NamesGuest        bool // so it must only be sent over TLS
 
 	keys      []marketplace.NoticeKey
+	terms     map[marketplace.ID]string // by booking or match
 	address   marketplace.Ref
 	questions []question
 }
@@ -26,7 +27,11 @@ type Email struct {
 // Record returns the command that notes what became of the email.
 func (e *Email) Record(outcome marketplace.NoticeOutcome) (c marketplace.RecordNotices) {
 	for _, key := range e.keys {
-		c = append(c, marketplace.NoticeGiven{Key: key, Outcome: outcome, Address: e.address})
+		given := marketplace.NoticeGiven{Key: key, Outcome: outcome, Address: e.address}
+		if outcome == marketplace.NoticeMailed {
+			given.Terms = e.terms[key.About]
+		}
+		c = append(c, given)
 	}
 	return c
 }
@@ -103,7 +108,7 @@ func Emails(v marketplace.View, people []Recipient, began marketplace.Instant) (
 }
 
 func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
-	e = Email{Person: r.Contact.Person, address: r.Contact.EmailIn, Subject: "Your reminders from Settle"}
+	e = Email{Person: r.Contact.Person, address: r.Contact.EmailIn, terms: map[marketplace.ID]string{}, Subject: "Your reminders from Settle"}
 	if e.To, err = r.Contact.EmailOnNode(v); err != nil || e.To == "" {
 		return e, err
 	}
@@ -116,7 +121,7 @@ func (r *Recipient) compose(v marketplace.View) (e Email, err error) {
 			return e, err
 		}
 		for _, part := range n.parts() {
-			e.keys = append(e.keys, part.Key)
+			e.keys, e.terms[part.ID] = append(e.keys, part.Key), part.termsText()
 		}
 		if n.note() != "" {
 			e.keys, e.NamesGuest = append(e.keys, n.noteKey()), true

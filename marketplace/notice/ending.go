@@ -116,6 +116,8 @@ func (n *Notice) endingWords() wording {
 	switch {
 	case n.Key.Kind == kindLeft:
 		return n.departureWords()
+	case n.Key.Kind == kindTerms:
+		return n.differenceWords()
 	case n.Key.Kind == kindChangeMade:
 		return wording{"Your booking has changed", "We have agreed to the change that you asked for."}
 	case n.Key.Kind == kindChangeOff && slices.ContainsFunc(n.Closed, func(c news.Change) bool { return c.Kind == news.ChangeMade }):
@@ -180,6 +182,8 @@ func (n *Notice) spokenNews() string {
 	switch {
 	case n.StillGo() != nil:
 		words = "The flight now lands on " + n.newFlight() + ". Can you still meet them?"
+	case n.Key.Kind == kindMoved && len(n.landings()) > 1:
+		words = "Your guests now land on " + n.landing() + "."
 	case n.Key.Kind == kindMoved:
 		words = "The time of arrival is now " + n.landing() + "."
 	case n.Key.Kind == kindCancelled, n.Key.Kind == kindWithdrawn, n.Key.Kind == kindGuests:

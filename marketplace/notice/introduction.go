@@ -29,6 +29,7 @@ type Introduction struct {
 
 // Guest is one person in an introduction.
 type Guest struct {
+	ID                     marketplace.ID
 	Name, Flight, Terminal string
 	Phone                  string // never emailed
 	Email, ContactBy       string // only for a volunteer, and never emailed
@@ -123,7 +124,7 @@ func isNeededToTravel(k marketplace.NoticeKey) bool {
 // mustArrive leaves out questions, which are chased until they are answered, and a first confirmation.
 func mustArrive(k marketplace.NoticeKey) bool {
 	switch k.Kind {
-	case kindCancelled, kindWithdrawn, kindPayer, kindCorrected, kindGuests, kindChangeMade, kindChangeOff, kindLead, kindLeft:
+	case kindCancelled, kindWithdrawn, kindPayer, kindCorrected, kindGuests, kindChangeMade, kindChangeOff, kindLead, kindLeft, kindTerms:
 		return true
 	}
 	return isNeededToTravel(k) || k.Kind == kindConfirmed && k.Cause != 0
@@ -216,6 +217,9 @@ func (n *Notice) ToPassOn() string {
 	}
 	if !n.Room.IsZero() && (n.Stage == Asked || n.Stage == Confirmed) && !n.Lands.IsZero() && n.Moved.IsZero() {
 		lines = append(lines, n.landingLabel()+": "+n.landing())
+	}
+	if start := n.Arrives; !start.IsZero() && n.Key.Kind != kindTerms && (n.Stage == Asked || n.Stage == Confirmed) {
+		lines = append(lines, "Your colleague’s arrival date is "+start.Long())
 	}
 	if n.Pays != "" && n.change == (Change{}) {
 		lines = append(lines, "Who pays: "+n.Pays)

@@ -101,6 +101,9 @@ func Of(agreements []Agreement, now marketplace.Instant) (all []Notice) {
 
 func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 	add := func(kind marketplace.TaskKind, cause int64, n Notice) {
+		if cause >= 0 && a.changesNothing(kind, cause) {
+			return
+		}
 		n.Agreement, n.Current, n.At = a, true, n.arose
 		n.Key = marketplace.NoticeKey{Person: a.Person, Kind: kind, About: a.ID, Cause: cause}
 		n.State = n.stateUntold()
@@ -178,6 +181,9 @@ func (a *Agreement) currentNotices(now marketplace.Instant) (all []Notice) {
 		add(kindCorrected, int64(a.CorrectedAt), Notice{arose: a.CorrectedAt})
 	}
 	if n, needed := a.closedChange(now); needed {
+		add(n.Key.Kind, n.Key.Cause, n)
+	}
+	if n, needed := a.difference(all, now); needed {
 		add(n.Key.Kind, n.Key.Cause, n)
 	}
 	for _, c := range a.Changes {
@@ -270,8 +276,8 @@ func (n *Notice) stateUntold() State {
 // isBacklog reports whether this is news from before the person could be emailed. An open question never is.
 func (n *Notice) isBacklog() bool {
 	switch n.Key.Kind {
-	case kindMoved, kindGuests, kindLead, kindCorrected, kindPayer, kindChangeMade, kindChangeOff:
-		return n.arose < n.Node.Since.Instant()
+	case kindMoved, kindGuests, kindLead, kindCorrected, kindPayer, kindChangeMade, kindChangeOff, kindTerms:
+		return n.beforeUpgrade || n.arose < n.Node.Since.Instant()
 	}
 	if n.Key.Cause != 0 && n.Key.Kind == kindConfirmed { // it undoes a cancellation, long after its stage began
 		return n.arose < n.Node.Since.Instant()
@@ -314,7 +320,7 @@ const shortNotice = "The plans changed at short notice."
 
 func (n *Notice) reasonToCall(now marketplace.Instant) string {
 	upsets := n.Key.Kind == kindMoved || n.Key.Kind == kindGuests && n.Stage != Over || n.Key.Kind == kindCancelled && !n.ByThem ||
-		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.closed.Agreed || n.closed.Cause == news.NightsTaken
+		n.Key.Kind == kindCorrected || n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.closed.Agreed || n.closed.Cause == news.NightsTaken
 	late := n.chaseFrom()
 	switch {
 	case n.OfTrust:

@@ -77,7 +77,7 @@ func (a *Agreement) flightWording() wording {
 }
 
 // newFlight and oldPickup name the airport in full, because a driver could misread its code.
-func (a *Agreement) newFlight() string { return atAirport(a.Lands, a.Airport) }
+func (a *Agreement) newFlight() string { return a.eachLanding(atAirport) }
 
 func (a *Agreement) oldPickup() string {
 	if !a.knowsOldFlight() {

@@ -98,21 +98,24 @@ func (t Tally) String() string {
 // Told returns the command that records a call about an agreement. It is empty if there is nothing to tell.
 // Someone who cannot read the guests' details has not given them, so that call stays open.
 func (a *Agreement) Told(now marketplace.Instant) (c marketplace.RecordNotices) {
+	record := func(key marketplace.NoticeKey) {
+		c = append(c, marketplace.NoticeGiven{Key: key, Outcome: marketplace.NoticePhoned, Terms: a.termsText()})
+	}
 	for _, n := range a.currentNotices(now) {
 		if a.Introduction.Unreadable && (n.Key.Kind == kindIntroduction || n.Call == "") {
 			continue
 		}
 		if !n.Key.Reminder && !a.OfTrust && (n.State != Telephoned || n.Call != "") {
-			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
+			record(n.Key)
 		}
 		introduces := n.Key.Kind == kindIntroduction
 		if introduces && !a.NumberAt.IsZero() && !a.isNewDetail(a.NumberAt) {
 			n.Key.Kind, n.Key.Cause = kindNumber, int64(a.NumberAt)
-			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
+			record(n.Key)
 		}
 		if introduces && !a.NameAt.IsZero() && !a.isNewDetail(a.NameAt) {
 			n.Key.Kind, n.Key.Cause = kindName, int64(a.NameAt)
-			c = append(c, marketplace.NoticeGiven{Key: n.Key, Outcome: marketplace.NoticePhoned})
+			record(n.Key)
 		}
 	}
 	return c
@@ -212,6 +215,7 @@ var labels = map[marketplace.TaskKind]string{
 	kindCorrected: "Corrected stay", kindChangeMade: "Change agreed", kindChangeOff: "Change not going ahead",
 	kindPayer: "Change of who pays", kindIntroduction: "Guest’s details", kindNumber: "Guest’s new phone number",
 	kindName: "Guest’s corrected name", kindLeadNumber: "Lead’s new phone number", kindLeft: "Early departure",
+	kindTerms: "Changed details",
 }
 
 // Label names the kind of notice.
@@ -282,6 +286,8 @@ func (n *Notice) Summary() string {
 	case n.Lands.IsZero() || n.Stage == Cancelled || n.Stage == Withdrawn || n.flightChanged():
 	case !n.Moved.IsZero() && !n.flies():
 		what += ". The arrival is now on " + n.landing()
+	case !n.Moved.IsZero() && len(n.landings()) > 1:
+		what += ". The guests now land on " + n.landing()
 	case !n.Moved.IsZero() && n.People > 1:
 		what += ". One guest now lands on " + n.landing()
 	case !n.Moved.IsZero():

@@ -98,7 +98,7 @@ func (a *Agreement) onlyGuest() string {
 
 // headline says who is coming and when. It is empty if the landing puts the day in doubt.
 func (n *Notice) headline() string {
-	dayInDoubt := len(n.Changes) > 0 || !n.Moved.IsZero() || n.flightChanged() || n.thinksCancelled()
+	dayInDoubt := len(n.Changes) > 0 || !n.Moved.IsZero() || n.Key.Kind == kindMoved || n.flightChanged() || n.thinksCancelled()
 	switch {
 	case n.Stage != Confirmed || n.NeedsAnswer() || dayInDoubt:
 	case n.isOpenPickup():
@@ -113,7 +113,7 @@ func (n *Notice) headline() string {
 // addTimes never gives a time that a flight change has replaced without saying so.
 func (n *Notice) addTimes(b *block, now marketplace.Instant) {
 	isOff := n.Stage == Cancelled || n.Stage == Withdrawn
-	lands := marketplace.LandedBy(n.Lands) > now && !isOff || n.Key.Kind == kindMoved
+	lands := n.isToLand(now) && !isOff || n.Key.Kind == kindMoved
 	switch {
 	case n.flightChanged():
 		b.add("Flight now lands", n.newFlight())

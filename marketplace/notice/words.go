@@ -186,7 +186,7 @@ func jobsOf(b *marketplace.Booking) (all, one string) {
 
 // isAboutRentDue reports whether the notice concerns the nights that rent is due for, which may not be those booked.
 func (n *Notice) isAboutRentDue() bool {
-	return (n.Key.Kind == kindPayer || n.Departure.EndsStay() || !n.change.RentFrom.IsZero()) && n.counted.Nights() > 0
+	return (n.Key.Kind == kindPayer || n.Key.Kind == kindTerms || n.Departure.EndsStay() || !n.change.RentFrom.IsZero()) && n.counted.Nights() > 0
 }
 
 func (n *Notice) stayDates() string {
@@ -216,27 +216,6 @@ func (a *Agreement) start(now marketplace.Instant) string {
 
 func withNights(r marketplace.Range) string {
 	return fmt.Sprintf("%s (%s)", r, plural.Of(r.Nights(), "night"))
-}
-
-// flies is false for a host's guest with no airport, who may live in the UK already.
-func (a *Agreement) flies() bool { return a.Airport != "" || a.Room.IsZero() }
-
-func (a *Agreement) landingLabel() string {
-	if a.flies() {
-		return "Flight lands"
-	}
-	return "Arrives"
-}
-
-func (a *Agreement) landing() string {
-	when := marketplace.LandingWords(a.Lands, "2 January 2006")
-	if a.Airport != "" {
-		when += " (" + typed(a.Airport) + ")"
-	}
-	if marketplace.MayLackTime(a.Lands) {
-		when += ", time not known"
-	}
-	return when
 }
 
 // howToAnswer has a deadline that cannot be worked out later, so package reply recognises it by its pattern.

@@ -18,3 +18,8 @@ func (s Stay) Corrected(b *marketplace.Booking, nights marketplace.Range, drafts
 	s.resolve()
 	return s
 }
+
+// Of returns the stay with the nights and rents of another reading of its booking.
+func (s Stay) Of(b *marketplace.Booking) Stay {
+	return s.Corrected(b, nightsOf(&marketplace.BookingRow{Dates: b.Dates, ArrivedOn: b.ArrivedOn, LeftOn: b.LeftOn}), nil)
+}

@@ -205,12 +205,20 @@ func (s Stay) lacksPayer() bool {
 }
 
 // ChangedSince reports whether the terms or the deposit were different at an earlier time.
-func (s Stay) ChangedSince(then marketplace.Clock) bool {
-	was := s
-	was.facts.Entries = slices.DeleteFunc(slices.Clone(s.facts.Entries), func(e *marketplace.Entry) bool { return e.Clock > then })
-	was.resolve()
-	return !s.Same(was)
+func (s Stay) ChangedSince(then marketplace.Clock) bool { return !s.Same(s.AsOf(then)) }
+
+// AsOf returns the stay with the terms and deposit of an earlier time.
+func (s Stay) AsOf(then marketplace.Clock) Stay {
+	s.facts.Entries = slices.DeleteFunc(slices.Clone(s.facts.Entries), func(e *marketplace.Entry) bool { return e.Clock > then })
+	s.resolve()
+	return s
 }
+
+// Nights returns them as they happened, or else as they are booked.
+func (s Stay) Nights() marketplace.Range { return s.nights }
+
+// HasLeft reports whether a departure is recorded.
+func (s Stay) HasLeft() bool { return s.left }
 
 // Same reports whether two readings of a stay have the same terms and deposit.
 func (s Stay) Same(other Stay) bool { return s.Terms == other.Terms && s.Deposit == other.Deposit }

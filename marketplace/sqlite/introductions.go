@@ -215,7 +215,7 @@ func (a *asking) introduceByLead(ctx context.Context, g *notice.Agreement) error
 		}
 		src.keep(err)
 		told := guestIn(fields)
-		told.People = marketplace.NeedsOf(fields).Heads(1)
+		told.ID, told.People = guest.arrival, marketplace.NeedsOf(fields).Heads(1)
 		if g.Room.IsZero() && (g.Help != marketplace.OfferPickup || told.Phone == "") { // a driver only needs a number
 			details, err := a.pairingDetails(ctx, g.ID, guest.arrival)
 			src.keep(err)
@@ -255,7 +255,9 @@ func (a *asking) introduceByEmail(ctx context.Context, g *notice.Agreement) erro
 		if err != nil || len(namesIn(fields)) == 0 {
 			return err
 		}
-		told, first = append(told, guestIn(fields)), cmp.Or(first, r.id)
+		named := guestIn(fields)
+		named.ID = guest.arrival
+		told, first = append(told, named), cmp.Or(first, r.id)
 	}
 	g.Introduction.Guests = told
 	return a.introduceLead(ctx, g, guests[0], first)
@@ -288,9 +290,7 @@ func (a *asking) introduceLead(ctx context.Context, g *notice.Agreement, guest e
 // Introduce adds what a lead has to pass on, for a task's text.
 func (s *taskSource) Introduce(g *notice.Agreement) {
 	s.keep(s.a.introduceByLead(s.ctx, g))
-	if g.Room.IsZero() || !g.PayerAt.IsZero() || len(g.Changes) > 0 {
-		s.keep(s.a.fillEmailTerms(s.ctx, g))
-	}
+	s.keep(s.a.fillEmailTerms(s.ctx, g))
 }
 
 // Untold returns an arrival's needs whose host or driver has yet to be told who is coming and when.

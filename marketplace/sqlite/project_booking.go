@@ -2,6 +2,7 @@ package sqlite
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/binary"
 	"slices"
@@ -15,7 +16,7 @@ var bookingColumnNames = []string{
 	"people", "starts", "ends", "week", "state", "deadline", "held_from", "held_to", "arrived_on", "left_on", "rtr_seen", "rtr_on", "via", "way_in_at",
 	"asked_at", "accepted_at", "confirmed_at", "ended_by", "reason", "ended_at", "news_at", "consent_at", "owner",
 	"guests_at", "room_changed", "disputed", "rent_at", "site", "calendar_at",
-	"repriced", "corrected_at", "reinstated_until",
+	"repriced", "corrected_at", "reinstated_until", "varied_at",
 }
 
 var bookings = newProjection("booking", "booking", bookingColumnNames...)
@@ -106,6 +107,16 @@ type bookingRows struct {
 	changes []row
 }
 
+// variedAt returns the time of a booking's last step, if its nights or rent may not be those that were first agreed.
+func variedAt(b *marketplace.Booking) marketplace.Instant {
+	isAsBooked := cmp.Or(b.ArrivedOn, b.Dates.From) == b.Dates.From && cmp.Or(b.LeftOn, b.Dates.To) == b.Dates.To
+	wasRecordedAgain := b.Noted != nil || b.ArrivalWasUndone() || b.EndWasUndone()
+	if isAsBooked && len(b.Changes) == 0 && b.GuestsChanged.At.IsZero() && !wasRecordedAgain || b.ConfirmedAt.IsZero() {
+		return 0
+	}
+	return b.Trail[len(b.Trail)-1].At
+}
+
 // rowsOfBooking makes the rows of one of the room's bookings. It fails for a value that cannot be stored.
 func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRows, err error) {
 	guests, changed := b.Guests(), b.GuestsChanged
@@ -126,7 +137,7 @@ func rowsOfBooking(r *marketplace.Room, b *marketplace.Booking) (rows bookingRow
 		len(b.RightToRent) > 0, oldestCheck(r, b), b.Via, b.WayInAt, b.RequestedAt, max(b.AcceptedAt, b.ConsentAt), b.ConfirmedAt,
 		b.By, b.Reason, b.EndedAt, news.At, b.ConsentAt, orNull(r.Owner), changed.At, r.ChangedSince(b), b.Dispute() != nil,
 		b.RentChangedAt, b.Facts.Site, b.PendingDates().Since,
-		b.Corrected.Repriced, b.Corrected.NightsAt, r.ReinstatedUntil(b),
+		b.Corrected.Repriced, b.Corrected.NightsAt, r.ReinstatedUntil(b), variedAt(b),
 	}}
 	for _, c := range b.Changes {
 		if !c.RentFrom.IsZero() && !b.CanTake(&c) {

@@ -85,15 +85,11 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 
 // fillEarlierLanding folds the arrival as it was at an earlier time.
 func (a *asking) fillEarlierLanding(ctx context.Context, g *coming.Guest, at marketplace.Instant) error {
-	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", g.Arrival)
-	entries = slices.DeleteFunc(entries, func(e storedEntry) bool { return e.entry.Clock.Instant() > at })
-	if err != nil || len(entries) == 0 {
-		return err
-	}
-	if was, _ := marketplace.FoldArrival(a.sys, foldable(entries)); was != nil && was.Facts.At != g.Lands {
+	was, err := a.arrivalAsOf(ctx, g.Arrival, marketplace.LastClockOf(at))
+	if was != nil && was.Facts.At != g.Lands {
 		g.Earlier = was.Facts.At
 	}
-	return nil
+	return err
 }
 
 func (s *taskSource) opened(ref marketplace.Ref) map[marketplace.Field]string {
@@ -230,11 +226,11 @@ func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
 	if g.Room.IsZero() {
 		return nil
 	}
-	pay, err := a.whoPays(ctx, g.ID)
+	pay, err := a.agreedStay(ctx, g.ID)
 	if err != nil {
 		return err
 	}
-	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || !g.PayerAt.IsZero() {
+	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || !g.PayerAt.IsZero() || g.RentDiffers() {
 		g.Pays = strings.Join(pay.ForReader(true), " ")
 	}
 	if !pay.Booking.IsZero() {

@@ -81,7 +81,7 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 	if err != nil {
 		return false, err
 	}
-	times := []marketplace.Instant{g.Since, g.Moved, g.GuestsAt, g.CorrectedAt, g.PayerAt, g.LeadChanged}
+	times := []marketplace.Instant{g.Since, g.Moved, g.GuestsAt, g.CorrectedAt, g.PayerAt, g.LeadChanged, g.TermsAt}
 	if g.Stage == notice.Withdrawn {
 		times = append(times, g.AskedAt)
 	}
@@ -112,10 +112,10 @@ func (a *asking) fillDelivery(ctx context.Context, g *notice.Agreement) (awaited
 func (a *asking) entriesOfNews(ctx context.Context, g *notice.Agreement, at marketplace.Instant) ([]marketplace.Ref, error) {
 	var arrival marketplace.ID
 	var kinds []string
-	if at == g.Moved {
+	if at == g.Moved || at == g.TermsAt {
 		arrival = g.Arrival
 	}
-	if at == g.PayerAt || at == g.LeadChanged {
+	if at == g.PayerAt || at == g.LeadChanged || at == g.TermsAt {
 		kinds = []string{marketplace.PaymentDefaultSet{}.Kind(), marketplace.PaymentSet{}.Kind(), marketplace.MemberLeft{}.Kind()}
 	}
 	return collect(ctx, a, `SELECT d.key, e.id - (d.id << 40) FROM entry e CROSS JOIN device d ON d.id = e.id >> 40

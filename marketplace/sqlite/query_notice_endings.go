@@ -120,6 +120,7 @@ func (a *asking) fillChanges(ctx context.Context, g *notice.Agreement) error {
 	if b == nil || b.StateAt(a.now).In(marketplace.StateConflict, marketplace.StateExpired) {
 		return err
 	}
+	g.Dates, g.Week = b.Agreed()
 	rule, err := safety.Guards{}.KeptAway(trialView{ctx, a}) // a node has this, but cannot read stops
 	if err != nil {
 		return err

@@ -2,7 +2,6 @@ package sqlite
 
 import (
 	"context"
-	"slices"
 	"strconv"
 
 	"settle.example/settle/marketplace"
@@ -34,15 +33,11 @@ func (a *asking) fillFlightAsked(ctx context.Context, g *notice.Agreement) error
 	if err != nil {
 		return err
 	}
-	entries, err := entriesWhere(ctx, a.querier, "aggregate = "+numberOf+" AND outcome = {outcome: applied}", g.Arrival)
-	entries = slices.DeleteFunc(entries, func(e storedEntry) bool { return e.entry.Clock > asked })
-	if err != nil || len(entries) == 0 {
-		return err
-	}
-	if was, _ := marketplace.FoldArrival(a.sys, foldable(entries)); was != nil {
+	was, err := a.arrivalAsOf(ctx, g.Arrival, asked)
+	if was != nil {
 		g.WasLanding, g.WasAirport = was.Facts.At, was.Facts.Airport
 	}
-	return nil
+	return err
 }
 
 // fillEmailTerms adds the terms that take time to read: who pays a host, and where a driver is going.

@@ -68,7 +68,7 @@ func (a *asking) noticesForUser(ctx context.Context, rows []notice.Agreement) ([
 		ended := g.Stage == notice.Cancelled || g.Stage == notice.Withdrawn || g.Departure.EndsStay() // they must hear of that
 		g.ForCoordinator = stopped && ended && !a.me.Roles.Has(marketplace.RoleCoordinator)
 		if g.Stopped = stopped && !ended; g.Stopped { // they are not told of new plans, so no lead should read those out
-			g.Lands, g.Moved, g.NumberAt, g.NameAt = 0, 0, 0, 0
+			g.Lands, g.Moved, g.NumberAt, g.NameAt, g.Sharers, g.Heard = 0, 0, 0, 0, nil, notice.Heard{}
 		} else if err := a.fillNote(ctx, g); err != nil {
 			return nil, err
 		}
@@ -126,8 +126,10 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 	if err := cmp.Or(a.fillNewLeads(ctx, all), a.replaceStoppedLeads(ctx, all)); err != nil {
 		return nil, err
 	}
+	if err := a.fillGiven(ctx, all); err != nil {
+		return nil, err
+	}
 	reaches := map[marketplace.ID]notice.Reach{{}: {}}
-	ids := make([]marketplace.ID, len(all))
 	for i := range all {
 		g := &all[i]
 		if _, known := reaches[g.Person]; !known {
@@ -135,30 +137,44 @@ func (a *asking) agreements(ctx context.Context, orgs []string, about marketplac
 				return nil, err
 			}
 		}
-		g.Reach, ids[i] = reaches[g.Person], g.ID
-		g.LeadNumberAt = leadNumbers[g.ID]
-		if err := cmp.Or(a.fillLandingNews(ctx, g), a.fillIntroduction(ctx, g)); err != nil {
+		g.Reach, g.LeadNumberAt = reaches[g.Person], leadNumbers[g.ID]
+		moved := g.Moved
+		if err := cmp.Or(a.fillLandingNews(ctx, g), a.fillIntroduction(ctx, g), a.fillHeard(ctx, g, moved)); err != nil {
 			return nil, err
 		}
 		if _, err := a.fillDelivery(ctx, g); err != nil {
 			return nil, err
 		}
 	}
+	return all, nil
+}
+
+// fillGiven adds what the log says that each person has been told.
+func (a *asking) fillGiven(ctx context.Context, all []notice.Agreement) error {
+	ids := make([]marketplace.ID, len(all))
+	for i := range all {
+		ids[i] = all[i].ID
+	}
 	misled, err := a.lateCancellations(ctx, ids)
 	if err != nil {
-		return nil, err
+		return err
 	}
 	upgraded, err := a.upgraded(ctx)
 	if err != nil {
-		return nil, err
+		return err
+	}
+	compared, err := a.upgradedFor(ctx, settingCallsFrom)
+	if err != nil {
+		return err
 	}
 	given, tries, err := a.noticesAndTries(ctx, ids)
 	for i := range all {
-		all[i].HeardCancelled, all[i].Upgraded = misled[all[i].ID], upgraded
-		all[i].Given, all[i].Unanswered = given[all[i].ID], tries[all[i].ID]
-		all[i].LeftEarly = all[i].HasUntoldDeparture()
+		g := &all[i]
+		g.HeardCancelled, g.Upgraded, g.ComparedFrom = misled[g.ID], upgraded, compared
+		g.Given, g.Unanswered = given[g.ID], tries[g.ID]
+		g.LeftEarly = g.HasUntoldDeparture()
 	}
-	return all, err
+	return err
 }
 
 // replaceStoppedLeads names the guest's own lead, or nobody, instead of a lead who is kept from her.
@@ -191,7 +207,7 @@ const (
 
 	agreementBookings = `SELECT b.id, b.arrival, b.lead, ifnull(b.host, b.owner), b.host_org, b.guest_org, r.id, r.supply,
 		b.starts, b.ends, b.week, b.people, iif(b.state = {booking: moved} AND b.left_on = 0, {booking: cancelled}, b.state),
-		b.deadline, b.asked_at, b.accepted_at > 0, b.ended_by = {side: host},
+		b.deadline, b.asked_at, b.accepted_at, b.ended_by = {side: host},
 		max(b.asked_at, b.accepted_at, b.confirmed_at, b.ended_at), v.airport, max(v.lands_since, v.airport_since),
 		v.at, r.state = {room: suspended}, ` + hasNewChange + `,
 		iif(b.state IN ({booking: accepted, confirmed, arrived}), b.guests_at, 0), b.host IS NOT NULL, ` + importUndone + `,
@@ -260,7 +276,11 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 	if err != nil {
 		return nil, err
 	}
-	changed = slices.AppendSeq(slices.AppendSeq(changed, maps.Keys(payers)), maps.Keys(numbers))
+	unsettled, err := a.readUnsettled(ctx, payers)
+	if err != nil {
+		return nil, err
+	}
+	changed = slices.Concat(changed, slices.Collect(maps.Keys(payers)), slices.Collect(maps.Keys(numbers)), slices.Collect(maps.Keys(unsettled)))
 	var overseen marketplace.Roles
 	if a.me.Roles.Has(marketplace.RoleCoordinator) { // a trust's only lead may be the host
 		overseen = marketplace.RoleLead | marketplace.RoleCoordinator
@@ -273,13 +293,14 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		var facts news.Facts
 		var changing, claimed, hasNews, suspended bool
 		err := scan(&g.ID, &g.Arrival, &g.Lead, &g.Person, &g.Org, &g.GuestOrg, &g.Room, &supply, &g.Dates.From, &g.Dates.To,
-			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &facts.Agreed, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
+			&g.Week, &g.People, &state, &g.Deadline, &g.AskedAt, &g.AcceptedAt, &g.ByThem, &g.Since, &g.Airport, &g.Moved, &g.Lands,
 			&suspended, &changing, &g.GuestsAt, &claimed, &g.ImportUndone, &g.CorrectedAt, &facts.AskedAgain, &g.Clashed,
 			&facts.GuestCame, &g.Departure.On, &g.Departure.Sharer, &hasNews)
 		g.OfTrust, g.AnswerBy, g.PayerAt = g.Person.IsZero() && supply != marketplace.SupplyHome, g.Deadline, payers[g.ID]
 		if err != nil {
 			return err
 		}
+		g.TermsAt, facts.Agreed = unsettled[g.ID], !g.AcceptedAt.IsZero()
 		if err := a.stageBooking(ctx, &g, state, facts); err != nil {
 			return err
 		}
@@ -315,6 +336,9 @@ func (a *asking) bookingAgreements(ctx context.Context, about marketplace.ID, ar
 		}
 		if err == nil && g.People > 1 && (g.Stage == notice.Accepted || g.Stage == notice.Confirmed) {
 			err = a.fillLatestLanding(ctx, &g)
+		}
+		if err == nil && g.People > 1 {
+			err = a.fillSharers(ctx, &g)
 		}
 		all = append(all, g)
 		return err
@@ -486,12 +510,15 @@ func (a *asking) noticesAndTries(ctx context.Context, about []marketplace.ID) (
 	all map[marketplace.ID][]notice.Given, tries map[marketplace.ID][]notice.Try, _ error,
 ) {
 	all, tries = map[marketplace.ID][]notice.Given{}, map[marketplace.ID][]notice.Try{}
-	return all, tries, a.each(ctx, `SELECT about, person, kind, cause, reminder, outcome, at, author, address FROM notice
-		WHERE about IN `+myPeople+` ORDER BY at, statement`, []any{list(about)}, func(scan scanner) error {
+	return all, tries, a.each(ctx, `SELECT n.about, n.person, n.kind, n.cause, n.reminder, n.outcome, n.at, n.author, n.address,
+			e.clock, ifnull(t.value, '')
+		FROM notice n CROSS JOIN entry e ON e.aggregate = n.statement AND +e.outcome = {outcome: applied}
+			LEFT JOIN text t ON t.entry = e.id AND t.field = ?2
+		WHERE n.about IN `+myPeople+` ORDER BY n.at, n.statement`, []any{list(about), marketplace.FieldTerms}, func(scan scanner) error {
 		var g notice.Given
 		var author marketplace.DeviceID
 		var call marketplace.ID
-		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call)
+		err := scan(&g.Key.About, &g.Key.Person, &g.Key.Kind, &g.Key.Cause, &g.Key.Reminder, &g.Outcome, &g.At, &author, &call, &g.Clock, &g.Terms)
 		g.Address = call
 		switch id := g.Key.About; {
 		case g.Key.Kind == notice.TaskGiveNumber: // that call was to the guest

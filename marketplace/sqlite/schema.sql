@@ -223,6 +223,7 @@ CREATE TABLE booking (
     reason      INTEGER NOT NULL DEFAULT 0,
     ended_at    INTEGER NOT NULL DEFAULT 0,
     news_at     INTEGER NOT NULL DEFAULT 0, -- when it last ended or its stay was noted
+    varied_at   INTEGER NOT NULL DEFAULT 0, -- see variedAt
     consent_at  INTEGER NOT NULL DEFAULT 0, -- of a consent that waits for the keeper
     calendar_at INTEGER NOT NULL DEFAULT 0, -- see Booking.PendingDates
     asked_at    INTEGER NOT NULL,
@@ -240,6 +241,7 @@ CREATE INDEX booking_unsafe ON booking (ended_at) WHERE reason = {reason: safety
 CREATE INDEX booking_calendar ON booking (ends) WHERE calendar_at > 0;
 CREATE INDEX booking_disputed ON booking (arrived_on) WHERE disputed;
 CREATE INDEX booking_repriced ON booking (host, owner) WHERE repriced;
+CREATE INDEX booking_varied ON booking (varied_at) WHERE varied_at > 0;
 CREATE INDEX booking_news ON booking (news_at) WHERE news_at > 0;
 
 -- The arrivals of a booking's party.

@@ -30,7 +30,7 @@ type phrase struct {
 }
 
 func says(topic, means, pattern string) phrase {
-	pattern = strings.NewReplacer("DAY", `\d+ \w+ \d{4}`, "POUNDS", `£[\d,]+(?:\.\d\d)?`).Replace(pattern)
+	pattern = strings.NewReplacer("DAY", `\d+ \w+ \d{4}`, "POUNDS", `£\d+(?:,\d{3})*(?:\.\d\d)?`).Replace(pattern)
 	return phrase{topic, means, regexp.MustCompile("(?m)" + pattern)}
 }
 
@@ -46,6 +46,7 @@ var planPhrases = []phrase{
 	says("change", changeOpen, `like to change a booking|Proposed change: `),
 	says("landing", "", `pickup, [^.\n]*?(\d\d:\d\d)`),
 	says("landing", "", `lands(?: on|:) [^.\n]*?(\d\d:\d\d)`),
+	says("start", "", `Starts: (DAY)|arrival date is (?:now )?(DAY)`),
 	says("flight", "", `Flight number: (\w+)`),
 	says("number", "", `(?i)(?:Guest’s phone|\. Phone)(?: number)?: (07700 \d+)`),
 }
@@ -58,6 +59,12 @@ var termPhrases = []phrase{
 	says("payer", "trust", `Trust pays|guest does not pay`),
 }
 
+// proposalPhrases overrule any other news that comes with a question.
+var proposalPhrases = []phrase{
+	says("leaves", "", `(?:New leaving date: \w+|Proposed change: .*?”, DAY to) (DAY)`),
+	says("total", "", `New total: (POUNDS)`),
+}
+
 // understand takes the first figure of each kind, as someone does who reads from the top.
 func understand(words string, phrases []phrase) belief {
 	heard := belief{}
@@ -65,7 +72,7 @@ func understand(words string, phrases []phrase) belief {
 		if found := p.pattern.FindStringSubmatch(words); found != nil && p.means != "" {
 			heard[p.topic] = p.means
 		} else if found != nil {
-			heard[p.topic] = strings.TrimSuffix(found[1], ".00")
+			heard[p.topic] = strings.TrimSuffix(strings.Join(found[1:], ""), ".00")
 		}
 	}
 	return heard
@@ -95,10 +102,13 @@ func (w *week) hear(about m.ID, words string) {
 	if plan["plan"] == planOff && len(w.beliefs[about]) == 0 && !wasOwedRent && !hasComputer(w.helperOf(about)) {
 		w.breaks("told", "%s is called off, but they never knew of it", w.nameOf(about))
 	}
+	maps.Copy(terms, sharesIn(words))
 	if plan["change"] == changeOpen {
-		w.proposals[about], terms = terms, belief{"payer": terms["payer"]}
+		maps.Copy(terms, understand(words, proposalPhrases))
+		w.proposals[about], terms = terms, belief{"payer": terms["payer"], trustShare: "", guestShare: ""}
 	}
 	w.learn(about, plan)
+	w.learn(about, landingsIn(words))
 	w.learn(about, terms)
 }
 
@@ -142,13 +152,13 @@ func (w *week) helperOf(id m.ID) *colleague {
 	return w.person(w.match(id).offer.Facts.Volunteer)
 }
 
-func termsOf(b *m.Booking) belief {
-	terms := belief{"leaves": b.Dates.To.Long()}
-	if b.ArrivedOn.IsZero() {
+func (w *week) termsOf(b *m.Booking) belief {
+	terms := w.sharesOf(b)
+	if terms["leaves"] = b.Dates.To.Long(); b.ArrivedOn.IsZero() {
 		terms["arrives"] = b.Dates.From.Long()
 	}
-	if len(b.Earlier) == 0 && (b.ArrivedOn.IsZero() || b.ArrivedOn == b.Dates.From) {
-		terms["total"] = payment.Pounds((b.Week*m.Pence(b.Dates.Nights())*2 + 7) / 14)
+	if len(b.Earlier) == 0 {
+		terms["total"] = payment.Pounds((b.Week*m.Pence(nightsToPay(b).Nights())*2 + 7) / 14)
 	}
 	return terms
 }
@@ -164,7 +174,7 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 				w.agreeTo(f.Booking)
 			}
 		case *m.BookingArrivedOn:
-			w.learn(f.Booking, belief{"total": ""})
+			w.noteOwnRecord(e, f.Booking)
 		case *m.BookingNoShowed:
 			w.noteEnding(e, f.Booking)
 		case *m.BookingCancelled:
@@ -177,6 +187,7 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			w.noteDeparture(e, f.Booking, f.On)
 		case *m.StayNoted:
 			w.noteDeparture(e, f.Booking, f.Left)
+			w.noteOwnRecord(e, f.Booking)
 		case *m.StayUndone: // both can see that she has not left
 			b := w.stay(f.Booking)
 			if !b.ArrivedOn.IsZero() {
@@ -195,6 +206,13 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 		case *m.ChangeAnswered:
 			w.answerChange(w.authorOf(e), f.Change, f.Agree)
 		}
+	}
+}
+
+// noteOwnRecord lets a host see the new total when she records the nights herself.
+func (w *week) noteOwnRecord(e *m.Entry, booking m.ID) {
+	if b := w.stay(booking); b.Booking != nil && w.authorOf(e) == w.helperOf(booking) {
+		w.learn(booking, w.termsOf(b.Booking))
 	}
 }
 
@@ -220,7 +238,7 @@ func (w *week) hasMovedIn(g *weekGuest) bool {
 
 func (w *week) agreeTo(booking m.ID) {
 	b := w.stay(booking)
-	w.learn(booking, termsOf(b.Booking))
+	w.learn(booking, w.termsOf(b.Booking))
 	w.learn(booking, belief{"plan": planOn})
 }
 
@@ -232,7 +250,7 @@ func (w *week) answerChange(by *colleague, id m.ID, agree bool) {
 			w.learn(b.ID, belief{"change": changeClosed})
 		}
 		if agree && c.Facts.Side == m.SideGuest {
-			w.learn(b.ID, termsOf(b.After(&c, w.today())))
+			w.learn(b.ID, w.termsOf(b.After(&c, w.today())))
 			w.learn(b.ID, belief{"change": changeClosed})
 		}
 	}

@@ -124,8 +124,9 @@ func (w *week) checkTold() {
 	w.readHomes()
 	for _, b := range w.stays() {
 		w.compare(b.ID, w.beliefs[b.ID], w.truthOfStay(b))
+		w.checkLandings(b)
 		if c, isOpen := b.OpenChange(w.now()); isOpen && b.LeftOn.IsZero() {
-			w.compare(b.ID, w.proposals[b.ID], termsOf(b.After(c, w.today())))
+			w.compare(b.ID, w.proposals[b.ID], w.termsOf(b.After(c, w.today())))
 		}
 	}
 	clear(w.proposals)
@@ -199,19 +200,12 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 	}
 	truth := belief{} // the answer to an open change will decide the terms
 	if _, isOpen := b.OpenChange(w.now()); !isOpen {
-		truth = termsOf(b.Booking)
+		truth = w.termsOf(b.Booking)
 		truth["change"] = changeClosed
 	}
 	truth["plan"], truth["payer"] = planOn, w.payerOf(b)
 	g, host := w.guest(b.Guests()[0]), w.hostOf(b.room)
-	isEarlier := func(x weekStay) bool {
-		lands := m.NightOf(g.Facts.At)
-		isFirstBed := w.isUsable(x) && x.Dates.From <= lands && lands < b.Dates.From // even if the bookings overlap
-		return isFirstBed || x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
-	}
-	staysElsewhereFirst := slices.ContainsFunc(w.staysOf(g), isEarlier) ||
-		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })
-	if w.isToLand(g) && b.State == m.StateConfirmed && !staysElsewhereFirst && len(b.Facts.People) == 1 {
+	if w.isToLand(g) && b.State == m.StateConfirmed && !w.staysElsewhereFirst(g, b) && len(b.Facts.People) == 1 {
 		truth["landing"] = timeOfDay(g.Facts.At)
 	}
 	hasNumber := w.beliefs[b.ID]["number"] != "" && len(b.Facts.People) == 1 || hasComputer(host) && b.room.Facts.Host == host.id
@@ -219,6 +213,16 @@ func (w *week) truthOfLiveStay(b weekStay) belief {
 		truth["number"] = g.personal.Phone
 	}
 	return truth
+}
+
+func (w *week) staysElsewhereFirst(g *weekGuest, b weekStay) bool {
+	isEarlier := func(x weekStay) bool {
+		lands := m.NightOf(g.Facts.At)
+		isFirstBed := w.isUsable(x) && x.Dates.From <= lands && lands < b.Dates.From // even if the bookings overlap
+		return isFirstBed || x.Dates.To <= b.Dates.From || !x.ArrivedOn.IsZero() && x.LeftOn.IsZero() && x.ArrivedOn < b.Dates.From
+	}
+	return slices.ContainsFunc(w.staysOf(g), isEarlier) ||
+		slices.ContainsFunc(outsideBeds(g), func(bed m.Range) bool { return bed.To <= b.Dates.From })
 }
 
 func (w *week) truthOfMatch(p weekMatch) belief {
@@ -233,6 +237,8 @@ func (w *week) truthOfMatch(p weekMatch) belief {
 			truth["number"] = g.personal.Phone
 		}
 		return truth
+	case state == m.PairingAccepted && p.offer.Facts.Kind == m.OfferBuddy && w.isToLand(g):
+		return belief{"start": g.Facts.At.Date().Long()}
 	case askedAgain, !p.Facts.At.IsZero() && p.Facts.At < w.now(), p.TakenBackBy == m.SideHost:
 	case state == m.PairingWithdrawn, state == m.PairingExpired, state == m.PairingDeclined:
 		return belief{"plan": planOff}
@@ -254,11 +260,12 @@ func (w *week) checkPack(desk *leadDesk, g *weekGuest, p *packs.Pack, text strin
 			cameOn += fmt.Sprintln(b.ArrivedOn, w.isUsable(b))
 		}
 	}
+	// Saving anything can confirm a booking that adds a guest, so these are the stays from before.
+	stays := where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && w.isUsable(b) && !w.mayBeReplaced(b, g) })
 	if g.pack == "" || cameOn != g.cameOn || step.Changed != "" && !step.Chased.IsZero() {
 		g.pack, g.cameOn = text, cameOn
 		w.attempt(desk.lead, p.MarkSent())
 	}
-	stays := where(w.staysOf(g), func(b weekStay) bool { return isFirm(b) && w.isUsable(b) && !w.mayBeReplaced(b, g) })
 	var needed []string
 	hasTwoBeds := func(b weekStay) bool { // so the lead has yet to choose
 		return slices.ContainsFunc(w.staysOf(g), func(x weekStay) bool { return x != b && isFirm(x) && x.Dates.Overlaps(b.Dates) })

@@ -24,6 +24,8 @@ func TestListener(t *testing.T) {
 			for range 7 {
 				w.try(anyOf(w, upsets...))
 			}
+			w.upsetTerms()
+			w.upsetTerms()
 			if w.chance(75) { // or else the leads are busy
 				w.tellEveryone()
 			}

@@ -1,0 +1,133 @@
+package notice
+
+import (
+	"cmp"
+	"slices"
+
+	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+// There is news when the terms differ from those that someone last heard. An event gives that news its key and opening words,
+// because earlier versions use the same keys. A difference that no event accounts for gets its own notice here.
+
+// kindTerms is such a notice, unless the difference is a landing.
+const kindTerms = "terms_changed"
+
+// announcesTerms is the kinds whose events change the terms.
+var announcesTerms = []marketplace.TaskKind{kindMoved, kindGuests, kindPayer, kindCorrected, kindChangeMade, kindLeft}
+
+// isFromComparison relies on every other cause being positive.
+func isFromComparison(k marketplace.NoticeKey) bool { return k.Cause < 0 }
+
+// movedLanding returns a landing that is not as they heard, and that either one puts in the future. It is zero if there is none.
+// Only a driver needs to hear of an airport that was blank.
+func (a *Agreement) movedLanding(after marketplace.Instant) Landing {
+	for _, is := range a.Terms().Guests {
+		for _, was := range a.Heard.Guests {
+			if was.Guest != is.Guest || was.At.IsZero() || is.At.IsZero() || marketplace.LandedBy(max(was.At, is.At)) <= after {
+				continue
+			}
+			if was.At != is.At || was.Airport != is.Airport && (was.Airport != "" || a.Room.IsZero()) {
+				return is
+			}
+		}
+	}
+	return Landing{}
+}
+
+// RentDiffers reports whether a host's nights, total or payers are not as they heard. Naming the first payer is no difference.
+func (a *Agreement) RentDiffers() bool {
+	was, is := a.Heard.Terms, a.Terms()
+	if was.Nights.To.IsZero() || is.Nights.To.IsZero() {
+		return false
+	}
+	return was.Nights != is.Nights || was.Total != is.Total || was.Shares != is.Shares && was.Shares != Shares{}
+}
+
+func (a *Agreement) guestsDiffer() bool {
+	return a.Heard.Exact && !slices.EqualFunc(a.Heard.Guests, a.Terms().Guests, func(x, y Landing) bool { return x.Guest == y.Guest })
+}
+
+func (a *Agreement) startDiffers(today marketplace.Date) bool {
+	was := a.Heard.Starts
+	return !was.IsZero() && !a.Arrives.IsZero() && was != a.Arrives && max(was, a.Arrives) >= today
+}
+
+// changesNothing reports whether an event has left a host's terms as they last heard them.
+func (a *Agreement) changesNothing(kind marketplace.TaskKind, cause int64) bool {
+	isGiven := slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kind && g.Key.Cause == cause })
+	if a.Room.IsZero() || a.Heard.At.IsZero() || isGiven {
+		return false
+	}
+	isSure := a.Heard.Exact && a.Delivery == nil // nothing records what someone has read on their own Home
+	switch kind {
+	case kindMoved:
+		heardEach := !slices.ContainsFunc(a.Heard.Guests, func(l Landing) bool { return l.At.IsZero() })
+		return (isSure || a.Moved > a.Heard.At) && heardEach && !a.guestsDiffer() && a.movedLanding(0).At.IsZero()
+	case kindGuests, kindPayer, kindCorrected:
+		return isSure && a.Heard.Shares != Shares{} && a.Stay != nil && !a.RentDiffers() && !a.guestsDiffer()
+	}
+	return false
+}
+
+// difference returns the notice of terms that they have not heard, unless one of the others is about to give them.
+func (a *Agreement) difference(others []Notice, now marketplace.Instant) (n Notice, needed bool) {
+	isPending := func(n Notice) bool { return slices.Contains(announcesTerms, n.Key.Kind) && !n.isTold() }
+	if a.Heard.At.IsZero() || a.LeftEarly || slices.ContainsFunc(others, isPending) {
+		return n, false
+	}
+	n = Notice{arose: a.TermsAt, Key: marketplace.NoticeKey{Kind: kindTerms, Cause: -1 - fingerprint(a.termsText(), uint64(a.LastTold().Clock))}}
+	n.beforeUpgrade = a.TermsAt < a.ComparedFrom
+	showsDeparture := a.Stay != nil && a.Stay.HasLeft() && a.Stay.Nights().To < a.Heard.Nights.To // only a lead may give that news
+	switch moved := a.movedLanding(now); {
+	case !moved.At.IsZero() && (!a.GuestCame || a.People > 1):
+		n.Key.Kind, n.Due = kindMoved, cmp.Or(a.starts(), moved.At)
+		if a.GuestCame {
+			n.Due = moved.At
+		}
+	case a.startDiffers(now.Date()), a.guestsDiffer() && a.Dates.To > now.Date():
+	case a.RentDiffers() && !showsDeparture:
+		if !a.GuestCame && !a.isPast(now) && a.Heard.Nights != a.Stay.Nights() {
+			n.Due = a.starts()
+		}
+	default:
+		return a.lastDifference(now)
+	}
+	return n, true
+}
+
+// lastDifference keeps the notice that they were last given, so that a lead can see it and a bounce can undo it.
+func (a *Agreement) lastDifference(now marketplace.Instant) (n Notice, found bool) {
+	told := a.LastTold().At
+	for _, g := range a.Given {
+		if isFromComparison(g.Key) && g.At == told && told > now-NewsDays*day && !g.IsBounce() && !a.hasBounced(g) {
+			return Notice{arose: a.TermsAt, Key: g.Key}, true
+		}
+	}
+	return n, false
+}
+
+// differenceWords opens a notice of kindTerms. The terms follow it in full.
+func (n *Notice) differenceWords() wording {
+	if n.Room.IsZero() {
+		return wording{"Your colleague's arrival date has changed", "Your colleague’s arrival date is now " + n.Arrives.Long() + "."}
+	}
+	was, is := n.Heard.Terms, n.Terms()
+	w := wording{"Please check the details of your booking", latestDetails}
+	switch {
+	case !n.RentDiffers():
+		return w
+	case n.GuestCame && was.Nights.From != is.Nights.From:
+		w = wording{"Your total rent has changed", "We have recorded that this stay began on " + is.Nights.From.Long() + "."}
+	case was.Nights != is.Nights:
+		w.opening = "The stay is now from " + withNights(is.Nights) + "."
+	case was.Total == is.Total:
+		w = wording{"Who pays your rent has changed", "The total rent is the same, but who pays it has changed."}
+	}
+	if was.Total != is.Total {
+		w.opening += " The total rent is " + payment.Pounds(is.Total) + ", instead of " + payment.Pounds(was.Total) + "."
+	}
+	w.opening += " If this is wrong, please tell us."
+	return w
+}

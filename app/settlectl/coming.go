@@ -91,6 +91,9 @@ func showPlan(p *paper, plan *coming.Plan) {
 		pairs = append(pairs, l.Label, l.Value)
 	}
 	pairs = append(pairs, "Who pays", strings.Join(plan.Pays, " "))
+	for _, l := range plan.ToDo {
+		pairs = append(pairs, l.Label, l.Value)
+	}
 	for _, change := range plan.Changes() {
 		pairs = append(pairs, "Changed", change)
 	}

@@ -41,7 +41,8 @@ type Plan struct {
 	LeadName, LeadOrgName string
 	LeadPhone             Detail
 	Pays                  []string
-	Stay                  *payment.Stay // only for an emailed reminder
+	Stay                  *payment.Stay `json:"-"`
+	ToDo                  []Line        `json:"-"` // if the reader is the host
 
 	Untold *AsBooked `json:"-"` // if the reader is the host, and no lead has told them that a guest left early
 }
@@ -50,6 +51,7 @@ type Plan struct {
 type AsBooked struct {
 	Names  []string
 	Payers []payment.Row
+	Terms  payment.Rows
 }
 
 // State is how firm a plan is.

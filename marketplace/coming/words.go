@@ -9,6 +9,7 @@ import (
 
 	"settle.example/settle/internal/reach"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // Line is one fact of a plan, such as the flight.
@@ -78,7 +79,25 @@ func (p *Plan) Lines() []Line {
 		}
 		all = append(all, Line{"Going to", going})
 	}
-	return append(all, p.Contacts()...)
+	return slices.Concat(all, p.Contacts(), p.ToDo)
+}
+
+// StepsForHost returns what a confirmation asks of a host. Their right to rent check and safety dates have their own tasks.
+func (p *Plan) StepsForHost(hasLodger bool) (all []Line) {
+	if p.State != Confirmed && p.State != Started && p.Untold == nil {
+		return nil
+	}
+	if p.Stay != nil && p.Stay.IsPaidByFinance() {
+		all = append(all, Line{"To be paid", payment.GiveBankDetails})
+	}
+	if hasLodger && p.State == Confirmed {
+		all = append(all, Line{"Agreement", "Save your lodger agreement from the booking, and sign it with your guest."})
+	}
+	what := "leaves early."
+	if p.State == Confirmed {
+		what = "does not come or " + what
+	}
+	return append(all, Line{"If plans change", "Tell the lead if your guest " + what})
 }
 
 // Travel returns how the guests arrive. Guests who travel together share their lines.

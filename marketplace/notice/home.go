@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // OnHome reports whether the notice is news on the user's own Home. A question has its own task there, and a plan that is
@@ -18,6 +19,8 @@ func (n *Notice) OnHome(now marketplace.Instant) bool {
 		return false
 	case kindConfirmed:
 		return n.thinksCancelled()
+	case kindTerms:
+		return !n.Room.IsZero()
 	case kindLeft:
 		return n.At > now-NewsDays*day
 	}
@@ -39,14 +42,11 @@ func HomeWords(all []Notice) (subject, text string) {
 
 func (n *Notice) termsInBrief() block {
 	switch {
-	case n.Key.Kind == kindCorrected:
+	case n.Key.Kind == kindCorrected && n.counted.Nights() <= 0:
 		return block{n.corrected()}
 	case n.Stage == Cancelled, n.Stage == Withdrawn:
 		return block{"This was for “" + n.RoomTitle + "” from " + n.Dates.String() + "."}
-	case n.Key.Kind == kindPayer:
-		return block{n.Pays}
-	case n.Key.Kind == kindLeft, n.Key.Kind == kindGuests:
-		return nil
 	}
-	return block{"The stay is from " + withNights(n.counted) + ", and its total rent is " + n.total.String() + "."}
+	rows := n.rows()
+	return block{payment.InSentences(slices.Concat([]payment.Row{rows.Arrives, rows.Leaves, rows.Total}, rows.Payers())...)}
 }

@@ -225,8 +225,9 @@ func (n *Notice) ToPassOn() string {
 		lines = append(lines, "Who pays: "+n.Pays)
 	}
 	if n.Stay != nil && n.change != (Change{}) {
-		rows := n.rows()
-		lines = slices.Concat(lines, []string{rows.Total.String()}, n.payers(rows))
+		rows, terms := n.rows(), block{}
+		terms.addRows(rows.Total, rows.Extra)
+		lines = slices.Concat(lines, terms, n.payers(rows))
 	}
 	if lines = append(lines, n.reminders()...); len(lines) == 0 {
 		return ""

@@ -140,6 +140,9 @@ func (n *Notice) addStay(s *Script) {
 	if n.change != (Change{}) {
 		s.Rows = append(s.Rows, rows.Total)
 	}
+	if rows.Extra.Value != "" {
+		s.Rows = append(s.Rows, rows.Extra)
+	}
 	if n.Stay != nil {
 		s.Rows = append(s.Rows, rows.Payers()...)
 	}

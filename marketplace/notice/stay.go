@@ -41,11 +41,11 @@ func (n *Notice) stayBlocks() (stay, payers block) {
 		return stay, nil
 	}
 	rows := n.rows()
-	stay.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total)
+	stay.addRows(rows.Arrives, rows.Leaves, rows.Rent, rows.Total, rows.Extra)
 	return stay, n.payers(rows)
 }
 
-func (n *Notice) payers(rows payment.Rows) (b block) {
+func (n *Notice) payers(rows payment.Proposal) (b block) {
 	if n.Stay != nil {
 		b.addRows(rows.Payers()...)
 	} else if n.Pays != "" && n.change == (Change{}) {
@@ -55,35 +55,12 @@ func (n *Notice) payers(rows payment.Rows) (b block) {
 }
 
 // rows describes the stay as it is, or as it would be after the notice's change.
-func (n *Notice) rows() payment.Rows {
-	was := n.stay().Rows(payment.ToHost)
+func (n *Notice) rows() payment.Proposal {
 	if n.change == (Change{}) {
-		return was
+		return payment.Proposal{Rows: n.stay().Rows(payment.ToHost)}
 	}
 	c := marketplace.BookingChange{RentFrom: n.change.RentFrom}
-	c.Facts.Dates, c.Facts.Week = cmp.Or(n.change.Dates, n.Dates), cmp.Or(n.change.Week, n.Week)
-	asked := n.change.Asked.Date() // not today, so that a reminder and a quotation have the same figures
-	next := n.folded().After(&c, asked)
-	nights := marketplace.Range{From: cmp.Or(next.ArrivedOn, next.Dates.From), To: cmp.Or(next.LeftOn, next.Dates.To)}
-	rows := n.stay().Corrected(next, nights, nil).Rows(payment.ToHost)
-	markNew(&rows.Arrives, was.Arrives, "New arrival date", was.Arrives.Value)
-	markNew(&rows.Leaves, was.Leaves, "New leaving date", was.Leaves.Value)
-	markNew(&rows.Rent, was.Rent, "New rent", cmp.Or(n.rents, was.Rent.Value))
-	markNew(&rows.Total, was.Total, "New total", was.Total.Value)
-	if c.Facts.Week != n.Week && c.RentFrom.IsZero() && n.change.Deadline.Date() > nights.From {
-		rows.Rent.Note = "The new rent starts when your answer is recorded. These totals assume that is by " + weekday(max(asked, nights.From)) + "."
-	}
-	return rows
-}
-
-// markNew labels a row that a change alters, and says what it replaces.
-func markNew(row *payment.Row, was payment.Row, label, replaces string) {
-	if *row == was {
-		return
-	}
-	if row.Detail != "" {
-		row.Detail += " "
-	}
-	row.Label = label
-	row.Detail += "(was " + replaces + ")"
+	c.Facts.Dates, c.Facts.Week, c.Facts.Deadline = cmp.Or(n.change.Dates, n.Dates), cmp.Or(n.change.Week, n.Week), n.change.Deadline
+	// It is priced from when it was asked, so that a reminder and a quotation have the same figures.
+	return n.stay().After(n.folded(), &c, n.change.Asked.Date(), payment.ToHost)
 }

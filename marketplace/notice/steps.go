@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/payment"
 )
 
 const (
@@ -50,13 +49,7 @@ func (a *Agreement) knowsItIsConfirmed() bool {
 	return slices.ContainsFunc(a.Given, func(g Given) bool { return g.Key.Kind == kindConfirmed && g.Outcome != marketplace.NoticeRefused })
 }
 
-func (a *Agreement) isPaidByFinance() bool {
-	if a.Stay == nil {
-		return false
-	}
-	trust, _ := a.Stay.Parts()
-	return trust != payment.Part{} || a.Stay.Terms.ViaTrust
-}
+func (a *Agreement) isPaidByFinance() bool { return a.Stay != nil && a.Stay.IsPaidByFinance() }
 
 func numbered(heading string, steps []string) block {
 	if len(steps) == 0 {

@@ -17,6 +17,9 @@ func (b *block) add(label, value string) { *b = append(*b, label+": "+value) }
 
 func (b *block) addRows(rows ...payment.Row) {
 	for _, row := range rows {
+		if row == (payment.Row{}) {
+			continue
+		}
 		*b = append(*b, row.String())
 		if row.Note != "" {
 			*b = append(*b, row.Note)

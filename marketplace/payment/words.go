@@ -33,6 +33,9 @@ const (
 	oneDeposit     = "This is one deposit for everyone in the room."
 )
 
+// GiveBankDetails is for a host who reads it in Settle, which never stores them.
+const GiveBankDetails = "Ask the lead how to give finance your bank details, if you have not already."
+
 // voice is how sentences name the guest and the host.
 type voice struct{ pays, host, nothing, deposit string }
 

@@ -31,13 +31,27 @@ func (s *taskSource) WhoPays(booking marketplace.ID) []string {
 	return pay.ForReader(room != nil && room.HostPerson() == s.a.me.Person)
 }
 
+// TermsAfter prices a change for a task's text.
+func (s *taskSource) TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal {
+	pay, err := s.a.whoPays(s.ctx, booking)
+	room, b := s.Booking(booking)
+	if s.keep(err); b == nil || pay.Booking.IsZero() {
+		return payment.Proposal{}
+	}
+	reader := payment.ToStaff
+	if room.HostPerson() == s.a.me.Person {
+		reader = payment.ToHost
+	}
+	return pay.After(b, c, s.a.today, reader)
+}
+
 // describeOpenly adds the texts that every computer can read, addressed to the host if toHost is set.
 func (a *asking) describeOpenly(ctx context.Context, p *coming.Plan, toHost bool) error {
 	src := a.taskSource(ctx)
 	p.LeadName, p.LeadOrgName = src.PersonName(p.Lead), src.OrgName(p.GuestOrg)
 	if p.IsStay() {
-		pay, err := a.whoPays(ctx, p.ID)
-		p.RoomTitle, p.Pays = src.RoomTitle(p.Room), pay.ForReader(toHost)
+		pay, err := a.agreedStay(ctx, p.ID)
+		p.RoomTitle, p.Pays, p.Stay = src.RoomTitle(p.Room), pay.ForReader(toHost), &pay
 		src.keep(err)
 	}
 	return src.err
@@ -57,9 +71,12 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 		return nil
 	}
 	src := a.taskSource(ctx)
-	_, b := src.Booking(p.ID)
+	room, b := src.Booking(p.ID)
 	if b == nil {
 		return src.err
+	}
+	if isHost {
+		p.ToDo = p.StepsForHost(room.TakesLodgers() && room.TenancyWarning(a.today) == "")
 	}
 	p.AgreedDates, p.AgreedWeek = b.Facts.Dates, b.Facts.Week
 	asked := namesIn(src.opened(b.NamesIn()))

@@ -103,7 +103,7 @@ func (a *asking) beforeUntoldDeparture(ctx context.Context, booking marketplace.
 	if err != nil {
 		return nil, err
 	}
-	was, gone := &coming.AsBooked{Payers: pay.Rows(payment.ToHost).Payers()}, departure.Others(b.GuestsLeft)
+	was, gone := &coming.AsBooked{Payers: pay.Rows(payment.ToHost).Payers(), Terms: pay.Rows(payment.ToHost)}, departure.Others(b.GuestsLeft)
 	for i, guest := range b.Facts.People {
 		if i < len(names) && !slices.ContainsFunc(gone, func(g marketplace.GuestLeft) bool { return g.Arrival == guest }) {
 			was.Names = append(was.Names, names[i])

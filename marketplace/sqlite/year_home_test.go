@@ -15,6 +15,7 @@ import (
 var homePhrases = []phrase{
 	says("plan", planOn, `coming to stay|may arrive|You are due to|You are a buddy|undid the (no-show|move|departure)`),
 	says("plan", planOff, `no longer any need|not confirmed in time|request to .* has closed`),
+	says("start", "", `buddy for .*, who arrives on \w+ (DAY)`),
 	says("arrives", "", `Room: [^.]*, (DAY) to`),
 	says("leaves", "", `Room: [^.]*, DAY to (DAY)`),
 }
@@ -41,7 +42,9 @@ func (w *week) readHomes() {
 				w.helpRequests = append(w.helpRequests, task.About)
 				continue
 			}
-			words := "Home: " + task.Title + ". " + task.Detail
+			inFull := strings.NewReplacer("arrives today", "arrives on "+w.today().Time().Format("Monday 2 January 2006"),
+				"arrives tomorrow", "arrives on "+(w.today()+1).Time().Format("Monday 2 January 2006"))
+			words := "Home: " + inFull.Replace(task.Title) + ". " + task.Detail
 			for _, id := range w.namedIn(task) {
 				w.hear(id, words)
 				w.learn(id, understand(words, homePhrases))

@@ -188,6 +188,10 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 		case *m.StayNoted:
 			w.noteDeparture(e, f.Booking, f.Left)
 			w.noteOwnRecord(e, f.Booking)
+		case *m.StayCorrected:
+			if b := w.stay(f.Booking); f.Agreed && b.Booking != nil { // the lead has been through it with her
+				w.learn(b.ID, w.termsOf(b.Booking))
+			}
 		case *m.StayUndone: // both can see that she has not left
 			b := w.stay(f.Booking)
 			if !b.ArrivedOn.IsZero() {

@@ -217,8 +217,8 @@ func (r *reader) findChanges(b booking) {
 			}
 			return text{
 				title: fmt.Sprintf("Can the booking for %s be changed to %s?", row.Guest, strings.Join(proposed, " at ")),
-				detail: fmt.Sprintf("%s is currently booked from %s at %s. Accept or decline the change by %s.",
-					row.RoomTitle, row.Dates, row.Week.Week(), c.Deadline),
+				detail: sentences(fmt.Sprintf("%s is currently booked from %s at %s.", row.RoomTitle, row.Dates, row.Week.Week()),
+					r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", c.Deadline)),
 				also: also, forHost: c.By == marketplace.SideGuest && b.Host != r.me.Person,
 			}
 		})

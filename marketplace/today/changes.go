@@ -46,8 +46,8 @@ func (r *reader) addCorrectedRent(b booking, c taskrows.Change) {
 		}
 		return text{
 			title: fmt.Sprintf("Should the rent for %s be %s?", row.Guest, proposed),
-			detail: fmt.Sprintf("The booking for %s from %s is recorded at %s. Accept or decline the change by %s.",
-				row.RoomTitle, row.WholeStay(), row.Week.Week(), c.Deadline),
+			detail: sentences(fmt.Sprintf("The booking for %s from %s is recorded at %s.", row.RoomTitle, row.WholeStay(), row.Week.Week()),
+				r.termsAfter(b.ID, c), fmt.Sprintf("Accept or decline the change by %s.", c.Deadline)),
 		}
 	})
 }

@@ -7,6 +7,8 @@ import (
 
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/coming"
+	"settle.example/settle/marketplace/internal/taskrows"
+	"settle.example/settle/marketplace/payment"
 )
 
 const (
@@ -77,6 +79,21 @@ func (r *reader) whoPays(booking marketplace.ID) string {
 		return sentences(src.WhoPays(booking)...)
 	}
 	return ""
+}
+
+// changeSource is a [Source] that can price a proposed change.
+type changeSource interface {
+	TermsAfter(booking marketplace.ID, c *marketplace.BookingChange) payment.Proposal
+}
+
+// termsAfter says what the rent would be after a change, and who would pay it.
+func (r *reader) termsAfter(booking marketplace.ID, c taskrows.Change) string {
+	src, ok := r.Source.(changeSource)
+	if !ok {
+		return ""
+	}
+	change := marketplace.BookingChange{RentFrom: c.RentFrom, Facts: marketplace.ChangeProposed{Dates: c.Dates, Week: c.Week}}
+	return payment.InSentences(src.TermsAfter(booking, &change).InBrief()...)
 }
 
 // stillToCome reports whether a delayed guest has yet to arrive, so that nobody is asked whether they did.

@@ -47,7 +47,7 @@ func (r *reader) newsText(all []notice.Notice) text {
 	if a.Describe(r.View()) != nil { // the booking's page reports the error
 		return text{title: "The booking for " + row.AllGuests() + " has been updated"}
 	}
-	if src, ok := r.Source.(taskrows.Introducer); ok && !a.PayerAt.IsZero() {
+	if src, ok := r.Source.(taskrows.Introducer); ok {
 		src.Introduce(a)
 	}
 	subject, detail := notice.HomeWords(all)
@@ -64,7 +64,7 @@ func (r *reader) newsText(all []notice.Notice) text {
 // isHostsNews reports whether a step is left to the host's notices. Other corrected arrivals and departures have none.
 func (r *reader) isHostsNews(b *marketplace.Booking, step marketplace.Step, noted bool) bool {
 	return !noted || step == b.GuestsChanged || slices.ContainsFunc(r.rows.News[b.ID], func(n notice.Notice) bool {
-		return step.At == n.CorrectedAt || step.At == n.Departure.At
+		return step.At == n.CorrectedAt || step.At == n.Departure.At || step.At == n.TermsAt
 	})
 }
 

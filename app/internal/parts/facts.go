@@ -53,13 +53,18 @@ func columns(most int, style xwidget.TextStyle, facts []Fact) fyne.CanvasObject 
 }
 
 // Rows gives each fact a line of its own, with its label at the left.
-func Rows(facts ...Fact) fyne.CanvasObject {
+func Rows(facts ...Fact) fyne.CanvasObject { return labelled(xwidget.Strong, facts) }
+
+// Sentences is [Rows] for values that are too long to stress.
+func Sentences(facts ...Fact) fyne.CanvasObject { return labelled(xwidget.Body, facts) }
+
+func labelled(style xwidget.TextStyle, facts []Fact) fyne.CanvasObject {
 	var rows []fyne.CanvasObject
 	for _, f := range facts {
 		if f.Value == "" {
 			continue
 		}
-		value := f.value(xwidget.Strong)
+		value := f.value(style)
 		if f.Detail != "" {
 			value = xwidget.TopRow(look.Space8, value, xwidget.Grow(xwidget.NewText(xwidget.Muted, f.Detail)))
 		}

@@ -227,7 +227,7 @@ func TestAChangeOfTheOtherSideIsAnswered(t *testing.T) {
 	}
 	propose(marketplace.SideGuest)
 	d, page := open(t, f)
-	uitest.Wants(t, page, "Guest’s proposed change", "10 December 2026 to 7 January 2027, 28 nights", "3 days left")
+	uitest.Wants(t, page, "Guest’s proposed change", "New leaving date\nThursday 7 January 2027", "Who pays", "3 days left")
 	uitest.Press(t, d, "Accept change")
 	say(t, d, "Accept change")
 	expect.Equal[any](t, last(t, d), marketplace.AnswerChange{Booking: id(9), Change: id(77), Agree: true})

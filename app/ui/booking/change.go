@@ -1,17 +1,16 @@
 package booking
 
 import (
-	"fmt"
-
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
-	"settle.example/settle/app/ui/listing"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/feature/caution"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 // changeCard shows a proposed change beside the current booking. It is nil if none is waiting for an answer.
@@ -25,43 +24,32 @@ func (s *screen) changeCard() fyne.CanvasObject {
 		words := "There is a request for another guest to share this room from " + request.Dates.From.Long() + "."
 		return xwidget.NewTitledCard("Another guest", xwidget.VBox(look.Space8, paragraph(words), xwidget.Row(0, view)))
 	}
-	mine := c.Facts.Side == s.b.Side
-	line := func(label, is, would string) fyne.CanvasObject {
-		t := xwidget.NewText(xwidget.Strong, would)
-		if is == would {
-			t = xwidget.NewText(xwidget.Muted, "No change")
-		}
-		return xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Muted, label),
-			xwidget.InColumn("Current", xwidget.NewText(xwidget.Body, is)), xwidget.InColumn("Proposed", t))
-	}
-	total, rent := s.b.Total, s.b.Fold.TotalIf(c.Facts.Dates, c.Facts.Week, s.today())
-	nights, newNights, week := s.b.WholeStay(), s.stayIf(c.Facts.Dates), s.b.Week.Week()
-	if !c.RentFrom.IsZero() {
-		nights, total = s.b.Fold.Counted(s.now())
-		newNights, rent = s.b.Fold.After(c, s.today()).Counted(s.now())
-		week = s.b.Fold.Rents()
-	}
 	who := "Guest’s proposed change"
 	if c.Facts.Side == marketplace.SideHost {
 		who = "Host’s proposed change"
 	}
-	if mine {
+	if c.Facts.Side == s.b.Side {
 		who = "Your proposed change"
 	}
-	parts := xwidget.VBox(look.Space8, xwidget.Columns(3, 90, look.Space16, xwidget.NewText(xwidget.Caption, ""), xwidget.NewText(xwidget.Caption, "Current booking"), xwidget.NewText(xwidget.Caption, who)),
-		xwidget.NewRule(),
-		line("Nights", listing.Dates(nights), listing.Dates(newNights)),
-		line("Rent", week, marketplace.RentFromNight(c.Facts.Week, c.RentFrom)),
-		line("Total", total.String(), rent.String()))
-	text := fmt.Sprintf("The booking will stay the same until the change is accepted. "+
-		"The proposal will expire if there is no answer by %s.", standing.By(s.desk.Now(), c.Facts.Deadline))
-	if c.RentFrom.IsZero() {
-		text += s.rentFrom(c.Facts.Week)
+	expiry := xwidget.NewText(xwidget.Muted, "The booking will stay the same until the change is accepted. "+
+		"The proposal will expire if there is no answer by "+standing.By(s.desk.Now(), c.Facts.Deadline)+".")
+	news := who + ". " + payment.InSentences(s.proposal(c).Changed...)
+	content := xwidget.Announced(news, xwidget.VBox(look.Space16, s.termsAfter(c), expiry, s.changeButtons(c)))
+	return xwidget.NewTitledCard(who, content, xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline)))
+}
+
+func (s *screen) proposal(c *marketplace.BookingChange) payment.Proposal {
+	return s.stay().After(&s.b.Fold, c, s.today(), s.reader())
+}
+
+// termsAfter shows what a change alters, and who would then pay what.
+func (s *screen) termsAfter(c *marketplace.BookingChange) fyne.CanvasObject {
+	p := s.proposal(c)
+	var facts []parts.Fact
+	for _, row := range p.InBrief() {
+		facts = append(facts, s.payerFact(p.Rows, row))
 	}
-	parts.Add(xwidget.Inset(look.Space8, 0, look.Space8, 0, xwidget.NewText(xwidget.Muted, text)))
-	parts.Add(s.changeButtons(c))
-	news := who + ": " + listing.Dates(s.stayIf(c.Facts.Dates)) + ", " + c.Facts.Week.Week()
-	return xwidget.NewTitledCard("Proposed change", xwidget.Announced(news, parts), xwidget.NewTag(look.Warning, standing.Left(s.desk.Now(), c.Facts.Deadline)))
+	return parts.Rows(facts...)
 }
 
 // The buttons with which a lead records the host's answer.
@@ -111,34 +99,17 @@ func (s *screen) refuseForHost(change marketplace.ID) {
 	})
 }
 
-// rentFrom says when another rent begins, once nights of the stay are over.
-func (s *screen) rentFrom(week marketplace.Pence) string {
-	if week == s.b.Week || s.today() <= s.b.Dates.From {
-		return ""
-	}
-	return " The new rent applies from the day it is agreed. The rent for earlier nights does not change."
-}
-
 func (s *screen) agree(c *marketplace.BookingChange) {
 	form := s.acceptance(c)
-	form.Content = []fyne.CanvasObject{paragraph(s.termsAfter(c))}
+	form.Content = []fyne.CanvasObject{s.termsAfter(c)}
 	for _, warning := range s.b.beforeAgreeing {
 		form.Content = append(form.Content, xwidget.NewText(xwidget.Strong, warning))
 	}
-	if c.RentFrom.IsZero() {
+	if c.RentFrom.IsZero() && s.b.room.Keeper != s.desk.Me().Device {
 		form.Toast += " The booking will be updated automatically when the computer that manages the room’s calendar receives the answer."
 	}
 	form.Command = always(caution.Shown(marketplace.AnswerChange{Booking: s.b.Booking, Change: c.ID, Agree: true}, s.b.beforeAgreeing...))
 	form.Show(s.desk)
-}
-
-func (s *screen) termsAfter(c *marketplace.BookingChange) string {
-	if c.RentFrom.IsZero() {
-		terms := fmt.Sprintf("The stay will be from %s. The rent will be %s.", withNights(s.stayIf(c.Facts.Dates)), c.Facts.Week.Week())
-		return terms + s.rentFrom(c.Facts.Week)
-	}
-	_, total := s.b.Fold.After(c, s.today()).Counted(s.now())
-	return fmt.Sprintf("The rent will be %s. The total will be %s.", marketplace.RentFromNight(c.Facts.Week, c.RentFrom), total)
 }
 
 func (s *screen) refuse(change marketplace.ID, mine bool) {
@@ -156,9 +127,4 @@ func (s *screen) refuse(change marketplace.ID, mine bool) {
 // changesAlone reports whether a change needs nobody else's agreement.
 func (s *screen) changesAlone() bool {
 	return s.b.room.Facts.BelongsTo(s.b.GuestOrg)
-}
-
-// stayIf returns the whole stay if a change of dates is agreed.
-func (s *screen) stayIf(dates marketplace.Range) marketplace.Range {
-	return marketplace.BookingRow{Dates: dates, ArrivedOn: s.b.ArrivedOn}.WholeStay()
 }

@@ -21,6 +21,7 @@ func (s *screen) openIfAsked() {
 	}
 	s.first = ""
 	s.desk.Replace(ui.ToID(ui.PageBooking, s.id)) // so that Back does not ask again
+	change, hasChange := s.b.Fold.OpenChange(s.now())
 	switch _, guest := s.sides(); {
 	case first == "correct" && len(s.slips()) > 0:
 		s.correct(s.slips())
@@ -30,6 +31,12 @@ func (s *screen) openIfAsked() {
 		s.accept()
 	case first == "decline" && s.can(marketplace.ActDecline):
 		s.decline()
+	case first == "agree" && hasChange && s.can(marketplace.ActAgree):
+		s.agree(change)
+	case first == "refuse" && hasChange && s.can(marketplace.ActRefuse):
+		s.refuse(change.ID, change.Facts.Side == s.b.Side)
+	case first == "ask":
+		s.desk.Window().Canvas().Focus(s.message.FocusTarget())
 	case !guest:
 	case first == "confirm" && s.b.State == marketplace.StateAccepted && !s.b.Clearance.Barred():
 		s.confirm()

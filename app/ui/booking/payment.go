@@ -6,6 +6,7 @@ import (
 
 	"fyne.io/fyne/v2"
 
+	"settle.example/settle/app/internal/ownpage"
 	"settle.example/settle/app/internal/parts"
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
@@ -25,15 +26,20 @@ func (s *screen) readPayment(ctx context.Context, b *pageData) (err error) {
 }
 
 // rows returns the dates, rent and payers, addressed to the user.
-func (s *screen) rows() payment.Rows {
-	pay := s.b.pay
-	if pay.Booking.IsZero() {
-		pay = payment.Of(marketplace.PaymentFacts{}, &s.b.BookingDetail, nil)
+func (s *screen) rows() payment.Rows { return s.stay().Rows(s.reader()) }
+
+func (s *screen) stay() payment.Stay {
+	if s.b.pay.Booking.IsZero() {
+		return payment.Of(marketplace.PaymentFacts{}, &s.b.BookingDetail, nil)
 	}
+	return s.b.pay
+}
+
+func (s *screen) reader() payment.Reader {
 	if s.isHost() {
-		return pay.Rows(payment.ToHost)
+		return payment.ToHost
 	}
-	return pay.Rows(payment.ToStaff)
+	return payment.ToStaff
 }
 
 func factOf(r payment.Row) parts.Fact {
@@ -42,14 +48,10 @@ func factOf(r payment.Row) parts.Fact {
 
 // payerFact names the trust if it is not the host's, because a host would assume that their own pays.
 func (s *screen) payerFact(rows payment.Rows, row payment.Row) parts.Fact {
-	f := factOf(row)
 	if row == rows.Trust && s.b.GuestOrg != s.b.HostOrg {
-		f.Detail += ", paid by " + s.b.pay.Trust
+		row.Detail += ", paid by " + s.b.pay.Trust
 	}
-	if row.Note != "" {
-		f.Detail += ". " + row.Note
-	}
-	return f
+	return parts.Terms(row)[0]
 }
 
 // payers says who pays and what has been paid, unless the stay will not happen.
@@ -72,7 +74,7 @@ func (s *screen) payers(rows payment.Rows) []fyne.CanvasObject {
 	if facts = append(facts, payments(rent)...); len(facts) == 0 {
 		return nil
 	}
-	return []fyne.CanvasObject{xwidget.NewRule(), parts.Rows(facts...)}
+	return []fyne.CanvasObject{xwidget.NewRule(), parts.Rows(facts...), parts.Sentences(ownpage.Facts(s.b.plan.ToDo...)...)}
 }
 
 // payments adds up what the trust has paid, and gives every other amount a row.

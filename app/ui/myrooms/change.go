@@ -9,31 +9,37 @@ import (
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
-// addNewDates turns the task about proposed dates into a card. A new rent keeps its task, which says when it applies.
-func (s *hosting) addNewDates(p *ownpage.Page, b stay) {
+// addChange turns the task about a proposed change into a card. Its buttons lead to the booking's own dialogs.
+func (s *hosting) addChange(p *ownpage.Page, b stay) {
 	now := s.desk.Now()
 	open := slices.DeleteFunc(slices.Clone(b.fold.Changes), func(c marketplace.BookingChange) bool {
 		return c.StateAt(marketplace.InstantOf(now)) != marketplace.ChangeOpen
 	})
-	if len(open) != 1 || !p.HasTask(b.Booking, marketplace.TaskAnswerChange) {
+	if len(open) != 1 || b.plan.Untold != nil || !p.HasTask(b.Booking, marketplace.TaskAnswerChange) {
 		return
 	}
-	change := open[0].Facts
-	if change.Week != b.Week || change.Dates == b.Dates {
-		return
-	}
-	moved := func(label string, from, to marketplace.Date) parts.Fact {
-		if from == to {
-			return parts.Fact{}
-		}
-		return parts.Fact{Label: label, Value: ownpage.Day(now, to), Detail: "instead of " + ownpage.Day(now, from)}
-	}
-	deadline := xwidget.NewTag(look.Warning, "Answer by "+standing.By(now, change.Deadline))
+	change, page := &open[0], ui.ToID(ui.PageBooking, b.Booking)
+	terms := b.pay.After(&b.fold, change, marketplace.DateOf(now), payment.ToHost)
+	deadline := xwidget.NewTag(look.Warning, "Answer by "+standing.By(now, change.Facts.Deadline))
 	p.Cover(marketplace.TaskAnswerChange, b.Booking)
-	p.Requests = append(p.Requests, parts.Card(parts.Head("Can the dates change for "+standing.Guest(b.BookingRow)+"?", "", deadline),
-		parts.Figures(moved("Would arrive", b.Dates.From, change.Dates.From), moved("Would leave", b.Dates.To, change.Dates.To)),
-		xwidget.Row(0, buttonTo(s.desk, p.AcceptKind(), "View change", ui.ToID(ui.PageBooking, b.Booking)))))
+	p.Requests = append(p.Requests, parts.Card(parts.Head(b.question(change.Facts), "", deadline), parts.Rows(parts.Terms(terms.InBrief()...)...),
+		xwidget.Flow(look.Space8, buttonTo(s.desk, p.AcceptKind(), "Accept", page.Set("do", "agree")),
+			buttonTo(s.desk, xwidget.Secondary, "Decline", page.Set("do", "refuse")),
+			buttonTo(s.desk, xwidget.Quiet, "Ask a question", page.Set("do", "ask")))))
+}
+
+func (b *stay) question(change marketplace.ChangeProposed) string {
+	who := standing.Guest(b.BookingRow)
+	switch more := int(change.Dates.To - b.Dates.To); {
+	case change.Week != b.Week:
+		return "Can the rent change for " + who + "?"
+	case more > 0 && change.Dates.From == b.Dates.From:
+		return "Can " + who + " stay " + plural.Of(more, "more night") + "?"
+	}
+	return "Can the dates change for " + who + "?"
 }

@@ -41,9 +41,10 @@ var (
 // stay is a guest who is coming or staying.
 type stay struct {
 	marketplace.BookingRow
-	plan   coming.Plan
-	payers []payment.Row
-	fold   marketplace.Booking // only read while a change is proposed
+	plan  coming.Plan
+	pay   payment.Stay
+	terms payment.Rows
+	fold  marketplace.Booking // only read while a change is proposed
 }
 
 // ownRooms returns filters for the bookings in the user's own rooms. A lead's "mine" would include their guests'.
@@ -126,14 +127,12 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 			return s, err
 		}
 	}
+	if s.pay, err = readPay(ctx, data, b); err != nil {
+		return s, err
+	}
+	s.terms = s.pay.Rows(payment.ToHost)
 	if was := s.plan.Untold; was != nil {
-		s.payers, s.Sharers, s.People = was.Payers, plural.And(was.Names), len(was.Names)
-	} else if source, ok := data.(payment.HostSource); ok {
-		pay, err := source.WhoPays(ctx, b.Booking)
-		if err != nil {
-			return s, err
-		}
-		s.payers = pay.Rows(payment.ToHost).Payers()
+		s.terms, s.Sharers, s.People = was.Terms, plural.And(was.Names), len(was.Names)
 	}
 	if source, ok := data.(bookingSource); ok && b.HasChange {
 		detail, err := source.BookingDetail(ctx, b.Booking)
@@ -143,13 +142,26 @@ func readStay(ctx context.Context, data Data, b marketplace.BookingRow) (s stay,
 	return s, nil
 }
 
+// readPay has only the dates and rent, unless the store can say who pays.
+func readPay(ctx context.Context, data Data, b marketplace.BookingRow) (payment.Stay, error) {
+	if source, ok := data.(payment.HostSource); ok {
+		return source.WhoPays(ctx, b.Booking)
+	}
+	return payment.Of(marketplace.PaymentFacts{}, &marketplace.BookingDetail{BookingRow: b}, nil), nil
+}
+
+// termFacts gives a host the dates and money in the words of their emails.
+func termFacts(terms payment.Rows) []parts.Fact {
+	return parts.Terms(slices.Concat([]payment.Row{terms.Arrives, terms.Leaves, terms.Total}, terms.Payers())...)
+}
+
 func (s *hosting) addStays(p *ownpage.Page, m listData) {
 	for _, b := range m.stays {
 		if p.HasTask(b.Booking, marketplace.TaskConflict) {
 			continue
 		}
 		p.Cover(ownpage.Plan, b.Booking)
-		s.addNewDates(p, b)
+		s.addChange(p, b)
 		switch card, now := s.stayCard(p, b, m.rooms), marketplace.InstantOf(s.desk.Now()); {
 		case b.plan.IsClose(now):
 			p.Soon = append(p.Soon, card)
@@ -180,12 +192,11 @@ func (s *hosting) stayCard(p *ownpage.Page, b stay, rooms []marketplace.RoomRow)
 	}
 	suspended := slices.ContainsFunc(rooms, func(r marketplace.RoomRow) bool { return r.Room == b.Room && r.State == marketplace.RoomSuspended })
 	view := buttonTo(s.desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
-	facts := b.facts(s.desk.Now())
-	for _, row := range b.payers {
-		facts = append(facts, parts.Fact{Label: row.Label, Value: row.Value, Detail: row.Detail})
+	if b.Dates.To < marketplace.DateOf(s.desk.Now()) {
+		b.terms.Leaves.Label = "Was due to leave"
 	}
 	return parts.Card(parts.Head(b.title(s.desk.Now(), suspended), strings.Join(notes, " · "), report, view),
-		ownpage.Warning(b.plan.Changes()...), parts.Facts(facts...))
+		ownpage.Warning(b.plan.Changes()...), parts.Rows(termFacts(b.terms)...), parts.Sentences(ownpage.Facts(b.details()...)...))
 }
 
 // title only says that someone is coming or staying while nothing puts that in doubt.
@@ -208,21 +219,14 @@ func (b *stay) title(now time.Time, suspended bool) string {
 	return "Booking for " + who
 }
 
-func (b *stay) facts(now time.Time) []parts.Fact {
-	dates := []parts.Fact{{Label: "Leaves", Value: ownpage.Day(now, b.Dates.To)}}
-	if b.Dates.To < marketplace.DateOf(now) {
-		dates[0].Label = "Was due to leave"
+func (b *stay) details() []coming.Line {
+	switch {
+	case b.plan.ID.IsZero():
+		return nil
+	case b.State == marketplace.StateArrived: // a guest's number goes when they leave, which would show an untold departure
+		return slices.Concat(b.plan.CorrectedNames(), []coming.Line{b.plan.LeadLine()}, b.plan.ToDo)
 	}
-	if b.ArrivedOn.IsZero() {
-		dates = slices.Insert(dates, 0, parts.Fact{Label: "First night", Value: ownpage.Day(now, b.Dates.From)})
-	}
-	if b.plan.ID.IsZero() {
-		return dates
-	}
-	if b.State == marketplace.StateArrived { // a guest's number goes when they leave, which would show an untold departure
-		return slices.Concat(dates, ownpage.Facts(b.plan.CorrectedNames()...), ownpage.Facts(b.plan.LeadLine()))
-	}
-	return slices.Concat(dates, ownpage.Facts(b.plan.Travel()...), ownpage.Facts(b.plan.Contacts()...))
+	return slices.Concat(b.plan.Travel(), b.plan.Contacts(), b.plan.ToDo)
 }
 
 func (s *hosting) pastGuests(bookings []marketplace.BookingRow) fyne.CanvasObject {

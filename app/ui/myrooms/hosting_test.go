@@ -83,24 +83,34 @@ type proposed struct {
 }
 
 func (p proposed) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) {
-	return m.BookingDetail{Fold: m.Booking{Changes: []m.BookingChange{p.change}}}, nil
+	b := p.bookings[0]
+	return m.BookingDetail{BookingRow: b, Fold: m.Booking{Dates: b.Dates, Week: b.Week, Changes: []m.BookingChange{p.change}}}, nil
 }
 
-func TestNewDatesHaveACardButANewRentKeepsItsTask(t *testing.T) {
+func (p proposed) WhoPays(ctx context.Context, booking m.ID) (payment.Stay, error) {
+	detail, err := p.BookingDetail(ctx, booking)
+	funded := &m.PaymentSet{Booking: booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}}
+	return payment.Of(m.PaymentFacts{Entries: []*m.Entry{{Fact: funded}}}, &detail, nil), err
+}
+
+func TestAChangesCardSaysWhoWouldPayBeforeSheAnswers(t *testing.T) {
 	data := proposed{fake: busy()}
 	b, change := &data.bookings[0], &data.change.Facts
 	b.State, b.HasChange = m.StateConfirmed, true
 	change.Dates, change.Week, change.Deadline = m.Range{From: b.Dates.From, To: on(1, 11)}, b.Week, b.Deadline
 	task, tasks := m.Task{Kind: m.TaskAnswerChange, About: b.Booking}, map[m.TaskKind][]m.ID{m.TaskAnswerChange: {b.Booking}}
 	page := onHome(t, data, tasks)
-	uitest.Wants(t, page.Content(), "Would leave\n11 January\ninstead of 4 January")
+	uitest.Wants(t, page.Content(), "Can Amara Osei stay 7 more nights?", "Monday 11 January 2027\n(was Monday 4 January 2027)",
+		"Extra rent\n£110\nfrom the guest, who pays you directly", "Trust pays\n£440")
 	expect.Equal(t, page.Covers(task), true)
-	change.Week--
-	expect.Equal(t, onHome(t, data, tasks).Covers(task), false)
+	change.Week -= 10_00
+	uitest.Wants(t, onHome(t, data, tasks).Content(), "Can the rent change for Amara Osei?", "New rent\n£100 a week")
 }
 
 func TestAnUntoldDepartureKeepsItsCardAndIsNotAPastGuest(t *testing.T) {
-	was := coming.AsBooked{Names: []string{"Amara Osei", "Bola Ade"}, Payers: []payment.Row{{Label: "Trust pays", Value: "£280 for 28 nights"}}}
+	was := coming.AsBooked{Names: []string{"Amara Osei", "Bola Ade"}, Terms: payment.Rows{
+		Leaves: payment.Row{Label: "Leaves", Value: "4 January"}, Trust: payment.Row{Label: "Trust pays", Value: "£280 for 28 nights"},
+	}}
 	data := paid{fake: busy(), plan: coming.Plan{Untold: &was}}
 	data.unclaimed = nil // opening their fold would start a search
 	data.rent = rentpaid.Amounts{{Pence: 400_00, State: rentpaid.NotSent}, {Pence: -70_00, State: rentpaid.NotSent, Untold: true}}

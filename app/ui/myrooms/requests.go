@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"time"
 
 	"fyne.io/fyne/v2"
 
@@ -30,6 +29,7 @@ const taskOvertaken marketplace.TaskKind = "request_overtaken"
 type request struct {
 	marketplace.BookingRow
 	turn          marketplace.Turn
+	terms         payment.Rows
 	note, tenancy string
 }
 
@@ -73,6 +73,10 @@ func (b *request) readNotes(ctx context.Context, data Data, today marketplace.Da
 		return err
 	}
 	b.tenancy = room.TenancyWarning(today)
+	pay, err := readPay(ctx, data, b.BookingRow)
+	if b.terms = pay.Rows(payment.ToHost); err != nil {
+		return err
+	}
 	source, ok := data.(bookingSource)
 	if !ok {
 		return nil
@@ -115,15 +119,6 @@ func addRequests(desk ui.Desk, p *ownpage.Page, requests []request, orgs marketp
 	}
 }
 
-func (b *request) facts(now time.Time) []parts.Fact {
-	nights := b.Dates.Nights()
-	return []parts.Fact{
-		{Label: "Arrives", Value: ownpage.Day(now, b.Dates.From)},
-		{Label: "Leaves", Value: ownpage.Day(now, b.Dates.To)},
-		{Label: "Rent for " + xwidget.CountOf(nights, "night", "nights"), Value: payment.Pounds(marketplace.Rent(b.Week, nights))},
-	}
-}
-
 // card leads to the booking's own dialogs, which have all the terms.
 func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fyne.CanvasObject {
 	now, page := marketplace.InstantOf(desk.Now()), ui.ToID(ui.PageBooking, b.Booking)
@@ -138,8 +133,8 @@ func (b *request) card(desk ui.Desk, about string, accept xwidget.ButtonKind) fy
 		others = "Other hosts may also have been asked."
 	}
 	return parts.Card(parts.Head(standing.Guest(b.BookingRow)+" would like to stay", about, deadline),
-		parts.Figures(b.facts(desk.Now())...),
-		parts.List(parts.Fact{Label: "Needs", Value: strings.Join(b.Needs.Labels(), ", ")}, parts.Fact{Label: "Lead’s note", Value: b.note}),
+		parts.Rows(termFacts(b.terms)...),
+		parts.Sentences(parts.Fact{Label: "Needs", Value: strings.Join(b.Needs.Labels(), ", ")}, parts.Fact{Label: "Lead’s note", Value: b.note}),
 		ownpage.Warning(b.tenancy), ownpage.Text(xwidget.Muted, others),
 		xwidget.Flow(look.Space8, buttonTo(desk, accept, "Accept", page.Set("do", "accept")),
 			buttonTo(desk, xwidget.Secondary, "Decline", page.Set("do", "decline")), buttonTo(desk, xwidget.Quiet, "View request", page)))
@@ -152,5 +147,5 @@ func (b *request) answeredCard(desk ui.Desk, about string) fyne.CanvasObject {
 	}
 	view := buttonTo(desk, xwidget.Quiet, "View booking", ui.ToID(ui.PageBooking, b.Booking))
 	return parts.Card(parts.Head("Request for "+standing.Guest(b.BookingRow), about, view),
-		parts.Facts(b.facts(desk.Now())...), xwidget.NewText(xwidget.Body, waits))
+		parts.Rows(termFacts(b.terms)...), xwidget.NewText(xwidget.Body, waits))
 }

@@ -134,7 +134,7 @@ var roomRefusals = refusals{
 	},
 	"can suspend a listing":    func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).by(s.Founder) },
 	"status is already “Live”": func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomLive}).final() },
-	"cannot retire the room":   func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomRetired}).way() },
+	"cannot stop offering the": func(s *refusal) { s.no(s.host, m.MoveRoom{Room: s.room, To: m.RoomRetired}).way() },
 	"already has a host": func(s *refusal) {
 		s.no(s.Join("Jo Marsh", "RTP", m.RoleHost), m.ClaimRoom{Room: s.room})
 		s.do(s.Founder, m.MoveRoom{Room: s.room, To: m.RoomSuspended}).may(s.who, s.listing(func(*m.RoomFacts) {}))

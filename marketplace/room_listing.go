@@ -48,10 +48,11 @@ func (c MoveRoom) Decide(v View) ([]Draft, error) {
 		}
 	case RoomRetired:
 		for _, b := range r.Bookings {
-			if b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
-				return nil, Errorf(Refused, "A guest has a booking from %s, so you cannot retire the room yet.", b.WholeStay()).Instead(v,
+			hasNightsLeft := b.Dates.To > now.Date() // a departure is often never recorded
+			if hasNightsLeft && b.StateAt(now).In(StateAccepted, StateConfirmed, StateArrived, StateConflict) {
+				return nil, Errorf(Refused, "A guest has a booking from %s, so you cannot stop offering the room yet.", b.WholeStay()).Instead(v,
 					Way{Label: "Pause listing", Say: "Pause the listing to stop new requests.", Do: MoveRoom{Room: r.ID, To: RoomPaused}},
-					Way{Label: "View booking", Say: "You can retire the room after the guest has left.", Open: true})
+					Way{Label: "View booking", Say: "You can stop offering the room after the guest has left.", Open: true})
 			}
 		}
 	case RoomDraft, RoomPaused, RoomSuspended, RoomLapsed:

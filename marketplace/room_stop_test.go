@@ -1,0 +1,32 @@
+package marketplace_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/markettest"
+)
+
+func TestOnlyNightsToComeKeepAHostFromStopping(t *testing.T) {
+	for name, arrivalRecorded := range map[string]bool{"staying": true, "confirmed": false} {
+		t.Run(name, func(t *testing.T) {
+			w := markettest.NewWorld(t)
+			host := w.Join("Bea Marsh", "RA2", m.RoleHost)
+			room, dates := host.Room(), w.Stay(3, 28)
+			booking := w.Founder.Booked(host, room, w.Founder.Arrival(), dates)
+			w.AdvanceTo(dates.To - 1)
+			if arrivalRecorded {
+				w.Founder.Do(m.MarkArrived{Booking: booking, On: dates.From})
+			}
+			stop := m.MoveRoom{Room: room, To: m.RoomRetired}
+			_, err := host.Try(stop)
+			expect.Equal(t, m.CodeOf(err), m.Refused)
+
+			w.AdvanceTo(dates.To)
+			host.Do(stop)
+			w.Founder.Do(m.MarkArrived{Booking: booking, On: dates.From + 1}) // the stay can still be recorded
+			w.Founder.Do(m.MarkLeft{Booking: booking, On: dates.To})
+		})
+	}
+}

@@ -73,6 +73,9 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 			correct := CorrectBooking{Booking: b.ID, Week: c.Week}
 			return b.stateError(now).Instead(v, Way{Label: "Correct this booking", Say: "If the rent was wrong, correct the booking.", Do: correct})
 		}
+		if state == StateRequested && !b.answered() {
+			return c.refuseRequest(v, b)
+		}
 		return b.refuse(v, r)
 	}
 	if open, ok := b.OpenChange(now); ok {
@@ -103,6 +106,18 @@ func (c ProposeChange) check(v View, r *Room, b *Booking, now Instant) error {
 			"The host needs to change the rent on the listing to %s first.", c.Week.Week()).On("rent")
 	}
 	return r.checkNewDates(v, b, c.Dates)
+}
+
+// refuseRequest says how each side can get other terms for a request that has no answer yet.
+func (c ProposeChange) refuseRequest(v View, b *Booking) error {
+	e := Errorf(Refused, "You cannot change a request before it is accepted.")
+	if c.Side == SideHost {
+		return e.Instead(v, Way{Open: true, Say: "You can send the lead a message with the dates that suit you, then decline. " +
+			"They can then send a new request."})
+	}
+	return e.Instead(v, Way{
+		Label: "Withdraw request", Say: "Withdraw the request and send a new one, or wait for the host to accept.", Do: WithdrawBooking{Booking: b.ID},
+	})
 }
 
 func (c *BookingChange) refuseAnother() error {

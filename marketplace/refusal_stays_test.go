@@ -212,6 +212,14 @@ var bookingRefusals = refusals{
 		b := s.requested()
 		s.no(s.lead, m.ConfirmBooking{Booking: b}).do(s.host, m.AcceptBooking{Booking: b}).again()
 	},
+	"Withdraw the request and send a new one": func(s *refusal) {
+		b := s.requested()
+		s.no(s.lead, m.ProposeChange{Booking: b, Dates: s.Stay(6, 7)}).do(s.lead, m.WithdrawBooking{Booking: b}).may(s.lead, s.request(6, 7))
+	},
+	"send the lead a message with the dates that suit you": func(s *refusal) {
+		b := s.requested()
+		s.no(s.host, m.ProposeChange{Booking: b, Dates: s.Stay(6, 7)}).may(s.host, m.DeclineBooking{Booking: b})
+	},
 	"The host has agreed. Wait for the computer": func(s *refusal) {
 		laptop, b := s.host.Second(), s.requested()
 		s.host.Offline()

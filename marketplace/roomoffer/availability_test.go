@@ -20,3 +20,20 @@ func TestAnIncompleteListingNamesOnlyWhatIsMissing(t *testing.T) {
 	room.Facts.Guards &^= marketplace.Vouched
 	expect.Equal(t, roomoffer.Missing(&room), "These details are missing: permission to let.")
 }
+
+func TestAHolidayIsNotTheEndOfAnOffer(t *testing.T) {
+	today := marketplace.NewDate(2037, 2, 2)
+	block := func(from, to marketplace.Date) marketplace.Block {
+		return marketplace.Block{Range: marketplace.Range{From: today + from, To: today + to}}
+	}
+	for want, blocks := range map[string][]marketplace.Block{
+		", apart from 12 February 2037 to 19 February 2037.":                      {block(10, 17)},
+		", apart from 12 February 2037 to 19 February 2037 and some later dates.": {block(10, 17), block(20, 22)},
+		", until 4 March 2037, apart from 12 February 2037 to 19 February 2037.":  {block(10, 17), block(30, 1230)},
+		", until 4 March 2037.":    {block(30, 1230)},
+		", until 3 February 2037.": {block(1, 1150)}, // offered 51 days ago
+	} {
+		room := marketplace.Room{State: marketplace.RoomLive, Blocks: blocks}
+		expect.Equal(t, roomoffer.Availability(&room, today), "The room is available now"+want)
+	}
+}

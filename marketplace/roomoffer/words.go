@@ -54,6 +54,9 @@ func Earnings(week marketplace.Pence, today marketplace.Date) string {
 
 func wholePounds(p marketplace.Pence) string { return "£" + plural.Number(int(p/100)) }
 
+// longestBreak tells a holiday from the end of an offer, because both are stored as blocked nights.
+const longestBreak = 365
+
 // Availability says in a sentence when a room is free.
 func Availability(r *marketplace.Room, today marketplace.Date) string {
 	end := today + furthestNights
@@ -68,8 +71,18 @@ func Availability(r *marketplace.Room, today marketplace.Date) string {
 	if free[0].From > today {
 		words = "The room is available from " + free[0].From.Long()
 	}
-	if free[0].To < end {
-		words += ", until " + free[0].To.Long()
+	periods := 1
+	for periods < len(free) && free[periods].From-free[periods-1].To < longestBreak {
+		periods++
+	}
+	if until := free[periods-1].To; until < end {
+		words += ", until " + until.Long()
+	}
+	if periods > 1 {
+		words += ", apart from " + marketplace.Range{From: free[0].To, To: free[1].From}.String()
+	}
+	if periods > 2 {
+		words += " and some later dates"
 	}
 	return words + "."
 }

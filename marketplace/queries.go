@@ -112,6 +112,7 @@ type Task struct {
 	Overdue bool
 	Outing  bool   `json:"-"` // it also covers other people on the same outing
 	ForHost bool   `json:"-"` // the reader records a host's answer to a change
+	Host    ID     `json:"-"` // who to approve, if About is their room
 	Quiet   Quiet  `json:",omitempty"`
 	ways    *[]Way // a pointer, so that tasks can be compared
 }

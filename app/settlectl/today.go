@@ -357,7 +357,7 @@ func answerLines(x marketplace.Task) []string {
 	case topic == today.TopicStops:
 		return []string{"View stopped placements: " + words("placements stopped")}
 	case topic == today.TopicApprovals:
-		return []string{"Record checks: " + words("approve", id, "--checks CHECKS")}
+		return []string{"Record checks: " + words("approve", cmp.Or(short(x.Host), id), "--checks CHECKS")}
 	case topic == today.TopicRoom, topic == today.TopicListing, topic == today.TopicMyRooms:
 		return []string{"View room: " + words("room", id)}
 	case topic == today.TopicArrival:

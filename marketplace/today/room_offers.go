@@ -77,6 +77,7 @@ func (r *reader) findOfferedRooms() {
 				title:  fmt.Sprintf("%s has offered a room in %s", cmp.Or(row.HostName, "A colleague"), row.Outcode),
 				detail: "The rent is " + row.Week.Week() + ".",
 				also:   "Contact them to arrange their checks, then record the checks under Approvals.",
+				host:   cmp.Or(row.Host, row.Owner),
 			}
 			if approved {
 				t.also = "They are approved, so you can book the room once they have finished their listing."

@@ -306,6 +306,7 @@ type text struct {
 	answers             []marketplace.Way // further ways, for the request that it covers
 	saysWhen            bool              // the title says when the person arrives
 	forHost             bool              // see [marketplace.Task.ForHost]
+	host                marketplace.ID    // see [marketplace.Task.Host]
 }
 
 // add records a task whose wording needs lookups.
@@ -337,7 +338,7 @@ func (r *reader) wordTasks(tasks []task) []marketplace.Task {
 		}
 		all[i] = marketplace.Task{
 			Kind: t.kind, About: t.about, Due: t.due, Overdue: r.isOverdue(t), Title: w.title, Detail: w.detail, Also: w.also,
-			Why: w.why, ForHost: w.forHost, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
+			Why: w.why, ForHost: w.forHost, Host: w.host, Outing: t.others != nil && len(*t.others) > 0, Quiet: t.quiet,
 		}
 		all[i].MendedBy(w.ways)
 	}

@@ -358,3 +358,11 @@ func TestASentPackIsNotAskedForAgain(t *testing.T) {
 	d.Put(booking.New(d, packSent{confirmed(marketplace.SideGuest, december.From)}, ui.ToID(ui.PageBooking, id(9))))
 	expect.Equal(t, uitest.Button(d.Page(), "Create pack").Kind == xwidget.Primary, false)
 }
+
+func TestAHostReadsTheFirstStepOfTheRightToRentCheck(t *testing.T) {
+	const step = "arrival pack asks them to give you their share code and date of birth"
+	_, page := open(t, confirmed(marketplace.SideHost, date(2026, 12, 7)))
+	uitest.Wants(t, uitest.Unfold(page), step)
+	_, page = open(t, confirmed(marketplace.SideGuest, date(2026, 12, 7)))
+	uitest.Lacks(t, uitest.Unfold(page), step)
+}

@@ -49,6 +49,9 @@ func (s *screen) checks(check marketplace.RightToRent) fyne.CanvasObject {
 			words += " Ask them to do it now. A check by a lead does not count."
 		}
 	}
+	if check.Needed && !check.Seen && s.isOwnRoom() {
+		words += " Your guest’s arrival pack asks them to give you their share code and date of birth, which you need first."
+	}
 	parts := xwidget.VBox(12, paragraph(words))
 	if check.Needed {
 		for _, note := range b.AdultNotes(s.b.Names, s.today()) {

@@ -23,6 +23,9 @@ func (s *screen) recordActions(d marketplace.ArrivalDetail) (all []*xwidget.Butt
 	if src, ok := s.data.(safety.Source); ok {
 		add("Report a problem", func() { safetyforms.Report(s.desk, src, s.problem(), nil) })
 	}
+	if d.Flight != "" || d.Airport != "" {
+		add("Copy flight details", s.copyFlight)
+	}
 	if !d.Closed {
 		add("Find a volunteer", s.findVolunteer)
 		if s.journey.Home.State < marketplace.HomeFound || s.needsRoom() {

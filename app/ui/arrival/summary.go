@@ -86,6 +86,12 @@ func (s *screen) landing() string {
 	return "Flight on " + when // nobody has recorded that they came
 }
 
+// copyFlight is needed because this page is confidential, so a right click only copies contact details.
+func (s *screen) copyFlight() {
+	fyne.CurrentApp().Clipboard().SetContent(dotted(s.landing(), s.flight()))
+	s.desk.Toast("The flight details have been copied.", nil)
+}
+
 func (s *screen) flight() string {
 	d := &s.detail
 	airport, terminal, flight := d.Airport, d.Terminal, d.Flight

@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/arrival"
 	"settle.example/settle/app/ui/uitest"
@@ -86,4 +88,11 @@ func TestWhoMeetsThemIsNotMissedAfterTheLandingDay(t *testing.T) {
 		desk.Put(arrival.New(desk, d, ui.ToID(ui.PageArrival, m.ID{1})))
 		expect.Equal(t, strings.Contains(uitest.Said(desk.Page()), "does not say who will meet"), shown, daysAfter)
 	}
+}
+
+func TestTheFlightCanBeCopiedFromAConfidentialPage(t *testing.T) {
+	desk := uitest.New(t)
+	desk.Put(arrival.New(desk, someone(), ui.ToID(ui.PageArrival, m.ID{1})))
+	uitest.Press(t, desk, "Copy flight details")
+	expect.Contains(t, fyne.CurrentApp().Clipboard().Content(), "Lands on 8 December at 06:05", "London Heathrow", "BA 74")
 }

@@ -22,7 +22,7 @@ var featureNames = []string{
 
 var featureLabels = []string{
 	"Lock on the door", "Wi-Fi", "Use of the kitchen", "Desk", "Washing machine", "Parking", "Bed linen", "Step-free",
-	"No pets", "No smoking", "Women only", "Couples welcome", "Children welcome", "Bus nearby", "Train nearby", "Own heating control", "Storage",
+	"No pets", "No smoking", "Women-only household", "Couples welcome", "Children welcome", "Bus nearby", "Train nearby", "Own heating control", "Storage",
 	"Garden", "Vegetarian kitchen", "Halal kitchen", "Bicycle storage", "TV", "Women guests only",
 }
 

@@ -45,9 +45,9 @@ press Tab Tab
 type_text '12 Example Road, Guildford'
 press Tab
 type_text 'GU2 7XX'
-press Tab
-type_text 150
 press Tab Tab # past the bills
+type_text 150
+press Tab
 type_text 1
 press Tab
 type_text 0

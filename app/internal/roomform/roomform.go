@@ -48,7 +48,7 @@ func New(now func() time.Time, longestStreet int, moved, priced func()) *Questio
 	q.postcode.OnChanged, q.rent.OnChanged = func(string) { moved() }, func(string) { priced() }
 	q.from.Now, q.until.Now = now, now
 	q.Address = xwidget.NewField("Address", "House number, street and town", q.street)
-	q.Postcode = xwidget.NewField("Postcode", "", q.postcode)
+	q.Postcode = xwidget.NewField("Postcode", "For example, GU2 7XX", q.postcode)
 	q.Rent = xwidget.NewField("Weekly rent", "", q.rent)
 	q.Cap = xwidget.NewText(xwidget.Body, "")
 	q.Cap.Hidden = true
@@ -64,11 +64,12 @@ func New(now func() time.Time, longestStreet int, moved, priced func()) *Questio
 // Pair puts 2 fields side by side where they fit.
 func Pair(a, b fyne.CanvasObject) *fyne.Container { return xwidget.Columns(2, 200, look.Space16, a, b) }
 
-// Content lays the questions out, with any that the page asks about the rent cap.
-func (q *Questions) Content(aboutCap ...fyne.CanvasObject) *fyne.Container {
-	rent := xwidget.VBox(look.Space4, q.Rent, q.Cap)
-	return xwidget.VBox(look.Space16, slices.Concat(
-		[]fyne.CanvasObject{q.Address, Pair(q.Postcode, rent), q.bills}, aboutCap, []fyne.CanvasObject{q.household, q.dates})...)
+// Content lays the questions out, with any that the page asks about the rent cap and the household.
+func (q *Questions) Content(aboutCap, aboutHousehold []fyne.CanvasObject) *fyne.Container {
+	// Bills come before the rent, whose error would move the box while it is being clicked.
+	first := []fyne.CanvasObject{Pair(q.Address, q.Postcode), q.bills, xwidget.VBox(look.Space4, q.Rent, q.Cap)}
+	household := append([]fyne.CanvasObject{q.household}, aboutHousehold...)
+	return xwidget.VBox(look.Space16, slices.Concat(first, aboutCap, household, []fyne.CanvasObject{q.dates})...)
 }
 
 // Fields returns the fields in their order.

@@ -25,7 +25,7 @@ func newSleepsFilter(s *screen) *xwidget.Select {
 func (s *screen) fitTags(h *marketplace.RoomHit) []xwidget.ItemTag {
 	tags := fittags.OfHit(h)
 	if s.arrival == nil && h.Features.Has(marketplace.WomenOnly) {
-		tags = append(tags, xwidget.ItemTag{Text: "Women only", Tone: look.Info})
+		tags = append(tags, xwidget.ItemTag{Text: "Women-only household", Tone: look.Info})
 	} else if s.arrival == nil && h.Features.ExcludesMen() {
 		tags = append(tags, xwidget.ItemTag{Text: "Women guests only", Tone: look.Info})
 	}

@@ -41,7 +41,7 @@ func (o *offer) newForm() *offerForm {
 		trust: xwidget.NewLookup("Select your trust", o.suggestTrust, func(xwidget.Option) {}),
 	}
 	f.room = roomform.New(o.outside.Now, signup.MaxAnswer, func() { o.postcode = f.room.Read().Postcode }, func() {})
-	f.roomPart = f.room.Content()
+	f.roomPart = f.room.Content(nil, nil)
 	f.postcode.OnChanged = func(typed string) { o.postcode = typed }
 	options := []xwidget.Option{{Value: offersRoom, Label: signup.SpareRoom}}
 	for _, kind := range usualHelp {

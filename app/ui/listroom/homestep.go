@@ -21,8 +21,9 @@ const anotherHome = "new"
 
 // homeStep asks the questions of package roomform, and adds what only a member's computer knows: their homes and the cap.
 type homeStep struct {
-	s *screen
-	q *roomform.Questions
+	s      *screen
+	q      *roomform.Questions
+	guests *guestQuestions
 
 	chosen           marketplace.ID // the home
 	address          string         // its address as it is stored
@@ -36,7 +37,7 @@ type homeStep struct {
 }
 
 func newHomeStep(s *screen) *homeStep {
-	h := &homeStep{s: s, estimate: xwidget.NewText(xwidget.Body, "")}
+	h := &homeStep{s: s, guests: newGuestQuestions(s.arrange), estimate: xwidget.NewText(xwidget.Body, "")}
 	h.earnings = xwidget.NewDetails("What you could earn", h.estimate)
 	h.q = roomform.New(s.desk.Now, marketplace.MaxLine, h.suggestArea, s.arrange)
 	h.home = xwidget.NewSelect("Select", nil, func(o xwidget.Option) {
@@ -54,10 +55,13 @@ func newHomeStep(s *screen) *homeStep {
 }
 
 func (h *homeStep) content() fyne.CanvasObject {
-	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(h.fArea, h.homesOnly))
+	aboutCap, aboutHousehold := []fyne.CanvasObject{h.fArea, h.homesOnly}, []fyne.CanvasObject{roomform.Pair(h.guests.fWho, h.guests.fPets)}
+	return xwidget.VBox(look.Space16, h.fHome, h.q.Content(aboutCap, aboutHousehold))
 }
 
-func (h *homeStep) fields() []*xwidget.Field { return append(h.q.Fields(), h.fHome, h.fArea) }
+func (h *homeStep) fields() []*xwidget.Field {
+	return append(h.q.Fields(), h.fHome, h.fArea, h.guests.fWho, h.guests.fPets)
+}
 
 func (h *homeStep) named(field string) *xwidget.Field {
 	return cmp.Or(h.q.Named(field), map[string]*xwidget.Field{"area": h.fArea, "home": h.fHome}[field])
@@ -70,6 +74,7 @@ func (h *homeStep) write(a *answers) {
 	}
 	h.q.SetRent(a.Week, a.Included)
 	h.q.SetHousehold(a.Adults, a.Children)
+	h.guests.write(a)
 	h.writePlace(a)
 	h.listHomes(a)
 }
@@ -103,6 +108,7 @@ func (h *homeStep) read(a *answers) {
 	if a.Adults, a.Children = o.Adults, o.Children; h.s.room == nil && a.Supply != marketplace.SupplyHome {
 		a.Adults, a.Children = 0, 0
 	}
+	h.guests.read(a)
 }
 
 func (h *homeStep) check(a *answers, how validation) {
@@ -144,14 +150,18 @@ func (h *homeStep) checkCap(a *answers) {
 	facts, coordinates := h.capFacts(a), h.s.desk.Me().Roles.Has(marketplace.RoleCoordinator)
 	over := h.s.policy.Forbids(a.Week, facts)
 	h.homesOnly.Hidden = !over || !coordinates || !facts.OfOrganisation()
+	withBills, _ := h.s.policy.LimitWith(a.Area, a.Included|marketplace.IncludesBills)
 	advice := ""
+	if a.Week <= withBills {
+		advice = " Or select “Rent includes bills”, if it does."
+	}
 	switch {
 	case !h.homesOnly.Hidden:
-		advice = " To allow higher rents for university and trust rooms, select “Cap homes only”."
+		advice += " To allow higher rents for university and trust rooms, select “Cap homes only”."
 	case facts.OfOrganisation():
-		advice = " Or ask your coordinator to select “Cap homes only”, which allows higher rents for university and trust rooms."
+		advice += " Or ask your coordinator to select “Cap homes only”, which allows higher rents for university and trust rooms."
 	case !coordinates:
-		advice = " If the cap seems too low, ask your coordinator, who can change it."
+		advice += " If the cap seems too low, ask your coordinator, who can change it."
 	}
 	if over && !coordinates && h.s.policy.By != "" {
 		advice += " The cap was set by " + h.s.policy.By + "."

@@ -10,39 +10,37 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/xwidget"
 	"settle.example/settle/internal/commute"
-	"settle.example/settle/internal/household"
 	"settle.example/settle/marketplace"
 )
 
 // livingStep asks what helps a lead to choose the right guest. Every answer is optional.
 type livingStep struct {
-	room                  *marketplace.Room
-	journey               *commuteform.Question
-	pets, residents, when *xwidget.TextField
-	box                   *fyne.Container
+	room            *marketplace.Room
+	journey         *commuteform.Question
+	residents, when *xwidget.TextField
+	box             *fyne.Container
 
-	fPets, fResidents, fWhen *xwidget.Field
+	fResidents, fWhen *xwidget.Field
 }
 
 func newLivingStep(s *screen) *livingStep {
-	l := &livingStep{room: &marketplace.Room{}, pets: line(), residents: line(), when: line()}
+	l := &livingStep{room: &marketplace.Room{}, residents: line(), when: line()}
 	if s.room != nil {
 		l.room = &s.room.Room
 	}
 	l.journey = commuteform.New(s.desk, l.room, "")
-	l.fPets = xwidget.NewField("Pets", "For example, “A small dog” or “None”.", l.pets)
 	l.fResidents = xwidget.NewField("Who lives there", "For example, “A woman and her teenage son”. Do not include names.", l.residents)
 	l.fWhen = xwidget.NewField("When the room is free", "For example, “Term time only”. "+
 		"To stop requests for certain nights, block them in the room’s calendar.", l.when)
 	l.box = xwidget.VBox(look.Space16, xwidget.NewText(xwidget.Body, commute.Question),
-		roomform.Pair(l.journey.Workplace, l.journey.Way), l.journey.Minutes, l.fPets, l.fResidents, l.fWhen)
+		roomform.Pair(l.journey.Workplace, l.journey.Way), l.journey.Minutes, l.fResidents, l.fWhen)
 	return l
 }
 
 func (l *livingStep) content() fyne.CanvasObject { return l.box }
 
 func (l *livingStep) fields() []*xwidget.Field {
-	return append(l.journey.Fields(), l.fPets, l.fResidents, l.fWhen)
+	return append(l.journey.Fields(), l.fResidents, l.fWhen)
 }
 
 func (l *livingStep) named(field string) *xwidget.Field {
@@ -50,7 +48,6 @@ func (l *livingStep) named(field string) *xwidget.Field {
 }
 
 func (l *livingStep) write(a *answers) {
-	l.pets.SetText(a.Household.Pets)
 	l.residents.SetText(a.Household.Residents)
 	l.when.SetText(a.Household.Availability)
 	if a.Commute.Site != "" {
@@ -59,9 +56,7 @@ func (l *livingStep) write(a *answers) {
 }
 
 func (l *livingStep) read(a *answers) {
-	a.Household = household.Notes{
-		Pets: strings.TrimSpace(l.pets.Text()), Residents: strings.TrimSpace(l.residents.Text()), Availability: strings.TrimSpace(l.when.Text()),
-	}
+	a.Household.Residents, a.Household.Availability = strings.TrimSpace(l.residents.Text()), strings.TrimSpace(l.when.Text())
 	a.Commute = l.journey.Read()
 	if commute.Answer(a.Commute) == l.room.CommuteTo(a.Commute.Site) {
 		a.Commute = marketplace.Commute{}

@@ -4,6 +4,8 @@ import (
 	"context"
 	"testing"
 
+	"fyne.io/fyne/v2"
+
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listroom"
 	"settle.example/settle/app/ui/uitest"
@@ -70,7 +72,7 @@ func TestAHostGoesFromAShortOfferToAPublishedRoom(t *testing.T) {
 	d.Put(s)
 	fields := 0
 	uitest.Find(d.Page(), func(*xwidget.Field) bool { fields++; return false })
-	expect.Equal(t, fields, 7)
+	expect.Equal(t, fields, 9)
 	expect.Equal(t, field(t, d, "Email").Control.(*xwidget.TextField).Text(), "sian@example.org")
 	expect.Equal(t, s.(ui.Leaver).Leave(), "")
 	fill(t, d, "Postcode", "GU2")
@@ -162,4 +164,45 @@ func TestAnAddressIsPointedOutBeforeSaving(t *testing.T) {
 		expect.NoError(t, err)
 		expect.Equal(t, saved.Title, want)
 	}
+}
+
+func TestWhoSheWouldTakeIsAskedWithoutOpeningAFold(t *testing.T) {
+	for answer, want := range map[string]m.Features{"anyone": 0, "women-guests": m.WomenGuests, "women-only": m.WomenOnly} {
+		d, data := liveHost(t)
+		d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+		fill(t, d, "Who can stay", answer)
+		fill(t, d, "Pets", "None")
+		unfold(d)
+		fill(t, d, "Features", "wifi")
+		uitest.Lacks(t, field(t, d, "Features"), "Women")
+		expect.Equal(t, data.w.Room(sendOffer(t, d)).Facts.Features, want|m.NoPets|m.Wifi)
+	}
+}
+
+func TestAListingKeepsWhoCanStay(t *testing.T) {
+	for _, has := range []m.Features{m.WomenGuests, m.WomenOnly, m.WomenGuests | m.WomenOnly} {
+		f := withRoom()
+		f.room.Facts.Features |= has
+		d := host(t)
+		s := start(t, d, f, ui.ToID(ui.PageListRoom, f.room.ID))
+		expect.Equal(t, s.(ui.Leaver).Leave(), "")
+		unfold(d)
+		fill(t, d, "Who can stay", "anyone")
+		expect.NotEqual(t, s.(ui.Leaver).Leave(), "")
+	}
+}
+
+func TestTheRentsErrorDoesNotMoveTheBoxThatCuresIt(t *testing.T) {
+	d, data := liveHost(t)
+	data.policies[0].Services.Bills = 20_00
+	d.Put(listroom.New(d, data, ui.To(ui.PageListRoom)))
+	fillOffer(t, d)
+	bills := uitest.Find(d.Page(), func(c *xwidget.CheckBox) bool { return c.Label == "Rent includes bills" })
+	position := fyne.CurrentApp().Driver().AbsolutePositionForObject
+	before := position(bills)
+	fill(t, d, "Weekly rent", "125")
+	expect.Equal(t, position(bills), before)
+	expect.Contains(t, field(t, d, "Weekly rent").Error, "select “Rent includes bills”")
+	bills.Tapped(nil)
+	expect.Equal(t, field(t, d, "Weekly rent").Error, "")
 }

@@ -67,7 +67,9 @@ func choice(v coded) xwidget.Option { return xwidget.Option{Value: v.String(), L
 func featureOptions() []xwidget.Option {
 	var all []xwidget.Option
 	for _, f := range marketplace.AllFeatures() {
-		all = append(all, xwidget.Option{Value: strings.Join(f.Names(), ","), Label: listing.FeatureLabel(f)})
+		if !f.ExcludesMen() {
+			all = append(all, xwidget.Option{Value: strings.Join(f.Names(), ","), Label: listing.FeatureLabel(f)})
+		}
 	}
 	return all
 }
@@ -109,7 +111,7 @@ func (r *roomStep) write(a *answers) {
 	r.bed.SetValue(a.Bed.String())
 	r.bathroom.SetValue(a.Bathroom.String())
 	r.door.SetText(a.Door)
-	r.features.SetValues(a.Features.Names()...)
+	r.features.SetValues((a.Features &^ forWomen).Names()...)
 	var in []string
 	for i := range 16 {
 		if a.Included&(1<<i) != 0 {
@@ -140,7 +142,7 @@ func (r *roomStep) read(a *answers) {
 	}
 	known, err := marketplace.ParseFeatures(strings.Join(r.features.Values(), ","))
 	if err == nil {
-		a.Features = known
+		a.Features = known | a.Features&forWomen
 	}
 	a.Included &^= (2<<len(includedOptions()) - 1) &^ marketplace.IncludesBills // keeps bits that only a newer version knows
 	for _, v := range r.included.Values() {

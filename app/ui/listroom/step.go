@@ -22,7 +22,7 @@ const (
 )
 
 var stepNames = []string{
-	"Contact details", "Address and rent", "Getting to work, pets and people", "Safety checks and permission",
+	"Contact details", "Address, rent and who can stay", "Getting to work and who lives there", "Safety checks and permission",
 	"Bed, features and description", "House rules and length of stay", "Photos",
 }
 

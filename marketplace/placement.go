@@ -64,6 +64,7 @@ type Placement struct {
 	Clearance   Clearance
 	Avoided     []ID    // arrivals who reported the host, or had a safety incident with them
 	AwayUntil   Date    // the latest [Room.HostAwayUntil] of the host's rooms
+	DaysAway    []Range // see [DaysAwayOf]
 	MaybeTaken  []Range // see [Room.MayShareBedWith]
 	LodgerLimit int     // of the home; zero for none
 	Lodgers     int     // the most that the home already has on one of the nights
@@ -112,10 +113,21 @@ func (p *Placement) checkHost() fit.Findings {
 		fit.Reported.If(p.Party.reported) |
 		fit.Avoided.If(p.Party.includesAny(p.Avoided)) |
 		fit.HostAway.If(p.Nights.From < p.AwayUntil) |
+		fit.DaysAway.If(p.awayOnFirstNight() != Range{}) |
 		fit.MaybeSameBed.If(slices.ContainsFunc(p.MaybeTaken, p.Nights.Overlaps)) |
 		fit.WomenOnly.If(p.Party.mayHaveMen && f.Features.ExcludesMen()) |
 		fit.HasPets.If(p.Party.Needs&NeedNoPets != 0 && p.Household.Pets != "") |
 		fit.SharedBathroom.If(p.Party.Needs&NeedOwnBathroom != 0 && f.Bathroom == BathroomShared)
+}
+
+// awayOnFirstNight returns the host's days away that include the first night, or the zero range.
+func (p *Placement) awayOnFirstNight() Range {
+	for _, away := range p.DaysAway {
+		if away.From <= p.Nights.From && p.Nights.From < away.To {
+			return away
+		}
+	}
+	return Range{}
 }
 
 func (p *Placement) checkSizeAndLength() fit.Findings {

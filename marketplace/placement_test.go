@@ -82,6 +82,10 @@ func TestPlacementFindings(t *testing.T) {
 		{"asked again since", booked(bea, Booking{State: StateDeclined}, func(p *Placement) { p.booking = ID{7} }), 0},
 		{"given up", booked(ada, Booking{State: StateCancelled, Reason: ReasonTooFar}, later), fit.TurnedDown},
 		{"host away", func(p *Placement) { p.AwayUntil = nights.From + 1 }, fit.HostAway},
+		{"days away on the first night", func(p *Placement) { p.DaysAway = []Range{{nights.From, nights.From + 1}} }, fit.DaysAway},
+		{"days away around it", func(p *Placement) {
+			p.DaysAway = []Range{{nights.From - 3, nights.From}, {nights.From + 1, nights.To}}
+		}, 0},
 		{"host back", func(p *Placement) { p.AwayUntil = nights.From }, 0},
 		{"her request", booked(ada, requested), fit.AskedAlready},
 		{"her call's request", booked(ada, requested, func(p *Placement) { p.sent = []ID{{9}} }), 0},

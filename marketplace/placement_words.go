@@ -143,6 +143,12 @@ func (p *Placement) caution(code fit.Findings) string {
 		return "This home is for women only, but a guest’s record says that they cannot have a room for women."
 	case code == fit.HasPets:
 		return "The guest needs a home without pets, but this home has pets: “" + p.Household.Pets + "”."
+	case code == fit.DaysAway:
+		dates := ""
+		if away := p.awayOnFirstNight(); away.Valid() { // a search result does not have them
+			dates = " (" + Range{away.From, away.To - 1}.String() + ")"
+		}
+		return "The host will be away on the first night" + dates + ". Ask them who will let the guest in."
 	case code == fit.SometimesFree:
 		return p.Household.When()
 	case code.Has(fit.Journey):

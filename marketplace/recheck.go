@@ -43,6 +43,7 @@ func (r *Room) Objections(v View, b *Booking) (all []Objection, _ error) {
 	}
 	// Losing nights to another guest has its own task.
 	asked := r.toRecheck(b) &^ seen &^ fit.Taken.If(nights.Nights() <= 0 || !overlapsAny(r.blocked(), nights))
+	asked &^= fit.DaysAway.If(nights.From != b.Dates.From) // the first night has gone
 	for code := range p.Check(asked).Each() {
 		all = append(all, p.objection(v, b, code, incident))
 	}
@@ -169,6 +170,8 @@ func (p *Placement) objection(v View, b *Booking, code fit.Findings, incident In
 		o = p.Room.blockedDuring(b)
 	case code == fit.HostAway:
 		o.key = "away " + p.AwayUntil.String()
+	case code == fit.DaysAway:
+		o.key = "days away " + b.Dates.From.String()
 	case code == fit.WomenOnly:
 		o.key = "women_only"
 	default:

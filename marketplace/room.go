@@ -200,6 +200,8 @@ type RoomDetail struct {
 	CalendarHidden bool
 	// Waiting says that some of the host's own details have not reached this computer. It is usually empty.
 	Waiting string
+	// DaysAway is only given to the host, leads and coordinators. See [DaysAwayOf].
+	DaysAway []Range
 
 	// Only leads and coordinators get these. See [Placement].
 	Avoided     []ID

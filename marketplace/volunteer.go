@@ -90,6 +90,18 @@ func profileOf(v View, person ID) (*Volunteer, error) {
 	return volunteer, volunteer.addProfilesOf(v, index, merges)
 }
 
+// DaysAwayOf returns a member's days away that are not over, in order. They apply to their rooms as well as their help.
+func DaysAwayOf(v View, person ID) ([]Range, error) {
+	if person.IsZero() {
+		return nil, nil
+	}
+	w, err := profileOf(v, person)
+	if err != nil {
+		return nil, err
+	}
+	return slices.DeleteFunc(w.Away, func(r Range) bool { return r.To <= DateOf(v.Now()) }), nil
+}
+
 // volunteer returns the offer's volunteer, including this offer even if no index lists it yet.
 func (o *Offer) volunteer(v View) (*Volunteer, error) {
 	volunteer, err := VolunteerOf(v, o.Facts.Volunteer)

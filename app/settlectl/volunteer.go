@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 
@@ -15,6 +16,7 @@ type volunteerCmd struct {
 	Person     string   `arg:"" optional:"" help:"The ID of the volunteer. You can enter just the first 6 characters. Default: you."`
 	Limit      *int     `placeholder:"N" help:"The maximum number of people to support at one time, across all offers. Use 0 to remove the limit."`
 	Away       []string `placeholder:"FIRST..LAST" help:"Add dates when you are away, such as 2027-02-01..2027-02-14. Enter “none” to clear all these dates."`
+	BlockRooms bool     `help:"Also block the rooms that you host on the dates in --away. Nights that are already booked stay booked."`
 	FromAbroad *string  `enum:"yes,no" placeholder:"yes|no" help:"Whether to let other staff know that you have also moved to the UK from overseas."`
 	Group      *string  `help:"Your staff group, such as nurse."`
 	Workplace  *string  `help:"The name or code of your hospital or other workplace."`
@@ -39,6 +41,9 @@ type awayOut struct {
 
 // Run saves what is given, and shows the volunteer.
 func (c *volunteerCmd) Run(e *env) error {
+	if c.BlockRooms && c.Away == nil {
+		return usageError{errors.New("use --block-rooms with --away")}
+	}
 	return e.withReference(func(s *sqlite.Store, _ marketplace.Me, ref *assets.Reference) (err error) {
 		var person marketplace.ID
 		if c.Person != "" {
@@ -82,6 +87,7 @@ func (c *volunteerCmd) save(e *env, s *sqlite.Store, person marketplace.ID) erro
 	if err := e.readJob(&w.Group, &w.Site, c.Group, c.Workplace); err != nil {
 		return err
 	}
+	edit := match.EditProfile{Person: person, Edit: func(p *marketplace.VolunteerProfile) { *p = w.VolunteerProfile }}
 	for _, typed := range c.Away {
 		if typed == "none" {
 			w.Away = nil
@@ -92,8 +98,11 @@ func (c *volunteerCmd) save(e *env, s *sqlite.Store, person marketplace.ID) erro
 			return err
 		}
 		w.Away = append(w.Away, days)
+		if c.BlockRooms {
+			edit.Block = append(edit.Block, days)
+		}
 	}
-	_, err = e.do(s, marketplace.DescribeVolunteer{Person: person, Profile: w.VolunteerProfile})
+	_, err = e.do(s, edit)
 	return err
 }
 

@@ -41,7 +41,7 @@ const (
 	ofNeeds = FamilyTooLarge | SharedBathroom | HasPets | Questions
 
 	// WarnedOfAtConfirming need no task before then.
-	WarnedOfAtConfirming = Clearance | Avoided | Reported
+	WarnedOfAtConfirming = Clearance | Avoided | Reported | DaysAway
 	// AboutMovingIn no longer matter once the guest lives there.
-	AboutMovingIn = HostAway | Avoided | Reported
+	AboutMovingIn = HostAway | DaysAway | Avoided | Reported
 )

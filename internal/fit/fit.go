@@ -51,6 +51,7 @@ const (
 	AskKitchen // a guest has a diet, and the listing does not even mention a kitchen
 	AskOther
 	Noted      // a guest's note has a need that Settle does not understand
+	DaysAway   // the first night is in the host's days away; only a warning, because someone else may be at home
 	Declined   // as JustDeclined, but longer ago
 	Unapproved // whether or not approval is required
 
@@ -88,7 +89,7 @@ const (
 	// NeverSuggest means that Settle does not propose or request the room, but a lead can after a warning.
 	NeverSuggest = Barred | Avoided | TurnedDown | JustDeclined | HostAway | MaybeSameBed | Mismatch | Requests
 	// Warn means that the room can be suggested, with something to check.
-	Warn = Traceable | Reported | Questions | Declined | Unapproved | LongJourney | ToRead
+	Warn = Traceable | Reported | Questions | DaysAway | Declined | Unapproved | LongJourney | ToRead
 )
 
 // Has reports whether any of the codes was found.

@@ -46,6 +46,7 @@ type Room struct {
 	// OverLocalCap is set if only an unconfirmed rental area, which does not fit the postcode, allows the rent.
 	OverLocalCap bool
 	AwayUntil    marketplace.Date    // see [marketplace.Room.HostAwayUntil]
+	DaysAway     []marketplace.Range // see [marketplace.DaysAwayOf]
 	Unapproved   string              // see [marketplace.Clearance]
 	Warning      string              // see [marketplace.RoomHit]
 	Avoided      []marketplace.ID    // see [marketplace.Placement]

@@ -147,13 +147,14 @@ func (l *layout) ifChosen(p party, despite fit.Findings) (all []assign.Option) {
 func (m *Market) placementIn(p *party, r *Room) *marketplace.Placement {
 	placement := m.placementOf(p)
 	placement.Room, placement.AwayUntil, placement.Household = r.Room, r.AwayUntil, r.Household
+	placement.DaysAway = r.DaysAway
 	return placement
 }
 
 // cautionIn says what a lead must know before choosing a room. It may be empty.
 func (m *Market) cautionIn(p *party, r *Room) string {
 	placement := m.placementIn(p, r)
-	found := placement.Check(fit.WomenOnly | fit.Refusals | fit.Journey | fit.SometimesFree | fit.NotLeft)
+	found := placement.Check(fit.WomenOnly | fit.DaysAway | fit.Refusals | fit.Journey | fit.SometimesFree | fit.NotLeft)
 	says := placement.Cautions(found &^ fit.UncheckedJourney)
 	if found.Has(fit.UncheckedJourney) { // in short, because the distance is beside it
 		says = append(says, "Check the travel time to work for 7am on a Sunday.")

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/internal/storeparts"
 	"settle.example/settle/marketplace/visibility"
 )
 
@@ -193,6 +194,7 @@ func WorkloadOf(v marketplace.View, person marketplace.ID) (Workload, error) {
 type EditProfile struct {
 	Person marketplace.ID
 	Edit   func(*marketplace.VolunteerProfile)
+	Block  []marketplace.Range // nights to block in all their rooms, apart from those that are booked
 }
 
 // Decide implements [marketplace.Command].
@@ -202,5 +204,39 @@ func (c EditProfile) Decide(v marketplace.View) ([]marketplace.Draft, error) {
 		return nil, err
 	}
 	c.Edit(&w.VolunteerProfile)
-	return marketplace.DescribeVolunteer{Person: c.Person, Profile: w.VolunteerProfile}.Decide(v)
+	commands := []marketplace.Command{marketplace.DescribeVolunteer{Person: c.Person, Profile: w.VolunteerProfile}}
+	rooms, err := RoomsOf(v, c.Person)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range rooms {
+		var free []marketplace.Range
+		for _, nights := range c.Block {
+			nights.From = max(nights.From, marketplace.DateOf(v.Now()))
+			free = append(free, r.FreeRanges(nights)...)
+		}
+		if len(free) > 0 {
+			commands = append(commands, marketplace.BlockDates{Room: r.ID, Ranges: free})
+		}
+	}
+	return marketplace.Batch{Commands: commands}.Decide(v)
+}
+
+// RoomsOf returns the rooms that a volunteer still offers as a host. Zero is the user.
+func RoomsOf(v marketplace.View, person marketplace.ID) (rooms []*marketplace.Room, _ error) {
+	index, ok := marketplace.HelpIndexOf(v).(storeparts.Rooms[marketplace.ID])
+	if !ok {
+		return nil, nil
+	}
+	ids, err := index.RoomsOf(cmp.Or(person, v.Actor().Person))
+	for _, id := range ids {
+		r, err := v.Room(id)
+		if err != nil {
+			return nil, err
+		}
+		if r.State != marketplace.RoomRetired {
+			rooms = append(rooms, r)
+		}
+	}
+	return rooms, err
 }

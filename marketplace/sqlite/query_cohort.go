@@ -189,6 +189,9 @@ func (a *asking) fillVacancies(ctx context.Context, m *cohort.Market) error {
 		if warnings.WouldNotHostAgain() {
 			room.AwayUntil = marketplace.MaxDate
 		}
+		if room.DaysAway, err = a.daysAway(ctx, r.HostPerson()); err != nil {
+			return err
+		}
 		if room.MaybeTaken, err = a.maybeTakenIn(ctx, m, r); err != nil {
 			return err
 		}

@@ -192,6 +192,9 @@ func (f *finder) check(ctx context.Context, h *marketplace.RoomHit, row safetyro
 	if p.MaybeTaken, err = (helpIndex{ctx, f.asking}).MaybeTaken(h.Room, row.Host); err != nil {
 		return err
 	}
+	if p.DaysAway, err = f.daysAway(ctx, row.Host); err != nil {
+		return err
+	}
 	if f.history[h.Room] {
 		if p.Room, err = (trialView{ctx, f.asking}).Room(h.Room); err != nil {
 			return err
@@ -213,10 +216,18 @@ func (x helpIndex) HostAwayUntil(r *marketplace.Room) (marketplace.Date, error) 
 	return away[r.ID], err
 }
 
+// daysAway returns a host's days away, if the user may know them.
+func (a *asking) daysAway(ctx context.Context, host marketplace.ID) ([]marketplace.Range, error) {
+	if host != a.me.Person && !a.seesAll(visibility.Stays) {
+		return nil, nil
+	}
+	return marketplace.DaysAwayOf(trialView{ctx, a}, host)
+}
+
 // fillBackground adds what [marketplace.RoomDetail.Placement] needs from other records.
-func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) error {
-	if !a.seesAll(visibility.Stays) {
-		return nil
+func (a *asking) fillBackground(ctx context.Context, d *marketplace.RoomDetail) (err error) {
+	if d.DaysAway, err = a.daysAway(ctx, d.HostPerson()); err != nil || !a.seesAll(visibility.Stays) {
+		return err
 	}
 	avoided, err := safety.Guards{}.Avoided(trialView{ctx, a})
 	if err != nil {

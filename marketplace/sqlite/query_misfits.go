@@ -2,7 +2,6 @@ package sqlite
 
 import (
 	"context"
-	"slices"
 	"strings"
 
 	"settle.example/settle/marketplace"
@@ -130,6 +129,11 @@ func (a *asking) misfitRooms(ctx context.Context, query string, args []any, all 
 		guestChanged := c.edited && (c.needs != 0 || c.features.ExcludesMen())
 		hostChanged := c.changed || mayHaveLostApproval(clearance)
 		beforeMovingIn := !c.staying && (away[c.room.ID] > a.today || !incidents[c.guest].IsZero())
+		if !c.staying && !beforeMovingIn {
+			if beforeMovingIn, err = a.hasDaysAway(ctx, c.room.Host); err != nil {
+				return err
+			}
+		}
 		if c.id == checked || clearance.Stopped || !guestChanged && !hostChanged && !beforeMovingIn {
 			continue
 		}
@@ -201,13 +205,10 @@ func (c *misfitCandidate) isStillOffered() bool {
 	return h.Check(helpfit.Rechecking) == 0
 }
 
-// hasDaysAway reports whether any version of a volunteer's profile has days away that are still to come.
+// hasDaysAway reports whether a host or volunteer has days away that are not over.
 func (a *asking) hasDaysAway(ctx context.Context, person marketplace.ID) (bool, error) {
-	profiles, err := helpIndex{ctx, a}.Descriptions(person)
-	return slices.ContainsFunc(profiles, func(e *marketplace.Entry) bool {
-		f, ok := e.Fact.(*marketplace.VolunteerDescribed)
-		return ok && slices.ContainsFunc(f.Away, func(r marketplace.Range) bool { return r.To > a.today })
-	}), err
+	days, err := marketplace.DaysAwayOf(trialView{ctx, a}, person)
+	return len(days) > 0, err
 }
 
 // misfitCandidates runs one of the queries, and adds the encrypted needs of the guests whose records have been edited.

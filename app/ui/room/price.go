@@ -70,7 +70,7 @@ func (p *price) show(d marketplace.RoomDetail, dates marketplace.Range, now mark
 // showFree shows whether the nights can be requested, or which of the host's terms prevents it.
 func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now marketplace.Instant) {
 	placement := d.Placement(dates, now)
-	found, trouble := placement.Check(fit.Refuse&^fit.Listing|fit.HostAway), ""
+	found, trouble := placement.Check(fit.Refuse&^fit.Listing|fit.HostAway|fit.DaysAway), ""
 	found &^= fit.Waivable.If(slices.ContainsFunc(p.agreed, dates.Overlaps))
 	found &^= fit.TooSoon.If(found.Has(fit.Refuse &^ fit.TooSoon)) // a phone call would not help
 	if found.Has(fit.Refuse) {
@@ -83,6 +83,9 @@ func (p *price) showFree(d *marketplace.RoomDetail, dates marketplace.Range, now
 	case fit.HostAway:
 		p.free.Set(look.Warning, "Host may be unavailable")
 		trouble = "The host recently said that they are not available. Check with them before you send a request."
+	case fit.DaysAway:
+		p.free.Set(look.Warning, "Host away on first night")
+		trouble = placement.Cautions(fit.DaysAway)[0]
 	case fit.TooSoon:
 		p.free.Set(look.Warning, "Phone the host first")
 		trouble += " The host can agree to less notice."

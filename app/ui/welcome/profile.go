@@ -37,6 +37,10 @@ func (s *screen) profileFolds(w *match.Workload) []fyne.CanvasObject {
 }
 
 func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {
+	removed := "These dates have been removed."
+	if len(s.got.rooms) > 0 {
+		removed += " Any blocked nights stay blocked until you change the room’s calendar."
+	}
 	for _, away := range w.Away {
 		dates := away.From.Short()
 		if last := away.To - 1; last > away.From {
@@ -46,7 +50,7 @@ func (s *screen) daysAway(w *match.Workload) (rows []fyne.CanvasObject) {
 		row.add(xwidget.Quiet, "Remove", func() {
 			s.act(match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) {
 				p.Away = slices.DeleteFunc(p.Away, func(r marketplace.Range) bool { return r == away })
-			}}, "These dates have been removed.")
+			}}, removed)
 		})
 		rows = append(rows, xwidget.Row(look.Space8, row...))
 	}
@@ -95,14 +99,28 @@ func (s *screen) changeLimit(w *match.Workload) {
 	}.Show(s.desk)
 }
 
+// mayBlockRooms is false for a lead if the host manages a room themselves.
+func (s *screen) mayBlockRooms() bool {
+	managedByHost := slices.ContainsFunc(s.got.rooms, func(r *marketplace.Room) bool { return !r.Facts.Host.IsZero() })
+	return len(s.got.rooms) > 0 && s.actsForOther() != managedByHost
+}
+
 func (s *screen) addDaysAway(w *match.Workload) {
 	first, last := xwidget.NewDateField(nil), xwidget.NewDateField(nil)
 	first.Ahead, last.Ahead = true, true
 	first.Now, last.Now = s.desk.Now, s.desk.Now
 	firstField := xwidget.NewField("First day away", "", first)
 	lastField := xwidget.NewField("Last day away", "Leave this blank to add a single day", last)
+	rooms := "room"
+	if len(s.got.rooms) > 1 {
+		rooms = "rooms"
+	}
+	block := xwidget.NewCheckBox("Block "+s.youOr("my ", "their ")+rooms+" on these dates", nil)
+	blockField := xwidget.NewField("Hosting", "Nobody can request a stay that includes a blocked night. Existing bookings continue.", block)
+	block.SetChecked(s.mayBlockRooms())
+	blockField.Hidden = !block.Checked
 	ui.ActForm{
-		Title: "Add days away", Verb: "Save", Toast: "These dates have been saved.", Fields: []*xwidget.Field{firstField, lastField},
+		Title: "Add days away", Verb: "Save", Toast: "These dates have been saved.", Fields: []*xwidget.Field{firstField, lastField, blockField},
 		Body: "Recruitment leads cannot request help that starts on these dates. Settle shows the dates to leads " +
 			"and coordinators. They are also stored without encryption on every member’s computer.",
 		Command: func() marketplace.Command {
@@ -118,7 +136,11 @@ func (s *screen) addDaysAway(w *match.Workload) {
 			case away.To <= max(away.From, s.today()):
 				lastField.SetError("The last day away must be today or later, and cannot be before the first day")
 			default:
-				return match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) { p.Away = append(p.Away, away) }}
+				edit := match.EditProfile{Person: w.Person, Edit: func(p *marketplace.VolunteerProfile) { p.Away = append(p.Away, away) }}
+				if block.Checked {
+					edit.Block = []marketplace.Range{away}
+				}
+				return edit
 			}
 			return nil
 		},

@@ -27,8 +27,9 @@ type pageData struct {
 	volunteer marketplace.ID
 	name      string
 	offers    []marketplace.OfferRow
-	workload  *match.Workload // nil unless Data is also a match.Source
-	forOthers int             // requests that this lead needs to answer for volunteers without Settle
+	workload  *match.Workload     // nil unless Data is also a match.Source
+	rooms     []*marketplace.Room // that the volunteer hosts
+	forOthers int                 // requests that this lead needs to answer for volunteers without Settle
 }
 
 func readPage(ctx context.Context, data Data, me marketplace.Me, r ui.Route) (got pageData, err error) {
@@ -119,7 +120,11 @@ func (d *pageData) readVolunteer(ctx context.Context, data Data, whose marketpla
 	}
 	if source, ok := data.(match.Source); ok {
 		workload, err := match.Read(ctx, source, match.WorkloadOf, d.volunteer)
+		if err != nil {
+			return err
+		}
 		d.workload, d.name = &workload, workload.Name
+		d.rooms, err = match.Read(ctx, source, match.RoomsOf, d.volunteer)
 		return err
 	}
 	return nil

@@ -345,3 +345,21 @@ func TestAnOutingIsAnsweredAndFinishedOnce(t *testing.T) {
 		m.FinishPairing{Pairing: id(1), To: m.PairingDone, On: date(20)}, m.FinishPairing{Pairing: id(2), To: m.PairingNotDone, On: date(20)},
 	}}})
 }
+
+func TestDaysAwayBlockAHostsRoomUnlessSheClearsTheBox(t *testing.T) {
+	for _, blocks := range []bool{true, false} {
+		c := newCar(t, 1)
+		c.world.Founder.Do(m.ChangeRoles{Person: c.driver.Person, Org: "RA2", Roles: m.RoleHost | m.RoleVolunteer})
+		room, day := c.driver.Room(), c.world.Today()+60
+		c.open(c.driver, minePage)
+		uitest.Unfold(c.desk.Page())
+		uitest.Press(t, c.desk, "Add days away")
+		input[*xwidget.DateField](c.desk, 0).SetValue(day.Time())
+		if !blocks {
+			input[*xwidget.CheckBox](c.desk, 0).Tapped(nil)
+		}
+		submit(c.desk)
+		free := c.world.Room(room).FreeRanges(m.Range{From: day, To: day + 1})
+		expect.Equal(t, len(free) == 0, blocks)
+	}
+}

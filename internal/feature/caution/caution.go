@@ -44,6 +44,8 @@ func ruleFor(command marketplace.Command) rule {
 		return func(c *checker, drafts []marketplace.Draft) error { return c.askingVolunteer(command, drafts) }
 	case match.AskInTurn:
 		return func(c *checker, _ []marketplace.Draft) error { return c.askingInTurn(command) }
+	case match.EditProfile, marketplace.DescribeVolunteer:
+		return (*checker).goingAway
 	case marketplace.RecordAnswers:
 		return func(c *checker, _ []marketplace.Draft) error { return c.removingWishes(command) }
 	case marketplace.CallHosts:

@@ -3,6 +3,7 @@ package caution
 import (
 	"errors"
 
+	"settle.example/settle/internal/fit"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/match"
 )
@@ -57,4 +58,26 @@ func (c *checker) acceptingHelp(pairing marketplace.ID) error {
 	w, err := About(c, InList(offer.Facts.Volunteer))
 	c.add(Read, w.Sentences()...)
 	return err
+}
+
+// goingAway warns of each guest who would reach a host's home during new days away.
+func (c *checker) goingAway(drafts []marketplace.Draft) error {
+	profile, _ := drafted[*marketplace.VolunteerDescribed](drafts)
+	if profile == nil {
+		return nil
+	}
+	before, errDays := marketplace.DaysAwayOf(c, profile.Person)
+	rooms, errRooms := match.RoomsOf(c, profile.Person)
+	for _, r := range rooms {
+		for _, b := range r.Bookings {
+			isComing := b.StateAt(c.now()).In(marketplace.StateAccepted, marketplace.StateConfirmed) && b.Dates.From >= c.today()
+			was := marketplace.Placement{Room: r, Nights: b.Dates, DaysAway: before}
+			now := marketplace.Placement{Room: r, Nights: b.Dates, DaysAway: profile.Away}
+			if isComing && now.Check(fit.DaysAway) != 0 && was.Check(fit.DaysAway) == 0 {
+				c.add(Read, "A guest is due to arrive on "+b.Dates.From.Long()+", during these days away. "+
+					"The booking continues, and its lead will be warned. Agree who will let the guest in.")
+			}
+		}
+	}
+	return errors.Join(errDays, errRooms)
 }

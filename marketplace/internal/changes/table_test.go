@@ -167,7 +167,7 @@ var volunteerChanges = []row{
 	change("the offer is paused", ". . . . | l . | l . .", moveOffer(m.OfferPaused)),
 	change("the offer is closed", ". . . . | Lh Lh? | Lh Lh? lh", moveOffer(m.OfferClosed)),
 	change("the offer is confirmed", harmless, moveOffer(m.OfferOpen)),
-	change("the volunteer is away for the landing", ". . . . | Lh Lh? | lh lh .", by(host, func(s scene) m.DescribeVolunteer {
+	change("the volunteer is away for the landing", ". l L . | Lh Lh? | lh lh .", by(host, func(s scene) m.DescribeVolunteer {
 		return m.DescribeVolunteer{Person: s.member, Profile: m.VolunteerProfile{Away: s.days(5, 15)}}
 	})),
 	change("the volunteer is away for a month", ". . . . | . . | Lh Lh Lh", by(host, func(s scene) match.EditProfile {

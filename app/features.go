@@ -98,6 +98,7 @@ var (
 	_ pack.RoomPageSource       = data{}
 	_ appeal.Source             = data{}
 	_ payment.Source            = data{}
+	_ rentpaid.YearSource       = data{}
 	_ rentpaid.Source           = data{}
 	_ reply.Store               = data{}
 	_ report.TaxSource          = data{}

@@ -46,6 +46,7 @@ func sentRows(lists []*exported) (rows []sentRow) {
 
 func (r sentRow) amount() rentpaid.Amount {
 	a := rentpaid.Amount{Booking: r.Booking, Month: monthOf(r.From).From, Pence: r.Owed, State: rentpaid.NotSent}
+	a.Nights = marketplace.Range{From: r.From, To: r.From + marketplace.Date(max(r.Nights, -r.Nights))}
 	if r.sent != nil && !r.sent.outside {
 		a.Exported = rentpaid.Step{Ref: r.sent.ref, Clock: r.sent.clock}
 	}

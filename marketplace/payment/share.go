@@ -137,6 +137,23 @@ func (s Stay) Shared() bool { return len(s.guests) > 1 }
 // Rent returns the rent of the stay, whoever pays it.
 func (s Stay) Rent() marketplace.Pence { return s.part(byTrust | viaTrust | byGuest).Rent }
 
+// Direct returns the rent for some slept nights that does not come through the trust: what guests pay to the host, and
+// what nobody is recorded as paying.
+func (s Stay) Direct(slept marketplace.Stay, nights marketplace.Range) (fromGuests, noPayer marketplace.Pence) {
+	slept.Began = slept.Slept.From
+	for _, g := range s.guests {
+		s.only = g.id
+		for _, at := range s.paid(byGuest, slept, nights) {
+			if g.terms.Payer == marketplace.PayerUnset {
+				noPayer += at.Rent
+			} else {
+				fromGuests += at.Rent
+			}
+		}
+	}
+	return fromGuests, noPayer
+}
+
 // route is a set of ways in which rent reaches the host.
 type route uint8
 

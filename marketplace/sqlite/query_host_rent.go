@@ -22,6 +22,65 @@ func (s *Store) HostRent(ctx context.Context, host marketplace.ID) (all rentpaid
 	return all, err
 }
 
+// OwnYear implements [rentpaid.YearSource].
+func (s *Store) OwnYear(ctx context.Context) (y rentpaid.Year, err error) {
+	err = s.ask(ctx, func(a *asking) error {
+		rent, err := trialView{ctx, a}.HostRent(a.me.Person)
+		if err != nil {
+			return err
+		}
+		if err := a.markUntold(ctx, rent); err != nil {
+			return err
+		}
+		earnings, err := a.ownEarnings(ctx)
+		if err != nil {
+			return err
+		}
+		for _, amount := range rent { // a booking can have rent but no nights in this year
+			e := earnings[amount.Booking]
+			e.Untold = e.Untold || amount.Untold
+			earnings[amount.Booking] = e
+		}
+		for booking, e := range earnings {
+			y.Add(a.today.TaxYear(), e, rent.Of(booking))
+		}
+		return nil
+	})
+	return y, err
+}
+
+// ownEarnings returns the user's rent in this tax year by booking. Imported stays have the zero ID.
+func (a *asking) ownEarnings(ctx context.Context) (map[marketplace.ID]rentpaid.Earnings, error) {
+	stays, err := a.ledger(ctx, stayScope{host: &a.me.Person})
+	if err != nil {
+		return nil, err
+	}
+	all := map[marketplace.ID]rentpaid.Earnings{}
+	for _, s := range stays {
+		e, nights := all[s.Booking], s.Slept.Clip(a.today.TaxYear())
+		if nights.Nights() <= 0 {
+			continue
+		}
+		for _, at := range s.ByRent(nights) {
+			e.Total += at.Rent
+		}
+		if s.Imported == nil {
+			departure, err := a.untoldDeparture(ctx, s.Booking)
+			if err != nil {
+				return nil, err
+			}
+			pay, err := a.whoPaysBefore(ctx, s.Booking, departure)
+			if err != nil {
+				return nil, err
+			}
+			fromGuests, noPayer := pay.Direct(s, nights)
+			e.FromGuests, e.NoPayer, e.Untold = e.FromGuests+fromGuests, e.NoPayer+noPayer, !departure.On.IsZero()
+		}
+		all[s.Booking] = e
+	}
+	return all, nil
+}
+
 // HostRent is [Store.HostRent] for a caution.
 func (v trialView) HostRent(host marketplace.ID) (all rentpaid.Amounts, _ error) {
 	merges, err := marketplace.MergesOf(v)

@@ -82,6 +82,7 @@ func (w *scheme) queries(t *testing.T) map[string][][]any {
 		"HelpPairings":  {{false}},
 		"Home":          {{today.Query{Summary: true}}},
 		"HostRent":      {{w.host}},
+		"OwnYear":       {{}},
 		"HostYears":     {{w.host}},
 		"Journey":       {{w.arrival}},
 		"KnownStays":    {{[]marketplace.ID{w.booking}}},

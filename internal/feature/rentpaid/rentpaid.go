@@ -26,7 +26,8 @@ const (
 // Amount is rent for one stay in one month. It is negative if it corrects an amount that was too high.
 type Amount struct {
 	Booking marketplace.ID
-	Month   marketplace.Date // the first day of the month of its nights
+	Month   marketplace.Date  // the first day of the month of its nights
+	Nights  marketplace.Range `json:"-"` // empty if it only corrects rounding
 	Pence   marketplace.Pence
 	State   State
 	On      marketplace.Date // when it was sent or paid; zero if that is not recorded

@@ -18,19 +18,26 @@ type Fact struct {
 const (
 	across     = 3
 	factLeast  = 150
+	sumAcross  = 5
+	sumLeast   = 120
 	labelWidth = 112
 )
 
 // Figures shows the facts that a page is about, large and side by side.
-func Figures(facts ...Fact) fyne.CanvasObject { return columns(across, xwidget.Value, facts) }
+func Figures(facts ...Fact) fyne.CanvasObject {
+	return columns(across, factLeast, xwidget.Value, facts)
+}
+
+// Sum is [Figures] for a total and its parts, which are closer together so that they stay on one line.
+func Sum(facts ...Fact) fyne.CanvasObject { return columns(sumAcross, sumLeast, xwidget.Value, facts) }
 
 // Facts shows facts side by side.
-func Facts(facts ...Fact) fyne.CanvasObject { return columns(across, xwidget.Body, facts) }
+func Facts(facts ...Fact) fyne.CanvasObject { return columns(across, factLeast, xwidget.Body, facts) }
 
 // List shows facts under one another, for a narrow card.
-func List(facts ...Fact) fyne.CanvasObject { return columns(1, xwidget.Body, facts) }
+func List(facts ...Fact) fyne.CanvasObject { return columns(1, factLeast, xwidget.Body, facts) }
 
-func columns(most int, style xwidget.TextStyle, facts []Fact) fyne.CanvasObject {
+func columns(most int, least float32, style xwidget.TextStyle, facts []Fact) fyne.CanvasObject {
 	var cells []fyne.CanvasObject
 	for _, f := range facts {
 		if f.Value == "" {
@@ -49,7 +56,7 @@ func columns(most int, style xwidget.TextStyle, facts []Fact) fyne.CanvasObject 
 	if len(cells) == 0 {
 		return nil
 	}
-	return xwidget.Columns(most, factLeast, gap, cells...)
+	return xwidget.Columns(most, least, gap, cells...)
 }
 
 // Rows gives each fact a line of its own, with its label at the left.

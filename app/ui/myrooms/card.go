@@ -1,6 +1,10 @@
 package myrooms
 
 import (
+	"context"
+	"strings"
+	"time"
+
 	"fyne.io/fyne/v2"
 
 	"settle.example/settle/app/internal/ownpage"
@@ -17,13 +21,16 @@ import (
 var listingTasks = []marketplace.TaskKind{marketplace.TaskCompleteRoom, marketplace.TaskReprice, marketplace.TaskReconfirm, "finish_offer"}
 
 // roomCard shows a room's photo, rent and state, and what it lacks.
-func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, only bool) fyne.CanvasObject {
+func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, note string, only bool) fyne.CanvasObject {
 	price := "Rent not set"
 	if r.Week > 0 {
 		price = r.Week.Week()
 	}
 	words := xwidget.VBox(look.Space4, xwidget.NewText(xwidget.Strong, r.Title),
 		xwidget.Flow(look.Space8, append([]fyne.CanvasObject{xwidget.NewText(xwidget.Body, price)}, tags(r)...)...))
+	if note != "" {
+		words.Add(xwidget.NewText(xwidget.Caption, note))
+	}
 	if !s.isOwn(r) {
 		words.Add(xwidget.NewText(xwidget.Muted, s.whereAndWhose(r)+"\n"+next(r)))
 	}
@@ -40,6 +47,38 @@ func (s *hosting) roomCard(p *ownpage.Page, r marketplace.RoomRow, only bool) fy
 	}
 	add("View room and calendar", func() { s.desk.Go(ui.ToID(ui.PageMyRooms, r.Room)) })
 	return parts.Card(s.picture(r, only), words, ownpage.Text(xwidget.Body, lack), buttons)
+}
+
+// readRoomNotes says, for each of the user's own rooms, who can stay and when the host is next away.
+func (s *hosting) readRoomNotes(ctx context.Context, rooms []marketplace.RoomRow, host marketplace.ID) (map[marketplace.ID]string, error) {
+	notes := map[marketplace.ID]string{}
+	for _, r := range rooms {
+		if r.Host != host || r.State == marketplace.RoomRetired {
+			continue
+		}
+		d, err := s.data.RoomDetail(ctx, r.Room)
+		if err != nil {
+			return nil, err
+		}
+		words := (d.Facts.Features & (marketplace.WomenOnly | marketplace.WomenGuests)).Labels()
+		if len(d.DaysAway) > 0 {
+			words = append(words, "Away "+dayRange(s.desk.Now(), d.DaysAway[0]))
+		}
+		notes[r.Room] = strings.Join(words, " · ")
+	}
+	return notes, nil
+}
+
+// dayRange gives the first and last of some days as briefly as it can: "3 to 11 April".
+func dayRange(now time.Time, days marketplace.Range) string {
+	first, last := ownpage.Day(now, days.From), ownpage.Day(now, days.To-1)
+	if days.Nights() == 1 {
+		return last
+	}
+	if day, month, _ := strings.Cut(first, " "); strings.HasSuffix(last, month) {
+		first = day
+	}
+	return first + " to " + last
 }
 
 // picture is nil for a room without a photo, and lower for one of several rooms.

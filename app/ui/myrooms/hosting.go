@@ -61,6 +61,7 @@ type listData struct {
 	stays    []stay
 	past     []marketplace.BookingRow
 	money    money
+	notes    map[marketplace.ID]string // by room
 }
 
 func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err error) {
@@ -78,6 +79,9 @@ func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err e
 			return m, err
 		}
 	}
+	if m.notes, err = s.readRoomNotes(ctx, m.rooms, me.Person); err != nil {
+		return m, err
+	}
 	if m.approval, err = safetyforms.Read(ctx, s.data, safetyforms.OwnApproval); err != nil {
 		return m, err
 	}
@@ -93,7 +97,7 @@ func (s *hosting) get(ctx context.Context, me marketplace.Me) (m listData, err e
 	if !hosts && !ownpage.IsHome(me) {
 		return m, nil
 	}
-	if m.money, err = readMoney(ctx, s.data, me.Person, marketplace.DateOf(s.desk.Now())); err != nil {
+	if m.money, err = readMoney(ctx, s.data, me.Person); err != nil {
 		return m, err
 	}
 	m.unclaimed, err = findUnclaimed(ctx, s.data, me, "")
@@ -107,11 +111,11 @@ func (s *hosting) addTo(p *ownpage.Page, m listData) {
 	p.Warnings = append(p.Warnings, ownpage.Repayments(s.desk, m.money.rent)...)
 	addRequests(s.desk, p, m.requests, m.orgs, len(m.rooms) > 1)
 	s.addStays(p, m)
-	if m.money.year.Earned+m.money.year.OtherEarned > 0 || len(m.money.rent) > 0 || s.onHome && len(m.rooms) > 0 {
+	if m.money.year.Earned() > 0 || len(m.money.rent) > 0 || s.onHome && len(m.rooms) > 0 {
 		p.Rest = append(p.Rest, s.moneyCard(m.money))
 	}
 	for _, r := range m.rooms {
-		p.Offers = append(p.Offers, s.roomCard(p, r, len(m.rooms) == 1))
+		p.Offers = append(p.Offers, s.roomCard(p, r, m.notes[r.Room], len(m.rooms) == 1))
 	}
 	if n := m.counts[allRooms]; n > len(m.rooms) {
 		p.Folds = append(p.Folds, xwidget.NewLink("View all "+xwidget.CountOf(n, "room", "rooms"), func() { s.desk.Go(ui.To(ui.PageMyRooms)) }))

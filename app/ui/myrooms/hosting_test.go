@@ -54,7 +54,7 @@ func TestMoneyToRepayComesFirst(t *testing.T) {
 		{Pence: 400_00, State: rentpaid.Paid, On: on(10, 5)}, {Pence: -70_00, State: rentpaid.Paid, On: on(11, 5), Recovery: true},
 	}
 	page := onHome(t, paid{fake: busy(), rent: repaid}, nil).Content()
-	uitest.Wants(t, page, "Paid on 5 October\n£400")
+	uitest.Wants(t, page, "last payment from a trust was £400 on 5 October")
 	uitest.Lacks(t, page, "repay")
 }
 
@@ -113,16 +113,63 @@ func TestAnUntoldDepartureKeepsItsCardAndIsNotAPastGuest(t *testing.T) {
 	}}
 	data := paid{fake: busy(), plan: coming.Plan{Untold: &was}}
 	data.unclaimed = nil // opening their fold would start a search
-	data.rent = rentpaid.Amounts{{Pence: 400_00, State: rentpaid.NotSent}, {Pence: -70_00, State: rentpaid.NotSent, Untold: true}}
 	b := &data.bookings[0]
 	b.State, b.ArrivedOn, b.LeftOn = m.StateEndedEarly, b.Dates.From, b.Dates.From+3
 	page := onHome(t, data, nil).Content()
 	uitest.Unfold(page)
 	uitest.Wants(t, page, "Amara Osei and Bola Ade are staying", "4 January", "£280 for 28 nights")
-	uitest.Wants(t, page, "You have no past guests.", "Not sent to finance yet\n£400")
+	uitest.Wants(t, page, "You have no past guests.")
 
 	data.plan.Untold = nil
 	page = onHome(t, data, nil).Content()
 	uitest.Unfold(page)
 	uitest.Lacks(t, page, " staying", "You have no past guests.")
+}
+
+func TestIncomeNamesEachGuestWithoutShowingAnUntoldDeparture(t *testing.T) {
+	data := departed{paid{fake: busy(), plan: coming.Plan{Untold: &coming.AsBooked{Names: []string{"Amara Osei", "Bola Ade"}}}}}
+	table := func() string {
+		d := uitest.New(t)
+		d.Put(myrooms.New(d, data, taxes))
+		return uitest.Said(d.Page())
+	}
+	expect.Contains(t, table(), "Amara Osei and Bola Ade", "7 Dec 2026 to 4 Jan 2027")
+	data.plan.Untold = nil
+	expect.Contains(t, table(), "Amara Osei", "7 Dec 2026 to 10 Dec 2026")
+}
+
+// departed has guests who left after 3 nights.
+type departed struct{ paid }
+
+func (departed) BookingDetail(context.Context, m.ID) (m.BookingDetail, error) {
+	b := request()
+	b.State, b.ArrivedOn, b.LeftOn = m.StateEndedEarly, b.Dates.From, b.Dates.From+3
+	return m.BookingDetail{BookingRow: b}, nil
+}
+
+func TestARoomsCardSaysWhoCanStayAndWhenItsHostIsAway(t *testing.T) {
+	for want, away := range map[string]m.Range{
+		"3 to 11 March":          {From: on(3, 3), To: on(3, 12)},
+		"27 February to 2 March": {From: on(2, 27), To: on(3, 3)},
+		"3 March":                {From: on(3, 3), To: on(3, 4)},
+	} {
+		data := busy()
+		data.rooms[0].Host = uitest.New(t).Me().Person
+		data.detail.Facts.Features, data.detail.DaysAway = m.WomenGuests|m.Wifi, []m.Range{away}
+		uitest.Wants(t, onHome(t, data, nil).Content(), "Women guests only · Away "+want)
+	}
+}
+
+// earning adds a tax year.
+type earning struct {
+	*fake
+	year rentpaid.Year
+}
+
+func (e earning) OwnYear(context.Context) (rentpaid.Year, error) { return e.year, nil }
+
+func TestEveryPartOfWhatSheEarnedHasALine(t *testing.T) {
+	year := rentpaid.Year{Paid: 300_00, Sent: 407_14, NotSent: 21_43, FromGuests: 180_00, Reductions: -70_00, NoPayer: 50_00, Other: 20_00, Earlier: 99_00}
+	uitest.Wants(t, onHome(t, earning{busy(), year}, nil).Content(), "Earned\n£908.57", "Paid by the trust\n£300", "With finance\n£407.14",
+		"Not sent yet\n£21.43", "From guests\n£180", "Reductions\n−£70", "No payer recorded\n£50", "Other\n£20", "£99 for nights before 6 April")
 }

@@ -2,6 +2,7 @@ package myrooms
 
 import (
 	"context"
+	"strings"
 
 	"fyne.io/fyne/v2"
 
@@ -18,16 +19,13 @@ var taxRoute = ui.To(ui.PageMyRooms).Set("view", "tax")
 
 // money is a host's income this tax year, and all their rent from trusts.
 type money struct {
-	year marketplace.HostYear
+	year rentpaid.Year
 	rent rentpaid.Amounts
 }
 
-func readMoney(ctx context.Context, data Data, host marketplace.ID, today marketplace.Date) (m money, err error) {
-	years, err := data.HostYears(ctx, marketplace.ID{})
-	for _, y := range years {
-		if y.From <= today && today < y.To {
-			m.year = y
-		}
+func readMoney(ctx context.Context, data Data, host marketplace.ID) (m money, err error) {
+	if source, ok := data.(rentpaid.YearSource); ok {
+		m.year, err = source.OwnYear(ctx)
 	}
 	if source, ok := data.(rentpaid.Source); ok && err == nil {
 		m.rent, err = source.HostRent(ctx, host)
@@ -50,19 +48,31 @@ func (m money) lastPayment() (on marketplace.Date, sum marketplace.Pence) {
 }
 
 func (s *hosting) moneyCard(m money) fyne.CanvasObject {
-	facts := []parts.Fact{{Label: "Earned this tax year", Value: payment.Pounds(m.year.Earned + m.year.OtherEarned)}}
-	add := func(label string, sum marketplace.Pence) {
-		if sum > 0 {
-			facts = append(facts, parts.Fact{Label: label, Value: payment.Pounds(sum)})
+	y := m.year
+	facts := []parts.Fact{{Label: "Earned", Value: payment.Pounds(y.Earned())}}
+	add := func(label string, sum marketplace.Pence, detail string) {
+		if sum != 0 {
+			facts = append(facts, parts.Fact{Label: label, Value: payment.Pounds(sum), Detail: detail})
 		}
 	}
-	add("Not sent to finance yet", m.rent.Told().Total(rentpaid.NotSent))
-	add("With finance, not marked as paid", m.rent.Total(rentpaid.Sent)+m.rent.ToRecover())
-	on, sum := m.lastPayment()
-	add("Paid on "+ownpage.Day(s.desk.Now(), on), sum)
+	add("Paid by the trust", y.Paid, "")
+	add("With finance", y.Sent, "")
+	add("Not sent yet", y.NotSent, "")
+	add("From guests", y.FromGuests, "")
+	add("Reductions", y.Reductions, "To be deducted or repaid")
+	add("No payer recorded", y.NoPayer, "Ask the guest’s lead")
+	add("Other", y.Other, "No record of payment to you")
+	var notes []string
+	if on, sum := m.lastPayment(); sum > 0 {
+		notes = append(notes, "Your last payment from a trust was "+payment.Pounds(sum)+" on "+ownpage.Day(s.desk.Now(), on)+".")
+	}
+	if y.Earlier > 0 {
+		notes = append(notes, payment.Pounds(y.Earlier)+" for nights before 6 April is not marked as paid yet.")
+	}
 	var link fyne.CanvasObject
 	if s.onHome { // My rooms has it in the header
 		link = buttonTo(s.desk, xwidget.Quiet, "Income and tax", taxRoute)
 	}
-	return parts.Card(parts.Head("Your money", "", link), parts.Figures(facts...))
+	return parts.Card(parts.Head("Your money this tax year", "", link), parts.Sum(facts...),
+		ownpage.Text(xwidget.Caption, strings.Join(notes, " ")))
 }

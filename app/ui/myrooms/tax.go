@@ -1,6 +1,7 @@
 package myrooms
 
 import (
+	"cmp"
 	"context"
 
 	"fyne.io/fyne/v2"
@@ -8,7 +9,9 @@ import (
 	"settle.example/settle/app/look"
 	"settle.example/settle/app/ui"
 	"settle.example/settle/app/ui/listing"
+	"settle.example/settle/app/ui/standing"
 	"settle.example/settle/app/xwidget"
+	"settle.example/settle/internal/feature/stayed"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/report"
 )
@@ -19,9 +22,9 @@ type tax struct {
 	data  Data
 	route ui.Route
 
-	years []marketplace.HostYear
-	at    int
-	read  ui.Latest
+	income
+	at   int
+	read ui.Latest
 
 	page   *fyne.Container
 	header *xwidget.PageHeader
@@ -56,18 +59,59 @@ func (s *tax) Content() fyne.CanvasObject {
 func (s *tax) Reload(marketplace.Change) { s.load() }
 
 func (s *tax) load() {
-	ui.Load(s.desk.Work(), &s.read, func(ctx context.Context) ([]marketplace.HostYear, error) {
-		return s.data.HostYears(ctx, marketplace.ID{})
-	},
-		func(years []marketplace.HostYear, err error) {
-			if err != nil {
-				s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
-				s.page.Refresh()
-				return
+	read := func(ctx context.Context) (income, error) { return readIncome(ctx, s.data) }
+	ui.Load(s.desk.Work(), &s.read, read, func(got income, err error) {
+		if err != nil {
+			s.body.Objects = []fyne.CanvasObject{ui.Failure(err, s.load)}
+			s.page.Refresh()
+			return
+		}
+		s.income = got
+		s.show()
+	})
+}
+
+// income is a host's tax years, and who stayed on each of their bookings.
+type income struct {
+	years  []marketplace.HostYear
+	guests map[marketplace.ID]guestStay
+}
+
+type guestStay struct {
+	names string
+	dates marketplace.Range
+}
+
+func readIncome(ctx context.Context, data Data) (got income, err error) {
+	if got.years, err = data.HostYears(ctx, marketplace.ID{}); err != nil {
+		return got, err
+	}
+	got.guests = map[marketplace.ID]guestStay{}
+	for _, y := range got.years {
+		for _, r := range y.PerBooking {
+			if got.guests[r.Booking], err = readGuestStay(ctx, data, r.Booking); err != nil {
+				return got, err
 			}
-			s.years = years
-			s.show()
-		})
+		}
+	}
+	return got, nil
+}
+
+// readGuestStay gives the names and leaving date as booked, until a lead has told the host of an early departure.
+func readGuestStay(ctx context.Context, data Data, booking marketplace.ID) (guestStay, error) {
+	source, ok := data.(bookingSource)
+	if !ok || booking.IsZero() {
+		return guestStay{}, nil
+	}
+	b, err := source.BookingDetail(ctx, booking)
+	if err != nil {
+		return guestStay{}, err
+	}
+	s, err := readStay(ctx, data, b.BookingRow)
+	if s.plan.Untold != nil {
+		s.LeftOn = 0
+	}
+	return guestStay{cmp.Or(s.Sharers, standing.Guest(s.BookingRow)), stayed.Dates(s.BookingRow)}, err
 }
 
 // choose finds the year of the route, or else the current one.
@@ -174,15 +218,20 @@ func (s *tax) rules() fyne.CanvasObject {
 // table lists what each booking adds to the year.
 func (s *tax) table(y marketplace.HostYear) fyne.CanvasObject {
 	grid := xwidget.NewGrid([]xwidget.Column[marketplace.HostIncome]{
+		{Title: "Guest", Flex: 2, Text: func(r marketplace.HostIncome) string { return cmp.Or(s.guests[r.Booking].names, "Imported stay") }},
+		{Title: "Dates", Width: 240, Text: func(r marketplace.HostIncome) string {
+			dates := cmp.Or(s.guests[r.Booking].dates, r.Dates)
+			return dates.From.Short() + " to " + dates.To.Short()
+		}},
 		{Title: "Room", Flex: 2, Cell: func(r marketplace.HostIncome) xwidget.Cell {
 			if r.Other {
 				return xwidget.Cell{Text: "Not covered by Rent a Room: " + r.Title}
 			}
 			return xwidget.Cell{Text: r.Title, Bold: true}
 		}},
-		{Title: "Nights", Width: 110, Right: true, Text: func(r marketplace.HostIncome) string { return xwidget.FormatCount(r.Nights) }},
-		{Title: "Earned", Width: 140, Right: true, Text: func(r marketplace.HostIncome) string { return r.Earned.String() }},
-		{Title: "Expected", Width: 140, Right: true, Text: func(r marketplace.HostIncome) string { return r.Amount.String() }},
+		{Title: "Nights", Width: 90, Right: true, Text: func(r marketplace.HostIncome) string { return xwidget.FormatCount(r.Nights) }},
+		{Title: "Earned", Width: 120, Right: true, Text: func(r marketplace.HostIncome) string { return r.Earned.String() }},
+		{Title: "Expected", Width: 120, Right: true, Text: func(r marketplace.HostIncome) string { return r.Amount.String() }},
 	}, xwidget.RowsOf(&y.PerBooking))
 	grid.OnActivated = func(i int) {
 		if id := y.PerBooking[i].Booking; !id.IsZero() {

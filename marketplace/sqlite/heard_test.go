@@ -1,0 +1,166 @@
+package sqlite_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/notice"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+	"settle.example/settle/marketplace/today"
+)
+
+// bookNora replaces the plan with a stay whose host has an email address and no computer. She has had her confirmation.
+func (p *mailing) bookNora() {
+	p.do(p.lead, payment.SetDefault{Org: "RXX", From: m.DateOf(p.c.now), Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: 28}})
+	nora := m.PersonOf(do(p.t, p.founder, m.ImportPerson{Name: "Nora Field", Org: "RA2", Roles: m.RoleHost | m.RoleVolunteer}).Refs[0])
+	p.do(p.founder, m.SetContact{Person: nora, Email: new("nora@example.org")})
+	facts := room().Facts
+	facts.HostOrg, facts.Import = "RA2", m.ImportKey(m.AggregateRoom, "RA2", "N1")
+	listed := m.ImportRoom{Facts: facts, Words: m.RoomWords{Title: "Back bedroom"}, Week: 98_00, Owner: nora, Address: "2 Elm Row"}
+	p.do(p.founder, listed)
+	p.room = sure(p.founder.Rooms(p.t.Context(), m.RoomFilter{Text: "Back bedroom"}))[0].Room
+	p.guest = arrival(p.t, p.lead, p.c, "RXX")
+	p.edit(func(a *m.ArrivalSeen) { a.Facts.Airport = "" })
+	p.booking = p.do(p.lead, m.RequestBooking{Room: p.room, Arrivals: []m.ID{p.guest}, Dates: p.dates})
+	p.do(p.founder, m.AcceptBooking{Booking: p.booking, Via: m.ViaPhone})
+	p.do(p.lead, m.ConfirmBooking{Booking: p.booking})
+	p.sends("is confirmed", "Trust pays: £392")
+	p.do(p.lead, p.call())
+}
+
+func (p *mailing) call() m.RecordNotices {
+	return sure(p.lead.Notices(p.t.Context(), p.booking))[0].Told(m.InstantOf(p.c.now))
+}
+
+func (p *mailing) arriveLate() {
+	p.goTo(p.dates.From + 2)
+	p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From + 2})
+}
+
+func (p *mailing) fund(nights int) {
+	p.do(p.lead, payment.Set{Booking: p.booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: nights}})
+}
+
+var differences = map[string]func(*mailing){
+	"a late guest's host is emailed the new total, and nobody phones": func(p *mailing) {
+		p.arriveLate()
+		p.sends("Your total rent has changed", "£364, instead of £392", "Trust pays: £364")
+		p.saysNothing()
+	},
+	"an email that bounces becomes a call, which is not urgent": func(p *mailing) {
+		p.arriveLate()
+		p.sends("£364")
+		all := sure(p.lead.Notices(p.t.Context(), p.booking))
+		p.do(p.lead, notice.Bounced(all, all[0].Person, m.InstantOf(p.c.now)))
+		expect.Contains(p.t, shown(p.t, p.lead, today.Query{Kind: "telephone"}), "£364, instead of £392")
+		expect.Lacks(p.t, shown(p.t, p.lead, today.Query{Urgent: true}), "£364")
+		p.do(p.lead, p.call())
+		p.saysNothing()
+	},
+	"a guest who comes on the day is no news": func(p *mailing) {
+		p.goTo(p.dates.From + 2)
+		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From})
+		p.saysNothing()
+	},
+	"a first airport is no news, but a second is": func(p *mailing) {
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.Airport = "LHR" })
+		p.saysNothing()
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
+		p.sends("flight has changed", "LHR")
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.Airport = "LGW" })
+		p.sends("flight has changed", "LGW")
+	},
+	"a change that is undone before she hears is no news": func(p *mailing) {
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.At += 3600 })
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.At -= 3600 })
+		p.fund(10)
+		p.fund(35) // which still covers every night
+		p.saysNothing()
+	},
+	"a call from a computer that had old terms is corrected": func(p *mailing) {
+		p.fund(10)
+		stale := p.call()
+		p.fund(20)
+		p.sends("Trust pays: £280")
+		p.do(p.lead, stale)
+		p.sends("who pays it has changed", "Trust pays: £280")
+	},
+	"a change that she agreed to is no news": func(p *mailing) {
+		p.extend()
+		p.sends("Extra rent: £98 from the guest, who pays you directly")
+		p.do(p.founder, m.AnswerChange{Booking: p.booking, Agree: true})
+		p.saysNothing()
+	},
+	"an earlier version's call counts": func(p *mailing) {
+		p.fund(10)
+		older := p.call()
+		for i := range older {
+			older[i].Terms = ""
+		}
+		p.do(p.lead, older)
+		p.saysNothing()
+		p.arriveLate()
+		p.sends("£364, instead of £392", "Trust pays: £140")
+	},
+	"a difference from before an upgrade is left to a lead": func(p *mailing) {
+		p.arriveLate()
+		p.upgrade()
+		expect.Len(p.t, p.due(), 0)
+		p.reads(p.lead, "before Settle was updated")
+	},
+	"a host who is stopped hears nothing new": func(p *mailing) {
+		p.goTo(p.dates.From + 2)
+		p.do(p.founder, safety.StopPlacements{Subject: sure(p.lead.Notices(p.t.Context(), p.booking))[0].Person})
+		p.do(p.lead, m.MarkArrived{Booking: p.booking, On: p.dates.From + 2})
+		p.saysNothing()
+	},
+	"a new total does not give away an early departure": func(p *mailing) {
+		p.arriveLate()
+		p.goTo(p.dates.From + 5)
+		p.do(p.lead, m.CorrectBooking{Booking: p.booking, Dates: m.Range{From: p.dates.From + 3}})
+		p.do(p.lead, m.MarkLeft{Booking: p.booking, On: p.dates.From + 5})
+		expect.Len(p.t, p.due(), 0)
+		p.reads(p.lead, "Check that it is safe")
+	},
+	"a buddy hears of a new day, but not of a new time": func(p *mailing) {
+		nora := sure(p.lead.Notices(p.t.Context(), p.booking))[0].Person
+		p.guest = arrival(p.t, p.lead, p.c, "RXX")
+		offer := p.do(p.founder, m.MakeOffer{Facts: m.OfferFacts{Kind: m.OfferBuddy, Volunteer: nora, Org: "RA2", Capacity: 1}})
+		p.booking = p.do(p.lead, m.AskVolunteer{Offer: offer, Arrival: p.guest})
+		p.do(p.founder, m.AcceptPairing{Pairing: p.booking})
+		p.do(p.lead, p.call())
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.At += 60 })
+		p.saysNothing()
+		p.edit(func(a *m.ArrivalSeen) { a.Facts.At = m.LandingOn(p.dates.From + 42) })
+		p.sends("arrival date is now " + (p.dates.From + 42).Long())
+	},
+}
+
+func TestThereIsNewsWhenTheTermsDiffer(t *testing.T) {
+	for name, story := range differences {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := newMailing(t)
+			p.do(p.lead, m.CloseArrival{Arrival: p.guest, Open: &m.Agreed{Bookings: []m.ID{p.booking}, Pairings: []m.ID{p.lift().Pairing}}})
+			p.goTo(m.DateOf(p.c.now) + 1)
+			p.bookNora()
+			story(p)
+		})
+	}
+}
+
+func TestAHostWhoRecordsALateArrivalNeedsNoNotice(t *testing.T) {
+	for byHost, emails := range map[bool]int{true: 0, false: 1} {
+		p := newMailing(t)
+		p.goTo(p.dates.From + 2)
+		recorder := p.lead
+		if byHost {
+			recorder = p.host
+		}
+		p.do(recorder, m.MarkArrived{Booking: p.booking, On: p.dates.From + 2})
+		expect.Len(t, p.due(), emails)
+		expect.Equal(t, p.tasksOf(p.host, m.TaskSeeBooking), emails)
+	}
+}

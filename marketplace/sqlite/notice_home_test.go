@@ -71,7 +71,7 @@ var hostsNews = map[string]func(*mailing){
 	"a new payer is on Home": func(p *mailing) {
 		p.do(p.lead, p.trustPays())
 		p.do(p.lead, p.guestPays())
-		p.reads(p.host, "guest pays")
+		p.reads(p.host, "Guest pays: £")
 	},
 	"a declined change does not deny a new payer": func(p *mailing) {
 		p.do(p.host, m.ProposeChange{Booking: p.booking, Dates: m.Range{From: p.dates.From, To: p.dates.To - 7}})

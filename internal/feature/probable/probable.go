@@ -69,7 +69,7 @@ func Begun(s *Stay, b *marketplace.BookingDetail) (begun bool, doubt string) {
 }
 
 func undoneDoubt(b *marketplace.Booking) string {
-	if b.ArrivalWasUndone() && b.ArrivedOn.IsZero() {
+	if b.WasCorrectedToNotArrived() {
 		return "Their arrival was recorded by mistake."
 	}
 	return ""

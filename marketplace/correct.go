@@ -248,6 +248,9 @@ func (x *correcting) tellHost(r *Room, b *Booking) error {
 	if changed && !isUndoing && x.side == SideGuest {
 		x.batch.take([]Draft{{Fact: &StayCorrected{Room: r.ID, Booking: b.ID, Mistake: x.Mistake, Agreed: x.Agreed}}})
 	}
+	if changed && x.NotArrived && x.side == SideGuest { // so that no export assumes it again
+		x.batch.take([]Draft{{Fact: &NotMovedIn{Org: b.Facts.GuestOrg, Booking: b.ID}}})
+	}
 	return nil
 }
 

@@ -189,8 +189,3 @@ func (b *Booking) ArrivalWasUndone() bool { return !b.undo.came.IsZero() }
 
 // EndWasUndone reports whether a departure, move or no-show was recorded and then taken back.
 func (b *Booking) EndWasUndone() bool { return !b.undo.step.At.IsZero() && !b.ArrivalWasUndone() }
-
-// WasCorrectedToNotArrived leaves out an arrival that was only undone, because that says nothing about the guest.
-func (b *Booking) WasCorrectedToNotArrived() bool {
-	return b.ArrivalWasUndone() && b.ArrivedOn.IsZero() && !b.Corrected.step.At.IsZero() && b.Corrected.step.At >= b.undo.step.At
-}

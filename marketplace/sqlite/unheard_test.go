@@ -261,7 +261,7 @@ func TestAnArrivalThatWasUndoneIsNotAssumedAgain(t *testing.T) {
 	detail := sure(p.lead.BookingDetail(t.Context(), p.booking))
 	begun, doubt := probable.Begun(sure(p.lead.KnownStays(t.Context(), []m.ID{p.booking}))[p.booking], &detail)
 	expect.Equal(t, begun, false)
-	expect.Equal(t, doubt, "Their arrival was recorded by mistake.")
+	expect.Equal(t, doubt, probable.NotMovedIn(p.dates.From+5))
 }
 
 func TestAnotherTrustsHostIsLeftToItsLeadUntilTheAnswerIsLate(t *testing.T) {

@@ -64,15 +64,8 @@ func Begun(s *Stay, b *marketplace.BookingDetail) (begun bool, doubt string) {
 	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && s.FirstNight() > s.Dates.From { // that night allows for the delay
 		shown.Gap = marketplace.Gap{}
 	}
-	doubt = cmp.Or(BookingDoubt(&shown), s.Doubt(), undoneDoubt(&b.Fold))
+	doubt = cmp.Or(BookingDoubt(&shown), s.Doubt())
 	return doubt == "" && b.State == marketplace.StateConfirmed && s.FirstNight() < s.Now.Date(), doubt
-}
-
-func undoneDoubt(b *marketplace.Booking) string {
-	if b.WasCorrectedToNotArrived() {
-		return "Their arrival was recorded by mistake."
-	}
-	return ""
 }
 
 // BookingDoubt gives any doubt that the booking itself shows. These also apply to its departure.

@@ -61,6 +61,9 @@ func (a *Agreement) departureWords() wording {
 
 // mayLowerRent reports whether the host is hearing of a total that could be less than they were paid.
 func (n *Notice) mayLowerRent() bool {
-	isLess := n.Key.Kind == kindTerms && n.GuestCame && n.Terms().Total < n.Heard.Total
-	return n.Key.Kind == kindCorrected || isLess || n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
+	if n.Key.Kind == kindTerms { // a guest may pay in advance, but a trust pays after the month
+		mayBePaid := n.Heard.Shares.Guest > 0 || n.arose.Date().Time().Month() != n.Heard.Nights.From.Time().Month()
+		return n.GuestCame && mayBePaid && n.Terms().Total < n.Heard.Total
+	}
+	return n.Key.Kind == kindCorrected || n.Departure.EndsStay() && (n.LeftEarly || n.Key.Kind == kindLeft)
 }

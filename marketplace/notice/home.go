@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/payment"
 )
 
 // OnHome reports whether the notice is news on the user's own Home. A question has its own task there, and a plan that is
@@ -48,5 +47,12 @@ func (n *Notice) termsInBrief() block {
 		return block{"This was for “" + n.RoomTitle + "” from " + n.Dates.String() + "."}
 	}
 	rows := n.rows()
-	return block{payment.InSentences(slices.Concat([]payment.Row{rows.Arrives, rows.Leaves, rows.Total}, rows.Payers())...)}
+	var b block
+	if n.Key.Kind != kindTerms { // its opening has any dates or total that are new
+		b = block{"The stay is from " + withNights(rows.Nights) + ", and its total rent is " + rows.Total.Value + "."}
+	}
+	for _, payer := range rows.Payers() {
+		b = append(b, payer.String()+".")
+	}
+	return b
 }

@@ -53,25 +53,29 @@ func newRentStarts(by marketplace.Date, to Reader) string {
 	return "The new rent starts when " + when + ". These totals assume that is by " + by.Time().Format("Monday 2 January") + "."
 }
 
-// extraRow only names a payer who would pay the whole difference. The payers' own rows cover anything else.
+// extraRow leaves it to the payers' own rows if one of them would pay less.
 func extraRow(was, next Stay, to Reader) Row {
 	more := next.Rent() - was.Rent()
 	if more <= 0 {
 		return Row{}
 	}
+	guest := "from the guest"
+	if next.Terms.ViaTrust {
+		guest += ", through the trust"
+	} else if to == ToHost {
+		guest += ", who pays you directly"
+	}
 	row := Row{Label: "Extra rent", Value: Pounds(more)}
-	trustWas, _ := was.Parts()
-	switch trust, _ := next.Parts(); {
-	case !next.Recorded():
-	case trust.Rent-trustWas.Rent == more:
+	before, _ := was.Parts()
+	after, _ := next.Parts()
+	switch trust := after.Rent - before.Rent; {
+	case !next.Recorded(), trust < 0, trust > more:
+	case trust == more:
 		row.Detail = "from the trust"
-	case trust.Rent != trustWas.Rent:
-	case next.Terms.ViaTrust:
-		row.Detail = "from the guest, through the trust"
-	case to == ToHost:
-		row.Detail = "from the guest, who pays you directly"
+	case trust == 0:
+		row.Detail = guest
 	default:
-		row.Detail = "from the guest"
+		row.Detail = "(" + Pounds(trust) + " from the trust and " + Pounds(more-trust) + " " + guest + ")"
 	}
 	return row
 }

@@ -1,0 +1,39 @@
+package payment_test
+
+import (
+	"testing"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+)
+
+func TestAnExtensionSaysWhoWouldPayForIt(t *testing.T) {
+	stay := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28)}
+	stay.Fold = m.Booking{Dates: stay.Dates, Week: stay.Week}
+	change := &m.BookingChange{Facts: m.ChangeProposed{Dates: m.Range{From: first, To: first + 38}, Week: stay.Week}}
+	for want, terms := range map[string]m.PaymentTerms{
+		"":                                      {},
+		"from the trust":                        trustPays(0),
+		"from the guest, who pays you directly": trustPays(28),
+		"from the guest, through the trust":     {Payer: m.PayerGuest, ViaTrust: true},
+		"(£20 from the trust and £80 from the guest, who pays you directly)": trustPays(30),
+	} {
+		proposal := stayOnTerms(stay, terms).After(&stay.Fold, change, first, payment.ToHost)
+		expect.Equal(t, proposal.Extra, payment.Row{Label: "Extra rent", Value: "£100", Detail: want})
+		expect.Equal(t, payment.InSentences(proposal.Changed...),
+			"New leaving date: Sunday 21 February 2027 (was Thursday 11 February 2027). New total: £380 for 38 nights (was £280).")
+	}
+	change.Facts.Dates.To = first + 21
+	expect.Equal(t, stayOnTerms(stay, trustPays(0)).After(&stay.Fold, change, first, payment.ToHost).Extra, payment.Row{})
+}
+
+func TestAChangeStartsFromOneThatWaitsForTheCalendar(t *testing.T) {
+	stay := &m.BookingDetail{BookingRow: booking(1, m.StateConfirmed, first, 28)}
+	until := func(nights m.Date) m.ChangeProposed {
+		return m.ChangeProposed{Dates: m.Range{From: first, To: first + nights}, Week: stay.Week}
+	}
+	stay.Fold = m.Booking{Dates: stay.Dates, Week: stay.Week, Changes: []m.BookingChange{{State: m.ChangeAgreed, Facts: until(35)}}}
+	proposal := stayOnTerms(stay, trustPays(0)).After(&stay.Fold, &m.BookingChange{Facts: until(42)}, first, payment.ToHost)
+	expect.Equal(t, proposal.Total.String(), "New total: £420 for 42 nights (was £350)")
+}

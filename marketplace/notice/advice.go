@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
 )
 
 const (
@@ -29,7 +30,7 @@ func (n *Notice) advice() (all []string) {
 	if !n.PayerAt.IsZero() && n.knowsItIsConfirmed() && n.isPaidByFinance() {
 		all = append(all, giveBankDetails)
 	}
-	all = append(all, n.adviceOnRent()...)
+	all = slices.Concat(all, n.adviceOnRent(), n.repricedQuestion())
 	if expects {
 		all = append(all, n.rightToRent()...)
 	}
@@ -88,6 +89,17 @@ func (a *Agreement) wasEmailedNote() (emailed bool) {
 		}
 	}
 	return emailed
+}
+
+// repricedQuestion goes with news of the rent, because an earlier question about a change gave other figures.
+func (n *Notice) repricedQuestion() []string {
+	isAboutRent := slices.Contains([]marketplace.TaskKind{kindPayer, kindCorrected, kindTerms}, n.Key.Kind)
+	if !isAboutRent || len(n.Changes) == 0 || n.Stay == nil {
+		return nil
+	}
+	rows := (&Notice{Agreement: n.Agreement, change: n.Changes[len(n.Changes)-1]}).rows()
+	return []string{"If you agree to the change that we proposed, these figures will apply instead. " +
+		payment.InSentences(slices.Concat([]payment.Row{rows.Total}, rows.Payers())...)}
 }
 
 // adviceOnRent is for a host who will get less than they expected.

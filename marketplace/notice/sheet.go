@@ -42,10 +42,20 @@ func CallSheet(all []Notice) (sheet []Notice) {
 			rows[n.ID], sheet = len(sheet), append(sheet, n)
 		}
 	}
+	for _, n := range all { // recording a call records these too, so it has to give them
+		if i, listed := rows[n.ID]; listed && sheet[i].Call != "" && n.isAwaitingEmail() {
+			n.earlier = sheet[i].earlier
+			sheet[i].earlier = &n
+		}
+	}
 	slices.SortStableFunc(sheet, func(x, y Notice) int {
 		return cmp.Or(rank(x)-rank(y), cmp.Compare(x.urgency(), y.urgency()), cmp.Compare(x.Name, y.Name), cmp.Compare(x.Reference, y.Reference))
 	})
 	return sheet
+}
+
+func (n *Notice) isAwaitingEmail() bool {
+	return n.Current && n.State == Waiting && n.Call == "" && !n.NeedsAnswer()
 }
 
 // CountCalls returns how many rows of a call sheet need a call.

@@ -93,6 +93,19 @@ var differences = map[string]func(*mailing){
 		p.do(p.founder, m.AnswerChange{Booking: p.booking, Agree: true})
 		p.saysNothing()
 	},
+	"a new payer reprices a question that is still open": func(p *mailing) {
+		p.extend()
+		p.sends("Guest pays: £98")
+		p.fund(14)
+		p.sends("Guest pays: £196", "If you agree to the change", "Guest pays: £294")
+	},
+	"a call gives the news that was waiting for an email": func(p *mailing) {
+		p.extend()
+		p.sends("(was ")
+		p.do(p.lead, m.AnswerChange{Booking: p.booking})
+		p.edit(func(a *m.ArrivalSeen) { a.Personal.Phone = "07700 900999" })
+		p.reads(p.lead, "The change that we proposed is not going ahead")
+	},
 	"an earlier version's call counts": func(p *mailing) {
 		p.fund(10)
 		older := p.call()

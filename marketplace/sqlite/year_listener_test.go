@@ -97,6 +97,7 @@ func (l *listener) learn(about m.ID, news belief) {
 
 func (w *week) hear(about m.ID, words string) {
 	w.diary = append(w.diary, "Heard about "+w.nameOf(about)+": "+strings.Join(strings.Fields(words), " "))
+	words, ifAgreed, _ := strings.Cut(words, "these figures will apply instead")
 	plan, terms := understand(words, planPhrases), understand(words, termPhrases)
 	wasOwedRent := strings.Contains(words, "has been removed") // even if only an import knew of the stay
 	if plan["plan"] == planOff && len(w.beliefs[about]) == 0 && !wasOwedRent && !hasComputer(w.helperOf(about)) {
@@ -106,6 +107,10 @@ func (w *week) hear(about m.ID, words string) {
 	if plan["change"] == changeOpen {
 		maps.Copy(terms, understand(words, proposalPhrases))
 		w.proposals[about], terms = terms, belief{"payer": terms["payer"], trustShare: "", guestShare: ""}
+	}
+	if proposal := w.proposals[about]; proposal != nil {
+		maps.Copy(proposal, understand(ifAgreed, proposalPhrases))
+		maps.Copy(proposal, sharesIn(ifAgreed))
 	}
 	w.learn(about, plan)
 	w.learn(about, landingsIn(words))
@@ -202,6 +207,7 @@ func (w *week) noteAnswers(entries []*m.Entry) {
 			}
 			w.letGuestsSee(b)
 		case *m.ChangeProposed:
+			delete(w.proposals, f.Booking) // only the latest is compared
 			if f.Side == m.SideHost {
 				w.learn(f.Booking, belief{"change": changeOpen})
 			}

@@ -23,6 +23,9 @@ func keptRecord(v View, id ID) (*Arrival, error) {
 	return a, err
 }
 
+// WasMerged reports whether the record has been merged into another, or another into it.
+func (a *Arrival) WasMerged() bool { return !a.JoinedTo.IsZero() || len(a.absorbed) > 0 }
+
 // RecordsOf returns all the records of the person whom an arrival describes. The one that stays comes first.
 func RecordsOf(v View, id ID) ([]*Arrival, error) {
 	kept, err := keptRecord(v, id)

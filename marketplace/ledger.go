@@ -114,6 +114,11 @@ func NewNightsReport(f NightsFilter, sys *System) *NightsReport {
 	return &NightsReport{f, follower{sys: sys, f: f, to: map[string]string{}}, newGrouping(f)}
 }
 
+// CountAsOne makes a merged record the same person as the one that was kept. Call it before adding any stay.
+func (r *NightsReport) CountAsOne(merged, kept ID) {
+	r.groups.ids[merged] = numberOf(r.groups.ids, kept)
+}
+
 // Add adds a stay to the report. It does not retain s.
 func (r *NightsReport) Add(s *Stay) {
 	host, guest := r.follow.org(s.HostOrg), r.follow.org(s.GuestOrg)

@@ -172,6 +172,9 @@ func (c *Change) note(v marketplace.View, ref *assets.Reference, d *marketplace.
 		c.add("Some details have changed.")
 		if r.Facts.Home != fact.Facts.Home {
 			c.add("There is a new address.")
+			if clearance, err := r.Clearance(v); err == nil && clearance.Unapproved == "" && !r.HostPerson().IsZero() {
+				c.add("The host was approved for the old address, so record their home visit again.")
+			}
 		}
 		c.text("postcode", r.Facts.Outcode, fact.Facts.Outcode)
 		c.text("rental area", r.Facts.Area, fact.Facts.Area)

@@ -191,6 +191,25 @@ func (l *hostList) link(r *reader, c *marketplace.ImportRoom, source string, off
 	return true
 }
 
+// linkExported is link for a row of this system's own export. The room keeps its host and reference. l may be nil.
+func (l *hostList) linkExported(r *reader, c *marketplace.ImportRoom, room *marketplace.Room) {
+	if c.Room, c.Reference = room.ID, ""; room.State == marketplace.RoomRetired {
+		r.leftOut = noLongerOffered
+	}
+	if room.Facts.Guests == 0 && c.Facts.Guests == 1 { // an export writes that default
+		c.Facts.Guests = 0
+	}
+	if l == nil {
+		return
+	}
+	if host := l.members.byID[room.HostPerson()]; host != nil {
+		c.Owner = host.ID
+		l.compareDetails(r, c, host)
+	} else {
+		c.Email, c.Phone = r.memberEmail(), r.phone()
+	}
+}
+
 // isForm reports whether a host's later row replaces their earlier one.
 func (l *hostList) isForm() bool { return l.help >= 0 || l.stamped }
 

@@ -86,11 +86,20 @@ func Offers(ctx context.Context, store Doer, t *Table, o OfferOptions) (*Plan, e
 			o.allHelp, o.primary, t = asksForAllHelp(t, column), primaryKinds(t, column), oneOfferARow(t, column)
 		}
 	}
+	own, err := ownRecords(ctx, store, t, read, marketplace.View.Offer)
+	if err != nil {
+		return nil, err
+	}
 	p, latest := newPlan(t, read, OfferColumns), latestTicks{}
 	p.AnswerIDs = o.fromForm && read.numbersRows(t)
 	err = p.gather(ctx, store, "offer", func(source *Row) (*reader, marketplace.Command, [16]byte) {
 		r := &offerReader{newReader(t, read, OfferColumns, source), o}
 		c := r.offer()
+		if offer := own[source.Line]; offer != nil {
+			if c.Offer = offer.ID; offer.State == marketplace.OfferClosed {
+				r.leftOut = noLongerOffered
+			}
+		}
 		latest.add(r, &c.Facts)
 		return &r.reader, c, c.Facts.Import
 	})

@@ -19,10 +19,10 @@ type OtherName struct {
 // Field returns the field of [Answers.All] that answers [AskSamePerson] for this row only.
 func (o OtherName) Field() string { return AskSamePerson + ":" + strconv.Itoa(o.Line) }
 
-// WithoutLine returns a field of [Answers.All] without the line that [OtherName.Field] adds.
+// WithoutLine returns a field of [Answers.All] without the line that [OtherName.Field] or [OtherRoom.Field] adds.
 func WithoutLine(field string) string {
 	question, line, _ := strings.Cut(field, ":")
-	if _, err := strconv.Atoi(line); err == nil && question == AskSamePerson {
+	if _, err := strconv.Atoi(line); err == nil && (question == AskSamePerson || question == AskSameRoom) {
 		return question
 	}
 	return field

@@ -1,8 +1,11 @@
 package intake
 
 import (
+	"context"
 	"slices"
 	"strings"
+
+	"settle.example/settle/marketplace"
 )
 
 // The headings of files that earlier releases exported, and whose cells mean something else in other lists.
@@ -21,4 +24,40 @@ var (
 func (t *Table) hasLayout(headings []string) bool {
 	named := slices.DeleteFunc(slices.Clone(t.Header), func(heading string) bool { return heading == "" })
 	return len(named) >= len(headings) && layoutKey("", &Table{Header: named}) == layoutKey("", &Table{Header: headings})
+}
+
+// ownRecords returns, by line, the records whose IDs are a list's references. Only an export from this system has those.
+func ownRecords[T any](
+	ctx context.Context, store Doer, t *Table, read *Reading, get func(marketplace.View, marketplace.ID) (*T, error),
+) (map[int]*T, error) {
+	column, hasReferences := read.Mapping["ref"]
+	if !hasReferences {
+		return nil, nil
+	}
+	found := map[int]*T{}
+	return found, inspect(ctx, store, func(v marketplace.View) error {
+		for _, r := range t.Rows {
+			cell := strings.TrimSpace(r.Cells[column])
+			if len(cell) != 2*len(marketplace.ID{}) {
+				continue
+			}
+			id, _ := marketplace.ParseID(cell) // no record has the zero ID
+			record, err := get(v, id)
+			if err == nil {
+				found[r.Line] = record
+			} else if marketplace.CodeOf(err) != marketplace.NotFound {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
+// noLongerOffered leaves out a row of such an export, because it could bring back details that have been erased.
+const noLongerOffered = "is no longer offered"
+
+// byID matches a row of such an export.
+func (d *arrivalIndex) byID(p *person) (int, bool) {
+	i, found := d.ids[p.reference]
+	return i, found
 }

@@ -156,6 +156,7 @@ type arrivalIndex struct {
 	known  []marketplace.KnownArrival
 	who    []person
 	taken  []bool
+	ids    map[string]int
 	keys   map[[16]byte]int
 	emails map[string]int
 	phones map[string]int
@@ -196,11 +197,11 @@ func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
 	d := &arrivalIndex{
 		known: known, who: make([]person, len(known)), taken: make([]bool, len(known)),
 		keys: map[[16]byte]int{}, emails: map[string]int{}, phones: map[string]int{}, names: map[string][]int{}, former: map[string][]int{},
-		keptAs: followJoins(known),
+		keptAs: followJoins(known), ids: map[string]int{},
 	}
 	for i := range known {
 		k := &known[i]
-		d.who[i] = personOf(&k.Personal, k.Org, k.At, k.Import)
+		d.who[i], d.ids[k.Arrival.String()] = personOf(&k.Personal, k.Org, k.At, k.Import), i
 		if d.taken[i] = joined(k); d.taken[i] {
 			d.who[i].email, d.who[i].phone = "", "" // they now belong to the merged record
 		}
@@ -247,7 +248,7 @@ func indexArrivals(known []marketplace.KnownArrival) *arrivalIndex {
 // rules are the matching rules, the most reliable first. Each runs on all rows before the next, so that a weak match
 // never takes the arrival of a later row.
 var rules = []func(d *arrivalIndex, p *person) (int, bool){
-	(*arrivalIndex).byReference, (*arrivalIndex).byAddress, (*arrivalIndex).byName, (*arrivalIndex).byFormer, (*arrivalIndex).byCorrection,
+	(*arrivalIndex).byID, (*arrivalIndex).byReference, (*arrivalIndex).byAddress, (*arrivalIndex).byName, (*arrivalIndex).byFormer, (*arrivalIndex).byCorrection,
 	(*arrivalIndex).byListedReference, (*arrivalIndex).byStay, (*arrivalIndex).byOtherName,
 }
 

@@ -45,6 +45,7 @@ type Plan struct {
 	Hosts     *Plan // see [RoomsAndHosts]; nil if there are none to add or correct
 
 	OtherNames []OtherName // whether or not they have an answer
+	OtherRooms []OtherRoom // the same
 
 	unpublished []int                            // the columns of notes that are not read
 	newHosts    map[int]bool                     // the lines whose host can be added or corrected
@@ -193,6 +194,9 @@ func (p *Plan) gather(ctx context.Context, store Doer, one string, read func(*Ro
 		return err
 	}
 	if rows, err = p.recognise(ctx, store, rows); err != nil {
+		return err
+	}
+	if rows, err = p.askIfSameRooms(ctx, store, rows); err != nil {
 		return err
 	}
 	if err := p.withholdDetails(ctx, store, rows); err != nil {

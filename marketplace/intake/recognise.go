@@ -182,7 +182,7 @@ func (p *Plan) leaveOutErased(r *Row) {
 // order of names, mixed case or accents.
 func keepBetter(c *marketplace.ImportArrival, known *marketplace.KnownArrival, row, here *person) {
 	is, was := &c.Personal, &known.Personal
-	if was.Reference != "" && c.Facts.Import != known.Import {
+	if was.Reference != "" && c.Facts.Import != known.Import || is.Reference == known.Arrival.String() {
 		is.Reference = ""
 	}
 	if len(row.words) == 0 || shared(row.words, here.words) < len(row.words) {

@@ -83,6 +83,10 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 			return nil, err
 		}
 	}
+	own, err := ownRecords(ctx, store, t, read, marketplace.View.Room)
+	if err != nil {
+		return nil, err
+	}
 	var takeWomen []int
 	hostNames := map[int]string{}
 	alike, postcodes, byHost, keptReference := map[string]int{}, map[string]bool{}, false, false
@@ -97,6 +101,11 @@ func Rooms(ctx context.Context, store Doer, t *Table, o RoomOptions) (*Plan, err
 		}
 		offered, outside := r.offeredNights()
 		c.Unavailable = append(outside, blocked.ranges[c.Reference]...)
+		if room := own[source.Line]; room != nil {
+			hosts.linkExported(&r, &c, room)
+			byHost = true
+			return &r, c, c.Facts.Import
+		}
 		known := hosts != nil && hosts.link(&r, &c, o.Source, offered)
 		if !c.Owner.IsZero() || r.gainsHost {
 			r.followUps = append(r.hostChecks(c.Owner, policy.Host), r.followUps...)

@@ -71,7 +71,7 @@ func (d *desk) avoided(kinds ...Kind) map[marketplace.ID][]marketplace.ID {
 	for _, x := range d.incidents() {
 		read[x.id] = !x.reporterOnly
 		if x.rulesOutPlace() && slices.Contains(kinds, x.kind) {
-			avoided[x.place()] = with(avoided[x.place()], x.guests...)
+			avoided[x.place()] = with(avoided[x.place()], x.records...)
 		}
 	}
 	for _, t := range d.threads(marketplace.NoteIncident, marketplace.ID{}) {
@@ -80,7 +80,7 @@ func (d *desk) avoided(kinds ...Kind) map[marketplace.ID][]marketplace.ID {
 		}
 		for _, note := range d.warningsIn(t) {
 			if place := d.merges().Kept(note.fields.id(fieldPerson)); place != d.me.Person {
-				avoided[place] = with(avoided[place], note.ids(fieldGuests)...)
+				avoided[place] = with(avoided[place], d.guestRecords(note.ids(fieldGuests))...)
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func (Guards) Reported(v marketplace.View, guest marketplace.ID) (bool, error) {
 
 func (x *incident) warnsOf(guest marketplace.ID) bool {
 	open := x.kind == KindSafety && !x.ended && !x.reporterOnly
-	return open && x.about == marketplace.SideGuest && slices.Contains(x.guests, guest)
+	return open && x.about == marketplace.SideGuest && slices.Contains(x.records, guest)
 }
 
 // warnNewTrusts is a coordinator's duty, because only they can write for another trust.
@@ -123,10 +123,10 @@ func (d *desk) warnNewTrusts(wanted func(guest marketplace.ID) bool) {
 		return
 	}
 	for _, x := range d.incidents() {
-		if x.mistake != "" && slices.ContainsFunc(x.guests, wanted) {
+		if x.mistake != "" && slices.ContainsFunc(x.records, wanted) {
 			d.withdrawWarnings(x)
 		}
-		for _, guest := range x.guests {
+		for _, guest := range x.records {
 			if !x.rulesOutPlace() || !wanted(guest) {
 				continue
 			}

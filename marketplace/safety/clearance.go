@@ -132,7 +132,7 @@ func (Guards) LastIncidents(v marketplace.View) (map[marketplace.ID]marketplace.
 	return withDesk(v, func(d *desk) (map[marketplace.ID]marketplace.Instant, error) {
 		last := map[marketplace.ID]marketplace.Instant{}
 		for _, x := range d.incidents() {
-			for _, guest := range x.guests {
+			for _, guest := range x.records {
 				if x.kind == KindSafety && !x.reporterOnly && x.mistake == "" {
 					last[guest] = max(last[guest], x.opened())
 				}

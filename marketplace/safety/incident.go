@@ -37,7 +37,8 @@ const originReason = "reason"
 type incident struct {
 	*thread
 	matter
-	read         []*event // the report first
+	read         []*event         // the report first
+	records      []marketplace.ID // see guestRecords
 	kind         Kind
 	owner        marketplace.ID
 	closed       *event // nil while it is open
@@ -90,7 +91,7 @@ func (d *desk) readIncident(t *thread) *incident {
 	}
 	x.mistake = d.mistakeIn(x.read)
 	d.followMerges(&x.cover)
-	x.party = d.merges().Kept(x.party)
+	x.party, x.records = d.merges().Kept(x.party), d.guestRecords(x.guests)
 	if d.actsFor(d.me, t.org) && !slices.Contains(x.hidden, d.me.Person) {
 		return x
 	}
@@ -98,7 +99,7 @@ func (d *desk) readIncident(t *thread) *incident {
 	if report.by != d.me.Person || x.party != d.me.Person && isStaff(d.authorOf(report.entries[0])) && !isStaff(d.me) {
 		return nil
 	}
-	return &incident{thread: t, matter: x.matter, read: x.read[:1], kind: x.kind, ended: d.ended(t, nil), reporterOnly: true}
+	return &incident{thread: t, matter: x.matter, records: x.records, read: x.read[:1], kind: x.kind, ended: d.ended(t, nil), reporterOnly: true}
 }
 
 func (x *incident) apply(e *event) {

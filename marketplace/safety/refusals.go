@@ -37,7 +37,7 @@ func refuseUnsafe(v marketplace.View, drafts []marketplace.Draft) error {
 
 func (d *desk) refuseErasure(f *marketplace.ArrivalErased) error {
 	atRisk := slices.ContainsFunc(d.incidents(), func(x *incident) bool {
-		return x.kind == KindSafety && !x.ended && !x.reporterOnly && slices.Contains(x.guests, f.Arrival)
+		return x.kind == KindSafety && !x.ended && !x.reporterOnly && slices.Contains(x.records, f.Arrival)
 	})
 	if !atRisk || len(f.Lifts) > 0 {
 		return nil

@@ -48,6 +48,19 @@ func matterIn(org string, f fields) matter {
 	}
 }
 
+// guestRecords adds the records that guests have been merged with, because each of those keeps its own bookings.
+func (d *desk) guestRecords(guests []marketplace.ID) []marketplace.ID {
+	all := slices.Clone(guests)
+	for _, guest := range guests {
+		if records, err := marketplace.RecordsOf(d, guest); d.found(err) {
+			for _, a := range records {
+				all = with(all, a.ID)
+			}
+		}
+	}
+	return all
+}
+
 // guestOrg follows a guest who has moved to another trust, if the actor is one of its leads.
 func (d *desk) guestOrg(agreedBy string, guest marketplace.ID) string {
 	if a, err := d.Arrival(guest); d.found(err) && !d.sys.IsLeadAt(d.me, agreedBy, d.today) {

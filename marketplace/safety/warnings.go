@@ -67,11 +67,11 @@ func (d *desk) readWarnings() (all []*openWarning) {
 		if x.ended || x.reporterOnly {
 			continue
 		}
-		w := &openWarning{involves: with(d.allRecords(ids(x.party)), with(x.guests, x.booking)...), describe: x.warning}
+		w := &openWarning{involves: with(d.allRecords(ids(x.party)), with(x.records, x.booking)...), describe: x.warning}
 		if x.about == marketplace.SideHost {
 			w.about = with(x.duplicates, x.person, x.room)
 		} else if x.kind != KindSafety { // see [Guards.Reported]
-			w.about = x.guests
+			w.about = x.records
 		}
 		all = append(all, w)
 	}

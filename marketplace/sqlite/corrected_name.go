@@ -50,8 +50,14 @@ func (a *asking) presentGuests(ctx context.Context, booking marketplace.ID, sent
 // currentName corrects the name that was sent for a guest. It decrypts nothing unless their record has been edited.
 func (a *asking) currentName(ctx context.Context, booking, guest marketplace.ID, sent string) (string, error) {
 	var last int64
-	if found, err := one(ctx, a, "SELECT last_entry FROM arrival WHERE arrival = "+numberOf, []any{guest}, &last); !found {
+	var joinedTo marketplace.ID
+	if found, err := one(ctx, a, "SELECT last_entry, joined_to FROM arrival WHERE arrival = "+numberOf, []any{guest}, &last, &joinedTo); !found {
 		return sent, err
+	}
+	if !joinedTo.IsZero() { // only the record that was kept is corrected
+		if name, err := a.keptName(ctx, guest); name != "" || err != nil {
+			return name, err
+		}
 	}
 	source, err := refOfRow(ctx, a.querier, last)
 	if err != nil || marketplace.SubjectOf(source) == guest {
@@ -133,4 +139,16 @@ func (d *shareDuties) correctedName(a *asking, g namedGuest) ([]marketplace.Draf
 		}
 		return record, err
 	}, marketplace.FieldGivenName, marketplace.FieldFamilyName)
+}
+
+// keptName is empty unless the user can read the record that a guest's was merged into.
+func (a *asking) keptName(ctx context.Context, merged marketplace.ID) (string, error) {
+	var last int64
+	found, err := one(ctx, a, `SELECT v.last_entry FROM (`+keptRecords+`) k CROSS JOIN aggregate g ON g.subject = k.kept
+		CROSS JOIN arrival v ON v.arrival = g.id WHERE k.merged = ?`, []any{merged}, &last)
+	if !found {
+		return "", err
+	}
+	record, err := a.personal(ctx, last)
+	return nameIn(record), err
 }

@@ -13,7 +13,7 @@ import (
 var arrivalColumnNames = []string{
 	"arrival", "id", "org", "site", "staff_group", "route", "at", "airport", "nights", "needs", "budget", "closed",
 	"last_entry", "import_key", "lands_since", "airport_since", "elsewhere", "alias_entry", "arranged", "lead", "pastoral", "begun",
-	"home_from", "lost_from", "looking_at",
+	"home_from", "lost_from", "looking_at", "joined_to",
 }
 
 var arrivals = newProjection("arrival", "arrival", arrivalColumnNames...)
@@ -53,6 +53,11 @@ func projectArrival(ctx context.Context, t *tx, a *aggregate, arrival *marketpla
 	if arrival == nil {
 		return t.exec(ctx, "DELETE FROM arrival WHERE arrival = ?", a.id)
 	}
+	if arrival.WasMerged() { // incidents and stops follow a guest to her other records
+		if err := t.noteSafetyChanged(ctx); err != nil {
+			return err
+		}
+	}
 	for _, h := range arrival.Apart {
 		r := row{arrival.Last, h.Field, h.Entry}
 		if err := r.resolveRefs(ctx, t); err != nil {
@@ -75,7 +80,7 @@ func arrivalValues(number int64, arrival *marketplace.Arrival) row {
 		number, arrival.ID, f.Org, f.Site, f.Group, f.Route, f.At, f.Airport, f.Nights, f.Needs, f.Budget, arrival.Closed, arrival.Last, orNull(f.Import),
 		arrival.LandsSince, arrival.AirportSince, arrival.ElsewhereFrom(), arrival.AliasIn(), arranged.String(),
 		orNull(arrival.Lead()), orNull(arrival.Pastoral()), arrival.JourneyBegun(),
-		arrival.Housing.From, arrival.Housing.LostFrom, arrival.Housing.LookingAt,
+		arrival.Housing.From, arrival.Housing.LostFrom, arrival.Housing.LookingAt, orNull(arrival.JoinedTo),
 	}
 }
 

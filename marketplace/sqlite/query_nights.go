@@ -18,12 +18,31 @@ func (s *Store) Nights(ctx context.Context, f marketplace.NightsFilter) ([]marke
 		if (f.By&marketplace.ByArea != 0 || f.Area != "") && !a.seesAll(visibility.Areas) {
 			return visibility.Areas.Refusal()
 		}
-		report := marketplace.NewNightsReport(f, a.sys)
-		err := a.eachStay(ctx, stayScope{since: f.From}, report.Add)
+		report, err := a.nightsReport(ctx, f)
+		if err == nil {
+			err = a.eachStay(ctx, stayScope{since: f.From}, report.Add)
+		}
 		rows = pageOf(report.Rows(), f.Limit, f.Offset)
 		return err
 	})
 	return rows, err
+}
+
+// keptRecords pairs each merged record with the one that is in use. UNION ends a loop.
+const keptRecords = `WITH RECURSIVE chain (merged, kept) AS (SELECT id, joined_to FROM arrival WHERE joined_to IS NOT NULL
+		UNION SELECT c.merged, v.joined_to FROM chain c CROSS JOIN aggregate g ON g.subject = c.kept
+			CROSS JOIN arrival v ON v.arrival = g.id WHERE v.joined_to IS NOT NULL)
+	SELECT merged, kept FROM chain WHERE kept NOT IN (SELECT merged FROM chain)`
+
+// nightsReport returns an empty report that counts a guest once, however many records she had.
+func (a *asking) nightsReport(ctx context.Context, f marketplace.NightsFilter) (*marketplace.NightsReport, error) {
+	report := marketplace.NewNightsReport(f, a.sys)
+	return report, a.each(ctx, keptRecords, nil, func(scan scanner) error {
+		var merged, kept marketplace.ID
+		err := scan(&merged, &kept)
+		report.CountAsOne(merged, kept)
+		return err
+	})
 }
 
 // Stays implements marketplace.Queries, in the order of their first nights. Anyone but a lead or coordinator gets only

@@ -304,11 +304,13 @@ CREATE TABLE arrival (
     home_from     INTEGER NOT NULL DEFAULT 0, -- this and the next 2: Arrival.Housing
     lost_from     INTEGER NOT NULL DEFAULT 0,
     looking_at    INTEGER NOT NULL DEFAULT 0,
+    joined_to     BLOB,                       -- the record that it was merged into
     alias_entry   INTEGER NOT NULL DEFAULT 0,
     arranged      TEXT    NOT NULL DEFAULT '' -- gaps arranged outside Settle, a line each: kind, first day, end
 ) STRICT;
 CREATE INDEX arrival_import ON arrival (import_key) WHERE import_key IS NOT NULL;
 CREATE INDEX arrival_pastoral ON arrival (pastoral) WHERE pastoral IS NOT NULL;
+CREATE INDEX arrival_joined ON arrival (joined_to) WHERE joined_to IS NOT NULL;
 CREATE INDEX arrival_list ON arrival (at);
 
 -- The entries about arrivals that belong in the access log. See accessrows.IsAboutArrival.

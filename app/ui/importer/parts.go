@@ -156,6 +156,9 @@ func (s *screen) summary() fyne.CanvasObject {
 		if len(s.plan.OtherNames) > 0 {
 			card.Add(s.otherNames())
 		}
+		if questions := s.otherRooms(); questions != nil {
+			card.Add(questions)
+		}
 		if row := s.offers(); len(row.Objects) > 0 {
 			card.Add(row)
 		}

@@ -2,6 +2,7 @@ package importer
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"fyne.io/fyne/v2"
@@ -39,4 +40,25 @@ func (s *screen) roomQuestions() fyne.CanvasObject {
 		return nil
 	}
 	return xwidget.FormColumn(float32(len(fields))*340, xwidget.Columns(len(fields), 220, look.Space16, fields...))
+}
+
+// otherRooms asks about each row that may correct one of its host's rooms, or returns nil.
+func (s *screen) otherRooms() fyne.CanvasObject {
+	const most = 60 // any others are asked about at the next import
+	var rows []intake.OtherRoom
+	for _, part := range append(s.parts(), s) {
+		if part.plan != nil {
+			rows = append(rows, part.plan.OtherRooms...)
+		}
+	}
+	var fields []fyne.CanvasObject
+	options := []xwidget.Option{{Value: "yes", Label: "Yes, correct that room"}, {Value: "no", Label: "No, add a new room"}}
+	for _, row := range rows[:min(len(rows), most)] {
+		label := fmt.Sprintf("Is “%s” (line %d) the same room as “%s”?", row.Title, row.Line, row.Known)
+		fields = append(fields, s.selectForAll(label, "Its host already has that room in Settle", row.Field(), "", options))
+	}
+	if fields == nil {
+		return nil
+	}
+	return xwidget.Columns(2, 320, look.Space16, fields...)
 }

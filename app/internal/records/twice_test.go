@@ -1,0 +1,226 @@
+package records_test
+
+import (
+	"flag"
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"settle.example/settle/internal/test/expect"
+	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/payment"
+	"settle.example/settle/marketplace/safety"
+)
+
+var (
+	histories    = flag.Uint64("histories", 0, "how many histories to play twice; the default is 20, or 2 with -short")
+	firstHistory = flag.Uint64("history", 0, "the first of them")
+)
+
+// TestTidyingChangesNothingElse plays each history twice. The second time, a lead also corrects, merges and imports again.
+//
+// Each step names its people by their place in a list, because tidying changes every later ID.
+func TestTidyingChangesNothingElse(t *testing.T) {
+	count := *histories
+	if count == 0 {
+		count = expect.Rounds[uint64](20)
+	}
+	for seed := *firstHistory; seed < *firstHistory+count; seed++ {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			plain, tidied := play(t, seed, false), play(t, seed, true)
+			for i, g := range tidied.guests {
+				plain.guests[i].losesTerms = g.losesTerms
+			}
+			if found := differences(plain.outcome(), tidied.outcome()); found != nil {
+				t.Errorf("%s\n\n%s", strings.Join(tidied.diary, "\n"), strings.Join(found, "\n"))
+			}
+		})
+	}
+}
+
+// history is one playing.
+type history struct {
+	*system
+	events *rand.Rand // the same both times
+	tidier *rand.Rand // nil the first time
+	diary  []string
+
+	homes  []*home
+	guests []*guest
+	layout layout
+
+	hasLimit bool // on the nights that the trust pays for
+}
+
+// home is a row of the lead's list of rooms. A host can have several.
+type home struct {
+	host, street, title string
+	week                m.Pence
+	room                m.ID
+}
+
+type guest struct {
+	family string
+	lands  m.Date
+	record m.ID // as it was first entered
+
+	losesTerms bool // a merge has warned that it does not keep who pays
+}
+
+func play(t *testing.T, seed uint64, tidies bool) *history {
+	h := &history{system: found(t, march), events: rand.New(rand.NewPCG(seed, 0))}
+	if tidies {
+		h.tidier = rand.New(rand.NewPCG(seed, 1))
+	}
+	h.begin()
+	steps := []func(*guest, *home, int){
+		h.book, h.book, h.book, h.passDays, h.passDays, h.passDays, h.endEarly, h.report, h.stop, h.changePayer, h.raiseRent, h.findBuddy,
+	}
+	for range 30 {
+		step, g, place, n := pick(h.events, steps), pick(h.events, h.guests), pick(h.events, h.homes), h.events.IntN(12)
+		if step(g, place, n); h.tidies(60) {
+			pick(h.tidier, h.tidyings())()
+		}
+	}
+	if tidies {
+		h.correctSpellings()
+	}
+	return h
+}
+
+func pick[T any](r *rand.Rand, all []T) T { return all[r.IntN(len(all))] }
+
+func (h *history) tidies(percent int) bool { return h.tidier != nil && h.tidier.IntN(100) < percent }
+
+func (h *history) today() m.Date { return m.DateOf(h.now) }
+
+func (h *history) note(format string, args ...any) {
+	h.diary = append(h.diary, h.today().String()+" "+fmt.Sprintf(format, args...))
+}
+
+// try returns what a command began, or zero if it was refused.
+func (h *history) try(c m.Command) (began m.ID) {
+	h.now = h.now.Add(time.Second)
+	receipt, err := h.Do(h.t.Context(), c)
+	expect.Equal(h.t, err != nil && m.CodeOf(err) == "internal", false, err)
+	if h.note("    %T %v", c, err); err == nil && len(receipt.Began) > 0 {
+		began = receipt.Began[0]
+	}
+	return began
+}
+
+func (h *history) view(read func(m.View)) {
+	expect.NoError(h.t, h.WithView(h.t.Context(), func(v m.View) error { read(v); return nil }))
+}
+
+// recordsOf returns a guest's records, starting with the one that is in use.
+func (h *history) recordsOf(g *guest) (all []m.ID) {
+	h.view(func(v m.View) {
+		for _, a := range must(m.RecordsOf(v, g.record)) {
+			all = append(all, a.ID)
+		}
+	})
+	return all
+}
+
+// staysOf has the latest first.
+func (h *history) staysOf(g *guest) []m.BookingRow {
+	records := h.recordsOf(g)
+	all := slices.DeleteFunc(h.bookings(), func(b m.BookingRow) bool { return !slices.Contains(records, b.Arrival) })
+	slices.SortFunc(all, func(x, y m.BookingRow) int { return int(y.Dates.From - x.Dates.From) })
+	return all
+}
+
+func (h *history) hostOf(place *home) (host m.ID) {
+	h.view(func(v m.View) { host = must(m.MergesOf(v)).Kept(must(v.Room(place.room)).HostPerson()) })
+	return host
+}
+
+func (h *history) book(g *guest, place *home, nights int) {
+	stays := h.staysOf(g)
+	from := max(h.today()+1, g.lands)
+	if slices.ContainsFunc(stays, func(b m.BookingRow) bool { return b.State.Open() || b.Dates.From >= from }) {
+		return
+	}
+	h.note("%s is booked at %s", g.family, place.street)
+	request := m.RequestBooking{Room: place.room, Arrivals: h.recordsOf(g)[:1], Dates: m.Range{From: from, To: from + m.Date(3+nights)}}
+	var refusal error
+	h.view(func(v m.View) { _, refusal = request.Decide(v) })
+	if refusal == nil && h.tidies(50) { // the record with the booking is the one that is kept
+		request.Arrivals = []m.ID{h.enterAgain(g)}
+		defer h.merge(g, request.Arrivals[0])
+	}
+	if booking := h.try(request); !booking.IsZero() {
+		h.try(m.AcceptBooking{Booking: booking})
+		h.try(m.ConfirmBooking{Booking: booking})
+	}
+}
+
+func (h *history) passDays(_ *guest, _ *home, days int) {
+	h.now = h.now.AddDate(0, 0, 1+days/2)
+	for _, g := range h.guests {
+		for _, b := range h.staysOf(g) {
+			if b.State == m.StateConfirmed && b.Dates.From <= h.today() {
+				h.try(m.MarkArrived{Booking: b.Booking, On: b.Dates.From})
+			}
+			if b.State.Open() && b.Dates.To <= h.today() {
+				h.try(m.MarkLeft{Booking: b.Booking, On: b.Dates.To})
+			}
+		}
+	}
+}
+
+func (h *history) onLatestStay(g *guest, command func(b m.BookingRow) m.Command) {
+	if stays := h.staysOf(g); len(stays) > 0 {
+		h.note("About %s’s latest stay", g.family)
+		h.try(command(stays[0]))
+	}
+}
+
+func (h *history) endEarly(g *guest, _ *home, _ int) {
+	h.onLatestStay(g, func(b m.BookingRow) m.Command {
+		if b.ArrivedOn.IsZero() {
+			return m.CancelBooking{Booking: b.Booking, Side: m.SideGuest}
+		}
+		return m.MarkLeft{Booking: b.Booking, On: h.today(), Reason: m.ReasonOther}
+	})
+}
+
+func (h *history) report(g *guest, _ *home, n int) {
+	h.onLatestStay(g, func(b m.BookingRow) m.Command {
+		if n%3 == 0 {
+			return safety.Answers{Booking: b.Booking, From: m.SideGuest, Going: safety.GoingBadly}
+		}
+		return safety.Report{Booking: b.Booking, Kind: safety.Kinds()[n%len(safety.Kinds())], AboutGuest: n > 9, Text: "Invented words."}
+	})
+}
+
+func (h *history) stop(_ *guest, place *home, n int) {
+	if h.note("About the host of %s", place.street); n < 4 {
+		h.try(safety.StopPlacements{Subject: h.hostOf(place)})
+	} else {
+		h.try(safety.Approve{People: []m.ID{h.hostOf(place)}, Checks: safety.AllChecks})
+	}
+}
+
+func (h *history) changePayer(g *guest, _ *home, nights int) {
+	h.onLatestStay(g, func(b m.BookingRow) m.Command {
+		h.hasLimit = true
+		return payment.Set{Booking: b.Booking, Terms: m.PaymentTerms{Payer: m.PayerTrust, Nights: nights}}
+	})
+}
+
+func (h *history) raiseRent(_ *guest, place *home, pounds int) {
+	place.week = m.Pence(80+pounds) * 100
+	h.importRooms("The list has a new rent")
+}
+
+func (h *history) findBuddy(g *guest, _ *home, _ int) {
+	offer := must(h.Offers(h.t.Context(), m.OfferFilter{}))[0].Offer
+	if match := h.try(m.AskVolunteer{Offer: offer, Arrival: h.recordsOf(g)[0]}); !match.IsZero() {
+		h.try(m.AcceptPairing{Pairing: match})
+	}
+}

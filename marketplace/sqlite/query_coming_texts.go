@@ -75,7 +75,7 @@ func (a *asking) describePlan(ctx context.Context, p *coming.Plan) error {
 	if b == nil {
 		return src.err
 	}
-	if isHost {
+	if isHost && p.Dates.To > a.today {
 		p.ToDo = p.StepsForHost(room.TakesLodgers() && room.TenancyWarning(a.today) == "")
 	}
 	p.AgreedDates, p.AgreedWeek = b.Facts.Dates, b.Facts.Week

@@ -105,6 +105,8 @@ func (r *reader) phoneText(all []notice.Notice) text {
 		}
 	case n.Phone != "":
 		t.title += " on " + n.Phone
+	case n.Email != "" && n.State == notice.Off && !n.Contact.MailOff && !n.HasLeft && !n.PhoneUnreadable:
+		t.title = "Please email " + n.Who()
 	default:
 		t.detail = sentences(t.detail, n.Number()+".")
 	}

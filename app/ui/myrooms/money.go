@@ -57,8 +57,8 @@ func (s *hosting) moneyCard(m money) fyne.CanvasObject {
 	}
 	add("Paid by the trust", y.Paid, "")
 	add("With finance", y.Sent, "")
-	add("Not sent yet", y.NotSent, "")
-	add("From guests", y.FromGuests, "")
+	add("Not sent yet", y.NotSent, "The trust has not sent this to finance")
+	add("From guests", y.FromGuests, "Settle does not know if they have paid")
 	add("Reductions", y.Reductions, "To be deducted or repaid")
 	add("No payer recorded", y.NoPayer, "Ask the guest’s lead")
 	add("Other", y.Other, "No record of payment to you")

@@ -94,17 +94,20 @@ func unsentRequest(v withRoom, b *marketplace.Booking) (none notice.Notice, _ er
 	if err != nil {
 		return none, err
 	}
-	guest, err := v.Arrival(b.Facts.People[0])
-	if err != nil {
-		return none, err
-	}
 	if a.Needs, err = b.NeedsNow(v); err != nil {
 		return none, err
 	}
 	a.Dates, a.Week = b.Dates, b.Week
 	a.GuestOrg, a.People = b.Facts.GuestOrg, len(b.Facts.People)
-	if guest.Facts.At.Date() >= b.Dates.From { // or else they come from another bed
-		a.Lands, a.Airport = guest.Facts.At, guest.Facts.Airport
+	for _, id := range slices.Backward(b.Facts.People) {
+		guest, err := v.Arrival(id)
+		if err != nil {
+			return none, err
+		}
+		if guest.Facts.At.Date() >= b.Dates.From { // or else they come from another bed
+			a.Lands, a.Airport = guest.Facts.At, guest.Facts.Airport
+			a.Sharers = slices.Insert(a.Sharers, 0, notice.Landing{Guest: id, At: a.Lands, Airport: a.Airport})
+		}
 	}
 	return a.Request(), nil
 }

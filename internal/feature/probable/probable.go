@@ -61,7 +61,8 @@ func (s *Stay) isOwn() bool { return !s.Host.IsZero() && s.Host == s.Reader }
 // There is no doubt if all that is missing is for the first night to pass.
 func Begun(s *Stay, b *marketplace.BookingDetail) (begun bool, doubt string) {
 	shown := *b
-	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && s.FirstNight() > s.Dates.From { // that night allows for the delay
+	oneIsOnTime := len(s.Journeys) > 1 && s.Lands().Date() == s.Dates.From
+	if s.isOwn() || b.Gap.Cause == marketplace.CauseMoved && (s.FirstNight() > s.Dates.From || oneIsOnTime) { // that night allows for a delay
 		shown.Gap = marketplace.Gap{}
 	}
 	doubt = cmp.Or(BookingDoubt(&shown), s.Doubt())

@@ -143,6 +143,14 @@ func TestTheFirstNight(t *testing.T) {
 	}
 }
 
+func TestALateSharerDoesNotHoldUpTheRent(t *testing.T) {
+	k := asBooked()
+	all(shared, slips(1), showsMovedDates)(k)
+	begun, doubt := Begun(k.stay(t), &k.detail)
+	expect.Equal(t, doubt, "")
+	expect.Equal(t, begun, true)
+}
+
 func TestDoubts(t *testing.T) {
 	for name, c := range map[string]struct {
 		edit edit

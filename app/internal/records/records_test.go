@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
 	"settle.example/settle/app/internal/imports"
@@ -14,6 +15,7 @@ import (
 	"settle.example/settle/assets"
 	"settle.example/settle/internal/test/expect"
 	m "settle.example/settle/marketplace"
+	"settle.example/settle/marketplace/intake"
 	"settle.example/settle/marketplace/safety"
 )
 
@@ -155,4 +157,35 @@ func TestAnExportSaysWhenAGuestLivesInAStoppedRoom(t *testing.T) {
 	o := records.Options{All: true, Today: m.DateOf(march), Reference: must(assets.Builtin())}
 	saved := must(records.Save(t.Context(), s.Store, t.TempDir(), o))
 	expect.Contains(t, fmt.Sprint(saved.Notes), "Move the guest to another room")
+}
+
+func TestACorrectedAddressIsAskedAbout(t *testing.T) {
+	const list = "Host,Email,Title,Postcode,Address,Weekly rent\n" +
+		"Lou Marsh,lou@example.org,Room at 8 Orchard Road,GU1 1XX,8 Orchard Road,90\n" +
+		"Lou Marsh,lou@example.org,Room at 41 %[1]s Road,GU1 2XX,41 %[1]s Road,100\n"
+	for answer, want := range map[string]struct{ added, corrected, heldBack, warned int }{
+		"": {added: 1, warned: 1}, "no": {added: 1}, "yes": {corrected: 1}, intake.SameRoomAsk: {heldBack: 1},
+	} {
+		s := found(t, march)
+		s.load(imports.Rooms, "lets.csv", fmt.Sprintf(list, "Chesnut"))
+		s.all = map[string]string{intake.AskSameRoom: answer}
+		p := s.plan(imports.Rooms, "lets.csv", fmt.Sprintf(list, "Chestnut"))
+		expect.Equal(t, p.OtherRooms, []intake.OtherRoom{{Line: 3, Title: "Room at 41 Chestnut Road", Known: "Room at 41 Chesnut Road"}})
+		got := []int{p.New, p.Updated, len(p.Rejected), strings.Count(fmt.Sprint(p.Remarks), "may be a duplicate")}
+		expect.Equal(t, got, []int{want.added, want.corrected, want.heldBack, want.warned}, answer)
+	}
+}
+
+func TestAnEditedExportUpdatesItsOwnRoomsAndRevivesNone(t *testing.T) {
+	s, folder := withRooms(t, march), t.TempDir()
+	must(records.Save(t.Context(), s.Store, folder, records.Options{Today: m.DateOf(march), Reference: must(assets.Builtin())}))
+	byRent := func(week m.Pence) m.RoomRow {
+		return s.rooms()[slices.IndexFunc(s.rooms(), func(r m.RoomRow) bool { return r.Week == week })]
+	}
+	cheapest := byRent(70_00).Room
+	s.do(m.MoveRoom{Room: byRent(92_50).Room, To: m.RoomRetired})
+	edited := strings.Replace(string(must(os.ReadFile(filepath.Join(folder, "rooms.csv")))), ",70.00,", ",75.00,", 1)
+	p := s.load(imports.Rooms, "rooms.csv", edited)
+	expect.Equal(t, []int{p.New, p.Updated, p.Unchanged, len(p.LeftOut)}, []int{0, 1, 1, 1})
+	expect.Equal(t, byRent(75_00).Room, cheapest)
 }

@@ -51,7 +51,7 @@ func (k Known) doorPhrases() []phrase {
 }
 
 var (
-	partOfBuilding = regexp.MustCompile(`(?i)^(\w+ floor )?(` + flats + `|room)( \w?\d+\w?| \w)?(, *|\s+|$)`)
+	partOfBuilding = regexp.MustCompile(`(?i)^(\w+ floor )?(` + flats + `|room)( \w?\d+\w?| \w)?(, *|\s+|$)|^(the )?annexe? *(, *|$)`)
 	numberAlone    = regexp.MustCompile(`(?i)(^|, *)(?:no\.? )?(\d+[a-h]?)[, ]+`)
 )
 

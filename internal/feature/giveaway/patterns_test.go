@@ -36,6 +36,9 @@ func TestAKnownAddress(t *testing.T) {
 		{"Dunroamin, Mill Lane", "Dunroamin is off Mill Lane", "[removed] is off Mill Lane"},
 		{"Rose Cottage, Shere", "'Rose Cottage' in Shere", "[removed] in Shere"},
 		{"Guildford, Surrey", "In Guildford. Ring the bell", "In Guildford. Ring the bell"},
+		{"The Annexe, 3 Horseshoe Lane", "The annexe is behind 3 Horseshoe Lane", "The annexe is behind [removed]"},
+		{"Annex, Rose Cottage, Shere", "The annex of Rose Cottage", "The annex of [removed]"},
+		{"The Annexe House, Shere", "At the Annexe House", "At [removed]"},
 		{"22 Kingsway", "Room 22\nKingsway is near", "Room 22\nKingsway is near"},
 	} {
 		got, _ := Hide(c.text, true, Known{Address: c.address, DoorNotes: "bell"})

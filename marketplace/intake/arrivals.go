@@ -447,18 +447,21 @@ var routeWords = []struct {
 	{"overseas", marketplace.RouteInternational},
 }
 
-var refugeeWords = regexp.MustCompile(`(?i)\b(refugee|asylum.seeker)s?\b`)
+var (
+	refugeeWords = regexp.MustCompile(`\b(refugee|asylum seeker)s?\b`)
+	routeNames   = regexp.MustCompile(`\b(refugee|medical support worker|msw|return|student|domestic|within the uk|international|overseas)\w*`)
+)
 
 func (r *arrivalReader) route(group string) marketplace.Route {
-	if refugeeWords.MatchString(cmp.Or(r.text("profession"), r.read.Title)) {
+	if affirms(cmp.Or(r.text("profession"), r.read.Title), refugeeWords) {
 		return marketplace.RouteRefugee
 	}
 	text := r.text("route")
 	if livesHere(text) {
 		return marketplace.RouteDomestic
 	}
-	said := written.Fold(text)
-	if said == "" {
+	said, denied := withoutDenied(text, routeNames)
+	if said == "" && !denied {
 		said = group
 	}
 	for _, w := range routeWords {

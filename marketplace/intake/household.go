@@ -16,13 +16,12 @@ import (
 
 // These match folded text.
 var (
-	freeOf       = regexp.MustCompile(`^(no|non) |^nonsmok| free\b`) // "No pets", "Non-smoking", "Smoke free"
-	forWomen     = regexp.MustCompile(`^(f|females?|wom[ae]n|ladies)( only)?$`)
-	forAnyone    = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
-	onlyWomen    = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
-	takesWomen   = regexp.MustCompile(`\bonly ((take|want|accept|host)s? )?(a )?(females?|wom[ae]n|ladies)\b`)
-	notJustWomen = regexp.MustCompile(`\b(not|no longer|isn ?t) (only )?(females?|women|ladies)\b`)
-	saysFreeOf   = regexp.MustCompile(`^(non? ?(pets|animals|smok\w+)|(pet|smoke) free)( home| household)?$`)
+	freeOf     = regexp.MustCompile(`^(no|non) |^nonsmok| free\b`) // "No pets", "Non-smoking", "Smoke free"
+	forWomen   = regexp.MustCompile(`^(f|females?|wom[ae]n|ladies)( only)?$`)
+	forAnyone  = regexp.MustCompile(`^(any|anyone|either|both|mixed|all|none|no preference)$`)
+	onlyWomen  = regexp.MustCompile(`\b(females?|women|ladies)( (lodger|guest|tenant)s?)? only\b`)
+	takesWomen = regexp.MustCompile(`\bonly ((take|want|accept|host)s? )?(a )?(females?|wom[ae]n|ladies)\b`)
+	saysFreeOf = regexp.MustCompile(`^(non? ?(pets|animals|smok\w+)|(pet|smoke) free)( home| household)?$`)
 )
 
 // household reads whether a home has pets or smokers, and whether only women live there.
@@ -98,8 +97,7 @@ func mentionsOnlyWomen(cell string) bool {
 	if !strings.Contains(strings.ToLower(cell), "only") {
 		return false
 	}
-	said := written.Fold(cell)
-	return (onlyWomen.MatchString(said) || takesWomen.MatchString(said)) && !notJustWomen.MatchString(said)
+	return affirms(cell, onlyWomen) || affirms(cell, takesWomen)
 }
 
 // wishColumns have the headings that do not say who lives in the home.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -187,11 +188,15 @@ var helpWords = map[string]string{
 	"shops": "shopping", "exams": "exam", "osce": "exam",
 }
 
+// wanting is what a refusal of help denies. "Cannot open a bank account" asks for it.
+var wanting = regexp.MustCompile(`\b(need|want|require)\b`)
+
 func (r *arrivalReader) help() string {
 	var kinds []string
 	for _, item := range listed(r.answer("help")) {
 		words := strings.Fields(written.Fold(item))
-		if len(words) == 0 || slices.ContainsFunc(words, func(w string) bool { return w == "no" || w == "not" || w == "none" }) {
+		_, unwanted := withoutDenied(item, wanting)
+		if len(words) == 0 || unwanted || slices.ContainsFunc(words, func(w string) bool { return w == "no" || w == "not" || w == "none" }) {
 			continue
 		}
 		before := len(kinds)

@@ -164,7 +164,7 @@ func readNeed(part string, people *family) (all marketplace.Needs, understood bo
 	}
 	rest := people.read(said)
 	for _, a := range avoidances {
-		if a.words.MatchString(rest) {
+		if a.words.MatchString(rest) && affirms(part, a.words) {
 			all, rest = all|a.need, a.words.ReplaceAllString(rest, "")
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/marketplace"
 	"settle.example/settle/marketplace/written"
 )
@@ -202,8 +203,26 @@ var kindWords = []struct {
 	{"house hunt", marketplace.OfferHousing},
 }
 
-// offerKind returns the kind of offer that a text names.
+// helpNames finds kindWords, with "airport pickups" as one name.
+var helpNames = func() *regexp.Regexp {
+	var all []string
+	for _, w := range kindWords {
+		all = append(all, w.word)
+	}
+	return regexp.MustCompile(`\b(airport )?(` + strings.Join(all, "|") + `)(s|ing)?\b`)
+}()
+
+// offerKind returns the kind of help that a text offers.
 func offerKind(s string) (marketplace.OfferKind, bool) {
+	if kind, ok := kindNamed(s); !ok {
+		return kind, false
+	}
+	said, _ := withoutDenied(s, helpNames)
+	return kindNamed(said)
+}
+
+// kindNamed returns the first kind of help that a text names, even to refuse it.
+func kindNamed(s string) (marketplace.OfferKind, bool) {
 	said := " " + written.Fold(s) + " "
 	for _, w := range kindWords {
 		if strings.Contains(said, " "+w.word+" ") || strings.Contains(said, " "+w.word+"s ") || strings.Contains(said, " "+w.word+"ing ") {
@@ -369,7 +388,7 @@ func daysIn(said string) (all marketplace.Weekdays, ok bool) {
 		}
 		day := -1
 		for i, w := range weekdays {
-			if strings.HasPrefix(word, w) {
+			if strings.HasPrefix(word, w) && !strings.HasPrefix(word, "month") {
 				day = i
 			}
 		}

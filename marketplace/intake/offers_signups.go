@@ -47,17 +47,23 @@ func ticked(cell string) (answers []string) {
 
 // offersNoHelp reports whether an answer is empty, a no, or the offer of a room.
 func offersNoHelp(answer string) bool {
-	return saysNothing(answer) || hasWord(foldedWords(answer), roomWords)
+	_, offered := offerKind(answer)
+	_, named := kindNamed(answer)
+	refuses := !offered && (named || roomNames.MatchString(written.Fold(answer)))
+	return saysNothing(answer) || namesRoom(answer) || refuses
 }
 
-var roomWords = wordSet("room bedroom host hosting accommodation")
+var (
+	roomNames = regexp.MustCompile(`\b(room|bedroom|host|hosting|accommodation)\b`)
+	roomLater = regexp.MustCompile(`\b(room|host) (until|till|before)\b`) // "No room until March" offers one
+)
 
 // noRoomBut matches the start of an answer such as "No spare room, sorry, but I can be a buddy".
 var noRoomBut = regexp.MustCompile(`(?i)^(sorry\W+)?(i )?((have )?no|(do not|don.?t) have a) (spare )?room(\W+sorry)?(\W+but\b|\s*[,.;]|$)`)
 
 // namesRoom reports whether an answer to "How can you help?" offers a room.
 func namesRoom(answer string) bool {
-	return hasWord(foldedWords(noRoomBut.ReplaceAllString(answer, "")), roomWords)
+	return affirms(answer, roomNames) || roomLater.MatchString(written.Fold(answer))
 }
 
 // who tells volunteers apart, including those who are not members yet.
@@ -141,7 +147,7 @@ func (r *offerReader) capacity(kind marketplace.OfferKind) int {
 func primaryKinds(t *Table, column int) map[int]marketplace.OfferKind {
 	all := map[int]marketplace.OfferKind{}
 	for _, row := range t.Rows {
-		all[row.Line], _ = offerKind(row.Cells[column])
+		all[row.Line], _ = kindNamed(row.Cells[column]) // as earlier versions chose it, so that keys do not move
 	}
 	return all
 }

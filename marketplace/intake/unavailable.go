@@ -3,11 +3,10 @@ package intake
 import (
 	"fmt"
 	"slices"
-	"strings"
 
+	"settle.example/settle/internal/lazy/regexp"
 	"settle.example/settle/internal/plural"
 	"settle.example/settle/marketplace"
-	"settle.example/settle/marketplace/written"
 )
 
 // unavailable is the dates on which rooms are not free, by their references.
@@ -67,10 +66,9 @@ func (r *reader) nightsTaken() (dates marketplace.Range) {
 }
 
 // includesLastNight reports whether a heading makes its date the last night, not the day of leaving.
-func includesLastNight(heading string) bool {
-	said := written.Fold(heading)
-	return strings.Contains(said, "last night") || strings.Contains(said, " incl") && !strings.Contains(said, "not incl")
-}
+func includesLastNight(heading string) bool { return affirms(heading, inclusive) }
+
+var inclusive = regexp.MustCompile(`\b(last night|incl\w*)`)
 
 // remarks says which ranges were not used: those that cannot be read, those of rooms that are not in the file, and those
 // of rooms that were refused.

@@ -20,6 +20,8 @@ type ImportRoom struct {
 	Unavailable []Range // more nights to block; nights held for a guest are skipped
 	// AreaSuggested says that the list names no area. An existing room then keeps its own, unless its outcode changes.
 	AreaSuggested bool
+	// DoubtsBathroom makes a bathroom unknown if Facts has none, where an empty cell would change nothing.
+	DoubtsBathroom bool
 	// Number is a short room number, such as A1, for a generated title. Everyone can read it.
 	Number string
 
@@ -299,6 +301,9 @@ func (c ImportRoom) over(old *RoomFacts) RoomFacts {
 		f.Area = old.Area
 	}
 	f.Bed, f.Bathroom = cmp.Or(c.Facts.Bed, f.Bed), cmp.Or(c.Facts.Bathroom, f.Bathroom)
+	if c.DoubtsBathroom {
+		f.Bathroom = c.Facts.Bathroom
+	}
 	f.Guests, f.MinNights, f.MaxNights = c.Facts.Guests, c.Facts.MinNights, c.Facts.MaxNights
 	if h := c.Facts.Household; h.Adults > 0 {
 		f.Household.Adults, f.Household.Children = h.Adults, h.Children

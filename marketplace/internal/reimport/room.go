@@ -91,6 +91,11 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &address, &roomAddress{stored.Address})
 	r.keep(t, &c.Words, words)
 	c.Week, c.Address, stored.Title = rent.Week, address.Address, words.Title
+	c.DoubtsBathroom = c.DoubtsBathroom && r.madePrivate(t["Bathroom"], &room.Facts)
+	if was := (marketplace.ImportRoom{Facts: room.Facts, Number: c.Number}); c.DoubtsBathroom && words.Title == was.Title() {
+		was.Facts.Bathroom = marketplace.BathroomUnknown // a generated title says "with its own bathroom"
+		words.Title = was.Title()
+	}
 	c.Words.Title = cmp.Or(c.Words.Title, words.Title)
 	c.Words.Description = r.prose(t["Description"], c.Words.Description, words.Description, "description", marketplace.MaxProse)
 	c.Words.HouseRules = r.prose(t["HouseRules"], c.Words.HouseRules, words.HouseRules, "house rules", marketplace.MaxProse)
@@ -108,6 +113,20 @@ func (r *Row) Room(id marketplace.ID, c *marketplace.ImportRoom, hasMaximum bool
 	r.keep(t, &contact, &roomContact{opened[marketplace.FieldEmail], opened[marketplace.FieldPhone]})
 	c.Email, c.Phone = contact.Email, contact.Phone
 	return stored, err
+}
+
+// madePrivate reports whether a room's bathroom is private only because the row's list was read that way.
+func (r *Row) madePrivate(steps []step, f *marketplace.RoomFacts) bool {
+	if f.Bathroom != marketplace.BathroomPrivate || len(steps) == 0 {
+		return false
+	}
+	last := steps[len(steps)-1].entry
+	byEarlyImport := len(steps) == 1 && f.Import != [16]byte{} && r.m.runOf(last) == nil // which left no statement
+	if r.Wrote(last) || byEarlyImport {
+		return true
+	}
+	r.note("bathroom")
+	return false
 }
 
 // prose returns what a row makes of a record's text. A list can replace its own words, but only adds to anyone else's.

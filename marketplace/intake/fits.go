@@ -197,7 +197,8 @@ func (s *sample) fits(k kind, cell string) bool {
 		return err == nil || bedIn(cell) != marketplace.BedUnknown
 	case isBathroom:
 		_, ok := written.YesNo(cell)
-		return ok || bathroomIn(cell) != marketplace.BathroomUnknown || strings.Contains(strings.ToLower(cell), "bath")
+		said := written.Fold(cell) // "No en suite" is about a bathroom too
+		return ok || sharedBathroom.MatchString(said) || takenForPrivate.MatchString(said) || strings.Contains(said, "bath")
 	case isHome:
 		_, ok := supplyIn(cell)
 		return ok

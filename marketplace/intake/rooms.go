@@ -196,7 +196,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	c := marketplace.ImportRoom{
 		Facts: marketplace.RoomFacts{
 			HostOrg: org, Supply: r.supply(), Outcode: outcode, Area: r.area(outcode, &o), Bed: r.bed(),
-			Bathroom: r.bathroom(), Guests: r.whole("max_guests", 1, 20),
+			Guests:    r.whole("max_guests", 1, 20),
 			MinNights: r.nights("min_nights", time.Time{}, unlimitedNights), MaxNights: r.maxNights(),
 			Import: r.referenceKey(marketplace.AggregateRoom, o.Source, org, ref),
 		},
@@ -208,6 +208,7 @@ func (r *reader) room(o RoomOptions) marketplace.ImportRoom {
 	}
 	c.InHome = r.hostName() != "" || c.Facts.Supply == marketplace.SupplyHome && r.text("supply") != ""
 	c.Facts.Cell = r.cell(c.Facts.Outcode, o.Position)
+	c.Facts.Bathroom, c.DoubtsBathroom = r.bathroom()
 	c.Facts.Features, c.Known = r.features()
 	c.Facts.Household = r.residents()
 	c.Facts.Included, c.Includes = r.included()
@@ -285,37 +286,6 @@ func (r *reader) cell(outcode string, position func(string) (lat, lon float64, o
 	return marketplace.Cell{Lat: int32(math.Round(lat * 100)), Lon: int32(math.Round(lon * 100))}
 }
 
-// bathroom reads what people write: "1 private bath", "1.5 shared baths", "Shared half-bath", "ensuite", "1 bath"; and a
-// yes or no beneath a heading that says one of these.
-func (r *reader) bathroom() marketplace.Bathroom {
-	said := r.text("bathroom")
-	if yes, ok := written.YesNo(said); ok && r.m.has("bathroom") {
-		kind := bathroomIn(r.t.Header[r.m["bathroom"]])
-		switch {
-		case yes:
-			return kind
-		case kind == marketplace.BathroomPrivate:
-			return marketplace.BathroomShared
-		}
-		return marketplace.BathroomUnknown
-	}
-	if kind := bathroomIn(said); kind != marketplace.BathroomUnknown {
-		return kind
-	}
-	return bathroomIn(r.text("beds")) // "Single en-suite"
-}
-
-func bathroomIn(s string) marketplace.Bathroom {
-	s = written.Fold(s)
-	switch {
-	case strings.Contains(s, "shared"), strings.Contains(s, "family"):
-		return marketplace.BathroomShared
-	case strings.Contains(s, "private"), strings.Contains(s, "own"), strings.Contains(s, "ensuite"), strings.Contains(s, "en suite"):
-		return marketplace.BathroomPrivate
-	}
-	return marketplace.BathroomUnknown
-}
-
 // bed reads a kind of bed. A bare number of beds does not say which kind.
 func (r *reader) bed() marketplace.Bed {
 	s := r.text("beds")
@@ -326,8 +296,13 @@ func (r *reader) bed() marketplace.Bed {
 	return bed
 }
 
+var (
+	largeBed = regexp.MustCompile(`(\b|\dx?|ft|super)(king|queen)(s?\b|size|bed)`) // unlike "parking"
+	bedNames = regexp.MustCompile(`sofa|twin|(two |2 )?single|double|king|queen`)
+)
+
 func bedIn(s string) marketplace.Bed {
-	s = written.Fold(s)
+	s, _ = withoutDenied(s, bedNames)
 	switch {
 	case strings.Contains(s, "sofa"):
 		return marketplace.BedSofa
@@ -335,7 +310,7 @@ func bedIn(s string) marketplace.Bed {
 		return marketplace.BedTwin
 	case strings.Contains(s, "single"):
 		return marketplace.BedSingle
-	case strings.Contains(s, "double"), strings.Contains(s, "king"), strings.Contains(s, "queen"):
+	case strings.Contains(s, "double"), largeBed.MatchString(s):
 		return marketplace.BedDouble
 	}
 	return marketplace.BedUnknown
@@ -349,19 +324,22 @@ var (
 	someonesHome = regexp.MustCompile(`\b(homes?|homestay|hosts?|hosted|lodgers?|spare room|staff members?|member of staff)\b`)
 	nobodysHome  = regexp.MustCompile(`\b(nurses|doctors|student|university|hospital|trust)( owned)? homes?\b|` +
 		`\bhosted by (the )?(university|hospital|trust)$`)
+	ofUniversity = regexp.MustCompile(`university|student|\bhalls?\b`)
+	ofTrust      = regexp.MustCompile(`(trust|hospital|staff)(s?\b|acc|flat|hous|own|room)`)
+	supplyNames  = regexp.MustCompile(`\b(home|host|university|student|hall|(nhs )?trust|hospital|staff)\w*`)
 )
 
-func supplyIn(s string) (marketplace.Supply, bool) {
-	s = written.Fold(s)
+func supplyIn(cell string) (marketplace.Supply, bool) {
+	s, denied := withoutDenied(cell, supplyNames)
 	switch {
 	case someonesHome.MatchString(s) && !nobodysHome.MatchString(s):
 		return marketplace.SupplyHome, true
-	case strings.Contains(s, "university"), strings.Contains(s, "student"), strings.Contains(s, "hall"):
+	case ofUniversity.MatchString(s):
 		return marketplace.SupplyUniversity, true
-	case strings.Contains(s, "trust"), strings.Contains(s, "hospital"), strings.Contains(s, "staff"):
+	case ofTrust.MatchString(s):
 		return marketplace.SupplyTrust, true
 	}
-	return marketplace.SupplyHome, s == "" || homes.MatchString(s)
+	return marketplace.SupplyHome, s == "" && !denied || homes.MatchString(s)
 }
 
 // residence finds an organisation's building under "Type of home".
@@ -422,6 +400,7 @@ func (r *reader) features() (has, known marketplace.Features) {
 var (
 	withBills    = regexp.MustCompile(`\b(inc|incl|including)\b.*\b(bills|utilities)\b|\b(bills|utilities) inc|\ball inc|\binclusive( of (all )?(bills|utilities)|$)`)
 	withoutBills = regexp.MustCompile(`\b(no|non|not|excl?|excluding|plus|extra)\b`)
+	billNames    = regexp.MustCompile(`\b(bills|utilities)\b`)
 )
 
 // included returns what the rent includes, and the services for which the row has any value. A yes or no means bills.
@@ -440,7 +419,10 @@ func (r *reader) included() (in, known marketplace.Included) {
 		r.keep("rent_includes", said)
 	}
 	for _, text := range []string{r.text("rent_week"), r.heading("rent_week")} {
-		if text = written.Fold(text); withBills.MatchString(text) && !withoutBills.MatchString(text) {
+		if said := written.Fold(text); !withBills.MatchString(said) || withoutBills.MatchString(said) {
+			continue
+		}
+		if _, denied := withoutDenied(text, billNames); !denied {
 			return marketplace.IncludesBills, marketplace.IncludesBills
 		}
 	}

@@ -234,6 +234,7 @@ func TestStaffGroupOf(t *testing.T) {
 		"Trainee nursing associate":           "associate",
 		"STAFF NURSES":                        "nurse",
 		"Nurse consultant":                    "nurse",
+		"Non-medical consultant":              "other",
 		"Midwife":                             "midwife",
 		"midwives":                            "midwife",
 		"Doctor (IMG)":                        "doctor",

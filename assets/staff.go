@@ -51,7 +51,8 @@ func (r *Reference) StaffGroup(code string) (StaffGroup, bool) {
 func (r *Reference) StaffGroupOf(profession string) StaffGroup {
 	text := " " + singular(foldBounded(profession)) + " "
 	for _, w := range r.staffWords {
-		if strings.Contains(text, w.words) {
+		isDenied := r.groups[w.group].Code == "doctor" && strings.Contains(text, " non medical ")
+		if strings.Contains(text, w.words) && !isDenied {
 			return r.groups[w.group]
 		}
 	}

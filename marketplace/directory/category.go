@@ -76,7 +76,7 @@ func ParseCategory(text string) (Category, bool) {
 		}
 		for word := range strings.SplitSeq(t.words, ",") {
 			for _, ending := range []string{" ", "s ", "es "} {
-				if strings.Contains(said, " "+word+ending) {
+				if strings.Contains(said, " "+word+ending) && !strings.Contains(said, " non "+word+ending) {
 					return t.category, true
 				}
 			}

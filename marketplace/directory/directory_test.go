@@ -88,7 +88,7 @@ func TestNationalItemsPassTheChecksOfTypedOnes(t *testing.T) {
 func TestParseCategory(t *testing.T) {
 	cases := map[string]directory.Category{
 		"Counselling service": directory.Wellbeing, "Churches": directory.Worship, "Unions": directory.Union,
-		"Faith network": directory.Network, "Credit union": "", "Career coaching": "", "": "",
+		"Faith network": directory.Network, "Non-faith": "", "Credit union": "", "Career coaching": "", "": "",
 	}
 	for _, c := range directory.Categories() {
 		cases[string(c)], cases[c.Label()] = c, c

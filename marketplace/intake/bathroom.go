@@ -17,6 +17,9 @@ var (
 	takenForPrivate = regexp.MustCompile(`own|private|en ?suite`)
 )
 
+// otherSharedRoom says nothing about the bathroom, unless the cell goes on: "Shared kitchen and bathroom".
+var otherSharedRoom = regexp.MustCompile(`(?i)\b(shared|family) (kitchen|lounge|living room|garden|house|flat)\s*([,;.)]\s*(en|own|private)|[.)]?$)`)
+
 var hardlyPrivate = regexp.MustCompile(`(?i)\?$|\b(maybe|possibly|tbc|unsure|not sure|unknown if|^own (sink|basin))\b`)
 
 // bathroom reads what people write: "1 private bath", "Shared half-bath", "ensuite", "1 bath"; and a yes or no beneath a
@@ -51,6 +54,7 @@ func (r *reader) bathroom() (kind marketplace.Bathroom, doubts bool) {
 }
 
 func bathroomIn(cell string, private *regexp.Regexp) marketplace.Bathroom {
+	cell = otherSharedRoom.ReplaceAllString(cell, "$3")
 	switch {
 	case affirms(cell, sharedBathroom):
 		return marketplace.BathroomShared

@@ -19,9 +19,9 @@ func TestBathroomsAsPeopleWriteThem(t *testing.T) {
 		{"Bathroom", "En suite|En-suite|Ensuites|EnSuite|Ensuited|own bathroom|OwnBathroom|Own|Their own shower room|Private|Private WC|" +
 			"En suite, no bath|En suite no bath|No bath, own shower|No bath but own shower|No en suite, but own bathroom|En suite? Yes|" +
 			"Own bathroom down the hall|Non-smoking en suite|En suite (No. 2)|Private, not shared|" +
-			"Own bathroom (not shared with the family)|Shared: no, en suite: yes", m.BathroomPrivate, false},
+			"Own bathroom (not shared with the family)|Shared: no, en suite: yes|En suite, shared kitchen|Shared kitchen, own bathroom", m.BathroomPrivate, false},
 		{"Bathroom", "Shared|SharedBathroom|Family bathroom|Shared, down the hall|No, shared|No/shared|No shared|No it’s shared|No - shared|No en suite shared bathroom|" +
-			"Shared (not en suite)|Own toilet, shared shower|Shared or private", m.BathroomShared, false},
+			"Shared (not en suite)|Own toilet, shared shower|Shared or private|Shared kitchen and bathroom|Shared kitchen, bathroom", m.BathroomShared, false},
 		{"Bathroom", "Down the hall|Downstairs|Unknown|Not known|Owner’s|No en suite|No ensuite|Not en-suite|Non-ensuite|Not private|" +
 			"Without en suite|Doesn’t have its own bathroom|No private or en suite bathroom|No bath or en suite|En suite: no|" +
 			"En suite not available|Private bathroom - No|Garden suite|En suite?|En suite TBC|Own basin|Not shared", m.BathroomUnknown, true},

@@ -247,7 +247,8 @@ func (a *asking) fillWhoPays(ctx context.Context, g *notice.Agreement) error {
 	if err != nil {
 		return err
 	}
-	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || !g.PayerAt.IsZero() || g.RentDiffers() {
+	mayHaveChanged := !g.PayerAt.IsZero() || g.RentDiffers() || !g.TermsAt.IsZero() && !pay.HasLeft()
+	if g.Stage == notice.Asked || g.Stage == notice.Confirmed || mayHaveChanged {
 		g.Pays = strings.Join(pay.ForReader(true), " ")
 	}
 	if !pay.Booking.IsZero() {

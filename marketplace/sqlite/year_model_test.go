@@ -28,6 +28,7 @@ type weekModel struct {
 	required  bool          // approval is
 	sameBed   map[m.ID]m.ID // the listing that was kept, by the other
 	payers    map[m.ID]m.Payer
+	usedUp    map[m.ID]bool // an earlier booking may have had all the nights that the trust pays for
 	numbers   map[m.ID]string // that a driver gave for a match, or a host for a room
 	written   map[string]bool
 	incidents []m.ID
@@ -45,7 +46,7 @@ func newWeekModel() weekModel {
 		leads: map[string]*colleague{}, rooms: map[m.ID]*m.Room{}, offers: map[m.ID]*m.Offer{}, sameBed: map[m.ID]m.ID{},
 		mayLackNumber: map[m.ID]bool{}, hostNames: map[[16]byte]string{},
 		slept: map[m.ID]*realStay{}, visits: map[visit]bool{}, kept: map[m.ID]bool{},
-		payers: map[m.ID]m.Payer{}, numbers: map[m.ID]string{}, written: map[string]bool{},
+		payers: map[m.ID]m.Payer{}, usedUp: map[m.ID]bool{}, numbers: map[m.ID]string{}, written: map[string]bool{},
 	}
 }
 

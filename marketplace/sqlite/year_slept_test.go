@@ -101,6 +101,7 @@ func (w *week) noteMoves(fresh []*m.Entry) {
 		case *m.BookingReinstated:
 			w.payers[f.As] = w.payers[f.Booking]
 		case *m.TermsCarried:
+			w.usedUp[f.Booking] = w.usedUp[f.Booking] || f.Terms.Nights > 0
 			if w.payers[f.Booking] != m.PayerGuest { // one sharer who pays is enough to lower the trust's part
 				w.payers[f.Booking] = f.Terms.Payer
 			}

@@ -18,8 +18,11 @@ import (
 
 // The third promise: once the leads have done their tasks, what each host, volunteer and guest believes is true.
 
-// payerOf is empty if sharers or merged records may have different payers.
+// payerOf is empty if sharers or merged records may have different payers. Each payer's share is still compared.
 func (w *week) payerOf(b weekStay) string {
+	if w.usedUp[b.ID] {
+		return ""
+	}
 	if payer := w.payers[b.ID]; payer != m.PayerUnset && len(b.Facts.People) == 1 {
 		return map[m.Payer]string{m.PayerTrust: "trust", m.PayerGuest: "guest"}[payer]
 	}

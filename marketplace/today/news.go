@@ -64,7 +64,8 @@ func (r *reader) newsText(all []notice.Notice) text {
 // isHostsNews reports whether a step is left to the host's notices. Other corrected arrivals and departures have none.
 func (r *reader) isHostsNews(b *marketplace.Booking, step marketplace.Step, noted bool) bool {
 	return !noted || step == b.GuestsChanged || slices.ContainsFunc(r.rows.News[b.ID], func(n notice.Notice) bool {
-		return step.At == n.CorrectedAt || step.At == n.Departure.At || step.At == n.TermsAt
+		isNewTerms := step.At == n.TermsAt && n.GuestCame // terms alone do not say that a no-show was undone
+		return step.At == n.CorrectedAt || step.At == n.Departure.At || isNewTerms
 	})
 }
 

@@ -355,7 +355,9 @@ func (d *ArrivalDetail) Seen() *ArrivalSeen {
 
 // rebaseOn replaces the values that the user left unchanged with the current ones.
 func (c *ChangeArrival) rebaseOn(a *Arrival, opened map[Field]string) {
+	lands := rebaseLanding(a.Facts.At, c.Was.Facts.At, c.Facts.At)
 	c.Facts = rebaseFacts(a.Facts.Unsealed(opened), c.Was.Facts, c.Facts)
+	c.Facts.At = lands
 	if c.Personal == nil {
 		return
 	}

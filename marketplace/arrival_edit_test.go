@@ -2,6 +2,7 @@ package marketplace_test
 
 import (
 	"testing"
+	"time"
 
 	"settle.example/settle/internal/test/expect"
 	"settle.example/settle/marketplace"
@@ -201,4 +202,28 @@ func TestWhoIsTold(t *testing.T) {
 	expect.Equal(t, got[0].By, two.Person)
 	expect.Equal(t, got[0].What, []string{"telephone number", "nights"})
 	w.CheckRefold(1, 8)
+}
+
+func TestAFormMergesTheLandingDateAndTimeSeparately(t *testing.T) {
+	at := func(month time.Month, day, hour int) marketplace.Instant {
+		return marketplace.LandingAt(time.Date(2027, month, day, hour, 0, 0, 0, marketplace.London))
+	}
+	sometime := marketplace.LandingOn(marketplace.NewDate(2027, 2, 6))
+	for name, c := range map[string]struct{ theirs, entered, want marketplace.Instant }{
+		"their date":         {at(2, 6, 7), at(2, 3, 9), at(2, 6, 9)},
+		"their time":         {at(2, 3, 9), at(2, 6, 7), at(2, 6, 9)},
+		"in summer time":     {at(4, 6, 7), at(2, 3, 0), at(4, 6, 0)},
+		"a real midday":      {at(2, 6, 7), at(2, 3, 12), at(2, 6, 12)},
+		"no time":            {at(2, 6, 7), sometime - 3*86400, sometime},
+		"both were replaced": {at(2, 6, 8), at(2, 9, 9), at(2, 9, 9)},
+	} {
+		w := markettest.NewWorld(t)
+		id := w.Founder.Arrival(func(c *marketplace.RecordArrival) { c.Facts.At = at(2, 3, 7) })
+		seen := marketplace.ArrivalSeen{Facts: w.Arrival(id).Facts}
+		edit(t, w.Founder, id, func(f *marketplace.ArrivalFacts, _ *marketplace.Personal) { f.At = c.theirs })
+		facts := seen.Facts
+		facts.At = c.entered
+		w.Founder.Do(marketplace.ChangeArrival{Arrival: id, Facts: facts, Was: &seen})
+		expect.Equal(t, w.Arrival(id).Facts.At, c.want, name)
+	}
 }

@@ -3,6 +3,7 @@ package marketplace
 import (
 	"maps"
 	"slices"
+	"time"
 )
 
 // partReader reads the texts or the sealed fields of an entry.
@@ -82,4 +83,16 @@ func rebase[T comparable](current, loaded, given T) T {
 		return current
 	}
 	return given
+}
+
+// rebaseLanding is rebase for a landing, whose date and time are entered separately.
+func rebaseLanding(current, loaded, given Instant) Instant {
+	if given == loaded || current == loaded {
+		return rebase(current, loaded, given)
+	}
+	clock := func(at Instant) time.Duration {
+		hour, minute, second := at.Time().In(London).Clock()
+		return time.Duration(hour*3600+minute*60+second) * time.Second
+	}
+	return londonTime(rebase(current.Date(), loaded.Date(), given.Date()), rebase(clock(current), clock(loaded), clock(given)))
 }
